@@ -27,6 +27,7 @@ export type TrustedIssuer = {
 }
 
 export type AccessFailure = {
+  readonly ok: false
   readonly code:
     | 'malformed'
     | 'wrong-algorithm'
@@ -69,11 +70,12 @@ export function claimsFailure(
   trust: TrustedIssuer,
   nowMs: number,
 ): AccessFailure | null {
-  if (verifyingKey(trust.keys, claims.keyId, nowMs) === null) return { code: 'unknown-key' }
+  if (verifyingKey(trust.keys, claims.keyId, nowMs) === null)
+    return { ok: false, code: 'unknown-key' }
   // A restored cluster has the original's keys but a new UUID.
-  if (claims.clusterUuid !== trust.clusterUuid) return { code: 'other-cluster' }
-  if (claims.issuedMs - nowMs > CLOCK_SKEW_MS_MAX) return { code: 'from-the-future' }
-  return nowMs >= claims.expiresMs ? { code: 'expired' } : null
+  if (claims.clusterUuid !== trust.clusterUuid) return { ok: false, code: 'other-cluster' }
+  if (claims.issuedMs - nowMs > CLOCK_SKEW_MS_MAX) return { ok: false, code: 'from-the-future' }
+  return nowMs >= claims.expiresMs ? { ok: false, code: 'expired' } : null
 }
 
 function parseObject(bytes: Uint8Array): Readonly<Record<string, unknown>> | null {

@@ -1,6 +1,8 @@
 // Access tokens: JWTs (RFC 7519) signed with HS256 by keys that every node of the cluster has.
+
 import { compactVerify, decodeProtectedHeader, errors, SignJWT } from 'jose'
 import type { SigningKey, User } from '../ledger/index.js'
+import { isFailure } from '../lib/index.js'
 import {
   type AccessClaims,
   type AccessFailure,
@@ -59,7 +61,7 @@ export async function issueAccessToken(
 }
 
 /**
- * Verifies a token; `'code' in result` indicates failure. The algorithm is fixed, whatever the header says (RFC 8725,
+ * Verifies a token. The algorithm is fixed, whatever the header says (RFC 8725,
  * 3.1). Revocation and the user are checked elsewhere.
  * @param trusted the signing keys and the cluster that this node accepts
  */
@@ -69,13 +71,13 @@ export async function verifyAccessToken(
   nowMs: number,
 ): Promise<AccessClaims | AccessFailure> {
   const header = readHeader(text)
-  if (header === null) return { code: 'malformed' }
-  if (header.alg !== ALGORITHM) return { code: 'wrong-algorithm' }
-  if (header.typ !== TYPE || !SIGNATURE_PATTERN.test(text)) return { code: 'malformed' }
+  if (header === null) return { ok: false, code: 'malformed' }
+  if (header.alg !== ALGORITHM) return { ok: false, code: 'wrong-algorithm' }
+  if (header.typ !== TYPE || !SIGNATURE_PATTERN.test(text)) return { ok: false, code: 'malformed' }
   const key = verifyingKey(trusted.keys, header.kid, nowMs)
-  if (key === null) return { code: 'unknown-key' }
+  if (key === null) return { ok: false, code: 'unknown-key' }
   const claims = await verifySignature(text, key)
-  return 'code' in claims ? claims : (claimsFailure(claims, trusted, nowMs) ?? claims)
+  return isFailure(claims) ? claims : (claimsFailure(claims, trusted, nowMs) ?? claims)
 }
 
 function readHeader(text: string): ReturnType<typeof decodeProtectedHeader> | null {
@@ -93,10 +95,11 @@ async function verifySignature(
 ): Promise<AccessClaims | AccessFailure> {
   try {
     const { payload } = await compactVerify(text, keyObject(key), { algorithms: [ALGORITHM] })
-    return readClaims(payload, key.id) ?? { code: 'malformed' }
+    return readClaims(payload, key.id) ?? { ok: false, code: 'malformed' }
   } catch (error) {
-    if (error instanceof errors.JWSSignatureVerificationFailed) return { code: 'bad-signature' }
-    if (error instanceof errors.JOSEError) return { code: 'malformed' }
+    if (error instanceof errors.JWSSignatureVerificationFailed)
+      return { ok: false, code: 'bad-signature' }
+    if (error instanceof errors.JOSEError) return { ok: false, code: 'malformed' }
     throw error
   }
 }

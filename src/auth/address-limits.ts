@@ -1,5 +1,7 @@
 // Restricts a token to certain client addresses.
+
 import { type Address, type Cidr, lastAddress, parseAddress, parseCidr } from '../ledger/index.js'
+import { isFailure } from '../lib/index.js'
 
 /** ::ffff:0:0/96 (RFC 4291, 2.5.5.2): how a dual-stack socket reports an IPv4 client. */
 const MAPPED_PREFIX = 0xffffn
@@ -22,7 +24,7 @@ export function isAddressAllowed(limits: readonly string[], clientAddress: strin
 /** An unparsable limit matches nothing. */
 function limitContains(limit: string, { family, value }: Address): boolean {
   const parsed = parseCidr(limit)
-  if ('reason' in parsed) return false
+  if (isFailure(parsed)) return false
   const cidr = unmapCidr(parsed)
   return cidr.family === family && cidr.first <= value && value <= lastAddress(cidr)
 }

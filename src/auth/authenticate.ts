@@ -1,7 +1,8 @@
 // Identifies the caller from `Authorization: Bearer` (RFC 6750). It holds either an access token, which is a JWT issued
 // at sign-in, or a long-lived API token. "Claims" here are those of the JWT.
+
 import type { ApiToken, Principal, SigningKey, User } from '../ledger/index.js'
-import { unreachable } from '../lib/index.js'
+import { type Failure, isFailure, unreachable } from '../lib/index.js'
 import type { AccessClaims, AccessFailure } from './access-claims.js'
 import { isAddressAllowed } from './address-limits.js'
 import { API_TOKEN_PREFIX, hashApiToken, isApiTokenText } from './api-token.js'
@@ -40,28 +41,30 @@ export type Authenticated = {
   readonly expiresMs: number | null
 }
 
-export type AuthenticationFailure =
-  | {
-      readonly code:
-        | 'token-malformed'
-        | 'token-expired'
-        | 'token-revoked'
-        | 'user-inactive'
-        | 'address-not-allowed'
-    }
-  | {
-      readonly code: 'token-invalid'
-      /** For the log only; never sent to the client. */
-      readonly reason:
-        | 'wrong-algorithm'
-        | 'unknown-key'
-        | 'bad-signature'
-        | 'other-cluster'
-        | 'unknown-token'
-    }
+export type AuthenticationFailure = Failure &
+  (
+    | {
+        readonly code:
+          | 'token-malformed'
+          | 'token-expired'
+          | 'token-revoked'
+          | 'user-inactive'
+          | 'address-not-allowed'
+      }
+    | {
+        readonly code: 'token-invalid'
+        /** For the log only; never sent to the client. */
+        readonly reason:
+          | 'wrong-algorithm'
+          | 'unknown-key'
+          | 'bad-signature'
+          | 'other-cluster'
+          | 'unknown-token'
+      }
+  )
 
 /**
- * `'code' in result` indicates failure. Users are looked up only for a valid token, so neither the response nor its
+ * Users are looked up only for a valid token, so neither the response nor its
  * timing reveals which users exist. The state machine checks the token again when it applies a command.
  */
 export async function authenticate(
@@ -70,11 +73,11 @@ export async function authenticate(
   nowMs: number,
 ): Promise<Authenticated | AuthenticationFailure> {
   const { state, verified } = dependencies
-  if (bearer.text.length > BEARER_CHARS_MAX) return { code: 'token-malformed' }
+  if (bearer.text.length > BEARER_CHARS_MAX) return { ok: false, code: 'token-malformed' }
   if (bearer.text.startsWith(API_TOKEN_PREFIX)) return authenticateApiToken(bearer, state, nowMs)
   const issuer = { keys: state.signingKeys(), clusterUuid: state.clusterUuid }
   const claims = await verified.verify(bearer.text, issuer, nowMs)
-  return 'code' in claims ? accessFailure(claims) : authenticateClaims(claims, state)
+  return isFailure(claims) ? accessFailure(claims) : authenticateClaims(claims, state)
 }
 
 /**
@@ -87,9 +90,9 @@ function authenticateClaims(
 ): Authenticated | AuthenticationFailure {
   const { userId, tokenId, epoch, expiresMs } = claims
   const user = state.user(userId)
-  if (user === null || state.isRevoked(tokenId)) return { code: 'token-revoked' }
-  if (!user.isActive) return { code: 'user-inactive' }
-  if (user.epoch !== epoch) return { code: 'token-revoked' }
+  if (user === null || state.isRevoked(tokenId)) return { ok: false, code: 'token-revoked' }
+  if (!user.isActive) return { ok: false, code: 'user-inactive' }
+  if (user.epoch !== epoch) return { ok: false, code: 'token-revoked' }
   return { user, principal: { kind: 'access', userId, tokenId, epoch }, expiresMs }
 }
 
@@ -99,30 +102,30 @@ function authenticateApiToken(
   state: IdentityView,
   nowMs: number,
 ): Authenticated | AuthenticationFailure {
-  if (!isApiTokenText(text)) return { code: 'token-malformed' }
+  if (!isApiTokenText(text)) return { ok: false, code: 'token-malformed' }
   const token = state.apiTokenByHash(hashApiToken(text))
-  if (token === null) return { code: 'token-invalid', reason: 'unknown-token' }
+  if (token === null) return { ok: false, code: 'token-invalid', reason: 'unknown-token' }
   const { id: apiTokenId, userId, addresses, expiresMs } = token
-  if (!isAddressAllowed(addresses, clientAddress)) return { code: 'address-not-allowed' }
-  if (expiresMs !== null && nowMs >= expiresMs) return { code: 'token-expired' }
+  if (!isAddressAllowed(addresses, clientAddress)) return { ok: false, code: 'address-not-allowed' }
+  if (expiresMs !== null && nowMs >= expiresMs) return { ok: false, code: 'token-expired' }
   const user = state.user(userId)
-  if (user === null) return { code: 'token-revoked' }
-  if (!user.isActive) return { code: 'user-inactive' }
+  if (user === null) return { ok: false, code: 'token-revoked' }
+  if (!user.isActive) return { ok: false, code: 'user-inactive' }
   return { user, principal: { kind: 'api', userId, apiTokenId }, expiresMs }
 }
 
 function accessFailure({ code }: AccessFailure): AuthenticationFailure {
   switch (code) {
     case 'malformed':
-      return { code: 'token-malformed' }
+      return { ok: false, code: 'token-malformed' }
     case 'expired':
     case 'from-the-future':
-      return { code: 'token-expired' }
+      return { ok: false, code: 'token-expired' }
     case 'wrong-algorithm':
     case 'unknown-key':
     case 'bad-signature':
     case 'other-cluster':
-      return { code: 'token-invalid', reason: code }
+      return { ok: false, code: 'token-invalid', reason: code }
     default:
       return unreachable(code, 'failure of an access token')
   }

@@ -1,4 +1,5 @@
 // An LRU cache of verified access tokens, so each signature is checked only once.
+import { isFailure } from '../lib/index.js'
 import {
   type AccessClaims,
   type AccessFailure,
@@ -44,7 +45,7 @@ export class VerifiedTokens {
         ? await verifyAccessToken(text, trusted, nowMs)
         : (claimsFailure(cached, trusted, nowMs) ?? cached)
     this.#entries.delete(digest)
-    if (!('code' in result)) this.#store(digest, result)
+    if (!isFailure(result)) this.#store(digest, result)
     return result
   }
 

@@ -1,9 +1,10 @@
 // Maintains cluster time, the replicated clock by which leases expire. The job runs on the leader and records any
 // "standstill": a period in which all nodes were down. If the voters' wall clocks stay far from cluster time, it makes
 // the time jump ("step") to them, and shifts all pending expiry times to match.
+
 import type { GatewayView } from '../gateway/index.js'
 import { type ClusterTime, type Command, DOWNTIME_GRACE_MS, graceEndMs } from '../ledger/index.js'
-import { deferred, roughDuration } from '../lib/index.js'
+import { deferred, type Log, roughDuration } from '../lib/index.js'
 import { runLoggingErrors, submitJobCommand } from './job-commands.js'
 
 export type ClockJobOptions = {
@@ -53,7 +54,7 @@ export type ClockJobDependencies = {
     monotonicMs(): number
     after(delayMs: number, callback: () => void): () => void
   }
-  readonly log: { warn(fields: object, message: string): void }
+  readonly log: Pick<Log, 'warn'>
 }
 
 /** State kept for one term of leadership. */

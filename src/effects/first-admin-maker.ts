@@ -1,6 +1,8 @@
 // Creates the first admin, on the leader. Successive leaders may each propose one; the stored password hash shows whose
 // proposal won. So exactly one node prints a generated password, once, even if the response was lost.
+
 import type { Command, IdentityView } from '../ledger/index.js'
+import type { Log } from '../lib/index.js'
 
 const USERNAME = 'admin'
 /** A placeholder; no mail is ever sent to it. */
@@ -19,11 +21,7 @@ export type FirstAdminDependencies = {
   readonly submit: (command: Command) => Promise<unknown>
   /** Standard output, not the log. */
   readonly print: (text: string) => void
-  readonly log: {
-    info(fields: object, message: string): void
-    warn(fields: object, message: string): void
-    error(fields: object, message: string): void
-  }
+  readonly log: Pick<Log, 'info' | 'warn' | 'error'>
 }
 
 type Proposal = {

@@ -1,6 +1,8 @@
 // Helpers for the leader's background jobs: submitting one command (a step), and handling failures.
+
 import { GatewayError, type GatewayView, type SubmitContext } from '../gateway/index.js'
 import type { Command, Origin, Outcome } from '../ledger/index.js'
+import type { Log } from '../lib/index.js'
 
 export const STEP_TIMEOUT_MS = 10_000
 export const systemOrigin: Origin = { actor: 'system', clientAddress: null, userAgent: null }
@@ -33,7 +35,7 @@ export async function submitJobCommand(
 /** Runs `work`, leaving retries to the job's next round. Logs `warning` for any error except a GatewayError. */
 export async function runLoggingErrors(
   work: () => Promise<unknown>,
-  log: { warn(fields: object, message: string): void },
+  log: Pick<Log, 'warn'>,
   warning: string,
 ): Promise<void> {
   try {

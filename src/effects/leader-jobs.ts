@@ -1,6 +1,7 @@
 // Expires leases and holds, cleans up deleted pools, advances bulk tagging jobs, prunes history and idempotency keys,
 // and deletes old per-user ("personal") data. Each job reads a row or two first, to avoid proposing no-ops. If two
 // leaders run the same job, the second finds nothing to do.
+
 import { GatewayError, type GatewayView } from '../gateway/index.js'
 import {
   type Command,
@@ -10,6 +11,7 @@ import {
   TAGGED_AT_ONCE_MAX,
   type TagJob,
 } from '../ledger/index.js'
+import type { Log } from '../lib/index.js'
 import { jobSubmitContext, submitJobCommand } from './job-commands.js'
 import { exceedsRetention, pruneTarget, type Retention, type StoredRows } from './retention.js'
 import { type RowJobDependencies, runRowJob } from './row-job.js'
@@ -80,7 +82,7 @@ export type LeaderJobsDependencies = Pick<RowJobDependencies, 'firstRow'> & {
   /** The time used for expiry: cluster time, minus any downtime for which leases still get a grace period. */
   readonly entryTimeMs: () => number
   readonly clock: { after(delayMs: number, callback: () => void): () => void }
-  readonly log: { warn(fields: object, message: string): void }
+  readonly log: Pick<Log, 'warn'>
 }
 
 /** How often all ended allocations are checked, instead of the new ones only. */

@@ -1,4 +1,5 @@
 // Shared polling loop for leader jobs. It scans in batches and yields to the event loop between them.
+import type { Log } from '../lib/index.js'
 import { RepeatingTask } from './repeating-task.js'
 
 export type LeaderWorkDependencies = {
@@ -6,7 +7,7 @@ export type LeaderWorkDependencies = {
   /** True while jobs are off: after a restore, until `ipam effects on`. Omit it for work that runs regardless. */
   readonly effectsOff?: () => boolean
   readonly clock: { after(delayMs: number, callback: () => void): () => void }
-  readonly log: { warn(fields: object, message: string): void }
+  readonly log: Pick<Log, 'warn'>
 }
 
 type Options = {

@@ -1,8 +1,10 @@
 // Sends alert mails on the leader, oldest first and one at a time, retrying until the server accepts each. The delivery
 // is then recorded in the Raft log. If the leader dies in between, the next leader resends the mail with the same
 // Message-ID.
+
 import type { GatewayView } from '../gateway/index.js'
 import type { Alert, Settings } from '../ledger/index.js'
+import type { Log } from '../lib/index.js'
 import { jobSubmitContext } from './job-commands.js'
 import { LeaderGracePeriod } from './leader-grace-period.js'
 import { MailBackoff } from './mail-backoff.js'
@@ -47,10 +49,7 @@ export type MailJobDependencies = {
   }
   /** Uniform in [0, 1). */
   readonly random: () => number
-  readonly log: {
-    info(fields: object, message: string): void
-    warn(fields: object, message: string): void
-  }
+  readonly log: Pick<Log, 'info' | 'warn'>
   readonly metrics: { sent(): void; failed(): void }
 }
 

@@ -1,7 +1,9 @@
 // Reconciles the Raft configuration with the address book (the replicated list of desired members), one step at a time,
 // on the leader.
+
 import { describeRisk, type GatewayView } from '../gateway/index.js'
 import type { Member, MemberCommand, Origin } from '../ledger/index.js'
+import type { Log } from '../lib/index.js'
 import {
   type ConnectedNode,
   type MemberChange,
@@ -60,10 +62,7 @@ export type MemberJobDependencies = {
     monotonicMs(): number
     after(delayMs: number, callback: () => void): () => void
   }
-  readonly log: {
-    info(fields: object, message: string): void
-    warn(fields: object, message: string): void
-  }
+  readonly log: Pick<Log, 'info' | 'warn'>
 }
 
 const STEP_TIMEOUT_MS = 10_000

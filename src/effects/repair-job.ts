@@ -1,7 +1,9 @@
 // Moves misplaced claims (allocations whose VRF is not their network's) to the right VRF, on the leader. No command
 // misplaces one from version 9 on, so one complete pass is enough for the life of the process.
+
 import type { GatewayView } from '../gateway/index.js'
 import { type Allocation, describedCommands } from '../ledger/index.js'
+import type { Log } from '../lib/index.js'
 import { submitJobCommand } from './job-commands.js'
 import { LeaderWork, type LeaderWorkDependencies } from './leader-work.js'
 
@@ -20,7 +22,7 @@ export type RepairJobDependencies = Omit<LeaderWorkDependencies, 'effectsOff'> &
   readonly commandVersion: () => number
   /** Reads off the main thread. */
   readonly misplacedClaims: (signal: AbortSignal) => AsyncIterable<readonly Allocation[]>
-  readonly log: { info(fields: object, message: string): void }
+  readonly log: Pick<Log, 'info'>
 }
 
 const warning = 'the search for allocations in the wrong VRF was interrupted and will be repeated'

@@ -1,9 +1,10 @@
 // Runs a task repeatedly, with a fixed delay between the end of one round and the start of the next.
+import type { Log } from '../lib/index.js'
 import { runLoggingErrors } from './job-commands.js'
 
 type Dependencies = {
   readonly clock: { after(delayMs: number, callback: () => void): () => void }
-  readonly log: { warn(fields: object, message: string): void }
+  readonly log: Pick<Log, 'warn'>
 }
 
 export type RepeatingTaskOptions = {

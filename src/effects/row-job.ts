@@ -1,7 +1,9 @@
 // Runs `expire` or `sweep` until no row is left. If a batch meets a bug in a rule, the job goes on one row at a time
 // and sets aside the row that fails, so that one bad lease does not keep all others from expiring.
+
 import type { GatewayView } from '../gateway/index.js'
 import type { RowJob, SetAsideRow } from '../ledger/index.js'
+import type { Log } from '../lib/index.js'
 import { isInternalError, jobSubmitContext } from './job-commands.js'
 
 export type RowJobDependencies = {
@@ -9,7 +11,7 @@ export type RowJobDependencies = {
   /** The row that the job would take first now. */
   readonly firstRow: (job: RowJob) => SetAsideRow | null
   readonly isActive: () => boolean
-  readonly log: { warn(fields: object, message: string): void }
+  readonly log: Pick<Log, 'warn'>
 }
 
 /** Finding a row takes two failures, so two bad rows pass before the gateway makes the job pause. */

@@ -1,6 +1,8 @@
 // Detects state divergence: the leader asks every node for its state hash at one index. A node that differs from the
 // majority is notified. If no majority agrees, the mismatch is only logged.
+
 import { Packr } from 'msgpackr'
+import type { Log } from '../lib/index.js'
 
 export type StateComparisonOptions = {
   readonly nodeId: number
@@ -28,11 +30,7 @@ export type StateComparisonDependencies = {
   /** The state's hash at exactly this index, once applied; null if that index has already been passed. */
   readonly hashAt: (index: number) => Promise<string | null>
   readonly clock: { after(delayMs: number, callback: () => void): () => void }
-  readonly log: {
-    info(fields: object, message: string): void
-    warn(fields: object, message: string): void
-    error(fields: object, message: string): void
-  }
+  readonly log: Pick<Log, 'info' | 'warn' | 'error'>
   readonly metrics: {
     compared(index: number): void
     mismatch(): void

@@ -1,8 +1,6 @@
 // State shared by all requests: dependencies, options, fixed headers, metrics.
-import type { IdentityView, VerifiedTokens } from '../auth/index.js'
-import type { GatewayView, ReadContext } from '../gateway/index.js'
-import type { StoreView } from '../store/index.js'
-import { identityView } from './access/caller.js'
+import type { Log } from '../lib/index.js'
+import type { ClusterFacts, RaftView, Service, ServiceClock } from '../service/index.js'
 import { type Cors, corsOf } from './access/cors.js'
 import { TrustedProxies } from './access/trusted-proxies.js'
 import { publicPathOf } from './answer/public-path.js'
@@ -10,17 +8,7 @@ import { apiHeaders, pageHeaders } from './answer/security-headers.js'
 import { StablePagination } from './lists/stable-pagination.js'
 import type { HttpMetrics } from './metrics.js'
 import type { HttpOptions } from './options.js'
-import type {
-  ClusterFacts,
-  HttpClock,
-  HttpDependencies,
-  HttpLog,
-  IdentityTools,
-  ListenDependencies,
-  RaftView,
-  ReadinessCheck,
-  TestSender,
-} from './ports.js'
+import type { HttpDependencies, ListenDependencies, ReadinessCheck, TestSender } from './ports.js'
 import type { RenderChange } from './watch/change-feed.js'
 import { WatchHub } from './watch/watch-hub.js'
 
@@ -31,18 +19,14 @@ type AppParts = {
 }
 
 export class App {
-  readonly gateway: GatewayView
-  readonly store: StoreView
+  readonly service: Service
   readonly raft: RaftView
   readonly cluster: ClusterFacts
   readonly checks: readonly ReadinessCheck[]
   /** Sends test webhooks and test mails. */
   readonly testSender: TestSender
-  readonly log: HttpLog
-  readonly clock: HttpClock
-  readonly identity: IdentityTools
-  /** What the auth module needs to verify a token. */
-  readonly authContext: { readonly state: IdentityView; readonly verified: VerifiedTokens }
+  readonly log: Log
+  readonly clock: ServiceClock
   readonly version: string
   readonly metrics: HttpMetrics
   /** The Prometheus registry. */
@@ -52,8 +36,6 @@ export class App {
   readonly fixedHeaders: readonly string[]
   /** Like `fixedHeaders`, for HTML pages, which must be allowed to run scripts. */
   readonly fixedPageHeaders: readonly string[]
-  /** Consistency level and timeout of a read whose request specifies neither. */
-  readonly defaultRead: ReadContext
   /** null if no cross-origin requests are allowed. */
   readonly cors: Cors | null
   /** null if no proxy is trusted. */
@@ -77,7 +59,6 @@ export class App {
   watcherCount = 0
   /** Whether the log already says that an unknown host name was accepted. */
   hasWarnedOfHostName = false
-  readonly #timeMs: () => number
   readonly #connections: AppParts['connections']
 
   constructor(
@@ -86,18 +67,13 @@ export class App {
     dependencies: HttpDependencies,
     { metrics, connections, renderChange }: AppParts,
   ) {
-    this.gateway = dependencies.gateway
-    this.#timeMs = dependencies.timeMs
-    this.store = dependencies.store
-    this.raft = dependencies.raft
-    this.cluster = dependencies.cluster
+    this.service = dependencies.service
+    this.raft = this.service.raft
+    this.cluster = this.service.cluster
     this.checks = dependencies.checks
     this.testSender = dependencies.testSender
     this.log = listenDependencies.log
     this.clock = listenDependencies.clock
-    this.identity = dependencies.identity
-    const { verified, keys } = dependencies.identity
-    this.authContext = { state: identityView(this.store, keys), verified }
     this.version = listenDependencies.version
     this.registry = listenDependencies.registry
     this.metrics = metrics
@@ -112,12 +88,6 @@ export class App {
     this.fixedHeaders = [...nodeHeaders, ...apiHeaders()]
     this.fixedPageHeaders = [...nodeHeaders, ...pageHeaders()]
     this.watchHub = new WatchHub(this, renderChange)
-    this.defaultRead = {
-      level: 'linearizable',
-      freshnessMs: null,
-      minRevision: 0,
-      timeoutMs: options.outcomeTimeoutMs,
-    }
     this.leaderHeaderValue = String(this.raft.status().leaderId)
   }
 
@@ -128,7 +98,7 @@ export class App {
 
   /** Cluster time, which governs token expiry. */
   nowMs(): number {
-    return this.#timeMs()
+    return this.service.nowMs()
   }
 
   /** Every readiness check, the HTTP server's own first; `why` is null if it passes. */

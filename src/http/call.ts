@@ -1,30 +1,30 @@
-// The context of one request: its user, route and time limit, and the revision (Raft log index) of its response.
+// One HTTP request: its route, headers and response, and its `Access` to the service.
 import { IncomingMessage, type ServerResponse } from 'node:http'
 import type { Duplex } from 'node:stream'
-import { GatewayError, type ReadContext } from '../gateway/index.js'
-import type { Permission } from '../ledger/index.js'
-import { type Caller, requireStillAuthorized } from './access/caller.js'
+import {
+  type Access,
+  type Caller,
+  type Client,
+  type Consistency,
+  LINEARIZABLE,
+  type View,
+} from '../service/index.js'
+import { clientAddressOf } from './access/client-address.js'
 import type { App } from './app.js'
 import type { Endpoint } from './endpoint.js'
+import { ClientGone } from './request/body.js'
 import { type Language, languageOf } from './request/language.js'
 import type { Surface } from './surface.js'
 
-export class Call {
+export class Call implements Client {
+  readonly access: Access
   readonly startedMs: number
   /** null until a route has matched. */
   endpoint: Endpoint | null = null
-  /** The signed-in user; null = none, or no token was needed. */
-  caller: Caller | null = null
-  /** The highest permission that the request needed so far. */
-  permission: Permission = 'read'
-  /** Value of the IPAM-Revision response header; -1 = the applied index at the time the response is sent. */
-  revision = -1
   /** Set when the client asked for a WebSocket. */
   upgrade: Upgrade | null = null
   /** The consistency a read asks for, from the query parameters `level`, `freshness` and `min_revision`. */
-  readContext: ReadContext
-  /** The default timeout, or the one from the Request-Timeout header. */
-  timeoutMs: number
+  consistency: Consistency = LINEARIZABLE
   /** Extra response headers, as a flat name/value list. */
   extraHeaders: string[] | null = null
   #language: Language | null = null
@@ -39,8 +39,37 @@ export class Call {
   ) {
     request.call = this
     this.startedMs = request.heldSinceMs ?? app.clock.monotonicMs()
-    this.timeoutMs = app.options.outcomeTimeoutMs
-    this.readContext = app.defaultRead
+    this.access = app.service.as(this, app.options.outcomeTimeoutMs)
+  }
+
+  /** The signed-in user; null = none, or no token was needed. */
+  get caller(): Caller | null {
+    return this.access.caller
+  }
+
+  /** What the caller may see. Use it after `awaitRead`, and before the next await. */
+  get view(): View {
+    return this.access.view
+  }
+
+  /** The default timeout, or the one from the Request-Timeout header. */
+  get timeoutMs(): number {
+    return this.access.timeoutMs
+  }
+
+  get address(): string | null {
+    return clientAddressOf(this)
+  }
+
+  get userAgent(): string | null {
+    return this.request.headers['user-agent'] ?? null
+  }
+
+  onGone(listener: (reason: Error) => void): () => void {
+    const onClose = () => listener(new ClientGone('The client closed the connection.'))
+    if (this.response.destroyed) onClose()
+    else this.response.once('close', onClose)
+    return () => this.response.off('close', onClose)
   }
 
   /** Adds headers to the response, even if it is an error. @param headers a flat name/value list */
@@ -65,42 +94,14 @@ export class Call {
     return this.#language
   }
 
-  /**
-   * Waits until this node can serve the requested read level. Read the store before the next await.
-   * @throws GatewayError, Refused
-   */
-  async awaitRead(): Promise<void> {
-    if (this.caller !== null && this.readContext.level === 'none')
-      await this.#awaitLeaderAfterStartup()
-    this.revision = await this.app.gateway.read(this.readContext)
-    requireStillAuthorized(this)
-  }
-
-  /** Waits while the ledger's memory is loaded again after a bug in a rule. */
-  async awaitLoaded(): Promise<void> {
-    const { timeoutMs } = this
-    await this.app.gateway.read({ level: 'none', freshnessMs: null, minRevision: 0, timeoutMs })
+  /** Waits until this node can serve the requested read level. @throws GatewayError, Refused */
+  awaitRead(): Promise<View> {
+    return this.access.read(this.consistency)
   }
 
   /** A linearizable read, whatever level was asked for. */
-  async awaitLinearizableRead(timeoutMs = this.timeoutMs): Promise<void> {
-    this.revision = await this.app.gateway.read({ ...this.app.defaultRead, timeoutMs })
-    requireStillAuthorized(this)
-  }
-
-  /**
-   * At read level `none`, users are checked against local state, so that reads work without a quorum. A node that has
-   * just started may have missed a deactivation, so it first waits briefly for the leader.
-   */
-  async #awaitLeaderAfterStartup(): Promise<void> {
-    const { clock, options, raft, startedMs } = this.app
-    const remainingMs = startedMs + options.startupLeaderWaitMs - clock.monotonicMs()
-    if (remainingMs <= 0 || raft.status().leaderHeardMs !== null) return
-    try {
-      await this.awaitLinearizableRead(Math.min(remainingMs, this.timeoutMs))
-    } catch (error) {
-      if (!(error instanceof GatewayError)) throw error
-    }
+  awaitLinearizableRead(timeoutMs = this.timeoutMs): Promise<View> {
+    return this.access.read(LINEARIZABLE, timeoutMs)
   }
 }
 

@@ -11,11 +11,11 @@ import { readJson } from './request/body.js'
 import { BodyCheck } from './request/body-check.js'
 import {
   compileQuery,
+  consistencyOf,
   consistencyParameters,
   noQuery,
   type Query,
   type QueryParser,
-  readContextOf,
 } from './request/query.js'
 import { applyRequestTimeout } from './request/request-headers.js'
 import type { Shown } from './request/sent-back.js'
@@ -61,7 +61,8 @@ export class Endpoint {
     call.endpoint = this
     try {
       // Routes also read the ledger without `awaitRead`, for example to check the caller.
-      if (call.app.store.isLoading && this.route.permission !== 'open') await call.awaitLoaded()
+      const loading = this.route.permission === 'open' ? null : call.access.whenLoaded()
+      if (loading !== null) await loading
       const authorization =
         this.gate === null
           ? this.#authorize(call)
@@ -70,12 +71,7 @@ export class Endpoint {
       const url = call.request.url ?? ''
       const queryStart = url.indexOf('?')
       const query = this.#parseQuery?.(queryStart < 0 ? '' : url.slice(queryStart + 1)) ?? noQuery
-      // A read keeps the default consistency and timeout, unless its query or Request-Timeout may override them.
-      if (
-        this.route.reads &&
-        (queryStart >= 0 || call.timeoutMs !== call.app.options.outcomeTimeoutMs)
-      )
-        call.readContext = readContextOf(query, call.timeoutMs)
+      if (this.route.reads && queryStart >= 0) call.consistency = consistencyOf(query)
       const body =
         this.#bodyCheck === null ? undefined : await this.#readBody(call, this.#bodyCheck)
       const handle = (pageQuery: Query) => this.route.handle(call, { query: pageQuery, body })

@@ -5,20 +5,8 @@ export type {
   IpamLimits,
   LimitOptions,
   ListenAddress,
-  LoginLimits,
 } from './options.js'
 export { defaultHttpOptions } from './options.js'
-export type {
-  ClusterFacts,
-  HttpClock,
-  HttpDependencies,
-  HttpLog,
-  IdentityTools,
-  ListenDependencies,
-  MemberAddress,
-  RaftStatusView,
-  RaftView,
-  ReadinessCheck,
-} from './ports.js'
+export type { HttpDependencies, ListenDependencies, ReadinessCheck } from './ports.js'
 export type { HttpServer } from './server.js'
 export { createHttpServer } from './server.js'

@@ -1,6 +1,5 @@
 // HTTP server options and limits, filled in from the configuration.
 import { tmpdir } from 'node:os'
-import { ACCESS_TTL_SECONDS } from '../auth/index.js'
 import type { Allowance } from './limits/rule.js'
 import type { ReadAheadOptions } from './lists/read-ahead.js'
 
@@ -12,16 +11,6 @@ export type ListenAddress = {
 
 /** Maximum page size. Not configurable, as it is part of the OpenAPI document. */
 export const PAGE_LIMIT_MAX = 1000
-
-/** Failed logins are counted cluster-wide. */
-export type LoginLimits = {
-  /** Failures for one name from one address within `windowMs`; then 429. */
-  readonly failuresMax: number
-  readonly windowMs: number
-  /** Consecutive failures, from any address, after which the account is locked. */
-  readonly lockAfter: number
-  readonly lockMs: number
-}
 
 /** Rate limits for /ipam, per user, or per address if there is no valid token. */
 export type IpamLimits = {
@@ -77,7 +66,6 @@ export type HttpOptions = {
   readonly auth: 'open' | 'required'
   /** Language of `/api` if the client requests no supported language. */
   readonly locale: 'en' | 'zh'
-  readonly login: LoginLimits
   readonly limits: LimitOptions
   /** Origins allowed by CORS; `*` = any; empty = same-origin only. */
   readonly corsOrigins: readonly string[]
@@ -89,13 +77,6 @@ export type HttpOptions = {
   readonly publicUrl: string | null
   /** Proxies whose X-Forwarded-For is trusted. */
   readonly trustedProxies: readonly string[]
-  /** Lifetime of an access token. */
-  readonly accessTtlSeconds: number
-  /**
-   * For this long after startup, even a local (`level=none`) read with a token waits to hear from the leader, since the
-   * token may have been revoked while this node was down.
-   */
-  readonly startupLeaderWaitMs: number
   readonly bodyBytesMax: number
   readonly headerBytesMax: number
   /** Requests with more headers are rejected. */
@@ -134,7 +115,6 @@ export const defaultHttpOptions: HttpOptions = {
   listen: [{ host: '127.0.0.1', port: 8080 }],
   auth: 'open',
   locale: 'en',
-  login: { failuresMax: 5, windowMs: 60_000, lockAfter: 10, lockMs: 15 * 60_000 },
   limits: {
     enabled: true,
     api: { points: 10, windowMs: 1000 },
@@ -160,8 +140,6 @@ export const defaultHttpOptions: HttpOptions = {
   trustedProxies: [],
   publicUrl: null,
   tls: null,
-  accessTtlSeconds: ACCESS_TTL_SECONDS,
-  startupLeaderWaitMs: 5_000,
   bodyBytesMax: 1024 * 1024,
   headerBytesMax: 16 * 1024,
   headersMax: 100,

@@ -1,86 +1,7 @@
-// What the HTTP layer needs from the node. It declares its own small Raft types to avoid importing that module.
+// What the HTTP layer needs from the node.
 import type { Registry } from 'prom-client'
-import type { KeyRing, PasswordHasher, RandomBytes, Sealer, VerifiedTokens } from '../auth/index.js'
-import type { GatewayView } from '../gateway/index.js'
-import type { StoreView } from '../store/index.js'
-
-export type HttpLog = {
-  debug(fields: object, message: string): void
-  info(fields: object, message: string): void
-  warn(fields: object, message: string): void
-  error(fields: object, message: string): void
-}
-
-export type HttpClock = {
-  /** Monotonic milliseconds. */
-  monotonicMs(): number
-  /** Milliseconds since 1970 by this machine's clock, which may differ from the cluster's time (`timeMs`). */
-  wallMs(): number
-  /** Calls once after about `delayMs`; returns a function that cancels. */
-  after(delayMs: number, callback: () => void): () => void
-}
-
-/** The subset of RaftStatus exposed by the API. */
-export type RaftStatusView = {
-  readonly role: 'follower' | 'pre-candidate' | 'candidate' | 'leader'
-  readonly term: number
-  /** 0 = unknown. */
-  readonly leaderId: number
-  readonly commit: number
-  readonly applied: number
-  readonly lastIndex: number
-  readonly firstIndex: number
-  readonly membership: {
-    readonly voters: readonly number[]
-    readonly votersOutgoing: readonly number[]
-    readonly learners: readonly number[]
-    readonly learnersNext: readonly number[]
-  }
-  /** Leader only; else empty. */
-  readonly progress: readonly {
-    readonly nodeId: number
-    readonly state: 'probe' | 'replicate' | 'snapshot'
-    readonly match: number
-    readonly active: boolean
-  }[]
-  /** Time since this node last heard from a leader; null if it has not yet. */
-  readonly leaderHeardMs: number | null
-  /** The highest commit index heard from the leader. */
-  readonly leaderCommit: number
-  /** Peers whose log conflicts with ours. `forgot`: its disk lost writes. `another-history`: its log has diverged. */
-  readonly conflicts?: ReadonlyMap<number, 'forgot' | 'another-history'> | undefined
-}
-
-export type RaftView = {
-  transferLeadership(target: number): void
-  status(): RaftStatusView
-  /** Called after role, term or leader changed. Returns a function that unsubscribes. */
-  onStatus(listener: (status: { readonly leaderId: number }) => void): () => void
-}
-
-export type MemberAddress = {
-  readonly nodeId: number
-  /** host:port that peers connect to. */
-  readonly raftAddress: string
-  /** host:port of its HTTP API. */
-  readonly apiAddress: string
-}
-
-export type ClusterFacts = {
-  readonly mode: 'cluster' | 'standalone'
-  readonly nodeId: number
-  readonly clusterId: number
-  /** Addresses of all known nodes, whether or not they are members. */
-  addressBook(): readonly MemberAddress[]
-  /** A node's software version; null if there has been no contact with it since this process started. */
-  softwareVersionOf(
-    nodeId: number,
-  ): { readonly program: string; readonly commandVersion: number } | null
-  /** Milliseconds since another node was last heard; null = never. */
-  msSinceHeardFrom(nodeId: number): number | null
-  /** Whether this node has been removed from the cluster. */
-  removed(): boolean
-}
+import type { Log } from '../lib/index.js'
+import type { ClusterFacts, Service, ServiceClock } from '../service/index.js'
 
 /** One line of /readyz. */
 export type ReadinessCheck = {
@@ -89,24 +10,13 @@ export type ReadinessCheck = {
   check(): string | null
 }
 
-/** What sign-in needs. */
-export type IdentityTools = {
-  /** A cache of tokens that have already been verified. */
-  readonly verified: VerifiedTokens
-  readonly keys: KeyRing
-  /** Encrypts secrets before they become part of a command. */
-  readonly sealer: Sealer
-  readonly hasher: PasswordHasher
-  readonly random: RandomBytes
-}
-
 /** What the server needs to listen. */
 export type ListenDependencies = {
   readonly node: Pick<ClusterFacts, 'mode' | 'nodeId'>
   /** Why the node is not serving yet, as a phrase for error messages. */
   readonly startupWaitReason: () => string
-  readonly log: HttpLog
-  readonly clock: HttpClock
+  readonly log: Log
+  readonly clock: ServiceClock
   /** The HTTP layer registers its own metrics; the registry's creator adds the process metrics. */
   readonly registry: Registry
   readonly version: string
@@ -132,15 +42,8 @@ export type TestSender = {
 
 /** What the server needs to handle requests. */
 export type HttpDependencies = {
-  /** The cluster's time, milliseconds since 1970. */
-  readonly timeMs: () => number
-  /** Submits writes to the leader, and waits until this node is fresh enough for a read. */
-  readonly gateway: GatewayView
-  readonly store: StoreView
-  readonly raft: RaftView
-  readonly cluster: ClusterFacts
+  readonly service: Service
   readonly testSender: TestSender
   /** Readiness checks. The first one that fails is reported as the reason. */
   readonly checks: readonly ReadinessCheck[]
-  readonly identity: IdentityTools
 }

@@ -50,7 +50,7 @@ export function createHttpServer(
   let closed: Promise<void> | null = null
   const nodeHeaders = () => {
     const node = ['IPAM-Node', String(listenDependencies.node.nodeId)]
-    const revision = String(app?.store.appliedIndex() ?? 0)
+    const revision = String(app?.service.nodeView.appliedIndex() ?? 0)
     return [...node, 'IPAM-Leader', app?.leaderHeaderValue ?? '0', 'IPAM-Revision', revision]
   }
   const waitingRoom = new WaitingRoom(options, listenDependencies, surfaces, nodeHeaders)

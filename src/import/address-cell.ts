@@ -1,4 +1,5 @@
 // Parses an address cell: a single address, an address with a mask, a range, a list, or text that only resembles one.
+
 import {
   addressBits,
   explainInvalidAddress,
@@ -7,6 +8,7 @@ import {
   parseAddress,
   parseCidr,
 } from '../ledger/index.js'
+import { isFailure } from '../lib/index.js'
 import { excerptOf } from './fitting.js'
 import { type Cell, textOf } from './sheet.js'
 import { statusOf } from './status-words.js'
@@ -105,7 +107,7 @@ function readOne(text: string): ParsedAddressCell {
 /** Treats the address as a network if its host bits are zero and the prefix has room for hosts; otherwise null. */
 export function asNetwork(ip: string, prefixLength: number): ParsedAddressCell | null {
   const cidr = parseCidr(`${ip}/${prefixLength}`)
-  if ('reason' in cidr || prefixLength > addressBits(cidr.family) - 2) return null
+  if (isFailure(cidr) || prefixLength > addressBits(cidr.family) - 2) return null
   return formatAddress(cidr.family, cidr.first) === ip
     ? { kind: 'network', cidr: formatCidr(cidr) }
     : null

@@ -1,5 +1,7 @@
 // Networks written as an address and a mask.
+
 import { formatCidr, networkRange, parseAddress, parseCidr } from '../ledger/index.js'
+import { isFailure } from '../lib/index.js'
 import { readAddress, readMask } from './address-cell.js'
 
 /** Host bits are cleared; a mask may be dotted. @returns null if the text is not a network */
@@ -8,12 +10,12 @@ export function cidrOf(text: string): string | null {
   const ip = readAddress(address.trim())
   const length = ip === null ? null : readMask(mask, ip)
   const cidr = length === null ? null : parseCidr(`${ip}/${length}`)
-  return cidr === null || 'reason' in cidr ? null : formatCidr(cidr)
+  return cidr === null || isFailure(cidr) ? null : formatCidr(cidr)
 }
 
 export function contains(network: string, ip: string): boolean {
   const [cidr, address] = [parseCidr(network), parseAddress(ip)]
-  if ('reason' in cidr || address?.family !== cidr.family) return false
+  if (isFailure(cidr) || address?.family !== cidr.family) return false
   const { first, last } = networkRange(cidr)
   return first <= address.value && address.value <= last
 }

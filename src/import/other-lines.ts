@@ -1,6 +1,8 @@
 // Reads the rows of tables that list networks, ranges, VLANs, AS numbers or VRFs. A `TableRow` is one input row, with cells
 // accessed by column meaning; `RowEmitter` collects what is read from it.
+
 import { formatAddress, networkRange, parseCidr, usableRange } from '../ledger/index.js'
+import { isFailure } from '../lib/index.js'
 import {
   type ParsedAddressCell,
   rangeOf,
@@ -191,7 +193,7 @@ function rangeIn(line: TableRow, network: string | null): ParsedAddressCell {
 /** Whether the range covers the whole network, with or without its network and broadcast addresses. */
 function spansWholeNetwork(network: string, from: string, to: string): boolean {
   const cidr = parseCidr(network)
-  if ('reason' in cidr) return false
+  if (isFailure(cidr)) return false
   return [networkRange(cidr), usableRange(cidr)].some(
     ({ first, last }) =>
       formatAddress(cidr.family, first) === from && formatAddress(cidr.family, last) === to,

@@ -12,8 +12,8 @@ import {
   VerifiedTokens,
 } from '../auth/index.js'
 import type { Config } from '../config/index.js'
-import type { IdentityTools } from '../http/index.js'
 import { systemClock } from '../raft/index.js'
+import type { IdentityTools } from '../service/index.js'
 import type { NodeEnvironment } from './node-resources.js'
 import { readOrCreateOwnSecret, readOwnSecret } from './own-secret.js'
 

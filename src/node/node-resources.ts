@@ -1,9 +1,11 @@
 // Types for the resources a node has open when it starts participating in the cluster.
+
 import type { Config } from '../config/index.js'
 import type { Gateway } from '../gateway/index.js'
-import type { HttpServer, IdentityTools } from '../http/index.js'
+import type { HttpServer } from '../http/index.js'
 import type { createRegistry } from '../observe/index.js'
 import type { BootstrapMember, Log, RaftDriver } from '../raft/index.js'
+import type { IdentityTools } from '../service/index.js'
 import type { CleanupStack } from './cleanup-stack.js'
 import type { ClusterConnection } from './cluster-connection.js'
 import type { DivergenceMonitor } from './divergence-monitor.js'

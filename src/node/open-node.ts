@@ -1,9 +1,11 @@
 // Opens every part of a node in order, connects them, and closes them in reverse.
+
 import { type Config, formatHostPort, type HostPort, isLoopbackHost } from '../config/index.js'
 import { createHttpServer, type HttpDependencies } from '../http/index.js'
 import { deferred, softwareVersion } from '../lib/index.js'
 import { createLogger, createRegistry } from '../observe/index.js'
 import { type BootstrapMember, type Log, systemClock, WsTransport } from '../raft/index.js'
+import { Service } from '../service/index.js'
 import { NodeCertificates } from './certificate-files.js'
 import { CleanupStack } from './cleanup-stack.js'
 import {
@@ -21,7 +23,7 @@ import { ruleFailureCounter } from './node-metrics.js'
 import type { NodeEnvironment, NodeResources, RunningMember } from './node-resources.js'
 import { onceReady } from './once-ready.js'
 import { type NodeState, openLog, openState } from './open-log-and-state.js'
-import { httpOptions } from './options.js'
+import { httpOptions, serviceOptions } from './options.js'
 import { readinessChecks } from './readiness.js'
 import { startMember } from './running-member.js'
 
@@ -165,19 +167,24 @@ function httpDependencies(
   const { config, joining, members, state, identity } = opened
   const { store } = state
   return {
-    timeMs: () => driver.entryTimeMs(),
-    gateway,
-    store,
-    raft: driver,
-    cluster: {
-      mode: modeOf(config),
-      nodeId: config.nodeId,
-      clusterId: config.clusterId,
-      addressBook: () => store.reads.cluster()?.members ?? members,
-      softwareVersionOf: nodeId => joining.peerVersions().get(nodeId) ?? null,
-      msSinceHeardFrom: nodeId => msSinceLastContact(joining, nodeId),
-      removed: () => joining.removalReason() !== null,
-    },
+    service: new Service(serviceOptions(config), {
+      timeMs: () => driver.entryTimeMs(),
+      gateway,
+      store,
+      raft: driver,
+      cluster: {
+        mode: modeOf(config),
+        nodeId: config.nodeId,
+        clusterId: config.clusterId,
+        addressBook: () => store.reads.cluster()?.members ?? members,
+        softwareVersionOf: nodeId => joining.peerVersions().get(nodeId) ?? null,
+        msSinceHeardFrom: nodeId => msSinceLastContact(joining, nodeId),
+        removed: () => joining.removalReason() !== null,
+      },
+      identity,
+      clock: systemClock,
+      log: opened.log,
+    }),
     // Sends test webhooks and test mails.
     testSender: createTestDeliveries(opened, () => driver.entryTimeMs()),
     checks: readinessChecks({
@@ -191,7 +198,6 @@ function httpDependencies(
         conflicts.reason() ??
         comparison.divergenceReason(),
     }),
-    identity,
   }
 }
 

@@ -1,9 +1,11 @@
 // Derives each module's options from the validated configuration.
+
 import type { Config } from '../config/index.js'
 import { type GatewayOptions, gatewayDefaults } from '../gateway/index.js'
 import { defaultHttpOptions, type HttpOptions, type LimitOptions } from '../http/index.js'
 import type { RaftNodeOptions } from '../raft/core/index.js'
 import type { RaftDriverOptions } from '../raft/index.js'
+import { defaultServiceOptions, type ServiceOptions } from '../service/index.js'
 
 /** Two ticks per heartbeat give randomized election timeouts enough distinct values. */
 const TICKS_PER_HEARTBEAT = 2
@@ -53,18 +55,24 @@ export function gatewayOptions(config: Config, sessionStart: number): GatewayOpt
   return { nodeId: config.nodeId, sessionStart, ...gatewayDefaults }
 }
 
+export function serviceOptions(config: Config): ServiceOptions {
+  return {
+    ...defaultServiceOptions,
+    accessTtlSeconds: Math.floor(config.accessTtlMs / 1000),
+    login: {
+      ...defaultServiceOptions.login,
+      failuresMax: config.loginAttemptsMax,
+      lockAfter: config.lockAfterFailures,
+      lockMs: config.lockMs,
+    },
+  }
+}
+
 export function httpOptions(config: Config): HttpOptions {
   return {
     ...defaultHttpOptions,
     listen: config.listen,
     auth: config.coreAuthMode,
-    accessTtlSeconds: Math.floor(config.accessTtlMs / 1000),
-    login: {
-      ...defaultHttpOptions.login,
-      failuresMax: config.loginAttemptsMax,
-      lockAfter: config.lockAfterFailures,
-      lockMs: config.lockMs,
-    },
     limits: limitOptions(config),
     corsOrigins: config.corsOrigins,
     allowedHostNames: config.allowedHostNames,

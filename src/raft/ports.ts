@@ -186,9 +186,4 @@ export interface Clock {
 /** Uniform in [0, 1). */
 export type Random = () => number
 
-export interface Log {
-  debug(fields: object, message: string): void
-  info(fields: object, message: string): void
-  warn(fields: object, message: string): void
-  error(fields: object, message: string): void
-}
+export type { Log } from '../lib/index.js'

@@ -1,6 +1,7 @@
 // Measures requests per second and CPU time per request of the HTTP layer alone, with a gateway that answers at once,
 // against a bare node:http server.
 // Run: npm run bench -- http [seconds] [connections]. Under node --cpu-prof it shows where the time goes.
+
 import { fork } from 'node:child_process'
 import { createServer } from 'node:http'
 import { type AddressInfo, connect } from 'node:net'
@@ -17,6 +18,8 @@ import {
 } from '../../src/auth/index.js'
 import { createHttpServer, defaultHttpOptions } from '../../src/http/index.js'
 import type { Allocation, Outcome } from '../../src/ledger/index.js'
+import { systemClock } from '../../src/raft/index.js'
+import { defaultServiceOptions, Service } from '../../src/service/index.js'
 import { leaderlessFollower } from '../http/harness.js'
 import { FakeGateway } from '../support/fake-gateway.js'
 
@@ -173,30 +176,34 @@ async function ourServer(): Promise<{ port: number }> {
     },
   )
   server.serve({
-    timeMs: () => fake.timeMs,
-    gateway: {
-      submit: () => settled,
-      read: () => revision,
-      leaderView: () => Promise.resolve(fake.view),
-      memberFacts: () => fake.memberFacts(),
-    },
-    store: { ...fake.store, reads: { ...fake.store.reads, allocation: () => allocation } },
-    raft: { status: () => leaderlessFollower, transferLeadership: noop, onStatus: () => noop },
-    cluster: {
-      mode: 'standalone',
-      nodeId: 1,
-      clusterId: 1,
-      addressBook: () => [],
-      softwareVersionOf: () => null,
-      msSinceHeardFrom: () => null,
-      removed: () => false,
-    },
+    service: new Service(defaultServiceOptions, {
+      timeMs: () => fake.timeMs,
+      gateway: {
+        submit: () => settled,
+        read: () => revision,
+        leaderView: () => Promise.resolve(fake.view),
+        memberFacts: () => fake.memberFacts(),
+      },
+      store: { ...fake.store, reads: { ...fake.store.reads, allocation: () => allocation } },
+      raft: { status: () => leaderlessFollower, transferLeadership: noop, onStatus: () => noop },
+      cluster: {
+        mode: 'standalone',
+        nodeId: 1,
+        clusterId: 1,
+        addressBook: () => [],
+        softwareVersionOf: () => null,
+        msSinceHeardFrom: () => null,
+        removed: () => false,
+      },
+      identity: { verified: new VerifiedTokens(), keys, sealer, hasher, random: systemRandom },
+      clock: systemClock,
+      log: { debug: noop, info: noop, warn: noop, error: noop },
+    }),
     testSender: {
       webhook: async () => ({ statusCode: 204, responseMs: 0, error: null }),
       mail: async () => null,
     },
     checks: [],
-    identity: { verified: new VerifiedTokens(), keys, sealer, hasher, random: systemRandom },
   })
   const [address] = await server.listen()
   return { port: (address as AddressInfo).port }

@@ -1,5 +1,6 @@
 // Test harness: a real HTTP server on a free loopback port, backed by a fake gateway (the layer between HTTP and Raft),
 // and a client that returns responses as text and JSON.
+
 import type { AddressInfo } from 'node:net'
 import { Registry } from 'prom-client'
 import type { Test } from 'tap'
@@ -19,9 +20,14 @@ import {
   defaultHttpOptions,
   type HttpOptions,
   type HttpServer,
-  type RaftStatusView,
   type ReadinessCheck,
 } from '../../src/http/index.js'
+import {
+  defaultServiceOptions,
+  type RaftStatusView,
+  Service,
+  type ServiceOptions,
+} from '../../src/service/index.js'
 import { FakeGateway } from '../support/fake-gateway.js'
 import { OpenApiValidator } from './openapi-validator.js'
 
@@ -80,27 +86,37 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
   openApiValidator: OpenApiValidator | null = null
   /** The options that the OpenAPI document depends on, as the key under which it is cached. */
   #documentOptions = ''
+  #serviceOptions = defaultServiceOptions
+  readonly #log = {
+    debug: this.#logAt('debug'),
+    info: this.#logAt('info'),
+    warn: this.#logAt('warn'),
+    error: this.#logAt('error'),
+  }
+  readonly #clock = {
+    monotonicMs: () => performance.now(),
+    wallMs: () => this.gateway.timeMs,
+    after: (delayMs: number, callback: () => void) => this.setTimer(delayMs, callback),
+  }
   #onStatus: (status: { leaderId: number }) => void = () => undefined
 
   constructor(...[gateway]: Gateway extends FakeGateway ? [FakeGateway?] : [Gateway]) {
     this.gateway = (gateway ?? new FakeGateway()) as Gateway
   }
 
-  async start(options: Partial<HttpOptions> = {}): Promise<this> {
+  async start(options: Partial<HttpOptions & ServiceOptions> = {}): Promise<this> {
     await this.listen(options)
     return this.serve()
   }
 
   /** Listens like a node that is still starting: requests wait until `serve` is called. */
-  async listen(options: Partial<HttpOptions> = {}): Promise<this> {
-    const logAt = (level: string) => (fields: object, message: string) => {
-      this.logged.push({ level, fields, message })
-    }
+  async listen(options: Partial<HttpOptions & ServiceOptions> = {}): Promise<this> {
     const hasher = await PasswordHasher.open(
       { ...passwordHasherDefaults, parameters: cheapParameters },
       { argon2: this.#argon2(), timer: { after: afterTimeout }, random: systemRandom },
     )
     this.hasher = hasher
+    this.#serviceOptions = { ...defaultServiceOptions, ...options }
     this.#documentOptions = JSON.stringify([options.auth, options.publicUrl])
     this.server = createHttpServer(
       {
@@ -112,17 +128,8 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
       {
         node: { nodeId: 1, mode: this.mode },
         startupWaitReason: () => this.notReadyReason,
-        log: {
-          debug: logAt('debug'),
-          info: logAt('info'),
-          warn: logAt('warn'),
-          error: logAt('error'),
-        },
-        clock: {
-          monotonicMs: () => performance.now(),
-          wallMs: () => this.gateway.timeMs,
-          after: (delayMs, callback) => this.setTimer(delayMs, callback),
-        },
+        log: this.#log,
+        clock: this.#clock,
         registry: this.registry,
         version: '1.0.0',
       },
@@ -133,34 +140,49 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
     return this
   }
 
+  #logAt(level: string) {
+    return (fields: object, message: string) => void this.logged.push({ level, fields, message })
+  }
+
   /** Finishes the start, so that requests are served. */
   async serve(): Promise<this> {
     const { gateway, hasher } = this
     this.server.serve({
-      timeMs: () => gateway.timeMs,
-      gateway,
-      store: gateway.store,
-      raft: {
-        status: () => this.raftStatus,
-        transferLeadership: target => this.leadershipTransfers.push(target),
-        onStatus: listener => {
-          this.#onStatus = listener
-          return () => undefined
+      service: new Service(this.#serviceOptions, {
+        timeMs: () => gateway.timeMs,
+        gateway,
+        store: gateway.store,
+        raft: {
+          status: () => this.raftStatus,
+          transferLeadership: target => this.leadershipTransfers.push(target),
+          onStatus: listener => {
+            this.#onStatus = listener
+            return () => undefined
+          },
         },
-      },
-      cluster: {
-        mode: this.mode,
-        nodeId: 1,
-        clusterId: 100,
-        softwareVersionOf: nodeId => this.softwareVersions.get(nodeId) ?? null,
-        // Milliseconds since a peer was last heard from.
-        msSinceHeardFrom: () => 61,
-        removed: () => this.removed,
-        addressBook: () => [
-          { nodeId: 1, raftAddress: 'n1.example.com:5001', apiAddress: 'n1.example.com:8080' },
-          { nodeId: 2, raftAddress: 'n2.example.com:5002', apiAddress: 'n2.example.com:8080' },
-        ],
-      },
+        cluster: {
+          mode: this.mode,
+          nodeId: 1,
+          clusterId: 100,
+          softwareVersionOf: nodeId => this.softwareVersions.get(nodeId) ?? null,
+          // Milliseconds since a peer was last heard from.
+          msSinceHeardFrom: () => 61,
+          removed: () => this.removed,
+          addressBook: () => [
+            { nodeId: 1, raftAddress: 'n1.example.com:5001', apiAddress: 'n1.example.com:8080' },
+            { nodeId: 2, raftAddress: 'n2.example.com:5002', apiAddress: 'n2.example.com:8080' },
+          ],
+        },
+        identity: {
+          verified: new VerifiedTokens(),
+          keys: new KeyRing(this.sealer, systemRandom),
+          sealer: this.sealer,
+          hasher,
+          random: systemRandom,
+        },
+        clock: this.#clock,
+        log: this.#log,
+      }),
       checks: this.readinessChecks,
       testSender: {
         webhook: async ({ url }) => {
@@ -174,13 +196,6 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
           this.testDeliveries.push('mail')
           return this.testDeliveryError
         },
-      },
-      identity: {
-        verified: new VerifiedTokens(),
-        keys: new KeyRing(this.sealer, systemRandom),
-        sealer: this.sealer,
-        hasher,
-        random: systemRandom,
       },
     })
     // `fetch` does not trust a test's certificate, so such a test brings its own client.
@@ -241,7 +256,7 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
  */
 export async function startHarness(
   t: Test,
-  options: Partial<HttpOptions> = {},
+  options: Partial<HttpOptions & ServiceOptions> = {},
   cidr?: string,
 ): Promise<Harness> {
   const harness = await new Harness().start(options)
@@ -255,7 +270,8 @@ export async function startHarness(
  * @param cidr a network to create first
  */
 export function harnessStarter(cidr?: string) {
-  return (t: Test, options: Partial<HttpOptions> = {}) => startHarness(t, options, cidr)
+  return (t: Test, options: Partial<HttpOptions & ServiceOptions> = {}) =>
+    startHarness(t, options, cidr)
 }
 
 function parseJsonOrNull(text: string) {

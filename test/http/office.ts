@@ -1,9 +1,11 @@
 // Test harness for the `/api` endpoints (called the "office" API in the code): a server with a signing key and users
 // who can sign in.
+
 import type { Test } from 'tap'
 import { makeSigningKey, systemRandom } from '../../src/auth/index.js'
 import type { HttpOptions } from '../../src/http/index.js'
 import type { Role, User } from '../../src/ledger/index.js'
+import type { ServiceOptions } from '../../src/service/index.js'
 import type { FakeGateway } from '../support/fake-gateway.js'
 import { Harness, type Reply, type TestGateway } from './harness.js'
 
@@ -72,17 +74,17 @@ export class OfficeHarness<Gateway extends TestGateway = FakeGateway> {
 /** Starts a server with the users admin, manager and reader (role "user"), each with `PASSWORD`. */
 export function startOffice(
   t: Test,
-  options?: Partial<HttpOptions>,
+  options?: Partial<HttpOptions & ServiceOptions>,
   harness?: Harness,
 ): Promise<OfficeHarness>
 export function startOffice<Gateway extends TestGateway>(
   t: Test,
-  options: Partial<HttpOptions>,
+  options: Partial<HttpOptions & ServiceOptions>,
   harness: Harness<Gateway>,
 ): Promise<OfficeHarness<Gateway>>
 export async function startOffice(
   t: Test,
-  options: Partial<HttpOptions> = {},
+  options: Partial<HttpOptions & ServiceOptions> = {},
   harness = new Harness(),
 ): Promise<OfficeHarness> {
   const office = new OfficeHarness(await harness.start(options))

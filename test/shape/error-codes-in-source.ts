@@ -2,10 +2,10 @@
 // `ApiError`.
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { AuthenticationFailure } from '../../src/auth/index.js'
 import { tokenError, tokenErrors } from '../../src/http/access/token-errors.js'
 import { gatewayErrors } from '../../src/http/answer/gateway-errors.js'
 import { refusals } from '../../src/http/refusals/refusals.js'
+import type { TokenFault } from '../../src/service/index.js'
 import { projectRoot } from '../support/processes.js'
 import type { Texts } from './documents.js'
 
@@ -47,11 +47,7 @@ type Reader = (text: string) => GivenError[]
 const readers: { readonly [path: string]: readonly Reader[] } = {
   'answer/fail.ts': [passesOn, () => errorsOf(gatewayErrors), () => errorsOf(refusals)],
   'access/token-errors.ts': [
-    () =>
-      Object.keys(tokenErrors).map(code => [
-        code,
-        tokenError({ code } as AuthenticationFailure).status,
-      ]),
+    () => Object.keys(tokenErrors).map(code => [code, tokenError(code as TokenFault).status]),
   ],
   'lists/capped-file.ts': [text => codesIn(text, /'(file-[\w-]+)'/g, 413)],
   'malformed-request.ts': [text => errorsIn(text, /\[\s*(\d+),\s*'[^']+',\s*'([\w-]+)'/g)],

@@ -1,4 +1,5 @@
 // Tests that the numbers in docs/limits.md match the constants in the code.
+
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
@@ -21,6 +22,7 @@ import { TRANSACTION_ROWS_MAX } from '../../src/ledger/transaction-steps.js'
 import * as webhooks from '../../src/ledger/webhooks/commands.js'
 import { IMPORT_BYTES_MAX } from '../../src/lib/import-size.js'
 import { PDF_CAPS } from '../../src/reports/pdf.js'
+import { defaultServiceOptions } from '../../src/service/index.js'
 import { projectRoot } from '../support/processes.js'
 
 const { ipam, api, search, download } = http.limits
@@ -78,7 +80,7 @@ const expected: readonly (readonly [row: string, ...numbers: number[]])[] = [
   ['new shares', ipam.sharesPerHour],
   ['new notification rules', ipam.rulesPerHour],
   ['new webhooks', ipam.webhooksPerHour],
-  ['failed logins', http.login.failuresMax],
+  ['failed logins', defaultServiceOptions.login.failuresMax],
 ]
 
 t.test('the documented limits match the code', async t => {

@@ -14,10 +14,17 @@ export const arrows: { readonly [room: string]: readonly string[] } = {
   'src/reports': ['src/lib'],
   'src/import': ['src/ledger', 'src/lib'],
   'src/export': ['src/ledger', 'src/lib'],
-  'src/http': [
+  'src/service': [
     'src/gateway',
-    'src/auth',
     'src/store',
+    'src/auth',
+    'src/ledger',
+    'src/import',
+    'src/export',
+    'src/lib',
+  ],
+  'src/http': [
+    'src/service',
     'src/ledger',
     'src/backup',
     'src/reports',
@@ -38,6 +45,7 @@ export const arrows: { readonly [room: string]: readonly string[] } = {
     'src/gateway',
     'src/effects',
     'src/auth',
+    'src/service',
     'src/http',
     'src/backup',
     'src/config',

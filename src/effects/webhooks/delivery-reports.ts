@@ -1,5 +1,6 @@
 // Records delivery attempts in the Raft log. They are batched briefly, submitted one command at a time, and retried
 // until committed. This also works after the node has lost leadership.
+
 import { GatewayError, type GatewayView } from '../../gateway/index.js'
 import {
   type Command,
@@ -8,6 +9,7 @@ import {
   REPORTED_ATTEMPTS_MAX,
   type ReportedAttempt,
 } from '../../ledger/index.js'
+import type { Log } from '../../lib/index.js'
 import { jobSubmitContext } from '../job-commands.js'
 
 /** One webhook's finished attempts and its cursor (`seen`): the history position up to which events were attempted. */
@@ -23,7 +25,7 @@ export type DeliveryReportsOptions = {
 export type DeliveryReportsDependencies = {
   readonly gateway: Pick<GatewayView, 'submit'>
   readonly clock: { after(delayMs: number, callback: () => void): () => void }
-  readonly log: { warn(fields: object, message: string): void }
+  readonly log: Pick<Log, 'warn'>
   /** Called once the reports are applied locally. */
   readonly onRecorded: (reports: readonly Report[]) => void
   /** Called when the state machine permanently refuses a report. */

@@ -1,5 +1,6 @@
 // Restricts webhook targets to prevent server-side request forgery. Loopback and private addresses are allowed, since
 // most receivers are there.
+
 import {
   type Address,
   type Cidr,
@@ -9,6 +10,7 @@ import {
   parseCidr,
   rangeContains,
 } from '../../ledger/index.js'
+import { isFailure } from '../../lib/index.js'
 
 /** Refused unless explicitly allowed: link-local, cloud metadata, unspecified, multicast and broadcast addresses. */
 const REFUSED = [
@@ -100,6 +102,6 @@ function containsCidr(outer: Cidr, inner: Cidr): boolean {
 function parseRange(text: string): Cidr {
   const hostPrefixLength = text.includes(':') ? '128' : '32'
   const cidr = parseCidr(text.includes('/') ? text : `${text}/${hostPrefixLength}`)
-  if ('reason' in cidr) throw new Error(`${text} is not an address range: ${cidr.reason}`)
+  if (isFailure(cidr)) throw new Error(`${text} is not an address range: ${cidr.reason}`)
   return cidr
 }

@@ -2,6 +2,7 @@
 // it.
 // First attempts go out in order, and failures are retried. If the leader dies before recording a response, the next
 // leader resends the event with the same delivery id.
+
 import { setMaxListeners } from 'node:events'
 import type { GatewayView } from '../../gateway/index.js'
 import type {
@@ -11,6 +12,7 @@ import type {
   HistoryPosition,
   ReportedAttempt,
 } from '../../ledger/index.js'
+import type { Log } from '../../lib/index.js'
 import { runLoggingErrors } from '../job-commands.js'
 import { LeaderGracePeriod } from '../leader-grace-period.js'
 import { RepeatingTask } from '../repeating-task.js'
@@ -72,7 +74,7 @@ export type WebhookJobDependencies = Pick<WebhookSenderDependencies, 'openSecret
     monotonicMs(): number
     after(delayMs: number, callback: () => void): () => void
   }
-  readonly log: { warn(fields: object, message: string): void }
+  readonly log: Pick<Log, 'warn'>
   readonly metrics: { ended(result: 'delivered' | 'failed', seconds: number): void }
 }
 

@@ -1,25 +1,23 @@
-// Decides whether a request is allowed. Before rejecting a token on possibly stale state, this node catches up with the
-// leader. Permissions are checked again when the request reads the state or its command is applied.
-import { type AuthenticationFailure, authenticate, permits } from '../../auth/index.js'
-import { GatewayError } from '../../gateway/index.js'
+// Decides whether a request is allowed. Permissions are checked again when
+// the request reads the state or its command is applied.
+
 import type { Permission as LedgerPermission } from '../../ledger/index.js'
-import { ApiError } from '../answer/api-error.js'
+import { type Caller, callerOfToken, GatewayError, ServiceRefused } from '../../service/index.js'
 import type { Call } from '../call.js'
 import type { Route } from '../route.js'
-import { type Caller, requireStillAuthorized, stronger } from './caller.js'
 import { clientAddressOf } from './client-address.js'
 import { refuseCrossSite } from './cross-site.js'
 import { requireKnownHost } from './known-host.js'
 import { isLoopback } from './loopback.js'
 import { renewSession, sessionTokenOf } from './session-cookie.js'
-import { tokenError, unauthorized } from './token-errors.js'
+import { unauthorized } from './token-errors.js'
 
 /** How long a route that concerns only this node waits for the leader when verifying the caller. */
 const LOCAL_ROUTE_VERIFY_MS = 500
 const BEARER = /^bearer(?: +(.*))?$/i
 const BEARER_OR_TOKEN = /^(?:bearer|token)(?: +(.*))?$/i
 
-/** @returns null if there is nothing to await @throws (or rejects with) ApiError 401, 403; Refused; GatewayError */
+/** @returns null if there is nothing to await @throws (or rejects with) ApiError 401, 403; Refused; ServiceRefused; GatewayError */
 export function authorize(call: Call, route: Route): Promise<void> | null {
   const bearer = bearerOf(call)
   // Without a bearer token, a write or a WebSocket upgrade could come from another site's page (CSRF).
@@ -38,9 +36,7 @@ export async function requirePermission(call: Call, permission: LedgerPermission
   const { caller, endpoint } = call
   if (endpoint === null || !needsToken(call, endpoint.route)) return
   if (caller === null) throw unauthorized(permission)
-  call.permission = stronger(call.permission, permission)
-  // The role may be stale. `awaitLinearizableRead` catches up with the leader, and throws if the permission is still missing.
-  if (!permits(caller.user.role, permission)) await call.awaitLinearizableRead()
+  await call.access.require(permission)
 }
 
 /** @throws as `authorize` */
@@ -59,9 +55,9 @@ export async function sessionCaller(call: Call): Promise<Caller | null> {
   const token = sessionTokenOf(call)
   if (token === null) return null
   try {
-    return await callerOf(call, token)
+    return await callerOfToken(call.access, token)
   } catch (error) {
-    if (error instanceof ApiError) return null
+    if (error instanceof ServiceRefused) return null
     throw error
   }
 }
@@ -94,35 +90,9 @@ async function authorizeToken(
   permission: LedgerPermission,
   token: string,
 ): Promise<void> {
-  call.caller = await callerOf(call, token)
+  call.access.caller = await callerOfToken(call.access, token)
   await requirePermission(call, permission)
   if (route.direct) await verifyOnLocalRoute(call, route)
-}
-
-async function callerOf(call: Call, token: string): Promise<Caller> {
-  const { app } = call
-  const bearer = { text: token, clientAddress: clientAddressOf(call) }
-  let result = await authenticate(bearer, app.authContext, app.nowMs())
-  if ('code' in result && mayBeStale(result)) {
-    await call.awaitLinearizableRead()
-    result = await authenticate(bearer, app.authContext, app.nowMs())
-  }
-  if (!('code' in result)) return result
-  app.log.debug({ requestId: call.requestId, failure: result }, 'token refused')
-  throw tokenError(result)
-}
-
-/** Whether newer state could change the result. */
-function mayBeStale(failure: AuthenticationFailure): boolean {
-  switch (failure.code) {
-    case 'token-revoked':
-    case 'user-inactive':
-      return true
-    case 'token-invalid':
-      return failure.reason === 'unknown-key' || failure.reason === 'unknown-token'
-    default:
-      return false
-  }
 }
 
 /**
@@ -130,13 +100,16 @@ function mayBeStale(failure: AuthenticationFailure): boolean {
  * the leader now. GET requests, such as status, still work without a leader.
  */
 async function verifyOnLocalRoute(call: Call, route: Route): Promise<void> {
-  if (route.method !== 'GET') return call.awaitLinearizableRead()
+  if (route.method !== 'GET') {
+    await call.awaitLinearizableRead()
+    return
+  }
   const { app } = call
   if (app.raft.status().leaderId === 0) return
   try {
     await call.awaitLinearizableRead(Math.min(call.timeoutMs, LOCAL_ROUTE_VERIFY_MS))
   } catch (error) {
     if (!(error instanceof GatewayError)) throw error
-    requireStillAuthorized(call)
+    call.access.requireStillAuthorized()
   }
 }

@@ -30,7 +30,7 @@ export function requireKnownHost({ request, app }: Call): void {
 
 /** An upgrade must not lock out the programs of a cluster that never had to list its names. Warns once. */
 function admitsAnyName(app: App, name: string): boolean {
-  if (app.options.listsHostNames || !predatesHostCheck(app.store.reads)) return false
+  if (app.options.listsHostNames || !predatesHostCheck(app.service.nodeView.reads)) return false
   if (!app.hasWarnedOfHostName)
     app.log.warn(
       { host: name.slice(0, NAME_CHARS_MAX) },

@@ -1,7 +1,8 @@
 // Tells clusters that were founded before host names were checked from newer ones. No release recorded that, so it is
 // read from facts of the replicated state that pruning, snapshots and restores keep.
+
 import { DEFAULT_VRF_ID } from '../../ledger/index.js'
-import type { Reads } from '../../store/index.js'
+import type { Reads } from '../../service/index.js'
 
 /** Only the empty entry of each elected leader precedes the founding, which is normally revision 2. */
 const FOUNDING_REVISION_MAX = 4

@@ -1,9 +1,7 @@
 // Sessions of the web console: an access token in an HttpOnly cookie, renewed while in use.
-import type { IssuedToken } from '../../auth/index.js'
-import { ApiError } from '../answer/api-error.js'
+import { type IssuedToken, issueToken, ServiceRefused } from '../../service/index.js'
 import { usesHttps } from '../answer/public-url.js'
 import type { Call } from '../call.js'
-import { issueToken } from './sign-in.js'
 
 /** @returns the token in the session cookie, or null if there is none */
 export function sessionTokenOf(call: Call): string | null {
@@ -38,16 +36,16 @@ export async function renewSession(call: Call): Promise<void> {
   if (caller === null || caller.expiresMs === null || call.upgrade !== null) return
   if (call.header(BACKGROUND_HEADER) !== undefined) return
   const remainingSeconds = (caller.expiresMs - app.nowMs()) / 1000
-  if (remainingSeconds > app.options.accessTtlSeconds / 2) return
+  if (remainingSeconds > app.service.options.accessTtlSeconds / 2) return
   try {
-    call.addHeaders(...sessionHeaders(call, await issueToken(call, caller.user)))
+    call.addHeaders(...sessionHeaders(call, await issueToken(call.access, caller.user)))
   } catch (error) {
     // If no new token can be issued, carry on: the old one is still valid.
-    if (!(error instanceof ApiError)) throw error
+    if (!(error instanceof ServiceRefused)) throw error
   }
 }
 
 /** Named after the cluster, as browsers send cookies to every port of a host. */
 function cookieName({ app }: Call): string {
-  return `ipam_${app.authContext.state.clusterUuid.slice(0, 8)}`
+  return `ipam_${app.service.identities.clusterUuid.slice(0, 8)}`
 }

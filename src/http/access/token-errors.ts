@@ -1,10 +1,10 @@
 // Error responses for missing and invalid tokens (RFC 6750, 3).
-import type { AuthenticationFailure } from '../../auth/index.js'
+import type { TokenFault } from '../../service/index.js'
 import { ApiError } from '../answer/api-error.js'
 import type { Permission } from '../route.js'
 
 export const tokenErrors: {
-  readonly [Code in AuthenticationFailure['code']]: {
+  readonly [Code in TokenFault]: {
     readonly english: string
     readonly chinese: string
   }
@@ -30,7 +30,7 @@ export const tokenErrors: {
 }
 
 /** The detailed reason is only logged, not sent to the client. */
-export function tokenError({ code }: AuthenticationFailure): ApiError {
+export function tokenError(code: TokenFault): ApiError {
   return new ApiError(code === 'address-not-allowed' ? 403 : 401, code, tokenErrors[code].english)
 }
 

@@ -1,29 +1,25 @@
 // Turns every thrown error into a response: commands refused by the ledger (the replicated state machine), cluster
 // failures, client errors and bugs.
-import { TooBusyError } from '../../auth/index.js'
-import { GatewayError } from '../../gateway/index.js'
+
 import { DamagedHistoryError, type Refusal } from '../../ledger/index.js'
-import { FinderBusyError, FinderFailedError, ScanError } from '../../store/index.js'
+import {
+  FinderBusyError,
+  FinderFailedError,
+  GatewayError,
+  Refused,
+  ScanError,
+  ServiceRefused,
+  TooBusyError,
+} from '../../service/index.js'
 import { wwwAuthenticateHeader } from '../access/token-errors.js'
 import type { Call } from '../call.js'
 import { refusalFields, refusalMessage, refusalStatus } from '../refusals/refusals.js'
+import { serviceError } from '../refusals/service-refusals.js'
 import { ClientGone } from '../request/body.js'
 import type { Surface } from '../surface.js'
 import { ApiError, HISTORY_DAMAGED_MESSAGE } from './api-error.js'
 import { gatewayErrors } from './gateway-errors.js'
-import { send } from './send.js'
-
-/** The ledger refused a command. */
-export class Refused extends Error {
-  override readonly name = 'Refused'
-  constructor(
-    readonly refusal: Refusal,
-    /** Extra headers, as a flat name/value list. */
-    readonly headers: readonly string[] = [],
-  ) {
-    super(refusal.code)
-  }
-}
+import { replayHeaders, send } from './send.js'
 
 /** Sends the error as the response. Never throws, as nobody is left to catch it. */
 export function sendFailure(call: Call, error: unknown): void {
@@ -90,6 +86,7 @@ const SEARCH_RETRY_SECONDS = 2
 function toApiError(call: Call, error: unknown): ApiError {
   if (error instanceof ApiError) return error
   if (error instanceof Refused) return refusalError(call, error)
+  if (error instanceof ServiceRefused) return serviceError(error.refusal)
   if (error instanceof GatewayError) {
     const { status, retryAfterSeconds } = gatewayErrors[error.code]
     return new ApiError(status, error.code, gatewayMessage(error), { outcome: error.outcome }, [
@@ -147,7 +144,7 @@ const retryableCodes: ReadonlySet<Refusal['code']> = new Set([
   'too-many-revocations',
 ])
 
-function refusalError(call: Call, { refusal, headers }: Refused): ApiError {
+function refusalError(call: Call, { refusal, replayedFrom }: Refused): ApiError {
   const { surface } = call
   const idFormat =
     typeof surface.idFormat === 'function' ? surface.idFormat(call) : surface.idFormat
@@ -157,7 +154,7 @@ function refusalError(call: Call, { refusal, headers }: Refused): ApiError {
     refusal.code,
     refusalMessage(refusal, idFormat),
     refusalFields(refusal, idFormat),
-    [...headers, ...retry],
+    [...replayHeaders(replayedFrom), ...retry],
     refusal.code === 'invalid' ? refusal.reason : null,
   )
 }

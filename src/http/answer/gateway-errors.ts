@@ -1,6 +1,6 @@
 // Responses for when the cluster could not complete a request. All are retryable and carry Retry-After. `chinese` is
 // the message for Chinese-language clients; the English one comes with the error.
-import type { GatewayError } from '../../gateway/index.js'
+import type { GatewayError } from '../../service/index.js'
 
 const AFTER_UPGRADE = 'try again when every node has been upgraded'
 

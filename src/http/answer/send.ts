@@ -44,7 +44,7 @@ export function commonHeaders(
   fixedHeaders = call.app.fixedHeaders,
   cacheControl: string | null = 'no-cache',
 ): string[] {
-  const { app } = call
+  const { app, view } = call
   const headers = fixedHeaders.slice()
   headers.push(
     'X-Request-Id',
@@ -53,7 +53,7 @@ export function commonHeaders(
     app.leaderHeaderValue,
     'IPAM-Revision',
     // -1 means that the route set no revision.
-    String(call.revision < 0 ? app.store.appliedIndex() : call.revision),
+    String(call.access.revision < 0 ? view.appliedIndex() : call.access.revision),
   )
   if (cacheControl !== null) headers.push('Cache-Control', cacheControl)
   if (call.surface.localizesMessages)
@@ -77,4 +77,9 @@ export function recordResponseMetrics(call: Call, status: number): void {
       status,
       elapsedMs,
     )
+}
+
+/** @param replayedFrom the revision of the first request with this Idempotency-Key; null if this is the first */
+export function replayHeaders(replayedFrom: number | null): string[] {
+  return replayedFrom === null ? [] : ['IPAM-Original-Revision', String(replayedFrom)]
 }

@@ -1,5 +1,7 @@
 // Builds state machine commands from address pool requests, for /api/v1/ip-pools and for transactions.
+
 import { type Command, type Family, type PlacementStrategy, parseCidr } from '../../ledger/index.js'
+import { isFailure } from '../../lib/index.js'
 import { ApiError, invalidValueError, quoted } from '../answer/api-error.js'
 import { ttlMs } from '../answer/timestamps.js'
 
@@ -27,7 +29,7 @@ export function createPoolCommand<CidrOrStep>(body: NewPool, cidr: CidrOrStep) {
  */
 export function checkedCidr(cidr: string, poolType: string | undefined, prefix: string): string {
   const parsed = parseCidr(cidr)
-  if ('reason' in parsed)
+  if (isFailure(parsed))
     throw new ApiError(
       400,
       'invalid',

@@ -1,9 +1,9 @@
-// Submits a command to the ledger (the replicated state machine) and waits for its outcome. Every write goes through
-// here.
+// Submits a command for a request, with its Idempotency-Key and If-Match. Every write over HTTP goes through here.
+
 import type { Allocation, Command, Network, Outcome, Result, Vrf } from '../../ledger/index.js'
-import { idempotencyScope, originOf, principalOf } from '../access/caller.js'
+import { expectResult, replayedFrom, resultOf } from '../../service/index.js'
 import { ApiError } from '../answer/api-error.js'
-import { Refused } from '../answer/fail.js'
+import { replayHeaders } from '../answer/send.js'
 import type { Call } from '../call.js'
 import { idempotencyOf, ifMatchTags, revisionsOf } from '../request/request-headers.js'
 
@@ -42,8 +42,8 @@ export async function submit(
  * @returns null if there is no key, or it is new @throws ApiError 400
  */
 export function storedOutcome(call: Call, body: unknown, part: number): Outcome | null {
-  const key = idempotencyOf(call, `${idempotencyScope(call)}${scopeSuffixOf(part)}`, body)
-  return key && call.app.store.reads.storedOutcome(key.scopeHash)
+  const key = idempotencyOf(call, `${call.access.idempotencyScope}${scopeSuffixOf(part)}`, body)
+  return key && call.access.storedOutcome(key)
 }
 
 function scopeSuffixOf(part: number): string {
@@ -56,12 +56,8 @@ function submitOnce(
   body: unknown,
   scopeSuffix: string,
 ): Promise<Outcome> {
-  return call.app.gateway.submit(command, {
-    origin: originOf(call),
-    principal: principalOf(call),
-    idempotency: idempotencyOf(call, `${idempotencyScope(call)}${scopeSuffix}`, body),
-    timeoutMs: call.timeoutMs,
-  })
+  const scope = `${call.access.idempotencyScope}${scopeSuffix}`
+  return call.access.submit(command, idempotencyOf(call, scope, body))
 }
 
 /**
@@ -87,44 +83,10 @@ function alternativeRevision(call: Call, command: Command, outcome: Outcome): nu
   return revisionsOf(ifMatchTags(call) ?? []).includes(actual) ? actual : null
 }
 
-/**
- * Submits a command on the server's own behalf, with no permission check or idempotency key.
- * @param actor the name recorded in history; default: the caller
- */
-export async function submitInternal(
-  call: Call,
-  command: Command,
-  actor?: string,
-): Promise<CommandResult> {
-  const outcome = await call.app.gateway.submit(command, {
-    origin: originOf(call, actor),
-    principal: null,
-    idempotency: null,
-    timeoutMs: call.timeoutMs,
-  })
-  return resultOrThrow(call, outcome)
-}
-
 /** @throws Refused */
 export function resultOrThrow(call: Call, outcome: Outcome): CommandResult {
-  call.revision = outcome.revision
-  const headers =
-    outcome.originalRevision === outcome.revision
-      ? []
-      : ['IPAM-Original-Revision', String(outcome.originalRevision)]
-  if (!outcome.ok) throw new Refused(outcome.refusal, headers)
-  return { result: outcome.result, headers }
-}
-
-export type ResultOf<Type extends Result['type']> = Extract<Result, { readonly type: Type }>
-
-/** @throws Error when the result is of another type, which is a bug */
-export function expectResult<Type extends Result['type']>(
-  result: Result,
-  type: Type,
-): ResultOf<Type> {
-  if (result.type === type) return result as ResultOf<Type>
-  throw new Error(`The ledger returned ${result.type} where ${type} was expected.`)
+  call.access.revision = outcome.revision
+  return { result: resultOf(outcome), headers: replayHeaders(replayedFrom(outcome)) }
 }
 
 export function expectAllocation(result: Result): Allocation {

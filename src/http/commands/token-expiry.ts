@@ -8,6 +8,6 @@ const ABSOLUTE_EXPIRY_VERSION = 7
 export function tokenExpiry(app: App, expiresMs: number | null) {
   if (expiresMs === null) return { ttlMs: null }
   const ttlMs = Math.ceil(expiresMs - app.nowMs())
-  const version = app.store.reads.cluster()?.commandVersion ?? 1
+  const version = app.service.nodeView.reads.cluster()?.commandVersion ?? 1
   return version < ABSOLUTE_EXPIRY_VERSION ? { ttlMs } : { ttlMs, expiresMs }
 }

@@ -1,7 +1,8 @@
 // Who may see the values in history: those who may read the thing on its own routes. It is decided when history is read,
 // so it also holds for what older releases wrote. A new kind of entity does not compile until it is listed here.
-import { permits } from '../../auth/index.js'
+
 import type { Change, EntityKind, User } from '../../ledger/index.js'
+import { permits } from '../../service/index.js'
 
 type Readers = 'everyone' | 'owner' | 'owner-and-admins' | 'admins'
 

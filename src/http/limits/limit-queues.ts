@@ -1,6 +1,6 @@
 // Makes a request that exceeds its rate limit wait for the next time window, if that window has room for it.
 // Requests with the same key count together, and each window allows `points` requests.
-import type { HttpClock } from '../ports.js'
+import type { ServiceClock } from '../../service/index.js'
 import type { LimitStatus, WindowCounters } from './windows.js'
 
 /** Timers may fire up to this much before the window ends. */
@@ -38,7 +38,7 @@ export class LimitQueues {
   constructor(
     readonly windows: WindowCounters,
     readonly room: QueuedRequestCap,
-    readonly clock: Pick<HttpClock, 'monotonicMs' | 'after'>,
+    readonly clock: Pick<ServiceClock, 'monotonicMs' | 'after'>,
   ) {}
 
   /**

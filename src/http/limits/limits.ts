@@ -1,8 +1,9 @@
 // Builds each route's rate limits from the rules of its surface (the API that it belongs to). A `RateLimitGate` applies
 // all the limits of one route.
+
 import type { Counter } from 'prom-client'
+import type { ServiceClock } from '../../service/index.js'
 import type { LimitOptions } from '../options.js'
-import type { HttpClock } from '../ports.js'
 import type { Route } from '../route.js'
 import type { Surface } from '../surface.js'
 import { type ActiveRateLimit, RateLimitGate } from './gate.js'
@@ -18,7 +19,7 @@ export class Limits {
   constructor(
     readonly options: LimitOptions,
     /** `limited` is the metric that counts refused requests. */
-    readonly dependencies: { readonly clock: HttpClock; readonly limited: Counter<'rule'> },
+    readonly dependencies: { readonly clock: ServiceClock; readonly limited: Counter<'rule'> },
   ) {
     this.#waitingRoom = new QueuedRequestCap(options.waitersMax)
   }

@@ -1,7 +1,7 @@
 // Declarative rate limit rules; each API has a table of them.
 
+import { rateLimitAddress } from '../../service/index.js'
 import { clientAddressOf } from '../access/client-address.js'
-import { rateLimitAddress } from '../access/rate-limit-address.js'
 import type { ErrorFields } from '../answer/api-error.js'
 import type { Call } from '../call.js'
 import type { Route } from '../route.js'

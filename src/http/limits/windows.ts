@@ -1,7 +1,8 @@
 // Fixed-window request counters per key. Beyond `keysMax`, the least recently used keys are evicted.
+
 import type { RateLimiterRes } from 'rate-limiter-flexible'
 import RateLimiterMemory from 'rate-limiter-flexible/lib/RateLimiterMemory.js'
-import type { HttpClock } from '../ports.js'
+import type { ServiceClock } from '../../service/index.js'
 import type { Allowance } from './rule.js'
 
 export type LimitStatus = {
@@ -22,7 +23,7 @@ export class WindowCounters {
     readonly allowance: Allowance,
     /** Maximum keys tracked. An evicted key starts again at 0. */
     readonly keysMax: number,
-    readonly clock: Pick<HttpClock, 'monotonicMs'>,
+    readonly clock: Pick<ServiceClock, 'monotonicMs'>,
   ) {
     const { points, windowMs } = allowance
     this.#limiter = new RateLimiterMemory({ points, duration: windowMs / 1000 })

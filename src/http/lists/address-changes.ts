@@ -16,9 +16,9 @@ export const addressChangeFilter = {
  * @throws ApiError 404
  */
 export function vrfHistoryFilter(
-  { app }: Call,
+  { view }: Call,
   name: string | undefined,
 ): { readonly vrfId?: number } {
   if (name === undefined) return {}
-  return { vrfId: (app.store.reads.vrfNamed(name) ?? notFound('VRF', name)).id }
+  return { vrfId: (view.reads.vrfNamed(name) ?? notFound('VRF', name)).id }
 }

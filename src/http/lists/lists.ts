@@ -1,6 +1,7 @@
 // Sends lists as JSON arrays. Without `limit` the whole list is sent; with it, one page and a link to the next.
+
 import { Type } from '@sinclair/typebox'
-import type { CountedSlice } from '../../store/index.js'
+import type { CountedSlice } from '../../service/index.js'
 import { ApiError, invalidValueError } from '../answer/api-error.js'
 import { writeWithBackpressure } from '../answer/backpressure.js'
 import { commonHeaders, recordResponseMetrics } from '../answer/send.js'

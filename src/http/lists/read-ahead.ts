@@ -1,11 +1,11 @@
 // Finishes reading a list even if the client is slow, spilling the rest to a temporary file. Otherwise the scan's
 // transaction would stay open, and keep the database's write-ahead log from being reset.
+
 import { randomUUID } from 'node:crypto'
 import { type FileHandle, open, unlink } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type Deferred, deferred } from '../../lib/index.js'
-import { assertDiskSpace, systemDiskSpace } from '../../store/index.js'
-import type { HttpClock } from '../ports.js'
+import { assertDiskSpace, type ServiceClock, systemDiskSpace } from '../../service/index.js'
 
 type Chunk = string | Uint8Array
 type Chunks = AsyncIterable<Chunk>
@@ -24,7 +24,7 @@ const DISK_CHECK_BYTES = 64 << 20
 export async function* readAhead(
   chunks: Chunks,
   options: ReadAheadOptions,
-  clock: HttpClock,
+  clock: ServiceClock,
 ): AsyncGenerator<Chunk, void, void> {
   const buffer = new ReadAhead(options)
   const cancel = clock.after(options.aheadAfterMs, () => buffer.spillToFile())

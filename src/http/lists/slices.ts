@@ -1,7 +1,7 @@
 // Iterates over large in-memory collections in time slices, so that other requests are served in between.
 
 import type { Network, Vrf } from '../../ledger/index.js'
-import type { Reads } from '../../store/index.js'
+import type { Reads } from '../../service/index.js'
 import type { Call } from '../call.js'
 import { ClientGone } from '../request/body.js'
 

@@ -42,10 +42,15 @@ export class StablePagination {
     const nowMs = call.app.clock.monotonicMs()
     const previous = page === 1 ? undefined : this.#sentPages.get(keyOf(call, query, page - 1))
     const mayHaveShifted =
-      previous !== undefined && previous.untilMs > nowMs && previous.revision !== call.revision
+      previous !== undefined &&
+      previous.untilMs > nowMs &&
+      previous.revision !== call.access.revision
     const next = mayHaveShifted
       ? await continueAfter(previous, answer.body, { query, page, handle })
-      : { body: answer.body, sent: { text: answer.body, end: null, revision: call.revision } }
+      : {
+          body: answer.body,
+          sent: { text: answer.body, end: null, revision: call.access.revision },
+        }
     this.#remember(keyOf(call, query, page), { ...next.sent, untilMs: nowMs + CACHE_TTL_MS })
     return { ...answer, body: next.body }
   }

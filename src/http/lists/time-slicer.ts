@@ -1,6 +1,7 @@
 // Splits long work on the main thread into time slices, so that other requests are served in between.
+
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import type { HttpClock } from '../ports.js'
+import type { ServiceClock } from '../../service/index.js'
 
 const TIME_SLICE_MS = 3
 
@@ -8,7 +9,7 @@ export class TimeSlicer {
   #sliceStartMs: number
 
   constructor(
-    readonly clock: HttpClock,
+    readonly clock: ServiceClock,
     readonly signal: AbortSignal,
   ) {
     this.#sliceStartMs = clock.monotonicMs()

@@ -45,7 +45,7 @@ const readyz = defineRoute({
       why === null ? `[+]${name} ok` : `[-]${name} failed: ${why}`,
     )
     // The node stays ready: the cause is likely to hit all nodes alike, and allocation needs no search index.
-    const finderFailure = call.app.store.finderFailure()
+    const finderFailure = call.view.finderFailure()
     if (finderFailure !== null) lines.push(`[!]search failed: ${finderFailure}`)
     lines.push(failed === undefined ? 'ready' : `not ready: ${failed.name}: ${failed.why}`)
     const headers = failed === undefined ? undefined : ['Retry-After', '1']

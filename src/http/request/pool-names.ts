@@ -1,6 +1,7 @@
 // Pool names in URL paths are percent-encoded and may contain any character.
+
 import type { PoolKind } from '../../ledger/index.js'
-import { Refused } from '../answer/fail.js'
+import { Refused } from '../../service/index.js'
 import { NAME_CHARS_MAX } from '../answer/schema-parts.js'
 import type { Call } from '../call.js'
 

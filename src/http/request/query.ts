@@ -1,7 +1,8 @@
 // Parses query strings by schema. Repeated and unknown parameters are rejected, so that a mistyped filter is not
 // silently ignored.
+
 import { type TObject, type TSchema, Type } from '@sinclair/typebox'
-import type { ReadContext, ReadLevel } from '../../gateway/index.js'
+import type { Consistency } from '../../service/index.js'
 import { ApiError, invalidValueError, quoted } from '../answer/api-error.js'
 import { type Check, compileCheck, ERROR_CLAUSE } from './validation.js'
 
@@ -55,7 +56,7 @@ function parseValue(name: string, text: string, schema: TSchema): string | numbe
   return enumValues.find(value => value.toLowerCase() === text.trim().toLowerCase()) ?? text
 }
 
-const levels: readonly ReadLevel[] = ['linearizable', 'weak', 'none']
+const levels: readonly Consistency['level'][] = ['linearizable', 'weak', 'none']
 
 /** The read consistency parameters, accepted by every route that reads the replicated state. */
 export const consistencyParameters = {
@@ -86,8 +87,8 @@ export const consistencyParameters = {
 const unitMs: { readonly [unit: string]: number } = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 }
 
 /** @throws ApiError 400 when freshness is given without level=none. */
-export function readContextOf(query: Query, timeoutMs: number): ReadContext {
-  const level = (query.level ?? 'linearizable') as ReadLevel
+export function consistencyOf(query: Query): Consistency {
+  const level = (query.level ?? 'linearizable') as Consistency['level']
   const freshness = query.freshness as string | undefined
   if (freshness !== undefined && level !== 'none')
     throw invalidValueError('freshness', freshness, 'it can only be used with level=none')
@@ -95,7 +96,6 @@ export function readContextOf(query: Query, timeoutMs: number): ReadContext {
     level,
     freshnessMs: freshness === undefined ? null : durationMs(freshness),
     minRevision: (query.min_revision ?? 0) as number,
-    timeoutMs,
   }
 }
 

@@ -26,10 +26,10 @@ export function requestIdOf(header: string | string[] | undefined): string {
 export function applyRequestTimeout(call: Call): void {
   const { request, app } = call
   const timeoutMs = timeoutMsOf(request.headers['request-timeout'])
-  if (timeoutMs !== null) call.timeoutMs = timeoutMs
+  if (timeoutMs !== null) call.access.timeoutMs = timeoutMs
   if (request.heldSinceMs === null) return
   const waitedMs = app.clock.monotonicMs() - request.heldSinceMs
-  call.timeoutMs = Math.max(0, call.timeoutMs - waitedMs)
+  call.access.timeoutMs = Math.max(0, call.timeoutMs - waitedMs)
 }
 
 /** Parses seconds, fractions allowed. @returns null if the header is absent @throws ApiError 400 */

@@ -22,7 +22,6 @@ export function resourceFromGetRoute(getRoute: Route | undefined): Shown | null 
   return {
     schema,
     read: async call => {
-      call.readContext = { ...call.readContext, timeoutMs: call.timeoutMs }
       const answer = await getRoute.handle(call, { query: {}, body: undefined })
       return answer?.body ? JSON.parse(answer.body) : {}
     },

@@ -1,6 +1,6 @@
 // Feeds the change stream. Caches the newest changes (the "tail"), rendered once for all watchers; older ones are read
 // from the store, a page at a time. A position is a revision plus `n`, the change's index within that revision.
-import type { ChangePosition, ChangeRow, StoreView } from '../../store/index.js'
+import type { ChangePosition, ChangeRow, Service } from '../../service/index.js'
 import { isAfter, WHOLE_REVISION } from './position.js'
 
 /** Cache size. Watchers that are further behind read from the store. */
@@ -31,12 +31,12 @@ export class ChangeFeed {
   readonly #unsubscribe: () => void
 
   constructor(
-    readonly store: StoreView,
+    readonly service: Service,
     readonly render: RenderChange,
     /** Throws if the history after that position has been pruned. */
     readonly requireRetained: (position: ChangePosition) => void,
   ) {
-    this.#unsubscribe = store.onApplied(() => this.#pullSoon())
+    this.#unsubscribe = service.onApplied(() => this.#pullSoon())
   }
 
   close(): void {
@@ -61,12 +61,12 @@ export class ChangeFeed {
   #resetTail(): void {
     this.#tail = []
     // The position after the last change of the newest revision.
-    this.#tailStart = { revision: this.store.appliedIndex(), n: WHOLE_REVISION }
+    this.#tailStart = { revision: this.service.nodeView.appliedIndex(), n: WHOLE_REVISION }
   }
 
   #fromStore(position: ChangePosition): FeedPage {
     this.requireRetained(position)
-    const rows = this.store.reads.changesAfter(position, PAGE_ROWS)
+    const rows = this.service.nodeView.reads.changesAfter(position, PAGE_ROWS)
     return pageOf(
       rows.map(row => this.#rendered(row)),
       position,
@@ -105,7 +105,7 @@ export class ChangeFeed {
   #pull(): void {
     if (this.#watchers.size === 0) return
     const end = this.#tail.at(-1)?.position ?? this.#tailStart
-    const rows = this.store.reads.changesAfter(end, PAGE_ROWS)
+    const rows = this.service.nodeView.reads.changesAfter(end, PAGE_ROWS)
     for (const row of rows) this.#tail.push(this.#rendered(row))
     const surplus = this.#tail.length - TAIL_ROWS_MAX
     if (surplus > 0) {

@@ -1,6 +1,6 @@
 // Sends the change stream as server-sent events (WHATWG HTML, 9.2). An event id is `revision.n`, the n-th change of a
 // revision, so browsers resume automatically.
-import type { ChangePosition } from '../../store/index.js'
+import type { ChangePosition } from '../../service/index.js'
 import { commonHeaders } from '../answer/send.js'
 import type { Call } from '../call.js'
 import type { WatchEvent } from './change-feed.js'

@@ -1,7 +1,7 @@
 // Where a watch (change stream) begins: at a revision, right after an event, or now. A position is a revision plus `n`,
 // the change's index within that revision; -1 means before its first change.
 
-import type { ChangePosition } from '../../store/index.js'
+import type { ChangePosition } from '../../service/index.js'
 import { ApiError, invalidValueError } from '../answer/api-error.js'
 import type { App } from '../app.js'
 
@@ -40,12 +40,12 @@ function positionOf(app: App, { from, after }: WatchStart): ChangePosition {
     return { revision: Number(revision), n: isWhole ? WHOLE_REVISION : Number(n) }
   }
   if (from !== undefined) return { revision: from, n: -1 }
-  return { revision: app.store.appliedIndex(), n: WHOLE_REVISION }
+  return { revision: app.service.nodeView.appliedIndex(), n: WHOLE_REVISION }
 }
 
 /** @throws ApiError 410 if changes after the position have been pruned */
 export function requireHistoryRetained(app: App, position: ChangePosition): void {
-  const oldest = app.store.reads.oldestRevision()
+  const oldest = app.service.nodeView.reads.oldestRevision()
   const firstWanted = position.n === WHOLE_REVISION ? position.revision + 1 : position.revision
   if (firstWanted >= oldest) return
   throw new ApiError(

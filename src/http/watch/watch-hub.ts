@@ -1,7 +1,6 @@
 // Tracks a server's watchers (clients of the change stream): starts them, limits their number, and ends them on
 // shutdown.
-import { GatewayError } from '../../gateway/index.js'
-import type { ChangePosition } from '../../store/index.js'
+import { type ChangePosition, GatewayError } from '../../service/index.js'
 import { ApiError } from '../answer/api-error.js'
 import type { App } from '../app.js'
 import { ChangeFeed, type RenderChange } from './change-feed.js'
@@ -18,7 +17,7 @@ export class WatchHub {
     render: RenderChange,
   ) {
     // `requireHistoryRetained` throws a 410 if the changes after a position have been pruned from history.
-    this.#feed = new ChangeFeed(app.store, render, position =>
+    this.#feed = new ChangeFeed(app.service, render, position =>
       requireHistoryRetained(app, position),
     )
   }

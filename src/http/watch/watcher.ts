@@ -1,6 +1,7 @@
 // One client of the change stream: moves events from the shared feed to its connection, with backpressure.
+
 import { DamagedHistoryError } from '../../ledger/index.js'
-import type { ChangePosition } from '../../store/index.js'
+import type { ChangePosition } from '../../service/index.js'
 import { ApiError, HISTORY_DAMAGED_MESSAGE } from '../answer/api-error.js'
 import type { App } from '../app.js'
 import type { ChangeFeed, WatchEvent } from './change-feed.js'

@@ -1,9 +1,10 @@
 // Sends the change stream over WebSocket: the same JSON as the server-sent events, one message per change. Client
 // messages are ignored.
+
 import { type WebSocket, WebSocketServer } from 'ws'
+import type { ServiceClock } from '../../service/index.js'
 import { recordResponseMetrics } from '../answer/send.js'
 import type { Call, Upgrade } from '../call.js'
-import type { HttpClock } from '../ports.js'
 import { WATCH_CLOSE_GRACE_MS } from './event-stream.js'
 import type { WatchSink } from './watcher.js'
 
@@ -60,7 +61,7 @@ const closeCodes = {
   'signed-out': SIGNED_OUT,
 } as const
 
-function openSink(socket: WebSocket, clock: HttpClock): WatchSink {
+function openSink(socket: WebSocket, clock: ServiceClock): WatchSink {
   let gotPong = true
   socket.on('pong', () => {
     gotPong = true

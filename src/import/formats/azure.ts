@@ -1,5 +1,7 @@
 // Reads the JSON output of `az network vnet list`, `vnet show` and `vnet subnet list`, or of Azure's REST API.
+
 import { networkRange, parseCidr } from '../../ledger/index.js'
+import { isFailure } from '../../lib/index.js'
 import type { NetworkItem, RowEmitter } from '../rows.js'
 import type { TextFormat } from './format.js'
 import { json } from './json.js'
@@ -70,7 +72,7 @@ function anyOverlap(prefixes: readonly (readonly string[])[]): boolean {
   const ranges = prefixes
     .flat()
     .map(text => parseCidr(text))
-    .flatMap(cidr => ('reason' in cidr ? [] : [{ family: cidr.family, ...networkRange(cidr) }]))
+    .flatMap(cidr => (isFailure(cidr) ? [] : [{ family: cidr.family, ...networkRange(cidr) }]))
     .sort((one, other) => one.family - other.family || Number(one.first - other.first))
   return ranges.some(({ family, last }, index) => {
     const next = ranges[index + 1]

@@ -1,4 +1,5 @@
 // A DHCP scope: a network with its dynamic ranges, exclusions and reservations.
+
 import {
   type Family,
   formatAddress,
@@ -7,6 +8,7 @@ import {
   parseCidr,
   usableRange,
 } from '../../ledger/index.js'
+import { isFailure } from '../../lib/index.js'
 import { readAddress } from '../address-cell.js'
 import { cidrOf } from '../cidr-cell.js'
 import { excerptOf } from '../fitting.js'
@@ -83,7 +85,7 @@ export function addReservation({ row, ip, ...facts }: Reservation, rows: RowEmit
  */
 export function endsOfPool(row: number, pool: string, subnet: string): RawRange {
   const [cidr, subnetCidr] = [parseCidr(pool.replaceAll(' ', '')), parseCidr(subnet)]
-  if (!pool.includes('/') || 'reason' in cidr || 'reason' in subnetCidr) {
+  if (!pool.includes('/') || isFailure(cidr) || isFailure(subnetCidr)) {
     const [first = '', last = first] = pool.split('-').map(end => end.trim())
     return { row, first, last }
   }

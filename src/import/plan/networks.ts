@@ -1,4 +1,5 @@
 // Combines a file's new networks with the existing ones, to find the network an address will belong to.
+
 import {
   type Address,
   type AddressRange,
@@ -11,6 +12,7 @@ import {
   networkRange,
   parseCidr,
 } from '../../ledger/index.js'
+import { isFailure } from '../../lib/index.js'
 import { OTHER_ROWS_MAX } from '../limits.js'
 import { tooLarge } from '../refusal.js'
 import { firstAtOrAfter } from '../sorted.js'
@@ -120,6 +122,6 @@ export function mayBeGateway({ family, value }: Address, cidr: Cidr): boolean {
 /** Parses a CIDR that has already been validated. */
 export function cidrFrom(text: string): Cidr {
   const cidr = parseCidr(text)
-  if ('reason' in cidr) throw new Error(`'${text}' was expected to be a CIDR: ${cidr.reason}`)
+  if (isFailure(cidr)) throw new Error(`'${text}' was expected to be a CIDR: ${cidr.reason}`)
   return cidr
 }

@@ -5,30 +5,35 @@ import { addressBits } from './family.js'
 import { type Cidr, hostBits } from './range.js'
 
 /** `reason` is a clause that can be shown to a client, such as 'octet 300 is above 255'. */
-export type CidrError = { readonly reason: string }
+export type CidrError = { readonly ok: false; readonly reason: string }
 
 /**
- * Reads `address/length`; host bits are cleared. The result is an error if `'reason' in result`.
+ * Reads `address/length`; host bits are cleared.
  * The length is decimal without leading zeros, at most 32 or 128; there is no default.
  */
 export function parseCidr(text: string): Cidr | CidrError {
   const slash = text.indexOf('/')
   const addressText = slash < 0 ? text : text.slice(0, slash)
   const address = parseAddress(addressText)
-  if (address === null) return { reason: explainInvalidAddress(addressText) ?? 'not an address' }
-  if (slash < 0) return { reason: 'the prefix length is missing (as in 10.0.0.0/8)' }
+  if (address === null)
+    return { ok: false, reason: explainInvalidAddress(addressText) ?? 'not an address' }
+  if (slash < 0) return { ok: false, reason: 'the prefix length is missing (as in 10.0.0.0/8)' }
   const lengthText = text.slice(slash + 1)
-  if (lengthText === '') return { reason: 'the prefix length after the slash is missing' }
+  if (lengthText === '')
+    return { ok: false, reason: 'the prefix length after the slash is missing' }
   if (!/^\d+$/.test(lengthText)) {
-    return { reason: `prefix length ${quoted(lengthText)} is not a decimal number` }
+    return { ok: false, reason: `prefix length ${quoted(lengthText)} is not a decimal number` }
   }
   if (lengthText.length > 1 && lengthText.startsWith('0')) {
-    return { reason: `prefix length ${quoted(lengthText)} has a leading zero` }
+    return { ok: false, reason: `prefix length ${quoted(lengthText)} has a leading zero` }
   }
   const { family, value } = address
   const prefixLength = Number(lengthText)
   if (prefixLength > addressBits(family)) {
-    return { reason: `prefix length ${quoted(lengthText)} is above ${addressBits(family)}` }
+    return {
+      ok: false,
+      reason: `prefix length ${quoted(lengthText)} is above ${addressBits(family)}`,
+    }
   }
   return { family, first: clearHostBits(value, hostBits(family, prefixLength)), prefixLength }
 }

@@ -9,11 +9,11 @@ export const JSON_DEPTH_MAX = 20
 /** @returns the object, or a clause saying why the text is refused. For duplicate keys, the last one wins. */
 export function readJsonObject(
   text: string,
-): { readonly object: JsonObject } | { readonly reason: string } {
+): { readonly object: JsonObject } | { readonly ok: false; readonly reason: string } {
   const value = parse(text)
-  if (!isObject(value)) return { reason: 'must be a JSON object' }
+  if (!isObject(value)) return { ok: false, reason: 'must be a JSON object' }
   const reason = explainInvalid(value, 1)
-  return reason === null ? { object: value } : { reason }
+  return reason === null ? { object: value } : { ok: false, reason }
 }
 
 /**

@@ -1,5 +1,6 @@
 // Allocates a pool's next block according to its strategy, and releases blocks by exact CIDR.
 
+import { isFailure } from '../../lib/index.js'
 import { parseAddress } from '../address/address-text.js'
 import { parseCidr } from '../address/cidr-text.js'
 import { addressBits } from '../address/family.js'
@@ -46,7 +47,7 @@ export function releaseBlock(context: CommandContext, command: Command<'block.re
   if ('ok' in found) return found
   const { network } = found.node
   const cidr = parseCidr(text)
-  if ('reason' in cidr) return invalid('allocated_cidr', text, cidr.reason)
+  if (isFailure(cidr)) return invalid('allocated_cidr', text, cidr.reason)
   const block = hasHostBits(text, cidr) ? null : blockAt(context, network, cidr)
   if (block === null) return refuse({ code: 'block-not-found', pool, cidr: text })
   const refused = checkRevision(command.ifRevision, block.revision)

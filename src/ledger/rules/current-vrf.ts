@@ -1,5 +1,6 @@
 // Finds the VRF that an ended allocation or reservation belongs to now. What has ended does not move with its network,
 // so its row may name a VRF that the network has left, or a network that a split or merge has replaced.
+import { isFailure } from '../../lib/index.js'
 import { parseCidr } from '../address/cidr-text.js'
 import { addressBits } from '../address/family.js'
 import { type Cidr, networkRange, rangeContains } from '../address/range.js'
@@ -73,7 +74,7 @@ function predecessorsOf(
 function imageContains(network: Image | null, place: FormerPlace): boolean {
   if (network === null) return false
   const cidr = parseCidr(String(network.cidr))
-  return !('reason' in cidr) && containsPlace(cidr, place)
+  return !isFailure(cidr) && containsPlace(cidr, place)
 }
 
 function containsPlace(cidr: Cidr, { family, first }: FormerPlace): boolean {

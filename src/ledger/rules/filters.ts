@@ -1,5 +1,6 @@
 // Saved filters are named searches. At the limit, the user's oldest one is deleted.
 
+import { isFailure } from '../../lib/index.js'
 import type { Command } from '../commands.js'
 import { CRITERIA_BYTES_MAX, SAVED_FILTERS_MAX } from '../personal/commands.js'
 import { SavedFilter } from '../personal/entities.js'
@@ -20,7 +21,7 @@ export function createFilter(context: CommandContext, command: Command<'filter.c
     checkBytes('criteria', command.criteria, CRITERIA_BYTES_MAX)
   if (refused !== null) return refused
   const parsed = readJsonObject(command.criteria)
-  if ('reason' in parsed) return invalid('criteria', '', parsed.reason)
+  if (isFailure(parsed)) return invalid('criteria', '', parsed.reason)
   // Escaping lone surrogates can make this longer than the input.
   const criteria = JSON.stringify(parsed.object)
   const tooLarge = checkBytes('criteria', criteria, CRITERIA_BYTES_MAX)

@@ -1,5 +1,6 @@
 // Import steps that take addresses: hosts, ranges, blocks and reservations.
 // A "site" is a VRF id with a CIDR. Lookups return what they found or a refusal, which `'ok' in` tells apart.
+import { isFailure } from '../../lib/index.js'
 import { parseAddress } from '../address/address-text.js'
 import { parseCidr } from '../address/cidr-text.js'
 import { addressBits } from '../address/family.js'
@@ -36,7 +37,7 @@ export function importBlock(context: CommandContext, step: BlockStep): Decision 
   // `exact` is the network with exactly that CIDR.
   if (exact === null) return invalid('network', step.network, 'is not there')
   const cidr = parseCidr(step.cidr)
-  if ('reason' in cidr) return invalid('block', step.cidr, cidr.reason)
+  if (isFailure(cidr)) return invalid('block', step.cidr, cidr.reason)
   const command = toCreateCommand(context, step, exact.network.id, cidr)
   return (
     checkNotExpired(command, step.cidr) ??

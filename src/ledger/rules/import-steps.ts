@@ -1,5 +1,6 @@
 // Runs one import step and works out how to undo it.
 
+import { isFailure } from '../../lib/index.js'
 import { formatAddress } from '../address/address-text.js'
 import { parseCidr } from '../address/cidr-text.js'
 import type { Command, UpdateAllocationCommand } from '../commands.js'
@@ -110,7 +111,7 @@ function undoCommandFor(context: CommandContext, command: ImportCommand): UndoCo
   // On an existing network, `subnet.create` only sets fields such as the gateway, so its undo is an update.
   const vrf = context.vrfs.named(command.vrf)
   const cidr = parseCidr(command.cidr)
-  if (vrf === null || 'reason' in cidr) return null
+  if (vrf === null || isFailure(cidr)) return null
   const { exact } = context.space.locate(vrf.id, cidr)
   if (exact === null) return null
   const { gateway, vlanId, location, customFields } = command.subnet

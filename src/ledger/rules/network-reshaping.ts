@@ -1,5 +1,6 @@
 // Resizes, splits, merges or moves a network: works out the resulting networks, which `reshapeNetworks` then puts in place.
 
+import { isFailure } from '../../lib/index.js'
 import { formatCidr, parseCidr } from '../address/cidr-text.js'
 import { addressBits } from '../address/family.js'
 import { type Cidr, networkRange, rangeContains } from '../address/range.js'
@@ -21,7 +22,7 @@ export function resizeNetwork(
   if ('ok' in node) return node
   const { network } = node
   const cidr = parseCidr(command.cidr)
-  if ('reason' in cidr) return invalid('cidr', command.cidr, cidr.reason)
+  if (isFailure(cidr)) return invalid('cidr', command.cidr, cidr.reason)
   if (cidr.family !== network.family || !(contains(cidr, network) || contains(network, cidr)))
     return invalid('cidr', command.cidr, `must contain ${formatCidr(network)}, or lie in it`)
   if (cidr.prefixLength === network.prefixLength) return answer({ type: 'network', network })

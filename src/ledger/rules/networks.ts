@@ -1,6 +1,7 @@
 // Creates, updates and deletes networks. A new network takes over ("adopts") the claims (allocations) in its range.
 // A network can be deleted only if it has no live claims.
 
+import { isFailure } from '../../lib/index.js'
 import { formatCidr, parseCidr } from '../address/cidr-text.js'
 import { addressBits } from '../address/family.js'
 import type { Cidr } from '../address/range.js'
@@ -182,7 +183,7 @@ export function resolveVrfCidr(
   const vrf = context.vrfs.named(vrfName)
   if (vrf === null) return refuse({ code: 'vrf-not-found', vrf: vrfName })
   const cidr = parseCidr(text)
-  if ('reason' in cidr) return invalid('cidr', text, cidr.reason)
+  if (isFailure(cidr)) return invalid('cidr', text, cidr.reason)
   return { vrfId: vrf.id, cidr }
 }
 

@@ -1,7 +1,7 @@
 // Creates, updates and deletes address pools. A pool is a set of extra attributes (a "facet") on a network, which makes
 // it hand out blocks (aligned CIDRs). A "claim" is an allocation.
 
-import { assert } from '../../lib/index.js'
+import { assert, isFailure } from '../../lib/index.js'
 import { formatCidr, parseCidr } from '../address/cidr-text.js'
 import type { NetworkNode } from '../address-space/network-node.js'
 import { poolFigures } from '../address-space/usable-space.js'
@@ -39,7 +39,7 @@ export function createPool(context: CommandContext, command: Command<'pool.creat
   const cidr = parseCidr(command.cidr)
   const refused = checkName('name', name)
   if (refused !== null) return refused
-  if ('reason' in cidr) return invalid('cidr', command.cidr, cidr.reason)
+  if (isFailure(cidr)) return invalid('cidr', command.cidr, cidr.reason)
   const conflict = checkStrategy(command.strategy, cidr.family) ?? checkNameFree(context, name)
   if (conflict !== null) return conflict
   if (context.vrfs.get(DEFAULT_VRF_ID) === null) {

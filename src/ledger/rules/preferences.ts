@@ -1,5 +1,6 @@
 // Each user's preferences are one JSON object, updated by merge patch.
 
+import { isFailure } from '../../lib/index.js'
 import type { Command } from '../commands.js'
 import type { GenericEntityRows } from '../kinds.js'
 import { PREFERENCES_BYTES_MAX } from '../personal/commands.js'
@@ -30,7 +31,7 @@ export function mergePreferences(
   const patchTooLarge = checkBytes(FIELD, patch, PREFERENCES_BYTES_MAX)
   if (patchTooLarge !== null) return patchTooLarge
   const parsed = readJsonObject(patch)
-  if ('reason' in parsed) return invalid(FIELD, '', parsed.reason)
+  if (isFailure(parsed)) return invalid(FIELD, '', parsed.reason)
   const before = rows.preferences.byKey(userId)
   const document = JSON.stringify(mergeJson(documentOf(before), parsed.object))
   const documentTooLarge = checkBytes(FIELD, document, PREFERENCES_BYTES_MAX)

@@ -1,6 +1,7 @@
 // Creates and updates regions. A region is a 10.X.Y.0/24 network with extra attributes (its "facet"); X determines its
 // country.
 
+import { isFailure } from '../../lib/index.js'
 import { formatCidr, parseCidr } from '../address/cidr-text.js'
 import type { Cidr } from '../address/range.js'
 import type { NetworkNode } from '../address-space/network-node.js'
@@ -151,7 +152,7 @@ function replaceNetwork(context: CommandContext, before: Network, changed: Netwo
 /** A CIDR with host bits is refused here, not corrected. */
 function readCidr(text: string): Cidr | Decision {
   const cidr = parseCidr(text)
-  if ('reason' in cidr) return invalid('cidr', text, cidr.reason)
+  if (isFailure(cidr)) return invalid('cidr', text, cidr.reason)
   return formatCidr(cidr) === text ? cidr : notRegionCidr(text)
 }
 

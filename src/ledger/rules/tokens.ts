@@ -1,5 +1,6 @@
 // Creates and revokes tokens, rotates signing keys, and deletes both once expired.
 
+import { isFailure } from '../../lib/index.js'
 import { parseCidr } from '../address/cidr-text.js'
 import { COMMAND_ROWS_MAX, type Command } from '../commands.js'
 import { API_TOKENS_OF_USER_MAX, REVOCATIONS_MAX, SIGNING_KEYS_MAX } from '../identity/commands.js'
@@ -50,7 +51,7 @@ function checkAddresses(addresses: readonly string[]): Decision | null {
     return invalid('addresses', addresses.length, `must be at most ${ADDRESSES_MAX}`)
   for (const text of addresses) {
     const cidr = parseCidr(text)
-    if ('reason' in cidr) return invalid('addresses', text, cidr.reason)
+    if (isFailure(cidr)) return invalid('addresses', text, cidr.reason)
   }
   return null
 }

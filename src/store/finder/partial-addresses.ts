@@ -1,5 +1,7 @@
 // Converts a partial address, a full address or a CIDR into the address ranges that it matches.
+
 import { type Family, lastAddress, parseAddress, parseCidr } from '../../ledger/index.js'
+import { isFailure } from '../../lib/index.js'
 
 export type AddressSpan = {
   readonly family: Family
@@ -30,7 +32,7 @@ const ZEROS_MIN = 2
 export function partialAddressRanges(word: string): AddressMatches {
   const cidr = word.includes('/') ? parseCidr(word) : null
   if (cidr !== null) {
-    if ('reason' in cidr) return NO_MATCHES
+    if (isFailure(cidr)) return NO_MATCHES
     const exact = { family: cidr.family, first: cidr.first, last: lastAddress(cidr) }
     return { spans: [exact], covered: exact }
   }

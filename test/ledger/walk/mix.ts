@@ -121,7 +121,7 @@ function undoOfRecentChange(draw: Draw): Command {
     const key = `${change.entity} ${change.entityId}`
     changes.set(key, { ...change, id: change.entityId, ...changes.get(key), before: change.before })
   }
-  const networkIdOf = reservationLocator({ app: { store: { reads: draw.reads } } } as Call)
+  const networkIdOf = reservationLocator({ view: { reads: draw.reads } } as Call)
   const context = { userId: null, nowMs: draw.nowMs, isFresh: draw.chance(0.5), networkIdOf }
   const steps = [...changes.values()]
     .map(change => undoStepsOf(change, context))

@@ -34,7 +34,7 @@ const addressHistory = defineRoute({
     if (address === null)
       throw invalidValueError('ip', text, explainInvalidAddress(text) ?? 'it is not an address')
     await call.awaitRead()
-    const { finder } = call.app.store
+    const { finder } = call.view
     const page = { skip: 0, limit: query.limit ?? LIMIT }
     const changeQuery = {
       ...addressChangeFilter,

@@ -22,7 +22,7 @@ export function listExpiringOrConflicting(call: Call, query: Query): Answer {
   for (const field of ['network_id', 'all', 'ip', 'vrf'] as const)
     if (query[field] !== undefined)
       throw invalidValueError(field, query[field], `it cannot be combined with ${selector}`)
-  const { reads } = call.app.store
+  const { reads } = call.view
   if (query.conflict !== true)
     return answerByExpiry(
       call,

@@ -1,7 +1,8 @@
 // Converts the steps of POST /api/v1/allocations/bulk to a single state machine command.
+
 import type { BulkCommand, Command, Result, TransactionStep } from '../../../ledger/index.js'
+import { expectResult } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
-import { expectResult } from '../../commands/submit.js'
 import {
   allocationCommand,
   releaseCommand,

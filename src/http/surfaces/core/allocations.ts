@@ -63,7 +63,7 @@ const readAllocation = defineRoute({
     await call.awaitRead()
     const text = call.param('id')
     const id = requireId('Allocation', text)
-    const allocation = call.app.store.reads.allocation(id) ?? notFound('Allocation', text)
+    const allocation = call.view.reads.allocation(id) ?? notFound('Allocation', text)
     if (isNotModified(call, allocation.revision)) return notModified(allocation.revision)
     return allocationAnswer(allocation, 200, [])
   },
@@ -206,7 +206,7 @@ const listAllocations = defineRoute({
       throw invalidValueError('vrf', query.vrf, 'it can only be used with ip')
     if (query.network_id !== undefined && networkId === null) return { status: 200, body: '[]' }
     const filter = { networkId, ended: query.all ?? false }
-    const { reads, scans } = call.app.store
+    const { reads, scans } = call.view
     return answerList(call, query, {
       page: page => reads.allocationPage(filter, page),
       scan: signal => scans.allocations(filter, signal),

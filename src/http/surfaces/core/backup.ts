@@ -1,7 +1,8 @@
 // GET /api/v1/backup: streams this node's whole state as one file, without blocking other work.
+
 import { Type } from '@sinclair/typebox'
 import { backupFileSize, writeBackup } from '../../../backup/index.js'
-import { NoRoomError } from '../../../store/index.js'
+import { NoRoomError } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { writeWithBackpressure } from '../../answer/backpressure.js'
 import { commonHeaders, recordResponseMetrics } from '../../answer/send.js'
@@ -53,12 +54,13 @@ const backup = defineRoute({
 })
 
 async function sendSnapshot(call: Call): Promise<void> {
-  const { app, revision } = call
-  const cluster = app.store.reads.cluster()
+  const { app, view } = call
+  const { revision } = call.access
+  const cluster = view.reads.cluster()
   const snapshot = await takeSnapshot(call)
   try {
     const { mark: lastEntry, bytes, sha256 } = snapshot.header
-    call.revision = Math.max(revision, lastEntry.index)
+    call.access.revision = Math.max(revision, lastEntry.index)
     const header = {
       clusterId: cluster?.clusterId ?? app.cluster.clusterId,
       clusterUuid: cluster?.clusterUuid ?? '',
@@ -78,9 +80,9 @@ async function sendSnapshot(call: Call): Promise<void> {
 }
 
 /** @throws ApiError 507 */
-async function takeSnapshot({ app, revision }: Call) {
+async function takeSnapshot({ app, access }: Call) {
   try {
-    return await app.store.take(revision)
+    return await app.service.takeSnapshot(access.revision)
   } catch (error) {
     if (!(error instanceof NoRoomError)) throw error
     throw new ApiError(507, 'no-room', `${error.message} Ask another node, or free up disk space.`)

@@ -1,8 +1,9 @@
 // /api/v1/cluster/clock (and /cluster/clock): the cluster time used for leases, and the expiries deferred after a
 // full outage. Also available on a standalone node.
+
 import { Type } from '@sinclair/typebox'
-import type { LeaderView } from '../../../gateway/index.js'
 import { graceEndMs, UNCORRECTED_TIME } from '../../../ledger/index.js'
+import type { LeaderView } from '../../../service/index.js'
 import { timestamp, timestampOrNull } from '../../answer/timestamps.js'
 import { view } from '../../answer/view.js'
 import type { App } from '../../app.js'
@@ -18,7 +19,8 @@ const LEADER_TIMEOUT_MS = 500
  * `waitingMs`: how long the whole cluster was down, while the leases that expired then await release; otherwise 0.
  * `movingMs`: after a clock correction, the shift that expiry times have yet to receive.
  */
-const clockStateOf = ({ store }: App) => store.reads.cluster()?.time ?? UNCORRECTED_TIME
+const clockStateOf = ({ service }: App) =>
+  service.nodeView.reads.cluster()?.time ?? UNCORRECTED_TIME
 
 export const Clock = view<App, LeaderView | null>('Clock', {
   time: [
@@ -45,7 +47,10 @@ export const Clock = view<App, LeaderView | null>('Clock', {
   ],
   waiting: [
     Type.Integer({ description: 'Leases, holds and reservations awaiting release.' }),
-    app => (clockStateOf(app).waitingMs === 0 ? 0 : app.store.reads.expiredCountAt(app.nowMs())),
+    app =>
+      clockStateOf(app).waitingMs === 0
+        ? 0
+        : app.service.nodeView.reads.expiredCountAt(app.nowMs()),
   ],
   released_at: [
     Type.String({
@@ -54,7 +59,7 @@ export const Clock = view<App, LeaderView | null>('Clock', {
     }),
     app => {
       // "Effects" are background work such as lease expiry; an admin can switch them off.
-      const effectsAreOff = app.store.reads.cluster()?.effects === 'off'
+      const effectsAreOff = app.service.nodeView.reads.cluster()?.effects === 'off'
       return effectsAreOff ? null : timestampOrNull(graceEndMs(clockStateOf(app)))
     },
   ],
@@ -116,10 +121,10 @@ async function clockAnswer(call: Call) {
 
 /** Asks the leader for its view of the cluster. @returns null if there is no leader or it does not respond in time */
 export async function tryLeaderView(call: Call): Promise<LeaderView | null> {
-  const { gateway, raft } = call.app
+  const { service, raft } = call.app
   if (raft.status().leaderId === 0) return null
   try {
-    return await gateway.leaderView(LEADER_TIMEOUT_MS)
+    return await service.leaderView(LEADER_TIMEOUT_MS)
   } catch {
     return null
   }

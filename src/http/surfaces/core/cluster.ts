@@ -1,11 +1,11 @@
 // /api/v1/cluster/* (and /cluster/*): membership status, and the state hash for comparing nodes.
+
 import { Type } from '@sinclair/typebox'
 import type { RuleFailure, SetAsideRow } from '../../../ledger/index.js'
-import type { ChangePosition } from '../../../store/index.js'
+import type { ChangePosition, RaftStatusView } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { timestampField, view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
-import type { RaftStatusView } from '../../ports.js'
 import { defineRoute, type Route } from '../../route.js'
 import { Clock, tryLeaderView } from './clock.js'
 import { collectMachineStats } from './machine-stats.js'
@@ -64,7 +64,7 @@ const ClusterStatus = view<Status>('ClusterStatus', {
   node_id: [Type.Integer(), ({ app }) => app.cluster.nodeId],
   cluster_id: [
     Type.Integer(),
-    ({ app }) => app.store.reads.cluster()?.clusterId ?? app.cluster.clusterId,
+    ({ app }) => app.service.nodeView.reads.cluster()?.clusterId ?? app.cluster.clusterId,
   ],
   role: [
     Type.String({ enum: ['leader', 'follower', 'candidate'] }),
@@ -82,7 +82,7 @@ const ClusterStatus = view<Status>('ClusterStatus', {
   ],
   term: [Type.Integer(), ({ raft }) => raft.term],
   commit_index: [Type.Integer(), ({ raft }) => raft.commit],
-  applied_index: [Type.Integer(), ({ app }) => app.store.appliedIndex()],
+  applied_index: [Type.Integer(), ({ app }) => app.service.nodeView.appliedIndex()],
   first_index: [Type.Integer(), ({ raft }) => raft.firstIndex],
   last_index: [Type.Integer(), ({ raft }) => raft.lastIndex],
   leader_heard_ms: [Type.Number({ nullable: true }), ({ raft }) => raft.leaderHeardMs],
@@ -91,7 +91,7 @@ const ClusterStatus = view<Status>('ClusterStatus', {
     Type.Integer({
       description: 'Command version in use; every member must support it.',
     }),
-    ({ app }) => app.store.reads.cluster()?.commandVersion ?? 1,
+    ({ app }) => app.service.nodeView.reads.cluster()?.commandVersion ?? 1,
   ],
   removed: [
     Type.Boolean({ description: 'This node was removed; the other fields are what it last knew.' }),
@@ -100,20 +100,23 @@ const ClusterStatus = view<Status>('ClusterStatus', {
   clock: [Clock.schema, ({ app, leader }) => Clock.toObject(app, leader)],
   cluster_uuid: [
     Type.String({ nullable: true }),
-    ({ app }) => app.store.reads.cluster()?.clusterUuid ?? null,
+    ({ app }) => app.service.nodeView.reads.cluster()?.clusterUuid ?? null,
   ],
-  change_head: [LastChange.schema, ({ app }) => LastChange.toObject(app.store.reads.chainHead())],
+  change_head: [
+    LastChange.schema,
+    ({ app }) => LastChange.toObject(app.service.nodeView.reads.chainHead()),
+  ],
   last_failure: [
     LastFailure.schema,
     ({ app }) => {
-      const failure = app.store.reads.cluster()?.lastFailure
+      const failure = app.service.nodeView.reads.cluster()?.lastFailure
       return failure === undefined ? null : LastFailure.toObject(failure)
     },
   ],
   set_aside: [
     Type.Array(SetAside.schema),
     ({ app }) =>
-      app.store.reads
+      app.service.nodeView.reads
         .pendingRows()
         .setAside()
         .map(row => SetAside.toObject(row)),
@@ -165,7 +168,7 @@ const stateHash = defineRoute({
     const onClose = () => controller.abort()
     call.response.once('close', onClose)
     try {
-      const result = await call.app.store.scans.stateHash(controller.signal)
+      const result = await call.view.scans.stateHash(controller.signal)
       return { status: 200, body: StateHash.toJson(result) }
     } catch (error) {
       if (!controller.signal.aborted) throw error

@@ -28,7 +28,7 @@ const readEffects = defineRoute({
   answers: { 200: { description: 'The current state.', schema: Effects.schema } },
   handle: async call => {
     await call.awaitRead()
-    const enabled = call.app.store.reads.cluster()?.effects !== 'off'
+    const enabled = call.view.reads.cluster()?.effects !== 'off'
     return { status: 200, body: Effects.toJson(enabled) }
   },
 })

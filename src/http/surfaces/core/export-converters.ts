@@ -1,4 +1,5 @@
 // Converts stored entities to export entries, one per row of the exported file.
+
 import type { Entry } from '../../../export/index.js'
 import {
   type Allocation,
@@ -15,7 +16,7 @@ import {
   type Reservation,
   type Vrf,
 } from '../../../ledger/index.js'
-import type { Reads } from '../../../store/index.js'
+import type { Reads } from '../../../service/index.js'
 import { timestamp } from '../../answer/timestamps.js'
 
 // The most frequent entries are object literals without spreads, for speed: an export may have a million of them.

@@ -1,4 +1,5 @@
 // Scans the state in time slices and yields export entries, one per row of the exported file.
+
 import type { Entry, EntryKind } from '../../../export/index.js'
 import {
   type Cidr,
@@ -9,7 +10,7 @@ import {
   rangeContains,
   type Vrf,
 } from '../../../ledger/index.js'
-import { type PageRequest, type Reads, rangeOfOccupant } from '../../../store/index.js'
+import { type PageRequest, type Reads, rangeOfOccupant } from '../../../service/index.js'
 import type { TimeSlicer } from '../../lists/time-slicer.js'
 import {
   claimEntry,

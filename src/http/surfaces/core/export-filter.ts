@@ -1,9 +1,10 @@
 // Export filters, which work like the corresponding list filters. Entries that a filter cannot apply to are left out.
+
 import { type Static, Type } from '@sinclair/typebox'
 import type { Entry } from '../../../export/index.js'
 import type { Network, Vrf } from '../../../ledger/index.js'
 import { foldCase } from '../../../lib/index.js'
-import { type Occupant, occupantMatcher } from '../../../store/index.js'
+import { type Occupant, occupantMatcher } from '../../../service/index.js'
 import { expiryListParameters } from '../../lists/expiry-lists.js'
 import { tagMatcher, tagsParameter } from '../../lists/tag-filter.js'
 import { parsePeriodStartMs } from '../../request/dates.js'

@@ -1,4 +1,5 @@
 // GET /api/v1/export: exports the data as CSV, Excel or JSON, or as files for NetBox, DHCP and DNS servers.
+
 import { Type } from '@sinclair/typebox'
 import {
   type Entry,
@@ -13,7 +14,7 @@ import {
   WORKBOOK_TYPE,
 } from '../../../export/index.js'
 import { type Cidr, DEFAULT_VRF_NAME, parseCidr } from '../../../ledger/index.js'
-import { exportFormats } from '../../../lib/index.js'
+import { exportFormats, isFailure } from '../../../lib/index.js'
 import { ApiError, invalidValueError } from '../../answer/api-error.js'
 import { poolName } from '../../answer/schema-parts.js'
 import { timestamp } from '../../answer/timestamps.js'
@@ -104,7 +105,7 @@ const exportRoute = defineRoute({
       throw invalidValueError('network', '', 'a reverse zone needs a network; give its CIDR')
     if (name === 'zone' && domain === null)
       throw invalidValueError('domain', '', 'a zone file needs a domain; give its name')
-    const context: ExportContext = { kinds, domain, revision: call.revision, reverseZone }
+    const context: ExportContext = { kinds, domain, revision: call.access.revision, reverseZone }
     await streamResponse(
       call,
       signal => exportChunks(call, selection, format.open(context), signal),
@@ -122,9 +123,9 @@ async function* exportChunks(
   signal: AbortSignal,
 ): AsyncGenerator<string, void, void> {
   yield writer.head
-  const { clock, store } = call.app
+  const { clock } = call.app
   for await (const entries of scanExportEntries(
-    store.reads,
+    call.view.reads,
     selection,
     new TimeSlicer(clock, signal),
   ))
@@ -136,7 +137,7 @@ async function sendWorkbook(call: Call, query: Query, cidr: Cidr | null): Promis
   const selection = selectionOf(call, query, cidr, { kinds: entryKinds })
   const chunks = (signal: AbortSignal) => {
     const slicer = new TimeSlicer(call.app.clock, signal)
-    const batches = withinRowLimit(scanExportEntries(call.app.store.reads, selection, slicer))
+    const batches = withinRowLimit(scanExportEntries(call.view.reads, selection, slicer))
     const file = makeWorkbook([...selection.kinds], batches, signal)
     return cappedFile(call.app, 'workbook', WORKBOOKS_AT_ONCE_MAX, file)
   }
@@ -170,7 +171,7 @@ function selectionOf(
   cidr: Cidr | null,
   format: FormatSupport,
 ): ExportSelection {
-  const { reads } = call.app.store
+  const { reads } = call.view
   const name = query.vrf ?? (format.isSingleVrf ? DEFAULT_VRF_NAME : undefined)
   const vrf = name === undefined ? null : (reads.vrfNamed(name) ?? notFound('VRF', name))
   const requestedKinds = query.entries?.split(',') as EntryKind[] | undefined
@@ -194,7 +195,7 @@ function selectionOf(
 /** @throws ApiError 400 */
 function requireCidr(text: string): Cidr {
   const cidr = parseCidr(text)
-  if ('reason' in cidr) throw invalidValueError('network', text, cidr.reason)
+  if (isFailure(cidr)) throw invalidValueError('network', text, cidr.reason)
   return cidr
 }
 

@@ -1,8 +1,9 @@
 // Renders changes for `/api/v1/audit` and the change stream. An `Image` is an entity's fields before or after a change,
 // as the history stores them; `n` is a change's index within its revision.
+
 import { Type } from '@sinclair/typebox'
 import type { Change, Image } from '../../../ledger/index.js'
-import type { ChangeRow } from '../../../store/index.js'
+import type { ChangeRow } from '../../../service/index.js'
 import { stringOrNull } from '../../answer/schema-parts.js'
 import { timestamp, wholeSeconds } from '../../answer/timestamps.js'
 import { view } from '../../answer/view.js'

@@ -1,12 +1,11 @@
 // Writes an import plan to the replicated state. A large plan is split into parts, one command each.
+
 import { randomBytes } from 'node:crypto'
 import { setTimeout as wait } from 'node:timers/promises'
-import { GatewayError } from '../../../gateway/index.js'
 import type { PlanParts } from '../../../import/index.js'
 import type { IdempotencyKey, Import, ImportsCommand } from '../../../ledger/index.js'
-import { originOf, principalOf } from '../../access/caller.js'
+import { GatewayError, Refused } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
-import { Refused } from '../../answer/fail.js'
 import type { Call } from '../../call.js'
 import { type CommandResult, resultOrThrow } from '../../commands/submit.js'
 import type { ImportMetadata } from './imports-view.js'
@@ -76,8 +75,8 @@ function uploadOf({ about }: Import): ImportMetadata['upload'] {
 }
 
 /** @throws ApiError 404 */
-function importWithKey({ app }: Call, key: string): Import {
-  const found = app.store.reads.imports.newest().find(stored => uploadOf(stored)?.key === key)
+function importWithKey({ view }: Call, key: string): Import {
+  const found = view.reads.imports.newest().find(stored => uploadOf(stored)?.key === key)
   if (found !== undefined) return found
   throw new ApiError(
     404,
@@ -111,13 +110,7 @@ async function submitWithRetry(
 ): Promise<CommandResult> {
   for (let retriesLeft = RETRIES_MAX; ; retriesLeft--) {
     try {
-      const outcome = await call.app.gateway.submit(command, {
-        origin: originOf(call),
-        principal: principalOf(call),
-        idempotency,
-        timeoutMs: call.timeoutMs,
-        version: PLAN_VERSION,
-      })
+      const outcome = await call.access.submit(command, idempotency, PLAN_VERSION)
       return resultOrThrow(call, outcome)
     } catch (error) {
       const isTransient = error instanceof GatewayError && transientCodes.has(error.code)

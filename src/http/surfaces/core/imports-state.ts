@@ -1,4 +1,5 @@
 // The view of the node's state that the import planner reads.
+
 import type { Holder, NumberPoolView, PlanningState } from '../../../import/index.js'
 import {
   type Address,
@@ -11,7 +12,8 @@ import {
   networkRange,
   parseCidr,
 } from '../../../ledger/index.js'
-import type { Occupant, Reads, StoreView } from '../../../store/index.js'
+import { isFailure } from '../../../lib/index.js'
+import type { Occupant, Reads, StoreView } from '../../../service/index.js'
 
 const PAGE_ROWS = 1000
 
@@ -40,7 +42,7 @@ export class ImportState implements PlanningState {
     const { reads } = this.store
     const storedVrf = reads.vrfNamed(vrf)
     const cidr = parseCidr(text)
-    return storedVrf === null || 'reason' in cidr
+    return storedVrf === null || isFailure(cidr)
       ? null
       : reads.surroundings(storedVrf.id, cidr, 0).exact
   }

@@ -4,7 +4,6 @@ import type { Static } from '@sinclair/typebox'
 import { type Choices, noChoices, type PlanOptions } from '../../../import/index.js'
 import { DEFAULT_VRF_NAME, type IdempotencyKey } from '../../../ledger/index.js'
 import { IMPORT_BYTES_MAX } from '../../../lib/index.js'
-import { idempotencyScope } from '../../access/caller.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { visitInSlices } from '../../lists/slices.js'
@@ -74,7 +73,7 @@ export async function idempotencyOfUpload(
   const hash = createHash('sha256')
   await visitInSlices(call, piecesOf(bytes), piece => hash.update(piece))
   const request = { name, file: hash.digest('hex'), ...choices, nowMs: null, ...options }
-  return idempotencyOf(call, idempotencyScope(call), request)
+  return idempotencyOf(call, call.access.idempotencyScope, request)
 }
 
 function* piecesOf(bytes: Buffer): Generator<Buffer> {

@@ -1,4 +1,5 @@
 // Presents a stored import: its planned rows and their actual outcomes. Rows are stored in parts of `PART_ROWS` each.
+
 import {
   type Counts,
   type FileColumn,
@@ -9,7 +10,7 @@ import {
   unpackRows,
 } from '../../../import/index.js'
 import type { Import, ImportExceptions, Refusal } from '../../../ledger/index.js'
-import type { Reads } from '../../../store/index.js'
+import type { Reads } from '../../../service/index.js'
 import { timestamp } from '../../answer/timestamps.js'
 import { refusalMessage } from '../../refusals/refusals.js'
 import { formatId } from '../../request/ids.js'

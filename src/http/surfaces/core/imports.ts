@@ -1,5 +1,6 @@
 // /api/v1/imports: upload a file, review the plan, have the leader apply it, and undo it. Uploading changes no data,
 // so the plan can be reviewed first.
+
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { type Static, Type } from '@sinclair/typebox'
 import {
@@ -12,8 +13,8 @@ import {
 } from '../../../import/index.js'
 import { IMPORTS_MAX } from '../../../ledger/index.js'
 import { IMPORT_BYTES_MAX } from '../../../lib/index.js'
+import { Refused } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
-import { Refused } from '../../answer/fail.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import { listOf } from '../../answer/schema-parts.js'
 import type { App } from '../../app.js'
@@ -73,7 +74,7 @@ const listImports = defineRoute({
   answers: { 200: { description: 'Your imports.', schema: listOf(Import) } },
   handle: async call => {
     await call.awaitRead()
-    const { reads } = call.app.store
+    const { reads } = call.view
     const visible = reads.imports.newest().filter(stored => isVisible(call, stored.userId))
     const rendered = visible.map(stored => writeImport(new ImportView(reads, stored).present()))
     return { status: 200, body: `[${rendered.join(',')}]` }
@@ -202,7 +203,7 @@ async function planUpload(call: Call, query: Static<typeof ImportQuery>): Promis
   await call.awaitRead()
   // The plan is stored in parts, each small enough for the replicated state.
   const parts = new PlanParts(rows.roughCount)
-  const plan = makePlan(rows, new ImportState(call.app.store), options)
+  const plan = makePlan(rows, new ImportState(call.view), options)
   await visitInSlices(call, parts.fill(plan), () => {})
   const about: ImportMetadata = { ...fileInfo, counts: parts.counts }
   return storePlan(call, { name, about, parts }, key)
@@ -221,11 +222,11 @@ function isVisible({ caller }: Call, userId: number | null): boolean {
 
 /** @throws Refused import-not-found */
 function findImport(call: Call, uid = call.param('id')): ImportView {
-  const { reads } = call.app.store
+  const { reads } = call.view
   const storedImport = reads.imports.import(uid)
   if (storedImport !== null && isVisible(call, storedImport.userId))
     return new ImportView(reads, storedImport)
-  throw new Refused({ code: 'import-not-found', uid: uid.slice(0, 64) }, [])
+  throw new Refused({ code: 'import-not-found', uid: uid.slice(0, 64) })
 }
 
 function takeFirst<Item>(items: Iterable<Item>, limit: number): Item[] {

@@ -1,4 +1,5 @@
 // Looks up networks and allocations by CIDR or address, in one VRF or all.
+
 import {
   type Address,
   type Allocation,
@@ -8,7 +9,8 @@ import {
   parseCidr,
   type Vrf,
 } from '../../../ledger/index.js'
-import type { Reads } from '../../../store/index.js'
+import { isFailure } from '../../../lib/index.js'
+import type { Reads } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { visitInSlices } from '../../lists/slices.js'
@@ -16,8 +18,8 @@ import { formatId, notFound } from '../../request/ids.js'
 import * as views from './views.js'
 
 /** A network as JSON, with the name of its VRF. */
-export function networkJson({ app }: Call, network: Network): string {
-  const vrf = app.store.reads.vrf(network.vrfId)
+export function networkJson({ view }: Call, network: Network): string {
+  const vrf = view.reads.vrf(network.vrfId)
   return views.Network.toJson(network, vrf?.name ?? formatId.vrf(network.vrfId))
 }
 
@@ -28,8 +30,8 @@ export async function networksWithCidr(
   vrfName: string | undefined,
 ): Promise<readonly { readonly network: Network; readonly vrf: Vrf }[]> {
   const cidr = parseCidr(text)
-  if ('reason' in cidr) throw invalidValueError('cidr', text, cidr.reason)
-  const { reads } = call.app.store
+  if (isFailure(cidr)) throw invalidValueError('cidr', text, cidr.reason)
+  const { reads } = call.view
   return findInVrfs(call, vrfName, vrf => {
     // Only the exact match is needed, so ask for 0 of the networks inside the CIDR.
     const network = reads.surroundings(vrf.id, cidr, 0).exact
@@ -49,7 +51,7 @@ export async function allocationsAt(
   const address = parseAddress(text)
   if (address === null)
     throw invalidValueError('ip', text, explainInvalidAddress(text) ?? 'it is not an address')
-  const { reads } = call.app.store
+  const { reads } = call.view
   return findInVrfs(call, vrfName, vrf => allocationAt(reads, vrf, address))
 }
 
@@ -66,7 +68,7 @@ async function findInVrfs<Found>(
   vrfName: string | undefined,
   find: (vrf: Vrf) => Found | null,
 ): Promise<readonly Found[]> {
-  const { reads } = call.app.store
+  const { reads } = call.view
   const found: Found[] = []
   const visit = (vrf: Vrf) => {
     const match = find(vrf)

@@ -1,6 +1,7 @@
 // Collects the clock offset and disk usage of each member that responds in time.
+
 import { Type } from '@sinclair/typebox'
-import type { NodeFacts } from '../../../gateway/index.js'
+import type { NodeFacts } from '../../../service/index.js'
 import type { ViewFields } from '../../answer/view.js'
 import type { Call } from '../../call.js'
 
@@ -56,7 +57,7 @@ export async function collectMachineStats(
   { app }: Call,
   nodeIds: readonly number[],
 ): Promise<Machines> {
-  const { cluster, gateway } = app
+  const { cluster, service } = app
   const heardMs = (nodeId: number) =>
     nodeId === cluster.nodeId ? 0 : cluster.msSinceHeardFrom(nodeId)
   const queriedIds = nodeIds.filter(nodeId => {
@@ -65,7 +66,7 @@ export async function collectMachineStats(
       (cluster.softwareVersionOf(nodeId)?.commandVersion ?? 0) >= MACHINE_QUERY_VERSION
     return supportsQuery && (heardMs(nodeId) ?? Number.POSITIVE_INFINITY) <= HEARD_WITHIN_MS
   })
-  const facts = await gateway.memberFacts(queriedIds, RESPONSE_TIMEOUT_MS)
+  const facts = await service.memberFacts(queriedIds, RESPONSE_TIMEOUT_MS)
   const medianMs = medianClockOffset([...facts.values()])
   return { of: nodeId => ({ facts: facts.get(nodeId), heardMs: heardMs(nodeId), medianMs }) }
 }

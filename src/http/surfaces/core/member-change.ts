@@ -1,8 +1,8 @@
 // Reports the progress of the pending membership change.
+
 import { Type } from '@sinclair/typebox'
-import type { LeaderView } from '../../../gateway/index.js'
 import type { ChangeAction, Member } from '../../../ledger/index.js'
-import type { ChangeRow } from '../../../store/index.js'
+import type { ChangeRow, LeaderView } from '../../../service/index.js'
 import { timestampOrNull } from '../../answer/timestamps.js'
 import { view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
@@ -62,7 +62,7 @@ function kindOf({ newcomer }: PendingChange): 'add' | 'replace' | 'remove' {
 
 /** null when no change is under way. */
 export async function presentMemberChange(call: Call, leader: LeaderView | null) {
-  const members = call.app.store.reads.cluster()?.members ?? []
+  const members = call.view.reads.cluster()?.members ?? []
   const { voters } = call.app.raft.status().membership
   const newcomer = members.find(
     ({ nodeId, leaving }) => leaving !== true && !voters.includes(nodeId),
@@ -79,7 +79,7 @@ async function requestFor(call: Call, { nodeId }: Member): Promise<ChangeRow | n
   const noFilters = { userId: null, entities: null, address: null, fromMs: null, beforeMs: null }
   const query = { ...noFilters, actions: REQUEST_ACTIONS, skip: 0, limit: REQUESTS_SEARCHED_MAX }
   try {
-    const { finder } = call.app.store
+    const { finder } = call.view
     const { rows } = await finder.changes(query, AbortSignal.timeout(SEARCH_TIMEOUT_MS))
     return rows.find(({ before, after }) => (after ?? before)?.node_id === nodeId) ?? null
   } catch {

@@ -1,9 +1,9 @@
 // A member's entry in the cluster status.
+
 import { Type } from '@sinclair/typebox'
-import type { LeaderView } from '../../../gateway/index.js'
+import type { LeaderView, RaftStatusView } from '../../../service/index.js'
 import { view } from '../../answer/view.js'
 import type { App } from '../../app.js'
-import type { RaftStatusView } from '../../ports.js'
 import { type Machines, machineFields } from './machine-stats.js'
 import { memberChangeBlockedReason } from './member-change-blockers.js'
 
@@ -18,7 +18,7 @@ export type Cluster = {
 
 /** Gathers a node's details from Raft, the address book, the leader and the node itself. */
 function nodeInfoOf({ app, raft, leader, machines }: Cluster, nodeId: number) {
-  const { members = [], removed = [] } = app.store.reads.cluster() ?? {}
+  const { members = [], removed = [] } = app.service.nodeView.reads.cluster() ?? {}
   return {
     // Raft's status was read before waiting for the leader's view, so it may list a node that has been removed since.
     isRemoved: removed.includes(nodeId),
@@ -118,9 +118,11 @@ export function presentMembers(cluster: Cluster): readonly object[] {
   )
 }
 
-export function memberIds({ store }: App, { membership }: RaftStatusView): number[] {
+export function memberIds({ service }: App, { membership }: RaftStatusView): number[] {
   const { voters, votersOutgoing, learners, learnersNext } = membership
-  const registeredIds = (store.reads.cluster()?.members ?? []).map(({ nodeId }) => nodeId)
+  const registeredIds = (service.nodeView.reads.cluster()?.members ?? []).map(
+    ({ nodeId }) => nodeId,
+  )
   const ids = new Set([
     ...voters,
     ...votersOutgoing,

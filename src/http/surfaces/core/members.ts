@@ -4,13 +4,13 @@
 
 import { isIP } from 'node:net'
 import { Type } from '@sinclair/typebox'
+import type { AddMemberCommand } from '../../../ledger/index.js'
 import {
   describeRisk,
   GatewayError,
   type LeaderView,
   quorumRiskOfRemoving,
-} from '../../../gateway/index.js'
-import type { AddMemberCommand } from '../../../ledger/index.js'
+} from '../../../service/index.js'
 import { ApiError, invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { submit } from '../../commands/submit.js'
@@ -77,10 +77,10 @@ const removeNode = defineRoute({
     // In place of a body, so that one Idempotency-Key cannot stand for both kinds of removal.
     const asked = query.force === true ? forced : null
     const { headers } = await submit(call, { type: 'member.remove', nodeId, ...forced }, asked)
-    const { cluster, store } = call.app
+    const { cluster } = call.app
     await pollUntil(call, `node ${nodeId} is leaving`, () => {
       if (nodeId === cluster.nodeId && cluster.removed()) return true
-      return store.reads.cluster()?.removed?.includes(nodeId) === true
+      return call.view.reads.cluster()?.removed?.includes(nodeId) === true
     })
     return { status: 204, body: null, headers }
   },
@@ -103,9 +103,7 @@ const replaceNode = defineRoute({
     requireCluster(call)
     const { old_node_id: replaces } = body
     const addCommand = addMemberCommand(body)
-    const oldMember = call.app.store.reads
-      .cluster()
-      ?.members.find(({ nodeId }) => nodeId === replaces)
+    const oldMember = call.view.reads.cluster()?.members.find(({ nodeId }) => nodeId === replaces)
     const reusesAddress = oldMember?.raftAddress === addCommand.raftAddress
     const command = {
       ...addCommand,
@@ -188,7 +186,7 @@ async function leaderViewAfterContact(
   const { clock } = call.app
   const untilMs = clock.monotonicMs() + Math.min(HEARD_WITHIN_MS, call.timeoutMs)
   for (;;) {
-    const view = await call.app.gateway.leaderView(call.timeoutMs)
+    const view = await call.app.service.leaderView(call.timeoutMs)
     if (isEnough(view) || clock.monotonicMs() >= untilMs) return view
     await new Promise<void>(resolve => clock.after(POLL_MS, resolve))
   }
@@ -242,7 +240,7 @@ function nodeIdOf(text: string): number {
 
 /** @throws ApiError 404 */
 function requireMember(call: Call, nodeId: number): void {
-  const members = call.app.store.reads.cluster()?.members ?? []
+  const members = call.view.reads.cluster()?.members ?? []
   if (members.some(member => member.nodeId === nodeId)) return
   throw new ApiError(404, 'member-not-found', `Node ${nodeId} is not a member of the cluster.`)
 }

@@ -1,4 +1,5 @@
 // GET /api/v1/networks/{id}/addresses: taken addresses in part of a network; the others are free.
+
 import { Type } from '@sinclair/typebox'
 import {
   type AddressRange,
@@ -7,7 +8,7 @@ import {
   type Network,
   parseAddress,
 } from '../../../ledger/index.js'
-import { type Reads, rangeOfOccupant } from '../../../store/index.js'
+import { type Reads, rangeOfOccupant } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import { noExtraFields } from '../../answer/schema-parts.js'
@@ -71,7 +72,7 @@ export const networkAddresses = defineRoute({
   handle: async (call, { query }) => {
     await call.awaitRead()
     const idText = call.param('id')
-    const { reads } = call.app.store
+    const { reads } = call.view
     const network = reads.network(requireId('Network', idText)) ?? notFound('Network', idText)
     const first = query.from === undefined ? network.first : requireAddressIn(network, query.from)
     const requestedLast = first + BigInt(query.count ?? 256) - 1n
@@ -106,7 +107,7 @@ async function freeCountsByPage(call: Call, network: Network): Promise<number[]>
     { length: Number((size + PAGE_ADDRESSES - 1n) / PAGE_ADDRESSES) },
     () => 0,
   )
-  await visitInSlices(call, freeRangesOf(call.app.store.reads, network), ({ first, last }) => {
+  await visitInSlices(call, freeRangesOf(call.view.reads, network), ({ first, last }) => {
     for (let address = first; address <= last; ) {
       const page = (address - network.first) / PAGE_ADDRESSES
       const pageEnd = network.first + (page + 1n) * PAGE_ADDRESSES - 1n

@@ -1,10 +1,12 @@
 // Converts network requests to commands for the replicated state machine.
+
 import {
   type Command,
   DEFAULT_VRF_NAME,
   parseCidr,
   type StepReference,
 } from '../../../ledger/index.js'
+import { isFailure } from '../../../lib/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import { requireIdOrStepRef } from '../../request/ids.js'
 import type { NetworkPatch, NewNetwork } from './schemas.js'
@@ -42,7 +44,7 @@ function placeAt<Ref>(cidr: string | Ref, body: NewNetworkInput<Ref>, prefix: st
     )
   if (typeof cidr !== 'string') return { cidr }
   const parsed = parseCidr(cidr)
-  if ('reason' in parsed) throw invalidValueError(`${prefix}cidr`, cidr, parsed.reason)
+  if (isFailure(parsed)) throw invalidValueError(`${prefix}cidr`, cidr, parsed.reason)
   return { cidr }
 }
 

@@ -1,6 +1,7 @@
 // GET /api/v1/networks/forecast: predicts when networks will be full at their recent growth rate.
+
 import { Type } from '@sinclair/typebox'
-import type { DayCount } from '../../../store/index.js'
+import type { DayCount } from '../../../service/index.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import { listOf, noExtraFields } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
@@ -58,7 +59,7 @@ export const networkForecast = defineRoute({
 })
 
 async function forecastFor(call: Call, text: string) {
-  const { reads, finder } = call.app.store
+  const { reads, finder } = call.view
   const networkId = requireId('Network', text)
   const statistics = reads.statistics(networkId) ?? notFound('Network', text)
   const today = Math.floor(call.app.nowMs() / DAY_MS)

@@ -1,9 +1,11 @@
 // /api/v1/networks/{id}/resize, split, merge and move: reshapes a network in use while keeping its allocations.
+
 import { type TObject, type TProperties, Type } from '@sinclair/typebox'
 import { type ReshapeCommand, SPLIT_PARTS_MAX } from '../../../ledger/index.js'
+import { expectResult } from '../../../service/index.js'
 import { listOf, noExtraFields, singleLineOptions } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
-import { expectNetwork, expectResult, submit } from '../../commands/submit.js'
+import { expectNetwork, submit } from '../../commands/submit.js'
 import { requireId } from '../../request/ids.js'
 import { defineRoute, type Route } from '../../route.js'
 import { networkJson } from './lookups.js'

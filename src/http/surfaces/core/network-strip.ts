@@ -1,7 +1,8 @@
 // Computes a network's usage "strip", which the web console draws as a bar: one hex digit per part of the network,
 // saying how full that part is.
+
 import { type AddressRange, lastAddress, type Network, usableRange } from '../../../ledger/index.js'
-import type { Reads } from '../../../store/index.js'
+import type { Reads } from '../../../service/index.js'
 
 /** The network is divided into this many equal parts. */
 const PARTS = 32n

@@ -1,7 +1,8 @@
 // GET /api/v1/networks/tree: all networks with their utilization, for the console.
+
 import { Type } from '@sinclair/typebox'
 import { formatCidr, type Network } from '../../../ledger/index.js'
-import type { NetworkCounts, Reads } from '../../../store/index.js'
+import type { NetworkCounts, Reads } from '../../../service/index.js'
 import { listOf, stringOrNull } from '../../answer/schema-parts.js'
 import { sendCompressed } from '../../answer/send-compressed.js'
 import { view } from '../../answer/view.js'
@@ -63,7 +64,7 @@ export const networkTree = defineRoute({
   answers: { 200: { description: 'Networks.', schema: listOf(NetworkInTree.schema) } },
   handle: async (call, { query }) => {
     await call.awaitRead()
-    const { reads } = call.app.store
+    const { reads } = call.view
     const { vrf: vrfName } = query
     const vrfs =
       vrfName === undefined ? reads.vrfs() : [reads.vrfNamed(vrfName) ?? notFound('VRF', vrfName)]

@@ -1,7 +1,8 @@
 // /api/v1/networks: list, create, read, update, delete and statistics.
+
 import { Type } from '@sinclair/typebox'
 import { DEFAULT_VRF_NAME, type Network, type Vrf } from '../../../ledger/index.js'
-import { Refused } from '../../answer/fail.js'
+import { Refused } from '../../../service/index.js'
 import { listOf } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
 import { expectNetwork, submit } from '../../commands/submit.js'
@@ -46,7 +47,7 @@ const listNetworks = defineRoute({
   answers: { 200: { description: 'Networks.', schema: listOf(views.Network.schema) } },
   handle: async (call, { query }) => {
     await call.awaitRead()
-    const { reads, scans } = call.app.store
+    const { reads, scans } = call.view
     if (query.cidr !== undefined) {
       const matches = await networksWithCidr(call, query.cidr, query.vrf)
       const rendered = matches.map(({ network, vrf }) => views.Network.toJson(network, vrf.name))
@@ -152,7 +153,7 @@ const readStatistics = defineRoute({
   handle: async call => {
     await call.awaitRead()
     const network = findNetwork(call)
-    const statistics = call.app.store.reads.statistics(network.id)
+    const statistics = call.view.reads.statistics(network.id)
     if (statistics === null) return notFound('Network', call.param('id'))
     return { status: 200, body: views.NetworkStats.toJson(network, statistics) }
   },
@@ -161,7 +162,7 @@ const readStatistics = defineRoute({
 /** @throws ApiError 404 */
 function findNetwork(call: Call): Network {
   const text = call.param('id')
-  return call.app.store.reads.network(requireId('Network', text)) ?? notFound('Network', text)
+  return call.view.reads.network(requireId('Network', text)) ?? notFound('Network', text)
 }
 
 function networkAnswer(call: Call, network: Network, status: number, headers: string[]): Answer {
@@ -169,8 +170,8 @@ function networkAnswer(call: Call, network: Network, status: number, headers: st
   return { status, body: networkJson(call, network), headers }
 }
 
-function vrfOf({ app }: Call, { vrfId }: Network): Vrf | null {
-  return app.store.reads.vrf(vrfId)
+function vrfOf({ view }: Call, { vrfId }: Network): Vrf | null {
+  return view.reads.vrf(vrfId)
 }
 
 /** The network's revision. The response includes the VRF's name, so the VRF's revision is appended if it is newer. */
@@ -189,7 +190,7 @@ export async function ifMatchNetwork(call: Call): Promise<number | null> {
   const etags = ifMatchTags(call) ?? []
   if (!etags.some(etag => etag.includes('-'))) return revision
   await call.awaitLinearizableRead()
-  const network = call.app.store.reads.network(requireId('Network', call.param('id')))
+  const network = call.view.reads.network(requireId('Network', call.param('id')))
   // The network is gone or has another revision, perhaps because this is a retry. Submit the command anyway: the state
   // machine replays the result for a known idempotency key, and refuses otherwise.
   if (network === null || !revisionsOf(etags).includes(network.revision)) return revision

@@ -1,10 +1,12 @@
 // /api/v1/number-pools: pools of route targets, route distinguishers, VLAN ids and AS numbers.
+
 import { Type } from '@sinclair/typebox'
 import type { NumberKind, NumberPool } from '../../../ledger/index.js'
+import { expectResult, type ResultOf } from '../../../service/index.js'
 import { listOf } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
 import { createNumberPoolCommand } from '../../commands/number-commands.js'
-import { expectResult, type ResultOf, submit } from '../../commands/submit.js'
+import { submit } from '../../commands/submit.js'
 import { answerList, pageParameters } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
 import { poolNameOf, poolNotFound, poolPath } from '../../request/pool-names.js'
@@ -32,7 +34,7 @@ const listPools = defineRoute({
   answers: { 200: { description: 'Pools.', schema: listOf(schemas.NumberPool.schema) } },
   handle: async (call, { query }) => {
     await call.awaitRead()
-    const { reads, scans } = call.app.store
+    const { reads, scans } = call.view
     const kinds = query.kind === undefined ? everyKind : [query.kind]
     return answerList(call, query, {
       page: page => reads.numberPoolPage(kinds, page),
@@ -80,7 +82,7 @@ const readPool = defineRoute({
   handle: async call => {
     await call.awaitRead()
     const pool = findNumberPool(call)
-    const { reads } = call.app.store
+    const { reads } = call.view
     const figures = reads.numberFigures(pool.id)
     if (figures === null) throw poolNotFound('number', pool.name)
     const next = reads.nextNumber(pool.id)
@@ -129,7 +131,7 @@ const deletePool = defineRoute({
 /** @throws Refused */
 export function findNumberPool(call: Call): NumberPool {
   const name = poolNameOf(call, 'number')
-  const pool = call.app.store.reads.numberPool(name)
+  const pool = call.view.reads.numberPool(name)
   if (pool === null) throw poolNotFound('number', name)
   return pool
 }

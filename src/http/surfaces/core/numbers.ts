@@ -1,8 +1,10 @@
 // /api/v1/number-pools/{name}/allocate, release, allocations: the numbers of a pool.
+
 import { Type } from '@sinclair/typebox'
+import { expectResult } from '../../../service/index.js'
 import { listOf } from '../../answer/schema-parts.js'
 import { allocateNumberCommand } from '../../commands/number-commands.js'
-import { expectResult, submit } from '../../commands/submit.js'
+import { submit } from '../../commands/submit.js'
 import { answerList, pageParameters, rowsOf } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
 import { poolNameOf } from '../../request/pool-names.js'
@@ -68,7 +70,7 @@ const list = defineRoute({
   handle: async (call, { query }) => {
     await call.awaitRead()
     const pool = findNumberPool(call)
-    const { reads, scans } = call.app.store
+    const { reads, scans } = call.view
     return answerList(call, query, {
       page: page => reads.numberPage(pool.id, page),
       scan: signal => rowsOf(scans.numbers(pool.id, signal)),

@@ -1,10 +1,12 @@
 // /api/v1/reservations: active reservations. Bulk and transaction steps can also create and cancel them.
+
 import { randomUUID } from 'node:crypto'
 import { Type } from '@sinclair/typebox'
 import { DEFAULT_VRF_NAME } from '../../../ledger/index.js'
+import { expectResult } from '../../../service/index.js'
 import { description, listOf, noExtraFields, ttlHours } from '../../answer/schema-parts.js'
 import { ttlMs } from '../../answer/timestamps.js'
-import { expectResult, submit } from '../../commands/submit.js'
+import { submit } from '../../commands/submit.js'
 import { answerByExpiry, expiryListParameters } from '../../lists/expiry-lists.js'
 import { answerPage, pageParameters } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
@@ -29,7 +31,7 @@ const listReservations = defineRoute({
   answers: { 200: { description: 'Reservations.', schema: listOf(Reservation.schema) } },
   handle: async (call, { query }) => {
     await call.awaitRead()
-    const { reads } = call.app.store
+    const { reads } = call.view
     if (query.sort !== undefined || query.expires_before !== undefined)
       return answerByExpiry(
         call,

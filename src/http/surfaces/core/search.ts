@@ -1,5 +1,6 @@
 // GET /api/v1/search: finds addresses and networks by address, part of a name, MAC or CIDR. An address's "occupant" is
 // whatever takes it up: an allocation, hold, reservation or gateway.
+
 import { Type } from '@sinclair/typebox'
 import {
   type Address,
@@ -9,10 +10,14 @@ import {
   type Network,
   type Vrf,
 } from '../../../ledger/index.js'
-import { type Occupant, type OtherVrfQuery, rangeOfOccupant } from '../../../store/index.js'
+import {
+  type Occupant,
+  type OtherVrfQuery,
+  rangeOfOccupant,
+  type View,
+} from '../../../service/index.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import { listOf, noExtraFields, stringOrNull } from '../../answer/schema-parts.js'
-import type { App } from '../../app.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
 import { networksOf, visitInSlices } from '../../lists/slices.js'
@@ -96,7 +101,7 @@ function searchAnswer(addresses: readonly string[], networks: readonly string[],
 
 /** Looks up the address and its occupant in each VRF. */
 async function exactMatches(call: Call, address: Address): Promise<string[]> {
-  const { reads } = call.app.store
+  const { reads } = call.view
   const found: string[] = []
   await visitInSlices(call, reads.vrfs(), vrf => {
     const network = reads.networkAt(vrf.id, address)
@@ -115,8 +120,8 @@ async function matchingAddresses(
   query: OtherVrfQuery,
   exactMatch: Address | null = null,
 ): Promise<string[]> {
-  const { reads } = call.app.store
-  const rows = await withSignal(call, signal => matchingOccupants(call.app.store, query, signal))
+  const { reads } = call.view
+  const rows = await withSignal(call, signal => matchingOccupants(call.view, query, signal))
   return rows.flatMap(row => {
     const { first, last } = rangeOfOccupant(row)
     if (exactMatch !== null && first <= exactMatch.value && exactMatch.value <= last) return []
@@ -133,7 +138,7 @@ async function matchingAddresses(
  * `isClaimed` leaves out gateways, which would match on their network's text and so repeat that network's result.
  */
 async function matchingOccupants(
-  { finder, reads }: App['store'],
+  { finder, reads }: View,
   query: OtherVrfQuery,
   signal: AbortSignal,
 ): Promise<readonly Occupant[]> {
@@ -160,7 +165,7 @@ async function matchingOccupants(
 
 /** Networks that contain the address or match every word. */
 async function matchingNetworks(call: Call, text: string): Promise<string[]> {
-  const { reads } = call.app.store
+  const { reads } = call.view
   const matches = networkMatcher(text)
   const found: string[] = []
   await visitInSlices(call, networksOf(reads, reads.vrfs()), ([vrf, network]) => {

@@ -1,10 +1,11 @@
 // /api/v1/session: browser sign-in for this server's own pages. API clients use tokens.
+
 import { type Static, Type } from '@sinclair/typebox'
 import { rolePermissions, type User } from '../../../ledger/index.js'
+import { signIn } from '../../../service/index.js'
 import { sessionCaller } from '../../access/authorize.js'
 import { isLoopback } from '../../access/loopback.js'
 import { sessionHeaders } from '../../access/session-cookie.js'
-import { signIn } from '../../access/sign-in.js'
 import { noExtraFields } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
 import { submit } from '../../commands/submit.js'
@@ -67,7 +68,7 @@ const beginSession = defineRoute({
     429: { description: 'Too many failed attempts.' },
   },
   handle: async (call, { body }) => {
-    const { user, token } = await signIn(call, body)
+    const { user, token } = await signIn(call.access, body)
     return sessionAnswer(call, user, sessionHeaders(call, token))
   },
 })
@@ -84,7 +85,7 @@ const endSession = defineRoute({
     const caller = await sessionCaller(call)
     if (caller?.principal.kind === 'access') {
       const { tokenId } = caller.principal
-      call.caller = caller
+      call.access.caller = caller
       await submit(
         call,
         { type: 'access-token.revoke', tokenId, expiresMs: caller.expiresMs ?? 0 },

@@ -1,6 +1,7 @@
 // /api/v1/health and /api/v1/audit.
+
 import { Type } from '@sinclair/typebox'
-import type { ChangePosition } from '../../../store/index.js'
+import type { ChangePosition } from '../../../service/index.js'
 import { goDuration } from '../../answer/timestamps.js'
 import { view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
@@ -90,7 +91,7 @@ async function latestEntries(call: Call, limit: number, sinceMs: number): Promis
   const entries: string[] = []
   let before: ChangePosition | null = null
   for (;;) {
-    const rows = call.app.store.reads.changesBefore(before, AUDIT_BATCH_SIZE)
+    const rows = call.view.reads.changesBefore(before, AUDIT_BATCH_SIZE)
     for (const row of rows) {
       if (row.timeMs < sinceMs) return entries
       const entry = auditEntry(row)

@@ -1,8 +1,9 @@
 // A short summary of an "occupant", which is whatever takes up an address or range: an allocation, hold, reservation or
 // gateway.
+
 import { Type } from '@sinclair/typebox'
 import { formatAddress, type Network } from '../../../ledger/index.js'
-import { type Occupant, rangeOfOccupant } from '../../../store/index.js'
+import { type Occupant, rangeOfOccupant } from '../../../service/index.js'
 import {
   idSchema,
   noExtraFields,

@@ -1,9 +1,11 @@
 // POST /api/v1/transactions: applies steps of any kind atomically, in one log entry.
+
 import type { Result } from '../../../ledger/index.js'
+import { expectResult } from '../../../service/index.js'
 import { requirePermission } from '../../access/authorize.js'
 import { ApiError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
-import { expectResult, submit } from '../../commands/submit.js'
+import { submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
 import { Block, IpPool } from '../pools/ip-schemas.js'
 import { networkJson } from './lookups.js'

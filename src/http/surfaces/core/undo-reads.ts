@@ -7,12 +7,12 @@ import type { NetChange } from './undo-steps.js'
 const PAGE_ROWS = 32
 
 /** What history has kept of one log entry, in order. */
-export function retainedChangesOf({ app }: Call, revision: number): readonly Change[] {
+export function retainedChangesOf({ view }: Call, revision: number): readonly Change[] {
   const changes: Change[] = []
   for (;;) {
     // `n: -1` is the position just before the revision's first change.
     const position = { revision, n: changes.at(-1)?.n ?? -1 }
-    const page = app.store.reads.changesAfter(position, PAGE_ROWS)
+    const page = view.reads.changesAfter(position, PAGE_ROWS)
     changes.push(...page.filter(row => row.revision === revision))
     if (page.at(PAGE_ROWS - 1)?.revision !== revision) return changes
   }
@@ -23,7 +23,7 @@ export function retainedChangesOf({ app }: Call, revision: number): readonly Cha
  * gives the former network, for the step's refusal to name.
  */
 export function reservationLocator(call: Call): (reservation: NetChange) => number {
-  const { reads } = call.app.store
+  const { reads } = call.view
   const lookup = lookupOf(call)
   return ({ id, revision, after }) => {
     const reservation = reads.reservation(id)
@@ -36,7 +36,7 @@ export function reservationLocator(call: Call): (reservation: NetChange) => numb
 }
 
 function lookupOf(call: Call): NetworkLookup {
-  const { reads } = call.app.store
+  const { reads } = call.view
   const cache = new Map<number, readonly Change[]>()
   return {
     vrfs: reads.vrfs(),

@@ -1,12 +1,13 @@
 // POST /api/v1/changes/{revision}/undo: atomically undoes everything that one request did.
+
 import { Type } from '@sinclair/typebox'
 import type { Change } from '../../../ledger/index.js'
+import { expectResult, Refused } from '../../../service/index.js'
 import { requirePermission } from '../../access/authorize.js'
 import { ApiError, invalidValueError } from '../../answer/api-error.js'
-import { Refused } from '../../answer/fail.js'
 import { noExtraFields } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
-import { type CommandResult, expectResult, submit } from '../../commands/submit.js'
+import { type CommandResult, submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
 import { ErrorBody } from './schemas.js'
 import { TransactionResult } from './transaction-schemas.js'
@@ -73,7 +74,7 @@ function changesOf(call: Call, revision: number): readonly Change[] {
     410,
     'history-pruned',
     `A part of revision ${revision} is no longer kept, so nothing was undone.`,
-    { oldest_revision: call.app.store.reads.oldestRevision() },
+    { oldest_revision: call.view.reads.oldestRevision() },
   )
 }
 
@@ -96,12 +97,12 @@ function stepsFor(call: Call, changes: readonly Change[]): readonly UndoStep[] {
   return [...steps.filter(({ frees }) => frees), ...steps.filter(({ frees }) => !frees)]
 }
 
-function isReservationGoneOrReplaced({ app }: Call, { entity, id, after }: NetChange): boolean {
+function isReservationGoneOrReplaced({ view }: Call, { entity, id, after }: NetChange): boolean {
   if (entity !== 'reservation' || after?.status !== 'active') return false
-  const current = app.store.reads.reservation(id)
+  const current = view.reads.reservation(id)
   return (
     current === null ||
-    (current.status !== 'active' && app.store.reads.hasExactReservation(current.vrfId, current))
+    (current.status !== 'active' && view.reads.hasExactReservation(current.vrfId, current))
   )
 }
 

@@ -29,7 +29,7 @@ const listVrfs = defineRoute({
   answers: { 200: { description: 'VRFs.', schema: listOf(views.Vrf.schema) } },
   handle: async (call, { query }) => {
     await call.awaitRead()
-    const vrfs = call.app.store.reads.vrfs()
+    const vrfs = call.view.reads.vrfs()
     return answerList(call, query, {
       page: ({ afterId, limit }) => pageAfter(vrfs, afterId, limit),
       scan: signal => inSlices(vrfs, signal),
@@ -76,7 +76,7 @@ const readVrf = defineRoute({
     await call.awaitRead()
     const text = call.param('id')
     const id = requireId('VRF', text)
-    const vrf = call.app.store.reads.vrf(id)
+    const vrf = call.view.reads.vrf(id)
     if (vrf === null) return notFound('VRF', text)
     if (isNotModified(call, vrf.revision)) return notModified(vrf.revision)
     return vrfAnswer(vrf, 200, [])

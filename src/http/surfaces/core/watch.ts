@@ -1,6 +1,5 @@
 // GET /api/v1/watch: streams every change in order, as server-sent events or over WebSocket.
 import { type Static, Type } from '@sinclair/typebox'
-import { isStillAuthorized } from '../../access/caller.js'
 import { recordResponseMetrics, sendText } from '../../answer/send.js'
 import type { Call } from '../../call.js'
 import { defineRoute, type Route } from '../../route.js'
@@ -48,7 +47,7 @@ const watchRoute: Route = defineRoute({
     await call.awaitRead()
     const { app, response, upgrade } = call
     const start = watchStart(call, query)
-    const isAuthorized = () => isStillAuthorized(call)
+    const isAuthorized = () => call.access.isStillAuthorized()
     if (call.request.method === 'HEAD') {
       // Only validates the start: throws 400 or 410, as GET would.
       startPosition(app, start)

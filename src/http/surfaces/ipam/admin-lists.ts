@@ -56,10 +56,10 @@ function rejectPageParameters({ page, page_size: size }: ListQuery): void {
 
 /** Also yields null for each user, so that `visitInSlices` can pause even in a long run of users who own nothing. */
 function* itemsOfAllUsers<Item>(
-  { app }: Call,
+  { view }: Call,
   itemsOf: (userId: number) => readonly Item[],
 ): Generator<Item | null> {
-  for (const { id } of app.store.reads.identities().users()) {
+  for (const { id } of view.reads.identities().users()) {
     yield null
     yield* itemsOf(id)
   }

@@ -20,9 +20,9 @@ export class AnswerCache {
    * @param compute called on a cache miss; errors are not cached
    */
   async answer(call: Call, query: unknown, compute: () => Promise<string>): Promise<string> {
-    const { app, caller } = call
+    const { app, caller, view } = call
     const cache = this.#cacheOf(app)
-    const key = JSON.stringify([app.store.appliedIndex(), caller?.user.id ?? null, query])
+    const key = JSON.stringify([view.appliedIndex(), caller?.user.id ?? null, query])
     const cached = cache.get(key)
     cache.delete(key)
     if (cached !== undefined && app.clock.monotonicMs() - cached.createdMs < this.#maxAgeMs) {

@@ -1,9 +1,11 @@
 // /ipam/bulk: tags many regions (10.X.Y.0/24 networks) or hosts, synchronously or as a background job.
+
 import { type Static, Type } from '@sinclair/typebox'
 import { TAGGED_AT_ONCE_MAX, type TagItem, type TagWork } from '../../../ledger/index.js'
+import { expectResult } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
-import { expectResult, submit } from '../../commands/submit.js'
+import { submit } from '../../commands/submit.js'
 import { compileCheck } from '../../request/validation.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
 import * as schemas from './bulk-schemas.js'
@@ -60,7 +62,7 @@ const readJob = defineRoute({
   handle: async call => {
     const id = requirePathId(call, 'Job')
     await call.awaitRead()
-    const job = requireOwn(call, 'Job', call.app.store.reads.jobs.job(id))
+    const job = requireOwn(call, 'Job', call.view.reads.jobs.job(id))
     return { status: 200, body: schemas.BulkJob.toJson(job, call) }
   },
 })
@@ -78,7 +80,7 @@ function checkNewTags(call: Call, body: Body, items: readonly TagItem[]): void {
   try {
     checkTags({ tags: body.tags })
   } catch (error) {
-    const { reads } = call.app.store
+    const { reads } = call.view
     const isRegion = body.resource_type === 'region'
     const existing = new Set(
       items.flatMap(({ id }) => (isRegion ? reads.network(id) : reads.allocation(id))?.tags ?? []),

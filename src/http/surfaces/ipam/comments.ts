@@ -1,8 +1,10 @@
 // Comment handlers shared by the /ipam routes for regions (10.X.Y.0/24 networks) and hosts.
+
 import type { Comment } from '../../../ledger/index.js'
+import { expectResult } from '../../../service/index.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import type { Call } from '../../call.js'
-import { expectResult, submit } from '../../commands/submit.js'
+import { submit } from '../../commands/submit.js'
 import type { Answer } from '../../route.js'
 import { type PageRequest, paginationOf, windowOf } from './pages.js'
 import * as schemas from './region-schemas.js'
@@ -13,7 +15,7 @@ type CommentTarget = Pick<Comment, 'resourceType' | 'resourceId'>
 
 /** Responds with one page of the target's comments. Call `awaitRead` first. */
 export function commentsAnswer(call: Call, target: CommentTarget, query: PageRequest): Answer {
-  const { rows, total } = call.app.store.reads.regions.commentPage(target, windowOf(query))
+  const { rows, total } = call.view.reads.regions.commentPage(target, windowOf(query))
   const results = rows.map(comment => schemas.Comment.toObject(comment, call))
   return { status: 200, body: writePage({ results, pagination: paginationOf(query, total) }) }
 }

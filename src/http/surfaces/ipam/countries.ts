@@ -3,10 +3,10 @@
 
 import type { Command, RegionCommand } from '../../../ledger/index.js'
 import { foldCase, omitUndefined } from '../../../lib/index.js'
-import { Refused } from '../../answer/fail.js'
+import { expectResult, Refused } from '../../../service/index.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import type { Call } from '../../call.js'
-import { type CommandResult, expectResult, submit } from '../../commands/submit.js'
+import { type CommandResult, submit } from '../../commands/submit.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { defineRoute, type Route } from '../../route.js'
 import { answerWithEtag, etag } from './answers.js'
@@ -34,7 +34,7 @@ const listCountries = defineRoute({
   handle: async (call, { query }) => {
     await call.awaitRead()
     const continent = foldCase(query.continent ?? '')
-    const countries = call.app.store.reads.regions
+    const countries = call.view.reads.regions
       .countries()
       .filter(country => continent === '' || foldCase(country.continent) === continent)
     const totals = regionTotals(call)
@@ -189,8 +189,11 @@ async function submitCountry(
     return await submit(call, command, body)
   } catch (error) {
     if (!(error instanceof Refused) || error.refusal.code !== 'invalid') throw error
-    const { refusal, headers } = error
-    throw new Refused({ ...refusal, field: fieldNames[refusal.field] ?? refusal.field }, headers)
+    const { refusal, replayedFrom } = error
+    throw new Refused(
+      { ...refusal, field: fieldNames[refusal.field] ?? refusal.field },
+      replayedFrom,
+    )
   }
 }
 

@@ -19,12 +19,12 @@ const writeDashboard = jsonWriter(schemas.Dashboard)
 
 /** Returns the dashboard as JSON. The caller must first wait for `call.awaitRead()`, so that the state is fresh. */
 export async function dashboardJson(call: Call): Promise<string> {
-  const { app } = call
+  const { app, view } = call
   const nowMs = app.nowMs()
   const recent = await recentlyCreatedCount(call, Math.floor(nowMs / DAY_MS))
   const totals = regionTotals(call)
   const [regions, hosts] = [sum(totals.regions), sum(totals.hosts)]
-  const countries = app.store.reads.regions.countries()
+  const countries = view.reads.regions.countries()
   return writeDashboard({
     total_countries: countries.length,
     total_regions: regions,
@@ -38,7 +38,7 @@ export async function dashboardJson(call: Call): Promise<string> {
 }
 
 async function recentlyCreatedCount(call: Call, today: number): Promise<number> {
-  const { finder } = call.app.store
+  const { finder } = call.view
   const allRegions = { regionId: null, xFirst: 0, xLast: X_MAX }
   const query = { ...allRegions, fromDay: today - RECENT_DAYS + 1, toDay: today }
   const days = await withSignal(call, signal => finder.regionDays(query, signal))
@@ -48,7 +48,7 @@ async function recentlyCreatedCount(call: Call, today: number): Promise<number> 
 function topCountries(call: Call, totals: RegionTotals) {
   const sumBetween = (list: readonly number[], from: number, to: number) =>
     sum(list.slice(from, to + 1))
-  return call.app.store.reads.regions
+  return call.view.reads.regions
     .countries()
     .map(({ code, name, xFirst, xLast }) => {
       const regions = sumBetween(totals.regions, xFirst, xLast)

@@ -41,7 +41,7 @@ const HostView = view<Allocation, HostContext>('IpamHost', {
   region_name: [stringOrNull, (_, { region }) => region?.region.name ?? null],
   country_code: [
     stringOrNull,
-    (host, { call }) => call.app.store.reads.regions.countryOfX(octetsOf(host).x)?.code ?? null,
+    (host, { call }) => call.view.reads.regions.countryOfX(octetsOf(host).x)?.code ?? null,
   ],
   device_type: [stringOrNull, ({ details }) => details?.deviceType ?? null],
   os_type: hostField('osType'),
@@ -60,7 +60,7 @@ const HostView = view<Allocation, HostContext>('IpamHost', {
   created_at: timestampField(({ allocatedMs }) => allocatedMs),
   updated_at: timestampField(
     ({ revision, allocatedMs }, { call }) =>
-      call.app.store.reads.revisionTimeMs(revision) ?? allocatedMs,
+      call.view.reads.revisionTimeMs(revision) ?? allocatedMs,
   ),
   expires_at: nullableTimestampField(({ expiresMs }) => expiresMs),
 })
@@ -68,7 +68,7 @@ export const { schema: hostSchema } = HostView
 
 function creatorOf({ details }: Allocation, { call }: HostContext): string | null {
   const id = details?.allocatedBy ?? null
-  return id === null ? null : (call.app.store.reads.identities().user(id)?.username ?? null)
+  return id === null ? null : (call.view.reads.identities().user(id)?.username ?? null)
 }
 
 export function presentHost(call: Call, host: Allocation, region = regionOf(call, host)) {

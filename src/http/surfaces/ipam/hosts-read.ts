@@ -1,4 +1,5 @@
 // /ipam/hosts: list, read, bulk lookup and comments. A host is an address in use in a region (a network 10.X.Y.0/24).
+
 import {
   type Address,
   type AddressRange,
@@ -8,9 +9,8 @@ import {
   networkRange,
   parseAddress,
 } from '../../../ledger/index.js'
-import type { HostQuery } from '../../../store/index.js'
+import { type HostQuery, Refused } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
-import { Refused } from '../../answer/fail.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
@@ -89,7 +89,7 @@ const listHosts = defineRoute({
     const { rows, total, totalIsExact } = matchesNothing
       ? { rows: [], total: 0, totalIsExact: true }
       : await withSignal(call, signal =>
-          call.app.store.finder.hosts({ ...hostQuery, total: hostCount }, signal),
+          call.view.finder.hosts({ ...hostQuery, total: hostCount }, signal),
         )
     const body = writePage({
       results: presentHosts(call, rows),
@@ -103,7 +103,7 @@ const listHosts = defineRoute({
 /** The region's address range, as a list of one; empty for an unknown region. */
 function regionRanges(call: Call, regionId: string): AddressRange[] {
   const id = internalIdOf(call, 'region', regionId)
-  const network = id === null ? null : call.app.store.reads.network(id)
+  const network = id === null ? null : call.view.reads.network(id)
   return network === null || network.region === null ? [] : [networkRange(network)]
 }
 
@@ -125,7 +125,7 @@ const previewNext = defineRoute({
     const { id, region } = findRegion(call, query.region_id)
     if (region.status === 'Reserved')
       throw new Refused({ code: 'region-reserved', id, name: region.name })
-    const address = call.app.store.reads.regions.nextHost(id)
+    const address = call.view.reads.regions.nextHost(id)
     if (address === null)
       throw new Refused({ code: 'no-space', networkId: id, wanted: '1', free: '0' })
     const { x, y, z } = octetsOf({ first: address.value })
@@ -216,7 +216,7 @@ const lookup = defineRoute({
 /** @param text the host's UUID */
 function activeHostById(call: Call, text: string): Allocation | null {
   const id = internalIdOf(call, 'host', text)
-  const allocation = id === null ? null : call.app.store.reads.allocation(id)
+  const allocation = id === null ? null : call.view.reads.allocation(id)
   if (allocation?.status !== 'allocated') return null
   return regionOf(call, allocation) === null ? null : allocation
 }

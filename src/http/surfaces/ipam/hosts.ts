@@ -1,23 +1,18 @@
 // /ipam/hosts: create, update and release hosts, which are addresses in use in a region (a network 10.X.Y.0/24). A
 // release targets the allocation id, so that it cannot release a newer allocation of the same address.
+
 import {
   type Allocation,
   type Command,
   formatAddress,
   type ReleaseAllocationCommand,
 } from '../../../ledger/index.js'
+import { expectResult, Refused } from '../../../service/index.js'
 import { requirePermission } from '../../access/authorize.js'
 import { type ApiError, invalidValueError } from '../../answer/api-error.js'
-import { Refused } from '../../answer/fail.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import type { Call } from '../../call.js'
-import {
-  type CommandResult,
-  expectAllocation,
-  expectResult,
-  idForRetry,
-  submit,
-} from '../../commands/submit.js'
+import { type CommandResult, expectAllocation, idForRetry, submit } from '../../commands/submit.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { isSame } from '../../request/sent-back.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
@@ -86,9 +81,9 @@ const createHosts = defineRoute({
 /** Rethrows the error, attributing an invalid hostname to `hostname_prefix`. */
 function rethrowAsPrefixError(error: unknown): never {
   if (!(error instanceof Refused)) throw error
-  const { refusal, headers } = error
+  const { refusal, replayedFrom } = error
   if (refusal.code !== 'invalid' || refusal.field !== 'hostname') throw error
-  throw new Refused({ ...refusal, field: 'hostname_prefix' }, headers)
+  throw new Refused({ ...refusal, field: 'hostname_prefix' }, replayedFrom)
 }
 
 function submitHosts(

@@ -7,7 +7,7 @@ import { regionOf } from './lookup.js'
 import { uuidOf } from './uuids.js'
 
 export function ipamIdFormat(call: Call): IdFormat {
-  const { reads } = call.app.store
+  const { reads } = call.view
   return {
     ...formatId,
     network: id => {

@@ -57,7 +57,7 @@ const interpret = defineRoute({
     if (!isInTenSlashEight(address))
       throw invalidValueError('ip_address', body.ip_address, 'it must be an address of 10.0.0.0/8')
     await call.awaitRead()
-    const { regions } = call.app.store.reads
+    const { regions } = call.view.reads
     const { x, y, z } = octetsOf({ first: address.value })
     const [country, region] = [regions.countryOfX(x), regions.regionAt(address)]
     const host = hostAt(call, address)

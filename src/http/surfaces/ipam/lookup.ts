@@ -41,7 +41,7 @@ export function requireId(call: Call, noun: Noun & UuidKind, text: string): numb
 
 /** Call `awaitRead` first. @throws ApiError 404 */
 export function findRegion(call: Call, text: string): Region {
-  const network = call.app.store.reads.network(requireId(call, 'region', text))
+  const network = call.view.reads.network(requireId(call, 'region', text))
   if (network === null || !isRegion(network)) throw notFound('region', text)
   return network
 }
@@ -55,14 +55,14 @@ export function findHost(call: Call, text: string): Allocation {
 
 /** Also finds released hosts, as the request may be a retry with an Idempotency-Key. @throws ApiError 404 */
 export function findHostInAnyStatus(call: Call, text: string): Allocation {
-  const allocation = call.app.store.reads.allocation(requireId(call, 'host', text))
+  const allocation = call.view.reads.allocation(requireId(call, 'host', text))
   if (allocation === null || regionOf(call, allocation) === null) throw notFound('host', text)
   return allocation
 }
 
 /** The host at the address, or null. Call `awaitRead` first. */
 export function hostAt(call: Call, address: Address): Allocation | null {
-  const { reads } = call.app.store
+  const { reads } = call.view
   const { value } = address
   const network = reads.networkAt(DEFAULT_VRF_ID, address)
   const [occupant] = network === null ? [] : reads.occupants(network.id, value, value, 1)
@@ -74,14 +74,14 @@ export function hostAt(call: Call, address: Address): Allocation | null {
 export function regionOf(call: Call, allocation: Allocation): Region | null {
   const { kind, vrfId, family, first: value } = allocation
   if (kind === 'block' || vrfId !== DEFAULT_VRF_ID) return null
-  const network = call.app.store.reads.regions.regionAt({ family, value })
+  const network = call.view.reads.regions.regionAt({ family, value })
   return network !== null && isRegion(network) ? network : null
 }
 
 /** Looks up by code or name, case-insensitively. @returns null if unknown */
 export function countryNamed(call: Call, text: string): Country | null {
   const name = foldCase(text)
-  const countries = call.app.store.reads.regions.countries()
+  const countries = call.view.reads.regions.countries()
   return (
     countries.find(({ code }) => foldCase(code) === name) ??
     countries.find(country => foldCase(country.name) === name) ??

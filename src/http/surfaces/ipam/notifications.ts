@@ -1,6 +1,8 @@
 // /ipam/notifications: the notifications raised by a user's utilization rules.
+
 import { Type } from '@sinclair/typebox'
 import { notificationSeverities, type Notification as Row } from '../../../ledger/index.js'
+import { expectResult } from '../../../service/index.js'
 import {
   enumSchemaOf,
   noExtraFields,
@@ -10,7 +12,7 @@ import {
 import { timestampOrNull as timeText } from '../../answer/timestamps.js'
 import { nullableTimestampField, timestampField, type ViewFields, view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
-import { expectResult, submit } from '../../commands/submit.js'
+import { submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
 import { callerIdOf, notFound, requirePathId } from './ownership.js'
 import { Pagination, pageQuery, paginationOf, windowOf } from './pages.js'
@@ -73,7 +75,7 @@ const listNotifications = defineRoute({
   },
   handle: async (call, { query }) => {
     await call.awaitRead()
-    const { personal } = call.app.store.reads
+    const { personal } = call.view.reads
     const userId = callerIdOf(call)
     const { is_read: isRead = null, severity: wantedSeverity = null } = query
     const filter = { userId, isRead, severity: wantedSeverity }
@@ -107,7 +109,7 @@ const readUnread = defineRoute({
   handle: async call => {
     await call.awaitRead()
     const filter = { userId: callerIdOf(call), isRead: false, severity: null }
-    const { rows, total } = call.app.store.reads.personal.notificationPage(filter, {
+    const { rows, total } = call.view.reads.personal.notificationPage(filter, {
       skip: 0,
       limit: RECENT_MAX,
     })
@@ -132,7 +134,7 @@ const markNotification = defineRoute({
     read: async call => {
       const id = requirePathId(call, 'Notification')
       await call.awaitLinearizableRead()
-      const row = call.app.store.reads.personal.notification(id)
+      const row = call.view.reads.personal.notification(id)
       if (row?.userId !== callerIdOf(call)) throw notFound('Notification', call.param('id'))
       return Notification.toObject(row, call)
     },

@@ -1,5 +1,5 @@
 // Ownership checks and request parsing for resources that belong to one user.
-import { permits } from '../../../auth/index.js'
+import { permits } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { internalIdOf, type UuidKind } from './uuids.js'
@@ -32,7 +32,7 @@ export function requireOwn<Resource extends { readonly userId: number }>(
   noun: ResourceName,
   resource: Resource | null,
 ): Resource {
-  const user = call.app.store.reads.identities().user(callerIdOf(call))
+  const user = call.view.reads.identities().user(callerIdOf(call))
   if (resource !== null && user !== null)
     if (resource.userId === user.id || permits(user.role, 'admin')) return resource
   throw notFound(noun, call.param('id'))

@@ -1,6 +1,7 @@
 // Pagination in /ipam: pages are numbered from 1, and responses always have all six pagination fields.
+
 import { Type } from '@sinclair/typebox'
-import type { OffsetPage } from '../../../store/index.js'
+import type { OffsetPage } from '../../../service/index.js'
 import { noExtraFields } from '../../answer/schema-parts.js'
 import { ERROR_CLAUSE } from '../../request/validation.js'
 

@@ -1,10 +1,12 @@
 // /ipam/preferences: one JSON document for each user, merged over the defaults.
+
 import { type TSchema, Type } from '@sinclair/typebox'
 import { type JsonObject, mergeJson, PREFERENCES_BYTES_MAX } from '../../../ledger/index.js'
+import { expectResult } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import { noExtraFields, timestampOptions as time } from '../../answer/schema-parts.js'
 import { timestamp } from '../../answer/timestamps.js'
-import { expectResult, submit } from '../../commands/submit.js'
+import { submit } from '../../commands/submit.js'
 import { ERROR_CLAUSE } from '../../request/validation.js'
 import { defineRoute, type Route } from '../../route.js'
 import { callerIdOf, isTooDeep } from './ownership.js'
@@ -74,7 +76,7 @@ const readPreferences = defineRoute({
   answers: { 200: { description: 'Your preferences.', schema: Preferences } },
   handle: async call => {
     await call.awaitRead()
-    const { personal, rows } = call.app.store.reads
+    const { personal, rows } = call.view.reads
     const userId = callerIdOf(call)
     const stored = JSON.parse(rows.preferences.byKey(userId)?.document ?? '{}') as JsonObject
     const saved_filters = personal

@@ -93,8 +93,8 @@ const readQuotas = defineRoute({
   },
 })
 
-function quotasOf({ app }: Call, userId: number) {
-  const { personal, rows, webhooks } = app.store.reads
+function quotasOf({ view }: Call, userId: number) {
+  const { personal, rows, webhooks } = view.reads
   const unfiltered = { userId, isRead: null, severity: null }
   const { document = '' } = rows.preferences.byKey(userId) ?? {}
   const usage = (used: number, limit: number) => ({ used, limit })

@@ -57,7 +57,7 @@ export class RegionHit implements Sortable {
   }
 
   get #country() {
-    return this.#call.app.store.reads.regions.countryOfX(this.key >>> 8)
+    return this.#call.view.reads.regions.countryOfX(this.key >>> 8)
   }
 
   /** Read once, so that sorting stays consistent. */

@@ -1,6 +1,6 @@
 // Ranks regions (10.X.Y.0/24 networks) by a search's sort keys, so that hosts can be sorted by their region. Ties share
 // a rank.
-import type { HostQuery } from '../../../store/index.js'
+import type { HostQuery } from '../../../service/index.js'
 import type { Call } from '../../call.js'
 import { visitInSlices } from '../../lists/slices.js'
 import { sortInSlices } from '../../lists/sort-in-slices.js'

@@ -69,7 +69,7 @@ export function regionJson(call: Call, network: Region): string {
 }
 
 function contextOf(call: Call, network: Region): RegionContext {
-  const country = call.app.store.reads.regions.countryOfX(octetsOf(network).x)
+  const country = call.view.reads.regions.countryOfX(octetsOf(network).x)
   return { call, country, figures: figuresOf(call, network.id) }
 }
 
@@ -78,8 +78,8 @@ export function utilizationOf({ allocated }: RegionFigures): number {
 }
 
 /** The region's usage counts; zeros if it was deleted meanwhile. */
-export function figuresOf({ app }: Call, id: number): RegionFigures {
-  return app.store.reads.regions.regionFigures(id) ?? { hosts: 0, allocated: 0, available: 0 }
+export function figuresOf({ view }: Call, id: number): RegionFigures {
+  return view.reads.regions.regionFigures(id) ?? { hosts: 0, allocated: 0, available: 0 }
 }
 
 /** Splits a 10.X.Y.Z address into X, Y and Z. */

@@ -30,7 +30,7 @@ export async function findRegions(
     skip + limit,
     newestFirst(({ region }) => region.createdMs),
   )
-  await visitInSlices(call, call.app.store.reads.regions.regions(), network => {
+  await visitInSlices(call, call.view.reads.regions.regions(), network => {
     if (!isRegion(network) || !matches(network)) return
     newest.add(network)
   })

@@ -1,11 +1,14 @@
 // /ipam/regions: networks 10.X.Y.0/24 that are marked as regions. X identifies the country.
+
 import { type Command, formatCidr, parseCidr, type RegionFacts } from '../../../ledger/index.js'
+import { isFailure } from '../../../lib/index.js'
+import { expectResult, Refused } from '../../../service/index.js'
 import { ApiError, invalidValueError } from '../../answer/api-error.js'
-import { Refused } from '../../answer/fail.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import { percentTenths } from '../../answer/percent.js'
+import { replayHeaders } from '../../answer/send.js'
 import type { Call } from '../../call.js'
-import { type CommandResult, expectNetwork, expectResult, submit } from '../../commands/submit.js'
+import { type CommandResult, expectNetwork, submit } from '../../commands/submit.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
 import { answerWithEtag, etag } from './answers.js'
@@ -125,7 +128,7 @@ function cidrOfOctets(x: number | undefined, y: number | undefined): string {
 /** @throws ApiError 400 */
 function canonicalCidr(text: string): string {
   const cidr = parseCidr(text)
-  if ('reason' in cidr) throw invalidValueError('cidr', text, cidr.reason)
+  if (isFailure(cidr)) throw invalidValueError('cidr', text, cidr.reason)
   return formatCidr(cidr)
 }
 
@@ -161,7 +164,7 @@ const previewNext = defineRoute({
   handle: async (call, { query }) => {
     await call.awaitRead()
     const { name, code, xFirst, xLast } = findCountry(call, query.country)
-    const cidr = call.app.store.reads.regions.nextRegion(code)
+    const cidr = call.view.reads.regions.nextRegion(code)
     if (cidr === null) {
       const regionsPerX = regionTotals(call).regions.slice(xFirst, xLast + 1)
       const regions = regionsPerX.reduce((sum, count) => sum + count, 0)
@@ -290,7 +293,13 @@ function rethrowWithHint(error: unknown): never {
   if (!(error instanceof Refused) || error.refusal.code !== 'network-in-use') throw error
   const { allocations, reservations = 0 } = error.refusal
   const message = `The region is in use (allocations: ${allocations}, reservations: ${reservations}); release them first, or set cascade=true.`
-  throw new ApiError(409, 'network-in-use', message, { allocations, reservations }, error.headers)
+  throw new ApiError(
+    409,
+    'network-in-use',
+    message,
+    { allocations, reservations },
+    replayHeaders(error.replayedFrom),
+  )
 }
 
 const listComments = defineRoute({

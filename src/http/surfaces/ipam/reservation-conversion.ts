@@ -1,8 +1,9 @@
 // Turns a reservation into a region (if it reserves a network 10.X.Y.0/24) or a host (if it reserves one address).
+
 import { type Command, formatAddress, type Reservation } from '../../../ledger/index.js'
+import type { ResultOf } from '../../../service/index.js'
 import { ApiError, invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
-import type { ResultOf } from '../../commands/submit.js'
 import type { Answer } from '../../route.js'
 import { type HostInput, newHost } from './host-facts.js'
 import { presentHost } from './host-view.js'
@@ -48,7 +49,7 @@ export function targetOf(
 export function requireEnclosingRegion(call: Call, reservation: Reservation): void {
   const { status, networkId, family, first: value } = reservation
   if (status !== 'active' || networkId === null) return
-  if (call.app.store.reads.regions.regionAt({ family, value }) !== null) return
+  if (call.view.reads.regions.regionAt({ family, value }) !== null) return
   const message = `Address ${formatAddress(family, value)} is not in any region; create one first.`
   throw new ApiError(409, 'address-in-no-region', message)
 }

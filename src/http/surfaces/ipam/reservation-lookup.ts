@@ -1,6 +1,7 @@
 // Finds the reservations that the caller may see in /ipam: those of a region (10.X.Y.0/24) or of one address in 10/8.
-import { permits } from '../../../auth/index.js'
+
 import { IPV4_BITS, type Reservation, type User } from '../../../ledger/index.js'
+import { permits } from '../../../service/index.js'
 import type { Call } from '../../call.js'
 import { notFound } from './lookup.js'
 
@@ -22,7 +23,7 @@ export function findReservation(call: Call, uid: string): Reservation {
 
 /** Also finds cancelled and hidden reservations. @throws ApiError 404 */
 export function findReservationInAnyStatus(call: Call, uid: string): Reservation {
-  const reservation = call.app.store.reads.regions.reservationByUid(uid.toLowerCase())
+  const reservation = call.view.reads.regions.reservationByUid(uid.toLowerCase())
   if (reservation === null || !isRegionOrHost(reservation)) throw notFound('reservation', uid)
   const { id, role } = callerOf(call)
   if (reservation.holderId !== id && !permits(role, 'admin')) throw notFound('reservation', uid)

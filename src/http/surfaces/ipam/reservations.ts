@@ -1,12 +1,13 @@
 // /ipam/reservations: regions (10.X.Y.0/24 networks) and addresses reserved for the caller, until they are converted to
 // a real region or host, or cancelled.
+
 import { randomUUID } from 'node:crypto'
 import { type Command, DEFAULT_VRF_NAME } from '../../../ledger/index.js'
-import type { ReservationFilter } from '../../../store/index.js'
+import { expectResult, type ReservationFilter } from '../../../service/index.js'
 import { requirePermission } from '../../access/authorize.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import { jsonWriter } from '../../answer/json-writer.js'
-import { expectResult, submit } from '../../commands/submit.js'
+import { submit } from '../../commands/submit.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
 import { answerWithEtag, etag } from './answers.js'
@@ -102,7 +103,7 @@ const listReservations = defineRoute({
       status: (query.status ?? null) as ReservationFilter['status'],
       kind: (query.resource_type ?? null) as ReservationFilter['kind'],
     }
-    const { regions } = call.app.store.reads
+    const { regions } = call.view.reads
     const { rows, total } = regions.reservationPage(filter, windowOf(query))
     const results = rows.map(reservation => schemas.Reservation.toObject(reservation, call))
     return { status: 200, body: writePage({ results, pagination: paginationOf(query, total) }) }

@@ -51,6 +51,6 @@ export function resourceLink(call: Call, type: ResourceType, id: number): string
   return name === null ? null : `${call.app.publicPath}${IPAM_PATH}/${collections[type]}/${name}`
 }
 
-export function countryOfId({ app }: Call, id: number): Country | null {
-  return app.store.reads.regions.countries().find(country => country.id === id) ?? null
+export function countryOfId({ view }: Call, id: number): Country | null {
+  return view.reads.regions.countries().find(country => country.id === id) ?? null
 }

@@ -1,11 +1,13 @@
 // /ipam/notifications/rules: rules that notify a user when a country or region reaches a given utilization.
+
 import type { Static } from '@sinclair/typebox'
 import type { Command, NotificationRule } from '../../../ledger/index.js'
 import { omitUndefined } from '../../../lib/index.js'
+import { expectResult } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import { timestamp } from '../../answer/timestamps.js'
 import type { Call } from '../../call.js'
-import { expectResult, submit } from '../../commands/submit.js'
+import { submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
 import { callerIdOf, requireOwn, requirePathId } from './ownership.js'
 import { ipamPaths } from './paths.js'
@@ -50,7 +52,7 @@ const listRules = defineRoute({
   answers: { 200: { description: 'Your rules.', schema: schemas.Rules } },
   handle: async call => {
     await call.awaitRead()
-    const rules = call.app.store.reads.personal.rulesOf(callerIdOf(call))
+    const rules = call.view.reads.personal.rulesOf(callerIdOf(call))
     const body = JSON.stringify({ rules: rules.map(rule => schemas.Rule.toObject(rule, call)) })
     return { status: 200, body }
   },
@@ -73,7 +75,7 @@ const updateRule = defineRoute({
     read: async call => {
       const id = requirePathId(call, 'Rule')
       await call.awaitLinearizableRead()
-      const rule = requireOwn(call, 'Rule', call.app.store.reads.personal.rule(id))
+      const rule = requireOwn(call, 'Rule', call.view.reads.personal.rule(id))
       return schemas.Rule.toObject(rule, call)
     },
   },
@@ -81,7 +83,7 @@ const updateRule = defineRoute({
   handle: async (call, { body }) => {
     const id = requirePathId(call, 'Rule')
     await call.awaitLinearizableRead()
-    const rule = call.app.store.reads.personal.rule(id)
+    const rule = call.view.reads.personal.rule(id)
     const set = changeOf(call, body, rule?.userId === callerIdOf(call) ? rule : null)
     const { result, headers } = await submit(call, { type: 'rule.update', id, set }, body)
     const updated_at = timestamp(expectResult(result, 'rule').rule.updatedMs)

@@ -1,15 +1,17 @@
 // /ipam/preferences/filters: a user's saved searches. The oldest is dropped when the limit is exceeded.
+
 import { type TSchema, Type } from '@sinclair/typebox'
 import {
   CRITERIA_BYTES_MAX,
   type SavedFilter as Filter,
   SAVED_FILTERS_MAX,
 } from '../../../ledger/index.js'
+import { expectResult } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import { noExtraFields } from '../../answer/schema-parts.js'
 import { timestampField, type ViewFields, view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
-import { expectResult, submit } from '../../commands/submit.js'
+import { submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
 import { callerIdOf, isTooDeep, notFound } from './ownership.js'
 import { ipamPaths } from './paths.js'
@@ -86,7 +88,7 @@ const listFilters = defineRoute({
   },
   handle: async call => {
     await call.awaitRead()
-    const saved = call.app.store.reads.personal.filtersOf(callerIdOf(call))
+    const saved = call.view.reads.personal.filtersOf(callerIdOf(call))
     const filters = saved.map(filter => SavedFilter.toObject(filter, call))
     return { status: 200, body: JSON.stringify({ filters }) }
   },

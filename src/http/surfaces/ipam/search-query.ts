@@ -8,7 +8,7 @@ import {
   parseCidr,
   type RegionStatus,
 } from '../../../ledger/index.js'
-import { foldCase } from '../../../lib/index.js'
+import { foldCase, isFailure } from '../../../lib/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { parsePeriodStartMs } from '../../request/dates.js'
@@ -96,7 +96,7 @@ function rangeOf({ cidr, ip_range: range }: SearchParams): AddressRange | null {
 function readCidr(text: string | undefined): AddressRange | null {
   if (searchTerm(text) === null || text === undefined) return null
   const cidr = parseCidr(text.trim())
-  if ('reason' in cidr) throw invalidValueError('cidr', text, cidr.reason)
+  if (isFailure(cidr)) throw invalidValueError('cidr', text, cidr.reason)
   if (cidr.family !== 4) throw invalidValueError('cidr', text, 'it must be IPv4')
   return { first: cidr.first, last: lastAddress(cidr) }
 }
@@ -120,7 +120,7 @@ function countriesOf(call: Call, { country, continent }: SearchParams): readonly
   const [name, continentName] = [searchTerm(country), searchTerm(continent)]
   if (name === null && continentName === null) return null
   const namedCountry = name === null ? null : countryNamed(call, name)
-  const all = call.app.store.reads.regions.countries()
+  const all = call.view.reads.regions.countries()
   const countries = name === null ? all : all.filter(({ id }) => id === namedCountry?.id)
   return countries.filter(
     candidate => continentName === null || foldCase(candidate.continent) === continentName,

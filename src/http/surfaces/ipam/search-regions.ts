@@ -9,7 +9,7 @@ import {
   parseAddress,
 } from '../../../ledger/index.js'
 import { foldCase } from '../../../lib/index.js'
-import type { HostQuery } from '../../../store/index.js'
+import type { HostQuery } from '../../../service/index.js'
 import type { Call } from '../../call.js'
 import { visitInSlices } from '../../lists/slices.js'
 import { sortInSlices } from '../../lists/sort-in-slices.js'
@@ -83,7 +83,7 @@ function sortsHostsByRegion({ hostname, regionName }: SearchQuery, { keys }: Sea
 
 /** The regions in the queried address range if it is small; otherwise all regions. */
 function candidates(call: Call, query: SearchQuery): Iterable<Network> {
-  const { regions } = call.app.store.reads
+  const { regions } = call.view.reads
   const range = query.range ?? addressRange(query.address)
   if (range === null) return regions.regions()
   const [first, last] = [range.first >> REGION_HOST_BITS, range.last >> REGION_HOST_BITS]
@@ -164,7 +164,7 @@ function matchesAddress(region: Region, address: string): boolean {
 
 /** @returns null if the region has been deleted */
 export function regionHitAt(call: Call, address: bigint, query: SearchQuery): RegionHit | null {
-  const network = call.app.store.reads.regions.regionAt({ family: 4, value: address })
+  const network = call.view.reads.regions.regionAt({ family: 4, value: address })
   if (network?.vrfId !== DEFAULT_VRF_ID || !isRegion(network)) return null
   return new RegionHit(call, network, query)
 }

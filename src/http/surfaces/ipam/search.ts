@@ -7,7 +7,7 @@ import {
   HOSTS_PER_REGION,
 } from '../../../ledger/index.js'
 import { foldCase } from '../../../lib/index.js'
-import type { FinderResult, HostQuery } from '../../../store/index.js'
+import type { FinderResult, HostQuery } from '../../../service/index.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import { percentTenths } from '../../answer/percent.js'
 import type { Call } from '../../call.js'
@@ -124,7 +124,7 @@ async function findHosts(search: Search, window: Window): Promise<FinderResult<A
   const matchesNothing = query.type === 'region' || regions.hostRegions?.keys.length === 0
   if (matchesNothing || hasEmptyRange(query)) return { rows: [], total: 0, totalIsExact: true }
   const finderQuery = hostQuery(search, window)
-  return withSignal(call, signal => call.app.store.finder.hosts(finderQuery, signal))
+  return withSignal(call, signal => call.view.finder.hosts(finderQuery, signal))
 }
 
 /** True if `cidr` and `ip_range` were both given and do not overlap. */

@@ -1,7 +1,9 @@
 // Counts the views of shares (public links). Views that arrive while a command is in flight are batched into the next
 // one, so popular links stay cheap.
+
 import { SHARE_VIEWS_PER_COMMAND_MAX } from '../../../ledger/index.js'
 import { type Deferred, deferred } from '../../../lib/index.js'
+import type { Client } from '../../../service/index.js'
 import type { App } from '../../app.js'
 
 /** Once this many shares are queued, views of other shares are dropped. */
@@ -9,13 +11,14 @@ const SHARES_WAITING_MAX = 10_000
 const COMMAND_TIMEOUT_MS = 5000
 
 type PendingViews = { count: number; readonly done: Deferred<void> }
-const SYSTEM_ORIGIN = { actor: 'system', clientAddress: null, userAgent: null }
+/** One command counts the views of many clients. */
+const NO_CLIENT: Client = { address: null, userAgent: null, onGone: () => () => {} }
 
 export class ShareViewCounter {
   readonly #waiting = new Map<number, PendingViews>()
   #isSending = false
 
-  constructor(readonly app: Pick<App, 'gateway' | 'log'>) {}
+  constructor(readonly app: Pick<App, 'service' | 'log'>) {}
 
   /** Resolves once the view has been counted or dropped. */
   count(shareId: number): Promise<void> {
@@ -44,12 +47,9 @@ export class ShareViewCounter {
 
   async #send(batch: readonly (readonly [number, PendingViews])[]): Promise<void> {
     const views = batch.map(([id, { count }]) => ({ id, count }))
-    const context = { origin: SYSTEM_ORIGIN, principal: null, idempotency: null }
     try {
-      await this.app.gateway.submit(
-        { type: 'shares.viewed', views },
-        { ...context, timeoutMs: COMMAND_TIMEOUT_MS },
-      )
+      const access = this.app.service.as(NO_CLIENT, COMMAND_TIMEOUT_MS)
+      await access.submitUnchecked({ type: 'shares.viewed', views })
     } catch (error) {
       this.app.log.warn({ error, shares: views.length }, 'views of shares could not be counted')
     }

@@ -72,9 +72,9 @@ function sharedCountry(call: Call, id: number): object | null {
   }
 }
 
-function sharedRegion({ app }: Call, id: number): object | null {
-  const network = app.store.reads.network(id)
-  const usage = app.store.reads.regions.regionFigures(id)
+function sharedRegion({ view }: Call, id: number): object | null {
+  const network = view.reads.network(id)
+  const usage = view.reads.regions.regionFigures(id)
   if (network === null || !isRegion(network) || usage === null) return null
   return {
     region_name: network.region.name,
@@ -87,7 +87,7 @@ function sharedRegion({ app }: Call, id: number): object | null {
 }
 
 function sharedHost(call: Call, id: number): object | null {
-  const host = call.app.store.reads.allocation(id)
+  const host = call.view.reads.allocation(id)
   if (host === null || host.status !== 'allocated') return null
   const region = regionOf(call, host)
   if (region === null) return null

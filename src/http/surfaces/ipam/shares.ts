@@ -1,10 +1,11 @@
 // /ipam/shares: public links to one country, region or host each.
-import { randomText } from '../../../auth/index.js'
+
 import type { Share } from '../../../ledger/index.js'
+import { expectResult } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import type { App } from '../../app.js'
 import type { Call } from '../../call.js'
-import { expectResult, submit } from '../../commands/submit.js'
+import { submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
 import { listOwnOrAll, OwnOrAllQuery } from './admin-lists.js'
 import { ErrorBody } from './envelope.js'
@@ -42,7 +43,7 @@ const createShare = defineRoute({
       call,
       {
         type: 'share.create',
-        token: randomText(call.app.identity.random, TOKEN_ALPHABET, TOKEN_CHARS),
+        token: call.app.service.secrets.randomText(TOKEN_ALPHABET, TOKEN_CHARS),
         resourceType: body.resource_type,
         resourceId: requireResourceId(call, body.resource_type, body.resource_id),
         description,
@@ -52,7 +53,7 @@ const createShare = defineRoute({
     )
     // Read the share from the state, as an earlier attempt with the same Idempotency-Key may have created it.
     const { id } = expectResult(result, 'share').share
-    const share = call.app.store.reads.personal.share(id)
+    const share = call.view.reads.personal.share(id)
     if (share === null) throw notFound('Share', uuidOf(call, 'share', id))
     const text = schemas.CreatedShare.toJson(share, call)
     return { status: 201, body: text, headers: [...headers, ...noStoreHeaders] }
@@ -72,7 +73,7 @@ const listShares = defineRoute({
   query: OwnOrAllQuery,
   answers: { 200: { description: 'Your shares.', schema: schemas.Shares } },
   handle: async (call, { query }) => {
-    const { personal } = call.app.store.reads
+    const { personal } = call.view.reads
     const { items, page } = await listOwnOrAll(call, query, id => personal.sharesOf(id))
     const body = JSON.stringify({
       shares: items.map(share => schemas.Share.toObject(share, call)),
@@ -131,10 +132,10 @@ const revokeShare = defineRoute({
 })
 
 /** Finds an unexpired share whose owner is still active. */
-function findValidShare({ app }: Call, token: string): Share | null {
-  const share = app.store.reads.personal.shareByToken(token)
+function findValidShare({ app, view }: Call, token: string): Share | null {
+  const share = view.reads.personal.shareByToken(token)
   if (share === null || share.expiresMs <= app.nowMs()) return null
-  const owner = app.store.reads.identities().user(share.userId)
+  const owner = view.reads.identities().user(share.userId)
   return owner?.isActive === true ? share : null
 }
 

@@ -1,7 +1,8 @@
 // /ipam/statistics: the dashboard, forecasts and trends. A region is a network 10.X.Y.0/24, and each country owns a
 // range of X.
+
 import { HOSTS_PER_REGION } from '../../../ledger/index.js'
-import type { RegionDay } from '../../../store/index.js'
+import type { RegionDay } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import { percentTenths } from '../../answer/percent.js'
@@ -98,7 +99,7 @@ function usageOf(call: Call, type: string, id: string): Usage {
     }
     case 'region': {
       const region = findRegion(call, id)
-      const used = call.app.store.reads.regions.regionFigures(region.id)?.allocated ?? 0
+      const used = call.view.reads.regions.regionFigures(region.id)?.allocated ?? 0
       return {
         scope: { regionId: region.id, xFirst: 0, xLast: X_MAX },
         capacity: HOSTS_PER_REGION,
@@ -131,7 +132,7 @@ async function forecastText(call: Call, type: string, id: string): Promise<strin
 
 function dailyCounts(call: Call, scope: NonNullable<Usage['scope']>, today: number) {
   const query = { ...scope, fromDay: today - FORECAST_DAYS + 1, toDay: today }
-  return withSignal(call, signal => call.app.store.finder.regionDays(query, signal))
+  return withSignal(call, signal => call.view.finder.regionDays(query, signal))
 }
 
 function insufficientData(days: readonly RegionDay[]) {

@@ -8,11 +8,11 @@ type CacheEntry = { readonly appliedIndex: number; readonly totals: RegionTotals
 const cache = new WeakMap<App, CacheEntry>()
 
 /** Reads this node's state as it is, so call `call.awaitRead` first. */
-export function regionTotals({ app }: Call): RegionTotals {
-  const appliedIndex = app.store.appliedIndex()
+export function regionTotals({ app, view }: Call): RegionTotals {
+  const appliedIndex = view.appliedIndex()
   const cached = cache.get(app)
   if (cached?.appliedIndex === appliedIndex) return cached.totals
-  const totals = app.store.reads.regions.regionTotals()
+  const totals = view.reads.regions.regionTotals()
   cache.set(app, { appliedIndex, totals })
   return totals
 }

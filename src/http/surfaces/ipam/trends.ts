@@ -1,8 +1,9 @@
 // Allocations and releases by day, week or month. A region is a network 10.X.Y.0/24, and each country owns a range of
 // X.
+
 import type { Static } from '@sinclair/typebox'
 import type { Country } from '../../../ledger/index.js'
-import type { RegionDay } from '../../../store/index.js'
+import type { RegionDay } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import { timestamp } from '../../answer/timestamps.js'
@@ -48,7 +49,7 @@ export async function trendsJson(call: Call, params: TrendQuery, period: Period)
   const countsOf = counterFor(params.resource_type)
   for (const range of xRangesOf(call, params)) {
     const query = { regionId: null, ...range, fromDay: period.from, toDay: period.to }
-    const days = await withSignal(call, signal => call.app.store.finder.regionDays(query, signal))
+    const days = await withSignal(call, signal => call.view.finder.regionDays(query, signal))
     for (const day of days) series.add(day.day, countsOf(day))
   }
   const buckets = series.buckets()
@@ -90,7 +91,7 @@ function xRangesOf(call: Call, { country_code: code, resource_type: type }: Tren
   if (code !== undefined)
     return [findCountry(call, code)].map(({ xFirst, xLast }) => ({ xFirst, xLast }))
   return type === 'country'
-    ? mergedRanges(call.app.store.reads.regions.countries())
+    ? mergedRanges(call.view.reads.regions.countries())
     : [{ xFirst: 0, xLast: X_MAX }]
 }
 

@@ -21,8 +21,8 @@ export function deliveryUuidOf(call: Call, webhookId: number, position: HistoryP
 }
 
 /** The namespace of the UUIDs: the original cluster's UUID, so that they survive a restore. */
-function idSpaceOf({ app }: Call): string {
-  const cluster = app.store.reads.cluster()
+function idSpaceOf({ view }: Call): string {
+  const cluster = view.reads.cluster()
   return cluster?.idSpace ?? cluster?.clusterUuid ?? ''
 }
 

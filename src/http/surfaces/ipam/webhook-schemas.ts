@@ -68,7 +68,7 @@ const webhookFields: ViewFields<WebhookWithoutSecret, Call> = {
   created_at: timestampField(({ createdMs }) => createdMs),
   created_by: [
     stringOrNull,
-    ({ userId }, { app }) => app.store.reads.identities().user(userId)?.username ?? null,
+    ({ userId }, { view }) => view.reads.identities().user(userId)?.username ?? null,
   ],
 }
 

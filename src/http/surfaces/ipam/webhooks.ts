@@ -1,14 +1,14 @@
 // /ipam/webhooks: URLs that receive events, and the log of delivery attempts.
 
 import { Type } from '@sinclair/typebox'
-import { type RandomBytes, WEBHOOK_SECRET_PURPOSE } from '../../../auth/index.js'
 import { checkWebhookUrl } from '../../../ledger/index.js'
 import { omitUndefined } from '../../../lib/index.js'
+import { expectResult, type RandomBytes } from '../../../service/index.js'
 import { ApiError, invalidSecret } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
 import { refuseBeforeLog } from '../../commands/refuse-before-log.js'
-import { expectResult, submit } from '../../commands/submit.js'
+import { submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
 import { listOwnOrAll, OwnOrAllQuery } from './admin-lists.js'
 import { noStoreHeaders, requireOwn, requirePathId } from './ownership.js'
@@ -39,14 +39,14 @@ const createWebhook = defineRoute({
   answers: { 201: { description: 'The webhook.', schema: schemas.CreatedWebhook } },
   handle: async (call, { body }) => {
     requireUrl(body.webhook_url)
-    const { sealer, random } = call.app.identity
+    const { secrets } = call.app.service
     const { result, headers } = await submit(
       call,
       {
         type: 'webhook.create',
         url: body.webhook_url,
         // Stored encrypted. `WEBHOOK_SECRET_PURPOSE` is not a key: it names what is being encrypted.
-        secret: sealer.seal(newSecret(random), WEBHOOK_SECRET_PURPOSE),
+        secret: secrets.seal(newSecret(secrets.random), 'webhook'),
         events: body.events,
         description: body.description ?? null,
       },
@@ -72,7 +72,7 @@ const listWebhooks = defineRoute({
   query: OwnOrAllQuery,
   answers: { 200: { description: 'Without their secrets.', schema: schemas.Webhooks } },
   handle: async (call, { query }) => {
-    const { webhooks } = call.app.store.reads
+    const { webhooks } = call.view.reads
     const { items, page } = await listOwnOrAll(call, query, id => webhooks.webhooksOf(id))
     const response = {
       webhooks: items.map(webhook => schemas.Webhook.toObject(webhook, call)),
@@ -101,7 +101,7 @@ const updateWebhook = defineRoute({
     read: async call => {
       const id = requirePathId(call, 'Webhook')
       await call.awaitLinearizableRead()
-      const webhook = call.app.store.reads.webhooks.webhook(id)
+      const webhook = call.view.reads.webhooks.webhook(id)
       return schemas.Webhook.toObject(requireOwn(call, 'Webhook', webhook), call)
     },
   },
@@ -134,7 +134,7 @@ const listDeliveries = defineRoute({
   handle: async (call, { query }) => {
     const id = requirePathId(call, 'Webhook')
     await call.awaitRead()
-    const { webhooks } = call.app.store.reads
+    const { webhooks } = call.view.reads
     requireOwn(call, 'Webhook', webhooks.webhook(id))
     return { status: 200, body: JSON.stringify(deliveryPage(call, id, query)) }
   },
@@ -153,7 +153,7 @@ const testWebhook = defineRoute({
   handle: async call => {
     const id = requirePathId(call, 'Webhook')
     await call.awaitLinearizableRead()
-    const webhook = requireOwn(call, 'Webhook', call.app.store.reads.webhooks.webhook(id))
+    const webhook = requireOwn(call, 'Webhook', call.view.reads.webhooks.webhook(id))
     const result = await withSignal(call, signal => call.app.testSender.webhook(webhook, signal))
     return { status: 200, body: schemas.WebhookTestResult.toJson(result) }
   },
@@ -191,10 +191,9 @@ function newSecret(random: RandomBytes): string {
  * Reads the secret from the state, as an earlier attempt with the same Idempotency-Key may have created the webhook.
  * @throws ApiError 409 when it cannot be decrypted any more
  */
-function secretOf({ app }: Call, id: number): string {
-  const encrypted = app.store.reads.webhooks.webhook(id)?.secret ?? null
-  const secret =
-    encrypted === null ? null : app.identity.sealer.open(encrypted, WEBHOOK_SECRET_PURPOSE)
+function secretOf({ app, view }: Call, id: number): string {
+  const encrypted = view.reads.webhooks.webhook(id)?.secret ?? null
+  const secret = encrypted === null ? null : app.service.secrets.open(encrypted, 'webhook')
   if (secret !== null) return secret
   throw new ApiError(
     409,
@@ -204,7 +203,7 @@ function secretOf({ app }: Call, id: number): string {
 }
 
 function deliveryPage(call: Call, id: number, query: PageRequest) {
-  const { rows, total } = call.app.store.reads.webhooks.attemptPage(id, windowOf(query))
+  const { rows, total } = call.view.reads.webhooks.attemptPage(id, windowOf(query))
   const deliveries = rows.map(attempt => schemas.Delivery.toObject(attempt, call))
   return { deliveries, pagination: paginationOf(query, total) }
 }

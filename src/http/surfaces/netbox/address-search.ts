@@ -1,7 +1,7 @@
 // Finds addresses by hostname, description or tag in the search index, to avoid a full scan.
 
 import { type Allocation, DEFAULT_VRF_ID } from '../../../ledger/index.js'
-import type { Occupant, SearchField } from '../../../store/index.js'
+import type { Occupant, SearchField } from '../../../service/index.js'
 import { withSignal } from '../../call-signal.js'
 import { visitInSlices } from '../../lists/slices.js'
 import { allEntriesOf, type EntryKey } from './catalogue-entries.js'
@@ -70,7 +70,7 @@ async function inDefaultVrf(
   { call }: Context,
   indexQuery: IndexQuery,
 ): Promise<readonly Occupant[] | null> {
-  const { finder } = call.app.store
+  const { finder } = call.view
   const found: Occupant[] = []
   const query = {
     ...indexQuery,
@@ -93,7 +93,7 @@ async function inOtherVrfs(
   { call }: Context,
   { text, tags }: IndexQuery,
 ): Promise<readonly Occupant[] | null> {
-  const { finder } = call.app.store
+  const { finder } = call.view
   if (tags.length > 1) return null
   const words = [text, ...tags].filter(word => word !== null).join(' ')
   if (words.split(/\s+/).some(word => word.length < WORD_CHARACTERS_MIN)) return null

@@ -8,7 +8,7 @@ import {
   type Network,
   networkRange,
 } from '../../../ledger/index.js'
-import { type Reads, rangeOfOccupant } from '../../../store/index.js'
+import { type Reads, rangeOfOccupant } from '../../../service/index.js'
 import { inTreeOrder, isWithin } from './cidr-fields.js'
 import type { Context } from './context.js'
 

@@ -1,5 +1,6 @@
 // Lists and allocates free addresses and blocks in a prefix. They are picked as the Raft log is applied, so concurrent
 // requests cannot get the same one.
+
 import { Type } from '@sinclair/typebox'
 import {
   type AddressRange,
@@ -11,7 +12,7 @@ import {
   lastAddress,
   type Network,
 } from '../../../ledger/index.js'
-import type { Reads } from '../../../store/index.js'
+import type { Reads } from '../../../service/index.js'
 import type { Call } from '../../call.js'
 import type { Answer, Route } from '../../route.js'
 import type { Body } from './bodies.js'

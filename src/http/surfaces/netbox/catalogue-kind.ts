@@ -1,7 +1,8 @@
 // Builds the NetBox object types for tenants, sites, roles, RIRs and tags. All are stored as tags (`tenant=acme`), each
 // with an entry in the tag catalogue that holds its id, title and details.
+
 import type { Command, DetailChanges, Result, TagUsesView } from '../../../ledger/index.js'
-import { expectResult } from '../../commands/submit.js'
+import { expectResult } from '../../../service/index.js'
 import {
   type CatalogueEntry,
   type EntryKey,

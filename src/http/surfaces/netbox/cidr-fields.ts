@@ -12,6 +12,7 @@ import {
   parseAddress,
   parseCidr,
 } from '../../../ledger/index.js'
+import { isFailure } from '../../../lib/index.js'
 import { WrongValue } from './errors.js'
 import { type Field, readOnlyField } from './fields.js'
 import { byPredicate, type Filter } from './filters.js'
@@ -54,7 +55,7 @@ export function presentFamily(family: Family): { value: Family; label: string } 
 /** @throws WrongValue */
 export function cidrOf(text: string): Cidr {
   const cidr = parseCidr(text.trim())
-  if ('reason' in cidr)
+  if (isFailure(cidr))
     throw new WrongValue(`${text.slice(0, 100)} is not a valid network: ${cidr.reason}.`)
   return cidr
 }
@@ -115,7 +116,7 @@ export const prefixFilter: Filter<Network> = byPredicate(
   wanted => {
     const cidr = parseCidr(wanted)
     const address = parseAddress(wanted.split('/')[0] ?? '')
-    if ('reason' in cidr || address?.value !== cidr.first) return () => false
+    if (isFailure(cidr) || address?.value !== cidr.first) return () => false
     return network => network.prefixLength === cidr.prefixLength && isWithin(network, cidr)
   },
   // The sort key ignores the VRF.

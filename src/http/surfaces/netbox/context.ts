@@ -1,5 +1,5 @@
 // Per-request context: the state to read, and the base URL for links.
-import type { Reads } from '../../../store/index.js'
+import type { Reads } from '../../../service/index.js'
 import { publicUrlOf } from '../../answer/public-url.js'
 import type { Call } from '../../call.js'
 
@@ -11,7 +11,7 @@ export type Context = {
 }
 
 export function contextOf(call: Call): Context {
-  return { call, reads: call.app.store.reads, api: `${publicUrlOf(call)}/api` }
+  return { call, reads: call.view.reads, api: `${publicUrlOf(call)}/api` }
 }
 
 /** An object's URL, absolute because clients follow it unchanged. @param path such as `ipam/vrfs` */

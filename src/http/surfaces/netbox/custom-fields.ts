@@ -1,8 +1,9 @@
 // /api/extras/custom-fields/. We store separate definitions for addresses and for networks, while NetBox shares
 // them, so definitions with the same name are shown as one.
+
 import { Type } from '@sinclair/typebox'
 import type { Command, CustomField, FieldEntity, FieldType, Result } from '../../../ledger/index.js'
-import { expectResult } from '../../commands/submit.js'
+import { expectResult } from '../../../service/index.js'
 import type { Context } from './context.js'
 import { changedDetails, storedFieldValues, userDetails } from './details.js'
 import { notFound, WrongFields, WrongValue } from './errors.js'

@@ -1,6 +1,7 @@
 // VLAN groups and ASN ranges, backed by number pools. NetBox's slug is the pool's name; NetBox's name is its title.
+
 import type { NumberKind, NumberPool, Result } from '../../../ledger/index.js'
-import { expectResult } from '../../commands/submit.js'
+import { expectResult } from '../../../service/index.js'
 import { isSlug, slugOf } from './catalogue-entries.js'
 import type { Context } from './context.js'
 import {

@@ -1,4 +1,5 @@
 // Code shared by VLANs, AS numbers and route targets, which are all allocated from number pools.
+
 import {
   type Command,
   formatNumber,
@@ -7,7 +8,7 @@ import {
   type NumberPool,
   type Result,
 } from '../../../ledger/index.js'
-import { expectResult } from '../../commands/submit.js'
+import { expectResult } from '../../../service/index.js'
 import type { Context } from './context.js'
 import {
   changedDetails,

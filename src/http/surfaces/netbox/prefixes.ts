@@ -1,6 +1,7 @@
 // /api/ipam/prefixes/: NetBox's name for networks. A network's `subnet` part holds its gateway, VLAN, location and
 // custom fields. A `referenceField` is a reference to a tenant, site or role, stored as a tag; `shown…` helpers build response
 // values.
+
 import { Type } from '@sinclair/typebox'
 import {
   type Cidr,
@@ -12,6 +13,7 @@ import {
   type Network,
   parseCidr,
 } from '../../../ledger/index.js'
+import { isFailure } from '../../../lib/index.js'
 import { newCustomFields } from '../../commands/address-facts.js'
 import { expectNetwork } from '../../commands/submit.js'
 import { mergeBuiltInFields, statusOf, tagsAfter } from './built-in-fields.js'
@@ -239,8 +241,7 @@ function* candidates(
 ): Generator<Network | null> {
   const { reads } = context
   const parsed = listFilters.get('prefix')?.map(text => parseCidr(text))
-  const wantedCidrs =
-    parsed && inTreeOrder(parsed.flatMap(cidr => ('reason' in cidr ? [] : [cidr])))
+  const wantedCidrs = parsed && inTreeOrder(parsed.flatMap(cidr => (isFailure(cidr) ? [] : [cidr])))
   for (const vrfId of requestedVrfIds(context, listFilters)) {
     // `surroundings(…).exact` is the network with exactly that CIDR, or null.
     if (wantedCidrs === undefined) yield* reads.networksInTreeOrder(vrfId)

@@ -1,7 +1,9 @@
 // Translates a refusal (the state machine's reason for rejecting a command) to NetBox's error message and status.
+
 import type { Refusal } from '../../../ledger/index.js'
+import type { Refused } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
-import type { Refused } from '../../answer/fail.js'
+import { replayHeaders } from '../../answer/send.js'
 import { refusalMessage, refusalStatus } from '../../refusals/refusals.js'
 import { plainIdFormat } from '../../request/ids.js'
 import { type FieldErrors, invalidBody } from './errors.js'
@@ -30,7 +32,11 @@ type RequestShape = {
 }
 
 /** pynetbox treats any 409 on a POST as "no space left", so most other conflicts are 400. */
-export function refusalError({ refusal: outer, headers }: Refused, request: RequestShape): Error {
+export function refusalError(
+  { refusal: outer, replayedFrom }: Refused,
+  request: RequestShape,
+): Error {
+  const headers = replayHeaders(replayedFrom)
   // A refused transaction wraps the refusal of the step that failed.
   const [refusal, itemIndex] =
     outer.code === 'step-refused'

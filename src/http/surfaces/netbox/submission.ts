@@ -1,5 +1,6 @@
 // Submits the commands of a write request as one log entry, so that it is applied all or nothing. The commands are
 // planned from what this node has read; if that was out of date, the ledger refuses them and they are planned again.
+
 import {
   BULK_STEPS_MAX,
   type Command,
@@ -9,7 +10,7 @@ import {
   type Result,
   WHOLE_LISTS_VERSION,
 } from '../../../ledger/index.js'
-import { Refused } from '../../answer/fail.js'
+import { Refused } from '../../../service/index.js'
 import type { Call } from '../../call.js'
 import { storedOutcome, submit } from '../../commands/submit.js'
 import { type Context, contextOf } from './context.js'
@@ -77,7 +78,7 @@ function entriesOf(call: Call, plan: ReturnType<Planner>, stored: Outcome | null
   const commands = plan.flatMap((own, itemIndex) => own.map(command => ({ command, itemIndex })))
   // A request that was begun command by command is finished that way.
   if (commands.length === 0 || stored?.ok === true) return commands.map(separateEntry)
-  const isUpgraded = (call.app.store.reads.cluster()?.commandVersion ?? 1) >= WHOLE_LISTS_VERSION
+  const isUpgraded = (call.view.reads.cluster()?.commandVersion ?? 1) >= WHOLE_LISTS_VERSION
   // Only a stored transaction tells a retry that the whole request is done.
   const marksWhole = isUpgraded && call.header('idempotency-key') !== undefined
   if (commands.length === 1 && !marksWhole) return commands.map(separateEntry)

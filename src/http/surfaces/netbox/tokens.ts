@@ -1,12 +1,10 @@
 // /api/users/tokens/: exchanges a user name and password for a permanent token, for pynetbox's `create_token`.
 
 import { Type } from '@sinclair/typebox'
-import { makeApiToken } from '../../../auth/index.js'
 import { type ApiToken, formatCidr, type User } from '../../../ledger/index.js'
-import { signIn } from '../../access/sign-in.js'
+import { expectResult, resultOf, signIn } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { timestamp } from '../../answer/timestamps.js'
-import { expectResult, submitInternal } from '../../commands/submit.js'
 import { tokenExpiry } from '../../commands/token-expiry.js'
 import type { Route } from '../../route.js'
 import { type Body, forEachBody, readBody, readRequestBodies } from './bodies.js'
@@ -69,18 +67,17 @@ const provision: Route = {
     const { username, password, description } = request.bodies[0] ?? {}
     if (typeof username !== 'string' || typeof password !== 'string')
       throw new ApiError(400, 'invalid', 'A username and a password are required.')
-    const { user } = await signIn(call, { username, password })
+    const { user } = await signIn(call.access, { username, password })
     const [restrictions] = forEachBody(request, item => restrictionsOf(item, contextOf(call)))
     // `hint` is the token's first characters, by which people recognize it.
-    const { text, hash, hint } = makeApiToken(call.app.identity.random)
+    const { text, hash, hint } = call.app.service.secrets.newApiToken()
     const note = typeof description === 'string' && description !== '' ? description : null
     const fields = { userId: user.id, description: note, hash, hint, addresses: [], ttlMs: null }
-    const outcome = await submitInternal(
-      call,
+    const outcome = await call.access.submitUnchecked(
       { type: 'api-token.create', ...fields, ...restrictions },
       user.username,
     )
-    const { token } = expectResult(outcome.result, 'api-token')
+    const { token } = expectResult(resultOf(outcome), 'api-token')
     const answer = { ...tokenResponse(token, user, contextOf(call)), key: text, token: text }
     return { status: 201, body: JSON.stringify(answer), headers: noStoreHeaders }
   },
@@ -98,7 +95,7 @@ const retrieve: Route = {
   answers: { 200: { description: 'Without the token itself.', schema: tokenSchema } },
   handle: async call => {
     await call.awaitRead()
-    const token = call.app.store.reads.identities().apiToken(Number(call.param('id')))
+    const token = call.view.reads.identities().apiToken(Number(call.param('id')))
     const user = call.caller?.user
     if (token === null || user?.id !== token.userId) throw notFound(NOUN)
     return { status: 200, body: JSON.stringify(tokenResponse(token, user, contextOf(call))) }

@@ -2,7 +2,7 @@
 // A "kind" is the definition of one NetBox object type.
 
 import type { Command, Result } from '../../../ledger/index.js'
-import { Refused } from '../../answer/fail.js'
+import { Refused } from '../../../service/index.js'
 import type { Call } from '../../call.js'
 import { ifMatchRevision, ifMatchTags, revisionsOf } from '../../request/request-headers.js'
 import type { Answer } from '../../route.js'

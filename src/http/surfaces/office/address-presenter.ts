@@ -1,5 +1,6 @@
 // Renders addresses for `/api`. An "occupant" is whatever takes up an address or range: an allocation, a hold (the
 // waiting period after a release), a reservation or a gateway.
+
 import {
   type AddressRange,
   type Allocation,
@@ -7,7 +8,7 @@ import {
   type Network,
   type Reservation,
 } from '../../../ledger/index.js'
-import { type Occupant, type Reads, rangeOfOccupant } from '../../../store/index.js'
+import { type Occupant, type Reads, rangeOfOccupant } from '../../../service/index.js'
 import { timestamp, timestampOrNull } from '../../answer/timestamps.js'
 import { textFieldsOf } from '../../commands/address-facts.js'
 import type { Status } from './ips-schemas.js'

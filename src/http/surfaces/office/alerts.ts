@@ -1,7 +1,8 @@
 // GET /api/reports/alerts: utilization, expiry and conflict alerts.
+
 import { type Static, Type } from '@sinclair/typebox'
 import { type Alert, alertKinds, formatCidr, severities } from '../../../ledger/index.js'
-import type { Reads } from '../../../store/index.js'
+import type { Reads } from '../../../service/index.js'
 import { enumSchemaOf, noExtraFields } from '../../answer/schema-parts.js'
 import { nullableTimestampField, timestampField, view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
@@ -88,7 +89,7 @@ const listAlerts = defineRoute({
 })
 
 async function pageOf(call: Call, query: Filters) {
-  const { reads } = call.app.store
+  const { reads } = call.view
   const { skip, limit } = windowOf(query)
   // The store cannot count by severity, so with that filter all alerts are scanned to get the total.
   const knownTotal = query.severity === undefined ? countOf(reads, query) : null
@@ -140,8 +141,8 @@ function matches(alert: Alert, { status = 'open', severity: wantedSeverity }: Fi
   return status === 'all' || (status === 'open') === (alert.resolvedMs === null)
 }
 
-function cidrOf({ networkId }: Alert, { app }: Call): string | null {
-  const network = app.store.reads.network(networkId)
+function cidrOf({ networkId }: Alert, { view }: Call): string | null {
+  const network = view.reads.network(networkId)
   return network === null ? null : formatCidr(network)
 }
 

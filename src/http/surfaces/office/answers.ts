@@ -1,10 +1,11 @@
 // Helpers shared by the handlers of /api: messages, responses with an ETag, and user lookup.
+
 import type { User } from '../../../ledger/index.js'
-import type { Caller } from '../../access/caller.js'
+import { type Caller, expectResult } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import type { View } from '../../answer/view.js'
 import type { Call } from '../../call.js'
-import { type CommandResult, expectResult } from '../../commands/submit.js'
+import type { CommandResult } from '../../commands/submit.js'
 import type { LocalizedText } from '../../request/language.js'
 import { isNotModified } from '../../request/request-headers.js'
 import type { Answer } from '../../route.js'
@@ -64,7 +65,7 @@ export function currentUserRecord(call: Call): User {
 
 /** @throws ApiError 404 */
 export function findUser(call: Call, id: number): User {
-  const user = call.app.store.reads.identities().user(id)
+  const user = call.view.reads.identities().user(id)
   if (user === null) throw noSuchUser(String(id))
   return user
 }

@@ -1,7 +1,9 @@
 // GET /api/audit-logs: the whole change history, for managers and admins, with the values that each may read.
+
 import { type Static, Type } from '@sinclair/typebox'
 import { type Cidr, parseCidr } from '../../../ledger/index.js'
-import type { ChangeQuery } from '../../../store/index.js'
+import { isFailure } from '../../../lib/index.js'
+import type { ChangeQuery } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import { noExtraFields } from '../../answer/schema-parts.js'
 import { withSignal } from '../../call-signal.js'
@@ -77,10 +79,10 @@ const listAuditLogs = defineRoute({
     await call.awaitRead()
     const vrfFilter = vrfHistoryFilter(call, query.vrf)
     const found = await withSignal(call, signal =>
-      call.app.store.finder.changes({ ...changeQuery, ...vrfFilter }, signal),
+      call.view.finder.changes({ ...changeQuery, ...vrfFilter }, signal),
     )
     // The role as it is now: the one in `caller` may be from before the node caught up.
-    const reader = call.caller && call.app.store.reads.identities().user(call.caller.user.id)
+    const reader = call.caller && call.view.reads.identities().user(call.caller.user.id)
     const body = {
       data: found.rows.map(change => AuditEntry.toObject(changeSeenBy(reader, change))),
       ...paginationOf(query, found.total, found.totalIsExact),
@@ -113,7 +115,7 @@ function changeQueryOf(query: Static<typeof filters>): ChangeQuery {
 /** @throws ApiError 400 */
 function requireCidr(text: string): Cidr {
   const cidr = parseCidr(text)
-  if ('reason' in cidr) throw invalidValueError('network', text, cidr.reason)
+  if (isFailure(cidr)) throw invalidValueError('network', text, cidr.reason)
   return cidr
 }
 

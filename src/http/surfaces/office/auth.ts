@@ -1,6 +1,6 @@
 // /api/auth/login, logout, refresh: issue, revoke and renew access tokens.
 
-import { issueToken, signIn } from '../../access/sign-in.js'
+import { issueToken, signIn } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
@@ -28,7 +28,7 @@ const login = defineRoute({
     429: tooManyLoginsResponse,
   },
   handle: async (call, { body }) => {
-    const { user, token } = await signIn(call, body)
+    const { user, token } = await signIn(call.access, body)
     return { status: 200, body: SignedIn.toJson(token, user), headers: noStoreHeaders }
   },
 })
@@ -74,7 +74,7 @@ const refresh = defineRoute({
     requireAccessToken(callerOf(call).principal.kind)
     // A linearizable read, so that the new token is issued from the user's current record.
     await call.awaitLinearizableRead()
-    const token = await issueToken(call, currentUserRecord(call))
+    const token = await issueToken(call.access, currentUserRecord(call))
     return { status: 200, body: AccessToken.toJson(token), headers: noStoreHeaders }
   },
 })

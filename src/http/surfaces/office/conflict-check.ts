@@ -1,7 +1,8 @@
 // POST /api/ips/conflict-check: who has each address, and whether it has several MACs.
+
 import { Type } from '@sinclair/typebox'
 import { type Address, DEFAULT_VRF_ID, formatCidr, usableRange } from '../../../ledger/index.js'
-import type { Occupant } from '../../../store/index.js'
+import type { Occupant } from '../../../service/index.js'
 import { noExtraFields, stringOrNull } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
 import { visitInSlices } from '../../lists/slices.js'
@@ -85,8 +86,8 @@ const unoccupied = {
   is_gateway: false,
 }
 
-function checkAddress({ app }: Call, address: Address) {
-  const { reads } = app.store
+function checkAddress({ view }: Call, address: Address) {
+  const { reads } = view
   const { value } = address
   const ip_address = canonicalAddress(address)
   const subnet = reads.networkAt(DEFAULT_VRF_ID, address)

@@ -3,8 +3,9 @@
 import { type Static, Type } from '@sinclair/typebox'
 import type { Command } from '../../../ledger/index.js'
 import { omitUndefined } from '../../../lib/index.js'
+import { expectResult } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
-import { expectResult, submit } from '../../commands/submit.js'
+import { submit } from '../../commands/submit.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { defineRoute, type Route } from '../../route.js'
 import { answerWithEtag, conditionalGetAnswer, idOf, messageAnswer } from './answers.js'
@@ -36,7 +37,7 @@ const listCustomFields = defineRoute({
   handle: async (call, { query }) => {
     const { entity_type: wantedType } = query
     await call.awaitRead()
-    const fields = call.app.store.reads
+    const fields = call.view.reads
       .catalogue()
       .customFields()
       .filter(({ entityType }) => wantedType === undefined || entityType === wantedType)
@@ -84,7 +85,7 @@ const readCustomField = defineRoute({
   handle: async call => {
     const id = idOf(call, notFound)
     await call.awaitRead()
-    const field = call.app.store.reads.catalogue().customField(id)
+    const field = call.view.reads.catalogue().customField(id)
     if (field === null) throw notFound(String(id))
     return conditionalGetAnswer(call, field, schemas.CustomField.toObject(field))
   },

@@ -74,7 +74,7 @@ const health = defineRoute({
     const databaseProblem = checks.find(({ name }) => name === DATABASE_CHECK)?.why ?? null
     const probeStartMs = clock.monotonicMs()
     // A minimal query, only to measure the database's response time.
-    if (databaseProblem === null) app.store.reads.changesBefore(null, 1)
+    if (databaseProblem === null) app.service.nodeView.reads.changesBefore(null, 1)
     const response_time = Math.round((clock.monotonicMs() - probeStartMs) * 1000) / 1000
     const body = {
       status: failed === undefined ? 'healthy' : 'unhealthy',

@@ -1,5 +1,6 @@
 // Lists addresses for /api: taken ones come from the search index, free ones are computed for the page. An "occupant"
 // is whatever takes up an address: an allocation, hold, reservation or gateway.
+
 import {
   type AddressRange,
   type Allocation,
@@ -13,7 +14,7 @@ import {
   type Reads,
   rangeOfOccupant,
   type SearchField,
-} from '../../../store/index.js'
+} from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
@@ -88,11 +89,9 @@ async function takenAddresses(
   const { subnet, text, fields, tags, order, descending, skip, limit } = request
   const networkId = subnet?.id ?? null
   const query = { networkId, status, text, fields, tags, order, descending, skip, limit }
-  const { store } = call.app
-  const { rows, ...totals } = await withSignal(call, signal =>
-    store.finder.addresses(query, signal),
-  )
-  return { pageEntries: rows.map(row => presentOccupant(store.reads, row)), ...totals }
+  const { view } = call
+  const { rows, ...totals } = await withSignal(call, signal => view.finder.addresses(query, signal))
+  return { pageEntries: rows.map(row => presentOccupant(view.reads, row)), ...totals }
 }
 
 /** Free addresses have no value for the sort field, so they come last. */
@@ -102,7 +101,7 @@ async function takenThenFree(
   request: AddressListQuery,
 ): Promise<FoundAddresses> {
   const found = await takenAddresses(call, request, null)
-  const { reads } = call.app.store
+  const { reads } = call.view
   const total = BigInt(found.total) + (reads.figures(subnet.id)?.available ?? 0n)
   const slotsLeft = request.limit - found.pageEntries.length
   if (slotsLeft === 0 || !found.totalIsExact) return { ...found, total }
@@ -116,8 +115,8 @@ async function takenThenFree(
 }
 
 /** All addresses of a subnet, free or taken, except those of subnets inside it. */
-function allAddresses({ app }: Call, subnet: Network, request: AddressListQuery): FoundAddresses {
-  const { reads } = app.store
+function allAddresses({ view }: Call, subnet: Network, request: AddressListQuery): FoundAddresses {
+  const { reads } = view
   const total = reads.figures(subnet.id)?.total ?? 0n
   const { skip, limit } = ascendingWindow(request, total)
   const entries = reads
@@ -143,8 +142,8 @@ function presentRange(reads: Reads, subnet: Network, range: AddressRange): Addre
   })
 }
 
-function freeInSubnet({ app }: Call, subnet: Network, request: AddressListQuery): FoundAddresses {
-  const { reads } = app.store
+function freeInSubnet({ view }: Call, subnet: Network, request: AddressListQuery): FoundAddresses {
+  const { reads } = view
   const total = reads.figures(subnet.id)?.available ?? 0n
   const { skip, limit } = ascendingWindow(request, total)
   const free = addressesIn(reads.freeAddresses(subnet.id, skip, limit))
@@ -158,7 +157,7 @@ function freeInSubnet({ app }: Call, subnet: Network, request: AddressListQuery)
 
 /** Free addresses of all subnets, in order. */
 async function freeInAllSubnets(call: Call, request: AddressListQuery): Promise<FoundAddresses> {
-  const { reads } = call.app.store
+  const { reads } = call.view
   const subnets: { readonly subnet: Network; readonly available: bigint }[] = []
   let total = 0n
   await visitInSlices(call, reads.networksInTreeOrder(DEFAULT_VRF_ID), subnet => {
@@ -180,8 +179,8 @@ async function freeInAllSubnets(call: Call, request: AddressListQuery): Promise<
   return { pageEntries: entries, total, totalIsExact: true }
 }
 
-function conflicts({ app }: Call, request: AddressListQuery): FoundAddresses {
-  const { reads } = app.store
+function conflicts({ view }: Call, request: AddressListQuery): FoundAddresses {
+  const { reads } = view
   const allConflicts = readConflicts(reads)
   const found = allConflicts.filter(
     ({ networkId, vrfId }) =>

@@ -1,6 +1,7 @@
 // Request and response schemas for IP addresses.
+
 import { type Static, Type } from '@sinclair/typebox'
-import { type AddressOrder, addressOrders } from '../../../store/index.js'
+import { type AddressOrder, addressOrders } from '../../../service/index.js'
 import {
   description,
   hostname,

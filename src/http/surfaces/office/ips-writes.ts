@@ -1,5 +1,6 @@
 // /api/ips: allocate, reserve, release. A release first finds the address's occupant (allocation, reservation, hold or
 // gateway) with a linearizable read, then targets it by id, so that it cannot release a newer allocation.
+
 import { randomUUID } from 'node:crypto'
 import {
   type Address,
@@ -12,17 +13,11 @@ import {
   type Reservation,
   reservationText,
 } from '../../../ledger/index.js'
-import type { Occupant } from '../../../store/index.js'
+import { expectResult, type Occupant, Refused } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
-import { Refused } from '../../answer/fail.js'
 import type { Call } from '../../call.js'
 import { readNewFacts } from '../../commands/address-facts.js'
-import {
-  type CommandResult,
-  expectAllocation,
-  expectResult,
-  submit,
-} from '../../commands/submit.js'
+import { type CommandResult, expectAllocation, submit } from '../../commands/submit.js'
 import { parseFutureTime } from '../../request/dates.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { defineRoute, type Route } from '../../route.js'
@@ -68,7 +63,7 @@ const allocateIp = defineRoute({
     const submitted = await submit(call, command, body)
     const allocation = expectAllocation(submitted.result)
     const occupant = { kind: 'allocation', allocation } as const
-    const entry = presentOccupant(call.app.store.reads, occupant)
+    const entry = presentOccupant(call.view.reads, occupant)
     submitted.headers.push('Location', `${IPS_PATH}/${entry.ip_address}`)
     const message = localize(call, 'The IP address was allocated.', 'IP地址分配成功')
     return answerWithEtag(submitted, allocation, { ...entry, message })
@@ -108,7 +103,7 @@ const reserveIp = defineRoute({
     } as const
     const submitted = await submit(call, command, body)
     const { reservation } = expectResult(submitted.result, 'reservation')
-    const entry = presentReservation(call.app.store.reads, reservation, reservation.first)
+    const entry = presentReservation(call.view.reads, reservation, reservation.first)
     const message = localize(call, 'The IP address was reserved.', 'IP地址保留成功')
     return answerWithEtag(submitted, reservation, { ...entry, message })
   },
@@ -209,7 +204,7 @@ function releaseCommandOrError(
 
 /** @returns undefined if the address is free */
 function occupantAt(call: Call, address: Address): Occupant | ApiError | undefined {
-  const { reads } = call.app.store
+  const { reads } = call.view
   const subnet = reads.networkAt(DEFAULT_VRF_ID, address)
   if (subnet === null) return addressNotInSubnetError(address)
   return reads.occupants(subnet.id, address.value, address.value, 1)[0]

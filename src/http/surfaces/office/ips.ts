@@ -2,7 +2,7 @@
 
 import { Type } from '@sinclair/typebox'
 import { type Network, usableRange } from '../../../ledger/index.js'
-import type { SearchField } from '../../../store/index.js'
+import type { SearchField } from '../../../service/index.js'
 import { ApiError, invalidValueError } from '../../answer/api-error.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import type { Call } from '../../call.js'
@@ -145,7 +145,7 @@ const readIp = defineRoute({
     const address = addressOf(call)
     await call.awaitRead()
     const subnet = subnetAt(call, address)
-    const { reads } = call.app.store
+    const { reads } = call.view
     const [occupant] = reads.occupants(subnet.id, address.value, address.value, 1)
     if (occupant !== undefined)
       return conditionalGetAnswer(
@@ -181,7 +181,7 @@ const readIpHistory = defineRoute({
     await call.awaitRead()
     // Throws 404 if the address is in no subnet.
     subnetAt(call, address)
-    const { finder } = call.app.store
+    const { finder } = call.view
     const changeQuery = { ...addressChangeFilter, address, ...windowOf(query) }
     const { rows, total, totalIsExact } = await withSignal(call, signal =>
       finder.changes(changeQuery, signal),

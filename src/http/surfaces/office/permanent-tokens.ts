@@ -2,13 +2,13 @@
 
 import type { Static } from '@sinclair/typebox'
 import { Type } from '@sinclair/typebox'
-import { makeApiToken, permits } from '../../../auth/index.js'
 import { parseAddress, parseCidr } from '../../../ledger/index.js'
+import { isFailure } from '../../../lib/index.js'
+import { expectResult, permits, Refused } from '../../../service/index.js'
 import { requirePermission } from '../../access/authorize.js'
 import { ApiError, invalidValueError } from '../../answer/api-error.js'
-import { Refused } from '../../answer/fail.js'
 import type { Call } from '../../call.js'
-import { expectResult, idForRetry, submit } from '../../commands/submit.js'
+import { idForRetry, submit } from '../../commands/submit.js'
 import { tokenExpiry } from '../../commands/token-expiry.js'
 import { parseFutureTime } from '../../request/dates.js'
 import { defineRoute, type Route } from '../../route.js'
@@ -45,7 +45,7 @@ const createToken = defineRoute({
     // The caller must have signed in with a password; a permanent token cannot create another.
     requireAccessToken(principal.kind)
     // `text` is the token itself, and `hint` its first characters.
-    const { text, hash, hint } = makeApiToken(call.app.identity.random)
+    const { text, hash, hint } = call.app.service.secrets.newApiToken()
     const { result, headers } = await submit(
       call,
       {
@@ -91,7 +91,7 @@ const listTokens = defineRoute({
     const { user_id: id = callerId } = query
     if (id !== callerId) await requirePermission(call, 'admin')
     await call.awaitRead()
-    const tokens = call.app.store.reads.identities().apiTokensOf(findUser(call, id).id)
+    const tokens = call.view.reads.identities().apiTokensOf(findUser(call, id).id)
     return { status: 200, body: JSON.stringify({ data: tokens.map(PermanentToken.toObject) }) }
   },
 })
@@ -109,7 +109,7 @@ const revokeToken = defineRoute({
     const text = call.param('id')
     await call.awaitLinearizableRead()
     const id = idForRetry(call, () => findToken(call, text))
-    const ownerId = call.app.store.reads.identities().apiToken(id)?.userId
+    const ownerId = call.view.reads.identities().apiToken(id)?.userId
     if (ownerId !== undefined && ownerId !== callerOf(call).user.id)
       await requirePermission(call, 'admin')
     const { headers } = await submit(call, { type: 'api-token.revoke', id }, null).catch(error => {
@@ -124,7 +124,7 @@ const revokeToken = defineRoute({
 function findToken(call: Call, text: string): number {
   const { user } = callerOf(call)
   const id = parseTokenId(text)
-  const token = id === null ? null : call.app.store.reads.identities().apiToken(id)
+  const token = id === null ? null : call.view.reads.identities().apiToken(id)
   if (token === null || !(token.userId === user.id || permits(user.role, 'admin')))
     throw tokenNotFoundError(text)
   return token.id
@@ -139,7 +139,7 @@ function requireCidr(text: string): string {
   const address = parseAddress(text)
   const cidrText = address === null ? text : `${text}/${address.family === 4 ? 32 : 128}`
   const cidr = parseCidr(cidrText)
-  if (!('reason' in cidr)) return cidrText
+  if (!isFailure(cidr)) return cidrText
   throw invalidValueError('ip_restrictions', text, 'it must be an address or a CIDR')
 }
 

@@ -1,9 +1,15 @@
 // /api/auth/profile and /api/auth/password: users view and change their own account.
-import { findPasswordProblem, passwordProblemMessages } from '../../../auth/index.js'
+
 import type { User } from '../../../ledger/index.js'
-import { checkPassword, issueToken } from '../../access/sign-in.js'
+import {
+  checkPassword,
+  expectResult,
+  findPasswordProblem,
+  issueToken,
+  passwordProblemMessages,
+} from '../../../service/index.js'
 import { invalidSecret } from '../../answer/api-error.js'
-import { expectResult, submit } from '../../commands/submit.js'
+import { submit } from '../../commands/submit.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { defineRoute, type Route } from '../../route.js'
 import {
@@ -76,14 +82,15 @@ const changePassword = defineRoute({
     const user = currentUserRecord(call)
     requireValidPassword('new_password', body.new_password, user.username)
     const attempt = { username: user.username, user, password: body.old_password }
-    if (!(await checkPassword(call, attempt))) throw invalidSecret('old_password', 'it is wrong')
-    const passwordHash = await call.app.identity.hasher.hash(body.new_password)
+    if (!(await checkPassword(call.access, attempt)))
+      throw invalidSecret('old_password', 'it is wrong')
+    const passwordHash = await call.app.service.secrets.hashPassword(body.new_password)
     const set = { passwordHash }
     const command = { type: 'user.update', id: user.id, ifRevision: null, set } as const
     const { result, headers } = await submit(call, command, body)
     const updatedUser = expectResult(result, 'user').user
     const token =
-      callerOf(call).principal.kind === 'access' ? await issueToken(call, updatedUser) : null
+      callerOf(call).principal.kind === 'access' ? await issueToken(call.access, updatedUser) : null
     const messages = { en: 'The password was changed.', zh: '密码修改成功' }
     const response = { message: messages[call.language], ...(token && AccessToken.toObject(token)) }
     return { status: 200, body: JSON.stringify(response), headers: [...headers, ...noStoreHeaders] }

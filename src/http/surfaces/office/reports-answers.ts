@@ -111,7 +111,7 @@ async function inventoryPdfContent(
   const labels = reportLabelsIn(call.language)
   const counts: InventoryCounts = { allocated: 0, reserved: 0, conflict: 0 }
   const fullest = new FullestSubnets(FULLEST_SUBNETS_MAX)
-  const { reads } = call.app.store
+  const { reads } = call.view
   let previousNetworkId = 0
   const { rows, truncatedAtRow } = await collectPdfRows(call, batches, {
     cells: row => inventoryPageCells(row, labels),
@@ -133,7 +133,7 @@ function documentContextOf(
   { subnetId }: { subnetId: number | null },
   truncatedAtRow: number | null,
 ) {
-  const network = subnetId === null ? null : call.app.store.reads.network(subnetId)
+  const network = subnetId === null ? null : call.view.reads.network(subnetId)
   return {
     words: reportLabelsIn(call.language),
     madeMs: call.app.nowMs(),

@@ -1,8 +1,9 @@
 // The dashboard: totals, the fullest subnets and recent activity. Computed from memory, once per applied index.
+
 import { DEFAULT_VRF_ID } from '../../../ledger/index.js'
-import type { ChangePosition, ChangeRow, Reads } from '../../../store/index.js'
+import type { ChangePosition, ChangeRow, Reads, View } from '../../../service/index.js'
 import { jsonWriter } from '../../answer/json-writer.js'
-import type { App } from '../../app.js'
+import type { Call } from '../../call.js'
 import { TimeSlicer } from '../../lists/time-slicer.js'
 import { FullestSubnets, SubnetTotals } from './reports-figures.js'
 import { Activity, Dashboard, SubnetUtilization, Summary } from './reports-schemas.js'
@@ -18,25 +19,26 @@ const SUBNETS_PER_CHECK = 64
 const writeDashboard = jsonWriter(Dashboard)
 
 type CacheEntry = { readonly revision: number; readonly text: Promise<string> }
-const cache = new WeakMap<App, CacheEntry>()
+const cache = new WeakMap<View, CacheEntry>()
 
 /** Returns JSON. Requests at the same applied index share one result. */
-export function dashboardJson(app: App): Promise<string> {
-  const revision = app.store.appliedIndex()
-  const cached = cache.get(app)
+export function dashboardJson(call: Call): Promise<string> {
+  const { view } = call
+  const revision = view.appliedIndex()
+  const cached = cache.get(view)
   if (cached !== undefined && cached.revision === revision) return cached.text
-  const text = dashboardOf(app)
+  const text = dashboardOf(call)
   const entry = { revision, text }
-  cache.set(app, entry)
+  cache.set(view, entry)
   // Do not cache failures.
   text.catch(() => {
-    if (cache.get(app) === entry) cache.delete(app)
+    if (cache.get(view) === entry) cache.delete(view)
   })
   return text
 }
 
-async function dashboardOf(app: App): Promise<string> {
-  const { reads } = app.store
+async function dashboardOf({ app, view }: Call): Promise<string> {
+  const { reads } = view
   const slicer = new TimeSlicer(app.clock, new AbortController().signal)
   const { sums, fullest } = await summarizeSubnets(reads, slicer)
   return writeDashboard({

@@ -1,6 +1,7 @@
 // Subnet usage totals and rankings for reports. `NetworkCounts` are a network's address counts.
+
 import { DEFAULT_VRF_ID, isPointToPoint, type Network } from '../../../ledger/index.js'
-import type { NetworkCounts } from '../../../store/index.js'
+import type { NetworkCounts } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { percentHundredths } from '../../answer/percent.js'
 import type { Call } from '../../call.js'
@@ -64,7 +65,7 @@ function ranksAbove(candidate: RankedSubnet, other: RankedSubnet): boolean {
 
 /** The given subnet, or all in the default VRF, skipping any deleted during iteration. @throws ApiError 404 */
 export function subnetsOf(call: Call, subnetId: number | null): Iterable<Network> {
-  const { reads } = call.app.store
+  const { reads } = call.view
   if (subnetId === null) return reads.networksInTreeOrder(DEFAULT_VRF_ID)
   const network = reads.network(subnetId)
   if (network === null || network.vrfId !== DEFAULT_VRF_ID)

@@ -1,5 +1,6 @@
 // The inventory report: one entry for each "occupant" of a subnet's addresses, which is an allocation, a hold (the
 // waiting period after a release), a reservation or a gateway.
+
 import {
   formatAddress,
   formatCidr,
@@ -8,7 +9,7 @@ import {
   rangeSize,
   usableRange,
 } from '../../../ledger/index.js'
-import { type Occupant, type Reads, rangeOfOccupant } from '../../../store/index.js'
+import { type Occupant, type Reads, rangeOfOccupant } from '../../../service/index.js'
 import { timestamp } from '../../answer/timestamps.js'
 import type { Call } from '../../call.js'
 import type { TimeSlicer } from '../../lists/time-slicer.js'
@@ -66,7 +67,7 @@ export async function* inventoryRows(
 
 /** Yields one page at a time. Each page reflects the state at the time it is read. */
 function* occupantsOf(call: Call, network: Network): Generator<readonly Occupant[], void, void> {
-  const { reads } = call.app.store
+  const { reads } = call.view
   if (isEmpty(reads, network)) return
   const last = lastAddress(network)
   let first = network.first

@@ -68,7 +68,7 @@ export async function loadAllocationActivity(
   call: Call,
   { networkId, period, slicer }: { networkId: number | null; period: Period; slicer: TimeSlicer },
 ): Promise<AllocationActivity> {
-  const { finder, reads } = call.app.store
+  const { finder, reads } = call.view
   const movements = new AllocationActivity(period)
   const rows = await withSignal(call, signal => finder.days({ networkId, ...period }, signal))
   for (const [index, row] of rows.entries()) {

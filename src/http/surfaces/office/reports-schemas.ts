@@ -1,7 +1,8 @@
 // Request and response schemas for reports.
+
 import { Type } from '@sinclair/typebox'
 import { formatCidr } from '../../../ledger/index.js'
-import type { ChangeRow } from '../../../store/index.js'
+import type { ChangeRow } from '../../../service/index.js'
 import { percentHundredths } from '../../answer/percent.js'
 import {
   noExtraFields,

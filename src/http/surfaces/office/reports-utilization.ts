@@ -1,6 +1,7 @@
 // The utilization report: each subnet's usage, and its allocations and releases in a period. Built in one pass.
+
 import type { Network } from '../../../ledger/index.js'
-import type { NetworkCounts } from '../../../store/index.js'
+import type { NetworkCounts } from '../../../service/index.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import { percentHundredths } from '../../answer/percent.js'
 import type { Call } from '../../call.js'
@@ -63,7 +64,7 @@ export class Utilization {
 
   /** Yields rows in batches. */
   async *rows(): AsyncGenerator<readonly DetailRow[], void, void> {
-    const { reads } = this.call.app.store
+    const { reads } = this.call.view
     let rows: DetailRow[] = []
     for (const network of subnetsOf(this.call, this.params.subnetId)) {
       const figures = reads.figures(network.id)

@@ -23,7 +23,7 @@ const dashboard = defineRoute({
   answers: { 200: { description: 'The dashboard.', schema: schemas.Dashboard } },
   handle: async call => {
     await call.awaitRead()
-    return { status: 200, body: await dashboardJson(call.app) }
+    return { status: 200, body: await dashboardJson(call) }
   },
 })
 

@@ -1,8 +1,9 @@
 // Request and response schemas for users and tokens. A view defines a response: for each field, its schema and a
 // function that reads its value.
+
 import { Type } from '@sinclair/typebox'
-import type { IssuedToken } from '../../../auth/index.js'
 import { type ApiToken, roles, themes, type User as UserRow } from '../../../ledger/index.js'
+import type { IssuedToken } from '../../../service/index.js'
 import {
   enumSchemaOf,
   noExtraFields,

@@ -6,7 +6,7 @@ import { canonicalAddress } from './address-text.js'
 
 /** Call `awaitRead` first. @throws ApiError 404 */
 export function findSubnet(call: Call, id: number): Network {
-  const network = call.app.store.reads.network(id)
+  const network = call.view.reads.network(id)
   if (network === null || network.vrfId !== DEFAULT_VRF_ID) throw noSuchSubnet(String(id))
   return network
 }
@@ -17,14 +17,14 @@ export function findSubnet(call: Call, id: number): Network {
  * @throws ApiError 404 for a network of another VRF
  */
 export async function subnetToChange(call: Call, id: number): Promise<Network | null> {
-  const { reads } = call.app.store
+  const { reads } = call.view
   if (reads.network(id) === null) await call.awaitLinearizableRead()
   return reads.network(id) === null ? null : findSubnet(call, id)
 }
 
 /** The most specific subnet that contains the address. Call `awaitRead` first. @throws ApiError 404 */
 export function subnetAt(call: Call, address: Address): Network {
-  const network = call.app.store.reads.networkAt(DEFAULT_VRF_ID, address)
+  const network = call.view.reads.networkAt(DEFAULT_VRF_ID, address)
   if (network === null) throw addressNotInSubnetError(address)
   return network
 }

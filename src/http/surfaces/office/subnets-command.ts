@@ -1,5 +1,7 @@
 // Builds the command that creates a subnet, both to submit it and to validate it.
+
 import { type Command, DEFAULT_VRF_NAME, formatCidr, parseCidr } from '../../../ledger/index.js'
+import { isFailure } from '../../../lib/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import { newCustomFields } from '../../commands/address-facts.js'
 import { canonicalOrNull } from './address-text.js'
@@ -10,7 +12,7 @@ export function createSubnetCommand(
   body: SubnetInput & { readonly network: string },
 ): Command<'subnet.create'> {
   const cidr = parseCidr(body.network)
-  if ('reason' in cidr) throw invalidValueError('network', body.network, cidr.reason)
+  if (isFailure(cidr)) throw invalidValueError('network', body.network, cidr.reason)
   return {
     type: 'subnet.create',
     vrf: DEFAULT_VRF_NAME,

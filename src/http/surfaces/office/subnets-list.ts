@@ -13,7 +13,7 @@ type FoundSubnets = { readonly page: readonly Network[]; readonly total: number 
 export async function findSubnets(call: Call, query: SubnetListParams): Promise<FoundSubnets> {
   const matches = filterOf(query)
   const found: Network[] = []
-  await visitInSlices(call, call.app.store.reads.networksInTreeOrder(DEFAULT_VRF_ID), network => {
+  await visitInSlices(call, call.view.reads.networksInTreeOrder(DEFAULT_VRF_ID), network => {
     if (matches(network)) found.push(network)
   })
   if (query.sort === 'id') found.sort((left, right) => left.id - right.id)

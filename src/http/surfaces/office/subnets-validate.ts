@@ -1,6 +1,8 @@
 // POST /api/subnets/validate: checks whether a CIDR can become a subnet, and lists overlapping networks.
+
 import { DEFAULT_VRF_ID, formatCidr, type Network, parseCidr } from '../../../ledger/index.js'
-import type { Surroundings } from '../../../store/index.js'
+import { isFailure } from '../../../lib/index.js'
+import type { Surroundings } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { refusalMessage, refusals } from '../../refusals/refusals.js'
@@ -28,8 +30,8 @@ export const validateSubnet = defineRoute({
   handle: async (call, { body }) => {
     await call.awaitRead()
     const cidr = parseCidr(body.network)
-    if ('reason' in cidr) return verdictAnswer(call, false, malformedMessage, [])
-    const surroundings = call.app.store.reads.surroundings(DEFAULT_VRF_ID, cidr, CHILD_NETWORKS_MAX)
+    if (isFailure(cidr)) return verdictAnswer(call, false, malformedMessage, [])
+    const surroundings = call.view.reads.surroundings(DEFAULT_VRF_ID, cidr, CHILD_NETWORKS_MAX)
     const objection = objectionTo(call, body)
     const approval = surroundings.exact === null ? validMessage : networkExistsMessage
     return verdictAnswer(call, objection === null, objection ?? approval, overlapping(surroundings))
@@ -38,11 +40,11 @@ export const validateSubnet = defineRoute({
 
 /** Why POST /api/subnets would refuse this body; null if it would not. */
 function objectionTo(
-  { app }: Call,
+  { view }: Call,
   body: Parameters<typeof createSubnetCommand>[0],
 ): LocalizedText | null {
   try {
-    const refusal = app.store.reads.subnetRefusal(createSubnetCommand(body))
+    const refusal = view.reads.subnetRefusal(createSubnetCommand(body))
     if (refusal === null) return null
     if (refusal.code === 'subnet-exists') return subnetExistsMessage
     return { en: refusalMessage(refusal, plainIdFormat), zh: refusals[refusal.code].chinese }

@@ -1,4 +1,5 @@
 // /api/subnets: the networks of the default VRF, which this API calls subnets.
+
 import { Type } from '@sinclair/typebox'
 import {
   type Command,
@@ -7,7 +8,7 @@ import {
   type NetworkStatistics,
   parseCidr,
 } from '../../../ledger/index.js'
-import { omitUndefined } from '../../../lib/index.js'
+import { isFailure, omitUndefined } from '../../../lib/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import type { Call } from '../../call.js'
@@ -46,7 +47,7 @@ const listSubnets = defineRoute({
   handle: async (call, { query }) => {
     await call.awaitRead()
     const { page, total } = await findSubnets(call, query)
-    const { reads } = call.app.store
+    const { reads } = call.view
     // Skip subnets deleted since the scan, which have no statistics.
     const data = page.flatMap(network => {
       const statistics = reads.statistics(network.id)
@@ -119,7 +120,7 @@ const updateSubnet = defineRoute({
 /** @throws ApiError 422 */
 function requireSameCidr(network: Network, text: string): void {
   const cidr = parseCidr(text)
-  if ('reason' in cidr) throw invalidValueError('network', text, cidr.reason)
+  if (isFailure(cidr)) throw invalidValueError('network', text, cidr.reason)
   if (formatCidr(cidr) !== formatCidr(network))
     throw invalidValueError(
       'network',
@@ -185,7 +186,7 @@ function changedSubnetAnswer(
 }
 
 function subnetAnswer(call: Call, network: Network, status: number, headers: string[]): Answer {
-  const statistics = call.app.store.reads.statistics(network.id) ?? zeroStatistics(network.id)
+  const statistics = call.view.reads.statistics(network.id) ?? zeroStatistics(network.id)
   headers.push('ETag', `"${network.revision}"`)
   return { status, body: schemas.Subnet.toJson(network, statistics), headers }
 }

@@ -1,11 +1,12 @@
 // /api/system/config: settings that the whole cluster shares. For admins.
+
 import type { Static } from '@sinclair/typebox'
-import { SMTP_PASSWORD_PURPOSE } from '../../../auth/index.js'
 import { type Command, checkMailHost, type SettingName } from '../../../ledger/index.js'
+import { expectResult } from '../../../service/index.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
 import { refuseBeforeLog } from '../../commands/refuse-before-log.js'
-import { expectResult, submit } from '../../commands/submit.js'
+import { submit } from '../../commands/submit.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { defineRoute, type Route } from '../../route.js'
 import { answerWithEtag, conditionalGetAnswer } from './answers.js'
@@ -32,7 +33,7 @@ const readConfig = defineRoute({
   answers: { 200: { description: 'All settings.', schema: SystemConfig.schema } },
   handle: async call => {
     await call.awaitRead()
-    const settings = call.app.store.reads.catalogue().settings()
+    const settings = call.view.reads.catalogue().settings()
     return conditionalGetAnswer(call, settings, SystemConfig.toObject(settings))
   },
 })
@@ -102,7 +103,7 @@ function changesOf(body: Change): Settings {
 function withEncryptedPassword(set: Settings, { app }: Call): Settings {
   const { smtpPassword } = set
   if (typeof smtpPassword !== 'string') return set
-  return { ...set, smtpPassword: app.identity.sealer.seal(smtpPassword, SMTP_PASSWORD_PURPOSE) }
+  return { ...set, smtpPassword: app.service.secrets.seal(smtpPassword, 'smtp') }
 }
 
 export const systemConfigRoutes: readonly Route[] = [readConfig, updateConfig, testMail]

@@ -1,10 +1,12 @@
 // /api/tags: the tag catalogue, which gives tags a colour and description. A tag can be used without being listed here.
+
 import { Type } from '@sinclair/typebox'
 import type { Tag } from '../../../ledger/index.js'
+import { expectResult } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { timestamp } from '../../answer/timestamps.js'
 import type { Call } from '../../call.js'
-import { expectResult, submit } from '../../commands/submit.js'
+import { submit } from '../../commands/submit.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { defineRoute, type Route } from '../../route.js'
 import { answerWithEtag, conditionalGetAnswer, idOf, messageAnswer } from './answers.js'
@@ -36,7 +38,7 @@ const listTags = defineRoute({
   },
   handle: async call => {
     await call.awaitRead()
-    const tags = call.app.store.reads.catalogue().tags()
+    const tags = call.view.reads.catalogue().tags()
     return { status: 200, body: JSON.stringify({ data: tags.map(present) }) }
   },
 })
@@ -74,7 +76,7 @@ const readTag = defineRoute({
   handle: async call => {
     const id = idOf(call, notFound)
     await call.awaitRead()
-    const found = call.app.store.reads.catalogue().tag(id)
+    const found = call.view.reads.catalogue().tag(id)
     if (found === null) throw notFound(String(id))
     return conditionalGetAnswer(call, found, present(found))
   },

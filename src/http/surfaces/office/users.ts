@@ -1,11 +1,17 @@
 // /api/users: user management. Admins only, except that users may read their own record.
+
 import { Type } from '@sinclair/typebox'
-import { type OfficeFunction, officePermissions, permits } from '../../../auth/index.js'
 import { type Command, rolePermissions, type User } from '../../../ledger/index.js'
+import {
+  expectResult,
+  type OfficeFunction,
+  officePermissions,
+  permits,
+} from '../../../service/index.js'
 import { requirePermission } from '../../access/authorize.js'
 import { ApiError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
-import { expectResult, submit } from '../../commands/submit.js'
+import { submit } from '../../commands/submit.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { defineRoute, type Route } from '../../route.js'
 import {
@@ -41,7 +47,7 @@ const listUsers = defineRoute({
   },
   handle: async call => {
     await call.awaitRead()
-    const users = call.app.store.reads.identities().users()
+    const users = call.view.reads.identities().users()
     return { status: 200, body: JSON.stringify({ data: users.map(schemas.User.toObject) }) }
   },
 })
@@ -63,7 +69,7 @@ const createUser = defineRoute({
   handle: async (call, { body }) => {
     const { username, email, password, role = 'user', theme = 'light' } = body
     requireValidPassword('password', password, username)
-    const passwordHash = await call.app.identity.hasher.hash(password)
+    const passwordHash = await call.app.service.secrets.hashPassword(password)
     const identity = { username, email, passwordHash }
     const submitted = await submit(call, { type: 'user.create', ...identity, role, theme }, body)
     submitted.headers.push(
@@ -207,7 +213,7 @@ async function submitUpdate(call: Call, { id, set }: UserChange, body: unknown) 
 async function validateAndHash(call: Call, id: number, password: string): Promise<string> {
   await call.awaitLinearizableRead()
   requireValidPassword('password', password, findUser(call, id).username)
-  return call.app.identity.hasher.hash(password)
+  return call.app.service.secrets.hashPassword(password)
 }
 
 /** Admins cannot lock themselves out. @throws ApiError 409 */

@@ -1,8 +1,10 @@
 // /api/v1/ip-pools/{name}/allocate, release, allocations: the blocks of a pool.
+
 import { Type } from '@sinclair/typebox'
 import { formatCidr } from '../../../ledger/index.js'
+import { expectResult } from '../../../service/index.js'
 import { allocateBlockCommand } from '../../commands/pool-commands.js'
-import { expectResult, submit } from '../../commands/submit.js'
+import { submit } from '../../commands/submit.js'
 import { answerInnerList, pageParameters } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
 import { poolNameOf } from '../../request/pool-names.js'
@@ -44,7 +46,7 @@ const next = defineRoute({
   answers: { 200: { description: 'The block. It is not reserved.', schema: schemas.NextBlock } },
   handle: async (call, { query }) => {
     await call.awaitRead()
-    const cidr = call.app.store.reads.nextBlock(findIpPool(call).id, query.prefix_length)
+    const cidr = call.view.reads.nextBlock(findIpPool(call).id, query.prefix_length)
     return { status: 200, body: JSON.stringify({ cidr: cidr && formatCidr(cidr) }) }
   },
 })

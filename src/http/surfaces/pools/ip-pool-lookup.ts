@@ -11,7 +11,7 @@ export const IP_POOLS_DOCS_TAG = 'IP pools'
 /** @returns the pool's network @throws Refused */
 export function findIpPool(call: Call): Network {
   const name = poolNameOf(call, 'ip')
-  const network = call.app.store.reads.pool(name)
+  const network = call.view.reads.pool(name)
   if (network === null) throw poolNotFound('ip', name)
   return network
 }
@@ -21,7 +21,7 @@ export function blockListSource(
   call: Call,
   network: Network,
 ): Omit<InnerListSource<Allocation>, 'head'> {
-  const { reads, scans } = call.app.store
+  const { reads, scans } = call.view
   return {
     count: () => reads.blockCount(network.id),
     page: page => reads.blockPage(network.id, page),

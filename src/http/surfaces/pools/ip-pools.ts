@@ -1,8 +1,10 @@
 // /api/v1/ip-pools: pools, which are networks that hand out aligned blocks of addresses.
+
 import { Type } from '@sinclair/typebox'
+import { expectResult, type ResultOf } from '../../../service/index.js'
 import { listOf } from '../../answer/schema-parts.js'
 import { checkedCidr, createPoolCommand } from '../../commands/pool-commands.js'
-import { expectResult, type ResultOf, submit } from '../../commands/submit.js'
+import { submit } from '../../commands/submit.js'
 import { answerInnerList, answerList, pageParameters } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
 import { poolNameOf, poolNotFound, poolPath } from '../../request/pool-names.js'
@@ -44,7 +46,7 @@ const listIpPools = defineRoute({
   answers: { 200: { description: 'Pools.', schema: listOf(schemas.IpPool.schema) } },
   handle: async (call, { query }) => {
     await call.awaitRead()
-    const { reads, scans } = call.app.store
+    const { reads, scans } = call.view
     return answerList(call, query, {
       page: page => reads.poolPage(page),
       scan: signal => scans.pools(signal),
@@ -70,7 +72,7 @@ const readIpPool = defineRoute({
   handle: async call => {
     await call.awaitRead()
     const network = findIpPool(call)
-    const usage = call.app.store.reads.poolFigures(network.id)
+    const usage = call.view.reads.poolFigures(network.id)
     if (usage === null) throw poolNotFound('ip', call.param('name'))
     // The response's JSON up to the `[` of its allocations.
     const head = poolDetailJsonHead(schemas.IpPool.toJson(network, usage))
@@ -99,7 +101,7 @@ const updateIpPool = defineRoute({
   shown: poolResourceWithAllocations(schemas.IpPoolDetail, async call => {
     await call.awaitLinearizableRead()
     const network = findIpPool(call)
-    const usage = call.app.store.reads.poolFigures(network.id)
+    const usage = call.view.reads.poolFigures(network.id)
     if (usage === null) throw poolNotFound('ip', call.param('name'))
     return {
       pool: schemas.IpPool.toJson(network, usage),

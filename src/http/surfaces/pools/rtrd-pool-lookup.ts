@@ -14,7 +14,7 @@ export const RTRD_KINDS: readonly NumberKind[] = ['rt', 'rd']
 /** @throws Refused */
 export function findRtrdPool(call: Call): NumberPool {
   const name = poolNameOf(call, 'number')
-  const pool = call.app.store.reads.numberPool(name)
+  const pool = call.view.reads.numberPool(name)
   if (pool === null || !RTRD_KINDS.includes(pool.kind)) throw poolNotFound('number', name)
   return pool
 }
@@ -26,12 +26,9 @@ export function findRtrdPool(call: Call): NumberPool {
  */
 export async function rtrdPoolNameForWrite(call: Call): Promise<string> {
   const name = poolNameOf(call, 'number')
-  const { reads } = call.app.store
+  const { reads } = call.view
   // This node may be behind, so catch up before concluding that the pool is unknown.
-  if (reads.numberPool(name) === null) {
-    call.readContext = { ...call.readContext, timeoutMs: call.timeoutMs }
-    await call.awaitRead()
-  }
+  if (reads.numberPool(name) === null) await call.awaitRead()
   const pool = reads.numberPool(name)
   if (pool !== null && !RTRD_KINDS.includes(pool.kind)) throw poolNotFound('number', name)
   return name
@@ -42,7 +39,7 @@ export function valueListSource(
   call: Call,
   pool: NumberPool,
 ): Omit<InnerListSource<NumberClaim>, 'head'> {
-  const { reads, scans } = call.app.store
+  const { reads, scans } = call.view
   return {
     count: () => reads.numberFigures(pool.id)?.allocated ?? 0,
     page: page => reads.numberPage(pool.id, page),

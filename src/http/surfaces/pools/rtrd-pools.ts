@@ -1,8 +1,10 @@
 // /api/v1/rtrd-pools: pools of route targets and route distinguishers.
+
 import { Type } from '@sinclair/typebox'
+import { expectResult, type ResultOf } from '../../../service/index.js'
 import { listOf } from '../../answer/schema-parts.js'
 import { createNumberPoolCommand } from '../../commands/number-commands.js'
-import { expectResult, type ResultOf, submit } from '../../commands/submit.js'
+import { submit } from '../../commands/submit.js'
 import { answerInnerList, answerList, pageParameters } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
 import { poolNotFound, poolPath } from '../../request/pool-names.js'
@@ -63,7 +65,7 @@ const listRtrdPools = defineRoute({
   answers: { 200: { description: 'Pools.', schema: listOf(schemas.RtrdPool.schema) } },
   handle: async (call, { query }) => {
     await call.awaitRead()
-    const { reads, scans } = call.app.store
+    const { reads, scans } = call.view
     return answerList(call, query, {
       page: page => reads.numberPoolPage(RTRD_KINDS, page),
       scan: signal => scans.numberPools(RTRD_KINDS, signal),
@@ -89,7 +91,7 @@ const readRtrdPool = defineRoute({
   handle: async call => {
     await call.awaitRead()
     const pool = findRtrdPool(call)
-    const usage = call.app.store.reads.numberFigures(pool.id)
+    const usage = call.view.reads.numberFigures(pool.id)
     if (usage === null) throw poolNotFound('number', pool.name)
     // The pool's JSON up to the opening bracket of `allocations`; the allocated values follow it.
     const head = poolDetailJsonHead(schemas.RtrdPool.toJson(pool, usage))
@@ -112,7 +114,7 @@ const updateRtrdPool = defineRoute({
   shown: poolResourceWithAllocations(schemas.RtrdPoolDetail, async call => {
     await call.awaitLinearizableRead()
     const pool = findRtrdPool(call)
-    const usage = call.app.store.reads.numberFigures(pool.id)
+    const usage = call.view.reads.numberFigures(pool.id)
     if (usage === null) throw poolNotFound('number', pool.name)
     return { pool: schemas.RtrdPool.toJson(pool, usage), allocations: valueListSource(call, pool) }
   }),

@@ -1,9 +1,11 @@
 // /api/v1/rtrd-pools/{name}/allocate, release, allocations: the route targets or route distinguishers of a pool.
 // `rtrdPoolNameForWrite` reads the pool's name from the path, and refuses a pool of another kind.
+
 import { Type } from '@sinclair/typebox'
 import { formatNumber } from '../../../ledger/index.js'
+import { expectResult } from '../../../service/index.js'
 import { allocateNumberCommand } from '../../commands/number-commands.js'
-import { expectResult, submit } from '../../commands/submit.js'
+import { submit } from '../../commands/submit.js'
 import { answerInnerList, pageParameters } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
 import { ifMatchRevision } from '../../request/request-headers.js'

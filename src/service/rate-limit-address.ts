@@ -1,5 +1,5 @@
 // The address key used to rate-limit a client.
-import { parseAddress } from '../../ledger/index.js'
+import { parseAddress } from '../ledger/index.js'
 
 /** IPv6 clients are grouped by /64, or one home or office could pose as 2^64 clients. */
 const IPV6_SHARED_BITS = 64n

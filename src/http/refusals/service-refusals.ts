@@ -1,0 +1,33 @@
+// HTTP status and message for each of the service's own refusals. A new code does not compile until it is listed.
+import type { ServiceRefusal } from '../../service/index.js'
+import { tokenError } from '../access/token-errors.js'
+import { ApiError } from '../answer/api-error.js'
+
+export type ServiceErrors<Refusal extends ServiceRefusal = ServiceRefusal> = {
+  readonly [Code in Refusal['code']]: (refusal: Extract<Refusal, { code: Code }>) => ApiError
+}
+
+const serviceErrors: ServiceErrors = {
+  'token-refused': ({ fault }) => tokenError(fault),
+  'invalid-credentials': () =>
+    new ApiError(401, 'invalid-credentials', 'The user name or the password is wrong.'),
+  'too-many-attempts': ({ waitMs }) =>
+    new ApiError(429, 'rate-limited', 'Too many failed attempts; wait before you try again.', {}, [
+      'Retry-After',
+      String(Math.ceil(waitMs / 1000)),
+    ]),
+  'no-users-yet': () =>
+    new ApiError(
+      503,
+      'no-users-yet',
+      'Nobody can sign in yet, as the cluster has no user or no key for it; try again in a moment.',
+      // Tells the client that the request had no effect.
+      { outcome: 'known' },
+      ['Retry-After', '1'],
+    ),
+}
+
+export function serviceError(refusal: ServiceRefusal): ApiError {
+  // The cast is safe: the table's type ties each entry to its code.
+  return serviceErrors[refusal.code](refusal as never)
+}

@@ -1,0 +1,209 @@
+// Submits and reads as one actor, for one request. The actor is checked on arrival, and again against the current
+// state at each read and when its command is applied.
+import { type Authenticated, permits } from '../auth/index.js'
+import { GatewayError, type ReadContext } from '../gateway/index.js'
+import {
+  type Command,
+  type IdempotencyKey,
+  type Origin,
+  type Outcome,
+  type Permission,
+  type Principal,
+  type Refusal,
+  refusePrincipal,
+  rolePermissions,
+} from '../ledger/index.js'
+import { FinderBusyError } from '../store/index.js'
+import { Refused } from './refusals.js'
+import type { Service } from './service.js'
+import type { View } from './view.js'
+
+/** The holder of a valid token. */
+export type Caller = Authenticated
+
+/** The other end of a request. */
+export type Client = {
+  readonly address: string | null
+  readonly userAgent: string | null
+  /** Calls the listener when nobody waits for the answer any more. Returns a function that unsubscribes. */
+  onGone(listener: (reason: Error) => void): () => void
+}
+
+/** How fresh a read must be. */
+export type Consistency = Omit<ReadContext, 'timeoutMs'>
+export const LINEARIZABLE: Consistency = {
+  level: 'linearizable',
+  freshnessMs: null,
+  minRevision: 0,
+}
+const AS_IT_IS: Consistency = { level: 'none', freshnessMs: null, minRevision: 0 }
+
+const USER_AGENT_CHARS_MAX = 256
+/** The actor recorded in history for unauthenticated requests. */
+const ANONYMOUS = 'system'
+
+export class Access {
+  /** The signed-in user; null = none, or no token was needed. */
+  caller: Caller | null = null
+  /** The revision that the last read saw or the last command got; -1 before either. */
+  revision = -1
+  /** The highest permission that the request needed so far. */
+  #permission: Permission = 'read'
+
+  constructor(
+    readonly service: Service,
+    readonly client: Client,
+    /** How long each read or command may take. */
+    public timeoutMs: number,
+  ) {}
+
+  /** The state as it is now on this node. It is only as fresh as the last `read` made it. */
+  get view(): View {
+    return this.service.internal.store
+  }
+
+  /** The namespace of the actor's idempotency keys. Uses the id, as names may be reused; `#` avoids clashes with names. */
+  get idempotencyScope(): string {
+    return this.caller === null ? ANONYMOUS : `#${this.caller.user.id}`
+  }
+
+  /**
+   * Waits until this node is fresh enough. Use the view before the next await.
+   * @throws GatewayError, Refused
+   */
+  async read(consistency = LINEARIZABLE, timeoutMs = this.timeoutMs): Promise<View> {
+    const { level, freshnessMs, minRevision } = consistency
+    if (this.caller !== null && level === 'none') await this.#awaitLeaderAfterStartup()
+    const context = { level, freshnessMs, minRevision, timeoutMs }
+    this.revision = await this.service.internal.gateway.read(context)
+    this.requireStillAuthorized()
+    return this.view
+  }
+
+  /** null unless the ledger's memory is being loaded again after a bug in a rule. Then nothing may read it. */
+  whenLoaded(): Promise<unknown> | null {
+    const { store, gateway } = this.service.internal
+    return store.isLoading ? gateway.read({ ...AS_IT_IS, timeoutMs: this.timeoutMs }) : null
+  }
+
+  /** @param version the lowest command version to apply it under @throws GatewayError */
+  async submit(
+    command: Command,
+    idempotency: IdempotencyKey | null,
+    version = 1,
+  ): Promise<Outcome> {
+    const { timeoutMs } = this
+    const [origin, principal] = [this.#origin(), this.#principal()]
+    const context = { origin, principal, idempotency, timeoutMs, version }
+    return this.#note(await this.service.internal.gateway.submit(command, context))
+  }
+
+  /**
+   * Submits a command on the server's own behalf, with no check of permission.
+   * @param actor the name recorded in history; default: the caller
+   * @throws GatewayError
+   */
+  async submitUnchecked(command: Command, actor?: string): Promise<Outcome> {
+    const { timeoutMs } = this
+    const context = { origin: this.#origin(actor), principal: null, idempotency: null, timeoutMs }
+    return this.#note(await this.service.internal.gateway.submit(command, context))
+  }
+
+  /** The outcome that this node has stored under the key, which `submit` would replay; null if the key is new. */
+  storedOutcome({ scopeHash }: IdempotencyKey): Outcome | null {
+    return this.view.reads.storedOutcome(scopeHash)
+  }
+
+  /** Adds to what the caller must be permitted, from now on. @throws GatewayError, Refused not-permitted */
+  async require(permission: Permission): Promise<void> {
+    this.#permission = stronger(this.#permission, permission)
+    // The role may be stale. A read catches up with the leader, and throws if the permission is still missing.
+    if (this.caller !== null && !permits(this.caller.user.role, permission)) await this.read()
+  }
+
+  /** Checks that this node's current state still allows the request. @throws Refused not-signed-in, not-permitted */
+  requireStillAuthorized(): void {
+    const refusal = this.#refusal()
+    if (refusal !== null) throw new Refused(refusal)
+  }
+
+  /** Whether a stream may continue: its user and token are still valid. */
+  isStillAuthorized(): boolean {
+    const expiresMs = this.caller?.expiresMs ?? null
+    if (expiresMs !== null && expiresMs <= this.service.nowMs()) return false
+    return this.#refusal() === null
+  }
+
+  /**
+   * @param run receives a signal that aborts when the client is gone or the time is up
+   * @throws the reason why the client is gone, GatewayError timeout, or whatever `run` throws
+   */
+  async withSignal<T>(run: (signal: AbortSignal) => Promise<T>): Promise<T> {
+    const controller = new AbortController()
+    const { signal } = controller
+    // 'known' tells the client that the request had no effect.
+    const onTimeout = () =>
+      controller.abort(new GatewayError('timeout', 'known', 'this took too long'))
+    const cancelTimer = this.service.internal.clock.after(this.timeoutMs, onTimeout)
+    const unsubscribe = this.client.onGone(reason => controller.abort(reason))
+    try {
+      return await run(signal)
+    } catch (error) {
+      // FinderBusyError (the search index is not ready) explains more than a timeout would.
+      throw signal.aborted && !(error instanceof FinderBusyError) ? signal.reason : error
+    } finally {
+      cancelTimer()
+      unsubscribe()
+    }
+  }
+
+  #note(outcome: Outcome): Outcome {
+    this.revision = outcome.revision
+    return outcome
+  }
+
+  /** Who made the request and from where, for the history. */
+  #origin(actor = this.caller?.user.username ?? ANONYMOUS): Origin {
+    const { address, userAgent } = this.client
+    return {
+      actor,
+      clientAddress: address,
+      userAgent: userAgent?.slice(0, USER_AGENT_CHARS_MAX) ?? null,
+    }
+  }
+
+  /** Sent with a command, so that the ledger can check the user when it is applied. */
+  #principal(): Principal | null {
+    return this.caller === null ? null : { ...this.caller.principal, permission: this.#permission }
+  }
+
+  #refusal(): Refusal | null {
+    const principal = this.#principal()
+    if (principal === null) return null
+    return refusePrincipal(this.view.reads.identities(), principal, this.service.nowMs())
+  }
+
+  /**
+   * At read level `none`, users are checked against local state, so that reads work without a quorum. A node that has
+   * just started may have missed a deactivation, so it first waits briefly for the leader.
+   */
+  async #awaitLeaderAfterStartup(): Promise<void> {
+    const { options, raft, startedMs, internal } = this.service
+    const remainingMs = startedMs + options.startupLeaderWaitMs - internal.clock.monotonicMs()
+    if (remainingMs <= 0 || raft.status().leaderHeardMs !== null) return
+    try {
+      await this.read(LINEARIZABLE, Math.min(remainingMs, this.timeoutMs))
+    } catch (error) {
+      if (!(error instanceof GatewayError)) throw error
+    }
+  }
+}
+
+/** The stronger of two permissions: the one that fewer roles have. */
+function stronger(left: Permission, right: Permission): Permission {
+  return roleCountWith(right) < roleCountWith(left) ? right : left
+}
+
+function roleCountWith(permission: Permission): number {
+  return Object.values(rolePermissions).filter(permissions => permissions.has(permission)).length
+}

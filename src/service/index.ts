@@ -1,0 +1,73 @@
+// The application under every protocol. It also passes on the types and errors of the rooms below it that a protocol
+// meets, as a protocol may not import those rooms.
+export {
+  findPasswordProblem,
+  type IssuedToken,
+  type OfficeFunction,
+  officePermissions,
+  passwordProblemMessages,
+  permits,
+  type RandomBytes,
+  TooBusyError,
+} from '../auth/index.js'
+export {
+  describeRisk,
+  GatewayError,
+  type LeaderView,
+  type NodeFacts,
+  quorumRisk,
+  quorumRiskOfRemoving,
+} from '../gateway/index.js'
+export {
+  type AddressOrder,
+  addressOrders,
+  assertDiskSpace,
+  type ChangePosition,
+  type ChangeQuery,
+  type ChangeRow,
+  type CountedSlice,
+  type DayCount,
+  FinderBusyError,
+  FinderFailedError,
+  type FinderResult,
+  type HostQuery,
+  type NetworkCounts,
+  NoRoomError,
+  type Occupant,
+  type OffsetPage,
+  type OtherVrfQuery,
+  occupantMatcher,
+  type PageRequest,
+  type Reads,
+  type RegionDay,
+  type ReservationFilter,
+  rangeOfOccupant,
+  ScanError,
+  type SearchField,
+  type StoreView,
+  type Surroundings,
+  systemDiskSpace,
+} from '../store/index.js'
+export { type Access, type Caller, type Client, type Consistency, LINEARIZABLE } from './access.js'
+export { defaultServiceOptions, type ServiceOptions } from './options.js'
+export type {
+  ClusterFacts,
+  IdentityTools,
+  MemberAddress,
+  RaftStatusView,
+  RaftView,
+  ServiceClock,
+} from './ports.js'
+export { rateLimitAddress } from './rate-limit-address.js'
+export {
+  expectResult,
+  Refused,
+  type ResultOf,
+  replayedFrom,
+  resultOf,
+  type ServiceRefusal,
+  ServiceRefused,
+} from './refusals.js'
+export { Service } from './service.js'
+export { callerOfToken, checkPassword, issueToken, signIn, type TokenFault } from './sign-in.js'
+export type { View } from './view.js'

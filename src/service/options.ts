@@ -1,0 +1,29 @@
+// The service's options, with their defaults.
+import { ACCESS_TTL_SECONDS } from '../auth/index.js'
+
+/** Failed logins are counted cluster-wide. */
+export type LoginLimits = {
+  /** Failures for one name from one address within `windowMs`; then 429. */
+  readonly failuresMax: number
+  readonly windowMs: number
+  /** Consecutive failures, from any address, after which the account is locked. */
+  readonly lockAfter: number
+  readonly lockMs: number
+}
+
+export type ServiceOptions = {
+  readonly login: LoginLimits
+  /** Lifetime of an access token. */
+  readonly accessTtlSeconds: number
+  /**
+   * For this long after startup, even a local (`level=none`) read with a token waits to hear from the leader, since the
+   * token may have been revoked while this node was down.
+   */
+  readonly startupLeaderWaitMs: number
+}
+
+export const defaultServiceOptions: ServiceOptions = {
+  login: { failuresMax: 5, windowMs: 60_000, lockAfter: 10, lockMs: 15 * 60_000 },
+  accessTtlSeconds: ACCESS_TTL_SECONDS,
+  startupLeaderWaitMs: 5_000,
+}

@@ -1,0 +1,100 @@
+// What the service needs from the node. It declares its own small Raft types to avoid importing that module.
+import type { KeyRing, PasswordHasher, RandomBytes, Sealer, VerifiedTokens } from '../auth/index.js'
+import type { GatewayView } from '../gateway/index.js'
+import type { Log } from '../lib/index.js'
+import type { StoreView } from '../store/index.js'
+
+export type ServiceClock = {
+  /** Monotonic milliseconds. */
+  monotonicMs(): number
+  /** Milliseconds since 1970 by this machine's clock, which may differ from the cluster's time (`timeMs`). */
+  wallMs(): number
+  /** Calls once after about `delayMs`; returns a function that cancels. */
+  after(delayMs: number, callback: () => void): () => void
+}
+
+/** The subset of RaftStatus exposed by the API. */
+export type RaftStatusView = {
+  readonly role: 'follower' | 'pre-candidate' | 'candidate' | 'leader'
+  readonly term: number
+  /** 0 = unknown. */
+  readonly leaderId: number
+  readonly commit: number
+  readonly applied: number
+  readonly lastIndex: number
+  readonly firstIndex: number
+  readonly membership: {
+    readonly voters: readonly number[]
+    readonly votersOutgoing: readonly number[]
+    readonly learners: readonly number[]
+    readonly learnersNext: readonly number[]
+  }
+  /** Leader only; else empty. */
+  readonly progress: readonly {
+    readonly nodeId: number
+    readonly state: 'probe' | 'replicate' | 'snapshot'
+    readonly match: number
+    readonly active: boolean
+  }[]
+  /** Time since this node last heard from a leader; null if it has not yet. */
+  readonly leaderHeardMs: number | null
+  /** The highest commit index heard from the leader. */
+  readonly leaderCommit: number
+  /** Peers whose log conflicts with ours. `forgot`: its disk lost writes. `another-history`: its log has diverged. */
+  readonly conflicts?: ReadonlyMap<number, 'forgot' | 'another-history'> | undefined
+}
+
+export type RaftView = {
+  transferLeadership(target: number): void
+  status(): RaftStatusView
+  /** Called after role, term or leader changed. Returns a function that unsubscribes. */
+  onStatus(listener: (status: { readonly leaderId: number }) => void): () => void
+}
+
+export type MemberAddress = {
+  readonly nodeId: number
+  /** host:port that peers connect to. */
+  readonly raftAddress: string
+  /** host:port of its HTTP API. */
+  readonly apiAddress: string
+}
+
+export type ClusterFacts = {
+  readonly mode: 'cluster' | 'standalone'
+  readonly nodeId: number
+  readonly clusterId: number
+  /** Addresses of all known nodes, whether or not they are members. */
+  addressBook(): readonly MemberAddress[]
+  /** A node's software version; null if there has been no contact with it since this process started. */
+  softwareVersionOf(
+    nodeId: number,
+  ): { readonly program: string; readonly commandVersion: number } | null
+  /** Milliseconds since another node was last heard; null = never. */
+  msSinceHeardFrom(nodeId: number): number | null
+  /** Whether this node has been removed from the cluster. */
+  removed(): boolean
+}
+
+/** What sign-in needs. */
+export type IdentityTools = {
+  /** A cache of tokens that have already been verified. */
+  readonly verified: VerifiedTokens
+  readonly keys: KeyRing
+  /** Encrypts secrets before they become part of a command. */
+  readonly sealer: Sealer
+  readonly hasher: PasswordHasher
+  readonly random: RandomBytes
+}
+
+export type ServiceDependencies = {
+  /** The cluster's time, milliseconds since 1970. */
+  readonly timeMs: () => number
+  /** Submits writes to the leader, and waits until this node is fresh enough for a read. */
+  readonly gateway: GatewayView
+  readonly store: StoreView
+  readonly raft: RaftView
+  readonly cluster: ClusterFacts
+  readonly identity: IdentityTools
+  readonly clock: ServiceClock
+  readonly log: Log
+}

@@ -1,0 +1,47 @@
+// How the service says no: a code with data, which each protocol puts into its own words.
+import type { Outcome, Refusal, Result } from '../ledger/index.js'
+import type { SignInRefusal } from './sign-in.js'
+
+/** The ledger refused a command, or would refuse this caller. */
+export class Refused extends Error {
+  override readonly name = 'Refused'
+  constructor(
+    readonly refusal: Refusal,
+    /** The revision of the first request, if this is its answer again for a repeated idempotency key. */
+    readonly replayedFrom: number | null = null,
+  ) {
+    super(refusal.code)
+  }
+}
+
+export type ServiceRefusal = SignInRefusal
+
+/** The service itself refused, before anything reached the log. */
+export class ServiceRefused extends Error {
+  override readonly name = 'ServiceRefused'
+  constructor(readonly refusal: ServiceRefusal) {
+    super(refusal.code)
+  }
+}
+
+/** The revision of the first request, if the outcome is a replay; otherwise null. */
+export function replayedFrom({ revision, originalRevision }: Outcome): number | null {
+  return originalRevision === revision ? null : originalRevision
+}
+
+/** @throws Refused */
+export function resultOf(outcome: Outcome): Result {
+  if (outcome.ok) return outcome.result
+  throw new Refused(outcome.refusal, replayedFrom(outcome))
+}
+
+export type ResultOf<Type extends Result['type']> = Extract<Result, { readonly type: Type }>
+
+/** @throws Error when the result is of another type, which is a bug */
+export function expectResult<Type extends Result['type']>(
+  result: Result,
+  type: Type,
+): ResultOf<Type> {
+  if (result.type === type) return result as ResultOf<Type>
+  throw new Error(`The ledger returned ${result.type} where ${type} was expected.`)
+}

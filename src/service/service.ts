@@ -1,0 +1,82 @@
+// The application under every protocol. A protocol gets one `Access` for each request, and through it reads and writes.
+import type { IdentityView, KeyRing } from '../auth/index.js'
+import type { LeaderView, NodeFacts } from '../gateway/index.js'
+import type { StoreView } from '../store/index.js'
+import { Access, type Client } from './access.js'
+import type { ServiceOptions } from './options.js'
+import type { ClusterFacts, RaftView, ServiceDependencies } from './ports.js'
+import { Secrets } from './secrets.js'
+import type { View } from './view.js'
+
+export class Service {
+  readonly raft: RaftView
+  readonly cluster: ClusterFacts
+  readonly secrets: Secrets
+  /** The users and keys against which tokens are checked. */
+  readonly identities: IdentityView
+  readonly startedMs: number
+
+  constructor(
+    readonly options: ServiceOptions,
+    /** For the files of this folder only: a protocol that used it would pass by every check of access. */
+    readonly internal: ServiceDependencies,
+  ) {
+    this.raft = internal.raft
+    this.cluster = internal.cluster
+    this.secrets = new Secrets(internal.identity)
+    this.identities = identityView(internal.store, internal.identity.keys)
+    this.startedMs = internal.clock.monotonicMs()
+  }
+
+  /** For one request. Nobody is signed in until `authenticate` has accepted a token. */
+  as(client: Client, timeoutMs: number): Access {
+    return new Access(this, client, timeoutMs)
+  }
+
+  /** The state as the node itself sees it, for facts about the cluster that belong to no actor. */
+  get nodeView(): View {
+    return this.internal.store
+  }
+
+  /** Cluster time, which governs token expiry. */
+  nowMs(): number {
+    return this.internal.timeMs()
+  }
+
+  /** @throws GatewayError */
+  leaderView(timeoutMs: number): Promise<LeaderView> {
+    return this.internal.gateway.leaderView(timeoutMs)
+  }
+
+  /** The facts of the nodes that answer in time. */
+  memberFacts(
+    nodeIds: readonly number[],
+    timeoutMs: number,
+  ): Promise<ReadonlyMap<number, NodeFacts>> {
+    return this.internal.gateway.memberFacts(nodeIds, timeoutMs)
+  }
+
+  /** A copy of the whole state at that revision or later, for a backup. @throws NoRoomError */
+  takeSnapshot(leastRevision: number): ReturnType<StoreView['take']> {
+    return this.internal.store.take(leastRevision)
+  }
+
+  /** Calls the listener after each batch of applied entries. Returns a function that unsubscribes. */
+  onApplied(listener: () => void): () => void {
+    return this.internal.store.onApplied(listener)
+  }
+}
+
+/** A view for `authenticate` that always reads the current state. @param keys decrypts ("opens") the signing keys */
+function identityView(store: StoreView, keys: KeyRing): IdentityView {
+  const identities = () => store.reads.identities()
+  return {
+    get clusterUuid() {
+      return store.reads.cluster()?.clusterUuid ?? ''
+    },
+    user: id => identities().user(id),
+    apiTokenByHash: hash => identities().apiTokenByHash(hash),
+    signingKeys: () => keys.decryptKeys(identities().signingKeys()),
+    isRevoked: tokenId => identities().isRevoked(tokenId),
+  }
+}
