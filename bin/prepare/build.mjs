@@ -12,6 +12,7 @@ import {
 } from 'node:fs'
 import { join } from 'node:path'
 import { bundle } from './bundle.mjs'
+import { buildClient } from './client.mjs'
 import { root } from './steps.mjs'
 
 const dist = join(root, 'dist')
@@ -39,6 +40,7 @@ export async function build(steps, purpose) {
     writeFileSync(bundleStamp, '')
     utimesSync(bundleStamp, startedAt, startedAt)
   }
+  if (purpose !== 'program') await buildClient()
   writeCommit()
 }
 

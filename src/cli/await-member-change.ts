@@ -2,8 +2,8 @@
 // changes and departing nodes.
 import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { type ApiRequest, type Client, RefusedError, UnreachableError } from '../client/index.js'
 import type { ClusterStatusAnswer } from './api.js'
-import { type ApiRequest, type Client, RefusedError, UnreachableError } from './client.js'
 import { CommandError, exitCodes } from './errors.js'
 
 export type MemberChange = {
@@ -102,7 +102,7 @@ class ChangeWatch {
     try {
       const problem = this.isAccepted ? null : await this.#sendRequest()
       if (this.isAccepted && !this.#wait) return null
-      return this.#progressOf(await this.#client.call<ClusterStatusAnswer>(STATUS_REQUEST), problem)
+      return this.#progressOf(await this.#client.call(STATUS_REQUEST), problem)
     } catch (error) {
       const message = this.#describeOrRethrow(error)
       this.#client.rotateServer()
@@ -120,7 +120,7 @@ class ChangeWatch {
     } catch (error) {
       if (error instanceof RefusedError && error.status < 500 && this.#mayHaveArrived) {
         // An earlier request whose answer was lost may be the reason for the refusal.
-        const status = await this.#client.call<ClusterStatusAnswer>(STATUS_REQUEST)
+        const status = await this.#client.call(STATUS_REQUEST)
         if (!this.#change.isAccepted(status)) throw error
         this.#markAccepted(status.applied_index)
         return null

@@ -1,23 +1,8 @@
 // Follows the cluster's changes live, with no gaps or duplicates across reconnects.
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type Client, RefusedError, type Stream, UnreachableError } from './client.js'
-import { escapeControls } from './plain-text.js'
-
-type EntityFields = { readonly [field: string]: unknown }
-
-export type WatchEvent = {
-  readonly revision: number
-  /** Position of the event among those of the same revision. */
-  readonly n: number
-  readonly time: string
-  readonly action: string
-  readonly resource: string
-  readonly user: string
-  /** A summary, such as `Allocated 10.0.0.5 to web-1`. Servers before 1.1 leave it out. */
-  readonly details?: string
-  readonly before: EntityFields | null
-  readonly after: EntityFields | null
-}
+import { type Client, RefusedError, type Stream, UnreachableError } from '../client/index.js'
+import { escapeControls } from '../lib/index.js'
+import type { WatchEvent } from './api.js'
 
 /** The server's reason for ending the stream. */
 type WatchEnd = { readonly error: string; readonly reason: string }

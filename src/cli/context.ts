@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { type Command, Option } from 'commander'
-import { Client } from './client.js'
+import { Client } from '../client/index.js'
 import { UsageError } from './errors.js'
 import { FORMATS, type Format, type Output } from './output.js'
 import { type Profile, pickProfile, readProfiles } from './profiles.js'
@@ -41,7 +41,6 @@ export type Context = {
 }
 
 const DEFAULT_SERVER = 'http://127.0.0.1:8080'
-const TIMEOUT_MS = 30_000
 
 /** Options that take a value. The word after one of them is that value, not a command name. */
 export const VALUE_FLAGS: readonly string[] = [
@@ -93,7 +92,7 @@ export function contextOf(command: Command, io: ProcessIo, profile?: Profile | n
     environment,
     profile === undefined ? profileFor(flags, io) : profile,
   )
-  const client = new Client({ servers, token, timeoutMs: TIMEOUT_MS, ca: readCa(ca) })
+  const client = clientOf({ servers, token, ca })
   const columns = io.columns ?? null
   const output: Output = {
     format: flags.json === true ? 'json' : (flags.output ?? 'table'),
@@ -105,9 +104,13 @@ export function contextOf(command: Command, io: ProcessIo, profile?: Profile | n
   return { client, output, servers, ca }
 }
 
-/** A client for the profile's own servers, ignoring flags and environment variables. @throws UsageError */
-export function clientOf({ servers, token, ca }: Profile): Client {
-  return new Client({ servers, token, timeoutMs: TIMEOUT_MS, ca: readCa(ca) })
+/** A client for exactly these servers, ignoring flags and environment variables. @throws UsageError */
+export function clientOf({
+  servers,
+  token,
+  ca,
+}: Pick<Profile, 'servers' | 'ca'> & { readonly token: string | null }): Client {
+  return new Client({ servers, token, ca: readCa(ca), caOptionName: '--ca' })
 }
 
 function profileFor(flags: ClientFlags, { environment, stderr }: ProcessIo): Profile | null {

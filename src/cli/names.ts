@@ -1,7 +1,7 @@
 // Resolves networks and allocations given by id, CIDR or address. If a name matches in several VRFs, the command
 // changes nothing and lists the matches.
-import type { AllocationAnswer, NetworkAnswer } from './api.js'
-import { type Client, RefusedError } from './client.js'
+import type { Api } from '../client/index.js'
+import { type Client, RefusedError } from '../client/index.js'
 
 /** @param name `net-1` or `10.0.0.0/24` @param vrf undefined = any VRF @throws RefusedError */
 export async function resolveNetworkId(
@@ -11,7 +11,7 @@ export async function resolveNetworkId(
 ): Promise<string> {
   const text = name.trim()
   if (/^net-\d+$/.test(text)) return text
-  const found = await client.call<NetworkAnswer[]>({
+  const found = await client.call({
     method: 'GET',
     path: '/api/v1/networks',
     query: { cidr: text, vrf },
@@ -36,9 +36,13 @@ export async function resolveNetworkOption<Options extends Scope>(
 ): Promise<Options> {
   const { network } = options
   if (network === undefined || !/^net-\d+$/.test(network)) return options
-  const path = `/api/v1/networks/${network}`
-  const { cidr, vrf } = await client.call<NetworkAnswer>({ method: 'GET', path })
+  const { cidr, vrf } = await readNetwork(client, network)
   return { ...options, network: cidr, vrf }
+}
+
+/** @throws RefusedError */
+export function readNetwork(client: Client, id: string): Promise<Api.Network> {
+  return client.call({ method: 'GET', path: '/api/v1/networks/{id}', params: { id } })
 }
 
 /** A parsed `ip`, `ip-end` or `ip/length`. */
@@ -65,7 +69,7 @@ export async function resolveAllocationId(
   // `ip`, `ip-end` or `ip/length`
   const [, ip = text, end, length] = /^([^-/]+)(?:-([^-/]+)|\/(\d+))?$/.exec(text) ?? []
   const network = scope.network && (await resolveNetworkId(client, scope.network, scope.vrf))
-  const found = await client.call<AllocationAnswer[]>({
+  const found = await client.call({
     method: 'GET',
     path: '/api/v1/allocations',
     query: { ip, vrf: scope.vrf, network_id: network },
@@ -79,7 +83,7 @@ export async function resolveAllocationId(
   return allocation.id
 }
 
-function matchesSpec({ ip, end_ip, allocated_cidr }: AllocationAnswer, spec: AddressSpec): boolean {
+function matchesSpec({ ip, end_ip, allocated_cidr }: Api.Allocation, spec: AddressSpec): boolean {
   const last = end_ip ?? ip
   if (spec.length !== undefined) {
     if (end_ip === null) return spec.length === (ip.includes(':') ? '128' : '32')
@@ -100,19 +104,18 @@ function normalized(address: string): string {
     : address
 }
 
-function partialMatchMessage(text: string, { id, ip, end_ip }: AllocationAnswer): string {
+function partialMatchMessage(text: string, { id, ip, end_ip }: Api.Allocation): string {
   return `${text} is a part of ${id}, ${ip}-${end_ip}, which is released as a whole: name ${id} or ${ip}`
 }
 
 async function ambiguousMessage(
   client: Client,
   text: string,
-  found: readonly AllocationAnswer[],
+  found: readonly Api.Allocation[],
 ): Promise<string> {
   const matches = await Promise.all(
     found.map(async ({ id, network_id, hostname }) => {
-      const path = `/api/v1/networks/${network_id}`
-      const { cidr, vrf } = await client.call<NetworkAnswer>({ method: 'GET', path })
+      const { cidr, vrf } = await readNetwork(client, network_id)
       return `${id}${hostname ? ` (${hostname})` : ''} in ${cidr} of VRF ${vrf}`
     }),
   )

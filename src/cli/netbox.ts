@@ -1,6 +1,7 @@
 // Downloads the data of a running NetBox as a single import file.
+
+import { describeConnectionError, send } from '../client/index.js'
 import { CommandError, exitCodes, UsageError } from './errors.js'
-import { describeConnectionError, send } from './request.js'
 
 export type NetBox = {
   readonly url: string
@@ -131,7 +132,7 @@ async function fetchText(address: URL, request: Parameters<typeof send>[1]) {
     return { status, text: Buffer.concat(chunks).toString() }
   } catch (error) {
     throw new CommandError(
-      `${address.origin} cannot be read: ${describeConnectionError(error)}`,
+      `${address.origin} cannot be read: ${describeConnectionError(error, '', '--ca')}`,
       exitCodes.unreachable,
     )
   }

@@ -1,5 +1,5 @@
 // Output formatting: tables and text for humans; JSON, YAML and CSV for scripts.
-import { escapeControls } from './plain-text.js'
+import { escapeControls } from '../lib/index.js'
 import type { Paint } from './terminal.js'
 
 export const FORMATS = ['table', 'wide', 'json', 'yaml', 'csv'] as const

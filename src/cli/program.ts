@@ -1,6 +1,6 @@
 // The `ipam` program: its lazily loaded commands, and the mapping from errors to exit codes.
 import { Command, CommanderError, type Option } from 'commander'
-import { RefusedError, UnreachableError } from './client.js'
+import { RefusedError, UnreachableError } from '../client/index.js'
 import { type ProcessIo, SHARED_GROUP, VALUE_FLAGS, withClientOptions } from './context.js'
 import { describeProgram } from './describe-program.js'
 import { CommandError, exitCodes, InterruptedError, UsageError } from './errors.js'
@@ -257,7 +257,8 @@ function reportError(error: unknown, { stderr, isTerminal, environment }: Proces
   const { bad: inErrorColor } = paintFor(isTerminal, environment)
   stderr(`${inErrorColor('error:')} ${(error as Error).message}\n`)
   if (error instanceof CommandError) return error.exitCode
-  if (error instanceof RefusedError && error.hint !== null) stderr(`${error.hint}\n`)
+  if (error instanceof RefusedError && error.status === 401 && error.path !== '/api/auth/login')
+    stderr('sign in with: ipam login\n')
   return error instanceof UnreachableError ? exitCodes.unreachable : exitCodes.refused
 }
 

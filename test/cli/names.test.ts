@@ -3,7 +3,7 @@
 import { once } from 'node:events'
 import { type AddressInfo, connect, createServer } from 'node:net'
 import t, { type Test } from 'tap'
-import { Client } from '../../src/cli/client.js'
+import { Client } from '../../src/client/index.js'
 import { startHarness } from '../http/harness.js'
 import { ipam } from '../support/command-line.js'
 

@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
-import { Client } from '../../src/cli/client.js'
+import { Client } from '../../src/client/index.js'
 import { startHarness } from '../http/harness.js'
 import { newAuthority, writeCertificates } from '../support/certificates.js'
 import { ipam } from '../support/command-line.js'
@@ -68,5 +68,6 @@ t.test('a node with TLS returns https links to itself', async t => {
     ca: certificates.ca,
     timeoutMs: 60_000,
   })
-  t.match(await client.call({ method: 'GET', path: '/api/' }), { ipam: `${server}/api/ipam/` })
+  const { answer } = await client.callWithHeaders({ method: 'GET', path: '/api/' })
+  t.match(answer, { ipam: `${server}/api/ipam/` })
 })

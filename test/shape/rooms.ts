@@ -32,8 +32,9 @@ export const arrows: { readonly [room: string]: readonly string[] } = {
     'src/export',
     'src/lib',
   ],
+  'src/client': ['src/lib'],
   'src/cli/local': ['src/cli', 'src/node', 'src/config', 'src/lib'],
-  'src/cli': ['src/lib', 'src/config', 'src/backup', 'src/cli/local'],
+  'src/cli': ['src/lib', 'src/config', 'src/backup', 'src/client', 'src/cli/local'],
   'src/config': ['src/lib'],
   'src/observe': ['src/lib'],
   'src/node': [

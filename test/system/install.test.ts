@@ -29,7 +29,7 @@ t.test('npm pack in a fresh clone makes a package that installs anywhere', async
   t.ok(Number(listed.pop()) < PACKAGE_BYTES_MAX, 'it is small')
   t.ok(listed.includes('package/LICENSE'))
   t.same(
-    listed.filter(path => /\.map$|\.test\.|\/test\/|\.ts$/.test(path)),
+    listed.filter(path => /\.map$|\.test\.|\/test\/|(?<!\.d)\.ts$/.test(path)),
     [],
     'it contains no tests, source maps or TypeScript sources',
   )

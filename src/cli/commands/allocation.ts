@@ -1,16 +1,16 @@
 // ipam allocate, release, list: the everyday allocation commands.
+
 import { Command, Option } from 'commander'
-import type { AllocationAnswer, NetworkAnswer } from '../api.js'
-import type { Client } from '../client.js'
+import type { Api, Client } from '../../client/index.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
-import { resolveAllocationId, resolveNetworkId } from '../names.js'
+import { readNetwork, resolveAllocationId, resolveNetworkId } from '../names.js'
 import { type Column, show, showList } from '../output.js'
 import { commaSeparated, positiveNumber, wholeNumber } from '../parse.js'
 
 const PATH = '/api/v1/allocations'
 
 // In a narrow terminal, `text` columns are truncated and `optional` ones dropped. `wide` ones need `-o wide`.
-const columns: readonly Column<AllocationAnswer>[] = [
+const columns: readonly Column<Api.Allocation>[] = [
   { title: 'ID', value: row => row.id },
   { title: 'IP', value: rangeOf },
   { title: 'NETWORK', value: row => row.network_id, optional: true },
@@ -30,7 +30,7 @@ const columns: readonly Column<AllocationAnswer>[] = [
   { title: 'DESCRIPTION', value: row => row.description, text: true },
 ]
 
-function rangeOf(allocation: AllocationAnswer): string {
+function rangeOf(allocation: Api.Allocation): string {
   return allocation.end_ip === null ? allocation.ip : `${allocation.ip}-${allocation.end_ip}`
 }
 
@@ -45,7 +45,12 @@ export function allocateCommand(io: ProcessIo): Command {
     .option('-d, --description <text>')
     .option('-t, --tags <a,b>', 'comma-separated', commaSeparated)
     .option('-T, --ttl-hours <n>', 'release it automatically after this many hours', positiveNumber)
-  type Options = { network: string; vrf?: string; ip?: string } & Record<string, unknown>
+  type Options = Pick<Api.NewAllocation, 'ip' | 'count' | 'hostname' | 'description' | 'tags'> & {
+    network: string
+    vrf?: string
+    prefixLength?: number
+    ttlHours?: number
+  }
   return command.action(async (options: Options) => {
     const { client, output } = contextOf(command, io)
     const body = {
@@ -58,7 +63,7 @@ export function allocateCommand(io: ProcessIo): Command {
       tags: options.tags,
       ttl_hours: options.ttlHours,
     }
-    const answer = await client.call<AllocationAnswer>({ method: 'POST', path: PATH, body })
+    const answer = await client.call({ method: 'POST', path: PATH, body })
     await show(
       output,
       answer,
@@ -87,7 +92,8 @@ export function releaseCommand(io: ProcessIo): Command {
     const id = await resolveAllocationId(client, name, options)
     await client.call({
       method: 'POST',
-      path: `${PATH}/${encodeURIComponent(id)}/release`,
+      path: `${PATH}/{id}/release`,
+      params: { id },
       ifMatch: options.revision?.toString(),
     })
     await show(output, { released: id }, () => `${name} released.`)
@@ -143,7 +149,7 @@ export function listCommand(io: ProcessIo): Command {
   })
 }
 
-async function findAllocations(client: Client, options: ListOptions): Promise<AllocationAnswer[]> {
+async function findAllocations(client: Client, options: ListOptions): Promise<Api.Allocation[]> {
   const { network, vrf, ip, status } = options
   const id = network && (await resolveNetworkId(client, network, vrf))
   const wantsEnded = status !== undefined && status !== 'allocated'
@@ -158,12 +164,11 @@ async function findAllocations(client: Client, options: ListOptions): Promise<Al
   const rows =
     conflict || expiresBefore
       ? await client
-          .fetchAllPages<AllocationAnswer>(PATH, { conflict, expires_before: expiresBefore })
+          .fetchAllPages(PATH, { conflict, expires_before: expiresBefore })
           .then(all => all.filter(row => !id || row.network_id === id))
-      : await client.call<AllocationAnswer[]>({ method: 'GET', path: PATH, query })
+      : await client.call({ method: 'GET', path: PATH, query })
   // This request fails if the network does not exist, which would otherwise look like an empty list.
-  if (rows.length === 0 && id)
-    await client.call({ method: 'GET', path: `/api/v1/networks/${encodeURIComponent(id)}` })
+  if (rows.length === 0 && id) await readNetwork(client, id)
   const vrfNetworkIds = vrf === undefined || id || ip ? null : await networkIdsInVrf(client, vrf)
   const isWanted = rowFilter(options)
   return rows.filter(
@@ -173,7 +178,7 @@ async function findAllocations(client: Client, options: ListOptions): Promise<Al
 
 async function networkIdsInVrf(client: Client, vrf: string): Promise<Set<string>> {
   const query = { vrf }
-  const networks = await client.call<NetworkAnswer[]>({
+  const networks = await client.call({
     method: 'GET',
     path: '/api/v1/networks',
     query,
@@ -181,7 +186,7 @@ async function networkIdsInVrf(client: Client, vrf: string): Promise<Set<string>
   return new Set(networks.map(({ id }) => id))
 }
 
-function rowFilter({ hostname, tag, status }: ListOptions): (row: AllocationAnswer) => boolean {
+function rowFilter({ hostname, tag, status }: ListOptions): (row: Api.Allocation) => boolean {
   const text = hostname?.toLowerCase()
   return row =>
     (text === undefined || row.hostname?.toLowerCase().includes(text) === true) &&

@@ -1,7 +1,8 @@
 // ipam clock [status | count | keep]: shows cluster time and handles leases that expired while all nodes were down.
+
 import { Argument, Command } from 'commander'
+import type { Api } from '../../client/index.js'
 import { roughDuration } from '../../lib/index.js'
-import type { ClockAnswer } from '../api.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { show } from '../output.js'
 
@@ -18,16 +19,14 @@ export function clockCommand(io: ProcessIo): Command {
     const { client, output } = contextOf(command, io)
     // The API calls the time during which all nodes were off a "standstill".
     const path = '/api/v1/cluster/clock'
-    const answer = await client.call<ClockAnswer>(
-      action === 'status'
-        ? { method: 'GET', path }
-        : { method: 'POST', path, body: { standstill: action } },
-    )
+    const answer = await (action === 'status'
+      ? client.call({ method: 'GET', path })
+      : client.call({ method: 'POST', path, body: { standstill: action } }))
     await show(output, answer, describeClock)
   })
 }
 
-export function describeClock(clock: ClockAnswer): string {
+export function describeClock(clock: Api.Clock): string {
   const moving = clock.ends_moving
     ? ['Lease end times are being shifted to match; no lease expires until that is done.']
     : []
@@ -36,13 +35,13 @@ export function describeClock(clock: ClockAnswer): string {
   )
 }
 
-function describeSkew({ clocks_ahead_seconds: ahead }: ClockAnswer): string {
+function describeSkew({ clocks_ahead_seconds: ahead }: Api.Clock): string {
   if (ahead === null) return "The nodes' clocks are not known."
   if (Math.abs(ahead) < 2) return "The nodes' clocks agree."
   return `The nodes' clocks are ${roughDuration(ahead * 1000)} ${ahead > 0 ? 'ahead' : 'behind'}.`
 }
 
-function describeDowntime({ standstill_seconds, waiting, released_at }: ClockAnswer): string {
+function describeDowntime({ standstill_seconds, waiting, released_at }: Api.Clock): string {
   if (standstill_seconds === 0) return 'No leases are waiting to be released.'
   const downtimeText = `All nodes were off for ${roughDuration(standstill_seconds * 1000)}`
   if (waiting === 0) return `${downtimeText}; no lease or reservation ended meanwhile.`

@@ -1,6 +1,6 @@
 // ipam cluster: shows the members and the leader.
 import { Command } from 'commander'
-import type { ClusterStatusAnswer } from '../api.js'
+import type { ClusterStatusAnswer, MemberAnswer } from '../api.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { type Column, show } from '../output.js'
 import { table } from '../table.js'
@@ -10,9 +10,7 @@ import { memberCommands } from './members.js'
 /** Same threshold as the Prometheus alert in deploy/prometheus/alerts.yaml. */
 const CLOCK_SKEW_SECONDS_MAX = 60
 
-type Member = ClusterStatusAnswer['members'][number]
-
-const columns: readonly Column<Member>[] = [
+const columns: readonly Column<MemberAnswer>[] = [
   { title: 'NODE', value: member => member.node_id },
   { title: 'ADDRESS', value: member => member.addr },
   { title: 'ROLE', value: member => member.role },
@@ -35,7 +33,7 @@ export function clusterCommand(io: ProcessIo): Command {
   status.action(async () => {
     const { client, output } = contextOf(status, io)
     const path = '/api/v1/cluster/status'
-    const answer = await client.call<ClusterStatusAnswer>({ method: 'GET', path })
+    const answer = await client.call({ method: 'GET', path })
     const members = await table(columns, answer.members, output)
     await show(output, answer, status => `${describe(status)}\n${members}`)
   })
@@ -72,7 +70,7 @@ function failureWarnings({ last_failure: failure, set_aside = [] }: ClusterStatu
 }
 
 /** The member's release and command version, such as `1.2.0 (commands 2)`. */
-function programOf({ program, command_version }: Member): string | null {
+function programOf({ program, command_version }: MemberAnswer): string | null {
   return command_version == null ? null : `${program || '?'} (commands ${command_version})`
 }
 
@@ -80,7 +78,7 @@ function programOf({ program, command_version }: Member): string | null {
 const conflictLabels = { forgot: 'disk put back', 'another-history': 'another history' } as const
 
 /** null for a healthy member. `held` is the reason why the member's promotion or removal has to wait. */
-function stateOf(member: Member): string | null {
+function stateOf(member: MemberAnswer): string | null {
   const { leaving, replaces, active, held, history_conflict: conflict } = member
   const state = leaving ? 'leaving' : replaces !== null ? `replaces ${replaces}` : null
   if (state === null && conflict != null) return conflictLabels[conflict]

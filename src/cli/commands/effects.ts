@@ -4,8 +4,6 @@ import { Argument, Command } from 'commander'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { show } from '../output.js'
 
-type EffectsAnswer = { readonly enabled: boolean }
-
 export function effectsCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('effects')).addArgument(
     new Argument('[state]', 'omit to show whether effects are on').choices(['on', 'off']),
@@ -13,11 +11,9 @@ export function effectsCommand(io: ProcessIo): Command {
   return command.action(async (state: 'on' | 'off' | undefined) => {
     const { client, output } = contextOf(command, io)
     const path = '/api/v1/effects'
-    const answer = await client.call<EffectsAnswer>(
-      state === undefined
-        ? { method: 'GET', path }
-        : { method: 'POST', path, body: { enabled: state === 'on' } },
-    )
+    const answer = await (state === undefined
+      ? client.call({ method: 'GET', path })
+      : client.call({ method: 'POST', path, body: { enabled: state === 'on' } }))
     await show(output, answer, ({ enabled }) =>
       enabled
         ? 'Effects are on: leases end, and history is pruned.'

@@ -5,15 +5,15 @@ import { access, mkdir, rename, rm } from 'node:fs/promises'
 import { basename, dirname, extname, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Command, Option } from 'commander'
-import { deferred, exportFormats } from '../../lib/index.js'
-import { ChangeStream } from '../change-stream.js'
 import {
   type ApiRequest,
   type Client,
   RefusedError,
   type Stream,
   UnreachableError,
-} from '../client.js'
+} from '../../client/index.js'
+import { deferred, exportFormats } from '../../lib/index.js'
+import { ChangeStream } from '../change-stream.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { UsageError } from '../errors.js'
 import { resolveNetworkOption } from '../names.js'

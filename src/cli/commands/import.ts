@@ -3,8 +3,8 @@ import { type FileHandle, open } from 'node:fs/promises'
 import { basename } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { Command, Option } from 'commander'
+import type { Answer, Client } from '../../client/index.js'
 import { IMPORT_BYTES_MAX } from '../../lib/index.js'
-import type { Client } from '../client.js'
 import { contextOf, type ProcessIo, readCa, withClientOptions } from '../context.js'
 import { CommandError, exitCodes, UsageError } from '../errors.js'
 import { readNetBox } from '../netbox.js'
@@ -12,6 +12,7 @@ import { type Column, isHumanReadable, type Output, showList } from '../output.j
 import { promptLine } from '../password.js'
 
 const PATH = '/api/v1/imports'
+const ROWS_PATH = '/api/v1/imports/{id}/rows'
 /** A large file takes a while to upload and parse. */
 const UPLOAD_TIMEOUT_MS = 20 * 60_000
 const POLL_MS = 200
@@ -19,31 +20,8 @@ const POLL_MS = 200
 const SHOWN_ROWS_MAX = 200
 const PROGRESS_BAR_WIDTH = 30
 
-type Result = 'add' | 'change' | 'same' | 'left-out' | 'refused'
-type Row = {
-  readonly row: number
-  readonly sheet: string | null
-  readonly result: Result
-  readonly type: string
-  readonly value: string
-  readonly reason: string | null
-}
-type Import = {
-  readonly id: string
-  /** The detected file format. */
-  readonly kind: string
-  readonly notes: readonly string[]
-  readonly state: string
-  readonly summary: { readonly [Name in Result]: number }
-  /** How many changes the import makes in all. */
-  readonly steps: number
-  /** How many of the steps have been applied. */
-  readonly done: number
-  /** How many applied changes are still in place; counts down during an undo. */
-  readonly made: number
-  /** How many changes an undo left in place because someone has edited them since. */
-  readonly kept: number
-}
+type Import = Answer<'GET', '/api/v1/imports/{id}'>
+type Row = Answer<'GET', typeof ROWS_PATH>[number]
 type Options = {
   readonly dryRun?: boolean
   readonly yes?: boolean
@@ -144,7 +122,7 @@ async function upload(client: Client, { name, bytes }: Source, options: Options)
   form.set('choices', JSON.stringify({ vrf, encoding, existing, leases, day_order, columns }))
   // Response is only used to encode the form as multipart.
   const body = new Response(form)
-  return client.call<Import>({
+  return client.call({
     method: 'POST',
     path: PATH,
     fileType: body.headers.get('content-type') ?? '',
@@ -198,11 +176,15 @@ async function readImportFile(path: string): Promise<Uint8Array> {
 }
 
 async function showRows(client: Client, output: Output, { id, kind, summary, notes }: Import) {
-  const path = `${PATH}/${id}/rows`
   const isHuman = isHumanReadable(output)
   const rows = isHuman
-    ? await previewRows(client, path, summary)
-    : await client.call<Row[]>({ method: 'GET', path, timeoutMs: UPLOAD_TIMEOUT_MS })
+    ? await previewRows(client, id, summary)
+    : await client.call({
+        method: 'GET',
+        path: ROWS_PATH,
+        params: { id },
+        timeoutMs: UPLOAD_TIMEOUT_MS,
+      })
   await showList(output, {
     answer: { kind, summary, notes, rows },
     rows,
@@ -221,23 +203,19 @@ async function showRows(client: Client, output: Output, { id, kind, summary, not
   output.write(`${kind}: ${counts.map(([name, count]) => `${count} ${name}`).join(', ')}\n`)
 }
 
-const RESULTS_BY_PRIORITY: readonly Result[] = ['refused', 'change', 'add', 'left-out']
+const RESULTS_BY_PRIORITY: readonly Row['result'][] = ['refused', 'change', 'add', 'left-out']
 
 /** Keeps file order for a short file. For a long one, refused rows come first. */
-async function previewRows(
-  client: Client,
-  path: string,
-  summary: Import['summary'],
-): Promise<Row[]> {
+async function previewRows(client: Client, id: string, summary: Import['summary']): Promise<Row[]> {
+  const request = { method: 'GET', path: ROWS_PATH, params: { id } } as const
   if (Object.values(summary).reduce((sum, count) => sum + count) <= SHOWN_ROWS_MAX) {
-    const all = await client.call<Row[]>({ method: 'GET', path })
+    const all = await client.call(request)
     return all.filter(({ result }) => result !== 'same')
   }
   const rows: Row[] = []
   for (const result of RESULTS_BY_PRIORITY) {
     const limit = Math.min(summary[result], SHOWN_ROWS_MAX - rows.length)
-    if (limit > 0)
-      rows.push(...(await client.call<Row[]>({ method: 'GET', path, query: { result, limit } })))
+    if (limit > 0) rows.push(...(await client.call({ ...request, query: { result, limit } })))
   }
   return rows
 }
@@ -258,13 +236,14 @@ async function runToCompletion(
   id: string,
   action: 'apply' | 'undo',
 ): Promise<Import> {
-  const path = `${PATH}/${encodeURIComponent(id)}`
-  let current = await client.call<Import>({ method: 'POST', path: `${path}/${action}` })
+  const path = '/api/v1/imports/{id}'
+  const params = { id }
+  let current = await client.call({ method: 'POST', path: `${path}/${action}` as const, params })
   const total = action === 'apply' ? current.steps : current.made
   while (RUNNING_STATES.has(current.state)) {
     showProgress(io, action === 'apply' ? current.done : total - current.made, total)
     await wait(POLL_MS)
-    current = await client.call<Import>({ method: 'GET', path })
+    current = await client.call({ method: 'GET', path, params })
   }
   showStatus(io, '')
   return current

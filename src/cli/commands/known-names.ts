@@ -1,6 +1,6 @@
 // ipam __names KIND: prints existing names, one per line. Used only by the completion scripts.
 import { Argument, Command } from 'commander'
-import type { Client } from '../client.js'
+import type { Client } from '../../client/index.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { readProfiles } from '../profiles.js'
 
@@ -47,7 +47,7 @@ export function namesCommand(io: ProcessIo): Command {
 async function namesOf(client: Client, source: NameSource): Promise<string[]> {
   const { path, fields, rowsField, paged } = source
   const query = paged ? { limit: LIMIT } : {}
-  const answer = await client.call<Row | Row[]>({ method: 'GET', path, query })
+  const { answer } = await client.callWithHeaders<Row | Row[]>({ method: 'GET', path, query })
   const rows = (rowsField === undefined ? answer : (answer as Row)[rowsField]) as readonly Row[]
   return fields.flatMap(field => rows.map(row => String(row[field])))
 }

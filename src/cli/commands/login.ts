@@ -1,8 +1,7 @@
 // ipam login, logout, profile: saves a server and its token for later commands.
 import { hostname } from 'node:os'
 import { Command } from 'commander'
-import type { LoginAnswer, TokenAnswer } from '../api.js'
-import type { Client } from '../client.js'
+import type { Client } from '../../client/index.js'
 import {
   clientOf,
   contextOf,
@@ -82,21 +81,21 @@ async function signIn(
   const { oldProfile, io, days } = options
   const user = options.user ?? (await promptLine(io, 'User name', oldProfile?.user ?? 'admin'))
   const password = await readPassword(io, `Password for ${user}`)
-  const { access_token: accessToken } = await client.call<LoginAnswer>({
+  const { access_token: accessToken } = await client.call({
     method: 'POST',
     path: '/api/auth/login',
     body: { username: user, password },
   })
   const signedIn = client.withToken(accessToken)
-  const { token, token_id } = await signedIn.call<TokenAnswer>({
+  const { token, token_id } = await signedIn.call({
     method: 'POST',
     path: TOKENS_PATH,
     body: {
       description: `ipam login on ${hostname()}`.slice(0, 200),
-      expires_at: new Date(Date.now() + days * DAY_MS),
+      expires_at: new Date(Date.now() + days * DAY_MS).toISOString(),
     },
   })
-  return { token: String(token), token_id, user }
+  return { token, token_id, user }
 }
 
 /** Checks that the server accepts a token passed with --token. */
@@ -108,7 +107,7 @@ async function verifyToken(client: Client, token: string): Promise<Credentials> 
 /** Best effort. @returns whether the server confirmed it */
 function revoke(client: Client, tokenId: string): Promise<boolean> {
   return client
-    .call({ method: 'DELETE', path: `${TOKENS_PATH}/${encodeURIComponent(tokenId)}` })
+    .call({ method: 'DELETE', path: `${TOKENS_PATH}/{id}`, params: { id: tokenId } })
     .then(
       () => true,
       () => false,

@@ -1,13 +1,11 @@
 // ipam cluster add | remove | replace | keep | transfer: requests the change and shows progress until it completes.
 import { Command } from 'commander'
-import type { ClusterStatusAnswer } from '../api.js'
+import { RefusedError } from '../../client/index.js'
+import type { ClusterStatusAnswer, MemberAnswer } from '../api.js'
 import { awaitMemberChange, type MemberChange } from '../await-member-change.js'
-import { RefusedError } from '../client.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { show } from '../output.js'
 import { positiveNumber, wholeNumber } from '../parse.js'
-
-type Member = ClusterStatusAnswer['members'][number]
 
 /** `doneMessage` is printed on completion. */
 type Change = MemberChange & { readonly doneMessage: string }
@@ -142,7 +140,7 @@ async function runChange(command: Command, io: ProcessIo, change: Change): Promi
   else await show(output, { done: wait }, () => text)
 }
 
-function catchUpProgress({ node_id, match_index, lag, active }: Member): string {
+function catchUpProgress({ node_id, match_index, lag, active }: MemberAnswer): string {
   if (active === false) return `node ${node_id} does not answer: is it started with --join?`
   if (match_index === 0) return `node ${node_id} is waiting for its copy of the state`
   return lag === null
@@ -160,6 +158,6 @@ function removalProgress(status: ClusterStatusAnswer, id: number): string | null
     : `removal of node ${id} is on hold: ${holdReason} (to cancel: ipam cluster keep ${id})`
 }
 
-function findMember(status: ClusterStatusAnswer, id: number): Member | undefined {
+function findMember(status: ClusterStatusAnswer, id: number): MemberAnswer | undefined {
   return status.members.find(({ node_id }) => node_id === id)
 }

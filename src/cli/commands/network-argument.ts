@@ -1,6 +1,5 @@
 // The command-line argument that identifies a network by id or CIDR.
 import type { Command } from 'commander'
-import { resolveNetworkId } from '../names.js'
 
 export const NETWORKS_PATH = '/api/v1/networks'
 
@@ -9,13 +8,4 @@ export function withNetworkArgument(command: Command): Command {
   return command
     .argument('<id|cidr>', 'such as net-1 or 10.0.0.0/24')
     .option('--vrf <name>', 'VRF to look up the CIDR in')
-}
-
-/** The API path of the network with this id or CIDR. */
-export async function resolveNetworkPath(
-  client: Parameters<typeof resolveNetworkId>[0],
-  name: string,
-  vrf?: string,
-) {
-  return `${NETWORKS_PATH}/${encodeURIComponent(await resolveNetworkId(client, name, vrf))}`
 }

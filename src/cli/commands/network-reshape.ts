@@ -1,11 +1,10 @@
 // ipam network resize, split, merge, move: reshapes a network that is in use.
 import { Command } from 'commander'
-import type { NetworkAnswer } from '../api.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { resolveNetworkId } from '../names.js'
 import { show } from '../output.js'
 import { wholeNumber } from '../parse.js'
-import { resolveNetworkPath, withNetworkArgument } from './network-argument.js'
+import { withNetworkArgument } from './network-argument.js'
 
 type VrfOption = { readonly vrf?: string }
 
@@ -19,8 +18,9 @@ function resizeCommand(io: ProcessIo): Command {
     .argument('<cidr>', 'new CIDR, containing the old one or inside it, such as 10.0.0.0/23')
   return command.action(async (name: string, cidr: string, { vrf }: VrfOption) => {
     const { client, output } = contextOf(command, io)
-    const path = `${await resolveNetworkPath(client, name, vrf)}/resize`
-    const answer = await client.call<NetworkAnswer>({ method: 'POST', path, body: { cidr } })
+    const path = '/api/v1/networks/{id}/resize'
+    const params = { id: await resolveNetworkId(client, name, vrf) }
+    const answer = await client.call({ method: 'POST', path, params, body: { cidr } })
     await show(output, answer, network => `Network ${name} is ${network.cidr} now.`)
   })
 }
@@ -31,9 +31,10 @@ function splitCommand(io: ProcessIo): Command {
     .argument('<prefix-length>', 'prefix length of each part', wholeNumber)
   return command.action(async (name: string, prefixLength: number, { vrf }: VrfOption) => {
     const { client, output } = contextOf(command, io)
-    const path = `${await resolveNetworkPath(client, name, vrf)}/split`
+    const path = '/api/v1/networks/{id}/split'
+    const params = { id: await resolveNetworkId(client, name, vrf) }
     const body = { prefix_length: prefixLength }
-    const answer = await client.call<NetworkAnswer[]>({ method: 'POST', path, body })
+    const answer = await client.call({ method: 'POST', path, params, body })
     await show(output, answer, parts => `Split into ${parts.map(({ cidr }) => cidr).join(', ')}.`)
   })
 }
@@ -44,9 +45,10 @@ function mergeCommand(io: ProcessIo): Command {
     .argument('<others...>', 'such as net-2 or 10.0.1.0/24')
   return command.action(async (name: string, others: string[], { vrf }: VrfOption) => {
     const { client, output } = contextOf(command, io)
-    const path = `${await resolveNetworkPath(client, name, vrf)}/merge`
+    const path = '/api/v1/networks/{id}/merge'
+    const params = { id: await resolveNetworkId(client, name, vrf) }
     const ids = await Promise.all(others.map(other => resolveNetworkId(client, other, vrf)))
-    const answer = await client.call<NetworkAnswer>({ method: 'POST', path, body: { with: ids } })
+    const answer = await client.call({ method: 'POST', path, params, body: { with: ids } })
     await show(output, answer, network => `Merged into ${network.cidr} (${network.id}).`)
   })
 }
@@ -57,8 +59,9 @@ function moveCommand(io: ProcessIo): Command {
     .argument('<to>', 'name of the VRF')
   return command.action(async (name: string, to: string, { vrf }: VrfOption) => {
     const { client, output } = contextOf(command, io)
-    const path = `${await resolveNetworkPath(client, name, vrf)}/move`
-    const answer = await client.call<NetworkAnswer>({ method: 'POST', path, body: { vrf: to } })
+    const path = '/api/v1/networks/{id}/move'
+    const params = { id: await resolveNetworkId(client, name, vrf) }
+    const answer = await client.call({ method: 'POST', path, params, body: { vrf: to } })
     await show(output, answer, network => `Network ${network.cidr} is in VRF ${network.vrf} now.`)
   })
 }

@@ -1,15 +1,16 @@
 // ipam network: add, list, show, stats, delete. `reshapeCommands` adds resize, split, merge and move.
+
 import { Command } from 'commander'
-import type { NetworkAnswer } from '../api.js'
+import type { Api } from '../../client/index.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
 import { resolveNetworkId } from '../names.js'
 import { type Column, formatFields, show, showList } from '../output.js'
 import { commaSeparated, wholeNumber } from '../parse.js'
-import { NETWORKS_PATH, resolveNetworkPath, withNetworkArgument } from './network-argument.js'
+import { NETWORKS_PATH, withNetworkArgument } from './network-argument.js'
 import { reshapeCommands } from './network-reshape.js'
 
 /** `wide`: shown only with `-o wide`. In a narrow terminal, `text` columns are cut and `optional` ones dropped. */
-const columns: readonly Column<NetworkAnswer>[] = [
+const columns: readonly Column<Api.Network>[] = [
   { title: 'ID', value: network => network.id },
   { title: 'CIDR', value: network => network.cidr },
   { title: 'VRF', value: network => network.vrf, wide: true },
@@ -24,9 +25,9 @@ export function networkCommand(io: ProcessIo): Command {
   const network = new Command('network')
   network.addCommand(addCommand(io))
   network.addCommand(listCommand(io))
-  for (const [name, suffix, description] of [
-    ['show', '', 'show one network'],
-    ['stats', '/stats', 'how full a network is'],
+  for (const [name, path, description] of [
+    ['show', '/api/v1/networks/{id}', 'show one network'],
+    ['stats', '/api/v1/networks/{id}/stats', 'how full a network is'],
   ] as const) {
     // `withNetworkArgument` adds the <id|cidr> argument and --vrf.
     const command = withNetworkArgument(
@@ -35,8 +36,8 @@ export function networkCommand(io: ProcessIo): Command {
     network.addCommand(
       command.action(async (name: string, { vrf }: { vrf?: string }) => {
         const { client, output } = contextOf(command, io)
-        const path = `${await resolveNetworkPath(client, name, vrf)}${suffix}`
-        await show(output, await client.call<object>({ method: 'GET', path }), formatFields)
+        const params = { id: await resolveNetworkId(client, name, vrf) }
+        await show(output, await client.call({ method: 'GET', path, params }), formatFields)
       }),
     )
   }
@@ -54,7 +55,12 @@ function addCommand(io: ProcessIo): Command {
     .option('--hold-hours <n>', 'do not reuse a released address for this many hours', wholeNumber)
     .option('--parent <id|cidr>', 'take the next free child of this network …')
     .option('--prefix-length <n>', '… of this prefix length', wholeNumber)
-  type Options = { parent?: string; vrf?: string } & Record<string, unknown>
+  type Options = Pick<Api.NewNetwork, 'description' | 'tags'> & {
+    parent?: string
+    vrf?: string
+    prefixLength?: number
+    holdHours?: number
+  }
   return command.action(async (cidr: string | undefined, options: Options) => {
     const { client, output } = contextOf(command, io)
     const { parent, vrf } = options
@@ -69,7 +75,7 @@ function addCommand(io: ProcessIo): Command {
       vrf: isParentCidr ? undefined : vrf,
       hold_hours: options.holdHours,
     }
-    const answer = await client.call<NetworkAnswer>({ method: 'POST', path: NETWORKS_PATH, body })
+    const answer = await client.call({ method: 'POST', path: NETWORKS_PATH, body })
     await show(output, answer, network => `Network ${network.cidr} added as ${network.id}.`)
   })
 }
@@ -82,7 +88,7 @@ function listCommand(io: ProcessIo): Command {
   return command.action(async (query: { vrf?: string; cidr?: string }) => {
     const { client, output } = contextOf(command, io)
     const { vrf, cidr } = query
-    const answer = await client.call<NetworkAnswer[]>({
+    const answer = await client.call({
       method: 'GET',
       path: NETWORKS_PATH,
       query: { vrf, cidr },
@@ -98,7 +104,7 @@ function deleteCommand(io: ProcessIo): Command {
   return command.action(async (name: string, { vrf }: { vrf?: string }) => {
     const { client, output } = contextOf(command, io)
     const id = await resolveNetworkId(client, name, vrf)
-    await client.call({ method: 'DELETE', path: `${NETWORKS_PATH}/${encodeURIComponent(id)}` })
+    await client.call({ method: 'DELETE', path: `${NETWORKS_PATH}/{id}`, params: { id } })
     await show(output, { deleted: id }, () => `Network ${name} deleted.`)
   })
 }

@@ -1,6 +1,7 @@
 // ipam rtrd: pools of route targets and route distinguishers. ipam number: pools of VLAN ids and AS numbers.
+
 import { Argument, type Command, Option } from 'commander'
-import type { NumberAnswer, NumberPoolAnswer } from '../api.js'
+import type { Api } from '../../client/index.js'
 import type { ProcessIo } from '../context.js'
 import { wholeNumber } from '../parse.js'
 import { type PoolFamily, poolFamilyCommand } from './pool-family.js'
@@ -9,7 +10,7 @@ import { type PoolFamily, poolFamilyCommand } from './pool-family.js'
  * Describes the subcommands for one kind of pool. `creation`, `allocation` and `release` each add arguments to their
  * subcommand and return a function that builds the request body.
  */
-type NumberFamily = PoolFamily<NumberPoolAnswer, NumberAnswer>
+type NumberFamily = PoolFamily<Api.NumberPool | Api.RtrdPool, Api.NumberClaim | Api.RtrdValue>
 
 const TWO_OCTET_ASN_MAX = 65_535
 
@@ -17,7 +18,7 @@ const shared: Omit<NumberFamily, 'command' | 'path' | 'pools' | 'creation'> = {
   items: 'values',
   poolColumns: [
     { title: 'NAME', value: pool => pool.name, text: true },
-    { title: 'TYPE', value: pool => pool.pool_type ?? pool.kind },
+    { title: 'TYPE', value: pool => ('kind' in pool ? pool.kind : pool.pool_type) },
     { title: 'RANGE', value: pool => pool.format_display },
     { title: 'ALLOCATED', value: pool => pool.allocated_count },
     { title: 'AVAILABLE', value: pool => pool.available_count },
@@ -76,7 +77,7 @@ const numberFamily: NumberFamily = {
   pools: 'VLAN ids or AS numbers',
   itemColumns: [
     { title: 'VALUE', value: row => row.value },
-    { title: 'NAME', value: row => row.name, text: true, wide: true },
+    { title: 'NAME', value: row => ('name' in row ? row.name : null), text: true, wide: true },
     ...shared.itemColumns.slice(1),
   ],
   allocation: command => {

@@ -48,7 +48,7 @@ export function poolFamilyCommand<Pool extends object, Item extends object>(
   create.action(async (name: string, ...args: unknown[]) => {
     const { client, output } = contextOf(create, io)
     const body = { name, ...bodyOf(args) }
-    const answer = await client.call<Pool>({ method: 'POST', path, body })
+    const { answer } = await client.callWithHeaders<Pool>({ method: 'POST', path, body })
     await show(output, answer, pool => `Pool ${name} created: ${family.rangeOf(pool)}.`)
   })
 
@@ -57,7 +57,7 @@ export function poolFamilyCommand<Pool extends object, Item extends object>(
   const showOne = addSubcommand('show', 'show one pool').addArgument(nameArgument())
   showOne.action(async (name: string) => {
     const { client, output } = contextOf(showOne, io)
-    const answer = await client.call<PoolWithItems<Pool, Item>>({
+    const { answer } = await client.callWithHeaders<PoolWithItems<Pool, Item>>({
       method: 'GET',
       path: pathOf(family, name),
     })
@@ -69,7 +69,7 @@ export function poolFamilyCommand<Pool extends object, Item extends object>(
   const remove = addSubcommand('delete', `delete a pool and release all of its ${items}`)
   remove.addArgument(nameArgument()).action(async (name: string) => {
     const { client, output } = contextOf(remove, io)
-    await client.call({ method: 'DELETE', path: pathOf(family, name) })
+    await client.callWithHeaders({ method: 'DELETE', path: pathOf(family, name) })
     await show(output, { deleted: name }, () => `Pool ${name} deleted.`)
   })
 
@@ -88,12 +88,14 @@ function addList<Pool extends object, Item extends object>(
   command.action(async (name: string | undefined) => {
     const { client, output } = contextOf(command, io)
     if (name === undefined) {
-      const answer = await client.call<Pool[]>({ method: 'GET', path })
+      const { answer } = await client.callWithHeaders<Pool[]>({ method: 'GET', path })
       const columns = family.poolColumns
       await showList(output, { answer, rows: answer, columns, emptyText: 'No pools found.' })
       return
     }
-    const answer = await client.call<readonly Item[] | { readonly allocations: readonly Item[] }>({
+    const { answer } = await client.callWithHeaders<
+      readonly Item[] | { readonly allocations: readonly Item[] }
+    >({
       method: 'GET',
       path: `${pathOf(family, name)}/allocations`,
     })
@@ -122,7 +124,7 @@ function addAllocate<Pool, Item>(
     const { description, for: owner } = command.opts<{ description?: string; for?: string }>()
     const body = { ...bodyOf(args), description, allocated_to: owner }
     const path = `${pathOf(family, name)}/allocate`
-    const answer = await client.call<Item>({ method: 'POST', path, body })
+    const { answer } = await client.callWithHeaders<Item>({ method: 'POST', path, body })
     await show(output, answer, item => `${family.valueOf(item)} allocated from ${name}.`)
   })
 }
@@ -137,7 +139,11 @@ function addRelease<Pool, Item>(
   command.action(async (name: string, ...args: unknown[]) => {
     const { client, output } = contextOf(command, io)
     const path = `${pathOf(family, name)}/release`
-    const answer = await client.call<object>({ method: 'POST', path, body: bodyOf(args) })
+    const { answer } = await client.callWithHeaders<object>({
+      method: 'POST',
+      path,
+      body: bodyOf(args),
+    })
     await show(output, answer, () => `${String(args[0])} released.`)
   })
 }

@@ -1,6 +1,7 @@
 // ipam pool: named pools of addresses that hand out aligned blocks.
+
 import { type Command, Option } from 'commander'
-import type { BlockAnswer, PoolAnswer } from '../api.js'
+import type { Api } from '../../client/index.js'
 import type { ProcessIo } from '../context.js'
 import { positiveNumber, wholeNumber } from '../parse.js'
 import { type PoolFamily, poolFamilyCommand } from './pool-family.js'
@@ -11,7 +12,7 @@ const STRATEGIES = ['first', 'best', 'last', 'least_recently_released', 'sparse'
  * Configures the subcommands that all kinds of pool share. `creation`, `allocation` and `release` each add their
  * arguments and return a function that builds the request body.
  */
-const addressPools: PoolFamily<PoolAnswer, BlockAnswer> = {
+const addressPools: PoolFamily<Api.IpPool, Api.Block> = {
   command: 'pool',
   path: '/api/v1/ip-pools',
   // `pools` and `items` are inserted into help texts.

@@ -1,23 +1,15 @@
 // ipam reservation: sets addresses and CIDRs aside for later use.
+
 import { Command } from 'commander'
+import type { Api } from '../../client/index.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
 import { type Column, show, showList } from '../output.js'
 import { positiveNumber } from '../parse.js'
 
 const PATH = '/api/v1/reservations'
 
-type Reservation = {
-  readonly id: string
-  readonly network_id: string | null
-  readonly ip: string
-  readonly cidr: string | null
-  readonly reserved_by: string
-  readonly reason: string | null
-  readonly expires_at: string | null
-}
-
 // In a narrow terminal, `text` columns are truncated and `optional` ones dropped.
-const columns: readonly Column<Reservation>[] = [
+const columns: readonly Column<Api.Reservation>[] = [
   { title: 'ID', value: row => row.id },
   { title: 'IP', value: row => row.cidr ?? row.ip },
   { title: 'NETWORK', value: row => row.network_id, optional: true },
@@ -44,7 +36,7 @@ function addCommand(io: ProcessIo): Command {
   return command.action(async (cidr: string, { vrf, reason, ttlHours }: Options) => {
     const { client, output } = contextOf(command, io)
     const body = { cidr, vrf, reason, ttl_hours: ttlHours }
-    const answer = await client.call<Reservation>({ method: 'POST', path: PATH, body })
+    const answer = await client.call({ method: 'POST', path: PATH, body })
     const note = answer.network_id === null ? '; no network contains it yet' : ''
     await show(
       output,
@@ -58,7 +50,7 @@ function listCommand(io: ProcessIo): Command {
   const command = withListOptions(new Command('list')).description('list what is reserved now')
   return command.action(async () => {
     const { client, output } = contextOf(command, io)
-    const rows = await client.fetchAllPages<Reservation>(PATH)
+    const rows = await client.fetchAllPages(PATH)
     await showList(output, { answer: rows, rows, columns, emptyText: 'No reservations found.' })
   })
 }
@@ -69,7 +61,7 @@ function cancelCommand(io: ProcessIo): Command {
     .argument('<id>', 'such as reservation-7')
   return command.action(async (id: string) => {
     const { client, output } = contextOf(command, io)
-    await client.call({ method: 'DELETE', path: `${PATH}/${encodeURIComponent(id)}` })
+    await client.call({ method: 'DELETE', path: `${PATH}/{id}`, params: { id } })
     await show(output, { cancelled: id }, () => `${id} cancelled.`)
   })
 }

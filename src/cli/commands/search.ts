@@ -1,27 +1,15 @@
 // ipam search: finds addresses and networks, as the console's search does.
+
 import { Command } from 'commander'
+import type { Api } from '../../client/index.js'
 import { contextOf, type ProcessIo, withListOptions } from '../context.js'
 import { type Column, showList } from '../output.js'
 
 /** The server's maximum number of results. */
 const LIMIT = 100
 
-type Match = {
-  readonly cidr: string
-  readonly vrf: string
-  readonly description: string | null
-  /** Absent for a network. */
-  readonly ip?: string
-  /** What occupies the address; null if it is free. */
-  readonly taken?: {
-    readonly state: string
-    readonly hostname: string | null
-    readonly description: string | null
-  } | null
-}
-
 /** In a narrow terminal, `text` columns are truncated first and `optional` ones are dropped. */
-const columns: readonly Column<Match>[] = [
+const columns: readonly Column<Api.SearchResult>[] = [
   { title: 'FOUND', value: row => row.ip ?? row.cidr },
   { title: 'STATE', value: row => (row.ip ? (row.taken?.state ?? 'free') : 'network') },
   { title: 'VRF', value: row => row.vrf, optional: true },
@@ -41,7 +29,7 @@ export function searchCommand(io: ProcessIo): Command {
   return command.action(async (words: string[]) => {
     const { client, output } = contextOf(command, io)
     const query = { q: words.join(' '), limit: LIMIT }
-    const rows = await client.call<Match[]>({ method: 'GET', path: '/api/v1/search', query })
+    const rows = await client.call({ method: 'GET', path: '/api/v1/search', query })
     await showList(output, { answer: rows, rows, columns, emptyText: 'Nothing found.' })
   })
 }

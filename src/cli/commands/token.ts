@@ -1,8 +1,10 @@
 // ipam token: permanent API tokens, for scripts and for this CLI (IPAM_API_TOKEN).
+
 import { Command } from 'commander'
-import type { LoginAnswer, TokenAnswer } from '../api.js'
-import { type Client, RefusedError } from '../client.js'
+import type { Api } from '../../client/index.js'
+import { type Client, RefusedError } from '../../client/index.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
+import { CommandError, exitCodes } from '../errors.js'
 import { type Column, show, showList } from '../output.js'
 import { commaSeparated, wholeNumber } from '../parse.js'
 import { readPassword } from '../password.js'
@@ -10,7 +12,7 @@ import { readPassword } from '../password.js'
 const PATH = '/api/auth/permanent-tokens'
 const DAY_MS = 86_400_000
 
-const columns: readonly Column<TokenAnswer>[] = [
+const columns: readonly Column<Api.PermanentToken>[] = [
   { title: 'ID', value: token => token.token_id },
   { title: 'BEGINS', value: token => token.hint },
   { title: 'CREATED', value: token => token.created_at, optional: true },
@@ -38,26 +40,26 @@ function createCommand(io: ProcessIo): Command {
     const body = {
       description,
       ip_restrictions: from,
-      expires_at: days === undefined ? undefined : new Date(Date.now() + days * DAY_MS),
+      expires_at:
+        days === undefined ? undefined : new Date(Date.now() + days * DAY_MS).toISOString(),
     }
-    const answer = await client
-      .call<TokenAnswer>({ method: 'POST', path: PATH, body })
-      .catch(withHint)
-    await show(output, answer, token => String(token.token))
+    const answer = await client.call({ method: 'POST', path: PATH, body }).catch(withHint)
+    await show(output, answer, token => token.token)
   })
 }
 
 /** Rethrows, adding a hint to a 403: the permanent token saved by `ipam login` cannot create other tokens. */
 function withHint(error: unknown): never {
   if (!(error instanceof RefusedError) || error.status !== 403) throw error
-  throw new RefusedError(403, error.message, 'with a password: ipam token create --user NAME')
+  const hint = 'with a password: ipam token create --user NAME'
+  throw new CommandError(`${error.message}\n${hint}`, exitCodes.refused)
 }
 
 function listCommand(io: ProcessIo): Command {
   const command = withUserOption(new Command('list')).description('list your own tokens')
   return command.action(async () => {
     const { client, output } = await signedIn(command, io)
-    const answer = await client.call<{ data: TokenAnswer[] }>({ method: 'GET', path: PATH })
+    const answer = await client.call({ method: 'GET', path: PATH })
     const { data: rows } = answer
     await showList(output, {
       answer,
@@ -75,7 +77,7 @@ function revokeCommand(io: ProcessIo): Command {
     .argument('<id>', 'as ipam token list shows it')
   return command.action(async (id: string) => {
     const { client, output } = await signedIn(command, io)
-    await client.call({ method: 'DELETE', path: `${PATH}/${encodeURIComponent(id)}` })
+    await client.call({ method: 'DELETE', path: `${PATH}/{id}`, params: { id } })
     await show(output, { revoked: id }, () => `Token ${id} revoked.`)
   })
 }
@@ -98,7 +100,7 @@ async function signedIn(command: Command, io: ProcessIo) {
 
 async function signIn(client: Client, username: string, io: ProcessIo): Promise<Client> {
   const password = await readPassword(io, `Password for ${username}`)
-  const { access_token: token } = await client.call<LoginAnswer>({
+  const { access_token: token } = await client.call({
     method: 'POST',
     path: '/api/auth/login',
     body: { username, password },

@@ -1,7 +1,8 @@
 // ipam user: manages users and their roles.
+
 import { Argument, Command, Option } from 'commander'
-import type { UserAnswer } from '../api.js'
-import { type Client, RefusedError } from '../client.js'
+import type { Api } from '../../client/index.js'
+import { type Client, RefusedError } from '../../client/index.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
 import { type Column, show, showList } from '../output.js'
 import { readNewPassword } from '../password.js'
@@ -9,7 +10,7 @@ import { readNewPassword } from '../password.js'
 const PATH = '/api/users'
 const ROLES = ['admin', 'manager', 'user']
 
-const columns: readonly Column<UserAnswer>[] = [
+const columns: readonly Column<Api.User>[] = [
   { title: 'NAME', value: user => user.username },
   { title: 'ROLE', value: user => user.role },
   { title: 'ACTIVE', value: user => (user.is_active ? 'yes' : 'no') },
@@ -43,21 +44,23 @@ function addCommand(io: ProcessIo): Command {
     .addArgument(nameArgument())
     .requiredOption('-e, --email <address>')
     .addOption(new Option('-r, --role <role>').choices(ROLES).default('user'))
-  return command.action(async (username: string, options: { email: string; role: string }) => {
-    const { client, output } = contextOf(command, io)
-    const password = await readNewPassword(io, `Password for ${username}`)
-    const { email, role } = options
-    const body = { username, password, email, role }
-    const answer = await client.call<UserAnswer>({ method: 'POST', path: PATH, body })
-    await show(output, answer, user => `User ${user.username} added as ${user.role}.`)
-  })
+  return command.action(
+    async (username: string, options: { email: string; role: Api.User['role'] }) => {
+      const { client, output } = contextOf(command, io)
+      const password = await readNewPassword(io, `Password for ${username}`)
+      const { email, role } = options
+      const body = { username, password, email, role }
+      const answer = await client.call({ method: 'POST', path: PATH, body })
+      await show(output, answer, user => `User ${user.username} added as ${user.role}.`)
+    },
+  )
 }
 
 function listCommand(io: ProcessIo): Command {
   const command = withListOptions(new Command('list')).description('list all users')
   return command.action(async () => {
     const { client, output } = contextOf(command, io)
-    const answer = await client.call<{ data: UserAnswer[] }>({ method: 'GET', path: PATH })
+    const answer = await client.call({ method: 'GET', path: PATH })
     const { data: rows } = answer
     await showList(output, {
       answer,
@@ -87,7 +90,7 @@ function roleCommand(io: ProcessIo): Command {
     .description('give a user another role')
     .addArgument(nameArgument())
     .addArgument(new Argument('<role>').choices(ROLES))
-  return command.action(async (name: string, role: string) => {
+  return command.action(async (name: string, role: Api.User['role']) => {
     const { client, output } = contextOf(command, io)
     await updateUser(client, await findUser(client, name), { role })
     await show(output, { changed: name, role }, () => `${name} is ${role} now.`)
@@ -117,18 +120,18 @@ function deleteCommand(io: ProcessIo): Command {
   return command.action(async (name: string) => {
     const { client, output } = contextOf(command, io)
     const { id } = await findUser(client, name)
-    await client.call({ method: 'DELETE', path: `${PATH}/${id}` })
+    await client.call({ method: 'DELETE', path: `${PATH}/{id}`, params: { id } })
     await show(output, { deleted: name }, () => `User ${name} deleted.`)
   })
 }
 
-function updateUser(client: Client, { id }: UserAnswer, body: object): Promise<UserAnswer> {
-  return client.call<UserAnswer>({ method: 'PUT', path: `${PATH}/${id}`, body })
+function updateUser(client: Client, { id }: Api.User, body: Api.UserChange): Promise<Api.User> {
+  return client.call({ method: 'PUT', path: `${PATH}/{id}`, params: { id }, body })
 }
 
 /** @throws RefusedError 404 */
-async function findUser(client: Client, name: string): Promise<UserAnswer> {
-  const { data } = await client.call<{ data: UserAnswer[] }>({ method: 'GET', path: PATH })
+async function findUser(client: Client, name: string): Promise<Api.User> {
+  const { data } = await client.call({ method: 'GET', path: PATH })
   const found = data.find(user => user.username === name)
   if (found === undefined)
     throw new RefusedError(404, `there is no user named ${name}; see ipam user list`)

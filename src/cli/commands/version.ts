@@ -1,8 +1,8 @@
 // ipam version: prints the version of this program and, if reachable, of the server.
 import { Command } from 'commander'
+import { UnreachableError } from '../../client/index.js'
 import { programCommit, softwareVersion } from '../../lib/index.js'
 import type { VersionAnswer } from '../api.js'
-import { UnreachableError } from '../client.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { describeProgram, withCommit } from '../describe-program.js'
 import { show } from '../output.js'
@@ -11,8 +11,8 @@ export function versionCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('version'))
   return command.action(async () => {
     const { client, output, servers } = contextOf(command, io)
-    const answer = await client
-      .call<VersionAnswer>({ method: 'GET', path: '/version' })
+    const answer: VersionAnswer | null = await client
+      .call({ method: 'GET', path: '/version' })
       .catch(error => {
         if (!(error instanceof UnreachableError)) throw error
         // With HTTPS the server may well be running, and only its certificate is not trusted.

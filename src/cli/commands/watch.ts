@@ -1,10 +1,11 @@
 // ipam watch: prints changes live, starting at any revision, with no gaps or duplicates across reconnects.
 import { Command } from 'commander'
-import { ChangeStream, type WatchEvent } from '../change-stream.js'
+import { escapeControls } from '../../lib/index.js'
+import type { WatchEvent } from '../api.js'
+import { ChangeStream } from '../change-stream.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { formatCell, isHumanReadable, type Output, show } from '../output.js'
 import { wholeNumber } from '../parse.js'
-import { escapeControls } from '../plain-text.js'
 import { truncateLine } from '../table.js'
 
 export function watchCommand(io: ProcessIo): Command {

@@ -1,4 +1,4 @@
-// Escapes untrusted text for the terminal: a line break could forge a row, and an escape sequence could do worse.
+// Escapes untrusted text for a terminal or a log: a line break could forge a row, and an escape sequence could do worse.
 
 /** C0, DEL, C1, line and paragraph separators, and bidi controls. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: these are what is looked for.

@@ -65,7 +65,11 @@ async function sendOnce(url: URL, request: HttpRequest): Promise<HttpAnswer> {
 }
 
 /** A human-readable cause of a connection error. @param server the server's URL */
-export function describeConnectionError(error: unknown, server = ''): string {
+export function describeConnectionError(
+  error: unknown,
+  server = '',
+  caOptionName = 'the option ca',
+): string {
   const { code = '', message, name } = error as NodeJS.ErrnoException
   if (name === 'AbortError' || name === 'TimeoutError') return 'no answer in time'
   if (code === 'EPROTO' && message.includes('wrong version number'))
@@ -78,7 +82,8 @@ export function describeConnectionError(error: unknown, server = ''): string {
   if (code === 'CERT_HAS_EXPIRED') return 'its certificate has expired, and must be renewed there'
   if (code === 'CERT_NOT_YET_VALID')
     return "its certificate is not valid yet; or this machine's clock is behind"
-  if (isCertificateError(code)) return `its certificate is not trusted, ${code}: --ca names its CA`
+  if (isCertificateError(code))
+    return `its certificate is not trusted, ${code}: ${caOptionName} names its CA`
   return code === '' ? message : code
 }
 

@@ -1,16 +1,21 @@
-// The CLI's HTTP client. Tries the servers in order until one responds. Every write carries an Idempotency-Key, so it
+// The API's HTTP client. Tries the servers in order until one responds. Every write carries an Idempotency-Key, so it
 // can be retried on another server if the connection breaks.
-import { escapeControls } from './plain-text.js'
+import { escapeControls } from '../lib/index.js'
 import { describeConnectionError, type HttpAnswer, send } from './request.js'
+import type { Answer, ApiRequest, Filters, ListPath, Method, Path, TypedRequest } from './types.js'
+
+export type { Answer, Api, ApiRequest } from './types.js'
 
 export type ClientOptions = {
   /** Base URLs such as `http://127.0.0.1:8080`, optionally with a path. Tried in order. */
   readonly servers: readonly string[]
-  readonly token: string | null
-  /** Timeout per attempt. */
-  readonly timeoutMs: number
-  /** Trusted CA certificates in PEM; null = the system's. */
-  readonly ca: string | null
+  readonly token?: string | null
+  /** Timeout per attempt; default: 30 seconds. */
+  readonly timeoutMs?: number
+  /** Trusted CA certificates in PEM; default: the system's. */
+  readonly ca?: string | null
+  /** What the user calls `ca`, for the message about an untrusted certificate. */
+  readonly caOptionName?: string
 }
 
 /** The server returned an error response. */
@@ -19,8 +24,10 @@ export class RefusedError extends Error {
   constructor(
     readonly status: number,
     message: string,
-    /** What to do about it. */
-    readonly hint: string | null = null,
+    /** The path of the refused request. */
+    readonly path: string | null = null,
+    /** The response's JSON, if it has any. */
+    readonly body: unknown = undefined,
   ) {
     super(message)
   }
@@ -38,24 +45,6 @@ export class UnreachableError extends Error {
   }
 }
 
-export type ApiRequest = {
-  readonly method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE'
-  readonly path: string
-  readonly query?: { readonly [name: string]: string | number | boolean | undefined }
-  readonly body?: unknown
-  /** Sent instead of `body`. */
-  readonly file?: Uint8Array
-  /** Content-Type of `file`; default: application/octet-stream. */
-  readonly fileType?: string
-  readonly ifMatch?: string | undefined
-  /** Default: a new one for each call. */
-  readonly idempotencyKey?: string
-  /** Sent as Request-Timeout. */
-  readonly requestTimeoutSeconds?: number
-  /** Timeout per attempt; default: the client's. */
-  readonly timeoutMs?: number
-}
-
 /** A streaming response. */
 export type Stream = {
   header(name: string): string | null
@@ -64,6 +53,7 @@ export type Stream = {
 }
 
 const PAGE_ROWS = 1000
+const TIMEOUT_MS = 30_000
 
 export class Client {
   readonly #options: ClientOptions
@@ -86,39 +76,44 @@ export class Client {
   }
 
   /** @returns the parsed body; undefined for 204. @throws RefusedError, UnreachableError */
-  async call<Answer>(request: ApiRequest): Promise<Answer> {
-    return (await this.callWithHeaders<Answer>(request)).answer
+  async call<M extends Method, P extends Path<M>>(
+    request: TypedRequest<M, P>,
+  ): Promise<Answer<M, P>> {
+    return (await this.callWithHeaders<Answer<M, P>>(request as ApiRequest)).answer
   }
 
-  /** Like `call`, but also returns the IPAM-Revision and Link headers. */
-  async callWithHeaders<Answer>(
+  /** Like `call`, but for any path, and also returns the IPAM-Revision and Link headers. */
+  async callWithHeaders<Body = unknown>(
     request: ApiRequest,
-  ): Promise<{ answer: Answer; revision: number; link: string }> {
-    const timeoutMs = request.timeoutMs ?? this.#options.timeoutMs
+  ): Promise<{ answer: Body; revision: number; link: string }> {
+    const timeoutMs = request.timeoutMs ?? this.#options.timeoutMs ?? TIMEOUT_MS
     const response = await this.#send(request, () => AbortSignal.timeout(timeoutMs))
     const text = await textOf(response)
     if (response.status >= 300) throw refusedError(request, response.status, text)
     const revision = Number(response.headers['ipam-revision'] ?? 0)
     return {
-      answer: (text === '' ? undefined : await parseLossless(text)) as Answer,
+      answer: (text === '' ? undefined : await parseLossless(text)) as Body,
       revision,
       link: String(response.headers.link ?? ''),
     }
   }
 
   /** Fetches every page of a paginated list. */
-  async fetchAllPages<Row>(path: string, filters: ApiRequest['query'] = {}): Promise<Row[]> {
-    const rows: Row[] = []
+  async fetchAllPages<P extends ListPath>(
+    path: P,
+    filters?: Filters<P>,
+  ): Promise<Answer<'GET', P>> {
+    const rows: unknown[] = []
     for (let next: string | undefined = `limit=${PAGE_ROWS}`; next !== undefined; ) {
       const query: NonNullable<ApiRequest['query']> = {
-        ...filters,
+        ...(filters as ApiRequest['query']),
         ...Object.fromEntries(new URLSearchParams(next)),
       }
-      const { answer, link } = await this.callWithHeaders<Row[]>({ method: 'GET', path, query })
+      const { answer, link } = await this.callWithHeaders<unknown[]>({ method: 'GET', path, query })
       rows.push(...answer)
       next = /\?([^>]*)>; rel="next"/.exec(link)?.[1]
     }
-    return rows
+    return rows as Answer<'GET', P>
   }
 
   /** Returns the response as a stream. @throws RefusedError, UnreachableError */
@@ -132,7 +127,7 @@ export class Client {
   /** @param newSignal called for each server, so that one that hangs does not use up the time of the others */
   async #send(request: ApiRequest, newSignal: () => AbortSignal): Promise<HttpAnswer> {
     const { method } = request
-    const { ca } = this.#options
+    const { ca = null, caOptionName } = this.#options
     const body = request.file ?? (request.body === undefined ? null : JSON.stringify(request.body))
     const failures: string[] = []
     let timedOut = false
@@ -144,7 +139,7 @@ export class Client {
       try {
         return await send(urlOf(server, request), { method, headers, body, signal, ca })
       } catch (error) {
-        failures.push(`${server}: ${describeConnectionError(error, server)}`)
+        failures.push(`${server}: ${describeConnectionError(error, server, caOptionName)}`)
         timedOut ||= signal.aborted
       }
     }
@@ -153,7 +148,7 @@ export class Client {
 
   #headers(request: ApiRequest): Record<string, string> {
     const headers: Record<string, string> = { accept: 'application/json' }
-    if (this.#options.token !== null) headers.authorization = `Bearer ${this.#options.token}`
+    if (this.#options.token != null) headers.authorization = `Bearer ${this.#options.token}`
     if (request.method !== 'GET')
       headers['idempotency-key'] = request.idempotencyKey ?? crypto.randomUUID()
     if (request.requestTimeoutSeconds !== undefined)
@@ -196,7 +191,9 @@ async function* chunksOf({ body }: HttpAnswer): AsyncIterable<Uint8Array> {
 }
 
 /** Keeps the path prefix of a server behind a proxy. */
-function urlOf(server: string, { path, query }: ApiRequest): URL {
+function urlOf(server: string, { path, params, query }: ApiRequest): URL {
+  for (const [name, value] of Object.entries(params ?? {}))
+    path = path.replace(`{${name}}`, encodeURIComponent(value))
   const url = new URL(server.replace(/\/+$/, '') + path)
   for (const [name, value] of Object.entries(query ?? {})) {
     if (value !== undefined) url.searchParams.set(name, String(value))
@@ -204,17 +201,16 @@ function urlOf(server: string, { path, query }: ApiRequest): URL {
   return url
 }
 
-const LOGIN_PATH = '/api/auth/login'
-
 function refusedError({ path }: ApiRequest, status: number, text: string): RefusedError {
   let message = text.trim()
+  let body: unknown
   try {
-    message = messageOf(JSON.parse(text)) ?? message
+    body = JSON.parse(text)
+    message = messageOf(body as object) ?? message
   } catch {
     // Not JSON, e.g. a proxy's error page.
   }
-  const hint = status === 401 && path !== LOGIN_PATH ? 'sign in with: ipam login' : null
-  return new RefusedError(status, `${escapeControls(message) || 'refused'} (${status})`, hint)
+  return new RefusedError(status, `${escapeControls(message) || 'refused'} (${status})`, path, body)
 }
 
 /** Each endpoint group has its own error envelope: {error}, {detail}, {message} or {error: {message}}. */

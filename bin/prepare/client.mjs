@@ -1,0 +1,27 @@
+// Builds dist/client, which the package exports as `ipam/client`. The compiler is not needed: the declarations of
+// client.ts are committed (test/client/generated.test.ts), and the other files hold only types.
+import { copyFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import { join } from 'node:path'
+import { esbuildPackage } from './packages.mjs'
+import { root } from './steps.mjs'
+
+const source = join(root, 'src', 'client')
+const target = join(root, 'dist', 'client')
+
+export async function buildClient() {
+  await createRequire(join(root, 'package.json'))(esbuildPackage()).build({
+    absWorkingDir: root,
+    entryPoints: [join(source, 'client.ts')],
+    outdir: target,
+    bundle: true,
+    packages: 'external',
+    platform: 'node',
+    target: 'node20',
+    format: 'esm',
+    logLevel: 'silent',
+  })
+  copyFileSync(join(root, 'bin', 'prepare', 'client.d.ts.txt'), join(target, 'client.d.ts'))
+  for (const name of ['types', 'paths', 'schemas'])
+    copyFileSync(join(source, `${name}.ts`), join(target, `${name}.d.ts`))
+}

@@ -1,0 +1,106 @@
+// Turns the OpenAPI document into TypeScript, with one line for each schema and each path. openapi-typescript writes
+// tens of thousands of lines for the same document, mostly the error answers of each operation.
+import type { OpenApiDocument, OpenApiOperation } from '../../src/http/operations/openapi.js'
+
+type Schema = {
+  readonly $ref?: string
+  readonly type?: string | readonly string[]
+  readonly description?: string
+  readonly const?: unknown
+  readonly enum?: readonly unknown[]
+  readonly anyOf?: readonly Schema[]
+  readonly items?: Schema
+  readonly properties?: { readonly [name: string]: Schema }
+  readonly required?: readonly string[]
+  readonly additionalProperties?: Schema | boolean
+  readonly patternProperties?: { readonly [pattern: string]: Schema }
+}
+
+/** Left out: NetBox's API, which has clients of its own, and the pages and probes. */
+const TYPED_PATHS = /^\/(api\/|ipam\/|version$)/
+/** How the document describes an integer that the client may return as a bigint. */
+const EXACT_COUNT = 'above 2^53'
+
+/** @returns the lines of src/client/schemas.ts and src/client/paths.ts */
+export function generateTypes(document: OpenApiDocument): { schemas: string[]; paths: string[] } {
+  const paths = Object.entries(document.paths)
+    .filter(([path]) => TYPED_PATHS.test(path))
+    .map(([path, operations]) => {
+      const methods = Object.entries(operations).map(
+        ([method, operation]) => `${method.toUpperCase()}: ${operationType(operation)}`,
+      )
+      return `  '${path}': { ${methods.join('; ')} }`
+    })
+    .sort()
+  // A Set's iterator also visits what is added meanwhile, so this finds the schemas that schemas refer to.
+  const names = new Set(paths.flatMap(referencesIn))
+  const schemas: string[] = []
+  for (const name of names) {
+    const type = typeOf(document.components.schemas[name] as Schema)
+    for (const reference of referencesIn(type)) names.add(reference)
+    schemas.push(`export type ${name} = ${type.replaceAll(/\bApi\./g, '')}`)
+  }
+  return {
+    schemas: schemas.sort(),
+    paths: ["import type * as Api from './schemas.js'", 'export type Paths = {', ...paths, '}'],
+  }
+}
+
+function referencesIn(type: string): string[] {
+  return type.match(/(?<=\bApi\.)\w+/g) ?? []
+}
+
+function operationType({ parameters, requestBody, responses }: OpenApiOperation): string {
+  const parts: string[] = []
+  const inPath = parameters.filter(parameter => parameter.in === 'path')
+  if (inPath.length > 0)
+    parts.push(`params: { ${inPath.map(({ name }) => `${name}: string | number`).join('; ')} }`)
+  const inQuery = parameters.filter(parameter => parameter.in === 'query')
+  if (inQuery.length > 0) {
+    const required = inQuery.filter(parameter => parameter.required).map(({ name }) => name)
+    const properties = Object.fromEntries(inQuery.map(({ name, schema }) => [name, schema]))
+    parts.push(`query${required.length > 0 ? '' : '?'}: ${objectType({ properties, required })}`)
+  }
+  const body = requestBody?.content['application/json']?.schema as Schema | undefined
+  if (body !== undefined) parts.push(`body${requestBody?.required ? '' : '?'}: ${typeOf(body)}`)
+  else if (requestBody !== undefined) parts.push('file: Uint8Array; fileType?: string')
+  const answers = Object.entries(responses)
+    .filter(([status]) => status.startsWith('2'))
+    .map(([, { content }]) => {
+      if (content === undefined) return 'undefined'
+      return typeOf((content['application/json']?.schema ?? {}) as Schema)
+    })
+  return `{ ${[...parts, `answer: ${union(answers)}`].join('; ')} }`
+}
+
+function typeOf(schema: Schema): string {
+  if (schema.$ref !== undefined) return `Api.${schema.$ref.split('/').at(-1)}`
+  if (schema.const !== undefined) return JSON.stringify(schema.const)
+  if (schema.enum !== undefined) return union(schema.enum.map(value => JSON.stringify(value)))
+  if (schema.anyOf !== undefined) return union(schema.anyOf.map(typeOf))
+  return union([schema.type ?? 'unknown'].flat().map(type => namedType(type, schema)))
+}
+
+function namedType(type: string, schema: Schema): string {
+  if (type === 'object') return objectType(schema)
+  if (type === 'array') return `ReadonlyArray<${typeOf(schema.items ?? {})}>`
+  if (type !== 'integer') return type
+  return schema.description?.includes(EXACT_COUNT) ? 'number | bigint' : 'number'
+}
+
+function objectType(schema: Schema): string {
+  const fields = Object.entries(schema.properties ?? {}).map(([name, property]) => {
+    const key = /^[a-z_]\w*$/i.test(name) ? name : JSON.stringify(name)
+    return schema.required?.includes(name)
+      ? `readonly ${key}: ${typeOf(property)}`
+      : `readonly ${key}?: ${typeOf(property)} | undefined`
+  })
+  if (fields.length > 0) return `{ ${fields.join('; ')} }`
+  const values = [...Object.values(schema.patternProperties ?? {}), schema.additionalProperties]
+  const types = values.filter(value => typeof value === 'object').map(typeOf)
+  return `{ readonly [name: string]: ${union(types)} }`
+}
+
+function union(types: readonly string[]): string {
+  return [...new Set(types)].join(' | ') || 'unknown'
+}
