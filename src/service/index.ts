@@ -70,4 +70,6 @@ export {
 } from './refusals.js'
 export { Service } from './service.js'
 export { callerOfToken, checkPassword, issueToken, signIn, type TokenFault } from './sign-in.js'
+export { sortInSlices } from './sort-in-slices.js'
+export { networksOf, TimeSlicer, visitInSlices } from './time-slicer.js'
 export type { View } from './view.js'

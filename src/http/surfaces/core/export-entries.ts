@@ -10,8 +10,12 @@ import {
   rangeContains,
   type Vrf,
 } from '../../../ledger/index.js'
-import { type PageRequest, type Reads, rangeOfOccupant } from '../../../service/index.js'
-import type { TimeSlicer } from '../../lists/time-slicer.js'
+import {
+  type PageRequest,
+  type Reads,
+  rangeOfOccupant,
+  type TimeSlicer,
+} from '../../../service/index.js'
 import {
   claimEntry,
   ipPoolEntry,

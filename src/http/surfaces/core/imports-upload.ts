@@ -1,12 +1,13 @@
 // Reads an import's file and options from a raw or multipart request body.
+
 import { createHash } from 'node:crypto'
 import type { Static } from '@sinclair/typebox'
 import { type Choices, noChoices, type PlanOptions } from '../../../import/index.js'
 import { DEFAULT_VRF_NAME, type IdempotencyKey } from '../../../ledger/index.js'
 import { IMPORT_BYTES_MAX } from '../../../lib/index.js'
+import { visitInSlices } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
-import { visitInSlices } from '../../lists/slices.js'
 import { bodyTooLarge, readBytes } from '../../request/body.js'
 import { withoutNulls } from '../../request/body-check.js'
 import { readForm } from '../../request/form.js'
@@ -71,7 +72,7 @@ export async function idempotencyOfUpload(
 ): Promise<IdempotencyKey | null> {
   if (call.header('idempotency-key') === undefined) return null
   const hash = createHash('sha256')
-  await visitInSlices(call, piecesOf(bytes), piece => hash.update(piece))
+  await visitInSlices(call.access, piecesOf(bytes), piece => hash.update(piece))
   const request = { name, file: hash.digest('hex'), ...choices, nowMs: null, ...options }
   return idempotencyOf(call, call.access.idempotencyScope, request)
 }

@@ -13,7 +13,7 @@ import {
 } from '../../../import/index.js'
 import { IMPORTS_MAX } from '../../../ledger/index.js'
 import { IMPORT_BYTES_MAX } from '../../../lib/index.js'
-import { Refused } from '../../../service/index.js'
+import { Refused, visitInSlices } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import { listOf } from '../../answer/schema-parts.js'
@@ -22,7 +22,6 @@ import type { Call } from '../../call.js'
 import { whenClientGone } from '../../call-signal.js'
 import { submit } from '../../commands/submit.js'
 import { answerList, pageParameters } from '../../lists/lists.js'
-import { visitInSlices } from '../../lists/slices.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
 import { type StoredPlan, storePlan } from './imports-parts.js'
@@ -204,7 +203,7 @@ async function planUpload(call: Call, query: Static<typeof ImportQuery>): Promis
   // The plan is stored in parts, each small enough for the replicated state.
   const parts = new PlanParts(rows.roughCount)
   const plan = makePlan(rows, new ImportState(call.view), options)
-  await visitInSlices(call, parts.fill(plan), () => {})
+  await visitInSlices(call.access, parts.fill(plan), () => {})
   const about: ImportMetadata = { ...fileInfo, counts: parts.counts }
   return storePlan(call, { name, about, parts }, key)
 }

@@ -10,10 +10,9 @@ import {
   type Vrf,
 } from '../../../ledger/index.js'
 import { isFailure } from '../../../lib/index.js'
-import type { Reads } from '../../../service/index.js'
+import { type Reads, visitInSlices } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
-import { visitInSlices } from '../../lists/slices.js'
 import { formatId, notFound } from '../../request/ids.js'
 import * as views from './views.js'
 
@@ -74,7 +73,7 @@ async function findInVrfs<Found>(
     const match = find(vrf)
     if (match !== null) found.push(match)
   }
-  if (vrfName === undefined) await visitInSlices(call, reads.vrfs(), visit)
+  if (vrfName === undefined) await visitInSlices(call.access, reads.vrfs(), visit)
   else visit(reads.vrfNamed(vrfName) ?? notFound('VRF', vrfName))
   return found
 }

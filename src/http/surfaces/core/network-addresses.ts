@@ -8,12 +8,11 @@ import {
   type Network,
   parseAddress,
 } from '../../../ledger/index.js'
-import { type Reads, rangeOfOccupant } from '../../../service/index.js'
+import { type Reads, rangeOfOccupant, visitInSlices } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import { noExtraFields } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
-import { visitInSlices } from '../../lists/slices.js'
 import { notFound, requireId } from '../../request/ids.js'
 import { defineRoute } from '../../route.js'
 import { presentTaken, TakenAddress } from './taken-address.js'
@@ -107,7 +106,7 @@ async function freeCountsByPage(call: Call, network: Network): Promise<number[]>
     { length: Number((size + PAGE_ADDRESSES - 1n) / PAGE_ADDRESSES) },
     () => 0,
   )
-  await visitInSlices(call, freeRangesOf(call.view.reads, network), ({ first, last }) => {
+  await visitInSlices(call.access, freeRangesOf(call.view.reads, network), ({ first, last }) => {
     for (let address = first; address <= last; ) {
       const page = (address - network.first) / PAGE_ADDRESSES
       const pageEnd = network.first + (page + 1n) * PAGE_ADDRESSES - 1n

@@ -2,11 +2,15 @@
 
 import { Type } from '@sinclair/typebox'
 import { formatCidr, type Network } from '../../../ledger/index.js'
-import type { NetworkCounts, Reads } from '../../../service/index.js'
+import {
+  type NetworkCounts,
+  networksOf,
+  type Reads,
+  visitInSlices,
+} from '../../../service/index.js'
 import { listOf, stringOrNull } from '../../answer/schema-parts.js'
 import { sendCompressed } from '../../answer/send-compressed.js'
 import { view } from '../../answer/view.js'
-import { networksOf, visitInSlices } from '../../lists/slices.js'
 import { formatId, notFound } from '../../request/ids.js'
 import { defineRoute } from '../../route.js'
 import { usageStripOf } from './network-strip.js'
@@ -69,7 +73,7 @@ export const networkTree = defineRoute({
     const vrfs =
       vrfName === undefined ? reads.vrfs() : [reads.vrfNamed(vrfName) ?? notFound('VRF', vrfName)]
     const rendered: string[] = []
-    await visitInSlices(call, networksOf(reads, vrfs), ([vrf, network]) => {
+    await visitInSlices(call.access, networksOf(reads, vrfs), ([vrf, network]) => {
       const figures = reads.figures(network.id) ?? noUsage
       rendered.push(NetworkInTree.toJson(network, { reads, vrf: vrf.name, figures }))
     })

@@ -11,16 +11,17 @@ import {
   type Vrf,
 } from '../../../ledger/index.js'
 import {
+  networksOf,
   type Occupant,
   type OtherVrfQuery,
   rangeOfOccupant,
   type View,
+  visitInSlices,
 } from '../../../service/index.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import { listOf, noExtraFields, stringOrNull } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
-import { networksOf, visitInSlices } from '../../lists/slices.js'
 import { requestedTags } from '../../lists/tag-filter.js'
 import { formatId, requireId } from '../../request/ids.js'
 import { defineRoute, type Route } from '../../route.js'
@@ -103,7 +104,7 @@ function searchAnswer(addresses: readonly string[], networks: readonly string[],
 async function exactMatches(call: Call, address: Address): Promise<string[]> {
   const { reads } = call.view
   const found: string[] = []
-  await visitInSlices(call, reads.vrfs(), vrf => {
+  await visitInSlices(call.access, reads.vrfs(), vrf => {
     const network = reads.networkAt(vrf.id, address)
     if (network === null) return
     const [occupant] = reads.occupants(network.id, address.value, address.value, 1)
@@ -168,7 +169,7 @@ async function matchingNetworks(call: Call, text: string): Promise<string[]> {
   const { reads } = call.view
   const matches = networkMatcher(text)
   const found: string[] = []
-  await visitInSlices(call, networksOf(reads, reads.vrfs()), ([vrf, network]) => {
+  await visitInSlices(call.access, networksOf(reads, reads.vrfs()), ([vrf, network]) => {
     if (found.length >= LIMIT_MAX || !matches(network, vrf)) return
     const free = reads.figures(network.id)?.available ?? 0n
     found.push(write({ kind: 'network', ...networkFields(network, vrf), free }))

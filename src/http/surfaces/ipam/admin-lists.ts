@@ -1,12 +1,13 @@
 // Lists a user's own resources. Admins can list those of all users, paginated.
+
 import { Type } from '@sinclair/typebox'
+import { visitInSlices } from '../../../service/index.js'
 import { requirePermission } from '../../access/authorize.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
-import { visitInSlices } from '../../lists/slices.js'
+import { newestFirst, TopK } from '../../lists/top-k.js'
 import { callerIdOf } from './ownership.js'
 import { type PageRequest, Pagination, pageQuery, paginationOf, windowOf } from './pages.js'
-import { newestFirst, TopK } from './top-k.js'
 
 export const OwnOrAllQuery = Type.Object({
   all: Type.Optional(Type.Boolean({ description: 'List for all users, paginated; admins only.' })),
@@ -38,7 +39,7 @@ export async function listOwnOrAll<Item extends Created>(
     skip + limit,
     newestFirst(({ createdMs }) => createdMs),
   )
-  await visitInSlices(call, itemsOfAllUsers(call, itemsOf), item => {
+  await visitInSlices(call.access, itemsOfAllUsers(call, itemsOf), item => {
     if (item !== null) newestItems.add(item)
   })
   return {

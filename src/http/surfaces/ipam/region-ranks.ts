@@ -1,9 +1,7 @@
 // Ranks regions (10.X.Y.0/24 networks) by a search's sort keys, so that hosts can be sorted by their region. Ties share
 // a rank.
-import type { HostQuery } from '../../../service/index.js'
+import { type HostQuery, sortInSlices, visitInSlices } from '../../../service/index.js'
 import type { Call } from '../../call.js'
-import { visitInSlices } from '../../lists/slices.js'
-import { sortInSlices } from '../../lists/sort-in-slices.js'
 import type { RegionHit } from './region-hit.js'
 import {
   compareValues,
@@ -49,7 +47,7 @@ async function rankByKey(
   { field, descending }: SortKey,
 ): Promise<Ranking> {
   const values: SortValue[] = []
-  await visitInSlices(call, hits, hit => values.push(valueIn(hit, field)))
+  await visitInSlices(call.access, hits, hit => values.push(valueIn(hit, field)))
   const compare = (left: SortValue, right: SortValue) =>
     descending ? compareValues(right, left) : compareValues(left, right)
   return rankValues(call, values, compare)
@@ -61,11 +59,11 @@ async function rankValues<Value extends SortValue>(
   compare: (left: Value, right: Value) => number,
 ): Promise<Ranking> {
   const distinct = new Set<Value>()
-  await visitInSlices(call, values, value => distinct.add(value))
-  const sorted = await sortInSlices(call, [...distinct], compare)
+  await visitInSlices(call.access, values, value => distinct.add(value))
+  const sorted = await sortInSlices(call.access, [...distinct], compare)
   const rankOfValue = new Map<Value, number>()
-  await visitInSlices(call, sorted, value => rankOfValue.set(value, rankOfValue.size))
+  await visitInSlices(call.access, sorted, value => rankOfValue.set(value, rankOfValue.size))
   const ranks: number[] = []
-  await visitInSlices(call, values, value => ranks.push(rankOfValue.get(value) ?? 0))
+  await visitInSlices(call.access, values, value => ranks.push(rankOfValue.get(value) ?? 0))
   return { ranks, count: sorted.length }
 }

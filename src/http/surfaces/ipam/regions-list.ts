@@ -3,12 +3,12 @@
 
 import type { Network } from '../../../ledger/index.js'
 import { foldCase } from '../../../lib/index.js'
+import { visitInSlices } from '../../../service/index.js'
 import type { Call } from '../../call.js'
-import { visitInSlices } from '../../lists/slices.js'
+import { newestFirst, TopK } from '../../lists/top-k.js'
 import { countryNamed, isRegion, type Region } from './lookup.js'
 import { type PageRequest, windowOf } from './pages.js'
 import { octetsOf } from './region-view.js'
-import { newestFirst, TopK } from './top-k.js'
 
 /** The query parameters. */
 export type RegionListQuery = PageRequest & {
@@ -30,7 +30,7 @@ export async function findRegions(
     skip + limit,
     newestFirst(({ region }) => region.createdMs),
   )
-  await visitInSlices(call, call.view.reads.regions.regions(), network => {
+  await visitInSlices(call.access, call.view.reads.regions.regions(), network => {
     if (!isRegion(network) || !matches(network)) return
     newest.add(network)
   })

@@ -9,17 +9,15 @@ import {
   parseAddress,
 } from '../../../ledger/index.js'
 import { foldCase } from '../../../lib/index.js'
-import type { HostQuery } from '../../../service/index.js'
+import { type HostQuery, sortInSlices, visitInSlices } from '../../../service/index.js'
 import type { Call } from '../../call.js'
-import { visitInSlices } from '../../lists/slices.js'
-import { sortInSlices } from '../../lists/sort-in-slices.js'
+import { TopK } from '../../lists/top-k.js'
 import { isRegion, type Region } from './lookup.js'
 import { RegionHit } from './region-hit.js'
 import { rankRegions } from './region-ranks.js'
 import { octetsOf } from './region-view.js'
 import { compareHits, type SearchOrder } from './search-order.js'
 import type { SearchQuery } from './search-query.js'
-import { TopK } from './top-k.js'
 
 /** A region is 2^8 addresses. */
 const REGION_HOST_BITS = 8n
@@ -58,7 +56,7 @@ export async function searchRegions(
   const hostScope: RegionHit[] = []
   const bestHits = new TopK<RegionHit>(resultsNeeded, compare)
   const passesRegionFilter = regionFilter(query)
-  await visitInSlices(call, candidates(call, query), network => {
+  await visitInSlices(call.access, candidates(call, query), network => {
     if (!isRegion(network) || !passesRegionFilter(network)) return
     const isHit = includesRegions && matchesRegion(network, query)
     if (!isHit && !filtersHosts && !sortsHosts) return
@@ -67,7 +65,7 @@ export async function searchRegions(
     if (isHit) bestHits.add(hit)
   })
   const matches = {
-    topMatches: await sortInSlices(call, bestHits.kept, compare),
+    topMatches: await sortInSlices(call.access, bestHits.kept, compare),
     matchCount: bestHits.count,
   }
   if (!filtersHosts && !sortsHosts) return { ...matches, hostRegions: null, hostScope: null }

@@ -7,12 +7,11 @@ import {
   HOSTS_PER_REGION,
 } from '../../../ledger/index.js'
 import { foldCase } from '../../../lib/index.js'
-import type { FinderResult, HostQuery } from '../../../service/index.js'
+import { type FinderResult, type HostQuery, visitInSlices } from '../../../service/index.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import { percentTenths } from '../../answer/percent.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
-import { visitInSlices } from '../../lists/slices.js'
 import { defineRoute, type Route } from '../../route.js'
 import { AnswerCache } from './answer-cache.js'
 import { sum } from './dashboard.js'
@@ -166,7 +165,7 @@ async function knownHostCount(
   // `hostScope` lists the regions whose hosts match; null means all of them.
   if (hostScope === null) return sum(regionTotals(call).hosts)
   let count = 0
-  await visitInSlices(call, hostScope, ({ hosts }) => {
+  await visitInSlices(call.access, hostScope, ({ hosts }) => {
     count += hosts
   })
   return count

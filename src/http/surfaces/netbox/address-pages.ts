@@ -1,7 +1,8 @@
 // Pagination of NetBox's address list. For a whole VRF or prefix, the total comes from in-memory counters. Text and tag
 // filters use the search index, and anything else scans the networks.
+
 import type { Allocation, Cidr, Network } from '../../../ledger/index.js'
-import { visitInSlices } from '../../lists/slices.js'
+import { visitInSlices } from '../../../service/index.js'
 import { searchAddresses } from './address-search.js'
 import { addressesFrom, claimsIn, networksOf } from './address-walk.js'
 import { cidrOf, isWithin, parseCidrSortKey, singleAddressOf } from './cidr-fields.js'
@@ -59,7 +60,7 @@ export async function pageFromCounters(
   const [cidr = null] = parents
   let [total, hasPartialNetwork] = [0, false]
   // visitInSlices yields to the event loop between batches, so a long scan does not block other requests.
-  await visitInSlices(call, networksIn(context, vrfIds, cidr), network => {
+  await visitInSlices(call.access, networksIn(context, vrfIds, cidr), network => {
     if (network === null) return
     const count = reads.claimCount(network.id, 'address')
     total += count
@@ -72,7 +73,7 @@ export async function pageFromCounters(
   // `window.after` is the sort key of the last address on the previous page.
   const after = window.after === null ? null : parseCidrSortKey(String(window.after[0]))
   const rows = addressesFrom(reads, vrfIds, { after, skip: window.skip, cidr })
-  await visitInSlices(call, upToLimit(rows, items, window.count), item => {
+  await visitInSlices(call.access, upToLimit(rows, items, window.count), item => {
     if (item !== null) items.push(item)
   })
   return { items, total }

@@ -1,9 +1,8 @@
 // Finds addresses by hostname, description or tag in the search index, to avoid a full scan.
 
 import { type Allocation, DEFAULT_VRF_ID } from '../../../ledger/index.js'
-import type { Occupant, SearchField } from '../../../service/index.js'
+import { type Occupant, type SearchField, visitInSlices } from '../../../service/index.js'
 import { withSignal } from '../../call-signal.js'
-import { visitInSlices } from '../../lists/slices.js'
 import { allEntriesOf, type EntryKey } from './catalogue-entries.js'
 import type { Context } from './context.js'
 import type { ListQuery } from './query.js'
@@ -135,7 +134,7 @@ async function tagsBySlug(
 ): Promise<readonly string[]> {
   const wanted = new Set(slugs.map(slug => slug.normalize('NFC')))
   const found: string[] = []
-  await visitInSlices(context.call, allEntriesOf(key, context), ({ slug, tag }) => {
+  await visitInSlices(context.call.access, allEntriesOf(key, context), ({ slug, tag }) => {
     if (wanted.has(slug)) found.push(tag)
   })
   return found.length === 0 ? [NO_TAG] : found

@@ -1,9 +1,9 @@
 // Filters, sorts and pages a list, and builds its `next` and `previous` links.
 // A `kind` is a NetBox object type. `StoredObject` is one of its objects as stored, and `ResponseObject` is one as sent in a response.
 
+import { sortInSlices, visitInSlices } from '../../../service/index.js'
 import { pathAndParameters } from '../../lists/lists.js'
-import { visitInSlices } from '../../lists/slices.js'
-import { sortInSlices } from '../../lists/sort-in-slices.js'
+import { TopK } from '../../lists/top-k.js'
 import type { Answer } from '../../route.js'
 import { matcherOf, presentFullObject, type ResponseObject } from './common-fields.js'
 import type { Context } from './context.js'
@@ -11,7 +11,6 @@ import { type ListOrder, listOrder, type SortPosition } from './list-order.js'
 import type { AnyKind, StoredObject } from './object-kind.js'
 import { cacheCursor, previousPageCursor } from './page-cursors.js'
 import type { FieldSelection, ListQuery } from './query.js'
-import { SmallestItems } from './smallest-items.js'
 
 export type Page<Item = StoredObject> = { readonly items: readonly Item[]; readonly total: number }
 
@@ -94,7 +93,7 @@ async function pageById(list: List, start: number) {
     collected.push(...(await scanForPage(list, listOrder(kind, ['id'], context), window)).items)
   } else {
     await visitInSlices(
-      context.call,
+      context.call.access,
       upToLimit(kind.inIdOrder(start, context), collected, count),
       item => {
         if (matches(item)) collected.push(item)
@@ -119,16 +118,16 @@ async function scanForPage(
   const dropped = order.isDefault && !Array.isArray(candidates) ? skip : 0
   const compare = (left: Row, right: Row) => order.compare(left.position, right.position)
   // Keeps only this many rows: those that sort first.
-  const lowest = new SmallestItems(skip - dropped + count, compare)
+  const lowest = new TopK(skip - dropped + count, compare)
   let total = 0
-  await visitInSlices(call, candidates, item => {
+  await visitInSlices(call.access, candidates, item => {
     if (item === null || !list.matches(item)) return
     total += 1
     if (total <= dropped) return
     const position = order.positionOf(item)
     if (after === null || order.compare(position, after) > 0) lowest.add({ item, position })
   })
-  const rows = await sortInSlices(call, lowest.heap, compare)
+  const rows = await sortInSlices(call.access, lowest.kept, compare)
   return { items: rows.slice(skip - dropped).map(({ item }) => item), total }
 }
 

@@ -1,9 +1,10 @@
 // /api/plugins/prometheus-sd/ip-addresses/: lists addresses with a host name as Prometheus targets (`http_sd_configs`),
 // with the same labels as NetBox's prometheus-sd plugin.
+
 import { Type } from '@sinclair/typebox'
 import { type Allocation, formatAddress } from '../../../ledger/index.js'
+import { visitInSlices } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
-import { visitInSlices } from '../../lists/slices.js'
 import type { Route } from '../../route.js'
 import { statusOf } from './built-in-fields.js'
 import { entryNamed } from './catalogue-entries.js'
@@ -44,7 +45,7 @@ export const prometheusRoutes: readonly Route[] = [
       const context = contextOf(call)
       const matches = matcherOf(addressKind, listQuery, context)
       const targets: string[] = []
-      await visitInSlices(call, await addressKind.all(context, listQuery.filters), item => {
+      await visitInSlices(call.access, await addressKind.all(context, listQuery.filters), item => {
         const allocation = item as unknown as Allocation
         if (item === null || allocation.hostname === null || !matches(item)) return
         if (targets.length === TARGETS_MAX)

@@ -2,11 +2,10 @@
 
 import { type Static, Type } from '@sinclair/typebox'
 import { type Alert, alertKinds, formatCidr, severities } from '../../../ledger/index.js'
-import type { Reads } from '../../../service/index.js'
+import { type Reads, visitInSlices } from '../../../service/index.js'
 import { enumSchemaOf, noExtraFields } from '../../answer/schema-parts.js'
 import { nullableTimestampField, timestampField, view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
-import { visitInSlices } from '../../lists/slices.js'
 import { DAY_MS } from '../../request/dates.js'
 import { defineRoute, type Route } from '../../route.js'
 import { alertMessage } from './alerts-messages.js'
@@ -96,7 +95,7 @@ async function pageOf(call: Call, query: Filters) {
   const alerts: Alert[] = []
   let seen = 0
   await visitInSlices(
-    call,
+    call.access,
     matching(reads, query, knownTotal === null ? null : skip + limit),
     alert => {
       seen += 1

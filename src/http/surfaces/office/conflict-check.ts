@@ -2,10 +2,9 @@
 
 import { Type } from '@sinclair/typebox'
 import { type Address, DEFAULT_VRF_ID, formatCidr, usableRange } from '../../../ledger/index.js'
-import type { Occupant } from '../../../service/index.js'
+import { type Occupant, visitInSlices } from '../../../service/index.js'
 import { noExtraFields, stringOrNull } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
-import { visitInSlices } from '../../lists/slices.js'
 import { defineRoute, type Route } from '../../route.js'
 import { statusOf } from './address-presenter.js'
 import { ADDRESS_CHARS_MAX, canonicalAddress, readAddress } from './address-text.js'
@@ -70,7 +69,7 @@ const checkConflicts = defineRoute({
     )
     await call.awaitRead()
     const data: ReturnType<typeof checkAddress>[] = []
-    await visitInSlices(call, addresses, address => data.push(checkAddress(call, address)))
+    await visitInSlices(call.access, addresses, address => data.push(checkAddress(call, address)))
     const conflicts = data.filter(({ conflict }) => conflict)
     return { status: 200, body: JSON.stringify({ data, conflicts }) }
   },

@@ -14,11 +14,11 @@ import {
   type Reads,
   rangeOfOccupant,
   type SearchField,
+  visitInSlices,
 } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
-import { visitInSlices } from '../../lists/slices.js'
 import {
   type AddressEntry,
   isConflict,
@@ -160,7 +160,7 @@ async function freeInAllSubnets(call: Call, request: AddressListQuery): Promise<
   const { reads } = call.view
   const subnets: { readonly subnet: Network; readonly available: bigint }[] = []
   let total = 0n
-  await visitInSlices(call, reads.networksInTreeOrder(DEFAULT_VRF_ID), subnet => {
+  await visitInSlices(call.access, reads.networksInTreeOrder(DEFAULT_VRF_ID), subnet => {
     const available = reads.figures(subnet.id)?.available ?? 0n
     if (available === 0n) return
     subnets.push({ subnet, available })

@@ -1,9 +1,10 @@
 // Streams a report in the requested format. The `…Asked` types hold a request's parameters.
+
 import { formatCidr } from '../../../ledger/index.js'
+import { TimeSlicer } from '../../../service/index.js'
 import { timestamp } from '../../answer/timestamps.js'
 import type { Call } from '../../call.js'
 import { streamResponse } from '../../lists/lists.js'
-import { TimeSlicer } from '../../lists/time-slicer.js'
 import { csvOf } from './reports-csv.js'
 import { FullestSubnets, subnetsOf } from './reports-figures.js'
 import {

@@ -1,10 +1,15 @@
 // The dashboard: totals, the fullest subnets and recent activity. Computed from memory, once per applied index.
 
 import { DEFAULT_VRF_ID } from '../../../ledger/index.js'
-import type { ChangePosition, ChangeRow, Reads, View } from '../../../service/index.js'
+import {
+  type ChangePosition,
+  type ChangeRow,
+  type Reads,
+  TimeSlicer,
+  type View,
+} from '../../../service/index.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import type { Call } from '../../call.js'
-import { TimeSlicer } from '../../lists/time-slicer.js'
 import { FullestSubnets, SubnetTotals } from './reports-figures.js'
 import { Activity, Dashboard, SubnetUtilization, Summary } from './reports-schemas.js'
 

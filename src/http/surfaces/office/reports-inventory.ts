@@ -9,10 +9,14 @@ import {
   rangeSize,
   usableRange,
 } from '../../../ledger/index.js'
-import { type Occupant, type Reads, rangeOfOccupant } from '../../../service/index.js'
+import {
+  type Occupant,
+  type Reads,
+  rangeOfOccupant,
+  type TimeSlicer,
+} from '../../../service/index.js'
 import { timestamp } from '../../answer/timestamps.js'
 import type { Call } from '../../call.js'
-import type { TimeSlicer } from '../../lists/time-slicer.js'
 import { subnetsOf } from './reports-figures.js'
 import type { InventoryStatus } from './reports-schemas.js'
 

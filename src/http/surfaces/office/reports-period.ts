@@ -1,10 +1,10 @@
 // A report's date range, and the allocations and releases on each day.
 
 import { DEFAULT_VRF_ID } from '../../../ledger/index.js'
+import type { TimeSlicer } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
-import type { TimeSlicer } from '../../lists/time-slicer.js'
 import { DAY_MS, parseEpochDay } from '../../request/dates.js'
 
 const DAYS_DEFAULT = 30

@@ -1,11 +1,10 @@
 // The utilization report: each subnet's usage, and its allocations and releases in a period. Built in one pass.
 
 import type { Network } from '../../../ledger/index.js'
-import type { NetworkCounts } from '../../../service/index.js'
+import type { NetworkCounts, TimeSlicer } from '../../../service/index.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import { percentHundredths } from '../../answer/percent.js'
 import type { Call } from '../../call.js'
-import type { TimeSlicer } from '../../lists/time-slicer.js'
 import { formatEpochDay } from '../../request/dates.js'
 import { FullestSubnets, SubnetTotals, subnetsOf } from './reports-figures.js'
 import {

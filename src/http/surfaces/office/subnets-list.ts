@@ -1,8 +1,9 @@
 // Filters and pages subnets in memory, yielding to other requests during the scan.
+
 import { DEFAULT_VRF_ID, formatCidr, type Network } from '../../../ledger/index.js'
 import { foldCase } from '../../../lib/index.js'
+import { visitInSlices } from '../../../service/index.js'
 import type { Call } from '../../call.js'
-import { visitInSlices } from '../../lists/slices.js'
 import { tagMatcher } from '../../lists/tag-filter.js'
 import { windowOf } from './numbered-pages.js'
 import type { SubnetListParams } from './subnets-schemas.js'
@@ -13,7 +14,7 @@ type FoundSubnets = { readonly page: readonly Network[]; readonly total: number 
 export async function findSubnets(call: Call, query: SubnetListParams): Promise<FoundSubnets> {
   const matches = filterOf(query)
   const found: Network[] = []
-  await visitInSlices(call, call.view.reads.networksInTreeOrder(DEFAULT_VRF_ID), network => {
+  await visitInSlices(call.access, call.view.reads.networksInTreeOrder(DEFAULT_VRF_ID), network => {
     if (matches(network)) found.push(network)
   })
   if (query.sort === 'id') found.sort((left, right) => left.id - right.id)

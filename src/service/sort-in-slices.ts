@@ -1,14 +1,14 @@
 // Sorts tens of thousands of items in time slices, so that other requests are served in between.
-import type { Call } from '../call.js'
-import { visitInSlices } from './slices.js'
+import type { Access } from './access.js'
+import { visitInSlices } from './time-slicer.js'
 
 /** How many items are sorted in one go, without yielding. */
 const RUN_LENGTH = 64
 const MERGE_STEPS_PER_YIELD = 32
 
-/** A stable merge sort that yields to the event loop. @throws ClientGone */
+/** A stable merge sort that yields to the event loop. @throws the reason why the client is gone */
 export async function sortInSlices<T>(
-  call: Call,
+  access: Access,
   items: readonly T[],
   compare: (left: T, right: T) => number,
 ): Promise<T[]> {
@@ -16,7 +16,7 @@ export async function sortInSlices<T>(
   const finish = (result: T[]) => {
     sorted = result
   }
-  await visitInSlices(call, mergeSort(items, compare, finish), () => undefined)
+  await visitInSlices(access, mergeSort(items, compare, finish), () => undefined)
   return sorted
 }
 

@@ -1,0 +1,65 @@
+// Splits long work on the main thread into time slices, so that other requests are served in between.
+
+import { setImmediate as nextTurn } from 'node:timers/promises'
+import type { Network, Vrf } from '../ledger/index.js'
+import type { Reads } from '../store/index.js'
+import type { Access } from './access.js'
+import type { ServiceClock } from './ports.js'
+
+const TIME_SLICE_MS = 3
+/** Items between clock checks; a single item can take 50 µs. */
+const ITEMS_PER_CHECK = 16
+
+export class TimeSlicer {
+  #sliceStartMs: number
+
+  constructor(
+    readonly clock: ServiceClock,
+    readonly signal: AbortSignal,
+  ) {
+    this.#sliceStartMs = clock.monotonicMs()
+  }
+
+  /** @returns null while the time slice lasts, otherwise a promise to await @throws the signal's reason */
+  pauseIfDue(): Promise<void> | null {
+    if (this.clock.monotonicMs() - this.#sliceStartMs < TIME_SLICE_MS) return null
+    return this.#startNextSlice()
+  }
+
+  async #startNextSlice(): Promise<void> {
+    await nextTurn()
+    this.signal.throwIfAborted()
+    this.#sliceStartMs = this.clock.monotonicMs()
+  }
+}
+
+/** The state may change between slices. @throws the reason why the client is gone */
+export async function visitInSlices<T>(
+  access: Access,
+  items: Iterable<T>,
+  visit: (item: T) => void,
+): Promise<void> {
+  const gone = new AbortController()
+  const slicer = new TimeSlicer(access.service.internal.clock, gone.signal)
+  const unsubscribe = access.client.onGone(reason => gone.abort(reason))
+  let visited = 0
+  try {
+    for (const item of items) {
+      visit(item)
+      visited += 1
+      const pause = visited % ITEMS_PER_CHECK === 0 ? slicer.pauseIfDue() : null
+      if (pause !== null) await pause
+    }
+  } finally {
+    unsubscribe()
+  }
+}
+
+/** Yields the networks of all the VRFs in one sequence, so that time slicing also works across many small VRFs. */
+export function* networksOf(
+  reads: Reads,
+  vrfs: readonly Vrf[],
+): Generator<readonly [Vrf, Network]> {
+  for (const vrf of vrfs)
+    for (const network of reads.networksInTreeOrder(vrf.id)) yield [vrf, network]
+}
