@@ -26,7 +26,6 @@ export {
   type ChangeQuery,
   type ChangeRow,
   type CountedSlice,
-  type DayCount,
   FinderBusyError,
   FinderFailedError,
   type FinderResult,
@@ -49,6 +48,14 @@ export {
   systemDiskSpace,
 } from '../store/index.js'
 export { type Access, type Caller, type Client, type Consistency, LINEARIZABLE } from './access.js'
+export {
+  countDataPoints,
+  FORECAST_DAYS,
+  type Forecast,
+  forecastOf,
+  forecastOfNetwork,
+  POINTS_MIN,
+} from './forecast.js'
 export { defaultServiceOptions, type ServiceOptions } from './options.js'
 export type {
   ClusterFacts,

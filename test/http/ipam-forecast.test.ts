@@ -1,7 +1,7 @@
 // Tests the forecast of when a network will be full, with daily allocation counts simple enough to check by hand.
 // `points` is the number of allocations that a forecast is based on.
 import t from 'tap'
-import { forecastOf } from '../../src/http/commands/forecast.js'
+import { forecastOf } from '../../src/service/forecast.js'
 import type { RegionDay } from '../../src/store/index.js'
 
 /** In days since 1970. */

@@ -1,13 +1,10 @@
 // GET /api/v1/networks/forecast: predicts when networks will be full at their recent growth rate.
 
 import { Type } from '@sinclair/typebox'
-import type { DayCount } from '../../../service/index.js'
+import { forecastOfNetwork } from '../../../service/index.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import { listOf, noExtraFields } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
-import { withSignal } from '../../call-signal.js'
-import { FORECAST_DAYS, forecastOf } from '../../commands/forecast.js'
-import { DAY_MS } from '../../request/dates.js'
 import { formatId, notFound, requireId } from '../../request/ids.js'
 import { defineRoute } from '../../route.js'
 import { networkId } from './views.js'
@@ -59,21 +56,12 @@ export const networkForecast = defineRoute({
 })
 
 async function forecastFor(call: Call, text: string) {
-  const { reads, finder } = call.view
   const networkId = requireId('Network', text)
-  const statistics = reads.statistics(networkId) ?? notFound('Network', text)
-  const today = Math.floor(call.app.nowMs() / DAY_MS)
-  const dayQuery = { networkId, fromDay: today - FORECAST_DAYS + 1, toDay: today }
-  const days = (await withSignal(call, signal => finder.days(dayQuery, signal))).map(toForecastDay)
-  const [capacity, available] = [Number(statistics.total), Number(statistics.available)]
-  const forecast = forecastOf({ days, today, capacity, used: capacity - available })
+  const statistics = call.view.reads.statistics(networkId) ?? notFound('Network', text)
+  const forecast = await forecastOfNetwork(call.access, networkId, statistics)
   return {
     network_id: formatId.network(networkId),
     per_day: forecast?.perDay ?? null,
     days_left: forecast?.daysLeft ?? null,
   }
-}
-
-function toForecastDay({ day, allocated, addressesAllocated, addressesReleased }: DayCount) {
-  return { day, hostsAllocated: allocated, addressesAllocated, addressesReleased }
 }

@@ -3,19 +3,19 @@
 
 import { HOSTS_PER_REGION } from '../../../ledger/index.js'
 import type { RegionDay } from '../../../service/index.js'
-import { invalidValueError } from '../../answer/api-error.js'
-import { jsonWriter } from '../../answer/json-writer.js'
-import { percentTenths } from '../../answer/percent.js'
-import { timestamp } from '../../answer/timestamps.js'
-import type { Call } from '../../call.js'
-import { withSignal } from '../../call-signal.js'
 import {
   countDataPoints,
   FORECAST_DAYS,
   type Forecast,
   forecastOf,
   POINTS_MIN,
-} from '../../commands/forecast.js'
+} from '../../../service/index.js'
+import { invalidValueError } from '../../answer/api-error.js'
+import { jsonWriter } from '../../answer/json-writer.js'
+import { percentTenths } from '../../answer/percent.js'
+import { timestamp } from '../../answer/timestamps.js'
+import type { Call } from '../../call.js'
+import { withSignal } from '../../call-signal.js'
 import { DAY_MS } from '../../request/dates.js'
 import { defineRoute, type Route } from '../../route.js'
 import { AnswerCache } from './answer-cache.js'

@@ -1,6 +1,8 @@
-// Forecasts exhaustion by extrapolating past usage. Pure arithmetic; see docs/forecast.md.
+// Forecasts exhaustion by extrapolating past usage. See docs/forecast.md.
 import { linearRegression } from 'simple-statistics'
+import type { Access } from './access.js'
 
+const DAY_MS = 86_400_000
 /** Days of history that a forecast uses, including today. */
 export const FORECAST_DAYS = 90
 /** A forecast needs at least this many data points (allocations), spread over at least `SPAN_DAYS_MIN` days. */
@@ -43,6 +45,20 @@ export type Forecast = {
   readonly daysLeft: number | null
   readonly confidence: Confidence
   readonly recommendation: string
+}
+
+/** @returns null when there is too little data @throws as `Access.withSignal` */
+export async function forecastOfNetwork(
+  access: Access,
+  networkId: number,
+  addresses: { readonly total: bigint; readonly available: bigint },
+): Promise<Forecast | null> {
+  const today = Math.floor(access.service.nowMs() / DAY_MS)
+  const query = { networkId, fromDay: today - FORECAST_DAYS + 1, toDay: today }
+  const counts = await access.withSignal(signal => access.view.finder.days(query, signal))
+  const days = counts.map(count => ({ ...count, hostsAllocated: count.allocated }))
+  const [capacity, available] = [Number(addresses.total), Number(addresses.available)]
+  return forecastOf({ days, today, capacity, used: capacity - available })
 }
 
 /** @returns null when there is too little data */
