@@ -11,12 +11,9 @@ export {
   TooBusyError,
 } from '../auth/index.js'
 export {
-  describeRisk,
   GatewayError,
   type LeaderView,
   type NodeFacts,
-  quorumRisk,
-  quorumRiskOfRemoving,
 } from '../gateway/index.js'
 export {
   type AddressOrder,
@@ -56,6 +53,8 @@ export {
   forecastOfNetwork,
   POINTS_MIN,
 } from './forecast.js'
+export { memberChangeBlockedReason } from './members/blockers.js'
+export { awaitRemoval, requireLiveQuorum, transferLeadership } from './members/checks.js'
 export { defaultServiceOptions, type ServiceOptions } from './options.js'
 export type {
   ClusterFacts,

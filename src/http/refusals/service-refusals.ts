@@ -8,6 +8,25 @@ export type ServiceErrors<Refusal extends ServiceRefusal = ServiceRefusal> = {
 }
 
 const serviceErrors: ServiceErrors = {
+  'member-not-found': ({ nodeId }) =>
+    new ApiError(404, 'member-not-found', `Node ${nodeId} is not a member of the cluster.`),
+  'quorum-at-risk': ({ nodeId, risk, why }) =>
+    new ApiError(
+      409,
+      'quorum-at-risk',
+      `Without node ${nodeId} ${why}. With force=true it is removed anyway.`,
+      risk,
+    ),
+  'not-electable': ({ nodeId, isVoter }) => {
+    const why = isVoter ? 'does not answer the leader' : 'is not a voter'
+    return new ApiError(409, 'not-electable', `Node ${nodeId} cannot lead now: it ${why}.`)
+  },
+  'no-successor': () => new ApiError(409, 'not-electable', 'No other voter answers the leader.'),
+  'member-change-pending': ({ change, nodeId, timeoutMs }) => {
+    const state = change === 'removal' ? 'is leaving' : 'does not lead yet'
+    const message = `After ${timeoutMs / 1000} s node ${nodeId} ${state}; it may still happen. Check the status, or try again.`
+    return new ApiError(503, 'timeout', message, { outcome: 'unknown' }, ['Retry-After', '1'])
+  },
   'token-refused': ({ fault }) => tokenError(fault),
   'invalid-credentials': () =>
     new ApiError(401, 'invalid-credentials', 'The user name or the password is wrong.'),

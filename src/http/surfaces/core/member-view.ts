@@ -2,10 +2,10 @@
 
 import { Type } from '@sinclair/typebox'
 import type { LeaderView, RaftStatusView } from '../../../service/index.js'
+import { memberChangeBlockedReason } from '../../../service/index.js'
 import { view } from '../../answer/view.js'
 import type { App } from '../../app.js'
 import { type Machines, machineFields } from './machine-stats.js'
-import { memberChangeBlockedReason } from './member-change-blockers.js'
 
 export type Cluster = {
   readonly app: App

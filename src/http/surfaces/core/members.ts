@@ -6,24 +6,19 @@ import { isIP } from 'node:net'
 import { Type } from '@sinclair/typebox'
 import type { AddMemberCommand } from '../../../ledger/index.js'
 import {
-  describeRisk,
+  awaitRemoval,
   GatewayError,
-  type LeaderView,
-  quorumRiskOfRemoving,
+  requireLiveQuorum,
+  transferLeadership,
 } from '../../../service/index.js'
 import { ApiError, invalidValueError } from '../../answer/api-error.js'
-import type { Call } from '../../call.js'
 import { submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
 import { requireCluster } from './cluster.js'
 import { KeepRequest, NewMember, Replacement, Transfer } from './member-bodies.js'
-import { isHeard } from './member-change-blockers.js'
 import { ErrorBody } from './schemas.js'
 
 const tag = 'Cluster'
-const POLL_MS = 20
-/** How long a new leader may need to hear from its followers. */
-const HEARD_WITHIN_MS = 1_000
 
 const force = Type.Optional(
   Type.Boolean({
@@ -72,16 +67,12 @@ const removeNode = defineRoute({
   handle: async (call, { query }) => {
     requireCluster(call)
     const nodeId = nodeIdOf(call.param('id'))
-    if (query.force !== true) await requireLiveQuorum(call, nodeId)
+    if (query.force !== true) await requireLiveQuorum(call.access, nodeId)
     const forced = query.force === true ? ({ forced: true } as const) : {}
     // In place of a body, so that one Idempotency-Key cannot stand for both kinds of removal.
     const asked = query.force === true ? forced : null
     const { headers } = await submit(call, { type: 'member.remove', nodeId, ...forced }, asked)
-    const { cluster } = call.app
-    await pollUntil(call, `node ${nodeId} is leaving`, () => {
-      if (nodeId === cluster.nodeId && cluster.removed()) return true
-      return call.view.reads.cluster()?.removed?.includes(nodeId) === true
-    })
+    await awaitRemoval(call.access, { nodeId, startedMs: call.startedMs })
     return { status: 204, body: null, headers }
   },
 })
@@ -140,7 +131,7 @@ const keepNode = defineRoute({
   },
 })
 
-const transferLeadership = defineRoute({
+const transferLeader = defineRoute({
   method: 'POST',
   paths: ['/api/v1/cluster/transfer', '/cluster/transfer'],
   id: 'transferLeadership',
@@ -154,58 +145,11 @@ const transferLeadership = defineRoute({
   answers: { 204: { description: 'That node is the leader.' }, 404: notFound, 409: conflict },
   handle: async (call, { body }) => {
     requireCluster(call)
-    const { raft } = call.app
-    const view = await leaderViewAfterContact(
-      call,
-      view => !awaitsSuccessor(view, body.node_id ?? null),
-    )
-    const target = body.node_id ?? mostCaughtUp(view)
-    if (target === view.leaderId) return { status: 204, body: null }
-    requireMember(call, target)
-    requireElectable(view, target)
-    raft.transferLeadership(target)
-    let askedTerm = raft.status().term
-    await pollUntil(call, `node ${target} does not lead yet`, () => {
-      const { leaderId, term } = raft.status()
-      // A different node won the election, so ask the new leader to transfer.
-      if (leaderId !== 0 && leaderId !== target && term !== askedTerm) {
-        askedTerm = term
-        raft.transferLeadership(target)
-      }
-      return leaderId === target
-    })
+    const { access, startedMs } = call
+    await transferLeadership(access, { nodeId: body.node_id ?? null, startedMs })
     return { status: 204, body: null }
   },
 })
-
-/** A new leader has not yet heard from its followers, so this waits briefly for a view that `isEnough`. */
-async function leaderViewAfterContact(
-  call: Call,
-  isEnough: (view: LeaderView) => boolean,
-): Promise<LeaderView> {
-  const { clock } = call.app
-  const untilMs = clock.monotonicMs() + Math.min(HEARD_WITHIN_MS, call.timeoutMs)
-  for (;;) {
-    const view = await call.app.service.leaderView(call.timeoutMs)
-    if (isEnough(view) || clock.monotonicMs() >= untilMs) return view
-    await new Promise<void>(resolve => clock.after(POLL_MS, resolve))
-  }
-}
-
-/** Whether the target, or any other voter if there is no target, has yet to answer the leader. */
-function awaitsSuccessor(view: LeaderView, target: number | null): boolean {
-  const { leaderId, voters } = view
-  const candidates = (target === null ? voters : [target]).filter(id => id !== leaderId)
-  return !candidates.some(id => isHeard(view, id)) && candidates.some(id => voters.includes(id))
-}
-
-/** @throws ApiError 409 */
-function requireElectable(view: LeaderView, target: number): void {
-  const isVoter = view.voters.includes(target)
-  if (isVoter && isHeard(view, target)) return
-  const why = isVoter ? 'does not answer the leader' : 'is not a voter'
-  throw new ApiError(409, 'not-electable', `Node ${target} cannot lead now: it ${why}.`)
-}
 
 /** Whether the command was rejected because some member's software may be too old for it. */
 function isVersionGate(error: unknown): boolean {
@@ -238,52 +182,6 @@ function nodeIdOf(text: string): number {
   return Number(text)
 }
 
-/** @throws ApiError 404 */
-function requireMember(call: Call, nodeId: number): void {
-  const members = call.view.reads.cluster()?.members ?? []
-  if (members.some(member => member.nodeId === nodeId)) return
-  throw new ApiError(404, 'member-not-found', `Node ${nodeId} is not a member of the cluster.`)
-}
-
-/** @throws ApiError 409 */
-async function requireLiveQuorum(call: Call, removedId: number): Promise<void> {
-  const riskIn = (view: LeaderView) =>
-    quorumRiskOfRemoving(removedId, view.voters, id => isHeard(view, id))
-  const risk = riskIn(await leaderViewAfterContact(call, view => riskIn(view) === null))
-  if (risk === null) return
-  throw new ApiError(
-    409,
-    'quorum-at-risk',
-    `Without node ${removedId} ${describeRisk(risk)}. With force=true it is removed anyway.`,
-    risk,
-  )
-}
-
-/** @throws ApiError 409 if no other voter is reachable */
-function mostCaughtUp({ leaderId, voters, progress }: LeaderView): number {
-  const best = progress
-    .filter(({ nodeId, active }) => nodeId !== leaderId && active && voters.includes(nodeId))
-    .sort((left, right) => right.match - left.match)[0]
-  if (best !== undefined) return best.nodeId
-  throw new ApiError(409, 'not-electable', 'No other voter answers the leader.')
-}
-
-/** Polls until `isDone` returns true. @throws ApiError 503 if the request times out first */
-async function pollUntil(call: Call, pendingState: string, isDone: () => boolean): Promise<void> {
-  const { clock } = call.app
-  while (!isDone()) {
-    if (clock.monotonicMs() - call.startedMs >= call.timeoutMs)
-      throw new ApiError(
-        503,
-        'timeout',
-        `After ${call.timeoutMs / 1000} s ${pendingState}; it may still happen. Check the status, or try again.`,
-        { outcome: 'unknown' },
-        ['Retry-After', '1'],
-      )
-    await new Promise<void>(resolve => clock.after(POLL_MS, resolve))
-  }
-}
-
 /** @throws ApiError 400 */
 function checkAddress(field: string, text: string): void {
   const colon = text.lastIndexOf(':')
@@ -301,5 +199,5 @@ export const memberRoutes: readonly Route[] = [
   removeNode,
   replaceNode,
   keepNode,
-  transferLeadership,
+  transferLeader,
 ]

@@ -1,13 +1,13 @@
 // Explains why a membership change is blocked (`held` in the cluster status). The leader applies the same rules in
 // effects/member-steps.ts.
 
-import type { Member } from '../../../ledger/index.js'
 import {
   describeRisk,
   type LeaderView,
   quorumRisk,
   quorumRiskOfRemoving,
-} from '../../../service/index.js'
+} from '../../gateway/index.js'
+import type { Member } from '../../ledger/index.js'
 
 /** Whether the node has answered the leader recently. */
 export function isHeard({ progress }: LeaderView, nodeId: number): boolean {
