@@ -76,7 +76,10 @@ t.test('a token carries its user, cluster, key id and expiry', async t => {
 t.test('a token is valid until the millisecond it expires', async t => {
   const { text, expiresMs } = await issueTestToken({ ttlSeconds: 10 })
   t.notOk('code' in (await verifyAccessToken(text, verificationContext, expiresMs - 1)))
-  t.strictSame(await verifyAccessToken(text, verificationContext, expiresMs), { code: 'expired' })
+  t.strictSame(await verifyAccessToken(text, verificationContext, expiresMs), {
+    ok: false,
+    code: 'expired',
+  })
 })
 
 t.test(
@@ -85,6 +88,7 @@ t.test(
     const { text } = await issueTestToken({ nowMs: NOW_MS + 300_000 })
     t.notOk('code' in (await verifyAccessToken(text, verificationContext, NOW_MS)))
     t.strictSame(await verifyAccessToken(text, verificationContext, NOW_MS - 1_000), {
+      ok: false,
       code: 'from-the-future',
     })
   },
@@ -129,10 +133,12 @@ t.test('a token of another cluster is refused, even one with the same keys', asy
   const otherUuid = '00000000-0000-4000-8000-000000000000'
   const { text } = await issueTestToken({ clusterUuid: otherUuid })
   t.strictSame(await verifyAccessToken(text, verificationContext, NOW_MS), {
+    ok: false,
     code: 'other-cluster',
   })
   const stranger = await issueTestToken({ clusterUuid: otherUuid, key: signingKey('theirs') })
   t.strictSame(await verifyAccessToken(stranger.text, verificationContext, NOW_MS), {
+    ok: false,
     code: 'unknown-key',
   })
 })
@@ -147,7 +153,10 @@ t.test('an old key verifies until it retires, and the new one signs', async t =>
   const { text } = await issueTestToken({ key: signingKey('old') })
   const rotated = { keys, clusterUuid: CLUSTER_UUID }
   t.notOk('code' in (await verifyAccessToken(text, rotated, NOW_MS + 4_999)))
-  t.strictSame(await verifyAccessToken(text, rotated, NOW_MS + 5_000), { code: 'unknown-key' })
+  t.strictSame(await verifyAccessToken(text, rotated, NOW_MS + 5_000), {
+    ok: false,
+    code: 'unknown-key',
+  })
   t.notOk(
     'code' in (await verifyAccessToken((await issueTestToken()).text, rotated, NOW_MS + 5_000)),
   )
@@ -158,6 +167,7 @@ t.test('a key of the same id with another secret does not verify', async t => {
     key: { ...defaultSigningKey, secret: signingKey('other').secret },
   })
   t.strictSame(await verifyAccessToken(text, verificationContext, NOW_MS), {
+    ok: false,
     code: 'bad-signature',
   })
 })
@@ -180,7 +190,7 @@ t.test('a token whose algorithm is not HS256 is refused', async t => {
   for (const [text, what] of rows) {
     t.strictSame(
       await verifyAccessToken(text, verificationContext, NOW_MS),
-      { code: 'wrong-algorithm' },
+      { ok: false, code: 'wrong-algorithm' },
       what,
     )
   }
@@ -226,7 +236,7 @@ t.test(
     for (const [token, what] of rows) {
       t.strictSame(
         await verifyAccessToken(token, verificationContext, NOW_MS),
-        { code: 'malformed' },
+        { ok: false, code: 'malformed' },
         what,
       )
     }

@@ -65,22 +65,30 @@ t.test('an access token yields its user, and the principal that the ledger re-ch
 t.test('an access token is refused after a revocation or a change to its key or user', async t => {
   const { text, tokenId, expiresMs } = await issueTestToken()
   const rows: readonly (readonly [IdentityOverrides, object, string])[] = [
-    [{ revoked: [tokenId] }, { code: 'token-revoked' }, 'logged out'],
-    [{ users: [] }, { code: 'token-revoked' }, 'the user is gone'],
-    [{ users: [{ ...anna, epoch: 4 }] }, { code: 'token-revoked' }, 'a new password'],
-    [{ users: [{ ...anna, isActive: false }] }, { code: 'user-inactive' }, 'deactivated'],
+    [{ revoked: [tokenId] }, { ok: false, code: 'token-revoked' }, 'logged out'],
+    [{ users: [] }, { ok: false, code: 'token-revoked' }, 'the user is gone'],
+    [{ users: [{ ...anna, epoch: 4 }] }, { ok: false, code: 'token-revoked' }, 'a new password'],
+    [
+      { users: [{ ...anna, isActive: false }] },
+      { ok: false, code: 'user-inactive' },
+      'deactivated',
+    ],
     [
       { users: [{ ...anna, isActive: false, epoch: 4 }] },
-      { code: 'user-inactive' },
+      { ok: false, code: 'user-inactive' },
       'deactivated, with a new password',
     ],
-    [{ keys: [] }, { code: 'token-invalid', reason: 'unknown-key' }, 'no keys'],
+    [{ keys: [] }, { ok: false, code: 'token-invalid', reason: 'unknown-key' }, 'no keys'],
     [
       { keys: [{ ...signingKey('other'), id: defaultSigningKey.id }] },
-      { code: 'token-invalid', reason: 'bad-signature' },
+      { ok: false, code: 'token-invalid', reason: 'bad-signature' },
       'another secret',
     ],
-    [{ clusterUuid: 'b' }, { code: 'token-invalid', reason: 'other-cluster' }, 'another cluster'],
+    [
+      { clusterUuid: 'b' },
+      { ok: false, code: 'token-invalid', reason: 'other-cluster' },
+      'another cluster',
+    ],
   ]
   for (const [world, failure, what] of rows) {
     const fresh = { state: fakeIdentityView(world), verified: new VerifiedTokens() }
@@ -95,7 +103,10 @@ t.test('an access token is refused after a revocation or a change to its key or 
       `${what}, with the token already cached as valid`,
     )
   }
-  t.strictSame(await authenticateWith(text, {}, { nowMs: expiresMs }), { code: 'token-expired' })
+  t.strictSame(await authenticateWith(text, {}, { nowMs: expiresMs }), {
+    ok: false,
+    code: 'token-expired',
+  })
 })
 
 t.test('a logout takes effect at once, even for a cached token', async t => {
@@ -103,15 +114,16 @@ t.test('a logout takes effect at once, even for a cached token', async t => {
   const revoked: string[] = []
   t.notOk('code' in (await authenticateWith(text, { revoked })))
   revoked.push(tokenId)
-  t.strictSame(await authenticateWith(text, { revoked }), { code: 'token-revoked' })
+  t.strictSame(await authenticateWith(text, { revoked }), { ok: false, code: 'token-revoked' })
 })
 
 t.test('text that is not a token is malformed', async t => {
   for (const text of ['', 'x', 'a.b.c', 'ipam_', 'ipam_abc', `${newToken.text}0`, 'Bearer x.y.z']) {
-    t.strictSame(await authenticateWith(text), { code: 'token-malformed' }, text)
+    t.strictSame(await authenticateWith(text), { ok: false, code: 'token-malformed' }, text)
   }
   const none = Buffer.from('{"alg":"none","typ":"JWT"}').toString('base64url')
   t.strictSame(await authenticateWith(`${none}.e30.`), {
+    ok: false,
     code: 'token-invalid',
     reason: 'wrong-algorithm',
   })
@@ -126,7 +138,7 @@ t.test('a token of a megabyte is refused before anything is hashed or looked up'
   const megabyte = 'A'.repeat(1_000_000)
   for (const long of [megabyte, `ipam_${megabyte}`, `${header}.${megabyte}.${signature}`]) {
     const answer = await authenticate({ text: long, clientAddress: null }, { state, verified }, 0)
-    t.strictSame(answer, { code: 'token-malformed' })
+    t.strictSame(answer, { ok: false, code: 'token-malformed' })
   }
   t.equal(digests.count + signatures.count + state.asked, 0)
   await authenticateWith(text)
@@ -148,6 +160,7 @@ t.test('an API token yields its user, with or without an expiry', async t => {
     expiresMs: NOW_MS + 1,
   })
   t.strictSame(await authenticateWith(newToken.text, expiring, { nowMs: NOW_MS + 1 }), {
+    ok: false,
     code: 'token-expired',
   })
 })
@@ -155,9 +168,13 @@ t.test('an API token yields its user, with or without an expiry', async t => {
 t.test('an API token is refused once it is revoked or its user is deleted or inactive', async t => {
   const apiTokens = [apiToken()]
   const rows: readonly (readonly [IdentityOverrides, object, string])[] = [
-    [{}, { code: 'token-invalid', reason: 'unknown-token' }, 'revoked or never made'],
-    [{ apiTokens, users: [] }, { code: 'token-revoked' }, 'the user is gone'],
-    [{ apiTokens, users: [{ ...anna, isActive: false }] }, { code: 'user-inactive' }, 'inactive'],
+    [{}, { ok: false, code: 'token-invalid', reason: 'unknown-token' }, 'revoked or never made'],
+    [{ apiTokens, users: [] }, { ok: false, code: 'token-revoked' }, 'the user is gone'],
+    [
+      { apiTokens, users: [{ ...anna, isActive: false }] },
+      { ok: false, code: 'user-inactive' },
+      'inactive',
+    ],
   ]
   for (const [world, failure, what] of rows)
     t.strictSame(await authenticateWith(newToken.text, world), failure, what)
@@ -182,6 +199,7 @@ t.test(
     for (const clientAddress of ['192.0.2.1', '::1']) {
       const elsewhere = { clientAddress, nowMs: NOW_MS + 1 }
       t.strictSame(await authenticateWith(newToken.text, world, elsewhere), {
+        ok: false,
         code: 'address-not-allowed',
       })
     }
@@ -189,6 +207,7 @@ t.test(
     t.strictSame(
       await authenticate(unknown, { state: fakeIdentityView(world), verified }, NOW_MS),
       {
+        ok: false,
         code: 'address-not-allowed',
       },
     )
@@ -199,7 +218,7 @@ t.test('a mistyped API token is detected without a look-up', async t => {
   const state = fakeIdentityView()
   const text = `${newToken.text.slice(0, -1)}${newToken.text.endsWith('0') ? '1' : '0'}`
   const answer = await authenticate({ text, clientAddress: null }, { state, verified }, NOW_MS)
-  t.strictSame(answer, { code: 'token-malformed' })
+  t.strictSame(answer, { ok: false, code: 'token-malformed' })
   t.equal(state.asked, 0)
 })
 
@@ -213,7 +232,7 @@ t.test(
         key: { ...signingKey('x'), id: defaultSigningKey.id },
       })
       const answer = await authenticate({ text, clientAddress: null }, { state, verified }, NOW_MS)
-      t.strictSame(answer, { code: 'token-invalid', reason: 'bad-signature' })
+      t.strictSame(answer, { ok: false, code: 'token-invalid', reason: 'bad-signature' })
       t.equal(state.asked, 1, 'only the keys were looked up')
     }
   },

@@ -44,8 +44,8 @@ t.test('a token that one node signs is valid on another with the same secret', a
       NOW_MS,
     )
   t.match(await verifyWith(other), { userId: anna.id })
-  t.strictSame(await verifyWith(ringWith('another secret')), { code: 'unknown-key' })
-  t.strictSame(await verifyWith(ringWith(null)), { code: 'unknown-key' })
+  t.strictSame(await verifyWith(ringWith('another secret')), { ok: false, code: 'unknown-key' })
+  t.strictSame(await verifyWith(ringWith(null)), { ok: false, code: 'unknown-key' })
 })
 
 t.test('a key that cannot be opened is skipped: the newest other key signs until it retires', t => {

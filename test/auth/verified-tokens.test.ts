@@ -27,7 +27,10 @@ t.test('a cached token expires on time, and is evicted', async t => {
   const verified = new VerifiedTokens()
   const { text, expiresMs } = await issueTestToken()
   t.notOk('code' in (await verified.verify(text, verificationContext, expiresMs - 1)))
-  t.strictSame(await verified.verify(text, verificationContext, expiresMs), { code: 'expired' })
+  t.strictSame(await verified.verify(text, verificationContext, expiresMs), {
+    ok: false,
+    code: 'expired',
+  })
   t.equal(verified.size, 0)
 })
 
@@ -39,13 +42,19 @@ t.test(
     const keyRetiring = { keys: [signingKey('key-1', NOW_MS + 10)], clusterUuid: CLUSTER_UUID }
     await verified.verify(text, verificationContext, NOW_MS)
     t.notOk('code' in (await verified.verify(text, keyRetiring, NOW_MS + 9)))
-    t.strictSame(await verified.verify(text, keyRetiring, NOW_MS + 10), { code: 'unknown-key' })
+    t.strictSame(await verified.verify(text, keyRetiring, NOW_MS + 10), {
+      ok: false,
+      code: 'unknown-key',
+    })
     await verified.verify(text, verificationContext, NOW_MS)
     const noKeys = { keys: [], clusterUuid: CLUSTER_UUID }
-    t.strictSame(await verified.verify(text, noKeys, NOW_MS), { code: 'unknown-key' })
+    t.strictSame(await verified.verify(text, noKeys, NOW_MS), { ok: false, code: 'unknown-key' })
     await verified.verify(text, verificationContext, NOW_MS)
     const otherCluster = { ...verificationContext, clusterUuid: 'other' }
-    t.strictSame(await verified.verify(text, otherCluster, NOW_MS), { code: 'other-cluster' })
+    t.strictSame(await verified.verify(text, otherCluster, NOW_MS), {
+      ok: false,
+      code: 'other-cluster',
+    })
   },
 )
 
@@ -57,7 +66,10 @@ t.test('an invalid token is not cached, and evicts nothing', async t => {
   t.teardown(counter.stop)
   const bad = `${text.slice(0, -2)}${text.endsWith('AA') ? 'BA' : 'AA'}`
   for (let i = 0; i < 3; i++) {
-    t.strictSame(await verified.verify(bad, verificationContext, NOW_MS), { code: 'bad-signature' })
+    t.strictSame(await verified.verify(bad, verificationContext, NOW_MS), {
+      ok: false,
+      code: 'bad-signature',
+    })
   }
   await verified.verify(text, verificationContext, NOW_MS)
   t.equal(verified.size, 1)

@@ -69,7 +69,7 @@ const violations: readonly { path: string; text: string; finding: RegExp }[] = [
   },
   {
     path: 'src/http/planted.ts',
-    text: "import { x } from '../store/rows.js'",
+    text: "import { x } from '../service/access.js'",
     finding: /instead of its room's door/,
   },
   {

@@ -1,6 +1,8 @@
 // Reads the output of `ipam export` (CSV, XLSX or JSON). Every field round-trips.
 // `lines` are the rows of the input, and `rows` collects what is parsed from them.
+
 import { addressBits, type NumberKind, numberKinds, strategies } from '../../ledger/index.js'
+import { isFailure } from '../../lib/index.js'
 import { readAddress } from '../address-cell.js'
 import { cidrOf } from '../cidr-cell.js'
 import { readDateCell } from '../date-cell.js'
@@ -100,7 +102,7 @@ function readEntry(row: number, get: FieldGetter, rows: RowEmitter): void {
   try {
     const item = itemOf(entry, get)
     const expiryMs = 'expiresMs' in item ? (item.expiresMs ?? null) : null
-    if ('reason' in item) rows.leaveOut(row, item.type, item.value, item.reason)
+    if (isFailure(item)) rows.leaveOut(row, item.type, item.value, item.reason)
     else if (expiryMs !== null && expiryMs <= rows.choices.nowMs)
       rows.leaveOut(row, typeOf(entry), get('address') ?? '', 'it has already expired')
     else rows.add(row, item)
@@ -118,7 +120,12 @@ function typeOf(entry: string): RowType {
 }
 
 /** An entry that an import cannot create, and therefore skips. */
-type SkippedEntry = { readonly type: RowType; readonly value: string; readonly reason: string }
+type SkippedEntry = {
+  readonly ok: false
+  readonly type: RowType
+  readonly value: string
+  readonly reason: string
+}
 
 /** @throws InvalidValue */
 function itemOf(entry: string, get: FieldGetter): Item | SkippedEntry {
@@ -164,7 +171,12 @@ function itemOf(entry: string, get: FieldGetter): Item | SkippedEntry {
         cidr: cidrIn(get, 'block'),
       }
     case 'region':
-      return { type: 'network', value: cidrIn(get), reason: 'regions cannot be imported' }
+      return {
+        ok: false,
+        type: 'network',
+        value: cidrIn(get),
+        reason: 'regions cannot be imported',
+      }
     case 'reservation':
       return reservationIn(get)
     case 'pool':

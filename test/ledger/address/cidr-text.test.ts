@@ -45,7 +45,7 @@ t.test('anything but address/length is refused, naming what is wrong', async t =
     [' 10.0.0.0/8', 'there is a space in the address'],
     ['fe80::%eth0/64', 'a zone id (%) is not part of an address'],
   ]
-  for (const [text, reason] of table) t.same(parseCidr(text), { reason }, text)
+  for (const [text, reason] of table) t.same(parseCidr(text), { ok: false, reason }, text)
 })
 
 t.test('IPv4 networks agree with ip-num', async () => {
