@@ -45,6 +45,7 @@ export {
   systemDiskSpace,
 } from '../store/index.js'
 export { type Access, type Caller, type Client, type Consistency, LINEARIZABLE } from './access.js'
+export { type ExportFilter, type ExportSelection, scanExportEntries } from './exports/entries.js'
 export {
   countDataPoints,
   FORECAST_DAYS,
@@ -53,6 +54,7 @@ export {
   forecastOfNetwork,
   POINTS_MIN,
 } from './forecast.js'
+export { type ImportMetadata, planImport, type StoredPlan } from './imports/store-plan.js'
 export { memberChangeBlockedReason } from './members/blockers.js'
 export { awaitRemoval, requireLiveQuorum, transferLeadership } from './members/checks.js'
 export { defaultServiceOptions, type ServiceOptions } from './options.js'

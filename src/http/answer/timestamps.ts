@@ -1,18 +1,8 @@
 // Timestamps in responses: YYYY-MM-DDTHH:MM:SSZ, no fractions.
 
-// Caches the latest result, as consecutive calls often format the same second.
-let lastSecond = Number.NaN
-let lastText = ''
+import { timestamp } from '../../lib/index.js'
 
-/** @param timeMs milliseconds since 1970; rounded down to the second. */
-export function timestamp(timeMs: number): string {
-  const second = Math.floor(timeMs / 1000)
-  if (second !== lastSecond) {
-    lastText = `${new Date(second * 1000).toISOString().slice(0, 19)}Z`
-    lastSecond = second
-  }
-  return lastText
-}
+export { timestamp }
 
 export function timestampOrNull(timeMs: number | null): string | null {
   return timeMs === null ? null : timestamp(timeMs)

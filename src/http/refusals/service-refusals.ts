@@ -35,6 +35,12 @@ const serviceErrors: ServiceErrors = {
       'Retry-After',
       String(Math.ceil(waitMs / 1000)),
     ]),
+  'earlier-import-deleted': () =>
+    new ApiError(
+      404,
+      'import-not-found',
+      'An earlier try with this Idempotency-Key made an import that has been deleted since; send the file with a new key.',
+    ),
   'no-users-yet': () =>
     new ApiError(
       503,

@@ -2,9 +2,8 @@
 
 import { type Static, Type } from '@sinclair/typebox'
 import type { Entry } from '../../../export/index.js'
-import type { Network, Vrf } from '../../../ledger/index.js'
 import { foldCase } from '../../../lib/index.js'
-import { type Occupant, occupantMatcher } from '../../../service/index.js'
+import { type ExportFilter, type Occupant, occupantMatcher } from '../../../service/index.js'
 import { expiryListParameters } from '../../lists/expiry-lists.js'
 import { tagMatcher, tagsParameter } from '../../lists/tag-filter.js'
 import { parsePeriodStartMs } from '../../request/dates.js'
@@ -32,14 +31,6 @@ export const exportFilterParameters = {
 
 const Conditions = Type.Object(exportFilterParameters)
 type Conditions = Static<typeof Conditions>
-
-export type ExportFilter = {
-  readonly network: (network: Network, vrf: Vrf) => boolean
-  /** Filters whatever takes up an address: allocations, holds, reservations and gateways. */
-  readonly occupant: (occupant: Occupant) => boolean
-  /** Filters VRFs, pools and numbers. */
-  readonly other: (entry: Entry) => boolean
-}
 
 const matchAll = () => true
 

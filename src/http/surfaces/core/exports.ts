@@ -15,7 +15,7 @@ import {
 } from '../../../export/index.js'
 import { type Cidr, DEFAULT_VRF_NAME, parseCidr } from '../../../ledger/index.js'
 import { exportFormats, isFailure } from '../../../lib/index.js'
-import { TimeSlicer } from '../../../service/index.js'
+import { type ExportSelection, scanExportEntries } from '../../../service/index.js'
 import { ApiError, invalidValueError } from '../../answer/api-error.js'
 import { poolName } from '../../answer/schema-parts.js'
 import { timestamp } from '../../answer/timestamps.js'
@@ -24,7 +24,6 @@ import { cappedFile } from '../../lists/capped-file.js'
 import { streamResponse } from '../../lists/lists.js'
 import { notFound } from '../../request/ids.js'
 import { defineRoute, type Route } from '../../route.js'
-import { type ExportSelection, scanExportEntries } from './export-entries.js'
 import { exportFilter, exportFilterParameters } from './export-filter.js'
 import { vrfName } from './schemas.js'
 
@@ -123,12 +122,7 @@ async function* exportChunks(
   signal: AbortSignal,
 ): AsyncGenerator<string, void, void> {
   yield writer.head
-  const { clock } = call.app
-  for await (const entries of scanExportEntries(
-    call.view.reads,
-    selection,
-    new TimeSlicer(clock, signal),
-  ))
+  for await (const entries of scanExportEntries(call.access, selection, signal))
     if (entries.length > 0) yield writer.write(entries)
   yield writer.end
 }
@@ -136,8 +130,7 @@ async function* exportChunks(
 async function sendWorkbook(call: Call, query: Query, cidr: Cidr | null): Promise<null> {
   const selection = selectionOf(call, query, cidr, { kinds: entryKinds })
   const chunks = (signal: AbortSignal) => {
-    const slicer = new TimeSlicer(call.app.clock, signal)
-    const batches = withinRowLimit(scanExportEntries(call.view.reads, selection, slicer))
+    const batches = withinRowLimit(scanExportEntries(call.access, selection, signal))
     const file = makeWorkbook([...selection.kinds], batches, signal)
     return cappedFile(call.app, 'workbook', WORKBOOKS_AT_ONCE_MAX, file)
   }

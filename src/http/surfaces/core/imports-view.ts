@@ -1,8 +1,6 @@
 // Presents a stored import: its planned rows and their actual outcomes. Rows are stored in parts of `PART_ROWS` each.
 
 import {
-  type Counts,
-  type FileColumn,
   PART_ROWS,
   type RowResult,
   results,
@@ -10,22 +8,10 @@ import {
   unpackRows,
 } from '../../../import/index.js'
 import type { Import, ImportExceptions, Refusal } from '../../../ledger/index.js'
-import type { Reads } from '../../../service/index.js'
+import type { ImportMetadata, Reads } from '../../../service/index.js'
 import { timestamp } from '../../answer/timestamps.js'
 import { refusalMessage } from '../../refusals/refusals.js'
 import { formatId } from '../../request/ids.js'
-
-/** File metadata stored with an import. */
-export type ImportMetadata = {
-  readonly kind: string
-  readonly encoding: string | null
-  readonly notes: readonly string[]
-  readonly columns: readonly FileColumn[]
-  /** For each part, how many rows were planned with each result, in the order of `results`. */
-  readonly counts: Counts
-  /** Only if it was uploaded with an Idempotency-Key: the hashes of the key and of the plan. */
-  readonly upload?: { readonly key: string; readonly plan: string }
-}
 
 export type NumberedRow = { readonly id: number; readonly row: ShownRow }
 /** The outcome of a row that did not go as planned. */

@@ -3,20 +3,14 @@
 
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { type Static, Type } from '@sinclair/typebox'
-import {
-  FileRefused,
-  makePlan,
-  PlanParts,
-  type RowResult,
-  readInProcess,
-  results,
-} from '../../../import/index.js'
+import { FileRefused, type RowResult, readInProcess, results } from '../../../import/index.js'
 import { IMPORTS_MAX } from '../../../ledger/index.js'
 import { IMPORT_BYTES_MAX } from '../../../lib/index.js'
-import { Refused, visitInSlices } from '../../../service/index.js'
+import { planImport, Refused, type StoredPlan } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import { listOf } from '../../answer/schema-parts.js'
+import { replayHeaders } from '../../answer/send.js'
 import type { App } from '../../app.js'
 import type { Call } from '../../call.js'
 import { whenClientGone } from '../../call-signal.js'
@@ -24,11 +18,9 @@ import { submit } from '../../commands/submit.js'
 import { answerList, pageParameters } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
-import { type StoredPlan, storePlan } from './imports-parts.js'
 import { Import, ImportQuery, ImportRow } from './imports-schemas.js'
-import { ImportState } from './imports-state.js'
 import { idempotencyOfUpload, readUpload } from './imports-upload.js'
-import { type ImportMetadata, ImportView, type NumberedRow } from './imports-view.js'
+import { ImportView, type NumberedRow } from './imports-view.js'
 import { ErrorBody } from './schemas.js'
 
 const tag = 'Imports'
@@ -56,8 +48,9 @@ const createImport = defineRoute({
     422: { description: 'The file cannot be imported.', schema: ErrorBody },
   },
   handle: async (call, { query }) => {
-    const { uid, headers } = await withParseSlot(call.app, () => planUpload(call, query))
+    const { uid, replayedFrom } = await withParseSlot(call.app, () => planUpload(call, query))
     const view = asUploaded(findImport(call, uid))
+    const headers = replayHeaders(replayedFrom)
     return importAnswer(view, 201, [...headers, 'Location', `/api/v1/imports/${uid}`])
   },
 })
@@ -198,14 +191,10 @@ async function planUpload(call: Call, query: Static<typeof ImportQuery>): Promis
   const upload = await readUpload(call, query)
   const { name, bytes, choices, options } = upload
   const key = await idempotencyOfUpload(call, upload)
-  const { rows, ...fileInfo } = await readInProcess(bytes, choices, whenClientGone(call))
+  const file = await readInProcess(bytes, choices, whenClientGone(call))
   await call.awaitRead()
-  // The plan is stored in parts, each small enough for the replicated state.
-  const parts = new PlanParts(rows.roughCount)
-  const plan = makePlan(rows, new ImportState(call.view), options)
-  await visitInSlices(call.access, parts.fill(plan), () => {})
-  const about: ImportMetadata = { ...fileInfo, counts: parts.counts }
-  return storePlan(call, { name, about, parts }, key)
+  const uploader = { access: call.access, isClosing: () => call.app.draining }
+  return planImport(uploader, { name, file, options }, key)
 }
 
 /** The import as it was before it was applied, so that a retry of the upload gets the first answer. */

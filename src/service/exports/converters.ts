@@ -1,6 +1,6 @@
 // Converts stored entities to export entries, one per row of the exported file.
 
-import type { Entry } from '../../../export/index.js'
+import type { Entry } from '../../export/index.js'
 import {
   type Allocation,
   type CustomFields,
@@ -15,9 +15,9 @@ import {
   type NumberPool,
   type Reservation,
   type Vrf,
-} from '../../../ledger/index.js'
-import type { Reads } from '../../../service/index.js'
-import { timestamp } from '../../answer/timestamps.js'
+} from '../../ledger/index.js'
+import { timestamp } from '../../lib/index.js'
+import type { Reads } from '../../store/index.js'
 
 // The most frequent entries are object literals without spreads, for speed: an export may have a million of them.
 

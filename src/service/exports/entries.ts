@@ -1,6 +1,6 @@
 // Scans the state in time slices and yields export entries, one per row of the exported file.
 
-import type { Entry, EntryKind } from '../../../export/index.js'
+import type { Entry, EntryKind } from '../../export/index.js'
 import {
   type Cidr,
   formatCidr,
@@ -9,13 +9,11 @@ import {
   networkRange,
   rangeContains,
   type Vrf,
-} from '../../../ledger/index.js'
-import {
-  type PageRequest,
-  type Reads,
-  rangeOfOccupant,
-  type TimeSlicer,
-} from '../../../service/index.js'
+} from '../../ledger/index.js'
+import { type Occupant, type Reads, rangeOfOccupant } from '../../store/index.js'
+import type { Access } from '../access.js'
+import { allPages } from '../all-pages.js'
+import { TimeSlicer } from '../time-slicer.js'
 import {
   claimEntry,
   ipPoolEntry,
@@ -25,8 +23,15 @@ import {
   regionEntry,
   reservationEntry,
   vrfEntry,
-} from './export-converters.js'
-import type { ExportFilter } from './export-filter.js'
+} from './converters.js'
+
+export type ExportFilter = {
+  readonly network: (network: Network, vrf: Vrf) => boolean
+  /** Filters whatever takes up an address: allocations, holds, reservations and gateways. */
+  readonly occupant: (occupant: Occupant) => boolean
+  /** Filters VRFs, pools and numbers. */
+  readonly other: (entry: Entry) => boolean
+}
 
 export type ExportSelection = {
   readonly kinds: ReadonlySet<EntryKind>
@@ -36,7 +41,6 @@ export type ExportSelection = {
   readonly cidr: Cidr | null
   /** Limits the export to this pool and its allocations; null exports everything. */
   readonly pool: string | null
-  /** Has one predicate for networks, one for occupants, and `other` for VRFs, number pools and numbers. */
   readonly filter: ExportFilter
 }
 
@@ -45,12 +49,13 @@ const numberKinds: readonly NumberKind[] = ['vlan', 'asn', 'rd', 'rt']
 
 /** Ordered by VRF and address, each network before its contents. @throws the signal's reason */
 export async function* scanExportEntries(
-  reads: Reads,
+  access: Access,
   selection: ExportSelection,
-  slicer: TimeSlicer,
+  signal: AbortSignal,
 ): AsyncGenerator<readonly Entry[], void, void> {
+  const slicer = new TimeSlicer(access.service.internal.clock, signal)
   let entries: Entry[] = []
-  for (const entry of allEntries(reads, selection)) {
+  for (const entry of allEntries(access.view.reads, selection)) {
     // A null entry is only a chance to check whether the time slice is used up.
     if (entry !== null) entries.push(entry)
     const pause = slicer.pauseIfDue()
@@ -131,7 +136,7 @@ function* reservations(
   { cidr, filter }: ExportSelection,
 ): Generator<Entry | null, void, void> {
   const vrfNames = new Map(vrfs.map(({ id, name }) => [id, name]))
-  for (const reservation of paged(page => reads.activeReservations(page))) {
+  for (const reservation of allPages(page => reads.activeReservations(page))) {
     const vrf = vrfNames.get(reservation.vrfId)
     const isWithin = cidr === null || contains(cidr, reservation)
     const matches = isWithin && filter.occupant({ kind: 'reservation', reservation })
@@ -142,27 +147,15 @@ function* reservations(
 function* numbers(reads: Reads, selection: ExportSelection): Generator<Entry | null, void, void> {
   const { kinds, filter } = selection
   if (!kinds.has('pool') && !kinds.has('number')) return
-  for (const pool of paged(page => reads.numberPoolPage(numberKinds, page))) {
+  for (const pool of allPages(page => reads.numberPoolPage(numberKinds, page))) {
     if (selection.pool !== null && pool.name !== selection.pool) continue
     const entry = poolEntry(pool)
     yield kinds.has('pool') && filter.other(entry) ? entry : null
     if (!kinds.has('number')) continue
-    for (const allocatedNumber of paged(page => reads.numberPage(pool.id, page))) {
+    for (const allocatedNumber of allPages(page => reads.numberPage(pool.id, page))) {
       const number = numberEntry(pool, allocatedNumber)
       yield filter.other(number) ? number : null
     }
-  }
-}
-
-function* paged<Row extends { readonly id: number }>(
-  readPage: (page: PageRequest) => readonly Row[],
-): Generator<Row, void, void> {
-  for (let afterId = 0; ; ) {
-    const page = readPage({ afterId, limit: PAGE_ROWS })
-    yield* page
-    const last = page.at(-1)
-    if (last === undefined || page.length < PAGE_ROWS) return
-    afterId = last.id
   }
 }
 

@@ -1,0 +1,166 @@
+// Plans an import and writes the plan to the replicated state. A large plan is split into parts, one command each.
+import { randomBytes } from 'node:crypto'
+import { setTimeout as wait } from 'node:timers/promises'
+import { GatewayError } from '../../gateway/index.js'
+import {
+  type Counts,
+  type FileColumn,
+  makePlan,
+  type PlanOptions,
+  PlanParts,
+  type readInProcess,
+} from '../../import/index.js'
+import type { IdempotencyKey, Import, ImportsCommand } from '../../ledger/index.js'
+import type { Access } from '../access.js'
+import { Refused, replayedFrom, ServiceRefused } from '../refusals.js'
+import { visitInSlices } from '../time-slicer.js'
+import { ImportState } from './import-state.js'
+
+/** Maximum number of parts in flight. */
+const PARTS_IN_FLIGHT_MAX = 4
+const RETRIES_MAX = 5
+const RETRY_PAUSE_MS = 500
+/** The command version of the newest step that a plan may contain. All nodes must apply it identically. */
+const PLAN_VERSION = 8
+
+/** File metadata stored with an import. */
+export type ImportMetadata = {
+  readonly kind: string
+  readonly encoding: string | null
+  readonly notes: readonly string[]
+  readonly columns: readonly FileColumn[]
+  /** For each part, how many rows were planned with each result, in the order of `results`. */
+  readonly counts: Counts
+  /** Only if it was uploaded with an Idempotency-Key: the hashes of the key and of the plan. */
+  readonly upload?: { readonly key: string; readonly plan: string }
+}
+
+/** An earlier try with the same idempotency key made an import, which is gone. */
+export type ImportRefusal = { readonly code: 'earlier-import-deleted' }
+
+type Uploader = {
+  readonly access: Access
+  /** A node that is shutting down does not try a command again. */
+  readonly isClosing: () => boolean
+}
+type Upload = {
+  /** The file name. */
+  readonly name: string | null
+  readonly file: Awaited<ReturnType<typeof readInProcess>>
+  readonly options: PlanOptions
+}
+type Plan = Pick<Upload, 'name'> & { readonly about: ImportMetadata; readonly parts: PlanParts }
+/** `replayedFrom` is the revision of the earlier try, if this is its import. */
+export type StoredPlan = { readonly uid: string; readonly replayedFrom: number | null }
+
+/**
+ * Plans against the state as the last read left it, yielding to other requests meanwhile.
+ * @throws GatewayError, Refused, ServiceRefused
+ */
+export async function planImport(
+  uploader: Uploader,
+  { name, file: { rows, ...fileInfo }, options }: Upload,
+  key: IdempotencyKey | null,
+): Promise<StoredPlan> {
+  const { access } = uploader
+  const parts = new PlanParts(rows.roughCount)
+  const plan = makePlan(rows, new ImportState(access.view), options)
+  await visitInSlices(access, parts.fill(plan), () => {})
+  return storePlan(uploader, { name, about: { ...fileInfo, counts: parts.counts }, parts }, key)
+}
+
+/** The ledger decides whether the key is new. If it is not, the result is the import of the earlier try. */
+async function storePlan(
+  uploader: Uploader,
+  plan: Plan,
+  key: IdempotencyKey | null,
+): Promise<StoredPlan> {
+  const upload = key && { key: key.scopeHash, plan: plan.parts.digest }
+  const create = createCommand(
+    upload === null ? plan : { ...plan, about: { ...plan.about, upload } },
+  )
+  const replayedFrom = await submitWithRetry(uploader, create, key)
+  if (upload === null || replayedFrom === null) {
+    await fill(uploader, create.uid, plan.parts)
+    return { uid: create.uid, replayedFrom }
+  }
+  const earlier = importWithKey(uploader.access, upload.key)
+  if (earlier.state !== 'filling') return { uid: earlier.uid, replayedFrom }
+  // The earlier try was cut off, or is still at work. Its parts may be mixed only with those of the same plan.
+  if (uploadOf(earlier)?.plan === upload.plan) {
+    await fill(uploader, earlier.uid, plan.parts)
+    return { uid: earlier.uid, replayedFrom }
+  }
+  await submitWithRetry(uploader, create)
+  await submitWithRetry(uploader, { type: 'import.delete', uid: earlier.uid })
+  await fill(uploader, create.uid, plan.parts)
+  return { uid: create.uid, replayedFrom: null }
+}
+
+function createCommand({ name, about, parts }: Plan) {
+  return {
+    type: 'import.create',
+    uid: randomBytes(6).toString('hex'),
+    name,
+    about: JSON.stringify(about),
+    partCount: parts.count,
+    stepCount: parts.stepCount,
+    ...parts.part(0),
+  } as const
+}
+
+function uploadOf({ about }: Import): ImportMetadata['upload'] {
+  return (JSON.parse(about) as ImportMetadata).upload
+}
+
+/** @throws ServiceRefused */
+function importWithKey({ view }: Access, key: string): Import {
+  const found = view.reads.imports.newest().find(stored => uploadOf(stored)?.key === key)
+  if (found !== undefined) return found
+  throw new ServiceRefused({ code: 'earlier-import-deleted' })
+}
+
+/** Stores the parts after the first. */
+async function fill(uploader: Uploader, uid: string, parts: PlanParts): Promise<void> {
+  let nextPart = 1
+  const sendRemainingParts = async () => {
+    while (nextPart < parts.count) {
+      const part = nextPart++
+      await submitWithRetry(uploader, { type: 'import.fill', uid, part, ...parts.part(part) })
+    }
+  }
+  try {
+    await Promise.all(Array.from({ length: PARTS_IN_FLIGHT_MAX }, sendRemainingParts))
+  } catch (error) {
+    // Another try with the same key has stored the rest, and its client has applied the import already.
+    if (!(error instanceof Refused) || error.refusal.code !== 'import-state') throw error
+  }
+}
+
+/**
+ * Retries transient errors such as a leader election; the commands are idempotent.
+ * @returns the revision of the first try, if this is a replay @throws GatewayError, Refused
+ */
+async function submitWithRetry(
+  { access, isClosing }: Uploader,
+  command: ImportsCommand,
+  idempotency: IdempotencyKey | null = null,
+): Promise<number | null> {
+  for (let retriesLeft = RETRIES_MAX; ; retriesLeft--) {
+    try {
+      const outcome = await access.submit(command, idempotency, PLAN_VERSION)
+      if (!outcome.ok) throw new Refused(outcome.refusal, replayedFrom(outcome))
+      return replayedFrom(outcome)
+    } catch (error) {
+      const isTransient = error instanceof GatewayError && transientCodes.has(error.code)
+      if (!isTransient || retriesLeft === 0 || isClosing()) throw error
+      await wait(RETRY_PAUSE_MS)
+    }
+  }
+}
+
+const transientCodes: ReadonlySet<GatewayError['code']> = new Set([
+  'no-leader',
+  'timeout',
+  'overloaded',
+])
