@@ -14,7 +14,6 @@ import {
   consistencyOf,
   consistencyParameters,
   noQuery,
-  type Query,
   type QueryParser,
 } from './request/query.js'
 import { applyRequestTimeout } from './request/request-headers.js'
@@ -28,7 +27,6 @@ export class Endpoint {
   /** null: any query is accepted, as for probes and pages. */
   readonly #parseQuery: QueryParser | null
   readonly #bodyCheck: Pick<BodyCheck, 'validate'> | null
-  readonly #isPaged: boolean
   /** Fields of the body that are secrets. */
   readonly secretFields: readonly string[]
 
@@ -43,7 +41,6 @@ export class Endpoint {
     shown: Shown | null,
   ) {
     this.path = route.paths[0]
-    this.#isPaged = route.method === 'GET' && route.query?.properties.page !== undefined
     // A route with a `reader` parses its own query and body. Otherwise they are validated against its schemas.
     const { reader } = route
     if (reader !== undefined) this.#parseQuery = reader.query
@@ -74,11 +71,7 @@ export class Endpoint {
       if (this.route.reads && queryStart >= 0) call.consistency = consistencyOf(query)
       const body =
         this.#bodyCheck === null ? undefined : await this.#readBody(call, this.#bodyCheck)
-      const handle = (pageQuery: Query) => this.route.handle(call, { query: pageQuery, body })
-      // `stablePagination` keeps a client's pages from skipping or repeating rows while the list changes.
-      const answer = this.#isPaged
-        ? await call.app.stablePagination.answer(call, query, handle)
-        : await handle(query)
+      const answer = await this.route.handle(call, { query, body })
       if (answer !== null) send(call, answer)
     } catch (error) {
       sendFailure(call, error)

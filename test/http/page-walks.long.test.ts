@@ -1,5 +1,6 @@
 // Paging by page number while rows are added and removed: a row that exists throughout appears exactly once.
 import t from 'tap'
+import { StablePagination } from '../../src/http/lists/stable-pagination.js'
 import { type IpamHarness, startIpam } from './ipam.js'
 
 type Row = { readonly [field: string]: string | number }
@@ -226,6 +227,8 @@ t.test('in every list, each row that remains appears exactly once', async t => {
   const ipam = await startIpam(t)
   const lists = await pagedLists(ipam)
   const size = 3
+  const { prototype } = StablePagination
+  const pagerCalls = t.capture(prototype, 'read', prototype.read)
   for (const { name, path = name, list, id, more, less } of lists) {
     const username = path.endsWith('all=true') || name === '/api/audit-logs' ? 'admin' : 'manager'
     let n = 0
@@ -237,8 +240,10 @@ t.test('in every list, each row that remains appears exactly once', async t => {
     const urlWith = (query: string) => `${path}${path.includes('?') ? '&' : '?'}${query}`
     const pageSize = name.startsWith('/ipam') ? 'page_size' : 'size'
     const read = async (query: string) => {
+      pagerCalls()
       const { json, text } = await ipam.callAs(username, 'GET', urlWith(query))
       if (json?.[list] === undefined) throw new Error(`${name}: ${text}`)
+      if (pagerCalls().length !== 1) throw new Error(`${name} does not go through the pager`)
       return json
     }
     const all = async (): Promise<Row[]> =>

@@ -1,191 +1,139 @@
 // Stable page-number pagination over a changing list: each page continues after the last row this client received, so
-// no row is skipped or repeated. It works on the JSON that the route's handler returns, calling the handler again if
-// rows have shifted. /api and /ipam name their pagination fields differently, so both spellings are handled.
-import { parse, stringify } from 'lossless-json'
+// no row is skipped or repeated.
 import { clientAddressOf } from '../access/client-address.js'
 import type { Call } from '../call.js'
-import type { Query } from '../request/query.js'
-import type { Answer } from '../route.js'
 
-type PageHandler = (query: Query) => Promise<Answer | null> | Answer | null
-type Row = { readonly [field: string]: unknown }
-type Body = { readonly [field: string]: unknown }
-type Page = { readonly body: Body; readonly listField: string; readonly rows: readonly Row[] }
+export type Window = { readonly skip: number; readonly limit: number }
+
+/** What a list hands to the pager. Call `awaitRead` first. */
+export type PagedList<Row, Total> = {
+  /** May be called several times for one page, and for more rows than a client may ask for. */
+  readonly read: (window: Window) => Rows<Row, Total> | Promise<Rows<Row, Total>>
+  /** Identifies a row, whatever becomes of its content. */
+  readonly keyOf: (row: Row) => string | number
+}
+export type Rows<Row, Total> = {
+  readonly rows: readonly Row[]
+  readonly total: Total
+  /** Default: true. */
+  readonly totalIsExact?: boolean
+}
+type Page<Row, Total> = Rows<Row, Total> & {
+  /** Whether rows follow a page that was moved; null if it was not, so that the total tells. */
+  readonly hasMore: boolean | null
+}
+type PageRequest = {
+  /** All parameters of the request: they tell one list from another. */
+  readonly query: object
+  readonly page: number
+  readonly size: number
+}
 type SentPage = {
-  /** JSON of the last page that had rows. */
-  readonly text: string
-  /** Row offset of the end of that page; null = derive it from the page number. */
-  readonly end: number | null
+  /** The keys of the last page that had rows, as a JSON array, which takes less memory than the array. */
+  readonly keys: string
+  /** Row offset of the end of that page. */
+  readonly end: number
   /** The revision it was read at; null if rows may have shifted before it, so the next page is adjusted too. */
   readonly revision: number | null
   /** When this cache entry expires. */
   readonly untilMs: number
 }
-type PageRequest = { readonly query: Query; readonly page: number; readonly handle: PageHandler }
 
 /** After this long, paging falls back to plain offsets. */
 const CACHE_TTL_MS = 15 * 60_000
-const CACHE_CHARS_MAX = 16_000_000
+const CACHE_CHARS_MAX = 8_000_000
 /** How many rows around its old position to search for the last row sent; tried in order. */
 const SEARCH_RADII = [50, 1000]
 
-/** Remembers the pages sent to each client that is paging ("walking") through a list. */
+/** Remembers the keys of the rows sent to each client that is paging ("walking") through a list. */
 export class StablePagination {
-  /** Key: client, query and page. */
+  /** By `pageIdOf`, oldest first. */
   readonly #sentPages = new Map<string, SentPage>()
   #cachedChars = 0
 
-  async answer(call: Call, query: Query, handle: PageHandler): Promise<Answer | null> {
-    const answer = await handle(query)
-    if (answer?.status !== 200 || answer.body === null) return answer
-    const page = Number(query.page ?? 1)
+  async read<Row, Total>(
+    call: Call,
+    { query, page, size }: PageRequest,
+    list: PagedList<Row, Total>,
+  ): Promise<Page<Row, Total>> {
+    const skip = (page - 1) * size
+    const byOffset = await list.read({ skip, limit: size })
     const nowMs = call.app.clock.monotonicMs()
-    const previous = page === 1 ? undefined : this.#sentPages.get(keyOf(call, query, page - 1))
+    const previous = page === 1 ? undefined : this.#sentPages.get(pageIdOf(call, query, page - 1))
     const mayHaveShifted =
       previous !== undefined &&
       previous.untilMs > nowMs &&
       previous.revision !== call.access.revision
-    const next = mayHaveShifted
-      ? await continueAfter(previous, answer.body, { query, page, handle })
-      : {
-          body: answer.body,
-          sent: { text: answer.body, end: null, revision: call.access.revision },
-        }
-    this.#remember(keyOf(call, query, page), { ...next.sent, untilMs: nowMs + CACHE_TTL_MS })
-    return { ...answer, body: next.body }
+    const moved = mayHaveShifted ? await rowsAfter(previous, size + 1, list) : null
+    const rows = moved?.rows.slice(0, size) ?? byOffset.rows
+    const sent =
+      mayHaveShifted && moved?.rows.length === 0
+        ? previous
+        : { keys: JSON.stringify(rows.map(list.keyOf)), end: (moved?.skip ?? skip) + rows.length }
+    this.#remember(pageIdOf(call, query, page), {
+      ...sent,
+      revision: mayHaveShifted ? null : call.access.revision,
+      untilMs: nowMs + CACHE_TTL_MS,
+    })
+    return { ...byOffset, rows, hasMore: moved === null ? null : moved.rows.length > size }
   }
 
-  #remember(key: string, sentPage: SentPage): void {
-    this.#evict(key)
-    this.#sentPages.set(key, sentPage)
-    this.#cachedChars += sentPage.text.length
+  #remember(id: string, sentPage: SentPage): void {
+    this.#evict(id)
+    this.#sentPages.set(id, sentPage)
+    this.#cachedChars += id.length + sentPage.keys.length
     for (const oldest of this.#sentPages.keys()) {
       if (this.#cachedChars <= CACHE_CHARS_MAX) return
       this.#evict(oldest)
     }
   }
 
-  #evict(key: string): void {
-    this.#cachedChars -= this.#sentPages.get(key)?.text.length ?? 0
-    this.#sentPages.delete(key)
+  #evict(id: string): void {
+    const sentPage = this.#sentPages.get(id)
+    if (sentPage !== undefined) this.#cachedChars -= id.length + sentPage.keys.length
+    this.#sentPages.delete(id)
   }
 }
 
+/** The page count that leads a client to the last row and no further. @param pages the count by the total */
+export function pageCountOf(pages: bigint, page: number, hasMore: boolean | null): bigint {
+  if (hasMore === null || hasMore === pages > page) return pages
+  return BigInt(hasMore ? page + 1 : page)
+}
+
 /** Clients send no id, so they are told apart by user, address and User-Agent. */
-function keyOf(call: Call, query: Query, page: number): string {
+function pageIdOf(call: Call, query: object, page: number): string {
   const { request, caller } = call
   const [path] = (request.url ?? '').split('?', 1)
   const client = [caller?.user.id, clientAddressOf(call), request.headers['user-agent']]
   return JSON.stringify([client, path, call.language, { ...query, page }])
 }
 
-type NextPage = { readonly body: string; readonly sent: Omit<SentPage, 'untilMs'> }
-
 /**
- * Builds the page that starts right after the last row of the previous one.
- * @param previous the previous page as it was sent
- * @param offsetBody the requested page as the handler returned it, by plain offset
+ * Finds the rows already sent, and gives up to `limit` rows that follow them now. Both come from one read, so that no
+ * write falls between them.
+ * @returns null if none of the rows sent is found nearby
  */
-async function continueAfter(
-  previous: SentPage,
-  offsetBody: string,
-  request: PageRequest,
-): Promise<NextPage> {
-  const byOffset = { body: offsetBody, sent: { text: offsetBody, end: null, revision: null } }
-  const [previousPage, page] = [parsePage(previous.text), parsePage(offsetBody)]
-  if (previousPage === null || page === null || previousPage.rows.length === 0) return byOffset
-  const size = pageSizeOf(page)
-  const end = previous.end ?? (request.page - 2) * size + previousPage.rows.length
-  const from = await offsetAfter(previousPage.rows.map(idOf), end, { request, page })
-  if (from === null) return byOffset
-  const rows = await rowsAt(from, size + 1, { request, page })
-  const pageRows = rows.slice(0, size)
-  const body = pageJson(page, pageRows, { request, hasMore: rows.length > size })
-  const sent =
-    pageRows.length === 0
-      ? { text: previous.text, end }
-      : { text: body, end: from + pageRows.length }
-  return { body, sent: { ...sent, revision: null } }
-}
-
-type ListContext = { readonly request: PageRequest; readonly page: Page }
-
-/**
- * Finds the current offset just after the rows already sent.
- * @param end the offset at which those rows ended when they were sent
- * @returns null if none of them is found nearby
- */
-async function offsetAfter(
-  sentIds: readonly string[],
-  end: number,
-  list: ListContext,
-): Promise<number | null> {
-  let offset: number | null = null
+async function rowsAfter<Row>(
+  { keys, end }: SentPage,
+  limit: number,
+  list: PagedList<Row, unknown>,
+): Promise<{ readonly skip: number; readonly rows: readonly Row[] } | null> {
+  const sentKeys: readonly (string | number)[] = JSON.parse(keys)
+  if (sentKeys.length === 0) return null
+  const start = end - sentKeys.length
+  let found = null
   for (const radius of SEARCH_RADII) {
-    const first = Math.max(0, end - sentIds.length - radius)
+    const first = Math.max(0, start - radius)
     const count = end + radius - first
-    const ids = (await rowsAt(first, count, list)).map(idOf)
-    const last = sentIds.findLast(id => ids.includes(id))
-    if (last !== undefined) offset = first + ids.lastIndexOf(last) + 1
-    if (last !== undefined && last === sentIds.at(-1)) return offset
-    if (first === 0 && ids.length < count) return offset ?? Math.max(0, end - sentIds.length)
+    const { rows } = await list.read({ skip: first, limit: count + limit })
+    const rowsFrom = (at: number) => ({ skip: first + at, rows: rows.slice(at, at + limit) })
+    const nearKeys = rows.slice(0, count).map(list.keyOf)
+    const last = sentKeys.findLast(key => nearKeys.includes(key))
+    if (last !== undefined) found = rowsFrom(nearKeys.lastIndexOf(last) + 1)
+    if (last === sentKeys.at(-1)) return found
+    // This was the whole list. If all rows sent are gone, the next ones have taken their place.
+    if (first === 0 && rows.length < count) return found ?? rowsFrom(start)
   }
-  return offset
-}
-
-/** Reads `count` rows from offset `first`. Handlers only serve whole pages, so this may take two. */
-async function rowsAt(
-  first: number,
-  count: number,
-  { request, page }: ListContext,
-): Promise<readonly Row[]> {
-  const sizeField = 'page_size' in (page.body.pagination as Body) ? 'page_size' : 'size'
-  const firstPage = Math.floor(first / count) + 1
-  const skip = first - (firstPage - 1) * count
-  const rowsOf = async (pageNumber: number) => {
-    const answer = await request.handle({ ...request.query, page: pageNumber, [sizeField]: count })
-    return parsePage(answer?.body ?? '{}')?.rows ?? []
-  }
-  const rows = await rowsOf(firstPage)
-  const nextRows = skip === 0 || rows.length < count ? [] : await rowsOf(firstPage + 1)
-  return [...rows, ...nextRows].slice(skip, skip + count)
-}
-
-function parsePage(text: string): Page | null {
-  const body = parse(text) as Body
-  const listField = Object.keys(body).find(field => Array.isArray(body[field]))
-  return listField === undefined
-    ? null
-    : { body, listField, rows: body[listField] as readonly Row[] }
-}
-
-function pageSizeOf({ body }: Page): number {
-  const { size, page_size = size } = body.pagination as Body
-  return Number(String(page_size))
-}
-
-/** Renders the page, adjusting its page count so that clients continue to the last row and no further. */
-function pageJson(
-  { body, listField }: Page,
-  rows: readonly Row[],
-  { request, hasMore }: { readonly request: PageRequest; readonly hasMore: boolean },
-): string {
-  const pagination = { ...(body.pagination as Body) }
-  const name = 'total_pages' in pagination ? 'total_pages' : 'pages'
-  const pages = Number(String(pagination[name]))
-  pagination[name] = hasMore ? Math.max(pages, request.page + 1) : Math.min(pages, request.page)
-  if ('has_next' in pagination) pagination.has_next = hasMore
-  return stringify({ ...body, [listField]: rows, pagination }) ?? ''
-}
-
-/** Foreign keys, which do not identify the row. */
-const FOREIGN_KEY = /^(?:user|resource|subnet)_id$/
-const ID_FIELD = /^(?:end_ip_address|ip_address|attempt_number|.+_id)$/
-
-/** A row identity that survives changes to its content. Addresses are identified by IP, as free ones have no id. */
-function idOf(row: Row): string {
-  const isAddress = 'subnet_id' in row && 'ip_address' in row && 'mac_address' in row
-  if ('id' in row && !isAddress) return String(row.id)
-  const names = Object.keys(row).filter(name => ID_FIELD.test(name) && !FOREIGN_KEY.test(name))
-  return names.map(name => String(row[name])).join(' ')
+  return found
 }

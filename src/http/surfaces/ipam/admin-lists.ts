@@ -1,13 +1,13 @@
 // Lists a user's own resources. Admins can list those of all users, paginated.
 
-import { Type } from '@sinclair/typebox'
+import { type Static, Type } from '@sinclair/typebox'
 import { visitInSlices } from '../../../service/index.js'
 import { requirePermission } from '../../access/authorize.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { newestFirst, TopK } from '../../lists/top-k.js'
 import { callerIdOf } from './ownership.js'
-import { type PageRequest, Pagination, pageQuery, paginationOf, windowOf } from './pages.js'
+import { type PageRequest, Pagination, pageQuery, readPage } from './pages.js'
 
 export const OwnOrAllQuery = Type.Object({
   all: Type.Optional(Type.Boolean({ description: 'List for all users, paginated; admins only.' })),
@@ -21,7 +21,7 @@ type ListQuery = PageRequest & { readonly all?: boolean }
 type Created = { readonly id: number; readonly createdMs: number }
 type ListResult<Item> = {
   readonly items: readonly Item[]
-  readonly page: { readonly pagination?: ReturnType<typeof paginationOf> }
+  readonly page: { readonly pagination?: Static<typeof Pagination> }
 }
 
 /** @param itemsOf returns one user's resources, newest first @throws ApiError 400; 403 for non-admins */
@@ -34,18 +34,20 @@ export async function listOwnOrAll<Item extends Created>(
   else rejectPageParameters(query)
   await call.awaitRead()
   if (query.all !== true) return { items: itemsOf(callerIdOf(call)), page: {} }
-  const { skip, limit } = windowOf(query)
-  const newestItems = new TopK<Item>(
-    skip + limit,
-    newestFirst(({ createdMs }) => createdMs),
-  )
-  await visitInSlices(call.access, itemsOfAllUsers(call, itemsOf), item => {
-    if (item !== null) newestItems.add(item)
+  const { rows, pagination } = await readPage(call, query, {
+    read: async ({ skip, limit }) => {
+      const newestItems = new TopK<Item>(
+        skip + limit,
+        newestFirst(({ createdMs }) => createdMs),
+      )
+      await visitInSlices(call.access, itemsOfAllUsers(call, itemsOf), item => {
+        if (item !== null) newestItems.add(item)
+      })
+      return { rows: newestItems.take(skip), total: newestItems.count }
+    },
+    keyOf: ({ id }) => id,
   })
-  return {
-    items: newestItems.take(skip),
-    page: { pagination: paginationOf(query, newestItems.count) },
-  }
+  return { items: rows, page: { pagination } }
 }
 
 /** Pagination is only supported with `all=true`. @throws ApiError 400 */

@@ -6,7 +6,7 @@ import { jsonWriter } from '../../answer/json-writer.js'
 import type { Call } from '../../call.js'
 import { submit } from '../../commands/submit.js'
 import type { Answer } from '../../route.js'
-import { type PageRequest, paginationOf, windowOf } from './pages.js'
+import { type PageRequest, readPage } from './pages.js'
 import * as schemas from './region-schemas.js'
 
 const writePage = jsonWriter(schemas.CommentPage)
@@ -14,10 +14,17 @@ const writePage = jsonWriter(schemas.CommentPage)
 type CommentTarget = Pick<Comment, 'resourceType' | 'resourceId'>
 
 /** Responds with one page of the target's comments. Call `awaitRead` first. */
-export function commentsAnswer(call: Call, target: CommentTarget, query: PageRequest): Answer {
-  const { rows, total } = call.view.reads.regions.commentPage(target, windowOf(query))
+export async function commentsAnswer(
+  call: Call,
+  target: CommentTarget,
+  query: PageRequest,
+): Promise<Answer> {
+  const { rows, pagination } = await readPage(call, query, {
+    read: window => call.view.reads.regions.commentPage(target, window),
+    keyOf: ({ id }) => id,
+  })
   const results = rows.map(comment => schemas.Comment.toObject(comment, call))
-  return { status: 200, body: writePage({ results, pagination: paginationOf(query, total) }) }
+  return { status: 200, body: writePage({ results, pagination }) }
 }
 
 export async function addComment(

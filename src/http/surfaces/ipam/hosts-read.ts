@@ -22,7 +22,7 @@ import { ErrorBody } from './envelope.js'
 import * as schemas from './host-schemas.js'
 import { hostJson, hostSchema, presentHosts } from './host-view.js'
 import { findHost, findRegion, hostAt, notFound, regionOf, requireId } from './lookup.js'
-import { paginationOf, windowOf } from './pages.js'
+import { readPage } from './pages.js'
 import { ipamPaths } from './paths.js'
 import {
   CommentListQuery,
@@ -72,10 +72,8 @@ const listHosts = defineRoute({
     await call.awaitRead()
     const { region_id: regionId, status = 'Active' } = query
     const ranges = regionId === undefined ? [] : regionRanges(call, regionId)
-    const hostQuery: HostQuery = {
+    const hostQuery = {
       ...defaultQuery,
-      // The `skip` and `limit` of the requested page.
-      ...windowOf(query),
       ranges,
       hostname: query.hostname || null,
       deviceType: query.device_type || null,
@@ -86,14 +84,18 @@ const listHosts = defineRoute({
       ranges.length === 0 && !hostQuery.hostname && !hostQuery.deviceType && !hostQuery.owner
     const hostCount = isUnfiltered ? sum(regionTotals(call).hosts) : null
     const matchesNothing = status !== 'Active' || (regionId !== undefined && ranges.length === 0)
-    const { rows, total, totalIsExact } = matchesNothing
-      ? { rows: [], total: 0, totalIsExact: true }
-      : await withSignal(call, signal =>
-          call.view.finder.hosts({ ...hostQuery, total: hostCount }, signal),
-        )
+    const { rows, pagination, totalIsExact } = await readPage<Allocation>(call, query, {
+      read: window =>
+        matchesNothing
+          ? { rows: [], total: 0 }
+          : withSignal(call, signal =>
+              call.view.finder.hosts({ ...hostQuery, ...window, total: hostCount }, signal),
+            ),
+      keyOf: ({ id }) => id,
+    })
     const body = writePage({
       results: presentHosts(call, rows),
-      pagination: paginationOf(query, total),
+      pagination,
       ...(totalIsExact ? {} : { total_is_minimum: true }),
     })
     return { status: 200, body }

@@ -15,7 +15,7 @@ import type { Call } from '../../call.js'
 import { submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
 import { callerIdOf, notFound, requirePathId } from './ownership.js'
-import { Pagination, pageQuery, paginationOf, windowOf } from './pages.js'
+import { Pagination, pageQuery, readPage } from './pages.js'
 import { ipamPaths } from './paths.js'
 import { publicResourceId, resourceLink, resourceType, responseResourceId } from './resource-ids.js'
 import { uuidOf } from './uuids.js'
@@ -79,11 +79,14 @@ const listNotifications = defineRoute({
     const userId = callerIdOf(call)
     const { is_read: isRead = null, severity: wantedSeverity = null } = query
     const filter = { userId, isRead, severity: wantedSeverity }
-    const { rows, total } = personal.notificationPage(filter, windowOf(query))
+    const { rows, pagination } = await readPage(call, query, {
+      read: window => personal.notificationPage(filter, window),
+      keyOf: ({ id }) => id,
+    })
     const body = {
       notifications: rows.map(row => Notification.toObject(row, call)),
       unread_count: personal.unreadCount(userId),
-      pagination: paginationOf(query, total),
+      pagination,
     }
     return { status: 200, body: JSON.stringify(body) }
   },

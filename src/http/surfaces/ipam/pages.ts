@@ -1,12 +1,13 @@
 // Pagination in /ipam: pages are numbered from 1, and responses always have all six pagination fields.
 
 import { Type } from '@sinclair/typebox'
-import type { OffsetPage } from '../../../service/index.js'
 import { noExtraFields } from '../../answer/schema-parts.js'
+import type { Call } from '../../call.js'
+import { type PagedList, pageCountOf } from '../../lists/stable-pagination.js'
 import { ERROR_CLAUSE } from '../../request/validation.js'
 
 const PAGE_SIZE_DEFAULT = 50
-const PAGE_SIZE_MAX = 100
+export const PAGE_SIZE_MAX = 100
 /** Keeps row offsets within the safe integer range. */
 const PAGE_MAX = Math.floor(Number.MAX_SAFE_INTEGER / PAGE_SIZE_MAX)
 
@@ -25,13 +26,6 @@ export const pageQuery = {
 /** The pagination parameters of a request. */
 export type PageRequest = { readonly page?: number; readonly page_size?: number }
 
-export function windowOf({
-  page = 1,
-  page_size: size = PAGE_SIZE_DEFAULT,
-}: PageRequest): OffsetPage {
-  return { skip: (page - 1) * size, limit: size }
-}
-
 export const Pagination = Type.Object(
   {
     page: Type.Integer(),
@@ -44,10 +38,13 @@ export const Pagination = Type.Object(
   { title: 'IpamPagination', ...noExtraFields },
 )
 
-export function paginationOf(query: PageRequest, total: number) {
+/** Reads the requested page. */
+export async function readPage<Row>(call: Call, query: PageRequest, list: PagedList<Row, number>) {
   const { page = 1, page_size: size = PAGE_SIZE_DEFAULT } = query
-  const pages = Math.ceil(total / size)
-  return {
+  const found = await call.app.stablePagination.read(call, { query, page, size }, list)
+  const { rows, total, totalIsExact = true, hasMore } = found
+  const pages = Number(pageCountOf(BigInt(Math.ceil(total / size)), page, hasMore))
+  const pagination = {
     page,
     page_size: size,
     total_count: total,
@@ -55,4 +52,5 @@ export function paginationOf(query: PageRequest, total: number) {
     has_next: page < pages,
     has_prev: page > 1,
   }
+  return { rows, pagination, totalIsExact, hasMore }
 }

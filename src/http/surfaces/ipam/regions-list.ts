@@ -5,13 +5,13 @@ import type { Network } from '../../../ledger/index.js'
 import { foldCase } from '../../../lib/index.js'
 import { visitInSlices } from '../../../service/index.js'
 import type { Call } from '../../call.js'
+import type { Rows, Window } from '../../lists/stable-pagination.js'
 import { newestFirst, TopK } from '../../lists/top-k.js'
 import { countryNamed, isRegion, type Region } from './lookup.js'
-import { type PageRequest, windowOf } from './pages.js'
 import { octetsOf } from './region-view.js'
 
 /** The query parameters. */
-export type RegionListQuery = PageRequest & {
+export type RegionListQuery = {
   readonly country?: string
   readonly country_code?: string
   readonly status?: string
@@ -19,12 +19,12 @@ export type RegionListQuery = PageRequest & {
   readonly region_name?: string
 }
 
-/** Call `awaitRead` first. @returns the requested page, newest first */
+/** Call `awaitRead` first. @returns the rows in the window, newest first */
 export async function findRegions(
   call: Call,
   query: RegionListQuery,
-): Promise<{ readonly page: readonly Region[]; readonly total: number }> {
-  const { skip, limit } = windowOf(query)
+  { skip, limit }: Window,
+): Promise<Rows<Region, number>> {
   const matches = filterOf(call, query)
   const newest = new TopK<Region>(
     skip + limit,
@@ -34,7 +34,7 @@ export async function findRegions(
     if (!isRegion(network) || !matches(network)) return
     newest.add(network)
   })
-  return { page: newest.take(skip), total: newest.count }
+  return { rows: newest.take(skip), total: newest.count }
 }
 
 function filterOf(call: Call, query: RegionListQuery): (network: Region) => boolean {

@@ -16,7 +16,7 @@ import { addComment, commentsAnswer } from './comments.js'
 import { ErrorBody } from './envelope.js'
 import { findCountry, findRegion, isRegion, requireId } from './lookup.js'
 import { missingFieldError } from './missing-field.js'
-import { paginationOf } from './pages.js'
+import { readPage } from './pages.js'
 import { IPAM_PATH, ipamPaths } from './paths.js'
 import * as schemas from './region-schemas.js'
 import {
@@ -54,9 +54,12 @@ const listRegions = defineRoute({
   answers: { 200: { description: 'A page of results.', schema: schemas.RegionPage } },
   handle: async (call, { query }) => {
     await call.awaitRead()
-    const { page, total } = await findRegions(call, query)
-    const results = page.map(network => presentRegion(call, network))
-    return { status: 200, body: writePage({ results, pagination: paginationOf(query, total) }) }
+    const { rows, pagination } = await readPage(call, query, {
+      read: window => findRegions(call, query, window),
+      keyOf: ({ id }) => id,
+    })
+    const results = rows.map(network => presentRegion(call, network))
+    return { status: 200, body: writePage({ results, pagination }) }
   },
 })
 

@@ -12,7 +12,7 @@ import { ifMatchRevision } from '../../request/request-headers.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
 import { answerWithEtag, etag } from './answers.js'
 import { missingFieldError } from './missing-field.js'
-import { paginationOf, windowOf } from './pages.js'
+import { readPage } from './pages.js'
 import { IPAM_PATH, ipamPaths } from './paths.js'
 import { convertedAnswer, requireEnclosingRegion, targetOf } from './reservation-conversion.js'
 import { callerOf, findReservation, findReservationInAnyStatus } from './reservation-lookup.js'
@@ -104,9 +104,12 @@ const listReservations = defineRoute({
       kind: (query.resource_type ?? null) as ReservationFilter['kind'],
     }
     const { regions } = call.view.reads
-    const { rows, total } = regions.reservationPage(filter, windowOf(query))
+    const { rows, pagination } = await readPage(call, query, {
+      read: window => regions.reservationPage(filter, window),
+      keyOf: ({ id }) => id,
+    })
     const results = rows.map(reservation => schemas.Reservation.toObject(reservation, call))
-    return { status: 200, body: writePage({ results, pagination: paginationOf(query, total) }) }
+    return { status: 200, body: writePage({ results, pagination }) }
   },
 })
 

@@ -12,10 +12,11 @@ import { jsonWriter } from '../../answer/json-writer.js'
 import { percentTenths } from '../../answer/percent.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
+import type { Window } from '../../lists/stable-pagination.js'
 import { defineRoute, type Route } from '../../route.js'
 import { AnswerCache } from './answer-cache.js'
 import { sum } from './dashboard.js'
-import { paginationOf, windowOf } from './pages.js'
+import { PAGE_SIZE_MAX, readPage } from './pages.js'
 import { ipamPaths } from './paths.js'
 import type { RegionHit } from './region-hit.js'
 import { mergedPage } from './search-merge.js'
@@ -34,7 +35,7 @@ import { regionTotals } from './totals.js'
 import { uuidOf } from './uuids.js'
 
 const CACHE_TTL_MS = 5 * 60_000
-const searchCache = new AnswerCache(CACHE_TTL_MS)
+const searchCache = new AnswerCache<Results>(CACHE_TTL_MS)
 const writePage = jsonWriter(schemas.SearchPage)
 
 type HostHit = Sortable & {
@@ -43,6 +44,7 @@ type HostHit = Sortable & {
   readonly regionHit: RegionHit
 }
 type Hit = RegionHit | HostHit
+type Results = FinderResult<ReturnType<typeof presentHit>>
 type Search = {
   readonly call: Call
   readonly query: SearchQuery
@@ -66,30 +68,38 @@ const search = defineRoute({
   answers: { 200: { description: 'A page of results.', schema: schemas.SearchPage } },
   handle: async (call, { query }) => {
     await call.awaitRead()
-    const body = await searchCache.answer(call, query, () => searchJson(call, query))
+    const { rows, pagination, totalIsExact, hasMore } = await readPage(call, query, {
+      read: window => {
+        const find = () => findResults(call, query, window)
+        // The pager's wide reads would fill the cache.
+        return window.limit > PAGE_SIZE_MAX
+          ? find()
+          : searchCache.answer(call, [query, window], find)
+      },
+      keyOf: result => ('host_id' in result ? result.host_id : result.region_id),
+    })
+    const body = writePage({
+      results: rows,
+      ...(totalIsExact
+        ? { pagination }
+        : { pagination: { ...pagination, has_next: hasMore ?? true }, total_is_minimum: true }),
+    })
     return { status: 200, body }
   },
 })
 
-async function searchJson(call: Call, params: schemas.SearchParams): Promise<string> {
+async function findResults(
+  call: Call,
+  params: schemas.SearchParams,
+  window: Window,
+): Promise<Results> {
   const query = readSearch(call, params)
   const order = readOrder(params.sort_by, query)
-  // The requested page, as an offset and a limit.
-  const window = windowOf(params)
   const regions = await searchRegions(call, { query, order }, window.skip + window.limit)
   const hostCount = await knownHostCount(call, query, regions)
   const found = await pageOf({ call, query, order, regions, hostCount }, window)
-  const { rows, total, totalIsExact } = found
-  const pagination = paginationOf(params, total)
-  return writePage({
-    results: rows.map(hit => presentHit(call, hit)),
-    ...(totalIsExact
-      ? { pagination }
-      : { pagination: { ...pagination, has_next: true }, total_is_minimum: true }),
-  })
+  return { ...found, rows: found.rows.map(hit => presentHit(call, hit)) }
 }
-
-type Window = { readonly skip: number; readonly limit: number }
 
 async function pageOf(search: Search, window: Window): Promise<FinderResult<Hit>> {
   const { order, regions, hostCount } = search

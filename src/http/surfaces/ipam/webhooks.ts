@@ -12,7 +12,7 @@ import { submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
 import { listOwnOrAll, OwnOrAllQuery } from './admin-lists.js'
 import { noStoreHeaders, requireOwn, requirePathId } from './ownership.js'
-import { type PageRequest, pageQuery, paginationOf, windowOf } from './pages.js'
+import { type PageRequest, pageQuery, readPage } from './pages.js'
 import { ipamPaths } from './paths.js'
 import * as schemas from './webhook-schemas.js'
 
@@ -136,7 +136,7 @@ const listDeliveries = defineRoute({
     await call.awaitRead()
     const { webhooks } = call.view.reads
     requireOwn(call, 'Webhook', webhooks.webhook(id))
-    return { status: 200, body: JSON.stringify(deliveryPage(call, id, query)) }
+    return { status: 200, body: JSON.stringify(await deliveryPage(call, id, query)) }
   },
 })
 
@@ -202,10 +202,13 @@ function secretOf({ app, view }: Call, id: number): string {
   )
 }
 
-function deliveryPage(call: Call, id: number, query: PageRequest) {
-  const { rows, total } = call.view.reads.webhooks.attemptPage(id, windowOf(query))
+async function deliveryPage(call: Call, id: number, query: PageRequest) {
+  const { rows, pagination } = await readPage(call, query, {
+    read: window => call.view.reads.webhooks.attemptPage(id, window),
+    keyOf: ({ position, attempt }) => `${position.revision} ${position.n} ${attempt}`,
+  })
   const deliveries = rows.map(attempt => schemas.Delivery.toObject(attempt, call))
-  return { deliveries, pagination: paginationOf(query, total) }
+  return { deliveries, pagination }
 }
 
 export const webhookRoutes: readonly Route[] = [

@@ -6,10 +6,11 @@ import { type Reads, visitInSlices } from '../../../service/index.js'
 import { enumSchemaOf, noExtraFields } from '../../answer/schema-parts.js'
 import { nullableTimestampField, timestampField, view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
+import type { Window } from '../../lists/stable-pagination.js'
 import { DAY_MS } from '../../request/dates.js'
 import { defineRoute, type Route } from '../../route.js'
 import { alertMessage } from './alerts-messages.js'
-import { pageFields, pageQueryParams, paginationOf, windowOf } from './numbered-pages.js'
+import { pageFields, pageQueryParams, readPage } from './numbered-pages.js'
 
 const ROWS_PER_READ = 200
 
@@ -77,19 +78,20 @@ const listAlerts = defineRoute({
   },
   handle: async (call, { query }) => {
     await call.awaitRead()
-    const { alerts, total } = await pageOf(call, query)
-    const { pagination } = paginationOf(query, total)
+    const { rows, pagination } = await readPage(call, query, {
+      read: window => findAlerts(call, query, window),
+      keyOf: ({ id }) => id,
+    })
     const body = {
-      data: alerts.map(alert => AlertView.toObject(alert, call)),
+      data: rows.map(alert => AlertView.toObject(alert, call)),
       pagination: { ...pagination, pages: Number(pagination.pages) },
     }
     return { status: 200, body: JSON.stringify(body) }
   },
 })
 
-async function pageOf(call: Call, query: Filters) {
+async function findAlerts(call: Call, query: Filters, { skip, limit }: Window) {
   const { reads } = call.view
-  const { skip, limit } = windowOf(query)
   // The store cannot count by severity, so with that filter all alerts are scanned to get the total.
   const knownTotal = query.severity === undefined ? countOf(reads, query) : null
   const alerts: Alert[] = []
@@ -102,7 +104,7 @@ async function pageOf(call: Call, query: Filters) {
       if (seen > skip && alerts.length < limit) alerts.push(alert)
     },
   )
-  return { alerts, total: knownTotal ?? seen }
+  return { rows: alerts, total: knownTotal ?? seen }
 }
 
 function countOf(reads: Reads, { status = 'open' }: Filters): number {

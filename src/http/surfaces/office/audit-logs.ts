@@ -18,7 +18,8 @@ import {
   auditEntityNames,
   entitiesForAuditName,
 } from './audit-logs-names.js'
-import { pageFields, pageQueryParams, paginationOf, windowOf } from './numbered-pages.js'
+import { changeId } from './change-id.js'
+import { pageFields, pageQueryParams, readPage } from './numbered-pages.js'
 
 const NAME_CHARS_MAX = 64
 
@@ -78,21 +79,25 @@ const listAuditLogs = defineRoute({
     const changeQuery = changeQueryOf(query)
     await call.awaitRead()
     const vrfFilter = vrfHistoryFilter(call, query.vrf)
-    const found = await withSignal(call, signal =>
-      call.view.finder.changes({ ...changeQuery, ...vrfFilter }, signal),
-    )
+    const { rows, ...paging } = await readPage(call, query, {
+      read: window =>
+        withSignal(call, signal =>
+          call.view.finder.changes({ ...changeQuery, ...vrfFilter, ...window }, signal),
+        ),
+      keyOf: changeId,
+    })
     // The role as it is now: the one in `caller` may be from before the node caught up.
     const reader = call.caller && call.view.reads.identities().user(call.caller.user.id)
     const body = {
-      data: found.rows.map(change => AuditEntry.toObject(changeSeenBy(reader, change))),
-      ...paginationOf(query, found.total, found.totalIsExact),
+      data: rows.map(change => AuditEntry.toObject(changeSeenBy(reader, change))),
+      ...paging,
     }
     return { status: 200, body: JSON.stringify(body, bigintsAsNumbers) }
   },
 })
 
 /** @throws ApiError 400 */
-function changeQueryOf(query: Static<typeof filters>): ChangeQuery {
+function changeQueryOf(query: Static<typeof filters>): Omit<ChangeQuery, 'skip' | 'limit'> {
   const { user_id = null, action, entity_type, network, start_date, end_date } = query
   return {
     userId: user_id,
@@ -108,7 +113,6 @@ function changeQueryOf(query: Static<typeof filters>): ChangeQuery {
     ...(network === undefined ? {} : { within: requireCidr(network) }),
     fromMs: start_date === undefined ? null : parsePeriodStartMs('start_date', start_date),
     beforeMs: end_date === undefined ? null : parsePeriodEndMs('end_date', end_date),
-    ...windowOf(query),
   }
 }
 

@@ -19,6 +19,7 @@ import {
 import { invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
+import type { Window } from '../../lists/stable-pagination.js'
 import {
   type AddressEntry,
   isConflict,
@@ -27,7 +28,6 @@ import {
   presentTaken,
 } from './address-presenter.js'
 import type { Status } from './ips-schemas.js'
-import type { Window } from './numbered-pages.js'
 
 /** A request for one page of addresses. `Window` is the page's `skip` and `limit`. */
 export type AddressListQuery = Window & {
@@ -46,7 +46,7 @@ export type AddressListQuery = Window & {
 
 export type FoundAddresses = {
   /** The entries of the requested page. */
-  readonly pageEntries: readonly AddressEntry[]
+  readonly rows: readonly AddressEntry[]
   readonly total: number | bigint
   readonly totalIsExact: boolean
 }
@@ -91,7 +91,7 @@ async function takenAddresses(
   const query = { networkId, status, text, fields, tags, order, descending, skip, limit }
   const { view } = call
   const { rows, ...totals } = await withSignal(call, signal => view.finder.addresses(query, signal))
-  return { pageEntries: rows.map(row => presentOccupant(view.reads, row)), ...totals }
+  return { rows: rows.map(row => presentOccupant(view.reads, row)), ...totals }
 }
 
 /** Free addresses have no value for the sort field, so they come last. */
@@ -103,13 +103,13 @@ async function takenThenFree(
   const found = await takenAddresses(call, request, null)
   const { reads } = call.view
   const total = BigInt(found.total) + (reads.figures(subnet.id)?.available ?? 0n)
-  const slotsLeft = request.limit - found.pageEntries.length
+  const slotsLeft = request.limit - found.rows.length
   if (slotsLeft === 0 || !found.totalIsExact) return { ...found, total }
   const skip = BigInt(Math.max(request.skip - found.total, 0))
   const free = addressesIn(reads.freeAddresses(subnet.id, skip, slotsLeft))
   return {
     ...found,
-    pageEntries: [...found.pageEntries, ...free.map(address => presentFree(subnet, address))],
+    rows: [...found.rows, ...free.map(address => presentFree(subnet, address))],
     total,
   }
 }
@@ -123,7 +123,7 @@ function allAddresses({ view }: Call, subnet: Network, request: AddressListQuery
     .ownAddresses(subnet.id, skip, limit)
     .flatMap(range => presentRange(reads, subnet, range))
   return {
-    pageEntries: request.descending ? entries.reverse() : entries,
+    rows: request.descending ? entries.reverse() : entries,
     total,
     totalIsExact: true,
   }
@@ -149,7 +149,7 @@ function freeInSubnet({ view }: Call, subnet: Network, request: AddressListQuery
   const free = addressesIn(reads.freeAddresses(subnet.id, skip, limit))
   const entries = free.map(address => presentFree(subnet, address))
   return {
-    pageEntries: request.descending ? entries.reverse() : entries,
+    rows: request.descending ? entries.reverse() : entries,
     total,
     totalIsExact: true,
   }
@@ -172,11 +172,11 @@ async function freeInAllSubnets(call: Call, request: AddressListQuery): Promise<
     if (entries.length === request.limit) break
     if (skip < available) {
       const window = { ...request, skip: Number(skip), limit: request.limit - entries.length }
-      entries.push(...freeInSubnet(call, subnet, window).pageEntries)
+      entries.push(...freeInSubnet(call, subnet, window).rows)
     }
     skip = skip < available ? 0n : skip - available
   }
-  return { pageEntries: entries, total, totalIsExact: true }
+  return { rows: entries, total, totalIsExact: true }
 }
 
 function conflicts({ view }: Call, request: AddressListQuery): FoundAddresses {
@@ -192,7 +192,7 @@ function conflicts({ view }: Call, request: AddressListQuery): FoundAddresses {
     .slice(request.skip, request.skip + request.limit)
     .map(allocation => presentOccupant(reads, { kind: 'allocation', allocation }))
   return {
-    pageEntries: entries,
+    rows: entries,
     total: found.length,
     totalIsExact: allConflicts.length < CONFLICTS_MAX,
   }

@@ -13,10 +13,11 @@ import { type Answer, defineRoute, type Route } from '../../route.js'
 import { presentFree, presentTaken, revisionOf } from './address-presenter.js'
 import { addressOf, canonicalAddress } from './address-text.js'
 import { conditionalGetAnswer } from './answers.js'
+import { changeId } from './change-id.js'
 import { HistoryEntry } from './ips-history.js'
 import { type AddressListQuery, findAddresses } from './ips-list.js'
 import * as schemas from './ips-schemas.js'
-import { type PageRequest, pageQueryParams, paginationOf, windowOf } from './numbered-pages.js'
+import { type PageRequest, pageQueryParams, readPage } from './numbered-pages.js'
 import { findSubnet, subnetAt } from './subnet-lookup.js'
 
 export const IPS_TAG = 'IP addresses'
@@ -54,7 +55,6 @@ export function listAnswer(
   subnet: Network | null,
 ): Promise<Answer> {
   return answerPage(call, query, {
-    ...windowOf(query),
     subnet,
     status: query.status ?? null,
     text: trimmedSearchText(query.search),
@@ -69,11 +69,14 @@ export function listAnswer(
 async function answerPage(
   call: Call,
   page: PageRequest,
-  request: AddressListQuery,
+  request: Omit<AddressListQuery, 'skip' | 'limit'>,
 ): Promise<Answer> {
-  const { pageEntries: entries, total, totalIsExact } = await findAddresses(call, request)
-  const body = writePage({ data: entries, ...paginationOf(page, total, totalIsExact) })
-  return { status: 200, body }
+  const { rows, ...paging } = await readPage(call, page, {
+    read: window => findAddresses(call, { ...request, ...window }),
+    // A free address has no id.
+    keyOf: entry => entry.ip_address,
+  })
+  return { status: 200, body: writePage({ data: rows, ...paging }) }
 }
 
 const searchIps = defineRoute({
@@ -93,7 +96,6 @@ const searchIps = defineRoute({
     await call.awaitRead()
     const { subnet_id: id } = query
     return answerPage(call, query, {
-      ...windowOf(query),
       subnet: id === undefined ? null : findSubnet(call, id),
       status: query.status ?? null,
       text: trimmedSearchText(query.q),
@@ -182,15 +184,14 @@ const readIpHistory = defineRoute({
     // Throws 404 if the address is in no subnet.
     subnetAt(call, address)
     const { finder } = call.view
-    const changeQuery = { ...addressChangeFilter, address, ...windowOf(query) }
-    const { rows, total, totalIsExact } = await withSignal(call, signal =>
-      finder.changes(changeQuery, signal),
-    )
-    const data = rows.map(HistoryEntry.toObject)
-    return {
-      status: 200,
-      body: writeHistory({ data, ...paginationOf(query, total, totalIsExact) }),
-    }
+    const { rows, ...paging } = await readPage(call, query, {
+      read: window =>
+        withSignal(call, signal =>
+          finder.changes({ ...addressChangeFilter, address, ...window }, signal),
+        ),
+      keyOf: changeId,
+    })
+    return { status: 200, body: writeHistory({ data: rows.map(HistoryEntry.toObject), ...paging }) }
   },
 })
 

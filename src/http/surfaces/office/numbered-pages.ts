@@ -1,6 +1,8 @@
 // Pagination in /api: pages are numbered from 1, and responses include row and page totals.
 import { Type } from '@sinclair/typebox'
 import { noExtraFields } from '../../answer/schema-parts.js'
+import type { Call } from '../../call.js'
+import { type PagedList, pageCountOf } from '../../lists/stable-pagination.js'
 
 const SIZE_DEFAULT = 50
 const SIZE_MAX = 1000
@@ -19,11 +21,6 @@ export const pageQueryParams = {
 }
 
 export type PageRequest = { readonly page?: number; readonly size?: number }
-export type Window = { readonly skip: number; readonly limit: number }
-
-export function windowOf({ page = 1, size = SIZE_DEFAULT }: PageRequest): Window {
-  return { skip: (page - 1) * size, limit: size }
-}
 
 /** Pagination fields of a list response. */
 export const pageFields = {
@@ -43,11 +40,21 @@ export const pageFields = {
   ),
 }
 
-/** @param total bigint where there may be more than 2^53 rows */
-export function paginationOf(query: PageRequest, total: number | bigint, totalIsExact = true) {
+/**
+ * Reads the requested page. The list's total is a bigint where there may be more than 2^53 rows.
+ * @returns the rows, and the values of `pageFields`
+ */
+export async function readPage<Row>(
+  call: Call,
+  query: PageRequest,
+  list: PagedList<Row, number | bigint>,
+) {
   const { page = 1, size = SIZE_DEFAULT } = query
-  const pages = (BigInt(total) + BigInt(size) - 1n) / BigInt(size)
+  const found = await call.app.stablePagination.read(call, { query, page, size }, list)
+  const { rows, total, totalIsExact = true, hasMore } = found
+  const pages = pageCountOf((BigInt(total) + BigInt(size) - 1n) / BigInt(size), page, hasMore)
   return {
+    rows,
     pagination: { page, size, total, pages },
     ...(totalIsExact ? {} : { total_is_minimum: true }),
   }

@@ -1,17 +1,14 @@
-// Filters and pages subnets in memory, yielding to other requests during the scan.
+// Filters and sorts subnets in memory, yielding to other requests during the scan.
 
 import { DEFAULT_VRF_ID, formatCidr, type Network } from '../../../ledger/index.js'
 import { foldCase } from '../../../lib/index.js'
 import { visitInSlices } from '../../../service/index.js'
 import type { Call } from '../../call.js'
 import { tagMatcher } from '../../lists/tag-filter.js'
-import { windowOf } from './numbered-pages.js'
 import type { SubnetListParams } from './subnets-schemas.js'
 
-type FoundSubnets = { readonly page: readonly Network[]; readonly total: number }
-
 /** Call `call.awaitRead()` first. */
-export async function findSubnets(call: Call, query: SubnetListParams): Promise<FoundSubnets> {
+export async function findSubnets(call: Call, query: SubnetListParams): Promise<Network[]> {
   const matches = filterOf(query)
   const found: Network[] = []
   await visitInSlices(call.access, call.view.reads.networksInTreeOrder(DEFAULT_VRF_ID), network => {
@@ -19,8 +16,7 @@ export async function findSubnets(call: Call, query: SubnetListParams): Promise<
   })
   if (query.sort === 'id') found.sort((left, right) => left.id - right.id)
   if (query.order === 'desc') found.reverse()
-  const { skip, limit } = windowOf(query)
-  return { page: found.slice(skip, skip + limit), total: found.length }
+  return found
 }
 
 function filterOf({ search = '', vlan_id, tags }: SubnetListParams) {

@@ -19,7 +19,7 @@ import { canonicalOrNull } from './address-text.js'
 import { idOf, messageAnswer } from './answers.js'
 import { listAnswer } from './ips.js'
 import { IpPage, subnetAddressListParams } from './ips-schemas.js'
-import { paginationOf } from './numbered-pages.js'
+import { readPage } from './numbered-pages.js'
 import { Message } from './schemas.js'
 import { findSubnet, noSuchSubnet, subnetToChange } from './subnet-lookup.js'
 import { createSubnetCommand } from './subnets-command.js'
@@ -46,14 +46,18 @@ const listSubnets = defineRoute({
   answers: { 200: { description: 'A page of results.', schema: schemas.SubnetPage } },
   handle: async (call, { query }) => {
     await call.awaitRead()
-    const { page, total } = await findSubnets(call, query)
+    const found = await findSubnets(call, query)
+    const { rows, ...paging } = await readPage(call, query, {
+      read: ({ skip, limit }) => ({ rows: found.slice(skip, skip + limit), total: found.length }),
+      keyOf: ({ id }) => id,
+    })
     const { reads } = call.view
     // Skip subnets deleted since the scan, which have no statistics.
-    const data = page.flatMap(network => {
+    const data = rows.flatMap(network => {
       const statistics = reads.statistics(network.id)
       return statistics === null ? [] : [schemas.Subnet.toObject(network, statistics)]
     })
-    return { status: 200, body: writePage({ data, ...paginationOf(query, total) }) }
+    return { status: 200, body: writePage({ data, ...paging }) }
   },
 })
 
