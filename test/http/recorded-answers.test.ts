@@ -1,0 +1,116 @@
+// Every route's answer to every kind of caller, compared with test/fixtures/recorded-answers.txt. After an intended
+// change, run it with RECORD=1 and read the fixture's diff. SHOW=<directory> writes the whole answers there, to compare
+// those of two commits.
+import { createHash } from 'node:crypto'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import t from 'tap'
+import { askEverything } from './recorded-answers-requests.js'
+import {
+  type Caller,
+  fixChance,
+  nameOf,
+  type Reply,
+  routes,
+  World,
+} from './recorded-answers-world.js'
+
+/** The build does not copy fixtures, so a path under dist is mapped back to the source tree. */
+const fixture = fileURLToPath(new URL('../fixtures/recorded-answers.txt', import.meta.url)).replace(
+  /([\\/])dist[\\/](test[\\/]fixtures)/,
+  '$1$2',
+)
+/** A change early in the requests can change many later answers. */
+const MISMATCHES_SHOWN = 10
+
+const callers: { readonly [name: string]: Caller } = {
+  'nobody, open': { username: null, auth: 'open' },
+  'nobody, required': { username: null, auth: 'required' },
+  'user, open': { username: 'reader', auth: 'open' },
+  user: { username: 'reader', auth: 'required' },
+  manager: { username: 'manager', auth: 'required' },
+  admin: { username: 'admin', auth: 'required' },
+}
+const heading = `# request | ${Object.keys(callers).join(' | ')}
+# An answer is its status, error code, [WWW-Authenticate] and a hash of its body. " repeats the one before it.`
+
+/** Bodies and fields that depend on the machine, the build, real time or the salts that Argon2 draws itself. */
+const unfixedBodies = ['/metrics', '/ui', '/api/v1/backup', '/api/v1/cluster/state-hash']
+const unfixedFields = /"(uptime|response_time|memory_usage|cpu_usage|commit|runtime)":[^,}]+/g
+/** Only in these, so that a field with such a name counts elsewhere. */
+const routesWithUnfixedFields = /^GET (\/api\/v1\/health|\/api\/health|\/version)$/
+
+function bodyOf(name: string, { status, text }: Reply): string {
+  if (status === 200 && unfixedBodies.some(path => name === `GET ${path}`)) return ''
+  return routesWithUnfixedFields.test(name) ? text.replace(unfixedFields, '"$1":0') : text
+}
+
+function summaryOf(name: string, reply: Reply): string {
+  const { status, headers, json } = reply
+  const codes = status < 400 ? [] : [json?.code, json?.error?.code, json?.error]
+  const code = codes.find(one => typeof one === 'string' && !one.includes(' '))
+  const challenge = headers['www-authenticate']
+  const hash = createHash('sha256').update(bodyOf(name, reply)).digest('hex').slice(0, 6)
+  return [status, code, challenge && `[${challenge}]`, hash].filter(Boolean).join(' ')
+}
+
+function lineOf(name: string, summaries: readonly string[]): string {
+  return [name, ...summaries.map((one, at) => (one === summaries[at - 1] ? '"' : one))].join(' | ')
+}
+
+/** @returns each request's summaries, in the order of `callers` */
+function readFixture(): Map<string, string[]> {
+  const recorded = new Map<string, string[]>()
+  for (const line of readFileSync(fixture, 'utf8').trimEnd().split('\n')) {
+    const [name = '', ...summaries] = line.split(' | ')
+    for (const [at, one] of summaries.entries())
+      if (one === '"') summaries[at] = `${summaries[at - 1]}`
+    if (!name.startsWith('#')) recorded.set(name, summaries)
+  }
+  return recorded
+}
+
+// The runner limits the file's time; tap's 30 s are too few on a busy machine.
+t.setTimeout(0)
+
+t.test('every route answers every caller as recorded', { timeout: 0 }, async t => {
+  fixChance()
+  const answers = new Map<string, Reply[]>()
+  for (const [callerName, caller] of Object.entries(callers)) {
+    const world = await World.open(t, caller)
+    await askEverything(world)
+    for (const [name, reply] of world.answers)
+      answers.set(name, [...(answers.get(name) ?? []), reply])
+    if (process.env.SHOW === undefined) continue
+    const lines = [...world.answers].map(
+      ([name, one]) => `${name} ${one.status} ${bodyOf(name, one)}`,
+    )
+    writeFileSync(join(process.env.SHOW, `${callerName}.txt`), lines.join('\n'))
+  }
+  const notAsked = routes.map(nameOf).filter(name => !answers.has(name))
+  t.same(notAsked, [], 'every route is asked')
+
+  if (process.env.RECORD === '1') {
+    const lines = [...answers].map(([name, replies]) =>
+      lineOf(
+        name,
+        replies.map(reply => summaryOf(name, reply)),
+      ),
+    )
+    writeFileSync(fixture, `${[heading, ...lines].join('\n')}\n`)
+  }
+  const recorded = readFixture()
+  t.same([...answers.keys()], [...recorded.keys()], 'the recorded requests are those asked')
+  const mismatches = [...answers].flatMap(([name, replies]) =>
+    replies.flatMap((reply, at) => {
+      const [now, before] = [summaryOf(name, reply), recorded.get(name)?.[at]]
+      const caller = Object.keys(callers)[at]
+      return now === before
+        ? []
+        : [`${name} for ${caller}: was ${before}, is ${now}: ${reply.text}`]
+    }),
+  )
+  for (const mismatch of mismatches.slice(0, MISMATCHES_SHOWN)) t.comment(mismatch)
+  t.equal(mismatches.length, 0, 'no answer differs')
+})
