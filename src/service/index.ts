@@ -17,6 +17,7 @@ export {
 } from '../gateway/index.js'
 export {
   type AddressOrder,
+  type AlertReads,
   addressOrders,
   assertDiskSpace,
   type ChangePosition,

@@ -2,7 +2,7 @@
 
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Network, Vrf } from '../ledger/index.js'
-import type { Reads } from '../store/index.js'
+import type { NetworkReads } from '../store/index.js'
 import type { Access } from './access.js'
 import type { ServiceClock } from './ports.js'
 
@@ -57,7 +57,7 @@ export async function visitInSlices<T>(
 
 /** Yields the networks of all the VRFs in one sequence, so that time slicing also works across many small VRFs. */
 export function* networksOf(
-  reads: Reads,
+  reads: NetworkReads,
   vrfs: readonly Vrf[],
 ): Generator<readonly [Vrf, Network]> {
   for (const vrf of vrfs)

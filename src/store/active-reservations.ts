@@ -1,7 +1,7 @@
 // Pages through the active reservations of all networks, by id or by expiry.
 import type { Cidr, LedgerRows, Network, Reservation } from '../ledger/index.js'
 import type { Database, Statement } from './open.js'
-import type { PageRequest, Reads } from './reads.js'
+import type { AddressReads, PageRequest } from './reads.js'
 import {
   type ActiveReservationRow,
   activeReservationFromRow,
@@ -33,7 +33,7 @@ export class ActiveReservations {
   /** The reservations that expire up to `untilMs`, soonest first. @param after the last row of the previous page */
   expiringPage(
     untilMs: number,
-    after: Parameters<Reads['expiringLeasePage']>[1],
+    after: Parameters<AddressReads['expiringLeasePage']>[1],
     limit: number,
   ): Reservation[] {
     const { expiresMs, id } = after ?? { expiresMs: Number.MIN_SAFE_INTEGER, id: 0 }

@@ -2,7 +2,7 @@
 // though their rows still exist. In the SQL, status 0 is live, and a deletion of kind 0 is that of a network.
 import type { Allocation } from '../ledger/index.js'
 import type { Database, Statement } from './open.js'
-import type { PageRequest, Reads } from './reads.js'
+import type { AddressReads, PageRequest } from './reads.js'
 import {
   ALLOCATION_COLUMNS,
   type AllocationRaw,
@@ -13,7 +13,7 @@ import {
 type Selects<Parameters extends unknown[]> = Readonly<
   Record<'all' | 'notDeleted', Statement<Parameters, AllocationRaw>>
 >
-type Cursor = Parameters<Reads['expiringLeasePage']>[1]
+type Cursor = Parameters<AddressReads['expiringLeasePage']>[1]
 
 const START_CURSOR: NonNullable<Cursor> = { expiresMs: Number.MIN_SAFE_INTEGER, id: 0 }
 

@@ -27,11 +27,13 @@ export { rangeOfOccupant } from './occupants.js'
 export { migrateStateFile } from './open-state.js'
 export type { NotificationFilter, PersonalReads } from './personal-view.js'
 export type {
+  AlertReads,
   AllocationFilter,
   ChangePosition,
   ChangeRow,
   JobReads,
   NetworkCounts,
+  NetworkReads,
   Occupant,
   OffsetPage,
   PageRequest,

@@ -136,8 +136,142 @@ export type PlainReads = {
   readonly [Name in keyof GenericEntityRows]: Pick<GenericEntityRows[Name], 'byKey' | 'all'>
 }
 
+/** VRFs, and the tree of networks in each. */
+export interface NetworkReads {
+  /** Why the command would be refused now, by the checks of its rule; null if it would be applied. */
+  subnetRefusal(command: Command<'subnet.create'>): Refusal | null
+  vrf(id: number): Vrf | null
+  vrfNamed(name: string): Vrf | null
+  /** All VRFs in id order. */
+  vrfs(): readonly Vrf[]
+  network(id: number): Network | null
+  networkPage(vrfId: number, page: PageRequest): readonly Network[]
+  statistics(networkId: number): NetworkStatistics | null
+  /** Served entirely from memory, so cheap enough to call for every network. */
+  figures(networkId: number): NetworkCounts | null
+  /** The most specific network that contains the address. */
+  networkAt(vrfId: number, address: Address): Network | null
+  surroundings(vrfId: number, cidr: Cidr, insideMax: number): Surroundings
+  /** Counts the network's ancestors and descendants. From memory, in O(descendants). */
+  nesting(networkId: number): Nesting | null
+  /** The VRF's networks by address, larger first. From memory; yield to the event loop during long iterations. */
+  networksInTreeOrder(vrfId: number): Iterable<Network>
+  /** allocated / total of the network's own addresses, in hundredths of a percent; 0 if total is 0. */
+  utilization(networkId: number): number
+}
+
+/** What is in a network: allocations, reservations and free addresses. */
+export interface AddressReads {
+  allocation(id: number): Allocation | null
+  allocationPage(filter: AllocationFilter, page: PageRequest): readonly Allocation[]
+  /** Counts live single addresses, or runs of addresses, directly in the network. From memory. */
+  claimCount(networkId: number, kind: 'address' | 'run'): number
+  /** A page of the network's own addresses: those that are usable and not in a child network. */
+  ownAddresses(networkId: number, skip: bigint, limit: number): readonly AddressRange[]
+  /** Like `ownAddresses`, but only free ones. */
+  freeAddresses(networkId: number, skip: bigint, limit: number): readonly AddressRange[]
+  /** Up to `limit` free ranges of usable addresses, in address order starting at `from`. */
+  freeRanges(networkId: number, from: bigint, limit: number): readonly AddressRange[]
+  /** Up to `limit` occupants of first..last directly in the network, in address order. */
+  occupants(networkId: number, first: bigint, last: bigint, limit: number): readonly Occupant[]
+  reservation(id: number): Reservation | null
+  /** Whether exactly this CIDR is reserved, inside a network or not. */
+  hasExactReservation(vrfId: number, cidr: Cidr): boolean
+  /** Live claims that expire by `untilMs`, in (expiresMs, id) order. `after` is an exclusive cursor. */
+  expiringLeasePage(
+    untilMs: number,
+    after: { readonly expiresMs: number; readonly id: number } | null,
+    limit: number,
+  ): readonly Allocation[]
+  /** Active reservations, paged like `expiringLeasePage`. `activeReservations` pages them by id. */
+  expiringReservations(
+    ...page: Parameters<AddressReads['expiringLeasePage']>
+  ): readonly Reservation[]
+  activeReservations(page: PageRequest): readonly Reservation[]
+  /** Live claims that have had more than one MAC address, in id order. */
+  conflictPage(page: PageRequest): readonly Allocation[]
+}
+
+export interface PoolReads {
+  /** The network that is the pool with this name. */
+  pool(name: string): Network | null
+  /** null when the network has no pool. O(1). */
+  poolFigures(networkId: number): PoolFigures | null
+  /** Networks that have a pool, ordered and paged by pool id. */
+  poolPage(page: PageRequest): readonly Network[]
+  /** Live blocks of a pool, paged by blockId. */
+  blockPage(networkId: number, page: PageRequest): readonly Allocation[]
+  /** Counts live blocks. O(1). */
+  blockCount(networkId: number): number
+  nextBlock(networkId: number, prefixLength: number): Cidr | null
+}
+
+export interface NumberReads {
+  numberPool(name: string): NumberPool | null
+  numberFigures(poolId: number): NumberFigures | null
+  /** The number that would be allocated next, or null if none is free. */
+  nextNumber(poolId: number): number | null
+  /** Up to `limit` available numbers, in order. */
+  freeNumbers(poolId: number, limit: number): readonly number[]
+  numberPoolPage(kinds: readonly NumberKind[], page: PageRequest): readonly NumberPool[]
+  /** A live claim, by its id or by its number. */
+  number(id: number): NumberClaim | null
+  numberAt(poolId: number, value: number): NumberClaim | null
+  /** Live claims of a pool in id order. */
+  numberPage(poolId: number, page: PageRequest): readonly NumberClaim[]
+}
+
+export interface AlertReads {
+  alert(id: number): Alert | null
+  /** Newest first. Returns ids below `afterId`; 0 starts from the newest. */
+  alertPage(filter: { readonly open: boolean }, page: PageRequest): readonly Alert[]
+  alertCount(filter: { readonly open: boolean }): number
+  /** In id order. */
+  openAlertPage(page: PageRequest): readonly Alert[]
+  /** Alerts with an unsent email, in id order. */
+  alertsToMail(limit: number): readonly Alert[]
+}
+
+export interface HistoryReads {
+  /** Changes after a position, oldest first. */
+  changesAfter(position: ChangePosition, limit: number): readonly ChangeRow[]
+  /** Changes before a position, newest first. */
+  changesBefore(position: ChangePosition | null, limit: number): readonly ChangeRow[]
+  /** The time of the revision's log entry; null if its changes were pruned. */
+  revisionTimeMs(revision: number): number | null
+  /** Oldest revision whose changes are still kept; 0 when nothing was ever pruned. */
+  oldestRevision(): number
+  /** The latest change and its hash. Nodes at the same applied index have the same head. */
+  chainHead(): { readonly revision: number; readonly n: number; readonly hash: Uint8Array }
+}
+
+/** What the leader's jobs need in order to expire, sweep and prune. */
+export interface UpkeepReads {
+  /** Whether a deleted network or pool still has claims for the `sweep` command to release. */
+  hasPendingDeletions(): boolean
+  /** When the next lease or hold ends (expiresMs of live claims, heldUntilMs of held ones); null when none will. */
+  nextDueMs(): number | null
+  /** Counts the leases, holds and reservations that end at or before that time. */
+  expiredCountAt(timeMs: number): number
+  /** What the leader has to expire and sweep, and what it has set aside. Valid until the next await. */
+  pendingRows(): PendingRows
+  /** Whether a VRF besides the default one was ever created. */
+  hasHadOtherVrfs(): boolean
+  /** Row counts and oldest timestamps, which drive pruning. */
+  retentionStats(): { readonly changes: RetentionStats; readonly idempotency: RetentionStats }
+  /** Scans up to `limit` ended allocations for any that the `prune` command may delete. */
+  searchPast(range: PruneScanRange, limit: number): PrunableClaimSearch
+}
+
 /** Synchronous reads on indexed rows, at most a page each. */
-export interface Reads {
+export interface Reads
+  extends NetworkReads,
+    AddressReads,
+    PoolReads,
+    NumberReads,
+    AlertReads,
+    HistoryReads,
+    UpkeepReads {
   /** For single rows and small tables, e.g. `reads.rows.tags.all()`. */
   readonly rows: PlainReads
   readonly regions: RegionReads
@@ -152,105 +286,4 @@ export interface Reads {
   tagUses(): TagUsesView
   /** The outcome kept for an Idempotency-Key. */
   storedOutcome(scopeHash: string): Outcome | null
-  /** Why the command would be refused now, by the checks of its rule; null if it would be applied. */
-  subnetRefusal(command: Command<'subnet.create'>): Refusal | null
-  vrf(id: number): Vrf | null
-  vrfNamed(name: string): Vrf | null
-  /** All VRFs in id order. */
-  vrfs(): readonly Vrf[]
-  network(id: number): Network | null
-  networkPage(vrfId: number, page: PageRequest): readonly Network[]
-  statistics(networkId: number): NetworkStatistics | null
-  /** Served entirely from memory, so cheap enough to call for every network. */
-  figures(networkId: number): NetworkCounts | null
-  allocation(id: number): Allocation | null
-  allocationPage(filter: AllocationFilter, page: PageRequest): readonly Allocation[]
-  /** The most specific network that contains the address. */
-  networkAt(vrfId: number, address: Address): Network | null
-  surroundings(vrfId: number, cidr: Cidr, insideMax: number): Surroundings
-  /** Counts live single addresses, or runs of addresses, directly in the network. From memory. */
-  claimCount(networkId: number, kind: 'address' | 'run'): number
-  /** Counts the network's ancestors and descendants. From memory, in O(descendants). */
-  nesting(networkId: number): Nesting | null
-  /** The VRF's networks by address, larger first. From memory; yield to the event loop during long iterations. */
-  networksInTreeOrder(vrfId: number): Iterable<Network>
-  /** allocated / total of the network's own addresses, in hundredths of a percent; 0 if total is 0. */
-  utilization(networkId: number): number
-  /** A page of the network's own addresses: those that are usable and not in a child network. */
-  ownAddresses(networkId: number, skip: bigint, limit: number): readonly AddressRange[]
-  /** Like `ownAddresses`, but only free ones. */
-  freeAddresses(networkId: number, skip: bigint, limit: number): readonly AddressRange[]
-  /** Up to `limit` free ranges of usable addresses, in address order starting at `from`. */
-  freeRanges(networkId: number, from: bigint, limit: number): readonly AddressRange[]
-  /** Up to `limit` occupants of first..last directly in the network, in address order. */
-  occupants(networkId: number, first: bigint, last: bigint, limit: number): readonly Occupant[]
-  reservation(id: number): Reservation | null
-  /** Whether exactly this CIDR is reserved, inside a network or not. */
-  hasExactReservation(vrfId: number, cidr: Cidr): boolean
-  /** The time of the revision's log entry; null if its changes were pruned. */
-  revisionTimeMs(revision: number): number | null
-  alert(id: number): Alert | null
-  /** Newest first. Returns ids below `afterId`; 0 starts from the newest. */
-  alertPage(filter: { readonly open: boolean }, page: PageRequest): readonly Alert[]
-  alertCount(filter: { readonly open: boolean }): number
-  /** In id order. */
-  openAlertPage(page: PageRequest): readonly Alert[]
-  /** Alerts with an unsent email, in id order. */
-  alertsToMail(limit: number): readonly Alert[]
-  /** Live claims that expire by `untilMs`, in (expiresMs, id) order. `after` is an exclusive cursor. */
-  expiringLeasePage(
-    untilMs: number,
-    after: { readonly expiresMs: number; readonly id: number } | null,
-    limit: number,
-  ): readonly Allocation[]
-  /** Active reservations, paged like `expiringLeasePage`. `activeReservations` pages them by id. */
-  expiringReservations(...page: Parameters<Reads['expiringLeasePage']>): readonly Reservation[]
-  activeReservations(page: PageRequest): readonly Reservation[]
-  /** Live claims that have had more than one MAC address, in id order. */
-  conflictPage(page: PageRequest): readonly Allocation[]
-  /** The network that is the pool with this name. */
-  pool(name: string): Network | null
-  /** null when the network has no pool. O(1). */
-  poolFigures(networkId: number): PoolFigures | null
-  /** Networks that have a pool, ordered and paged by pool id. */
-  poolPage(page: PageRequest): readonly Network[]
-  /** Live blocks of a pool, paged by blockId. */
-  blockPage(networkId: number, page: PageRequest): readonly Allocation[]
-  /** Counts live blocks. O(1). */
-  blockCount(networkId: number): number
-  numberPool(name: string): NumberPool | null
-  numberFigures(poolId: number): NumberFigures | null
-  /** The number that would be allocated next, or null if none is free. */
-  nextNumber(poolId: number): number | null
-  /** Up to `limit` available numbers, in order. */
-  freeNumbers(poolId: number, limit: number): readonly number[]
-  nextBlock(networkId: number, prefixLength: number): Cidr | null
-  numberPoolPage(kinds: readonly NumberKind[], page: PageRequest): readonly NumberPool[]
-  /** A live claim, by its id or by its number. */
-  number(id: number): NumberClaim | null
-  numberAt(poolId: number, value: number): NumberClaim | null
-  /** Live claims of a pool in id order. */
-  numberPage(poolId: number, page: PageRequest): readonly NumberClaim[]
-  /** Whether a deleted network or pool still has claims for the `sweep` command to release. */
-  hasPendingDeletions(): boolean
-  /** Changes after a position, oldest first. */
-  changesAfter(position: ChangePosition, limit: number): readonly ChangeRow[]
-  /** Changes before a position, newest first. */
-  changesBefore(position: ChangePosition | null, limit: number): readonly ChangeRow[]
-  /** When the next lease or hold ends (expiresMs of live claims, heldUntilMs of held ones); null when none will. */
-  nextDueMs(): number | null
-  /** Counts the leases, holds and reservations that end at or before that time. */
-  expiredCountAt(timeMs: number): number
-  /** What the leader has to expire and sweep, and what it has set aside. Valid until the next await. */
-  pendingRows(): PendingRows
-  /** Whether a VRF besides the default one was ever created. */
-  hasHadOtherVrfs(): boolean
-  /** Row counts and oldest timestamps, which drive pruning. */
-  retentionStats(): { readonly changes: RetentionStats; readonly idempotency: RetentionStats }
-  /** Oldest revision whose changes are still kept; 0 when nothing was ever pruned. */
-  oldestRevision(): number
-  /** Scans up to `limit` ended allocations for any that the `prune` command may delete. */
-  searchPast(range: PruneScanRange, limit: number): PrunableClaimSearch
-  /** The latest change and its hash. Nodes at the same applied index have the same head. */
-  chainHead(): { readonly revision: number; readonly n: number; readonly hash: Uint8Array }
 }

@@ -2,7 +2,7 @@
 
 import { type Static, Type } from '@sinclair/typebox'
 import { type Alert, alertKinds, formatCidr, severities } from '../../../ledger/index.js'
-import { type Reads, visitInSlices } from '../../../service/index.js'
+import { type AlertReads, visitInSlices } from '../../../service/index.js'
 import { enumSchemaOf, noExtraFields } from '../../answer/schema-parts.js'
 import { nullableTimestampField, timestampField, view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
@@ -107,7 +107,7 @@ async function findAlerts(call: Call, query: Filters, { skip, limit }: Window) {
   return { rows: alerts, total: knownTotal ?? seen }
 }
 
-function countOf(reads: Reads, { status = 'open' }: Filters): number {
+function countOf(reads: AlertReads, { status = 'open' }: Filters): number {
   const open = reads.alertCount({ open: true })
   if (status === 'open') return open
   // `open: false` counts all alerts, not only the resolved ones.
@@ -116,7 +116,11 @@ function countOf(reads: Reads, { status = 'open' }: Filters): number {
 }
 
 /** @param max maximum number of alerts to yield; null for no limit */
-function* matching(reads: Reads, query: Filters, max: number | null): Generator<Alert, void, void> {
+function* matching(
+  reads: AlertReads,
+  query: Filters,
+  max: number | null,
+): Generator<Alert, void, void> {
   let yielded = 0
   for (const alert of newestFirst(reads, (query.status ?? 'open') === 'open')) {
     if (!matches(alert, query)) continue
@@ -126,7 +130,7 @@ function* matching(reads: Reads, query: Filters, max: number | null): Generator<
   }
 }
 
-function* newestFirst(reads: Reads, openOnly: boolean): Generator<Alert, void, void> {
+function* newestFirst(reads: AlertReads, openOnly: boolean): Generator<Alert, void, void> {
   let afterId = 0
   for (;;) {
     const page = reads.alertPage({ open: openOnly }, { afterId, limit: ROWS_PER_READ })
