@@ -37,6 +37,9 @@ const introducedIn: {
 /** The version that introduced requests with a principal (an authenticated caller). */
 const PRINCIPAL_VERSION = 4
 
+/** From this version, the ledger derives the permission from the command, and a principal may be `open`. */
+export const DERIVED_PERMISSION_VERSION = 9
+
 /** The version that introduced `details` (title, tags, custom fields) on VRFs, tags, numbers and number pools. */
 const DETAILS_VERSION = 8
 const detailNames = Object.keys(detailChanges)
@@ -47,7 +50,11 @@ export const LINK_LOCAL_VERSION = 8
 /** The lowest version that can apply this command. */
 export function commandVersionOf(command: Command, principal: Principal | null = null): number {
   const version = Math.max(typeVersionOf(command.type), contentVersionOf(command))
-  return principal === null ? version : Math.max(PRINCIPAL_VERSION, version)
+  if (principal === null) return version
+  return Math.max(
+    principal.permission === 'open' ? DERIVED_PERMISSION_VERSION : PRINCIPAL_VERSION,
+    version,
+  )
 }
 
 function typeVersionOf(type: Command['type']): number {

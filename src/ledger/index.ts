@@ -1,5 +1,7 @@
 // The deterministic rules that every node applies. Pure: no clock, disk or network.
 // biome-ignore-all lint/performance/noReExportAll: nothing is bundled, and `export *` keeps this list short
+export { permissionOfStep } from './access/command-permissions.js'
+export { refuseCommand, refusePrincipal } from './access/principal.js'
 export * from './address/address-bytes.js'
 export * from './address/address-text.js'
 export * from './address/cidr-text.js'
@@ -96,7 +98,6 @@ export { HOLD_HOURS_MAX } from './rules/checks.js'
 export { DEFAULT_VRF_ID, DEFAULT_VRF_NAME } from './rules/cluster.js'
 export { currentVrfId, type NetworkLookup } from './rules/current-vrf.js'
 export { UnknownCommandError } from './rules/decide.js'
-export { refusePrincipal } from './rules/principal.js'
 export type { PrunableClaimSearch } from './rules/prune-ended.js'
 export { checkMailHost } from './rules/settings.js'
 export { UNIQUE_RD_VERSION, VRFS_MAX } from './rules/vrfs.js'

@@ -1,6 +1,7 @@
 // Entry point of the replicated state machine. Pure and synchronous: no clock, randomness or await.
 // It keeps the address space (networks, their nesting and free space) in memory and everything else in rows.
 // A "claim" is an allocation of addresses or of a number; "rows" is the interface to the database.
+import { refuseCommand, refusePrincipal } from './access/principal.js'
 import type { Address } from './address/address-text.js'
 import type { AddressRange, Cidr } from './address/range.js'
 import { type AddressCounts, figuresOf } from './address-space/network-figures.js'
@@ -18,6 +19,7 @@ import { freeHostRanges, poolFigures } from './address-space/usable-space.js'
 import { utilizationOf } from './address-space/utilization.js'
 import type { CatalogueView } from './catalogue/catalogue.js'
 import type { TagUsesView } from './catalogue/tag-uses.js'
+import { DERIVED_PERMISSION_VERSION } from './command-versions.js'
 import type { Command, PruneScanRange, Request } from './commands.js'
 import type {
   Network,
@@ -36,9 +38,8 @@ import type { Outcome, Refusal } from './outcomes.js'
 import type { ClusterIdentity, LedgerImage, LedgerRows } from './ports.js'
 import { RegionView } from './regions/region-view.js'
 import { CommandContext, type LedgerState } from './rules/command-context.js'
-import { decide } from './rules/decide.js'
+import { decide, requireKnownCommand } from './rules/decide.js'
 import { nextBlock, subnetRefusal } from './rules/previews.js'
-import { refusePrincipal } from './rules/principal.js'
 import { type PrunableClaimSearch, searchPast } from './rules/prune-ended.js'
 import { Sessions } from './sessions.js'
 
@@ -337,11 +338,17 @@ export class Ledger {
    * outcome is replayed, since the caller may no longer be allowed to see it.
    */
   private checkPrincipal(
-    { principal }: Request,
+    { principal, version, command }: Request,
     { revision, timeMs }: LogEntryStamp,
   ): Outcome | null {
     if (principal === null) return null
-    const refusal = refusePrincipal(this.state.identities, principal, timeMs)
+    const { identities } = this.state
+    let refusal = refusePrincipal(identities, principal, timeMs)
+    if (refusal === null && Math.max(version, this.version()) >= DERIVED_PERMISSION_VERSION) {
+      // A later version may need other permissions, and this node must not refuse what others apply.
+      requireKnownCommand(version, command)
+      refusal = refuseCommand(identities, principal, command)
+    }
     return refusal && { revision, originalRevision: revision, ok: false, refusal }
   }
 

@@ -28,7 +28,7 @@ export class ModelUsers {
     const user = this.user(userId)
     // An access token carries the user's `epoch` at sign-in. Raising the epoch ends all of the user's sessions.
     if (!user?.isActive || user.epoch !== epoch) return { code: 'not-signed-in' }
-    const may = rolePermissions[user.role].has(permission)
+    const may = permission === 'open' || rolePermissions[user.role].has(permission)
     return may ? null : { code: 'not-permitted', permission, userId }
   }
 

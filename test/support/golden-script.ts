@@ -8,7 +8,6 @@ import {
   type IdempotencyKey,
   Ledger,
   type Outcome,
-  type Permission,
   type Principal,
   type Refusal,
   type Result,
@@ -120,7 +119,11 @@ export class GoldenScript {
   }
 
   /** The user as a caller with a currently valid access token. */
-  signedIn(userId: number, permission: Permission = 'read', tokenId = `jti-${userId}`): Caller {
+  signedIn(
+    userId: number,
+    permission: Principal['permission'] = 'read',
+    tokenId = `jti-${userId}`,
+  ): Caller {
     // A token is valid only while it carries the user's current epoch, which a password change raises.
     const epoch = this.user(userId)?.epoch ?? 0
     return { principal: { kind: 'access', tokenId, epoch, userId, permission } }

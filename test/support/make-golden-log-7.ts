@@ -10,6 +10,7 @@ import { halfPrunedRevision } from './golden-chapters/half-pruned-revision.js'
 import { identities } from './golden-chapters/identities.js'
 import { imports, networkReshaping } from './golden-chapters/imports.js'
 import { occupiedBlocks } from './golden-chapters/occupied-blocks.js'
+import { claimedPermissions, derivedPermissions } from './golden-chapters/permissions.js'
 import { regions } from './golden-chapters/regions.js'
 import { misplaceAllocations, repairAllocations } from './golden-chapters/repair.js'
 import { restoresAfterReshaping } from './golden-chapters/restores.js'
@@ -24,6 +25,7 @@ function record(): readonly ApplyEntry[] {
   details(script)
   misplaceAllocations(script)
   mergeThatThrew(script)
+  claimedPermissions(script, users)
   script.restart()
   // The first command of version 9.
   repairAllocations(script)
@@ -37,6 +39,7 @@ function record(): readonly ApplyEntry[] {
   networkReshaping(script)
   workSetAside(script, users)
   halfPrunedRevision(script)
+  derivedPermissions(script, users)
   return script.entries
 }
 

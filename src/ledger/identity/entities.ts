@@ -110,8 +110,11 @@ export type StoredIdentities = {
  */
 export type Principal = {
   readonly userId: number
-  /** The permission that the route requires. */
-  readonly permission: Permission
+  /**
+   * The permission that the route requires. `open`: it serves anonymous callers too, so the user's role does not limit
+   * the command.
+   */
+  readonly permission: Permission | 'open'
 } & (
   | { readonly kind: 'access'; readonly tokenId: string; readonly epoch: number }
   | { readonly kind: 'api'; readonly apiTokenId: number }

@@ -1,5 +1,5 @@
 // Results and refusals for identity commands.
-import type { Permission } from './entities.js'
+import type { Need } from '../access/command-permissions.js'
 
 export type IdentityRefusal =
   | { readonly code: 'user-not-found'; readonly id: number }
@@ -12,7 +12,7 @@ export type IdentityRefusal =
   | { readonly code: 'too-many-revocations'; readonly max: number }
   /** The user is deleted or inactive, or the token is revoked or expired. */
   | { readonly code: 'not-signed-in' }
-  | { readonly code: 'not-permitted'; readonly permission: Permission; readonly userId: number }
+  | { readonly code: 'not-permitted'; readonly permission: Need; readonly userId: number }
 
 /**
  * `lockedUntilMs` is null unless the account is locked. `failures` counts recent failed logins for this user name

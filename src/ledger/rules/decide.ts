@@ -201,7 +201,7 @@ export class UnknownCommandError extends Error {
 }
 
 /** @throws UnknownCommandError */
-export function decide(context: CommandContext, version: number, command: Command): Decision {
+export function requireKnownCommand(version: number, command: Command): void {
   // Avoids `assert`, which would build the message for every command.
   if (!(version >= 1 && version <= COMMAND_VERSION)) {
     throw new UnknownCommandError(
@@ -210,6 +210,11 @@ export function decide(context: CommandContext, version: number, command: Comman
   }
   if (!Object.hasOwn(rules, command.type))
     throw new UnknownCommandError(`unknown command: ${JSON.stringify(command)}`)
+}
+
+/** @throws UnknownCommandError */
+export function decide(context: CommandContext, version: number, command: Command): Decision {
+  requireKnownCommand(version, command)
   // The cast is safe because `Rules` pairs each command type with its rule.
   const rule = rules[command.type] as (context: CommandContext, command: Command) => Decision
   return rule(context, command)

@@ -4,11 +4,12 @@ import type { FieldReader } from './field-reader.js'
 
 /**
  * Access token: [user id, permission, token id, epoch]. API token: [user id, permission, API token id].
- * The epoch is a counter per user; raising it revokes all of that user's access tokens.
+ * The permission `open` is null. The epoch is a counter per user; raising it revokes all of that user's access tokens.
  */
 export function principalFields(principal: Principal): unknown[] {
   const { userId } = principal
-  const permission = permissions.codeOf(principal.permission)
+  const permission =
+    principal.permission === 'open' ? null : permissions.codeOf(principal.permission)
   return principal.kind === 'access'
     ? [userId, permission, principal.tokenId, principal.epoch]
     : [userId, permission, principal.apiTokenId]
@@ -16,7 +17,10 @@ export function principalFields(principal: Principal): unknown[] {
 
 /** `fields` is read in order: `count()` takes the next field as a non-negative integer, `raw()` as it is. */
 export function readPrincipal(fields: FieldReader): Principal {
-  const user = { userId: fields.count(), permission: permissions.nameOf(fields.count()) }
+  const user = {
+    userId: fields.count(),
+    permission: fields.skipNull() ? 'open' : permissions.nameOf(fields.count()),
+  } as const
   const token = fields.raw()
   const principal: Principal =
     typeof token === 'string'

@@ -6,6 +6,7 @@ import { type NetChange, undoStepsOf } from '../../../src/http/surfaces/core/und
 import {
   type Command,
   type Request,
+  refuseCommand,
   reshapeCommands,
   UNCORRECTED_TIME,
 } from '../../../src/ledger/index.js'
@@ -77,7 +78,7 @@ export class Mix {
   wishFor(draw: Draw, command: Command): Wish {
     // Few keys, so that some requests get an earlier answer and others are refused for reusing a key.
     const key = { scopeHash: `key-${draw.integer(1, 4)}`, requestHash: command.type }
-    const caller = callerOf(draw, draw.chance(this.#signedInRate))
+    const caller = callerOf(draw, command, draw.chance(this.#signedInRate))
     return { command, ...caller, idempotency: draw.chance(RARE) ? key : null }
   }
 
@@ -99,7 +100,11 @@ function jobOf(draw: Draw, hasTimePassed: boolean): Move | null {
   return waitingMs > 0 && draw.chance(0.3) ? draw.oneOf('clock.set', 'clock.settle') : null
 }
 
-function callerOf(draw: Draw, isSignedIn: boolean): Pick<Wish, 'origin' | 'principal'> {
+function callerOf(
+  draw: Draw,
+  command: Command,
+  isSignedIn: boolean,
+): Pick<Wish, 'origin' | 'principal'> {
   const user = isSignedIn ? draw.pick(draw.users()) : undefined
   const origin = { actor: user?.username ?? 'anonymous', clientAddress: null, userAgent: null }
   if (user === undefined) return { origin, principal: null }
@@ -107,8 +112,11 @@ function callerOf(draw: Draw, isSignedIn: boolean): Pick<Wish, 'origin' | 'princ
   const token = apiToken
     ? ({ kind: 'api', apiTokenId: apiToken.id } as const)
     : ({ kind: 'access', tokenId: draw.chance(RARE) ? 'eve' : 'token', epoch: user.epoch } as const)
-  const permission = draw.chance(RARE) ? 'admin' : 'read'
-  return { origin, principal: { ...token, userId: user.id, permission } }
+  const permission = draw.chance(RARE) ? draw.oneOf('admin', 'open') : 'read'
+  const principal = { ...token, userId: user.id, permission } as const
+  // Most commands should reach their rule, also those that this user, or any user, may not issue.
+  const isRefused = refuseCommand(draw.reads.identities(), principal, command) !== null
+  return isRefused && draw.chance(0.8) ? callerOf(draw, command, false) : { origin, principal }
 }
 
 /** The steps that the product plans for the undo of a revision, leaving out what cannot be undone. */

@@ -1,15 +1,17 @@
 // Checks authorization again when a command is applied. The node that took the request may have missed a deactivation,
 // password change or token revocation earlier in the log.
 
+import type { Command } from '../commands.js'
 import { type Principal, rolePermissions } from '../identity/entities.js'
 import type { IdentityView } from '../identity/identities.js'
 import type { IdentityRefusal } from '../identity/outcomes.js'
+import { needsOf } from './command-permissions.js'
 
 const NOT_SIGNED_IN: IdentityRefusal = { code: 'not-signed-in' }
 
 /**
- * Checks that the caller (`principal`) is still signed in and has the permission that the request needs. The HTTP APIs
- * also use this check for reads.
+ * Checks that the caller (`principal`) is still signed in and has the permission that it names. Reads are checked
+ * this way too.
  * @param timeMs the time of the log entry or of the read
  * @returns null if allowed
  */
@@ -30,7 +32,26 @@ export function refusePrincipal(
     if (token === null || token.userId !== userId) return NOT_SIGNED_IN
     if (token.expiresMs !== null && token.expiresMs <= timeMs) return NOT_SIGNED_IN
   }
-  return rolePermissions[user.role].has(permission)
+  return permission === 'open' || rolePermissions[user.role].has(permission)
     ? null
     : { code: 'not-permitted', permission, userId }
+}
+
+/**
+ * Checks that the caller has what the command needs, whatever permission the principal names.
+ * @returns null if allowed
+ */
+export function refuseCommand(
+  identities: IdentityView,
+  principal: Principal,
+  command: Command,
+): IdentityRefusal | null {
+  const { userId } = principal
+  const user = identities.user(userId)
+  if (user === null) return NOT_SIGNED_IN
+  const granted = rolePermissions[principal.permission === 'open' ? 'admin' : user.role]
+  const permission = needsOf(command, principal, identities).find(
+    need => need === 'cluster' || !granted.has(need),
+  )
+  return permission === undefined ? null : { code: 'not-permitted', permission, userId }
 }
