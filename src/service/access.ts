@@ -4,6 +4,7 @@ import { type Authenticated, permits } from '../auth/index.js'
 import { GatewayError, type ReadContext } from '../gateway/index.js'
 import {
   type Command,
+  DERIVED_PERMISSION_VERSION,
   type IdempotencyKey,
   type Origin,
   type Outcome,
@@ -11,7 +12,6 @@ import {
   type Principal,
   type Refusal,
   refusePrincipal,
-  rolePermissions,
 } from '../ledger/index.js'
 import { FinderBusyError } from '../store/index.js'
 import { Refused } from './refusals.js'
@@ -47,8 +47,10 @@ export class Access {
   caller: Caller | null = null
   /** The revision that the last read saw or the last command got; -1 before either. */
   revision = -1
-  /** The highest permission that the request needed so far. */
-  #permission: Permission = 'read'
+  /** Whether anonymous callers may make this request too. Then the caller's role does not limit it. */
+  isOpen = false
+  /** What the request needed so far beyond `read`, in order. */
+  readonly #required: Permission[] = []
 
   constructor(
     readonly service: Service,
@@ -93,9 +95,14 @@ export class Access {
     version = 1,
   ): Promise<Outcome> {
     const { timeoutMs } = this
-    const [origin, principal] = [this.#origin(), this.#principal()]
+    const permission = this.#namedPermission()
+    const [origin, principal] = [this.#origin(), this.#principal(permission)]
     const context = { origin, principal, idempotency, timeoutMs, version }
-    return this.#note(await this.service.internal.gateway.submit(command, context))
+    const outcome = this.#note(await this.service.internal.gateway.submit(command, context))
+    // The cluster's version may have risen while the command was on its way. It does so only once.
+    const isDenied = !outcome.ok && outcome.refusal.code === 'not-permitted'
+    const isOutdated = isDenied && permission !== this.#namedPermission()
+    return isOutdated ? this.submit(command, idempotency, version) : outcome
   }
 
   /**
@@ -116,7 +123,8 @@ export class Access {
 
   /** Adds to what the caller must be permitted, from now on. @throws GatewayError, Refused not-permitted */
   async require(permission: Permission): Promise<void> {
-    this.#permission = stronger(this.#permission, permission)
+    if (permission !== 'read' && !this.#required.includes(permission))
+      this.#required.push(permission)
     // The role may be stale. A read catches up with the leader, and throws if the permission is still missing.
     if (this.caller !== null && !permits(this.caller.user.role, permission)) await this.read()
   }
@@ -173,14 +181,25 @@ export class Access {
   }
 
   /** Sent with a command, so that the ledger can check the user when it is applied. */
-  #principal(): Principal | null {
-    return this.caller === null ? null : { ...this.caller.principal, permission: this.#permission }
+  #principal(permission: Principal['permission']): Principal | null {
+    return this.caller === null ? null : { ...this.caller.principal, permission }
+  }
+
+  /** Earlier releases cannot read `open`, and their ledger asks for no more than the principal names. */
+  #namedPermission(): Principal['permission'] {
+    if (!this.isOpen) return this.#required[0] ?? 'read'
+    const version = this.view.reads.cluster()?.commandVersion ?? 1
+    return version >= DERIVED_PERMISSION_VERSION ? 'open' : 'read'
   }
 
   #refusal(): Refusal | null {
-    const principal = this.#principal()
-    if (principal === null) return null
-    return refusePrincipal(this.view.reads.identities(), principal, this.service.nowMs())
+    for (const permission of this.#required.length > 0 ? this.#required : (['read'] as const)) {
+      const principal = this.#principal(permission)
+      const refusal =
+        principal && refusePrincipal(this.view.reads.identities(), principal, this.service.nowMs())
+      if (refusal !== null) return refusal
+    }
+    return null
   }
 
   /**
@@ -197,13 +216,4 @@ export class Access {
       if (!(error instanceof GatewayError)) throw error
     }
   }
-}
-
-/** The stronger of two permissions: the one that fewer roles have. */
-function stronger(left: Permission, right: Permission): Permission {
-  return roleCountWith(right) < roleCountWith(left) ? right : left
-}
-
-function roleCountWith(permission: Permission): number {
-  return Object.values(rolePermissions).filter(permissions => permissions.has(permission)).length
 }

@@ -8,6 +8,7 @@ import {
   type User,
 } from '../../src/ledger/index.js'
 import { edited } from './model-edits.js'
+import { modelNeeds } from './model-permissions.js'
 import { type Now, refuse } from './model-refused.js'
 
 type Of<Type extends Command['type']> = Extract<Command, { type: Type }>
@@ -21,15 +22,19 @@ export class ModelUsers {
   constructor(private readonly now: Now) {}
 
   /** @returns the refusal, or null if the caller is allowed. API tokens and logouts are not modelled. */
-  refusal(principal: Principal | null): Refusal | null {
+  refusal(principal: Principal | null, command: Command): Refusal | null {
     if (principal === null) return null
     if (principal.kind !== 'access') throw new Error('the test makes no permanent tokens')
     const { userId, permission, epoch } = principal
     const user = this.user(userId)
     // An access token carries the user's `epoch` at sign-in. Raising the epoch ends all of the user's sessions.
     if (!user?.isActive || user.epoch !== epoch) return { code: 'not-signed-in' }
-    const may = permission === 'open' || rolePermissions[user.role].has(permission)
-    return may ? null : { code: 'not-permitted', permission, userId }
+    const role = permission === 'open' ? 'admin' : user.role
+    const named = permission === 'open' ? [] : [permission]
+    const missing = [...named, ...modelNeeds(command, principal)].find(
+      need => need === 'cluster' || !rolePermissions[role].has(need),
+    )
+    return missing === undefined ? null : { code: 'not-permitted', permission: missing, userId }
   }
 
   isAdmin(userId: number | null): boolean {

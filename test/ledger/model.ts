@@ -85,7 +85,7 @@ export class Model {
   /** Checks permissions and the idempotency key, then applies the command. */
   private keyed(request: Request, told: Outcome | null): Outcome {
     const { idempotency, command, principal } = request
-    const refusal = this.users.refusal(principal)
+    const refusal = this.users.refusal(principal, command)
     if (refusal !== null) return this.refused(refusal)
     const record = idempotency === null ? undefined : this.keys.get(idempotency.scopeHash)
     if (record !== undefined) {

@@ -2,23 +2,12 @@
 import t from 'tap'
 import type { Command, Principal, Request } from '../../src/ledger/index.js'
 import { decodeRequest, encodeRequest } from '../../src/store/index.js'
+import { needOfType } from './model-permissions.js'
 import { worldOfUsers } from './users.js'
 import { commandTypes } from './walk/generators.js'
 import { allocate, expire, network, release, World } from './world.js'
 
 const [ROOT, ANN, JOE] = [1, 2, 4]
-
-/** What each type needs when its target is another user's. The first match counts. */
-const expected: readonly (readonly [need: string | null, types: RegExp])[] = [
-  ['cluster', /^(genesis|sweep|expire|prune|clock\.(set|move)|member\.(update|forget))$/],
-  ['cluster', /^(login|signing-key|secret|shares|deliveries|alerts?|row|allocations)\./],
-  ['cluster', /\.(bootstrap|tidy|review|advance|stop)$/],
-  ['admin', /^(effects|clock|member|user|api-token|access-token|settings|country)\./],
-  [null, /^(share|preferences|filter|notification|rule)\./],
-  ['release', /\.(release|drop|cancel|dismiss|retire)$|^(bulk|transaction)$/],
-  ['allocate', /^reservation\.|\.(allocate|renew|restore)$|^(allocation|region|hosts)\.create$/],
-  ['update', /./],
-]
 
 function principalOf(userId: number, permission: Principal['permission'] = 'read'): Principal {
   return { kind: 'access', tokenId: `token-${userId}`, epoch: 1, userId, permission }
@@ -52,8 +41,9 @@ t.test('a principal that names a weak permission is refused what needs more', as
   world.result(createToken(ROOT))
   // A refused command reaches no rule, so it needs only the fields that name its target.
   const target = { id: 1, userId: ROOT, tokenId: 'other', set: {}, steps: [release(1)] }
-  const needOf = (type: string) => expected.find(([, types]) => types.test(type))?.[0]
-  for (const type of commandTypes.filter(type => needOf(type) !== null)) {
+  const needOf = (type: Command['type']) =>
+    type === 'bulk' || type === 'transaction' ? 'release' : needOfType(type)
+  for (const type of commandTypes.filter(type => needOf(type) !== 'read')) {
     const [command, need] = [{ type, ...target } as Command, needOf(type)]
     const refused = (principal: Principal) =>
       world.apply({ ...world.request(expire(), { principal }), command })

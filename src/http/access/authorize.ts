@@ -1,7 +1,11 @@
 // Decides whether a request is allowed. Permissions are checked again when
 // the request reads the state or its command is applied.
 
-import type { Permission as LedgerPermission } from '../../ledger/index.js'
+import {
+  type Permission as LedgerPermission,
+  permissionOfStep,
+  type TransactionStep,
+} from '../../ledger/index.js'
 import { type Caller, callerOfToken, GatewayError, ServiceRefused } from '../../service/index.js'
 import type { Call } from '../call.js'
 import type { Route } from '../route.js'
@@ -37,6 +41,15 @@ export async function requirePermission(call: Call, permission: LedgerPermission
   if (endpoint === null || !needsToken(call, endpoint.route)) return
   if (caller === null) throw unauthorized(permission)
   await call.access.require(permission)
+}
+
+/** Refuses early what the ledger would refuse. @throws as `authorize` */
+export async function requireStepPermissions(
+  call: Call,
+  steps: readonly TransactionStep[],
+): Promise<void> {
+  for (const permission of new Set(steps.map(permissionOfStep)))
+    await requirePermission(call, permission)
 }
 
 /** @throws as `authorize` */
@@ -91,6 +104,7 @@ async function authorizeToken(
   token: string,
 ): Promise<void> {
   call.access.caller = await callerOfToken(call.access, token)
+  call.access.isOpen = !needsToken(call, route)
   await requirePermission(call, permission)
   if (route.direct) await verifyOnLocalRoute(call, route)
 }

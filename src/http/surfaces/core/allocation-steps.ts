@@ -17,7 +17,7 @@ import { Allocation } from './views.js'
 type BulkStep = BulkCommand['steps'][number]
 
 /** Uses the older `bulk` command if possible, so that older nodes understand it. @throws ApiError 400, 404 */
-export function bulkCommand({ steps }: Bulk, nowMs: number): Command {
+export function bulkCommand({ steps }: Bulk, nowMs: number): Command<'bulk' | 'transaction'> {
   const commands = steps.map((step, index) =>
     commandOf(step, { nowMs, fieldPath: `steps[${index}]` }),
   )

@@ -1,7 +1,7 @@
 // /api/v1/allocations: allocate, read, update, renew and release.
 import { Type } from '@sinclair/typebox'
 import type { Allocation } from '../../../ledger/index.js'
-import { requirePermission } from '../../access/authorize.js'
+import { requireStepPermissions } from '../../access/authorize.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import { listOf } from '../../answer/schema-parts.js'
 import { expectAllocation, submit } from '../../commands/submit.js'
@@ -236,9 +236,9 @@ const bulk = defineRoute({
     412: { description: 'The revision in the request is out of date.', schema: schemas.ErrorBody },
   },
   handle: async (call, { body }) => {
-    if (body.steps.some(({ update }) => update !== undefined))
-      await requirePermission(call, 'update')
-    const { result, headers } = await submit(call, bulkCommand(body, call.app.nowMs()), body)
+    const command = bulkCommand(body, call.app.nowMs())
+    await requireStepPermissions(call, command.steps)
+    const { result, headers } = await submit(call, command, body)
     return { status: 201, body: presentBulk(result), headers }
   },
 })

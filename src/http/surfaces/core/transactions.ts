@@ -1,8 +1,8 @@
 // POST /api/v1/transactions: applies steps of any kind atomically, in one log entry.
 
-import type { Result } from '../../../ledger/index.js'
+import { permissionOfStep, type Result, type TransactionStep } from '../../../ledger/index.js'
 import { expectResult } from '../../../service/index.js'
-import { requirePermission } from '../../access/authorize.js'
+import { requireStepPermissions } from '../../access/authorize.js'
 import { ApiError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { submit } from '../../commands/submit.js'
@@ -13,7 +13,7 @@ import { NumberClaim, NumberPool } from './number-schemas.js'
 import { Reservation } from './reservation-view.js'
 import { ErrorBody } from './schemas.js'
 import { Transaction, TransactionResult } from './transaction-schemas.js'
-import { type PlannedStep, planStep } from './transaction-steps.js'
+import { planStep } from './transaction-steps.js'
 import * as views from './views.js'
 
 const transact = defineRoute({
@@ -38,16 +38,12 @@ const transact = defineRoute({
     412: { description: 'The revision in the request is out of date.', schema: ErrorBody },
   },
   handle: async (call, { body }) => {
-    const planned = body.steps.map((step, index) =>
-      planStepWithIndex(step, index, call.app.nowMs()),
-    )
-    for (const permission of new Set(planned.map(step => step.permission)))
-      await requirePermission(call, permission)
-    const steps = planned.map(step => step.command)
+    const steps = body.steps.map((step, index) => planStepWithIndex(step, index, call.app.nowMs()))
+    await requireStepPermissions(call, steps)
     const { result, headers } = await submit(call, { type: 'transaction', steps }, body)
     const { results } = expectResult(result, 'transaction')
     const rendered = results.map(stepResult => presentResult(call, stepResult))
-    const onlyReleases = planned.every(step => step.permission === 'release')
+    const onlyReleases = steps.every(step => permissionOfStep(step) === 'release')
     return {
       status: onlyReleases ? 200 : 201,
       body: `{"results":[${rendered.join(',')}]}`,
@@ -61,7 +57,7 @@ function planStepWithIndex(
   step: { readonly [kind: string]: unknown },
   index: number,
   nowMs: number,
-): PlannedStep {
+): TransactionStep {
   try {
     return planStep(step, index, nowMs)
   } catch (error) {
