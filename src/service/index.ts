@@ -46,6 +46,17 @@ export {
   systemDiskSpace,
 } from '../store/index.js'
 export { type Access, type Caller, type Client, type Consistency, LINEARIZABLE } from './access.js'
+export {
+  type AddressUse,
+  allocationAt,
+  freeBlocks,
+  freeRangesOf,
+  isConflict,
+  isUsable,
+  occupantPages,
+  useOfAddress,
+} from './addresses.js'
+export { allPages } from './all-pages.js'
 export { type ExportFilter, type ExportSelection, scanExportEntries } from './exports/entries.js'
 export {
   countDataPoints,

@@ -10,8 +10,9 @@ import {
   rangeContains,
   type Vrf,
 } from '../../ledger/index.js'
-import { type Occupant, type Reads, rangeOfOccupant } from '../../store/index.js'
+import type { Occupant, Reads } from '../../store/index.js'
 import type { Access } from '../access.js'
+import { occupantPages } from '../addresses.js'
 import { allPages } from '../all-pages.js'
 import { TimeSlicer } from '../time-slicer.js'
 import {
@@ -114,19 +115,13 @@ function* allocations(
   const range =
     cidr === null || contains(cidr, network) ? networkRange(network) : networkRange(cidr)
   const networkCidr = formatCidr(network)
-  let { first } = range
-  while (first <= range.last) {
-    // Occupants are whatever takes up addresses: allocations, holds, reservations and the gateway.
-    const page = reads.occupants(network.id, first, range.last, PAGE_ROWS)
+  for (const page of occupantPages(reads, network.id, range)) {
     yield null
     for (const occupant of page) {
       if (occupant.kind !== 'allocation' || !filter.occupant(occupant)) continue
       const entry = claimEntry(vrf, networkCidr, occupant.allocation)
       if (kinds.has(entry.entry)) yield entry
     }
-    const lastOccupant = page.at(-1)
-    if (lastOccupant === undefined || page.length < PAGE_ROWS) return
-    first = rangeOfOccupant(lastOccupant).last + 1n
   }
 }
 

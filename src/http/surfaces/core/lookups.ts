@@ -1,7 +1,6 @@
 // Looks up networks and allocations by CIDR or address, in one VRF or all.
 
 import {
-  type Address,
   type Allocation,
   explainInvalidAddress,
   type Network,
@@ -10,7 +9,7 @@ import {
   type Vrf,
 } from '../../../ledger/index.js'
 import { isFailure } from '../../../lib/index.js'
-import { type Reads, visitInSlices } from '../../../service/index.js'
+import { allocationAt, visitInSlices } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { formatId, notFound } from '../../request/ids.js'
@@ -51,14 +50,7 @@ export async function allocationsAt(
   if (address === null)
     throw invalidValueError('ip', text, explainInvalidAddress(text) ?? 'it is not an address')
   const { reads } = call.view
-  return findInVrfs(call, vrfName, vrf => allocationAt(reads, vrf, address))
-}
-
-function allocationAt(reads: Reads, vrf: Vrf, address: Address): Allocation | null {
-  const network = reads.networkAt(vrf.id, address)
-  if (network === null) return null
-  const [occupant] = reads.occupants(network.id, address.value, address.value, 1)
-  return occupant?.kind === 'allocation' ? occupant.allocation : null
+  return findInVrfs(call, vrfName, vrf => allocationAt(reads, vrf.id, address))
 }
 
 /** Runs `find` in the named VRF, or in all of them while letting other requests run in between. */

@@ -1,14 +1,8 @@
 // GET /api/v1/networks/{id}/addresses: taken addresses in part of a network; the others are free.
 
 import { Type } from '@sinclair/typebox'
-import {
-  type AddressRange,
-  formatAddress,
-  lastAddress,
-  type Network,
-  parseAddress,
-} from '../../../ledger/index.js'
-import { type Reads, rangeOfOccupant, visitInSlices } from '../../../service/index.js'
+import { formatAddress, lastAddress, type Network, parseAddress } from '../../../ledger/index.js'
+import { freeRangesOf, type Reads, rangeOfOccupant, visitInSlices } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import { noExtraFields } from '../../answer/schema-parts.js'
@@ -25,7 +19,6 @@ const COUNT_MAX = 4096
  */
 const PAGE_ADDRESSES = 256n
 const PAGED_ADDRESSES_MAX = 65_536n
-const RANGES_PER_READ = 256
 
 const NetworkAddresses = Type.Object(
   {
@@ -116,17 +109,6 @@ async function freeCountsByPage(call: Call, network: Network): Promise<number[]>
     }
   })
   return pages
-}
-
-function* freeRangesOf(reads: Reads, network: Network): Iterable<AddressRange> {
-  let from = network.first
-  for (;;) {
-    const ranges = reads.freeRanges(network.id, from, RANGES_PER_READ)
-    yield* ranges
-    const lastRange = ranges.at(-1)
-    if (lastRange === undefined || ranges.length < RANGES_PER_READ) return
-    from = lastRange.last + 1n
-  }
 }
 
 /** @throws ApiError 400 */

@@ -15,6 +15,7 @@ import {
   type Occupant,
   type OtherVrfQuery,
   rangeOfOccupant,
+  useOfAddress,
   type View,
   visitInSlices,
 } from '../../../service/index.js'
@@ -105,12 +106,11 @@ async function exactMatches(call: Call, address: Address): Promise<string[]> {
   const { reads } = call.view
   const found: string[] = []
   await visitInSlices(call.access, reads.vrfs(), vrf => {
-    const network = reads.networkAt(vrf.id, address)
-    if (network === null) return
-    const [occupant] = reads.occupants(network.id, address.value, address.value, 1)
-    const taken = occupant === undefined ? null : presentTaken(occupant)
+    const use = useOfAddress(reads, vrf.id, address)
+    if (use === null) return
+    const taken = use.occupant && presentTaken(use.occupant)
     const ip = formatAddress(address.family, address.value)
-    found.push(write({ kind: 'address', ...networkFields(network, vrf), ip, taken }))
+    found.push(write({ kind: 'address', ...networkFields(use.network, vrf), ip, taken }))
   })
   return found
 }

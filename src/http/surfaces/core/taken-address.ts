@@ -3,7 +3,7 @@
 
 import { Type } from '@sinclair/typebox'
 import { formatAddress, type Network } from '../../../ledger/index.js'
-import { type Occupant, rangeOfOccupant } from '../../../service/index.js'
+import { isConflict, type Occupant, rangeOfOccupant } from '../../../service/index.js'
 import {
   idSchema,
   noExtraFields,
@@ -58,10 +58,9 @@ export function presentTaken(occupant: Occupant) {
     case 'allocation': {
       const { id, family, hostname, description, owner, tags, details, expiresMs } =
         occupant.allocation
-      const isConflict = (details?.formerMacs.length ?? 0) > 0
       return {
         ...baseFields(family),
-        state: isConflict ? 'conflict' : first === last ? 'used' : 'block',
+        state: isConflict(occupant.allocation) ? 'conflict' : first === last ? 'used' : 'block',
         hostname,
         description,
         allocation: formatId.allocation(id),

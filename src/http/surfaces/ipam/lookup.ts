@@ -10,6 +10,7 @@ import {
   type RegionFacet,
 } from '../../../ledger/index.js'
 import { foldCase } from '../../../lib/index.js'
+import { allocationAt } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { internalIdOf, type UuidKind } from './uuids.js'
@@ -62,12 +63,8 @@ export function findHostInAnyStatus(call: Call, text: string): Allocation {
 
 /** The host at the address, or null. Call `awaitRead` first. */
 export function hostAt(call: Call, address: Address): Allocation | null {
-  const { reads } = call.view
-  const { value } = address
-  const network = reads.networkAt(DEFAULT_VRF_ID, address)
-  const [occupant] = network === null ? [] : reads.occupants(network.id, value, value, 1)
-  if (occupant?.kind !== 'allocation') return null
-  return regionOf(call, occupant.allocation) === null ? null : occupant.allocation
+  const allocation = allocationAt(call.view.reads, DEFAULT_VRF_ID, address)
+  return allocation === null || regionOf(call, allocation) === null ? null : allocation
 }
 
 /** @returns null if the allocation is a block or is not in a region */

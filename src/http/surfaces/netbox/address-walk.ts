@@ -8,12 +8,9 @@ import {
   type Network,
   networkRange,
 } from '../../../ledger/index.js'
-import { type Reads, rangeOfOccupant } from '../../../service/index.js'
+import { occupantPages, type Reads } from '../../../service/index.js'
 import { inTreeOrder, isWithin } from './cidr-fields.js'
 import type { Context } from './context.js'
-
-/** Rows read at once. */
-const PAGE_ROWS = 200
 
 /** A single address, or a range of consecutive addresses (`run`). */
 type AllocationKind = 'address' | 'run'
@@ -165,17 +162,12 @@ function* drainUpTo(
 function* allocationsIn(
   reads: Reads,
   { network: { id }, kind }: { readonly network: Network; readonly kind: AllocationKind },
-  { first: from, last }: AddressRange,
+  range: AddressRange,
 ): Generator<Allocation> {
-  for (let first = from; first <= last; ) {
-    const page = reads.occupants(id, first, last, PAGE_ROWS)
+  for (const page of occupantPages(reads, id, range))
     for (const occupant of page)
       if (occupant.kind === 'allocation' && occupant.allocation.kind === kind)
         yield occupant.allocation
-    const lastRow = page.at(-1)
-    if (lastRow === undefined || page.length < PAGE_ROWS) return
-    first = rangeOfOccupant(lastRow).last + 1n
-  }
 }
 
 /** The VRF's networks by address, parents before children. @param cidr only those that overlap it; null for all */

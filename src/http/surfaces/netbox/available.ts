@@ -2,17 +2,8 @@
 // requests cannot get the same one.
 
 import { Type } from '@sinclair/typebox'
-import {
-  type AddressRange,
-  addressBits,
-  type Cidr,
-  formatAddress,
-  formatCidr,
-  hostBits,
-  lastAddress,
-  type Network,
-} from '../../../ledger/index.js'
-import type { Reads } from '../../../service/index.js'
+import { formatAddress, formatCidr, type Network } from '../../../ledger/index.js'
+import { freeBlocks, type Reads } from '../../../service/index.js'
 import type { Call } from '../../call.js'
 import type { Answer, Route } from '../../route.js'
 import type { Body } from './bodies.js'
@@ -28,8 +19,6 @@ import { presentVrf } from './vrf-references.js'
 import { createWithCommand, requireObject } from './writes.js'
 
 const PREFIX_LENGTH_MAX = 128
-/** At most this many free ranges are considered per request. */
-const RANGES_MAX = 1000
 
 const lengthLimits = { minimum: 0, maximum: PREFIX_LENGTH_MAX }
 
@@ -88,43 +77,7 @@ function listAddresses(reads: Reads, network: Network, limit: number) {
 
 function listPrefixes(reads: Reads, network: Network, limit: number) {
   const { family } = network
-  const free: Cidr[] = []
-  for (const range of freeRanges(reads, network)) {
-    free.push(...blocksOf(family, range))
-    if (free.length >= limit) break
-  }
-  return free.slice(0, limit).map(cidr => ({ family, prefix: formatCidr(cidr) }))
-}
-
-/** The free ranges, including the network's first and last address: hosts cannot use them, but a child network can. */
-function freeRanges(reads: Reads, network: Network): readonly AddressRange[] {
-  const { id, vrfId, family, first } = network
-  const ranges = [...reads.freeRanges(id, first, RANGES_MAX)]
-  const last = lastAddress(network)
-  const isFree = (value: bigint) =>
-    reads.networkAt(vrfId, { family, value })?.id === id &&
-    reads.occupants(id, value, value, 1).length === 0
-  const [lowest, highest] = [ranges[0], ranges.at(-1)]
-  if (lowest?.first === first + 1n && isFree(first)) ranges[0] = { ...lowest, first }
-  if (highest?.last === last - 1n && isFree(last))
-    ranges[ranges.length - 1] = { ...(ranges.at(-1) as AddressRange), last }
-  return ranges
-}
-
-/** The largest aligned blocks that make up a range. */
-function blocksOf(family: Cidr['family'], { first, last }: AddressRange): Cidr[] {
-  const blocks: Cidr[] = []
-  for (let from = first; from <= last; ) {
-    let prefixLength = addressBits(family)
-    const fits = (length: number) => {
-      const size = 1n << BigInt(hostBits(family, length))
-      return from % size === 0n && from + size - 1n <= last
-    }
-    while (prefixLength > 0 && fits(prefixLength - 1)) prefixLength -= 1
-    blocks.push({ family, first: from, prefixLength })
-    from += 1n << BigInt(hostBits(family, prefixLength))
-  }
-  return blocks
+  return freeBlocks(reads, network, limit).map(cidr => ({ family, prefix: formatCidr(cidr) }))
 }
 
 /** Responds with a plain array, without pagination. */

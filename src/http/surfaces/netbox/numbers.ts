@@ -8,7 +8,7 @@ import {
   type NumberPool,
   type Result,
 } from '../../../ledger/index.js'
-import { expectResult } from '../../../service/index.js'
+import { allPages, expectResult } from '../../../service/index.js'
 import type { Context } from './context.js'
 import {
   changedDetails,
@@ -22,7 +22,6 @@ import type { FilterTable } from './filters.js'
 import { type AnyKind, defineKind } from './object-kind.js'
 import { referenceFilters } from './tag-references.js'
 
-const PAGE_ROWS = 500
 /** The custom field that marks a hidden pool. Such a pool holds the numbers that are in no user-created pool. */
 const HIDDEN_MARKER = 'unseen'
 
@@ -196,23 +195,12 @@ export function* numbersOf(kind: NumberKind, context: Context): Generator<Pooled
 }
 
 export function* numbersIn(pool: NumberPool, { reads }: Context): Generator<PooledNumber> {
-  for (let afterId = 0; ; ) {
-    const page = reads.numberPage(pool.id, { afterId, limit: PAGE_ROWS })
-    for (const claim of page) yield toPooledNumber(claim, pool)
-    const last = page.at(-1)
-    if (last === undefined) return
-    afterId = last.id
-  }
+  for (const claim of allPages(page => reads.numberPage(pool.id, page)))
+    yield toPooledNumber(claim, pool)
 }
 
-export function* poolsOf(kind: NumberKind, { reads }: Context): Generator<NumberPool> {
-  for (let afterId = 0; ; ) {
-    const page = reads.numberPoolPage([kind], { afterId, limit: PAGE_ROWS })
-    yield* page
-    const last = page.at(-1)
-    if (last === undefined) return
-    afterId = last.id
-  }
+export function poolsOf(kind: NumberKind, { reads }: Context): Generator<NumberPool> {
+  return allPages(page => reads.numberPoolPage([kind], page))
 }
 
 export function isHiddenPool({ details }: NumberPool): boolean {

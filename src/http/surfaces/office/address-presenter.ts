@@ -8,7 +8,7 @@ import {
   type Network,
   type Reservation,
 } from '../../../ledger/index.js'
-import { type Occupant, type Reads, rangeOfOccupant } from '../../../service/index.js'
+import { isConflict, type Occupant, type Reads, rangeOfOccupant } from '../../../service/index.js'
 import { timestamp, timestampOrNull } from '../../answer/timestamps.js'
 import { textFieldsOf } from '../../commands/address-facts.js'
 import type { Status } from './ips-schemas.js'
@@ -93,11 +93,6 @@ export function revisionOf(occupant: Occupant): number {
   return occupant.kind === 'reservation'
     ? occupant.reservation.revision
     : occupant.allocation.revision
-}
-
-/** An address is in conflict if it has been seen with more than one MAC address. */
-export function isConflict({ details }: Allocation): boolean {
-  return details !== null && details.formerMacs.length > 0
 }
 
 function presentAllocation(reads: RevisionTimes, allocation: Allocation, address: bigint) {

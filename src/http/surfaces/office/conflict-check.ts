@@ -1,8 +1,8 @@
 // POST /api/ips/conflict-check: who has each address, and whether it has several MACs.
 
 import { Type } from '@sinclair/typebox'
-import { type Address, DEFAULT_VRF_ID, formatCidr, usableRange } from '../../../ledger/index.js'
-import { type Occupant, visitInSlices } from '../../../service/index.js'
+import { type Address, DEFAULT_VRF_ID, formatCidr } from '../../../ledger/index.js'
+import { isUsable, type Occupant, useOfAddress, visitInSlices } from '../../../service/index.js'
 import { noExtraFields, stringOrNull } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
 import { defineRoute, type Route } from '../../route.js'
@@ -86,23 +86,20 @@ const unoccupied = {
 }
 
 function checkAddress({ view }: Call, address: Address) {
-  const { reads } = view
-  const { value } = address
   const ip_address = canonicalAddress(address)
-  const subnet = reads.networkAt(DEFAULT_VRF_ID, address)
-  if (subnet === null)
+  const use = useOfAddress(view.reads, DEFAULT_VRF_ID, address)
+  if (use === null)
     return { ip_address, status: 'outside', subnet_id: null, network: null, ...unoccupied }
+  const { network: subnet, occupant } = use
   const baseFields = {
     ip_address,
     subnet_id: subnet.id,
     network: formatCidr(subnet),
     ...unoccupied,
   }
-  const [occupant] = reads.occupants(subnet.id, value, value, 1)
-  if (occupant !== undefined)
+  if (occupant !== null)
     return { ...baseFields, status: statusOf(occupant), ...occupantFields(occupant) }
-  const { first, last } = usableRange(subnet)
-  return { ...baseFields, status: first <= value && value <= last ? 'free' : 'unusable' }
+  return { ...baseFields, status: isUsable(subnet, address) ? 'free' : 'unusable' }
 }
 
 /** The fields that describe what takes up the address. A `hold` is the waiting period after a release. */

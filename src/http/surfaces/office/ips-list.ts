@@ -10,6 +10,7 @@ import {
 } from '../../../ledger/index.js'
 import {
   type AddressOrder,
+  isConflict,
   type Occupant,
   type Reads,
   rangeOfOccupant,
@@ -22,7 +23,6 @@ import { withSignal } from '../../call-signal.js'
 import type { Window } from '../../lists/stable-pagination.js'
 import {
   type AddressEntry,
-  isConflict,
   presentFree,
   presentOccupant,
   presentTaken,

@@ -1,8 +1,8 @@
 // /api/ips: list, search and read addresses and their history.
 
 import { Type } from '@sinclair/typebox'
-import { type Network, usableRange } from '../../../ledger/index.js'
-import type { SearchField } from '../../../service/index.js'
+import type { Network } from '../../../ledger/index.js'
+import { isUsable, type SearchField } from '../../../service/index.js'
 import { ApiError, invalidValueError } from '../../answer/api-error.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import type { Call } from '../../call.js'
@@ -18,7 +18,7 @@ import { HistoryEntry } from './ips-history.js'
 import { type AddressListQuery, findAddresses } from './ips-list.js'
 import * as schemas from './ips-schemas.js'
 import { type PageRequest, pageQueryParams, readPage } from './numbered-pages.js'
-import { findSubnet, subnetAt } from './subnet-lookup.js'
+import { findAddress, findSubnet } from './subnet-lookup.js'
 
 export const IPS_TAG = 'IP addresses'
 export const IPS_PATH = '/api/ips'
@@ -146,17 +146,15 @@ const readIp = defineRoute({
   handle: async call => {
     const address = addressOf(call)
     await call.awaitRead()
-    const subnet = subnetAt(call, address)
     const { reads } = call.view
-    const [occupant] = reads.occupants(subnet.id, address.value, address.value, 1)
-    if (occupant !== undefined)
+    const { network: subnet, occupant } = findAddress(call, address)
+    if (occupant !== null)
       return conditionalGetAnswer(
         call,
         { revision: revisionOf(occupant) },
         presentTaken(reads, occupant, address.value),
       )
-    const usable = usableRange(subnet)
-    if (address.value < usable.first || address.value > usable.last)
+    if (!isUsable(subnet, address))
       throw new ApiError(
         404,
         'ip-not-usable',
@@ -182,7 +180,7 @@ const readIpHistory = defineRoute({
     const address = addressOf(call)
     await call.awaitRead()
     // Throws 404 if the address is in no subnet.
-    subnetAt(call, address)
+    findAddress(call, address)
     const { finder } = call.view
     const { rows, ...paging } = await readPage(call, query, {
       read: window =>

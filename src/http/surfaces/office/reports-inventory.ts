@@ -4,13 +4,15 @@
 import {
   formatAddress,
   formatCidr,
-  lastAddress,
   type Network,
+  networkRange,
   rangeSize,
   usableRange,
 } from '../../../ledger/index.js'
 import {
+  isConflict,
   type Occupant,
+  occupantPages,
   type Reads,
   rangeOfOccupant,
   type TimeSlicer,
@@ -69,20 +71,8 @@ export async function* inventoryRows(
   yield rows
 }
 
-/** Yields one page at a time. Each page reflects the state at the time it is read. */
-function* occupantsOf(call: Call, network: Network): Generator<readonly Occupant[], void, void> {
-  const { reads } = call.view
-  if (isEmpty(reads, network)) return
-  const last = lastAddress(network)
-  let first = network.first
-  for (;;) {
-    const page = reads.occupants(network.id, first, last, ROWS_PER_BATCH)
-    yield page
-    const lastOccupant = page.at(-1)
-    if (lastOccupant === undefined || page.length < ROWS_PER_BATCH) return
-    first = rangeOfOccupant(lastOccupant).last + 1n
-    if (first > last) return
-  }
+function occupantsOf({ view: { reads } }: Call, network: Network): Iterable<readonly Occupant[]> {
+  return isEmpty(reads, network) ? [] : occupantPages(reads, network.id, networkRange(network))
 }
 
 /** Decides from the usage counters alone. They can miss occupants of a pool or a parent, so those get false. */
@@ -161,8 +151,7 @@ function filterStatus({ kind }: Occupant): InventoryStatus {
 /** The status in the report. An allocation whose MAC address was replaced is a `conflict`. */
 function displayStatus(occupant: Occupant): InventoryStatus | 'conflict' {
   if (occupant.kind !== 'allocation') return filterStatus(occupant)
-  const formerMacs = occupant.allocation.details?.formerMacs ?? []
-  return formerMacs.length > 0 ? 'conflict' : 'allocated'
+  return isConflict(occupant.allocation) ? 'conflict' : 'allocated'
 }
 
 /** `10.0.0.5`, `10.0.0.5-10.0.0.9` or `10.0.0.64/26`. */

@@ -1,5 +1,7 @@
 // Finds subnets: networks of the VRF `default`, as `/api` shows no others.
+
 import { type Address, DEFAULT_VRF_ID, type Network } from '../../../ledger/index.js'
+import { type AddressUse, useOfAddress } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { canonicalAddress } from './address-text.js'
@@ -22,11 +24,11 @@ export async function subnetToChange(call: Call, id: number): Promise<Network | 
   return reads.network(id) === null ? null : findSubnet(call, id)
 }
 
-/** The most specific subnet that contains the address. Call `awaitRead` first. @throws ApiError 404 */
-export function subnetAt(call: Call, address: Address): Network {
-  const network = call.view.reads.networkAt(DEFAULT_VRF_ID, address)
-  if (network === null) throw addressNotInSubnetError(address)
-  return network
+/** The address's subnet and occupant. Call `awaitRead` first. @throws ApiError 404 */
+export function findAddress(call: Call, address: Address): AddressUse {
+  const use = useOfAddress(call.view.reads, DEFAULT_VRF_ID, address)
+  if (use === null) throw addressNotInSubnetError(address)
+  return use
 }
 
 export function addressNotInSubnetError(address: Address): ApiError {

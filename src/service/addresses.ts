@@ -1,0 +1,111 @@
+// Who has an address, and which ranges and blocks of a network are free. An occupant is whatever keeps an address from
+// being free: an allocation, hold, reservation or gateway.
+import {
+  type Address,
+  type AddressRange,
+  type Allocation,
+  addressBits,
+  type Cidr,
+  hostBits,
+  lastAddress,
+  type Network,
+  usableRange,
+} from '../ledger/index.js'
+import { type Occupant, type Reads, rangeOfOccupant } from '../store/index.js'
+
+const OCCUPANTS_PER_READ = 128
+const RANGES_PER_READ = 256
+/** At most this many free ranges are cut into blocks. */
+const RANGES_MAX = 1000
+
+export type AddressUse = {
+  /** The most specific one that contains the address. */
+  readonly network: Network
+  /** null if nobody has the address. */
+  readonly occupant: Occupant | null
+}
+
+/** @returns null if the address is in no network of the VRF */
+export function useOfAddress(reads: Reads, vrfId: number, address: Address): AddressUse | null {
+  const network = reads.networkAt(vrfId, address)
+  if (network === null) return null
+  const [occupant = null] = reads.occupants(network.id, address.value, address.value, 1)
+  return { network, occupant }
+}
+
+/** The live allocation that is or contains the address. */
+export function allocationAt(reads: Reads, vrfId: number, address: Address): Allocation | null {
+  const occupant = useOfAddress(reads, vrfId, address)?.occupant
+  return occupant?.kind === 'allocation' ? occupant.allocation : null
+}
+
+/** Whether a host may have this address of the network. */
+export function isUsable(network: Network, { value }: Address): boolean {
+  const { first, last } = usableRange(network)
+  return first <= value && value <= last
+}
+
+/** Whether the address has had several MAC addresses. */
+export function isConflict({ details }: Allocation): boolean {
+  return details !== null && details.formerMacs.length > 0
+}
+
+/** The occupants of a range directly in the network, in address order. Each page shows the state when it is read. */
+export function* occupantPages(
+  reads: Reads,
+  networkId: number,
+  range: AddressRange,
+): Generator<readonly Occupant[], void, void> {
+  for (let { first } = range; first <= range.last; ) {
+    const page = reads.occupants(networkId, first, range.last, OCCUPANTS_PER_READ)
+    yield page
+    const last = page[OCCUPANTS_PER_READ - 1]
+    if (last === undefined) return
+    first = rangeOfOccupant(last).last + 1n
+  }
+}
+
+/** All free ranges of usable addresses, in address order. */
+export function* freeRangesOf(reads: Reads, network: Network): Generator<AddressRange, void, void> {
+  for (let from = network.first; ; ) {
+    const ranges = reads.freeRanges(network.id, from, RANGES_PER_READ)
+    yield* ranges
+    const last = ranges[RANGES_PER_READ - 1]
+    if (last === undefined) return
+    from = last.last + 1n
+  }
+}
+
+/** The first `limit` of the largest CIDRs that are free for a child network. */
+export function freeBlocks(reads: Reads, network: Network, limit: number): Cidr[] {
+  const { id, vrfId, family } = network
+  // Hosts cannot use the network's first and last address, but a child network can.
+  const widen = (end: bigint, step: bigint, edge: bigint) => {
+    const use = end + step === edge ? useOfAddress(reads, vrfId, { family, value: edge }) : null
+    return use?.network.id === id && use.occupant === null ? edge : end
+  }
+  const blocks: Cidr[] = []
+  for (const range of reads.freeRanges(id, network.first, RANGES_MAX)) {
+    const first = widen(range.first, -1n, network.first)
+    const last = widen(range.last, 1n, lastAddress(network))
+    blocks.push(...blocksOf(family, { first, last }))
+    if (blocks.length >= limit) break
+  }
+  return blocks.slice(0, limit)
+}
+
+/** The largest aligned blocks that make up a range. */
+function blocksOf(family: Cidr['family'], { first, last }: AddressRange): Cidr[] {
+  const blocks: Cidr[] = []
+  for (let from = first; from <= last; ) {
+    let prefixLength = addressBits(family)
+    const fits = (length: number) => {
+      const size = 1n << BigInt(hostBits(family, length))
+      return from % size === 0n && from + size - 1n <= last
+    }
+    while (prefixLength > 0 && fits(prefixLength - 1)) prefixLength -= 1
+    blocks.push({ family, first: from, prefixLength })
+    from += 1n << BigInt(hostBits(family, prefixLength))
+  }
+  return blocks
+}
