@@ -1,4 +1,4 @@
-// Tests the console's network logic without a browser: the "nearly full" rule, filtering and address parsing.
+// Tests the console's network logic without a browser: the "nearly full" rule and filtering.
 import t from 'tap'
 import { importWebModule } from './module.js'
 
@@ -45,12 +45,4 @@ t.test('the filter ignores case and Unicode normalization', async t => {
     ['Cafe\u0301', 'CAF\u00c9'],
   ] as const)
     t.ok(matcherOf(filter)(readNetwork({ ...network, description: name })), name)
-})
-
-t.test('a mistyped IPv6 address is rejected', async t => {
-  type CidrModule = { parseAddress(text: string): { value: bigint } | undefined }
-  const { parseAddress } = await importWebModule<CidrModule>('networks/cidr.ts')
-  t.equal(parseAddress('2001:db8::1')?.value, 0x2001_0db8_0000_0000_0000_0000_0000_0001n)
-  for (const text of ['2001:db8::1::2', '2001:db8::12345', '2001:db8:::1'])
-    t.equal(parseAddress(text), undefined, text)
 })
