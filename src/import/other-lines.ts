@@ -2,7 +2,7 @@
 // accessed by column meaning; `RowEmitter` collects what is read from it.
 
 import { formatAddress, networkRange, parseCidr, usableRange } from '../ledger/index.js'
-import { isFailure } from '../lib/index.js'
+import { isFailure, parseAsdot } from '../lib/index.js'
 import {
   type ParsedAddressCell,
   rangeOf,
@@ -12,6 +12,7 @@ import {
   refusedCell,
   type UnusableCell,
 } from './address-cell.js'
+import { mayLackZero } from './asn-cell.js'
 import { cidrOf } from './cidr-cell.js'
 import { excerptOf, joinTexts } from './fitting.js'
 import type { RowEmitter } from './rows.js'
@@ -232,19 +233,22 @@ export function readAsnLine(line: TableRow, rows: RowEmitter): void {
   const text = line.text('asn')
   if (text === '') return
   const [, high = '0', low = ''] = ASN.exec(text) ?? []
-  const number = Number(high) * 2 ** 16 + Number(low)
-  if (low === '' || number < 1 || number > ASN_MAX) {
-    rows.refuse(line.row, 'number', excerptOf(text), `it is not a number from 1 to ${ASN_MAX}`)
-    return
-  }
-  rows.add(line.row, {
+  const number = Number(high) === 0 ? Number(low) : parseAsdot(`${Number(high)}.${Number(low)}`)
+  const refuse = (reason: string) => rows.refuse(line.row, 'number', excerptOf(text), reason)
+  if (number === null || number < 1 || number > ASN_MAX)
+    return refuse(`it is not a number from 1 to ${ASN_MAX}`)
+  if (mayLackZero(text) && typeof line.cell('asn') === 'number')
+    return refuse(`the spreadsheet stores ${text} and ${text}0 alike; write AS before the number`)
+  const item = {
     type: 'number',
     kind: 'asn',
     value: String(number),
     name: line.textOrNull('hostname'),
     description: descriptionOf(line),
     owner: line.textOrNull('owner'),
-  })
+  } as const
+  const note = `${text} is read as ${number}; check that no spreadsheet has shortened ${text}0`
+  rows.add(line.row, item, mayLackZero(text) ? [note] : [])
 }
 
 export function readVrfLine(line: TableRow, rows: RowEmitter): void {

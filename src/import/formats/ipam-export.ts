@@ -2,8 +2,9 @@
 // `lines` are the rows of the input, and `rows` collects what is parsed from them.
 
 import { addressBits, type NumberKind, numberKinds, strategies } from '../../ledger/index.js'
-import { isFailure } from '../../lib/index.js'
+import { isFailure, parseAsdot } from '../../lib/index.js'
 import { readAddress } from '../address-cell.js'
+import { mayLackZero } from '../asn-cell.js'
 import { cidrOf } from '../cidr-cell.js'
 import { readDateCell } from '../date-cell.js'
 import { excerptOf } from '../fitting.js'
@@ -100,7 +101,7 @@ function readEntry(row: number, get: FieldGetter, rows: RowEmitter): void {
   const entry = normalizedName(get('entry'))
   if (entry === '') return
   try {
-    const item = itemOf(entry, get)
+    const item = itemOf(entry, get('kind') === 'asn' ? withPlainAsns(get) : get)
     const expiryMs = 'expiresMs' in item ? (item.expiresMs ?? null) : null
     if (isFailure(item)) rows.leaveOut(row, item.type, item.value, item.reason)
     else if (expiryMs !== null && expiryMs <= rows.choices.nowMs)
@@ -114,6 +115,17 @@ function readEntry(row: number, get: FieldGetter, rows: RowEmitter): void {
 
 /** An invalid value, which means the file was edited after the export. */
 class InvalidValue extends Error {}
+
+/** Exports have plain AS numbers, but whoever edits one may type `1.10`. */
+function withPlainAsns(get: FieldGetter): FieldGetter {
+  return field => {
+    const text = get(field)
+    if (text === null || !field.endsWith('number')) return text
+    if (mayLackZero(text))
+      throw new InvalidValue(`${text} may be a shortened ${text}0; write it as a plain number`)
+    return String(parseAsdot(text) ?? text)
+  }
+}
 
 function typeOf(entry: string): RowType {
   return rowTypes.find(type => type === entry) ?? 'address'
