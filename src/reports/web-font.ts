@@ -1,5 +1,6 @@
 // Patches fontkit so that a subset of a variable web font (WOFF2) can be embedded in a PDF. Unpatched, fontkit reads
-// such a font's outlines but cannot write them.
+// such a font's outlines but cannot write them, so no report with a Chinese, Greek or Cyrillic letter could be made.
+// test/reports/web-font.test.ts fails when fontkit's internals change, or when the patch is no longer needed.
 import { type Font, openSync } from 'fontkit'
 
 type Command = { readonly command: string; readonly args: readonly number[] }
