@@ -235,10 +235,14 @@ export function readAsnLine(line: TableRow, rows: RowEmitter): void {
   const [, high = '0', low = ''] = ASN.exec(text) ?? []
   const number = Number(high) === 0 ? Number(low) : parseAsdot(`${Number(high)}.${Number(low)}`)
   const refuse = (reason: string) => rows.refuse(line.row, 'number', excerptOf(text), reason)
-  if (number === null || number < 1 || number > ASN_MAX)
-    return refuse(`it is not a number from 1 to ${ASN_MAX}`)
-  if (mayLackZero(text) && typeof line.cell('asn') === 'number')
-    return refuse(`the spreadsheet stores ${text} and ${text}0 alike; write AS before the number`)
+  if (number === null || number < 1 || number > ASN_MAX) {
+    refuse(`it is not a number from 1 to ${ASN_MAX}`)
+    return
+  }
+  if (mayLackZero(text) && typeof line.cell('asn') === 'number') {
+    refuse(`the spreadsheet stores ${text} and ${text}0 alike; write AS before the number`)
+    return
+  }
   const item = {
     type: 'number',
     kind: 'asn',
