@@ -70,6 +70,10 @@ t.test('route targets, VLAN ids and AS numbers', async t => {
   t.match(await cli('number', 'list', 'vlans'), { out: /VALUE.*\n100 / })
   t.match(await cli('number', 'release', 'vlans', '100'), { out: '100 released.\n' })
   t.match(await cli('number', 'list'), { out: /vlans +vlan .*\n.*asns +asn/ })
+  t.match(await cli('number', 'create', 'dotted', 'asn', '1.10', '1.20'), { out: /65546-65556/ })
+  t.match(await cli('number', 'allocate', 'dotted'), { out: '65546 allocated from dotted.\n' })
+  t.match(await cli('number', 'release', 'dotted', '1.10'), { code: 0 })
+  t.match(await cli('rtrd', 'create', 'wide', 'rt', '1.10', '1', '9'), { out: /65546:\{1-9\}/ })
   t.match(await cli('number', 'delete', 'vlans'), { out: 'Pool vlans deleted.\n' })
 })
 

@@ -13,6 +13,8 @@ import { type PoolFamily, poolFamilyCommand } from './pool-family.js'
 type NumberFamily = PoolFamily<Api.NumberPool | Api.RtrdPool, Api.NumberClaim | Api.RtrdValue>
 
 const TWO_OCTET_ASN_MAX = 65_535
+/** An AS number such as `1.10`. It is sent as text, and the server converts it. */
+const ASDOT = /^\d+\.\d+$/
 
 const shared: Omit<NumberFamily, 'command' | 'path' | 'pools' | 'creation'> = {
   items: 'values',
@@ -48,7 +50,7 @@ const rtrdFamily: NumberFamily = {
     command
       .addArgument(new Argument('<type>').choices(['rt', 'rd']))
       .argument('<administrator>', 'an ASN, or an IPv4 address')
-    addRange(command)
+    addRange(command, wholeNumber)
     command.addOption(
       new Option('-f, --format <n>', '0 two-octet ASN, 1 IPv4 address, 2 four-octet ASN').choices([
         '0',
@@ -87,7 +89,7 @@ const numberFamily: NumberFamily = {
   },
   creation: command => {
     command.addArgument(new Argument('<type>').choices(['vlan', 'asn']))
-    addRange(command)
+    addRange(command, text => (ASDOT.test(text) ? text : wholeNumber(text)))
     command.option('--domain <name>', 'the layer-2 domain in which VLAN ids are unique')
     return ([type, first, last, options]) => {
       const { domain, description } = options as { domain?: string; description?: string }
@@ -110,15 +112,16 @@ export function numberCommand(io: ProcessIo): Command {
   return poolFamilyCommand(numberFamily, io)
 }
 
-function addRange(command: Command): void {
+function addRange(command: Command, parse: (text: string) => number | string): void {
   command
-    .argument('<first>', 'first number of the range', wholeNumber)
-    .argument('<last>', 'last number of the range', wholeNumber)
+    .argument('<first>', 'first number of the range', parse)
+    .argument('<last>', 'last number of the range', parse)
     .option('-d, --description <text>')
 }
 
 /** Guesses the format type from the administrator field: 0 = two-octet ASN, 1 = IPv4 address, 2 = four-octet ASN. */
 function guessFormatType(administrator: string): number {
+  if (ASDOT.test(administrator)) return 2
   if (administrator.includes('.')) return 1
   return Number(administrator) > TWO_OCTET_ASN_MAX ? 2 : 0
 }

@@ -1,29 +1,53 @@
 // Builds state machine commands from requests for number pools (VLAN ids, AS numbers, route targets, distinguishers).
 import type { Command, NumberKind, RouteFormat } from '../../ledger/index.js'
+import { parseAsdot } from '../../lib/index.js'
+import { invalidValueError } from '../answer/api-error.js'
 
 type NewNumberPool = {
   readonly name: string
   readonly description?: string | null
   readonly format_type?: number | null
   readonly admin_value?: string | null
-  readonly range_start: number
-  readonly range_end: number
+  readonly range_start: number | string
+  readonly range_end: number | string
 }
+
+/** The only format of route targets and distinguishers with room for an AS number such as `1.10`. */
+const FOUR_OCTET_FORMAT = 2
 
 export function createNumberPoolCommand(
   kind: string,
   body: NewNumberPool,
 ): Command<'number-pool.create'> {
+  const administrator = body.admin_value ?? null
   return {
     type: 'number-pool.create',
     name: body.name,
     description: body.description ?? null,
     kind: kind as NumberKind,
     format: (body.format_type ?? null) as RouteFormat | null,
-    administrator: body.admin_value ?? null,
-    rangeStart: body.range_start,
-    rangeEnd: body.range_end,
+    administrator:
+      administrator !== null && body.format_type === FOUR_OCTET_FORMAT
+        ? plainValue(administrator)
+        : administrator,
+    rangeStart: rangeLimit(kind, body, 'range_start'),
+    rangeEnd: rangeLimit(kind, body, 'range_end'),
   }
+}
+
+/** @throws ApiError 400 */
+function rangeLimit(kind: string, body: NewNumberPool, field: 'range_start' | 'range_end'): number {
+  const value = body[field]
+  if (typeof value === 'number') return value
+  const asn = kind === 'asn' ? parseAsdot(value) : null
+  if (asn !== null) return asn
+  const why = kind === 'asn' ? 'it must be from 1.0 to 65535.65535' : 'it must be integer'
+  throw invalidValueError(field, value, why)
+}
+
+/** `1.10` becomes `65546`, and `1.10:7` becomes `65546:7`. Anything else is left for the ledger to judge. */
+export function plainValue(value: string): string {
+  return value.replace(/^[^:]+/, first => String(parseAsdot(first) ?? first))
 }
 
 type NewNumber = {
@@ -38,7 +62,7 @@ export function allocateNumberCommand<Pool>(pool: Pool, body: NewNumber) {
   return {
     type: 'number.allocate' as const,
     pool,
-    value: body.value ?? null,
+    value: body.value == null ? null : plainValue(body.value),
     description: body.description ?? null,
     // Treat an empty string as absent: shell scripts send one for an unset variable.
     owner: body.allocated_to || null,

@@ -100,6 +100,7 @@ export function NewPool({ onClose }: { readonly onClose: () => void }): ReactNod
 const TWO_OCTET_MAX = 65_535
 /** The RFC 4364 type: 0 for a two-octet AS number, 1 for an IPv4 address, 2 for a four-octet AS number. */
 function formatOf(administrator: string): 0 | 1 | 2 {
-  if (administrator.includes('.')) return 1
+  // One dot is an AS number such as `1.10`.
+  if (administrator.includes('.')) return administrator.split('.').length === 2 ? 2 : 1
   return Number(administrator) > TWO_OCTET_MAX ? 2 : 0
 }

@@ -28,6 +28,7 @@ import {
 import { nullableTimestampField, timestampField, view } from '../../answer/view.js'
 import { rangeText } from '../../commands/number-text.js'
 import { formatId, formatNumberId } from '../../request/ids.js'
+import { ERROR_CLAUSE } from '../../request/validation.js'
 
 export const numberKind = enumSchemaOf(numberKinds, {
   description: 'Route targets, route distinguishers, VLAN ids (1-4094), AS numbers (1-4294967295).',
@@ -103,6 +104,11 @@ export const NumberClaim = view<Claim, Pool>('NumberClaim', {
   ...detailFields,
 })
 
+const rangeLimit = Type.Union([rangeNumber, Type.String({ pattern: '^\\d{1,5}\\.\\d{1,5}$' })], {
+  description: 'An AS number may also be a string in asdot notation, such as "1.10".',
+  [ERROR_CLAUSE]: `it must be an integer from 0 to ${rangeNumber.maximum}, or an AS number in a string like "1.10"`,
+})
+
 export const NewNumberPool = Type.Object(
   {
     name: poolName,
@@ -110,8 +116,8 @@ export const NewNumberPool = Type.Object(
     description: Type.Optional(description),
     format_type: Type.Optional(formatOrNull),
     admin_value: Type.Optional(adminOrNull),
-    range_start: rangeNumber,
-    range_end: rangeNumber,
+    range_start: rangeLimit,
+    range_end: rangeLimit,
   },
   { title: 'NewNumberPool', ...noExtraFields },
 )

@@ -3,7 +3,7 @@
 import { Type } from '@sinclair/typebox'
 import { expectResult } from '../../../service/index.js'
 import { listOf } from '../../answer/schema-parts.js'
-import { allocateNumberCommand } from '../../commands/number-commands.js'
+import { allocateNumberCommand, plainValue } from '../../commands/number-commands.js'
 import { submit } from '../../commands/submit.js'
 import { answerList, pageParameters, rowsOf } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
@@ -46,7 +46,7 @@ const release = defineRoute({
   example: { value: '100' },
   answers: { 204: { description: 'It is free again.' } },
   handle: async (call, { body }) => {
-    const { value } = body
+    const value = plainValue(body.value)
     const pool = poolNameOf(call, 'number')
     const ifRevision = releaseRevision(call, body.revision)
     const command = { type: 'number.release' as const, pool, value, ifRevision }

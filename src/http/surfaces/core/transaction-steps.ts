@@ -2,7 +2,11 @@
 // stands for the result of an earlier step.
 import type { StepReference, TransactionStep } from '../../../ledger/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
-import { allocateNumberCommand, createNumberPoolCommand } from '../../commands/number-commands.js'
+import {
+  allocateNumberCommand,
+  createNumberPoolCommand,
+  plainValue,
+} from '../../commands/number-commands.js'
 import {
   allocateBlockCommand,
   checkedCidr,
@@ -51,7 +55,7 @@ const rules: { readonly [Kind in StepKind]: StepRule<Kind> } = {
   release_number: body => ({
     type: 'number.release',
     pool: body.pool,
-    value: body.value,
+    value: plainValue(body.value),
     ifRevision: body.revision ?? null,
   }),
 }

@@ -4,7 +4,7 @@
 import { Type } from '@sinclair/typebox'
 import { formatNumber } from '../../../ledger/index.js'
 import { expectResult } from '../../../service/index.js'
-import { allocateNumberCommand } from '../../commands/number-commands.js'
+import { allocateNumberCommand, plainValue } from '../../commands/number-commands.js'
 import { submit } from '../../commands/submit.js'
 import { answerInnerList, pageParameters } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
@@ -53,7 +53,7 @@ const release = defineRoute({
   example: { value: '65000:1000' },
   answers: { 200: { description: 'It is free again.', schema: Released } },
   handle: async (call, { body }) => {
-    const { value } = body
+    const value = plainValue(body.value)
     const pool = await rtrdPoolNameForWrite(call)
     const ifRevision = ifMatchRevision(call)
     const command = { type: 'number.release' as const, pool, value, ifRevision }
