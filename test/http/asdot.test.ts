@@ -38,7 +38,7 @@ t.test('what is not an AS number in asdot is refused', async t => {
     ['as', '1.70000'],
     ['v', '0.100'],
     ['v', '1.10'],
-  ])
+  ] as const)
     t.equal((await harness.call('POST', `${POOLS}/${pool}/allocate`, { value })).status, 400, value)
 })
 
