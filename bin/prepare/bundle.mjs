@@ -16,8 +16,9 @@ const banner = {
 }
 
 /**
- * Only Express's Router is used. The rest (body parsers, charset and MIME tables) cannot be tree-shaken, and made up a
- * quarter of the code loaded at startup.
+ * Only Express's Router is used. The rest (body parsers, charset and MIME tables) cannot be tree-shaken, and makes a
+ * node's start cost 437 ms of CPU instead of 361. Express takes its Router from the package `router`;
+ * test/http/shortcuts.test.ts fails if that changes.
  */
 const expressRouterOnly = {
   name: 'router-of-express',

@@ -1,5 +1,6 @@
 // Mounts all surfaces (the server's separate APIs), maps a path to its surface, and runs its routes.
 import { Router } from 'express'
+import { pathToRegexp } from 'path-to-regexp'
 import type { Call, RoutedRequest } from './call.js'
 import { Endpoint } from './endpoint.js'
 import { FastRouteTable } from './fast-route-table.js'
@@ -122,12 +123,7 @@ function representationOf({ routes }: Surface, route: Route): Shown | null {
   )
 }
 
-/** Converts a route path to a regex: `:name` matches one segment, `*name` several, and a trailing slash is optional. */
+/** The regex that Express's Router makes of a route's path. A trailing slash is optional. */
 function patternOf(path: string): RegExp {
-  const source = path
-    .replace(/(?<=.)\/$/, '')
-    .replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
-    .replace(/:\w+/g, '[^/]+')
-    .replace(/\\\*\w+/g, '.+')
-  return new RegExp(`^${source}/?$`)
+  return pathToRegexp(path.replace(/(?<=.)\/$/, ''), { sensitive: true }).regexp
 }

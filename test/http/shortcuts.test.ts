@@ -1,5 +1,6 @@
 // `FastRouteTable` is a fast route lookup in front of Express's Router. Whatever it finds, the Router must find too, with
 // the same parameters.
+import { createRequire } from 'node:module'
 import { Router } from 'express'
 import fc from 'fast-check'
 import t from 'tap'
@@ -90,4 +91,12 @@ t.test('common paths are found by the shortcut', async t => {
     null,
     'a literal ":id" does not match the parameter',
   )
+})
+
+t.test("the bundle and the Allow header use Express's own parts", async t => {
+  const ours = createRequire(import.meta.url)
+  const ofExpress = createRequire(ours.resolve('express'))
+  t.equal(ofExpress('router'), Router, 'bin/prepare/bundle.mjs puts `router` in place of Express')
+  const ofRouter = createRequire(ofExpress.resolve('router'))
+  t.equal(ours.resolve('path-to-regexp'), ofRouter.resolve('path-to-regexp'))
 })
