@@ -1,6 +1,6 @@
 // Builds dist/client, which the package exports as `ipam/client`. The compiler is not needed: the declarations of
-// client.ts are committed (test/client/generated.test.ts), and the other files hold only types.
-import { copyFileSync } from 'node:fs'
+// client.ts are committed (test/client/generated.test.ts), and types/ holds only types.
+import { copyFileSync, mkdirSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { esbuildPackage } from './packages.mjs'
@@ -22,6 +22,7 @@ export async function buildClient() {
     logLevel: 'silent',
   })
   copyFileSync(join(root, 'bin', 'prepare', 'client.d.ts.txt'), join(target, 'client.d.ts'))
-  for (const name of ['types', 'paths', 'schemas'])
-    copyFileSync(join(source, `${name}.ts`), join(target, `${name}.d.ts`))
+  mkdirSync(join(target, 'types'), { recursive: true })
+  for (const name of ['index', 'paths', 'schemas'])
+    copyFileSync(join(source, 'types', `${name}.ts`), join(target, 'types', `${name}.d.ts`))
 }

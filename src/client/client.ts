@@ -2,9 +2,17 @@
 // can be retried on another server if the connection breaks.
 import { escapeControls } from '../lib/index.js'
 import { describeConnectionError, type HttpAnswer, send } from './request.js'
-import type { Answer, ApiRequest, Filters, ListPath, Method, Path, TypedRequest } from './types.js'
+import type {
+  Answer,
+  ApiRequest,
+  Filters,
+  ListPath,
+  Method,
+  Path,
+  TypedRequest,
+} from './types/index.js'
 
-export type { Answer, Api, ApiRequest } from './types.js'
+export type { Answer, Api, ApiRequest } from './types/index.js'
 
 export type ClientOptions = {
   /** Base URLs such as `http://127.0.0.1:8080`, optionally with a path. Tried in order. */

@@ -21,7 +21,7 @@ const TYPED_PATHS = /^\/(api\/|ipam\/|version$)/
 /** How the document describes an integer that the client may return as a bigint. */
 const EXACT_COUNT = 'above 2^53'
 
-/** @returns the lines of src/client/schemas.ts and src/client/paths.ts */
+/** @returns the lines of src/client/types/schemas.ts and src/client/types/paths.ts */
 export function generateTypes(document: OpenApiDocument): { schemas: string[]; paths: string[] } {
   const paths = Object.entries(document.paths)
     .filter(([path]) => TYPED_PATHS.test(path))

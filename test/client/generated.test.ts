@@ -19,8 +19,8 @@ function checkGenerated(t: Test, path: string, source: string, lines: readonly s
 t.test('the types are those of the OpenAPI document', async t => {
   const harness = await startHarness(t)
   const { schemas, paths } = generateTypes((await harness.call('GET', '/openapi.json')).json)
-  checkGenerated(t, 'src/client/schemas.ts', '/openapi.json', schemas)
-  checkGenerated(t, 'src/client/paths.ts', '/openapi.json', paths)
+  checkGenerated(t, 'src/client/types/schemas.ts', '/openapi.json', schemas)
+  checkGenerated(t, 'src/client/types/paths.ts', '/openapi.json', paths)
 })
 
 // They are committed, because `npm pack` runs without the compiler.

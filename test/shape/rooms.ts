@@ -32,7 +32,8 @@ export const arrows: { readonly [room: string]: readonly string[] } = {
     'src/export',
     'src/lib',
   ],
-  'src/client': ['src/lib'],
+  'src/client/types': [],
+  'src/client': ['src/client/types', 'src/lib'],
   'src/cli/local': ['src/cli', 'src/node', 'src/config', 'src/lib'],
   'src/cli': ['src/lib', 'src/config', 'src/backup', 'src/client', 'src/cli/local'],
   'src/config': ['src/lib'],
@@ -52,7 +53,7 @@ export const arrows: { readonly [room: string]: readonly string[] } = {
     'src/config',
     'src/observe',
   ],
-  'src/web': [],
+  'src/web': ['src/client/types'],
   bin: ['src/cli', 'src/cli/local', 'src/config'],
 }
 

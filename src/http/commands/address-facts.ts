@@ -47,7 +47,13 @@ export function newCustomFields(fields: CustomFieldChanges = {}): CustomFields {
 
 /** Schema of custom fields in responses. */
 export const customFieldsResponse = Type.Unsafe<CustomFields>(
-  Type.Object({}, { additionalProperties: true, description: 'Values by name.' }),
+  Type.Object(
+    {},
+    {
+      additionalProperties: Type.Unsafe({ type: ['string', 'number', 'boolean'] }),
+      description: 'Values by name.',
+    },
+  ),
 )
 
 export const vlanId = Type.Integer({

@@ -1,7 +1,8 @@
 // Address actions. Each shows a one-line notice with an undo button.
+
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
-import type { Allocation } from '../api/types'
+import type { Allocation, Api } from '../api/types'
 import { copy } from '../look/copy'
 import { formatRelativeTime, t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
@@ -83,7 +84,7 @@ export async function applyBulk(
   steps: readonly Step[],
 ): Promise<readonly Allocation[]> {
   const path = 'api/v1/allocations/bulk'
-  const { allocations } = await call<{ allocations: Allocation[] }>('POST', path, { steps })
+  const { allocations } = await call<Api.BulkResult>('POST', path, { steps })
   await refresh(networkId)
   return allocations
 }

@@ -1,8 +1,9 @@
 // Filters a large network on the server, because the browser has loaded only part of it.
+
 import { useQuery } from '@tanstack/react-query'
 import { useDeferredValue } from 'react'
 import { call } from '../api/call'
-import type { TakenAddress } from '../api/types'
+import type { Api, TakenAddress } from '../api/types'
 import type { Network } from '../networks/tree'
 import { type Occupant, parseOccupant } from './taken'
 
@@ -34,6 +35,8 @@ export function useAddressSearch(
 async function search({ id }: Network, text: string, signal: AbortSignal): Promise<Occupant[]> {
   const query = new URLSearchParams({ q: text, network: id, limit: String(LIMIT) })
   const path = `api/v1/search?${query}`
-  const found = await call<{ taken: TakenAddress }[]>('GET', path, undefined, { signal })
+  const found = await call<(Api.SearchResult & { taken: TakenAddress })[]>('GET', path, undefined, {
+    signal,
+  })
   return found.map(({ taken }) => parseOccupant(taken))
 }

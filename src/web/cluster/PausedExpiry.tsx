@@ -1,9 +1,11 @@
 // Lets an admin resume lease expiry. It is paused for all leases after a restore, and after an outage for those that
 // ran out while the cluster was down.
+
 import type { ReactNode } from 'react'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import { useHasPermission } from '../api/session'
+import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
 import { ActionButton } from '../parts/ActionButton'
@@ -17,8 +19,8 @@ const clockKey = ['clock']
 
 export function PausedExpiry(): ReactNode {
   const isAdmin = useHasPermission('admin')
-  const effects = useData<{ enabled: boolean }>(effectsKey, EFFECTS_PATH, isAdmin)
-  const overdueCount = useData<{ waiting: number }>(clockKey, CLOCK_PATH, isAdmin)?.waiting ?? 0
+  const effects = useData<Api.Effects>(effectsKey, EFFECTS_PATH, isAdmin)
+  const overdueCount = useData<Api.Clock>(clockKey, CLOCK_PATH, isAdmin)?.waiting ?? 0
   const setEffectsEnabled = async (enabled: boolean): Promise<void> => {
     await call('POST', EFFECTS_PATH, { enabled })
     await queryClient.invalidateQueries({ queryKey: effectsKey })

@@ -1,59 +1,12 @@
 // The cluster status as one node sees it, and the number of further failures the cluster can tolerate.
+
 import { useQuery } from '@tanstack/react-query'
 import { call } from '../api/call'
+import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 
-export type Member = {
-  readonly node_id: number
-  readonly addr: string
-  readonly api_addr: string
-  readonly role: 'leader' | 'follower' | 'learner'
-  /** The last log index that the node is known to have; `lag` is how many entries it is behind. */
-  readonly match_index: number | null
-  readonly lag: number | null
-  /** Whether the node is responding; null if unknown. */
-  readonly active: boolean | null
-  readonly leaving: boolean
-  /** The id of the member that this node is replacing. */
-  readonly replaces: number | null
-  /** The node's software version. */
-  readonly program: string | null
-  /** Why the node cannot take part: its disk lost writes (`forgot`), or its log has diverged. */
-  readonly history_conflict: 'forgot' | 'another-history' | null
-  /** Why the node's promotion or removal has to wait; null if it does not. */
-  readonly held: string | null
-  /** The machine's name. This and the fields below are null if the node did not respond. */
-  readonly name: string | null
-  /** Time since the node was last heard from. */
-  readonly heard_ms: number | null
-  readonly clock_offset_ms: number | null
-  readonly disk_used_bytes: number | null
-  readonly disk_total_bytes: number | null
-}
-export type Status = {
-  readonly node_id: number
-  readonly leader_id: number | null
-  readonly last_index: number
-  readonly members: readonly Member[]
-  /** The responding node is no longer a member. */
-  readonly removed: boolean
-  readonly clock: {
-    /** How far the nodes' clocks are ahead of cluster time. */
-    readonly clocks_ahead_seconds: number | null
-    /** How long the whole cluster was down, if leases that expired meanwhile await release; otherwise 0. */
-    readonly standstill_seconds: number
-    /** The number of leases, holds and reservations that await release. */
-    readonly waiting: number
-  } | null
-  /** The last command that met a bug in the server, and was refused. */
-  readonly last_failure: {
-    readonly revision: number
-    readonly command: string
-    readonly at: string
-  } | null
-  /** What the leader cannot end because of such a bug. */
-  readonly set_aside: readonly unknown[]
-}
+export type Member = Api.Member
+export type Status = Api.ClusterStatus
 
 /** The status is polled faster while a member is joining or leaving. */
 const IDLE_POLL_MS = 5_000

@@ -36,4 +36,4 @@ export function ClusterState(): ReactNode {
 }
 
 /** A standalone node has no cluster status, so this stands in for it. */
-const standaloneStatus: ClusterStatus = { leader_id: 1, members: [{ node_id: 1, active: true }] }
+const standaloneStatus = { leader_id: 1, members: [{ node_id: 1, active: true }] }

@@ -1,9 +1,11 @@
 // History filters. They are kept in the URL, so a filtered view can be shared.
+
 import { TextInput } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { type ReactNode, useId, useState } from 'react'
 import { call } from '../api/call'
 import { useHasPermission } from '../api/session'
+import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { normalizeForSearch } from '../look/normalize'
 import { navigate } from '../look/route'
@@ -135,8 +137,7 @@ function usePeople(entries: readonly Entry[]): (readonly [id: string, name: stri
   const isAdmin = useHasPermission('admin')
   const { data } = useQuery({
     queryKey: ['users'],
-    queryFn: ({ signal }) =>
-      call<{ data: { id: number; username: string }[] }>('GET', 'api/users', undefined, { signal }),
+    queryFn: ({ signal }) => call<Api.Users>('GET', 'api/users', undefined, { signal }),
     enabled: isAdmin,
   })
   const namesById = new Map(data?.data.map(({ id, username }) => [String(id), username]))

@@ -1,23 +1,9 @@
 // Audit log entries, and how to group and label them. The `did…` and `kind…` strings are translation keys.
+import type { Api } from '../api/types'
 import { type TextKey, t } from '../look/i18n'
 
 export type Values = Readonly<Record<string, unknown>>
-export type Entry = {
-  readonly id: number
-  /** Shared by all entries from the same request. */
-  readonly revision: number
-  /** Whether the node can undo this change. */
-  readonly can_undo: boolean
-  readonly user_id: number | null
-  readonly user_name: string
-  readonly action: string
-  readonly entity_type: string
-  readonly entity_id: number | string
-  readonly old_values: Values | null
-  readonly new_values: Values | null
-  readonly ip_address: string | null
-  readonly created_at: string
-}
+export type Entry = Api.OfficeAuditEntry
 
 /** The entries of one user action, which may span several requests. Consecutive sign-ins are grouped too. */
 export type EntryGroup = {

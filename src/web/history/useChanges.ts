@@ -1,11 +1,13 @@
 // Loads the audit log. Appends older entries on scroll and prepends new ones live, but never shifts rows while the user
 // is reading.
+
 import { keepPreviousData, useInfiniteQuery, useQuery } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
 import { call } from '../api/call'
-import { type Entry, type EntryGroup, groupEntries } from './entry'
+import type { Api } from '../api/types'
+import { type EntryGroup, groupEntries } from './entry'
 
-type Page = { readonly data: Entry[]; readonly pagination: { readonly pages: number } }
+type Page = Api.OfficeAuditLog
 
 const OLDER_PAGE_SIZE = 100
 const NEWEST_PAGE_SIZE = 50

@@ -1,7 +1,9 @@
 // Import types and API calls. The browser keeps the file and uploads it again whenever an option changes.
+
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import { makeStore } from '../api/store'
+import type { Answer } from '../api/types'
 import { showError } from '../look/Notice'
 import { navigate } from '../look/route'
 
@@ -9,42 +11,10 @@ import { navigate } from '../look/route'
 export const results = ['add', 'change', 'same', 'left-out', 'refused'] as const
 export type Result = (typeof results)[number]
 
-export type Import = {
-  readonly id: string
-  readonly name: string | null
-  /** The detected file format. */
-  readonly kind: string
-  readonly encoding: string | null
-  readonly notes: readonly string[]
-  readonly columns: readonly Column[]
-  readonly state: string
-  readonly summary: { readonly [Name in Result]: number }
-  /** The number of planned changes, and how many of them have been processed. */
-  readonly steps: number
-  readonly done: number
-  /** Objects created or changed. */
-  readonly made: number
-  /** Objects that an undo left in place, because they had changed since. */
-  readonly kept: number
-  readonly actor: string
-  readonly created_at: string
-}
+export type Import = Answer<'GET', '/api/v1/imports/{id}'>
 /** A column of the file. `use` is the field that it maps to. */
-export type Column = { readonly title: string; readonly use: string | null }
-export type Row = {
-  readonly row: number
-  readonly sheet: string | null
-  readonly result: Result
-  readonly type: string
-  readonly value: string
-  readonly reason: string | null
-  readonly changes: readonly {
-    readonly field: string
-    readonly from: string | null
-    readonly to: string
-  }[]
-  readonly cells: readonly string[] | null
-}
+export type Column = Import['columns'][number]
+export type Row = Answer<'GET', '/api/v1/imports/{id}/rows'>[number]
 
 /** A cell that the user corrected. */
 type Cell = {

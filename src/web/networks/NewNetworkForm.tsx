@@ -2,6 +2,7 @@ import { TextInput } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
 import { call } from '../api/call'
+import type { Api } from '../api/types'
 import { FormButtons, textOf, useSubmit } from '../look/Form'
 import { t } from '../look/i18n'
 import { createNetwork } from './actions'
@@ -13,7 +14,7 @@ type Props = { readonly onDone: () => void; readonly onCancel?: () => void }
 export function NewNetworkForm({ onDone, onCancel }: Props): ReactNode {
   const { data: vrfs = [] } = useQuery({
     queryKey: ['networks', 'vrfs'],
-    queryFn: ({ signal }) => call<{ name: string }[]>('GET', 'api/v1/vrfs', undefined, { signal }),
+    queryFn: ({ signal }) => call<Api.Vrf[]>('GET', 'api/v1/vrfs', undefined, { signal }),
   })
   const { refusal, isBusy, submit } = useSubmit(async data => {
     const vrf = textOf(data, 'vrf') || 'default'

@@ -1,8 +1,10 @@
 // Resizes, splits or merges a network that is in use, or moves it to another VRF.
+
 import { TextInput } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { type ReactNode, useState } from 'react'
 import { call } from '../api/call'
+import type { Api } from '../api/types'
 import { FormButtons, textOf, useSubmit } from '../look/Form'
 import { t } from '../look/i18n'
 import { type ReshapeAction, reshapeNetwork } from './actions'
@@ -67,7 +69,7 @@ function useChoices(network: Network): { readonly [action in ReshapeAction]: rea
   const forest = useNetworkTree()
   const { data: vrfs = [] } = useQuery({
     queryKey: ['networks', 'vrfs'],
-    queryFn: ({ signal }) => call<{ name: string }[]>('GET', 'api/v1/vrfs', undefined, { signal }),
+    queryFn: ({ signal }) => call<Api.Vrf[]>('GET', 'api/v1/vrfs', undefined, { signal }),
   })
   const { length, version, vrf } = network
   const halvings = Math.min(HALVINGS_MAX, (version === 4 ? 32 : 128) - length)

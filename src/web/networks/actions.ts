@@ -1,7 +1,8 @@
 // Network actions. Each shows a one-line notice, with an undo button where possible.
+
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
-import type { CustomValues, NetworkInTree } from '../api/types'
+import type { Api, CustomValues, NetworkInTree } from '../api/types'
 import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
 import { type CustomChanges, previousValues } from '../parts/customValues'
@@ -19,7 +20,7 @@ export async function createNetwork({ cidr, vrf, ...fields }: NewNetwork): Promi
   // The POST takes only the description and tags; the other attributes follow in a PATCH.
   const { description, tags, ...attributes } = fields
   const body = { cidr, vrf, ...(description && { description }), ...(tags && { tags }) }
-  const created = await call<NetworkInTree>('POST', 'api/v1/networks', body)
+  const created = await call<Api.Network>('POST', 'api/v1/networks', body)
   const path = `api/v1/networks/${created.id}`
   const remove = async (): Promise<void> => {
     await call('DELETE', path)

@@ -1,7 +1,8 @@
 // Sample data for new users. It has its own VRF and is removed all at once.
+
 import { call, callPage } from '../api/call'
 import { queryClient } from '../api/client'
-import type { Allocation, NetworkAddresses } from '../api/types'
+import type { Allocation, Api, NetworkAddresses } from '../api/types'
 import { TAG, VRF } from './SampleData'
 import type { NetworkTreeData } from './tree'
 
@@ -62,7 +63,7 @@ async function createSubnet({ code, x }: Site, subnet: Subnet, thirdOctet: numbe
 
 async function createNetwork(cidr: string, description: string): Promise<string> {
   const body = { cidr, description, vrf: VRF, tags: [TAG] }
-  return (await call<{ id: string }>('POST', 'api/v1/networks', body)).id
+  return (await call<Api.Network>('POST', 'api/v1/networks', body)).id
 }
 
 async function applyInBatches(steps: readonly object[]): Promise<void> {
@@ -77,7 +78,7 @@ export async function removeSample({ byId }: NetworkTreeData): Promise<void> {
     await releaseEverythingIn(network.id)
     await call('DELETE', `api/v1/networks/${network.id}`)
   }
-  const vrfs = await call<{ id: string; name: string }[]>('GET', 'api/v1/vrfs')
+  const vrfs = await call<Api.Vrf[]>('GET', 'api/v1/vrfs')
   const vrf = vrfs.find(({ name }) => name === VRF)
   if (vrf) await call('DELETE', `api/v1/vrfs/${vrf.id}`)
   await queryClient.invalidateQueries()

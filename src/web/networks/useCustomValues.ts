@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { call } from '../api/call'
-import type { CustomValues } from '../api/types'
+import type { Api, CustomValues } from '../api/types'
 import { networkTreeKey } from './tree-query'
 
 const noValues: CustomValues = {}
@@ -10,7 +10,7 @@ export function useCustomValues(id: string): CustomValues | undefined {
   const { data } = useQuery({
     queryKey: [...networkTreeKey, id],
     queryFn: ({ signal }) =>
-      call<{ custom_fields?: CustomValues }>('GET', `api/v1/networks/${id}`, undefined, { signal }),
+      call<Api.Network>('GET', `api/v1/networks/${id}`, undefined, { signal }),
   })
   return data && (data.custom_fields ?? noValues)
 }

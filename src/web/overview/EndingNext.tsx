@@ -1,11 +1,12 @@
 // The leases and reservations that expire next, each with a menu to renew it.
+
 import type { ReactNode } from 'react'
 import { renew } from '../addresses/actions'
 import { timeIn } from '../addresses/durations'
 import { RenewMenu } from '../addresses/RenewMenu'
 import { extend } from '../addresses/reservations'
 import { useHasPermission } from '../api/session'
-import type { Allocation } from '../api/types'
+import type { Allocation, Api } from '../api/types'
 import { exactTime, formatRelativeTime, t } from '../look/i18n'
 import { Link } from '../look/Link'
 import type { ExpiringItem } from './figures'
@@ -14,10 +15,7 @@ import { useTruncated } from './useTruncated'
 const SHOWN_MAX = 9
 
 /** A reservation that expires soon. `cidr` is null if it is for a single address. */
-export type Reserved = ExpiringItem & {
-  readonly reason: string | null
-  readonly cidr: string | null
-}
+export type Reserved = Api.Reservation
 
 export function LeasesEnding({ found }: { readonly found: readonly Allocation[] }): ReactNode {
   const [shown, showAllButton] = useTruncated(found, SHOWN_MAX)
@@ -48,16 +46,18 @@ export function ReservationsEnding({ found }: { readonly found: readonly Reserve
       <ul>
         {shown.map(reservation => {
           const { id, ip, network_id, reason, cidr, expires_at: until } = reservation
-          const prolong = (hours: number | null): Promise<void> =>
-            extend(network_id, [{ ip, reason, until }], timeIn(hours))
+          // A reserved range cannot be extended here, nor an address that no network contains.
+          const prolong =
+            cidr === null && network_id !== null
+              ? (hours: number | null) => extend(network_id, [{ ip, reason, until }], timeIn(hours))
+              : undefined
           return (
             <Line
               key={id}
               item={reservation}
               name={reason}
               action={t('extend')}
-              // A reserved range cannot be extended here.
-              onChoose={cidr === null ? prolong : undefined}
+              onChoose={prolong}
             />
           )
         })}
@@ -80,9 +80,13 @@ function Line({ item, name, action, onChoose }: LineProps): ReactNode {
   const { ip, network_id, expires_at: expiresAt } = item
   return (
     <li>
-      <Link to={`networks/${network_id}?a=${ip}`} className="mono">
-        {ip}
-      </Link>
+      {network_id === null ? (
+        <span className="mono">{ip}</span>
+      ) : (
+        <Link to={`networks/${network_id}?a=${ip}`} className="mono">
+          {ip}
+        </Link>
+      )}
       <span className="cut grow">{name}</span>
       {expiresAt && (
         <time dateTime={expiresAt} title={exactTime(expiresAt)} className="soon-word">

@@ -5,7 +5,7 @@ import { useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
 import { call, callPage, type Page } from '../api/call'
 import { now } from '../api/clock'
-import type { Allocation } from '../api/types'
+import type { Allocation, Api } from '../api/types'
 import type { NetworkTreeData, TreeNode } from '../networks/tree'
 import { useNetworkTree } from '../networks/tree-query'
 import { isNearlyFull } from '../networks/usage-bar'
@@ -16,7 +16,7 @@ const ROWS_MAX = 100
 const DAY_MS = 86_400_000
 const SOON_DAYS = 3
 
-type Forecast = { readonly network_id: string; readonly days_left: number | null }
+type Forecast = Api.NetworkForecast
 /** A nearly full network and the forecast days until it is full. */
 export type NearlyFullNetwork = { readonly branch: TreeNode; readonly daysLeft: number | null }
 
@@ -67,7 +67,7 @@ export function useConflicts(): Page<Allocation> | undefined {
 }
 
 /** A lease or reservation that expires within three days. */
-export type ExpiringItem = Pick<Allocation, 'id' | 'ip' | 'network_id' | 'expires_at'>
+export type ExpiringItem = Pick<Api.Reservation, 'id' | 'ip' | 'network_id' | 'expires_at'>
 
 /** The leases or reservations that expire soonest; undefined while loading. */
 export function useExpiringSoon<T extends ExpiringItem>(

@@ -1,16 +1,12 @@
 import type { ReactNode } from 'react'
 import { useSession } from '../api/session'
-import type { CustomValues } from '../api/types'
+import type { Api, CustomValues } from '../api/types'
 import { t } from '../look/i18n'
-import { type CustomKind, type CustomValue, PREFIX } from './customValues'
+import { type CustomValue, PREFIX } from './customValues'
 import { Field, SelectField } from './Form'
 import { useData } from './useData'
 
-type Definition = {
-  readonly field_name: string
-  readonly field_type: CustomKind
-  readonly field_options: readonly string[] | null
-}
+type Definition = Pick<Api.CustomField, 'field_name' | 'field_type' | 'field_options'>
 
 /** `of` says whether the fields belong to an address or a network. */
 type Props = { readonly of: 'ip' | 'subnet'; readonly values: CustomValues | undefined }
@@ -19,11 +15,7 @@ type Props = { readonly of: 'ip' | 'subnet'; readonly values: CustomValues | und
 export function CustomFields({ of, values = {} }: Props): ReactNode {
   const isSignedIn = useSession()?.user != null
   const path = `api/custom-fields?entity_type=${of}`
-  const definitions = useData<{ data: Definition[] }>(
-    ['api/custom-fields', of],
-    path,
-    isSignedIn,
-  )?.data
+  const definitions = useData<Api.CustomFields>(['api/custom-fields', of], path, isSignedIn)?.data
   if (isSignedIn && !definitions) return null
   const names = new Set(definitions?.map(({ field_name }) => field_name))
   const withoutDefinition = Object.entries(values).filter(([name]) => !names.has(name))

@@ -1,10 +1,11 @@
 import { useQuery } from '@tanstack/react-query'
 import { call } from '../api/call'
+import type { Api } from '../api/types'
 
 /** The largest page size that the /ipam API allows. */
 const PAGE_SIZE = 100
 
-type Page = { readonly pagination?: { readonly has_next: boolean } }
+type Page = { readonly pagination?: Api.IpamPagination }
 
 /**
  * Fetches every page of an /ipam list; undefined while loading.

@@ -2,22 +2,16 @@ import type { ReactNode } from 'react'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import { useHasPermission } from '../api/session'
+import type { Api } from '../api/types'
 import { exactTime, formatRelativeTime, t } from '../look/i18n'
 import { Field, type FieldReader, Form } from '../parts/Form'
 import { liveQueryKey, useData } from '../parts/useData'
-
-type Comment = {
-  readonly comment_id: string
-  readonly text: string
-  readonly created_by: string
-  readonly created_at: string
-}
 
 /** @param path the endpoint that lists and adds comments */
 export function Comments({ path }: { readonly path: string }): ReactNode {
   const key = liveQueryKey('comments', path)
   const mayWrite = useHasPermission('update')
-  const comments = useData<{ results: Comment[] }>(key, path)?.results ?? []
+  const comments = useData<Api.IpamCommentPage>(key, path)?.results ?? []
   const send = async (readField: FieldReader, form: HTMLFormElement): Promise<void> => {
     await call('POST', path, { text: readField('text') })
     form.reset()

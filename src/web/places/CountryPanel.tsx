@@ -1,6 +1,7 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useRef, useState } from 'react'
 import { useHasPermission } from '../api/session'
+import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { ActionButton } from '../parts/ActionButton'
@@ -21,9 +22,7 @@ import {
 import { UsageAlert } from './UsageAlert'
 
 type Props = { readonly country: Country; readonly onClose: () => void }
-type Trends = {
-  readonly summary: { readonly total_allocations: number; readonly total_releases: number }
-}
+type Trends = Api.IpamTrends
 
 /** A country's regions (its /24 networks), its reservations and its next free region. */
 export function CountryPanel({ country, onClose }: Props): ReactNode {

@@ -1,5 +1,6 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
+import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { ActionButton } from '../parts/ActionButton'
 import { Field, Form } from '../parts/Form'
@@ -8,7 +9,6 @@ import {
   createNotificationRule,
   deleteNotificationRule,
   RULES,
-  type Rule,
   rulesKey,
   type Watched,
 } from './notices'
@@ -22,7 +22,7 @@ const DEFAULT_PERCENT = '80'
 export function UsageAlert(props: Props): ReactNode {
   const { type, id } = props
   const [isEditing, setEditing] = useState(false)
-  const rules = useData<{ rules: Rule[] }>(rulesKey, RULES)?.rules
+  const rules = useData<Api.Rules>(rulesKey, RULES)?.rules
   const rule = rules?.find(
     ({ conditions: { resource_type: resourceType, resource_ids: ids } }) =>
       resourceType === type && ids?.includes(id),

@@ -1,23 +1,14 @@
 // Utilization notifications for countries and regions, and the rules that trigger them.
+
 import { useQuery } from '@tanstack/react-query'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
+import type { Api } from '../api/types'
 
 /** The type of resource that a rule watches. */
 export type Watched = 'country' | 'region'
-export type Rule = {
-  readonly rule_id: string
-  readonly conditions: {
-    readonly utilization_threshold: number
-    readonly resource_type?: Watched
-    readonly resource_ids?: readonly (string | null)[]
-  }
-}
-export type UserNotification = {
-  readonly notification_id: string
-  readonly message: string
-  readonly created_at: string
-}
+export type Rule = Api.Rule
+export type UserNotification = Api.UnreadNotifications['recent'][number]
 
 export const RULES = 'ipam/notifications/rules'
 export const rulesKey = ['rules']
@@ -49,7 +40,7 @@ export function useUnreadNotifications(isEnabled = true): readonly UserNotificat
   const { data } = useQuery({
     queryKey: notificationsKey,
     queryFn: ({ signal }) =>
-      call<{ recent: UserNotification[] }>('GET', 'ipam/notifications/unread', undefined, {
+      call<Api.UnreadNotifications>('GET', 'ipam/notifications/unread', undefined, {
         signal,
       }),
     refetchInterval: POLL_MS,

@@ -1,49 +1,20 @@
 // Country and region types, and the API calls that create, reserve and release regions. A region is a network
 // 10.X.Y.0/24, and each country owns a range of X.
+
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
+import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
 import { liveQueryKey } from '../parts/useData'
 
-export type Country = {
-  readonly country_code: string
-  readonly country: string
-  readonly continent: string
-  readonly x_start: number
-  readonly x_end: number
-  readonly allocated_regions: number
-  readonly remaining_capacity: number
-  readonly utilization_percentage: number
-}
-export type Region = {
-  readonly region_id: string
-  readonly region_name: string
-  readonly cidr: string
-  readonly description: string | null
-  readonly owner: string | null
-  readonly utilization: number
-  readonly allocated_hosts: number
-  readonly capacity: number
-}
-export type Regions = {
-  readonly results: readonly Region[]
-  readonly pagination: { readonly total_count: number }
-}
+export type Country = Api.IpamCountry
+export type Region = Api.IpamRegion
+export type Regions = Api.IpamRegionPage
 /** A region's range, reserved until it is converted or cancelled. */
-export type RegionReservation = {
-  readonly reservation_id: string
-  readonly x_octet: number
-  readonly reserved_address: string
-  readonly reason: string | null
-  readonly created_by: string
-}
+export type RegionReservation = Api.IpamReservation
 /** A country's next free region. */
-export type NextFreeRegion = {
-  readonly cidr: string
-  readonly x_octet: number
-  readonly y_octet: number
-}
+export type NextFreeRegion = Pick<Api.IpamNextRegion, 'cidr' | 'x_octet' | 'y_octet'>
 
 export const countriesKey = liveQueryKey('countries')
 const refresh = (): Promise<void> => queryClient.invalidateQueries({ queryKey: countriesKey })
@@ -114,7 +85,7 @@ export async function convertReservation(
   name: string,
 ): Promise<void> {
   const path = `${RESERVATIONS_PATH}/${id}/convert`
-  const { resource_id } = await call<{ resource_id: string }>('POST', path, { region_name: name })
+  const { resource_id } = await call<Api.IpamConversion>('POST', path, { region_name: name })
   await announceCreated(resource_id, cidr, name)
 }
 

@@ -1,7 +1,9 @@
 // One pool: a form that allocates the next free value (type a name and press Enter), above the list of allocations.
+
 import { type ReactNode, useRef, useState } from 'react'
 import { exportUrl } from '../api/call'
 import { useHasPermission } from '../api/session'
+import type { Api } from '../api/types'
 import { Icon } from '../look/Icon'
 import { t } from '../look/i18n'
 import { Link } from '../look/Link'
@@ -24,8 +26,7 @@ import {
 import { TakeNext } from './TakeNext'
 
 /** A "claim" is one allocation from a pool: a number or, as here, a block of addresses. */
-type Block = Omit<Claim, 'value'> & { readonly allocated_cidr: string }
-type Blocks = { readonly allocations: readonly Block[] }
+type Blocks = Api.BlockList
 
 export function PoolPage({ family, name }: PoolRef): ReactNode {
   const endMarker = useRef<HTMLDivElement>(null)
@@ -126,7 +127,7 @@ function PoolDetails({ pool, onEdit }: PoolDetailsProps): ReactNode {
   )
 }
 
-const asClaim = ({ allocated_cidr: value, ...otherFields }: Block): Claim => ({
+const asClaim = ({ allocated_cidr: value, ...otherFields }: Api.Block): Claim => ({
   value,
   ...otherFields,
 })

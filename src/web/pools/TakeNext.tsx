@@ -1,5 +1,6 @@
 import { type ReactNode, type Ref, useState } from 'react'
 import { durations } from '../addresses/durations'
+import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { Field, type FieldReader, Form, SelectField } from '../parts/Form'
 import { useData } from '../parts/useData'
@@ -37,7 +38,7 @@ export function TakeNext({
     chosenLength ??
     last?.split('/')[1] ??
     String(defaultLengths.find(prefixLength => lengths.includes(prefixLength)) ?? lengths.at(-1))
-  const nextBlock = useData<{ cidr: string | null }>(
+  const nextBlock = useData<Api.NextBlock>(
     [...poolsKey, 'next', name, length],
     `api/v1/ip-pools/${encodeURIComponent(name)}/next?prefix_length=${length}`,
     family === 'ip',

@@ -1,52 +1,26 @@
 // IP pools allocate blocks. Number pools allocate VLAN ids, AS numbers, route targets and route distinguishers.
 // The function passed to `showNotice` is the action of the notice's Undo button.
+
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
-import type { Allocation } from '../api/types'
+import type { Allocation, Api, Rounded } from '../api/types'
 import { copy } from '../look/copy'
 import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
 import { liveQueryKey } from '../parts/useData'
 
-export type IpPool = {
-  readonly name: string
-  readonly description: string | null
-  readonly pool_type: 'ipv4' | 'ipv6'
-  readonly cidr: string
-  /** Omitted for the default, `first`. */
-  readonly strategy?: Strategy
-  readonly usable_addresses: number
-  readonly available_count: number
-}
+export type IpPool = Rounded<Api.IpPool>
 export type Strategy = keyof typeof strategyNames
-export type NumberKind = 'vlan' | 'asn' | 'rt' | 'rd'
-export type NumberPool = {
-  readonly name: string
-  readonly description: string | null
-  readonly kind: NumberKind
-  /** The part before the colon of a route target or distinguisher, or the layer-2 domain of VLAN ids. */
-  readonly admin_value: string | null
-  readonly range_start: number
-  readonly range_end: number
-  readonly total_values: number
-  readonly allocated_count: number
-  readonly available_count: number
-  /** null if the pool is full. */
-  readonly next_free: string | null
-}
+export type NumberKind = NumberPool['kind']
+export type NumberPool = Api.NumberPool
 
 /** One allocation from a pool. */
-export type Claim = {
-  /** A number, or a block. */
-  readonly value: string
-  /** For example, a VLAN's name. */
-  readonly name?: string | null
-  readonly allocated_to: string | null
-  readonly description: string | null
-  readonly allocated_at: string
-  /** Only blocks can expire, and most do not. */
-  readonly expires_at?: string
-}
+export type Claim = Pick<
+  Api.NumberClaim,
+  'value' | 'allocated_to' | 'description' | 'allocated_at'
+> &
+  Partial<Pick<Api.NumberClaim, 'name'>> &
+  Pick<Api.Block, 'expires_at'>
 
 /** Translation keys for the strategies that choose a free block. */
 export const strategyNames = {
@@ -76,7 +50,7 @@ const refresh = (): Promise<void> => queryClient.invalidateQueries({ queryKey: p
 const urlOf = (family: 'ip' | 'number', name: string): string =>
   `api/v1/${family}-pools/${encodeURIComponent(name)}`
 
-type Allocated = { readonly value?: string; readonly allocated_cidr?: string }
+type Allocated = Partial<Pick<Api.NumberClaim, 'value'> & Pick<Api.Block, 'allocated_cidr'>>
 
 export type PoolRef = { readonly family: 'ip' | 'number'; readonly name: string }
 type AllocateRequest = {

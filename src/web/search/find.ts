@@ -2,21 +2,10 @@
 
 import type { AddressState } from '../addresses/taken'
 import { call } from '../api/call'
-import type { TakenAddress } from '../api/types'
+import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 
-type SearchHit = {
-  readonly kind: 'address' | 'network'
-  readonly network_id: string
-  readonly cidr: string
-  readonly vrf: string
-  readonly description: string | null
-  readonly location: string | null
-  readonly free?: number
-  readonly ip?: string
-  /** What occupies the address; null if it is free. */
-  readonly taken?: TakenAddress | null
-}
+type SearchHit = Api.SearchResult
 
 export type Result = {
   readonly key: string

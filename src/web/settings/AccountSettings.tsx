@@ -1,17 +1,19 @@
 // The settings section for the user's own e-mail address and password.
+
 import type { ReactNode } from 'react'
 import { call, Refusal } from '../api/call'
 import { queryClient } from '../api/client'
 import { signIn } from '../api/session'
+import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
 import { Field, type FieldReader, Form } from '../parts/Form'
 import { SummaryPage } from '../parts/Page'
 import { useData } from '../parts/useData'
-import { type Role, roleMeanings } from './people'
+import { roleMeanings } from './people'
 import type { SectionProps } from './SettingsPage'
 
-type Profile = { readonly username: string; readonly email: string; readonly role: Role }
+type Profile = Api.Profile
 const PATH = 'api/auth/profile'
 const key = ['profile']
 

@@ -1,5 +1,7 @@
 // The settings section that defines custom fields.
+
 import { type ReactNode, useState } from 'react'
+import type { Api } from '../api/types'
 import { splitList } from '../look/Form'
 import { t } from '../look/i18n'
 import { Link } from '../look/Link'
@@ -8,14 +10,7 @@ import { CatalogueSection } from './CatalogueSection'
 import { Catalogue } from './catalogue'
 import type { SectionProps } from './SettingsPage'
 
-type CustomField = {
-  readonly id: number
-  readonly entity_type: 'ip' | 'subnet'
-  readonly field_name: string
-  readonly field_type: keyof typeof typeLabels
-  readonly is_required: boolean
-  readonly field_options: readonly string[] | null
-}
+type CustomField = Api.CustomField
 
 const typeLabels = {
   text: 'typeText',

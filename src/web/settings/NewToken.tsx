@@ -3,12 +3,13 @@ import { type ReactNode, useState } from 'react'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import { now } from '../api/clock'
+import type { Api } from '../api/types'
 import { type TextKey, t } from '../look/i18n'
 import { Field, type FieldReader, Form, SelectField } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { Snippet } from '../parts/Snippet'
 import { ansibleSnippet, curlSnippet, pythonSnippet, terraformSnippet } from './snippets'
-import { type Token, tokensKey } from './Tokens'
+import { tokensKey } from './Tokens'
 
 const DAY_MS = 86_400_000
 const lifetimes: readonly (readonly [days: string, name: TextKey])[] = [
@@ -26,7 +27,7 @@ export function NewToken({ onClose }: { readonly onClose: () => void }): ReactNo
     const allowedSources = readField('ip_restrictions')
       .split(/[,，\s]+/)
       .filter(Boolean)
-    const created = await call<Token & { token: string }>('POST', 'api/auth/permanent-tokens', {
+    const created = await call<Api.MadePermanentToken>('POST', 'api/auth/permanent-tokens', {
       description: readField('description') || null,
       ip_restrictions: allowedSources,
       expires_at: days > 0 ? new Date(now() + days * DAY_MS).toISOString() : null,

@@ -1,15 +1,16 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { call } from '../api/call'
+import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { navigate } from '../look/route'
 import { Field, type FieldReader, Form } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { Snippet } from '../parts/Snippet'
 import { EventCheckboxes } from './EventCheckboxes'
-import { refreshWebhooks, type Webhook } from './webhook-api'
+import { refreshWebhooks } from './webhook-api'
 
-type CreatedWebhook = Webhook & { readonly secret_key: string }
+type CreatedWebhook = Api.MadeWebhook
 
 /** Creates a webhook, then shows its signing key once. */
 export function NewWebhook({ onClose }: { readonly onClose: () => void }): ReactNode {

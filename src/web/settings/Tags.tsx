@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { Field } from '../parts/Form'
@@ -6,12 +7,7 @@ import { CatalogueSection } from './CatalogueSection'
 import { Catalogue } from './catalogue'
 import type { SectionProps } from './SettingsPage'
 
-type Tag = {
-  readonly id: number
-  readonly name: string
-  readonly color: string | null
-  readonly description: string | null
-}
+type Tag = Api.Tag
 
 /** Creates, updates and deletes tags, with undo. The functions give a tag's name, and the body that recreates it. */
 const tags = new Catalogue<Tag>(

@@ -1,8 +1,10 @@
 // The user's API tokens. A new token is shown with usage examples.
+
 import { Button } from '@mantine/core'
 import type { ReactNode } from 'react'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
+import type { Api } from '../api/types'
 import { Icon } from '../look/Icon'
 import { exactTime, formatRelativeTime, t } from '../look/i18n'
 import { Link } from '../look/Link'
@@ -15,21 +17,13 @@ import { useData } from '../parts/useData'
 import { NewToken } from './NewToken'
 import type { SectionProps } from './SettingsPage'
 
-export type Token = {
-  readonly token_id: string
-  /** The token's first characters, to recognize it by. */
-  readonly hint: string
-  readonly description: string | null
-  readonly expires_at: string | null
-  readonly ip_restrictions: readonly string[]
-  readonly created_at: string
-}
+export type Token = Api.PermanentToken
 
 export const tokensKey = ['tokens']
 const PATH = 'api/auth/permanent-tokens'
 
 export function Tokens({ selectedId, sections }: SectionProps): ReactNode {
-  const tokens = useData<{ data: Token[] }>(tokensKey, PATH)?.data
+  const tokens = useData<Api.PermanentTokens>(tokensKey, PATH)?.data
   const close = (): void => navigate('settings/tokens')
   const token = tokens?.find(({ token_id }) => token_id === selectedId)
   const panel =

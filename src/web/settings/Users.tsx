@@ -1,6 +1,7 @@
 import { Button } from '@mantine/core'
 import type { ReactNode } from 'react'
 import { useSession } from '../api/session'
+import type { Api } from '../api/types'
 import { Icon } from '../look/Icon'
 import { exactTime, formatRelativeTime, t } from '../look/i18n'
 import { Link } from '../look/Link'
@@ -14,7 +15,7 @@ import { Invitation, UserPanel } from './UserPanel'
 
 /** The settings page that lists the users. `sections` is the row of links to all settings pages. */
 export function Users({ selectedId, sections }: SectionProps): ReactNode {
-  const users = useData<{ data: User[] }>(['users'], 'api/users')?.data
+  const users = useData<Api.Users>(['users'], 'api/users')?.data
   const myUsername = useSession()?.user?.username
   const close = (): void => navigate('settings/users')
   const user = users?.find(({ id }) => String(id) === selectedId)

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { Field } from '../parts/Form'
@@ -6,7 +7,7 @@ import { CatalogueSection } from './CatalogueSection'
 import { Catalogue } from './catalogue'
 import type { SectionProps } from './SettingsPage'
 
-type Vrf = { readonly id: string; readonly name: string; readonly description: string | null }
+type Vrf = Api.Vrf
 
 /** The API client for the list. It takes the path, a row's name, and the request body that would recreate a row. */
 const vrfs = new Catalogue<Vrf>(

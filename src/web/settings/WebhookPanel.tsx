@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { call } from '../api/call'
 import { useHasPermission } from '../api/session'
+import type { Api } from '../api/types'
 import { exactTime, formatRelativeTime, t } from '../look/i18n'
 import { showError, showNotice } from '../look/Notice'
 import { navigate } from '../look/route'
@@ -10,23 +11,17 @@ import { Field, type FieldReader, Form } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { useData } from '../parts/useData'
 import { EventCheckboxes } from './EventCheckboxes'
-import {
-  changeWebhook,
-  type Delivery,
-  deleteWebhook,
-  type Webhook,
-  webhooksKey,
-} from './webhook-api'
+import { changeWebhook, deleteWebhook, type Webhook, webhooksKey } from './webhook-api'
 
 type Props = { readonly hook: Webhook; readonly onClose: () => void }
-type TestResult = Pick<Delivery, 'status_code' | 'response_time_ms' | 'error_message'>
+type TestResult = Api.TriedWebhook
 
 /** A webhook's panel: its URL, a checkbox for each event, a test button and its deliveries. */
 export function WebhookPanel({ hook: webhook, onClose }: Props): ReactNode {
   const mayChange = useHasPermission('update')
   const { webhook_id: id, webhook_url: url, is_active: isActive } = webhook
   const save = async (readField: FieldReader, form: HTMLFormElement): Promise<void> => {
-    const events = new FormData(form).getAll('events') as string[]
+    const events = new FormData(form).getAll('events') as Api.Delivery['event_type'][]
     await changeWebhook(webhook, { webhook_url: readField('webhook_url'), events })
   }
   const sendTest = async (): Promise<void> => {
@@ -70,7 +65,7 @@ export function WebhookPanel({ hook: webhook, onClose }: Props): ReactNode {
 
 function Deliveries({ id }: { readonly id: string }): ReactNode {
   const key = [...webhooksKey, id]
-  const response = useData<{ deliveries: Delivery[] }>(key, `ipam/webhooks/${id}/deliveries`)
+  const response = useData<Api.Deliveries>(key, `ipam/webhooks/${id}/deliveries`)
   return (
     <section className="deliveries">
       <h3>{t('deliveries')}</h3>

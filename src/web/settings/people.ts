@@ -1,18 +1,13 @@
 // User management actions. They show a one-line notice, with an undo button where possible.
+
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
+import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
 
-export type Role = 'admin' | 'manager' | 'user'
-export type User = {
-  readonly id: number
-  readonly username: string
-  readonly email: string
-  readonly role: Role
-  readonly is_active: boolean
-  readonly last_login: string | null
-}
+export type Role = Api.User['role']
+export type User = Api.User
 
 /** Translation keys for each role's name. */
 export const roleNames = { admin: 'roleAdmin', manager: 'roleManager', user: 'roleReader' } as const

@@ -1,15 +1,13 @@
 // Cluster-wide settings.
+
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
+import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
 import { useData } from '../parts/useData'
 
-type TextSetting = 'smtp_host' | 'smtp_user' | 'smtp_password' | 'smtp_from' | 'alert_email'
-export type SystemSettings = Readonly<Record<TextSetting, string | null>> & {
-  readonly smtp_port: number
-  readonly backup_retention_days: number
-}
+export type SystemSettings = Api.SystemConfig
 
 const PATH = 'api/system/config'
 const settingsKey = ['settings']
@@ -36,6 +34,6 @@ export async function changeSettings(before: SystemSettings, changed: Changes): 
 
 /** @returns the error message, or null if the mail was sent */
 export async function sendTestMail(): Promise<string | null> {
-  const result = await call<{ error_message: string | null }>('POST', `${PATH}/test`)
+  const result = await call<Api.TriedMail>('POST', `${PATH}/test`)
   return result.error_message
 }

@@ -1,28 +1,13 @@
 // Webhooks on the settings page (not React hooks): their types, and the calls that change and delete them.
+
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
+import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
 
-export type Webhook = {
-  readonly webhook_id: string
-  readonly webhook_url: string
-  readonly events: readonly string[]
-  readonly description: string | null
-  readonly is_active: boolean
-  readonly last_delivery: string | null
-  readonly failure_count: number
-  readonly created_by: string | null
-}
-export type Delivery = {
-  readonly delivery_id: string
-  readonly event_type: string
-  readonly status_code: number | null
-  readonly response_time_ms: number | null
-  readonly attempt_number: number
-  readonly delivered_at: string
-  readonly error_message: string | null
-}
+export type Webhook = Api.Webhook
+export type Delivery = Api.Delivery
 
 export const events = [
   'region.created',

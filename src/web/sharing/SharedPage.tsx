@@ -1,4 +1,5 @@
 // The page that a public link opens. It needs no account.
+import type { Api } from '../api/types'
 import '../parts/parts.css'
 import './shared.css'
 import { useQuery } from '@tanstack/react-query'
@@ -8,20 +9,7 @@ import { ConnectionBanner } from '../frame/ConnectionBanner'
 import { t } from '../look/i18n'
 import { Loading } from '../look/Loading'
 
-type SharedResource = {
-  readonly shared_by: string
-  readonly resource_data: {
-    readonly country_name?: string
-    readonly region_count?: number
-    readonly region_name?: string
-    readonly cidr?: string
-    readonly hostname?: string | null
-    readonly ip_address?: string
-    readonly host_count?: number
-    readonly utilization?: number
-    readonly tags?: Readonly<Record<string, string>>
-  }
-}
+type SharedResource = Api.SharedResource
 
 export function SharedPage({ token }: { readonly token: string }): ReactNode {
   const { data, isError } = useQuery({

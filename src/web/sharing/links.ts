@@ -1,23 +1,14 @@
 // Public links give temporary read access to a country, region or host without sign-in.
+
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
+import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
 
 /** The types of resource that can be shared. */
 export type Shared = 'country' | 'region' | 'host'
-export type PublicLink = {
-  readonly share_id: string
-  readonly share_url: string
-  readonly resource_type: Shared
-  /** null if the resource no longer exists. */
-  readonly resource_id: string | null
-  readonly description: string | null
-  readonly view_count: number
-  readonly expires_at: string
-  readonly created_by: string
-  readonly is_active: boolean
-}
+export type PublicLink = Api.Share
 
 const PATH = 'ipam/shares'
 export const linksKey = ['links']

@@ -1,12 +1,12 @@
 // /api/v1/session: browser sign-in for this server's own pages. API clients use tokens.
 
 import { type Static, Type } from '@sinclair/typebox'
-import { rolePermissions, type User } from '../../../ledger/index.js'
+import { permissions, rolePermissions, roles, type User } from '../../../ledger/index.js'
 import { signIn } from '../../../service/index.js'
 import { sessionCaller } from '../../access/authorize.js'
 import { isLoopback } from '../../access/loopback.js'
 import { sessionHeaders } from '../../access/session-cookie.js'
-import { noExtraFields } from '../../answer/schema-parts.js'
+import { enumSchemaOf, noExtraFields } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
 import { submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
@@ -20,8 +20,8 @@ const Session = Type.Object(
       Type.Object(
         {
           username: Type.String(),
-          role: Type.String(),
-          permissions: Type.Array(Type.String(), { description: 'Such as read and write.' }),
+          role: enumSchemaOf(roles),
+          permissions: Type.Array(enumSchemaOf(permissions)),
         },
         { title: 'SessionUser', ...noExtraFields },
       ),

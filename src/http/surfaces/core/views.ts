@@ -13,7 +13,13 @@ import {
 } from '../../../ledger/index.js'
 import { detailFields } from '../../answer/detail-fields.js'
 import { percentTenths } from '../../answer/percent.js'
-import { enumSchemaOf, idSchema, stringOrNull } from '../../answer/schema-parts.js'
+import {
+  EXACT_COUNT,
+  enumSchemaOf,
+  exactCount,
+  idSchema,
+  stringOrNull,
+} from '../../answer/schema-parts.js'
 import { nullableTimestampField, timestampField, type ViewFields, view } from '../../answer/view.js'
 import { customFieldsResponse, factNames } from '../../commands/address-facts.js'
 import { formatId } from '../../request/ids.js'
@@ -62,15 +68,15 @@ export const Network = view<NetworkRow, string>('Network', {
 export const NetworkStats = view<NetworkRow, NetworkStatistics>('NetworkStats', {
   network_id: [networkId, ({ id }) => formatId.network(id)],
   total_ips: [
-    Type.Integer({ description: 'Exact number of usable addresses, excluding child networks.' }),
+    Type.Integer({ description: `Usable addresses, excluding child networks. ${EXACT_COUNT}` }),
     (_, { total }) => total,
   ],
-  allocated_ips: [Type.Integer(), (_, { allocated }) => allocated],
+  allocated_ips: [exactCount, (_, { allocated }) => allocated],
   reserved_ips: [
-    Type.Integer({ description: 'Reserved, or on hold after a release.' }),
+    Type.Integer({ description: `Reserved, or on hold after a release. ${EXACT_COUNT}` }),
     (_, { reserved }) => reserved,
   ],
-  available_ips: [Type.Integer(), (_, { available }) => available],
+  available_ips: [exactCount, (_, { available }) => available],
   utilization_percent: [
     Type.Number(),
     (_, { allocated, total }) => percentTenths(allocated, total),

@@ -19,7 +19,9 @@ import { assert } from '../../../lib/index.js'
 import {
   allocatedToSchema,
   description,
+  EXACT_COUNT,
   enumSchemaOf,
+  exactCount,
   noExtraFields,
   poolName,
   prefixLength,
@@ -41,7 +43,6 @@ export const strategy = enumSchemaOf(strategies, {
 
 const ipPoolType = Type.String({ enum: ['ipv4', 'ipv6'] })
 const nullForIpv6 = Type.String({ nullable: true, description: 'Null for IPv6.' })
-const exactCount = Type.Integer({ description: 'Exact, even above 2^53.' })
 const cidrText = Type.String({ minLength: 1, maxLength: 64, examples: ['10.100.0.0/24'] })
 
 /** The pool settings of a network, which must be a pool. */
@@ -63,14 +64,14 @@ export const IpPool = view<Network, PoolFigures>(
     broadcast_address: [nullForIpv6, broadcastAddress],
     total_addresses: [exactCount, (_, { total }) => total],
     usable_addresses: [
-      Type.Integer({ description: 'All addresses, including the first and last.' }),
+      Type.Integer({ description: `All addresses, including the first and last. ${EXACT_COUNT}` }),
       (_, { total }) => total,
     ],
     allocated_count: [
-      Type.Integer({ description: 'Addresses, not blocks.' }),
+      Type.Integer({ description: `Addresses, not blocks. ${EXACT_COUNT}` }),
       (_, { allocated }) => allocated,
     ],
-    available_count: [Type.Integer(), (_, { available }) => available],
+    available_count: [exactCount, (_, { available }) => available],
     created_at: timestampField(network => facetOf(network).createdMs),
     strategy: [Type.Optional(strategy), strategyIfNotFirst],
   },

@@ -1,5 +1,5 @@
 // The request and the answer of each method and path. Only types, and none of Node's: the console imports this
-// file, and the package ships it as a declaration.
+// folder, and the package ships its files as declarations.
 import type { Paths } from './paths.js'
 
 export type * as Api from './schemas.js'
