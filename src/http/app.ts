@@ -9,13 +9,10 @@ import { StablePagination } from './lists/stable-pagination.js'
 import type { HttpMetrics } from './metrics.js'
 import type { HttpOptions } from './options.js'
 import type { HttpDependencies, ListenDependencies, ReadinessCheck, TestSender } from './ports.js'
-import type { RenderChange } from './watch/change-feed.js'
-import { WatchHub } from './watch/watch-hub.js'
 
 type AppParts = {
   readonly metrics: HttpMetrics
   readonly connections: { readonly draining: boolean }
-  readonly renderChange: RenderChange
 }
 
 export class App {
@@ -40,7 +37,6 @@ export class App {
   readonly cors: Cors | null
   /** null if no proxy is trusted. */
   readonly proxies: TrustedProxies | null
-  readonly watchHub: WatchHub
   /** Path prefix when served under a subpath by a proxy; usually empty. */
   readonly publicPath: string
   /** Value of the IPAM-Leader header: the leader's node id, or '0' if unknown. */
@@ -55,8 +51,6 @@ export class App {
   streamingListCount = 0
   /** Only one backup runs at a time, as each makes an on-disk copy of the state. */
   backupUnderWay = false
-  /** Number of open change streams, both server-sent events and WebSocket. */
-  watcherCount = 0
   /** Whether the log already says that an unknown host name was accepted. */
   hasWarnedOfHostName = false
   readonly #connections: AppParts['connections']
@@ -65,7 +59,7 @@ export class App {
     readonly options: HttpOptions,
     listenDependencies: ListenDependencies,
     dependencies: HttpDependencies,
-    { metrics, connections, renderChange }: AppParts,
+    { metrics, connections }: AppParts,
   ) {
     this.service = dependencies.service
     this.raft = this.service.raft
@@ -87,7 +81,6 @@ export class App {
     this.publicPath = publicPathOf(options.publicUrl)
     this.fixedHeaders = [...nodeHeaders, ...apiHeaders()]
     this.fixedPageHeaders = [...nodeHeaders, ...pageHeaders()]
-    this.watchHub = new WatchHub(this, renderChange)
     this.leaderHeaderValue = String(this.raft.status().leaderId)
   }
 

@@ -104,11 +104,6 @@ export type HttpOptions = {
   /** Maximum lists streamed concurrently. */
   readonly listsMax: number
   readonly reports: ReportOptions
-  /** Maximum open change streams (`/api/v1/watch`). */
-  readonly watchersMax: number
-  readonly watchHeartbeatMs: number
-  /** A watcher that reads nothing for this long is dropped. */
-  readonly watchStallMs: number
 }
 
 export const defaultHttpOptions: HttpOptions = {
@@ -157,7 +152,4 @@ export const defaultHttpOptions: HttpOptions = {
   readAhead: { aheadAfterMs: 10_000, directory: tmpdir() },
   listsMax: 32,
   reports: { fontPath: null, pdfsMax: 2, pdfRowsMax: 10_000 },
-  watchersMax: 1000,
-  watchHeartbeatMs: 15_000,
-  watchStallMs: 30_000,
 }

@@ -8,7 +8,6 @@ import { HttpMetrics } from './metrics.js'
 import { operationsSurface } from './operations/surface.js'
 import type { HttpOptions } from './options.js'
 import type { HttpDependencies, ListenDependencies } from './ports.js'
-import { watchEvent } from './surfaces/core/history.js'
 import { coreSurface } from './surfaces/core/surface.js'
 import { ipamSurface } from './surfaces/ipam/surface.js'
 import { netboxSurface } from './surfaces/netbox/surface.js'
@@ -59,7 +58,7 @@ export function createHttpServer(
   async function close(): Promise<void> {
     await listener.stopAccepting()
     waitingRoom.close()
-    app?.watchHub.close()
+    app?.service.watchHub.close()
     await listener.finish()
     unsubscribe()
   }
@@ -67,7 +66,7 @@ export function createHttpServer(
   return {
     listen: () => listener.listen(),
     serve(dependencies) {
-      const parts = { metrics, connections: listener, renderChange: watchEvent }
+      const parts = { metrics, connections: listener }
       const startedApp = new App(options, listenDependencies, dependencies, parts)
       app = startedApp
       unsubscribe = startedApp.raft.onStatus(status => {

@@ -65,6 +65,7 @@ export function serviceOptions(config: Config): ServiceOptions {
       lockAfter: config.lockAfterFailures,
       lockMs: config.lockMs,
     },
+    watchersMax: config.watchersMax,
   }
 }
 
@@ -84,7 +85,6 @@ export function httpOptions(config: Config): HttpOptions {
     readAhead: { ...defaultHttpOptions.readAhead, directory: config.dataDirectory },
     bodyBytesMax: config.bodyBytesMax,
     connectionsMax: config.connectionsMax,
-    watchersMax: config.watchersMax,
   }
 }
 

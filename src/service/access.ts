@@ -1,5 +1,6 @@
 // Submits and reads as one actor, for one request. The actor is checked on arrival, and again against the current
 // state at each read and when its command is applied.
+
 import { type Authenticated, permits } from '../auth/index.js'
 import { GatewayError, type ReadContext } from '../gateway/index.js'
 import {
@@ -13,7 +14,9 @@ import {
   type Refusal,
   refusePrincipal,
 } from '../ledger/index.js'
+import type { ChangePosition } from '../store/index.js'
 import { FinderBusyError } from '../store/index.js'
+import type { OpenSink } from './changes/watch-hub.js'
 import { Refused } from './refusals.js'
 import type { Service } from './service.js'
 import type { View } from './view.js'
@@ -80,6 +83,17 @@ export class Access {
     this.revision = await this.service.internal.gateway.read(context)
     this.requireStillAuthorized()
     return this.view
+  }
+
+  /**
+   * Sends the sink every change after the position, as the actor may see it, until the actor loses its right. All checks
+   * run before `open`, so that a refusal is an ordinary answer.
+   * @param position null = now
+   * @returns a function to call when the connection closes
+   * @throws ServiceRefused history-pruned, too-many-watchers; GatewayError stopping
+   */
+  watch(position: ChangePosition | null, open: OpenSink): () => void {
+    return this.service.watchHub.begin(this, position, open)
   }
 
   /** null unless the ledger's memory is being loaded again after a bug in a rule. Then nothing may read it. */

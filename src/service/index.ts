@@ -41,7 +41,6 @@ export {
   rangeOfOccupant,
   ScanError,
   type SearchField,
-  type StoreView,
   type Surroundings,
   systemDiskSpace,
 } from '../store/index.js'
@@ -57,6 +56,9 @@ export {
   useOfAddress,
 } from './addresses.js'
 export { allPages } from './all-pages.js'
+export { startPosition, WHOLE_REVISION } from './changes/position.js'
+export { changeSeenBy, isForEveryone } from './changes/readers.js'
+export type { WatchEnd, WatchSink } from './changes/watcher.js'
 export { type ExportFilter, type ExportSelection, scanExportEntries } from './exports/entries.js'
 export {
   countDataPoints,

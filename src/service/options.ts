@@ -20,10 +20,18 @@ export type ServiceOptions = {
    * token may have been revoked while this node was down.
    */
   readonly startupLeaderWaitMs: number
+  /** Maximum open change streams. */
+  readonly watchersMax: number
+  readonly watchHeartbeatMs: number
+  /** A watcher that reads nothing for this long is dropped. */
+  readonly watchStallMs: number
 }
 
 export const defaultServiceOptions: ServiceOptions = {
   login: { failuresMax: 5, windowMs: 60_000, lockAfter: 10, lockMs: 15 * 60_000 },
   accessTtlSeconds: ACCESS_TTL_SECONDS,
   startupLeaderWaitMs: 5_000,
+  watchersMax: 1000,
+  watchHeartbeatMs: 15_000,
+  watchStallMs: 30_000,
 }

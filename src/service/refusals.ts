@@ -1,6 +1,7 @@
 // How the service says no: a code with data, which each protocol puts into its own words.
 
 import type { Outcome, Refusal, Result } from '../ledger/index.js'
+import type { WatchRefusal } from './changes/watch-hub.js'
 import type { ImportRefusal } from './imports/store-plan.js'
 import type { MemberRefusal } from './members/checks.js'
 import type { SignInRefusal } from './sign-in.js'
@@ -17,7 +18,7 @@ export class Refused extends Error {
   }
 }
 
-export type ServiceRefusal = ImportRefusal | MemberRefusal | SignInRefusal
+export type ServiceRefusal = ImportRefusal | MemberRefusal | SignInRefusal | WatchRefusal
 
 /** The service itself refused, before anything reached the log. */
 export class ServiceRefused extends Error {

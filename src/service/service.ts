@@ -1,8 +1,10 @@
 // The application under every protocol. A protocol gets one `Access` for each request, and through it reads and writes.
+
 import type { IdentityView, KeyRing } from '../auth/index.js'
 import type { LeaderView, NodeFacts } from '../gateway/index.js'
 import type { StoreView } from '../store/index.js'
 import { Access, type Client } from './access.js'
+import { WatchHub } from './changes/watch-hub.js'
 import type { ServiceOptions } from './options.js'
 import type { ClusterFacts, RaftView, ServiceDependencies } from './ports.js'
 import { Secrets } from './secrets.js'
@@ -12,6 +14,7 @@ export class Service {
   readonly raft: RaftView
   readonly cluster: ClusterFacts
   readonly secrets: Secrets
+  readonly watchHub: WatchHub
   /** The users and keys against which tokens are checked. */
   readonly identities: IdentityView
   readonly startedMs: number
@@ -23,6 +26,7 @@ export class Service {
   ) {
     this.raft = internal.raft
     this.cluster = internal.cluster
+    this.watchHub = new WatchHub(internal.store)
     this.secrets = new Secrets(internal.identity)
     this.identities = identityView(internal.store, internal.identity.keys)
     this.startedMs = internal.clock.monotonicMs()

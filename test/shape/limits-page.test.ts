@@ -65,7 +65,7 @@ const expected: readonly (readonly [row: string, ...numbers: number[]])[] = [
   ['imports kept', IMPORTS_MAX],
   ['headers', http.headersMax, http.headerBytesMax / 1024],
   ['open connections', http.connectionsMax],
-  ['watch streams', http.watchersMax],
+  ['watch streams', defaultServiceOptions.watchersMax],
   ['long lists', http.listsMax],
   ['rows of a PDF', http.reports.pdfRowsMax],
   ['rows of a page', PAGE_LIMIT_MAX],

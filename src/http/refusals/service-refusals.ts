@@ -27,6 +27,21 @@ const serviceErrors: ServiceErrors = {
     const message = `After ${timeoutMs / 1000} s node ${nodeId} ${state}; it may still happen. Check the status, or try again.`
     return new ApiError(503, 'timeout', message, { outcome: 'unknown' }, ['Retry-After', '1'])
   },
+  'history-pruned': ({ oldestRevision }) =>
+    new ApiError(
+      410,
+      'history-pruned',
+      `Changes before revision ${oldestRevision} are no longer kept; read the current state and watch from there.`,
+      { oldest_revision: oldestRevision },
+    ),
+  'too-many-watchers': ({ watcherCount }) =>
+    new ApiError(
+      503,
+      'overloaded',
+      `There are already ${watcherCount} watchers, which is the most this node serves; try another node.`,
+      { outcome: 'known' },
+      ['Retry-After', '5'],
+    ),
   'token-refused': ({ fault }) => tokenError(fault),
   'invalid-credentials': () =>
     new ApiError(401, 'invalid-credentials', 'The user name or the password is wrong.'),

@@ -1,11 +1,10 @@
 // Sends the change stream as server-sent events (WHATWG HTML, 9.2). An event id is `revision.n`, the n-th change of a
 // revision, so browsers resume automatically.
+
 import type { ChangePosition } from '../../service/index.js'
 import { commonHeaders } from '../answer/send.js'
 import type { Call } from '../call.js'
-import type { WatchEvent } from './change-feed.js'
-import { positionId } from './position.js'
-import type { WatchSink } from './watcher.js'
+import { positionId, type Transport, type WatchEvent } from './events.js'
 
 export const EVENT_STREAM = 'text/event-stream; charset=utf-8'
 const RETRY_MS = 1000
@@ -13,7 +12,7 @@ const RETRY_MS = 1000
 export const WATCH_CLOSE_GRACE_MS = 1000
 
 /** Sends the position first, so that a client can resume before its first event. */
-export function openEventStream(call: Call, position: ChangePosition): WatchSink {
+export function openEventStream(call: Call, position: ChangePosition): Transport {
   const { response } = call
   const headers = commonHeaders(call)
   // Proxies that buffer responses would hold events back.

@@ -6,7 +6,7 @@ import type { ServiceClock } from '../../service/index.js'
 import { recordResponseMetrics } from '../answer/send.js'
 import type { Call, Upgrade } from '../call.js'
 import { WATCH_CLOSE_GRACE_MS } from './event-stream.js'
-import type { WatchSink } from './watcher.js'
+import type { Transport } from './events.js'
 
 /** Sending pauses while more than this is buffered. */
 const UNREAD_BYTES_MAX = 256 * 1024
@@ -31,19 +31,19 @@ const webSocketServer = new WebSocketServer({
 /**
  * Completes the handshake and starts a watch. Errors thrown by `begin` are still answered as plain HTTP.
  * @param begin starts the watch and returns its cleanup function. It calls `open` to complete the handshake and get the
- * sink to write changes to (null if the handshake failed).
+ * transport to write changes to (null if the handshake failed).
  */
 export function acceptWebSocket(
   call: Call,
   { socket, head }: Upgrade,
-  begin: (open: () => WatchSink | null) => () => void,
+  begin: (open: () => Transport | null) => () => void,
 ): void {
   const opened: WebSocket[] = []
   const onClose = begin(() => {
     call.response.detachSocket(call.request.socket)
     webSocketServer.handleUpgrade(call.request, socket, head, webSocket => opened.push(webSocket))
     const [webSocket] = opened
-    return webSocket === undefined ? null : openSink(webSocket, call.app.clock)
+    return webSocket === undefined ? null : transportOf(webSocket, call.app.clock)
   })
   const [webSocket] = opened
   // Records the response in the HTTP metrics.
@@ -61,7 +61,7 @@ const closeCodes = {
   'signed-out': SIGNED_OUT,
 } as const
 
-function openSink(socket: WebSocket, clock: ServiceClock): WatchSink {
+function transportOf(socket: WebSocket, clock: ServiceClock): Transport {
   let gotPong = true
   socket.on('pong', () => {
     gotPong = true

@@ -4,11 +4,11 @@
 import { Type } from '@sinclair/typebox'
 import type { Change, Image } from '../../../ledger/index.js'
 import type { ChangeRow } from '../../../service/index.js'
+import { isForEveryone } from '../../../service/index.js'
 import { stringOrNull } from '../../answer/schema-parts.js'
 import { timestamp, wholeSeconds } from '../../answer/timestamps.js'
 import { view } from '../../answer/view.js'
 import { actionNames, allocatedRangeText, reservedRangeText } from '../../history/actions.js'
-import { isForEveryone } from '../../history/readers.js'
 import { formatId, formatNumberId } from '../../request/ids.js'
 
 const timeFields: ReadonlySet<string> = new Set([

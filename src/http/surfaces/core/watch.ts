@@ -1,10 +1,11 @@
 // GET /api/v1/watch: streams every change in order, as server-sent events or over WebSocket.
 import { type Static, Type } from '@sinclair/typebox'
+import { type ChangePosition, startPosition } from '../../../service/index.js'
 import { recordResponseMetrics, sendText } from '../../answer/send.js'
 import type { Call } from '../../call.js'
 import { defineRoute, type Route } from '../../route.js'
 import { EVENT_STREAM, openEventStream } from '../../watch/event-stream.js'
-import { startPosition, type WatchStart } from '../../watch/position.js'
+import { parsePositionId, sinkOf, type Transport } from '../../watch/events.js'
 import { acceptWebSocket } from '../../watch/web-socket.js'
 import { ErrorBody } from './schemas.js'
 
@@ -45,23 +46,17 @@ const watchRoute: Route = defineRoute({
   },
   handle: async (call, { query }) => {
     await call.awaitRead()
-    const { app, response, upgrade } = call
+    const { response, upgrade } = call
     const start = watchStart(call, query)
-    const isAuthorized = () => call.access.isStillAuthorized()
     if (call.request.method === 'HEAD') {
-      // Only validates the start: throws 400 or 410, as GET would.
-      startPosition(app, start)
+      // Only validates the start: throws 410, as GET would.
+      startPosition(call.view, start)
       sendText(call, 200, '', EVENT_STREAM, undefined)
       return null
     }
-    if (upgrade !== null)
-      acceptWebSocket(call, upgrade, open => app.watchHub.begin(start, open, isAuthorized))
+    if (upgrade !== null) acceptWebSocket(call, upgrade, open => watch(call, start, open))
     else if (!response.destroyed) {
-      const unsubscribe = app.watchHub.begin(
-        start,
-        position => openEventStream(call, position),
-        isAuthorized,
-      )
+      const unsubscribe = watch(call, start, position => openEventStream(call, position))
       response.once('close', () => {
         unsubscribe()
         recordResponseMetrics(call, 200)
@@ -71,9 +66,22 @@ const watchRoute: Route = defineRoute({
   },
 })
 
-/** Browsers send the header when they reconnect; other clients may use the parameter. */
-function watchStart(call: Call, query: Static<typeof WatchQuery>): WatchStart {
-  return { from: query.from, after: call.header('last-event-id') ?? query.after }
+function watch(
+  call: Call,
+  start: ChangePosition | null,
+  open: (position: ChangePosition) => Transport | null,
+): () => void {
+  return call.access.watch(start, position => {
+    const transport = open(position)
+    return transport && sinkOf(transport, call.app.metrics)
+  })
+}
+
+/** The last event seen takes precedence over `from`, as a reconnecting browser sends both. @returns null = now */
+function watchStart(call: Call, query: Static<typeof WatchQuery>): ChangePosition | null {
+  const after = call.header('last-event-id') ?? query.after
+  if (after !== undefined) return parsePositionId(after)
+  return query.from === undefined ? null : { revision: query.from, n: -1 }
 }
 
 export const watchRoutes: readonly Route[] = [watchRoute]

@@ -1,31 +1,29 @@
-// One client of the change stream: moves events from the shared feed to its connection, with backpressure.
-
+// One client of the change stream: moves changes from the shared feed to its connection, with backpressure.
 import { DamagedHistoryError } from '../../ledger/index.js'
-import type { ChangePosition } from '../../service/index.js'
-import { ApiError, HISTORY_DAMAGED_MESSAGE } from '../answer/api-error.js'
-import type { App } from '../app.js'
-import type { ChangeFeed, WatchEvent } from './change-feed.js'
+import type { ChangePosition, ChangeRow } from '../../store/index.js'
+import type { Access } from '../access.js'
+import { ServiceRefused } from '../refusals.js'
+import type { ChangeFeed } from './change-feed.js'
+import { changeSeenBy } from './readers.js'
 
-/** A watcher's connection: server-sent events or WebSocket. */
+/** A watcher's connection, in its protocol. */
 export type WatchSink = {
   /** @returns false if the send buffer is full; then wait for `onDrain` */
-  write(events: readonly WatchEvent[], onDrain: () => void): boolean
+  write(changes: readonly ChangeRow[], onDrain: () => void): boolean
   /** Not called while the send buffer is full. */
   heartbeat(position: ChangePosition): void
   /** Sends the reason if the client still reads, then closes. */
   end(reason: WatchEnd): void
   /** Closes without sending a reason. */
   drop(): void
+  /** Called once, however the watch ends. */
+  onStop(): void
 }
 
-/** A sink, and whether its client may still watch. */
-export type WatchClient = WatchSink & { isAuthorized(): boolean }
-
-export type WatchEnd = {
-  /** After `closing`, `history-damaged` and `internal`, another node can go on from the same position. */
-  readonly code: 'signed-out' | 'history-pruned' | 'closing' | 'history-damaged' | 'internal'
-  readonly message: string
-}
+/** After `closing`, `history-damaged` and `internal`, another node can go on from the same position. */
+export type WatchEnd =
+  | { readonly code: 'signed-out' | 'closing' | 'history-damaged' | 'internal' }
+  | { readonly code: 'history-pruned'; readonly oldestRevision: number }
 
 export class Watcher {
   #position: ChangePosition
@@ -36,14 +34,12 @@ export class Watcher {
   readonly #unsubscribe: () => void
 
   constructor(
-    readonly app: App,
+    readonly access: Access,
     readonly feed: ChangeFeed,
     position: ChangePosition,
-    readonly sink: WatchClient,
+    readonly sink: WatchSink,
   ) {
     this.#position = position
-    app.watcherCount++
-    app.metrics.watchers.inc()
     this.#unsubscribe = feed.subscribe(() => this.#pump())
     this.#scheduleHeartbeat()
     this.#pump()
@@ -55,14 +51,13 @@ export class Watcher {
     this.#ended = true
     this.#cancelTimer()
     this.#unsubscribe()
-    this.app.watcherCount--
-    this.app.metrics.watchers.dec()
+    this.sink.onStop()
   }
 
   close(): void {
     if (this.#ended) return
     this.stop()
-    this.sink.end({ code: 'closing', message: 'The server is closing; connect to another node.' })
+    this.sink.end({ code: 'closing' })
   }
 
   #pump(): void {
@@ -70,33 +65,39 @@ export class Watcher {
     try {
       const page = this.feed.pageAfter(this.#position)
       this.#position = page.position
-      if (page.events.length > 0 && !this.sink.write(page.events, () => this.#onDrain()))
-        this.#block()
+      const changes = this.#asSeen(page.changes)
+      if (changes.length > 0 && !this.sink.write(changes, () => this.#onDrain())) this.#block()
       else if (page.more) setImmediate(() => this.#pump())
     } catch (error) {
       this.stop()
       const end = endFor(error)
       const level = end.code === 'history-pruned' ? 'warn' : 'error'
-      this.app.log[level]({ error, position: this.#position }, 'watch ended')
+      this.access.service.internal.log[level]({ error, position: this.#position }, 'watch ended')
       this.sink.end(end)
     }
   }
 
+  #asSeen(changes: readonly ChangeRow[]): readonly ChangeRow[] {
+    const { caller, view } = this.access
+    // The role as it is now: the one in `caller` is from the start of the watch.
+    const reader = caller && view.reads.identities().user(caller.user.id)
+    return changes.map(change => changeSeenBy(reader, change))
+  }
+
   #checkAuthorized(): boolean {
-    if (this.sink.isAuthorized()) return true
+    if (this.access.isStillAuthorized()) return true
     this.stop()
-    const message = 'The session that started this watch has ended.'
-    this.sink.end({ code: 'signed-out', message })
+    this.sink.end({ code: 'signed-out' })
     return false
   }
 
   #block(): void {
     this.#blocked = true
     this.#cancelTimer()
-    this.#cancelTimer = this.app.clock.after(this.app.options.watchStallMs, () => {
+    const { internal, options } = this.access.service
+    this.#cancelTimer = internal.clock.after(options.watchStallMs, () => {
       this.stop()
-      this.app.metrics.watchersDropped.inc()
-      this.app.log.info({ position: this.#position }, 'dropped a watcher that stopped reading')
+      internal.log.info({ position: this.#position }, 'dropped a watcher that stopped reading')
       this.sink.drop()
     })
   }
@@ -110,7 +111,8 @@ export class Watcher {
 
   #scheduleHeartbeat(): void {
     this.#cancelTimer()
-    this.#cancelTimer = this.app.clock.after(this.app.options.watchHeartbeatMs, () => {
+    const { internal, options } = this.access.service
+    this.#cancelTimer = internal.clock.after(options.watchHeartbeatMs, () => {
       if (!this.#checkAuthorized()) return
       this.sink.heartbeat(this.#position)
       this.#scheduleHeartbeat()
@@ -120,9 +122,7 @@ export class Watcher {
 
 function endFor(error: unknown): WatchEnd {
   // History was pruned before a slow watcher read it: a gap must be reported.
-  if (error instanceof ApiError && error.reason === 'history-pruned')
-    return { code: 'history-pruned', message: error.message }
-  if (error instanceof DamagedHistoryError)
-    return { code: 'history-damaged', message: HISTORY_DAMAGED_MESSAGE }
-  return { code: 'internal', message: 'Something went wrong on this node; ask another node.' }
+  if (error instanceof ServiceRefused && error.refusal.code === 'history-pruned')
+    return error.refusal
+  return { code: error instanceof DamagedHistoryError ? 'history-damaged' : 'internal' }
 }

@@ -1,8 +1,8 @@
 // Who may see the values in history: those who may read the thing on its own routes. It is decided when history is read,
 // so it also holds for what older releases wrote. A new kind of entity does not compile until it is listed here.
 
+import { permits } from '../../auth/index.js'
 import type { Change, EntityKind, User } from '../../ledger/index.js'
-import { permits } from '../../service/index.js'
 
 type Readers = 'everyone' | 'owner' | 'owner-and-admins' | 'admins'
 
@@ -40,7 +40,7 @@ export function isForEveryone({ entity }: Pick<Change, 'entity'>): boolean {
  * The change as this user may see it. Who did what and when always stays; images that the user may not read are emptied.
  * @param reader null = nobody in particular
  */
-export function changeSeenBy(reader: User | null, change: Change): Change {
+export function changeSeenBy<C extends Change>(reader: User | null, change: C): C {
   if (isForEveryone(change) || (reader !== null && mayRead(reader, change))) return change
   return { ...change, before: change.before && {}, after: change.after && {} }
 }
