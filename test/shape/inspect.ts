@@ -6,6 +6,10 @@ import { arrows, impureWords, linesMax, pureRooms, vocabulary } from './rooms.js
 /** Path from the project's root → text. */
 export type Sources = ReadonlyMap<string, string>
 
+/** `import type` and `import()` load no file before the importer runs. `import { type A }` does. */
+const LOADS_NOTHING_FIRST =
+  /^(?:import|export) type (?:\{[^}]*\}|[\w* ]+) from '[^']+'|\bimport\(/gm
+
 export function inspectShape(sources: Sources): string[] {
   const findings: string[] = []
   for (const [path, text] of sources) {
@@ -24,7 +28,34 @@ export function inspectShape(sources: Sources): string[] {
       findings.push(`${path}: export * hides what it exports`)
     if (/^\s*export default/m.test(text)) findings.push(`${path}: a default export has no name`)
   }
+  return [...findings, ...findCircles(sources)]
+}
+
+/** In a circle of imports, one file runs before the values that it imports exist. */
+function findCircles(sources: Sources): string[] {
+  const findings: string[] = []
+  const visited = new Set<string>()
+  const visit = (path: string, importers: readonly string[]): void => {
+    if (importers.includes(path)) {
+      const circle = [...importers.slice(importers.indexOf(path)), path]
+      findings.push(`${path}: is in a circle of imports: ${circle.join(' → ')}`)
+    }
+    if (visited.has(path)) return
+    visited.add(path)
+    const text = (sources.get(path) ?? '').replace(LOADS_NOTHING_FIRST, '')
+    for (const specifier of new Set(importsOf(text))) {
+      if (!specifier.startsWith('.')) continue
+      const target = targetOf(path, specifier)
+      const names = [target, `${target}x`, `${target}.ts`, `${target}.tsx`]
+      visit(names.find(name => sources.has(name)) ?? target, [...importers, path])
+    }
+  }
+  for (const path of sources.keys()) visit(path, [])
   return findings
+}
+
+function targetOf(path: string, specifier: string): string {
+  return normalize(join(dirname(path), specifier)).replace(/\.js$/, '.ts')
 }
 
 function roomOf(path: string): string | null {
@@ -54,7 +85,7 @@ function checkImport(path: string, room: string, specifier: string): string[] {
       ? [`${path}: a pure room imports the package or module ${specifier}`]
       : []
   }
-  const target = normalize(join(dirname(path), specifier)).replace(/\.js$/, '.ts')
+  const target = targetOf(path, specifier)
   if (target.endsWith('.json')) return []
   const targetRoom = roomOf(target)
   if (targetRoom === room) return []

@@ -93,6 +93,26 @@ t.test('the inspection finds deliberate violations', async t => {
   }
 })
 
+t.test('files may import each other in a circle only for types, or on demand', async t => {
+  const closedBy = (text: string) =>
+    inspectShape(
+      new Map([
+        ['src/lib/a.ts', "import { b } from './b.js'"],
+        ['src/lib/b.ts', "export { c as b } from './c.js'"],
+        ['src/lib/c.ts', text],
+      ]),
+    )
+  const circle = 'src/lib/a.ts → src/lib/b.ts → src/lib/c.ts → src/lib/a.ts'
+  for (const text of [
+    "import { type A, a } from './a.js'",
+    "import type { A } from './a.js'\nimport './a.js'",
+  ])
+    t.same(closedBy(text), [`src/lib/a.ts: is in a circle of imports: ${circle}`], text)
+  t.same(closedBy("import type {\n  A,\n} from './a.js'"), [])
+  t.same(closedBy("export type { A } from './a.js'"), [])
+  t.same(closedBy("export const c = () => import('./a.js')"), [])
+})
+
 t.test('comments and strings are not treated as code', async t => {
   const text = "// Date is not read here\nexport const word = 'await the Date'\n"
   t.same(inspectShape(new Map([['src/ledger/planted.ts', text]])), [])
