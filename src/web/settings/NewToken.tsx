@@ -9,8 +9,8 @@ import { Field, type FieldReader, Form, SelectField } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { Snippet } from '../parts/Snippet'
 import { ansibleSnippet, curlSnippet, pythonSnippet, terraformSnippet } from './snippets'
-import { tokensKey } from './Tokens'
 
+export const tokensKey = ['tokens']
 const DAY_MS = 86_400_000
 const lifetimes: readonly (readonly [days: string, name: TextKey])[] = [
   ['', 'noEnd'],

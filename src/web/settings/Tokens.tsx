@@ -14,12 +14,11 @@ import { ConfirmByName } from '../parts/ConfirmByName'
 import { type Column, List } from '../parts/List'
 import { Panel, SummaryPage } from '../parts/Page'
 import { useData } from '../parts/useData'
-import { NewToken } from './NewToken'
+import { NewToken, tokensKey } from './NewToken'
 import type { SectionProps } from './SettingsPage'
 
 export type Token = Api.PermanentToken
 
-export const tokensKey = ['tokens']
 const PATH = 'api/auth/permanent-tokens'
 
 export function Tokens({ selectedId, sections }: SectionProps): ReactNode {
