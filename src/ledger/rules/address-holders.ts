@@ -10,7 +10,7 @@ import type { Allocation, Network } from '../entities.js'
 import type { ClaimHolder } from '../outcomes.js'
 import type { Reservation } from '../reservations/entities.js'
 import type { CommandContext } from './command-context.js'
-import { type Decision, refuse } from './decision.js'
+import { type Refused, refuse } from './decision.js'
 
 /**
  * Refuses an address that is outside the network, in a child network, or not usable by a host.
@@ -20,7 +20,7 @@ export function checkAddressInNetwork(
   context: CommandContext,
   network: Cidr & { readonly id: number; readonly vrfId: number },
   address: Address,
-): Decision | null {
+): Refused | null {
   const { id: networkId, vrfId, family, prefixLength } = network
   const { value } = address
   const range = networkRange(network)
@@ -53,7 +53,7 @@ export function reservationAt(
 export function checkNoEnclosingReservation(
   context: CommandContext,
   reservation: Reservation,
-): Decision | null {
+): Refused | null {
   const { id, vrfId, family, first, networkId } = reservation
   const [covering] =
     networkId === null
@@ -76,18 +76,14 @@ export function isHeldByCaller({ origin }: CommandContext, reservation: Reservat
 }
 
 /** The refusal for a taken address, naming its holder. */
-export function addressTaken(
-  context: CommandContext,
-  node: NetworkNode,
-  address: bigint,
-): Decision {
+export function addressTaken(context: CommandContext, node: NetworkNode, address: bigint): Refused {
   const { network } = node
   const ip = formatAddress(network.family, address)
   return refuse({ code: 'address-taken', ip, holder: holderAt(context, node, address) })
 }
 
 /** The refusal for an address that is reserved or inside a reserved CIDR. */
-export function addressReservedRefusal(reservation: Reservation, address: bigint): Decision {
+export function addressReservedRefusal(reservation: Reservation, address: bigint): Refused {
   const ip = formatAddress(reservation.family, address)
   return refuse({ code: 'address-taken', ip, holder: reservationHolderOf(reservation) })
 }

@@ -22,7 +22,7 @@ import { imageOf } from '../records/record.js'
 import type { Reservation } from '../reservations/entities.js'
 import { reservationText } from '../reservations/reservation-text.js'
 import type { CommandContext } from './command-context.js'
-import { type Decision, refuse } from './decision.js'
+import { type Refused, refuse } from './decision.js'
 import { recordAllocationChange } from './region-checks.js'
 import { moveReservation } from './reservation-life.js'
 import { reservationsAt } from './reservation-placement.js'
@@ -52,7 +52,7 @@ type Place = {
 }
 
 /** Returns what a new network at this place would adopt, or a refusal if it cannot be created. Writes nothing. */
-export function planAdoption(context: CommandContext, place: Place): Adoption | Decision {
+export function planAdoption(context: CommandContext, place: Place): Adoption | Refused {
   const { vrfId, cidr, parent, gateway, converting } = place
   const refused = parent === null ? null : checkParentGateway(parent.network, cidr, gateway)
   if (refused !== null) return refused
@@ -84,7 +84,7 @@ function checkAdoptable(
   claims: readonly Allocation[],
   reservations: readonly Reservation[],
   keepsBlocks: boolean,
-): Decision | null {
+): Refused | null {
   const usable = usableRange(cidr)
   const text = formatCidr(cidr)
   const claim = claims.find(
@@ -114,7 +114,7 @@ function checkParentGateway(
   parent: Network,
   cidr: Cidr,
   newGateway: bigint | null,
-): Decision | null {
+): Refused | null {
   const gateway = gatewayIn(parent, cidr)
   if (gateway === null || gateway === newGateway) return null
   return refuse({

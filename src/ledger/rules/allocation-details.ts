@@ -1,6 +1,7 @@
 // Validates and merges allocation details: device, MAC addresses, custom fields and release reason.
 // "Facts" are these attributes as the client supplied them.
 
+import { isFailure } from '../../lib/index.js'
 import { parseMac } from '../address/mac-text.js'
 import { type AllocationFacts, singleLineFactNames, singleLineFacts } from '../allocation-facts.js'
 import { AllocationDetails, type CustomFields } from '../entities.js'
@@ -8,7 +9,7 @@ import type { HostFacts } from '../regions/entities.js'
 import { checkLine, checkText } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { changeCustomFields } from './custom-values.js'
-import { type Decision, invalid } from './decision.js'
+import { invalid, type Refused } from './decision.js'
 
 const FORMER_MACS_MAX = 8
 /** In code points. */
@@ -57,24 +58,24 @@ export function readFacts(
   context: CommandContext,
   input: AllocationFacts,
   old: CustomFields | null = null,
-): { readonly facts: ValidatedFacts } | { readonly refused: Decision } {
+): { readonly facts: ValidatedFacts } | Refused {
   const { customFields: set, ...others } = input
   const refused = checkLines(input)
-  if (refused !== null) return { refused }
+  if (refused !== null) return refused
   const custom = set === undefined ? null : changeCustomFields(context, 'ip', old, set)
-  if (custom !== null && 'refused' in custom) return custom
+  if (isFailure(custom)) return custom
   const facts = custom === null ? others : { ...others, customFields: custom.fields }
   const hostRefusal = facts.host === undefined ? null : checkHost(facts.host)
-  if (hostRefusal !== null) return { refused: hostRefusal }
+  if (hostRefusal !== null) return hostRefusal
   const host = facts.host === undefined ? {} : { host: emptyToNull(facts.host) }
   if (facts.mac === undefined || facts.mac === null) return { facts: { ...facts, ...host } }
   const mac = parseMac(facts.mac)
   if (mac !== null) return { facts: { ...facts, ...host, mac } }
-  return { refused: invalid('mac_address', facts.mac, 'must be 12 hexadecimal digits') }
+  return invalid('mac_address', facts.mac, 'must be 12 hexadecimal digits')
 }
 
 /** Validates the single-line text attributes, which `singleLineFacts` lists. */
-function checkLines(input: AllocationFacts): Decision | null {
+function checkLines(input: AllocationFacts): Refused | null {
   for (const fact of singleLineFactNames) {
     const { name, charactersMax } = singleLineFacts[fact]
     const text = input[fact] ?? null
@@ -84,7 +85,7 @@ function checkLines(input: AllocationFacts): Decision | null {
   return null
 }
 
-function checkHost(host: Partial<HostFacts>): Decision | null {
+function checkHost(host: Partial<HostFacts>): Refused | null {
   for (const fact of hostFacts) {
     const text = host[fact] ?? ''
     const { field, charactersMax, isMultiline } = hostRules[fact]
@@ -101,7 +102,7 @@ function emptyToNull(host: Partial<HostFacts>): Partial<HostFacts> {
   return Object.fromEntries(present.map(fact => [fact, host[fact] === '' ? null : host[fact]]))
 }
 
-export function checkReason(reason: string): Decision | null {
+export function checkReason(reason: string): Refused | null {
   return checkText('reason', reason, REASON_CHARACTERS_MAX)
 }
 

@@ -1,7 +1,7 @@
 // Creates, updates, renews and releases allocations (also called "claims").
 // An allocation is "live" until it is released or expires; its addresses may then stay on hold for a while.
 
-import { assert } from '../../lib/index.js'
+import { assert, isFailure } from '../../lib/index.js'
 import type { NetworkNode } from '../address-space/network-node.js'
 import { childrenIn } from '../address-space/network-node.js'
 import { TIME_MS_MAX } from '../changes/iso-time.js'
@@ -22,7 +22,7 @@ import {
 } from './allocation-details.js'
 import { checkRevision, checkTtl } from './checks.js'
 import type { CommandContext } from './command-context.js'
-import { answer, type Decision, refuse } from './decision.js'
+import { answer, type Decision, type Refused, refuse } from './decision.js'
 import { claimExpiryMs, noteExpiryChange } from './expiry-shift.js'
 import { changesNothing } from './no-change.js'
 import { type ChosenAddresses, chooseAddresses } from './placement.js'
@@ -60,12 +60,12 @@ export function allocateAt(
   const refused = checkTtl(ttlMs, context.timeMs) ?? checkMayAllocate(node)
   if (refused !== null) return refused
   const tagList = readTags(command.tags)
-  if ('refused' in tagList) return tagList.refused
+  if (isFailure(tagList)) return tagList
   const parsed = command.facts === undefined ? null : readFacts(context, command.facts)
-  if (parsed !== null && 'refused' in parsed) return parsed.refused
+  if (isFailure(parsed)) return parsed
   const chosen = choose(context, node, command.place)
   // Only a `Decision` has `ok`; here and below, it is a refusal.
-  if ('ok' in chosen) return chosen
+  if (isFailure(chosen)) return chosen
 
   const { hostname, description } = command
   const owner = parsed?.facts.owner ?? null
@@ -132,7 +132,7 @@ export function updateAllocation(
   command: UpdateAllocationCommand,
 ): Decision {
   const existing = liveAllocation(context, command)
-  return 'ok' in existing ? existing : changeAllocation(context, existing, command.set)
+  return isFailure(existing) ? existing : changeAllocation(context, existing, command.set)
 }
 
 /** @param old must be live */
@@ -142,9 +142,9 @@ export function changeAllocation(
   set: UpdateAllocationCommand['set'],
 ): Decision {
   const tagList = readTags(set.tags ?? old.tags)
-  if ('refused' in tagList) return tagList.refused
+  if (isFailure(tagList)) return tagList
   const parsed = readFacts(context, set, old.details?.customFields ?? {})
-  if ('refused' in parsed) return parsed.refused
+  if (isFailure(parsed)) return parsed
   const allocation: Allocation = {
     ...old,
     hostname: set.hostname === undefined ? old.hostname : set.hostname,
@@ -164,7 +164,7 @@ export function renewAllocation(
 ): Decision {
   const { ttlMs } = command
   const existing = liveAllocation(context, command)
-  if ('ok' in existing) return existing
+  if (isFailure(existing)) return existing
   const refused = checkTtl(ttlMs, context.timeMs)
   if (refused !== null) return refused
   return saveIfChanged(context, 'allocation.renewed', existing, {
@@ -193,7 +193,7 @@ export function releaseAllocation(
   // `hold: false` skips the hold. `checkMaySkipHold` allows that only to the caller who has just created the allocation.
   const keepsHold = command.hold === undefined
   const existing = liveAllocation(context, command)
-  if ('ok' in existing) return existing
+  if (isFailure(existing)) return existing
   const { holdHours } = networkOf(context, existing).network
   const refused =
     (reason === undefined ? null : checkReason(reason)) ??
@@ -250,7 +250,7 @@ export function endHold(context: CommandContext, allocation: Allocation): void {
 function liveAllocation(
   context: CommandContext,
   command: { readonly id: number; readonly ifRevision: number | null },
-): Allocation | Decision {
+): Allocation | Refused {
   const { id, ifRevision } = command
   const existing = context.rows.allocation(id)
   if (existing === null) return refuse({ code: 'allocation-not-found', id })

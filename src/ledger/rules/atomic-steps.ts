@@ -2,7 +2,7 @@
 import { BULK_STEPS_MAX, COMMAND_ROWS_MAX } from '../commands.js'
 import type { Result } from '../outcomes.js'
 import type { CommandContext } from './command-context.js'
-import { type Decision, invalid, refuse } from './decision.js'
+import { type Decision, invalid, type Refused, refuse } from './decision.js'
 
 export const bulkLimits = { stepsMax: BULK_STEPS_MAX, rowsMax: COMMAND_ROWS_MAX }
 
@@ -15,11 +15,11 @@ export function decideSteps<Step>(
   steps: readonly Step[],
   decideStep: (step: Step, results: readonly Result[]) => Decision,
   { stepsMax, rowsMax } = bulkLimits,
-): { readonly results: readonly Result[] } | { readonly refused: Decision } {
-  if (steps.length === 0) return { refused: invalid('steps', '', 'must hold at least one step') }
-  if (steps.length > stepsMax) return { refused: tooMany(steps.length, stepsMax) }
+): { readonly results: readonly Result[] } | Refused {
+  if (steps.length === 0) return invalid('steps', '', 'must hold at least one step')
+  if (steps.length > stepsMax) return tooMany(steps.length, stepsMax)
   const results: Result[] = []
-  let refused: Decision | null = null
+  let refused: Refused | null = null
   context.atomically(() => {
     for (const [step, command] of steps.entries()) {
       const decision = decideStep(command, results)
@@ -32,9 +32,9 @@ export function decideSteps<Step>(
     }
     return true
   })
-  return refused === null ? { results } : { refused }
+  return refused === null ? { results } : refused
 }
 
-function tooMany(rows: number, rowsMax: number): Decision {
+function tooMany(rows: number, rowsMax: number): Refused {
   return refuse({ code: 'too-many-rows', rows, rowsMax })
 }

@@ -10,7 +10,7 @@ import type { Allocation, Network } from '../entities.js'
 import { claimChosenAddresses, releaseClaim } from './allocations.js'
 import { checkRevision, checkTtl } from './checks.js'
 import type { CommandContext } from './command-context.js'
-import { answer, type Decision, invalid, refuse } from './decision.js'
+import { answer, type Decision, invalid, type Refused, refuse } from './decision.js'
 import { findFreeBlock } from './placement.js'
 import { findPool } from './pools.js'
 import { checkMayAllocate } from './region-checks.js'
@@ -22,7 +22,7 @@ export function allocateBlock(
   const { pool: name, prefixLength, description, owner, ttlMs } = command
   const found = findPool(context, name)
   // Only a refusal has `ok`.
-  if ('ok' in found) return found
+  if (isFailure(found)) return found
   const { node } = found
   const { network } = node
   const refused =
@@ -44,7 +44,7 @@ export function allocateBlock(
 export function releaseBlock(context: CommandContext, command: Command<'block.release'>): Decision {
   const { pool, cidr: text } = command
   const found = findPool(context, pool)
-  if ('ok' in found) return found
+  if (isFailure(found)) return found
   const { network } = found.node
   const cidr = parseCidr(text)
   if (isFailure(cidr)) return invalid('allocated_cidr', text, cidr.reason)
@@ -57,7 +57,7 @@ export function releaseBlock(context: CommandContext, command: Command<'block.re
   return answer({ type: 'block', allocation: decision.result.allocation, network })
 }
 
-export function checkBlockLength(network: Network, prefixLength: number): Decision | null {
+export function checkBlockLength(network: Network, prefixLength: number): Refused | null {
   const bits = addressBits(network.family)
   const shortest = network.prefixLength
   const ok = Number.isInteger(prefixLength) && prefixLength >= shortest && prefixLength <= bits

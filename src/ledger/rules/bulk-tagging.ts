@@ -1,10 +1,11 @@
 // Tags many regions or hosts: the request is checked once, then each resource succeeds or fails by itself. A `TagWork`
 // says what to do (add, remove or replace which tags), and a `TagItem` names one resource.
+import { isFailure } from '../../lib/index.js'
 import type { Network } from '../entities.js'
 import type { TagItem, TagWork } from '../jobs/entities.js'
 import { changeAllocation } from './allocations.js'
 import type { CommandContext } from './command-context.js'
-import { type Decision, invalid, refuse } from './decision.js'
+import { invalid, type Refused, refuse } from './decision.js'
 import { findHost } from './hosts.js'
 import { updateNetwork } from './networks.js'
 import { findRegion } from './regions.js'
@@ -20,18 +21,18 @@ const TOO_MANY_TAGS = `more than ${TAGS_MAX} tags`
 export function readTagWork(
   command: TagWork & { readonly items: readonly TagItem[] },
   itemsMax: number,
-): { readonly work: TagWork } | { readonly refused: Decision } {
+): { readonly work: TagWork } | Refused {
   const { items, resourceType, operation, tags } = command
   const refused = checkItems(items, itemsMax)
-  if (refused !== null) return { refused }
+  if (refused !== null) return refused
   const parsed = readTags(tags)
-  if ('refused' in parsed) return parsed
+  if (isFailure(parsed)) return parsed
   if (parsed.tags.length > TAGS_MAX)
-    return { refused: invalid('tags', parsed.tags.length, `must be at most ${TAGS_MAX}`) }
+    return invalid('tags', parsed.tags.length, `must be at most ${TAGS_MAX}`)
   return { work: { resourceType, operation, tags: parsed.tags } }
 }
 
-function checkItems(items: readonly TagItem[], itemsMax: number): Decision | null {
+function checkItems(items: readonly TagItem[], itemsMax: number): Refused | null {
   const { length: rows } = items
   if (rows === 0) return invalid('resource_ids', rows, 'must name at least one resource')
   if (rows > itemsMax) return refuse({ code: 'too-many-rows', rows, rowsMax: itemsMax })
@@ -48,12 +49,12 @@ export function tagResource(context: CommandContext, work: TagWork, id: number):
   // A lookup that fails returns a refusal, which has an `ok` field.
   if (work.resourceType === 'host') {
     const found = findHost(context, id)
-    if ('ok' in found) return NOT_FOUND
+    if (isFailure(found)) return NOT_FOUND
     const { allocation } = found
     return retag(allocation, work, tags => changeAllocation(context, allocation, { tags }))
   }
   const found = findRegion(context, id)
-  if ('ok' in found) return NOT_FOUND
+  if (isFailure(found)) return NOT_FOUND
   const { network } = found
   const update = { type: 'network.update', id, ifRevision: null } as const
   return retag(network, work, tags => updateNetwork(context, { ...update, set: { tags } }))

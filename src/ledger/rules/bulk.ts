@@ -1,5 +1,5 @@
 // Several allocations and releases applied atomically in one log entry.
-import { unreachable } from '../../lib/index.js'
+import { isFailure, unreachable } from '../../lib/index.js'
 import type { BulkCommand } from '../commands.js'
 import { createAllocation, releaseAllocation } from './allocations.js'
 import { decideSteps } from './atomic-steps.js'
@@ -8,7 +8,7 @@ import { answer, type Decision } from './decision.js'
 
 export function decideBulk(context: CommandContext, command: BulkCommand): Decision {
   const decided = decideSteps(context, command.steps, step => decideStep(context, step))
-  if ('refused' in decided) return decided.refused
+  if (isFailure(decided)) return decided
   const allocations = decided.results.flatMap(result =>
     result.type === 'allocation' ? [result.allocation] : [],
   )

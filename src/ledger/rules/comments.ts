@@ -1,11 +1,12 @@
 // Comments on regions and hosts.
+import { isFailure } from '../../lib/index.js'
 import type { Command } from '../commands.js'
 import { imageOf } from '../records/record.js'
 import { COMMENTS_MAX } from '../regions/commands.js'
 import { Comment } from '../regions/entities.js'
 import { checkText } from './checks.js'
 import type { CommandContext } from './command-context.js'
-import { answer, type Decision, invalid, refuse } from './decision.js'
+import { answer, type Decision, invalid, type Refused, refuse } from './decision.js'
 import { findHost } from './hosts.js'
 import { findRegion } from './regions.js'
 
@@ -37,7 +38,7 @@ export function createComment(
   return answer({ type: 'comment', comment })
 }
 
-function checkComment(text: string): Decision | null {
+function checkComment(text: string): Refused | null {
   if (text.trim() === '') return invalid('text', text, 'must not be empty')
   return checkText('text', text, TEXT_CHARACTERS_MAX)
 }
@@ -46,9 +47,9 @@ function checkComment(text: string): Decision | null {
 function checkResource(
   context: CommandContext,
   { resourceType, resourceId }: Command<'comment.create'>,
-): Decision | null {
+): Refused | null {
   const found =
     resourceType === 'region' ? findRegion(context, resourceId) : findHost(context, resourceId)
   // Only a refusal has an `ok` field.
-  return 'ok' in found ? found : null
+  return isFailure(found) ? found : null
 }

@@ -2,7 +2,7 @@
 // The default countries exist only in memory until the first edit stores them. They are stored unchanged, with
 // timestamps of 0, so their ETags stay the same.
 
-import { assert } from '../../lib/index.js'
+import { assert, isFailure } from '../../lib/index.js'
 import type { Command } from '../commands.js'
 import { imageOf } from '../records/record.js'
 import { COUNTRIES_MAX } from '../regions/commands.js'
@@ -10,7 +10,7 @@ import { Country } from '../regions/entities.js'
 import { OCTET_VALUES } from '../regions/region-cidr.js'
 import { checkLine, checkRevision } from './checks.js'
 import type { CommandContext } from './command-context.js'
-import { answer, type Decision, done, invalid, refuse } from './decision.js'
+import { answer, type Decision, done, invalid, type Refused, refuse } from './decision.js'
 import { changesNothing } from './no-change.js'
 import { checkPlainName } from './region-checks.js'
 
@@ -49,7 +49,7 @@ export function updateCountry(
   command: Command<'country.update'>,
 ): Decision {
   const found = findCountry(context, command)
-  if ('ok' in found) return found
+  if (isFailure(found)) return found
   const { name, continent, xFirst, xLast } = { ...found, ...command.set }
   const facts = { name, continent, xFirst, xLast }
   const refused = checkFacts(context, facts, found.id)
@@ -70,7 +70,7 @@ export function deleteCountry(
   command: Command<'country.delete'>,
 ): Decision {
   const found = findCountry(context, command)
-  if ('ok' in found) return found
+  if (isFailure(found)) return found
   const { id } = found
   storeDefaults(context)
   context.rows.countries.delete(id)
@@ -82,7 +82,7 @@ export function deleteCountry(
 function findCountry(
   { state }: CommandContext,
   { code, ifRevision }: { readonly code: string; readonly ifRevision: number | null },
-): Country | Decision {
+): Country | Refused {
   const country = state.countries.find(code)
   if (country === null) return refuse({ code: 'country-not-found', country: code })
   return checkRevision(ifRevision, country.revision) ?? country
@@ -108,7 +108,7 @@ function save({ rows, state }: CommandContext, country: Country): void {
 }
 
 /** Checked before the range, since a full table has no free range either. */
-function checkCountryLimit(countryCount: number): Decision | null {
+function checkCountryLimit(countryCount: number): Refused | null {
   if (countryCount < COUNTRIES_MAX) return null
   return refuse({ code: 'too-many-countries', max: COUNTRIES_MAX })
 }
@@ -118,7 +118,7 @@ function checkFacts(
   context: CommandContext,
   facts: CountryFacts,
   id: number | null,
-): Decision | null {
+): Refused | null {
   const { name, continent, xFirst, xLast } = facts
   const others = context.state.countries.all().filter(country => country.id !== id)
   return (
@@ -131,13 +131,13 @@ function checkFacts(
   )
 }
 
-function checkOctet(field: string, x: number, from: number): Decision | null {
+function checkOctet(field: string, x: number, from: number): Refused | null {
   return Number.isInteger(x) && x >= from && x < OCTET_VALUES
     ? null
     : invalid(field, x, `must be a whole number from ${from} to ${OCTET_VALUES - 1}`)
 }
 
-function checkNameFree(name: string, others: readonly Country[]): Decision | null {
+function checkNameFree(name: string, others: readonly Country[]): Refused | null {
   const lower = name.toLowerCase()
   const other = others.find(country => country.name.toLowerCase() === lower)
   return other === undefined ? null : refuse({ code: 'country-exists', country: other.code })
@@ -146,7 +146,7 @@ function checkNameFree(name: string, others: readonly Country[]): Decision | nul
 function checkRangeFree(
   { xFirst, xLast }: Pick<Country, 'xFirst' | 'xLast'>,
   others: readonly Country[],
-): Decision | null {
+): Refused | null {
   const other = others.find(country => country.xFirst <= xLast && xFirst <= country.xLast)
   if (other === undefined) return null
   return refuse({

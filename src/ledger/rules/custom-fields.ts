@@ -1,12 +1,13 @@
 // Creates, updates and deletes custom field definitions. Existing values are not revalidated.
 
+import { isFailure } from '../../lib/index.js'
 import { CUSTOM_FIELDS_MAX, FIELD_OPTIONS_MAX } from '../catalogue/commands.js'
 import { CustomField, type FieldEntity, type FieldType } from '../catalogue/entities.js'
 import type { Command } from '../commands.js'
 import { imageOf } from '../records/record.js'
 import { checkLine, checkRevision } from './checks.js'
 import type { CommandContext } from './command-context.js'
-import { answer, type Decision, done, invalid, refuse } from './decision.js'
+import { answer, type Decision, done, invalid, type Refused, refuse } from './decision.js'
 import { changeDetails, withoutDetails } from './details.js'
 import { changesNothing } from './no-change.js'
 
@@ -23,7 +24,7 @@ export function createCustomField(
   const { catalogue, timeMs, revision } = context
   const { type: _, details: detailChanges, ...definition } = command
   const merged = changeDetails(context, null, detailChanges)
-  if ('refused' in merged) return merged.refused
+  if (isFailure(merged)) return merged
   const times = { createdMs: timeMs, updatedMs: timeMs }
   const field = { id: 0, ...definition, ...times, revision, details: merged.details }
   const refused = checkField(context, field)
@@ -52,7 +53,7 @@ export function updateCustomField(
   if (old === null) return refuse({ code: 'custom-field-not-found', id })
   const fieldOptions = (set.fieldType ?? old.fieldType) === 'select' ? old.fieldOptions : null
   const merged = changeDetails(context, old.details, set)
-  if ('refused' in merged) return merged.refused
+  if (isFailure(merged)) return merged
   const { details } = merged
   const updates = { ...withoutDetails(set), updatedMs: timeMs, revision, details }
   const field = { ...old, fieldOptions, ...updates }
@@ -78,7 +79,7 @@ export function deleteCustomField(
   return done()
 }
 
-function checkField({ catalogue }: CommandContext, field: CustomField): Decision | null {
+function checkField({ catalogue }: CommandContext, field: CustomField): Refused | null {
   const { id, entityType, fieldName, fieldType } = field
   if (!ENTITIES.includes(entityType))
     return invalid('entity_type', entityType, `must be one of ${ENTITIES.join(', ')}`)
@@ -92,7 +93,7 @@ function checkField({ catalogue }: CommandContext, field: CustomField): Decision
     : refuse({ code: 'custom-field-exists', entityType, fieldName, id: existing.id })
 }
 
-function checkOptions({ fieldType, fieldOptions }: CustomField): Decision | null {
+function checkOptions({ fieldType, fieldOptions }: CustomField): Refused | null {
   if (fieldType !== 'select')
     return fieldOptions === null
       ? null

@@ -3,7 +3,7 @@ import type { CustomField, FieldEntity } from '../catalogue/entities.js'
 import type { CustomFieldChanges, CustomFields } from '../entities.js'
 import { checkLine, checkText } from './checks.js'
 import type { CommandContext } from './command-context.js'
-import { type Decision, invalid } from './decision.js'
+import { invalid, type Refused } from './decision.js'
 
 /** The most custom fields on one allocation or network. */
 const FIELDS_MAX = 50
@@ -28,17 +28,17 @@ export function changeCustomFields(
   entityType: FieldEntity | null,
   old: CustomFields | null,
   set: CustomFieldChanges,
-): { readonly fields: CustomFields } | { readonly refused: Decision } {
+): { readonly fields: CustomFields } | Refused {
   if (context.version < PATCH_VERSION) {
     const fields = set as CustomFields
     const refused = checkCustomFields(context, entityType, fields)
-    return refused === null ? { fields } : { refused }
+    return refused === null ? { fields } : refused
   }
   // Values that are sent back unchanged are not checked again.
   if (old !== null && changesNothing(old, set)) return { fields: old }
   const fields = applyPatch(old ?? {}, set)
   const refused = checkCustomFields(context, entityType, fields, old ?? {})
-  return refused === null ? { fields } : { refused }
+  return refused === null ? { fields } : refused
 }
 
 function changesNothing(old: CustomFields, set: CustomFieldChanges): boolean {
@@ -61,7 +61,7 @@ export function checkCustomFields(
   entityType: FieldEntity | null,
   customFields: CustomFields,
   old: CustomFields = {},
-): Decision | null {
+): Refused | null {
   const entries = Object.entries(customFields)
   if (entries.length > FIELDS_MAX)
     return invalid('custom_fields', entries.length, `must be at most ${FIELDS_MAX}`)
@@ -86,7 +86,7 @@ function definitionsOf(
   return new Map(definitions.map(field => [field.fieldName, field]))
 }
 
-function checkFieldName(name: string): Decision | null {
+function checkFieldName(name: string): Refused | null {
   if (name === FORBIDDEN_NAME) return invalid('custom_fields', name, 'is no name of a field')
   return checkLine('custom_fields', name, NAME_CHARACTERS_MAX)
 }
@@ -95,7 +95,7 @@ function checkValue(
   name: string,
   value: Value,
   definition: Pick<CustomField, 'fieldType' | 'fieldOptions'> | null,
-): Decision | null {
+): Refused | null {
   const field = `custom_fields.${name}`
   const refused = checkAnyValue(field, value)
   if (refused !== null || definition === null) return refused
@@ -113,13 +113,13 @@ function checkValue(
   }
 }
 
-function checkAnyValue(field: string, value: Value): Decision | null {
+function checkAnyValue(field: string, value: Value): Refused | null {
   if (typeof value === 'string') return checkText(field, value, VALUE_CHARACTERS_MAX)
   if (typeof value === 'boolean' || Number.isFinite(value)) return null
   return invalid(field, value, 'must be a text, a finite number, true or false')
 }
 
-function checkOption(field: string, value: Value, options: readonly string[]): Decision | null {
+function checkOption(field: string, value: Value, options: readonly string[]): Refused | null {
   return options.some(option => option === value)
     ? null
     : invalid(field, value, `must be one of ${options.join(', ')}`)

@@ -14,7 +14,7 @@ import { webhookEvents } from '../webhooks/entities.js'
 import { CHANGE_INDEX_MAX, comparePositions, type HistoryPosition } from '../webhooks/position.js'
 import { checkText } from './checks.js'
 import type { CommandContext } from './command-context.js'
-import { type Decision, invalid, refuse } from './decision.js'
+import { invalid, type Refused, refuse } from './decision.js'
 
 /** In code points. */
 const ERROR_CHARACTERS_MAX = 500
@@ -22,7 +22,7 @@ const STATUS_CODE_MAX = 999
 
 type Reports = Command<'deliveries.record'>['reports']
 
-export function checkReports(context: CommandContext, reports: Reports): Decision | null {
+export function checkReports(context: CommandContext, reports: Reports): Refused | null {
   return (
     checkSize(reports) ??
     firstRefusal(reports, ({ seen, attempts }) => {
@@ -35,7 +35,7 @@ export function checkReports(context: CommandContext, reports: Reports): Decisio
   )
 }
 
-function checkSize(reports: Reports): Decision | null {
+function checkSize(reports: Reports): Refused | null {
   const rows = reports.reduce((sum, { attempts }) => sum + attempts.length, 0)
   if (rows > REPORTED_ATTEMPTS_MAX)
     return refuse({ code: 'too-many-rows', rows, rowsMax: REPORTED_ATTEMPTS_MAX })
@@ -49,7 +49,7 @@ function checkPosition(
   { revision: currentRevision }: CommandContext,
   field: string,
   { revision, n }: HistoryPosition,
-): Decision | null {
+): Refused | null {
   const exists =
     isIntegerIn(revision, { min: 0, max: currentRevision }) &&
     isIntegerIn(n, { min: 0, max: CHANGE_INDEX_MAX })
@@ -57,7 +57,7 @@ function checkPosition(
 }
 
 /** Out-of-order attempts would be mistaken for duplicates. */
-function checkOrder(attempts: readonly ReportedAttempt[]): Decision | null {
+function checkOrder(attempts: readonly ReportedAttempt[]): Refused | null {
   const outOfOrder = attempts.findIndex(({ position }, index) => {
     const before = attempts[index - 1]?.position
     return before !== undefined && comparePositions(before, position) > 0
@@ -67,7 +67,7 @@ function checkOrder(attempts: readonly ReportedAttempt[]): Decision | null {
     : invalid('attempts', outOfOrder, 'must be in the order of their positions')
 }
 
-function checkAttempt(context: CommandContext, reported: ReportedAttempt): Decision | null {
+function checkAttempt(context: CommandContext, reported: ReportedAttempt): Refused | null {
   const { position, event, attempt, statusCode, responseMs, error, retryMs } = reported
   return (
     checkPosition(context, 'position', position) ??
@@ -86,7 +86,7 @@ function checkAttempt(context: CommandContext, reported: ReportedAttempt): Decis
 
 type Bounds = { readonly min: number; readonly max: number }
 
-function checkInteger(field: string, value: number, bounds: Bounds): Decision | null {
+function checkInteger(field: string, value: number, bounds: Bounds): Refused | null {
   const { min, max } = bounds
   return isIntegerIn(value, bounds)
     ? null
@@ -99,8 +99,8 @@ function isIntegerIn(value: number, { min, max }: Bounds): boolean {
 
 function firstRefusal<Item>(
   items: readonly Item[],
-  check: (item: Item) => Decision | null,
-): Decision | null {
+  check: (item: Item) => Refused | null,
+): Refused | null {
   for (const item of items) {
     const refused = check(item)
     if (refused !== null) return refused

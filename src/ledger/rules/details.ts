@@ -1,9 +1,10 @@
 // Validates and merges the details (title, tags, custom fields) of VRFs, tags, custom fields, numbers and number pools.
+import { isFailure } from '../../lib/index.js'
 import { type DetailChanges, type Details, NO_DETAILS } from '../details.js'
 import { checkLine, NAME_CHARACTERS_MAX } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { changeCustomFields } from './custom-values.js'
-import type { Decision } from './decision.js'
+import type { Refused } from './decision.js'
 import { readTags } from './tags.js'
 
 /** Empty details are null, both in `old` and in the result. */
@@ -11,15 +12,15 @@ export function changeDetails(
   context: CommandContext,
   old: Details | null,
   set: DetailChanges = {},
-): { readonly details: Details | null } | { readonly refused: Decision } {
+): { readonly details: Details | null } | Refused {
   const { title, tags, customFields } = old ?? NO_DETAILS
   const tagList = readTags(set.tags ?? tags)
-  if ('refused' in tagList) return tagList
+  if (isFailure(tagList)) return tagList
   const custom = changeCustomFields(context, null, customFields, set.customFields ?? {})
-  if ('refused' in custom) return custom
+  if (isFailure(custom)) return custom
   const { title: newTitle = title } = set
   const refused = newTitle === null ? null : checkLine('title', newTitle, NAME_CHARACTERS_MAX)
-  if (refused !== null) return { refused }
+  if (refused !== null) return refused
   const details = { title: newTitle, tags: tagList.tags, customFields: custom.fields }
   return { details: isEmpty(details) ? null : details }
 }

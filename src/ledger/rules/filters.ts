@@ -36,7 +36,7 @@ export function createFilter(context: CommandContext, command: Command<'filter.c
 export function deleteFilter(context: CommandContext, { id }: Command<'filter.delete'>): Decision {
   const item = context.rows.personal.filters.byKey(id)
   const lookup = findAsOwnerOrAdmin(context, { noun: 'filter', id, item })
-  if ('refused' in lookup) return lookup.refused
+  if (isFailure(lookup)) return lookup
   remove(context, lookup.found)
   return done()
 }

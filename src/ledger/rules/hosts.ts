@@ -1,5 +1,6 @@
 // Creates and updates hosts: address allocations in a region (a 10.X.Y.0/24 network), with a name that is unique there.
 
+import { isFailure } from '../../lib/index.js'
 import type { NetworkNode } from '../address-space/network-node.js'
 import { freeAddresses } from '../address-space/own-addresses.js'
 import { nodeAndDescendants } from '../address-space/region-figures.js'
@@ -12,7 +13,7 @@ import { newDetails, readFacts } from './allocation-details.js'
 import { changeAllocation, claimChosenAddresses } from './allocations.js'
 import { checkRevision } from './checks.js'
 import type { CommandContext } from './command-context.js'
-import { answer, type Decision, invalid, refuse } from './decision.js'
+import { answer, type Decision, invalid, type Refused, refuse } from './decision.js'
 import { checkMayAllocate } from './region-checks.js'
 import { findRegion } from './regions.js'
 import { readTags } from './tags.js'
@@ -28,14 +29,14 @@ export type HostPlace = { readonly allocation: Allocation; readonly region: Netw
 export function createHosts(context: CommandContext, command: Command<'hosts.create'>): Decision {
   const { description } = command
   const found = findRegion(context, command.regionId)
-  if ('ok' in found) return found
+  if (isFailure(found)) return found
   const { node } = found
   const tagList = readTags(command.tags)
-  if ('refused' in tagList) return tagList.refused
+  if (isFailure(tagList)) return tagList
   const parsed = readFacts(context, command.facts)
-  if ('refused' in parsed) return parsed.refused
+  if (isFailure(parsed)) return parsed
   const names = readNames(command.hostnames)
-  if ('ok' in names) return names
+  if (isFailure(names)) return names
   const refused = checkMayAllocate(node) ?? checkNamesFree(context, node, names, null)
   if (refused !== null) return refused
   const addresses = lowestFree(node, names.length)
@@ -59,7 +60,7 @@ export function createHosts(context: CommandContext, command: Command<'hosts.cre
 
 export function updateHost(context: CommandContext, command: Command<'host.update'>): Decision {
   const found = findHost(context, command.id)
-  if ('ok' in found) return found
+  if (isFailure(found)) return found
   const { allocation, region } = found
   const refused = checkRevision(command.ifRevision, allocation.revision)
   if (refused !== null) return refused
@@ -74,7 +75,7 @@ export function updateHost(context: CommandContext, command: Command<'host.updat
 }
 
 /** Finds an allocated address or address range in a region, whichever API created it. */
-export function findHost({ rows, space }: CommandContext, id: number): HostPlace | Decision {
+export function findHost({ rows, space }: CommandContext, id: number): HostPlace | Refused {
   const allocation = rows.allocation(id)
   const isLive = allocation?.status === 'allocated' && allocation.kind !== 'block'
   const node = isLive ? space.node(allocation.networkId) : null
@@ -84,7 +85,7 @@ export function findHost({ rows, space }: CommandContext, id: number): HostPlace
 }
 
 /** The name in lower case, or why it is refused. */
-export function readHostname(text: string): string | Decision {
+export function readHostname(text: string): string | Refused {
   const name = text.toLowerCase()
   if (name.length >= 1 && name.length <= HOSTNAME_CHARACTERS_MAX && HOSTNAME.test(name)) return name
   const rule =
@@ -101,7 +102,7 @@ export function checkNamesFree(
   region: NetworkNode,
   names: readonly string[],
   ownId: number | null,
-): Decision | null {
+): Refused | null {
   const regionId = region.network.id
   const taken = namesIn(context, region, ownId)
   for (const hostname of names) {
@@ -130,7 +131,7 @@ function namesIn(
   return names
 }
 
-function readNames(hostnames: readonly string[]): readonly string[] | Decision {
+function readNames(hostnames: readonly string[]): readonly string[] | Refused {
   if (hostnames.length < 1 || hostnames.length > HOSTS_OF_BATCH_MAX) {
     const reason = `must be 1 to ${HOSTS_OF_BATCH_MAX} names`
     return invalid('hostnames', hostnames.length, reason)

@@ -1,5 +1,5 @@
 // Import steps that take addresses: hosts, ranges, blocks and reservations.
-// A "site" is a VRF id with a CIDR. Lookups return what they found or a refusal, which `'ok' in` tells apart.
+// A "site" is a VRF id with a CIDR. Lookups return what they found or a refusal, which `isFailure` tells apart.
 import { isFailure } from '../../lib/index.js'
 import { parseAddress } from '../address/address-text.js'
 import { parseCidr } from '../address/cidr-text.js'
@@ -10,7 +10,7 @@ import type { Origin } from '../entities.js'
 import type { BlockStep, ClaimStep, ReserveStep } from '../imports/steps.js'
 import { allocateAt, createAllocation } from './allocations.js'
 import type { CommandContext } from './command-context.js'
-import { answer, type Decision, invalid, refuse } from './decision.js'
+import { answer, type Decision, invalid, type Refused, refuse } from './decision.js'
 import { resolveVrfCidr } from './networks.js'
 import { chooseNamedBlock } from './placement.js'
 import { reserve } from './reservation-life.js'
@@ -21,7 +21,7 @@ export function importClaim(context: CommandContext, step: ClaimStep): Decision 
   const { place } = step
   const ip = 'ip' in place ? place.ip : 'first' in place ? place.first : ''
   const site = siteOfAddress(context, step.vrf, ip)
-  if ('ok' in site) return site
+  if (isFailure(site)) return site
   // The most specific network, which an earlier step may have made.
   const { family, first: value } = site.cidr
   const node = nodeAtAddress(context.space, site.vrfId, { family, value })
@@ -32,7 +32,7 @@ export function importClaim(context: CommandContext, step: ClaimStep): Decision 
 
 export function importBlock(context: CommandContext, step: BlockStep): Decision {
   const site = resolveVrfCidr(context, step.vrf, step.network)
-  if ('ok' in site) return site
+  if (isFailure(site)) return site
   const { exact } = context.space.locate(site.vrfId, site.cidr)
   // `exact` is the network with exactly that CIDR.
   if (exact === null) return invalid('network', step.network, 'is not there')
@@ -51,7 +51,7 @@ export function importReservation(context: CommandContext, step: ReserveStep): D
     'ip' in step
       ? siteOfAddress(context, step.vrf, step.ip)
       : resolveVrfCidr(context, step.vrf, step.cidr)
-  if ('ok' in site) return site
+  if (isFailure(site)) return site
   const facts = { uid, reason, expiresMs }
   const refused = checkFacts(facts)
   if (refused !== null) return refused
@@ -62,7 +62,7 @@ export function importReservation(context: CommandContext, step: ReserveStep): D
   // `allowOutsideNetworks`: a CIDR may be reserved outside all networks, until one is created around it.
   const found = findReservationPlace(context, { allowOutsideNetworks: 'cidr' in step, ...site })
   context.actFor(importer)
-  if ('ok' in found) return found
+  if (isFailure(found)) return found
   const reservation = reserve(context, { node: found.node, ...site }, facts, holder)
   return answer({ type: 'reservation', reservation })
 }
@@ -78,7 +78,7 @@ function siteOfAddress(
   context: CommandContext,
   vrfName: string,
   ip: string,
-): Omit<ReservationTarget, 'allowOutsideNetworks'> | Decision {
+): Omit<ReservationTarget, 'allowOutsideNetworks'> | Refused {
   const vrf = context.vrfs.named(vrfName)
   if (vrf === null) return refuse({ code: 'vrf-not-found', vrf: vrfName })
   const address = parseAddress(ip)
@@ -105,6 +105,6 @@ function toCreateCommand(
   return facts === undefined ? command : { facts, ...command }
 }
 
-function checkNotExpired({ ttlMs }: CreateAllocationCommand, what: string): Decision | null {
+function checkNotExpired({ ttlMs }: CreateAllocationCommand, what: string): Refused | null {
   return ttlMs !== null && ttlMs <= 0 ? invalid('expires_at', what, 'is over by now') : null
 }

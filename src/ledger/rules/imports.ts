@@ -1,13 +1,14 @@
 // An import is planned by the node that read the file, and stored in parts; it is `filling` until all have arrived.
 // The leader then applies it, a few steps per log entry. An undo reverts its changes, except to entities that were
 // modified since. History records those changes, not the import itself.
+import { isFailure } from '../../lib/index.js'
 import type { Command } from '../commands.js'
 import { IMPORT_PARTS_MAX, IMPORTS_MAX, PART_CHARACTERS_MAX } from '../imports/commands.js'
 import { type Import, type ImportState, partId } from '../imports/entities.js'
 import { noExceptions } from '../imports/steps.js'
 import { checkBytes } from './checks.js'
 import type { CommandContext } from './command-context.js'
-import { type Decision, done, invalid, refuse } from './decision.js'
+import { type Decision, done, invalid, type Refused, refuse } from './decision.js'
 
 /** `about` is JSON that describes the import for display. */
 const ABOUT_BYTES_MAX = 64 * 1024
@@ -59,7 +60,7 @@ export function fillImport(context: CommandContext, command: Command<'import.fil
   const { imports, parts } = context.rows.imports
   const { uid, part } = command
   const found = findImport(context, uid, ['filling', 'planned'])
-  if ('ok' in found) return found
+  if (isFailure(found)) return found
   const refused = checkPart(command)
   if (refused !== null) return refused
   if (part >= found.partCount || parts.byKey(partId(uid, part)) !== null) return done()
@@ -71,7 +72,7 @@ export function fillImport(context: CommandContext, command: Command<'import.fil
 
 export function applyImport(context: CommandContext, { uid }: Command<'import.apply'>): Decision {
   const found = findImport(context, uid, ['planned', 'stopped', 'applying', 'applied'])
-  if ('ok' in found) return found
+  if (isFailure(found)) return found
   // If all steps have run, it was an undo that stopped, and only the undo can be resumed.
   if (found.state === 'stopped' && found.taken === found.stepCount && found.stepCount > 0)
     return refuse({ code: 'import-state', uid, state: found.state })
@@ -82,7 +83,7 @@ export function applyImport(context: CommandContext, { uid }: Command<'import.ap
 
 export function undoImport(context: CommandContext, { uid }: Command<'import.undo'>): Decision {
   const found = findImport(context, uid, ['applied', 'stopped', 'undoing', 'undone'])
-  if ('ok' in found) return found
+  if (isFailure(found)) return found
   if (found.state === 'applied' || found.state === 'stopped')
     begin(context, { ...found, part: found.partCount, step: 0, kept: 0 }, 'undoing')
   return done()
@@ -90,7 +91,7 @@ export function undoImport(context: CommandContext, { uid }: Command<'import.und
 
 export function deleteImport(context: CommandContext, { uid }: Command<'import.delete'>): Decision {
   const found = findImport(context, uid, ['filling', 'planned', 'stopped', 'applied', 'undone'])
-  if ('ok' in found) return found
+  if (isFailure(found)) return found
   remove(context, uid)
   return done()
 }
@@ -113,7 +114,7 @@ function findImport(
   { rows, origin, identities }: CommandContext,
   uid: string,
   states: readonly ImportState[],
-): Import | Decision {
+): Import | Refused {
   const found = rows.imports.imports.byKey(uid)
   const userId = origin.userId ?? null
   const isAdmin = userId !== null && identities.user(userId)?.role === 'admin'

@@ -1,5 +1,6 @@
 // Bulk tagging, either immediate or as a job that the leader runs in batches.
 
+import { isFailure } from '../../lib/index.js'
 import type { Command } from '../commands.js'
 import { rolePermissions } from '../identity/entities.js'
 import { JOBS_MAX, TAGGED_AT_ONCE_MAX, TAGGED_BY_JOB_MAX } from '../jobs/commands.js'
@@ -16,7 +17,7 @@ const NOT_PERMITTED = 'Not permitted'
 export function applyTags(context: CommandContext, command: Command<'tags.apply'>): Decision {
   if (context.origin.userId === undefined) return notSignedIn()
   const parsed = readTagWork(command, TAGGED_AT_ONCE_MAX)
-  if ('refused' in parsed) return parsed.refused
+  if (isFailure(parsed)) return parsed
   const outcomes = command.items.map(({ key, id }) => {
     return { key, error: tagResource(context, parsed.work, id) }
   })
@@ -28,7 +29,7 @@ export function createTagJob(context: CommandContext, command: Command<'job.crea
   const { userId } = origin
   if (userId === undefined) return notSignedIn()
   const parsed = readTagWork(command, TAGGED_BY_JOB_MAX)
-  if ('refused' in parsed) return parsed.refused
+  if (isFailure(parsed)) return parsed
   if (rows.jobs.openCount(userId) >= JOBS_MAX)
     return refuse({ code: 'too-many-personal', noun: 'jobs', max: JOBS_MAX })
   const job: TagJob = {

@@ -13,7 +13,7 @@ import {
   type RemoveMemberCommand,
 } from '../member-commands.js'
 import type { CommandContext } from './command-context.js'
-import { type Decision, done, invalid, refuse } from './decision.js'
+import { type Decision, done, invalid, type Refused, refuse } from './decision.js'
 
 const ADDRESS_LENGTH_MAX = 300
 
@@ -44,7 +44,7 @@ export function addMember(context: CommandContext, command: AddMemberCommand): D
   return done()
 }
 
-function checkNewMember(book: AddressBook, nodeId: number): Decision | null {
+function checkNewMember(book: AddressBook, nodeId: number): Refused | null {
   if (!Number.isSafeInteger(nodeId) || nodeId < 1)
     return invalid('node_id', nodeId, 'it must be a whole number from 1')
   const existing = book.find(nodeId)
@@ -154,7 +154,7 @@ function checkAddresses(
   book: AddressBook,
   allowed: readonly (number | null)[],
   { raftAddress, apiAddress = '' }: Partial<Pick<Member, 'raftAddress' | 'apiAddress'>>,
-): Decision | null {
+): Refused | null {
   if (apiAddress.length > ADDRESS_LENGTH_MAX)
     return invalid('api_addr', apiAddress, `it must have at most ${ADDRESS_LENGTH_MAX} characters`)
   if (raftAddress === undefined) return null
@@ -184,14 +184,14 @@ class AddressBook {
   }
 
   /** Refuses while another change is under way. */
-  checkNoChangeUnderWay(): Decision | null {
+  checkNoChangeUnderWay(): Refused | null {
     const leaving = this.members.find(member => member.leaving === true)
     if (leaving === undefined) return null
     return refuse({ code: 'member-change-under-way', nodeId: leaving.nodeId })
   }
 
   /** Ids of removed nodes are kept for ever, so their number is limited. */
-  checkRemovedLimit(): Decision | null {
+  checkRemovedLimit(): Refused | null {
     if (this.removed.length < REMOVED_MEMBERS_MAX) return null
     return refuse({ code: 'too-many-members', what: 'removed', max: REMOVED_MEMBERS_MAX })
   }

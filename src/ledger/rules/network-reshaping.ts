@@ -11,7 +11,7 @@ import type { Network } from '../entities.js'
 import { SPLIT_PARTS_MAX } from '../networks/commands.js'
 import { checkPrefixLength, checkRevision } from './checks.js'
 import type { CommandContext } from './command-context.js'
-import { answer, type Decision, invalid, refuse } from './decision.js'
+import { answer, type Decision, invalid, type Refused, refuse } from './decision.js'
 import { overlappingNetworkRefusal, reshapeNetworks } from './reshape-networks.js'
 
 export function resizeNetwork(
@@ -19,7 +19,7 @@ export function resizeNetwork(
   command: Command<'network.resize'>,
 ): Decision {
   const node = findNetwork(context, command)
-  if ('ok' in node) return node
+  if (isFailure(node)) return node
   const { network } = node
   const cidr = parseCidr(command.cidr)
   if (isFailure(cidr)) return invalid('cidr', command.cidr, cidr.reason)
@@ -31,7 +31,7 @@ export function resizeNetwork(
 
 export function splitNetwork(context: CommandContext, command: Command<'network.split'>): Decision {
   const node = findNetwork(context, command)
-  if ('ok' in node) return node
+  if (isFailure(node)) return node
   const { network } = node
   const { family, first, prefixLength, subnet } = network
   const refused = checkPrefixLength(command.prefixLength, addressBits(family))
@@ -54,7 +54,7 @@ export function splitNetwork(context: CommandContext, command: Command<'network.
     return { ...network, ...cidr, subnet: facet, id: index === 0 ? network.id : 0 }
   })
   const networks = reshapeNetworks(context, [node], targets)
-  if ('ok' in networks) return networks
+  if (isFailure(networks)) return networks
   const results = networks.map(part => ({ type: 'network', network: part }) as const)
   return answer({ type: 'transaction', results })
 }
@@ -64,7 +64,7 @@ export function mergeNetworks(
   command: Command<'network.merge'>,
 ): Decision {
   const node = findNetwork(context, command)
-  if ('ok' in node) return node
+  if (isFailure(node)) return node
   const nodes = [node]
   for (const id of new Set(command.others)) {
     const other = context.space.node(id)
@@ -99,7 +99,7 @@ export function mergeNetworks(
 
 export function moveNetwork(context: CommandContext, command: Command<'network.move'>): Decision {
   const node = findNetwork(context, command)
-  if ('ok' in node) return node
+  if (isFailure(node)) return node
   const { network } = node
   const vrf = context.vrfs.named(command.vrf)
   if (vrf === null) return refuse({ code: 'vrf-not-found', vrf: command.vrf })
@@ -114,15 +114,15 @@ export function moveNetwork(context: CommandContext, command: Command<'network.m
 }
 
 /** Returns the first network as the result, or passes on a refusal. */
-function firstNetworkResult(networks: readonly Network[] | Decision): Decision {
-  if ('ok' in networks) return networks
+function firstNetworkResult(networks: readonly Network[] | Refused): Decision {
+  if (isFailure(networks)) return networks
   return answer({ type: 'network', network: networks[0] as Network })
 }
 
 function findNetwork(
   { space }: CommandContext,
   { id, ifRevision }: { readonly id: number; readonly ifRevision: number | null },
-): NetworkNode | Decision {
+): NetworkNode | Refused {
   const node = space.node(id)
   if (node === null) return refuse({ code: 'network-not-found', id })
   return checkRevision(ifRevision, node.network.revision) ?? node

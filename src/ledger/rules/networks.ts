@@ -14,7 +14,7 @@ import type { Reservation } from '../reservations/entities.js'
 import { type Adoption, adopt, planAdoption } from './adoption.js'
 import { checkHoldHours, checkPrefixLength, checkRevision } from './checks.js'
 import type { CommandContext } from './command-context.js'
-import { answer, type Decision, done, invalid, refuse } from './decision.js'
+import { answer, type Decision, done, invalid, type Refused, refuse } from './decision.js'
 import { changesNothing } from './no-change.js'
 import { readTags } from './tags.js'
 
@@ -30,16 +30,16 @@ export function createNetwork(
 ): Decision {
   const { description, holdHours, place } = command
   const tagList = readTags(command.tags)
-  if ('refused' in tagList) return tagList.refused
+  if (isFailure(tagList)) return tagList
   const refused = checkHoldHours(holdHours)
   if (refused !== null) return refused
   const site =
     'cidr' in place
       ? resolveVrfCidr(context, command.vrf, place.cidr)
       : firstFreeSite(context, place.parentId, place.prefixLength)
-  if ('ok' in site) return site
+  if (isFailure(site)) return site
   const plan = planNetwork(context, site, null)
-  if ('ok' in plan) return plan
+  if (isFailure(plan)) return plan
   const facts = { description, tags: tagList.tags, holdHours, subnet: null, region: null }
   return answer({ type: 'network', network: makeNetwork(context, plan, facts) })
 }
@@ -53,11 +53,11 @@ export function planNetwork(
   site: VrfCidr,
   gateway: bigint | null,
   converting: Reservation | null = null,
-): NetworkPlan | Decision {
+): NetworkPlan | Refused {
   const { exact, parent } = context.space.locate(site.vrfId, site.cidr)
   if (exact !== null) return networkExists(exact)
   const adoption = planAdoption(context, { ...site, parent, gateway, converting })
-  return 'ok' in adoption ? adoption : { ...site, adoption }
+  return isFailure(adoption) ? adoption : { ...site, adoption }
 }
 
 export function makeNetwork(
@@ -96,7 +96,7 @@ export function updateNetwork(
   const old = context.space.node(id)?.network
   if (old === undefined) return refuse({ code: 'network-not-found', id })
   const tagList = readTags(set.tags ?? old.tags)
-  if ('refused' in tagList) return tagList.refused
+  if (isFailure(tagList)) return tagList
   const holdHours = set.holdHours ?? old.holdHours
   const refused = checkRevision(command.ifRevision, old.revision) ?? checkHoldHours(holdHours)
   if (refused !== null) return refused
@@ -132,7 +132,7 @@ export function deleteNetwork(
 }
 
 /** The refusal for a network that has allocations or reservations. */
-export function networkInUse(id: number, allocations: number, reservations: number): Decision {
+export function networkInUse(id: number, allocations: number, reservations: number): Refused {
   const inUse = { code: 'network-in-use', id, allocations } as const
   return refuse(reservations === 0 ? inUse : { ...inUse, reservations })
 }
@@ -179,7 +179,7 @@ export function resolveVrfCidr(
   context: CommandContext,
   vrfName: string,
   text: string,
-): VrfCidr | Decision {
+): VrfCidr | Refused {
   const vrf = context.vrfs.named(vrfName)
   if (vrf === null) return refuse({ code: 'vrf-not-found', vrf: vrfName })
   const cidr = parseCidr(text)
@@ -191,7 +191,7 @@ function firstFreeSite(
   context: CommandContext,
   parentId: number,
   prefixLength: number,
-): VrfCidr | Decision {
+): VrfCidr | Refused {
   const parent = context.space.node(parentId)
   if (parent === null) return refuse({ code: 'network-not-found', id: parentId })
   const { network } = parent
@@ -210,7 +210,7 @@ function firstFreeSite(
   return { vrfId: network.vrfId, cidr: { family: network.family, first, prefixLength } }
 }
 
-function networkExists(node: NetworkNode): Decision {
+function networkExists(node: NetworkNode): Refused {
   const { network } = node
   return refuse({ code: 'network-exists', id: network.id, cidr: formatCidr(network) })
 }

@@ -1,13 +1,14 @@
 // Creates, updates and deletes notification rules. A rule notifies its user when a country or region reaches a
 // utilization threshold.
 
+import { isFailure } from '../../lib/index.js'
 import type { Command } from '../commands.js'
 import { RULE_RESOURCES_MAX, RULES_MAX } from '../personal/commands.js'
 import { NotificationRule } from '../personal/entities.js'
 import { imageOf } from '../records/record.js'
 import { checkLine, NAME_CHARACTERS_MAX } from './checks.js'
 import type { CommandContext } from './command-context.js'
-import { answer, type Decision, done, invalid, refuse } from './decision.js'
+import { answer, type Decision, done, invalid, type Refused, refuse } from './decision.js'
 import { changesNothing } from './no-change.js'
 import { findAsOwnerOrAdmin, findOwn, notSignedIn } from './ownership.js'
 import { checkResource } from './resources.js'
@@ -44,7 +45,7 @@ export function createRule(context: CommandContext, command: Command<'rule.creat
 export function updateRule(context: CommandContext, { id, set }: Command<'rule.update'>): Decision {
   const { rows, timeMs } = context
   const lookup = findOwn(context, { noun: 'rule', id, item: rows.personal.rules.byKey(id) })
-  if ('refused' in lookup) return lookup.refused
+  if (isFailure(lookup)) return lookup
   const old = lookup.found
   const rule = { ...old, ...set, updatedMs: timeMs }
   const refused = checkFields(rule) ?? (setsResources(set) ? checkResources(context, rule) : null)
@@ -57,7 +58,7 @@ export function updateRule(context: CommandContext, { id, set }: Command<'rule.u
 export function deleteRule(context: CommandContext, { id }: Command<'rule.delete'>): Decision {
   const { personal } = context.rows
   const lookup = findAsOwnerOrAdmin(context, { noun: 'rule', id, item: personal.rules.byKey(id) })
-  if ('refused' in lookup) return lookup.refused
+  if (isFailure(lookup)) return lookup
   personal.rules.delete(id)
   context.record('rule.deleted', 'rule', id, imageOf(NotificationRule, lookup.found), null)
   return done()
@@ -119,7 +120,7 @@ function checkFields({ name, threshold, channels, resourceIds, resourceType }: R
 function checkResources(
   context: CommandContext,
   { resourceType, resourceIds }: RuleFields,
-): Decision | null {
+): Refused | null {
   if (resourceType === null) return null
   for (const id of resourceIds) {
     const refused = checkResource(context, resourceType, id)

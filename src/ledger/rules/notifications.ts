@@ -1,5 +1,6 @@
 // Creates in-app notifications, marks them as read and deletes them. At the limit, a user's oldest one is deleted.
 
+import { isFailure } from '../../lib/index.js'
 import type { Command } from '../commands.js'
 import { NOTIFICATIONS_MAX } from '../personal/commands.js'
 import { Notification } from '../personal/entities.js'
@@ -16,7 +17,7 @@ export function setNotificationRead(
   const { rows, timeMs, revision } = context
   const item = rows.personal.notifications.byKey(id)
   const lookup = findOwn(context, { noun: 'notification', id, item })
-  if ('refused' in lookup) return lookup.refused
+  if (isFailure(lookup)) return lookup
   const { found } = lookup
   if (isRead === (found.readMs !== null))
     return answer({ type: 'notification', notification: found })
@@ -33,7 +34,7 @@ export function deleteNotification(
 ): Decision {
   const item = context.rows.personal.notifications.byKey(id)
   const lookup = findAsOwnerOrAdmin(context, { noun: 'notification', id, item })
-  if ('refused' in lookup) return lookup.refused
+  if (isFailure(lookup)) return lookup
   remove(context, lookup.found)
   return done()
 }

@@ -1,5 +1,6 @@
 // Creates, updates and deletes pools of route targets, route distinguishers, VLAN ids and AS numbers.
 
+import { isFailure } from '../../lib/index.js'
 import type { Command } from '../commands.js'
 import { NumberPool, type PendingPoolDeletion } from '../entities.js'
 import { explainInvalidAdministrator, numberLimits } from '../number-space/number-format.js'
@@ -7,7 +8,7 @@ import { imageOf } from '../records/record.js'
 import { WHOLE_LISTS_VERSION } from '../transaction-steps.js'
 import { checkName, checkRevision } from './checks.js'
 import type { CommandContext } from './command-context.js'
-import { answer, type Decision, done, invalid, refuse } from './decision.js'
+import { answer, type Decision, done, invalid, type Refused, refuse } from './decision.js'
 import { CLAIMS_RELEASED_PER_DELETE_MAX, deferToSweep } from './deletions.js'
 import { changeDetails } from './details.js'
 import { changesNothing } from './no-change.js'
@@ -29,7 +30,7 @@ export function createNumberPool(
     return refuse({ code: 'pool-exists', kind: 'number', pool: name, id: existing.id })
   }
   const merged = changeDetails(context, null, command.details)
-  if ('refused' in merged) return merged.refused
+  if (isFailure(merged)) return merged
   const pool: NumberPool = {
     id: context.rows.nextId('number-pool'),
     name,
@@ -56,13 +57,13 @@ export function updateNumberPool(
 ): Decision {
   const { set } = command
   const found = findNumberPool(context, command.name)
-  if ('ok' in found) return found
+  if (isFailure(found)) return found
   const refused = checkRevision(command.ifRevision, found.revision)
   if (refused !== null) return refused
   const description = set.description === undefined ? found.description : set.description
   const { timeMs: updatedMs, revision } = context
   const merged = changeDetails(context, found.details, set)
-  if ('refused' in merged) return merged.refused
+  if (isFailure(merged)) return merged
   const { details } = merged
   const pool: NumberPool = { ...found, description, updatedMs, revision, details }
   if (changesNothing(context, found, pool)) return poolResult(context, found)
@@ -79,7 +80,7 @@ export function deleteNumberPool(
   command: Command<'number-pool.delete'>,
 ): Decision {
   const pool = findNumberPool(context, command.name)
-  if ('ok' in pool) return pool
+  if (isFailure(pool)) return pool
   const refused = checkRevision(command.ifRevision, pool.revision)
   if (refused !== null) return refused
   const { numbers, rows, timeMs, revision } = context
@@ -95,7 +96,7 @@ export function deleteNumberPool(
   return done()
 }
 
-export function findNumberPool(context: CommandContext, name: string): NumberPool | Decision {
+export function findNumberPool(context: CommandContext, name: string): NumberPool | Refused {
   const pool = context.numbers.poolNamed(name)
   return pool ?? refuse({ code: 'pool-not-found', kind: 'number', pool: name })
 }
@@ -109,7 +110,7 @@ function poolResult(context: CommandContext, pool: NumberPool): Decision {
 }
 
 /** The format is the type (0, 1 or 2) of a route target (RT) or route distinguisher (RD), as in RFC 4364. */
-function checkFormat({ kind, format }: Command<'number-pool.create'>): Decision | null {
+function checkFormat({ kind, format }: Command<'number-pool.create'>): Refused | null {
   switch (kind) {
     case 'rt':
     case 'rd':
@@ -127,7 +128,7 @@ function checkFormat({ kind, format }: Command<'number-pool.create'>): Decision 
  * The administrator is the AS number or IPv4 address before the colon of a route target or distinguisher. In a VLAN
  * pool it is the optional name of the VLAN domain. Call after `checkFormat`.
  */
-function checkAdministrator(command: Command<'number-pool.create'>): Decision | null {
+function checkAdministrator(command: Command<'number-pool.create'>): Refused | null {
   const { kind, format, administrator } = command
   const field = 'admin_value'
   if (kind === 'vlan') return administrator === null ? null : checkName(field, administrator)
@@ -139,7 +140,7 @@ function checkAdministrator(command: Command<'number-pool.create'>): Decision | 
   return reason === null ? null : invalid(field, administrator, reason)
 }
 
-function checkRange(command: Command<'number-pool.create'>): Decision | null {
+function checkRange(command: Command<'number-pool.create'>): Refused | null {
   const { rangeStart, rangeEnd } = command
   const { first, last } = numberLimits(command)
   const isInLimits = (number: number) =>

@@ -1,15 +1,15 @@
 // Allocates, updates and releases numbers (VLAN ids, ASNs, route targets and distinguishers). An allocated number is a
 // "claim". Unless the caller names one, it gets the lowest number that is free in the pool and in all overlapping
-// pools. Helpers return either a value or a `Decision` that refuses the command; `'ok' in x` detects the refusal.
+// pools. Helpers return either a value or `Refused`.
 
-import { assert } from '../../lib/index.js'
+import { assert, isFailure } from '../../lib/index.js'
 import { numberImage } from '../changes/images.js'
 import type { Command } from '../commands.js'
 import type { NumberClaim, NumberPool } from '../entities.js'
 import { formatNumber, isReserved, parseNumber } from '../number-space/number-format.js'
 import { checkLine, checkRevision, NAME_CHARACTERS_MAX } from './checks.js'
 import type { CommandContext } from './command-context.js'
-import { answer, type Decision, invalid, refuse } from './decision.js'
+import { answer, type Decision, invalid, type Refused, refuse } from './decision.js'
 import { changeDetails } from './details.js'
 import { changesNothing } from './no-change.js'
 import { endNumberClaim } from './number-claims.js'
@@ -20,7 +20,7 @@ export function allocateNumber(
   command: Command<'number.allocate'>,
 ): Decision {
   const pool = findNumberPool(context, command.pool)
-  if ('ok' in pool) return pool
+  if (isFailure(pool)) return pool
   const value =
     command.value === null
       ? lowestFreeNumber(context, pool)
@@ -30,7 +30,7 @@ export function allocateNumber(
   const refused = checkName(name)
   if (refused !== null) return refused
   const merged = changeDetails(context, null, command.details)
-  if ('refused' in merged) return merged.refused
+  if (isFailure(merged)) return merged
   const number: NumberClaim = {
     id: context.rows.nextId('number'),
     poolId: pool.id,
@@ -52,13 +52,13 @@ export function allocateNumber(
 
 export function updateNumber(context: CommandContext, command: Command<'number.update'>): Decision {
   const found = findClaim(context, command)
-  if ('ok' in found) return found
+  if (isFailure(found)) return found
   const { claim, pool } = found
   const { name = claim.name, description = claim.description, owner = claim.owner } = command.set
   const refused = checkName(name)
   if (refused !== null) return refused
   const merged = changeDetails(context, claim.details, command.set)
-  if ('refused' in merged) return merged.refused
+  if (isFailure(merged)) return merged
   const { details } = merged
   const { revision } = context
   const number: NumberClaim = { ...claim, name, description, owner, details, revision }
@@ -74,7 +74,7 @@ export function releaseNumber(
   command: Command<'number.release'>,
 ): Decision {
   const found = findClaim(context, command)
-  if ('ok' in found) return found
+  if (isFailure(found)) return found
   const { claim, pool } = found
   const number = endNumberClaim(context, claim, pool, context.timeMs)
   return answer({ type: 'number', number, pool })
@@ -84,20 +84,20 @@ export function releaseNumber(
 function findClaim(
   context: CommandContext,
   { pool: poolName, value: text, ifRevision }: Command<'number.release'> | Command<'number.update'>,
-): { readonly claim: NumberClaim; readonly pool: NumberPool } | Decision {
+): { readonly claim: NumberClaim; readonly pool: NumberPool } | Refused {
   const pool = findNumberPool(context, poolName)
-  if ('ok' in pool) return pool
+  if (isFailure(pool)) return pool
   const value = parseNumber(pool, text)
   const claim = value === null ? null : context.rows.numberClaim(pool.id, value)
   if (claim === null) return refuse({ code: 'number-not-found', pool: pool.name, value: text })
   return checkRevision(ifRevision, claim.revision) ?? { claim, pool }
 }
 
-function checkName(name: string | null): Decision | null {
+function checkName(name: string | null): Refused | null {
   return name === null ? null : checkLine('name', name, NAME_CHARACTERS_MAX)
 }
 
-function lowestFreeNumber(context: CommandContext, pool: NumberPool): number | Decision {
+function lowestFreeNumber(context: CommandContext, pool: NumberPool): number | Refused {
   const exhausted = { pool: pool.name, wanted: '1', free: '0' }
   return (
     context.numbers.lowestFree(pool, context.version) ??
@@ -109,7 +109,7 @@ function requestedNumber(
   context: CommandContext,
   pool: NumberPool,
   text: string,
-): number | Decision {
+): number | Refused {
   const number = parseNumber(pool, text)
   const { rangeStart, rangeEnd } = pool
   if (number === null || number < rangeStart || number > rangeEnd) {

@@ -2,7 +2,7 @@
 import { rolePermissions } from '../identity/entities.js'
 import type { PersonalRefusal } from '../personal/outcomes.js'
 import type { CommandContext } from './command-context.js'
-import { type Decision, refuse } from './decision.js'
+import { type Refused, refuse } from './decision.js'
 
 /** The kind of item, as a refusal names it: 'rule', for example. */
 type Noun = Extract<PersonalRefusal, { readonly code: 'personal-not-found' }>['noun']
@@ -21,7 +21,7 @@ export function isAdmin({ identities, origin }: CommandContext): boolean {
   return user !== null && rolePermissions[user.role].has('admin')
 }
 
-export function notSignedIn(): Decision {
+export function notSignedIn(): Refused {
   return refuse({ code: 'not-signed-in' })
 }
 
@@ -29,17 +29,17 @@ export function notSignedIn(): Decision {
 export function findOwn<Item extends { readonly userId: number }>(
   { origin }: CommandContext,
   { noun, id, item }: Subject<Item>,
-): { readonly found: Item } | { readonly refused: Decision } {
-  if (origin.userId === undefined) return { refused: notSignedIn() }
+): { readonly found: Item } | Refused {
+  if (origin.userId === undefined) return notSignedIn()
   if (item !== null && item.userId === origin.userId) return { found: item }
-  return { refused: refuse({ code: 'personal-not-found', noun, id }) }
+  return refuse({ code: 'personal-not-found', noun, id })
 }
 
 /** Like `findOwn`, but admins may revoke or delete anyone's item. */
 export function findAsOwnerOrAdmin<Item extends { readonly userId: number }>(
   context: CommandContext,
   subject: Subject<Item>,
-): { readonly found: Item } | { readonly refused: Decision } {
+): { readonly found: Item } | Refused {
   const { item } = subject
   return item !== null && isAdmin(context) ? { found: item } : findOwn(context, subject)
 }

@@ -29,7 +29,7 @@ import {
 } from './address-holders.js'
 import { checkPrefixLength } from './checks.js'
 import type { CommandContext } from './command-context.js'
-import { type Decision, invalid, refuse } from './decision.js'
+import { invalid, type Refused, refuse } from './decision.js'
 
 /** The chosen addresses: usable ones in a network, or a block of its pool. */
 export type ChosenAddresses = Pick<Allocation, 'first' | 'last' | 'kind' | 'prefixLength'> & {
@@ -41,7 +41,7 @@ export function chooseAddresses(
   context: CommandContext,
   node: NetworkNode,
   place: CreateAllocationCommand['place'],
-): ChosenAddresses | Decision {
+): ChosenAddresses | Refused {
   if ('ip' in place) return chooseAddress(context, node, place.ip)
   if ('first' in place) return chooseRange(context, node, place)
   if ('count' in place) return chooseRun(node, place.count)
@@ -49,7 +49,7 @@ export function chooseAddresses(
 }
 
 /** Picks the lowest `count` consecutive free addresses (a "run"). */
-function chooseRun(node: NetworkNode, count: number): ChosenAddresses | Decision {
+function chooseRun(node: NetworkNode, count: number): ChosenAddresses | Refused {
   if (count === 1) {
     const first = firstFreeHostAddress(node)
     if (first === null) return noSpace(node, '1', countFreeUsable(node))
@@ -68,7 +68,7 @@ function chooseRun(node: NetworkNode, count: number): ChosenAddresses | Decision
   return { first, last: first + size - 1n, kind: 'run', prefixLength: null }
 }
 
-function chooseBlock(node: NetworkNode, prefixLength: number): ChosenAddresses | Decision {
+function chooseBlock(node: NetworkNode, prefixLength: number): ChosenAddresses | Refused {
   const { family, prefixLength: networkLength } = node.network
   const refused = checkPrefixLength(prefixLength, addressBits(family))
   if (refused !== null) return refused
@@ -91,7 +91,7 @@ export function findFreeBlock(node: NetworkNode, prefixLength: number): ChosenAd
 }
 
 /** Picks exactly the requested block, if it is free. */
-export function chooseNamedBlock(node: NetworkNode, cidr: Cidr): ChosenAddresses | Decision {
+export function chooseNamedBlock(node: NetworkNode, cidr: Cidr): ChosenAddresses | Refused {
   const range = networkRange(cidr)
   const { first, last } = range
   const isInside = cidr.family === node.network.family && rangeContains(node.range, range)
@@ -105,7 +105,7 @@ function chooseAddress(
   context: CommandContext,
   node: NetworkNode,
   text: string,
-): ChosenAddresses | Decision {
+): ChosenAddresses | Refused {
   const address = parseAddress(text)
   if (address === null) return notAddress('ip', text)
   const refused = checkAddressInNetwork(context, node.network, address)
@@ -129,7 +129,7 @@ function chooseRange(
   context: CommandContext,
   node: NetworkNode,
   place: { readonly first: string; readonly last: string },
-): ChosenAddresses | Decision {
+): ChosenAddresses | Refused {
   const from = parseAddress(place.first)
   if (from === null) return notAddress('first', place.first)
   const to = parseAddress(place.last)
@@ -149,11 +149,11 @@ function chooseRange(
   return checkAddressInNetwork(context, node.network, address) ?? addressTaken(context, node, value)
 }
 
-function notAddress(field: string, text: string): Decision {
+function notAddress(field: string, text: string): Refused {
   return invalid(field, text, explainInvalidAddress(text) ?? 'not an address')
 }
 
-function noSpace(node: NetworkNode, wanted: string, free: bigint): Decision {
+function noSpace(node: NetworkNode, wanted: string, free: bigint): Refused {
   const networkId = node.network.id
   return refuse({ code: 'no-space', networkId, wanted, free: String(free) })
 }

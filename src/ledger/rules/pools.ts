@@ -18,7 +18,7 @@ import { endHold, replaceAllocation } from './allocations.js'
 import { checkName, checkRevision } from './checks.js'
 import { DEFAULT_VRF_ID, DEFAULT_VRF_NAME } from './cluster.js'
 import type { CommandContext } from './command-context.js'
-import { answer, type Decision, done, invalid, refuse } from './decision.js'
+import { answer, type Decision, done, invalid, type Refused, refuse } from './decision.js'
 import { CLAIMS_RELEASED_PER_DELETE_MAX, deferToSweep, endDeletedBlock } from './deletions.js'
 import { dropNetwork, makeNetwork, networkInUse, planNetwork } from './networks.js'
 import { changesNothing } from './no-change.js'
@@ -49,7 +49,7 @@ export function createPool(context: CommandContext, command: Command<'pool.creat
   const { exact } = context.space.locate(location.vrfId, cidr)
   if (exact !== null) return checkPoolable(exact) ?? addPool(context, exact.network, command)
   const plan = planNetwork(context, location, null)
-  if ('ok' in plan) return plan
+  if (isFailure(plan)) return plan
   const facts = { description, tags: [], holdHours: 0, subnet: null, region: null }
   const network = makeNetwork(context, plan, facts)
   return addPool(context, network, command)
@@ -61,7 +61,7 @@ export function createPool(context: CommandContext, command: Command<'pool.creat
 export function updatePool(context: CommandContext, command: Command<'pool.update'>): Decision {
   const { set } = command
   const found = findPool(context, command.name)
-  if ('ok' in found) return found
+  if (isFailure(found)) return found
   const { node, pool } = found
   const { network } = node
   const strategy = set.strategy ?? pool.strategy
@@ -89,7 +89,7 @@ export function updatePool(context: CommandContext, command: Command<'pool.updat
 export function deletePool(context: CommandContext, command: Command<'pool.delete'>): Decision {
   const { name, ifRevision } = command
   const found = findPool(context, name)
-  if ('ok' in found) return found
+  if (isFailure(found)) return found
   const { node } = found
   const refused = checkRevision(ifRevision, node.network.revision)
   if (refused !== null) return refused
@@ -142,7 +142,7 @@ function removePoolKeepNetwork(context: CommandContext, node: NetworkNode): Deci
   return done()
 }
 
-export function findPool(context: CommandContext, name: string): PoolNode | Decision {
+export function findPool(context: CommandContext, name: string): PoolNode | Refused {
   const node = context.space.pool(name)
   const pool = node?.network.pool ?? null
   if (node === null || pool === null) {
@@ -177,7 +177,7 @@ function withPool(context: CommandContext, network: Network, pool: PoolFacet): N
   return { ...network, pool, updatedMs: context.timeMs, revision: context.revision }
 }
 
-function checkPoolable({ network, liveBlocks }: NetworkNode): Decision | null {
+function checkPoolable({ network, liveBlocks }: NetworkNode): Refused | null {
   if (network.pool !== null) {
     const { id: networkId, pool } = network
     const cidr = formatCidr(network)
@@ -187,13 +187,13 @@ function checkPoolable({ network, liveBlocks }: NetworkNode): Decision | null {
   return refuse({ code: 'too-many-rows', rows: liveBlocks, rowsMax: COMMAND_ROWS_MAX })
 }
 
-function checkNameFree(context: CommandContext, name: string): Decision | null {
+function checkNameFree(context: CommandContext, name: string): Refused | null {
   const existing = context.space.pool(name)?.network.pool ?? null
   if (existing === null) return null
   return refuse({ code: 'pool-exists', kind: 'ip', pool: name, id: existing.id })
 }
 
-function checkStrategy(strategy: PlacementStrategy, family: Family): Decision | null {
+function checkStrategy(strategy: PlacementStrategy, family: Family): Refused | null {
   if (!STRATEGIES.includes(strategy)) {
     return invalid('strategy', strategy, `must be one of ${STRATEGIES.join(', ')}`)
   }

@@ -1,4 +1,5 @@
 // Says what a command would do, by running the part of its rule that writes nothing.
+import { isFailure } from '../../lib/index.js'
 import type { Cidr } from '../address/range.js'
 import type { NetworkNode } from '../address-space/network-node.js'
 import type { Command } from '../commands.js'
@@ -21,7 +22,7 @@ export function subnetRefusal(
   // Revision, time and caller matter only to what is written.
   const context = new CommandContext(rows, state, 0, 0, NOBODY, state.cluster?.commandVersion ?? 1)
   const prepared = prepareSubnet(context, command)
-  return 'refusal' in prepared ? prepared.refusal : null
+  return isFailure(prepared) ? prepared.refusal : null
 }
 
 /** The block that `block.allocate` would hand out; null if it would be refused. */

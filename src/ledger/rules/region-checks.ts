@@ -7,18 +7,14 @@ import type { Allocation } from '../entities.js'
 import type { ChangeAction } from '../kinds.js'
 import { checkLine } from './checks.js'
 import type { CommandContext } from './command-context.js'
-import { type Decision, invalid, refuse } from './decision.js'
+import { invalid, type Refused, refuse } from './decision.js'
 
 /** In code points. */
 const NAME_CHARACTERS_MAX = 100
 const HTML_SPECIAL_CHARACTERS = /[<>&"']/
 
 /** Country and region names may not contain characters that need HTML escaping. @param field named in the refusal */
-export function checkPlainName(
-  field: string,
-  name: string,
-  charactersMin: number,
-): Decision | null {
+export function checkPlainName(field: string, name: string, charactersMin: number): Refused | null {
   const refused = checkLine(field, name, NAME_CHARACTERS_MAX)
   if (refused !== null) return refused
   if (Array.from(name).length < charactersMin) {
@@ -30,7 +26,7 @@ export function checkPlainName(
 }
 
 /** Nothing can be allocated in a region whose status is Reserved, or in the networks inside it. */
-export function checkMayAllocate(node: NetworkNode): Decision | null {
+export function checkMayAllocate(node: NetworkNode): Refused | null {
   const network = regionOf(node)?.network
   if (network?.region?.status !== 'Reserved') return null
   return refuse({ code: 'region-reserved', id: network.id, name: network.region.name })

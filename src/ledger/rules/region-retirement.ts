@@ -1,4 +1,5 @@
 // Retires a region (a 10.X.Y.0/24 network) by deleting its network. Its contents are released only with `cascade`.
+import { isFailure } from '../../lib/index.js'
 import type { NetworkNode } from '../address-space/network-node.js'
 import { hostsIn, nodeAndDescendants } from '../address-space/region-figures.js'
 import { COMMAND_ROWS_MAX, type Command } from '../commands.js'
@@ -7,7 +8,7 @@ import { checkReason, releasedDetails } from './allocation-details.js'
 import { endAllocation } from './allocations.js'
 import { checkRevision } from './checks.js'
 import type { CommandContext } from './command-context.js'
-import { answer, type Decision } from './decision.js'
+import { answer, type Decision, type Refused } from './decision.js'
 import { dropNetwork, networkInUse } from './networks.js'
 import { findRegion } from './regions.js'
 import { endReservationAsCancelled } from './reservations.js'
@@ -19,7 +20,7 @@ import { endReservationAsCancelled } from './reservations.js'
 export function retireRegion(context: CommandContext, command: Command<'region.retire'>): Decision {
   const { id, reason, cascade } = command
   const found = findRegion(context, id)
-  if ('ok' in found) return found
+  if (isFailure(found)) return found
   const { node, network } = found
   const refused =
     checkRevision(command.ifRevision, network.revision) ??
@@ -39,7 +40,7 @@ export function retireRegion(context: CommandContext, command: Command<'region.r
 }
 
 /** Allocated blocks (CIDRs) always prevent retirement, since `cascade` does not release them. */
-function checkUnused(node: NetworkNode, cascade: boolean): Decision | null {
+function checkUnused(node: NetworkNode, cascade: boolean): Refused | null {
   const { id } = node.network
   if (cascade) return node.liveBlocks === 0 ? null : networkInUse(id, node.liveBlocks, 0)
   const allocations = hostsIn(node) + node.liveBlocks

@@ -16,7 +16,7 @@ import type { Reservation } from '../reservations/entities.js'
 import { checkLine, checkRevision } from './checks.js'
 import { DEFAULT_VRF_ID, DEFAULT_VRF_NAME } from './cluster.js'
 import type { CommandContext } from './command-context.js'
-import { answer, type Decision, invalid, refuse } from './decision.js'
+import { answer, type Decision, invalid, type Refused, refuse } from './decision.js'
 import { makeNetwork, type NetworkPlan, planNetwork } from './networks.js'
 import { changesNothing } from './no-change.js'
 import { checkPlainName } from './region-checks.js'
@@ -38,9 +38,9 @@ export type RegionPlan = {
 export function createRegion(context: CommandContext, command: Command<'region.create'>): Decision {
   const { place, region } = command
   const cidr = 'cidr' in place ? readCidr(place.cidr) : findFreeCidr(context, place.country)
-  if ('ok' in cidr) return cidr
+  if (isFailure(cidr)) return cidr
   const plan = planRegion(context, cidr, region)
-  return 'ok' in plan ? plan : answer({ type: 'network', network: makeRegion(context, plan) })
+  return isFailure(plan) ? plan : answer({ type: 'network', network: makeRegion(context, plan) })
 }
 
 /**
@@ -53,9 +53,9 @@ export function planRegion(
   cidr: Cidr,
   facts: RegionFacts,
   converting: Reservation | null = null,
-): RegionPlan | Decision {
+): RegionPlan | Refused {
   const tagList = readTags(facts.tags)
-  if ('refused' in tagList) return tagList.refused
+  if (isFailure(tagList)) return tagList
   if (!isRegionCidr(cidr)) return notRegionCidr(formatCidr(cidr))
   const { exact } = context.space.locate(DEFAULT_VRF_ID, cidr)
   const refused =
@@ -67,7 +67,7 @@ export function planRegion(
   const plan = { region: newFacet(context, facts), description, tags: tagList.tags }
   if (exact !== null) return { ...plan, place: { node: exact } }
   const network = planNetwork(context, { vrfId: DEFAULT_VRF_ID, cidr }, null, converting)
-  return 'ok' in network ? network : { ...plan, place: { network } }
+  return isFailure(network) ? network : { ...plan, place: { network } }
 }
 
 /** Creates the region. The plan must have been made while applying this same command. */
@@ -89,10 +89,10 @@ export function makeRegion(context: CommandContext, plan: RegionPlan): Network {
 export function updateRegion(context: CommandContext, command: Command<'region.update'>): Decision {
   const { set } = command
   const found = findRegion(context, command.id)
-  if ('ok' in found) return found
+  if (isFailure(found)) return found
   const { network, region: old } = found
   const tagList = readTags(set.tags ?? network.tags)
-  if ('refused' in tagList) return tagList.refused
+  if (isFailure(tagList)) return tagList
   const region: RegionFacet = {
     ...old,
     name: set.name ?? old.name,
@@ -119,7 +119,7 @@ export function findRegion(
   id: number,
 ):
   | { readonly node: NetworkNode; readonly network: Network; readonly region: RegionFacet }
-  | Decision {
+  | Refused {
   const node = context.space.node(id)
   const region = node?.network.region ?? null
   if (node === null || region === null) return refuse({ code: 'region-not-found', id })
@@ -150,13 +150,13 @@ function replaceNetwork(context: CommandContext, before: Network, changed: Netwo
 }
 
 /** A CIDR with host bits is refused here, not corrected. */
-function readCidr(text: string): Cidr | Decision {
+function readCidr(text: string): Cidr | Refused {
   const cidr = parseCidr(text)
   if (isFailure(cidr)) return invalid('cidr', text, cidr.reason)
   return formatCidr(cidr) === text ? cidr : notRegionCidr(text)
 }
 
-function findFreeCidr(context: CommandContext, codeOrName: string): Cidr | Decision {
+function findFreeCidr(context: CommandContext, codeOrName: string): Cidr | Refused {
   const { countries } = context.state
   const country = countries.find(codeOrName)
   if (country === null) return refuse({ code: 'country-not-found', country: codeOrName })
@@ -166,12 +166,12 @@ function findFreeCidr(context: CommandContext, codeOrName: string): Cidr | Decis
   return refuse({ code: 'country-exhausted', country: country.code, regions })
 }
 
-function notRegionCidr(text: string): Decision {
+function notRegionCidr(text: string): Refused {
   return invalid('cidr', text, 'must be 10.X.Y.0/24, with X and Y from 0 to 255')
 }
 
 /** @param exact the network with exactly the region's CIDR, if any */
-function checkNoRegionAt(context: CommandContext, exact: NetworkNode | null): Decision | null {
+function checkNoRegionAt(context: CommandContext, exact: NetworkNode | null): Refused | null {
   if (context.vrfs.get(DEFAULT_VRF_ID) === null) {
     return refuse({ code: 'vrf-not-found', vrf: DEFAULT_VRF_NAME })
   }
@@ -180,11 +180,11 @@ function checkNoRegionAt(context: CommandContext, exact: NetworkNode | null): De
   return refuse({ code: 'region-exists', id, cidr: formatCidr(exact.network) })
 }
 
-function checkOwner(owner: string | null): Decision | null {
+function checkOwner(owner: string | null): Refused | null {
   return owner === null ? null : checkLine('owner', owner, OWNER_CHARACTERS_MAX)
 }
 
-function checkStatus(status: RegionStatus): Decision | null {
+function checkStatus(status: RegionStatus): Refused | null {
   return STATUSES.includes(status)
     ? null
     : invalid('status', status, `must be ${STATUSES.join(' or ')}`)
@@ -198,7 +198,7 @@ function checkName(
   context: CommandContext,
   name: string,
   { x, id }: { readonly x: number; readonly id: number | null },
-): Decision | null {
+): Refused | null {
   const refused = checkPlainName('region_name', name, 1)
   if (refused !== null) return refused
   const { countries } = context.state

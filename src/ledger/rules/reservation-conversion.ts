@@ -1,7 +1,7 @@
 // Converts a reservation into a region (a 10.X.Y.0/24 network), or into a host in the network that contains its
 // address.
 
-import { assert } from '../../lib/index.js'
+import { assert, isFailure } from '../../lib/index.js'
 import { formatAddress } from '../address/address-text.js'
 import { isSingleAddress } from '../address/range.js'
 import type { NetworkNode } from '../address-space/network-node.js'
@@ -17,7 +17,7 @@ import { claimChosenAddresses } from './allocations.js'
 import { checkRevision } from './checks.js'
 import { DEFAULT_VRF_ID } from './cluster.js'
 import type { CommandContext } from './command-context.js'
-import { answer, type Decision, invalid, refuse } from './decision.js'
+import { answer, type Decision, invalid, type Refused, refuse } from './decision.js'
 import { checkNamesFree, readHostname } from './hosts.js'
 import { checkMayAllocate } from './region-checks.js'
 import { makeRegion, planRegion } from './regions.js'
@@ -47,7 +47,7 @@ export function convertReservation(
 }
 
 /** Only a 10.X.Y.0/24 can become a region, and only a single address can become a host. */
-function checkKind(reservation: Reservation, to: ConversionTarget): Decision | null {
+function checkKind(reservation: Reservation, to: ConversionTarget): Refused | null {
   const isRegion = reservation.vrfId === DEFAULT_VRF_ID && isRegionCidr(reservation)
   const isHost = isSingleAddress(reservation)
   if ('region' in to ? isRegion : isHost) return null
@@ -63,7 +63,7 @@ function toRegion(context: CommandContext, source: Reservation, facts: RegionFac
   const description = facts.description ?? defaultDescription(source)
   const plan = planRegion(context, source, { ...facts, description }, source)
   // Only a Decision has `ok`; here it is a refusal.
-  if ('ok' in plan) return plan
+  if (isFailure(plan)) return plan
   freeReserved(context, source)
   const network = makeRegion(context, plan)
   const end = { status: 'converted', madeNetworkId: network.id } as const
@@ -73,11 +73,11 @@ function toRegion(context: CommandContext, source: Reservation, facts: RegionFac
 
 function toHost(context: CommandContext, source: Reservation, facts: HostFacts): Decision {
   const node = findHostNetwork(context, source)
-  if ('ok' in node) return node
+  if (isFailure(node)) return node
   const tagList = readTags(facts.tags)
-  if ('refused' in tagList) return tagList.refused
+  if (isFailure(tagList)) return tagList
   const parsed = readFacts(context, facts.facts)
-  if ('refused' in parsed) return parsed.refused
+  if (isFailure(parsed)) return parsed
   const hostname = readHostname(facts.hostname)
   if (typeof hostname !== 'string') return hostname
   const region = regionOf(node)
@@ -105,10 +105,7 @@ function toHost(context: CommandContext, source: Reservation, facts: HostFacts):
  * Finds the host's network. Refuses if the address lies inside a reserved CIDR; that is checked first, since converting
  * that CIDR would create the missing network.
  */
-function findHostNetwork(
-  context: CommandContext,
-  reservation: Reservation,
-): NetworkNode | Decision {
+function findHostNetwork(context: CommandContext, reservation: Reservation): NetworkNode | Refused {
   const { networkId, family, first } = reservation
   const refused = checkNoEnclosingReservation(context, reservation)
   if (refused !== null) return refused

@@ -20,7 +20,7 @@ import {
   reservationHolderOf,
 } from './address-holders.js'
 import type { CommandContext } from './command-context.js'
-import { type Decision, refuse } from './decision.js'
+import { type Refused, refuse } from './decision.js'
 
 export type ReservationTarget = {
   readonly vrfId: number
@@ -39,7 +39,7 @@ type Place = { readonly node: NetworkNode | null }
 export function findReservationPlace(
   context: CommandContext,
   site: ReservationTarget,
-): Place | Decision {
+): Place | Refused {
   const { vrfId, cidr } = site
   if (isSingleAddress(cidr)) return placeOfAddress(context, site)
   const refused = checkNetworksInside(context, vrfId, cidr)
@@ -70,7 +70,7 @@ export function reservationsAt(
 function placeOfAddress(
   context: CommandContext,
   { vrfId, cidr, allowOutsideNetworks }: ReservationTarget,
-): Place | Decision {
+): Place | Refused {
   const { family, first: value } = cidr
   const node = nodeAtAddress(context.space, vrfId, { family, value })
   if (node === null && !allowOutsideNetworks) {
@@ -91,7 +91,7 @@ function placeOfAddress(
   return conflicting === undefined ? { node } : addressReservedRefusal(conflicting, value)
 }
 
-function checkNetworksInside(context: CommandContext, vrfId: number, cidr: Cidr): Decision | null {
+function checkNetworksInside(context: CommandContext, vrfId: number, cidr: Cidr): Refused | null {
   const { exact, inside } = relatedNetworksOf(context.space, vrfId, cidr, 1)
   const network = exact ?? inside[0]
   if (network === undefined) return null
@@ -99,7 +99,7 @@ function checkNetworksInside(context: CommandContext, vrfId: number, cidr: Cidr)
   return refuse({ code: 'network-in-the-way', cidr: formatCidr(cidr), ...obstacle })
 }
 
-function checkClaims(context: CommandContext, node: NetworkNode, cidr: Cidr): Decision | null {
+function checkClaims(context: CommandContext, node: NetworkNode, cidr: Cidr): Refused | null {
   const { network } = node
   const range = networkRange(cidr)
   const [claim] = context.rows.claimsIn(network.id, range.first, range.last, 1)
@@ -114,7 +114,7 @@ function checkClaims(context: CommandContext, node: NetworkNode, cidr: Cidr): De
 function checkReservations(
   context: CommandContext,
   place: Place & { readonly vrfId: number; readonly cidr: Cidr },
-): Decision | null {
+): Refused | null {
   const { cidr } = place
   const reservations = reservationsAt(context, place, COMMAND_ROWS_MAX + 1)
   const other = reservations.find(
@@ -127,7 +127,7 @@ function checkReservations(
   return refuse({ code: 'too-many-rows', rows, rowsMax: COMMAND_ROWS_MAX })
 }
 
-function rangeTaken(cidr: Cidr, taken: string, holder: ClaimHolder): Decision {
+function rangeTaken(cidr: Cidr, taken: string, holder: ClaimHolder): Refused {
   return refuse({ code: 'range-taken', cidr: formatCidr(cidr), taken, holder })
 }
 

@@ -1,5 +1,6 @@
 // Reservations of addresses and CIDRs last until cancelled, expired or converted (see reservation-conversion.ts).
 
+import { isFailure } from '../../lib/index.js'
 import { type Address, parseAddress } from '../address/address-text.js'
 import { explainInvalidAddress } from '../address/explain-address.js'
 import { addressBits } from '../address/family.js'
@@ -12,7 +13,7 @@ import { checkAddressInNetwork, isHeldByCaller, reservationAt } from './address-
 import { checkLine, checkRevision, checkText, checkTtl } from './checks.js'
 import { DEFAULT_VRF_ID } from './cluster.js'
 import type { CommandContext } from './command-context.js'
-import { answer, type Decision, invalid, refuse } from './decision.js'
+import { answer, type Decision, invalid, type Refused, refuse } from './decision.js'
 import { resolveVrfCidr } from './networks.js'
 import { isAdmin } from './ownership.js'
 import {
@@ -37,7 +38,7 @@ export function createReservation(
   command: Command<'reservation.create'>,
 ): Decision {
   const address = readAddress(command.ip)
-  if ('ok' in address) return address
+  if (isFailure(address)) return address
   const refused = checkFacts(command)
   if (refused !== null) return refused
   const vrf = context.vrfs.named(command.vrf)
@@ -54,7 +55,7 @@ export function addReservation(
   const network = context.space.node(networkId)?.network
   if (network === undefined) return refuse({ code: 'network-not-found', id: networkId })
   const address = readAddress(command.ip)
-  if ('ok' in address) return address
+  if (isFailure(address)) return address
   const refused = checkFacts(command) ?? checkAddressInNetwork(context, network, address)
   return refused ?? reserveAt(context, siteOf(network.vrfId, address), command)
 }
@@ -65,7 +66,7 @@ export function dropReservation(
   { networkId, ip }: Command<'reservation.drop'>,
 ): Decision {
   const address = readAddress(ip)
-  if ('ok' in address) return address
+  if (isFailure(address)) return address
   const { space } = context
   const node =
     networkId === null ? nodeAtAddress(space, DEFAULT_VRF_ID, address) : space.node(networkId)
@@ -88,7 +89,7 @@ export function dropReservation(
   })
 }
 
-function readAddress(ip: string): Address | Decision {
+function readAddress(ip: string): Address | Refused {
   return parseAddress(ip) ?? invalid('ip', ip, explainInvalidAddress(ip) ?? 'not an address')
 }
 
@@ -101,7 +102,7 @@ function siteOf(vrfId: number, { family, value: first }: Address): ReservationTa
   }
 }
 
-export function checkFacts({ uid, reason, expiresMs }: ReservationFacts): Decision | null {
+export function checkFacts({ uid, reason, expiresMs }: ReservationFacts): Refused | null {
   return (
     checkLine('uid', uid, UID_CHARACTERS_MAX) ??
     checkReason(reason, REASON_CHARACTERS_MAX) ??
@@ -121,7 +122,7 @@ export function placeReservation(
     checkTtl(ttlMs, context.timeMs)
   if (refused !== null) return refused
   const site = resolveVrfCidr(context, command.vrf, command.cidr)
-  if ('ok' in site) return site
+  if (isFailure(site)) return site
   const expiresMs = ttlMs === null ? null : context.timeMs + ttlMs
   return reserveAt(context, { ...site, allowOutsideNetworks: true }, { uid, reason, expiresMs })
 }
@@ -132,7 +133,7 @@ function reserveAt(
   facts: ReservationFacts,
 ): Decision {
   const found = findReservationPlace(context, site)
-  if ('ok' in found) return found
+  if (isFailure(found)) return found
   const reservation = reserve(context, { ...site, node: found.node }, facts)
   return answer({ type: 'reservation', reservation })
 }
@@ -193,17 +194,17 @@ export function expireReservation(context: CommandContext, reservation: Reservat
 }
 
 /** Allowed for the holder and admins. */
-function checkHolderOrAdmin(context: CommandContext, reservation: Reservation): Decision | null {
+function checkHolderOrAdmin(context: CommandContext, reservation: Reservation): Refused | null {
   if (isHeldByCaller(context, reservation) || isAdmin(context)) return null
   const { id, holder } = reservation
   return refuse({ code: 'reservation-not-yours', id, holder })
 }
 
-function checkReason(reason: string | null, charactersMax: number): Decision | null {
+function checkReason(reason: string | null, charactersMax: number): Refused | null {
   return reason === null ? null : checkText('reason', reason, charactersMax)
 }
 
-function checkExpiry(expiresMs: number | null): Decision | null {
+function checkExpiry(expiresMs: number | null): Refused | null {
   if (expiresMs === null) return null
   return Number.isSafeInteger(expiresMs) && expiresMs >= 0 && expiresMs <= TIME_MS_MAX
     ? null

@@ -1,5 +1,6 @@
 // Resizes, splits, merges or moves networks that are in use. Their contents move with them, or nothing changes.
 // The old networks are the "sources" and the new ones the "targets". A "claim" is an allocation, live or on hold.
+import { isFailure } from '../../lib/index.js'
 import { formatAddress } from '../address/address-text.js'
 import { formatCidr } from '../address/cidr-text.js'
 import {
@@ -20,7 +21,7 @@ import { reservationText } from '../reservations/reservation-text.js'
 import { gatewayHolder, holderOf, reservationHolderOf } from './address-holders.js'
 import { type Adoption, adopt, planAdoption } from './adoption.js'
 import type { CommandContext } from './command-context.js'
-import { type Decision, invalid, refuse } from './decision.js'
+import { invalid, type Refused, refuse } from './decision.js'
 import { enclosingBlockStateOf } from './networks.js'
 import { recordAllocationChange } from './region-checks.js'
 import { replaceReservation } from './reservation-life.js'
@@ -52,7 +53,7 @@ export function reshapeNetworks(
   context: CommandContext,
   sources: readonly NetworkNode[],
   targets: readonly TargetNetwork[],
-): readonly Network[] | Decision {
+): readonly Network[] | Refused {
   const poolOrRegion = sources.find(
     ({ network }) => network.pool !== null || network.region !== null,
   )
@@ -64,12 +65,12 @@ export function reshapeNetworks(
     checkLinkLocal(sources, targets)
   if (obstacle !== null) return obstacle
   const content = contentOf(context, sources)
-  if ('ok' in content) return content
+  if (isFailure(content)) return content
   const plans: TargetPlan[] = []
   const vrfIds = new Set(sources.map(({ network }) => network.vrfId))
   for (const target of targets) {
     const adoption = adoptionOf(context, sources, targets, target)
-    if ('ok' in adoption) return adoption
+    if (isFailure(adoption)) return adoption
     const taken = vrfIds.has(target.vrfId) ? null : checkTargetFree(target, adoption)
     if (taken !== null) return taken
     plans.push({ target, adoption, claims: [], reservations: [] })
@@ -82,7 +83,7 @@ export function reshapeNetworks(
 }
 
 /** Before version 9, a command that overran the room threw. */
-function checkRoomInHistory({ version }: CommandContext, rows: number): Decision | null {
+function checkRoomInHistory({ version }: CommandContext, rows: number): Refused | null {
   if (version < 9 || rows <= CHANGES_PER_REVISION) return null
   return refuse({ code: 'too-many-rows', rows, rowsMax: CHANGES_PER_REVISION })
 }
@@ -104,7 +105,7 @@ function changeCountOf(sources: readonly NetworkNode[], plans: readonly TargetPl
 function checkLinkLocal(
   sources: readonly NetworkNode[],
   targets: readonly TargetNetwork[],
-): Decision | null {
+): Refused | null {
   const oldGateways = new Set(sources.map(({ network }) => gatewayOf(network)))
   for (const target of targets) {
     const gateway = gatewayOf(target)
@@ -119,7 +120,7 @@ function checkLinkLocal(
 function checkNoNetworkBetween(
   sources: readonly NetworkNode[],
   targets: readonly TargetNetwork[],
-): Decision | null {
+): Refused | null {
   for (const target of targets)
     for (const { parent } of sources)
       for (let ancestor = parent; ancestor !== null; ancestor = ancestor.parent)
@@ -129,12 +130,12 @@ function checkNoNetworkBetween(
 }
 
 /** The refusal for a pool or region, whose CIDR and VRF cannot change. */
-function networkFixed({ id, pool, ...network }: Network): Decision {
+function networkFixed({ id, pool, ...network }: Network): Refused {
   const facet = pool === null ? 'region' : 'pool'
   return refuse({ code: 'network-fixed', id, cidr: formatCidr(network), facet })
 }
 
-function contentOf(context: CommandContext, sources: readonly NetworkNode[]): Content | Decision {
+function contentOf(context: CommandContext, sources: readonly NetworkNode[]): Content | Refused {
   const claims: Allocation[] = []
   const reservations: Reservation[] = []
   for (const node of sources) {
@@ -152,7 +153,7 @@ function contentOf(context: CommandContext, sources: readonly NetworkNode[]): Co
 function checkTargetFree(
   target: TargetNetwork,
   { moved: [claim], reservations: [reservation] }: Adoption,
-): Decision | null {
+): Refused | null {
   const cidr = formatCidr(target)
   if (claim !== undefined)
     return refuse({ code: 'place-taken', cidr, taken: claimText(claim), holder: holderOf(claim) })
@@ -167,7 +168,7 @@ function adoptionOf(
   sources: readonly NetworkNode[],
   targets: readonly TargetNetwork[],
   target: TargetNetwork,
-): Adoption | Decision {
+): Adoption | Refused {
   const outer = targets.find(other => other !== target && contains(other, target))
   if (outer !== undefined) {
     const node = sources.find(({ network }) => network.id === target.id)
@@ -195,7 +196,7 @@ function adoptionOf(
   })
 }
 
-export function overlappingNetworkRefusal(target: Network, network: Network): Decision {
+export function overlappingNetworkRefusal(target: Network, network: Network): Refused {
   const obstacle = { networkId: network.id, network: formatCidr(network) }
   return refuse({ code: 'network-in-the-way', cidr: formatCidr(target), ...obstacle })
 }
@@ -205,7 +206,7 @@ function distribute(
   sources: readonly NetworkNode[],
   { claims, reservations }: Content,
   plans: readonly TargetPlan[],
-): Decision | null {
+): Refused | null {
   const cidr = plans.map(({ target }) => formatCidr(target)).join(', ')
   const leftOutside = (what: string, holder: ClaimHolder) =>
     refuse({ code: 'left-outside', cidr, what, holder })
@@ -241,7 +242,7 @@ function distribute(
 }
 
 /** Refuses overlapping claims, which arise when a block and the allocations inside it end up in one network. */
-function checkNoOverlap({ target, claims }: TargetPlan): Decision | null {
+function checkNoOverlap({ target, claims }: TargetPlan): Refused | null {
   const sorted = [...claims].sort(byFirstAddress)
   const index = sorted.findIndex((claim, n) => claim.first <= (sorted[n - 1]?.last ?? -1n))
   const claim = sorted[index]
@@ -253,7 +254,7 @@ function checkNoOverlap({ target, claims }: TargetPlan): Decision | null {
  * `checkNoOverlap` does not see: reservations, and a block on hold that is adopted from the parent. It comes after all
  * other checks, because before version 9 these cases passed them and then threw.
  */
-function checkBlocksEmpty(context: CommandContext, plans: readonly TargetPlan[]): Decision | null {
+function checkBlocksEmpty(context: CommandContext, plans: readonly TargetPlan[]): Refused | null {
   for (const plan of plans) {
     const block = occupiedBlockOf(plan)
     if (block === null) continue
@@ -284,7 +285,7 @@ function byFirstAddress(a: AddressRange, b: AddressRange): number {
   return a.first < b.first ? -1 : a.first > b.first ? 1 : 0
 }
 
-function claimInTheWay(target: TargetNetwork, claim: Allocation): Decision {
+function claimInTheWay(target: TargetNetwork, claim: Allocation): Refused {
   const [cidr, allocationId] = [formatCidr(target), claim.id]
   return refuse({ code: 'claim-in-the-way', cidr, allocationId, claim: claimText(claim) })
 }

@@ -7,7 +7,7 @@ import { regionOf } from '../address-space/region-table.js'
 import type { Country, ResourceType } from '../regions/entities.js'
 import { HOSTS_PER_REGION } from '../regions/region-cidr.js'
 import type { CommandContext } from './command-context.js'
-import { type Decision, refuse } from './decision.js'
+import { type Refused, refuse } from './decision.js'
 
 /** What a notification rule can watch: a country or a region. */
 type WatchedType = Exclude<ResourceType, 'host'>
@@ -30,7 +30,7 @@ export function checkResource(
   context: CommandContext,
   resourceType: ResourceType,
   id: number,
-): Decision | null {
+): Refused | null {
   const exists = Number.isSafeInteger(id) && resourceExists(context, resourceType, id)
   return exists ? null : refuse({ code: 'resource-not-found', resourceType, id })
 }

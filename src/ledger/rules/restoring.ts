@@ -1,6 +1,7 @@
 // Restores a released or expired allocation ("claim"), as long as its addresses are on hold or still free.
 // From command version 9 it returns into the network that contains it now; before that, only into its former network.
 
+import { isFailure } from '../../lib/index.js'
 import { formatAddress } from '../address/address-text.js'
 import { rangeContains } from '../address/range.js'
 import type { NetworkNode } from '../address-space/network-node.js'
@@ -15,7 +16,7 @@ import { replaceAllocation } from './allocations.js'
 import { checkRevision, checkTtl } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { currentVrfId, type NetworkLookup } from './current-vrf.js'
-import { answer, type Decision, refuse } from './decision.js'
+import { answer, type Decision, type Refused, refuse } from './decision.js'
 import { checkMayAllocate } from './region-checks.js'
 
 /** Succeeds without a change if the allocation is already live. */
@@ -27,12 +28,12 @@ export function restoreAllocation(
   const found = context.rows.allocation(id)
   if (found === null) return refuse({ code: 'allocation-not-found', id })
   const node = networkFor(context, found)
-  if ('ok' in node) return node
+  if (isFailure(node)) return node
   const stale = checkRevision(ifRevision, found.revision)
   if (stale !== null) return stale
   if (found.status === 'allocated') return answer({ type: 'allocation', allocation: found })
   const expiry = restoredExpiry(context, found, command.ttlMs)
-  if ('ok' in expiry) return expiry // a refusal
+  if (isFailure(expiry)) return expiry
   // A hold ends with its network, although the row says so only later.
   const isHeld = found.heldUntilMs !== null && node.network.id === found.networkId
   const refused = checkMayAllocate(node) ?? (isHeld ? null : checkPlace(context, node, found))
@@ -57,7 +58,7 @@ export function restoreAllocation(
 }
 
 /** The network that the claim is in, or returns into. It may lack the claim's last addresses. */
-function networkFor(context: CommandContext, claim: Allocation): NetworkNode | Decision {
+function networkFor(context: CommandContext, claim: Allocation): NetworkNode | Refused {
   const { networkId, family, first, status } = claim
   const former = context.space.node(networkId)
   // A live claim without a network is a block of a deleted pool, which `sweep` has yet to release.
@@ -93,7 +94,7 @@ function restoredExpiry(
   { timeMs, expiryCutoffMs }: CommandContext,
   { id, expiresMs }: Allocation,
   ttlMs: number | null | undefined,
-): { readonly expiresMs: number | null } | Decision {
+): { readonly expiresMs: number | null } | Refused {
   if (ttlMs === undefined) {
     const isExpired = expiresMs !== null && expiresMs <= expiryCutoffMs
     return isExpired ? refuse({ code: 'lease-over', id, until: isoTime(expiresMs) }) : { expiresMs }
@@ -102,11 +103,7 @@ function restoredExpiry(
 }
 
 /** Checks that a claim that is not on hold can get its addresses back. */
-function checkPlace(
-  context: CommandContext,
-  node: NetworkNode,
-  claim: Allocation,
-): Decision | null {
+function checkPlace(context: CommandContext, node: NetworkNode, claim: Allocation): Refused | null {
   return (
     (context.version >= 9 ? checkEnds(context, node, claim) : null) ??
     checkFree(context, node, claim) ??
@@ -115,7 +112,7 @@ function checkPlace(
 }
 
 /** Free space alone does not tell: it ends with the network, and a pool's includes addresses that hosts cannot use. */
-function checkEnds(context: CommandContext, node: NetworkNode, claim: Allocation): Decision | null {
+function checkEnds(context: CommandContext, node: NetworkNode, claim: Allocation): Refused | null {
   const check = (value: bigint) =>
     checkAddressInNetwork(context, node.network, { family: claim.family, value })
   if (!rangeContains(node.range, claim)) return check(claim.last)
@@ -123,7 +120,7 @@ function checkEnds(context: CommandContext, node: NetworkNode, claim: Allocation
 }
 
 /** The refusal names the holder of the claim's lowest taken address. */
-function checkFree(context: CommandContext, node: NetworkNode, claim: Allocation): Decision | null {
+function checkFree(context: CommandContext, node: NetworkNode, claim: Allocation): Refused | null {
   const { network, space } = node
   if (space.isFree(claim.first, claim.last)) return null
   const value = lowestTaken(node, claim)
@@ -147,7 +144,7 @@ function checkPoolOrder(
   { space }: CommandContext,
   node: NetworkNode,
   claim: Allocation,
-): Decision | null {
+): Refused | null {
   const former = space.node(claim.networkId)
   const pool = former?.network.pool
   if (pool?.strategy !== 'least_recently_released') return null

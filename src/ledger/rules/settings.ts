@@ -7,7 +7,7 @@ import { imageOf } from '../records/record.js'
 import { isSealed, sealedLength } from '../sealed.js'
 import { checkEmail, checkLine, checkRevision } from './checks.js'
 import type { CommandContext } from './command-context.js'
-import { answer, type Decision, invalid } from './decision.js'
+import { answer, type Decision, invalid, type Refused } from './decision.js'
 import { changesNothing } from './no-change.js'
 
 const PORT_MAX = 65_535
@@ -58,7 +58,7 @@ function applyChanges(
   return { ...settings, smtpPasswordRevision: set.smtpPassword === null ? null : revision }
 }
 
-function checkSettings(settings: Settings): Decision | null {
+function checkSettings(settings: Settings): Refused | null {
   const { smtpHost, smtpPort, smtpUser, smtpFrom, alertEmail, backupRetentionDays } = settings
   return (
     (smtpHost === null ? null : checkMailHost(smtpHost)) ??
@@ -72,7 +72,7 @@ function checkSettings(settings: Settings): Decision | null {
 }
 
 /** If the last label is numeric, the host must be an IP address. */
-export function checkMailHost(host: string): Decision | null {
+export function checkMailHost(host: string): Refused | null {
   const isName =
     HOST_NAME.test(host) && host.length <= HOST_LENGTH_MAX && !/(?:^|\.)[0-9]+$/.test(host)
   return isName || parseAddress(host) !== null
@@ -80,13 +80,13 @@ export function checkMailHost(host: string): Decision | null {
     : invalid('smtp_host', host, 'must be a host name or an IP address')
 }
 
-function checkInteger(field: string, value: number, max: number): Decision | null {
+function checkInteger(field: string, value: number, max: number): Refused | null {
   const ok = Number.isInteger(value) && value >= 1 && value <= max
   return ok ? null : invalid(field, value, `must be a whole number from 1 to ${max}`)
 }
 
 /** The refusal never echoes the secret. An encrypted one was already validated as plaintext. */
-function checkPassword({ smtpPassword }: Settings): Decision | null {
+function checkPassword({ smtpPassword }: Settings): Refused | null {
   if (smtpPassword === null) return null
   const max = isSealed(smtpPassword) ? SEALED_PASSWORD_CHARACTERS_MAX : PASSWORD_CHARACTERS_MAX
   const refused = checkLine('smtp_password', smtpPassword, max)

@@ -1,12 +1,13 @@
 // Creates and revokes shares (public links to one resource) and counts their views.
 
+import { isFailure } from '../../lib/index.js'
 import type { Command } from '../commands.js'
 import { SHARE_TTL_MS_MAX, SHARE_VIEWS_PER_COMMAND_MAX, SHARES_MAX } from '../personal/commands.js'
 import { Share } from '../personal/entities.js'
 import { imageOf } from '../records/record.js'
 import { checkText } from './checks.js'
 import type { CommandContext } from './command-context.js'
-import { answer, type Decision, done, invalid, refuse } from './decision.js'
+import { answer, type Decision, done, invalid, type Refused, refuse } from './decision.js'
 import { findAsOwnerOrAdmin, notSignedIn } from './ownership.js'
 import { checkResource } from './resources.js'
 
@@ -50,7 +51,7 @@ export function revokeShare(context: CommandContext, { id }: Command<'share.revo
     id,
     item: personal.shares.byKey(id),
   })
-  if ('refused' in lookup) return lookup.refused
+  if (isFailure(lookup)) return lookup
   personal.shares.delete(id)
   context.record('share.revoked', 'share', id, imageOf(Share, lookup.found), null)
   return done()
@@ -80,7 +81,7 @@ export function recordShareViews(
   return done()
 }
 
-function checkShare(context: CommandContext, command: Command<'share.create'>): Decision | null {
+function checkShare(context: CommandContext, command: Command<'share.create'>): Refused | null {
   const { token, resourceType, resourceId, description, ttlMs } = command
   // Refusals omit the token, because they are stored for retries.
   if (!TOKEN.test(token))
@@ -96,7 +97,7 @@ function checkShare(context: CommandContext, command: Command<'share.create'>): 
   )
 }
 
-function checkShareTtl(ttlMs: number): Decision | null {
+function checkShareTtl(ttlMs: number): Refused | null {
   const ok = Number.isSafeInteger(ttlMs) && ttlMs >= 1 && ttlMs <= SHARE_TTL_MS_MAX
   const reason = `must be a whole number of milliseconds from 1 to ${SHARE_TTL_MS_MAX}`
   return ok ? null : invalid('ttlMs', ttlMs, reason)

@@ -2,7 +2,7 @@
 // minutes and it has not changed since.
 import type { Allocation } from '../entities.js'
 import type { CommandContext } from './command-context.js'
-import { type Decision, refuse } from './decision.js'
+import { type Refused, refuse } from './decision.js'
 
 const NEW_ALLOCATION_MS = 10 * 60_000
 
@@ -11,7 +11,7 @@ export function checkMaySkipHold(
   context: CommandContext,
   allocation: Allocation,
   hours: number,
-): Decision | null {
+): Refused | null {
   const { id, allocatedMs } = allocation
   if (hours === 0) return null
   const change =

@@ -1,9 +1,10 @@
 // Resolves a transaction step's references to the results of earlier steps.
 
+import { isFailure } from '../../lib/index.js'
 import { formatCidr } from '../address/cidr-text.js'
 import type { Command, StepReference, TransactionStep } from '../commands.js'
 import type { Result } from '../outcomes.js'
-import { type Decision, invalid } from './decision.js'
+import { invalid, type Refused } from './decision.js'
 
 /** A step whose references have been replaced by values. */
 export type StepCommand = Command<TransactionStep['type']>
@@ -30,40 +31,40 @@ const numberPoolName: Extractor<string> = {
   read: result => (result.type === 'number-pool' ? result.pool.name : null),
 }
 
-type Resolved<Value> = { readonly value: Value } | { readonly refused: Decision }
+type Resolved<Value> = { readonly value: Value } | Refused
 
 /** @param results the results of the earlier steps, in order */
 export function resolveStep(
   step: TransactionStep,
   results: readonly Result[],
-): { readonly command: StepCommand } | { readonly refused: Decision } {
+): { readonly command: StepCommand } | Refused {
   switch (step.type) {
     case 'network.create':
       return resolveNetwork(step, results)
     case 'reservation.add':
     case 'allocation.create': {
       const resolved = resolveReference(results, 'network_id', step.networkId, networkId)
-      return 'refused' in resolved ? resolved : { command: { ...step, networkId: resolved.value } }
+      return isFailure(resolved) ? resolved : { command: { ...step, networkId: resolved.value } }
     }
     case 'allocation.release': {
       const resolved = resolveReference(results, 'id', step.id, allocationId)
-      return 'refused' in resolved ? resolved : { command: { ...step, id: resolved.value } }
+      return isFailure(resolved) ? resolved : { command: { ...step, id: resolved.value } }
     }
     case 'pool.create': {
       const resolved = resolveReference(results, 'cidr', step.cidr, cidr)
-      return 'refused' in resolved ? resolved : { command: { ...step, cidr: resolved.value } }
+      return isFailure(resolved) ? resolved : { command: { ...step, cidr: resolved.value } }
     }
     case 'block.allocate': {
       const resolved = resolveReference(results, 'pool', step.pool, poolName)
-      return 'refused' in resolved ? resolved : { command: { ...step, pool: resolved.value } }
+      return isFailure(resolved) ? resolved : { command: { ...step, pool: resolved.value } }
     }
     case 'number.allocate': {
       const resolved = resolveReference(results, 'pool', step.pool, numberPoolName)
-      return 'refused' in resolved ? resolved : { command: { ...step, pool: resolved.value } }
+      return isFailure(resolved) ? resolved : { command: { ...step, pool: resolved.value } }
     }
     case 'subnet.update': {
       const resolved = resolveReference(results, 'id', step.id, networkId)
-      return 'refused' in resolved ? resolved : { command: { ...step, id: resolved.value } }
+      return isFailure(resolved) ? resolved : { command: { ...step, id: resolved.value } }
     }
     default:
       return { command: step }
@@ -73,15 +74,15 @@ export function resolveStep(
 function resolveNetwork(
   step: Extract<TransactionStep, { type: 'network.create' }>,
   results: readonly Result[],
-): { readonly command: StepCommand } | { readonly refused: Decision } {
+): { readonly command: StepCommand } | Refused {
   const { place } = step
   if ('cidr' in place) {
     const resolved = resolveReference(results, 'cidr', place.cidr, cidr)
-    if ('refused' in resolved) return resolved
+    if (isFailure(resolved)) return resolved
     return { command: { ...step, place: { cidr: resolved.value } } }
   }
   const found = resolveReference(results, 'parent', place.parentId, networkId)
-  if ('refused' in found) return found
+  if (isFailure(found)) return found
   return { command: { ...step, place: { ...place, parentId: found.value } } }
 }
 
@@ -93,9 +94,7 @@ function resolveReference<Value extends string | number>(
 ): Resolved<Value> {
   if (typeof valueOrReference !== 'object') return { value: valueOrReference }
   const result = results[valueOrReference.step]
-  const refusal = (reason: string) => ({
-    refused: invalid(field, `step ${valueOrReference.step}`, reason),
-  })
+  const refusal = (reason: string) => invalid(field, `step ${valueOrReference.step}`, reason)
   if (result === undefined) return refusal('only an earlier step may be referred to')
   const value = extractor.read(result)
   return value === null ? refusal(`that step does not give ${extractor.description}`) : { value }

@@ -1,5 +1,6 @@
 // Creates and updates subnets. A subnet is a network with a "facet": optional fields such as gateway and VLAN.
 
+import { isFailure } from '../../lib/index.js'
 import { type Address, parseAddress } from '../address/address-text.js'
 import { formatCidr } from '../address/cidr-text.js'
 import { explainInvalidAddress } from '../address/explain-address.js'
@@ -15,7 +16,7 @@ import { addressReservedRefusal, checkAddressInNetwork, reservationAt } from './
 import { checkHoldHours, checkLine, checkRevision } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { changeCustomFields, checkCustomFields } from './custom-values.js'
-import { answer, type Decision, invalid, refuse } from './decision.js'
+import { answer, type Decision, invalid, type Refused, refuse } from './decision.js'
 import {
   makeNetwork,
   type NetworkPlan,
@@ -44,7 +45,7 @@ export function createSubnet(
   holdHours = 0,
 ): Decision {
   const prepared = prepareSubnet(context, command, holdHours)
-  return 'ok' in prepared ? prepared : prepared.write()
+  return isFailure(prepared) ? prepared : prepared.write()
 }
 
 /** Makes every check of `subnet.create`, and writes nothing until `write` is called. */
@@ -52,17 +53,17 @@ export function prepareSubnet(
   context: CommandContext,
   command: Command<'subnet.create'>,
   holdHours = 0,
-): { readonly write: () => Decision } | Decision {
+): { readonly write: () => Decision } | Refused {
   const { description, subnet: facts } = command
   const tagList = readTags(command.tags)
-  if ('refused' in tagList) return tagList.refused
+  if (isFailure(tagList)) return tagList
   const refused = checkHoldHours(holdHours) ?? checkFacts(context, facts)
   if (refused !== null) return refused
   const gateway = readGateway(facts.gateway)
-  if ('refused' in gateway) return gateway.refused
-  // A `VrfCidr` is a CIDR in a VRF. Here and below, a result with `ok` is a refusal.
+  if (isFailure(gateway)) return gateway
+  // A `VrfCidr` is a CIDR in a VRF.
   const site = resolveVrfCidr(context, command.vrf, command.cidr)
-  if ('ok' in site) return site
+  if (isFailure(site)) return site
   const common = { description, tags: tagList.tags }
   const subnet = newFacet(context, facts, gateway.address)
   const { exact } = context.space.locate(site.vrfId, site.cidr)
@@ -71,7 +72,7 @@ export function prepareSubnet(
     return checkNewFacet(context, exact, gateway.address) ?? { write }
   }
   const plan = planSubnet(context, site, gateway.address)
-  if ('ok' in plan) return plan
+  if (isFailure(plan)) return plan
   const fields = { ...common, holdHours, subnet, region: null }
   return { write: () => answer({ type: 'network', network: makeNetwork(context, plan, fields) }) }
 }
@@ -83,7 +84,7 @@ export function updateSubnet(context: CommandContext, command: Command<'subnet.u
   if (node === null) return refuse({ code: 'network-not-found', id })
   const { network } = node
   const tagList = readTags(set.tags ?? network.tags)
-  if ('refused' in tagList) return tagList.refused
+  if (isFailure(tagList)) return tagList
   const { customFields, ...otherFields } = set
   const { holdHours = network.holdHours } = set
   const refused =
@@ -96,9 +97,9 @@ export function updateSubnet(context: CommandContext, command: Command<'subnet.u
     customFields === undefined
       ? { fields: old.customFields }
       : changeCustomFields(context, 'subnet', old.customFields, customFields)
-  if ('refused' in custom) return custom.refused
+  if (isFailure(custom)) return custom
   const gateway = set.gateway === undefined ? null : readGateway(set.gateway)
-  if (gateway !== null && 'refused' in gateway) return gateway.refused
+  if (isFailure(gateway)) return gateway
   const gatewayRefusal = gateway === null ? null : checkGateway(context, node, gateway.address)
   if (gatewayRefusal !== null) return gatewayRefusal
   const subnet: SubnetFacet = {
@@ -136,7 +137,7 @@ function checkNewFacet(
   context: CommandContext,
   node: NetworkNode,
   gateway: Gateway,
-): Decision | null {
+): Refused | null {
   const { network } = node
   if (network.subnet !== null) {
     return refuse({ code: 'subnet-exists', id: network.id, cidr: formatCidr(network) })
@@ -164,14 +165,14 @@ function planSubnet(
   context: CommandContext,
   site: VrfCidr,
   gateway: Gateway,
-): NetworkPlan | Decision {
+): NetworkPlan | Refused {
   const { vrfId, cidr } = site
   if (gateway === null || isExternalLinkLocal(context, cidr, gateway))
     return planNetwork(context, site, null)
   const gatewayRefusal = checkAddressInNetwork(context, { id: 0, vrfId, ...cidr }, gateway)
   if (gatewayRefusal !== null) return gatewayRefusal
   const plan = planNetwork(context, site, gateway.value)
-  if ('ok' in plan) return plan
+  if (isFailure(plan)) return plan
   const { value } = gateway
   // `adoption` is what the new network would take over from the space around it.
   const reservation = plan.adoption.reservations.findLast(candidate =>
@@ -185,7 +186,7 @@ function checkGateway(
   context: CommandContext,
   node: NetworkNode,
   gateway: Gateway,
-): Decision | null {
+): Refused | null {
   if (gateway === null || isExternalLinkLocal(context, node.network, gateway)) return null
   const gatewayRefusal = checkAddressInNetwork(context, node.network, gateway)
   if (gatewayRefusal !== null) return gatewayRefusal
@@ -202,19 +203,17 @@ function isExternalLinkLocal(
   return version >= LINK_LOCAL_VERSION && isLinkLocalGateway(cidr, gateway.value)
 }
 
-function readGateway(
-  text: string | null,
-): { readonly address: Gateway } | { readonly refused: Decision } {
+function readGateway(text: string | null): { readonly address: Gateway } | Refused {
   if (text === null) return { address: null }
   const address = parseAddress(text)
   if (address !== null) return { address }
-  return { refused: invalid('gateway', text, explainInvalidAddress(text) ?? 'not an address') }
+  return invalid('gateway', text, explainInvalidAddress(text) ?? 'not an address')
 }
 
 function checkFacts(
   context: CommandContext,
   { vlanId, location, customFields }: Partial<PlainFacts>,
-): Decision | null {
+): Refused | null {
   return (
     checkVlan(vlanId ?? null) ??
     (location == null ? null : checkLine('location', location, LOCATION_CHARACTERS_MAX)) ??
@@ -222,7 +221,7 @@ function checkFacts(
   )
 }
 
-function checkVlan(vlanId: number | null): Decision | null {
+function checkVlan(vlanId: number | null): Refused | null {
   if (vlanId === null) return null
   return Number.isInteger(vlanId) && vlanId >= 1 && vlanId <= VLAN_ID_MAX
     ? null

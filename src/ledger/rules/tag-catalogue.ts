@@ -1,12 +1,13 @@
 // Creates, updates and deletes tag definitions. A tag that is in use can be renamed or deleted unless it has a title.
 
+import { isFailure } from '../../lib/index.js'
 import { TAGS_MAX } from '../catalogue/commands.js'
 import { Tag } from '../catalogue/entities.js'
 import type { Command } from '../commands.js'
 import { imageOf } from '../records/record.js'
 import { checkLine, checkRevision, checkText } from './checks.js'
 import type { CommandContext } from './command-context.js'
-import { answer, type Decision, done, invalid, refuse } from './decision.js'
+import { answer, type Decision, done, invalid, type Refused, refuse } from './decision.js'
 import { changeDetails, withoutDetails } from './details.js'
 import { changesNothing } from './no-change.js'
 import { readTags } from './tags.js'
@@ -19,7 +20,7 @@ const COLOR = /^#[0-9a-f]{6}$/
 export function createTag(context: CommandContext, command: Command<'tag.create'>): Decision {
   const { catalogue, timeMs, revision } = context
   const merged = changeDetails(context, null, command.details)
-  if ('refused' in merged) return merged.refused
+  if (isFailure(merged)) return merged
   const tag = normalized({
     id: 0,
     name: command.name,
@@ -45,7 +46,7 @@ export function updateTag(context: CommandContext, command: Command<'tag.update'
   const old = catalogue.tag(id)
   if (old === null) return refuse({ code: 'tag-not-found', id })
   const merged = changeDetails(context, old.details, command.set)
-  if ('refused' in merged) return merged.refused
+  if (isFailure(merged)) return merged
   const { details } = merged
   const tag = normalized({
     ...old,
@@ -77,7 +78,7 @@ export function deleteTag(context: CommandContext, command: Command<'tag.delete'
 }
 
 /** A titled tag represents something such as a tenant, so it cannot be renamed or deleted while in use. */
-function checkUnused({ tagUses }: CommandContext, { id, name, details }: Tag): Decision | null {
+function checkUnused({ tagUses }: CommandContext, { id, name, details }: Tag): Refused | null {
   const uses = (details?.title ?? null) === null ? 0 : tagUses.count(name)
   return uses === 0 ? null : refuse({ code: 'tag-in-use', name, id, uses })
 }
@@ -105,6 +106,6 @@ function checkTag({ catalogue }: CommandContext, { id, name, color, description 
     : refuse({ code: 'tag-exists', name, id: existing.id })
 }
 
-function checkKey(name: string): Decision | null {
+function checkKey(name: string): Refused | null {
   return name.startsWith('=') ? invalid('name', name, 'a tag begins with its key') : null
 }

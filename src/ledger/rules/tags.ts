@@ -1,8 +1,8 @@
 // Normalizes tags to `key` or `key=value`, with each key at most once.
-import { type Decision, invalid } from './decision.js'
+import { invalid, type Refused } from './decision.js'
 
 /** The tags in their stored form, whichever form the client used, or a refusal. */
-export type TagList = { readonly tags: readonly string[] } | { readonly refused: Decision }
+export type TagList = { readonly tags: readonly string[] } | Refused
 
 const NO_TAGS: TagList = { tags: [] }
 
@@ -14,10 +14,10 @@ export function readTags(input: readonly string[]): TagList {
     const equals = text.indexOf('=')
     const key = equals < 0 ? text : text.slice(0, equals)
     const value = equals < 0 ? '' : text.slice(equals + 1)
-    if (key === '') return { refused: invalid('tags', text, 'a tag begins with its key') }
+    if (key === '') return invalid('tags', text, 'a tag begins with its key')
     const earlier = values.get(key)
     if (earlier !== undefined && earlier !== value) {
-      return { refused: invalid('tags', text, `the key ${key} has two values`) }
+      return invalid('tags', text, `the key ${key} has two values`)
     }
     values.set(key, value)
   }

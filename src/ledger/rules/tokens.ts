@@ -9,7 +9,7 @@ import { isPast } from '../identity/identities.js'
 import { imageOf } from '../records/record.js'
 import { checkRowsMax, checkTtl } from './checks.js'
 import type { CommandContext } from './command-context.js'
-import { answer, type Decision, done, invalid, refuse } from './decision.js'
+import { answer, type Decision, done, invalid, type Refused, refuse } from './decision.js'
 
 /** The most CIDRs in an API token's `addresses`, the places from which it may be used. */
 const ADDRESSES_MAX = 32
@@ -46,7 +46,7 @@ export function createApiToken(
   return answer({ type: 'api-token', token })
 }
 
-function checkAddresses(addresses: readonly string[]): Decision | null {
+function checkAddresses(addresses: readonly string[]): Refused | null {
   if (addresses.length > ADDRESSES_MAX)
     return invalid('addresses', addresses.length, `must be at most ${ADDRESSES_MAX}`)
   for (const text of addresses) {

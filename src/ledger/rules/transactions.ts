@@ -1,5 +1,6 @@
 // A transaction runs several commands (steps) of different types in one log entry, all or nothing.
 // Each step may refer to an earlier step's result.
+import { isFailure } from '../../lib/index.js'
 import type { Command, TransactionCommand } from '../commands.js'
 import {
   TRANSACTION_ROWS_MAX,
@@ -74,11 +75,11 @@ export function decideTransaction(context: CommandContext, command: TransactionC
     command.steps,
     (step, results) => {
       const resolved = resolveStep(step, results)
-      return 'refused' in resolved ? resolved.refused : decideStep(context, resolved.command)
+      return isFailure(resolved) ? resolved : decideStep(context, resolved.command)
     },
     context.version >= WHOLE_LISTS_VERSION ? limits : bulkLimits,
   )
-  if ('refused' in decided) return decided.refused
+  if (isFailure(decided)) return decided
   return answer({ type: 'transaction', results: decided.results })
 }
 

@@ -7,7 +7,7 @@ import type { ChangeAction } from '../kinds.js'
 import { imageOf } from '../records/record.js'
 import { checkEmail, checkRevision } from './checks.js'
 import type { CommandContext } from './command-context.js'
-import { answer, type Decision, done, invalid, refuse } from './decision.js'
+import { answer, type Decision, done, invalid, type Refused, refuse } from './decision.js'
 import { changesNothing } from './no-change.js'
 
 /**
@@ -122,7 +122,7 @@ function isActiveAdmin(user: User): boolean {
 }
 
 /** @param user the user who would stop being an active admin */
-function refuseLastAdmin({ identities }: CommandContext, user: User): Decision | null {
+function refuseLastAdmin({ identities }: CommandContext, user: User): Refused | null {
   if (!isActiveAdmin(user)) return null
   const hasOtherAdmin = identities
     .users()
@@ -130,7 +130,7 @@ function refuseLastAdmin({ identities }: CommandContext, user: User): Decision |
   return hasOtherAdmin ? null : refuse({ code: 'last-admin', id: user.id })
 }
 
-function checkUsername({ identities }: CommandContext, username: string): Decision | null {
+function checkUsername({ identities }: CommandContext, username: string): Refused | null {
   if (!USERNAME.test(username) || username.toLowerCase() === ANONYMOUS) {
     const reason = 'must be 1 to 64 letters, digits or ._@+-, not begin with a sign, not be system'
     return invalid('username', username, reason)

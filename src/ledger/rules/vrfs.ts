@@ -1,5 +1,6 @@
 // Creates, renames and deletes VRFs (separate address spaces). Only empty ones can be deleted.
 
+import { isFailure } from '../../lib/index.js'
 import { highestAddressOf } from '../address/family.js'
 import { rdOf } from '../address-space/vrf-table.js'
 import { COMMAND_ROWS_MAX, type Command } from '../commands.js'
@@ -8,7 +9,7 @@ import { imageOf } from '../records/record.js'
 import { checkRevision } from './checks.js'
 import { DEFAULT_VRF_ID } from './cluster.js'
 import type { CommandContext } from './command-context.js'
-import { answer, type Decision, done, invalid, refuse } from './decision.js'
+import { answer, type Decision, done, invalid, type Refused, refuse } from './decision.js'
 import { changeDetails } from './details.js'
 import { changesNothing } from './no-change.js'
 
@@ -25,7 +26,7 @@ export function createVrf(context: CommandContext, command: Command<'vrf.create'
   if (context.version >= 7 && context.vrfs.size >= VRFS_MAX)
     return refuse({ code: 'too-many-vrfs', max: VRFS_MAX })
   const merged = changeDetails(context, null, command.details)
-  if ('refused' in merged) return merged.refused
+  if (isFailure(merged)) return merged
   const rdTaken = checkRd(context, rdOf(merged), null)
   if (rdTaken !== null) return rdTaken
   const { timeMs: createdMs, revision } = context
@@ -46,7 +47,7 @@ export function updateVrf(context: CommandContext, command: Command<'vrf.update'
   const refused = checkRevision(command.ifRevision, old.revision) ?? checkName(context, name, id)
   if (refused !== null) return refused
   const merged = changeDetails(context, old.details, set)
-  if ('refused' in merged) return merged.refused
+  if (isFailure(merged)) return merged
   const rdTaken = checkRd(context, rdOf(merged), rdOf(old))
   if (rdTaken !== null) return rdTaken
   const { details } = merged
@@ -76,7 +77,7 @@ export function deleteVrf(context: CommandContext, command: Command<'vrf.delete'
 }
 
 /** @param ownId the VRF being updated, which may keep its name; null for a new VRF */
-function checkName(context: CommandContext, name: string, ownId: number | null): Decision | null {
+function checkName(context: CommandContext, name: string, ownId: number | null): Refused | null {
   if (name === '') return invalid('name', name, 'must not be empty')
   const existing = context.vrfs.named(name)
   if (existing === null || existing.id === ownId) return null
@@ -84,11 +85,7 @@ function checkName(context: CommandContext, name: string, ownId: number | null):
 }
 
 /** A VRF may keep its route distinguisher, even if an older version gave it to another VRF too. */
-function checkRd(
-  context: CommandContext,
-  rd: string | null,
-  oldRd: string | null,
-): Decision | null {
+function checkRd(context: CommandContext, rd: string | null, oldRd: string | null): Refused | null {
   if (context.version < UNIQUE_RD_VERSION || !rd || rd === oldRd) return null
   const existing = context.vrfs.withRd(rd)
   return existing && refuse({ code: 'rd-exists', rd, id: existing.id })

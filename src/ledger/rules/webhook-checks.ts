@@ -3,7 +3,7 @@ import { isSealed, sealedLength } from '../sealed.js'
 import { EVENTS_PER_WEBHOOK_MAX } from '../webhooks/commands.js'
 import { type Webhook, webhookEvents } from '../webhooks/entities.js'
 import { checkLine, checkText } from './checks.js'
-import { type Decision, invalid } from './decision.js'
+import { invalid, type Refused } from './decision.js'
 
 /** In code points. */
 const URL_CHARACTERS_MAX = 500
@@ -17,7 +17,7 @@ const HTTP_URL = /^https?:\/\/([^/?#]+)(?:[/?#].*)?$/i
 
 export function checkWebhook(
   facts: Pick<Webhook, 'url' | 'events' | 'description'>,
-): Decision | null {
+): Refused | null {
   const { url, events, description } = facts
   return (
     checkWebhookUrl(url) ??
@@ -29,7 +29,7 @@ export function checkWebhook(
 }
 
 /** Backslashes are refused because URL parsers treat them as slashes, which end the host. */
-export function checkWebhookUrl(url: string): Decision | null {
+export function checkWebhookUrl(url: string): Refused | null {
   const refused = checkLine('webhook_url', url, URL_CHARACTERS_MAX)
   if (refused !== null) return refused
   if (/[\s\\]/u.test(url)) return invalid('webhook_url', url, 'must not hold spaces or backslashes')
@@ -41,7 +41,7 @@ export function checkWebhookUrl(url: string): Decision | null {
     : null
 }
 
-function checkEvents(events: readonly string[]): Decision | null {
+function checkEvents(events: readonly string[]): Refused | null {
   const invalidEvents = (reason: string) => invalid('events', events.join(', '), reason)
   if (events.length === 0) return invalidEvents('must name at least one event')
   if (events.length > EVENTS_PER_WEBHOOK_MAX)
@@ -54,7 +54,7 @@ function checkEvents(events: readonly string[]): Decision | null {
 }
 
 /** The refusal never echoes the secret. An encrypted one was already validated as plaintext. */
-export function checkSecret(secret: string): Decision | null {
+export function checkSecret(secret: string): Refused | null {
   const max = isSealed(secret) ? SEALED_SECRET_CHARACTERS_MAX : SECRET_CHARACTERS_MAX
   const refused = checkLine('secret_key', secret, max)
   if (refused === null || refused.ok || refused.refusal.code !== 'invalid') return refused

@@ -1,5 +1,6 @@
 // Creates webhooks, and lets their owner or an admin update and delete them.
 
+import { isFailure } from '../../lib/index.js'
 import type { Command } from '../commands.js'
 import type { ChangeAction } from '../kinds.js'
 import { imageOf } from '../records/record.js'
@@ -7,7 +8,7 @@ import { WEBHOOKS_MAX, WEBHOOKS_OF_CLUSTER_MAX } from '../webhooks/commands.js'
 import { Webhook } from '../webhooks/entities.js'
 import { endOfEntry } from '../webhooks/position.js'
 import type { CommandContext } from './command-context.js'
-import { answer, type Decision, done, refuse } from './decision.js'
+import { answer, type Decision, done, type Refused, refuse } from './decision.js'
 import { changesNothing } from './no-change.js'
 import { findAsOwnerOrAdmin, notSignedIn } from './ownership.js'
 import { checkSecret, checkWebhook } from './webhook-checks.js'
@@ -47,7 +48,7 @@ export function updateWebhook(
 ): Decision {
   const { id, set } = command
   const lookup = findWebhook(context, id)
-  if ('refused' in lookup) return lookup.refused
+  if (isFailure(lookup)) return lookup
   const { found } = lookup
   const refused = checkWebhook({ ...found, ...set })
   if (refused !== null) return refused
@@ -79,7 +80,7 @@ export function deleteWebhook(
   { id }: Command<'webhook.delete'>,
 ): Decision {
   const lookup = findWebhook(context, id)
-  if ('refused' in lookup) return lookup.refused
+  if (isFailure(lookup)) return lookup
   context.rows.webhooks.deleteWebhook(id)
   context.record('webhook.deleted', 'webhook', id, imageOf(Webhook, lookup.found), null)
   return done()
@@ -90,7 +91,7 @@ function findWebhook(context: CommandContext, id: number) {
   return findAsOwnerOrAdmin(context, { noun: 'webhook', id, item })
 }
 
-function checkCount({ rows }: CommandContext, userId: number): Decision | null {
+function checkCount({ rows }: CommandContext, userId: number): Refused | null {
   // The limit per user, then that of the whole cluster (owner null).
   for (const [max, ownerId] of [
     [WEBHOOKS_MAX, userId],
