@@ -60,6 +60,7 @@ export { startPosition, WHOLE_REVISION } from './changes/position.js'
 export { changeSeenBy, isForEveryone } from './changes/readers.js'
 export type { WatchEnd, WatchSink } from './changes/watcher.js'
 export { type ExportFilter, type ExportSelection, scanExportEntries } from './exports/entries.js'
+export { factNames } from './fact-names.js'
 export {
   countDataPoints,
   FORECAST_DAYS,
@@ -94,4 +95,6 @@ export { Service } from './service.js'
 export { callerOfToken, checkPassword, issueToken, signIn, type TokenFault } from './sign-in.js'
 export { sortInSlices } from './sort-in-slices.js'
 export { networksOf, TimeSlicer, visitInSlices } from './time-slicer.js'
+export { mayBeUndone } from './undo/steps.js'
+export { undoRevision } from './undo/undo.js'
 export type { View } from './view.js'

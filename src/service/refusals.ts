@@ -5,6 +5,7 @@ import type { WatchRefusal } from './changes/watch-hub.js'
 import type { ImportRefusal } from './imports/store-plan.js'
 import type { MemberRefusal } from './members/checks.js'
 import type { SignInRefusal } from './sign-in.js'
+import type { UndoRefusal } from './undo/undo.js'
 
 /** The ledger refused a command, or would refuse this caller. */
 export class Refused extends Error {
@@ -18,7 +19,12 @@ export class Refused extends Error {
   }
 }
 
-export type ServiceRefusal = ImportRefusal | MemberRefusal | SignInRefusal | WatchRefusal
+export type ServiceRefusal =
+  | UndoRefusal
+  | ImportRefusal
+  | MemberRefusal
+  | SignInRefusal
+  | WatchRefusal
 
 /** The service itself refused, before anything reached the log. */
 export class ServiceRefused extends Error {

@@ -1,5 +1,6 @@
 // Schemas and parsers for the "facts" of addresses and networks: optional details such as MAC address, location and
 // custom fields. Shared by all APIs.
+
 import { Type } from '@sinclair/typebox'
 import type {
   AllocationDetails,
@@ -7,6 +8,7 @@ import type {
   CustomFieldChanges,
   CustomFields,
 } from '../../ledger/index.js'
+import { factNames } from '../../service/index.js'
 import { singleLineOptions, stringOrNull } from '../answer/schema-parts.js'
 import { ERROR_CLAUSE } from '../request/validation.js'
 
@@ -83,8 +85,6 @@ export const factInputSchemas = {
   custom_fields: Type.Optional(customFields),
 }
 
-/** Maps each single-line text field's name in the API and in history records to its internal name. */
-export const factNames = { device_type: 'deviceType', location: 'location' } as const
 type TextField = keyof typeof factNames
 const textFieldNames = Object.keys(factNames) as readonly TextField[]
 

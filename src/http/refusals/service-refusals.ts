@@ -42,6 +42,22 @@ const serviceErrors: ServiceErrors = {
       { outcome: 'known' },
       ['Retry-After', '5'],
     ),
+  'change-not-found': ({ revision }) =>
+    new ApiError(404, 'change-not-found', `No change was found at ${revision}.`),
+  'partly-pruned': ({ revision, oldestRevision }) =>
+    new ApiError(
+      410,
+      'history-pruned',
+      `A part of revision ${revision} is no longer kept, so nothing was undone.`,
+      { oldest_revision: oldestRevision },
+    ),
+  'not-undoable': ({ why }) => new ApiError(409, 'not-undoable', `This cannot be undone: ${why}.`),
+  'changed-since': ({ revision }) =>
+    new ApiError(
+      409,
+      'changed-since',
+      `Somebody has changed some of it since revision ${revision}, so nothing was undone.`,
+    ),
   'token-refused': ({ fault }) => tokenError(fault),
   'invalid-credentials': () =>
     new ApiError(401, 'invalid-credentials', 'The user name or the password is wrong.'),

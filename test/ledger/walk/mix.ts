@@ -1,8 +1,6 @@
 // Chooses the next request of an episode. Each episode has a mix of its own, in which some commands are frequent and
 // others missing, so that a rare meeting is not always prevented by the same frequent command (swarm testing).
-import type { Call } from '../../../src/http/call.js'
-import { reservationLocator } from '../../../src/http/surfaces/core/undo-reads.js'
-import { type NetChange, undoStepsOf } from '../../../src/http/surfaces/core/undo-steps.js'
+
 import {
   type Command,
   type Request,
@@ -10,6 +8,9 @@ import {
   reshapeCommands,
   UNCORRECTED_TIME,
 } from '../../../src/ledger/index.js'
+import type { View } from '../../../src/service/index.js'
+import { reservationLocator } from '../../../src/service/undo/reads.js'
+import { type NetChange, undoStepsOf } from '../../../src/service/undo/steps.js'
 import type { Draw } from './draw.js'
 import { commandTypes, drawCommand } from './generators.js'
 
@@ -129,7 +130,7 @@ function undoOfRecentChange(draw: Draw): Command {
     const key = `${change.entity} ${change.entityId}`
     changes.set(key, { ...change, id: change.entityId, ...changes.get(key), before: change.before })
   }
-  const networkIdOf = reservationLocator({ view: { reads: draw.reads } } as Call)
+  const networkIdOf = reservationLocator({ reads: draw.reads } as View)
   const context = { userId: null, nowMs: draw.nowMs, isFresh: draw.chance(0.5), networkIdOf }
   const steps = [...changes.values()]
     .map(change => undoStepsOf(change, context))

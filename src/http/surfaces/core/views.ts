@@ -11,6 +11,7 @@ import {
   type NetworkStatistics,
   type Vrf as VrfRow,
 } from '../../../ledger/index.js'
+import { factNames } from '../../../service/index.js'
 import { detailFields } from '../../answer/detail-fields.js'
 import { percentTenths } from '../../answer/percent.js'
 import {
@@ -21,7 +22,7 @@ import {
   stringOrNull,
 } from '../../answer/schema-parts.js'
 import { nullableTimestampField, timestampField, type ViewFields, view } from '../../answer/view.js'
-import { customFieldsResponse, factNames } from '../../commands/address-facts.js'
+import { customFieldsResponse } from '../../commands/address-facts.js'
 import { formatId } from '../../request/ids.js'
 
 const revision = Type.Integer({ description: 'Log index of its last change; its ETag.' })

@@ -2,11 +2,11 @@
 // new values. An `Image` is an entity's fields as the history stores them.
 import { Type } from '@sinclair/typebox'
 import type { Change, Image } from '../../../ledger/index.js'
+import { mayBeUndone } from '../../../service/index.js'
 import { stringOrNull } from '../../answer/schema-parts.js'
 import { wholeSeconds } from '../../answer/timestamps.js'
 import { timestampField, view } from '../../answer/view.js'
 import { actionNames, officeEntityNames } from '../../history/actions.js'
-import { mayBeUndone } from '../core/undo-steps.js'
 import { auditActionNames, auditEntityNames } from './audit-logs-names.js'
 import { changeId } from './change-id.js'
 

@@ -1,10 +1,11 @@
 // Renders an address's history with the field names of /api. An `Image` is an entity's fields before or after a change,
 // as the history stores them.
+
 import { Type } from '@sinclair/typebox'
 import type { Change, Image } from '../../../ledger/index.js'
+import { factNames } from '../../../service/index.js'
 import { wholeSeconds } from '../../answer/timestamps.js'
 import { timestampField, view } from '../../answer/view.js'
-import { factNames } from '../../commands/address-facts.js'
 import { actionNames } from '../../history/actions.js'
 import { changeId } from './change-id.js'
 

@@ -1,13 +1,14 @@
 // Builds the transaction steps that undo an edit of an allocation or network. An `Image` is the entity's fields before
 // or after the edit, as the history stores them. A `NetChange` is the net effect of one log entry on one entity.
+
 import type {
   CustomFieldChanges,
   CustomFields,
   Image,
   TransactionStep,
-} from '../../../ledger/index.js'
-import { factNames } from '../../commands/address-facts.js'
-import type { NetChange } from './undo-steps.js'
+} from '../../ledger/index.js'
+import { factNames } from '../fact-names.js'
+import type { NetChange } from './steps.js'
 
 type EditOf<Type extends TransactionStep['type']> = Extract<TransactionStep, { type: Type }>
 /** Field name in the history → its name in commands. */

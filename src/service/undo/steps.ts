@@ -1,14 +1,8 @@
 // Builds the steps that undo a change. Most apply only if the entity still has that change's revision, so later changes
 // are not overwritten. An `Image` is an entity's fields as the history stores them.
 import { randomUUID } from 'node:crypto'
-import type {
-  Change,
-  DetailChanges,
-  Image,
-  Permission,
-  TransactionStep,
-} from '../../../ledger/index.js'
-import { undoAllocationEdit, undoNetworkEdit } from './undo-edits.js'
+import type { Change, DetailChanges, Image, TransactionStep } from '../../ledger/index.js'
+import { undoAllocationEdit, undoNetworkEdit } from './edits.js'
 
 /** The net effect of one log entry on one entity. */
 export type NetChange = {
@@ -21,7 +15,6 @@ export type NetChange = {
 }
 
 export type UndoStep = {
-  readonly permission: Permission
   readonly command: TransactionStep
   /** Whether the step frees an address or number. Such steps run first, as other steps may need what they free. */
   readonly frees: boolean
@@ -82,12 +75,12 @@ function undoAllocation(
     // Undoing one's own recent allocation skips the hold period, so the address is free at once.
     const hold = before === null && isFresh ? ({ hold: false } as const) : {}
     const command = { type: 'allocation.release', id, ifRevision: revision, ...hold } as const
-    return [{ permission: 'release', command, frees: true }]
+    return [{ command, frees: true }]
   }
   if (!isAllocated(before)) return 'it was not in use before or after the change'
   // No revision check, as the end of the address's hold period may have changed the revision since.
   const command = { type: 'allocation.restore', id, ifRevision: null } as const
-  return [{ permission: 'allocate', command, frees: false }]
+  return [{ command, frees: false }]
 }
 
 function undoReservation(change: NetChange, context: UndoContext): readonly UndoStep[] | string {
@@ -100,7 +93,7 @@ function undoReservation(change: NetChange, context: UndoContext): readonly Undo
   if (after?.status === 'active') {
     if (before !== null) return 'it only moved'
     const command = { type: 'reservation.drop', ...place } as const
-    return [{ permission: 'release', command, frees: true }]
+    return [{ command, frees: true }]
   }
   const isCallersReservation =
     holderId === null ? context.userId === null : holderId === context.userId
@@ -113,7 +106,7 @@ function undoReservation(change: NetChange, context: UndoContext): readonly Undo
     expiresMs,
   }
   const command = { type: 'reservation.add', ...place, ...fields } as const
-  return [{ permission: 'allocate', command, frees: false }]
+  return [{ command, frees: false }]
 }
 
 function undoNumber({ revision, before, after }: NetChange): readonly UndoStep[] | string {
@@ -122,7 +115,7 @@ function undoNumber({ revision, before, after }: NetChange): readonly UndoStep[]
   const [pool, value] = [String(after?.pool_name), String(after?.value)]
   if (after?.status === 'allocated') {
     const command = { type: 'number.release', pool, value, ifRevision: revision } as const
-    return [{ permission: 'release', command, frees: true }]
+    return [{ command, frees: true }]
   }
   const text = (field: string) => (typeof after?.[field] === 'string' ? after[field] : null)
   const fields = { description: text('description'), owner: text('owner') }
@@ -133,14 +126,14 @@ function undoNumber({ revision, before, after }: NetChange): readonly UndoStep[]
     ...(tags !== undefined && { details: { title, tags, customFields } as DetailChanges }),
   }
   const command = { type: 'number.allocate', pool, value, ...fields, ...optionalFields } as const
-  return [{ permission: 'allocate', command, frees: false }]
+  return [{ command, frees: false }]
 }
 
 function asUpdateSteps(
   commands: readonly TransactionStep[] | string,
 ): readonly UndoStep[] | string {
   if (typeof commands === 'string') return commands
-  return commands.map(command => ({ permission: 'update', command, frees: false }))
+  return commands.map(command => ({ command, frees: false }))
 }
 
 function isAllocated(image: Image | null): boolean {

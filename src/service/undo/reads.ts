@@ -1,18 +1,18 @@
 // Reads for an undo: the changes of one revision, and the network that a reserved address is in by now.
-import { type Change, currentVrfId, type NetworkLookup } from '../../../ledger/index.js'
-import type { Call } from '../../call.js'
-import type { NetChange } from './undo-steps.js'
+import { type Change, currentVrfId, type NetworkLookup } from '../../ledger/index.js'
+import type { View } from '../view.js'
+import type { NetChange } from './steps.js'
 
 /** Small, as most log entries have few changes, and the rest of the last page is read in vain. */
 const PAGE_ROWS = 32
 
 /** What history has kept of one log entry, in order. */
-export function retainedChangesOf({ view }: Call, revision: number): readonly Change[] {
+export function retainedChangesOf({ reads }: View, revision: number): readonly Change[] {
   const changes: Change[] = []
   for (;;) {
     // `n: -1` is the position just before the revision's first change.
     const position = { revision, n: changes.at(-1)?.n ?? -1 }
-    const page = view.reads.changesAfter(position, PAGE_ROWS)
+    const page = reads.changesAfter(position, PAGE_ROWS)
     changes.push(...page.filter(row => row.revision === revision))
     if (page.at(PAGE_ROWS - 1)?.revision !== revision) return changes
   }
@@ -22,9 +22,9 @@ export function retainedChangesOf({ view }: Call, revision: number): readonly Ch
  * Returns a function that finds the id of the network that contains a reservation's address now. If there is none, it
  * gives the former network, for the step's refusal to name.
  */
-export function reservationLocator(call: Call): (reservation: NetChange) => number {
-  const { reads } = call.view
-  const lookup = lookupOf(call)
+export function reservationLocator(view: View): (reservation: NetChange) => number {
+  const { reads } = view
+  const lookup = lookupOf(view)
   return ({ id, revision, after }) => {
     const reservation = reads.reservation(id)
     const networkId = reservation?.networkId ?? Number(after?.network_id)
@@ -35,8 +35,8 @@ export function reservationLocator(call: Call): (reservation: NetChange) => numb
   }
 }
 
-function lookupOf(call: Call): NetworkLookup {
-  const { reads } = call.view
+function lookupOf(view: View): NetworkLookup {
+  const { reads } = view
   const cache = new Map<number, readonly Change[]>()
   return {
     vrfs: reads.vrfs(),
@@ -45,7 +45,7 @@ function lookupOf(call: Call): NetworkLookup {
     networkChangesOf: revision => {
       const changes =
         cache.get(revision) ??
-        retainedChangesOf(call, revision).filter(({ entity }) => entity === 'network')
+        retainedChangesOf(view, revision).filter(({ entity }) => entity === 'network')
       cache.set(revision, changes)
       return changes
     },
