@@ -26,6 +26,8 @@ export function inspectShape(sources: Sources): string[] {
     // `vocabulary` is the path of the one file that may use `export *`.
     if (path !== vocabulary && /^\s*export \* from/m.test(text))
       findings.push(`${path}: export * hides what it exports`)
+    if (room !== 'src/service' && /\bservice\s*\.\s*internal\b/.test(withoutComments(text)))
+      findings.push(`${path}: reaches past the service to the store and the gateway`)
     if (/^\s*export default/m.test(text)) findings.push(`${path}: a default export has no name`)
   }
   return [...findings, ...findCircles(sources)]

@@ -77,6 +77,12 @@ const violations: readonly { path: string; text: string; finding: RegExp }[] = [
     text: "import { openNode } from '../node/index.js'",
     finding: /src\/cli may not import src\/node/,
   },
+  {
+    path: 'src/http/planted.ts',
+    text: "import type { Reads } from '../store/index.js'",
+    finding: /src\/http may not import src\/store/,
+  },
+  { path: 'src/http/planted.ts', text: 'app.service.internal.store', finding: /past the service/ },
   { path: 'src/utils/planted.ts', text: '', finding: /belongs to no room/ },
   { path: 'src/lib/planted.ts', text: 'x\n'.repeat(500), finding: /longer than 400 lines/ },
   { path: 'src/lib/planted.ts', text: "export * from './assert.js'", finding: /export \*/ },
