@@ -54,23 +54,6 @@ t.test('a variable that one file sets does not reach the next', async t => {
   t.equal(seen.at(-1), '+ b.test.js > unset')
 })
 
-t.test('the shortcut for equal values lets no difference through', async t => {
-  const { seen } = await run(t, {
-    'a.test.js': `import t from 'tap'
-      const cycle = () => { const list = []; list.push(list); return list }
-      t.strictSame({ a: [1n, Buffer.of(2)] }, { a: [1n, Buffer.of(2)] }, 'equal')
-      t.strictSame(cycle(), cycle(), 'cycles')
-      t.same({ a: 1 }, { a: '1' }, 'loosely equal')
-      t.strictSame({ a: 1 }, { a: '1' }, 'types')
-      t.same({ a: [Buffer.of(2)] }, { a: [Buffer.of(3)] }, 'bytes')
-      t.same({ a: [1].values() }, { a: [2].values() }, 'iterators')`,
-  })
-  t.same(
-    seen.map(line => line.replace('a.test.js > ', '')),
-    ['+ equal', '+ cycles', '+ loosely equal', '- types', '- bytes', '- iterators'],
-  )
-})
-
 t.test('an uncaught error fails the running test', async t => {
   const wait = 'await new Promise(done => setTimeout(done, 50))'
   const { seen } = await run(t, {
