@@ -130,9 +130,12 @@ export class Access {
     return this.#note(await this.service.internal.gateway.submit(command, context))
   }
 
-  /** The outcome that this node has stored under the key, which `submit` would replay; null if the key is new. */
-  storedOutcome({ scopeHash }: IdempotencyKey): Outcome | null {
-    return this.view.reads.storedOutcome(scopeHash)
+  /**
+   * What `submit` would replay for the key, or the refusal of a key that was used for another request; null if the key
+   * is new. Call `read` first: it brings the outcomes up to date, and refuses a caller who has lost the right.
+   */
+  storedOutcome(key: IdempotencyKey): Outcome | null {
+    return this.view.reads.storedOutcome(key, this.revision)
   }
 
   /** Adds to what the caller must be permitted, from now on. @throws GatewayError, Refused not-permitted */

@@ -14,6 +14,7 @@ import type {
   Comment,
   Country,
   GenericEntityRows,
+  IdempotencyKey,
   IdentityView,
   Nesting,
   Network,
@@ -284,6 +285,6 @@ export interface Reads
   /** Tag definitions, custom fields and settings. */
   catalogue(): CatalogueView
   tagUses(): TagUsesView
-  /** The outcome kept for an Idempotency-Key. */
-  storedOutcome(scopeHash: string): Outcome | null
+  /** What the ledger would answer at `revision` to a request with this key; null if the key is new. */
+  storedOutcome(key: IdempotencyKey, revision: number): Outcome | null
 }

@@ -28,6 +28,7 @@ import type {
   TagUsesView,
   Vrf,
 } from '../ledger/index.js'
+import { type IdempotencyKey, replayIdempotentOutcome } from '../ledger/index.js'
 import { ActiveReservations, hasExactReservation } from './active-reservations.js'
 import { AlertPages } from './alert-pages.js'
 import { ClaimPages } from './claim-pages.js'
@@ -133,8 +134,8 @@ export class SqliteReads implements Reads {
     return this.#ledger.catalogue()
   }
 
-  storedOutcome(scopeHash: string): Outcome | null {
-    return this.#ledger.rows.idempotencyRecord(scopeHash)?.outcome ?? null
+  storedOutcome(key: IdempotencyKey, revision: number): Outcome | null {
+    return replayIdempotentOutcome(this.#ledger.rows, key, revision)
   }
 
   subnetRefusal(command: Command<'subnet.create'>): Refusal | null {

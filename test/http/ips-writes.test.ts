@@ -362,6 +362,31 @@ t.test('a retry with the same idempotency key gets the same response', async t =
   })
 })
 
+t.test('a retried release is answered from the store, with the checks of a write', async t => {
+  const office = await startWithSubnet(t)
+  const manager = await office.token('manager')
+  const { gateway } = office.harness
+  const etag = (await allocate(office, manager)).headers.get('etag')
+  // The second tag matches, so that the first request takes two entries.
+  const headers = { 'idempotency-key': 'k-1', 'if-match': `"1", ${etag}` }
+  const release = (reason: string) =>
+    office.callWithToken(manager, 'PUT', `${PATH}/10.0.0.2/release`, { reason }, headers)
+  const first = await release('gone')
+  const index = gateway.store.appliedIndex()
+  const again = await release('gone')
+  t.strictSame([again.status, again.text], [200, first.text])
+  t.equal(again.headers.get('ipam-original-revision'), String(index))
+  const reused = await release('another reason')
+  t.equal(statusAndCode(reused), '422 IDEMPOTENCY_KEY_REUSED')
+  t.equal(reused.headers.get('ipam-original-revision'), null)
+  t.equal(gateway.store.appliedIndex(), index, 'neither is written to the log')
+  const id =
+    [...gateway.store.reads.identities().users()].find(user => user.username === 'manager')?.id ?? 0
+  // Committed, but not yet applied on this node.
+  gateway.unapplied.push({ type: 'user.update', id, ifRevision: null, set: { role: 'user' } })
+  t.match(statusAndCode(await release('gone')), /^40[13] /, 'a user who has lost the right')
+})
+
 t.test('a release sees the latest state, even on a node that lags behind', async t => {
   const office = await startWithSubnet(t)
   const manager = await office.token('manager')

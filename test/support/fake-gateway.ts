@@ -1,5 +1,6 @@
 // A fake gateway for HTTP server tests, without Raft or a log: each command goes straight into a real ledger on
 // in-memory rows, at the next revision. It also stands in for the store. The test controls the time.
+
 import { createHash } from 'node:crypto'
 import {
   GatewayError,
@@ -18,6 +19,7 @@ import {
   type NumberClaim,
   type NumberKind,
   type Outcome,
+  replayIdempotentOutcome,
 } from '../../src/ledger/index.js'
 import type { SnapshotSource } from '../../src/raft/index.js'
 import type {
@@ -176,7 +178,7 @@ export class FakeGateway implements GatewayView {
       identities: () => ledger.identities(),
       catalogue: () => ledger.catalogue(),
       tagUses: () => ledger.tagUses(),
-      storedOutcome: scopeHash => rows.idempotencyRecord(scopeHash)?.outcome ?? null,
+      storedOutcome: (key, revision) => replayIdempotentOutcome(rows, key, revision),
       subnetRefusal: command => ledger.subnetRefusal(command),
       vrf: id => ledger.vrf(id),
       vrfNamed: name => ledger.vrfNamed(name),

@@ -1,7 +1,7 @@
 // Submits a command for a request, with its Idempotency-Key and If-Match. Every write over HTTP goes through here.
 
 import type { Allocation, Command, Network, Outcome, Result, Vrf } from '../../ledger/index.js'
-import { expectResult, replayedFrom, resultOf } from '../../service/index.js'
+import { expectResult, Refused, replayedFrom, resultOf } from '../../service/index.js'
 import { ApiError } from '../answer/api-error.js'
 import { replayHeaders } from '../answer/send.js'
 import type { Call } from '../call.js'
@@ -27,7 +27,7 @@ export async function submit(
 ): Promise<CommandResult> {
   const scopeSuffix = scopeSuffixOf(part)
   const outcome = await submitOnce(call, command, body, scopeSuffix)
-  const revision = alternativeRevision(call, command, outcome)
+  const revision = 'ifRevision' in command ? alternativeRevision(call, outcome) : null
   if (revision === null) return resultOrThrow(call, outcome)
   // Use a different idempotency key: the first one would replay the refusal.
   const retry = { ...command, ifRevision: revision } as Command
@@ -42,8 +42,13 @@ export async function submit(
  * @returns null if there is no key, or it is new @throws ApiError 400
  */
 export function storedOutcome(call: Call, body: unknown, part: number): Outcome | null {
-  const key = idempotencyOf(call, `${call.access.idempotencyScope}${scopeSuffixOf(part)}`, body)
-  return key && call.access.storedOutcome(key)
+  const storedUnder = (scopeSuffix: string) => {
+    const key = idempotencyOf(call, `${call.access.idempotencyScope}${scopeSuffix}`, body)
+    return key && call.access.storedOutcome(key)
+  }
+  const first = storedUnder(scopeSuffixOf(part))
+  const revision = first && alternativeRevision(call, first)
+  return revision === null ? first : storedUnder(`${scopeSuffixOf(part)}\nif-match ${revision}`)
 }
 
 function scopeSuffixOf(part: number): string {
@@ -61,24 +66,39 @@ function submitOnce(
 }
 
 /**
- * Looks up the id for a command. If there is none, but the request has an Idempotency-Key, gives an id that nothing has:
- * the request may be a retry, and only the ledger knows its first outcome. It refuses a new request as not found.
- * @throws ApiError 404 from `find`
+ * Submits a command that is planned from the latest state. If what the request names is gone, the request may be a
+ * retry of the one that removed it, and then gets the stored outcome.
+ * @throws ApiError 404 from `plan`, and what `submit` throws
  */
-export function idForRetry(call: Call, find: () => number): number {
+export async function submitOrReplay(
+  call: Call,
+  plan: () => Command | Promise<Command>,
+  body: unknown,
+): Promise<CommandResult> {
+  await call.awaitLinearizableRead()
+  let command: Command
   try {
-    return find()
+    command = await plan()
   } catch (error) {
-    const isNotFound = error instanceof ApiError && error.status === 404
-    if (isNotFound && call.header('idempotency-key') !== undefined) return 0
+    const stored = error instanceof ApiError && error.status === 404 && storedOutcome(call, body, 0)
+    if (stored) return replay(stored)
     throw error
   }
+  return submit(call, command, body)
+}
+
+/** Answers with a `storedOutcome`. Its two revisions are equal if nothing was written since. @throws Refused */
+export function replay(stored: Outcome): CommandResult {
+  const { originalRevision } = stored
+  if (stored.ok) return { result: stored.result, headers: replayHeaders(originalRevision) }
+  const isReused = stored.refusal.code === 'idempotency-key-reused'
+  throw new Refused(stored.refusal, isReused ? null : originalRevision)
 }
 
 /** If-Match may list several revisions. After a mismatch, returns the current revision if it is one of them. */
-function alternativeRevision(call: Call, command: Command, outcome: Outcome): number | null {
+function alternativeRevision(call: Call, outcome: Outcome): number | null {
   if (outcome.ok || outcome.refusal.code !== 'revision-mismatch') return null
-  if (!('ifRevision' in command) || call.header('if-match') === undefined) return null
+  if (call.header('if-match') === undefined) return null
   const { actual } = outcome.refusal
   return revisionsOf(ifMatchTags(call) ?? []).includes(actual) ? actual : null
 }

@@ -12,7 +12,12 @@ import { requirePermission } from '../../access/authorize.js'
 import { type ApiError, invalidValueError } from '../../answer/api-error.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import type { Call } from '../../call.js'
-import { type CommandResult, expectAllocation, idForRetry, submit } from '../../commands/submit.js'
+import {
+  type CommandResult,
+  expectAllocation,
+  submit,
+  submitOrReplay,
+} from '../../commands/submit.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { isSame } from '../../request/sent-back.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
@@ -186,14 +191,14 @@ const releaseHost = defineRoute({
 type ReleaseOptions = Pick<ReleaseAllocationCommand, 'ifRevision' | 'reason'>
 
 /** Releases the host named in the path. @throws ApiError 404, Refused */
-async function release(call: Call, options: ReleaseOptions, body: object): Promise<CommandResult> {
+function release(call: Call, options: ReleaseOptions, body: object): Promise<CommandResult> {
   const uuid = call.param('id')
-  await call.awaitLinearizableRead()
-  const id = idForRetry(call, () => findHostInAnyStatus(call, uuid).id)
-  return orNotFound(
-    submit(call, { type: 'allocation.release', id, ...options }, body),
-    notFound('host', uuid),
-  )
+  const plan = (): Command => ({
+    type: 'allocation.release',
+    id: findHostInAnyStatus(call, uuid).id,
+    ...options,
+  })
+  return orNotFound(submitOrReplay(call, plan, body), notFound('host', uuid))
 }
 
 const releaseHosts = defineRoute({
@@ -209,14 +214,13 @@ const releaseHosts = defineRoute({
   handle: async (call, { body }) => {
     const { host_ids: hostIds, reason } = body
     rejectDuplicates(call, hostIds)
-    await call.awaitLinearizableRead()
-    const steps = hostIds.map(text => {
-      const id = idForRetry(call, () => findHostInAnyStatus(call, text).id)
+    const stepOf = (text: string) => {
+      const { id } = findHostInAnyStatus(call, text)
       return { type: 'allocation.release', id, ifRevision: null, reason } as const
-    })
+    }
     const notFoundError = (step: number) => notFound('host', hostIds[step] ?? '')
     const { result, headers } = await orNotFound(
-      submit(call, { type: 'bulk', steps }, body),
+      submitOrReplay(call, () => ({ type: 'bulk', steps: hostIds.map(stepOf) }), body),
       notFoundError,
     )
     const { length: count } = expectResult(result, 'bulk').allocations

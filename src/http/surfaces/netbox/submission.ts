@@ -12,7 +12,7 @@ import {
 } from '../../../ledger/index.js'
 import { Refused } from '../../../service/index.js'
 import type { Call } from '../../call.js'
-import { storedOutcome, submit } from '../../commands/submit.js'
+import { replay, storedOutcome, submit } from '../../commands/submit.js'
 import { type Context, contextOf } from './context.js'
 import { type ForItem, joinSteps } from './joined-steps.js'
 import type { AnyKind } from './object-kind.js'
@@ -20,8 +20,6 @@ import { refusalError } from './refusal-errors.js'
 
 /** How many times a request is planned again after a concurrent write. */
 const ATTEMPTS_MAX = 10
-/** Sent to get the outcome that the ledger keeps for the request's Idempotency-Key. It can change nothing. */
-const REPLAY: Command = { type: 'transaction', steps: [] }
 
 type Request = { readonly kind: AnyKind; readonly call: Call; readonly body: unknown }
 
@@ -43,13 +41,16 @@ export async function submitPlanned(
 ): Promise<Submitted> {
   const { kind, call, body } = request
   for (let attempt = 0; ; attempt += 1) {
-    if (needsRead || attempt > 0) await call.awaitLinearizableRead()
     // Each log entry needs its own number ("part") under the request's idempotency key.
     const part = attempt * BULK_STEPS_MAX
+    // Nothing but the read checks the caller of a request that is answered from the store.
+    if (needsRead || attempt > 0 || storedOutcome(call, body ?? null, part) !== null)
+      await call.awaitLinearizableRead()
     const stored = storedOutcome(call, body ?? null, part)
-    const entries = isSettled(kind, stored)
-      ? [{ command: REPLAY, itemIndexes: [] }]
-      : entriesOf(call, plan(contextOf(call), stored !== null), stored)
+    const entries =
+      stored !== null && isSettled(kind, stored)
+        ? [{ stored, itemIndexes: [] }]
+        : entriesOf(call, plan(contextOf(call), stored !== null), stored)
     const submitted = await submitEntries(request, entries, part, attempt < ATTEMPTS_MAX)
     if (submitted !== null) return submitted
   }
@@ -59,9 +60,9 @@ export async function submitPlanned(
  * Whether an earlier request with this Idempotency-Key has decided the attempt. It is then not planned again, since the
  * plan would meet the request's own effects: what it created exists, and what it deleted is missing.
  */
-function isSettled(kind: AnyKind, stored: Outcome | null): boolean {
-  if (stored === null) return false
-  return stored.ok ? stored.result.type === 'transaction' : isOutdated(kind, stored.refusal)
+function isSettled(kind: AnyKind, stored: Outcome): boolean {
+  if (stored.ok) return stored.result.type === 'transaction'
+  return stored.refusal.code === 'idempotency-key-reused' || isOutdated(kind, stored.refusal)
 }
 
 /** Whether the refusal only says that something changed after it was read. */
@@ -70,8 +71,10 @@ function isOutdated(kind: AnyKind, refusal: Refusal): boolean {
   return code === 'revision-mismatch' || code === kind.outdatedIf
 }
 
-/** A log entry's command, with the index of the item that each of its steps is for. */
-type Entry = { readonly command: Command; readonly itemIndexes: readonly number[] }
+/** A log entry's command, or its outcome if that is known, with the index of the item that each of its steps is for. */
+type Entry = ({ readonly command: Command } | { readonly stored: Outcome }) & {
+  readonly itemIndexes: readonly number[]
+}
 
 /** One entry, except in a cluster that is being upgraded and cannot run these commands as steps yet. */
 function entriesOf(call: Call, plan: ReturnType<Planner>, stored: Outcome | null): Entry[] {
@@ -102,9 +105,13 @@ async function submitEntries(
 ): Promise<Submitted | null> {
   const results: Result[] = []
   let headers: readonly string[] = []
-  for (const [index, { command, itemIndexes }] of entries.entries()) {
+  for (const [index, entry] of entries.entries()) {
+    const { itemIndexes } = entry
     try {
-      const submitted = await submit(call, command, body ?? null, firstPart + index)
+      const submitted =
+        'stored' in entry
+          ? replay(entry.stored)
+          : await submit(call, entry.command, body ?? null, firstPart + index)
       const { result } = submitted
       results.push(...(result.type === 'transaction' ? result.results : [result]))
       headers = submitted.headers

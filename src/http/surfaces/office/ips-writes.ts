@@ -17,7 +17,13 @@ import { expectResult, type Occupant, Refused } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { readNewFacts } from '../../commands/address-facts.js'
-import { type CommandResult, expectAllocation, submit } from '../../commands/submit.js'
+import {
+  type CommandResult,
+  expectAllocation,
+  replay,
+  storedOutcome,
+  submit,
+} from '../../commands/submit.js'
 import { parseFutureTime } from '../../request/dates.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { defineRoute, type Route } from '../../route.js'
@@ -137,8 +143,11 @@ const releaseIp = defineRoute({
 
 type ReleaseBody = { readonly reason?: string | null }
 
-/** No allocation has this id. */
-const DUMMY_ID = 0
+/**
+ * Always refused, as no allocation has this id. Only the ledger can keep a refusal under an Idempotency-Key, and without
+ * one a retry would release whatever has been given the address since.
+ */
+const refusedRelease = { type: 'allocation.release', id: 0, ifRevision: null } as const
 
 /** @throws Refused, ApiError 404, 422 */
 async function release(
@@ -151,21 +160,19 @@ async function release(
   await call.awaitLinearizableRead()
   const commandOrError = releaseCommandOrError(call, address, ifRevision, body.reason || null)
   if (commandOrError instanceof ApiError && !mayBeRetry) throw commandOrError
-  // With nothing to release, this may be a retry of a release that succeeded. Submitting a dummy release then returns
-  // the result stored for the Idempotency-Key.
-  const command = commandOrError instanceof ApiError ? dummyRelease : commandOrError
   try {
-    return await submit(call, command, body)
+    if (!(commandOrError instanceof ApiError)) return await submit(call, commandOrError, body)
+    // With nothing to release, this may be a retry of a release that succeeded.
+    const stored = storedOutcome(call, body, 0)
+    return stored === null ? await submit(call, refusedRelease, body) : replay(stored)
   } catch (error) {
-    if (!(error instanceof Refused && isDummyRefusal(error))) throw error
+    if (!(error instanceof Refused && isRefusedRelease(error))) throw error
     throw commandOrError instanceof ApiError ? commandOrError : notAllocated(address)
   }
 }
 
-const dummyRelease = { type: 'allocation.release', id: DUMMY_ID, ifRevision: null } as const
-
-function isDummyRefusal({ refusal }: Refused): boolean {
-  return refusal.code === 'allocation-not-found' && refusal.id === DUMMY_ID
+function isRefusedRelease({ refusal }: Refused): boolean {
+  return refusal.code === 'allocation-not-found' && refusal.id === refusedRelease.id
 }
 
 /** @returns the release command, or an error if there is nothing to release */

@@ -8,7 +8,7 @@ import { expectResult, permits, Refused } from '../../../service/index.js'
 import { requirePermission } from '../../access/authorize.js'
 import { ApiError, invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
-import { idForRetry, submit } from '../../commands/submit.js'
+import { submit, submitOrReplay } from '../../commands/submit.js'
 import { tokenExpiry } from '../../commands/token-expiry.js'
 import { parseFutureTime } from '../../request/dates.js'
 import { defineRoute, type Route } from '../../route.js'
@@ -107,12 +107,14 @@ const revokeToken = defineRoute({
   answers: { 200: { description: 'Revoked on all nodes.', schema: Message } },
   handle: async call => {
     const text = call.param('id')
-    await call.awaitLinearizableRead()
-    const id = idForRetry(call, () => findToken(call, text))
-    const ownerId = call.view.reads.identities().apiToken(id)?.userId
-    if (ownerId !== undefined && ownerId !== callerOf(call).user.id)
-      await requirePermission(call, 'admin')
-    const { headers } = await submit(call, { type: 'api-token.revoke', id }, null).catch(error => {
+    const plan = async () => {
+      const id = findToken(call, text)
+      const ownerId = call.view.reads.identities().apiToken(id)?.userId
+      if (ownerId !== undefined && ownerId !== callerOf(call).user.id)
+        await requirePermission(call, 'admin')
+      return { type: 'api-token.revoke', id } as const
+    }
+    const { headers } = await submitOrReplay(call, plan, null).catch(error => {
       const isMissing = error instanceof Refused && error.refusal.code === 'api-token-not-found'
       throw isMissing ? tokenNotFoundError(text) : error
     })
