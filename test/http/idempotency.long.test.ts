@@ -46,6 +46,8 @@ const notReplayed: Reasons = {
 const answersDiffer: Reasons = {
   createPermanentToken: 'the token is shown once',
 }
+/** Routes that answer with the progress of work that goes on between the two requests. */
+const showsProgress: readonly string[] = ['applyImport', 'undoImport']
 /** Routes whose retry is refused once what they made has been deleted. It is not made again. */
 const goneWhenLate: Reasons = {
   ...named('the answer is read from the import', ['createImport', 'applyImport', 'undoImport']),
@@ -87,10 +89,11 @@ class Retries {
     const first = await this.#send(write, key)
     this.sent.push({ write, first })
     const second = await this.#send(write, key)
+    const isSame = showsProgress.includes(write.route) || second.text === first.text
     if (!first.response.ok) this.#fault(write, 'is refused', first)
     else if (write.route in answersDiffer) {
       if (second.response.ok) this.#fault(write, 'is run again', second)
-    } else if (second.response.status !== first.response.status || second.text !== first.text)
+    } else if (second.response.status !== first.response.status || !isSame)
       this.#fault(write, `answers a retry differently than ${first.text}`, second)
     else if (!second.response.headers.has('ipam-original-revision'))
       this.#fault(write, 'does not mark a retry as replayed', second)

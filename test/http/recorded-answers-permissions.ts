@@ -1,4 +1,4 @@
-// The requests of recorded-answers.test.ts whose permission depends on more than the path.
+// The requests of recorded-answers.long.test.ts whose permission depends on more than the path.
 import type { World } from './recorded-answers-world.js'
 
 /** Each kind of step alone in a transaction, and then in a bulk request. Also the undoing of each. */

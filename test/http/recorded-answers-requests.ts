@@ -1,4 +1,4 @@
-// The requests of recorded-answers.test.ts, in an order in which they succeed: create and change, read, delete.
+// The requests of recorded-answers.long.test.ts, in an order in which they succeed: create and change, read, delete.
 import type { OpenApiDocument } from '../../src/http/operations/openapi.js'
 import { inventoryStubRoutes } from '../../src/http/surfaces/netbox/inventory-stubs.js'
 import { apiExamples } from '../support/api-examples.js'

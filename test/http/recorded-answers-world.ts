@@ -1,4 +1,4 @@
-// One caller's server for recorded-answers.test.ts: a real store, a fixed clock and fixed chance. It notes the answer
+// One caller's server for recorded-answers.long.test.ts: a real store, a fixed clock and fixed chance. It notes the answer
 // to each request. What the caller may not write, the admin then writes, so that every caller meets the same things.
 import crypto, { createHash } from 'node:crypto'
 import { once } from 'node:events'

@@ -2,7 +2,7 @@
 
 import { type Static, Type } from '@sinclair/typebox'
 import { type Alert, alertKinds, formatCidr, severities } from '../../../ledger/index.js'
-import { type AlertReads, visitInSlices } from '../../../service/index.js'
+import { type AlertReads, allPages, visitInSlices } from '../../../service/index.js'
 import { enumSchemaOf, noExtraFields } from '../../answer/schema-parts.js'
 import { nullableTimestampField, timestampField, view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
@@ -11,8 +11,6 @@ import { DAY_MS } from '../../request/dates.js'
 import { defineRoute, type Route } from '../../route.js'
 import { alertMessage } from './alerts-messages.js'
 import { pageFields, pageQueryParams, readPage } from './numbered-pages.js'
-
-const ROWS_PER_READ = 200
 
 const severity = enumSchemaOf(severities)
 
@@ -122,22 +120,12 @@ function* matching(
   max: number | null,
 ): Generator<Alert, void, void> {
   let yielded = 0
-  for (const alert of newestFirst(reads, (query.status ?? 'open') === 'open')) {
+  const open = (query.status ?? 'open') === 'open'
+  for (const alert of allPages(page => reads.alertPage({ open }, page))) {
     if (!matches(alert, query)) continue
     if (max !== null && yielded === max) return
     yield alert
     yielded += 1
-  }
-}
-
-function* newestFirst(reads: AlertReads, openOnly: boolean): Generator<Alert, void, void> {
-  let afterId = 0
-  for (;;) {
-    const page = reads.alertPage({ open: openOnly }, { afterId, limit: ROWS_PER_READ })
-    yield* page
-    const last = page.at(-1)
-    if (last === undefined || page.length < ROWS_PER_READ) return
-    afterId = last.id
   }
 }
 

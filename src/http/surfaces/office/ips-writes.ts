@@ -13,7 +13,7 @@ import {
   type Reservation,
   reservationText,
 } from '../../../ledger/index.js'
-import { expectResult, type Occupant, Refused } from '../../../service/index.js'
+import { expectResult, Refused, useOfAddress } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { readNewFacts } from '../../commands/address-facts.js'
@@ -182,11 +182,11 @@ function releaseCommandOrError(
   ifRevision: number | null,
   reason: string | null,
 ): Command | ApiError {
-  const occupant = occupantAt(call, address)
-  if (occupant instanceof ApiError) return occupant
-  switch (occupant?.kind) {
-    case undefined:
-      return notAllocated(address)
+  const use = useOfAddress(call.view.reads, DEFAULT_VRF_ID, address)
+  if (use === null) return addressNotInSubnetError(address)
+  const { occupant } = use
+  if (occupant === null) return notAllocated(address)
+  switch (occupant.kind) {
     case 'gateway':
       return releaseError(
         address,
@@ -207,14 +207,6 @@ function releaseCommandOrError(
       return { type: 'allocation.release', id, ifRevision, ...reasonField }
     }
   }
-}
-
-/** @returns undefined if the address is free */
-function occupantAt(call: Call, address: Address): Occupant | ApiError | undefined {
-  const { reads } = call.view
-  const subnet = reads.networkAt(DEFAULT_VRF_ID, address)
-  if (subnet === null) return addressNotInSubnetError(address)
-  return reads.occupants(subnet.id, address.value, address.value, 1)[0]
 }
 
 function inRangeError(address: Address, { id, family, first, last }: Allocation): ApiError {
