@@ -364,10 +364,7 @@ export class SqliteReads implements Reads {
   retentionStats(): { readonly changes: RetentionStats; readonly idempotency: RetentionStats } {
     const { changeCount, idempotencyCount } = this.#state
     return {
-      changes: {
-        count: changeCount,
-        oldestMs: this.#history.oldestChangeMs(),
-      },
+      changes: { count: changeCount, oldestMs: this.#history.oldestChangeMs() },
       idempotency: {
         count: idempotencyCount,
         oldestMs: this.#oldestIdempotencyKeyMs.get() ?? null,

@@ -124,7 +124,8 @@ t.test('tokens of the original cluster are refused after a restore or recovery',
     ['recovered', dataDirectory],
   ] as const) {
     const other = await identityIn(t, directory)
-    t.strictSame(await other.judge(text), { code: 'token-invalid', reason: 'unknown-key' }, what)
+    const refused = { ok: false, code: 'token-invalid', reason: 'unknown-key' }
+    t.strictSame(await other.judge(text), refused, what)
     t.equal(other.text, null, `${what}: it has no key until it starts`)
     await other.close()
   }

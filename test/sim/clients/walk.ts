@@ -6,10 +6,11 @@ import type { World } from '../world/world.js'
 import type { ClientRequest } from './retried-request.js'
 
 /**
- * What the simulated nodes or their watchers rely on stays theirs: the members, the clock, how long history and
- * idempotency keys are kept, what expires, and the webhooks with their owner.
+ * What the simulated nodes or their watchers rely on stays theirs: the members, the clock, how long history,
+ * deliveries and idempotency keys are kept, what expires, and the webhooks with their owner.
  */
-const LEFT_OUT = /^(member|clock|effects|prune|row|webhook|deliveries|secret|user\.(update|delete))/
+const LEFT_OUT =
+  /^(member|clock|effects|prune|row|webhook|deliveries|secret|personal\.tidy|user\.(update|delete))/
 const types = commandTypes.filter(type => !LEFT_OUT.test(type))
 
 export class WalkRequestGenerator {
