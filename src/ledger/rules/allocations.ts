@@ -64,7 +64,6 @@ export function allocateAt(
   const parsed = command.facts === undefined ? null : readFacts(context, command.facts)
   if (isFailure(parsed)) return parsed
   const chosen = choose(context, node, command.place)
-  // Only a `Decision` has `ok`; here and below, it is a refusal.
   if (isFailure(chosen)) return chosen
 
   const { hostname, description } = command

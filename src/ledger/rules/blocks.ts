@@ -21,7 +21,6 @@ export function allocateBlock(
 ): Decision {
   const { pool: name, prefixLength, description, owner, ttlMs } = command
   const found = findPool(context, name)
-  // Only a refusal has `ok`.
   if (isFailure(found)) return found
   const { node } = found
   const { network } = node

@@ -46,7 +46,6 @@ function checkItems(items: readonly TagItem[], itemsMax: number): Refused | null
 
 /** @returns null on success, even if nothing changed; otherwise the error message for this resource */
 export function tagResource(context: CommandContext, work: TagWork, id: number): string | null {
-  // A lookup that fails returns a refusal, which has an `ok` field.
   if (work.resourceType === 'host') {
     const found = findHost(context, id)
     if (isFailure(found)) return NOT_FOUND

@@ -50,6 +50,5 @@ function checkResource(
 ): Refused | null {
   const found =
     resourceType === 'region' ? findRegion(context, resourceId) : findHost(context, resourceId)
-  // Only a refusal has an `ok` field.
   return isFailure(found) ? found : null
 }

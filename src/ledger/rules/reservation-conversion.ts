@@ -62,7 +62,6 @@ function checkKind(reservation: Reservation, to: ConversionTarget): Refused | nu
 function toRegion(context: CommandContext, source: Reservation, facts: RegionFacts): Decision {
   const description = facts.description ?? defaultDescription(source)
   const plan = planRegion(context, source, { ...facts, description }, source)
-  // Only a Decision has `ok`; here it is a refusal.
   if (isFailure(plan)) return plan
   freeReserved(context, source)
   const network = makeRegion(context, plan)
