@@ -1,6 +1,7 @@
 // Small helpers shared by at least two modules.
 export { parseAsdot } from './asdot.js'
 export { AssertionError, assert, unreachable } from './assert.js'
+export { builtInFields, searchableValues } from './built-in-fields.js'
 export { CapExceeded, CappedProcess, type Caps, PIECE_BYTES } from './capped-process.js'
 export {
   type CertificateFault,
@@ -22,4 +23,5 @@ export { roughDuration } from './rough-duration.js'
 export { timestamp } from './timestamp.js'
 export { deliveryUuid, idFromUuid, type UuidKind, uuidFromId } from './uuids.js'
 export { programCommit, programRoot, softwareVersion } from './version.js'
+export { vlanMention } from './vlan-mention.js'
 export { startWorker } from './worker-thread.js'

@@ -91,6 +91,8 @@ export {
   type ServiceRefusal,
   ServiceRefused,
 } from './refusals.js'
+export { matchesTerms, type Searchable, searchableNetwork } from './search-matcher.js'
+export { indexTerms, onlyWord, type SearchTerms, searchTerms } from './search-terms.js'
 export { Service } from './service.js'
 export { callerOfToken, checkPassword, issueToken, signIn, type TokenFault } from './sign-in.js'
 export { sortInSlices } from './sort-in-slices.js'
