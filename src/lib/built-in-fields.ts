@@ -4,6 +4,7 @@
 export const builtInFields: ReadonlySet<string> = new Set([
   'comments',
   'made_as',
+  'ip_range',
   'is_pool',
   'mark_populated',
   'mark_utilized',

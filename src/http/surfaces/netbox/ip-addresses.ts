@@ -11,6 +11,7 @@ import {
   type Network,
   type Refusal,
 } from '../../../ledger/index.js'
+import { searchableValues } from '../../../lib/index.js'
 import { hostname } from '../../answer/schema-parts.js'
 import { expectAllocation } from '../../commands/submit.js'
 import { candidateAddresses, inIdOrder, pageFromCounters } from './address-pages.js'
@@ -37,9 +38,10 @@ import {
 import { type Context, urlOf } from './context.js'
 import { type FieldErrors, WrongFields, WrongValue } from './errors.js'
 import { choice, type Field, presentChoice, readOnlyField, text, wholeNumber } from './fields.js'
-import { byFlag, byNumber, byPredicate, bySearch, byText, type FilterTable } from './filters.js'
+import { byFlag, byNumber, byPredicate, byText, type FilterTable } from './filters.js'
 import { defineKind, type InputOf } from './object-kind.js'
 import { objectRoutes } from './object-routes.js'
+import { byQ } from './q-filter.js'
 import { presentReference, referenceField, referenceFilters, tagValue } from './tag-references.js'
 import { presentVrf, vrfField, vrfFilters, vrfText } from './vrf-references.js'
 
@@ -95,14 +97,11 @@ type Input = Partial<InputOf<typeof addressFields>>
 const filters: FilterTable<Allocation> = {
   ...vrfFilters,
   ...referenceFilters(['tenant']),
-  q: bySearch((allocation, context) => {
-    const { description, hostname: name, details } = allocation
-    return [
-      addressWithMask(allocation, context),
-      description,
-      name,
-      ...macSpellings(details?.mac ?? null),
-    ]
+  q: byQ((allocation, context) => {
+    const { family, first, last, description, hostname: name, details } = allocation
+    const values = searchableValues(details?.customFields)
+    const texts = [description, name, ...macSpellings(details?.mac ?? null), ...values]
+    return { family, first, last, label: addressWithMask(allocation, context), texts }
   }),
   address: byPredicate((wanted, context) => {
     const { family, value, prefixLength } = parseAddressWithMask(wanted)
@@ -122,6 +121,12 @@ const filters: FilterTable<Allocation> = {
   dns_name: byText(({ hostname: name }) => name?.toLowerCase() ?? ''),
   status: byText(({ tags }) => statusOf(tags)),
   role: byText(({ tags }) => tagValue(tags, ROLE_KEY)),
+  nat_inside_id: byNumber((allocation, context) => insideOf(allocation, context)?.id ?? null),
+  assigned: byFlag(allocation => assignedTo(allocation, /./) !== null),
+  assigned_object_type: byText(({ details }) =>
+    String(details?.customFields.assigned_object_type ?? ''),
+  ),
+  assigned_object_id: byNumber(allocation => assignedTo(allocation, /./)),
   assigned_to_interface: byFlag(allocation => assignedTo(allocation, /interface$/) !== null),
   interface_id: byNumber(allocation => assignedTo(allocation, /^dcim\.interface$/)),
   vminterface_id: byNumber(allocation => assignedTo(allocation, /^virtualization\.vminterface$/)),
@@ -151,11 +156,8 @@ export const addressKind = defineKind({
     claimCommonValues(allocation, addressWithMask(allocation, context), context),
   show: (allocation, context) => {
     const { family, vrfId, tags, hostname: name, details } = allocation
-    const {
-      assigned_object_type: type,
-      assigned_object_id: id,
-      nat_inside: inside,
-    } = details?.customFields ?? {}
+    const { assigned_object_type: type, assigned_object_id: id } = details?.customFields ?? {}
+    const inside = insideOf(allocation, context)
     return {
       family: presentFamily(family),
       address: addressWithMask(allocation, context),
@@ -166,7 +168,7 @@ export const addressKind = defineKind({
       assigned_object_type: type ?? null,
       assigned_object_id: id ?? null,
       assigned_object: null,
-      nat_inside: typeof inside === 'number' ? briefAddress(inside, context) : null,
+      nat_inside: inside && nestedAddress(inside, context),
       nat_outside: [],
       dns_name: name ?? '',
     }
@@ -190,13 +192,18 @@ function findAddress(id: number, { reads }: Context): Allocation | null {
   return found?.status === 'allocated' && found.kind === 'address' ? found : null
 }
 
-/** The short form that is nested in other objects. */
-function briefAddress(id: number, context: Context): object | null {
-  const found = findAddress(id, context)
-  if (found === null) return null
-  const address = addressWithMask(found, context)
+/** The inside address of a NAT mapping; null also if it was deleted. */
+function insideOf({ details }: Allocation, context: Context): Allocation | null {
+  const id = details?.customFields.nat_inside
+  return typeof id === 'number' ? findAddress(id, context) : null
+}
+
+/** The form that is nested in other addresses. Its `family` is a bare number, as go-netbox requires. */
+function nestedAddress(allocation: Allocation, context: Context): object {
+  const { id, family } = allocation
+  const address = addressWithMask(allocation, context)
   const url = urlOf(context, 'ipam/ip-addresses', id)
-  return { id, url, display: address, family: presentFamily(found.family), address }
+  return { id, url, display_url: url, display: address, family, address }
 }
 
 /** @throws WrongFields */

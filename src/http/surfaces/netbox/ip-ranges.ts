@@ -8,6 +8,7 @@ import {
   lastAddress,
   type Refusal,
 } from '../../../ledger/index.js'
+import { searchableValues } from '../../../lib/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { expectAllocation } from '../../commands/submit.js'
 import type { Route } from '../../route.js'
@@ -35,9 +36,10 @@ import {
 import { type Context, contextOf } from './context.js'
 import { type FieldErrors, WrongFields } from './errors.js'
 import { choice, flag, presentChoice, readOnlyField } from './fields.js'
-import { byNumber, byPredicate, byText, type Filter, type FilterTable } from './filters.js'
+import { byFlag, byNumber, byPredicate, byText, type Filter, type FilterTable } from './filters.js'
 import { defineKind, type InputOf } from './object-kind.js'
 import { objectRoutes, pathId } from './object-routes.js'
+import { byQ } from './q-filter.js'
 import { type ListQuery, rawQueryReader } from './query.js'
 import { presentReference, referenceField, referenceFilters } from './tag-references.js'
 import { presentVrf, requestedVrfIds, vrfField, vrfFilters, vrfText } from './vrf-references.js'
@@ -71,6 +73,11 @@ const byAddress = (addressOf: (range: Allocation) => bigint): Filter<Allocation>
 const filters: FilterTable<Allocation> = {
   ...vrfFilters,
   ...referenceFilters(['tenant', 'role']),
+  q: byQ((range, context) => {
+    const { family, first, last, description, details } = range
+    const texts = [description, ...searchableValues(details?.customFields)]
+    return { family, first, last, label: displayName(range, context), texts }
+  }),
   start_address: byAddress(({ first }) => first),
   end_address: byAddress(({ last }) => last),
   contains: byPredicate(wanted => {
@@ -82,6 +89,9 @@ const filters: FilterTable<Allocation> = {
     return ({ family, first, last }) =>
       family === outer.family && outer.first <= first && last <= lastAddress(outer)
   }),
+  mark_populated: byFlag(({ details }) => details?.customFields.mark_populated === true),
+  mark_utilized: byFlag(({ details }) => details?.customFields.mark_utilized === true),
+  size: byNumber(({ first, last }) => Number(last - first) + 1),
   family: byNumber(({ family }) => family),
   status: byText(({ tags }) => statusOf(tags)),
 }
@@ -223,9 +233,9 @@ function rangeRefusalErrors(refusal: Refusal, context: Context): FieldErrors | n
   const claim = holder.kind === 'allocation' ? context.reads.allocation(holder.id) : null
   if (claim?.kind !== 'run')
     return { __all__: [`Defined addresses overlap with ${ip}, which is taken.`] }
-  const where = claim.vrfId === DEFAULT_VRF_ID ? '' : ` in ${vrfText(claim.vrfId, context)}`
+  const where = claim.vrfId === DEFAULT_VRF_ID ? 'VRF None' : vrfText(claim.vrfId, context)
   const range = displayName(claim, context)
-  return { __all__: [`Defined addresses overlap with range ${range}${where}`] }
+  return { __all__: [`Defined addresses overlap with range ${range} in ${where}`] }
 }
 
 /** A range occupies all its addresses, so none is ever available. */
