@@ -46,6 +46,10 @@ export type AddressQuery = {
   readonly status: 'allocated' | 'reserved' | null
   /** Each word must occur in one of `fields`, ignoring case. Addresses and MACs match by prefix. */
   readonly text: string | null
+  /** The hostname or description must mention this VLAN. */
+  readonly vlanId?: number | null
+  /** An occupant with any of these tags matches, whatever `text` and `vlanId` say. */
+  readonly orTags?: readonly string[]
   /** Empty means all fields. */
   readonly fields: readonly SearchField[]
   /** Matches any of these tags; `key` also matches `key=value`. */
@@ -60,6 +64,8 @@ export type AddressQuery = {
 export type OtherVrfQuery = {
   /** Each word must occur in the hostname, description, address or a tag, or be a prefix or suffix of the MAC. */
   readonly text: string
+  /** As in `AddressQuery`. */
+  readonly vlanId?: number | null
   /** null searches all networks. */
   readonly networkId: number | null
   readonly limit: number

@@ -2,7 +2,7 @@
 
 import t from 'tap'
 import { StoreGateway } from '../support/store-gateway.js'
-import { Harness, startHarness } from './harness.js'
+import { Harness, type Reply, startHarness } from './harness.js'
 import { startOffice } from './office.js'
 
 t.test('an address, a part of a name, a MAC and a network are found', async t => {
@@ -104,4 +104,57 @@ t.test('the history of an address is listed newest first, per VRF', async t => {
   t.equal(inLab.json.length, 1)
   t.equal((await harness.call('GET', '/api/v1/addresses/10.64.5.2/history')).json.length, 3)
   t.equal((await harness.call('GET', '/api/v1/addresses/10.64.5.2/history?vrf=none')).status, 404)
+})
+
+t.test('a search counts its results, and its pages give each once', async t => {
+  const gateway = await StoreGateway.open()
+  t.teardown(() => gateway.store.close())
+  const { harness } = await startOffice(t, {}, new Harness(gateway))
+  const create = (path: string, body: object) => harness.call('POST', `/api/v1/${path}`, body)
+  await create('vrfs', { name: 'lab' })
+  for (const vrf of ['default', 'lab'])
+    for (const cidr of ['10.1.0.0/24', '10.2.0.0/24'])
+      await create('networks', { cidr, vrf, description: 'Storage' })
+  const steps = Array.from({ length: 24 }, (_, n) => ({
+    allocate: {
+      network_id: n < 12 ? 'net-1' : 'net-3',
+      ...(n % 2 === 0 ? { hostname: `storage-${n}` } : { tags: ['storage'] }),
+    },
+  }))
+  await create('allocations/bulk', { steps })
+  for (const [query, total] of [
+    ['q=storage', 28],
+    ['q=storage&kinds=network', 4],
+    ['q=storage&network=net-3', 12],
+    // In each VRF: .1, .10 to .12 and the network.
+    ['q=10.1.0.1', 10],
+    ['q=10.1.0.1/24', 4],
+    ['q=nobody', 0],
+  ] as const) {
+    const rows: string[] = []
+    for (let path: string | undefined = `/api/v1/search?${query}&limit=3`; path !== undefined; ) {
+      const { json, headers }: Reply = await harness.call('GET', path)
+      t.equal(headers.get('x-total-count'), String(total), path)
+      rows.push(...json.map((row: object) => JSON.stringify(row)))
+      path = /<(.+)>/.exec(headers.get('link') ?? '')?.[1]
+    }
+    t.same([rows.length, new Set(rows).size], [total, total], query)
+  }
+  for (const field of ['cursor', 'kinds'])
+    t.match((await harness.call('GET', `/api/v1/search?q=a&${field}=x`)).json, { field })
+})
+
+t.test('a VLAN is found by its number, on request', async t => {
+  const harness = await startHarness(t)
+  const pool = { kind: 'vlan', name: 'campus', range_start: 10, range_end: 200 }
+  t.equal((await harness.call('POST', '/api/v1/number-pools', pool)).status, 201)
+  for (const value of [10, 100])
+    await harness.call('POST', '/api/v1/number-pools/campus/allocate', {
+      value: String(value),
+      name: `v${value}`,
+    })
+  const { json } = await harness.call('GET', '/api/v1/search?q=vlan+10&kinds=vlan,network')
+  t.match(json, [{ kind: 'vlan', vlan: { pool: 'campus', number: 10, name: 'v10' } }])
+  t.equal(json.length, 1)
+  t.same((await harness.call('GET', '/api/v1/search?q=vlan+10')).json, [])
 })

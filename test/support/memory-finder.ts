@@ -37,11 +37,14 @@ export class MemoryFinder implements Finder {
 
   async addresses(query: AddressQuery, signal: AbortSignal): Promise<FinderResult<Occupant>> {
     this.#throwIfFailing(signal)
+    const { orTags = [] } = query
     const found = this.#occupants(query.networkId)
       // `isClaimed` asks to leave gateways out.
       .filter(({ kind }) => kind !== 'gateway' || !query.isClaimed)
       .filter(occupant => query.status === null || statusOf(occupant) === query.status)
-      .filter(occupant => hasText(occupant, query))
+      .filter(
+        occupant => hasText(occupant, query) || (orTags.length > 0 && hasTag(occupant, orTags)),
+      )
       .filter(occupant => hasTag(occupant, query.tags))
     return this.#page(sorted(found, query.order, query.descending), query)
   }

@@ -15,6 +15,8 @@ const ALLOWED_HEADERS = [
   'Last-Event-ID',
   'Request-Timeout',
   'X-Request-Id',
+  'X-Total-Count',
+  'X-Total-Is-Minimum',
   'Cache-Control',
   'X-Requested-With',
 ].join(', ')
@@ -33,6 +35,8 @@ const EXPOSED_HEADERS = [
   'X-RateLimit-Remaining',
   'X-RateLimit-Reset',
   'X-Request-Id',
+  'X-Total-Count',
+  'X-Total-Is-Minimum',
 ].join(', ')
 
 /** @returns null if no cross-origin requests are allowed */

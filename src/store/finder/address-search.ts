@@ -4,6 +4,7 @@
 import type { AddressOrder, AddressQuery } from '../finder-queries.js'
 import type { Database, Statement } from '../open.js'
 import {
+  allOr,
   type CandidateSources,
   type Condition,
   type FindEnclosing,
@@ -92,7 +93,8 @@ export class AddressSearch {
    */
   find(query: AddressQuery, deletedNetworks: readonly number[], tick: CancellationCheck): FoundIds {
     if (query.networkId !== null && deletedNetworks.includes(query.networkId)) return NO_RESULTS
-    const conditions = wordConditions(query, this.#findEnclosing)
+    const tagged = tagCondition(query.orTags ?? [], this.#tagCodes)
+    const conditions = allOr(wordConditions(query, this.#findEnclosing), tagged)
     if (query.tags.length > 0) conditions.push(tagCondition(query.tags, this.#tagCodes))
     if (conditions.some(neverMatches)) return NO_RESULTS
     // `rowFilterChecks` tests an occupant's network, status and kind.

@@ -29,9 +29,9 @@ const MAC_END = 'g'
 /** Finds the ids of occupants that enclose a range. */
 export type FindEnclosing = (span: AddressSpan) => readonly number[]
 
-/** One condition for each of the first ten words. */
+/** One condition for each of the first ten words, and one for the VLAN. */
 export function wordConditions(
-  { text, fields }: AddressQuery,
+  { text, fields, vlanId = null }: AddressQuery,
   findEnclosing: FindEnclosing,
 ): Condition[] {
   // A NUL would truncate the full-text query.
@@ -42,9 +42,23 @@ export function wordConditions(
   )
   const searchedFields = new Set<SearchField>(fields)
   const isSearched = (field: SearchField) => searchedFields.size === 0 || searchedFields.has(field)
-  return [...words]
+  const conditions = [...words]
     .slice(0, WORDS_MAX)
     .map(word => anyOf(alternatives(word, isSearched, findEnclosing)))
+  return vlanId === null ? conditions : [...conditions, vlanCondition(vlanId)]
+}
+
+/** The conditions under which a row meets all of `conditions`, or else `other`. */
+export function allOr(conditions: readonly Condition[], other: Condition): Condition[] {
+  if (neverMatches(other)) return [...conditions]
+  const check = joinSql(
+    conditions.map(condition => condition.check),
+    ' AND ',
+    '1',
+  )
+  // The candidates of any one condition include the rows that meet all.
+  const sources = conditions.find(condition => condition.sources !== null)?.sources ?? null
+  return [anyOf([{ check, sources }, other])]
 }
 
 /** Matches any of the tags. */
@@ -151,6 +165,15 @@ function alternatives(
 function textCondition(word: string, columns: readonly ('hostname' | 'description')[]): Condition {
   const checks = columns.map(column => sql(`instr(o.${column}, ?) > 0`, word))
   return { check: joinSql(checks, ' OR ', '0'), sources: wordSources(wordQuery(word)) }
+}
+
+function vlanCondition(vlanId: number): Condition {
+  const check = sql(
+    'mentions_vlan(o.hostname, ?) OR mentions_vlan(o.description, ?)',
+    vlanId,
+    vlanId,
+  )
+  return { check, sources: wordSources(wordQuery('vlan')) }
 }
 
 function macCondition(word: string): Condition {

@@ -1,10 +1,11 @@
 // The search index's database file. It can be rebuilt from the state, so a corrupt one is simply deleted. An occupant
 // is anything that takes up addresses; a region is a 10.X.Y.0/24 network, whose live allocations are its hosts.
 import { closeSync, existsSync, openSync, rmSync } from 'node:fs'
+import { vlanMention } from '../../lib/index.js'
 import { APPLICATION_ID, type Database, openDatabase } from '../open.js'
 
-/** Bump whenever the file format changes. Files with another version are deleted. */
-const FINDER_VERSION = 7
+/** Bump whenever the format or what is indexed changes. Files with another version are deleted. */
+const FINDER_VERSION = 8
 const CACHE_BYTES = 16 << 20
 const CHECKPOINT_PAGES = 4000
 const MEMORY = ':memory:'
@@ -185,6 +186,9 @@ function open(path: string): Database {
   db.function('said_line', { deterministic: true }, (text, line) => {
     return String(text).split('\n', Number(line) + 1)[Number(line)] || ABSENT
   })
+  db.function('mentions_vlan', { deterministic: true }, (text, vlanId) =>
+    Number(vlanMention(Number(vlanId)).test(String(text))),
+  )
   db.pragma(`wal_autocheckpoint = ${CHECKPOINT_PAGES}`)
   return db
 }

@@ -1,6 +1,7 @@
 // Matches search words against an occupant (allocation, reservation or gateway) directly, without the index.
-import { formatAddress } from '../../ledger/index.js'
-import { foldCase } from '../../lib/index.js'
+import { formatAddress, parseAddress } from '../../ledger/index.js'
+import { foldCase, vlanMention } from '../../lib/index.js'
+import type { OtherVrfQuery } from '../finder-queries.js'
 import type { Occupant } from '../reads.js'
 import {
   allocationOccupant,
@@ -10,6 +11,10 @@ import {
 } from './occupant.js'
 
 const WORDS_MAX = 10
+/** Marks a word as one whole address, not the beginning of others. */
+export const HOST_MASK = /(?<=\.\d+)\/32$|(?<=:.*)\/128$/
+
+type Terms = Pick<OtherVrfQuery, 'text' | 'vlanId'>
 
 /** The first ten distinct words, in lower case. */
 export function splitSearchWords(text: string): readonly string[] {
@@ -18,9 +23,9 @@ export function splitSearchWords(text: string): readonly string[] {
 }
 
 /** @returns a predicate: whether every word occurs in an occupant's name, description, tags, address or MAC */
-export function occupantMatcher(text: string): (occupant: Occupant) => boolean {
-  const words = splitSearchWords(text)
-  return occupant => hasWords(toIndexed(occupant), words)
+export function occupantMatcher(terms: Terms): (occupant: Occupant) => boolean {
+  const matches = indexedMatcher(terms)
+  return occupant => matches(toIndexed(occupant))
 }
 
 function toIndexed(occupant: Occupant): IndexedOccupant {
@@ -34,14 +39,30 @@ function toIndexed(occupant: Occupant): IndexedOccupant {
   }
 }
 
-export function hasWords(occupant: IndexedOccupant, words: readonly string[]): boolean {
-  const { hostname, mac } = occupant
-  const haystack = searchableText(occupant)
-  return words.every(word => {
-    if (hostname?.includes(word) || haystack.includes(word)) return true
-    const digits = mac === null ? null : macDigits(word)
-    return digits !== null && (mac?.startsWith(digits) || mac?.endsWith(digits)) === true
-  })
+export function indexedMatcher({
+  text,
+  vlanId = null,
+}: Terms): (occupant: IndexedOccupant) => boolean {
+  const tests = splitSearchWords(text).map(wordTest)
+  const vlan = vlanId === null ? null : vlanMention(vlanId)
+  return occupant => {
+    const content = `${searchableText(occupant)}\n${occupant.hostname ?? ''}`
+    return (vlan?.test(content) ?? true) && tests.every(test => test(occupant, content))
+  }
+}
+
+/** The test's `content` is all of the occupant's text. Its first line is the address. */
+function wordTest(word: string): (occupant: IndexedOccupant, content: string) => boolean {
+  const address = parseAddress(word.replace(HOST_MASK, ''))
+  if (address !== null)
+    return ({ family, first, last }, content) =>
+      (family === address.family && first <= address.value && address.value <= last) ||
+      content.startsWith(word) ||
+      content.includes(word, content.indexOf('\n'))
+  const digits = macDigits(word)
+  return ({ mac }, content) =>
+    content.includes(word) ||
+    (digits !== null && mac !== null && (mac.startsWith(digits) || mac.endsWith(digits)))
 }
 
 /** All searchable text except the hostname and MAC. */

@@ -7,7 +7,7 @@ import {
   type Network,
   type Reservation,
 } from '../../ledger/index.js'
-import { foldCase } from '../../lib/index.js'
+import { foldCase, searchableValues } from '../../lib/index.js'
 import { CODE_ADDRESS, CODE_GATEWAY, CODE_RESERVATION, CODE_RUN } from './row-keys.js'
 
 export const KIND_ALLOCATION = 0
@@ -63,7 +63,7 @@ const NOT_A_HOST = { isHost: false, deviceType: null, owner: null }
 export function allocationOccupant(allocation: Allocation): IndexedOccupant {
   const { id, networkId, vrfId, family, first, last } = allocation
   const { hostname, description, owner, tags } = allocation
-  const { deviceType = null, location = null, mac = null } = allocation.details ?? {}
+  const { deviceType = null, location = null, mac = null, customFields } = allocation.details ?? {}
   return {
     kind: KIND_ALLOCATION,
     ref: id,
@@ -76,7 +76,11 @@ export function allocationOccupant(allocation: Allocation): IndexedOccupant {
     code: orderCode(allocation),
     status: allocation.status === 'allocated' ? STATUS_ALLOCATED : STATUS_RESERVED,
     hostname: hostname === null ? null : foldCase(hostname),
-    description: searchText({ assigned_to: owner, device_type: deviceType, location }, description),
+    description: searchText(
+      { assigned_to: owner, device_type: deviceType, location },
+      description ?? '',
+      ...searchableValues(customFields),
+    ),
     mac: mac?.replaceAll(':', '') ?? null,
     takenMs: allocation.allocatedMs,
     revision: allocation.revision,

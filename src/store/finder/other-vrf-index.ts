@@ -7,7 +7,13 @@ import type { CancellationCheck } from './found-ids.js'
 import { indexedText, macQuery, wordQuery } from './full-text.js'
 import type { IndexedOccupant } from './occupant.js'
 import type { OccupantRows } from './occupant-rows.js'
-import { hasWords, macDigits, searchableText, splitSearchWords } from './occupant-words.js'
+import {
+  HOST_MASK,
+  indexedMatcher,
+  macDigits,
+  searchableText,
+  splitSearchWords,
+} from './occupant-words.js'
 
 /** A row id is `ref * KINDS + kind`, where `ref` is the id of the allocation (kind 0) or reservation (kind 1). */
 const KINDS = 4
@@ -46,8 +52,10 @@ export class OtherVrfIndex {
   }
 
   /** Results are sorted by address. @param tick called periodically; throws if the query was cancelled or timed out */
-  find({ text, networkId, limit }: OtherVrfQuery, tick: CancellationCheck): readonly Reference[] {
-    const words = splitSearchWords(text)
+  find(query: OtherVrfQuery, tick: CancellationCheck): readonly Reference[] {
+    const { text, vlanId = null, networkId, limit } = query
+    const matches = indexedMatcher(query)
+    const words = [...splitSearchWords(text), ...(vlanId === null ? [] : ['vlan'])]
     const queries = words.map(fullTextQuery).filter(query => query !== null)
     if (networkId !== null) queries.push(`"${networkTrigram(networkId)}"`)
     // Words of one or two letters are not indexed, so on their own they can only be searched within a network.
@@ -59,7 +67,7 @@ export class OtherVrfIndex {
       if (++scanned % ROWS_PER_TICK === 0) tick()
       if (scanned > SCANNED_MAX) break
       const occupant = this.#read(id as number)
-      if (occupant === null || !hasWords(occupant, words)) continue
+      if (occupant === null || !matches(occupant)) continue
       if (networkId !== null && occupant.networkId !== networkId) continue
       if (found.push(occupant) === limit) break
     }
@@ -87,7 +95,7 @@ function networkTrigram(networkId: number): string {
 }
 
 function fullTextQuery(word: string): string | null {
-  const text = wordQuery(word)
+  const text = wordQuery(word.replace(HOST_MASK, ''))
   const digits = macDigits(word)
   const mac = digits === null ? null : macQuery(digits)
   return text === null || mac === null ? text : `(${text}) OR ${mac}`

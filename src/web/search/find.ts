@@ -39,7 +39,8 @@ export function searchQuery(text: string) {
 }
 
 function resultsOf(found: readonly SearchHit[]): readonly Result[] {
-  const addresses = found.filter(({ kind }) => kind === 'address')
+  // An address outside every network has no page to open.
+  const addresses = found.filter(({ kind, cidr }) => kind === 'address' && cidr !== null)
   const networks = found.filter(({ kind }) => kind === 'network')
   return [
     ...addresses.map(addressResult),
@@ -76,7 +77,7 @@ function networkResult(found: SearchHit, group: 'networks' | 'allocateNextIn'): 
     key: `${group} ${network_id}`,
     group,
     to: `networks/${network_id}${group === 'allocateNextIn' ? '?a=next' : ''}`,
-    address: cidr,
+    address: cidr ?? '',
     name: description ?? '',
     details: locationText(found),
     state: group === 'allocateNextIn' ? 'free' : undefined,

@@ -2,8 +2,16 @@
 
 import { type Static, Type } from '@sinclair/typebox'
 import type { Entry } from '../../../export/index.js'
-import { foldCase } from '../../../lib/index.js'
-import { type ExportFilter, type Occupant, occupantMatcher } from '../../../service/index.js'
+import type { CustomFields } from '../../../ledger/index.js'
+import { foldCase, searchableValues } from '../../../lib/index.js'
+import {
+  type ExportFilter,
+  indexTerms,
+  type Occupant,
+  occupantMatcher,
+  type SearchTerms,
+  searchTerms,
+} from '../../../service/index.js'
 import { expiryListParameters } from '../../lists/expiry-lists.js'
 import { tagMatcher, tagsParameter } from '../../lists/tag-filter.js'
 import { parsePeriodStartMs } from '../../request/dates.js'
@@ -37,9 +45,10 @@ const matchAll = () => true
 /** @throws ApiError 400 */
 export function exportFilter({ q, tags, state, expires_before: before }: Conditions): ExportFilter {
   const hasTag = tagMatcher(tags)
-  const matchesNetwork = q === undefined ? matchAll : networkMatcher(q)
-  const hasWords = q === undefined ? matchAll : occupantMatcher(q)
-  const matchesEntry = q === undefined ? matchAll : entryMatcher(q)
+  const terms = q === undefined ? null : searchTerms(q)
+  const matchesNetwork = terms === null ? matchAll : networkMatcher(terms)
+  const hasWords = terms === null ? matchAll : occupantMatcher(indexTerms(terms))
+  const matchesEntry = terms === null ? matchAll : entryMatcher(terms)
   const addressesOnly = state !== undefined || before !== undefined
   const hasState = state === undefined ? matchAll : stateMatcher(state)
   const expiresBefore =
@@ -79,10 +88,14 @@ function tagsOf(occupant: Occupant): readonly string[] {
   return occupant.kind === 'allocation' ? occupant.allocation.tags : []
 }
 
-function entryMatcher(text: string): (entry: Entry) => boolean {
-  const words = foldCase(text).split(/\s+/).filter(Boolean)
+function entryMatcher({ words, vlanId }: SearchTerms): (entry: Entry) => boolean {
   return entry => {
-    const content = foldCase(Object.values(entry).join('\n'))
-    return words.every(word => content.includes(word))
+    const values = searchableValues(entry.custom_fields as CustomFields | undefined)
+    const content = foldCase(
+      [...Object.values({ ...entry, custom_fields: '' }), ...values].join('\n'),
+    )
+    const isVlan =
+      entry.entry === 'number' && entry.kind === 'vlan' && Number(entry.number) === vlanId
+    return (vlanId === null || isVlan) && words.every(word => content.includes(word.text))
   }
 }

@@ -9,6 +9,7 @@ import {
   type RegionStatus,
 } from '../../../ledger/index.js'
 import { foldCase, isFailure } from '../../../lib/index.js'
+import { onlyWord, searchTerms } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { parsePeriodStartMs } from '../../request/dates.js'
@@ -37,19 +38,22 @@ export type SearchQuery = {
   readonly type: 'region' | 'host' | null
 }
 
+type Place = Pick<SearchQuery, 'address' | 'range'>
+
 const ADDRESS_PREFIX = /^[\d.]+$/
 const RANGE = /^\s*([\d.]+)\s*-\s*([\d.]+)\s*$/
 
 /** Call `awaitRead` first. @throws ApiError 400 */
 export function readSearch(call: Call, params: SearchParams): SearchQuery {
   const { q, tags, created_after: after, created_before: before } = params
-  const isAddress = ADDRESS_PREFIX.test(q?.trim() ?? '')
+  const isAddress = readPlace(q) !== null
   if (searchTerm(q) !== null) checkNoOverlapWithQ(params, isAddress)
   const term = isAddress ? null : searchTerm(q)
   const hostname = term ?? searchTerm(params.hostname)
+  const place = readPlace(q) ?? requirePlace(params.ip_address)
   return {
-    address: addressOf(isAddress ? q : params.ip_address, isAddress ? 'q' : 'ip_address'),
-    range: rangeOf(params),
+    address: place.address,
+    range: intersection([place.range, readCidr(params.cidr), readRange(params.ip_range)]),
     hostname,
     regionName: term ?? searchTerm(params.region_name),
     matchesEitherName: term !== null,
@@ -77,20 +81,30 @@ function checkNoOverlapWithQ(params: SearchParams, isAddress: boolean): void {
     throw invalidValueError('q', params.q, `it cannot be combined with ${other}`)
 }
 
-function addressOf(text: string | undefined, field: string): string | null {
-  const term = searchTerm(text)
-  if (term === null || ADDRESS_PREFIX.test(term)) return term
-  throw invalidValueError(field, text, 'it must be an IPv4 address, or its beginning')
+/** @returns null unless the text is an IPv4 address or CIDR in any notation, or part of an address */
+function readPlace(text = ''): Place | null {
+  const word = onlyWord(searchTerms(text))
+  if (word?.type === 'cidr' && word.cidr.family === 4)
+    return { address: null, range: { first: word.cidr.first, last: lastAddress(word.cidr) } }
+  if (word === null || !ADDRESS_PREFIX.test(word.text)) return null
+  const value = word.type === 'address' && word.isComplete ? word.address.value : null
+  return { address: word.text, range: value === null ? null : { first: value, last: value } }
 }
 
-/** The intersection of `cidr` and `ip_range`; `first` is above `last` if they do not overlap. */
-function rangeOf({ cidr, ip_range: range }: SearchParams): AddressRange | null {
-  const ranges = [readCidr(cidr), readRange(range)].filter(parsed => parsed !== null)
-  const [left = null, right = left] = ranges
-  if (left === null || right === null) return null
-  const laterStart = left.first > right.first ? left : right
-  const earlierEnd = left.last < right.last ? left : right
-  return { first: laterStart.first, last: earlierEnd.last }
+function requirePlace(text: string | undefined): Place {
+  const place = searchTerm(text) === null ? { address: null, range: null } : readPlace(text)
+  if (place !== null) return place
+  throw invalidValueError('ip_address', text, 'it must be an IPv4 address, or its beginning')
+}
+
+/** `first` is above `last` if the ranges do not overlap. null stands for all addresses. */
+function intersection(ranges: readonly (AddressRange | null)[]): AddressRange | null {
+  return ranges.reduce((left, right) => {
+    if (left === null || right === null) return left ?? right
+    const laterStart = left.first > right.first ? left : right
+    const earlierEnd = left.last < right.last ? left : right
+    return { first: laterStart.first, last: earlierEnd.last }
+  }, null)
 }
 
 function readCidr(text: string | undefined): AddressRange | null {

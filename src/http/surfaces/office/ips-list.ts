@@ -10,11 +10,13 @@ import {
 } from '../../../ledger/index.js'
 import {
   type AddressOrder,
+  indexTerms,
   isConflict,
   type Occupant,
   type Reads,
   rangeOfOccupant,
   type SearchField,
+  searchTerms,
   visitInSlices,
 } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
@@ -88,11 +90,16 @@ async function takenAddresses(
 ): Promise<FoundAddresses & { readonly total: number }> {
   const { subnet, text, fields, tags, order, descending, skip, limit } = request
   const networkId = subnet?.id ?? null
-  const query = { networkId, status, text, fields, tags, order, descending, skip, limit }
+  // In a description, an address is found as it was written there.
+  const isLiteral = text === null || (fields.length > 0 && fields.every(isTextField))
+  const terms = isLiteral ? { text } : indexTerms(searchTerms(text))
+  const query = { networkId, status, ...terms, fields, tags, order, descending, skip, limit }
   const { view } = call
   const { rows, ...totals } = await withSignal(call, signal => view.finder.addresses(query, signal))
   return { rows: rows.map(row => presentOccupant(view.reads, row)), ...totals }
 }
+
+const isTextField = (field: SearchField) => field === 'hostname' || field === 'description'
 
 /** Free addresses have no value for the sort field, so they come last. */
 async function takenThenFree(

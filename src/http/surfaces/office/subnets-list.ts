@@ -1,8 +1,13 @@
 // Filters and sorts subnets in memory, yielding to other requests during the scan.
 
-import { DEFAULT_VRF_ID, formatCidr, type Network } from '../../../ledger/index.js'
-import { foldCase } from '../../../lib/index.js'
-import { visitInSlices } from '../../../service/index.js'
+import { DEFAULT_VRF_ID, type Network } from '../../../ledger/index.js'
+import {
+  matchesTerms,
+  type SearchTerms,
+  searchableNetwork,
+  searchTerms,
+  visitInSlices,
+} from '../../../service/index.js'
 import type { Call } from '../../call.js'
 import { tagMatcher } from '../../lists/tag-filter.js'
 import type { SubnetListParams } from './subnets-schemas.js'
@@ -20,21 +25,25 @@ export async function findSubnets(call: Call, query: SubnetListParams): Promise<
 }
 
 function filterOf({ search = '', vlan_id, tags }: SubnetListParams) {
-  const words = foldCase(search).split(/\s+/).filter(Boolean)
+  const terms = searchTerms(search)
   const hasTag = tagMatcher(tags)
   return (network: Network) =>
     (vlan_id === undefined || network.subnet?.vlanId === vlan_id) &&
     hasTag(network.tags) &&
-    (words.length === 0 || hasWords(network, words))
+    (search === '' || hasTerms(network, terms))
 }
 
-/** Whether every word is in the network's CIDR or texts. `foldCase` lowercases and normalizes text. */
-function hasWords(network: Network, words: readonly string[]): boolean {
-  const cidr = formatCidr(network)
-  const texts = [network.description, network.subnet?.location, ...network.tags].map(text =>
-    foldCase(text ?? ''),
+/** Part of a CIDR must be its beginning, or begin with a dot. */
+function hasTerms(network: Network, terms: SearchTerms): boolean {
+  const item = searchableNetwork(network)
+  return (
+    matchesTerms(item, terms) &&
+    terms.words.every(
+      word =>
+        word.type !== 'text' ||
+        word.text.startsWith('.') ||
+        item.label.startsWith(word.text) ||
+        matchesTerms({ ...item, label: '' }, { words: [word], vlanId: null }),
+    )
   )
-  const matchesCidr = (word: string) =>
-    word.startsWith('.') ? cidr.includes(word) : cidr.startsWith(word)
-  return words.every(word => matchesCidr(word) || texts.some(text => text.includes(word)))
 }

@@ -1,0 +1,49 @@
+// The rows that /api/v1/search answers with.
+import { Type } from '@sinclair/typebox'
+import { formatCidr, type Network, type Vrf } from '../../../ledger/index.js'
+import { jsonWriter } from '../../answer/json-writer.js'
+import { idSchema, noExtraFields, stringOrNull } from '../../answer/schema-parts.js'
+import { formatId } from '../../request/ids.js'
+import { TakenAddress } from './taken-address.js'
+
+export const resultKinds = ['address', 'vlan', 'network'] as const
+
+const textOrNull = (description: string) =>
+  Type.Union([Type.String(), Type.Null()], { description })
+
+const FoundVlan = Type.Object(
+  { id: idSchema('num-4'), pool: Type.String(), number: Type.Integer(), name: stringOrNull },
+  { title: 'FoundVlan', ...noExtraFields },
+)
+
+export const SearchResult = Type.Object(
+  {
+    kind: Type.String({ enum: [...resultKinds] }),
+    network_id: textOrNull('null for a VLAN, and for a reservation outside every network.'),
+    cidr: textOrNull("The network's CIDR; null outside every network."),
+    vrf: textOrNull('Name of its address space; null for a VLAN.'),
+    description: textOrNull("The network's description, or the VLAN's."),
+    location: textOrNull("The network's location."),
+    free: Type.Optional(Type.Integer({ description: 'Free addresses; networks only.' })),
+    ip: Type.Optional(Type.String({ description: 'For addresses only, used or free.' })),
+    taken: Type.Optional(
+      Type.Union([TakenAddress, Type.Null()], { description: 'What uses it; null if free.' }),
+    ),
+    vlan: Type.Optional(FoundVlan),
+  },
+  { title: 'SearchResult', ...noExtraFields },
+)
+export const writeResult = jsonWriter(SearchResult)
+
+/** Gives a result as JSON. It is called only for those on the page. */
+export type Result = () => string
+
+export function networkFields(network: Network | null, vrf: Vrf | null) {
+  return {
+    network_id: network && formatId.network(network.id),
+    cidr: network && formatCidr(network),
+    vrf: vrf?.name ?? null,
+    description: network?.description ?? null,
+    location: network?.subnet?.location ?? null,
+  }
+}
