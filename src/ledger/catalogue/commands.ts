@@ -3,11 +3,12 @@ import type { Command } from '../commands.js'
 import { createDetailsField, detailChanges } from '../details.js'
 import { type AnyCommandOf, command } from '../records/command.js'
 import { count, flag, maybe, number, oneOf, optional, text, texts } from '../records/field.js'
-import { fieldEntities, fieldTypes } from '../records/names.js'
+import { fieldTypes } from '../records/names.js'
 import { changes } from '../records/record.js'
+import { definedEntities } from './entities.js'
 
 export const TAGS_MAX = 10_000
-/** For addresses and subnets together. */
+/** For all entity types together. */
 export const CUSTOM_FIELDS_MAX = 500
 export const FIELD_OPTIONS_MAX = 100
 
@@ -36,7 +37,7 @@ export const catalogueCommands = {
   }),
   'tag.delete': command(62, 4, target),
   'custom-field.create': command(63, 4, {
-    entityType: oneOf(fieldEntities),
+    entityType: oneOf(definedEntities),
     fieldName: text,
     fieldType: oneOf(fieldTypes),
     isRequired: flag,

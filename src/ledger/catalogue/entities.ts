@@ -2,7 +2,7 @@
 
 import { details } from '../details.js'
 import { count, flag, maybe, number, oneOf, secret, text, texts, time } from '../records/field.js'
-import type { NameOf } from '../records/name-codes.js'
+import { NameCodes, type NameOf } from '../records/name-codes.js'
 import { fieldEntities, fieldTypes } from '../records/names.js'
 import { type RecordOf, record, type WithoutSecrets } from '../records/record.js'
 
@@ -24,8 +24,24 @@ export const Tag = record({
 })
 export type Tag = RecordOf<typeof Tag>
 
-/** What the field describes: an allocation (ip) or a network (subnet). */
-export type FieldEntity = NameOf<typeof fieldEntities>
+/** What a field can describe: an allocation (ip), a network (subnet), and since command version 10 the others. */
+export const definedEntities = new NameCodes('entity type', [
+  ...fieldEntities.names,
+  ...(['range', 'aggregate', 'vrf', 'vlan', 'asn', 'rt', 'vlan-pool', 'asn-pool'] as const),
+  ...(['tenant-tag', 'site-tag', 'role-tag', 'rir-tag'] as const),
+])
+export type FieldEntity = NameOf<typeof definedEntities>
+
+/** @returns null if no fields can be defined for the entity of that name */
+export function fieldEntityNamed(name: string): FieldEntity | null {
+  return definedEntities.has(name) ? name : null
+}
+
+/** The command version that introduced the other entities and `valueLimits`. */
+export const FIELD_LIMITS_VERSION = 10
+
+/** The custom fields in a definition's own details that limit its values. */
+export const valueLimits = ['validation_minimum', 'validation_maximum', 'validation_regex'] as const
 
 /** number: a JSON number; date: YYYY-MM-DD; select: one of the options. */
 export type FieldType = NameOf<typeof fieldTypes>
@@ -35,7 +51,7 @@ export type FieldType = NameOf<typeof fieldTypes>
  */
 export const CustomField = record({
   id: count,
-  entityType: oneOf(fieldEntities),
+  entityType: oneOf(definedEntities),
   /** Unique in its entity type; case-sensitive. */
   fieldName: text,
   fieldType: oneOf(fieldTypes),

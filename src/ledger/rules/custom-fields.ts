@@ -2,11 +2,19 @@
 
 import { isFailure } from '../../lib/index.js'
 import { CUSTOM_FIELDS_MAX, FIELD_OPTIONS_MAX } from '../catalogue/commands.js'
-import { CustomField, type FieldEntity, type FieldType } from '../catalogue/entities.js'
+import {
+  CustomField,
+  definedEntities,
+  FIELD_LIMITS_VERSION,
+  type FieldType,
+} from '../catalogue/entities.js'
+import { compilePattern } from '../catalogue/pattern.js'
 import type { Command } from '../commands.js'
+import { fieldEntities } from '../records/names.js'
 import { imageOf } from '../records/record.js'
 import { checkLine, checkRevision } from './checks.js'
 import type { CommandContext } from './command-context.js'
+import { checkValue } from './custom-values.js'
 import { answer, type Decision, done, invalid, type Refused, refuse } from './decision.js'
 import { changeDetails, withoutDetails } from './details.js'
 import { changesNothing } from './no-change.js'
@@ -14,7 +22,6 @@ import { changesNothing } from './no-change.js'
 /** In code points. */
 const NAME_CHARACTERS_MAX = 100
 const OPTION_CHARACTERS_MAX = 100
-const ENTITIES: readonly FieldEntity[] = ['ip', 'subnet']
 const TYPES: readonly FieldType[] = ['text', 'number', 'date', 'boolean', 'select']
 
 export function createCustomField(
@@ -79,18 +86,38 @@ export function deleteCustomField(
   return done()
 }
 
-function checkField({ catalogue }: CommandContext, field: CustomField): Refused | null {
+function checkField(context: CommandContext, field: CustomField): Refused | null {
   const { id, entityType, fieldName, fieldType } = field
-  if (!ENTITIES.includes(entityType))
-    return invalid('entity_type', entityType, `must be one of ${ENTITIES.join(', ')}`)
+  const isCurrent = context.version >= FIELD_LIMITS_VERSION
+  const entities = isCurrent ? definedEntities : fieldEntities
+  if (!entities.has(entityType))
+    return invalid('entity_type', entityType, `must be one of ${entities.names.join(', ')}`)
   if (!TYPES.includes(fieldType))
     return invalid('field_type', fieldType, `must be one of ${TYPES.join(', ')}`)
-  const refused = checkLine('field_name', fieldName, NAME_CHARACTERS_MAX) ?? checkOptions(field)
+  const refused =
+    checkLine('field_name', fieldName, NAME_CHARACTERS_MAX) ??
+    checkOptions(field) ??
+    (isCurrent ? checkSettings(context, field) : null)
   if (refused !== null) return refused
-  const existing = catalogue.customFieldNamed(entityType, fieldName)
+  const existing = context.catalogue.customFieldNamed(entityType, fieldName)
   return existing === null || existing.id === id
     ? null
     : refuse({ code: 'custom-field-exists', entityType, fieldName, id: existing.id })
+}
+
+/** Checks the limits and the default value, which are kept in the details. */
+function checkSettings(context: CommandContext, field: CustomField): Refused | null {
+  const settings = field.details?.customFields ?? {}
+  const { validation_minimum: least, validation_maximum: most, validation_regex: regex } = settings
+  if (least !== undefined && most !== undefined && most < least)
+    return invalid('validation_maximum', most, `must not be below the minimum, ${least}`)
+  if (regex !== undefined && compilePattern(String(regex)) === null) {
+    const reason =
+      'must be a short regular expression without look-arounds, back references or flags, and with no escaped letters but d, w, s, D, W, S, t, n and r'
+    return invalid('validation_regex', regex, reason)
+  }
+  const { default: value } = settings
+  return value === undefined ? null : checkValue(context, 'default', value, field)
 }
 
 function checkOptions({ fieldType, fieldOptions }: CustomField): Refused | null {

@@ -1,5 +1,7 @@
 // Validates custom field values against their definitions in the catalogue.
-import type { CustomField, FieldEntity } from '../catalogue/entities.js'
+import { builtInFields } from '../../lib/index.js'
+import { type CustomField, FIELD_LIMITS_VERSION, type FieldEntity } from '../catalogue/entities.js'
+import { compilePattern } from '../catalogue/pattern.js'
 import type { CustomFieldChanges, CustomFields } from '../entities.js'
 import { checkLine, checkText } from './checks.js'
 import type { CommandContext } from './command-context.js'
@@ -14,6 +16,15 @@ const VALUE_CHARACTERS_MAX = 1000
 const FORBIDDEN_NAME = '__proto__'
 
 type Value = CustomFields[string]
+
+/** Where NetBox's API keeps the built-in fields of VRFs, pools, sites and the like. */
+const builtInDetails: ReadonlySet<string> = new Set([
+  ...['unseen', 'slug', 'rd', 'import_targets', 'export_targets', 'weight', 'is_private'],
+  ...['facility', 'time_zone', 'physical_address', 'shipping_address', 'latitude', 'longitude'],
+])
+
+/** An allocation may stand for a range, and a network for an aggregate. */
+const secondRoles: { readonly [entity: string]: FieldEntity } = { ip: 'range', subnet: 'aggregate' }
 
 /** Before this command version, a command replaced all custom fields instead of patching them. */
 const PATCH_VERSION = 7
@@ -65,25 +76,84 @@ export function checkCustomFields(
   const entries = Object.entries(customFields)
   if (entries.length > FIELDS_MAX)
     return invalid('custom_fields', entries.length, `must be at most ${FIELDS_MAX}`)
-  const definitions = definitionsOf(context, entityType)
+  const all = context.catalogue.customFields()
+  const definitions = definitionsOf(all, entityType, customFields)
   for (const [name, value] of entries) {
     if (Object.hasOwn(old, name) && old[name] === value) continue
-    const refused = checkFieldName(name) ?? checkValue(name, value, definitions.get(name) ?? null)
+    const definition = definitions.get(name) ?? null
+    const refused =
+      checkFieldName(name) ?? checkValue(context, `custom_fields.${name}`, value, definition)
     if (refused !== null) return refused
   }
-  for (const { fieldName, isRequired } of definitions.values())
-    if (isRequired && !Object.hasOwn(customFields, fieldName))
-      return invalid(`custom_fields.${fieldName}`, '', 'is required')
-  return null
+  const isCurrent = context.version >= FIELD_LIMITS_VERSION
+  const isUsers = (name: string) => definitions.has(name) || isUserField(entityType, name)
+  const changed = Object.keys({ ...old, ...customFields }).filter(
+    name => old[name] !== customFields[name],
+  )
+  // A write that changes no field of the user's is accepted, whichever way it comes in.
+  if (isCurrent && !changed.some(isUsers)) return null
+  const role = isCurrent ? roleOf(entityType, customFields) : entityType
+  // The definitions are in id order, so all nodes report the same missing field.
+  const [missing] = missingRequiredFields(all, role, customFields)
+  return missing === undefined ? null : invalid(`custom_fields.${missing}`, '', 'is required')
 }
 
-/** The definitions by field name. They are in id order, so that all nodes report the same missing field. */
-function definitionsOf(
-  { catalogue }: CommandContext,
+function isUserField(entityType: FieldEntity | null, name: string): boolean {
+  const hasDetails = entityType !== 'ip' && entityType !== 'subnet'
+  return !builtInFields.has(name) && !(hasDetails && builtInDetails.has(name))
+}
+
+/** The names of the required fields that `values` lacks, in the order of `definitions`. */
+export function missingRequiredFields(
+  definitions: readonly Pick<CustomField, 'entityType' | 'fieldName' | 'isRequired'>[],
   entityType: FieldEntity | null,
+  values: CustomFields,
+): readonly string[] {
+  return definitions
+    .filter(field => field.isRequired && field.entityType === entityType)
+    .map(({ fieldName }) => fieldName)
+    .filter(name => !Object.hasOwn(values, name))
+}
+
+function roleOf(entityType: FieldEntity | null, values: CustomFields): FieldEntity | null {
+  if (entityType === 'ip' && values.ip_range === true) return 'range'
+  return entityType === 'subnet' && values.made_as === 'aggregate' ? 'aggregate' : entityType
+}
+
+/** The definitions by field name. Where both roles of an entity define a name, that of its own role counts. */
+function definitionsOf(
+  all: readonly CustomField[],
+  entityType: FieldEntity | null,
+  values: CustomFields,
 ): ReadonlyMap<string, CustomField> {
-  const definitions = catalogue.customFields().filter(field => field.entityType === entityType)
+  const roles = [secondRoles[entityType ?? ''], entityType, roleOf(entityType, values)]
+  const definitions = roles.flatMap(role => all.filter(field => field.entityType === role))
   return new Map(definitions.map(field => [field.fieldName, field]))
+}
+
+/** Checks a value of the right type against the limits in the definition's details. */
+function checkLimits(
+  { version }: CommandContext,
+  field: string,
+  value: Value,
+  { details }: CustomField,
+): Refused | null {
+  if (version < FIELD_LIMITS_VERSION || details === null) return null
+  const settings = details.customFields
+  const { validation_minimum: least, validation_maximum: most, validation_regex: regex } = settings
+  if (typeof value === 'number') {
+    if (settings.type === 'integer' && !Number.isInteger(value))
+      return invalid(field, value, 'must be a whole number')
+    if (typeof least === 'number' && value < least)
+      return invalid(field, value, `must be at least ${least}`)
+    if (typeof most === 'number' && value > most)
+      return invalid(field, value, `must not exceed ${most}`)
+  }
+  // As in NetBox, an empty text needs no match.
+  if (typeof value !== 'string' || value === '' || typeof regex !== 'string') return null
+  const isMatch = compilePattern(regex)?.(value)
+  if (isMatch === null) return invalid(field, value, `takes too long to match with '${regex}'`)
+  return isMatch === false ? invalid(field, value, `must match regex '${regex}'`) : null
 }
 
 function checkFieldName(name: string): Refused | null {
@@ -91,14 +161,19 @@ function checkFieldName(name: string): Refused | null {
   return checkLine('custom_fields', name, NAME_CHARACTERS_MAX)
 }
 
-function checkValue(
-  name: string,
+/** @param field what a refusal calls the value */
+export function checkValue(
+  context: CommandContext,
+  field: string,
   value: Value,
-  definition: Pick<CustomField, 'fieldType' | 'fieldOptions'> | null,
+  definition: CustomField | null,
 ): Refused | null {
-  const field = `custom_fields.${name}`
   const refused = checkAnyValue(field, value)
   if (refused !== null || definition === null) return refused
+  return checkType(field, value, definition) ?? checkLimits(context, field, value, definition)
+}
+
+function checkType(field: string, value: Value, definition: CustomField): Refused | null {
   switch (definition.fieldType) {
     case 'text':
       return typeof value === 'string' ? null : invalid(field, value, 'must be a text')

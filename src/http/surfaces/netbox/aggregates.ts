@@ -1,5 +1,6 @@
 // /api/ipam/aggregates/: networks in the default VRF that have an RIR, stored as the tag `rir=…`. Each is also listed
 // as a prefix. If the prefix existed before the aggregate, deleting the aggregate only removes that tag.
+
 import {
   type Cidr,
   type Command,
@@ -13,9 +14,10 @@ import { mergeBuiltInFields, tagsAfter } from './built-in-fields.js'
 import { cidrField, cidrSortKey, familyField, prefixFilter, presentFamily } from './cidr-fields.js'
 import type { Context } from './context.js'
 import { notFound, WrongFields } from './errors.js'
-import { byNumber } from './filters.js'
+import { byNumber, byText } from './filters.js'
 import { defineKind, type InputOf } from './object-kind.js'
 import { objectRoutes } from './object-routes.js'
+import { networkQ } from './q-filter.js'
 import { presentReference, referenceField, referenceFilters, tagValue } from './tag-references.js'
 import { dayField } from './times.js'
 
@@ -37,13 +39,17 @@ export const aggregateKind = defineKind({
   path: 'ipam/aggregates',
   noun: NOUN,
   nouns: 'Aggregates',
-  customFieldsOf: 'subnet',
+  customFieldsOf: 'aggregate',
   fields,
   unique: ['prefix'],
   brief: ['family', 'prefix'],
   filters: {
+    q: networkQ,
     prefix: prefixFilter,
     family: byNumber(({ family }: Network) => family),
+    date_added: byText(
+      ({ subnet }: Network) => String(subnet?.customFields.date_added ?? '') || null,
+    ),
     ...referenceFilters<Network>(['rir', 'tenant']),
   },
   find: findAggregate,

@@ -2,12 +2,18 @@
 // NetBox creates them without a pool, so a number that no user's pool covers goes into a hidden pool.
 // Links to other objects (`rir`, `tenant`) are stored as tags.
 import { Type } from '@sinclair/typebox'
-import { formatNumber, type NumberPool, parseAddress, parseNumber } from '../../../ledger/index.js'
+import {
+  formatNumber,
+  type NumberPool,
+  parseAddress,
+  parseNumber,
+  rdOf,
+} from '../../../ledger/index.js'
 import type { Route } from '../../route.js'
 import { type Context, urlOf } from './context.js'
 import { WrongFields, WrongValue } from './errors.js'
-import { type Field, readOnlyField, text, wholeNumber } from './fields.js'
-import { byNumber, byText } from './filters.js'
+import { type Field, readOnlyField, refusedField, text, wholeNumber } from './fields.js'
+import { absentFilters, byNumber, byText, type FilterTable } from './filters.js'
 import { definePoolKind } from './number-pools.js'
 import {
   defineNumberKind,
@@ -44,17 +50,21 @@ export const asnKind = defineNumberKind({
     asn: asn(true),
     rir: referenceField('rir'),
     tenant: referenceField('tenant'),
+    role: referenceField('role'),
+    sites: refusedField(Type.Array(Type.Null()), 'The sites of an ASN are not kept here.'),
     site_count: readOnlyField(Type.Integer()),
     provider_count: readOnlyField(Type.Integer()),
   },
   brief: ['asn'],
   field: 'asn',
-  filters: { asn: byNumber(({ claim }) => claim.value) },
+  filters: { asn: byNumber(({ claim }) => claim.value), ...absentFilters(['provider']) },
   display: ({ claim }) => `AS${claim.value}`,
   show: (item, context) => ({
     asn: item.claim.value,
     rir: presentReference('rir', tagsOf(item), context),
     tenant: presentReference('tenant', tagsOf(item), context),
+    role: presentReference('role', tagsOf(item), context),
+    sites: [],
     site_count: 0,
     provider_count: 0,
   }),
@@ -88,6 +98,10 @@ export const asnRangeKind = definePoolKind({
     tenant: referenceField('tenant'),
     asn_count: readOnlyField(Type.Integer()),
   },
+  filters: {
+    start: byNumber(({ rangeStart }) => rangeStart),
+    end: byNumber(({ rangeEnd }) => rangeEnd),
+  },
   defaultRange: null,
   requestedRange: ({ start, end }) => [start, end] as (number | undefined)[],
   show: ({ id, rangeStart, rangeEnd, details }, context) => ({
@@ -107,7 +121,7 @@ export const routeTargetKind = defineNumberKind({
   fields: { name: text(TARGET_CHARACTERS_MAX, true), tenant: referenceField('tenant') },
   brief: ['name'],
   field: 'name',
-  filters: { name: byText(targetText) },
+  filters: { name: byText(targetText), ...vrfFilters('import'), ...vrfFilters('export') },
   display: targetText,
   show: (item, context) => ({
     name: targetText(item),
@@ -138,6 +152,21 @@ export const routeTargetKind = defineNumberKind({
       : { name: ['This field cannot be changed; delete the object and create another.'] },
 })
 
+/** Filters route targets by the VRFs that import or export them. */
+function vrfFilters(direction: 'import' | 'export'): FilterTable<PooledNumber> {
+  const vrfsOf = (item: PooledNumber, { reads }: Context) =>
+    reads.vrfs().filter(({ details }) => {
+      const names = String(details?.customFields[`${direction}_targets`] ?? '')
+      return names.split(' ').includes(targetText(item))
+    })
+  return {
+    [`${direction}ing_vrf`]: byText((item, context) => vrfsOf(item, context).map(rdOf)),
+    [`${direction}ing_vrf_id`]: byNumber((item, context) =>
+      vrfsOf(item, context).map(({ id }) => id),
+    ),
+  }
+}
+
 /** A VRF's route targets, stored as space-separated names. */
 export const routeTargetsField: Field<string | null> = {
   responseSchema: Type.Array(Type.Object({}, { additionalProperties: true })),
@@ -160,7 +189,7 @@ export const routeTargetsField: Field<string | null> = {
 }
 
 /** Expands space-separated route target names into the nested objects of a response. */
-export function presentRouteTargets(names: unknown, context: Context): readonly object[] {
+export function presentRouteTargets(names: unknown, context: Context) {
   if (typeof names !== 'string') return []
   return names.split(' ').flatMap(name => {
     const found = targetNamed(name, context)

@@ -1,14 +1,16 @@
 // Lists the free numbers in a VLAN group or ASN range, and allocates the lowest.
+
 import { type TSchema, Type } from '@sinclair/typebox'
 import type { NumberPool } from '../../../ledger/index.js'
 import type { Route } from '../../route.js'
 import { asnKind, asnRangeKind } from './asns.js'
 import { commonFields } from './common-fields.js'
 import { type Context, contextOf } from './context.js'
-import { allocateNumberCommand, type NumberBody } from './numbers.js'
+import { allocateNumberCommand } from './numbers.js'
 import type { AnyKind } from './object-kind.js'
 import { pathId, schemasOf } from './object-routes.js'
 import { rawQueryReader, readListQuery, searchParamsOf } from './query.js'
+import { tagValue } from './tag-references.js'
 import { presentVlanGroup, vlanGroupKind, vlanKind } from './vlans.js'
 import { createWithCommand, requireObject } from './writes.js'
 
@@ -86,7 +88,9 @@ function routesOf(available: AvailableEndpoint): readonly Route[] {
         const request = { kind: numbers, call, query, body: requestBody, id: null }
         return createWithCommand(request, fields, (input, context) => {
           const pool = requireObject(pools, poolId, context) as unknown as NumberPool
-          return allocateNumberCommand(input as NumberBody, pool.name, null)
+          // As in NetBox, an ASN gets the RIR of its range.
+          const rir = tagValue(pool.details?.tags ?? [], 'rir')
+          return allocateNumberCommand({ ...input, ...(rir && { rir }) }, pool.name, null)
         })
       },
     },

@@ -103,12 +103,12 @@ export function mergeBodies(earlier: Body, later: Body): Body {
   return { ...earlier, ...later, ...both }
 }
 
-/** Returns a function to call on each item of a list. It throws WrongFields if one of `fields` repeats a value. */
+/** Returns a function to call on each item of a list. It throws WrongFields if one of `fields` repeats a value in one scope. */
 export function createDuplicateCheck(fields: readonly string[] = []): (input: Body) => void {
   const seen = new Set<string>()
   return input => {
     for (const field of fields.filter(name => input[name])) {
-      const key = `${field}=${inspect(input[field])}`
+      const key = `${field}=${inspect([input[field], input.scope_id ?? null])}`
       if (seen.has(key)) throw new WrongFields({ [field]: ['An earlier item has the same value.'] })
       seen.add(key)
     }

@@ -16,6 +16,7 @@ import type { Context } from './context.js'
 import {
   changedDetails,
   type StoredFieldDefaults,
+  storedFieldFilters,
   storedFieldValues,
   userDetails,
 } from './details.js'
@@ -25,6 +26,7 @@ import { byText, type FilterTable } from './filters.js'
 import { type AnyKind, defineKind } from './object-kind.js'
 
 const NAME_CHARACTERS_MAX = 100
+const WEIGHT_DIGITS = 10
 
 export type CatalogueKindOptions = {
   /** The part of the tag before `=`, such as `tenant`; null for plain tags. */
@@ -83,16 +85,21 @@ export function defineCatalogueKind(kind: CatalogueKindOptions): AnyKind {
     noun,
     nouns,
     fields: { name: text(NAME_CHARACTERS_MAX, true), slug, ...kind.fields },
+    ...(key === null ? {} : { customFieldsOf: `${key}-tag` as const }),
     unique: ['slug'],
     // The fields of NetBox's short form of an object (`?brief=1`).
     brief: ['name', 'slug', ...(key === null ? ['color'] : [])],
     filters: {
       name: byText(({ name }) => name),
       slug: byText(entry => entry.slug),
+      ...storedFieldFilters(storedFields),
       ...kind.filters,
     },
     find: (id, context) => entryWithId(id, key, context),
-    defaultSortKey: ({ name }) => name,
+    defaultSortKey: ({ name, details }) => {
+      const { weight } = storedFieldValues(details, storedFields)
+      return weight === undefined ? name : `${String(weight).padStart(WEIGHT_DIGITS, '0')} ${name}`
+    },
     all: (context, filters) => [
       ...entriesOf(key, context, filters.get('name') ?? filters.get('slug')),
     ],

@@ -2,31 +2,40 @@
 // tags (`tenant=acme`). In each definition, `storedFields` lists the fields kept as custom fields, with their defaults,
 // and `show` builds the other response fields. `key` is the part of the tag before `=`, and `countTagUses` counts the objects
 // that have the tag.
+
 import { Type } from '@sinclair/typebox'
 import type { Route } from '../../route.js'
 import { statusOf } from './built-in-fields.js'
+import type { CatalogueEntry } from './catalogue-entries.js'
 import { countTagUses, defineCatalogueKind } from './catalogue-kind.js'
 import { WrongValue } from './errors.js'
 import {
   choice,
+  decimal,
   type Field,
   flag,
   presentChoice,
   readOnlyField,
+  refusedField,
   text,
   textOrNull,
   wholeNumber,
 } from './fields.js'
-import { byFlag, byText } from './filters.js'
+import { absentFilters, byText } from './filters.js'
+import { NO_GROUPS_MESSAGE } from './inventory-stubs.js'
 import { objectRoutes } from './object-routes.js'
-import { DEFAULT_TAG_COLOR, presentReference, referenceField } from './tag-references.js'
+import {
+  DEFAULT_TAG_COLOR,
+  presentReference,
+  referenceField,
+  referenceFilters,
+} from './tag-references.js'
 
 const LINE_CHARACTERS_MAX = 200
 const DEFAULT_WEIGHT = 1000
 
-// Read-only fields.
 const countField = readOnlyField(Type.Integer())
-const nullField = readOnlyField(Type.Null())
+const groupField = refusedField(Type.Null(), NO_GROUPS_MESSAGE)
 
 /** Six hexadecimal digits, as in NetBox. A leading `#` is accepted. */
 const color: Field<string | null> = {
@@ -39,18 +48,6 @@ const color: Field<string | null> = {
   },
 }
 
-/** A latitude or longitude. */
-function degrees(degreesMax: number): Field<number | null> {
-  const read = (value: unknown) => {
-    if (value === null || value === '') return null
-    const number = Number(value)
-    if (Math.abs(number) <= degreesMax) return number
-    throw new WrongValue(`Enter a number from -${degreesMax} to ${degreesMax}.`)
-  }
-  const schema = Type.Number({ nullable: true })
-  return { responseSchema: schema, requestSchema: schema, isRequired: false, read }
-}
-
 export const tagKind = defineCatalogueKind({
   key: null,
   path: 'extras/tags',
@@ -59,7 +56,10 @@ export const tagKind = defineCatalogueKind({
   fields: {
     color,
     weight: wholeNumber({}),
-    object_types: readOnlyField(Type.Array(Type.String())),
+    object_types: refusedField(
+      Type.Array(Type.String()),
+      'A tag is for every type of object here.',
+    ),
     tagged_items: countField,
   },
   storedFields: { weight: DEFAULT_WEIGHT },
@@ -77,12 +77,13 @@ export const tenantKind = defineCatalogueKind({
   noun: 'Tenant',
   nouns: 'Tenants',
   fields: {
-    group: nullField,
+    group: groupField,
     ipaddress_count: countField,
     prefix_count: countField,
     vlan_count: countField,
   },
   storedFields: {},
+  filters: absentFilters(['group']),
   show: (entry, context) => ({
     group: null,
     ipaddress_count: countTagUses(entry, context, 'allocation'),
@@ -98,16 +99,16 @@ export const siteKind = defineCatalogueKind({
   nouns: 'Sites',
   fields: {
     status: choice(['planned', 'staging', 'active', 'decommissioning', 'retired']),
-    region: nullField,
-    group: nullField,
+    region: groupField,
+    group: groupField,
     tenant: referenceField('tenant'),
     facility: text(LINE_CHARACTERS_MAX),
     time_zone: textOrNull(LINE_CHARACTERS_MAX),
     physical_address: text(LINE_CHARACTERS_MAX),
     shipping_address: text(LINE_CHARACTERS_MAX),
-    latitude: degrees(90),
-    longitude: degrees(180),
-    asns: readOnlyField(Type.Array(Type.Null())),
+    latitude: decimal(90),
+    longitude: decimal(180),
+    asns: refusedField(Type.Array(Type.Null()), 'The ASNs of a site are not kept here.'),
     prefix_count: countField,
     vlan_count: countField,
   },
@@ -121,9 +122,8 @@ export const siteKind = defineCatalogueKind({
   },
   filters: {
     status: byText(({ details }) => statusOf(details?.tags ?? [])),
-    tenant: byText(({ details }, context) => {
-      return presentReference('tenant', details?.tags ?? [], context)?.slug ?? null
-    }),
+    ...referenceFilters<CatalogueEntry>(['tenant'], ({ details }) => details?.tags ?? []),
+    ...absentFilters(['region', 'group', 'asn']),
   },
   show: (entry, context) => ({
     status: presentChoice(statusOf(entry.details?.tags ?? [])),
@@ -156,9 +156,6 @@ export const rirKind = defineCatalogueKind({
   nouns: 'RIRs',
   fields: { is_private: flag(), aggregate_count: countField },
   storedFields: { is_private: false },
-  filters: {
-    is_private: byFlag(({ details }) => details?.customFields.is_private === true),
-  },
   show: (entry, context) => ({ aggregate_count: countTagUses(entry, context, 'network') }),
 })
 

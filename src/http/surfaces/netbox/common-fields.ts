@@ -2,11 +2,14 @@
 
 import { Type } from '@sinclair/typebox'
 import type { CustomFieldChanges, CustomFields, FieldEntity } from '../../../ledger/index.js'
+import { builtInFields } from '../../../lib/index.js'
 import { timestamp } from '../../answer/timestamps.js'
+import type { Body } from './bodies.js'
 import { type Context, urlOf } from './context.js'
 import { WrongValue } from './errors.js'
 import { type Field, readOnlyField, text } from './fields.js'
 import {
+  absentFilters,
   byNumber,
   bySearch,
   byText,
@@ -17,25 +20,10 @@ import {
 } from './filters.js'
 import type { AnyKind, StoredObject } from './object-kind.js'
 import type { ListQuery } from './query.js'
-import { presentPlainTags, slugsOf, tagListField } from './tag-references.js'
+import { plainEntries, presentPlainTags, slugsOf, tagListField } from './tag-references.js'
 
 const DESCRIPTION_CHARACTERS_MAX = 4096
 const COMMENTS_CHARACTERS_MAX = 1000
-
-/** Custom fields that store NetBox's built-in fields or our own markers; left out of `custom_fields`. */
-const builtInFields: ReadonlySet<string> = new Set([
-  'comments',
-  'made_as',
-  'is_pool',
-  'mark_populated',
-  'mark_utilized',
-  'nat_inside',
-  'date_added',
-  'mask_length',
-  'assigned_object_type',
-  'assigned_object_id',
-  'vlan',
-])
 
 const customFields: Field<CustomFieldChanges> = {
   responseSchema: Type.Object({}, { additionalProperties: true }),
@@ -100,17 +88,36 @@ export type ResponseObject = { readonly [field: string]: unknown }
 function shownCustomFields(
   values: CustomFields,
   entity: FieldEntity | undefined,
-  { reads }: Context,
+  context: Context,
 ): ResponseObject {
-  const defined = reads
-    .catalogue()
-    .customFields()
-    .filter(field => field.entityType === entity)
+  // An aggregate is a prefix too.
+  const entities = entity === 'aggregate' ? (['subnet', entity] as const) : [entity]
+  const defined = entities.flatMap(one => definitionsFor(one, context))
   const all = {
     ...Object.fromEntries(defined.map(({ fieldName }) => [fieldName, null])),
     ...values,
   }
   return Object.fromEntries(Object.entries(all).filter(([name]) => !builtInFields.has(name)))
+}
+
+function definitionsFor(entity: FieldEntity | undefined, { reads }: Context) {
+  return reads
+    .catalogue()
+    .customFields()
+    .filter(field => field.entityType === entity)
+}
+
+/** Adds the default values of the custom fields that the body of a new object leaves out. */
+export function withDefaultValues(input: Body, kind: AnyKind, context: Context): Body {
+  const defaults = definitionsFor(kind.customFieldsOf, context).flatMap(
+    ({ fieldName, details }) => {
+      const value = details?.customFields.default
+      return value === undefined ? [] : [[fieldName, value]]
+    },
+  )
+  if (defaults.length === 0) return input
+  const given = input.custom_fields as CustomFieldChanges | undefined
+  return { ...input, custom_fields: { ...Object.fromEntries(defaults), ...given } }
 }
 
 /** The common filters plus the kind's own. `filterNamed` handles `cf_NAME`. */
@@ -127,6 +134,13 @@ export function filtersOf(kind: AnyKind): FilterTable<StoredObject> {
       ...byText((item, context) => slugsOf(common(item, context).tags, context)),
       requiresAll: true,
     },
+    tag_id: {
+      ...byNumber((item, context) =>
+        plainEntries(common(item, context).tags, context).map(({ id }) => id),
+      ),
+      requiresAll: true,
+    },
+    ...absentFilters(['owner', 'owner_group', 'contact', 'contact_role', 'contact_group']),
     created: byTime((item, context) => common(item, context).createdMs),
     last_updated: byTime((item, context) => common(item, context).updatedMs()),
     ...kind.filters,
@@ -136,18 +150,28 @@ export function filtersOf(kind: AnyKind): FilterTable<StoredObject> {
 /** Builds the predicate for the query's filters. @throws ApiError 400 for an unknown filter, even an empty one */
 export function matcherOf(kind: AnyKind, query: ListQuery, context: Context) {
   const table = filtersOf(kind)
-  const lookUpFilter = (name: string) => filterNamed(kind, table, name)
+  const lookUpFilter = (name: string) => filterNamed(kind, table, name, context)
   // Filters given without a value filter nothing. This call only validates their names.
   matcher(lookUpFilter, new Map(query.emptyFilters.map(name => [name, []])), context)
   return matcher(lookUpFilter, query.filters, context)
 }
 
-function filterNamed(kind: AnyKind, table: FilterTable<StoredObject>, name: string) {
+function filterNamed(
+  kind: AnyKind,
+  table: FilterTable<StoredObject>,
+  name: string,
+  context: Context,
+) {
   if (Object.hasOwn(table, name)) return table[name]
   const field = /^cf_(.+)$/.exec(name)?.[1]
   if (field === undefined) return undefined
+  const definition = definitionsFor(kind.customFieldsOf, context).find(
+    ({ fieldName }) => fieldName === field,
+  )
+  const logic = definition?.details?.customFields.filter_logic
+  if (logic === 'disabled') return undefined
   const filter: Filter<StoredObject> = {
-    kind: 'text',
+    kind: logic === 'loose' && definition?.fieldType === 'text' ? 'loose-text' : 'text',
     read: (item, context) => {
       const { customFields } = kind.common(item, context)
       return Object.hasOwn(customFields, field) ? String(customFields[field]) : null

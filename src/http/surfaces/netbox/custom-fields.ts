@@ -1,50 +1,77 @@
-// /api/extras/custom-fields/. We store separate definitions for addresses and for networks, while NetBox shares
+// /api/extras/custom-fields/. We store a separate definition for each object type, while NetBox shares
 // them, so definitions with the same name are shown as one.
 
 import { Type } from '@sinclair/typebox'
-import type { Command, CustomField, FieldEntity, FieldType, Result } from '../../../ledger/index.js'
+import {
+  type Command,
+  type CustomField,
+  type CustomFields,
+  definedEntities,
+  FIELD_LIMITS_VERSION,
+  type FieldEntity,
+  fieldEntities,
+  type Result,
+  valueLimits,
+} from '../../../ledger/index.js'
 import { expectResult } from '../../../service/index.js'
 import type { Context } from './context.js'
 import { changedDetails, storedFieldValues, userDetails } from './details.js'
 import { notFound, WrongFields, WrongValue } from './errors.js'
 import {
   choice,
+  decimal,
+  type Field,
   flag,
   listOfTexts,
   presentChoice,
   readOnlyField,
+  refusedField,
   text,
   wholeNumber,
 } from './fields.js'
-import { byText } from './filters.js'
+import { byFlag, byNumber, byText } from './filters.js'
+import { NO_CHOICE_SETS_MESSAGE } from './inventory-stubs.js'
 import { defineKind, type InputOf } from './object-kind.js'
 import { objectRoutes } from './object-routes.js'
 
 const NOUN = 'Custom field'
 const NAME_CHARACTERS_MAX = 50
 const DEFAULT_WEIGHT = 100
+const REGEX_CHARACTERS_MAX = 500
 
 /** The NetBox object types that support custom field definitions here. */
-const entityByObjectType: { readonly [type: string]: FieldEntity } = {
-  'ipam.ipaddress': 'ip',
-  'ipam.prefix': 'subnet',
-}
 const objectTypeByEntity: { readonly [Entity in FieldEntity]: string } = {
   ip: 'ipam.ipaddress',
   subnet: 'ipam.prefix',
+  range: 'ipam.iprange',
+  aggregate: 'ipam.aggregate',
+  vrf: 'ipam.vrf',
+  vlan: 'ipam.vlan',
+  asn: 'ipam.asn',
+  rt: 'ipam.routetarget',
+  'vlan-pool': 'ipam.vlangroup',
+  'asn-pool': 'ipam.asnrange',
+  'tenant-tag': 'tenancy.tenant',
+  'site-tag': 'dcim.site',
+  'role-tag': 'ipam.role',
+  'rir-tag': 'ipam.rir',
 }
+const objectTypes = Object.values(objectTypeByEntity)
 
 /** Maps each NetBox field type to [our field type, NetBox's `data_type`]. */
 const types = {
   text: ['text', 'string'],
+  longtext: ['text', 'string'],
+  url: ['text', 'string'],
   integer: ['number', 'integer'],
+  decimal: ['number', 'decimal'],
   boolean: ['boolean', 'boolean'],
   date: ['date', 'string'],
   select: ['select', 'string'],
 } as const
 type TypeName = keyof typeof types
 
-/** Definitions that share a name, identified by the newest one. */
+/** Definitions that share a name, identified by the newest of those that were created with the field. */
 type MergedField = {
   readonly id: number
   readonly revision: number
@@ -52,18 +79,36 @@ type MergedField = {
 }
 
 const objectTypesField = listOfTexts(requested => {
-  const known = requested.filter(type => Object.hasOwn(entityByObjectType, type))
+  const known = requested.filter(type => objectTypes.includes(type))
   if (known.length > 0) return known
   throw new WrongValue(
-    `Only these object types support typed custom fields: ${Object.keys(entityByObjectType).join(', ')}.`,
+    `Only these object types support typed custom fields: ${objectTypes.join(', ')}.`,
   )
 })
 
-/** NetBox attributes that we only store and return, with their defaults. */
+/** NetBox attributes that are stored in the definition's details, with their defaults. */
 const storedFields = {
+  type: null,
   group_name: '',
   weight: DEFAULT_WEIGHT,
   default: null,
+  filter_logic: 'exact',
+  validation_minimum: null,
+  validation_maximum: null,
+  validation_regex: '',
+  /** Marks a definition for an object type that was added later, so that the field keeps its id. */
+  is_added: null,
+}
+
+const defaultField: Field<CustomFields[string] | null> = {
+  responseSchema: Type.Unsafe({}),
+  requestSchema: Type.Unsafe({}),
+  isRequired: false,
+  read: value => {
+    if (value === null || value === '') return null
+    if (typeof value !== 'object') return value as CustomFields[string]
+    throw new WrongValue('It must be a string, a number, true or false.')
+  },
 }
 
 const fields = {
@@ -77,10 +122,16 @@ const fields = {
   group_name: text(NAME_CHARACTERS_MAX),
   required: flag(),
   weight: wholeNumber({}),
-  default: readOnlyField(Type.Null()),
+  default: defaultField,
+  filter_logic: choice(['disabled', 'loose', 'exact']),
+  validation_minimum: decimal(Number.MAX_SAFE_INTEGER),
+  validation_maximum: decimal(Number.MAX_SAFE_INTEGER),
+  validation_regex: text(REGEX_CHARACTERS_MAX),
+  validation_schema: refusedField(Type.Null(), 'JSON fields are not kept here.'),
+  unique: refusedField(Type.Boolean(), 'Unique values are not enforced here.'),
   /** The options of a select field. */
   choices: listOfTexts(requested => requested),
-  choice_set: readOnlyField(Type.Null()),
+  choice_set: refusedField(Type.Null(), NO_CHOICE_SETS_MESSAGE),
 }
 type Input = InputOf<typeof fields>
 
@@ -93,7 +144,12 @@ export const customFieldKind = defineKind({
   brief: ['name'],
   filters: {
     name: byText(({ newest }: MergedField) => newest.fieldName),
-    type: byText(({ newest }: MergedField) => nameOfType(newest.fieldType)),
+    type: byText(({ newest }: MergedField) => nameOfType(newest)),
+    label: byText(({ newest }: MergedField) => newest.details?.title ?? ''),
+    required: byFlag(({ newest }: MergedField) => newest.isRequired),
+    object_type: byText(({ newest }: MergedField, context) => objectTypesOf(newest, context)),
+    group_name: byText(({ newest }: MergedField) => String(settingsOf(newest).group_name)),
+    weight: byNumber(({ newest }: MergedField) => Number(settingsOf(newest).weight)),
   },
   find: (id, context) => {
     const newest = context.reads.catalogue().customField(id)
@@ -121,17 +177,15 @@ export const customFieldKind = defineKind({
     }
   },
   show: ({ newest }, context) => {
-    const { fieldName, fieldType, fieldOptions, isRequired, details } = newest
-    const type = nameOfType(fieldType)
-    const objectTypeNames = definitionsWithSameName(newest, context).map(
-      ({ entityType }) => objectTypeByEntity[entityType],
-    )
+    const { fieldName, fieldOptions, isRequired, details } = newest
+    const type = nameOfType(newest)
+    const objectTypeNames = objectTypesOf(newest, context)
+    const { is_added: _, ...settings } = settingsOf(newest)
     return {
-      ...(storedFieldValues(details, storedFields) as {
-        group_name: string
-        weight: number
-        default: null
-      }),
+      ...settings,
+      filter_logic: presentChoice(String(settings.filter_logic)),
+      validation_schema: null,
+      unique: false,
       object_types: objectTypeNames,
       content_types: objectTypeNames,
       type: presentChoice(type),
@@ -143,23 +197,22 @@ export const customFieldKind = defineKind({
       choice_set: null,
     }
   },
-  create: input => [...new Set(requestedEntities(input))].map(entity => newField(input, entity)),
+  create: (input, context) => {
+    // Without object types, it is for addresses and prefixes.
+    const entities = requestedEntities(input, context) ?? ['ip', 'subnet']
+    return entities.map(entity => newField(input, entity))
+  },
   createdFor: (bodies, stored) =>
     bodies.flatMap(
       ({ name }) => stored.findLast(({ newest }) => newest.fieldName === String(name).trim()) ?? [],
     ),
   update: ({ newest }, input, context) => {
     const definitions = definitionsWithSameName(newest, context)
-    const wanted = input.object_types ?? input.content_types
-    const countDiffers = wanted !== undefined && wanted.length !== definitions.length
-    if (
-      countDiffers ||
-      wanted?.some(
-        type => !definitions.some(definition => objectTypeByEntity[definition.entityType] === type),
-      )
-    )
+    const present = definitions.map(({ entityType }) => entityType)
+    const wanted = requestedEntities(input, context) ?? present
+    if (present.some(entity => !wanted.includes(entity)))
       throw new WrongFields({
-        object_types: ['The object types cannot be changed; delete this field and create another.'],
+        object_types: ['Object types can only be added; delete this field and create another.'],
       })
     const { name, type, required, choices } = input
     const fieldType = type == null ? newest.fieldType : types[type][0]
@@ -169,12 +222,19 @@ export const customFieldKind = defineKind({
       ...(required === undefined ? {} : { isRequired: required }),
       ...(choices === undefined || fieldType !== 'select' ? {} : { fieldOptions: choices }),
     }
-    return definitions.map(({ id, revision, details }) => ({
-      type: 'custom-field.update',
-      id,
-      ifRevision: revision,
-      set: { ...set, ...detailsFromInput(input, details) },
-    }))
+    checkLimitsApply(input, fieldType)
+    const added = wanted.filter(entity => !present.includes(entity))
+    return [
+      ...added.map(entityType => addedField({ ...newest, ...set, entityType }, input)),
+      ...definitions.map(
+        ({ id, revision, details }): Command => ({
+          type: 'custom-field.update',
+          id,
+          ifRevision: revision,
+          set: { ...set, ...detailsFromInput(input, details) },
+        }),
+      ),
+    ]
   },
   remove: (id, ifRevision, context) => {
     const newest = context.reads.catalogue().customField(id)
@@ -199,7 +259,7 @@ function mergedField(newest: CustomField): MergedField {
   return { id: newest.id, revision: newest.revision, newest }
 }
 
-/** All definitions with this name, in id order. */
+/** All definitions with this name. The last one identifies the field. */
 function definitionsWithSameName(
   { fieldName }: CustomField,
   { reads }: Context,
@@ -208,17 +268,61 @@ function definitionsWithSameName(
     .catalogue()
     .customFields()
     .filter(field => field.fieldName === fieldName)
+    .toSorted((one, other) => Number(settingsOf(other).is_added) - Number(settingsOf(one).is_added))
 }
 
-/** Defaults to both addresses and prefixes. */
-function requestedEntities({ object_types, content_types }: Input): readonly FieldEntity[] {
-  const requested = object_types ?? content_types ?? Object.keys(entityByObjectType)
-  return requested.flatMap(type => entityByObjectType[type] ?? [])
+function settingsOf({ details }: CustomField) {
+  return storedFieldValues(details, storedFields) as Record<keyof typeof storedFields, unknown>
+}
+
+function objectTypesOf(field: CustomField, context: Context): readonly string[] {
+  return definitionsWithSameName(field, context)
+    .toSorted((one, other) => one.id - other.id)
+    .map(({ entityType }) => objectTypeByEntity[entityType])
+}
+
+function requestedEntities({ object_types, content_types }: Input, { reads }: Context) {
+  const entities = [...new Set(object_types ?? content_types)].flatMap(type =>
+    definedEntities.names.filter(entity => objectTypeByEntity[entity] === type),
+  )
+  if (entities.length === 0) return null
+  // A cluster that is being upgraded goes on accepting a list with types that it does not know yet.
+  const isUpgraded = (reads.cluster()?.commandVersion ?? 1) >= FIELD_LIMITS_VERSION
+  const known = entities.filter(entity => isUpgraded || fieldEntities.has(entity))
+  return known.length > 0 ? known : entities
+}
+
+/** Like NetBox, this lets a limit of 0 pass, which clients send for none. @throws WrongFields */
+function checkLimitsApply(input: Input, fieldType: CustomField['fieldType']): void {
+  for (const limit of valueLimits) {
+    const wanted = limit === 'validation_regex' ? 'text' : 'number'
+    if (input[limit] && fieldType !== wanted)
+      throw new WrongFields({ [limit]: [`It may be set only for ${wanted} fields.`] })
+  }
+}
+
+/** The definition for a further object type of an existing field. */
+function addedField(field: CustomField, input: Input): Command {
+  const { entityType, fieldName, fieldType, isRequired, details: old } = field
+  const fieldOptions = fieldType === 'select' ? field.fieldOptions : null
+  const changes = detailsFromInput(input, old)
+  const customFields = { ...old?.customFields, ...changes.customFields, is_added: true }
+  const details = { ...old, ...changes, customFields }
+  return {
+    type: 'custom-field.create',
+    entityType,
+    fieldName,
+    fieldType,
+    isRequired,
+    fieldOptions,
+    details,
+  }
 }
 
 function newField(input: Input, entityType: FieldEntity): Command {
   const { name = '', type, required = false, choices } = input
   const fieldType = types[type ?? 'text'][0]
+  checkLimitsApply(input, fieldType)
   return {
     type: 'custom-field.create',
     entityType,
@@ -238,7 +342,10 @@ function detailsFromInput(input: Input, old: CustomField['details']) {
   return { ...changes, customFields, ...(label === undefined ? {} : { title: label || null }) }
 }
 
-function nameOfType(fieldType: FieldType): TypeName {
+/** The type that this API was given, unless another API has changed it since. */
+function nameOfType({ fieldType, details }: CustomField): TypeName {
+  const given = details?.customFields.type as TypeName | undefined
+  if (given !== undefined && types[given]?.[0] === fieldType) return given
   return fieldType === 'number' ? 'integer' : fieldType
 }
 

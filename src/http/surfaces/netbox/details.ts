@@ -1,7 +1,9 @@
 // VRFs, VLANs, tenants and the like have `details`: a title, tags and custom fields. NetBox's built-in fields are
 // stored there too.
+
 import type { CustomFields, DetailChanges, Details } from '../../../ledger/index.js'
 import { mergeBuiltInFields, tagsAfter } from './built-in-fields.js'
+import { byFlag, byNumber, byText, type Filter, type FilterTable } from './filters.js'
 
 type Value = CustomFields[string] | null
 
@@ -52,6 +54,19 @@ export function storedFieldValues(
       stored[field] ?? defaultValue,
     ]),
   )
+}
+
+/** A filter for each of these fields. */
+export function storedFieldFilters<Item extends { readonly details: Details | null }>(
+  storedFields: StoredFieldDefaults,
+): FilterTable<Item> {
+  const filters = Object.entries(storedFields).map(([field, defaultValue]) => {
+    const read = ({ details }: Item) => details?.customFields[field] ?? defaultValue
+    if (typeof defaultValue === 'boolean') return [field, byFlag<Item>(item => read(item) === true)]
+    const by = typeof defaultValue === 'number' ? byNumber : byText
+    return [field, by(read as Filter<Item>['read'])]
+  })
+  return Object.fromEntries(filters)
 }
 
 /** The tags and custom fields, without the custom fields that back NetBox's built-in ones. */

@@ -90,7 +90,26 @@ export function discoveryRoutes(surface: () => Surface): readonly Route[] {
       return { status: 200, body: document }
     },
   }
-  return [root, status, schema]
+  // `/api/users` belongs to another API.
+  const apps = sections.filter(part => part !== 'status' && part !== 'users')
+  return [root, ...apps.map(app => appRoot(app, surface)), status, schema]
+}
+
+function appRoot(app: string, surface: () => Surface): Route {
+  return {
+    ...root,
+    paths: [`/api/${app}/`],
+    id: `${app}_root`,
+    summary: `List the endpoints of ${app}`,
+    handle: call => {
+      const { api } = contextOf(call)
+      const links = surface().routes.flatMap(({ paths: [path = ''] }) => {
+        const [, part, name] = /^\/api\/(\w+)\/([^:]+)\/$/.exec(path) ?? []
+        return part === app ? [[name, `${api}/${app}/${name}/`]] : []
+      })
+      return { status: 200, body: JSON.stringify(Object.fromEntries(links)) }
+    },
+  }
 }
 
 function describe({ app }: Call, surface: Surface) {

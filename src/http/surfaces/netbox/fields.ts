@@ -31,6 +31,16 @@ export function readOnlyField(responseSchema: TSchema): Field<never> {
   return { responseSchema, requestSchema: null, isRequired: false, read }
 }
 
+/** A field of NetBox that we cannot store. It may be sent empty. */
+export function refusedField(responseSchema: TSchema, reason: string): Field<null> {
+  const read = (value: unknown) => {
+    if (!value || (typeof value === 'object' && Object.keys(value).length === 0)) return null
+    throw new WrongValue(reason)
+  }
+  const requestSchema = Type.Unsafe<unknown>({ description: reason })
+  return { responseSchema, requestSchema, isRequired: false, read }
+}
+
 /** A trimmed string; null is read as ''. */
 export function text(charactersMax: number, isRequired = false): Field<string> {
   const read = (value: unknown) => {
@@ -81,6 +91,18 @@ export function wholeNumber(
     isRequired,
     read,
   }
+}
+
+/** A number, or null. @param magnitudeMax the largest distance from 0 */
+export function decimal(magnitudeMax: number): Field<number | null> {
+  const read = (value: unknown) => {
+    if (value === null || value === '') return null
+    const number = Number(value)
+    if (Math.abs(number) <= magnitudeMax) return number
+    throw new WrongValue(`Enter a number from -${magnitudeMax} to ${magnitudeMax}.`)
+  }
+  const schema = Type.Number({ nullable: true })
+  return { responseSchema: schema, requestSchema: schema, isRequired: false, read }
 }
 
 export function listOfTexts(

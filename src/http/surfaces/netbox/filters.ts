@@ -11,7 +11,7 @@ type Test = (value: Value) => boolean
 
 export type Filter<Item> = {
   /** Determines the allowed suffixes; only numbers and times have `__gt`, `__lt` and the like. */
-  readonly kind: 'text' | 'number' | 'time' | 'flag' | 'search'
+  readonly kind: 'text' | 'loose-text' | 'number' | 'time' | 'flag' | 'search'
   /** The value to filter and sort by. If it is a list, any element may match. */
   readonly read: (item: Item, context: Context) => Value | readonly Value[]
   /** Combines repeated parameters with AND instead of OR. */
@@ -44,6 +44,15 @@ export function byPredicate<Item>(
   read: Filter<Item>['read'] = () => null,
 ): Filter<Item> {
   return { kind: 'text', read, matches }
+}
+
+/** The filters `NAME` and `NAME_id` for links that no object has here, such as a region. */
+export function absentFilters<Item>(names: readonly string[]): FilterTable<Item> {
+  const filters = names.flatMap(name => [
+    [name, byText(() => null)],
+    [`${name}_id`, byNumber(() => null)],
+  ])
+  return Object.fromEntries(filters)
 }
 
 /** A case-insensitive substring match on any of the values. */
@@ -89,6 +98,7 @@ const flagTests = { '': (wanted: string) => textTests.ie?.(wanted) as Test }
 const searchTests = { '': (wanted: string) => textTests.ic?.(wanted) as Test }
 const testsByKind = {
   text: textTests,
+  'loose-text': { ...textTests, ...searchTests },
   number: numberTests,
   time: timeTests,
   flag: flagTests,

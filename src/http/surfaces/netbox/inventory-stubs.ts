@@ -6,7 +6,11 @@ import type { Route } from '../../route.js'
 import { rawQueryReader } from './query.js'
 
 const NO_DEVICES_MESSAGE = 'Devices are not kept here; give the address their name as dns_name.'
-const NO_GROUPS_MESSAGE = 'Groups are not kept here; tags do the same.'
+export const NO_GROUPS_MESSAGE = 'Groups are not kept here; tags do the same.'
+export const NO_CHOICE_SETS_MESSAGE =
+  'Choice sets are not kept here; give the field its own choices.'
+const NOT_KEPT_MESSAGE =
+  'These objects are not kept here; tags and custom fields can stand for them.'
 
 /** Endpoint names by NetBox app, grouped by the error message that a POST gets. */
 const unsupported: { readonly [app: string]: { readonly [reason: string]: readonly string[] } } = {
@@ -24,8 +28,17 @@ const unsupported: { readonly [app: string]: { readonly [reason: string]: readon
     [NO_GROUPS_MESSAGE]: ['regions', 'site-groups', 'locations'],
   },
   virtualization: { [NO_DEVICES_MESSAGE]: ['virtual-machines', 'clusters', 'interfaces'] },
-  ipam: { [NO_DEVICES_MESSAGE]: ['services'] },
-  tenancy: { [NO_GROUPS_MESSAGE]: ['tenant-groups'] },
+  ipam: {
+    [NO_DEVICES_MESSAGE]: [
+      'services',
+      'service-templates',
+      'fhrp-groups',
+      'fhrp-group-assignments',
+    ],
+    [NOT_KEPT_MESSAGE]: ['vlan-translation-policies', 'vlan-translation-rules'],
+  },
+  extras: { [NO_CHOICE_SETS_MESSAGE]: ['custom-field-choice-sets'] },
+  tenancy: { [NO_GROUPS_MESSAGE]: ['tenant-groups'], [NOT_KEPT_MESSAGE]: ['contacts'] },
 }
 
 const emptyPage = { count: 0, next: null, previous: null, results: [] }
@@ -45,6 +58,16 @@ function routesOf(app: string, name: string, reason: string): readonly Route[] {
     bodyOptional: true,
   } as const
   const id = `${app}_${name.replaceAll('-', '_')}`
+  const refused = {
+    ...base,
+    summary: 'Refused',
+    permission: 'read',
+    query: null,
+    answers: {},
+    handle: () => {
+      throw new ApiError(400, 'invalid', reason)
+    },
+  } as const
   return [
     {
       ...base,
@@ -58,19 +81,9 @@ function routesOf(app: string, name: string, reason: string): readonly Route[] {
       answers: { 200: { description: 'Always empty.', schema: pageSchema } },
       handle: () => ({ status: 200, body: JSON.stringify(emptyPage) }),
     },
-    {
-      ...base,
-      method: 'POST',
-      id: `${id}_create`,
-      summary: 'Refused',
-      permission: 'read',
-      query: null,
-      body: Type.Unsafe<unknown>({}),
-      answers: {},
-      handle: () => {
-        throw new ApiError(400, 'invalid', reason)
-      },
-    },
+    { ...refused, method: 'POST', id: `${id}_create`, body: Type.Unsafe<unknown>({}) },
+    // Ansible asks for the choices before it creates an object.
+    { ...refused, method: 'OPTIONS', id: `${id}_options`, body: null },
   ]
 }
 

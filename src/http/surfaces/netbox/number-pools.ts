@@ -1,23 +1,20 @@
-// VLAN groups and ASN ranges, backed by number pools. NetBox's slug is the pool's name; NetBox's name is its title.
+// VLAN groups and ASN ranges, backed by number pools. NetBox's name is the pool's title. Its slug is the pool's
+// name, or the custom field `slug` where the two differ: names are unique, but slugs only within a site.
 
 import type { NumberKind, NumberPool, Result } from '../../../ledger/index.js'
 import { expectResult } from '../../../service/index.js'
 import { isSlug, slugOf } from './catalogue-entries.js'
 import type { Context } from './context.js'
-import {
-  changedDetails,
-  type StoredFieldDefaults,
-  storedFieldValues,
-  userDetails,
-} from './details.js'
+import { changedDetails, userDetails } from './details.js'
 import { notFound, WrongFields } from './errors.js'
 import { type FieldTable, text } from './fields.js'
 import { byText, type FilterTable } from './filters.js'
-import { isHiddenPool, type NumberBody, poolsOf } from './numbers.js'
+import { existsOrIsPlanned, isHiddenPool, type NumberBody, poolsOf } from './numbers.js'
 import { type AnyKind, defineKind } from './object-kind.js'
-import { referenceFilters } from './tag-references.js'
+import { referenceFilters, tagValue } from './tag-references.js'
 
 const NAME_CHARACTERS_MAX = 100
+const storedFields = { slug: null }
 
 /** What distinguishes VLAN groups from ASN ranges. */
 export type PoolKindOptions = {
@@ -28,8 +25,6 @@ export type PoolKindOptions = {
   /** In addition to name and slug. */
   readonly fields: FieldTable
   readonly filters?: FilterTable<NumberPool>
-  /** NetBox fields that are stored as custom fields, with their defaults. */
-  readonly storedFields?: StoredFieldDefaults
   /** The first and last number in the request; undefined where omitted. */
   readonly requestedRange: (input: NumberBody) => readonly (number | undefined)[]
   /** The default range; null if the request must give one. */
@@ -38,17 +33,22 @@ export type PoolKindOptions = {
   readonly show: (pool: NumberPool, context: Context) => { readonly [field: string]: unknown }
 }
 
-type Input = NumberBody & { readonly slug?: string }
+type Input = NumberBody & { readonly slug?: string; readonly scope_id?: string | null }
 
 /** Defines the NetBox object type for one kind of pool. */
 export function definePoolKind(objects: PoolKindOptions): AnyKind {
-  const { kind, path, noun, nouns, storedFields = {}, requestedRange, defaultRange } = objects
+  const { kind, path, noun, nouns, requestedRange, defaultRange } = objects
   /** NetBox sends the site as `scope_id`. */
   const detailChanges = (pool: NumberPool | null, input: Input) => {
-    const { scope_id: site } = input as { readonly scope_id?: string | null }
+    const { scope_id: site } = input
     const withSite = site === undefined ? input : { ...input, site }
     return changedDetails(pool?.details ?? null, withSite, storedFields)
   }
+  const slugErrors = { slug: [`${noun} with this slug already exists.`] }
+  const poolWithSlug = (slug: string, site: string | null, context: Context) =>
+    [...poolsOf(kind, context)].find(
+      pool => !isHiddenPool(pool) && slugOfPool(pool) === slug && siteOf(pool) === site,
+    )
   return defineKind<NumberPool, FieldTable>({
     path,
     noun,
@@ -58,6 +58,7 @@ export function definePoolKind(objects: PoolKindOptions): AnyKind {
       slug: text(NAME_CHARACTERS_MAX),
       ...objects.fields,
     },
+    customFieldsOf: `${kind}-pool`,
     unique: ['slug'],
     brief: ['name', 'slug'],
     filters: {
@@ -82,12 +83,15 @@ export function definePoolKind(objects: PoolKindOptions): AnyKind {
     show: (pool, context) => ({
       name: nameOf(pool),
       slug: slugOfPool(pool),
-      ...storedFieldValues(pool.details, storedFields),
       ...objects.show(pool, context),
     }),
-    create: body => {
-      const { name: title = '', slug = '', ...input } = body as Input
-      const name = slug || slugOf(title)
+    create: (body, context) => {
+      const { name: title = '', slug: givenSlug, ...input } = body as Input
+      const [slug, site] = [givenSlug || slugOf(title), input.scope_id ?? null]
+      // The name of a duplicate is left for the ledger to refuse, because the request may be a retry.
+      const name =
+        poolWithSlug(slug, site, context)?.name ??
+        (existsOrIsPlanned(slug, context) ? `${slug}.${site ?? kind}` : slug)
       const [rangeStart = defaultRange?.[0], rangeEnd = defaultRange?.[1]] = requestedRange(input)
       if (rangeStart === undefined || rangeEnd === undefined)
         throw new WrongFields({ start: ['This field is required.'] })
@@ -102,21 +106,23 @@ export function definePoolKind(objects: PoolKindOptions): AnyKind {
         administrator: kind === 'vlan' ? name : null,
         rangeStart,
         rangeEnd,
-        details: { title, ...detailChanges(null, input) },
+        details: { title, ...detailChanges(null, name === slug ? input : { ...input, slug }) },
       }
     },
-    update: (pool, body) => {
+    update: (pool, body, context) => {
       const { name: title, slug, ...input } = body as Input
       const [start = pool.rangeStart, end = pool.rangeEnd] = requestedRange(input)
       if (start !== pool.rangeStart || end !== pool.rangeEnd)
         throw new WrongFields({ __all__: ['The range cannot be changed; create another one.'] })
-      if (slug && slug !== slugOfPool(pool))
-        throw new WrongFields({ slug: ['The slug cannot be changed, but the name can.'] })
+      const { scope_id: site = siteOf(pool) } = input
+      const isMoved = Boolean(slug) || site !== siteOf(pool)
+      const other = isMoved ? poolWithSlug(slug || slugOfPool(pool), site, context) : undefined
+      if (other !== undefined && other.id !== pool.id) throw new WrongFields(slugErrors)
       const { description } = input
       const set = {
         ...(title === undefined ? {} : { title }),
         ...(description === undefined ? {} : { description: description || null }),
-        ...detailChanges(pool, input),
+        ...detailChanges(pool, slug ? { ...input, slug } : input),
       }
       return [{ type: 'number-pool.update', name: pool.name, ifRevision: pool.revision, set }]
     },
@@ -131,10 +137,7 @@ export function definePoolKind(objects: PoolKindOptions): AnyKind {
       }
     },
     fromResult: (result: Result) => expectResult(result, 'number-pool').pool,
-    refusalErrors: refusal => {
-      if (refusal.code !== 'pool-exists') return null
-      return { slug: [`${noun} with this slug already exists.`] }
-    },
+    refusalErrors: ({ code }) => (code === 'pool-exists' ? slugErrors : null),
   })
 }
 
@@ -148,6 +151,12 @@ export function nameOf({ name, details }: NumberPool): string {
   return details?.title ?? name
 }
 
-export function slugOfPool({ name }: NumberPool): string {
-  return isSlug(name) ? name : slugOf(name)
+export function slugOfPool({ name, details }: NumberPool): string {
+  const slug = String(details?.customFields.slug ?? name)
+  return isSlug(slug) ? slug : slugOf(slug)
+}
+
+/** The value of the pool's `site` tag. */
+export function siteOf({ details }: NumberPool): string | null {
+  return tagValue(details?.tags ?? [], 'site')
 }

@@ -42,7 +42,7 @@ export type HiddenPool = Pick<
 
 /** What differs between VLANs, AS numbers and route targets. */
 export type NumberKindOptions = {
-  readonly kind: NumberKind
+  readonly kind: Exclude<NumberKind, 'rd'>
   readonly path: string
   readonly noun: string
   /** The plural of `noun`. */
@@ -84,6 +84,7 @@ export function defineNumberKind(objects: NumberKindOptions): AnyKind {
     nouns,
     fields,
     brief,
+    customFieldsOf: kind,
     permissions: { create: 'allocate', remove: 'release' },
     filters: {
       ...referenceFilters<PooledNumber>(['tenant', 'site', 'role', 'rir'], tagsOf),
@@ -207,11 +208,11 @@ export function isHiddenPool({ details }: NumberPool): boolean {
   return details?.customFields[HIDDEN_MARKER] === true
 }
 
-/** Hidden pools that a request already plans to create, so a bulk request creates each only once. */
+/** The pools that a request already plans to create, so that a bulk request uses each name only once. */
 const plannedPools = new WeakMap<Context, Set<string>>()
 
 /** Whether the pool exists or is planned. If not, marks it as planned, and the caller must create it. */
-function existsOrIsPlanned(name: string, context: Context): boolean {
+export function existsOrIsPlanned(name: string, context: Context): boolean {
   const names = plannedPools.get(context) ?? new Set()
   if (context.reads.numberPool(name) !== null || names.has(name)) return true
   plannedPools.set(context, names.add(name))

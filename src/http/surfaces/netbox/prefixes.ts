@@ -32,6 +32,7 @@ import { choice, flag, presentChoice, readOnlyField } from './fields.js'
 import { byFlag, byNumber, byPredicate, byText, type FilterTable } from './filters.js'
 import { defineKind, type InputOf } from './object-kind.js'
 import { objectRoutes } from './object-routes.js'
+import { networkQ } from './q-filter.js'
 import type { ListQuery } from './query.js'
 import {
   presentReference,
@@ -39,8 +40,9 @@ import {
   referenceField,
   referenceFilters,
   scopeFields,
+  scopeFilters,
 } from './tag-references.js'
-import { presentVlan, vlanField } from './vlans.js'
+import { groupOfVlan, presentVlan, vlanField } from './vlans.js'
 import { presentVrf, requestedVrfIds, vrfField, vrfFilters } from './vrf-references.js'
 
 export const prefixFields = {
@@ -64,6 +66,8 @@ type Input = Partial<InputOf<typeof prefixFields>>
 const filters: FilterTable<Network> = {
   ...vrfFilters,
   ...referenceFilters(['tenant', 'site', 'role']),
+  ...scopeFilters<Network>(({ tags }) => tags),
+  q: networkQ,
   prefix: prefixFilter,
   within: byPredicate(wanted => {
     const outer = cidrOf(wanted)
@@ -85,8 +89,10 @@ const filters: FilterTable<Network> = {
   is_pool: byFlag(({ subnet }) => subnet?.customFields.is_pool === true),
   mark_utilized: byFlag(({ subnet }) => subnet?.customFields.mark_utilized === true),
   vlan_id: byNumber(({ subnet }, context) => presentVlan(subnet, context)?.id ?? null),
-  // We do not store NetBox's regions, so no prefix has one.
-  region_id: byNumber(() => null),
+  vlan_group: byText(({ subnet }, context) => groupOfVlan(subnet, context)?.slug ?? null),
+  vlan_group_id: byNumber(({ subnet }, context) => groupOfVlan(subnet, context)?.id ?? null),
+  depth: byNumber(({ id }, { reads }) => reads.nesting(id)?.above ?? 0),
+  children: byNumber(({ id }, { reads }) => reads.nesting(id)?.below ?? 0),
   vlan_vid: byNumber(({ subnet }) => subnet?.vlanId ?? null),
 }
 

@@ -26,6 +26,7 @@ export const netboxSurface: Surface = {
     '/api/',
     '/api/status',
     '/api/schema',
+    '/api/core',
     '/api/ipam',
     '/api/tenancy',
     '/api/dcim',

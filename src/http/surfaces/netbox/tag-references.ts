@@ -15,7 +15,7 @@ import {
 import { type Context, urlOf } from './context.js'
 import { WrongValue } from './errors.js'
 import { choice, type Field, readOnlyField } from './fields.js'
-import { byNumber, byText, type FilterTable } from './filters.js'
+import { absentFilters, byNumber, byText, type FilterTable } from './filters.js'
 
 const TAG_PATH = 'extras/tags'
 /** NetBox's default tag color. */
@@ -101,6 +101,12 @@ export function presentScope(tags: readonly string[], context: Context) {
   }
 }
 
+/** What NetBox groups tenants and sites by. Nothing is in such a group here. */
+const groupsByKey: { readonly [Key in ReferenceKey]?: readonly string[] } = {
+  tenant: ['tenant_group'],
+  site: ['region', 'site_group', 'location'],
+}
+
 /** Two filters per key: for example, `tenant` matches the slug and `tenant_id` the id. */
 export function referenceFilters<Item = Tagged>(
   keys: readonly ReferenceKey[],
@@ -113,12 +119,25 @@ export function referenceFilters<Item = Tagged>(
       [`${key}_id`, byNumber<Item>((item, context) => linked(item, context)?.id ?? null)],
     ]
   })
-  return Object.fromEntries(filters.flat())
+  const groups = keys.flatMap(key => groupsByKey[key] ?? [])
+  return { ...absentFilters(groups), ...Object.fromEntries(filters.flat()) }
 }
 
-/** The slugs of the plain tags, for the `tag` filter. */
+/** The filters for the scope of a prefix or VLAN group. */
+export function scopeFilters<Item>(tagsOf: (item: Item) => readonly string[]): FilterTable<Item> {
+  return {
+    scope_type: byText((item, context) => presentScope(tagsOf(item), context).scope_type),
+    scope_id: byNumber((item, context) => presentScope(tagsOf(item), context).scope_id),
+  }
+}
+
+/** The entries of the plain tags, for the filters `tag` and `tag_id`. */
+export function plainEntries(tags: readonly string[], context: Context): readonly CatalogueEntry[] {
+  return tags.filter(isPlain).map(tag => entryNamed(tag, context))
+}
+
 export function slugsOf(tags: readonly string[], context: Context): readonly string[] {
-  return tags.filter(isPlain).map(tag => entryNamed(tag, context).slug)
+  return plainEntries(tags, context).map(({ slug }) => slug)
 }
 
 /** The value of the `key=value` tag, or null if there is none. */
@@ -187,6 +206,17 @@ export function parseReference<Name extends string>(
   const givenFields = fields.filter(field => (reference as Reference)[field] != null)
   if (givenFields.length === 0) throw referenceNotFound({}, [])
   return { reference: reference as Reference, givenFields }
+}
+
+/** The only object that a reference matches. @throws WrongValue */
+export function onlyMatch<Item>(
+  matches: readonly Item[],
+  { reference, givenFields }: ReturnType<typeof parseReference<string>>,
+): Item {
+  const [only, another] = matches
+  if (only === undefined) throw referenceNotFound(reference, givenFields)
+  if (another === undefined) return only
+  throw new WrongValue('Multiple objects match the provided attributes; give its id.')
 }
 
 export function referenceNotFound(

@@ -5,14 +5,24 @@
 
 import { Type } from '@sinclair/typebox'
 import type { NumberClaim, NumberPool, SubnetFacet } from '../../../ledger/index.js'
+import { foldCase } from '../../../lib/index.js'
+import { searchTerms } from '../../../service/index.js'
 import { percentHundredths } from '../../answer/percent.js'
 import type { Route } from '../../route.js'
 import { statusOf } from './built-in-fields.js'
 import { type Context, urlOf } from './context.js'
 import { WrongValue } from './errors.js'
-import { choice, type Field, presentChoice, readOnlyField, text, wholeNumber } from './fields.js'
-import { byNumber, byText } from './filters.js'
-import { definePoolKind, nameOf, slugOfPool } from './number-pools.js'
+import {
+  choice,
+  type Field,
+  presentChoice,
+  readOnlyField,
+  refusedField,
+  text,
+  wholeNumber,
+} from './fields.js'
+import { absentFilters, byNumber, byPredicate, byText } from './filters.js'
+import { definePoolKind, nameOf, siteOf, slugOfPool } from './number-pools.js'
 import {
   defineNumberKind,
   isHiddenPool,
@@ -26,18 +36,21 @@ import {
 } from './numbers.js'
 import { objectRoutes } from './object-routes.js'
 import {
+  onlyMatch,
   parseReference,
   presentReference,
   presentScope,
   referenceField,
-  referenceNotFound,
   referenceRequestSchema,
   referenceResponseSchema,
   scopeFields,
+  scopeFilters,
+  tagValue,
 } from './tag-references.js'
 
 const VID_MAX = 4094
 const NAME_CHARACTERS_MAX = 64
+const NO_QINQ_MESSAGE = 'Q-in-Q is not kept here.'
 const GROUPS_PATH = 'ipam/vlan-groups'
 const VLANS_PATH = 'ipam/vlans'
 
@@ -73,12 +86,13 @@ export const vlanGroupKind = definePoolKind({
     utilization: readOnlyField(Type.String()),
   },
   filters: {
-    scope_type: byText(
-      ({ details }, context) => presentScope(details?.tags ?? [], context).scope_type,
-    ),
-    scope_id: byNumber(
-      ({ details }, context) => presentScope(details?.tags ?? [], context).scope_id,
-    ),
+    ...scopeFilters<NumberPool>(({ details }) => details?.tags ?? []),
+    ...absentFilters(['rack', 'rack_group', 'cluster', 'cluster_group']),
+    total_vlan_ids: byNumber(({ rangeStart, rangeEnd }) => rangeEnd - rangeStart + 1),
+    contains_vid: byPredicate(wanted => {
+      const vid = Number(wanted)
+      return ({ rangeStart, rangeEnd }) => rangeStart <= vid && vid <= rangeEnd
+    }),
   },
   defaultRange: [1, VID_MAX],
   // The first and last VID that the request asks for.
@@ -108,13 +122,15 @@ const group: Field<NumberPool | null> = {
   isRequired: false,
   read: (value, context) => {
     if (value === null || value === '') return null
-    const { reference, givenFields } = parseReference(value, ['id', 'slug', 'name'])
-    for (const pool of poolsOf('vlan', context)) {
+    const parsed = parseReference(value, ['id', 'slug', 'name'])
+    const { reference, givenFields } = parsed
+    const matches = [...poolsOf('vlan', context)].filter(pool => {
       const candidate = { id: pool.id, slug: slugOfPool(pool), name: nameOf(pool) }
-      if (!isHiddenPool(pool) && givenFields.every(field => candidate[field] === reference[field]))
-        return pool
-    }
-    throw referenceNotFound(reference, givenFields)
+      return (
+        !isHiddenPool(pool) && givenFields.every(field => candidate[field] === reference[field])
+      )
+    })
+    return onlyMatch(matches, parsed)
   },
 }
 
@@ -126,8 +142,8 @@ export const vlanFields = {
   tenant: referenceField('tenant'),
   status: choice(['active', 'reserved', 'deprecated']),
   role: referenceField('role'),
-  qinq_role: readOnlyField(Type.Null()),
-  qinq_svlan: readOnlyField(Type.Null()),
+  qinq_role: refusedField(Type.Null(), NO_QINQ_MESSAGE),
+  qinq_svlan: refusedField(Type.Null(), NO_QINQ_MESSAGE),
   l2vpn_termination: readOnlyField(Type.Null()),
 }
 
@@ -140,11 +156,26 @@ export const vlanKind = defineNumberKind({
   brief: ['vid', 'name'],
   field: 'vid',
   filters: {
+    q: byPredicate(wanted => {
+      const { words, vlanId } = searchTerms(wanted)
+      if (vlanId !== null && words.length === 0) return ({ claim }) => claim.value === vlanId
+      return ({ claim }) =>
+        foldCase(`${displayOf(claim)}\n${claim.description ?? ''}`).includes(
+          foldCase(wanted.trim()),
+        )
+    }),
     vid: byNumber(({ claim }) => claim.value),
     name: byText(({ claim }) => claim.name),
     status: byText(item => statusOf(tagsOf(item))),
     group: byText(({ pool }) => (isHiddenPool(pool) ? null : slugOfPool(pool))),
     group_id: byNumber(({ pool }) => (isHiddenPool(pool) ? null : pool.id)),
+    available_at_site: byPredicate((wanted, context) => {
+      const site = referenceField('site').read(Number(wanted), context)
+      return item => (tagValue(tagsOf(item), 'site') ?? siteOf(item.pool) ?? site) === site
+    }),
+    qinq_role: byText(() => null),
+    qinq_svlan_vid: byNumber(() => null),
+    ...absentFilters(['qinq_svlan', 'interface', 'vminterface', 'l2vpn']),
   },
   display: ({ claim }) => displayOf(claim),
   show: (item, context) => {
@@ -201,16 +232,21 @@ export const vlanField: Field<PooledNumber | null> = {
   isRequired: false,
   read: (value, context) => {
     if (value === null || value === '') return null
-    const { reference, givenFields } = parseReference(value, ['id', 'vid', 'name'])
+    const parsed = parseReference(value, ['id', 'vid', 'name'])
+    const { reference, givenFields } = parsed
     const { id } = reference
     const vlans =
       id == null ? numbersOf('vlan', context) : [numberWithId(Number(id), 'vlan', context)]
-    for (const vlan of vlans) {
-      const candidate = { id: vlan?.id, vid: vlan?.claim.value, name: vlan?.claim.name }
-      if (vlan !== null && givenFields.every(field => candidate[field] === reference[field]))
-        return vlan
-    }
-    throw referenceNotFound(reference, givenFields)
+    // Several VLANs may have the number or name, so a reference without an id can narrow them down.
+    const pool = id == null ? group.read(reference.group ?? null, context) : null
+    const site = id == null ? vlanFields.site.read(reference.site ?? null, context) : null
+    const matches = [...vlans].filter(vlan => {
+      if (vlan === null || (pool !== null && pool.id !== vlan.pool.id)) return false
+      if (site !== null && site !== tagValue(tagsOf(vlan), 'site')) return false
+      const candidate = { id: vlan.id, vid: vlan.claim.value, name: vlan.claim.name }
+      return givenFields.every(field => candidate[field] === reference[field])
+    })
+    return onlyMatch(matches, parsed)
   },
 }
 
@@ -227,6 +263,11 @@ export function presentVlan(subnet: SubnetFacet | null, context: Context) {
   })
   const [only] = withSameVid
   return only === undefined || withSameVid.length > 1 ? null : briefVlan(only, context)
+}
+
+export function groupOfVlan(subnet: SubnetFacet | null, context: Context) {
+  const vlan = numberWithId(presentVlan(subnet, context)?.id ?? 0, 'vlan', context)
+  return vlan === null || isHiddenPool(vlan.pool) ? null : presentVlanGroup(vlan.pool, context)
 }
 
 function briefVlan({ id, claim }: PooledNumber, context: Context) {

@@ -6,7 +6,7 @@ import type { Context } from './context.js'
 import { changedDetails, userDetails } from './details.js'
 import { WrongFields } from './errors.js'
 import { flag, text, textOrNull } from './fields.js'
-import { byText } from './filters.js'
+import { byFlag, byNumber, byText, type FilterTable } from './filters.js'
 import { defineKind, type InputOf } from './object-kind.js'
 import { objectRoutes } from './object-routes.js'
 import { presentReference, referenceField, referenceFilters } from './tag-references.js'
@@ -33,17 +33,34 @@ const rdTakenErrors = { rd: ['VRF with this route distinguisher already exists.'
 
 const tagsOf = ({ details }: Vrf) => details?.tags ?? []
 
+function targetFilters(direction: 'import' | 'export'): FilterTable<Vrf> {
+  const targetsOf = ({ details }: Vrf, context: Context) =>
+    presentRouteTargets(details?.customFields[`${direction}_targets`], context)
+  return {
+    [`${direction}_target`]: byText((vrf, context) =>
+      targetsOf(vrf, context).map(({ name }) => name),
+    ),
+    [`${direction}_target_id`]: byNumber((vrf, context) =>
+      targetsOf(vrf, context).map(({ id }) => id),
+    ),
+  }
+}
+
 export const vrfKind = defineKind({
   path: 'ipam/vrfs',
   noun: 'VRF',
   nouns: 'VRFs',
   fields,
+  customFieldsOf: 'vrf',
   unique: ['name', 'rd'],
   // The fields of NetBox's brief form, besides id, url, display and description.
   brief: ['name', 'rd'],
   filters: {
     name: byText(({ name }: Vrf) => name),
     rd: byText(rdOf),
+    enforce_unique: byFlag(() => true),
+    ...targetFilters('import'),
+    ...targetFilters('export'),
     ...referenceFilters<Vrf>(['tenant'], tagsOf),
   },
   find: (id, { reads }) => (id === DEFAULT_VRF_ID ? null : reads.vrf(id)),
@@ -85,7 +102,10 @@ export const vrfKind = defineKind({
   remove: (id, ifRevision) => ({ type: 'vrf.delete', id, ifRevision }),
   fromResult: expectVrf,
   refusalErrors: ({ code }) => {
-    if (code === 'vrf-exists') return { name: ['VRF with this name already exists.'] }
+    if (code === 'vrf-exists')
+      return {
+        name: ['VRF with this name already exists.', 'Names are unique here, even across tenants.'],
+      }
     return code === 'rd-exists' ? rdTakenErrors : null
   },
 })

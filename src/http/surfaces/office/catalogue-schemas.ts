@@ -74,7 +74,7 @@ const fieldType = enumSchemaOf(fieldTypes, {
   description: 'date: YYYY-MM-DD; select: one of field_options.',
 })
 const isRequired = Type.Boolean({
-  description: 'Required in future writes that include custom fields.',
+  description: 'Required in future writes that set or remove a custom field.',
 })
 const fieldOptions = Type.Array(Type.String(singleLineOptions(1, NAME_CHARS_MAX)), {
   minItems: 1,

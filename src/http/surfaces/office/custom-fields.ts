@@ -1,7 +1,7 @@
 // /api/custom-fields: definitions of fields that addresses and subnets may have.
 
 import { type Static, Type } from '@sinclair/typebox'
-import type { Command } from '../../../ledger/index.js'
+import { type Command, type CustomField, fieldEntities } from '../../../ledger/index.js'
 import { omitUndefined } from '../../../lib/index.js'
 import { expectResult } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
@@ -15,6 +15,9 @@ import { Message } from './schemas.js'
 const tag = 'Custom fields'
 const PATH = '/api/custom-fields'
 const itemPaths: readonly [string] = [`${PATH}/:id`]
+
+/** Fields of VLANs, VRFs and the like are shown on NetBox's API only. */
+const isShown = ({ entityType }: CustomField) => fieldEntities.has(entityType)
 
 const listCustomFields = defineRoute({
   method: 'GET',
@@ -40,6 +43,7 @@ const listCustomFields = defineRoute({
     const fields = call.view.reads
       .catalogue()
       .customFields()
+      .filter(isShown)
       .filter(({ entityType }) => wantedType === undefined || entityType === wantedType)
     return { status: 200, body: JSON.stringify({ data: fields.map(schemas.CustomField.toObject) }) }
   },
@@ -86,7 +90,7 @@ const readCustomField = defineRoute({
     const id = idOf(call, notFound)
     await call.awaitRead()
     const field = call.view.reads.catalogue().customField(id)
-    if (field === null) throw notFound(String(id))
+    if (field === null || !isShown(field)) throw notFound(String(id))
     return conditionalGetAnswer(call, field, schemas.CustomField.toObject(field))
   },
 })
