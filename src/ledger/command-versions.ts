@@ -16,7 +16,7 @@ import { hasSealedSecret } from './sealed.js'
 import { stepVersions } from './transaction-steps.js'
 
 /** Incremented whenever an older release would not apply some command the same way as this one. */
-export const COMMAND_VERSION = 9
+export const COMMAND_VERSION = 10
 
 /** The version that introduced each command. Those in `describedCommands` state their own, as `since`. */
 const introducedIn: {
@@ -47,6 +47,9 @@ const detailNames = Object.keys(detailChanges)
 /** The version that introduced link-local gateways outside their network. */
 export const LINK_LOCAL_VERSION = 8
 
+/** The version that introduced ranges, addresses outside networks, `allUsable`, named VLANs and reservations' details. */
+export const MODEL_VERSION = 10
+
 /** The lowest version that can apply this command. */
 export function commandVersionOf(command: Command, principal: Principal | null = null): number {
   const version = Math.max(typeVersionOf(command.type), contentVersionOf(command))
@@ -67,7 +70,8 @@ function typeVersionOf(type: Command['type']): number {
 function contentVersionOf(command: Command | TransactionStep): number {
   switch (command.type) {
     case 'allocation.create':
-      // A range given by its first and last address.
+      if ('rangeId' in command.place || 'address' in command.place) return MODEL_VERSION
+      // A run given by its first and last address.
       if ('first' in command.place) return 7
       return command.facts === undefined ? 1 : Math.max(5, factsVersionOf(command.facts))
     case 'hosts.create':
@@ -78,9 +82,22 @@ function contentVersionOf(command: Command | TransactionStep): number {
     case 'allocation.release':
       if (command.hold !== undefined) return 7
       return command.reason === undefined ? 1 : 5
+    case 'network.create':
+      return modelVersionIf(command.allUsable, command.vlanClaimId, command.subnet)
+    case 'reservation.create':
+    case 'reservation.add':
+    case 'reservation.place':
+      return modelVersionIf(command.details)
+    case 'number.update':
+      return modelVersionIf(command.set.value)
+    case 'number.release':
+    case 'number-pool.delete':
+      return modelVersionIf(command.unlessUsed)
     case 'subnet.create':
+      if (modelVersionIf(command.allUsable, command.vlanClaimId) > 1) return MODEL_VERSION
       return hasLinkLocalGateway(command.subnet) ? LINK_LOCAL_VERSION : 1
     case 'subnet.update':
+      if (modelVersionIf(command.set.allUsable, command.set.vlanClaimId) > 1) return MODEL_VERSION
       if (hasLinkLocalGateway(command.set)) return LINK_LOCAL_VERSION
       return command.set.holdHours !== undefined || removesField(command.set) ? 7 : 1
     case 'bulk':
@@ -108,9 +125,12 @@ function contentVersionOf(command: Command | TransactionStep): number {
       return detailNames.some(name => name in command.set) ? DETAILS_VERSION : 1
     case 'prune':
       return command.past === undefined ? 1 : 7
+    case 'webhook.update':
+      return 'filter' in command.set ? MODEL_VERSION : 1
     case 'signing-key.rotate':
     case 'webhook.create':
     case 'settings.update':
+      if ('filter' in command) return MODEL_VERSION
       // "Sealed" means encrypted with the cluster secret.
       return hasSealedSecret(command) ? 5 : 1
     default:
@@ -118,10 +138,18 @@ function contentVersionOf(command: Command | TransactionStep): number {
   }
 }
 
+function modelVersionIf(...fields: readonly unknown[]): number {
+  return fields.every(field => field === undefined) ? 1 : MODEL_VERSION
+}
+
 function stepVersionOf(step: TransactionStep): number {
   // An id that is an object refers to an earlier step.
-  if (step.type === 'subnet.update' && typeof step.id === 'object') return 8
-  return Math.max(stepVersions[step.type], typeVersionOf(step.type), contentVersionOf(step))
+  const refers = step.type === 'subnet.update' && typeof step.id === 'object'
+  return Math.max(
+    refers ? 8 : stepVersions[step.type],
+    typeVersionOf(step.type),
+    contentVersionOf(step),
+  )
 }
 
 function hasLinkLocalGateway({ gateway }: { readonly gateway?: string | null }): boolean {

@@ -23,6 +23,7 @@ import { networkCommands } from './network-commands.js'
 import { reshapeCommands } from './networks/commands.js'
 import { personalCommands } from './personal/commands.js'
 import { poolCommands } from './pool-commands.js'
+import { rangeCommands } from './ranges/commands.js'
 import { type AnyCommandOf, command } from './records/command.js'
 import { maybe, number, optional } from './records/field.js'
 import { regionCommands } from './regions/commands.js'
@@ -57,6 +58,7 @@ export type SwitchEffectsCommand = { readonly type: 'effects.switch'; readonly o
 
 export type CreateAllocationCommand = {
   readonly type: 'allocation.create'
+  /** 0 if `place` tells the network. */
   readonly networkId: number
   readonly place: /** The lowest `count` consecutive free addresses. */
     | { readonly count: number }
@@ -66,6 +68,10 @@ export type CreateAllocationCommand = {
     | { readonly prefixLength: number }
     /** All of these addresses, both ends included. */
     | { readonly first: string; readonly last: string }
+    /** The lowest free address of that range. */
+    | { readonly rangeId: number }
+    /** A specific address, in whichever network of the VRF has it. With `outside`, it need not be in any. */
+    | { readonly vrf: string; readonly address: string; readonly outside: boolean }
   readonly hostname: string | null
   readonly description: string | null
   readonly tags: readonly string[]
@@ -138,6 +144,8 @@ export type TransactionStep =
   | Described<`${'vrf' | 'tag' | 'custom-field'}.${'create' | 'update' | 'delete'}`>
   | Described<'network.resize' | 'network.move' | 'network.delete' | 'subnet.create'>
   | Described<'number-pool.update' | 'number-pool.delete' | 'number.update'>
+  | Described<`range.${'create' | 'update' | 'delete' | 'open'}` | 'reservation.update'>
+  | Described<'network.merge'>
 
 /** Applies the steps in order and atomically, in one log entry. Each step sees the effects of earlier ones. */
 export type TransactionCommand = {
@@ -211,6 +219,7 @@ export const describedCommands = {
   ...failureCommands,
   ...importCommands,
   ...reshapeCommands,
+  ...rangeCommands,
 }
 export type DescribedCommand = AnyCommandOf<typeof describedCommands>
 type Described<Type extends DescribedCommand['type']> = Extract<

@@ -14,6 +14,7 @@ import {
   address,
   count,
   customFields,
+  flag,
   historyAs,
   maybe,
   notInHistory,
@@ -89,6 +90,11 @@ export const SubnetFacet = record({
   customFields,
   /** The user who added the facet; null if anonymous. */
   createdBy: maybe(number),
+  /** The VLAN that `vlanId` stands for. It counts only while that claim lasts, so read it with `vlanOf`. */
+  vlanClaimId: addedLater(
+    historyAs('vlan_claim_id', maybe(number), id => id || undefined),
+    () => null,
+  ),
 })
 export type SubnetFacet = RecordOf<typeof SubnetFacet>
 
@@ -114,8 +120,27 @@ export const Network = record({
   subnet: addedLater(maybe(part(SubnetFacet)), () => null),
   /** null if the network is not a region. */
   region: addedLater(maybe(part(RegionFacet)), () => null),
+  /** Hosts may have the first and last address too, as in NAT pools and networks of loopbacks. */
+  allUsable: addedLater(
+    historyAs('all_usable', flag, allUsable => allUsable || undefined),
+    () => false,
+  ),
 })
-export type Network = RecordOf<typeof Network>
+export type Network = RecordOf<typeof Network> & {
+  /** Set on the hidden network that holds a VRF's addresses outside every network. Its CIDR is 0.0.0.0/0 or ::/0. */
+  readonly isOutside?: true
+}
+
+/** What is stored of a hidden network. It has a table of its own, so no list or count of networks includes it. */
+export const OutsideNetwork = record({
+  /** From the networks' sequence. */
+  id: count,
+  vrfId: count,
+  family: oneOf(families),
+  createdMs: time,
+  revision: count,
+})
+export type OutsideNetwork = RecordOf<typeof OutsideNetwork>
 
 export type AllocationStatus = NameOf<typeof allocationStatuses>
 

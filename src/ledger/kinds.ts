@@ -1,7 +1,8 @@
 // All entity kinds and change actions. Ids, storage, hashing, checks and results are driven by these lists.
+
 import { Alert } from './alerts/entities.js'
 import { CustomField, Settings, Tag } from './catalogue/entities.js'
-import { Network, NumberPool, Vrf } from './entities.js'
+import { Network, NumberPool, OutsideNetwork, Vrf } from './entities.js'
 import { ApiToken, LoginFailures, Revocation, SigningKey, User } from './identity/entities.js'
 import { Import, ImportPart } from './imports/entities.js'
 import { TagJob } from './jobs/entities.js'
@@ -12,6 +13,7 @@ import {
   SavedFilter,
   Share,
 } from './personal/entities.js'
+import { Range } from './ranges/entities.js'
 import type { RecordDescription, RecordOf, WithoutSecrets } from './records/record.js'
 import type { RecordRows } from './records/rows.js'
 import { Comment, Country } from './regions/entities.js'
@@ -37,6 +39,8 @@ export const genericEntityKinds = {
   countries: Country,
   comments: Comment,
   preferences: Preferences,
+  ranges: Range,
+  outsideNetworks: OutsideNetwork,
 }
 
 /** The plain kinds, plus those whose storage interface has extra queries. */
@@ -86,6 +90,7 @@ export const answers = {
   rule: [54, 'rule', NotificationRule],
   webhook: [60, 'webhook', Webhook],
   job: [62, 'job', TagJob],
+  range: [70, 'range', Range],
 } as const
 type Answers = typeof answers
 
@@ -128,6 +133,7 @@ export type EntityKind =
   | 'cluster'
   | 'vrf'
   | 'network'
+  | 'range'
   | 'allocation'
   | 'number-pool'
   | 'number'
@@ -170,6 +176,11 @@ export type ChangeAction =
   | 'network.created'
   | 'network.updated'
   | 'network.deleted'
+  | 'range.created'
+  | 'range.updated'
+  /** It followed its addresses into another network or VRF. */
+  | 'range.moved'
+  | 'range.deleted'
   | 'pool.created'
   | 'pool.updated'
   | 'pool.deleted'
@@ -206,6 +217,7 @@ export type ChangeAction =
   | 'custom-field.deleted'
   | 'settings.updated'
   | 'reservation.created'
+  | 'reservation.updated'
   | 'reservation.moved'
   | 'reservation.renewed'
   | 'reservation.expired'

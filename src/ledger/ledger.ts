@@ -1,10 +1,12 @@
 // Entry point of the replicated state machine. Pure and synchronous: no clock, randomness or await.
 // It keeps the address space (networks, their nesting and free space) in memory and everything else in rows.
 // A "claim" is an allocation of addresses or of a number; "rows" is the interface to the database.
+
 import { refuseCommand, refusePrincipal } from './access/principal.js'
 import type { Address } from './address/address-text.js'
 import type { AddressRange, Cidr } from './address/range.js'
 import { type AddressCounts, figuresOf } from './address-space/network-figures.js'
+import { countHeld } from './address-space/outside-networks.js'
 import { freeAddresses, ownAddresses } from './address-space/own-addresses.js'
 import { statisticsOf } from './address-space/statistics.js'
 import {
@@ -20,7 +22,7 @@ import { utilizationOf } from './address-space/utilization.js'
 import type { CatalogueView } from './catalogue/catalogue.js'
 import type { TagUsesView } from './catalogue/tag-uses.js'
 import { DERIVED_PERMISSION_VERSION } from './command-versions.js'
-import type { Command, PruneScanRange, Request } from './commands.js'
+import type { PruneScanRange, Request } from './commands.js'
 import type {
   Network,
   NetworkStatistics,
@@ -34,13 +36,15 @@ import { PendingRows } from './failures/pending-rows.js'
 import { replayIdempotentOutcome, storeIdempotentOutcome } from './idempotency.js'
 import type { IdentityView } from './identity/identities.js'
 import { emptyState, loadState } from './ledger-memory.js'
-import type { Outcome, Refusal } from './outcomes.js'
+import type { Outcome } from './outcomes.js'
+import { PlanView } from './plan-view.js'
 import type { ClusterIdentity, LedgerImage, LedgerRows } from './ports.js'
 import { RegionView } from './regions/region-view.js'
 import { CommandContext, type LedgerState } from './rules/command-context.js'
 import { decide, requireKnownCommand } from './rules/decide.js'
-import { nextBlock, subnetRefusal } from './rules/previews.js'
+import { nextBlock } from './rules/previews.js'
 import { type PrunableClaimSearch, searchPast } from './rules/prune-ended.js'
+import { lowestFreeNumber } from './rules/vlan-links.js'
 import { Sessions } from './sessions.js'
 
 /** The log index and timestamp of a request's entry. */
@@ -50,12 +54,14 @@ export type LogEntryStamp = { readonly revision: number; readonly timeMs: number
 const MAIL_TLS_VERSION = 7
 
 export class Ledger {
+  readonly plan: PlanView
   private state: LedgerState
   private readonly sessions: Sessions
   private regionView: RegionView
 
   constructor(readonly rows: LedgerRows) {
     this.state = emptyState(rows)
+    this.plan = new PlanView(rows, () => this.state)
     this.sessions = new Sessions(rows)
     this.regionView = new RegionView(this.state, rows)
   }
@@ -133,8 +139,10 @@ export class Ledger {
     return this.state.vrfs.all()
   }
 
+  /** Also a hidden network, while it holds something. */
   network(id: number): Network | null {
-    return this.state.space.node(id)?.network ?? null
+    const node = this.state.space.nodeOfClaims(id)
+    return node === null || (node.network.isOutside && countHeld(node) === 0) ? null : node.network
   }
 
   /** Direct children, in address order. */
@@ -151,7 +159,7 @@ export class Ledger {
    * network.
    */
   statistics(networkId: number): NetworkStatistics | null {
-    const node = this.state.space.node(networkId)
+    const node = this.state.space.nodeOfClaims(networkId)
     return node === null ? null : statisticsOf(node, this.rows)
   }
 
@@ -167,7 +175,7 @@ export class Ledger {
 
   /** Counts the live allocations directly in the network: single addresses, or runs of consecutive addresses. */
   claimCount(networkId: number, kind: 'address' | 'run'): number {
-    const node = this.state.space.node(networkId)
+    const node = this.state.space.nodeOfClaims(networkId)
     if (node === null || kind === 'run') return node?.liveRangeCount ?? 0
     return node.liveClaims - node.liveBlocks - node.liveRangeCount
   }
@@ -265,12 +273,13 @@ export class Ledger {
 
   /** Up to `limit` free numbers, ascending. */
   freeNumbers(poolId: number, limit: number): readonly number[] {
-    const { numbers } = this.state
+    const { numbers, space } = this.state
+    const lookup = { rows: this.rows, numbers, space, version: this.version() }
     const pool = numbers.pool(poolId)
     const free: number[] = []
     if (pool === null) return free
     for (let rangeStart = pool.rangeStart; free.length < limit && rangeStart <= pool.rangeEnd; ) {
-      const number = numbers.lowestFree({ ...pool, rangeStart }, this.version())
+      const number = lowestFreeNumber(lookup, { ...pool, rangeStart })
       if (number === null) break
       free.push(number)
       rangeStart = number + 1
@@ -282,10 +291,6 @@ export class Ledger {
   nextBlock(networkId: number, prefixLength: number): Cidr | null {
     const node = this.state.space.node(networkId)
     return node === null ? null : nextBlock(node, prefixLength)
-  }
-
-  subnetRefusal(command: Command<'subnet.create'>): Refusal | null {
-    return subnetRefusal(this.rows, this.state, command)
   }
 
   /** Whether a deleted pool still has claims for the `sweep` command to release. */

@@ -8,6 +8,7 @@ import {
   customFieldChanges,
   customFields,
   field,
+  flag,
   ids,
   maybe,
   number,
@@ -15,7 +16,7 @@ import {
   text,
   texts,
 } from './records/field.js'
-import { changes, inlinedRecord, type RecordOf, record } from './records/record.js'
+import { changes, inlinedRecord, part, type RecordOf, record } from './records/record.js'
 
 const target = { id: number, ifRevision: maybe(number) }
 
@@ -27,6 +28,13 @@ const SubnetFacts = record({
   customFields,
 })
 export type SubnetFacts = RecordOf<typeof SubnetFacts>
+
+/** Since command version 10. */
+const laterFields = {
+  allUsable: optional(flag),
+  /** The VLAN that the network is in: a claim of a VLAN pool. It sets the VLAN number too. */
+  vlanClaimId: optional(number),
+}
 
 type NetworkPlace =
   | { readonly cidr: string }
@@ -51,6 +59,9 @@ export const networkCommands = {
     description: maybe(text),
     tags: texts,
     holdHours: number,
+    ...laterFields,
+    /** Since command version 10. */
+    subnet: optional(part(SubnetFacts)),
   }),
   'network.update': command(5, 1, {
     ...target,
@@ -67,6 +78,7 @@ export const networkCommands = {
     description: maybe(text),
     tags: texts,
     subnet: inlinedRecord(SubnetFacts),
+    ...laterFields,
   }),
   /** Works on any network, adding the subnet facet if one of its fields is set. Omitted fields are unchanged. */
   'subnet.update': command(71, 5, {
@@ -81,6 +93,9 @@ export const networkCommands = {
       tags: texts,
       /** Since command version 7. */
       holdHours: number,
+      /** Both since command version 10. A `vlanClaimId` of null leaves the bare number. */
+      allUsable: flag,
+      vlanClaimId: maybe(number),
     }),
   }),
   /** Proposed by the leader. Moves those of the allocations whose VRF is not their network's to that VRF. */

@@ -1,5 +1,6 @@
 // A command's outcome is a result or a refusal. Both are plain data, the same on every node, and stored for retries.
 // A "claim" is an allocation, live or on hold. A "run" is a range of consecutive addresses.
+
 import type { CatalogueRefusal } from './catalogue/outcomes.js'
 import type {
   Allocation,
@@ -15,6 +16,7 @@ import type { JobResult } from './jobs/outcomes.js'
 import type { EntityResult } from './kinds.js'
 import type { ReshapeRefusal } from './networks/outcomes.js'
 import type { PersonalRefusal, PersonalResult } from './personal/outcomes.js'
+import type { RangeRefusal } from './ranges/outcomes.js'
 import type { RegionRefusal, RegionResult } from './regions/outcomes.js'
 import type { ReservationRefusal, ReservationResult } from './reservations/outcomes.js'
 
@@ -26,6 +28,7 @@ export type Refusal =
   | PersonalRefusal
   | ImportRefusal
   | ReshapeRefusal
+  | RangeRefusal
   | {
       readonly code: 'invalid'
       readonly field: string
@@ -42,6 +45,8 @@ export type Refusal =
       readonly id: number
       readonly networks: number
       readonly reservations?: number
+      /** Addresses and ranges outside every network; present only if there are no networks. */
+      readonly outside?: number
     }
   /** The default VRF cannot be renamed or deleted. */
   | { readonly code: 'vrf-fixed'; readonly id: number }
@@ -53,6 +58,7 @@ export type Refusal =
       readonly id: number
       readonly allocations: number
       readonly reservations?: number
+      readonly ranges?: number
     }
   /** The network already has subnet settings (gateway, VLAN, location). */
   | { readonly code: 'subnet-exists'; readonly id: number; readonly cidr: string }
@@ -151,6 +157,14 @@ export type Refusal =
       readonly pool: string
       readonly value: string
       readonly holder: string
+    }
+  /** `cidr` is the oldest of the networks that are in the VLAN. */
+  | {
+      readonly code: 'vlan-in-use'
+      readonly pool: string
+      readonly value: string
+      readonly networks: number
+      readonly cidr: string
     }
   /** The number is not currently allocated from this pool. */
   | { readonly code: 'number-not-found'; readonly pool: string; readonly value: string }

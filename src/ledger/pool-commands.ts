@@ -2,11 +2,13 @@
 // `command(code, firstVersion, fields)` declares one. A `maybe` field may be null; an `optional` one may be absent.
 import { createDetailsField, detailChanges } from './details.js'
 import { command } from './records/command.js'
-import { maybe, number, oneOf, optional, text } from './records/field.js'
+import { flag, maybe, number, oneOf, optional, text } from './records/field.js'
 import { numberKinds, routeFormats, strategies } from './records/names.js'
 import { changes } from './records/record.js'
 
 const target = { name: text, ifRevision: maybe(number) }
+/** Refuses if a network is in a VLAN that would go; otherwise it keeps the bare number. Since command version 10. */
+const unlessUsed = optional(flag)
 
 export const poolCommands = {
   /** Adds a pool to the default VRF's network at that CIDR, creating the network if needed. */
@@ -47,7 +49,7 @@ export const poolCommands = {
     set: changes({ description: maybe(text), ...detailChanges }),
   }),
   /** Releases its numbers too. */
-  'number-pool.delete': command(29, 3, target),
+  'number-pool.delete': command(29, 3, { ...target, unlessUsed }),
   'number.allocate': command(30, 3, {
     pool: text,
     /** In the pool's format (`65000:1000`, `100`); null picks the lowest free number. */
@@ -68,7 +70,14 @@ export const poolCommands = {
       description: maybe(text),
       owner: maybe(text),
       ...detailChanges,
+      /** Another free number of the pool; the networks in a VLAN follow it. Since command version 10. */
+      value: text,
     }),
   }),
-  'number.release': command(31, 3, { pool: text, value: text, ifRevision: maybe(number) }),
+  'number.release': command(31, 3, {
+    pool: text,
+    value: text,
+    ifRevision: maybe(number),
+    unlessUsed,
+  }),
 }

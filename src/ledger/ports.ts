@@ -15,6 +15,7 @@ import type {
   Network,
   NumberClaim,
   NumberPool,
+  OutsideNetwork,
   PendingPoolDeletion,
   Vrf,
 } from './entities.js'
@@ -25,6 +26,7 @@ import type { JobRows } from './jobs/rows.js'
 import type { GenericEntityRows, Sequence } from './kinds.js'
 import type { Outcome } from './outcomes.js'
 import type { PersonalRows } from './personal/rows.js'
+import type { Range } from './ranges/entities.js'
 import type { Country } from './regions/entities.js'
 import type { RegionRows } from './regions/rows.js'
 import type { Reservation } from './reservations/entities.js'
@@ -131,6 +133,8 @@ export interface LedgerRows extends GenericEntityRows, CatalogueRows, Reservatio
 
   /** The live claim on that number of that pool. */
   numberClaim(poolId: number, value: number): NumberClaim | null
+  /** The live claim of that id, even of a deleted pool. */
+  numberClaimWithId(id: number): NumberClaim | null
   insertNumberClaim(claim: NumberClaim): void
   /** Replaces the row of that id. A released claim is kept, but no longer counts as live. */
   updateNumberClaim(claim: NumberClaim): void
@@ -186,6 +190,8 @@ export interface LedgerImage {
   readonly cluster: ClusterIdentity | null
   readonly vrfs: readonly Vrf[]
   readonly networks: readonly Network[]
+  readonly outsideNetworks: readonly OutsideNetwork[]
+  readonly ranges: readonly Range[]
   readonly sessions: readonly SessionState[]
   /** Users, tokens and signing keys. */
   readonly identity: StoredIdentities

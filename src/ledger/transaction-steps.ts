@@ -45,6 +45,12 @@ export const stepVersions: { readonly [Type in TransactionStep['type']]: number 
   'number-pool.update': 9,
   'number-pool.delete': 9,
   'number.update': 9,
+  'range.create': 10,
+  'range.update': 10,
+  'range.delete': 10,
+  'range.open': 10,
+  'reservation.update': 10,
+  'network.merge': 10,
 }
 
 export function isStepType(type: Command['type']): type is TransactionStep['type'] {

@@ -37,6 +37,8 @@ export function readLedgerImage(db: Database): LedgerImage {
     cluster,
     vrfs: readAll(db, storedTables.vrfs),
     networks: readAll(db, storedTables.networks),
+    outsideNetworks: readAll(db, storedTables.outsideNetworks),
+    ranges: readAll(db, storedTables.ranges),
     sessions: readSessions(db),
     identity: readIdentity(db),
     catalogue: readCatalogue(db),

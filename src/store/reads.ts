@@ -10,7 +10,6 @@ import type {
   Change,
   Cidr,
   ClusterIdentity,
-  Command,
   Comment,
   Country,
   GenericEntityRows,
@@ -25,10 +24,10 @@ import type {
   NumberPool,
   Outcome,
   PendingRows,
+  PlanView,
   PoolFigures,
   PrunableClaimSearch,
   PruneScanRange,
-  Refusal,
   RegionFigures,
   RegionTotals,
   Reservation,
@@ -139,8 +138,7 @@ export type PlainReads = {
 
 /** VRFs, and the tree of networks in each. */
 export interface NetworkReads {
-  /** Why the command would be refused now, by the checks of its rule; null if it would be applied. */
-  subnetRefusal(command: Command<'subnet.create'>): Refusal | null
+  readonly plan: PlanView
   vrf(id: number): Vrf | null
   vrfNamed(name: string): Vrf | null
   /** All VRFs in id order. */

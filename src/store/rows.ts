@@ -137,6 +137,10 @@ export class SqliteRows extends PlainTables implements LedgerRows {
     return this.#numbers.claim(poolId, value)
   }
 
+  numberClaimWithId(id: number): NumberClaim | null {
+    return this.#numbers.claimWithId(id)
+  }
+
   insertNumberClaim(claim: NumberClaim): void {
     this.#numbers.insert(claim)
   }

@@ -8,7 +8,6 @@ import type {
   CatalogueView,
   Cidr,
   ClusterIdentity,
-  Command,
   IdentityView,
   Ledger,
   Nesting,
@@ -20,10 +19,10 @@ import type {
   NumberPool,
   Outcome,
   PendingRows,
+  PlanView,
   PoolFigures,
   PrunableClaimSearch,
   PruneScanRange,
-  Refusal,
   Reservation,
   TagUsesView,
   Vrf,
@@ -67,6 +66,7 @@ type Due = Readonly<Record<'expires' | 'held' | 'reserved', number | null>>
 
 export class SqliteReads implements Reads {
   readonly rows: PlainReads
+  readonly plan: PlanView
   readonly personal: SqlitePersonalReads
   readonly webhooks: SqliteWebhookReads
   readonly jobs: SqliteJobReads
@@ -87,6 +87,7 @@ export class SqliteReads implements Reads {
 
   constructor(db: Database, dependencies: { readonly ledger: Ledger; readonly state: State }) {
     this.#ledger = dependencies.ledger
+    this.plan = dependencies.ledger.plan
     this.rows = new PlainTables(db)
     this.webhooks = new SqliteWebhookReads(db, () => this.#ledger.identities())
     this.jobs = new SqliteJobReads(db)
@@ -136,10 +137,6 @@ export class SqliteReads implements Reads {
 
   storedOutcome(key: IdempotencyKey, revision: number): Outcome | null {
     return replayIdempotentOutcome(this.#ledger.rows, key, revision)
-  }
-
-  subnetRefusal(command: Command<'subnet.create'>): Refusal | null {
-    return this.#ledger.subnetRefusal(command)
   }
 
   vrf(id: number): Vrf | null {

@@ -92,6 +92,7 @@ export class ModelClaims {
       pool: null,
       subnet,
       region: null,
+      allUsable: false,
       createdMs: this.now.timeMs,
       updatedMs: this.now.timeMs,
       revision: this.now.revision,
@@ -265,7 +266,7 @@ export class ModelClaims {
       const kind = count === 1 ? 'address' : 'run'
       return { first, last: first + BigInt(count) - 1n, kind, prefixLength: null }
     }
-    const { prefixLength } = place
+    const { prefixLength } = place as { prefixLength: number }
     this.checkLength(network, prefixLength)
     const wanted = `/${prefixLength}`
     if (prefixLength < network.prefixLength) {

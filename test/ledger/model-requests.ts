@@ -266,9 +266,8 @@ function placeIn(network: Network | undefined, place: Place): Place {
     const offset = (parseAddress(ip)?.value ?? 0n) % (size + 2n)
     return formatAddress(family, first - 1n + offset)
   }
-  return 'ip' in place
-    ? { ip: near(place.ip) }
-    : { first: near(place.first), last: near(place.last) }
+  if ('ip' in place) return { ip: near(place.ip) }
+  return 'first' in place ? { first: near(place.first), last: near(place.last) } : place
 }
 
 /** Points ids at existing entities, and turns an ifRevision of 0 into the current one. Step references stay. */

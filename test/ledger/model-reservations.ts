@@ -189,6 +189,7 @@ export class ModelReservations {
       madeNetworkId: null,
       cancelReason: null,
       isHidden: false,
+      details: null,
       revision,
     }
     this.claims.space.reservations.push(reservation)

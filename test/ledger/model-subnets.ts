@@ -33,7 +33,12 @@ export class ModelSubnets {
     const { space } = this.claims
     const cidr = parseCidr(text)
     if ('reason' in cidr) throw new Error('the test makes no wrong CIDRs')
-    const subnet = { ...facts, gateway: addressOf(facts.gateway), createdBy: this.now.userId }
+    const subnet = {
+      ...facts,
+      gateway: addressOf(facts.gateway),
+      createdBy: this.now.userId,
+      vlanClaimId: null,
+    }
     // A network that already exists with this CIDR becomes the subnet.
     const there = space.at(1, cidr)
     if (there?.subnet) refuse({ code: 'subnet-exists', id: there.id, cidr: formatCidr(there) })
@@ -57,7 +62,11 @@ export class ModelSubnets {
     const { gateway, description, tags, holdHours, customFields: fields, ...facts } = set
     if (gateway !== undefined) this.checkGateway(network, gateway)
     const none = { gateway: null, vlanId: null, location: null, customFields: {} }
-    const old: SubnetFacet = network.subnet ?? { ...none, createdBy: this.now.userId }
+    const old: SubnetFacet = network.subnet ?? {
+      ...none,
+      createdBy: this.now.userId,
+      vlanClaimId: null,
+    }
     // The subnet's fields after the update, except for the gateway.
     const said = { ...old, ...facts, customFields: fieldsAfter(old.customFields, fields) }
     const subnet = gateway === undefined ? said : { ...said, gateway: addressOf(gateway) }

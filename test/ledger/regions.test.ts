@@ -431,5 +431,14 @@ function plainNetwork(id: number, first: bigint): Network {
   const times = { createdMs: 0, updatedMs: 0, revision: 1 }
   const facets = { pool: null, subnet: null, region: null }
   const place = { vrfId: 1, family: 4, first, prefixLength: 24 } as const
-  return { id, ...place, description: null, tags: [], holdHours: 0, ...facets, ...times }
+  return {
+    id,
+    ...place,
+    description: null,
+    tags: [],
+    holdHours: 0,
+    allUsable: false,
+    ...facets,
+    ...times,
+  }
 }

@@ -179,7 +179,7 @@ export class FakeGateway implements GatewayView {
       catalogue: () => ledger.catalogue(),
       tagUses: () => ledger.tagUses(),
       storedOutcome: (key, revision) => replayIdempotentOutcome(rows, key, revision),
-      subnetRefusal: command => ledger.subnetRefusal(command),
+      plan: ledger.plan,
       vrf: id => ledger.vrf(id),
       vrfNamed: name => ledger.vrfNamed(name),
       vrfs: () => ledger.vrfs(),

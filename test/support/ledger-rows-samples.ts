@@ -75,6 +75,7 @@ export function networkRow(overrides: Partial<Network> & { id: number }): Networ
     pool: null,
     subnet: null,
     region: null,
+    allUsable: false,
     createdMs: 1_700_000_000_000,
     updatedMs: 1_700_000_000_001,
     revision: 3,
@@ -100,6 +101,7 @@ export function subnetFacet(overrides: Partial<SubnetFacet> = {}): SubnetFacet {
     location: null,
     customFields: {},
     createdBy: null,
+    vlanClaimId: null,
     ...overrides,
   }
 }

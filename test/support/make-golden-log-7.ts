@@ -1,8 +1,6 @@
 // Makes test/fixtures/golden-log-7.jsonl, a recorded Raft log that tests replay to detect changes in behaviour. It
 // begins at command version 8, with what that version did wrong, and goes on with version 9. Each "chapter" function
 // appends the commands for one topic to the script.
-// Until command version 9 is released, record the log again whenever that version changes:
-// RECORD=1 node --import tsx test/support/make-golden-log-7.ts
 import type { ApplyEntry } from '../../src/raft/index.js'
 import { details } from './golden-chapters/details.js'
 import { mergeThatThrew, workSetAside } from './golden-chapters/failures.js'
@@ -43,4 +41,4 @@ function record(): readonly ApplyEntry[] {
   return script.entries
 }
 
-await writeGoldenFixture(7, record, { isReleased: false })
+await writeGoldenFixture(7, record)

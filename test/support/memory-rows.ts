@@ -138,6 +138,11 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
     return this.tables.liveNumbers.get(poolId)?.get(value) ?? null
   }
 
+  numberClaimWithId(id: number): NumberClaim | null {
+    const claim = this.tables.numberClaims.get(id)
+    return claim?.status === 'allocated' ? claim : null
+  }
+
   insertNumberClaim(claim: NumberClaim): void {
     if (this.tables.numberClaims.has(claim.id)) {
       throw new Error(`number claim ${claim.id} is inserted twice`)
@@ -284,6 +289,8 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
       cluster,
       vrfs: this.vrfs.all(),
       networks: this.networks.all(),
+      outsideNetworks: this.outsideNetworks.all(),
+      ranges: this.ranges.all(),
       sessions: [...sessions].map(sessionState),
       identity: this.identity(),
       catalogue: this.catalogue(),

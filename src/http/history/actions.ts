@@ -122,6 +122,27 @@ export const actionNames: { readonly [Action in ChangeAction]: ActionNames } = {
     event: 'network_deleted',
     details: image => `Deleted network ${image.cidr}`,
   },
+  'range.created': {
+    office: 'CREATE',
+    event: 'range_created',
+    details: image => `Created range ${image.first}-${image.last}`,
+  },
+  'range.updated': {
+    office: 'UPDATE',
+    event: 'range_updated',
+    details: image => `Updated range ${image.first}-${image.last}`,
+  },
+  'range.moved': {
+    office: 'MOVE',
+    event: 'range_moved',
+    details: image =>
+      `Moved range ${image.first}-${image.last} to network ${formatId.network(Number(image.network_id))}`,
+  },
+  'range.deleted': {
+    office: 'DELETE',
+    event: 'range_deleted',
+    details: image => `Deleted range ${image.first}-${image.last}`,
+  },
   // A pool is stored as part of its network, so /api shows all three as updates of the network.
   'pool.created': {
     office: 'UPDATE',
@@ -247,6 +268,12 @@ export const actionNames: { readonly [Action in ChangeAction]: ActionNames } = {
     event: 'reservation_created',
     details: image => `Reserved ${reservedRangeText(image)} for ${image.holder}`,
   },
+  'reservation.updated': {
+    office: 'UPDATE',
+    addressHistory: 'update',
+    event: 'reservation_updated',
+    details: image => `Updated the reservation of ${reservedRangeText(image)}`,
+  },
   'reservation.moved': {
     office: 'MOVE',
     addressHistory: 'move',
@@ -319,6 +346,7 @@ export const officeEntityNames: { readonly [Kind in EntityKind]: string } = {
   cluster: 'cluster',
   vrf: 'vrf',
   network: 'subnet',
+  range: 'range',
   allocation: 'ip',
   reservation: 'ip',
   'number-pool': 'number_pool',

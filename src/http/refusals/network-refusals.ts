@@ -114,10 +114,12 @@ export const networkRefusals = {
 function usageText({
   allocations,
   reservations = 0,
+  ranges = 0,
 }: Extract<Refusal, { code: 'network-in-use' }>): string {
   const parts = []
-  if (allocations > 0 || reservations === 0)
+  if (allocations > 0 || reservations + ranges === 0)
     parts.push(countWithNoun(allocations, 'active allocation'))
   if (reservations > 0) parts.push(countWithNoun(reservations, 'active reservation'))
+  if (ranges > 0) parts.push(countWithNoun(ranges, 'range'))
   return parts.join(' and ')
 }

@@ -58,4 +58,11 @@ export const poolRefusals = {
       `Value not found: pool '${pool}' has no allocated value '${value}'.`,
     chinese: '该值不存在',
   },
+  'vlan-in-use': {
+    status: 409,
+    english: ({ pool, value, networks, cidr }) =>
+      `VLAN ${value} of pool ${pool} is in use by ${cidr}${networks > 1 ? ` and ${networks - 1} more` : ''}.`,
+    chinese: '该VLAN仍被网段使用',
+    fields: ({ networks, cidr }) => ({ networks, cidr }),
+  },
 } satisfies Refusals

@@ -19,6 +19,7 @@ export type ExtraEntityKind =
   | 'tag'
   | 'custom-field'
   | 'reservation'
+  | 'range'
   | Extract<Refusal, { code: 'personal-not-found' }>['noun']
 
 type RefusalEntry<Specific extends Refusal> = {

@@ -1,5 +1,6 @@
 // HTTP status and messages for every refusal: a reason why the state machine rejects a command. A new code does not
 // compile until it is listed here or in one of the per-topic tables.
+
 import type { Refusal } from '../../ledger/index.js'
 import type { ErrorFields } from '../answer/api-error.js'
 import { allocationRefusals } from './allocation-refusals.js'
@@ -10,6 +11,7 @@ import { memberRefusals } from './member-refusals.js'
 import { networkRefusals } from './network-refusals.js'
 import { personalRefusals } from './personal-refusals.js'
 import { poolRefusals } from './pool-refusals.js'
+import { rangeRefusals } from './range-refusals.js'
 import type { IdFormat, RefusalTable } from './refusal-table.js'
 import { regionRefusals } from './region-refusals.js'
 import { reservationRefusals } from './reservation-refusals.js'
@@ -69,6 +71,7 @@ export const refusals: RefusalTable = {
     fields: () => ({ outcome: 'unknown' }),
   },
   ...networkRefusals,
+  ...rangeRefusals,
   ...allocationRefusals,
   ...reservationRefusals,
   ...poolRefusals,

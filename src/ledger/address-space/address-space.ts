@@ -3,6 +3,7 @@
 // A "claim" is an allocation: "live" while in use, then "held" until its hold period ends. A network's "edges" are the
 // addresses that hosts cannot use, such as the network and broadcast addresses.
 // A node's `space` is its free addresses, and its `choice` is the placement strategy of its pool.
+
 import { assert } from '../../lib/index.js'
 import type { AddressRange, Cidr } from '../address/range.js'
 import { hostBits, rangeSize } from '../address/range.js'
@@ -10,7 +11,7 @@ import type { Allocation, Family, Network } from '../entities.js'
 import { makeBlockChoice } from '../free-space/make-block-choice.js'
 import type { EndedClaim } from '../ports.js'
 import type { UndoList } from '../undo-list.js'
-import { claimGateway, withdrawGateway } from './gateway.js'
+import { claimGateway, isGatewayOnly, withdrawGateway } from './gateway.js'
 import { NetworkForest, type NetworkTreePosition } from './network-forest.js'
 import {
   childrenIn,
@@ -18,15 +19,20 @@ import {
   gatewayOf,
   makeNode,
   type NetworkNode,
+  offeredSpace,
   unusableEdges,
   usableWithin,
   withEdgesFree,
 } from './network-node.js'
+import { OutsideNetworks } from './outside-networks.js'
 import { releaseRest, takeFreeParts } from './partial-ranges.js'
+import { RangeTable } from './range-table.js'
 import { RegionTable } from './region-table.js'
 import { freeReservedRange, takeReservedRange } from './reservation-space.js'
 import { addReserved, dropReserved } from './reserved-ranges.js'
 import { type ClaimRange, inAddressOrder, isLiveRangeClaim, SpaceFiller } from './space-filler.js'
+import { switchEdges } from './usable-edges.js'
+import { VlanUsers } from './vlan-users.js'
 
 /** Whether a network lies inside a block (CIDR) allocated in its parent, and whether that block is live or on hold. */
 export type EnclosingBlockState = 'none' | 'live' | 'held'
@@ -41,15 +47,27 @@ export class AddressSpace {
   private readonly pools = new Map<string, NetworkNode>()
   /** Networks that are regions. */
   readonly regions = new RegionTable()
+  readonly vlans = new VlanUsers()
+  readonly ranges: RangeTable
+  readonly outside: OutsideNetworks
 
   /**
    * @param undo each change pushes its inverse onto this list. The inverses run only if an "attempt" (a bulk or
    * transaction command) is refused partway.
    */
-  constructor(private readonly undo: UndoList) {}
+  constructor(private readonly undo: UndoList) {
+    this.ranges = new RangeTable(undo)
+    this.outside = new OutsideNetworks(undo)
+  }
 
+  /** Never a hidden network, so no command for networks can change one. */
   node(id: number): NetworkNode | null {
     return this.nodes.get(id) ?? null
+  }
+
+  /** The network of a claim or range, which may be a hidden one. */
+  nodeOfClaims(id: number): NetworkNode | null {
+    return this.nodes.get(id) ?? this.outside.node(id)
   }
 
   /** The network that has the pool of this name. */
@@ -76,8 +94,8 @@ export class AddressSpace {
 
   /** Start of the lowest free range for a child network of that length. It may include the parent's edges. */
   firstChildRange(node: NetworkNode, prefixLength: number): bigint | null {
-    return withEdgesFree(node, ({ space }) =>
-      space.firstBlock(hostBits(node.network.family, prefixLength)),
+    return withEdgesFree(node, () =>
+      offeredSpace(node).firstBlock(hostBits(node.network.family, prefixLength)),
     )
   }
 
@@ -105,7 +123,12 @@ export class AddressSpace {
       this.forest.remove(node)
       this.unregister(node)
     })
-    if (parent === null) return
+    if (parent === null) {
+      const outside = this.outside.of(network.vrfId, network.family)
+      for (const claim of moved)
+        if (outside !== null && claim.state === 'live') this.giveUp(outside, claim)
+      return
+    }
     const childUsableSize = countOwnUsable(parent, node.range, adoptedChildren)
     let movedSize = 0n
     for (const claim of moved) if (claim.state === 'live') movedSize += rangeSize(claim)
@@ -158,21 +181,26 @@ export class AddressSpace {
     })
   }
 
-  /** Updates a network's metadata. Its VRF, range and pool strategy must not change. */
-  replaceNetwork(network: Network): void {
+  /**
+   * Updates a network's metadata. Its VRF, range and pool strategy must not change.
+   * @param edgesInBlocks if `allUsable` changes in a pool: its edges that lie in live blocks
+   */
+  replaceNetwork(network: Network, edgesInBlocks: readonly bigint[] = []): void {
     const node = this.nodes.get(network.id)
     assert(node !== undefined, `network ${network.id} is replaced and does not exist`)
     const old = node.network
     const sameGateway = gatewayOf(old) === gatewayOf(network)
     if (!sameGateway) withdrawGateway(node, this.undo)
-    this.regions.delete(node)
-    node.network = network
-    this.regions.put(node)
-    this.undo.push(() => {
+    const change = (to: Network) => {
+      if (to.allUsable !== node.network.allUsable) switchEdges(node, to, edgesInBlocks)
       this.regions.delete(node)
-      node.network = old
+      this.vlans.delete(node)
+      node.network = to
       this.regions.put(node)
-    })
+      this.vlans.put(node)
+    }
+    change(network)
+    this.undo.push(() => change(old))
     if (!sameGateway) claimGateway(node, this.undo)
   }
 
@@ -215,9 +243,10 @@ export class AddressSpace {
     })
   }
 
-  /** Takes free addresses for a new live claim. */
+  /** Takes addresses for a new live claim. They must be free, or be the gateway's alone. */
   claim(node: NetworkNode, claim: LiveClaim): void {
     const { first, last } = claim
+    if (first === last && isGatewayOnly(node, first)) withdrawGateway(node, this.undo)
     node.space.take(first, last)
     const size = usableWithin(node, claim)
     updateCounters(node, claim, size, 1)
@@ -289,12 +318,24 @@ export class AddressSpace {
     claimGateway(node, this.undo)
   }
 
+  /** Takes an address out of a hidden network, because a new network adopts it. */
+  private giveUp(outside: NetworkNode, { first, last }: AddressRange): void {
+    const claim = { first, last, kind: 'address' } as const
+    outside.space.release(first, last)
+    updateCounters(outside, claim, -1n, -1)
+    this.undo.push(() => {
+      outside.space.take(first, last)
+      updateCounters(outside, claim, 1n, 1)
+    })
+  }
+
   private register(node: NetworkNode): void {
     const { id, vrfId, pool } = node.network
     if (!this.nodes.has(id)) this.countByVrf.set(vrfId, this.networkCount(vrfId) + 1)
     this.nodes.set(id, node)
     if (pool !== null) this.pools.set(pool.name, node)
     this.regions.put(node)
+    this.vlans.put(node)
   }
 
   private unregister(node: NetworkNode): void {
@@ -302,6 +343,7 @@ export class AddressSpace {
     this.nodes.delete(id)
     if (pool !== null) this.pools.delete(pool.name)
     this.regions.delete(node)
+    this.vlans.delete(node)
     const remaining = this.networkCount(vrfId) - 1
     if (remaining > 0) this.countByVrf.set(vrfId, remaining)
     else this.countByVrf.delete(vrfId)

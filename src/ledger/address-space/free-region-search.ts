@@ -1,7 +1,7 @@
 // Finds the position ("site") of a country's next region: the lowest free 10.X.Y.0/24 in a range.
 // It never descends into a /24 or smaller network, so a full country costs one step per /24.
 import type { AddressRange } from '../address/range.js'
-import { indexAfter, type NetworkNode, withEdgesFree } from './network-node.js'
+import { indexAfter, type NetworkNode, offeredSpace, withEdgesFree } from './network-node.js'
 
 const SITE_SIZE_LOG2 = 8
 const SITE_SIZE = 1n << BigInt(SITE_SIZE_LOG2)
@@ -55,9 +55,9 @@ function lowestInside(node: NetworkNode, { first, last }: AddressRange): bigint 
     last: last < node.range.last ? last : node.range.last,
   }
   // A region may include its parent's first and last address (the edges), so they count as free during the search.
-  return withEdgesFree(node, ({ children, space }) => {
+  return withEdgesFree(node, ({ children }) => {
     // Gaps are searched in address order, so the first one that reaches the end of the lowest free /24 contains it.
-    const lowestFree = space.firstBlockFrom(within.first, SITE_SIZE_LOG2)
+    const lowestFree = offeredSpace(node).firstBlockFrom(within.first, SITE_SIZE_LOG2)
     const searchGap: GapSearch = gap =>
       lowestFree !== null && lowestFree + SITE_SIZE - 1n <= gap.last ? lowestFree : null
     return lowestAmong(children, within, searchGap)

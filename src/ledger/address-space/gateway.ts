@@ -11,6 +11,11 @@ export function claimGateway(node: NetworkNode, undo: UndoList): void {
   undo.push(() => releaseAddress(node, gateway))
 }
 
+/** Whether the address is the gateway's, and no allocation has it. */
+export function isGatewayOnly(node: NetworkNode, address: bigint): boolean {
+  return node.gatewayCountsAsAllocated && gatewayOf(node.network) === address
+}
+
 /** Frees the gateway's address if the gateway holds it. */
 export function withdrawGateway(node: NetworkNode, undo: UndoList): void {
   const gateway = gatewayOf(node.network)

@@ -12,7 +12,7 @@ import { SpaceFiller } from './space-filler.js'
 /** Fills an empty address space; yields after every batch. @param image the stored rows */
 export function* loadAddressSpace(
   space: AddressSpace,
-  image: Pick<LedgerImage, 'networks' | 'claims' | 'reservations' | 'deletions' | 'endedClaims'>,
+  image: LedgerImage,
 ): Generator<void, void, void> {
   // `batch.isFull()` counts one item, and returns true when it is time to yield.
   const batch = new LoadBatchCounter()
@@ -23,6 +23,8 @@ export function* loadAddressSpace(
     if (batch.isFull()) yield
   }
 
+  for (const stored of image.outsideNetworks) space.outside.add(stored)
+
   // A `SpaceFiller` builds one network's free space from its claims. Networks without claims get theirs afterwards.
   const unfilled = new Set(space.allNodes())
   let filler: SpaceFiller | null = null
@@ -32,7 +34,7 @@ export function* loadAddressSpace(
       assert(claim.networkId > networkId, 'claims are loaded in network order')
       networkId = claim.networkId
       filler?.finish()
-      const node = space.node(networkId)
+      const node = space.nodeOfClaims(networkId)
       filler = node === null ? null : new SpaceFiller(node)
       if (node !== null) unfilled.delete(node)
     }
@@ -55,6 +57,13 @@ export function* loadAddressSpace(
     const node = space.node(reservation.networkId)
     assert(node !== null, `active reservation ${reservation.id} lies in no network`)
     space.reserve(node, networkRange(reservation))
+    if (batch.isFull()) yield
+  }
+
+  for (const range of image.ranges) {
+    const node = space.nodeOfClaims(range.networkId)
+    assert(node !== null, `range ${range.id} lies in no network`)
+    space.ranges.put(node, range)
     if (batch.isFull()) yield
   }
 

@@ -7,6 +7,7 @@ import { networkRange, rangeSize, usableRange } from '../address/range.js'
 import type { Network } from '../entities.js'
 import type { BlockChoice } from '../free-space/block-choice.js'
 import { FreeSpace } from '../free-space/free-space.js'
+import type { NetworkRanges } from './network-ranges.js'
 import { isInReserved, type ReservedRanges } from './reserved-ranges.js'
 
 /**
@@ -18,8 +19,8 @@ export type NetworkNode = {
   readonly range: AddressRange
   /** Addresses in the range. */
   readonly size: bigint
-  readonly usable: AddressRange
-  readonly usableSize: bigint
+  usable: AddressRange
+  usableSize: bigint
   parent: NetworkNode | null
   /** Direct children, in address order. */
   children: NetworkNode[]
@@ -28,6 +29,8 @@ export type NetworkNode = {
    * Unless the network is a pool, the edges are excluded too.
    */
   space: FreeSpace
+  /** null if it has none, like every pool. */
+  ranges: NetworkRanges | null
   /** The placement strategy, which picks the next block from `space`; null if the network is not a pool. */
   choice: BlockChoice | null
   /** Usable addresses that belong to child networks. */
@@ -66,6 +69,7 @@ export function makeNode(network: Network): NetworkNode {
     parent: null,
     children: [],
     space: new FreeSpace(range),
+    ranges: null,
     choice: null,
     childUsableCount: 0n,
     allocated: 0n,
@@ -76,6 +80,11 @@ export function makeNode(network: Network): NetworkNode {
     liveBlocks: 0,
     liveRangeCount: 0,
   }
+}
+
+/** The free addresses that are handed out unasked, as the next free address, run, block or network. */
+export function offeredSpace({ ranges, space }: NetworkNode): FreeSpace {
+  return ranges === null ? space : ranges.rest
 }
 
 /** The address that the gateway occupies in the network; null if none, as with a link-local gateway. */

@@ -18,7 +18,7 @@ export function statisticsOf(
   return {
     networkId,
     ...figuresOf(node),
-    firstAvailable: firstFreeHostAddress(node),
+    firstAvailable: node.network.isOutside ? null : firstFreeHostAddress(node),
     lastAllocated: isGatewayHighest ? gateway : highestClaimed,
   }
 }

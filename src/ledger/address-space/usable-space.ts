@@ -2,7 +2,8 @@
 // edges count as free space, because blocks may contain them, so they are excluded here.
 import type { AddressRange } from '../address/range.js'
 import type { PoolFigures } from '../entities.js'
-import { intersectRanges, type NetworkNode, uncoveredEdges } from './network-node.js'
+import type { FreeSpace } from '../free-space/free-space.js'
+import { intersectRanges, type NetworkNode, offeredSpace, uncoveredEdges } from './network-node.js'
 
 /** How many addresses are free for hosts. */
 export function countFreeUsable(node: NetworkNode): bigint {
@@ -11,10 +12,15 @@ export function countFreeUsable(node: NetworkNode): bigint {
   return count
 }
 
-/** The lowest free address for a host; null when there is none. */
+/** How many of those lie in no range. */
+export function countOffered(node: NetworkNode): bigint {
+  return node.ranges === null ? countFreeUsable(node) : node.ranges.rest.freeCount
+}
+
+/** The lowest free address for a host that lies in no range; null when there is none. */
 export function firstFreeHostAddress(node: NetworkNode): bigint | null {
   const { space, usable } = node
-  if (node.network.pool === null) return space.first()
+  if (node.network.pool === null) return offeredSpace(node).first()
   const [free] = space.intervals(usable.first, 1)
   return free === undefined || free.first > usable.last ? null : free.first
 }
@@ -25,14 +31,27 @@ export function firstFreeHostRange(node: NetworkNode, count: bigint): bigint | n
   const edges = freeEdges(node)
   // Take the edges for a moment, so that the search skips them.
   for (const edge of edges) space.take(edge.first, edge.last)
-  const first = space.firstRun(count)
+  const first = offeredSpace(node).firstRun(count)
   for (const edge of edges) space.release(edge.first, edge.last)
   return first
 }
 
 /** Up to `limit` free host ranges, in address order starting at `from`. */
 export function freeHostRanges(node: NetworkNode, from: bigint, limit: number): AddressRange[] {
-  const { space, usable } = node
+  return hostRanges(node.space, node.usable, from, limit)
+}
+
+/** Like `freeHostRanges`, without the network's ranges. */
+export function offeredHostRanges(node: NetworkNode, from: bigint, limit: number): AddressRange[] {
+  return hostRanges(offeredSpace(node), node.usable, from, limit)
+}
+
+function hostRanges(
+  space: FreeSpace,
+  usable: AddressRange,
+  from: bigint,
+  limit: number,
+): AddressRange[] {
   return space
     .intervals(from < usable.first ? usable.first : from, limit)
     .map(free => intersectRanges(free, usable))

@@ -49,12 +49,16 @@ export function rangesOverlap(a: AddressRange, b: AddressRange): boolean {
   return a.first <= b.last && b.first <= a.last
 }
 
+/** A CIDR that hosts live in. Every `Network` is one. */
+export type HostCidr = Cidr & { readonly allUsable?: boolean }
+
 /**
  * The addresses that hosts may use; never empty. IPv4 excludes the network and broadcast addresses, and IPv6 the first
  * (subnet-router anycast, RFC 4291, 2.6.1). In a /31 (RFC 3021), /127 (RFC 6164), /32 or /128, all are usable.
  */
-export function usableRange(network: Cidr): AddressRange {
+export function usableRange(network: HostCidr): AddressRange {
   const last = lastAddress(network)
-  if (hostBits(network.family, network.prefixLength) < 2) return { first: network.first, last }
+  if (network.allUsable || hostBits(network.family, network.prefixLength) < 2)
+    return { first: network.first, last }
   return { first: network.first + 1n, last: network.family === 4 ? last - 1n : last }
 }

@@ -7,6 +7,7 @@ const NO_TAGS: readonly string[] = []
 /** Wraps the startup data (`image`) so that its claims' tags are counted as they are iterated. */
 export function withTagCounting(uses: TagUses, image: LedgerImage): LedgerImage {
   for (const { tags } of image.networks) uses.load('network', tags)
+  for (const { tags } of image.ranges) uses.load('range', tags)
   const { vrfs, numberPools, catalogue } = image
   const entitiesByKind = [
     ['vrf', vrfs],

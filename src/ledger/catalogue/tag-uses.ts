@@ -4,7 +4,15 @@ import type { Image } from '../entities.js'
 import type { EntityKind } from '../kinds.js'
 import type { UndoList } from '../undo-list.js'
 
-const taggableKinds = ['network', 'allocation', 'vrf', 'number-pool', 'number', 'tag'] as const
+const taggableKinds = [
+  'network',
+  'range',
+  'allocation',
+  'vrf',
+  'number-pool',
+  'number',
+  'tag',
+] as const
 export type TaggableKind = (typeof taggableKinds)[number]
 
 /** The read-only view. */

@@ -2,11 +2,33 @@
 // The two numbers passed to `command` are its code in the log and the command version that introduced it.
 import type { AllocationFacts } from '../allocation-facts.js'
 import { type AnyCommandOf, command } from '../records/command.js'
-import { count, field, maybe, number, text } from '../records/field.js'
+import {
+  count,
+  customFieldChanges,
+  field,
+  maybe,
+  number,
+  optional,
+  text,
+  texts,
+} from '../records/field.js'
+import { changes, type ValueOf } from '../records/record.js'
 import type { RegionFacts } from '../regions/commands.js'
 
 /** Names a reservation. With `ifRevision`, the command is refused unless the reservation is at that revision. */
 const target = { id: count, ifRevision: maybe(number) }
+
+const detailChanges = {
+  hostname: maybe(text),
+  mac: maybe(text),
+  owner: maybe(text),
+  description: maybe(text),
+  tags: texts,
+  customFields: customFieldChanges,
+}
+/** Since command version 10. */
+const details = optional(changes(detailChanges))
+export type ReservationChanges = ValueOf<typeof details>
 
 /** What a reservation is converted into. */
 export type Conversion =
@@ -30,6 +52,7 @@ export const reservationCommands = {
     reason: maybe(text),
     /** null = never. A time in the past is accepted and expires immediately. */
     expiresMs: maybe(number),
+    details,
   }),
   /** Reserves an address in the given network for the caller. */
   'reservation.add': command(77, 7, {
@@ -38,6 +61,7 @@ export const reservationCommands = {
     ip: text,
     reason: maybe(text),
     expiresMs: maybe(number),
+    details,
   }),
   /** Cancels an address's reservation. Allowed for its holder and admins. */
   'reservation.drop': command(78, 7, {
@@ -53,6 +77,12 @@ export const reservationCommands = {
     reason: maybe(text),
     /** Counts from the log entry's time; null = never expires. */
     ttlMs: maybe(number),
+    details,
+  }),
+  /** Edits an active reservation. Allowed for its holder and admins. */
+  'reservation.update': command(224, 10, {
+    ...target,
+    set: changes({ reason: maybe(text), expiresMs: maybe(number), ...detailChanges }),
   }),
   /**
    * Only the holder may convert. A /24 of 10.0.0.0/8 in the default VRF becomes a region; an address becomes an

@@ -8,6 +8,7 @@ import {
   addedLater,
   address,
   count,
+  customFields,
   flag,
   historyAs,
   maybe,
@@ -15,13 +16,25 @@ import {
   number,
   oneOf,
   text,
+  texts,
   time,
 } from '../records/field.js'
 import type { NameOf } from '../records/name-codes.js'
 import { families, reservationStatuses } from '../records/names.js'
-import { type RecordOf, record } from '../records/record.js'
+import { part, type RecordOf, record } from '../records/record.js'
 
 export type ReservationStatus = NameOf<typeof reservationStatuses>
+
+/** What the allocation gets when the reservation is allocated. */
+export const ReservationDetails = record({
+  hostname: maybe(text),
+  mac: historyAs('mac_address', maybe(text)),
+  owner: maybe(text),
+  description: maybe(text),
+  tags: texts,
+  customFields,
+})
+export type ReservationDetails = RecordOf<typeof ReservationDetails>
 
 /**
  * Covers one address or a CIDR. While active, it counts as reserved in the most specific network that contains it. If
@@ -72,5 +85,7 @@ export const Reservation = record({
     historyAs('hidden', flag, isHidden => isHidden || undefined),
     () => false,
   ),
+  /** null if none are set. */
+  details: addedLater(maybe(part(ReservationDetails)), () => null),
 })
 export type Reservation = RecordOf<typeof Reservation>

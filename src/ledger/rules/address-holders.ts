@@ -1,8 +1,10 @@
 // Checks that an address belongs directly to a network, and finds who holds a taken address.
+
 import { assert } from '../../lib/index.js'
 import { type Address, formatAddress } from '../address/address-text.js'
 import { formatCidr } from '../address/cidr-text.js'
-import { type Cidr, networkRange, usableRange } from '../address/range.js'
+import { type Cidr, type HostCidr, networkRange, usableRange } from '../address/range.js'
+import { isGatewayOnly } from '../address-space/gateway.js'
 import type { NetworkNode } from '../address-space/network-node.js'
 import { nodeAtAddress } from '../address-space/tree-queries.js'
 import { isoTimeOrNull } from '../changes/iso-time.js'
@@ -11,6 +13,7 @@ import type { ClaimHolder } from '../outcomes.js'
 import type { Reservation } from '../reservations/entities.js'
 import type { CommandContext } from './command-context.js'
 import { type Refused, refuse } from './decision.js'
+import { reservedOutside } from './outside.js'
 
 /**
  * Refuses an address that is outside the network, in a child network, or not usable by a host.
@@ -18,7 +21,7 @@ import { type Refused, refuse } from './decision.js'
  */
 export function checkAddressInNetwork(
   context: CommandContext,
-  network: Cidr & { readonly id: number; readonly vrfId: number },
+  network: HostCidr & Pick<Network, 'id' | 'vrfId' | 'isOutside'>,
   address: Address,
 ): Refused | null {
   const { id: networkId, vrfId, family, prefixLength } = network
@@ -29,7 +32,7 @@ export function checkAddressInNetwork(
     return refuse({ code: 'address-outside-network', ip, networkId })
   }
   const inner = nodeAtAddress(context.space, vrfId, address)?.network
-  if (inner !== undefined && inner.prefixLength > prefixLength) {
+  if (inner !== undefined && (inner.prefixLength > prefixLength || network.isOutside)) {
     return refuse({ code: 'address-in-child', ip, childId: inner.id, cidr: formatCidr(inner) })
   }
   const usable = usableRange(network)
@@ -44,9 +47,21 @@ export function reservationAt(
   node: NetworkNode,
   address: bigint,
 ): Reservation | null {
-  if (node.reservations === 0) return null
   // There are at most two, and the enclosing one comes first.
+  if (node.reservations === 0)
+    return reservedOutside(context, node, { first: address, last: address }, 2).at(-1) ?? null
   return context.rows.reservationsIn(node.network.id, address, address, 2).at(-1) ?? null
+}
+
+/** Whether one address can be allocated by name. From version 10 the gateway's can, to give it a name and a MAC. */
+export function isAllocatable(
+  context: CommandContext,
+  node: NetworkNode,
+  address: bigint,
+): boolean {
+  if (!node.space.isFree(address, address))
+    return context.version >= 10 && isGatewayOnly(node, address)
+  return !node.network.isOutside || reservationAt(context, node, address) === null
 }
 
 /** Refuses if an enclosing CIDR is also reserved ("covers" the address). Then not even its holder may allocate it. */

@@ -1,13 +1,14 @@
 // A new network adopts its parent's claims (allocations, live or on hold) and reservations within its range, unless it
 // lies inside a block (a CIDR allocated in the parent). If the parent's gateway is in that range, the new network must
 // have the same gateway, and takes it over from the parent.
-// Without a parent, it adopts the reservations that were outside all networks.
+// Ranges move like claims. Without a parent, it adopts what was outside all networks.
 
 import { formatAddress } from '../address/address-text.js'
 import { formatCidr } from '../address/cidr-text.js'
 import {
   type AddressRange,
   type Cidr,
+  type HostCidr,
   isSingleAddress,
   networkRange,
   rangeContains,
@@ -18,11 +19,13 @@ import { type ClaimRange, inAddressOrder } from '../address-space/space-filler.j
 import { claimText } from '../changes/images.js'
 import { COMMAND_ROWS_MAX } from '../commands.js'
 import { type Allocation, Network } from '../entities.js'
+import { RANGES_MAX, type Range } from '../ranges/entities.js'
 import { imageOf } from '../records/record.js'
 import type { Reservation } from '../reservations/entities.js'
 import { reservationText } from '../reservations/reservation-text.js'
 import type { CommandContext } from './command-context.js'
 import { type Refused, refuse } from './decision.js'
+import { checkRangeCount, moveRange, rangeInTheWay } from './range-places.js'
 import { recordAllocationChange } from './region-checks.js'
 import { moveReservation } from './reservation-life.js'
 import { reservationsAt } from './reservation-placement.js'
@@ -35,16 +38,17 @@ export type Adoption = {
    * In address order, with a CIDR before the addresses in it.
    */
   readonly reservations: readonly Reservation[]
+  readonly ranges: readonly Range[]
   /** `live`: the network is created inside a live block, which stays with the parent. */
   readonly enclosure: 'none' | 'live'
 }
 
-const IN_A_BLOCK: Adoption = { moved: [], reservations: [], enclosure: 'live' }
+const IN_A_BLOCK: Adoption = { moved: [], reservations: [], ranges: [], enclosure: 'live' }
 
 /** Where the new network will go. */
 type Place = {
   readonly vrfId: number
-  readonly cidr: Cidr
+  readonly cidr: HostCidr
   readonly parent: NetworkNode | null
   readonly gateway: bigint | null
   /** The reservation being converted into this network, if any. */
@@ -59,11 +63,15 @@ export function planAdoption(context: CommandContext, place: Place): Adoption | 
   const { first, last } = networkRange(cidr)
   // Reads one row more than a command may move, to detect when there are too many.
   const limit = COMMAND_ROWS_MAX + 1
-  const claims = parent === null ? [] : context.rows.claimsIn(parent.network.id, first, last, limit)
+  const from = parent ?? context.space.outside.of(vrfId, cidr.family)
+  const claims = from === null ? [] : context.rows.claimsIn(from.network.id, first, last, limit)
   const [lowest] = claims
-  if (lowest !== undefined && isLiveBlock(lowest) && rangeContains(lowest, { first, last })) {
-    return IN_A_BLOCK
-  }
+  const isInBlock =
+    lowest !== undefined && isLiveBlock(lowest) && rangeContains(lowest, { first, last })
+  const ranges = from?.ranges?.overlapping({ first, last }, RANGES_MAX + 1) ?? []
+  const cut = ranges.find(range => isInBlock || !rangeContains({ first, last }, range))
+  if (cut !== undefined) return rangeInTheWay(formatCidr(cidr), cut)
+  if (isInBlock) return IN_A_BLOCK
   const overlapping = reservationsAt(context, { node: parent, vrfId, cidr }, limit)
   const reservations = overlapping.filter(({ id }) => id !== converting?.id)
   const rows = Math.min(claims.length + reservations.length, limit)
@@ -75,12 +83,13 @@ export function planAdoption(context: CommandContext, place: Place): Adoption | 
   const keepsBlocks =
     context.version >= 9 && parent?.network.pool?.strategy === 'least_recently_released'
   const obstacle = checkAdoptable(cidr, claims, reservations, keepsBlocks)
-  return obstacle ?? { moved: claims, reservations, enclosure: 'none' }
+  const adoption = { moved: claims, reservations, ranges, enclosure: 'none' } as const
+  return obstacle ?? checkRangeCount(cidr, ranges.length) ?? adoption
 }
 
 /** Refuses if a claim would be unusable in the new network, or a reservation covers all of it. */
 function checkAdoptable(
-  cidr: Cidr,
+  cidr: HostCidr,
   claims: readonly Allocation[],
   reservations: readonly Reservation[],
   keepsBlocks: boolean,
@@ -102,7 +111,7 @@ function checkAdoptable(
 }
 
 /** A reserved CIDR may include the first and last address of the network, a claim may not. */
-function mayAdopt(cidr: Cidr, reservation: Reservation): boolean {
+function mayAdopt(cidr: HostCidr, reservation: Reservation): boolean {
   if (reservation.prefixLength <= cidr.prefixLength) return false
   return (
     !isSingleAddress(reservation) || rangeContains(usableRange(cidr), networkRange(reservation))
@@ -125,18 +134,20 @@ function checkParentGateway(
   })
 }
 
-type NetworkContents = Pick<Adoption, 'reservations'> & { readonly claims: readonly Allocation[] }
+export type NetworkContents = Pick<Adoption, 'reservations' | 'ranges'> & {
+  readonly claims: readonly Allocation[]
+}
 
 /**
  * Adds the network to the address space and moves the planned claims and reservations to it.
  * The parent loses its gateway if that is in the new network.
- * @param inherited contents inherited from removed networks; the caller updates their rows
+ * @param inherited contents inherited from removed networks; the caller updates the rows of claims and reservations
  */
 export function adopt(
   context: CommandContext,
   network: Network,
   plan: Adoption,
-  inherited: NetworkContents = { claims: [], reservations: [] },
+  inherited: NetworkContents = { claims: [], reservations: [], ranges: [] },
 ): void {
   const parent = context.space.locate(network.vrfId, network).parent?.network ?? null
   if (parent !== null && gatewayIn(parent, network) !== null) clearGateway(context, parent)
@@ -148,6 +159,8 @@ export function adopt(
     recordAllocationChange(context, 'allocation.moved', claim, moved)
   }
   for (const reservation of plan.reservations) moveReservation(context, reservation, network.id)
+  const node = context.space.node(network.id) as NetworkNode
+  for (const range of [...plan.ranges, ...inherited.ranges]) moveRange(context, range, node)
 }
 
 function rangesOf({ moved, reservations }: Pick<Adoption, 'moved' | 'reservations'>): ClaimRange[] {

@@ -25,8 +25,15 @@ import type { CommandContext } from './command-context.js'
 import { answer, type Decision, type Refused, refuse } from './decision.js'
 import { claimExpiryMs, noteExpiryChange } from './expiry-shift.js'
 import { changesNothing } from './no-change.js'
-import { type ChosenAddresses, chooseAddresses } from './placement.js'
+import { storedNode } from './outside.js'
+import {
+  type ChosenAddresses,
+  chooseAddresses,
+  chooseNetwork,
+  reservationNamedBy,
+} from './placement.js'
 import { checkMayAllocate, recordAllocationChange } from './region-checks.js'
+import { withReservedDetails } from './reservation-details.js'
 import { endReservation, freeReserved } from './reservation-life.js'
 import { checkMaySkipHold } from './skip-hold.js'
 import { readTags } from './tags.js'
@@ -51,12 +58,14 @@ export function createAllocation(
 /** @param choose picks the addresses after all other checks pass */
 export function allocateAt(
   context: CommandContext,
-  command: CreateAllocationCommand,
+  request: CreateAllocationCommand,
   choose: typeof chooseAddresses,
 ): Decision {
-  const { networkId, ttlMs } = command
-  const node = context.space.node(networkId)
-  if (node === null) return refuse({ code: 'network-not-found', id: networkId })
+  const { ttlMs } = request
+  const node = chooseNetwork(context, request)
+  if (isFailure(node)) return node
+  const reserved = reservationNamedBy(context, node, request.place)
+  const command = withReservedDetails(request, reserved?.details ?? null)
   const refused = checkTtl(ttlMs, context.timeMs) ?? checkMayAllocate(node)
   if (refused !== null) return refused
   const tagList = readTags(command.tags)
@@ -72,7 +81,7 @@ export function allocateAt(
   const facts = { hostname, description, owner, tags: tagList.tags, details, ttlMs }
   const { reservation } = chosen
   if (reservation !== undefined) freeReserved(context, reservation)
-  const allocation = claimChosenAddresses(context, node, chosen, facts)
+  const allocation = claimChosenAddresses(context, storedNode(context, node), chosen, facts)
   if (reservation !== undefined) {
     endReservation(context, reservation, { status: 'converted', allocationId: allocation.id })
   }
@@ -240,13 +249,13 @@ export function endAllocation(
 /** Ends a hold: the address may be handed out again. */
 export function endHold(context: CommandContext, allocation: Allocation): void {
   // If the network was deleted, its holds are already gone from memory and only the row needs updating.
-  const node = context.space.node(allocation.networkId)
+  const node = context.space.nodeOfClaims(allocation.networkId)
   const after = { ...allocation, heldUntilMs: null, revision: context.revision }
   if (node !== null) context.space.endHold(node, after)
   replaceAllocation(context, 'allocation.hold-ended', allocation, after)
 }
 
-function liveAllocation(
+export function liveAllocation(
   context: CommandContext,
   command: { readonly id: number; readonly ifRevision: number | null },
 ): Allocation | Refused {
@@ -256,14 +265,14 @@ function liveAllocation(
   const { status } = existing
   if (status !== 'allocated') return refuse({ code: 'allocation-ended', id, status })
   // The allocation was deleted with its pool, but the background `sweep` command has not updated its row yet.
-  if (context.space.node(existing.networkId) === null) {
+  if (context.space.nodeOfClaims(existing.networkId) === null) {
     return refuse({ code: 'allocation-ended', id, status: 'released' })
   }
   return checkRevision(ifRevision, existing.revision) ?? existing
 }
 
 function networkOf(context: CommandContext, allocation: Allocation): NetworkNode {
-  const node = context.space.node(allocation.networkId)
+  const node = context.space.nodeOfClaims(allocation.networkId)
   assert(node !== null, `live allocation ${allocation.id} lies in no network`)
   return node
 }

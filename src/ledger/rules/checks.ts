@@ -1,4 +1,7 @@
 // Checks shared by several rules. Each returns a refusal, or null if it passes.
+
+import { type Address, parseAddress } from '../address/address-text.js'
+import { explainInvalidAddress } from '../address/explain-address.js'
 import { TIME_MS_MAX } from '../changes/iso-time.js'
 import { utf8Bytes } from '../personal/json.js'
 import { invalid, type Refused, refuse } from './decision.js'
@@ -88,4 +91,8 @@ const EMAIL = /^[^\s@]{1,64}@[^\s@]{1,189}$/
 
 export function checkEmail(field: string, email: string): Refused | null {
   return EMAIL.test(email) ? null : invalid(field, email, 'must be an address like name@host')
+}
+
+export function readAddress(field: string, text: string): Address | Refused {
+  return parseAddress(text) ?? invalid(field, text, explainInvalidAddress(text) ?? 'not an address')
 }

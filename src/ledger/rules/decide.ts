@@ -1,4 +1,5 @@
 // Dispatches each command to its rule. An unknown command throws, since this node must not skip what others apply.
+
 import { COMMAND_VERSION } from '../command-versions.js'
 import type { Command } from '../commands.js'
 import { setRowAside, stopImport, stopJob } from '../failures/rules.js'
@@ -28,8 +29,9 @@ import { advanceJob, applyTags, createTagJob } from './jobs.js'
 import { recordLogin, recordLoginFailure } from './logins.js'
 import { addMember, forgetMember, keepMember, removeMember, updateMember } from './members.js'
 import { repairAllocations } from './misplaced.js'
+import { createNetwork } from './network-creation.js'
 import { mergeNetworks, moveNetwork, resizeNetwork, splitNetwork } from './network-reshaping.js'
-import { createNetwork, deleteNetwork, updateNetwork } from './networks.js'
+import { deleteNetwork, updateNetwork } from './networks.js'
 import { createRule, deleteRule, updateRule } from './notification-rules.js'
 import { deleteNotification, setNotificationRead } from './notifications.js'
 import { createNumberPool, deleteNumberPool, updateNumberPool } from './number-pools.js'
@@ -38,6 +40,7 @@ import { tidyPersonal } from './personal-cleanup.js'
 import { createPool, deletePool, updatePool } from './pools.js'
 import { mergePreferences } from './preferences.js'
 import { decidePrune } from './prune.js'
+import { createRange, deleteRange, openRun, updateRange } from './ranges.js'
 import { retireRegion } from './region-retirement.js'
 import { createRegion, updateRegion } from './regions.js'
 import { convertReservation } from './reservation-conversion.js'
@@ -48,6 +51,7 @@ import {
   dismissReservation,
   dropReservation,
   placeReservation,
+  updateReservation,
 } from './reservations.js'
 import { restoreAllocation } from './restoring.js'
 import { reviewRules } from './rule-review.js'
@@ -102,6 +106,10 @@ const rules: Rules = {
   'network.move': moveNetwork,
   'subnet.create': createSubnet,
   'subnet.update': updateSubnet,
+  'range.create': createRange,
+  'range.update': updateRange,
+  'range.delete': deleteRange,
+  'range.open': openRun,
   'allocation.create': createAllocation,
   'allocation.update': updateAllocation,
   'allocation.renew': renewAllocation,
@@ -143,6 +151,7 @@ const rules: Rules = {
   // `drop` cancels a reservation by its address, `cancel` by its id.
   'reservation.create': createReservation,
   'reservation.add': addReservation,
+  'reservation.update': updateReservation,
   'reservation.drop': dropReservation,
   'reservation.cancel': cancelReservation,
   'reservation.place': placeReservation,

@@ -33,6 +33,6 @@ export function decideExpire(context: CommandContext, command: Command<'expire'>
 
 /** A lease in a deleted pool is recorded as released at the time of the deletion, not as expired. */
 function endLease(context: CommandContext, lease: Allocation): void {
-  if (context.space.node(lease.networkId) === null) endOverdueBlock(context, lease)
+  if (context.space.nodeOfClaims(lease.networkId) === null) endOverdueBlock(context, lease)
   else endAllocation(context, lease, 'expired')
 }

@@ -2,10 +2,9 @@
 
 import { isFailure } from '../../lib/index.js'
 import type { NetworkNode } from '../address-space/network-node.js'
-import { freeAddresses } from '../address-space/own-addresses.js'
 import { nodeAndDescendants } from '../address-space/region-figures.js'
 import { regionOf } from '../address-space/region-table.js'
-import { countFreeUsable } from '../address-space/usable-space.js'
+import { countOffered, offeredHostRanges } from '../address-space/usable-space.js'
 import type { Command } from '../commands.js'
 import type { Allocation } from '../entities.js'
 import { HOSTS_OF_BATCH_MAX } from '../regions/commands.js'
@@ -41,7 +40,7 @@ export function createHosts(context: CommandContext, command: Command<'hosts.cre
   if (refused !== null) return refused
   const addresses = lowestFree(node, names.length)
   if (addresses.length < names.length) {
-    const [wanted, free] = [String(names.length), String(countFreeUsable(node))]
+    const [wanted, free] = [String(names.length), String(countOffered(node))]
     return refuse({ code: 'no-space', networkId: node.network.id, wanted, free })
   }
   const { owner = null } = parsed.facts
@@ -148,8 +147,9 @@ function readNames(hostnames: readonly string[]): readonly string[] | Refused {
 /** The network's lowest free addresses, at most `count` of them. */
 function lowestFree(node: NetworkNode, count: number): bigint[] {
   const addresses: bigint[] = []
-  for (const { first, last } of freeAddresses(node, 0n, count)) {
-    for (let address = first; address <= last; address += 1n) addresses.push(address)
+  for (const { first, last } of offeredHostRanges(node, node.range.first, count)) {
+    for (let address = first; address <= last && addresses.length < count; address += 1n)
+      addresses.push(address)
   }
   return addresses
 }

@@ -47,7 +47,7 @@ function decideUndo(context: CommandContext, undoRecord: RowUndoRecord): Decisio
       const found = rows.allocation(id)
       if (found === null || found.status !== 'allocated') return null
       // A block of a deleted pool is as good as released; `sweep` updates its row.
-      if (context.version >= 9 && context.space.node(found.networkId) === null) return null
+      if (context.version >= 9 && context.space.nodeOfClaims(found.networkId) === null) return null
       // The hold is 0 hours: nobody can have come to rely on the address, so it is free at once.
       return (
         checkRevision(ifRevision, found.revision) ?? releaseClaim(context, found, found.details, 0)

@@ -1,4 +1,4 @@
-// Resizes, splits, merges or moves a network: works out the resulting networks, which `reshapeNetworks` then puts in place.
+// Resizes, splits, merges or moves a network: works out the resulting networks, which `prepareReshaping` then checks.
 
 import { isFailure } from '../../lib/index.js'
 import { formatCidr, parseCidr } from '../address/cidr-text.js'
@@ -12,12 +12,35 @@ import { SPLIT_PARTS_MAX } from '../networks/commands.js'
 import { checkPrefixLength, checkRevision } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, invalid, type Refused, refuse } from './decision.js'
-import { overlappingNetworkRefusal, reshapeNetworks } from './reshape-networks.js'
+import { effectsOf, type Prepared, written } from './network-effects.js'
+import { overlappingNetworkRefusal, prepareReshaping } from './reshape-networks.js'
 
 export function resizeNetwork(
   context: CommandContext,
   command: Command<'network.resize'>,
 ): Decision {
+  return written(prepareResize(context, command))
+}
+
+export function splitNetwork(context: CommandContext, command: Command<'network.split'>): Decision {
+  return written(prepareSplit(context, command))
+}
+
+export function mergeNetworks(
+  context: CommandContext,
+  command: Command<'network.merge'>,
+): Decision {
+  return written(prepareMerge(context, command))
+}
+
+export function moveNetwork(context: CommandContext, command: Command<'network.move'>): Decision {
+  return written(prepareMove(context, command))
+}
+
+export function prepareResize(
+  context: CommandContext,
+  command: Command<'network.resize'>,
+): Prepared | Refused {
   const node = findNetwork(context, command)
   if (isFailure(node)) return node
   const { network } = node
@@ -25,11 +48,14 @@ export function resizeNetwork(
   if (isFailure(cidr)) return invalid('cidr', command.cidr, cidr.reason)
   if (cidr.family !== network.family || !(contains(cidr, network) || contains(network, cidr)))
     return invalid('cidr', command.cidr, `must contain ${formatCidr(network)}, or lie in it`)
-  if (cidr.prefixLength === network.prefixLength) return answer({ type: 'network', network })
-  return firstNetworkResult(reshapeNetworks(context, [node], [{ ...network, ...cidr }]))
+  if (cidr.prefixLength === network.prefixLength) return unchanged(context, network)
+  return prepareReshaping(context, [node], [{ ...network, ...cidr }], firstNetworkResult)
 }
 
-export function splitNetwork(context: CommandContext, command: Command<'network.split'>): Decision {
+export function prepareSplit(
+  context: CommandContext,
+  command: Command<'network.split'>,
+): Prepared | Refused {
   const node = findNetwork(context, command)
   if (isFailure(node)) return node
   const { network } = node
@@ -53,16 +79,16 @@ export function splitNetwork(context: CommandContext, command: Command<'network.
     // The first part keeps the network's id; 0 marks a new network.
     return { ...network, ...cidr, subnet: facet, id: index === 0 ? network.id : 0 }
   })
-  const networks = reshapeNetworks(context, [node], targets)
-  if (isFailure(networks)) return networks
-  const results = networks.map(part => ({ type: 'network', network: part }) as const)
-  return answer({ type: 'transaction', results })
+  return prepareReshaping(context, [node], targets, networks => {
+    const results = networks.map(part => ({ type: 'network', network: part }) as const)
+    return answer({ type: 'transaction', results })
+  })
 }
 
-export function mergeNetworks(
+export function prepareMerge(
   context: CommandContext,
   command: Command<'network.merge'>,
-): Decision {
+): Prepared | Refused {
   const node = findNetwork(context, command)
   if (isFailure(node)) return node
   const nodes = [node]
@@ -94,29 +120,34 @@ export function mergeNetworks(
     nodes.find(source => (source.network.subnet?.gateway ?? null) === gateway)?.network.subnet ??
     null
   const merged = { ...network, ...cidr, subnet: facet && { ...facet, gateway } }
-  return firstNetworkResult(reshapeNetworks(context, inTreeOrder(nodes), [merged]))
+  return prepareReshaping(context, inTreeOrder(nodes), [merged], firstNetworkResult)
 }
 
-export function moveNetwork(context: CommandContext, command: Command<'network.move'>): Decision {
+export function prepareMove(
+  context: CommandContext,
+  command: Command<'network.move'>,
+): Prepared | Refused {
   const node = findNetwork(context, command)
   if (isFailure(node)) return node
   const { network } = node
   const vrf = context.vrfs.named(command.vrf)
   if (vrf === null) return refuse({ code: 'vrf-not-found', vrf: command.vrf })
-  if (vrf.id === network.vrfId) return answer({ type: 'network', network })
+  if (vrf.id === network.vrfId) return unchanged(context, network)
   // In the target VRF: a network with the same CIDR, and at most one network inside it. Either blocks the move.
   const { exact, inside } = relatedNetworksOf(context.space, vrf.id, network, 1)
   const obstacle = exact ?? inside[0]
   if (obstacle !== undefined) return overlappingNetworkRefusal(network, obstacle)
   const tree = subtreeOf(node)
   const targets = tree.map(source => ({ ...source.network, vrfId: vrf.id }))
-  return firstNetworkResult(reshapeNetworks(context, tree, targets))
+  return prepareReshaping(context, tree, targets, firstNetworkResult)
 }
 
-/** Returns the first network as the result, or passes on a refusal. */
-function firstNetworkResult(networks: readonly Network[] | Refused): Decision {
-  if (isFailure(networks)) return networks
+function firstNetworkResult(networks: readonly Network[]): Decision {
   return answer({ type: 'network', network: networks[0] as Network })
+}
+
+function unchanged(context: CommandContext, network: Network): Prepared {
+  return { effects: () => effectsOf(context, [], []), write: () => firstNetworkResult([network]) }
 }
 
 function findNetwork(

@@ -1,48 +1,27 @@
-// Creates, updates and deletes networks. A new network takes over ("adopts") the claims (allocations) in its range.
-// A network can be deleted only if it has no live claims.
+// Plans, makes, updates and deletes networks. A new network takes over ("adopts") the claims (allocations) in its range.
+// A network can be deleted only if it has no live claims, reservations or ranges.
 
 import { isFailure } from '../../lib/index.js'
 import { formatCidr, parseCidr } from '../address/cidr-text.js'
-import { addressBits } from '../address/family.js'
-import type { Cidr } from '../address/range.js'
+import type { HostCidr } from '../address/range.js'
 import type { NetworkNode } from '../address-space/network-node.js'
-import { countFreeUsable } from '../address-space/usable-space.js'
 import type { Command } from '../commands.js'
 import { Network } from '../entities.js'
 import { imageOf } from '../records/record.js'
 import type { Reservation } from '../reservations/entities.js'
 import { type Adoption, adopt, planAdoption } from './adoption.js'
-import { checkHoldHours, checkPrefixLength, checkRevision } from './checks.js'
+import { checkHoldHours, checkRevision } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, done, invalid, type Refused, refuse } from './decision.js'
+import { effectsOf, type Prepared, written } from './network-effects.js'
 import { changesNothing } from './no-change.js'
 import { readTags } from './tags.js'
 
 /** Where a network is, or will be: a CIDR in a VRF. */
-export type VrfCidr = { readonly vrfId: number; readonly cidr: Cidr }
+export type VrfCidr = { readonly vrfId: number; readonly cidr: HostCidr }
 /** A validated new network and what it will adopt. */
 export type NetworkPlan = VrfCidr & { readonly adoption: Adoption }
 type NetworkFacts = Pick<Network, 'description' | 'tags' | 'holdHours' | 'subnet' | 'region'>
-
-export function createNetwork(
-  context: CommandContext,
-  command: Command<'network.create'>,
-): Decision {
-  const { description, holdHours, place } = command
-  const tagList = readTags(command.tags)
-  if (isFailure(tagList)) return tagList
-  const refused = checkHoldHours(holdHours)
-  if (refused !== null) return refused
-  const site =
-    'cidr' in place
-      ? resolveVrfCidr(context, command.vrf, place.cidr)
-      : firstFreeSite(context, place.parentId, place.prefixLength)
-  if (isFailure(site)) return site
-  const plan = planNetwork(context, site, null)
-  if (isFailure(plan)) return plan
-  const facts = { description, tags: tagList.tags, holdHours, subnet: null, region: null }
-  return answer({ type: 'network', network: makeNetwork(context, plan, facts) })
-}
 
 /**
  * Checks that a network with this gateway can be created at the site; writes nothing. Pass the plan to `makeNetwork`.
@@ -65,9 +44,22 @@ export function makeNetwork(
   plan: NetworkPlan,
   facts: NetworkFacts,
 ): Network {
+  const network = { ...plannedNetwork(context, plan, facts), id: context.rows.nextId('network') }
+  context.rows.networks.save(network)
+  context.record('network.created', 'network', network.id, null, imageOf(Network, network))
+  adopt(context, network, plan.adoption)
+  return network
+}
+
+/** Its id is 0. */
+export function plannedNetwork(
+  context: CommandContext,
+  plan: VrfCidr,
+  facts: NetworkFacts,
+): Network {
   const { cidr } = plan
-  const network: Network = {
-    id: context.rows.nextId('network'),
+  return {
+    id: 0,
     vrfId: plan.vrfId,
     family: cidr.family,
     first: cidr.first,
@@ -81,11 +73,8 @@ export function makeNetwork(
     createdMs: context.timeMs,
     updatedMs: context.timeMs,
     revision: context.revision,
+    allUsable: cidr.allUsable ?? false,
   }
-  context.rows.networks.save(network)
-  context.record('network.created', 'network', network.id, null, imageOf(Network, network))
-  adopt(context, network, plan.adoption)
-  return network
 }
 
 export function updateNetwork(
@@ -100,18 +89,23 @@ export function updateNetwork(
   const holdHours = set.holdHours ?? old.holdHours
   const refused = checkRevision(command.ifRevision, old.revision) ?? checkHoldHours(holdHours)
   if (refused !== null) return refused
-  const network: Network = {
-    ...old,
-    description: set.description === undefined ? old.description : set.description,
-    tags: tagList.tags,
-    holdHours,
-    updatedMs: context.timeMs,
-    revision: context.revision,
-  }
+  const { description = old.description } = set
+  return saveNetwork(context, old, { description, tags: tagList.tags, holdHours })
+}
+
+/** Stores an edit, unless it changes nothing. @param edgesInBlocks see `replaceNetwork` */
+export function saveNetwork(
+  context: CommandContext,
+  old: Network,
+  set: Partial<Omit<NetworkFacts, 'region'> & Pick<Network, 'allUsable'>>,
+  edgesInBlocks: readonly bigint[] = [],
+): Decision {
+  const network = { ...old, ...set, updatedMs: context.timeMs, revision: context.revision }
   if (changesNothing(context, old, network)) return answer({ type: 'network', network: old })
   context.rows.networks.save(network)
-  context.space.replaceNetwork(network)
-  context.record('network.updated', 'network', id, imageOf(Network, old), imageOf(Network, network))
+  context.space.replaceNetwork(network, edgesInBlocks)
+  const images = [imageOf(Network, old), imageOf(Network, network)] as const
+  context.record('network.updated', 'network', old.id, ...images)
   return answer({ type: 'network', network })
 }
 
@@ -120,21 +114,38 @@ export function deleteNetwork(
   context: CommandContext,
   command: Command<'network.delete'>,
 ): Decision {
+  return written(prepareDeletion(context, command))
+}
+
+export function prepareDeletion(
+  context: CommandContext,
+  command: Command<'network.delete'>,
+): Prepared | Refused {
   const { id } = command
   const node = context.space.node(id)
   if (node === null) return refuse({ code: 'network-not-found', id })
   const refused = checkRevision(command.ifRevision, node.network.revision)
   if (refused !== null) return refused
   const { liveClaims, reservations } = node
-  if (liveClaims > 0 || reservations > 0) return networkInUse(id, liveClaims, reservations)
-  dropNetwork(context, node)
-  return done()
+  const ranges = node.ranges?.count ?? 0
+  if (liveClaims + reservations + ranges > 0)
+    return networkInUse(id, liveClaims, reservations, ranges)
+  const write = () => {
+    dropNetwork(context, node)
+    return done()
+  }
+  return { effects: () => effectsOf(context, [node.network], []), write }
 }
 
-/** The refusal for a network that has allocations or reservations. */
-export function networkInUse(id: number, allocations: number, reservations: number): Refused {
-  const inUse = { code: 'network-in-use', id, allocations } as const
-  return refuse(reservations === 0 ? inUse : { ...inUse, reservations })
+/** The refusal for a network that has allocations, reservations or ranges. */
+export function networkInUse(
+  id: number,
+  allocations: number,
+  reservations: number,
+  ranges = 0,
+): Refused {
+  const others = { ...(reservations > 0 && { reservations }), ...(ranges > 0 && { ranges }) }
+  return refuse({ code: 'network-in-use', id, allocations, ...others })
 }
 
 /** Deletes a network without checking for claims. If it is a pool, history records the pool's deletion first. */
@@ -187,30 +198,7 @@ export function resolveVrfCidr(
   return { vrfId: vrf.id, cidr }
 }
 
-function firstFreeSite(
-  context: CommandContext,
-  parentId: number,
-  prefixLength: number,
-): VrfCidr | Refused {
-  const parent = context.space.node(parentId)
-  if (parent === null) return refuse({ code: 'network-not-found', id: parentId })
-  const { network } = parent
-  const refused = checkPrefixLength(prefixLength, addressBits(network.family))
-  if (refused !== null) return refused
-  const wanted = `/${prefixLength}`
-  if (prefixLength === network.prefixLength) return networkExists(parent)
-  if (prefixLength < network.prefixLength) {
-    return refuse({ code: 'larger-than-network', wanted, size: `/${network.prefixLength}` })
-  }
-  const first = context.space.firstChildRange(parent, prefixLength)
-  if (first === null) {
-    const free = String(countFreeUsable(parent))
-    return refuse({ code: 'no-space', networkId: parentId, wanted, free })
-  }
-  return { vrfId: network.vrfId, cidr: { family: network.family, first, prefixLength } }
-}
-
-function networkExists(node: NetworkNode): Refused {
+export function networkExists(node: NetworkNode): Refused {
   const { network } = node
   return refuse({ code: 'network-exists', id: network.id, cidr: formatCidr(network) })
 }

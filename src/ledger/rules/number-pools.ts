@@ -13,6 +13,7 @@ import { CLAIMS_RELEASED_PER_DELETE_MAX, deferToSweep } from './deletions.js'
 import { changeDetails } from './details.js'
 import { changesNothing } from './no-change.js'
 import { endNumberClaim } from './number-claims.js'
+import { checkVlansUnused, VLAN_ID_MAX } from './vlan-links.js'
 
 export function createNumberPool(
   context: CommandContext,
@@ -84,6 +85,9 @@ export function deleteNumberPool(
   const refused = checkRevision(command.ifRevision, pool.revision)
   if (refused !== null) return refused
   const { numbers, rows, timeMs, revision } = context
+  const vlans = command.unlessUsed ? rows.numberClaims(pool.id, VLAN_ID_MAX) : []
+  const inUse = checkVlansUnused(context, pool, vlans)
+  if (inUse !== null) return inUse
   const deletion: PendingPoolDeletion = { kind: 'number-pool', pool, timeMs, revision }
   // The pools of one transaction share the allowance, so that a list of full pools stays within the limit on rows.
   const used = context.version >= WHOLE_LISTS_VERSION ? context.changesMade : 0

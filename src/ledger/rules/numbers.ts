@@ -4,16 +4,18 @@
 
 import { assert, isFailure } from '../../lib/index.js'
 import { numberImage } from '../changes/images.js'
-import type { Command } from '../commands.js'
+import { COMMAND_ROWS_MAX, type Command } from '../commands.js'
 import type { NumberClaim, NumberPool } from '../entities.js'
 import { formatNumber, isReserved, parseNumber } from '../number-space/number-format.js'
 import { checkLine, checkRevision, NAME_CHARACTERS_MAX } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, invalid, type Refused, refuse } from './decision.js'
 import { changeDetails } from './details.js'
+import { saveNetwork } from './networks.js'
 import { changesNothing } from './no-change.js'
 import { endNumberClaim } from './number-claims.js'
 import { findNumberPool } from './number-pools.js'
+import { checkVlansUnused, lowestFreeNumber, networksInVlan } from './vlan-links.js'
 
 export function allocateNumber(
   context: CommandContext,
@@ -23,7 +25,7 @@ export function allocateNumber(
   if (isFailure(pool)) return pool
   const value =
     command.value === null
-      ? lowestFreeNumber(context, pool)
+      ? nextNumber(context, pool)
       : requestedNumber(context, pool, command.value)
   if (typeof value !== 'number') return value
   const { name = null } = command
@@ -59,13 +61,28 @@ export function updateNumber(context: CommandContext, command: Command<'number.u
   if (refused !== null) return refused
   const merged = changeDetails(context, claim.details, command.set)
   if (isFailure(merged)) return merged
+  const { value: text = command.value } = command.set
+  const value =
+    parseNumber(pool, text) === claim.value ? claim.value : requestedNumber(context, pool, text)
+  if (typeof value !== 'number') return value
+  const followers = value === claim.value ? [] : networksInVlan(context, found)
+  if (followers.length > COMMAND_ROWS_MAX)
+    return refuse({ code: 'too-many-rows', rows: followers.length, rowsMax: COMMAND_ROWS_MAX })
   const { details } = merged
   const { revision } = context
-  const number: NumberClaim = { ...claim, name, description, owner, details, revision }
+  const number: NumberClaim = { ...claim, value, name, description, owner, details, revision }
   if (changesNothing(context, claim, number)) return answer({ type: 'number', number: claim, pool })
   context.rows.updateNumberClaim(number)
+  if (value !== claim.value) {
+    context.numbers.claim(pool, value)
+    context.numbers.release(pool, claim.value)
+  }
   const images = [numberImage(claim, pool), numberImage(number, pool)] as const
   context.record('number.updated', 'number', number.id, ...images)
+  for (const { network } of followers)
+    saveNetwork(context, network, {
+      subnet: network.subnet && { ...network.subnet, vlanId: value },
+    })
   return answer({ type: 'number', number, pool })
 }
 
@@ -76,6 +93,8 @@ export function releaseNumber(
   const found = findClaim(context, command)
   if (isFailure(found)) return found
   const { claim, pool } = found
+  const refused = command.unlessUsed ? checkVlansUnused(context, pool, [claim]) : null
+  if (refused !== null) return refused
   const number = endNumberClaim(context, claim, pool, context.timeMs)
   return answer({ type: 'number', number, pool })
 }
@@ -97,10 +116,10 @@ function checkName(name: string | null): Refused | null {
   return name === null ? null : checkLine('name', name, NAME_CHARACTERS_MAX)
 }
 
-function lowestFreeNumber(context: CommandContext, pool: NumberPool): number | Refused {
+function nextNumber(context: CommandContext, pool: NumberPool): number | Refused {
   const exhausted = { pool: pool.name, wanted: '1', free: '0' }
   return (
-    context.numbers.lowestFree(pool, context.version) ??
+    lowestFreeNumber(context, pool) ??
     refuse({ code: 'pool-exhausted', kind: 'number', ...exhausted })
   )
 }

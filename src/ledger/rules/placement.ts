@@ -1,8 +1,7 @@
 // Chooses an allocation's addresses: the ones requested, or free ones of the requested size.
 
-import { parseAddress } from '../address/address-text.js'
+import { isFailure } from '../../lib/index.js'
 import { formatCidr } from '../address/cidr-text.js'
-import { explainInvalidAddress } from '../address/explain-address.js'
 import { addressBits } from '../address/family.js'
 import {
   type Cidr,
@@ -11,9 +10,9 @@ import {
   networkRange,
   rangeContains,
 } from '../address/range.js'
-import type { NetworkNode } from '../address-space/network-node.js'
+import { type NetworkNode, offeredSpace } from '../address-space/network-node.js'
 import {
-  countFreeUsable,
+  countOffered,
   firstFreeHostAddress,
   firstFreeHostRange,
 } from '../address-space/usable-space.js'
@@ -24,17 +23,54 @@ import {
   addressTaken,
   checkAddressInNetwork,
   checkNoEnclosingReservation,
+  isAllocatable,
   isHeldByCaller,
   reservationAt,
 } from './address-holders.js'
-import { checkPrefixLength } from './checks.js'
+import { checkPrefixLength, readAddress } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { invalid, type Refused, refuse } from './decision.js'
+import { nodeForAddress } from './outside.js'
+import { freeInRange, namedRange } from './range-places.js'
 
 /** The chosen addresses: usable ones in a network, or a block of its pool. */
 export type ChosenAddresses = Pick<Allocation, 'first' | 'last' | 'kind' | 'prefixLength'> & {
   /** Set if the caller had reserved the address. */
   readonly reservation?: Reservation
+}
+
+/** The network that the command allocates in. It may stand in for a hidden one: see `nodeForAddress`. */
+export function chooseNetwork(
+  context: CommandContext,
+  { networkId: id, place }: CreateAllocationCommand,
+): NetworkNode | Refused {
+  const { space } = context
+  if ('rangeId' in place) {
+    const { rangeId } = place
+    return space.ranges.get(rangeId)?.node ?? refuse({ code: 'range-not-found', id: rangeId })
+  }
+  if (!('address' in place))
+    return space.nodeOfClaims(id) ?? refuse({ code: 'network-not-found', id })
+  const address = readAddress('ip', place.address)
+  return isFailure(address) ? address : nodeForAddress(context, place, address)
+}
+
+/** The reservation of the address that the command names, whoever holds it. */
+export function reservationNamedBy(
+  context: CommandContext,
+  node: NetworkNode,
+  place: CreateAllocationCommand['place'],
+): Reservation | null {
+  const text = namedAddress(place)
+  const address = text === null ? null : readAddress('ip', text)
+  if (address === null || isFailure(address) || address.family !== node.network.family) return null
+  const reservation = reservationAt(context, node, address.value)
+  return reservation !== null && isSingleAddress(reservation) ? reservation : null
+}
+
+function namedAddress(place: CreateAllocationCommand['place']): string | null {
+  if ('ip' in place) return place.ip
+  return 'address' in place ? place.address : null
 }
 
 export function chooseAddresses(
@@ -43,16 +79,28 @@ export function chooseAddresses(
   place: CreateAllocationCommand['place'],
 ): ChosenAddresses | Refused {
   if ('ip' in place) return chooseAddress(context, node, place.ip)
+  if ('address' in place) return chooseAddress(context, node, place.address)
+  if ('rangeId' in place) return chooseInRange(context, place.rangeId)
+  if (node.network.isOutside)
+    return invalid('ip', '', 'must be given: outside every network there is no next free address')
   if ('first' in place) return chooseRange(context, node, place)
   if ('count' in place) return chooseRun(node, place.count)
   return chooseBlock(node, place.prefixLength)
+}
+
+function chooseInRange(context: CommandContext, id: number): ChosenAddresses | Refused {
+  const place = context.space.ranges.get(id)
+  if (place === null) return refuse({ code: 'range-not-found', id })
+  const [free] = freeInRange(context, place)
+  if (free === undefined) return refuse({ code: 'range-full', ...namedRange(place.range) })
+  return { first: free.first, last: free.first, kind: 'address', prefixLength: null }
 }
 
 /** Picks the lowest `count` consecutive free addresses (a "run"). */
 function chooseRun(node: NetworkNode, count: number): ChosenAddresses | Refused {
   if (count === 1) {
     const first = firstFreeHostAddress(node)
-    if (first === null) return noSpace(node, '1', countFreeUsable(node))
+    if (first === null) return noSpace(node, '1', countOffered(node))
     return { first, last: first, kind: 'address', prefixLength: null }
   }
   if (!Number.isSafeInteger(count) || count < 1) {
@@ -64,7 +112,7 @@ function chooseRun(node: NetworkNode, count: number): ChosenAddresses | Refused 
     return refuse({ code: 'larger-than-network', ...figures })
   }
   const first = firstFreeHostRange(node, size)
-  if (first === null) return noSpace(node, String(count), countFreeUsable(node))
+  if (first === null) return noSpace(node, String(count), countOffered(node))
   return { first, last: first + size - 1n, kind: 'run', prefixLength: null }
 }
 
@@ -77,15 +125,16 @@ function chooseBlock(node: NetworkNode, prefixLength: number): ChosenAddresses |
     return refuse({ code: 'larger-than-network', ...figures })
   }
   return (
-    findFreeBlock(node, prefixLength) ?? noSpace(node, `/${prefixLength}`, node.space.freeCount)
+    findFreeBlock(node, prefixLength) ??
+    noSpace(node, `/${prefixLength}`, offeredSpace(node).freeCount)
   )
 }
 
 /** Finds a free block: by the pool's strategy (`choice`), or the lowest if there is no pool. null if there is none. */
 export function findFreeBlock(node: NetworkNode, prefixLength: number): ChosenAddresses | null {
-  const { choice, network, space } = node
+  const { choice, network } = node
   const sizeLog2 = hostBits(network.family, prefixLength)
-  const first = choice === null ? space.firstBlock(sizeLog2) : choice.choose(sizeLog2)
+  const first = choice === null ? offeredSpace(node).firstBlock(sizeLog2) : choice.choose(sizeLog2)
   if (first === null) return null
   return { first, last: first + (1n << BigInt(sizeLog2)) - 1n, kind: 'block', prefixLength }
 }
@@ -106,13 +155,13 @@ function chooseAddress(
   node: NetworkNode,
   text: string,
 ): ChosenAddresses | Refused {
-  const address = parseAddress(text)
-  if (address === null) return notAddress('ip', text)
+  const address = readAddress('ip', text)
+  if (isFailure(address)) return address
   const refused = checkAddressInNetwork(context, node.network, address)
   if (refused !== null) return refused
   const { value } = address
   const chosen = { first: value, last: value, kind: 'address', prefixLength: null } as const
-  if (node.space.isFree(value, value)) return chosen
+  if (isAllocatable(context, node, value)) return chosen
   const reservation = reservationAt(context, node, value)
   if (
     reservation === null ||
@@ -130,10 +179,10 @@ function chooseRange(
   node: NetworkNode,
   place: { readonly first: string; readonly last: string },
 ): ChosenAddresses | Refused {
-  const from = parseAddress(place.first)
-  if (from === null) return notAddress('first', place.first)
-  const to = parseAddress(place.last)
-  if (to === null) return notAddress('last', place.last)
+  const from = readAddress('first', place.first)
+  if (isFailure(from)) return from
+  const to = readAddress('last', place.last)
+  if (isFailure(to)) return to
   const refused =
     checkAddressInNetwork(context, node.network, from) ??
     checkAddressInNetwork(context, node.network, to)
@@ -147,10 +196,6 @@ function chooseRange(
   const value = free?.first === first ? free.last + 1n : first
   const address = { family: from.family, value }
   return checkAddressInNetwork(context, node.network, address) ?? addressTaken(context, node, value)
-}
-
-function notAddress(field: string, text: string): Refused {
-  return invalid(field, text, explainInvalidAddress(text) ?? 'not an address')
 }
 
 function noSpace(node: NetworkNode, wanted: string, free: bigint): Refused {

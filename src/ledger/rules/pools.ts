@@ -22,6 +22,7 @@ import { answer, type Decision, done, invalid, type Refused, refuse } from './de
 import { CLAIMS_RELEASED_PER_DELETE_MAX, deferToSweep, endDeletedBlock } from './deletions.js'
 import { dropNetwork, makeNetwork, networkInUse, planNetwork } from './networks.js'
 import { changesNothing } from './no-change.js'
+import { rangeInTheWay } from './range-places.js'
 
 const STRATEGIES: readonly PlacementStrategy[] = [
   'first',
@@ -50,6 +51,8 @@ export function createPool(context: CommandContext, command: Command<'pool.creat
   if (exact !== null) return checkPoolable(exact) ?? addPool(context, exact.network, command)
   const plan = planNetwork(context, location, null)
   if (isFailure(plan)) return plan
+  const [range] = plan.adoption.ranges
+  if (range !== undefined) return rangeInTheWay(`the pool ${formatCidr(cidr)}`, range)
   const facts = { description, tags: [], holdHours: 0, subnet: null, region: null }
   const network = makeNetwork(context, plan, facts)
   return addPool(context, network, command)
@@ -177,7 +180,9 @@ function withPool(context: CommandContext, network: Network, pool: PoolFacet): N
   return { ...network, pool, updatedMs: context.timeMs, revision: context.revision }
 }
 
-function checkPoolable({ network, liveBlocks }: NetworkNode): Refused | null {
+function checkPoolable({ network, liveBlocks, ranges, range: all }: NetworkNode): Refused | null {
+  const [range] = ranges?.overlapping(all, 1) ?? []
+  if (range !== undefined) return rangeInTheWay(`the pool ${formatCidr(network)}`, range)
   if (network.pool !== null) {
     const { id: networkId, pool } = network
     const cidr = formatCidr(network)

@@ -1,28 +1,38 @@
 // Says what a command would do, by running the part of its rule that writes nothing.
-import { isFailure } from '../../lib/index.js'
 import type { Cidr } from '../address/range.js'
 import type { NetworkNode } from '../address-space/network-node.js'
 import type { Command } from '../commands.js'
-import type { Refusal } from '../outcomes.js'
-import type { LedgerRows } from '../ports.js'
 import { checkBlockLength } from './blocks.js'
-import { CommandContext, type LedgerState } from './command-context.js'
+import type { CommandContext } from './command-context.js'
+import type { Refused } from './decision.js'
+import { prepareCreation } from './network-creation.js'
+import type { Prepared } from './network-effects.js'
+import { prepareMerge, prepareMove, prepareResize, prepareSplit } from './network-reshaping.js'
+import { prepareDeletion } from './networks.js'
 import { findFreeBlock } from './placement.js'
 import { checkMayAllocate } from './region-checks.js'
-import { prepareSubnet } from './subnets.js'
 
-const NOBODY = { actor: '', clientAddress: null, userAgent: null }
+export type NetworkCommand =
+  Command<`network.${'create' | 'resize' | 'split' | 'merge' | 'move' | 'delete'}`>
 
-/** Why the command would be refused; null if it would be applied. */
-export function subnetRefusal(
-  rows: LedgerRows,
-  state: LedgerState,
-  command: Command<'subnet.create'>,
-): Refusal | null {
-  // Revision, time and caller matter only to what is written.
-  const context = new CommandContext(rows, state, 0, 0, NOBODY, state.cluster?.commandVersion ?? 1)
-  const prepared = prepareSubnet(context, command)
-  return isFailure(prepared) ? prepared.refusal : null
+export function prepareNetworkCommand(
+  context: CommandContext,
+  command: NetworkCommand,
+): Prepared | Refused {
+  switch (command.type) {
+    case 'network.create':
+      return prepareCreation(context, command)
+    case 'network.resize':
+      return prepareResize(context, command)
+    case 'network.split':
+      return prepareSplit(context, command)
+    case 'network.merge':
+      return prepareMerge(context, command)
+    case 'network.move':
+      return prepareMove(context, command)
+    case 'network.delete':
+      return prepareDeletion(context, command)
+  }
 }
 
 /** The block that `block.allocate` would hand out; null if it would be refused. */

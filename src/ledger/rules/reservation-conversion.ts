@@ -21,6 +21,7 @@ import { answer, type Decision, invalid, type Refused, refuse } from './decision
 import { checkNamesFree, readHostname } from './hosts.js'
 import { checkMayAllocate } from './region-checks.js'
 import { makeRegion, planRegion } from './regions.js'
+import { withReservedDetails } from './reservation-details.js'
 import { endReservation, freeReserved } from './reservation-life.js'
 import { readTags } from './tags.js'
 
@@ -43,7 +44,7 @@ export function convertReservation(
   if (refused !== null) return refused
   return 'region' in to
     ? toRegion(context, reservation, to.region)
-    : toHost(context, reservation, to.host)
+    : toHost(context, reservation, withReservedDetails(to.host, reservation.details))
 }
 
 /** Only a 10.X.Y.0/24 can become a region, and only a single address can become a host. */

@@ -12,7 +12,8 @@ import type { CommandContext } from './command-context.js'
 import { noteExpiryChange } from './expiry-shift.js'
 
 /** The client-supplied fields. */
-export type ReservationFacts = Pick<Reservation, 'uid' | 'reason' | 'expiresMs'>
+export type ReservationFacts = Pick<Reservation, 'uid' | 'reason' | 'expiresMs'> &
+  Partial<Pick<Reservation, 'details'>>
 
 /** A reservation's final status, with the allocation or network it was converted to, or why it was cancelled. */
 export type ReservationEnding = Partial<
@@ -28,7 +29,7 @@ const ADDRESSES_PER_PAGE = 1000
 export function reserve(
   context: CommandContext,
   place: { readonly node: NetworkNode | null; readonly vrfId: number; readonly cidr: Cidr },
-  { uid, reason, expiresMs }: ReservationFacts,
+  { uid, reason, expiresMs, details = null }: ReservationFacts,
   holder: Origin = context.origin,
 ): Reservation {
   const { rows, timeMs, revision } = context
@@ -53,6 +54,7 @@ export function reserve(
     cancelReason: null,
     isHidden: false,
     revision,
+    details,
   }
   rows.insertReservation(reservation)
   const expiry = { kind: 'reservation', id: reservation.id } as const

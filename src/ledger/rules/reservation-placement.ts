@@ -45,8 +45,9 @@ export function findReservationPlace(
   const refused = checkNetworksInside(context, vrfId, cidr)
   if (refused !== null) return refused
   const { parent: node } = context.space.locate(vrfId, cidr)
+  const withClaims = node ?? context.space.outside.of(vrfId, cidr.family)
   return (
-    (node === null ? null : checkClaims(context, node, cidr)) ??
+    (withClaims === null ? null : checkClaims(context, withClaims, cidr)) ??
     checkReservations(context, { node, vrfId, cidr }) ?? { node }
   )
 }
@@ -81,6 +82,8 @@ function placeOfAddress(
     node === null ? null : checkAddressInNetwork(context, node.network, { family, value })
   if (refused !== null) return refused
   if (node?.space.isFree(value, value)) return { node }
+  const outside = node === null ? context.space.outside.of(vrfId, family) : null
+  if (outside?.space.isFree(value, value) === false) return addressTaken(context, outside, value)
   // At most two can match: an enclosing CIDR, then the address itself.
   const [covering, other] = reservationsAt(context, { node, vrfId, cidr }, 2)
   const isInCallersCidr =

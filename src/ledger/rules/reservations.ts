@@ -1,21 +1,23 @@
 // Reservations of addresses and CIDRs last until cancelled, expired or converted (see reservation-conversion.ts).
 
 import { isFailure } from '../../lib/index.js'
-import { type Address, parseAddress } from '../address/address-text.js'
-import { explainInvalidAddress } from '../address/explain-address.js'
+import type { Address } from '../address/address-text.js'
 import { addressBits } from '../address/family.js'
 import { isSingleAddress } from '../address/range.js'
 import { nodeAtAddress } from '../address-space/tree-queries.js'
 import { TIME_MS_MAX } from '../changes/iso-time.js'
 import type { Command } from '../commands.js'
+import type { ReservationChanges } from '../reservations/commands.js'
 import type { Reservation } from '../reservations/entities.js'
 import { checkAddressInNetwork, isHeldByCaller, reservationAt } from './address-holders.js'
-import { checkLine, checkRevision, checkText, checkTtl } from './checks.js'
+import { checkLine, checkRevision, checkText, checkTtl, readAddress } from './checks.js'
 import { DEFAULT_VRF_ID } from './cluster.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, invalid, type Refused, refuse } from './decision.js'
 import { resolveVrfCidr } from './networks.js'
+import { changesNothing } from './no-change.js'
 import { isAdmin } from './ownership.js'
+import { changeReservationDetails } from './reservation-details.js'
 import {
   endReservation,
   freeReserved,
@@ -37,7 +39,7 @@ export function createReservation(
   context: CommandContext,
   command: Command<'reservation.create'>,
 ): Decision {
-  const address = readAddress(command.ip)
+  const address = readAddress('ip', command.ip)
   if (isFailure(address)) return address
   const refused = checkFacts(command)
   if (refused !== null) return refused
@@ -54,7 +56,7 @@ export function addReservation(
   const { networkId } = command
   const network = context.space.node(networkId)?.network
   if (network === undefined) return refuse({ code: 'network-not-found', id: networkId })
-  const address = readAddress(command.ip)
+  const address = readAddress('ip', command.ip)
   if (isFailure(address)) return address
   const refused = checkFacts(command) ?? checkAddressInNetwork(context, network, address)
   return refused ?? reserveAt(context, siteOf(network.vrfId, address), command)
@@ -65,7 +67,7 @@ export function dropReservation(
   context: CommandContext,
   { networkId, ip }: Command<'reservation.drop'>,
 ): Decision {
-  const address = readAddress(ip)
+  const address = readAddress('ip', ip)
   if (isFailure(address)) return address
   const { space } = context
   const node =
@@ -89,10 +91,6 @@ export function dropReservation(
   })
 }
 
-function readAddress(ip: string): Address | Refused {
-  return parseAddress(ip) ?? invalid('ip', ip, explainInvalidAddress(ip) ?? 'not an address')
-}
-
 /** `allowOutsideNetworks` would let the reservation lie outside all networks, until one is created around it. */
 function siteOf(vrfId: number, { family, value: first }: Address): ReservationTarget {
   return {
@@ -102,7 +100,15 @@ function siteOf(vrfId: number, { family, value: first }: Address): ReservationTa
   }
 }
 
-export function checkFacts({ uid, reason, expiresMs }: ReservationFacts): Refused | null {
+type Requested = Omit<ReservationFacts, 'details'> & {
+  readonly details?: ReservationChanges | undefined
+}
+
+export function checkFacts({
+  uid,
+  reason,
+  expiresMs,
+}: Omit<ReservationFacts, 'details'>): Refused | null {
   return (
     checkLine('uid', uid, UID_CHARACTERS_MAX) ??
     checkReason(reason, REASON_CHARACTERS_MAX) ??
@@ -115,7 +121,7 @@ export function placeReservation(
   context: CommandContext,
   command: Command<'reservation.place'>,
 ): Decision {
-  const { uid, reason, ttlMs } = command
+  const { uid, reason, ttlMs, details } = command
   const refused =
     checkLine('uid', uid, UID_CHARACTERS_MAX) ??
     checkReason(reason, PLACED_REASON_CHARACTERS_MAX) ??
@@ -124,17 +130,42 @@ export function placeReservation(
   const site = resolveVrfCidr(context, command.vrf, command.cidr)
   if (isFailure(site)) return site
   const expiresMs = ttlMs === null ? null : context.timeMs + ttlMs
-  return reserveAt(context, { ...site, allowOutsideNetworks: true }, { uid, reason, expiresMs })
+  return reserveAt(
+    context,
+    { ...site, allowOutsideNetworks: true },
+    { uid, reason, expiresMs, details },
+  )
 }
 
 function reserveAt(
   context: CommandContext,
   site: ReservationTarget,
-  facts: ReservationFacts,
+  { uid, reason, expiresMs, details: set }: Requested,
 ): Decision {
   const found = findReservationPlace(context, site)
   if (isFailure(found)) return found
+  const changed = changeReservationDetails(context, null, set)
+  if (isFailure(changed)) return changed
+  const facts = { uid, reason, expiresMs, ...changed }
   const reservation = reserve(context, { ...site, node: found.node }, facts)
+  return answer({ type: 'reservation', reservation })
+}
+
+export function updateReservation(
+  context: CommandContext,
+  command: Command<'reservation.update'>,
+): Decision {
+  const old = ownActiveReservation(context, command)
+  if (isFailure(old)) return old
+  const { reason = old.reason, expiresMs = old.expiresMs, ...set } = command.set
+  const refused =
+    checkReason(reason, REASON_CHARACTERS_MAX) ?? checkExpiry(command.set.expiresMs ?? null)
+  if (refused !== null) return refused
+  const changed = changeReservationDetails(context, old.details, set)
+  if (isFailure(changed)) return changed
+  const after = { ...old, reason, expiresMs, ...changed, revision: context.revision }
+  const isSame = changesNothing(context, old, after)
+  const reservation = isSame ? old : replaceReservation(context, 'reservation.updated', old, after)
   return answer({ type: 'reservation', reservation })
 }
 
@@ -142,18 +173,24 @@ export function cancelReservation(
   context: CommandContext,
   command: Command<'reservation.cancel'>,
 ): Decision {
-  const { id, reason: cancelReason } = command
+  const { reason: cancelReason } = command
+  const found = ownActiveReservation(context, command)
+  if (isFailure(found)) return found
+  const refused = checkReason(cancelReason, REASON_CHARACTERS_MAX)
+  if (refused !== null) return refused
+  const reservation = endReservationAsCancelled(context, found, cancelReason)
+  return answer({ type: 'reservation', reservation })
+}
+
+function ownActiveReservation(
+  context: CommandContext,
+  { id, ifRevision }: { readonly id: number; readonly ifRevision: number | null },
+): Reservation | Refused {
   const found = context.rows.reservation(id)
   if (found === null) return refuse({ code: 'reservation-not-found', id })
   const { status } = found
   if (status !== 'active') return refuse({ code: 'reservation-ended', id, status })
-  const refused =
-    checkHolderOrAdmin(context, found) ??
-    checkRevision(command.ifRevision, found.revision) ??
-    checkReason(cancelReason, REASON_CHARACTERS_MAX)
-  if (refused !== null) return refused
-  const reservation = endReservationAsCancelled(context, found, cancelReason)
-  return answer({ type: 'reservation', reservation })
+  return checkHolderOrAdmin(context, found) ?? checkRevision(ifRevision, found.revision) ?? found
 }
 
 /** Cancels without checking the holder. @returns the updated reservation */

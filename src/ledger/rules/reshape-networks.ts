@@ -1,59 +1,49 @@
 // Resizes, splits, merges or moves networks that are in use. Their contents move with them, or nothing changes.
 // The old networks are the "sources" and the new ones the "targets". A "claim" is an allocation, live or on hold.
+
 import { isFailure } from '../../lib/index.js'
 import { formatAddress } from '../address/address-text.js'
 import { formatCidr } from '../address/cidr-text.js'
-import {
-  type AddressRange,
-  isSingleAddress,
-  networkRange,
-  rangeContains,
-  usableRange,
-} from '../address/range.js'
+import { networkRange, rangeContains } from '../address/range.js'
 import { gatewayOf, type NetworkNode } from '../address-space/network-node.js'
 import { claimText } from '../changes/images.js'
-import { CHANGES_PER_REVISION, COMMAND_ROWS_MAX } from '../commands.js'
+import { CHANGES_PER_REVISION } from '../commands.js'
 import { type Allocation, Network } from '../entities.js'
-import type { ClaimHolder } from '../outcomes.js'
 import { imageOf } from '../records/record.js'
 import type { Reservation } from '../reservations/entities.js'
 import { reservationText } from '../reservations/reservation-text.js'
-import { gatewayHolder, holderOf, reservationHolderOf } from './address-holders.js'
-import { type Adoption, adopt, planAdoption } from './adoption.js'
+import { holderOf, reservationHolderOf } from './address-holders.js'
+import { type Adoption, adopt, type NetworkContents, planAdoption } from './adoption.js'
 import type { CommandContext } from './command-context.js'
-import { invalid, type Refused, refuse } from './decision.js'
+import { type Decision, invalid, type Refused, refuse } from './decision.js'
+import { effectsOf, type Prepared } from './network-effects.js'
 import { enclosingBlockStateOf } from './networks.js'
+import { rangeInTheWay } from './range-places.js'
 import { recordAllocationChange } from './region-checks.js'
 import { replaceReservation } from './reservation-life.js'
 import { reservationsAt } from './reservation-placement.js'
+import {
+  checkBlocksEmpty,
+  distribute,
+  mustMove,
+  type TargetNetwork,
+  type TargetPlan,
+} from './reshape-contents.js'
 
 /** The most claims and reservations to read in one command; more would stall the log. */
 const CLAIMS_MAX = 65_536
 
-/** A network's desired state; `id` is 0 for a new one. */
-export type TargetNetwork = Network
-/** One target with what it takes over from its parent (`adoption`) and from the sources. */
-type TargetPlan = {
-  readonly target: TargetNetwork
-  readonly adoption: Adoption
-  readonly claims: Allocation[]
-  readonly reservations: Reservation[]
-}
-type Content = {
-  readonly claims: readonly Allocation[]
-  readonly reservations: readonly Reservation[]
-}
-
 /**
  * @param sources the networks to replace; each is deleted unless a target has its id
  * @param targets largest first
- * @returns the resulting networks, in the order of the targets, or a refusal
+ * @param answerWith gets the resulting networks, in the order of the targets
  */
-export function reshapeNetworks(
+export function prepareReshaping(
   context: CommandContext,
   sources: readonly NetworkNode[],
   targets: readonly TargetNetwork[],
-): readonly Network[] | Refused {
+  answerWith: (networks: readonly Network[]) => Decision,
+): Prepared | Refused {
   const poolOrRegion = sources.find(
     ({ network }) => network.pool !== null || network.region !== null,
   )
@@ -73,13 +63,22 @@ export function reshapeNetworks(
     if (isFailure(adoption)) return adoption
     const taken = vrfIds.has(target.vrfId) ? null : checkTargetFree(target, adoption)
     if (taken !== null) return taken
-    plans.push({ target, adoption, claims: [], reservations: [] })
+    plans.push({ target, adoption, claims: [], reservations: [], ranges: [] })
   }
   const refused =
     distribute(sources, content, plans) ??
     checkBlocksEmpty(context, plans) ??
     checkRoomInHistory(context, changeCountOf(sources, plans))
-  return refused ?? applyPlans(context, sources, plans)
+  if (refused !== null) return refused
+  return {
+    effects: () =>
+      effectsOf(
+        context,
+        sources.map(({ network }) => network),
+        plans,
+      ),
+    write: () => answerWith(applyPlans(context, sources, plans)),
+  }
 }
 
 /** Before version 9, a command that overran the room threw. */
@@ -93,8 +92,10 @@ function changeCountOf(sources: readonly NetworkNode[], plans: readonly TargetPl
   const keptIds = new Set(plans.map(({ target }) => target.id))
   let count = sources.filter(({ network }) => !keptIds.has(network.id)).length
   for (const plan of plans) {
-    const moved = [...plan.claims, ...plan.reservations].filter(item => mustMove(plan, item))
-    count += 1 + moved.length + plan.adoption.moved.length + plan.adoption.reservations.length
+    const { claims, reservations, ranges, adoption } = plan
+    const moved = [...claims, ...reservations, ...ranges].filter(item => mustMove(plan, item))
+    count += 1 + moved.length
+    count += adoption.moved.length + adoption.reservations.length + adoption.ranges.length
   }
   return count
 }
@@ -135,7 +136,10 @@ function networkFixed({ id, pool, ...network }: Network): Refused {
   return refuse({ code: 'network-fixed', id, cidr: formatCidr(network), facet })
 }
 
-function contentOf(context: CommandContext, sources: readonly NetworkNode[]): Content | Refused {
+function contentOf(
+  context: CommandContext,
+  sources: readonly NetworkNode[],
+): NetworkContents | Refused {
   const claims: Allocation[] = []
   const reservations: Reservation[] = []
   for (const node of sources) {
@@ -146,18 +150,19 @@ function contentOf(context: CommandContext, sources: readonly NetworkNode[]): Co
     const rows = claims.length + reservations.length
     if (rows > CLAIMS_MAX) return refuse({ code: 'too-many-rows', rows, rowsMax: CLAIMS_MAX })
   }
-  return { claims, reservations }
+  const ranges = sources.flatMap(node => node.ranges?.overlapping(node.range) ?? [])
+  return { claims, reservations, ranges }
 }
 
 /** Refuses a move if the addresses are already taken in the target VRF. */
 function checkTargetFree(
   target: TargetNetwork,
-  { moved: [claim], reservations: [reservation] }: Adoption,
+  { moved: [claim], reservations: [reservation], ranges: [range] }: Adoption,
 ): Refused | null {
   const cidr = formatCidr(target)
   if (claim !== undefined)
     return refuse({ code: 'place-taken', cidr, taken: claimText(claim), holder: holderOf(claim) })
-  if (reservation === undefined) return null
+  if (reservation === undefined) return range === undefined ? null : rangeInTheWay(cidr, range)
   const taken = reservationText(reservation)
   return refuse({ code: 'place-taken', cidr, taken, holder: reservationHolderOf(reservation) })
 }
@@ -174,7 +179,7 @@ function adoptionOf(
     const node = sources.find(({ network }) => network.id === target.id)
     // The enclosure is `live` if the network lies inside a block that is allocated in its parent.
     const isInBlock = node !== undefined && enclosingBlockStateOf(context, node) === 'live'
-    return { moved: [], reservations: [], enclosure: isInBlock ? 'live' : 'none' }
+    return { moved: [], reservations: [], ranges: [], enclosure: isInBlock ? 'live' : 'none' }
   }
   const { vrfId } = target
   const { exact, parent: directParent } = context.space.locate(vrfId, target)
@@ -199,123 +204,6 @@ function adoptionOf(
 export function overlappingNetworkRefusal(target: Network, network: Network): Refused {
   const obstacle = { networkId: network.id, network: formatCidr(network) }
   return refuse({ code: 'network-in-the-way', cidr: formatCidr(target), ...obstacle })
-}
-
-/** Assigns each claim and reservation to a target, preferring its current network. @returns a refusal, or null */
-function distribute(
-  sources: readonly NetworkNode[],
-  { claims, reservations }: Content,
-  plans: readonly TargetPlan[],
-): Refused | null {
-  const cidr = plans.map(({ target }) => formatCidr(target)).join(', ')
-  const leftOutside = (what: string, holder: ClaimHolder) =>
-    refuse({ code: 'left-outside', cidr, what, holder })
-  const plansById = new Map(plans.map(plan => [plan.target.id, plan]))
-  const planFor = (networkId: number | null, fits: (target: TargetNetwork) => boolean) => {
-    const plan = plansById.get(networkId ?? 0)
-    return plan !== undefined && fits(plan.target) ? plan : plans.find(other => fits(other.target))
-  }
-  let moveCount = 0
-  for (const claim of claims) {
-    const plan = planFor(claim.networkId, target => rangeContains(usableRange(target), claim))
-    if (plan === undefined) return leftOutside(claimText(claim), holderOf(claim))
-    plan.claims.push(claim)
-    if (mustMove(plan, claim)) moveCount++
-  }
-  for (const reservation of reservations) {
-    const plan = planFor(reservation.networkId, target => mayReserve(target, reservation))
-    if (plan === undefined)
-      return leftOutside(reservationText(reservation), reservationHolderOf(reservation))
-    plan.reservations.push(reservation)
-    if (mustMove(plan, reservation)) moveCount++
-  }
-  const overlapping = plans.map(checkNoOverlap).find(refused => refused !== null)
-  if (overlapping) return overlapping
-  const networkLosingGateway = sources.find(({ network }) => !keepsGateway(network, plans))?.network
-  if (networkLosingGateway !== undefined)
-    return leftOutside(
-      formatAddress(networkLosingGateway.family, gatewayOf(networkLosingGateway) ?? 0n),
-      gatewayHolder(networkLosingGateway),
-    )
-  if (moveCount <= COMMAND_ROWS_MAX) return null
-  return refuse({ code: 'too-many-rows', rows: moveCount, rowsMax: COMMAND_ROWS_MAX })
-}
-
-/** Refuses overlapping claims, which arise when a block and the allocations inside it end up in one network. */
-function checkNoOverlap({ target, claims }: TargetPlan): Refused | null {
-  const sorted = [...claims].sort(byFirstAddress)
-  const index = sorted.findIndex((claim, n) => claim.first <= (sorted[n - 1]?.last ?? -1n))
-  const claim = sorted[index]
-  return claim === undefined ? null : claimInTheWay(target, claim)
-}
-
-/**
- * Refuses if a block would end up in one network with a reservation or claim inside it, in the cases that
- * `checkNoOverlap` does not see: reservations, and a block on hold that is adopted from the parent. It comes after all
- * other checks, because before version 9 these cases passed them and then threw.
- */
-function checkBlocksEmpty(context: CommandContext, plans: readonly TargetPlan[]): Refused | null {
-  for (const plan of plans) {
-    const block = occupiedBlockOf(plan)
-    if (block === null) continue
-    if (context.version < 9) return refuse({ code: 'internal-error' })
-    return claimInTheWay(plan.target, block)
-  }
-  return null
-}
-
-function occupiedBlockOf({ adoption, claims, reservations }: TargetPlan): Allocation | null {
-  const allClaims = [...adoption.moved, ...claims]
-  const blocks = allClaims.filter(({ kind }) => kind === 'block')
-  const others = [
-    ...allClaims.filter(({ kind }) => kind !== 'block'),
-    ...[...adoption.reservations, ...reservations].map(networkRange),
-  ]
-  // The sort is stable, so a block stays before what begins with it.
-  const sorted = [...blocks, ...others].sort(byFirstAddress)
-  const isOccupied = (block: AddressRange, index: number) => {
-    const next = sorted[index + 1]
-    return next !== undefined && next.first <= block.last
-  }
-  const occupied = new Set(sorted.filter(isOccupied))
-  return blocks.find(block => occupied.has(block)) ?? null
-}
-
-function byFirstAddress(a: AddressRange, b: AddressRange): number {
-  return a.first < b.first ? -1 : a.first > b.first ? 1 : 0
-}
-
-function claimInTheWay(target: TargetNetwork, claim: Allocation): Refused {
-  const [cidr, allocationId] = [formatCidr(target), claim.id]
-  return refuse({ code: 'claim-in-the-way', cidr, allocationId, claim: claimText(claim) })
-}
-
-/** A CIDR reservation may include the network and broadcast addresses; a single address may not. */
-function mayReserve(target: TargetNetwork, reservation: Reservation): boolean {
-  const range = networkRange(reservation)
-  return isSingleAddress(reservation)
-    ? rangeContains(usableRange(target), range)
-    : reservation.prefixLength > target.prefixLength && rangeContains(networkRange(target), range)
-}
-
-function mustMove(
-  { target }: TargetPlan,
-  item: { readonly networkId: number | null; readonly vrfId: number },
-): boolean {
-  return target.id !== item.networkId || target.vrfId !== item.vrfId
-}
-
-/** Whether the network's gateway, if any, is still the gateway and a usable address of some target. */
-function keepsGateway(network: Network, plans: readonly TargetPlan[]): boolean {
-  const gateway = gatewayOf(network)
-  return (
-    gateway === null ||
-    plans.some(
-      ({ target }) =>
-        gatewayOf(target) === gateway &&
-        rangeContains(usableRange(target), { first: gateway, last: gateway }),
-    )
-  )
 }
 
 function applyPlans(

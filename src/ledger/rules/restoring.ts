@@ -10,13 +10,14 @@ import { isoTime } from '../changes/iso-time.js'
 import type { Command } from '../commands.js'
 import type { Allocation } from '../entities.js'
 import { freeParts } from '../free-space/free-intervals.js'
-import { addressTaken, checkAddressInNetwork } from './address-holders.js'
+import { addressTaken, checkAddressInNetwork, isAllocatable } from './address-holders.js'
 import { restoredDetails } from './allocation-details.js'
 import { replaceAllocation } from './allocations.js'
 import { checkRevision, checkTtl } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { currentVrfId, type NetworkLookup } from './current-vrf.js'
 import { answer, type Decision, type Refused, refuse } from './decision.js'
+import { namedRange } from './range-places.js'
 import { checkMayAllocate } from './region-checks.js'
 
 /** Succeeds without a change if the allocation is already live. */
@@ -27,6 +28,8 @@ export function restoreAllocation(
   const { id, ifRevision } = command
   const found = context.rows.allocation(id)
   if (found === null) return refuse({ code: 'allocation-not-found', id })
+  const opened = context.space.ranges.get(id)
+  if (opened !== null) return refuse({ code: 'run-is-open', ...namedRange(opened.range) })
   const node = networkFor(context, found)
   if (isFailure(node)) return node
   const stale = checkRevision(ifRevision, found.revision)
@@ -60,13 +63,14 @@ export function restoreAllocation(
 /** The network that the claim is in, or returns into. It may lack the claim's last addresses. */
 function networkFor(context: CommandContext, claim: Allocation): NetworkNode | Refused {
   const { networkId, family, first, status } = claim
-  const former = context.space.node(networkId)
+  const former = context.space.nodeOfClaims(networkId)
   // A live claim without a network is a block of a deleted pool, which `sweep` has yet to release.
   if (context.version < 9 || status === 'allocated')
     return former ?? refuse({ code: 'network-not-found', id: networkId })
   if (former !== null && claim.heldUntilMs !== null) return former
   const vrfId = currentVrfId(lookupOf(context), claim)
   let node = nodeAtAddress(context.space, vrfId, { family, value: first })
+  if (node === null && former?.network.isOutside) return former
   if (node === null)
     return refuse({ code: 'address-in-no-network', ip: formatAddress(family, first) })
   while (node.parent !== null && !isAround(node, claim)) node = node.parent
@@ -83,7 +87,7 @@ function lookupOf(context: CommandContext): NetworkLookup {
   const { space, vrfs } = context
   return {
     vrfs: vrfs.all(),
-    network: id => space.node(id)?.network ?? null,
+    network: id => space.nodeOfClaims(id)?.network ?? null,
     surroundings: (vrfId, cidr) => relatedNetworksOf(space, vrfId, cidr, 0),
     networkChangesOf: revision => context.networkChangesOf(revision),
   }
@@ -122,8 +126,10 @@ function checkEnds(context: CommandContext, node: NetworkNode, claim: Allocation
 /** The refusal names the holder of the claim's lowest taken address. */
 function checkFree(context: CommandContext, node: NetworkNode, claim: Allocation): Refused | null {
   const { network, space } = node
-  if (space.isFree(claim.first, claim.last)) return null
-  const value = lowestTaken(node, claim)
+  const isAddress = claim.kind === 'address'
+  if (isAddress ? isAllocatable(context, node, claim.first) : space.isFree(claim.first, claim.last))
+    return null
+  const value = isAddress ? claim.first : lowestTaken(node, claim)
   const address = { family: network.family, value }
   const [holder] = context.rows.claimsIn(network.id, value, value, 1)
   // Inside a block, the address may belong to a child network.

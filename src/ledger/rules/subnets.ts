@@ -1,34 +1,33 @@
 // Creates and updates subnets. A subnet is a network with a "facet": optional fields such as gateway and VLAN.
 
 import { isFailure } from '../../lib/index.js'
-import { type Address, parseAddress } from '../address/address-text.js'
+import { type Address, formatAddress } from '../address/address-text.js'
 import { formatCidr } from '../address/cidr-text.js'
-import { explainInvalidAddress } from '../address/explain-address.js'
 import { isLinkLocalGateway } from '../address/link-local.js'
-import { networkRange, rangeContains } from '../address/range.js'
+import { isSingleAddress, networkRange, rangeContains } from '../address/range.js'
 import type { NetworkNode } from '../address-space/network-node.js'
+import { edgesOf } from '../address-space/usable-edges.js'
 import { LINK_LOCAL_VERSION } from '../command-versions.js'
 import type { Command } from '../commands.js'
-import { Network, type SubnetFacet } from '../entities.js'
+import type { Network, SubnetFacet } from '../entities.js'
 import type { SubnetFacts } from '../network-commands.js'
-import { imageOf } from '../records/record.js'
 import { addressReservedRefusal, checkAddressInNetwork, reservationAt } from './address-holders.js'
-import { checkHoldHours, checkLine, checkRevision } from './checks.js'
+import { checkHoldHours, checkLine, checkRevision, readAddress } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { changeCustomFields, checkCustomFields } from './custom-values.js'
 import { answer, type Decision, invalid, type Refused, refuse } from './decision.js'
+import { type Prepared, written } from './network-effects.js'
 import {
   makeNetwork,
   type NetworkPlan,
   planNetwork,
   resolveVrfCidr,
+  saveNetwork,
   type VrfCidr,
 } from './networks.js'
-import { changesNothing } from './no-change.js'
 import { readTags } from './tags.js'
+import { VLAN_ID_MAX, withVlan } from './vlan-links.js'
 
-/** IEEE 802.1Q; 0 and 4095 are reserved. */
-const VLAN_ID_MAX = 4094
 /** In code points. */
 const LOCATION_CHARACTERS_MAX = 200
 
@@ -36,7 +35,6 @@ const NO_FACTS: PlainFacts = { vlanId: null, location: null, customFields: {} }
 
 type PlainFacts = Omit<SubnetFacts, 'gateway'>
 type Gateway = Address | null
-type CommonFields = Pick<Network, 'description' | 'tags'>
 
 /** @param holdHours used only if the network is new */
 export function createSubnet(
@@ -44,8 +42,7 @@ export function createSubnet(
   command: Command<'subnet.create'>,
   holdHours = 0,
 ): Decision {
-  const prepared = prepareSubnet(context, command, holdHours)
-  return isFailure(prepared) ? prepared : prepared.write()
+  return written(prepareSubnet(context, command, holdHours))
 }
 
 /** Makes every check of `subnet.create`, and writes nothing until `write` is called. */
@@ -53,28 +50,56 @@ export function prepareSubnet(
   context: CommandContext,
   command: Command<'subnet.create'>,
   holdHours = 0,
-): { readonly write: () => Decision } | Refused {
+): Pick<Prepared, 'write'> | Refused {
   const { description, subnet: facts } = command
   const tagList = readTags(command.tags)
   if (isFailure(tagList)) return tagList
   const refused = checkHoldHours(holdHours) ?? checkFacts(context, facts)
   if (refused !== null) return refused
-  const gateway = readGateway(facts.gateway)
-  if (isFailure(gateway)) return gateway
+  const facet = readFacet(context, facts, command)
+  if (isFailure(facet)) return facet
   // A `VrfCidr` is a CIDR in a VRF.
   const site = resolveVrfCidr(context, command.vrf, command.cidr)
   if (isFailure(site)) return site
-  const common = { description, tags: tagList.tags }
-  const subnet = newFacet(context, facts, gateway.address)
+  const { subnet, gateway } = facet
+  const common = { description, tags: tagList.tags, subnet }
   const { exact } = context.space.locate(site.vrfId, site.cidr)
+  const { allUsable = exact?.network.allUsable ?? false } = command
   if (exact !== null) {
-    const write = () => saveSubnet(context, exact.network, { ...common, subnet })
-    return checkNewFacet(context, exact, gateway.address) ?? { write }
+    const { network } = exact
+    if (network.subnet !== null)
+      return refuse({ code: 'subnet-exists', id: network.id, cidr: formatCidr(network) })
+    const refusal = checkGateway(context, exact, gateway, allUsable)
+    return refusal ?? prepareEdit(context, exact, { ...common, allUsable })
   }
-  const plan = planSubnet(context, site, gateway.address)
+  const plan = planSubnet(context, { ...site, cidr: { ...site.cidr, allUsable } }, gateway)
   if (isFailure(plan)) return plan
-  const fields = { ...common, holdHours, subnet, region: null }
+  const fields = { ...common, holdHours, region: null }
   return { write: () => answer({ type: 'network', network: makeNetwork(context, plan, fields) }) }
+}
+
+/** The facet of `network.create`; null if it has no values. Required custom fields matter only if it names some. */
+export function readOptionalFacet(
+  context: CommandContext,
+  command: Command<'network.create'>,
+): { readonly subnet: SubnetFacet | null; readonly gateway: Gateway } | Refused {
+  const { subnet: facts = { ...NO_FACTS, gateway: null } } = command
+  const { customFields, ...others } = facts
+  const refused = checkFacts(context, Object.keys(customFields).length === 0 ? others : facts)
+  const facet = refused ?? readFacet(context, facts, command)
+  return isFailure(facet) || !isEmpty(facet.subnet) ? facet : { subnet: null, gateway: null }
+}
+
+function readFacet(
+  context: CommandContext,
+  facts: SubnetFacts,
+  link: { readonly vlanClaimId?: number },
+): { readonly subnet: SubnetFacet; readonly gateway: Gateway } | Refused {
+  const gateway = readGateway(facts.gateway)
+  if (isFailure(gateway)) return gateway
+  const facet = newFacet(context, facts, gateway.address)
+  const subnet = withVlan(context, null, facet, { ...link, vlanId: facts.vlanId })
+  return isFailure(subnet) ? subnet : { subnet, gateway: gateway.address }
 }
 
 /** Adds the facet if it is missing, with omitted fields empty. */
@@ -86,7 +111,7 @@ export function updateSubnet(context: CommandContext, command: Command<'subnet.u
   const tagList = readTags(set.tags ?? network.tags)
   if (isFailure(tagList)) return tagList
   const { customFields, ...otherFields } = set
-  const { holdHours = network.holdHours } = set
+  const { holdHours = network.holdHours, allUsable = network.allUsable } = set
   const refused =
     checkRevision(command.ifRevision, network.revision) ??
     checkHoldHours(holdHours) ??
@@ -100,20 +125,24 @@ export function updateSubnet(context: CommandContext, command: Command<'subnet.u
   if (isFailure(custom)) return custom
   const gateway = set.gateway === undefined ? null : readGateway(set.gateway)
   if (isFailure(gateway)) return gateway
-  const gatewayRefusal = gateway === null ? null : checkGateway(context, node, gateway.address)
+  const gatewayRefusal =
+    gateway === null ? null : checkGateway(context, node, gateway.address, allUsable)
   if (gatewayRefusal !== null) return gatewayRefusal
-  const subnet: SubnetFacet = {
+  const changed: SubnetFacet = {
     ...old,
     gateway: gateway === null ? old.gateway : (gateway.address?.value ?? null),
     vlanId: set.vlanId === undefined ? old.vlanId : set.vlanId,
     location: set.location === undefined ? old.location : set.location,
     customFields: custom.fields,
   }
+  const subnet = withVlan(context, network.subnet, changed, set)
+  if (isFailure(subnet)) return subnet
   const description = set.description === undefined ? network.description : set.description
   // Since command version 7, an update does not add an empty facet. Older entries must replay as before.
   const staysWithoutFacet = context.version >= 7 && network.subnet === null && isEmpty(subnet)
   const facet = staysWithoutFacet ? null : subnet
-  return saveSubnet(context, network, { description, tags: tagList.tags, holdHours, subnet: facet })
+  const edit = { description, tags: tagList.tags, holdHours, subnet: facet, allUsable }
+  return written(prepareEdit(context, node, edit))
 }
 
 function isEmpty({ gateway, vlanId, location, customFields }: SubnetFacet): boolean {
@@ -129,39 +158,48 @@ function newFacet(
   gateway: Gateway,
 ): SubnetFacet {
   const createdBy = origin.userId ?? null
-  return { gateway: gateway?.value ?? null, vlanId, location, customFields, createdBy }
+  return {
+    gateway: gateway?.value ?? null,
+    vlanId,
+    location,
+    customFields,
+    createdBy,
+    vlanClaimId: null,
+  }
 }
 
-/** Checks that an existing network can get the subnet facet. */
-function checkNewFacet(
+/** Refuses to switch `allUsable` off while a host, a reservation or the gateway has the first or last address. */
+function prepareEdit(
   context: CommandContext,
   node: NetworkNode,
-  gateway: Gateway,
-): Refused | null {
+  set: Pick<Network, 'description' | 'tags' | 'subnet' | 'allUsable'> & {
+    readonly holdHours?: number
+  },
+): Pick<Prepared, 'write'> | Refused {
   const { network } = node
-  if (network.subnet !== null) {
-    return refuse({ code: 'subnet-exists', id: network.id, cidr: formatCidr(network) })
+  const edgesInBlocks: bigint[] = []
+  for (const edge of set.allUsable === network.allUsable ? [] : edgesOf(node)) {
+    const [claim] = context.rows.claimsIn(network.id, edge, edge, 1)
+    const isInPoolBlock = network.pool !== null && claim?.kind === 'block'
+    if (isInPoolBlock && claim.status === 'allocated') edgesInBlocks.push(edge)
+    const reservation = reservationAt(context, node, edge)
+    const isUsed =
+      (claim !== undefined && !isInPoolBlock) ||
+      (reservation !== null && isSingleAddress(reservation)) ||
+      set.subnet?.gateway === edge
+    const ip = formatAddress(network.family, edge)
+    if (isUsed && !set.allUsable)
+      return invalid(
+        'all_usable',
+        false,
+        `must stay on while ${ip} of ${formatCidr(network)} is in use`,
+      )
   }
-  return checkGateway(context, node, gateway)
-}
-
-function saveSubnet(
-  context: CommandContext,
-  before: Network,
-  facts: CommonFields & { readonly subnet: SubnetFacet | null; readonly holdHours?: number },
-): Decision {
-  const { timeMs: updatedMs, revision } = context
-  const network = { ...before, ...facts, updatedMs, revision }
-  if (changesNothing(context, before, network)) return answer({ type: 'network', network: before })
-  context.rows.networks.save(network)
-  context.space.replaceNetwork(network)
-  const images = [imageOf(Network, before), imageOf(Network, network)] as const
-  context.record('network.updated', 'network', network.id, ...images)
-  return answer({ type: 'network', network })
+  return { write: () => saveNetwork(context, network, set, edgesInBlocks) }
 }
 
 /** Checks that the network can be created with this gateway. Writes nothing. */
-function planSubnet(
+export function planSubnet(
   context: CommandContext,
   site: VrfCidr,
   gateway: Gateway,
@@ -186,9 +224,10 @@ function checkGateway(
   context: CommandContext,
   node: NetworkNode,
   gateway: Gateway,
+  allUsable: boolean,
 ): Refused | null {
   if (gateway === null || isExternalLinkLocal(context, node.network, gateway)) return null
-  const gatewayRefusal = checkAddressInNetwork(context, node.network, gateway)
+  const gatewayRefusal = checkAddressInNetwork(context, { ...node.network, allUsable }, gateway)
   if (gatewayRefusal !== null) return gatewayRefusal
   const reservation = reservationAt(context, node, gateway.value)
   return reservation === null ? null : addressReservedRefusal(reservation, gateway.value)
@@ -205,9 +244,8 @@ function isExternalLinkLocal(
 
 function readGateway(text: string | null): { readonly address: Gateway } | Refused {
   if (text === null) return { address: null }
-  const address = parseAddress(text)
-  if (address !== null) return { address }
-  return invalid('gateway', text, explainInvalidAddress(text) ?? 'not an address')
+  const address = readAddress('gateway', text)
+  return isFailure(address) ? address : { address }
 }
 
 function checkFacts(

@@ -1,5 +1,6 @@
 // A transaction runs several commands (steps) of different types in one log entry, all or nothing.
 // Each step may refer to an earlier step's result.
+
 import { isFailure } from '../../lib/index.js'
 import type { Command, TransactionCommand } from '../commands.js'
 import {
@@ -18,12 +19,14 @@ import { allocateBlock, releaseBlock } from './blocks.js'
 import type { CommandContext } from './command-context.js'
 import { createCustomField, deleteCustomField, updateCustomField } from './custom-fields.js'
 import { answer, type Decision } from './decision.js'
-import { moveNetwork, resizeNetwork } from './network-reshaping.js'
-import { createNetwork, deleteNetwork, updateNetwork } from './networks.js'
+import { createNetwork } from './network-creation.js'
+import { mergeNetworks, moveNetwork, resizeNetwork } from './network-reshaping.js'
+import { deleteNetwork, updateNetwork } from './networks.js'
 import { createNumberPool, deleteNumberPool, updateNumberPool } from './number-pools.js'
 import { allocateNumber, releaseNumber, updateNumber } from './numbers.js'
 import { createPool } from './pools.js'
-import { addReservation, dropReservation } from './reservations.js'
+import { createRange, deleteRange, openRun, updateRange } from './ranges.js'
+import { addReservation, dropReservation, updateReservation } from './reservations.js'
 import { restoreAllocation } from './restoring.js'
 import { resolveStep, type StepCommand } from './step-references.js'
 import { createSubnet, updateSubnet } from './subnets.js'
@@ -39,16 +42,22 @@ const stepRules: {
   'network.create': createNetwork,
   'network.update': updateNetwork,
   'network.resize': resizeNetwork,
+  'network.merge': mergeNetworks,
   'network.move': moveNetwork,
   'network.delete': deleteNetwork,
   'subnet.create': createSubnet,
   'subnet.update': updateSubnet,
+  'range.create': createRange,
+  'range.update': updateRange,
+  'range.delete': deleteRange,
+  'range.open': openRun,
   'allocation.create': createAllocation,
   'allocation.release': releaseAllocation,
   'allocation.restore': restoreAllocation,
   'allocation.update': updateAllocation,
   'allocation.renew': renewAllocation,
   'reservation.add': addReservation,
+  'reservation.update': updateReservation,
   'reservation.drop': dropReservation,
   'pool.create': createPool,
   'block.allocate': allocateBlock,

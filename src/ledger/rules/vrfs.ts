@@ -2,6 +2,7 @@
 
 import { isFailure } from '../../lib/index.js'
 import { highestAddressOf } from '../address/family.js'
+import { countHeld } from '../address-space/outside-networks.js'
 import { rdOf } from '../address-space/vrf-table.js'
 import { COMMAND_ROWS_MAX, type Command } from '../commands.js'
 import { Vrf } from '../entities.js'
@@ -68,8 +69,15 @@ export function deleteVrf(context: CommandContext, command: Command<'vrf.delete'
   if (refused !== null) return refused
   const networks = context.space.networkCount(id)
   if (networks > 0) return refuse({ code: 'vrf-in-use', id, networks })
+  const hidden = context.space.outside.ofVrf(id)
+  const outside = hidden.reduce((count, node) => count + countHeld(node), 0)
+  if (outside > 0) return refuse({ code: 'vrf-in-use', id, networks, outside })
   const reservations = countReservationsOutside(context, id)
   if (reservations > 0) return refuse({ code: 'vrf-in-use', id, networks, reservations })
+  for (const { network } of hidden) {
+    context.rows.outsideNetworks.delete(network.id)
+    context.space.outside.delete(network)
+  }
   context.rows.vrfs.delete(id)
   context.vrfs.delete(id)
   context.record('vrf.deleted', 'vrf', id, imageOf(Vrf, old), null)

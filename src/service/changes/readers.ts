@@ -10,6 +10,7 @@ const readersOf: { readonly [Kind in EntityKind]: Readers } = {
   cluster: 'everyone',
   vrf: 'everyone',
   network: 'everyone',
+  range: 'everyone',
   allocation: 'everyone',
   reservation: 'everyone',
   'number-pool': 'everyone',

@@ -48,7 +48,15 @@ const types = new Map<number, Command['type']>(
 
 /** Which addresses an allocation asks for: a count, one IP, a prefix length or a range. */
 type CreatePlace = CreateAllocationCommand['place']
-const placeCodes = { count: 0, ip: 1, prefixLength: 2, range: 3 } as const
+const placeCodes = {
+  count: 0,
+  ip: 1,
+  prefixLength: 2,
+  range: 3,
+  rangeId: 4,
+  inVrf: 5,
+  inVrfOrOutside: 6,
+} as const
 
 /** Encodes the fields that an update sets, in two parts: hostname, description and tags; then the facts. */
 const allocationUpdate = updatePacker(maybe(text))
@@ -242,10 +250,16 @@ function readReleaseAllocation(fields: FieldReader): ReleaseAllocationCommand {
   return { ...command, ...(reason === null ? {} : { reason }), hold: false }
 }
 
-function encodePlace(place: CreatePlace): [number, number | string] {
+function encodePlace(place: CreatePlace): [number, number | string | readonly string[]] {
   if ('count' in place) return [placeCodes.count, place.count]
   if ('ip' in place) return [placeCodes.ip, place.ip]
   if ('first' in place) return [placeCodes.range, `${place.first}-${place.last}`]
+  if ('rangeId' in place) return [placeCodes.rangeId, place.rangeId]
+  if ('address' in place)
+    return [
+      place.outside ? placeCodes.inVrfOrOutside : placeCodes.inVrf,
+      [place.vrf, place.address],
+    ]
   return [placeCodes.prefixLength, place.prefixLength]
 }
 
@@ -257,6 +271,11 @@ function readPlace(fields: FieldReader): CreatePlace {
   if (code === placeCodes.range) {
     const [first = '', last = ''] = fields.text().split('-')
     return { first, last }
+  }
+  if (code === placeCodes.rangeId) return { rangeId: fields.number() }
+  if (code === placeCodes.inVrf || code === placeCodes.inVrfOrOutside) {
+    const [vrf = '', address = ''] = fields.texts()
+    return { vrf, address, outside: code === placeCodes.inVrfOrOutside }
   }
   throw new Error(`An allocation.create command is damaged: it has the unknown place ${code}.`)
 }

@@ -12,6 +12,8 @@ import { past0009 } from './0009-past.js'
 import { ends0010 } from './0010-ends.js'
 import { imports0010 } from './0010-imports.js'
 import { details0011 } from './0011-details.js'
+import { ranges0012 } from './0012-ranges.js'
+import { webhooks0012 } from './0012-webhooks.js'
 
 /** Step n migrates from schema n to n + 1. A released step must never change. */
 const steps: readonly string[] = [
@@ -26,6 +28,7 @@ const steps: readonly string[] = [
   past0009,
   `${ends0010}${imports0010}`,
   details0011,
+  `${ranges0012}${webhooks0012}`,
 ]
 
 export const SCHEMA_VERSION = steps.length

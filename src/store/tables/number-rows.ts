@@ -51,6 +51,7 @@ export class NumberRows {
   readonly #updateLive: Statement
   readonly #deleteLive: Statement<[number]>
   readonly #selectLive: Statement<[number, number], NumberRaw>
+  readonly #selectById: Statement<[number], NumberRaw>
   readonly #selectLiveInPool: Statement<[number, number], NumberRaw>
 
   constructor(db: Database) {
@@ -67,12 +68,11 @@ export class NumberRows {
         .join(', ')} WHERE id = ?`,
     )
     this.#deleteLive = db.prepare('DELETE FROM number_claims WHERE id = ?')
-    const select = (clauses: string) =>
+    const select = <P extends unknown[]>(clauses: string) =>
       db
-        .prepare<[number, number], NumberRaw>(
-          `SELECT ${NUMBER_COLUMNS} FROM number_claims ${clauses}`,
-        )
-        .raw() as Statement<[number, number], NumberRaw>
+        .prepare<P, NumberRaw>(`SELECT ${NUMBER_COLUMNS} FROM number_claims ${clauses}`)
+        .raw() as Statement<P, NumberRaw>
+    this.#selectById = select('WHERE id = ?')
     this.#selectLive = select('INDEXED BY number_claims_by_value WHERE pool_id = ? AND value = ?')
     this.#selectLiveInPool = select(
       'INDEXED BY number_claims_by_pool WHERE pool_id = ? ORDER BY id LIMIT ?',
@@ -81,6 +81,11 @@ export class NumberRows {
 
   claim(poolId: number, value: number): NumberClaim | null {
     const raw = this.#selectLive.get(poolId, value)
+    return raw === undefined ? null : numberClaimFromRaw(raw)
+  }
+
+  claimWithId(id: number): NumberClaim | null {
+    const raw = this.#selectById.get(id)
     return raw === undefined ? null : numberClaimFromRaw(raw)
   }
 

@@ -1,5 +1,6 @@
 // Reservation rows: active ones in one table, ended ones in another. A single address has a NULL prefix length, and a
 // reservation outside any network has network id 0.
+
 import {
   type AddressRange,
   addressBits,
@@ -10,15 +11,17 @@ import {
   isSingleAddress,
   networkRange,
   type Reservation,
+  ReservationDetails,
   type ReservationRows,
   rangesOverlap,
   reservationStatuses,
 } from '../../ledger/index.js'
 import { assert } from '../../lib/index.js'
 import type { Database, Statement } from '../open.js'
+import { RecordCodec } from '../records/record-codec.js'
 
 export const RESERVATION_COLUMNS = `id, uid, network_id, vrf_id, family, first, reason, holder, holder_id,
-  created_ms, expires_ms, revision, prefix_length`
+  created_ms, expires_ms, revision, prefix_length, details`
 export const PAST_RESERVATION_COLUMNS = `${RESERVATION_COLUMNS}, status, ended_ms, allocation_id, cancel_reason,
   made_network_id, hidden`
 
@@ -36,6 +39,7 @@ export type ActiveReservationRow = [
   expiresMs: number | null,
   revision: number,
   prefixLength: number | null,
+  details: string | null,
 ]
 /**
  * The extra columns of an ended reservation. `allocationId` or `madeNetworkId` is what it was converted to, and
@@ -66,6 +70,8 @@ const NOT_ENDED = {
 export const ACTIVE_FIELDS = RESERVATION_COLUMNS.split(',').length
 /** The network id of a reservation outside any network. */
 export const NO_NETWORK = 0
+
+const detailsCodec = new RecordCodec(ReservationDetails)
 
 /** Sort order for reading all reservations. */
 const ORDER = 'vrf_id, family, first, ifnull(prefix_length, 128), id'
@@ -239,17 +245,18 @@ export function activeReservationFromRow(raw: ActiveReservationRow): Reservation
     createdMs: raw[9],
     expiresMs: raw[10],
     revision: raw[11],
+    details: raw[13] === null ? null : detailsCodec.fromRow(JSON.parse(raw[13])),
   }
 }
 
 export function pastReservationFromRow(raw: PastReservationRow): Reservation {
   const end = {
-    status: reservationStatuses.nameOf(raw[13]),
-    endedMs: raw[14],
-    allocationId: raw[15],
-    cancelReason: raw[16],
-    madeNetworkId: raw[17],
-    isHidden: raw[18] === 1,
+    status: reservationStatuses.nameOf(raw[14]),
+    endedMs: raw[15],
+    allocationId: raw[16],
+    cancelReason: raw[17],
+    madeNetworkId: raw[18],
+    isHidden: raw[19] === 1,
   }
   return {
     ...activeReservationFromRow(raw.slice(0, ACTIVE_FIELDS) as ActiveReservationRow),
@@ -262,7 +269,18 @@ function activeToRaw(reservation: Reservation): ActiveReservationRow {
   const { createdMs, expiresMs, revision } = reservation
   const identity = [id, uid, networkId ?? NO_NETWORK, vrfId, family, addressToBytes(first)] as const
   const prefixLength = isSingleAddress(reservation) ? null : reservation.prefixLength
-  return [...identity, reason, holder, holderId, createdMs, expiresMs, revision, prefixLength]
+  const details = reservation.details && JSON.stringify(detailsCodec.toRow(reservation.details))
+  return [
+    ...identity,
+    reason,
+    holder,
+    holderId,
+    createdMs,
+    expiresMs,
+    revision,
+    prefixLength,
+    details,
+  ]
 }
 
 /** Returns null for an active reservation. */

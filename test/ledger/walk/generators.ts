@@ -1,4 +1,5 @@
 // One generator for each type of command. A command without a generator does not compile.
+
 import type { Command, TransactionStep } from '../../../src/ledger/index.js'
 import { addressGenerators } from './address-generators.js'
 import { clusterGenerators } from './cluster-generators.js'
@@ -6,9 +7,11 @@ import type { Draw, Generators } from './draw.js'
 import { importGenerators } from './import-generators.js'
 import { numberGenerators } from './number-generators.js'
 import { officeGenerators } from './office-generators.js'
+import { rangeGenerators } from './range-generators.js'
 
 const generators: Generators = {
   ...addressGenerators,
+  ...rangeGenerators,
   ...numberGenerators,
   ...importGenerators,
   ...officeGenerators,
@@ -59,6 +62,12 @@ const referringFields: {
   'number-pool.update': null,
   'number-pool.delete': null,
   'number.update': null,
+  'range.create': null,
+  'range.update': null,
+  'range.delete': null,
+  'range.open': null,
+  'reservation.update': null,
+  'network.merge': null,
   'tag.create': null,
   'tag.update': null,
   'tag.delete': null,

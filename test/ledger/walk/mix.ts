@@ -25,6 +25,7 @@ const groups: readonly (readonly [maker: Move, members: RegExp, rateMin: number]
   ['subnet.create', /^(subnet|transaction|network\.(update|delete)|vrf)/, 0.8],
   ['allocation.create', /^(allocation|bulk|undo|expire|prune|row)/, 0.8],
   ['reservation.add', /^reservation/, 0.8],
+  ['range.create', /^range/, 0.6],
   ['pool.create', /^(pool|block|sweep)/, 0.3],
   ['region.create', /^(region|host|comment|country|tags|job)/, 0.15],
   ['import.create', /^import/, 0.2],

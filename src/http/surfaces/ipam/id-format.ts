@@ -28,6 +28,7 @@ export function ipamIdFormat(call: Call): IdFormat {
       switch (noun) {
         case 'reservation':
           return reads.reservation(id)?.uid ?? formatId.other(noun, id)
+        case 'range':
         case 'user':
         case 'tag':
         case 'custom-field':

@@ -44,7 +44,7 @@ function objectionTo(
   body: Parameters<typeof createSubnetCommand>[0],
 ): LocalizedText | null {
   try {
-    const refusal = view.reads.subnetRefusal(createSubnetCommand(body))
+    const refusal = view.reads.plan.subnetRefusal(createSubnetCommand(body))
     if (refusal === null) return null
     if (refusal.code === 'subnet-exists') return subnetExistsMessage
     return { en: refusalMessage(refusal, plainIdFormat), zh: refusals[refusal.code].chinese }

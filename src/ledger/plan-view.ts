@@ -1,0 +1,139 @@
+// Questions about the address plan that the ledger answers from memory: ranges, fullness, free blocks, dry runs.
+import { isFailure } from '../lib/index.js'
+import type { Address } from './address/address-text.js'
+import { type AddressRange, type Cidr, rangeSize } from './address/range.js'
+import { freeBlocksOf } from './address-space/free-blocks.js'
+import { countHeld } from './address-space/outside-networks.js'
+import { nodeAtAddress } from './address-space/tree-queries.js'
+import { countFreeUsable, countOffered, offeredHostRanges } from './address-space/usable-space.js'
+import type { Command } from './commands.js'
+import type { Network, NumberClaim } from './entities.js'
+import type { Refusal } from './outcomes.js'
+import type { LedgerRows } from './ports.js'
+import type { Range } from './ranges/entities.js'
+import { CommandContext, type LedgerState } from './rules/command-context.js'
+import type { NetworkEffects } from './rules/network-effects.js'
+import { type NetworkCommand, prepareNetworkCommand } from './rules/previews.js'
+import { freeInRange } from './rules/range-places.js'
+import { prepareSubnet } from './rules/subnets.js'
+import { networksInVlan, type Vlan, vlanOf } from './rules/vlan-links.js'
+
+/** `used` is whatever is not free: allocations, holds, reservations, the gateway and inner networks. */
+export type Fullness = { readonly size: bigint; readonly used: bigint; readonly free: bigint }
+
+const NOBODY = { actor: '', clientAddress: null, userAgent: null }
+
+export class PlanView {
+  /** @param state gives the memory in use, which loading replaces */
+  constructor(
+    private readonly rows: LedgerRows,
+    private readonly state: () => LedgerState,
+  ) {}
+
+  range(id: number): Range | null {
+    return this.state().space.ranges.get(id)?.range ?? null
+  }
+
+  /** The network's own ranges that overlap `within`, in address order. */
+  rangesOf(networkId: number, within?: AddressRange, limit?: number): readonly Range[] {
+    const node = this.state().space.nodeOfClaims(networkId)
+    return node?.ranges?.overlapping(within ?? node.range, limit) ?? []
+  }
+
+  rangeAt(vrfId: number, address: Address): Range | null {
+    const { value } = address
+    const network = this.holdingNetwork(vrfId, address)
+    return network && (this.rangesOf(network.id, { first: value, last: value })[0] ?? null)
+  }
+
+  /** O(log n); outside every network, O(free intervals). null if there is no such range. */
+  rangeFullness(id: number): Fullness | null {
+    const place = this.state().space.ranges.get(id)
+    if (place === null) return null
+    const { node, range } = place
+    let free = 0n
+    if (!node.network.isOutside) free = node.ranges?.freeCountOf(range) ?? 0n
+    else for (const part of freeInRange({ rows: this.rows }, place)) free += rangeSize(part)
+    return { size: rangeSize(range), used: rangeSize(range) - free, free }
+  }
+
+  /** In address order. The first address is the one that the range hands out next. Valid until the next command. */
+  freeInRange(id: number, from?: bigint): Iterable<AddressRange> {
+    const place = this.state().space.ranges.get(id)
+    return place === null ? [] : freeInRange({ rows: this.rows }, place, from)
+  }
+
+  /**
+   * Of the addresses that hosts can use. `offered` is the part of `free` outside ranges, which "next free" takes from.
+   * null for a hidden network, or if there is none. O(log n).
+   */
+  fullness(networkId: number): (Fullness & { readonly offered: bigint }) | null {
+    const node = this.state().space.node(networkId)
+    if (node === null) return null
+    const [size, free] = [node.usableSize, countFreeUsable(node)]
+    return { size, used: size - free, free, offered: countOffered(node) }
+  }
+
+  /** Up to `limit` stretches of the addresses that "next free" takes from, in address order. */
+  offered(networkId: number, from: bigint, limit: number): readonly AddressRange[] {
+    const node = this.state().space.node(networkId)
+    return node === null ? [] : offeredHostRanges(node, from, limit)
+  }
+
+  /** The first `limit` of the largest CIDRs that hold nothing. For an empty network, that is its own. */
+  freeBlocks(networkId: number, limit: number, from = 0n): readonly Cidr[] {
+    const node = this.state().space.node(networkId)
+    return node === null ? [] : freeBlocksOf(node, from, limit)
+  }
+
+  /** The VRF's hidden networks that hold an address or a range, IPv4 first. */
+  outsideNetworks(vrfId: number): readonly Network[] {
+    const nodes = this.state().space.outside.ofVrf(vrfId)
+    return nodes.filter(node => countHeld(node) > 0).map(node => node.network)
+  }
+
+  /** The most specific network that contains the address, or else the hidden one. */
+  holdingNetwork(vrfId: number, address: Address): Network | null {
+    return (
+      nodeAtAddress(this.state().space, vrfId, address)?.network ??
+      this.outsideNetworks(vrfId).find(({ family }) => family === address.family) ??
+      null
+    )
+  }
+
+  /** The VLAN that somebody gave the network; null if it has only a number, or none. */
+  vlanOf({ subnet }: Pick<Network, 'subnet'>): Vlan | null {
+    return vlanOf(this.#context(), subnet)
+  }
+
+  /** The networks that name this VLAN, by id. */
+  networksInVlan(claim: NumberClaim): readonly Network[] {
+    const pool = this.state().numbers.pool(claim.poolId)
+    if (pool === null || claim.status !== 'allocated') return []
+    return networksInVlan(this.#context(), { claim, pool }).map(node => node.network)
+  }
+
+  /** The networks that have this VLAN number, whichever VLAN they name, by id. */
+  networksWithVlanNumber(vlanId: number): readonly Network[] {
+    const networks = Array.from(this.state().space.vlans.of(vlanId), node => node.network)
+    return networks.sort((a, b) => a.id - b.id)
+  }
+
+  /** What the command would do now, or why it would be refused. Writes nothing. */
+  preview(command: NetworkCommand): NetworkEffects | { readonly refusal: Refusal } {
+    const prepared = prepareNetworkCommand(this.#context(), command)
+    return isFailure(prepared) ? { refusal: prepared.refusal } : prepared.effects()
+  }
+
+  /** Why the command would be refused; null if it would be applied. */
+  subnetRefusal(command: Command<'subnet.create'>): Refusal | null {
+    const prepared = prepareSubnet(this.#context(), command)
+    return isFailure(prepared) ? prepared.refusal : null
+  }
+
+  /** Revision, time and caller matter only to what is written. */
+  #context(): CommandContext {
+    const state = this.state()
+    return new CommandContext(this.rows, state, 0, 0, NOBODY, state.cluster?.commandVersion ?? 1)
+  }
+}

@@ -1,0 +1,74 @@
+// Creates a network with all its fields, at a given CIDR or in the lowest free block of another.
+import { isFailure } from '../../lib/index.js'
+import { addressBits } from '../address/family.js'
+import { countOffered } from '../address-space/usable-space.js'
+import type { Command } from '../commands.js'
+import { checkHoldHours, checkPrefixLength } from './checks.js'
+import type { CommandContext } from './command-context.js'
+import { answer, type Decision, type Refused, refuse } from './decision.js'
+import { effectsOf, type Prepared, written } from './network-effects.js'
+import {
+  makeNetwork,
+  networkExists,
+  plannedNetwork,
+  resolveVrfCidr,
+  type VrfCidr,
+} from './networks.js'
+import { planSubnet, readOptionalFacet } from './subnets.js'
+import { readTags } from './tags.js'
+
+export function createNetwork(
+  context: CommandContext,
+  command: Command<'network.create'>,
+): Decision {
+  return written(prepareCreation(context, command))
+}
+
+export function prepareCreation(
+  context: CommandContext,
+  command: Command<'network.create'>,
+): Prepared | Refused {
+  const { description, holdHours, place, allUsable = false } = command
+  const tagList = readTags(command.tags)
+  if (isFailure(tagList)) return tagList
+  const refused = checkHoldHours(holdHours)
+  if (refused !== null) return refused
+  const facet = readOptionalFacet(context, command)
+  if (isFailure(facet)) return facet
+  const site =
+    'cidr' in place
+      ? resolveVrfCidr(context, command.vrf, place.cidr)
+      : firstFreeSite(context, place.parentId, place.prefixLength)
+  if (isFailure(site)) return site
+  const plan = planSubnet(context, { ...site, cidr: { ...site.cidr, allUsable } }, facet.gateway)
+  if (isFailure(plan)) return plan
+  const facts = { description, tags: tagList.tags, holdHours, subnet: facet.subnet, region: null }
+  return {
+    effects: () =>
+      effectsOf(context, [], [{ ...plan, target: plannedNetwork(context, plan, facts) }]),
+    write: () => answer({ type: 'network', network: makeNetwork(context, plan, facts) }),
+  }
+}
+
+function firstFreeSite(
+  context: CommandContext,
+  parentId: number,
+  prefixLength: number,
+): VrfCidr | Refused {
+  const parent = context.space.node(parentId)
+  if (parent === null) return refuse({ code: 'network-not-found', id: parentId })
+  const { network } = parent
+  const refused = checkPrefixLength(prefixLength, addressBits(network.family))
+  if (refused !== null) return refused
+  const wanted = `/${prefixLength}`
+  if (prefixLength === network.prefixLength) return networkExists(parent)
+  if (prefixLength < network.prefixLength) {
+    return refuse({ code: 'larger-than-network', wanted, size: `/${network.prefixLength}` })
+  }
+  const first = context.space.firstChildRange(parent, prefixLength)
+  if (first === null) {
+    const free = String(countOffered(parent))
+    return refuse({ code: 'no-space', networkId: parentId, wanted, free })
+  }
+  return { vrfId: network.vrfId, cidr: { family: network.family, first, prefixLength } }
+}

@@ -1,0 +1,3 @@
+// Schema 12: webhooks for any change.
+
+export const webhooks0012 = ''
