@@ -167,14 +167,14 @@ t.test('a corrupt or foreign index file is rebuilt', async t => {
   }
 })
 
-t.test('an index of format 6, whose histories may be wrong, is rebuilt', async t => {
+t.test('an index of format 7, which lacks custom fields, is rebuilt', async t => {
   const directory = temporaryDirectory(t)
   const first = await openStore(t, directory)
   await initialize(first, new EntryMaker(), 10)
   await countMatches(first)
   await first.close()
   const db = connect(join(directory, 'finder.db'))
-  db.exec('DELETE FROM places; PRAGMA user_version = 6')
+  db.exec('DELETE FROM places; PRAGMA user_version = 7')
   db.close()
   const { finder } = await openStore(t, directory)
   const anyChange = { userId: null, actions: null, entities: null, fromMs: null, beforeMs: null }
