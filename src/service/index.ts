@@ -91,7 +91,12 @@ export {
   type ServiceRefusal,
   ServiceRefused,
 } from './refusals.js'
-export { matchesTerms, type Searchable, searchableNetwork } from './search-matcher.js'
+export {
+  matchesTerms,
+  type Searchable,
+  searchableNetwork,
+  searchableRange,
+} from './search-matcher.js'
 export { indexTerms, onlyWord, type SearchTerms, searchTerms } from './search-terms.js'
 export { Service } from './service.js'
 export { callerOfToken, checkPassword, issueToken, signIn, type TokenFault } from './sign-in.js'

@@ -5,6 +5,8 @@ import {
   formatCidr,
   type Network,
   networkRange,
+  type Range,
+  rangeText,
 } from '../ledger/index.js'
 import { foldCase, searchableValues, vlanMention } from '../lib/index.js'
 import type { SearchTerms, SearchWord } from './search-terms.js'
@@ -27,6 +29,12 @@ export function searchableNetwork(network: Network, ...moreTexts: readonly strin
     texts: [description, subnet?.location, ...tags, ...values, ...moreTexts],
     vlanId: subnet?.vlanId ?? null,
   }
+}
+
+export function searchableRange(range: Range, ...moreTexts: readonly string[]): Searchable {
+  const { family, first, last, name, description, tags, customFields } = range
+  const texts = [name, description, ...tags, ...searchableValues(customFields), ...moreTexts]
+  return { family, first, last, label: rangeText(range), texts }
 }
 
 /** An address matches what contains it. A VLAN matches what is in it, or is in none and mentions it. */

@@ -43,7 +43,8 @@ export class OccupantRows {
       db.prepare<P, Row>(sql).raw() as Statement<P, Row>
     // A deleted network leaves holds and blocks behind until the `sweep` command; they occupy no addresses.
     const claims = `SELECT ${ALLOCATION_COLUMNS} FROM claims
-      WHERE EXISTS (SELECT 1 FROM networks WHERE id = network_id)`
+      WHERE (EXISTS (SELECT 1 FROM networks WHERE id = network_id)
+        OR EXISTS (SELECT 1 FROM outside_networks WHERE id = network_id))`
     const networks = new RecordReader(db, storedTables.networks)
     const inDefault = `WHERE vrf_id = ${DEFAULT_VRF}`
     this.#claim = prepare(`${claims} AND id = ?`)

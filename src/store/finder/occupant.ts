@@ -93,7 +93,9 @@ export function allocationOccupant(allocation: Allocation): IndexedOccupant {
 
 export function reservationOccupant(reservation: Reservation): IndexedOccupant {
   const { id, vrfId, family, first, prefixLength, networkId } = reservation
-  const { reason, holder, createdMs } = reservation
+  const { reason, holder, createdMs, details } = reservation
+  const { hostname = null, mac = null, owner = null, description = null } = details ?? {}
+  const values = searchableValues(details?.customFields)
   return {
     kind: KIND_RESERVATION,
     ref: id,
@@ -104,13 +106,13 @@ export function reservationOccupant(reservation: Reservation): IndexedOccupant {
     networkId: networkId ?? NO_NETWORK,
     code: isSingleAddress(reservation) || family === 6 ? CODE_RESERVATION : prefixLength,
     status: STATUS_RESERVED,
-    hostname: null,
-    description: searchText({}, reason, holder),
-    mac: null,
+    hostname: hostname === null ? null : foldCase(hostname),
+    description: searchText({ assigned_to: owner }, reason, holder, description, ...values),
+    mac: mac?.replaceAll(':', '') ?? null,
     takenMs: createdMs,
     revision: reservation.revision,
     takenBy: null,
-    tags: [],
+    tags: details?.tags ?? [],
     ...NOT_A_HOST,
   }
 }

@@ -85,6 +85,7 @@ function expiryMatcher(beforeMs: number): (occupant: Occupant) => boolean {
 }
 
 function tagsOf(occupant: Occupant): readonly string[] {
+  if (occupant.kind === 'reservation') return occupant.reservation.details?.tags ?? []
   return occupant.kind === 'allocation' ? occupant.allocation.tags : []
 }
 

@@ -41,7 +41,7 @@ export type Result = () => string
 export function networkFields(network: Network | null, vrf: Vrf | null) {
   return {
     network_id: network && formatId.network(network.id),
-    cidr: network && formatCidr(network),
+    cidr: network === null || network.isOutside ? null : formatCidr(network),
     vrf: vrf?.name ?? null,
     description: network?.description ?? null,
     location: network?.subnet?.location ?? null,

@@ -47,9 +47,15 @@ export function presentTaken(occupant: Occupant) {
     case 'gateway':
       return { ...baseFields(occupant.network.family), state: 'gateway' }
     case 'reservation': {
-      const { family, reason, holder, expiresMs } = occupant.reservation
+      const { family, reason, holder, expiresMs, details } = occupant.reservation
       const fields = { description: reason, owner: holder, ends_at: timeOrNull(expiresMs) }
-      return { ...baseFields(family), state: 'reserved', ...fields }
+      const given = details && {
+        hostname: details.hostname,
+        description: reason ?? details.description,
+        mac_address: details.mac,
+        tags: details.tags,
+      }
+      return { ...baseFields(family), state: 'reserved', ...fields, ...given }
     }
     case 'hold': {
       const { family, heldUntilMs } = occupant.allocation

@@ -1,0 +1,76 @@
+// `/api/v1/search` finds ranges, reservations by their details, and addresses outside every network.
+
+import t, { type Test } from 'tap'
+import type { Command } from '../../src/ledger/index.js'
+import { StoreGateway } from '../support/store-gateway.js'
+import { Harness } from './harness.js'
+import { startOffice } from './office.js'
+
+type Row = { kind: string; ip?: string; cidr: string | null; range?: { name: string } }
+
+/** Has the network 10.0.0.0/24 in the VRF; the test runs for the default VRF and another, which are indexed apart. */
+async function start(t: Test, vrf: string) {
+  const gateway = await StoreGateway.open()
+  t.teardown(() => gateway.store.close())
+  const { harness } = await startOffice(t, {}, new Harness(gateway))
+  if (vrf !== 'default') await harness.call('POST', '/api/v1/vrfs', { name: vrf })
+  const addNetwork = (cidr: string) => harness.call('POST', '/api/v1/networks', { cidr, vrf })
+  await addNetwork('10.0.0.0/24')
+  const search = (q: string) => harness.call('GET', `/api/v1/search?q=${encodeURIComponent(q)}`)
+  return {
+    addNetwork,
+    search,
+    apply: (command: Command) => {
+      const outcome = gateway.apply(command)
+      if (!outcome.ok) throw new Error(JSON.stringify(outcome))
+    },
+    find: async (q: string): Promise<string[]> =>
+      (await search(q)).json.map(
+        (row: Row) => `${row.kind} ${row.range?.name ?? row.ip ?? row.cidr}`,
+      ),
+  }
+}
+
+const allocation = { type: 'allocation.create', description: null, tags: [], ttlMs: null } as const
+
+for (const vrf of ['default', 'lab']) {
+  t.test(`${vrf}: an address outside every network is found, also once adopted`, async t => {
+    const { apply, find, search, addNetwork } = await start(t, vrf)
+    t.same(await find('stray'), [], 'the index exists before the address')
+    const place = { vrf, address: '192.0.2.9', outside: true }
+    apply({ ...allocation, networkId: 0, place, hostname: 'stray' })
+    for (const q of ['stray', '192.0.2.9', '192.000.002.009', '192.0.2.9/24'])
+      t.same(await find(q), ['address 192.0.2.9'], q)
+    t.match((await search('stray')).json, [{ network_id: 'net-2', cidr: null, vrf }])
+    for (const q of ['0.0.0.0', '/0', '192.0.2.10']) {
+      const { json, headers } = await search(q)
+      t.same([json, headers.get('x-total-count')], [[], '0'], `${q} finds no hidden network`)
+    }
+    await addNetwork('192.0.2.0/24')
+    t.match((await search('stray')).json, [{ network_id: 'net-3', cidr: '192.0.2.0/24' }])
+    t.same(await find('192.0.2.9'), ['address 192.0.2.9', 'network 192.0.2.0/24'])
+  })
+
+  t.test(`${vrf}: a reservation is found by its current details`, async t => {
+    const { apply, find, search } = await start(t, vrf)
+    const details = {
+      hostname: 'future-db',
+      mac: '02:00:5e:10:00:2a',
+      owner: 'Storage team',
+      description: 'Arrives in May',
+      tags: ['ordered'],
+      customFields: { order: 'PO-991' },
+    }
+    const place = { uid: 'r-1', vrf, ip: '10.0.0.9' }
+    apply({ type: 'reservation.create', ...place, reason: null, expiresMs: null, details })
+    for (const q of ['future', '0200.5e10.002a', 'storage', 'arrives', 'ordered', 'po-991'])
+      t.same(await find(q), ['address 10.0.0.9'], q)
+    t.match((await search('future')).json, [
+      { taken: { state: 'reserved', hostname: 'future-db' } },
+    ])
+    const set = { hostname: 'renamed', tags: [] }
+    apply({ type: 'reservation.update', id: 1, ifRevision: null, set })
+    t.same([await find('future'), await find('ordered')], [[], []])
+    t.same(await find('renamed'), ['address 10.0.0.9'])
+  })
+}
