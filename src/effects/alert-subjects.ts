@@ -7,11 +7,11 @@ import {
   type Allocation,
   type ClusterIdentity,
   conditionsOfClaim,
-  DEFAULT_VRF_ID,
   EXPIRY_WARNING_MS,
   isAlertCurrent,
   type Network,
-  utilizationConditions,
+  type NetworkUse,
+  networkConditions,
 } from '../ledger/index.js'
 
 export type AlertSubject = { readonly kind: 'network' | 'allocation'; readonly id: number }
@@ -21,9 +21,11 @@ type Page = { readonly afterId: number; readonly limit: number }
 /** The state queries that the alert review needs. */
 export type AlertReads = {
   cluster(): Pick<ClusterIdentity, 'commandVersion'> | null
+  vrfs(): readonly { readonly id: number }[]
   network(id: number): Network | null
   networksInTreeOrder(vrfId: number): Iterable<Network>
   utilization(networkId: number): number
+  figures(networkId: number): Omit<NetworkUse, 'utilization'> | null
   allocation(id: number): Allocation | null
   openAlertPage(page: Page): readonly Alert[]
   /** Leases that expire by `untilMs`, in (expiresMs, id) order, starting after the cursor `after`. */
@@ -57,14 +59,17 @@ export function* subjectsToReview(
 ): Generator<AlertSubject | null, void> {
   const openAlerts = new OpenAlerts()
   yield* outdatedSubjects(reads, window, openAlerts)
-  for (const network of reads.networksInTreeOrder(DEFAULT_VRF_ID))
-    yield openAlerts.firstMissing(conditionsOfNetwork(reads, network, null))
+  for (const { id } of reads.vrfs()) {
+    for (const network of reads.networksInTreeOrder(id))
+      yield openAlerts.firstMissing(conditionsOfNetwork(reads, network, []))
+  }
+  const now = { timeMs: window.nowMs, version: versionOf(reads) }
   for (const claim of expiringClaims(reads, window))
     yield isShortRenewal(reads, claim)
       ? null
-      : openAlerts.firstMissing(conditionsOfClaim(claim, window.nowMs))
+      : openAlerts.firstMissing(conditionsOfClaim(claim, now))
   for (const claim of pagesOf(page => reads.conflictPage(page)))
-    yield openAlerts.firstMissing(conditionsOfClaim(claim, window.nowMs))
+    yield openAlerts.firstMissing(conditionsOfClaim(claim, now))
 }
 
 /** The subjects that have an open alert, by kind of alert. Keeps only their ids, as there may be very many. */
@@ -73,6 +78,7 @@ class OpenAlerts {
     utilization: new Set(),
     expiry: new Set(),
     conflict: new Set(),
+    full: new Set(),
   }
 
   add(alert: Alert): void {
@@ -109,20 +115,26 @@ function currentConditions(
   const { networkId, allocationId } = alert
   if (allocationId === null) {
     const network = reads.network(networkId)
-    return network === null ? [] : conditionsOfNetwork(reads, network, alert)
+    return network === null ? [] : conditionsOfNetwork(reads, network, [alert])
   }
   const claim = reads.allocation(allocationId)
   const exists = claim !== null && reads.network(claim.networkId) !== null
-  return exists ? conditionsOfClaim(claim, nowMs) : []
+  return exists ? conditionsOfClaim(claim, { timeMs: nowMs, version: versionOf(reads) }) : []
 }
 
 function conditionsOfNetwork(
   reads: AlertReads,
   network: Network,
-  alert: Alert | null,
+  open: readonly Alert[],
 ): readonly AlertCondition[] {
-  const version = reads.cluster()?.commandVersion ?? 1
-  return utilizationConditions(network, reads.utilization(network.id), { alert, version })
+  const figures = reads.figures(network.id)
+  if (figures === null) return []
+  const use = { ...figures, utilization: reads.utilization(network.id) }
+  return networkConditions(network, use, { open, version: versionOf(reads) })
+}
+
+function versionOf(reads: AlertReads): number {
+  return reads.cluster()?.commandVersion ?? 1
 }
 
 function* expiringClaims(

@@ -40,6 +40,8 @@ export type MailJobDependencies = {
   readonly alertsToMail: (limit: number) => readonly Alert[]
   /** Reads from local state; null if the alert was deleted. */
   readonly alert: (id: number) => Alert | null
+  /** null if the VRF was deleted. */
+  readonly vrfName: (id: number) => string | null
   readonly openMailer: (server: MailServer) => Mailer
   /** The cluster's current time, ms since 1970. */
   readonly entryTimeMs: () => number
@@ -154,12 +156,13 @@ export class MailJob {
   }
 
   #compose(alert: Alert, { settings }: MailRoute): Mail {
-    const { clusterUuid, entryTimeMs } = this.#dependencies
+    const { clusterUuid, vrfName, entryTimeMs } = this.#dependencies
     const { locale } = this.#options
     return composeMail(alert, {
       settings,
       locale,
       clusterUuid: clusterUuid(),
+      vrfName: vrfName(alert.vrfId) ?? `vrf-${alert.vrfId}`,
       nowMs: entryTimeMs(),
     })
   }

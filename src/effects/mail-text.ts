@@ -1,5 +1,11 @@
 // The text of an alert mail, in the cluster's language.
-import type { Alert, AlertKind, AlertSeverity, Settings } from '../ledger/index.js'
+import {
+  type Alert,
+  type AlertKind,
+  type AlertSeverity,
+  DEFAULT_VRF_ID,
+  type Settings,
+} from '../ledger/index.js'
 
 export type MailLocale = 'en' | 'zh'
 
@@ -20,6 +26,8 @@ export type MailSettings = Pick<Settings, 'smtpFrom'> & { readonly alertEmail: s
 export type MailContext = {
   readonly settings: MailSettings
   readonly clusterUuid: string
+  /** The name of the alert's VRF. */
+  readonly vrfName: string
   readonly locale: MailLocale
   /** The cluster's current time, as this node's own clock may be hours off. */
   readonly nowMs: number
@@ -42,7 +50,7 @@ type Translation = {
 
 const english: Translation = {
   severities: { low: 'Low', medium: 'Medium', high: 'High', critical: 'Critical' },
-  kinds: { utilization: 'utilization', expiry: 'expiry', conflict: 'conflict' },
+  kinds: { utilization: 'utilization', expiry: 'expiry', conflict: 'conflict', full: 'full' },
   labels: {
     severity: 'Severity',
     kind: 'Kind',
@@ -55,14 +63,16 @@ const english: Translation = {
     utilization: ({ subject, figure }) => `${subject} is ${percent(figure)} full`,
     expiry: ({ subject, figure }) => `the lease of ${subject} ends at ${timeText(figure)}`,
     conflict: ({ subject, figure }) => `${subject} is held under ${figure} MAC addresses`,
+    full: ({ subject, figure }) =>
+      `${subject} ran out of addresses: ${percent(figure)} allocated, the rest reserved or on hold`,
   },
   resolvedNote: 'It has been resolved since.',
-  closing: 'All open alerts: GET /api/reports/alerts',
+  closing: 'All open alerts: GET /api/v1/alerts',
 }
 
 const chinese: Translation = {
   severities: { low: '低', medium: '中', high: '高', critical: '严重' },
-  kinds: { utilization: '使用率', expiry: '到期', conflict: '冲突' },
+  kinds: { utilization: '使用率', expiry: '到期', conflict: '冲突', full: '已满' },
   labels: {
     severity: '级别',
     kind: '类型',
@@ -75,25 +85,28 @@ const chinese: Translation = {
     utilization: ({ subject, figure }) => `网段 ${subject} 的使用率已达 ${percent(figure)}`,
     expiry: ({ subject, figure }) => `${subject} 的租约将于 ${timeText(figure)} 到期`,
     conflict: ({ subject, figure }) => `${subject} 对应 ${figure} 个 MAC 地址`,
+    full: ({ subject, figure }) =>
+      `网段 ${subject} 的地址已用尽：已分配 ${percent(figure)}，其余为预留或处于保留期`,
   },
   resolvedNote: '该告警现已解除。',
-  closing: '查看全部未解除的告警：GET /api/reports/alerts',
+  closing: '查看全部未解除的告警：GET /api/v1/alerts',
 }
 
 const translations: Readonly<Record<MailLocale, Translation>> = { en: english, zh: chinese }
 
 /** Composes the alert's latest mail from its current state. Earlier unsent mails are superseded. */
 export function composeMail(alert: Alert, context: MailContext): Mail {
-  const { settings, clusterUuid, locale, nowMs } = context
+  const { settings, clusterUuid, vrfName, locale, nowMs } = context
   const { id, kind, severity, mails: mailNumber } = alert
   const { severities, sentences } = translations[locale]
+  const inVrf = alert.vrfId === DEFAULT_VRF_ID ? '' : ` (VRF ${vrfName})`
   return {
     from: senderOf(settings),
     to: settings.alertEmail,
     messageId: `<alert-${id}-${mailNumber}.${clusterUuid}@ipam>`,
     dateMs: nowMs,
-    subject: `[IPAM] ${severities[severity]}: ${sentences[kind](alert)}`,
-    text: bodyText(alert, clusterUuid, translations[locale]),
+    subject: `[IPAM] ${severities[severity]}: ${sentences[kind](alert)}${inVrf}`,
+    text: bodyText(alert, context),
     headers: {
       'X-IPAM-Alert': `${id}; kind=${kind}; severity=${severity}; mail=${mailNumber}`,
       // Keeps out-of-office replies away (RFC 3834).
@@ -105,13 +118,14 @@ export function composeMail(alert: Alert, context: MailContext): Mail {
 export const senderOf = ({ smtpFrom, alertEmail }: MailSettings): string =>
   smtpFrom ?? `ipam@${domainOf(alertEmail)}`
 
-function bodyText(alert: Alert, clusterUuid: string, translation: Translation): string {
-  const { labels, severities, kinds, sentences, resolvedNote, closing } = translation
+function bodyText(alert: Alert, { clusterUuid, vrfName, locale }: MailContext): string {
+  const { labels, severities, kinds, sentences, resolvedNote, closing } = translations[locale]
   const { kind, severity, subject, raisedMs, resolvedMs } = alert
   const rows = [
     [labels.severity, severities[severity]],
     [labels.kind, kinds[kind]],
     [labels.subject, subject],
+    ['VRF', vrfName],
     [labels.raised, timeText(raisedMs)],
     ...(resolvedMs === null ? [] : [[labels.resolved, timeText(resolvedMs)]]),
     [labels.cluster, clusterUuid],

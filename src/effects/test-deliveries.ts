@@ -41,17 +41,19 @@ export class TestDeliveries {
 
   /**
    * Sends a `test` event, signed like a real one.
+   * @param webhook its `event` is the body to send; default: that of /ipam
    * @throws only if `signal` is aborted
    */
   async webhook(
-    { url, secret: sealed }: Pick<Webhook, 'url' | 'secret'>,
+    webhook: Pick<Webhook, 'url' | 'secret'> & { readonly event?: object },
     signal: AbortSignal,
   ): Promise<WebhookTestResult> {
     const { openSecret, openTransport, timeMs, monotonicMs, uuid } = this.#dependencies
-    const secret = openSecret(sealed)
+    const secret = openSecret(webhook.secret)
     if (secret === null) return { statusCode: null, responseMs: null, error: SECRET_LOST }
     const timestamp = `${new Date(timeMs()).toISOString().slice(0, 19)}Z`
-    const body = Buffer.from(JSON.stringify({ event_type: 'test', timestamp, data: {} }))
+    const { url, event = { event_type: 'test', timestamp, data: {} } } = webhook
+    const body = Buffer.from(JSON.stringify(event))
     const headers = buildWebhookHeaders(body, {
       event: 'test',
       secret,

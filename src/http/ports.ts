@@ -25,11 +25,11 @@ export type ListenDependencies = {
 /** Sends a test webhook or email and reports the result. */
 export type TestSender = {
   /**
-   * @param webhook its `secret` is encrypted
+   * @param webhook its `secret` is encrypted; its `event` is the body to send, by default that of /ipam
    * @returns the outcome; `error` is null if the receiver accepted the event
    */
   webhook(
-    webhook: { readonly url: string; readonly secret: string },
+    webhook: { readonly url: string; readonly secret: string; readonly event?: object },
     signal: AbortSignal,
   ): Promise<{
     readonly statusCode: number | null

@@ -1,6 +1,6 @@
 // Starts a cluster member's background jobs. Most of them work only while it is the leader.
 import { setImmediate } from 'node:timers/promises'
-import { SMTP_PASSWORD_PURPOSE, WEBHOOK_SECRET_PURPOSE } from '../auth/index.js'
+import { permits, SMTP_PASSWORD_PURPOSE, WEBHOOK_SECRET_PURPOSE } from '../auth/index.js'
 import {
   AlertJob,
   alertJobDefaults,
@@ -23,7 +23,8 @@ import {
   WebhookJob,
   webhookJobDefaults,
 } from '../effects/index.js'
-import { type ClusterTime, UNCORRECTED_TIME } from '../ledger/index.js'
+import { watchEvent } from '../http/index.js'
+import { type ClusterTime, NO_OWNER, UNCORRECTED_TIME } from '../ledger/index.js'
 import { CLOCK_STEP_MS, systemClock } from '../raft/index.js'
 import { watchForReset } from './admin-reset.js'
 import { mailerFactory, webhookTransportFactory } from './delivery-transports.js'
@@ -259,6 +260,7 @@ function startMailJob(
       clusterUuid: () => store.reads.cluster()?.clusterUuid ?? '',
       alertsToMail: limit => store.reads.alertsToMail(limit),
       alert: id => store.reads.alert(id),
+      vrfName: id => store.reads.vrf(id)?.name ?? null,
       openMailer: mailerFactory(opened),
       entryTimeMs: () => driver.entryTimeMs(),
       clock: systemClock,
@@ -313,6 +315,12 @@ function startWebhookJob(
         return store.reads
       },
       openSecret: sealed => identity.sealer.open(sealed, WEBHOOK_SECRET_PURPOSE),
+      watchEvent,
+      mayWatch: userId => {
+        if (userId === NO_OWNER) return config.coreAuthMode === 'open'
+        const user = store.reads.identities().user(userId)
+        return user?.isActive === true && permits(user.role, 'read')
+      },
       openTransport: webhookTransportFactory(opened),
       entryTimeMs: () => driver.entryTimeMs(),
       clock: systemClock,

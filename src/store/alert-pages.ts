@@ -12,6 +12,8 @@ export class AlertPages {
   readonly #toMail: PreparedSelect<[number], Alert>
   readonly #openCount: () => number
   readonly #resolvedCount: () => number
+  readonly #countOfVrf: (vrfId: number) => number
+  readonly #openCountOfVrf: (vrfId: number) => number
 
   constructor(db: Database) {
     const alerts = new RecordTable(db, storedTables.alerts)
@@ -26,6 +28,9 @@ export class AlertPages {
     )
     this.#openCount = alerts.prepareCount(`${open} AND id > 0`)
     this.#resolvedCount = alerts.prepareCount('INDEXED BY alerts_by_end WHERE resolved_ms > -1')
+    const ofVrf = 'INDEXED BY alerts_by_vrf WHERE vrf_id = ?'
+    this.#countOfVrf = alerts.prepareCount(ofVrf)
+    this.#openCountOfVrf = alerts.prepareCount(`${ofVrf} AND resolved_ms IS NULL`)
   }
 
   /** Returns ids below `afterId`; 0 starts from the newest. */
@@ -43,7 +48,8 @@ export class AlertPages {
   }
 
   /** Scans an index, at about 50 ns per alert. */
-  count({ open }: { readonly open: boolean }): number {
+  count({ open, vrfId }: { readonly open: boolean; readonly vrfId?: number }): number {
+    if (vrfId !== undefined) return open ? this.#openCountOfVrf(vrfId) : this.#countOfVrf(vrfId)
     const openCount = this.#openCount()
     return open ? openCount : openCount + this.#resolvedCount()
   }

@@ -1,7 +1,13 @@
 // Indexed reads of webhooks, pending deliveries and delivery attempts.
-import type { DeliveryAttempt, IdentityView, PendingDelivery, Webhook } from '../ledger/index.js'
+import {
+  type DeliveryAttempt,
+  type IdentityView,
+  NO_OWNER,
+  type PendingDelivery,
+  type Webhook,
+} from '../ledger/index.js'
 import type { Database, Statement } from './open.js'
-import type { ChangePosition, ChangeRow, OffsetPage, PageWithTotal } from './reads.js'
+import type { ChangePosition, ChangeRow, OffsetPage, PageRequest, PageWithTotal } from './reads.js'
 import { type PreparedSelect, RecordReader } from './records/record-table.js'
 import { linkTables, storedTables } from './records/stored-tables.js'
 import { packChangePosition, parseChangeLine } from './tables/change-encoding.js'
@@ -13,9 +19,11 @@ export class SqliteWebhookReads implements WebhookReads {
   readonly #webhook: PreparedSelect<[number], Webhook>
   readonly #secretsAfter: Statement<[number], Pick<Webhook, 'id' | 'secret'>>
   readonly #webhooksOfUser: PreparedSelect<[number], Webhook>
+  readonly #all: PreparedSelect<[], Webhook>
   readonly #active: PreparedSelect<[], Webhook>
   readonly #pending: PreparedSelect<[number], PendingDelivery>
   readonly #attempts: PreparedSelect<[number, number, number], DeliveryAttempt>
+  readonly #attemptsAfter: PreparedSelect<[number, number, number], DeliveryAttempt>
   /** Counts the webhook's delivery attempts since that time. */
   readonly attemptCountSince: (webhookId: number, sinceMs: number) => number
   readonly #change: Statement<[number], ChangeRaw>
@@ -32,12 +40,17 @@ export class SqliteWebhookReads implements WebhookReads {
     this.#webhooksOfUser = webhooks.select(
       'INDEXED BY webhooks_by_user WHERE user_id = ? ORDER BY id DESC',
     )
+    this.#all = webhooks.select('WHERE id > 0 ORDER BY id')
     this.#active = webhooks.select(
       'INDEXED BY webhooks_active WHERE active = 1 AND id > 0 ORDER BY id',
     )
     this.#pending = pending.select('WHERE webhook_id = ? ORDER BY position')
     this.#attempts = attempts.select(
       `${whereWebhook} ORDER BY attempted_ms DESC, id DESC LIMIT ? OFFSET ?`,
+    )
+    this.#attemptsAfter = attempts.select(
+      `${whereWebhook} AND (attempted_ms, id) < (SELECT attempted_ms, id FROM delivery_attempts WHERE id = ?)
+       ORDER BY attempted_ms DESC, id DESC LIMIT ?`,
     )
     this.attemptCountSince = attempts.prepareCount(`${whereWebhook} AND attempted_ms >= ?`)
     this.#change = db.prepare('SELECT * FROM changes WHERE position = ?')
@@ -55,9 +68,14 @@ export class SqliteWebhookReads implements WebhookReads {
     return this.#webhooksOfUser.all(userId)
   }
 
+  allWebhooks(): readonly Webhook[] {
+    return this.#all.all()
+  }
+
   activeWebhooks(): readonly ActiveWebhook[] {
     const identities = this.#identities()
     return this.#active.all().flatMap(webhook => {
+      if (webhook.userId === NO_OWNER) return [{ webhook, isMuted: false }]
       const user = identities.user(webhook.userId)
       return user === null ? [] : [{ webhook, isMuted: !user.isActive }]
     })
@@ -71,6 +89,12 @@ export class SqliteWebhookReads implements WebhookReads {
   attemptPage(webhookId: number, { skip, limit }: OffsetPage): PageWithTotal<DeliveryAttempt> {
     const rows = this.#attempts.all(webhookId, limit, skip)
     return { rows, total: this.attemptCountSince(webhookId, 0) }
+  }
+
+  attemptsAfter(webhookId: number, { afterId, limit }: PageRequest): readonly DeliveryAttempt[] {
+    return afterId === 0
+      ? this.#attempts.all(webhookId, limit, 0)
+      : this.#attemptsAfter.all(webhookId, afterId, limit)
   }
 
   changeAt(position: ChangePosition): ChangeRow | null {

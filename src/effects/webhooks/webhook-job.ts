@@ -11,6 +11,7 @@ import type {
   DeliveryAttempt,
   HistoryPosition,
   ReportedAttempt,
+  Webhook,
 } from '../../ledger/index.js'
 import type { Log } from '../../lib/index.js'
 import { runLoggingErrors } from '../job-commands.js'
@@ -57,7 +58,12 @@ export const webhookJobDefaults = {
   stopMs: 2_000,
 } as const
 
-export type WebhookJobDependencies = Pick<WebhookSenderDependencies, 'openSecret'> & {
+export type WebhookJobDependencies = Pick<
+  WebhookSenderDependencies,
+  'openSecret' | 'watchEvent'
+> & {
+  /** Whether that user, or with NO_OWNER anybody, may watch changes on this node now. */
+  readonly mayWatch: (userId: number) => boolean
   readonly gateway: Pick<GatewayView, 'submit' | 'read'>
   /** The term in which this node leads; null while it does not. */
   readonly leadingTerm: () => number | null
@@ -189,9 +195,13 @@ export class WebhookJob {
   #sync(term: number): void {
     const nowMs = this.#dependencies.clock.monotonicMs()
     if (term === this.#syncedTerm && nowMs < this.#nextSyncMs) return
-    this.#queues.sync(term, this.#dependencies.appliedIndex())
+    this.#queues.sync(term, this.#dependencies.appliedIndex(), webhook => this.#mayReceive(webhook))
     this.#syncedTerm = term
     this.#nextSyncMs = nowMs + this.#options.syncMs
+  }
+
+  #mayReceive({ filter, userId }: Webhook): boolean {
+    return filter === null || this.#dependencies.mayWatch(userId)
   }
 
   async #readChanges(): Promise<void> {
@@ -227,7 +237,8 @@ export class WebhookJob {
     const webhook = reads.webhooks.webhook(queue.id)
     if (!webhook?.isActive || webhook.revision !== queue.revision) this.#queues.refresh(queue.id)
     const delivery = webhook?.isActive ? queue.next(times, retryMs) : null
-    if (webhook === null || delivery === null || !this.#hasQuota(queue)) return false
+    if (webhook === null || delivery === null) return false
+    if (!this.#mayReceive(webhook) || !this.#hasQuota(queue)) return false
     this.#sender ??= this.#openSender()
     const prepared = prepareDelivery(webhook, delivery, this.#sender)
     if (prepared === null) queue.skip()
@@ -247,10 +258,11 @@ export class WebhookJob {
   }
 
   #openSender(): WebhookSenderDependencies {
-    const { openSecret, openTransport, clock } = this.#dependencies
+    const { openSecret, watchEvent, openTransport, clock } = this.#dependencies
     const reads = () => this.#dependencies.reads
     return {
       openSecret,
+      watchEvent,
       clock,
       transport: openTransport(),
       changeAt: position => reads().webhooks.changeAt(position),

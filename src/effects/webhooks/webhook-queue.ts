@@ -8,9 +8,7 @@ import {
   type HistoryPosition,
   PENDING_MAX,
   type PendingDelivery,
-  subscribedEvent,
   type Webhook,
-  type WebhookPayload,
 } from '../../ledger/index.js'
 
 /** `attempt` counts from 1. First attempts run one at a time, in history order. */
@@ -99,7 +97,7 @@ export class WebhookQueue {
 
   /** Reloads the webhook after an attempt was recorded or the webhook was changed. */
   refresh(webhook: Webhook, pending: readonly PendingDelivery[], nowMs: number): void {
-    const eventsChanged = webhook.events.join() !== this.#webhook.events.join()
+    const eventsChanged = subscriptionOf(webhook) !== subscriptionOf(this.#webhook)
     this.#webhook = webhook
     this.#setPending(pending, nowMs)
     this.#attemptedTo = laterPosition(this.#attemptedTo, webhook.seen)
@@ -138,16 +136,16 @@ export class WebhookQueue {
   }
 
   /**
-   * Queues the change at `position` if the webhook subscribes to one of `events`, the events that this change raises.
+   * Queues the change at `position` if the webhook subscribes to it.
    * @returns false if the change cannot be accepted yet
    */
-  offer(position: HistoryPosition, events: readonly WebhookPayload[]): boolean {
+  offer(position: HistoryPosition, isWantedBy: (webhook: Webhook) => boolean): boolean {
     if (comparePositions(position, this.#readTo) <= 0) return true
     if (this.#skipToRevision !== null && position.revision > this.#skipToRevision) {
       this.#readTo = laterPosition(this.#readTo, endOfEntry(this.#skipToRevision))
       return false
     }
-    if (this.#skipToRevision === null && subscribedEvent(events, this.#webhook.events) !== null) {
+    if (this.#skipToRevision === null && isWantedBy(this.#webhook)) {
       if (this.#queued.length === QUEUE_MAX) return false
       this.#queued.push(position)
     }
@@ -223,6 +221,10 @@ export class WebhookQueue {
 /** The delay before the next attempt, after `attempts` failures. */
 export function retryDelayMs(retryMs: number, attempts: number): number {
   return retryMs * 2 ** (attempts - 1)
+}
+
+function subscriptionOf({ events, filter }: Webhook): string {
+  return JSON.stringify([events, filter])
 }
 
 function retryKey({ position: { revision, n }, attempts }: PendingDelivery): string {

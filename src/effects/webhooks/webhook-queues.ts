@@ -3,7 +3,10 @@ import {
   type Change,
   comparePositions,
   type HistoryPosition,
+  matchesFilter,
   type PendingDelivery,
+  type ReservationVrf,
+  subscribedEvent,
   type Webhook,
   webhookEventsOf,
 } from '../../ledger/index.js'
@@ -12,6 +15,7 @@ import { WebhookQueue } from './webhook-queue.js'
 /** The state queries that deliveries need. */
 export type WebhookQueueReads = {
   changesAfter(position: HistoryPosition, limit: number): readonly Change[]
+  reservation(id: number): { readonly vrfId: number } | null
   readonly webhooks: {
     webhook(id: number): Webhook | null
     /** `isMuted` means that the webhook's owner is deactivated. */
@@ -57,11 +61,11 @@ export class WebhookQueues {
   }
 
   /** Adds new webhooks, drops disabled ones, and reloads all of them in a new Raft term. */
-  sync(term: number, appliedIndex: number): void {
+  sync(term: number, appliedIndex: number, mayReceive: (webhook: Webhook) => boolean): void {
     const active = this.#reads().webhooks.activeWebhooks()
     // A deactivated owner's events are skipped; after reactivation, only new events are sent.
     for (const { webhook, isMuted } of active)
-      this.#syncOne(webhook, term).skipTo(isMuted ? appliedIndex : null)
+      this.#syncOne(webhook, term).skipTo(isMuted || !mayReceive(webhook) ? appliedIndex : null)
     const ids = new Set(active.map(({ webhook }) => webhook.id))
     for (const id of this.#queues.keys()) if (!ids.has(id)) this.drop(id)
   }
@@ -132,7 +136,11 @@ export class WebhookQueues {
     const from = longestWaiting.readTo
     const changes = this.#reads().changesAfter(from, PAGE_ROWS)
     const served = this.ofTerm(term).filter(({ readTo }) => comparePositions(readTo, from) >= 0)
-    const stopped = offerChanges(served, changes)
+    const stopped = offerChanges(
+      served,
+      changes,
+      id => this.#reads().reservation(id)?.vrfId ?? null,
+    )
     for (const queue of served) {
       if (stopped.has(queue)) continue
       queue.lastReadTurn = this.#turn
@@ -147,14 +155,19 @@ export class WebhookQueues {
 function offerChanges(
   queues: readonly WebhookQueue[],
   changes: readonly Change[],
+  reservationVrf: ReservationVrf,
 ): Set<WebhookQueue> {
   const stopped = new Set<WebhookQueue>()
   for (const change of changes) {
     const events = webhookEventsOf(change)
+    const isWantedBy = ({ filter, events: subscribed }: Webhook) =>
+      filter === null
+        ? subscribedEvent(events, subscribed) !== null
+        : matchesFilter(filter, change, reservationVrf)
     // `n` numbers the changes within one revision.
     const position = { revision: change.revision, n: change.n }
     for (const queue of queues)
-      if (!stopped.has(queue) && !queue.offer(position, events)) stopped.add(queue)
+      if (!stopped.has(queue) && !queue.offer(position, isWantedBy)) stopped.add(queue)
   }
   return stopped
 }

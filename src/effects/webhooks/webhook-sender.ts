@@ -5,12 +5,11 @@ import {
   comparePositions,
   DELIVERY_ATTEMPTS_MAX,
   type DeliveryAttempt,
+  type DeliveryEvent,
   type HistoryPosition,
   type ReportedAttempt,
   subscribedEvent,
   type Webhook,
-  type WebhookEvent,
-  type WebhookPayload,
   webhookEventsOf,
 } from '../../ledger/index.js'
 import { deliveryUuid } from '../../lib/index.js'
@@ -20,6 +19,8 @@ import type { WebhookAnswer, WebhookPost, WebhookTransport } from './webhook-tra
 
 export type WebhookSenderDependencies = {
   readonly changeAt: (position: HistoryPosition) => Change | null
+  /** The change as /api/v1/watch sends it to every role; null if it does not. */
+  readonly watchEvent: (change: Change) => { readonly action: string; readonly json: string } | null
   /** Newest first. */
   readonly attemptsOf: (webhookId: number, limit: number) => readonly DeliveryAttempt[]
   /** Decrypts a webhook's secret; null = it was encrypted with another cluster secret. */
@@ -31,7 +32,7 @@ export type WebhookSenderDependencies = {
 }
 
 /** The request, or why there is none; `event` is recorded in either case. */
-export type PreparedDelivery = { readonly event: WebhookEvent } & (
+export type PreparedDelivery = { readonly event: DeliveryEvent } & (
   | { readonly post: WebhookPost }
   | { readonly error: string }
 )
@@ -42,23 +43,42 @@ const CHANGE_PRUNED = 'history does not reach back to the event any more'
 /** How many past attempts are searched for the name of an event whose change was pruned. */
 const ATTEMPTS_SEARCHED = 1000
 
-/** null: the change was pruned before the first attempt, so nothing is sent. */
+/** What is sent for a change. `name` is the event as the receiver knows it, and `event` as it is recorded. */
+type Message = { readonly event: DeliveryEvent; readonly name: string; readonly body: Buffer }
+
+/** null: nothing is sent, as the change was pruned before the first attempt, or /watch does not show it. */
 export function prepareDelivery(
   webhook: Webhook,
   delivery: Delivery,
   dependencies: WebhookSenderDependencies,
 ): PreparedDelivery | null {
   const change = dependencies.changeAt(delivery.position)
-  const events = change === null ? [] : webhookEventsOf(change)
-  // A retry is sent even if the webhook no longer subscribes to the event.
-  const payload = subscribedEvent(events, webhook.events) ?? events.at(-1) ?? null
-  if (change === null || payload === null) return prunedDelivery(webhook, delivery, dependencies)
+  const message = change && messageOf(webhook, change, dependencies)
+  if (message === null) return prunedDelivery(webhook, delivery, dependencies)
+  const { event, name, body } = message
   const secret = dependencies.openSecret(webhook.secret)
-  if (secret === null) return { event: payload.event, error: SECRET_LOST }
-  return {
-    event: payload.event,
-    post: buildRequest(webhook, delivery, { change, payload, secret }, dependencies),
+  if (secret === null) return { event, error: SECRET_LOST }
+  const { position, attempt } = delivery
+  const deliveryId = deliveryUuid(dependencies.context.idSpace, webhook.id, position)
+  const headers = buildWebhookHeaders(body, { event: name, secret, deliveryId, attempt })
+  return { event, post: { url: webhook.url, body, headers } }
+}
+
+/** A retry is sent even if the webhook no longer subscribes to the event. */
+function messageOf(
+  webhook: Webhook,
+  change: Change,
+  { watchEvent, context }: WebhookSenderDependencies,
+): Message | null {
+  if (webhook.filter !== null) {
+    const shown = watchEvent(change)
+    return shown && { event: 'change', name: shown.action, body: Buffer.from(shown.json) }
   }
+  const events = webhookEventsOf(change)
+  const payload = subscribedEvent(events, webhook.events) ?? events.at(-1)
+  if (payload === undefined) return null
+  const { event } = payload
+  return { event, name: event, body: buildWebhookBody(change, payload, context) }
 }
 
 /** Fails a retry whose change was pruned since the last attempt. The event name comes from an earlier attempt. */
@@ -71,23 +91,7 @@ function prunedDelivery(
   const earlier = attemptsOf(webhook.id, ATTEMPTS_SEARCHED).find(
     recorded => comparePositions(recorded.position, position) === 0,
   )
-  const event = earlier?.event ?? webhook.events[0]
-  return event === undefined ? null : { event, error: CHANGE_PRUNED }
-}
-
-function buildRequest(
-  { id, url }: Webhook,
-  { position, attempt }: Delivery,
-  { change, payload, secret }: { change: Change; payload: WebhookPayload; secret: string },
-  { context }: WebhookSenderDependencies,
-): WebhookPost {
-  const body = buildWebhookBody(change, payload, context)
-  const deliveryId = deliveryUuid(context.idSpace, id, position)
-  return {
-    url,
-    body,
-    headers: buildWebhookHeaders(body, { event: payload.event, secret, deliveryId, attempt }),
-  }
+  return { event: earlier?.event ?? webhook.events[0] ?? 'change', error: CHANGE_PRUNED }
 }
 
 /**

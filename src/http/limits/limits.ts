@@ -35,18 +35,17 @@ export class Limits {
       throw new Error(
         `Route ${route.id} uses limit ${route.limit}, which ${surface.name} does not define.`,
       )
-    return new RateLimitGate(routeLimits, waitMs)
+    return routeLimits.length === 0 ? null : new RateLimitGate(routeLimits, waitMs)
   }
 
   /** The limits for requests that match no route. @returns null if there are none */
   unroutedGateOf(surface: Surface): RateLimitGate | null {
     const { enabled, waitMs } = this.options
     if (surface.limits === undefined || !enabled) return null
-    const rules = this.#limitsOf(surface, surface.limits)
-    return new RateLimitGate(
-      rules.filter(({ rule }) => rule.routes === 'all'),
-      waitMs,
+    const rules = this.#limitsOf(surface, surface.limits).filter(
+      ({ rule }) => rule.routes === 'all',
     )
+    return rules.length === 0 ? null : new RateLimitGate(rules, waitMs)
   }
 
   #limitsOf(surface: Surface, rulesOf: NonNullable<Surface['limits']>): readonly ActiveRateLimit[] {

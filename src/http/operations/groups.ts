@@ -9,6 +9,7 @@ export const groups: readonly string[] = [
   'Imports',
   'Exports',
   'Watch',
+  'Webhooks for changes',
   'IP pools',
   'Number pools',
   'RT/RD pools',

@@ -1,9 +1,10 @@
-// Alerts: a network is filling up, a lease is about to expire, or an address has several MACs.
+// Alerts: a network is filling up or has no free address, a lease is about to expire, or an address has several MACs.
 
-import { count, maybe, number, oneOf, text, time } from '../records/field.js'
+import { count, historyAs, maybe, number, oneOf, text, time } from '../records/field.js'
 import type { NameOf } from '../records/name-codes.js'
 import { alertKinds, severities } from '../records/names.js'
 import { type RecordOf, record } from '../records/record.js'
+import { DEFAULT_VRF_ID } from '../rules/cluster.js'
 
 export type AlertKind = NameOf<typeof alertKinds>
 export type AlertSeverity = NameOf<typeof severities>
@@ -14,12 +15,12 @@ export const Alert = record({
   kind: oneOf(alertKinds),
   severity: oneOf(severities),
   networkId: count,
-  /** null for utilization alerts. */
+  /** null for alerts about a network. */
   allocationId: maybe(count),
   /** The network's CIDR, or the allocation's addresses as text. */
   subject: text,
   /**
-   * The measured value, by `kind`. utilization: hundredths of a percent; expiry: the expiry time in ms since 1970;
+   * The measured value, by `kind`. utilization, full: hundredths of a percent allocated; expiry: the expiry time in ms since 1970;
    * conflict: the number of MACs.
    */
   figure: number,
@@ -31,5 +32,7 @@ export const Alert = record({
   /** How many of these were sent. */
   mailed: count,
   revision: count,
+  /** Left out of history for the default VRF, to match older history. */
+  vrfId: historyAs('vrf_id', count, id => (id === DEFAULT_VRF_ID ? undefined : id)),
 })
 export type Alert = RecordOf<typeof Alert>

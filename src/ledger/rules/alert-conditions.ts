@@ -2,10 +2,11 @@
 // An allocation is also called a "claim".
 import { formatCidr } from '../address/cidr-text.js'
 import { addressBits } from '../address/family.js'
+import { figuresOf } from '../address-space/network-figures.js'
 import { utilizationOf } from '../address-space/utilization.js'
-import type { Alert, AlertSeverity } from '../alerts/entities.js'
+import type { Alert, AlertKind, AlertSeverity } from '../alerts/entities.js'
 import { claimText } from '../changes/images.js'
-import type { Allocation, Network } from '../entities.js'
+import type { Allocation, Network, NetworkStatistics } from '../entities.js'
 import { DEFAULT_VRF_ID } from './cluster.js'
 import type { CommandContext } from './command-context.js'
 
@@ -15,8 +16,11 @@ import type { CommandContext } from './command-context.js'
  */
 export type AlertCondition = Pick<
   Alert,
-  'kind' | 'severity' | 'networkId' | 'allocationId' | 'subject' | 'figure'
+  'kind' | 'severity' | 'networkId' | 'vrfId' | 'allocationId' | 'subject' | 'figure'
 >
+
+/** From this command version, every VRF has alerts, and there are alerts of the kind `full`. */
+const EVERY_VRF_VERSION = 10
 
 const DAY_MS = 86_400_000
 /** Leases up to this length raise no expiry alert. */
@@ -30,46 +34,83 @@ const severities: readonly AlertSeverity[] = ['low', 'medium', 'high', 'critical
 
 /** Below this utilization, in hundredths of a percent, a network's alert is resolved. */
 const RESOLVE_BELOW = 7500
+const CRITICAL_FROM = 9500
+/** The alert `full` is resolved once this much of the network is free again. */
+const FULL_UNTIL_FREE_PERCENT = 5n
 
 /** Utilization thresholds in hundredths of a percent, highest first. */
 const utilizationLevels: readonly (readonly [from: number, severity: AlertSeverity])[] = [
-  [9500, 'critical'],
+  [CRITICAL_FROM, 'critical'],
   [9000, 'high'],
   [8000, 'medium'],
 ]
 
-/** Empty if the network is missing or outside the default VRF. @param open the network's open alerts */
+/** How full a network is. `utilization` is in hundredths of a percent. */
+export type NetworkUse = Pick<NetworkStatistics, 'total' | 'reserved' | 'available'> & {
+  readonly utilization: number
+}
+
+/** Empty if the network is missing. @param open the network's open alerts */
 export function conditionsOfNetwork(
   context: CommandContext,
   networkId: number,
   open: readonly Alert[],
 ): AlertCondition[] {
   const node = context.space.node(networkId)
-  const alert = open.find(({ kind }) => kind === 'utilization') ?? null
   const { version } = context
   if (node === null) return []
-  return utilizationConditions(node.network, utilizationOf(node, version), { alert, version })
+  const use = { ...figuresOf(node), utilization: utilizationOf(node, version) }
+  return networkConditions(node.network, use, { open, version })
+}
+
+/**
+ * At most one per kind. Each depends only on the open alert of its own kind.
+ * @param open the network's open alerts
+ * @param version the command version in force; since version 7, point-to-point links raise no alert
+ */
+export function networkConditions(
+  network: Network,
+  use: NetworkUse,
+  { open, version }: { readonly open: readonly Alert[]; readonly version: number },
+): AlertCondition[] {
+  if (!isWatched(network, version) || network.isOutside) return []
+  if (isPointToPoint(network) && version >= 7) return []
+  const openOf = (kind: AlertKind) => open.find(alert => alert.kind === kind) ?? null
+  const { id: networkId, vrfId } = network
+  const conditionOf = (kind: AlertKind, severity: AlertSeverity): AlertCondition => {
+    const subjectFields = { networkId, vrfId, allocationId: null, subject: formatCidr(network) }
+    return { kind, severity, ...subjectFields, figure: use.utilization }
+  }
+  const severity = utilizationSeverity(use.utilization, openOf('utilization'))
+  const isFull = version >= EVERY_VRF_VERSION && hasRunOut(use, openOf('full'))
+  return [
+    ...(severity === null ? [] : [conditionOf('utilization', severity)]),
+    ...(isFull ? [conditionOf('full', 'critical')] : []),
+  ]
 }
 
 /**
  * An open alert never drops in severity, and resolves only well below the lowest threshold.
  * Otherwise a network hovering at a threshold would send mail all day.
- * @param utilization in hundredths of a percent
- * @param alert the open utilization alert, if any
- * @param version the command version in force; since version 7, point-to-point links raise no alert
  */
-export function utilizationConditions(
-  network: Network,
-  utilization: number,
-  { alert: open, version }: { readonly alert: Alert | null; readonly version: number },
-): AlertCondition[] {
-  if (network.vrfId !== DEFAULT_VRF_ID || (isPointToPoint(network) && version >= 7)) return []
+function utilizationSeverity(utilization: number, open: Alert | null): AlertSeverity | null {
   const level = utilizationLevels.find(([from]) => utilization >= from)?.[1] ?? null
   const openSeverity = utilization >= RESOLVE_BELOW ? (open?.severity ?? null) : null
-  const severity = level === null || isWorse(openSeverity, level) ? openSeverity : level
-  if (severity === null) return []
-  const subjectFields = { networkId: network.id, allocationId: null, subject: formatCidr(network) }
-  return [{ kind: 'utilization', severity, ...subjectFields, figure: utilization }]
+  return level === null || isWorse(openSeverity, level) ? openSeverity : level
+}
+
+/**
+ * Whether reservations and holds have taken the last free addresses, unless the utilization alert is critical anyway.
+ * An open alert outlasts a few free addresses, as holds end one by one.
+ */
+function hasRunOut(use: NetworkUse, open: Alert | null): boolean {
+  const { total, reserved, available, utilization } = use
+  if (utilization >= CRITICAL_FROM || reserved === 0n) return false
+  return available === 0n || (open !== null && available * 100n < total * FULL_UNTIL_FREE_PERCENT)
+}
+
+function isWatched({ vrfId }: { readonly vrfId: number }, version: number): boolean {
+  return vrfId === DEFAULT_VRF_ID || version >= EVERY_VRF_VERSION
 }
 
 /** Point-to-point links and single addresses (/30 or /126 and longer), which are expected to be full. */
@@ -92,12 +133,15 @@ export function conditionsOfAllocation(
 ): AlertCondition[] {
   const claim = context.rows.allocation(allocationId)
   if (claim === null || context.space.node(claim.networkId) === null) return []
-  return conditionsOfClaim(claim, context.timeMs)
+  return conditionsOfClaim(claim, context)
 }
 
 /** At most one per kind. Empty if the claim has ended. */
-export function conditionsOfClaim(claim: Allocation, timeMs: number): AlertCondition[] {
-  if (claim.status !== 'allocated' || claim.vrfId !== DEFAULT_VRF_ID) return []
+export function conditionsOfClaim(
+  claim: Allocation,
+  { timeMs, version }: Pick<CommandContext, 'timeMs' | 'version'>,
+): AlertCondition[] {
+  if (claim.status !== 'allocated' || !isWatched(claim, version)) return []
   return [...expiryConditions(claim, timeMs), ...macConflictConditions(claim)]
 }
 
@@ -108,7 +152,8 @@ export function conditionsOfClaim(claim: Allocation, timeMs: number): AlertCondi
 export function isAlertCurrent(alert: Alert, condition: AlertCondition): boolean {
   return (
     alert.severity === condition.severity &&
-    (alert.figure === condition.figure || condition.kind === 'utilization') &&
+    (alert.figure === condition.figure || condition.allocationId === null) &&
+    alert.vrfId === condition.vrfId &&
     alert.networkId === condition.networkId &&
     alert.subject === condition.subject
   )
@@ -133,6 +178,7 @@ function macConflictConditions(claim: Allocation): AlertCondition[] {
 
 function subjectFieldsOf(
   claim: Allocation,
-): Pick<AlertCondition, 'networkId' | 'allocationId' | 'subject'> {
-  return { networkId: claim.networkId, allocationId: claim.id, subject: claimText(claim) }
+): Pick<AlertCondition, 'networkId' | 'vrfId' | 'allocationId' | 'subject'> {
+  const { networkId, vrfId } = claim
+  return { networkId, vrfId, allocationId: claim.id, subject: claimText(claim) }
 }

@@ -4,13 +4,13 @@
 
 import { TIME_MS_MAX } from '../changes/iso-time.js'
 import type { Command } from '../commands.js'
+import { deliveryEventCodes } from '../records/names.js'
 import {
   DELIVERY_ATTEMPTS_MAX,
   REPORTED_ATTEMPTS_MAX,
   type ReportedAttempt,
   WEBHOOKS_OF_CLUSTER_MAX,
 } from '../webhooks/commands.js'
-import { webhookEvents } from '../webhooks/entities.js'
 import { CHANGE_INDEX_MAX, comparePositions, type HistoryPosition } from '../webhooks/position.js'
 import { checkText } from './checks.js'
 import type { CommandContext } from './command-context.js'
@@ -71,7 +71,7 @@ function checkAttempt(context: CommandContext, reported: ReportedAttempt): Refus
   const { position, event, attempt, statusCode, responseMs, error, retryMs } = reported
   return (
     checkPosition(context, 'position', position) ??
-    (webhookEvents.includes(event) ? null : invalid('event', event, 'is no event')) ??
+    (deliveryEventCodes.has(event) ? null : invalid('event', event, 'is no event')) ??
     checkInteger('attempt', attempt, { min: 1, max: DELIVERY_ATTEMPTS_MAX }) ??
     (statusCode === null
       ? null

@@ -1,13 +1,16 @@
 // Validates a webhook's fields. Whether the URL's host is allowed is not checked here, but on each delivery.
+import { isFailure } from '../../lib/index.js'
+import { parseCidr } from '../address/cidr-text.js'
 import { isSealed, sealedLength } from '../sealed.js'
-import { EVENTS_PER_WEBHOOK_MAX } from '../webhooks/commands.js'
-import { type Webhook, webhookEvents } from '../webhooks/entities.js'
+import { EVENTS_PER_WEBHOOK_MAX, FILTER_ACTIONS_MAX } from '../webhooks/commands.js'
+import { type Webhook, type WebhookFilter, webhookEvents } from '../webhooks/entities.js'
 import { checkLine, checkText } from './checks.js'
 import { invalid, type Refused } from './decision.js'
 
 /** In code points. */
 const URL_CHARACTERS_MAX = 500
 const DESCRIPTION_CHARACTERS_MAX = 500
+const ACTION_CHARACTERS_MAX = 100
 const SECRET_CHARACTERS_MAX = 200
 /** The limit for an encrypted ("sealed") secret. Allows for four UTF-8 bytes per character. */
 const SEALED_SECRET_CHARACTERS_MAX = sealedLength(4 * SECRET_CHARACTERS_MAX)
@@ -16,12 +19,12 @@ const SEALED_SECRET_CHARACTERS_MAX = sealedLength(4 * SECRET_CHARACTERS_MAX)
 const HTTP_URL = /^https?:\/\/([^/?#]+)(?:[/?#].*)?$/i
 
 export function checkWebhook(
-  facts: Pick<Webhook, 'url' | 'events' | 'description'>,
+  facts: Pick<Webhook, 'url' | 'events' | 'description' | 'filter'>,
 ): Refused | null {
-  const { url, events, description } = facts
+  const { url, events, description, filter } = facts
   return (
     checkWebhookUrl(url) ??
-    checkEvents(events) ??
+    (filter === null ? checkEvents(events) : checkFilter(filter, events)) ??
     (description === null
       ? null
       : checkText('description', description, DESCRIPTION_CHARACTERS_MAX))
@@ -29,15 +32,15 @@ export function checkWebhook(
 }
 
 /** Backslashes are refused because URL parsers treat them as slashes, which end the host. */
-export function checkWebhookUrl(url: string): Refused | null {
-  const refused = checkLine('webhook_url', url, URL_CHARACTERS_MAX)
+export function checkWebhookUrl(url: string, field = 'webhook_url'): Refused | null {
+  const refused = checkLine(field, url, URL_CHARACTERS_MAX)
   if (refused !== null) return refused
-  if (/[\s\\]/u.test(url)) return invalid('webhook_url', url, 'must not hold spaces or backslashes')
+  if (/[\s\\]/u.test(url)) return invalid(field, url, 'must not hold spaces or backslashes')
   const authority = HTTP_URL.exec(url)?.[1]
   if (authority === undefined)
-    return invalid('webhook_url', url, 'must be a URL that begins with http:// or https://')
+    return invalid(field, url, 'must be a URL that begins with http:// or https://')
   return authority.includes('@')
-    ? invalid('webhook_url', '(with a password)', 'must not hold a user name or password')
+    ? invalid(field, '(with a password)', 'must not hold a user name or password')
     : null
 }
 
@@ -51,6 +54,16 @@ function checkEvents(events: readonly string[]): Refused | null {
   if (unknown !== undefined)
     return invalid('events', unknown, `must be of ${webhookEvents.join(', ')}`)
   return new Set(events).size < events.length ? invalidEvents('must name each event once') : null
+}
+
+function checkFilter({ actions, cidr }: WebhookFilter, events: readonly string[]): Refused | null {
+  if (events.length > 0) return invalid('events', events.join(', '), 'cannot go with a filter')
+  if (actions.length > FILTER_ACTIONS_MAX)
+    return invalid('actions', actions.length, `must name at most ${FILTER_ACTIONS_MAX} actions`)
+  const parsed = cidr === null ? null : parseCidr(cidr)
+  if (parsed !== null && isFailure(parsed)) return invalid('cidr', cidr, parsed.reason)
+  const refusals = actions.map(action => checkLine('actions', action, ACTION_CHARACTERS_MAX))
+  return refusals.find(refused => refused !== null) ?? null
 }
 
 /** The refusal never echoes the secret. An encrypted one was already validated as plaintext. */

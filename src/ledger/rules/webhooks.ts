@@ -5,10 +5,10 @@ import type { Command } from '../commands.js'
 import type { ChangeAction } from '../kinds.js'
 import { imageOf } from '../records/record.js'
 import { WEBHOOKS_MAX, WEBHOOKS_OF_CLUSTER_MAX } from '../webhooks/commands.js'
-import { Webhook } from '../webhooks/entities.js'
+import { NO_OWNER, Webhook } from '../webhooks/entities.js'
 import { endOfEntry } from '../webhooks/position.js'
 import type { CommandContext } from './command-context.js'
-import { answer, type Decision, done, type Refused, refuse } from './decision.js'
+import { answer, type Decision, done, invalid, type Refused, refuse } from './decision.js'
 import { changesNothing } from './no-change.js'
 import { findAsOwnerOrAdmin, notSignedIn } from './ownership.js'
 import { checkSecret, checkWebhook } from './webhook-checks.js'
@@ -18,14 +18,19 @@ export function createWebhook(
   command: Command<'webhook.create'>,
 ): Decision {
   const { rows, origin, timeMs, revision } = context
-  if (origin.userId === undefined) return notSignedIn()
-  const { url, secret, events, description } = command
-  const facts = { url, secret, events, description }
-  const refused = checkWebhook(facts) ?? checkSecret(secret) ?? checkCount(context, origin.userId)
+  const { url, secret, events, description, filter = null } = command
+  if (origin.userId === undefined && filter === null) return notSignedIn()
+  const userId = origin.userId ?? NO_OWNER
+  const facts = { url, secret, events, description, filter }
+  const refused =
+    checkWebhook(facts) ??
+    checkVrf(context, filter?.vrfId) ??
+    checkSecret(secret) ??
+    checkCount(context, userId)
   if (refused !== null) return refused
   const webhook: Webhook = {
     id: rows.nextId('webhook'),
-    userId: origin.userId,
+    userId,
     ...facts,
     isActive: true,
     failures: 0,
@@ -46,11 +51,14 @@ export function updateWebhook(
   context: CommandContext,
   command: Command<'webhook.update'>,
 ): Decision {
-  const { id, set } = command
-  const lookup = findWebhook(context, id)
+  const { filter: filterChanges, ...others } = command.set
+  const lookup = findWebhook(context, command.id)
   if (isFailure(lookup)) return lookup
   const { found } = lookup
-  const refused = checkWebhook({ ...found, ...set })
+  if (found.filter === null && filterChanges !== undefined)
+    return invalid('filter', '(a filter)', 'cannot be given to a webhook with events')
+  const set = { ...others, filter: found.filter && { ...found.filter, ...filterChanges } }
+  const refused = checkWebhook({ ...found, ...set }) ?? checkVrf(context, filterChanges?.vrfId)
   if (refused !== null) return refused
   const isReenabled = !found.isActive && set.isActive === true
   const reset = isReenabled ? { failures: 0, seen: endOfEntry(context.revision) } : {}
@@ -88,7 +96,13 @@ export function deleteWebhook(
 
 function findWebhook(context: CommandContext, id: number) {
   const item = context.rows.webhooks.webhook(id)
+  if (item?.userId === NO_OWNER && context.origin.userId === undefined) return { found: item }
   return findAsOwnerOrAdmin(context, { noun: 'webhook', id, item })
+}
+
+function checkVrf({ vrfs }: CommandContext, id: number | null = null): Refused | null {
+  if (id === null || vrfs.get(id) !== null) return null
+  return refuse({ code: 'vrf-not-found', vrf: String(id) })
 }
 
 function checkCount({ rows }: CommandContext, userId: number): Refused | null {

@@ -1,8 +1,18 @@
 // Webhook commands, including the leader's reports of delivery attempts.
 import { type AnyCommandOf, command } from '../records/command.js'
-import { count, enumCodeList, flag, maybe, number, oneOf, text } from '../records/field.js'
-import { webhookEventCodes } from '../records/names.js'
-import { changes, inlinedRecord, listOf, type RecordOf, record } from '../records/record.js'
+import {
+  count,
+  enumCodeList,
+  flag,
+  maybe,
+  number,
+  oneOf,
+  optional,
+  text,
+} from '../records/field.js'
+import { deliveryEventCodes, webhookEventCodes } from '../records/names.js'
+import { changes, inlinedRecord, listOf, part, type RecordOf, record } from '../records/record.js'
+import { filterFields, WebhookFilter } from './entities.js'
 import { HistoryPosition } from './position.js'
 
 /** The most webhooks per user. */
@@ -10,6 +20,7 @@ export const WEBHOOKS_MAX = 50
 /** The limit across all users, needed because the leader checks every history record against each webhook. */
 export const WEBHOOKS_OF_CLUSTER_MAX = 500
 export const EVENTS_PER_WEBHOOK_MAX = 10
+export const FILTER_ACTIONS_MAX = 100
 /** Delivery attempts per event, including the first. */
 export const DELIVERY_ATTEMPTS_MAX = 3
 /** A webhook is disabled after this many consecutive events fail all their attempts. */
@@ -27,7 +38,7 @@ const webhookFields = {
 
 const ReportedAttempt = record({
   position: inlinedRecord(HistoryPosition),
-  event: oneOf(webhookEventCodes),
+  event: oneOf(deliveryEventCodes),
   attempt: count,
   statusCode: maybe(number),
   responseMs: maybe(number),
@@ -44,11 +55,12 @@ export const webhookCommands = {
     secret: text,
     events: webhookFields.events,
     description: webhookFields.description,
+    filter: optional(part(WebhookFilter)),
   }),
   /** Disabling drops pending retries. Re-enabling resets the failure count and delivers only new events. */
   'webhook.update': command(121, 6, {
     id: count,
-    set: changes({ ...webhookFields, isActive: flag }),
+    set: changes({ ...webhookFields, isActive: flag, filter: changes(filterFields) }),
   }),
   /** Also deletes pending retries. `personal.tidy` deletes the recorded attempts later. */
   'webhook.delete': command(122, 6, { id: count }),

@@ -2,6 +2,7 @@
 // and pending retries are replicated, so that a new leader continues where the last one stopped.
 
 import {
+  addedLater,
   count,
   enumCodeList,
   field,
@@ -13,15 +14,35 @@ import {
   oneOf,
   secret,
   text,
+  texts,
   time,
 } from '../records/field.js'
 import type { NameOf } from '../records/name-codes.js'
-import { webhookEventCodes } from '../records/names.js'
-import { inlinedRecord, type RecordOf, record, type WithoutSecrets } from '../records/record.js'
+import { deliveryEventCodes, webhookEventCodes } from '../records/names.js'
+import {
+  inlinedRecord,
+  part,
+  type RecordOf,
+  record,
+  type WithoutSecrets,
+} from '../records/record.js'
 import { HistoryPosition } from './position.js'
 
 export const webhookEvents = webhookEventCodes.names
 export type WebhookEvent = NameOf<typeof webhookEventCodes>
+export type DeliveryEvent = NameOf<typeof deliveryEventCodes>
+
+/** The `userId` of a webhook that was created without signing in. */
+export const NO_OWNER = 0
+
+export const filterFields = {
+  /** Actions of history, and kinds of them such as `allocation.*`. Empty = all. */
+  actions: texts,
+  vrfId: maybe(count),
+  cidr: maybe(text),
+}
+export const WebhookFilter = record(filterFields)
+export type WebhookFilter = RecordOf<typeof WebhookFilter>
 
 /** In these records, `count` declares a non-negative integer, and `inlinedRecord` inlines the fields of another record. */
 export const Webhook = record({
@@ -42,6 +63,8 @@ export const Webhook = record({
   createdMs: time,
   updatedMs: time,
   revision: count,
+  /** With a filter, it is sent changes as they are, and has no `events`. A webhook never gains or loses its filter. */
+  filter: addedLater(maybe(part(WebhookFilter)), () => null),
 })
 export type Webhook = RecordOf<typeof Webhook>
 export type WebhookWithoutSecret = WithoutSecrets<typeof Webhook>
@@ -65,7 +88,7 @@ export const DeliveryAttempt = record({
   id: count,
   webhookId: count,
   position,
-  event: oneOf(webhookEventCodes),
+  event: oneOf(deliveryEventCodes),
   /** 1 to ATTEMPTS_MAX. */
   attempt: count,
   /** null if there was no response. */

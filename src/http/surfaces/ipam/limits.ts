@@ -47,6 +47,15 @@ export function limitTable({ ipam }: LimitOptions): readonly IpamLimit[] {
   ]
 }
 
+/** The limit on new webhooks, for another API that creates them. */
+export function newWebhooksLimit(
+  name: string,
+  { ipam }: LimitOptions,
+  routes: LimitRule['routes'],
+): LimitRule {
+  return ruleOf({ name, points: ipam.webhooksPerHour, period: 'hour', routes })
+}
+
 function ruleOf({ name, points, period, routes, exemptsConsole }: IpamLimit): LimitRule {
   return {
     name,

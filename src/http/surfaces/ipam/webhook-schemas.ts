@@ -24,13 +24,13 @@ const events = Type.Array(event, {
   maxItems: EVENTS_PER_WEBHOOK_MAX,
   uniqueItems: true,
 })
-const url = Type.String({
+export const url = Type.String({
   minLength: 1,
   maxLength: URL_CHARS_MAX,
   description: 'http or https, without a user name.',
   examples: ['https://your-app.com/webhooks/ipam'],
 })
-const webhookDescription = { ...description, maxLength: DESCRIPTION_CHARS_MAX }
+export const webhookDescription = { ...description, maxLength: DESCRIPTION_CHARS_MAX }
 
 export const NewWebhook = Type.Object(
   { webhook_url: url, events, description: Type.Optional(webhookDescription) },
@@ -49,10 +49,8 @@ export const WebhookChange = Type.Object(
 
 type WebhookWithoutSecret = Omit<WebhookRow, 'secret'>
 
-const webhookFields: ViewFields<WebhookWithoutSecret, Call> = {
-  webhook_id: [Type.String(), ({ id }, call) => uuidOf(call, 'webhook', id)],
-  webhook_url: [Type.String(), ({ url }) => url],
-  events: [Type.Array(event), ({ events }) => events],
+/** What the webhooks of /api/v1 show too. */
+export const stateFields: ViewFields<WebhookWithoutSecret, Call> = {
   description: [stringOrNull, ({ description }) => description],
   is_active: [
     Type.Boolean({ description: 'false: nothing is sent to it.' }),
@@ -72,16 +70,20 @@ const webhookFields: ViewFields<WebhookWithoutSecret, Call> = {
   ],
 }
 
-export const Webhook = view<WebhookWithoutSecret, Call>('Webhook', webhookFields)
+export const Webhook = view<WebhookWithoutSecret, Call>('Webhook', {
+  webhook_id: [Type.String(), ({ id }, call) => uuidOf(call, 'webhook', id)],
+  webhook_url: [Type.String(), ({ url }) => url],
+  events: [Type.Array(event), ({ events }) => events],
+  ...stateFields,
+})
+
+export const secretKey = Type.String({
+  description: 'The signing key; use this text as is. Shown only once.',
+})
 
 /** The response to creating a webhook. */
 export const CreatedWebhook = Type.Object(
-  {
-    ...Webhook.schema.properties,
-    secret_key: Type.String({
-      description: 'The signing key; use this text as is. Shown only once.',
-    }),
-  },
+  { ...Webhook.schema.properties, secret_key: secretKey },
   { title: 'MadeWebhook', ...noExtraFields },
 )
 
@@ -95,17 +97,23 @@ const statusCode = Type.Integer({ nullable: true, description: 'null: there was 
 const responseMs = Type.Integer({ nullable: true })
 const errorMessage = Type.String({ nullable: true, description: 'null: accepted.' })
 
-export const Delivery = view<DeliveryAttempt, Call>('Delivery', {
-  delivery_id: [
-    Type.String({ description: 'The same for all attempts of an event, as in X-IPAM-Delivery.' }),
-    (attempt, call) => deliveryUuidOf(call, attempt.webhookId, attempt.position),
-  ],
-  event_type: [event, attempt => attempt.event],
+export const deliveryIdField: ViewFields<DeliveryAttempt, Call>[string] = [
+  Type.String({ description: 'The same for all attempts of an event, as in X-IPAM-Delivery.' }),
+  (attempt, call) => deliveryUuidOf(call, attempt.webhookId, attempt.position),
+]
+
+export const attemptFields: ViewFields<DeliveryAttempt, Call> = {
   status_code: [statusCode, attempt => attempt.statusCode],
   response_time_ms: [responseMs, attempt => attempt.responseMs],
   attempt_number: [Type.Integer(), ({ attempt }) => attempt],
   delivered_at: timestampField(attempt => attempt.attemptedMs),
   error_message: [errorMessage, attempt => attempt.error],
+}
+
+export const Delivery = view<DeliveryAttempt, Call>('Delivery', {
+  delivery_id: deliveryIdField,
+  event_type: [event, attempt => attempt.event],
+  ...attemptFields,
 })
 
 /** `TestSender` is the interface for sending test webhooks and test mail. */

@@ -1,17 +1,16 @@
 // /ipam/webhooks: URLs that receive events, and the log of delivery attempts.
 
 import { Type } from '@sinclair/typebox'
-import { checkWebhookUrl } from '../../../ledger/index.js'
+import type { Webhook } from '../../../ledger/index.js'
 import { omitUndefined } from '../../../lib/index.js'
-import { expectResult, type RandomBytes } from '../../../service/index.js'
-import { ApiError, invalidSecret } from '../../answer/api-error.js'
+import { expectResult } from '../../../service/index.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
-import { refuseBeforeLog } from '../../commands/refuse-before-log.js'
 import { submit } from '../../commands/submit.js'
+import { newSealedSecret, requireUrl, secretOf } from '../../commands/webhook-commands.js'
 import { defineRoute, type Route } from '../../route.js'
 import { listOwnOrAll, OwnOrAllQuery } from './admin-lists.js'
-import { noStoreHeaders, requireOwn, requirePathId } from './ownership.js'
+import { noStoreHeaders, notFound, requireOwn, requirePathId } from './ownership.js'
 import { type PageRequest, pageQuery, readPage } from './pages.js'
 import { ipamPaths } from './paths.js'
 import * as schemas from './webhook-schemas.js'
@@ -19,8 +18,6 @@ import * as schemas from './webhook-schemas.js'
 const tag = 'Webhooks'
 const paths = ipamPaths('/webhooks')
 const itemPaths = ipamPaths('/webhooks/:id')
-const SECRET_PREFIX = 'whsec_'
-const SECRET_BYTES = 32
 
 const createWebhook = defineRoute({
   method: 'POST',
@@ -38,15 +35,13 @@ const createWebhook = defineRoute({
   },
   answers: { 201: { description: 'The webhook.', schema: schemas.CreatedWebhook } },
   handle: async (call, { body }) => {
-    requireUrl(body.webhook_url)
-    const { secrets } = call.app.service
+    requireUrl('webhook_url', body.webhook_url)
     const { result, headers } = await submit(
       call,
       {
         type: 'webhook.create',
         url: body.webhook_url,
-        // Stored encrypted. `WEBHOOK_SECRET_PURPOSE` is not a key: it names what is being encrypted.
-        secret: secrets.seal(newSecret(secrets.random), 'webhook'),
+        secret: newSealedSecret(call),
         events: body.events,
         description: body.description ?? null,
       },
@@ -73,7 +68,9 @@ const listWebhooks = defineRoute({
   answers: { 200: { description: 'Without their secrets.', schema: schemas.Webhooks } },
   handle: async (call, { query }) => {
     const { webhooks } = call.view.reads
-    const { items, page } = await listOwnOrAll(call, query, id => webhooks.webhooksOf(id))
+    const { items, page } = await listOwnOrAll(call, query, id =>
+      webhooks.webhooksOf(id).filter(({ filter }) => filter === null),
+    )
     const response = {
       webhooks: items.map(webhook => schemas.Webhook.toObject(webhook, call)),
       ...page,
@@ -99,16 +96,14 @@ const updateWebhook = defineRoute({
   shown: {
     schema: schemas.Webhook.schema,
     read: async call => {
-      const id = requirePathId(call, 'Webhook')
       await call.awaitLinearizableRead()
-      const webhook = call.view.reads.webhooks.webhook(id)
-      return schemas.Webhook.toObject(requireOwn(call, 'Webhook', webhook), call)
+      return schemas.Webhook.toObject(requireWebhook(call), call)
     },
   },
   answers: { 200: { description: 'The updated webhook.', schema: schemas.Webhook.schema } },
   handle: async (call, { body }) => {
-    const id = requirePathId(call, 'Webhook')
-    if (body.webhook_url !== undefined) requireUrl(body.webhook_url)
+    const id = requireWebhookId(call)
+    if (body.webhook_url !== undefined) requireUrl('webhook_url', body.webhook_url)
     const set = omitUndefined({
       url: body.webhook_url,
       events: body.events,
@@ -132,10 +127,8 @@ const listDeliveries = defineRoute({
   query: Type.Object(pageQuery),
   answers: { 200: { description: 'A page of attempts.', schema: schemas.Deliveries } },
   handle: async (call, { query }) => {
-    const id = requirePathId(call, 'Webhook')
     await call.awaitRead()
-    const { webhooks } = call.view.reads
-    requireOwn(call, 'Webhook', webhooks.webhook(id))
+    const { id } = requireWebhook(call)
     return { status: 200, body: JSON.stringify(await deliveryPage(call, id, query)) }
   },
 })
@@ -151,9 +144,8 @@ const testWebhook = defineRoute({
   permission: 'update',
   answers: { 200: { description: 'The result.', schema: schemas.WebhookTestResult.schema } },
   handle: async call => {
-    const id = requirePathId(call, 'Webhook')
     await call.awaitLinearizableRead()
-    const webhook = requireOwn(call, 'Webhook', call.view.reads.webhooks.webhook(id))
+    const webhook = requireWebhook(call)
     const result = await withSignal(call, signal => call.app.testSender.webhook(webhook, signal))
     return { status: 200, body: schemas.WebhookTestResult.toJson(result) }
   },
@@ -169,37 +161,22 @@ const deleteWebhook = defineRoute({
   permission: 'update',
   answers: { 204: { description: 'Deleted.' } },
   handle: async call => {
-    const id = requirePathId(call, 'Webhook')
+    const id = requireWebhookId(call)
     const { headers } = await submit(call, { type: 'webhook.delete', id }, null)
     return { status: 204, body: null, headers }
   },
 })
 
-/** Checks only the syntax and scheme; the destination address is checked at delivery time. @throws ApiError 400 */
-function requireUrl(text: string): void {
-  const url = URL.canParse(text) ? new URL(text) : null
-  if (url === null || !/^https?:$/.test(url.protocol))
-    throw invalidSecret('webhook_url', 'it must be a URL that begins with http:// or https://')
-  refuseBeforeLog(checkWebhookUrl(text))
+/** @throws ApiError 404, also for a webhook of /api/v1 */
+function requireWebhookId(call: Call): number {
+  const id = requirePathId(call, 'Webhook')
+  if (call.view.reads.webhooks.webhook(id)?.filter) throw notFound('Webhook', call.param('id'))
+  return id
 }
 
-function newSecret(random: RandomBytes): string {
-  return SECRET_PREFIX + Buffer.from(random(SECRET_BYTES)).toString('base64url')
-}
-
-/**
- * Reads the secret from the state, as an earlier attempt with the same Idempotency-Key may have created the webhook.
- * @throws ApiError 409 when it cannot be decrypted any more
- */
-function secretOf({ app, view }: Call, id: number): string {
-  const encrypted = view.reads.webhooks.webhook(id)?.secret ?? null
-  const secret = encrypted === null ? null : app.service.secrets.open(encrypted, 'webhook')
-  if (secret !== null) return secret
-  throw new ApiError(
-    409,
-    'secret-shown-before',
-    'An earlier try with this Idempotency-Key made the webhook, and its secret cannot be shown again; make another one with a new key.',
-  )
+/** The webhook that the path names. Call `awaitRead` first. @throws ApiError 404 */
+function requireWebhook(call: Call): Webhook {
+  return requireOwn(call, 'Webhook', call.view.reads.webhooks.webhook(requireWebhookId(call)))
 }
 
 async function deliveryPage(call: Call, id: number, query: PageRequest) {

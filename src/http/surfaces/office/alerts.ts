@@ -1,7 +1,13 @@
-// GET /api/reports/alerts: utilization, expiry and conflict alerts.
+// GET /api/reports/alerts: utilization, expiry and conflict alerts of the default VRF.
 
 import { type Static, Type } from '@sinclair/typebox'
-import { type Alert, alertKinds, formatCidr, severities } from '../../../ledger/index.js'
+import {
+  type Alert,
+  alertKinds,
+  DEFAULT_VRF_ID,
+  formatCidr,
+  severities,
+} from '../../../ledger/index.js'
 import { type AlertReads, allPages, visitInSlices } from '../../../service/index.js'
 import { enumSchemaOf, noExtraFields } from '../../answer/schema-parts.js'
 import { nullableTimestampField, timestampField, view } from '../../answer/view.js'
@@ -17,7 +23,11 @@ const severity = enumSchemaOf(severities)
 /** Each field is [schema, function that gets its value from the alert]. */
 const AlertView = view<Alert, Call>('Alert', {
   id: [Type.Integer(), ({ id }) => id],
-  type: [enumSchemaOf(alertKinds), ({ kind }) => kind],
+  // The clients of this API know three types.
+  type: [
+    enumSchemaOf(alertKinds.only('utilization', 'expiry', 'conflict')),
+    ({ kind }) => (kind === 'full' ? 'utilization' : kind),
+  ],
   severity: [severity, ({ severity }) => severity],
   alert_message: [
     Type.String({ description: 'In the language of Content-Language.' }),
@@ -44,15 +54,15 @@ const AlertView = view<Alert, Call>('Alert', {
   created_at: timestampField(({ raisedMs }) => raisedMs),
 })
 
-const filters = Type.Object({
+export const alertFilters = {
   status: Type.Optional(
     Type.Unsafe<'open' | 'resolved' | 'all'>(
       Type.String({ enum: ['open', 'resolved', 'all'], description: 'Default: open.' }),
     ),
   ),
   severity: Type.Optional(severity),
-  ...pageQueryParams,
-})
+}
+const filters = Type.Object({ ...alertFilters, ...pageQueryParams })
 type Filters = Static<typeof filters>
 
 const listAlerts = defineRoute({
@@ -61,7 +71,8 @@ const listAlerts = defineRoute({
   id: 'listAlerts',
   tag: 'Reports',
   summary: 'List alerts, latest first',
-  description: 'Alerts are raised and resolved automatically.',
+  description:
+    'Alerts are raised and resolved automatically. Those of other VRFs than `default` are at /api/v1/alerts.',
   permission: 'read',
   reads: true,
   query: filters,
@@ -98,6 +109,7 @@ async function findAlerts(call: Call, query: Filters, { skip, limit }: Window) {
     call.access,
     matching(reads, query, knownTotal === null ? null : skip + limit),
     alert => {
+      if (alert === null) return
       seen += 1
       if (seen > skip && alerts.length < limit) alerts.push(alert)
     },
@@ -106,30 +118,36 @@ async function findAlerts(call: Call, query: Filters, { skip, limit }: Window) {
 }
 
 function countOf(reads: AlertReads, { status = 'open' }: Filters): number {
-  const open = reads.alertCount({ open: true })
+  const open = reads.alertCount({ open: true, vrfId: DEFAULT_VRF_ID })
   if (status === 'open') return open
   // `open: false` counts all alerts, not only the resolved ones.
-  const all = reads.alertCount({ open: false })
+  const all = reads.alertCount({ open: false, vrfId: DEFAULT_VRF_ID })
   return status === 'all' ? all : all - open
 }
 
-/** @param max maximum number of alerts to yield; null for no limit */
+/**
+ * Yields null for each other alert, so that the caller can pause.
+ * @param max maximum number of alerts to yield; null for no limit
+ */
 function* matching(
   reads: AlertReads,
   query: Filters,
   max: number | null,
-): Generator<Alert, void, void> {
+): Generator<Alert | null, void, void> {
   let yielded = 0
   const open = (query.status ?? 'open') === 'open'
   for (const alert of allPages(page => reads.alertPage({ open }, page))) {
-    if (!matches(alert, query)) continue
-    if (max !== null && yielded === max) return
-    yield alert
-    yielded += 1
+    if (yielded === max) return
+    const isMatch = alert.vrfId === DEFAULT_VRF_ID && matchesAlertFilters(alert, query)
+    yield isMatch ? alert : null
+    if (isMatch) yielded += 1
   }
 }
 
-function matches(alert: Alert, { status = 'open', severity: wantedSeverity }: Filters): boolean {
+export function matchesAlertFilters(
+  alert: Alert,
+  { status = 'open', severity: wantedSeverity }: Filters,
+): boolean {
   if (wantedSeverity !== undefined && alert.severity !== wantedSeverity) return false
   return status === 'all' || (status === 'open') === (alert.resolvedMs === null)
 }
@@ -139,10 +157,11 @@ function cidrOf({ networkId }: Alert, { view }: Call): string | null {
   return network === null ? null : formatCidr(network)
 }
 
-/** `figure` is hundredths of a percent for utilization, a time for expiry, and a number of MACs for a conflict. */
+/** `figure` is hundredths of a percent for utilization and full, a time for expiry, and a number of MACs for a conflict. */
 function valueOfAlert({ kind, figure }: Alert, { app }: Call): number {
   switch (kind) {
     case 'utilization':
+    case 'full':
       return figure / 100
     case 'expiry':
       return Math.max(0, Math.round(((figure - app.nowMs()) / DAY_MS) * 10) / 10)

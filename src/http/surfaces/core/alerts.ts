@@ -1,0 +1,85 @@
+// GET /api/v1/alerts: the alerts of every VRF.
+import { Type } from '@sinclair/typebox'
+import {
+  type Alert,
+  alertKinds,
+  overlapsCidr,
+  parseCidr,
+  severities,
+} from '../../../ledger/index.js'
+import { isFailure } from '../../../lib/index.js'
+import { allPages, visitInSlices } from '../../../service/index.js'
+import { invalidValueError } from '../../answer/api-error.js'
+import { enumSchemaOf, listOf, stringOrNull } from '../../answer/schema-parts.js'
+import { nullableTimestampField, timestampField, view } from '../../answer/view.js'
+import type { Call } from '../../call.js'
+import { answerPage, pageParameters } from '../../lists/lists.js'
+import { PAGE_LIMIT_MAX } from '../../options.js'
+import { formatId, notFound } from '../../request/ids.js'
+import { defineRoute, type Route } from '../../route.js'
+import { alertFilters, matchesAlertFilters } from '../office/alerts.js'
+import { alertMessage } from '../office/alerts-messages.js'
+import { vrfName } from './schemas.js'
+
+const AlertView = view<Alert, Call>('VrfAlert', {
+  id: [Type.String({ examples: ['alert-1'] }), ({ id }) => formatId.other('alert', id)],
+  kind: [enumSchemaOf(alertKinds), ({ kind }) => kind],
+  severity: [enumSchemaOf(severities), ({ severity }) => severity],
+  message: [Type.String(), alert => alertMessage(alert, 'en')],
+  vrf: [
+    Type.String({ description: 'Its id, if the VRF was deleted.' }),
+    ({ vrfId }, { view }) => view.reads.vrf(vrfId)?.name ?? formatId.vrf(vrfId),
+  ],
+  subject: [
+    Type.String({ description: "The network's CIDR, or the allocation's addresses." }),
+    ({ subject }) => subject,
+  ],
+  network_id: [Type.String(), ({ networkId }) => formatId.network(networkId)],
+  allocation_id: [
+    stringOrNull,
+    ({ allocationId: id }) => (id === null ? null : formatId.allocation(id)),
+  ],
+  raised_at: timestampField(({ raisedMs }) => raisedMs),
+  resolved_at: nullableTimestampField(({ resolvedMs }) => resolvedMs),
+})
+
+const listAlerts = defineRoute({
+  method: 'GET',
+  paths: ['/api/v1/alerts'],
+  id: 'listVrfAlerts',
+  tag: 'Networks',
+  summary: 'List the alerts of all VRFs, latest first, a page at a time',
+  permission: 'read',
+  reads: true,
+  query: Type.Object({
+    vrf: Type.Optional(vrfName),
+    cidr: Type.Optional(
+      Type.String({ maxLength: 64, description: 'Only alerts about what overlaps this CIDR.' }),
+    ),
+    ...alertFilters,
+    ...pageParameters(PAGE_LIMIT_MAX),
+  }),
+  answers: { 200: { description: 'Alerts.', schema: listOf(AlertView.schema) } },
+  handle: async (call, { query }) => {
+    const { vrf, status = 'open' } = query
+    const cidr = query.cidr === undefined ? null : parseCidr(query.cidr)
+    if (cidr !== null && isFailure(cidr)) throw invalidValueError('cidr', query.cidr, cidr.reason)
+    await call.awaitRead()
+    const { reads } = call.view
+    const vrfId = vrf === undefined ? null : (reads.vrfNamed(vrf) ?? notFound('VRF', vrf)).id
+    const found: Alert[] = []
+    const alerts = allPages(page => reads.alertPage({ open: status === 'open' }, page))
+    await visitInSlices(call.access, alerts, alert => {
+      if (!matchesAlertFilters(alert, query) || (vrfId !== null && alert.vrfId !== vrfId)) return
+      if (cidr === null || overlapsCidr(alert.subject, cidr)) found.push(alert)
+    })
+    return answerPage(call, query, {
+      page: ({ afterId, limit }) =>
+        found.filter(({ id }) => afterId === 0 || id < afterId).slice(0, limit),
+      idOf: ({ id }) => id,
+      render: alert => AlertView.toJson(alert, call),
+    })
+  },
+})
+
+export const alertRoutes: readonly Route[] = [listAlerts]
