@@ -137,7 +137,9 @@ export class AlertingWorld {
     const live = () => rows.allocations().filter(({ status }) => status === 'allocated')
     return {
       cluster: () => ledger.cluster(),
+      vrfs: () => ledger.vrfs(),
       network: id => ledger.network(id),
+      figures: id => ledger.statistics(id),
       networksInTreeOrder: vrfId => rows.image().networks.filter(row => row.vrfId === vrfId),
       utilization: id => this.#utilization(ledger.network(id)),
       allocation: id => rows.allocation(id),

@@ -48,6 +48,7 @@ class MailWorld extends AlertingWorld {
         clusterUuid: () => 'c-1',
         alertsToMail: limit => this.alertsToMail(limit),
         alert: id => this.rows.alerts.byKey(id),
+        vrfName: id => this.gateway.ledger.vrf(id)?.name ?? null,
         openMailer: target => {
           this.targets.push(target)
           return {

@@ -21,11 +21,11 @@ const neverAborted = new AbortController().signal
 const alert: Alert = {
   ...{ id: 17, kind: 'utilization', severity: 'high', networkId: 3, allocationId: null },
   ...{ subject: '10.0.0.0/24', figure: 9230, raisedMs: RAISED_MS, resolvedMs: null },
-  ...{ mails: 2, mailed: 0, revision: 9 },
+  ...{ mails: 2, mailed: 0, revision: 9, vrfId: 1 },
 }
 const context: MailContext = {
   settings: { smtpFrom: null, alertEmail: 'noc@example.com' },
-  ...{ clusterUuid: 'c-1', locale: 'en', nowMs: RAISED_MS + 1000 },
+  ...{ clusterUuid: 'c-1', vrfName: 'default', locale: 'en', nowMs: RAISED_MS + 1000 },
 }
 
 async function start(t: Test, options: SMTPServerOptions = {}) {
@@ -50,6 +50,17 @@ async function failure(sending: Promise<void>) {
     error => classifyMailFailure(error),
   )
 }
+
+t.test('a mail names the VRF, and says why a network is full', async t => {
+  const full = { ...alert, kind: 'full', severity: 'critical', figure: 5000, vrfId: 2 } as const
+  const { subject, text } = composeMail(full, { ...context, vrfName: 'lab' })
+  t.equal(
+    subject,
+    '[IPAM] Critical: 10.0.0.0/24 ran out of addresses: 50% allocated, the rest reserved or on hold (VRF lab)',
+  )
+  t.match(text, '\nVRF: lab\n')
+  t.match(composeMail(alert, context).text, '\nVRF: default\n')
+})
 
 t.test('an alert arrives in English, encrypted where the server offers it', async t => {
   const server = await start(t, WITH_TLS)

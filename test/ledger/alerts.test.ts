@@ -331,8 +331,8 @@ t.test('a review covers at most 400 ids, and can raise alerts for all of them', 
   t.equal(runReview(world, { allocationIds: ids }), 800)
 })
 
-t.test('deleted networks and networks outside the default VRF have no alerts', async t => {
-  const world = new World()
+t.test('deleted networks have no alerts, nor had other VRFs before version 10', async t => {
+  const world = new World(true, 9)
   world.result({ type: 'vrf.create', name: 'lab', description: null })
   world.network(network('10.0.0.0/29', { vrf: 'lab' }))
   world.allocation({ ...allocate(1, { count: 6 }), ttlMs: 8 * DAY_MS })

@@ -19,6 +19,7 @@ export function alertRow(overrides: Partial<Alert> & { id: number }): Alert {
     mails: 1,
     mailed: 0,
     revision: 7,
+    vrfId: 1,
     ...overrides,
   }
 }

@@ -24,6 +24,7 @@ export function webhookRow(set: Partial<Webhook> & { id: number }): Webhook {
     createdMs: 1_700_000_000_000,
     updatedMs: 1_700_000_000_001,
     revision: 7,
+    filter: null,
     ...set,
   }
 }

@@ -3,6 +3,7 @@ import {
   comparePositions,
   type DeliveryAttempt,
   type HistoryPosition,
+  NO_OWNER,
   type PendingDelivery,
   type Webhook,
   type WebhookRows,
@@ -72,7 +73,7 @@ export class MemoryWebhookRows implements WebhookRows {
     for (const { id, userId } of this.webhooks().sort(
       (a, b) => a.userId - b.userId || a.id - b.id,
     )) {
-      if (this.#hasUser(userId)) continue
+      if (userId === NO_OWNER || this.#hasUser(userId)) continue
       for (const { position } of this.pendingDeliveries(id))
         if (!isLimitReached()) this.endPendingDelivery(id, position)
       if (!isLimitReached()) this.#webhooks.delete(id)

@@ -91,7 +91,10 @@ export class WebhookWorld {
         appliedIndex: () => this.revision,
         // Fake decryption: a secret that starts with 'lost' cannot be decrypted.
         openSecret: sealed => (sealed.startsWith('lost') ? null : sealed.replace('sealed ', '')),
+        watchEvent: ({ action, after }) => ({ action, json: JSON.stringify({ data: after }) }),
+        mayWatch: userId => !this.inactiveUserIds.has(userId),
         reads: {
+          reservation: () => null,
           cluster: () => ({ clusterUuid: 'c-1' }),
           regions: { countryOfX: () => ({ code: 'US' }) },
           changesAfter: (position, limit) => {
@@ -146,7 +149,7 @@ export class WebhookWorld {
     this.rows.saveWebhook({
       ...{ id, userId: 7, url: `http://receiver/${id}`, secret: 'whsec_x', description: null },
       ...{ events: ['host.allocated'], isActive: true, failures: 0, lastDeliveryMs: null, seen },
-      ...{ createdMs: 0, updatedMs: 0, revision: this.revision },
+      ...{ createdMs: 0, updatedMs: 0, revision: this.revision, filter: null },
       ...overrides,
     })
     return id

@@ -99,10 +99,17 @@ export const officeGenerators = {
     rowsMax: draw.rowsMax(),
   }),
 
-  'webhook.create': draw => ({ ...webhookFields(draw), secret: secret(draw) }),
+  'webhook.create': draw => ({
+    ...webhookFields(draw),
+    secret: secret(draw),
+    ...(draw.chance(0.4) ? { events: [], filter: webhookFilter(draw) } : {}),
+  }),
   'webhook.update': draw => ({
     id: webhookId(draw),
-    set: draw.some({ ...webhookFields(draw), isActive: draw.chance(0.5) }),
+    set: {
+      ...draw.some({ ...webhookFields(draw), isActive: draw.chance(0.5) }),
+      ...draw.some({ filter: draw.some(webhookFilter(draw)) }, 0.2),
+    },
   }),
   'webhook.delete': draw => ({ id: webhookId(draw) }),
   'deliveries.record': draw => {
@@ -111,7 +118,9 @@ export const officeGenerators = {
     const pending = draw.pick(draw.reads.webhooks.pendingDeliveries(id))
     const attempt = {
       position: pending?.position ?? { revision, n },
-      event: draw.oneOf(...webhookEvents),
+      event: draw.reads.webhooks.webhook(id)?.filter
+        ? ('change' as const)
+        : draw.oneOf(...webhookEvents),
       attempt: draw.rarely(0, (pending?.attempts ?? 0) + 1),
       ...draw.oneOf({ statusCode: 200, error: null }, { statusCode: 500, error: 'HTTP 500' }),
       responseMs: 5,
@@ -168,6 +177,14 @@ function webhookFields(draw: Draw) {
   return { url, events: [draw.oneOf(...webhookEvents)], description: draw.text() }
 }
 
+function webhookFilter(draw: Draw) {
+  return {
+    actions: draw.list(0, 2, () => draw.rarely('', draw.oneOf('allocation.*', 'network.created'))),
+    vrfId: draw.oneOf(null, draw.id(draw.reads.vrfs())),
+    cidr: draw.oneOf(null, draw.cidr()),
+  }
+}
+
 function json(draw: Draw): string {
   return draw.rarely('[', draw.oneOf('{"a":{"b":1}}', '{"a":null}', '{"a":2}'))
 }
@@ -188,7 +205,7 @@ function ruleId(draw: Draw): number {
 }
 
 function webhookId(draw: Draw): number {
-  return ownedId(draw, id => draw.reads.webhooks.webhooksOf(id))
+  return draw.id(draw.reads.webhooks.allWebhooks())
 }
 
 function notificationId(draw: Draw): number {

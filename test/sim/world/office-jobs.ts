@@ -49,6 +49,7 @@ export function startOfficeJobs({
     clusterUuid: () => store.reads.cluster()?.clusterUuid ?? '',
     alertsToMail: limit => store.reads.alertsToMail(limit),
     alert: id => store.reads.alert(id),
+    vrfName: id => store.reads.vrf(id)?.name ?? null,
     openMailer: () => ({ send: () => Promise.resolve(), close: () => {} }),
     random: world.random,
     metrics: { sent: () => {}, failed: () => {} },

@@ -48,6 +48,8 @@ export function startWebhookJob(node: SimulatedNode): void {
       return store.reads
     },
     openSecret: secret => secret,
+    watchEvent: ({ action }) => ({ action, json: '{}' }),
+    mayWatch: () => true,
     openTransport: () => ({ post, close: () => {} }),
     entryTimeMs: () => driver.entryTimeMs(),
     clock: process,

@@ -3,7 +3,6 @@
 
 import { Type } from '@sinclair/typebox'
 import type { Change, Image } from '../../../ledger/index.js'
-import type { ChangeRow } from '../../../service/index.js'
 import { isForEveryone } from '../../../service/index.js'
 import { stringOrNull } from '../../answer/schema-parts.js'
 import { timestamp, wholeSeconds } from '../../answer/timestamps.js'
@@ -100,7 +99,7 @@ function subjectOf({ entity, entityId, before, after }: Change) {
 }
 
 /** @returns the action name and the event as JSON, or null if /api/v1 does not expose the action */
-export function watchEvent(change: ChangeRow): { action: string; json: string } | null {
+export function watchEvent(change: Change): { action: string; json: string } | null {
   const { event } = actionNames[change.action]
   if (event === undefined || !isForEveryone(change)) return null
   return { action: event, json: JSON.stringify(WatchEvent.toObject(change)) }

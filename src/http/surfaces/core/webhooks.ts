@@ -41,7 +41,11 @@ const createWebhook = defineRoute({
     'Each new change that passes all filters is posted as a WatchEvent, at least once, signed with `secret_key`, which only this response shows.',
   permission: 'update',
   body: schemas.NewWebhook,
-  example: { url: 'https://example.com/ipam-changes', actions: ['vrf_deleted', 'member.*'] },
+  example: {
+    url: 'https://example.com/ipam-changes',
+    actions: ['network.*', 'ip_expired'],
+    cidr: '10.250.0.0/16',
+  },
   answers: { 201: { description: 'The webhook.', schema: schemas.CreatedWebhook } },
   handle: async (call, { body }) => {
     const { url, description = null } = body

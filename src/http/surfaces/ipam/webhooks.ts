@@ -89,7 +89,7 @@ const updateWebhook = defineRoute({
   description:
     "Your own; admins can change anyone's. Omitted fields are unchanged. Once re-enabled, it gets only new events.",
   permission: 'update',
-  exampleId: uuid => uuid('webhook', 1),
+  exampleId: uuid => uuid('webhook', 2),
   body: schemas.WebhookChange,
   example: { description: 'Tells the network team' },
   // Reads the current webhook, so that an update may send its read-only fields back unchanged.
