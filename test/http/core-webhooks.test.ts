@@ -29,7 +29,7 @@ t.test('a webhook is created, read, edited and deleted', async t => {
 })
 
 t.test('bad input is refused by its name', async t => {
-  const ipam = await startIpam(t)
+  const ipam = await startIpam(t, { auth: 'required' })
   for (const [fields, status, text] of [
     [{ url: 'ftp://127.0.0.1' }, 400, / url.*http:\/\//],
     [{ url: 'http://anna:hidden@127.0.0.1' }, 400, /^(?!.*hidden).* url.*user name/],

@@ -39,6 +39,7 @@ const notReplayed: Reasons = {
   ...named('it stores nothing, and a retry is meant to try again', [
     'testMail',
     'testWebhook',
+    'testChangeWebhook',
     'transferLeadership',
   ]),
 }
@@ -51,7 +52,11 @@ const showsProgress: readonly string[] = ['applyImport', 'undoImport']
 /** Routes whose retry is refused once what they made has been deleted. It is not made again. */
 const goneWhenLate: Reasons = {
   ...named('the answer is read from the import', ['createImport', 'applyImport', 'undoImport']),
-  ...named('the answer holds a secret that was deleted with it', ['createShare', 'createWebhook']),
+  ...named('the answer holds a secret that was deleted with it', [
+    'createShare',
+    'createWebhook',
+    'createChangeWebhook',
+  ]),
 }
 
 function named(reason: string, routes: readonly string[]): Reasons {
@@ -210,6 +215,7 @@ function writesWithoutBody(
     deleteUser: `/api/users/${made.createUser.id}`,
     removeNode: '/api/v1/cluster/nodes/4',
     deleteWebhook: `/ipam/webhooks/${made.createWebhook.webhook_id}`,
+    deleteChangeWebhook: `/api/v1/webhooks/${made.createChangeWebhook.id}`,
     deleteNotification: made.notificationPath,
     deleteRule: `/ipam/notifications/rules/${made.createRule.rule_id}`,
     deleteFilter: `/ipam/preferences/filters/${made.createFilter.filter_id}`,

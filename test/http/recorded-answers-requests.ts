@@ -105,6 +105,7 @@ async function askWritesWithoutExample(world: World, ids: Ids): Promise<void> {
       gateway.apply({ type: 'import.advance', uid, part, step })
   }
   await world.ask(`POST /ipam/webhooks/${ids['/ipam/webhooks']}/test`)
+  await world.ask(`POST /api/v1/webhooks/${ids['/api/v1/webhooks']}/test`)
   await world.send('admin', 'PUT /api/system/config', {
     email_notifications_enabled: true,
     smtp_server: 'mail.example.com',

@@ -64,6 +64,11 @@ async function createResources(ipam: IpamHarness): Promise<Row[]> {
     rule_name: 'full',
     conditions: { utilization_threshold: 0.1, resource_type: 'region', resource_ids: [region] },
   })
+  const changeWebhook = await manager('POST', '/api/v1/webhooks', {
+    url: 'https://example.com/hook',
+    actions: ['ip_released'],
+    vrf: 'blue',
+  })
   const webhook = await manager('POST', '/ipam/webhooks', {
     webhook_url: 'https://example.com/hook',
     events: ['region.created'],
@@ -164,6 +169,12 @@ async function createResources(ipam: IpamHarness): Promise<Row[]> {
       read: async client =>
         (await client.callAs('manager', 'GET', '/ipam/webhooks')).json.webhooks[0],
       change: { is_active: false },
+      fixed: 'created_by',
+    },
+    {
+      method: 'PATCH',
+      path: `/api/v1/webhooks/${changeWebhook.id}`,
+      change: { cidr: '10.0.0.0/8' },
       fixed: 'created_by',
     },
     {
