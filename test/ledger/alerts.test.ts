@@ -124,6 +124,7 @@ t.test('a network that fills up raises an alert', async t => {
       kind: 'utilization',
       severity: 'medium',
       networkId: 1,
+      vrfId: 1,
       allocationId: null,
       subject: '10.0.0.0/22',
       figure: 8073,

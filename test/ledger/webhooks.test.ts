@@ -4,6 +4,7 @@ import t from 'tap'
 import {
   type Command,
   commandVersionOf,
+  NO_OWNER,
   WEBHOOKS_MAX,
   WEBHOOKS_OF_CLUSTER_MAX,
   type Webhook,
@@ -55,6 +56,7 @@ t.test('a webhook starts at the current revision, and its secret is never return
     createdMs: START_MS,
     updatedMs: START_MS,
     revision,
+    filter: null,
   }
   t.strictSame(webhook, withoutSecret)
   t.strictSame(world.rows.webhooks.webhook(1), { ...withoutSecret, secret: 'whsec_abc' })
@@ -218,4 +220,34 @@ t.test('the number of webhooks is limited per user and per cluster', async t => 
   t.strictSame(refusalOf(asUser(world, BEN, create())), tooMany(WEBHOOKS_OF_CLUSTER_MAX))
   asUser(world, ANN, remove(1))
   t.equal(runForWebhook(world, BEN, create()).userId, BEN)
+})
+
+const filter = { actions: ['allocation.*'], vrfId: 1, cidr: '10.0.0.0/8' }
+
+t.test('a webhook has events or a filter, and keeps its kind', async t => {
+  const world = worldOfUsers()
+  runForWebhook(world, ANN, create())
+  runForWebhook(world, ANN, create({ events: [], filter }))
+  t.equal(commandVersionOf(create({ events: [], filter })), 10)
+  t.equal(commandVersionOf(update(2, { filter: {} })), 10)
+  for (const [command, refusal] of [
+    [create({ filter }), { code: 'invalid', field: 'events' }],
+    [update(1, { filter }), { code: 'invalid', field: 'filter' }],
+    [update(2, { events: ['host.updated'] }), { code: 'invalid', field: 'events' }],
+    [update(2, { filter: { cidr: '10.0.0.0' } }), { code: 'invalid', field: 'cidr' }],
+    [update(2, { filter: { vrfId: 9 } }), { code: 'vrf-not-found' }],
+  ] as const)
+    t.has(asUser(world, ANN, command), { refusal }, JSON.stringify(command))
+  const edited = runForWebhook(world, ANN, update(2, { filter: { vrfId: null } }))
+  t.strictSame(edited.filter, { ...filter, vrfId: null })
+})
+
+t.test('without signing in, only a webhook that has no owner can be changed', async t => {
+  const world = worldOfUsers()
+  runForWebhook(world, ANN, create({ events: [], filter }))
+  t.has(world.result(create({ events: [], filter })), { webhook: { id: 2, userId: NO_OWNER } })
+  t.has(world.apply(world.request(remove(1))), { refusal: { code: 'not-signed-in' } })
+  t.has(asUser(world, ANN, remove(2)), { refusal: { code: 'personal-not-found' } })
+  t.has(world.result(update(2, { isActive: false })), { webhook: { isActive: false } })
+  t.ok(asUser(world, ROOT, remove(2)).ok)
 })
