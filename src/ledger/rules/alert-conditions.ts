@@ -6,6 +6,7 @@ import { figuresOf } from '../address-space/network-figures.js'
 import { utilizationOf } from '../address-space/utilization.js'
 import type { Alert, AlertKind, AlertSeverity } from '../alerts/entities.js'
 import { claimText } from '../changes/images.js'
+import { MODEL_VERSION } from '../command-versions.js'
 import type { Allocation, Network, NetworkStatistics } from '../entities.js'
 import { DEFAULT_VRF_ID } from './cluster.js'
 import type { CommandContext } from './command-context.js'
@@ -18,9 +19,6 @@ export type AlertCondition = Pick<
   Alert,
   'kind' | 'severity' | 'networkId' | 'vrfId' | 'allocationId' | 'subject' | 'figure'
 >
-
-/** From this command version, every VRF has alerts, and there are alerts of the kind `full`. */
-const EVERY_VRF_VERSION = 10
 
 const DAY_MS = 86_400_000
 /** Leases up to this length raise no expiry alert. */
@@ -82,7 +80,7 @@ export function networkConditions(
     return { kind, severity, ...subjectFields, figure: use.utilization }
   }
   const severity = utilizationSeverity(use.utilization, openOf('utilization'))
-  const isFull = version >= EVERY_VRF_VERSION && hasRunOut(use, openOf('full'))
+  const isFull = version >= MODEL_VERSION && hasRunOut(use, openOf('full'))
   return [
     ...(severity === null ? [] : [conditionOf('utilization', severity)]),
     ...(isFull ? [conditionOf('full', 'critical')] : []),
@@ -110,7 +108,7 @@ function hasRunOut(use: NetworkUse, open: Alert | null): boolean {
 }
 
 function isWatched({ vrfId }: { readonly vrfId: number }, version: number): boolean {
-  return vrfId === DEFAULT_VRF_ID || version >= EVERY_VRF_VERSION
+  return vrfId === DEFAULT_VRF_ID || version >= MODEL_VERSION
 }
 
 /** Point-to-point links and single addresses (/30 or /126 and longer), which are expected to be full. */
