@@ -98,7 +98,8 @@ export {
   EXPIRY_WARNING_MS,
   isAlertCurrent,
   isPointToPoint,
-  utilizationConditions,
+  type NetworkUse,
+  networkConditions,
 } from './rules/alert-conditions.js'
 export { HOLD_HOURS_MAX } from './rules/checks.js'
 export { DEFAULT_VRF_ID, DEFAULT_VRF_NAME } from './rules/cluster.js'
@@ -116,5 +117,6 @@ export * from './transaction-steps.js'
 export * from './webhooks/commands.js'
 export * from './webhooks/entities.js'
 export * from './webhooks/events.js'
+export * from './webhooks/filter.js'
 export * from './webhooks/position.js'
 export * from './webhooks/rows.js'

@@ -224,7 +224,7 @@ export interface AlertReads {
   alert(id: number): Alert | null
   /** Newest first. Returns ids below `afterId`; 0 starts from the newest. */
   alertPage(filter: { readonly open: boolean }, page: PageRequest): readonly Alert[]
-  alertCount(filter: { readonly open: boolean }): number
+  alertCount(filter: { readonly open: boolean; readonly vrfId?: number }): number
   /** In id order. */
   openAlertPage(page: PageRequest): readonly Alert[]
   /** Alerts with an unsent email, in id order. */

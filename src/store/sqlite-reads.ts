@@ -245,7 +245,7 @@ export class SqliteReads implements Reads {
     return this.#alertPages.newestFirst(filter, page)
   }
 
-  alertCount(filter: { readonly open: boolean }): number {
+  alertCount(filter: { readonly open: boolean; readonly vrfId?: number }): number {
     return this.#alertPages.count(filter)
   }
 

@@ -53,7 +53,12 @@ export const reservationStatuses = new NameCodes('status of a reservation', [
   'cancelled',
 ])
 
-export const alertKinds = new NameCodes('kind of alert', ['utilization', 'expiry', 'conflict'])
+export const alertKinds = new NameCodes('kind of alert', [
+  'utilization',
+  'expiry',
+  'conflict',
+  'full',
+])
 
 export const severities = new NameCodes('severity of an alert', [
   'low',
@@ -71,6 +76,12 @@ export const webhookEventCodes = new NameCodes('event of webhooks', [
   'host.released',
   'capacity.warning',
   'capacity.critical',
+])
+
+/** What a delivery attempt sent. A new event of webhooks must come after `change`. */
+export const deliveryEventCodes = new NameCodes('event of webhooks', [
+  ...webhookEventCodes.names,
+  'change',
 ])
 
 export const tagOperations = new NameCodes('operation on tags', ['add', 'remove', 'replace'])

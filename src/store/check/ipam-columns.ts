@@ -2,12 +2,12 @@
 // region is a 10.X.Y.0/24 network, and each country owns a range of X.
 import {
   DELIVERY_ATTEMPTS_MAX,
+  deliveryEventCodes,
   type NameCodes,
   notificationSeverities,
   reservationStatuses,
   resourceTypes,
   tagOperations,
-  webhookEventCodes,
 } from '../../ledger/index.js'
 import { type ColumnRule, invalidJsonSql } from './column-rule.js'
 
@@ -91,7 +91,7 @@ const webhookAndJobColumns: readonly ColumnRule[] = [
     table: 'delivery_attempts',
     noun: 'Attempt',
     message: 'is of an unknown event',
-    violation: isUnknown('event', webhookEventCodes),
+    violation: isUnknown('event', deliveryEventCodes),
   },
   {
     table: 'jobs',
