@@ -72,3 +72,24 @@ t.test('every VRF has alerts, and history names the VRF unless it is the default
     t.equal(world.rows.changes().at(-1)?.after?.vrf_id, vrfId === 1 ? undefined : vrfId)
   }
 })
+
+t.test('an address outside every network has alerts, but its hidden network has none', async t => {
+  const world = new World()
+  const place = { vrf: 'default', address: '192.0.2.1', outside: true }
+  world.result({ ...allocate(0, place), facts: { mac: '00:11:22:33:44:55' } })
+  const set = { mac: '00:11:22:33:44:66' }
+  world.result({ type: 'allocation.update', id: 1, ifRevision: null, set })
+  t.strictSame(review(world), ['conflict high 2 1'])
+})
+
+t.test('a network is not full while a range has free addresses', async t => {
+  const world = new World()
+  world.network('10.0.0.0/24')
+  world.result(reserve('10.0.0.128/25'))
+  const ends = { first: '10.0.0.1', last: '10.0.0.1', details: {} }
+  world.result({ type: 'range.create', networkId: 1, vrf: 'default', outside: false, ...ends })
+  world.result(allocate(1, { count: 126 }))
+  t.strictSame(review(world), [])
+  world.result(allocate(1, { rangeId: 1 }))
+  t.strictSame(review(world), ['full critical 5000 1'])
+})

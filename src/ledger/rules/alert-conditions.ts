@@ -130,7 +130,7 @@ export function conditionsOfAllocation(
   allocationId: number,
 ): AlertCondition[] {
   const claim = context.rows.allocation(allocationId)
-  if (claim === null || context.space.node(claim.networkId) === null) return []
+  if (claim === null || context.space.nodeOfClaims(claim.networkId) === null) return []
   return conditionsOfClaim(claim, context)
 }
 
