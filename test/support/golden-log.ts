@@ -109,7 +109,7 @@ function isImpliedField(reservation: Reservation, name: string): boolean {
 /** Fields added after the first log was recorded. They are omitted when null, so that old hashes stay valid. */
 const laterFields = new Set([
   ...['pool', 'blockId', 'owner', 'subnet', 'details'],
-  ...['region', 'host', 'madeNetworkId', 'name'],
+  ...['region', 'host', 'madeNetworkId', 'name', 'filter'],
 ])
 
 /** A `JSON.stringify` replacer that gives outcomes their recorded form. Only reservations have `holderId`. */
