@@ -118,7 +118,7 @@ limits:
   shares_per_hour: 100
   # New notification rules under /ipam, per user.
   rules_per_hour: 50
-  # New webhooks under /ipam, per user.
+  # New webhooks, per user and API.
   webhooks_per_hour: 20
   # Bulk tag operations under /ipam, per user.
   bulk_per_hour: 10

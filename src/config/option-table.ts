@@ -348,7 +348,7 @@ export const optionTable = [
     default: 20,
     min: 1,
     max: 1_000_000,
-    help: 'New webhooks under /ipam, per user',
+    help: 'New webhooks, per user and API',
   },
   {
     key: 'limits.bulk_per_hour',
