@@ -100,3 +100,67 @@ t.test('each app lists its endpoints, and devices say that they are not kept', a
   t.equal((await netbox.callNetBoxApi('GET', 'ipam/')).json.vlans, `${netbox.url}/api/${VLANS}`)
   t.match((await netbox.callNetBoxApi('OPTIONS', 'dcim/devices/')).json.detail, /not kept here/)
 })
+
+t.test('a prefix keeps its VLAN through a new number, and the VLAN cannot be deleted', async t => {
+  const netbox = await startNetBox(t)
+  const [east, west] = await netbox.create(GROUPS, [{ name: 'east' }, { name: 'west' }])
+  await netbox.create(VLANS, { vid: 60, name: 'east', group: east.id })
+  await netbox.create(VLANS, { vid: 62, name: 'other', group: west.id })
+  const vlan = await netbox.create(VLANS, { vid: 60, name: 'west', group: west.id })
+  const { id } = await netbox.create(PREFIXES, { prefix: '10.6.0.0/24', vlan: vlan.id })
+  const [vlanPath, prefixPath] = [`${VLANS}${vlan.id}/`, `${PREFIXES}${id}/`]
+  const detail = 'Unable to delete object. 1 dependent objects were found: 10.6.0.0/24'
+  for (const path of [vlanPath, `${GROUPS}${west.id}/`])
+    t.match(await netbox.callNetBoxApi('DELETE', path), { status: 409, json: { detail } }, path)
+  t.match((await netbox.callNetBoxApi('PATCH', vlanPath, { vid: 62 })).json.vid, [/62 is taken/])
+  t.equal((await netbox.callNetBoxApi('PATCH', vlanPath, { vid: 61 })).json.id, vlan.id)
+  t.match((await netbox.callNetBoxApi('GET', prefixPath)).json.vlan, { id: vlan.id, vid: 61 })
+  t.equal((await netbox.callNetBoxApi('PATCH', prefixPath, { vlan: null })).json.vlan, null)
+  t.equal((await netbox.callNetBoxApi('DELETE', vlanPath)).status, 204)
+})
+
+t.test('a bare VLAN number stands for no VLAN, and is not offered', async t => {
+  const netbox = await startNetBox(t)
+  const { token } = netbox
+  const [east, west] = await netbox.create(GROUPS, [{ name: 'east' }, { name: 'west' }])
+  await netbox.create(VLANS, { vid: 1, name: 'east', group: east.id })
+  await fetch(`${netbox.url}/api/subnets`, {
+    method: 'POST',
+    headers: { authorization: `Bearer ${token}`, 'content-type': 'application/json' },
+    body: JSON.stringify({ network: '10.0.0.0/24', vlan_id: 1, tags: ['status=odd'] }),
+  })
+  const { results } = (await netbox.callNetBoxApi('GET', PREFIXES)).json
+  t.match(results, [{ vlan: null, status: null }], 'nor is a status shown that NetBox lacks')
+  const available = `${GROUPS}${west.id}/available-vlans/`
+  t.equal((await netbox.callNetBoxApi('GET', available)).json[0].vid, 2)
+  t.equal((await netbox.create(available, { name: 'next' })).vid, 2)
+})
+
+t.test(
+  'what a prefix got before the upgrade reads the same; is_pool counts once it is sent again',
+  async t => {
+    const netbox = await startNetBox(t, {}, 'manager', 9)
+    const vlan = (await netbox.create(VLANS, { vid: 10, name: 'web' })).id
+    const created = await netbox.create(PREFIXES, { prefix: '10.8.0.0/29', is_pool: true, vlan })
+    t.match(created, { is_pool: true, vlan: { id: vlan } })
+    const path = `${PREFIXES}${created.id}/`
+    const countFree = async () =>
+      (await netbox.callNetBoxApi('GET', `${path}available-ips/`)).json.length
+    UPGRADE
+    t.strictSame((await netbox.callNetBoxApi('GET', path)).json, created)
+    t.equal(await countFree(), 6)
+    t.equal((await netbox.callNetBoxApi('DELETE', `${VLANS}${vlan}/`)).status, 409)
+    for (const [is_pool, free] of [
+      [true, 8],
+      [false, 6],
+    ] as const) {
+      t.match((await netbox.callNetBoxApi('PATCH', path, { is_pool })).json, { is_pool })
+      t.equal(await countFree(), free)
+    }
+    const pool = await netbox.create(PREFIXES, { prefix: '10.9.0.0/29', is_pool: true })
+    t.equal(
+      (await netbox.create(`${PREFIXES}${pool.id}/available-ips/`, {})).address,
+      '10.9.0.0/29',
+    )
+  },
+)

@@ -37,9 +37,6 @@ export function fieldEntityNamed(name: string): FieldEntity | null {
   return definedEntities.has(name) ? name : null
 }
 
-/** The command version that introduced the other entities and `valueLimits`. */
-export const FIELD_LIMITS_VERSION = 10
-
 /** The custom fields in a definition's own details that limit its values. */
 export const valueLimits = ['validation_minimum', 'validation_maximum', 'validation_regex'] as const
 

@@ -2,13 +2,9 @@
 
 import { isFailure } from '../../lib/index.js'
 import { CUSTOM_FIELDS_MAX, FIELD_OPTIONS_MAX } from '../catalogue/commands.js'
-import {
-  CustomField,
-  definedEntities,
-  FIELD_LIMITS_VERSION,
-  type FieldType,
-} from '../catalogue/entities.js'
+import { CustomField, definedEntities, type FieldType } from '../catalogue/entities.js'
 import { compilePattern } from '../catalogue/pattern.js'
+import { MODEL_VERSION } from '../command-versions.js'
 import type { Command } from '../commands.js'
 import { fieldEntities } from '../records/names.js'
 import { imageOf } from '../records/record.js'
@@ -88,7 +84,7 @@ export function deleteCustomField(
 
 function checkField(context: CommandContext, field: CustomField): Refused | null {
   const { id, entityType, fieldName, fieldType } = field
-  const isCurrent = context.version >= FIELD_LIMITS_VERSION
+  const isCurrent = context.version >= MODEL_VERSION
   const entities = isCurrent ? definedEntities : fieldEntities
   if (!entities.has(entityType))
     return invalid('entity_type', entityType, `must be one of ${entities.names.join(', ')}`)

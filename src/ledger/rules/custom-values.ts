@@ -1,7 +1,9 @@
 // Validates custom field values against their definitions in the catalogue.
+
 import { builtInFields } from '../../lib/index.js'
-import { type CustomField, FIELD_LIMITS_VERSION, type FieldEntity } from '../catalogue/entities.js'
+import type { CustomField, FieldEntity } from '../catalogue/entities.js'
 import { compilePattern } from '../catalogue/pattern.js'
+import { MODEL_VERSION } from '../command-versions.js'
 import type { CustomFieldChanges, CustomFields } from '../entities.js'
 import { checkLine, checkText } from './checks.js'
 import type { CommandContext } from './command-context.js'
@@ -85,7 +87,7 @@ export function checkCustomFields(
       checkFieldName(name) ?? checkValue(context, `custom_fields.${name}`, value, definition)
     if (refused !== null) return refused
   }
-  const isCurrent = context.version >= FIELD_LIMITS_VERSION
+  const isCurrent = context.version >= MODEL_VERSION
   const isUsers = (name: string) => definitions.has(name) || isUserField(entityType, name)
   const changed = Object.keys({ ...old, ...customFields }).filter(
     name => old[name] !== customFields[name],
@@ -138,7 +140,7 @@ function checkLimits(
   value: Value,
   { details }: CustomField,
 ): Refused | null {
-  if (version < FIELD_LIMITS_VERSION || details === null) return null
+  if (version < MODEL_VERSION || details === null) return null
   const settings = details.customFields
   const { validation_minimum: least, validation_maximum: most, validation_regex: regex } = settings
   if (typeof value === 'number') {

@@ -81,10 +81,10 @@ export function forEachBody<Output>(
 
 /**
  * Drops the fields that the client sent back unchanged. Other APIs can store values that this one would reject,
- * normalize or truncate.
+ * normalize or truncate. `is_pool` stays, since a value that an earlier release stored takes effect when it is sent.
  */
 export function withoutUnchanged(body: Body, current: Body): Body {
-  const changes = differences(body, current)
+  const changes = differences(body, { ...current, is_pool: undefined })
   const { custom_fields: custom } = changes
   if (!isObject(custom)) return changes
   return { ...changes, custom_fields: differences(custom, current.custom_fields as Body) }

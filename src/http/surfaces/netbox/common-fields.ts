@@ -7,7 +7,7 @@ import { timestamp } from '../../answer/timestamps.js'
 import type { Body } from './bodies.js'
 import { type Context, urlOf } from './context.js'
 import { WrongValue } from './errors.js'
-import { type Field, readOnlyField, text } from './fields.js'
+import { type Field, optionsOf, readOnlyField, text } from './fields.js'
 import {
   absentFilters,
   byNumber,
@@ -71,7 +71,7 @@ export function presentFullObject(
     url,
     display_url: url,
     display: common.display,
-    ...kind.show(item, context),
+    ...withKnownChoices(kind, kind.show(item, context)),
     description: common.description ?? '',
     comments: common.customFields.comments ?? '',
     tags: presentPlainTags(common.tags, context),
@@ -83,6 +83,15 @@ export function presentFullObject(
 }
 /** An object as it appears in a response. */
 export type ResponseObject = { readonly [field: string]: unknown }
+
+/** Other APIs can store any status or role in a tag. One that NetBox lacks would make Go clients refuse the answer. */
+function withKnownChoices({ fields }: AnyKind, shown: ResponseObject): ResponseObject {
+  const unknown = ['status', 'role'].filter(name => {
+    const value = (shown[name] as { readonly value?: string } | null)?.value
+    return value !== undefined && !optionsOf(fields[name])?.includes(value)
+  })
+  return { ...shown, ...Object.fromEntries(unknown.map(name => [name, null])) }
+}
 
 /** The object's custom fields, plus null for each defined field that it lacks. */
 function shownCustomFields(

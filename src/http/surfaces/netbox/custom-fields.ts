@@ -7,14 +7,13 @@ import {
   type CustomField,
   type CustomFields,
   definedEntities,
-  FIELD_LIMITS_VERSION,
   type FieldEntity,
   fieldEntities,
   type Result,
   valueLimits,
 } from '../../../ledger/index.js'
 import { expectResult } from '../../../service/index.js'
-import type { Context } from './context.js'
+import { type Context, isUpgraded } from './context.js'
 import { changedDetails, storedFieldValues, userDetails } from './details.js'
 import { notFound, WrongFields, WrongValue } from './errors.js'
 import {
@@ -281,14 +280,13 @@ function objectTypesOf(field: CustomField, context: Context): readonly string[] 
     .map(({ entityType }) => objectTypeByEntity[entityType])
 }
 
-function requestedEntities({ object_types, content_types }: Input, { reads }: Context) {
+function requestedEntities({ object_types, content_types }: Input, context: Context) {
   const entities = [...new Set(object_types ?? content_types)].flatMap(type =>
     definedEntities.names.filter(entity => objectTypeByEntity[entity] === type),
   )
   if (entities.length === 0) return null
   // A cluster that is being upgraded goes on accepting a list with types that it does not know yet.
-  const isUpgraded = (reads.cluster()?.commandVersion ?? 1) >= FIELD_LIMITS_VERSION
-  const known = entities.filter(entity => isUpgraded || fieldEntities.has(entity))
+  const known = entities.filter(entity => isUpgraded(context) || fieldEntities.has(entity))
   return known.length > 0 ? known : entities
 }
 

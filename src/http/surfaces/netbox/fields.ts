@@ -143,8 +143,20 @@ export function presentChoice(option: string | null): { value: string; label: st
   return option === null ? null : { value: option, label: labelOf(option) }
 }
 
+/** go-netbox accepts no other labels than NetBox's. */
+const labels: ReadonlyMap<string, string> = new Map([
+  ['longtext', 'Text (long)'],
+  ['boolean', 'Boolean (true/false)'],
+  ['select', 'Selection'],
+])
+
 /** The display label of a choice: "DHCP" for `dhcp`, "Reserved" for `reserved`. */
 export function labelOf(option: string): string {
-  const isAcronym = /^(?:dhcp|slaac|vip|vrrp|hsrp|glbp|carp)$/.test(option)
-  return isAcronym ? option.toUpperCase() : option.charAt(0).toUpperCase() + option.slice(1)
+  if (/^(?:dhcp|slaac|vip|vrrp|hsrp|glbp|carp|url)$/.test(option)) return option.toUpperCase()
+  return labels.get(option) ?? option.charAt(0).toUpperCase() + option.slice(1)
+}
+
+/** The values of a choice field; undefined for any other field. */
+export function optionsOf(field: Field | undefined): readonly string[] | undefined {
+  return field?.responseSchema.properties?.value?.enum
 }

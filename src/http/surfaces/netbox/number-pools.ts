@@ -9,7 +9,7 @@ import { changedDetails, userDetails } from './details.js'
 import { notFound, WrongFields } from './errors.js'
 import { type FieldTable, text } from './fields.js'
 import { byText, type FilterTable } from './filters.js'
-import { existsOrIsPlanned, isHiddenPool, type NumberBody, poolsOf } from './numbers.js'
+import { existsOrIsPlanned, isHiddenPool, type NumberBody, poolsOf, unlessUsed } from './numbers.js'
 import { type AnyKind, defineKind } from './object-kind.js'
 import { referenceFilters, tagValue } from './tag-references.js'
 
@@ -134,6 +134,7 @@ export function definePoolKind(objects: PoolKindOptions): AnyKind {
         type: 'number-pool.delete',
         name: pool.name,
         ifRevision: ifRevision ?? pool.revision,
+        ...unlessUsed(context),
       }
     },
     fromResult: (result: Result) => expectResult(result, 'number-pool').pool,

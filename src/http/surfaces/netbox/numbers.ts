@@ -9,7 +9,7 @@ import {
   type Result,
 } from '../../../ledger/index.js'
 import { allPages, expectResult } from '../../../service/index.js'
-import type { Context } from './context.js'
+import { type Context, isUpgraded } from './context.js'
 import {
   changedDetails,
   type StoredFieldDefaults,
@@ -129,7 +129,9 @@ export function defineNumberKind(objects: NumberKindOptions): AnyKind {
       const errors = objects.immutableErrors(item, input)
       if (Object.keys(errors).length > 0) throw new WrongFields(errors)
       const { name, description } = withoutNumberName(input)
+      const { vid = item.claim.value } = input
       const set = {
+        ...(vid === item.claim.value ? {} : { value: String(vid) }),
         ...(name === undefined ? {} : { name }),
         ...(description === undefined ? {} : { description: description || null }),
         ...changedDetails(item.claim.details, input, storedFields),
@@ -141,12 +143,19 @@ export function defineNumberKind(objects: NumberKindOptions): AnyKind {
       if (item === null) throw notFound(noun)
       // The command names the number, which another object may have by the time it is applied.
       const revision = ifRevision ?? item.revision
-      return { type: 'number.release', ...poolAndValueOf(item), ifRevision: revision }
+      return {
+        type: 'number.release',
+        ...poolAndValueOf(item),
+        ifRevision: revision,
+        ...unlessUsed(context),
+      }
     },
     fromResult: numberedFromResult,
     // Another request has just created the hidden pool.
     outdatedIf: 'pool-exists',
     refusalErrors: refusal => {
+      if (refusal.code === 'invalid' && refusal.field === 'value')
+        return { [field]: [`${refusal.value}: ${refusal.reason}.`] }
       if (refusal.code !== 'number-taken') return null
       return { [field]: [`${refusal.value} is taken: ${refusal.holder}.`] }
     },
@@ -164,6 +173,11 @@ export function allocateNumberCommand(
   const details = changedDetails(null, input, storedFields)
   const fields = { pool, value, description: description || null, owner: null, details }
   return { type: 'number.allocate', ...fields, ...(name === undefined ? {} : { name }) }
+}
+
+/** Makes the ledger refuse to delete a VLAN that a prefix is in, once it can. */
+export function unlessUsed(context: Context): { readonly unlessUsed?: true } {
+  return isUpgraded(context) ? { unlessUsed: true } : {}
 }
 
 function poolAndValueOf({ claim, pool }: PooledNumber) {

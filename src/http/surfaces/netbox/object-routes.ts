@@ -8,7 +8,7 @@ import { commonFields, filtersOf, identifyingFields } from './common-fields.js'
 import { contextOf } from './context.js'
 import { entityTag } from './entity-tag.js'
 import { notFound } from './errors.js'
-import { type FieldTable, labelOf } from './fields.js'
+import { type FieldTable, labelOf, optionsOf } from './fields.js'
 import { answerList, presentSelectedFields } from './lists.js'
 import type { AnyKind } from './object-kind.js'
 import {
@@ -222,8 +222,8 @@ export function schemasOf(kind: AnyKind): Schemas {
 
 /** The OPTIONS response, from which clients read the allowed values of each choice field. */
 function choicesOf(kind: AnyKind) {
-  const fields = Object.entries(kind.fields).flatMap(([name, { responseSchema }]) => {
-    const values: readonly string[] | undefined = responseSchema.properties?.value?.enum
+  const fields = Object.entries(kind.fields).flatMap(([name, field]) => {
+    const values = optionsOf(field)
     if (values === undefined) return []
     const choices = values.map(value => ({ value, display_name: labelOf(value) }))
     return [[name, { type: 'field', choices }]]

@@ -27,7 +27,7 @@ import {
   prefixFilter,
   presentFamily,
 } from './cidr-fields.js'
-import type { Context } from './context.js'
+import { type Context, isUpgraded } from './context.js'
 import { choice, flag, presentChoice, readOnlyField } from './fields.js'
 import { byFlag, byNumber, byPredicate, byText, type FilterTable } from './filters.js'
 import { defineKind, type InputOf } from './object-kind.js'
@@ -86,11 +86,11 @@ const filters: FilterTable<Network> = {
   family: byNumber(({ family }) => family),
   mask_length: byNumber(({ prefixLength }) => prefixLength),
   status: byText(({ tags }) => statusOf(tags)),
-  is_pool: byFlag(({ subnet }) => subnet?.customFields.is_pool === true),
+  is_pool: byFlag(isPool),
   mark_utilized: byFlag(({ subnet }) => subnet?.customFields.mark_utilized === true),
-  vlan_id: byNumber(({ subnet }, context) => presentVlan(subnet, context)?.id ?? null),
-  vlan_group: byText(({ subnet }, context) => groupOfVlan(subnet, context)?.slug ?? null),
-  vlan_group_id: byNumber(({ subnet }, context) => groupOfVlan(subnet, context)?.id ?? null),
+  vlan_id: byNumber((network, context) => presentVlan(network, context)?.id ?? null),
+  vlan_group: byText((network, context) => groupOfVlan(network, context)?.slug ?? null),
+  vlan_group_id: byNumber((network, context) => groupOfVlan(network, context)?.id ?? null),
   depth: byNumber(({ id }, { reads }) => reads.nesting(id)?.above ?? 0),
   children: byNumber(({ id }, { reads }) => reads.nesting(id)?.below ?? 0),
   vlan_vid: byNumber(({ subnet }) => subnet?.vlanId ?? null),
@@ -127,10 +127,10 @@ export const prefixKind = defineKind({
       ...scope,
       site: scope.scope,
       tenant: presentReference('tenant', tags, context),
-      vlan: presentVlan(subnet, context),
+      vlan: presentVlan(network, context),
       status: presentChoice(statusOf(tags)),
       role: presentReference('role', tags, context),
-      is_pool: subnet?.customFields.is_pool === true,
+      is_pool: isPool(network),
       mark_utilized: subnet?.customFields.mark_utilized === true,
       // The number of descendants, and of ancestors.
       children: nesting?.below ?? 0,
@@ -163,8 +163,13 @@ export function createPrefixCommand(
     tags: tagsAfter([], tagFieldsOf(input), { role: input.role }) ?? [],
     holdHours: 0,
   } as const
-  const { customFields, ...builtIn } = subnetChangesOf(input)
+  const { customFields, ...builtIn } = subnetChangesOf(null, input, context)
   const set = { ...builtIn, customFields: newCustomFields(customFields) }
+  if (isUpgraded(context)) {
+    const { allUsable = false, vlanClaimId, ...facts } = set
+    const subnet = { gateway: null, vlanId: null, location: null, ...facts }
+    return { ...create, allUsable, subnet, ...(vlanClaimId ? { vlanClaimId } : {}) }
+  }
   const hasSubnetFields =
     Object.values(set.customFields).length > 0 || Object.values(builtIn).some(Boolean)
   if (!hasSubnetFields) return create
@@ -173,7 +178,7 @@ export function createPrefixCommand(
   return { type: 'transaction', steps: [create, update] }
 }
 
-function updateCommands(network: Network, input: Input): readonly Command[] {
+function updateCommands(network: Network, input: Input, context: Context): readonly Command[] {
   const { id, revision: ifRevision, tags } = network
   const { prefix, vrf, description } = input
   // Only the first command checks the revision, because it changes that revision.
@@ -189,7 +194,7 @@ function updateCommands(network: Network, input: Input): readonly Command[] {
     })
   const newTags = tagsAfter(tags, tagFieldsOf(input), { role: input.role })
   const set = {
-    ...subnetChangesOf(input),
+    ...subnetChangesOf(network, input, context),
     ...(description === undefined ? {} : { description: description || null }),
     ...(newTags === undefined ? {} : { tags: newTags }),
   }
@@ -208,18 +213,44 @@ function tagFieldsOf({ scope_id: scope, site, tags, status, tenant }: Input) {
   return { tags, status, tenant, site: scope ?? (site === undefined ? scope : site) }
 }
 
+/** Earlier releases stored `is_pool` as a custom field, where it has no effect. */
+function isPool({ allUsable, subnet }: Network): boolean {
+  return allUsable || subnet?.customFields.is_pool === true
+}
+
+/** The changes for `is_pool` and `vlan`, which are custom fields until the cluster is upgraded. */
+function poolAndVlanChanges(old: Network | null, { is_pool, vlan }: Input, context: Context) {
+  const isStored = old?.subnet?.customFields.is_pool === true
+  const claimId = vlan === undefined ? undefined : (vlan?.id ?? null)
+  if (!isUpgraded(context))
+    return {
+      stored: { is_pool: is_pool === isStored ? undefined : is_pool, vlan: claimId },
+      ...(vlan === undefined ? {} : { vlanId: vlan?.claim.value ?? null }),
+    }
+  return {
+    stored: isStored && is_pool !== undefined ? { is_pool: null } : {},
+    ...(is_pool === undefined || is_pool === old?.allUsable ? {} : { allUsable: is_pool }),
+    ...(vlan ? { vlanClaimId: vlan.id } : vlan === null && { vlanId: null }),
+  }
+}
+
 /** NetBox clients send gateway and location as custom fields. */
-function subnetChangesOf({ custom_fields = {}, comments, is_pool, mark_utilized, vlan }: Input) {
+function subnetChangesOf(
+  old: Network | null,
+  input: Input,
+  context: Context,
+): Command<'subnet.update'>['set'] {
+  const { custom_fields = {}, comments, mark_utilized } = input
   const { gateway, location, ...others } = custom_fields
   const hasOthers = Object.keys(others).length > 0
+  const { stored, ...poolAndVlan } = poolAndVlanChanges(old, input, context)
   const customFields = mergeBuiltInFields(hasOthers ? others : undefined, {
     comments,
-    is_pool,
     mark_utilized,
-    vlan: vlan === undefined ? undefined : (vlan?.id ?? null),
+    ...stored,
   })
   return {
-    ...(vlan === undefined ? {} : { vlanId: vlan?.claim.value ?? null }),
+    ...poolAndVlan,
     ...(gateway === undefined ? {} : { gateway: stringOrNull(gateway) }),
     ...(location === undefined ? {} : { location: stringOrNull(location) }),
     ...(customFields === undefined ? {} : { customFields }),

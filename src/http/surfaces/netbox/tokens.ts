@@ -116,6 +116,7 @@ function tokenResponse(
     user: { id: userId, url: urlOf(context, 'users/users', userId), display: username, username },
     created: timestamp(createdMs),
     expires: expiresMs === null ? null : timestamp(expiresMs),
+    last_used: null,
     write_enabled: true,
     allowed_ips: addresses,
     description: description ?? '',

@@ -4,7 +4,7 @@
 // `readOnlyField` field is read-only, and the `shown…` functions render a value for responses.
 
 import { Type } from '@sinclair/typebox'
-import type { NumberClaim, NumberPool, SubnetFacet } from '../../../ledger/index.js'
+import type { Network, NumberClaim, NumberPool } from '../../../ledger/index.js'
 import { foldCase } from '../../../lib/index.js'
 import { searchTerms } from '../../../service/index.js'
 import { percentHundredths } from '../../answer/percent.js'
@@ -32,7 +32,6 @@ import {
   type PooledNumber,
   poolsOf,
   tagsOf,
-  toPooledNumber,
 } from './numbers.js'
 import { objectRoutes } from './object-routes.js'
 import {
@@ -204,15 +203,11 @@ export const vlanKind = defineNumberKind({
     const hiddenPool = { name, kind: 'vlan', format: null, administrator: name, ...range } as const
     return { choice: { hiddenPool }, value }
   },
-  immutableErrors: ({ claim, pool }, { vid, group: newGroup }: NumberBody) => ({
-    ...(vid === undefined || vid === claim.value
-      ? {}
-      : { vid: ['A VLAN keeps its number; delete this one and create another.'] }),
-    ...(newGroup === undefined ||
+  immutableErrors: ({ pool }, { group: newGroup }: NumberBody) =>
+    newGroup === undefined ||
     (newGroup === null ? isHiddenPool(pool) : (newGroup as NumberPool).id === pool.id)
       ? {}
-      : { group: ['A VLAN stays in its group; delete this one and create another.'] }),
-  }),
+      : { group: ['A VLAN stays in its group; delete this one and create another.'] },
 })
 
 /** The group as a nested object in responses. */
@@ -222,10 +217,7 @@ export function presentVlanGroup(pool: NumberPool, context: Context) {
   return { id: pool.id, url, display: name, name, slug: slugOfPool(pool), description }
 }
 
-/**
- * The `vlan` field of a prefix. It parses to the VLAN's claim and pool (`PooledNumber`). A network stores only the VID
- * (`vlanId`), so the VLAN's object id goes in a custom field.
- */
+/** The `vlan` field of a prefix. It parses to the VLAN's claim and pool. */
 export const vlanField: Field<PooledNumber | null> = {
   responseSchema: referenceResponseSchema,
   requestSchema: referenceRequestSchema,
@@ -250,31 +242,19 @@ export const vlanField: Field<PooledNumber | null> = {
   },
 }
 
-/** The VLAN that the prefix was linked to, or else the only one with its VID. */
-export function presentVlan(subnet: SubnetFacet | null, context: Context) {
-  const { vlanId = null, customFields = {} } = subnet ?? {}
-  if (vlanId === null) return null
-  const linked = numberWithId(Number(customFields.vlan ?? 0), 'vlan', context)
-  if (linked?.claim.value === vlanId) return briefVlan(linked, context)
-  const { reads } = context
-  const withSameVid = [...poolsOf('vlan', context)].flatMap(pool => {
-    const claim = reads.numberAt(pool.id, vlanId)
-    return claim === null ? [] : [toPooledNumber(claim, pool)]
-  })
-  const [only] = withSameVid
-  return only === undefined || withSameVid.length > 1 ? null : briefVlan(only, context)
-}
-
-export function groupOfVlan(subnet: SubnetFacet | null, context: Context) {
-  const vlan = numberWithId(presentVlan(subnet, context)?.id ?? 0, 'vlan', context)
-  return vlan === null || isHiddenPool(vlan.pool) ? null : presentVlanGroup(vlan.pool, context)
-}
-
-function briefVlan({ id, claim }: PooledNumber, context: Context) {
-  const { value: vid, description } = claim
+/** The VLAN that somebody gave the prefix. A bare number stands for none. */
+export function presentVlan(network: Network, context: Context) {
+  const claim = context.reads.plan.vlanOf(network)?.claim
+  if (claim === undefined) return null
+  const { id, value: vid, description } = claim
   const display = displayOf(claim)
   const url = urlOf(context, VLANS_PATH, id)
   return { id, url, display, vid, name: claim.name ?? '', description: description ?? '' }
+}
+
+export function groupOfVlan(network: Network, context: Context) {
+  const pool = context.reads.plan.vlanOf(network)?.pool
+  return pool === undefined || isHiddenPool(pool) ? null : presentVlanGroup(pool, context)
 }
 
 function displayOf({ name, value }: NumberClaim): string {
