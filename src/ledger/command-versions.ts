@@ -1,17 +1,20 @@
 // Computes the lowest command version that a command needs.
 // A node can apply a command only if its release supports that version.
+
 import { parseAddress } from './address/address-text.js'
 import { isLinkLocal } from './address/link-local.js'
 import { type AllocationFacts, factCommandVersions } from './allocation-facts.js'
+import { valueLimits } from './catalogue/entities.js'
 import {
   type Command,
   type DescribedCommand,
   describedCommands,
   type TransactionStep,
 } from './commands.js'
-import { detailChanges } from './details.js'
+import { type DetailChanges, detailChanges } from './details.js'
 import type { CustomFieldChanges } from './entities.js'
 import type { Principal } from './identity/entities.js'
+import { fieldEntities } from './records/names.js'
 import { hasSealedSecret } from './sealed.js'
 import { stepVersions } from './transaction-steps.js'
 
@@ -113,14 +116,18 @@ function contentVersionOf(command: Command | TransactionStep): number {
     case 'number.allocate':
       if (command.details !== undefined) return DETAILS_VERSION
       return command.name === undefined ? 1 : 7
+    case 'custom-field.create':
+      if (!fieldEntities.has(command.entityType) || setsLimit(command.details)) return MODEL_VERSION
+      return command.details === undefined ? 1 : DETAILS_VERSION
+    case 'custom-field.update':
+      if (setsLimit(command.set)) return MODEL_VERSION
+      return detailNames.some(name => name in command.set) ? DETAILS_VERSION : 1
     case 'vrf.create':
     case 'tag.create':
-    case 'custom-field.create':
     case 'number-pool.create':
       return command.details === undefined ? 1 : DETAILS_VERSION
     case 'vrf.update':
     case 'tag.update':
-    case 'custom-field.update':
     case 'number-pool.update':
       return detailNames.some(name => name in command.set) ? DETAILS_VERSION : 1
     case 'prune':
@@ -136,6 +143,10 @@ function contentVersionOf(command: Command | TransactionStep): number {
     default:
       return 1
   }
+}
+
+function setsLimit({ customFields = {} }: DetailChanges = {}): boolean {
+  return valueLimits.some(limit => customFields[limit] != null)
 }
 
 function modelVersionIf(...fields: readonly unknown[]): number {

@@ -146,7 +146,8 @@ t.test(
     const path = `${PREFIXES}${created.id}/`
     const countFree = async () =>
       (await netbox.callNetBoxApi('GET', `${path}available-ips/`)).json.length
-    UPGRADE
+    // This gateway raises the cluster's version with the first command that needs it.
+    await netbox.create('extras/custom-fields/', { name: 'note', object_types: ['ipam.vlan'] })
     t.strictSame((await netbox.callNetBoxApi('GET', path)).json, created)
     t.equal(await countFree(), 6)
     t.equal((await netbox.callNetBoxApi('DELETE', `${VLANS}${vlan}/`)).status, 409)

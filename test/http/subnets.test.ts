@@ -224,7 +224,7 @@ t.test('invalid fields are refused and named, in the language asked for', async 
     [
       'POST',
       PATH,
-      { network, custom_fields: { floor: null } },
+      { network, custom_fields: { floor: null, room: 1 } },
       '422 INVALID_REQUEST',
       'custom_fields.floor',
       '必填',

@@ -211,7 +211,7 @@ t.test('only a select field has options; changing its type drops them', async t 
     [{ ...select, fieldOptions: Array.from({ length: 101 }, (_, n) => `${n}`) }, 'field_options'],
     [{ fieldOptions: ['a'] }, 'field_options'],
     [{ fieldType: 'json' as 'text' }, 'field_type'],
-    [{ entityType: 'vrf' as 'ip' }, 'entity_type'],
+    [{ entityType: 'rack' as 'ip' }, 'entity_type'],
     [{ fieldName: '' }, 'field_name'],
     [{ fieldName: 'x'.repeat(101) }, 'field_name'],
   ] as const)

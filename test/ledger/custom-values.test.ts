@@ -116,7 +116,9 @@ t.test('required fields are enforced only when custom fields are given', async t
   )
   world.allocation(allocate(1))
   world.allocation({ ...allocate(1), facts: { location: 'x' } })
-  t.strictSame(world.refusal(allocateWith({})), {
+  world.allocation(allocateWith({}))
+  world.allocation(allocateWith({ mask_length: 32 }))
+  t.strictSame(world.refusal(allocateWith({ other: 1 })), {
     ...{ code: 'invalid', field: 'custom_fields.late', value: '', reason: 'is required' },
   })
   t.match(world.refusal(allocateWith({ late: 'x' })), { field: 'custom_fields.early' })

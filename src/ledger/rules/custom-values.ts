@@ -25,8 +25,12 @@ const builtInDetails: ReadonlySet<string> = new Set([
   ...['facility', 'time_zone', 'physical_address', 'shipping_address', 'latitude', 'longitude'],
 ])
 
-/** An allocation may stand for a range, and a network for an aggregate. */
-const secondRoles: { readonly [entity: string]: FieldEntity } = { ip: 'range', subnet: 'aggregate' }
+/** An allocation may stand for a range or become one, and a network may stand for an aggregate. */
+const secondRoles: { readonly [entity: string]: FieldEntity } = {
+  ip: 'range',
+  range: 'ip',
+  subnet: 'aggregate',
+}
 
 /** Before this command version, a command replaced all custom fields instead of patching them. */
 const PATCH_VERSION = 7
@@ -101,7 +105,7 @@ export function checkCustomFields(
 }
 
 function isUserField(entityType: FieldEntity | null, name: string): boolean {
-  const hasDetails = entityType !== 'ip' && entityType !== 'subnet'
+  const hasDetails = !['ip', 'subnet', 'range'].includes(entityType ?? '')
   return !builtInFields.has(name) && !(hasDetails && builtInDetails.has(name))
 }
 

@@ -1,5 +1,7 @@
 // Validates and merges the details (title, tags, custom fields) of VRFs, tags, custom fields, numbers and number pools.
+
 import { isFailure } from '../../lib/index.js'
+import { fieldEntityNamed } from '../catalogue/entities.js'
 import { type DetailChanges, type Details, NO_DETAILS } from '../details.js'
 import { checkLine, NAME_CHARACTERS_MAX } from './checks.js'
 import type { CommandContext } from './command-context.js'
@@ -7,16 +9,25 @@ import { changeCustomFields } from './custom-values.js'
 import type { Refused } from './decision.js'
 import { readTags } from './tags.js'
 
-/** Empty details are null, both in `old` and in the result. */
+/**
+ * Empty details are null, both in `old` and in the result.
+ * @param entityName whose custom field definitions apply, if it can have any
+ */
 export function changeDetails(
   context: CommandContext,
   old: Details | null,
   set: DetailChanges = {},
+  entityName = '',
 ): { readonly details: Details | null } | Refused {
   const { title, tags, customFields } = old ?? NO_DETAILS
   const tagList = readTags(set.tags ?? tags)
   if (isFailure(tagList)) return tagList
-  const custom = changeCustomFields(context, null, customFields, set.customFields ?? {})
+  const custom = changeCustomFields(
+    context,
+    fieldEntityNamed(entityName),
+    customFields,
+    set.customFields ?? {},
+  )
   if (isFailure(custom)) return custom
   const { title: newTitle = title } = set
   const refused = newTitle === null ? null : checkLine('title', newTitle, NAME_CHARACTERS_MAX)

@@ -30,7 +30,7 @@ export function createNumberPool(
   if (existing !== null) {
     return refuse({ code: 'pool-exists', kind: 'number', pool: name, id: existing.id })
   }
-  const merged = changeDetails(context, null, command.details)
+  const merged = changeDetails(context, null, command.details, `${command.kind}-pool`)
   if (isFailure(merged)) return merged
   const pool: NumberPool = {
     id: context.rows.nextId('number-pool'),
@@ -63,7 +63,7 @@ export function updateNumberPool(
   if (refused !== null) return refused
   const description = set.description === undefined ? found.description : set.description
   const { timeMs: updatedMs, revision } = context
-  const merged = changeDetails(context, found.details, set)
+  const merged = changeDetails(context, found.details, set, `${found.kind}-pool`)
   if (isFailure(merged)) return merged
   const { details } = merged
   const pool: NumberPool = { ...found, description, updatedMs, revision, details }

@@ -31,7 +31,7 @@ export function allocateNumber(
   const { name = null } = command
   const refused = checkName(name)
   if (refused !== null) return refused
-  const merged = changeDetails(context, null, command.details)
+  const merged = changeDetails(context, null, command.details, pool.kind)
   if (isFailure(merged)) return merged
   const number: NumberClaim = {
     id: context.rows.nextId('number'),
@@ -59,7 +59,7 @@ export function updateNumber(context: CommandContext, command: Command<'number.u
   const { name = claim.name, description = claim.description, owner = claim.owner } = command.set
   const refused = checkName(name)
   if (refused !== null) return refused
-  const merged = changeDetails(context, claim.details, command.set)
+  const merged = changeDetails(context, claim.details, command.set, pool.kind)
   if (isFailure(merged)) return merged
   const { value: text = command.value } = command.set
   const value =

@@ -185,7 +185,7 @@ function readDetails(
   const custom =
     set.customFields === undefined
       ? { fields: before.customFields }
-      : changeCustomFields(context, 'ip', old?.customFields ?? null, set.customFields)
+      : changeCustomFields(context, 'range', old?.customFields ?? null, set.customFields)
   if (isFailure(custom)) return custom
   return { name, description, tags: tagList.tags, customFields: custom.fields }
 }

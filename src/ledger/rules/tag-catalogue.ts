@@ -19,7 +19,7 @@ const COLOR = /^#[0-9a-f]{6}$/
 
 export function createTag(context: CommandContext, command: Command<'tag.create'>): Decision {
   const { catalogue, timeMs, revision } = context
-  const merged = changeDetails(context, null, command.details)
+  const merged = changeDetails(context, null, command.details, entityNameOf(command.name))
   if (isFailure(merged)) return merged
   const tag = normalized({
     id: 0,
@@ -45,7 +45,7 @@ export function updateTag(context: CommandContext, command: Command<'tag.update'
   const { id } = command
   const old = catalogue.tag(id)
   if (old === null) return refuse({ code: 'tag-not-found', id })
-  const merged = changeDetails(context, old.details, command.set)
+  const merged = changeDetails(context, old.details, command.set, entityNameOf(old.name))
   if (isFailure(merged)) return merged
   const { details } = merged
   const tag = normalized({
@@ -108,4 +108,9 @@ function checkTag({ catalogue }: CommandContext, { id, name, color, description 
 
 function checkKey(name: string): Refused | null {
   return name.startsWith('=') ? invalid('name', name, 'a tag begins with its key') : null
+}
+
+/** Such as `tenant-tag` for `tenant=acme`. */
+function entityNameOf(tag: string): string {
+  return tag.includes('=') ? `${tag.split('=', 1)[0]}-tag` : ''
 }

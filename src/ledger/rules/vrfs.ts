@@ -26,7 +26,7 @@ export function createVrf(context: CommandContext, command: Command<'vrf.create'
   // There was no limit before command version 7, and VRFs created then are kept.
   if (context.version >= 7 && context.vrfs.size >= VRFS_MAX)
     return refuse({ code: 'too-many-vrfs', max: VRFS_MAX })
-  const merged = changeDetails(context, null, command.details)
+  const merged = changeDetails(context, null, command.details, 'vrf')
   if (isFailure(merged)) return merged
   const rdTaken = checkRd(context, rdOf(merged), null)
   if (rdTaken !== null) return rdTaken
@@ -47,7 +47,7 @@ export function updateVrf(context: CommandContext, command: Command<'vrf.update'
   if (id === DEFAULT_VRF_ID && name !== old.name) return refuse({ code: 'vrf-fixed', id })
   const refused = checkRevision(command.ifRevision, old.revision) ?? checkName(context, name, id)
   if (refused !== null) return refused
-  const merged = changeDetails(context, old.details, set)
+  const merged = changeDetails(context, old.details, set, 'vrf')
   if (isFailure(merged)) return merged
   const rdTaken = checkRd(context, rdOf(merged), rdOf(old))
   if (rdTaken !== null) return rdTaken
