@@ -3,6 +3,7 @@
 // addresses: live (status 0), or released but still on hold.
 import {
   type Allocation,
+  asNetwork,
   formatAddress,
   formatCidr,
   lastAddress,
@@ -30,7 +31,9 @@ type Span = { readonly network: Network; readonly first: bigint; readonly last: 
  */
 export function checkClaims(db: Database, findings: Findings): number {
   const networks = readAll(db, storedTables.networks)
-  const sweep = new ClaimSweep(networks, findings)
+  const hidden = readAll(db, storedTables.outsideNetworks).map(asNetwork)
+  // The sort is stable, so a hidden network stays around a real /0.
+  const sweep = new ClaimSweep([...hidden, ...networks], findings)
   // The reader also lists deleted networks, whose rows are removed in the background.
   const { networks: deleted } = deletedPoolsReader(db)()
   // SQLite sorts in memory, so select only ids rather than whole rows.

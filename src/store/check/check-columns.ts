@@ -1,13 +1,13 @@
 // Checks what row decoding relies on: JSON columns are valid, and related columns are set together. A facet is an
 // optional group of a network's columns (`subnet_*`, `region_*`).
-import { AllocationDetails, HostFacts } from '../../ledger/index.js'
+import { AllocationDetails, HostFacts, ReservationDetails } from '../../ledger/index.js'
 import type { Database } from '../open.js'
 import { type ColumnRule, invalidJsonSql } from './column-rule.js'
 import { detailColumns } from './detail-columns.js'
 import type { Findings } from './findings.js'
 import { ipamColumns, ipamConsistencyRules } from './ipam-columns.js'
 
-const GATEWAY_BYTES = 16
+const ADDRESS_BYTES = 16
 /**
  * The `details` column is a JSON array of every field except the first two, the MACs. Fields added in later versions
  * may be missing.
@@ -27,12 +27,12 @@ const subnetRules: readonly ColumnRule[] = [
   {
     table: 'networks',
     violation: `subnet_custom_fields IS NULL AND coalesce(
-      subnet_gateway, subnet_vlan_id, subnet_location, subnet_created_by) IS NOT NULL`,
+      subnet_gateway, subnet_vlan_id, subnet_location, subnet_created_by, subnet_vlan_claim_id) IS NOT NULL`,
     message: 'has a part of a subnet facet and no facet',
   },
   {
     table: 'networks',
-    violation: `length(subnet_gateway) <> ${GATEWAY_BYTES}`,
+    violation: `length(subnet_gateway) <> ${ADDRESS_BYTES}`,
     message: 'has a gateway that is not an address',
   },
   {
@@ -87,10 +87,40 @@ const detailsRules: readonly ColumnRule[] = ['claims', 'past_allocations'].flatM
   },
 ])
 
+/** In a reservation's `details`, item 4 holds the tags and item 5 the custom fields. */
+const reservationRules: readonly ColumnRule[] = ['reservations', 'past_reservations'].map(
+  table => ({
+    table,
+    noun: 'Reservation',
+    violation: `${invalidJsonSql('details', 'array')} OR (json_valid(details) AND (
+    json_array_length(details) <> ${ReservationDetails.fields.length}
+    OR ${invalidJsonSql("details ->> '$[4]'", 'array')}
+    OR ${invalidJsonSql("details ->> '$[5]'", 'object')}))`,
+    message: 'has details that cannot be read',
+  }),
+)
+
+const rangeRules: readonly ColumnRule[] = [
+  {
+    table: 'ranges',
+    noun: 'Range',
+    violation: `family NOT IN (4, 6) OR length(first) <> ${ADDRESS_BYTES} OR length(last) <> ${ADDRESS_BYTES}
+      OR ${invalidJsonSql('tags', 'array')} OR ${invalidJsonSql('custom_fields', 'object')}`,
+    message: 'has addresses or details that cannot be read',
+  },
+  {
+    table: 'outside_networks',
+    noun: 'Hidden network',
+    violation: `family NOT IN (4, 6) OR vrf_id NOT IN (SELECT id FROM vrfs) OR id IN (SELECT id FROM networks)
+      OR id NOT IN (SELECT min(id) FROM outside_networks GROUP BY vrf_id, family)`,
+    message: 'has no id, or no VRF and family, of its own',
+  },
+]
+
 /** @returns whether all rows can be decoded */
 export function checkColumns(db: Database, findings: Findings): boolean {
   const rules = [...subnetRules, ...regionRules, ...detailsRules, ...detailColumns, ...ipamColumns]
-  checkRules(db, rules, findings)
+  checkRules(db, [...rules, ...reservationRules, ...rangeRules], findings)
   return findings.list.length === 0
 }
 

@@ -31,6 +31,7 @@ type Space = { readonly vrfId: number; readonly family: Family }
 
 export function checkReservations(db: Database, findings: Findings): void {
   const networks = new NetworkIndex(readAll(db, storedTables.networks))
+  const hidden = readAll(db, storedTables.outsideNetworks)
   const claims = new ClaimRows(db)
   const walk = new ReservationWalk()
   for (const reservation of readActiveReservations(db)) {
@@ -40,7 +41,8 @@ export function checkReservations(db: Database, findings: Findings): void {
     const reportOverlap: ReportProblem = occupant =>
       findings.add('overlap', `${subject} is taken by ${occupant} too.`)
     checkPlacement(reservation, networks, reportPlacement)
-    const { networkId } = reservation
+    const networkId =
+      reservation.networkId ?? hidden.find(one => isSameSpace(one, reservation))?.id ?? null
     const { first, last } = networkRange(reservation)
     const claim = networkId === null ? undefined : claims.claimsIn(networkId, first, last, 1)[0]
     if (claim !== undefined) reportOverlap(`allocation ${claim.id}`)

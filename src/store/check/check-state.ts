@@ -12,6 +12,7 @@ import { checkClaims } from './check-claims.js'
 import { checkColumns, checkConsistency } from './check-columns.js'
 import { checkHistory } from './check-history.js'
 import { checkPools } from './check-pools.js'
+import { checkRanges } from './check-ranges.js'
 import { checkReservations } from './check-reservations.js'
 import { type CheckFinding, Findings } from './findings.js'
 import { misplacedNotes } from './misplaced-notes.js'
@@ -117,6 +118,7 @@ function checkContent(db: Database, findings: Findings): CheckReport {
   const liveClaims = checkClaims(db, findings)
   checkPools(db, findings)
   checkReservations(db, findings)
+  checkRanges(db, findings)
   checkConsistency(db, findings)
   const counts = countRows(db)
   checkCounters(db, state, findings)
@@ -164,9 +166,14 @@ type Column = readonly [table: string, column: string]
 
 /** The columns that hold the ids of each sequence (id counter). The default is `id` in the table named after it. */
 const idColumns: { readonly [Name in Sequence]?: readonly Column[] } = {
+  network: [
+    ['networks', 'id'],
+    ['outside_networks', 'id'],
+  ],
   allocation: [
     ['claims', 'id'],
     ['past_allocations', 'id'],
+    ['ranges', 'id'],
   ],
   pool: [['networks', 'pool_id']],
   block: [

@@ -1,5 +1,6 @@
 // Indexes networks for longest-prefix matching, with one lookup per prefix length in use.
 import {
+  type AddressRange,
   addressBits,
   type Cidr,
   type Family,
@@ -54,12 +55,21 @@ export class NetworkIndex {
     if (isSingleAddress(cidr)) return undefined
     const exact = this.#byCidr.get(cidrKey(vrfId, cidr))
     if (exact !== undefined) return exact
-    const networks = this.#inOrder.get(spaceKey(vrfId, cidr.family)) ?? []
-    const last = lastAddress(cidr)
-    for (let index = indexFrom(networks, cidr.first); index < networks.length; index += 1) {
+    const addresses = { family: cidr.family, first: cidr.first, last: lastAddress(cidr) }
+    return this.startingIn(vrfId, addresses, cidr.prefixLength)
+  }
+
+  /** Any network that begins among the addresses, and has a longer prefix than `outerLength`. */
+  startingIn(
+    vrfId: number,
+    { family, first, last }: AddressRange & { readonly family: Family },
+    outerLength: number,
+  ): Network | undefined {
+    const networks = this.#inOrder.get(spaceKey(vrfId, family)) ?? []
+    for (let index = indexFrom(networks, first); index < networks.length; index += 1) {
       const network = networks[index] as Network
       if (network.first > last) return undefined
-      if (network.prefixLength > cidr.prefixLength) return network
+      if (network.prefixLength > outerLength) return network
     }
     return undefined
   }

@@ -9,6 +9,7 @@ import {
 } from '../../../src/ledger/index.js'
 import { checkClaims } from '../../../src/store/check/check-claims.js'
 import { checkPools } from '../../../src/store/check/check-pools.js'
+import { checkRanges } from '../../../src/store/check/check-ranges.js'
 import { checkReservations } from '../../../src/store/check/check-reservations.js'
 import { Findings } from '../../../src/store/check/findings.js'
 import { misplacedNotes } from '../../../src/store/check/misplaced-notes.js'
@@ -98,7 +99,8 @@ export class Episode {
   checkAddresses(): void {
     this.#rows.flush()
     const findings = new Findings()
-    for (const check of [checkClaims, checkPools, checkReservations]) check(this.#db, findings)
+    for (const check of [checkClaims, checkPools, checkReservations, checkRanges])
+      check(this.#db, findings)
     requireClean({ findings: findings.list, notes: misplacedNotes(this.#db) })
     const difference = differenceOf(
       spaceLines(this.ledger),
