@@ -44,7 +44,7 @@ const createWebhook = defineRoute({
   example: {
     url: 'https://example.com/ipam-changes',
     actions: ['network.*', 'ip_expired'],
-    cidr: '10.250.0.0/16',
+    cidr: '203.0.113.0/24',
   },
   answers: { 201: { description: 'The webhook.', schema: schemas.CreatedWebhook } },
   handle: async (call, { body }) => {
