@@ -3,6 +3,7 @@
 import { formatId } from '../../request/ids.js'
 import type { Surface } from '../../surface.js'
 import { addressHistoryRoutes } from './address-history.js'
+import { alertRoutes } from './alerts.js'
 import { allocationRoutes } from './allocations.js'
 import { backupRoutes } from './backup.js'
 import { clockRoutes } from './clock.js'
@@ -24,6 +25,7 @@ import { transactionRoutes } from './transactions.js'
 import { undoRoutes } from './undo.js'
 import { vrfRoutes } from './vrfs.js'
 import { watchRoutes } from './watch.js'
+import { webhookLimits, webhookRoutes } from './webhooks.js'
 
 export const coreSurface: Surface = {
   name: 'core',
@@ -57,7 +59,10 @@ export const coreSurface: Surface = {
     ...memberRoutes,
     ...vrfRoutes,
     ...watchRoutes,
+    ...webhookRoutes,
+    ...alertRoutes,
   ],
+  limits: webhookLimits,
   idFormat: formatId,
   // The option `auth.core` decides whether callers must sign in.
   signIn: 'as-configured',
