@@ -1,13 +1,9 @@
-// Who has an address, and which ranges and blocks of a network are free. An occupant is whatever keeps an address from
-// being free: an allocation, hold, reservation or gateway.
+// Who has an address, and which ranges of a network are free. An occupant is whatever keeps an address from being
+// free: an allocation, hold, reservation or gateway.
 import {
   type Address,
   type AddressRange,
   type Allocation,
-  addressBits,
-  type Cidr,
-  hostBits,
-  lastAddress,
   type Network,
   usableRange,
 } from '../ledger/index.js'
@@ -15,8 +11,6 @@ import { type Occupant, type Reads, rangeOfOccupant } from '../store/index.js'
 
 const OCCUPANTS_PER_READ = 128
 const RANGES_PER_READ = 256
-/** At most this many free ranges are cut into blocks. */
-const RANGES_MAX = 1000
 
 export type AddressUse = {
   /** The most specific one that contains the address. */
@@ -74,38 +68,4 @@ export function* freeRangesOf(reads: Reads, network: Network): Generator<Address
     if (last === undefined) return
     from = last.last + 1n
   }
-}
-
-/** The first `limit` of the largest CIDRs that are free for a child network. */
-export function freeBlocks(reads: Reads, network: Network, limit: number): Cidr[] {
-  const { id, vrfId, family } = network
-  // Hosts cannot use the network's first and last address, but a child network can.
-  const widen = (end: bigint, step: bigint, edge: bigint) => {
-    const use = end + step === edge ? useOfAddress(reads, vrfId, { family, value: edge }) : null
-    return use?.network.id === id && use.occupant === null ? edge : end
-  }
-  const blocks: Cidr[] = []
-  for (const range of reads.freeRanges(id, network.first, RANGES_MAX)) {
-    const first = widen(range.first, -1n, network.first)
-    const last = widen(range.last, 1n, lastAddress(network))
-    blocks.push(...blocksOf(family, { first, last }))
-    if (blocks.length >= limit) break
-  }
-  return blocks.slice(0, limit)
-}
-
-/** The largest aligned blocks that make up a range. */
-function blocksOf(family: Cidr['family'], { first, last }: AddressRange): Cidr[] {
-  const blocks: Cidr[] = []
-  for (let from = first; from <= last; ) {
-    let prefixLength = addressBits(family)
-    const fits = (length: number) => {
-      const size = 1n << BigInt(hostBits(family, length))
-      return from % size === 0n && from + size - 1n <= last
-    }
-    while (prefixLength > 0 && fits(prefixLength - 1)) prefixLength -= 1
-    blocks.push({ family, first: from, prefixLength })
-    from += 1n << BigInt(hostBits(family, prefixLength))
-  }
-  return blocks
 }

@@ -48,7 +48,6 @@ export { type Access, type Caller, type Client, type Consistency, LINEARIZABLE }
 export {
   type AddressUse,
   allocationAt,
-  freeBlocks,
   freeRangesOf,
   isConflict,
   isUsable,

@@ -1,5 +1,6 @@
-// Pages through allocations that expire soon or have a MAC conflict. Those in a deleted network count as released,
-// though their rows still exist. In the SQL, status 0 is live, and a deletion of kind 0 is that of a network.
+// Pages through allocations that expire soon, have a MAC conflict or are a NAT's outside. Those in a deleted network
+// count as released, though their rows still exist. In the SQL, status 0 is live, and a deletion of kind 0 is that of a
+// network.
 import type { Allocation } from '../ledger/index.js'
 import type { Database, Statement } from './open.js'
 import type { AddressReads, PageRequest } from './reads.js'
@@ -21,6 +22,7 @@ export class ClaimPages {
   readonly #hasPendingDeletions: () => boolean
   readonly #expiring: Selects<[number, number, number, number]>
   readonly #conflicts: Selects<[number, number]>
+  readonly #natOutside: Selects<[number, number]>
 
   constructor(db: Database, hasPendingDeletions: () => boolean) {
     this.#hasPendingDeletions = hasPendingDeletions
@@ -45,6 +47,11 @@ export class ClaimPages {
       `INDEXED BY claims_in_conflict WHERE status = 0 AND former_macs IS NOT NULL AND id > ?`,
       'id',
     )
+    this.#natOutside = select(
+      `INDEXED BY claims_by_nat_inside WHERE status = 0 AND details LIKE '%"nat_inside":%'
+         AND details ->> '$[2].nat_inside' = ?`,
+      'id',
+    )
   }
 
   expiringPage(untilMs: number, after: Cursor, limit: number): Allocation[] {
@@ -54,6 +61,10 @@ export class ClaimPages {
 
   inConflict({ afterId, limit }: PageRequest): Allocation[] {
     return this.#choose(this.#conflicts).all(afterId, limit).map(allocationFromRaw)
+  }
+
+  natOutside(insideId: number, limit: number): Allocation[] {
+    return this.#choose(this.#natOutside).all(insideId, limit).map(allocationFromRaw)
   }
 
   #choose<P extends unknown[]>(selects: Selects<P>): Statement<P, AllocationRaw> {

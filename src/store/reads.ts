@@ -189,6 +189,8 @@ export interface AddressReads {
   activeReservations(page: PageRequest): readonly Reservation[]
   /** Live claims that have had more than one MAC address, in id order. */
   conflictPage(page: PageRequest): readonly Allocation[]
+  /** Live claims whose custom field `nat_inside` is this id, in id order. */
+  natOutside(insideId: number, limit: number): readonly Allocation[]
 }
 
 export interface PoolReads {

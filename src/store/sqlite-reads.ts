@@ -277,6 +277,10 @@ export class SqliteReads implements Reads {
     return this.#claimPages.inConflict(page)
   }
 
+  natOutside(insideId: number, limit: number): readonly Allocation[] {
+    return this.#claimPages.natOutside(insideId, limit)
+  }
+
   pool(name: string): Network | null {
     return this.#ledger.pool(name)
   }

@@ -173,10 +173,6 @@ t.test('an address stores its mask and the other fields of the request', async t
     status: 400,
     json: { address: [duplicate] },
   })
-  t.match(await ask('POST', IPS, { address: '10.9.0.5/24' }), {
-    status: 400,
-    json: { address: ['No prefix contains 10.9.0.5. Create one first, such as 10.9.0.0/24.'] },
-  })
   t.match(await ask('POST', IPS, { address: '10.20.0.0/24' }), {
     status: 400,
     json: { address: [String] },

@@ -1,4 +1,4 @@
-// IP ranges in the NetBox API. Unlike in NetBox itself, a range allocates its addresses.
+// IP ranges in the NetBox API. netbox-range-addresses.test.ts covers the addresses inside them.
 import t from 'tap'
 import { startNetBox } from './netbox.js'
 
@@ -23,8 +23,8 @@ t.test('a range takes its addresses, and no other may overlap it', async t => {
     status: 400,
     json: { __all__: ['Defined addresses overlap with range 10.20.0.1-99/24 in VRF Mgmt'] },
   })
-  const endNotAfterStart = { ...overlap, end_address: '10.20.0.90/24' }
-  t.match(await netbox.callNetBoxApi('POST', RANGES, endNotAfterStart), {
+  const endBeforeStart = { ...overlap, end_address: '10.20.0.89/24' }
+  t.match(await netbox.callNetBoxApi('POST', RANGES, endBeforeStart), {
     status: 400,
     json: { end_address: [String] },
   })
@@ -35,9 +35,6 @@ t.test('a range takes its addresses, and no other may overlap it', async t => {
     status: 200,
     json: { description: 'DHCP', status: { value: 'active' }, mark_populated: false },
   })
-  t.equal((await netbox.callNetBoxApi('PATCH', path, { end_address: '10.20.0.50/24' })).status, 400)
-  t.same((await netbox.callNetBoxApi('GET', `${path}available-ips/`)).json, [])
-  t.equal((await netbox.callNetBoxApi('POST', `${path}available-ips/`, [{}])).status, 409)
 
   const countMatches = async (query: string) =>
     (await netbox.callNetBoxApi('GET', `${RANGES}?${query}`)).json.count

@@ -225,6 +225,7 @@ export class FakeGateway implements GatewayView {
         addressReads.expiringReservations(untilMs, after, limit),
       activeReservations: page => pageOf(addressReads.activeReservations(), page),
       conflictPage: page => addressReads.conflictPage(page),
+      natOutside: (id, limit) => addressReads.natOutside(id, limit),
       pool: name => ledger.pool(name),
       poolFigures: id => ledger.poolFigures(id),
       poolPage: page => pageBy(ledger.poolNetworks(), network => network.pool?.id ?? 0, page),

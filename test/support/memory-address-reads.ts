@@ -40,6 +40,7 @@ type AddressReads = Pick<
   | 'alertsToMail'
   | 'expiringLeasePage'
   | 'conflictPage'
+  | 'natOutside'
 >
 
 export class MemoryAddressReads implements AddressReads {
@@ -163,6 +164,14 @@ export class MemoryAddressReads implements AddressReads {
 
   activeReservations() {
     return this.rows.reservations().filter(({ status }) => status === 'active')
+  }
+
+  natOutside(insideId: number, limit: number): readonly Allocation[] {
+    return this.rows
+      .allocations()
+      .filter(({ status }) => status === 'allocated')
+      .filter(({ details }) => details?.customFields.nat_inside === insideId)
+      .slice(0, limit)
   }
 
   /** Live allocations that have had more than one MAC address. */

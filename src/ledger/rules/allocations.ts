@@ -24,6 +24,7 @@ import { checkRevision, checkTtl } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, type Refused, refuse } from './decision.js'
 import { claimExpiryMs, noteExpiryChange } from './expiry-shift.js'
+import { checkNoRangeAround } from './marked-runs.js'
 import { changesNothing } from './no-change.js'
 import { storedNode } from './outside.js'
 import {
@@ -78,6 +79,8 @@ export function allocateAt(
   const { hostname, description } = command
   const owner = parsed?.facts.owner ?? null
   const details = parsed === null ? null : newDetails(context, parsed.facts)
+  const overlap = checkNoRangeAround(node, { ...chosen, details })
+  if (overlap !== null) return overlap
   const facts = { hostname, description, owner, tags: tagList.tags, details, ttlMs }
   const { reservation } = chosen
   if (reservation !== undefined) freeReserved(context, reservation)

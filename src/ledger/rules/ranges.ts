@@ -15,6 +15,7 @@ import { checkLine, checkRevision, readAddress } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { changeCustomFields } from './custom-values.js'
 import { answer, type Decision, done, invalid, type Refused, refuse } from './decision.js'
+import { checkNoMarkedRunIn } from './marked-runs.js'
 import { changesNothing } from './no-change.js'
 import { nodeForAddress, storedNode } from './outside.js'
 import { checkRangeCount, rangeInTheWay, saveRange } from './range-places.js'
@@ -35,7 +36,7 @@ export function createRange(context: CommandContext, command: Command<'range.cre
   if (isFailure(node)) return node
   const ends = readEnds(node, first, last)
   if (isFailure(ends)) return ends
-  const refused = checkPlace(context, node, ends, null)
+  const refused = checkPlace(context, node, ends, null) ?? checkNoMarkedRunIn(context, node, ends)
   if (refused !== null) return refused
   const details = readDetails(context, null, command.details)
   if (isFailure(details)) return details
@@ -57,7 +58,10 @@ export function updateRange(context: CommandContext, command: Command<'range.upd
   if (isFailure(last)) return last
   const ends = readEnds(node, first, last)
   if (isFailure(ends)) return ends
-  const refused = checkPlace(context, node, ends, old.id)
+  const grows = !rangeContains(old, ends)
+  const refused =
+    checkPlace(context, node, ends, old.id) ??
+    (grows ? checkNoMarkedRunIn(context, node, ends) : null)
   if (refused !== null) return refused
   const details = readDetails(context, old, set)
   if (isFailure(details)) return details

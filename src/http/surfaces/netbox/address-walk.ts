@@ -29,7 +29,7 @@ export function* claimsIn(
 ): Generator<Allocation | null> {
   const disjoint = outermost(cidrs ?? [])
   for (const vrfId of vrfIds) {
-    if (cidrs === null) yield* walkNetworks(reads, reads.networksInTreeOrder(vrfId), { kind })
+    if (cidrs === null) yield* walkNetworks(reads, allNetworks(reads, vrfId), { kind })
     else
       for (const cidr of disjoint)
         yield* walkNetworks(reads, networksAround(reads, vrfId, cidr), { kind, cidr })
@@ -109,11 +109,12 @@ function* walkNetworks(
     const canSkipAll = remaining !== undefined && count <= remaining.skip && after === undefined
     // Skip the network unread only if no parent's or child's addresses can lie between its own.
     // `below` is the number of networks inside it.
-    if (canSkipAll && cursors.length === 0 && reads.nesting(network.id)?.below === 0) {
+    const isLeaf = () => !network.isOutside && reads.nesting(network.id)?.below === 0
+    if (canSkipAll && cursors.length === 0 && isLeaf()) {
       remaining.skip -= count
       continue
     }
-    const rows = allocationsIn(reads, { network, kind }, rangeIn(network, cidr, after))
+    const rows = allocationsIn(reads, network.id, kind, rangeIn(network, cidr, after))
     const first = rows.next()
     if (!first.done) cursors.push({ network, rows, next: first.value })
   }
@@ -159,12 +160,13 @@ function* drainUpTo(
   }
 }
 
-function* allocationsIn(
+export function* allocationsIn(
   reads: Reads,
-  { network: { id }, kind }: { readonly network: Network; readonly kind: AllocationKind },
+  networkId: number,
+  kind: AllocationKind,
   range: AddressRange,
 ): Generator<Allocation> {
-  for (const page of occupantPages(reads, id, range))
+  for (const page of occupantPages(reads, networkId, range))
     for (const occupant of page)
       if (occupant.kind === 'allocation' && occupant.allocation.kind === kind)
         yield occupant.allocation
@@ -172,13 +174,27 @@ function* allocationsIn(
 
 /** The VRF's networks by address, parents before children. @param cidr only those that overlap it; null for all */
 export function networksOf(reads: Reads, vrfId: number, cidr: Cidr | null): Iterable<Network> {
-  return cidr === null ? reads.networksInTreeOrder(vrfId) : networksAround(reads, vrfId, cidr)
+  return cidr === null ? allNetworks(reads, vrfId) : networksAround(reads, vrfId, cidr)
+}
+
+/** A family's hidden network, which holds what lies outside every other, comes first as if it were their parent. */
+function* allNetworks(reads: Reads, vrfId: number): Generator<Network> {
+  let hidden = reads.plan.outsideNetworks(vrfId)
+  for (const network of reads.networksInTreeOrder(vrfId)) {
+    yield* hidden.filter(({ family }) => family <= network.family)
+    hidden = hidden.filter(({ family }) => family > network.family)
+    yield network
+  }
+  yield* hidden
 }
 
 /** The networks that can hold addresses in the CIDR, in tree order. */
 function* networksAround(reads: Reads, vrfId: number, cidr: Cidr): Generator<Network> {
   const { exact, containing, inside } = reads.surroundings(vrfId, cidr, Number.POSITIVE_INFINITY)
-  const enclosing = exact ?? containing.at(-1)
+  const enclosing =
+    exact ??
+    containing.at(-1) ??
+    reads.plan.outsideNetworks(vrfId).find(({ family }) => family === cidr.family)
   if (enclosing !== undefined) yield enclosing
   for (const network of inside) yield* networksAround(reads, vrfId, network)
 }

@@ -1,20 +1,39 @@
-// Lists and allocates free addresses and blocks in a prefix. They are picked as the Raft log is applied, so concurrent
-// requests cannot get the same one.
+// Lists and allocates free addresses and blocks in a prefix or IP range. They are picked as the Raft log is applied, so
+// concurrent requests cannot get the same one.
 
 import { Type } from '@sinclair/typebox'
-import { formatAddress, formatCidr, type Network } from '../../../ledger/index.js'
-import { freeBlocks, type Reads } from '../../../service/index.js'
+import {
+  type AddressRange,
+  DEFAULT_VRF_ID,
+  type Family,
+  formatAddress,
+  formatCidr,
+  type Network,
+} from '../../../ledger/index.js'
+import { ApiError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import type { Answer, Route } from '../../route.js'
 import type { Body } from './bodies.js'
+import { maskOf, maskToKeep } from './claims.js'
 import { commonFields } from './common-fields.js'
 import { type Context, contextOf } from './context.js'
 import { WrongFields } from './errors.js'
 import { wholeNumber } from './fields.js'
 import { addressFields, addressKind, createAddressCommand } from './ip-addresses.js'
+import { rangeKind } from './ip-ranges.js'
+import type { AnyKind } from './object-kind.js'
 import { pathId, type RouteHandler, schemasOf } from './object-routes.js'
 import { createPrefixCommand, prefixFields, prefixKind } from './prefixes.js'
 import { rawQueryReader, readListQuery, searchParamsOf } from './query.js'
+import {
+  displayName,
+  type IpRange,
+  isPopulated,
+  isRun,
+  openingOf,
+  whyClosed,
+} from './range-items.js'
+import { NO_SPACE_MESSAGE } from './refusal-errors.js'
 import { presentVrf } from './vrf-references.js'
 import { createWithCommand, requireObject } from './writes.js'
 
@@ -43,17 +62,42 @@ const createAddresses: RouteHandler = (call, { query, body }) => {
   const networkId = pathId(prefixKind, call)
   const request = { kind: addressKind, call, query, body: body ?? {}, id: null }
   const commandOf = (input: Body, context: Context) => {
-    const { prefix_length: length = null } = input as { readonly prefix_length?: number | null }
     const networkLength = context.reads.network(networkId)?.prefixLength ?? 0
-    if (length !== null && length < networkLength)
-      throw new WrongFields({
-        prefix_length: [`The prefix has /${networkLength}; it cannot be shorter.`],
-      })
+    const length = requestedLength(input, networkLength)
     // null stands for the network's own prefix length.
     const mask = length === networkLength ? null : length
     return createAddressCommand(input, { networkId, place: { count: 1 }, mask }, context)
   }
   return createWithCommand(request, ipFields, commandOf, ipFieldsNeedingRead)
+}
+
+const createAddressesInRange: RouteHandler = (call, { query, body }) => {
+  const rangeId = pathId(rangeKind, call)
+  const request = { kind: addressKind, call, query, body: body ?? {}, id: null }
+  return createWithCommand(request, ipFields, (input, context) => {
+    const range = requireObject(rangeKind, rangeId, context) as IpRange
+    const reason = whyNoneIn(range, context)
+    if (reason !== null) throw new ApiError(409, 'no-space', `${NO_SPACE_MESSAGE} ${reason}`)
+    const length = requestedLength(input, maskOf(range, context))
+    const mask = maskToKeep(length, context.reads.network(range.networkId))
+    const target = { networkId: 0, place: { rangeId }, mask }
+    return [...openingOf(range), createAddressCommand(input, target, context)]
+  })
+}
+
+/** The mask of a new address: that of its prefix or range, unless the body has a longer one. @throws WrongFields */
+function requestedLength(input: Body, parentLength: number): number {
+  const length = (input.prefix_length as number | null | undefined) ?? parentLength
+  if (length >= parentLength) return length
+  throw new WrongFields({
+    prefix_length: [`The prefix has /${parentLength}; it cannot be shorter.`],
+  })
+}
+
+/** Why the range hands out no address, whatever is free; null if it does. */
+function whyNoneIn(range: IpRange, context: Context): string | null {
+  if (!isPopulated(range)) return whyClosed(range, context)
+  return `Range ${displayName(range, context)} has mark_populated.`
 }
 
 const createPrefixes: RouteHandler = (call, { query, body }) => {
@@ -65,36 +109,57 @@ const createPrefixes: RouteHandler = (call, { query, body }) => {
   })
 }
 
-function listAddresses(reads: Reads, network: Network, limit: number) {
-  const { id, family, prefixLength } = network
-  return reads.freeAddresses(id, 0n, limit).flatMap(({ first, last }) =>
-    Array.from({ length: Number(last - first) + 1 }, (_, offset) => ({
-      family,
-      address: `${formatAddress(family, first + BigInt(offset))}/${prefixLength}`,
-    })),
-  )
+function listAddresses(network: Network, limit: number, context: Context) {
+  const { id, family, first, prefixLength } = network
+  if (isInReservedRegion(network, context)) return []
+  return addressesIn(context.reads.plan.offered(id, first, limit), { family, prefixLength }, limit)
 }
 
-function listPrefixes(reads: Reads, network: Network, limit: number) {
-  const { family } = network
-  return freeBlocks(reads, network, limit).map(cidr => ({ family, prefix: formatCidr(cidr) }))
+function listAddressesInRange(range: IpRange, limit: number, context: Context) {
+  const { reads } = context
+  const network = reads.network(range.networkId) as Network
+  if (whyNoneIn(range, context) !== null || isInReservedRegion(network, context)) return []
+  const free = isRun(range) ? [range] : reads.plan.freeInRange(range.id)
+  return addressesIn(free, { family: range.family, prefixLength: maskOf(range, context) }, limit)
+}
+
+/** Nothing can be allocated in such a region, or in the networks inside it. */
+function isInReservedRegion(network: Network, { reads }: Context): boolean {
+  const { vrfId, family, first, prefixLength } = network
+  const around = vrfId === DEFAULT_VRF_ID ? reads.regions.regionAt({ family, value: first }) : null
+  return around?.region?.status === 'Reserved' && around.prefixLength <= prefixLength
+}
+
+function addressesIn(
+  free: Iterable<AddressRange>,
+  { family, prefixLength }: { readonly family: Family; readonly prefixLength: number },
+  limit: number,
+): readonly object[] {
+  const listed: object[] = []
+  for (const { first, last } of free)
+    for (let value = first; value <= last; value += 1n) {
+      if (listed.length === limit) return listed
+      listed.push({ family, address: `${formatAddress(family, value)}/${prefixLength}` })
+    }
+  return listed
+}
+
+function listPrefixes({ id, family }: Network, limit: number, { reads }: Context) {
+  return reads.plan.freeBlocks(id, limit).map(cidr => ({ family, prefix: formatCidr(cidr) }))
 }
 
 /** Responds with a plain array, without pagination. */
-function listHandler(
-  list: (reads: Reads, network: Network, limit: number) => readonly object[],
+function listHandler<Parent extends Network | IpRange>(
+  kind: AnyKind,
+  list: (parent: Parent, limit: number, context: Context) => readonly object[],
 ): RouteHandler {
   return async (call: Call, { query }): Promise<Answer> => {
     const { limit } = readListQuery(searchParamsOf(query))
     await call.awaitRead()
     const context = contextOf(call)
-    const network = requireObject(
-      prefixKind,
-      pathId(prefixKind, call),
-      context,
-    ) as unknown as Network
-    const vrf = presentVrf(network.vrfId, context)
-    const free = list(context.reads, network, limit).map(item => ({ ...item, vrf }))
+    const parent = requireObject(kind, pathId(kind, call), context) as Parent
+    const vrf = presentVrf(parent.vrfId, context)
+    const free = list(parent, limit, context).map(item => ({ ...item, vrf }))
     return { status: 200, body: JSON.stringify(free) }
   }
 }
@@ -109,6 +174,7 @@ const freeListSchema = (name: string) =>
   )
 
 function routesOf(
+  parent: AnyKind,
   resource: 'ips' | 'prefixes',
   list: RouteHandler,
   create: RouteHandler,
@@ -116,13 +182,13 @@ function routesOf(
   const isIps = resource === 'ips'
   const { shown: responseSchema } = schemasOf(isIps ? addressKind : prefixKind)
   const base = {
-    paths: [`/api/ipam/prefixes/:id/available-${resource}/`],
-    tag: prefixKind.nouns,
+    paths: [`/api/${parent.path}/:id/available-${resource}/`],
+    tag: parent.nouns,
     // Parses the query in place of schema validation.
     reader: rawQueryReader,
     bodyOptional: isIps,
   } as const
-  const id = `ipam_prefixes_available_${resource}`
+  const id = `${parent.path.replaceAll(/\W/g, '_')}_available_${resource}`
   const limit = Type.Optional(Type.Integer({ minimum: 0 }))
   const requestSchema = Type.Object(isIps ? {} : { prefix_length: Type.Integer() })
   return [
@@ -165,6 +231,12 @@ function routesOf(
 }
 
 export const availableRoutes: readonly Route[] = [
-  ...routesOf('ips', listHandler(listAddresses), createAddresses),
-  ...routesOf('prefixes', listHandler(listPrefixes), createPrefixes),
+  ...routesOf(prefixKind, 'ips', listHandler(prefixKind, listAddresses), createAddresses),
+  ...routesOf(prefixKind, 'prefixes', listHandler(prefixKind, listPrefixes), createPrefixes),
+  ...routesOf(
+    rangeKind,
+    'ips',
+    listHandler(rangeKind, listAddressesInRange),
+    createAddressesInRange,
+  ),
 ]

@@ -1,4 +1,4 @@
-// Code shared by IP addresses and IP ranges, which are both stored as allocations ("claims"). A mask that differs from
+// Code shared by IP addresses and IP ranges, most of which are allocations ("claims"). A mask that differs from
 // the network's is stored too, or Ansible and Terraform would see a change on every run.
 
 import {
@@ -9,22 +9,20 @@ import {
   type CreateAllocationCommand,
   type CustomFieldChanges,
   type CustomFields,
-  formatAddress,
-  formatCidr,
   type Network,
+  type Range,
   type UpdateAllocationCommand,
+  type Vrf,
 } from '../../../ledger/index.js'
 import { timestamp } from '../../answer/timestamps.js'
 import { newCustomFields } from '../../commands/address-facts.js'
 import { mergeBuiltInFields } from './built-in-fields.js'
-import { type AddressWithMask, cidrOf, cidrSortKey } from './cidr-fields.js'
+import { cidrSortKey } from './cidr-fields.js'
 import type { Context } from './context.js'
 import { WrongFields, WrongValue } from './errors.js'
 import type { CommonValues } from './object-kind.js'
 import { expiryField } from './times.js'
-
-/** The prefix length to suggest when no prefix contains an address. */
-const SUGGESTED_LENGTH = { 4: 24, 6: 64 } as const
+import { vrfText } from './vrf-references.js'
 
 const SECOND_MS = 1000
 
@@ -109,6 +107,10 @@ function extractLease(request: Input, context: Context): { input: Input; ttlMs?:
   }
 }
 
+export function setsExpiry(request: Input, context: Context): boolean {
+  return extractLease(request, context).ttlMs != null
+}
+
 /** A user-defined `expires` field is plain data and must not make the address expire. */
 function hasUserDefinedExpires({ reads }: Context): boolean {
   return reads
@@ -158,34 +160,37 @@ export function claimCommonValues(
   }
 }
 
-export function claimSortKey({ vrfId, family, first }: Allocation): string {
+export function claimSortKey({ vrfId, family, first }: Allocation | Range): string {
   return cidrSortKey(vrfId, { family, first, prefixLength: 0 })
 }
 
-/** The prefix length shown with the address: the stored one, or else its network's. */
-export function maskOf({ networkId, details, family }: Allocation, { reads }: Context): number {
-  const mask = details?.customFields.mask_length
-  if (typeof mask === 'number') return mask
-  return reads.network(networkId)?.prefixLength ?? addressBits(family)
+/** The custom fields as stored, with NetBox's built-in fields among them. */
+export function storedFieldsIn(item: Allocation | Range): CustomFields {
+  return 'customFields' in item ? item.customFields : (item.details?.customFields ?? {})
 }
 
-/** The prefix that an address belongs to. @throws WrongFields */
-export function networkOf(
-  field: string,
-  address: AddressWithMask,
-  vrfId: number,
-  { reads }: Context,
-): Network {
-  const network = reads.networkAt(vrfId, address)
-  if (network !== null) return network
-  const ip = formatAddress(address.family, address.value)
-  const suggested = formatCidr(cidrOf(`${ip}/${SUGGESTED_LENGTH[address.family]}`))
+/** The prefix length shown with the address: the stored one, or else its network's. */
+export function maskOf(item: Allocation | Range, { reads }: Context): number {
+  const mask = storedFieldsIn(item).mask_length
+  if (typeof mask === 'number') return mask
+  const network = reads.network(item.networkId)
+  return network === null || network.isOutside ? addressBits(item.family) : network.prefixLength
+}
+
+/** @param vrf the one that the request names @throws WrongFields */
+export function checkVrfStays(
+  { vrfId }: Allocation | Range,
+  vrf: Vrf | undefined,
+  context: Context,
+): void {
+  if (vrf === undefined || vrf.id === vrfId) return
+  const advice = 'move its prefix, or delete it and create another'
   throw new WrongFields({
-    [field]: [`No prefix contains ${ip}. Create one first, such as ${suggested}.`],
+    vrf: [`Unlike in NetBox, it cannot leave ${vrfText(vrfId, context)}: ${advice}.`],
   })
 }
 
 /** Returns null if the mask equals the network's and need not be stored. */
 export function maskToKeep(length: number, network: Network | null): number | null {
-  return length === network?.prefixLength ? null : length
+  return length === network?.prefixLength && !network.isOutside ? null : length
 }

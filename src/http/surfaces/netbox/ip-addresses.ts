@@ -6,10 +6,12 @@ import {
   addressBits,
   type Command,
   DEFAULT_VRF_ID,
+  DEFAULT_VRF_NAME,
   formatAddress,
   formatCidr,
   type Network,
   type Refusal,
+  rangeText,
 } from '../../../ledger/index.js'
 import { searchableValues } from '../../../lib/index.js'
 import { hostname } from '../../answer/schema-parts.js'
@@ -27,21 +29,29 @@ import {
 } from './cidr-fields.js'
 import {
   type AllocationTarget,
+  checkVrfStays,
   claimCommonValues,
   claimSortKey,
   createClaimCommand,
   maskOf,
   maskToKeep,
-  networkOf,
   updateClaimCommands,
 } from './claims.js'
 import { type Context, urlOf } from './context.js'
 import { type FieldErrors, WrongFields, WrongValue } from './errors.js'
 import { choice, type Field, presentChoice, readOnlyField, text, wholeNumber } from './fields.js'
-import { byFlag, byNumber, byPredicate, byText, type FilterTable } from './filters.js'
+import {
+  absentFilters,
+  byFlag,
+  byNumber,
+  byPredicate,
+  byText,
+  type FilterTable,
+} from './filters.js'
 import { defineKind, type InputOf } from './object-kind.js'
 import { objectRoutes } from './object-routes.js'
 import { byQ } from './q-filter.js'
+import { displayName, isPopulated, openingOf, rangeAround, whyClosed } from './range-items.js'
 import { presentReference, referenceField, referenceFilters, tagValue } from './tag-references.js'
 import { presentVrf, vrfField, vrfFilters, vrfText } from './vrf-references.js'
 
@@ -49,6 +59,9 @@ const ROLE_KEY = 'ip-role'
 const HOSTNAME = new RegExp(hostname.pattern ?? '')
 const HOSTNAME_CHARACTERS_MAX = 255
 const TYPE_CHARACTERS_MAX = 100
+const NAT_OUTSIDE_SHOWN_MAX = 1000
+/** NetBox lets several addresses with these roles be the same. */
+const sharedRoles = ['anycast', 'vip', 'vrrp', 'hsrp', 'glbp', 'carp']
 
 /** Lowercased as in NetBox, because clients compare the result with what they expect. */
 const dnsName: Field<string> = {
@@ -89,7 +102,7 @@ export const addressFields = {
   assigned_object_id: wholeNumber({ minimum: 1 }),
   assigned_object: readOnlyField(Type.Null()),
   nat_inside: natInside,
-  nat_outside: readOnlyField(Type.Array(Type.Null())),
+  nat_outside: readOnlyField(Type.Array(Type.Object({}, { additionalProperties: true }))),
   dns_name: dnsName,
 }
 type Input = Partial<InputOf<typeof addressFields>>
@@ -131,10 +144,7 @@ const filters: FilterTable<Allocation> = {
   interface_id: byNumber(allocation => assignedTo(allocation, /^dcim\.interface$/)),
   vminterface_id: byNumber(allocation => assignedTo(allocation, /^virtualization\.vminterface$/)),
   // We do not store devices or virtual machines, so no address has one.
-  device: byText(() => null),
-  device_id: byNumber(() => null),
-  virtual_machine: byText(() => null),
-  virtual_machine_id: byNumber(() => null),
+  ...absentFilters(['device', 'virtual_machine']),
 }
 
 export const addressKind = defineKind({
@@ -169,14 +179,16 @@ export const addressKind = defineKind({
       assigned_object_id: id ?? null,
       assigned_object: null,
       nat_inside: inside && nestedAddress(inside, context),
-      nat_outside: [],
+      nat_outside: context.reads
+        .natOutside(allocation.id, NAT_OUTSIDE_SHOWN_MAX)
+        .map(outside => nestedAddress(outside, context)),
       dns_name: name ?? '',
     }
   },
-  create: (input, context) => createAddressCommand(input, placeOfNew(input, context), context),
+  create: createCommands,
   update: updateCommands,
   remove: (id, ifRevision) => ({ type: 'allocation.release', id, ifRevision }),
-  fromResult: expectAllocation,
+  fromResult: result => (result.type === 'range' ? null : expectAllocation(result)),
   refusalErrors: addressRefusalErrors,
 })
 
@@ -221,14 +233,24 @@ export function createAddressCommand(
   )
 }
 
-/** @throws WrongFields */
-function placeOfNew({ address, vrf }: Input, context: Context): AllocationTarget {
-  const { family, value, prefixLength } = address as AddressWithMask
-  const vrfId = vrf?.id ?? DEFAULT_VRF_ID
-  const network = networkOf('address', address as AddressWithMask, vrfId, context)
-  const place = { ip: formatAddress(family, value) }
-  // The mask is stored only if it differs from the network's.
-  return { networkId: network.id, place, mask: maskToKeep(prefixLength, network) }
+/** Opens the IP range around the address, if that is still a run. @throws WrongFields */
+function createCommands(input: Input, context: Context): readonly Command[] {
+  const address = input.address as AddressWithMask
+  const { id: vrfId = DEFAULT_VRF_ID, name: vrf = DEFAULT_VRF_NAME } = input.vrf ?? {}
+  const ip = formatAddress(address.family, address.value)
+  const range = rangeAround(vrfId, address, context)
+  if (range !== null) {
+    const reason = isPopulated(range)
+      ? `Cannot create IP address ${ip}/${address.prefixLength} inside range ${displayName(range, context)}.`
+      : whyClosed(range, context)
+    if (reason !== null) throw new WrongFields({ address: [reason] })
+  }
+  const network = context.reads.networkAt(vrfId, address)
+  // A cluster that is being upgraded knows only the form that names the network.
+  const place = network === null ? { vrf, address: ip, outside: true } : { ip }
+  const mask = maskToKeep(address.prefixLength, network)
+  const create = createAddressCommand(input, { networkId: network?.id ?? 0, place, mask }, context)
+  return range === null ? [create] : [...openingOf(range), create]
 }
 
 /** @throws WrongFields */
@@ -237,10 +259,9 @@ function updateCommands(
   input: Input,
   context: Context,
 ): readonly Command[] {
-  const { tags, vrfId } = allocation
+  const { tags } = allocation
   const mask = changedMask(allocation, input, context)
-  if (input.vrf !== undefined && input.vrf.id !== vrfId)
-    throw new WrongFields({ vrf: [`Its prefix is in ${vrfText(vrfId, context)}.`] })
+  checkVrfStays(allocation, input.vrf, context)
   const newTags = tagsAfter(tags, input, { [ROLE_KEY]: input.role })
   return updateClaimCommands(
     allocation,
@@ -261,7 +282,7 @@ function changedMask(
   if (address.family === family && address.value === first)
     return maskToKeep(address.prefixLength, reads.network(networkId))
   throw new WrongFields({
-    address: ['Only its mask can change: delete this one and create another.'],
+    address: ['Unlike in NetBox, only its mask can change: delete this one and create another.'],
   })
 }
 
@@ -282,26 +303,33 @@ function addressWithMask(allocation: Allocation, context: Context): string {
 }
 
 function addressRefusalErrors(refusal: Refusal, context: Context): FieldErrors | null {
-  switch (refusal.code) {
-    case 'address-taken': {
-      const { ip, holder } = refusal
-      if (holder.kind === 'gateway') {
-        const network = context.reads.network(holder.id) as Network
-        return { address: [`${ip} is the gateway of ${formatCidr(network)}.`] }
-      }
-      if (holder.kind === 'reservation')
-        return { address: [`${ip} is reserved by ${holder.hostname ?? 'somebody'}.`] }
-      const found = context.reads.allocation(holder.id)
-      // The holder was an earlier item of the same list, and was rolled back with it.
-      if (found === null) return { address: [`Duplicate IP address found: ${ip}`] }
-      const [where, text] = [vrfText(found.vrfId, context), addressWithMask(found, context)]
-      return { address: [`Duplicate IP address found in ${where}: ${text}`] }
-    }
-    case 'address-not-usable':
-      return { address: [`${refusal.ip} cannot be used: ${refusal.reason}.`] }
-    default:
-      return null
+  if (refusal.code === 'address-taken') return { address: whyTaken(refusal, context) }
+  if (refusal.code !== 'address-not-usable') return null
+  const { ip, reason } = refusal
+  return {
+    address: [`${ip} cannot be used: ${reason}. Unlike in NetBox, its prefix needs is_pool.`],
   }
+}
+
+function whyTaken(
+  { ip, holder }: Extract<Refusal, { code: 'address-taken' }>,
+  context: Context,
+): readonly string[] {
+  const unlike = (fact: string) => [`${ip} ${fact}. Unlike in NetBox, it is not free.`]
+  if (holder.kind === 'gateway')
+    return unlike(`is the gateway of ${formatCidr(context.reads.network(holder.id) as Network)}`)
+  if (holder.kind === 'reservation')
+    return unlike(`is reserved by ${holder.hostname ?? 'somebody'}`)
+  if (holder.kind === 'hold') return unlike(`was released and is on hold until ${holder.until}`)
+  const found = context.reads.allocation(holder.id)
+  // The holder was an earlier item of the same list, and was rolled back with it.
+  if (found === null) return [`Duplicate IP address found: ${ip}`]
+  if (found.kind !== 'address')
+    return unlike(`lies in the allocated ${found.kind} ${rangeText(found)}`)
+  const [where, text] = [vrfText(found.vrfId, context), addressWithMask(found, context)]
+  const duplicate = `Duplicate IP address found in ${where}: ${text}`
+  if (!sharedRoles.includes(tagValue(found.tags, ROLE_KEY) ?? '')) return [duplicate]
+  return [duplicate, 'Unlike in NetBox, an address exists only once, whatever its role.']
 }
 
 export const addressRoutes = objectRoutes(addressKind, {

@@ -8,10 +8,13 @@ import { refusalMessage, refusalStatus } from '../../refusals/refusals.js'
 import { plainIdFormat } from '../../request/ids.js'
 import { type FieldErrors, invalidBody } from './errors.js'
 
+export const NO_SPACE_MESSAGE = 'Insufficient resources are available to satisfy the request.'
+
 const noSpaceCodes: ReadonlySet<Refusal['code']> = new Set<Refusal['code']>([
   'no-space',
   'larger-than-network',
   'pool-exhausted',
+  'range-full',
 ])
 const inUseCodes: ReadonlySet<Refusal['code']> = new Set<Refusal['code']>([
   'vrf-in-use',
@@ -45,14 +48,17 @@ export function refusalError(
   const message = refusalMessage(refusal, plainIdFormat)
   const apiError = (status: number, text: string) =>
     new ApiError(status, refusal.code, text, {}, headers)
-  if (noSpaceCodes.has(refusal.code))
-    return apiError(409, `Insufficient resources are available to satisfy the request. ${message}`)
+  if (noSpaceCodes.has(refusal.code)) return apiError(409, `${NO_SPACE_MESSAGE} ${message}`)
   const errors = request.fieldsOf(refusal) ?? invalidField(refusal)
   if (errors !== null) {
     const errorsByItem = Array.from({ length: request.count }, (_, index) =>
       index === itemIndex ? errors : {},
     )
     return invalidBody(request.isList ? errorsByItem : errors)
+  }
+  if (refusal.code === 'vlan-in-use') {
+    const found = `${refusal.networks} dependent objects were found: ${refusal.cidr}`
+    return apiError(409, `Unable to delete object. ${found}${refusal.networks > 1 ? ', …' : ''}`)
   }
   if (inUseCodes.has(refusal.code)) return apiError(409, `Unable to delete object. ${message}`)
   const status = refusalStatus(refusal, {})

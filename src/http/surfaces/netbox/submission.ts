@@ -5,6 +5,7 @@ import {
   BULK_STEPS_MAX,
   type Command,
   commandVersionOf,
+  MODEL_VERSION,
   type Outcome,
   type Refusal,
   type Result,
@@ -39,7 +40,7 @@ export async function submitPlanned(
   plan: Planner,
   needsRead = true,
 ): Promise<Submitted> {
-  const { kind, call, body } = request
+  const { call, body } = request
   for (let attempt = 0; ; attempt += 1) {
     // Each log entry needs its own number ("part") under the request's idempotency key.
     const part = attempt * BULK_STEPS_MAX
@@ -47,11 +48,12 @@ export async function submitPlanned(
     if (needsRead || attempt > 0 || storedOutcome(call, body ?? null, part) !== null)
       await call.awaitLinearizableRead()
     const stored = storedOutcome(call, body ?? null, part)
+    const isOutdated = (refusal: Refusal) => showsOutdatedPlan(request, refusal, attempt)
     const entries =
-      stored !== null && isSettled(kind, stored)
+      stored !== null && isSettled(stored, isOutdated)
         ? [{ stored, itemIndexes: [] }]
         : entriesOf(call, plan(contextOf(call), stored !== null), stored)
-    const submitted = await submitEntries(request, entries, part, attempt < ATTEMPTS_MAX)
+    const submitted = await submitEntries(request, entries, part, isOutdated)
     if (submitted !== null) return submitted
   }
 }
@@ -60,15 +62,19 @@ export async function submitPlanned(
  * Whether an earlier request with this Idempotency-Key has decided the attempt. It is then not planned again, since the
  * plan would meet the request's own effects: what it created exists, and what it deleted is missing.
  */
-function isSettled(kind: AnyKind, stored: Outcome): boolean {
+function isSettled(stored: Outcome, isOutdated: (refusal: Refusal) => boolean): boolean {
   if (stored.ok) return stored.result.type === 'transaction'
-  return stored.refusal.code === 'idempotency-key-reused' || isOutdated(kind, stored.refusal)
+  return stored.refusal.code === 'idempotency-key-reused' || isOutdated(stored.refusal)
 }
 
-/** Whether the refusal only says that something changed after it was read. */
-function isOutdated(kind: AnyKind, refusal: Refusal): boolean {
+/** Whether the refusal may only say that something changed after it was read, and another attempt is left. */
+function showsOutdatedPlan({ kind, call }: Request, refusal: Refusal, attempt: number): boolean {
   const { code } = refusal.code === 'step-refused' ? refusal.refusal : refusal
-  return code === 'revision-mismatch' || code === kind.outdatedIf
+  if (code === 'revision-mismatch' || code === kind.outdatedIf) return attempt < ATTEMPTS_MAX
+  // A run may have been made or opened meanwhile, or an address allocated where one was planned. Mostly these refusals
+  // are final, so they get only one more attempt.
+  const hasRanges = (call.view.reads.cluster()?.commandVersion ?? 1) >= MODEL_VERSION
+  return hasRanges && attempt === 0 && (code === 'address-taken' || code === 'allocation-ended')
 }
 
 /** A log entry's command, or its outcome if that is known, with the index of the item that each of its steps is for. */
@@ -101,7 +107,7 @@ async function submitEntries(
   { kind, call, body }: Request,
   entries: readonly Entry[],
   firstPart: number,
-  mayPlanAgain: boolean,
+  isOutdated: (refusal: Refusal) => boolean,
 ): Promise<Submitted | null> {
   const results: Result[] = []
   let headers: readonly string[] = []
@@ -117,7 +123,7 @@ async function submitEntries(
       headers = submitted.headers
     } catch (error) {
       if (!(error instanceof Refused)) throw error
-      if (mayPlanAgain && isOutdated(kind, error.refusal)) return null
+      if (isOutdated(error.refusal)) return null
       throw refusalError(error, {
         count: Array.isArray(body) ? body.length : 1,
         isList: Array.isArray(body),

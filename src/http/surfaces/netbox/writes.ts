@@ -16,7 +16,7 @@ import {
   readRequestBodies,
   withoutUnchanged,
 } from './bodies.js'
-import { commonFields, presentFullObject } from './common-fields.js'
+import { commonFields, presentFullObject, withDefaultValues } from './common-fields.js'
 import { type Context, contextOf } from './context.js'
 import { entityTag } from './entity-tag.js'
 import { invalidBody, notFound } from './errors.js'
@@ -65,7 +65,7 @@ export async function createWithCommand(
     return forEachBody(sent, itemBody => {
       const input = readBody(itemBody, fields, context, true)
       checkRepeat(input)
-      return [commandOf(input, context)].flat()
+      return [commandOf(withDefaultValues(input, kind, context), context)].flat()
     })
   }
   const { results, headers } = await submitPlanned(request, plan, sent.bodies.some(needsRead))
