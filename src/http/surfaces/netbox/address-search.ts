@@ -50,8 +50,11 @@ export async function searchAddresses(
     if (defaultVrfHits === null) return null
     found.push(...defaultVrfHits)
   }
-  // Search the other VRFs only if one of them has a network.
-  if (vrfIds.some(id => id !== DEFAULT_VRF_ID && context.reads.networkPage(id, FIRST_ROW)[0])) {
+  // Search the other VRFs only if one of them has a network, if only a hidden one.
+  const { reads } = context
+  const hasNetwork = (id: number) =>
+    reads.networkPage(id, FIRST_ROW).length > 0 || reads.plan.outsideNetworks(id).length > 0
+  if (vrfIds.some(id => id !== DEFAULT_VRF_ID && hasNetwork(id))) {
     const otherVrfHits = await inOtherVrfs(context, indexQuery)
     if (otherVrfHits === null) return null
     found.push(...otherVrfHits)
