@@ -40,7 +40,7 @@ t.test('a field is shown, filled with its default and checked on each type of ob
     const refusals = ['0: must be at least 1.', '6: must not exceed 5.']
     t.strictSame(answers, [...refusals, '1.5: must be a whole number.', 'x: must be a number.', 5])
   }
-  const found = await netbox.callNetBoxApi('GET', 'ipam/prefixes/?cf_level=5')
+  const found = await netbox.callNetBoxApi('GET', 'ipam/prefixes/?cf_level__gte=4')
   t.equal(found.json.count, 2)
 })
 
@@ -67,6 +67,7 @@ t.test('a setting that would not be enforced is refused', async t => {
       { type: 'decimal', validation_minimum: 2, validation_maximum: 1 },
     ],
     [FIELDS, 'default', { type: 'integer', validation_maximum: 3, default: 4 }],
+    [FIELDS, 'choices', { type: 'select' }],
     [FIELDS, 'unique', { unique: true }],
     [FIELDS, 'choice_set', { choice_set: 1 }],
     ['extras/tags/', 'object_types', { object_types: ['ipam.prefix'] }],

@@ -42,7 +42,7 @@ t.test("NetBox's filters select what they do there", async t => {
   const [target] = await netbox.create('ipam/route-targets/', [{ name: '1:1' }, { name: '1:2' }])
   await netbox.create('ipam/vrfs/', [
     { name: 'a', rd: '2:2', import_targets: [target.id] },
-    { name: 'b' },
+    { name: 'b', export_targets: [target.id] },
   ])
   const low = { name: 'low', vid_ranges: [[1, 99]], scope_id: site.id }
   const [group] = await netbox.create(GROUPS, [low, { name: 'all' }])
@@ -51,17 +51,22 @@ t.test("NetBox's filters select what they do there", async t => {
     { vid: 100, name: 'b', site: { name: 'b' } },
   ])
   const inner = { prefix: '10.0.1.0/24', tags: [tag.id], scope_id: site.id, vlan: { vid: 10 } }
-  await netbox.create(PREFIXES, [{ prefix: '10.0.0.0/8' }, inner])
+  await netbox.create(PREFIXES, [
+    { prefix: '10.0.0.0/8' },
+    inner,
+    { prefix: '10.7.0.0/24', vrf: { name: 'b' } },
+  ])
   await netbox.create('ipam/roles/', [{ name: 'a' }, { name: 'b', weight: 20 }])
   for (const [query, ...wanted] of [
-    ['ipam/prefixes/?depth=0', '10.0.0.0/8'],
-    ['ipam/prefixes/?children=0', '10.0.1.0/24'],
+    ['ipam/prefixes/?depth=0', '10.0.0.0/8', '10.7.0.0/24'],
+    ['ipam/prefixes/?children=0', '10.0.1.0/24', '10.7.0.0/24'],
     [`ipam/prefixes/?tag_id=${tag.id}`, '10.0.1.0/24'],
     [`ipam/prefixes/?scope_id=${site.id}`, '10.0.1.0/24'],
     ['ipam/prefixes/?vlan_group=low', '10.0.1.0/24'],
     ['ipam/prefixes/?tenant_group=x'],
+    ['ipam/prefixes/?present_in_vrf=2:2', '10.7.0.0/24'],
     ['ipam/vrfs/?import_target=1:1', 'a (2:2)'],
-    [`ipam/vrfs/?export_target_id=${target.id}`],
+    [`ipam/vrfs/?export_target_id=${target.id}`, 'b'],
     ['ipam/route-targets/?importing_vrf=2:2', '1:1'],
     ['ipam/vlan-groups/?contains_vid=100', 'all'],
     [`ipam/vlans/?available_at_site=${site.id}`, 'a (10)'],
@@ -165,3 +170,19 @@ t.test(
     )
   },
 )
+
+t.test('add_tags and remove_tags leave the other tags', async t => {
+  const netbox = await startNetBox(t)
+  const [red, blue, green] = await netbox.create('extras/tags/', [
+    { name: 'red' },
+    { name: 'blue' },
+    { name: 'green' },
+  ])
+  const { id } = await netbox.create(VLANS, { vid: 1, name: 'a', add_tags: [red.id, blue.id] })
+  const change = { add_tags: [{ name: 'green' }], remove_tags: [red.id] }
+  const { tags } = (await netbox.callNetBoxApi('PATCH', `${VLANS}${id}/`, change)).json
+  t.strictSame(
+    tags.map((tag: { id: number }) => tag.id),
+    [blue.id, green.id],
+  )
+})

@@ -1,6 +1,7 @@
 // /api/ipam/asns/, /api/ipam/asn-ranges/ and /api/ipam/route-targets/: globally unique numbers.
 // NetBox creates them without a pool, so a number that no user's pool covers goes into a hidden pool.
 // Links to other objects (`rir`, `tenant`) are stored as tags.
+
 import { Type } from '@sinclair/typebox'
 import {
   formatNumber,
@@ -32,6 +33,7 @@ import {
   referenceField,
   referenceNotFound,
 } from './tag-references.js'
+import { targetNamesOf } from './vrf-references.js'
 
 const ASN_MAX = 4_294_967_295
 const TWO_OCTET_MAX = 65_535
@@ -155,10 +157,7 @@ export const routeTargetKind = defineNumberKind({
 /** Filters route targets by the VRFs that import or export them. */
 function vrfFilters(direction: 'import' | 'export'): FilterTable<PooledNumber> {
   const vrfsOf = (item: PooledNumber, { reads }: Context) =>
-    reads.vrfs().filter(({ details }) => {
-      const names = String(details?.customFields[`${direction}_targets`] ?? '')
-      return names.split(' ').includes(targetText(item))
-    })
+    reads.vrfs().filter(vrf => targetNamesOf(vrf, direction).includes(targetText(item)))
   return {
     [`${direction}ing_vrf`]: byText((item, context) => vrfsOf(item, context).map(rdOf)),
     [`${direction}ing_vrf_id`]: byNumber((item, context) =>
@@ -188,10 +187,9 @@ export const routeTargetsField: Field<string | null> = {
   },
 }
 
-/** Expands space-separated route target names into the nested objects of a response. */
-export function presentRouteTargets(names: unknown, context: Context) {
-  if (typeof names !== 'string') return []
-  return names.split(' ').flatMap(name => {
+/** Expands route target names into the nested objects of a response. */
+export function presentRouteTargets(names: readonly string[], context: Context) {
+  return names.flatMap(name => {
     const found = targetNamed(name, context)
     if (found === null) return []
     const url = urlOf(context, TARGETS_PATH, found.id)

@@ -37,7 +37,8 @@ export function bulkItemId({ id }: Body): number {
 export function readBody(body: Body, table: FieldTable, context: Context, isNew: boolean): Body {
   const input: { [field: string]: unknown } = {}
   const errors: { [field: string]: readonly string[] } = {}
-  for (const [name, field] of Object.entries(table)) {
+  const tagEdits = table.tags && { add_tags: table.tags, remove_tags: table.tags }
+  for (const [name, field] of Object.entries({ ...table, ...tagEdits })) {
     const value = body[name]
     if (value === undefined || (value === null && !takesNull(field))) {
       if (isNew && field.isRequired) errors[name] = ['This field is required.']
@@ -51,7 +52,14 @@ export function readBody(body: Body, table: FieldTable, context: Context, isNew:
     }
   }
   if (Object.keys(errors).length > 0) throw new WrongFields(errors)
-  return input
+  return withTagEdits(input)
+}
+
+/** Applies `add_tags` and `remove_tags` to `tags`. */
+function withTagEdits({ add_tags: added, remove_tags: removed, ...input }: Body): Body {
+  if (added === undefined && removed === undefined) return input
+  const tags = [input.tags ?? [], added ?? []].flat()
+  return { ...input, tags: tags.filter(tag => ![removed].flat().includes(tag)) }
 }
 
 /** Null clears a string, number or object reference. It is ignored for booleans, lists and `custom_fields`. */
@@ -84,7 +92,11 @@ export function forEachBody<Output>(
  * normalize or truncate. `is_pool` stays, since a value that an earlier release stored takes effect when it is sent.
  */
 export function withoutUnchanged(body: Body, current: Body): Body {
-  const changes = differences(body, { ...current, is_pool: undefined })
+  const editsTags = body.add_tags != null || body.remove_tags != null
+  const changes: Body = {
+    ...(editsTags && { tags: current.tags }),
+    ...differences(body, { ...current, is_pool: undefined }),
+  }
   const { custom_fields: custom } = changes
   if (!isObject(custom)) return changes
   return { ...changes, custom_fields: differences(custom, current.custom_fields as Body) }

@@ -179,8 +179,10 @@ function filterNamed(
   )
   const logic = definition?.details?.customFields.filter_logic
   if (logic === 'disabled') return undefined
+  const type = definition?.fieldType
+  const textKind = logic === 'loose' && type === 'text' ? 'loose-text' : 'text'
   const filter: Filter<StoredObject> = {
-    kind: logic === 'loose' && definition?.fieldType === 'text' ? 'loose-text' : 'text',
+    kind: type === 'number' ? 'number-text' : textKind,
     read: (item, context) => {
       const { customFields } = kind.common(item, context)
       return Object.hasOwn(customFields, field) ? String(customFields[field]) : null

@@ -250,8 +250,12 @@ export const customFieldKind = defineKind({
       })
   },
   fromResult: (result: Result) => mergedField(expectResult(result, 'custom-field').field),
-  refusalErrors: ({ code }) =>
-    code === 'custom-field-exists' ? { name: [`${NOUN} with this name already exists.`] } : null,
+  refusalErrors: refusal => {
+    if (refusal.code === 'invalid' && refusal.field === 'field_options')
+      return { choices: [`Not valid: ${refusal.reason}.`] }
+    const exists = refusal.code === 'custom-field-exists'
+    return exists ? { name: [`${NOUN} with this name already exists.`] } : null
+  },
 })
 
 function mergedField(newest: CustomField): MergedField {

@@ -11,7 +11,7 @@ type Test = (value: Value) => boolean
 
 export type Filter<Item> = {
   /** Determines the allowed suffixes; only numbers and times have `__gt`, `__lt` and the like. */
-  readonly kind: 'text' | 'loose-text' | 'number' | 'time' | 'flag' | 'search'
+  readonly kind: 'text' | 'loose-text' | 'number-text' | 'number' | 'time' | 'flag' | 'search'
   /** The value to filter and sort by. If it is a list, any element may match. */
   readonly read: (item: Item, context: Context) => Value | readonly Value[]
   /** Combines repeated parameters with AND instead of OR. */
@@ -98,6 +98,7 @@ const flagTests = { '': (wanted: string) => textTests.ie?.(wanted) as Test }
 const searchTests = { '': (wanted: string) => textTests.ic?.(wanted) as Test }
 const testsByKind = {
   text: textTests,
+  'number-text': { ...numberTests, ...textTests },
   'loose-text': { ...textTests, ...searchTests },
   number: numberTests,
   time: timeTests,

@@ -157,7 +157,8 @@ export function defineNumberKind(objects: NumberKindOptions): AnyKind {
       if (refusal.code === 'invalid' && refusal.field === 'value')
         return { [field]: [`${refusal.value}: ${refusal.reason}.`] }
       if (refusal.code !== 'number-taken') return null
-      return { [field]: [`${refusal.value} is taken: ${refusal.holder}.`] }
+      const scope = kind === 'vlan' ? 'in their group, or else at their first site' : 'here'
+      return { [field]: [`${refusal.value} is taken: ${nouns} are unique ${scope}.`] }
     },
   })
 }

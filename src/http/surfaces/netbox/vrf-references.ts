@@ -4,7 +4,7 @@ import { DEFAULT_VRF_ID, rdOf, type Vrf } from '../../../ledger/index.js'
 import { type Context, urlOf } from './context.js'
 import { WrongValue } from './errors.js'
 import type { Field } from './fields.js'
-import { byNumber, byText, type FilterTable } from './filters.js'
+import { byNumber, byPredicate, byText, type Filter, type FilterTable } from './filters.js'
 import type { ListQuery } from './query.js'
 
 const PATH = 'ipam/vrfs'
@@ -69,6 +69,27 @@ export const vrfFilters: FilterTable<{ readonly vrfId: number }> = {
     const vrf = reads.vrf(vrfId)
     return vrf === null ? null : rdOf(vrf)
   }),
+  present_in_vrf_id: presentIn(id => ({ id })),
+  present_in_vrf: presentIn(rd => ({ rd })),
+}
+
+/** The names of the VRF's route targets. */
+export function targetNamesOf({ details }: Vrf, direction: 'import' | 'export'): readonly string[] {
+  const names = details?.customFields[`${direction}_targets`]
+  return typeof names === 'string' ? names.split(' ') : []
+}
+
+/** What is in a VRF, or in one that exports a route target that it imports. */
+function presentIn(referenceOf: (wanted: string) => object): Filter<{ readonly vrfId: number }> {
+  return byPredicate((wanted, context) => {
+    const vrf = vrfField.read(referenceOf(wanted), context)
+    const imported = new Set(targetNamesOf(vrf, 'import'))
+    const exporters = context.reads
+      .vrfs()
+      .filter(other => targetNamesOf(other, 'export').some(name => imported.has(name)))
+    const ids = new Set([vrf, ...exporters].map(({ id }) => id))
+    return ({ vrfId }) => ids.has(vrfId)
+  })
 }
 
 /** The ids of the VRFs to search, ascending. */

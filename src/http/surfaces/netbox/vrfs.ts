@@ -10,7 +10,7 @@ import { byFlag, byNumber, byText, type FilterTable } from './filters.js'
 import { defineKind, type InputOf } from './object-kind.js'
 import { objectRoutes } from './object-routes.js'
 import { presentReference, referenceField, referenceFilters } from './tag-references.js'
-import { displayOf } from './vrf-references.js'
+import { displayOf, targetNamesOf } from './vrf-references.js'
 
 const NAME_CHARACTERS_MAX = 100
 const RD_CHARACTERS_MAX = 21
@@ -34,8 +34,8 @@ const rdTakenErrors = { rd: ['VRF with this route distinguisher already exists.'
 const tagsOf = ({ details }: Vrf) => details?.tags ?? []
 
 function targetFilters(direction: 'import' | 'export'): FilterTable<Vrf> {
-  const targetsOf = ({ details }: Vrf, context: Context) =>
-    presentRouteTargets(details?.customFields[`${direction}_targets`], context)
+  const targetsOf = (vrf: Vrf, context: Context) =>
+    presentRouteTargets(targetNamesOf(vrf, direction), context)
   return {
     [`${direction}_target`]: byText((vrf, context) =>
       targetsOf(vrf, context).map(({ name }) => name),
@@ -74,17 +74,14 @@ export const vrfKind = defineKind({
     createdMs: vrf.createdMs,
     updatedMs: () => reads.revisionTimeMs(vrf.revision) ?? vrf.createdMs,
   }),
-  show: (vrf, context) => {
-    const { import_targets: imported, export_targets: exported } = vrf.details?.customFields ?? {}
-    return {
-      name: vrf.name,
-      rd: rdOf(vrf),
-      tenant: presentReference('tenant', tagsOf(vrf), context),
-      enforce_unique: true,
-      import_targets: presentRouteTargets(imported, context),
-      export_targets: presentRouteTargets(exported, context),
-    }
-  },
+  show: (vrf, context) => ({
+    name: vrf.name,
+    rd: rdOf(vrf),
+    tenant: presentReference('tenant', tagsOf(vrf), context),
+    enforce_unique: true,
+    import_targets: presentRouteTargets(targetNamesOf(vrf, 'import'), context),
+    export_targets: presentRouteTargets(targetNamesOf(vrf, 'export'), context),
+  }),
   create: (input, context) => {
     const { name = '', description } = validated(input, null, context)
     const details = changedDetails(null, input, storedFields)
