@@ -37,6 +37,7 @@ t.test('the basic workflow, from creating a network to deleting it', async t => 
   })
   const stats = await harness.call('GET', '/api/v1/networks/net-1/stats')
   t.same(stats.json, {
+    fullness: { size: 254, used: 1, free: 253, free_outside_ranges: 253, percent: 0.4 },
     network_id: 'net-1',
     total_ips: 254,
     allocated_ips: 1,

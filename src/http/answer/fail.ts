@@ -13,7 +13,8 @@ import {
 } from '../../service/index.js'
 import { wwwAuthenticateHeader } from '../access/token-errors.js'
 import type { Call } from '../call.js'
-import { refusalFields, refusalMessage, refusalStatus } from '../refusals/refusals.js'
+import { describeRefusal } from '../refusals/describe-refusal.js'
+import { refusalStatus } from '../refusals/refusals.js'
 import { serviceError } from '../refusals/service-refusals.js'
 import { ClientGone } from '../request/body.js'
 import type { Surface } from '../surface.js'
@@ -148,12 +149,14 @@ function refusalError(call: Call, { refusal, replayedFrom }: Refused): ApiError 
   const { surface } = call
   const idFormat =
     typeof surface.idFormat === 'function' ? surface.idFormat(call) : surface.idFormat
+  const revision = replayedFrom ?? call.access.revision
+  const { message, fields } = describeRefusal(refusal, idFormat, call.view.reads, revision)
   const retry = retryableCodes.has(refusal.code) ? ['Retry-After', '1'] : []
   return new ApiError(
     refusalStatus(refusal, surface.statusOverrides),
     refusal.code,
-    refusalMessage(refusal, idFormat),
-    refusalFields(refusal, idFormat),
+    message,
+    fields,
     [...replayHeaders(replayedFrom), ...retry],
     refusal.code === 'invalid' ? refusal.reason : null,
   )

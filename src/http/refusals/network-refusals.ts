@@ -25,9 +25,16 @@ export const networkRefusals = {
   },
   'vrf-in-use': {
     status: 409,
-    english: ({ id, networks }, spell) =>
-      `VRF ${spell.vrf(id)} still has ${countWithNoun(networks, 'network')}; delete them first.`,
-    chinese: 'VRF中仍有网段',
+    english: ({ id, networks, outside, reservations }, spell) => {
+      const start = `VRF ${spell.vrf(id)} still has`
+      if (outside !== undefined)
+        return `${start} ${outside} ${outside === 1 ? 'address or range' : 'addresses or ranges'} outside every network; release or delete them first.`
+      return reservations === undefined
+        ? `${start} ${countWithNoun(networks, 'network')}; delete them first.`
+        : `${start} ${countWithNoun(reservations, 'active reservation')}; cancel them first.`
+    },
+    chinese: 'VRF中仍有网段或IP地址',
+    fields: ({ code: _code, id: _id, ...counts }) => counts,
   },
   'vrf-fixed': {
     status: 409,
@@ -54,12 +61,9 @@ export const networkRefusals = {
   'network-in-use': {
     status: 409,
     english: (refusal, spell) =>
-      `Network ${spell.network(refusal.id)} has ${usageText(refusal)}; release them first.`,
+      `Network ${spell.network(refusal.id)} has ${usageText(refusal)}; ${refusal.ranges ? 'remove' : 'release'} them first.`,
     chinese: '网段中仍有已分配或保留的IP地址',
-    fields: ({ allocations, reservations }) => ({
-      allocations,
-      ...(reservations === undefined ? {} : { reservations }),
-    }),
+    fields: ({ code: _code, id: _id, ...counts }) => counts,
   },
   'subnet-exists': {
     status: 409,

@@ -17,7 +17,7 @@ export const reservationRefusals = {
   'reservation-not-yours': {
     status: 403,
     english: ({ id, holder }, spell) =>
-      `Reservation ${spell.other('reservation', id)} belongs to ${holder}; only that user or an admin may end it.`,
+      `Reservation ${spell.other('reservation', id)} belongs to ${holder}; only that user or an admin may change or end it.`,
     chinese: '该IP地址由其他用户保留，不能释放',
   },
   'address-not-reserved': {

@@ -23,11 +23,13 @@ export const plainIdFormat: IdFormat = {
 /** The id of an allocated number, such as a VLAN id or an AS number. */
 export const formatNumberId = (id: number) => `num-${id}`
 
-type EntityName = 'Network' | 'Allocation' | 'Reservation' | 'VRF'
+type EntityName = 'Network' | 'Allocation' | 'Range' | 'Reservation' | 'Number' | 'VRF'
 const prefixes: { readonly [noun in EntityName]: string } = {
   Network: 'net-',
   Allocation: 'alloc-',
+  Range: 'range-',
   Reservation: 'reservation-',
+  Number: 'num-',
   VRF: 'vrf-',
 }
 

@@ -48,7 +48,10 @@ export async function dropUnchangedReadOnlyFields(
   const fields = invalidFields.filter(field => Object.hasOwn(schema.properties, field))
   if (fields.length === 0) return null
   const current = (await read(call, body)) as Json
-  const differing = fields.filter(field => !isUnchanged(field, body, current))
+  // A `readOnly` field is worked out from other things, so it changes without its resource.
+  const differing = fields.filter(
+    field => !schema.properties[field].readOnly && !isUnchanged(field, body, current),
+  )
   const readOnly = differing.filter(field => !Object.hasOwn(requestSchema.properties ?? {}, field))
   if (readOnly.length > 0) throw readOnlyError(body, readOnly)
   const remainingEntries = Object.entries(body).filter(

@@ -3,20 +3,21 @@ import {
   type Address,
   type Command,
   type CreateAllocationCommand,
+  DEFAULT_VRF_NAME,
   explainInvalidAddress,
   formatAddress,
   parseAddress,
   type StepReference,
   type UpdateAllocationCommand,
 } from '../../../ledger/index.js'
-import { invalidValueError } from '../../answer/api-error.js'
+import { ApiError, invalidValueError } from '../../answer/api-error.js'
 import { ttlMs } from '../../answer/timestamps.js'
 import { readFacts, readNewFacts } from '../../commands/address-facts.js'
 import { requireId, requireIdOrStepRef } from '../../request/ids.js'
 import type { AllocationPatch, NewAllocation } from './schemas.js'
 
 /** In a transaction, `network_id` may refer to an earlier step. Elsewhere `Ref` is `never`. */
-type NewAllocationInput<Ref> = Omit<NewAllocation, 'network_id'> & { network_id: string | Ref }
+type NewAllocationInput<Ref> = Omit<NewAllocation, 'network_id'> & { network_id?: string | Ref }
 
 /** @param prefix prepended to field names in errors, e.g. 'steps[3].allocate.' @throws ApiError 400, 404 */
 export function allocationCommand<Ref extends StepReference>(
@@ -24,10 +25,11 @@ export function allocationCommand<Ref extends StepReference>(
   prefix: string,
 ) {
   const facts = readNewFacts(body)
+  const { network_id: id } = body
   return {
     type: 'allocation.create' as const,
-    networkId: requireIdOrStepRef<Ref>('Network', body.network_id),
-    place: placeOf(body, prefix),
+    networkId: id === undefined ? 0 : requireIdOrStepRef<Ref>('Network', id),
+    place: id === undefined ? placeWithoutNetwork(body, prefix) : placeOf(body, prefix),
     // Treat an empty hostname as none: shell scripts send one for an unset variable.
     hostname: body.hostname || null,
     description: body.description ?? null,
@@ -88,11 +90,46 @@ export function renewCommand(
   return { type: 'allocation.renew', id: requireId('Allocation', id), ifRevision, ttlMs: ttl }
 }
 
+/** The next free address of a range, or `ip` in whichever network has it. */
+function placeWithoutNetwork(
+  body: Omit<NewAllocation, 'network_id'>,
+  prefix: string,
+): CreateAllocationCommand['place'] {
+  const { range_id: rangeId, ip, vrf = DEFAULT_VRF_NAME } = body
+  if (rangeId !== undefined) {
+    const fields = ['ip', 'end_ip', 'count', 'prefix_length', 'vrf'] as const
+    refuseFields(body, fields, prefix, 'it cannot be combined with range_id')
+    return { rangeId: requireId('Range', rangeId) }
+  }
+  if (ip === undefined) {
+    const field = `${prefix}network_id`
+    throw new ApiError(400, 'invalid', `${field} is required, unless range_id or ip is given.`, {
+      field,
+    })
+  }
+  refuseFields(body, ['end_ip', 'count', 'prefix_length'], prefix, 'it needs network_id')
+  const { family, value } = requireAddress(`${prefix}ip`, ip)
+  return { vrf, address: formatAddress(family, value), outside: false }
+}
+
+/** A `count` of 1 asks for nothing special. @throws ApiError 400 for the first of the fields that is given */
+function refuseFields<Body extends object>(
+  body: Body,
+  fields: readonly (keyof Body & string)[],
+  prefix: string,
+  clause: string,
+): void {
+  for (const field of fields)
+    if (body[field] !== undefined && !(field === 'count' && body[field] === 1))
+      throw invalidValueError(`${prefix}${field}`, body[field], clause)
+}
+
 /** Which addresses to allocate: the next `count`, a block of `prefixLength`, one `ip`, or a range. */
 function placeOf(
   body: Omit<NewAllocation, 'network_id'>,
   prefix: string,
 ): CreateAllocationCommand['place'] {
+  refuseFields(body, ['range_id', 'vrf'], prefix, 'it cannot be combined with network_id')
   const { count, ip, end_ip: end, prefix_length: prefixLength } = body
   if (ip === undefined && end !== undefined)
     throw invalidValueError(`${prefix}end_ip`, end, 'it needs ip')
@@ -115,7 +152,8 @@ function placeOf(
   return { first, last: formatAddress(to.family, to.value) }
 }
 
-function requireAddress(field: string, text: string): Address {
+/** @throws ApiError 400 */
+export function requireAddress(field: string, text: string): Address {
   const address = parseAddress(text)
   if (address === null)
     throw invalidValueError(field, text, explainInvalidAddress(text) ?? 'it is not an address')

@@ -1,4 +1,5 @@
 // Allocation lists across all networks: leases by expiry time, and addresses with a MAC conflict.
+import type { Allocation as Row } from '../../../ledger/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { answerByExpiry, type ExpiryListQuery } from '../../lists/expiry-lists.js'
@@ -23,18 +24,19 @@ export function listExpiringOrConflicting(call: Call, query: Query): Answer {
     if (query[field] !== undefined)
       throw invalidValueError(field, query[field], `it cannot be combined with ${selector}`)
   const { reads } = call.view
+  const render = (row: Row) => Allocation.toJson(row, reads)
   if (query.conflict !== true)
     return answerByExpiry(
       call,
       query,
       (untilMs, after, limit) => reads.expiringLeasePage(untilMs, after, limit),
-      Allocation.toJson,
+      render,
     )
   if (query.sort !== undefined)
     throw invalidValueError('sort', query.sort, 'it cannot be combined with conflict')
   return answerPage(call, query, {
     page: page => reads.conflictPage(page),
     idOf: ({ id }) => id,
-    render: Allocation.toJson,
+    render,
   })
 }

@@ -1,7 +1,7 @@
 // Converts the steps of POST /api/v1/allocations/bulk to a single state machine command.
 
 import type { BulkCommand, Command, Result, TransactionStep } from '../../../ledger/index.js'
-import { expectResult } from '../../../service/index.js'
+import { expectResult, type Reads } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import {
   allocationCommand,
@@ -47,12 +47,12 @@ function isBulkStep(step: TransactionStep): step is BulkStep {
 }
 
 /** Renders the result of a `bulkCommand` as JSON. */
-export function presentBulk(result: Result): string {
+export function presentBulk(result: Result, reads: Reads): string {
   if (result.type === 'bulk')
-    return `{"allocations":[${result.allocations.map(Allocation.toJson).join(',')}]}`
+    return `{"allocations":[${result.allocations.map(row => Allocation.toJson(row, reads)).join(',')}]}`
   const { results } = expectResult(result, 'transaction')
   const allocations = results.flatMap(stepResult =>
-    stepResult.type === 'allocation' ? [Allocation.toJson(stepResult.allocation)] : [],
+    stepResult.type === 'allocation' ? [Allocation.toJson(stepResult.allocation, reads)] : [],
   )
   const reservations = results.flatMap(stepResult =>
     stepResult.type === 'reservation' ? [Reservation.toJson(stepResult.reservation)] : [],

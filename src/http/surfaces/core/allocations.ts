@@ -4,6 +4,7 @@ import type { Allocation } from '../../../ledger/index.js'
 import { requireStepPermissions } from '../../access/authorize.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import { listOf } from '../../answer/schema-parts.js'
+import type { Call } from '../../call.js'
 import { expectAllocation, submit } from '../../commands/submit.js'
 import { expiryListParameters } from '../../lists/expiry-lists.js'
 import { answerList, pageParameters } from '../../lists/lists.js'
@@ -21,7 +22,7 @@ import {
 import { listExpiringOrConflicting } from './allocation-selections.js'
 import { bulkCommand, presentBulk } from './allocation-steps.js'
 import { allocationsAt } from './lookups.js'
-import { notModified } from './networks.js'
+import { etagWith, notModified } from './networks.js'
 import { releaseRevision } from './release-revision.js'
 import * as schemas from './schemas.js'
 import * as views from './views.js'
@@ -35,7 +36,7 @@ const createAllocation = defineRoute({
   tag,
   summary: 'Allocate',
   description:
-    'Allocates the lowest free address, `count` consecutive ones, the address `ip`, the range `ip` to `end_ip`, or the lowest free block of `prefix_length`.',
+    'Allocates the lowest free address, `count` consecutive ones, the address `ip`, the range `ip` to `end_ip`, or the lowest free block of `prefix_length`. With `range_id`, the lowest free address of that range. With `ip` alone, the network is found.',
   permission: 'allocate',
   body: schemas.NewAllocation,
   example: { network_id: 'net-1', hostname: 'web-1' },
@@ -45,7 +46,7 @@ const createAllocation = defineRoute({
     const { result, headers } = await submit(call, allocationCommand<never>(body, ''), body)
     const allocation = expectAllocation(result)
     headers.push('Location', `/api/v1/allocations/${formatId.allocation(allocation.id)}`)
-    return allocationAnswer(allocation, 201, headers)
+    return allocationAnswer(call, allocation, 201, headers)
   },
 })
 
@@ -64,8 +65,9 @@ const readAllocation = defineRoute({
     const text = call.param('id')
     const id = requireId('Allocation', text)
     const allocation = call.view.reads.allocation(id) ?? notFound('Allocation', text)
-    if (isNotModified(call, allocation.revision)) return notModified(allocation.revision)
-    return allocationAnswer(allocation, 200, [])
+    const etag = etagOf(call, allocation)
+    if (isNotModified(call, etag)) return notModified(etag)
+    return allocationAnswer(call, allocation, 200, [])
   },
 })
 
@@ -109,7 +111,7 @@ const restoreAllocation = defineRoute({
   handle: async (call, { body }) => {
     const command = restoreCommand({ id: call.param('id'), ...body }, ifMatchRevision(call))
     const { result, headers } = await submit(call, command, body)
-    return allocationAnswer(expectAllocation(result), 200, headers)
+    return allocationAnswer(call, expectAllocation(result), 200, headers)
   },
 })
 
@@ -129,7 +131,7 @@ const renewAllocation = defineRoute({
   handle: async (call, { body }) => {
     const command = renewCommand({ id: call.param('id'), ...body }, ifMatchRevision(call))
     const { result, headers } = await submit(call, command, body)
-    return allocationAnswer(expectAllocation(result), 200, headers)
+    return allocationAnswer(call, expectAllocation(result), 200, headers)
   },
 })
 
@@ -151,7 +153,7 @@ const updateAllocation = defineRoute({
   handle: async (call, { body }) => {
     const command = updateCommand(call.param('id'), ifMatchRevision(call), body)
     const { result, headers } = await submit(call, command, body)
-    return allocationAnswer(expectAllocation(result), 200, headers)
+    return allocationAnswer(call, expectAllocation(result), 200, headers)
   },
 })
 
@@ -193,6 +195,7 @@ const listAllocations = defineRoute({
     if (query.sort !== undefined || query.expires_before !== undefined || query.conflict === true)
       return listExpiringOrConflicting(call, query)
     const networkId = query.network_id === undefined ? null : parseId('Network', query.network_id)
+    const render = (row: Allocation) => views.Allocation.toJson(row, call.view.reads)
     if (query.ip !== undefined) {
       if (query.all === true)
         throw invalidValueError('all', 'true', 'it cannot be combined with ip')
@@ -200,7 +203,7 @@ const listAllocations = defineRoute({
       const matching = covering.filter(
         allocation => query.network_id === undefined || allocation.networkId === networkId,
       )
-      return { status: 200, body: `[${matching.map(views.Allocation.toJson).join(',')}]` }
+      return { status: 200, body: `[${matching.map(render).join(',')}]` }
     }
     if (query.vrf !== undefined)
       throw invalidValueError('vrf', query.vrf, 'it can only be used with ip')
@@ -211,7 +214,7 @@ const listAllocations = defineRoute({
       page: page => reads.allocationPage(filter, page),
       scan: signal => scans.allocations(filter, signal),
       idOf: allocation => allocation.id,
-      render: views.Allocation.toJson,
+      render,
     })
   },
 })
@@ -239,13 +242,23 @@ const bulk = defineRoute({
     const command = bulkCommand(body, call.app.nowMs())
     await requireStepPermissions(call, command.steps)
     const { result, headers } = await submit(call, command, body)
-    return { status: 201, body: presentBulk(result), headers }
+    return { status: 201, body: presentBulk(result, call.view.reads), headers }
   },
 })
 
-function allocationAnswer(allocation: Allocation, status: number, headers: string[]): Answer {
-  headers.push('ETag', `"${allocation.revision}"`)
-  return { status, body: views.Allocation.toJson(allocation), headers }
+function allocationAnswer(
+  call: Call,
+  allocation: Allocation,
+  status: number,
+  headers: string[],
+): Answer {
+  headers.push('ETag', `"${etagOf(call, allocation)}"`)
+  return { status, body: views.Allocation.toJson(allocation, call.view.reads), headers }
+}
+
+function etagOf({ view: { reads } }: Call, allocation: Allocation): string {
+  const related = [views.rangeIdOf(allocation, reads)]
+  return etagWith(allocation.revision, related)
 }
 
 export const allocationRoutes: readonly Route[] = [

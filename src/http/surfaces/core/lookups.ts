@@ -1,24 +1,34 @@
 // Looks up networks and allocations by CIDR or address, in one VRF or all.
 
-import {
-  type Allocation,
-  explainInvalidAddress,
-  type Network,
-  parseAddress,
-  parseCidr,
-  type Vrf,
-} from '../../../ledger/index.js'
+import { type Allocation, type Network, parseCidr, type Vrf } from '../../../ledger/index.js'
 import { isFailure } from '../../../lib/index.js'
-import { allocationAt, visitInSlices } from '../../../service/index.js'
+import { allocationAt, Refused, visitInSlices } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
-import { formatId, notFound } from '../../request/ids.js'
+import { notFound, requireId } from '../../request/ids.js'
+import { requireAddress } from './allocation-command.js'
 import * as views from './views.js'
 
-/** A network as JSON, with the name of its VRF. */
 export function networkJson({ view }: Call, network: Network): string {
-  const vrf = view.reads.vrf(network.vrfId)
-  return views.Network.toJson(network, vrf?.name ?? formatId.vrf(network.vrfId))
+  return views.Network.toJson(network, { reads: view.reads })
+}
+
+/** The network that the path names; it may be a hidden one. @throws ApiError 404 */
+export function findNetwork(call: Call): Network {
+  const text = call.param('id')
+  return call.view.reads.network(requireId('Network', text)) ?? notFound('Network', text)
+}
+
+/** Refuses a hidden network, as the ledger does for a command. @throws ApiError 404, Refused */
+export function findRealNetwork(call: Call): Network {
+  const network = findNetwork(call)
+  if (network.isOutside) throw new Refused({ code: 'network-not-found', id: network.id })
+  return network
+}
+
+/** The VRF of that name, or all. @throws ApiError 404 */
+export function vrfsNamed({ view: { reads } }: Call, name: string | undefined): readonly Vrf[] {
+  return name === undefined ? reads.vrfs() : [reads.vrfNamed(name) ?? notFound('VRF', name)]
 }
 
 /** Networks with exactly this CIDR, at most one per VRF. @throws ApiError 400, 404 */
@@ -26,15 +36,12 @@ export async function networksWithCidr(
   call: Call,
   text: string,
   vrfName: string | undefined,
-): Promise<readonly { readonly network: Network; readonly vrf: Vrf }[]> {
+): Promise<readonly Network[]> {
   const cidr = parseCidr(text)
   if (isFailure(cidr)) throw invalidValueError('cidr', text, cidr.reason)
   const { reads } = call.view
-  return findInVrfs(call, vrfName, vrf => {
-    // Only the exact match is needed, so ask for 0 of the networks inside the CIDR.
-    const network = reads.surroundings(vrf.id, cidr, 0).exact
-    return network === null ? null : { network, vrf }
-  })
+  // Only the exact match is needed, so ask for 0 of the networks inside the CIDR.
+  return findInVrfs(call, vrfName, vrf => reads.surroundings(vrf.id, cidr, 0).exact)
 }
 
 /**
@@ -46,9 +53,7 @@ export async function allocationsAt(
   text: string,
   vrfName: string | undefined,
 ): Promise<readonly Allocation[]> {
-  const address = parseAddress(text)
-  if (address === null)
-    throw invalidValueError('ip', text, explainInvalidAddress(text) ?? 'it is not an address')
+  const address = requireAddress('ip', text)
   const { reads } = call.view
   return findInVrfs(call, vrfName, vrf => allocationAt(reads, vrf.id, address))
 }
@@ -59,13 +64,10 @@ async function findInVrfs<Found>(
   vrfName: string | undefined,
   find: (vrf: Vrf) => Found | null,
 ): Promise<readonly Found[]> {
-  const { reads } = call.view
   const found: Found[] = []
-  const visit = (vrf: Vrf) => {
+  await visitInSlices(call.access, vrfsNamed(call, vrfName), vrf => {
     const match = find(vrf)
     if (match !== null) found.push(match)
-  }
-  if (vrfName === undefined) await visitInSlices(call.access, reads.vrfs(), visit)
-  else visit(reads.vrfNamed(vrfName) ?? notFound('VRF', vrfName))
+  })
   return found
 }

@@ -3,12 +3,14 @@
 import {
   type Command,
   DEFAULT_VRF_NAME,
+  MODEL_VERSION,
   parseCidr,
   type StepReference,
 } from '../../../ledger/index.js'
 import { isFailure } from '../../../lib/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
-import { requireIdOrStepRef } from '../../request/ids.js'
+import { newCustomFields } from '../../commands/address-facts.js'
+import { requireId, requireIdOrStepRef } from '../../request/ids.js'
 import type { NetworkPatch, NewNetwork } from './schemas.js'
 
 /** In a transaction, `cidr` and `parent` may refer to an earlier step. Elsewhere `Ref` is `never`. */
@@ -22,6 +24,10 @@ export function networkCommand<Ref extends StepReference>(
   body: NewNetworkInput<Ref>,
   prefix: string,
 ) {
+  const { gateway = null, vlan_id: vlanId = null, location = null, vlan } = body
+  const customFields = newCustomFields(body.custom_fields)
+  const hasSubnet = gateway || vlanId || location || Object.keys(customFields).length > 0
+  const subnet = { gateway: gateway || null, vlanId, location: location || null, customFields }
   return {
     type: 'network.create' as const,
     vrf: body.vrf ?? DEFAULT_VRF_NAME,
@@ -29,7 +35,19 @@ export function networkCommand<Ref extends StepReference>(
     description: body.description ?? null,
     tags: body.tags ?? [],
     holdHours: body.hold_hours ?? 0,
+    // Omitted when not given, so that older nodes understand the command.
+    ...(hasSubnet ? { subnet } : {}),
+    ...(vlan ? { vlanClaimId: requireId('Number', vlan) } : {}),
+    ...(body.all_usable ? { allUsable: true } : {}),
   }
+}
+
+/** While the cluster is being upgraded, gateway, VLAN number and the like are set by a second step. */
+export function forClusterVersion(command: Command<'network.create'>, version: number): Command {
+  const { subnet: set, ...bare } = command
+  if (version >= MODEL_VERSION || set === undefined) return command
+  const edit = { type: 'subnet.update', id: { step: 0 }, ifRevision: null, set } as const
+  return { type: 'transaction', steps: [bare, edit] }
 }
 
 function placeAt<Ref>(cidr: string | Ref, body: NewNetworkInput<Ref>, prefix: string) {
@@ -69,13 +87,14 @@ function placeInParent<Ref>(body: NewNetworkInput<Ref>, prefix: string) {
 
 type NetworkUpdate = Extract<Command, { type: 'network.update' | 'subnet.update' }>
 
-/** Uses `subnet.update` if the patch sets the gateway, VLAN or location, and `network.update` otherwise. */
+/** Uses `subnet.update` unless the patch sets only description, tags and hold. */
 export function networkUpdateCommand(
   id: number,
   ifRevision: number | null,
   body: NetworkPatch,
 ): NetworkUpdate {
   const { description, tags, hold_hours: holdHours, gateway, vlan_id: vlanId, location } = body
+  const { vlan, custom_fields: customFields, all_usable: allUsable } = body
   const networkFields = {
     ...(description === undefined ? {} : { description }),
     ...(tags === undefined ? {} : { tags: tags ?? [] }),
@@ -85,6 +104,11 @@ export function networkUpdateCommand(
     ...(gateway === undefined ? {} : { gateway: gateway || null }),
     ...(vlanId === undefined ? {} : { vlanId }),
     ...(location === undefined ? {} : { location: location || null }),
+    ...(customFields === undefined ? {} : { customFields }),
+    ...(allUsable === undefined ? {} : { allUsable }),
+    ...(vlan === undefined
+      ? {}
+      : { vlanClaimId: vlan === null ? null : requireId('Number', vlan) }),
   }
   const hasNoSubnetFields = Object.keys(subnetFields).length === 0
   return {

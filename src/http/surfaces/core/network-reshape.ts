@@ -2,14 +2,15 @@
 
 import { type TObject, type TProperties, Type } from '@sinclair/typebox'
 import { type ReshapeCommand, SPLIT_PARTS_MAX } from '../../../ledger/index.js'
-import { expectResult } from '../../../service/index.js'
 import { listOf, noExtraFields, singleLineOptions } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
 import { expectNetwork, submit } from '../../commands/submit.js'
 import { requireId } from '../../request/ids.js'
-import { defineRoute, type Route } from '../../route.js'
+import { type Answer, defineRoute, type Route } from '../../route.js'
 import { networkJson } from './lookups.js'
+import { answerDryRun, DryRun, dryRunQuery } from './network-dry-run.js'
 import { ifMatchNetwork } from './networks.js'
+import { dryRunField } from './schemas.js'
 import * as views from './views.js'
 
 const tag = 'Networks'
@@ -18,8 +19,20 @@ const refusalNote =
 
 type TargetNetwork = { readonly id: number; readonly ifRevision: number | null }
 
-function bodySchema<Fields extends TProperties>(title: string, fields: Fields): TObject<Fields> {
-  return Type.Object(fields, { title, ...noExtraFields })
+type Input = { readonly [Part in 'query' | 'body']: { readonly dry_run?: boolean } }
+
+function bodySchema<Fields extends TProperties>(
+  title: string,
+  fields: Fields,
+): TObject<Fields & typeof dryRunField> {
+  return Type.Object({ ...fields, ...dryRunField }, { title, ...noExtraFields })
+}
+
+const updatedNetwork = {
+  200: {
+    description: 'The updated network, or with dry_run what would happen.',
+    schema: Type.Union([views.Network.schema, DryRun.schema]),
+  },
 }
 
 const resizeNetwork = defineRoute({
@@ -31,11 +44,16 @@ const resizeNetwork = defineRoute({
   description: `The new CIDR must contain the old one or lie within it. A network that grows takes over its parent's entries in that range. ${refusalNote}`,
   permission: 'update',
   conditional: true,
+  query: dryRunQuery,
   example: { cidr: '10.0.0.0/23' },
   body: bodySchema('Resize', { cidr: Type.String({ examples: ['10.0.0.0/23'] }) }),
-  answers: { 200: { description: 'The updated network.', schema: views.Network.schema } },
-  handle: (call, { body }) =>
-    submitReshape(call, body, target => ({ type: 'network.resize', ...target, cidr: body.cidr })),
+  answers: updatedNetwork,
+  handle: (call, input) =>
+    submitReshape(call, input, target => ({
+      type: 'network.resize',
+      ...target,
+      cidr: input.body.cidr,
+    })),
 })
 
 const splitNetwork = defineRoute({
@@ -47,17 +65,22 @@ const splitNetwork = defineRoute({
   description: `At most ${SPLIT_PARTS_MAX} parts. The first keeps the id, and all inherit the network's attributes. ${refusalNote}`,
   permission: 'update',
   conditional: true,
+  query: dryRunQuery,
   example: { prefix_length: 24 },
   body: bodySchema('Split', { prefix_length: Type.Integer({ minimum: 1, maximum: 128 }) }),
   answers: {
-    200: { description: 'The parts, in address order.', schema: listOf(views.Network.schema) },
+    200: {
+      description: 'The parts, in address order, or with dry_run what would happen.',
+      schema: Type.Union([listOf(views.Network.schema), DryRun.schema]),
+    },
   },
-  handle: async (call, { body }) => {
-    const command = { type: 'network.split', prefixLength: body.prefix_length } as const
-    const { result, headers } = await submit(call, { ...command, ...(await targetOf(call)) }, body)
-    const networks = expectResult(result, 'transaction').results.map(expectNetwork)
-    const rendered = networks.map(network => networkJson(call, network))
-    return { status: 200, body: `[${rendered.join(',')}]`, headers }
+  handle: (call, input) => {
+    const prefixLength = input.body.prefix_length
+    return submitReshape(call, input, target => ({
+      type: 'network.split',
+      ...target,
+      prefixLength,
+    }))
   },
 })
 
@@ -70,6 +93,7 @@ const mergeNetworks = defineRoute({
   description: `This network grows to the smallest CIDR that covers them all, and keeps its id and attributes; the others are deleted. ${refusalNote}`,
   permission: 'update',
   conditional: true,
+  query: dryRunQuery,
   example: { with: ['net-2'] },
   body: bodySchema('Merge', {
     with: Type.Array(Type.String({ examples: ['net-2'] }), {
@@ -77,10 +101,10 @@ const mergeNetworks = defineRoute({
       maxItems: SPLIT_PARTS_MAX,
     }),
   }),
-  answers: { 200: { description: 'The updated network.', schema: views.Network.schema } },
-  handle: (call, { body }) => {
-    const others = body.with.map(text => requireId('Network', text))
-    return submitReshape(call, body, target => ({ type: 'network.merge', ...target, others }))
+  answers: updatedNetwork,
+  handle: (call, input) => {
+    const others = input.body.with.map(text => requireId('Network', text))
+    return submitReshape(call, input, target => ({ type: 'network.merge', ...target, others }))
   },
 })
 
@@ -94,21 +118,32 @@ const moveNetwork = defineRoute({
     'Its child networks and addresses move too. Refused if any of its range is in use in the target VRF.',
   permission: 'update',
   conditional: true,
+  query: dryRunQuery,
   example: { vrf: 'default' },
   body: bodySchema('Move', {
     vrf: Type.String({ ...singleLineOptions(1, 100), examples: ['guest'] }),
   }),
-  answers: { 200: { description: 'The updated network.', schema: views.Network.schema } },
-  handle: (call, { body }) =>
-    submitReshape(call, body, target => ({ type: 'network.move', ...target, vrf: body.vrf })),
+  answers: updatedNetwork,
+  handle: (call, input) =>
+    submitReshape(call, input, target => ({
+      type: 'network.move',
+      ...target,
+      vrf: input.body.vrf,
+    })),
 })
 
 async function submitReshape(
   call: Call,
-  body: object,
+  { query, body }: Input,
   commandOf: (target: TargetNetwork) => ReshapeCommand,
-) {
-  const { result, headers } = await submit(call, commandOf(await targetOf(call)), body)
+): Promise<Answer> {
+  const command = commandOf(await targetOf(call))
+  if (query.dry_run || body.dry_run) return answerDryRun(call, command)
+  const { result, headers } = await submit(call, command, body)
+  if (result.type === 'transaction') {
+    const parts = result.results.map(part => networkJson(call, expectNetwork(part)))
+    return { status: 200, body: `[${parts.join(',')}]`, headers }
+  }
   const network = expectNetwork(result)
   headers.push('ETag', `"${network.revision}"`)
   return { status: 200, body: networkJson(call, network), headers }

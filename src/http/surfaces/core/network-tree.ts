@@ -11,11 +11,20 @@ import {
 import { listOf, stringOrNull } from '../../answer/schema-parts.js'
 import { sendCompressed } from '../../answer/send-compressed.js'
 import { view } from '../../answer/view.js'
-import { formatId, notFound } from '../../request/ids.js'
+import { formatId } from '../../request/ids.js'
 import { defineRoute } from '../../route.js'
+import { vrfsNamed } from './lookups.js'
 import { usageStripOf } from './network-strip.js'
 import * as schemas from './schemas.js'
-import { gatewayOf, networkCidr, networkId, networkVrf } from './views.js'
+import {
+  fullness,
+  fullnessOf,
+  gatewayOf,
+  networkCidr,
+  networkId,
+  networkVrf,
+  planFields,
+} from './views.js'
 
 const noUsage: NetworkCounts = { total: 0n, allocated: 0n, reserved: 0n, available: 0n }
 
@@ -52,6 +61,8 @@ const NetworkInTree = view<Network, TreeContext>('NetworkInTree', {
     (network, { reads, figures }) =>
       figures.allocated + figures.reserved === 0n ? '' : usageStripOf(reads, network),
   ],
+  ...planFields,
+  fullness: [Type.Optional(fullness), (network, { reads }) => fullnessOf(network, reads)],
 })
 
 export const networkTree = defineRoute({
@@ -69,9 +80,7 @@ export const networkTree = defineRoute({
   handle: async (call, { query }) => {
     await call.awaitRead()
     const { reads } = call.view
-    const { vrf: vrfName } = query
-    const vrfs =
-      vrfName === undefined ? reads.vrfs() : [reads.vrfNamed(vrfName) ?? notFound('VRF', vrfName)]
+    const vrfs = vrfsNamed(call, query.vrf)
     const rendered: string[] = []
     await visitInSlices(call.access, networksOf(reads, vrfs), ([vrf, network]) => {
       const figures = reads.figures(network.id) ?? noUsage

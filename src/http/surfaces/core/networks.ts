@@ -1,7 +1,8 @@
 // /api/v1/networks: list, create, read, update, delete and statistics.
 
+import { createHash } from 'node:crypto'
 import { Type } from '@sinclair/typebox'
-import { DEFAULT_VRF_NAME, type Network, type Vrf } from '../../../ledger/index.js'
+import { COMMAND_ROWS_MAX, DEFAULT_VRF_NAME, type Network } from '../../../ledger/index.js'
 import { Refused } from '../../../service/index.js'
 import { listOf } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
@@ -16,9 +17,17 @@ import {
   revisionsOf,
 } from '../../request/request-headers.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
-import { networkJson, networksWithCidr } from './lookups.js'
+import { listFreeBlocks } from './free-space.js'
+import {
+  findNetwork,
+  findRealNetwork,
+  networkJson,
+  networksWithCidr,
+  vrfsNamed,
+} from './lookups.js'
 import { networkAddresses } from './network-addresses.js'
-import { networkCommand, networkUpdateCommand } from './network-command.js'
+import { forClusterVersion, networkCommand, networkUpdateCommand } from './network-command.js'
+import { answerDryRun, dryRunAnswerNote, dryRunQuery } from './network-dry-run.js'
 import { networkForecast } from './network-forecast.js'
 import { networkTree } from './network-tree.js'
 import * as schemas from './schemas.js'
@@ -48,10 +57,11 @@ const listNetworks = defineRoute({
   handle: async (call, { query }) => {
     await call.awaitRead()
     const { reads, scans } = call.view
+    const render = (network: Network) =>
+      views.Network.toJson(network, { reads: call.view.reads, isListed: true })
     if (query.cidr !== undefined) {
       const matches = await networksWithCidr(call, query.cidr, query.vrf)
-      const rendered = matches.map(({ network, vrf }) => views.Network.toJson(network, vrf.name))
-      return { status: 200, body: `[${rendered.join(',')}]` }
+      return { status: 200, body: `[${matches.map(render).join(',')}]` }
     }
     const name = query.vrf ?? DEFAULT_VRF_NAME
     const vrf = reads.vrfNamed(name)
@@ -60,8 +70,27 @@ const listNetworks = defineRoute({
       page: page => reads.networkPage(vrf.id, page),
       scan: signal => scans.networks(vrf.id, signal),
       idOf: network => network.id,
-      render: network => views.Network.toJson(network, vrf.name),
+      render,
     })
+  },
+})
+
+const listOutside = defineRoute({
+  method: 'GET',
+  paths: ['/api/v1/networks/outside'],
+  id: 'listOutsideNetworks',
+  tag,
+  summary: 'List the hidden networks, which hold what lies outside every network',
+  description:
+    'One for each VRF and family that has such addresses or ranges. List those by its id. Covers all VRFs unless one is given.',
+  permission: 'read',
+  reads: true,
+  query: Type.Object({ vrf: Type.Optional(schemas.vrfName) }),
+  answers: { 200: { description: 'Hidden networks.', schema: listOf(views.Network.schema) } },
+  handle: async (call, { query }) => {
+    const { plan } = (await call.awaitRead()).reads
+    const hidden = vrfsNamed(call, query.vrf).flatMap(({ id }) => plan.outsideNetworks(id))
+    return { status: 200, body: `[${hidden.map(network => networkJson(call, network)).join(',')}]` }
   },
 })
 
@@ -76,15 +105,32 @@ const createNetwork = defineRoute({
   permission: 'update',
   body: schemas.NewNetwork,
   example: { cidr: '10.0.0.0/24', description: 'Servers' },
-  answers: { 201: { description: 'The new network.', schema: views.Network.schema } },
-  handle: async (call, { body }) => {
+  query: dryRunQuery,
+  answers: {
+    200: dryRunAnswerNote,
+    201: { description: 'The new network.', schema: views.Network.schema },
+  },
+  handle: async (call, { query, body }) => {
     // `never` and '': this is not a step of a transaction, so it has no step references and no field name prefix.
-    const { result, headers } = await submit(call, networkCommand<never>(body, ''), body)
-    const network = expectNetwork(result)
+    const command = networkCommand<never>(body, '')
+    if (query.dry_run || body.dry_run) return answerDryRun(call, command)
+    const version = call.view.reads.cluster()?.commandVersion ?? 1
+    const { result, headers } = await submit(call, forClusterVersion(command, version), body)
+    const last = result.type === 'transaction' ? result.results.at(-1) : undefined
+    const network = expectNetwork(last ?? result)
     headers.push('Location', `/api/v1/networks/${formatId.network(network.id)}`)
-    return networkAnswer(call, network, 201, headers)
+    headers.push('ETag', `"${etagOf(call, network)}"`)
+    const context = { reads: call.view.reads, adopted: countAdopted(call, network) }
+    return { status: 201, body: views.Network.toJson(network, context), headers }
   },
 })
+
+/** Adopted allocations are the network's oldest, and have the revision that created it. */
+function countAdopted({ view }: Call, { id, revision }: Network): number {
+  return view.reads
+    .allocationPage({ networkId: id, ended: false }, { afterId: 0, limit: COMMAND_ROWS_MAX })
+    .filter(allocation => allocation.revision === revision).length
+}
 
 const readNetwork = defineRoute({
   method: 'GET',
@@ -129,14 +175,19 @@ const deleteNetwork = defineRoute({
   paths: ['/api/v1/networks/:id'],
   id: 'deleteNetwork',
   tag,
-  summary: 'Delete a network that has no active allocations',
+  summary: 'Delete a network that has no active allocations, reservations or ranges',
   permission: 'update',
   conditional: true,
-  answers: { 204: { description: 'It is deleted; networks inside it stay.' } },
-  handle: async call => {
+  query: dryRunQuery,
+  answers: {
+    200: dryRunAnswerNote,
+    204: { description: 'It is deleted; networks inside it stay.' },
+  },
+  handle: async (call, { query }) => {
     const id = requireId('Network', call.param('id'))
-    const ifRevision = await ifMatchNetwork(call)
-    const { headers } = await submit(call, { type: 'network.delete', id, ifRevision }, null)
+    const command = { type: 'network.delete', id, ifRevision: await ifMatchNetwork(call) } as const
+    if (query.dry_run) return answerDryRun(call, command)
+    const { headers } = await submit(call, command, null)
     return { status: 204, body: null, headers }
   },
 })
@@ -152,33 +203,35 @@ const readStatistics = defineRoute({
   answers: { 200: { description: 'Exact figures.', schema: views.NetworkStats.schema } },
   handle: async call => {
     await call.awaitRead()
-    const network = findNetwork(call)
-    const statistics = call.view.reads.statistics(network.id)
+    const network = findRealNetwork(call)
+    const { reads } = call.view
+    const statistics = reads.statistics(network.id)
     if (statistics === null) return notFound('Network', call.param('id'))
-    return { status: 200, body: views.NetworkStats.toJson(network, statistics) }
+    return { status: 200, body: views.NetworkStats.toJson(network, { ...statistics, reads }) }
   },
 })
-
-/** @throws ApiError 404 */
-function findNetwork(call: Call): Network {
-  const text = call.param('id')
-  return call.view.reads.network(requireId('Network', text)) ?? notFound('Network', text)
-}
 
 function networkAnswer(call: Call, network: Network, status: number, headers: string[]): Answer {
   headers.push('ETag', `"${etagOf(call, network)}"`)
   return { status, body: networkJson(call, network), headers }
 }
 
-function vrfOf({ view }: Call, { vrfId }: Network): Vrf | null {
-  return view.reads.vrf(vrfId)
+/** The network's revision. The response includes the VRF's name, so the VRF's revision is appended if it is newer. */
+function etagOf({ view: { reads } }: Call, network: Network): string {
+  const { revision } = network
+  const vrfRevision = reads.vrf(network.vrfId)?.revision ?? 0
+  const related = [views.namedVlanOf(network, reads), views.rangeCountOf(network, reads)]
+  if (vrfRevision <= revision) return etagWith(revision, related)
+  return related.some(Boolean)
+    ? etagWith(revision, [...related, vrfRevision])
+    : `${revision}-${vrfRevision}`
 }
 
-/** The network's revision. The response includes the VRF's name, so the VRF's revision is appended if it is newer. */
-function etagOf(call: Call, network: Network): string {
-  const { revision } = network
-  const vrfRevision = vrfOf(call, network)?.revision ?? 0
-  return vrfRevision > revision ? `${revision}-${vrfRevision}` : String(revision)
+/** @param related what the answer shows of other things, which change without the revision; a digest is appended */
+export function etagWith(revision: number, related: readonly unknown[]): string {
+  if (!related.some(Boolean)) return String(revision)
+  const digest = createHash('sha256').update(JSON.stringify(related)).digest()
+  return `${revision}-${digest.readUInt32BE() + 1}`
 }
 
 /**
@@ -209,6 +262,8 @@ export function notModified(revision: number | string): Answer {
 
 export const networkRoutes: readonly Route[] = [
   networkTree,
+  listOutside,
+  listFreeBlocks,
   networkForecast,
   networkAddresses,
   readNetwork,

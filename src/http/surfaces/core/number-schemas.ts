@@ -4,11 +4,13 @@
 import { Type } from '@sinclair/typebox'
 import {
   type NumberClaim as Claim,
+  formatCidr,
   formatNumber,
   type NumberFigures,
   numberKinds,
   type NumberPool as Pool,
 } from '../../../ledger/index.js'
+import type { Reads } from '../../../service/index.js'
 import { detailFields } from '../../answer/detail-fields.js'
 import {
   adminValue,
@@ -29,6 +31,7 @@ import { nullableTimestampField, timestampField, view } from '../../answer/view.
 import { rangeText } from '../../commands/number-text.js'
 import { formatId, formatNumberId } from '../../request/ids.js'
 import { ERROR_CLAUSE } from '../../request/validation.js'
+import { networkCidr, networkId, networkVrf, vrfNameOf } from './views.js'
 
 export const numberKind = enumSchemaOf(numberKinds, {
   description: 'Route targets, route distinguishers, VLAN ids (1-4094), AS numbers (1-4294967295).',
@@ -86,7 +89,7 @@ export const NumberPool = view<Pool, Usage>('NumberPool', {
   ...detailFields,
 })
 
-export const NumberClaim = view<Claim, Pool>('NumberClaim', {
+export const NumberClaim = view<Claim, Pool & { readonly reads: Reads }>('NumberClaim', {
   id: [idSchema('num-1'), ({ id }) => formatNumberId(id)],
   value: [
     Type.String({ examples: ['65000:1000', '100'] }),
@@ -102,6 +105,24 @@ export const NumberClaim = view<Claim, Pool>('NumberClaim', {
   released_at: nullableTimestampField(({ releasedMs }) => releasedMs),
   revision: [lastChange, ({ revision }) => revision],
   ...detailFields,
+  networks: [
+    Type.Optional(
+      Type.Array(
+        Type.Object({ id: networkId, cidr: networkCidr, vrf: networkVrf }, noExtraFields),
+        {
+          description: 'The networks that name this VLAN. Omitted if none.',
+        },
+      ),
+    ),
+    (claim, { reads }) => {
+      const networks = reads.plan.networksInVlan(claim).map(network => ({
+        id: formatId.network(network.id),
+        cidr: formatCidr(network),
+        vrf: vrfNameOf(network, reads),
+      }))
+      return networks.length === 0 ? undefined : networks
+    },
+  ],
 })
 
 const rangeLimit = Type.Union([rangeNumber, Type.String({ pattern: '^\\d{1,5}\\.\\d{1,5}$' })], {

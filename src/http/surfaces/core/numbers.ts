@@ -30,7 +30,11 @@ const allocate = defineRoute({
     const { result, headers } = await submit(call, command, body)
     const { number, pool } = expectResult(result, 'number')
     headers.push('ETag', `"${number.revision}"`)
-    return { status: 201, body: schemas.NumberClaim.toJson(number, pool), headers }
+    return {
+      status: 201,
+      body: schemas.NumberClaim.toJson(number, { ...pool, reads: call.view.reads }),
+      headers,
+    }
   },
 })
 
@@ -75,7 +79,7 @@ const list = defineRoute({
       page: page => reads.numberPage(pool.id, page),
       scan: signal => rowsOf(scans.numbers(pool.id, signal)),
       idOf: number => number.id,
-      render: number => schemas.NumberClaim.toJson(number, pool),
+      render: number => schemas.NumberClaim.toJson(number, { ...pool, reads: call.view.reads }),
     })
   },
 })

@@ -2,7 +2,7 @@
 
 import { randomUUID } from 'node:crypto'
 import { Type } from '@sinclair/typebox'
-import { DEFAULT_VRF_NAME } from '../../../ledger/index.js'
+import { DEFAULT_VRF_NAME, type Reservation as Row } from '../../../ledger/index.js'
 import { expectResult } from '../../../service/index.js'
 import { description, listOf, noExtraFields, ttlHours } from '../../answer/schema-parts.js'
 import { ttlMs } from '../../answer/timestamps.js'
@@ -10,10 +10,17 @@ import { submit } from '../../commands/submit.js'
 import { answerByExpiry, expiryListParameters } from '../../lists/expiry-lists.js'
 import { answerPage, pageParameters } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
-import { requireId } from '../../request/ids.js'
-import { ifMatchRevision } from '../../request/request-headers.js'
-import { defineRoute, type Route } from '../../route.js'
-import { Reservation } from './reservation-view.js'
+import { notFound, requireId } from '../../request/ids.js'
+import { ifMatchRevision, isNotModified } from '../../request/request-headers.js'
+import { type Answer, defineRoute, type Route } from '../../route.js'
+import { notModified } from './networks.js'
+import {
+  detailsField,
+  Reservation,
+  ReservationPatch,
+  reservationDetails,
+  reservationUpdateCommand,
+} from './reservation-view.js'
 import { vrfName } from './schemas.js'
 
 const REASON_CHARACTERS_MAX = 500
@@ -65,6 +72,7 @@ const createReservation = defineRoute({
       vrf: Type.Optional(vrfName),
       reason: Type.Optional(Type.String({ ...description, maxLength: REASON_CHARACTERS_MAX })),
       ttl_hours: Type.Optional(ttlHours),
+      ...reservationDetails,
     },
     { title: 'ReservationRequest', ...noExtraFields },
   ),
@@ -79,15 +87,56 @@ const createReservation = defineRoute({
       cidr: cidr.includes('/') ? cidr : `${cidr}/${cidr.includes(':') ? 128 : 32}`,
       reason: reason || null,
       ttlMs: ttlMs(hours),
+      ...detailsField(body),
     } as const
     const { result, headers } = await submit(call, command, body)
-    return {
-      status: 201,
-      body: Reservation.toJson(expectResult(result, 'reservation').reservation),
-      headers,
-    }
+    return reservationAnswer(expectResult(result, 'reservation').reservation, 201, headers)
   },
 })
+
+const readReservation = defineRoute({
+  method: 'GET',
+  paths: ['/api/v1/reservations/:id'],
+  id: 'readReservation',
+  tag: 'Allocations',
+  summary: 'Read a current or past reservation',
+  permission: 'read',
+  exampleId: 'reservation-1',
+  reads: true,
+  answers: { 200: { description: 'The reservation.', schema: Reservation.schema } },
+  handle: async call => {
+    const { reads } = await call.awaitRead()
+    const text = call.param('id')
+    const row = reads.reservation(requireId('Reservation', text)) ?? notFound('Reservation', text)
+    if (isNotModified(call, row.revision)) return notModified(row.revision)
+    return reservationAnswer(row, 200, [])
+  },
+})
+
+const updateReservation = defineRoute({
+  method: 'PATCH',
+  paths: ['/api/v1/reservations/:id'],
+  id: 'updateReservation',
+  tag: 'Allocations',
+  summary: 'Change a reservation',
+  description: "Your own; admins can change anyone's.",
+  permission: 'allocate',
+  conditional: true,
+  body: ReservationPatch,
+  example: { assigned_to: 'Facilities' },
+  answers: { 200: { description: 'The reservation.', schema: Reservation.schema } },
+  handle: async (call, { body }) => {
+    const target = { id: call.param('id'), ifRevision: ifMatchRevision(call) }
+    const command = reservationUpdateCommand(target, body, { nowMs: call.app.nowMs(), prefix: '' })
+    const { result, headers } = await submit(call, command, body)
+    return reservationAnswer(expectResult(result, 'reservation').reservation, 200, headers)
+  },
+})
+
+function reservationAnswer(row: Row, status: number, headers: string[]): Answer {
+  headers.push('ETag', `"${row.revision}"`)
+  return { status, body: Reservation.toJson(row), headers }
+}
 
 const cancelReservation = defineRoute({
   method: 'DELETE',
@@ -115,5 +164,7 @@ const cancelReservation = defineRoute({
 export const reservationRoutes: readonly Route[] = [
   createReservation,
   listReservations,
+  readReservation,
+  updateReservation,
   cancelReservation,
 ]

@@ -16,7 +16,7 @@ import {
   tags,
   ttlHours,
 } from '../../answer/schema-parts.js'
-import { factInputSchemas, location, vlanId } from '../../commands/address-facts.js'
+import { customFields, factInputSchemas, location, vlanId } from '../../commands/address-facts.js'
 import { ERROR_CLAUSE } from '../../request/validation.js'
 import { Reservation, ReserveStep, UnreserveStep } from './reservation-view.js'
 import { Allocation } from './views.js'
@@ -43,6 +43,38 @@ export const ErrorBody = Type.Object(
   { title: 'Error', additionalProperties: true },
 )
 
+export const addressText = Type.String({ minLength: 1, maxLength: 64 })
+
+export const dryRunField = {
+  dry_run: Type.Optional(
+    Type.Boolean({ description: 'true: change nothing, and answer what would happen.' }),
+  ),
+}
+
+const subnetFields = {
+  gateway: Type.Optional(
+    Type.String({
+      nullable: true,
+      maxLength: 64,
+      description: 'An address in the network; it is then allocated only by its address.',
+    }),
+  ),
+  vlan_id: Type.Optional(vlanId),
+  location: Type.Optional(location),
+  vlan: Type.Optional(
+    Type.String({
+      ...idSchema('num-1'),
+      nullable: true,
+      description:
+        'The id of a number of a VLAN pool. It sets vlan_id; null leaves the bare number.',
+    }),
+  ),
+  custom_fields: Type.Optional(customFields),
+  all_usable: Type.Optional(
+    Type.Boolean({ description: 'Hand out the first and last address too.' }),
+  ),
+}
+
 export const NewNetwork = Type.Object(
   {
     cidr: Type.Optional(
@@ -58,6 +90,8 @@ export const NewNetwork = Type.Object(
     description: Type.Optional(description),
     tags: Type.Optional(tags),
     hold_hours: Type.Optional(holdHours),
+    ...subnetFields,
+    ...dryRunField,
   },
   { title: 'NewNetwork', ...noExtraFields },
 )
@@ -67,22 +101,26 @@ export const NetworkPatch = Type.Object(
     description: Type.Optional(description),
     tags: Type.Optional(tags),
     hold_hours: Type.Optional(holdHours),
-    gateway: Type.Optional(
-      Type.String({
-        nullable: true,
-        maxLength: 64,
-        description: 'An address in the network; it is then excluded from allocation.',
-      }),
-    ),
-    vlan_id: Type.Optional(vlanId),
-    location: Type.Optional(location),
+    ...subnetFields,
   },
   { title: 'NetworkPatch', minProperties: 1, ...noExtraFields },
 )
 
 export const NewAllocation = Type.Object(
   {
-    network_id: idSchema('net-123'),
+    network_id: Type.Optional(idSchema('net-123')),
+    range_id: Type.Optional(
+      Type.String({
+        ...idSchema('range-7'),
+        description: 'In place of network_id: the next free address of this range.',
+      }),
+    ),
+    vrf: Type.Optional(
+      Type.String({
+        ...name,
+        description: 'With ip and no network_id: where to find its network.',
+      }),
+    ),
     count: Type.Optional(
       Type.Integer({
         minimum: 1,

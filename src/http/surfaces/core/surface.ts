@@ -16,6 +16,7 @@ import { networkReshapeRoutes } from './network-reshape.js'
 import { networkRoutes } from './networks.js'
 import { NUMBER_POOLS_DOCS_TAG, numberPoolRoutes } from './number-pools.js'
 import { numberRoutes } from './numbers.js'
+import { rangeRoutes } from './ranges.js'
 import { reservationRoutes } from './reservations.js'
 import { ErrorBody } from './schemas.js'
 import { searchRoutes } from './search.js'
@@ -43,6 +44,7 @@ export const coreSurface: Surface = {
     ...reservationRoutes,
     ...networkRoutes,
     ...networkReshapeRoutes,
+    ...rangeRoutes,
     ...numberRoutes,
     ...numberPoolRoutes,
     ...transactionRoutes,

@@ -11,7 +11,8 @@ import {
 import { ERROR_CLAUSE } from '../../request/validation.js'
 import { Block, BlockRelease, IpPool, NewBlock, NewIpPool } from '../pools/ip-schemas.js'
 import { NewNumber, NewNumberPool, NumberClaim, NumberPool } from './number-schemas.js'
-import { Reservation, ReserveStep, UnreserveStep } from './reservation-view.js'
+import { NewRange, Range, RangePatch } from './range-view.js'
+import { Reservation, ReservationPatch, ReserveStep, UnreserveStep } from './reservation-view.js'
 import {
   NetworkPatch,
   NewAllocation,
@@ -45,12 +46,19 @@ const networkId = orStep(idSchema('net-123'), "a network's id")
 const cidr = orStep(Type.String({ minLength: 1, maxLength: 64 }), 'a CIDR')
 const pool = orStep(poolName, "a pool's name")
 
-const { cidr: _cidr, parent: _parent, ...otherNetworkFields } = NewNetwork.properties
+const {
+  cidr: _cidr,
+  parent: _parent,
+  dry_run: _dryRun,
+  ...otherNetworkFields
+} = NewNetwork.properties
 const { network_id: _networkId, ...otherAllocationFields } = NewAllocation.properties
 const { cidr: _poolCidr, pool_type: poolType, ...otherPoolFields } = NewIpPool.properties
 
 const step = <Fields extends TProperties>(title: string, fields: Fields) =>
   Type.Object(fields, { title, ...noExtraFields })
+
+const target = (example: string) => ({ id: idSchema(example), revision: Type.Optional(revision) })
 
 const steps = {
   create_network: step('CreateNetworkStep', {
@@ -64,7 +72,10 @@ const steps = {
     ...otherPoolFields,
   }),
   create_number_pool: NewNumberPool,
-  allocate: step('AllocateStep', { network_id: networkId, ...otherAllocationFields }),
+  allocate: step('AllocateStep', {
+    network_id: Type.Optional(networkId),
+    ...otherAllocationFields,
+  }),
   allocate_block: step('AllocateBlockStep', { pool, ...NewBlock.properties }),
   allocate_number: step('AllocateNumberStep', { pool, ...NewNumber.properties }),
   release: step('ReleaseStep', {
@@ -75,12 +86,19 @@ const steps = {
   renew: RenewStep,
   update: UpdateStep,
   update_network: step('UpdateNetworkStep', {
-    id: idSchema('net-123'),
-    revision: Type.Optional(revision),
+    ...target('net-123'),
     ...NetworkPatch.properties,
   }),
   reserve: step('ReserveStepOrReference', { ...ReserveStep.properties, network_id: networkId }),
+  update_reservation: step('UpdateReservationStep', {
+    ...target('reservation-12'),
+    ...ReservationPatch.properties,
+  }),
   unreserve: UnreserveStep,
+  create_range: step('CreateRangeStep', NewRange.properties),
+  update_range: step('UpdateRangeStep', { ...target('range-7'), ...RangePatch.properties }),
+  delete_range: step('DeleteRangeStep', target('range-7')),
+  open: step('OpenStep', target('alloc-789')),
   release_block: step('ReleaseBlockStep', {
     pool: poolName,
     ...BlockRelease.properties,
@@ -118,11 +136,12 @@ export const Transaction = Type.Object(
   },
 )
 
-const views = [Network, Allocation, IpPool, Block, NumberPool, NumberClaim, Reservation]
+const views = [Network, Allocation, IpPool, Block, NumberPool, NumberClaim, Reservation, Range]
+const Nothing = Type.Object({}, { description: 'A step that deleted something.', ...noExtraFields })
 
 export const TransactionResult = Type.Object(
   {
-    results: Type.Array(Type.Union(views.map(({ schema }) => schema)), {
+    results: Type.Array(Type.Union([...views.map(({ schema }) => schema), Nothing]), {
       description: 'What each step created or released, as its own endpoint returns it.',
     }),
   },

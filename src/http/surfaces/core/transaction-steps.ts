@@ -21,7 +21,8 @@ import {
   updateCommand,
 } from './allocation-command.js'
 import { networkCommand, networkUpdateCommand } from './network-command.js'
-import { reserveCommand, unreserveCommand } from './reservation-view.js'
+import { rangeCommand, rangeUpdateCommand } from './range-view.js'
+import { reservationUpdateCommand, reserveCommand, unreserveCommand } from './reservation-view.js'
 import type { StepBody, StepKind } from './transaction-schemas.js'
 
 /** @param prefix prepended to field names in errors, e.g. 'steps[3].allocate.' @throws ApiError 400, 404 */
@@ -45,7 +46,21 @@ const rules: { readonly [Kind in StepKind]: StepRule<Kind> } = {
   update_network: ({ id, revision = null, ...body }) =>
     networkUpdateCommand(requireId('Network', id), revision, body),
   reserve: (body, prefix, nowMs) => reserveCommand<StepReference>(body, { nowMs, prefix }),
+  update_reservation: ({ id, revision: ifRevision = null, ...body }, prefix, nowMs) =>
+    reservationUpdateCommand({ id, ifRevision }, body, { nowMs, prefix }),
   unreserve: unreserveCommand,
+  create_range: rangeCommand,
+  update_range: body => rangeUpdateCommand(body.id, body.revision ?? null, body),
+  delete_range: ({ id, revision: ifRevision = null }) => ({
+    type: 'range.delete',
+    id: requireId('Range', id),
+    ifRevision,
+  }),
+  open: ({ id, revision: ifRevision = null }) => ({
+    type: 'range.open',
+    id: requireId('Allocation', id),
+    ifRevision,
+  }),
   release_block: body => ({
     type: 'block.release',
     pool: body.pool,

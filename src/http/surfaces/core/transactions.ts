@@ -10,6 +10,7 @@ import { defineRoute, type Route } from '../../route.js'
 import { Block, IpPool } from '../pools/ip-schemas.js'
 import { networkJson } from './lookups.js'
 import { NumberClaim, NumberPool } from './number-schemas.js'
+import { Range } from './range-view.js'
 import { Reservation } from './reservation-view.js'
 import { ErrorBody } from './schemas.js'
 import { Transaction, TransactionResult } from './transaction-schemas.js'
@@ -73,7 +74,11 @@ export function presentResult(call: Call, result: Result): string {
     case 'network':
       return networkJson(call, result.network)
     case 'allocation':
-      return views.Allocation.toJson(result.allocation)
+      return views.Allocation.toJson(result.allocation, call.view.reads)
+    case 'range':
+      return Range.toJson(result.range, call.view.reads)
+    case 'none':
+      return '{}'
     case 'reservation':
       return Reservation.toJson(result.reservation)
     case 'pool':
@@ -83,7 +88,7 @@ export function presentResult(call: Call, result: Result): string {
     case 'number-pool':
       return NumberPool.toJson(result.pool, result.figures)
     case 'number':
-      return NumberClaim.toJson(result.number, result.pool)
+      return NumberClaim.toJson(result.number, { ...result.pool, reads: call.view.reads })
     default:
       throw new Error(`The ledger answered a step with ${result.type}.`)
   }

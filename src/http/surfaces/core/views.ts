@@ -5,13 +5,14 @@ import {
   type Allocation as AllocationRow,
   allocationStatuses,
   type Family,
+  type Fullness as FullnessFigures,
   formatAddress,
   formatCidr,
   type Network as NetworkRow,
   type NetworkStatistics,
   type Vrf as VrfRow,
 } from '../../../ledger/index.js'
-import { factNames } from '../../../service/index.js'
+import { factNames, type Reads } from '../../../service/index.js'
 import { detailFields } from '../../answer/detail-fields.js'
 import { percentTenths } from '../../answer/percent.js'
 import {
@@ -19,11 +20,12 @@ import {
   enumSchemaOf,
   exactCount,
   idSchema,
+  noExtraFields,
   stringOrNull,
 } from '../../answer/schema-parts.js'
 import { nullableTimestampField, timestampField, type ViewFields, view } from '../../answer/view.js'
 import { customFieldsResponse } from '../../commands/address-facts.js'
-import { formatId } from '../../request/ids.js'
+import { formatId, formatNumberId } from '../../request/ids.js'
 
 const revision = Type.Integer({ description: 'Log index of its last change; its ETag.' })
 const onlyIfSet = 'This and the following fields appear only where they were set.'
@@ -49,24 +51,114 @@ export function gatewayOf({ family, subnet }: NetworkRow): string | null | undef
   return subnet === null ? undefined : addressOrNull(family, subnet.gateway)
 }
 
-/** The second argument is the name of the network's VRF. */
-export const Network = view<NetworkRow, string>('Network', {
+export function vrfNameOf({ vrfId }: { readonly vrfId: number }, reads: Reads): string {
+  return reads.vrf(vrfId)?.name ?? formatId.vrf(vrfId)
+}
+
+const flag = (description: string) => Type.Optional(Type.Boolean({ description }))
+
+export const outsideField = [
+  flag('true if it lies outside every network, else omitted.'),
+  ({ networkId }: { readonly networkId: number }, reads: Reads) =>
+    reads.network(networkId)?.isOutside || undefined,
+] as const
+
+const Fullness = view<FullnessFigures & { readonly offered: bigint }>(
+  'Fullness',
+  {
+    size: [exactCount, ({ size }) => size],
+    used: [exactCount, ({ used }) => used],
+    free: [exactCount, ({ free }) => free],
+    free_outside_ranges: [exactCount, ({ offered }) => offered],
+    percent: [Type.Number(), ({ used, size }) => percentTenths(used, size)],
+  },
+  {
+    description:
+      'Of all usable addresses. Used is whatever is not free: allocations, holds, reservations, the gateway and inner networks.',
+  },
+)
+
+export function fullnessOf({ id }: NetworkRow, { plan }: Reads): object | undefined {
+  const figures = plan.fullness(id)
+  return figures === null ? undefined : Fullness.toObject(figures)
+}
+export const fullness = Fullness.schema
+
+export function namedVlanOf(network: NetworkRow, { plan }: Reads): object | undefined {
+  const vlan = plan.vlanOf(network)
+  if (vlan === null) return undefined
+  return { id: formatNumberId(vlan.claim.id), name: vlan.claim.name, pool_name: vlan.pool.name }
+}
+
+export function rangeCountOf({ id }: NetworkRow, { plan }: Reads): number | undefined {
+  return plan.rangesOf(id).length || undefined
+}
+
+/** Fields that a network has in the tree too. */
+export const planFields: ViewFields<NetworkRow, { readonly reads: Reads }> = {
+  all_usable: [
+    flag('true if the first and last address are handed out too, else omitted.'),
+    ({ allUsable }) => allUsable || undefined,
+  ],
+  vlan: [
+    Type.Optional(
+      Type.Object(
+        { id: idSchema('num-1'), name: stringOrNull, pool_name: Type.String() },
+        { title: 'NamedVlan', description: 'The VLAN that vlan_id stands for.', ...noExtraFields },
+      ),
+    ),
+    (network, { reads }) => namedVlanOf(network, reads),
+  ],
+  range_count: [
+    Type.Optional(Type.Integer({ readOnly: true, description: 'Omitted if 0.' })),
+    (network, { reads }) => rangeCountOf(network, reads),
+  ],
+}
+
+/** A single network leaves out its fullness, which changes without its ETag. */
+export type NetworkContext = {
+  readonly reads: Reads
+  readonly isListed?: true
+  readonly adopted?: number
+}
+
+export const Network = view<NetworkRow, NetworkContext>('Network', {
   id: [networkId, ({ id }) => formatId.network(id)],
   cidr: [networkCidr, formatCidr],
   description: [stringOrNull, ({ description }) => description],
   tags: [Type.Array(Type.String()), ({ tags }) => tags],
   created_at: timestampField(({ createdMs }) => createdMs),
   updated_at: timestampField(({ updatedMs }) => updatedMs),
-  vrf: [networkVrf, (_, vrfName) => vrfName],
+  vrf: [networkVrf, (network, { reads }) => vrfNameOf(network, reads)],
   hold_hours: [Type.Integer(), ({ holdHours }) => holdHours],
   revision: [revision, ({ revision }) => revision],
   gateway: [Type.Optional(Type.String({ nullable: true, description: onlyIfSet })), gatewayOf],
   vlan_id: [Type.Optional(Type.Integer({ nullable: true })), ({ subnet }) => subnet?.vlanId],
   location: [Type.Optional(stringOrNull), ({ subnet }) => subnet?.location],
   custom_fields: [Type.Optional(customFieldsResponse), ({ subnet }) => subnet?.customFields],
+  ...planFields,
+  outside: [
+    flag("true for the hidden network of a VRF's addresses outside every network, else omitted."),
+    ({ isOutside }) => isOutside || undefined,
+  ],
+  fullness: [
+    Type.Optional({ ...fullness, readOnly: true }),
+    (network, { reads, isListed }) => isListed && fullnessOf(network, reads),
+  ],
+  adopted_allocations: [
+    Type.Optional(
+      Type.Integer({
+        readOnly: true,
+        description: 'When it is created: how many allocations it took over. Omitted if 0.',
+      }),
+    ),
+    (_, { adopted }) => adopted || undefined,
+  ],
 })
 
-export const NetworkStats = view<NetworkRow, NetworkStatistics>('NetworkStats', {
+type StatsContext = NetworkStatistics & { readonly reads: Reads }
+
+export const NetworkStats = view<NetworkRow, StatsContext>('NetworkStats', {
   network_id: [networkId, ({ id }) => formatId.network(id)],
   total_ips: [
     Type.Integer({ description: `Usable addresses, excluding child networks. ${EXACT_COUNT}` }),
@@ -90,17 +182,18 @@ export const NetworkStats = view<NetworkRow, NetworkStatistics>('NetworkStats', 
     stringOrNull,
     ({ family }, { lastAllocated }) => addressOrNull(family, lastAllocated),
   ],
+  fullness: [fullness, (network, { reads }) => fullnessOf(network, reads)],
 })
 
 /** An address's single-line text fields. */
-const textFields: ViewFields<AllocationRow> = Object.fromEntries(
+const textFields: ViewFields<AllocationRow, Reads> = Object.fromEntries(
   Object.entries(factNames).map(([name, field]) => [
     name,
     [Type.Optional(stringOrNull), ({ details }) => details?.[field]],
   ]),
 )
 
-export const Allocation = view<AllocationRow>('Allocation', {
+export const Allocation = view<AllocationRow, Reads>('Allocation', {
   id: [idSchema('alloc-789'), ({ id }) => formatId.allocation(id)],
   network_id: [networkId, ({ networkId }) => formatId.network(networkId)],
   ip: [
@@ -145,7 +238,18 @@ export const Allocation = view<AllocationRow>('Allocation', {
     Type.Optional(Type.String()),
     ({ details }) => details?.releaseReason ?? undefined,
   ],
+  range_id: [
+    Type.Optional(Type.String({ readOnly: true, description: 'The range it is in, if any.' })),
+    rangeIdOf,
+  ],
+  outside: outsideField,
 })
+
+export function rangeIdOf(allocation: AllocationRow, { plan }: Reads): string | undefined {
+  if (allocation.status !== 'allocated') return undefined
+  const [range] = plan.rangesOf(allocation.networkId, allocation, 1)
+  return range && formatId.other('range', range.id)
+}
 
 /**
  * Returns undefined, which omits the field, if the allocation has no details and either has no owner or is a pool's

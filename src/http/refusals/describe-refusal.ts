@@ -1,0 +1,82 @@
+// Words a refusal for its reader. A stored refusal has ids; the CIDRs, addresses and names are looked up here.
+import { formatAddress, formatCidr, type Refusal, reservationText } from '../../ledger/index.js'
+import type { Reads } from '../../service/index.js'
+import type { ErrorFields } from '../answer/api-error.js'
+import type { IdFormat } from './refusal-table.js'
+import { refusalFields, refusalMessage } from './refusals.js'
+
+/** What an id stands for. The name is repeated in the error's field `field`. */
+type Known = {
+  readonly field: string
+  readonly name: string
+  readonly vrfId: number
+  readonly revision: number
+}
+
+/** Values that a refusal has for its message, and that a client needs in order to word its own. */
+const PLAIN_FIELDS = ['cidr', 'ip', 'vrf', 'name', 'pool', 'claim', 'hours', 'max'] as const
+
+/**
+ * Each id in the message is followed by its name, unless the message has that already: `net-26 (10.0.0.0/24)`.
+ * @param revision at which it was refused. A refused transaction gives its new ids back, so what is newer than that
+ * may be something else with the same id.
+ */
+export function describeRefusal(
+  refusal: Refusal,
+  spell: IdFormat,
+  reads: Reads,
+  revision = Number.POSITIVE_INFINITY,
+): { readonly message: string; readonly fields: ErrorFields } {
+  const cause = refusal.code === 'step-refused' ? refusal.refusal : refusal
+  const words = new Set(refusalMessage(refusal, spell).split(/[\s(),;]+|[.:](?=\s|$)/))
+  const names: Record<string, string> = {}
+  const named = <Id extends string | number>(id: Id, known: Known | null): Id | string => {
+    if (known === null || (cause !== refusal && known.revision > revision)) return id
+    const vrf = reads.vrf(known.vrfId)
+    if (vrf !== null) names.vrf ??= vrf.name
+    names[known.field] ??= known.name
+    return words.has(known.name) ? id : `${id} (${known.name})`
+  }
+  const message = refusalMessage(refusal, {
+    ...spell,
+    vrf: id => named(spell.vrf(id), knownVrf(reads, id)),
+    network: id => named(spell.network(id), knownNetwork(reads, id)),
+    allocation: id => named(spell.allocation(id), knownAllocation(reads, id)),
+    other: (noun, id) =>
+      named(spell.other(noun, id), noun === 'reservation' ? knownReservation(reads, id) : null),
+  })
+  const plain = Object.entries(cause).filter(([name]) => PLAIN_FIELDS.some(field => field === name))
+  const fields = { ...names, ...Object.fromEntries(plain), ...refusalFields(refusal, spell) }
+  if (cause.code !== 'network-not-found' || !reads.network(cause.id)?.isOutside)
+    return { message, fields }
+  return {
+    message: `${message} That id only stands for what lies outside every network of VRF ${names.vrf}; create a network around those addresses first.`,
+    fields: { ...fields, outside: true },
+  }
+}
+
+function knownVrf(reads: Reads, id: number): Known | null {
+  const vrf = reads.vrf(id)
+  return vrf && { field: 'vrf', name: vrf.name, vrfId: id, revision: vrf.revision }
+}
+
+function knownNetwork(reads: Reads, id: number): Known | null {
+  const network = reads.network(id)
+  if (network === null) return null
+  const name = network.isOutside ? 'outside any network' : formatCidr(network)
+  return { ...network, field: network.isOutside ? 'place' : 'network', name }
+}
+
+function knownAllocation(reads: Reads, id: number): Known | null {
+  const allocation = reads.allocation(id)
+  if (allocation === null) return null
+  const { family, first, last, prefixLength } = allocation
+  const ends = [...new Set([first, last])].map(end => formatAddress(family, end)).join('-')
+  const name = prefixLength === null ? ends : formatCidr({ family, first, prefixLength })
+  return { ...allocation, field: 'allocation', name }
+}
+
+function knownReservation(reads: Reads, id: number): Known | null {
+  const reservation = reads.reservation(id)
+  return reservation && { ...reservation, field: 'reservation', name: reservationText(reservation) }
+}

@@ -1,0 +1,60 @@
+// `dry_run`: answers what a command would do to networks, and submits nothing.
+import { Type } from '@sinclair/typebox'
+import {
+  formatCidr,
+  type Network,
+  type NetworkCommand,
+  type NetworkEffects,
+} from '../../../ledger/index.js'
+import { type Reads, Refused } from '../../../service/index.js'
+import { listOf, noExtraFields, stringOrNull } from '../../answer/schema-parts.js'
+import { view } from '../../answer/view.js'
+import type { Call } from '../../call.js'
+import { formatId } from '../../request/ids.js'
+import type { Answer } from '../../route.js'
+import { dryRunField } from './schemas.js'
+import { networkCidr, networkVrf, vrfNameOf } from './views.js'
+
+export const dryRunQuery = Type.Object(dryRunField)
+
+const PlannedNetwork = view<Network, Reads>('PlannedNetwork', {
+  id: [
+    Type.String({ nullable: true, description: 'null if it would be created.' }),
+    ({ id }) => (id === 0 ? null : formatId.network(id)),
+  ],
+  cidr: [networkCidr, formatCidr],
+  vrf: [networkVrf, vrfNameOf],
+  description: [stringOrNull, ({ description }) => description],
+})
+
+const networks = (list: 'created' | 'changed' | 'deleted') =>
+  [
+    listOf(PlannedNetwork.schema),
+    (effects: NetworkEffects, reads: Reads) =>
+      effects[list].map(network => PlannedNetwork.toObject(network, reads)),
+  ] as const
+const count = Type.Integer()
+
+export const DryRun = view<NetworkEffects, Reads>('DryRun', {
+  dry_run: [Type.Boolean(), () => true],
+  created: networks('created'),
+  changed: networks('changed'),
+  deleted: networks('deleted'),
+  adopted: [
+    Type.Object(
+      { allocations: count, reservations: count, ranges: count, networks: count },
+      { description: 'What these networks would take over; holds count too.', ...noExtraFields },
+    ),
+    ({ adopted }) => adopted,
+  ],
+})
+
+export const dryRunAnswerNote = { description: 'With dry_run.', schema: DryRun.schema }
+
+/** @throws Refused as the command would be */
+export async function answerDryRun(call: Call, command: NetworkCommand): Promise<Answer> {
+  const { reads } = await call.awaitLinearizableRead()
+  const effects = reads.plan.preview(command)
+  if ('refusal' in effects) throw new Refused(effects.refusal)
+  return { status: 200, body: DryRun.toJson(effects, reads) }
+}
