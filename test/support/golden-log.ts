@@ -109,12 +109,17 @@ function isImpliedField(reservation: Reservation, name: string): boolean {
 /** Fields added after the first log was recorded. They are omitted when null, so that old hashes stay valid. */
 const laterFields = new Set([
   ...['pool', 'blockId', 'owner', 'subnet', 'details'],
+<<<<<<< HEAD
   ...['region', 'host', 'madeNetworkId', 'name', 'filter'],
+=======
+  ...['region', 'host', 'madeNetworkId', 'name', 'vlanClaimId'],
+>>>>>>> 176900f2 (Golden logs: unset new fields stay out of the outcomes' hash)
 ])
 
 /** A `JSON.stringify` replacer that gives outcomes their recorded form. Only reservations have `holderId`. */
 function asRecorded(this: object, name: string, value: unknown): unknown {
   if (value === null && laterFields.has(name)) return undefined
+  if (name === 'allUsable' && value === false) return undefined
   if ('holderId' in this && isImpliedField(this as Reservation, name)) return undefined
   return typeof value === 'bigint' ? `${value}n` : value
 }
