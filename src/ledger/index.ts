@@ -104,6 +104,7 @@ export {
 export { HOLD_HOURS_MAX } from './rules/checks.js'
 export { DEFAULT_VRF_ID, DEFAULT_VRF_NAME } from './rules/cluster.js'
 export { currentVrfId, type NetworkLookup } from './rules/current-vrf.js'
+export { missingRequiredFields } from './rules/custom-values.js'
 export { UnknownCommandError } from './rules/decide.js'
 export type { NetworkEffects } from './rules/network-effects.js'
 export type { NetworkCommand } from './rules/previews.js'

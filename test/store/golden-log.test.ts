@@ -1,7 +1,7 @@
 // Recorded logs must always replay to the recorded results; a failure means that nodes of two releases would diverge.
 // The first line of a recording holds the expected results. Only its state hash may ever be updated, and only after a
 // schema change, because new columns and tables change the hash even when they are empty. To update it, run
-// `REWRITE=1 node --import tsx test/support/make-golden-log.ts`, and likewise make-golden-log-2.ts to -7.ts.
+// `REWRITE=1 node --import tsx test/support/make-golden-log.ts`, and likewise make-golden-log-2.ts to -8.ts.
 import t from 'tap'
 import { COMMAND_VERSION, commandVersionOf } from '../../src/ledger/index.js'
 import { decodeRequest, encodeRequest } from '../../src/store/index.js'
@@ -55,7 +55,11 @@ t.test('every command version of this program is in a recorded log', async t => 
   )
   const versions = new Set(requests.map(({ version }) => version))
   const all = Array.from({ length: COMMAND_VERSION }, (_, at) => at + 1)
-  t.strictSame([...versions].sort(), all, 'a new command version needs its own recorded log')
+  t.strictSame(
+    [...versions].sort((a, b) => a - b),
+    all,
+    'a new command version needs its own recorded log',
+  )
 })
 
 /** Whether the request re-encodes to the same bytes and still needs the same command version. */

@@ -38,9 +38,9 @@ export function goldenLogPath(number: number): string {
 /**
  * The ids of the logs, and the features each one adds. 1: everything before pools; 2: pools; 3: members, users, subnets,
  * reservations and alerts; 4: regions and per-user data; 5: clock corrections; 6: details of VRFs, tags and numbers;
- * 7: repairs, bugs in rules, and transactions of every kind.
+ * 7: repairs, bugs in rules, and transactions of every kind; 8: ranges, addresses outside networks, named VLANs.
  */
-export const goldenLogs = [1, 2, 3, 4, 5, 6, 7] as const
+export const goldenLogs = [1, 2, 3, 4, 5, 6, 7, 8] as const
 
 export function readGoldenLog(number = 1): GoldenLog {
   return parseGoldenLog(readFileSync(goldenLogPath(number), 'utf8'))
@@ -109,11 +109,7 @@ function isImpliedField(reservation: Reservation, name: string): boolean {
 /** Fields added after the first log was recorded. They are omitted when null, so that old hashes stay valid. */
 const laterFields = new Set([
   ...['pool', 'blockId', 'owner', 'subnet', 'details'],
-<<<<<<< HEAD
-  ...['region', 'host', 'madeNetworkId', 'name', 'filter'],
-=======
-  ...['region', 'host', 'madeNetworkId', 'name', 'vlanClaimId'],
->>>>>>> 176900f2 (Golden logs: unset new fields stay out of the outcomes' hash)
+  ...['region', 'host', 'madeNetworkId', 'name', 'vlanClaimId', 'filter'],
 ])
 
 /** A `JSON.stringify` replacer that gives outcomes their recorded form. Only reservations have `holderId`. */

@@ -166,6 +166,10 @@ function idOf(result: Result): number {
       return result.allocation.id
     case 'reservation':
       return result.reservation.id
+    case 'range':
+      return result.range.id
+    case 'number':
+      return result.number.id
     case 'user':
       return result.user.id
     case 'api-token':
