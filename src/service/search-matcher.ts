@@ -31,9 +31,9 @@ export function searchableNetwork(network: Network, ...moreTexts: readonly strin
   }
 }
 
-export function searchableRange(range: Range, ...moreTexts: readonly string[]): Searchable {
+export function searchableRange(range: Range): Searchable {
   const { family, first, last, name, description, tags, customFields } = range
-  const texts = [name, description, ...tags, ...searchableValues(customFields), ...moreTexts]
+  const texts = [name, description, ...tags, ...searchableValues(customFields)]
   return { family, first, last, label: rangeText(range), texts }
 }
 

@@ -66,11 +66,43 @@ for (const vrf of ['default', 'lab']) {
     for (const q of ['future', '0200.5e10.002a', 'storage', 'arrives', 'ordered', 'po-991'])
       t.same(await find(q), ['address 10.0.0.9'], q)
     t.match((await search('future')).json, [
-      { taken: { state: 'reserved', hostname: 'future-db' } },
+      { taken: { state: 'reserved', hostname: 'future-db' }, reservation: { id: 'reservation-1' } },
     ])
     const set = { hostname: 'renamed', tags: [] }
     apply({ type: 'reservation.update', id: 1, ifRevision: null, set })
     t.same([await find('future'), await find('ordered')], [[], []])
     t.same(await find('renamed'), ['address 10.0.0.9'])
+  })
+
+  t.test(`${vrf}: a range is found by its details, and by an address inside`, async t => {
+    const { apply, find, search, addNetwork } = await start(t, vrf)
+    const create = { type: 'range.create', networkId: null, vrf, outside: true } as const
+    const details = {
+      name: 'printers',
+      description: 'Second floor',
+      tags: ['office'],
+      customFields: { cost: 'CC-17' },
+    }
+    apply({ ...create, first: '10.0.0.20', last: '10.0.0.49', details })
+    apply({ ...create, first: '2001:db8::10', last: '2001:db8::1f', details: { name: 'stray' } })
+    for (const q of ['PRINT', 'floor second', 'office', 'cc-17'])
+      t.same(await find(q), ['range printers'], q)
+    t.same(await find('10.0.0.30'), ['address 10.0.0.30', 'range printers', 'network 10.0.0.0/24'])
+    t.same(await find('10.0.0.50'), ['address 10.0.0.50', 'network 10.0.0.0/24'])
+    t.same(await find('2001:0DB8::0015'), ['range stray'])
+    t.match((await search('stray')).json, [{ cidr: null }])
+    await addNetwork('2001:db8::/64')
+    t.match((await search('stray')).json, [{ cidr: '2001:db8::/64' }])
+  })
+
+  t.test(`${vrf}: an opened run is found as a range, and no longer as an address`, async t => {
+    const { apply, find } = await start(t, vrf)
+    const place = { first: '10.0.0.100', last: '10.0.0.199' }
+    apply({ ...allocation, networkId: 1, place, hostname: 'dhcp' })
+    t.same(await find('dhcp'), ['address 10.0.0.100'])
+    apply({ type: 'range.open', id: 1, ifRevision: null })
+    t.same(await find('dhcp'), ['range dhcp'])
+    apply({ ...allocation, networkId: 0, place: { rangeId: 1 }, hostname: 'dhcp-client' })
+    t.same(await find('dhcp'), ['address 10.0.0.100', 'range dhcp'])
   })
 }

@@ -11,7 +11,7 @@ const LIMIT = 100
 /** In a narrow terminal, `text` columns are truncated first and `optional` ones are dropped. */
 const columns: readonly Column<Api.SearchResult>[] = [
   { title: 'FOUND', value: row => row.ip ?? row.cidr },
-  { title: 'STATE', value: row => (row.ip ? (row.taken?.state ?? 'free') : 'network') },
+  { title: 'STATE', value: row => (row.ip ? (row.taken?.state ?? 'free') : row.kind) },
   { title: 'VRF', value: row => row.vrf, optional: true },
   { title: 'HOSTNAME', value: row => row.taken?.hostname ?? null, text: true },
   {

@@ -2,11 +2,12 @@
 
 import { type Static, Type } from '@sinclair/typebox'
 import type { Entry } from '../../../export/index.js'
-import type { CustomFields } from '../../../ledger/index.js'
-import { foldCase, searchableValues } from '../../../lib/index.js'
+import { type CustomFields, parseAddress } from '../../../ledger/index.js'
+import { searchableValues } from '../../../lib/index.js'
 import {
   type ExportFilter,
   indexTerms,
+  matchesTerms,
   type Occupant,
   occupantMatcher,
   type SearchTerms,
@@ -40,6 +41,7 @@ export const exportFilterParameters = {
 const Conditions = Type.Object(exportFilterParameters)
 type Conditions = Static<typeof Conditions>
 
+const NO_ADDRESSES = { family: 4, first: 1n, last: 0n } as const
 const matchAll = () => true
 
 /** @throws ApiError 400 */
@@ -89,14 +91,19 @@ function tagsOf(occupant: Occupant): readonly string[] {
   return occupant.kind === 'allocation' ? occupant.allocation.tags : []
 }
 
-function entryMatcher({ words, vlanId }: SearchTerms): (entry: Entry) => boolean {
+function entryMatcher(terms: SearchTerms): (entry: Entry) => boolean {
   return entry => {
-    const values = searchableValues(entry.custom_fields as CustomFields | undefined)
-    const content = foldCase(
-      [...Object.values({ ...entry, custom_fields: '' }), ...values].join('\n'),
-    )
-    const isVlan =
-      entry.entry === 'number' && entry.kind === 'vlan' && Number(entry.number) === vlanId
-    return (vlanId === null || isVlan) && words.every(word => content.includes(word.text))
+    // A range's own ends and its network's CIDR are no text: 10.0.0.2 is not in a range that begins at 10.0.0.20.
+    const { address = '', last_address: end = '', network, custom_fields: custom, ...rest } = entry
+    const [first, last] = [parseAddress(String(address)), parseAddress(String(end))]
+    const values = searchableValues(custom as CustomFields | undefined)
+    const isRange = first !== null && last !== null
+    const item = {
+      ...(isRange ? { family: first.family, first: first.value, last: last.value } : NO_ADDRESSES),
+      label: isRange ? `${address}-${end}` : String(network ?? ''),
+      texts: [Object.values(rest).join('\n'), ...values],
+      vlanId: entry.entry === 'number' && entry.kind === 'vlan' ? Number(entry.number) : null,
+    }
+    return matchesTerms(item, terms)
   }
 }

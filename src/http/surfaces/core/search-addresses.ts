@@ -15,8 +15,7 @@ import {
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
 import { requestedTags } from '../../lists/tag-filter.js'
-import { networkFields, type Result, writeResult } from './search-results.js'
-import { presentTaken } from './taken-address.js'
+import { networkFields, occupantFields, type Result, writeResult } from './search-results.js'
 
 /** Pages reach this far into the default VRF's matches, and into those of the other VRFs. */
 const ROWS_MAX = 1000
@@ -57,10 +56,10 @@ async function exactMatches(call: Call, address: Address): Promise<Map<number, R
   await visitInSlices(call.access, reads.vrfs(), vrf => {
     const use = useOfAddress(reads, vrf.id, address)
     if (use === null) return
-    const taken = use.occupant && presentTaken(use.occupant)
+    const occupant = use.occupant === null ? { taken: null } : occupantFields(use.occupant)
     const ip = formatAddress(address.family, address.value)
     found.set(vrf.id, () =>
-      writeResult({ kind: 'address', ...networkFields(use.network, vrf), ip, taken }),
+      writeResult({ kind: 'address', ...networkFields(use.network, vrf), ip, ...occupant }),
     )
   })
   return found
@@ -94,9 +93,9 @@ function findOccupants(
 function presentOccupant(reads: Reads, occupant: Occupant): string {
   const { networkId, vrfId } = placeOf(occupant)
   const network = networkId === null ? null : reads.network(networkId)
-  const taken = presentTaken(occupant)
+  const own = occupantFields(occupant)
   const fields = networkFields(network, reads.vrf(vrfId))
-  return writeResult({ kind: 'address', ...fields, ip: taken.ip, taken })
+  return writeResult({ kind: 'address', ...fields, ip: own.taken.ip, ...own })
 }
 
 function covers(occupant: Occupant, { family, value }: Address): boolean {

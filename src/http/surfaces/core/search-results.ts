@@ -1,12 +1,15 @@
 // The rows that /api/v1/search answers with.
 import { Type } from '@sinclair/typebox'
 import { formatCidr, type Network, type Vrf } from '../../../ledger/index.js'
+import type { Occupant } from '../../../service/index.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import { idSchema, noExtraFields, stringOrNull } from '../../answer/schema-parts.js'
 import { formatId } from '../../request/ids.js'
-import { TakenAddress } from './taken-address.js'
+import { Range } from './range-view.js'
+import { Reservation } from './reservation-view.js'
+import { presentTaken, TakenAddress } from './taken-address.js'
 
-export const resultKinds = ['address', 'vlan', 'network'] as const
+export const resultKinds = ['address', 'range', 'vlan', 'network'] as const
 
 const textOrNull = (description: string) =>
   Type.Union([Type.String(), Type.Null()], { description })
@@ -29,6 +32,8 @@ export const SearchResult = Type.Object(
     taken: Type.Optional(
       Type.Union([TakenAddress, Type.Null()], { description: 'What uses it; null if free.' }),
     ),
+    reservation: Type.Optional(Reservation.schema),
+    range: Type.Optional(Range.schema),
     vlan: Type.Optional(FoundVlan),
   },
   { title: 'SearchResult', ...noExtraFields },
@@ -37,6 +42,12 @@ export const writeResult = jsonWriter(SearchResult)
 
 /** Gives a result as JSON. It is called only for those on the page. */
 export type Result = () => string
+
+export function occupantFields(occupant: Occupant) {
+  const taken = presentTaken(occupant)
+  if (occupant.kind !== 'reservation') return { taken }
+  return { taken, reservation: Reservation.toObject(occupant.reservation) }
+}
 
 export function networkFields(network: Network | null, vrf: Vrf | null) {
   return {

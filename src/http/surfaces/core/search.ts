@@ -1,12 +1,16 @@
-// GET /api/v1/search: finds addresses, VLANs and networks by address, part of a name, MAC or CIDR.
+// GET /api/v1/search: finds addresses, ranges, VLANs and networks by address, part of a name, MAC or CIDR.
 
 import { Type } from '@sinclair/typebox'
+import type { Network, Range as RangeRow, Vrf } from '../../../ledger/index.js'
 import {
   allPages,
   type FinderResult,
+  matchesTerms,
   networksOf,
   onlyWord,
+  type Reads,
   type SearchTerms,
+  searchableRange,
   searchTerms,
   visitInSlices,
 } from '../../../service/index.js'
@@ -16,6 +20,7 @@ import { nextUrl } from '../../lists/lists.js'
 import { formatNumberId, requireId } from '../../request/ids.js'
 import { ERROR_CLAUSE } from '../../request/validation.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
+import { Range } from './range-view.js'
 import { findAddresses } from './search-addresses.js'
 import {
   networkFields,
@@ -29,7 +34,7 @@ import { networkMatcher, searchText } from './search-text.js'
 const LIMIT_MAX = 100
 const LIMIT_DEFAULT = 20
 /** VLANs are found only on request: programs expect a VRF in each result. */
-const KINDS_DEFAULT = 'address,network'
+const KINDS_DEFAULT = 'address,range,network'
 const NOTHING: FinderResult<Result> = { rows: [], total: 0, totalIsExact: true }
 
 const search = defineRoute({
@@ -37,7 +42,7 @@ const search = defineRoute({
   paths: ['/api/v1/search'],
   id: 'search',
   tag: 'Networks',
-  summary: 'Find addresses and networks',
+  summary: 'Find addresses, ranges and networks',
   description:
     'Every word must match, in any order, part of an address, name, MAC, description, custom field, CIDR, VRF or tag. Addresses and MACs may be pasted in any notation; `vlan 10` finds what is in that VLAN. An exact address match comes first, even if free; then other addresses, including those that start with the text; then the other kinds. If there are too many, addresses get half the limit. The header `X-Total-Count` counts all results, `X-Total-Is-Minimum: true` says that there may be more, and `Link` leads to the next page.',
   permission: 'read',
@@ -75,6 +80,7 @@ const search = defineRoute({
     const kinds = new Set((query.kinds ?? KINDS_DEFAULT).split(','))
     const terms = searchTerms(q)
     const wants = (kind: string) => networkId === null && kinds.has(kind)
+    const ranges = wants('range') ? await findRanges(call, terms) : []
     const vlans = wants('vlan') ? await findVlans(call, terms) : []
     const networks = wants('network') ? await findNetworks(call, terms) : []
     const isNetwork = onlyWord(terms)?.type === 'cidr' && networks.length > 0
@@ -85,7 +91,7 @@ const search = defineRoute({
         ? await findAddresses(call, { q, networkId, count })
         : NOTHING
     const page = { addressesSent, othersSent, limit }
-    return answerPage(call, { addresses, others: [...vlans, ...networks] }, page)
+    return answerPage(call, { addresses, others: [...ranges, ...vlans, ...networks] }, page)
   },
 })
 
@@ -123,6 +129,31 @@ async function findNetworks(call: Call, terms: SearchTerms): Promise<Result[]> {
     })
   })
   return found
+}
+
+/** Includes the ranges outside every network. */
+async function findRanges(call: Call, terms: SearchTerms): Promise<Result[]> {
+  const { reads } = call.view
+  const found: Result[] = []
+  await visitInSlices(call.access, allRanges(reads), ([vrf, network, range]) => {
+    if (range === null || !matchesTerms(searchableRange(range), terms)) return
+    found.push(() =>
+      writeResult({
+        kind: 'range',
+        ...networkFields(network, vrf),
+        range: Range.toObject(range, reads),
+      }),
+    )
+  })
+  return found
+}
+
+/** Yields null for each network too, so that a long row of networks without ranges can be interrupted. */
+function* allRanges(reads: Reads): Generator<readonly [Vrf, Network, RangeRow | null]> {
+  for (const vrf of reads.vrfs())
+    for (const networks of [reads.networksInTreeOrder(vrf.id), reads.plan.outsideNetworks(vrf.id)])
+      for (const network of networks)
+        for (const range of [null, ...reads.plan.rangesOf(network.id)]) yield [vrf, network, range]
 }
 
 /** The VLAN that the search names, from each pool that has it. */
