@@ -1,4 +1,5 @@
 // Retires a region (a 10.X.Y.0/24 network) by deleting its network. Its contents are released only with `cascade`.
+
 import { isFailure } from '../../lib/index.js'
 import type { NetworkNode } from '../address-space/network-node.js'
 import { hostsIn, nodeAndDescendants } from '../address-space/region-figures.js'
@@ -10,12 +11,13 @@ import { checkRevision } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, type Refused } from './decision.js'
 import { dropNetwork, networkInUse } from './networks.js'
+import { deleteRange } from './ranges.js'
 import { findRegion } from './regions.js'
 import { endReservationAsCancelled } from './reservations.js'
 
 /**
  * Networks inside the region move up one level in the tree, keeping their reservations and blocks.
- * A region has only 256 addresses, so its hosts and reservations fit within a command's row limit.
+ * A region has only 256 addresses, so its hosts, reservations and ranges fit within a command's row limit.
  */
 export function retireRegion(context: CommandContext, command: Command<'region.retire'>): Decision {
   const { id, reason, cascade } = command
@@ -35,6 +37,8 @@ export function retireRegion(context: CommandContext, command: Command<'region.r
   for (const reservation of reservationsOf(context, node)) {
     endReservationAsCancelled(context, reservation, reason)
   }
+  for (const range of node.ranges?.overlapping(node.range) ?? [])
+    deleteRange(context, { type: 'range.delete', id: range.id, ifRevision: null })
   dropNetwork(context, node)
   return answer({ type: 'region-retired', hosts: hosts.length })
 }
@@ -45,9 +49,10 @@ function checkUnused(node: NetworkNode, cascade: boolean): Refused | null {
   if (cascade) return node.liveBlocks === 0 ? null : networkInUse(id, node.liveBlocks, 0)
   const allocations = hostsIn(node) + node.liveBlocks
   const { reservations } = node
-  return allocations === 0 && reservations === 0
+  const ranges = node.ranges?.count ?? 0
+  return allocations + reservations + ranges === 0
     ? null
-    : networkInUse(id, allocations, reservations)
+    : networkInUse(id, allocations, reservations, ranges)
 }
 
 /** In address order, network by network. */
