@@ -22,8 +22,9 @@ export class SqliteWebhookReads implements WebhookReads {
   readonly #all: PreparedSelect<[], Webhook>
   readonly #active: PreparedSelect<[], Webhook>
   readonly #pending: PreparedSelect<[number], PendingDelivery>
+  readonly #attempt: PreparedSelect<[number], DeliveryAttempt>
   readonly #attempts: PreparedSelect<[number, number, number], DeliveryAttempt>
-  readonly #attemptsAfter: PreparedSelect<[number, number, number], DeliveryAttempt>
+  readonly #attemptsAfter: PreparedSelect<[number, number, number, number], DeliveryAttempt>
   /** Counts the webhook's delivery attempts since that time. */
   readonly attemptCountSince: (webhookId: number, sinceMs: number) => number
   readonly #change: Statement<[number], ChangeRaw>
@@ -45,12 +46,12 @@ export class SqliteWebhookReads implements WebhookReads {
       'INDEXED BY webhooks_active WHERE active = 1 AND id > 0 ORDER BY id',
     )
     this.#pending = pending.select('WHERE webhook_id = ? ORDER BY position')
+    this.#attempt = attempts.select('WHERE id = ?')
     this.#attempts = attempts.select(
       `${whereWebhook} ORDER BY attempted_ms DESC, id DESC LIMIT ? OFFSET ?`,
     )
     this.#attemptsAfter = attempts.select(
-      `${whereWebhook} AND (attempted_ms, id) < (SELECT attempted_ms, id FROM delivery_attempts WHERE id = ?)
-       ORDER BY attempted_ms DESC, id DESC LIMIT ?`,
+      `${whereWebhook} AND (attempted_ms, id) < (?, ?) ORDER BY attempted_ms DESC, id DESC LIMIT ?`,
     )
     this.attemptCountSince = attempts.prepareCount(`${whereWebhook} AND attempted_ms >= ?`)
     this.#change = db.prepare('SELECT * FROM changes WHERE position = ?')
@@ -92,9 +93,10 @@ export class SqliteWebhookReads implements WebhookReads {
   }
 
   attemptsAfter(webhookId: number, { afterId, limit }: PageRequest): readonly DeliveryAttempt[] {
-    return afterId === 0
-      ? this.#attempts.all(webhookId, limit, 0)
-      : this.#attemptsAfter.all(webhookId, afterId, limit)
+    if (afterId === 0) return this.#attempts.all(webhookId, limit, 0)
+    // If it was tidied away, so were all older ones.
+    const last = this.#attempt.get(afterId)
+    return last === null ? [] : this.#attemptsAfter.all(webhookId, last.attemptedMs, afterId, limit)
   }
 
   changeAt(position: ChangePosition): ChangeRow | null {

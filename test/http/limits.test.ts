@@ -273,9 +273,13 @@ t.test('a client that disconnects before it is admitted is not served', async t 
 t.test('routes without a limit get no gate', async t => {
   const clock = new ManualClock(t)
   const { limits } = makeLimits(clock)
-  for (const surface of [coreSurface, poolsSurface])
-    for (const candidate of surface.routes)
-      t.equal(limits.gateOf(surface, candidate), null, `${candidate.method} ${candidate.paths[0]}`)
+  const limitedInCore = [coreSurface, poolsSurface].flatMap(surface =>
+    surface.routes.filter(candidate => limits.gateOf(surface, candidate) !== null),
+  )
+  t.strictSame(
+    limitedInCore.map(({ id }) => id),
+    ['createChangeWebhook'],
+  )
   const unlimited = officeSurface.routes.filter(
     candidate => limits.gateOf(officeSurface, candidate) === null,
   )
