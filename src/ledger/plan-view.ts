@@ -1,10 +1,11 @@
-// Questions about the address plan that the ledger answers from memory: ranges, fullness, free blocks, dry runs.
+// Questions about the address plan that the ledger answers: what is at an address, ranges, fullness, free blocks, dry runs.
 import { isFailure } from '../lib/index.js'
 import type { Address } from './address/address-text.js'
 import { type AddressRange, type Cidr, rangeSize } from './address/range.js'
+import { type AddressUse, useOfAddress } from './address-space/address-use.js'
 import { freeBlocksOf } from './address-space/free-blocks.js'
+import { type Occupant, type OccupantRange, occupantsOf } from './address-space/occupants.js'
 import { countHeld } from './address-space/outside-networks.js'
-import { nodeAtAddress } from './address-space/tree-queries.js'
 import { countFreeUsable, countOffered, offeredHostRanges } from './address-space/usable-space.js'
 import type { Command } from './commands.js'
 import type { Network, NumberClaim } from './entities.js'
@@ -30,6 +31,16 @@ export class PlanView {
     private readonly state: () => LedgerState,
   ) {}
 
+  useOf(vrfId: number, address: Address): AddressUse {
+    return useOfAddress({ space: this.state().space, rows: this.rows }, vrfId, address)
+  }
+
+  /** What takes up the network's own addresses in the range, in address order. */
+  occupants(networkId: number, range: OccupantRange): readonly Occupant[] {
+    const node = this.state().space.nodeOfClaims(networkId)
+    return node === null ? [] : occupantsOf(node.network, this.rows, range)
+  }
+
   range(id: number): Range | null {
     return this.state().space.ranges.get(id)?.range ?? null
   }
@@ -41,9 +52,7 @@ export class PlanView {
   }
 
   rangeAt(vrfId: number, address: Address): Range | null {
-    const { value } = address
-    const network = this.holdingNetwork(vrfId, address)
-    return network && (this.rangesOf(network.id, { first: value, last: value })[0] ?? null)
+    return this.useOf(vrfId, address).range
   }
 
   /** O(log n); outside every network, O(free intervals). null if there is no such range. */
@@ -92,13 +101,9 @@ export class PlanView {
     return nodes.filter(node => countHeld(node) > 0).map(node => node.network)
   }
 
-  /** The most specific network that contains the address, or else the hidden one. */
-  holdingNetwork(vrfId: number, address: Address): Network | null {
-    return (
-      nodeAtAddress(this.state().space, vrfId, address)?.network ??
-      this.outsideNetworks(vrfId).find(({ family }) => family === address.family) ??
-      null
-    )
+  /** Also true of a hidden network that holds nothing any more, which history and ended allocations still name. */
+  isOutside(networkId: number): boolean {
+    return this.state().space.outside.node(networkId) !== null
   }
 
   /** The VLAN that somebody gave the network; null if it has only a number, or none. */

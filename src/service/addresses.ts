@@ -5,38 +5,23 @@ import {
   type AddressRange,
   type Allocation,
   type Network,
-  usableRange,
+  rangeOfOccupant,
 } from '../ledger/index.js'
-import { type Occupant, type Reads, rangeOfOccupant } from '../store/index.js'
+import type { Occupant, Reads } from '../store/index.js'
 
 const OCCUPANTS_PER_READ = 128
 const RANGES_PER_READ = 256
 
-export type AddressUse = {
-  /** The most specific one that contains the address. */
-  readonly network: Network
-  /** null if nobody has the address. */
-  readonly occupant: Occupant | null
-}
-
 /** @returns null if the address is in no network of the VRF */
-export function useOfAddress(reads: Reads, vrfId: number, address: Address): AddressUse | null {
-  const network = reads.networkAt(vrfId, address)
-  if (network === null) return null
-  const [occupant = null] = reads.occupants(network.id, address.value, address.value, 1)
-  return { network, occupant }
+export function useOfAddress(reads: Reads, vrfId: number, address: Address) {
+  const { network, occupant } = reads.plan.useOf(vrfId, address)
+  return network === null ? null : { network, occupant }
 }
 
 /** The live allocation that is or contains the address. */
 export function allocationAt(reads: Reads, vrfId: number, address: Address): Allocation | null {
-  const occupant = useOfAddress(reads, vrfId, address)?.occupant
+  const { occupant } = reads.plan.useOf(vrfId, address)
   return occupant?.kind === 'allocation' ? occupant.allocation : null
-}
-
-/** Whether a host may have this address of the network. */
-export function isUsable(network: Network, { value }: Address): boolean {
-  const { first, last } = usableRange(network)
-  return first <= value && value <= last
 }
 
 /** Whether the address has had several MAC addresses. */

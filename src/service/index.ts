@@ -15,6 +15,7 @@ export {
   type LeaderView,
   type NodeFacts,
 } from '../gateway/index.js'
+export { rangeOfOccupant } from '../ledger/index.js'
 export {
   type AddressOrder,
   type AlertReads,
@@ -38,7 +39,6 @@ export {
   type Reads,
   type RegionDay,
   type ReservationFilter,
-  rangeOfOccupant,
   ScanError,
   type SearchField,
   type Surroundings,
@@ -46,11 +46,9 @@ export {
 } from '../store/index.js'
 export { type Access, type Caller, type Client, type Consistency, LINEARIZABLE } from './access.js'
 export {
-  type AddressUse,
   allocationAt,
   freeRangesOf,
   isConflict,
-  isUsable,
   occupantPages,
   useOfAddress,
 } from './addresses.js'

@@ -23,7 +23,6 @@ export type {
 } from './finder-queries.js'
 export { addressOrders } from './finder-queries.js'
 export { SCHEMA_VERSION } from './migrations/index.js'
-export { rangeOfOccupant } from './occupants.js'
 export { migrateStateFile } from './open-state.js'
 export type { NotificationFilter, PersonalReads } from './personal-view.js'
 export type {

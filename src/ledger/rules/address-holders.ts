@@ -4,6 +4,7 @@ import { assert } from '../../lib/index.js'
 import { type Address, formatAddress } from '../address/address-text.js'
 import { formatCidr } from '../address/cidr-text.js'
 import { type Cidr, type HostCidr, networkRange, usableRange } from '../address/range.js'
+import { useInNode } from '../address-space/address-use.js'
 import { isGatewayOnly } from '../address-space/gateway.js'
 import type { NetworkNode } from '../address-space/network-node.js'
 import { nodeAtAddress } from '../address-space/tree-queries.js'
@@ -105,10 +106,9 @@ export function addressReservedRefusal(reservation: Reservation, address: bigint
 
 function holderAt(context: CommandContext, node: NetworkNode, address: bigint): ClaimHolder {
   const { id } = node.network
-  const [claim] = context.rows.claimsIn(id, address, address, 1)
-  if (claim !== undefined) return holderOf(claim)
-  const reservation = reservationAt(context, node, address)
-  if (reservation !== null) return reservationHolderOf(reservation)
+  const { occupant } = useInNode(context.rows, node, address)
+  if (occupant?.kind === 'reservation') return reservationHolderOf(occupant.reservation)
+  if (occupant !== null && occupant.kind !== 'gateway') return holderOf(occupant.allocation)
   assert(
     node.gatewayCountsAsAllocated,
     `nobody has the address ${address} of network ${id}, and it is not free`,

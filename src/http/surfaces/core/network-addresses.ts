@@ -9,6 +9,7 @@ import { noExtraFields } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
 import { notFound, requireId } from '../../request/ids.js'
 import { defineRoute } from '../../route.js'
+import { presentRangeSpan, RangeSpan } from './network-strip.js'
 import { presentTaken, TakenAddress } from './taken-address.js'
 
 /** The size of an IPv4 /20. */
@@ -25,6 +26,9 @@ const NetworkAddresses = Type.Object(
     from: Type.String(),
     count: Type.Integer(),
     taken: Type.Array(TakenAddress),
+    ranges: Type.Array(RangeSpan, {
+      description: 'The ranges that these addresses lie in, each with its whole extent.',
+    }),
     next: Type.String({
       nullable: true,
       description: 'The next used address after this range; null if there is none.',
@@ -71,10 +75,11 @@ export const networkAddresses = defineRoute({
     const last = requestedLast < lastAddress(network) ? requestedLast : lastAddress(network)
     const count = Number(last - first + 1n)
     const taken = reads.occupants(network.id, first, last, count).map(presentTaken)
+    const ranges = reads.plan.rangesOf(network.id, { first, last }).map(presentRangeSpan)
     const from = formatAddress(network.family, first)
     const next = nextTaken(reads, network, last + 1n)
     const pages = hasPageCounts(network) ? await freeCountsByPage(call, network) : null
-    return { status: 200, body: write({ from, count, taken, next, pages }) }
+    return { status: 200, body: write({ from, count, taken, ranges, next, pages }) }
   },
 })
 

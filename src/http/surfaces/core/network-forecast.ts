@@ -57,8 +57,11 @@ export const networkForecast = defineRoute({
 
 async function forecastFor(call: Call, text: string) {
   const networkId = requireId('Network', text)
-  const statistics = call.view.reads.statistics(networkId) ?? notFound('Network', text)
-  const forecast = await forecastOfNetwork(call.access, networkId, statistics)
+  const { reads } = call.view
+  if (reads.network(networkId) === null) notFound('Network', text)
+  // A hidden network has no figures, and never fills.
+  const figures = reads.figures(networkId)
+  const forecast = figures && (await forecastOfNetwork(call.access, networkId, figures))
   return {
     network_id: formatId.network(networkId),
     per_day: forecast?.perDay ?? null,

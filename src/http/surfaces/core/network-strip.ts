@@ -1,8 +1,18 @@
 // Computes a network's usage "strip", which the web console draws as a bar: one hex digit per part of the network,
 // saying how full that part is.
 
-import { type AddressRange, lastAddress, type Network, usableRange } from '../../../ledger/index.js'
+import { Type } from '@sinclair/typebox'
+import {
+  type AddressRange,
+  formatAddress,
+  lastAddress,
+  type Network,
+  type Range,
+  usableRange,
+} from '../../../ledger/index.js'
 import type { Reads } from '../../../service/index.js'
+import { idSchema, noExtraFields, stringOrNull } from '../../answer/schema-parts.js'
+import { formatId } from '../../request/ids.js'
 
 /** The network is divided into this many equal parts. */
 const PARTS = 32n
@@ -15,6 +25,17 @@ const LEVEL_MAX = 15n
 const RANGES_MAX = 256
 /** In a more fragmented network, this many free ranges are read per part and the rest is extrapolated. */
 const RANGES_PER_PART_MAX = 16
+
+/** What the console needs to draw a range over a strip or a grid of addresses. */
+export const RangeSpan = Type.Object(
+  { id: idSchema('range-12'), name: stringOrNull, first: Type.String(), last: Type.String() },
+  { title: 'RangeSpan', ...noExtraFields },
+)
+
+export function presentRangeSpan({ id, name, family, first, last }: Range) {
+  const ends = { first: formatAddress(family, first), last: formatAddress(family, last) }
+  return { id: formatId.other('range', id), name, ...ends }
+}
 
 /** Returns 32 hex digits, or one per address in a smaller network. */
 export function usageStripOf(reads: Pick<Reads, 'freeRanges'>, network: Network): string {

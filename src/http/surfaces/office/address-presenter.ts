@@ -5,6 +5,7 @@ import {
   type AddressRange,
   type Allocation,
   formatAddress,
+  gatewayOf,
   type Network,
   type Reservation,
 } from '../../../ledger/index.js'
@@ -13,8 +14,8 @@ import { timestamp, timestampOrNull } from '../../answer/timestamps.js'
 import { textFieldsOf } from '../../commands/address-facts.js'
 import type { Status } from './ips-schemas.js'
 
-/** Looks up a revision's time, as long as it is still in history. */
-type RevisionTimes = Pick<Reads, 'revisionTimeMs'>
+/** `revisionTimeMs` knows a revision's time as long as it is still in history. */
+type Lookups = Pick<Reads, 'revisionTimeMs' | 'network' | 'plan'>
 
 /** Defaults for fields that a presenter does not set. */
 const defaults = {
@@ -46,7 +47,7 @@ export function presentFree(network: Network, address: bigint) {
 }
 
 /** Renders an occupant as a single entry, even if it covers a range. */
-export function presentOccupant(reads: RevisionTimes, occupant: Occupant) {
+export function presentOccupant(reads: Lookups, occupant: Occupant) {
   switch (occupant.kind) {
     case 'allocation': {
       const { family, first, last } = occupant.allocation
@@ -66,7 +67,7 @@ export function presentOccupant(reads: RevisionTimes, occupant: Occupant) {
 }
 
 /** Renders a single address within an occupant's range. */
-export function presentTaken(reads: RevisionTimes, occupant: Occupant, address: bigint) {
+export function presentTaken(reads: Lookups, occupant: Occupant, address: bigint) {
   if (occupant.kind === 'allocation') return presentAllocation(reads, occupant.allocation, address)
   if (occupant.kind === 'hold') return presentHold(occupant.allocation, address)
   if (occupant.kind === 'reservation') {
@@ -95,13 +96,15 @@ export function revisionOf(occupant: Occupant): number {
     : occupant.allocation.revision
 }
 
-function presentAllocation(reads: RevisionTimes, allocation: Allocation, address: bigint) {
+function presentAllocation(reads: Lookups, allocation: Allocation, address: bigint) {
   const { details, expiresMs, allocatedMs, revision } = allocation
   const formerMacs = details?.formerMacs ?? []
+  const network = reads.network(allocation.networkId)
+  const isGateway = allocation.kind === 'address' && network && gatewayOf(network) === address
   return {
     id: allocation.id,
     ip_address: formatAddress(allocation.family, address),
-    subnet_id: allocation.networkId,
+    subnet_id: subnetIdOf(reads, allocation),
     status: statusOf({ kind: 'allocation', allocation }) as Status,
     mac_address: details?.mac ?? null,
     hostname: allocation.hostname,
@@ -116,7 +119,13 @@ function presentAllocation(reads: RevisionTimes, allocation: Allocation, address
     updated_at: timestamp(reads.revisionTimeMs(revision) ?? allocatedMs),
     ...(formerMacs.length === 0 ? {} : { former_mac_addresses: formerMacs }),
     ...(expiresMs === null ? {} : { expires_at: timestamp(expiresMs) }),
+    ...(isGateway ? { is_gateway: true } : {}),
   }
+}
+
+/** The hidden network of the addresses outside every network is no subnet. */
+function subnetIdOf({ plan }: Lookups, { networkId }: Allocation): number | null {
+  return plan.isOutside(networkId) ? null : networkId
 }
 
 /** An address that has been released but is still in its hold period. */
@@ -134,7 +143,7 @@ function presentHold(allocation: Allocation, address: bigint) {
 }
 
 function presentReservedRange(
-  reads: RevisionTimes,
+  reads: Lookups,
   reservation: Reservation,
   { first, last }: AddressRange,
 ) {
@@ -144,22 +153,30 @@ function presentReservedRange(
 }
 
 /** @param address an address within the reservation */
-export function presentReservation(
-  reads: RevisionTimes,
-  reservation: Reservation,
-  address: bigint,
-) {
-  const { family, networkId, reason, holder, createdMs, expiresMs, revision } = reservation
+export function presentReservation(reads: Lookups, reservation: Reservation, address: bigint) {
+  const { family, networkId, holder, createdMs, expiresMs, revision } = reservation
   return {
     ...defaults,
     ip_address: formatAddress(family, address),
     subnet_id: networkId,
     status: 'reserved' as Status,
-    description: reason,
+    ...reservationFields(reservation),
     created_at: timestamp(createdMs),
     updated_at: timestamp(reads.revisionTimeMs(revision) ?? createdMs),
     reserved_by: holder,
     ...(expiresMs === null ? {} : { reserved_until: timestamp(expiresMs) }),
+  }
+}
+
+/** What the reservation keeps for its allocation. */
+export function reservationFields({ reason, details }: Reservation) {
+  return {
+    mac_address: details?.mac ?? null,
+    hostname: details?.hostname ?? null,
+    assigned_to: details?.owner ?? null,
+    description: reason ?? details?.description ?? null,
+    tags: details?.tags ?? [],
+    custom_fields: details?.customFields ?? {},
   }
 }
 
@@ -177,10 +194,15 @@ function presentGateway(network: Network, address: bigint) {
 }
 
 /** A released address shows as available, or as reserved during its hold period. */
-export function presentReleased(allocation: Allocation) {
-  const { family, first, networkId, allocatedMs, releasedMs, heldUntilMs } = allocation
+export function presentReleased(reads: Lookups, allocation: Allocation) {
+  const { family, first, allocatedMs, releasedMs, heldUntilMs } = allocation
   if (heldUntilMs !== null) return presentHold(allocation, first)
-  return presentFreed(formatAddress(family, first), networkId, allocatedMs, releasedMs)
+  return presentFreed(
+    formatAddress(family, first),
+    subnetIdOf(reads, allocation),
+    allocatedMs,
+    releasedMs,
+  )
 }
 
 export function presentUnreserved({ family, first, networkId, createdMs, endedMs }: Reservation) {

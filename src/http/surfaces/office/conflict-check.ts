@@ -1,8 +1,8 @@
 // POST /api/ips/conflict-check: who has each address, and whether it has several MACs.
 
 import { Type } from '@sinclair/typebox'
-import { type Address, DEFAULT_VRF_ID, formatCidr } from '../../../ledger/index.js'
-import { isUsable, type Occupant, useOfAddress, visitInSlices } from '../../../service/index.js'
+import { type Address, DEFAULT_VRF_ID, formatCidr, gatewayOf } from '../../../ledger/index.js'
+import { type Occupant, visitInSlices } from '../../../service/index.js'
 import { noExtraFields, stringOrNull } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
 import { defineRoute, type Route } from '../../route.js'
@@ -18,7 +18,7 @@ const CheckedIp = Type.Object(
     status: Type.String({
       enum: ['free', 'allocated', 'reserved', 'conflict', 'unusable', 'outside'],
       description:
-        'unusable: the first or last address of its subnet, which no host may have; outside: in no subnet.',
+        'unusable: the first or last address of its subnet, which no host may have; outside: in no subnet, whether or not somebody has it.',
     }),
     conflict: Type.Boolean({ description: 'Has had several MAC addresses.' }),
     subnet_id: Type.Integer({ nullable: true }),
@@ -82,34 +82,31 @@ const unoccupied = {
   mac_address: null,
   reservation_id: null,
   reserved_by: null,
-  is_gateway: false,
 }
 
 function checkAddress({ view }: Call, address: Address) {
-  const ip_address = canonicalAddress(address)
-  const use = useOfAddress(view.reads, DEFAULT_VRF_ID, address)
-  if (use === null)
-    return { ip_address, status: 'outside', subnet_id: null, network: null, ...unoccupied }
-  const { network: subnet, occupant } = use
-  const baseFields = {
-    ip_address,
-    subnet_id: subnet.id,
-    network: formatCidr(subnet),
+  const { kind, network, occupant } = view.reads.plan.useOf(DEFAULT_VRF_ID, address)
+  const status = occupant === null ? kind : statusOf(occupant)
+  return {
+    ip_address: canonicalAddress(address),
+    subnet_id: network?.id ?? null,
+    network: network && formatCidr(network),
     ...unoccupied,
+    status: network === null ? 'outside' : status,
+    ...(occupant && occupantFields(occupant)),
+    is_gateway: network !== null && gatewayOf(network) === address.value,
   }
-  if (occupant !== null)
-    return { ...baseFields, status: statusOf(occupant), ...occupantFields(occupant) }
-  return { ...baseFields, status: isUsable(subnet, address) ? 'free' : 'unusable' }
 }
 
 /** The fields that describe what takes up the address. A `hold` is the waiting period after a release. */
 function occupantFields(occupant: Occupant): object {
   switch (occupant.kind) {
     case 'gateway':
-      return { is_gateway: true }
+      return {}
     case 'reservation': {
-      const { id, holder } = occupant.reservation
-      return { reservation_id: id, reserved_by: holder }
+      const { id, holder, details } = occupant.reservation
+      const [hostname, mac_address] = [details?.hostname ?? null, details?.mac ?? null]
+      return { reservation_id: id, reserved_by: holder, hostname, mac_address }
     }
     case 'hold':
       return { allocation_id: occupant.allocation.id }

@@ -41,7 +41,7 @@ export const IpAddress = Type.Object(
       description: 'Id of the allocation; null for free and reserved addresses and gateways.',
     }),
     ip_address: Type.String({ examples: ['192.168.1.100'] }),
-    subnet_id: Type.Integer(),
+    subnet_id: Type.Integer({ nullable: true, description: 'null: outside every subnet.' }),
     status: Type.String({
       enum: [...statuses],
       description: 'conflict: allocated, and has had several MAC addresses.',

@@ -13,7 +13,7 @@ import {
   type Reservation,
   reservationText,
 } from '../../../ledger/index.js'
-import { expectResult, Refused, useOfAddress } from '../../../service/index.js'
+import { expectResult, Refused } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { readNewFacts } from '../../commands/address-facts.js'
@@ -135,7 +135,7 @@ const releaseIp = defineRoute({
     const entry =
       result.type === 'reservation'
         ? presentUnreserved(result.reservation)
-        : presentReleased(expectAllocation(result))
+        : presentReleased(call.view.reads, expectAllocation(result))
     const message = localize(call, 'The IP address was released.', 'IP地址释放成功')
     return { status: 200, body: JSON.stringify({ ...entry, message }), headers }
   },
@@ -182,10 +182,9 @@ function releaseCommandOrError(
   ifRevision: number | null,
   reason: string | null,
 ): Command | ApiError {
-  const use = useOfAddress(call.view.reads, DEFAULT_VRF_ID, address)
-  if (use === null) return addressNotInSubnetError(address)
-  const { occupant } = use
-  if (occupant === null) return notAllocated(address)
+  const { network, occupant } = call.view.reads.plan.useOf(DEFAULT_VRF_ID, address)
+  if (occupant === null)
+    return network === null ? addressNotInSubnetError(address) : notAllocated(address)
   switch (occupant.kind) {
     case 'gateway':
       return releaseError(

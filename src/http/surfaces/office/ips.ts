@@ -1,8 +1,8 @@
 // /api/ips: list, search and read addresses and their history.
 
 import { Type } from '@sinclair/typebox'
-import type { Network } from '../../../ledger/index.js'
-import { isUsable, type SearchField } from '../../../service/index.js'
+import { DEFAULT_VRF_ID, type Network } from '../../../ledger/index.js'
+import type { SearchField } from '../../../service/index.js'
 import { ApiError, invalidValueError } from '../../answer/api-error.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import type { Call } from '../../call.js'
@@ -18,7 +18,7 @@ import { HistoryEntry } from './ips-history.js'
 import { type AddressListQuery, findAddresses } from './ips-list.js'
 import * as schemas from './ips-schemas.js'
 import { type PageRequest, pageQueryParams, readPage } from './numbered-pages.js'
-import { findAddress, findSubnet } from './subnet-lookup.js'
+import { addressNotInSubnetError, findSubnet } from './subnet-lookup.js'
 
 export const IPS_TAG = 'IP addresses'
 export const IPS_PATH = '/api/ips'
@@ -147,14 +147,15 @@ const readIp = defineRoute({
     const address = addressOf(call)
     await call.awaitRead()
     const { reads } = call.view
-    const { network: subnet, occupant } = findAddress(call, address)
+    const { kind, network: subnet, occupant } = reads.plan.useOf(DEFAULT_VRF_ID, address)
     if (occupant !== null)
       return conditionalGetAnswer(
         call,
         { revision: revisionOf(occupant) },
         presentTaken(reads, occupant, address.value),
       )
-    if (!isUsable(subnet, address))
+    if (subnet === null) throw addressNotInSubnetError(address)
+    if (kind === 'unusable')
       throw new ApiError(
         404,
         'ip-not-usable',
@@ -179,9 +180,7 @@ const readIpHistory = defineRoute({
   handle: async (call, { query }) => {
     const address = addressOf(call)
     await call.awaitRead()
-    // Throws 404 if the address is in no subnet.
-    findAddress(call, address)
-    const { finder } = call.view
+    const { finder, reads } = call.view
     const { rows, ...paging } = await readPage(call, query, {
       read: window =>
         withSignal(call, signal =>
@@ -189,6 +188,8 @@ const readIpHistory = defineRoute({
         ),
       keyOf: changeId,
     })
+    if (paging.total === 0 && reads.networkAt(DEFAULT_VRF_ID, address) === null)
+      throw addressNotInSubnetError(address)
     return { status: 200, body: writeHistory({ data: rows.map(HistoryEntry.toObject), ...paging }) }
   },
 })

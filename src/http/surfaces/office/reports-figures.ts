@@ -2,9 +2,9 @@
 
 import { DEFAULT_VRF_ID, isPointToPoint, type Network } from '../../../ledger/index.js'
 import type { NetworkCounts } from '../../../service/index.js'
-import { ApiError } from '../../answer/api-error.js'
 import { percentHundredths } from '../../answer/percent.js'
 import type { Call } from '../../call.js'
+import { findSubnet } from './subnet-lookup.js'
 
 /** Address counts summed over the IPv4 subnets. `subnets` counts the IPv6 subnets too. */
 export class SubnetTotals {
@@ -65,10 +65,6 @@ function ranksAbove(candidate: RankedSubnet, other: RankedSubnet): boolean {
 
 /** The given subnet, or all in the default VRF, skipping any deleted during iteration. @throws ApiError 404 */
 export function subnetsOf(call: Call, subnetId: number | null): Iterable<Network> {
-  const { reads } = call.view
-  if (subnetId === null) return reads.networksInTreeOrder(DEFAULT_VRF_ID)
-  const network = reads.network(subnetId)
-  if (network === null || network.vrfId !== DEFAULT_VRF_ID)
-    throw new ApiError(404, 'network-not-found', `Subnet ${subnetId} not found.`)
-  return [network]
+  if (subnetId === null) return call.view.reads.networksInTreeOrder(DEFAULT_VRF_ID)
+  return [findSubnet(call, subnetId)]
 }

@@ -19,6 +19,7 @@ import {
 } from '../../../service/index.js'
 import { timestamp } from '../../answer/timestamps.js'
 import type { Call } from '../../call.js'
+import { reservationFields } from './address-presenter.js'
 import { subnetsOf } from './reports-figures.js'
 import type { InventoryStatus } from './reports-schemas.js'
 
@@ -134,9 +135,10 @@ function detailsOf(network: Network, occupant: Occupant) {
     case 'hold':
       return { ...defaults, created_at: timestamp(occupant.allocation.allocatedMs) }
     case 'reservation': {
-      const { holder, reason, createdMs } = occupant.reservation
-      const created_at = timestamp(createdMs)
-      return { ...defaults, assigned_to: holder, description: reason, created_at }
+      const { holder, createdMs } = occupant.reservation
+      const fields = reservationFields(occupant.reservation)
+      const assigned_to = fields.assigned_to ?? holder
+      return { ...defaults, ...fields, assigned_to, created_at: timestamp(createdMs) }
     }
     case 'gateway':
       return { ...defaults, device_type: 'gateway', created_at: timestamp(network.createdMs) }

@@ -73,7 +73,8 @@ export async function loadAllocationActivity(
   const rows = await withSignal(call, signal => finder.days({ networkId, ...period }, signal))
   for (const [index, row] of rows.entries()) {
     const vrfId = reads.network(row.networkId)?.vrfId ?? DEFAULT_VRF_ID
-    if (vrfId === DEFAULT_VRF_ID) movements.add(row.networkId, row.day, row)
+    if (vrfId === DEFAULT_VRF_ID && !reads.plan.isOutside(row.networkId))
+      movements.add(row.networkId, row.day, row)
     if (index % ROWS_PER_CHECK === 0) await slicer.pauseIfDue()
   }
   return movements

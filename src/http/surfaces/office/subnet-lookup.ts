@@ -1,7 +1,6 @@
 // Finds subnets: networks of the VRF `default`, as `/api` shows no others.
 
 import { type Address, DEFAULT_VRF_ID, type Network } from '../../../ledger/index.js'
-import { type AddressUse, useOfAddress } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { canonicalAddress } from './address-text.js'
@@ -9,7 +8,8 @@ import { canonicalAddress } from './address-text.js'
 /** Call `awaitRead` first. @throws ApiError 404 */
 export function findSubnet(call: Call, id: number): Network {
   const network = call.view.reads.network(id)
-  if (network === null || network.vrfId !== DEFAULT_VRF_ID) throw noSuchSubnet(String(id))
+  if (network === null || network.vrfId !== DEFAULT_VRF_ID || network.isOutside)
+    throw noSuchSubnet(String(id))
   return network
 }
 
@@ -22,13 +22,6 @@ export async function subnetToChange(call: Call, id: number): Promise<Network | 
   const { reads } = call.view
   if (reads.network(id) === null) await call.awaitLinearizableRead()
   return reads.network(id) === null ? null : findSubnet(call, id)
-}
-
-/** The address's subnet and occupant. Call `awaitRead` first. @throws ApiError 404 */
-export function findAddress(call: Call, address: Address): AddressUse {
-  const use = useOfAddress(call.view.reads, DEFAULT_VRF_ID, address)
-  if (use === null) throw addressNotInSubnetError(address)
-  return use
 }
 
 export function addressNotInSubnetError(address: Address): ApiError {

@@ -1,16 +1,21 @@
 // Lists the occupants of a range in a network: allocations, holds, reservations and the gateway, in address order. They
 // never overlap, because a reserved CIDR is split around the individually reserved addresses inside it.
-import {
-  type AddressRange,
-  gatewayOf,
-  isSingleAddress,
-  type LedgerRows,
-  lastAddress,
-  type Network,
-  type Reservation,
-  rangeContains,
-} from '../ledger/index.js'
-import type { Occupant } from './reads.js'
+import { type AddressRange, isSingleAddress, lastAddress, rangeContains } from '../address/range.js'
+import type { Allocation, Network } from '../entities.js'
+import type { LedgerRows } from '../ports.js'
+import type { Reservation } from '../reservations/entities.js'
+import { gatewayOf } from './network-node.js'
+
+/** Whatever occupies an address or range directly in a network. A gateway belongs to the network itself. */
+export type Occupant =
+  | { readonly kind: 'allocation' | 'hold'; readonly allocation: Allocation }
+  /** `part` is a stretch of a reserved CIDR between individually reserved addresses. Absent means all of it. */
+  | {
+      readonly kind: 'reservation'
+      readonly reservation: Reservation
+      readonly part?: AddressRange
+    }
+  | { readonly kind: 'gateway'; readonly network: Network; readonly address: bigint }
 
 export type OccupantRange = {
   readonly first: bigint
@@ -21,17 +26,21 @@ export type OccupantRange = {
 /** The first `limit` occupants. Reading `limit` claims is enough, as any further claim sorts after the page. */
 export function occupantsOf(
   network: Network,
-  rows: Pick<LedgerRows, 'claimsIn' | 'reservationsIn'>,
+  rows: Pick<LedgerRows, 'claimsIn' | 'reservationsIn' | 'reservationsOutside'>,
   { first, last, limit }: OccupantRange,
 ): Occupant[] {
-  const claims = rows.claimsIn(network.id, first, last, limit)
+  const { id, vrfId, family } = network
+  const claims = rows.claimsIn(id, first, last, limit)
   const occupants: Occupant[] = claims.map(allocation => {
     return { kind: allocation.status === 'allocated' ? 'allocation' : 'hold', allocation }
   })
   // A reserved CIDR is left out only if all its addresses (two or more) are also reserved individually, so twice
   // `limit` rows are enough to fill the page.
-  const reservations = rows.reservationsIn(network.id, first, last, 2 * limit + 2)
-  const isTruncated = reservations.length === 2 * limit + 2
+  const rowsMax = 2 * limit + 2
+  const reservations = network.isOutside
+    ? rows.reservationsOutside({ vrfId, family, first, last }, rowsMax)
+    : rows.reservationsIn(id, first, last, rowsMax)
+  const isTruncated = reservations.length === rowsMax
   const end = isTruncated ? (reservations.at(-1) as Reservation).first : last
   occupants.push(...reservedParts(reservations, { first, last: end }))
   const address = gatewayOf(network)
