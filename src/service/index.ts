@@ -15,7 +15,6 @@ export {
   type LeaderView,
   type NodeFacts,
 } from '../gateway/index.js'
-export { rangeOfOccupant } from '../ledger/index.js'
 export {
   type AddressOrder,
   type AlertReads,
@@ -39,6 +38,7 @@ export {
   type Reads,
   type RegionDay,
   type ReservationFilter,
+  rangeOfOccupant,
   ScanError,
   type SearchField,
   type Surroundings,

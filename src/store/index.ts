@@ -1,4 +1,6 @@
 // The replicated state in SQLite, and its read APIs.
+
+export { rangeOfOccupant } from '../ledger/index.js'
 export type { CheckReport } from './check/check-state.js'
 export { checkState, checkStateFile } from './check/check-state.js'
 export type { CheckArea, CheckFinding } from './check/findings.js'

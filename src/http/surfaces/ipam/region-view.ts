@@ -3,8 +3,11 @@ import { Type } from '@sinclair/typebox'
 import {
   type Country,
   formatCidr,
+  type Network,
   type RegionFigures,
+  rangeSize,
   regionStatuses,
+  usableRange,
 } from '../../../ledger/index.js'
 import { percentTenths } from '../../answer/percent.js'
 import { enumSchemaOf, stringOrNull } from '../../answer/schema-parts.js'
@@ -15,13 +18,15 @@ import { id, octet } from './shared-schemas.js'
 import { responseTagMap, tagMapOf } from './tag-map.js'
 import { uuidOf } from './uuids.js'
 
-/** Maximum number of hosts in a region. */
-export const REGION_HOSTS_MAX = 254
+/** Maximum number of hosts in the region. */
+export function capacityOf(network: Network): number {
+  return Number(rangeSize(usableRange(network)))
+}
 
 export const regionStatus = enumSchemaOf(regionStatuses, {
   description: 'Reserved: no API can allocate in it.',
 })
-export const percentUsed = Type.Number({ description: 'Percentage of its 254 addresses in use.' })
+export const percentUsed = Type.Number({ description: 'Percentage of its capacity in use.' })
 
 type RegionContext = {
   readonly call: Call
@@ -42,8 +47,8 @@ const RegionView = view<Region, RegionContext>('IpamRegion', {
   owner: [stringOrNull, ({ region }) => region.owner],
   status: [regionStatus, ({ region }) => region.status],
   tags: [responseTagMap, ({ tags }) => tagMapOf(tags)],
-  utilization: [percentUsed, (_, { figures }) => utilizationOf(figures)],
-  utilization_percentage: [percentUsed, (_, { figures }) => utilizationOf(figures)],
+  utilization: [percentUsed, (network, { figures }) => utilizationOf(network, figures)],
+  utilization_percentage: [percentUsed, (network, { figures }) => utilizationOf(network, figures)],
   host_count: [
     Type.Integer({ description: 'Hosts; several addresses allocated as one count once.' }),
     (_, { figures }) => figures.hosts,
@@ -52,7 +57,7 @@ const RegionView = view<Region, RegionContext>('IpamRegion', {
     Type.Integer({ description: 'Addresses in use.' }),
     (_, { figures }) => figures.allocated,
   ],
-  capacity: [Type.Integer(), () => REGION_HOSTS_MAX],
+  capacity: [Type.Integer(), capacityOf],
   created_by: [stringOrNull, ({ region }) => region.createdByName],
   created_at: timestampField(({ region }) => region.createdMs),
   updated_at: timestampField(({ updatedMs, createdMs }) => Math.max(updatedMs, createdMs)),
@@ -73,8 +78,11 @@ function contextOf(call: Call, network: Region): RegionContext {
   return { call, country, figures: figuresOf(call, network.id) }
 }
 
-export function utilizationOf({ allocated }: RegionFigures): number {
-  return percentTenths(BigInt(allocated), BigInt(REGION_HOSTS_MAX))
+export function utilizationOf(
+  network: Network,
+  { allocated }: Pick<RegionFigures, 'allocated'>,
+): number {
+  return percentTenths(BigInt(allocated), BigInt(capacityOf(network)))
 }
 
 /** The region's usage counts; zeros if it was deleted meanwhile. */

@@ -5,7 +5,6 @@ import { isFailure } from '../../../lib/index.js'
 import { expectResult, Refused } from '../../../service/index.js'
 import { ApiError, invalidValueError } from '../../answer/api-error.js'
 import { jsonWriter } from '../../answer/json-writer.js'
-import { percentTenths } from '../../answer/percent.js'
 import { replayHeaders } from '../../answer/send.js'
 import type { Call } from '../../call.js'
 import { type CommandResult, expectNetwork, submit } from '../../commands/submit.js'
@@ -20,12 +19,13 @@ import { readPage } from './pages.js'
 import { IPAM_PATH, ipamPaths } from './paths.js'
 import * as schemas from './region-schemas.js'
 import {
+  capacityOf,
   figuresOf,
   octetsOf,
   presentRegion,
-  REGION_HOSTS_MAX,
   regionJson,
   regionSchema,
+  utilizationOf,
 } from './region-view.js'
 import { findRegions } from './regions-list.js'
 import { type TagMap, tagListOf } from './tag-map.js'
@@ -216,11 +216,11 @@ const readUtilization = defineRoute({
       region_id: uuidOf(call, 'region', network.id),
       region_name: network.region.name,
       cidr: formatCidr(network),
-      capacity: REGION_HOSTS_MAX,
+      capacity: capacityOf(network),
       allocated,
       available,
       host_count: hosts,
-      utilization_percentage: percentTenths(BigInt(allocated), BigInt(REGION_HOSTS_MAX)),
+      utilization_percentage: utilizationOf(network, { allocated }),
     }
     return { status: 200, body: writeUtilization(response) }
   },

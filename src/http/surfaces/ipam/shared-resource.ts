@@ -4,6 +4,7 @@ import { formatAddress, formatCidr, type Share } from '../../../ledger/index.js'
 import { percentTenths } from '../../answer/percent.js'
 import type { Call } from '../../call.js'
 import { isRegion, regionOf } from './lookup.js'
+import { utilizationOf } from './region-view.js'
 import { countryOfId } from './resource-ids.js'
 import { responseTagMap, tagMapOf } from './tag-map.js'
 import { regionTotals } from './totals.js'
@@ -80,7 +81,7 @@ function sharedRegion({ view }: Call, id: number): object | null {
     region_name: network.region.name,
     cidr: formatCidr(network),
     status: network.region.status,
-    utilization: percentTenths(BigInt(usage.allocated), HOSTS_OF_REGION),
+    utilization: utilizationOf(network, usage),
     host_count: usage.hosts,
     tags: tagMapOf(network.tags),
   }

@@ -22,6 +22,7 @@ import { AnswerCache } from './answer-cache.js'
 import { dashboardJson, sum } from './dashboard.js'
 import { findCountry, findHost, findRegion } from './lookup.js'
 import { ipamPaths } from './paths.js'
+import { capacityOf } from './region-view.js'
 import * as schemas from './statistics-schemas.js'
 import { regionTotals } from './totals.js'
 import { periodOf, trendsJson } from './trends.js'
@@ -102,7 +103,7 @@ function usageOf(call: Call, type: string, id: string): Usage {
       const used = call.view.reads.regions.regionFigures(region.id)?.allocated ?? 0
       return {
         scope: { regionId: region.id, xFirst: 0, xLast: X_MAX },
-        capacity: HOSTS_PER_REGION,
+        capacity: capacityOf(region),
         used,
       }
     }

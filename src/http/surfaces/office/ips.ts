@@ -188,7 +188,7 @@ const readIpHistory = defineRoute({
         ),
       keyOf: changeId,
     })
-    if (paging.total === 0 && reads.networkAt(DEFAULT_VRF_ID, address) === null)
+    if (Number(paging.pagination.total) === 0 && reads.networkAt(DEFAULT_VRF_ID, address) === null)
       throw addressNotInSubnetError(address)
     return { status: 200, body: writeHistory({ data: rows.map(HistoryEntry.toObject), ...paging }) }
   },
