@@ -46,7 +46,7 @@ export async function startMixedPlan(t: Test) {
     name: 'links',
     cidr: '172.16.0.0/24',
     description: null,
-    strategy: 'first_fit',
+    strategy: 'first',
   })
   const ranges = [
     addRange('192.168.1.2', '192.168.1.49', 'printers'),
