@@ -22,7 +22,6 @@ import type {
   NumberFigures,
   NumberKind,
   NumberPool,
-  Occupant,
   Outcome,
   PendingRows,
   PlanView,
@@ -41,8 +40,6 @@ import type { ImportReads } from './import-reads.js'
 import type { PersonalReads } from './personal-view.js'
 import type { WebhookReads } from './webhook-view.js'
 
-export type { Occupant }
-
 export type AllocationFilter = {
   readonly networkId: number | null
   /** Include released and expired allocations. */
@@ -58,6 +55,17 @@ export type ChangePosition = { readonly revision: number; readonly n: number }
 
 /** `oldestMs`: the time of the log entry that wrote the oldest row; null when there is none. */
 export type RetentionStats = { readonly count: number; readonly oldestMs: number | null }
+
+/** Whatever occupies an address or range directly in a network. A gateway belongs to the network itself. */
+export type Occupant =
+  | { readonly kind: 'allocation' | 'hold'; readonly allocation: Allocation }
+  /** `part` is a stretch of a reserved CIDR between individually reserved addresses. Absent means all of it. */
+  | {
+      readonly kind: 'reservation'
+      readonly reservation: Reservation
+      readonly part?: AddressRange
+    }
+  | { readonly kind: 'gateway'; readonly network: Network; readonly address: bigint }
 
 /** The networks equal to, containing and directly inside a CIDR, which need not be a network itself. */
 export type Surroundings = {

@@ -34,6 +34,7 @@ import { ClaimPages } from './claim-pages.js'
 import { HistoryReads } from './history-reads.js'
 import { SqliteImportReads } from './import-reads.js'
 import { SqliteJobReads } from './job-reads.js'
+import { occupantsOf } from './occupants.js'
 import type { Database, Statement } from './open.js'
 import { PageQueries } from './page-queries.js'
 import { SqlitePersonalReads } from './personal-reads.js'
@@ -223,7 +224,8 @@ export class SqliteReads implements Reads {
   }
 
   occupants(networkId: number, first: bigint, last: bigint, limit: number): readonly Occupant[] {
-    return this.plan.occupants(networkId, { first, last, limit })
+    const network = this.#ledger.network(networkId)
+    return network === null ? [] : occupantsOf(network, this.#ledger.rows, { first, last, limit })
   }
 
   hasExactReservation(vrfId: number, cidr: Cidr): boolean {

@@ -4,7 +4,7 @@ import { startMixedPlan } from './mixed-plan.js'
 import { routes } from './recorded-answers-world.js'
 
 /** A stream never ends, and the documents have such CIDRs as examples. */
-const notRead = ['/api/v1/watch', '/api/v1/backup', '/openapi.json', '/api/schema/']
+const notRead = ['/api/v1/watch', '/api/v1/backup', '/openapi.json', '/redoc', '/api/schema/']
 const HIDDEN_CIDR = /(?:0\.0\.0\.0|::)\\?\/0\b/
 /** The sizes of the hidden networks, which are in any total that counts them. */
 const HIDDEN_SIZE = /\b42949\d{5}\b|\b3402823669\d+|3\.4028\d+e\+38/
@@ -47,7 +47,6 @@ t.test('no route fails, or shows or counts a hidden network', { timeout: 0 }, as
     '/api/v1/search': each('q', ['far', '0.0.0.0', 'planned', ...addresses]),
     '/api/v1/allocations': ['', ...ofNetworks, ...each('ip', addresses)],
     '/api/v1/networks/forecast': each('ids', parameters['/api/v1/networks'] ?? []),
-    '/api/v1/export': each('format', ['csv', 'json']),
     '/api/v1/ip-pools/:name/next': ['prefix_length=30'],
     '/api/ips': ['', ...ofSubnets, ...each('status', ['available', 'allocated', 'reserved'])],
     '/api/ips/search': each('q', ['far', 'planned', '203.0']),

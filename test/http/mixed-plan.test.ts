@@ -54,10 +54,11 @@ t.test('the history of an address outside every network is whole, also once adop
   const id = addSubnet('203.0.113.0/24')
   t.strictSame(await actions('203.0.113.5'), ['move', 'allocate'])
   t.strictSame(await actions('203.0.113.6'), ['move', 'reserve'])
-  t.hasStrict((await get('/api/ips/203.0.113.5/history')).data, [
-    { new_values: { subnet_id: id } },
-    { new_values: { subnet_id: undefined } },
-  ])
+  const { data } = await get('/api/ips/203.0.113.5/history')
+  t.strictSame([data[0].old_values, data[0].new_values], [{}, { subnet_id: id }])
+  t.notOk('subnet_id' in data[1].new_values)
+  const audit = await get('/api/audit-logs?entity_type=range&action=MOVE')
+  t.hasStrict(audit.data, [{ old_values: { subnet_id: null }, new_values: { subnet_id: id } }])
 })
 
 t.test('totals count an allocated gateway once, usable ends, and nothing outside', async t => {
@@ -65,8 +66,7 @@ t.test('totals count an allocated gateway once, usable ends, and nothing outside
   const summary = { total_subnets: 4, total_ips: 254 + 4 + 256 + 254, allocated_ips: 4 }
   t.hasStrict((await get('/api/reports/dashboard')).summary, summary)
   const report = await get('/api/reports/utilization')
-  t.hasStrict(report.summary, summary)
-  t.comment(JSON.stringify(report))
+  t.hasStrict(report.summary, { ...summary, allocated_in_period: 4 })
   const { data } = await get(`/api/ips?subnet_id=${office}&status=allocated`)
   t.hasStrict(data, [{ hostname: 'router', is_gateway: true }, { hostname: 'printer' }])
   t.equal(data.length, 2)
@@ -84,7 +84,7 @@ t.test('/api shows what a reservation keeps', async t => {
   t.hasStrict(await get('/api/ips/192.168.1.60'), { ...kept, tags: ['soon'] })
   t.hasStrict((await get('/api/ips/192.168.1.60/history')).data, [{ new_values: kept }])
   const inventory = await get(`/api/reports/inventory?subnet_id=${office}&status=reserved`)
-  t.hasStrict(inventory.data, [kept])
+  t.hasStrict(inventory.ip_addresses, [kept])
 })
 
 t.test('previews skip ranges as allocations do', async t => {

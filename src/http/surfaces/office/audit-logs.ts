@@ -19,6 +19,7 @@ import {
   entitiesForAuditName,
 } from './audit-logs-names.js'
 import { changeId } from './change-id.js'
+import { withoutHiddenNetwork } from './ips-history.js'
 import { pageFields, pageQueryParams, readPage } from './numbered-pages.js'
 
 const NAME_CHARS_MAX = 64
@@ -89,7 +90,9 @@ const listAuditLogs = defineRoute({
     // The role as it is now: the one in `caller` may be from before the node caught up.
     const reader = call.caller && call.view.reads.identities().user(call.caller.user.id)
     const body = {
-      data: rows.map(change => AuditEntry.toObject(changeSeenBy(reader, change))),
+      data: rows.map(change =>
+        AuditEntry.toObject(withoutHiddenNetwork(call.view.reads, changeSeenBy(reader, change))),
+      ),
       ...paging,
     }
     return { status: 200, body: JSON.stringify(body, bigintsAsNumbers) }

@@ -3,7 +3,7 @@
 
 import { Type } from '@sinclair/typebox'
 import type { Change, Image } from '../../../ledger/index.js'
-import { factNames } from '../../../service/index.js'
+import { factNames, type Reads } from '../../../service/index.js'
 import { wholeSeconds } from '../../answer/timestamps.js'
 import { timestampField, view } from '../../answer/view.js'
 import { actionNames } from '../../history/actions.js'
@@ -59,6 +59,13 @@ export const HistoryEntry = view<Change>('IpHistoryEntry', {
   user_name: [Type.String(), ({ origin }) => origin.actor],
   created_at: timestampField(({ timeMs }) => timeMs),
 })
+
+/** The hidden network of the addresses outside every network is no subnet, so its id is left out. */
+export function withoutHiddenNetwork({ plan }: Reads, change: Change): Change {
+  const shown = (image: Image | null) =>
+    image && plan.isOutside(Number(image.network_id)) ? { ...image, network_id: null } : image
+  return { ...change, before: shown(change.before), after: shown(change.after) }
+}
 
 /** The fields of an image that this API exposes. */
 export function valuesOf({ entity }: Pick<Change, 'entity'>, image: Image | null): Values {

@@ -14,7 +14,7 @@ import { presentFree, presentTaken, revisionOf } from './address-presenter.js'
 import { addressOf, canonicalAddress } from './address-text.js'
 import { conditionalGetAnswer } from './answers.js'
 import { changeId } from './change-id.js'
-import { HistoryEntry } from './ips-history.js'
+import { HistoryEntry, withoutHiddenNetwork } from './ips-history.js'
 import { type AddressListQuery, findAddresses } from './ips-list.js'
 import * as schemas from './ips-schemas.js'
 import { type PageRequest, pageQueryParams, readPage } from './numbered-pages.js'
@@ -190,7 +190,8 @@ const readIpHistory = defineRoute({
     })
     if (Number(paging.pagination.total) === 0 && reads.networkAt(DEFAULT_VRF_ID, address) === null)
       throw addressNotInSubnetError(address)
-    return { status: 200, body: writeHistory({ data: rows.map(HistoryEntry.toObject), ...paging }) }
+    const data = rows.map(change => HistoryEntry.toObject(withoutHiddenNetwork(reads, change)))
+    return { status: 200, body: writeHistory({ data, ...paging }) }
   },
 })
 

@@ -5,7 +5,8 @@ import { isFailure } from '../../../lib/index.js'
 import type { Surroundings } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
-import { refusalMessage, refusals } from '../../refusals/refusals.js'
+import { describeRefusal } from '../../refusals/describe-refusal.js'
+import { refusals } from '../../refusals/refusals.js'
 import { plainIdFormat } from '../../request/ids.js'
 import type { LocalizedText } from '../../request/language.js'
 import { defineRoute } from '../../route.js'
@@ -47,7 +48,10 @@ function objectionTo(
     const refusal = view.reads.plan.subnetRefusal(createSubnetCommand(body))
     if (refusal === null) return null
     if (refusal.code === 'subnet-exists') return subnetExistsMessage
-    return { en: refusalMessage(refusal, plainIdFormat), zh: refusals[refusal.code].chinese }
+    return {
+      en: describeRefusal(refusal, plainIdFormat, view.reads).message,
+      zh: refusals[refusal.code].chinese,
+    }
   } catch (error) {
     if (!(error instanceof ApiError)) throw error
     return { en: error.message, zh: refusals.invalid.chinese }

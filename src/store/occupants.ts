@@ -1,0 +1,1 @@
+export { occupantsOf, rangeOfOccupant } from '../ledger/index.js'
