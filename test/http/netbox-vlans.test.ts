@@ -186,3 +186,13 @@ t.test('add_tags and remove_tags leave the other tags', async t => {
     [blue.id, green.id],
   )
 })
+
+t.test('the hidden network of an address without a prefix is no prefix', async t => {
+  const netbox = await startNetBox(t)
+  const { id } = await netbox.create('ipam/ip-addresses/', { address: '192.0.2.1/24' })
+  const { network_id } = (await netbox.callNativeApi('GET', `allocations/alloc-${id}`)).json
+  t.match(network_id, /^net-\d+$/)
+  const path = `${PREFIXES}${network_id.replace('net-', '')}/`
+  for (const below of ['', 'available-ips/', 'available-prefixes/'])
+    t.equal((await netbox.callNetBoxApi('GET', path + below)).status, 404, below)
+})

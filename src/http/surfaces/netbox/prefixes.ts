@@ -105,7 +105,10 @@ export const prefixKind = defineKind({
   brief: ['family', 'prefix', '_depth'],
   filters,
   clearedByPut: ['scope_type', 'scope_id', 'site'],
-  find: (id, { reads }) => reads.network(id),
+  find: (id, { reads }) => {
+    const network = reads.network(id)
+    return network?.isOutside ? null : network
+  },
   defaultSortKey: network => cidrSortKey(network.vrfId, network),
   all: candidates,
   common: network => ({
