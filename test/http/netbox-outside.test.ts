@@ -78,6 +78,19 @@ t.test('a range without a prefix hands out addresses, and a new prefix adopts bo
   })
 })
 
+t.test('a new prefix cannot cut a range, and needs is_pool to adopt its first address', async t => {
+  const netbox = await startNetBox(t)
+  await netbox.create(ADDRESSES, { address: '10.5.0.0/24' })
+  await netbox.create(RANGES, { start_address: '10.5.1.100/24', end_address: '10.5.1.200/24' })
+  for (const prefix of ['10.5.0.0/24', '10.5.1.0/25'])
+    t.match(await netbox.callNetBoxApi('POST', 'ipam/prefixes/', { prefix }), {
+      status: 400,
+      json: { detail: new RegExp(`^${prefix} .* NetBox would accept this`) },
+    })
+  const { id } = await netbox.create('ipam/prefixes/', { prefix: '10.5.0.0/24', is_pool: true })
+  t.match(await netbox.create(`ipam/prefixes/${id}/available-ips/`, {}), { address: '10.5.0.1/24' })
+})
+
 t.test('an inside address lists its outside addresses, as go-netbox decodes them', async t => {
   const netbox = await startNetBox(t)
   await netbox.create('ipam/prefixes/', { prefix: '10.7.0.0/24' })

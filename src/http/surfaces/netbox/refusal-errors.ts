@@ -24,6 +24,15 @@ const inUseCodes: ReadonlySet<Refusal['code']> = new Set<Refusal['code']>([
   'tag-in-use',
 ])
 
+/** The ledger's rules that NetBox does not have. */
+const ownRuleCodes: ReadonlySet<Refusal['code']> = new Set<Refusal['code']>([
+  'claim-in-the-way',
+  'range-in-the-way',
+  'too-many-ranges',
+  'network-in-use',
+  'region-reserved',
+])
+
 type RequestShape = {
   /** The number of objects in the request. */
   readonly count: number
@@ -45,7 +54,10 @@ export function refusalError(
     outer.code === 'step-refused'
       ? [outer.refusal, request.itemIndexOf(outer.step)]
       : [outer, request.itemIndexOf(0)]
-  const message = refusalMessage(refusal, plainIdFormat)
+  const note = ownRuleCodes.has(refusal.code)
+    ? ' NetBox would accept this; see "What differs" in the manual.'
+    : ''
+  const message = `${refusalMessage(refusal, plainIdFormat)}${note}`
   const apiError = (status: number, text: string) =>
     new ApiError(status, refusal.code, text, {}, headers)
   if (noSpaceCodes.has(refusal.code)) return apiError(409, `${NO_SPACE_MESSAGE} ${message}`)
