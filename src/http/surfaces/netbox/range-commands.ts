@@ -7,7 +7,6 @@ import {
   DEFAULT_VRF_NAME,
   formatAddress,
   lastAddress,
-  MODEL_VERSION,
   type Network,
   type Refusal,
   type Vrf,
@@ -22,7 +21,7 @@ import {
   setsExpiry,
   updateClaimCommands,
 } from './claims.js'
-import type { Context } from './context.js'
+import { type Context, isUpgraded } from './context.js'
 import { type FieldErrors, WrongFields } from './errors.js'
 import { displayName, findRange, type IpRange, isRun, openingOf, whyClosed } from './range-items.js'
 import { vrfText } from './vrf-references.js'
@@ -50,7 +49,7 @@ export function createRangeCommand(input: Input, context: Context): Command {
   const network = reads.networkAt(vrfId, start)
   const mask = maskToKeep(start.prefixLength, network)
   const tags = tagsAfter([], input, { role: input.role })
-  const hasRanges = (reads.cluster()?.commandVersion ?? 1) >= MODEL_VERSION
+  const hasRanges = isUpgraded(context)
   const ends = { first: start.value, last: end.value }
   const mayBeRun = network !== null && ends.first < ends.last
   if (mayBeRun && (!hasRanges || startsAsRun(network, ends, input, context))) {

@@ -1,10 +1,11 @@
 // Translates a refusal (the state machine's reason for rejecting a command) to NetBox's error message and status.
 
 import type { Refusal } from '../../../ledger/index.js'
-import type { Refused } from '../../../service/index.js'
+import type { Reads, Refused } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { replayHeaders } from '../../answer/send.js'
-import { refusalMessage, refusalStatus } from '../../refusals/refusals.js'
+import { describeRefusal } from '../../refusals/describe-refusal.js'
+import { refusalStatus } from '../../refusals/refusals.js'
 import { plainIdFormat } from '../../request/ids.js'
 import { type FieldErrors, invalidBody } from './errors.js'
 
@@ -46,6 +47,7 @@ type RequestShape = {
 /** pynetbox treats any 409 on a POST as "no space left", so most other conflicts are 400. */
 export function refusalError(
   { refusal: outer, replayedFrom }: Refused,
+  reads: Reads,
   request: RequestShape,
 ): Error {
   const headers = replayHeaders(replayedFrom)
@@ -57,7 +59,7 @@ export function refusalError(
   const note = ownRuleCodes.has(refusal.code)
     ? ' NetBox would accept this; see "What differs" in the manual.'
     : ''
-  const message = `${refusalMessage(refusal, plainIdFormat)}${note}`
+  const message = `${describeRefusal(refusal, plainIdFormat, reads).message}${note}`
   const apiError = (status: number, text: string) =>
     new ApiError(status, refusal.code, text, {}, headers)
   if (noSpaceCodes.has(refusal.code)) return apiError(409, `${NO_SPACE_MESSAGE} ${message}`)

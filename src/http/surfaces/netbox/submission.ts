@@ -5,7 +5,6 @@ import {
   BULK_STEPS_MAX,
   type Command,
   commandVersionOf,
-  MODEL_VERSION,
   type Outcome,
   type Refusal,
   type Result,
@@ -14,7 +13,7 @@ import {
 import { Refused } from '../../../service/index.js'
 import type { Call } from '../../call.js'
 import { replay, storedOutcome, submit } from '../../commands/submit.js'
-import { type Context, contextOf } from './context.js'
+import { type Context, contextOf, isUpgraded } from './context.js'
 import { type ForItem, joinSteps } from './joined-steps.js'
 import type { AnyKind } from './object-kind.js'
 import { refusalError } from './refusal-errors.js'
@@ -73,8 +72,8 @@ function showsOutdatedPlan({ kind, call }: Request, refusal: Refusal, attempt: n
   if (code === 'revision-mismatch' || code === kind.outdatedIf) return attempt < ATTEMPTS_MAX
   // A run may have been made or opened meanwhile, or an address allocated where one was planned. Mostly these refusals
   // are final, so they get only one more attempt.
-  const hasRanges = (call.view.reads.cluster()?.commandVersion ?? 1) >= MODEL_VERSION
-  return hasRanges && attempt === 0 && (code === 'address-taken' || code === 'allocation-ended')
+  const mayBeRace = code === 'address-taken' || code === 'allocation-ended'
+  return mayBeRace && attempt === 0 && isUpgraded(contextOf(call))
 }
 
 /** A log entry's command, or its outcome if that is known, with the index of the item that each of its steps is for. */
@@ -87,13 +86,13 @@ function entriesOf(call: Call, plan: ReturnType<Planner>, stored: Outcome | null
   const commands = plan.flatMap((own, itemIndex) => own.map(command => ({ command, itemIndex })))
   // A request that was begun command by command is finished that way.
   if (commands.length === 0 || stored?.ok === true) return commands.map(separateEntry)
-  const isUpgraded = (call.view.reads.cluster()?.commandVersion ?? 1) >= WHOLE_LISTS_VERSION
+  const hasWholeLists = (call.view.reads.cluster()?.commandVersion ?? 1) >= WHOLE_LISTS_VERSION
   // Only a stored transaction tells a retry that the whole request is done.
-  const marksWhole = isUpgraded && call.header('idempotency-key') !== undefined
+  const marksWhole = hasWholeLists && call.header('idempotency-key') !== undefined
   if (commands.length === 1 && !marksWhole) return commands.map(separateEntry)
   const steps = joinSteps(commands)
   const command = { type: 'transaction', steps: steps.map(step => step.command) } as const
-  if (!isUpgraded && commandVersionOf(command) >= WHOLE_LISTS_VERSION)
+  if (!hasWholeLists && commandVersionOf(command) >= WHOLE_LISTS_VERSION)
     return commands.map(separateEntry)
   return [{ command, itemIndexes: steps.map(step => step.itemIndex) }]
 }
@@ -124,7 +123,7 @@ async function submitEntries(
     } catch (error) {
       if (!(error instanceof Refused)) throw error
       if (isOutdated(error.refusal)) return null
-      throw refusalError(error, {
+      throw refusalError(error, call.view.reads, {
         count: Array.isArray(body) ? body.length : 1,
         isList: Array.isArray(body),
         fieldsOf: refusal => kind.refusalErrors?.(refusal, contextOf(call)) ?? null,
