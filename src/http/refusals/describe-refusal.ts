@@ -2,14 +2,14 @@
 import { formatAddress, formatCidr, type Refusal, reservationText } from '../../ledger/index.js'
 import type { Reads } from '../../service/index.js'
 import type { ErrorFields } from '../answer/api-error.js'
-import type { IdFormat } from './refusal-table.js'
+import type { ExtraEntityKind, IdFormat } from './refusal-table.js'
 import { refusalFields, refusalMessage } from './refusals.js'
 
 /** What an id stands for. The name is repeated in the error's field `field`. */
 type Known = {
   readonly field: string
   readonly name: string
-  readonly vrfId: number
+  readonly vrfId?: number
   readonly revision: number
 }
 
@@ -32,7 +32,7 @@ export function describeRefusal(
   const names: Record<string, string> = {}
   const named = <Id extends string | number>(id: Id, known: Known | null): Id | string => {
     if (known === null || (cause !== refusal && known.revision > revision)) return id
-    const vrf = reads.vrf(known.vrfId)
+    const vrf = known.vrfId === undefined ? null : reads.vrf(known.vrfId)
     if (vrf !== null) names.vrf ??= vrf.name
     names[known.field] ??= known.name
     return words.has(known.name) ? id : `${id} (${known.name})`
@@ -42,8 +42,7 @@ export function describeRefusal(
     vrf: id => named(spell.vrf(id), knownVrf(reads, id)),
     network: id => named(spell.network(id), knownNetwork(reads, id)),
     allocation: id => named(spell.allocation(id), knownAllocation(reads, id)),
-    other: (noun, id) =>
-      named(spell.other(noun, id), noun === 'reservation' ? knownReservation(reads, id) : null),
+    other: (noun, id) => named(spell.other(noun, id), knownOther(reads, noun, id)),
   })
   const plain = Object.entries(cause).filter(([name]) => PLAIN_FIELDS.some(field => field === name))
   const fields = { ...names, ...Object.fromEntries(plain), ...refusalFields(refusal, spell) }
@@ -76,7 +75,9 @@ function knownAllocation(reads: Reads, id: number): Known | null {
   return { ...allocation, field: 'allocation', name }
 }
 
-function knownReservation(reads: Reads, id: number): Known | null {
-  const reservation = reads.reservation(id)
+function knownOther(reads: Reads, noun: ExtraEntityKind, id: number): Known | null {
+  const user = noun === 'user' ? reads.identities().user(id) : null
+  if (user !== null) return { field: 'username', name: user.username, revision: user.revision }
+  const reservation = noun === 'reservation' ? reads.reservation(id) : null
   return reservation && { ...reservation, field: 'reservation', name: reservationText(reservation) }
 }

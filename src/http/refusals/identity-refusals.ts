@@ -15,7 +15,8 @@ export const identityRefusals = {
   },
   'last-admin': {
     status: 409,
-    english: ({ id }) => `User ${id} is the last active admin; make another one first.`,
+    english: ({ id }, idFormat) =>
+      `User ${idFormat.other('user', id)} is the last active admin; make another one first.`,
     chinese: '必须保留至少一名启用的管理员',
   },
   'too-many-users': {

@@ -59,8 +59,9 @@ const flag = (description: string) => Type.Optional(Type.Boolean({ description }
 
 export const outsideField = [
   flag('true if it lies outside every network, else omitted.'),
-  ({ networkId }: { readonly networkId: number }, reads: Reads) =>
-    reads.network(networkId)?.isOutside || undefined,
+  // A hidden network that holds nothing any more has only its row.
+  ({ networkId: id }: { readonly networkId: number }, reads: Reads) =>
+    (reads.network(id)?.isOutside ?? reads.rows.outsideNetworks.byKey(id) !== null) || undefined,
 ] as const
 
 const Fullness = view<FullnessFigures & { readonly offered: bigint }>(
