@@ -120,14 +120,19 @@ export type EditCommand =
   | Described<'network.update'>
   | Described<'subnet.update'>
 
-/** A step may refer to an earlier step in place of a network, pool, allocation or block CIDR. */
+/** A step may refer to an earlier step in place of a network, range, pool, allocation or block CIDR. */
 export type TransactionStep =
   | (Omit<Described<'network.create'>, 'place'> & {
       readonly place:
         | { readonly cidr: string | StepReference }
         | { readonly parentId: number | StepReference; readonly prefixLength: number }
     })
-  | Referring<CreateAllocationCommand, 'networkId'>
+  | (Omit<Referring<CreateAllocationCommand, 'networkId'>, 'place'> & {
+      readonly place:
+        | Exclude<CreateAllocationCommand['place'], { readonly rangeId: number }>
+        | { readonly rangeId: number | StepReference }
+    })
+  | Referring<Described<'range.create'>, 'networkId'>
   | Referring<ReleaseAllocationCommand, 'id'>
   | Described<'allocation.restore'>
   | Referring<Described<'reservation.add'>, 'networkId'>
@@ -144,7 +149,7 @@ export type TransactionStep =
   | Described<`${'vrf' | 'tag' | 'custom-field'}.${'create' | 'update' | 'delete'}`>
   | Described<'network.resize' | 'network.move' | 'network.delete' | 'subnet.create'>
   | Described<'number-pool.update' | 'number-pool.delete' | 'number.update'>
-  | Described<`range.${'create' | 'update' | 'delete' | 'open'}` | 'reservation.update'>
+  | Described<`range.${'update' | 'delete' | 'open'}` | 'reservation.update'>
   | Described<'network.merge'>
 
 /** Applies the steps in order and atomically, in one log entry. Each step sees the effects of earlier ones. */

@@ -22,6 +22,7 @@ export class ClaimPages {
   readonly #hasPendingDeletions: () => boolean
   readonly #expiring: Selects<[number, number, number, number]>
   readonly #conflicts: Selects<[number, number]>
+  readonly #withMac: Selects<[number, string, number]>
   readonly #natOutside: Selects<[number, number]>
 
   constructor(db: Database, hasPendingDeletions: () => boolean) {
@@ -47,6 +48,10 @@ export class ClaimPages {
       `INDEXED BY claims_in_conflict WHERE status = 0 AND former_macs IS NOT NULL AND id > ?`,
       'id',
     )
+    this.#withMac = select(
+      'INDEXED BY claims_by_mac WHERE status = 0 AND network_id = ? AND mac = ?',
+      'id',
+    )
     this.#natOutside = select(
       `INDEXED BY claims_by_nat_inside WHERE status = 0 AND details LIKE '%"nat_inside":%'
          AND details ->> '$[2].nat_inside' = ?`,
@@ -61,6 +66,10 @@ export class ClaimPages {
 
   inConflict({ afterId, limit }: PageRequest): Allocation[] {
     return this.#choose(this.#conflicts).all(afterId, limit).map(allocationFromRaw)
+  }
+
+  withMac(networkId: number, mac: string, limit: number): Allocation[] {
+    return this.#choose(this.#withMac).all(networkId, mac, limit).map(allocationFromRaw)
   }
 
   natOutside(insideId: number, limit: number): Allocation[] {

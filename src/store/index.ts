@@ -1,4 +1,6 @@
 // The replicated state in SQLite, and its read APIs.
+
+export { rangeOfOccupant } from '../ledger/index.js'
 export type { CheckReport } from './check/check-state.js'
 export { checkState, checkStateFile } from './check/check-state.js'
 export type { CheckArea, CheckFinding } from './check/findings.js'
@@ -23,7 +25,6 @@ export type {
 } from './finder-queries.js'
 export { addressOrders } from './finder-queries.js'
 export { SCHEMA_VERSION } from './migrations/index.js'
-export { rangeOfOccupant } from './occupants.js'
 export { migrateStateFile } from './open-state.js'
 export type { NotificationFilter, PersonalReads } from './personal-view.js'
 export type {

@@ -22,6 +22,7 @@ import type {
   NumberFigures,
   NumberKind,
   NumberPool,
+  Occupant,
   Outcome,
   PendingRows,
   PlanView,
@@ -40,6 +41,8 @@ import type { ImportReads } from './import-reads.js'
 import type { PersonalReads } from './personal-view.js'
 import type { WebhookReads } from './webhook-view.js'
 
+export type { Occupant }
+
 export type AllocationFilter = {
   readonly networkId: number | null
   /** Include released and expired allocations. */
@@ -55,17 +58,6 @@ export type ChangePosition = { readonly revision: number; readonly n: number }
 
 /** `oldestMs`: the time of the log entry that wrote the oldest row; null when there is none. */
 export type RetentionStats = { readonly count: number; readonly oldestMs: number | null }
-
-/** Whatever occupies an address or range directly in a network. A gateway belongs to the network itself. */
-export type Occupant =
-  | { readonly kind: 'allocation' | 'hold'; readonly allocation: Allocation }
-  /** `part` is a stretch of a reserved CIDR between individually reserved addresses. Absent means all of it. */
-  | {
-      readonly kind: 'reservation'
-      readonly reservation: Reservation
-      readonly part?: AddressRange
-    }
-  | { readonly kind: 'gateway'; readonly network: Network; readonly address: bigint }
 
 /** The networks equal to, containing and directly inside a CIDR, which need not be a network itself. */
 export type Surroundings = {
@@ -189,6 +181,8 @@ export interface AddressReads {
   activeReservations(page: PageRequest): readonly Reservation[]
   /** Live claims that have had more than one MAC address, in id order. */
   conflictPage(page: PageRequest): readonly Allocation[]
+  /** The network's live claims with this MAC address, in id order. */
+  allocationsWithMac(networkId: number, mac: string, limit: number): readonly Allocation[]
   /** Live claims whose custom field `nat_inside` is this id, in id order. */
   natOutside(insideId: number, limit: number): readonly Allocation[]
 }

@@ -34,7 +34,6 @@ import { ClaimPages } from './claim-pages.js'
 import { HistoryReads } from './history-reads.js'
 import { SqliteImportReads } from './import-reads.js'
 import { SqliteJobReads } from './job-reads.js'
-import { occupantsOf } from './occupants.js'
 import type { Database, Statement } from './open.js'
 import { PageQueries } from './page-queries.js'
 import { SqlitePersonalReads } from './personal-reads.js'
@@ -224,8 +223,7 @@ export class SqliteReads implements Reads {
   }
 
   occupants(networkId: number, first: bigint, last: bigint, limit: number): readonly Occupant[] {
-    const network = this.#ledger.network(networkId)
-    return network === null ? [] : occupantsOf(network, this.#ledger.rows, { first, last, limit })
+    return this.plan.occupants(networkId, { first, last, limit })
   }
 
   hasExactReservation(vrfId: number, cidr: Cidr): boolean {
@@ -275,6 +273,10 @@ export class SqliteReads implements Reads {
 
   conflictPage(page: PageRequest): readonly Allocation[] {
     return this.#claimPages.inConflict(page)
+  }
+
+  allocationsWithMac(networkId: number, mac: string, limit: number): readonly Allocation[] {
+    return this.#claimPages.withMac(networkId, mac, limit)
   }
 
   natOutside(insideId: number, limit: number): readonly Allocation[] {

@@ -188,6 +188,20 @@ t.test('every write of the OpenAPI document is replayed', async t => {
     body: { resource_type: 'region', x_octet: 5, y_octet: 99, reason: 'Spare' },
   })
   answers.spareReservation = JSON.parse(spare.text)
+  const run = await retries.sendTwice({
+    route: 'createAllocation',
+    method: 'POST',
+    path: '/api/v1/allocations',
+    body: { network_id: answers.createNetwork.id, count: 2 },
+  })
+  const openPath = `/api/v1/allocations/${JSON.parse(run.text).id}/open`
+  const opened = await retries.sendTwice({ route: 'openRun', method: 'POST', path: openPath })
+  for (const { id } of [answers.createRange, JSON.parse(opened.text)])
+    await retries.sendTwice({
+      route: 'deleteRange',
+      method: 'DELETE',
+      path: `/api/v1/ranges/${id}`,
+    })
   for (const [route, method, path] of writesWithoutBody(answers)) {
     if (route === 'ipamDeleteCountry') await releaseAllocations(retries)
     await retries.sendTwice({ route, method, path })

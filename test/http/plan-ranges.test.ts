@@ -98,6 +98,14 @@ t.test('a run is opened as a range; transactions and bulk requests take ranges',
     { name: 'phones' },
     {},
   ])
+  const site = [
+    { create_network: { cidr: '10.1.0.0/24' } },
+    { create_range: { network_id: { step: 0 }, first: '10.1.0.7', last: '10.1.0.9' } },
+    { allocate: { range_id: { step: 1 } } },
+  ]
+  t.match((await json('POST /transactions', { steps: site })).results[2], { ip: '10.1.0.7' })
+  const wrong = [{ allocate: { ip: '10.0.0.2' } }, { allocate: { range_id: { step: 0 } } }]
+  t.match(await json('POST /transactions', { steps: wrong }), { error: /does not give a range/ })
   const bulk = { steps: [{ allocate: { range_id: 'range-2' } }, { allocate: { ip: '10.0.0.1' } }] }
   t.match((await json('POST /allocations/bulk', bulk)).allocations, [
     { ip: '10.0.0.6' },
@@ -129,6 +137,22 @@ t.test('an address outside every network is handled like others, and says so', a
   t.match(await json('POST /allocations/alloc-1/restore'), { ...outside, status: 'allocated' })
   t.match(await json('POST /networks', { cidr: '192.0.2.0/24' }), { adopted_allocations: 1 })
   t.equal((await json('GET /allocations/alloc-1')).outside, undefined)
+})
+
+t.test('active addresses of one network with the same MAC are flagged', async t => {
+  const { api, json } = await startPlan(t)
+  await api('POST /networks', { cidr: '10.1.0.0/24' })
+  const allocate = (ip: string, mac: string) => api('POST /allocations', { ip, mac_address: mac })
+  const alone = await allocate('10.0.0.1', '00:11:22:33:44:AA')
+  await allocate('10.1.0.1', '00:11:22:33:44:aa')
+  t.same((await allocate('10.0.0.2', '0011.2233.44aa')).json.duplicate_mac, ['10.0.0.1'])
+  const flags = async () =>
+    (await json('GET /allocations')).map((row: { duplicate_mac?: string[] }) => row.duplicate_mac)
+  t.same(await flags(), [['10.0.0.2'], undefined, ['10.0.0.1']])
+  const cached = { 'if-none-match': String(alone.headers.get('etag')) }
+  t.equal((await api('GET /allocations/alloc-1', undefined, cached)).status, 200)
+  await api('POST /allocations/alloc-3/release')
+  t.same(await flags(), [undefined, undefined])
 })
 
 t.test('a reservation keeps its details, is edited, and passes them on', async t => {

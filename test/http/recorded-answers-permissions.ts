@@ -32,6 +32,9 @@ export async function askEachKindOfStep(world: World): Promise<void> {
     await ask('reserve', { ...place, ip: '172.31.0.99', reason: 'Steps' })
     await ask('unreserve', { ip: '172.31.0.99' })
   }
+  const range = await transact('create_range', { first: '172.31.0.200', last: '172.31.0.209' })
+  await transact('update_range', { id: range.id, name: 'Steps' })
+  await transact('delete_range', { id: range.id })
   const several = [{ allocate: place }, { update_network: { id: network.id, vlan_id: 7 } }]
   await world.ask('POST /api/v1/transactions several kinds', { steps: several })
   await world.ask('POST /api/v1/transactions invalid', { steps: [{ release: { id: 'none' } }] })

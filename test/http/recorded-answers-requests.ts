@@ -16,6 +16,7 @@ const idFields: { readonly [route: string]: string } = {
   createUser: 'id',
   createPermanentToken: 'token_id',
   createFilter: 'filter_id',
+  createRange: 'id',
   createRule: 'rule_id',
   createShare: 'share_token',
   createWebhook: 'webhook_id',
@@ -104,6 +105,12 @@ async function askWritesWithoutExample(world: World, ids: Ids): Promise<void> {
     for (const { uid, part, step } of gateway.store.reads.imports.running(1))
       gateway.apply({ type: 'import.advance', uid, part, step })
   }
+  const run = await world.send('admin', 'POST /api/v1/allocations', {
+    network_id: 'net-1',
+    count: 2,
+  })
+  await world.ask(`POST /api/v1/allocations/${run.json.id}/open`)
+  await world.send('admin', `DELETE /api/v1/ranges/${run.json.id.replace('alloc', 'range')}`)
   await world.ask(`POST /ipam/webhooks/${ids['/ipam/webhooks']}/test`)
   await world.ask(`POST /api/v1/webhooks/${ids['/api/v1/webhooks']}/test`)
   await world.send('admin', 'PUT /api/system/config', {

@@ -53,6 +53,14 @@ async function createResources(ipam: IpamHarness): Promise<Row[]> {
   await manager('POST', '/api/v1/rtrd-pools', rt)
   await manager('POST', '/api/v1/rtrd-pools/r/allocate', {})
   await manager('POST', '/api/v1/number-pools', { name: 'v', kind: 'vlan', ...numbers })
+  const range = await manager('POST', '/api/v1/ranges', {
+    first: '192.168.7.50',
+    last: '192.168.7.59',
+  })
+  const reservation = await manager('POST', '/api/v1/reservations', {
+    cidr: '192.168.7.60',
+    hostname: 'a',
+  })
   const vrf = await manager('POST', '/api/v1/vrfs', { name: 'blue' })
   const tag = await manager('POST', '/api/tags', { name: 'production' })
   const field = await manager('POST', '/api/custom-fields', {
@@ -95,6 +103,13 @@ async function createResources(ipam: IpamHarness): Promise<Row[]> {
       path: `/api/v1/allocations/${allocation.id}`,
       change: { hostname: 'x' },
       fixed: 'expires_at',
+    },
+    { method: 'PATCH', path: `/api/v1/ranges/${range.id}`, change: { name: 'x' }, fixed: 'id' },
+    {
+      method: 'PATCH',
+      path: `/api/v1/reservations/${reservation.id}`,
+      change: { hostname: 'x' },
+      fixed: 'ip',
     },
     { method: 'PATCH', path: `/api/v1/vrfs/${vrf.id}`, change: { description: 'x' }, fixed: 'id' },
     {

@@ -225,6 +225,7 @@ export class FakeGateway implements GatewayView {
         addressReads.expiringReservations(untilMs, after, limit),
       activeReservations: page => pageOf(addressReads.activeReservations(), page),
       conflictPage: page => addressReads.conflictPage(page),
+      allocationsWithMac: (id, mac, limit) => addressReads.allocationsWithMac(id, mac, limit),
       natOutside: (id, limit) => addressReads.natOutside(id, limit),
       pool: name => ledger.pool(name),
       poolFigures: id => ledger.poolFigures(id),

@@ -41,6 +41,7 @@ type AddressReads = Pick<
   | 'expiringLeasePage'
   | 'conflictPage'
   | 'natOutside'
+  | 'allocationsWithMac'
 >
 
 export class MemoryAddressReads implements AddressReads {
@@ -164,6 +165,14 @@ export class MemoryAddressReads implements AddressReads {
 
   activeReservations() {
     return this.rows.reservations().filter(({ status }) => status === 'active')
+  }
+
+  allocationsWithMac(networkId: number, mac: string, limit: number): readonly Allocation[] {
+    return this.rows
+      .allocations()
+      .filter(claim => claim.status === 'allocated' && claim.networkId === networkId)
+      .filter(({ details }) => details?.mac === mac)
+      .slice(0, limit)
   }
 
   natOutside(insideId: number, limit: number): readonly Allocation[] {

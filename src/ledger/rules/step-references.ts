@@ -16,6 +16,10 @@ const networkId: Extractor<number> = {
   description: 'a network or pool',
   read: result => (result.type === 'network' || result.type === 'pool' ? result.network.id : null),
 }
+const rangeId: Extractor<number> = {
+  description: 'a range',
+  read: result => (result.type === 'range' ? result.range.id : null),
+}
 const allocationId: Extractor<number> = {
   description: 'an allocation or block',
   read: result =>
@@ -41,8 +45,14 @@ export function resolveStep(
   switch (step.type) {
     case 'network.create':
       return resolveNetwork(step, results)
-    case 'reservation.add':
-    case 'allocation.create': {
+    case 'allocation.create':
+      return resolveAllocation(step, results)
+    case 'range.create': {
+      if (step.networkId === null) return { command: { ...step, networkId: null } }
+      const resolved = resolveReference(results, 'network_id', step.networkId, networkId)
+      return isFailure(resolved) ? resolved : { command: { ...step, networkId: resolved.value } }
+    }
+    case 'reservation.add': {
       const resolved = resolveReference(results, 'network_id', step.networkId, networkId)
       return isFailure(resolved) ? resolved : { command: { ...step, networkId: resolved.value } }
     }
@@ -84,6 +94,19 @@ function resolveNetwork(
   const found = resolveReference(results, 'parent', place.parentId, networkId)
   if (isFailure(found)) return found
   return { command: { ...step, place: { ...place, parentId: found.value } } }
+}
+
+function resolveAllocation(
+  step: Extract<TransactionStep, { type: 'allocation.create' }>,
+  results: readonly Result[],
+): { readonly command: StepCommand } | Refused {
+  const { place } = step
+  const network = resolveReference(results, 'network_id', step.networkId, networkId)
+  if (isFailure(network)) return network
+  if (!('rangeId' in place)) return { command: { ...step, networkId: network.value, place } }
+  const range = resolveReference(results, 'range_id', place.rangeId, rangeId)
+  if (isFailure(range)) return range
+  return { command: { ...step, networkId: network.value, place: { rangeId: range.value } } }
 }
 
 function resolveReference<Value extends string | number>(

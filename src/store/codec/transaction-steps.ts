@@ -22,8 +22,23 @@ export function splitStep(step: TransactionStep): SplitStep {
       const { value, reference } = split(place.parentId, 0)
       return { command: { ...step, place: { ...place, parentId: value } }, reference }
     }
-    case 'reservation.add':
     case 'allocation.create': {
+      const { place } = step
+      if ('rangeId' in place) {
+        // The range tells the network, so `networkId` is not read.
+        const { value, reference } = split(place.rangeId, 0)
+        const networkId = split(step.networkId, 0).value
+        return { command: { ...step, networkId, place: { rangeId: value } }, reference }
+      }
+      const { value, reference } = split(step.networkId, 0)
+      return { command: { ...step, networkId: value, place }, reference }
+    }
+    case 'range.create': {
+      if (step.networkId === null) return { command: { ...step, networkId: null }, reference: null }
+      const { value, reference } = split(step.networkId, 0)
+      return { command: { ...step, networkId: value }, reference }
+    }
+    case 'reservation.add': {
       const { value, reference } = split(step.networkId, 0)
       return { command: { ...step, networkId: value }, reference }
     }
@@ -61,8 +76,12 @@ export function joinStep({ command, reference }: SplitStep): TransactionStep {
         ? { ...command, place: { cidr: earlierStep } }
         : { ...command, place: { ...place, parentId: earlierStep } }
     }
-    case 'reservation.add':
     case 'allocation.create':
+      return 'rangeId' in command.place
+        ? { ...command, place: { rangeId: earlierStep } }
+        : { ...command, networkId: earlierStep }
+    case 'range.create':
+    case 'reservation.add':
       return { ...command, networkId: earlierStep }
     case 'subnet.update':
     case 'allocation.release':

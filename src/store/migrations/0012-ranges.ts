@@ -1,5 +1,6 @@
 // Schema 12: ranges, the hidden networks for addresses outside every network, and new fields of networks and
-// reservations. A reservation's details are one JSON array, or null. The index finds the outside addresses of a NAT.
+// reservations. A reservation's details are one JSON array, or null. The indexes find the outside addresses of a NAT,
+// and the addresses of a network that share a MAC.
 
 export const ranges0012 = `
 CREATE TABLE ranges (
@@ -18,6 +19,7 @@ ALTER TABLE networks ADD COLUMN all_usable INTEGER NOT NULL DEFAULT 0;
 ALTER TABLE reservations ADD COLUMN details TEXT;
 ALTER TABLE past_reservations ADD COLUMN details TEXT;
 
+CREATE INDEX claims_by_mac ON claims (network_id, mac) WHERE status = 0 AND mac IS NOT NULL;
 CREATE INDEX claims_by_nat_inside ON claims (details ->> '$[2].nat_inside')
   WHERE status = 0 AND details LIKE '%"nat_inside":%';
 `

@@ -16,8 +16,11 @@ import { readFacts, readNewFacts } from '../../commands/address-facts.js'
 import { requireId, requireIdOrStepRef } from '../../request/ids.js'
 import type { AllocationPatch, NewAllocation } from './schemas.js'
 
-/** In a transaction, `network_id` may refer to an earlier step. Elsewhere `Ref` is `never`. */
-type NewAllocationInput<Ref> = Omit<NewAllocation, 'network_id'> & { network_id?: string | Ref }
+/** In a transaction, `network_id` and `range_id` may refer to an earlier step. Elsewhere `Ref` is `never`. */
+type NewAllocationInput<Ref> = Omit<NewAllocation, 'network_id' | 'range_id'> & {
+  network_id?: string | Ref
+  range_id?: string | Ref
+}
 
 /** @param prefix prepended to field names in errors, e.g. 'steps[3].allocate.' @throws ApiError 400, 404 */
 export function allocationCommand<Ref extends StepReference>(
@@ -91,15 +94,15 @@ export function renewCommand(
 }
 
 /** The next free address of a range, or `ip` in whichever network has it. */
-function placeWithoutNetwork(
-  body: Omit<NewAllocation, 'network_id'>,
+function placeWithoutNetwork<Ref>(
+  body: NewAllocationInput<Ref>,
   prefix: string,
-): CreateAllocationCommand['place'] {
+): CreateAllocationCommand['place'] | { readonly rangeId: number | Ref } {
   const { range_id: rangeId, ip, vrf = DEFAULT_VRF_NAME } = body
   if (rangeId !== undefined) {
     const fields = ['ip', 'end_ip', 'count', 'prefix_length', 'vrf'] as const
     refuseFields(body, fields, prefix, 'it cannot be combined with range_id')
-    return { rangeId: requireId('Range', rangeId) }
+    return { rangeId: requireIdOrStepRef<Ref>('Range', rangeId) }
   }
   if (ip === undefined) {
     const field = `${prefix}network_id`
@@ -126,7 +129,7 @@ function refuseFields<Body extends object>(
 
 /** Which addresses to allocate: the next `count`, a block of `prefixLength`, one `ip`, or a range. */
 function placeOf(
-  body: Omit<NewAllocation, 'network_id'>,
+  body: NewAllocationInput<unknown>,
   prefix: string,
 ): CreateAllocationCommand['place'] {
   refuseFields(body, ['range_id', 'vrf'], prefix, 'it cannot be combined with network_id')

@@ -257,7 +257,7 @@ function allocationAnswer(
 }
 
 function etagOf({ view: { reads } }: Call, allocation: Allocation): string {
-  const related = [views.rangeIdOf(allocation, reads)]
+  const related = [views.rangeIdOf(allocation, reads), views.duplicatesOf(allocation, reads)]
   return etagWith(allocation.revision, related)
 }
 

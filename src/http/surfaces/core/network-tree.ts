@@ -14,7 +14,7 @@ import { view } from '../../answer/view.js'
 import { formatId } from '../../request/ids.js'
 import { defineRoute } from '../../route.js'
 import { vrfsNamed } from './lookups.js'
-import { usageStripOf } from './network-strip.js'
+import { presentRangeSpan, RangeSpan, usageStripOf } from './network-strip.js'
 import * as schemas from './schemas.js'
 import {
   fullness,
@@ -60,6 +60,13 @@ const NetworkInTree = view<Network, TreeContext>('NetworkInTree', {
     }),
     (network, { reads, figures }) =>
       figures.allocated + figures.reserved === 0n ? '' : usageStripOf(reads, network),
+  ],
+  ranges: [
+    Type.Optional(Type.Array(RangeSpan, { description: 'Omitted if it has none.' })),
+    ({ id }, { reads }) => {
+      const ranges = reads.plan.rangesOf(id)
+      return ranges.length === 0 ? undefined : ranges.map(presentRangeSpan)
+    },
   ],
   ...planFields,
   fullness: [Type.Optional(fullness), (network, { reads }) => fullnessOf(network, reads)],

@@ -5,6 +5,7 @@ import {
   DEFAULT_VRF_NAME,
   formatAddress,
   type Range as Row,
+  type StepReference,
 } from '../../../ledger/index.js'
 import type { Reads } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
@@ -19,7 +20,7 @@ import {
 } from '../../answer/schema-parts.js'
 import { timestampField, view } from '../../answer/view.js'
 import { customFields, customFieldsResponse } from '../../commands/address-facts.js'
-import { formatId, requireId } from '../../request/ids.js'
+import { formatId, requireId, requireIdOrStepRef } from '../../request/ids.js'
 import { addressText, vrfName } from './schemas.js'
 import { networkId, networkVrf, outsideField, vrfNameOf } from './views.js'
 
@@ -91,16 +92,16 @@ export const RangePatch = Type.Object(
 type RangePatch = Static<typeof RangePatch>
 
 /** @param prefix prepended to field names in errors, e.g. 'steps[3].create_range.' @throws ApiError 400, 404 */
-export function rangeCommand(
-  body: Static<typeof NewRange>,
+export function rangeCommand<Ref extends StepReference>(
+  body: Omit<Static<typeof NewRange>, 'network_id'> & { readonly network_id?: string | Ref },
   prefix: string,
-): Command<'range.create'> {
+): Omit<Command<'range.create'>, 'networkId'> & { readonly networkId: number | Ref | null } {
   const { network_id: id, vrf, first, last } = body
   if (id !== undefined && vrf !== undefined)
     throw invalidValueError(`${prefix}vrf`, vrf, 'it cannot be combined with network_id')
   return {
     type: 'range.create',
-    networkId: id === undefined ? null : requireId('Network', id),
+    networkId: id === undefined ? null : requireIdOrStepRef<Ref>('Network', id),
     vrf: vrf ?? DEFAULT_VRF_NAME,
     outside: false,
     first,

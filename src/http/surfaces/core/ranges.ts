@@ -30,9 +30,10 @@ const createRange = defineRoute({
   permission: 'update',
   body: NewRange,
   example: { network_id: 'net-1', first: '10.0.0.20', last: '10.0.0.49', name: 'printers' },
+  links: { updateRange: { id: '$response.body#/id' } },
   answers: { 201: theRange },
   handle: async (call, { body }) =>
-    writtenAnswer(call, 201, await submit(call, rangeCommand(body, ''), body)),
+    writtenAnswer(call, 201, await submit(call, rangeCommand<never>(body, ''), body)),
 })
 
 const openRun = defineRoute({

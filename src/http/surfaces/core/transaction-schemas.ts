@@ -75,6 +75,7 @@ const steps = {
   allocate: step('AllocateStep', {
     network_id: Type.Optional(networkId),
     ...otherAllocationFields,
+    range_id: Type.Optional(orStep(idSchema('range-7'), "a range's id")),
   }),
   allocate_block: step('AllocateBlockStep', { pool, ...NewBlock.properties }),
   allocate_number: step('AllocateNumberStep', { pool, ...NewNumber.properties }),
@@ -95,7 +96,10 @@ const steps = {
     ...ReservationPatch.properties,
   }),
   unreserve: UnreserveStep,
-  create_range: step('CreateRangeStep', NewRange.properties),
+  create_range: step('CreateRangeStep', {
+    ...NewRange.properties,
+    network_id: Type.Optional(networkId),
+  }),
   update_range: step('UpdateRangeStep', { ...target('range-7'), ...RangePatch.properties }),
   delete_range: step('DeleteRangeStep', target('range-7')),
   open: step('OpenStep', target('alloc-789')),

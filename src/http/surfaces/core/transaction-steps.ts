@@ -49,7 +49,7 @@ const rules: { readonly [Kind in StepKind]: StepRule<Kind> } = {
   update_reservation: ({ id, revision: ifRevision = null, ...body }, prefix, nowMs) =>
     reservationUpdateCommand({ id, ifRevision }, body, { nowMs, prefix }),
   unreserve: unreserveCommand,
-  create_range: rangeCommand,
+  create_range: (body, prefix) => rangeCommand<StepReference>(body, prefix),
   update_range: body => rangeUpdateCommand(body.id, body.revision ?? null, body),
   delete_range: ({ id, revision: ifRevision = null }) => ({
     type: 'range.delete',

@@ -24,7 +24,7 @@ const transact = defineRoute({
   tag: 'Transactions',
   summary: 'Create, allocate and release in one atomic transaction',
   description:
-    'Each step takes the same body as its own endpoint. In place of a network, allocation, pool or block CIDR, {"step": n} refers to an earlier step\'s result. If a step is refused, the response has its status, and `step` identifies it. The token needs each step\'s permission: update (to create), allocate or release.',
+    'Each step takes the same body as its own endpoint. In place of a network, range, allocation, pool or block CIDR, {"step": n} refers to an earlier step\'s result. If a step is refused, the response has its status, and `step` identifies it. The token needs each step\'s permission: update (to create), allocate or release.',
   permission: 'read',
   body: Transaction,
   example: {

@@ -27,6 +27,8 @@ import { nullableTimestampField, timestampField, type ViewFields, view } from '.
 import { customFieldsResponse } from '../../commands/address-facts.js'
 import { formatId, formatNumberId } from '../../request/ids.js'
 
+const DUPLICATES_MAX = 10
+
 const revision = Type.Integer({ description: 'Log index of its last change; its ETag.' })
 const onlyIfSet = 'This and the following fields appear only where they were set.'
 
@@ -59,9 +61,8 @@ const flag = (description: string) => Type.Optional(Type.Boolean({ description }
 
 export const outsideField = [
   flag('true if it lies outside every network, else omitted.'),
-  // A hidden network that holds nothing any more has only its row.
-  ({ networkId: id }: { readonly networkId: number }, reads: Reads) =>
-    (reads.network(id)?.isOutside ?? reads.rows.outsideNetworks.byKey(id) !== null) || undefined,
+  ({ networkId }: { readonly networkId: number }, { plan }: Reads) =>
+    plan.isOutside(networkId) || undefined,
 ] as const
 
 const Fullness = view<FullnessFigures & { readonly offered: bigint }>(
@@ -244,12 +245,31 @@ export const Allocation = view<AllocationRow, Reads>('Allocation', {
     rangeIdOf,
   ],
   outside: outsideField,
+  duplicate_mac: [
+    Type.Optional(
+      Type.Array(Type.String(), {
+        readOnly: true,
+        description: `Up to ${DUPLICATES_MAX} other active addresses of its network with the same MAC. Omitted if none.`,
+      }),
+    ),
+    duplicatesOf,
+  ],
 })
 
 export function rangeIdOf(allocation: AllocationRow, { plan }: Reads): string | undefined {
   if (allocation.status !== 'allocated') return undefined
   const [range] = plan.rangesOf(allocation.networkId, allocation, 1)
   return range && formatId.other('range', range.id)
+}
+
+export function duplicatesOf(allocation: AllocationRow, reads: Reads): string[] | undefined {
+  const { id, networkId, details, status } = allocation
+  if (!details?.mac || status !== 'allocated') return undefined
+  const others = reads
+    .allocationsWithMac(networkId, details.mac, DUPLICATES_MAX + 1)
+    .filter(other => other.id !== id)
+    .map(({ family, first }) => formatAddress(family, first))
+  return others.length === 0 ? undefined : others.slice(0, DUPLICATES_MAX)
 }
 
 /**

@@ -1,1 +1,0 @@
-export { occupantsOf, rangeOfOccupant } from '../ledger/index.js'
