@@ -350,8 +350,7 @@ export class SqliteReads implements Reads {
   nextDueMs(): number | null {
     // The statement is quicker, but knows nothing of rows that were set aside.
     if (this.cluster()?.setAside !== undefined) return this.pendingRows().nextDueMs()
-    const due = this.#due.get()
-    const times = [due?.expires, due?.held, due?.reserved].filter(time => typeof time === 'number')
+    const times = Object.values(this.#due.get() ?? {}).filter(time => time !== null)
     return times.length === 0 ? null : Math.min(...times)
   }
 

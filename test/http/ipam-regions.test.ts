@@ -103,7 +103,7 @@ t.test('a region is placed by country, CIDR or octets, but by only one of them',
     region_name: 'a',
   })
   t.equal(statusAndCode(again), '409 conflict', 'a region name is unique within its country')
-  t.match(again.json.message, /already a region named a: [0-9a-f-]{36}\.$/)
+  t.match(again.json.message, /already a region named a: [0-9a-f-]{36} \(10\.72\.0\.0\/24\)\.$/)
 })
 
 t.test('every invalid field is named, with a reason', async t => {

@@ -318,7 +318,8 @@ t.test('a subnet with allocations or reservations cannot be deleted', async t =>
   t.equal(answer.json.error.message, '网段中仍有已分配或保留的IP地址')
   const english = await office.callWithToken(manager, 'DELETE', `${PATH}/1`)
   t.match(english.json.error, {
-    message: 'Network 1 has 1 active allocation and 1 active reservation; release them first.',
+    message:
+      'Network 1 (192.168.2.0/24) has 1 active allocation and 1 active reservation; release them first.',
     details: { allocations: 1, reservations: 1 },
   })
 })

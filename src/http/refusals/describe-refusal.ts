@@ -28,6 +28,10 @@ export function describeRefusal(
   revision = Number.POSITIVE_INFINITY,
 ): { readonly message: string; readonly fields: ErrorFields } {
   const cause = refusal.code === 'step-refused' ? refusal.refusal : refusal
+  const isHidden = cause.code === 'network-not-found' && reads.network(cause.id)?.isOutside === true
+  // What was not found has no name, even if something of another kind has its id.
+  if (cause.code.endsWith('not-found') && !isHidden)
+    return { message: refusalMessage(refusal, spell), fields: refusalFields(refusal, spell) }
   const words = new Set(refusalMessage(refusal, spell).split(/[\s(),;]+|[.:](?=\s|$)/))
   const names: Record<string, string> = {}
   const named = <Id extends string | number>(id: Id, known: Known | null): Id | string => {
@@ -46,8 +50,7 @@ export function describeRefusal(
   })
   const plain = Object.entries(cause).filter(([name]) => PLAIN_FIELDS.some(field => field === name))
   const fields = { ...names, ...Object.fromEntries(plain), ...refusalFields(refusal, spell) }
-  if (cause.code !== 'network-not-found' || !reads.network(cause.id)?.isOutside)
-    return { message, fields }
+  if (!isHidden) return { message, fields }
   return {
     message: `${message} That id only stands for what lies outside every network of VRF ${names.vrf}; create a network around those addresses first.`,
     fields: { ...fields, outside: true },

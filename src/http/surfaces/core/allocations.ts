@@ -230,7 +230,7 @@ const bulk = defineRoute({
   example: {
     steps: [
       { allocate: { network_id: 'net-1', hostname: 'db-1' } },
-      { allocate: { network_id: 'net-1', hostname: 'db-2', ttl_hours: 24 } },
+      { reserve: { network_id: 'net-1', ip: '10.0.0.99', reason: 'For db-2' } },
     ],
   },
   links: { undoChanges: { revision: '$response.header.IPAM-Revision' } },
