@@ -61,7 +61,7 @@ async function readList(
       stepsBack += 1
       continue
     }
-    for (const row of results) rowsById.set(row.id, stripFields(row))
+    for (const row of results) rowsById.set(row.id, stripFields(row, endpoint === 'ipam/vlans'))
     onProgress(`${endpoint}: ${offset + results.length} of ${count}`)
     if (first === undefined || offset + results.length >= count) return [...rowsById.values()]
     overlap = results.length > 1 ? 1 : 0
@@ -145,19 +145,19 @@ function baseUrl(url: string): URL {
   return new URL(`${withScheme.replace(/\/+$/, '').replace(/\/api$/, '')}/`)
 }
 
-/** Strips empty and redundant fields, because import files have a size limit. */
-function stripFields(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(stripFields)
+/** Strips empty and redundant fields, because import files have a size limit. A VLAN keeps its id, by which prefixes name it. */
+function stripFields(value: unknown, isVlan = false): unknown {
+  if (Array.isArray(value)) return value.map(item => stripFields(item))
   if (typeof value !== 'object' || value === null) return value
   return Object.fromEntries(
     nonEmptyEntries(value).flatMap(([name, fieldValue]) => {
-      if (IGNORED_FIELDS.test(name)) return []
+      if (IGNORED_FIELDS.test(name) && !(isVlan && name === 'id')) return []
       return [
         [
           name,
           name === 'custom_fields'
             ? Object.fromEntries(nonEmptyEntries(fieldValue))
-            : stripFields(fieldValue),
+            : stripFields(fieldValue, name === 'vlan'),
         ],
       ]
     }),

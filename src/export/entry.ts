@@ -28,14 +28,33 @@ export const fieldsByEntryKind = {
     'description',
     'tags',
     'custom_fields',
+    'all_usable',
+    /** The pool whose number `vlan` is; unset if the network has only the number. */
+    'vlan_pool',
   ],
   /** Extra data for a network that is a region: a 10.X.Y.0/24, where X identifies the country. */
   region: ['vrf', 'network', 'name', 'owner', 'status'],
-  address: ['vrf', 'network', 'address', ...allocationFields],
+  /** With `outside`, it lies in no network, and an import makes none for it. */
+  address: ['vrf', 'network', 'address', ...allocationFields, 'outside'],
+  /** A run: one allocation of several addresses. */
   range: [...range, ...allocationFields],
+  /** A part of a network from which single addresses are handed out. */
+  'named-range': [...range, 'name', 'description', 'tags', 'custom_fields', 'outside'],
   /** A CIDR allocated as a whole, inside which networks may be created. */
   block: ['vrf', 'network', 'block', ...allocationFields],
-  reservation: [...range, 'owner', 'expires_at', 'description'],
+  /** `owner` holds it and `description` is the reason. The fields after those are for the host that it will become. */
+  reservation: [
+    ...range,
+    'owner',
+    'expires_at',
+    'description',
+    'hostname',
+    'mac',
+    'host_owner',
+    'host_description',
+    'tags',
+    'custom_fields',
+  ],
   /**
    * A number pool or, if `kind` is `ip`, a network that allocates blocks. For route targets and distinguishers,
    * `administrator` is the part before the colon and `format` its type (0 to 2). A VLAN pool's `administrator` is its
@@ -61,7 +80,7 @@ export type EntryKind = keyof typeof fieldsByEntryKind
 export type EntryField = (typeof fieldsByEntryKind)[EntryKind][number]
 export const entryKinds = Object.keys(fieldsByEntryKind) as readonly EntryKind[]
 
-type Value = string | number | readonly string[] | { readonly [name: string]: unknown }
+type Value = string | number | true | readonly string[] | { readonly [name: string]: unknown }
 /** `entry` is the kind of record. Unset fields are undefined. */
 export type Entry = { readonly entry: EntryKind } & {
   readonly [Field in EntryField]?: Value | undefined
@@ -98,6 +117,11 @@ const columnOrder: readonly EntryField[] = [
   'description',
   'tags',
   'custom_fields',
+  'all_usable',
+  'vlan_pool',
+  'outside',
+  'host_owner',
+  'host_description',
 ]
 
 export function entryFieldText(entry: Entry, field: EntryField): string | null {

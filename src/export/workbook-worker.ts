@@ -15,6 +15,7 @@ const sheetNames: { readonly [Kind in EntryKind]: string } = {
   network: 'Networks',
   address: 'Addresses',
   range: 'Ranges',
+  'named-range': 'Named ranges',
   block: 'Blocks',
   region: 'Regions',
   reservation: 'Reservations',

@@ -36,9 +36,9 @@ type TextFields = {
 }
 
 /** A copy of the item whose texts fit the stored fields, with a note for each change. */
-export function fitToStoredFields<ItemType extends Item>(
-  item: ItemType,
-): { readonly item: ItemType; readonly notes: string[] } {
+export function fitToStoredFields<
+  ItemType extends Pick<Item, 'type'> & { readonly details?: TextFields },
+>(item: ItemType): { readonly item: ItemType; readonly notes: string[] } {
   const notes: string[] = []
   const input = item as TextFields
   const fitted: { -readonly [Name in keyof TextFields]: TextFields[Name] } = {}
@@ -72,8 +72,14 @@ export function fitToStoredFields<ItemType extends Item>(
     fitted.holder = truncate('owner', cleanLine(input.holder), OWNER_MAX, notes)
   if (typeof input.title === 'string')
     fitted.title = truncate('title', cleanLine(input.title), NAME_MAX, notes)
+  const nameMax = item.type === 'named-range' ? HOSTNAME_MAX : NAME_MAX
   if (typeof input.name === 'string')
-    fitted.name = truncate('name', cleanLine(input.name), NAME_MAX, notes) ?? ''
+    fitted.name = truncate('name', cleanLine(input.name), nameMax, notes) ?? ''
+  if (item.details !== undefined) {
+    const host = fitToStoredFields({ ...item.details, type: item.type })
+    const { type: _type, ...details } = host.item
+    return { item: { ...item, ...fitted, details }, notes: [...notes, ...host.notes] }
+  }
   return { item: { ...item, ...fitted }, notes }
 }
 

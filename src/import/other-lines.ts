@@ -19,6 +19,7 @@ import type { RowEmitter } from './rows.js'
 import { readShortAddress } from './short-address.js'
 import type { Status } from './status-words.js'
 import type { TableRow } from './table-row.js'
+import { siteTagOf, vlanReferenceOf } from './vlan-columns.js'
 import { isTotal } from './words.js'
 
 /** The row's description and comment, joined. */
@@ -97,6 +98,7 @@ export function addNetwork(line: TableRow, { cidr, note }: NetworkCell, rows: Ro
     description: nameAndDescription(line) ?? vlanName,
     gateway: gateway.ip,
     vlanId: vlan.id,
+    ...vlanReferenceOf(line),
     location: line.textOrNull('location'),
     tags: [...tagsOf(line), ...(owner === null ? [] : [`owner=${owner}`])],
     customFields: { ...line.customFields, ...(vlanName === null ? {} : { vlan_name: vlanName }) },
@@ -222,6 +224,7 @@ export function readVlanLine(line: TableRow, rows: RowEmitter): void {
     name,
     description: descriptionOf(line),
     owner: line.textOrNull('owner'),
+    ...siteTagOf(line),
   })
 }
 

@@ -1,5 +1,5 @@
 // The common row model that every format is parsed into.
-import type { NumberKind, PlacementStrategy } from '../ledger/index.js'
+import type { NumberKind, PlacementStrategy, ReservationDetails } from '../ledger/index.js'
 import type { Choices } from './choices.js'
 import { FileColumns } from './file-columns.js'
 import { excerptOf, fitToStoredFields } from './fitting.js'
@@ -22,6 +22,15 @@ export type VrfItem = {
   readonly name: string
   readonly description: string | null
 } & ItemDetails
+/** What a file says about the VLAN that a network's number stands for. */
+export type VlanReference = {
+  /** null: the pool that a VLAN without a group goes into. */
+  readonly pool: string | null
+  /** null: any. */
+  readonly name: string | null
+  /** The slugs of the sites that it may be at, with null for none. Absent: any. */
+  readonly sites?: readonly (string | null)[]
+}
 /** A null `vrf` means the default VRF. */
 export type NetworkItem = {
   readonly type: 'network'
@@ -30,6 +39,8 @@ export type NetworkItem = {
   readonly description: string | null
   readonly gateway: string | null
   readonly vlanId: number | null
+  readonly vlan?: VlanReference
+  readonly allUsable?: true
   readonly location: string | null
   /** How long a released address is held before reuse. */
   readonly holdHours?: number | null
@@ -46,6 +57,10 @@ export type AddressItem = {
   readonly hasOwnMask?: boolean
   /** The file marks this address as its network's gateway. */
   readonly isGateway: boolean
+  /** It is an allocation even if it is the gateway too. */
+  readonly isHost?: true
+  /** No network is created for it. */
+  readonly outside?: true
   /** Skip the address if it is in no known network, as zone files also list external hosts. */
   readonly knownOnly: boolean
   /** The VLAN of the address's network. */
@@ -66,7 +81,19 @@ export type RangeItem = {
   readonly vrf: string | null
   readonly first: string
   readonly last: string
-} & Omit<AddressItem, 'type' | 'vrf' | 'ip' | 'isGateway' | 'knownOnly' | 'vlanId'>
+} & Omit<
+  AddressItem,
+  'type' | 'vrf' | 'ip' | 'isGateway' | 'isHost' | 'outside' | 'knownOnly' | 'vlanId'
+>
+/** Unlike a `RangeItem`, it occupies nothing. */
+export type NamedRangeItem = {
+  readonly type: 'named-range'
+  readonly name: string | null
+} & Pick<
+  RangeItem,
+  'vrf' | 'first' | 'last' | 'prefixLength' | 'description' | 'tags' | 'customFields'
+> &
+  Pick<AddressItem, 'outside'>
 /** A CIDR allocated as a whole from `network`; it may contain other networks. */
 export type BlockItem = {
   readonly type: 'block'
@@ -91,6 +118,7 @@ export type ReservationItem = {
   readonly expiresMs?: number | null
   /** Defaults to the importing user. */
   readonly holder?: string | null
+  readonly details?: ReservationDetails
 }
 /** Unlike a reserved address, it needs no network. */
 export type ReservedCidrItem = {
@@ -127,6 +155,7 @@ export type Item =
   | NetworkItem
   | AddressItem
   | RangeItem
+  | NamedRangeItem
   | BlockItem
   | IpPoolItem
   | ReservationItem

@@ -19,6 +19,7 @@ import { type SheetTable, splitIntoTables } from './sheet-tables.js'
 import { firstAtOrAfter } from './sorted.js'
 import { Columns, TableRow } from './table-row.js'
 import { networkInSheetName, readTitles } from './titles.js'
+import { isSite, isVlanGroup } from './vlan-columns.js'
 
 type TableKind = {
   readonly is: 'range' | 'address' | 'network' | 'vlan' | 'vrf' | 'asn'
@@ -89,7 +90,10 @@ function readBlock(
   if (kind === undefined) return false
   // For each column, its index among all columns of the file; -1 if it has no header.
   const fileColumnIndexes = block.columns.map(({ title, use }) => {
-    const isKept = use !== null && (use === 'none' || kind.keeps.has(use))
+    const placesVlan =
+      (kind.is === 'network' && use === 'domain' && isVlanGroup(title)) ||
+      (kind.is === 'vlan' && use === 'location' && isSite(title))
+    const isKept = use !== null && (use === 'none' || kind.keeps.has(use) || placesVlan)
     return title === '' ? -1 : rows.columns.add(title, isKept ? use : null)
   })
   if (head === null)

@@ -11,6 +11,12 @@ import { isAsExpected, samples, samplesFolder } from './samples.js'
 
 /** The state of a new, empty cluster. */
 const emptyState: PlanningState = {
+  hasModelVersion: true,
+  customFields: [],
+  holdingNetwork: () => null,
+  networkIn: () => null,
+  ranges: () => [],
+  vlanPoolOf: () => null,
   hasVrf: name => name === 'default',
   hasIpPool: () => false,
   hasExactReservation: () => false,

@@ -68,7 +68,8 @@ export const kea: Format = {
     let macs = new Set<string>()
     const write = (entry: Entry): string => {
       const lease = staticLeaseOf(entry)
-      if (lease === null || isV6(lease.ip)) return ''
+      // Kea reserves an address only in a subnet.
+      if (lease === null || isV6(lease.ip) || entry.outside) return ''
       let text = ''
       if (entry.network !== network) {
         if (network !== null) text += '\n  ]},\n'

@@ -1,5 +1,6 @@
 // CSV files for NetBox's bulk import, one per object type. NetBox rejects unknown tags, tenants and VLANs, so those
 // values go in the comments column.
+import { type AddressRange, parseAddress, rangesOverlap } from '../../ledger/index.js'
 import { type Entry, type EntryField, type EntryKind, entryFieldText } from '../entry.js'
 import type { Format } from '../format.js'
 import { BYTE_ORDER_MARK, type Cells, csvText } from './table.js'
@@ -7,11 +8,13 @@ import { BYTE_ORDER_MARK, type Cells, csvText } from './table.js'
 const DESCRIPTION_MAX = 200
 
 const fieldLabels: { readonly [Field in EntryField]?: string } = {
+  name: 'Name',
   owner: 'Owner',
   mac: 'MAC',
   device_type: 'Device type',
   location: 'Location',
   vlan: 'VLAN',
+  vlan_pool: 'VLAN group',
   expires_at: 'Until',
   tags: 'Tags',
 }
@@ -54,7 +57,7 @@ export const netboxVrfs = netboxFormat(['vrf'], ['name', 'description', 'comment
 /** Includes allocated blocks, unless a network has the same CIDR: NetBox rejects duplicate prefixes. */
 export const netboxPrefixes = netboxFormat(
   ['network', 'block'],
-  ['prefix', 'status', 'vrf', 'description', 'comments'],
+  ['prefix', 'status', 'vrf', 'description', 'comments', 'is_pool'],
   () => {
     const seen = new Set<string>()
     const blocks: Entry[] = []
@@ -63,7 +66,8 @@ export const netboxPrefixes = netboxFormat(
       // NetBox does not accept a /0 prefix.
       if (seen.has(key) || prefix.endsWith('/0')) return []
       seen.add(key)
-      return [[prefix, 'active', vrfOf(entry), ...textCells(entry)]]
+      const isPool = entry.all_usable ?? customField(entry, 'is_pool') === true
+      return [[prefix, 'active', vrfOf(entry), ...textCells(entry), String(isPool)]]
     }
     return {
       rowsOf(entry) {
@@ -108,7 +112,8 @@ export const netboxAddresses = netboxFormat(
           return previousGateway
         }
         const address = withMaskLength(entry, 'address')
-        if (gateway?.[0] === address && gateway[2] === vrfOf(entry)) gateway = null
+        const isGateway = String(gateway?.[0]).startsWith(`${entry.address}/`)
+        if (isGateway && gateway?.[2] === vrfOf(entry)) gateway = null
         const name = entryFieldText(entry, 'hostname')
         return [[address, 'active', vrfOf(entry), name, ...textCells(entry)]]
       },
@@ -117,26 +122,43 @@ export const netboxAddresses = netboxFormat(
   },
 )
 
+/** NetBox rejects ranges that overlap, so a run that overlaps a named range is left out. */
 export const netboxRanges = netboxFormat(
-  ['range'],
+  ['named-range', 'range'],
   ['start_address', 'end_address', 'status', 'vrf', 'description', 'comments'],
-  () => ({
-    rowsOf: entry => {
-      const [first, last] = [
-        withMaskLength(entry, 'address'),
-        withMaskLength(entry, 'last_address'),
-      ]
-      return [[first, last, 'active', vrfOf(entry), ...textCells(entry)]]
-    },
-  }),
+  () => {
+    /** The current network's named ranges, which come before its runs. */
+    let named = { network: '', ranges: [] as AddressRange[] }
+    return {
+      rowsOf(entry) {
+        const network = `${entry.network} ${entry.vrf}`
+        if (named.network !== network) named = { network, ranges: [] }
+        const range = { first: addressValue(entry.address), last: addressValue(entry.last_address) }
+        if (entry.entry === 'named-range') named.ranges.push(range)
+        else if (named.ranges.some(other => rangesOverlap(other, range))) return []
+        const ends = [withMaskLength(entry, 'address'), withMaskLength(entry, 'last_address')]
+        return [[...ends, 'active', vrfOf(entry), ...textCells(entry)]]
+      },
+    }
+  },
 )
 
-/** Appends the address's own mask length, or else its network's. NetBox rejects /0, so that becomes /1. */
+function addressValue(address: Entry['address']): bigint {
+  return parseAddress(String(address))?.value ?? 0n
+}
+
+function customField(entry: Entry, name: string): unknown {
+  return (entry.custom_fields as { readonly [name: string]: unknown } | undefined)?.[name]
+}
+
+/** Appends the address's own mask length, or else its network's or a host's. NetBox rejects /0, so that becomes /1. */
 function withMaskLength(entry: Entry, field: 'gateway' | 'address' | 'last_address'): string {
-  const ownLength = (entry.custom_fields as { readonly mask_length?: unknown } | undefined)
-    ?.mask_length
+  const ownLength = customField(entry, 'mask_length')
+  const hostMask = String(entry[field]).includes(':') ? '/128' : '/32'
   const length =
-    typeof ownLength === 'number' ? String(ownLength) : String(entry.network).split('/')[1]
+    typeof ownLength === 'number'
+      ? String(ownLength)
+      : String(entry.network ?? hostMask).split('/')[1]
   return `${entry[field]}/${length === '0' ? 1 : length}`
 }
 

@@ -1,7 +1,13 @@
 // Reads the output of `ipam export` (CSV, XLSX or JSON). Every field round-trips.
 // `lines` are the rows of the input, and `rows` collects what is parsed from them.
 
-import { addressBits, type NumberKind, numberKinds, strategies } from '../../ledger/index.js'
+import {
+  addressBits,
+  isOldVlanLink,
+  type NumberKind,
+  numberKinds,
+  strategies,
+} from '../../ledger/index.js'
 import { isFailure, parseAsdot } from '../../lib/index.js'
 import { readAddress } from '../address-cell.js'
 import { mayLackZero } from '../asn-cell.js'
@@ -19,7 +25,7 @@ type FieldGetter = (field: string) => string | null
 
 /** How far to search for the header. People edit exports: they add titles, move columns and capitalize headers. */
 const TITLE_ROWS_MAX = 20
-const ENTRY_KIND = /^(vrf|network|address|range|block|region|reservation|pool|number)$/
+const ENTRY_KIND = /^(vrf|network|address|range|named-range|block|region|reservation|pool|number)$/
 
 export function isOwnTable(lines: readonly SheetRow[]): boolean {
   return headerIndex(lines) >= 0
@@ -128,6 +134,7 @@ function withPlainAsns(get: FieldGetter): FieldGetter {
 }
 
 function typeOf(entry: string): RowType {
+  if (entry === 'named-range') return 'range'
   return rowTypes.find(type => type === entry) ?? 'address'
 }
 
@@ -152,11 +159,15 @@ function itemOf(entry: string, get: FieldGetter): Item | SkippedEntry {
     case 'vrf':
       return { type: 'vrf', name: vrf ?? '', description, ...detailsIn(get) }
     case 'network': {
-      const gateway = get('gateway')
+      const [gateway, pool, vlanId] = [get('gateway'), get('vlan_pool'), numberIn(get, 'vlan')]
+      const { vlan, ...customFields } = common().customFields
       return {
         ...{ type: 'network', ...common(), cidr: cidrIn(get), location: get('location') },
+        ...(isOldVlanLink(vlan, vlanId) && { customFields }),
+        ...(pool !== null && { vlan: { pool, name: null } }),
+        ...(flagIn(get, 'all_usable') && { allUsable: true }),
         gateway: gateway === null ? null : addressIn(gateway),
-        vlanId: numberIn(get, 'vlan'),
+        vlanId,
         holdHours: numberIn(get, 'hold_hours'),
       }
     }
@@ -165,10 +176,19 @@ function itemOf(entry: string, get: FieldGetter): Item | SkippedEntry {
         type: 'address',
         ip: addressIn(get('address')),
         isGateway: false,
+        isHost: true,
         knownOnly: false, // Import it even if it lies in no known network.
         vlanId: null,
         ...common(),
         ...allocationFieldsIn(get),
+        ...(flagIn(get, 'outside') && { outside: true }),
+      }
+    case 'named-range':
+      return {
+        ...{ type: 'named-range', ...common(), name: get('name') },
+        ...{ first: addressIn(get('address')), last: addressIn(get('last_address')) },
+        prefixLength: allocationFieldsIn(get).prefixLength,
+        ...(flagIn(get, 'outside') && { outside: true }),
       }
     case 'range': {
       const [first, last] = [addressIn(get('address')), addressIn(get('last_address'))]
@@ -229,8 +249,16 @@ function allocationFieldsIn(get: FieldGetter) {
 }
 
 function reservationIn(get: FieldGetter): Item {
-  const { prefixLength, expiresMs, owner: holder } = allocationFieldsIn(get)
-  const common = { vrf: get('vrf'), description: get('description'), expiresMs, holder }
+  const { prefixLength, expiresMs, owner: holder, hostname, mac } = allocationFieldsIn(get)
+  const { tags, customFields } = detailsIn(get)
+  const texts = { hostname, mac, owner: get('host_owner'), description: get('host_description') }
+  const hasDetails =
+    Object.values(texts).some(text => text !== null) ||
+    tags.length + Object.keys(customFields).length > 0
+  const common = {
+    ...{ vrf: get('vrf'), description: get('description'), expiresMs, holder },
+    ...(hasDetails && { details: { ...texts, tags, customFields } }),
+  }
   const ip = addressIn(get('address'))
   const last = addressIn(get('last_address') ?? ip)
   if (last === ip && prefixLength !== null)
@@ -274,6 +302,12 @@ function numberIn(get: FieldGetter, field: string): number | null {
   const text = get(field)
   if (text === null) return null
   return /^\d{1,10}$/.test(text) ? Number(text) : throwInvalid(text, `a whole number for ${field}`)
+}
+
+function flagIn(get: FieldGetter, field: string): boolean {
+  const text = get(field) ?? 'false'
+  if (!/^(?:true|false)$/i.test(text)) throwInvalid(text, `true or false for ${field}`)
+  return text.toLowerCase() === 'true'
 }
 
 function kindIn(get: FieldGetter): NumberKind {

@@ -1,7 +1,7 @@
 // NetBox API data as collected by `ipam import --from-netbox`: one list per endpoint, with empty values omitted.
 import { readAddress } from '../address-cell.js'
 import { cidrOf } from '../cidr-cell.js'
-import type { Fields, RowEmitter } from '../rows.js'
+import type { Fields, RowEmitter, VlanReference } from '../rows.js'
 import type { TextFormat } from './format.js'
 import { parseJson } from './json-values.js'
 
@@ -9,6 +9,8 @@ type Named = { readonly name?: string; readonly slug?: string }
 /** A NetBox choice field, such as a status. */
 type Choice = { readonly value?: string }
 type NetboxObject = {
+  /** Only VLANs have it, and not in files of earlier releases. */
+  readonly id?: number
   readonly name?: string
   readonly description?: string
   readonly rd?: string
@@ -26,7 +28,7 @@ type NetboxObject = {
   readonly site?: Named
   readonly scope?: Named
   readonly scope_type?: string
-  readonly vlan?: { readonly vid?: number }
+  readonly vlan?: NetboxObject
   readonly group?: Named
   readonly status?: Choice
   readonly assigned_object?: Named & { readonly device?: Named; readonly virtual_machine?: Named }
@@ -34,8 +36,16 @@ type NetboxObject = {
   readonly custom_fields?: { readonly [name: string]: unknown }
 }
 
+/** The source's VLANs by number. */
+type Vlans = ReadonlyMap<number | undefined, readonly NetboxObject[]>
+
 const readers: {
-  readonly [endpoint: string]: (object: NetboxObject, row: number, rows: RowEmitter) => void
+  readonly [endpoint: string]: (
+    object: NetboxObject,
+    row: number,
+    rows: RowEmitter,
+    vlans: Vlans,
+  ) => void
 } = {
   'ipam/vrfs': ({ name = '', rd, ...object }, row, rows) => {
     const { vrf: _unusedVrf, customFields, ...common } = commonFieldsOf(object, {})
@@ -59,15 +69,18 @@ export const netboxApi: TextFormat = {
     const { netbox } = parseJson(text) as {
       readonly netbox: { [endpoint: string]: NetboxObject[] }
     }
+    const vlans = new Map<number | undefined, NetboxObject[]>()
+    for (const vlan of netbox['ipam/vlans'] ?? [])
+      if (vlans.get(vlan.vid)?.push(vlan) === undefined) vlans.set(vlan.vid, [vlan])
     let row = 0
     for (const [endpoint, read] of Object.entries(readers)) {
       rows.sheet = endpoint
-      for (const object of netbox[endpoint] ?? []) read(object, ++row, rows)
+      for (const object of netbox[endpoint] ?? []) read(object, ++row, rows, vlans)
     }
   },
 }
 
-function readPrefix(object: NetboxObject, row: number, rows: RowEmitter): void {
+function readPrefix(object: NetboxObject, row: number, rows: RowEmitter, vlans: Vlans): void {
   const { prefix = '', vlan, role, rir, site, scope, scope_type: scopeType } = object
   const cidr = cidrOf(prefix)
   if (cidr === null) {
@@ -79,7 +92,26 @@ function readPrefix(object: NetboxObject, row: number, rows: RowEmitter): void {
   const links = { role: role?.slug, rir: rir?.slug, site: isSite ? place?.slug : undefined }
   const { vrf, description, tags, customFields } = commonFieldsOf(object, links)
   const placement = { location: place?.name ?? null, vlanId: vlan?.vid ?? null }
-  rows.network(row, { cidr, vrf, description, tags, customFields, ...placement })
+  rows.network(row, {
+    cidr,
+    vrf,
+    description,
+    tags,
+    customFields,
+    ...placement,
+    ...(vlan && referenceTo(vlan, vlans)),
+  })
+}
+
+/** A prefix has only its VLAN's id, number and name; the group and site are in the list of VLANs. */
+function referenceTo(
+  { id, vid, name }: NetboxObject,
+  vlans: Vlans,
+): { readonly vlan?: VlanReference } {
+  const [vlan, other] = vlans.get(vid)?.filter(one => one.id === id && one.name === name) ?? []
+  if (vlan === undefined || other !== undefined) return {}
+  const sites = [vlan.site?.slug ?? null]
+  return { vlan: { pool: vlan.group?.name ?? null, name: name ?? null, sites } }
 }
 
 function readRange(object: NetboxObject, row: number, rows: RowEmitter): void {

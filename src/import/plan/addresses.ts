@@ -9,6 +9,7 @@ import {
   type Cidr,
   formatAddress,
   formatCidr,
+  type HostCidr,
   isSingleAddress,
   networkRange,
   rangeContains,
@@ -17,15 +18,23 @@ import {
 import { ROWS_MAX } from '../limits.js'
 import type { PackedRows } from '../packed-rows.js'
 import { tooLarge } from '../refusal.js'
-import type { AddressItem, ItemRow, RangeItem, ReservationItem } from '../rows.js'
+import type { AddressItem, ItemRow, NamedRangeItem, RangeItem, ReservationItem } from '../rows.js'
 import { AddressIndex, ascending } from './address-index.js'
 import { addressFrom, compareAddress } from './merge-fields.js'
+import { NamedRangePlanner } from './named-ranges.js'
 import { defaultNetworkFor, type EnclosingNetwork, type NetworkPlanner } from './networks.js'
-import { holderWords, nameOf, overlapVerdict, rangeText } from './overlaps.js'
+import {
+  checkAgainstAllocations,
+  holderWords,
+  nameOf,
+  overlapVerdict,
+  rangeText,
+} from './overlaps.js'
 import type { PrefixPlanner } from './prefixes.js'
 import { PlannedRanges, splitAroundHoles } from './ranges.js'
+import { withRequiredFields } from './required-fields.js'
 import { claimStep, networkStep, reserveStep } from './steps.js'
-import type { Holder, MergeMode, PlannedRow, PlanningState } from './types.js'
+import type { Holder, MergeMode, PlannedRow, PlanningState, Step } from './types.js'
 import {
   addVerdict,
   changeVerdict,
@@ -36,7 +45,17 @@ import {
   type Verdict,
 } from './verdict.js'
 
-type Item = AddressItem | RangeItem | ReservationItem
+type Item = AddressItem | RangeItem | NamedRangeItem | ReservationItem
+
+type Placement = {
+  readonly first: Address
+  /** null outside every network. */
+  readonly network: EnclosingNetwork | null
+  /** The row of its network, if that must be created. */
+  readonly planned: PlannedRow[]
+  /** Set if the item has no place. */
+  readonly verdict?: Verdict
+}
 
 /** In this file, `wanted` is a parsed row that asks for something to be imported, and `at` is its index. */
 export class AddressPlanner {
@@ -44,6 +63,7 @@ export class AddressPlanner {
   readonly #ranges = new Map<string, PlannedRanges>()
   /** The addresses cut out of ranges so far. Only ranges that overlap can have more than the file has rows. */
   #holeCount = 0
+  readonly #namedRanges: NamedRangePlanner
   readonly state: PlanningState
   readonly networks: NetworkPlanner
 
@@ -54,6 +74,7 @@ export class AddressPlanner {
   ) {
     this.state = prefixes.state
     this.networks = prefixes.networks
+    this.#namedRanges = new NamedRangePlanner(this.networks, mergeMode)
   }
 
   /**
@@ -69,11 +90,14 @@ export class AddressPlanner {
 
   /** Yields its rows one by one, as a range may be cut into very many pieces. @throws FileRefused */
   *plan(at: number, wanted: ItemRow, vrf: string, item: Item): Generator<PlannedRow> {
-    const { first, network, planned } = this.#findOrPlanNetwork(wanted, vrf, item)
+    const { first, network, planned, verdict } = this.#findOrPlanNetwork(wanted, vrf, item)
     yield* planned
-    if (network === null) yield plannedRow(wanted, leftOut('it is not in any known network'))
-    else if (item.type === 'range') yield* this.#planRange(wanted, vrf, item, network)
-    else yield plannedRow(wanted, this.#planSingle(at, wanted, vrf, item, first, network))
+    if (verdict !== undefined) yield plannedRow(wanted, verdict)
+    else if (item.type === 'named-range')
+      yield plannedRow(wanted, this.#namedRanges.plan(wanted.row, vrf, item, network))
+    else if (item.type !== 'range')
+      yield plannedRow(wanted, this.#planSingle(at, wanted, vrf, item, first, network))
+    else if (network !== null) yield* this.#planRange(wanted, vrf, item, network)
   }
 
   #planSingle(
@@ -82,9 +106,9 @@ export class AddressPlanner {
     vrf: string,
     item: AddressItem | ReservationItem,
     address: Address,
-    network: EnclosingNetwork,
+    network: EnclosingNetwork | null,
   ): Verdict {
-    const unusable = whyNotUsable(address, network.cidr)
+    const unusable = network && whyNotUsable(address, network.cidr)
     if (unusable !== null) return refused(unusable)
     const seenAt = this.#index.add(vrf, address, at)
     return seenAt === at
@@ -93,68 +117,84 @@ export class AddressPlanner {
   }
 
   /** Finds the item's network, or plans a new one. */
-  #findOrPlanNetwork(wanted: ItemRow, vrf: string, item: Item) {
-    const first = addressFrom(item.type === 'range' ? item.first : item.ip)
+  #findOrPlanNetwork(wanted: ItemRow, vrf: string, item: Item): Placement {
+    const first = addressFrom('first' in item ? item.first : item.ip)
     const network = this.networks.at(vrf, first)
     const planned: PlannedRow[] = []
+    if (network !== null || this.#staysOutside(vrf, item, first)) return { first, network, planned }
     // `knownOnly`: no network is created for this address.
-    if (network !== null || (item.type === 'address' && item.knownOnly))
-      return { first, network, planned }
-    const last = item.type === 'range' ? addressFrom(item.last).value : first.value
-    planned.push(this.#planNetwork(wanted, vrf, first, last, item))
-    return { first, network: this.networks.at(vrf, first), planned }
-  }
-
-  /** Plans a new network for the item, widened if necessary to fit a range. */
-  #planNetwork(
-    { row, sheet }: ItemRow,
-    vrf: string,
-    first: Address,
-    last: bigint,
-    item: Item,
-  ): PlannedRow {
+    if (item.type === 'address' && item.knownOnly)
+      return { first, network, planned, verdict: leftOut('it is not in any known network') }
+    const last = 'last' in item ? addressFrom(item.last).value : first.value
+    // The new network is widened if necessary to fit a range.
     let cidr = defaultNetworkFor(first, item.prefixLength)
     while (networkRange(cidr).last < last && cidr.prefixLength > 0)
       cidr = defaultNetworkFor(first, cidr.prefixLength - 1)
+    const conflict = checkAgainstAllocations(this.state, vrf, cidr)
+    if (conflict?.result === 'refused') {
+      const verdict = refused(`its network ${formatCidr(cidr)} cannot be made: ${conflict.reason}`)
+      return { first, network, planned, verdict }
+    }
+    planned.push(this.#planNetwork(wanted, vrf, cidr, item))
+    return { first, network: this.networks.at(vrf, first), planned }
+  }
+
+  /** No network is made for what the file puts outside every network, or for an address that is there already. */
+  #staysOutside(vrf: string, item: Item, { family, value }: Address): boolean {
+    if ('outside' in item) return true
+    const range = { first: value, last: value }
+    return (
+      item.type === 'address' &&
+      this.networks.holderAt(vrf, family, range, null)?.kind === 'allocation'
+    )
+  }
+
+  #planNetwork({ row, sheet }: ItemRow, vrf: string, cidr: Cidr, item: Item): PlannedRow {
     const text = formatCidr(cidr)
     const vlanId = item.type === 'address' ? item.vlanId : null
     const subnet = { gateway: null, vlanId, location: null, customFields: {} }
     const fields = { vrf, cidr: text, description: null, tags: [], subnet }
     const made = { cidr, command: { type: 'subnet.create', ...fields } as const }
     this.networks.add(vrf, made)
-    const step = networkStep(made)
-    const reason = 'for addresses that lie in no network yet'
+    const verdict = addVerdict(networkStep(made), 'for addresses that lie in no network yet')
+    const { result, reason, step } = withRequiredFields(this.state, verdict)
     const rowFields = { row, sheet, type: 'network', value: text } as const
-    return { ...rowFields, result: 'add', reason, step, changes: [], cells: null }
+    return { ...rowFields, result, reason, step, changes: [], cells: null }
   }
 
   #planAddress(
     vrf: string,
     item: AddressItem | ReservationItem,
     address: Address,
-    network: EnclosingNetwork,
+    network: EnclosingNetwork | null,
   ): Verdict {
-    if (item.type === 'address') {
+    const range = { first: address.value, last: address.value }
+    const holder = this.networks.holderAt(vrf, address.family, range, network)
+    const atGateway = network !== null && gatewayOf(network) === address.value
+    const isHost = item.type === 'address' && item.isHost && this.state.hasModelVersion
+    const isAllocatedGateway = atGateway && holder?.kind === 'allocation'
+    if (item.type === 'address' && network !== null && !isHost && !isAllocatedGateway) {
       const asGateway = this.#planGateway(item, address, network)
       if (asGateway !== null) return asGateway
     }
-    const range = { first: address.value, last: address.value }
-    const blockRow = this.prefixes.blockAt(vrf, network.cidr, range)
+    const blockRow = network && this.prefixes.blockAt(vrf, network.cidr, range)
     if (blockRow !== null) return refused(`it lies in the block of row ${blockRow}`)
-    const [holder] = 'known' in network ? this.state.holders(network.known, range, 1) : []
-    if (holder === undefined) {
-      return addVerdict(
-        item.type === 'address'
-          ? claimStep(vrf, withMask(item, network.cidr))
-          : reserveStep(vrf, item),
-      )
+    if (holder === undefined || (isHost && holder.kind === 'gateway')) {
+      if (item.type === 'reservation') return this.#add(reserveStep(vrf, item))
+      if (network === null) return this.#add(claimStep(vrf, item, { outside: true }))
+      return this.#add(claimStep(vrf, withMask(item, network.cidr), atGateway ? { atGateway } : {}))
     }
     if (holder.kind !== 'allocation') return verdictForUnavailable(holder.kind, item)
     const { allocation } = holder
     if (item.type === 'reservation')
       return leftOut(`it is in use here ${nameOf(allocation)}`.trim())
     if (allocation.first !== allocation.last) return refused(`it lies in ${rangeText(allocation)}`)
-    return verdictForExisting(allocation, item, this.mergeMode)
+    const verdict = verdictForExisting(allocation, item, this.mergeMode)
+    return withRequiredFields(this.state, verdict, allocation.details?.customFields)
+  }
+
+  #add(step: Step): Verdict {
+    return withRequiredFields(this.state, addVerdict(step))
   }
 
   /** A gateway gets no allocation, whether the file or the network marks it as one. @returns null for other hosts */
@@ -194,6 +234,10 @@ export class AddressPlanner {
     const range = { first: value, last: addressFrom(item.last).value }
     const fault = this.#whyRangeDoesNotFit(vrf, range, network)
     if (fault !== null) return yield plannedRow(wanted, refused(fault))
+    // An existing run may have the gateway inside it.
+    const holder = this.networks.holderAt(vrf, family, range, network)
+    const existing = holder && overlapVerdict(holder, family, range)
+    if (existing?.result === 'same') return yield plannedRow(wanted, existing)
     const pieces = splitAroundHoles(range, this.#holes(vrf, range, network))
     if (pieces.length === 0)
       yield plannedRow(wanted, unchangedVerdict('all of its addresses have rows of their own'))
@@ -226,10 +270,8 @@ export class AddressPlanner {
     const sorted = this.#index.within(vrf, network.cidr.family, range)
     this.#holeCount += sorted.length
     if (this.#holeCount > ROWS_MAX) throw tooLarge('has too many ranges that overlap')
-    const gateway =
-      'known' in network ? network.known.subnet?.gateway : network.made.command.subnet.gateway
-    if (gateway === null || gateway === undefined) return sorted
-    const value = typeof gateway === 'string' ? addressFrom(gateway).value : gateway
+    const value = gatewayOf(network)
+    if (value === null) return sorted
     return sorted.includes(value) ? sorted : [...sorted, value].sort(ascending)
   }
 
@@ -247,9 +289,9 @@ export class AddressPlanner {
     const overlappingRow = ranges.take({ ...range, row })
     if (overlappingRow !== null)
       return refused(`some of it is in the range of row ${overlappingRow}`)
-    const [holder] = 'known' in network ? this.state.holders(network.known, range, 1) : []
+    const holder = this.networks.holderAt(vrf, first.family, range, network)
     return holder === undefined
-      ? addVerdict(claimStep(vrf, item))
+      ? this.#add(claimStep(vrf, item))
       : overlapVerdict(holder, first.family, range)
   }
 }
@@ -262,6 +304,12 @@ function withMask(item: AddressItem, network: Cidr): AddressItem {
   const { hasOwnMask, prefixLength, customFields } = item
   if (!hasOwnMask || prefixLength === null || prefixLength === network.prefixLength) return item
   return { ...item, customFields: { mask_length: prefixLength, ...customFields } }
+}
+
+function gatewayOf(network: EnclosingNetwork): bigint | null {
+  if ('known' in network) return network.known.subnet?.gateway ?? null
+  const { gateway } = network.made.command.subnet
+  return gateway === null ? null : addressFrom(gateway).value
 }
 
 function verdictForExisting(
@@ -302,7 +350,7 @@ function verdictForUnavailable(
     : refused(`it is ${holderWords[kind]}`)
 }
 
-function whyNotUsable(address: Address, cidr: Cidr): string | null {
+function whyNotUsable(address: Address, cidr: HostCidr): string | null {
   const { first, last } = usableRange(cidr)
   if (isSingleAddress(cidr) || (first <= address.value && address.value <= last)) return null
   const what = address.family === 4 && address.value > last ? 'broadcast' : 'network'

@@ -1,8 +1,8 @@
 // Compares an imported row with the existing network or allocation. The merge mode decides what is written: `fill` (the
 // default) sets only empty fields, `overwrite` sets all that differ, and `keep` sets none.
-import type { Allocation, Command, CustomFields, Network } from '../../ledger/index.js'
+import type { Allocation, Command, CustomFields, Network, Range } from '../../ledger/index.js'
 import { formatAddress, parseAddress } from '../../ledger/index.js'
-import type { AddressItem, NetworkItem } from '../rows.js'
+import type { AddressItem, NamedRangeItem, NetworkItem } from '../rows.js'
 import type { FieldChange, MergeMode } from './types.js'
 
 export type Difference<Update> = {
@@ -13,7 +13,7 @@ export type Difference<Update> = {
   readonly kept: readonly string[]
 }
 
-type Value = string | number | null
+type Value = string | number | true | null
 
 class Comparison {
   readonly set: { [name: string]: unknown } = {}
@@ -68,7 +68,8 @@ export function compareNetwork(
   stored: Network,
   imported: NetworkItem,
   mergeMode: MergeMode,
-): Difference<Command<'subnet.update'>['set']> {
+  vlanPools: { readonly stored: string | null; readonly imported: string | null },
+): Difference<Command<'subnet.update'>['set'] & { readonly vlanPool?: string }> {
   const comparison = new Comparison(mergeMode)
   const { subnet } = stored
   const gatewayValue = subnet?.gateway ?? null
@@ -76,6 +77,12 @@ export function compareNetwork(
   comparison.value('description', stored.description, imported.description)
   comparison.value('gateway', gateway, imported.gateway)
   comparison.value('vlanId', subnet?.vlanId ?? null, imported.vlanId)
+  // The VLAN comes only with its number.
+  if ((comparison.set.vlanId ?? subnet?.vlanId) === imported.vlanId) {
+    const storedPool = 'vlanId' in comparison.set ? null : vlanPools.stored
+    comparison.value('vlanPool', storedPool, vlanPools.imported)
+  }
+  comparison.value('allUsable', stored.allUsable || null, imported.allUsable ?? null)
   comparison.value('location', subnet?.location ?? null, imported.location)
   comparison.tags(stored.tags, imported.tags)
   comparison.fields(subnet?.customFields ?? {}, imported.customFields)
@@ -94,6 +101,15 @@ export function compareAddress(stored: Allocation, imported: AddressItem, mergeM
   comparison.tags(stored.tags, imported.tags)
   comparison.fields(details?.customFields ?? {}, imported.customFields)
   return comparison.end<Partial<AddressItem>>()
+}
+
+export function compareRange(stored: Range, imported: NamedRangeItem, mergeMode: MergeMode) {
+  const comparison = new Comparison(mergeMode)
+  comparison.value('name', stored.name, imported.name)
+  comparison.value('description', stored.description, imported.description)
+  comparison.tags(stored.tags, imported.tags)
+  comparison.fields(stored.customFields, imported.customFields)
+  return comparison.end<Command<'range.update'>['set']>()
 }
 
 /** Parses an address that has already been validated. */

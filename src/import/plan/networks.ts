@@ -5,7 +5,9 @@ import {
   type AddressRange,
   addressBits,
   type Cidr,
+  type Family,
   formatCidr,
+  type HostCidr,
   isLinkLocalGateway,
   type Network,
   type NetworkStep,
@@ -16,20 +18,20 @@ import { isFailure } from '../../lib/index.js'
 import { OTHER_ROWS_MAX } from '../limits.js'
 import { tooLarge } from '../refusal.js'
 import { firstAtOrAfter } from '../sorted.js'
-import type { PlanningState } from './types.js'
+import type { Holder, PlanningState } from './types.js'
 
 /** Default prefix lengths, for addresses whose network the file does not give. */
 const DEFAULT_PREFIX_LENGTH = { 4: 24, 6: 64 } as const
 
 /** A network the import will create. A later row may still add a gateway to its command. */
 export type NewNetwork = {
-  readonly cidr: Cidr
+  readonly cidr: HostCidr
   command: NetworkStep
 }
 /** `known`: the network already exists. `made`: this import creates it. */
 export type EnclosingNetwork =
-  | { readonly cidr: Cidr; readonly known: Network }
-  | { readonly cidr: Cidr; readonly made: NewNetwork }
+  | { readonly cidr: HostCidr; readonly known: Network }
+  | { readonly cidr: HostCidr; readonly made: NewNetwork }
 
 export class NetworkPlanner {
   /** By VRF, then by CIDR. */
@@ -40,6 +42,8 @@ export class NetworkPlanner {
   /** New networks sorted by first address, per VRF and family; built on the first range lookup. */
   readonly #sorted = new Map<string, NewNetwork[]>()
   #count = 0
+  /** The ids of existing networks whose first and last address this import makes usable. */
+  readonly madeAllUsable = new Set<number>()
 
   /** @param state what exists before the import */
   constructor(readonly state: PlanningState) {}
@@ -89,9 +93,32 @@ export class NetworkPlanner {
       if (known !== null && known.prefixLength >= length) break
       const cidr = prefixContaining(address, length)
       const made = networksInVrf?.get(formatCidr(cidr))
-      if (made !== undefined) return { cidr, made }
+      if (made !== undefined) return { cidr: made.cidr, made }
     }
-    return known === null ? null : { cidr: known, known }
+    return known === null ? null : { cidr: this.hostCidrOf(known), known }
+  }
+
+  hostCidrOf(known: Network): HostCidr {
+    return this.madeAllUsable.has(known.id) ? { ...known, allUsable: true } : known
+  }
+
+  /**
+   * The first of what will be in the range when the networks are made: a new one adopts from the space around it.
+   * @param network null outside every network
+   */
+  holderAt(
+    vrf: string,
+    family: Family,
+    range: AddressRange,
+    network: EnclosingNetwork | null,
+  ): Holder | undefined {
+    if (network !== null && 'known' in network)
+      return this.state.holders(network.known, range, 1)[0]
+    const around = this.state.holdingNetwork(vrf, { family, value: range.first })
+    const [holder] = around === null ? [] : this.state.holders(around, range, 1)
+    // A block stays in its own network.
+    const isBlock = holder?.kind === 'allocation' && holder.allocation.prefixLength !== null
+    return isBlock ? undefined : holder
   }
 }
 

@@ -1,7 +1,12 @@
 // Plans the import of a file's numbers and number pools. Each row gets a verdict: `add`, `same` (it already exists) or
 // `refused`.
-import { isReservedNumber, type NumberKind, type RouteFormat } from '../../ledger/index.js'
-import type { ItemRow, NumberItem, PoolItem } from '../rows.js'
+import {
+  isReservedNumber,
+  type NumberKind,
+  type RouteFormat,
+  type VlanLink,
+} from '../../ledger/index.js'
+import type { ItemRow, NetworkItem, NumberItem, PoolItem } from '../rows.js'
 import { detailsOf } from './details.js'
 import type { NumberPoolView, PlannedRow, PlanningState } from './types.js'
 import { addVerdict, plannedRow, refused, unchangedVerdict, type Verdict } from './verdict.js'
@@ -22,6 +27,8 @@ export class NumberPlan {
   readonly #newPoolNames = new Set<string>()
   /** Kind and value → the first row with that number. */
   readonly #firstRowByNumber = new Map<string, number>()
+  /** Number and pool → a VLAN that this import creates. */
+  readonly #newVlans = new Map<string, NumberItem>()
 
   constructor(state: PlanningState) {
     this.#state = state
@@ -44,8 +51,8 @@ export class NumberPlan {
       rangeEnd: last,
       ...detailsOf(item),
     }
-    // Pools are created in the same phase as networks, before any number is allocated.
-    return addVerdict({ phase: 'network', command })
+    // Pools are created in the same phase as VRFs, before any number is allocated.
+    return addVerdict({ phase: 'vrf', command })
   }
 
   /** @returns the planned row, preceded by one for its pool if that must be created */
@@ -85,6 +92,8 @@ export class NumberPlan {
       },
     } as const
     const row = plannedRow(fileRow, addVerdict(step))
+    if (kind === 'vlan' && !this.#newVlans.has(`${number} ${name}`))
+      this.#newVlans.set(`${number} ${name}`, item)
     if (pool !== undefined || this.#newPoolNames.has(name)) return [row]
     if (defaultPool === undefined || this.#state.numbers(kind).some(({ pool }) => pool === name))
       return [plannedRow(fileRow, refused(`no pool covers the number ${value}`))]
@@ -98,7 +107,24 @@ export class NumberPlan {
     return [plannedRow(poolRow, { ...poolVerdict, reason }), row]
   }
 
-  #poolOf({ kind, pool: name, value }: NumberItem, number: number): NumberPoolView | undefined {
+  /** The VLAN that the row names, if it is there or this import creates it. Call it after all numbers are planned. */
+  linkOf({ vlanId: number, vlan: wanted }: NetworkItem): VlanLink {
+    if (number === null || wanted === undefined || !this.#state.hasModelVersion) return {}
+    const view = this.#poolOf({ kind: 'vlan', pool: wanted.pool, value: String(number) }, number)
+    const pool = wanted.pool ?? view?.pool ?? defaultPools.vlan?.name ?? ''
+    const claim = view?.claim(number)
+    const found = claim
+      ? { name: claim.name, tags: claim.details?.tags }
+      : this.#newVlans.get(`${number} ${pool}`)
+    if (found === undefined || (wanted.name ?? found.name) !== found.name) return {}
+    const site = found.tags?.find(tag => tag.startsWith('site='))?.slice('site='.length) ?? null
+    return wanted.sites?.includes(site) === false ? {} : { vlan: { pool, number } }
+  }
+
+  #poolOf(
+    { kind, pool: name, value }: Pick<NumberItem, 'kind' | 'pool' | 'value'>,
+    number: number,
+  ): NumberPoolView | undefined {
     const pools = this.#state.numbers(kind)
     if (name) return pools.find(({ pool }) => pool === name)
     const coveringPools = pools.filter(

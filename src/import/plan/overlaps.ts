@@ -3,34 +3,43 @@ import {
   type AddressRange,
   type Allocation,
   type Cidr,
+  rangeText as endsText,
   type Family,
   formatAddress,
+  type HostCidr,
   networkRange,
   rangeContains,
+  usableRange,
 } from '../../ledger/index.js'
 import type { Holder, PlanningState } from './types.js'
 import { refused, unchangedVerdict, type Verdict } from './verdict.js'
 
 /**
- * Checks whether an allocation crosses either end of a new network.
+ * Checks whether an allocation or a named range crosses either end of a new network, or a host has an unusable end.
  * @returns null if none does; `unchangedVerdict` (nothing to import) if the CIDR is already allocated as a block
  */
 export function checkAgainstAllocations(
   state: PlanningState,
   vrf: string,
-  cidr: Cidr,
+  cidr: HostCidr,
 ): Verdict | null {
   const range = networkRange(cidr)
   for (const value of [range.first, range.last]) {
-    const enclosing = state.networkAt(vrf, { family: cidr.family, value })
-    if (enclosing === null || enclosing.prefixLength >= cidr.prefixLength) continue
+    const enclosing = state.holdingNetwork(vrf, { family: cidr.family, value })
+    if (enclosing === null || (enclosing.prefixLength >= cidr.prefixLength && !enclosing.isOutside))
+      continue
+    const [named] = state.ranges(enclosing, { first: value, last: value })
+    if (named !== undefined && !rangeContains(range, named))
+      return refused(`it would cut through the range ${endsText(named)}`)
     const [holder] = state.holders(enclosing, { first: value, last: value }, 1)
     if (holder?.kind !== 'allocation') continue
     const { allocation } = holder
     if (isSameBlock(allocation, cidr)) return unchangedVerdict('it is already allocated as a block')
     const isInBlock = allocation.prefixLength !== null && rangeContains(allocation, range)
-    if (isInBlock || rangeContains(range, allocation)) continue
-    return refused(`it would cut through ${rangeText(allocation)}, which is in use`)
+    if (isInBlock || rangeContains(usableRange(cidr), allocation)) continue
+    if (!rangeContains(range, allocation))
+      return refused(`it would cut through ${rangeText(allocation)}, which is in use`)
+    return refused(`its first or last address is in use: ${rangeText(allocation)}`)
   }
   return null
 }

@@ -2,7 +2,12 @@
 // preview, and steps in execution order.
 import { createHash } from 'node:crypto'
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
-import { IMPORT_PARTS_MAX, type ImportStep, PART_CHARACTERS_MAX } from '../../ledger/index.js'
+import {
+  IMPORT_PARTS_MAX,
+  type ImportStep,
+  needsModelVersion,
+  PART_CHARACTERS_MAX,
+} from '../../ledger/index.js'
 import { ROWS_CHARACTERS_MAX } from '../limits.js'
 import { tooLarge } from '../refusal.js'
 import { type PlannedRow, results, type Step } from './types.js'
@@ -27,6 +32,8 @@ export class PlanParts {
   stepCount = 0
   /** Equal for equal plans. Set by `fill`. */
   digest = ''
+  /** Set by `fill`. */
+  needsModelVersion = false
   readonly #rows: string[] = []
   #pendingRows: ShownRow[] = []
   #rowCount = 0
@@ -55,7 +62,7 @@ export class PlanParts {
       yield
     }
     const { vrf, network, address, number } = this.#steps
-    this.#stepParts = [vrf, network, address, number].flatMap(parts => parts.finish())
+    this.#stepParts = [vrf, number, network, address].flatMap(parts => parts.finish())
     if (this.count > IMPORT_PARTS_MAX) throw tooLarge('has too much text')
     const hash = createHash('sha256')
     for (const part of [...this.#rows, ...this.#stepParts]) {
@@ -84,6 +91,7 @@ export class PlanParts {
 
   #addStep(row: number, step: Step): void {
     this.stepCount++
+    this.needsModelVersion ||= needsModelVersion(step.command)
     if (step.phase !== 'network') {
       this.#steps[step.phase].add({ row, command: step.command })
       return

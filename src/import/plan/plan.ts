@@ -10,6 +10,7 @@ import { cidrFrom, mayBeGateway, NetworkPlanner } from './networks.js'
 import { NumberPlan } from './numbers.js'
 import { checkAgainstAllocations } from './overlaps.js'
 import { PrefixPlanner } from './prefixes.js'
+import { withRequiredFields } from './required-fields.js'
 import { networkStep } from './steps.js'
 import type { PlannedRow, PlanningState, PlanOptions } from './types.js'
 import {
@@ -25,7 +26,7 @@ import {
 const defaultOptions: PlanOptions = { vrf: DEFAULT_VRF_NAME, existing: 'fill' }
 
 /** Planned first, in this order, as other rows depend on them regardless of their position in the file. */
-const earlyTypes: readonly Item['type'][] = ['vrf', 'network', 'ip-pool', 'block', 'pool']
+const earlyTypes: readonly Item['type'][] = ['vrf', 'pool', 'number', 'network', 'ip-pool', 'block']
 
 /**
  * Yields rows in file order, with implicitly created objects inserted where first needed. To save memory, it remembers
@@ -156,9 +157,18 @@ class Planner {
     const firstRow = this.#firstRowOfNetwork.get(key)
     if (firstRow !== undefined) return unchangedVerdict(`row ${firstRow} has it already`)
     this.#firstRowOfNetwork.set(key, row)
-    const cidr = cidrFrom(text)
+    const usable = item.allUsable && { allUsable: true }
+    const cidr = { ...cidrFrom(text), ...usable }
+    const link = this.#numbers.linkOf(item)
     const isGatewayValid = item.gateway === null || mayBeGateway(addressFrom(item.gateway), cidr)
-    const note = isGatewayValid ? null : `the gateway ${item.gateway} lies outside and is left out`
+    const lacksVlan = item.vlan?.pool && vlanId !== null && link.vlan === undefined
+    const note =
+      [
+        !isGatewayValid && `the gateway ${item.gateway} lies outside and is left out`,
+        lacksVlan && `it gets the number ${vlanId}, but not that VLAN of ${item.vlan?.pool}`,
+      ]
+        .filter(Boolean)
+        .join('; ') || null
     const gateway = isGatewayValid ? item.gateway : null
     const known = this.state.network(vrf, text)
     if (known === null) {
@@ -174,18 +184,28 @@ class Planner {
           description,
           tags,
           subnet,
+          ...usable,
+          ...link,
           ...(item.holdHours ? { holdHours: item.holdHours } : {}),
         },
       }
-      this.#networks.add(vrf, made)
-      return addVerdict(networkStep(made), note)
+      const verdict = withRequiredFields(this.state, addVerdict(networkStep(made), note))
+      if (verdict.step !== null) this.#networks.add(vrf, made)
+      return verdict
     }
     const { existing: mergeMode } = this.options
     // `kept` describes the fields that differ from the file but are not overwritten.
-    const { set, changes, kept } = compareNetwork(known, { ...item, gateway }, mergeMode)
-    if (set !== null) {
-      const command = { type: 'subnet.update', id: known.id, ifRevision: null, set } as const
-      return changeVerdict({ phase: 'network', command }, changes, kept)
+    const vlanPools = { stored: this.state.vlanPoolOf(known), imported: link.vlan?.pool ?? null }
+    const difference = compareNetwork(known, { ...item, gateway }, mergeMode, vlanPools)
+    const { changes, kept } = difference
+    if (difference.set !== null) {
+      const { vlanPool, ...set } = difference.set
+      const target = { id: known.id, ifRevision: null }
+      const command = { type: 'subnet.update', ...target, set, ...(vlanPool && link) } as const
+      const change = changeVerdict({ phase: 'network', command }, changes, kept)
+      const verdict = withRequiredFields(this.state, change, known.subnet?.customFields)
+      if (set.allUsable && verdict.step !== null) this.#networks.madeAllUsable.add(known.id)
+      return verdict
     }
     return kept.length === 0
       ? unchangedVerdict(note)

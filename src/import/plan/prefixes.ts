@@ -12,6 +12,7 @@ import type { BlockItem, IpPoolItem, ReservedCidrItem } from '../rows.js'
 import { cidrFrom, type NetworkPlanner } from './networks.js'
 import { overlapVerdict } from './overlaps.js'
 import { PlannedRanges } from './ranges.js'
+import { withRequiredFields } from './required-fields.js'
 import { blockStep, reserveStep } from './steps.js'
 import type { PlanningState } from './types.js'
 import { addVerdict, leftOut, refused, unchangedVerdict, type Verdict } from './verdict.js'
@@ -56,8 +57,10 @@ export class PrefixPlanner {
     // A holder is whatever already occupies an address in the range.
     const [holder] = known === null ? [] : this.state.holders(known, range, 1)
     if (holder !== undefined) return overlapVerdict(holder, cidr.family, range)
-    const pool = known?.pool ?? this.networks.findPlanned(vrf, item.network)?.command.pool
-    if (pool === undefined && !rangeContains(usableRange(parent), range))
+    const made = this.networks.findPlanned(vrf, item.network)
+    const pool = known?.pool ?? made?.command.pool
+    const hosts = known === null ? (made?.cidr ?? parent) : this.networks.hostCidrOf(known)
+    if (pool === undefined && !rangeContains(usableRange(hosts), range))
       return refused(
         `it has the first or last address of ${item.network}, which only a pool gives out`,
       )
@@ -67,7 +70,7 @@ export class PrefixPlanner {
     const overlappingRow = blocks.take({ row, ...range })
     if (overlappingRow !== null)
       return refused(`some of it is in the block of row ${overlappingRow}`)
-    return addVerdict(blockStep(vrf, item, parent))
+    return withRequiredFields(this.state, addVerdict(blockStep(vrf, item, parent)))
   }
 
   /** @returns the row of a new block in this network that overlaps the range, or null */
@@ -84,12 +87,9 @@ export class PrefixPlanner {
     const enclosing = this.networks.at(vrf, { family: cidr.family, value: cidr.first })
     if (enclosing !== null && enclosing.cidr.prefixLength >= cidr.prefixLength)
       return refused(`the network ${formatCidr(enclosing.cidr)} is in it`)
-    const [holder] =
-      enclosing !== null && 'known' in enclosing
-        ? this.state.holders(enclosing.known, range, 1)
-        : []
+    const holder = this.networks.holderAt(vrf, cidr.family, range, enclosing)
     if (holder === undefined || holder.kind === 'reservation')
-      return addVerdict(reserveStep(vrf, item))
+      return withRequiredFields(this.state, addVerdict(reserveStep(vrf, item)))
     return refused('some of it is in use here')
   }
 }

@@ -1,7 +1,7 @@
 // Builds the step that imports a row: a command, plus the `phase` and `rank` by which steps are sorted. Fields that the
 // file does not set are omitted.
 import { randomUUID } from 'node:crypto'
-import type { Cidr, ImportCommand } from '../../ledger/index.js'
+import type { Cidr, ClaimStep, ImportCommand } from '../../ledger/index.js'
 import type {
   AddressItem,
   BlockItem,
@@ -32,19 +32,26 @@ export function blockStep(vrf: string, item: BlockItem, parent: Cidr): Step {
 }
 
 /** The step that allocates an address or a range. */
-export function claimStep(vrf: string, item: AddressItem | RangeItem): Step {
+export function claimStep(
+  vrf: string,
+  item: AddressItem | RangeItem,
+  where: Pick<ClaimStep, 'outside' | 'atGateway'> = {},
+): Step {
   const place = item.type === 'range' ? { first: item.first, last: item.last } : { ip: item.ip }
   return {
     phase: 'address',
-    command: withAllocationFields({ type: 'allocation.create', vrf, place }, item),
+    command: withAllocationFields({ type: 'allocation.create', vrf, place, ...where }, item),
   }
 }
 
 export function reserveStep(vrf: string, item: ReservationItem | ReservedCidrItem): Step {
-  const { description: reason, expiresMs = null, holder = null } = item
+  const { description: reason, expiresMs = null, holder = null, details = null } = item
   const place = item.type === 'reservation' ? { ip: item.ip } : { cidr: item.cidr }
   const command: ImportCommand = { type: 'reservation.add', vrf, uid: randomUUID(), ...place }
-  return { phase: 'address', command: assignNonNull(command, { reason, expiresMs, holder }) }
+  return {
+    phase: 'address',
+    command: assignNonNull(command, { reason, expiresMs, holder, details }),
+  }
 }
 
 function withAllocationFields(

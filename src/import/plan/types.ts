@@ -4,9 +4,13 @@ import type {
   AddressRange,
   Allocation,
   Cidr,
+  CustomField,
+  Family,
   ImportCommand,
   Network,
+  NumberClaim,
   NumberKind,
+  Range,
 } from '../../ledger/index.js'
 import type { Place, RowType } from '../rows.js'
 
@@ -16,7 +20,7 @@ export type RowResult = (typeof results)[number]
 
 export type Step = {
   /** Phases run in this order, as later ones depend on earlier ones. */
-  readonly phase: 'vrf' | 'network' | 'address' | 'number'
+  readonly phase: 'vrf' | 'number' | 'network' | 'address'
   /** Order within the network phase, lowest first; default 0. */
   readonly rank?: number
   readonly command: ImportCommand
@@ -53,12 +57,16 @@ export type NumberPoolView = {
   readonly first: number
   readonly last: number
   isAllocated(value: number): boolean
+  claim(value: number): NumberClaim | null
   /** Formats a number, e.g. `65000:100`. */
   text(value: number): string
 }
 
 /** The current state, queried repeatedly during planning. */
 export interface PlanningState {
+  /** False while a cluster that is being upgraded runs below `MODEL_VERSION`. */
+  readonly hasModelVersion: boolean
+  readonly customFields: readonly CustomField[]
   hasVrf(name: string): boolean
   hasIpPool(name: string): boolean
   /** Whether exactly that CIDR is reserved. */
@@ -67,6 +75,14 @@ export interface PlanningState {
   network(vrf: string, cidr: string): Network | null
   /** The most specific network containing the address. */
   networkAt(vrf: string, address: Address): Network | null
+  /** A network that overlaps the range without containing it. */
+  networkIn(vrf: string, family: Family, range: AddressRange): Network | null
+  /** As `networkAt`, but outside every network it is the hidden one, if that holds anything. */
+  holdingNetwork(vrf: string, address: Address): Network | null
+  /** The network's own named ranges that overlap `within`, in address order. */
+  ranges(network: Network, within: AddressRange): readonly Range[]
+  /** The pool of the VLAN that somebody gave the network. */
+  vlanPoolOf(network: Network): string | null
   /** Up to `limit` holders of addresses in the range, in order, excluding child networks. */
   holders(network: Network, range: AddressRange, limit: number): readonly Holder[]
   /** The number pools of that kind. */

@@ -56,6 +56,7 @@ const rowTypeOf: { readonly [Type in LocatedItem['item']['type']]: RowType } = {
   'ip-pool': 'network',
   address: 'address',
   range: 'range',
+  'named-range': 'range',
   block: 'range',
   reservation: 'reservation',
   'reserved-cidr': 'reservation',
@@ -75,6 +76,7 @@ export function textOfItem(item: LocatedItem['item']): string {
     case 'reserved-cidr':
       return item.cidr
     case 'range':
+    case 'named-range':
       return `${item.first}-${item.last}`
     case 'number':
       return item.value

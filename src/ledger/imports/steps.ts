@@ -1,6 +1,7 @@
 // An import's steps, one per row that changes something, and the records needed to undo them.
 import type { Command, CreateAllocationCommand, UpdateAllocationCommand } from '../commands.js'
 import type { Refusal } from '../outcomes.js'
+import type { ReservationChanges } from '../reservations/commands.js'
 
 /** Allocates in the most specific network containing the address, which an earlier step may have created. */
 export type ClaimStep = Pick<CreateAllocationCommand, 'type' | 'place' | 'facts'> & {
@@ -11,6 +12,10 @@ export type ClaimStep = Pick<CreateAllocationCommand, 'type' | 'place' | 'facts'
   readonly tags?: readonly string[]
   /** Expiry time in ms since 1970. */
   readonly expiresMs?: number
+  /** The address may lie outside every network. */
+  readonly outside?: true
+  /** The address is its network's gateway. */
+  readonly atGateway?: true
 }
 /** Allocates a block at an exact CIDR, to reproduce one exported from another cluster. */
 export type BlockStep = Omit<ClaimStep, 'type' | 'place'> & {
@@ -25,15 +30,21 @@ export type ReserveStep = Pick<Command<'reservation.add'>, 'type' | 'uid'> & {
   readonly expiresMs?: number
   /** A username; defaults to the importing user. */
   readonly holder?: string
+  readonly details?: ReservationChanges
 } & ({ readonly ip: string } | { readonly cidr: string })
-export type NetworkStep = Command<'subnet.create'> & {
-  readonly holdHours?: number
-  readonly pool?: Pick<Command<'pool.create'>, 'name' | 'strategy' | 'description'>
-}
+/** The network's VLAN, which an earlier step may have made. If it is not there, the network gets only its number. */
+export type VlanLink = { readonly vlan?: { readonly pool: string; readonly number: number } }
+export type NetworkStep = Command<'subnet.create'> &
+  VlanLink & {
+    readonly holdHours?: number
+    readonly pool?: Pick<Command<'pool.create'>, 'name' | 'strategy' | 'description'>
+  }
 export type ImportCommand =
   | Command<'vrf.create'>
   | NetworkStep
-  | Command<'subnet.update'>
+  | (Command<'subnet.update'> & VlanLink)
+  | Command<'range.create'>
+  | Command<'range.update'>
   | UpdateAllocationCommand
   | Command<'number-pool.create'>
   | Command<'number.allocate'>
@@ -41,11 +52,48 @@ export type ImportCommand =
   | BlockStep
   | ReserveStep
 
+/** Whether the step has something that only `MODEL_VERSION` can apply. */
+export function needsModelVersion(step: ImportCommand): boolean {
+  switch (step.type) {
+    case 'range.create':
+    case 'range.update':
+      return true
+    case 'subnet.create':
+      return (step.allUsable ?? step.vlan) !== undefined
+    case 'subnet.update':
+      return (step.set.allUsable ?? step.vlan) !== undefined
+    case 'allocation.create':
+      return (step.outside ?? step.atGateway) !== undefined
+    case 'reservation.add':
+      return step.details !== undefined
+    default:
+      return false
+  }
+}
+
+/**
+ * Earlier releases kept a VLAN's id in a network's custom field `vlan`, which means nothing in another cluster. A value
+ * that repeats the VLAN number, or stands without one, is the user's own.
+ */
+export function isOldVlanLink(value: unknown, vlanId: number | null): boolean {
+  return Number.isSafeInteger(value) && vlanId !== null && value !== vlanId
+}
+
 /** `row` is the zero-based row index in the import. */
 export type ImportStep = { readonly row: number; readonly command: ImportCommand }
 
 /** The kinds of entity that a step can create and an undo deletes by id. */
-export type CreatedEntityKind = 'vrf' | 'network' | 'allocation' | 'reservation' | 'number-pool'
+export type CreatedEntityKind =
+  | 'vrf'
+  | 'network'
+  | 'allocation'
+  | 'reservation'
+  | 'number-pool'
+  | 'range'
+export type UndoCommand =
+  | Command<'subnet.update'>
+  | Command<'range.update'>
+  | UpdateAllocationCommand
 /**
  * How to undo one row: delete the entity that it `made`, or run the `back` command. It applies only while the entity is
  * still at `revision`.
@@ -53,7 +101,7 @@ export type CreatedEntityKind = 'vrf' | 'network' | 'allocation' | 'reservation'
 export type UndoRecord = { readonly revision: number } & (
   | { readonly made: CreatedEntityKind; readonly id: number }
   | { readonly made: 'number'; readonly poolId: number; readonly value: number }
-  | { readonly back: Command<'subnet.update'> | UpdateAllocationCommand }
+  | { readonly back: UndoCommand }
 )
 export type RowUndoRecord = { readonly row: number } & UndoRecord
 /** Rows that did not go as planned. `type` is the step's type. */

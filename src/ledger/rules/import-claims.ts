@@ -13,6 +13,7 @@ import type { CommandContext } from './command-context.js'
 import { answer, type Decision, invalid, type Refused, refuse } from './decision.js'
 import { resolveVrfCidr } from './networks.js'
 import { chooseNamedBlock } from './placement.js'
+import { changeReservationDetails } from './reservation-details.js'
 import { reserve } from './reservation-life.js'
 import { findReservationPlace, type ReservationTarget } from './reservation-placement.js'
 import { checkFacts } from './reservations.js'
@@ -25,8 +26,11 @@ export function importClaim(context: CommandContext, step: ClaimStep): Decision 
   // The most specific network, which an earlier step may have made.
   const { family, first: value } = site.cidr
   const node = nodeAtAddress(context.space, site.vrfId, { family, value })
-  if (node === null) return refuse({ code: 'address-in-no-network', ip })
-  const command = toCreateCommand(context, step, node.network.id, place)
+  if (node === null && !step.outside) return refuse({ code: 'address-in-no-network', ip })
+  const command =
+    node === null
+      ? toCreateCommand(context, step, 0, { vrf: step.vrf, address: ip, outside: true })
+      : toCreateCommand(context, step, node.network.id, place)
   return checkNotExpired(command, ip) ?? createAllocation(context, command)
 }
 
@@ -55,6 +59,8 @@ export function importReservation(context: CommandContext, step: ReserveStep): D
   const facts = { uid, reason, expiresMs }
   const refused = checkFacts(facts)
   if (refused !== null) return refused
+  const changed = changeReservationDetails(context, null, step.details)
+  if (isFailure(changed)) return changed
   const importer = context.origin
   const holder = step.holder === undefined ? importer : originForUsername(context, step.holder)
   // Check as the holder, since only one holder's reservations may nest. History still names the importer.
@@ -63,7 +69,12 @@ export function importReservation(context: CommandContext, step: ReserveStep): D
   const found = findReservationPlace(context, { allowOutsideNetworks: 'cidr' in step, ...site })
   context.actFor(importer)
   if (isFailure(found)) return found
-  const reservation = reserve(context, { node: found.node, ...site }, facts, holder)
+  const reservation = reserve(
+    context,
+    { node: found.node, ...site },
+    { ...facts, ...changed },
+    holder,
+  )
   return answer({ type: 'reservation', reservation })
 }
 

@@ -3,9 +3,16 @@
 import { isFailure } from '../../lib/index.js'
 import { formatAddress } from '../address/address-text.js'
 import { parseCidr } from '../address/cidr-text.js'
+import { MODEL_VERSION } from '../command-versions.js'
 import type { Command, UpdateAllocationCommand } from '../commands.js'
 import type { Allocation, CustomFieldChanges, CustomFields, Network } from '../entities.js'
-import type { ImportCommand, UndoRecord } from '../imports/steps.js'
+import {
+  type ImportCommand,
+  needsModelVersion,
+  type UndoCommand,
+  type UndoRecord,
+  type VlanLink,
+} from '../imports/steps.js'
 import type { Result } from '../outcomes.js'
 import { updateAllocation } from './allocations.js'
 import type { CommandContext } from './command-context.js'
@@ -14,17 +21,20 @@ import { importBlock, importClaim, importReservation } from './import-claims.js'
 import { createNumberPool } from './number-pools.js'
 import { allocateNumber } from './numbers.js'
 import { createPool } from './pools.js'
+import { createRange, updateRange } from './ranges.js'
 import { createSubnet, updateSubnet } from './subnets.js'
+import { vlanOf } from './vlan-links.js'
 import { createVrf } from './vrfs.js'
-
-type UndoCommand = Command<'subnet.update'> | UpdateAllocationCommand
 
 /** `undoRecord` names the entity that the step `made`, or has a command that changes it `back`; null if unchanged. */
 export function runImportStep(
   context: CommandContext,
-  command: ImportCommand,
+  step: ImportCommand,
 ): { readonly decision: Decision; readonly undoRecord: UndoRecord | null } {
   const { revision } = context
+  if (context.version < MODEL_VERSION && needsModelVersion(step))
+    return { decision: invalid('steps', step.type, 'needs every node upgraded'), undoRecord: null }
+  const command = withVlanClaim(context, step)
   const undoCommand = undoCommandFor(context, command)
   if (undoCommand !== null && command.type === 'subnet.create' && command.pool !== undefined) {
     const reason = `was created after the preview, and did not get the pool ${command.pool.name}`
@@ -44,6 +54,21 @@ export function runImportStep(
   return { decision: createPool(context, pool), undoRecord }
 }
 
+function withVlanClaim(context: CommandContext, step: ImportCommand): ImportCommand {
+  if (step.type !== 'subnet.create' && step.type !== 'subnet.update') return step
+  const vlanClaimId = vlanClaimIdOf(context, step)
+  if (vlanClaimId === null) return step
+  return step.type === 'subnet.create'
+    ? { ...step, vlanClaimId }
+    : { ...step, set: { ...step.set, vlanClaimId } }
+}
+
+function vlanClaimIdOf({ numbers, rows }: CommandContext, { vlan }: VlanLink): number | null {
+  if (vlan === undefined) return null
+  const pool = numbers.poolNamed(vlan.pool)
+  return pool?.kind === 'vlan' ? (rows.numberClaim(pool.id, vlan.number)?.id ?? null) : null
+}
+
 function applyCommand(context: CommandContext, command: ImportCommand): Decision {
   switch (command.type) {
     case 'vrf.create':
@@ -52,6 +77,10 @@ function applyCommand(context: CommandContext, command: ImportCommand): Decision
       return createSubnet(context, command, command.holdHours)
     case 'subnet.update':
       return updateSubnet(context, command)
+    case 'range.create':
+      return createRange(context, command)
+    case 'range.update':
+      return updateRange(context, command)
     case 'allocation.update':
       return updateAllocation(context, command)
     case 'number-pool.create':
@@ -75,6 +104,7 @@ function applyCommand(context: CommandContext, command: ImportCommand): Decision
 
 function revisionOf(result: Result): number | null {
   if (result.type === 'network') return result.network.revision
+  if (result.type === 'range') return result.range.revision
   return result.type === 'allocation' ? result.allocation.revision : null
 }
 
@@ -86,6 +116,8 @@ function undoRecordOfCreate(result: Result, revision: number): UndoRecord | null
       return { revision, made: 'network', id: result.network.id }
     case 'allocation':
       return { revision, made: 'allocation', id: result.allocation.id }
+    case 'range':
+      return { revision, made: 'range', id: result.range.id }
     case 'reservation':
       return { revision, made: 'reservation', id: result.reservation.id }
     case 'number-pool':
@@ -103,9 +135,18 @@ function undoCommandFor(context: CommandContext, command: ImportCommand): UndoCo
     const before = context.rows.allocation(command.id)
     return before === null ? null : { ...command, set: previousAllocation(before, command.set) }
   }
+  if (command.type === 'range.update') {
+    const before = context.space.ranges.get(command.id)?.range
+    if (before === undefined) return null
+    const { name, description, tags, customFields } = before
+    const fields = previousCustomFields(customFields, command.set.customFields)
+    return { ...command, set: { ...pick({ name, description, tags }, command.set), ...fields } }
+  }
   if (command.type === 'subnet.update') {
     const before = context.space.node(command.id)?.network
-    return before === undefined ? null : { ...command, set: previousNetwork(before, command.set) }
+    if (before === undefined) return null
+    const { type, id, ifRevision } = command
+    return { type, id, ifRevision, set: previousNetwork(context, before, command.set) }
   }
   if (command.type !== 'subnet.create') return null
   // On an existing network, `subnet.create` only sets fields such as the gateway, so its undo is an update.
@@ -115,10 +156,23 @@ function undoCommandFor(context: CommandContext, command: ImportCommand): UndoCo
   const { exact } = context.space.locate(vrf.id, cidr)
   if (exact === null) return null
   const { gateway, vlanId, location, customFields } = command.subnet
-  const { description, tags } = command
-  const set = { description, tags, gateway, vlanId, location, customFields }
+  const { description, tags, allUsable } = command
+  const set = {
+    description,
+    tags,
+    gateway,
+    vlanId,
+    location,
+    customFields,
+    ...(allUsable !== undefined && { allUsable }),
+  }
   const { id } = exact.network
-  return { type: 'subnet.update', id, ifRevision: null, set: previousNetwork(exact.network, set) }
+  return {
+    type: 'subnet.update',
+    id,
+    ifRevision: null,
+    set: previousNetwork(context, exact.network, set),
+  }
 }
 
 function previousAllocation(
@@ -132,15 +186,22 @@ function previousAllocation(
 }
 
 function previousNetwork(
+  context: CommandContext,
   before: Network,
   set: Command<'subnet.update'>['set'],
 ): Command<'subnet.update'>['set'] {
-  const { description, tags, holdHours, subnet, family } = before
+  const { description, tags, holdHours, subnet, family, allUsable } = before
   const { vlanId = null, location = null, customFields = {} } = subnet ?? {}
   const gatewayValue = subnet?.gateway ?? null
   const gateway = gatewayValue === null ? null : formatAddress(family, gatewayValue)
-  const previous = { description, tags, holdHours, gateway, vlanId, location }
-  return { ...pick(previous, set), ...previousCustomFields(customFields, set.customFields) }
+  const previous = { description, tags, holdHours, gateway, vlanId, location, allUsable }
+  // Another number ends the link, so the number returns with its VLAN.
+  const link =
+    context.version >= MODEL_VERSION && ('vlanId' in set || 'vlanClaimId' in set)
+      ? { vlanId, vlanClaimId: vlanOf(context, subnet)?.claim.id ?? null }
+      : {}
+  const fields = previousCustomFields(customFields, set.customFields)
+  return { ...pick(previous, set), ...link, ...fields }
 }
 
 /** Picks the fields that are named in `set`. */

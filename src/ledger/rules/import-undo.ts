@@ -8,6 +8,7 @@ import { type Decision, refuse } from './decision.js'
 import { deleteNetwork } from './networks.js'
 import { endNumberClaim } from './number-claims.js'
 import { deleteNumberPool } from './number-pools.js'
+import { deleteRange, updateRange } from './ranges.js'
 import { endReservationAsCancelled } from './reservations.js'
 import { updateSubnet } from './subnets.js'
 import { deleteVrf } from './vrfs.js'
@@ -17,6 +18,7 @@ const gone: ReadonlySet<Refusal['code']> = new Set([
   'allocation-not-found',
   'allocation-ended',
   'network-not-found',
+  'range-not-found',
   'vrf-not-found',
 ])
 
@@ -36,6 +38,7 @@ function decideUndo(context: CommandContext, undoRecord: RowUndoRecord): Decisio
   const { revision: ifRevision } = undoRecord
   if ('back' in undoRecord) {
     const { back } = undoRecord
+    if (back.type === 'range.update') return updateRange(context, { ...back, ifRevision })
     return back.type === 'allocation.update'
       ? updateAllocation(context, { ...back, ifRevision })
       : updateSubnet(context, { ...back, ifRevision })
@@ -68,6 +71,8 @@ function decideUndo(context: CommandContext, undoRecord: RowUndoRecord): Decisio
       if (allocated > 0) return refuse(inUse)
       return deleteNumberPool(context, { type: 'number-pool.delete', name: pool.name, ifRevision })
     }
+    case 'range':
+      return deleteRange(context, { type: 'range.delete', id, ifRevision })
     case 'network':
       return deleteNetwork(context, { type: 'network.delete', id, ifRevision })
     case 'vrf':

@@ -8,12 +8,16 @@ import {
   formatAddress,
   formatCidr,
   formatNumber,
+  isOldVlanLink,
   isSingleAddress,
   lastAddress,
   type Network,
   type NumberClaim,
   type NumberPool,
+  type Range,
   type Reservation,
+  type SubnetFacet,
+  type Vlan,
   type Vrf,
 } from '../../ledger/index.js'
 import { timestamp } from '../../lib/index.js'
@@ -25,7 +29,7 @@ export function vrfEntry({ name, description, details }: Vrf): Entry {
   return { entry: 'vrf', vrf: name, description: nonEmpty(description), ...detailsOf(details) }
 }
 
-export function networkEntry(vrf: Vrf, network: Network): Entry {
+export function networkEntry(vrf: Vrf, network: Network, vlan: Vlan | null): Entry {
   const { description, tags, holdHours, subnet, family } = network
   const gateway = subnet?.gateway ?? null
   return {
@@ -38,7 +42,31 @@ export function networkEntry(vrf: Vrf, network: Network): Entry {
     hold_hours: holdHours === 0 ? undefined : holdHours,
     description: nonEmpty(description),
     tags: nonEmpty(tags),
-    custom_fields: nonEmpty(subnet?.customFields),
+    custom_fields: nonEmpty(subnet && portableFields(subnet, vlan)),
+    all_usable: network.allUsable || undefined,
+    vlan_pool: vlan?.pool.name,
+  }
+}
+
+function portableFields(subnet: SubnetFacet, vlan: Vlan | null): CustomFields {
+  const { vlan: id, ...others } = subnet.customFields
+  const isLink = subnet.vlanClaimId === null && vlan !== null
+  return isLink || isOldVlanLink(id, subnet.vlanId) ? others : subnet.customFields
+}
+
+/** @param network the network's CIDR; undefined outside every network */
+export function rangeEntry(vrf: Vrf, network: string | undefined, range: Range): Entry {
+  return {
+    entry: 'named-range',
+    vrf: vrf.name,
+    network,
+    address: formatAddress(range.family, range.first),
+    last_address: formatAddress(range.family, range.last),
+    name: nonEmpty(range.name),
+    description: nonEmpty(range.description),
+    tags: nonEmpty(range.tags),
+    custom_fields: nonEmpty(range.customFields),
+    outside: network === undefined || undefined,
   }
 }
 
@@ -66,8 +94,8 @@ export function ipPoolEntry(vrf: Vrf, network: Network): Entry | null {
   }
 }
 
-/** The entry for an allocated address, range or block. @param network the network's CIDR */
-export function claimEntry(vrf: Vrf, network: string, allocation: Allocation): Entry {
+/** The entry for an allocated address, range or block. @param network as for `rangeEntry` */
+export function claimEntry(vrf: Vrf, network: string | undefined, allocation: Allocation): Entry {
   const { family, first, last, prefixLength, details, expiresMs } = allocation
   const address = formatAddress(family, first)
   const isBlock = prefixLength !== null
@@ -88,11 +116,12 @@ export function claimEntry(vrf: Vrf, network: string, allocation: Allocation): E
     description: nonEmpty(allocation.description),
     tags: nonEmpty(allocation.tags),
     custom_fields: nonEmpty(details?.customFields),
+    outside: network === undefined || undefined,
   }
 }
 
 export function reservationEntry(reads: Reads, vrf: string, reservation: Reservation): Entry {
-  const { family, first, holder, reason, expiresMs, networkId } = reservation
+  const { family, first, holder, reason, expiresMs, networkId, details } = reservation
   const network = networkId === null ? null : reads.network(networkId)
   return {
     entry: 'reservation',
@@ -105,6 +134,12 @@ export function reservationEntry(reads: Reads, vrf: string, reservation: Reserva
     owner: nonEmpty(holder),
     expires_at: expiresMs === null ? undefined : timestamp(expiresMs),
     description: nonEmpty(reason),
+    hostname: nonEmpty(details?.hostname),
+    mac: nonEmpty(details?.mac),
+    host_owner: nonEmpty(details?.owner),
+    host_description: nonEmpty(details?.description),
+    tags: nonEmpty(details?.tags),
+    custom_fields: nonEmpty(details?.customFields),
   }
 }
 

@@ -2,6 +2,7 @@
 
 import type { Entry, EntryKind } from '../../export/index.js'
 import {
+  type AddressRange,
   type Cidr,
   formatCidr,
   type Network,
@@ -21,6 +22,7 @@ import {
   networkEntry,
   numberEntry,
   poolEntry,
+  rangeEntry,
   regionEntry,
   reservationEntry,
   vrfEntry,
@@ -30,7 +32,7 @@ export type ExportFilter = {
   readonly network: (network: Network, vrf: Vrf) => boolean
   /** Filters whatever takes up an address: allocations, holds, reservations and gateways. */
   readonly occupant: (occupant: Occupant) => boolean
-  /** Filters VRFs, pools and numbers. */
+  /** Filters VRFs, named ranges, pools and numbers. */
   readonly other: (entry: Entry) => boolean
 }
 
@@ -83,7 +85,13 @@ function* allEntries(
 }
 
 const allocationKinds: readonly EntryKind[] = ['address', 'range', 'block']
-const networkKinds: readonly EntryKind[] = ['network', 'region', 'pool', ...allocationKinds]
+const networkKinds: readonly EntryKind[] = [
+  'network',
+  'region',
+  'pool',
+  'named-range',
+  ...allocationKinds,
+]
 
 function* networks(
   reads: Reads,
@@ -92,29 +100,43 @@ function* networks(
 ): Generator<Entry | null, void, void> {
   const { kinds, cidr, pool, filter } = selection
   const includesAllocations = allocationKinds.some(kind => kinds.has(kind))
-  for (const network of reads.networksInTreeOrder(vrf.id)) {
+  for (const network of withHiddenNetworks(reads, vrf)) {
     yield null
     if (cidr !== null && !overlaps(cidr, network)) continue
     if (pool !== null && network.pool?.name !== pool) continue
-    if ((cidr === null || contains(cidr, network)) && filter.network(network, vrf))
+    const isWithin = cidr === null || contains(cidr, network)
+    if (isWithin && !network.isOutside && filter.network(network, vrf))
       yield* [networkEntry, regionEntry, ipPoolEntry]
-        .map(entryOf => entryOf(vrf, network))
+        .map(entryOf => entryOf(vrf, network, reads.plan.vlanOf(network)))
         .filter(entry => entry !== null && kinds.has(entry.entry))
-    if (includesAllocations) yield* allocations(reads, vrf, network, selection)
+    const within = networkRange(isWithin ? network : cidr)
+    if (kinds.has('named-range'))
+      for (const range of reads.plan.rangesOf(network.id, within)) {
+        const entry = rangeEntry(vrf, cidrTextOf(network), range)
+        yield rangeContains(within, range) && filter.other(entry) ? entry : null
+      }
+    if (includesAllocations) yield* allocations(reads, vrf, network, within, selection)
   }
+}
+
+function* withHiddenNetworks(reads: Reads, vrf: Vrf): Generator<Network, void, void> {
+  yield* reads.networksInTreeOrder(vrf.id)
+  yield* reads.plan.outsideNetworks(vrf.id)
+}
+
+function cidrTextOf(network: Network): string | undefined {
+  return network.isOutside ? undefined : formatCidr(network)
 }
 
 function* allocations(
   reads: Reads,
   vrf: Vrf,
   network: Network,
-  { kinds, cidr, filter }: ExportSelection,
+  range: AddressRange,
+  { kinds, filter }: ExportSelection,
 ): Generator<Entry | null, void, void> {
-  const usage = reads.figures(network.id)
-  if (usage === null || usage.allocated === 0n) return
-  const range =
-    cidr === null || contains(cidr, network) ? networkRange(network) : networkRange(cidr)
-  const networkCidr = formatCidr(network)
+  if (!network.isOutside && !reads.figures(network.id)?.allocated) return
+  const networkCidr = cidrTextOf(network)
   for (const page of occupantPages(reads, network.id, range)) {
     yield null
     for (const occupant of page) {

@@ -4,15 +4,23 @@ import type { Holder, NumberPoolView, PlanningState } from '../../import/index.j
 import {
   type Address,
   type AddressRange,
+  addressBits,
   type Cidr,
+  type CustomField,
+  type Family,
   formatNumber,
+  MODEL_VERSION,
   type Network,
+  type NumberClaim,
   type NumberKind,
   type NumberPool,
+  networkRange,
   parseCidr,
+  type Range,
+  rangesOverlap,
 } from '../../ledger/index.js'
 import { isFailure } from '../../lib/index.js'
-import { type Occupant, type Reads, rangeOfOccupant } from '../../store/index.js'
+import { type Occupant, rangeOfOccupant } from '../../store/index.js'
 import { allPages } from '../all-pages.js'
 import type { View } from '../view.js'
 
@@ -20,7 +28,13 @@ import type { View } from '../view.js'
 export class ImportState implements PlanningState {
   readonly #poolsByKind = new Map<NumberKind, readonly NumberPoolView[]>()
 
-  constructor(readonly view: View) {}
+  readonly hasModelVersion: boolean
+  readonly customFields: readonly CustomField[]
+
+  constructor(readonly view: View) {
+    this.hasModelVersion = (view.reads.cluster()?.commandVersion ?? 1) >= MODEL_VERSION
+    this.customFields = view.reads.catalogue().customFields()
+  }
 
   hasVrf(name: string): boolean {
     return this.view.reads.vrfNamed(name) !== null
@@ -52,6 +66,32 @@ export class ImportState implements PlanningState {
     return storedVrf === null ? null : reads.networkAt(storedVrf.id, address)
   }
 
+  networkIn(vrf: string, family: Family, range: AddressRange): Network | null {
+    const { reads } = this.view
+    const vrfId = reads.vrfNamed(vrf)?.id
+    if (vrfId === undefined) return null
+    // Searches only the smallest CIDR around the range.
+    const bits = range.first === range.last ? 0 : (range.first ^ range.last).toString(2).length
+    const first = (range.first >> BigInt(bits)) << BigInt(bits)
+    const around = { family, first, prefixLength: addressBits(family) - bits }
+    const { inside } = reads.surroundings(vrfId, around, Number.POSITIVE_INFINITY)
+    return inside.find(network => rangesOverlap(networkRange(network), range)) ?? null
+  }
+
+  holdingNetwork(vrf: string, address: Address): Network | null {
+    const { reads } = this.view
+    const storedVrf = reads.vrfNamed(vrf)
+    return storedVrf === null ? null : reads.plan.holdingNetwork(storedVrf.id, address)
+  }
+
+  ranges({ id }: Network, within: AddressRange): readonly Range[] {
+    return this.view.reads.plan.rangesOf(id, within)
+  }
+
+  vlanPoolOf(network: Network): string | null {
+    return this.view.reads.plan.vlanOf(network)?.pool.name ?? null
+  }
+
   /** What occupies the range: allocations, holds, reservations and the gateway. */
   holders({ id }: Network, { first, last }: AddressRange, limit: number): readonly Holder[] {
     return this.view.reads.occupants(id, first, last, limit).map(holderOf)
@@ -63,7 +103,7 @@ export class ImportState implements PlanningState {
     if (numbers === undefined) {
       const { reads } = this.view
       const pools = allPages(page => reads.numberPoolPage([kind], page))
-      numbers = Array.from(pools, pool => new NumberPoolSnapshot(reads, pool))
+      numbers = Array.from(pools, pool => new NumberPoolSnapshot(this.view, pool))
       this.#poolsByKind.set(kind, numbers)
     }
     return numbers
@@ -84,7 +124,11 @@ class NumberPoolSnapshot implements NumberPoolView {
   readonly #taken = new Set<number>()
   readonly #pool: NumberPool
 
-  constructor(reads: Reads, pool: NumberPool) {
+  constructor(
+    readonly view: View,
+    pool: NumberPool,
+  ) {
+    const { reads } = view
     const { id, name, rangeStart, rangeEnd } = pool
     this.#pool = pool
     this.pool = name
@@ -95,6 +139,10 @@ class NumberPoolSnapshot implements NumberPoolView {
 
   isAllocated(value: number): boolean {
     return this.#taken.has(value)
+  }
+
+  claim(value: number): NumberClaim | null {
+    return this.view.reads.numberAt(this.#pool.id, value)
   }
 
   text(value: number): string {

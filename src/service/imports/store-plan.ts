@@ -10,7 +10,12 @@ import {
   PlanParts,
   type readInProcess,
 } from '../../import/index.js'
-import type { IdempotencyKey, Import, ImportsCommand } from '../../ledger/index.js'
+import {
+  type IdempotencyKey,
+  type Import,
+  type ImportsCommand,
+  MODEL_VERSION,
+} from '../../ledger/index.js'
 import type { Access } from '../access.js'
 import { Refused, replayedFrom, ServiceRefused } from '../refusals.js'
 import { visitInSlices } from '../time-slicer.js'
@@ -20,7 +25,7 @@ import { ImportState } from './import-state.js'
 const PARTS_IN_FLIGHT_MAX = 4
 const RETRIES_MAX = 5
 const RETRY_PAUSE_MS = 500
-/** The command version of the newest step that a plan may contain. All nodes must apply it identically. */
+/** The command version of a plan that has no step of `MODEL_VERSION`. All nodes must apply it identically. */
 const PLAN_VERSION = 8
 
 /** File metadata stored with an import. */
@@ -79,7 +84,8 @@ async function storePlan(
   const create = createCommand(
     upload === null ? plan : { ...plan, about: { ...plan.about, upload } },
   )
-  const replayedFrom = await submitWithRetry(uploader, create, key)
+  const version = plan.parts.needsModelVersion ? MODEL_VERSION : PLAN_VERSION
+  const replayedFrom = await submitWithRetry(uploader, create, key, version)
   if (upload === null || replayedFrom === null) {
     await fill(uploader, create.uid, plan.parts)
     return { uid: create.uid, replayedFrom }
@@ -145,10 +151,11 @@ async function submitWithRetry(
   { access, isClosing }: Uploader,
   command: ImportsCommand,
   idempotency: IdempotencyKey | null = null,
+  version = PLAN_VERSION,
 ): Promise<number | null> {
   for (let retriesLeft = RETRIES_MAX; ; retriesLeft--) {
     try {
-      const outcome = await access.submit(command, idempotency, PLAN_VERSION)
+      const outcome = await access.submit(command, idempotency, version)
       if (!outcome.ok) throw new Refused(outcome.refusal, replayedFrom(outcome))
       return replayedFrom(outcome)
     } catch (error) {

@@ -9,6 +9,7 @@ import { addressGenerators } from './address-generators.js'
 import { facts, holdHours } from './attributes.js'
 import type { Draw, Generators } from './draw.js'
 import { numberGenerators } from './number-generators.js'
+import { rangeGenerators } from './range-generators.js'
 
 const STEPS_PER_PART = 4
 
@@ -44,16 +45,30 @@ const stepGenerators: {
   'vrf.create': addressGenerators['vrf.create'],
   'subnet.create': draw => {
     const { name, strategy, description } = addressGenerators['pool.create'](draw)
-    const extras = { holdHours: holdHours(draw), pool: { name, strategy, description } }
+    const extras = {
+      holdHours: holdHours(draw),
+      pool: { name, strategy, description },
+      ...vlanLink(draw),
+    }
     return { ...addressGenerators['subnet.create'](draw), ...draw.some(extras, 0.3) }
   },
-  'subnet.update': addressGenerators['subnet.update'],
+  'subnet.update': draw => ({
+    ...addressGenerators['subnet.update'](draw),
+    ...draw.some(vlanLink(draw), 0.3),
+  }),
+  'range.create': rangeGenerators['range.create'],
+  'range.update': rangeGenerators['range.update'],
   'allocation.update': addressGenerators['allocation.update'],
   'number-pool.create': numberGenerators['number-pool.create'],
   'number.allocate': numberGenerators['number.allocate'],
   'allocation.create': draw => {
     const { place } = addressGenerators['allocation.create'](draw)
-    return { ...claimFields(draw), place: 'first' in place ? place : { ip: draw.ip() } }
+    if ('first' in place) return { ...claimFields(draw), place }
+    return {
+      ...claimFields(draw),
+      place: { ip: draw.ip() },
+      ...draw.some({ outside: true } as const),
+    }
   },
   'block.place': draw => {
     const network = draw.network()
@@ -67,10 +82,16 @@ const stepGenerators: {
     uid: draw.uid(),
     vrf: draw.vrf(),
     ...draw.some({ reason: 'one', holder: draw.name(), expiresMs: draw.expiresMs() ?? draw.nowMs }),
+    ...draw.some({ details: { hostname: draw.name(), tags: draw.tags() } }),
     ...draw.oneOf({ ip: draw.ip() }, { cidr: draw.cidr() }),
   }),
 }
 type DistributedFields<Step> = Step extends unknown ? Omit<Step, 'type'> : never
+
+function vlanLink(draw: Draw) {
+  const { pool, value } = numberGenerators['number.release'](draw)
+  return { vlan: { pool, number: Number(value) || 1 } }
+}
 
 function claimFields(draw: Draw) {
   const expiresMs = draw.expiresMs() ?? draw.nowMs

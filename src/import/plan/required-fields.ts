@@ -1,0 +1,56 @@
+// Applies the ledger's rule for required custom fields to the preview: a row that sets none of the user's fields is
+// accepted with a warning, and any other is refused if one is missing.
+import { type CustomFields, missingRequiredFields } from '../../ledger/index.js'
+import { builtInFields } from '../../lib/index.js'
+import type { PlanningState } from './types.js'
+import { refused, type Verdict } from './verdict.js'
+
+/** The verdict with its warning, or a refusal. @param old the fields of what the step changes */
+export function withRequiredFields(
+  { customFields: definitions, hasModelVersion }: PlanningState,
+  verdict: Verdict,
+  old: CustomFields = {},
+): Verdict {
+  const written = definitions.length === 0 ? null : fieldsWrittenBy(verdict)
+  if (written === null) return verdict
+  const { entity, set = {} } = written
+  const values = { ...old, ...set } as CustomFields
+  const isRange = entity === 'range' || (entity === 'ip' && values.ip_range === true)
+  const isAggregate = entity === 'subnet' && values.made_as === 'aggregate'
+  const role = !hasModelVersion ? entity : isRange ? 'range' : isAggregate ? 'aggregate' : entity
+  const missing = missingRequiredFields(definitions, role, values)
+  if (missing.length === 0) return verdict
+  const lack = `the required ${missing.length === 1 ? 'field' : 'fields'} ${missing.join(', ')}`
+  const isUsers = (name: string) =>
+    !builtInFields.has(name) ||
+    definitions.some(one => one.fieldName === name && one.entityType === role)
+  const isChecked = hasModelVersion ? Object.keys(set).some(isUsers) : written.set !== undefined
+  if (isChecked) return refused(`it lacks ${lack}`)
+  return {
+    ...verdict,
+    reason: [verdict.reason, `it is imported without ${lack}`].filter(Boolean).join('; '),
+  }
+}
+
+function fieldsWrittenBy({ step }: Verdict) {
+  const command = step?.command
+  switch (command?.type) {
+    case 'subnet.create':
+      return { entity: 'subnet', set: command.subnet.customFields } as const
+    case 'subnet.update':
+      return { entity: 'subnet', set: command.set.customFields } as const
+    case 'allocation.create':
+    case 'block.place':
+      return { entity: 'ip', set: command.facts?.customFields } as const
+    case 'allocation.update':
+      return { entity: 'ip', set: command.set.customFields } as const
+    case 'reservation.add':
+      return command.details ? ({ entity: 'ip', set: command.details.customFields } as const) : null
+    case 'range.create':
+      return { entity: 'range', set: command.details.customFields } as const
+    case 'range.update':
+      return { entity: 'range', set: command.set.customFields } as const
+    default:
+      return null
+  }
+}
