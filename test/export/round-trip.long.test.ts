@@ -184,6 +184,18 @@ const anyCommand: fc.Arbitrary<Command> = fc.oneof(
   fc.record({ uid: fc.uuid(), cidr }).map(one => {
     return { type: 'reservation.place', ...one, vrf: 'default', reason: null, ttlMs: null } as const
   }),
+  fc.constantFrom('10.1.2.', '10.1.3.', '192.0.2.').map(start => {
+    const place = { networkId: null, vrf: 'default', outside: true }
+    const ends = { first: `${start}3`, last: `${start}20` }
+    return { type: 'range.create', ...place, ...ends, details: { name: 'printers' } } as const
+  }),
+  fc.constantFrom('10.1.2.5', '192.0.2.5', '2001:db8:1::').map(address => {
+    const place = { vrf: 'default', address, outside: true }
+    return { type: 'allocation.create', networkId: 0, place, ...noDetails } as const
+  }),
+  networkId.map(id => {
+    return { type: 'subnet.update', id, ifRevision: null, set: { allUsable: true } } as const
+  }),
   fc.record({ cidr, name: poolName }).map(({ cidr, name }) => {
     const region = { name, owner: null, description: null, tags: [] }
     return { type: 'region.create', place: { cidr }, region } as const

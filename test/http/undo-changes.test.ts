@@ -104,15 +104,12 @@ t.test('undoing an old reservation leaves a newer one of the same address', asyn
   t.match(await undo(harness, revision), { status: 409, text: /changed-since/ })
 })
 
-t.test('undoing a VLAN rename is refused, and the VLAN stays allocated', async t => {
+t.test('a VLAN rename is undone, and the VLAN stays allocated', async t => {
   const harness = await start(t)
   const { id } = (await harness.call('POST', '/api/ipam/vlans/', { vid: 10, name: 'cameras' })).json
   t.equal((await harness.call('PATCH', `/api/ipam/vlans/${id}/`, { name: 'doors' })).status, 200)
-  t.match(await undo(harness, await lastRevision(harness)), {
-    status: 409,
-    json: { reason: 'not-undoable' },
-  })
-  t.match((await harness.call('GET', `/api/ipam/vlans/${id}/`)).json, { vid: 10, name: 'doors' })
+  t.equal((await undo(harness, await lastRevision(harness))).status, 200)
+  t.match((await harness.call('GET', `/api/ipam/vlans/${id}/`)).json, { vid: 10, name: 'cameras' })
 })
 
 t.test('a revision of which retention has deleted a part is not undone', async t => {

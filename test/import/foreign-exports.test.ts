@@ -51,10 +51,17 @@ const cases: readonly Case[] = [
       `31,db,,Campus,—,,Reserved,,,2,${NETBOX_TIMESTAMPS}`,
     ],
     rows: [
-      { kind: 'vlan', value: '30', name: 'web', description: 'For the web', owner: 'Shop' },
+      {
+        kind: 'vlan',
+        value: '30',
+        name: 'web',
+        description: 'For the web',
+        owner: 'Shop',
+        tags: ['site=berlin'],
+      },
       { kind: 'vlan', value: '31', name: 'db', pool: 'Campus' },
     ],
-    notes: /left out: Site, Prefixes/,
+    notes: /left out: Prefixes, Status/,
   },
   {
     name: 'NetBox: VRFs',

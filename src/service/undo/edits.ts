@@ -1,10 +1,11 @@
-// Builds the transaction steps that undo an edit of an allocation or network. An `Image` is the entity's fields before
+// Builds the transaction steps that undo an edit. An `Image` is the entity's fields before
 // or after the edit, as the history stores them. A `NetChange` is the net effect of one log entry on one entity.
 
 import type {
   CustomFieldChanges,
   CustomFields,
   Image,
+  ReservationChanges,
   TransactionStep,
 } from '../../ledger/index.js'
 import { factNames } from '../fact-names.js'
@@ -34,7 +35,21 @@ const networkFields: FieldNames = {
   tags: 'tags',
   hold_hours: 'holdHours',
 }
-const subnetFields: FieldNames = { gateway: 'gateway', vlan_id: 'vlanId', location: 'location' }
+const subnetFields: FieldNames = {
+  gateway: 'gateway',
+  vlan_id: 'vlanId',
+  vlan_claim_id: 'vlanClaimId',
+  location: 'location',
+  all_usable: 'allUsable',
+}
+const rangeFields = sameNames('first', 'last', 'name', 'description', 'tags')
+const numberFields = sameNames('value', 'name', 'description', 'owner', 'title', 'tags')
+const reservedHostFields: FieldNames = {
+  ...sameNames('hostname', 'owner', 'description', 'tags'),
+  mac_address: 'mac',
+}
+/** The values of fields that history omits when they are empty, if not null. */
+const emptyValues: Image = { tags: [], all_usable: false }
 /** Fields that change as a side effect of any edit. */
 const DERIVED: ReadonlySet<string> = new Set(['revision', 'updated_at', 'created_by'])
 
@@ -83,7 +98,40 @@ export function undoNetworkEdit(change: NetChange): readonly TransactionStep[] |
     : [{ type: 'subnet.update', ...target, set: { ...set, ...subnetValues } }]
 }
 
-function changedFields(before: Image | null, after: Image | null): string[] {
+export function undoRangeEdit({ id, revision, before, after }: NetChange): TransactionStep {
+  const set = { ...oldValues(before, after, rangeFields), ...revertedCustomFields(before, after) }
+  return { type: 'range.update', id, ifRevision: revision, set }
+}
+
+export function undoNumberEdit({ revision, before, after }: NetChange): TransactionStep {
+  const set = { ...oldValues(before, after, numberFields), ...revertedCustomFields(before, after) }
+  const [pool, value] = [String(after?.pool_name), String(after?.value)]
+  return { type: 'number.update', pool, value, ifRevision: revision, set }
+}
+
+/** What turns the reservation `after` into `before`; empty if they differ in nothing that can be edited. */
+export function reservationChanges(
+  before: Image | null,
+  after: Image | null,
+): EditOf<'reservation.update'>['set'] {
+  const expiresAt = before?.expires_at
+  const expiresMs = typeof expiresAt === 'string' ? Date.parse(expiresAt) : null
+  return {
+    ...oldValues(before, after, sameNames('reason')),
+    ...(expiresAt !== after?.expires_at && { expiresMs }),
+    ...reservedHostChanges(before, after),
+  }
+}
+
+export function reservedHostChanges(before: Image | null, after: Image | null): ReservationChanges {
+  return { ...oldValues(before, after, reservedHostFields), ...revertedCustomFields(before, after) }
+}
+
+function sameNames(...fields: readonly string[]): FieldNames {
+  return Object.fromEntries(fields.map(field => [field, field]))
+}
+
+export function changedFields(before: Image | null, after: Image | null): string[] {
   const fields = new Set([...Object.keys(before ?? {}), ...Object.keys(after ?? {})])
   return [...fields].filter(
     field => JSON.stringify(before?.[field] ?? null) !== JSON.stringify(after?.[field] ?? null),
@@ -93,7 +141,9 @@ function changedFields(before: Image | null, after: Image | null): string[] {
 /** Previous values of the changed fields, keyed by their names in commands; null if a field was unset. */
 function oldValues(before: Image | null, after: Image | null, names: FieldNames): object {
   const fields = changedFields(before, after).filter(field => field in names)
-  return Object.fromEntries(fields.map(field => [names[field], before?.[field] ?? null]))
+  return Object.fromEntries(
+    fields.map(field => [names[field], before?.[field] ?? emptyValues[field] ?? null]),
+  )
 }
 
 function revertedCustomFields(

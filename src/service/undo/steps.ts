@@ -1,8 +1,15 @@
 // Builds the steps that undo a change. Most apply only if the entity still has that change's revision, so later changes
 // are not overwritten. An `Image` is an entity's fields as the history stores them.
 import { randomUUID } from 'node:crypto'
-import type { Change, DetailChanges, Image, TransactionStep } from '../../ledger/index.js'
-import { undoAllocationEdit, undoNetworkEdit } from './edits.js'
+import type { Change, Command, DetailChanges, Image, TransactionStep } from '../../ledger/index.js'
+import {
+  reservationChanges,
+  reservedHostChanges,
+  undoAllocationEdit,
+  undoNetworkEdit,
+  undoNumberEdit,
+  undoRangeEdit,
+} from './edits.js'
 
 /** The net effect of one log entry on one entity. */
 export type NetChange = {
@@ -39,6 +46,8 @@ export function undoStepsOf(change: NetChange, context: UndoContext): readonly U
       return change.before === null || change.after === null
         ? 'creating or deleting a network is not reversible'
         : asUpdateSteps(undoNetworkEdit(change))
+    case 'range':
+      return undoRange(change)
     case 'reservation':
       return undoReservation(change, context)
     case 'number':
@@ -52,7 +61,10 @@ export function undoStepsOf(change: NetChange, context: UndoContext): readonly U
 export function mayBeUndone({ entity, before, after }: Change): boolean {
   if (entity === 'network') return before !== null && after !== null
   if (entity === 'allocation') return isAllocated(before) || isAllocated(after)
-  if (entity === 'number') return isAllocated(before) !== isAllocated(after)
+  if (entity === 'number') return isAllocated(before) || isAllocated(after)
+  if (entity === 'range') return !hasMoved({ before, after })
+  if (entity === 'reservation' && before?.status === 'active' && after?.status === 'active')
+    return Object.keys(reservationChanges(before, after)).length > 0
   if (entity !== 'reservation' || !isAddressInNetwork(after)) return false
   return after?.status === 'active' || after?.status === 'cancelled'
 }
@@ -83,15 +95,46 @@ function undoAllocation(
   return [{ command, frees: false }]
 }
 
+function hasMoved({ before, after }: Pick<NetChange, 'before' | 'after'>): boolean {
+  return (
+    before !== null &&
+    after !== null &&
+    (before.network_id !== after.network_id || before.vrf_id !== after.vrf_id)
+  )
+}
+
+/** A run that was opened returns by its own change, once its range is deleted. */
+function undoRange(change: NetChange): readonly UndoStep[] | string {
+  const { id, revision, before, after } = change
+  if (before === null)
+    return after === null
+      ? []
+      : [{ command: { type: 'range.delete', id, ifRevision: revision }, frees: true }]
+  if (hasMoved(change)) return 'it moved to another network'
+  if (after !== null) return asUpdateSteps([undoRangeEdit(change)])
+  const { name, description, tags, custom_fields: customFields } = before
+  const command = {
+    type: 'range.create',
+    ...{ networkId: Number(before.network_id), vrf: '', outside: false },
+    ...{ first: String(before.first), last: String(before.last) },
+    details: { name, description, tags, customFields } as Command<'range.create'>['details'],
+  } as const
+  return [{ command, frees: false }]
+}
+
 function undoReservation(change: NetChange, context: UndoContext): readonly UndoStep[] | string {
-  const { before, after } = change
+  const { id, revision, before, after } = change
+  if (before?.status === 'active' && after?.status === 'active') {
+    const set = reservationChanges(before, after)
+    if (Object.keys(set).length === 0) return 'it only moved'
+    return asUpdateSteps([{ type: 'reservation.update', id, ifRevision: revision, set }])
+  }
   const image = after ?? before
   const { ip, holder, holder_id: holderId, reason } = image ?? {}
   if (!isAddressInNetwork(image))
     return 'it reserves a range, or lies in no network: use /api/v1/reservations'
   const place = { networkId: context.networkIdOf(change), ip: String(ip) }
   if (after?.status === 'active') {
-    if (before !== null) return 'it only moved'
     const command = { type: 'reservation.drop', ...place } as const
     return [{ command, frees: true }]
   }
@@ -100,16 +143,20 @@ function undoReservation(change: NetChange, context: UndoContext): readonly Undo
   if (!isCallersReservation) return `only ${holder} can reserve it again`
   const expiresMs = typeof image?.expires_at === 'string' ? Date.parse(image.expires_at) : null
   if (expiresMs !== null && expiresMs <= context.nowMs) return 'it has expired'
+  const details = reservedHostChanges(image, null)
   const fields = {
     uid: randomUUID(),
     reason: typeof reason === 'string' ? reason : null,
     expiresMs,
+    ...(Object.keys(details).length > 0 && { details }),
   }
   const command = { type: 'reservation.add', ...place, ...fields } as const
   return [{ command, frees: false }]
 }
 
-function undoNumber({ revision, before, after }: NetChange): readonly UndoStep[] | string {
+function undoNumber(change: NetChange): readonly UndoStep[] | string {
+  const { revision, before, after } = change
+  if (isAllocated(before) && isAllocated(after)) return asUpdateSteps([undoNumberEdit(change)])
   if (isAllocated(before) === isAllocated(after))
     return 'the number was neither allocated nor released'
   const [pool, value] = [String(after?.pool_name), String(after?.value)]

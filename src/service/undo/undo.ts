@@ -1,9 +1,18 @@
 // Undoes everything that one request did, all or nothing, by one transaction planned from its history.
-import { type Change, permissionOfStep, type TransactionCommand } from '../../ledger/index.js'
+import {
+  type Change,
+  imageOf,
+  permissionOfStep,
+  Reservation,
+  type TransactionCommand,
+  type TransactionStep,
+} from '../../ledger/index.js'
 import type { Access } from '../access.js'
 import { Refused, ServiceRefused } from '../refusals.js'
 import type { View } from '../view.js'
+import { changedFields, reservationChanges } from './edits.js'
 import { reservationLocator, retainedChangesOf } from './reads.js'
+import { undoReshaping } from './reshaping.js'
 import { type NetChange, type UndoStep, undoStepsOf } from './steps.js'
 
 /**
@@ -28,7 +37,7 @@ export async function undoRevision<Answer>(
   submit: (command: TransactionCommand) => Promise<Answer>,
 ): Promise<Answer> {
   const changes = changesOf(await access.read(), revision)
-  const steps = stepsFor(access, changes).map(({ command }) => command)
+  const steps = stepsFor(access, changes)
   // Refuses early what the ledger would refuse.
   if (!access.isOpen)
     for (const permission of new Set(steps.map(permissionOfStep))) await access.require(permission)
@@ -53,32 +62,75 @@ function changesOf(view: View, revision: number): readonly Change[] {
 function stepsFor(
   { caller, service, view }: Access,
   changes: readonly Change[],
-): readonly UndoStep[] {
+): readonly TransactionStep[] {
   const [userId, nowMs] = [caller?.user.id ?? null, service.nowMs()]
   const [first] = changes
   const isCallersChange = (first?.origin.userId ?? null) === userId
   // Undoing one's own recent allocation skips the hold period.
   const isFresh = isCallersChange && nowMs - (first?.timeMs ?? 0) < RECENT_MS
   const context = { userId, nowMs, isFresh, networkIdOf: reservationLocator(view) }
-  const steps = netChangesOf(changes).flatMap(change => {
-    // Undoing a reservation cancels by address, so it could hit a newer reservation of the same address.
+  const { steps: opposites, rest } = undoReshaping(view.reads, netChangesOf(changes))
+  const reopened = reopenedRunsOf(rest)
+  const renumbered = rest.filter(
+    ({ entity, before, after }) =>
+      entity === 'number' && before !== null && before.value !== after?.value,
+  )
+  const steps = rest.flatMap((change): readonly UndoStep[] => {
+    const { entity, id, revision } = change
+    if (entity === 'range' && reopened.has(id)) return []
+    if (entity === 'allocation' && reopened.has(id))
+      return [{ command: { type: 'range.open', id, ifRevision: revision }, frees: true }]
+    if (renumbered.some(vlan => hasFollowed(change, vlan))) return []
+    // Undoing a reservation cancels by address, so it could hit a newer reservation of the same address, or an edited one.
     if (isReservationGoneOrReplaced(view, change))
-      throw new ServiceRefused({ code: 'changed-since', revision: change.revision })
+      throw new ServiceRefused({ code: 'changed-since', revision })
     const stepsOrReason = undoStepsOf(change, context)
     if (typeof stepsOrReason !== 'string') return stepsOrReason
     throw new ServiceRefused({ code: 'not-undoable', why: stepsOrReason })
   })
   // Steps that free something run first, as the others may need it.
-  return [...steps.filter(({ frees }) => frees), ...steps.filter(({ frees }) => !frees)]
+  const ordered = [...steps.filter(({ frees }) => frees), ...steps.filter(({ frees }) => !frees)]
+  const all = [...ordered.map(({ command }) => command), ...opposites]
+  return all.map(step => withoutLostVlan(view, step))
+}
+
+/** The ids of runs that took their ranges' place. Opening them again gives each range its id back. */
+function reopenedRunsOf(changes: readonly NetChange[]): ReadonlySet<number> {
+  const idsOf = (matches: (change: NetChange) => boolean) =>
+    changes.filter(matches).map(({ id }) => id)
+  const deleted = new Set(idsOf(({ entity, after }) => entity === 'range' && after === null))
+  return new Set(
+    idsOf(
+      ({ entity, id, after }) =>
+        entity === 'allocation' && after?.status === 'allocated' && deleted.has(id),
+    ),
+  )
+}
+
+/** Whether a network only followed its VLAN to a new number. It follows it back too. */
+function hasFollowed({ entity, before, after }: NetChange, vlan: NetChange): boolean {
+  if (entity !== 'network' || String(before?.vlan_id) !== vlan.before?.value) return false
+  return changedFields(before, after).every(field =>
+    ['vlan_id', 'revision', 'updated_at'].includes(field),
+  )
+}
+
+/** A network whose VLAN was released or renumbered since gets the bare number back. */
+function withoutLostVlan({ reads }: View, step: TransactionStep): TransactionStep {
+  if (step.type !== 'subnet.update' || typeof step.set.vlanClaimId !== 'number') return step
+  const claim = reads.number(step.set.vlanClaimId)
+  const vlanId = step.set.vlanId ?? reads.network(Number(step.id))?.subnet?.vlanId
+  const lasts = claim?.status === 'allocated' && claim.value === vlanId
+  return lasts ? step : { ...step, set: { ...step.set, vlanClaimId: null } }
 }
 
 function isReservationGoneOrReplaced({ reads }: View, { entity, id, after }: NetChange): boolean {
   if (entity !== 'reservation' || after?.status !== 'active') return false
   const current = reads.reservation(id)
-  return (
-    current === null ||
-    (current.status !== 'active' && reads.hasExactReservation(current.vrfId, current))
-  )
+  if (current === null) return true
+  return current.status === 'active'
+    ? Object.keys(reservationChanges(after, imageOf(Reservation, current))).length > 0
+    : reads.hasExactReservation(current.vrfId, current)
 }
 
 /** Collapses the changes to one per entity, latest first. */
@@ -96,5 +148,5 @@ function isChangedSince(error: unknown): boolean {
   if (!(error instanceof Refused)) return false
   const { refusal } = error
   const code = refusal.code === 'step-refused' ? refusal.refusal.code : refusal.code
-  return code === 'revision-mismatch' || code === 'allocation-ended'
+  return code === 'revision-mismatch' || code === 'allocation-ended' || code === 'range-not-found'
 }

@@ -10,7 +10,7 @@ import {
 import type { Import, ImportExceptions, Refusal } from '../../../ledger/index.js'
 import type { ImportMetadata, Reads } from '../../../service/index.js'
 import { timestamp } from '../../answer/timestamps.js'
-import { refusalMessage } from '../../refusals/refusals.js'
+import { describeRefusal } from '../../refusals/describe-refusal.js'
 import { formatId } from '../../request/ids.js'
 
 export type NumberedRow = { readonly id: number; readonly row: ShownRow }
@@ -101,7 +101,7 @@ export class ImportView {
     for (const [row, type, refusal] of refused)
       this.#outcomes.set(row, {
         result: 'refused',
-        reason: refusalText(refusal),
+        reason: refusalText(this.reads, refusal),
         planned: plannedAs(type),
       })
     for (const [row, type] of same) {
@@ -111,7 +111,7 @@ export class ImportView {
     for (const [row, refusal] of kept)
       this.#outcomes.set(row, {
         result: 'add',
-        reason: `it stays: ${whyNotUndone(refusal)}`,
+        reason: `it stays: ${whyNotUndone(this.reads, refusal)}`,
         planned: null,
       })
   }
@@ -129,12 +129,12 @@ export class ImportView {
   }
 }
 
-function whyNotUndone(refusal: Refusal): string {
+function whyNotUndone(reads: Reads, refusal: Refusal): string {
   return refusal.code === 'revision-mismatch'
     ? 'somebody has changed it since'
-    : refusalText(refusal)
+    : refusalText(reads, refusal)
 }
 
-function refusalText(refusal: Refusal): string {
-  return refusalMessage(refusal, formatId).replace(/\.$/, '')
+function refusalText(reads: Reads, refusal: Refusal): string {
+  return describeRefusal(refusal, formatId, reads).message.replace(/\.$/, '')
 }

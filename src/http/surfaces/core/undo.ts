@@ -16,13 +16,16 @@ const undo = defineRoute({
   tag: 'Transactions',
   summary: "Undo one request's changes",
   description:
-    "Undoes the revision's allocations, reservations, numbers and edits, all or nothing. 409 `changed-since` if any has changed since, `not-undoable` for other kinds of change. The token needs each step's permission: release, allocate or update.",
+    "Undoes the revision's allocations, ranges, reservations, numbers and edits, or its resize, move or split of a network, all or nothing. 409 `changed-since` if any has changed since, `not-undoable` for other kinds of change. The token needs each step's permission: release, allocate or update.",
   permission: 'read',
   body: Type.Object({}, { title: 'Undo', ...noExtraFields }),
   bodyOptional: true,
   example: {},
   answers: {
-    200: { description: 'One result per undo step.', schema: TransactionResult },
+    200: {
+      description: 'One result per undo step that leaves an object to show.',
+      schema: TransactionResult,
+    },
     404: { description: 'Revision not found.', schema: ErrorBody },
     409: { description: 'Nothing was undone.', schema: ErrorBody },
     410: { description: 'History has lost a part of the revision.', schema: ErrorBody },
@@ -32,9 +35,11 @@ const undo = defineRoute({
     const { result, headers } = await undoRevision(call.access, revision, command =>
       submit(call, command, body),
     )
-    const rendered = expectResult(result, 'transaction').results.map(stepResult =>
-      presentResult(call, stepResult),
-    )
+    // A deleted range has no result, and the parts of a split are gone once they are merged again.
+    const rendered = expectResult(result, 'transaction')
+      .results.filter(one => one.type !== 'none')
+      .filter(one => one.type !== 'network' || call.view.reads.network(one.network.id) !== null)
+      .map(stepResult => presentResult(call, stepResult))
     return { status: 200, body: `{"results":[${rendered.join(',')}]}`, headers }
   },
 })
