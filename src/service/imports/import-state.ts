@@ -81,7 +81,12 @@ export class ImportState implements PlanningState {
   holdingNetwork(vrf: string, address: Address): Network | null {
     const { reads } = this.view
     const storedVrf = reads.vrfNamed(vrf)
-    return storedVrf === null ? null : reads.plan.holdingNetwork(storedVrf.id, address)
+    if (storedVrf === null) return null
+    return (
+      reads.networkAt(storedVrf.id, address) ??
+      reads.plan.outsideNetworks(storedVrf.id).find(({ family }) => family === address.family) ??
+      null
+    )
   }
 
   ranges({ id }: Network, within: AddressRange): readonly Range[] {
