@@ -169,7 +169,7 @@ async function askDeletes(world: World, madeIds: Ids): Promise<void> {
   const ids: Ids = {
     ...madeIds,
     '/ipam/shares': String(madeIds.share),
-    '/api/v1/reservations': 'reservation-2',
+    '/api/v1/reservations': 'reservation-1',
     // Not a member: without Raft, a member would never leave.
     '/api/v1/cluster/nodes': 9,
   }

@@ -101,7 +101,7 @@ const readReservation = defineRoute({
   tag: 'Allocations',
   summary: 'Read a current or past reservation',
   permission: 'read',
-  exampleId: 'reservation-2',
+  exampleId: 'reservation-1',
   reads: true,
   answers: { 200: { description: 'The reservation.', schema: Reservation.schema } },
   handle: async call => {
@@ -146,7 +146,7 @@ const cancelReservation = defineRoute({
   summary: 'Cancel a reservation',
   description: "Your own; admins can cancel anyone's.",
   permission: 'release',
-  exampleId: 'reservation-2',
+  exampleId: 'reservation-1',
   answers: { 204: { description: 'Its addresses are free again.' } },
   handle: async call => {
     const id = requireId('Reservation', call.param('id'))
