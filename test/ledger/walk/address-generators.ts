@@ -3,8 +3,12 @@ import {
   type Cidr,
   type CreateAllocationCommand,
   DEFAULT_VRF_ID,
+  type Family,
   formatAddress,
   formatCidr,
+  gatewayOf,
+  lastAddress,
+  type Network,
   parseCidr,
   strategies,
 } from '../../../src/ledger/index.js'
@@ -14,7 +18,9 @@ import {
   facts,
   holdHours,
   labels,
+  newerNetworkFields,
   regionFacts,
+  reservationDetails,
   subnetFacts,
   tooManyIds,
 } from './attributes.js'
@@ -39,7 +45,9 @@ export const addressGenerators = {
     const parent = draw.network()
     const inParent = { parentId: parent.id, prefixLength: draw.lengthIn(parent) }
     const place = draw.chance(0.85) ? { cidr: draw.cidr() } : inParent
-    return { vrf: draw.vrf(), place, ...labels(draw), holdHours: holdHours(draw) }
+    const subnet = () => subnetFacts(draw, 'cidr' in place ? cidrOrAny(draw, place.cidr) : parent)
+    const newer = { ...newerNetworkFields(draw), ...draw.newer(() => ({ subnet: subnet() }), 0.25) }
+    return { vrf: draw.vrf(), place, ...labels(draw), holdHours: holdHours(draw), ...newer }
   },
   'network.update': draw => ({
     ...draw.target(draw.networks()),
@@ -67,22 +75,21 @@ export const addressGenerators = {
   'network.move': draw => ({ ...draw.target(draw.networks()), vrf: draw.anyVrf() }),
   'subnet.create': draw => {
     const cidr = draw.cidr()
-    const parsed = parseCidr(cidr)
-    const subnet = subnetFacts(draw, 'reason' in parsed ? draw.network() : parsed)
-    return { vrf: draw.vrf(), cidr, ...labels(draw), subnet }
+    const subnet = subnetFacts(draw, cidrOrAny(draw, cidr))
+    return { vrf: draw.vrf(), cidr, ...labels(draw), subnet, ...newerNetworkFields(draw) }
   },
   'subnet.update': draw => {
     const network = draw.network()
     const subnet = { ...subnetFacts(draw, network), customFields: customFieldChanges(draw) }
     const set = draw.some({ ...subnet, ...labels(draw), holdHours: holdHours(draw) }, 0.6)
-    return { id: network.id, ifRevision: draw.ifRevision(), set }
+    const newer = { ...draw.newer(() => ({ vlanClaimId: null }), 0.1), ...newerNetworkFields(draw) }
+    return { id: network.id, ifRevision: draw.ifRevision(), set: { ...set, ...newer } }
   },
 
   'allocation.create': draw => {
     const network = draw.network()
     return {
-      networkId: network.id,
-      place: placeIn(draw, network),
+      ...(newerPlace(draw) ?? { networkId: network.id, place: placeIn(draw, network) }),
       hostname: draw.text(),
       ...labels(draw),
       ttlMs: draw.ttlMs(),
@@ -231,11 +238,42 @@ function placeIn(draw: Draw, network: Cidr): CreateAllocationCommand['place'] {
   )
 }
 
+/** In a range, in whichever network has the address or in none, or at an address that is not simply free. */
+function newerPlace(draw: Draw): Pick<CreateAllocationCommand, 'networkId' | 'place'> | null {
+  if (!draw.hasModel() || draw.chance(0.6)) return null
+  const inVrf = (family: Family, value: bigint, vrf = draw.vrf()) => {
+    const address = draw.rarely('10.1.0', formatAddress(family, value))
+    return { networkId: 0, place: { vrf, address, outside: draw.chance(0.9) } }
+  }
+  const kind = draw.oneOf('range', 'range', 'gateway', 'edge', 'reserved', 'any')
+  if (kind === 'range' && draw.ranges().length > 0)
+    return { networkId: 0, place: { rangeId: draw.id(draw.ranges()) } }
+  const reservation = kind === 'reserved' ? draw.pick(draw.reservations()) : undefined
+  if (reservation !== undefined)
+    return inVrf(reservation.family, reservation.first, draw.reads.vrf(reservation.vrfId)?.name)
+  const isWanted = (network: Network) =>
+    kind === 'edge' ? network.allUsable : kind === 'gateway' && gatewayOf(network) !== null
+  const network = draw.pick(draw.networks().filter(isWanted))
+  if (network === undefined) {
+    const { family, value } = draw.anywhere()
+    return inVrf(family, value)
+  }
+  const value =
+    kind === 'edge' ? draw.oneOf(network.first, lastAddress(network)) : gatewayOf(network)
+  return { networkId: network.id, place: { ip: formatAddress(network.family, value ?? 0n) } }
+}
+
+function cidrOrAny(draw: Draw, text: string): Cidr {
+  const parsed = parseCidr(text)
+  return 'reason' in parsed ? draw.network() : parsed
+}
+
 function poolOf(draw: Draw) {
   const network = draw.existing(draw.reads.poolPage(FIRST_PAGE))
   return { name: network?.pool?.name ?? draw.name(), network: network ?? draw.network() }
 }
 
 function newReservation(draw: Draw) {
-  return { uid: draw.uid(), reason: draw.text() }
+  const details = draw.newer(() => ({ details: reservationDetails(draw) }), 0.5)
+  return { uid: draw.uid(), reason: draw.text(), ...details }
 }

@@ -5,9 +5,10 @@ import {
   COMMAND_ROWS_MAX,
   type DetailChanges,
   type RegionFacts,
+  type ReservationChanges,
   type SubnetFacts,
 } from '../../../src/ledger/index.js'
-import type { Draw } from './draw.js'
+import { type Draw, FIRST_PAGE } from './draw.js'
 
 export function customFields(draw: Draw) {
   return draw.some({ ada: draw.oneOf('one', 7, true), bob: '2024-01-15', rd: '65000:1' }, 0.15)
@@ -44,10 +45,30 @@ export function subnetFacts(draw: Draw, cidr: Cidr): SubnetFacts {
   const linkLocal = cidr.family === 6 ? 'fe80::1' : null
   return {
     gateway: draw.oneOf(null, linkLocal, draw.ipIn(cidr), draw.ipIn(cidr), draw.ipIn(cidr)),
-    vlanId: draw.rarely(5000, draw.oneOf(null, 1, 2)),
+    vlanId: draw.rarely(5000, draw.oneOf(null, null, 1, 2, 3)),
     location: draw.text(),
-    customFields: customFields(draw),
+    // Before command version 10, this field named the VLAN.
+    customFields: { ...customFields(draw), ...draw.some({ vlan: draw.integer(1, 3) }, 0.15) },
   }
+}
+
+export function newerNetworkFields(draw: Draw) {
+  const pools = draw.reads.numberPoolPage(['vlan'], FIRST_PAGE)
+  const vlans = pools.flatMap(({ id }) => draw.reads.numberPage(id, FIRST_PAGE))
+  return {
+    ...draw.newer(() => ({ allUsable: draw.chance(0.6) }), 0.35),
+    ...draw.newer(() => ({ vlanClaimId: draw.id(vlans) }), vlans.length > 0 ? 0.6 : 0.02),
+  }
+}
+
+export function reservationDetails(draw: Draw): NonNullable<ReservationChanges> {
+  return draw.some({
+    hostname: draw.text(),
+    mac: draw.rarely('none', draw.oneOf(null, '02:00:00:00:00:01')),
+    owner: draw.text(),
+    ...labels(draw),
+    customFields: customFieldChanges(draw),
+  })
 }
 
 export function regionFacts(draw: Draw): RegionFacts {

@@ -1,6 +1,7 @@
 // Draws the values of random commands from a small world, mostly at or beside what exists, so that things collide.
 // The world has 64 addresses of each family, and a few names. The IPv4 addresses lie in a /24 that can be a region.
 import {
+  type Address,
   type Allocation,
   addressBits,
   type Cidr,
@@ -8,9 +9,11 @@ import {
   type Family,
   formatAddress,
   formatCidr,
+  MODEL_VERSION,
   type Network,
   networkRange,
   parseCidr,
+  type Range,
   type Reservation,
   rangeContains,
   type User,
@@ -100,6 +103,19 @@ export class Draw {
   some<const Fields extends object>(fields: Fields, rate = 0.4): Partial<Fields> {
     const kept = Object.entries(fields).filter(() => this.chance(rate))
     return Object.fromEntries(kept) as Partial<Fields>
+  }
+
+  /** Whether the cluster has ranges and what came with them. */
+  hasModel(): boolean {
+    return (this.reads.cluster()?.commandVersion ?? 1) >= MODEL_VERSION
+  }
+
+  /** Like `some`, for the fields that came with ranges. Whether there is anything to name is of no concern. */
+  newer<const Fields extends object>(make: () => Fields, rate: number): Partial<Fields> {
+    const before = this.#misses
+    const fields = this.hasModel() ? this.some(make(), rate) : {}
+    this.#misses = before
+    return fields
   }
 
   rarely<const Wrong, const Usual>(wrong: Wrong, usual: Usual): Wrong | Usual {
@@ -196,6 +212,15 @@ export class Draw {
     return this.reads.activeReservations(FIRST_PAGE)
   }
 
+  ranges(): readonly Range[] {
+    return this.reads.rows.ranges.all()
+  }
+
+  /** The hidden networks that hold something. */
+  outsideNetworks(): readonly Network[] {
+    return this.reads.vrfs().flatMap(({ id }) => this.reads.plan.outsideNetworks(id))
+  }
+
   /** A network that exists, if there is one; often one inside a block, whose addresses then have two owners. */
   network(): Cidr & { readonly id: number } {
     const [networks, blocks] = [this.networks(), this.chance(0.4) ? this.#blocks() : []]
@@ -203,7 +228,8 @@ export class Draw {
       blocks.some(block => rangeContains(networkRange(block), networkRange(network))),
     )
     const network = this.pick(inBlocks) ?? this.existing(networks)
-    return this.rarely(undefined, network) ?? { ...this.#world(), id: 99 }
+    const wrongId = () => this.pick(this.outsideNetworks())?.id ?? 99
+    return this.rarely(undefined, network) ?? { ...this.#world(), id: wrongId() }
   }
 
   /** The length of a part of the CIDR; now and then of all of it, or of more. */
@@ -236,6 +262,12 @@ export class Draw {
     return this.rarely('10.1.0', this.ipIn(this.chance(0.8) ? this.network() : this.#cidr()))
   }
 
+  /** In a network, or beside one, or anywhere in the world. */
+  anywhere(): Address {
+    const cidr = this.chance(0.5) ? this.#cidr() : this.#world()
+    return { family: cidr.family, value: this.valueIn(cidr) }
+  }
+
   /** One of the CIDR's first 64 addresses, or its last. */
   valueIn(cidr: Cidr): bigint {
     const { first, last } = networkRange(cidr)
@@ -255,6 +287,11 @@ export class Draw {
     if (this.chance(0.05)) return this.oneOf(...rareCidrs[this.#family()])
     const block = this.chance(0.6) ? this.pick(this.#blocks()) : undefined
     if (block !== undefined) return this.chance(0.6) ? block : this.near(block)
+    const range = this.chance(0.25) ? this.pick(this.ranges()) : undefined
+    if (range !== undefined) {
+      const prefixLength = addressBits(range.family) - this.oneOf(0, 2, 3, 3, 4, 5)
+      return cidrAt({ ...range, prefixLength }, prefixLength)
+    }
     const known = this.pick<Cidr>(this.chance(0.8) ? this.networks() : this.reservations())
     if (known !== undefined && this.chance(0.85)) return this.near(known)
     const world = this.#world()

@@ -27,6 +27,8 @@ import { SqliteRows } from '../../../src/store/rows.js'
 import { SqliteReads } from '../../../src/store/sqlite-reads.js'
 import { differenceOf, loadLedger, spaceLines, toJson } from './memory.js'
 import type { Wish } from './mix.js'
+import { checkNextFree, checkPlan } from './plan-checks.js'
+import { checkPreview, previewOf } from './preview-checks.js'
 
 /** A request with its place in the log. */
 export type Step = Wish & {
@@ -78,7 +80,12 @@ export class Episode {
     deepStrictEqual(decoded, request, `the codec changes the request ${wish.command.type}`)
 
     const before = this.#describe()
+    const preview = previewOf(this.ledger, decoded)
+    const written = preview && differenceOf(this.#describe(), before)
+    if (written) throw new Error(`the preview of ${wish.command.type} changed: ${written}`)
     const outcome = this.ledger.execute(decoded, { revision, timeMs })
+    if (preview !== null) checkPreview(this.ledger, preview, outcome)
+    if (wish.idempotency === null) checkNextFree(this.ledger, wish.command, outcome)
     Object.assign(state, { appliedIndex: revision, appliedTerm: 1, appliedTimeMs: timeMs })
     const stored = decodeOutcome(encodeOutcome(outcome))
     deepStrictEqual(stored, outcome, `the codec changes the outcome of ${wish.command.type}`)
@@ -107,6 +114,7 @@ export class Episode {
       spaceLines(loadLedger(this.#db, this.#rows)),
     )
     if (difference !== null) throw new Error(`memory differs from the rows: ${difference}`)
+    checkPlan(this.ledger, this.reads)
   }
 
   /** Commits, and returns the database as the bytes of a file. No step may follow. */

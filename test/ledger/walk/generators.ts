@@ -1,6 +1,7 @@
 // One generator for each type of command. A command without a generator does not compile.
 
-import type { Command, TransactionStep } from '../../../src/ledger/index.js'
+import { type Command, MODEL_VERSION, type TransactionStep } from '../../../src/ledger/index.js'
+import { stepVersions } from '../../../src/ledger/transaction-steps.js'
 import { addressGenerators } from './address-generators.js'
 import { clusterGenerators } from './cluster-generators.js'
 import type { Draw, Generators } from './draw.js'
@@ -76,9 +77,17 @@ const referringFields: {
   'custom-field.delete': null,
 }
 const stepTypes = Object.keys(referringFields) as readonly TransactionStep['type'][]
+const olderStepTypes = stepTypes.filter(type => stepVersions[type] < MODEL_VERSION)
+/** With the older steps that have new things to roll back. */
+const newerStepTypes = stepTypes.filter(
+  type =>
+    !olderStepTypes.includes(type) ||
+    /^(allocation\.create|network\.(create|resize)|subnet\.update|number\.update)/.test(type),
+)
 
 function drawStep(draw: Draw, index: number): TransactionStep {
-  const type = draw.oneOf(...stepTypes)
+  const isNewer = draw.hasModel() && draw.chance(0.3)
+  const type = draw.oneOf(...(isNewer ? newerStepTypes : olderStepTypes))
   const [command, field] = [drawCommand(draw, type), referringFields[type]]
   if (field === null || index === 0 || draw.chance(0.6)) return command
   const earlier = { step: draw.rarely(index, draw.integer(0, index - 1)) }

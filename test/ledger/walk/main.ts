@@ -2,6 +2,7 @@
 // Walks until the time is up or something fails. With --keep-going, it lists each kind of failure once.
 import { parseArgs } from 'node:util'
 import { COMMAND_VERSION } from '../../../src/ledger/index.js'
+import { meetings } from './meetings.js'
 import { walk } from './walk.js'
 
 const { values } = parseArgs({
@@ -32,6 +33,7 @@ const { tally, failures } = await walk({
   keepsGoing: values['keep-going'] === true,
   print: line => console.log(line),
 })
+for (const name of meetings) console.log(`${tally.met.get(name) ?? 0} times ${name}`)
 console.log(tally.summary())
 // A replay is too short to meet every command, and older versions lack some.
 const isComplete = episodesMax !== 1 && version === COMMAND_VERSION && failures.length === 0

@@ -1,6 +1,12 @@
 // Describes what a ledger keeps in memory, as lines that can be compared: free space, counters and cached entities.
 import { inspect } from 'node:util'
-import { addressBits, formatCidr, Ledger, type LedgerRows } from '../../../src/ledger/index.js'
+import {
+  type AddressRange,
+  addressBits,
+  formatCidr,
+  Ledger,
+  type LedgerRows,
+} from '../../../src/ledger/index.js'
 import type { LedgerState } from '../../../src/ledger/rules/command-context.js'
 
 import { readLedgerImage } from '../../../src/store/ledger-image.js'
@@ -8,10 +14,15 @@ import type { Database } from '../../../src/store/open.js'
 
 const RANGES_MAX = 200
 const TAGS = ['red', 'site=a', 'site=b']
+const VLAN_IDS = [1, 2, 3, 4, 5]
 const inFull = { depth: null, sorted: true, breakLength: Infinity, maxArrayLength: null }
 
 export function toJson(value: unknown): string {
   return JSON.stringify(value, (_, part) => (typeof part === 'bigint' ? String(part) : part))
+}
+
+export function spansText(spans: Iterable<AddressRange>): string {
+  return Array.from(spans, ({ first, last }) => `${first}-${last}`).join()
 }
 
 /** A new ledger from the same rows, as after a restart. */
@@ -25,7 +36,9 @@ export function loadLedger(db: Database, rows: LedgerRows): Ledger {
 export function spaceLines(ledger: Ledger): string[] {
   // Some counters show in no query until a later command trips over them.
   const { space } = Reflect.get(ledger, 'state') as LedgerState
-  const nodes = [...space.allNodes()].sort((a, b) => a.network.id - b.network.id)
+  // A hidden network that holds nothing is kept, and must be empty.
+  const hidden = ledger.vrfs().flatMap(({ id }) => space.outside.ofVrf(id))
+  const nodes = [...space.allNodes(), ...hidden].sort((a, b) => a.network.id - b.network.id)
   const networks = nodes.map(node => {
     const { network, parent, allocated, childUsableCount, reservations } = node
     const { id, revision } = network
@@ -35,12 +48,17 @@ export function spaceLines(ledger: Ledger): string[] {
       node.liveRangeCount,
       node.gatewayCountsAsAllocated,
     ]
-    const free = ledger.freeRanges(id, 0n, RANGES_MAX).map(({ first, last }) => `${first}-${last}`)
-    const edges = [node.range.first, node.range.last].map(edge => node.space.isFree(edge, edge))
+    const free = spansText(node.space.intervals(0n, RANGES_MAX))
+    const ranges = ledger.plan.rangesOf(id).map(range => {
+      const place = space.ranges.get(range.id)
+      const isListed = place?.node === node && place.range === range
+      return `${range.id} at ${range.revision} ${spansText([range])} ${node.ranges?.freeCountOf(range)} ${isListed}`
+    })
+    const rest = node.ranges && spansText(node.ranges.rest.intervals(0n, RANGES_MAX))
     const blocks =
       network.pool &&
       [0, 1, 2, 3].map(bits => ledger.nextBlock(id, addressBits(network.family) - bits)?.first)
-    return `network ${id} ${formatCidr(network)} at ${revision} in ${parent?.network.id}: allocated ${allocated}, in children ${childUsableCount}, reservations ${reservations}, claims ${claims}, free ${free}, edges ${edges}, next blocks ${blocks}`
+    return `network ${id} ${formatCidr(network)} at ${revision} in ${parent?.network.id}: allocated ${allocated}, in children ${childUsableCount}, reservations ${reservations}, claims ${claims}, free ${free}, usable ${spansText([node.usable])} ${node.usableSize}, ranges ${ranges}, free beside them ${rest}, next blocks ${blocks}`
   })
   const numbers = ledger
     .numberPools()
@@ -59,7 +77,11 @@ export function spaceLines(ledger: Ledger): string[] {
     .catalogue()
     .tags()
     .map(({ id, revision }) => `definition ${id} at ${revision}`)
-  return [...networks, ...numbers, ...vrfs, ...tags, ...defined]
+  const vlans = VLAN_IDS.map(vlanId => {
+    const users = ledger.plan.networksWithVlanNumber(vlanId)
+    return `vlan ${vlanId}: ${users.map(user => `${user.id} at ${user.revision} in ${ledger.plan.vlanOf(user)?.claim.id}`)}`
+  })
+  return [...networks, ...vlans, ...numbers, ...vrfs, ...tags, ...defined]
 }
 
 /** All of it but the cluster's identity, which a restore changes. */
@@ -71,6 +93,8 @@ export function memoryLines(ledger: Ledger): string[] {
   ]
   const cached = {
     networks: ledger.vrfs().flatMap(({ id }) => [...ledger.networksInTreeOrder(id)]),
+    outside: ledger.vrfs().flatMap(({ id }) => ledger.plan.outsideNetworks(id)),
+    ranges: ledger.rows.ranges.all().map(({ id }) => ledger.plan.range(id)),
     vrfs: ledger.vrfs(),
     numberPools: ledger.numberPools(),
     users: identities.users(),

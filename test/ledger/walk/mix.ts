@@ -30,6 +30,7 @@ const groups: readonly (readonly [maker: Move, members: RegExp, rateMin: number]
   ['region.create', /^(region|host|comment|country|tags|job)/, 0.15],
   ['import.create', /^import/, 0.2],
   ['number-pool.create', /^(number|transaction|undo)/, 0],
+  ['number.allocate', /^(number|subnet\.update)/, 0.15],
   ['tag.create', /^(tag\.|custom-field|alert|settings)/, 0],
   ['clock.set', /^clock/, 0],
   ['rule.create', /^(rule|notification|personal|region\.create|hosts)/, 0],
@@ -61,8 +62,11 @@ export class Mix {
       if (chosen.some(([, members]) => members.test(move))) return draw.oneOf(0, 0, 3, 8)
       return Number(draw.chance(otherRate))
     }
-    const moves = [...types, 'undo' as const]
+    const known = types.filter(type => draw.hasModel() || !/^range|^reservation\.update/.test(type))
+    const moves = [...known, 'undo' as const]
     this.#moves = moves.flatMap(move => Array<Move>(weightOf(move)).fill(move))
+    if (chosen.some(([maker]) => maker === 'number.allocate'))
+      this.#opening.push('number-pool.create', 'number-pool.create', 'number.allocate')
     this.#signedInRate = otherRate === 0 ? 0 : 0.85
     this.#networksMax = draw.oneOf(3, 4, 6, 9)
   }

@@ -12,6 +12,8 @@ export const numberGenerators = {
       { kind: 'rt', format: 2, administrator: '65000' },
       { kind: 'rd', format: 1, administrator: '192.0.2.1' },
       { kind: 'vlan', format: null, administrator: draw.text() },
+      { kind: 'vlan', format: null, administrator: null },
+      { kind: 'vlan', format: null, administrator: null },
       { kind: 'asn', format: null, administrator: null },
     ),
     rangeStart: draw.integer(1, 3),
@@ -23,7 +25,11 @@ export const numberGenerators = {
     ifRevision: draw.ifRevision(),
     set: { ...draw.some({ description: draw.text() }), ...details(draw) },
   }),
-  'number-pool.delete': draw => ({ name: numberOf(draw).pool, ifRevision: draw.ifRevision() }),
+  'number-pool.delete': draw => ({
+    name: numberOf(draw).pool,
+    ifRevision: draw.ifRevision(),
+    ...unlessUsed(draw),
+  }),
   'number.allocate': draw => ({
     ...numberOf(draw),
     ...draw.some({ value: null }),
@@ -34,10 +40,25 @@ export const numberGenerators = {
   'number.update': draw => ({
     ...numberOf(draw),
     ifRevision: draw.ifRevision(),
-    set: { ...draw.some({ name: draw.text(), owner: draw.text() }), ...details(draw) },
+    set: {
+      ...draw.some({ name: draw.text(), owner: draw.text() }),
+      ...details(draw),
+      ...draw.newer(
+        () => ({ value: draw.oneOf(numberOf(draw).value, String(draw.integer(1, 5))) }),
+        0.6,
+      ),
+    },
   }),
-  'number.release': draw => ({ ...numberOf(draw), ifRevision: draw.ifRevision() }),
+  'number.release': draw => ({
+    ...numberOf(draw),
+    ifRevision: draw.ifRevision(),
+    ...unlessUsed(draw),
+  }),
 } satisfies Partial<Generators>
+
+function unlessUsed(draw: Draw) {
+  return draw.newer(() => ({ unlessUsed: draw.chance(0.9) }), 0.6)
+}
 
 /** A pool's name and one of its numbers, which is often taken. */
 function numberOf(draw: Draw) {

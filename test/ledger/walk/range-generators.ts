@@ -1,53 +1,46 @@
 // Generators of the commands for ranges, and for editing reservations.
-import { formatAddress, type Range } from '../../../src/ledger/index.js'
-import { customFieldChanges, labels } from './attributes.js'
+import { type Address, addressBits, formatAddress } from '../../../src/ledger/index.js'
+import { customFieldChanges, labels, reservationDetails } from './attributes.js'
 import type { Draw, Generators } from './draw.js'
 
 export const rangeGenerators = {
   'range.create': draw => {
-    const { id, ...ends } = endsIn(draw)
+    const network = draw.network()
+    const isInNetwork = draw.chance(0.6)
+    const inNetwork = { family: network.family, value: draw.valueIn(network) }
     return {
-      networkId: draw.chance(0.6) ? id : null,
+      networkId: isInNetwork ? network.id : null,
       vrf: draw.vrf(),
-      outside: draw.chance(0.7),
-      ...ends,
+      outside: draw.chance(0.9),
+      ...endsFrom(draw, isInNetwork ? inNetwork : draw.anywhere()),
       details: rangeDetails(draw),
     }
   },
   'range.update': draw => {
-    const { first, last } = endsIn(draw)
+    const range = draw.existing(draw.ranges())
+    const beside = range && { ...range, value: range.first + BigInt(draw.integer(-3, 2)) }
+    const ends = endsFrom(draw, draw.rarely(undefined, beside) ?? draw.anywhere())
     return {
-      ...draw.target(ranges(draw)),
-      set: { ...draw.some({ first, last }), ...rangeDetails(draw) },
+      id: range?.id ?? 99,
+      ifRevision: draw.ifRevision(),
+      set: { ...draw.some(ends, 0.7), ...rangeDetails(draw) },
     }
   },
-  'range.delete': draw => draw.target(ranges(draw)),
+  'range.delete': draw => draw.target(draw.ranges()),
   'range.open': draw => draw.target(draw.allocations().filter(({ kind }) => kind === 'run')),
   'reservation.update': draw => ({
     ...draw.target(draw.reservations()),
-    set: draw.some({
-      reason: draw.text(),
-      expiresMs: draw.expiresMs(),
-      hostname: draw.text(),
-      ...labels(draw),
-    }),
+    set: {
+      ...draw.some({ reason: draw.text(), expiresMs: draw.expiresMs() }),
+      ...reservationDetails(draw),
+    },
   }),
 } satisfies Partial<Generators>
 
-function ranges(draw: Draw): readonly Range[] {
-  return draw.reads.rows.ranges.all()
-}
-
-function endsIn(draw: Draw) {
-  const network = draw.network()
-  const first = draw.valueIn(network)
-  const last = first + BigInt(draw.oneOf(0, 1, 3, 7))
-  const text = (value: bigint) => formatAddress(network.family, value)
-  return {
-    id: network.id,
-    first: text(first),
-    last: text(network.family === 4 && last >= 2n ** 32n ? first : last),
-  }
+function endsFrom(draw: Draw, { family, value }: Address) {
+  const size = draw.rarely(0, draw.oneOf(1, 2, 2, 4, 8))
+  const text = (end: bigint) => formatAddress(family, BigInt.asUintN(addressBits(family), end))
+  return { first: text(value), last: text(value + BigInt(size - 1)) }
 }
 
 function rangeDetails(draw: Draw) {

@@ -1,6 +1,7 @@
 // Counts what a walk did. A command that was never accepted, or never refused, was not really tested.
 import type { Command, Outcome, Refusal } from '../../../src/ledger/index.js'
 import { commandTypes } from './generators.js'
+import { meetings } from './meetings.js'
 
 /** The commands that their rule does not refuse, and why. */
 const neverRefused: { readonly [Type in Command['type']]?: string } = {
@@ -25,6 +26,13 @@ export class Tally {
   readonly #accepted = new Set<Command['type']>()
   readonly #refused = new Set<Command['type']>()
 
+  /** How often each of `meetings` took place. */
+  readonly met = new Map<string, number>()
+
+  meet(names: readonly string[]): void {
+    for (const name of names) this.met.set(name, (this.met.get(name) ?? 0) + 1)
+  }
+
   count(type: Command['type'], outcome: Outcome): void {
     this.commands += 1
     if (outcome.ok) this.#accepted.add(type)
@@ -33,12 +41,14 @@ export class Tally {
 
   /** What the walk should have seen and did not, and exceptions that are none. */
   gaps(): string[] {
-    return commandTypes.flatMap(type => {
+    const unmet = meetings.filter(name => !this.met.has(name)).map(name => `never: ${name}`)
+    const untested = commandTypes.flatMap(type => {
       if (!this.#accepted.has(type)) return [`${type} was never accepted`]
       const reason = neverRefused[type]
       if (this.#refused.has(type)) return reason ? [`${type} was refused, although ${reason}`] : []
       return reason ? [] : [`${type} was never refused`]
     })
+    return [...untested, ...unmet]
   }
 
   summary(): string {

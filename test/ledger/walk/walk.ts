@@ -7,6 +7,7 @@ import { checkEnd } from './end-checks.js'
 import { Episode, type Step } from './episode.js'
 import { type Failure, failureLines, kindOf, shrink } from './failure.js'
 import { commandTypes, drawCommand } from './generators.js'
+import { meetingsOf } from './meetings.js'
 import { Mix, type Wish } from './mix.js'
 import { Tally } from './tally.js'
 
@@ -58,6 +59,7 @@ async function runEpisode(seed: number, version: number, tally: Tally): Promise<
     const outcome = episode.take(step)
     outcomes.push(outcome)
     tally.count(wish.command.type, outcome)
+    tally.meet(meetingsOf(episode.reads, step, outcome))
   }
   try {
     take(fromCluster(GENESIS))

@@ -1,0 +1,66 @@
+// The meetings of features that a walk must bring about. That each command is accepted does not show that they do.
+import { type Command, gatewayOf, type Outcome } from '../../../src/ledger/index.js'
+import type { Reads } from '../../../src/store/index.js'
+import type { Step } from './episode.js'
+
+const CHANGES_MAX = 12
+const reshaping = ['network.resize', 'network.split', 'network.merge', 'network.move']
+
+const typesByEvent: Readonly<Record<string, readonly string[]>> = {
+  'range.moved': ['network.create', 'region.create', ...reshaping],
+  'range-in-the-way': ['network.create', 'pool.create', 'network.resize', 'network.split'],
+  'range-full': ['allocation.create'],
+  'run-is-open': ['allocation.restore'],
+  'vlan-in-use': ['number.release', 'number-pool.delete'],
+  'network.updated': ['number.update'],
+  'an outside address': ['allocation.create', 'allocation.release', 'allocation.restore', 'expire'],
+  'an adopted outside address': ['network.create', 'network.resize', 'pool.create'],
+  'an address in a range': ['allocation.create', 'allocation.restore', 'expire'],
+  "the gateway's address": ['allocation.create', 'allocation.restore', 'expire'],
+  'a network with all_usable': ['subnet.update', 'pool.create', ...reshaping],
+  'a change of all_usable in a pool': ['subnet.update'],
+  'a range rolled back': ['transaction'],
+  'all_usable rolled back': ['transaction'],
+}
+
+export const meetings: readonly string[] = Object.entries(typesByEvent).flatMap(([event, types]) =>
+  types.map(type => `${type}: ${event}`),
+)
+
+/** Called right after the step. May name others than `meetings`. */
+export function meetingsOf(reads: Reads, { command, revision }: Step, outcome: Outcome): string[] {
+  const events = outcome.ok ? eventsOf(reads, revision) : refusalEventsOf(command, outcome)
+  return [...new Set(events)].map(event => `${command.type}: ${event}`)
+}
+
+function refusalEventsOf(command: Command, { refusal }: Outcome & { ok: false }): string[] {
+  if (command.type !== 'transaction' || !('step' in refusal)) return [refusal.code]
+  return command.steps.slice(0, refusal.step).flatMap(step => {
+    if (step.type.startsWith('range.')) return ['a range rolled back']
+    return step.type === 'subnet.update' && 'allUsable' in step.set
+      ? ['all_usable rolled back']
+      : []
+  })
+}
+
+function eventsOf(reads: Reads, revision: number): string[] {
+  const changes = reads.changesBefore(null, CHANGES_MAX).filter(one => one.revision === revision)
+  const isHidden = (id: unknown) => reads.rows.outsideNetworks.byKey(Number(id)) !== null
+  return changes.flatMap(({ action, entity, entityId, before, after }) => {
+    const allocation = entity === 'allocation' ? reads.allocation(entityId) : null
+    const network = reads.network(allocation?.networkId ?? Number(after?.network_id ?? entityId))
+    const isNetwork = entity === 'network'
+    const happened = {
+      'an outside address': allocation && isHidden(allocation.networkId),
+      'an adopted outside address':
+        allocation && before && isHidden(before.network_id) && !isHidden(allocation.networkId),
+      'an address in a range':
+        allocation && reads.plan.rangesOf(allocation.networkId, allocation)[0],
+      "the gateway's address": allocation && network && gatewayOf(network) === allocation.first,
+      'a network with all_usable': isNetwork && network?.allUsable,
+      'a change of all_usable in a pool':
+        isNetwork && network?.pool && before?.all_usable !== after?.all_usable,
+    }
+    return [action, ...Object.entries(happened).flatMap(([event, is]) => (is ? [event] : []))]
+  })
+}
