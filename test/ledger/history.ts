@@ -71,9 +71,16 @@ export class History {
     const allocations = rows.allocations()
     const fit = allocations.filter(one => isLive(one) !== (command.type === 'allocation.restore'))
     const targets = this.sequence % 8 === 0 || fit.length === 0 ? allocations : fit
-    const { networks, numberPools } = rows.image()
+    const { networks, numberPools, ranges } = rows.image()
     const [numbers, reservations] = [rows.numbers(), rows.reservations()]
-    return aimed(command, { networks, allocations: targets, numberPools, numbers, reservations })
+    return aimed(command, {
+      networks,
+      allocations: targets,
+      numberPools,
+      numbers,
+      reservations,
+      ranges,
+    })
   }
 
   /** Creates a network at the start of a live block, with a prefix `longer` bits longer than the block's. */

@@ -2,31 +2,34 @@
 // is compared with. A claim is an allocation that is live or on hold.
 import {
   type Allocation,
-  type Cidr,
   formatAddress,
   formatCidr,
+  type HostCidr,
   isSingleAddress,
   type Network,
   networkRange,
+  type Range,
   type Reservation,
   reservationText,
   usableRange,
 } from '../../src/ledger/index.js'
+import { note } from './model-cases.js'
 import type { ModelClaims } from './model-claims.js'
-import { inTheWay } from './model-holders.js'
+import { inTheWay, rangeInTheWay } from './model-holders.js'
 import { refuse } from './model-refused.js'
 import { contains, isLive, type ModelSpace, single, touches } from './model-space.js'
 
 export type Adopted = {
   readonly claims: readonly Allocation[]
   readonly reservations: readonly Reservation[]
+  readonly ranges: readonly Range[]
   /** The parent, if it loses its gateway to the network. */
   readonly gatewayFrom: Network | undefined
 }
 
 type Place = {
   readonly vrfId: number
-  readonly cidr: Cidr
+  readonly cidr: HostCidr
   readonly parent: Network | undefined
   readonly gateway: bigint | null
   /** The reservation that is being turned into this network, if any. */
@@ -43,10 +46,15 @@ export function adoptedAt(space: ModelSpace, place: Place): Adopted {
     const at = { cidr: formatCidr(cidr), networkId: parent.id }
     refuse({ code: 'gateway-in-the-way', ...at, gateway: formatAddress(cidr.family, gateway) })
   }
-  const found = parent === undefined ? [] : space.claims(parent.id, range)
+  const from = parent ?? space.outside(vrfId, cidr.family)
+  const found = from === undefined ? [] : space.claims(from.id, range)
   const isLiveBlock = (claim: Allocation) => claim.kind === 'block' && isLive(claim)
   // A network inside a live block takes over no claims; otherwise all claims in its range move to it.
-  const claims = found.some(claim => isLiveBlock(claim) && contains(claim, range)) ? [] : found
+  const isInBlock = found.some(claim => isLiveBlock(claim) && contains(claim, range))
+  const claims = isInBlock ? [] : found
+  const ranges = from === undefined ? [] : space.rangesIn(from, range)
+  for (const one of ranges)
+    if (isInBlock || !contains(range, one)) refuse(rangeInTheWay(formatCidr(cidr), one))
   // A pool that orders its blocks by their release keeps those on hold, too.
   const keepsBlocks = parent?.pool?.strategy === 'least_recently_released'
   for (const claim of claims) {
@@ -62,11 +70,12 @@ export function adoptedAt(space: ModelSpace, place: Place): Adopted {
     const at = { cidr: formatCidr(cidr), reservationId: one.id, ip: reservationText(one) }
     refuse({ code: 'reservation-in-the-way', ...at })
   }
-  return { claims, reservations, gatewayFrom: hasGateway ? parent : undefined }
+  if (from?.isOutside && claims.length > 0) note('an outside address adopted')
+  return { claims, reservations, ranges, gatewayFrom: hasGateway ? parent : undefined }
 }
 
 /** A reserved address must be one that hosts can use; a reserved CIDR only has to be smaller than the network. */
-export function fitsIn(cidr: Cidr, reservation: Reservation): boolean {
+export function fitsIn(cidr: HostCidr, reservation: Reservation): boolean {
   const range = networkRange(reservation)
   if (isSingleAddress(reservation)) return contains(usableRange(cidr), range)
   return reservation.prefixLength > cidr.prefixLength && contains(networkRange(cidr), range)
@@ -76,13 +85,15 @@ export function fitsIn(cidr: Cidr, reservation: Reservation): boolean {
 export function adopt(model: ModelClaims, network: Network, adopted: Adopted): void {
   const { timeMs: updatedMs, revision } = model.now
   const place = { networkId: network.id, vrfId: network.vrfId }
-  const isElsewhere = ({ networkId, vrfId }: Allocation | Reservation) =>
+  const isElsewhere = ({ networkId, vrfId }: Allocation | Reservation | Range) =>
     networkId !== place.networkId || vrfId !== place.vrfId
   for (const claim of adopted.claims.filter(isElsewhere))
     model.put({ ...claim, ...place, revision })
   for (const one of adopted.reservations.filter(isElsewhere)) {
     model.putReservation({ ...one, ...place, revision })
   }
+  for (const one of adopted.ranges.filter(isElsewhere))
+    model.putRange({ ...one, ...place, revision })
   const { gatewayFrom: parent } = adopted
   if (!parent?.subnet) return
   const subnet = { ...parent.subnet, gateway: null }

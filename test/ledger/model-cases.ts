@@ -152,6 +152,24 @@ export const EXPECTED = [
   'allocation.restore address-in-child',
   'allocation.restore address-not-usable',
   'allocation.restore address-taken',
+  ...['create', 'update', 'delete', 'open'].map(verb => `range.${verb}`),
+  ...['range.create', 'network.create', 'network.resize', 'network.split', 'pool.create'].map(
+    type => `${type} range-in-the-way`,
+  ),
+  ...['create', 'split', 'merge', 'move'].map(verb => `network.${verb} moved a range`),
+  'range.create network-in-the-way',
+  'range-full',
+  'run-is-open',
+  'reservation.update',
+  'an address from a range',
+  'an address outside networks',
+  'an outside address adopted',
+  'the gateway allocated',
+  'an edge allocated',
+  'all_usable must stay on',
+  'details carried over',
+  'a VLAN named',
+  'a VLAN number skipped',
 ]
 
 /** Counts the special cases that involve subnets and reservations. */
@@ -195,6 +213,7 @@ export function outcomeName(request: Request, outcome: Outcome, revision: number
   if (outcome.ok) return command.type
   const { refusal } = outcome
   note(`${command.type} ${refusal.code}`)
+  if (refusal.code === 'invalid' && refusal.field === 'all_usable') note('all_usable must stay on')
   if (refusal.code === 'address-taken') note(`taken by a ${refusal.holder.kind}`)
   return refusal.code === 'step-refused' ? `step ${refusal.refusal.code}` : refusal.code
 }
@@ -202,6 +221,7 @@ export function outcomeName(request: Request, outcome: Outcome, revision: number
 /** Counts what a command took along to another network or VRF. */
 export function noteMove({ type }: Command, { action, before, after }: Change): void {
   if (action === 'reservation.moved') note(`${type} moved a reservation`)
+  if (action === 'range.moved') note(`${type} moved a range`)
   const isRouted = action.startsWith('network.') && after?.gateway != null
   const hasMoved = before?.gateway !== after?.gateway || before?.vrf_id !== after?.vrf_id
   if (isRouted && hasMoved) note(`${type} moved a gateway`)

@@ -4,33 +4,44 @@ import {
   type Allocation,
   addressBits,
   type Command,
-  type CreateAllocationCommand,
   formatAddress,
   formatCidr,
-  isSingleAddress,
   type Network,
   networkRange,
   parseAddress,
   parseCidr,
+  type Range,
   type Reservation,
   type Result,
   type SubnetFacet,
-  usableRange,
 } from '../../src/ledger/index.js'
 import { adopt, adoptedAt } from './model-adoption.js'
 import { detailsAfter, noDetails } from './model-details.js'
 import { edited } from './model-edits.js'
-import { coveredBy, isHolder, takenAt, takenByReservation } from './model-holders.js'
-import { checkMayAllocate } from './model-hosts.js'
+import { takenByReservation } from './model-holders.js'
 import { type Now, refuse } from './model-refused.js'
-import { type Cell, contains, isFree, isLive, ModelSpace, rangeOf, single } from './model-space.js'
+import {
+  type Cell,
+  contains,
+  isLive,
+  isOffered,
+  ModelSpace,
+  rangeOf,
+  single,
+} from './model-space.js'
 import { chooseBlock } from './model-strategies.js'
 
 type Of<Type extends Command['type']> = Extract<Command, { type: Type }>
-type Place = Pick<Allocation, 'first' | 'last' | 'kind' | 'prefixLength'>
+export type Place = Pick<Allocation, 'first' | 'last' | 'kind' | 'prefixLength'>
 type Ttl = number | null
 
 const HOUR_MS = 3_600_000
+
+export function checkUnused(id: number, allocations: number, reservations: number, ranges: number) {
+  if (allocations + reservations + ranges === 0) return
+  const more = { ...(reservations > 0 && { reservations }), ...(ranges > 0 && { ranges }) }
+  refuse({ code: 'network-in-use', id, allocations, ...more })
+}
 
 export class ModelClaims {
   readonly space = new ModelSpace()
@@ -45,12 +56,12 @@ export class ModelClaims {
     const { space } = this
     const ids = { ...this.ids }
     const [networks, allocations] = [[...space.networks], [...space.allocations]]
-    const reservations = [...space.reservations]
+    const [reservations, ranges, hidden] = [[...space.reservations], space.ranges, space.hidden]
     return () => {
       this.ids = ids
       space.networks = networks
       space.allocations = allocations
-      space.reservations = reservations
+      Object.assign(space, { reservations, ranges, hidden })
     }
   }
 
@@ -73,7 +84,9 @@ export class ModelClaims {
       refuse({ code: 'network-exists', id: exact.id, cidr: formatCidr(exact) })
     const [parent] = space.around(vrfId, cidr.family, networkRange(cidr), cidr.prefixLength)
     const gateway = subnet?.gateway ?? null
-    const adopted = adoptedAt(space, { vrfId, cidr, parent, gateway, converting })
+    const { allUsable = false } = command
+    const place = { vrfId, cidr: { ...cidr, allUsable }, parent, gateway, converting }
+    const adopted = adoptedAt(space, place)
     if (gateway !== null) {
       const holder = adopted.reservations.findLast(one =>
         contains(networkRange(one), single(gateway)),
@@ -92,7 +105,7 @@ export class ModelClaims {
       pool: null,
       subnet,
       region: null,
-      allUsable: false,
+      allUsable,
       createdMs: this.now.timeMs,
       updatedMs: this.now.timeMs,
       revision: this.now.revision,
@@ -127,6 +140,18 @@ export class ModelClaims {
     return reservation
   }
 
+  putRange(range: Range): Range {
+    const others = this.space.ranges.filter(({ id }) => id !== range.id)
+    this.space.ranges = [...others, range].sort((a, b) => a.id - b.id)
+    return range
+  }
+
+  /** Ranges have such ids too. */
+  nextAllocationId(): number {
+    this.ids.allocation += 1
+    return this.ids.allocation
+  }
+
   nextReservationId(): number {
     this.ids.reservation += 1
     return this.ids.reservation
@@ -146,7 +171,7 @@ export class ModelClaims {
       refuse({ code: 'larger-than-network', wanted, size: `/${parent.prefixLength}` })
     }
     const size = 1n << BigInt(addressBits(family) - prefixLength)
-    const cells = this.space.cells(parent).filter(isFree)
+    const cells = this.space.cells(parent).filter(isOffered)
     const first = this.space.lowest(
       cells.map(cell => cell.address),
       size,
@@ -155,20 +180,25 @@ export class ModelClaims {
     return first === null ? this.noSpace(parent, wanted) : { family, first, prefixLength }
   }
 
-  private checkLength(network: Network, prefixLength: number): void {
+  checkLength(network: Network, prefixLength: number): void {
     const bits = addressBits(network.family)
     if (prefixLength <= bits) return
     const reason = `must be a whole number from 0 to ${bits}`
     refuse({ code: 'invalid', field: 'prefixLength', value: `${prefixLength}`, reason })
   }
 
-  private noSpace(network: Network, wanted: string): never {
-    const free = String(this.space.free(network).length)
+  noSpace(network: Network, wanted: string): never {
+    const free = String(this.space.offered(network).length)
     return refuse({ code: 'no-space', networkId: network.id, wanted, free })
   }
 
   findNetwork(id: number): Network {
     return this.space.network(id) ?? refuse({ code: 'network-not-found', id })
+  }
+
+  /** Also finds a hidden network. */
+  findHome(id: number): Network {
+    return this.space.home(id) ?? refuse({ code: 'network-not-found', id })
   }
 
   updateNetwork(command: Of<'network.update'>): Network {
@@ -182,34 +212,9 @@ export class ModelClaims {
     const network = this.findNetwork(command.id)
     const live = this.space.claims(network.id, rangeOf(network)).filter(isLive)
     const reserved = this.space.reserved(network.id)
-    if (live.length > 0 || reserved.length > 0) {
-      const more = reserved.length > 0 ? { reservations: reserved.length } : {}
-      refuse({ code: 'network-in-use', id: network.id, allocations: live.length, ...more })
-    }
+    checkUnused(network.id, live.length, reserved.length, this.space.rangesIn(network).length)
     this.space.networks = this.space.networks.filter(other => other !== network)
     return { type: 'none' }
-  }
-
-  createAllocation(command: CreateAllocationCommand): Allocation {
-    const network = this.findNetwork(command.networkId)
-    checkMayAllocate(this.space, network)
-    const place = this.choose(network, command.place)
-    const { hostname, description, tags, ttlMs } = command
-    // `said`: the optional fields that the command sets, such as the owner or MAC address.
-    const said = command.facts ?? null
-    const details = said && detailsAfter(noDetails(this.now.userId), said)
-    const owner = said?.owner ?? null
-    const facts = { hostname, description, owner, tags, ttlMs, details }
-    const converted = this.space
-      .reserved(network.id)
-      .find(one => isSingleAddress(one) && one.first === place.first)
-    const allocation = this.claim(network, place, facts)
-    if (converted !== undefined) {
-      const end = { status: 'converted', allocationId: allocation.id } as const
-      const { timeMs: endedMs, revision } = this.now
-      this.putReservation({ ...converted, ...end, endedMs, revision })
-    }
-    return allocation
   }
 
   /** Creates an allocation at a place that has already been chosen. */
@@ -223,9 +228,8 @@ export class ModelClaims {
   ): Allocation {
     const { ttlMs, details = null, ...rest } = facts
     const { revision, timeMs } = this.now
-    this.ids.allocation += 1
     const allocation: Allocation = {
-      id: this.ids.allocation,
+      id: this.nextAllocationId(),
       networkId: network.id,
       vrfId: network.vrfId,
       family: network.family,
@@ -249,66 +253,11 @@ export class ModelClaims {
     return this.ids.block
   }
 
-  private choose(network: Network, place: CreateAllocationCommand['place']): Place {
-    const { space } = this
-    const free = space.free(network)
-    if ('ip' in place) {
-      const address = this.named(network, place.ip)
-      return { first: address, last: address, kind: 'address', prefixLength: null }
-    }
-    if ('first' in place) return this.range(network, place)
-    if ('count' in place) {
-      const { count } = place
-      const usable = usableRange(network)
-      const size = usable.last - usable.first + 1n
-      if (count > size) refuse({ code: 'larger-than-network', wanted: `${count}`, size: `${size}` })
-      const first = space.lowest(free, BigInt(count), 1n) ?? this.noSpace(network, `${count}`)
-      const kind = count === 1 ? 'address' : 'run'
-      return { first, last: first + BigInt(count) - 1n, kind, prefixLength: null }
-    }
-    const { prefixLength } = place as { prefixLength: number }
-    this.checkLength(network, prefixLength)
-    const wanted = `/${prefixLength}`
-    if (prefixLength < network.prefixLength) {
-      refuse({ code: 'larger-than-network', wanted, size: `/${network.prefixLength}` })
-    }
-    return this.findFreeBlock(network, prefixLength) ?? this.noBlock(network, wanted)
-  }
-
   /** Finds the free aligned block that the pool's strategy picks, or the lowest one if the network has no pool. */
   findFreeBlock(network: Network, prefixLength: number): Place | null {
     const size = 1n << BigInt(addressBits(network.family) - prefixLength)
     const first = chooseBlock(this.space, network, size)
     return first === null ? null : { first, last: first + size - 1n, kind: 'block', prefixLength }
-  }
-
-  private noBlock(network: Network, wanted: string): never {
-    const free = String(this.space.freeForBlocks(network).length)
-    return refuse({ code: 'no-space', networkId: network.id, wanted, free })
-  }
-
-  /** An explicitly requested range: all of its addresses must be free. */
-  private range(network: Network, place: { first: string; last: string }): Place {
-    const first = this.own(network, place.first).value
-    const last = this.own(network, place.last).value
-    const reason = 'must not be below first'
-    if (last < first) refuse({ code: 'invalid', field: 'last', value: place.last, reason })
-    for (let at = first; at <= last; at++) {
-      const ip = formatAddress(network.family, at)
-      const { cell } = this.own(network, ip)
-      if (!isFree(cell)) refuse(takenAt(network, cell, ip))
-    }
-    return { first, last, kind: first === last ? 'address' : 'run', prefixLength: null }
-  }
-
-  /** An explicitly requested address: it must be free, or reserved by the caller. */
-  private named(network: Network, ip: string): bigint {
-    const { value, cell } = this.own(network, ip)
-    const { reservation, covering } = cell
-    if (isFree(cell)) return value
-    if (reservation === null || !isSingleAddress(reservation) || !isHolder(this.now, reservation))
-      return refuse(takenAt(network, cell, ip))
-    return covering === null ? value : refuse(coveredBy(reservation, covering))
   }
 
   /** Parses `ip`, refusing it unless it is a usable host address of this network, outside its children. */
@@ -325,7 +274,7 @@ export class ModelClaims {
     if (holder !== undefined && holder.id !== network.id) {
       refuse({ code: 'address-in-child', ip, childId: holder.id, cidr: formatCidr(holder) })
     }
-    const cell = this.space.cells(network).find(({ address }) => address === value)
+    const cell = this.space.cells(network, one)[0]
     if (!cell?.usable) {
       const name = value === network.first ? 'network' : 'broadcast'
       const reason =
@@ -337,7 +286,7 @@ export class ModelClaims {
     return { value, cell: cell as Cell }
   }
 
-  private findLive(command: { id: number; ifRevision: number | null }): Allocation {
+  findLive(command: { id: number; ifRevision: number | null }): Allocation {
     const { id, ifRevision } = command
     const found = this.space.allocation(id) ?? refuse({ code: 'allocation-not-found', id })
     if (found.status !== 'allocated')
@@ -372,7 +321,7 @@ export class ModelClaims {
   release(command: Of<'allocation.release'>): Allocation {
     const found = this.findLive(command)
     const inside = this.space
-      .children(this.findNetwork(found.networkId))
+      .children(this.findHome(found.networkId))
       .filter(child => contains(found, rangeOf(child)))
     if (inside.length > 0) {
       refuse({ code: 'block-in-use', id: found.id, networkIds: inside.map(child => child.id) })
@@ -384,8 +333,11 @@ export class ModelClaims {
   }
 
   /** Ends the claim, and starts its hold if the network has a hold period. */
-  end(claim: Allocation, status: 'released' | 'expired'): Allocation {
-    const { holdHours } = this.findNetwork(claim.networkId)
+  end(
+    claim: Allocation,
+    status: 'released' | 'expired',
+    holdHours = this.findHome(claim.networkId).holdHours,
+  ): Allocation {
     const heldUntilMs = holdHours > 0 ? this.now.timeMs + holdHours * HOUR_MS : null
     const facts = { status, releasedMs: this.now.timeMs, heldUntilMs, revision: this.now.revision }
     return this.put({ ...claim, ...facts })

@@ -11,7 +11,7 @@ import {
   reservationText,
 } from '../../src/ledger/index.js'
 import type { ModelClaims } from './model-claims.js'
-import { detailsAfter, noDetails } from './model-details.js'
+import { carriedOver, detailsAfter, noDetails } from './model-details.js'
 import { coveredBy, isHolder } from './model-holders.js'
 import { checkMayAllocate, checkNamesFree, regionOf } from './model-hosts.js'
 import { type Now, refuse } from './model-refused.js'
@@ -42,7 +42,9 @@ export class ModelConversions {
     if (status !== 'active') return refuse({ code: 'reservation-ended', id, status })
     this.parts.reservations.checkRevision(found, ifRevision)
     checkKind(found, to)
-    return 'region' in to ? this.toRegion(found, to.region) : this.toHost(found, to.host)
+    return 'region' in to
+      ? this.toRegion(found, to.region)
+      : this.toHost(found, carriedOver(to.host, found))
   }
 
   private toRegion(found: Reservation, facts: RegionFacts): Result {

@@ -3,9 +3,11 @@
 import type {
   AllocationDetails,
   AllocationFacts,
+  CreateAllocationCommand,
   CustomFieldChanges,
   CustomFields,
   HostFacts,
+  Reservation,
 } from '../../src/ledger/index.js'
 
 const FORMER_MACS_MAX = 8
@@ -34,6 +36,27 @@ export function detailsAfter(
     location: location === undefined ? before.location : location,
     customFields: fieldsAfter(before.customFields, customFields),
     host: hostAfter(before.host, host),
+  }
+}
+
+type Said = Pick<CreateAllocationCommand, 'hostname' | 'description' | 'tags' | 'facts'>
+
+/** A request for a reserved address gets from the reservation what it does not say itself. */
+export function carriedOver<Request extends Said>(said: Request, from?: Reservation): Request {
+  if (!from?.details) return said
+  const { hostname, description, tags, mac, owner, customFields } = from.details
+  const facts = {
+    ...said.facts,
+    mac: said.facts?.mac ?? mac,
+    owner: said.facts?.owner ?? owner,
+    customFields: { ...customFields, ...said.facts?.customFields },
+  }
+  return {
+    ...said,
+    hostname: said.hostname ?? hostname,
+    description: said.description ?? description,
+    tags: said.tags.length === 0 ? tags : said.tags,
+    facts,
   }
 }
 

@@ -6,6 +6,7 @@ import {
   formatAddress,
   formatCidr,
   type Network,
+  type Range,
   type Refusal,
   type Reservation,
 } from '../../src/ledger/index.js'
@@ -61,8 +62,24 @@ export function inTheWay(cidr: Cidr, claim: Allocation): Refusal {
   return { code: 'claim-in-the-way', cidr: formatCidr(cidr), ...obstacle }
 }
 
+export function aboutRange(range: Range) {
+  return { rangeId: range.id, range: endsText(range), name: range.name }
+}
+
+export function rangeInTheWay(what: string, range: Range): Refusal {
+  return { code: 'range-in-the-way', what, ...aboutRange(range) }
+}
+
+export function endsText({
+  family,
+  first,
+  last,
+}: Pick<Range, 'family' | 'first' | 'last'>): string {
+  return `${formatAddress(family, first)}-${formatAddress(family, last)}`
+}
+
 export function textOf(claim: Allocation): string {
   const first = formatAddress(claim.family, claim.first)
   if (claim.prefixLength !== null) return `${first}/${claim.prefixLength}`
-  return claim.kind === 'run' ? `${first}-${formatAddress(claim.family, claim.last)}` : first
+  return claim.kind === 'run' ? endsText(claim) : first
 }

@@ -71,7 +71,7 @@ export class ModelHosts {
     const names = command.hostnames.map(name => name.toLowerCase())
     checkMayAllocate(space, region)
     checkNamesFree(space, region, { names, own: null })
-    const free = space.free(region)
+    const free = space.offered(region)
     if (free.length < names.length) {
       const figures = { wanted: `${names.length}`, free: `${free.length}` }
       refuse({ code: 'no-space', networkId: region.id, ...figures })

@@ -7,8 +7,10 @@ import type {
   NumberPool,
   Result,
 } from '../../src/ledger/index.js'
+import { note } from './model-cases.js'
 import { edited } from './model-edits.js'
 import { type Now, refuse } from './model-refused.js'
+import type { ModelSpace } from './model-space.js'
 
 type Of<Type extends Command['type']> = Extract<Command, { type: Type }>
 
@@ -23,7 +25,10 @@ export class ModelNumbers {
   private ids = { pool: 0, claim: 0 }
 
   /** @param now the log index, time and caller of the command being applied */
-  constructor(private readonly now: Now) {}
+  constructor(
+    private readonly space: ModelSpace,
+    private readonly now: Now,
+  ) {}
 
   /** Returns a function that restores the current state. */
   save(): () => void {
@@ -76,12 +81,13 @@ export class ModelNumbers {
   allocate(command: Of<'number.allocate'>): Result {
     const { description, owner } = command
     const pool = this.find(command.pool)
-    const [lowest] = this.free(pool)
+    const lowest = this.free(pool).find(one => pool.kind !== 'vlan' || !this.isUsedBare(one))
     const value = command.value === null ? lowest : this.named(pool, command.value)
     if (value === undefined) {
       const exhausted = { pool: pool.name, wanted: '1', free: '0' }
       return refuse({ code: 'pool-exhausted', kind: 'number', ...exhausted })
     }
+    if (command.value === null && value !== this.free(pool)[0]) note('a VLAN number skipped')
     this.ids.claim += 1
     const { revision, timeMs: allocatedMs } = this.now
     const facts = {
@@ -107,6 +113,21 @@ export class ModelNumbers {
     }
     this.checkRevision(command.ifRevision, claim.revision)
     return { type: 'number', number: this.end(claim), pool }
+  }
+
+  /** The live claim of that id, if it is one of a VLAN pool. */
+  vlan(id: number | null): NumberClaim | undefined {
+    const claim = this.claims.find(one => one.id === id && isLive(one))
+    return this.pools.some(pool => pool.id === claim?.poolId && pool.kind === 'vlan')
+      ? claim
+      : undefined
+  }
+
+  /** Whether a network has the number, and names no VLAN for it. */
+  private isUsedBare(vlanId: number): boolean {
+    return this.space.networks.some(
+      ({ subnet }) => subnet?.vlanId === vlanId && this.vlan(subnet.vlanClaimId) === undefined,
+    )
   }
 
   private free(pool: NumberPool): number[] {

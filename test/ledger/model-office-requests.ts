@@ -84,7 +84,9 @@ export function aimedAtOffice<Aimed extends Command>(command: Aimed, targets: Ta
       const { gateway } = command.set
       const near = gateway == null ? {} : { gateway: atClaim(network, gateway, targets) }
       const ifRevision = command.ifRevision === 0 ? network.revision : command.ifRevision
-      return { ...command, id: network.id, ifRevision, set: { ...command.set, ...near } }
+      const { vlanClaimId: pick } = command.set
+      const vlan = pick == null ? {} : { vlanClaimId: targets.numbers.at(-1 - pick)?.id ?? 99 }
+      return { ...command, id: network.id, ifRevision, set: { ...command.set, ...near, ...vlan } }
     }
     case 'pool.delete': {
       // Prefers a pool whose network is also a subnet or a region.

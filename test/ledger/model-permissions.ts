@@ -11,6 +11,7 @@ const patterns: readonly (readonly [need: Need, types: RegExp])[] = [
   ['admin', /^(effects|clock|member|user|api-token|access-token|settings|country)\./],
   ['read', /^(share|preferences|filter|notification|rule)\./],
   ['release', /\.(release|drop|cancel|dismiss|retire)$/],
+  ['allocate', /^range\.open$/],
   ['allocate', /^reservation\.|\.(allocate|renew|restore)$|^(allocation|region|hosts)\.create$/],
 ]
 

@@ -13,6 +13,7 @@ import {
 } from '../../src/ledger/index.js'
 import type { ModelClaims } from './model-claims.js'
 import { edited } from './model-edits.js'
+import { rangeInTheWay } from './model-holders.js'
 import { checkMayAllocate } from './model-hosts.js'
 import { type Now, refuse } from './model-refused.js'
 import { isHeld, isLive, rangeOf } from './model-space.js'
@@ -59,7 +60,12 @@ export class ModelPools {
       const at = { networkId: there.id, cidr: formatCidr(there) }
       refuse({ code: 'network-has-pool', ...at, pool: there.pool.name })
     }
+    const goBack = this.claims.save()
     const network = there ?? this.claims.createNetwork(networkFor(command))
+    for (const range of space.rangesIn(network)) {
+      goBack()
+      refuse(rangeInTheWay(`the pool ${formatCidr(cidr)}`, range))
+    }
     this.lastId += 1
     const made = { strategyRevision: this.now.revision, createdMs: this.now.timeMs }
     const pool = { id: this.lastId, name, description, strategy, ...made }

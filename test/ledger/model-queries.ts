@@ -7,7 +7,15 @@ import {
   lastAddress,
   type Network,
 } from '../../src/ledger/index.js'
-import { contains, isFree, isInside, isLive, type ModelSpace, rangeOf } from './model-space.js'
+import {
+  contains,
+  isFree,
+  isInside,
+  isLive,
+  isOffered,
+  type ModelSpace,
+  rangeOf,
+} from './model-space.js'
 
 /** @throws naming the first query whose result differs from the model's. */
 export function checkQueries(ledger: Ledger, space: ModelSpace): void {
@@ -15,6 +23,17 @@ export function checkQueries(ledger: Ledger, space: ModelSpace): void {
     same([...ledger.networksInTreeOrder(vrfId)], space.inTreeOrder(vrfId), 'networks in tree order')
   }
   for (const network of space.networks) checkNetwork(ledger, space, network)
+  for (const range of space.ranges) {
+    const cells = space.cells(space.home(range.networkId) as Network, range)
+    const free = cells.filter(cell => cell.usable && isFree(cell)).map(({ address }) => address)
+    same(ledger.plan.range(range.id), range, `range ${range.id}`)
+    same(listed([...ledger.plan.freeInRange(range.id)]), free, `free in range ${range.id}`)
+    same(
+      ledger.plan.rangeFullness(range.id)?.free,
+      BigInt(free.length),
+      `range ${range.id}'s count`,
+    )
+  }
 }
 
 function checkNetwork(ledger: Ledger, space: ModelSpace, network: Network): void {
@@ -34,6 +53,8 @@ function checkNetwork(ledger: Ledger, space: ModelSpace, network: Network): void
     same(listed(ledger.ownAddresses(id, BigInt(skip), limit)), page(own), `own ${asked}`)
     same(listed(ledger.freeAddresses(id, BigInt(skip), limit)), page(free), `free ${asked}`)
   }
+  const offered = cells.filter(isOffered).map(({ address }) => address)
+  same(listed(ledger.plan.offered(id, 0n, 1000)), offered, `what network ${id} offers`)
   const live = space.claims(id, rangeOf(network)).filter(isLive)
   for (const kind of ['address', 'run'] as const) {
     const ofKind = live.filter(claim => claim.kind === kind)

@@ -10,7 +10,7 @@ import {
   type Reservation,
   type Result,
 } from '../../src/ledger/index.js'
-import type { ModelClaims } from './model-claims.js'
+import { checkUnused, type ModelClaims } from './model-claims.js'
 import type { ModelCountries } from './model-countries.js'
 import { noDetails } from './model-details.js'
 import { edited } from './model-edits.js'
@@ -80,11 +80,8 @@ export class ModelRegions {
     const live = space.claims(id, rangeOf(network)).filter(isLive)
     const blocks = live.filter(({ kind }) => kind === 'block').length
     const reserved = space.reserved(id)
-    const allocations = cascade ? blocks : hosts.length + blocks
-    if (allocations > 0 || (!cascade && reserved.length > 0)) {
-      const more = cascade || reserved.length === 0 ? {} : { reservations: reserved.length }
-      refuse({ code: 'network-in-use', id, allocations, ...more })
-    }
+    if (cascade) checkUnused(id, blocks, 0, 0)
+    else checkUnused(id, hosts.length + blocks, reserved.length, space.rangesIn(network).length)
     for (const host of hosts) {
       // The reason, if any, is recorded in each released host's details.
       const told = { ...(host.details ?? noDetails(null)), releaseReason: reason }
@@ -96,11 +93,12 @@ export class ModelRegions {
       const end = { status: 'cancelled', endedMs, cancelReason: reason, revision } as const
       this.claims.putReservation({ ...one, ...end })
     }
+    space.ranges = space.ranges.filter(({ networkId }) => networkId !== id)
     space.networks = space.networks.filter(other => other !== network)
     return { type: 'region-retired', hosts: hosts.length }
   }
 
-  /** The country's lowest /24 with no network, allocation, reservation or gateway in it. */
+  /** The country's lowest /24 with no network, allocation, reservation, range or gateway in it. */
   private next(codeOrName: string): string {
     const { code, xFirst, xLast } = this.parts.countries.named(codeOrName)
     const x = ({ first }: Network) => Number((first >> 16n) & 255n)
@@ -122,10 +120,13 @@ export class ModelRegions {
     const around = space.around(1, 4, range, 24)[0]
     const reserved = around === undefined ? space.waiting(1, 4) : space.reserved(around.id)
     if (reserved.some(one => touches(range, networkRange(one)))) return false
-    if (around === undefined) return true
-    const gateway = around.subnet?.gateway ?? -1n
+    const home = around ?? space.outside(1, 4)
+    if (home === undefined) return true
+    const gateway = home.subnet?.gateway ?? -1n
     const isGateway = contains(range, { first: gateway, last: gateway })
-    return !isGateway && space.claims(around.id, range).length === 0
+    return (
+      !isGateway && [...space.claims(home.id, range), ...space.rangesIn(home, range)].length === 0
+    )
   }
 
   /** Region names are unique per country; regions without a country form one group. `own` is the id being renamed. */

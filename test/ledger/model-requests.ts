@@ -14,10 +14,12 @@ import {
   type NumberPool,
   networkSize,
   parseAddress,
+  type Range,
   type Reservation,
 } from '../../src/ledger/index.js'
 import { aimedAtOffice, atHolder, subnetCommands } from './model-office-requests.js'
 import { aimedAtPool, numberCommands, poolCommands, transactions } from './model-pool-requests.js'
+import { aimedAtRange, rangeCommands } from './model-range-requests.js'
 import { aimedAtRegion, regionCommands } from './model-region-requests.js'
 import { atWaiting, reservationCommands } from './model-reservation-requests.js'
 import { aimedAtShape, reshapeCommands } from './model-reshape-requests.js'
@@ -62,6 +64,7 @@ export type Targets = {
   readonly numberPools: readonly NumberPool[]
   readonly numbers: readonly NumberClaim[]
   readonly reservations: readonly Reservation[]
+  readonly ranges: readonly Range[]
 }
 
 const BASES = { 4: 0x0a000000n, 6: 0x20010db8n << 96n } as const
@@ -135,6 +138,8 @@ const bulks = fc
   })
   .map((steps): BulkCommand => ({ type: 'bulk', steps }))
 
+const aboutRanges = rangeCommands(networks, addresses, ttls)
+
 const commands: fc.Arbitrary<Command> = fc.oneof(
   { weight: 8, arbitrary: networks },
   { weight: 3, arbitrary: childNetworks },
@@ -152,10 +157,11 @@ const commands: fc.Arbitrary<Command> = fc.oneof(
   { weight: 7, arbitrary: subnetCommands(networks, addresses) },
   { weight: 22, arbitrary: reservationCommands(addresses) },
   { weight: 5, arbitrary: regionCommands },
+  { weight: 8, arbitrary: aboutRanges },
   {
     weight: 4,
     arbitrary: transactions(
-      fc.oneof(networks, networkUpdates, allocations, releases, restores, renewals),
+      fc.oneof(networks, networkUpdates, allocations, releases, restores, renewals, aboutRanges),
       childNetworks,
     ),
   },
@@ -196,6 +202,13 @@ const commandsAboutShapes: fc.Arbitrary<Command> = fc.oneof(
   { weight: 2, arbitrary: fc.constant(expire()) },
   { weight: 3, arbitrary: subnetCommands(networks, addresses) },
   { weight: 5, arbitrary: reservationCommands(addresses) },
+)
+/** Mostly about ranges, addresses outside networks, and networks whose addresses are all usable. */
+const commandsAboutRanges: fc.Arbitrary<Command> = fc.oneof(
+  { weight: 8, arbitrary: aboutRanges },
+  { weight: 4, arbitrary: commands },
+  { weight: 4, arbitrary: commandsAboutShapes },
+  { weight: 1, arbitrary: regionCommands },
 )
 /** Idempotency keys; null for none. */
 const keys = fc.oneof(
@@ -238,6 +251,8 @@ export const historiesOfRegions: fc.Arbitrary<Step[]> = fc.array(
   stepOf(commandsAboutRegions),
   LENGTH,
 )
+
+export const historiesOfRanges: fc.Arbitrary<Step[]> = fc.array(stepOf(commandsAboutRanges), LENGTH)
 
 /** These begin with addresses all over the first network: in use, on hold and released. */
 export const historiesOfShapes: fc.Arbitrary<Step[]> = fc
@@ -285,6 +300,8 @@ export function aimed<Aimed extends Command>(command: Aimed, targets: Targets): 
       return { ...command, place: { ...command.place, parentId } }
     }
     case 'allocation.create': {
+      if ('rangeId' in command.place)
+        return { ...command, place: { rangeId: aim(command.place.rangeId, targets.ranges) } }
       const networkId = aim(command.networkId, networks)
       const target = networks.find(({ id }) => id === networkId)
       const place = placeIn(target, command.place)
@@ -292,6 +309,11 @@ export function aimed<Aimed extends Command>(command: Aimed, targets: Targets): 
       // `atHolder` often swaps the address for a reserved one or the gateway.
       return { ...command, networkId, place: { ip: atHolder(place.ip, networkId, targets) } }
     }
+    case 'range.create':
+    case 'range.update':
+    case 'range.delete':
+    case 'range.open':
+      return { ...command, ...aimedAtRange(command, targets) }
     case 'bulk':
       return { ...command, steps: command.steps.map(one => aimed(one, targets)) }
     case 'transaction':

@@ -27,6 +27,17 @@ const REGION = '10.0.1.0/24'
 const ids = fc.nat(20)
 const ifRevisions = fc.constantFrom(null, null, null, null, 0, 1)
 const texts = fc.constantFrom(null, 'text')
+const details = fc.record(
+  {
+    hostname: texts,
+    mac: fc.constantFrom(null, '02:00:00:00:00:01'),
+    owner: texts,
+    description: texts,
+    tags: fc.constantFrom([], ['r']),
+    customFields: fc.constantFrom({ rack: 'B2' }, { rack: null }),
+  },
+  { requiredKeys: [] },
+)
 const times = fc.constantFrom(null, 0, START_MS, START_MS + HOUR_MS, START_MS + 3 * HOUR_MS)
 const ttls = fc.constantFrom(null, null, HOUR_MS, 2 * HOUR_MS)
 /**
@@ -37,7 +48,13 @@ const AIMS = ['drawn', 'drawn', 'around', 'inside', 'half', 'region', 'region'] 
 
 export function reservationCommands(addresses: Addresses): fc.Arbitrary<Command> {
   const creations = fc
-    .record({ ip: addresses.map(({ text }) => text), reason: texts, expiresMs: times, at: ids })
+    .record({
+      ip: addresses.map(({ text }) => text),
+      reason: texts,
+      expiresMs: times,
+      at: ids,
+      details,
+    })
     .map(({ at, ...facts }): Command => {
       return { type: 'reservation.create', uid: `uid ${at}`, vrf: 'default', ...facts }
     })
@@ -48,7 +65,21 @@ export function reservationCommands(addresses: Addresses): fc.Arbitrary<Command>
   const dismissals = fc
     .record(target)
     .map((facts): Command => ({ type: 'reservation.dismiss', ...facts }))
+  const updates = fc
+    .tuple(
+      fc.record(target),
+      details,
+      fc.record({ reason: texts, expiresMs: times }, { requiredKeys: [] }),
+    )
+    .map(
+      ([facts, one, other]): Command => ({
+        type: 'reservation.update',
+        ...facts,
+        set: { ...one, ...other },
+      }),
+    )
   return fc.oneof(
+    { weight: 2, arbitrary: updates },
     { weight: 4, arbitrary: creations },
     { weight: 8, arbitrary: placements(addresses) },
     { weight: 7, arbitrary: conversions },
@@ -65,7 +96,14 @@ function placements(addresses: Addresses): fc.Arbitrary<Command> {
       return `${text}/${Math.min(SHORTEST[family] + longer, addressBits(family))}`
     })
   return fc
-    .record({ cidr: cidrs, reason: texts, ttlMs: ttls, at: ids, aim: fc.constantFrom(...AIMS) })
+    .record({
+      cidr: cidrs,
+      reason: texts,
+      ttlMs: ttls,
+      details,
+      at: ids,
+      aim: fc.constantFrom(...AIMS),
+    })
     .map(({ at, aim, ...facts }): Command => {
       return { type: 'reservation.place', uid: `${aim} ${at}`, vrf: 'default', ...facts }
     })
@@ -109,6 +147,7 @@ export function aimedAtReservation<Aimed extends Command>(command: Aimed, target
     case 'reservation.place':
       return { ...command, cidr: aimedCidr(command, targets) }
     case 'reservation.cancel':
+    case 'reservation.update':
       return { ...command, ...aimedId(command, reservations, isActive) }
     case 'reservation.convert': {
       const fits = 'region' in command.to ? isRegion : isSingleAddress

@@ -1,5 +1,6 @@
 // Reservations of addresses and CIDRs. Part of the slow reference model that the ledger is compared with.
 // A `cell` is the model's state of one address. `space.waiting` lists the active reservations outside every network.
+import { isDeepStrictEqual } from 'node:util'
 import {
   addressBits,
   type Cidr,
@@ -12,9 +13,12 @@ import {
   parseAddress,
   parseCidr,
   type Reservation,
+  type ReservationChanges,
   reservationText,
 } from '../../src/ledger/index.js'
 import type { ModelClaims } from './model-claims.js'
+import { fieldsAfter } from './model-details.js'
+import { edited } from './model-edits.js'
 import {
   claimHolder,
   gatewayHolder,
@@ -28,7 +32,27 @@ import { type Now, refuse } from './model-refused.js'
 import { contains, isFree, rangeOf, touches } from './model-space.js'
 
 type Of<Type extends Command['type']> = Extract<Command, { type: Type }>
-type Facts = Pick<Reservation, 'uid' | 'reason' | 'expiresMs'>
+type Facts = Pick<Reservation, 'uid' | 'reason' | 'expiresMs'> & {
+  readonly details?: ReservationChanges | undefined
+}
+
+/** null if nothing is left. */
+function changed(
+  old: Reservation['details'],
+  set: ReservationChanges = {},
+): Reservation['details'] {
+  const none = {
+    hostname: null,
+    mac: null,
+    owner: null,
+    description: null,
+    tags: [],
+    customFields: {},
+  }
+  const customFields = fieldsAfter(old?.customFields ?? {}, set.customFields)
+  const details = { ...none, ...old, ...set, customFields }
+  return isDeepStrictEqual(details, none) ? null : details
+}
 
 export class ModelReservations {
   constructor(
@@ -49,23 +73,35 @@ export class ModelReservations {
   }
 
   /** Reserves any CIDR, even outside all networks. */
-  place({ cidr: text, ttlMs, uid, reason }: Of<'reservation.place'>): Reservation {
+  place({ cidr: text, ttlMs, uid, reason, details }: Of<'reservation.place'>): Reservation {
     const cidr = parseCidr(text)
     if ('reason' in cidr) throw new Error('the test makes no wrong CIDRs')
     const expiresMs = ttlMs === null ? null : this.now.timeMs + ttlMs
     const network = isSingleAddress(cidr) ? this.placeAddress(cidr) : this.placeRange(cidr)
-    return this.reserve(cidr, network, { uid, reason, expiresMs })
+    return this.reserve(cidr, network, { uid, reason, expiresMs, details })
   }
 
   cancel({ id, ifRevision, reason: cancelReason }: Of<'reservation.cancel'>): Reservation {
+    const found = this.findMine(id, ifRevision)
+    const { timeMs: endedMs, revision } = this.now
+    const end = { status: 'cancelled', endedMs, cancelReason, revision } as const
+    return this.claims.putReservation({ ...found, ...end })
+  }
+
+  update({ id, ifRevision, set }: Of<'reservation.update'>): Reservation {
+    const found = this.findMine(id, ifRevision)
+    const { reason = found.reason, expiresMs = found.expiresMs, ...details } = set
+    const after = { ...found, reason, expiresMs, details: changed(found.details, details) }
+    return this.claims.putReservation(edited(this.now, found, after))
+  }
+
+  private findMine(id: number, ifRevision: number | null): Reservation {
     const found = this.find(id)
     const { status } = found
     if (status !== 'active') return refuse({ code: 'reservation-ended', id, status })
     this.checkMine(found)
     this.checkRevision(found, ifRevision)
-    const { timeMs: endedMs, revision } = this.now
-    const end = { status: 'cancelled', endedMs, cancelReason, revision } as const
-    return this.claims.putReservation({ ...found, ...end })
+    return found
   }
 
   /** Hides a reservation that has ended. */
@@ -113,6 +149,9 @@ export class ModelReservations {
     if (network !== undefined) this.checkAddress(network, ip)
     if (network !== undefined) return network
     const one = { first, last: first }
+    const outside = this.claims.space.outside(1, family)
+    const [claim] = outside === undefined ? [] : this.claims.space.claims(outside.id, one)
+    if (claim !== undefined) refuse({ code: 'address-taken', ip, holder: claimHolder(claim) })
     const taker = this.claims.space
       .waiting(1, family)
       .findLast(other => contains(networkRange(other), one))
@@ -133,7 +172,8 @@ export class ModelReservations {
       refuse({ code: 'network-in-the-way', cidr: text, networkId: inside.id, network })
     }
     const network = space.around(1, cidr.family, range, cidr.prefixLength)[0]
-    if (network !== undefined) this.checkFree(network, cidr)
+    const home = network ?? space.outside(1, cidr.family)
+    if (home !== undefined) this.checkFree(home, cidr)
     const reserved =
       network === undefined ? space.waiting(1, cidr.family) : space.reserved(network.id)
     const other = reserved
@@ -154,8 +194,8 @@ export class ModelReservations {
       const taken = textOf(claim)
       refuse({ code: 'range-taken', cidr: text, taken, holder: claimHolder(claim) })
     }
-    const gateway = space.cells(network).find(cell => cell.gateway)?.address
-    if (gateway === undefined || !contains(range, { first: gateway, last: gateway })) return
+    const gateway = space.cells(network, range).find(cell => cell.gateway)?.address
+    if (gateway === undefined) return
     const taken = formatAddress(network.family, gateway)
     refuse({ code: 'range-taken', cidr: text, taken, holder: gatewayHolder(network) })
   }
@@ -167,7 +207,7 @@ export class ModelReservations {
   private reserve(
     { family, first, prefixLength }: Cidr,
     network: Network | undefined,
-    { uid, reason, expiresMs }: Facts,
+    { uid, reason, expiresMs, details }: Facts,
   ): Reservation {
     const { timeMs: createdMs, revision, actor: holder, userId: holderId } = this.now
     const reservation: Reservation = {
@@ -189,7 +229,7 @@ export class ModelReservations {
       madeNetworkId: null,
       cancelReason: null,
       isHidden: false,
-      details: null,
+      details: changed(null, details),
       revision,
     }
     this.claims.space.reservations.push(reservation)

@@ -11,6 +11,7 @@ import {
   networkRange,
   networkSize,
   parseCidr,
+  type Range,
   type Refusal,
   type Reservation,
   type Result,
@@ -19,15 +20,26 @@ import {
 } from '../../src/ledger/index.js'
 import { type Adopted, adopt, adoptedAt, fitsIn } from './model-adoption.js'
 import type { ModelClaims } from './model-claims.js'
-import { claimHolder, gatewayHolder, inTheWay, reserver, textOf } from './model-holders.js'
+import {
+  claimHolder,
+  gatewayHolder,
+  inTheWay,
+  rangeInTheWay,
+  reserver,
+  textOf,
+} from './model-holders.js'
 import { refuse } from './model-refused.js'
 import { contains, isHeld, isInside, isLive, rangeOf, single, touches } from './model-space.js'
 
 type Aimed = { readonly id: number; readonly ifRevision: number | null }
 /** What a target gets from the sources. */
-type Content = { readonly claims: Allocation[]; readonly reservations: Reservation[] }
+type Content = {
+  readonly claims: Allocation[]
+  readonly reservations: Reservation[]
+  readonly ranges: Range[]
+}
 
-const NOTHING: Adopted = { claims: [], reservations: [], gatewayFrom: undefined }
+const NOTHING: Adopted = { claims: [], reservations: [], ranges: [], gatewayFrom: undefined }
 /** The id of a target that is a new network. */
 const NEW = 0
 
@@ -184,6 +196,7 @@ export class ModelReshaping {
     for (const one of adopted.reservations) {
       refuse({ code: 'place-taken', cidr, taken: reservationText(one), holder: reserver(one) })
     }
+    for (const range of adopted.ranges) refuse(rangeInTheWay(cidr, range))
     return adopted
   }
 
@@ -191,7 +204,7 @@ export class ModelReshaping {
   private distribute(sources: readonly Network[], targets: readonly Network[]): Content[] {
     const { space } = this.claims
     const left = { code: 'left-outside', cidr: targets.map(formatCidr).join(', ') } as const
-    const contents = targets.map((): Content => ({ claims: [], reservations: [] }))
+    const contents = targets.map((): Content => ({ claims: [], reservations: [], ranges: [] }))
     const contentFor = (networkId: number | null, fits: (target: Network) => boolean) => {
       const own = targets.findIndex(target => target.id === networkId && fits(target))
       return contents[own >= 0 ? own : targets.findIndex(fits)]
@@ -207,6 +220,12 @@ export class ModelReshaping {
         contentFor(one.networkId, target => fitsIn(target, one)) ??
         refuse({ ...left, what: reservationText(one), holder: reserver(one) })
       content.reservations.push(one)
+    }
+    for (const range of sources.flatMap(source => space.rangesIn(source))) {
+      const content =
+        contentFor(range.networkId, target => contains(rangeOf(target), range)) ??
+        refuse(rangeInTheWay(left.cidr, range))
+      content.ranges.push(range)
     }
     targets.forEach((target, at) => {
       checkApart(target, contents[at] as Content)

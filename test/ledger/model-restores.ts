@@ -6,7 +6,7 @@ import {
   type Network,
 } from '../../src/ledger/index.js'
 import type { ModelClaims } from './model-claims.js'
-import { takenAt } from './model-holders.js'
+import { aboutRange, takenAt } from './model-holders.js'
 import { checkMayAllocate } from './model-hosts.js'
 import { refuse } from './model-refused.js'
 import {
@@ -25,6 +25,8 @@ export function restored(claims: ModelClaims, command: Command<'allocation.resto
   const { now, space } = claims
   const { id, ifRevision, ttlMs } = command
   const found = space.allocation(id) ?? refuse({ code: 'allocation-not-found', id })
+  for (const range of space.ranges.filter(one => one.id === id))
+    refuse({ code: 'run-is-open', ...aboutRange(range) })
   const network = networkFor(space, found)
   if (ifRevision !== null && ifRevision !== found.revision) {
     refuse({ code: 'revision-mismatch', expected: ifRevision, actual: found.revision })
@@ -60,10 +62,11 @@ export function restored(claims: ModelClaims, command: Command<'allocation.resto
 /** The smallest network around the allocation; if there is none, the largest around its first address. */
 function networkFor(space: ModelSpace, found: Allocation): Network {
   const { family, first } = found
-  const own = space.network(found.networkId)
+  const own = space.home(found.networkId)
   if (own !== undefined && (isLive(found) || isHeld(found))) return own
   // 999 exceeds every prefix length.
   const around = space.around(vrfIdFor(space, found), family, single(first), 999)
+  if (around.length === 0 && own?.isOutside) return own
   // A block does not go into another network of its own size.
   const fitting = around
     .filter(network => network === own || network.prefixLength !== found.prefixLength)
@@ -86,11 +89,12 @@ function checkPlace(claims: ModelClaims, network: Network, found: Allocation): v
   const checkUsable = (address: bigint) => claims.own(network, formatAddress(found.family, address))
   if (!contains(rangeOf(network), found)) checkUsable(found.last)
   if (found.kind !== 'block') [found.first, found.last].forEach(checkUsable)
-  const cells = space.cells(network)
+  const cells = space.cells(network, found)
   for (let address = found.first; address <= found.last; address += 1n) {
     const cell = cells.find(one => one.address === address)
     const isUsable = cell?.usable || network.pool !== null
     if (cell !== undefined && isFree(cell) && isUsable) continue
+    if (cell?.gateway && found.kind === 'address') continue
     const ip = formatAddress(network.family, address)
     // `own` refuses an address that is in a child network or that hosts cannot use.
     if (cell === undefined || cell.claim === null) claims.own(network, ip)

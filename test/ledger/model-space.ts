@@ -1,6 +1,7 @@
 // The address space of the ledger's slow reference model: plain lists, with every query answered address by address. A
 // claim is an allocation that is live or on hold.
 import {
+  type AddressRange,
   type Allocation,
   type Cidr,
   type Family,
@@ -9,16 +10,16 @@ import {
   type Network,
   type NetworkStatistics,
   networkRange,
+  type Range,
   type Reservation,
   usableRange,
 } from '../../src/ledger/index.js'
-
-type Range = { readonly first: bigint; readonly last: bigint }
 
 /** The state of one address of a network, outside the network's children. */
 export type Cell = {
   readonly address: bigint
   readonly usable: boolean
+  readonly isInRange: boolean
   readonly claim: Allocation | null
   /** The address's own active reservation, or else that of a CIDR around it. */
   readonly reservation: Reservation | null
@@ -31,24 +32,29 @@ export type Cell = {
 export const isFree = ({ claim, reservation, gateway }: Cell) =>
   claim === null && reservation === null && !gateway
 
+/** Whether it may be handed out to someone who asks for no address or range in particular. */
+export const isOffered = (cell: Cell) => isFree(cell) && !cell.isInRange
+
 export const isLive = (claim: Allocation) => claim.status === 'allocated'
 export const isHeld = (claim: Allocation) => claim.heldUntilMs !== null
-export const contains = (outer: Range, inner: Range) =>
+export const contains = (outer: AddressRange, inner: AddressRange) =>
   outer.first <= inner.first && inner.last <= outer.last
-export const rangeOf = (network: Network): Range => {
+export const rangeOf = (network: Network): AddressRange => {
   return { first: network.first, last: lastAddress(network) }
 }
 
-export const single = (address: bigint): Range => ({ first: address, last: address })
+export const single = (address: bigint): AddressRange => ({ first: address, last: address })
+
+const isSameSpace = (a: Network, b: Network) => a.vrfId === b.vrfId && a.family === b.family
 
 /** Whether it is a smaller network in the other's range and VRF. */
 export function isInside(inner: Network, outer: Network): boolean {
-  if (inner.vrfId !== outer.vrfId || inner.family !== outer.family) return false
+  if (!isSameSpace(inner, outer)) return false
   return inner.prefixLength > outer.prefixLength && contains(rangeOf(outer), rangeOf(inner))
 }
 
 /** Whether the ranges overlap. */
-export const touches = (one: Range, other: Range) =>
+export const touches = (one: AddressRange, other: AddressRange) =>
   one.first <= other.last && other.first <= one.last
 
 /** Orders by address, with a CIDR before the addresses inside it. */
@@ -61,6 +67,9 @@ export class ModelSpace {
   networks: Network[] = []
   allocations: Allocation[] = []
   reservations: Reservation[] = []
+  ranges: Range[] = []
+  /** The hidden networks, for what lies outside all others. */
+  hidden: Network[] = []
   /** The names of the VRFs, whose ids count from 1. */
   readonly vrfs = ['default']
   private readonly heirs = new Map<string, Set<number>>()
@@ -91,6 +100,22 @@ export class ModelSpace {
     return this.networks.find(network => network.id === id)
   }
 
+  /** The network of an allocation or range, which may be a hidden one. */
+  home(id: number): Network | undefined {
+    return [...this.networks, ...this.hidden].find(network => network.id === id)
+  }
+
+  outside(vrfId: number, family: Family): Network | undefined {
+    return this.hidden.find(network => network.vrfId === vrfId && network.family === family)
+  }
+
+  /** The network's own ranges that overlap the addresses, in address order. */
+  rangesIn(network: Network, within = rangeOf(network)): Range[] {
+    return this.ranges
+      .filter(range => range.networkId === network.id && touches(range, within))
+      .sort((a, b) => (a.first < b.first ? -1 : 1))
+  }
+
   allocation(id: number): Allocation | undefined {
     return this.allocations.find(allocation => allocation.id === id)
   }
@@ -119,7 +144,7 @@ export class ModelSpace {
   }
 
   /** Larger networks that contain the range, the most specific one first. */
-  around(vrfId: number, family: Family, range: Range, prefixLength: number): Network[] {
+  around(vrfId: number, family: Family, range: AddressRange, prefixLength: number): Network[] {
     return this.networks
       .filter(network => network.vrfId === vrfId && network.family === family)
       .filter(network => network.prefixLength < prefixLength && contains(rangeOf(network), range))
@@ -131,15 +156,17 @@ export class ModelSpace {
     return this.around(vrfId, family, rangeOf(network), prefixLength)[0]
   }
 
-  /** Direct children, in address order. */
+  /** Direct children, in address order. For a hidden network, those that have no parent. */
   children(network: Network): Network[] {
+    const parentOf = (other: Network) =>
+      this.parent(other)?.id ?? (isSameSpace(other, network) && network.isOutside && network.id)
     return this.networks
-      .filter(other => this.parent(other)?.id === network.id)
+      .filter(other => parentOf(other) === network.id)
       .sort((a, b) => (a.first < b.first ? -1 : 1))
   }
 
   /** Live and held claims directly in the network that overlap the range, in address order. */
-  claims(networkId: number, range: Range): Allocation[] {
+  claims(networkId: number, range: AddressRange): Allocation[] {
     return this.allocations
       .filter(claim => claim.networkId === networkId && (isLive(claim) || isHeld(claim)))
       .filter(claim => claim.first <= range.last && range.first <= claim.last)
@@ -147,23 +174,25 @@ export class ModelSpace {
   }
 
   /** The network's own addresses: those that are in no network inside it. */
-  cells(network: Network): Cell[] {
-    const range = rangeOf(network)
+  cells(network: Network, range = rangeOf(network)): Cell[] {
     const usable = usableRange(network)
     const inside = this.children(network).map(rangeOf)
     const claims = this.claims(network.id, range)
-    const reserved = this.reserved(network.id)
+    const { id, vrfId, family, isOutside } = network
+    const reserved = isOutside ? this.waiting(vrfId, family) : this.reserved(id)
+    const ranges = this.rangesIn(network)
     const reservedRanges = reserved.map(networkRange)
     const cells: Cell[] = []
     for (let address = range.first; address <= range.last; address += 1n) {
-      const covers = (other: Range) => other.first <= address && address <= other.last
+      const covers = (other: AddressRange) => other.first <= address && address <= other.last
       if (inside.some(covers)) continue
       const claim = claims.find(covers) ?? null
       // The reservations that cover this address, outermost first.
-      const kept = reserved.filter((_, at) => covers(reservedRanges[at] as Range))
+      const kept = reserved.filter((_, at) => covers(reservedRanges[at] as AddressRange))
       cells.push({
         address,
         usable: covers(usable),
+        isInRange: ranges.some(covers),
         claim,
         reservation: kept.at(-1) ?? null,
         covering: kept.find(one => !isSingleAddress(one)) ?? null,
@@ -179,9 +208,15 @@ export class ModelSpace {
       .map(cell => cell.address)
   }
 
+  offered(network: Network): bigint[] {
+    return this.cells(network)
+      .filter(cell => cell.usable && isOffered(cell))
+      .map(cell => cell.address)
+  }
+
   /** Free addresses that a block may use. In a pool these include the network's first and last address. */
   freeForBlocks(network: Network): bigint[] {
-    if (network.pool === null) return this.free(network)
+    if (network.pool === null) return this.offered(network)
     return this.cells(network)
       .filter(isFree)
       .map(cell => cell.address)
@@ -214,7 +249,7 @@ export class ModelSpace {
         cell => cell.reservation !== null || (cell.claim !== null && isHeld(cell.claim)),
       ),
       available: count(isFree),
-      firstAvailable: cells.find(isFree)?.address ?? null,
+      firstAvailable: cells.find(isOffered)?.address ?? null,
       lastAllocated: highest < 0n ? null : highest,
     }
   }

@@ -3,7 +3,9 @@
 import { isDeepStrictEqual } from 'node:util'
 import {
   type Command,
+  formatAddress,
   formatCidr,
+  isSingleAddress,
   lastAddress,
   type Network,
   parseAddress,
@@ -11,12 +13,14 @@ import {
   type SubnetFacet,
   usableRange,
 } from '../../src/ledger/index.js'
+import { note } from './model-cases.js'
 import type { ModelClaims } from './model-claims.js'
 import { fieldsAfter } from './model-details.js'
 import { edited } from './model-edits.js'
 import { takenByReservation } from './model-holders.js'
+import type { ModelNumbers } from './model-numbers.js'
 import { type Now, refuse } from './model-refused.js'
-import { contains, rangeOf } from './model-space.js'
+import { contains, rangeOf, single } from './model-space.js'
 
 type Of<Type extends Command['type']> = Extract<Command, { type: Type }>
 
@@ -24,6 +28,7 @@ export class ModelSubnets {
   constructor(
     /** The part of the model that holds networks and allocations. */
     private readonly claims: ModelClaims,
+    private readonly numbers: ModelNumbers,
     /** The log index, time and caller of the command being applied. */
     private readonly now: Now,
   ) {}
@@ -43,13 +48,15 @@ export class ModelSubnets {
     const there = space.at(1, cidr)
     if (there?.subnet) refuse({ code: 'subnet-exists', id: there.id, cidr: formatCidr(there) })
     if (there !== undefined) {
-      this.checkGateway(there, facts.gateway)
-      return this.replace(there, { ...there, description, tags, subnet })
+      const { allUsable = there.allUsable } = command
+      this.checkGateway({ ...there, allUsable }, facts.gateway)
+      return this.replace(there, { ...there, description, tags, subnet, allUsable })
     }
-    if (facts.gateway !== null) this.checkNew(cidr, facts.gateway)
+    const { allUsable = false } = command
+    if (facts.gateway !== null) this.checkNew({ ...cidr, allUsable }, facts.gateway)
     const place = { vrf: 'default', place: { cidr: text }, holdHours: 0 }
     return this.claims.createNetwork(
-      { type: 'network.create', ...place, description, tags },
+      { type: 'network.create', ...place, description, tags, allUsable },
       subnet,
     )
   }
@@ -59,8 +66,9 @@ export class ModelSubnets {
     if (ifRevision !== null && ifRevision !== network.revision) {
       refuse({ code: 'revision-mismatch', expected: ifRevision, actual: network.revision })
     }
-    const { gateway, description, tags, holdHours, customFields: fields, ...facts } = set
-    if (gateway !== undefined) this.checkGateway(network, gateway)
+    const { gateway, description, tags, holdHours, customFields: fields, ...others } = set
+    const { allUsable = network.allUsable, ...facts } = others
+    if (gateway !== undefined) this.checkGateway({ ...network, allUsable }, gateway)
     const none = { gateway: null, vlanId: null, location: null, customFields: {} }
     const old: SubnetFacet = network.subnet ?? {
       ...none,
@@ -68,20 +76,69 @@ export class ModelSubnets {
       vlanClaimId: null,
     }
     // The subnet's fields after the update, except for the gateway.
-    const said = { ...old, ...facts, customFields: fieldsAfter(old.customFields, fields) }
+    const said = {
+      ...old,
+      ...facts,
+      ...this.vlanAfter(old, facts),
+      customFields: fieldsAfter(old.customFields, fields),
+    }
     const subnet = gateway === undefined ? said : { ...said, gateway: addressOf(gateway) }
     // An update that leaves every subnet field empty does not turn a plain network into a subnet.
-    const isNothing = isDeepStrictEqual(subnet, { ...none, createdBy: subnet.createdBy })
+    const isNothing = isDeepStrictEqual(subnet, {
+      ...none,
+      createdBy: subnet.createdBy,
+      vlanClaimId: null,
+    })
     return this.replace(network, {
       ...network,
       ...(holdHours === undefined ? {} : { holdHours }),
       ...(description === undefined ? {} : { description }),
       ...(tags === undefined ? {} : { tags }),
+      allUsable,
       subnet: network.subnet === null && isNothing ? null : subnet,
     })
   }
 
+  /** Naming a VLAN sets the number, and another number ends the link. */
+  private vlanAfter(old: SubnetFacet, { vlanId, vlanClaimId: id }: Of<'subnet.update'>['set']) {
+    if (id === undefined)
+      return vlanId === undefined || vlanId === old.vlanId ? {} : { vlanClaimId: null }
+    if (id === null) return {}
+    const value =
+      this.numbers.vlan(id)?.value ??
+      refuse({
+        code: 'invalid',
+        field: 'vlan',
+        value: `${id}`,
+        reason: 'is no VLAN that is allocated',
+      })
+    const reason = `is not the number of that VLAN, ${value}`
+    if (vlanId != null && vlanId !== value)
+      refuse({ code: 'invalid', field: 'vlan_id', value: `${vlanId}`, reason })
+    note('a VLAN named')
+    return { vlanId: value }
+  }
+
+  /** Only the blocks of a pool and reserved CIDRs may keep an address that hosts can no longer use. */
+  private checkEdges(before: Network, after: Network): void {
+    const { space } = this.claims
+    const isLost = (edge: bigint) =>
+      contains(usableRange(before), single(edge)) && !contains(usableRange(after), single(edge))
+    for (const address of [before.first, lastAddress(before)].filter(isLost)) {
+      const [claim] = space.claims(before.id, single(address))
+      const reservation = space
+        .reserved(before.id)
+        .find(one => isSingleAddress(one) && one.first === address)
+      const isTaken = claim !== undefined && (claim.kind !== 'block' || before.pool === null)
+      if (!isTaken && reservation === undefined && after.subnet?.gateway !== address) continue
+      const ip = formatAddress(before.family, address)
+      const reason = `must stay on while ${ip} of ${formatCidr(before)} is in use`
+      refuse({ code: 'invalid', field: 'all_usable', value: 'false', reason })
+    }
+  }
+
   private replace(before: Network, set: Network): Network {
+    this.checkEdges(before, set)
     const after = edited(this.now, before, set)
     this.claims.space.replaceNetwork(after)
     return after

@@ -4,10 +4,12 @@ import fc from 'fast-check'
 import t from 'tap'
 import { allocationImage } from '../../src/ledger/changes/images.js'
 import {
+  asNetwork,
   type Change,
   type Command,
   type Image,
   Network,
+  Range,
   type Request,
 } from '../../src/ledger/index.js'
 import { imageOf } from '../../src/ledger/records/record.js'
@@ -28,7 +30,13 @@ import {
 import { checkOverlaps, checkReserved } from './model-invariants.js'
 import { checkQueries, same } from './model-queries.js'
 import { checkRegions } from './model-region-queries.js'
-import { histories, historiesOfRegions, historiesOfShapes, type Step } from './model-requests.js'
+import {
+  histories,
+  historiesOfRanges,
+  historiesOfRegions,
+  historiesOfShapes,
+  type Step,
+} from './model-requests.js'
 import { isLive, rangeOf } from './model-space.js'
 import { cancel, reserve, updateSubnet } from './office.js'
 import { region, retire, updateRegion } from './regions-world.js'
@@ -40,6 +48,8 @@ const RUNS = 240
 const RUNS_OF_REGIONS = 120
 /** Runs with sequences that concentrate on resizing, splitting, merging and moving networks. */
 const RUNS_OF_SHAPES = 240
+/** Runs with sequences that concentrate on ranges and on addresses outside networks. */
+const RUNS_OF_RANGES = 240
 /** On a slow machine the runs above end early. The last test still goes on until every case has occurred. */
 const BUDGET = { interruptAfterTimeLimit: 20_000 }
 /** Extra rounds, each with a quarter of the runs above, to reach rare cases. */
@@ -135,6 +145,8 @@ class Comparison {
     const { space } = this.model
     same(this.world.rows.allocations(), space.allocations, 'the allocations')
     same(this.world.rows.reservations(), space.reservations, 'the reservations')
+    same(this.world.rows.ranges.all(), space.ranges, 'the ranges')
+    same(this.world.rows.outsideNetworks.all().map(asNetwork), space.hidden, 'the hidden networks')
     checkOverlaps(space)
     checkReserved(space)
   }
@@ -171,6 +183,8 @@ class Comparison {
       const image = imageOf(Reservation, row)
       same(this.latest.get(`reservation ${row.id}`), image, `Changes of reservation ${row.id}`)
     }
+    for (const row of this.model.space.ranges)
+      same(this.latest.get(`range ${row.id}`), imageOf(Range, row), `Changes of range ${row.id}`)
     const kept = [...this.latest].filter(([name, image]) => /^network/.test(name) && image !== null)
     same(kept.length, networks.length, 'the networks that history has not seen deleted')
   }
@@ -203,6 +217,13 @@ t.test('whatever is asked of regions and in them, it answers as the model, too',
 t.test('however networks are reshaped, it answers as the model, too', async () => {
   fc.assert(fc.property(historiesOfShapes, compare), { numRuns: RUNS_OF_SHAPES, ...BUDGET })
 })
+
+t.test(
+  'whatever is asked of ranges and outside networks, it answers as the model, too',
+  async () => {
+    fc.assert(fc.property(historiesOfRanges, compare), { numRuns: RUNS_OF_RANGES, ...BUDGET })
+  },
+)
 
 /** A fixed sequence for cases that random ones rarely reach. The first two commands create networks 1 and 2. */
 const directed: readonly Command[] = [
@@ -284,6 +305,7 @@ t.test('all that can come of it came of it', async t => {
     fc.assert(fc.property(histories, compare), { numRuns: RUNS / 4 })
     fc.assert(fc.property(historiesOfRegions, compare), { numRuns: RUNS_OF_REGIONS / 4 })
     fc.assert(fc.property(historiesOfShapes, compare), { numRuns: RUNS_OF_SHAPES / 4 })
+    fc.assert(fc.property(historiesOfRanges, compare), { numRuns: RUNS_OF_RANGES / 4 })
   }
   for (const what of EXPECTED) t.ok((seen.get(what) ?? 0) > 0, `${what} happened`)
 })

@@ -8,7 +8,9 @@ import { expire } from './model-expiry.js'
 import { ModelHosts } from './model-hosts.js'
 import { ModelMembers } from './model-members.js'
 import { ModelNumbers } from './model-numbers.js'
+import { allocated } from './model-placement.js'
 import { ModelPools } from './model-pools.js'
+import { ModelRanges } from './model-ranges.js'
 import { resolved } from './model-references.js'
 import { type Now, Refused, refuse } from './model-refused.js'
 import { ModelRegions } from './model-regions.js'
@@ -29,8 +31,9 @@ export class Model {
   private readonly claims = new ModelClaims(this.now)
   private readonly reshaping = new ModelReshaping(this.claims)
   readonly pools = new ModelPools(this.claims, this.now)
-  readonly numbers = new ModelNumbers(this.now)
-  private readonly subnets = new ModelSubnets(this.claims, this.now)
+  readonly numbers = new ModelNumbers(this.claims.space, this.now)
+  private readonly subnets = new ModelSubnets(this.claims, this.numbers, this.now)
+  private readonly ranges = new ModelRanges(this.claims)
   readonly reservations = new ModelReservations(this.claims, this.now)
   readonly users = new ModelUsers(this.now)
   readonly countries = new ModelCountries(this.now)
@@ -136,7 +139,7 @@ export class Model {
       case 'network.delete':
         return claims.deleteNetwork(command)
       case 'allocation.create':
-        return { type: 'allocation', allocation: claims.createAllocation(command) }
+        return { type: 'allocation', allocation: allocated(claims, command) }
       case 'allocation.release':
         return { type: 'allocation', allocation: claims.release(command) }
       case 'allocation.restore':
@@ -159,6 +162,8 @@ export class Model {
         return { type: 'reservation', reservation: this.reservations.cancel(command) }
       case 'reservation.place':
         return { type: 'reservation', reservation: this.reservations.place(command) }
+      case 'reservation.update':
+        return { type: 'reservation', reservation: this.reservations.update(command) }
       case 'reservation.convert':
         return this.conversions.convert(command)
       case 'reservation.dismiss':
@@ -174,7 +179,7 @@ export class Model {
   }
 
   private decideShapes(command: Command): Result {
-    const { claims, reshaping } = this
+    const { claims, ranges, reshaping } = this
     switch (command.type) {
       case 'vrf.create':
         return claims.createVrf(command)
@@ -186,6 +191,14 @@ export class Model {
         return reshaping.merge(command)
       case 'network.move':
         return reshaping.move(command)
+      case 'range.create':
+        return { type: 'range', range: ranges.create(command) }
+      case 'range.update':
+        return { type: 'range', range: ranges.update(command) }
+      case 'range.open':
+        return { type: 'range', range: ranges.open(command) }
+      case 'range.delete':
+        return ranges.delete(command)
       default:
         return this.decidePools(command)
     }

@@ -79,9 +79,13 @@ export const addressGenerators = {
     return { vrf: draw.vrf(), cidr, ...labels(draw), subnet, ...newerNetworkFields(draw) }
   },
   'subnet.update': draw => {
-    const network = draw.network()
+    const pool = draw.chance(0.3) ? draw.pick(draw.reads.poolPage(FIRST_PAGE)) : undefined
+    const network = pool ?? draw.network()
     const subnet = { ...subnetFacts(draw, network), customFields: customFieldChanges(draw) }
-    const set = draw.some({ ...subnet, ...labels(draw), holdHours: holdHours(draw) }, 0.6)
+    const set = draw.some(
+      { ...subnet, ...labels(draw), holdHours: holdHours(draw) },
+      draw.oneOf(0.2, 0.6),
+    )
     const newer = { ...draw.newer(() => ({ vlanClaimId: null }), 0.1), ...newerNetworkFields(draw) }
     return { id: network.id, ifRevision: draw.ifRevision(), set: { ...set, ...newer } }
   },

@@ -56,7 +56,7 @@ export function newerNetworkFields(draw: Draw) {
   const pools = draw.reads.numberPoolPage(['vlan'], FIRST_PAGE)
   const vlans = pools.flatMap(({ id }) => draw.reads.numberPage(id, FIRST_PAGE))
   return {
-    ...draw.newer(() => ({ allUsable: draw.chance(0.6) }), 0.35),
+    ...draw.newer(() => ({ allUsable: draw.chance(0.6) }), 0.45),
     ...draw.newer(() => ({ vlanClaimId: draw.id(vlans) }), vlans.length > 0 ? 0.6 : 0.02),
   }
 }

@@ -221,13 +221,18 @@ export class Draw {
     return this.reads.vrfs().flatMap(({ id }) => this.reads.plan.outsideNetworks(id))
   }
 
-  /** A network that exists, if there is one; often one inside a block, whose addresses then have two owners. */
+  /**
+   * A network that exists, if there is one; often one inside a block, whose addresses then have two owners, or
+   * one with ranges.
+   */
   network(): Cidr & { readonly id: number } {
     const [networks, blocks] = [this.networks(), this.chance(0.4) ? this.#blocks() : []]
     const inBlocks = networks.filter(network =>
       blocks.some(block => rangeContains(networkRange(block), networkRange(network))),
     )
-    const network = this.pick(inBlocks) ?? this.existing(networks)
+    const ranges = this.chance(0.3) ? this.ranges() : []
+    const withRanges = networks.filter(({ id }) => ranges.some(range => range.networkId === id))
+    const network = this.pick([...inBlocks, ...withRanges]) ?? this.existing(networks)
     const wrongId = () => this.pick(this.outsideNetworks())?.id ?? 99
     return this.rarely(undefined, network) ?? { ...this.#world(), id: wrongId() }
   }
@@ -264,7 +269,9 @@ export class Draw {
 
   /** In a network, or beside one, or anywhere in the world. */
   anywhere(): Address {
-    const cidr = this.chance(0.5) ? this.#cidr() : this.#world()
+    const network = this.pick(this.networks())
+    const around = network && cidrAt(network, network.prefixLength - 1)
+    const cidr = this.oneOf(around, around, this.#cidr()) ?? this.#world()
     return { family: cidr.family, value: this.valueIn(cidr) }
   }
 
@@ -287,10 +294,10 @@ export class Draw {
     if (this.chance(0.05)) return this.oneOf(...rareCidrs[this.#family()])
     const block = this.chance(0.6) ? this.pick(this.#blocks()) : undefined
     if (block !== undefined) return this.chance(0.6) ? block : this.near(block)
-    const range = this.chance(0.25) ? this.pick(this.ranges()) : undefined
-    if (range !== undefined) {
-      const prefixLength = addressBits(range.family) - this.oneOf(0, 2, 3, 3, 4, 5)
-      return cidrAt({ ...range, prefixLength }, prefixLength)
+    const adoptable = this.chance(0.35) ? this.pick(this.#adoptable()) : undefined
+    if (adoptable !== undefined) {
+      const prefixLength = addressBits(adoptable.family) - this.oneOf(0, 2, 3, 3, 4, 5)
+      return cidrAt({ ...adoptable, prefixLength }, prefixLength)
     }
     const known = this.pick<Cidr>(this.chance(0.8) ? this.networks() : this.reservations())
     if (known !== undefined && this.chance(0.85)) return this.near(known)
@@ -299,6 +306,13 @@ export class Draw {
       { ...world, first: this.valueIn(world) },
       world.prefixLength + this.oneOf(0, 0, 0, 1, 2),
     )
+  }
+
+  /** Ranges, and addresses outside every network. */
+  #adoptable(): readonly (Range | Allocation)[] {
+    const ids = this.outsideNetworks().map(({ id }) => id)
+    const outside = this.liveAllocations().filter(({ networkId }) => ids.includes(networkId))
+    return [...this.ranges(), ...outside]
   }
 
   #blocks(): readonly Cidr[] {

@@ -1,6 +1,11 @@
 // One generator for each type of command. A command without a generator does not compile.
 
-import { type Command, MODEL_VERSION, type TransactionStep } from '../../../src/ledger/index.js'
+import {
+  type Command,
+  DEFAULT_VRF_ID,
+  MODEL_VERSION,
+  type TransactionStep,
+} from '../../../src/ledger/index.js'
 import { stepVersions } from '../../../src/ledger/transaction-steps.js'
 import { addressGenerators } from './address-generators.js'
 import { clusterGenerators } from './cluster-generators.js'
@@ -22,9 +27,12 @@ const generators: Generators = {
       drawCommand(draw, draw.oneOf('allocation.create', 'allocation.release')),
     ),
   }),
-  transaction: draw => ({
-    steps: draw.list(1, 4, index => draw.sensible(() => drawStep(draw, index))),
-  }),
+  transaction: draw => {
+    const steps = draw.list(1, 4, index => draw.sensible(() => drawStep(draw, index)))
+    // With a last step that is refused, whatever the others did must be rolled back.
+    const refused = { type: 'vrf.delete', id: DEFAULT_VRF_ID, ifRevision: null } as const
+    return { steps: draw.chance(0.3) ? [...steps, refused] : steps }
+  },
 }
 
 export const commandTypes = Object.keys(generators) as readonly Command['type'][]
@@ -86,7 +94,7 @@ const newerStepTypes = stepTypes.filter(
 )
 
 function drawStep(draw: Draw, index: number): TransactionStep {
-  const isNewer = draw.hasModel() && draw.chance(0.3)
+  const isNewer = draw.hasModel() && draw.chance(0.5)
   const type = draw.oneOf(...(isNewer ? newerStepTypes : olderStepTypes))
   const [command, field] = [drawCommand(draw, type), referringFields[type]]
   if (field === null || index === 0 || draw.chance(0.6)) return command

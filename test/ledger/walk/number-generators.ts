@@ -60,8 +60,11 @@ function unlessUsed(draw: Draw) {
   return draw.newer(() => ({ unlessUsed: draw.chance(0.9) }), 0.6)
 }
 
-/** A pool's name and one of its numbers, which is often taken. */
+/** A pool's name and one of its numbers, which is often taken, or even a network's VLAN. */
 function numberOf(draw: Draw) {
+  const named = draw.chance(0.5) ? draw.networks().map(one => draw.reads.plan.vlanOf(one)) : []
+  const vlan = draw.pick(named.filter(one => one !== null))
+  if (vlan !== undefined) return { pool: vlan.pool.name, value: String(vlan.claim.value) }
   const pool = draw.existing(draw.reads.numberPoolPage(numberKinds.names, FIRST_PAGE))
   if (pool === undefined) return { pool: draw.name(), value: '1' }
   const taken = draw.chance(0.6) ? draw.pick(draw.reads.numberPage(pool.id, FIRST_PAGE)) : undefined

@@ -1,0 +1,161 @@
+// Which network and which addresses an allocation gets. Part of the slow reference model that the ledger is compared with.
+import {
+  type Allocation,
+  asNetwork,
+  type CreateAllocationCommand,
+  formatAddress,
+  isSingleAddress,
+  type Network,
+  parseAddress,
+  usableRange,
+} from '../../src/ledger/index.js'
+import { note } from './model-cases.js'
+import type { ModelClaims, Place } from './model-claims.js'
+import { carriedOver, detailsAfter, noDetails } from './model-details.js'
+import { aboutRange, coveredBy, isHolder, takenAt } from './model-holders.js'
+import { checkMayAllocate } from './model-hosts.js'
+import { refuse } from './model-refused.js'
+import { contains, isFree, single } from './model-space.js'
+
+type Wanted = CreateAllocationCommand['place']
+
+export function allocated(claims: ModelClaims, command: CreateAllocationCommand): Allocation {
+  const { space, now } = claims
+  const network = networkFor(claims, command)
+  checkMayAllocate(space, network)
+  const place = choose(claims, network, command.place)
+  const [cell] = space.cells(network, single(place.first))
+  const converted = cell?.reservation ?? undefined
+  // `said`: the optional fields that the command sets, such as the owner or MAC address.
+  const { hostname, description, tags, ttlMs, facts: said } = carriedOver(command, converted)
+  const details = said === undefined ? null : detailsAfter(noDetails(now.userId), said)
+  const facts = { hostname, description, owner: said?.owner ?? null, tags, ttlMs, details }
+  const allocation = claims.claim(stored(claims, network), place, facts)
+  if (converted !== undefined) {
+    const end = { status: 'converted', allocationId: allocation.id } as const
+    claims.putReservation({ ...converted, ...end, endedMs: now.timeMs, revision: now.revision })
+  }
+  if (converted?.details) note('details carried over')
+  if (cell?.gateway) note('the gateway allocated')
+  if (network.isOutside) note('an address outside networks')
+  else if (
+    place.kind === 'address' &&
+    !contains(usableRange({ ...network, allUsable: false }), place)
+  )
+    note('an edge allocated')
+  return allocation
+}
+
+/** The most specific network around the address, or else the hidden one, whose id is 0 until it is `stored`. */
+export function networkAround(
+  claims: ModelClaims,
+  { vrf, outside }: { readonly vrf: string; readonly outside: boolean },
+  ip: string,
+): Network {
+  const { space, now } = claims
+  const vrfId = claims.findVrfId(vrf)
+  const address = parseAddress(ip)
+  if (address === null) throw new Error('the test makes no wrong addresses')
+  const { family, value } = address
+  // 999 exceeds every prefix length.
+  const [network] = space.around(vrfId, family, single(value), 999)
+  if (network !== undefined) return network
+  if (!outside) refuse({ code: 'address-in-no-network', ip })
+  const made = { createdMs: now.timeMs, revision: now.revision }
+  return space.outside(vrfId, family) ?? asNetwork({ id: 0, vrfId, family, ...made })
+}
+
+export function stored(claims: ModelClaims, network: Network): Network {
+  if (network.id !== 0) return network
+  const hidden = { ...network, id: claims.nextNetworkId() }
+  claims.space.hidden = [...claims.space.hidden, hidden]
+  return hidden
+}
+
+function networkFor(claims: ModelClaims, { networkId, place }: CreateAllocationCommand): Network {
+  if ('address' in place) return networkAround(claims, place, place.address)
+  return claims.findHome(
+    'rangeId' in place ? rangeOfId(claims, place.rangeId).networkId : networkId,
+  )
+}
+
+export function rangeOfId({ space }: ModelClaims, id: number) {
+  return space.ranges.find(range => range.id === id) ?? refuse({ code: 'range-not-found', id })
+}
+
+function choose(claims: ModelClaims, network: Network, place: Wanted): Place {
+  if ('ip' in place) return named(claims, network, place.ip)
+  if ('address' in place) return named(claims, network, place.address)
+  if ('rangeId' in place) return inRange(claims, network, place.rangeId)
+  if (network.isOutside) {
+    const reason = 'must be given: outside every network there is no next free address'
+    refuse({ code: 'invalid', field: 'ip', value: '', reason })
+  }
+  if ('first' in place) return between(claims, network, place)
+  return 'count' in place
+    ? lowestRun(claims, network, place.count)
+    : block(claims, network, place.prefixLength)
+}
+
+function one(address: bigint): Place {
+  return { ...single(address), kind: 'address', prefixLength: null }
+}
+
+/** An explicitly requested address: it must be free, the gateway's alone, or reserved by the caller. */
+function named(claims: ModelClaims, network: Network, ip: string): Place {
+  const { value, cell } = claims.own(network, ip)
+  const { reservation, covering } = cell
+  if (isFree(cell) || cell.gateway) return one(value)
+  if (reservation === null || !isSingleAddress(reservation) || !isHolder(claims.now, reservation))
+    return refuse(takenAt(network, cell, ip))
+  return covering === null ? one(value) : refuse(coveredBy(reservation, covering))
+}
+
+function inRange(claims: ModelClaims, network: Network, id: number): Place {
+  const range = rangeOfId(claims, id)
+  const free = claims.space.cells(network, range).find(cell => cell.usable && isFree(cell))
+  if (free === undefined) return refuse({ code: 'range-full', ...aboutRange(range) })
+  note('an address from a range')
+  return one(free.address)
+}
+
+/** An explicitly requested run: all of its addresses must be free. */
+function between(
+  claims: ModelClaims,
+  network: Network,
+  ends: { first: string; last: string },
+): Place {
+  const first = claims.own(network, ends.first).value
+  const last = claims.own(network, ends.last).value
+  const reason = 'must not be below first'
+  if (last < first) refuse({ code: 'invalid', field: 'last', value: ends.last, reason })
+  for (let at = first; at <= last; at++) {
+    const ip = formatAddress(network.family, at)
+    const { cell } = claims.own(network, ip)
+    if (!isFree(cell)) refuse(takenAt(network, cell, ip))
+  }
+  return { first, last, kind: first === last ? 'address' : 'run', prefixLength: null }
+}
+
+function lowestRun(claims: ModelClaims, network: Network, count: number): Place {
+  const { space } = claims
+  const usable = usableRange(network)
+  const size = usable.last - usable.first + 1n
+  if (count > size) refuse({ code: 'larger-than-network', wanted: `${count}`, size: `${size}` })
+  const first =
+    space.lowest(space.offered(network), BigInt(count), 1n) ?? claims.noSpace(network, `${count}`)
+  const kind = count === 1 ? 'address' : 'run'
+  return { first, last: first + BigInt(count) - 1n, kind, prefixLength: null }
+}
+
+function block(claims: ModelClaims, network: Network, prefixLength: number): Place {
+  claims.checkLength(network, prefixLength)
+  const wanted = `/${prefixLength}`
+  if (prefixLength < network.prefixLength)
+    refuse({ code: 'larger-than-network', wanted, size: `/${network.prefixLength}` })
+  const free = String(claims.space.freeForBlocks(network).length)
+  return (
+    claims.findFreeBlock(network, prefixLength) ??
+    refuse({ code: 'no-space', networkId: network.id, wanted, free })
+  )
+}
