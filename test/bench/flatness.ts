@@ -1,8 +1,10 @@
 // npm run bench -- flatness: compares the cost of applying one allocation in a network with 10^4 to 10^6 live
 // allocations, contiguous or fully fragmented, with that in an empty network; then the same for the blocks of a pool.
+// It begins with an allocation from a range, and one beside as many ranges as a network may have.
 // Full and empty take turns batch by batch, so that background load affects both alike.
 // BENCH_CLAIMS lists the fill levels. Uses real SQLite on disk, and batches of 256 entries as under load.
 
+import { equal } from 'node:assert/strict'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -10,6 +12,7 @@ import {
   type Command,
   type CreateAllocationCommand,
   commandVersionOf,
+  RANGES_MAX,
 } from '../../src/ledger/index.js'
 import type { ApplyEntry } from '../../src/raft/index.js'
 import { encodeRequest, Store } from '../../src/store/index.js'
@@ -170,11 +173,11 @@ function fill(feeder: Feeder, kind: Kind, { cidr, claims, fragmented }: Case): v
 }
 
 /** @returns µs of one allocation when full and when empty, and the median of the turns' ratios. */
-function compare(full: Feeder, empty: Feeder, command: Command): string {
-  const batch = () => Array.from({ length: BATCH }, () => command)
+function compare(full: Feeder, empty: Feeder, command: Command, inEmpty = command): string {
+  const batch = (one: Command) => Array.from({ length: BATCH }, () => one)
   const turns = Array.from(
     { length: TURNS },
-    () => [full.apply(batch()), empty.apply(batch())] as const,
+    () => [full.apply(batch(command)), empty.apply(batch(inEmpty))] as const,
   )
   const [fullMicros, emptyMicros] = [
     median(turns.map(turn => turn[0])),
@@ -198,6 +201,32 @@ async function measure(kind: Kind, scenario: Case): Promise<void> {
   })
 }
 
+/** Each range is half of a /24, but for the last one, which is large enough for all that is measured. */
+function range(index: number): Command {
+  const isLast = index === RANGES_MAX - 1
+  const [first, last] = [`10.0.${index}.128`, isLast ? '10.1.255.255' : `10.0.${index}.255`]
+  return { type: 'range.create', networkId: 1, vrf: '', outside: false, first, last, details: {} }
+}
+
+async function measureWithRanges(title: string, command: Command): Promise<void> {
+  const scenario = { cidr: '10.0.0.0/8', claims: 0, fragmented: false }
+  await withStore(async full => {
+    fill(full, addresses, scenario)
+    full.apply(Array.from({ length: RANGES_MAX }, (_, index) => range(index)))
+    await withStore(async empty => {
+      fill(empty, addresses, scenario)
+      const figures = compare(full, empty, command, allocation({ count: 1 }))
+      // A refusal costs less than an allocation, and must not pass for one.
+      equal(full.store.reads.plan.rangesOf(1).length, RANGES_MAX)
+      equal(full.store.reads.statistics(1)?.allocated, BigInt(TURNS * BATCH))
+      process.stdout.write(`${title} | ${figures}\n`)
+    })
+  })
+}
+
+process.stdout.write('address | µs with ranges / in an empty network = ratio\n')
+await measureWithRanges('from a range', allocation({ rangeId: RANGES_MAX }))
+await measureWithRanges(`beside ${RANGES_MAX} ranges`, allocation({ count: 1 }))
 for (const kind of [addresses, blocks]) {
   process.stdout.write(`${kind.title}\n`)
   for (const claims of FILLS) {

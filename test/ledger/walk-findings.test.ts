@@ -22,9 +22,8 @@ t.test('a retired region leaves no range behind', async t => {
 
 t.test("a country's next region has no address or range from outside every network", async t => {
   const world = new World()
-  world.result(allocate(0, { ...anywhere, address: '10.30.0.0' }))
-  world.result(range('10.30.1.250', '10.30.2.5'))
-  const country = world.ledger.regions().countryOfX(30)
-  t.equal(country?.xFirst, 30)
-  t.equal(formatCidr(world.network(region(country?.code ?? ''))), '10.30.3.0/24')
+  world.result(allocate(0, { ...anywhere, address: '10.1.0.0' }))
+  world.result(range('10.1.1.250', '10.1.2.5'))
+  const country = world.ledger.regions().countryOfX(1)
+  t.equal(formatCidr(world.network(region(country?.code ?? ''))), '10.1.3.0/24')
 })

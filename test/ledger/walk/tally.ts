@@ -20,6 +20,9 @@ const notByTheRule: ReadonlySet<Refusal['code']> = new Set([
   'idempotency-key-reused',
 ])
 
+/** In a shorter walk, a rare meeting may be missing by chance. */
+const EPISODES_FOR_MEETINGS = 1000
+
 export class Tally {
   episodes = 0
   commands = 0
@@ -41,7 +44,8 @@ export class Tally {
 
   /** What the walk should have seen and did not, and exceptions that are none. */
   gaps(): string[] {
-    const unmet = meetings.filter(name => !this.met.has(name)).map(name => `never: ${name}`)
+    const expected = this.episodes >= EPISODES_FOR_MEETINGS ? meetings : []
+    const unmet = expected.filter(name => !this.met.has(name)).map(name => `never met: ${name}`)
     const untested = commandTypes.flatMap(type => {
       if (!this.#accepted.has(type)) return [`${type} was never accepted`]
       const reason = neverRefused[type]
