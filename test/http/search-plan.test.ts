@@ -20,6 +20,10 @@ async function start(t: Test, vrf: string) {
   return {
     addNetwork,
     search,
+    exported: async (q: string) => {
+      const path = `/api/v1/export?format=csv&entries=named-range&q=${encodeURIComponent(q)}`
+      return (await harness.call('GET', path)).text.match(/printers|stray/g) ?? []
+    },
     apply: (command: Command) => {
       const outcome = gateway.apply(command)
       if (!outcome.ok) throw new Error(JSON.stringify(outcome))
@@ -75,7 +79,7 @@ for (const vrf of ['default', 'lab']) {
   })
 
   t.test(`${vrf}: a range is found by its details, and by an address inside`, async t => {
-    const { apply, find, search, addNetwork } = await start(t, vrf)
+    const { apply, find, search, exported, addNetwork } = await start(t, vrf)
     const create = { type: 'range.create', networkId: null, vrf, outside: true } as const
     const details = {
       name: 'printers',
@@ -89,6 +93,9 @@ for (const vrf of ['default', 'lab']) {
       t.same(await find(q), ['range printers'], q)
     t.same(await find('10.0.0.30'), ['address 10.0.0.30', 'range printers', 'network 10.0.0.0/24'])
     t.same(await find('10.0.0.50'), ['address 10.0.0.50', 'network 10.0.0.0/24'])
+    for (const q of ['10.0.0.30', '010.000.000.030/24', 'cc-17'])
+      t.same(await exported(q), ['printers'], q)
+    t.same([await exported('2001:0DB8::0015'), await exported('10.0.0.2')], [['stray'], []])
     t.same(await find('2001:0DB8::0015'), ['range stray'])
     t.match((await search('stray')).json, [{ cidr: null }])
     await addNetwork('2001:db8::/64')
