@@ -12,12 +12,6 @@ import type { Occupant, Reads } from '../store/index.js'
 const OCCUPANTS_PER_READ = 128
 const RANGES_PER_READ = 256
 
-/** @returns null if the address is in no network of the VRF */
-export function useOfAddress(reads: Reads, vrfId: number, address: Address) {
-  const { network, occupant } = reads.plan.useOf(vrfId, address)
-  return network === null ? null : { network, occupant }
-}
-
 /** The live allocation that is or contains the address. */
 export function allocationAt(reads: Reads, vrfId: number, address: Address): Allocation | null {
   const { occupant } = reads.plan.useOf(vrfId, address)

@@ -50,7 +50,6 @@ export {
   freeRangesOf,
   isConflict,
   occupantPages,
-  useOfAddress,
 } from './addresses.js'
 export { allPages } from './all-pages.js'
 export { startPosition, WHOLE_REVISION } from './changes/position.js'

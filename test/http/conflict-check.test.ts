@@ -7,8 +7,8 @@ t.test('many addresses are checked a few at a time, so other requests are not bl
   const { harness } = office
   await harness.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/28' })
   await harness.call('POST', '/api/v1/allocations', { network_id: 'net-1', ip: '10.0.0.2' })
-  const { reads } = harness.gateway.store
-  const lookUp = reads.occupants.bind(reads)
+  const { plan } = harness.gateway.store.reads
+  const lookUp = plan.useOf.bind(plan)
   let [lookUpsThisTurn, maxPerTurn] = [0, 0]
   const slowLookUp: typeof lookUp = (...args) => {
     const untilMs = performance.now() + 1
@@ -20,7 +20,7 @@ t.test('many addresses are checked a few at a time, so other requests are not bl
     })
     return lookUp(...args)
   }
-  Object.assign(reads, { occupants: slowLookUp })
+  Object.assign(plan, { useOf: slowLookUp })
   const ip_addresses = Array.from({ length: 300 }, () => '10.0.0.2')
   const reader = await office.token('reader')
   const { json } = await office.callWithToken(reader, 'POST', '/api/ips/conflict-check', {

@@ -114,7 +114,6 @@ t.test('a taken address is not handed out again, whoever holds it', async t => {
   await allocate(office, manager, { hostname: 'web' })
   await office.callWithToken(admin, 'PUT', `${PATH}/10.0.0.3/reserve`)
   for (const [ip_address, holder] of [
-    ['10.0.0.1', { kind: 'gateway', id: 1 }],
     ['10.0.0.2', { kind: 'allocation', id: 1, hostname: 'web' }],
     ['10.0.0.3', { kind: 'reservation', id: 1, hostname: null, reserved_by: 'admin' }],
   ] as const) {
@@ -125,6 +124,14 @@ t.test('a taken address is not handed out again, whoever holds it', async t => {
     const reserved = await office.callWithToken(manager, 'PUT', `${PATH}/${ip_address}/reserve`)
     t.equal(statusAndCode(reserved), '422 IP_ALREADY_ALLOCATED', ip_address)
   }
+  const gateway = await office.callWithToken(manager, 'PUT', `${PATH}/10.0.0.1/reserve`)
+  t.equal(statusAndCode(gateway), '422 IP_ALREADY_ALLOCATED')
+  t.match(gateway.json.error.details, { holder: { kind: 'gateway', id: 1 } })
+  t.match(
+    (await allocate(office, manager, { ip_address: '10.0.0.1' })).json,
+    { status: 'allocated', is_gateway: true },
+    'the gateway can be allocated by its address, to give it a name',
+  )
   t.match((await allocate(office, manager)).json, { ip_address: '10.0.0.4' })
   const own = await allocate(office, admin, { ip_address: '10.0.0.3' })
   t.match(

@@ -100,6 +100,18 @@ t.test('previews skip ranges as allocations do', async t => {
   t.equal(next.json.ip_address, '192.168.1.50')
 })
 
+t.test('/ipam leaves out an address outside every network until a region adopts it', async t => {
+  const { ipam, call, get } = await startMixedPlan(t)
+  const hostnames = async () =>
+    (await get('/ipam/hosts')).results.map((host: Entry) => host.hostname)
+  t.strictSame(await hostnames(), ['top'])
+  t.equal((await call('GET', '/ipam/hosts/by-ip/10.5.99.1')).status, 404)
+  t.equal((await get('/ipam/statistics/trends?resource_type=host')).summary.total_allocations, 1)
+  ipam.addRegion(5, 99)
+  t.strictSame((await hostnames()).sort(), ['far-ten', 'top'])
+  t.equal((await get('/ipam/hosts/by-ip/10.5.99.1')).hostname, 'far-ten')
+})
+
 t.test('the grid names the ranges that its addresses lie in', async t => {
   const { get, office, hidden, ranges } = await startMixedPlan(t)
   const grid = (id: unknown, query: string) => get(`/api/v1/networks/net-${id}/addresses?${query}`)

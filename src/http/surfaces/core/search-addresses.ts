@@ -9,7 +9,6 @@ import {
   type Reads,
   rangeOfOccupant,
   searchTerms,
-  useOfAddress,
   visitInSlices,
 } from '../../../service/index.js'
 import type { Call } from '../../call.js'
@@ -54,8 +53,8 @@ async function exactMatches(call: Call, address: Address): Promise<Map<number, R
   const { reads } = call.view
   const found = new Map<number, Result>()
   await visitInSlices(call.access, reads.vrfs(), vrf => {
-    const use = useOfAddress(reads, vrf.id, address)
-    if (use === null) return
+    const use = reads.plan.useOf(vrf.id, address)
+    if (use.network === null && use.occupant === null) return
     const occupant = use.occupant === null ? { taken: null } : occupantFields(use.occupant)
     const ip = formatAddress(address.family, address.value)
     found.set(vrf.id, () =>

@@ -1,15 +1,9 @@
 // GET /ipam/search: the regions (10.X.Y.0/24 networks) and hosts that meet all conditions.
 
-import {
-  type Allocation,
-  formatAddress,
-  formatCidr,
-  HOSTS_PER_REGION,
-} from '../../../ledger/index.js'
+import { type Allocation, formatAddress, formatCidr } from '../../../ledger/index.js'
 import { foldCase } from '../../../lib/index.js'
 import { type FinderResult, type HostQuery, visitInSlices } from '../../../service/index.js'
 import { jsonWriter } from '../../answer/json-writer.js'
-import { percentTenths } from '../../answer/percent.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
 import type { Window } from '../../lists/stable-pagination.js'
@@ -19,6 +13,7 @@ import { sum } from './dashboard.js'
 import { PAGE_SIZE_MAX, readPage } from './pages.js'
 import { ipamPaths } from './paths.js'
 import type { RegionHit } from './region-hit.js'
+import { utilizationOf } from './region-view.js'
 import { mergedPage } from './search-merge.js'
 import {
   byAddress,
@@ -217,7 +212,7 @@ function presentHit(call: Call, hit: Hit) {
     region_id: uuidOf(call, 'region', network.id),
     country,
     country_code: countryCode,
-    utilization: percentTenths(BigInt(allocated), BigInt(HOSTS_PER_REGION)),
+    utilization: utilizationOf(network, { allocated }),
     relevance_score: hit.relevance,
   }
   if (hit.type === 'region') {
