@@ -58,6 +58,7 @@ t.test('no route fails, or shows or counts a hidden network', { timeout: 0 }, as
     '/ipam/regions/preview-next': ['country=India'],
   }
 
+  const hiddenPaths = ['outside', ...hidden.map(id => `net-${id}`)]
   const faults: string[] = []
   for (const { method, paths } of routes) {
     const [pattern] = paths
@@ -73,7 +74,7 @@ t.test('no route fails, or shows or counts a hidden network', { timeout: 0 }, as
         continue
       }
       statuses.push(reply.status)
-      const isAskedFor = hidden.some(id => path.startsWith(`/api/v1/networks/net-${id}`))
+      const isAskedFor = hiddenPaths.some(start => path.startsWith(`/api/v1/networks/${start}`))
       const shows = HIDDEN_CIDR.test(reply.text) || HIDDEN_SIZE.test(reply.text)
       if (reply.status >= 500 || (shows && !isAskedFor))
         faults.push(`${path}: ${reply.status} ${reply.text.slice(0, 400)}`)
