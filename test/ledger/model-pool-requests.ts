@@ -190,7 +190,7 @@ function withReference(command: Command, step: { readonly step: number }): objec
         ? { ...command, place: { cidr: step } }
         : { ...command, place: { ...command.place, parentId: step } }
     case 'allocation.create':
-      return { ...command, networkId: step }
+      return 'rangeId' in command.place ? command : { ...command, networkId: step }
     case 'allocation.release':
       return { ...command, id: step }
     case 'pool.create':

@@ -109,10 +109,14 @@ export const addressGenerators = {
     ...draw.target(draw.liveAllocations()),
     ...draw.some({ reason: 'done', hold: false }, 0.15),
   }),
-  'allocation.restore': draw => ({
-    ...draw.target(draw.allocations().filter(({ status }) => status !== 'allocated')),
-    ...draw.some({ ttlMs: draw.ttlMs() }),
-  }),
+  'allocation.restore': draw => {
+    const ended = draw.allocations().filter(({ status }) => status !== 'allocated')
+    const opened = ended.filter(({ id }) => draw.reads.plan.range(id) !== null)
+    return {
+      ...draw.target(opened.length > 0 && draw.chance(0.3) ? opened : ended),
+      ...draw.some({ ttlMs: draw.ttlMs() }),
+    }
+  },
 
   'allocations.repair': draw => ({
     ids: draw.rarely(

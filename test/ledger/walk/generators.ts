@@ -71,7 +71,7 @@ const referringFields: {
   'number-pool.update': null,
   'number-pool.delete': null,
   'number.update': null,
-  'range.create': null,
+  'range.create': 'networkId',
   'range.update': null,
   'range.delete': null,
   'range.open': null,
@@ -99,6 +99,8 @@ function drawStep(draw: Draw, index: number): TransactionStep {
   const [command, field] = [drawCommand(draw, type), referringFields[type]]
   if (field === null || index === 0 || draw.chance(0.6)) return command
   const earlier = { step: draw.rarely(index, draw.integer(0, index - 1)) }
+  if (command.type === 'allocation.create' && 'rangeId' in command.place)
+    return { ...command, place: { rangeId: earlier } }
   const inEarlier = { parentId: earlier, prefixLength: draw.lengthIn(draw.network()) }
   const reference = field === 'place' ? draw.oneOf({ cidr: earlier }, inEarlier) : earlier
   return { ...command, [field]: reference }

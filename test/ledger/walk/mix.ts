@@ -54,19 +54,20 @@ export class Mix {
     // The chance of any group. With 1, the episode has every command.
     const otherRate = draw.oneOf(0, 0, 0.15, 0.3, 1)
     const chosen = groups.filter(([, , rateMin]) => draw.chance(Math.max(rateMin, otherRate)))
+    const hasVlans = chosen.some(([maker]) => maker === 'number.allocate')
     const weightOf = (move: Move) => {
       if (move === 'network.create' || move === 'allocation.create') return draw.oneOf(10, 20)
       if (move in reshapeCommands) return draw.oneOf(2, 8, 16)
       if (chosen.some(([maker]) => move === maker)) return draw.oneOf(3, 8)
       if (otherRate === 1) return 3
+      if (hasVlans && /^(number|subnet)\.update/.test(move)) return 8
       if (chosen.some(([, members]) => members.test(move))) return draw.oneOf(0, 0, 3, 8)
       return Number(draw.chance(otherRate))
     }
     const known = types.filter(type => draw.hasModel() || !/^range|^reservation\.update/.test(type))
     const moves = [...known, 'undo' as const]
     this.#moves = moves.flatMap(move => Array<Move>(weightOf(move)).fill(move))
-    if (chosen.some(([maker]) => maker === 'number.allocate'))
-      this.#opening.push('number-pool.create', 'number-pool.create', 'number.allocate')
+    if (hasVlans) this.#opening.push('number-pool.create', 'number-pool.create', 'number.allocate')
     this.#signedInRate = otherRate === 0 ? 0 : 0.85
     this.#networksMax = draw.oneOf(3, 4, 6, 9)
   }

@@ -44,8 +44,8 @@ export const numberGenerators = {
       ...draw.some({ name: draw.text(), owner: draw.text() }),
       ...details(draw),
       ...draw.newer(
-        () => ({ value: draw.oneOf(numberOf(draw).value, String(draw.integer(1, 5))) }),
-        0.6,
+        () => ({ value: draw.rarely(numberOf(draw).value, String(draw.integer(2, 4))) }),
+        0.8,
       ),
     },
   }),
