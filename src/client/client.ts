@@ -4,7 +4,9 @@ import { escapeControls } from '../lib/index.js'
 import { describeConnectionError, type HttpAnswer, send } from './request.js'
 import type {
   Answer,
+  Api,
   ApiRequest,
+  DryRunPath,
   Filters,
   ListPath,
   Method,
@@ -88,6 +90,15 @@ export class Client {
     request: TypedRequest<M, P>,
   ): Promise<Answer<M, P>> {
     return (await this.callWithHeaders<Answer<M, P>>(request as ApiRequest)).answer
+  }
+
+  /** What a request that takes `dry_run` would do to networks. @throws RefusedError, as the real request would */
+  async dryRun<M extends Method, P extends DryRunPath<M>>(
+    request: TypedRequest<M, P>,
+  ): Promise<Api.DryRun> {
+    const { query, ...others } = request as ApiRequest
+    const asked = { ...others, query: { ...query, dry_run: true } }
+    return (await this.callWithHeaders<Api.DryRun>(asked)).answer
   }
 
   /** Like `call`, but for any path, and also returns the IPAM-Revision and Link headers. */

@@ -8,6 +8,7 @@ import { memberRefusals } from '../../src/http/refusals/member-refusals.js'
 import { networkRefusals } from '../../src/http/refusals/network-refusals.js'
 import { personalRefusals } from '../../src/http/refusals/personal-refusals.js'
 import { poolRefusals } from '../../src/http/refusals/pool-refusals.js'
+import { rangeRefusals } from '../../src/http/refusals/range-refusals.js'
 import { regionRefusals } from '../../src/http/refusals/region-refusals.js'
 import { reservationRefusals } from '../../src/http/refusals/reservation-refusals.js'
 
@@ -110,6 +111,7 @@ export const topics: readonly Topic[] = [
         'The address to release is part of a range or block. Release the whole allocation or reservation that the error names.',
     },
   },
+  { title: 'Ranges', refusals: rangeRefusals },
   { title: 'Reservations', refusals: reservationRefusals },
   { title: 'Pools', refusals: poolRefusals },
   { title: 'Tags and custom fields', refusals: catalogueRefusals },

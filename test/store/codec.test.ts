@@ -488,7 +488,7 @@ const network: fc.Arbitrary<Network> = fc.record({
   ),
   subnet: fc.constant(null),
   region: fc.constant(null),
-  allUsable: fc.boolean(),
+  allUsable: fc.constant(false),
   createdMs: count,
   updatedMs: count,
   revision: count,

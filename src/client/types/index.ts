@@ -1,6 +1,7 @@
 // The request and the answer of each method and path. Only types, and none of Node's: the console imports this
 // folder, and the package ships its files as declarations.
 import type { Paths } from './paths.js'
+import type { DryRun } from './schemas.js'
 
 export type * as Api from './schemas.js'
 
@@ -13,8 +14,9 @@ export type Path<M extends Method> = {
 
 type Operation<M extends Method, P extends keyof Paths> = Paths[P][M & keyof Paths[P]]
 
+/** Of the real request: `Client.dryRun` gives the answer to `dry_run`. */
 export type Answer<M extends Method, P extends keyof Paths> =
-  Operation<M, P> extends { answer: infer Body } ? Body : never
+  Operation<M, P> extends { answer: infer Body } ? Exclude<Body, DryRun> : never
 
 /** A request with the `params`, `query` and `body` that its method and path take. */
 export type TypedRequest<M extends Method, P extends keyof Paths> = {
@@ -22,6 +24,15 @@ export type TypedRequest<M extends Method, P extends keyof Paths> = {
   readonly path: P
 } & NoInfer<Omit<Operation<M, P>, 'answer'>> &
   RequestOptions
+
+/** The paths that take `dry_run` with this method. */
+export type DryRunPath<M extends Method> = {
+  [P in Path<M>]: Operation<M, P> extends { answer: infer Body }
+    ? DryRun extends Body
+      ? P
+      : never
+    : never
+}[Path<M>]
 
 /** The paths that answer with a bare list and take a `limit`. */
 export type ListPath = {
