@@ -27,6 +27,16 @@ const networksRoute: Route = { to: '', name: 'networks', icon: 'networks', Page:
 export const routes: readonly Route[] = [
   networksRoute,
   {
+    to: 'addresses',
+    name: 'addressesTab',
+    Page: lazyPage(async () => (await import('../table/TablePage')).TablePage),
+  },
+  {
+    to: 'vlans',
+    name: 'vlansTab',
+    Page: lazyPage(async () => (await import('../vlans/VlansPage')).VlansPage),
+  },
+  {
     to: 'overview',
     name: 'overview',
     icon: 'activity',
