@@ -6,6 +6,7 @@ import {
   MODEL_VERSION,
   parseCidr,
   type StepReference,
+  type TransactionStep,
 } from '../../../ledger/index.js'
 import { isFailure } from '../../../lib/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
@@ -43,11 +44,14 @@ export function networkCommand<Ref extends StepReference>(
 }
 
 /** While the cluster is being upgraded, gateway, VLAN number and the like are set by a second step. */
-export function forClusterVersion(command: Command<'network.create'>, version: number): Command {
+export function forClusterVersion(
+  command: Command<'network.create'>,
+  version: number,
+): TransactionStep[] {
   const { subnet: set, ...bare } = command
-  if (version >= MODEL_VERSION || set === undefined) return command
+  if (version >= MODEL_VERSION || set === undefined) return [command]
   const edit = { type: 'subnet.update', id: { step: 0 }, ifRevision: null, set } as const
-  return { type: 'transaction', steps: [bare, edit] }
+  return [bare, edit]
 }
 
 function placeAt<Ref>(cidr: string | Ref, body: NewNetworkInput<Ref>, prefix: string) {

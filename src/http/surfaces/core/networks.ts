@@ -3,11 +3,11 @@
 import { createHash } from 'node:crypto'
 import { Type } from '@sinclair/typebox'
 import { COMMAND_ROWS_MAX, DEFAULT_VRF_NAME, type Network } from '../../../ledger/index.js'
-import { Refused } from '../../../service/index.js'
+import { Refused, visitInSlices } from '../../../service/index.js'
 import { listOf } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
-import { expectNetwork, submit } from '../../commands/submit.js'
-import { answerList, pageParameters } from '../../lists/lists.js'
+import { submit } from '../../commands/submit.js'
+import { answerList, type ListSource, pageParameters } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
 import { formatId, notFound, requireId } from '../../request/ids.js'
 import {
@@ -26,10 +26,13 @@ import {
   vrfsNamed,
 } from './lookups.js'
 import { networkAddresses } from './network-addresses.js'
-import { forClusterVersion, networkCommand, networkUpdateCommand } from './network-command.js'
+import { networkCommand } from './network-command.js'
 import { answerDryRun, dryRunAnswerNote, dryRunQuery } from './network-dry-run.js'
 import { networkForecast } from './network-forecast.js'
+import { gatewayHostOf } from './network-gateway.js'
+import { labelFilters, labelMatcher, listLabels, tagsWithLabels } from './network-labels.js'
 import { networkTree } from './network-tree.js'
+import { submitNetworkPatch, submitNewNetwork } from './network-writes.js'
 import * as schemas from './schemas.js'
 import * as views from './views.js'
 
@@ -51,6 +54,7 @@ const listNetworks = defineRoute({
         description: 'Only networks with this CIDR, in all VRFs or the one named.',
       }),
     ),
+    ...labelFilters,
     ...pageParameters(PAGE_LIMIT_MAX),
   }),
   answers: { 200: { description: 'Networks.', schema: listOf(views.Network.schema) } },
@@ -59,21 +63,49 @@ const listNetworks = defineRoute({
     const { reads, scans } = call.view
     const render = (network: Network) =>
       views.Network.toJson(network, { reads: call.view.reads, isListed: true })
+    const isWanted = labelMatcher(query, reads)
     if (query.cidr !== undefined) {
       const matches = await networksWithCidr(call, query.cidr, query.vrf)
-      return { status: 200, body: `[${matches.map(render).join(',')}]` }
+      return {
+        status: 200,
+        body: `[${matches
+          .filter(isWanted ?? Boolean)
+          .map(render)
+          .join(',')}]`,
+      }
     }
     const name = query.vrf ?? DEFAULT_VRF_NAME
     const vrf = reads.vrfNamed(name)
     if (vrf === null) return notFound('VRF', name)
-    return answerList(call, query, {
+    const all: NetworkSource = {
       page: page => reads.networkPage(vrf.id, page),
       scan: signal => scans.networks(vrf.id, signal),
-      idOf: network => network.id,
-      render,
-    })
+    }
+    const source = isWanted === null ? all : await matchingNetworks(call, vrf.id, isWanted)
+    return answerList(call, query, { ...source, idOf: network => network.id, render })
   },
 })
+
+type NetworkSource = Pick<ListSource<Network>, 'page' | 'scan'>
+
+async function matchingNetworks(
+  call: Call,
+  vrfId: number,
+  isWanted: (network: Network) => boolean,
+): Promise<NetworkSource> {
+  const found: Network[] = []
+  await visitInSlices(call.access, call.view.reads.networksInTreeOrder(vrfId), network => {
+    if (isWanted(network)) found.push(network)
+  })
+  found.sort((a, b) => a.id - b.id)
+  return {
+    page: ({ afterId, limit }) => found.filter(({ id }) => id > afterId).slice(0, limit),
+    async *scan() {
+      for (let start = 0; start < found.length; start += PAGE_LIMIT_MAX)
+        yield found.slice(start, start + PAGE_LIMIT_MAX)
+    },
+  }
+}
 
 const listOutside = defineRoute({
   method: 'GET',
@@ -112,24 +144,26 @@ const createNetwork = defineRoute({
   },
   handle: async (call, { query, body }) => {
     // `never` and '': this is not a step of a transaction, so it has no step references and no field name prefix.
-    const command = networkCommand<never>(body, '')
+    const tags = tagsWithLabels([], body, call.view.reads) ?? []
+    const command = networkCommand<never>({ ...body, tags }, '')
     if (query.dry_run || body.dry_run) return answerDryRun(call, command)
-    const version = call.view.reads.cluster()?.commandVersion ?? 1
-    const { result, headers } = await submit(call, forClusterVersion(command, version), body)
-    const last = result.type === 'transaction' ? result.results.at(-1) : undefined
-    const network = expectNetwork(last ?? result)
+    const { network, headers, allocatedId } = await submitNewNetwork(call, command, body)
     headers.push('Location', `/api/v1/networks/${formatId.network(network.id)}`)
     headers.push('ETag', `"${etagOf(call, network)}"`)
-    const context = { reads: call.view.reads, adopted: countAdopted(call, network) }
+    const context = { reads: call.view.reads, adopted: countAdopted(call, network, allocatedId) }
     return { status: 201, body: views.Network.toJson(network, context), headers }
   },
 })
 
 /** Adopted allocations are the network's oldest, and have the revision that created it. */
-function countAdopted({ view }: Call, { id, revision }: Network): number {
+function countAdopted(
+  { view }: Call,
+  { id, revision }: Network,
+  allocatedId: number | null,
+): number {
   return view.reads
     .allocationPage({ networkId: id, ended: false }, { afterId: 0, limit: COMMAND_ROWS_MAX })
-    .filter(allocation => allocation.revision === revision).length
+    .filter(allocation => allocation.revision === revision && allocation.id !== allocatedId).length
 }
 
 const readNetwork = defineRoute({
@@ -164,9 +198,9 @@ const updateNetwork = defineRoute({
   answers: { 200: { description: 'The updated network.', schema: views.Network.schema } },
   handle: async (call, { body }) => {
     const id = requireId('Network', call.param('id'))
-    const command = networkUpdateCommand(id, await ifMatchNetwork(call), body)
-    const { result, headers } = await submit(call, command, body)
-    return networkAnswer(call, expectNetwork(result), 200, headers)
+    const target = { id, ifRevision: await ifMatchNetwork(call) }
+    const { network, headers } = await submitNetworkPatch(call, target, body)
+    return networkAnswer(call, network, 200, headers)
   },
 })
 
@@ -220,7 +254,9 @@ function networkAnswer(call: Call, network: Network, status: number, headers: st
 function etagOf({ view: { reads } }: Call, network: Network): string {
   const { revision } = network
   const vrfRevision = reads.vrf(network.vrfId)?.revision ?? 0
-  const related = [views.namedVlanOf(network, reads), views.rangeCountOf(network, reads)]
+  const related: unknown[] = [views.namedVlanOf(network, reads), views.rangeCountOf(network, reads)]
+  const gatewayName = gatewayHostOf(network, reads)?.hostname
+  if (gatewayName) related.push(gatewayName)
   if (vrfRevision <= revision) return etagWith(revision, related)
   return related.some(Boolean)
     ? etagWith(revision, [...related, vrfRevision])
@@ -263,6 +299,7 @@ export function notModified(revision: number | string): Answer {
 export const networkRoutes: readonly Route[] = [
   networkTree,
   listOutside,
+  listLabels,
   listFreeBlocks,
   networkForecast,
   networkAddresses,

@@ -75,34 +75,58 @@ const subnetFields = {
   ),
 }
 
+const label = (description: string) =>
+  Type.Optional(
+    Type.String({ ...singleLineOptions(0, NAME_CHARS_MAX), nullable: true, description }),
+  )
+
+export const labelFields = {
+  tenant: label('A slug or name, stored as the tag `tenant=…`.'),
+  site: label('A slug or name, stored as the tag `site=…`.'),
+  role: label('A slug or name, stored as the tag `role=…`.'),
+  status: label('container, active, reserved or deprecated; stored as the tag `status=…`.'),
+}
+
+const gatewayName = Type.Optional(
+  Type.Unsafe<string | null>({
+    ...hostname,
+    description:
+      "The host name of the allocation at the gateway's address, which is created, renamed or released.",
+  }),
+)
+
+/** The fields that a step of a transaction takes too. There, tags and further steps do what the others do. */
+export const NewNetworkStep = Type.Object({
+  cidr: Type.Optional(
+    Type.String({
+      minLength: 1,
+      maxLength: 64,
+      description: 'Host bits are cleared. Either cidr, or parent and prefix_length.',
+    }),
+  ),
+  parent: Type.Optional(idSchema('net-123')),
+  prefix_length: Type.Optional(prefixLength),
+  vrf: Type.Optional(name),
+  description: Type.Optional(description),
+  tags: Type.Optional(tags),
+  hold_hours: Type.Optional(holdHours),
+  ...subnetFields,
+})
+
 export const NewNetwork = Type.Object(
-  {
-    cidr: Type.Optional(
-      Type.String({
-        minLength: 1,
-        maxLength: 64,
-        description: 'Host bits are cleared. Either cidr, or parent and prefix_length.',
-      }),
-    ),
-    parent: Type.Optional(idSchema('net-123')),
-    prefix_length: Type.Optional(prefixLength),
-    vrf: Type.Optional(name),
-    description: Type.Optional(description),
-    tags: Type.Optional(tags),
-    hold_hours: Type.Optional(holdHours),
-    ...subnetFields,
-    ...dryRunField,
-  },
+  { ...NewNetworkStep.properties, ...labelFields, gateway_name: gatewayName, ...dryRunField },
   { title: 'NewNetwork', ...noExtraFields },
 )
 
+export const networkChanges = {
+  description: Type.Optional(description),
+  tags: Type.Optional(tags),
+  hold_hours: Type.Optional(holdHours),
+  ...subnetFields,
+}
+
 export const NetworkPatch = Type.Object(
-  {
-    description: Type.Optional(description),
-    tags: Type.Optional(tags),
-    hold_hours: Type.Optional(holdHours),
-    ...subnetFields,
-  },
+  { ...networkChanges, ...labelFields, gateway_name: gatewayName },
   { title: 'NetworkPatch', minProperties: 1, ...noExtraFields },
 )
 

@@ -14,9 +14,9 @@ import { NewNumber, NewNumberPool, NumberClaim, NumberPool } from './number-sche
 import { NewRange, Range, RangePatch } from './range-view.js'
 import { Reservation, ReservationPatch, ReserveStep, UnreserveStep } from './reservation-view.js'
 import {
-  NetworkPatch,
   NewAllocation,
-  NewNetwork,
+  NewNetworkStep,
+  networkChanges,
   Release,
   RenewStep,
   RestoreStep,
@@ -46,12 +46,7 @@ const networkId = orStep(idSchema('net-123'), "a network's id")
 const cidr = orStep(Type.String({ minLength: 1, maxLength: 64 }), 'a CIDR')
 const pool = orStep(poolName, "a pool's name")
 
-const {
-  cidr: _cidr,
-  parent: _parent,
-  dry_run: _dryRun,
-  ...otherNetworkFields
-} = NewNetwork.properties
+const { cidr: _cidr, parent: _parent, ...otherNetworkFields } = NewNetworkStep.properties
 const { network_id: _networkId, ...otherAllocationFields } = NewAllocation.properties
 const { cidr: _poolCidr, pool_type: poolType, ...otherPoolFields } = NewIpPool.properties
 
@@ -88,7 +83,7 @@ const steps = {
   update: UpdateStep,
   update_network: step('UpdateNetworkStep', {
     ...target('net-123'),
-    ...NetworkPatch.properties,
+    ...networkChanges,
   }),
   reserve: step('ReserveStepOrReference', { ...ReserveStep.properties, network_id: networkId }),
   update_reservation: step('UpdateReservationStep', {

@@ -26,6 +26,8 @@ import {
 import { nullableTimestampField, timestampField, type ViewFields, view } from '../../answer/view.js'
 import { customFieldsResponse } from '../../commands/address-facts.js'
 import { formatId, formatNumberId } from '../../request/ids.js'
+import { gatewayHostOf } from './network-gateway.js'
+import { labelOf } from './network-labels.js'
 
 const DUPLICATES_MAX = 10
 
@@ -96,8 +98,18 @@ export function rangeCountOf({ id }: NetworkRow, { plan }: Reads): number | unde
   return plan.rangesOf(id).length || undefined
 }
 
+const labelField = (key: Parameters<typeof labelOf>[1], description: string) =>
+  [
+    Type.Optional(Type.String({ description })),
+    ({ tags }: NetworkRow, { reads }: { readonly reads: Reads }) => labelOf(tags, key, reads),
+  ] as const
+
 /** Fields that a network has in the tree too. */
 export const planFields: ViewFields<NetworkRow, { readonly reads: Reads }> = {
+  tenant: labelField('tenant', 'Its slug; omitted if it has none.'),
+  site: labelField('site', 'Its slug; omitted if it has none.'),
+  role: labelField('role', 'Its slug; omitted if it has none.'),
+  status: labelField('status', 'Omitted if it is active.'),
   all_usable: [
     flag('true if the first and last address are handed out too, else omitted.'),
     ({ allUsable }) => allUsable || undefined,
@@ -139,6 +151,10 @@ export const Network = view<NetworkRow, NetworkContext>('Network', {
   location: [Type.Optional(stringOrNull), ({ subnet }) => subnet?.location],
   custom_fields: [Type.Optional(customFieldsResponse), ({ subnet }) => subnet?.customFields],
   ...planFields,
+  gateway_name: [
+    Type.Optional(Type.String({ description: "The host name at the gateway's address, if any." })),
+    (network, { reads }) => gatewayHostOf(network, reads)?.hostname ?? undefined,
+  ],
   outside: [
     flag("true for the hidden network of a VRF's addresses outside every network, else omitted."),
     ({ isOutside }) => isOutside || undefined,

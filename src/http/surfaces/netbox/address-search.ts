@@ -3,7 +3,7 @@
 import { type Allocation, DEFAULT_VRF_ID } from '../../../ledger/index.js'
 import { type Occupant, type SearchField, visitInSlices } from '../../../service/index.js'
 import { withSignal } from '../../call-signal.js'
-import { allEntriesOf, type EntryKey } from './catalogue-entries.js'
+import { allEntriesOf, type EntryKey } from '../../commands/catalogue-entries.js'
 import type { Context } from './context.js'
 import type { ListQuery } from './query.js'
 

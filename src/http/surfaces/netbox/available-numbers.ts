@@ -2,6 +2,7 @@
 
 import { type TSchema, Type } from '@sinclair/typebox'
 import type { NumberPool } from '../../../ledger/index.js'
+import { tagValue } from '../../commands/tag-fields.js'
 import type { Route } from '../../route.js'
 import { asnKind, asnRangeKind } from './asns.js'
 import { commonFields } from './common-fields.js'
@@ -10,7 +11,6 @@ import { allocateNumberCommand } from './numbers.js'
 import type { AnyKind } from './object-kind.js'
 import { pathId, schemasOf } from './object-routes.js'
 import { rawQueryReader, readListQuery, searchParamsOf } from './query.js'
-import { tagValue } from './tag-references.js'
 import { presentVlanGroup, vlanGroupKind, vlanKind } from './vlans.js'
 import { createWithCommand, requireObject } from './writes.js'
 

@@ -11,7 +11,7 @@ import {
   entryWithId,
   isSlug,
   slugOf,
-} from './catalogue-entries.js'
+} from '../../commands/catalogue-entries.js'
 import type { Context } from './context.js'
 import {
   changedDetails,

@@ -4,9 +4,9 @@
 // that have the tag.
 
 import { Type } from '@sinclair/typebox'
+import type { CatalogueEntry } from '../../commands/catalogue-entries.js'
+import { statusOf } from '../../commands/tag-fields.js'
 import type { Route } from '../../route.js'
-import { statusOf } from './built-in-fields.js'
-import type { CatalogueEntry } from './catalogue-entries.js'
 import { countTagUses, defineCatalogueKind } from './catalogue-kind.js'
 import { WrongValue } from './errors.js'
 import {

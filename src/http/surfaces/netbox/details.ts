@@ -2,7 +2,8 @@
 // stored there too.
 
 import type { CustomFields, DetailChanges, Details } from '../../../ledger/index.js'
-import { mergeBuiltInFields, tagsAfter } from './built-in-fields.js'
+import { tagsAfter } from '../../commands/tag-fields.js'
+import { mergeBuiltInFields } from './built-in-fields.js'
 import { byFlag, byNumber, byText, type Filter, type FilterTable } from './filters.js'
 
 type Value = CustomFields[string] | null

@@ -1,5 +1,6 @@
 // /api/ipam/ip-addresses/: allocations of one address each. An `AddressWithMask` is an address with a prefix length (its
 // "mask"), such as 10.20.0.7/24. Tenant, status and role are stored as tags; `shown…` helpers build response values.
+
 import { Type } from '@sinclair/typebox'
 import {
   type Allocation,
@@ -16,8 +17,8 @@ import {
 import { searchableValues } from '../../../lib/index.js'
 import { hostname } from '../../answer/schema-parts.js'
 import { expectAllocation } from '../../commands/submit.js'
+import { statusOf, tagsAfter, tagValue } from '../../commands/tag-fields.js'
 import { candidateAddresses, inIdOrder, pageFromCounters } from './address-pages.js'
-import { statusOf, tagsAfter } from './built-in-fields.js'
 import {
   type AddressWithMask,
   addressWithMaskField,
@@ -52,7 +53,7 @@ import { defineKind, type InputOf } from './object-kind.js'
 import { objectRoutes } from './object-routes.js'
 import { byQ } from './q-filter.js'
 import { displayName, isPopulated, openingOf, rangeAround, whyClosed } from './range-items.js'
-import { presentReference, referenceField, referenceFilters, tagValue } from './tag-references.js'
+import { presentReference, referenceField, referenceFilters } from './tag-references.js'
 import { presentVrf, vrfField, vrfFilters, vrfText } from './vrf-references.js'
 
 const ROLE_KEY = 'ip-role'

@@ -1,9 +1,10 @@
 // /api/ipam/ip-ranges/: consecutive addresses, from which single ones are handed out.
+
 import { Type } from '@sinclair/typebox'
 import { formatAddress, lastAddress } from '../../../ledger/index.js'
 import { searchableValues } from '../../../lib/index.js'
 import { expectAllocation } from '../../commands/submit.js'
-import { statusOf } from './built-in-fields.js'
+import { statusOf } from '../../commands/tag-fields.js'
 import {
   addressWithMaskField,
   cidrOf,

@@ -3,7 +3,8 @@
 
 import type { NumberKind, NumberPool, Result } from '../../../ledger/index.js'
 import { expectResult } from '../../../service/index.js'
-import { isSlug, slugOf } from './catalogue-entries.js'
+import { isSlug, slugOf } from '../../commands/catalogue-entries.js'
+import { tagValue } from '../../commands/tag-fields.js'
 import type { Context } from './context.js'
 import { changedDetails, userDetails } from './details.js'
 import { notFound, WrongFields } from './errors.js'
@@ -11,7 +12,7 @@ import { type FieldTable, text } from './fields.js'
 import { byText, type FilterTable } from './filters.js'
 import { existsOrIsPlanned, isHiddenPool, type NumberBody, poolsOf, unlessUsed } from './numbers.js'
 import { type AnyKind, defineKind } from './object-kind.js'
-import { referenceFilters, tagValue } from './tag-references.js'
+import { referenceFilters } from './tag-references.js'
 
 const NAME_CHARACTERS_MAX = 100
 const storedFields = { slug: null }

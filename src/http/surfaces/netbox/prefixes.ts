@@ -16,7 +16,8 @@ import {
 import { isFailure } from '../../../lib/index.js'
 import { newCustomFields } from '../../commands/address-facts.js'
 import { expectNetwork } from '../../commands/submit.js'
-import { mergeBuiltInFields, statusOf, tagsAfter } from './built-in-fields.js'
+import { networkStatuses, statusOf, tagsAfter } from '../../commands/tag-fields.js'
+import { mergeBuiltInFields } from './built-in-fields.js'
 import {
   cidrField,
   cidrOf,
@@ -54,7 +55,7 @@ export const prefixFields = {
   site: referenceField('site'),
   tenant: referenceField('tenant'),
   vlan: vlanField,
-  status: choice(['container', 'active', 'reserved', 'deprecated']),
+  status: choice(networkStatuses),
   role: referenceField('role'),
   is_pool: flag(),
   mark_utilized: flag(),

@@ -1,4 +1,5 @@
 // The commands that create and change IP ranges, and what their refusals say. range-items.ts tells runs from ranges.
+
 import {
   type AddressRange,
   type Command,
@@ -11,8 +12,9 @@ import {
   type Refusal,
   type Vrf,
 } from '../../../ledger/index.js'
+import { tagsAfter } from '../../commands/tag-fields.js'
 import { allocationsIn } from './address-walk.js'
-import { mergeBuiltInFields, tagsAfter } from './built-in-fields.js'
+import { mergeBuiltInFields } from './built-in-fields.js'
 import type { AddressWithMask } from './cidr-fields.js'
 import {
   checkVrfStays,

@@ -1,17 +1,18 @@
 // References ("links") to tenants, sites, roles and tags. They are nested objects in responses, and are stored as tags
 // such as `tenant=acme`. An `CatalogueEntry` is the tenant, site, role or plain tag that a stored tag stands for. "Shown" means
 // as it appears in a response.
+
 import { Type } from '@sinclair/typebox'
 import {
   type CatalogueEntry,
   type EntryKey,
   entriesOf,
-  entryKeyOf,
   entryNamed,
   entryWithId,
   type ReferenceKey,
   referencePaths,
-} from './catalogue-entries.js'
+} from '../../commands/catalogue-entries.js'
+import { isPlain } from '../../commands/tag-fields.js'
 import { type Context, urlOf } from './context.js'
 import { WrongValue } from './errors.js'
 import { choice, type Field, readOnlyField } from './fields.js'
@@ -140,33 +141,6 @@ export function slugsOf(tags: readonly string[], context: Context): readonly str
   return plainEntries(tags, context).map(({ slug }) => slug)
 }
 
-/** The value of the `key=value` tag, or null if there is none. */
-export function tagValue(tags: readonly string[], key: string): string | null {
-  return tags.find(tag => tag.startsWith(`${key}=`))?.slice(key.length + 1) ?? null
-}
-
-/**
- * Applies a request's changes to an object's tags.
- * @param list replaces the plain tags, unless undefined
- * @param values `key=value` tags to set; null removes one and undefined leaves it
- */
-export function changedTags(
-  old: readonly string[],
-  list: readonly string[] | undefined,
-  values: { readonly [key: string]: string | null | undefined },
-): readonly string[] {
-  const givenValues = Object.entries(values).filter(([, value]) => value !== undefined)
-  const remaining = old.filter(
-    tag =>
-      !(list !== undefined && isPlain(tag)) &&
-      !givenValues.some(([key]) => tag.startsWith(`${key}=`)),
-  )
-  const added = givenValues.flatMap(([key, value]) => (value === null ? [] : [`${key}=${value}`]))
-  const wanted = new Set([...remaining, ...(list ?? []), ...added])
-  // Keep the order of existing tags, because the ledger treats reordering as a change.
-  return [...new Set([...old.filter(tag => wanted.has(tag)), ...wanted])]
-}
-
 function linkedEntry(
   tags: readonly string[],
   key: ReferenceKey,
@@ -174,10 +148,6 @@ function linkedEntry(
 ): CatalogueEntry | null {
   const tag = tags.find(candidate => candidate.startsWith(`${key}=`))
   return tag === undefined ? null : entryNamed(tag, context)
-}
-
-function isPlain(tag: string): boolean {
-  return entryKeyOf(tag) === null
 }
 
 /** @throws WrongValue */

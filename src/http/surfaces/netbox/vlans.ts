@@ -8,8 +8,8 @@ import type { Network, NumberClaim, NumberPool } from '../../../ledger/index.js'
 import { foldCase } from '../../../lib/index.js'
 import { searchTerms } from '../../../service/index.js'
 import { percentHundredths } from '../../answer/percent.js'
+import { statusOf, tagValue } from '../../commands/tag-fields.js'
 import type { Route } from '../../route.js'
-import { statusOf } from './built-in-fields.js'
 import { type Context, urlOf } from './context.js'
 import { WrongValue } from './errors.js'
 import {
@@ -44,7 +44,6 @@ import {
   referenceResponseSchema,
   scopeFields,
   scopeFilters,
-  tagValue,
 } from './tag-references.js'
 
 const VID_MAX = 4094

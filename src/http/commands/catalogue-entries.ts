@@ -2,9 +2,11 @@
 // the catalogue gets an implicit entry, whose id is a hash of the tag. The catalogue holds the tags that were created
 // explicitly, with a colour and a description.
 
-import { type Details, TAGS_MAX, type Tag } from '../../../ledger/index.js'
-import { foldCase } from '../../../lib/index.js'
-import type { Context } from './context.js'
+import { type Details, TAGS_MAX, type Tag } from '../../ledger/index.js'
+import { foldCase } from '../../lib/index.js'
+import type { Reads } from '../../service/index.js'
+
+type Context = { readonly reads: Reads }
 
 /** Maps a tag key to the API path of the objects it refers to. */
 export const referencePaths = {

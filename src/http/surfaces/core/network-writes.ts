@@ -1,0 +1,101 @@
+// Creates or changes a network together with its labels and its gateway's name, all or nothing.
+import type { Address, Command, Network, TransactionStep } from '../../../ledger/index.js'
+import { Refused } from '../../../service/index.js'
+import { requireStepPermissions } from '../../access/authorize.js'
+import type { Call } from '../../call.js'
+import { expectNetwork, submit } from '../../commands/submit.js'
+import { requireAddress } from './allocation-command.js'
+import { forClusterVersion, networkUpdateCommand } from './network-command.js'
+import { gatewayHostOf, gatewayNameSteps } from './network-gateway.js'
+import { hasLabels, tagsWithLabels } from './network-labels.js'
+import type { NetworkPatch, NewNetwork } from './schemas.js'
+
+/** How often a patch is planned, if the network changes between reading and writing it. */
+const ATTEMPTS_MAX = 5
+
+type Written = {
+  readonly network: Network
+  readonly headers: string[]
+  /** The allocation that was made for the gateway's name. */
+  readonly allocatedId: number | null
+}
+
+export async function submitNewNetwork(
+  call: Call,
+  command: Command<'network.create'>,
+  body: NewNetwork,
+): Promise<Written> {
+  const steps = forClusterVersion(command, call.view.reads.cluster()?.commandVersion ?? 1)
+  if (!body.gateway_name) return submitSteps(call, steps, body)
+  const { reads } = await call.awaitLinearizableRead()
+  const { place, vrf } = command
+  const vrfId = 'parentId' in place ? reads.network(place.parentId)?.vrfId : reads.vrfNamed(vrf)?.id
+  const wanted = { networkId: { step: 0 }, gateway: addressOf(body), name: body.gateway_name }
+  // Without a parent or VRF, the first step is refused.
+  const naming = vrfId === undefined ? [] : gatewayNameSteps(null, { ...wanted, vrfId }, reads)
+  return submitSteps(call, [...steps, ...naming], body)
+}
+
+export async function submitNetworkPatch(
+  call: Call,
+  { id, ifRevision }: { readonly id: number; readonly ifRevision: number | null },
+  body: NetworkPatch,
+): Promise<Written> {
+  const needsNetwork = hasLabels(body) || body.gateway_name !== undefined
+  for (let attempt = 0; ; attempt++) {
+    const network = needsNetwork ? (await call.awaitLinearizableRead()).reads.network(id) : null
+    if (network === null)
+      return submitSteps(call, [networkUpdateCommand(id, ifRevision, body)], body)
+    try {
+      const steps = patchSteps(call, network, ifRevision ?? network.revision, body)
+      return await submitSteps(call, steps, body, attempt)
+    } catch (error) {
+      const isOutdated = error instanceof Refused && error.refusal.code === 'revision-mismatch'
+      if (!isOutdated || ifRevision !== null || attempt + 1 === ATTEMPTS_MAX) throw error
+    }
+  }
+}
+
+function patchSteps(
+  { view: { reads } }: Call,
+  network: Network,
+  ifRevision: number,
+  body: NetworkPatch,
+): TransactionStep[] {
+  const { id, vrfId, family, subnet } = network
+  const tags = tagsWithLabels(network.tags, body, reads) ?? [...network.tags]
+  const update = networkUpdateCommand(id, ifRevision, { ...body, tags })
+  if (body.gateway_name === undefined) return [update]
+  const value = subnet?.gateway ?? null
+  const current = value === null ? null : { family, value }
+  const gateway = body.gateway === undefined ? current : addressOf(body)
+  const wanted = { networkId: id, vrfId, gateway, name: body.gateway_name || null }
+  return [update, ...gatewayNameSteps(gatewayHostOf(network, reads), wanted, reads)]
+}
+
+function addressOf({ gateway }: NetworkPatch): Address | null {
+  return gateway ? requireAddress('gateway', gateway) : null
+}
+
+/** The request has no steps, so its refusal names none. */
+async function submitSteps(
+  call: Call,
+  steps: readonly TransactionStep[],
+  body: object,
+  part = 0,
+): Promise<Written> {
+  if (steps.length > 1) await requireStepPermissions(call, steps)
+  // A single step refers to no other.
+  const command = steps.length > 1 ? { type: 'transaction', steps } : steps[0]
+  const { result, headers } = await submit(call, command as Command, body, part).catch(error => {
+    if (!(error instanceof Refused) || error.refusal.code !== 'step-refused') throw error
+    throw new Refused(error.refusal.refusal, error.replayedFrom)
+  })
+  const results = result.type === 'transaction' ? result.results : [result]
+  const allocated = results[steps.findIndex(({ type }) => type === 'allocation.create')]
+  return {
+    network: expectNetwork(results.findLast(({ type }) => type === 'network') ?? result),
+    headers,
+    allocatedId: allocated?.type === 'allocation' ? allocated.allocation.id : null,
+  }
+}
