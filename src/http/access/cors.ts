@@ -27,6 +27,7 @@ const EXPOSED_HEADERS = [
   'IPAM-Leader',
   'IPAM-Node',
   'IPAM-Revision',
+  'IPAM-Reason',
   'Link',
   'Location',
   'Retry-After',

@@ -51,7 +51,13 @@ function answerError(call: Call, error: unknown): void {
   send(call, {
     status: apiError.status,
     body: call.surface.envelope(apiError, call.language),
-    headers: [...apiError.headers, ...wwwAuthenticateHeader(apiError)],
+    // The bodies of /api and /ipam have coarser codes.
+    headers: [
+      'IPAM-Reason',
+      apiError.reason,
+      ...apiError.headers,
+      ...wwwAuthenticateHeader(apiError),
+    ],
   })
 }
 

@@ -14,7 +14,10 @@ type Known = {
 }
 
 /** Values that a refusal has for its message, and that a client needs in order to word its own. */
-const PLAIN_FIELDS = ['cidr', 'ip', 'vrf', 'name', 'pool', 'claim', 'hours', 'max'] as const
+const PLAIN_FIELDS = new Set([
+  ...['cidr', 'ip', 'vrf', 'name', 'pool', 'claim', 'hours', 'max', 'rd', 'value', 'holder'],
+  ...['country', 'hostname', 'username', 'fieldName', 'nodeId'],
+])
 
 /**
  * Each id in the message is followed by its name, unless the message has that already: `net-26 (10.0.0.0/24)`.
@@ -31,7 +34,10 @@ export function describeRefusal(
   const isHidden = cause.code === 'network-not-found' && reads.network(cause.id)?.isOutside === true
   // What was not found has no name, even if something of another kind has its id.
   if (cause.code.endsWith('not-found') && !isHidden)
-    return { message: refusalMessage(refusal, spell), fields: refusalFields(refusal, spell) }
+    return {
+      message: refusalMessage(refusal, spell),
+      fields: { ...plainFields(cause), ...refusalFields(refusal, spell) },
+    }
   const words = new Set(refusalMessage(refusal, spell).split(/[\s(),;]+|[.:](?=\s|$)/))
   const names: Record<string, string> = {}
   const named = <Id extends string | number>(id: Id, known: Known | null): Id | string => {
@@ -48,13 +54,19 @@ export function describeRefusal(
     allocation: id => named(spell.allocation(id), knownAllocation(reads, id)),
     other: (noun, id) => named(spell.other(noun, id), knownOther(reads, noun, id)),
   })
-  const plain = Object.entries(cause).filter(([name]) => PLAIN_FIELDS.some(field => field === name))
-  const fields = { ...names, ...Object.fromEntries(plain), ...refusalFields(refusal, spell) }
+  const fields = { ...names, ...plainFields(cause), ...refusalFields(refusal, spell) }
   if (!isHidden) return { message, fields }
   return {
     message: `${message} That id only stands for what lies outside every network of VRF ${names.vrf}; create a network around those addresses first.`,
     fields: { ...fields, outside: true },
   }
+}
+
+function plainFields(refusal: Refusal): ErrorFields {
+  const plain = Object.entries(refusal).filter(([name]) => PLAIN_FIELDS.has(name))
+  return Object.fromEntries(
+    plain.map(([name, value]) => [name.replace(/[A-Z]/, '_$&').toLowerCase(), value]),
+  )
 }
 
 function knownVrf(reads: Reads, id: number): Known | null {

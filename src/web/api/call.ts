@@ -2,7 +2,10 @@
 
 import { syncClock } from './clock'
 import { recordFirstRevision } from './first-revision'
+import { refusalOf } from './refusal'
 import { makeStore } from './store'
+
+export { Refusal } from './refusal'
 
 /** Relative, because the console may be served under any path prefix. */
 const apiBase = new URL('../', document.baseURI)
@@ -36,20 +39,6 @@ export function askForSignIn(): Promise<boolean> {
     pendingSignIn.set(null)
   })
   return signInResult
-}
-
-/** An error response from the node, with its message. */
-export class Refusal extends Error {
-  constructor(
-    readonly status: number,
-    message: string,
-    /** The field that the error refers to, such as "hostname". */
-    readonly field: string | undefined,
-    /** For a 503: 'known' if the request was certainly not applied. */
-    readonly outcome?: string,
-  ) {
-    super(message)
-  }
 }
 
 type Options = {
@@ -101,6 +90,8 @@ async function fetchWithRetry(
   const isForm = body instanceof FormData
   if (body !== undefined && !isForm) headers['Content-Type'] = 'application/json'
   if (method !== 'GET' && !isSessionRequest) headers['Idempotency-Key'] = newIdempotencyKey()
+  // The browser's language may not be the console's, which words refusals itself.
+  if (method !== 'GET') headers['Accept-Language'] = 'en'
   if (ifMatch !== undefined) headers['If-Match'] = `"${ifMatch}"`
   if (performance.now() - lastInputAt > IDLE_MS) headers['IPAM-Background'] = 'true'
   const request: RequestInit = { method, headers, credentials: 'same-origin' }
@@ -132,7 +123,7 @@ async function reportUnavailable(
   response: Response | null,
   signal?: AbortSignal,
 ): Promise<boolean> {
-  const body = response && ((await response.json().catch(() => null)) as ErrorBody | null)
+  const body = response && ((await response.json().catch(() => null)) as { reason?: string } | null)
   // Cancelling a request cuts off its body, which says nothing about the node.
   signal?.throwIfAborted()
   const isIndexing = body?.reason === 'search-not-ready'
@@ -141,31 +132,12 @@ async function reportUnavailable(
   return isIndexing
 }
 
-/** Covers the error formats of all the node's APIs: /api/v1, /api and /ipam. */
-type ErrorBody = {
-  readonly error?: string | { readonly message?: string; readonly details?: { field?: string } }
-  readonly message?: string
-  /** Keyed by field name. */
-  readonly details?: object
-  readonly reason?: string
-  readonly outcome?: string
-  readonly field?: string
-}
-
 async function readBody<T>(response: Response): Promise<T> {
   const text = await response.text()
-  const body = text === '' ? undefined : parse(text)
-  if (response.ok) return body as T
-  const { error, message, field, outcome, details = {} } = (body ?? {}) as ErrorBody
-  const nestedError = typeof error === 'object' ? error : {}
-  const errorMessage = message ?? nestedError.message ?? (error as string | undefined)
-  const errorField = field ?? nestedError.details?.field ?? Object.keys(details)[0]
-  throw new Refusal(
-    response.status,
-    errorMessage ?? `${response.status} ${response.statusText}`,
-    errorField,
-    outcome,
-  )
+  const body = parse(text)
+  // A proxy may send its own page with the status 200, such as one to sign in.
+  if (response.ok && (body !== undefined || text === '')) return body as T
+  throw await refusalOf(response, body)
 }
 
 function parse(text: string): unknown {

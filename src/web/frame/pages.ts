@@ -50,7 +50,6 @@ export const routes: readonly Route[] = [
   {
     to: 'history',
     name: 'history',
-    needs: 'update',
     Page: lazyPage(async () => (await import('../history/HistoryPage')).HistoryPage),
   },
   {

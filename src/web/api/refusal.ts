@@ -1,0 +1,81 @@
+// Reads an error response of any of the node's APIs, and words it in the user's language.
+import type { ErrorTexts, Failure, Fields } from '../errors/word-error'
+import { type Language, t } from '../look/i18n'
+
+/** An error response, with a message for the user. */
+export class Refusal extends Error {
+  constructor(
+    readonly status: number,
+    message: string,
+    /** The field that the error refers to, such as "hostname". */
+    readonly field: string | undefined,
+    /** For a 503: 'known' if the request was certainly not applied. */
+    readonly outcome?: string,
+  ) {
+    super(message)
+  }
+}
+
+/** Covers the error formats of /api/v1, its pools, /api and /ipam. */
+type ErrorBody = Fields & {
+  readonly error?: string | { readonly message?: string; readonly details?: Fields }
+  readonly message?: string
+  readonly detail?: string
+  /** For invalid values, keyed by field name. */
+  readonly details?: Fields
+}
+
+/** @param body undefined if it is not JSON, such as a proxy's error page */
+export async function refusalOf({ status, headers }: Response, body: unknown): Promise<Refusal> {
+  const { error, message, detail, details, ...others } = (body ?? {}) as ErrorBody
+  const nested = typeof error === 'object' ? error : { message: error, details }
+  const fields = nested?.details ?? others
+  const english = message ?? detail ?? nested?.message
+  const code = headers.get('IPAM-Reason') ?? String(others.reason)
+  const field = fields.field ?? (code === 'invalid' ? Object.keys(details ?? {})[0] : undefined)
+  const sentence =
+    status === 429
+      ? t('tooManyRequests', { when: waitText(headers.get('Retry-After')) })
+      : typeof english === 'string'
+        ? await inUsersLanguage({ code, fields: { ...fields, field }, english })
+        : t('strangeAnswer', { status: String(status) })
+  return new Refusal(status, sentence, field as string | undefined, fields.outcome as string)
+}
+
+/** Loaded on the first error, so they do not weigh on the first page. */
+const errorTexts = {
+  en: () => import('../errors/en.json'),
+  zh: () => import('../errors/zh.json'),
+  de: () => import('../errors/de.json'),
+  fr: () => import('../errors/fr.json'),
+  es: () => import('../errors/es.json'),
+} satisfies Record<Language, () => Promise<{ readonly default: ErrorTexts }>>
+
+/** @returns a function that words failures in the current language */
+export async function loadWording(): Promise<(failure: Failure) => string> {
+  const { lang } = document.documentElement
+  const [{ wordError }, texts] = await Promise.all([
+    import('../errors/word-error'),
+    errorTexts[lang.slice(0, 2) as Language](),
+  ])
+  return failure => wordError(failure, texts.default, lang)
+}
+
+function inUsersLanguage(failure: Failure): Promise<string> {
+  // A node that fails may not serve the texts either.
+  return loadWording().then(
+    word => word(failure),
+    () => failure.english,
+  )
+}
+
+const MINUTE_SECONDS = 60
+
+/** "in 20 seconds"; a minute if no time is given. */
+function waitText(retryAfter: string | null): string {
+  const seconds = Number(retryAfter) || MINUTE_SECONDS
+  const format = new Intl.RelativeTimeFormat(document.documentElement.lang)
+  return seconds < MINUTE_SECONDS
+    ? format.format(seconds, 'second')
+    : format.format(Math.ceil(seconds / MINUTE_SECONDS), 'minute')
+}

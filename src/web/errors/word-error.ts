@@ -1,0 +1,92 @@
+// Words an error of the API from its code and fields. The texts lie beside this file, one file per language.
+
+/**
+ * Texts by code. Of a list, the first text whose {placeholders} all have a value is used. A key that starts with `why.`
+ * translates a clause of the server's sentence. English has only the texts that are better than the server's.
+ */
+export type ErrorTexts = { readonly [key: string]: string | readonly string[] }
+export type Fields = { readonly [name: string]: unknown }
+export type Failure = {
+  readonly code: string
+  readonly fields: Fields
+  /** The server's own sentence. */
+  readonly english: string
+}
+
+/** Codes without a text of their own, by the text that they share. */
+const sharedTexts: { readonly [key: string]: RegExp } = {
+  gone: /not-found$/,
+  busy: /^(overloaded|stale-request|search-not-ready|no-users-yet|too-many-revocations|\w+-under-way)$/,
+  garbled: /^(malformed-.+|body-missing|request-timeout|idempotency-key-reused)$/,
+  'body-too-large': /^(headers-too-large|too-many-headers)$/,
+  limit: /^too-many-/,
+  'shown-before': /-shown-before$/,
+  'signed-out': /^(not-signed-in|unauthorized|token-.+|user-inactive)$/,
+  'other-node':
+    /^(search-failed|not-in-service|stopping|waiting|removed|disk-stalled|too-stale|diverged|history-damaged)$/,
+  upgrade: /^(not-understood|version-gate)$/,
+  undecided: /^(no-leader|timeout)$/,
+  bug: /^(internal|internal-error|recently-failed)$/,
+  'network-exists': /^subnet-exists$/,
+  'file-too-large': /^file-too-slow$/,
+}
+
+/** @returns the server's sentence if no text fits */
+export function wordError(failure: Failure, texts: ErrorTexts, locale: string): string {
+  const { fields, english } = failure
+  const code = String(fields.step_reason ?? failure.code)
+  const sentence = english.replace(/^Step \d+ was refused, so nothing was done\. /, '')
+  const key =
+    code in texts ? code : Object.keys(sharedTexts).find(key => sharedTexts[key]?.test(code))
+  const values = {
+    ...fields,
+    // Some APIs have the refused value only in their sentence.
+    ...(code === 'invalid' && { value: /^Invalid value (.+?) for \S+: /.exec(sentence)?.[1] }),
+    network: fields.network ?? (fields.place && `VRF ${fields.vrf}`),
+    holder: holderText(fields.holder, texts, locale),
+    contents: contentsText(fields, texts, locale),
+    why: whyText(sentence, texts),
+  }
+  return fill(texts[`${key}.${fields.outcome}`] ?? texts[key ?? ''], values) ?? sentence
+}
+
+const PLACEHOLDER = /\{(\w+)\}/g
+
+function fill(text: ErrorTexts[string] | undefined, values: Fields): string | undefined {
+  const fits = (form: string): boolean =>
+    [...form.matchAll(PLACEHOLDER)].every(([, name = '']) => values[name] != null)
+  const form = [text ?? []].flat().find(fits)
+  return form?.replace(PLACEHOLDER, (_, name: string) => String(values[name]))
+}
+
+/** What has an address, or the name of who has a number or a reservation. */
+function holderText(holder: unknown, texts: ErrorTexts, locale: string): unknown {
+  if (typeof holder !== 'object' || holder === null) return holder
+  const { kind, hostname, reserved_by: reservedBy, until } = holder as Fields
+  const style = { dateStyle: 'medium', timeStyle: 'short' } as const
+  return fill(texts[`holder.${kind}`], {
+    name: hostname ?? reservedBy,
+    until: until && new Date(String(until)).toLocaleString(locale, style),
+  })
+}
+
+function contentsText(fields: Fields, texts: ErrorTexts, locale: string): string | undefined {
+  const parts = ['allocations', 'reservations', 'ranges'].flatMap(kind =>
+    fields[kind] ? (fill(texts[`contents.${kind}`], { n: fields[kind] }) ?? []) : [],
+  )
+  return new Intl.ListFormat(locale).format(parts) || undefined
+}
+
+/** The clause after the sentence's colon. It has no code, so a rare one stays English rather than getting lost. */
+function whyText(sentence: string, texts: ErrorTexts): string {
+  const clause = sentence.startsWith('Missing ')
+    ? 'it is missing'
+    : sentence.replace(/^Invalid value .*?for \S+: |^.*?: /, '').replace(/\.$/, '')
+  for (const [key, text] of Object.entries(texts)) {
+    if (!key.startsWith('why.')) continue
+    const pattern = key.slice('why.'.length).replace(PLACEHOLDER, '(?<$1>.*)')
+    const match = new RegExp(`^(?:it )?${pattern}$`).exec(clause)
+    if (match) return fill(text, match.groups ?? {}) ?? clause
+  }
+  return clause
+}

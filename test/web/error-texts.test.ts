@@ -1,0 +1,83 @@
+// The console words every error of the server, in every language, without an internal id.
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import t from 'tap'
+import { describeRefusal } from '../../src/http/refusals/describe-refusal.js'
+import { formatId } from '../../src/http/request/ids.js'
+import type { Refusal } from '../../src/ledger/index.js'
+import type { Reads } from '../../src/service/index.js'
+import { statusesByCode, textsIn } from '../shape/error-codes-in-source.js'
+import { projectRoot } from '../support/processes.js'
+import { refusalSamples } from '../support/refusal-samples.js'
+import { importWebModule } from './module.js'
+
+type Failure = { code: string; fields: object; english: string }
+const { wordError } = await importWebModule<{
+  wordError(failure: Failure, texts: object, locale: string): string
+}>('errors/word-error.ts')
+
+const translations = ['zh', 'de', 'fr', 'es']
+const textsOf = (language: string): object =>
+  JSON.parse(readFileSync(join(projectRoot(), 'src/web/errors', `${language}.json`), 'utf8'))
+const worded = (failure: Failure, language: string): string =>
+  wordError(failure, textsOf(language), language)
+
+/** Every id stands for something. */
+const block = { family: 4, first: 0x0a090000n, last: 0x0a0900ffn, prefixLength: 24, revision: 1 }
+const reads = {
+  vrf: () => ({ name: 'red', revision: 1 }),
+  network: () => ({ ...block, vrfId: 2 }),
+  allocation: () => block,
+  reservation: () => block,
+  identities: () => ({ user: () => ({ username: 'anna', revision: 1 }) }),
+} as unknown as Reads
+
+function failureOf(refusal: Refusal): Failure {
+  const { message, fields } = describeRefusal(refusal, formatId, reads)
+  return { code: refusal.code, fields, english: message }
+}
+
+/** The console sends no such request. `rate-limited` is worded by its status, with the time to wait. */
+const NOT_MET =
+  /^(no-console|method-not-allowed|unsupported-.+|address-not-allowed|access-token-needed|ip-.+|invalid-ip-format|rate-limited)$/
+
+t.test('every code that the console can meet has a text in every language', async t => {
+  const codes = [...statusesByCode(textsIn('src/http', '.ts')).keys()]
+  const failures = codes
+    .filter(code => !NOT_MET.test(code))
+    .map(code =>
+      code in refusalSamples
+        ? failureOf(refusalSamples[code as Refusal['code']])
+        : { code, fields: {}, english: 'English.' },
+    )
+  t.ok(failures.length > 100)
+  for (const language of translations) {
+    const untranslated = failures.filter(one => one.english.endsWith(worded(one, language)))
+    t.same(untranslated, [], language)
+    t.same(Object.keys(textsOf(language)), Object.keys(textsOf('zh')), `the keys of ${language}`)
+  }
+  for (const language of ['en', ...translations]) {
+    const sentences = failures.map(failure => worded(failure, language))
+    const flawed = sentences.filter(text => /\b[a-z]+-\d+\b|undefined|null|[{[]/.test(text))
+    t.same(flawed, [], `no id and no gap in ${language}`)
+  }
+})
+
+t.test('a refused step is worded by its own refusal', async t => {
+  const refusal = refusalSamples['network-in-use']
+  const failure = failureOf({ code: 'step-refused', step: 1, refusal })
+  t.equal(
+    worded(failure, 'de'),
+    '10.9.0.0/24 enthält noch vergebene Adressen (2); bitte zuerst entfernen.',
+  )
+})
+
+t.test('the reason for an invalid value is translated, or else kept', async t => {
+  const invalid = (reason: string) => failureOf({ ...refusalSamples.invalid, reason })
+  t.equal(worded(invalid('it must be >= 1'), 'de'), '0 ist ungültig: mindestens 1.')
+  t.equal(worded(invalid('it is odd'), 'de'), '0 ist ungültig: it is odd.')
+})
+
+t.test('an unknown code keeps the sentence of the server', async t => {
+  t.equal(worded({ code: 'teapot', fields: {}, english: 'It is tea.' }, 'zh'), 'It is tea.')
+})
