@@ -6,57 +6,68 @@ import { type CustomValue, PREFIX } from './customValues'
 import { Field, SelectField } from './Form'
 import { useData } from './useData'
 
-type Definition = Pick<Api.CustomField, 'field_name' | 'field_type' | 'field_options'>
+type Definition = Pick<
+  Api.CustomField,
+  'field_name' | 'field_type' | 'field_options' | 'is_required'
+>
 
-/** `of` says whether the fields belong to an address or a network. */
-type Props = { readonly of: 'ip' | 'subnet'; readonly values: CustomValues | undefined }
+type Props = {
+  /** Whether the fields belong to an address or a network. */
+  readonly of: 'ip' | 'subnet'
+  readonly values: CustomValues | undefined
+  /** For short forms. */
+  readonly onlyRequired?: boolean
+}
 
 /** Inputs for the defined custom fields, and for any existing values that have no definition. */
-export function CustomFields({ of, values = {} }: Props): ReactNode {
+export function CustomFields({ of, values = {}, onlyRequired = false }: Props): ReactNode {
   const isSignedIn = useSession()?.user != null
   const path = `api/custom-fields?entity_type=${of}`
   const definitions = useData<Api.CustomFields>(['api/custom-fields', of], path, isSignedIn)?.data
   if (isSignedIn && !definitions) return null
   const names = new Set(definitions?.map(({ field_name }) => field_name))
   const withoutDefinition = Object.entries(values).filter(([name]) => !names.has(name))
-  return [...(definitions ?? []), ...withoutDefinition.map(inferDefinition)].map(
-    ({ field_name: name, field_type: kind, field_options: options }) => {
-      const value = String(values[name] ?? '')
-      // `changedValues` (customValues.ts) reads these to parse the input and to detect a change.
-      const dataAttributes = { 'data-kind': kind, 'data-before': value }
-      const field = { name: `${PREFIX}${name}`, label: name, ...dataAttributes }
-      if (kind !== 'boolean' && kind !== 'select')
+  const all = [...(definitions ?? []), ...withoutDefinition.map(inferDefinition)]
+  return all
+    .filter(({ is_required }) => is_required || !onlyRequired)
+    .map(
+      ({ field_name: name, field_type: kind, field_options: options, is_required: required }) => {
+        const value = String(values[name] ?? '')
+        // `changedValues` (customValues.ts) reads these to parse the input and to detect a change.
+        const dataAttributes = { 'data-kind': kind, 'data-before': value }
+        const field = { name: `${PREFIX}${name}`, label: name, required, ...dataAttributes }
+        if (kind !== 'boolean' && kind !== 'select')
+          return (
+            <Field
+              key={name}
+              {...field}
+              defaultValue={value}
+              type={kind === 'date' ? 'date' : 'text'}
+              inputMode={kind === 'number' ? 'decimal' : undefined}
+            />
+          )
+        // The current value may no longer be one of the options.
+        const choices = new Set([value, ...(options ?? [])])
+        choices.delete('')
+        const selectOptions = [...choices].map(option => [option, option] as const)
+        const yesOrNo = [
+          ['true', t('yes')],
+          ['false', t('no')],
+        ] as const
         return (
-          <Field
+          <SelectField
             key={name}
             {...field}
             defaultValue={value}
-            type={kind === 'date' ? 'date' : 'text'}
-            inputMode={kind === 'number' ? 'decimal' : undefined}
+            options={[['', '–'], ...(kind === 'boolean' ? yesOrNo : selectOptions)]}
           />
         )
-      // The current value may no longer be one of the options.
-      const choices = new Set([value, ...(options ?? [])])
-      choices.delete('')
-      const selectOptions = [...choices].map(option => [option, option] as const)
-      const yesOrNo = [
-        ['true', t('yes')],
-        ['false', t('no')],
-      ] as const
-      return (
-        <SelectField
-          key={name}
-          {...field}
-          defaultValue={value}
-          options={[['', '–'], ...(kind === 'boolean' ? yesOrNo : selectOptions)]}
-        />
-      )
-    },
-  )
+      },
+    )
 }
 
 function inferDefinition([name, value]: readonly [string, CustomValue]): Definition {
   const kinds = { string: 'text', number: 'number', boolean: 'boolean' } as const
   const type = typeof value as keyof typeof kinds
-  return { field_name: name, field_type: kinds[type], field_options: null }
+  return { field_name: name, field_type: kinds[type], field_options: null, is_required: false }
 }
