@@ -19,6 +19,8 @@ export type RegionTotals = {
   readonly regions: readonly number[]
   readonly hosts: readonly number[]
   readonly allocated: readonly number[]
+  /** Usable addresses. */
+  readonly capacity: readonly number[]
   /** Regions that are at least 80% full. */
   readonly full: readonly number[]
 }
@@ -34,20 +36,29 @@ export function regionFiguresOf(node: NetworkNode): RegionFigures {
 /** O(regions and networks inside them). */
 export function regionTotalsOf(regions: RegionTable): RegionTotals {
   const zeros = () => Array.from({ length: OCTET_VALUES }, () => 0)
-  const totals = { regions: zeros(), hosts: zeros(), allocated: zeros(), full: zeros() }
+  const totals = {
+    regions: zeros(),
+    hosts: zeros(),
+    allocated: zeros(),
+    capacity: zeros(),
+    full: zeros(),
+  }
   for (let x = 0; x < OCTET_VALUES; x += 1) {
-    let [count, hosts, allocated, full] = [0, 0, 0, 0]
+    let [count, hosts, allocated, capacity, full] = [0, 0, 0, 0, 0]
     for (const node of regions.nodesOf(x)) {
       if (node === null) continue
       const inUse = allocatedIn(node)
+      const usable = node.network.allUsable ? OCTET_VALUES : HOSTS_PER_REGION
       count += 1
+      capacity += usable
       hosts += hostsIn(node)
       allocated += inUse
-      if (inUse >= HOSTS_PER_REGION * FULL_RATIO) full += 1
+      if (inUse >= usable * FULL_RATIO) full += 1
     }
     totals.regions[x] = count
     totals.hosts[x] = hosts
     totals.allocated[x] = allocated
+    totals.capacity[x] = capacity
     totals.full[x] = full
   }
   return totals

@@ -80,6 +80,8 @@ function subjectOf({ entity, entityId, before, after }: Change) {
       }
     case 'reservation':
       return { ...noSubject, subject: reservedRangeText(image), network_id: networkId }
+    case 'range':
+      return { ...noSubject, subject: `${image.first}-${image.last}`, network_id: networkId }
     case 'network': {
       const stillExists = after !== null
       return {

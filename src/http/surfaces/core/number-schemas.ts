@@ -6,6 +6,7 @@ import {
   type NumberClaim as Claim,
   formatCidr,
   formatNumber,
+  type Network,
   type NumberFigures,
   numberKinds,
   type NumberPool as Pool,
@@ -89,6 +90,16 @@ export const NumberPool = view<Pool, Usage>('NumberPool', {
   ...detailFields,
 })
 
+export const VlanNetworks = Type.Array(
+  Type.Object({ id: networkId, cidr: networkCidr, vrf: networkVrf }, noExtraFields),
+)
+
+export const presentVlanNetwork = (network: Network, reads: Reads) => ({
+  id: formatId.network(network.id),
+  cidr: formatCidr(network),
+  vrf: vrfNameOf(network, reads),
+})
+
 export const NumberClaim = view<Claim, Pool & { readonly reads: Reads }>('NumberClaim', {
   id: [idSchema('num-1'), ({ id }) => formatNumberId(id)],
   value: [
@@ -106,20 +117,12 @@ export const NumberClaim = view<Claim, Pool & { readonly reads: Reads }>('Number
   revision: [lastChange, ({ revision }) => revision],
   ...detailFields,
   networks: [
-    Type.Optional(
-      Type.Array(
-        Type.Object({ id: networkId, cidr: networkCidr, vrf: networkVrf }, noExtraFields),
-        {
-          description: 'The networks that name this VLAN. Omitted if none.',
-        },
-      ),
-    ),
+    Type.Optional({
+      ...VlanNetworks,
+      description: 'The networks that name this VLAN. Omitted if none.',
+    }),
     (claim, { reads }) => {
-      const networks = reads.plan.networksInVlan(claim).map(network => ({
-        id: formatId.network(network.id),
-        cidr: formatCidr(network),
-        vrf: vrfNameOf(network, reads),
-      }))
+      const networks = reads.plan.networksInVlan(claim).map(each => presentVlanNetwork(each, reads))
       return networks.length === 0 ? undefined : networks
     },
   ],
@@ -159,6 +162,15 @@ export const NewNumber = Type.Object(
   {
     title: 'NewNumber',
     description: 'Allocates the given value, or the lowest free one.',
+    ...noExtraFields,
+  },
+)
+
+export const NumberUpdate = Type.Object(
+  { ...NewNumber.properties, value: poolNumberSchema, revision: Type.Optional(revision) },
+  {
+    title: 'NumberUpdate',
+    description: '`value` names the number. Omitted fields are unchanged.',
     ...noExtraFields,
   },
 )

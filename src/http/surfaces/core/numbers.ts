@@ -1,17 +1,20 @@
-// /api/v1/number-pools/{name}/allocate, release, allocations: the numbers of a pool.
+// /api/v1/number-pools/{name}/allocate, update, release, allocations: the numbers of a pool.
 
 import { Type } from '@sinclair/typebox'
-import { expectResult } from '../../../service/index.js'
+import { omitUndefined } from '../../../lib/index.js'
+import { expectResult, type ResultOf } from '../../../service/index.js'
 import { listOf } from '../../answer/schema-parts.js'
+import type { Call } from '../../call.js'
 import { allocateNumberCommand, plainValue } from '../../commands/number-commands.js'
 import { submit } from '../../commands/submit.js'
 import { answerList, pageParameters, rowsOf } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
 import { poolNameOf } from '../../request/pool-names.js'
-import { defineRoute, type Route } from '../../route.js'
+import { type Answer, defineRoute, type Route } from '../../route.js'
 import { findNumberPool, NUMBER_POOLS_DOCS_TAG, NUMBER_POOLS_PATH } from './number-pools.js'
 import * as schemas from './number-schemas.js'
 import { releaseRevision } from './release-revision.js'
+import { listVlans } from './vlans.js'
 
 const allocate = defineRoute({
   method: 'POST',
@@ -28,13 +31,32 @@ const allocate = defineRoute({
   handle: async (call, { body }) => {
     const command = allocateNumberCommand(poolNameOf(call, 'number'), body)
     const { result, headers } = await submit(call, command, body)
-    const { number, pool } = expectResult(result, 'number')
-    headers.push('ETag', `"${number.revision}"`)
-    return {
-      status: 201,
-      body: schemas.NumberClaim.toJson(number, { ...pool, reads: call.view.reads }),
-      headers,
+    return numberAnswer(call, expectResult(result, 'number'), 201, headers)
+  },
+})
+
+const update = defineRoute({
+  method: 'POST',
+  paths: [`${NUMBER_POOLS_PATH}/:name/update`],
+  id: 'updateNumber',
+  tag: NUMBER_POOLS_DOCS_TAG,
+  summary: 'Change the name, description or owner of a number',
+  permission: 'update',
+  conditional: true,
+  body: schemas.NumberUpdate,
+  example: { value: '100', name: 'guests' },
+  answers: { 200: { description: 'The number.', schema: schemas.NumberClaim.schema } },
+  handle: async (call, { body }) => {
+    const { name, description, allocated_to: owner } = body
+    const command = {
+      type: 'number.update' as const,
+      pool: poolNameOf(call, 'number'),
+      value: plainValue(body.value),
+      ifRevision: releaseRevision(call, body.revision),
+      set: omitUndefined({ name, description, owner: owner === '' ? null : owner }),
     }
+    const { result, headers } = await submit(call, command, body)
+    return numberAnswer(call, expectResult(result, 'number'), 200, headers)
   },
 })
 
@@ -84,4 +106,15 @@ const list = defineRoute({
   },
 })
 
-export const numberRoutes: readonly Route[] = [allocate, release, list]
+function numberAnswer(
+  { view }: Call,
+  { number, pool }: ResultOf<'number'>,
+  status: number,
+  headers: string[],
+): Answer {
+  headers.push('ETag', `"${number.revision}"`)
+  const body = schemas.NumberClaim.toJson(number, { ...pool, reads: view.reads })
+  return { status, body, headers }
+}
+
+export const numberRoutes: readonly Route[] = [allocate, update, release, list, listVlans]

@@ -7,6 +7,7 @@ import { view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
 import { dateOrTimeSchema, parsePeriodStartMs } from '../../request/dates.js'
 import { defineRoute, type Route, type Starting } from '../../route.js'
+import { listChanges } from './changes.js'
 import { AuditEntry, auditEntry } from './history.js'
 
 const tag = 'System'
@@ -107,4 +108,4 @@ async function latestEntries(call: Call, limit: number, sinceMs: number): Promis
   }
 }
 
-export const systemRoutes: readonly Route[] = [health, audit]
+export const systemRoutes: readonly Route[] = [health, audit, listChanges]

@@ -1,7 +1,7 @@
 // Computes the statistics of the /ipam dashboard. A region is a network 10.X.Y.0/24, and each country owns a range of
 // X. `RegionTotals` holds counts indexed by X: `regions`, `hosts`, `allocated` (addresses in use) and `full` (regions
 // that are at least 80% full).
-import { HOSTS_PER_REGION, type RegionTotals } from '../../../ledger/index.js'
+import type { RegionTotals } from '../../../ledger/index.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import { percentTenths } from '../../answer/percent.js'
 import { timestamp } from '../../answer/timestamps.js'
@@ -29,7 +29,7 @@ export async function dashboardJson(call: Call): Promise<string> {
     total_countries: countries.length,
     total_regions: regions,
     total_hosts: hosts,
-    overall_utilization: utilization(sum(totals.allocated), regions),
+    overall_utilization: utilization(sum(totals.allocated), sum(totals.capacity)),
     top_countries: topCountries(call, totals),
     recent_activity_count: recent,
     capacity_warnings: sum(totals.full),
@@ -57,7 +57,10 @@ function topCountries(call: Call, totals: RegionTotals) {
         country_name: name,
         region_count: regions,
         host_count: sumBetween(totals.hosts, xFirst, xLast),
-        utilization: utilization(sumBetween(totals.allocated, xFirst, xLast), regions),
+        utilization: utilization(
+          sumBetween(totals.allocated, xFirst, xLast),
+          sumBetween(totals.capacity, xFirst, xLast),
+        ),
       }
     })
     .filter(({ region_count: regions }) => regions > 0)
@@ -65,8 +68,8 @@ function topCountries(call: Call, totals: RegionTotals) {
     .slice(0, TOP_COUNTRIES)
 }
 
-export function utilization(allocated: number, regions: number): number {
-  return percentTenths(BigInt(allocated), BigInt(regions * HOSTS_PER_REGION))
+export function utilization(allocated: number, capacity: number): number {
+  return percentTenths(BigInt(allocated), BigInt(capacity))
 }
 
 export function sum(numbers: readonly number[]): number {

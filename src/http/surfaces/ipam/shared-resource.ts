@@ -9,9 +9,6 @@ import { countryOfId } from './resource-ids.js'
 import { responseTagMap, tagMapOf } from './tag-map.js'
 import { regionTotals } from './totals.js'
 
-/** Usable host addresses per region. */
-const HOSTS_OF_REGION = 254n
-
 const text = Type.String()
 const textOrNull = Type.String({ nullable: true })
 const count = Type.Integer()
@@ -69,7 +66,7 @@ function sharedCountry(call: Call, id: number): object | null {
     continent,
     region_count: regions,
     host_count: sum(totals.hosts),
-    utilization: percentTenths(BigInt(sum(totals.allocated)), HOSTS_OF_REGION * BigInt(regions)),
+    utilization: percentTenths(BigInt(sum(totals.allocated)), BigInt(sum(totals.capacity))),
   }
 }
 

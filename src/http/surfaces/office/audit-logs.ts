@@ -1,12 +1,13 @@
 // GET /api/audit-logs: the whole change history, for managers and admins, with the values that each may read.
 
 import { type Static, Type } from '@sinclair/typebox'
-import { type Cidr, parseCidr } from '../../../ledger/index.js'
+import { type ChangeAction, type Cidr, parseCidr } from '../../../ledger/index.js'
 import { isFailure } from '../../../lib/index.js'
 import type { ChangeQuery } from '../../../service/index.js'
 import { changeSeenBy } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import { noExtraFields } from '../../answer/schema-parts.js'
+import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
 import { vrfHistoryFilter } from '../../lists/address-changes.js'
 import { dateOrTimeSchema, parsePeriodEndMs, parsePeriodStartMs } from '../../request/dates.js'
@@ -24,7 +25,7 @@ import { pageFields, pageQueryParams, readPage } from './numbered-pages.js'
 
 const NAME_CHARS_MAX = 64
 
-const filters = Type.Object({
+export const auditLogFilters = Type.Object({
   user_id: Type.Optional(Type.Integer({ minimum: 1, maximum: Number.MAX_SAFE_INTEGER })),
   action: Type.Optional(
     Type.String({
@@ -56,6 +57,11 @@ const filters = Type.Object({
   ...pageQueryParams,
 })
 
+export const AuditLog = Type.Object(
+  { data: Type.Array(AuditEntry.schema), ...pageFields },
+  { title: 'OfficeAuditLog', ...noExtraFields },
+)
+
 const listAuditLogs = defineRoute({
   method: 'GET',
   paths: ['/api/audit-logs'],
@@ -66,41 +72,41 @@ const listAuditLogs = defineRoute({
     'Old and new values are empty for what you may not read elsewhere, such as the settings, other users and their webhooks.',
   permission: 'update',
   reads: true,
-  query: filters,
-  answers: {
-    200: {
-      description: 'A page of results.',
-      schema: Type.Object(
-        { data: Type.Array(AuditEntry.schema), ...pageFields },
-        { title: 'OfficeAuditLog', ...noExtraFields },
-      ),
-    },
-  },
-  handle: async (call, { query }) => {
-    const changeQuery = changeQueryOf(query)
-    await call.awaitRead()
-    const vrfFilter = vrfHistoryFilter(call, query.vrf)
-    const { rows, ...paging } = await readPage(call, query, {
-      read: window =>
-        withSignal(call, signal =>
-          call.view.finder.changes({ ...changeQuery, ...vrfFilter, ...window }, signal),
-        ),
-      keyOf: changeId,
-    })
-    // The role as it is now: the one in `caller` may be from before the node caught up.
-    const reader = call.caller && call.view.reads.identities().user(call.caller.user.id)
-    const body = {
-      data: rows.map(change =>
-        AuditEntry.toObject(withoutHiddenNetwork(call.view.reads, changeSeenBy(reader, change))),
-      ),
-      ...paging,
-    }
-    return { status: 200, body: JSON.stringify(body, bigintsAsNumbers) }
-  },
+  query: auditLogFilters,
+  answers: { 200: { description: 'A page of results.', schema: AuditLog } },
+  handle: async (call, { query }) => ({ status: 200, body: await auditLogJson(call, query) }),
 })
 
+/** A part of the log: only these actions, and these fields in place of each entry's own. */
+type Excerpt = { readonly actions: readonly ChangeAction[]; readonly fields: object }
+
+/** @throws ApiError 400, 404 */
+export async function auditLogJson(
+  call: Call,
+  query: Static<typeof auditLogFilters>,
+  excerpt?: Excerpt,
+): Promise<string> {
+  const asked = changeQueryOf(query)
+  const actions =
+    excerpt?.actions.filter(action => asked.actions?.includes(action) ?? true) ?? asked.actions
+  await call.awaitRead()
+  const changeQuery = { ...asked, actions, ...vrfHistoryFilter(call, query.vrf) }
+  const { rows, ...paging } = await readPage(call, query, {
+    read: window =>
+      withSignal(call, signal => call.view.finder.changes({ ...changeQuery, ...window }, signal)),
+    keyOf: changeId,
+  })
+  // The role as it is now: the one in `caller` may be from before the node caught up.
+  const reader = call.caller && call.view.reads.identities().user(call.caller.user.id)
+  const data = rows.map(change => ({
+    ...AuditEntry.toObject(withoutHiddenNetwork(call.view.reads, changeSeenBy(reader, change))),
+    ...excerpt?.fields,
+  }))
+  return JSON.stringify({ data, ...paging }, bigintsAsNumbers)
+}
+
 /** @throws ApiError 400 */
-function changeQueryOf(query: Static<typeof filters>): Omit<ChangeQuery, 'skip' | 'limit'> {
+function changeQueryOf(query: Static<typeof auditLogFilters>): Omit<ChangeQuery, 'skip' | 'limit'> {
   const { user_id = null, action, entity_type, network, start_date, end_date } = query
   return {
     userId: user_id,

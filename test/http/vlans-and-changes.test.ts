@@ -1,0 +1,61 @@
+// The list of VLANs, editing a number, the history that readers may search, and the capacity of regions.
+import t, { type Test } from 'tap'
+import { StoreGateway } from '../support/store-gateway.js'
+import { Harness } from './harness.js'
+import { startOffice } from './office.js'
+
+async function start(t: Test) {
+  const gateway = await StoreGateway.open()
+  const office = await startOffice(t, { auth: 'required' }, new Harness(gateway))
+  t.teardown(() => gateway.store.close())
+  await office.addUser('rita', 'user')
+  const signIn = async (name: string) => {
+    const token = await office.token(name)
+    return (method: string, path: string, body?: object) =>
+      office.callWithToken(token, method, path, body)
+  }
+  return { admin: await signIn('admin'), reader: await signIn('rita') }
+}
+
+t.test('VLANs are listed with their networks, and renamed', async t => {
+  const { admin, reader } = await start(t)
+  const pool = { name: 'campus', kind: 'vlan', range_start: 100, range_end: 199 }
+  await admin('POST', '/api/v1/number-pools', pool)
+  const path = '/api/v1/number-pools/campus'
+  const { json: vlan } = await admin('POST', `${path}/allocate`, { description: 'First floor' })
+  await admin('POST', '/api/v1/networks', { cidr: '10.1.0.0/24', vlan: vlan.id })
+  await admin('POST', '/api/v1/networks', { cidr: '10.2.0.0/24', vlan_id: 100 })
+  const rename = { value: '100', name: 'staff', revision: vlan.revision }
+  t.equal((await reader('POST', `${path}/update`, rename)).status, 403)
+  t.equal((await admin('POST', `${path}/update`, rename)).status, 200)
+  t.equal((await admin('POST', `${path}/update`, { ...rename, name: 'late' })).status, 412)
+  t.equal((await admin('POST', `${path}/update`, { value: '101', name: 'x' })).status, 404)
+  const { json } = await reader('GET', '/api/v1/vlans')
+  const only = (cidr: string) => ({ length: 1, 0: { cidr, vrf: 'default' } })
+  t.match(json, {
+    vlans: [{ name: 'staff', description: 'First floor', networks: only('10.1.0.0/24') }],
+    bare_numbers: [{ value: '100', networks: only('10.2.0.0/24') }],
+  })
+})
+
+t.test('a reader searches the changes of /api/v1, and no others', async t => {
+  const { admin, reader } = await start(t)
+  await admin('POST', '/api/v1/networks', { cidr: '10.1.0.0/24' })
+  await admin('POST', '/api/tags', { name: 'blue' })
+  const { json } = await reader('GET', '/api/v1/changes')
+  t.equal(json.data.length, (await reader('GET', '/api/v1/audit')).json.length)
+  t.match(json.data[0], { entity_type: 'subnet', ip_address: null, user_agent: null })
+  for (const filter of ['entity_type=user', 'action=LOGIN', 'entity_type=tag'])
+    t.strictSame((await reader('GET', `/api/v1/changes?${filter}`)).json.data, [], filter)
+})
+
+t.test("a region's first and last address count if they are usable", async t => {
+  const { admin } = await start(t)
+  await admin('POST', '/ipam/regions', { country_code: 'US', region_name: 'NAT' })
+  const [{ id }] = (await admin('GET', '/api/v1/networks/tree')).json
+  await admin('PATCH', `/api/v1/networks/${id}`, { all_usable: true })
+  await admin('POST', '/api/v1/allocations', { network_id: id, count: 128 })
+  const share = { resource_type: 'country', resource_id: 'US' }
+  const { share_token: token } = (await admin('POST', '/ipam/shares', share)).json
+  t.equal((await admin('GET', `/ipam/shares/${token}`)).json.resource_data.utilization, 50)
+})
