@@ -99,9 +99,9 @@ t.test('history and pools in the web console', { skip: noBrowser }, async t => {
     },
   )
 
-  await t.test('a page that fails to load shows the error from the node', async t => {
+  await t.test('a missing pool is named, and the other pages still open', async t => {
     const page = await open(t, 'pools/number/none')
-    await page.getByRole('alert').getByText('none').waitFor()
+    await page.getByRole('heading', { name: 'The pool “none” does not exist' }).waitFor()
     await page.getByRole('navigation', { name: 'Pages' }).getByText('Pools').click()
     await page.getByRole('link', { name: 'vlan-lab' }).waitFor()
   })

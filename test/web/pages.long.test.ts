@@ -18,7 +18,7 @@ const paths = [
     'settings/tokens/new',
   ],
   ...['settings/tags/new', 'settings/fields/new', 'settings/vrfs/new', 'settings/webhooks/new'],
-  ...['settings/links', 'settings/mail', 'settings/you'],
+  ...['settings/links', 'settings/mail', 'settings/you', 'vlans', 'vlans/new'],
 ]
 
 /** Navigates like a click on a link, without reloading the page. */

@@ -77,6 +77,8 @@ t.test('countries and regions in the web console', { skip: noBrowser }, async t 
     await page.goto(`${world.daemon.url}/ui/settings/links`)
     await page.getByRole('link', { name: 'Frankfurt' }).click()
     await page.getByRole('button', { name: 'Revoke' }).click()
+    await page.getByText('The link stops working').waitFor()
+    await page.getByRole('button', { name: 'Revoke' }).click()
     await page.getByText('No public links.').waitFor()
     await guest.reload()
     await guest.getByText('This link has expired or was revoked.').waitFor()

@@ -26,9 +26,9 @@ t.test('the settings in the web console', { skip: noBrowser }, async t => {
     await guest.keyboard.press('Enter')
     await guest.getByRole('link', { name: '10.90.0.0/24' }).waitFor()
     t.equal(
-      await guest.getByRole('link', { name: 'History' }).count(),
+      await guest.getByRole('link', { name: 'Import, export' }).count(),
       0,
-      'a read-only user has no History link',
+      'a read-only user has no link to the import',
     )
 
     await guest.goto(`${world.daemon.url}/ui/settings/you`)
@@ -75,6 +75,8 @@ t.test('the settings in the web console', { skip: noBrowser }, async t => {
     await page.keyboard.press('Enter')
     await page.getByRole('link', { name: 'production' }).click()
     await page.getByRole('button', { name: 'Delete' }).click()
+    await page.getByText('Networks and addresses keep the tag.').waitFor()
+    await page.getByRole('button', { name: 'Delete' }).click()
     await page.getByText('production deleted.').waitFor()
     t.match(await world.get('api/tags'), { data: { length: 0 } })
     await page.getByRole('button', { name: 'Undo' }).click()
@@ -84,7 +86,7 @@ t.test('the settings in the web console', { skip: noBrowser }, async t => {
   await t.test('a webhook is created and receives a test event', async t => {
     const receiver = await new WebhookReceiver().open()
     t.teardown(() => receiver.close())
-    const page = await open(t, 'settings/webhooks/new')
+    const page = await open(t, 'settings/webhooks/new-for-regions')
     await page.getByLabel('URL').fill(`${receiver.url}/hook`)
     await page.getByRole('button', { name: 'Create' }).click()
     receiver.secrets.set(

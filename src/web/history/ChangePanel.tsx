@@ -5,6 +5,7 @@ import { useHasPermission } from '../api/session'
 import { exactTime, t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { showNotice } from '../look/Notice'
+import { Confirm } from '../parts/Confirm'
 import { Panel } from '../parts/Page'
 import { Differences } from './Differences'
 import {
@@ -12,11 +13,12 @@ import {
   type Entry,
   type EntryGroup,
   fontClassOf,
+  isReshaping,
   kindOf,
   nameOf,
   pathOf,
 } from './entry'
-import { canUndoGroup, undoGroup } from './undo'
+import { canUndoGroup, networksLostByUndo, undoGroup } from './undo'
 
 const SHOWN_MAX = 50
 
@@ -41,6 +43,11 @@ export function ChangePanel({ group, onClose }: Props): ReactNode {
       await queryClient.invalidateQueries()
     }
   }
+  const lost = networksLostByUndo(group).map(nameOf)
+  const undoLabel =
+    entries.length > 1 && !isReshaping(first)
+      ? t('undoAllN', { n: entries.length })
+      : t('undoChange')
   return (
     <Panel
       title={nameOf(first) || kindOf(first)}
@@ -48,7 +55,7 @@ export function ChangePanel({ group, onClose }: Props): ReactNode {
       onClose={onClose}
     >
       <p className="panel-name">
-        {first.user_name} {actionLabelOf(first)}
+        {first.user_name} {actionLabelOf(group)}
       </p>
       <dl>
         <dt>{t('when')}</dt>
@@ -62,9 +69,17 @@ export function ChangePanel({ group, onClose }: Props): ReactNode {
       </dl>
       {mayChange && canUndoGroup(group) && (
         <div className="buttons">
-          <Button variant="default" disabled={isBusy} onClick={() => void undo()}>
-            {entries.length > 1 ? t('undoAllN', { n: entries.length }) : t('undoChange')}
-          </Button>
+          {lost.length > 0 ? (
+            <Confirm
+              button={undoLabel}
+              consequence={t('goesWithUndo', { names: lost.join(', ') })}
+              send={undo}
+            />
+          ) : (
+            <Button variant="default" disabled={isBusy} onClick={() => void undo()}>
+              {undoLabel}
+            </Button>
+          )}
         </div>
       )}
       {errorMessage && (

@@ -1,5 +1,7 @@
 import type { ReactNode } from 'react'
+import type { Api } from '../api/types'
 import { formatRelativeTime, type TextKey, t } from '../look/i18n'
+import { useData } from '../parts/useData'
 import { type Difference, differencesOf, type Entry } from './entry'
 
 /** Labels used elsewhere in the console. Other fields are shown under their API names. */
@@ -20,6 +22,14 @@ const fieldLabels: { readonly [field: string]: TextKey } = {
   network: 'network',
   ip_address: 'address',
   name: 'name',
+  first: 'firstNumber',
+  last: 'lastNumber',
+  value: 'number',
+  vrf_id: 'vrf',
+  hold_hours: 'holdHours',
+  custom_fields: 'fields',
+  reserved_by: 'by',
+  all_usable: 'historyAllUsable',
   username: 'userName',
 }
 const ISO_TIME = /^\d{4}-\d\d-\d\dT/
@@ -35,7 +45,20 @@ export function Differences({ entry, fieldsMax }: Props): ReactNode {
   const all = differencesOf(entry)
   // In a table row, a newly created object shows no fields, since the row already has its name.
   const shown = fieldsMax === undefined ? all : entry.old_values ? all.slice(0, fieldsMax) : []
-  return shown.map(difference => <Line key={difference.field} {...difference} />)
+  return shown.map(difference =>
+    difference.field === 'vrf_id' ? (
+      <VrfLine key={difference.field} {...difference} />
+    ) : (
+      <Line key={difference.field} {...difference} />
+    ),
+  )
+}
+
+function VrfLine({ field, before, after }: Difference): ReactNode {
+  const vrfs = useData<Api.Vrf[]>(['networks', 'vrfs'], 'api/v1/vrfs')
+  const nameOf = (number: string): string =>
+    vrfs?.find(({ id }) => id === `vrf-${number}`)?.name ?? t('historyDeletedVrf')
+  return vrfs && <Line field={field} before={nameOf(before)} after={nameOf(after)} />
 }
 
 function Line({ field, before, after }: Difference): ReactNode {

@@ -66,10 +66,15 @@ function AuditLog(): ReactNode {
     <SummaryPage
       title={t('history')}
       headline={headline}
-      panel={selected && <ChangePanel group={selected} onClose={() => navigate(urlOf())} />}
+      panel={
+        selected && (
+          <ChangePanel key={selected.revision} group={selected} onClose={() => navigate(urlOf())} />
+        )
+      }
     >
       <div ref={topMarker} />
       <Filters query={query} entries={groups?.map(({ first }) => first) ?? []} />
+      {groups && !selected && query.has('entry') && <p className="quiet">{t('entryNotListed')}</p>}
       {withheldCount > 0 && (
         <Button
           className="new-ones"
@@ -118,21 +123,24 @@ function columnsFor(urlOf: (revision: number) => string): Column<EntryGroup>[] {
     {
       title: t('whatHead'),
       cellClass: 'what',
-      cell: ({ revision, first, entries }) => (
-        <Link to={urlOf(revision)} className="row-link">
-          {actionLabelOf(first)}{' '}
-          {!isOwnSignIn(first) && (
-            <>
-              <span className="quiet">{kindOf(first)}</span>{' '}
-              <span className={fontClassOf(nameOf(first))}>{nameOf(first)}</span>{' '}
-              <span className="quiet">{aliasOf(first)}</span>
-            </>
-          )}
-          {entries.length > 1 && (
-            <span className="quiet"> {t('andMore', { n: entries.length - 1 })}</span>
-          )}
-        </Link>
-      ),
+      cell: group => {
+        const { revision, first, entries } = group
+        return (
+          <Link to={urlOf(revision)} className="row-link">
+            {actionLabelOf(group)}{' '}
+            {!isOwnSignIn(first) && (
+              <>
+                <span className="quiet">{kindOf(first)}</span>{' '}
+                <span className={fontClassOf(nameOf(first))}>{nameOf(first)}</span>{' '}
+                <span className="quiet">{aliasOf(first)}</span>
+              </>
+            )}
+            {entries.length > 1 && (
+              <span className="quiet"> {t('andMore', { n: entries.length - 1 })}</span>
+            )}
+          </Link>
+        )
+      },
     },
     {
       title: t('beforeAndAfter'),

@@ -8,7 +8,7 @@ export type Entry = Api.OfficeAuditEntry
 /** The entries of one user action, which may span several requests. Consecutive sign-ins are grouped too. */
 export type EntryGroup = {
   readonly revision: number
-  /** The same as `entries[0]`: the oldest entry, or the newest in a group of sign-ins. */
+  /** What the group is named after: the reshaped network if there is one, else `entries[0]`. */
   readonly first: Entry
   readonly entries: readonly Entry[]
 }
@@ -19,6 +19,7 @@ const GROUP_GAP_MAX_MS = 2_000
 /** @param entries newest first */
 export function groupEntries(entries: readonly Entry[]): EntryGroup[] {
   const groups: EntryGroup[] = []
+  const reshapings = new Set(entries.filter(isReshaping).map(({ revision }) => revision))
   // Two changes to the same entity stay in separate groups, so each can be undone on its own.
   let entitiesInGroup = new Set<string>()
   for (const entry of entries) {
@@ -30,6 +31,8 @@ export function groupEntries(entries: readonly Entry[]): EntryGroup[] {
     else if (
       last?.revision === revision ||
       (last &&
+        !reshapings.has(revision) &&
+        !reshapings.has(last.revision) &&
         !entitiesInGroup.has(entity) &&
         isSameAction(entry, last.first) &&
         isWithinGroupGap(entry, last.first))
@@ -41,8 +44,17 @@ export function groupEntries(entries: readonly Entry[]): EntryGroup[] {
     }
     entitiesInGroup.add(entity)
   }
-  return groups
+  return groups.map(group => ({ ...group, first: group.entries.find(isReshaping) ?? group.first }))
 }
+
+/** Whether a network got another CIDR or VRF: by a resize, split, merge or move. */
+export function isReshaping({ entity_type: type, old_values: before, new_values: after }: Entry) {
+  if (type !== 'subnet' || !before || !after) return false
+  return before.network !== after.network || before.vrf_id !== after.vrf_id
+}
+
+export const hasNetworkEntry = ({ entries }: EntryGroup, action: 'CREATE' | 'DELETE'): boolean =>
+  entries.some(entry => entry.entity_type === 'subnet' && entry.action === action)
 
 const isSameAction = (entry: Entry, other: Entry): boolean =>
   entry.action === other.action &&
@@ -56,6 +68,7 @@ const isWithinGroupGap = (earlier: Entry, later: Entry): boolean =>
 export const kinds = {
   subnet: 'kindNetwork',
   ip: 'kindAddress',
+  range: 'kindRange',
   number: 'kindNumber',
   number_pool: 'kindNumberPool',
   vrf: 'kindVrf',
@@ -106,9 +119,21 @@ const actionLabels: { readonly [action: string]: TextKey } = {
   RESOLVE: 'didResolve',
   PRUNE: 'didPrune',
 }
-export const actionLabelOf = ({ action }: Entry): string => t(actionLabels[action] ?? 'didChange')
-export const kindOf = ({ entity_type: type }: Entry): string =>
-  type in kinds ? t(kinds[type as keyof typeof kinds]) : type
+
+export function actionLabelOf(group: EntryGroup): string {
+  const { action, old_values: before, new_values: after } = group.first
+  if (!isReshaping(group.first)) return t(actionLabels[action] ?? 'didChange')
+  if (hasNetworkEntry(group, 'DELETE')) return t('didMerge')
+  if (hasNetworkEntry(group, 'CREATE')) return t('didSplit')
+  return t(before?.vrf_id === after?.vrf_id ? 'didResize' : 'didMove')
+}
+
+export function kindOf({ entity_type: type, action, new_values: after }: Entry): string {
+  // The log files reservations under their address, which reads well only after "reserved" and "allocated".
+  if (after?.reserved_by !== undefined && action !== 'RESERVE' && action !== 'ALLOCATE')
+    return t('kindReservation')
+  return type in kinds ? t(kinds[type as keyof typeof kinds]) : type
+}
 
 const asText = (value: unknown): string => (typeof value === 'string' ? value : '')
 
@@ -120,6 +145,8 @@ export function nameOf(entry: Entry): string {
   const { old_values: before, new_values: after, entity_id: id, entity_type: type } = entry
   const values = after ?? before ?? {}
   if (singletons.has(type)) return ''
+  if (isReshaping(entry)) return asText(before?.network)
+  if (type === 'range') return `${values.first}–${values.last}`
   if (type === 'user') return asText(values.username) || String(id)
   const { ip_address: ip, end_ip_address: end, allocated_cidr: cidr } = values
   // A reservation may cover a whole network.
@@ -144,7 +171,9 @@ export function nameOf(entry: Entry): string {
 export function aliasOf(entry: Entry): string {
   const { old_values: before, new_values: after } = entry
   const { hostname, assigned_to: owner, pool_name: pool, description } = after ?? before ?? {}
-  const alias = asText(hostname) || asText(owner) || asText(pool) || asText(description)
+  const rangeName = entry.entity_type === 'range' && asText((after ?? before)?.name)
+  const alias =
+    rangeName || asText(hostname) || asText(owner) || asText(pool) || asText(description)
   return alias === nameOf(entry) ? '' : alias
 }
 
@@ -159,6 +188,7 @@ export const isOwnSignIn = ({ action }: Entry): boolean => action.startsWith('LO
 export function pathOf({ entity_type: type, entity_id: id, new_values: after }: Entry) {
   if (type === 'subnet' && after) return `networks/net-${id}`
   const { ip_address: ip, subnet_id: network } = after ?? {}
+  if (type === 'range' && network) return `networks/net-${network}`
   return type === 'ip' && network ? `networks/net-${network}?a=${ip}` : undefined
 }
 
@@ -174,10 +204,6 @@ const hiddenFields = new Set([
   'revision',
   'created_at',
   'updated_at',
-  'vrf_id',
-  'subnet_id',
-  'pool_id',
-  'network_id',
   'entity_type',
   'former_mac_addresses',
   'created_by',
@@ -187,9 +213,6 @@ const hiddenFields = new Set([
   'ip_address',
   'end_ip_address',
   'allocated_cidr',
-  'owner_id',
-  'holder_id',
-  'block_id',
   'last_login',
   'failed_logins',
   'pool_created_at',
@@ -197,16 +220,21 @@ const hiddenFields = new Set([
   'released_at',
 ])
 
+/** Ids, except those that people use, and the VRF's, which is shown as its name when it changes. */
+const INTERNAL_ID = /(?<!^(?:vlan|vrf|node|cluster))_id$/
+
 export function differencesOf({ old_values: before, new_values: after }: Entry): Difference[] {
   const names = new Set([...Object.keys(before ?? {}), ...Object.keys(after ?? {})])
   return [...names]
-    .filter(name => !hiddenFields.has(name))
+    .filter(name => !hiddenFields.has(name) && !INTERNAL_ID.test(name))
+    .filter(name => name !== 'vrf_id' || (before && after))
     .map(name => ({ field: name, before: display(before?.[name]), after: display(after?.[name]) }))
     .filter(difference => difference.before !== difference.after)
 }
 
 function display(value: unknown): string {
   if (value === null || value === undefined) return ''
+  if (typeof value === 'boolean') return t(value ? 'yes' : 'no')
   if (Array.isArray(value)) return value.map(display).join(', ')
   if (typeof value !== 'object') return String(value)
   const parts = Object.entries(value).filter(([, part]) => part !== null)

@@ -2,7 +2,7 @@
 // sends the inverse request. An EntryGroup holds the entries of one user action.
 // Undoing works only if the entity has not changed since.
 import { call } from '../api/call'
-import type { Entry, EntryGroup, Values } from './entry'
+import { type Entry, type EntryGroup, hasNetworkEntry, isReshaping, type Values } from './entry'
 
 type Request = {
   readonly method: 'POST' | 'PUT' | 'DELETE'
@@ -60,11 +60,25 @@ function inverseOf(entry: Entry): Request | null {
   return inverses[`${type} ${action}`]?.(entry, before ?? {}, after ?? {}) ?? null
 }
 
-export const canUndoGroup = ({ entries }: EntryGroup): boolean =>
-  entries.every(entry => entry.can_undo || inverseOf(entry) !== null)
+export function canUndoGroup(group: EntryGroup): boolean {
+  // A merge deletes networks, which do not come back.
+  if (isReshaping(group.first)) return !hasNetworkEntry(group, 'DELETE')
+  // What moved to another network goes back only with the reshaping that moved it.
+  return group.entries.every(
+    entry => entry.action !== 'MOVE' && (entry.can_undo || inverseOf(entry) !== null),
+  )
+}
+
+/** The entries of networks that undoing the group deletes for good. */
+export const networksLostByUndo = ({ first, entries }: EntryGroup): Entry[] =>
+  isReshaping(first)
+    ? []
+    : entries.filter(({ entity_type: type, action }) => type === 'subnet' && action === 'CREATE')
 
 /** Undoes the entries, newest first. @throws Refusal if an entity has changed since */
-export async function undoGroup({ entries }: EntryGroup): Promise<void> {
+export async function undoGroup({ first, entries }: EntryGroup): Promise<void> {
+  // The node takes the parts of a split, and all that moved, back in one command.
+  if (isReshaping(first)) return call('POST', `api/v1/changes/${first.revision}/undo`, {})
   const undoneRevisions = new Set<number>()
   for (const entry of [...entries].reverse()) {
     const { revision, can_undo: canUndo } = entry

@@ -4,6 +4,7 @@
 import { keepPreviousData, useInfiniteQuery, useQuery } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
 import { call } from '../api/call'
+import { useHasPermission } from '../api/session'
 import type { Api } from '../api/types'
 import { type EntryGroup, groupEntries } from './entry'
 
@@ -27,10 +28,12 @@ export type Changes = {
  * @param isReading whether the user is reading, in which case new entries are withheld
  */
 export function useChanges(filter: string, isReading: boolean): Changes {
+  // Only managers and admins may read the whole log, with sign-ins, settings and where requests came from.
+  const path = useHasPermission('update') ? 'api/audit-logs' : 'api/v1/changes'
   const fetchPage = (page: number, size: number, signal: AbortSignal): Promise<Page> =>
-    call('GET', `api/audit-logs?${filter}&page=${page}&size=${size}`, undefined, { signal })
+    call('GET', `${path}?${filter}&page=${page}&size=${size}`, undefined, { signal })
   const older = useInfiniteQuery({
-    queryKey: ['audit', filter],
+    queryKey: ['audit', path, filter],
     queryFn: ({ pageParam, signal }) => fetchPage(pageParam, OLDER_PAGE_SIZE, signal),
     initialPageParam: 1,
     getNextPageParam: (last, pages) =>
@@ -39,7 +42,7 @@ export function useChanges(filter: string, isReading: boolean): Changes {
   })
   // The change feed invalidates this query on every change.
   const newest = useQuery({
-    queryKey: ['history', 'audit', filter],
+    queryKey: ['history', 'audit', path, filter],
     queryFn: ({ signal }) => fetchPage(1, NEWEST_PAGE_SIZE, signal),
   })
   const loaded = older.data?.pages.flatMap(({ data }) => data)

@@ -24,7 +24,7 @@ const verbs: { readonly [action: string]: TextKey } = {
 function verbOf({ action }: AuditEntry): TextKey {
   if (action === 'reservation_created') return 'didReserve'
   return (
-    verbs[action.replace(/^(?:ip|network|number_pool|number|pool|reservation|vrf)_/, '')] ??
+    verbs[action.replace(/^(?:ip|network|number_pool|number|pool|range|reservation|vrf)_/, '')] ??
     'didChange'
   )
 }

@@ -1,18 +1,16 @@
 import type { ReactNode } from 'react'
+import type { Page } from '../api/call'
 import type { Allocation } from '../api/types'
 import { t } from '../look/i18n'
 import { Link } from '../look/Link'
-import { useTruncated } from './useTruncated'
+import { useListed } from './useListed'
+import { VrfMark } from './VrfMark'
 
 const SHOWN_MAX = 6
 
 /** Lists the addresses that were seen with more than one MAC address. */
-export function Conflicts({
-  found: conflicts,
-}: {
-  readonly found: readonly Allocation[]
-}): ReactNode {
-  const [shown, showAllButton] = useTruncated(conflicts, SHOWN_MAX)
+export function Conflicts({ found: conflicts }: { readonly found: Page<Allocation> }): ReactNode {
+  const [shown, showAllButton] = useListed(conflicts, SHOWN_MAX)
   return (
     <section id="conflicts">
       <h2>{t('inConflict')}</h2>
@@ -22,7 +20,10 @@ export function Conflicts({
             <Link to={`networks/${network_id}?a=${ip}`} className="mono">
               {ip}
             </Link>
-            <span className="cut grow">{hostname}</span>
+            <span className="cut grow">
+              <VrfMark networkId={network_id} />
+              {hostname}
+            </span>
             <span className="wrong-word">{t('severalMacs', { n: formerMacs.length + 1 })}</span>
           </li>
         ))}

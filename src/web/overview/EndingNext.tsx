@@ -5,20 +5,22 @@ import { renew } from '../addresses/actions'
 import { timeIn } from '../addresses/durations'
 import { RenewMenu } from '../addresses/RenewMenu'
 import { extend } from '../addresses/reservations'
+import type { Page } from '../api/call'
 import { useHasPermission } from '../api/session'
 import type { Allocation, Api } from '../api/types'
 import { exactTime, formatRelativeTime, t } from '../look/i18n'
 import { Link } from '../look/Link'
 import type { ExpiringItem } from './figures'
-import { useTruncated } from './useTruncated'
+import { useListed } from './useListed'
+import { VrfMark } from './VrfMark'
 
 const SHOWN_MAX = 9
 
 /** A reservation that expires soon. `cidr` is null if it is for a single address. */
 export type Reserved = Api.Reservation
 
-export function LeasesEnding({ found }: { readonly found: readonly Allocation[] }): ReactNode {
-  const [shown, showAllButton] = useTruncated(found, SHOWN_MAX)
+export function LeasesEnding({ found }: { readonly found: Page<Allocation> }): ReactNode {
+  const [shown, showAllButton] = useListed(found, SHOWN_MAX)
   return (
     <section id="leases">
       <h2>{t('leasesExpiringNext')}</h2>
@@ -38,8 +40,8 @@ export function LeasesEnding({ found }: { readonly found: readonly Allocation[] 
   )
 }
 
-export function ReservationsEnding({ found }: { readonly found: readonly Reserved[] }): ReactNode {
-  const [shown, showAllButton] = useTruncated(found, SHOWN_MAX)
+export function ReservationsEnding({ found }: { readonly found: Page<Reserved> }): ReactNode {
+  const [shown, showAllButton] = useListed(found, SHOWN_MAX)
   return (
     <section id="reservations">
       <h2>{t('reservationsExpiringNext')}</h2>
@@ -87,7 +89,10 @@ function Line({ item, name, action, onChoose }: LineProps): ReactNode {
           {ip}
         </Link>
       )}
-      <span className="cut grow">{name}</span>
+      <span className="cut grow">
+        <VrfMark networkId={network_id} />
+        {name}
+      </span>
       {expiresAt && (
         <time dateTime={expiresAt} title={exactTime(expiresAt)} className="soon-word">
           {formatRelativeTime(expiresAt)}

@@ -1,8 +1,9 @@
 import type { ReactNode } from 'react'
 import { t } from '../look/i18n'
 import { Link } from '../look/Link'
+import { useTruncated } from '../parts/useTruncated'
 import type { NearlyFullNetwork } from './figures'
-import { useTruncated } from './useTruncated'
+import { VrfMark } from './VrfMark'
 
 const SHOWN_MAX = 12
 /** A network forecast to be full within this many days is highlighted. */
@@ -28,6 +29,7 @@ export function NearlyFull({
               {network.cidr}
             </Link>
             <span className="cut grow">
+              <VrfMark networkId={network.id} />
               {[network.name, network.place].filter(Boolean).join(', ')}
             </span>
             <span className={network.free === 0 ? 'wrong-word num' : 'num'}>

@@ -1,4 +1,5 @@
 // What needs attention: a summary sentence, then lists with the most urgent first.
+import '../parts/parts.css'
 import './overview.css'
 import { lazy, type ReactNode, Suspense } from 'react'
 import { useSession } from '../api/session'
@@ -40,14 +41,14 @@ export function OverviewPage(): ReactNode {
       <div className="columns">
         {(conflicts.rows.length > 0 || nearlyFullNetworks.length > 0) && (
           <div>
-            {conflicts.rows.length > 0 && <Conflicts found={conflicts.rows} />}
+            {conflicts.rows.length > 0 && <Conflicts found={conflicts} />}
             {nearlyFullNetworks.length > 0 && <NearlyFull filling={nearlyFullNetworks} />}
           </div>
         )}
         {(leases.rows.length > 0 || reservations.rows.length > 0) && (
           <div>
-            {leases.rows.length > 0 && <LeasesEnding found={leases.rows} />}
-            {reservations.rows.length > 0 && <ReservationsEnding found={reservations.rows} />}
+            {leases.rows.length > 0 && <LeasesEnding found={leases} />}
+            {reservations.rows.length > 0 && <ReservationsEnding found={reservations} />}
           </div>
         )}
         <RecentChanges />
@@ -63,7 +64,7 @@ const UnreadNotifications = lazy(async () => ({
 /** The user's notifications. Loaded lazily, because most users have none. */
 function Notifications(): ReactNode {
   const isSignedIn = useSession()?.user != null
-  if (useUnreadNotifications(isSignedIn).length === 0) return null
+  if (useUnreadNotifications(isSignedIn).recent.length === 0) return null
   return (
     <Suspense>
       <UnreadNotifications />

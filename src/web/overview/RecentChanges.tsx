@@ -3,6 +3,7 @@ import type { ReactNode } from 'react'
 import { call } from '../api/call'
 import type { AuditEntry } from '../api/types'
 import { exactTime, formatTimeOrDay, isToday, t } from '../look/i18n'
+import { Link } from '../look/Link'
 import { ChangeSummary } from './ChangeSummary'
 import { type ChangeGroup, groupChanges } from './change-groups'
 
@@ -53,6 +54,11 @@ export function RecentChanges(): ReactNode {
           )
         })}
       </ul>
+      {(groups.length > LINES_MAX || isTruncated) && (
+        <p className="way">
+          <Link to="history">{t('moreInHistory')}</Link>
+        </p>
+      )}
     </section>
   )
 }

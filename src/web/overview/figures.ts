@@ -9,10 +9,12 @@ import type { Allocation, Api } from '../api/types'
 import type { NetworkTreeData, TreeNode } from '../networks/tree'
 import { useNetworkTree } from '../networks/tree-query'
 import { isNearlyFull } from '../networks/usage-bar'
+import { liveQueryKey, useWholeList } from '../parts/useData'
 
 /** The most forecasts the node returns per request. */
 const FORECASTS_MAX = 100
 const ROWS_MAX = 100
+const ALERTS_PER_PAGE = 1000
 const DAY_MS = 86_400_000
 const SOON_DAYS = 3
 
@@ -23,7 +25,11 @@ export type NearlyFullNetwork = { readonly branch: TreeNode; readonly daysLeft: 
 /** Nearly full networks, most urgent first: by days until full, then by free addresses. */
 export function useNearlyFullNetworks(): readonly NearlyFullNetwork[] | undefined {
   const forest = useNetworkTree()
-  const full = useMemo(() => forest && nearlyFull(forest), [forest])
+  const alerts = useWholeList<Api.VrfAlert>(
+    liveQueryKey('alerts'),
+    `api/v1/alerts?limit=${ALERTS_PER_PAGE}`,
+  )
+  const full = useMemo(() => forest && alerts && nearlyFull(forest, alerts), [forest, alerts])
   const ids = (full ?? []).slice(0, FORECASTS_MAX).map(({ network }) => network.id)
   const { data: forecasts } = useQuery({
     // Keys that start with 'history' are refetched after every change.
@@ -48,8 +54,21 @@ export function useNearlyFullNetworks(): readonly NearlyFullNetwork[] | undefine
 
 const freeCount = ({ branch }: NearlyFullNetwork): number => branch.network.free
 
-function nearlyFull({ byId }: NetworkTreeData): TreeNode[] {
-  return [...byId.values()].filter(isNearlyFull).sort((a, b) => a.network.free - b.network.free)
+/** Also those that the node raised an alert for, whose threshold is a setting. */
+function nearlyFull({ byId }: NetworkTreeData, alerts: readonly Api.VrfAlert[]): TreeNode[] {
+  const alerted = new Set(
+    alerts
+      .filter(({ kind }) => kind === 'full' || kind === 'utilization')
+      .map(each => each.network_id),
+  )
+  return [...byId.values()]
+    .filter(branch => isNearlyFull(branch) || alerted.has(branch.network.id))
+    .sort((a, b) => a.network.free - b.network.free)
+}
+
+/** The overview is about networks, so what lies outside all of them counts nowhere. */
+function insideNetworks<T extends Pick<Allocation, 'outside'>>({ rows, next }: Page<T>): Page<T> {
+  return { rows: rows.filter(({ outside }) => !outside), next }
 }
 
 /** The row count, or "100+" if there are more pages. */
@@ -63,11 +82,13 @@ export function useConflicts(): Page<Allocation> | undefined {
     queryKey: ['ending', 'conflicts'],
     queryFn: ({ signal }) =>
       callPage<Allocation>(`api/v1/allocations?conflict=true&limit=${ROWS_MAX}`, { signal }),
+    select: insideNetworks,
   }).data
 }
 
 /** A lease or reservation that expires within three days. */
-export type ExpiringItem = Pick<Api.Reservation, 'id' | 'ip' | 'network_id' | 'expires_at'>
+export type ExpiringItem = Pick<Api.Reservation, 'id' | 'ip' | 'network_id' | 'expires_at'> &
+  Pick<Allocation, 'outside'>
 
 /** The leases or reservations that expire soonest; undefined while loading. */
 export function useExpiringSoon<T extends ExpiringItem>(
@@ -83,5 +104,6 @@ export function useExpiringSoon<T extends ExpiringItem>(
       })
       return callPage<T>(`api/v1/${resource}?${query}`, { signal })
     },
+    select: insideNetworks,
   }).data
 }

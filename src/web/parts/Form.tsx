@@ -77,6 +77,7 @@ type ChoiceProps = {
   readonly options: readonly (readonly [value: string, text: string])[]
   readonly value?: string
   readonly defaultValue?: string | undefined
+  readonly required?: boolean
   readonly onChange?: (value: string) => void
   /** Passed to the select element, for code that reads the form. */
   readonly [dataAttributes: `data-${string}`]: string

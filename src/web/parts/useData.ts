@@ -1,14 +1,42 @@
 import { useQuery } from '@tanstack/react-query'
-import { call } from '../api/call'
+import { call, callPage, type Page, Refusal } from '../api/call'
 
 /** Builds a query key that is refetched after every change: live updates invalidate all keys under 'history'. */
 export const liveQueryKey = (...key: readonly unknown[]): readonly unknown[] => ['history', ...key]
 
-/** GETs `path` and returns the response; undefined while loading. @param key cache key, used to refetch it */
-export function useData<T>(key: readonly unknown[], path: string, isEnabled = true): T | undefined {
-  return useQuery({
+export const isMissing = (error: Error | null): boolean =>
+  error instanceof Refusal && error.status === 404
+
+const useRead = <T>(key: readonly unknown[], path: string, isEnabled: boolean) =>
+  useQuery({
     queryKey: key,
     queryFn: ({ signal }) => call<T>('GET', path, undefined, { signal }),
     enabled: isEnabled,
+  })
+
+/** GETs `path` and returns the response; undefined while loading. @param key cache key, used to refetch it */
+export function useData<T>(key: readonly unknown[], path: string, isEnabled = true): T | undefined {
+  return useRead<T>(key, path, isEnabled).data
+}
+
+/** As `useData`, for something that a URL names: null if it does not exist, or no longer. */
+export function useItem<T>(key: readonly unknown[], path: string): T | null | undefined {
+  const { data, error } = useRead<T>(key, path, true)
+  return isMissing(error) ? null : data
+}
+
+/** Fetches every page of an /api/v1 list; undefined while loading. */
+export function useWholeList<T>(key: readonly unknown[], path: string): T[] | undefined {
+  return useQuery({
+    queryKey: key,
+    queryFn: async ({ signal }) => {
+      const all: T[] = []
+      for (let url: string | null = path; url !== null; ) {
+        const page: Page<T> = await callPage<T>(url, { signal })
+        all.push(...page.rows)
+        url = page.next
+      }
+      return all
+    },
   }).data
 }

@@ -5,13 +5,14 @@ import { useHasPermission } from '../api/session'
 import type { Api } from '../api/types'
 import { exactTime, formatRelativeTime, t } from '../look/i18n'
 import { Field, type FieldReader, Form } from '../parts/Form'
-import { liveQueryKey, useData } from '../parts/useData'
+import { useAllPages } from '../parts/useAllPages'
+import { liveQueryKey } from '../parts/useData'
 
 /** @param path the endpoint that lists and adds comments */
 export function Comments({ path }: { readonly path: string }): ReactNode {
   const key = liveQueryKey('comments', path)
   const mayWrite = useHasPermission('update')
-  const comments = useData<Api.IpamCommentPage>(key, path)?.results ?? []
+  const comments = useAllPages<Api.IpamComment>(key, `${path}?`, 'results') ?? []
   const send = async (readField: FieldReader, form: HTMLFormElement): Promise<void> => {
     await call('POST', path, { text: readField('text') })
     form.reset()

@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react'
 import { t } from '../look/i18n'
 import { navigate } from '../look/route'
-import { ActionButton } from '../parts/ActionButton'
+import { Confirm } from '../parts/Confirm'
 import { Field, type FieldReader, Form } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { type CountryFields, changeCountry, createCountry, deleteCountry } from './countries'
@@ -34,12 +34,7 @@ export function CountryForm({ country, onClose }: Props): ReactNode {
   }
   return (
     <Panel title={before?.country ?? t('newCountry')} onClose={onClose}>
-      <Form
-        button={t(before ? 'save' : 'create')}
-        onCancel={onClose}
-        others={before && <ActionButton work={remove}>{t('delete')}</ActionButton>}
-        send={save}
-      >
+      <Form button={t(before ? 'save' : 'create')} onCancel={onClose} send={save}>
         {!before && (
           <Field
             name="country_code"
@@ -72,6 +67,16 @@ export function CountryForm({ country, onClose }: Props): ReactNode {
           required
         />
       </Form>
+      {country && (
+        <Confirm
+          button={t('delete')}
+          consequence={t('goesWithCountry', {
+            name: country.country,
+            n: country.allocated_regions,
+          })}
+          send={remove}
+        />
+      )}
     </Panel>
   )
 }

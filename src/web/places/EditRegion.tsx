@@ -45,6 +45,7 @@ export function EditRegion({ region, onClose }: Props): ReactNode {
         <ConfirmByName
           name={region.region_name}
           button={t('retireRegion')}
+          consequence={t('goesWithRegion', { cidr: region.cidr, n: region.allocated_hosts })}
           send={async readField => {
             await retireRegion(region, readField('reason'))
             navigate('places')

@@ -9,6 +9,7 @@ import { Link } from '../look/Link'
 import { Loading } from '../look/Loading'
 import { navigate, type PageProps } from '../look/route'
 import { type Column, List } from '../parts/List'
+import { MissingPanel } from '../parts/Missing'
 import { SummaryPage } from '../parts/Page'
 import { RequireSignIn } from '../parts/RequireSignIn'
 import { useData } from '../parts/useData'
@@ -53,10 +54,10 @@ function Countries({ picked }: { readonly picked: string }): ReactNode {
           <RegionPanel key={region} id={region} onClose={() => navigate(`places/${code}`)} />
         ) : code === 'new' ? (
           mayCreate && <CountryForm onClose={() => navigate('places')} />
+        ) : country ? (
+          <CountryPanel key={code} country={country} onClose={() => navigate('places')} />
         ) : (
-          country && (
-            <CountryPanel key={code} country={country} onClose={() => navigate('places')} />
-          )
+          picked !== '' && <MissingPanel list="places" />
         )
       }
     >

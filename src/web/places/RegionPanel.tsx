@@ -4,8 +4,9 @@ import { useHasPermission } from '../api/session'
 import { t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { useNetworkTree } from '../networks/tree-query'
+import { MissingPanel } from '../parts/Missing'
 import { Panel } from '../parts/Page'
-import { useData } from '../parts/useData'
+import { useItem } from '../parts/useData'
 import { LinkMaker } from '../sharing/LinkMaker'
 import { Comments } from './Comments'
 import { EditRegion } from './EditRegion'
@@ -16,11 +17,12 @@ type Props = { readonly id: string; readonly onClose: () => void }
 
 /** The details and comments of a region (a country's /24). Its addresses are on its network's page. */
 export function RegionPanel({ id, onClose }: Props): ReactNode {
-  const region = useData<Region>([...countriesKey, 'region', id], `ipam/regions/${id}`)
+  const region = useItem<Region>([...countriesKey, 'region', id], `ipam/regions/${id}`)
   // The network trees of all VRFs.
   const forest = useNetworkTree()
   const mayEdit = useHasPermission('update')
   const [isEditing, setEditing] = useState(false)
+  if (region === null) return <MissingPanel list="places" />
   if (!region) return null
   if (isEditing) return <EditRegion region={region} onClose={() => setEditing(false)} />
   const { region_name: name, cidr, allocated_hosts: used, capacity, owner, description } = region

@@ -6,7 +6,7 @@ import { markRead, useUnreadNotifications } from './notices'
 
 /** The user's unread notifications. */
 export function UnreadNotifications(): ReactNode {
-  const unread = useUnreadNotifications()
+  const { recent: unread, unread_count: total } = useUnreadNotifications()
   if (unread.length === 0) return null
   return (
     <section className="for-you" aria-label={t('forYou')}>
@@ -25,6 +25,9 @@ export function UnreadNotifications(): ReactNode {
           </li>
         ))}
       </ul>
+      {total > unread.length && (
+        <p className="quiet">{t('andMore', { n: total - unread.length })}</p>
+      )}
     </section>
   )
 }

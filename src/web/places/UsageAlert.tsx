@@ -27,6 +27,7 @@ export function UsageAlert(props: Props): ReactNode {
     ({ conditions: { resource_type: resourceType, resource_ids: ids } }) =>
       resourceType === type && ids?.includes(id),
   )
+  if (!rules) return null
   if (rule)
     return (
       <p className="whole-line">

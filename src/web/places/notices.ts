@@ -35,8 +35,8 @@ const notificationsKey = ['told']
 /** Notifications are polled, because live updates do not include them. */
 const POLL_MS = 15_000
 
-/** Unread notifications, newest first. */
-export function useUnreadNotifications(isEnabled = true): readonly UserNotification[] {
+/** The newest unread notifications, and the count of all. */
+export function useUnreadNotifications(isEnabled = true): Api.UnreadNotifications {
   const { data } = useQuery({
     queryKey: notificationsKey,
     queryFn: ({ signal }) =>
@@ -46,7 +46,7 @@ export function useUnreadNotifications(isEnabled = true): readonly UserNotificat
     refetchInterval: POLL_MS,
     enabled: isEnabled,
   })
-  return data?.recent ?? []
+  return data ?? { recent: [], unread_count: 0 }
 }
 
 export async function markRead({ notification_id: id }: UserNotification): Promise<void> {

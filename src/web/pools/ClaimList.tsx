@@ -2,7 +2,9 @@ import type { ReactNode } from 'react'
 import { useHasPermission } from '../api/session'
 import { exactTime, formatRelativeTime, t } from '../look/i18n'
 import { ActionButton } from '../parts/ActionButton'
+import { Confirm } from '../parts/Confirm'
 import { type Column, List } from '../parts/List'
+import { releaseConsequence } from '../vlans/vlans'
 import { type FreeRange, isFree, type Row } from './free-ranges'
 import { type PoolRef, release } from './pools'
 
@@ -56,12 +58,22 @@ export function ClaimList({ pool, rows, onPickFree }: Props): ReactNode {
                 {t('takeValue', { value: row.next })}
               </button>
             )
-          : mayRelease && (
+          : mayRelease &&
+            (row.networks || row.tags || row.custom_fields ? (
+              // Undo takes the number again, but brings back neither its networks nor its tags and fields.
+              <Confirm
+                button={t('release')}
+                consequence={
+                  row.networks ? releaseConsequence(row) : t('goesWithNumber', { value: row.value })
+                }
+                send={() => release(pool.family, pool.name, row)}
+              />
+            ) : (
               <ActionButton variant="subtle" work={() => release(pool.family, pool.name, row)}>
                 {t('release')}
                 <span className="unseen"> {row.value}</span>
               </ActionButton>
-            ),
+            )),
     },
   ]
   return (

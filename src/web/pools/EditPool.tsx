@@ -57,6 +57,13 @@ export function EditPool({ family, pool, onClose }: Props): ReactNode {
       <ConfirmByName
         name={name}
         button={t('deletePool')}
+        consequence={
+          t(family === 'ip' ? 'goesWithIpPool' : 'goesWithNumberPool', {
+            name,
+            n: pool.allocated_count,
+            range: 'cidr' in pool ? pool.cidr : pool.format_display,
+          }) + ('kind' in pool && pool.kind === 'vlan' ? ` ${t('goesWithVlanPool')}` : '')
+        }
         send={async () => {
           await deletePool(family, name)
           navigate('pools')

@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react'
 import { numberOrText } from '../look/Form'
 import { t } from '../look/i18n'
-import { navigate } from '../look/route'
+import { currentLocation, navigate } from '../look/route'
 import { Field, type FieldReader, Form, SelectField } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { createPool, kindNames, type NumberKind, strategiesFor } from './pools'
@@ -15,7 +15,9 @@ const defaultRanges: { readonly [kind in NumberKind]: readonly [first: string, l
 }
 
 export function NewPool({ onClose }: { readonly onClose: () => void }): ReactNode {
-  const [kind, setKind] = useState<NumberKind | 'ip'>('ip')
+  const [kind, setKind] = useState<NumberKind | 'ip'>(
+    currentLocation().query.get('kind') === 'vlan' ? 'vlan' : 'ip',
+  )
   const [cidr, setCidr] = useState('')
   const poolType = cidr.includes(':') ? 'ipv6' : 'ipv4'
   // Route targets and distinguishers are `administrator:number`. The field `admin_value` holds that administrator or,

@@ -29,6 +29,24 @@ import { TakeNext } from './TakeNext'
 type Blocks = Api.BlockList
 
 export function PoolPage({ family, name }: PoolRef): ReactNode {
+  // Fetching a single IP pool would return all its blocks, so look it up in the pool list.
+  const pools = useData<(IpPool | NumberPool)[]>([...poolsKey, family], `api/v1/${family}-pools`)
+  const pool = pools?.find(each => each.name === name)
+  if (!pools) return <Loading />
+  if (pool) return <Pool family={family} pool={pool} />
+  return (
+    <SummaryPage title={t('pools')} headline={t('noSuchPool', { name })}>
+      <p className="way">
+        <Link to="pools">{t('backToTheList')}</Link>
+      </p>
+    </SummaryPage>
+  )
+}
+
+type Props = { readonly family: PoolRef['family']; readonly pool: IpPool | NumberPool }
+
+function Pool({ family, pool }: Props): ReactNode {
+  const { name, available_count: freeCount } = pool
   const endMarker = useRef<HTMLDivElement>(null)
   const [isEditing, setEditing] = useState(false)
   /** A specific number to allocate; empty for the next free one. */
@@ -37,10 +55,6 @@ export function PoolPage({ family, name }: PoolRef): ReactNode {
   const path = `api/v1/${family}-pools/${encodeURIComponent(name)}`
   const key = [...poolsKey, family, name]
   const mayAllocate = useHasPermission('allocate')
-  // Fetching a single IP pool would return all its blocks, so look it up in the pool list instead.
-  const ipPools = useData<IpPool[]>([...poolsKey, 'ip'], 'api/v1/ip-pools', family === 'ip')
-  const numberPool = useData<NumberPool>(key, path, family === 'number')
-  const pool = ipPools?.find(ipPool => ipPool.name === name) ?? numberPool
   const pages = useLongList<readonly Claim[] | Blocks>(
     [...key, 'claims'],
     `${path}/allocations`,
@@ -49,22 +63,18 @@ export function PoolPage({ family, name }: PoolRef): ReactNode {
   const claims = pages?.flatMap(page =>
     'allocations' in page ? page.allocations.map(asClaim) : page,
   )
-  const freeCount = pool?.available_count ?? 0
   // A number pool also lists its free ranges, between the allocations.
-  const rows = claims && numberPool ? withFree(claims, numberPool) : claims
+  const rows = claims && 'kind' in pool ? withFree(claims, pool) : claims
   return (
     <SummaryPage
       title={name}
-      headline={
-        pool ? t(freeCount === 0 ? 'poolIsFull' : 'poolHasLeft', { name, n: freeCount }) : name
-      }
+      headline={t(freeCount === 0 ? 'poolIsFull' : 'poolHasLeft', { name, n: freeCount })}
       panel={
-        isEditing &&
-        pool && <EditPool family={family} pool={pool} onClose={() => setEditing(false)} />
+        isEditing && <EditPool family={family} pool={pool} onClose={() => setEditing(false)} />
       }
     >
-      {pool && <PoolDetails pool={pool} onEdit={() => setEditing(true)} />}
-      {mayAllocate && pool && freeCount > 0 && (
+      <PoolDetails pool={pool} onEdit={() => setEditing(true)} />
+      {mayAllocate && freeCount > 0 && (
         <TakeNext
           family={family}
           pool={pool}

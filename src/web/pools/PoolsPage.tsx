@@ -10,6 +10,7 @@ import { Link } from '../look/Link'
 import { Loading } from '../look/Loading'
 import { navigate, type PageProps } from '../look/route'
 import { type Column, List } from '../parts/List'
+import { MissingPanel } from '../parts/Missing'
 import { SummaryPage } from '../parts/Page'
 import { useData } from '../parts/useData'
 import { countriesKey, type Regions } from '../places/regions'
@@ -54,7 +55,11 @@ export function PoolsPage({ subpath }: PageProps): ReactNode {
     <SummaryPage
       title={t('pools')}
       headline={headline}
-      panel={mayCreate && subpath === 'new' && <NewPool onClose={() => navigate('pools')} />}
+      panel={
+        subpath === 'new'
+          ? mayCreate && <NewPool onClose={() => navigate('pools')} />
+          : subpath !== '' && <MissingPanel list="pools" />
+      }
     >
       {regions && regions.pagination.total_count > 0 && (
         <p className="way">

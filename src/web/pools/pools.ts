@@ -19,7 +19,7 @@ export type Claim = Pick<
   Api.NumberClaim,
   'value' | 'allocated_to' | 'description' | 'allocated_at'
 > &
-  Partial<Pick<Api.NumberClaim, 'name'>> &
+  Partial<Pick<Api.NumberClaim, 'name' | 'networks' | 'tags' | 'custom_fields'>> &
   Pick<Api.Block, 'expires_at'>
 
 /** Translation keys for the strategies that choose a free block. */

@@ -2,11 +2,13 @@ import { Button } from '@mantine/core'
 import type { ReactNode } from 'react'
 import { useHasPermission } from '../api/session'
 import { Icon } from '../look/Icon'
-import { t } from '../look/i18n'
+import { type TextKey, t } from '../look/i18n'
+import { Loading } from '../look/Loading'
 import { navigate } from '../look/route'
-import { ActionButton } from '../parts/ActionButton'
+import { Confirm } from '../parts/Confirm'
 import { type FieldReader, Form } from '../parts/Form'
 import { type Column, List } from '../parts/List'
+import { MissingPanel } from '../parts/Missing'
 import { Panel, SummaryPage } from '../parts/Page'
 import { useData } from '../parts/useData'
 import type { Catalogue } from './catalogue'
@@ -20,6 +22,8 @@ type Props<Row extends { readonly id: number | string }> = SectionProps & {
   readonly labels: {
     readonly title: string
     readonly add: string
+    /** Says what deleting the entry `{name}` does. */
+    readonly deletion: TextKey
     /** The headline for a list of `n` entries. */
     readonly sentence: (n: number) => string
   }
@@ -48,6 +52,7 @@ export function CatalogueSection<Row extends { readonly id: number | string }>({
   const response = useData<Row[] | { data: Row[] }>(catalogue.key, catalogue.path)
   const rows = response && 'data' in response ? response.data : response
   const row = rows?.find(({ id }) => String(id) === selectedId)
+  const isGone = rows && !row && selectedId !== '' && selectedId !== 'new'
   const close = (): void => navigate(`settings/${to}`)
   const save = async (readField: FieldReader): Promise<void> => {
     await (row ? catalogue.change(row, read(readField)) : catalogue.create(read(readField)))
@@ -59,20 +64,23 @@ export function CatalogueSection<Row extends { readonly id: number | string }>({
   }
   const panel = mayChange && (row || selectedId === 'new') && (
     <Panel key={selectedId} title={row ? nameOf(row) : labels.add} onClose={close}>
-      <Form
-        send={save}
-        button={t(row ? 'save' : 'create')}
-        others={row && <ActionButton work={remove}>{t('delete')}</ActionButton>}
-      >
+      <Form send={save} button={t(row ? 'save' : 'create')}>
         {fields(row)}
       </Form>
+      {row && (
+        <Confirm
+          button={t('delete')}
+          consequence={t(labels.deletion, { name: nameOf(row) })}
+          send={remove}
+        />
+      )}
     </Panel>
   )
   return (
     <SummaryPage
       title={labels.title}
       headline={rows ? labels.sentence(rows.length) : labels.title}
-      panel={panel}
+      panel={isGone ? <MissingPanel list={`settings/${to}`} /> : panel}
     >
       {sections}
       {mayChange && (
@@ -82,6 +90,7 @@ export function CatalogueSection<Row extends { readonly id: number | string }>({
           </Button>
         </div>
       )}
+      {!rows && <Loading />}
       {rows && rows.length > 0 && (
         <List
           label={labels.title}

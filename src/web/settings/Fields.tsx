@@ -67,6 +67,7 @@ export function Fields(props: SectionProps): ReactNode {
       labels={{
         title: t('fields'),
         add: t('newField'),
+        deletion: 'goesWithField',
         sentence: n => (n === 0 ? t('noFields') : t('fieldsSentence', { n })),
       }}
       nameOf={({ field_name }) => field_name}

@@ -3,9 +3,11 @@ import type { ReactNode } from 'react'
 import { useHasPermission } from '../api/session'
 import { exactTime, formatRelativeTime, t } from '../look/i18n'
 import { Link } from '../look/Link'
+import { Loading } from '../look/Loading'
 import { navigate } from '../look/route'
-import { ActionButton } from '../parts/ActionButton'
+import { Confirm } from '../parts/Confirm'
 import { type Column, List } from '../parts/List'
+import { MissingPanel } from '../parts/Missing'
 import { Panel, SummaryPage } from '../parts/Page'
 import { Snippet } from '../parts/Snippet'
 import { useAllPages } from '../parts/useAllPages'
@@ -28,22 +30,25 @@ export function Links({ selectedId, sections }: SectionProps): ReactNode {
           : t(activeCount === undefined ? 'links' : 'noLinks')
       }
       panel={
-        link && (
+        link ? (
           <Panel key={selectedId} title={nameOf(link)} onClose={close}>
             <Snippet label={t('link')} text={pageOf(link)} />
-            <ActionButton
-              work={async () => {
+            <Confirm
+              button={t('revokeLink')}
+              consequence={t('goesWithLink')}
+              send={async () => {
                 await revokeLink(link)
                 close()
               }}
-            >
-              {t('revokeLink')}
-            </ActionButton>
+            />
           </Panel>
+        ) : (
+          links && selectedId !== '' && <MissingPanel list="settings/links" />
         )
       }
     >
       {sections}
+      {!links && <Loading />}
       {links && links.length > 0 && (
         <List
           label={t('links')}

@@ -6,6 +6,7 @@ import type { Permission } from '../api/types'
 import { type TextKey, t } from '../look/i18n'
 import { Link } from '../look/Link'
 import type { PageProps } from '../look/route'
+import { SummaryPage } from '../parts/Page'
 import { RequireSignIn } from '../parts/RequireSignIn'
 import { AccountSettings } from './AccountSettings'
 import { Fields } from './Fields'
@@ -53,7 +54,11 @@ export function SettingsPage({ subpath }: PageProps): ReactNode {
   const sections = (
     <nav className="sections" aria-label={t('settings')}>
       {permitted.map(({ to, name }) => (
-        <Link key={to} to={`settings/${to}`} aria-current={to === current.to ? 'page' : undefined}>
+        <Link
+          key={to}
+          to={`settings/${to}`}
+          aria-current={to === (sectionPath || current.to) ? 'page' : undefined}
+        >
           {t(name)}
         </Link>
       ))}
@@ -61,7 +66,13 @@ export function SettingsPage({ subpath }: PageProps): ReactNode {
   )
   return (
     <RequireSignIn title={t('settings')}>
-      <current.Section key={current.to} selectedId={selectedId} sections={sections} />
+      {sectionPath && sectionPath !== current.to ? (
+        <SummaryPage title={t('settings')} headline={t('noSuchSection')}>
+          {sections}
+        </SummaryPage>
+      ) : (
+        <current.Section key={current.to} selectedId={selectedId} sections={sections} />
+      )}
     </RequireSignIn>
   )
 }

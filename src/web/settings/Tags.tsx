@@ -28,6 +28,7 @@ export function Tags(props: SectionProps): ReactNode {
       labels={{
         title: t('tagsTitle'),
         add: t('newTag'),
+        deletion: 'goesWithTag',
         sentence: n => (n === 0 ? t('noTags') : t('tagsSentence', { n })),
       }}
       nameOf={({ name }) => name}

@@ -8,10 +8,12 @@ import type { Api } from '../api/types'
 import { Icon } from '../look/Icon'
 import { exactTime, formatRelativeTime, t } from '../look/i18n'
 import { Link } from '../look/Link'
+import { Loading } from '../look/Loading'
 import { showNotice } from '../look/Notice'
 import { navigate } from '../look/route'
 import { ConfirmByName } from '../parts/ConfirmByName'
 import { type Column, List } from '../parts/List'
+import { MissingPanel } from '../parts/Missing'
 import { Panel, SummaryPage } from '../parts/Page'
 import { useData } from '../parts/useData'
 import { NewToken, tokensKey } from './NewToken'
@@ -28,8 +30,10 @@ export function Tokens({ selectedId, sections }: SectionProps): ReactNode {
   const panel =
     selectedId === 'new' ? (
       <NewToken onClose={close} />
+    ) : token ? (
+      <TokenPanel key={selectedId} token={token} onClose={close} />
     ) : (
-      token && <TokenPanel key={selectedId} token={token} onClose={close} />
+      tokens && selectedId !== '' && <MissingPanel list="settings/tokens" />
     )
   return (
     <SummaryPage
@@ -43,6 +47,7 @@ export function Tokens({ selectedId, sections }: SectionProps): ReactNode {
           {t('newToken')}
         </Button>
       </div>
+      {!tokens && <Loading />}
       {tokens && tokens.length > 0 && (
         <List
           label={t('tokens')}
@@ -106,7 +111,12 @@ function TokenPanel({ token, onClose }: Props): ReactNode {
         <dt>{t('since')}</dt>
         <dd title={exactTime(createdAt)}>{formatRelativeTime(createdAt)}</dd>
       </dl>
-      <ConfirmByName name={name} button={t('revokeToken')} send={revoke} />
+      <ConfirmByName
+        name={name}
+        button={t('revokeToken')}
+        consequence={t('goesWithToken')}
+        send={revoke}
+      />
     </Panel>
   )
 }

@@ -3,6 +3,7 @@ import { type ReactNode, useState } from 'react'
 import { t } from '../look/i18n'
 import { navigate } from '../look/route'
 import { ActionButton } from '../parts/ActionButton'
+import { Confirm } from '../parts/Confirm'
 import { ConfirmByName } from '../parts/ConfirmByName'
 import { Field, Form, SelectField } from '../parts/Form'
 import { Panel } from '../parts/Page'
@@ -95,13 +96,18 @@ export function UserPanel({ user, isMe, onClose }: Props): ReactNode {
       )}
       {!isMe && (
         <section className="more-deeds">
-          <ActionButton work={resetPassword}>{t('resetPassword')}</ActionButton>
           <ActionButton work={() => changeUser(user, { is_active: !isActive })}>
             {t(isActive ? 'lockOut' : 'unlock')}
           </ActionButton>
+          <Confirm
+            button={t('resetPassword')}
+            consequence={t('goesWithPassword', { name })}
+            send={resetPassword}
+          />
           <ConfirmByName
             name={name}
             button={t('deleteUser')}
+            consequence={t('goesWithUser', { name })}
             send={async () => {
               await deleteUser(user)
               navigate('settings/users')

@@ -5,8 +5,10 @@ import type { Api } from '../api/types'
 import { Icon } from '../look/Icon'
 import { exactTime, formatRelativeTime, t } from '../look/i18n'
 import { Link } from '../look/Link'
+import { Loading } from '../look/Loading'
 import { navigate } from '../look/route'
 import { type Column, List } from '../parts/List'
+import { MissingPanel } from '../parts/Missing'
 import { SummaryPage } from '../parts/Page'
 import { useData } from '../parts/useData'
 import { roleNames, type User } from './people'
@@ -30,15 +32,15 @@ export function Users({ selectedId, sections }: SectionProps): ReactNode {
       panel={
         selectedId === 'new' ? (
           <Invitation onClose={close} />
+        ) : user ? (
+          <UserPanel
+            key={user.id}
+            user={user}
+            isMe={user.username === myUsername}
+            onClose={close}
+          />
         ) : (
-          user && (
-            <UserPanel
-              key={user.id}
-              user={user}
-              isMe={user.username === myUsername}
-              onClose={close}
-            />
-          )
+          users && selectedId !== '' && <MissingPanel list="settings/users" />
         )
       }
     >
@@ -48,6 +50,7 @@ export function Users({ selectedId, sections }: SectionProps): ReactNode {
           {t('inviteUser')}
         </Button>
       </div>
+      {!users && <Loading />}
       {users && (
         <List
           label={t('users')}

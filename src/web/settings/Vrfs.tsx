@@ -27,6 +27,7 @@ export function Vrfs(props: SectionProps): ReactNode {
       labels={{
         title: t('vrfs'),
         add: t('newVrf'),
+        deletion: 'goesWithVrf',
         sentence: n => (n > 1 ? t('vrfsSentence', { n }) : t('oneVrf')),
       }}
       nameOf={({ name }) => name}

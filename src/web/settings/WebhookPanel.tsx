@@ -7,25 +7,24 @@ import { showError, showNotice } from '../look/Notice'
 import { navigate } from '../look/route'
 import { ActionButton } from '../parts/ActionButton'
 import { ConfirmByName } from '../parts/ConfirmByName'
-import { Field, type FieldReader, Form } from '../parts/Form'
+import { type FieldReader, Form } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { useData } from '../parts/useData'
-import { EventCheckboxes } from './EventCheckboxes'
-import { changeWebhook, deleteWebhook, type Webhook, webhooksKey } from './webhook-api'
+import { settingsOf, WebhookFields } from './WebhookFields'
+import { changeWebhook, deleteWebhook, pathOf, type Webhook, webhooksKey } from './webhook-api'
 
 type Props = { readonly hook: Webhook; readonly onClose: () => void }
 type TestResult = Api.TriedWebhook
 
-/** A webhook's panel: its URL, a checkbox for each event, a test button and its deliveries. */
+/** A webhook's panel: its settings, a test button and its deliveries. */
 export function WebhookPanel({ hook: webhook, onClose }: Props): ReactNode {
   const mayChange = useHasPermission('update')
-  const { webhook_id: id, webhook_url: url, is_active: isActive } = webhook
-  const save = async (readField: FieldReader, form: HTMLFormElement): Promise<void> => {
-    const events = new FormData(form).getAll('events') as Api.Delivery['event_type'][]
-    await changeWebhook(webhook, { webhook_url: readField('webhook_url'), events })
-  }
+  const { kind, url, is_active: isActive } = webhook
+  const formKey = [url, webhook.events, webhook.vrf, webhook.cidr, webhook.description]
+  const save = (readField: FieldReader, form: HTMLFormElement): Promise<void> =>
+    changeWebhook(webhook, settingsOf(kind, readField, form))
   const sendTest = async (): Promise<void> => {
-    const result = await call<TestResult>('POST', `ipam/webhooks/${id}/test`)
+    const result = await call<TestResult>('POST', `${pathOf(webhook)}/test`)
     if (result.error_message) showError(result.error_message)
     else
       showNotice(
@@ -42,17 +41,17 @@ export function WebhookPanel({ hook: webhook, onClose }: Props): ReactNode {
               {t(isActive ? 'disable' : 'enable')}
             </ActionButton>
           </div>
-          <Form key={`${url} ${webhook.events}`} button={t('save')} send={save}>
-            <Field name="webhook_url" label={t('url')} defaultValue={url} required />
-            <EventCheckboxes chosen={webhook.events} />
+          <Form key={JSON.stringify(formKey)} button={t('save')} send={save}>
+            <WebhookFields kind={kind} webhook={webhook} />
           </Form>
         </>
       )}
-      <Deliveries id={id} />
+      <Deliveries webhook={webhook} />
       {mayChange && (
         <ConfirmByName
           name={url}
           button={t('deleteWebhook')}
+          consequence={t('goesWithWebhook')}
           send={async () => {
             await deleteWebhook(webhook)
             navigate('settings/webhooks')
@@ -63,17 +62,23 @@ export function WebhookPanel({ hook: webhook, onClose }: Props): ReactNode {
   )
 }
 
-function Deliveries({ id }: { readonly id: string }): ReactNode {
-  const key = [...webhooksKey, id]
-  const response = useData<Api.Deliveries>(key, `ipam/webhooks/${id}/deliveries`)
+const DELIVERIES_MAX = 50
+
+function Deliveries({ webhook }: { readonly webhook: Webhook }): ReactNode {
+  const sizeName = webhook.kind === 'changes' ? 'limit' : 'page_size'
+  const response = useData<Api.Deliveries | Api.ChangeDelivery[]>(
+    [...webhooksKey, webhook.id],
+    `${pathOf(webhook)}/deliveries?${sizeName}=${DELIVERIES_MAX}`,
+  )
+  const deliveries = response && 'deliveries' in response ? response.deliveries : response
   return (
     <section className="deliveries">
       <h3>{t('deliveries')}</h3>
-      {response?.deliveries.length === 0 && <p className="quiet">{t('noDeliveries')}</p>}
+      {deliveries?.length === 0 && <p className="quiet">{t('noDeliveries')}</p>}
       <ul>
-        {response?.deliveries.map(delivery => (
+        {deliveries?.map(delivery => (
           <li key={`${delivery.delivery_id} ${delivery.attempt_number}`}>
-            <span className="mono">{delivery.event_type}</span>
+            {'event_type' in delivery && <span className="mono">{delivery.event_type}</span>}
             <time
               className="quiet"
               dateTime={delivery.delivered_at}
@@ -91,6 +96,9 @@ function Deliveries({ id }: { readonly id: string }): ReactNode {
           </li>
         ))}
       </ul>
+      {deliveries?.length === DELIVERIES_MAX && (
+        <p className="quiet">{t('onlyLatestN', { n: DELIVERIES_MAX })}</p>
+      )}
     </section>
   )
 }

@@ -1,37 +1,45 @@
 // Lists webhooks and their delivery status.
+
 import { Button } from '@mantine/core'
 import type { ReactNode } from 'react'
 import { useHasPermission } from '../api/session'
 import { Icon } from '../look/Icon'
 import { exactTime, formatRelativeTime, t } from '../look/i18n'
 import { Link } from '../look/Link'
+import { Loading } from '../look/Loading'
 import { navigate } from '../look/route'
 import { type Column, List } from '../parts/List'
+import { MissingPanel } from '../parts/Missing'
 import { SummaryPage } from '../parts/Page'
-import { useAllPages } from '../parts/useAllPages'
 import { NewWebhook } from './NewWebhook'
 import type { SectionProps } from './SettingsPage'
 import { WebhookPanel } from './WebhookPanel'
-import { type Webhook, webhooksKey } from './webhook-api'
+import { useWebhooks, type Webhook, type WebhookKind } from './webhook-api'
+
+const newKinds = new Map<string, WebhookKind>([
+  ['new', 'changes'],
+  ['new-for-regions', 'regions'],
+])
 
 export function Webhooks({ selectedId, sections }: SectionProps): ReactNode {
-  const [isAdmin, mayCreate] = [useHasPermission('admin'), useHasPermission('update')]
-  const path = `ipam/webhooks${isAdmin ? '?all=true' : ''}`
-  const webhooks = useAllPages<Webhook>(webhooksKey, path, 'webhooks')
+  const mayCreate = useHasPermission('update')
+  const webhooks = useWebhooks()
   const close = (): void => navigate('settings/webhooks')
-  const webhook = webhooks?.find(({ webhook_id }) => webhook_id === selectedId)
+  const webhook = webhooks?.find(({ id }) => id === selectedId)
   const failingCount = webhooks?.filter(({ failure_count: failures }) => failures > 0).length ?? 0
   const activeCount = webhooks?.filter(({ is_active }) => is_active).length ?? 0
   const summary =
     activeCount > 0
       ? t('webhooksSentence', { n: activeCount })
       : t(webhooks ? 'noWebhooks' : 'webhooks')
-  const panel =
-    selectedId === 'new' && mayCreate ? (
-      <NewWebhook onClose={close} />
-    ) : (
-      webhook && <WebhookPanel key={selectedId} hook={webhook} onClose={close} />
-    )
+  const newKind = newKinds.get(selectedId)
+  const panel = newKind ? (
+    mayCreate && <NewWebhook key={newKind} kind={newKind} onClose={close} />
+  ) : webhook ? (
+    <WebhookPanel key={selectedId} hook={webhook} onClose={close} />
+  ) : (
+    webhooks && selectedId !== '' && <MissingPanel list="settings/webhooks" />
+  )
   return (
     <SummaryPage
       title={t('webhooks')}
@@ -49,14 +57,18 @@ export function Webhooks({ selectedId, sections }: SectionProps): ReactNode {
           >
             {t('newWebhook')}
           </Button>
+          <Button variant="subtle" onClick={() => navigate('settings/webhooks/new-for-regions')}>
+            {t('hookForRegions')}
+          </Button>
         </div>
       )}
+      {!webhooks && <Loading />}
       {webhooks && webhooks.length > 0 && (
         <List
           label={t('webhooks')}
           rows={webhooks}
           columns={columns()}
-          keyOf={({ webhook_id }) => webhook_id}
+          keyOf={({ id }) => id}
           isSelected={row => row === webhook}
         />
       )}
@@ -67,13 +79,25 @@ export function Webhooks({ selectedId, sections }: SectionProps): ReactNode {
 const columns = (): Column<Webhook>[] => [
   {
     title: t('url'),
-    cell: ({ webhook_id: id, webhook_url: url }) => (
+    cell: ({ id, url }) => (
       <Link to={`settings/webhooks/${id}`} className="row-link mono">
         {url}
       </Link>
     ),
   },
-  { title: t('events'), cell: ({ events }) => events.join(', ') },
+  { title: t('events'), cell: ({ events }) => events.join(', ') || t('hookEveryChange') },
+  {
+    title: t('networks'),
+    cell: ({ kind, vrf, cidr }) =>
+      kind === 'regions' ? (
+        t('regions')
+      ) : (
+        <>
+          <span className="mono">{cidr}</span>{' '}
+          <span className="quiet">{vrf ?? t('hookEveryVrf')}</span>
+        </>
+      ),
+  },
   {
     title: t('lastSent'),
     cellClass: 'quiet',

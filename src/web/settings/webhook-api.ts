@@ -1,43 +1,77 @@
-// Webhooks on the settings page (not React hooks): their types, and the calls that change and delete them.
+// The webhooks of /api/v1, for any change, and those of /ipam, for regions, in one form; and the calls that change them.
 
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
+import { useHasPermission } from '../api/session'
 import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
+import { useAllPages } from '../parts/useAllPages'
+import { useWholeList } from '../parts/useData'
 
-export type Webhook = Api.Webhook
-export type Delivery = Api.Delivery
+export const webhookPaths = { changes: 'api/v1/webhooks', regions: 'ipam/webhooks' } as const
+export type WebhookKind = keyof typeof webhookPaths
 
-export const events = [
-  'region.created',
-  'region.updated',
-  'region.retired',
-  'host.allocated',
-  'host.updated',
-  'host.released',
-  'capacity.warning',
-  'capacity.critical',
-] as const
+/** Fields as the webhook's own API names them. */
+export type Settings = Readonly<Record<string, unknown>>
+
+export type Webhook = Omit<Api.ChangeWebhook, 'actions'> & {
+  readonly kind: WebhookKind
+  readonly events: readonly string[]
+  readonly settings: Settings
+}
 
 export const webhooksKey = ['webhooks']
 export const refreshWebhooks = (): Promise<void> =>
   queryClient.invalidateQueries({ queryKey: webhooksKey })
 
-/** Saves the changes, and shows a notice that offers to undo them. */
-export async function changeWebhook(webhook: Webhook, changes: Partial<Webhook>): Promise<void> {
-  const path = `ipam/webhooks/${webhook.webhook_id}`
-  await call('PATCH', path, changes)
-  const names = Object.keys(changes) as (keyof Webhook)[]
-  showNotice(t('itemSaved', { name: webhook.webhook_url }), async () => {
-    await call('PATCH', path, Object.fromEntries(names.map(name => [name, webhook[name]])))
-    await refreshWebhooks()
-  })
-  await refreshWebhooks()
+export const pathOf = ({ kind, id }: Webhook): string => `${webhookPaths[kind]}/${id}`
+
+/** The user's own, or for an admin everybody's; undefined while loading. */
+export function useWebhooks(): readonly Webhook[] | undefined {
+  const path = `${webhookPaths.regions}${useHasPermission('admin') ? '?all=true' : ''}`
+  const forRegions = useAllPages<Api.Webhook>([...webhooksKey, 'regions'], path, 'webhooks')
+  const forChanges = useWholeList<Api.ChangeWebhook>(
+    [...webhooksKey, 'changes'],
+    webhookPaths.changes,
+  )
+  return forChanges && forRegions && [...forChanges.map(ofChanges), ...forRegions.map(ofRegions)]
 }
 
-export async function deleteWebhook({ webhook_id: id, webhook_url: name }: Webhook): Promise<void> {
-  await call('DELETE', `ipam/webhooks/${id}`)
-  showNotice(t('itemDeleted', { name }))
+const ofChanges = (settings: Api.ChangeWebhook): Webhook => ({
+  ...settings,
+  kind: 'changes',
+  events: settings.actions,
+  settings,
+})
+
+const ofRegions = (settings: Api.Webhook): Webhook => ({
+  ...settings,
+  kind: 'regions',
+  id: settings.webhook_id,
+  url: settings.webhook_url,
+  vrf: null,
+  cidr: null,
+  settings,
+})
+
+/** Saves the fields that differ, and shows a notice that offers to undo them. */
+export async function changeWebhook(webhook: Webhook, wanted: Settings): Promise<void> {
+  const { settings, url } = webhook
+  const names = Object.keys(wanted).filter(
+    name => JSON.stringify(wanted[name]) !== JSON.stringify(settings[name]),
+  )
+  const patch = async (values: Settings): Promise<void> => {
+    if (names.length === 0) return
+    await call('PATCH', pathOf(webhook), Object.fromEntries(names.map(n => [n, values[n]])))
+    await refreshWebhooks()
+  }
+  await patch(wanted)
+  showNotice(t('itemSaved', { name: url }), () => patch(settings))
+}
+
+export async function deleteWebhook(webhook: Webhook): Promise<void> {
+  await call('DELETE', pathOf(webhook))
+  showNotice(t('itemDeleted', { name: webhook.url }))
   await refreshWebhooks()
 }

@@ -8,18 +8,19 @@ import { call } from '../api/call'
 import { ConnectionBanner } from '../frame/ConnectionBanner'
 import { t } from '../look/i18n'
 import { Loading } from '../look/Loading'
+import { isMissing } from '../parts/useData'
 
 type SharedResource = Api.SharedResource
 
 export function SharedPage({ token }: { readonly token: string }): ReactNode {
-  const { data, isError } = useQuery({
+  const { data, error } = useQuery({
     queryKey: ['shared', token],
     queryFn: ({ signal }) =>
       call<SharedResource>('GET', `ipam/shares/${encodeURIComponent(token)}`, undefined, {
         signal,
       }),
   })
-  if (isError) return <Card title={t('linkExpiredOrRevoked')} />
+  if (isMissing(error)) return <Card title={t('linkExpiredOrRevoked')} />
   // `ConnectionBanner` is a banner for connection problems.
   if (!data)
     return (

@@ -1,0 +1,18 @@
+// What a URL names, but the node does not have.
+import type { ReactNode } from 'react'
+import { t } from '../look/i18n'
+import { Link } from '../look/Link'
+import { navigate } from '../look/route'
+import { Panel } from './Page'
+
+/** Takes the place of an item's panel. @param props.list the route of the list that it would be in */
+export function MissingPanel({ list }: { readonly list: string }): ReactNode {
+  return (
+    <Panel title={t('itemNotFound')} onClose={() => navigate(list)}>
+      <p>{t('noSuchItem')}</p>
+      <p className="way">
+        <Link to={list}>{t('backToTheList')}</Link>
+      </p>
+    </Panel>
+  )
+}

@@ -1,0 +1,19 @@
+import type { ReactNode } from 'react'
+import { Link } from '../look/Link'
+import type { VlanNetworks } from './vlans'
+
+export function NetworkLinks({ networks }: { readonly networks: VlanNetworks }): ReactNode {
+  if (networks.length === 0) return null
+  return (
+    <ul className="vlan-networks">
+      {networks.map(({ id, cidr, vrf }) => (
+        <li key={id}>
+          <Link to={`networks/${id}`} className="mono above">
+            {cidr}
+          </Link>{' '}
+          <span className="quiet">{vrf}</span>
+        </li>
+      ))}
+    </ul>
+  )
+}

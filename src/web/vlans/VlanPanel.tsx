@@ -1,0 +1,104 @@
+import { type ReactNode, useState } from 'react'
+import { useHasPermission } from '../api/session'
+import { t } from '../look/i18n'
+import { Link } from '../look/Link'
+import { Confirm } from '../parts/Confirm'
+import { Field, type FieldReader, Form, SelectField } from '../parts/Form'
+import { Panel } from '../parts/Page'
+import type { NumberPool } from '../pools/pools'
+import { NetworkLinks } from './NetworkLinks'
+import { changeVlan, releaseConsequence, releaseVlan, takeVlan, titleOf, type Vlan } from './vlans'
+
+const fieldsOf = (readField: FieldReader) => ({
+  name: readField('name') || null,
+  description: readField('description') || null,
+})
+
+type Props = { readonly vlan: Vlan; readonly onClose: () => void }
+
+export function VlanPanel({ vlan, onClose }: Props): ReactNode {
+  const [mayEdit, mayRelease] = [useHasPermission('update'), useHasPermission('release')]
+  // As it was when the form opened, so that saving does not revert other users' changes.
+  const [before] = useState(vlan)
+  return (
+    <Panel title={titleOf(vlan)} onClose={onClose}>
+      <p className="way">
+        <Link to={`pools/number/${encodeURIComponent(vlan.pool_name)}`}>{vlan.pool_name}</Link>
+      </p>
+      <NetworkLinks networks={vlan.networks ?? []} />
+      {mayEdit ? (
+        <Form
+          button={t('save')}
+          onCancel={onClose}
+          send={async readField => {
+            await changeVlan(before, fieldsOf(readField))
+            onClose()
+          }}
+        >
+          <Field name="name" label={t('name')} defaultValue={before.name ?? ''} autoFocus />
+          <Field
+            name="description"
+            label={t('description')}
+            defaultValue={before.description ?? ''}
+          />
+        </Form>
+      ) : (
+        <p>{vlan.description}</p>
+      )}
+      {mayRelease && (
+        <Confirm
+          button={t('release')}
+          consequence={releaseConsequence(vlan)}
+          send={async () => {
+            await releaseVlan(vlan)
+            onClose()
+          }}
+        />
+      )}
+    </Panel>
+  )
+}
+
+type NewProps = { readonly pools: readonly NumberPool[]; readonly onClose: () => void }
+
+/** Takes the pool's next free number, or the one that is typed. */
+export function NewVlan({ pools, onClose }: NewProps): ReactNode {
+  const [poolName, setPoolName] = useState((pools.find(each => each.next_free) ?? pools[0])?.name)
+  const [value, setValue] = useState('')
+  const next = pools.find(({ name }) => name === poolName)?.next_free
+  const shown = value || next
+  if (poolName === undefined) return null
+  return (
+    <Panel title={t('vlanNew')} onClose={onClose}>
+      <Form
+        button={shown ? t('takeValue', { value: shown }) : t('takeNext')}
+        onCancel={onClose}
+        send={async readField => {
+          await takeVlan(poolName, value || null, fieldsOf(readField))
+          onClose()
+        }}
+      >
+        <SelectField
+          label={t('vlanPool')}
+          value={poolName}
+          onChange={setPoolName}
+          options={pools.map(({ name, range_start: first, range_end: last }) => [
+            name,
+            `${name} (${first}–${last})`,
+          ])}
+        />
+        <Field name="name" label={t('name')} autoFocus />
+        <Field
+          name="value"
+          label={t('number')}
+          placeholder={next ?? ''}
+          inputMode="numeric"
+          value={value}
+          onChange={event => setValue(event.currentTarget.value.trim())}
+          classNames={{ input: 'mono' }}
+        />
+        <Field name="description" label={t('description')} />
+      </Form>
+    </Panel>
+  )
+}

@@ -1,0 +1,84 @@
+// The rows of the page of VLANs, and the calls that change them.
+import { call } from '../api/call'
+import { queryClient } from '../api/client'
+import type { Api } from '../api/types'
+import { t } from '../look/i18n'
+import { showNotice } from '../look/Notice'
+import { normalizeForSearch } from '../look/normalize'
+import { poolsKey } from '../pools/pools'
+
+export type Vlan = Api.NumberClaim
+export type VlanNetworks = NonNullable<Vlan['networks']>
+
+export type VlanRow = {
+  readonly value: string
+  readonly networks: VlanNetworks
+  /** null for a number that networks use without naming a VLAN. */
+  readonly vlan: Vlan | null
+}
+
+export const vlansKey = [...poolsKey, 'vlans']
+const refresh = (): Promise<void> => queryClient.invalidateQueries({ queryKey: poolsKey })
+
+/** By number; a bare number follows the VLANs that have it. */
+export function rowsOf({ vlans, bare_numbers: bare }: Api.Vlans): VlanRow[] {
+  return [
+    ...vlans.map(vlan => ({ value: vlan.value, networks: vlan.networks ?? [], vlan })),
+    ...bare.map(number => ({ ...number, vlan: null })),
+  ].sort((a, b) => Number(a.value) - Number(b.value))
+}
+
+/** Every word must occur. A number is the VLAN's whole number or a word of a text, not a part of a CIDR. */
+export function matches({ value, vlan, networks }: VlanRow, filter: string): boolean {
+  const texts = [vlan?.name, vlan?.pool_name, vlan?.description, vlan?.allocated_to]
+  const own = normalizeForSearch([value, ...texts].join(' '))
+  const others = normalizeForSearch(networks.map(({ cidr, vrf }) => `${cidr} ${vrf}`).join(' '))
+  return normalizeForSearch(filter)
+    .split(/\s+/)
+    .every(word =>
+      /^\d+$/.test(word) ? own.split(/\D+/).includes(word) : `${own} ${others}`.includes(word),
+    )
+}
+
+export const titleOf = ({ value, name }: Vlan): string =>
+  `${t('vlan')} ${value} ${name ?? ''}`.trim()
+
+type Fields = Pick<Vlan, 'name' | 'description'>
+
+const pathOf = (pool: string, verb: string): string =>
+  `api/v1/number-pools/${encodeURIComponent(pool)}/${verb}`
+
+/** @param value null for the next free number @throws Refusal */
+export async function takeVlan(pool: string, value: string | null, fields: Fields): Promise<void> {
+  const vlan = await call<Vlan>('POST', pathOf(pool, 'allocate'), { value, ...fields })
+  showNotice(t('itemCreated', { name: titleOf(vlan) }))
+  await refresh()
+}
+
+/** @throws Refusal, also if somebody else has changed it since */
+export async function changeVlan(before: Vlan, fields: Fields): Promise<void> {
+  const update = async ({ value, revision }: Vlan, { name, description }: Fields) => {
+    const body = { value, revision, name, description }
+    const changed = await call<Vlan>('POST', pathOf(before.pool_name, 'update'), body)
+    await refresh()
+    return changed
+  }
+  const after = await update(before, fields)
+  showNotice(t('itemSaved', { name: titleOf(after) }), async () => {
+    await update(after, before)
+  })
+}
+
+export async function releaseVlan(vlan: Vlan): Promise<void> {
+  const { pool_name: pool, value, revision } = vlan
+  await call('POST', pathOf(pool, 'release'), { value, revision })
+  showNotice(t('addressReleased', { ip: titleOf(vlan) }))
+  await refresh()
+}
+
+/** What a release does to the VLAN's networks, as a sentence. */
+export function releaseConsequence({ value, networks = [] }: Pick<Vlan, 'value' | 'networks'>) {
+  if (networks.length === 0) return t('vlanReleaseUnused', { value })
+  const names = networks.map(({ cidr, vrf }) => `${cidr} (${vrf})`).join(', ')
+  return t('vlanReleaseUsed', { value, names })
+}
