@@ -9,6 +9,7 @@ const BULK_SIZE_MAX = 400
 const SITE_COUNT = 117
 const POD_NETWORK_COUNT = 16
 const PODS_PER_NETWORK = 34_000
+const TEAM_COUNT = 97
 
 const cities = [
   ['HAM', 'Hamburg'],
@@ -196,6 +197,7 @@ const podAddresses =
           networkId,
           place: { ip: `172.${16 + podNetwork}.${at >> 8}.${at & 255}` },
           hostname: `pod-${podNetwork}-${from + n}`,
+          facts: { owner: `team-${(from + n) % TEAM_COUNT}` },
           description: null,
           tags: [],
           ttlMs: null,
