@@ -1,6 +1,7 @@
 // Writes the data in the formats of other programs.
 export { type Entry, type EntryKind, entryKinds } from './entry.js'
 export type { ExportContext } from './format.js'
+export { BYTE_ORDER_MARK, csvText, escapeFormula } from './formats/table.js'
 export { reverseZoneOf } from './formats/zone.js'
 export { type FormatName, formats } from './formats.js'
 export { makeWorkbook, WORKBOOK_ROWS_MAX, WORKBOOK_TYPE } from './workbook.js'

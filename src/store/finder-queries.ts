@@ -8,6 +8,7 @@ import type {
   Cidr,
   EntityKind,
 } from '../ledger/index.js'
+import type { ListingPage, ListingQuery } from './listing-queries.js'
 import type { ChangeRow, Occupant, OffsetPage } from './reads.js'
 
 /** `total` is the number of matches. It is a lower bound if the search hit its counting limit. */
@@ -171,6 +172,7 @@ export interface Finder {
     signal: AbortSignal,
   ): Promise<readonly DayCount[]>
   hosts(query: HostQuery, signal: AbortSignal): Promise<FinderResult<Allocation>>
+  listing(query: ListingQuery, signal: AbortSignal): Promise<ListingPage>
   /** Days with activity, in order. */
   regionDays(query: RegionDayQuery, signal: AbortSignal): Promise<readonly RegionDay[]>
 }

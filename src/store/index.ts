@@ -24,6 +24,15 @@ export type {
   SearchField,
 } from './finder-queries.js'
 export { addressOrders } from './finder-queries.js'
+export {
+  type ListingOrder,
+  type ListingPage,
+  type ListingPlace,
+  type ListingQuery,
+  type ListingState,
+  listingOrders,
+  listingStates,
+} from './listing-queries.js'
 export { SCHEMA_VERSION } from './migrations/index.js'
 export { migrateStateFile } from './open-state.js'
 export type { NotificationFilter, PersonalReads } from './personal-view.js'

@@ -19,6 +19,7 @@ const benchmarks = new Map<string, () => Promise<unknown>>([
   ['profile', () => import('./profile.js')],
   ['restart', () => import('./restart.js')],
   ['start', () => import('./start.js')],
+  ['table', () => import('./table.js')],
 ])
 
 // The name is taken out, so that a benchmark finds its arguments where they are when it runs alone.

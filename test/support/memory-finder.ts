@@ -97,6 +97,10 @@ export class MemoryFinder implements Finder {
     throw new Error('the in-memory rows do not support regions')
   }
 
+  listing(): never {
+    throw new Error('the listing is tested on a real store')
+  }
+
   regionDays(): never {
     throw new Error('the in-memory rows do not support regions')
   }

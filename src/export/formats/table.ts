@@ -41,7 +41,7 @@ export const csv: Format = {
   },
 }
 
-function escapeFormula(cell: Cells[number]): Cells[number] {
+export function escapeFormula(cell: Cells[number]): Cells[number] {
   return typeof cell === 'string' && FORMULA.test(cell) ? `'${cell}` : cell
 }
 

@@ -5,7 +5,7 @@ import { vlanMention } from '../../lib/index.js'
 import { APPLICATION_ID, type Database, openDatabase } from '../open.js'
 
 /** Bump whenever the format or what is indexed changes. Files with another version are deleted. */
-const FINDER_VERSION = 8
+const FINDER_VERSION = 9
 const CACHE_BYTES = 16 << 20
 const CHECKPOINT_PAGES = 4000
 const MEMORY = ':memory:'
@@ -94,9 +94,26 @@ CREATE TABLE gone (network_id INTEGER PRIMARY KEY) STRICT;
 -- Trigrams without positions, which makes the index half as large and twice as fast. Matches are rechecked in the row.
 CREATE VIRTUAL TABLE words USING fts5(
   text, content='', contentless_delete=1, tokenize='trigram', detail=none);
--- The same for occupants outside the default VRF, which have no other table (other-vrf-index.ts).
+-- The same for occupants outside the default VRF, which are not in occupants (other-vrf-index.ts).
 CREATE VIRTUAL TABLE elsewhere USING fts5(
   text, content='', contentless_delete=1, tokenize='trigram', detail=none);
+-- The allocations, holds and reservations of every VRF, to list them in order (listing-row.ts).
+CREATE TABLE listing (
+  id INTEGER PRIMARY KEY,
+  vrf_id INTEGER NOT NULL,
+  network_id INTEGER NOT NULL,
+  first BLOB NOT NULL,
+  last BLOB NOT NULL,
+  state TEXT NOT NULL,
+  hostname TEXT,
+  owner TEXT,
+  taken_ms INTEGER NOT NULL,
+  expires_ms INTEGER,
+  mac TEXT,
+  tags TEXT NOT NULL,
+  fields TEXT NOT NULL,
+  text TEXT NOT NULL
+) STRICT;
 -- The distinct trigrams in the words table.
 CREATE VIRTUAL TABLE word_terms USING fts5vocab(words, 'row');
 
@@ -153,6 +170,11 @@ export const OCCUPANT_INDEXES: readonly string[] = [
   'CREATE INDEX occupants_by_time ON occupants (taken_ms)',
   // A covering index for host queries, in address order. Full rows are several times larger.
   'CREATE INDEX occupants_hosts ON occupants (id, taken_ms, hostname, facts) WHERE host = 1',
+  'CREATE INDEX listing_by_network ON listing (network_id)',
+  'CREATE INDEX listing_by_first ON listing (first)',
+  ...['hostname', 'owner', 'taken_ms', 'expires_ms'].map(
+    column => `CREATE INDEX listing_by_${column} ON listing (${column}, first)`,
+  ),
 ]
 
 /** Opens the existing file or creates an empty one. @param path null for an in-memory database */

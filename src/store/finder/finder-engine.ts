@@ -13,6 +13,7 @@ import type { CancellationCheck } from './found-ids.js'
 import { HistoryReader } from './history-reader.js'
 import { HostSearch } from './host-search.js'
 import { IndexUpdater } from './index-updater.js'
+import { ListingSearch } from './listing-search.js'
 import type { Answers, FinderQuery, FinderRequest, Reply } from './messages.js'
 import { OccupantRows } from './occupant-rows.js'
 import { OtherVrfIndex } from './other-vrf-index.js'
@@ -32,6 +33,7 @@ type Tables = {
   /** Text search outside the default VRF. */
   readonly elsewhere: OtherVrfIndex
   readonly hosts: HostSearch
+  readonly listing: ListingSearch
   /** Daily counts of regions and hosts that were added and removed. */
   readonly regionDays: RegionDaySearch
 }
@@ -114,6 +116,7 @@ export class FinderEngine {
       changes: new ChangeSearch(db),
       days: new DaySearch(db),
       hosts: new HostSearch(db),
+      listing: new ListingSearch(db),
       regionDays: new RegionDaySearch(db),
     }
   }
@@ -143,6 +146,12 @@ export class FinderEngine {
       }
       case 'hosts':
         return this.#hosts(tables, question.query, checkDeadline)
+      case 'listing': {
+        const deleted = tables.updater.deletedNetworks()
+        const { references, ...page } = tables.listing.find(question.query, deleted, checkDeadline)
+        const rows = references.map(({ kind, ref }) => this.#rows.occupant(kind, ref))
+        return { ...page, rows: rows.filter(row => row !== null) }
+      }
       case 'regionDays':
         return tables.regionDays.find(question.query)
     }

@@ -8,6 +8,7 @@ import { AddressTable } from './address-table.js'
 import { ChangeTable } from './change-table.js'
 import { OCCUPANT_INDEXES } from './finder-database.js'
 import { type HistoryBounds, HistoryReader } from './history-reader.js'
+import { ListingTable } from './listing-table.js'
 import {
   DEFAULT_VRF,
   type IndexedOccupant,
@@ -52,6 +53,7 @@ export class IndexUpdater {
   readonly #rows: OccupantRows
   readonly #chain: HistoryReader
   readonly #addresses: AddressTable
+  readonly #listing: ListingTable
   readonly #changes: ChangeTable
   readonly #otherVrfs: OtherVrfIndex
   /** A bitmap of which 10.X.Y.0/24 networks are regions. */
@@ -68,6 +70,7 @@ export class IndexUpdater {
     this.#rows = rows
     this.#chain = new HistoryReader(state)
     this.#addresses = new AddressTable(db)
+    this.#listing = new ListingTable(db)
     this.#changes = new ChangeTable(db, rows)
     this.#otherVrfs = elsewhere
     this.#regionBits = new RegionBits(db)
@@ -173,8 +176,11 @@ export class IndexUpdater {
 
   /** @returns the last occupant's allocation or reservation id (`ref`); null if there are none */
   #addAll(occupants: readonly IndexedOccupant[]): number | null {
-    for (const occupant of occupants)
-      (occupant.vrfId === DEFAULT_VRF ? this.#addresses : this.#otherVrfs).add(occupant)
+    for (const occupant of occupants) {
+      const table = occupant.vrfId === DEFAULT_VRF ? this.#addresses : this.#otherVrfs
+      table.add(occupant)
+      this.#listing.replace(occupant.kind, occupant.ref, occupant)
+    }
     return occupants.at(-1)?.ref ?? null
   }
 
@@ -240,6 +246,7 @@ export class IndexUpdater {
     const isInDefaultVrf = occupant?.vrfId === DEFAULT_VRF
     this.#addresses.replace(kind, id, isInDefaultVrf ? occupant : null)
     this.#otherVrfs.replace(kind, id, isInDefaultVrf ? null : occupant)
+    this.#listing.replace(kind, id, occupant)
   }
 
   /** @returns whether all changes pruned from history are now gone from the index too */
@@ -256,7 +263,8 @@ export class IndexUpdater {
   #purgeDeletedNetwork(): boolean {
     const [id] = this.#deletedNetworks.list()
     if (id === undefined) return false
-    if (this.#addresses.removeNetworkOccupants(id, PURGE_BATCH_ROWS)) {
+    const tables = [this.#addresses, this.#listing]
+    if (tables.every(table => table.removeNetworkOccupants(id, PURGE_BATCH_ROWS))) {
       this.#db.prepare('DELETE FROM gone WHERE network_id = ?').run(id)
     }
     return true

@@ -10,6 +10,7 @@ import type {
   RegionDay,
   RegionDayQuery,
 } from '../finder-queries.js'
+import type { ListingPage, ListingQuery } from '../listing-queries.js'
 import type { ChangeRow, Occupant } from '../reads.js'
 
 /** Asks for the number of allocations and releases per day. */
@@ -27,6 +28,7 @@ export type FinderQuery =
   /** A search outside the default VRF. */
   | { readonly type: 'elsewhere'; readonly query: OtherVrfQuery }
   | { readonly type: 'hosts'; readonly query: HostQuery }
+  | { readonly type: 'listing'; readonly query: ListingQuery }
   | { readonly type: 'regionDays'; readonly query: RegionDayQuery }
 
 export type Answers = {
@@ -35,6 +37,7 @@ export type Answers = {
   days: readonly DayCount[]
   elsewhere: readonly Occupant[]
   hosts: FinderResult<Allocation>
+  listing: ListingPage
   regionDays: readonly RegionDay[]
 }
 

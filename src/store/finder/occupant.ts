@@ -1,6 +1,7 @@
 // The indexed form of an occupant: an allocation, hold, reservation or gateway.
 import {
   type Allocation,
+  type CustomFields,
   type Family,
   isSingleAddress,
   lastAddress,
@@ -8,6 +9,7 @@ import {
   type Reservation,
 } from '../../ledger/index.js'
 import { foldCase, searchableValues } from '../../lib/index.js'
+import type { ListingState } from '../listing-queries.js'
 import { CODE_ADDRESS, CODE_GATEWAY, CODE_RESERVATION, CODE_RUN } from './row-keys.js'
 
 export const KIND_ALLOCATION = 0
@@ -17,8 +19,8 @@ export const STATUS_ALLOCATED = 0
 export const STATUS_RESERVED = 1
 
 /**
- * The default VRF. Only its occupants can be sorted and counted; other VRFs have text search only
- * (other-vrf-index.ts).
+ * The default VRF. Only its occupants are in the table `occupants`; other VRFs have text search
+ * (other-vrf-index.ts) and the listing.
  */
 export const DEFAULT_VRF = 1
 
@@ -56,6 +58,12 @@ export type IndexedOccupant = {
   readonly deviceType: string | null
   /** Lower case. */
   readonly owner: string | null
+  readonly state: ListingState | 'gateway'
+  /** Lower case. A reservation without an owner has its holder. */
+  readonly listedOwner: string | null
+  /** When its lease, hold or reservation ends. */
+  readonly expiresMs: number | null
+  readonly customFields: CustomFields
 }
 
 const NOT_A_HOST = { isHost: false, deviceType: null, owner: null }
@@ -88,6 +96,10 @@ export function allocationOccupant(allocation: Allocation): IndexedOccupant {
     isHost: allocation.status === 'allocated' && allocation.kind !== 'block',
     deviceType: deviceType === null ? null : foldCase(deviceType),
     owner: owner === null ? null : foldCase(owner),
+    state: stateOf(allocation),
+    listedOwner: owner === null ? null : foldCase(owner),
+    expiresMs: allocation.status === 'allocated' ? allocation.expiresMs : allocation.heldUntilMs,
+    customFields: customFields ?? {},
   }
 }
 
@@ -113,6 +125,10 @@ export function reservationOccupant(reservation: Reservation): IndexedOccupant {
     revision: reservation.revision,
     takenBy: null,
     tags: details?.tags ?? [],
+    state: 'reserved',
+    listedOwner: foldCase(owner ?? holder),
+    expiresMs: reservation.expiresMs,
+    customFields: details?.customFields ?? {},
     ...NOT_A_HOST,
   }
 }
@@ -137,6 +153,10 @@ export function gatewayOccupant(network: Network, address: bigint): IndexedOccup
     takenMs: network.createdMs,
     revision: network.revision,
     takenBy: null,
+    state: 'gateway',
+    listedOwner: null,
+    expiresMs: null,
+    customFields: {},
     ...NOT_A_HOST,
   }
 }
@@ -149,6 +169,12 @@ type TextFields = { readonly [Line in (typeof sortableTextFields)[number]]?: str
 function searchText(fields: TextFields, ...texts: readonly (string | null)[]): string {
   const lines = sortableTextFields.map(line => fields[line] ?? '')
   return foldCase([...lines, ...texts.filter(text => text !== null)].join('\n'))
+}
+
+function stateOf({ status, details, first, last }: Allocation): ListingState {
+  if (status !== 'allocated') return 'held'
+  if (details !== null && details.formerMacs.length > 0) return 'conflict'
+  return first === last ? 'used' : 'block'
 }
 
 function orderCode({ kind, prefixLength }: Allocation): number {

@@ -17,6 +17,7 @@ import type {
   RegionDay,
   RegionDayQuery,
 } from '../finder-queries.js'
+import type { ListingPage, ListingQuery } from '../listing-queries.js'
 import type { ChangeRow, Occupant } from '../reads.js'
 import { ScanError } from '../scan/scan-slots.js'
 import { QUERY_TIMEOUT_MS } from './finder-engine.js'
@@ -85,6 +86,10 @@ export class StateFinder implements Finder {
 
   hosts(query: HostQuery, signal: AbortSignal): Promise<FinderResult<Allocation>> {
     return this.#query({ type: 'hosts', query }, signal)
+  }
+
+  listing(query: ListingQuery, signal: AbortSignal): Promise<ListingPage> {
+    return this.#query({ type: 'listing', query }, signal)
   }
 
   regionDays(query: RegionDayQuery, signal: AbortSignal): Promise<readonly RegionDay[]> {

@@ -13,6 +13,7 @@ import type {
   RegionDay,
   RegionDayQuery,
 } from '../finder-queries.js'
+import type { ListingPage, ListingQuery } from '../listing-queries.js'
 import type { ChangeRow, Occupant } from '../reads.js'
 import type { DayQuery } from './messages.js'
 import type { StateFinder } from './state-finder.js'
@@ -48,6 +49,10 @@ export class StoreFinder implements Finder {
 
   hosts(query: HostQuery, signal: AbortSignal): Promise<FinderResult<Allocation>> {
     return this.#query(finder => finder.hosts(query, signal), signal)
+  }
+
+  listing(query: ListingQuery, signal: AbortSignal): Promise<ListingPage> {
+    return this.#query(finder => finder.listing(query, signal), signal)
   }
 
   /** How many regions and hosts were created and removed, per day. */

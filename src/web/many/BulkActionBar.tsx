@@ -4,34 +4,41 @@ import { type ReactNode, useEffect, useState } from 'react'
 import { useHasPermission } from '../api/session'
 import { Icon } from '../look/Icon'
 import { t } from '../look/i18n'
-import { ActionButton } from '../parts/ActionButton'
 import { BulkEditForm } from './BulkEditForm'
-import { releaseMany } from './change'
-import { clearSelection, type Kind, useSelection } from './selection'
+import { ReleaseQuestion } from './ReleaseQuestion'
+import { clearSelection, isReservation, type Kind, useSelection } from './selection'
 
 export function BulkActionBar({ kind }: { readonly kind: Kind }): ReactNode {
   const selection = useSelection()
   const [isEditing, setEditing] = useState(false)
+  const [isAsking, setAsking] = useState(false)
   const [mayEdit, mayRelease] = [useHasPermission('update'), useHasPermission('release')]
   // Clear the selection on unmount, so it does not carry over to another list.
   useEffect(() => clearSelection, [])
   const ids = [...(selection.kind === kind ? selection.ids : [])]
   const n = ids.length
   if (n === 0) return null
+  const releasable = kind === 'address' ? ids.filter(id => !isReservation(id)) : []
+  const isFormOpen = isEditing || isAsking
+  const closeForm = (): void => {
+    setEditing(false)
+    setAsking(false)
+  }
   return (
     <section
       className="many"
       aria-label={t('selection')}
-      onKeyDown={event =>
-        event.key === 'Escape' && (isEditing ? setEditing(false) : clearSelection())
-      }
+      onKeyDown={event => event.key === 'Escape' && (isFormOpen ? closeForm() : clearSelection())}
     >
-      {isEditing && <BulkEditForm kind={kind} ids={ids} onClose={() => setEditing(false)} />}
+      {isEditing && <BulkEditForm kind={kind} ids={ids} onClose={closeForm} />}
+      {isAsking && <ReleaseQuestion ids={releasable} onClose={closeForm} />}
       <div className="many-bar">
         <b>{t(kind === 'network' ? 'nNetworks' : 'nAddresses', { n })}</b>
-        {mayEdit && !isEditing && <Button onClick={() => setEditing(true)}>{t('edit')}</Button>}
-        {kind === 'address' && mayRelease && !isEditing && (
-          <ActionButton work={() => releaseMany(ids)}>{t('releaseN', { n })}</ActionButton>
+        {mayEdit && !isFormOpen && <Button onClick={() => setEditing(true)}>{t('edit')}</Button>}
+        {releasable.length > 0 && mayRelease && !isFormOpen && (
+          <Button variant="default" onClick={() => setAsking(true)}>
+            {t('releaseN', { n: releasable.length })}
+          </Button>
         )}
         <ActionIcon aria-label={t('deselect')} onClick={clearSelection}>
           <Icon name="cross" />

@@ -5,7 +5,7 @@ import { numberOrText, splitList } from '../look/Form'
 import { type TextKey, t } from '../look/i18n'
 import { Field, type FieldReader, Form } from '../parts/Form'
 import { type BulkEdit, changeMany } from './change'
-import type { Kind } from './selection'
+import { isReservation, type Kind } from './selection'
 
 /** The editable fields for each type of row: [API field name, translation key of its label]. */
 const fields: { readonly [kind in Kind]: readonly (readonly [name: string, label: TextKey])[] } = {
@@ -22,6 +22,7 @@ const fields: { readonly [kind in Kind]: readonly (readonly [name: string, label
   ],
 }
 
+const notOnReservations = new Set(['device_type', 'location'])
 const numericFields = new Set(['vlan_id'])
 
 type Props = {
@@ -38,6 +39,8 @@ export function BulkEditForm({ kind, ids, onClose }: Props): ReactNode {
     else next.delete(name)
     setTicked(next)
   }
+  const hasReservations = ids.some(isReservation)
+  const offered = fields[kind].filter(([name]) => !hasReservations || !notOnReservations.has(name))
   const send = async (readField: FieldReader): Promise<void> => {
     const fieldValue = (name: string): string | number | null => {
       const text = readField(name)
@@ -59,7 +62,7 @@ export function BulkEditForm({ kind, ids, onClose }: Props): ReactNode {
       onCancel={onClose}
     >
       <p className="quiet">{t('onlyTicked')}</p>
-      {fields[kind].map(([name, label], index) => (
+      {offered.map(([name, label], index) => (
         <TickedField
           key={name}
           name={name}

@@ -3,13 +3,14 @@ import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
-import { clearSelection, type Kind } from './selection'
+import { clearSelection, isReservation, type Kind } from './selection'
 
 type Values = Readonly<Record<string, unknown>>
 type Row = Values & {
   readonly id: string
   readonly revision: number
-  readonly tags: readonly string[]
+  /** A reservation without details has none. */
+  readonly tags?: readonly string[]
 }
 /** Includes the revision, so concurrent edits are not overwritten. */
 type Change = { readonly id: string; readonly revision: number; readonly set: Values }
@@ -22,8 +23,12 @@ export type BulkEdit = {
   readonly removeTags: readonly string[]
 }
 
-const paths = { network: 'api/v1/networks', address: 'api/v1/allocations' } as const
-const updateStepNames = { network: 'update_network', address: 'update' } as const
+const endpoints = {
+  network: { path: 'api/v1/networks', updateStep: 'update_network' },
+  address: { path: 'api/v1/allocations', updateStep: 'update' },
+  reservation: { path: 'api/v1/reservations', updateStep: 'update_reservation' },
+} as const
+const endpointOf = (kind: Kind, id: string) => endpoints[isReservation(id) ? 'reservation' : kind]
 /** Maximum concurrent requests. */
 const CONCURRENCY = 6
 /** The most steps the node accepts in one transaction. Larger changes are split into several transactions. */
@@ -40,7 +45,7 @@ export async function changeMany(
     .map(row => ({ row, set: changesOf(row, { set, addTags, removeTags }) }))
     .filter(change => Object.keys(change.set).length > 0)
   const update = ({ set: values, ...idAndRevision }: Change): Step => ({
-    [updateStepNames[kind]]: { ...idAndRevision, ...values },
+    [endpointOf(kind, idAndRevision.id).updateStep]: { ...idAndRevision, ...values },
   })
   const steps = edits.map(({ row: { id, revision }, set }) => update({ id, revision, set }))
   // The notice's callback is its Undo action.
@@ -49,7 +54,9 @@ export async function changeMany(
       const undoChanges = edits.slice(0, changed.length).map(({ row, set: values }, index) => ({
         id: row.id,
         revision: changed[index]?.revision ?? 0,
-        set: Object.fromEntries(Object.keys(values).map(name => [name, row[name] ?? null])),
+        set: Object.fromEntries(
+          Object.keys(values).map(name => [name, row[name] ?? (name === 'tags' ? [] : null)]),
+        ),
       }))
       await runInTransactions(undoChanges.map(update))
     }),
@@ -60,8 +67,9 @@ export async function changeMany(
 /** Only the fields that differ from the row's current values. */
 function changesOf(row: Row, { set, addTags, removeTags }: BulkEdit): Values {
   const changed = Object.entries(set).filter(([name, value]) => (row[name] ?? null) !== value)
-  const tags = [...new Set([...row.tags, ...addTags])].filter(tag => !removeTags.includes(tag))
-  const haveTagsChanged = tags.join() !== row.tags.join()
+  const { tags: oldTags = [] } = row
+  const tags = [...new Set([...oldTags, ...addTags])].filter(tag => !removeTags.includes(tag))
+  const haveTagsChanged = tags.join() !== oldTags.join()
   return { ...Object.fromEntries(changed), ...(haveTagsChanged && { tags }) }
 }
 
@@ -98,8 +106,10 @@ async function readAll(kind: Kind, ids: readonly string[]): Promise<readonly Row
   const rows: Row[] = []
   let next = 0
   const worker = async (): Promise<void> => {
-    for (let index = next++; index < ids.length; index = next++)
-      rows[index] = await call<Row>('GET', `${paths[kind]}/${ids[index]}`)
+    for (let index = next++; index < ids.length; index = next++) {
+      const id = ids[index] as string
+      rows[index] = await call<Row>('GET', `${endpointOf(kind, id).path}/${id}`)
+    }
   }
   await Promise.all(Array.from({ length: CONCURRENCY }, worker))
   return rows

@@ -4,9 +4,11 @@ import { makeStore } from '../api/store'
 export type Kind = 'network' | 'address'
 export type Selection = {
   readonly kind: Kind
-  /** Ids of networks, or of allocations. */
+  /** Ids of networks, or of allocations and reservations. */
   readonly ids: ReadonlySet<string>
 }
+
+export const isReservation = (id: string): boolean => id.startsWith('reservation-')
 
 const emptySelection: Selection = { kind: 'network', ids: new Set() }
 const selection = makeStore<Selection>(emptySelection)

@@ -186,13 +186,17 @@ function selectionOf(
 }
 
 /** @throws ApiError 400 */
-function requireCidr(text: string): Cidr {
+export function requireCidr(text: string): Cidr {
   const cidr = parseCidr(text)
   if (isFailure(cidr)) throw invalidValueError('network', text, cidr.reason)
   return cidr
 }
 
-function attachmentHeader(call: Call, formatName: string, extension: string): readonly string[] {
+export function attachmentHeader(
+  call: Call,
+  formatName: string,
+  extension: string,
+): readonly string[] {
   const day = timestamp(call.app.nowMs()).slice(0, 'YYYY-MM-DD'.length)
   const suffix = formatName === extension ? '' : `-${formatName}`
   return ['Content-Disposition', `attachment; filename="ipam${suffix}-${day}.${extension}"`]

@@ -3,6 +3,7 @@
 import { formatId } from '../../request/ids.js'
 import type { Surface } from '../../surface.js'
 import { addressHistoryRoutes } from './address-history.js'
+import { addressTableRoutes } from './address-table.js'
 import { alertRoutes } from './alerts.js'
 import { allocationRoutes } from './allocations.js'
 import { backupRoutes } from './backup.js'
@@ -41,6 +42,7 @@ export const coreSurface: Surface = {
   routes: [
     ...allocationRoutes,
     ...addressHistoryRoutes,
+    ...addressTableRoutes,
     ...reservationRoutes,
     ...networkRoutes,
     ...networkReshapeRoutes,

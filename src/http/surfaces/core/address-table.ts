@@ -1,0 +1,189 @@
+// GET /api/v1/addresses: the addresses in use across all networks, filtered and sorted, in pages or as one CSV file.
+import { type Static, Type } from '@sinclair/typebox'
+import { BYTE_ORDER_MARK, csvText } from '../../../export/index.js'
+import {
+  indexTerms,
+  type ListingOrder,
+  type ListingPlace,
+  type ListingQuery,
+  type ListingState,
+  listingOrders,
+  listingStates,
+  searchTerms,
+} from '../../../service/index.js'
+import { invalidValueError } from '../../answer/api-error.js'
+import { noExtraFields } from '../../answer/schema-parts.js'
+import type { Call } from '../../call.js'
+import { withSignal } from '../../call-signal.js'
+import { nextUrl, streamResponse } from '../../lists/lists.js'
+import { requestedTags, splitCommaList, tagsParameter } from '../../lists/tag-filter.js'
+import { notFound } from '../../request/ids.js'
+import { ERROR_CLAUSE } from '../../request/validation.js'
+import { defineRoute, type Route } from '../../route.js'
+import {
+  CUSTOM_COLUMN,
+  ListedAddress,
+  listedCsv,
+  plainColumns,
+  presentListed,
+} from './address-table-rows.js'
+import { attachmentHeader, requireCidr } from './exports.js'
+import { vrfName } from './schemas.js'
+import { searchText } from './search-text.js'
+
+const LIMIT_DEFAULT = 100
+const LIMIT_MAX = 1000
+const FROM_LINK = 'it must come from a Link header sent by this server, for the same sort'
+
+const text = (description: string, maxLength: number) =>
+  Type.Optional(Type.String({ minLength: 1, maxLength, description }))
+
+const View = Type.Object({
+  q: Type.Optional({ ...searchText, description: 'Words, in any notation; all must match.' }),
+  vrf: Type.Optional({ ...vrfName, description: 'Default: all VRFs.' }),
+  network: text('Only what is within this CIDR. The network need not exist.', 64),
+  state: Type.Optional(
+    Type.String({
+      pattern: `^(${listingStates.join('|')})(,(${listingStates.join('|')}))*$`,
+      description: `Comma-separated: ${listingStates.join(', ')}.`,
+      examples: ['reserved'],
+      [ERROR_CLAUSE]: `it must be a comma-separated list of ${listingStates.join(', ')}`,
+    }),
+  ),
+  tags: Type.Optional(tagsParameter),
+  owner: text('A part of the owner, in any case.', 200),
+  field: text('Only addresses that have the custom field of this name.', 200),
+  value: text('The whole value that `field` must have, in any case.', 1000),
+  sort: Type.Optional(
+    Type.String({
+      enum: listingOrders.flatMap(order => [order, `-${order}`]),
+      description: 'Default `ip`; `-` reverses. Rows without the value come last either way.',
+    }),
+  ),
+})
+
+const AddressPage = Type.Object(
+  {
+    total: Type.Optional(
+      Type.Integer({ description: 'The exact number of matches. On the first page only.' }),
+    ),
+    addresses: Type.Array(ListedAddress),
+  },
+  { title: 'AddressPage', ...noExtraFields },
+)
+
+const listAddresses = defineRoute({
+  method: 'GET',
+  paths: ['/api/v1/addresses'],
+  id: 'listAddresses',
+  tag: 'Allocations',
+  summary: 'List addresses across networks',
+  description:
+    'Allocations, holds and reservations of every VRF, also those outside every network. The header `Link` leads to the next page.',
+  permission: 'read',
+  reads: true,
+  query: Type.Object({
+    ...View.properties,
+    limit: Type.Optional(
+      Type.Integer({ minimum: 1, maximum: LIMIT_MAX, description: `Default ${LIMIT_DEFAULT}.` }),
+    ),
+    cursor: text('Where the page starts, from the Link header of the page before.', 2000),
+  }),
+  answers: { 200: { description: 'One page.', schema: AddressPage } },
+  handle: async (call, { query }) => {
+    await call.awaitRead()
+    const { limit = LIMIT_DEFAULT, cursor, sort = 'ip' } = query
+    const after = cursor === undefined ? null : readCursor(cursor, sort)
+    const question = { ...listingOf(call, query), after, limit }
+    const { finder, reads } = call.view
+    const { rows, total, next } = await withSignal(call, signal => finder.listing(question, signal))
+    const headers: string[] = []
+    if (next !== null) {
+      const nextCursor = Buffer.from(JSON.stringify([sort, ...next])).toString('base64url')
+      headers.push('Link', `<${nextUrl(call, nextCursor, limit)}>; rel="next"`)
+    }
+    const addresses = rows.map(row => presentListed(reads, row))
+    return { status: 200, body: JSON.stringify({ total: total ?? undefined, addresses }), headers }
+  },
+})
+
+const exportAddresses = defineRoute({
+  method: 'GET',
+  paths: ['/api/v1/addresses/export'],
+  id: 'exportAddresses',
+  tag: 'Exports',
+  summary: 'Export the list of addresses as CSV',
+  description: 'Every row of `GET /api/v1/addresses`, in its order. Reads live data.',
+  permission: 'read',
+  reads: true,
+  query: Type.Object({
+    ...View.properties,
+    columns: text(
+      `Comma-separated: \`${CUSTOM_COLUMN}NAME\`, or any of ${plainColumns.join(', ')}, which are the default.`,
+      4000,
+    ),
+  }),
+  answers: { 200: { description: 'The file.', type: 'text/csv' } },
+  handle: async (call, { query }) => {
+    await call.awaitRead()
+    const columns = query.columns === undefined ? plainColumns : splitCommaList(query.columns)
+    const unknown = columns.find(
+      name => !plainColumns.includes(name) && !name.startsWith(CUSTOM_COLUMN),
+    )
+    if (unknown !== undefined) {
+      const known = `the columns are ${plainColumns.join(', ')} and ${CUSTOM_COLUMN}NAME`
+      throw invalidValueError('columns', unknown, known)
+    }
+    const listing = { ...listingOf(call, query), limit: LIMIT_MAX }
+    const { finder, reads } = call.view
+    // Read before the answer begins, so that a refusal is not a truncated file.
+    const first = await withSignal(call, signal =>
+      finder.listing({ ...listing, after: null }, signal),
+    )
+    async function* chunks(signal: AbortSignal): AsyncGenerator<string, void, void> {
+      yield BYTE_ORDER_MARK + csvText([columns])
+      for (let page = first; ; ) {
+        const rows = page.rows.map(row => presentListed(reads, row))
+        if (rows.length > 0) yield listedCsv(rows, columns)
+        if (page.next === null) return
+        page = await finder.listing({ ...listing, after: page.next }, signal)
+      }
+    }
+    const headers = attachmentHeader(call, 'addresses', 'csv')
+    await streamResponse(call, chunks, headers, 'text/csv; charset=utf-8')
+    return null
+  },
+})
+
+/** @throws ApiError 400, 404 */
+function listingOf(call: Call, view: Static<typeof View>): Omit<ListingQuery, 'after' | 'limit'> {
+  const { q = '', vrf, network, owner = null, field, value = null, sort = 'ip' } = view
+  if (value !== null && field === undefined)
+    throw invalidValueError('value', value, 'it needs field, the name of a custom field')
+  return {
+    ...indexTerms(searchTerms(q)),
+    vrfId: vrf === undefined ? null : (call.view.reads.vrfNamed(vrf) ?? notFound('VRF', vrf)).id,
+    within: network === undefined ? null : requireCidr(network),
+    states: splitCommaList(view.state) as ListingState[],
+    tags: requestedTags(view.tags),
+    owner,
+    field: field === undefined ? null : { name: field, value },
+    order: sort.replace('-', '') as ListingOrder,
+    descending: sort.startsWith('-'),
+  }
+}
+
+/** @throws ApiError 400 */
+function readCursor(cursor: string, sort: string): ListingPlace {
+  try {
+    const [order, value, address, id] = JSON.parse(Buffer.from(cursor, 'base64url').toString())
+    const isValue = value === null || typeof value === 'string' || typeof value === 'number'
+    if (order === sort && isValue && typeof address === 'string' && Number.isSafeInteger(id))
+      return [value, address, id]
+  } catch {
+    // Not a JSON list; refused below.
+  }
+  throw invalidValueError('cursor', cursor, FROM_LINK)
+}
+
+export const addressTableRoutes: readonly Route[] = [listAddresses, exportAddresses]

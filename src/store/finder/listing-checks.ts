@@ -1,0 +1,64 @@
+// Translates the filter of a listing to checks of one row.
+import { type Cidr, lastAddress, parseAddress, parseCidr } from '../../ledger/index.js'
+import { foldCase, isFailure } from '../../lib/index.js'
+import type { ListingFilter } from '../listing-queries.js'
+import { joinSql, type Sql, type SqlValue, sql } from './conditions.js'
+import { fieldToken, listingKey, tagStart } from './listing-row.js'
+import { macDigits } from './occupant-words.js'
+
+/** @param deletedNetworks their occupants may still be in the table */
+export function listingChecks(filter: ListingFilter, deletedNetworks: readonly number[]): Sql[] {
+  const { text, vlanId, vrfId, within, states, tags, owner, field } = filter
+  const words = new Set(foldCase(text).split(/[\s\0]+/u))
+  const tagTokens = tags.flatMap(tag => [`${tagStart(tag)}\n`, `${tagStart(tag)}=`])
+  const checks = [
+    vrfId !== null && sql('vrf_id = ?', vrfId),
+    within !== null && withinCheck(within),
+    states.length > 0 && listCheck('state IN', states),
+    deletedNetworks.length > 0 && listCheck('network_id NOT IN', deletedNetworks),
+    owner !== null && contains('owner', foldCase(owner)),
+    tags.length > 0 && anyOf(tagTokens.map(token => contains('tags', token))),
+    field !== null && contains('fields', fieldToken(field.name, field.value)),
+    ...[...words].map(word => word !== '' && wordCheck(word)),
+    vlanId !== null && sql("instr(text, 'vlan') > 0 AND mentions_vlan(text, ?)", vlanId),
+  ]
+  return checks.filter(check => check !== false)
+}
+
+/** The first line of `text` is the address. */
+function wordCheck(word: string): Sql {
+  const cidr = word.includes('/') ? parseCidr(word) : null
+  if (cidr !== null && !isFailure(cidr)) {
+    const overlaps = sql('last >= ? AND first <= ?', ...keysOf(cidr))
+    return anyOf([overlaps, contains('text', word)])
+  }
+  const address = parseAddress(word)
+  if (address !== null) {
+    const key = listingKey(address.family, address.value)
+    // 10.0.0.5 finds 10.0.0.50, and a description that mentions it, but not 110.0.0.5.
+    const isMentioned = `instr(text, ?) > 0
+      AND (instr(text, ?) = 1 OR instr(substr(text, instr(text, char(10))), ?) > 0)`
+    return anyOf([sql('? BETWEEN first AND last', key), sql(isMentioned, word, word, word)])
+  }
+  const digits = macDigits(word)
+  if (digits === null) return contains('text', word)
+  const isInMac = sql('instr(mac, ?) = 1 OR substr(mac, ?) = ?', digits, -digits.length, digits)
+  return anyOf([contains('text', word), isInMac])
+}
+
+export function startsWithin(cidr: Cidr): Sql {
+  return sql('first BETWEEN ? AND ?', ...keysOf(cidr))
+}
+
+function withinCheck(cidr: Cidr): Sql {
+  return sql('first >= ? AND last <= ?', ...keysOf(cidr))
+}
+
+function keysOf(cidr: Cidr): Uint8Array[] {
+  return [cidr.first, lastAddress(cidr)].map(address => listingKey(cidr.family, address))
+}
+
+const contains = (column: string, part: string): Sql => sql(`instr(${column}, ?) > 0`, part)
+const anyOf = (checks: readonly Sql[]): Sql => joinSql(checks, ' OR ', '0')
+const listCheck = (test: string, values: readonly SqlValue[]): Sql =>
+  sql(`${test} (${values.map(() => '?').join(', ')})`, ...values)

@@ -1,0 +1,133 @@
+// Reads pages of the table `listing`. A page is first sought along the index of its order. If matches are too rare for
+// that, one pass over the table is cheaper, since the index visits its rows at random.
+import type { ListingOrder, ListingPage, ListingPlace, ListingQuery } from '../listing-queries.js'
+import type { Database } from '../open.js'
+import { joinSql, type Sql, sql } from './conditions.js'
+import type { CancellationCheck } from './found-ids.js'
+import { listingChecks, startsWithin } from './listing-checks.js'
+import { KINDS } from './listing-row.js'
+import type { Reference } from './other-vrf-index.js'
+
+/** Rows to read along an index before passing over the table instead. */
+const ORDERED_ROWS_MAX = 20_000
+/** Lets a long statement be cancelled. It asks at every 1,024th allocation. */
+const GOES_ON = sql(`id % ${1024 * KINDS} OR goes_on()`)
+
+/** Each has the index `listing_by_COLUMN`. */
+const COLUMNS: Readonly<Record<ListingOrder, string>> = {
+  ip: 'first',
+  hostname: 'hostname',
+  owner: 'owner',
+  allocated_at: 'taken_ms',
+  expires_at: 'expires_ms',
+}
+
+/** A part of an order that one walk along its index gives. */
+type Stretch = { readonly bounds: readonly Sql[]; readonly keys: readonly string[] }
+
+export class ListingSearch {
+  readonly #db: Database
+  #tick: CancellationCheck = () => {}
+
+  constructor(db: Database) {
+    this.#db = db
+    db.function('goes_on', () => {
+      this.#tick()
+      return 1
+    })
+  }
+
+  /** @param tick called periodically; throws if the query was cancelled or timed out */
+  find(
+    query: ListingQuery,
+    deletedNetworks: readonly number[],
+    tick: CancellationCheck,
+  ): Omit<ListingPage, 'rows'> & { readonly references: readonly Reference[] } {
+    this.#tick = tick
+    const checks = listingChecks(query, deletedNetworks)
+    // One more than the page holds shows whether another page follows.
+    const wanted = query.limit + 1
+    const places = this.#alongIndex(query, checks, wanted) ?? this.#sorted(query, checks, wanted)
+    const page = places.slice(0, query.limit)
+    const isLast = places.length < wanted
+    const count = () => (isLast ? page.length : this.#count(query, checks))
+    return {
+      references: page.map(([, , id]) => ({ kind: id % KINDS, ref: Math.floor(id / KINDS) })),
+      total: query.after === null ? count() : null,
+      next: isLast ? null : (page.at(-1) ?? null),
+    }
+  }
+
+  /** @returns null if that would take too long */
+  #alongIndex(query: ListingQuery, checks: readonly Sql[], wanted: number): ListingPlace[] | null {
+    const { order, within } = query
+    const check = allOf(checks)
+    const places: ListingPlace[] = []
+    let readCount = 0
+    for (const { bounds, keys } of stretchesOf(query)) {
+      const isByAddress = keys[0] === 'first' && within !== null
+      const where = allOf(isByAddress ? [...bounds, startsWithin(within)] : bounds)
+      const text = `SELECT ${check.text}, ${placeColumns(order)}
+        FROM listing INDEXED BY listing_by_${COLUMNS[order]}
+        WHERE ${where.text} ORDER BY ${orderBy(keys, query)}`
+      const statement = this.#db.prepare(text).raw()
+      for (const row of statement.iterate(...check.values, ...where.values)) {
+        const [isMatch, ...place] = row as [number | null, ...ListingPlace]
+        if (isMatch && places.push(place) === wanted) return places
+        if (++readCount > ORDERED_ROWS_MAX) return null
+      }
+    }
+    return places
+  }
+
+  #sorted(query: ListingQuery, checks: readonly Sql[], wanted: number): ListingPlace[] {
+    const column = COLUMNS[query.order]
+    const stretches = stretchesOf(query).map(({ bounds }) => allOf(bounds))
+    const rows = matchingRows(query, [...checks, joinSql(stretches, ' OR ', '0')])
+    const text = `SELECT ${placeColumns(query.order)} ${rows.text}
+      ORDER BY ${column} IS NULL, ${orderBy([column, 'first', 'id'], query)} LIMIT ?`
+    const statement = this.#db.prepare(text).raw()
+    return statement.all(...rows.values, wanted) as ListingPlace[]
+  }
+
+  #count(query: ListingQuery, checks: readonly Sql[]): number {
+    // Without a WHERE clause, SQLite counts the pages of its smallest index.
+    const rows = checks.length === 0 ? sql('FROM listing') : matchingRows(query, checks)
+    const statement = this.#db.prepare(`SELECT count(*) ${rows.text}`).pluck()
+    return statement.get(...rows.values) as number
+  }
+}
+
+function matchingRows({ within }: ListingQuery, checks: readonly Sql[]): Sql {
+  const where = allOf([GOES_ON, ...checks, ...(within === null ? [] : [startsWithin(within)])])
+  const index = within === null ? 'NOT INDEXED' : 'INDEXED BY listing_by_first'
+  return sql(`FROM listing ${index} WHERE ${where.text}`, ...where.values)
+}
+
+/** What follows the query's cursor: the rows that have the sorted value, then those without. */
+function stretchesOf({ order, descending, after }: ListingQuery): Stretch[] {
+  const column = COLUMNS[order]
+  const beyond = descending ? '<' : '>'
+  const [value = null, address = '', id = 0] = after ?? []
+  const rest = [Buffer.from(address, 'hex'), id]
+  const afterAddress = after === null ? [] : [sql(`(first, id) ${beyond} (?, ?)`, ...rest)]
+  if (order === 'ip') return [{ bounds: afterAddress, keys: ['first', 'id'] }]
+  const without = { bounds: [sql(`${column} IS NULL`)], keys: ['first', 'id'] }
+  if (after !== null && value === null)
+    return [{ ...without, bounds: [...without.bounds, ...afterAddress] }]
+  const bound =
+    value === null
+      ? sql(`${column} IS NOT NULL`)
+      : sql(`(${column}, first, id) ${beyond} (?, ?, ?)`, value, ...rest)
+  return [{ bounds: [bound], keys: [column, 'first', 'id'] }, without]
+}
+
+const allOf = (checks: readonly Sql[]): Sql => joinSql(checks, ' AND ', '1')
+
+function placeColumns(order: ListingOrder): string {
+  return `${order === 'ip' ? 'NULL' : COLUMNS[order]}, hex(first), id`
+}
+
+function orderBy(keys: readonly string[], { descending }: ListingQuery): string {
+  return keys.map(key => (descending ? `${key} DESC` : key)).join(', ')
+}

@@ -1,0 +1,47 @@
+// Queries of the listing: the allocations, holds and reservations of all VRFs as one sorted list.
+import type { Cidr } from '../ledger/index.js'
+import type { Occupant } from './reads.js'
+
+/** Named as in the HTTP API. */
+export const listingOrders = ['ip', 'hostname', 'owner', 'allocated_at', 'expires_at'] as const
+export type ListingOrder = (typeof listingOrders)[number]
+
+export const listingStates = ['used', 'block', 'conflict', 'reserved', 'held'] as const
+export type ListingState = (typeof listingStates)[number]
+
+/** A row's place in an order: the sorted value (null if it has none), its address in hexadecimal, and its row id. */
+export type ListingPlace = readonly [value: string | number | null, address: string, id: number]
+
+/** All conditions must match; null or empty ones are ignored. */
+export type ListingFilter = {
+  /** Each word must occur in the address or a text, or begin or end the MAC. */
+  readonly text: string
+  /** A text must mention this VLAN. */
+  readonly vlanId: number | null
+  readonly vrfId: number | null
+  readonly within: Cidr | null
+  readonly states: readonly ListingState[]
+  /** Matches any of these tags; `key` also matches `key=value`. */
+  readonly tags: readonly string[]
+  /** A part of the owner, in any case. */
+  readonly owner: string | null
+  /** A custom field with this whole value, in any case; with any value if that is null. */
+  readonly field: { readonly name: string; readonly value: string | null } | null
+}
+
+/** Ties are ordered by address. Rows without the sorted value come last in both directions. */
+export type ListingQuery = ListingFilter & {
+  readonly order: ListingOrder
+  readonly descending: boolean
+  /** null for the first page. */
+  readonly after: ListingPlace | null
+  readonly limit: number
+}
+
+export type ListingPage = {
+  readonly rows: readonly Occupant[]
+  /** The exact number of matches; null after the first page, as counting may read every row. */
+  readonly total: number | null
+  /** null on the last page. */
+  readonly next: ListingPlace | null
+}

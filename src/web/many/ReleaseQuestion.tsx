@@ -1,0 +1,21 @@
+// Asks before the selected addresses are released.
+import { type ReactNode, useEffect, useRef } from 'react'
+import { t } from '../look/i18n'
+import { Form } from '../parts/Form'
+import { releaseMany } from './change'
+
+type Props = { readonly ids: readonly string[]; readonly onClose: () => void }
+
+export function ReleaseQuestion({ ids, onClose }: Props): ReactNode {
+  const question = useRef<HTMLParagraphElement>(null)
+  // Not the button: a key held down on "Release" must not answer the question too.
+  useEffect(() => question.current?.focus(), [])
+  const send = () => releaseMany(ids)
+  return (
+    <Form className="many-question" send={send} button={t('release')} onCancel={onClose}>
+      <p ref={question} tabIndex={-1}>
+        {t('askReleaseMany', { n: ids.length })}
+      </p>
+    </Form>
+  )
+}

@@ -1,0 +1,90 @@
+// The columns of the table, named as the API names the fields.
+import type { ReactNode } from 'react'
+import { stateNames } from '../addresses/States'
+import type { Api } from '../api/types'
+import { exactTime, formatRelativeTime, type TextKey, t } from '../look/i18n'
+import { Link } from '../look/Link'
+import { PREFIX } from '../parts/customValues'
+
+export type Row = Api.ListedAddress
+
+export type Column = {
+  readonly name: string
+  readonly title: string
+  /** A track of the grid. */
+  readonly width: string
+  readonly isSortable?: true
+  readonly cell: (row: Row) => ReactNode
+}
+
+const DEFAULT_COLUMNS = 'state,hostname,vrf,network,owner,description,expires_at'
+const TEXT_WIDTH = 'minmax(150px, 1fr)'
+
+const text = (value: string | null): ReactNode => (
+  <span className="cut" title={value ?? undefined}>
+    {value}
+  </span>
+)
+const time = (at: string | null): ReactNode =>
+  at && <span title={exactTime(at)}>{formatRelativeTime(at)}</span>
+
+export const addressText = ({ ip, end_ip }: Row): string => (end_ip ? `${ip}–${end_ip}` : ip)
+
+function addressCell(row: Row): ReactNode {
+  // An address outside every network has no page to open.
+  if (row.network === null) return <span className="mono">{addressText(row)}</span>
+  return (
+    <Link className="mono" to={`networks/${row.network_id}?a=${row.ip}`}>
+      {addressText(row)}
+    </Link>
+  )
+}
+
+function networkCell({ network }: Row): ReactNode {
+  return network ? <span className="mono">{network}</span> : text(t('tableOutside'))
+}
+
+/** Wide enough for the longest of these texts, so that no address is cut. */
+function widthFor(texts: readonly string[], marginPx: number): string {
+  const length = texts.reduce((longest, each) => Math.max(longest, each.length), 15)
+  return `calc(${length} * var(--letter) + ${marginPx}px)`
+}
+
+/** The address comes first. @param rows those that are loaded */
+export function allColumns(rows: readonly Row[], fieldNames: readonly string[]): Column[] {
+  const column = (name: string, title: TextKey, width: string, cell: Column['cell']): Column => ({
+    ...{ name, width, cell },
+    title: t(title),
+  })
+  const sortable = (each: Column): Column => ({ ...each, isSortable: true })
+  const networks = rows.map(row => row.network ?? '')
+  return [
+    sortable(column('ip', 'address', widthFor(rows.map(addressText), 56), addressCell)),
+    column('state', 'state', '100px', row => text(t(stateNames[row.state]))),
+    sortable(column('hostname', 'hostName', 'minmax(200px, 1.5fr)', row => text(row.hostname))),
+    column('vrf', 'vrf', '110px', row => text(row.vrf)),
+    column('network', 'network', widthFor(networks, 32), networkCell),
+    column('mac_address', 'mac', widthFor([], 32), row => (
+      <span className="mono">{row.mac_address}</span>
+    )),
+    sortable(column('owner', 'owner', TEXT_WIDTH, row => text(row.owner))),
+    column('description', 'description', 'minmax(200px, 2fr)', row => text(row.description)),
+    column('tags', 'tags', TEXT_WIDTH, row => text(row.tags.join(', '))),
+    sortable(column('allocated_at', 'since', '130px', row => time(row.allocated_at))),
+    sortable(column('expires_at', 'until', '130px', row => time(row.expires_at))),
+    ...fieldNames.map(customColumn),
+  ]
+}
+
+function customColumn(name: string): Column {
+  const cell = ({ custom_fields: values }: Row): ReactNode => {
+    const value = Object.hasOwn(values, name) ? values[name] : ''
+    return text(typeof value === 'boolean' ? t(value ? 'yes' : 'no') : String(value))
+  }
+  return { name: PREFIX + name, title: name, width: TEXT_WIDTH, cell }
+}
+
+/** @param chosen the view's `columns` */
+export function shownNames(chosen: string): readonly string[] {
+  return [...new Set(['ip', ...(chosen || DEFAULT_COLUMNS).split(',')])]
+}

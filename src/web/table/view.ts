@@ -1,0 +1,32 @@
+// What the table shows: filter, sort and columns. It lives in the URL, under the names of the API's parameters.
+import { currentLocation, navigate, useLocation } from '../look/route'
+
+export const filterNames = [
+  'q',
+  'vrf',
+  'network',
+  'state',
+  'tags',
+  'owner',
+  'field',
+  'value',
+] as const
+type Name = (typeof filterNames)[number] | 'sort' | 'columns'
+
+/** An empty text is the default. */
+export type View = Readonly<Record<Name, string>>
+
+export function useView(): View {
+  const { query } = useLocation()
+  const names = [...filterNames, 'sort', 'columns']
+  return Object.fromEntries(names.map(name => [name, query.get(name) ?? ''])) as View
+}
+
+export function changeView(changes: Partial<View>): void {
+  const query = withoutEmpty({ ...Object.fromEntries(currentLocation().query), ...changes })
+  navigate(query === '' ? 'addresses' : `addresses?${query}`, { replace: true })
+}
+
+export function withoutEmpty(parameters: Readonly<Record<string, string>>): string {
+  return String(new URLSearchParams(Object.entries(parameters).filter(([, text]) => text !== '')))
+}
