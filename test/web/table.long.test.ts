@@ -57,7 +57,7 @@ t.test('the table of addresses', { skip: noBrowser }, async t => {
     const lines = ['ip,end_ip,owner,custom_fields.rack', `${V6},,Zoe,R1`, '10.0.3.7,,Zoe Two,']
     t.same(file.trim().split('\r\n'), lines)
     await filter(page, 'Network').fill('10.0.0')
-    t.match(await page.getByRole('alert').innerText(), '10.0.0')
+    t.match(await page.getByRole('alert').textContent(), '10.0.0')
   })
 
   t.test('edits many, asks before it releases, and shows what others change', async t => {
