@@ -31,7 +31,13 @@ export function BulkActionBar({ kind }: { readonly kind: Kind }): ReactNode {
       onKeyDown={event => event.key === 'Escape' && (isFormOpen ? closeForm() : clearSelection())}
     >
       {isEditing && <BulkEditForm kind={kind} ids={ids} onClose={closeForm} />}
-      {isAsking && <ReleaseQuestion ids={releasable} onClose={closeForm} />}
+      {isAsking && (
+        <ReleaseQuestion
+          ids={releasable}
+          hasReservations={releasable.length < n}
+          onClose={closeForm}
+        />
+      )}
       <div className="many-bar">
         <b>{t(kind === 'network' ? 'nNetworks' : 'nAddresses', { n })}</b>
         {mayEdit && !isFormOpen && <Button onClick={() => setEditing(true)}>{t('edit')}</Button>}

@@ -4,9 +4,14 @@ import { t } from '../look/i18n'
 import { Form } from '../parts/Form'
 import { releaseMany } from './change'
 
-type Props = { readonly ids: readonly string[]; readonly onClose: () => void }
+type Props = {
+  readonly ids: readonly string[]
+  /** Whether reservations are selected too. */
+  readonly hasReservations: boolean
+  readonly onClose: () => void
+}
 
-export function ReleaseQuestion({ ids, onClose }: Props): ReactNode {
+export function ReleaseQuestion({ ids, hasReservations, onClose }: Props): ReactNode {
   const question = useRef<HTMLParagraphElement>(null)
   // Not the button: a key held down on "Release" must not answer the question too.
   useEffect(() => question.current?.focus(), [])
@@ -14,7 +19,7 @@ export function ReleaseQuestion({ ids, onClose }: Props): ReactNode {
   return (
     <Form className="many-question" send={send} button={t('release')} onCancel={onClose}>
       <p ref={question} tabIndex={-1}>
-        {t('askReleaseMany', { n: ids.length })}
+        {t('askReleaseMany', { n: ids.length })} {hasReservations && t('reservationsStay')}
       </p>
     </Form>
   )

@@ -17,8 +17,8 @@ export type Column = {
   readonly cell: (row: Row) => ReactNode
 }
 
-const DEFAULT_COLUMNS = 'state,hostname,vrf,network,owner,description,expires_at'
-const TEXT_WIDTH = 'minmax(150px, 1fr)'
+const DEFAULT_COLUMNS = 'hostname,state,vrf,network,owner,description,expires_at'
+const TEXT_WIDTH = 'minmax(110px, 1fr)'
 
 const text = (value: string | null): ReactNode => (
   <span className="cut" title={value ?? undefined}>
@@ -60,15 +60,15 @@ export function allColumns(rows: readonly Row[], fieldNames: readonly string[]):
   const networks = rows.map(row => row.network ?? '')
   return [
     sortable(column('ip', 'address', widthFor(rows.map(addressText), 56), addressCell)),
-    column('state', 'state', '100px', row => text(t(stateNames[row.state]))),
-    sortable(column('hostname', 'hostName', 'minmax(200px, 1.5fr)', row => text(row.hostname))),
-    column('vrf', 'vrf', '110px', row => text(row.vrf)),
-    column('network', 'network', widthFor(networks, 32), networkCell),
-    column('mac_address', 'mac', widthFor([], 32), row => (
+    sortable(column('hostname', 'hostName', 'minmax(170px, 2fr)', row => text(row.hostname))),
+    column('state', 'state', '90px', row => text(t(stateNames[row.state]))),
+    column('vrf', 'vrf', TEXT_WIDTH, row => text(row.vrf)),
+    column('network', 'network', widthFor(networks, 12), networkCell),
+    column('mac_address', 'mac', widthFor(['00:00:00:00:00:00'], 12), row => (
       <span className="mono">{row.mac_address}</span>
     )),
     sortable(column('owner', 'owner', TEXT_WIDTH, row => text(row.owner))),
-    column('description', 'description', 'minmax(200px, 2fr)', row => text(row.description)),
+    column('description', 'description', 'minmax(150px, 2fr)', row => text(row.description)),
     column('tags', 'tags', TEXT_WIDTH, row => text(row.tags.join(', '))),
     sortable(column('allocated_at', 'since', '130px', row => time(row.allocated_at))),
     sortable(column('expires_at', 'until', '130px', row => time(row.expires_at))),
