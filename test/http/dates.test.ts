@@ -41,19 +41,26 @@ t.test('30 February is refused by every filter', async t => {
 t.test('30 February and past dates are refused by every expiry field', async t => {
   const ipam = await startIpam(t)
   await ipam.callAs('manager', 'POST', '/api/subnets', { network: '10.0.0.0/24' })
+  await ipam.callAs('manager', 'PUT', '/api/ips/10.0.0.8/reserve', {})
   // Method, path in the OpenAPI document, path to request, field.
   const expiryFields = [
     ['PUT', '/api/ips/{ip_address}/reserve', '/api/ips/10.0.0.9/reserve', 'reserved_until'],
     ['POST', '/api/auth/permanent-tokens', '/api/auth/permanent-tokens', 'expires_at'],
+    ['PATCH', '/api/v1/reservations/{id}', '/api/v1/reservations/reservation-1', 'until'],
   ] as const
   for (const [method, , path, field] of expiryFields) {
+    const invalid = path.startsWith('/api/v1') ? 400 : 422
     for (const value of [IMPOSSIBLE.time, IMPOSSIBLE.day, PAST]) {
       const { status, text } = await ipam.callAs('manager', method, path, { [field]: value })
-      t.ok(status === 422 && text.includes(field), `${method} ${path} ${value}`)
+      t.ok(status === invalid && text.includes(field), `${method} ${path} ${value}`)
     }
     const end = '2027-01-01T00:00:00Z'
     const { json } = await ipam.callAs('manager', method, path, { [field]: end })
-    t.equal(json[field], end, `${path}: a valid expiry time is returned unchanged`)
+    t.equal(
+      json[field] ?? json.expires_at,
+      end,
+      `${path}: a valid expiry time is returned unchanged`,
+    )
   }
   // Check that the list above has every route whose body takes a date.
   const { document } = ipam.office.harness.openApiValidator ?? {}

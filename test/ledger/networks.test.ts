@@ -28,6 +28,7 @@ t.test('a network is created with host bits cleared, and recorded with all field
     pool: null,
     subnet: null,
     region: null,
+    allUsable: false,
     createdMs: world.timeMs,
     updatedMs: world.timeMs,
     revision: 2,

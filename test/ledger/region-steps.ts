@@ -22,6 +22,9 @@ export function stepsToNextRegion(space: AddressSpace, rows: LedgerRows): number
     })
   const roots: AddressSpace['roots'] = (vrfId, family) =>
     withStepCounter(space.roots(vrfId, family))
-  nextRegion({ space: { roots } as AddressSpace, rows }, { xFirst: 1, xLast: 31 } as Country)
+  nextRegion({ space: { roots, outside: space.outside } as AddressSpace, rows }, {
+    xFirst: 1,
+    xLast: 31,
+  } as Country)
   return steps
 }

@@ -13,7 +13,7 @@ t.test('a subnet and its network are created with one history record', async t =
   const facts = { vlanId: 20, location: 'Berlin', customFields: { rack: 'A1' } }
   const made = world.network(subnet('10.0.0.9/24', { gateway: '10.0.0.1', ...facts }))
   t.match(made, { id: 1, first: 0x0a000000n, holdHours: 0, pool: null })
-  t.strictSame(made.subnet, { gateway: 0x0a000001n, ...facts, createdBy: null })
+  t.strictSame(made.subnet, { gateway: 0x0a000001n, ...facts, createdBy: null, vlanClaimId: null })
   t.equal(world.lastChanges().length, 1)
   t.match(world.lastChanges()[0], {
     action: 'network.created',
@@ -56,7 +56,7 @@ t.test('an update keeps omitted fields, and turns a plain network into a subnet'
   world.result(updateSubnet(1, { gateway: '10.0.0.1', vlanId: 9, description: 'd', tags: ['x'] }))
   const network = world.network(updateSubnet(1, { vlanId: null, customFields: { n: 1 } }))
   const facet = { vlanId: null, location: 'Ulm', customFields: { n: 1 }, createdBy: 1 }
-  t.strictSame(network.subnet, { gateway: 0x0a000001n, ...facet })
+  t.strictSame(network.subnet, { gateway: 0x0a000001n, ...facet, vlanClaimId: null })
   t.match(network, { description: 'd', tags: ['x'] })
   const mismatch = { code: 'revision-mismatch', expected: 3, actual: world.revision }
   t.strictSame(world.refusal(updateSubnet(1, { vlanId: 1 }, 3)), mismatch)
@@ -96,22 +96,30 @@ t.test('invalid subnet fields are refused, and nothing is created', async t => {
   t.match(world.refusal({ ...subnet('10.0.0.0/8'), vrf: 'x' }), { code: 'vrf-not-found' })
 })
 
-t.test('a gateway cannot be allocated or reserved, and does not prevent deletion', async t => {
-  const world = new World()
-  world.network(subnet('10.0.0.0/24', { gateway: '10.0.0.1' }))
-  const taken = { code: 'address-taken', ip: '10.0.0.1', holder: GATEWAY }
-  t.strictSame(world.refusal(allocate(1, { ip: '10.0.0.1' })), taken)
-  t.strictSame(world.refusal(reserve('10.0.0.1')), taken)
-  world.result(updateSubnet(1, { gateway: '10.0.0.254' }))
-  t.equal(world.figures(1), '254 1 0 253')
-  const { id } = world.allocation(allocate(1, { ip: '10.0.0.1' }))
-  world.result(release(id))
-  world.result(updateSubnet(1, { gateway: null }))
-  t.equal(world.figures(1), '254 0 0 254')
-  world.result(updateSubnet(1, { gateway: '10.0.0.7' }))
-  world.result(deleteNetwork(1))
-  t.equal(world.ledger.network(1), null)
-})
+t.test(
+  'a gateway cannot be reserved or be part of a run, and does not prevent deletion',
+  async t => {
+    const [world, older] = [new World(), new World(true, 9)]
+    for (const one of [world, older]) one.network(subnet('10.0.0.0/24', { gateway: '10.0.0.1' }))
+    const taken = { code: 'address-taken', ip: '10.0.0.1', holder: GATEWAY }
+    t.strictSame(
+      older.refusal(allocate(1, { ip: '10.0.0.1' })),
+      taken,
+      'nor allocated, before version 10',
+    )
+    t.strictSame(world.refusal(allocate(1, { first: '10.0.0.1', last: '10.0.0.2' })), taken)
+    t.strictSame(world.refusal(reserve('10.0.0.1')), taken)
+    world.result(updateSubnet(1, { gateway: '10.0.0.254' }))
+    t.equal(world.figures(1), '254 1 0 253')
+    const { id } = world.allocation(allocate(1, { ip: '10.0.0.1' }))
+    world.result(release(id))
+    world.result(updateSubnet(1, { gateway: null }))
+    t.equal(world.figures(1), '254 0 0 254')
+    world.result(updateSubnet(1, { gateway: '10.0.0.7' }))
+    world.result(deleteNetwork(1))
+    t.equal(world.ledger.network(1), null)
+  },
+)
 
 t.test(
   'a gateway on an allocated address is counted only after the release and the hold',
@@ -127,7 +135,7 @@ t.test(
     world.timeMs += HOUR_MS
     world.result(expire())
     t.equal(world.figures(1), '254 1 0 253', 'the gateway counts')
-    t.strictSame(world.refusal(allocate(1, { ip: '10.0.0.1' })).code, 'address-taken')
+    t.match(world.refusal(reserve('10.0.0.1')), { code: 'address-taken', holder: GATEWAY })
     t.strictSame(world.reopened().statistics(1), world.ledger.statistics(1))
   },
 )

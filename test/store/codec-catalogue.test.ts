@@ -64,7 +64,7 @@ t.test('a request that other nodes could not decode is refused before it is logg
   const update = (type: string, set: object) => ({ type, id: 1, ifRevision: null, set })
   for (const [what, command] of [
     ['an unknown field type', { ...field, entityType: 'ip', fieldType: 'json' }],
-    ['an unknown entity type', { ...field, entityType: 'vrf', fieldType: 'text' }],
+    ['an unknown entity type', { ...field, entityType: 'rack', fieldType: 'text' }],
     ['no name', { type: 'tag.create', color: null, description: null }],
     ['a null name', update('tag.update', { name: null })],
     ['options that are not strings', update('custom-field.update', { fieldOptions: [1] })],

@@ -246,11 +246,11 @@ t.test('a corrupt facet throws a readable error', async t => {
     [[null, [5, 7, null, [], null]], /should be a bigint/],
     [[null, [5n, 7, null, [['a']], null]], /they are not pairs/],
     [[null, [5n, 7, null, [['a', null]], null]], /they are not pairs/],
-    [[null, [5n, 7, null, [], null, 0]], /it has 6 fields where 5 are known/],
+    [[null, [5n, 7, null, [], null, 0, 0]], /it has 7 fields where 6 are known/],
     [[null, [5n, 7, null, [], null], 0], /is not a list of fields/],
     [[null, null], /ends after 14 fields/],
     [[null, null, ['Prod', null, 2, null, null, 5]], /unknown status of a region 2/],
-    [[null, null, ['Prod', null, 0, null, null, 5], 0], /are known/],
+    [[null, null, ['Prod', null, 0, null, null, 5], true, 0], /are known/],
   ] as const) {
     t.throws(() => decodeOutcome(withLast(...last)), message)
   }
