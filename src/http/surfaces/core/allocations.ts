@@ -1,4 +1,5 @@
 // /api/v1/allocations: allocate, read, update, renew and release.
+
 import { Type } from '@sinclair/typebox'
 import type { Allocation } from '../../../ledger/index.js'
 import { requireStepPermissions } from '../../access/authorize.js'
@@ -12,6 +13,7 @@ import { PAGE_LIMIT_MAX } from '../../options.js'
 import { formatId, notFound, parseId, requireId } from '../../request/ids.js'
 import { ifMatchRevision, isNotModified } from '../../request/request-headers.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
+import { addressListRoutes } from './address-list.js'
 import {
   allocationCommand,
   releaseCommand,
@@ -262,6 +264,7 @@ function etagOf({ view: { reads } }: Call, allocation: Allocation): string {
 }
 
 export const allocationRoutes: readonly Route[] = [
+  ...addressListRoutes,
   createAllocation,
   readAllocation,
   releaseAllocation,

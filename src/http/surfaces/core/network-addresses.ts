@@ -117,7 +117,7 @@ async function freeCountsByPage(call: Call, network: Network): Promise<number[]>
 }
 
 /** @throws ApiError 400 */
-function requireAddressIn(network: Network, text: string): bigint {
+export function requireAddressIn(network: Network, text: string): bigint {
   const parsed = parseAddress(text)
   if (parsed === null) throw invalidValueError('from', text, 'it must be an IP address')
   const isInside =

@@ -27,6 +27,7 @@ export const TakenAddress = Type.Object(
     hostname: stringOrNull,
     description: stringOrNull,
     allocation: Type.Optional(idSchema('alloc-789')),
+    reservation: Type.Optional(idSchema('reservation-12')),
     mac_address: Type.Optional(stringOrNull),
     owner: Type.Optional(stringOrNull),
     tags: Type.Optional(Type.Array(Type.String())),
@@ -47,8 +48,13 @@ export function presentTaken(occupant: Occupant) {
     case 'gateway':
       return { ...baseFields(occupant.network.family), state: 'gateway' }
     case 'reservation': {
-      const { family, reason, holder, expiresMs, details } = occupant.reservation
-      const fields = { description: reason, owner: holder, ends_at: timeOrNull(expiresMs) }
+      const { id, family, reason, holder, expiresMs, details } = occupant.reservation
+      const fields = {
+        reservation: formatId.other('reservation', id),
+        description: reason,
+        owner: details?.owner ?? holder,
+        ends_at: timeOrNull(expiresMs),
+      }
       const given = details && {
         hostname: details.hostname,
         description: reason ?? details.description,
