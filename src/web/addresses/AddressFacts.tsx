@@ -1,7 +1,8 @@
 import type { ReactNode } from 'react'
 import { now } from '../api/clock'
-import type { Allocation, TakenAddress } from '../api/types'
+import type { Allocation, Api, CustomValues, TakenAddress } from '../api/types'
 import { exactTime, formatRelativeTime, t } from '../look/i18n'
+import { Link } from '../look/Link'
 import { rangeOf } from './actions'
 import { endsSoon } from './taken'
 
@@ -10,21 +11,17 @@ type Props = {
   readonly record: TakenAddress | undefined
   /** The full allocation, if the address has one. */
   readonly allocation: Allocation | undefined
+  readonly reservation: Api.Reservation | undefined
 }
 
 /** An address's details. Empty fields are left out. */
-export function AddressFacts({ record, allocation }: Props): ReactNode {
+export function AddressFacts({ record, allocation, reservation }: Props): ReactNode {
   const endsAt = record?.ends_at
   const formerMacs = allocation?.former_mac_addresses?.join(' ')
-  const {
-    device_type: deviceType,
-    location,
-    allocated_at: allocatedAt,
-    custom_fields: customFields,
-  } = allocation ?? {}
+  const { device_type: deviceType, location, allocated_at: allocatedAt } = allocation ?? {}
   return (
     <>
-      <Fact name={t('range')} isMono>
+      <Fact name={t('addresses')} isMono>
         {record?.end_ip && rangeOf(record)}
       </Fact>
       <Fact name={t('since')}>{allocatedAt && <Time time={allocatedAt} />}</Fact>
@@ -38,22 +35,37 @@ export function AddressFacts({ record, allocation }: Props): ReactNode {
       <Fact name={t('mac')} isMono>
         {record?.mac_address}
       </Fact>
+      <Fact name={t('sameMac')} isMono isError>
+        {allocation?.duplicate_mac?.map(ip => (
+          <Link key={ip} to={`networks/${allocation.network_id}?a=${ip}`} className="same-mac">
+            {ip}
+          </Link>
+        ))}
+      </Fact>
       {/* Other MAC addresses that this address has had, which suggest a conflict. */}
       <Fact name={t('also')} isMono isError>
         {formerMacs}
       </Fact>
       <Fact name={t('type')}>{deviceType}</Fact>
-      <Fact name={t('owner')}>{record?.owner}</Fact>
+      <Fact name={t('owner')}>{reservation ? reservation.assigned_to : record?.owner}</Fact>
+      <Fact name={t('reservedByUser')}>{reservation?.reserved_by}</Fact>
       <Fact name={t('place')}>{location}</Fact>
-      <Fact name={t('description')}>{record?.hostname && record.description}</Fact>
+      <Fact name={t('description')}>
+        {reservation?.reason ? reservation.description : record?.hostname && record.description}
+      </Fact>
+      <Fact name={t('why')}>{record?.hostname && reservation?.reason}</Fact>
       <Fact name={t('tags')}>{record?.tags?.join(', ')}</Fact>
-      {Object.entries(customFields ?? {}).map(([name, value]) => (
-        <Fact key={name} name={name}>
-          {String(value)}
-        </Fact>
-      ))}
+      <CustomFacts values={(allocation ?? reservation)?.custom_fields} />
     </>
   )
+}
+
+export function CustomFacts({ values }: { readonly values: CustomValues | undefined }): ReactNode {
+  return Object.entries(values ?? {}).map(([name, value]) => (
+    <Fact key={name} name={name}>
+      {String(value)}
+    </Fact>
+  ))
 }
 
 type FactProps = {
@@ -64,7 +76,7 @@ type FactProps = {
   readonly isError?: boolean
 }
 
-function Fact({ name, children, isMono, isError }: FactProps): ReactNode {
+export function Fact({ name, children, isMono, isError }: FactProps): ReactNode {
   if (!children) return null
   const classes = [isMono && 'mono', isError && 'wrong-word'].filter(Boolean).join(' ')
   return (

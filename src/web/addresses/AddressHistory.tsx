@@ -1,4 +1,5 @@
 // An address's history: who changed it, when, and the previous values. The latest change can be undone.
+
 import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
 import { call, indexing } from '../api/call'
@@ -9,6 +10,7 @@ import { showError } from '../look/Notice'
 import type { Network } from '../networks/tree'
 import { PREFIX } from '../parts/customValues'
 import { undoOf } from './undo'
+import { WhoHadIt } from './WhoHadIt'
 
 const LINES_MAX = 50
 const actionLabels: { readonly [action: string]: TextKey } = {
@@ -21,6 +23,7 @@ const actionLabels: { readonly [action: string]: TextKey } = {
   ip_expired: 'endedItsLease',
   ip_hold_ended: 'freedItAfterHold',
   reservation_created: 'reservedIt',
+  reservation_updated: 'changedIt',
   reservation_renewed: 'renewedIt',
   reservation_moved: 'movedIt',
   reservation_expired: 'endedItsLease',
@@ -45,7 +48,11 @@ type Props = { readonly network: Network; readonly ip: string }
 export function AddressHistory({ network, ip }: Props): ReactNode {
   // History comes from the node's search index, which may still be being built.
   const isIndexing = indexing.use()
-  const { data: changes = [], isPending } = useQuery({
+  const {
+    data: changes = [],
+    isPending,
+    error,
+  } = useQuery({
     queryKey: ['history', ip, network.vrf],
     queryFn: ({ signal }) => {
       const query = new URLSearchParams({ limit: String(LINES_MAX), vrf: network.vrf })
@@ -53,10 +60,11 @@ export function AddressHistory({ network, ip }: Props): ReactNode {
     },
   })
   if (isPending && isIndexing) return <p className="quiet">{t('indexing')}</p>
-  if (changes.length === 0) return null
   return (
     <section className="history" aria-label={t('history')}>
       <h3>{t('history')}</h3>
+      <WhoHadIt vrf={network.vrf} ip={ip} />
+      {error && <p className="wrong-word">{error.message}</p>}
       <ol>
         {changes.map((change, index) => (
           <li key={`${change.revision} ${change.n}`}>

@@ -1,23 +1,27 @@
 // The side panel for one address: who has it, its allocation and expiry times, and the available actions.
+
 import { ActionIcon, Button } from '@mantine/core'
-import { useQuery } from '@tanstack/react-query'
 import { type ReactNode, useState } from 'react'
-import { call } from '../api/call'
 import { useHasPermission } from '../api/session'
-import type { Allocation, TakenAddress } from '../api/types'
+import type { Allocation, Api } from '../api/types'
 import { copy } from '../look/copy'
 import { Icon } from '../look/Icon'
 import { t } from '../look/i18n'
-import { showError, showNotice } from '../look/Notice'
+import { Link } from '../look/Link'
+import { showNotice } from '../look/Notice'
 import { formatAddress } from '../networks/cidr'
 import type { Network } from '../networks/tree'
-import { AddressFacts } from './AddressFacts'
+import { ActionButton } from '../parts/ActionButton'
+import { useData } from '../parts/useData'
+import { AddressFacts, Fact } from './AddressFacts'
 import { AddressHistory } from './AddressHistory'
-import { release, renew } from './actions'
-import { timeIn } from './durations'
+import { AskFirst } from './AskFirst'
+import { rangeOf, release, renew } from './actions'
 import { EditForm } from './EditForm'
+import { linkToRange } from './RangeBar'
 import { RenewMenu } from './RenewMenu'
-import { extend, unreserve } from './reservations'
+import { ReservationActions } from './ReservationActions'
+import { type NamedRange, nameOfRange, openRun } from './ranges'
 import { Swatch, stateNames } from './States'
 import { endsSoon, type Occupant } from './taken'
 import { usePanelFocus } from './usePanelFocus'
@@ -27,21 +31,22 @@ type Props = {
   readonly address: bigint
   /** What occupies the address; undefined if it is free. */
   readonly holder: Occupant | undefined
+  readonly range: NamedRange | undefined
   /** undefined if the address cannot be allocated. */
   readonly onAllocate: (() => void) | undefined
   readonly onClose: () => void
 }
 
 export function AddressPanel(props: Props): ReactNode {
-  const { network, address, holder, onAllocate, onClose } = props
+  const { network, address, holder, range, onAllocate, onClose } = props
   const ip = formatAddress(network.version, address)
-  const allocationId = holder?.record?.allocation
-  const { data: allocation } = useQuery({
-    queryKey: ['allocation', allocationId],
-    queryFn: ({ signal }) =>
-      call<Allocation>('GET', `api/v1/allocations/${allocationId}`, undefined, { signal }),
-    enabled: allocationId !== undefined,
-  })
+  const { allocation: allocationId, reservation: reservationId } = holder?.record ?? {}
+  // Under the network's key, so that they are read again when somebody else changes it.
+  const key = ['addresses', network.id, 'details', allocationId ?? reservationId]
+  const path = allocationId ? `allocations/${allocationId}` : `reservations/${reservationId}`
+  const row = useData<Allocation | Api.Reservation>(key, `api/v1/${path}`, key.at(-1) !== undefined)
+  const allocation = row && 'allocated_at' in row ? row : undefined
+  const reservation = row && 'reserved_by' in row ? row : undefined
   const [isEditing, setEditing] = useState(false)
   const panelRef = usePanelFocus(allocationId, isEditing)
   const state = holder?.state ?? 'free'
@@ -61,28 +66,46 @@ export function AddressPanel(props: Props): ReactNode {
         </ActionIcon>
       </header>
       {name && <p className="panel-name">{name}</p>}
-      {isEditing && allocation ? (
-        <EditForm allocation={allocation} onClose={() => setEditing(false)} />
+      {isEditing && row ? (
+        <EditForm networkId={network.id} row={row} onClose={() => setEditing(false)} />
       ) : (
         <>
           <dl>
             <dt>{t('state')}</dt>
             <dd>
               <Swatch state={state} /> {t(stateNames[state])}
+              {state !== 'gateway' && ip === network.gateway && ` · ${t('gateway')}`}
               {state === 'conflict' && endsSoon(holder?.record?.ends_at ?? null) && (
                 <span className="soon-word"> · {t('endsSoon')}</span>
               )}
             </dd>
-            <AddressFacts record={holder?.record} allocation={allocation} />
+            <AddressFacts
+              record={holder?.record}
+              allocation={allocation}
+              reservation={reservation}
+            />
+            <Fact name={t('range')}>
+              {range && (
+                <Link to={linkToRange(range)} className="other-view">
+                  {nameOfRange(range.record)}
+                </Link>
+              )}
+            </Fact>
           </dl>
           {onAllocate && (
             <div className="buttons">
-              <Button onClick={onAllocate}>{t('allocate')}</Button>
+              <Button onClick={onAllocate}>
+                {t(state === 'gateway' ? 'nameGateway' : 'allocate')}
+              </Button>
             </div>
           )}
           {allocation && <Actions allocation={allocation} onEdit={() => setEditing(true)} />}
-          {holder?.record && state === 'reserved' && (
-            <ReservationActions network={network} record={holder.record} />
+          {reservation && (
+            <ReservationActions
+              networkId={network.id}
+              reservation={reservation}
+              onEdit={() => setEditing(true)}
+            />
           )}
           <AddressHistory network={network} ip={ip} />
         </>
@@ -96,6 +119,9 @@ type ActionsProps = { readonly allocation: Allocation; readonly onEdit: () => vo
 /** Shows only the actions that the user has permission for. */
 function Actions({ allocation, onEdit }: ActionsProps): ReactNode {
   const [mayRenew, mayEdit] = [useHasPermission('allocate'), useHasPermission('update')]
+  const mayRelease = useHasPermission('release')
+  const isMany = allocation.end_ip !== null
+  const addresses = rangeOf(allocation)
   return (
     <div className="buttons">
       {mayRenew && (
@@ -110,44 +136,23 @@ function Actions({ allocation, onEdit }: ActionsProps): ReactNode {
           {t('edit')}
         </Button>
       )}
-      <ReleaseButton onRelease={() => release(allocation)} />
+      {mayRenew && isMany && allocation.allocated_cidr === null && (
+        <AskFirst
+          label={t('openThisRange')}
+          question={t('askOpenRange', { addresses })}
+          work={() => openRun(allocation)}
+        />
+      )}
+      {mayRelease && isMany && (
+        <AskFirst
+          label={t('release')}
+          question={t('askReleaseAll', { addresses })}
+          work={() => release(allocation)}
+        />
+      )}
+      {mayRelease && !isMany && (
+        <ActionButton work={() => release(allocation)}>{t('release')}</ActionButton>
+      )}
     </div>
-  )
-}
-
-type ReservationProps = { readonly network: Network; readonly record: TakenAddress }
-
-function ReservationActions({ network, record }: ReservationProps): ReactNode {
-  const mayReserve = useHasPermission('allocate')
-  // A reserved range cannot be extended or cancelled from the panel of one of its addresses.
-  if (!mayReserve || record.end_ip !== null) return null
-  const { ip, description: reason, ends_at: expiresAt } = record
-  const reservation = { ip, reason, until: expiresAt }
-  return (
-    <div className="buttons">
-      <RenewMenu
-        label={t('extend')}
-        isPrimary={expiresAt !== null}
-        onChoose={hours => extend(network.id, [reservation], timeIn(hours))}
-      />
-      <ReleaseButton onRelease={() => unreserve(network.id, [reservation])} />
-    </div>
-  )
-}
-
-function ReleaseButton({ onRelease }: { readonly onRelease: () => Promise<void> }): ReactNode {
-  const mayRelease = useHasPermission('release')
-  const [isBusy, setBusy] = useState(false)
-  if (!mayRelease) return null
-  const runRelease = async (): Promise<void> => {
-    setBusy(true)
-    await onRelease()
-      .catch(error => showError((error as Error).message))
-      .finally(() => setBusy(false))
-  }
-  return (
-    <Button variant="default" disabled={isBusy} onClick={() => void runRelease()}>
-      {t('release')}
-    </Button>
   )
 }

@@ -1,5 +1,6 @@
 // A network's addresses as a grid and a list, with a side panel for the selected address, which is `?a=` in the URL.
 // A large network is shown in pages of 256 addresses.
+
 import { Button, TextInput } from '@mantine/core'
 import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import { useHasPermission } from '../api/session'
@@ -7,6 +8,7 @@ import { FormPopover } from '../look/FormPopover'
 import { Icon } from '../look/Icon'
 import { t } from '../look/i18n'
 import { useKeys } from '../look/keys'
+import { Link } from '../look/Link'
 import { navigate, useLocation } from '../look/route'
 import { useScreen, useWindowHeight } from '../look/screen'
 import { formatAddress, parseAddress } from '../networks/cidr'
@@ -16,15 +18,19 @@ import { AddressList } from './AddressList'
 import { AddressPanel } from './AddressPanel'
 import { AllocateForm } from './AllocateForm'
 import { exportFilterOf, filterPredicate } from './filter'
+import { firstViewOf, opensAsNetworks } from './first-view'
 import type { Range } from './GridRow'
 import { HoverDetails } from './HoverDetails'
 import { Legend } from './Legend'
 import { ADDRESSES_PER_PAGE, isPaged, pageOf } from './lines'
-import { goUp, NetworkHead } from './NetworkHead'
+import { goUp, NetworkHead, OutsideHead } from './NetworkHead'
 import { PageMap } from './PageMap'
-import { CHUNK_SIZE, chunkOf, useTaken } from './queries'
+import { chunkOf, useCounts, useTaken } from './queries'
+import { NewRangeButton, RangeBar } from './RangeBar'
+import { RangePanel } from './RangePanel'
+import { useRanges } from './ranges'
 import { SelectionBar } from './SelectionBar'
-import { useAddressSearch } from './useAddressSearch'
+import { useAddressList } from './useAddressList'
 import { usePages } from './usePages'
 import { useViewParams, withViewParams } from './useViewParams'
 import { ViewSwitch } from './ViewSwitch'
@@ -34,11 +40,18 @@ const GRID_ROWS = 16
 const RESERVED_HEIGHT = 250
 const ROW_HEIGHT = { min: 33, max: 43 }
 
-/** `branch` is the network with its parent and children. The network's `end` is exclusive. */
-export function AddressesPage({ branch }: { readonly branch: TreeNode }): ReactNode {
+type Props = {
+  /** The network with its parent and children. The network's `end` is exclusive. */
+  readonly branch: TreeNode
+  /** The hidden network, which has only a list. */
+  readonly isOutside?: boolean
+}
+
+export function AddressesPage({ branch, isOutside = false }: Props): ReactNode {
   const { network } = branch
   const { id, version, start, end } = network
   const mayAllocate = useHasPermission('allocate')
+  const mayEdit = useHasPermission('update')
   const isPhone = useScreen('phone')
   const windowHeight = useWindowHeight()
   const route = useLocation()
@@ -54,34 +67,37 @@ export function AddressesPage({ branch }: { readonly branch: TreeNode }): ReactN
     middle: start,
     last: start,
   })
-  const { pages, open: expandPage, free: freePerPage } = usePages(branch)
-  const firstPageWithFree =
-    start +
-    ADDRESSES_PER_PAGE * BigInt(Math.max(0, freePerPage?.findIndex(count => count > 0) ?? 0))
+  // Chosen once: the view must not change under the user as the network fills.
+  const [firstView] = useState(() => firstViewOf(network))
+  // `state` is the kind of address chosen in the legend, such as free; `filter` is the text filter.
+  const { state, setState, filter, setFilter, view: chosenView, setView } = useViewParams(firstView)
+  const view = isOutside ? 'list' : chosenView
+  const { pages, open: expandPage, free: freePerPage } = usePages(branch, view === 'grid')
+  const ranges = useRanges(network)
+  const summary = useCounts(network)
+  const nextFree = parseAddress(summary?.next_ip ?? '')?.value
   // Addresses are fetched in chunks of CHUNK_SIZE. These are the start addresses of the chunks needed now.
   const chunkStarts = useMemo(() => {
     const neededAddresses = [
-      firstPageWithFree,
+      nextFree ?? network.start,
       visibleRange.first,
       visibleRange.last,
       ...(urlAddress === undefined ? [] : [urlAddress]),
     ]
     return [...new Set(neededAddresses.map(address => chunkOf(network, address)))]
-  }, [network, firstPageWithFree, visibleRange, urlAddress])
-  const loaded = useTaken(branch, chunkStarts)
+  }, [network, nextFree, visibleRange, urlAddress])
+  const loaded = useTaken(branch, chunkStarts, ranges)
   // `taken.at(address)` is whatever occupies the address, or undefined if it is free.
   const { taken, isLoaded } = loaded
 
   // The selection while it is being dragged or spans several addresses.
   const [range, setRange] = useState<Range>()
   const [allocatingAddress, setAllocatingAddress] = useState<bigint>()
-  // `state` is the kind of address chosen in the legend, such as free; `filter` is the text filter.
-  const { state, setState, filter, setFilter, view, setView } = useViewParams()
   const matchesFilter = useMemo(() => filterPredicate(state, filter), [state, filter])
   const grid = useRef<GridHandle>(null)
 
-  // Without `?addresses`, a network that has children would show those instead.
-  const baseQuery = branch.children.length > 0 ? '?addresses' : ''
+  // Without `?addresses`, the page would turn to the inner networks.
+  const baseQuery = opensAsNetworks(branch) ? '?addresses' : ''
   const selectAddress = useCallback(
     (address: bigint | undefined): void => {
       const query = address === undefined ? baseQuery : `?a=${formatAddress(version, address)}`
@@ -101,13 +117,16 @@ export function AddressesPage({ branch }: { readonly branch: TreeNode }): ReactN
     setAllocatingAddress(
       isAddressLoaded && mayAllocate && taken.at(urlAddress) === undefined ? urlAddress : undefined,
     )
-    if (isAddressLoaded) grid.current?.show(urlAddress)
   }, [urlAddress, isAddressLoaded, mayAllocate])
+  useEffect(() => {
+    if (isAddressLoaded && view === 'grid') grid.current?.show(urlAddress)
+  }, [urlAddress, isAddressLoaded, view])
 
-  const isFree = isAddressLoaded && taken.at(urlAddress) === undefined
+  // The gateway gets its name and MAC by being allocated.
+  const isAllocatable = isAddressLoaded && (taken.at(urlAddress)?.state ?? 'gateway') === 'gateway'
   const openAllocateForm = useCallback(() => {
-    if (isFree && mayAllocate) setAllocatingAddress(urlAddress)
-  }, [isFree, mayAllocate, urlAddress])
+    if (isAllocatable && mayAllocate) setAllocatingAddress(urlAddress)
+  }, [isAllocatable, mayAllocate, urlAddress])
 
   const selected =
     range ?? (urlAddress === undefined ? undefined : { first: urlAddress, last: urlAddress })
@@ -119,13 +138,23 @@ export function AddressesPage({ branch }: { readonly branch: TreeNode }): ReactN
       if (!isDone) return
       selectAddress(isSingle ? next?.first : undefined)
       // Clicking a selected address that has since been freed does not change the URL, so open the form here.
-      if (isSingle && next && next.first === urlAddress) openAllocateForm()
+      if (isSingle && next && next.first === urlAddress && !taken.at(urlAddress)) openAllocateForm()
     },
-    [selectAddress, urlAddress, openAllocateForm],
+    [selectAddress, urlAddress, openAllocateForm, taken],
   )
-  const anchor = useCallback(() => cellAt(allocatingAddress), [allocatingAddress])
+  const anchor = useCallback(
+    () =>
+      cellAt(allocatingAddress) ??
+      document.querySelector('.list-row.picked') ??
+      document.querySelector('.network-page .bar'),
+    [allocatingAddress],
+  )
   const showsPanel = isAddressLoaded && allocatingAddress === undefined
-  const nextFree = isLoaded(firstPageWithFree) ? taken.nextFree(firstPageWithFree, end) : undefined
+  const shownRange = ranges.find(({ record }) => record.id === route.query.get('range'))
+  const shownRangeStart = shownRange?.first
+  useEffect(() => {
+    if (shownRangeStart !== undefined) grid.current?.show(shownRangeStart)
+  }, [shownRangeStart])
   const closeForm = (): void => {
     selectAddress(undefined)
     // Return focus to the cell, so keyboard users keep their place.
@@ -133,12 +162,13 @@ export function AddressesPage({ branch }: { readonly branch: TreeNode }): ReactN
   }
   // Handles the `n` key when no cell has focus. Otherwise the grid does, and searches from that cell.
   const selectNextFree = (): boolean => {
-    if (nextFree === undefined || !mayAllocate) return false
-    selectAddress(nextFree)
+    const next = shownRange ? parseAddress(shownRange.record.next_ip ?? '')?.value : nextFree
+    if (next === undefined || !mayAllocate) return false
+    selectAddress(next)
     return true
   }
   const goBack = (): void => {
-    if (urlAddress === undefined && range === undefined) goUp(branch)
+    if (urlAddress === undefined && range === undefined && !shownRange) goUp(branch)
     else onSelect(undefined, true)
   }
   useKeys({ n: selectNextFree, Escape: goBack })
@@ -147,14 +177,22 @@ export function AddressesPage({ branch }: { readonly branch: TreeNode }): ReactN
   useEffect(() => {
     if (wantsNext && nextFree !== undefined) selectAddress(nextFree)
   }, [wantsNext, nextFree, selectAddress])
-  const fitsInOneChunk = end - start <= CHUNK_SIZE
-  const searchResults = useAddressSearch(network, filter, !fitsInOneChunk)
-  // The list shows the page in the middle of the grid, or the whole network if it is small.
-  const listFirst = isPaged(network) ? pageOf(network, visibleRange.middle) : start
-  const listLast = isPaged(network) ? listFirst + ADDRESSES_PER_PAGE - 1n : end - 1n
+  const listed = useAddressList(branch, ranges, { state, filter })
+  const showsMap = view === 'grid' && freePerPage !== null && freePerPage.length > 1
   return (
     <div className="network-page">
-      <NetworkHead branch={branch} exportFilter={exportFilterOf(state, filter)} />
+      {isOutside ? (
+        <OutsideHead vrf={network.vrf} />
+      ) : (
+        <NetworkHead branch={branch} exportFilter={exportFilterOf(state, filter)}>
+          {(isPaged(network) || branch.children.length > 0) && (
+            <Link to={`networks/${id}?networks`} className="other-view">
+              {t('innerNetworks')}
+            </Link>
+          )}
+        </NetworkHead>
+      )}
+      <RangeBar network={network} ranges={ranges} />
       <div className="bar">
         {mayAllocate && nextFree !== undefined && (
           <Button
@@ -173,73 +211,70 @@ export function AddressesPage({ branch }: { readonly branch: TreeNode }): ReactN
           onChange={event => setFilter(event.currentTarget.value)}
           onKeyDown={event => event.key === 'Escape' && setFilter('')}
         />
-        <ViewSwitch view={view} onView={setView} />
+        {!isOutside && <ViewSwitch view={view} onView={setView} />}
+        {mayEdit && !isOutside && <NewRangeButton network={network} />}
       </div>
+      <Legend counts={summary?.counts} chosen={state} onChoose={setState} />
       <div
-        className={`halves shows-${view}${showsPanel ? ' with-panel' : ''}${freePerPage ? ' with-map' : ''}`}
+        className={`halves shows-${view}${showsPanel || shownRange ? ' with-panel' : ''}${showsMap ? ' with-map' : ''}`}
       >
-        {freePerPage && freePerPage.length > 1 && (
+        {showsMap && (
           <PageMap
             network={network}
             free={freePerPage}
-            page={listFirst}
+            page={pageOf(network, visibleRange.middle)}
             onShow={page => grid.current?.show(page)}
           />
         )}
-        <section className="grid-half" aria-label={t('grid')}>
-          <Legend
-            network={network}
-            taken={fitsInOneChunk ? taken : undefined}
-            chosen={state}
-            onChoose={setState}
-          />
-          <AddressGrid
-            network={network}
-            loaded={loaded}
-            pages={pages}
-            onOpen={expandPage}
-            onVisibleRange={setVisibleRange}
-            matchesFilter={matchesFilter}
-            selected={selected}
-            onSelect={onSelect}
-            columns={isPhone ? 8 : 16}
-            rowHeight={Math.min(
-              ROW_HEIGHT.max,
-              Math.max(ROW_HEIGHT.min, (windowHeight - RESERVED_HEIGHT) / GRID_ROWS),
-            )}
-            handle={grid}
-          />
-          {range && range.first !== range.last ? (
-            <SelectionBar
+        {view === 'grid' && (
+          <section className="grid-half" aria-label={t('grid')}>
+            <AddressGrid
               network={network}
-              range={range}
-              taken={taken}
-              onDone={() => {
-                setRange(undefined)
-                cellAt(range.last)?.focus()
-              }}
+              loaded={loaded}
+              pages={pages}
+              onOpen={expandPage}
+              onVisibleRange={setVisibleRange}
+              matchesFilter={matchesFilter}
+              selected={selected}
+              onSelect={onSelect}
+              columns={isPhone ? 8 : 16}
+              rowHeight={Math.min(
+                ROW_HEIGHT.max,
+                Math.max(ROW_HEIGHT.min, (windowHeight - RESERVED_HEIGHT) / GRID_ROWS),
+              )}
+              handle={grid}
             />
-          ) : (
-            <HoverDetails network={network} taken={taken} mayAllocate={mayAllocate} />
-          )}
-        </section>
+            {range && range.first !== range.last ? (
+              <SelectionBar
+                network={network}
+                range={range}
+                taken={taken}
+                onDone={() => {
+                  setRange(undefined)
+                  cellAt(range.last)?.focus()
+                }}
+              />
+            ) : (
+              <HoverDetails network={network} taken={taken} mayAllocate={mayAllocate} />
+            )}
+          </section>
+        )}
         <AddressList
           network={network}
-          taken={taken}
-          first={listFirst}
-          last={listLast}
-          matchesFilter={matchesFilter}
-          found={searchResults}
+          listed={listed}
           selected={isAddressLoaded ? urlAddress : undefined}
-          isCompact={showsPanel}
         />
+        {shownRange && !showsPanel && (
+          <RangePanel key={shownRange.record.id} range={shownRange} onSelect={selectAddress} />
+        )}
         {showsPanel && (
           <AddressPanel
             key={String(urlAddress)}
             network={network}
             address={urlAddress}
             holder={taken.at(urlAddress)}
-            onAllocate={isFree && mayAllocate ? openAllocateForm : undefined}
+            range={taken.rangeAt(urlAddress)}
+            onAllocate={isAllocatable && mayAllocate ? openAllocateForm : undefined}
             onClose={() => selectAddress(undefined)}
           />
         )}
@@ -265,7 +300,8 @@ const cellAt = (address: bigint | undefined): HTMLElement | null =>
 /** The trailing part that identifies an address within its network: ".11". */
 function tailOf({ version, start, end }: TreeNode['network'], address: bigint): string {
   const text = formatAddress(version, address)
-  if (version === 6) return text.slice(text.lastIndexOf(':'))
+  if (version === 6) return text.slice(text.includes('::') ? text.indexOf('::') : 0)
+  if (end - start > ADDRESSES_PER_PAGE ** 2n) return text
   const parts = end - start <= ADDRESSES_PER_PAGE ? 1 : 2
   return `.${text.split('.').slice(-parts).join('.')}`
 }

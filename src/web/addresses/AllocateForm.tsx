@@ -1,14 +1,18 @@
 // Allocates a free address: type a name and press Enter. Other fields and actions are under "More".
+
 import { ActionIcon, Button, TextInput } from '@mantine/core'
-import { type ReactNode, useState } from 'react'
-import { FormButtons, textOf, useSubmit } from '../look/Form'
+import { type ReactNode, useRef, useState } from 'react'
+import { FormButtons, splitList, textOf, useSubmit } from '../look/Form'
 import { Icon } from '../look/Icon'
 import { type TextKey, t } from '../look/i18n'
 import { formatAddress } from '../networks/cidr'
 import type { Network } from '../networks/tree'
+import { CustomFields } from '../parts/CustomFields'
+import { changedValues } from '../parts/customValues'
 import { AddressHistory } from './AddressHistory'
-import { allocate } from './actions'
-import { durations, timeIn } from './durations'
+import { type AllocationFields, allocate } from './actions'
+import { timeIn } from './durations'
+import { chosenHours, ExpiryField } from './ExpiryField'
 import { reserve } from './reservations'
 import type { TakenIndex } from './taken'
 
@@ -16,6 +20,7 @@ const extraFields = [
   { name: 'mac_address', label: 'mac' },
   { name: 'assigned_to', label: 'owner' },
   { name: 'description', label: 'description' },
+  { name: 'tags', label: 'tags' },
 ] as const satisfies readonly { name: string; label: TextKey }[]
 
 type Props = {
@@ -29,34 +34,36 @@ type Props = {
 /** If someone else takes the address first, pressing Enter again allocates the next free one. */
 export function AllocateForm({ network, address, taken, onClose }: Props): ReactNode {
   const { id, version, end } = network
-  const [name, setName] = useState('')
-  // How long the allocation or reservation lasts; null means forever.
-  const [hours, setHours] = useState<number | null>(null)
+  const form = useRef<HTMLFormElement>(null)
   const [isExpanded, setExpanded] = useState(false)
   const {
     refusal: error,
     isBusy,
     submit,
     run,
-  } = useSubmit(async data => {
-    const entries = extraFields.map(({ name: field }) => [field, textOf(data, field)] as const)
-    await allocate(target, {
-      ...(name.trim() && { hostname: name.trim() }),
-      ...Object.fromEntries(entries.filter(([, text]) => text !== '')),
-      ...(hours !== null && { ttl_hours: hours }),
-    })
+  } = useSubmit(async () => {
+    const element = form.current as HTMLFormElement
+    await allocate(target, { ...detailsOf(element), ttl_hours: chosenHours(element) })
     onClose()
   })
+  const isGateway = taken.at(address)?.state === 'gateway'
   // 409 means that the address was taken in the meantime.
-  const fallbackAddress = error?.status === 409 ? taken.nextFree(address + 1n, end) : undefined
+  const fallbackAddress =
+    error?.status === 409 && !isGateway
+      ? taken.nextFree(address + 1n, end, taken.rangeAt(address))
+      : undefined
   const target = { network_id: id, ip: formatAddress(version, fallbackAddress ?? address) }
   const reserveAddress = async (): Promise<void> => {
-    await reserve(id, [{ ip: target.ip, reason: name.trim() || null, until: timeIn(hours) }])
+    const element = form.current
+    if (!element?.reportValidity()) return
+    await reserve(id, [
+      { ip: target.ip, until: timeIn(chosenHours(element)), ...detailsOf(element) },
+    ])
     onClose()
   }
   const isExtraFieldError = extraFields.some(({ name: field }) => field === error?.field)
   return (
-    <form className="give-out" onSubmit={submit}>
+    <form ref={form} className="give-out" onSubmit={submit}>
       <header>
         <b className="mono">{formatAddress(version, address)}</b>
         <ActionIcon size="sm" aria-label={t('close')} onClick={onClose}>
@@ -66,8 +73,6 @@ export function AllocateForm({ network, address, taken, onClose }: Props): React
       <TextInput
         label={t('hostName')}
         name="hostname"
-        value={name}
-        onChange={event => setName(event.currentTarget.value)}
         error={!isExtraFieldError && error?.message}
         autoFocus
         autoComplete="off"
@@ -86,23 +91,10 @@ export function AllocateForm({ network, address, taken, onClose }: Props): React
               spellCheck={false}
             />
           ))}
-          <label>
-            {t('until')}
-            <select
-              value={String(hours)}
-              onChange={({ currentTarget: { value } }) =>
-                setHours(value === 'null' ? null : Number(value))
-              }
-            >
-              {durations.toReversed().map(({ hours: choice, name: label }) => (
-                <option key={label} value={String(choice)}>
-                  {t(label)}
-                </option>
-              ))}
-            </select>
-          </label>
+          <ExpiryField />
         </>
       )}
+      <CustomFields of="ip" values={undefined} onlyRequired={!isExpanded} />
       <FormButtons
         action={
           fallbackAddress === undefined ? t('allocate') : t('allocateInstead', { ip: target.ip })
@@ -111,7 +103,11 @@ export function AllocateForm({ network, address, taken, onClose }: Props): React
         isBusy={isBusy}
       >
         {isExpanded ? (
-          <Button variant="default" disabled={isBusy} onClick={() => void run(reserveAddress)}>
+          <Button
+            variant="default"
+            disabled={isBusy || isGateway}
+            onClick={() => void run(reserveAddress)}
+          >
             {t('reserve')}
           </Button>
         ) : (
@@ -123,4 +119,19 @@ export function AllocateForm({ network, address, taken, onClose }: Props): React
       {isExpanded && <AddressHistory network={network} ip={formatAddress(version, address)} />}
     </form>
   )
+}
+
+/** What was filled in. An allocation and a reservation keep the same details. */
+function detailsOf(form: HTMLFormElement): Omit<AllocationFields, 'ttl_hours'> {
+  const data = new FormData(form)
+  const entries = ['hostname', ...extraFields.map(({ name }) => name)]
+    .filter(name => textOf(data, name) !== '')
+    .map(name => [name, name === 'tags' ? splitList(textOf(data, name)) : textOf(data, name)])
+  return { ...Object.fromEntries(entries), ...customFieldsOf(form) }
+}
+
+/** Left out if none is filled in, so that nodes of an earlier version understand the request. */
+export function customFieldsOf(form: HTMLFormElement): Pick<AllocationFields, 'custom_fields'> {
+  const values = changedValues(form)
+  return Object.keys(values).length > 0 ? { custom_fields: values } : {}
 }

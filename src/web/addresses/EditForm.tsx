@@ -1,28 +1,39 @@
 import { type ReactNode, useState } from 'react'
-import type { Allocation } from '../api/types'
+import type { Allocation, Api } from '../api/types'
 import { splitList } from '../look/Form'
 import { type TextKey, t } from '../look/i18n'
 import { CustomFields } from '../parts/CustomFields'
 import { changedValues } from '../parts/customValues'
 import { Field, type FieldReader, Form } from '../parts/Form'
-import { updateAllocation } from './actions'
+import { updateDetails } from './actions'
 
-const textFields = [
+const allFields = [
   { name: 'hostname', label: 'hostName' },
   { name: 'mac_address', label: 'mac' },
   { name: 'assigned_to', label: 'owner' },
   { name: 'device_type', label: 'type' },
   { name: 'location', label: 'place' },
   { name: 'description', label: 'description' },
-] as const satisfies readonly { name: keyof Allocation; label: TextKey }[]
+  { name: 'reason', label: 'why' },
+] as const satisfies readonly { name: keyof (Allocation & Api.Reservation); label: TextKey }[]
 
-type Props = { readonly allocation: Allocation; readonly onClose: () => void }
+type Props = {
+  readonly networkId: string
+  readonly row: Allocation | Api.Reservation
+  readonly onClose: () => void
+}
 
-/** Edits an allocation. Sends only the changed fields, so concurrent edits to other fields are kept. */
-export function EditForm({ allocation, onClose }: Props): ReactNode {
+/** Edits an allocation or a reservation. Sends only the changed fields, so concurrent edits to other fields are kept. */
+export function EditForm({ networkId, row, onClose }: Props): ReactNode {
   // Compare with the values from when the form opened, so saving does not revert other users' changes.
-  const [before] = useState(allocation)
-  const tags = before.tags.join(', ')
+  const [before] = useState<Partial<Omit<Allocation, 'status'> & Pick<Api.Reservation, 'reason'>>>(
+    row as object,
+  )
+  const textFields = allFields.filter(({ name }) => {
+    if (name === 'reason') return Boolean(before.reason)
+    return !('reserved_by' in row) || (name !== 'device_type' && name !== 'location')
+  })
+  const tags = before.tags?.join(', ') ?? ''
   const save = async (readField: FieldReader, form: HTMLFormElement): Promise<void> => {
     const changedEntries = textFields
       .filter(({ name }) => readField(name) !== (before[name] ?? ''))
@@ -33,7 +44,7 @@ export function EditForm({ allocation, onClose }: Props): ReactNode {
       ...(readField('tags') !== tags && { tags: splitList(readField('tags')) }),
       ...(Object.keys(customChanges).length > 0 && { custom_fields: customChanges }),
     }
-    if (Object.keys(changed).length > 0) await updateAllocation(allocation, changed)
+    if (Object.keys(changed).length > 0) await updateDetails(networkId, row, changed)
     onClose()
   }
   return (

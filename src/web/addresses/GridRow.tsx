@@ -2,6 +2,7 @@ import { type CSSProperties, memo, type ReactNode } from 'react'
 import { t } from '../look/i18n'
 import { formatAddress } from '../networks/cidr'
 import type { Network } from '../networks/tree'
+import { nameOfRange } from './ranges'
 import { stateNames } from './States'
 import type { AddressState, Occupant, TakenIndex } from './taken'
 
@@ -51,9 +52,12 @@ export const GridRow = memo(function GridRow(props: Props): ReactNode {
         const holder = taken.at(address)
         const state = holder?.state ?? 'free'
         const isSelected = selected && selected.first <= address && address <= selected.last
+        const range = taken.rangeAt(address)
+        const isGateway = state === 'used' && holder?.record?.ip === network.gateway
         const classes = [
           'cell',
-          state,
+          isGateway ? 'gateway' : state,
+          range && 'ranged',
           isSelected && 'chosen',
           matchesFilter && !matchesFilter(holder) && 'dim',
           state === 'block' && address === holder?.first && 'begins',
@@ -66,10 +70,24 @@ export const GridRow = memo(function GridRow(props: Props): ReactNode {
             data-at={String(address)}
             tabIndex={address === focus ? 0 : -1}
             aria-pressed={isSelected ?? false}
-            aria-label={ariaLabel(network, address, holder)}
+            aria-label={
+              ariaLabel(network, address, holder) + (range ? `, ${nameOfRange(range.record)}` : '')
+            }
             className={classes.filter(Boolean).join(' ')}
           >
-            {cellText(network, address, state)}
+            {cellText(network, address, isGateway ? 'gateway' : state)}
+            {range && (address === range.first || address === firstAddress) && (
+              <span
+                className="range-label"
+                style={
+                  {
+                    '--cells': cells.filter(at => address <= at && at <= range.last).length,
+                  } as object
+                }
+              >
+                {range.record.name}
+              </span>
+            )}
           </button>
         )
       })}

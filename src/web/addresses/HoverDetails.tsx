@@ -29,12 +29,14 @@ export function HoverDetails({ network, taken, mayAllocate }: Props): ReactNode 
   // The state `soon` means in use, but about to expire.
   const state = holder?.state ?? 'free'
   const { hostname, description, mac_address: mac, ends_at: endsAt } = holder?.record ?? {}
+  const range = taken.rangeAt(address)
   return (
     <p className="hot">
       <Swatch state={state} />
       <b className="mono">{formatAddress(network.version, address)}</b>
       <span>{t(stateNames[state])}</span>
       <b className="cut">{hostname ?? description}</b>
+      {range && <span className="cut quiet">{range.record.name ?? t('range')}</span>}
       {mac && <span className="mono quiet">{mac}</span>}
       {endsAt && (
         <span className={state === 'soon' ? 'soon-word' : 'quiet'} title={exactTime(endsAt)}>

@@ -1,14 +1,14 @@
 import type { ReactNode } from 'react'
 import { exportUrl } from '../api/call'
-import { useHasPermission } from '../api/session'
 import { Icon } from '../look/Icon'
 import { t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { navigate } from '../look/route'
 import { EditNetwork } from '../networks/EditNetwork'
+import { Fullness } from '../networks/Fullness'
 import { ancestorsOf, type TreeNode } from '../networks/tree'
-import { useCustomValues } from '../networks/useCustomValues'
 import { Neighbours } from './Neighbours'
+import { useNetworkDetails } from './queries'
 
 /** Navigates to the parent network, or to the network tree if there is none. */
 export function goUp({ parent }: TreeNode): void {
@@ -26,14 +26,14 @@ type Props = {
 /** The network's breadcrumbs, name and details. */
 export function NetworkHead({ branch, exportFilter = {}, children }: Props): ReactNode {
   const { cidr, name, vrf, vlan, gateway, place: networkLocation, tags } = branch.network
-  const maySeeHistory = useHasPermission('update')
-  const customValues = useCustomValues(branch.network.id) ?? {}
+  const { data: details } = useNetworkDetails(branch.network.id)
+  const customValues = details?.custom_fields ?? {}
   return (
     <header className="network-head">
       <nav aria-label={t('breadcrumbs')}>
         <Link to="">{vrf}</Link>
         {ancestorsOf(branch).map(({ network }) => (
-          <Link key={network.id} to={`networks/${network.id}`} className="cut">
+          <Link key={network.id} to={`networks/${network.id}`}>
             <span className="mono">{network.cidr}</span> {network.name}
           </Link>
         ))}
@@ -43,20 +43,16 @@ export function NetworkHead({ branch, exportFilter = {}, children }: Props): Rea
           <span className="mono">{cidr}</span> <span className="cut">{name}</span>
           <Neighbours branch={branch} />
         </h1>
+        <Fullness branch={branch} />
         <Fact name={t('vlan')}>{vlan}</Fact>
         <Fact name={t('gateway')}>{gateway && <span className="mono">{gateway}</span>}</Fact>
         <Fact name={t('place')}>{networkLocation}</Fact>
         <Fact name={t('tags')}>{tags.join(', ')}</Fact>
         {children}
         <EditNetwork network={branch.network} />
-        {maySeeHistory && (
-          <Link
-            to={`history?${new URLSearchParams({ network: cidr, vrf })}`}
-            className="other-view"
-          >
-            {t('history')}
-          </Link>
-        )}
+        <Link to={`history?${new URLSearchParams({ network: cidr, vrf })}`} className="other-view">
+          {t('history')}
+        </Link>
         {exportFilter && (
           <a
             href={exportUrl({ format: 'xlsx', network: cidr, vrf, ...exportFilter })}
@@ -79,6 +75,20 @@ export function NetworkHead({ branch, exportFilter = {}, children }: Props): Rea
   )
 }
 
+/** The head of the hidden network, which has no CIDR or fields of its own. */
+export function OutsideHead({ vrf }: { readonly vrf: string }): ReactNode {
+  return (
+    <header className="network-head">
+      <nav aria-label={t('breadcrumbs')}>
+        <Link to="">{vrf}</Link>
+      </nav>
+      <div>
+        <h1>{t('outsideAnyNetwork')}</h1>
+      </div>
+    </header>
+  )
+}
+
 /** A labelled value; renders nothing if the value is empty. */
 function Fact({
   name,
@@ -89,7 +99,7 @@ function Fact({
 }): ReactNode {
   if (children === null || children === '') return null
   return (
-    <span className="fact cut">
+    <span className="fact">
       <span className="quiet">{name}</span> {children}
     </span>
   )

@@ -1,13 +1,20 @@
+import { Button } from '@mantine/core'
 import { type ReactNode, useMemo } from 'react'
+import { useHasPermission } from '../api/session'
 import { t } from '../look/i18n'
 import { useKeys } from '../look/keys'
 import { Link } from '../look/Link'
+import { navigate } from '../look/route'
 import { BlockMap } from '../networks/BlockMap'
 import { NetworkTree } from '../networks/NetworkTree'
 import { buildNetworkTree, type Network, type TreeNode } from '../networks/tree'
+import { AddressList } from './AddressList'
 import { goUp, NetworkHead } from './NetworkHead'
+import { useCounts } from './queries'
+import { useRanges } from './ranges'
+import { useAddressList } from './useAddressList'
 
-/** The page of a network that contains other networks. It shows them as a map drawn to scale, next to a tree. */
+/** The page of a network that contains other networks, or may: a map drawn to scale, a tree, and its own hosts. */
 export function NetworkOfNetworks({ branch }: { readonly branch: TreeNode }): ReactNode {
   const forest = useMemo(() => buildNetworkTree(flattenBranch(branch)), [branch])
   const back = (): void => goUp(branch)
@@ -21,8 +28,39 @@ export function NetworkOfNetworks({ branch }: { readonly branch: TreeNode }): Re
       </NetworkHead>
       <div className="halves">
         <BlockMap branch={branch} />
-        <NetworkTree forest={forest} isCompact />
+        <div className="networks-and-hosts">
+          <NetworkTree forest={forest} isCompact />
+          <OwnHosts branch={branch} />
+        </div>
       </div>
+    </div>
+  )
+}
+
+/** The addresses and ranges that lie in none of the inner networks. */
+function OwnHosts({ branch }: { readonly branch: TreeNode }): ReactNode {
+  const { network } = branch
+  const mayAllocate = useHasPermission('allocate')
+  const next = useCounts(network)?.next_ip
+  const listed = useAddressList(branch, useRanges(network), { state: undefined, filter: '' })
+  const items = useMemo(
+    () => listed.items?.filter(({ holder, range }) => range || (holder && !holder.network)) ?? [],
+    [listed.items],
+  )
+  if (items.length === 0 && !(mayAllocate && next)) return null
+  return (
+    <div className={`own-hosts${items.length > 0 ? ' filled' : ''}`}>
+      <header>
+        <h2>{t('ownHosts')}</h2>
+        {mayAllocate && next && (
+          <Button variant="default" onClick={() => navigate(`networks/${network.id}?a=${next}`)}>
+            {t('allocate')}&ensp;<span className="mono">{next}</span>
+          </Button>
+        )}
+      </header>
+      {items.length > 0 && (
+        <AddressList network={network} listed={{ ...listed, items }} selected={undefined} />
+      )}
     </div>
   )
 }

@@ -1,11 +1,14 @@
 import { Button } from '@mantine/core'
-import type { ReactNode } from 'react'
+import { type ReactNode, useMemo } from 'react'
 import { t } from '../look/i18n'
 import { Loading } from '../look/Loading'
 import { navigate, type PageProps, useLocation } from '../look/route'
+import { readNetwork, type TreeNode } from '../networks/tree'
 import { useNetworkTree } from '../networks/tree-query'
 import { AddressesPage } from './AddressesPage'
+import { opensAsNetworks } from './first-view'
 import { NetworkOfNetworks } from './NetworkOfNetworks'
+import { useNetworkDetails } from './queries'
 
 /** One network: its addresses, or the networks in it. */
 export function NetworkPage({ subpath: id }: PageProps): ReactNode {
@@ -14,6 +17,33 @@ export function NetworkPage({ subpath: id }: PageProps): ReactNode {
   const { query } = useLocation()
   const branch = forest?.byId.get(id)
   if (!forest) return <Loading />
+  if (!branch) return <OutsidePage id={id} />
+  const { cidr, name } = branch.network
+  const asksForAddresses = ['a', 'addresses', 'range', 'view', 'state'].some(name =>
+    query.has(name),
+  )
+  const showsNetworks = query.has('networks') || (opensAsNetworks(branch) && !asksForAddresses)
+  return (
+    <>
+      <title>{`${cidr} ${name} · ipam`}</title>
+      {showsNetworks ? (
+        <NetworkOfNetworks key={id} branch={branch} />
+      ) : (
+        <AddressesPage key={id} branch={branch} />
+      )}
+    </>
+  )
+}
+
+/** The hidden network that holds the addresses outside any other. It is not in the tree. */
+function OutsidePage({ id }: { readonly id: string }): ReactNode {
+  const { data, isPending } = useNetworkDetails(id)
+  const branch = useMemo((): TreeNode | undefined => {
+    if (!data?.outside) return undefined
+    const network = readNetwork({ ...data, used: 0, reserved: 0, free: 0, strip: '' })
+    return { network, depth: 0, parent: null, children: [] }
+  }, [data])
+  if (isPending) return <Loading />
   if (!branch)
     return (
       <p className="nothing">
@@ -23,13 +53,10 @@ export function NetworkPage({ subpath: id }: PageProps): ReactNode {
         </Button>
       </p>
     )
-  const { cidr, name } = branch.network
-  // A network with children shows them, unless the URL selects an address (`?a=`) or asks for `?addresses`.
-  const showsNetworks = branch.children.length > 0 && !query.has('a') && !query.has('addresses')
   return (
     <>
-      <title>{`${cidr} ${name} · ipam`}</title>
-      {showsNetworks ? <NetworkOfNetworks branch={branch} /> : <AddressesPage branch={branch} />}
+      <title>{`${t('outsideAnyNetwork')} · ipam`}</title>
+      <AddressesPage key={id} branch={branch} isOutside />
     </>
   )
 }

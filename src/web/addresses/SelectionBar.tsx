@@ -1,16 +1,22 @@
 // Bulk actions for the selected address range. Each button shows how many addresses it affects.
+
 import { Button, TextInput } from '@mantine/core'
-import { type ReactNode, useState } from 'react'
+import { type ReactNode, useRef, useState } from 'react'
 import { useHasPermission } from '../api/session'
 import { FormButtons, useSubmit } from '../look/Form'
 import { t } from '../look/i18n'
 import { formatAddress } from '../networks/cidr'
 import type { Network } from '../networks/tree'
-import { allocateSeveral, type Lease, releaseSeveral, renewSeveral } from './actions'
+import { CustomFields } from '../parts/CustomFields'
+import { customFieldsOf } from './AllocateForm'
+import { AskFirst } from './AskFirst'
+import { allocateSeveral, hostnameFor, type Lease, releaseSeveral, renewSeveral } from './actions'
 import { timeIn } from './durations'
 import type { Range } from './GridRow'
+import { NewRangeButton } from './RangeBar'
 import { RenewMenu } from './RenewMenu'
-import { extend, reserve, unreserve } from './reservations'
+import { formatSpan } from './ranges'
+import { renewReservations, reserve, unreserve } from './reservations'
 import type { Occupant, TakenIndex } from './taken'
 
 /** The most steps (here, one per address) that the node accepts in one bulk request. */
@@ -26,6 +32,8 @@ type Props = {
 export function SelectionBar({ network, range, taken, onDone }: Props): ReactNode {
   const { id, version } = network
   const [mayAllocate, mayRelease] = [useHasPermission('allocate'), useHasPermission('release')]
+  const mayEdit = useHasPermission('update')
+  const form = useRef<HTMLFormElement>(null)
   const [hostnameTemplate, setHostnameTemplate] = useState('')
   const isTooMany = range.last - range.first >= STEPS_MAX
   const freeIps = isTooMany
@@ -43,35 +51,31 @@ export function SelectionBar({ network, range, taken, onDone }: Props): ReactNod
     submit,
     run,
   } = useSubmit(async () => {
-    await allocateSeveral(id, freeIps, hostnameTemplate.trim())
+    await allocateSeveral(
+      id,
+      freeIps,
+      hostnameTemplate.trim(),
+      customFieldsOf(form.current as HTMLFormElement),
+    )
     onDone()
   })
-  const actionButton = (text: string, action: () => Promise<void>): ReactNode => (
-    <Button
-      variant="default"
-      disabled={isBusy}
-      onClick={() => void run(async () => action().then(onDone))}
-    >
-      {text}
-    </Button>
-  )
-  const reserveFree = (): Promise<void> => {
-    // The host name input doubles as the reason for a reservation.
-    const reason = hostnameTemplate.trim() || null
-    return reserve(
-      id,
-      freeIps.map(ip => ({ ip, reason, until: null })),
-    )
+  const reserveFree = async (): Promise<void> => {
+    if (!form.current?.reportValidity()) return
+    const fields = customFieldsOf(form.current)
+    const named = freeIps.map((ip, index) => {
+      const hostname = hostnameFor(hostnameTemplate.trim(), index)
+      return { ip, ...fields, ...(hostname && { hostname }) }
+    })
+    await reserve(id, named)
+    onDone()
   }
+  const addresses = formatSpan(network, range)
   return (
-    <form className="hot several-bar" onSubmit={submit}>
-      <b className="mono">
-        {formatAddress(version, range.first)}–
-        {formatAddress(version, range.last).split(/[.:]/).at(-1)}
-      </b>
+    <div className="hot several-bar">
+      <b className="mono">{addresses}</b>
       {isTooMany && <span className="quiet">{t('selectAtMost', { n: STEPS_MAX })}</span>}
       {mayAllocate && freeIps.length > 0 && (
-        <>
+        <form ref={form} onSubmit={submit}>
           <TextInput
             aria-label={t('hostName')}
             placeholder="batch-{n}"
@@ -79,16 +83,22 @@ export function SelectionBar({ network, range, taken, onDone }: Props): ReactNod
             onChange={event => setHostnameTemplate(event.currentTarget.value)}
             spellCheck={false}
           />
+          <CustomFields of="ip" values={undefined} onlyRequired />
           <FormButtons action={t('allocateN', { n: freeIps.length })} isBusy={isBusy}>
-            {actionButton(t('reserveN', { n: freeIps.length }), reserveFree)}
+            <Button variant="default" disabled={isBusy} onClick={() => void run(reserveFree)}>
+              {t('reserveN', { n: freeIps.length })}
+            </Button>
           </FormButtons>
-        </>
+        </form>
       )}
-      {mayRelease &&
-        allocationIds.length > 0 &&
-        actionButton(t('releaseN', { n: allocationIds.length }), () =>
-          releaseSeveral(id, allocationIds),
-        )}
+      {mayEdit && <NewRangeButton network={network} span={range} onDone={onDone} />}
+      {mayRelease && allocationIds.length > 0 && (
+        <AskFirst
+          label={t('releaseN', { n: allocationIds.length })}
+          question={t('askReleaseAllocations', { n: allocationIds.length, addresses })}
+          work={() => releaseSeveral(id, allocationIds).then(onDone)}
+        />
+      )}
       {mayAllocate && leases.length > 0 && (
         <RenewMenu
           label={t('renewN', { n: leases.length })}
@@ -96,16 +106,23 @@ export function SelectionBar({ network, range, taken, onDone }: Props): ReactNod
           onChoose={hours => renewSeveral(id, leases, hours).then(onDone)}
         />
       )}
-      {mayAllocate &&
-        reservations.length > 0 &&
-        actionButton(t('unreserveN', { n: reservations.length }), () =>
-          unreserve(id, reservations),
-        )}
+      {mayAllocate && reservations.length > 0 && (
+        <AskFirst
+          label={t('unreserveN', { n: reservations.length })}
+          question={t('askUnreserve', { n: reservations.length, addresses })}
+          work={() =>
+            unreserve(
+              id,
+              reservations.map(({ ip }) => ip),
+            ).then(onDone)
+          }
+        />
+      )}
       {mayAllocate && reservations.length > 0 && (
         <RenewMenu
           label={t('extendN', { n: reservations.length })}
           isPrimary={false}
-          onChoose={hours => extend(id, reservations, timeIn(hours)).then(onDone)}
+          onChoose={hours => renewReservations(id, reservations, timeIn(hours)).then(onDone)}
         />
       )}
       {error && (
@@ -113,7 +130,7 @@ export function SelectionBar({ network, range, taken, onDone }: Props): ReactNod
           {error.message}
         </span>
       )}
-    </form>
+    </div>
   )
 }
 
@@ -124,9 +141,9 @@ function leaseOf({ record }: Occupant): Lease[] {
 }
 
 /** Only reservations of a single address; reserved ranges are skipped. */
-function reservationOf({ state, record }: Occupant) {
-  if (!record || state !== 'reserved' || record.end_ip !== null) return []
-  return [{ ip: record.ip, reason: record.description, until: record.ends_at }]
+function reservationOf({ record }: Occupant) {
+  if (!record?.reservation || record.end_ip !== null) return []
+  return [{ id: record.reservation, ip: record.ip, expires_at: record.ends_at }]
 }
 
 function freeIn(taken: TakenIndex, { first, last }: Range): bigint[] {

@@ -4,7 +4,7 @@ import { t } from '../look/i18n'
 export type View = 'grid' | 'list'
 type Props = { readonly view: View; readonly onView: (view: View) => void }
 
-/** Switches between grid and list on screens too narrow for both. */
+/** Switches between grid and list. A wide screen shows the list beside the grid too. */
 export function ViewSwitch({ view, onView }: Props): ReactNode {
   return (
     <span className="view-switch">

@@ -11,19 +11,22 @@ import { hoursUntil } from './durations'
 
 type Target = { readonly network_id: string; readonly ip: string }
 /** Optional fields of a new allocation. */
-export type AllocationFields = {
-  readonly hostname?: string
-  readonly mac_address?: string
-  readonly assigned_to?: string
-  readonly description?: string
-  readonly ttl_hours?: number
-}
+export type AllocationFields = Pick<
+  Api.NewAllocation,
+  | 'hostname'
+  | 'mac_address'
+  | 'assigned_to'
+  | 'description'
+  | 'tags'
+  | 'custom_fields'
+  | 'ttl_hours'
+>
 
 /** Refetches now instead of waiting for the change feed. */
 export async function refresh(networkId: string): Promise<void> {
   await queryClient.invalidateQueries({ queryKey: ['addresses', networkId] })
   // 'ending' is the query key of the lists of what expires soon, and of MAC conflicts.
-  for (const key of ['networks', 'allocation', 'history', 'ending'])
+  for (const key of ['networks', 'history', 'ending'])
     void queryClient.invalidateQueries({ queryKey: [key] })
 }
 
@@ -33,9 +36,13 @@ export async function allocate(target: Target, fields: AllocationFields): Promis
   const isCopied = await copy(allocation.ip)
   const name = allocation.hostname ?? ''
   const message = t(name ? 'belongsTo' : 'addressAllocated', { ip: allocation.ip, name })
-  showNotice(isCopied ? `${message} ${t('copied')}` : message, () => undoAllocation(allocation))
+  const sentences = [message, isCopied && t('copied'), sameMacWarning(allocation)]
+  showNotice(sentences.filter(Boolean).join(' '), () => undoAllocation(allocation))
   await refresh(allocation.network_id)
 }
+
+const sameMacWarning = ({ duplicate_mac: others }: Pick<Allocation, 'duplicate_mac'>) =>
+  others && t('sameMacAs', { addresses: others.join(', ') })
 
 /** Undoes an allocation by releasing it with no hold period. */
 export async function undoAllocation({
@@ -63,33 +70,21 @@ export async function restore({
   await refresh(network_id)
 }
 
-export type Reservation = {
-  readonly ip: string
-  readonly reason: string | null
-  /** Expiry time; null = never expires. */
-  readonly until: string | null
-}
 /** One step of a bulk request. */
-export type Step =
-  | { readonly allocate: Target & AllocationFields }
-  | { readonly release: { readonly id: string; readonly hold?: false } }
-  | { readonly restore: { readonly id: string } }
-  | { readonly renew: { readonly id: string; readonly ttl_hours: number | null } }
-  | { readonly reserve: Target & Reservation }
-  | { readonly unreserve: Target }
+export type Step = Api.Bulk['steps'][number]
 
 /** Applies the steps atomically. */
 export async function applyBulk(
   networkId: string,
   steps: readonly Step[],
-): Promise<readonly Allocation[]> {
+): Promise<Api.BulkResult> {
   const path = 'api/v1/allocations/bulk'
-  const { allocations } = await call<Api.BulkResult>('POST', path, { steps })
+  const result = await call<Api.BulkResult>('POST', path, { steps })
   await refresh(networkId)
-  return allocations
+  return result
 }
 
-const hostnameFor = (template: string, index: number): string =>
+export const hostnameFor = (template: string, index: number): string =>
   template.replaceAll('{n}', String(index + 1))
 
 /** @param template for the hostnames; `{n}` is replaced by 1, 2, 3 and so on */
@@ -97,12 +92,13 @@ export async function allocateSeveral(
   networkId: string,
   ips: readonly string[],
   template: string,
+  fields: AllocationFields,
 ): Promise<void> {
   const steps = ips.map((ip, index) => {
     const hostname = hostnameFor(template, index)
-    return { allocate: { network_id: networkId, ip, ...(hostname && { hostname }) } }
+    return { allocate: { network_id: networkId, ip, ...fields, ...(hostname && { hostname }) } }
   })
-  const allocations = await applyBulk(networkId, steps)
+  const { allocations } = await applyBulk(networkId, steps)
   showNotice(t('severalAllocated', { n: allocations.length }), async () => {
     const undoSteps = allocations.map(({ id }) => ({ release: { id, hold: false } as const }))
     await applyBulk(networkId, undoSteps)
@@ -111,7 +107,7 @@ export async function allocateSeveral(
 
 export async function releaseSeveral(networkId: string, ids: readonly string[]): Promise<void> {
   const steps = ids.map(id => ({ release: { id } }))
-  const released = await applyBulk(networkId, steps)
+  const { allocations: released } = await applyBulk(networkId, steps)
   showNotice(t('severalReleased', { n: released.length }), async () => {
     await applyBulk(
       networkId,
@@ -130,7 +126,7 @@ export async function renewSeveral(
   hours: number | null,
 ): Promise<void> {
   const steps = leases.map(({ id }) => ({ renew: { id, ttl_hours: hours } }))
-  const renewed = await applyBulk(networkId, steps)
+  const { allocations: renewed } = await applyBulk(networkId, steps)
   const expiresAt = renewed[0]?.expires_at
   const n = renewed.length
   showNotice(
@@ -171,23 +167,28 @@ export async function renew(allocation: Allocation, hours: number | null): Promi
 
 type Changes = { readonly custom_fields?: CustomChanges }
 
-/** Updates an allocation. @param changed only the fields that changed */
-export async function updateAllocation(allocation: Allocation, changed: Changes): Promise<void> {
-  const { id, network_id } = allocation
-  const path = `api/v1/allocations/${id}`
-  const names = Object.keys(changed) as (keyof Allocation)[]
+/** Updates an allocation or a reservation. @param changed only the fields that changed */
+export async function updateDetails(
+  networkId: string,
+  row: Allocation | Api.Reservation,
+  changed: Changes,
+): Promise<void> {
+  const path = `api/v1/${'reserved_by' in row ? 'reservations' : 'allocations'}/${row.id}`
+  const names = Object.keys(changed) as (keyof typeof row)[]
   const before = {
-    ...Object.fromEntries(names.map(name => [name, allocation[name] ?? null])),
+    ...Object.fromEntries(names.map(name => [name, row[name] ?? null])),
     ...(changed.custom_fields && {
-      custom_fields: previousValues(changed.custom_fields, allocation.custom_fields),
+      custom_fields: previousValues(changed.custom_fields, row.custom_fields),
     }),
   }
-  await call('PATCH', path, changed)
-  showNotice(t('addressUpdated', { ip: rangeOf(allocation) }), async () => {
+  const updated = await call<Pick<Allocation, 'duplicate_mac'>>('PATCH', path, changed)
+  const ip = 'reserved_by' in row ? (row.cidr ?? row.ip) : rangeOf(row)
+  const sentences = [t('addressUpdated', { ip }), sameMacWarning(updated)]
+  showNotice(sentences.filter(Boolean).join(' '), async () => {
     await call('PATCH', path, before)
-    await refresh(network_id)
+    await refresh(networkId)
   })
-  await refresh(network_id)
+  await refresh(networkId)
 }
 
 /** Formats an allocation's address or range: "10.0.0.5" or "10.0.0.5–10.0.0.9". */

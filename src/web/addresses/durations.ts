@@ -13,7 +13,14 @@ export const durations: readonly { readonly hours: number | null; readonly name:
 ]
 
 const HOUR_MS = 3_600_000
-export const hoursUntil = (time: string): number => Math.ceil((Date.parse(time) - now()) / HOUR_MS)
-/** The ISO time that many hours from now; null for null. */
+/** With fractions, which the node takes, so that an exact time is met. */
+export const hoursUntil = (time: string): number => (Date.parse(time) - now()) / HOUR_MS
+/** The ISO time that many hours from now, to the second; null for null. */
 export const timeIn = (hours: number | null): string | null =>
-  hours === null ? null : new Date(now() + hours * HOUR_MS).toISOString()
+  hours === null
+    ? null
+    : new Date(Math.round((now() + hours * HOUR_MS) / 1000) * 1000).toISOString()
+
+/** Local time as a `datetime-local` input takes it: "2026-12-01T15:00". */
+export const localMinute = (timeMs: number): string =>
+  new Date(timeMs - new Date(timeMs).getTimezoneOffset() * 60_000).toISOString().slice(0, 16)

@@ -31,9 +31,9 @@ export function filterPredicate(state: AddressState | undefined, filter: string)
   }
 }
 
-/** Converts the filter to export parameters; null for free and held addresses, which exports omit. */
+/** Converts the filter to export parameters; null for free and held addresses and the gateway, which exports omit. */
 export function exportFilterOf(state: AddressState | undefined, filter: string) {
-  if (state === 'free' || state === 'held') return null
+  if (state === 'free' || state === 'held' || state === 'gateway') return null
   const params = { q: filter.trim(), entries: 'address,range,block,reservation' }
   if (state === undefined) return params.q === '' ? {} : params
   if (state !== 'soon') return { ...params, state: state === 'used' ? 'used,conflict' : state }

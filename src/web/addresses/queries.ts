@@ -1,10 +1,14 @@
 // Fetches addresses in fixed-size chunks as they come into view.
-import { useQueries } from '@tanstack/react-query'
+
+import { useQueries, useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
 import { call } from '../api/call'
-import type { NetworkAddresses } from '../api/types'
+import type { Api, NetworkAddresses } from '../api/types'
 import { formatAddress } from '../networks/cidr'
 import type { Network, TreeNode } from '../networks/tree'
+import { networkTreeKey } from '../networks/tree-query'
+import { useData } from '../parts/useData'
+import type { NamedRange } from './ranges'
 import { type Occupant, parseOccupant, TakenIndex } from './taken'
 
 /** Addresses per request. */
@@ -26,8 +30,14 @@ export const chunkOf = (network: Network, address: bigint): bigint =>
  * @param branch the network's node in the tree of networks
  * @param chunks start addresses of the chunks to load
  */
-export function useTaken(branch: TreeNode, chunks: readonly bigint[]): LoadedAddresses {
+export function useTaken(
+  branch: TreeNode,
+  chunks: readonly bigint[],
+  ranges: readonly NamedRange[],
+): LoadedAddresses {
   const { network } = branch
+  const { data: details } = useNetworkDetails(network.id)
+  const isAllUsable = Boolean(details?.all_usable || details?.outside)
   const chunkHolders = useQueries({
     queries: chunks.map(first => ({
       queryKey: ['addresses', network.id, String(first)],
@@ -43,11 +53,23 @@ export function useTaken(branch: TreeNode, chunks: readonly bigint[]): LoadedAdd
       taken: new TakenIndex(
         branch,
         chunkHolders.flatMap(holders => holders ?? []),
+        { ranges, isAllUsable },
       ),
       isLoaded: address => loaded.has(chunkOf(network, address)),
     }
-  }, [branch, network, chunks, chunkHolders])
+  }, [branch, network, chunks, chunkHolders, ranges, isAllUsable])
 }
+
+/** The network's fields that the tree omits. A hidden network has only these. */
+export const useNetworkDetails = (id: string) =>
+  useQuery({
+    queryKey: [...networkTreeKey, id],
+    queryFn: ({ signal }) =>
+      call<Api.Network>('GET', `api/v1/networks/${id}`, undefined, { signal }),
+  })
+
+export const useCounts = ({ id }: Network): Api.AddressCounts | undefined =>
+  useData(['addresses', id, 'counts'], `api/v1/networks/${id}/address-counts`)
 
 async function readChunk(
   { id, version, start, end }: Network,

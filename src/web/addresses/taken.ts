@@ -1,8 +1,10 @@
 // A sorted index of a network's taken addresses. Any address not in it is free.
+
 import { now } from '../api/clock'
 import type { TakenAddress, TakenState } from '../api/types'
 import { formatAddress, parseAddress, widthOf } from '../networks/cidr'
 import type { Network, TreeNode } from '../networks/tree'
+import type { NamedRange } from './ranges'
 
 /** `soon` is a used address that expires soon; `edge` is the network or broadcast address. */
 export type AddressState = TakenState | 'free' | 'soon' | 'edge'
@@ -31,12 +33,21 @@ export function parseOccupant(record: TakenAddress): Occupant {
   return { first, last, state, record }
 }
 
+/** What the tree does not say of a network. `isAllUsable`: its first and last address are handed out too. */
+export type Layout = { readonly ranges: readonly NamedRange[]; readonly isAllUsable: boolean }
+
 export class TakenIndex {
   readonly holders: readonly Occupant[]
+  readonly #ranges: readonly NamedRange[]
 
   /** Takes a network with its child networks (a `TreeNode`), and the holders fetched from the API. */
-  constructor({ network, children }: TreeNode, fetched: readonly Occupant[]) {
-    const all = [...edgesOf(network), ...fetched, ...children.map(holderOf)]
+  constructor({ network, children }: TreeNode, fetched: readonly Occupant[], layout: Layout) {
+    this.#ranges = layout.ranges
+    const all = [
+      ...(layout.isAllUsable ? [] : edgesOf(network)),
+      ...fetched,
+      ...children.map(holderOf),
+    ]
     // Deduplicate, because a range that spans two fetched chunks is in both.
     const byFirst = new Map(all.map(holder => [holder.first, holder]))
     this.holders = [...byFirst.values()].sort((a, b) => (a.first < b.first ? -1 : 1))
@@ -47,8 +58,8 @@ export class TakenIndex {
     return holder && holder.last >= address ? holder : undefined
   }
 
-  stateAt(address: bigint): AddressState {
-    return this.at(address)?.state ?? 'free'
+  rangeAt(address: bigint): NamedRange | undefined {
+    return this.#ranges.find(({ first, last }) => first <= address && address <= last)
   }
 
   /** Holders that overlap [first, last]. */
@@ -62,14 +73,14 @@ export class TakenIndex {
     return overlapping
   }
 
-  /** The first free address in [from, end). */
-  nextFree(from: bigint, end: bigint): bigint | undefined {
-    let address = from
-    for (const holder of this.between(from, end - 1n)) {
-      if (holder.first > address) break
-      address = holder.last + 1n
+  /** The first free address in [from, end). Like the node, it skips ranges, unless it is to stay `within` one. */
+  nextFree(from: bigint, end: bigint, within?: NamedRange): bigint | undefined {
+    for (let address = from; address < (within ? within.last + 1n : end); ) {
+      const obstacle = this.at(address) ?? (within ? undefined : this.rangeAt(address))
+      if (!obstacle) return address
+      address = obstacle.last + 1n
     }
-    return address < end ? address : undefined
+    return undefined
   }
 
   /** Index of the last holder that starts at or before `address`, or -1. */
@@ -85,7 +96,7 @@ export class TakenIndex {
 }
 
 /** Represents a child network as a block, since it owns its whole range. */
-function holderOf({ network }: TreeNode): Occupant {
+export function holderOf({ network }: TreeNode): Occupant {
   const { version, start, end, cidr, name } = network
   const [ip, end_ip] = [formatAddress(version, start), formatAddress(version, end - 1n)]
   const hostname = `${cidr} ${name}`.trim()

@@ -22,14 +22,14 @@ const emptyScan: PageScan = { filled: [], free: null }
 /** Maximum requests when scanning a large network. Each one skips ahead to the next taken address. */
 const REQUESTS_MAX = 64
 
-export function usePages(branch: TreeNode): Pages {
+export function usePages(branch: TreeNode, isShown: boolean): Pages {
   const { network, children } = branch
   const [opened, setOpened] = useState<ReadonlySet<bigint>>(new Set())
   const { data: scan = emptyScan } = useQuery({
     queryKey: ['addresses', network.id, 'pages'],
     queryFn: ({ signal }) => findPages(network, signal),
     // Only a network larger than one page is split into pages.
-    enabled: isPaged(network),
+    enabled: isShown && isPaged(network),
     structuralSharing: false,
   })
   const pages = useMemo(() => {

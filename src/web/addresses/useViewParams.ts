@@ -4,17 +4,19 @@ import { stateNames } from './States'
 import type { AddressState } from './taken'
 import type { View } from './ViewSwitch'
 
-export function useViewParams() {
+/** @param firstView the view while the URL names none */
+export function useViewParams(firstView: View) {
   const [filter, setFilter] = useQueryParam('q')
   const [state, setState] = useQueryParam('state')
   const [view, setView] = useQueryParam('view')
   return {
     filter,
     setFilter,
-    state: Object.hasOwn(stateNames, state) ? (state as AddressState) : undefined,
+    state:
+      Object.hasOwn(stateNames, state) && state !== 'edge' ? (state as AddressState) : undefined,
     setState: (next: AddressState | undefined) => setState(next ?? ''),
-    view: (view === 'list' ? 'list' : 'grid') as View,
-    setView: (next: View) => setView(next === 'list' ? next : ''),
+    view: view === 'list' || view === 'grid' ? view : firstView,
+    setView: (next: View) => setView(next),
   }
 }
 

@@ -1,0 +1,46 @@
+import { Button } from '@mantine/core'
+import { type ReactNode, useCallback, useRef, useState } from 'react'
+import { FormPopover } from '../look/FormPopover'
+import { Form } from '../parts/Form'
+
+type Props = {
+  readonly label: string
+  readonly question: string
+  readonly work: () => Promise<void>
+}
+
+/** A button that says what it would do, and does it only when that is confirmed. */
+export function AskFirst({ label, question, work }: Props): ReactNode {
+  const [isAsking, setAsking] = useState(false)
+  const button = useRef<HTMLButtonElement>(null)
+  const anchor = useCallback(() => button.current, [])
+  // The question takes the focus, so that a second Enter confirms nothing.
+  const focus = useCallback((element: HTMLElement | null) => element?.focus(), [])
+  const close = (): void => setAsking(false)
+  return (
+    <>
+      <Button
+        ref={button}
+        variant="default"
+        aria-expanded={isAsking}
+        onClick={() => setAsking(true)}
+      >
+        {label}
+      </Button>
+      {isAsking && (
+        <FormPopover anchor={anchor} label={label} onClose={close}>
+          <Form
+            className="give-out"
+            button={label}
+            onCancel={close}
+            send={() => work().then(close)}
+          >
+            <p ref={focus} tabIndex={-1} className="question">
+              {question}
+            </p>
+          </Form>
+        </FormPopover>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,67 @@
+// What the panel of a reserved address offers.
+import { Button } from '@mantine/core'
+import { type ReactNode, useState } from 'react'
+import { useHasPermission } from '../api/session'
+import type { Api } from '../api/types'
+import { t } from '../look/i18n'
+import { ActionButton } from '../parts/ActionButton'
+import { CustomFields } from '../parts/CustomFields'
+import { changedValues } from '../parts/customValues'
+import { Form } from '../parts/Form'
+import { AskFirst } from './AskFirst'
+import { timeIn } from './durations'
+import { chosenHours, ExpiryField } from './ExpiryField'
+import { RenewMenu } from './RenewMenu'
+import { allocateReserved, cancelReservation, renewReservations, unreserve } from './reservations'
+
+type Props = {
+  readonly networkId: string
+  readonly reservation: Api.Reservation
+  readonly onEdit: () => void
+}
+
+export function ReservationActions({ networkId, reservation, onEdit }: Props): ReactNode {
+  const [mayAllocate, mayRelease] = [useHasPermission('allocate'), useHasPermission('release')]
+  const [isAllocating, setAllocating] = useState(false)
+  const { cidr, ip } = reservation
+  if (!mayAllocate) return null
+  if (isAllocating)
+    return (
+      <Form
+        button={t('allocate')}
+        onCancel={() => setAllocating(false)}
+        send={(_, form) =>
+          allocateReserved(networkId, reservation, {
+            ttl_hours: chosenHours(form),
+            custom_fields: changedValues(form),
+          })
+        }
+      >
+        <ExpiryField />
+        <CustomFields of="ip" values={reservation.custom_fields} onlyRequired />
+      </Form>
+    )
+  return (
+    <div className="buttons">
+      {cidr === null && <Button onClick={() => setAllocating(true)}>{t('allocate')}</Button>}
+      <RenewMenu
+        label={t('extend')}
+        isPrimary={false}
+        onChoose={hours => renewReservations(networkId, [reservation], timeIn(hours))}
+      />
+      <Button variant="default" onClick={onEdit}>
+        {t('edit')}
+      </Button>
+      {mayRelease && cidr === null && (
+        <ActionButton work={() => unreserve(networkId, [ip])}>{t('release')}</ActionButton>
+      )}
+      {mayRelease && cidr !== null && (
+        <AskFirst
+          label={t('release')}
+          question={t('askReleaseAll', { addresses: cidr })}
+          work={() => cancelReservation(networkId, reservation)}
+        />
+      )}
+    </div>
+  )
+}

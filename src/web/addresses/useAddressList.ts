@@ -1,0 +1,76 @@
+// The rows of a network's list. The server filters, because the browser has loaded only part of a network.
+import { useInfiniteQuery } from '@tanstack/react-query'
+import { useDeferredValue, useMemo } from 'react'
+import { call } from '../api/call'
+import type { Api } from '../api/types'
+import type { TreeNode } from '../networks/tree'
+import { filterPredicate } from './filter'
+import { type NamedRange, type Span, spanOf } from './ranges'
+import { type AddressState, holderOf, type Occupant, parseOccupant } from './taken'
+
+const PAGE_ROWS = 500
+
+/** What occupies some addresses, the heading of a range, or (with neither) a free stretch. */
+export type Item = Span & { readonly holder?: Occupant; readonly range?: NamedRange }
+export type Listed = {
+  /** undefined until the first page has arrived. */
+  readonly items: readonly Item[] | undefined
+  readonly error: Error | null
+  /** undefined at the end of the list. */
+  readonly loadMore: (() => void) | undefined
+}
+type Filter = { readonly state: AddressState | undefined; readonly filter: string }
+
+export function useAddressList(
+  { network, children }: TreeNode,
+  ranges: readonly NamedRange[],
+  { state, filter }: Filter,
+): Listed {
+  const q = useDeferredValue(filter.trim())
+  const { data, error, hasNextPage, isFetching, fetchNextPage } = useInfiniteQuery({
+    queryKey: ['addresses', network.id, 'list', q, state],
+    queryFn: ({ signal, pageParam: from }) => {
+      const given = { q, limit: String(PAGE_ROWS), ...(state && { state }), ...(from && { from }) }
+      const path = `api/v1/networks/${network.id}/address-list?${new URLSearchParams(given)}`
+      return call<Api.AddressList>('GET', path, undefined, { signal })
+    },
+    initialPageParam: '',
+    getNextPageParam: ({ next }) => next,
+    placeholderData: before => before,
+  })
+  const items = useMemo(() => {
+    if (!data) return undefined
+    const matches = filterPredicate(state, q) ?? (() => true)
+    const holders = data.pages.flatMap(({ taken }) => taken.map(parseOccupant))
+    const free = data.pages.flatMap(page => page.free.map(spanOf))
+    const inner = state === undefined ? children.map(holderOf).filter(matches) : []
+    const headings = state === undefined ? ranges.filter(range => isNamed(range, q)) : []
+    const next = data.pages.at(-1)?.next
+    const end = next ? spanOf({ first: next, last: next }).first : network.end
+    // The sort is stable, so a heading stays before the first row of its range.
+    return [
+      ...headings.map(range => ({ first: range.first, last: range.last, range })),
+      ...[...holders, ...inner].map(holder => ({ first: holder.first, last: holder.last, holder })),
+      ...free.flatMap(span => splitAtRanges(span, ranges)),
+    ]
+      .filter(({ first }) => first < end)
+      .sort((a, b) => Number(a.first - b.first))
+  }, [data, network, children, ranges, state, q])
+  const loadMore = (): void => {
+    if (!isFetching && !error) void fetchNextPage()
+  }
+  return { items, error, loadMore: hasNextPage ? loadMore : undefined }
+}
+
+const isNamed = ({ record }: NamedRange, text: string): boolean =>
+  (record.name ?? '').toLowerCase().includes(text.toLowerCase())
+
+/** @param ranges in address order */
+function splitAtRanges({ first, last }: Span, ranges: readonly Span[]): Span[] {
+  const cuts = ranges.flatMap(range => [range.first, range.last + 1n])
+  const starts = [...new Set([first, ...cuts.filter(cut => first < cut && cut <= last)])]
+  return starts.map((start, index) => ({
+    first: start,
+    last: (starts[index + 1] ?? last + 1n) - 1n,
+  }))
+}
