@@ -90,6 +90,7 @@ t.test('the address pages of the web console', { skip: noBrowser }, async t => {
     await last.focus()
     for (let n = 0; n < 3; n++) await page.keyboard.press('Shift+ArrowLeft')
     await page.getByRole('button', { name: 'Release 4' }).click()
+    await page.getByRole('dialog').getByRole('button', { name: 'Release 4' }).click()
     await page.getByRole('button', { name: '10.87.1.12 held' }).waitFor()
     await page.keyboard.press('Control+z')
     await last.waitFor()
@@ -195,6 +196,7 @@ t.test('the address pages of the web console', { skip: noBrowser }, async t => {
       const page = await world.openAs(t, 'admin', `networks/${large.id}`)
       await page.getByLabel('Filter').fill('needle')
       await page.getByRole('link', { name: '172.16.200.7' }).click()
+      await page.getByRole('button', { name: 'Grid' }).click()
       await page.getByRole('button', { name: '172.16.200.7 used, needle' }).waitFor()
       t.match(page.url(), /a=172\.16\.200\.7/)
     }

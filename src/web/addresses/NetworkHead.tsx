@@ -44,8 +44,14 @@ export function NetworkHead({ branch, exportFilter = {}, children }: Props): Rea
           <Neighbours branch={branch} />
         </h1>
         <Fullness branch={branch} />
-        <Fact name={t('vlan')}>{vlan}</Fact>
-        <Fact name={t('gateway')}>{gateway && <span className="mono">{gateway}</span>}</Fact>
+        <Fact name={t('vlan')}>{vlan && `${vlan} ${details?.vlan?.name ?? ''}`}</Fact>
+        <Fact name={t('gateway')}>
+          {gateway && (
+            <>
+              <span className="mono">{gateway}</span> {details?.gateway_name}
+            </>
+          )}
+        </Fact>
         <Fact name={t('place')}>{networkLocation}</Fact>
         <Fact name={t('tags')}>{tags.join(', ')}</Fact>
         {children}
