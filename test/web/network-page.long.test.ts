@@ -123,7 +123,7 @@ t.test("a network's page", { skip: noBrowser }, async t => {
     await inPanel(page, 'Give it a name').click()
     await page.getByLabel('Host name').fill('router')
     await inDialog(page, 'More').click()
-    await page.getByLabel('MAC').fill('aa:bb:cc:00:11:22')
+    await page.getByRole('dialog').getByLabel('MAC').fill('aa:bb:cc:00:11:22')
     await page.keyboard.press('Enter')
     await page.getByText('Same MAC as 10.5.0.7.').waitFor()
     await button(page, '10.5.0.1 used, router').click()
@@ -133,10 +133,8 @@ t.test("a network's page", { skip: noBrowser }, async t => {
 
   await t.test('addresses outside every network are listed', async t => {
     await world.post('api/ipam/ip-addresses/', { address: '198.51.100.7/24', dns_name: 'stray' })
-    const [found] = (await world.get('api/v1/allocations?hostname=stray')) as {
-      network_id: string
-    }[]
-    const page = await world.openAs(t, 'admin', `networks/${found?.network_id}`)
+    const [hidden] = (await world.get('api/v1/networks/outside')) as { id: string }[]
+    const page = await world.openAs(t, 'admin', `networks/${hidden?.id}`)
     await link(page, '198.51.100.7').click()
     await inPanel(page, 'Release').waitFor()
     t.equal(await page.getByRole('heading', { level: 1 }).textContent(), 'Outside any network')
@@ -168,7 +166,8 @@ t.test("a network's page", { skip: noBrowser }, async t => {
       Description: 'New',
       Tags: 'web',
     }
-    for (const [label, text] of Object.entries(typed)) await page.getByLabel(label).fill(text)
+    for (const [label, text] of Object.entries(typed))
+      await page.getByRole('dialog').getByLabel(label).fill(text)
     await page.getByLabel('Until').selectOption('exact')
     await page.getByLabel('Expires on').fill('2099-03-01T15:00')
     await inDialog(page, 'Reserve').click()

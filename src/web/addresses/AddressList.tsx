@@ -17,6 +17,8 @@ import { withViewParams } from './useViewParams'
 const ROW_HEIGHT = { wide: 28, phone: 44 }
 /** The next page is fetched when the view is this close to the end. */
 const ROWS_AHEAD = 50
+/** In a narrow list, the name goes below an address that is longer than this. */
+const SHORT_CHARS_MAX = 24
 const noItems: readonly Item[] = []
 
 type Props = {
@@ -63,7 +65,11 @@ export function AddressList({ network, listed, selected }: Props): ReactNode {
     if (hasSelectedItem) virtualizer.scrollToIndex(selectedIndex, { align: 'auto' })
   }, [selected, hasSelectedItem])
   return (
-    <section className="list" aria-label={t('addresses')} style={{ '--chars': charsMax } as object}>
+    <section
+      className={`list${charsMax > SHORT_CHARS_MAX ? ' long' : ''}`}
+      aria-label={t('addresses')}
+      style={{ '--chars': charsMax } as object}
+    >
       <div className="list-row list-head">
         {(['address', 'name', 'mac', 'until'] as const).map(name => (
           <span key={name}>

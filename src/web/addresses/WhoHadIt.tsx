@@ -37,8 +37,8 @@ export function WhoHadIt({ vrf, ip }: { readonly vrf: string; readonly ip: strin
         max={localMinute(now())}
         value={time}
         onChange={event => setTime(event.currentTarget.value)}
-        // Inside the allocation form, Enter would allocate.
-        onKeyDown={event => event.key === 'Enter' && event.preventDefault()}
+        // It belongs to no form: inside the allocation form, it must neither submit nor block that.
+        form="none"
         error={error?.message}
       />
       <div aria-live="polite">{data && <Answer tenure={data} />}</div>

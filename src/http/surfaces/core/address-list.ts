@@ -14,9 +14,8 @@ import {
 } from '../../../service/index.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import { EXACT_COUNT, noExtraFields } from '../../answer/schema-parts.js'
-import type { Call } from '../../call.js'
-import { notFound, requireId } from '../../request/ids.js'
 import { defineRoute, type Route } from '../../route.js'
+import { findNetwork } from './lookups.js'
 import { requireAddressIn } from './network-addresses.js'
 import { presentTaken, TakenAddress, takenStates } from './taken-address.js'
 
@@ -159,12 +158,6 @@ const countAddresses = defineRoute({
     return { status: 200, body }
   },
 })
-
-/** A hidden network too. @throws ApiError 404 */
-function findNetwork(call: Call): Network {
-  const text = call.param('id')
-  return call.view.reads.network(requireId('Network', text)) ?? notFound('Network', text)
-}
 
 function* occupantsUntil(
   reads: Reads,
