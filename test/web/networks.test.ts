@@ -32,7 +32,8 @@ t.test('full networks are flagged as nearly full, but point-to-point links are n
     [{ cidr: '2001:db8::/125', used: 8, free: 0 }, true],
   ]
   for (const [usage, expected] of cases) {
-    const branch = { network: readNetwork({ ...defaults, ...usage }), children: [] }
+    const fullness = { used: usage.used, size: usage.used + usage.free }
+    const branch = { network: readNetwork({ ...defaults, ...usage, fullness }), children: [] }
     t.equal(isNearlyFull(branch), expected, `${usage.cidr}, ${usage.free} free`)
   }
 })

@@ -19,7 +19,9 @@ t.test('a network is resized, split, merged and moved', { skip: noBrowser }, asy
     await form.getByLabel('Resize, split, merge, move').selectOption(action)
     if (action === 'Resize to') await form.getByLabel(action).fill(target)
     else await form.getByLabel('Network', { exact: true }).selectOption(target)
-    await form.getByRole('button', { name: 'Save' }).click()
+    await form.getByRole('button', { name: 'Preview' }).click()
+    if (action !== 'Resize to')
+      await form.getByRole('button', { name: /^(Split|Merge|Move)$/ }).click()
   }
   const waitForFormToClose = () => page.locator('details').waitFor({ state: 'detached' })
 

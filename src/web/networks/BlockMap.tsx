@@ -5,7 +5,8 @@ import { t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { layoutBlockMap, type MapTile } from './block-map-layout'
 import { CreateInGapForm } from './CreateInGapForm'
-import type { Gap, Network, TreeNode } from './tree'
+import type { Gap } from './gaps'
+import type { Network, TreeNode } from './tree'
 import { gradientOf } from './usage-bar'
 
 /** The fewest grid columns that fit a full CIDR label. */

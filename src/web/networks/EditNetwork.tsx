@@ -1,21 +1,23 @@
 // A network's Edit button, and the form that it opens to edit or delete the network.
 // CSS classes: `unseen` is text for screen readers only, and `wrong-word` is text in the error colour.
-import { Button, TextInput } from '@mantine/core'
-import { lazy, type ReactNode, Suspense, useCallback, useRef, useState } from 'react'
+import { Button } from '@mantine/core'
+import { type ReactNode, useCallback, useRef, useState } from 'react'
 import { useHasPermission } from '../api/session'
+import type { Api } from '../api/types'
 import { FormButtons, useSubmit } from '../look/Form'
 import { FormPopover } from '../look/FormPopover'
 import { t } from '../look/i18n'
 import { navigate } from '../look/route'
 import { CustomFields } from '../parts/CustomFields'
-import { changedValues } from '../parts/customValues'
-import { changeNetwork, deleteNetwork } from './actions'
-import { changedAttributes, isShownAtField, NetworkFields } from './NetworkFields'
+import { changedValues, previousValues } from '../parts/customValues'
+import { changeNetwork } from './actions'
+import { useVlans } from './choices'
+import { DeleteForm } from './DeleteForm'
+import { changesBetween, textsInForm, textsOf, vlanOf } from './form-values'
+import { isShownAtField, NetworkFields } from './NetworkFields'
+import { ReshapeForm } from './ReshapeForm'
 import type { Network } from './tree'
-import { useCustomValues } from './useCustomValues'
-
-/** The form that resizes, splits, merges or moves the network. */
-const ReshapeForm = lazy(async () => ({ default: (await import('./ReshapeForm')).ReshapeForm }))
+import { useNetworkDetails } from './useCustomValues'
 
 export function EditNetwork({ network }: { readonly network: Network }): ReactNode {
   const mayEdit = useHasPermission('update')
@@ -37,10 +39,7 @@ export function EditNetwork({ network }: { readonly network: Network }): ReactNo
       </button>
       {isOpen && (
         <FormPopover anchor={anchor} label={t('edit')} onClose={() => setOpen(false)}>
-          <Form network={network} onClose={() => setOpen(false)} />
-          <Suspense>
-            <ReshapeForm network={network} onClose={() => setOpen(false)} />
-          </Suspense>
+          <Forms network={network} onClose={() => setOpen(false)} />
         </FormPopover>
       )}
     </>
@@ -49,56 +48,65 @@ export function EditNetwork({ network }: { readonly network: Network }): ReactNo
 
 type Props = { readonly network: Network; readonly onClose: () => void }
 
-function Form({ network, onClose }: Props): ReactNode {
-  const { cidr, id } = network
+/** One form at a time, so that a question is never far from its button. */
+function Forms({ network, onClose }: Props): ReactNode {
+  const details = useNetworkDetails(network.id)
+  const [task, setTask] = useState<'edit' | 'reshape' | 'delete'>('edit')
+  if (task === 'delete') return <DeleteForm network={network} onClose={onClose} />
+  return (
+    <>
+      <div hidden={task !== 'edit'}>
+        {details && (
+          <EditForm network={details} onClose={onClose} onDelete={() => setTask('delete')} />
+        )}
+      </div>
+      <details
+        className="refit"
+        onToggle={event => setTask(event.currentTarget.open ? 'reshape' : 'edit')}
+      >
+        <summary>{t('resizeSplitMergeMove')}</summary>
+        <ReshapeForm network={network} onClose={onClose} />
+      </details>
+    </>
+  )
+}
+
+type EditProps = {
+  readonly network: Api.Network
+  readonly onClose: () => void
+  readonly onDelete: () => void
+}
+
+function EditForm({ network, onClose, onDelete }: EditProps): ReactNode {
   const form = useRef<HTMLFormElement>(null)
   // Compare with the values from when the form opened, so saving does not revert other users' changes.
   const [before] = useState(network)
-  const customValues = useCustomValues(id)
-  const [isDeleting, setDeleting] = useState(false)
-  const [confirmation, setConfirmation] = useState('')
+  const vlans = useVlans()
   const { refusal, isBusy, submit } = useSubmit(async data => {
-    if (isDeleting) {
-      await deleteNetwork(network)
-      navigate('')
-    } else await save(data)
+    const [old, typed] = [textsOf(before), textsInForm(data)]
+    const values = form.current ? changedValues(form.current) : {}
+    const hasValues = Object.keys(values).length > 0
+    const known = [...vlans, ...vlanOf(before)]
+    const changes = {
+      ...changesBetween(old, typed, known),
+      ...(hasValues && { custom_fields: values }),
+    }
+    const previous = {
+      ...changesBetween(typed, old, known),
+      ...(hasValues && { custom_fields: previousValues(values, before.custom_fields) }),
+    }
+    if (Object.keys(changes).length > 0) await changeNetwork(network, changes, previous)
     onClose()
   })
-  const save = async (data: FormData): Promise<void> => {
-    const values = form.current ? changedValues(form.current) : {}
-    const changed = {
-      ...changedAttributes(data, before),
-      ...(Object.keys(values).length > 0 && { custom_fields: values }),
-    }
-    if (Object.keys(changed).length > 0) await changeNetwork(network, changed, customValues ?? {})
-  }
   return (
     <form ref={form} className="new-network" onSubmit={submit}>
-      {isDeleting ? (
-        <TextInput
-          label={t('typeToDelete', { cidr })}
-          value={confirmation}
-          onChange={event => setConfirmation(event.currentTarget.value)}
-          autoFocus
-          autoComplete="off"
-        />
-      ) : (
-        <>
-          <NetworkFields network={before} refusal={refusal} hasFocus />
-          {customValues && <CustomFields of="subnet" values={customValues} />}
-        </>
-      )}
+      <NetworkFields texts={textsOf(before)} refusal={refusal} hasFocus />
+      <CustomFields of="subnet" values={before.custom_fields} />
       {refusal && !isShownAtField(refusal) && <p className="wrong-word">{refusal.message}</p>}
-      <FormButtons
-        action={t(isDeleting ? 'delete' : 'save')}
-        isBusy={isBusy || (isDeleting && confirmation.trim() !== cidr)}
-        onCancel={onClose}
-      >
-        {!isDeleting && (
-          <Button variant="subtle" className="wrong-word" onClick={() => setDeleting(true)}>
-            {t('delete')}
-          </Button>
-        )}
+      <FormButtons action={t('save')} isBusy={isBusy} onCancel={onClose}>
+        <Button variant="subtle" className="wrong-word" onClick={onDelete}>
+          {t('delete')}
+        </Button>
       </FormButtons>
     </form>
   )

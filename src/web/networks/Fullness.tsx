@@ -1,16 +1,16 @@
 import type { ReactNode } from 'react'
 import { t } from '../look/i18n'
 import type { TreeNode } from './tree'
-import { fullnessOf, gradientOf, isNearlyFull } from './usage-bar'
+import { gradientOf, isNearlyFull } from './usage-bar'
 
 const CRITICAL_PERCENT = 95
 /** Above this many free addresses, show a count instead of a percentage: an IPv6 /64 always looks empty. */
 const FREE_MAX_FOR_PERCENT = 2 ** 32
 
-/** A network's usage bar and utilization. `branch` is the network's node in the tree of networks. */
+/** A network's usage bar and fullness. `branch` is the network's node in the tree of networks. */
 export function Fullness({ branch }: { readonly branch: TreeNode }): ReactNode {
   const { network, children } = branch
-  const percent = fullnessOf(branch)
+  const { percent } = network
   const isLeaf = children.length === 0
   // CSS classes: `soon` is amber, `wrong` is red.
   const levelClass = !isNearlyFull(branch) ? '' : percent < CRITICAL_PERCENT ? ' soon' : ' wrong'

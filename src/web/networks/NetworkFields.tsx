@@ -1,47 +1,72 @@
+// The fields shared by the create and edit forms.
 import { TextInput } from '@mantine/core'
-import type { ReactNode } from 'react'
+import { type ReactNode, useId } from 'react'
 import type { Refusal } from '../api/call'
-import { numberOrText, splitList, textOf } from '../look/Form'
 import { type TextKey, t } from '../look/i18n'
-import type { Network } from './tree'
+import { CheckboxField, SelectField } from '../parts/Form'
+import { useKnownLabels, useVlans } from './choices'
+import { type Texts, vlanText } from './form-values'
+import { statuses, statusText } from './labels'
 
-/** Fields shared by the create and edit forms. */
 const fields = [
-  { name: 'description', label: 'name', isWide: true },
-  { name: 'gateway', label: 'gateway', isWide: false },
-  { name: 'vlan_id', label: 'vlan', isWide: false },
-  { name: 'location', label: 'place', isWide: false },
-  { name: 'hold_hours', label: 'holdHours', isWide: false },
-  { name: 'tags', label: 'tags', isWide: true },
-] as const satisfies readonly { name: string; label: TextKey; isWide: boolean }[]
-
-const numericFields: ReadonlySet<string> = new Set(['vlan_id', 'hold_hours'])
+  { name: 'description', label: 'name' },
+  { name: 'gateway', label: 'gateway' },
+  { name: 'gateway_name', label: 'gatewayName' },
+  { name: 'vlan_id', label: 'vlan' },
+  { name: 'location', label: 'place' },
+  { name: 'tenant', label: 'tenant' },
+  { name: 'site', label: 'site' },
+  { name: 'role', label: 'role' },
+  { name: 'hold_hours', label: 'holdHours' },
+  { name: 'tags', label: 'tags' },
+] as const satisfies readonly { name: keyof Texts; label: TextKey }[]
 
 type Props = {
-  /** The network being edited; undefined when creating one. */
-  readonly network?: Network
+  readonly texts: Texts
   /** The node's error response, shown next to the field that it names. */
   readonly refusal: Refusal | undefined
   readonly hasFocus?: boolean
 }
 
-export function NetworkFields({ network, refusal, hasFocus = false }: Props): ReactNode {
-  const initialValues = network && formValuesOf(network)
+export function NetworkFields({ texts, refusal, hasFocus = false }: Props): ReactNode {
+  const id = useId()
+  const { tenant = [], site = [], role = [] } = useKnownLabels() ?? {}
+  const vlans = useVlans().map(vlan => ({ slug: vlanText(vlan), name: undefined }))
+  const suggestions = { tenant, site, role, vlan_id: vlans }
+  const statusChoices = [...new Set([...statuses, texts.status || 'active'])]
   return (
     <div className="pairs">
-      {fields.map(({ name, label, isWide }) => (
+      {fields.map(({ name, label }) => (
         <TextInput
           key={name}
           name={name}
           label={t(label)}
-          className={isWide ? 'wide' : ''}
-          defaultValue={initialValues?.[name] ?? ''}
+          className={name === 'description' ? 'wide' : ''}
+          defaultValue={texts[name]}
+          placeholder={name === 'vlan_id' ? t('numberOrName') : undefined}
+          list={name in suggestions ? `${id}${name}` : undefined}
           error={refusal?.field === name && refusal.message}
-          inputMode={numericFields.has(name) ? 'numeric' : undefined}
+          inputMode={name === 'hold_hours' ? 'numeric' : undefined}
           autoFocus={hasFocus && name === 'description'}
           autoComplete="off"
           spellCheck={false}
         />
+      ))}
+      <SelectField
+        name="status"
+        label={t('networkStatus')}
+        defaultValue={texts.status}
+        options={statusChoices.map(name => [name === 'active' ? '' : name, statusText(name)])}
+      />
+      <div className="wide">
+        <CheckboxField name="all_usable" label={t('allUsable')} isOn={texts.all_usable !== ''} />
+      </div>
+      {Object.entries(suggestions).map(([field, options]) => (
+        <datalist key={field} id={`${id}${field}`}>
+          {options.map(({ slug, name }) => (
+            <option key={`${slug} ${name}`} value={slug} label={name} />
+          ))}
+        </datalist>
       ))}
     </div>
   )
@@ -50,39 +75,3 @@ export function NetworkFields({ network, refusal, hasFocus = false }: Props): Re
 /** Whether the error is shown next to one of these fields. */
 export const isShownAtField = (refusal: Refusal | undefined): boolean =>
   fields.some(({ name }) => name === refusal?.field)
-
-function formValuesOf({
-  name,
-  gateway,
-  vlan,
-  place: networkLocation,
-  tags,
-  hold: holdHours,
-}: Network) {
-  const texts = { description: name, gateway: gateway ?? '', location: networkLocation ?? '' }
-  const numbers = { vlan_id: String(vlan ?? ''), hold_hours: String(holdHours || '') }
-  return { ...texts, ...numbers, tags: tags.join(', ') }
-}
-
-export type NetworkAttributes = {
-  readonly description?: string | null
-  readonly tags?: readonly string[]
-  readonly gateway?: string | null
-  readonly vlan_id?: number | string | null
-  readonly location?: string | null
-  readonly hold_hours?: number | string
-}
-
-/** Returns only the changed fields, so concurrent edits to other fields are kept. */
-export function changedAttributes(data: FormData, network?: Network): NetworkAttributes {
-  const initialValues = network && formValuesOf(network)
-  const changed = fields.filter(({ name }) => textOf(data, name) !== (initialValues?.[name] ?? ''))
-  return Object.fromEntries(changed.map(({ name }) => [name, fieldValue(data, name)]))
-}
-
-function fieldValue(data: FormData, name: string): unknown {
-  const text = textOf(data, name)
-  if (name === 'tags') return splitList(text)
-  if (name === 'hold_hours' && text === '') return 0
-  return numericFields.has(name) ? numberOrText(text) : text || null
-}

@@ -14,7 +14,14 @@ import { navigate, useQueryParam } from '../look/route'
 import { useScreen } from '../look/screen'
 import { SelectionBar } from '../many/SelectBox'
 import { parseAddress } from './cidr'
-import { type Column, columns, rememberColumns, rememberedColumns, templateOf } from './columns'
+import {
+  addressWidths,
+  type Column,
+  columns,
+  rememberColumns,
+  rememberedColumns,
+  templateOf,
+} from './columns'
 import { useCollapsed } from './folding'
 import { NoMatches } from './NoMatches'
 import { TreeBar } from './TreeBar'
@@ -24,7 +31,7 @@ import { collapsibleIds, type NetworkTreeData, type Row, rowsOf } from './tree'
 
 /** Lost focus is restored for this long after a form closes. After that, assume the user moved it. */
 const REFOCUS_MS = 1_000
-const ROW_HEIGHTS = { vrf: 36, network: 30, free: 30, phone: 48 }
+const ROW_HEIGHTS = { vrf: 36, network: 30, free: 30, outside: 30, phone: 48 }
 
 type Props = {
   /** The network trees of all VRFs. */
@@ -50,9 +57,9 @@ export function NetworkTree({ forest, isCompact = false }: Props): ReactNode {
   // Deferred, so filtering the list does not delay typing.
   const deferredFilter = useDeferredValue(filter)
   const rows = useMemo(() => {
-    const all = rowsOf(roots, { collapsed, filter: deferredFilter, withFree })
+    const all = rowsOf(forest, { collapsed, filter: deferredFilter, withFree })
     return isCompact ? all.filter(({ kind }) => kind !== 'vrf') : all
-  }, [roots, collapsed, deferredFilter, withFree, isCompact])
+  }, [forest, collapsed, deferredFilter, withFree, isCompact])
   const scroller = useRef<HTMLDivElement>(null)
   const virtualizer = useVirtualizer({
     count: rows.length,
@@ -107,7 +114,8 @@ export function NetworkTree({ forest, isCompact = false }: Props): ReactNode {
     event.preventDefault()
   }
   const shownColumns = isNarrow ? chosenColumns.filter(name => name === 'free') : chosenColumns
-  const gridTemplate = isPhone ? '1fr auto' : templateOf(shownColumns, isCompact)
+  const widths = useMemo(() => addressWidths(forest), [forest])
+  const gridTemplate = isPhone ? '1fr auto' : templateOf(shownColumns, isCompact, widths)
   const hasCollapsed = collapsed.size > 0
   return (
     <section className={`tree${isCompact ? ' brief' : ''}`} aria-label={t('networks')}>
@@ -115,7 +123,7 @@ export function NetworkTree({ forest, isCompact = false }: Props): ReactNode {
         filter={filter}
         found={deferredFilter ? rows.filter(isMatch).length : undefined}
         onFilter={setFilter}
-        onEnter={() => openFirst(rowsOf(roots, { collapsed, filter, withFree }), filter)}
+        onEnter={() => openFirst(rowsOf(forest, { collapsed, filter, withFree }), filter)}
         withFree={withFree}
         onWithFree={setWithFree}
         columns={chosenColumns}

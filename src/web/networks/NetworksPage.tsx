@@ -14,7 +14,7 @@ export function NetworksPage(): ReactNode {
       <title>{`${t('networks')} · ipam`}</title>
       <h1 className="unseen">{t('networks')}</h1>
       {!forest && <Loading />}
-      {forest && (forest.byId.size > 0 ? <NetworkTree forest={forest} /> : <FirstNetwork />)}
+      {forest && (forest.roots.size > 0 ? <NetworkTree forest={forest} /> : <FirstNetwork />)}
       {forest && <SampleData forest={forest} />}
     </>
   )

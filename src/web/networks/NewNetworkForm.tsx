@@ -1,28 +1,35 @@
 import { TextInput } from '@mantine/core'
-import { useQuery } from '@tanstack/react-query'
-import type { ReactNode } from 'react'
-import { call } from '../api/call'
-import type { Api } from '../api/types'
+import { type ReactNode, useRef } from 'react'
 import { FormButtons, textOf, useSubmit } from '../look/Form'
 import { t } from '../look/i18n'
+import { CustomFields } from '../parts/CustomFields'
+import { changedValues } from '../parts/customValues'
 import { createNetwork } from './actions'
-import { changedAttributes, isShownAtField, NetworkFields } from './NetworkFields'
+import { useVlans, useVrfs } from './choices'
+import { Effects } from './Effects'
+import { changesBetween, textsInForm, textsOf } from './form-values'
+import { isShownAtField, NetworkFields } from './NetworkFields'
+import { adoptsAddresses, useDryRun } from './useDryRun'
 
 type Props = { readonly onDone: () => void; readonly onCancel?: () => void }
 
 /** An error is shown at the CIDR input, unless it concerns one of the `NetworkFields` (`isShownAtField`). */
 export function NewNetworkForm({ onDone, onCancel }: Props): ReactNode {
-  const { data: vrfs = [] } = useQuery({
-    queryKey: ['networks', 'vrfs'],
-    queryFn: ({ signal }) => call<Api.Vrf[]>('GET', 'api/v1/vrfs', undefined, { signal }),
-  })
+  const [vrfs, vlans, dryRun] = [useVrfs(), useVlans(), useDryRun()]
+  const form = useRef<HTMLFormElement>(null)
   const { refusal, isBusy, submit } = useSubmit(async data => {
-    const vrf = textOf(data, 'vrf') || 'default'
-    await createNetwork({ cidr: textOf(data, 'cidr'), vrf, ...changedAttributes(data) })
+    const body = {
+      cidr: textOf(data, 'cidr'),
+      vrf: textOf(data, 'vrf') || 'default',
+      ...changesBetween(textsOf(), textsInForm(data), vlans),
+      custom_fields: form.current ? changedValues(form.current) : {},
+    }
+    if (!(await dryRun.confirms('POST', 'api/v1/networks', body, adoptsAddresses))) return
+    await createNetwork(body)
     onDone()
   })
   return (
-    <form className="new-network" onSubmit={submit}>
+    <form ref={form} className="new-network" onSubmit={submit} onChange={dryRun.forget}>
       <TextInput
         label={t('network')}
         name="cidr"
@@ -35,7 +42,8 @@ export function NewNetworkForm({ onDone, onCancel }: Props): ReactNode {
         spellCheck={false}
         classNames={{ input: 'mono' }}
       />
-      <NetworkFields refusal={refusal} />
+      <NetworkFields texts={textsOf()} refusal={refusal} />
+      <CustomFields of="subnet" values={undefined} />
       {vrfs.length > 1 && (
         <label>
           {t('vrf')}
@@ -46,7 +54,12 @@ export function NewNetworkForm({ onDone, onCancel }: Props): ReactNode {
           </select>
         </label>
       )}
-      <FormButtons action={t('create')} isBusy={isBusy} onCancel={onCancel} />
+      {dryRun.effects && <Effects effects={dryRun.effects} />}
+      <FormButtons
+        action={t(dryRun.effects ? 'createAndAdopt' : 'create')}
+        isBusy={isBusy}
+        onCancel={onCancel}
+      />
     </form>
   )
 }

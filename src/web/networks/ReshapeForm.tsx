@@ -1,15 +1,15 @@
 // Resizes, splits or merges a network that is in use, or moves it to another VRF.
 
 import { TextInput } from '@mantine/core'
-import { useQuery } from '@tanstack/react-query'
 import { type ReactNode, useState } from 'react'
-import { call } from '../api/call'
-import type { Api } from '../api/types'
 import { FormButtons, textOf, useSubmit } from '../look/Form'
 import { t } from '../look/i18n'
 import { type ReshapeAction, reshapeNetwork } from './actions'
+import { useVrfs } from './choices'
+import { Effects } from './Effects'
 import type { Network, NetworkTreeData, TreeNode } from './tree'
 import { useNetworkTree } from './tree-query'
+import { useDryRun } from './useDryRun'
 
 /** The console splits into at most 2^6 parts; the API allows more. */
 const HALVINGS_MAX = 6
@@ -18,68 +18,96 @@ type Props = { readonly network: Network; readonly onClose: () => void }
 
 export function ReshapeForm({ network, onClose }: Props): ReactNode {
   const [action, setAction] = useState<ReshapeAction>('resize')
+  const dryRun = useDryRun()
   const { refusal, isBusy, submit } = useSubmit(async data => {
-    await reshapeNetwork(network, action, textOf(data, 'into'))
+    const body = bodyOf(action, textOf(data, 'into'))
+    const effects = await dryRun.confirms('POST', `api/v1/networks/${network.id}/${action}`, body)
+    if (!effects) return
+    await reshapeNetwork(network, action, body, effects)
     onClose()
   })
   const choices = useChoices(network)
   return (
-    <details className="refit">
-      <summary>{t('resizeSplitMergeMove')}</summary>
-      <form className="new-network" onSubmit={submit}>
+    <form className="new-network" onSubmit={submit} onChange={dryRun.forget}>
+      <select
+        aria-label={t('resizeSplitMergeMove')}
+        value={action}
+        onChange={event => setAction(event.currentTarget.value as ReshapeAction)}
+      >
+        <option value="resize">{t('resizeTo')}</option>
+        {choices.split.length > 0 && <option value="split">{t('splitInto')}</option>}
+        {choices.merge.length > 0 && <option value="merge">{t('mergeWith')}</option>}
+        {choices.move.length > 0 && <option value="move">{t('moveToVrf')}</option>}
+      </select>
+      {action === 'resize' ? (
+        <TextInput
+          name="into"
+          aria-label={t('resizeTo')}
+          defaultValue={network.cidr}
+          required
+          autoComplete="off"
+          spellCheck={false}
+          classNames={{ input: 'mono' }}
+        />
+      ) : (
         <select
-          aria-label={t('resizeSplitMergeMove')}
-          value={action}
-          onChange={event => setAction(event.currentTarget.value as ReshapeAction)}
+          key={action}
+          name="into"
+          aria-label={t('network')}
+          required
+          defaultValue={action === 'merge' ? choices.otherHalf : undefined}
         >
-          <option value="resize">{t('resizeTo')}</option>
-          {choices.split.length > 0 && <option value="split">{t('splitInto')}</option>}
-          {choices.merge.length > 0 && <option value="merge">{t('mergeWith')}</option>}
-          {choices.move.length > 0 && <option value="move">{t('moveToVrf')}</option>}
+          {action === 'merge' && <option value="">{t('chooseNetwork')}</option>}
+          {choices[action].map(({ value, label }) => (
+            <option key={value} value={value}>
+              {label}
+            </option>
+          ))}
         </select>
-        {action === 'resize' ? (
-          <TextInput
-            name="into"
-            aria-label={t('resizeTo')}
-            defaultValue={network.cidr}
-            required
-            autoComplete="off"
-            spellCheck={false}
-            classNames={{ input: 'mono' }}
-          />
-        ) : (
-          <select key={action} name="into" aria-label={t('network')}>
-            {choices[action].map(({ value, label }) => (
-              <option key={value} value={value}>
-                {label}
-              </option>
-            ))}
-          </select>
-        )}
-        {refusal && <p className="wrong-word">{refusal.message}</p>}
-        <FormButtons action={t('save')} isBusy={isBusy} />
-      </form>
-    </details>
+      )}
+      {refusal && <p className="wrong-word">{refusal.message}</p>}
+      {dryRun.effects && <Effects effects={dryRun.effects} network={network} />}
+      <FormButtons
+        action={t(dryRun.effects ? `${action}Now` : 'showEffects')}
+        isBusy={isBusy}
+        onCancel={onClose}
+      />
+    </form>
   )
+}
+
+function bodyOf(action: ReshapeAction, target: string): object {
+  return {
+    resize: { cidr: target },
+    split: { prefix_length: Number(target) },
+    merge: { with: [target] },
+    move: { vrf: target },
+  }[action]
 }
 
 type Choice = { readonly value: string; readonly label: string }
 
-function useChoices(network: Network): { readonly [action in ReshapeAction]: readonly Choice[] } {
-  const forest = useNetworkTree()
-  const { data: vrfs = [] } = useQuery({
-    queryKey: ['networks', 'vrfs'],
-    queryFn: ({ signal }) => call<Api.Vrf[]>('GET', 'api/v1/vrfs', undefined, { signal }),
-  })
-  const { length, version, vrf } = network
+type Choices = { readonly [action in ReshapeAction]: readonly Choice[] } & {
+  /** The id of the network with which it makes one of twice the size, or ''. */
+  readonly otherHalf: string
+}
+
+function useChoices(network: Network): Choices {
+  const siblings = siblingsOf(useNetworkTree(), network)
+  const vrfs = useVrfs()
+  const { length, version, vrf, start, end } = network
   const halvings = Math.min(HALVINGS_MAX, (version === 4 ? 32 : 128) - length)
   return {
+    otherHalf:
+      siblings.find(
+        ({ network: other }) => other.length === length && other.start === (start ^ (end - start)),
+      )?.network.id ?? '',
     resize: [],
     split: Array.from({ length: halvings }, (_, index) => {
       const parts = { n: 2 ** (index + 1), length: length + index + 1 }
       return { value: String(parts.length), label: t('nNetworksOfLength', parts) }
     }),
-    merge: siblingsOf(forest, network).map(({ network: { id, cidr, name } }) => ({
+    merge: siblings.map(({ network: { id, cidr, name } }) => ({
       value: id,
       label: name === '' ? cidr : `${cidr} ${name}`,
     })),

@@ -35,6 +35,7 @@ export function TreeBreadcrumbs({ rows, virtual: virtualizer }: Props): ReactNod
 
 function depthOf(row: Row): number {
   if (row.kind === 'vrf') return -1
+  if (row.kind === 'outside') return 0
   return row.kind === 'free' ? row.gap.depth : row.branch.depth
 }
 

@@ -1,4 +1,4 @@
-// One row of the tree: a VRF, a network or a free range.
+// One row of the tree: a VRF, a network, a free range or what is outside every network.
 import { memo, type ReactNode } from 'react'
 import { useHasPermission } from '../api/session'
 import { Icon } from '../look/Icon'
@@ -7,11 +7,13 @@ import { Link } from '../look/Link'
 import { SelectBox } from '../many/SelectBox'
 import { CreateInGapForm } from './CreateInGapForm'
 import { formatAddress, sizeOf } from './cidr'
-import { type Column, columns as columnSpecs } from './columns'
+import { type Column, columns as columnSpecs, LEVEL_WIDTH } from './columns'
 import { Fullness } from './Fullness'
-import { type Gap, gapsOf, type Row, type TreeNode } from './tree'
+import { type Gap, gapsOf } from './gaps'
+import { plainTags, statusText } from './labels'
+import type { Row, TreeNode } from './tree'
 
-const INDENT = { phone: 12, wide: 18 }
+const INDENT = { phone: 12, wide: LEVEL_WIDTH }
 
 type Props = {
   readonly index: number
@@ -45,6 +47,7 @@ export const TreeRow = memo(
         {row.kind === 'vrf' && <VrfCells {...props} row={row} />}
         {row.kind === 'network' && <NetworkCells {...props} row={row} />}
         {row.kind === 'free' && <FreeCells {...props} gap={row.gap} />}
+        {row.kind === 'outside' && <OutsideCells {...props} row={row} />}
       </div>
     )
   },
@@ -68,6 +71,7 @@ function isSameRow(before: Row, after: Row): boolean {
       before.isOpen === after.isOpen &&
       before.isAncestorOnly === after.isAncestorOnly
     )
+  if (before.kind === 'outside') return after.kind === 'outside'
   if (before.kind === 'vrf' && after.kind === 'vrf') return before.isOpen === after.isOpen
   return before.kind === 'free' && after.kind === 'free' && before.gap === after.gap
 }
@@ -79,6 +83,15 @@ function VrfCells(props: Props & { readonly row: Row & { kind: 'vrf' } }): React
       <b>{row.vrf}</b>
       <span className="quiet">{t('vrf')}</span>
     </ExpandToggle>
+  )
+}
+
+function OutsideCells(props: Props & { readonly row: Row & { kind: 'outside' } }): ReactNode {
+  const { id, cidr } = props.row.network
+  return (
+    <Link to={`networks/${id}`} data-stop tabIndex={props.isCurrent ? 0 : -1}>
+      {t('outsideAnyNetwork')} <span className="quiet">{cidr.includes(':') ? 'IPv6' : 'IPv4'}</span>
+    </Link>
   )
 }
 
@@ -140,14 +153,25 @@ function cellOf(column: Column, branch: TreeNode): ReactNode {
       if (children.length === 0) return formatCount(network.free)
       return <span className="quiet">{remainingCapacity(branch)}</span>
     case 'vlan':
-      return network.vlan
+      return (
+        <>
+          <span className="num">{network.vlan}</span>{' '}
+          <span className="quiet">{network.vlanName}</span>
+        </>
+      )
     case 'gateway':
       return <span className="mono quiet">{network.gateway}</span>
     // The network's location.
     case 'place':
       return network.place
+    case 'tenant':
+    case 'site':
+    case 'role':
+      return network.labels[column]
+    case 'status':
+      return statusText(network.labels.status)
     case 'tags':
-      return network.tags.join(', ')
+      return plainTags(network.tags).join(', ')
   }
 }
 

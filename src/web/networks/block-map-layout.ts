@@ -1,7 +1,8 @@
 // Lays out child networks to scale on a 16×16 grid, like a floor plan. A `TreeNode` is a network with its children, and
 // a `Gap` is a free range between them. Every `end` is exclusive.
 import { formatAddress, largestBlockLength, sizeOf, type Version } from './cidr'
-import { type Gap, gapsOf, type TreeNode } from './tree'
+import { type Gap, gapsOf } from './gaps'
+import type { TreeNode } from './tree'
 
 const COLUMNS = 16
 const CELL_COUNT = 256n
@@ -59,8 +60,9 @@ export function layoutBlockMap(branch: TreeNode): MapTile[] {
 /** Splits a free range into the largest possible aligned blocks. */
 function* blocksIn(version: Version, gap: Gap): Iterable<Gap> {
   for (let start = gap.start; start < gap.end; ) {
-    // The prefix length of the largest aligned block that begins at `start` and fits in the gap.
-    const length = largestBlockLength(version, start, gap.end)
+    const largest = largestBlockLength(version, start, gap.end)
+    // An empty network is offered as a first subnet and the blocks after it, not as a whole.
+    const length = largest > gap.parent.length ? largest : gap.length
     const end = start + sizeOf(version, length)
     const block = `${formatAddress(version, start)}/${length}`
     // `fits` is how many blocks of this length fit in the range.

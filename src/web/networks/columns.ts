@@ -1,31 +1,57 @@
 // The optional columns of the network tree and their widths. `place` is a network's location.
 import type { TextKey } from '../look/i18n'
+import type { NetworkTreeData } from './tree'
 
 export const columns = {
   free: { title: 'free', width: '92px', isNumber: true },
-  vlan: { title: 'vlan', width: '50px', isNumber: true },
+  vlan: { title: 'vlan', width: 'minmax(50px, 110px)', isNumber: false },
   gateway: { title: 'gateway', width: '116px', isNumber: false },
-  place: { title: 'place', width: '70px', isNumber: false },
-  tags: { title: 'tags', width: '130px', isNumber: false },
+  place: { title: 'place', width: 'minmax(40px, 70px)', isNumber: false },
+  tenant: { title: 'tenant', width: 'minmax(40px, 100px)', isNumber: false },
+  site: { title: 'site', width: 'minmax(40px, 100px)', isNumber: false },
+  role: { title: 'role', width: 'minmax(40px, 100px)', isNumber: false },
+  status: { title: 'networkStatus', width: 'minmax(40px, 84px)', isNumber: false },
+  tags: { title: 'tags', width: 'minmax(40px, 130px)', isNumber: false },
 } as const satisfies { [name: string]: { title: TextKey; width: string; isNumber: boolean } }
 export type Column = keyof typeof columns
 export const allColumns = Object.keys(columns) as Column[]
+
+const defaultColumns: readonly Column[] = ['free', 'vlan', 'gateway', 'place', 'site']
 
 const STORAGE_KEY = 'ipam.columns'
 
 export function rememberedColumns(): readonly Column[] {
   const saved = localStorage.getItem(STORAGE_KEY)?.split(' ')
-  return allColumns.filter(name => (saved ? saved.includes(name) : name !== 'tags'))
+  return allColumns.filter(name => (saved ? saved.includes(name) : defaultColumns.includes(name)))
 }
 
 export function rememberColumns(chosen: readonly Column[]): void {
   localStorage.setItem(STORAGE_KEY, chosen.join(' '))
 }
 
+/** In px: a character of an address, a level of the tree, and the checkbox and arrow before a CIDR. */
+const CHARACTER_WIDTH = 8
+export const LEVEL_WIDTH = 18
+const CONTROLS_WIDTH = 48
+
+type Widths = { readonly cidr: number; readonly gateway: number }
+
+/** What the longest CIDR and gateway need, as an address that is cut looks like its neighbours. */
+export function addressWidths({ byId }: NetworkTreeData): Widths {
+  let [cidr, gateway] = [0, 0]
+  for (const { network, depth } of byId.values()) {
+    cidr = Math.max(cidr, depth * LEVEL_WIDTH + network.cidr.length * CHARACTER_WIDTH)
+    gateway = Math.max(gateway, (network.gateway?.length ?? 0) * CHARACTER_WIDTH)
+  }
+  return { cidr: cidr + CONTROLS_WIDTH, gateway }
+}
+
 /** The CSS `grid-template-columns` value: network, name and usage, then the chosen columns. */
-export function templateOf(chosen: readonly Column[], isCompact: boolean): string {
+export function templateOf(chosen: readonly Column[], isCompact: boolean, widths: Widths): string {
   const fixedColumns = isCompact
-    ? '240px minmax(90px, 1fr) 190px'
-    : 'minmax(250px, 310px) minmax(150px, 1fr) minmax(180px, 340px)'
-  return `${fixedColumns} ${chosen.map(name => columns[name].width).join(' ')}`
+    ? `max(240px, ${widths.cidr}px) minmax(90px, 1fr) minmax(110px, 190px)`
+    : `minmax(max(280px, ${widths.cidr}px), 310px) minmax(150px, 1fr) minmax(140px, 300px)`
+  const widthOf = (name: Column): string =>
+    name === 'gateway' ? `max(${columns.gateway.width}, ${widths.gateway}px)` : columns[name].width
+  return `${fixedColumns} ${chosen.map(widthOf).join(' ')}`
 }

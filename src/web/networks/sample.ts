@@ -1,97 +1,120 @@
-// Sample data for new users. It has its own VRF and is removed all at once.
+// Sample data for new users. It has its own VRF and pools.
 
-import { call, callPage } from '../api/call'
+import { call } from '../api/call'
 import { queryClient } from '../api/client'
-import type { Allocation, Api, NetworkAddresses } from '../api/types'
+import type { Api } from '../api/types'
 import { TAG, VRF } from './SampleData'
-import type { NetworkTreeData } from './tree'
 
-/** Steps per bulk request. */
+/** Steps per transaction. */
 const STEPS_MAX = 200
+const DAY_HOURS = 24
+
+/** The description of the VRF, the pools and what is taken from them. */
+export const MARK = 'Sample data'
+export const VLAN_POOL = 'sample-vlans'
+/** Pools are in the VRF `default`, so it has addresses that are set aside for tests (RFC 2544). */
+export const LINK_POOL = { name: 'sample-links', cidr: '198.18.0.0/24' }
+export const RESERVATION_REASON = 'New load balancer'
+export const RANGE_NAME = 'DHCP'
 
 /** `x` is the second octet of the site's 10.x.0.0/16. */
-type Site = { readonly code: string; readonly name: string; readonly x: number }
-const sites: readonly Site[] = [
+const sites = [
   { code: 'ham', name: 'Hamburg', x: 1 },
   { code: 'sha', name: 'Shanghai', x: 2 },
 ]
 /** One /24 of each site. `host` is the host name prefix, and `used` the number of addresses to allocate. */
-type Subnet = { readonly name: string; readonly host: string; readonly used: number }
-const subnets: readonly Subnet[] = [
+const subnets = [
   { name: 'Servers', host: 'web', used: 70 },
   { name: 'Office', host: 'desk', used: 232 },
   { name: 'Phones', host: 'phone', used: 24 },
 ]
-const DAY_HOURS = 24
 
-export async function createSample(): Promise<void> {
-  await call('POST', 'api/v1/vrfs', { name: VRF, description: 'Sample data' })
-  await createNetwork('10.0.0.0/8', 'Example Ltd., all sites')
-  for (const site of sites) {
-    await createNetwork(`10.${site.x}.0.0/16`, site.name)
-    for (const [thirdOctet, subnet] of subnets.entries())
-      await createSubnet(site, subnet, thirdOctet)
-  }
-  await queryClient.invalidateQueries()
+type Host = { readonly ip: string; readonly hostname: string; readonly ttl_hours?: number }
+type SampleNetwork = {
+  readonly fields: { readonly cidr: string; readonly description: string; [name: string]: unknown }
+  readonly vlan?: { readonly value: string; readonly name: string }
+  readonly hosts?: readonly Host[]
+  readonly reserved?: readonly string[]
+  readonly range?: { readonly first: string; readonly last: string }
 }
 
-async function createSubnet({ code, x }: Site, subnet: Subnet, thirdOctet: number): Promise<void> {
-  const firstOctets = `10.${x}.${thirdOctet}`
-  const network_id = await createNetwork(`${firstOctets}.0/24`, subnet.name)
-  const attributes = {
-    gateway: `${firstOctets}.1`,
-    vlan_id: 100 * x + 10 * thirdOctet,
-    location: code.toUpperCase(),
-  }
-  await call('PATCH', `api/v1/networks/${network_id}`, attributes)
-  const hosts = Array.from({ length: subnet.used }, (_, n) => ({
-    allocate: {
-      network_id,
+/** Parents come before their children. */
+export const sampleNetworks: readonly SampleNetwork[] = [
+  container('10.0.0.0/8', 'Example Ltd., all sites'),
+  container('2001:db8::/32', 'Example Ltd., all sites'),
+  ...sites.flatMap(site => [
+    container(`10.${site.x}.0.0/16`, site.name, site.name),
+    ...subnets.map((subnet, thirdOctet) => ipv4Subnet(site, subnet, thirdOctet)),
+    container(`2001:db8:${site.x}::/48`, site.name, site.name),
+    ipv6Subnet(site),
+  ]),
+]
+
+function container(cidr: string, description: string, site?: string): SampleNetwork {
+  return { fields: { cidr, description, site, status: 'container' } }
+}
+
+type Site = (typeof sites)[number]
+
+function ipv4Subnet(
+  { code, name: site, x }: Site,
+  { name, host, used }: (typeof subnets)[number],
+  thirdOctet: number,
+): SampleNetwork {
+  const at = (octet: number): string => `10.${x}.${thirdOctet}.${octet}`
+  const fields = { cidr: `${at(0)}/24`, description: name, gateway: at(1), site, role: name }
+  return {
+    fields: { ...fields, location: code.toUpperCase() },
+    vlan: { value: String(100 * x + 10 * thirdOctet), name: `${name} ${code.toUpperCase()}` },
+    hosts: Array.from({ length: used }, (_, n) => ({
       // Where there is room, leave every ninth address free, to mimic a network where hosts come and go.
-      ip: `${firstOctets}.${subnet.used > 200 ? n + 10 : n + 10 + Math.floor(n / 8)}`,
-      hostname: `${subnet.host}-${n + 1}.${code}`,
+      ip: at(used > 200 ? n + 10 : n + 10 + Math.floor(n / 8)),
+      hostname: `${host}-${n + 1}.${code}`,
       // Every 25th host is a lease.
       ...(n % 25 === 3 && { ttl_hours: DAY_HOURS }),
-    },
-  }))
-  await applyInBatches(hosts)
-  const reserve = [245, 246, 247].map(octet => ({
-    reserve: { network_id, ip: `${firstOctets}.${octet}`, reason: 'New load balancer' },
-  }))
-  await applyInBatches(reserve)
-}
-
-async function createNetwork(cidr: string, description: string): Promise<string> {
-  const body = { cidr, description, vrf: VRF, tags: [TAG] }
-  return (await call<Api.Network>('POST', 'api/v1/networks', body)).id
-}
-
-async function applyInBatches(steps: readonly object[]): Promise<void> {
-  for (let index = 0; index < steps.length; index += STEPS_MAX)
-    await call('POST', 'api/v1/allocations/bulk', { steps: steps.slice(index, index + STEPS_MAX) })
-}
-
-/** Also removes anything the user added to the sample VRF. */
-export async function removeSample({ byId }: NetworkTreeData): Promise<void> {
-  const networks = [...byId.values()].filter(({ network }) => network.vrf === VRF)
-  for (const { network } of networks.toReversed()) {
-    await releaseEverythingIn(network.id)
-    await call('DELETE', `api/v1/networks/${network.id}`)
+    })),
+    reserved: [245, 246, 247].map(at),
+    ...(host === 'phone' && { range: { first: at(100), last: at(199) } }),
   }
-  const vrfs = await call<Api.Vrf[]>('GET', 'api/v1/vrfs')
-  const vrf = vrfs.find(({ name }) => name === VRF)
-  if (vrf) await call('DELETE', `api/v1/vrfs/${vrf.id}`)
+}
+
+function ipv6Subnet({ code, name: site, x }: Site): SampleNetwork {
+  const prefix = `2001:db8:${x}::`
+  return {
+    fields: { cidr: `${prefix}/64`, description: 'Servers', gateway: `${prefix}1`, site },
+    hosts: [1, 2, 3].map(n => ({ ip: `${prefix}1${n}`, hostname: `web-${n}.${code}` })),
+  }
+}
+
+export async function createSample(): Promise<void> {
+  const description = MARK
+  await call('POST', 'api/v1/vrfs', { name: VRF, description })
+  const vlanIds = { kind: 'vlan', range_start: 100, range_end: 299 }
+  const link = { allocate_block: { pool: LINK_POOL.name, prefix_length: 31, description } }
+  await applyInBatches([
+    { create_number_pool: { name: VLAN_POOL, description, ...vlanIds } },
+    { create_pool: { ...LINK_POOL, description, pool_type: 'ipv4' } },
+    link,
+    link,
+  ])
+  for (const network of sampleNetworks) await createNetwork(network)
   await queryClient.invalidateQueries()
 }
 
-async function releaseEverythingIn(networkId: string): Promise<void> {
-  for (;;) {
-    const path = `api/v1/allocations?network_id=${networkId}&limit=${STEPS_MAX}`
-    const { rows } = await callPage<Allocation>(path)
-    if (rows.length === 0) break
-    await applyInBatches(rows.map(({ id }) => ({ release: { id } })))
-  }
-  const { taken } = await call<NetworkAddresses>('GET', `api/v1/networks/${networkId}/addresses`)
-  const reserved = taken.filter(({ state }) => state === 'reserved')
-  await applyInBatches(reserved.map(({ ip }) => ({ unreserve: { network_id: networkId, ip } })))
+async function createNetwork(sample: SampleNetwork): Promise<void> {
+  const { fields, vlan, hosts = [], reserved = [], range } = sample
+  const path = `api/v1/number-pools/${VLAN_POOL}/allocate`
+  const claim = vlan && (await call<Api.NumberClaim>('POST', path, { ...vlan, description: MARK }))
+  const body = { ...fields, vlan: claim?.id, vrf: VRF, tags: [TAG] }
+  const { id: network_id } = await call<Api.Network>('POST', 'api/v1/networks', body)
+  await applyInBatches([
+    ...hosts.map(host => ({ allocate: { network_id, ...host } })),
+    ...reserved.map(ip => ({ reserve: { network_id, ip, reason: RESERVATION_REASON } })),
+    ...(range ? [{ create_range: { network_id, name: RANGE_NAME, ...range } }] : []),
+  ])
+}
+
+export async function applyInBatches(steps: readonly object[]): Promise<void> {
+  for (let index = 0; index < steps.length; index += STEPS_MAX)
+    await call('POST', 'api/v1/transactions', { steps: steps.slice(index, index + STEPS_MAX) })
 }

@@ -2,7 +2,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
-import type { NetworkInTree } from '../api/types'
+import type { Api, NetworkInTree } from '../api/types'
 import { buildNetworkTree, type NetworkTreeData, readNetwork } from './tree'
 
 export const networkTreeKey = ['networks']
@@ -12,8 +12,11 @@ const forestFetcher =
   (isSessionRequest: boolean) =>
   async ({ signal }: { readonly signal: AbortSignal }): Promise<NetworkTreeData> => {
     const options = { signal, isSessionRequest }
-    const rows = await call<NetworkInTree[]>('GET', 'api/v1/networks/tree', undefined, options)
-    return buildNetworkTree(rows.map(readNetwork))
+    const [rows, outside] = await Promise.all([
+      call<NetworkInTree[]>('GET', 'api/v1/networks/tree', undefined, options),
+      call<Api.Network[]>('GET', 'api/v1/networks/outside', undefined, options),
+    ])
+    return buildNetworkTree(rows.map(readNetwork), outside)
   }
 const query = {
   queryKey: networkTreeKey,

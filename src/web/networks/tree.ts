@@ -1,15 +1,9 @@
 // Builds the tree of networks and free ranges. Pure, and fast enough to run on every keystroke.
-import type { NetworkInTree } from '../api/types'
+import type { Api, NetworkInTree } from '../api/types'
 import { normalizeForSearch } from '../look/normalize'
-import {
-  type Block,
-  firstBlock,
-  formatAddress,
-  largestBlockLength,
-  parseAddress,
-  parseBlock,
-  sizeOf,
-} from './cidr'
+import { type Block, parseAddress, parseBlock } from './cidr'
+import { type Gap, gapsOf } from './gaps'
+import type { Labels } from './labels'
 
 /** A `Block` is a parsed CIDR: IP `version`, prefix `length`, `start` and exclusive `end`. */
 export type Network = Block & {
@@ -19,6 +13,8 @@ export type Network = Block & {
   readonly name: string
   readonly gateway: string | null
   readonly vlan: number | null
+  readonly vlanName: string | null
+  readonly labels: Labels
   /** The network's location. */
   readonly place: string | null
   readonly tags: readonly string[]
@@ -27,6 +23,12 @@ export type Network = Block & {
   readonly used: number
   readonly reserved: number
   readonly free: number
+  /** The ledger's fullness. */
+  readonly percent: number
+  /** Whether it has addresses or ranges of its own. */
+  readonly isUsed: boolean
+  /** The ledger's, if it is used and has inner networks. */
+  readonly freeBlocks: readonly string[]
   /** Data for the usage bar: one hex digit per segment of the range, from 0 (empty) to f (full). */
   readonly strip: string
   /** The text that the filter matches against, lowercased and normalized by `normalizeForSearch`. */
@@ -45,13 +47,19 @@ export type Roots = ReadonlyMap<string, readonly TreeNode[]>
 export type NetworkTreeData = {
   readonly roots: Roots
   readonly byId: ReadonlyMap<string, TreeNode>
+  /** The hidden networks, which hold the addresses outside every network. */
+  readonly outside: readonly Api.Network[]
 }
 
 export function readNetwork(row: NetworkInTree): Network {
   const { version, length, start, end } = parseBlock(row.cidr) as Block
   const { id, cidr, vrf, tags, used, reserved, free, strip } = row
   const [name, vlan, place] = [row.description ?? '', row.vlan_id ?? null, row.location ?? null]
-  const words = [cidr, name, vrf, place, vlan === null ? '' : `vlan ${vlan}`, ...tags]
+  const labels = { tenant: row.tenant, site: row.site, role: row.role, status: row.status }
+  const vlanName = row.vlan?.name ?? null
+  const vlanWords = vlan === null ? '' : `vlan ${vlan} ${vlanName ?? ''}`
+  const slugs = Object.entries(labels).map(([key, slug]) => slug && `${key}=${slug}`)
+  const words = [cidr, name, vrf, place, vlanWords, ...tags, ...slugs]
   // No spread: it is a hundred times slower in V8, and there are thousands of networks.
   return {
     version,
@@ -64,19 +72,32 @@ export function readNetwork(row: NetworkInTree): Network {
     name,
     gateway: row.gateway ?? null,
     vlan,
+    vlanName,
+    labels,
     place,
     tags,
     hold: row.hold_hours ?? 0,
     used,
     reserved,
     free,
+    percent: percentOf(row),
+    isUsed: used + reserved > 0 || row.ranges !== undefined,
+    freeBlocks: row.free_blocks ?? [],
     strip,
     words: normalizeForSearch(words.join(' ')),
   }
 }
 
+/** Not rounded, so that a network with one address is not empty, nor one with one free address full. */
+function percentOf({ fullness }: NetworkInTree): number {
+  return fullness?.size ? (100 * Number(fullness.used)) / Number(fullness.size) : 0
+}
+
 /** @param networks sorted by VRF and address, parents before children */
-export function buildNetworkTree(networks: readonly Network[]): NetworkTreeData {
+export function buildNetworkTree(
+  networks: readonly Network[],
+  outside: readonly Api.Network[] = [],
+): NetworkTreeData {
   const roots = new Map<string, TreeNode[]>()
   const byId = new Map<string, TreeNode>()
   let ancestors: TreeNode[] = []
@@ -92,58 +113,11 @@ export function buildNetworkTree(networks: readonly Network[]): NetworkTreeData 
     else roots.set(network.vrf, [branch])
     ancestors.push(branch)
   }
-  return { roots, byId }
+  for (const { vrf } of outside) if (!roots.has(vrf)) roots.set(vrf, [])
+  return { roots, byId, outside }
 }
 
-/** A free range between networks, and the block to suggest from it. */
-export type Gap = {
-  readonly parent: Network
-  readonly depth: number
-  readonly start: bigint
-  readonly end: bigint
-  /** The suggested block's CIDR, and its prefix length. */
-  readonly block: string
-  readonly length: number
-  /** How many blocks of that length fit. */
-  readonly fits: bigint
-}
-
-const gapCache = new WeakMap<TreeNode, readonly Gap[]>()
-
-/** The free ranges between child networks. Suggested blocks use the children's most common prefix length. */
-export function gapsOf(branch: TreeNode): readonly Gap[] {
-  const found = gapCache.get(branch) ?? findGaps(branch)
-  gapCache.set(branch, found)
-  return found
-}
-
-function findGaps({ network, depth, children }: TreeNode): Gap[] {
-  const { version } = network
-  const commonLength = mostCommonLength(children) ?? network.length
-  const gaps: Gap[] = []
-  const add = (start: bigint, end: bigint): void => {
-    const blockStart = firstBlock(version, start, end, commonLength)
-    // If no block of the common length fits, suggest the largest one that begins at `start`.
-    const length = blockStart === undefined ? largestBlockLength(version, start, end) : commonLength
-    const block = `${formatAddress(version, blockStart ?? start)}/${length}`
-    const fits = (end - start) / sizeOf(version, length)
-    gaps.push({ parent: network, depth: depth + 1, start, end, block, length, fits })
-  }
-  let from = network.start
-  for (const { network: child } of children) {
-    if (child.start > from) add(from, child.start)
-    from = child.end
-  }
-  if (network.end > from) add(from, network.end)
-  return gaps
-}
-
-function mostCommonLength(children: readonly TreeNode[]): number | undefined {
-  const lengths = new Map<number, number>()
-  for (const { network } of children)
-    lengths.set(network.length, (lengths.get(network.length) ?? 0) + 1)
-  return [...lengths].sort((a, b) => b[1] - a[1])[0]?.[0]
-}
+export { gapsOf }
 
 export type Row =
   | {
@@ -161,6 +135,7 @@ export type Row =
       readonly isAncestorOnly: boolean
     }
   | { readonly kind: 'free'; readonly key: string; readonly gap: Gap }
+  | { readonly kind: 'outside'; readonly key: string; readonly network: Api.Network }
 
 export type View = {
   readonly collapsed: ReadonlySet<string>
@@ -170,7 +145,10 @@ export type View = {
 }
 
 /** The rows to show. With a filter, these are the matches and their ancestors. */
-export function rowsOf(roots: Roots, { collapsed, filter, withFree }: View): Row[] {
+export function rowsOf(
+  { roots, outside }: NetworkTreeData,
+  { collapsed, filter, withFree }: View,
+): Row[] {
   const rows: Row[] = []
   const matches = matcherOf(filter)
   const isFiltered = filter.trim() !== ''
@@ -181,10 +159,10 @@ export function rowsOf(roots: Roots, { collapsed, filter, withFree }: View): Row
     const { network, children } = branch
     const rowIndex = rows.length
     const isMatch = matches(network)
-    const isOpen = isFiltered || !collapsed.has(network.id)
+    const isOpen = isFiltered || children.length === 0 || !collapsed.has(network.id)
     rows.push({ kind: 'network', key: network.id, branch, isOpen, isAncestorOnly: !isMatch })
     let hasMatchBelow = false
-    if (isOpen && children.length > 0) {
+    if (isOpen) {
       const gaps = showsFree ? [...gapsOf(branch)] : []
       const addGapsBefore = (address: bigint): void => {
         while (gaps[0] && gaps[0].start < address) rows.push(freeRow(gaps.shift() as Gap))
@@ -205,6 +183,8 @@ export function rowsOf(roots: Roots, { collapsed, filter, withFree }: View): Row
     const isOpen = isFiltered || !collapsed.has(key)
     rows.push({ kind: 'vrf', key, vrf, isOpen })
     if (isOpen) for (const branch of branches) visit(branch)
+    for (const network of isOpen && !isFiltered ? outside : [])
+      if (network.vrf === vrf) rows.push({ kind: 'outside', key: network.id, network })
     if (isFiltered && rows.length === rowIndex + 1) rows.length = rowIndex
   }
   return rows
@@ -221,7 +201,11 @@ export function matcherOf(filter: string): (network: Network) => boolean {
     return ({ version, start, end }) =>
       version === address.version && start <= address.value && address.value < end
   const words = normalizeForSearch(filter).split(/\s+/).filter(Boolean)
-  return network => words.every(word => network.words.includes(word))
+  // As one of every network's words, "active" would match whatever is typed of it.
+  return network =>
+    words.every(word =>
+      word === 'status=active' ? !network.labels.status : network.words.includes(word),
+    )
 }
 
 const INITIAL_ROWS_MAX = 200

@@ -5,14 +5,14 @@ import type { TreeNode } from './tree'
 const INTENSITY_MIN = 14
 const HEX_MAX = 15
 
-/** A parent network shows where its children are. A leaf shows how full each segment is. */
+/** A network with addresses shows how full each segment is, any other where its children are. */
 export function gradientOf({ network, children }: TreeNode): string {
   const stops: string[] = []
   const paint = (from: number, to: number, fullness: number): void => {
     const colour = `color-mix(in srgb, var(--used) ${INTENSITY_MIN + fullness * (100 - INTENSITY_MIN)}%, transparent)`
     stops.push(`transparent ${from}%`, `${colour} ${from}% ${to}%`, `transparent ${to}%`)
   }
-  if (children.length > 0) {
+  if (network.strip === '') {
     const percent = (address: bigint): number =>
       (Number(address - network.start) / Number(network.end - network.start)) * 100
     for (const { network: child } of children) {
@@ -35,21 +35,7 @@ const NEARLY_FULL_PERCENT = 85
 
 /** Point-to-point links and single addresses are meant to be full, so they are never flagged. */
 export function isNearlyFull(branch: TreeNode): boolean {
-  const { version, length } = branch.network
+  const { version, length, percent } = branch.network
   const isLink = (version === 4 ? 32 : 128) - length <= 2
-  return branch.children.length === 0 && !isLink && fullnessOf(branch) >= NEARLY_FULL_PERCENT
-}
-
-/** @returns the percentage covered by child networks or, for a leaf, the percentage of addresses taken */
-export function fullnessOf({ network, children }: TreeNode): number {
-  const { used, reserved, free, start, end } = network
-  if (children.length === 0) {
-    const size = used + reserved + free
-    return size === 0 ? 0 : (100 * (used + reserved)) / size
-  }
-  const childrenSize = children.reduce(
-    (sum, child) => sum + child.network.end - child.network.start,
-    0n,
-  )
-  return (100 * Number(childrenSize)) / Number(end - start)
+  return branch.children.length === 0 && !isLink && percent >= NEARLY_FULL_PERCENT
 }

@@ -5,12 +5,16 @@ import { networkTreeKey } from './tree-query'
 
 const noValues: CustomValues = {}
 
-/** Fetches a network's custom field values, which the tree response omits; undefined while loading. */
-export function useCustomValues(id: string): CustomValues | undefined {
-  const { data } = useQuery({
+/** Fetches a network with the fields that the tree response omits; undefined while loading. */
+export function useNetworkDetails(id: string): Api.Network | undefined {
+  return useQuery({
     queryKey: [...networkTreeKey, id],
     queryFn: ({ signal }) =>
       call<Api.Network>('GET', `api/v1/networks/${id}`, undefined, { signal }),
-  })
-  return data && (data.custom_fields ?? noValues)
+  }).data
+}
+
+export function useCustomValues(id: string): CustomValues | undefined {
+  const network = useNetworkDetails(id)
+  return network && (network.custom_fields ?? noValues)
 }

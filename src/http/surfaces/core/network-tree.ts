@@ -28,6 +28,8 @@ import {
 
 const noUsage: NetworkCounts = { total: 0n, allocated: 0n, reserved: 0n, available: 0n }
 
+const FREE_BLOCKS_MAX = 1024
+
 type TreeContext = { readonly reads: Reads; readonly vrf: string; readonly figures: NetworkCounts }
 
 /** Each field is a pair: its schema, and a function that computes its value. */
@@ -66,6 +68,18 @@ const NetworkInTree = view<Network, TreeContext>('NetworkInTree', {
     ({ id }, { reads }) => {
       const ranges = reads.plan.rangesOf(id)
       return ranges.length === 0 ? undefined : ranges.map(presentRangeSpan)
+    },
+  ],
+  free_blocks: [
+    Type.Optional(
+      Type.Array(networkCidr, {
+        description: `The first ${FREE_BLOCKS_MAX}, of a network that has both inner networks and addresses or ranges of its own. Without the latter, all between the inner networks is free.`,
+      }),
+    ),
+    ({ id }, { reads, figures }) => {
+      const isUsed = figures.allocated + figures.reserved > 0n || reads.plan.rangesOf(id).length > 0
+      if (!isUsed || !reads.nesting(id)?.below) return undefined
+      return reads.plan.freeBlocks(id, FREE_BLOCKS_MAX, 0n).map(formatCidr)
     },
   ],
   ...planFields,

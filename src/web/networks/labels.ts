@@ -1,0 +1,18 @@
+// A network's tenant, site, role and status.
+import { t } from '../look/i18n'
+
+export const labelKeys = ['tenant', 'site', 'role', 'status'] as const
+/** Slugs. A network without a status is active. */
+export type Labels = { readonly [Key in (typeof labelKeys)[number]]: string | undefined }
+
+export const statuses = ['active', 'container', 'reserved', 'deprecated'] as const
+
+/** A tag can give a network any other status too. */
+export function statusText(status = 'active'): string {
+  const known = statuses.find(name => name === status)
+  return known ? t(`network_${known}`) : status
+}
+
+/** Without the tags in which the labels are stored. */
+export const plainTags = (tags: readonly string[]): string[] =>
+  tags.filter(tag => !labelKeys.some(key => tag.startsWith(`${key}=`)))

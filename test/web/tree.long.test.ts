@@ -1,0 +1,152 @@
+// The Networks page and a network's forms in a real browser: nothing is lost by one click, and nothing false is shown.
+import type { Page } from 'playwright-core'
+import t from 'tap'
+import { BrowserFixture, noBrowser } from './world.js'
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
+
+t.test('the Networks page', { skip: noBrowser, timeout: 500_000 }, async t => {
+  const world = await BrowserFixture.start(t)
+  const page = await world.openAs(t, 'admin')
+  const open = (path = '') => page.goto(`${world.daemon.url}/ui/${path}`)
+  const create = async (cidr: string, fields = {}) =>
+    (await world.post('api/v1/networks', { cidr, ...fields })).id
+  const find = async (cidr: string) =>
+    ((await world.get(`api/v1/networks?cidr=${cidr}`)) as { id: string }[])[0]
+  const reshape = async (id: unknown, action: string) => {
+    await open(`networks/${id}`)
+    await page.getByRole('button', { name: /^Edit \d/ }).click()
+    await page.locator('summary', { hasText: 'Resize, split' }).click()
+    await page.getByLabel('Resize, split, merge, move').selectOption(action)
+  }
+
+  await t.test('removing the sample data names what else would go', async t => {
+    await button(page, 'Add sample data').click()
+    await button(page, 'Remove sample data').waitFor()
+    await page.getByRole('link', { name: '2001:db8:1::/64' }).waitFor()
+    t.match(await world.get('api/v1/ranges'), [{ name: 'DHCP' }])
+    await create('10.1.9.0/24', { vrf: 'sample', description: 'Mine' })
+    await world.post('api/v1/allocations', { ip: '10.1.0.200', vrf: 'sample', hostname: 'my-db' })
+    await button(page, 'Remove sample data').click()
+    const others = page.getByRole('dialog').getByRole('alert')
+    await others.waitFor()
+    t.same((await others.locator('p').allInnerTexts()).slice(1), [
+      '10.1.9.0/24 Mine',
+      '10.1.0.200 my-db',
+    ])
+    t.ok(await find('10.1.9.0/24'))
+    await button(page, 'Remove these too').click()
+    await page.getByText('Sample data removed.').waitFor()
+    t.same(await world.get('api/v1/networks/tree'), [])
+    t.same(await world.get('api/v1/number-pools'), [])
+  })
+
+  await t.test('an empty /8 offers a subnet, and occupied space is not offered', async t => {
+    await create('10.0.0.0/8')
+    await create('192.168.0.0/27')
+    await create('192.168.0.0/28')
+    await world.post('api/v1/allocations', { ip: '192.168.0.17' })
+    await open()
+    await button(page, 'Take /16 10.0.0.0/16').waitFor()
+    t.same(await page.locator('.take').allTextContents(), [
+      'Take /16 10.0.0.0/16',
+      'Take /29 192.168.0.24/29',
+    ])
+    t.match(await page.locator('.tree-row', { hasText: '192.168.0.0/27' }).innerText(), '53 %')
+  })
+
+  await t.test('merge preselects only the other half, and asks', async t => {
+    await create('10.1.10.0/24', { description: 'Distant' })
+    const id = await create('10.1.32.0/23')
+    const choice = page.getByRole('dialog').getByLabel('Network', { exact: true })
+    await reshape(id, 'merge')
+    t.equal(await choice.inputValue(), '')
+    const half = await create('10.1.34.0/23', { description: 'Half' })
+    await reshape(id, 'merge')
+    t.equal(await choice.inputValue(), half)
+    await button(page, 'Preview').click()
+    await page.getByText('10.1.32.0/23 will become 10.1.32.0/22.').waitFor()
+    await page.getByText('10.1.34.0/23 (Half) will be deleted.').waitFor()
+    t.ok(await find('10.1.34.0/23'))
+    await button(page, 'Merge').click()
+    await page.getByText('10.1.32.0/23 and 10.1.34.0/23 merged into 10.1.32.0/22.').waitFor()
+    t.equal(await button(page, 'Undo').count(), 0)
+  })
+
+  await t.test('a split is undone, and a deletion says what goes', async t => {
+    const id = await create('10.2.0.0/23')
+    await reshape(id, 'split')
+    await button(page, 'Preview').click()
+    await page.getByText('10.2.1.0/24 will be created.').waitFor()
+    await button(page, 'Split').click()
+    await page.getByRole('heading', { name: '10.2.0.0/24' }).waitFor()
+    await button(page, 'Undo').click()
+    await button(page, 'Edit 10.2.0.0/23').click()
+    await button(page, 'Delete').click()
+    await page.getByText('10.2.0.0/23 will be deleted.').waitFor()
+    await page.getByRole('dialog').getByRole('textbox').fill('10.2.0.0/23')
+    await button(page, 'Delete').click()
+    await page.getByText('10.2.0.0/23 deleted.').waitFor()
+    t.notOk(await find('10.2.0.0/23'))
+  })
+
+  await t.test('a new network is one command, and asks before it adopts', async t => {
+    const pool = { name: 'campus', kind: 'vlan', range_start: 10, range_end: 20 }
+    await world.post('api/v1/number-pools', pool)
+    await world.post('api/v1/number-pools/campus/allocate', { name: 'Voice' })
+    const rack = {
+      entity_type: 'subnet',
+      field_name: 'rack',
+      field_type: 'text',
+      is_required: true,
+    }
+    await world.post('api/custom-fields', rack)
+    await world.post('api/v1/allocations', { ip: '10.3.0.9' })
+    const history = await world.get('api/v1/history')
+    await open()
+    await button(page, 'New network').click()
+    const field = (name: string) => page.getByRole('dialog').getByLabel(name, { exact: true })
+    t.equal(await field('rack').getAttribute('required'), '')
+    const typed = {
+      Network: '10.3.0.0/24',
+      Gateway: '10.9.9.9',
+      'Gateway name': 'rtr',
+      VLAN: 'voice',
+      Site: 'Berlin',
+      rack: 'A1',
+    }
+    await page.locator('option[value="10 Voice (campus)"]').waitFor({ state: 'attached' })
+    for (const [name, text] of Object.entries(typed)) await field(name).fill(text)
+    await field('Status').selectOption('Reserved')
+    await page.getByLabel('first and last address').check()
+    await button(page, 'Create').click()
+    await page.getByText(/10\.9\.9\.9/).waitFor()
+    await field('Gateway').fill('10.3.0.1')
+    await button(page, 'Create').click()
+    await page.getByText('It takes over what is already there: one address.').waitFor()
+    t.same(await world.get('api/v1/history'), history)
+    await button(page, 'Create and take over').click()
+    await page.getByText('10.3.0.0/24 created.').waitFor()
+    const kept = { site: 'berlin', status: 'reserved', gateway_name: 'rtr', all_usable: true }
+    const created = await find('10.3.0.0/24')
+    t.match(created, { ...kept, vlan: { name: 'Voice' }, custom_fields: { rack: 'A1' } })
+
+    await page.getByLabel('Filter').fill('site=berlin')
+    await page.getByText('1 found').waitFor()
+    await open(`networks/${created?.id}`)
+    await button(page, 'Edit 10.3.0.0/24').click()
+    for (const [name, text] of Object.entries({ Tags: 'blue', VLAN: '77', Gateway: '10.3.0.254' }))
+      await field(name).fill(text)
+    await button(page, 'Save').click()
+    await button(page, 'Undo').waitFor()
+    t.match(await find('10.3.0.0/24'), { ...kept, vlan_id: 77, vlan: undefined, tags: ['blue'] })
+  })
+
+  await t.test('addresses outside every network have a row', async t => {
+    await world.post('api/ipam/ip-addresses/', { address: '203.0.113.5/24' })
+    const [hidden] = (await world.get('api/v1/networks/outside')) as { id: string }[]
+    await open()
+    const link = page.getByRole('link', { name: 'Outside any network IPv4' })
+    t.match(await link.getAttribute('href'), `networks/${hidden?.id}`)
+  })
+})
