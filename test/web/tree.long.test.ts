@@ -30,7 +30,7 @@ t.test('the Networks page', { skip: noBrowser, timeout: 500_000 }, async t => {
     await button(page, 'Remove sample data').click()
     const others = page.getByRole('dialog').getByRole('alert')
     await others.waitFor()
-    t.same((await others.locator('p').allInnerTexts()).slice(1), [
+    t.same((await others.locator('p').allTextContents()).slice(1), [
       '10.1.9.0/24 Mine',
       '10.1.0.200 my-db',
     ])
@@ -52,7 +52,7 @@ t.test('the Networks page', { skip: noBrowser, timeout: 500_000 }, async t => {
       'Take /16 10.0.0.0/16',
       'Take /29 192.168.0.24/29',
     ])
-    t.match(await page.locator('.tree-row', { hasText: '192.168.0.0/27' }).innerText(), '53 %')
+    t.match(await page.locator('.tree-row', { hasText: '192.168.0.0/27' }).textContent(), '53 %')
   })
 
   await t.test('merge preselects only the other half, and asks', async t => {
@@ -102,7 +102,7 @@ t.test('the Networks page', { skip: noBrowser, timeout: 500_000 }, async t => {
     }
     await world.post('api/custom-fields', rack)
     await world.post('api/v1/allocations', { ip: '10.3.0.9' })
-    const history = await world.get('api/v1/history')
+    const history = await world.get('api/v1/audit')
     await open()
     await button(page, 'New network').click()
     const field = (name: string) => page.getByRole('dialog').getByLabel(name, { exact: true })
@@ -124,7 +124,7 @@ t.test('the Networks page', { skip: noBrowser, timeout: 500_000 }, async t => {
     await field('Gateway').fill('10.3.0.1')
     await button(page, 'Create').click()
     await page.getByText('It takes over what is already there: one address.').waitFor()
-    t.same(await world.get('api/v1/history'), history)
+    t.same(await world.get('api/v1/audit'), history)
     await button(page, 'Create and take over').click()
     await page.getByText('10.3.0.0/24 created.').waitFor()
     const kept = { site: 'berlin', status: 'reserved', gateway_name: 'rtr', all_usable: true }

@@ -34,7 +34,7 @@ export type View<Source, Context = undefined> = {
 export function view<Source, Context = undefined>(
   title: string | null,
   fields: ViewFields<Source, Context>,
-  notes: { readonly description?: string; readonly nullable?: true } = {},
+  notes: { readonly description?: string; readonly nullable?: true; readonly readOnly?: true } = {},
 ): View<Source, Context> {
   const fieldEntries = Object.entries(fields)
   const schema = Type.Object(

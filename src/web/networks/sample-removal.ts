@@ -64,7 +64,7 @@ async function addPools({ others, paths }: Removal): Promise<void> {
   for (const block of await listAll<Api.Allocation>(`api/v1/allocations?network_id=${links.id}`))
     if (block.description !== MARK)
       others.push(named(block.allocated_cidr ?? block.ip, block.description))
-  paths.push(`ip-pools/${LINK_POOL.name}`)
+  paths.push(`api/v1/ip-pools/${LINK_POOL.name}`)
 }
 
 async function addNetwork(

@@ -77,6 +77,7 @@ const Fullness = view<FullnessFigures & { readonly offered: bigint }>(
     percent: [Type.Number(), ({ used, size }) => percentTenths(used, size)],
   },
   {
+    readOnly: true,
     description:
       'Of all usable addresses. Used is whatever is not free: allocations, holds, reservations, the gateway and inner networks.',
   },
@@ -160,7 +161,7 @@ export const Network = view<NetworkRow, NetworkContext>('Network', {
     ({ isOutside }) => isOutside || undefined,
   ],
   fullness: [
-    Type.Optional({ ...fullness, readOnly: true }),
+    Type.Optional(fullness),
     (network, { reads, isListed }) => isListed && fullnessOf(network, reads),
   ],
   adopted_allocations: [
