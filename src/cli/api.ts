@@ -1,5 +1,5 @@
 // The answers in which older servers lack fields, as the CLI must read those too.
-import type { Api } from '../client/index.js'
+import { type Api, RefusedError } from '../client/index.js'
 
 type Lacking<Answer, Field extends keyof Answer> = Omit<Answer, Field> &
   Partial<Pick<Answer, Field>>
@@ -15,5 +15,11 @@ export type ClusterStatusAnswer = Lacking<
 > & { readonly members: readonly MemberAnswer[] }
 
 export type VersionAnswer = Lacking<Api.Version, 'commit'>
+
+/** Whether an older server refused a request for a query parameter that it does not know. */
+export function isUnknownParameter(error: unknown, name: string): boolean {
+  const body = error instanceof RefusedError ? Object(error.body) : {}
+  return body.field === name && 'known' in body
+}
 
 export type WatchEvent = Lacking<Api.WatchEvent, 'details'>

@@ -1,7 +1,9 @@
-// Resolves networks and allocations given by id, CIDR or address. If a name matches in several VRFs, the command
+// Resolves what is given by id, name, CIDR or address. If a name matches in several VRFs, the command
 // changes nothing and lists the matches.
 import type { Api } from '../client/index.js'
 import { type Client, RefusedError } from '../client/index.js'
+import { formatCell } from './output.js'
+import { addressSpan } from './parse.js'
 
 /** @param name `net-1` or `10.0.0.0/24` @param vrf undefined = any VRF @throws RefusedError */
 export async function resolveNetworkId(
@@ -57,12 +59,14 @@ export type Scope = { readonly network?: string | undefined; readonly vrf?: stri
 /**
  * The id of a live allocation.
  * @param name its id, its first address, or its range or block as `ipam list` shows it
+ * @param verb what is to be done with it, for the refusal
  * @throws RefusedError if `name` matches no allocation, one in each of several VRFs, or only part of one
  */
 export async function resolveAllocationId(
   client: Client,
   name: string,
   scope: Scope,
+  verb = 'released',
 ): Promise<string> {
   const text = name.trim()
   if (/^alloc-\d+$/.test(text)) return text
@@ -79,8 +83,99 @@ export async function resolveAllocationId(
     throw new RefusedError(404, `no live allocation begins at ${text}; see ipam list`)
   if (others.length > 0) throw new RefusedError(409, await ambiguousMessage(client, text, found))
   if (!matchesSpec(allocation, { ip, end, length }))
-    throw new RefusedError(409, partialMatchMessage(text, allocation))
+    throw new RefusedError(409, partialMatchMessage(text, allocation, verb))
   return allocation.id
+}
+
+/** The id of a live allocation or an active reservation. @throws RefusedError unless exactly one matches */
+export async function resolveHolderId(client: Client, name: string, scope: Scope): Promise<string> {
+  if (/^(alloc|reservation)-\d+$/.test(name)) return name
+  const reservations = await findReservations(client, name, scope)
+  if (reservations.length === 0) return resolveAllocationId(client, name, scope, 'changed')
+  const allocationId = await resolveAllocationId(client, name, scope, 'changed').catch(error => {
+    if (error instanceof RefusedError && error.status === 404) return []
+    throw error
+  })
+  return onlyId(name, reservations.concat(allocationId))
+}
+
+/** @throws RefusedError unless exactly one active reservation matches */
+export async function resolveReservationId(
+  client: Client,
+  name: string,
+  scope: Scope,
+): Promise<string> {
+  if (!/[.:]/.test(name)) return name
+  return onlyId(name, await findReservations(client, name, scope))
+}
+
+function onlyId(name: string, ids: readonly string[]): string {
+  const [id, ...others] = ids
+  if (id === undefined)
+    throw new RefusedError(404, `${name} is not reserved; see ipam reservation list`)
+  if (others.length === 0) return id
+  throw new RefusedError(409, `${name} is ${ids.join(' and ')}; give the id or --vrf`)
+}
+
+/** The ids of the active reservations of exactly this address or CIDR. */
+async function findReservations(
+  client: Client,
+  name: string,
+  { network, vrf }: Scope,
+): Promise<string[]> {
+  const [ip = '', length] = name.trim().split('/')
+  const networkId = network && (await resolveNetworkId(client, network, vrf))
+  const ids: string[] = []
+  for (const row of await client.fetchAllPages('/api/v1/reservations')) {
+    if (!isSameAddress(row.ip, ip) || row.cidr?.split('/')[1] !== length) continue
+    if (networkId && row.network_id !== networkId) continue
+    if (vrf === undefined || (await isReservedIn(client, row, vrf))) ids.push(row.id)
+  }
+  return ids
+}
+
+/** A reservation names no VRF, and may have no network; but its creation is in the history of its VRF. */
+async function isReservedIn(client: Client, row: Api.Reservation, vrf: string): Promise<boolean> {
+  if (row.network_id !== null) return (await readNetwork(client, row.network_id)).vrf === vrf
+  const path = '/api/v1/addresses/{ip}/history'
+  const answer = await client.call({ method: 'GET', path, params: { ip: row.ip }, query: { vrf } })
+  return !('state' in answer) && answer.some(({ resource }) => resource === row.id)
+}
+
+export async function findRanges(
+  client: Client,
+  { network, vrf }: Scope,
+): Promise<readonly Api.Range[]> {
+  const filter =
+    network === undefined ? { vrf } : { network_id: await resolveNetworkId(client, network, vrf) }
+  return client.fetchAllPages('/api/v1/ranges', filter)
+}
+
+/** @param name its id, its name, its first address or `first-last` @throws RefusedError unless exactly one matches */
+export async function findRange(client: Client, name: string, scope: Scope): Promise<Api.Range> {
+  if (/^range-\d+$/.test(name))
+    return client.call({ method: 'GET', path: '/api/v1/ranges/{id}', params: { id: name } })
+  const { first, last } = addressSpan(name)
+  const found = (await findRanges(client, scope)).filter(
+    range =>
+      range.name === name ||
+      (isSameAddress(range.first, first) && isSameAddress(range.last, last ?? range.last)),
+  )
+  const [range, ...others] = found
+  if (range === undefined)
+    throw new RefusedError(404, `there is no range ${name}; see ipam range list`)
+  if (others.length === 0) return range
+  const matches = found
+    .map(one => `${one.id} (${one.first}-${one.last} in VRF ${one.vrf})`)
+    .join(', ')
+  throw new RefusedError(
+    409,
+    `there are several ranges ${name}: ${matches}; give the id, --network or --vrf`,
+  )
+}
+
+export function rangeText({ first, last, name }: Api.Range): string {
+  return `${first}-${last}${name ? ` (${formatCell(name)})` : ''}`
 }
 
 function matchesSpec({ ip, end_ip, allocated_cidr }: Api.Allocation, spec: AddressSpec): boolean {
@@ -104,8 +199,12 @@ function normalized(address: string): string {
     : address
 }
 
-function partialMatchMessage(text: string, { id, ip, end_ip }: Api.Allocation): string {
-  return `${text} is a part of ${id}, ${ip}-${end_ip}, which is released as a whole: name ${id} or ${ip}`
+function partialMatchMessage(
+  text: string,
+  { id, ip, end_ip }: Api.Allocation,
+  verb: string,
+): string {
+  return `${text} is a part of ${id}, ${ip}-${end_ip}, which is ${verb} as a whole: name ${id} or ${ip}`
 }
 
 async function ambiguousMessage(

@@ -18,3 +18,15 @@ export function commaSeparated(text: string): string[] {
     .map(word => word.trim())
     .filter(Boolean)
 }
+
+/** An option's value as a field of a request, in which null removes what was there. */
+export function textOrNull(text: string | undefined): string | null | undefined {
+  return text === '' ? null : text
+}
+
+/** Parses an address or range. The end may be just the last octet or group, as in 10.0.0.10-20. */
+export function addressSpan(text: string): { readonly first: string; readonly last?: string } {
+  const [, first, end] = /^\s*(\S+?)\s*-\s*(\S+)\s*$/.exec(text) ?? []
+  if (first === undefined || end === undefined) return { first: text }
+  return { first, last: /[.:]/.test(end) ? end : first.replace(/[^.:]*$/, end) }
+}

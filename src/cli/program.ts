@@ -32,6 +32,16 @@ const networkCommands: readonly CommandEntry[] = [
     load: async io => (await import('./commands/allocation.js')).allocateCommand(io),
   },
   {
+    name: 'edit',
+    description: 'change the details of an allocation or a reservation',
+    load: async io => (await import('./commands/edit.js')).editCommand(io),
+  },
+  {
+    name: 'renew',
+    description: 'set when an allocation or a reservation ends',
+    load: async io => (await import('./commands/edit.js')).renewCommand(io),
+  },
+  {
     name: 'release',
     description: 'release an allocation, by its id or by its address',
     load: async io => (await import('./commands/allocation.js')).releaseCommand(io),
@@ -43,8 +53,33 @@ const networkCommands: readonly CommandEntry[] = [
   },
   {
     name: 'search',
-    description: 'find addresses and networks',
+    description: 'find addresses, ranges, VLANs and networks',
     load: async io => (await import('./commands/search.js')).searchCommand(io),
+  },
+  {
+    name: 'who',
+    description: 'who has an address, or had it at a given time',
+    load: async io => (await import('./commands/who.js')).whoCommand(io),
+  },
+  {
+    name: 'history',
+    description: 'the latest changes, or those of one address',
+    load: async io => (await import('./commands/history.js')).historyCommand(io),
+  },
+  {
+    name: 'undo',
+    description: 'take back a change that ipam history shows',
+    load: async io => (await import('./commands/history.js')).undoCommand(io),
+  },
+  {
+    name: 'range',
+    description: 'named parts of a network, such as for printers or DHCP',
+    load: async io => (await import('./commands/range.js')).rangeCommand(io),
+  },
+  {
+    name: 'vrf',
+    description: 'VRFs: separate address spaces',
+    load: async io => (await import('./commands/vrf.js')).vrfCommand(io),
   },
   {
     name: 'reservation',
@@ -80,6 +115,11 @@ const networkCommands: readonly CommandEntry[] = [
     name: 'watch',
     description: 'print every change as it happens',
     load: async io => (await import('./commands/watch.js')).watchCommand(io),
+  },
+  {
+    name: 'webhook',
+    description: 'URLs to which changes are sent',
+    load: async io => (await import('./commands/webhook.js')).webhookCommand(io),
   },
 ]
 

@@ -26,11 +26,15 @@ t.test('completes commands, options, ids and CIDRs', async t => {
   await cli('network', 'add', '10.0.0.0/24')
   await cli('network', 'add', '2001:db8::/64')
   await cli('pool', 'create', 'x $(echo run)', '10.9.0.0/24')
+  await cli('range', 'add', '10.0.0.20-49', '--name', 'printers')
   const { out: script } = await cli('completion', 'bash')
   const cases: readonly [string, string][] = [
     ['ipam ne', 'network'],
-    ['ipam network ', 'add list show stats resize split merge move delete'],
+    ['ipam network ', 'add list show stats edit resize split merge move delete'],
     ['ipam help network s', 'show stats split'],
+    ['ipam w', 'who watch webhook'],
+    ['ipam allocate --range p', 'printers'],
+    ['ipam vrf edit ', 'default'],
     ['ipam list --h', '--hostname --help'],
     ['ipam list -o ', 'table wide json yaml csv'],
     ['ipam allocate --hostname ', ''],

@@ -3,16 +3,32 @@
 import { Command, Option } from 'commander'
 import type { Api, Client } from '../../client/index.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
-import { readNetwork, resolveAllocationId, resolveNetworkId } from '../names.js'
+import { UsageError } from '../errors.js'
+import {
+  findRange,
+  readNetwork,
+  resolveAllocationId,
+  resolveNetworkId,
+  type Scope,
+} from '../names.js'
 import { type Column, show, showList } from '../output.js'
-import { commaSeparated, positiveNumber, wholeNumber } from '../parse.js'
+import { addressSpan, wholeNumber } from '../parse.js'
+import { localTime } from '../times.js'
+import {
+  type ExpiryOptions,
+  type HostOptions,
+  hostDetailsOf,
+  ttlHoursOf,
+  withExpiryOptions,
+  withHostOptions,
+} from './details.js'
 
 const PATH = '/api/v1/allocations'
 
 // In a narrow terminal, `text` columns are truncated and `optional` ones dropped. `wide` ones need `-o wide`.
 const columns: readonly Column<Api.Allocation>[] = [
   { title: 'ID', value: row => row.id },
-  { title: 'IP', value: rangeOf },
+  { title: 'IP', value: addressesOf },
   { title: 'NETWORK', value: row => row.network_id, optional: true },
   {
     title: 'STATUS',
@@ -30,54 +46,86 @@ const columns: readonly Column<Api.Allocation>[] = [
   { title: 'DESCRIPTION', value: row => row.description, text: true },
 ]
 
-function rangeOf(allocation: Api.Allocation): string {
-  return allocation.end_ip === null ? allocation.ip : `${allocation.ip}-${allocation.end_ip}`
+export function addressesOf(row: Api.Allocation | Api.Reservation): string {
+  if ('cidr' in row) return row.cidr ?? row.ip
+  return row.end_ip === null ? row.ip : `${row.ip}-${row.end_ip}`
+}
+
+type PlaceOptions = Scope & {
+  readonly range?: string
+  readonly ip?: string
+  readonly count?: number
+  readonly prefixLength?: number
 }
 
 export function allocateCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('allocate'))
-    .requiredOption('-n, --network <id>', 'network to take from: its id or its CIDR')
-    .option('--vrf <name>', 'VRF to look up the CIDR in')
+    .option('-n, --network <id>', 'network to take from: its id or its CIDR')
+    .addOption(
+      new Option('--range <name>', 'range to take from: its name or its id').conflicts([
+        'ip',
+        'count',
+        'prefixLength',
+      ]),
+    )
+    .option('--vrf <name>', 'VRF to look up the CIDR, range or address in')
     .option('-k, --count <n>', 'number of consecutive addresses', wholeNumber)
-    .option('--ip <address>', 'this address, or a range such as 10.0.0.10-20')
+    .option('--ip <address>', 'this address; with --network also a run such as 10.0.0.10-20')
     .option('--prefix-length <n>', 'an aligned block of this prefix length', wholeNumber)
-    .option('-H, --hostname <name>')
-    .option('-d, --description <text>')
-    .option('-t, --tags <a,b>', 'comma-separated', commaSeparated)
-    .option('-T, --ttl-hours <n>', 'release it automatically after this many hours', positiveNumber)
-  type Options = Pick<Api.NewAllocation, 'ip' | 'count' | 'hostname' | 'description' | 'tags'> & {
-    network: string
-    vrf?: string
-    prefixLength?: number
-    ttlHours?: number
-  }
-  return command.action(async (options: Options) => {
+  withExpiryOptions(withHostOptions(command))
+  return command.action(async (options: PlaceOptions & HostOptions & ExpiryOptions) => {
     const { client, output } = contextOf(command, io)
     const body = {
-      network_id: await resolveNetworkId(client, options.network, options.vrf),
-      count: options.count,
-      ...parseRange(options.ip),
-      prefix_length: options.prefixLength,
-      hostname: options.hostname,
-      description: options.description,
-      tags: options.tags,
-      ttl_hours: options.ttlHours,
+      ...(await placeOf(client, options)),
+      ...(await hostDetailsOf(client, options)),
+      ttl_hours: ttlHoursOf(options),
     }
     const answer = await client.call({ method: 'POST', path: PATH, body })
     await show(
       output,
       answer,
-      allocation => `${rangeOf(allocation)} allocated as ${allocation.id}.`,
+      row => `${addressesOf(row)} allocated as ${row.id}${untilText(row, options)}.`,
     )
+    await warnOfDuplicateMac(client, answer, io)
   })
 }
 
-/** Parses an address or range. The end may be just the last octet or group, as in 10.0.0.10-20. */
-function parseRange(text: string | undefined): { readonly ip?: string; readonly end_ip?: string } {
-  if (text === undefined) return {}
-  const [, ip, end] = /^\s*(\S+?)\s*-\s*(\S+)\s*$/.exec(text) ?? []
-  if (ip === undefined || end === undefined) return { ip: text }
-  return { ip, end_ip: /[.:]/.test(end) ? end : ip.replace(/[^.:]*$/, end) }
+/** @throws UsageError, RefusedError */
+async function placeOf(client: Client, options: PlaceOptions): Promise<Api.NewAllocation> {
+  const { network, vrf, range, ip, count, prefixLength } = options
+  if (range !== undefined) return { range_id: (await findRange(client, range, options)).id }
+  const span = ip === undefined ? null : addressSpan(ip)
+  const place = { ip: span?.first, end_ip: span?.last, count, prefix_length: prefixLength }
+  if (network !== undefined)
+    return { ...place, network_id: await resolveNetworkId(client, network, vrf) }
+  if (span === null)
+    throw new UsageError(
+      "required option '-n, --network <id>' not specified\n(--range or --ip will do too)",
+    )
+  if (span.last !== undefined) throw new UsageError(`the run ${ip} needs --network`)
+  return { ...place, vrf }
+}
+
+/** Says how `--until` was understood. */
+export function untilText(
+  { expires_at: end }: Pick<Api.Allocation, 'expires_at'>,
+  { until }: ExpiryOptions,
+): string {
+  return until === undefined || end === null ? '' : ` until ${localTime(end)}`
+}
+
+export async function warnOfDuplicateMac(
+  client: Client,
+  { id, mac_address: mac }: Api.Allocation,
+  { stderr }: ProcessIo,
+): Promise<void> {
+  if (!mac) return
+  const { duplicate_mac: others = [] } = await client.call({
+    method: 'GET',
+    path: `${PATH}/{id}`,
+    params: { id },
+  })
+  if (others.length > 0) stderr(`warning: ${mac} is also the MAC of ${others.join(', ')}\n`)
 }
 
 export function releaseCommand(io: ProcessIo): Command {

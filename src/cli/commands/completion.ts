@@ -53,13 +53,20 @@ const optionNames: { readonly [option: string]: string } = {
   '--network': 'networks',
   '--parent': 'networks',
   '--vrf': 'vrfs',
+  '--range': 'ranges',
+  '--vlan': 'vlans',
   '--profile': 'profiles',
 }
 
 /** The kind of name that a command's argument completes to. */
 const argumentNames: readonly (readonly [RegExp, string])[] = [
-  [/^ipam network (show|stats|resize|split|merge|move|delete)$/, 'networks'],
-  [/^ipam release$/, 'allocations'],
+  [/^ipam network (show|stats|edit|resize|split|merge|move|delete)$/, 'networks'],
+  [/^ipam (release|edit|renew|range open)$/, 'allocations'],
+  [/^ipam (who|history)$/, 'addresses'],
+  [/^ipam reservation cancel$/, 'reservations'],
+  [/^ipam range (show|edit|delete)$/, 'ranges'],
+  [/^ipam vrf (edit|delete)$/, 'vrfs'],
+  [/^ipam webhook (edit|test|deliveries|delete)$/, 'webhooks'],
   [/^ipam pool (list|show|delete|allocate|release)$/, 'pool'],
   [/^ipam rtrd (list|show|delete|allocate|release)$/, 'rtrd'],
   [/^ipam number (list|show|delete|allocate|release)$/, 'number'],

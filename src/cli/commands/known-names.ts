@@ -3,6 +3,7 @@ import { Argument, Command } from 'commander'
 import type { Client } from '../../client/index.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { readProfiles } from '../profiles.js'
+import { readVlans } from './network-fields.js'
 
 /** More candidates than this are useless for tab completion. */
 const LIMIT = 1000
@@ -20,6 +21,10 @@ type NameSource = {
 const nameSources: { readonly [kind: string]: NameSource } = {
   networks: { path: '/api/v1/networks', fields: ['id', 'cidr'], paged: true },
   allocations: { path: '/api/v1/allocations', fields: ['id', 'ip'], paged: true },
+  addresses: { path: '/api/v1/allocations', fields: ['ip'], paged: true },
+  reservations: { path: '/api/v1/reservations', fields: ['id'], paged: true },
+  ranges: { path: '/api/v1/ranges', fields: ['id', 'name'], paged: true },
+  webhooks: { path: '/api/v1/webhooks', fields: ['id'] },
   vrfs: { path: '/api/v1/vrfs', fields: ['name'] },
   pool: { path: '/api/v1/ip-pools', fields: ['name'] },
   rtrd: { path: '/api/v1/rtrd-pools', fields: ['name'] },
@@ -31,23 +36,26 @@ const nameSources: { readonly [kind: string]: NameSource } = {
 
 export function namesCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('__names')).addArgument(
-    new Argument('<kind>').choices([...Object.keys(nameSources), 'profiles']),
+    new Argument('<kind>').choices([...Object.keys(nameSources), 'vlans', 'profiles']),
   )
   return command.action(async (kind: string) => {
     const { environment, stderr, stdout } = io
-    const source = nameSources[kind]
     const names =
-      source === undefined
+      kind === 'profiles'
         ? Object.keys(readProfiles(environment, stderr).profiles)
-        : await namesOf(contextOf(command, io).client, source)
+        : await namesOf(contextOf(command, io).client, kind)
     stdout(names.map(name => `${name}\n`).join(''))
   })
 }
 
-async function namesOf(client: Client, source: NameSource): Promise<string[]> {
+async function namesOf(client: Client, kind: string): Promise<string[]> {
+  const source = nameSources[kind]
+  // VLANs are in no single list.
+  if (source === undefined)
+    return (await readVlans(client)).map(vlan => `${vlan.pool_name}/${vlan.value}`)
   const { path, fields, rowsField, paged } = source
   const query = paged ? { limit: LIMIT } : {}
   const { answer } = await client.callWithHeaders<Row | Row[]>({ method: 'GET', path, query })
   const rows = (rowsField === undefined ? answer : (answer as Row)[rowsField]) as readonly Row[]
-  return fields.flatMap(field => rows.map(row => String(row[field])))
+  return fields.flatMap(field => rows.flatMap(row => row[field]?.toString() ?? []))
 }

@@ -1,6 +1,7 @@
 // Subcommands shared by all kinds of pool: create, list, show, delete, allocate, release. A PoolFamily supplies the API
 // path, the arguments and the output columns.
 import { Argument, Command } from 'commander'
+import { type ConfirmOptions, mayGoOn, withConfirmOptions } from '../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
 import { type Column, formatFields, show, showList } from '../output.js'
 
@@ -26,6 +27,9 @@ export type PoolFamily<Pool, Item> = {
   release(command: Command): BodyBuilder
 }
 
+const NAMED_ITEMS_MAX = 10
+
+type ItemList<Item> = readonly Item[] | { readonly allocations: readonly Item[] }
 type PoolWithItems<Pool, Item> = Pool & { readonly allocations?: readonly Item[] }
 
 export function poolFamilyCommand<Pool extends object, Item extends object>(
@@ -66,13 +70,7 @@ export function poolFamilyCommand<Pool extends object, Item extends object>(
     )
   })
 
-  const remove = addSubcommand('delete', `delete a pool and release all of its ${items}`)
-  remove.addArgument(nameArgument()).action(async (name: string) => {
-    const { client, output } = contextOf(remove, io)
-    await client.callWithHeaders({ method: 'DELETE', path: pathOf(family, name) })
-    await show(output, { deleted: name }, () => `Pool ${name} deleted.`)
-  })
-
+  addDelete(addSubcommand('delete', `delete a pool and release all of its ${items}`), family, io)
   addAllocate(addSubcommand('allocate', 'take a free one'), family, io)
   addRelease(addSubcommand('release', 'give one back'), family, io)
   return group
@@ -93,9 +91,7 @@ function addList<Pool extends object, Item extends object>(
       await showList(output, { answer, rows: answer, columns, emptyText: 'No pools found.' })
       return
     }
-    const { answer } = await client.callWithHeaders<
-      readonly Item[] | { readonly allocations: readonly Item[] }
-    >({
+    const { answer } = await client.callWithHeaders<ItemList<Item>>({
       method: 'GET',
       path: `${pathOf(family, name)}/allocations`,
     })
@@ -108,6 +104,36 @@ function addList<Pool extends object, Item extends object>(
       columns: family.itemColumns,
       emptyText: `Pool ${name} has no ${items} handed out.`,
     })
+  })
+}
+
+function addDelete<Pool, Item>(
+  command: Command,
+  family: PoolFamily<Pool, Item>,
+  io: ProcessIo,
+): void {
+  withConfirmOptions(command).addArgument(nameArgument())
+  command.action(async (name: string, options: ConfirmOptions) => {
+    const { client, output } = contextOf(command, io)
+    const path = pathOf(family, name)
+    const preview = async () => {
+      const { answer: pool } = await client.callWithHeaders<Pool>({ method: 'GET', path })
+      const { answer } = await client.callWithHeaders<ItemList<Item>>({
+        method: 'GET',
+        path: `${path}/allocations`,
+      })
+      const released = ('allocations' in answer ? answer.allocations : answer).map(family.valueOf)
+      const more = released.length - NAMED_ITEMS_MAX
+      const named = `${released.slice(0, NAMED_ITEMS_MAX).join(', ')}${more > 0 ? ` and ${more} more` : ''}`
+      const lines = [
+        `This would delete the pool ${name} (${family.rangeOf(pool)}). It cannot be undone.`,
+        released.length === 0 ? `It has no ${family.items} handed out.` : `It releases ${named}.`,
+      ]
+      return { answer: { deleted: name, released }, lines }
+    }
+    if (!(await mayGoOn({ io, output }, options, preview))) return
+    await client.callWithHeaders({ method: 'DELETE', path })
+    await show(output, { deleted: name }, () => `Pool ${name} deleted.`)
   })
 }
 

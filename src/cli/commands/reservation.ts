@@ -3,19 +3,31 @@
 import { Command } from 'commander'
 import type { Api } from '../../client/index.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
+import { resolveReservationId, type Scope } from '../names.js'
 import { type Column, show, showList } from '../output.js'
-import { positiveNumber } from '../parse.js'
+import { addressesOf, untilText } from './allocation.js'
+import {
+  type ExpiryOptions,
+  type HostOptions,
+  hostDetailsOf,
+  ttlHoursOf,
+  withExpiryOptions,
+  withHostOptions,
+} from './details.js'
 
 const PATH = '/api/v1/reservations'
 
 // In a narrow terminal, `text` columns are truncated and `optional` ones dropped.
 const columns: readonly Column<Api.Reservation>[] = [
   { title: 'ID', value: row => row.id },
-  { title: 'IP', value: row => row.cidr ?? row.ip },
+  { title: 'IP', value: addressesOf },
   { title: 'NETWORK', value: row => row.network_id, optional: true },
   { title: 'BY', value: row => row.reserved_by, text: true },
   { title: 'EXPIRES', value: row => row.expires_at, optional: true },
   { title: 'REASON', value: row => row.reason, text: true },
+  { title: 'HOSTNAME', value: row => row.hostname, wide: true, text: true },
+  { title: 'MAC', value: row => row.mac_address, wide: true },
+  { title: 'FOR', value: row => row.assigned_to, wide: true, text: true },
 ]
 
 export function reservationCommand(io: ProcessIo): Command {
@@ -31,17 +43,19 @@ function addCommand(io: ProcessIo): Command {
     .argument('<ip-or-cidr>', 'such as 10.0.0.5 or 10.0.0.64/26')
     .option('--vrf <name>')
     .option('--reason <text>')
-    .option('-T, --ttl-hours <n>', 'expire after this many hours', positiveNumber)
-  type Options = { vrf?: string; reason?: string; ttlHours?: number }
-  return command.action(async (cidr: string, { vrf, reason, ttlHours }: Options) => {
+  withExpiryOptions(withHostOptions(command))
+  type Options = HostOptions & ExpiryOptions & { vrf?: string; reason?: string }
+  return command.action(async (cidr: string, options: Options) => {
     const { client, output } = contextOf(command, io)
-    const body = { cidr, vrf, reason, ttl_hours: ttlHours }
+    const { vrf, reason } = options
+    const details = await hostDetailsOf(client, options)
+    const body = { cidr, vrf, reason, ...details, ttl_hours: ttlHoursOf(options) }
     const answer = await client.call({ method: 'POST', path: PATH, body })
     const note = answer.network_id === null ? '; no network contains it yet' : ''
     await show(
       output,
       answer,
-      reservation => `${reservation.cidr ?? reservation.ip} reserved as ${reservation.id}${note}.`,
+      row => `${addressesOf(row)} reserved as ${row.id}${untilText(row, options)}${note}.`,
     )
   })
 }
@@ -58,10 +72,12 @@ function listCommand(io: ProcessIo): Command {
 function cancelCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('cancel'))
     .description('end a reservation')
-    .argument('<id>', 'such as reservation-7')
-  return command.action(async (id: string) => {
+    .argument('<id-or-ip>', 'such as reservation-7, 10.0.0.5 or 10.0.0.64/26')
+    .option('--vrf <name>', 'VRF to look up the address in')
+  return command.action(async (name: string, scope: Scope) => {
     const { client, output } = contextOf(command, io)
+    const id = await resolveReservationId(client, name, scope)
     await client.call({ method: 'DELETE', path: `${PATH}/{id}`, params: { id } })
-    await show(output, { cancelled: id }, () => `${id} cancelled.`)
+    await show(output, { cancelled: id }, () => `${name} cancelled.`)
   })
 }

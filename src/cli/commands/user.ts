@@ -3,6 +3,7 @@
 import { Argument, Command, Option } from 'commander'
 import type { Api } from '../../client/index.js'
 import { type Client, RefusedError } from '../../client/index.js'
+import { type ConfirmOptions, mayGoOn, withConfirmOptions } from '../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
 import { type Column, show, showList } from '../output.js'
 import { readNewPassword } from '../password.js'
@@ -114,12 +115,17 @@ function setActiveCommand(
 }
 
 function deleteCommand(io: ProcessIo): Command {
-  const command = withClientOptions(new Command('delete'))
+  const command = withConfirmOptions(withClientOptions(new Command('delete')))
     .description('delete a user and all their tokens')
     .addArgument(nameArgument())
-  return command.action(async (name: string) => {
+  return command.action(async (name: string, options: ConfirmOptions) => {
     const { client, output } = contextOf(command, io)
-    const { id } = await findUser(client, name)
+    const { id, role, email } = await findUser(client, name)
+    const lines = [
+      `This would delete the ${role} ${name} (${email}) and all their tokens. It cannot be undone.`,
+    ]
+    const preview = async () => ({ answer: { deleted: name }, lines })
+    if (!(await mayGoOn({ io, output }, options, preview))) return
     await client.call({ method: 'DELETE', path: `${PATH}/{id}`, params: { id } })
     await show(output, { deleted: name }, () => `User ${name} deleted.`)
   })

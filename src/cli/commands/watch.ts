@@ -51,7 +51,7 @@ async function describe(event: WatchEvent, { columns, paint }: Output): Promise<
 const HIDDEN_FIELDS: ReadonlySet<string> = new Set(['revision', 'updated_at'])
 
 /** The fields an update changed, e.g. ` (hostname: web-1 → web-2)`. */
-function changesOf({ action, before, after }: WatchEvent): string {
+export function changesOf({ action, before, after }: WatchEvent): string {
   if (!action.endsWith('_updated') || before === null || after === null) return ''
   const fields = [...new Set([...Object.keys(before), ...Object.keys(after)])]
   const changes = fields

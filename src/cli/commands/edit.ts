@@ -1,0 +1,99 @@
+// ipam edit, renew: change an allocation or a reservation.
+import { Command, Option } from 'commander'
+import type { Api, Client } from '../../client/index.js'
+import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
+import { UsageError } from '../errors.js'
+import { resolveHolderId, type Scope } from '../names.js'
+import { show } from '../output.js'
+import { textOrNull } from '../parse.js'
+import { localTime } from '../times.js'
+import { addressesOf, warnOfDuplicateMac } from './allocation.js'
+import {
+  type ExpiryOptions,
+  expiryTimeOf,
+  type HostOptions,
+  hostDetailsOf,
+  requireChange,
+  ttlHoursOf,
+  withExpiryOptions,
+  withHostOptions,
+} from './details.js'
+
+function newCommand(name: string): Command {
+  return withClientOptions(new Command(name))
+    .argument('<id-or-ip>', 'such as alloc-7, reservation-2 or 10.0.0.5')
+    .option('-n, --network <id>', 'network to look up the address in: its id or its CIDR')
+    .option('--vrf <name>', 'VRF to look up the address in')
+}
+
+export function editCommand(io: ProcessIo): Command {
+  const command = withHostOptions(newCommand('edit'))
+    .option('--reason <text>', 'why it is reserved')
+    .addHelpText('after', "\nAn empty value removes what was there: --owner '' or --field rack=")
+  return command.action(
+    async (name: string, options: HostOptions & Scope & { reason?: string }) => {
+      const { client, output } = contextOf(command, io)
+      const reason = textOrNull(options.reason)
+      const details = await hostDetailsOf(client, options)
+      const body = requireChange({ ...details, reason })
+      const id = await resolveHolderId(client, name, options)
+      if (!isReservation(id) && reason !== undefined)
+        throw new UsageError(`${name} is allocated, and only a reservation has a --reason`)
+      const answer = isReservation(id)
+        ? await updateReservation(client, id, body)
+        : await updateAllocation(client, id, details)
+      await show(output, answer, row => `${addressesOf(row)} changed.`)
+      if ('end_ip' in answer && details.mac_address) await warnOfDuplicateMac(client, answer, io)
+    },
+  )
+}
+
+async function updateAllocation(
+  client: Client,
+  id: string,
+  body: Api.AllocationPatch,
+): Promise<Api.Allocation> {
+  const { mac_address } = body
+  if (!mac_address)
+    return client.call({ method: 'PATCH', path: '/api/v1/allocations/{id}', params: { id }, body })
+  // Another MAC counts as a conflict until it is sent again. Whoever types it means to replace the old one.
+  const steps = [{ update: { id, ...body } }, { update: { id, mac_address } }]
+  await client.call({ method: 'POST', path: '/api/v1/transactions', body: { steps } })
+  return client.call({ method: 'GET', path: '/api/v1/allocations/{id}', params: { id } })
+}
+
+export function renewCommand(io: ProcessIo): Command {
+  const command = withExpiryOptions(newCommand('renew')).addOption(
+    new Option('--forever', 'never end it').conflicts(['ttlHours', 'until']),
+  )
+  return command.action(
+    async (name: string, options: ExpiryOptions & Scope & { forever?: true }) => {
+      const { client, output } = contextOf(command, io)
+      if (ttlHoursOf(options) === undefined && !options.forever)
+        throw new UsageError('say for how long: --ttl-hours, --until or --forever')
+      const id = await resolveHolderId(client, name, options)
+      const answer = isReservation(id)
+        ? await updateReservation(client, id, { until: expiryTimeOf(options) ?? null })
+        : await client.call({
+            method: 'POST',
+            path: '/api/v1/allocations/{id}/renew',
+            params: { id },
+            body: { ttl_hours: ttlHoursOf(options) ?? null },
+          })
+      const end = answer.expires_at === null ? 'for good' : `until ${localTime(answer.expires_at)}`
+      await show(output, answer, row => `${addressesOf(row)} renewed ${end}.`)
+    },
+  )
+}
+
+function isReservation(id: string): boolean {
+  return id.startsWith('reservation-')
+}
+
+function updateReservation(
+  client: Client,
+  id: string,
+  body: Api.ReservationPatch,
+): Promise<Api.Reservation> {
+  return client.call({ method: 'PATCH', path: '/api/v1/reservations/{id}', params: { id }, body })
+}

@@ -1,0 +1,112 @@
+// ipam network list: for people a tree with each network's fullness, for programs the server's list.
+import { Command, Option } from 'commander'
+import type { Api, Client } from '../../client/index.js'
+import { contextOf, type ProcessIo, withListOptions } from '../context.js'
+import { type Column, isHumanReadable, showList } from '../output.js'
+import { NETWORKS_PATH } from './network-argument.js'
+import { LABELS, type LabelOptions } from './network-fields.js'
+import { percentText } from './network-text.js'
+
+const NEARLY_FULL_PERCENT = 90
+
+type Row = Api.Network & { readonly depth?: number }
+type Options = LabelOptions & { vrf?: string; cidr?: string; allVrfs?: boolean }
+
+/** The indent is blank, and in a pipe new columns come late, so that scripts find the first fields where they were. */
+const columnsOf = ({
+  hasSeveralVrfs,
+  isPiped,
+}: {
+  hasSeveralVrfs: boolean
+  isPiped: boolean
+}): readonly Column<Row>[] => [
+  { title: 'ID', value: network => network.id },
+  { title: 'CIDR', value: ({ cidr, depth = 0 }) => `${'  '.repeat(depth)}${cidr}` },
+  { title: 'VRF', value: network => network.vrf, wide: !hasSeveralVrfs },
+  { title: 'TAGS', value: network => network.tags, text: true },
+  { title: 'CREATED', value: network => network.created_at, optional: true, wide: !isPiped },
+  { title: 'VLAN', value: network => network.vlan_id, wide: isPiped },
+  { title: 'LOCATION', value: network => network.location, wide: true, text: true },
+  { title: 'GATEWAY', value: network => network.gateway, optional: true, wide: isPiped },
+  {
+    title: 'FULL',
+    value: ({ fullness }) => fullness && percentText(fullness),
+    colour: ({ fullness }) => ((fullness?.percent ?? 0) >= NEARLY_FULL_PERCENT ? 'bad' : null),
+  },
+  { title: 'DESCRIPTION', value: network => network.description, text: true },
+]
+
+export function listCommand(io: ProcessIo): Command {
+  const command = withListOptions(new Command('list'))
+    .description('list the networks of a VRF as a tree, with how full each is')
+    .option('--vrf <name>', 'address space (default: default)')
+    .addOption(new Option('-A, --all-vrfs', 'of every VRF').conflicts(['vrf', 'cidr']))
+    .option('--cidr <cidr>', 'only with this CIDR, in all VRFs unless one is named')
+  for (const label of LABELS) command.option(`--${label} <name>`, `only with this ${label}`)
+  return command.action(async (options: Options) => {
+    const { client, output } = contextOf(command, io)
+    const { vrf, cidr, allVrfs, tenant, site, role, status } = options
+    const vrfs = allVrfs ? await vrfNames(client) : [vrf]
+    const answer: Api.Network[] = []
+    for (const name of vrfs) {
+      const query = { vrf: name, cidr, tenant, site, role, status }
+      answer.push(...(await client.call({ method: 'GET', path: NETWORKS_PATH, query })))
+    }
+    const columns = columnsOf({
+      hasSeveralVrfs: new Set(answer.map(network => network.vrf)).size > 1,
+      isPiped: output.columns === null,
+    })
+    const isTree = isHumanReadable(output)
+    const tree = isTree ? await inTreeOrder(client, answer) : answer
+    const rows = isTree && output.sort === null ? withDepths(tree) : tree
+    await showList(output, { answer, rows, columns, emptyText: 'No networks found.' })
+    if (!isTree || output.columns === null || (vrf ?? cidr ?? allVrfs) !== undefined) return
+    if ((await vrfNames(client)).length > 1)
+      io.stderr(`${output.paint.faint('This is VRF default; --all-vrfs shows the others too.')}\n`)
+  })
+}
+
+async function vrfNames(client: Client): Promise<string[]> {
+  return (await client.fetchAllPages('/api/v1/vrfs')).map(({ name }) => name)
+}
+
+/** Parents before their children, each with its fullness. */
+async function inTreeOrder(client: Client, networks: readonly Api.Network[]): Promise<Row[]> {
+  const byId = new Map(networks.map(network => [network.id, network]))
+  const rows: Row[] = []
+  for (const vrf of new Set(networks.map(network => network.vrf))) {
+    const tree = await client.call({ method: 'GET', path: `${NETWORKS_PATH}/tree`, query: { vrf } })
+    for (const { id, fullness } of tree) {
+      const network = byId.get(id)
+      if (network !== undefined) rows.push({ ...network, fullness })
+    }
+  }
+  return rows
+}
+
+function withDepths(networks: readonly Row[]): Row[] {
+  let ancestors: string[] = []
+  return networks.map(network => {
+    const path = `${network.vrf} ${prefixBits(network.cidr)}`
+    ancestors = [...ancestors.filter(ancestor => path.startsWith(ancestor)), path]
+    return { ...network, depth: ancestors.length - 1 }
+  })
+}
+
+/** The family, then the prefix in binary: a network's text starts with that of each network around it. */
+function prefixBits(cidr: string): string {
+  const [address = '', length] = cidr.split('/')
+  const bitsOf = (part: string): string => {
+    if (part.includes('.')) return part.replace(/(\d+)\.?/g, (_, octet) => binary(Number(octet), 8))
+    return part === '' ? '' : binary(Number.parseInt(part, 16), 16)
+  }
+  const [head = '', tail = ''] = address
+    .split('::')
+    .map(half => half.split(':').map(bitsOf).join(''))
+  const bits = head.padEnd(128 - tail.length, '0') + tail
+  return `${address.includes(':') ? 6 : 4} ${bits.slice(0, Number(length))}`
+}
+
+function binary(value: number, digits: number): string {
+  return value.toString(2).padStart(digits, '0')
+}

@@ -1,0 +1,65 @@
+// Networks, their fullness and a dry run's effects on them, in words.
+import type { Api } from '../../client/index.js'
+import { counted, type Preview } from '../confirm.js'
+import { formatFields } from '../output.js'
+
+/** Rounded, but never to 0% or 100% unless that is exact. */
+export function percentText({ percent, used, free }: Api.Fullness): string {
+  if (percent < 1 && used > 0) return '<1%'
+  return `${free > 0 ? Math.min(99, Math.round(percent)) : Math.round(percent)}%`
+}
+
+/** One line for each field of a network, its statistics or a range. */
+export function describeFields(
+  answer: Partial<Pick<Api.Network, 'fullness' | 'vlan' | 'custom_fields'>> & object,
+): string {
+  const { fullness, vlan, custom_fields: fields } = answer
+  return formatFields({
+    ...answer,
+    ...(fullness && {
+      fullness: `${percentText(fullness)}: ${fullness.used} of ${fullness.size} taken, ${fullness.free} free`,
+    }),
+    ...(vlan && { vlan: `${vlan.name ?? vlan.id} of pool ${vlan.pool_name}` }),
+    ...(fields && { custom_fields: fieldsText(fields) }),
+  })
+}
+
+export function fieldsText(fields: object): string {
+  return Object.entries(fields)
+    .map(([name, value]) => `${name}=${value}`)
+    .join(', ')
+}
+
+/** More lines than this would push the question's subject off the screen. */
+const LINES_MAX = 16
+
+/** @param before the network that the command names, to show what it is changed from */
+export function previewOf(dryRun: Api.DryRun, before: Api.Network | null): Preview {
+  const place = ({ cidr, vrf }: Pick<Api.Network, 'cidr' | 'vrf'>) => `${cidr} in VRF ${vrf}`
+  const linesOf = (verb: string, networks: readonly Api.PlannedNetwork[]) => {
+    const lines = networks.slice(0, LINES_MAX).map(network => {
+      const from = verb === 'change' && network.id === before?.id ? `${place(before)} to ` : ''
+      const note = network.description ? ` (${network.description})` : ''
+      return `  ${verb}  ${from}${place(network)}${note}`
+    })
+    const more = networks.length - lines.length
+    return more === 0 ? lines : [...lines, `  ${verb}  ${more} more`]
+  }
+  const { allocations, reservations, ranges, networks } = dryRun.adopted
+  const adopted = Object.entries({
+    allocation: allocations,
+    reservation: reservations,
+    range: ranges,
+    'inner network': networks,
+  }).flatMap(([noun, count]) => (count === 0 ? [] : counted(count, noun)))
+  const lines = [
+    'This would:',
+    ...linesOf('delete', dryRun.deleted),
+    ...linesOf('change', dryRun.changed),
+    ...linesOf('create', dryRun.created),
+    ...(adopted.length === 0 ? [] : [`  adopt   ${adopted.join(', ')}`]),
+    ...(dryRun.deleted.length === 0 ? [] : ['It cannot be undone.']),
+  ]
+  const isHarmless = before === null && allocations + reservations + ranges === 0
+  return { answer: dryRun, lines, isHarmless }
+}

@@ -1,0 +1,180 @@
+// ipam webhook: URLs to which changes are sent.
+import { Command, Option } from 'commander'
+import type { Api } from '../../client/index.js'
+import { type ConfirmOptions, mayGoOn, withConfirmOptions } from '../confirm.js'
+import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
+import { CommandError, exitCodes } from '../errors.js'
+import { type Column, formatCell, show, showList } from '../output.js'
+import { commaSeparated, textOrNull } from '../parse.js'
+import { requireChange } from './details.js'
+
+const PATH = '/api/v1/webhooks'
+const ID = ['<id>', 'from ipam webhook list'] as const
+
+const columns: readonly Column<Api.ChangeWebhook>[] = [
+  { title: 'ID', value: hook => hook.id },
+  { title: 'URL', value: hook => hook.url, text: true },
+  { title: 'ACTIVE', value: hook => (hook.is_active ? 'yes' : 'no') },
+  { title: 'ACTIONS', value: hook => hook.actions.join(',') || 'all', text: true },
+  { title: 'VRF', value: hook => hook.vrf },
+  { title: 'CIDR', value: hook => hook.cidr },
+  { title: 'FAILURES', value: hook => hook.failure_count, optional: true },
+  { title: 'LAST', value: hook => hook.last_delivery, wide: true },
+  { title: 'DESCRIPTION', value: hook => hook.description, text: true, optional: true },
+]
+
+const deliveryColumns: readonly Column<Api.ChangeDelivery>[] = [
+  { title: 'TIME', value: row => row.delivered_at },
+  { title: 'REVISION', value: row => row.revision },
+  { title: 'ATTEMPT', value: row => row.attempt_number },
+  { title: 'STATUS', value: row => row.status_code },
+  { title: 'ERROR', value: row => row.error_message, text: true },
+]
+
+type Options = Pick<Api.NewChangeWebhook, 'actions'> & {
+  vrf?: string
+  cidr?: string
+  description?: string
+}
+
+export function webhookCommand(io: ProcessIo): Command {
+  const group = new Command('webhook')
+  for (const make of [
+    addCommand,
+    listCommand,
+    editCommand,
+    testCommand,
+    deliveriesCommand,
+    deleteCommand,
+  ])
+    group.addCommand(make(io))
+  return group
+}
+
+function withFilterOptions(command: Command): Command {
+  return withClientOptions(command)
+    .option('--actions <a,b>', "only these, such as ip_allocated or 'network.*'", commaSeparated)
+    .option('--vrf <name>', 'only changes in this VRF')
+    .option('--cidr <cidr>', 'only changes in this CIDR')
+    .option('-d, --description <text>')
+}
+
+function fieldsOf({ actions, vrf, cidr, description }: Options) {
+  return {
+    actions,
+    vrf: textOrNull(vrf),
+    cidr: textOrNull(cidr),
+    description: textOrNull(description),
+  }
+}
+
+function addCommand(io: ProcessIo): Command {
+  const command = withFilterOptions(new Command('add'))
+    .description('send changes to a URL; prints the secret that signs them')
+    .argument('<url>')
+  return command.action(async (url: string, options: Options) => {
+    const { client, output } = contextOf(command, io)
+    const answer = await client.call({
+      method: 'POST',
+      path: PATH,
+      body: { url, ...fieldsOf(options) },
+    })
+    await show(
+      output,
+      answer,
+      hook => `Webhook added as ${hook.id}.\nIts secret, shown only now: ${hook.secret_key}`,
+    )
+  })
+}
+
+function listCommand(io: ProcessIo): Command {
+  const command = withListOptions(new Command('list')).description('list webhooks')
+  return command.action(async () => {
+    const { client, output } = contextOf(command, io)
+    const rows = await client.fetchAllPages(PATH)
+    await showList(output, { answer: rows, rows, columns, emptyText: 'No webhooks found.' })
+  })
+}
+
+function editCommand(io: ProcessIo): Command {
+  const command = withFilterOptions(new Command('edit'))
+    .description("change a webhook; '' removes a filter")
+    .argument(...ID)
+    .option('--url <url>')
+    .option('--enable', 'send again')
+    .addOption(new Option('--disable', 'stop sending').conflicts('enable'))
+  return command.action(
+    async (id: string, options: Options & { url?: string; enable?: true; disable?: true }) => {
+      const { client, output } = contextOf(command, io)
+      const { url, enable, disable } = options
+      const body = requireChange({ url, is_active: disable ? false : enable, ...fieldsOf(options) })
+      const answer = await client.call({
+        method: 'PATCH',
+        path: `${PATH}/{id}`,
+        params: { id },
+        body,
+      })
+      await show(output, answer, () => `Webhook ${id} changed.`)
+    },
+  )
+}
+
+function testCommand(io: ProcessIo): Command {
+  const command = withClientOptions(new Command('test'))
+    .description('send a test event')
+    .argument(...ID)
+  return command.action(async (id: string) => {
+    const { client, output } = contextOf(command, io)
+    const answer = await client.call({ method: 'POST', path: `${PATH}/{id}/test`, params: { id } })
+    if (answer.error_message !== null)
+      throw new CommandError(
+        `the test failed: ${formatCell(answer.error_message)}`,
+        exitCodes.refused,
+      )
+    await show(
+      output,
+      answer,
+      test => `Answered ${test.status_code} in ${test.response_time_ms} ms.`,
+    )
+  })
+}
+
+function deliveriesCommand(io: ProcessIo): Command {
+  const command = withListOptions(new Command('deliveries'))
+    .description('list the latest attempts to send')
+    .argument(...ID)
+  return command.action(async (id: string) => {
+    const { client, output } = contextOf(command, io)
+    const rows = await client.call({
+      method: 'GET',
+      path: `${PATH}/{id}/deliveries`,
+      params: { id },
+    })
+    await showList(output, {
+      answer: rows,
+      rows,
+      columns: deliveryColumns,
+      emptyText: 'Nothing was sent yet.',
+    })
+  })
+}
+
+function deleteCommand(io: ProcessIo): Command {
+  const command = withConfirmOptions(withClientOptions(new Command('delete')))
+    .description('delete a webhook')
+    .argument(...ID)
+  return command.action(async (id: string, options: ConfirmOptions) => {
+    const { client, output } = contextOf(command, io)
+    const target = { path: `${PATH}/{id}`, params: { id } } as const
+    const preview = async () => {
+      const hook = await client.call({ method: 'GET', ...target })
+      const lines = [
+        `This would delete the webhook to ${hook.url}, and its secret. It cannot be undone.`,
+      ]
+      return { answer: { deleted: hook }, lines }
+    }
+    if (!(await mayGoOn({ io, output }, options, preview))) return
+    await client.call({ method: 'DELETE', ...target })
+    await show(output, { deleted: id }, () => `Webhook ${id} deleted.`)
+  })
+}

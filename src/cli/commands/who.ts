@@ -1,0 +1,76 @@
+// ipam who: who has an address, or had it at a given time.
+import { Command } from 'commander'
+import type { Api, Client } from '../../client/index.js'
+import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
+import { CommandError, exitCodes } from '../errors.js'
+import { formatCell, formatFields, isHumanReadable, show } from '../output.js'
+import { localTime, time } from '../times.js'
+import { fieldsText } from './network-text.js'
+
+export function whoCommand(io: ProcessIo): Command {
+  const command = withClientOptions(new Command('who'))
+    .argument('<ip>', 'such as 10.1.2.3')
+    .option('--at <time>', "such as '2026-12-01 15:00'; local time unless a zone follows", time)
+    .option('--vrf <name>', 'only in this VRF (default: all; with -o json, yaml or csv: default)')
+  return command.action(async (ip: string, { at, vrf }: { at?: Date; vrf?: string }) => {
+    const { client, output } = contextOf(command, io)
+    // Without a fraction, the server takes the whole second.
+    const when = at?.toISOString().replace('.000', '') ?? 'now'
+    const answer = await readTenure(client, { ip, at: when, vrf })
+    const answers = [answer]
+    if (vrf === undefined && isHumanReadable(output))
+      for (const { name } of await client.fetchAllPages('/api/v1/vrfs'))
+        if (name !== answer.vrf) answers.push(await readTenure(client, { ip, at: when, vrf: name }))
+    const held = answers.filter(({ holder, vrf }) => holder?.vrf === vrf)
+    const elsewhere = answers.length > 1 ? ' or any other' : ''
+    await show(output, answer, () =>
+      held.length === 0
+        ? describe(answer, answer.holder === null ? elsewhere : '')
+        : held.map(one => describe(one, '')).join('\n\n'),
+    )
+  })
+}
+
+async function readTenure(
+  client: Client,
+  {
+    ip,
+    ...question
+  }: { readonly ip: string; readonly at: string; readonly vrf: string | undefined },
+): Promise<Api.AddressTenure> {
+  const path = '/api/v1/addresses/{ip}/history'
+  const answer = await client.call({ method: 'GET', path, params: { ip }, query: question })
+  if ('state' in answer) return answer
+  throw new CommandError('the server is too old to say who had an address', exitCodes.refused)
+}
+
+function describe(tenure: Api.AddressTenure, otherVrfs: string): string {
+  const { ip, state, holder, since, until, history_starts_at: start } = tenure
+  const subject = `${ip} in VRF ${formatCell(holder?.vrf ?? tenure.vrf)}${otherVrfs} at ${localTime(tenure.at)}`
+  const startText = start === null ? '' : ` at ${localTime(start)}`
+  if (state === 'unknown')
+    return `${ip} at ${localTime(tenure.at)}: cannot know, as the history starts${startText}.`
+  const period = { since: since && localTime(since), until: until && localTime(until) }
+  const isPart = holder !== null && holder.addresses !== ip
+  const details = holder && {
+    [state === 'gateway' ? 'network' : 'part of']: isPart ? holder.addresses : null,
+    hostname: holder.hostname,
+    mac: holder.mac_address,
+    owner: holder.owner,
+    description: holder.description,
+    tags: holder.tags.join(','),
+    fields: fieldsText(holder.custom_fields),
+    [state === 'hold' ? 'held until' : 'expires']:
+      holder.expires_at && localTime(holder.expires_at),
+  }
+  const verdict = {
+    allocation: `allocated as ${holder?.resource}`,
+    hold: `on hold after ${holder?.resource} ended`,
+    reservation: `reserved as ${holder?.resource}`,
+    gateway: 'the gateway',
+    nobody: 'nobody',
+  }[state]
+  const known = Object.entries({ ...details, ...period }).filter(([, value]) => value)
+  const lines = known.length === 0 ? [] : [formatFields(Object.fromEntries(known))]
+  return [`${subject}: ${verdict}.`, ...lines].join('\n')
+}
