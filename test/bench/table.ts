@@ -66,7 +66,7 @@ async function countOnceIndexed(): Promise<number> {
   for (;;) {
     const { status, json, text } = await harness.call('GET', '/api/v1/addresses?limit=1')
     if (status === 200) return json.total
-    if (json.reason !== 'search-not-ready') throw new Error(text)
+    if (status !== 503) throw new Error(text)
     await sleep(INDEX_POLL_MS)
   }
 }

@@ -46,8 +46,9 @@ function wordCheck(word: string): Sql {
   return anyOf([contains('text', word), isInMac])
 }
 
-export function startsWithin(cidr: Cidr): Sql {
-  return sql('first BETWEEN ? AND ?', ...keysOf(cidr))
+/** Bounds that the index by address can use: the lower one, then the upper. */
+export function startBounds(cidr: Cidr): Sql[] {
+  return keysOf(cidr).map((key, index) => sql(index === 0 ? 'first >= ?' : 'first <= ?', key))
 }
 
 function withinCheck(cidr: Cidr): Sql {

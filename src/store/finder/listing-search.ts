@@ -4,7 +4,7 @@ import type { ListingOrder, ListingPage, ListingPlace, ListingQuery } from '../l
 import type { Database } from '../open.js'
 import { joinSql, type Sql, sql } from './conditions.js'
 import type { CancellationCheck } from './found-ids.js'
-import { listingChecks, startsWithin } from './listing-checks.js'
+import { listingChecks, startBounds } from './listing-checks.js'
 import { KINDS } from './listing-row.js'
 import type { Reference } from './other-vrf-index.js'
 
@@ -60,13 +60,12 @@ export class ListingSearch {
 
   /** @returns null if that would take too long */
   #alongIndex(query: ListingQuery, checks: readonly Sql[], wanted: number): ListingPlace[] | null {
-    const { order, within } = query
+    const { order } = query
     const check = allOf(checks)
     const places: ListingPlace[] = []
     let readCount = 0
     for (const { bounds, keys } of stretchesOf(query)) {
-      const isByAddress = keys[0] === 'first' && within !== null
-      const where = allOf(isByAddress ? [...bounds, startsWithin(within)] : bounds)
+      const where = allOf(keys[0] === 'first' ? [...bounds, ...networkBounds(query)] : bounds)
       const text = `SELECT ${check.text}, ${placeColumns(order)}
         FROM listing INDEXED BY listing_by_${COLUMNS[order]}
         WHERE ${where.text} ORDER BY ${orderBy(keys, query)}`
@@ -98,8 +97,15 @@ export class ListingSearch {
   }
 }
 
+/** A cursor replaces the bound at its end. Given both, SQLite might start each page at the network's edge. */
+function networkBounds({ within, after, descending }: ListingQuery): Sql[] {
+  const bounds = within === null ? [] : startBounds(within)
+  const startsAtCursor = after !== null && after[0] === null
+  return startsAtCursor ? bounds.toSpliced(descending ? 1 : 0, 1) : bounds
+}
+
 function matchingRows({ within }: ListingQuery, checks: readonly Sql[]): Sql {
-  const where = allOf([GOES_ON, ...checks, ...(within === null ? [] : [startsWithin(within)])])
+  const where = allOf([GOES_ON, ...checks, ...(within === null ? [] : startBounds(within))])
   const index = within === null ? 'NOT INDEXED' : 'INDEXED BY listing_by_first'
   return sql(`FROM listing ${index} WHERE ${where.text}`, ...where.values)
 }
