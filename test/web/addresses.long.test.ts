@@ -68,8 +68,8 @@ t.test('the address pages of the web console', { skip: noBrowser }, async t => {
 
   await t.test('a reservation is created, extended and released', async t => {
     const page = await world.openAs(t, 'admin', `networks/${id}?a=10.87.0.30`)
-    await page.getByLabel('Host name').fill('New load balancer')
-    await page.getByRole('button', { name: 'More' }).click()
+    await page.getByRole('dialog').getByRole('button', { name: 'More' }).click()
+    await page.getByLabel('Description').fill('New load balancer')
     await page.getByRole('button', { name: 'Reserve' }).click()
     await page.getByRole('button', { name: '10.87.0.30 reserved, New load balancer' }).click()
     await page.getByRole('button', { name: 'Extend' }).click()

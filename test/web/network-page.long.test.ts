@@ -1,7 +1,7 @@
 // Tests a network's page in a real browser: lists of the whole network, reservations, ranges and the past.
 import type { Page } from 'playwright-core'
 import t from 'tap'
-import { BrowserFixture, noBrowser } from './world.js'
+import { BrowserFixture, noBrowser, PASSWORD } from './world.js'
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name })
 const link = (page: Page, name: string) => page.getByRole('link', { name, exact: true })
@@ -140,10 +140,13 @@ t.test("a network's page", { skip: noBrowser }, async t => {
     t.equal(await page.getByRole('heading', { level: 1 }).textContent(), 'Outside any network')
   })
 
-  await t.test('the panel says who had the address then', async t => {
+  await t.test('the panel tells a reader who had the address then', async t => {
     const id = await create('10.6.0.0/24')
     await allocate(id, '10.6.0.7', { hostname: 'tenant' })
-    const page = await world.openAs(t, 'admin', `networks/${id}?a=10.6.0.7`, { timezoneId: 'UTC' })
+    const reader = { username: 'rita', email: 'rita@example.com', role: 'user', password: PASSWORD }
+    await world.post('api/users', reader)
+    const page = await world.openAs(t, 'rita', `networks/${id}?a=10.6.0.7`, { timezoneId: 'UTC' })
+    await page.getByText('allocated it').waitFor()
     const field = page.getByLabel('Who had this address then?')
     await field.fill('2001-01-01T12:00')
     await page.getByText(/cannot be known/).waitFor()

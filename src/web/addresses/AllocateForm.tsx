@@ -61,7 +61,9 @@ export function AllocateForm({ network, address, taken, onClose }: Props): React
     ])
     onClose()
   }
-  const isExtraFieldError = extraFields.some(({ name: field }) => field === error?.field)
+  // A reservation is a step of a bulk request, whose fields are named "steps[0].reserve.tags".
+  const errorField = error?.field?.replace(/^steps\[0\]\.reserve\./, '')
+  const isExtraFieldError = extraFields.some(({ name: field }) => field === errorField)
   return (
     <form ref={form} className="give-out" onSubmit={submit}>
       <header>
@@ -86,7 +88,7 @@ export function AllocateForm({ network, address, taken, onClose }: Props): React
               key={field}
               name={field}
               label={t(label)}
-              error={error?.field === field && error.message}
+              error={errorField === field && error?.message}
               autoComplete="off"
               spellCheck={false}
             />
