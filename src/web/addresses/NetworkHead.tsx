@@ -6,6 +6,7 @@ import { Link } from '../look/Link'
 import { navigate } from '../look/route'
 import { EditNetwork } from '../networks/EditNetwork'
 import { Fullness } from '../networks/Fullness'
+import { plainTags, statusText } from '../networks/labels'
 import { ancestorsOf, type TreeNode } from '../networks/tree'
 import { Neighbours } from './Neighbours'
 import { useNetworkDetails } from './queries'
@@ -25,7 +26,17 @@ type Props = {
 
 /** The network's breadcrumbs, name and details. */
 export function NetworkHead({ branch, exportFilter = {}, children }: Props): ReactNode {
-  const { cidr, name, vrf, vlan, gateway, place: networkLocation, tags } = branch.network
+  const {
+    cidr,
+    name,
+    vrf,
+    vlan,
+    vlanName,
+    labels,
+    gateway,
+    place: networkLocation,
+    tags,
+  } = branch.network
   const { data: details } = useNetworkDetails(branch.network.id)
   const customValues = details?.custom_fields ?? {}
   return (
@@ -44,7 +55,7 @@ export function NetworkHead({ branch, exportFilter = {}, children }: Props): Rea
           <Neighbours branch={branch} />
         </h1>
         <Fullness branch={branch} />
-        <Fact name={t('vlan')}>{vlan && `${vlan} ${details?.vlan?.name ?? ''}`}</Fact>
+        <Fact name={t('vlan')}>{vlan && `${vlan} ${vlanName ?? ''}`}</Fact>
         <Fact name={t('gateway')}>
           {gateway && (
             <>
@@ -53,7 +64,15 @@ export function NetworkHead({ branch, exportFilter = {}, children }: Props): Rea
           )}
         </Fact>
         <Fact name={t('place')}>{networkLocation}</Fact>
-        <Fact name={t('tags')}>{tags.join(', ')}</Fact>
+        {(['tenant', 'site', 'role'] as const).map(key => (
+          <Fact key={key} name={t(key)}>
+            {labels[key] ?? null}
+          </Fact>
+        ))}
+        <Fact name={t('networkStatus')}>
+          {(labels.status ?? 'active') === 'active' ? null : statusText(labels.status)}
+        </Fact>
+        <Fact name={t('tags')}>{plainTags(tags).join(', ')}</Fact>
         {children}
         <EditNetwork network={branch.network} />
         <Link to={`history?${new URLSearchParams({ network: cidr, vrf })}`} className="other-view">

@@ -9,8 +9,8 @@ const GRID_SIZE_MAX = 1024
 const SPARSE_SHARE = 0.01
 
 export function opensAsNetworks({ network, children }: TreeNode): boolean {
-  const { version, length, used, reserved } = network
-  return children.length > 0 || (used + reserved === 0 && length <= CONTAINER_LENGTH_MAX[version])
+  const { version, length, isUsed } = network
+  return children.length > 0 || (!isUsed && length <= CONTAINER_LENGTH_MAX[version])
 }
 
 export function firstViewOf({ start, end, used, reserved }: Network): View {
