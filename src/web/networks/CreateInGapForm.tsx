@@ -28,8 +28,9 @@ export function CreateInGapForm({ gap, onClose }: Props): ReactNode {
     const custom_fields = form.current ? changedValues(form.current) : {}
     const body = { cidr, vrf: parent.vrf, description: textOf(data, 'name') || null, custom_fields }
     // Somebody may have taken an address of the block since it was shown.
-    if (!(await dryRun.confirms('POST', 'api/v1/networks', body, adoptsAddresses))) return
-    await createNetwork(body)
+    const effects = await dryRun.confirms('POST', 'api/v1/networks', body, adoptsAddresses)
+    if (!effects) return
+    await createNetwork(body, effects)
     onClose()
   })
   return (

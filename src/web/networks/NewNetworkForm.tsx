@@ -24,8 +24,9 @@ export function NewNetworkForm({ onDone, onCancel }: Props): ReactNode {
       ...changesBetween(textsOf(), textsInForm(data), vlans),
       custom_fields: form.current ? changedValues(form.current) : {},
     }
-    if (!(await dryRun.confirms('POST', 'api/v1/networks', body, adoptsAddresses))) return
-    await createNetwork(body)
+    const effects = await dryRun.confirms('POST', 'api/v1/networks', body, adoptsAddresses)
+    if (!effects) return
+    await createNetwork(body, effects)
     onDone()
   })
   return (

@@ -178,11 +178,13 @@ function cellOf(column: Column, branch: TreeNode): ReactNode {
 /** How many more networks would fit: "7 × /24". */
 function remainingCapacity(branch: TreeNode): string {
   const gaps = gapsOf(branch)
+  if (gaps.length === 0)
+    return branch.network.free > 0 ? formatCount(branch.network.free) : t('full')
   // A gap's `length` is the prefix length suggested for it, and `fits` is how many such networks fit in it.
   const length = Math.min(...gaps.map(gap => gap.length))
   const fitting = gaps.filter(gap => gap.length === length)
   const blockCount = fitting.reduce((sum, gap) => sum + gap.fits, 0n)
-  return gaps.length === 0 ? t('full') : `${formatCount(blockCount)} × /${length}`
+  return `${formatCount(blockCount)} × /${length}`
 }
 
 function FreeCells(props: Props & { readonly gap: Gap }): ReactNode {

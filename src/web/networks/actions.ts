@@ -7,6 +7,7 @@ import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
 import type { Network } from './tree'
 import { networkTreeKey } from './tree-query'
+import { adoptsAddresses } from './useDryRun'
 
 /** Refetches the network trees (the "forest") and details now instead of waiting for the change feed. */
 const refresh = (): Promise<void> => queryClient.invalidateQueries({ queryKey: networkTreeKey })
@@ -16,13 +17,13 @@ async function report(text: string, undo?: () => Promise<unknown>): Promise<void
   await refresh()
 }
 
-/** @throws Refusal */
-export async function createNetwork(body: object): Promise<void> {
+/** @param effects of the same request's dry run @throws Refusal */
+export async function createNetwork(body: object, effects: Api.DryRun): Promise<void> {
   const created = await call<Api.Network>('POST', 'api/v1/networks', body)
   const { id, cidr, description: name } = created
   const text = name ? t('namedNetworkCreated', { cidr, name }) : t('networkCreated', { cidr })
   // A network that holds something cannot be deleted.
-  const isEmpty = !created.adopted_allocations && !created.gateway_name && !created.range_count
+  const isEmpty = !adoptsAddresses(effects) && !created.gateway_name
   await report(text, isEmpty ? () => call('DELETE', `api/v1/networks/${id}`) : undefined)
 }
 
