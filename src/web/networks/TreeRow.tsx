@@ -38,11 +38,13 @@ export const TreeRow = memo(
     const { index, row, top, height, template } = props
     // The class `way` dims a network that is listed only because something inside it matches the filter.
     const ancestorClass = row.kind === 'network' && row.isAncestorOnly ? ' way' : ''
+    // The form may need more room, for required fields or a refusal.
+    const size = props.isCreating ? { minHeight: height } : { height }
     return (
       <div
         data-row={index}
         className={`tree-row ${row.kind}${ancestorClass}`}
-        style={{ gridTemplateColumns: template, height, transform: `translateY(${top}px)` }}
+        style={{ gridTemplateColumns: template, ...size, transform: `translateY(${top}px)` }}
       >
         {row.kind === 'vrf' && <VrfCells {...props} row={row} />}
         {row.kind === 'network' && <NetworkCells {...props} row={row} />}
