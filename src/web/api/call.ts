@@ -19,6 +19,8 @@ export function exportUrl(query: { readonly [name: string]: string }): string {
 
 /** Why requests are stalled: the node is unreachable (`silent`), or it responds but cannot serve them (`undecided`). */
 export const connectionProblem = makeStore<'silent' | 'undecided' | null>(null)
+/** Whether the cluster has no leader. Reads then take this node's last known state, and writes are not retried. */
+export const hasNoMajority = makeStore(false)
 /** Whether the node is building its search index. Only searches wait for it. */
 export const indexing = makeStore(false)
 
@@ -55,6 +57,10 @@ type Method = 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE'
 const RETRY_MS = [300, 700, 1500, 3000]
 /** Statuses that a node or a proxy returns when temporarily unavailable. */
 const retryableStatuses = new Set([502, 503, 504])
+/** These concern only the node that is asked, and take no read level. */
+const LOCAL_PATH = /^api\/v1\/(session|cluster)/
+/** How long a request waits for a leader that is known to be missing. */
+const NO_MAJORITY_TIMEOUT_SECONDS = 2
 
 /** Sends a request and returns its JSON body. Retries share an idempotency key, so a write is applied only once. */
 export async function call<T>(
@@ -70,13 +76,21 @@ export type Page<T> = {
   readonly rows: readonly T[]
   /** Path of the next page; null on the last page. */
   readonly next: string | null
+  /** The rows of all pages; 0 if the list does not count them. */
+  readonly total: number
+  readonly isTotalMinimum: boolean
 }
 
 /** Fetches one page of an /api/v1 list. */
 export async function callPage<T>(path: string, options: Options = {}): Promise<Page<T>> {
   const response = await fetchWithRetry('GET', path, undefined, options)
   const [, next = null] = /<([^>]+)>; *rel="?next/.exec(response.headers.get('Link') ?? '') ?? []
-  return { rows: await readBody<T[]>(response), next: next?.replace(/^\//, '') ?? null }
+  return {
+    rows: await readBody<T[]>(response),
+    next: next?.replace(/^\//, '') ?? null,
+    total: Number(response.headers.get('X-Total-Count')),
+    isTotalMinimum: response.headers.has('X-Total-Is-Minimum'),
+  }
 }
 
 async function fetchWithRetry(
@@ -98,13 +112,27 @@ async function fetchWithRetry(
   if (body !== undefined) request.body = isForm ? body : JSON.stringify(body)
   if (signal) request.signal = signal
   let isIndexing = false
+  let outcome = 'known'
   for (let attempt = 0; ; attempt++) {
-    const response = await fetch(apiUrl(path), request).catch(error => {
+    const url = apiUrl(path)
+    const isHopeless = hasNoMajority.get()
+    if (isHopeless && method !== 'GET')
+      headers['Request-Timeout'] = String(NO_MAJORITY_TIMEOUT_SECONDS)
+    else if (isHopeless && !LOCAL_PATH.test(path)) url.searchParams.set('level', 'none')
+    const response = await fetch(url, request).catch(error => {
       if (signal?.aborted) throw error
       return null
     })
     if (response === null || (!skipsRetry && retryableStatuses.has(response.status))) {
-      isIndexing = await reportUnavailable(response, signal)
+      const failure = await readUnavailable(response, signal)
+      // One attempt that may have been applied leaves the whole write in doubt.
+      if (method !== 'GET' && failure.outcome !== 'known') outcome = 'unknown'
+      const isUndecided = failure.reason === 'no-leader' || failure.reason === 'timeout'
+      if (response && isUndecided && isHopeless)
+        throw await refusalOf(response, { ...failure, outcome })
+      isIndexing = failure.reason === 'search-not-ready'
+      if (isIndexing) indexing.set(true)
+      else connectionProblem.set(failure.reason ? 'undecided' : 'silent')
       await new Promise(done => setTimeout(done, RETRY_MS[Math.min(attempt, RETRY_MS.length - 1)]))
       signal?.throwIfAborted()
       continue
@@ -118,18 +146,18 @@ async function fetchWithRetry(
   }
 }
 
-/** @returns whether the only problem is that the search index is not ready */
-async function reportUnavailable(
+type Unavailable = { readonly reason: string | undefined; readonly outcome?: string }
+
+/** @returns no reason if the answer is not the node's own */
+async function readUnavailable(
   response: Response | null,
   signal?: AbortSignal,
-): Promise<boolean> {
-  const body = response && ((await response.json().catch(() => null)) as { reason?: string } | null)
+): Promise<Unavailable> {
+  const body = await response?.json().catch(() => null)
   // Cancelling a request cuts off its body, which says nothing about the node.
   signal?.throwIfAborted()
-  const isIndexing = body?.reason === 'search-not-ready'
-  if (isIndexing) indexing.set(true)
-  else connectionProblem.set(body?.reason ? 'undecided' : 'silent')
-  return isIndexing
+  const { outcome } = body?.error?.details ?? body?.details ?? body ?? {}
+  return { ...body, outcome, reason: response?.headers.get('IPAM-Reason') ?? body?.reason }
 }
 
 async function readBody<T>(response: Response): Promise<T> {

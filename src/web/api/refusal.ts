@@ -29,7 +29,7 @@ type ErrorBody = Fields & {
 export async function refusalOf({ status, headers }: Response, body: unknown): Promise<Refusal> {
   const { error, message, detail, details, ...others } = (body ?? {}) as ErrorBody
   const nested = typeof error === 'object' ? error : { message: error, details }
-  const fields = nested?.details ?? others
+  const fields = { ...nested?.details, ...others }
   const english = message ?? detail ?? nested?.message
   const code = headers.get('IPAM-Reason') ?? String(others.reason)
   const field = fields.field ?? (code === 'invalid' ? Object.keys(details ?? {})[0] : undefined)

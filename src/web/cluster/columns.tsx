@@ -1,9 +1,12 @@
 // The columns of the cluster page's node table.
 import type { ReactNode } from 'react'
-import { formatCount, t, tenths } from '../look/i18n'
+import { now } from '../api/clock'
+import { formatCount, formatRelativeTime, t, tenths } from '../look/i18n'
 import { Link } from '../look/Link'
 import type { Column } from '../parts/List'
 import { isClockOff, isDiskFull, isOutdated, type Member, type Status } from './status'
+
+const MINUTE_MS = 60_000
 
 /** The CSS class that highlights a cell in amber. */
 const warningClass = (isWarning: boolean): string => (isWarning ? 'soon-word' : '')
@@ -23,7 +26,12 @@ export function columnsFor(status: Status): Column<Member>[] {
     },
     hasValues('heard_ms') && {
       title: t('lastHeard'),
-      cell: ({ heard_ms: ms }) => (ms === null ? '–' : t('msAgo', { n: ms })),
+      cell: ({ heard_ms: ms }) =>
+        ms === null
+          ? '–'
+          : ms < MINUTE_MS
+            ? t('msAgo', { n: ms })
+            : formatRelativeTime(new Date(now() - ms).toISOString()),
     },
     hasValues('disk_used_bytes') && {
       title: t('disk'),

@@ -40,11 +40,12 @@ export function healthHeadline(status: Status): string {
   const unreachable = voters.filter(({ active }) => active === false)
   const spareVoters = toleratedFailures(voters.length) - unreachable.length
   if (status.removed) return t('nodeWasRemoved', { node: status.node_id })
-  if (status.leader_id === null) return t('noLeader')
-  if (voters.length === 1) return t('singleNode')
   const names = unreachable.map(({ node_id }) => node_id).join(', ')
   const reachability =
     unreachable.length === 0 ? t('allNodesUp') : t('nodesDown', { n: unreachable.length, names })
+  if (status.leader_id === null)
+    return unreachable.length === 0 ? t('noLeader') : `${reachability}. ${t('noLeader')}`
+  if (voters.length === 1) return t('singleNode')
   const tolerance = spareVoters > 0 ? t('nCanFail', { n: spareVoters }) : t('noRedundancy')
   return t('twoClauses', { first: reachability, second: tolerance })
 }

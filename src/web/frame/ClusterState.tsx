@@ -1,11 +1,12 @@
 import { useQuery } from '@tanstack/react-query'
-import type { ReactNode } from 'react'
-import { call, connectionProblem } from '../api/call'
+import { type ReactNode, useEffect } from 'react'
+import { call, connectionProblem, hasNoMajority } from '../api/call'
+import { queryClient } from '../api/client'
 import { useSession } from '../api/session'
 import type { ClusterStatus } from '../api/types'
 import { t } from '../look/i18n'
 
-const POLL_MS = 15_000
+const POLL_MS = 5_000
 
 /** Shows the node count and whether any node is unreachable. */
 export function ClusterState(): ReactNode {
@@ -20,6 +21,8 @@ export function ClusterState(): ReactNode {
     staleTime: POLL_MS,
   })
   const data = mode === 'standalone' ? standaloneStatus : status.data
+  const isLeaderless = data?.leader_id === null
+  useEffect(() => void switchReads(isLeaderless), [isLeaderless])
   if (!data) return null
   const unreachableCount = data.members.filter(({ active }) => active === false).length
   const isHealthy = isReachable && unreachableCount === 0 && data.leader_id !== null
@@ -33,6 +36,14 @@ export function ClusterState(): ReactNode {
       </span>
     </span>
   )
+}
+
+/** Reads everything again: the last known state instead of waiting for a leader, and the true one once it is back. */
+async function switchReads(isLeaderless: boolean): Promise<void> {
+  if (hasNoMajority.get() === isLeaderless) return
+  hasNoMajority.set(isLeaderless)
+  await queryClient.cancelQueries()
+  await queryClient.invalidateQueries()
 }
 
 /** A standalone node has no cluster status, so this stands in for it. */

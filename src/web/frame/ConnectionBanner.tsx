@@ -1,14 +1,27 @@
 import type { ReactNode } from 'react'
-import { connectionProblem } from '../api/call'
+import { connectionProblem, hasNoMajority } from '../api/call'
 import { t } from '../look/i18n'
+import { RetryButton, useUnshownFailure } from '../look/Loading'
 
-/** A banner that explains stalled requests: the node is unreachable, or it responds but the cluster cannot serve them. */
+/** Says why the page may be out of date: the node is unreachable, the cluster cannot serve it, or a read has failed. */
 export function ConnectionBanner(): ReactNode {
-  const reason = connectionProblem.use()
-  if (!reason) return null
+  const problem = connectionProblem.use()
+  const isStale = hasNoMajority.use()
+  const failure = useUnshownFailure()
+  if (!problem && !isStale && !failure) return null
   return (
     <p className="silent" role="alert">
-      {t(reason === 'silent' ? 'nodeNotResponding' : 'clusterUnavailable')}
+      {problem === 'silent' ? (
+        t('nodeNotResponding')
+      ) : isStale ? (
+        t('lastKnownData')
+      ) : problem ? (
+        t('clusterUnavailable')
+      ) : (
+        <>
+          {t('partNotLoaded')} {failure?.message} <RetryButton />
+        </>
+      )}
     </p>
   )
 }

@@ -8,16 +8,21 @@ import { navigate, useLocation } from '../look/route'
 import { useScreen } from '../look/screen'
 import { routeOf, routes } from './pages'
 
-/** The main navigation, at the top. On a phone it is at the bottom, with some pages under "More". */
+/** How many tabs fit on each screen in the wordiest language. */
+const TABS_MAX = { narrow: 3, small: 6 }
+
+/** The main navigation, at the top; on a phone, at the bottom. Pages that do not fit are under "More". */
 export function MainNavigation(): ReactNode {
   const { path } = useLocation()
   const isPhone = useScreen('phone')
+  const [isNarrow, isSmall] = [useScreen('narrow'), useScreen('small')]
+  const tabsMax = isNarrow ? TABS_MAX.narrow : isSmall ? TABS_MAX.small : routes.length
   const current = routeOf(path)
   const session = useSession()
   const permitted = routes.filter(
     ({ needs: permission }) => !permission || hasPermission(session, permission),
   )
-  const inBar = isPhone ? permitted.filter(({ icon }) => icon) : permitted
+  const inBar = isPhone ? permitted.filter(({ icon }) => icon) : permitted.slice(0, tabsMax)
   const inMoreMenu = permitted.filter(route => !inBar.includes(route))
   return (
     <nav className="places" aria-label={t('pages')}>
@@ -28,10 +33,14 @@ export function MainNavigation(): ReactNode {
         </Link>
       ))}
       {inMoreMenu.length > 0 && (
-        <Menu position="top-end" shadow="var(--shade)" transitionProps={{ duration: 0 }}>
+        <Menu
+          position={isPhone ? 'top-end' : 'bottom-start'}
+          shadow="var(--shade)"
+          transitionProps={{ duration: 0 }}
+        >
           <Menu.Target>
             <button type="button" data-here={inMoreMenu.includes(current) || undefined}>
-              <Icon name="more" size={18} />
+              {isPhone && <Icon name="more" size={18} />}
               {t('more')}
             </button>
           </Menu.Target>

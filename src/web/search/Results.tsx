@@ -36,7 +36,7 @@ export function Results({ results, activeIndex, onActivate, onChoose }: Props): 
             onClick={() => onChoose(result)}
           >
             {result.state ? <Swatch state={result.state} /> : <i className="strip-mark" />}
-            <span className="mono cut">{result.address}</span>
+            <span className="mono">{result.address}</span>
             <b className="cut">{result.name}</b>
             <span className="quiet cut grow">{result.details}</span>
             {result.free !== undefined && (

@@ -8,7 +8,7 @@ import { t } from '../look/i18n'
 import { isField } from '../look/keys'
 import { navigate } from '../look/route'
 import { useScreen } from '../look/screen'
-import { type Result, searchQuery } from './find'
+import { type Found, nothingFound, type Result, SHOWN_MAX, searchQuery } from './find'
 import { Results } from './Results'
 
 const DEBOUNCE_MS = 60
@@ -23,10 +23,18 @@ export function Search(): ReactNode {
   const debouncedText = useDebounced(text.trim(), DEBOUNCE_MS)
   // Whether the node is still building its search index.
   const isIndexing = indexing.use()
-  const { data: results = [], isFetching } = useQuery({
-    ...searchQuery(debouncedText),
-    placeholderData: previous => (debouncedText === '' ? [] : previous),
+  /** The text for which "show all" was chosen. */
+  const [expandedText, setExpandedText] = useState<string>()
+  const showsAll = expandedText === debouncedText
+  const {
+    data: found = nothingFound,
+    isFetching,
+    error,
+  } = useQuery({
+    ...searchQuery(debouncedText, showsAll),
+    placeholderData: previous => (debouncedText === '' ? nothingFound : previous),
   })
+  const { results } = found
 
   const open = (): void => {
     dialog.current?.showModal()
@@ -53,10 +61,10 @@ export function Search(): ReactNode {
   /** Opens a result for the current text, waiting for the response if necessary. */
   const openActiveResult = async (): Promise<void> => {
     const areResultsCurrent = debouncedText === text.trim() && results.length > 0
-    const found = areResultsCurrent
-      ? results
-      : await queryClient.fetchQuery(searchQuery(text.trim())).catch(() => [])
-    choose(found[areResultsCurrent ? activeIndex : 0])
+    const current = areResultsCurrent
+      ? found
+      : await queryClient.fetchQuery(searchQuery(text.trim())).catch(() => nothingFound)
+    choose(current.results[areResultsCurrent ? activeIndex : 0])
   }
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.nativeEvent.isComposing) return
@@ -100,13 +108,49 @@ export function Search(): ReactNode {
           onActivate={setActiveIndex}
           onChoose={choose}
         />
-        {debouncedText !== '' && results.length === 0 && (isIndexing || !isFetching) && (
+        {results.length > 0 && (
+          <Count
+            found={found}
+            onShowAll={
+              showsAll
+                ? undefined
+                : () => {
+                    setExpandedText(debouncedText)
+                    input.current?.focus()
+                  }
+            }
+          />
+        )}
+        {error && (
+          <p className="nothing" role="alert">
+            {error.message}
+          </p>
+        )}
+        {!error && debouncedText !== '' && results.length === 0 && (isIndexing || !isFetching) && (
           <p className="nothing" role="status">
             {isIndexing ? t('indexing') : t('notFound', { text: debouncedText })}
           </p>
         )}
       </dialog>
     </>
+  )
+}
+
+type CountProps = { readonly found: Found; readonly onShowAll: (() => void) | undefined }
+
+function Count({ found: { shown, total, isTotalMinimum }, onShowAll }: CountProps): ReactNode {
+  const isCut = shown < total || isTotalMinimum
+  const text = isTotalMinimum ? 'foundAtLeast' : isCut ? 'foundSome' : 'foundCount'
+  return (
+    <footer className="quiet">
+      <span aria-live="polite">{t(text, { shown, n: Math.max(shown, total) })}</span>
+      {isCut && onShowAll && (
+        <button type="button" className="word-button" onClick={onShowAll}>
+          {t('foundShowAll')}
+        </button>
+      )}
+      {shown >= SHOWN_MAX && isCut && <span>{t('foundNarrow')}</span>}
+    </footer>
   )
 }
 

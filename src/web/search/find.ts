@@ -1,7 +1,7 @@
-// Builds the search results: addresses, networks, and shortcuts to allocate the next free address.
+// Builds the search results: addresses, ranges, VLANs, networks, and shortcuts to allocate the next free address.
 
 import type { AddressState } from '../addresses/taken'
-import { call } from '../api/call'
+import { callPage, type Page } from '../api/call'
 import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 
@@ -10,41 +10,60 @@ type SearchHit = Api.SearchResult
 export type Result = {
   readonly key: string
   /** The heading to list it under. `allocateNextIn` has the shortcuts that allocate a network's next free address. */
-  readonly group: 'addresses' | 'networks' | 'allocateNextIn'
+  readonly group: 'addresses' | 'foundRanges' | 'vlansTab' | 'networks' | 'allocateNextIn'
   /** The path to open when the result is chosen. */
   readonly to: string
   readonly address: string
   readonly name: string
   readonly details: string
-  readonly state: AddressState | undefined
-  readonly free: number | undefined
+  readonly state?: AddressState | undefined
+  readonly free?: number | undefined
 }
 
-const LIMIT = 16
+export type Found = Pick<Page<SearchHit>, 'total' | 'isTotalMinimum'> & {
+  readonly results: readonly Result[]
+  /** How many of `total` are among the results, which also have shortcuts. */
+  readonly shown: number
+}
+export const nothingFound: Found = { results: [], shown: 0, total: 0, isTotalMinimum: false }
+
+const FIRST_LIMIT = 16
+const PAGE_LIMIT = 100
+/** Even "show all" ends here, as nobody reads more. */
+export const SHOWN_MAX = 1000
 const SHORTCUTS_MAX = 3
-/** Limits network results, so the shortcuts below them stay visible. */
+/** Limits the first network results, so the shortcuts below them stay visible. */
 const NETWORKS_MAX = 8
 
-export function searchQuery(text: string) {
+export function searchQuery(text: string, showsAll = false) {
   return {
-    queryKey: ['search', text],
-    queryFn: async ({ signal }: { signal: AbortSignal }): Promise<readonly Result[]> => {
-      if (text === '') return []
-      const path = `api/v1/search?${new URLSearchParams({ q: text, limit: String(LIMIT) })}`
-      const found = await call<SearchHit[]>('GET', path, undefined, { signal })
-      return resultsOf(found)
+    queryKey: ['search', text, showsAll],
+    queryFn: async ({ signal }: { signal: AbortSignal }): Promise<Found> => {
+      if (text === '') return nothingFound
+      const limit = String(showsAll ? PAGE_LIMIT : FIRST_LIMIT)
+      const query = new URLSearchParams({ q: text, limit, kinds: 'address,range,vlan,network' })
+      let page = await callPage<SearchHit>(`api/v1/search?${query}`, { signal })
+      const hits = [...page.rows]
+      while (showsAll && page.next !== null && hits.length < SHOWN_MAX) {
+        page = await callPage<SearchHit>(page.next, { signal })
+        hits.push(...page.rows)
+      }
+      const results = resultsOf(hits, showsAll ? SHOWN_MAX : NETWORKS_MAX)
+      const shown = results.filter(({ group }) => group !== 'allocateNextIn').length
+      return { results, shown, total: page.total, isTotalMinimum: page.isTotalMinimum }
     },
     staleTime: 1_000,
   }
 }
 
-function resultsOf(found: readonly SearchHit[]): readonly Result[] {
-  // An address outside every network has no page to open.
-  const addresses = found.filter(({ kind, cidr }) => kind === 'address' && cidr !== null)
-  const networks = found.filter(({ kind }) => kind === 'network')
+function resultsOf(found: readonly SearchHit[], networksMax: number): readonly Result[] {
+  const ofKind = (wanted: string) => found.filter(({ kind }) => kind === wanted)
+  const networks = ofKind('network')
   return [
-    ...addresses.map(addressResult),
-    ...networks.slice(0, NETWORKS_MAX).map(network => networkResult(network, 'networks')),
+    ...ofKind('address').map(addressResult),
+    ...ofKind('range').map(rangeResult),
+    ...ofKind('vlan').map(vlanResult),
+    ...networks.slice(0, networksMax).map(network => networkResult(network, 'networks')),
     ...networks
       .filter(({ free = 0 }) => free > 0)
       .slice(0, SHORTCUTS_MAX)
@@ -56,18 +75,47 @@ function resultsOf(found: readonly SearchHit[]): readonly Result[] {
 const locationText = ({ location, vrf }: SearchHit): string =>
   [location, vrf !== 'default' && vrf].filter(Boolean).join(', ')
 
+const placeText = (found: SearchHit): string =>
+  [found.cidr === null ? t('foundOutside') : (found.description ?? found.cidr), locationText(found)]
+    .filter(Boolean)
+    .join(', ')
+
 function addressResult(found: SearchHit): Result {
-  const { network_id, cidr, description, ip = '', taken } = found
+  const { network_id, vrf, ip = '', taken } = found
+  const stateName = { gateway: t('gateway'), reserved: t('reserved') }
   return {
-    key: `${network_id} ${ip}`,
+    key: `${network_id ?? vrf} ${ip}`,
     group: 'addresses',
-    // The parameter `a` selects an address on the network's page; `a=next` asks for the next free one.
-    to: `networks/${network_id}?a=${ip}`,
+    // The parameter `a` selects an address on the network's page; `a=next` asks for the next free one. A reservation
+    // outside every network has no such page, but is in the table.
+    to: network_id === null ? `addresses?q=${ip}` : `networks/${network_id}?a=${ip}`,
     address: ip,
-    name: taken?.hostname ?? taken?.description ?? (taken?.state === 'gateway' ? t('gateway') : ''),
-    details: [description ?? cidr, locationText(found)].filter(Boolean).join(', '),
+    name: taken?.hostname ?? taken?.description ?? Reflect.get(stateName, taken?.state ?? '') ?? '',
+    details: placeText(found),
     state: taken?.state ?? 'free',
-    free: undefined,
+  }
+}
+
+function rangeResult(found: SearchHit): Result {
+  const { network_id, range } = found
+  return {
+    key: `${range?.id}`,
+    group: 'foundRanges',
+    to: `networks/${network_id}?a=${range?.first}`,
+    address: `${range?.first}–${range?.last}`,
+    name: range?.name ?? range?.description ?? '',
+    details: placeText(found),
+  }
+}
+
+function vlanResult({ vlan, description }: SearchHit): Result {
+  return {
+    key: `${vlan?.id}`,
+    group: 'vlansTab',
+    to: 'vlans',
+    address: `VLAN ${vlan?.number}`,
+    name: vlan?.name ?? description ?? '',
+    details: vlan?.pool ?? '',
   }
 }
 
