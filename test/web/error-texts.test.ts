@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import t from 'tap'
 import { describeRefusal } from '../../src/http/refusals/describe-refusal.js'
 import { formatId } from '../../src/http/request/ids.js'
+import { reasonClauses, reasonParts } from '../../src/http/surfaces/core/imports-reasons.js'
 import type { Refusal } from '../../src/ledger/index.js'
 import type { Reads } from '../../src/service/index.js'
 import { statusesByCode, textsIn } from '../shape/error-codes-in-source.js'
@@ -76,6 +77,17 @@ t.test('the reason for an invalid value is translated, or else kept', async t =>
   const invalid = (reason: string) => failureOf({ ...refusalSamples.invalid, reason })
   t.equal(worded(invalid('it must be >= 1'), 'de'), '0 ist ungültig: mindestens 1.')
   t.equal(worded(invalid('it is odd'), 'de'), '0 ist ungültig: it is odd.')
+})
+
+t.test('every clause of an import that has a code is found by it, and translated', async t => {
+  for (const [code, clause] of Object.entries(reasonClauses)) {
+    const [part] = reasonParts(
+      `${clause.replace(/\{\w+\}/g, '7')}${clause.endsWith(':') ? ' x' : ''}`,
+    )
+    const failure = { code: String(part?.code), fields: part?.fields ?? {}, english: 'English' }
+    const untranslated = translations.filter(language => worded(failure, language) === 'English')
+    t.same([part?.code, untranslated], [code, []], code)
+  }
 })
 
 t.test('an unknown code keeps the sentence of the server', async t => {

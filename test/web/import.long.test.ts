@@ -51,6 +51,7 @@ t.test('a file is imported in the web console', { skip: noBrowser }, async t => 
     await page.getByRole('heading', { name: '4 changes were made.' }).waitFor()
     t.same(await hostnames(), ['neu', 'web-1', 'web-2', 'web-3'])
     await page.getByRole('button', { name: 'Undo' }).click()
+    await page.getByRole('button', { name: 'Undo the import' }).click()
     await page.getByRole('heading', { name: 'The import was undone.' }).waitFor()
     t.same(await hostnames(), ['alt'])
     await page.getByRole('link', { name: 'Another file' }).click()

@@ -1,10 +1,11 @@
 import { useQuery } from '@tanstack/react-query'
 import { type ReactNode, useEffect, useState } from 'react'
-import { call } from '../api/call'
+import { call, Refusal } from '../api/call'
 import { Icon } from '../look/Icon'
 import { formatCount, t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { Loading } from '../look/Loading'
+import { showError } from '../look/Notice'
 import { navigate } from '../look/route'
 import { ActionButton } from '../parts/ActionButton'
 import { SummaryPage } from '../parts/Page'
@@ -19,7 +20,9 @@ import {
   saveRefused,
   useIsPlanning,
 } from './imports'
+import { Reason } from './Reason'
 import { Rows } from './Rows'
+import { UndoImport } from './UndoImport'
 
 const POLL_MS = 400
 
@@ -27,15 +30,17 @@ const POLL_MS = 400
 export function ImportDetails({ id }: { readonly id: string }): ReactNode {
   // A result is what the import does with a row, such as add, change or refuse it.
   const [resultFilter, setResultFilter] = useState<Result | null>(null)
-  const { data: importJob, isError } = useQuery({
+  const { data: importJob, error } = useQuery({
     queryKey: ['import', id],
     queryFn: ({ signal }) => call<Import>('GET', `api/v1/imports/${id}`, undefined, { signal }),
     refetchInterval: ({ state }) => (state.data && isUnderWay(state.data) ? POLL_MS : false),
   })
   const upload = currentUpload.use()
   useEffect(() => {
-    if (isError) navigate('import', { replace: true })
-  }, [isError])
+    if (!(error instanceof Refusal && error.status === 404)) return
+    showError(error.message)
+    navigate('import', { replace: true })
+  }, [error])
   if (!importJob)
     return (
       <SummaryPage title={t('importExport')} headline={t('importExport')}>
@@ -70,9 +75,9 @@ export function ImportDetails({ id }: { readonly id: string }): ReactNode {
           ))}
       </div>
       {isUnderWay(importJob) && <Progress importJob={importJob} />}
-      {importJob.notes.map(note => (
+      {importJob.notes.map((note, index) => (
         <p key={note} className="quiet">
-          {note}
+          <Reason parts={importJob.note_parts[index] ?? []} />
         </p>
       ))}
       {mayChange && <ImportOptions importJob={importJob} choices={upload.choices} />}
@@ -134,7 +139,7 @@ function Actions({ importJob }: { readonly importJob: Import }): ReactNode {
         </ActionButton>
       )}
       {(state === 'applied' || state === 'stopped') && changeCount > 0 && (
-        <ActionButton work={() => runImportAction(id, 'undo')}>{t('undoChange')}</ActionButton>
+        <UndoImport importJob={importJob} />
       )}
       {summary.refused > 0 && !isUnderWay(importJob) && (
         <ActionButton work={() => saveRefused(importJob)}>

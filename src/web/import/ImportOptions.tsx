@@ -1,8 +1,10 @@
-// The import options: what to do with existing entries, whether to import DHCP leases, the date format and the
+// The import options: the VRF, what to do with existing entries, whether to import DHCP leases, the date format and the
 // encoding. Changing one recomputes the preview.
 import type { ReactNode } from 'react'
+import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { SelectField } from '../parts/Form'
+import { useData } from '../parts/useData'
 import { type Choices, changeChoices, type Import, usePendingChoices } from './imports'
 
 const encodings = ['utf-8', 'windows-1252', 'windows-1250', 'windows-1251', 'gb18030', 'big5']
@@ -19,12 +21,21 @@ type Props = { readonly importJob: Import; readonly choices: Choices }
 export function ImportOptions({ importJob, choices: savedChoices }: Props): ReactNode {
   // Pending choices are those that the user has changed and the preview does not reflect yet.
   const choices = { ...savedChoices, ...usePendingChoices() }
+  const vrfs = useData<readonly Api.Vrf[]>(['networks', 'vrfs'], 'api/v1/vrfs') ?? []
   const mappedFields = importJob.columns.map(({ use }) => use)
   const hasLeases =
     leaseFileKinds.has(importJob.kind) ||
     (mappedFields.includes('clientId') && mappedFields.includes('expires'))
   return (
     <fieldset className="bar answers">
+      {vrfs.length > 1 && (
+        <SelectField
+          label={t('importVrf')}
+          value={choices.vrf ?? 'default'}
+          onChange={vrf => changeChoices({ vrf })}
+          options={vrfs.map(({ name }) => [name, name])}
+        />
+      )}
       <SelectField
         label={t('existingEntries')}
         value={choices.existing ?? 'fill'}

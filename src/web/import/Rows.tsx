@@ -13,6 +13,7 @@ import {
   useIsPlanning,
   usePendingChoices,
 } from './imports'
+import { Reason } from './Reason'
 
 /** The fields that a column can map to, in menu order. The API calls this the column's `use`. */
 const targetFields = [
@@ -205,7 +206,9 @@ function Cells({ row, cells, columns, onCorrect }: CellsProps): ReactNode {
           text
         )}
         {showsReason && row.reason !== null && !isShownInline && (
-          <p className={row.result === 'refused' ? 'wrong-word' : 'quiet small'}>{row.reason}</p>
+          <p className={row.result === 'refused' ? 'wrong-word' : 'quiet small'}>
+            <Reason parts={row.reason_parts} />
+          </p>
         )}
       </td>
     )
@@ -250,7 +253,7 @@ function PlainCells({ row, span }: { readonly row: Row; readonly span: number })
     <>
       <td className="mono">{row.value}</td>
       <td colSpan={span} className={row.result === 'refused' ? 'wrong-word' : 'quiet'}>
-        {row.reason}
+        <Reason parts={row.reason_parts} />
       </td>
     </>
   )

@@ -29,6 +29,8 @@ export type Choices = {
   readonly cells: readonly Cell[]
   /** How to treat objects that already exist: `fill`, `overwrite` or `keep`. */
   readonly existing?: string
+  /** For the rows that name none. */
+  readonly vrf?: string
   readonly encoding?: string
   /** How to read dates like 5/4/2030. */
   readonly day_order?: string

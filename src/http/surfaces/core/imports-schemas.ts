@@ -83,6 +83,18 @@ export const ImportChoices = Type.Object(
 
 const FieldChange = Type.Object({ field: Type.String(), from: optionalText, to: Type.String() })
 
+const reasonParts = Type.Array(
+  Type.Object({
+    code: Type.String({
+      nullable: true,
+      description: "An error's code, or `row-…`; null for a rare clause.",
+    }),
+    fields: Type.Record(Type.String(), Type.Unknown()),
+    text: Type.String(),
+  }),
+  { description: 'The clauses of the sentence, for a client that words them itself.' },
+)
+
 export const ImportRow = Type.Object({
   row: Type.Integer({ description: 'Row or line number, starting at 1.' }),
   sheet: optionalText,
@@ -90,6 +102,7 @@ export const ImportRow = Type.Object({
   type: Type.String({ enum: ['vrf', 'network', 'address', 'range', 'reservation', 'number'] }),
   value: Type.String({ examples: ['10.0.0.5'] }),
   reason: optionalText,
+  reason_parts: reasonParts,
   changes: Type.Array(FieldChange, {
     description: 'Changed fields; `from` is null if it was empty.',
   }),
@@ -105,6 +118,7 @@ export const Import = Type.Object({
   kind: Type.String({ description: 'The detected file format.', examples: ['xlsx', 'netsh'] }),
   encoding: Type.String({ nullable: true, description: 'null for a workbook.' }),
   notes: Type.Array(Type.String(), { description: 'Notes on the file as a whole.' }),
+  note_parts: Type.Array(reasonParts, { description: 'For each of `notes`.' }),
   columns: Type.Array(
     Type.Object({
       title: Type.String(),

@@ -12,12 +12,14 @@ import type { ImportMetadata, Reads } from '../../../service/index.js'
 import { timestamp } from '../../answer/timestamps.js'
 import { describeRefusal } from '../../refusals/describe-refusal.js'
 import { formatId } from '../../request/ids.js'
+import { type ReasonPart, reasonParts } from './imports-reasons.js'
 
-export type NumberedRow = { readonly id: number; readonly row: ShownRow }
+type Reason = { readonly reason: string | null; readonly reason_parts: ReasonPart[] }
+export type NumberedRow = { readonly id: number; readonly row: ShownRow & Reason }
 /** The outcome of a row that did not go as planned. */
 type RowOutcome = {
   readonly result: RowResult
-  readonly reason: string
+  readonly why: Reason
   /** The result that was expected; null for a row that an undo left in place. */
   readonly planned: RowResult | null
 }
@@ -52,6 +54,7 @@ export class ImportView {
       kind,
       encoding,
       notes: [...notes],
+      note_parts: notes.map(reasonParts),
       columns: [...columns],
       state,
       summary: this.#summary(),
@@ -75,15 +78,15 @@ export class ImportView {
       if (storedPart === null) return
       for (const [index, planned] of unpackRows(storedPart.rows).entries()) {
         const id = part * PART_ROWS + index + 1
-        const row = { ...planned, ...this.#actualResultOf(id - 1) }
-        if (id > afterId && (result === null || row.result === result)) yield { id, row }
+        const outcome = this.#outcomes.get(id - 1)
+        const actual = outcome?.result ?? planned.result
+        if (id > afterId && (result === null || actual === result))
+          yield {
+            id,
+            row: { ...planned, result: actual, ...(outcome?.why ?? reasonOf(planned.reason)) },
+          }
       }
     }
-  }
-
-  #actualResultOf(rowIndex: number): Partial<ShownRow> {
-    const outcome = this.#outcomes.get(rowIndex)
-    return outcome === undefined ? {} : { result: outcome.result, reason: outcome.reason }
   }
 
   /** Avoids unpacking parts that cannot match. For example, most parts have no refused rows. */
@@ -101,17 +104,17 @@ export class ImportView {
     for (const [row, type, refusal] of refused)
       this.#outcomes.set(row, {
         result: 'refused',
-        reason: refusalText(this.reads, refusal),
+        why: refusalReason(this.reads, refusal),
         planned: plannedAs(type),
       })
     for (const [row, type] of same) {
-      const reason = 'someone else had already made this change'
-      this.#outcomes.set(row, { result: 'same', reason, planned: plannedAs(type) })
+      const why = reasonOf('someone else had already made this change')
+      this.#outcomes.set(row, { result: 'same', why, planned: plannedAs(type) })
     }
     for (const [row, refusal] of kept)
       this.#outcomes.set(row, {
         result: 'add',
-        reason: `it stays: ${whyNotUndone(this.reads, refusal)}`,
+        why: whyNotUndone(this.reads, refusal),
         planned: null,
       })
   }
@@ -129,12 +132,21 @@ export class ImportView {
   }
 }
 
-function whyNotUndone(reads: Reads, refusal: Refusal): string {
-  return refusal.code === 'revision-mismatch'
-    ? 'somebody has changed it since'
-    : refusalText(reads, refusal)
+function reasonOf(reason: string | null): Reason {
+  return { reason, reason_parts: reasonParts(reason) }
 }
 
-function refusalText(reads: Reads, refusal: Refusal): string {
-  return describeRefusal(refusal, formatId, reads).message.replace(/\.$/, '')
+function whyNotUndone(reads: Reads, refusal: Refusal): Reason {
+  const { reason, reason_parts: parts } =
+    refusal.code === 'revision-mismatch'
+      ? reasonOf('somebody has changed it since')
+      : refusalReason(reads, refusal)
+  const stays = { code: 'row-stays', fields: {}, text: 'it stays:' }
+  return { reason: `${stays.text} ${reason}`, reason_parts: [stays, ...parts] }
+}
+
+function refusalReason(reads: Reads, refusal: Refusal): Reason {
+  const { message, fields } = describeRefusal(refusal, formatId, reads)
+  const text = message.replace(/\.$/, '')
+  return { reason: text, reason_parts: [{ code: refusal.code, fields, text }] }
 }

@@ -1,0 +1,119 @@
+// Gives the clauses of an import's reasons and notes a code and fields, so that a client can word them. Imports are
+// stored with their sentences only, so the codes are read from those.
+
+export type ReasonPart = {
+  /** null for a clause that has no code. */
+  readonly code: string | null
+  readonly fields: object
+  readonly text: string
+}
+
+/** The first match wins. A clause that ends in a colon is followed by another. */
+export const reasonClauses: { readonly [code: string]: string } = {
+  'row-exists': 'it already exists:',
+  'row-stays': 'it stays:',
+  'row-network-impossible': 'its network {cidr} cannot be made:',
+  'row-changed-since': 'somebody has changed it since',
+  'row-done-by-other': 'someone else had already made this change',
+  'row-empty-here': '{field} is empty here and {imported} in the file',
+  'row-differs': '{field} is {stored} here and {imported} in the file',
+  'row-no-address': 'the row has no address',
+  'row-no-network': 'the row has no network',
+  'row-free': 'the file marks it as free',
+  'row-only-address': 'the row has only an address, so it counts as free',
+  'row-expired': 'it has already expired',
+  'row-totals': 'a row of totals',
+  'row-not-address-in': "'{text}' is not an address in {cidr}",
+  'row-not-address': "'{text}' is not an address",
+  'row-contains-address': "'{text}' is not an address, although it contains one",
+  'row-address-end': "'{text}' is only the end of an address, and no IPv4 network is named for it",
+  'row-bad-address': 'it is not an address',
+  'row-bad-network': 'it is not a network',
+  'row-bad-end': 'one of its ends is not an address',
+  'row-octet-above': 'octet {octet} is above 255',
+  'row-octet-count': 'an IPv4 address has four octets, not {n}',
+  'row-not-octet': '{text} is not a decimal octet',
+  'row-no-mask': 'the prefix length or mask is missing',
+  'row-not-mask': "'{text}' is not a mask or prefix length",
+  'row-host-as-network': '{ip} is a host address',
+  'row-network-used': 'its network {cidr} is used',
+  'row-read-as-network': '{text} is read as the network {cidr}',
+  'row-read-as': '{text} is read as {value}',
+  'row-backwards': 'the range ends ({last}) before it starts ({first})',
+  'row-cell-changed': 'the spreadsheet program changed this cell',
+  'row-format-as-text': 'format the column as text and type the address again',
+  'row-not-date': "'{text}' is not a date",
+  'row-ambiguous-date': "'{text}' is ambiguous: say whether the day or the month comes first",
+  'row-no-expiry': 'it is imported without an expiry date',
+  'row-not-mac': "'{text}' is not a MAC address",
+  'row-left-out': 'it is left out',
+  'row-not-vlan': "VLAN '{text}' is not a number from 1 to {max}",
+  'row-not-hostname': "'{text}' is not a valid host name, so it goes into the description",
+  'row-bad-gateway': "the gateway '{text}' is not an address in {cidr}",
+  'row-lacks-field': 'it lacks the required field {names}',
+  'row-lacks-fields': 'it lacks the required fields {names}',
+  'row-twice': 'the file has it twice',
+  'row-row-has-it': 'row {row} has it already',
+  'row-row-same': 'row {row} says the same',
+  'row-rows-differ': 'rows {first} and {second} both have it, as {one} and as {other}',
+  'row-first-counts': 'the first one counts',
+  'row-no-row': 'the file has no row for it',
+  'row-new-vrf': 'there is no VRF of that name yet',
+  'row-new-network': 'for addresses that lie in no network yet',
+  'row-new-pool': 'there is no pool for these numbers yet',
+  'row-given-out': 'pool {pool} has given it out',
+  'row-unknown-network': 'it is not in any known network',
+  'row-in-use-as': 'it is in use here as {name}',
+  'row-in-use': 'it is in use here',
+  'row-partly-in-use': 'some of it is in use here',
+  'row-reserved': 'it is reserved already',
+  'row-held': 'it is kept back for a while after its release',
+  'row-own-gateway': 'it is the gateway of its network',
+  'row-gateway': 'it is the gateway of {cidr}',
+  'row-becomes-gateway': 'it becomes the gateway of {cidr}, not a host',
+  'row-network-address': 'it is the network address of {cidr} and cannot be used by a host',
+  'row-broadcast-address': 'it is the broadcast address of {cidr} and cannot be used by a host',
+  'row-in-block-of-row': 'it lies in the block of row {row}',
+  'row-lies-in': 'it lies in {range}',
+  'row-overlaps-row': 'some of it is in the range of row {row}',
+  'row-overlaps-range': 'some of it is in the range {range}',
+  'row-leaves': 'it leaves {cidr}, in which it begins',
+  'row-holds-network': 'the network {cidr} is in it',
+  'row-cuts': 'it would cut through {range}, which is in use',
+  'row-no-fixed-address': 'it has no fixed address',
+  'row-special': 'it is a loopback, link-local or other special address',
+  'row-lease': 'a DHCP lease',
+  'row-leases-off': 'leases are imported only on request',
+  'row-lease-expired': 'a lease that has expired',
+  'row-name': 'it is a name, and names are not looked up',
+  'row-no-header': 'There is no header row, so the columns were guessed from their contents.',
+  'row-columns-left-out': 'Columns that are left out: {names}.',
+  'row-sheet-left-out':
+    "Sheet '{name}' has no column of addresses, networks, VLANs or AS numbers and is left out.",
+  'row-encoding': "Read as {encoding}: is '{sample}' right? If not, choose another encoding.",
+  'row-replaces': '{field}: {imported} instead of {stored}',
+}
+
+const patterns = Object.entries(reasonClauses).map(([code, clause]) => {
+  // A field's length is limited, so that no cell makes the match slow.
+  const source = clause.replace(/[.?()]/g, '\\$&').replace(/\{(\w+)\}/g, '(?<$1>.{0,200}?)')
+  return { code, pattern: new RegExp(`^${source}${clause.endsWith(':') ? '(?= )' : '$'}`) }
+})
+
+export function reasonParts(reason: string | null): ReasonPart[] {
+  return reason?.split('; ').flatMap(partsOfClause) ?? []
+}
+
+function partsOfClause(clause: string): ReasonPart[] {
+  for (const { code, pattern } of patterns) {
+    const match = pattern.exec(clause)
+    if (match === null) continue
+    const [text] = match
+    const rest = clause.slice(text.length + 1)
+    return [
+      { code, fields: { ...match.groups }, text },
+      ...(rest === '' ? [] : partsOfClause(rest)),
+    ]
+  }
+  return [{ code: null, fields: {}, text: clause }]
+}
