@@ -14,11 +14,24 @@ const CHANGING_POLL_MS = 700
 
 export const statusKey = ['cluster']
 
+const HEARD_WITHIN_MS = 3_000
+
+/** Only a leader reports who is `active`. Without one, it is who this node hears from. */
+export async function readStatus(signal: AbortSignal): Promise<Status> {
+  const status = await call<Status>('GET', 'api/v1/cluster/status', undefined, { signal })
+  if (status.leader_id !== null || status.removed) return status
+  const members = status.members.map(member => ({
+    ...member,
+    active: member.heard_ms !== null && member.heard_ms <= HEARD_WITHIN_MS,
+  }))
+  return { ...status, members }
+}
+
 /** undefined while loading. */
 export function useStatus(): Status | undefined {
   return useQuery({
     queryKey: statusKey,
-    queryFn: ({ signal }) => call<Status>('GET', 'api/v1/cluster/status', undefined, { signal }),
+    queryFn: ({ signal }) => readStatus(signal),
     refetchInterval: ({ state }) => (isChanging(state.data) ? CHANGING_POLL_MS : IDLE_POLL_MS),
   }).data
 }

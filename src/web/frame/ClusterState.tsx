@@ -1,9 +1,9 @@
 import { useQuery } from '@tanstack/react-query'
 import { type ReactNode, useEffect } from 'react'
-import { call, connectionProblem, hasNoMajority } from '../api/call'
+import { connectionProblem, hasNoMajority } from '../api/call'
 import { queryClient } from '../api/client'
 import { useSession } from '../api/session'
-import type { ClusterStatus } from '../api/types'
+import { readStatus, statusKey } from '../cluster/status'
 import { t } from '../look/i18n'
 
 const POLL_MS = 5_000
@@ -13,9 +13,8 @@ export function ClusterState(): ReactNode {
   const isReachable = connectionProblem.use() === null
   const mode = useSession()?.mode
   const status = useQuery({
-    queryKey: ['cluster'],
-    queryFn: ({ signal }) =>
-      call<ClusterStatus>('GET', 'api/v1/cluster/status', undefined, { signal }),
+    queryKey: statusKey,
+    queryFn: ({ signal }) => readStatus(signal),
     enabled: mode === 'cluster',
     refetchInterval: POLL_MS,
     staleTime: POLL_MS,

@@ -9,7 +9,7 @@ const RESPONSE_TIMEOUT_MS = 500
 /** The first command version (a node's protocol level) that supports this query. */
 const MACHINE_QUERY_VERSION = 7
 /** Members that have been silent for longer than this are not queried. */
-export const HEARD_WITHIN_MS = 3_000
+const HEARD_WITHIN_MS = 3_000
 
 type Machine = {
   /** What the node reported about its machine; undefined if it did not respond. */

@@ -5,7 +5,7 @@ import type { LeaderView, RaftStatusView } from '../../../service/index.js'
 import { memberChangeBlockedReason } from '../../../service/index.js'
 import { view } from '../../answer/view.js'
 import type { App } from '../../app.js'
-import { HEARD_WITHIN_MS, type Machines, machineFields } from './machine-stats.js'
+import { type Machines, machineFields } from './machine-stats.js'
 
 export type Cluster = {
   readonly app: App
@@ -29,7 +29,6 @@ function nodeInfoOf({ app, raft, leader, machines }: Cluster, nodeId: number) {
     member: members.find(member => member.nodeId === nodeId),
     address: app.cluster.addressBook().find(entry => entry.nodeId === nodeId),
     progress: leader?.progress.find(peer => peer.nodeId === nodeId),
-    isLeaderless: raft.leaderId === 0 && !app.cluster.removed(),
     program: app.cluster.softwareVersionOf(nodeId),
     machine: machines.of(nodeId),
   }
@@ -55,13 +54,8 @@ const Member = view<NodeInfo>('Member', {
       progress === undefined ? null : Math.max(0, (leader?.lastIndex ?? 0) - progress.match),
   ],
   active: [
-    Type.Boolean({
-      nullable: true,
-      description:
-        'Reachable within an election timeout. Without a leader: the queried node hears from it.',
-    }),
-    ({ progress, isLeaderless, machine: { heardMs } }) =>
-      progress?.active ?? (isLeaderless ? heardMs !== null && heardMs <= HEARD_WITHIN_MS : null),
+    Type.Boolean({ nullable: true, description: 'Reachable within an election timeout.' }),
+    ({ progress }) => progress?.active ?? null,
   ],
   progress: [
     Type.String({ nullable: true, enum: ['probe', 'replicate', 'snapshot'] }),
