@@ -88,7 +88,7 @@ t.test('failures and edge cases on a single node', { skip: noBrowser }, async t 
     const ipv6Network = await world.post('api/v1/networks', { cidr: '2001:db8::/64' })
     const request = { network_id: ipv6Network.id, ip: '2001:db8::ffff:1' }
     await world.post('api/v1/allocations', { ...request, hostname: 'far-away' })
-    const page = await world.openAs(t, 'admin', `networks/${ipv6Network.id}`)
+    const page = await world.openAs(t, 'admin', `networks/${ipv6Network.id}?view=grid`)
     await page.getByRole('button', { name: /Next free/ }).click()
     await page.keyboard.type('first-of-many')
     await page.keyboard.press('Enter')

@@ -9,21 +9,20 @@ t.test('errors, search, top bar and import', { skip: noBrowser }, async t => {
   const { id } = await world.post('api/v1/networks', { cidr: '2001:db8:aaaa:bbbb::/64' })
   for (let n = 1; n <= 20; n++)
     await world.post('api/v1/allocations', { network_id: id, hostname: `printer-${n}` })
+  await world.post('api/v1/networks', { cidr: '10.7.0.0/23', vrf: 'lab' })
   const range = { vrf: 'lab', first: '10.7.0.20', last: '10.7.0.49', name: 'printers' }
-  const outside = await world.post('api/v1/ranges', range)
+  const made = await world.post('api/v1/ranges', range)
   const page = await world.openAs(t, 'admin', '', { locale: 'de-DE' })
 
-  await t.test('the search counts, shows all, and finds a range outside networks', async t => {
+  await t.test('the search counts, shows all, and finds a range', async t => {
     await page.locator('.search-button').click()
     await page.keyboard.type('printer')
     await page.getByText('16 von 21 Treffern').waitFor()
-    await page.screenshot({ path: '/tmp/frame/s1.png' }) // SHOT
-    await page.setViewportSize({ width: 390, height: 800 }); await page.emulateMedia({ colorScheme: 'dark' }); await page.screenshot({ path: '/tmp/frame/s2.png' }); await page.setViewportSize({ width: 1440, height: 800 }) // SHOT
     await page.getByRole('button', { name: 'Alle zeigen' }).click()
     await page.getByText('21 Treffer', { exact: true }).waitFor()
     t.equal(await page.locator('#found [role=option]').count(), 21)
-    await page.getByRole('option', { name: /printers außerhalb aller Netze, lab/ }).click()
-    t.match(page.url(), `networks/${outside.network_id}`)
+    await page.getByRole('option', { name: /printers 10\.7\.0\.0\/23, lab/ }).click()
+    t.match(page.url(), `networks/${made.network_id}?range=${made.id}`)
   })
 
   await t.test('a 429 and the page of a proxy are sentences', async () => {
@@ -48,12 +47,12 @@ t.test('errors, search, top bar and import', { skip: noBrowser }, async t => {
     const firstPlan = page.url()
     await page.getByLabel('VRF für Zeilen ohne Angabe').selectOption('lab')
     await page.waitForURL(({ href }) => href !== firstPlan)
-    await page.screenshot({ path: '/tmp/frame/s3.png' }) // SHOT
     await page.locator('.import-deeds button').first().click()
     await page.getByRole('button', { name: 'Rückgängig' }).click()
     await page.getByText(/Die 2 hinzugefügten Einträge werden gelöscht: .*10\.9\.0\.5/).waitFor()
-    await page.setViewportSize({ width: 390, height: 800 }); await page.waitForTimeout(300); await page.screenshot({ path: '/tmp/frame/s4.png' }) // SHOT
-    t.match(await world.get('api/v1/search?q=10.9.0.5'), [{ vrf: 'lab', taken: { hostname: 'web' } }])
+    t.match(await world.get('api/v1/search?q=10.9.0.5'), [
+      { vrf: 'lab', taken: { hostname: 'web' } },
+    ])
     await page.getByRole('button', { name: 'Import rückgängig machen', exact: true }).click()
     await page.getByRole('dialog').waitFor({ state: 'detached' })
   })
@@ -73,8 +72,15 @@ t.test('errors, search, top bar and import', { skip: noBrowser }, async t => {
       for (const width of [1280, 1040, 721, 390]) {
         await page.setViewportSize({ width, height: 800 })
         t.equal(await page.evaluate(overflow), 0, `${language} at ${width}`)
-        if (language === 'fr') await page.screenshot({ path: `/tmp/frame/t${width}.png`, clip: { x: 0, y: 0, width, height: 60 } }) // SHOT
       }
     }
+  })
+
+  await t.test('an address outside every network leads to its page', async t => {
+    await world.post('api/ipam/ip-addresses/', { address: '192.0.2.9/24', dns_name: 'stray' })
+    await page.locator('.search-button').click()
+    await page.keyboard.type('stray')
+    await page.getByRole('option', { name: /stray fuera de toda red/ }).click()
+    t.match(page.url(), /networks\/net-\d+\?a=192\.0\.2\.9$/)
   })
 })

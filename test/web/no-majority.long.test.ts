@@ -25,7 +25,6 @@ t.test('with two of three nodes dead', { skip: noBrowser }, async t => {
     await page.getByRole('heading', { name: 'Nodes 2, 3 are down. No leader' }).waitFor()
     t.equal(await page.locator('.node-name i.ill').count(), 2)
     t.equal(await page.locator('.node-name i.well').count(), 1)
-    await page.screenshot({ path: '/tmp/frame/cluster.png' }) // SHOT
   })
 
   await t.test('after a reload, each page shows the last known data as such', async t => {
@@ -33,7 +32,7 @@ t.test('with two of three nodes dead', { skip: noBrowser }, async t => {
       await page.goto(`${survivor.url}/ui/${path}`)
       await banner.waitFor()
       await page.locator('main :is(h1, a)').first().waitFor()
-      await page.waitForFunction('!document.querySelector(".loading")')
+      await page.locator('.loading').first().waitFor({ state: 'detached' })
       t.equal(await page.locator('main [role=alert]').count(), 0, path)
     }
     await page.goto(`${survivor.url}/ui/networks/${id}?a=10.89.0.7`)
@@ -48,7 +47,6 @@ t.test('with two of three nodes dead', { skip: noBrowser }, async t => {
     await page.getByLabel('Host name').fill('patient')
     await page.keyboard.press('Enter')
     await page.getByText('The cluster cannot decide this now').waitFor()
-    await page.screenshot({ path: '/tmp/frame/write.png' }) // SHOT
     others[0]?.start()
     await banner.waitFor({ state: 'detached' })
     await page.getByLabel('Host name').press('Enter')

@@ -76,13 +76,12 @@ export type Page<T> = {
   readonly rows: readonly T[]
   /** Path of the next page; null on the last page. */
   readonly next: string | null
-  /** The rows of all pages; 0 if the list does not count them. */
-  readonly total: number
-  readonly isTotalMinimum: boolean
 }
+/** How many rows all pages have; 0 if the list does not count them. */
+export type Total = { readonly total: number; readonly isTotalMinimum: boolean }
 
 /** Fetches one page of an /api/v1 list. */
-export async function callPage<T>(path: string, options: Options = {}): Promise<Page<T>> {
+export async function callPage<T>(path: string, options: Options = {}): Promise<Page<T> & Total> {
   const response = await fetchWithRetry('GET', path, undefined, options)
   const [, next = null] = /<([^>]+)>; *rel="?next/.exec(response.headers.get('Link') ?? '') ?? []
   return {

@@ -1,7 +1,7 @@
 // Builds the search results: addresses, ranges, VLANs, networks, and shortcuts to allocate the next free address.
 
 import type { AddressState } from '../addresses/taken'
-import { callPage, type Page } from '../api/call'
+import { callPage, type Total } from '../api/call'
 import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 
@@ -20,7 +20,7 @@ export type Result = {
   readonly free?: number | undefined
 }
 
-export type Found = Pick<Page<SearchHit>, 'total' | 'isTotalMinimum'> & {
+export type Found = Total & {
   readonly results: readonly Result[]
   /** How many of `total` are among the results, which also have shortcuts. */
   readonly shown: number
@@ -101,7 +101,7 @@ function rangeResult(found: SearchHit): Result {
   return {
     key: `${range?.id}`,
     group: 'foundRanges',
-    to: `networks/${network_id}?a=${range?.first}`,
+    to: `networks/${network_id}?range=${range?.id}`,
     address: `${range?.first}–${range?.last}`,
     name: range?.name ?? range?.description ?? '',
     details: placeText(found),
