@@ -4,7 +4,12 @@ import { csvText, escapeFormula } from '../../../export/index.js'
 import { formatCidr } from '../../../ledger/index.js'
 import { assert } from '../../../lib/index.js'
 import { listingStates, type Occupant, type Reads } from '../../../service/index.js'
-import { noExtraFields, nullableTimestampSchema, stringOrNull } from '../../answer/schema-parts.js'
+import {
+  noExtraFields,
+  nullableTimestampSchema,
+  stringOrNull,
+  timestampOptions,
+} from '../../answer/schema-parts.js'
 import { timestamp } from '../../answer/timestamps.js'
 import { customFieldsResponse } from '../../commands/address-facts.js'
 import { formatId } from '../../request/ids.js'
@@ -33,7 +38,7 @@ export const ListedAddress = Type.Object(
       description: 'For a reservation without a description, its reason.',
     }),
     tags: Type.Array(Type.String()),
-    allocated_at: Type.String({ format: 'date-time', description: 'Or when it was reserved.' }),
+    allocated_at: Type.String({ ...timestampOptions, description: 'Or when it was reserved.' }),
     expires_at: { ...nullableTimestampSchema, description: 'For a hold, when it ends.' },
     custom_fields: customFieldsResponse,
   },
