@@ -28,6 +28,10 @@ t.test('VLANs, webhooks, history and questions', { skip: noBrowser }, async t =>
       .getByRole('row', { name: '100 staff campus 10.1.0.0/23 default 2001:db8:1::/64 lab' })
       .waitFor()
     await page.getByRole('row', { name: '101 number only 10.2.0.0/24' }).waitFor()
+    await visit('pools/number/campus')
+    await page.getByRole('row', { name: '101 used by a network' }).waitFor()
+    await page.getByRole('row', { name: '102–199 98 free' }).waitFor()
+    await visit('vlans')
     await button('New VLAN').click()
     await page.getByLabel('Name', { exact: true }).fill('guests')
     await button('Take 102').click()
@@ -154,6 +158,16 @@ t.test('VLANs, webhooks, history and questions', { skip: noBrowser }, async t =>
       await page.getByText('does not exist, or was deleted.').waitFor()
       t.equal(await page.getByRole('link', { name: 'Back to the list' }).count(), 1, path)
     }
+  })
+
+  await t.test('the overview names the VRF, and counts nothing outside networks', async t => {
+    const { id } = await addNetwork('10.66.0.0/28', { vrf: 'lab' })
+    await world.post('api/v1/allocations', { network_id: id, count: 14, ttl_hours: 5 })
+    const outside = await world.post('api/ipam/ip-addresses/', { address: '192.0.2.7/24' })
+    await world.post(`api/v1/allocations/alloc-${outside.id}/renew`, { ttl_hours: 5 })
+    await visit('overview')
+    await page.locator('#full').getByText('lab').waitFor()
+    t.match(await page.getByRole('heading', { level: 1 }).textContent(), /One network.*One lease/)
   })
 
   await t.test('a shared page that cannot be read is not called revoked', async t => {

@@ -106,6 +106,7 @@ function Title({ entry }: { readonly entry: Entry }): ReactNode {
   const path = pathOf(entry)
   return (
     <p>
+      {entry.action === 'MOVE' && `${t('didMove')} `}
       <span className="quiet">{kindOf(entry)}</span>{' '}
       <span className={fontClassOf(nameOf(entry))}>
         {path ? <Link to={path}>{nameOf(entry)}</Link> : nameOf(entry)}

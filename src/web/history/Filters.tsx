@@ -33,6 +33,16 @@ export function auditQueryOf(query: URLSearchParams): string {
   return params.toString()
 }
 
+const kindsForReaders = new Set([
+  'subnet',
+  'ip',
+  'range',
+  'number',
+  'number_pool',
+  'vrf',
+  'cluster',
+])
+
 const DEFAULT_VRF = 'default'
 /** Limits the suggestions, as there may be thousands of networks. Typing narrows them down. */
 const NETWORKS_SHOWN = 30
@@ -43,6 +53,7 @@ type Props = {
 }
 
 export function Filters({ query, entries }: Props): ReactNode {
+  const seesAll = useHasPermission('update')
   const people = usePeople(entries)
   // The tree of networks of each VRF.
   const forest = useNetworkTree()
@@ -89,7 +100,9 @@ export function Filters({ query, entries }: Props): ReactNode {
         value={query.get('kind') ?? ''}
         options={[
           ['', t('allTypes')],
-          ...Object.entries(kinds).map(([type, name]) => [type, t(name)] as const),
+          ...Object.entries(kinds)
+            .filter(([type]) => seesAll || kindsForReaders.has(type))
+            .map(([type, name]) => [type, t(name)] as const),
         ]}
         onChange={value => setParam('kind', value)}
       />

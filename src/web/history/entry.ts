@@ -153,11 +153,11 @@ export function nameOf(entry: Entry): string {
   const cidrName = asText(cidr) || (type === 'ip' && asText(values.network))
   if (ip) return cidrName || (end ? `${ip}–${end}` : asText(ip))
   const names = [
+    'url',
     'network',
     'value',
     'field_name',
     'name',
-    'url',
     'text',
     'subject',
     'message',

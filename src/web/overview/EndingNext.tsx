@@ -29,6 +29,7 @@ export function LeasesEnding({ found }: { readonly found: Page<Allocation> }): R
           <Line
             key={lease.id}
             item={lease}
+            addresses={lease.allocated_cidr ?? [lease.ip, lease.end_ip].filter(Boolean).join('–')}
             name={lease.hostname ?? lease.description}
             action={t('renew')}
             onChoose={hours => renew(lease, hours)}
@@ -57,7 +58,8 @@ export function ReservationsEnding({ found }: { readonly found: Page<Reserved> }
             <Line
               key={id}
               item={reservation}
-              name={reason}
+              addresses={cidr ?? ip}
+              name={reservation.hostname ?? reason ?? reservation.description ?? null}
               action={t('extend')}
               onChoose={prolong}
             />
@@ -71,22 +73,23 @@ export function ReservationsEnding({ found }: { readonly found: Page<Reserved> }
 
 type LineProps = {
   readonly item: ExpiringItem
+  readonly addresses: string
   readonly name: string | null
   /** The menu button's text. */
   readonly action: string
   readonly onChoose: ((hours: number | null) => Promise<void>) | undefined
 }
 
-function Line({ item, name, action, onChoose }: LineProps): ReactNode {
+function Line({ item, addresses, name, action, onChoose }: LineProps): ReactNode {
   const mayRenew = useHasPermission('allocate')
   const { ip, network_id, expires_at: expiresAt } = item
   return (
     <li>
       {network_id === null ? (
-        <span className="mono">{ip}</span>
+        <span className="mono">{addresses}</span>
       ) : (
         <Link to={`networks/${network_id}?a=${ip}`} className="mono">
-          {ip}
+          {addresses}
         </Link>
       )}
       <span className="cut grow">

@@ -6,7 +6,7 @@ import { Confirm } from '../parts/Confirm'
 import { type Column, List } from '../parts/List'
 import { releaseConsequence } from '../vlans/vlans'
 import { type FreeRange, isFree, type Row } from './free-ranges'
-import { type PoolRef, release } from './pools'
+import { isReleaseFinal, type PoolRef, release } from './pools'
 
 type Props = {
   readonly pool: PoolRef
@@ -22,7 +22,9 @@ export function ClaimList({ pool, rows, onPickFree }: Props): ReactNode {
     {
       title: pool.family === 'ip' ? t('block') : t('number'),
       cellClass: 'mono',
-      cell: row => <span className={isFree(row) ? 'free-word' : ''}>{row.value}</span>,
+      cell: row => (
+        <span className={isFree(row) && !row.isUsedBare ? 'free-word' : ''}>{row.value}</span>
+      ),
     },
     rows.some(row => !isFree(row) && row.name) && {
       title: t('name'),
@@ -32,7 +34,11 @@ export function ClaimList({ pool, rows, onPickFree }: Props): ReactNode {
       title: t('claimOwner'),
       cell: row =>
         isFree(row) ? (
-          <span className="free-word">{t('nFree', { n: row.count })}</span>
+          row.isUsedBare ? (
+            <span className="soon-word">{t('vlanUsedBare')}</span>
+          ) : (
+            <span className="free-word">{t('nFree', { n: row.count })}</span>
+          )
         ) : (
           row.allocated_to
         ),
@@ -59,8 +65,7 @@ export function ClaimList({ pool, rows, onPickFree }: Props): ReactNode {
               </button>
             )
           : mayRelease &&
-            (row.networks || row.tags || row.custom_fields ? (
-              // Undo takes the number again, but brings back neither its networks nor its tags and fields.
+            (isReleaseFinal(row) ? (
               <Confirm
                 button={t('release')}
                 consequence={

@@ -11,6 +11,7 @@ import { Loading } from '../look/Loading'
 import { SummaryPage } from '../parts/Page'
 import { useData } from '../parts/useData'
 import { useLongList } from '../parts/useLongList'
+import { vlansKey } from '../vlans/vlans'
 import { ClaimList } from './ClaimList'
 import { EditPool } from './EditPool'
 import { withFree } from './free-ranges'
@@ -63,8 +64,11 @@ function Pool({ family, pool }: Props): ReactNode {
   const claims = pages?.flatMap(page =>
     'allocations' in page ? page.allocations.map(asClaim) : page,
   )
+  const isVlanPool = 'kind' in pool && pool.kind === 'vlan'
+  const vlans = useData<Api.Vlans>(vlansKey, 'api/v1/vlans', isVlanPool)
+  const usedBare = isVlanPool ? vlans?.bare_numbers.map(({ value }) => value) : []
   // A number pool also lists its free ranges, between the allocations.
-  const rows = claims && 'kind' in pool ? withFree(claims, pool) : claims
+  const rows = claims && usedBare && 'kind' in pool ? withFree(claims, pool, usedBare) : claims
   return (
     <SummaryPage
       title={name}

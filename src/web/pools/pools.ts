@@ -86,21 +86,23 @@ const releaseValue = (family: 'ip' | 'number', name: string, value: string): Pro
     family === 'ip' ? { allocated_cidr: value } : { value },
   )
 
-export async function release(
-  family: 'ip' | 'number',
-  name: string,
-  { value, name: claimName, allocated_to, description }: Claim,
-): Promise<void> {
+/** Undo takes a number again, but brings back neither its networks nor its tags and fields. */
+export const isReleaseFinal = ({ networks, tags, custom_fields: fields }: Claim): boolean =>
+  Boolean(networks || tags || fields)
+
+export async function release(family: 'ip' | 'number', name: string, claim: Claim): Promise<void> {
+  const { value, name: claimName, allocated_to, description } = claim
   const block = family === 'ip' ? await allocationOf(value) : undefined
   await releaseValue(family, name, value)
-  showNotice(t('addressReleased', { ip: value }), async () => {
+  const undo = async (): Promise<void> => {
     if (block) await call('POST', `api/v1/allocations/${block.id}/restore`, {})
     else {
       const body = { value, name: claimName, allocated_to, description }
       await call('POST', `${urlOf(family, name)}/allocate`, body)
     }
     await refresh()
-  })
+  }
+  showNotice(t('addressReleased', { ip: value }), isReleaseFinal(claim) ? undefined : undo)
   await refresh()
 }
 
