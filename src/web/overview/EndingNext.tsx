@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { renew } from '../addresses/actions'
 import { timeIn } from '../addresses/durations'
 import { RenewMenu } from '../addresses/RenewMenu'
-import { extend } from '../addresses/reservations'
+import { renewReservations } from '../addresses/reservations'
 import type { Page } from '../api/call'
 import { useHasPermission } from '../api/session'
 import type { Allocation, Api } from '../api/types'
@@ -48,11 +48,11 @@ export function ReservationsEnding({ found }: { readonly found: Page<Reserved> }
       <h2>{t('reservationsExpiringNext')}</h2>
       <ul>
         {shown.map(reservation => {
-          const { id, ip, network_id, reason, cidr, expires_at: until } = reservation
-          // A reserved range cannot be extended here, nor an address that no network contains.
+          const { id, ip, network_id, reason, cidr } = reservation
+          // What no network contains cannot be extended here.
           const prolong =
-            cidr === null && network_id !== null
-              ? (hours: number | null) => extend(network_id, [{ ip, reason, until }], timeIn(hours))
+            network_id !== null
+              ? (hours: number | null) => renewReservations(network_id, [reservation], timeIn(hours))
               : undefined
           return (
             <Line
