@@ -93,20 +93,3 @@ function reserveAgainStep(network_id: string, reservation: Api.Reservation): Ste
   const details = { hostname, mac_address, assigned_to, description, tags, custom_fields }
   return { reserve: { network_id, ip, reason, until, ...details } }
 }
-
-/** Renews the reservations of these addresses. */
-export async function extend(
-  networkId: string,
-  addresses: readonly { ip: string; reason: string | null; until: string | null }[],
-  until: string | null,
-): Promise<void> {
-  for (const { ip, until: expires_at } of addresses) {
-    const path = `api/v1/networks/${networkId}/addresses?from=${ip}&count=1`
-    const { taken } = await call<Api.NetworkAddresses>('GET', path)
-    await renewReservations(
-      networkId,
-      [{ id: String(taken[0]?.reservation), ip, expires_at }],
-      until,
-    )
-  }
-}

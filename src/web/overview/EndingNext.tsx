@@ -52,7 +52,8 @@ export function ReservationsEnding({ found }: { readonly found: Page<Reserved> }
           // What no network contains cannot be extended here.
           const prolong =
             network_id !== null
-              ? (hours: number | null) => renewReservations(network_id, [reservation], timeIn(hours))
+              ? (hours: number | null) =>
+                  renewReservations(network_id, [reservation], timeIn(hours))
               : undefined
           return (
             <Line
