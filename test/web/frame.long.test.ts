@@ -25,7 +25,7 @@ t.test('errors, search, top bar and import', { skip: noBrowser }, async t => {
     t.match(page.url(), `networks/${made.network_id}?range=${made.id}`)
   })
 
-  await t.test('a 429 and the page of a proxy are sentences', async () => {
+  await t.test('a 429 and the page of a proxy are sentences', async t => {
     await page.route('**/api/v1/search*', route =>
       route.fulfill({ status: 429, headers: { 'Retry-After': '20' }, json: {} }),
     )
@@ -35,6 +35,7 @@ t.test('errors, search, top bar and import', { skip: noBrowser }, async t => {
     await page.locator('.search-button').click()
     await page.keyboard.type('x')
     await page.locator('dialog').getByText('Bitte in 20 Sekunden erneut versuchen.').waitFor()
+    t.equal(await page.getByText('nicht gefunden').count(), 0)
     await page.unrouteAll()
   })
 
@@ -48,7 +49,7 @@ t.test('errors, search, top bar and import', { skip: noBrowser }, async t => {
     await page.getByLabel('VRF für Zeilen ohne Angabe').selectOption('lab')
     await page.waitForURL(({ href }) => href !== firstPlan)
     await page.locator('.import-deeds button').first().click()
-    await page.getByRole('button', { name: 'Rückgängig' }).click()
+    await page.getByRole('button', { name: 'Zurücknehmen' }).click()
     await page.getByText(/Die 2 hinzugefügten Einträge werden gelöscht: .*10\.9\.0\.5/).waitFor()
     t.match(await world.get('api/v1/search?q=10.9.0.5'), [
       { vrf: 'lab', taken: { hostname: 'web' } },
