@@ -35,7 +35,11 @@ t.test('errors, search, top bar and import', { skip: noBrowser }, async t => {
     await page.locator('.search-button').click()
     await page.keyboard.type('x')
     await page.locator('dialog').getByText('Bitte in 20 Sekunden erneut versuchen.').waitFor()
-    t.equal(await page.getByText('nicht gefunden').count(), 0)
+    t.equal(
+      await page.locator('dialog.search [role=status]').count(),
+      0,
+      'no "not found" beside it',
+    )
     await page.unrouteAll()
   })
 
