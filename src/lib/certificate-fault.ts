@@ -1,7 +1,8 @@
 // Finds out why the other side would refuse a certificate, by a TLS handshake with itself, in memory.
-import { X509Certificate } from 'node:crypto'
+// TLS and crypto are loaded on use: every start of `ipam` loads this room, and they would add a sixth to it.
+import type { X509Certificate } from 'node:crypto'
 import { Duplex, PassThrough } from 'node:stream'
-import { checkServerIdentity, connect, createServer, type TLSSocket } from 'node:tls'
+import type { TLSSocket } from 'node:tls'
 
 /** Contents of PEM files. */
 type Pems = { readonly cert: string; readonly key: string; readonly ca: string | null }
@@ -28,7 +29,8 @@ const HANDSHAKE_MS_MAX = 30_000
 export async function serverCertificateFault(pems: Pems): Promise<CertificateFault | null> {
   // The CA for clients need not be the signer, whose certificate may follow the server's in the same file.
   const verdicts = await shakeHands({ ...pems, ca: pems.cert })
-  return usageFault(pems, verdicts, 'serverAuth') ?? datesFault(pems)
+  const leaf = await leafOf(pems)
+  return usageFault(leaf, verdicts, 'serverAuth') ?? datesFault(leaf)
 }
 
 /**
@@ -40,23 +42,28 @@ export async function peerCertificateFault(
   address: string | null,
 ): Promise<CertificateFault | null> {
   const verdicts = await shakeHands(pems)
+  const leaf = await leafOf(pems)
   return (
-    usageFault(pems, verdicts, 'serverAuth') ??
-    usageFault(pems, verdicts, 'clientAuth') ??
-    datesFault(pems) ??
+    usageFault(leaf, verdicts, 'serverAuth') ??
+    usageFault(leaf, verdicts, 'clientAuth') ??
+    datesFault(leaf) ??
     trustFault(verdicts) ??
-    (address === null ? null : nameFault(pems, address))
+    (address === null ? null : nameFault(leaf, address))
   )
 }
 
+async function leafOf({ cert }: Pems): Promise<X509Certificate> {
+  return new (await import('node:crypto')).X509Certificate(cert)
+}
+
 function usageFault(
-  { cert }: Pems,
+  leaf: X509Certificate,
   verdicts: Verdicts | Error,
   purpose: Purpose,
 ): CertificateFault | null {
   const fault = (reason: string) => ({ kind: 'usage', reason }) as const
   // Read from the certificate, because OpenSSL reports only its last error, and an unknown CA would hide this one.
-  const extendedKeyUsage: readonly string[] | undefined = new X509Certificate(cert).keyUsage
+  const extendedKeyUsage: readonly string[] | undefined = leaf.keyUsage
   if (extendedKeyUsage?.includes(PURPOSE_OIDS[purpose]) === false)
     return fault(`the certificate's extended key usage lacks ${purpose}`)
   if (verdicts instanceof Error) return fault(`no TLS handshake succeeds: ${verdicts.message}`)
@@ -64,8 +71,7 @@ function usageFault(
   return fault(`the key usage lacks digitalSignature, or a CA of the chain is not for ${purpose}`)
 }
 
-function datesFault({ cert }: Pems): CertificateFault | null {
-  const { validFrom, validTo } = new X509Certificate(cert)
+function datesFault({ validFrom, validTo }: X509Certificate): CertificateFault | null {
   const [from, to, now] = [new Date(validFrom), new Date(validTo), new Date()]
   if (to <= now) return { kind: 'dates', reason: `the certificate expired at ${to.toISOString()}` }
   if (from <= now) return null
@@ -81,15 +87,16 @@ function trustFault(verdicts: Verdicts | Error): CertificateFault | null {
   }
 }
 
-function nameFault({ cert }: Pems, address: string): CertificateFault | null {
+async function nameFault(leaf: X509Certificate, address: string): Promise<CertificateFault | null> {
+  const { checkServerIdentity } = await import('node:tls')
   const host = address.replace(/:\d+$/, '').replace(/^\[|\]$/g, '')
-  if (checkServerIdentity(host, new X509Certificate(cert).toLegacyObject()) === undefined)
-    return null
+  if (checkServerIdentity(host, leaf.toLegacyObject()) === undefined) return null
   return { kind: 'name', reason: `the certificate is not for ${host}, this node's raft_addr` }
 }
 
 /** @returns an Error if the handshake broke off */
 async function shakeHands({ cert, key, ca }: Pems): Promise<Verdicts | Error> {
+  const { connect, createServer } = await import('node:tls')
   const options = { cert, key, ca: ca ?? [], rejectUnauthorized: false }
   const [up, down] = [new PassThrough(), new PassThrough()]
   const serverEnd = Duplex.from({ readable: up, writable: down })
