@@ -1,19 +1,7 @@
 // Translation and locale formatting. Each language is one file in ../texts; all but English are loaded on demand.
 import { now } from '../api/clock'
 import { makeStore } from '../api/store'
-import frame from '../new-texts/frame.json'
-import grid from '../new-texts/grid.json'
-import pages from '../new-texts/pages.json'
-import table from '../new-texts/table.json'
-import tree from '../new-texts/tree.json'
-import base from '../texts/en.json'
-
-const added = { ...frame, ...grid, ...pages, ...table, ...tree }
-const addedIn = (language: string) =>
-  Object.fromEntries(
-    Object.entries(added).map(([key, text]) => [key, Reflect.get(text, language)]),
-  ) as { [key in keyof typeof added]: Text }
-const en = { ...base, ...addedIn('en') }
+import en from '../texts/en.json'
 
 /** A string, or its plural forms (`one`, `other` and so on). */
 export type Text = string | { readonly [form in Intl.LDMLPluralRule]?: string }
@@ -35,14 +23,14 @@ const translations = {
   de: () => import('../texts/de.json'),
   fr: () => import('../texts/fr.json'),
   es: () => import('../texts/es.json'),
-} satisfies Record<Language, () => Promise<{ readonly default: Partial<Texts> }>>
+} satisfies Record<Language, () => Promise<{ readonly default: Texts }>>
 
 const currentLanguage = makeStore<Language>('en')
 export const useLanguage = currentLanguage.use
 let texts: Texts = en
 
 export async function loadLanguage(language: Language): Promise<void> {
-  texts = { ...en, ...(await translations[language]()).default, ...addedIn(language) }
+  texts = (await translations[language]()).default
   document.documentElement.lang = language === 'zh' ? 'zh-CN' : language
   currentLanguage.set(language)
 }
