@@ -73,6 +73,13 @@ t.test('a refused step is worded by its own refusal', async t => {
   )
 })
 
+t.test('a gateway that a merge would drop is not said to lie outside', async t => {
+  const holder = { kind: 'gateway', id: 2, hostname: null, until: null } as const
+  const failure = failureOf({ code: 'left-outside', cidr: '10.9.0.0/23', what: '10.9.1.1', holder })
+  for (const sentence of [failure.english, worded(failure, 'en')])
+    t.match(sentence, 'would not be the gateway of 10.9.0.0/23')
+})
+
 t.test('the reason for an invalid value is translated, or else kept', async t => {
   const invalid = (reason: string) => failureOf({ ...refusalSamples.invalid, reason })
   t.equal(worded(invalid('it must be >= 1'), 'de'), '0 ist ungültig: mindestens 1.')

@@ -103,7 +103,9 @@ export const networkRefusals = {
   'left-outside': {
     status: 409,
     english: ({ cidr, what, holder }, spell) =>
-      `${what} is ${holderText(holder, spell)}, and would not fit in ${cidr}.`,
+      holder.kind === 'gateway'
+        ? `${what} is ${holderText(holder, spell)}, and would not be the gateway of ${cidr}; remove it first.`
+        : `${what} is ${holderText(holder, spell)}, and would not fit in ${cidr}.`,
     chinese: '更改后该地址将不属于任何网段',
     fields: ({ what, holder }, spell) => ({ address: what, holder: holderFields(holder, spell) }),
   },

@@ -47,7 +47,8 @@ export function wordError(failure: Failure, texts: ErrorTexts, locale: string): 
     contents: contentsText(fields, texts, locale),
     why: whyText(sentence, texts),
   }
-  return fill(texts[`${key}.${fields.outcome}`] ?? texts[key ?? ''], values) ?? sentence
+  const variant = fields.outcome ?? (fields.holder as Fields | undefined)?.kind
+  return fill(texts[`${key}.${variant}`] ?? texts[key ?? ''], values) ?? sentence
 }
 
 const PLACEHOLDER = /\{(\w+)\}/g
