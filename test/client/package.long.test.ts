@@ -75,7 +75,7 @@ await client.call({ method: 'PUT', path: '/api/v1/networks' })
 // @ts-expect-error
 await client.call({ method: 'GET', path: '/api/v1/networks/{id}' })
 // @ts-expect-error
-await client.call({ method: 'POST', path: '/api/v1/allocations', body: { hostname: 'a' } })
+await client.call({ method: 'POST', path: '/api/v1/vrfs', body: { description: 'a' } })
 // @ts-expect-error
 await client.call({ method: 'GET', path: '/api/v1/networks', query: { cdir: '10.0.0.0/8' } })
 // @ts-expect-error

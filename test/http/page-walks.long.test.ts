@@ -220,6 +220,7 @@ async function pagedLists(ipam: IpamHarness): Promise<List[]> {
     },
     { name: '/api/reports/alerts', ...{ list: 'data', id: 'id', more: addAlert } },
     { name: '/api/audit-logs', ...{ list: 'data', id: 'id', more: n => ipam.addRegion(10, n) } },
+    { name: '/api/v1/changes', ...{ list: 'data', id: 'id', more: n => ipam.addRegion(12, n) } },
   ]
 }
 
