@@ -62,7 +62,8 @@ const nextAvailable: readonly Task[] = [
   ['prefix', { parent: '10.0.0.0/8', prefix_length: 24 }, { first_available: true }],
 ]
 const createdByNextAvailable: readonly Task[] = [
-  ['ip_address', { address: '10.20.0.1/24', vrf: 'Mgmt' }],
+  // With is_pool, the prefix hands out its first address too.
+  ['ip_address', { address: '10.20.0.0/24', vrf: 'Mgmt' }],
   ['prefix', { prefix: '10.0.0.0/24' }],
 ]
 
@@ -137,7 +138,7 @@ t.test('a playbook creates, reruns, dry-runs and deletes', { skip: skipReason },
   ])
 
   t.equal(created.length, objects.length + nextAvailable.length, created.join(', '))
-  t.strictSame(created.slice(-2), ['ip_address 10.20.0.1/24 created', 'prefix 10.0.0.0/24 created'])
+  t.strictSame(created.slice(-2), ['ip_address 10.20.0.0/24 created', 'prefix 10.0.0.0/24 created'])
 
   const removable = created.slice(0, objects.length).reverse()
   t.strictSame(
