@@ -222,9 +222,10 @@ export class ModelReshaping {
       content.reservations.push(one)
     }
     for (const range of sources.flatMap(source => space.rangesIn(source))) {
+      const cutting = targets.find(target => touches(rangeOf(target), range))
       const content =
         contentFor(range.networkId, target => contains(rangeOf(target), range)) ??
-        refuse(rangeInTheWay(left.cidr, range))
+        refuse(rangeInTheWay(cutting ? formatCidr(cutting) : left.cidr, range))
       content.ranges.push(range)
     }
     targets.forEach((target, at) => {

@@ -102,6 +102,14 @@ t.test('what would overlap or cut a range is refused', async t => {
   )
 })
 
+t.test('a split through a range names the part that would cut it', async t => {
+  const world = new World()
+  const { id } = world.network('10.0.0.0/24')
+  create(world, range(id, '10.0.0.40', '10.0.0.70'))
+  const split = { type: 'network.split', id, ifRevision: null, prefixLength: 27 } as const
+  t.has(world.refusal(split), { code: 'range-in-the-way', what: '10.0.0.32/27' })
+})
+
 t.test('a network has at most 256 ranges, also after a merge', async t => {
   const world = new World()
   const [low, high] = [world.network('10.0.0.0/24'), world.network('10.0.1.0/24')]

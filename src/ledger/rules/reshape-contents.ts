@@ -7,6 +7,7 @@ import {
   isSingleAddress,
   networkRange,
   rangeContains,
+  rangesOverlap,
   usableRange,
 } from '../address/range.js'
 import { gatewayOf, type NetworkNode } from '../address-space/network-node.js'
@@ -64,7 +65,11 @@ export function distribute(
   }
   for (const range of ranges) {
     const plan = planFor(range.networkId, target => rangeContains(networkRange(target), range))
-    if (plan === undefined) return rangeInTheWay(cidr, range)
+    if (plan === undefined) {
+      // Of a split's many parts, name the first that would cut the range.
+      const part = plans.find(({ target }) => rangesOverlap(networkRange(target), range))
+      return rangeInTheWay(part === undefined ? cidr : formatCidr(part.target), range)
+    }
     plan.ranges.push(range)
     if (mustMove(plan, range)) moveCount++
   }
