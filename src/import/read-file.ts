@@ -1,8 +1,9 @@
 // Detects a file's format and parses it into rows.
+import type { Unread } from './accounts.js'
 import type { Choices } from './choices.js'
 import type { FileColumn } from './file-columns.js'
 import { unsupportedFileTypes, workbookKindOf } from './file-signatures.js'
-import { tableFormats, textFormats } from './formats/formats.js'
+import { commentsOf, tableFormats, textFormats } from './formats/formats.js'
 import { isOwnTable, ownTable, readOwnTables } from './formats/ipam-export.js'
 import { FileRefused } from './refusal.js'
 import { type ParsedRow, RowEmitter } from './rows.js'
@@ -10,6 +11,8 @@ import { readDelimitedText } from './separated.js'
 import { readTables } from './tables.js'
 import { decode, type Encoding, type Text } from './text.js'
 import { readWorkbook } from './workbook.js'
+
+const MARKDOWN_RULE = /--:? ?\|/
 
 /** What was found out about a file while reading it. */
 export type FileMetadata = {
@@ -21,6 +24,8 @@ export type FileMetadata = {
   readonly notes: readonly string[]
   /** Empty if the file has no tables. */
   readonly columns: readonly FileColumn[]
+  /** What went into no row. */
+  readonly unread: Unread
 }
 
 /**
@@ -40,12 +45,15 @@ export function readFile(
   if (unsupported !== undefined)
     throw new FileRefused('file-unknown', `This is ${unsupported.name}, whatever its name says.`)
   const rows = new RowEmitter(choices, onRow)
+  // What a corrected row said before is not missed.
+  for (const { sheet, row } of choices.cells) rows.accounts.settle(sheet, row)
   const workbookKind = workbookKindOf(bytes)
   if (workbookKind !== null) {
     const sheets = readWorkbook(bytes)
     const isIpamExport = sheets.length > 0 && sheets.every(sheet => isOwnTable(sheet.rows))
     if (isIpamExport) readOwnTables(sheets, rows)
     else readTables(sheets, rows)
+    rows.accounts.checkSheets(sheets, false)
     return buildMetadata(isIpamExport ? ownTable.kind : workbookKind, null, rows)
   }
   const text = decode(bytes, choices.encoding)
@@ -56,17 +64,21 @@ export function readFile(
 
 /** @throws FileRefused when nothing was found */
 function buildMetadata(kind: string, encoding: Encoding | null, rows: RowEmitter): FileMetadata {
-  const { columns, notes } = rows
+  const { columns, notes, accounts } = rows
   if (columns.leftOut.length > 0 && rows.count > 0)
     notes.push(`Columns that are left out: ${columns.leftOut.join(', ')}.`)
   requireRows(rows)
-  return { kind, encoding, notes, columns: columns.shown }
+  if (accounts.servers.size > 0)
+    notes.push(`Servers named in settings are not imported: ${[...accounts.servers].join(', ')}.`)
+  return { kind, encoding, notes, columns: columns.shown, unread: accounts.unread }
 }
 
 /** @throws FileRefused if the file yielded no rows */
-function requireRows({ count, notes }: RowEmitter): void {
+function requireRows({ count, notes, accounts }: RowEmitter): void {
   if (count > 0) return
-  const why = notes.at(-1) ?? 'There are only headers in it.'
+  const [first] = accounts.unread.lines
+  const unread = first === undefined ? [] : [`The first line that was not read: ${first.text}`]
+  const why = [...notes.slice(-1), ...unread].join(' ') || 'There are only headers in it.'
   throw new FileRefused('file-unknown', `Nothing in the file can be imported. ${why}`)
 }
 
@@ -75,12 +87,14 @@ function readText(text: string, rows: RowEmitter): string {
   const format = textFormats.find(({ recognizes }) => recognizes(text))
   if (format !== undefined) {
     format.read(text, rows)
+    rows.accounts.checkText(text, commentsOf(format, text))
     return format.kind
   }
   const sheet = readDelimitedText(text)
   const tableFormat = tableFormats.find(({ recognizes }) => recognizes(sheet.rows))
   if (tableFormat === undefined) readTables([sheet], rows)
   else tableFormat.read(sheet.rows, rows)
+  rows.accounts.checkSheets([sheet], !MARKDOWN_RULE.test(text))
   return tableFormat?.kind ?? 'table'
 }
 

@@ -1,5 +1,6 @@
 // The common row model that every format is parsed into.
 import type { NumberKind, PlacementStrategy, ReservationDetails } from '../ledger/index.js'
+import { Accounts } from './accounts.js'
 import type { Choices } from './choices.js'
 import { FileColumns } from './file-columns.js'
 import { excerptOf, fitToStoredFields } from './fitting.js'
@@ -233,6 +234,7 @@ export class RowEmitter {
   /** Notes about the file as a whole. */
   readonly notes: string[] = []
   readonly columns = new FileColumns()
+  readonly accounts = new Accounts()
   sheet: string | null = null
   /** Returns a row's original cells for the preview; set by the table reader. */
   cellsOf: (row: number) => readonly string[] | null = () => null
@@ -313,6 +315,19 @@ export class RowEmitter {
   noteInclude(row: number | null, file: string): void {
     const where = row === null ? '' : `Row ${row}: `
     this.note(`${where}${excerptOf(file)} is an included file; import it separately.`)
+    this.unread(row, `include ${file}`)
+  }
+
+  /** Reports a statement that was not understood and may hide inventory. @param row null if unknown */
+  unread(row: number | null, text: string): void {
+    this.accounts.report({ row, sheet: this.sheet, text })
+    if (row !== null) this.irrelevant(row)
+  }
+
+  /** Keeps addresses that are in no row from being reported: those of a line, or those of a text wherever they stand. */
+  irrelevant(what: number | string): void {
+    if (typeof what === 'number') this.accounts.settle(this.sheet, what)
+    else this.accounts.know(what)
   }
 
   #push(row: ParsedRow): void {
@@ -320,6 +335,7 @@ export class RowEmitter {
     if ('item' in row && !('ip' in row.item) && ++this.#otherCount > OTHER_ROWS_MAX)
       throw tooLarge(`has more than ${OTHER_ROWS_MAX} networks, ranges and numbers`)
     row.cells = this.cellsOf(row.row)
+    this.accounts.enter(row, this.columns.all)
     this.take(row)
   }
 }

@@ -55,3 +55,19 @@ export const textFormats: readonly TextFormat[] = [
 ]
 /** Tables in the layout of a particular program. */
 export const tableFormats: readonly TableFormat[] = [ownTable, infoblox, keaLeases, nipap]
+
+/** Each pattern matches strings too, in its first group, since a comment does not begin inside one. */
+const comments = {
+  xml: /(<!\[CDATA\[)|<!--[\s\S]*?(?:-->|$)/g,
+  json: /("(?:[^"\\\n]|\\.)*"?)|(?:\/\/|#).*|\/\*[\s\S]*?(?:\*\/|$)/g,
+  sql: /('(?:[^'\\]|\\.)*'?)|(?:--|#).*|\/\*[\s\S]*?(?:\*\/|$)/g,
+  semicolon: /("[^"\n]*")|(?:;|(?<!\S)#).*/g,
+  hash: /("[^"\n]*")|(?<![^\s;{}])#.*/g,
+}
+
+export function commentsOf(format: TextFormat, text: string): RegExp {
+  if (format === phpipamDump) return comments.sql
+  if (format === zoneFile || format === ansibleInventory) return comments.semicolon
+  if (/^\s*</.test(text)) return comments.xml
+  return format === keaConfig || json.recognizes(text) ? comments.json : comments.hash
+}

@@ -1,0 +1,180 @@
+// Accounts for every address of a file: it is in a row, is known not to be inventory, or is reported. Readers need do
+// nothing for that, as the rows are compared with the file afterwards, by value.
+import { formatAddress, formatCidr, networkRange, parseCidr } from '../ledger/index.js'
+import { isFailure } from '../lib/index.js'
+import { addressesIn, keyOf, type Mention } from './address-finder.js'
+import type { FileColumn } from './file-columns.js'
+import { excerptOf } from './fitting.js'
+import type { ParsedRow } from './rows.js'
+import { type Sheet, textOf } from './sheet.js'
+
+export type UnreadLine = {
+  /** null if the reader does not know it. */
+  readonly row: number | null
+  readonly sheet: string | null
+  readonly text: string
+}
+/** `lines` are the first of the `count` places that went into no row. */
+export type Unread = { readonly count: number; readonly lines: readonly UnreadLine[] }
+
+const LINES_MAX = 100
+const SERVERS_MAX = 20
+/** How much of a line is quoted before an address, and in all. A longer line may be reported several times. */
+const [LEAD_CHARACTERS, EXCERPT_CHARACTERS] = [50, 120]
+/** How far above a value its option's name may stand. */
+const OPTION_CHARACTERS = 300
+/** Masks, wildcard masks, and loopback, multicast and link-local addresses. */
+const NEVER_INVENTORY = /^(?:(?:0|127|22[4-9]|2[34]\d|25[0-5])\.|fe80:|ff[\da-f]{2}:)/
+/** Settings that name a server for clients to use. Routers (option 3) are not among them: a gateway is inventory. */
+const SERVER =
+  /\b(?:dns|ntp|wins|tftp|relay|forwarders)\b|dns_?servers?|name-?servers?|(?:time|log|next|dhcp)-server|server-id|dhcp-boot|^\s*server=|:\/\/\[?$|(?:option(?:value|id)?[\s=>]+(?:[\w:-]+,)?|"code":\s*)0*(?:[467]|23|4[24]|66|150)\b/i
+/** The start of a line that has only a value, whose name is in a line above. */
+const ONLY_VALUE = /^\s*(?:"data":|<Value>|-)?[\s"\d.,]*$/
+/** Columns that follow from a row's network. */
+const DERIVED = /usable|broadcast|host ?(?:min|max|range)|nutzbar/i
+
+export class Accounts {
+  /** The DNS servers and the like that went into no row. */
+  readonly servers = new Set<string>()
+  readonly #addresses = new Set<number | string>()
+  readonly #networks = new Set<string>()
+  /** A CIDR may have become a range with the same ends. */
+  readonly #rangeEnds = new Set<string>()
+  /** By sheet, the lines that need no further look. */
+  readonly #settled = new Map<string | null, Set<number>>()
+  readonly #lines: UnreadLine[] = []
+  #count = 0
+  /** Most addresses are in the same network as the one before. */
+  #lastNetwork = ''
+
+  get unread(): Unread {
+    return { count: this.#count, lines: this.#lines }
+  }
+
+  /** Counts all that the row shows as read. */
+  enter(row: ParsedRow, columns: readonly FileColumn[]): void {
+    if (!('item' in row)) {
+      this.know([row.value, row.cells])
+      return
+    }
+    const { item, cells, notes } = row
+    if ('ip' in item) this.#addresses.add(keyOf(item.ip))
+    if (item.type === 'range' || item.type === 'named-range')
+      this.#rangeEnds.add(item.first).add(item.last)
+    if (item.type !== 'block' && 'prefixLength' in item && item.prefixLength !== null)
+      this.#knowNetworkOf('ip' in item ? item.ip : item.first, item.prefixLength)
+    for (const name in item) if (name !== 'ip') this.know(item[name as keyof typeof item])
+    this.know(notes)
+    for (const [at, cell] of cells?.entries() ?? []) {
+      const { use, title } = columns[at] as FileColumn
+      if (use === 'none' || (use === null && DERIVED.test(title))) this.know(cell)
+      else if (use === null && SERVER.test(title))
+        for (const { ip } of addressesIn(cell)) this.#noteServer(ip)
+    }
+  }
+
+  /** Counts the addresses in a text, or in the texts of an array or object, as read. */
+  know(value: unknown): void {
+    if (typeof value === 'string')
+      for (const { ip, prefixLength } of addressesIn(value)) {
+        this.#addresses.add(keyOf(ip))
+        if (prefixLength !== null) this.#knowNetworkOf(ip, prefixLength)
+      }
+    else if (typeof value === 'object' && value !== null)
+      for (const inner of Object.values(value)) this.know(inner)
+  }
+
+  settle(sheet: string | null, row: number): void {
+    this.#settled.set(sheet, (this.#settled.get(sheet) ?? new Set<number>()).add(row))
+  }
+
+  report({ row, sheet, text }: UnreadLine): void {
+    if (++this.#count > LINES_MAX) return
+    const excerpt = text.slice(0, EXCERPT_CHARACTERS).replace(/[\s\p{Cc}\p{Cs}]+/gu, ' ')
+    this.#lines.push({ row, sheet: sheet && excerptOf(sheet), text: excerpt.trim() })
+  }
+
+  /** @param comments matches the format's comments, and in its first group the strings that only look like one */
+  checkText(text: string, comments: RegExp): void {
+    const lines = text.replace(comments, (all, kept) => kept ?? all.replace(/.+/g, ' '))
+    for (let [row, start] = [1, 0]; start < lines.length; row++) {
+      const end = lines.indexOf('\n', start) + 1 || lines.length
+      const above = () => lines.slice(Math.max(0, start - OPTION_CHARACTERS), start)
+      this.#checkLine(null, row, lines.slice(start, end), above)
+      start = end
+    }
+  }
+
+  /** @param hasComments a row that starts with `#` is a comment, and not a heading as in Markdown */
+  checkSheets(sheets: readonly Sheet[], hasComments: boolean): void {
+    for (const { name, rows } of sheets)
+      for (const { row, cells } of rows) {
+        if (cells.every(cell => typeof cell !== 'string' || this.#isAllRead(cell))) continue
+        const line = cells.map(textOf).filter(Boolean).join(' | ')
+        if (!hasComments || !/^(?:#|\/\/)/.test(line))
+          this.#checkLine(sheets.length > 1 ? name : null, row, line, () => '')
+      }
+  }
+
+  #checkLine(sheet: string | null, row: number, line: string, above: () => string): void {
+    if (this.#settled.get(sheet)?.has(row)) return
+    let quotedTo = 0
+    for (const mention of addressesIn(line)) {
+      if (mention.end <= quotedTo || this.#isRead(mention)) continue
+      const from = Math.max(0, mention.at - LEAD_CHARACTERS)
+      const lead = line.slice(Math.max(0, mention.at - OPTION_CHARACTERS), mention.at)
+      // Only the statement or object that the address stands in says what it is.
+      const setting = (ONLY_VALUE.test(lead) ? above() + lead : lead).split(/[;{}\]]|<OptionValue>/)
+      const isServer = mention.prefixLength === null && SERVER.test(setting.at(-1) ?? '')
+      if (isServer && this.#noteServer(mention.ip)) continue
+      const start = line.length <= EXCERPT_CHARACTERS ? 0 : from
+      quotedTo = start + EXCERPT_CHARACTERS
+      this.report({ row, sheet, text: line.slice(start, quotedTo) })
+    }
+  }
+
+  /** @returns false if the note has no room for it */
+  #noteServer(ip: string): boolean {
+    if (this.servers.size < SERVERS_MAX) this.servers.add(ip)
+    return this.servers.has(ip)
+  }
+
+  #isAllRead(text: string): boolean {
+    for (const mention of addressesIn(text))
+      if (!this.#isRead(mention) && !this.servers.has(mention.ip)) return false
+    return true
+  }
+
+  #isRead({ ip, prefixLength }: Mention): boolean {
+    const isKnown = this.#addresses.has(keyOf(ip))
+    // A network ends in an even digit or a colon, which spares most hosts the arithmetic.
+    const network =
+      prefixLength === null || /[13579]$/.test(ip) ? null : networkOf(ip, prefixLength)
+    if (network === null || network.first !== ip || network.last === ip)
+      return isKnown || NEVER_INVENTORY.test(ip)
+    return (
+      this.#networks.has(network.cidr) ||
+      this.#rangeEnds.has(ip) ||
+      this.#rangeEnds.has(network.last) ||
+      NEVER_INVENTORY.test(ip)
+    )
+  }
+
+  #knowNetworkOf(ip: string, prefixLength: number): void {
+    const isSmall = prefixLength > (ip.includes(':') ? 112 : 24)
+    const key = `${isSmall ? ip : ip.replace(/\w+$/, '')}/${prefixLength}`
+    const network = key === this.#lastNetwork ? null : networkOf(ip, prefixLength)
+    this.#lastNetwork = key
+    if (network === null) return
+    this.#networks.add(network.cidr)
+    this.#addresses.add(keyOf(network.first)).add(keyOf(network.last))
+  }
+}
+
+function networkOf(ip: string, prefixLength: number) {
+  const cidr = parseCidr(`${ip}/${prefixLength}`)
+  if (isFailure(cidr)) return null
+  const { first, last } = networkRange(cidr)
+  const format = (value: bigint) => formatAddress(cidr.family, value)
+  return { cidr: formatCidr(cidr), first: format(first), last: format(last) }
+}
