@@ -138,7 +138,7 @@ export function readMask(text: string, ip: string): number | null {
   const bits = addressBits(ip.includes(':') ? 6 : 4)
   // `255.255.255.0 (/24)` and `/24 (255.255.255.0)` say the same thing twice.
   const bare = /^\/? ?([\d.]+)(?: ?[(/=][\d./ ]+\)?)?$/.exec(text.trim())?.[1] ?? ''
-  if (/^\d{1,3}$/.test(bare)) return Number(bare) <= bits ? Number(bare) : null
+  if (/^\d{1,3}(?:\.0)?$/.test(bare)) return Number(bare) <= bits ? Number(bare) : null
   const mask = bits === 32 ? parseAddress(bare) : null
   if (mask === null || mask.family !== 4) return null
   const ones = mask.value.toString(2).padStart(32, '0')

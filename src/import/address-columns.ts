@@ -3,6 +3,7 @@
 import type { ColumnUse } from './choices.js'
 import type { Column } from './column-uses.js'
 import { addressLabelOf, macLabelOf } from './header-labels.js'
+import { meaningOf } from './header-words.js'
 import { type SheetRow, textOf } from './sheet.js'
 import { Columns } from './table-row.js'
 
@@ -35,7 +36,7 @@ export function addressColumnsOf(
   rows: readonly SheetRow[],
 ): AddressColumn[] {
   const addressColumns = columns.flatMap(({ use, title }, at) =>
-    use === 'address' ? [{ at, title, label: addressLabelOf(title) ?? '' }] : [],
+    use === 'address' ? [{ at, title, label: labelOf(title) }] : [],
   )
   const main = addressColumns.find(({ label }) => label === '') ?? addressColumns[0]
   if (main === undefined || addressColumns.length === 1)
@@ -62,7 +63,13 @@ export function addressColumnsOf(
   })
 }
 
+/** An unknown header above addresses, such as "iLO", is all label. */
+function labelOf(title: string): string {
+  const isPlain = meaningOf(title) !== null || /^column \d+$/.test(title)
+  return addressLabelOf(title) ?? (isPlain ? '' : title.toLowerCase())
+}
+
 function isIpv6(rows: readonly SheetRow[], at: number): boolean {
-  const first = rows.find(({ cells }) => /\d\.\d|:/.test(textOf(cells[at])))
-  return textOf(first?.cells[at]).includes(':')
+  const has = (pattern: RegExp) => rows.some(({ cells }) => pattern.test(textOf(cells[at])))
+  return !has(/\d\.\d/) && has(/:/)
 }

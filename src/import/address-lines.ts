@@ -11,8 +11,10 @@ import {
   readMask,
 } from './address-cell.js'
 import { type AddressColumn, addressColumnsOf } from './address-columns.js'
+import { cidrOf, contains } from './cidr-cell.js'
 import type { Column } from './column-uses.js'
 import { type DayOrder, readDateCell } from './date-cell.js'
+import { Enumeration } from './enumeration.js'
 import { excerptOf, joinTexts } from './fitting.js'
 import type { ColumnMeaning } from './header-words.js'
 import { readMac } from './mac-cell.js'
@@ -24,7 +26,7 @@ import { type Status, statusFromHostname } from './status-words.js'
 import { type Columns, TableRow } from './table-row.js'
 import { headingIn, readTitles } from './titles.js'
 
-/** Columns that describe a host. A row with all of them empty is taken to be a free address. */
+/** Columns that describe a host. A row with all of them empty is a free address, if the list enumerates its network. */
 const hostDetails: readonly ColumnMeaning[] = [
   'hostname',
   'mac',
@@ -55,7 +57,7 @@ export function readAddressLines(
   rows: RowEmitter,
 ): void {
   const readers = addressColumnsOf(columns, lines).map(
-    column => new AddressLines(column, context, rows),
+    column => new AddressLines(column, lines, context, rows),
   )
   const [main] = readers as [AddressLines]
   for (const source of lines) {
@@ -77,13 +79,13 @@ export function readAddressLines(
     if (hostDetails.some(meaning => line.text(meaning) !== ''))
       rows.leaveOut(line.row, 'address', '', 'the row has no address')
   }
-  for (const reader of readers) reader.flushRun()
+  for (const reader of readers) reader.addRuns()
 }
 
 type AddressCell = Extract<ParsedAddressCell, { kind: 'address' }>
 
-/** Consecutive rows marked as DHCP addresses, which are merged into one range. */
-type Run = { row: number; first: string; last: string; rowCount: number; item: AddressItem }
+/** Consecutive addresses marked as DHCP addresses, which are merged into one range. */
+type Run = { row: number; first: string; last: string; item: AddressItem }
 
 /** Reads one address column. */
 class AddressLines {
@@ -96,10 +98,13 @@ class AddressLines {
   readonly #label: string | null
   readonly #hasHostDetails: boolean
   readonly #isLeaseTable: boolean
-  #run: Run | null = null
+  readonly #runs: Run[] = []
+  /** Made when the first row with only an address is met. */
+  #enumeration: Enumeration | null = null
 
   constructor(
     { columns, isMain, label }: AddressColumn,
+    readonly lines: readonly SheetRow[],
     readonly context: TableContext,
     readonly rows: RowEmitter,
   ) {
@@ -133,16 +138,21 @@ class AddressLines {
     return [readShortAddress(cell, network) ?? []].flat()
   }
 
-  /** Emits the pending run of DHCP addresses, if any. */
-  flushRun(): void {
-    const run = this.#run
-    this.#run = null
-    if (run === null) return
-    const { vrf, description, owner, tags, prefixLength, customFields } = run.item
-    if (run.rowCount === 1) this.rows.add(run.row, run.item)
-    else {
+  /** Emits the runs of DHCP addresses, joined wherever in the table their rows stand. */
+  addRuns(): void {
+    const keyed = this.#runs.map(run => ({ run, value: parseAddress(run.first)?.value ?? 0n }))
+    keyed.sort(
+      (one, other) =>
+        (one.run.item.vrf ?? '').localeCompare(other.run.item.vrf ?? '') ||
+        Number(one.value - other.value),
+    )
+    const joined: Run[] = []
+    for (const { run } of keyed) append(joined, run)
+    for (const { row, first, last, item } of joined) {
+      const { vrf, description, owner, tags, prefixLength, customFields } = item
       const fields = { vrf, description, owner, tags, prefixLength, customFields }
-      this.rows.range(run.row, { ...fields, first: run.first, last: run.last })
+      if (first === last) this.rows.add(row, item)
+      else this.rows.range(row, { ...fields, first, last })
     }
   }
 
@@ -161,7 +171,6 @@ class AddressLines {
       else this.#addAddress(line, length === null ? parsed : { ...parsed, prefixLength: length })
       return
     }
-    this.flushRun()
     const { first, last } = parsed
     if (statusIn(line) === 'free') {
       this.rows.leaveOut(row, 'range', `${first}-${last}`, 'the file marks it as free')
@@ -187,9 +196,8 @@ class AddressLines {
       return
     }
     const status = this.#isLeaseTable ? null : statusIn(line)
-    const freeReason = this.#isLeaseTable ? null : this.#whyFree(line, status)
+    const freeReason = this.#isLeaseTable ? null : this.#whyFree(line, status, prefixLength)
     if (freeReason !== null) {
-      this.flushRun()
       this.rows.leaveOut(line.row, 'address', ip, freeReason)
       return
     }
@@ -199,10 +207,9 @@ class AddressLines {
       (status === 'reserved' && statusFromHostname(item.hostname) !== null)
     const isBareAddress = isUnnamed && item.mac === null && !item.isGateway
     if (status === 'dhcp' && isBareAddress) {
-      this.#extendRun(line.row, item)
+      append(this.#runs, { row: line.row, first: ip, last: ip, item })
       return
     }
-    this.flushRun()
     if (this.#isLeaseTable) this.rows.add(line.row, item, notes)
     else if (status === 'reserved' && isBareAddress) {
       const { vrf, description } = item
@@ -247,6 +254,7 @@ class AddressLines {
 
   #buildItem(line: TableRow, { ip, prefixLength, note: addressNote }: AddressCell) {
     const { mac, note } = readMac(line.text('mac') || line.text('clientId'))
+    const { vlan } = line
     const device = line.textOrNull('device')
     // Without a host name, the device name is used instead.
     const isNamed = this.columns.has('hostname') && line.text('hostname') !== ''
@@ -264,7 +272,7 @@ class AddressLines {
       hasOwnMask: line.text('address').includes('/'),
       // Import it even if it is in no known network.
       knownOnly: false,
-      vlanId: line.vlan.id,
+      vlanId: vlan.id,
       expiresMs: null,
       isGateway: isGateway(line, ip),
       // Scanners repeat the address when they find no name.
@@ -277,41 +285,44 @@ class AddressLines {
       tags: this.#isLeaseTable ? [] : tagsOf(line).filter(tag => !tag.startsWith('section=')),
       customFields,
     }
-    return { item, notes: [addressNote, note].filter(text => text !== undefined) }
-  }
-
-  /** Appends a DHCP address to the pending run, or starts a new run. */
-  #extendRun(row: number, item: AddressItem): void {
-    const run = this.#run
-    if (run !== null && run.item.vrf === item.vrf && follows(run.last, item.ip)) {
-      run.last = item.ip
-      run.rowCount++
-      return
-    }
-    this.flushRun()
-    this.#run = { row, first: item.ip, last: item.ip, rowCount: 1, item }
+    const mask = line.text('mask')
+    const maskNote =
+      mask === '' || prefixLength !== null
+        ? undefined
+        : `'${excerptOf(mask)}' is not a mask or prefix length`
+    const notes = [addressNote, note, maskNote, vlan.note]
+    return { item, notes: notes.filter(text => text !== undefined) }
   }
 
   /** @returns why the row counts as a free address, or null if it does not */
-  #whyFree(line: TableRow, status: Status | null): string | null {
+  #whyFree(line: TableRow, status: Status | null, prefixLength: number | null): string | null {
     if (status === 'free') return 'the file marks it as free'
     if (status !== null || !this.#hasHostDetails || line.text('status') !== '') return null
     if (this.columns.isPhpipam) return null
     const isUsed = line.saysYes('gateway') || hostDetails.some(meaning => line.text(meaning) !== '')
-    return isUsed ? null : 'the row has only an address, so it counts as free'
+    if (isUsed) return null
+    this.#enumeration ??= new Enumeration(this.lines, this.columns.at('address'))
+    const isFree = this.#enumeration.covers(line.text('address'), prefixLength)
+    return isFree ? 'the row has only an address, so it counts as free' : null
   }
 
-  /** The prefix length from the mask column, the network column or the title, in that order. */
+  /** The prefix length from the mask column, the network column or the title, if the address is in that network. */
   #prefixLengthFor(line: TableRow, ip: string): number | null {
     const mask = line.text('mask')
     if (mask !== '') return readMask(mask, ip)
-    const network = line.text('network').split('/')
-    if (network[1] !== undefined && readAddress(network[0] ?? '') !== null)
-      return readMask(network[1], ip)
-    return this.#network === null || ip.includes(':') !== this.#network.includes(':')
-      ? null
-      : Number(this.#network.split('/')[1])
+    const text = line.text('network')
+    if (text === '' && this.#network === null) return null
+    const network = [cidrOf(text), this.#network].find(cidr => cidr !== null && contains(cidr, ip))
+    return network ? Number(network.split('/')[1]) : null
   }
+}
+
+/** Adds a run, or extends the last one by it. */
+function append(runs: Run[], run: Run): void {
+  const previous = runs.at(-1)
+  if (previous?.item.vrf === run.item.vrf && follows(previous.last, run.first))
+    previous.last = run.last
+  else runs.push(run)
 }
 
 /** The status column or, if that is empty, a status written in place of all the host's details. */

@@ -1,33 +1,46 @@
 // Decides what each column holds: its header proposes a meaning, and its cells must not contradict it.
 // That meaning is the column's "use"; `first` and `last` are the ends of a range. A header's "label" says which of a
 // host's addresses it is about: "ilo" in "iLO IP". `isAboutOtherHost` matches headers such as "Gateway" or "DNS".
-import { readAddresses, readMask } from './address-cell.js'
+import { asNetwork, readAddresses, readMask } from './address-cell.js'
 import type { ColumnUse } from './choices.js'
-import { addressLabelOf, isAboutOtherHost, macLabelOf } from './header-labels.js'
+import {
+  addressLabelOf,
+  isAboutOtherHost,
+  isAboutOtherNetwork,
+  macLabelOf,
+} from './header-labels.js'
 import { type ColumnMeaning, meaningOf, normalizeHeader } from './header-words.js'
-import { type Cell, isEmpty, type SheetRow, textOf } from './sheet.js'
+import { samplerOf } from './row-sample.js'
+import { type Cell, type SheetRow, textOf } from './sheet.js'
 import { isShortAddress } from './short-address.js'
 
-/** `use` is null for an unrecognized column, which is skipped. */
-export type Column = { readonly use: ColumnUse | null; readonly title: string }
+/** `use` is null for an unrecognized column, which is skipped. `isGuessed`: only its cells gave it a use. */
+export type Column = {
+  readonly use: ColumnUse | null
+  readonly title: string
+  readonly isGuessed?: boolean
+}
 /** The user's column mappings, keyed by column title. */
 export type ColumnMappings = { readonly [title: string]: ColumnUse }
 
-/** A column being classified. `isChosen`: the user mapped it. `values` are its first non-empty cells. */
+/** A column being classified. `isChosen`: the user mapped it. `values` are its cells in the rows of `sample`. */
 type Candidate = {
   use: ColumnUse | null
   readonly title: string
   readonly isChosen: boolean
+  readonly at: number
+  readonly sample: readonly SheetRow[]
   readonly values: readonly string[]
 }
 
-const SAMPLE_VALUES = 100
 const MAC = /^([0-9a-f]{2}[:-]){5}[0-9a-f]{2}$|^([0-9a-f]{4}\.){2}[0-9a-f]{4}$/i
 const HOSTNAME = /^(?=.*[a-z])[a-z0-9_-]+(\.[a-z0-9_-]+)*$/i
 const ASSIGNMENT_TYPE = /^(?:static|dynamic|dhcp|reserved|both)$/i
 /** "Range" in English, German and French. */
 const RANGE_HEADER = /range|bereich|plage/i
 const NETWORK_NAME_HEADER = /^(?:subnet|network|netz)/i
+const NAME_HEADER = /(?:host|device|node|system|machine|server)(?: ?name| ?id)?$/i
+const SECRET_HEADER = /pass|pwd|secret|key|token|community/i
 const DNS_HEADER = /dns|fqdn|hostname/
 
 export function useOf(title: string, chosen: ColumnMappings): ColumnUse | null {
@@ -38,37 +51,39 @@ export function isAddress(cell: Cell | undefined): boolean {
   return readAddresses(cell).some(one => one.kind !== 'unclear')
 }
 
-/** @param titles '' for a column to ignore @param hasHeaders if false, every meaning is guessed from the cells */
+/** @param titles '' for a column to ignore @param hasHeaders whether the headers are mostly known ones */
 export function columnsOf(
   titles: readonly string[],
   rows: readonly SheetRow[],
   chosen: ColumnMappings,
   hasHeaders: boolean,
 ): Column[] {
-  const columns = titles.map((title, at) => ({
-    title,
-    use: useOf(title, chosen),
-    isChosen: Object.hasOwn(chosen, title),
-    values: title === '' ? [] : sampleOf(rows, at),
-  }))
+  const sampleOf = samplerOf(rows)
+  const columns = titles.map((title, at): Candidate => {
+    const sample = title === '' ? [] : sampleOf(at)
+    const values = sample.map(({ cells }) => textOf(cells[at]))
+    const isChosen = Object.hasOwn(chosen, title)
+    return { title, at, use: useOf(title, chosen), isChosen, sample, values }
+  })
   const undecided = columns.filter(({ isChosen, values }) => !isChosen && values.length > 0)
+  const unknown = undecided.filter(({ use }) => use === null)
+  const guessed = new Set<Candidate>()
+  const guess = (meaningFor: (column: Candidate, all: Candidate[]) => ColumnMeaning | null) => {
+    for (const column of unknown.filter(({ use }) => use === null)) {
+      column.use = meaningFor(column, columns)
+      if (column.use !== null) guessed.add(column)
+    }
+  }
+  // Networks come first, as they decide what the headers beside them mean.
+  guess(guessMask)
+  guess(guessNetwork)
   for (const column of undecided) column.use = correctedUse(column, columns)
   for (const column of undecided) column.use ??= useFromLabel(column, columns)
-  dropRepeatedUses(columns)
-  for (const column of undecided) {
-    if (column.use !== null || meaningOf(column.title) !== null) continue
-    const guessed = guessFromValues(column, hasHeaders)
-    if (!columns.some(({ use }) => use === guessed)) column.use = guessed
-  }
-  return columns.map(({ use, title }) => ({ use, title }))
-}
-
-function sampleOf(rows: readonly SheetRow[], at: number): string[] {
-  const values: string[] = []
-  for (const { cells } of rows) {
-    if (!isEmpty(cells[at]) && values.push(textOf(cells[at])) === SAMPLE_VALUES) break
-  }
-  return values
+  dropRepeatedUses(columns, guessed)
+  guess(guessMac)
+  guess(guessAddress)
+  guess((column, all) => guessText(column, all, hasHeaders))
+  return columns.map(one => ({ use: one.use, title: one.title, isGuessed: guessed.has(one) }))
 }
 
 const mostly = (values: readonly string[], fits: (text: string) => boolean) =>
@@ -78,6 +93,9 @@ const looksLikeAddress = (text: string) => /^\d+(\.\d+){3}/.test(text) || isAddr
 const isDottedMask = (text: string) => text.startsWith('255.') && readMask(text, '') !== null
 const isIpv6 = (text: string) => text.includes(':') && isAddress(text)
 const isMask = (text: string) => isDottedMask(text) || /^\/\d{1,3}$/.test(text)
+const isNetwork = (text: string) => readAddresses(text)[0]?.kind === 'network'
+const withUse = (all: readonly Candidate[], ...uses: ColumnUse[]) =>
+  all.find(({ use }) => uses.includes(use as ColumnUse))
 
 /** Corrects headers that have several meanings, such as "Subnet" above masks or "DNS" above name servers. */
 function correctedUse(column: Candidate, all: readonly Candidate[]): ColumnUse | null {
@@ -103,6 +121,8 @@ function correctedUse(column: Candidate, all: readonly Candidate[]): ColumnUse |
         return 'mask'
       if (values.some(looksLikeAddress) || !hasOther('network')) return use
       return hasOther('address') ? null : 'hostname'
+    case 'mask':
+      return mostly(values, isNetwork) ? 'network' : use
     case 'hostname':
       if (!mostly(values, isAddress)) return use
       return hasOther('address', 'network', 'first') || isAboutOtherHost(title) ? null : 'address'
@@ -137,10 +157,17 @@ function useFromLabel(column: Candidate, all: readonly Candidate[]): ColumnMeani
   if (macLabelOf(title) !== null) return hasMatchingAddressColumn(title, all) ? 'mac' : null
   if (!isHostAddressHeader(title)) return null
   if (!values.some(looksLikeAddress) || values.some(isDottedMask)) return null
-  // In a list of networks, an address column after the network column is not a host: it may be the firewall's address.
-  const followsNetwork = all.slice(0, all.indexOf(column)).some(({ use }) => use === 'network')
-  if (followsNetwork && !has('address') && !has('mac')) return null
+  if (belongsToNetwork(column, all)) return null
   return has('address') && (isRepetitive(values) || has('clientId')) ? null : 'address'
+}
+
+/** In a list of networks, an address column after the network column is not a host: it may be the firewall's address. */
+function belongsToNetwork({ at, sample, values }: Candidate, all: readonly Candidate[]): boolean {
+  const network = withUse(all.slice(0, at), 'network')
+  if (network === undefined || withUse(all, 'address', 'mac')) return false
+  // A list of hosts names the same network beside several addresses.
+  const networks = new Set(sample.map(({ cells }) => textOf(cells[network.at])))
+  return networks.size >= new Set(values).size
 }
 
 function isHostAddressHeader(title: string): boolean {
@@ -154,9 +181,9 @@ function hasMatchingAddressColumn(macTitle: string, all: readonly Candidate[]): 
 
 /**
  * Of several columns with one use, only the highest ranked keeps it; a second host name column becomes the device name.
- * These may repeat: address columns, the MAC columns that go with them, and IPv6 columns in a list of networks.
+ * These may repeat: address columns, the MAC columns that go with them, and in a list of networks its IPv6 and guessed ones.
  */
-function dropRepeatedUses(columns: readonly Candidate[]): void {
+function dropRepeatedUses(columns: readonly Candidate[], guessed: ReadonlySet<Candidate>): void {
   // Priority: has values, then mapped by the user, then a DNS name over other names.
   const rank = ({ use, title, values, isChosen }: Candidate) =>
     (values.length > 0 ? 4 : 0) +
@@ -169,6 +196,7 @@ function dropRepeatedUses(columns: readonly Candidate[]): void {
     const { use, title, values } = column
     if (use === null || use === 'field' || use === 'none') continue
     if (use === 'network' && isNetworkList && values.length > 0 && values.every(isIpv6)) continue
+    if (use === 'network' && isNetworkList && guessed.has(column)) continue
     if (use === 'mac' && hasMatchingAddressColumn(title, columns)) continue
     if (taken.has(use) && !(use === 'address' && values.length > 0))
       column.use = use === 'hostname' && !hasDevice && !taken.has('device') ? 'device' : null
@@ -176,13 +204,66 @@ function dropRepeatedUses(columns: readonly Candidate[]): void {
   }
 }
 
-/** If the table has known headers, a column with an unknown one is only recognized when it holds MAC addresses. */
-function guessFromValues({ title, values }: Candidate, hasHeaders: boolean): ColumnMeaning | null {
-  if (mostly(values, text => MAC.test(text))) return 'mac'
-  if (hasHeaders) return null
-  if (mostly(values, isDottedMask)) return 'mask'
-  if (mostly(values, looksLikeAddress)) return isAboutOtherHost(title) ? null : 'address'
-  // Host names are mostly unique, so a column of repeated values is something else.
-  if (mostly(values, text => HOSTNAME.test(text))) return isRepetitive(values) ? null : 'hostname'
-  return mostly(values, text => text.includes(' ')) ? 'description' : null
+function guessMask({ values }: Candidate, all: readonly Candidate[]): ColumnMeaning | null {
+  return mostly(values, isMask) && !withUse(all, 'mask') ? 'mask' : null
+}
+
+function guessMac({ values }: Candidate, all: readonly Candidate[]): ColumnMeaning | null {
+  return mostly(values, text => MAC.test(text)) && !withUse(all, 'mac') ? 'mac' : null
+}
+
+/** CIDRs, or addresses that the row's mask shows to be networks. A further column that repeats holds their parents. */
+function guessNetwork(column: Candidate, all: readonly Candidate[]): ColumnMeaning | null {
+  const { title, values, sample } = column
+  // NetBox's list of VLANs refers to their prefixes, which it exports separately.
+  if (normalizeHeader(title) === 'prefixes' && withUse(all, 'vlan')) return null
+  const maskAt = withUse(all, 'mask')?.at ?? -1
+  const kinds = values.map((text, n) => {
+    const [parsed] = readAddresses(text)
+    if (parsed?.kind !== 'address') return parsed?.kind
+    const length = readMask(textOf(sample[n]?.cells[maskAt]), parsed.ip)
+    return length !== null && asNetwork(parsed.ip, length) ? 'network' : 'address'
+  })
+  // A column that also has hosts is an address column, which may hold both.
+  if (kinds.includes('address') || !mostly(kinds.map(String), kind => kind === 'network'))
+    return null
+  const isFurther = all.some(one => one.use === 'network' && one.values.some(looksLikeAddress))
+  if (isAboutOtherNetwork(title)) return isFurther || withUse(all, 'address') ? null : 'network'
+  return isFurther && isRepetitive(values) ? null : 'network'
+}
+
+function guessAddress(column: Candidate, all: readonly Candidate[]): ColumnMeaning | null {
+  const { title, values } = column
+  // Masks and wildcard masks only look like addresses.
+  if (!mostly(values, text => looksLikeAddress(text) && !/^(?:255|0)\./.test(text))) return null
+  if (withUse(all, 'first', 'asn', 'rd', 'clientId') || belongsToNetwork(column, all)) return null
+  const main = withUse(all, 'address')
+  if (main === undefined) {
+    // "Remote end IP" is what a table lists if it lists nothing else.
+    const isSubject = addressLabelOf(title) !== null && !withUse(all, 'network', 'vlan')
+    return isSubject || !isAboutOtherHost(title) ? 'address' : null
+  }
+  if (isAboutOtherHost(title) || isRepetitive(values) || mostly(values, isNetwork)) return null
+  // Without any header, nothing says whose a second address of the same family is.
+  const isOtherFamily = mostly(values, isIpv6) !== mostly(main.values, isIpv6)
+  return isOtherFamily || !/^column \d+$/.test(title) ? 'address' : null
+}
+
+/** Among known headers, any word could pass for a name, so it must stand first or have a header that hints at a host. */
+function guessText(
+  { at, title, values }: Candidate,
+  all: readonly Candidate[],
+  hasHeaders: boolean,
+): ColumnMeaning | null {
+  if (SECRET_HEADER.test(title) || mostly(values, text => isAddress(text) || MAC.test(text)))
+    return null
+  const isFirst = all.findIndex(one => one.values.some(text => !/^\d+$/.test(text))) === at
+  if (hasHeaders && (withUse(all, 'hostname', 'device') || !(isFirst || NAME_HEADER.test(title))))
+    return null
+  if (mostly(values, text => HOSTNAME.test(text)))
+    // Host names are mostly unique, so a column of repeated values is something else.
+    return isRepetitive(values) || withUse(all, 'hostname') ? null : 'hostname'
+  return mostly(values, text => text.includes(' ')) && !withUse(all, 'description')
+    ? 'description'
+    : null
 }

@@ -4,10 +4,14 @@ const setOf = (words: string): ReadonlySet<string> => new Set(words.split(' '))
 
 const ipWords = setOf('ip ips ipv4 ipv6 ip4 ip6 ipaddress ipaddr ipadresse ip地址 vip')
 const macWords = setOf('mac macaddress macadresse mac地址')
-const fillerWords = setOf('address addresses addr adresse adressen v4 v6')
+const fillerWords = setOf('address addresses addr adresse adressen v4 v6 length len cidr mask')
 /** Words for an address that is not, or is no longer, the row's own. */
 const otherHostWords = setOf(
-  'gateway gw router dns nameserver ntp wins dhcp relay helper proxy switch parent peer remote hop destination mask netmask subnet network broadcast range start end first last old previous former alt alte ancienne',
+  'gateway gw router dns nameserver ntp wins dhcp relay helper proxy switch parent peer remote hop destination mask netmask subnet network broadcast range start end first last old previous former alt alte ancienne nat version firmware',
+)
+/** Words for a network that is not, or is no longer, the row's own. */
+const otherNetworkWords = setOf(
+  'parent supernet aggregate summary peer remote source destination route routes allowed old previous former alt',
 )
 const HEADER_CHARACTERS_MAX = 60
 
@@ -22,6 +26,10 @@ export function macLabelOf(header: string): string | null {
 
 export function isAboutOtherHost(header: string): boolean {
   return wordsOf(header).some(word => otherHostWords.has(word))
+}
+
+export function isAboutOtherNetwork(header: string): boolean {
+  return wordsOf(header).some(word => otherNetworkWords.has(word))
 }
 
 function labelOf(header: string, keywords: ReadonlySet<string>): string | null {

@@ -46,7 +46,7 @@ const words: { readonly [Name in ColumnMeaning]: string } = {
     'subnet subnets net network networks prefix aggregate cidr netz netzwerk netzwerke subnetz netblock scopeid subnetnetwork netzadresse networkaddress netzwerkadresse subnetaddress ipnetwork ipsubnet ipprefix ipv4subnet ipv6subnet ipv4prefix ipv6prefix cidrblock subnetcidr networkcidr ipcidrrange addressprefix réseau reseau sousréseau sousreseau red subred rete sottorete rede subrede netwerk 子网 网段 网络 网络地址 前缀',
   mask: 'mask netmask subnetmask subnetzmaske netzmaske netzwerkmaske maske prefixlength prefixlen masque masqueréseau masquedesousréseau máscara mascara maschera subnetmasker 子网掩码 掩码',
   hostname:
-    'hostname hostnames systemname sysname nodename vmname netbiosname subnetname networkname netzname host name dnsname dns fqdn computername computer devicename rechner rechnername gerätename geraetename servername server machine maschine nomdhôte nomdhote nom nombre nombredehost nomehost nome hostnaam naam 主机名 主机 名称 设备名称 设备名',
+    'hostname hostnames clientname machinename systemname sysname nodename vmname netbiosname subnetname networkname netzname host name dnsname dns fqdn computername computer devicename rechner rechnername gerätename geraetename servername server machine maschine nomdhôte nomdhote nom nombre nombredehost nomehost nome hostnaam naam 主机名 主机 名称 设备名称 设备名',
   mac: 'mac macaddress macaddr hardwareaddr macadresse macadres hwaddr hwaddress physicaladdress hardwareaddress ethernetaddress physischeadresse adressemac direcciónmac direccionmac indirizzomac endereçomac mac地址 物理地址',
   clientId: 'clientid uniqueid eindeutigekennung identificateurunique idúnico idunico',
   description:
@@ -100,7 +100,12 @@ export const keyMeanings: ReadonlySet<ColumnMeaning> = new Set([
 ])
 
 export function meaningOf(header: string): ColumnMeaning | null {
-  return meanings.get(normalizeHeader(header)) ?? null
+  const whole = meanings.get(normalizeHeader(header))
+  if (whole !== undefined || !header.includes('/')) return whole ?? null
+  // "Notes/Use" means what its first part means. The others must be known too, unlike in "User/Password".
+  const [first = '', ...others] = header.split('/').map(normalizeHeader)
+  const areKnown = others.every(part => meanings.has(part) || /^len(?:gth)?$/.test(part))
+  return areKnown ? (meanings.get(first) ?? null) : null
 }
 
 /** Normalizes a header, so that `MAC-Adresse*` matches `mac_adresse`. */

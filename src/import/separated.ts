@@ -1,6 +1,7 @@
 // Parses delimited text into a sheet, choosing the delimiter that gives the most consistent column count.
 import { parse } from 'csv-parse/sync'
 import { readAligned, readSpaced } from './aligned.js'
+import { isDrawn, readDrawn } from './drawn.js'
 import { CELL_CHARACTERS_MAX, COLUMNS_MAX, ROWS_MAX } from './limits.js'
 import { FileRefused, tooLarge } from './refusal.js'
 import type { Sheet, SheetRow } from './sheet.js'
@@ -13,6 +14,7 @@ const PREAMBLE = /^(?:"?sep=(.)"?\n|#TYPE [^\n]*\n)/i
 
 /** @throws FileRefused */
 export function readDelimitedText(text: string): Sheet {
+  if (isDrawn(text)) return { name: null, rows: drawnRows(text) }
   const lastBlankLineEnd = /^\s*/.exec(text)?.[0].lastIndexOf('\n') ?? -1
   const preamble = PREAMBLE.exec(text.slice(lastBlankLineEnd + 1))
   // Leave an empty line in place of the preamble to preserve row numbers.
@@ -31,6 +33,11 @@ export function readDelimitedText(text: string): Sheet {
         ? parsedRows
         : parsedRows.map(one => ({ ...one, row: one.row + droppedLines })),
   }
+}
+
+function drawnRows(text: string): SheetRow[] {
+  if (lineCount(text) > ROWS_MAX) throw tooManyRows()
+  return readDrawn(text).map(withinWidth)
 }
 
 /** @returns null if no delimiter is found */
@@ -88,12 +95,13 @@ function split(text: string, separator: string): SheetRow[] {
     )
   }
   if (records.length > ROWS_MAX) throw tooManyRows()
-  return records.map((cells, at) => {
-    // A cell may have several lines; spreadsheets count rows, not lines.
-    const row = at + 1
-    if (cells.length <= COLUMNS_MAX) return { row, cells }
-    throw new FileRefused('file-too-large', `Row ${row} has more than ${COLUMNS_MAX} columns.`)
-  })
+  // A cell may have several lines; spreadsheets count rows, not lines.
+  return records.map((cells, at) => withinWidth({ row: at + 1, cells }))
+}
+
+function withinWidth(line: SheetRow): SheetRow {
+  if (line.cells.length <= COLUMNS_MAX) return line
+  throw new FileRefused('file-too-large', `Row ${line.row} has more than ${COLUMNS_MAX} columns.`)
 }
 
 function lineCount(text: string): number {

@@ -1,7 +1,7 @@
 // Splits a sheet into tables. Each starts with a header row, and the text above it is its title.
 import { type Column, type ColumnMappings, columnsOf, isAddress, useOf } from './column-uses.js'
-import { addressLabelOf } from './header-labels.js'
-import { type ColumnMeaning, keyMeanings } from './header-words.js'
+import { addressLabelOf, isAboutOtherHost } from './header-labels.js'
+import { type ColumnMeaning, keyMeanings, meaningOf } from './header-words.js'
 import { withOctetsJoined } from './octet-columns.js'
 import { type Cell, isEmpty, isEmptyRow, type Sheet, type SheetRow, textOf } from './sheet.js'
 import { isShortAddress } from './short-address.js'
@@ -28,31 +28,71 @@ export function splitIntoTables({ rows }: Sheet, chosen: ColumnMappings): SheetT
   if (headerIndexes.length === 0)
     return nonEmptyRows.length === 0 ? [] : [blockWithoutHeader(nonEmptyRows, chosen)]
   const starts = headerIndexes.map((head, n) =>
-    n === 0 ? 0 : firstTitleIndex(nonEmptyRows, head, headerIndexes[n - 1]),
+    firstTitleIndex(nonEmptyRows, head, headerIndexes[n - 1] ?? -1),
   )
-  return headerIndexes.flatMap((at, n) => {
+  // What stands above the first header is a table too, if it has rows of data.
+  const top = nonEmptyRows.slice(0, starts[0])
+  const hasTopTable = top.filter(hasAddressCell).length > 1 && !isFactSheet(top)
+  let pendingTitles = hasTopTable ? [] : top
+  const tables = headerIndexes.flatMap((at, n): SheetTable[] => {
     const head = nonEmptyRows[at] as SheetRow
-    const body = nonEmptyRows.slice(at + 1, starts[n + 1])
+    const body = withoutClosingProse(nonEmptyRows.slice(at + 1, starts[n + 1]))
+    const titleRows = [...pendingTitles, ...nonEmptyRows.slice(starts[n], at)]
+    const knownCount = head.cells.filter(cell => useOf(textOf(cell), chosen) !== null).length
+    pendingTitles = []
+    if (knownCount === 0 && isFactSheet(body)) {
+      pendingTitles = [...titleRows, ...body]
+      return []
+    }
     const headers = headersOf(head, body)
     // Tables may stand side by side. A span is the range of columns of one of them.
     const spans = spansOf(head)
-    const titles = titlesBySpan(nonEmptyRows.slice(starts[n], at), spans)
+    const titles = titlesBySpan(titleRows, spans)
     return spans.map(({ start, end }, index) => {
       const spanHeaders = headers.map((header, at) => (at >= start && at < end ? header : ''))
-      const columns = columnsOf(spanHeaders, body, chosen, true)
+      const columns = columnsOf(spanHeaders, body, chosen, knownCount > 1)
       return { titles: titles[index] ?? [], head, columns, rows: body }
     })
   })
+  if (hasTopTable) tables.unshift(blockWithoutHeader(top, chosen))
+  if (pendingTitles.length > 0)
+    tables.push({ titles: pendingTitles, head: null, columns: [], rows: [] })
+  return tables
+}
+
+const hasAddressCell = ({ cells, role }: SheetRow) => role !== 'prose' && cells.some(isAddress)
+const filledCount = ({ cells }: SheetRow) => cells.filter(cell => !isEmpty(cell)).length
+
+/** Whether the rows give facts about one network, each behind its label: "Subnet, 10.0.0.0/24", "Gateway, 10.0.0.1". */
+function isFactSheet(rows: readonly SheetRow[]): boolean {
+  if (rows.length > TITLES_MAX) return false
+  const facts = rows.filter(hasAddressCell).map(({ cells }) => cells.map(textOf).filter(Boolean))
+  const isLabel = (text: string) =>
+    text.endsWith(':') || meaningOf(text) !== null || isAboutOtherHost(text)
+  return (
+    facts.some(texts => networkIn(texts.join(' ')) !== null || texts[1]?.startsWith('255.')) &&
+    facts.filter(([first = '']) => isLabel(first)).length > facts.length / 2
+  )
+}
+
+function withoutClosingProse(rows: readonly SheetRow[]): SheetRow[] {
+  return rows.slice(0, rows.findLastIndex(({ role }) => role !== 'prose') + 1)
 }
 
 /** The indexes of the header rows. */
 function headerRowIndexes(nonEmptyRows: readonly SheetRow[], chosen: ColumnMappings): number[] {
   const headerIndexes = nonEmptyRows.flatMap((row, at) =>
-    isHeaderRow(row, nonEmptyRows[at + 1], chosen) ? [at] : [],
+    row.role === 'head' ||
+    isHeaderRow(row, nonEmptyRows[at + 1], chosen) ||
+    opensTable(nonEmptyRows, at, chosen)
+      ? [at]
+      : [],
   )
   // A row such as "10, Network, Server" is data, with 10 as the last octet of an address. So rows with such a number
   // count as headers only if the first header row has one too.
-  const hasNumber = (at = 0) => nonEmptyRows[at]?.cells.some(cell => isShortAddress(textOf(cell)))
+  const hasNumber = (at = 0) =>
+    nonEmptyRows[at]?.role !== 'head' &&
+    nonEmptyRows[at]?.cells.some(cell => isShortAddress(textOf(cell)))
   if (headerIndexes.length > 0)
     return hasNumber(headerIndexes[0]) ? headerIndexes : headerIndexes.filter(at => !hasNumber(at))
   const single = nonEmptyRows
@@ -80,6 +120,25 @@ function isHeaderRow(
   return !cells.some(isAddress)
 }
 
+/**
+ * Whether the row is a header although few of its words are known: it stands apart, right above addresses, and either
+ * names them, or they are in other columns than those of the rows before.
+ */
+function opensTable(rows: readonly SheetRow[], at: number, chosen: ColumnMappings): boolean {
+  const [above, row, next] = [rows[at - 1], rows[at] as SheetRow, rows[at + 1]]
+  if (above === undefined || next === undefined || row.cells.some(startsAsAddress)) return false
+  if (row.row - above.row === 1 && filledCount(above) > 1) return false
+  if (filledCount(row) < Math.max(2, filledCount(next)) || hasAddressCell(row)) return false
+  const previous = rows.slice(Math.max(0, at - TITLES_MAX), at).filter(hasAddressCell)
+  const columns = next.cells.flatMap((cell, column) => (isAddress(cell) ? [column] : []))
+  const isNamed = (title: string) =>
+    keyMeanings.has(useOf(title, chosen) as ColumnMeaning) || addressLabelOf(title) !== null
+  const isNew = (column: number) =>
+    !isEmpty(row.cells[column]) && !previous.some(({ cells }) => isAddress(cells[column]))
+  if (previous.length === 0 || columns.length === 0) return false
+  return columns.some(column => isNamed(textOf(row.cells[column]))) || columns.every(isNew)
+}
+
 /** A cheap test that rules out nearly all data rows, of which there may be hundreds of thousands. */
 function startsAsAddress(cell: Cell | undefined): boolean {
   return typeof cell === 'string' && /^\s*\d+\.\d+\./.test(cell)
@@ -99,22 +158,27 @@ function isSingleHeader(
   })
 }
 
-/** The index of the first title row above the header at `head`, for a table that follows another. */
+/** The index of the first title row above the header at `head`. @param previousHead -1 for the first */
 function firstTitleIndex(
   nonEmptyRows: readonly SheetRow[],
   head: number,
-  previousHead = 0,
+  previousHead: number,
 ): number {
   const tableCount = spansOf(nonEmptyRows[head] as SheetRow).length
   const hasGapAbove = (at: number) =>
     (nonEmptyRows[at]?.row ?? 0) - (nonEmptyRows[at - 1]?.row ?? 0) > 1
   let start = head
+  while (nonEmptyRows[start - 1]?.role === 'prose') start--
+  if (start < head) return start
   while (start > previousHead + 1 && head - start < TITLES_MAX) {
     if (start < head && hasGapAbove(start)) break
     const texts = (nonEmptyRows[start - 1] as SheetRow).cells
       .map(textOf)
       .filter(text => text !== '')
-    const isData = texts.some(text => isShortAddress(text) || /^[\d.]+$/.test(text))
+    const isData = texts.some(
+      text =>
+        isShortAddress(text) || /^[\d.]+$/.test(text) || (isAddress(text) && !text.includes('/')),
+    )
     const isTitle =
       (texts.length <= tableCount && !isData) ||
       texts[0]?.endsWith(':') ||
@@ -139,15 +203,20 @@ function headersOf({ cells }: SheetRow, rows: readonly SheetRow[]): string[] {
   })
 }
 
-/** Guesses each column's meaning from its cells. The row above the first address may hold unrecognized headers. */
+/** Guesses each column's meaning from its cells. A row above the first address may hold unrecognized headers. */
 function blockWithoutHeader(nonEmptyRows: readonly SheetRow[], chosen: ColumnMappings): SheetTable {
-  const first = nonEmptyRows.slice(0, TITLES_MAX).findIndex(({ cells }) => cells.some(isAddress))
-  const above = nonEmptyRows[first - 1]
-  const hasHeaderRow =
-    above !== undefined && above.cells.filter(cell => textOf(cell) !== '').length >= 2
-  const rows = first > 0 ? nonEmptyRows.slice(first) : nonEmptyRows
-  const titles = first > 0 ? nonEmptyRows.slice(0, hasHeaderRow ? first - 1 : first) : []
-  const head = hasHeaderRow ? above : { row: 0, cells: [] }
-  const columns = columnsOf(headersOf(head, rows), rows, chosen, false)
-  return { titles, head: hasHeaderRow ? above : null, columns, rows }
+  const first = Math.max(0, nonEmptyRows.findIndex(hasAddressCell))
+  const addressAt = nonEmptyRows[first]?.cells.findIndex(isAddress) ?? 0
+  // The first rows of data may lack an address, so the header is the row that looks most like one.
+  const score = ({ cells }: SheetRow) =>
+    cells.filter(cell => useOf(textOf(cell), chosen) !== null).length +
+    (isEmpty(cells[addressAt]) ? 0 : 2)
+  const candidates = nonEmptyRows
+    .slice(0, Math.min(first, TITLES_MAX))
+    .filter(row => filledCount(row) >= 2)
+  const head = candidates.toSorted((one, other) => score(one) - score(other)).at(-1) ?? null
+  const titleCount = head !== null ? nonEmptyRows.indexOf(head) : first < TITLES_MAX ? first : 0
+  const rows = withoutClosingProse(nonEmptyRows.slice(titleCount + (head === null ? 0 : 1)))
+  const columns = columnsOf(headersOf(head ?? { row: 0, cells: [] }, rows), rows, chosen, false)
+  return { titles: nonEmptyRows.slice(0, titleCount), head, columns, rows }
 }

@@ -14,6 +14,8 @@ export type SheetRow = {
   readonly cells: readonly Cell[]
   /** Values of merged cells that start in an earlier row, by column index. */
   readonly above?: ReadonlyMap<number, Cell> | null
+  /** Known only where a table is drawn: `head` is its header row, and `prose` is text outside it. */
+  readonly role?: 'head' | 'prose'
 }
 
 /** Placeholders that mean "empty", in several languages, as `normalizeWord` normalizes them: lower case, no final dot. */
@@ -25,10 +27,10 @@ const placeholders: ReadonlySet<string> = new Set(
 
 const PLACEHOLDER_CHARACTERS_MAX = 12
 
-/** Whether the text is a placeholder for "empty", such as `-` or `n/a`. */
+/** Whether the text is a placeholder for "empty", such as `n/a`, a dash or a whole rule of them. */
 export function isBlankOrPlaceholder(text: string): boolean {
-  if (text.length > PLACEHOLDER_CHARACTERS_MAX) return false
-  return /^[-–—_=:]*$/.test(text) || placeholders.has(normalizeWord(text))
+  if (/^[-–—_=:─═]*$/.test(text)) return true
+  return text.length <= PLACEHOLDER_CHARACTERS_MAX && placeholders.has(normalizeWord(text))
 }
 
 /** Non-breaking and zero-width spaces. */

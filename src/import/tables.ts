@@ -5,6 +5,7 @@ import type { CellCorrection } from './choices.js'
 import type { Column } from './column-uses.js'
 import { inferDayOrder } from './date-cell.js'
 import { shownCells } from './file-columns.js'
+import { excerptOf } from './fitting.js'
 import type { ColumnMeaning } from './header-words.js'
 import {
   readAsnLine,
@@ -87,7 +88,8 @@ function readBlock(
 ): boolean {
   const { titles, head } = block
   const kind = tableKinds.find(([meaning]) => block.columns.some(({ use }) => use === meaning))?.[1]
-  if (kind === undefined) return false
+  // A table of facts about a network has only titles.
+  if (kind === undefined) return block.columns.length === 0 && readTitles(titles, rows) !== null
   // For each column, its index among all columns of the file; -1 if it has no header.
   const fileColumnIndexes = block.columns.map(({ title, use }) => {
     const placesVlan =
@@ -96,8 +98,14 @@ function readBlock(
     const isKept = use !== null && (use === 'none' || kind.keeps.has(use) || placesVlan)
     return title === '' ? -1 : rows.columns.add(title, isKept ? use : null)
   })
-  if (head === null)
-    rows.notes.push('There is no header row, so the columns were guessed from their contents.')
+  const guessed = block.columns.filter(
+    ({ use, isGuessed }) => isGuessed && kind.keeps.has(use ?? ''),
+  )
+  const note =
+    head === null
+      ? 'There is no header row, so the columns were guessed from their contents.'
+      : `Columns that were guessed from their contents: ${guessed.map(({ title }) => excerptOf(title)).join(', ')}.`
+  if ((head === null || guessed.length > 0) && !rows.notes.includes(note)) rows.note(note)
   const lines = corrections.length === 0 ? block.rows : corrected(block, corrections)
   rows.cellsOf = row => {
     const source = lines[firstAtOrAfter(lines, row, line => line.row)]
@@ -113,7 +121,7 @@ function readBlock(
     readAddressLines(block.columns, lines, { network, sheetNetwork, dayOrder }, rows)
   } else {
     const views = kind.is === 'network' ? networkViews(block.columns) : [new Columns(block.columns)]
-    for (const line of lines)
+    for (const line of lines.filter(({ role }) => role !== 'prose'))
       for (const columns of views) lineReaders[kind.is](new TableRow(columns, line), rows)
   }
   return true

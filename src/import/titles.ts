@@ -1,6 +1,6 @@
 // Extracts the network, gateway and VLAN from the title rows above a table.
 import { readAddress } from './address-cell.js'
-import { cidrOf } from './cidr-cell.js'
+import { cidrOf, contains } from './cidr-cell.js'
 import { isAddress } from './column-uses.js'
 import { meaningOf } from './header-words.js'
 import type { RowEmitter } from './rows.js'
@@ -19,6 +19,8 @@ const VLAN = /\bvlan(?:[\s-]?id)?[:\s]*(\d+)/i
 const GATEWAY = new RegExp(`\\b(?:gateway|gw|router|passerelle)\\b\\D{0,20}(${OCTETS})`, 'i')
 /** Titles that are only remarks: `As of: 12.03.2026`, `# Exported` */
 const REMARK = /^#|^[\p{L}\d ]{1,30}:/u
+/** Running text, of which no part is a name. */
+const SENTENCE = /[.!?]$|[\d)`][.!?] |\b(?:is|are|uses?|has|ist|sind|est) /
 /** `192.168.1.x` */
 const WILDCARD = /\b(\d{1,3}\.\d{1,3}\.\d{1,3})\.(?:x{1,3}\b|\*)(?:\/24)?/i
 /** The first word of a heading, in English, German or French. */
@@ -28,32 +30,53 @@ const TITLE_CHARACTERS_MAX = 1000
 
 type Title = { readonly row: number; readonly text: string }
 
-/** Adds the network named in the titles, if any. @returns its CIDR */
+/**
+ * Adds the network that each title names.
+ * @returns the CIDR of the table below: null if there is none, or if the titles name several that are not nested
+ */
 export function readTitles(titles: readonly SheetRow[], rows: RowEmitter): string | null {
   const texts = titles.map(({ row, cells }) => ({ row, text: tidy(cells.map(textOf).join(' ')) }))
-  const at = texts.findIndex(({ text }) => networkIn(text) !== null)
-  const networkTitle = texts[at]
-  const cidr = networkTitle && networkIn(networkTitle.text)
-  if (networkTitle === undefined || !cidr) return null
-  const find = (pattern: RegExp) =>
-    texts.map(({ text }) => pattern.exec(text)?.[1]).find(text => text !== undefined) ?? ''
-  const textAfterNetwork = networkTitle.text
-    .slice(
-      (NETWORK.exec(networkTitle.text)?.index ?? 0) +
-        (NETWORK.exec(networkTitle.text)?.[0].length ?? 0),
-    )
-    .replace(/[(,;\s]*\b(?:vlan|gateway|gw|router)\b.*$/i, '')
-    .replace(/^[\s:)–-]+/, '')
-    .trim()
-  const description =
-    textAfterNetwork || (nearestTitle(texts.slice(0, at)) ?? nameBefore(networkTitle.text))
-  rows.network(networkTitle.row, {
-    cidr,
-    description: description?.slice(0, DESCRIPTION_MAX) ?? null,
-    gateway: readAddress(find(GATEWAY)),
-    vlanId: readVlan(find(VLAN).trim()).id,
+  const named = texts.flatMap((title, at) => {
+    const cidr = networkIn(title.text)
+    // A default route or a single host is not a network of the plan.
+    return cidr === null || /\/(?:0|128)$|\.\d+\/32$/.test(cidr) ? [] : [{ ...title, at, cidr }]
   })
-  return cidr
+  const own = innermostOf(named.map(({ cidr }) => cidr))
+  const findAll = (pattern: RegExp) => texts.flatMap(({ text }) => pattern.exec(text)?.[1] ?? [])
+  const [gateways, vlans] = [findAll(GATEWAY), new Set(findAll(VLAN))]
+  for (const [n, { row, text, at, cidr }] of named.entries()) {
+    const above = cidr === own ? texts.slice((named[n - 1]?.at ?? -1) + 1, at) : []
+    const vlan = VLAN.exec(text)?.[1] ?? (cidr === own && vlans.size === 1 ? [...vlans].join() : '')
+    rows.network(row, {
+      cidr,
+      description: descriptionIn(text, above)?.slice(0, DESCRIPTION_MAX) ?? null,
+      gateway: readAddress(gateways.find(ip => contains(cidr, readAddress(ip) ?? '')) ?? ''),
+      vlanId: readVlan(vlan).id,
+    })
+  }
+  return own
+}
+
+/** The network that lies in all others of its family. Of a dual-stack pair, it is the IPv4 one. */
+function innermostOf(cidrs: readonly string[]): string | null {
+  const ipv4 = cidrs.filter(cidr => !cidr.includes(':'))
+  const lengthOf = (cidr: string) => Number(cidr.split('/')[1])
+  const sorted = (ipv4.length > 0 ? ipv4 : cidrs).toSorted((a, b) => lengthOf(b) - lengthOf(a))
+  const [inner = ''] = sorted
+  return sorted.every(cidr => contains(cidr, inner.split('/')[0] ?? '')) ? inner || null : null
+}
+
+/** What the title says after or before its network, or else the title above it. */
+function descriptionIn(text: string, above: readonly Title[]): string | null {
+  if (SENTENCE.test(text)) return null
+  const match = NETWORK.exec(text)
+  const after = text
+    .slice((match?.index ?? 0) + (match?.[0].length ?? 0))
+    .replace(/[(,;\s]*\b(?:vlan|gateway|gw|router)\b.*$/i, '')
+    .replace(/^[\s:,)`*–—-]+/, '')
+    .trim()
+  const [before, title] = [nameBefore(text), nearestTitle(above)]
+  return after || (REMARK.test(text) ? (title ?? before) : (before ?? title))
 }
 
 export function networkIn(text: string): string | null {
@@ -65,7 +88,8 @@ export function networkIn(text: string): string | null {
  * Recognizes a heading inside a table that names the network of the rows below it: "VLAN 20 (10.0.20.0/24)".
  * @returns the row's cells in this table, or null if it is not a heading
  */
-export function headingIn({ row, cells }: SheetRow, columns: Columns): SheetRow | null {
+export function headingIn({ row, cells, role }: SheetRow, columns: Columns): SheetRow | null {
+  if (role === 'prose') return { row, cells }
   const address = cells[columns.at('address')]
   if (typeof address === 'string' && /^[\d.]+$/.test(address)) return null
   const tableCells = cells.filter((_, at) => columns.all[at]?.title !== '').map(textOf)
@@ -106,12 +130,15 @@ function nameBefore(text: string): string | null {
   const name = text
     .slice(0, NETWORK.exec(text)?.index)
     .replace(/^vlan[ -]?(?:id)?[: ]*\d+/i, '')
-    .replace(/^[ :–-]+|[ :(,–-]{1,5}$/g, '')
+    .replace(/^[ :–—-]+|[ :(,`*–—-]{1,5}$/g, '')
   // A column header word, such as "Network", is a label and not a name.
   return name === '' || meaningOf(name) !== null ? null : name
 }
 
 /** The nearest title above the network that is not a remark. */
 function nearestTitle(above: readonly Title[]): string | null {
-  return above.findLast(({ text }) => text !== '' && !REMARK.test(text))?.text ?? null
+  return (
+    above.findLast(({ text }) => text !== '' && !REMARK.test(text) && !SENTENCE.test(text))?.text ??
+    null
+  )
 }

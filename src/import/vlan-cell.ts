@@ -1,4 +1,4 @@
-// VLANs as people and other programs write them: `30`, `VLAN 30`, `web (30)`, `30 - web`.
+// VLANs as people and other programs write them: `30`, `30.0`, `VLAN 30`, `web (30)`, `30 - web`.
 import { excerptOf } from './fitting.js'
 
 export type Vlan = {
@@ -14,7 +14,7 @@ const NONE: Vlan = { id: null, name: null }
 export function readVlan(text: string): Vlan {
   if (text === '' || text === '0') return NONE
   const nameFirst = /^(.*)\((\d+)\)$/.exec(text)
-  const idFirst = /^(?:vlan)?[\s:#–-]*(\d+)(?: ?[-–—:] ?(.+)| ?\((.+)\))?$/i.exec(
+  const idFirst = /^(?:vlan)?[\s:#–-]*(\d+)(?:[.,]0+)?(?: ?[-–—:] ?(.+)| ?\((.+)\))?$/i.exec(
     text.replace(/\s+/g, ' '),
   )
   const id = Number(nameFirst?.[2] ?? idFirst?.[1] ?? Number.NaN)

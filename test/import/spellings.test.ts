@@ -45,7 +45,7 @@ t.test('tables that are not CSV', t => {
     [
       'lines of JSON',
       '{"ip":"10.0.0.1","name":"srv1"}\n{"ip":"10.0.0.3"}',
-      [host, { 'left-out': /only an address/ }],
+      [host, { ip: '10.0.0.3' }],
     ],
     ['with unknown headers', 'Endpunkt;Kennung\n10.0.0.1;srv1\n', [host]],
     ["with Excel's sep= line", '\n"sep=;"\nIP;Name\n10.0.0.1;srv1', [host]],
@@ -113,7 +113,10 @@ t.test("the user's column mappings and cell corrections are applied", t => {
     { title: 'Etikett', use: 'none' },
   ])
   t.same(reading.rows[1]?.cells, ['10.0.0.4', 'srv2', '', 'b'])
-  t.match(reading.notes, ['Columns that are left out: Etikett.'])
+  t.match(reading.notes, [
+    'Columns that were guessed from their contents: Endpunkt.',
+    'Columns that are left out: Etikett.',
+  ])
   t.end()
 })
 
