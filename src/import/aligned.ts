@@ -1,4 +1,5 @@
 // Reads space-aligned tables, as printed in a terminal.
+import { addressLabelOf } from './header-labels.js'
 import { meaningOf } from './header-words.js'
 import type { SheetRow } from './sheet.js'
 
@@ -36,15 +37,20 @@ export function readSpaced(text: string): SheetRow[] | null {
 
 /** Counts the known headers in a line, splitting at wide gaps. */
 function knownHeaderCount(line: string): number {
-  return line.split(/\s{2,}/).filter(word => meaningOf(word) !== null).length
+  return line.split(/\s{2,}/).filter(word => (meaningOf(word) ?? addressLabelOf(word)) !== null)
+    .length
 }
 
 /** Column starts: offsets where a header word begins and all rows have whitespace just before. */
 function columnStarts(headerLine: string, lines: readonly string[]): number[] {
   const starts: number[] = []
-  for (const { index } of headerLine.matchAll(/\S+/g)) {
+  for (const { index, 0: word } of headerLine.matchAll(/\S+/g)) {
     const hasGapBefore = index === 0 || lines.every(line => /^\s?$/.test(line.charAt(index - 1)))
-    if (hasGapBefore) starts.push(starts.length === 0 ? 0 : index)
+    // The second word of a header may reach beyond all the cells below it.
+    const isSecondWord =
+      /\S $/.test(headerLine.slice(0, index)) &&
+      lines.slice(1).every(line => /^[\s=-]*$/.test(line.slice(index, index + word.length + 1)))
+    if (hasGapBefore && !isSecondWord) starts.push(starts.length === 0 ? 0 : index)
   }
   return starts
 }

@@ -237,13 +237,14 @@ function guessAddress(column: Candidate, all: readonly Candidate[]): ColumnMeani
   // Masks and wildcard masks only look like addresses.
   if (!mostly(values, text => looksLikeAddress(text) && !/^(?:255|0)\./.test(text))) return null
   if (withUse(all, 'first', 'asn', 'rd', 'clientId') || belongsToNetwork(column, all)) return null
+  if (values.every(isNetwork)) return null
   const main = withUse(all, 'address')
   if (main === undefined) {
     // "Remote end IP" is what a table lists if it lists nothing else.
     const isSubject = addressLabelOf(title) !== null && !withUse(all, 'network', 'vlan')
     return isSubject || !isAboutOtherHost(title) ? 'address' : null
   }
-  if (isAboutOtherHost(title) || isRepetitive(values) || mostly(values, isNetwork)) return null
+  if (isAboutOtherHost(title) || isRepetitive(values)) return null
   // Without any header, nothing says whose a second address of the same family is.
   const isOtherFamily = mostly(values, isIpv6) !== mostly(main.values, isIpv6)
   return isOtherFamily || !/^column \d+$/.test(title) ? 'address' : null

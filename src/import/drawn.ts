@@ -13,7 +13,7 @@ const SAMPLE_CHARACTERS = 256 * 1024
 const LINE_CHARACTERS_MAX = 2000
 /** Code, an escaped character, a link, emphasis, or a tag or footnote mark. */
 const MARKUP =
-  /`+([^`]+)`+|\\([^\w\s])|!?\[([^[\]]*)\]\([^()]*\)|(?<![\w*.])(\*{1,3}|_{1,3})(?![\s*_])(.{1,300}?)(?<!\s)\4(?![\w*])|<\/?(?:a|b|i|em|strong|code|kbd|span|su[bp])\b[^<>]*>|\[\^\w+\]/g
+  /`+([^`]+)`+|\\([^a-zA-Z\d\s])|!?\[([^[\]]*)\]\([^()]*\)|(?<![\w*.])(\*{1,3}|_{1,3})(?![\s*_])(.{1,300}?)(?<!\s)\4(?![\w*])|<\/?(?:a|b|i|em|strong|code|kbd|span|su[bp])\b[^<>]*>|\[\^\w+\]/g
 
 export function isDrawn(text: string): boolean {
   const lines = text.slice(0, SAMPLE_CHARACTERS).split('\n')

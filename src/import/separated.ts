@@ -69,7 +69,7 @@ function splitSample(sample: string, separator: string): SheetRow[] {
     return split(sample, separator)
   } catch (error) {
     if (!(error instanceof FileRefused) || error.reason !== 'file-not-readable') throw error
-    return split(`${sample}"`, separator)
+    return split(`${sample} "`, separator)
   }
 }
 
