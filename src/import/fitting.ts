@@ -6,9 +6,9 @@ const DESCRIPTION_MAX = 4096
 const OWNER_MAX = 100
 const LOCATION_MAX = 200
 const DEVICE_TYPE_MAX = 50
-const TAGS_MAX = 64
+export const TAGS_MAX = 64
 const TAG_MAX = 100
-const FIELDS_MAX = 50
+export const FIELDS_MAX = 50
 
 const LABEL = '[A-Za-z0-9_](?:[A-Za-z0-9_-]{0,61}[A-Za-z0-9_])?'
 const HOSTNAME = new RegExp(`^${LABEL}(?:\\.${LABEL})*\\.?$`)
@@ -35,14 +35,20 @@ type TextFields = {
   readonly customFields?: Fields
 }
 
-/** A copy of the item whose texts fit the stored fields, with a note for each change. */
+type Cleaner = (text: string | null) => string | null
+
+/**
+ * A copy of the item whose texts fit the stored fields, with a note for each change.
+ * @param isExact only what cannot be stored is changed; otherwise white space is tidied too
+ */
 export function fitToStoredFields<
   ItemType extends Pick<Item, 'type'> & { readonly details?: TextFields },
->(item: ItemType): { readonly item: ItemType; readonly notes: string[] } {
+>(item: ItemType, isExact = false): { readonly item: ItemType; readonly notes: string[] } {
   const notes: string[] = []
   const input = item as TextFields
+  const [line, lines] = isExact ? [storableLine, storableLines] : [cleanLine, cleanMultiline]
   const fitted: { -readonly [Name in keyof TextFields]: TextFields[Name] } = {}
-  let description = cleanMultiline(input.description ?? null)
+  let description = lines(input.description ?? null)
   if (typeof input.hostname === 'string') {
     const hostname = input.hostname.trim()
     if (hostname.length <= HOSTNAME_MAX && HOSTNAME.test(hostname)) fitted.hostname = hostname
@@ -59,48 +65,47 @@ export function fitToStoredFields<
   if (input.description !== undefined || description !== null)
     fitted.description = truncate('description', description, DESCRIPTION_MAX, notes)
   if (input.owner !== undefined)
-    fitted.owner = truncate('owner', cleanLine(input.owner), OWNER_MAX, notes)
+    fitted.owner = truncate('owner', line(input.owner), OWNER_MAX, notes)
   if (input.location !== undefined)
-    fitted.location = truncate('location', cleanLine(input.location), LOCATION_MAX, notes)
+    fitted.location = truncate('location', line(input.location), LOCATION_MAX, notes)
   if (input.deviceType !== undefined)
-    fitted.deviceType = truncate('device type', cleanLine(input.deviceType), DEVICE_TYPE_MAX, notes)
-  if (input.tags !== undefined) fitted.tags = fitTags(input.tags)
-  if (input.customFields !== undefined) fitted.customFields = fitFields(input.customFields, notes)
-  if (typeof input.vrf === 'string')
-    fitted.vrf = truncate('VRF', cleanLine(input.vrf), NAME_MAX, notes)
+    fitted.deviceType = truncate('device type', line(input.deviceType), DEVICE_TYPE_MAX, notes)
+  if (input.tags !== undefined) fitted.tags = fitTags(input.tags, line)
+  if (input.customFields !== undefined)
+    fitted.customFields = fitFields(input.customFields, isExact, notes)
+  if (typeof input.vrf === 'string') fitted.vrf = truncate('VRF', line(input.vrf), NAME_MAX, notes)
   if (typeof input.holder === 'string')
-    fitted.holder = truncate('owner', cleanLine(input.holder), OWNER_MAX, notes)
+    fitted.holder = truncate('owner', line(input.holder), OWNER_MAX, notes)
   if (typeof input.title === 'string')
-    fitted.title = truncate('title', cleanLine(input.title), NAME_MAX, notes)
+    fitted.title = truncate('title', line(input.title), NAME_MAX, notes)
   const nameMax = item.type === 'named-range' ? HOSTNAME_MAX : NAME_MAX
   if (typeof input.name === 'string')
-    fitted.name = truncate('name', cleanLine(input.name), nameMax, notes) ?? ''
+    fitted.name = truncate('name', line(input.name), nameMax, notes) ?? ''
   if (item.details !== undefined) {
-    const host = fitToStoredFields({ ...item.details, type: item.type })
+    const host = fitToStoredFields({ ...item.details, type: item.type }, isExact)
     const { type: _type, ...details } = host.item
     return { item: { ...item, ...fitted, details }, notes: [...notes, ...host.notes] }
   }
   return { item: { ...item, ...fitted }, notes }
 }
 
-function fitTags(tags: readonly string[]): string[] {
+function fitTags(tags: readonly string[], clean: Cleaner): string[] {
   if (tags.length === 0) return []
-  const cleaned = tags
-    .map(tag => (cleanLine(tag) ?? '').slice(0, TAG_MAX))
-    .filter(tag => tag !== '')
+  const cleaned = tags.map(tag => cutAt(clean(tag) ?? '', TAG_MAX)).filter(tag => tag !== '')
   return [...new Set(cleaned)].slice(0, TAGS_MAX)
 }
 
-function fitFields(fields: Fields, notes: string[]): Fields {
+function fitFields(fields: Fields, isExact: boolean, notes: string[]): Fields {
   const entries = Object.entries(fields)
   if (entries.length === 0) return fields
   if (entries.length > FIELDS_MAX) notes.push(`custom fields beyond ${FIELDS_MAX} are left out`)
   const fitted = entries.slice(0, FIELDS_MAX).map(([name, value]) => {
-    const shortName = (cleanLine(name) ?? 'field').slice(0, FIELD_NAME_MAX)
+    const shortName = cutAt((isExact ? storableLine : cleanLine)(name) || 'field', FIELD_NAME_MAX)
     if (typeof value !== 'string') return [shortName, value] as const
-    return [shortName, truncate(shortName, cleanLine(value), FIELD_VALUE_MAX, notes) ?? ''] as const
+    const text = isExact ? value : (name === 'comments' ? cleanMultiline : cleanLine)(value)
+    return [shortName, truncate(shortName, text, FIELD_VALUE_MAX, notes) ?? ''] as const
   })
-  return Object.fromEntries(fitted.filter(([, value]) => value !== ''))
+  return Object.fromEntries(fitted.filter(([, value]) => isExact || value !== ''))
 }
 
 /** Joins two texts with a newline. If one is null or both are equal, returns just one. */
@@ -116,11 +121,19 @@ export function excerptOf(text: string): string {
 }
 
 function truncate(what: string, text: string | null, max: number, notes: string[]): string | null {
-  if (text === null || text.length <= max) return text
-  notes.push(`the ${what} is cut at ${max} characters`)
-  // Do not leave half a surrogate pair.
-  return text.slice(0, max).replace(/\p{Cs}$/u, '')
+  if (text === null) return null
+  const cut = cutAt(text, max)
+  if (cut !== text) notes.push(`the ${what} is cut at ${max} characters`)
+  return cut
 }
+
+/** Counts code points, as the API does. */
+function cutAt(text: string, max: number): string {
+  return text.length <= max ? text : [...text.slice(0, 2 * max)].slice(0, max).join('')
+}
+
+const storableLine: Cleaner = text => text?.replace(/[\p{Cc}\p{Cs}]/gu, ' ') ?? null
+const storableLines: Cleaner = text => text?.replace(/(?![\t\n\r])[\p{Cc}\p{Cs}]/gu, ' ') ?? null
 
 /** Collapses text to one line, without control characters or lone surrogates. */
 function cleanLine(text: string | null): string | null {

@@ -18,11 +18,17 @@ import {
 import { ROWS_MAX } from '../limits.js'
 import type { PackedRows } from '../packed-rows.js'
 import { tooLarge } from '../refusal.js'
-import type { AddressItem, ItemRow, NamedRangeItem, RangeItem, ReservationItem } from '../rows.js'
+import type { AddressItem, ItemRow, RangeItem, ReservationItem } from '../rows.js'
 import { AddressIndex, ascending } from './address-index.js'
+import {
+  firstAddressOf,
+  type ImpliedNetworks,
+  type PlacedItem as Item,
+  networkFor,
+} from './implied-networks.js'
 import { addressFrom, compareAddress } from './merge-fields.js'
 import { NamedRangePlanner } from './named-ranges.js'
-import { defaultNetworkFor, type EnclosingNetwork, type NetworkPlanner } from './networks.js'
+import type { EnclosingNetwork, NetworkPlanner, NewNetwork } from './networks.js'
 import {
   checkAgainstAllocations,
   holderWords,
@@ -45,18 +51,6 @@ import {
   type Verdict,
 } from './verdict.js'
 
-type Item = AddressItem | RangeItem | NamedRangeItem | ReservationItem
-
-type Placement = {
-  readonly first: Address
-  /** null outside every network. */
-  readonly network: EnclosingNetwork | null
-  /** The row of its network, if that must be created. */
-  readonly planned: PlannedRow[]
-  /** Set if the item has no place. */
-  readonly verdict?: Verdict
-}
-
 /** In this file, `wanted` is a parsed row that asks for something to be imported, and `at` is its index. */
 export class AddressPlanner {
   readonly #index = new AddressIndex()
@@ -70,6 +64,7 @@ export class AddressPlanner {
   constructor(
     readonly rows: PackedRows,
     readonly prefixes: PrefixPlanner,
+    readonly implied: ImpliedNetworks,
     readonly mergeMode: MergeMode,
   ) {
     this.state = prefixes.state
@@ -77,22 +72,20 @@ export class AddressPlanner {
     this.#namedRanges = new NamedRangePlanner(this.networks, mergeMode)
   }
 
-  /**
-   * Notes an address before any range is planned, so that a range leaves it out even if the range comes first in the
-   * file.
-   * @returns a row for its network, if that must be created
-   */
-  indexEarly(at: number, wanted: ItemRow, vrf: string, item: Item): PlannedRow[] {
-    const { first, network, planned } = this.#findOrPlanNetwork(wanted, vrf, item)
-    if (network !== null) this.#index.add(vrf, first, at)
-    return planned
+  /** Notes an address before any range is planned, so that a range leaves it out even if the range comes first. */
+  indexEarly(at: number, vrf: string, item: Item): void {
+    const first = firstAddressOf(item)
+    if (this.networks.at(vrf, first) !== null) this.#index.add(vrf, first, at)
   }
 
   /** Yields its rows one by one, as a range may be cut into very many pieces. @throws FileRefused */
   *plan(at: number, wanted: ItemRow, vrf: string, item: Item): Generator<PlannedRow> {
-    const { first, network, planned, verdict } = this.#findOrPlanNetwork(wanted, vrf, item)
-    yield* planned
-    if (verdict !== undefined) yield plannedRow(wanted, verdict)
+    const made = this.implied.made.get(at)
+    if (made !== undefined) yield this.#networkRow(wanted, made.network, made.isGuess)
+    const first = firstAddressOf(item)
+    const network = this.networks.at(vrf, first)
+    if (network === null && !this.implied.staysOutside(vrf, item, first))
+      yield plannedRow(wanted, this.#withoutNetwork(vrf, item, first))
     else if (item.type === 'named-range')
       yield plannedRow(wanted, this.#namedRanges.plan(wanted.row, vrf, item, network))
     else if (item.type !== 'range')
@@ -110,55 +103,32 @@ export class AddressPlanner {
   ): Verdict {
     const unusable = network && whyNotUsable(address, network.cidr)
     if (unusable !== null) return refused(unusable)
+    if (network !== null && item.type === 'address' && item.vlanId !== null)
+      this.implied.addVlan(vrf, network, item.vlanId)
     const seenAt = this.#index.add(vrf, address, at)
     return seenAt === at
       ? this.#planAddress(vrf, item, address, network)
       : verdictForDuplicate(this.rows.at(seenAt) as ItemRow, wanted)
   }
 
-  /** Finds the item's network, or plans a new one. */
-  #findOrPlanNetwork(wanted: ItemRow, vrf: string, item: Item): Placement {
-    const first = addressFrom('first' in item ? item.first : item.ip)
-    const network = this.networks.at(vrf, first)
-    const planned: PlannedRow[] = []
-    if (network !== null || this.#staysOutside(vrf, item, first)) return { first, network, planned }
-    // `knownOnly`: no network is created for this address.
-    if (item.type === 'address' && item.knownOnly)
-      return { first, network, planned, verdict: leftOut('it is not in any known network') }
-    const last = 'last' in item ? addressFrom(item.last).value : first.value
-    // The new network is widened if necessary to fit a range.
-    let cidr = defaultNetworkFor(first, item.prefixLength)
-    while (networkRange(cidr).last < last && cidr.prefixLength > 0)
-      cidr = defaultNetworkFor(first, cidr.prefixLength - 1)
-    const conflict = checkAgainstAllocations(this.state, vrf, cidr)
-    if (conflict?.result === 'refused') {
-      const verdict = refused(`its network ${formatCidr(cidr)} cannot be made: ${conflict.reason}`)
-      return { first, network, planned, verdict }
+  #withoutNetwork(vrf: string, item: Item, first: Address): Verdict {
+    if (item.type === 'address' && item.knownOnly) {
+      this.implied.leftOutCount++
+      return leftOut('it is not in any known network')
     }
-    planned.push(this.#planNetwork(wanted, vrf, cidr, item))
-    return { first, network: this.networks.at(vrf, first), planned }
+    const { cidr } = networkFor(item, first)
+    const conflict = checkAgainstAllocations(this.state, vrf, cidr)
+    return refused(`its network ${formatCidr(cidr)} cannot be made: ${conflict?.reason}`)
   }
 
-  /** No network is made for what the file puts outside every network, or for an address that is there already. */
-  #staysOutside(vrf: string, item: Item, { family, value }: Address): boolean {
-    if ('outside' in item) return true
-    const range = { first: value, last: value }
-    return (
-      item.type === 'address' &&
-      this.networks.holderAt(vrf, family, range, null)?.kind === 'allocation'
+  #networkRow({ row, sheet }: ItemRow, made: NewNetwork, isGuess: boolean): PlannedRow {
+    const guess = isGuess ? '; its size is a guess' : ''
+    const verdict = addVerdict(
+      networkStep(made),
+      `for addresses that lie in no network yet${guess}`,
     )
-  }
-
-  #planNetwork({ row, sheet }: ItemRow, vrf: string, cidr: Cidr, item: Item): PlannedRow {
-    const text = formatCidr(cidr)
-    const vlanId = item.type === 'address' ? item.vlanId : null
-    const subnet = { gateway: null, vlanId, location: null, customFields: {} }
-    const fields = { vrf, cidr: text, description: null, tags: [], subnet }
-    const made = { cidr, command: { type: 'subnet.create', ...fields } as const }
-    this.networks.add(vrf, made)
-    const verdict = addVerdict(networkStep(made), 'for addresses that lie in no network yet')
     const { result, reason, step } = withRequiredFields(this.state, verdict)
-    const rowFields = { row, sheet, type: 'network', value: text } as const
+    const rowFields = { row, sheet, type: 'network', value: made.command.cidr } as const
     return { ...rowFields, result, reason, step, changes: [], cells: null }
   }
 
@@ -174,14 +144,18 @@ export class AddressPlanner {
     const isHost = item.type === 'address' && item.isHost && this.state.hasModelVersion
     const isAllocatedGateway = atGateway && holder?.kind === 'allocation'
     if (item.type === 'address' && network !== null && !isHost && !isAllocatedGateway) {
-      const asGateway = this.#planGateway(item, address, network)
+      const asGateway = this.#planGateway(vrf, item, address, network)
       if (asGateway !== null) return asGateway
     }
     const blockRow = network && this.prefixes.blockAt(vrf, network.cidr, range)
     if (blockRow !== null) return refused(`it lies in the block of row ${blockRow}`)
     if (holder === undefined || (isHost && holder.kind === 'gateway')) {
       if (item.type === 'reservation') return this.#add(reserveStep(vrf, item))
-      if (network === null) return this.#add(claimStep(vrf, item, { outside: true }))
+      if (network === null)
+        return this.#add(
+          claimStep(vrf, item, { outside: true }),
+          'it is kept outside every network',
+        )
       return this.#add(claimStep(vrf, withMask(item, network.cidr), atGateway ? { atGateway } : {}))
     }
     if (holder.kind !== 'allocation') return verdictForUnavailable(holder.kind, item)
@@ -193,18 +167,24 @@ export class AddressPlanner {
     return withRequiredFields(this.state, verdict, allocation.details?.customFields)
   }
 
-  #add(step: Step): Verdict {
-    return withRequiredFields(this.state, addVerdict(step))
+  #add(step: Step, reason: string | null = null): Verdict {
+    return withRequiredFields(this.state, addVerdict(step, reason))
   }
 
   /** A gateway gets no allocation, whether the file or the network marks it as one. @returns null for other hosts */
-  #planGateway(item: AddressItem, address: Address, network: EnclosingNetwork): Verdict | null {
+  #planGateway(
+    vrf: string,
+    item: AddressItem,
+    address: Address,
+    network: EnclosingNetwork,
+  ): Verdict | null {
+    const isMarked = item.isGateway && this.implied.isGateway(vrf, network, address)
     const cidr = () => formatCidr(network.cidr)
     if ('known' in network) {
       const { id, subnet } = network.known
       if (subnet?.gateway === address.value)
         return unchangedVerdict(`it is the gateway of ${cidr()}`)
-      if (!item.isGateway || (subnet?.gateway ?? null) !== null) return null
+      if (!isMarked || (subnet?.gateway ?? null) !== null) return null
       const set = { gateway: item.ip }
       const command = { type: 'subnet.update', id, ifRevision: null, set } as const
       return changeVerdict({ phase: 'address', command }, [
@@ -213,7 +193,7 @@ export class AddressPlanner {
     }
     const { made } = network
     const { subnet, description } = made.command
-    if (subnet.gateway !== item.ip && (!item.isGateway || subnet.gateway !== null)) return null
+    if (subnet.gateway !== item.ip && (!isMarked || subnet.gateway !== null)) return null
     const gatewayNote = item.hostname === null ? null : `gateway ${item.hostname}`
     made.command = {
       ...made.command,

@@ -2,6 +2,7 @@
 // default) sets only empty fields, `overwrite` sets all that differ, and `keep` sets none.
 import type { Allocation, Command, CustomFields, Network, Range } from '../../ledger/index.js'
 import { formatAddress, parseAddress } from '../../ledger/index.js'
+import { FIELDS_MAX, TAGS_MAX } from '../fitting.js'
 import type { AddressItem, NamedRangeItem, NetworkItem } from '../rows.js'
 import type { FieldChange, MergeMode } from './types.js'
 
@@ -87,6 +88,30 @@ export function compareNetwork(
   comparison.tags(stored.tags, imported.tags)
   comparison.fields(subnet?.customFields ?? {}, imported.customFields)
   return comparison.end()
+}
+
+/** Two rows of one network: the later one fills what the earlier one leaves empty. */
+export function joinNetworks(earlier: NetworkItem, later: NetworkItem): NetworkItem {
+  const { vlan: _vlan, ...withoutVlan } = later
+  return {
+    ...((earlier.vlanId ?? later.vlanId) === later.vlanId ? later : withoutVlan),
+    ...Object.fromEntries(Object.entries(earlier).filter(([, value]) => value !== null)),
+    tags: [...new Set([...earlier.tags, ...later.tags])].slice(0, TAGS_MAX),
+    customFields: Object.fromEntries(
+      Object.entries({ ...later.customFields, ...earlier.customFields }).slice(0, FIELDS_MAX),
+    ),
+  }
+}
+
+/** The fields in which a row says something else than the joined rows. */
+export function differingFields(joined: NetworkItem, row: NetworkItem): string[] {
+  const fields = ['gateway', 'vlanId', 'location', 'description'] as const
+  return [
+    ...fields.filter(name => row[name] !== null && row[name] !== joined[name]),
+    ...Object.keys(row.customFields).filter(
+      name => row.customFields[name] !== joined.customFields[name],
+    ),
+  ]
 }
 
 export function compareAddress(stored: Allocation, imported: AddressItem, mergeMode: MergeMode) {

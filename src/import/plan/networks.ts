@@ -20,9 +20,6 @@ import { tooLarge } from '../refusal.js'
 import { firstAtOrAfter } from '../sorted.js'
 import type { Holder, PlanningState } from './types.js'
 
-/** Default prefix lengths, for addresses whose network the file does not give. */
-const DEFAULT_PREFIX_LENGTH = { 4: 24, 6: 64 } as const
-
 /** A network the import will create. A later row may still add a gateway to its command. */
 export type NewNetwork = {
   readonly cidr: HostCidr
@@ -124,17 +121,7 @@ export class NetworkPlanner {
 
 const firstAddressOf = ({ cidr }: NewNetwork) => cidr.first
 
-/** The network to create for an address that has none. @param length the prefix length in the file, if any */
-export function defaultNetworkFor(address: Address, length: number | null): Cidr {
-  const { family } = address
-  const isTooSmall = length !== null && length > addressBits(family) - 2
-  return prefixContaining(
-    address,
-    length === null || isTooSmall ? DEFAULT_PREFIX_LENGTH[family] : length,
-  )
-}
-
-function prefixContaining({ family, value }: Address, prefixLength: number): Cidr {
+export function prefixContaining({ family, value }: Address, prefixLength: number): Cidr {
   const bits = BigInt(addressBits(family) - prefixLength)
   return { family, first: (value >> bits) << bits, prefixLength }
 }

@@ -5,7 +5,8 @@ import type { PackedRows } from '../packed-rows.js'
 import { emptyNetwork, type Item, type ItemRow, type NetworkItem, type VrfItem } from '../rows.js'
 import { AddressPlanner } from './addresses.js'
 import { detailsOf } from './details.js'
-import { addressFrom, compareNetwork } from './merge-fields.js'
+import { ImpliedNetworks, type PlacedItem } from './implied-networks.js'
+import { addressFrom, compareNetwork, differingFields, joinNetworks } from './merge-fields.js'
 import { cidrFrom, mayBeGateway, NetworkPlanner } from './networks.js'
 import { NumberPlan } from './numbers.js'
 import { checkAgainstAllocations } from './overlaps.js'
@@ -31,24 +32,28 @@ const earlyTypes: readonly Item['type'][] = ['vrf', 'pool', 'number', 'network',
 /**
  * Yields rows in file order, with implicitly created objects inserted where first needed. To save memory, it remembers
  * only the row index of each address. Yields null during the early passes, so that other work can run.
+ * @param notes gets the notes on the file as a whole, after the last row
  */
 export function* makePlan(
   rows: PackedRows,
   state: PlanningState,
   options: PlanOptions = defaultOptions,
+  notes: string[] = [],
 ): Generator<PlannedRow | null> {
   const planner = new Planner(rows, state, options)
   const plannedEarly = new Map<number, readonly PlannedRow[]>()
+  yield* planner.joinNetworkRows()
   for (const type of earlyTypes)
     for (const [at, row] of rows.ofType(type)) {
       plannedEarly.set(at, [...planner.plan(at, row)])
       yield null
     }
+  yield* planner.implied.plan(rows)
   // Indexing the addresses first is only needed if the file has ranges.
   const [range] = rows.ofType('range')
   for (const [at, row] of range === undefined ? [] : rows.ofType('address', 'reservation')) {
-    const needed = planner.indexEarly(at, row)
-    if (needed.length > 0) plannedEarly.set(at, needed)
+    const item = row.item as PlacedItem
+    planner.addresses.indexEarly(at, item.vrf ?? options.vrf, item)
     yield null
   }
   for (const [at, row] of rows.all()) {
@@ -57,6 +62,7 @@ export function* makePlan(
     if (!('item' in row)) yield { changes: [], step: null, ...row }
     else if (!earlyTypes.includes(row.item.type)) yield* planner.plan(at, row)
   }
+  notes.push(...planner.implied.finish())
 }
 
 function* inTurn(...lists: Iterable<PlannedRow>[]): Generator<PlannedRow> {
@@ -67,20 +73,24 @@ class Planner {
   readonly #vrfs = new Set<string>()
   readonly #networks: NetworkPlanner
   readonly #prefixes: PrefixPlanner
-  readonly #addresses: AddressPlanner
+  readonly implied: ImpliedNetworks
+  readonly addresses: AddressPlanner
+  /** VRF and CIDR → what all rows with that network say together. */
+  readonly #joined = new Map<string, NetworkItem>()
   /** VRF and CIDR → the first row with that network. */
   readonly #firstRowOfNetwork = new Map<string, number>()
   readonly #numbers: NumberPlan
 
   constructor(
-    rows: PackedRows,
+    readonly rows: PackedRows,
     readonly state: PlanningState,
     readonly options: PlanOptions,
   ) {
     this.#numbers = new NumberPlan(state)
     this.#networks = new NetworkPlanner(state)
     this.#prefixes = new PrefixPlanner(state, this.#networks)
-    this.#addresses = new AddressPlanner(rows, this.#prefixes, options.existing)
+    this.implied = new ImpliedNetworks(this.#networks, options)
+    this.addresses = new AddressPlanner(rows, this.#prefixes, this.implied, options.existing)
   }
 
   /**
@@ -109,21 +119,18 @@ class Planner {
       case 'reserved-cidr':
         return withPrerequisites(this.#prefixes.reservation(vrf, item))
       default:
-        return inTurn(prerequisites, this.#addresses.plan(at, parsedRow, vrf, item))
+        return inTurn(prerequisites, this.addresses.plan(at, parsedRow, vrf, item))
     }
   }
 
-  /**
-   * Registers a single address early, so that ranges earlier in the file leave it out.
-   * @returns rows for the VRF and network that must be created for it
-   */
-  indexEarly(at: number, parsedRow: ItemRow): PlannedRow[] {
-    const { item } = parsedRow
-    if (!('ip' in item)) return []
-    const vrf = item.vrf ?? this.options.vrf
-    return this.#missingVrf(parsedRow, vrf).concat(
-      this.#addresses.indexEarly(at, parsedRow, vrf, item),
-    )
+  *joinNetworkRows(): Generator<null> {
+    for (const [, row] of this.rows.ofType('network')) {
+      const item = row.item as NetworkItem
+      const key = `${item.vrf ?? this.options.vrf} ${item.cidr}`
+      const earlier = this.#joined.get(key)
+      this.#joined.set(key, earlier === undefined ? item : joinNetworks(earlier, item))
+      yield null
+    }
   }
 
   #missingNetwork({ row, sheet }: ItemRow, vrf: string, cidr: string): PlannedRow[] {
@@ -151,11 +158,18 @@ class Planner {
     return [plannedRow({ row, sheet, item, notes: [], cells: null }, verdict)]
   }
 
-  #network(vrf: string, item: NetworkItem, row: number): Verdict {
+  #network(vrf: string, own: NetworkItem, row: number): Verdict {
+    const key = `${vrf} ${own.cidr}`
+    const item = this.#joined.get(key) ?? own
     const { cidr: text, description, vlanId, location, tags, customFields } = item
-    const key = `${vrf} ${text}`
     const firstRow = this.#firstRowOfNetwork.get(key)
-    if (firstRow !== undefined) return unchangedVerdict(`row ${firstRow} has it already`)
+    if (firstRow !== undefined) {
+      const lost = differingFields(item, own).join(', ')
+      const reason = `row ${firstRow} has it already`
+      return lost === ''
+        ? unchangedVerdict(reason)
+        : leftOut(`${reason}; the rows differ in ${lost}; the first one counts`)
+    }
     this.#firstRowOfNetwork.set(key, row)
     const usable = item.allUsable && { allUsable: true }
     const cidr = { ...cidrFrom(text), ...usable }

@@ -98,4 +98,6 @@ export type PlanOptions = {
   /** The VRF for rows that do not name one. */
   readonly vrf: string
   readonly existing: MergeMode
+  /** Keeps addresses outside every network that would be left out, or get a guessed network. */
+  readonly outside?: boolean
 }
