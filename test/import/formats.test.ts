@@ -191,7 +191,13 @@ const examples: readonly Example[] = [
       '[{"name":"vnet1","addressSpace":{"addressPrefixes":["10.21.0.0/16"]},',
       '"subnets":[{"name":"s1","addressPrefix":"10.21.1.0/24"}]}]',
     ].join('\n'),
-    ['network 10.21.0.0/16 description=vnet1', 'network 10.21.1.0/24 description=s1'],
+    [
+      'network 10.21.0.0/16 description=vnet1',
+      'network 10.21.1.0/24 description=s1',
+      ...[1, 2, 3].map(
+        n => `reservation 10.21.1.${n} description=Reserved by Azure prefixLength=24`,
+      ),
+    ],
   ],
   [
     'overlapping Azure networks',
@@ -218,6 +224,10 @@ const examples: readonly Example[] = [
     [
       'network 10.0.1.0/24 customFields=aws_id:s-1,aws_vpc:vpc-1',
       'network 2001:db8:1::/64 customFields=aws_id:s-1,aws_vpc:vpc-1',
+      ...[1, 2, 3].map(n => `reservation 10.0.1.${n} description=Reserved by AWS prefixLength=24`),
+      ...[':1', ':2', ':3', '0:ffff:ffff:ffff:ffff'].map(
+        end => `reservation 2001:db8:1:${end} description=Reserved by AWS prefixLength=64`,
+      ),
     ],
   ],
   [
@@ -345,7 +355,7 @@ const examples: readonly Example[] = [
     [
       'refused 10.0.0.300: it is not an address',
       'address 10.0.0.5 hostname=web.corp knownOnly=true',
-      'address 10.0.0.10 hostname=dyn knownOnly=true',
+      'address 10.0.0.10 hostname=dyn.corp knownOnly=true',
     ],
   ],
   [

@@ -41,7 +41,7 @@ export const samples: { readonly [file: string]: Expected } = {
   // Two of the A records have the same address.
   'bind-unit.tests.zone': { kind: 'zone-file', rows: { address: 4 } },
   'etc-hosts': { kind: 'hosts', rows: { address: 1 }, reasons: [/loopback/] },
-  'aws-describe-subnets.json': { kind: 'aws', rows: { network: 2 } },
+  'aws-describe-subnets.json': { kind: 'aws', rows: { network: 2, reservation: 6 } },
   'openwisp-subnet.xlsx': { kind: 'xlsx', rows: { network: 1, address: 8 } },
   // The files in made-here/ were written for this project; the others are public examples.
   'made-here/netbox-export-ip-addresses.csv': {

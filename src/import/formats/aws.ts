@@ -3,7 +3,7 @@ import type { RowEmitter } from '../rows.js'
 import type { TextFormat } from './format.js'
 import { json } from './json.js'
 import { objectsIn, parseJson, stringsIn } from './json-values.js'
-import { addNetwork } from './scopes.js'
+import { addNetwork, reserveForCloud } from './scopes.js'
 
 type Tag = { readonly Key?: string; readonly Value?: string }
 type Resource = { readonly [name: string]: unknown }
@@ -18,7 +18,7 @@ export const awsSubnets: TextFormat = {
     json.recognizes(text) && new RegExp(`"(?:${SUBNETS}|${VPCS}|${CIDRS})"\\s*:\\s*\\[`).test(text),
   read(text, rows) {
     const output = parseJson(text) as Resource
-    const subnets = (output[SUBNETS] ?? output[VPCS] ?? output[CIDRS] ?? []) as readonly Resource[]
+    const subnets = [VPCS, SUBNETS, CIDRS].flatMap(list => objectsIn(output[list]))
     const vpcs = new Set(subnets.map(vpcOf))
     for (const [at, subnet] of subnets.entries()) readSubnet(subnet, at + 1, vpcs.size > 1, rows)
   },
@@ -51,6 +51,10 @@ function readSubnet(
     },
   }
   for (const cidr of cidrs) addNetwork(row, cidr, fields, rows)
+  if (subnet.SubnetId === undefined && subnet.ResourceType !== 'subnet' && !subnet.AvailabilityZone)
+    return
+  for (const cidr of cidrs)
+    reserveForCloud(row, cidr, { vrf: fields.vrf, description: 'Reserved by AWS' }, rows)
 }
 
 /** The main CIDR, and any IPv6 or secondary ones. */

@@ -13,7 +13,7 @@ import {
   stringIn,
   stringsIn,
 } from './json-values.js'
-import { addNetwork } from './scopes.js'
+import { addNetwork, reserveForCloud } from './scopes.js'
 
 export const azureNetworks: TextFormat = {
   kind: 'azure',
@@ -66,6 +66,9 @@ function readResource(
     customFields: id === null ? {} : { azure_id: id },
   }
   for (const prefix of prefixesOf(resource)) addNetwork(row, prefix, fields, rows)
+  const reserved = { vrf: common.vrf ?? null, description: 'Reserved by Azure' }
+  if (resource.addressSpace === undefined)
+    for (const prefix of prefixesOf(resource)) reserveForCloud(row, prefix, reserved, rows)
 }
 
 function anyOverlap(prefixes: readonly (readonly string[])[]): boolean {

@@ -6,10 +6,11 @@ import { readMac } from '../mac-cell.js'
 import type { RowEmitter } from '../rows.js'
 import { firstLines, numberedLines, type TextFormat } from './format.js'
 import { addDynamicRange, addReservation } from './scopes.js'
+import { addNames, addressOfReverseName, type NameRecord } from './zone-file.js'
 
 type Option = { readonly row: number; readonly name: string; readonly values: readonly string[] }
 
-const KNOWN_OPTION = /^(?:dhcp-range|dhcp-host|host-record) ?=|^address ?= ?\//m
+const KNOWN_OPTION = /^(?:dhcp-range|dhcp-host|host-record|ptr-record) ?=|^address ?= ?\//m
 const MAC = /^(?:\d\d-)?(?:[0-9a-f*]{1,2}[:-]){5}[0-9a-f*]{1,2}$/i
 /** Tags, client ids, lease times and keywords: the values that are neither an address nor a name. */
 const SETTING = /^(?:(?:set|tag|net|id|constructor):|\d+[smhdw]?$|infinite$|ignore$)/i
@@ -28,11 +29,10 @@ export const dnsmasqConf: TextFormat = {
       const { row, name, values } = option
       if (name === 'dhcp-range') readRange(option, gateways, rows)
       else if (name === 'dhcp-host') readHost(row, values, rows)
-      else if (name === 'host-record') readNames(row, values, rows)
-      else if (name === 'address') readNames(row, values[0]?.split('/') ?? [], rows)
       else if (/^(?:conf-(?:file|dir)|dhcp-hosts(?:file|dir)|addn-hosts)$/.test(name))
         rows.noteInclude(row, values[0] ?? '')
     }
+    addNames(options.flatMap(namesOf), rows)
   },
 }
 
@@ -120,13 +120,13 @@ function readHost(row: number, values: readonly string[], rows: RowEmitter): voi
   }
 }
 
-/** A DNS name may point to an external host, so its address is imported only into a known network (`knownOnly`). */
-function readNames(row: number, values: readonly string[], rows: RowEmitter): void {
-  const [hostname = null, ...aliases] = values.filter(
-    value => value !== '' && !isAddress(value) && isName(value),
-  )
-  const description = aliases.length === 0 ? null : `also ${aliases.join(', ')}`
-  for (const ip of values.map(readAddress))
-    if (ip !== null && !/^(?:0\.0\.0\.0$|127\.|::1?$)/.test(ip))
-      rows.address(row, { ip, hostname, description, knownOnly: true })
+function namesOf({ row, name: option, values: all }: Option): NameRecord[] {
+  if (!/^(?:address|host-record|ptr-record)$/.test(option)) return []
+  const values = option === 'address' ? (all[0]?.split('/') ?? []) : all
+  const addressIn = (value: string) => readAddress(value) ?? addressOfReverseName(value)
+  const names = values.filter(value => value !== '' && addressIn(value) === null && isName(value))
+  return values
+    .flatMap(value => addressIn(value) ?? [])
+    .filter(ip => !/^(?:0\.0\.0\.0$|127\.|::1?$)/.test(ip))
+    .flatMap(ip => names.map(name => ({ row, ip, name })))
 }

@@ -1,5 +1,5 @@
 // Infoblox NIOS CSV, which mixes object types: a `header-NAME` row defines the columns of the `NAME` rows.
-import { rangeOf, readAddress } from '../address-cell.js'
+import { readAddress } from '../address-cell.js'
 import { cidrOf } from '../cidr-cell.js'
 import { readMac } from '../mac-cell.js'
 import type { RowEmitter } from '../rows.js'
@@ -8,9 +8,16 @@ import { vrfOf } from '../table-row.js'
 import { readVlan } from '../vlan-cell.js'
 import { isTotal, normalizeWord } from '../words.js'
 import { findHeaderRow, type TableFormat } from './format.js'
+import { addDynamicRange, endsOfPool, holesOf } from './scopes.js'
+import { addressOfReverseName } from './zone-file.js'
 
 type Fields = ReadonlyMap<string, string>
-type Reader = (fields: Fields, row: number, rows: RowEmitter) => void
+/** A host is spread over a host record and a row for each of its addresses. Both are indexed by `keyOf`. */
+type Hosts = { readonly listed: Set<string>; readonly macs: Map<string, string | null> }
+type Reader = (fields: Fields, row: number, rows: RowEmitter, hosts: Hosts) => void
+
+/** Columns that name the servers which a network uses. */
+const SETTING = /servers?$|members?$|^option-/
 
 const isHeaderRow = ({ cells }: SheetRow) => /^header[-_ ]/i.test(textOf(cells[0]))
 
@@ -21,6 +28,8 @@ export const infoblox: TableFormat = {
     const firstHeaderRow = findHeaderRow(lines, isHeaderRow)?.row ?? 0
     const columnsByKind = new Map<string, string[]>()
     const unknownKindCounts = new Map<string, number>()
+    const hosts: Hosts = { listed: new Set(), macs: new Map() }
+    const entries: { row: number; fields: Fields; read: Reader }[] = []
     for (const { row, cells } of lines) {
       if (row < firstHeaderRow) continue
       const [word = '', ...texts] = cells.map(textOf)
@@ -39,15 +48,15 @@ export const infoblox: TableFormat = {
         continue
       }
       const fields = fieldsOf(columnsByKind.get(kind) ?? [], texts)
-      if (/^d$/i.test(fields.get('import-action') ?? ''))
-        rows.leaveOut(
-          row,
-          'address',
-          addressOrNameOf(fields),
-          'the file says to delete it; an import never does',
-        )
-      else read(fields, row, rows)
+      for (const [name, text] of fields) if (SETTING.test(name)) rows.irrelevant(text)
+      const isDeleted = /^d$/i.test(fields.get('import-action') ?? '')
+      entries.push({ row, fields, read: isDeleted ? deleted : read })
+      if (isDeleted) continue
+      if (read === hostRecord)
+        for (const ip of addressesOf(fields)) hosts.listed.add(keyOf(fields, ip))
+      if (read === hostAddress) hosts.macs.set(keyOf(fields, fields.get('address')), macOf(fields))
     }
+    for (const { row, fields, read } of entries) read(fields, row, rows, hosts)
     for (const [kind, count] of unknownKindCounts)
       rows.notes.push(`Rows of kind ${kind} are left out: ${count}.`)
   },
@@ -70,6 +79,21 @@ function addressOrNameOf(fields: Fields): string {
 /** Infoblox calls a VRF a "network view". */
 const vrfFromView = (fields: Fields) => vrfOf(fields.get('network_view') ?? '')
 
+const macOf = (fields: Fields) => readMac(fields.get('mac_address') ?? '').mac
+const keyOf = (fields: Fields, ip = '') => `${vrfFromView(fields)} ${readAddress(ip) ?? ip}`
+const addressesOf = (fields: Fields) =>
+  `${fields.get('addresses') ?? ''},${fields.get('ipv6_addresses') ?? ''}`
+    .split(/[,;\s]+/)
+    .filter(Boolean)
+
+const deleted: Reader = (fields, row, rows) =>
+  rows.leaveOut(
+    row,
+    'address',
+    addressOrNameOf(fields),
+    'the file says to delete it; an import never does',
+  )
+
 const network =
   (status: string | null): Reader =>
   (fields, row, rows) => {
@@ -90,18 +114,16 @@ const network =
     })
   }
 
-const hostRecord: Reader = (fields, row, rows) => {
-  const addresses = `${fields.get('addresses') ?? ''},${fields.get('ipv6_addresses') ?? ''}`
+const hostRecord: Reader = (fields, row, rows, { macs }) => {
   const aliases = fields.get('aliases') ?? ''
   const comment = fields.get('comment') ?? ''
   const description = [comment, aliases && `also ${aliases}`].filter(Boolean).join('\n') || null
-  const { mac } = readMac(fields.get('mac_address') ?? '')
-  for (const text of addresses.split(/[,;\s]+/).filter(Boolean)) {
+  for (const text of addressesOf(fields)) {
     const ip = readAddress(text)
     const common = {
       vrf: vrfFromView(fields),
       hostname: fields.get('fqdn') || null,
-      mac,
+      mac: macs.get(keyOf(fields, text)) ?? macOf(fields),
       description,
     }
     if (ip === null) rows.refuse(row, 'address', text, 'it is not an address')
@@ -113,34 +135,43 @@ const fixedAddress: Reader = (fields, row, rows) => {
   const text = fields.get('ip_address') ?? ''
   const ip = readAddress(text)
   if (ip === null) return rows.refuse(row, 'address', text, 'it is not an address')
-  const { mac } = readMac(fields.get('mac_address') ?? '')
+  const mac = macOf(fields)
   const common = { vrf: vrfFromView(fields), ip, description: fields.get('comment') || null }
   const isReservation = mac === null && /^reserved$/i.test(fields.get('match_option') ?? '')
   if (isReservation) rows.add(row, { type: 'reservation', prefixLength: null, ...common })
   else rows.address(row, { ...common, mac, hostname: fields.get('name') || null })
 }
 
-const dhcpRange: Reader = (fields, row, rows) => {
-  const [first = '', last = ''] = [fields.get('start_address'), fields.get('end_address')]
-  const range = rangeOf(first, last, null)
-  const description = [fields.get('name'), fields.get('comment')].filter(Boolean).join('\n') || null
-  const common = { vrf: vrfFromView(fields), description, tags: ['status=dhcp'] }
-  if (range.kind === 'range') rows.range(row, { ...common, first, last })
-  else if (range.kind === 'address') rows.address(row, { ...common, ip: first })
-  else if (range.kind === 'unclear') rows.refuse(row, 'range', `${first}-${last}`, range.reason)
-}
+const range =
+  (status: string): Reader =>
+  (fields, row, rows) => {
+    const [first = '', last = ''] = [fields.get('start_address'), fields.get('end_address')]
+    const description =
+      [fields.get('name'), fields.get('comment')].filter(Boolean).join('\n') || null
+    // Each exclusion is `first-last`, or `first-last/comment`.
+    const exclusions = fields.get('exclusion_ranges')?.match(/[\da-f.:]+ ?- ?[\da-f.:]+/gi) ?? []
+    const holes = holesOf(
+      exclusions.map(text => endsOfPool(row, text, '')),
+      rows,
+    )
+    const common = { vrf: vrfFromView(fields), description, tags: [`status=${status}`] }
+    addDynamicRange({ row, first, last }, rows, holes, common)
+  }
 
 /** A DNS name may point to an external host, so its address is imported only into a known network (`knownOnly`). */
 const dnsRecord: Reader = (fields, row, rows) => {
-  const ip = readAddress(fields.get('address') ?? '')
-  const hostname = fields.get('fqdn') || fields.get('dname') || null
+  // In a PTR record, `fqdn` is the reverse name and `dname` the host's.
+  const ip =
+    readAddress(fields.get('address') ?? '') ?? addressOfReverseName(fields.get('fqdn') ?? '')
+  const hostname = fields.get('dname') || fields.get('fqdn') || null
   if (ip !== null) rows.address(row, { ip, hostname, knownOnly: true })
 }
 
-/** Skipped: Infoblox's host record already lists the address, and this row only adds details. */
-const hostAddress: Reader = (fields, row, rows) => {
-  const text = fields.get('address') ?? ''
-  rows.leaveOut(row, 'address', text, `it belongs to the host ${fields.get('parent') ?? ''}`.trim())
+/** If a host record lists the address, that record's row has this one's MAC. */
+const hostAddress: Reader = (fields, row, rows, hosts) => {
+  const [addresses = '', fqdn = ''] = [fields.get('address'), fields.get('parent')]
+  if (!hosts.listed.has(keyOf(fields, addresses)))
+    hostRecord(new Map(fields).set('addresses', addresses).set('fqdn', fqdn), row, rows, hosts)
 }
 
 const readers: { readonly [kind: string]: Reader } = {
@@ -158,7 +189,9 @@ const readers: { readonly [kind: string]: Reader } = {
   ipv6hostaddress: hostAddress,
   fixedaddress: fixedAddress,
   ipv6fixedaddress: fixedAddress,
-  dhcprange: dhcpRange,
+  dhcprange: range('dhcp'),
+  ipv6dhcprange: range('dhcp'),
+  reservedrange: range('reserved'),
   arecord: dnsRecord,
   aaaarecord: dnsRecord,
   ptrrecord: dnsRecord,

@@ -1,32 +1,53 @@
-// Kea's configuration for DHCPv4 and DHCPv6, as a file or as the response to `config-get`.
+// Kea's configuration for DHCPv4 and DHCPv6, as a file, an included part of one, or the response to `config-get`.
 import { readAddress } from '../address-cell.js'
 import { excerptOf } from '../fitting.js'
 import { readMac } from '../mac-cell.js'
 import type { RowEmitter } from '../rows.js'
 import type { TextFormat } from './format.js'
+import { readLists } from './json.js'
 import { type JsonObject, objectsIn, parseJson, stringIn, stringsIn } from './json-values.js'
-import { addNetwork, addReservation, addScope, endsOfPool, type Reservation } from './scopes.js'
+import {
+  addDynamicRange,
+  addNetwork,
+  addReservation,
+  addScope,
+  DELEGATION,
+  endsOfPool,
+  type RawRange,
+  type Reservation,
+} from './scopes.js'
 
 const SERVER = /"Dhcp[46]"\s*:\s*\{/
+/** What shows that a part of a configuration is Kea's. */
+const PART =
+  /"(?:subnet[46]|reservations|option-data|pd-pools|pools)"\s*:\s*\[|"(?:hw-address|duid|flex-id|circuit-id)"\s*:|\{\s*"pool"\s*:\s*"[\da-f]+[.:]/
+/** The members that lead to subnets and reservations. */
+const LISTS = ['arguments', 'Dhcp4', 'Dhcp6', 'subnet4', 'subnet6', 'shared-networks']
 /** Kea's `<?include "file"?>`, which may replace an object member, an array element or a value. */
 const INCLUDE = /(:\s*)?<\?include\s+"([^"\n]*)"\s*\?>\s*(,)?/g
 
 export const keaConfig: TextFormat = {
   kind: 'kea-config',
-  recognizes: text => /^\s*[{[#/]/.test(text) && SERVER.test(text),
+  // The answer to `lease4-get-all` has `hw-address` too.
+  recognizes: text =>
+    /^\s*[{[#/",<]/.test(text) &&
+    (SERVER.test(text) || (PART.test(text) && !text.includes('"valid-lft"'))),
   read(text, rows) {
     const withoutIncludes = (code: string) =>
       code.replace(INCLUDE, (_, colon: string | undefined, file: string, comma = '') => {
         rows.noteInclude(null, file)
         return colon === undefined ? '' : `:null${comma}`
       })
-    const reader = new KeaReader(rows)
-    for (const root of objectsIn(parseJson(text, withoutIncludes))) {
-      const [config = root] = objectsIn(root.arguments)
-      for (const server of objectsIn([config.Dhcp4, config.Dhcp6])) reader.readServer(server)
+    // An included file may hold members or elements without the brackets around them.
+    const enclosed = (code: string) => {
+      const part = withoutIncludes(code).trim().replace(/^,\s*/, '')
+      return part.startsWith('"') ? `{${part}}` : part.startsWith('[') ? part : `[${part}]`
     }
-    if (rows.count === 0 && rows.notes.length === 0)
-      rows.notes.push('The configuration has no subnets.')
+    const document = parseJson(text, enclosed)
+    new KeaReader(rows).read(document, [])
+    if (rows.count > 0 || rows.notes.length > 0) return
+    if (!SERVER.test(text)) readLists(document, rows)
+    else rows.notes.push('The configuration has no subnets.')
   },
 }
 
@@ -36,27 +57,40 @@ class KeaReader {
 
   constructor(readonly rows: RowEmitter) {}
 
-  readServer(server: JsonObject): void {
-    for (const group of [server, ...objectsIn(server['shared-networks'])])
-      for (const subnet of objectsIn(group.subnet4 ?? group.subnet6))
-        this.#readSubnet(subnet, group)
-    for (const host of this.#reservationsOf(server)) addReservation(host, this.rows)
+  /** @param parents the shared network and the server around the value, innermost first */
+  read(value: unknown, parents: readonly JsonObject[]): void {
+    for (const object of objectsIn(value)) {
+      const isHost = ['ip-address', 'ip-addresses', 'hw-address', 'duid'].some(key => key in object)
+      if (!isHost && stringIn(object.subnet) !== null) {
+        this.#readSubnet(object, parents)
+        continue
+      }
+      for (const list of LISTS) this.read(object[list], [object, ...parents])
+      for (const range of this.#rangesOf(object.pools ?? object, null))
+        addDynamicRange(range, this.rows)
+      for (const host of this.#reservationsOf(isHost ? object : object.reservations))
+        addReservation(host, this.rows)
+    }
   }
 
-  /** @param group the shared network that contains the subnet, or else the server */
-  #readSubnet(subnet: JsonObject, group: JsonObject): void {
+  #rangesOf(pools: unknown, subnet: string | null): RawRange[] {
+    return stringsIn(objectsIn(pools).map(({ pool }) => pool)).map(pool =>
+      endsOfPool(++this.#row, pool, subnet ?? pool),
+    )
+  }
+
+  #readSubnet(subnet: JsonObject, parents: readonly JsonObject[]): void {
     const row = ++this.#row
     const [address = '', mask = ''] = (stringIn(subnet.subnet) ?? '').split('/')
-    const ranges = objectsIn(subnet.pools).map(({ pool }) =>
-      endsOfPool(++this.#row, stringIn(pool) ?? '', `${address}/${mask}`),
-    )
+    const ranges = this.#rangesOf(subnet.pools, `${address}/${mask}`)
+    const router = [subnet, ...parents].map(routerOf).find(Boolean) ?? null
     addScope(
       {
         ...{ row, address, mask, ranges, exclusions: [] },
-        name: stringIn(group.name) ?? '',
+        name: stringIn(parents[0]?.name) ?? '',
         comment: commentOf(subnet) ?? '',
-        gateway: this.#gatewayOf(routerOf(subnet) ?? routerOf(group), `${address}/${mask}`),
-        reservations: this.#reservationsOf(subnet),
+        gateway: this.#gatewayOf(router, `${address}/${mask}`),
+        reservations: this.#reservationsOf(subnet.reservations),
       },
       this.rows,
     )
@@ -64,7 +98,7 @@ class KeaReader {
       addNetwork(
         ++this.#row,
         `${stringIn(prefix)}/${Number(length)}`,
-        { description: 'DHCPv6 prefix delegation' },
+        { description: DELEGATION },
         this.rows,
       )
   }
@@ -78,8 +112,8 @@ class KeaReader {
     return ip
   }
 
-  #reservationsOf(parent: JsonObject): Reservation[] {
-    return objectsIn(parent.reservations).flatMap(host => {
+  #reservationsOf(hosts: unknown): Reservation[] {
+    return objectsIn(hosts).flatMap(host => {
       const row = ++this.#row
       const hostname = stringIn(host.hostname)
       const { mac } = readMac(stringIn(host['hw-address'] ?? host['client-id']) ?? '')

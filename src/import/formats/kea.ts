@@ -5,13 +5,16 @@ import { readMac } from '../mac-cell.js'
 import { type SheetRow, textOf } from '../sheet.js'
 import { isTotal, normalizeWord } from '../words.js'
 import { findHeaderRow, type TableFormat } from './format.js'
+import { addDelegatedPrefix } from './scopes.js'
 
 const isHeaderRow = ({ cells }: SheetRow) => {
   const words = cells.map(cell => normalizeHeader(textOf(cell)))
   return words.includes('address') && words.includes('validlifetime')
 }
-/** Lease state 0 (in use), which `kea-admin lease-dump` writes as `default`. */
-const IN_USE = /^(?:0(?:\.0)?|default|)$/
+/** Lease states 0 (in use) and 4 (registered by the client), as numbers or as `kea-admin lease-dump` writes them. */
+const IN_USE = /^(?:[04](?:\.0)?|default|registered|)$/
+const DELEGATED_TYPE = /^(?:2|IA_PD)$/
+const INFINITE_LIFETIME = '4294967295'
 
 export const keaLeases: TableFormat = {
   kind: 'kea-leases',
@@ -29,18 +32,18 @@ export const keaLeases: TableFormat = {
       // Kea escapes commas as `&#x2c`.
       const field = (name: string) => textOf(cells[names.indexOf(name)]).replace(/&#x2c;?/g, ',')
       const ip = readAddress(text)
+      rows.irrelevant(field('usercontext'))
+      const expiresMs =
+        field('validlifetime') === INFINITE_LIFETIME ? null : Number(field('expire')) * 1000
+      const facts = { expiresMs, hostname: field('hostname').replace(/\.$/, '') || null }
       if (ip === null) rows.refuse(row, 'address', text, 'it is not an address')
       else if (field('validlifetime') === '0')
         rows.leaveOut(row, 'address', ip, 'its lease was released')
       else if (!IN_USE.test(normalizeWord(field('state'))))
         rows.leaveOut(row, 'address', ip, 'it was declined, or its lease has expired')
-      else
-        rows.lease(row, {
-          ip,
-          expiresMs: Number(field('expire')) * 1000,
-          hostname: field('hostname').replace(/\.$/, '') || null,
-          mac: readMac(field('hwaddr')).mac,
-        })
+      else if (DELEGATED_TYPE.test(field('leasetype')))
+        addDelegatedPrefix(row, `${ip}/${field('prefixlen')}`, facts, rows)
+      else rows.lease(row, { ip, ...facts, mac: readMac(field('hwaddr')).mac })
     }
   },
 }

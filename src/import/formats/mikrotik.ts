@@ -7,7 +7,7 @@ import { readMac } from '../mac-cell.js'
 import type { RowEmitter } from '../rows.js'
 import { readVlan } from '../vlan-cell.js'
 import { numberedLines, type TextFormat } from './format.js'
-import { addDynamicRange, addNetwork, addReservation, endsOfPool } from './scopes.js'
+import { addDynamicRange, addNetwork, addReservation, DELEGATION, endsOfPool } from './scopes.js'
 
 /** An `add` command in a menu such as `ip address`. */
 type Entry = {
@@ -75,6 +75,8 @@ export const mikrotik: TextFormat = {
     for (const entry of inMenu('ip dhcp-server lease'))
       if (isEnabled(entry, rows)) readLease(entry, names, rows)
     for (const entry of inMenu('ip pool')) readPool(entry, rows)
+    for (const { row, values } of inMenu('ipv6 pool'))
+      addNetwork(row, values.get('prefix') ?? '', { description: DELEGATION }, rows)
     const taken = new Set(
       [...interfaces, ...inMenu('ip dhcp-server lease')].map(
         ({ values }) => values.get('address')?.split('/')[0],

@@ -4,15 +4,17 @@ import { readMac } from '../mac-cell.js'
 import type { TextFormat } from './format.js'
 import { addScope, type Scope } from './scopes.js'
 
-const LINE = /^[ \t]*Dhcp Server \\\\\S+\s+(.*)$/i
+const LINE = /^[ \t]*Dhcp Server (\\\\\S+|[\d.]+)\s+(.*)$/i
 
 export const netsh: TextFormat = {
   kind: 'netsh',
-  recognizes: text => /^[ \t]*Dhcp Server \\\\/im.test(text),
+  recognizes: text => /^[ \t]*Dhcp Server (?:\\\\|[\d.]+ (?:add|scope) )/im.test(text),
   read(text, rows) {
     const scopes = new Map<string, Scope>()
     for (const [at, line] of text.split('\n').entries()) {
-      const words = wordsOf(LINE.exec(line)?.[1] ?? '')
+      const [, server = '', command = ''] = LINE.exec(line) ?? []
+      rows.irrelevant(server)
+      const words = wordsOf(command)
       // A line is either `Add Scope ADDRESS MASK NAME COMMENT` or `Scope ADDRESS COMMAND...`.
       const [first = '', second = ''] = words
       if (/^add$/i.test(first) && /^scope$/i.test(second)) {

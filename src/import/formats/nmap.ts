@@ -10,7 +10,10 @@ export const nmapXml: TextFormat = {
   kind: 'nmap',
   recognizes: text => /^[\s\S]{0,2000}?<nmaprun\b/.test(text),
   read(text, rows) {
-    for (const host of parseXml(text).below('host')) {
+    const document = parseXml(text)
+    // The command line names what was scanned, not what is there.
+    rows.irrelevant(document.all('nmaprun')[0]?.attributes.args ?? '')
+    for (const host of document.below('host')) {
       const addresses = host.all('address').map(({ attributes }) => attributes)
       const ip = readAddress(addresses.find(({ addrtype }) => addrtype !== 'mac')?.addr ?? '')
       if (ip === null) continue
@@ -67,12 +70,16 @@ export const nmapGreppable: TextFormat = {
   kind: 'nmap',
   recognizes: text => /^(?:# Nmap |Host: \S+ \(.*\)\tStatus: )/m.test(text.slice(0, 2000)),
   read(text, rows) {
-    for (const [index, line] of text.split('\n').entries()) {
-      const host = /^Host: (\S+) \((.*?)\)\s+Status: (\w+)/.exec(line)
-      const ip = readAddress(host?.[1] ?? '')
-      if (ip === null) continue
-      if (host?.[3] === 'Up') rows.address(index + 1, { ip, hostname: host[2] || null })
-      else rows.leaveOut(index + 1, 'address', ip, HOST_DOWN)
+    const seen = new Set<string>()
+    for (const [row, line] of numberedLines(text)) {
+      // A host has a line with its status, one with its ports, or both.
+      const [, address = '', name, status = 'Up'] =
+        /^Host: (\S+) \((.*?)\)\s+(?:Status: (\w+)|Ports:)/.exec(line) ?? []
+      const ip = readAddress(address)
+      if (ip === null || seen.has(ip)) continue
+      seen.add(ip)
+      if (status === 'Up') rows.address(row, { ip, hostname: name || null })
+      else rows.leaveOut(row, 'address', ip, HOST_DOWN)
     }
   },
 }

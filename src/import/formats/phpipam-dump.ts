@@ -27,9 +27,12 @@ const builtInStates: { readonly [id: string]: string } = {
 
 export const phpipamDump: TextFormat = {
   kind: 'phpipam-dump',
-  recognizes: text => /(?:CREATE TABLE|INSERT INTO) `?ipaddresses`?/i.test(text),
+  recognizes: text =>
+    /(?:CREATE TABLE(?: IF NOT EXISTS)?|(?:INSERT|IGNORE|REPLACE) INTO) (?:\S+\.)?[`"]?ipaddresses\b/i.test(
+      text,
+    ),
   read(text, rows) {
-    const tables = tablesOf(text, wantedTables)
+    const tables = tablesOf(text, wantedTables, rows)
     const indexBy = (table: string, key: string) =>
       new Map((tables.get(table) ?? []).map(record => [record.get(key) ?? '', record]))
     const lookups = {
@@ -92,7 +95,7 @@ function readAddressRecord(
   rows: RowEmitter,
 ): void {
   const ip = formatDecimalAddress(address.get('ip_addr'))
-  const hostname = address.get('hostname')
+  const hostname = address.get('hostname') ?? address.get('dns_name')
   const description =
     [address.get('description'), address.get('note')].filter(Boolean).join('\n') || null
   const status = statusOf(statusText)

@@ -12,7 +12,7 @@ import { isFailure } from '../../lib/index.js'
 import { readAddress } from '../address-cell.js'
 import { cidrOf } from '../cidr-cell.js'
 import { excerptOf } from '../fitting.js'
-import type { NetworkItem, RowEmitter } from '../rows.js'
+import type { NetworkItem, RangeItem, RowEmitter } from '../rows.js'
 
 /** A range's first and last address as written in the file, not yet validated. */
 export type RawRange = { readonly row: number; readonly first: string; readonly last: string }
@@ -37,6 +37,8 @@ export type Scope = {
 
 type ParsedRange = { readonly family: Family; readonly first: bigint; readonly last: bigint }
 
+export const DELEGATION = 'DHCPv6 prefix delegation'
+
 export function addScope(scope: Scope, rows: RowEmitter): void {
   const { row, name, comment, gateway } = scope
   const cidr = cidrOf(`${scope.address}/${scope.mask}`)
@@ -51,14 +53,17 @@ export function addScope(scope: Scope, rows: RowEmitter): void {
   })
   for (const reservation of scope.reservations) addReservation(reservation, rows)
   const reserved = scope.reservations.map(({ row, ip }) => ({ row, first: ip, last: ip }))
-  const holes = [
-    ...scope.exclusions,
-    ...reserved,
-    { row, first: gateway ?? '', last: gateway ?? '' },
-  ]
+  const gatewayRange = { row, first: gateway ?? '', last: gateway ?? '' }
+  const holes = holesOf([...scope.exclusions, ...reserved, gatewayRange], rows)
+  for (const range of scope.ranges) addDynamicRange(range, rows, holes)
+}
+
+/** The valid ones, in ascending order. */
+export function holesOf(ranges: readonly RawRange[], rows: RowEmitter): ParsedRange[] {
+  for (const hole of ranges) if (parseRange(hole)) rows.irrelevant(`${hole.first} ${hole.last}`)
+  return ranges
     .flatMap(hole => parseRange(hole) ?? [])
     .sort((one, other) => (one.first < other.first ? -1 : 1))
-  for (const range of scope.ranges) addDynamicRange(range, rows, holes)
 }
 
 /** Refuses the row if the text is not a network. */
@@ -71,6 +76,39 @@ export function addNetwork(
   const cidr = cidrOf(text)
   if (cidr === null) rows.refuse(row, 'network', excerptOf(text), 'it is not a network')
   else rows.network(row, { ...fields, cidr })
+}
+
+/** AWS and Azure keep the first four addresses of a subnet and its last one, in IPv6 too. */
+export function reserveForCloud(
+  row: number,
+  subnet: string,
+  fields: { readonly vrf: string | null; readonly description: string },
+  rows: RowEmitter,
+): void {
+  const cidr = parseCidr(subnet)
+  if (isFailure(cidr)) return
+  const [{ first, last }, usable] = [networkRange(cidr), usableRange(cidr)]
+  for (const value of new Set([first + 1n, first + 2n, first + 3n, last])) {
+    const ip = formatAddress(cidr.family, value)
+    if (value <= usable.last)
+      rows.add(row, { type: 'reservation', ip, prefixLength: cidr.prefixLength, ...fields })
+  }
+}
+
+/** A leased IPv6 prefix is reserved until its lease ends, as a lease file does not name the network around it. */
+export function addDelegatedPrefix(
+  row: number,
+  text: string,
+  { expiresMs, hostname }: Pick<RangeItem, 'expiresMs' | 'hostname'>,
+  rows: RowEmitter,
+): void {
+  const cidr = cidrOf(text)
+  const description = [DELEGATION, hostname].filter(Boolean).join('\n')
+  if (cidr === null) rows.refuse(row, 'network', excerptOf(text), 'it is not a network')
+  // `lease` leaves the row out, and says why.
+  else if (!rows.choices.leases || (expiresMs ?? Infinity) <= rows.choices.nowMs)
+    rows.lease(row, { ip: cidr, expiresMs })
+  else rows.add(row, { type: 'reserved-cidr', vrf: null, cidr, description, expiresMs })
 }
 
 export function addReservation({ row, ip, ...facts }: Reservation, rows: RowEmitter): void {
@@ -100,6 +138,7 @@ export function addDynamicRange(
   range: RawRange,
   rows: RowEmitter,
   holes: readonly ParsedRange[] = [],
+  fields: Partial<Pick<RangeItem, 'vrf' | 'description' | 'tags'>> = {},
 ): void {
   const whole = parseRange(range)
   if (whole === null) {
@@ -111,21 +150,20 @@ export function addDynamicRange(
     )
     return
   }
+  rows.irrelevant(`${range.first} ${range.last}`)
   let from = whole.first
   const { family } = whole
+  const common = { description: 'DHCP', tags: ['status=dhcp'], ...fields }
   // An extra hole just past the end closes the last piece.
   for (const hole of [...holes, { first: whole.last + 1n, last: whole.last + 1n }]) {
     const last = hole.first - 1n < whole.last ? hole.first - 1n : whole.last
-    if (last >= from) addDhcpRange(range.row, { family, first: from, last }, rows)
+    if (last === from) rows.address(range.row, { ip: formatAddress(family, from), ...common })
+    else if (last > from) {
+      const ends = { first: formatAddress(family, from), last: formatAddress(family, last) }
+      rows.range(range.row, { ...ends, ...common })
+    }
     if (hole.last >= from) from = hole.last + 1n
   }
-}
-
-function addDhcpRange(row: number, { family, first, last }: ParsedRange, rows: RowEmitter): void {
-  const common = { description: 'DHCP', tags: ['status=dhcp'] }
-  const [from, to] = [formatAddress(family, first), formatAddress(family, last)]
-  if (from === to) rows.address(row, { ip: from, ...common })
-  else rows.range(row, { first: from, last: to, ...common })
 }
 
 function parseRange({ first, last }: RawRange): ParsedRange | null {

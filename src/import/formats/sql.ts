@@ -1,4 +1,5 @@
 // Extracts the rows of selected tables from mysqldump output.
+import type { RowEmitter } from '../rows.js'
 
 /** One table row; `row` is its line number in the dump. */
 export class Record {
@@ -13,64 +14,98 @@ export class Record {
   }
 }
 
-const STATEMENT = /^\s*(?:CREATE TABLE|INSERT INTO)\s+`?(\w+)`?\s*\(?/gim
-/** One value of a tuple, quoted or bare, followed by `,` or `)`. */
-const VALUE = /\s*(?:'((?:[^'\\]|\\[\s\S]|'')*)'|([^,()']+))\s*([,)])/y
+const STATEMENT =
+  /^[ \t]*(?:(CREATE) TABLE(?: IF NOT EXISTS)?|(?:INSERT|REPLACE)(?: IGNORE| DELAYED| +)* INTO)\s+(?:[`"]?\w+[`"]?\.)?[`"]?(\w+)[`"]?\s*\(?/gim
+/** Blanks and comments. */
+const GAP = /(?:\s|\/\*(?:[^*]|\*(?!\/))*\*\/|(?:--|#)[^\n]*\n)*/.source
+/** A string, which may follow a character set (`_binary`) or a letter (`b`, `x`, `n`); or a bare word, such as `NOW()`. */
+const LITERAL =
+  /(?:_\w+\s*)?(?:([bxn]?)('(?:[^'\\]|\\[\s\S]|'')*'|"(?:[^"\\]|\\[\s\S]|"")*")|([\w.+-]+(?:\(\))?))/
+    .source
+const VALUE = new RegExp(`${GAP}${LITERAL}${GAP}([,)])`, 'iy')
+const TUPLE_START = new RegExp(`${GAP}(?:,${GAP})?\\(`, 'y')
 
-/** The records of the wanted tables, in file order. */
-export function tablesOf(text: string, wanted: readonly string[]): Map<string, Record[]> {
-  const tables = new Map<string, Record[]>()
+/** The records of the wanted tables, in file order. What cannot be read of them is reported. */
+export function tablesOf(
+  text: string,
+  wanted: readonly string[],
+  rows: RowEmitter,
+): Map<string, Record[]> {
+  const tables = new Map<string, Record[]>(wanted.map(table => [table, []]))
   const columns = new Map<string, string[]>()
   const lineAt = lineCounter(text)
-  for (const match of text.matchAll(STATEMENT)) {
-    const table = match[1] ?? ''
-    if (!wanted.includes(table)) continue
-    const from = match.index + match[0].length
-    if (/^\s*CREATE/i.test(match[0])) {
-      const body = text.slice(from, text.indexOf('\n)', from))
-      const names = [...body.matchAll(/^\s*`(\w+)`/gm)].map(([, name = '']) => name)
-      columns.set(table, names)
-      continue
-    }
-    const valuesKeyword = /\bVALUES\s*/gi
-    valuesKeyword.lastIndex = from
-    const values = valuesKeyword.exec(text)
-    if (values === null) continue
-    const listed = [...text.slice(from, values.index).matchAll(/`(\w+)`/g)]
-    const names =
-      listed.length > 0 ? listed.map(([, name = '']) => name) : (columns.get(table) ?? [])
-    const records = tables.get(table) ?? []
-    tables.set(table, records)
-    for (const { offset, texts } of tuplesOf(text, valuesKeyword.lastIndex))
-      records.push(
-        new Record(lineAt(offset), new Map(names.map((name, n) => [name, texts[n] ?? '']))),
+  const statements = [...text.matchAll(STATEMENT)]
+  for (const [at, { 0: head, 1: create, 2: table = '', index }] of statements.entries()) {
+    const from = index + head.length
+    const body = text.slice(from, statements[at + 1]?.index)
+    const records = tables.get(table)
+    if (records === undefined) {
+      // The report of unread lines must not quote users, passwords or logs.
+      const [first, last] = [lineAt(index), lineAt(from + body.length - 1)]
+      for (let row = first; row <= last; row++) rows.irrelevant(row)
+    } else if (create !== undefined) {
+      const names = body.split('\n)', 1)[0]?.matchAll(/(?:^|,)\s*[`"](\w+)[`"]\s+\w/gm) ?? []
+      columns.set(
+        table,
+        [...names].map(([, name = '']) => name),
       )
+    } else {
+      const [opening = '', list = ''] = /^([^']*?)\bVALUES?\b(?![`"])/i.exec(body) ?? []
+      const names = list.match(/[^\s,()`"]+/g) ?? columns.get(table) ?? []
+      for (const { offset, texts } of tuplesOf(body, opening.length)) {
+        const row = lineAt(from + offset)
+        if (texts?.length !== names.length)
+          rows.unread(row, `${table}: ${body.slice(offset, offset + 100)}`)
+        else records.push(new Record(row, new Map(names.map((name, n) => [name, texts[n] ?? '']))))
+      }
+    }
   }
   return tables
 }
 
-/** The values of each `(…)` after VALUES, with the tuple's offset in the text. NULL becomes ''. */
-function* tuplesOf(text: string, from: number) {
-  const tupleStart = /\s*,?\s*\(/y
-  tupleStart.lastIndex = from
-  for (let open = tupleStart.exec(text); open !== null; open = tupleStart.exec(text)) {
+/** The values of each `(…)` after VALUES, with the tuple's offset. It ends at one that cannot be read, whose `texts` is null. */
+function* tuplesOf(
+  text: string,
+  from: number,
+): Generator<{ offset: number; texts: string[] | null }> {
+  TUPLE_START.lastIndex = from
+  if (!TUPLE_START.test(text)) return yield { offset: from, texts: null }
+  do {
     const texts: string[] = []
-    const offset = tupleStart.lastIndex
+    const offset = TUPLE_START.lastIndex
     VALUE.lastIndex = offset
-    for (let value = VALUE.exec(text); value !== null; value = VALUE.exec(text)) {
-      const bare = value[2]?.trim()
-      texts.push(bare === undefined ? unquoted(value[1] ?? '') : bare === 'NULL' ? '' : bare)
-      tupleStart.lastIndex = VALUE.lastIndex
-      if (value[3] === ')') break
+    for (let isOpen = true; isOpen; ) {
+      const value = VALUE.exec(text)
+      if (value === null) return yield { offset, texts: null }
+      texts.push(textOf(value))
+      isOpen = value[4] === ','
     }
+    TUPLE_START.lastIndex = VALUE.lastIndex
     yield { offset, texts }
-  }
+  } while (TUPLE_START.test(text))
 }
 
-const escapes: { readonly [letter: string]: string } = { n: '\n', r: '\r', t: '\t', 0: '' }
+const escapes: { readonly [letter: string]: string } = {
+  n: '\n',
+  r: '\r',
+  t: '\t',
+  0: '',
+  b: '',
+  Z: '',
+}
 
-function unquoted(text: string): string {
-  return text.replaceAll("''", "'").replace(/\\([\s\S])/g, (_, one: string) => escapes[one] ?? one)
+/** NULL becomes ''. */
+function textOf([, letter = '', quoted, bare = '']: RegExpExecArray): string {
+  const content = quoted?.slice(1, -1)
+  // `x'41'` is `0x41`, and `b'1'` is `0b1`.
+  const word = content === undefined ? bare : `0${letter.toLowerCase()}${content}`
+  if (content !== undefined && !/[bx]/i.test(letter))
+    return content.replace(/\\([\s\S])|''|""/g, (pair, one?: string) =>
+      one === undefined ? (pair[0] === quoted?.[0] ? pair.slice(1) : pair) : (escapes[one] ?? one),
+    )
+  if (/^0(?:b[01]+|x0[01])$/.test(word)) return String(Number(word))
+  if (word.startsWith('0x')) return Buffer.from(word.slice(2), 'hex').toString()
+  return /^null$/i.test(word) ? '' : word
 }
 
 /** Maps offsets to line numbers; must be called with increasing offsets. */

@@ -8,24 +8,28 @@ import { addScope, type RawRange } from './scopes.js'
 import { type Element, parseXml } from './xml.js'
 
 const ROUTER_OPTION_ID = '3'
+const IPV6_SCOPE_LENGTH = '64'
 
 export const windowsDhcp: TextFormat = {
   kind: 'windows-dhcp',
   recognizes: text => /^[\s\S]{0,2000}?<DHCPServer\b/.test(text),
   read(text, rows) {
     for (const scope of parseXml(text).below('Scope')) {
-      const options = [...scope.below('OptionValue')]
+      // Policies and reservations have options and ranges too, which are not the scope's.
+      const options = scope.all('OptionValues').flatMap(list => list.all('OptionValue'))
       const router = options.find(option => option.textOf('OptionId') === ROUTER_OPTION_ID)
       addScope(
         {
           row: scope.row,
-          address: scope.textOf('ScopeId'),
-          mask: scope.textOf('SubnetMask'),
+          address: scope.textOf('ScopeId') || scope.textOf('Prefix'),
+          mask: scope.textOf('Prefix') === '' ? scope.textOf('SubnetMask') : IPV6_SCOPE_LENGTH,
           name: scope.textOf('Name'),
           comment: scope.textOf('Description'),
           gateway: readAddress(router?.textOf('Value') ?? ''),
           ranges: scope.textOf('StartRange') === '' ? [] : [rangeOf(scope)],
-          exclusions: [...scope.below('IPRange')].map(rangeOf),
+          exclusions: scope
+            .all('ExclusionRanges')
+            .flatMap(list => list.all('IPRange').map(rangeOf)),
           reservations: [...scope.below('Reservation')].map(reservation => ({
             row: reservation.row,
             ip: reservation.textOf('IPAddress'),
