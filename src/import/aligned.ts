@@ -47,9 +47,9 @@ function columnStarts(headerLine: string, lines: readonly string[]): number[] {
   for (const { index, 0: word } of headerLine.matchAll(/\S+/g)) {
     const hasGapBefore = index === 0 || lines.every(line => /^\s?$/.test(line.charAt(index - 1)))
     // The second word of a header may reach beyond all the cells below it.
-    const isSecondWord =
-      /\S $/.test(headerLine.slice(0, index)) &&
-      lines.slice(1).every(line => /^[\s=-]*$/.test(line.slice(index, index + word.length + 1)))
+    const before = headerLine.slice(starts.at(-1), index)
+    const isBlank = (line: string) => /^[\s=-]*$/.test(line.slice(index, index + word.length + 1))
+    const isSecondWord = /\S $/.test(before) && !meaningOf(before) && lines.slice(1).every(isBlank)
     if (hasGapBefore && !isSecondWord) starts.push(starts.length === 0 ? 0 : index)
   }
   return starts

@@ -11,6 +11,8 @@ const separators = [',', ';', '\t', '|'] as const
 const SAMPLE_CHARACTERS = 64 * 1024
 /** The line that Excel (`sep=;`) or PowerShell (`#TYPE …`) writes above a table. */
 const PREAMBLE = /^(?:"?sep=(.)"?\n|#TYPE [^\n]*\n)/i
+/** A quoted cell of a CSV file, in which bars are text. */
+const QUOTED = /[,;\t]"[^"]*"/g
 
 /** @throws FileRefused */
 export function readDelimitedText(text: string): Sheet {
@@ -47,7 +49,10 @@ function separatorOf(text: string): string | null {
   let best: string | null = null
   let bestScore = 0
   for (const separator of separators) {
-    const score = consistencyScore(sample, separator)
+    const score = consistencyScore(
+      separator === '|' ? sample.replace(QUOTED, '') : sample,
+      separator,
+    )
     if (score > bestScore) [best, bestScore] = [separator, score]
   }
   return best
@@ -69,7 +74,7 @@ function splitSample(sample: string, separator: string): SheetRow[] {
     return split(sample, separator)
   } catch (error) {
     if (!(error instanceof FileRefused) || error.reason !== 'file-not-readable') throw error
-    return split(`${sample} "`, separator)
+    return split(`${sample}"`, separator)
   }
 }
 
