@@ -128,3 +128,8 @@ export function entryFieldText(entry: Entry, field: EntryField): string | null {
   const value = entry[field]
   return value === undefined ? null : String(value)
 }
+
+/** As in `10.0.0.5`, or `10.0.0.20-10.0.0.49` for a run or a range. */
+export function addressesText({ address, last_address: last }: Entry): string {
+  return last === undefined ? String(address) : `${address}-${last}`
+}

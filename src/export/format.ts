@@ -1,5 +1,6 @@
 // The interface of an export format: which entries it supports, and its incremental writer.
 import type { Entry, EntryKind } from './entry.js'
+import type { Warnings } from './warnings.js'
 
 export type ExportContext = {
   /** The kinds of entry being exported. */
@@ -10,6 +11,7 @@ export type ExportContext = {
   readonly revision: number
   /** Origin of a reverse zone file, without the trailing dot; null if not requested. */
   readonly reverseZone: string | null
+  readonly warnings: Warnings
 }
 
 /** The file consists of `head`, then the output of each `write`, then `end`. */
@@ -25,5 +27,7 @@ export type Format = {
   readonly kinds: readonly EntryKind[]
   /** The format cannot tell VRFs apart, so it holds only one. */
   readonly isSingleVrf?: true
+  /** Its reader hands out the addresses of ranges; see `ExportSelection`. */
+  readonly handsOutAddresses?: true
   open(context: ExportContext): Writer
 }

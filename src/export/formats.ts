@@ -1,10 +1,12 @@
 // The streaming export formats. XLSX is not among them, as a workbook must be built in one piece.
 import type { ExportFormat } from '../lib/index.js'
 import type { Format } from './format.js'
-import { dhcpd, dnsmasq, kea } from './formats/dhcp.js'
+import { dhcpd, dnsmasq } from './formats/dhcp.js'
 import { hosts } from './formats/hosts.js'
 import { json } from './formats/json.js'
+import { kea } from './formats/kea.js'
 import { netboxAddresses, netboxPrefixes, netboxRanges, netboxVrfs } from './formats/netbox.js'
+import { netboxVlanGroups, netboxVlans } from './formats/netbox-vlans.js'
 import { csv } from './formats/table.js'
 import { reverseZone, zone } from './formats/zone.js'
 
@@ -12,6 +14,8 @@ export const formats = {
   csv,
   json,
   'netbox-vrfs': netboxVrfs,
+  'netbox-vlan-groups': netboxVlanGroups,
+  'netbox-vlans': netboxVlans,
   'netbox-prefixes': netboxPrefixes,
   'netbox-ip-addresses': netboxAddresses,
   'netbox-ip-ranges': netboxRanges,

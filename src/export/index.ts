@@ -1,7 +1,9 @@
 // Writes the data in the formats of other programs.
 export { type Entry, type EntryKind, entryKinds } from './entry.js'
-export type { ExportContext } from './format.js'
+export type { ExportContext, Format } from './format.js'
 export { BYTE_ORDER_MARK, csvText, escapeFormula } from './formats/table.js'
 export { reverseZoneOf } from './formats/zone.js'
 export { type FormatName, formats } from './formats.js'
+export { isDnsName } from './host-names.js'
+export { WARNINGS_KEPT_MAX, Warnings, warningCodes } from './warnings.js'
 export { makeWorkbook, WORKBOOK_ROWS_MAX, WORKBOOK_TYPE } from './workbook.js'

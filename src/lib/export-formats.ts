@@ -4,6 +4,8 @@ export const exportFormats = [
   'xlsx',
   'json',
   'netbox-vrfs',
+  'netbox-vlan-groups',
+  'netbox-vlans',
   'netbox-prefixes',
   'netbox-ip-addresses',
   'netbox-ip-ranges',

@@ -38,9 +38,13 @@ export function* occupantPages(
   }
 }
 
-/** All free ranges of usable addresses, in address order. */
-export function* freeRangesOf(reads: Reads, network: Network): Generator<AddressRange, void, void> {
-  for (let from = network.first; ; ) {
+/** All free ranges of usable addresses from `start` on, in address order. */
+export function* freeRangesOf(
+  reads: Reads,
+  network: Network,
+  start = network.first,
+): Generator<AddressRange, void, void> {
+  for (let from = start; ; ) {
     const ranges = reads.freeRanges(network.id, from, RANGES_PER_READ)
     yield* ranges
     const last = ranges[RANGES_PER_READ - 1]

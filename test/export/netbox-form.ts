@@ -1,4 +1,4 @@
-// A model of the validation in NetBox 4.6's bulk import (taken from its forms and models), for the four CSV files that
+// A model of the validation in NetBox 4.6's bulk import (taken from its forms and models), for the CSV files that
 // the export writes for it.
 import { parse } from 'csv-parse/sync'
 import { type Cidr, networkRange, parseAddress, parseCidr } from '../../src/ledger/index.js'
@@ -32,10 +32,32 @@ export const netboxForms: { readonly [format: string]: Form } = {
       return [name === '' && 'no name', name.length > NAME_MAX && 'long name', !isNew && 'twice']
     },
   },
+  'netbox-vlan-groups': {
+    required: ['name', 'slug'],
+    optional: ['description', 'comments'],
+    faultsOf: ({ name = '', slug = '' }, contents) => [
+      (name === '' || name.length > NAME_MAX) && 'name',
+      !/^[\w-]{1,100}$/.test(slug) && 'slug',
+      duplicateFault(`group ${name}`, contents),
+      duplicateFault(`slug ${slug}`, contents),
+    ],
+  },
+  'netbox-vlans': {
+    required: ['vid', 'name', 'status'],
+    optional: ['group', 'description', 'comments'],
+    faultsOf: ({ group, vid, name = '' }, contents) => [
+      !contents.taken.has(`group ${group}`) && 'unknown group',
+      !(Number(vid) >= 1 && Number(vid) <= 4094) && 'number',
+      (name === '' || [...name].length > 64) && 'name',
+      duplicateFault(`vlan ${group} ${vid}`, contents),
+      duplicateFault(`vlan name ${group} ${name}`, contents),
+    ],
+  },
   'netbox-prefixes': {
     required: ['prefix', 'status'],
     optional: ['vlan', 'vlan_group', 'vlan_site', 'scope_type', 'is_pool', ...common],
-    faultsOf: ({ prefix = '', vrf = '', status = '' }, contents) => [
+    faultsOf: ({ prefix = '', vrf = '', status = '', vlan, vlan_group: group }, contents) => [
+      !!vlan && !contents.taken.has(`vlan ${group} ${vlan}`) && 'unknown VLAN',
       !['container', 'active', 'reserved', 'deprecated'].includes(status) && 'status',
       ...addressAndMaskFaults(prefix),
       cidrOf(prefix)?.first !== addressOf(prefix)?.value && 'host bits',
@@ -98,7 +120,7 @@ export function netboxImportErrors(
       [...(row.description ?? '')].length > 200 && 'long description',
       row.vrf !== undefined && row.vrf !== '' && !contents.vrfs.has(row.vrf) && 'unknown VRF',
       // These columns must refer to objects that already exist in NetBox, so they have to be empty.
-      ...['owner', 'tags', 'tenant', 'role', 'vlan'].map(name => !!row[name] && `${name} is set`),
+      ...['owner', 'tags', 'tenant', 'role'].map(name => !!row[name] && `${name} is set`),
       ...faultsOf(row, contents),
     ]
     faults.push(

@@ -133,9 +133,9 @@ t.test(
     const prefixes = await text('format=netbox-prefixes')
     t.match(
       prefixes,
-      'prefix,status,vrf,description,comments,is_pool\r\n10.0.0.0/24,active,,,VLAN: 30,false\r\n',
+      'prefix,status,vrf,description,comments,is_pool,vlan_group,vlan\r\n10.0.0.0/24,active,,,,false,Without a pool,30\r\n',
     )
-    t.match(prefixes, '10.0.0.0/24,active,guests,,,false\r\n')
+    t.match(prefixes, '10.0.0.0/24,active,guests,,,false,,\r\n')
     const addresses = await text('format=netbox-ip-addresses')
     t.match(addresses, '10.0.0.1/24,active,,,Gateway,\r\n')
     t.match(addresses, '10.0.0.10/24,active,,web-10,Line one 10,"Line one 10\nand two\nMAC: ')

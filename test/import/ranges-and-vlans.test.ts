@@ -140,7 +140,7 @@ t.test("other programs' formats have what they can express", async t => {
     'reverse-zone&network=192.0.2.0/24': /^0\tIN PTR\tfar\.$/m,
     dnsmasq: /,192.0.2.0,far$/m,
     dhcpd: /fixed-address 192.0.2.0;/,
-    'netbox-prefixes': /VLAN: 30\nVLAN group: west",true\r\n10.0.1.0\/24,active,,,VLAN: 30,false/,
+    'netbox-prefixes': /,true,west,30\r\n10.0.1.0\/24,active,,,,false,Without a pool,30/,
     'netbox-ip-addresses': /192.0.2.0\/32,.*2001:db8::1\/128,/s,
     'netbox-ip-ranges':
       /10.0.0.20\/24,10.0.0.49\/24.*Name: printers.*10.0.0.200\/24.*198.51.100.200\/32/s,

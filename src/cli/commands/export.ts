@@ -3,9 +3,11 @@ import { spawn } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { access, mkdir, rename, rm } from 'node:fs/promises'
 import { basename, dirname, extname, join } from 'node:path'
+import { json } from 'node:stream/consumers'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Command, Option } from 'commander'
 import {
+  type Api,
   type ApiRequest,
   type Client,
   RefusedError,
@@ -24,6 +26,8 @@ const PAUSE_MS = 200
 const RETRY_MS = 1000
 /** Idle timeout; there is no limit on an export's total duration. */
 const IDLE_TIMEOUT_MS = 600_000
+/** These hold everything, so they have no warnings. */
+const COMPLETE_FORMATS = ['csv', 'xlsx', 'json']
 
 type Options = {
   readonly format?: string
@@ -76,12 +80,30 @@ export function exportCommand(io: ProcessIo): Command {
     if (file === undefined || file === '-') {
       const { body } = await download(client, request)
       for await (const chunk of body) await io.writeBytes(chunk)
-      return
+    } else {
+      if (options.force !== true && (await exists(file)))
+        throw new UsageError(`${file} already exists; --force replaces it`)
+      await writeAtomic(client, request, file)
     }
-    if (options.force !== true && (await exists(file)))
-      throw new UsageError(`${file} already exists; --force replaces it`)
-    await writeAtomic(client, request, file)
+    io.stderr(await readWarnings(client, request))
   })
+}
+
+/** The lines for standard error. The file is written by now, so a failure here is only one more warning. */
+async function readWarnings(client: Client, request: ApiRequest): Promise<string> {
+  if (COMPLETE_FORMATS.includes(String(request.query?.format))) return ''
+  try {
+    const { body } = await download(client, { ...request, path: `${request.path}/warnings` })
+    const { total, warnings } = (await json(body)) as Api.ExportWarnings
+    const rest = total > warnings.length ? [`${total - warnings.length} more are not shown`] : []
+    const lines = [...warnings.map(({ message }) => message), ...rest]
+    return lines.map(line => `warning: ${line}\n`).join('')
+  } catch (error) {
+    if (!(error instanceof RefusedError || error instanceof UnreachableError)) throw error
+    // Servers of earlier releases have no warnings.
+    if (error instanceof RefusedError && error.status === 404) return ''
+    return `warning: could not ask what the export leaves out: ${error.message}\n`
+  }
 }
 
 async function download(client: Client, request: ApiRequest): Promise<Stream> {
@@ -166,8 +188,14 @@ async function keepUpdated(
   const request = requestOf(format, options)
   let written = await writeAtomic(client, request, path)
   io.stderr(`${path} is up to date as of revision ${written.revision}\n`)
-  const runHook = () => (run === undefined ? undefined : runShell(run, io))
-  await runHook()
+  let shownWarnings = ''
+  const afterChange = async (): Promise<void> => {
+    if (run !== undefined) await runShell(run, io)
+    const warnings = await readWarnings(client, request)
+    if (warnings !== shownWarnings) io.stderr(warnings)
+    shownWarnings = warnings
+  }
+  await afterChange()
 
   let newestRevision = written.revision
   let wake = deferred<void>()
@@ -190,7 +218,7 @@ async function keepUpdated(
     if (next === null) continue
     const hasChanged = next.hash !== written.hash
     written = next
-    if (hasChanged) await runHook()
+    if (hasChanged) await afterChange()
   }
 }
 

@@ -46,6 +46,7 @@ export type DryRun = { readonly dry_run: boolean; readonly created: ReadonlyArra
 export type Effects = { readonly enabled: boolean }
 export type ExportFilters = { readonly subnet_id?: number | undefined; readonly start_date?: string | undefined; readonly end_date?: string | undefined; readonly status?: "allocated" | "reserved" | undefined }
 export type ExportOrder = { readonly report_type: "utilization" | "inventory"; readonly format: "json" | "csv" | "pdf"; readonly filters?: ExportFilters | undefined }
+export type ExportWarnings = { readonly total: number; readonly warnings: ReadonlyArray<{ readonly code: "bad-name" | "other-domain" | "same-mac" | "no-network" | "ipv4-only" | "run" | "overlap" | "same-cidr" | "zero-prefix" | "link-local" | "nested"; readonly subject: string; readonly value: string; readonly message: string }> }
 export type FoundVlan = { readonly id: string; readonly pool: string; readonly number: number; readonly name: string | null }
 export type FreeAddresses = { readonly first: string; readonly last: string; readonly size: number | bigint }
 export type FreeBlock = { readonly cidr: string; readonly size: number | bigint }

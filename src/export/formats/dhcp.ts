@@ -1,102 +1,76 @@
 // Exports addresses that have a MAC as static DHCP reservations.
-import type { Entry } from '../entry.js'
+import { addressesText, type Entry } from '../entry.js'
 import type { Format } from '../format.js'
+import { isDnsmasqName, isDnsName, withoutFinalDot } from '../host-names.js'
+import type { Warnings } from '../warnings.js'
 
 type StaticLease = { readonly ip: string; readonly mac: string; readonly hostname: string | null }
+type Server = { readonly isName: (name: string) => boolean; readonly hasIpv6: boolean }
+/** What a server can take of an entry, and the warning about the rest. */
+type Checked = { readonly lease?: StaticLease; readonly warning?: string }
 
-function staticLeaseOf({ address, mac, hostname }: Entry): StaticLease | null {
-  if (mac === undefined) return null
-  const name = hostname === undefined ? null : String(hostname).replace(/\.$/, '')
-  return { ip: String(address), mac: String(mac), hostname: name }
-}
+/** Kea refuses a whole file that reserves one of these. */
+const UNUSABLE = ['0.0.0.0', '255.255.255.255']
 
-const isV6 = (ip: string) => ip.includes(':')
+export const isV6 = (ip: string) => ip.includes(':')
 
-function lineFormat(extension: string, lineOf: (lease: StaticLease) => string | null): Format {
-  return {
-    mediaType: 'text/plain; charset=utf-8',
-    extension,
-    kinds: ['address'],
-    isSingleVrf: true,
-    open: () => ({
-      head: '',
-      write: entries =>
-        entries
-          .map(staticLeaseOf)
-          .map(lease => (lease === null ? null : lineOf(lease)))
-          .filter(line => line !== null)
-          .join(''),
-      end: '',
-    }),
+/** @returns a function for the entries of one file, in order */
+export function leaseChecker(server: Server, warnings: Warnings): (entry: Entry) => Checked {
+  let network: Entry['network']
+  /** A server gives a MAC one address in each network. */
+  const ipByMac = new Map<string, string>()
+  return entry => {
+    if (entry.mac === undefined) return {}
+    const [ip, mac] = [addressesText(entry), String(entry.mac)]
+    if (entry.entry === 'range') return { warning: warnings.add('run', ip) }
+    if (isV6(ip) && !server.hasIpv6) return { warning: warnings.add('ipv4-only', ip) }
+    if (UNUSABLE.includes(ip)) return { warning: warnings.add('unusable', ip) }
+    if (entry.network !== network || entry.outside) ipByMac.clear()
+    network = entry.network
+    const first = ipByMac.get(mac)
+    if (first !== undefined) return { warning: warnings.add('same-mac', ip, first) }
+    ipByMac.set(mac, ip)
+    const hostname = entry.hostname === undefined ? null : withoutFinalDot(String(entry.hostname))
+    if (hostname === null || server.isName(hostname)) return { lease: { ip, mac, hostname } }
+    return { lease: { ip, mac, hostname: null }, warning: warnings.add('bad-name', ip, hostname) }
   }
 }
 
-/** For `include` in dhcpd.conf. IPv4 only, as DHCPv6 identifies hosts by DUID. */
-export const dhcpd = lineFormat('conf', ({ ip, mac, hostname }) => {
-  if (isV6(ip)) return null
+function lineFormat(
+  extension: string,
+  server: Server,
+  lineOf: (lease: StaticLease) => string,
+): Format {
+  const textOf = ({ lease, warning }: Checked) =>
+    (warning === undefined ? '' : `# ${warning}\n`) + (lease === undefined ? '' : lineOf(lease))
+  return {
+    mediaType: 'text/plain; charset=utf-8',
+    extension,
+    kinds: ['address', 'range'],
+    isSingleVrf: true,
+    open({ warnings }) {
+      const check = leaseChecker(server, warnings)
+      return { head: '', write: entries => entries.map(check).map(textOf).join(''), end: '' }
+    },
+  }
+}
+
+/** ISC's dhcpd and Kea. IPv4 only, as DHCPv6 identifies hosts by DUID. */
+export const iscServer: Server = { isName: isDnsName, hasIpv6: false }
+
+/** For `include` in dhcpd.conf. */
+export const dhcpd = lineFormat('conf', iscServer, ({ ip, mac, hostname }) => {
   const hostNameOption = hostname === null ? '' : ` option host-name "${hostname}";`
   // Declarations are named after the IP, as they must be unique and host names may not be.
   return `host ip-${ip.replaceAll('.', '-')} { hardware ethernet ${mac}; fixed-address ${ip};${hostNameOption} }\n`
 })
 
 /** For --dhcp-hostsdir or --dhcp-hostsfile. */
-export const dnsmasq = lineFormat('dhcp-hosts', ({ ip, mac, hostname }) => {
-  const parts = [mac, isV6(ip) ? `[${ip}]` : ip, ...(hostname === null ? [] : [hostname])]
-  return `${parts.join(',')}\n`
-})
-
-/**
- * Kea ties leases to subnet ids, so an id must not depend on which other subnets are exported. The id is the CIDR's
- * middle address as a number. Only a /32 can have the same one as another CIDR.
- */
-function subnetIdOf(cidr: string): number {
-  const [address = '', length] = cidr.split('/')
-  const first = address.split('.').reduce((value, octet) => value * 256 + Number(octet), 0)
-  return first + Math.floor(2 ** (31 - Number(length)))
-}
-
-/** A kea-dhcp4 configuration with subnets and their reservations. */
-export const kea: Format = {
-  mediaType: 'application/json; charset=utf-8',
-  extension: 'json',
-  kinds: ['address'],
-  isSingleVrf: true,
-  open() {
-    let network: string | null = null
-    const ids = new Set<number>()
-    /** Kea allows one reservation per MAC in each subnet. */
-    let macs = new Set<string>()
-    const write = (entry: Entry): string => {
-      const lease = staticLeaseOf(entry)
-      // Kea reserves an address only in a subnet.
-      if (lease === null || isV6(lease.ip) || entry.outside) return ''
-      let text = ''
-      if (entry.network !== network) {
-        if (network !== null) text += '\n  ]},\n'
-        network = String(entry.network)
-        macs = new Set()
-        let id = subnetIdOf(network)
-        while (ids.has(id)) id++
-        ids.add(id)
-        text += `  {"id": ${id}, "subnet": ${JSON.stringify(network)}, "reservations": [`
-      }
-      if (macs.has(lease.mac)) return text
-      const separator = macs.size === 0 ? '\n' : ',\n'
-      macs.add(lease.mac)
-      const { ip, mac, hostname } = lease
-      const reservation = {
-        'hw-address': mac,
-        'ip-address': ip,
-        ...(hostname !== null && { hostname }),
-      }
-      return `${text}${separator}    ${JSON.stringify(reservation)}`
-    }
-    return {
-      head: '{"Dhcp4": {"subnet4": [\n',
-      write: entries => entries.map(write).join(''),
-      get end() {
-        return `${network === null ? '' : '\n  ]}\n'}]}}\n`
-      },
-    }
+export const dnsmasq = lineFormat(
+  'dhcp-hosts',
+  { isName: isDnsmasqName, hasIpv6: true },
+  ({ ip, mac, hostname }) => {
+    const parts = [mac, isV6(ip) ? `[${ip}]` : ip, ...(hostname === null ? [] : [hostname])]
+    return `${parts.join(',')}\n`
   },
-}
+)

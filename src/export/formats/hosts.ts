@@ -1,24 +1,28 @@
 // Exports named addresses in the format of /etc/hosts.
-import type { Format } from '../format.js'
+import { addressesText, type Entry } from '../entry.js'
+import type { ExportContext, Format } from '../format.js'
+import { isHostsName, withoutFinalDot } from '../host-names.js'
 
 export const hosts: Format = {
   mediaType: 'text/plain; charset=utf-8',
   extension: 'hosts',
-  kinds: ['address'],
+  kinds: ['address', 'range'],
   isSingleVrf: true,
-  open: ({ domain }) => ({
+  open: context => ({
     head: '',
-    write: entries =>
-      entries
-        .filter(({ hostname }) => hostname !== undefined)
-        .map(({ address, hostname }) => `${address}\t${namesOf(String(hostname), domain)}\n`)
-        .join(''),
+    write: entries => entries.map(entry => lineOf(entry, context)).join(''),
     end: '',
   }),
 }
 
-/** The fully qualified name comes first, as resolvers expect. */
-function namesOf(hostname: string, domain: string | null): string {
-  const name = hostname.replace(/\.$/, '')
-  return domain === null || name.includes('.') ? name : `${name}.${domain}\t${name}`
+function lineOf(entry: Entry, { domain, warnings }: ExportContext): string {
+  if (entry.hostname === undefined) return ''
+  const subject = addressesText(entry)
+  if (entry.entry === 'range') return `# ${warnings.add('run', subject)}\n`
+  const name = withoutFinalDot(String(entry.hostname))
+  // The fully qualified name comes first, as resolvers expect.
+  const names = domain === null || name.includes('.') ? [name] : [`${name}.${domain}`, name]
+  const [good, bad] = [names.filter(isHostsName), names.find(one => !isHostsName(one))]
+  const comment = bad === undefined ? '' : `# ${warnings.add('bad-name', subject, bad)}\n`
+  return good.length === 0 ? comment : `${comment}${subject}\t${good.join('\t')}\n`
 }

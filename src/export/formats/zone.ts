@@ -1,7 +1,8 @@
 // DNS zone files, forward and reverse.
 import { type Address, parseAddress } from '../../ledger/index.js'
-import type { Entry } from '../entry.js'
+import { addressesText, type Entry } from '../entry.js'
 import type { ExportContext, Format } from '../format.js'
+import { isBindName, withoutFinalDot } from '../host-names.js'
 
 /** The TTL of all records, and of negative answers. */
 const TTL_SECONDS = 300
@@ -14,12 +15,12 @@ function zoneHeader(zone: string, { revision }: ExportContext): string {
 
 function zoneFormat(
   zoneOf: (context: ExportContext) => string,
-  recordOf: (entry: Entry, zone: string, context: ExportContext) => string | null,
+  recordOf: (entry: Entry, zone: string, context: ExportContext) => string,
 ): Format {
   return {
     mediaType: 'text/dns; charset=utf-8',
     extension: 'zone',
-    kinds: ['address'],
+    kinds: ['address', 'range'],
     isSingleVrf: true,
     open(context) {
       const zone = zoneOf(context)
@@ -28,8 +29,11 @@ function zoneFormat(
         write: entries =>
           entries
             .filter(({ hostname }) => hostname !== undefined)
-            .map(entry => recordOf(entry, zone, context))
-            .filter(record => record !== null)
+            .map(entry =>
+              entry.entry === 'range'
+                ? `; ${context.warnings.add('run', addressesText(entry))}\n`
+                : recordOf(entry, zone, context),
+            )
             .join(''),
         end: '',
       }
@@ -39,29 +43,33 @@ function zoneFormat(
 
 /** The forward zone. Hosts in other domains are left out. */
 export const zone = zoneFormat(
-  ({ domain }) => domain ?? 'localdomain',
-  ({ address, hostname }, zone) => {
+  ({ domain }) => domain?.toLowerCase() ?? 'localdomain',
+  ({ address, hostname }, zone, { warnings }) => {
     const fqdn = qualifiedName(String(hostname), zone)
     const name =
       fqdn === zone ? '@' : fqdn.endsWith(`.${zone}`) ? fqdn.slice(0, -zone.length - 1) : null
-    if (name === null) return null
+    // BIND allows a wildcard as the first label of an owner name.
+    const isGood = isBindName(fqdn.replace(/^\*\./, 'x.'))
+    if (name === null || !isGood)
+      return `; ${warnings.add(isGood ? 'other-domain' : 'bad-name', String(address), fqdn)}\n`
     return `${name}\tIN ${String(address).includes(':') ? 'AAAA' : 'A'}\t${address}\n`
   },
 )
 
 export const reverseZone = zoneFormat(
   ({ reverseZone }) => reverseZone ?? 'arpa',
-  ({ address, hostname }, zone, { domain }) => {
+  ({ address, hostname }, zone, { domain, warnings }) => {
     const parsed = parseAddress(String(address))
     const name = parsed === null ? '' : reverseName(parsed)
-    if (!name.endsWith(`.${zone}`)) return null
+    if (!name.endsWith(`.${zone}`)) return ''
     const target = qualifiedName(String(hostname), domain)
+    if (!isBindName(target)) return `; ${warnings.add('bad-name', String(address), target)}\n`
     return `${name.slice(0, -zone.length - 1)}\tIN PTR\t${target}.\n`
   },
 )
 
 function qualifiedName(hostname: string, domain: string | null): string {
-  const name = hostname.toLowerCase().replace(/\.$/, '')
+  const name = withoutFinalDot(hostname.toLowerCase())
   return domain === null || name.includes('.') ? name : `${name}.${domain}`
 }
 

@@ -13,7 +13,7 @@ import {
 } from '../../ledger/index.js'
 import type { Occupant, Reads } from '../../store/index.js'
 import type { Access } from '../access.js'
-import { occupantPages } from '../addresses.js'
+import { freeRangesOf, occupantPages } from '../addresses.js'
 import { allPages } from '../all-pages.js'
 import { TimeSlicer } from '../time-slicer.js'
 import {
@@ -45,6 +45,11 @@ export type ExportSelection = {
   /** Limits the export to this pool and its allocations; null exports everything. */
   readonly pool: string | null
   readonly filter: ExportFilter
+  /**
+   * For a DHCP server, which must know these whatever the filter: a named range gives an entry for each of its free
+   * stretches, and a network's contents carry its gateway.
+   */
+  readonly handsOutAddresses: boolean
 }
 
 const PAGE_ROWS = 128
@@ -99,7 +104,6 @@ function* networks(
   selection: ExportSelection,
 ): Generator<Entry | null, void, void> {
   const { kinds, cidr, pool, filter } = selection
-  const includesAllocations = allocationKinds.some(kind => kinds.has(kind))
   for (const network of withHiddenNetworks(reads, vrf)) {
     yield null
     if (cidr !== null && !overlaps(cidr, network)) continue
@@ -110,12 +114,34 @@ function* networks(
         .map(entryOf => entryOf(vrf, network, reads.plan.vlanOf(network)))
         .filter(entry => entry !== null && kinds.has(entry.entry))
     const within = networkRange(isWithin ? network : cidr)
-    if (kinds.has('named-range'))
-      for (const range of reads.plan.rangesOf(network.id, within)) {
-        const entry = rangeEntry(vrf, cidrTextOf(network), range)
-        yield rangeContains(within, range) && filter.other(entry) ? entry : null
+    const gateway = selection.handsOutAddresses
+      ? networkEntry(vrf, network, null).gateway
+      : undefined
+    for (const contents of [namedRanges, allocations])
+      for (const entry of contents(reads, vrf, network, within, selection))
+        yield entry === null || gateway === undefined ? entry : { ...entry, gateway }
+  }
+}
+
+function* namedRanges(
+  reads: Reads,
+  vrf: Vrf,
+  network: Network,
+  within: AddressRange,
+  { kinds, filter, handsOutAddresses }: ExportSelection,
+): Generator<Entry | null, void, void> {
+  if (!kinds.has('named-range')) return
+  const networkCidr = cidrTextOf(network)
+  for (const range of reads.plan.rangesOf(network.id, within)) {
+    const entry = rangeEntry(vrf, networkCidr, range)
+    if (!rangeContains(within, range) || !filter.other(entry)) yield null
+    else if (!handsOutAddresses || network.isOutside || network.family !== 4) yield entry
+    else
+      for (const { first, last } of freeRangesOf(reads, network, range.first)) {
+        if (first > range.last) break
+        const free = last < range.last ? { first, last } : { first }
+        yield rangeEntry(vrf, networkCidr, { ...range, ...free })
       }
-    if (includesAllocations) yield* allocations(reads, vrf, network, within, selection)
   }
 }
 
@@ -135,6 +161,7 @@ function* allocations(
   range: AddressRange,
   { kinds, filter }: ExportSelection,
 ): Generator<Entry | null, void, void> {
+  if (!allocationKinds.some(kind => kinds.has(kind))) return
   if (!network.isOutside && !reads.figures(network.id)?.allocated) return
   const networkCidr = cidrTextOf(network)
   for (const page of occupantPages(reads, network.id, range)) {

@@ -1,24 +1,13 @@
 import { Button } from '@mantine/core'
 import { type DragEvent, type ReactNode, useRef, useState } from 'react'
-import { exportUrl, Refusal } from '../api/call'
+import { Refusal } from '../api/call'
 import { exactTime, formatRelativeTime, t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { type Column, List } from '../parts/List'
 import { SummaryPage } from '../parts/Page'
 import { useData } from '../parts/useData'
+import { ExportLinks } from './ExportLinks'
 import { type Import, isUnderWay, uploadFile } from './imports'
-
-/** Export formats that need no options, with the name of the program that reads each. */
-const programByFormat = {
-  hosts: '/etc/hosts',
-  dnsmasq: 'dnsmasq',
-  dhcpd: 'ISC DHCP',
-  kea: 'Kea',
-  'netbox-vrfs': 'NetBox VRFs',
-  'netbox-prefixes': 'NetBox Prefixes',
-  'netbox-ip-addresses': 'NetBox IP Addresses',
-  'netbox-ip-ranges': 'NetBox IP Ranges',
-}
 
 /** The import start page: a drop zone, past imports, and export links. */
 export function ImportStart(): ReactNode {
@@ -38,20 +27,7 @@ export function ImportStart(): ReactNode {
         </>
       )}
       <h2>{t('export')}</h2>
-      <div className="bar export-links">
-        {['xlsx', 'csv', 'json'].map(format => (
-          <a key={format} className="word-button" href={exportUrl({ format })} download>
-            {t('everythingAs', { format: format.toUpperCase() })}
-          </a>
-        ))}
-      </div>
-      <div className="bar export-links">
-        {Object.entries(programByFormat).map(([format, program]) => (
-          <a key={format} className="word-button" href={exportUrl({ format })} download>
-            {program}
-          </a>
-        ))}
-      </div>
+      <ExportLinks />
     </SummaryPage>
   )
 }

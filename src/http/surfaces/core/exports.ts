@@ -6,10 +6,13 @@ import {
   type EntryKind,
   type ExportContext,
   entryKinds,
+  type Format,
   type FormatName,
   formats,
+  isDnsName,
   makeWorkbook,
   reverseZoneOf,
+  Warnings,
   WORKBOOK_ROWS_MAX,
   WORKBOOK_TYPE,
 } from '../../../export/index.js'
@@ -24,6 +27,7 @@ import { cappedFile } from '../../lists/capped-file.js'
 import { streamResponse } from '../../lists/lists.js'
 import { notFound } from '../../request/ids.js'
 import { defineRoute, type Route } from '../../route.js'
+import { ExportWarnings, JsonExport } from './export-answers.js'
 import { exportFilter, exportFilterParameters } from './export-filter.js'
 import { vrfName } from './schemas.js'
 
@@ -85,8 +89,9 @@ const exportRoute = defineRoute({
   answers: {
     200: {
       description: 'The file.',
+      schema: JsonExport,
       type: 'text/csv',
-      files: [WORKBOOK_TYPE, 'application/json', 'text/plain', 'text/dns'],
+      files: [WORKBOOK_TYPE, 'text/plain', 'text/dns'],
     },
   },
   handle: async (call, { query }) => {
@@ -95,36 +100,68 @@ const exportRoute = defineRoute({
     await call.awaitRead()
     if (name === XLSX) return sendWorkbook(call, query, cidr)
     const format = formats[name as FormatName]
-    const selection = selectionOf(call, query, cidr, format)
-    const { domain = null } = query
-    const kinds = [...selection.kinds]
-    const reverseZone =
-      cidr === null ? null : reverseZoneOf({ ...cidr, value: cidr.first }, cidr.prefixLength)
-    if (name === 'reverse-zone' && reverseZone === null)
-      throw invalidValueError('network', '', 'a reverse zone needs a network; give its CIDR')
-    if (name === 'zone' && domain === null)
-      throw invalidValueError('domain', '', 'a zone file needs a domain; give its name')
-    const context: ExportContext = { kinds, domain, revision: call.access.revision, reverseZone }
-    await streamResponse(
-      call,
-      signal => exportChunks(call, selection, format.open(context), signal),
-      attachmentHeader(call, name, format.extension),
-      format.mediaType,
-    )
+    const chunks = exportChunks(call, query, cidr, new Warnings())
+    const header = attachmentHeader(call, name, format.extension)
+    await streamResponse(call, chunks, header, format.mediaType)
     return null
   },
 })
 
-async function* exportChunks(
+/** A route of its own, since a streamed file's headers are sent before its warnings are known. */
+const warningsRoute = defineRoute({
+  method: 'GET',
+  paths: ['/api/v1/export/warnings'],
+  id: 'exportWarnings',
+  tag: 'Exports',
+  summary: 'List what an export leaves out',
+  description: 'Takes the parameters of the export, and as long as it does.',
+  permission: 'read',
+  reads: true,
+  query: ExportQuery,
+  answers: { 200: { description: 'The warnings.', schema: ExportWarnings } },
+  handle: async (call, { query }) => {
+    const cidr = query.network === undefined ? null : requireCidr(query.network)
+    await call.awaitRead()
+    const warnings = new Warnings()
+    // A workbook holds what CSV holds.
+    const format = query.format === XLSX ? 'csv' : (query.format ?? 'csv')
+    const chunks = exportChunks(call, { ...query, format }, cidr, warnings)
+    async function* body(signal: AbortSignal): AsyncGenerator<string, void, void> {
+      for await (const _ of chunks(signal)) signal.throwIfAborted()
+      yield JSON.stringify({ total: warnings.total, warnings: warnings.kept })
+    }
+    await streamResponse(call, body, [])
+    return null
+  },
+})
+
+/** @throws ApiError 400, 404 */
+function exportChunks(
   call: Call,
-  selection: ExportSelection,
-  writer: ReturnType<(typeof formats)['csv']['open']>,
-  signal: AbortSignal,
-): AsyncGenerator<string, void, void> {
-  yield writer.head
-  for await (const entries of scanExportEntries(call.access, selection, signal))
-    if (entries.length > 0) yield writer.write(entries)
-  yield writer.end
+  query: Query,
+  cidr: Cidr | null,
+  warnings: Warnings,
+): (signal: AbortSignal) => AsyncGenerator<string, void, void> {
+  const { format: name = 'csv', domain = null } = query
+  const format = formats[name as FormatName]
+  const selection = selectionOf(call, query, cidr, format)
+  const reverseZone =
+    cidr === null ? null : reverseZoneOf({ ...cidr, value: cidr.first }, cidr.prefixLength)
+  if (name === 'reverse-zone' && reverseZone === null)
+    throw invalidValueError('network', '', 'a reverse zone needs a network; give its CIDR')
+  if (name === 'zone' && domain === null)
+    throw invalidValueError('domain', '', 'a zone file needs a domain; give its name')
+  if (domain !== null && !isDnsName(domain))
+    throw invalidValueError('domain', domain, 'each of its labels must have 1 to 63 characters')
+  const [kinds, { revision }] = [[...selection.kinds], call.access]
+  const context: ExportContext = { kinds, domain, revision, reverseZone, warnings }
+  return async function* (signal) {
+    const writer = format.open(context)
+    yield writer.head
+    for await (const entries of scanExportEntries(call.access, selection, signal))
+      if (entries.length > 0) yield writer.write(entries)
+    yield writer.end
+  }
 }
 
 async function sendWorkbook(call: Call, query: Query, cidr: Cidr | null): Promise<null> {
@@ -155,7 +192,7 @@ async function* withinRowLimit(
   }
 }
 
-type FormatSupport = { readonly kinds: readonly EntryKind[]; readonly isSingleVrf?: true }
+type FormatSupport = Pick<Format, 'kinds' | 'isSingleVrf' | 'handsOutAddresses'>
 
 /** @throws ApiError 400, 404 */
 function selectionOf(
@@ -182,6 +219,7 @@ function selectionOf(
     cidr,
     pool,
     filter: exportFilter(query),
+    handsOutAddresses: format.handsOutAddresses === true,
   }
 }
 
@@ -202,4 +240,4 @@ export function attachmentHeader(
   return ['Content-Disposition', `attachment; filename="ipam${suffix}-${day}.${extension}"`]
 }
 
-export const exportRoutes: readonly Route[] = [exportRoute]
+export const exportRoutes: readonly Route[] = [exportRoute, warningsRoute]

@@ -1,0 +1,118 @@
+// A kea-dhcp4 configuration: subnets with their routers, pools and reservations.
+import { formatAddress } from '../../ledger/index.js'
+import { addressesText, type Entry } from '../entry.js'
+import type { Format, Writer } from '../format.js'
+import type { Warnings } from '../warnings.js'
+import { iscServer, isV6, leaseChecker } from './dhcp.js'
+
+/** The tag that an import gives to the run of a DHCP scope. */
+const SCOPE_TAG = 'status=dhcp'
+const SUBNET_ID_MAX = 2 ** 32 - 2
+
+export const kea: Format = {
+  mediaType: 'application/json; charset=utf-8',
+  extension: 'json',
+  kinds: ['network', 'named-range', 'range', 'address'],
+  isSingleVrf: true,
+  handsOutAddresses: true,
+  open: ({ warnings }) => new KeaWriter(warnings),
+}
+
+type Subnet = { readonly cidr: string; readonly pools: string[]; hasReservations: boolean }
+
+class KeaWriter implements Writer {
+  readonly head = '{"Dhcp4": {"subnet4": [\n'
+  readonly #check: ReturnType<typeof leaseChecker>
+  readonly #ids = new Set<number>()
+  /** The subnet being written. Its pools follow its reservations, as runs come between those. */
+  #subnet: Subnet | null = null
+  /** The last subnet that lies in no other. */
+  #outermost = { cidr: '', end: 0 }
+
+  constructor(readonly warnings: Warnings) {
+    this.#check = leaseChecker(iscServer, warnings)
+  }
+
+  write(entries: readonly Entry[]): string {
+    return entries.map(entry => this.#textOf(entry)).join('')
+  }
+
+  /** Kea allows comments, but other readers of JSON do not, so the warnings are in `user-context`. */
+  get end(): string {
+    const { kept, total } = this.warnings
+    const context = { warning_count: total, warnings: kept.map(({ message }) => message) }
+    const rest = total === 0 ? '' : `,\n"user-context": ${JSON.stringify(context, null, 2)}`
+    return `${this.#closeSubnet('\n')}]${rest}}}\n`
+  }
+
+  #textOf(entry: Entry): string {
+    const isScope = entry.entry === 'range' && [entry.tags].flat().includes(SCOPE_TAG)
+    const isPool = isScope || entry.entry === 'named-range'
+    const isNetwork = entry.entry === 'network'
+    if (!isPool && (isNetwork ? entry.gateway : entry.mac) === undefined) return ''
+    const subject = isNetwork ? String(entry.network) : addressesText(entry)
+    const obstacle = obstacleOf(entry, subject)
+    if (obstacle !== null) {
+      this.warnings.add(obstacle, subject)
+      return ''
+    }
+    const { lease } = isPool ? {} : this.#check(entry)
+    if (!isPool && !isNetwork && lease === undefined) return ''
+    const opening = this.#subnet?.cidr === entry.network ? '' : this.#openSubnet(entry)
+    const subnet = this.#subnet as Subnet
+    if (isPool) subnet.pools.push(...poolsOf(entry))
+    if (lease === undefined) return opening
+    const { ip, mac, hostname } = lease
+    const reservation = { 'hw-address': mac, 'ip-address': ip, hostname: hostname ?? undefined }
+    const separator = subnet.hasReservations ? ',' : ''
+    subnet.hasReservations = true
+    return `${opening}${separator}\n    ${JSON.stringify(reservation)}`
+  }
+
+  #openSubnet({ network, gateway }: Entry): string {
+    const closing = this.#closeSubnet(',\n')
+    const cidr = String(network)
+    this.#subnet = { cidr, pools: [], hasReservations: false }
+    const [address, length] = cidr.split('/')
+    const [first, size] = [numberOf(address), 2 ** (32 - Number(length))]
+    if (first < this.#outermost.end) this.warnings.add('nested', cidr, this.#outermost.cidr)
+    else this.#outermost = { cidr, end: first + size }
+    // Kea ties leases to subnet ids, so an id must not depend on which other subnets are exported. It is the CIDR's
+    // middle address as a number. Only a /32 can have the same one as another CIDR.
+    let id = first + Math.floor(size / 2)
+    while (this.#ids.has(id) || id < 1 || id > SUBNET_ID_MAX) id = (id % SUBNET_ID_MAX) + 1
+    this.#ids.add(id)
+    const routers = `"option-data": [{"name": "routers", "data": "${gateway}"}], `
+    return `${closing}  {"id": ${id}, "subnet": "${cidr}", ${gateway === undefined ? '' : routers}"reservations": [`
+  }
+
+  #closeSubnet(separator: string): string {
+    if (this.#subnet === null) return ''
+    const pools = this.#subnet.pools.map(pool => `\n    {"pool": "${pool}"}`)
+    return `\n  ]${pools.length === 0 ? '' : `, "pools": [${pools}\n  ]`}}${separator}`
+  }
+}
+
+/** Why Kea has no subnet for the entry; null if it has one. */
+function obstacleOf({ outside, network }: Entry, subject: string) {
+  if (isV6(subject)) return 'ipv4-only'
+  if (outside) return 'no-network'
+  return String(network).endsWith('/0') ? 'zero-prefix' : null
+}
+
+/** The entry's addresses without the gateway, which a run may include. */
+function poolsOf({ address, last_address: lastAddress, gateway }: Entry): readonly string[] {
+  const [first, last] = [numberOf(address), numberOf(lastAddress)]
+  const hole = gateway === undefined ? -1 : numberOf(gateway)
+  const below = { from: first, to: Math.min(last, hole - 1) }
+  const above = { from: Math.max(first, hole + 1), to: last }
+  return [below, above]
+    .filter(({ from, to }) => from <= to)
+    .map(({ from, to }) => `${formatAddress(4, BigInt(from))} - ${formatAddress(4, BigInt(to))}`)
+}
+
+function numberOf(ipv4: Entry['address']): number {
+  return String(ipv4)
+    .split('.')
+    .reduce((value, octet) => value * 256 + Number(octet), 0)
+}

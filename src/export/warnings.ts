@@ -1,0 +1,44 @@
+// What an export leaves out because the program that reads it would refuse or misread it.
+
+const messages = {
+  'bad-name': (name: string) =>
+    `the name ${JSON.stringify(name)} is left out, as it would be refused or misread`,
+  'other-domain': (name: string) => `left out, as ${JSON.stringify(name)} is in another domain`,
+  'same-mac': (first: string) => `left out, as ${first} in the same network has the same MAC`,
+  'no-network': () => 'left out, as it lies in no network',
+  'ipv4-only': () => 'left out, as this format is for IPv4 only',
+  run: () => 'left out, as this format gives a name or a MAC only to single addresses',
+  overlap: (other: string) => `left out, as it overlaps ${other}`,
+  'same-cidr': () => 'the block is left out, as a network has the same CIDR',
+  'zero-prefix': () => 'left out, as this format has no /0',
+  unusable: () => 'left out, as no host can have this address',
+  'link-local': (gateway: string) => `its link-local gateway ${gateway} is left out`,
+  nested: (outer: string) => `it lies inside ${outer}, which Kea may choose for its clients`,
+}
+
+export type WarningCode = keyof typeof messages
+export const warningCodes = Object.keys(messages) as readonly WarningCode[]
+
+export type Warning = {
+  readonly code: WarningCode
+  /** The address, range or CIDR concerned. */
+  readonly subject: string
+  /** The name or address that the message mentions, if any. */
+  readonly value: string
+  readonly message: string
+}
+
+export const WARNINGS_KEPT_MAX = 1000
+
+/** The warnings of one export. All are counted, and the first are kept. */
+export class Warnings {
+  readonly kept: Warning[] = []
+  total = 0
+
+  /** @returns the warning as one line of text, for the file */
+  add(code: WarningCode, subject: string, value = ''): string {
+    const message = `${subject}: ${messages[code](value)}`
+    if (this.total++ < WARNINGS_KEPT_MAX) this.kept.push({ code, subject, value, message })
+    return `Warning: ${message}`
+  }
+}
