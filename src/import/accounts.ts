@@ -5,6 +5,7 @@ import { isFailure } from '../lib/index.js'
 import { addressesIn, keyOf, type Mention } from './address-finder.js'
 import type { FileColumn } from './file-columns.js'
 import { excerptOf } from './fitting.js'
+import { METADATA_BYTES_MAX } from './limits.js'
 import type { ParsedRow } from './rows.js'
 import { type Sheet, textOf } from './sheet.js'
 
@@ -44,6 +45,7 @@ export class Accounts {
   readonly #settled = new Map<string | null, Set<number>>()
   readonly #lines: UnreadLine[] = []
   #count = 0
+  #bytes = 0
   /** Most addresses are in the same network as the one before. */
   #lastNetwork = ''
 
@@ -89,9 +91,10 @@ export class Accounts {
   }
 
   report({ row, sheet, text }: UnreadLine): void {
-    if (++this.#count > LINES_MAX) return
+    if (++this.#count > LINES_MAX || this.#bytes > METADATA_BYTES_MAX / 3) return
     const excerpt = text.slice(0, EXCERPT_CHARACTERS).replace(/[\s\p{Cc}\p{Cs}]+/gu, ' ')
     this.#lines.push({ row, sheet: sheet && excerptOf(sheet), text: excerpt.trim() })
+    this.#bytes += Buffer.byteLength(JSON.stringify(this.#lines.at(-1)))
   }
 
   /** @param comments matches the format's comments, and in its first group the strings that only look like one */

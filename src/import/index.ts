@@ -1,4 +1,5 @@
 // Reads files of other programs, and plans what an import would change.
+export type { Unread } from './accounts.js'
 export { type CellCorrection, type Choices, type ColumnUse, noChoices } from './choices.js'
 export { type DayOrder, dayOrders } from './date-cell.js'
 export type { FileColumn } from './file-columns.js'

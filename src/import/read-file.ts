@@ -4,7 +4,9 @@ import type { Choices } from './choices.js'
 import type { FileColumn } from './file-columns.js'
 import { unsupportedFileTypes, workbookKindOf } from './file-signatures.js'
 import { commentsOf, tableFormats, textFormats } from './formats/formats.js'
-import { isOwnTable, ownTable, readOwnTables } from './formats/ipam-export.js'
+import { isOwnTable, ownJson, ownTable, readOwnTables } from './formats/ipam-export.js'
+import { notePartialList } from './formats/json.js'
+import { notRead, refuseOtherKind } from './formats/other-kinds.js'
 import { FileRefused } from './refusal.js'
 import { type ParsedRow, RowEmitter } from './rows.js'
 import { readDelimitedText } from './separated.js'
@@ -12,6 +14,7 @@ import { readTables } from './tables.js'
 import { decode, type Encoding, type Text } from './text.js'
 import { readWorkbook } from './workbook.js'
 
+const XML = /^\s*(?:<\?xml|<[\w:-]+(?: [^<>]*)?>\s*<\w)/
 const MARKDOWN_RULE = /--:? ?\|/
 
 /** What was found out about a file while reading it. */
@@ -84,17 +87,25 @@ function requireRows({ count, notes, accounts }: RowEmitter): void {
 
 /** @returns the name of the detected format */
 function readText(text: string, rows: RowEmitter): string {
+  const isMarkdown = MARKDOWN_RULE.test(text)
+  if (!isMarkdown) refuseOtherKind(text)
   const format = textFormats.find(({ recognizes }) => recognizes(text))
   if (format !== undefined) {
     format.read(text, rows)
     rows.accounts.checkText(text, commentsOf(format, text))
+    if (format !== ownJson) notePartialList(text, rows)
     return format.kind
   }
+  if (!isMarkdown && XML.test(text)) throw notRead('XML of an unknown program')
   const sheet = readDelimitedText(text)
   const tableFormat = tableFormats.find(({ recognizes }) => recognizes(sheet.rows))
   if (tableFormat === undefined) readTables([sheet], rows)
   else tableFormat.read(sheet.rows, rows)
-  rows.accounts.checkSheets([sheet], !MARKDOWN_RULE.test(text))
+  rows.accounts.checkSheets([sheet], !isMarkdown)
+  const isColumnless =
+    sheet.rows.filter(({ cells }) => cells.length > 1).length < sheet.rows.length / 4
+  if (rows.count === 0 && rows.accounts.unread.count > 0 && isColumnless && !isMarkdown)
+    throw notRead('neither a table nor a known format')
   return tableFormat?.kind ?? 'table'
 }
 

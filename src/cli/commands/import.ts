@@ -175,7 +175,8 @@ async function readImportFile(path: string): Promise<Uint8Array> {
   }
 }
 
-async function showRows(client: Client, output: Output, { id, kind, summary, notes }: Import) {
+async function showRows(client: Client, output: Output, shown: Import) {
+  const { id, kind, summary, notes, unread_lines } = shown
   const isHuman = isHumanReadable(output)
   const rows = isHuman
     ? await previewRows(client, id, summary)
@@ -186,7 +187,7 @@ async function showRows(client: Client, output: Output, { id, kind, summary, not
         timeoutMs: UPLOAD_TIMEOUT_MS,
       })
   await showList(output, {
-    answer: { kind, summary, notes, rows },
+    answer: { kind, summary, notes, unread_lines, rows },
     rows,
     rowsField: 'rows',
     columns,
@@ -199,8 +200,23 @@ async function showRows(client: Client, output: Output, { id, kind, summary, not
   )
   if (hiddenCount > 0) output.write(`… and ${hiddenCount} more rows; -o csv shows all.\n`)
   for (const note of notes) output.write(`${note}\n`)
+  showUnread(output, shown)
   const counts = Object.entries(summary).filter(([, count]) => count > 0)
   output.write(`${kind}: ${counts.map(([name, count]) => `${count} ${name}`).join(', ')}\n`)
+}
+
+/** A server of an earlier release sends no `unread_lines`. */
+function showUnread(
+  output: Output,
+  { summary: { unread = 0 }, unread_lines: lines }: Import,
+): void {
+  if (unread === 0) return
+  output.write('Not imported, though these lines may hold addresses:\n')
+  for (const { row, sheet, text } of lines) {
+    const place = [sheet, row === null ? null : `line ${row}`].filter(Boolean).join(', ')
+    output.write(`  ${place === '' ? '' : `${place}: `}${text}\n`)
+  }
+  if (unread > lines.length) output.write(`  … and ${unread - lines.length} more.\n`)
 }
 
 const RESULTS_BY_PRIORITY: readonly Row['result'][] = ['refused', 'change', 'add', 'left-out']

@@ -11,10 +11,26 @@ import { isObject, type JsonObject, parseJson } from './json-values.js'
 const DEPTH_MAX = 16
 const STARTS_AS_ADDRESS = /^(?:\d{1,3}(?:\.\d{1,3}){3}|[0-9a-f]{4}:[0-9a-f]{0,4}:)/i
 
+/** YAML in one line, which has no quotes around its keys: `[{address: 10.0.0.5}]`. */
+export const FLOW_YAML = /^\s*(?:\[\s*)?\{\s*[\w-]+: /
+/** The key with which an API points to its next page, and the start of its value. A plain `next` needs a URL. */
+const NEXT_PAGE =
+  /(?:"|^)((?:@odata\.)?next(?:_?(?:page_?)?(?:token|link|marker|cursor|id)|_?page|(?="?: *(?:null|"?(?:http|\/))))|has_?more|is_?truncated)"? ?: *(null|false|""|\S)/gim
+
+/** Only the last pointer counts, as a file may have several pages. */
+export function notePartialList(text: string, rows: RowEmitter): void {
+  const [, key, value] = [...text.matchAll(NEXT_PAGE)].at(-1) ?? []
+  if (value?.length === 1)
+    rows.notes.push(
+      `The file is only one page of a longer list, as its '${key}' shows: import the other pages too.`,
+    )
+}
+
 export const json: TextFormat = {
   kind: 'json',
   // Starts with `{` or a JSON array, after any `//` comments. Not `[web]` (an INI file) or `[2001:db8::1]` (a table).
-  recognizes: text => /^\s*(?:\/\/[^\n]*\n\s*){0,100}(?:\{|\[\s*(?:[{["\]/]|$))/.test(text),
+  recognizes: text =>
+    /^\s*(?:\/\/[^\n]*\n\s*){0,100}(?:\{|\[\s*(?:[{["\]/]|$))/.test(text) && !FLOW_YAML.test(text),
   read: (text, rows) => readLists(parseJson(text), rows),
 }
 

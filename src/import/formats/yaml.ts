@@ -2,10 +2,12 @@
 import { createRequire } from 'node:module'
 import { FileRefused } from '../refusal.js'
 import { firstLines, type TextFormat } from './format.js'
-import { readLists } from './json.js'
+import { FLOW_YAML, readLists } from './json.js'
 
 /** The parser needs many times the text's size in memory. */
 const MEBIBYTES_MAX = 8
+/** A list's entry, or a key with a whole list or object; either is YAML even as the only line. */
+const COLLECTION = /^- +(?:\{ *)?[a-z][\w-]*: |^[\w-]+: +[[{]/i
 const KEY = /^(?:- +)?["']?[\w.-]+["']?:(?: |$)/
 
 /** Loaded lazily, as few files need it. */
@@ -16,7 +18,9 @@ export const yaml: TextFormat = {
   recognizes(text) {
     const lines = firstLines(text).filter(line => line !== '---')
     const yamlLines = lines.filter(line => KEY.test(line) || line.startsWith('- '))
-    return KEY.test(lines[0] ?? '') && yamlLines.length > Math.max(1, lines.length * 0.8)
+    const [first = ''] = lines
+    const isLongEnough = COLLECTION.test(first) || (KEY.test(first) && lines.length > 1)
+    return FLOW_YAML.test(text) || (isLongEnough && yamlLines.length > lines.length * 0.8)
   },
   read: (text, rows) => readLists(parseYaml(text), rows),
 }

@@ -9,6 +9,7 @@ import {
   type PlanOptions,
   PlanParts,
   type readInProcess,
+  type Unread,
 } from '../../import/index.js'
 import {
   type IdempotencyKey,
@@ -34,6 +35,8 @@ export type ImportMetadata = {
   readonly encoding: string | null
   readonly notes: readonly string[]
   readonly columns: readonly FileColumn[]
+  /** Absent in an import of an earlier release. */
+  readonly unread?: Unread
   /** For each part, how many rows were planned with each result, in the order of `results`. */
   readonly counts: Counts
   /** Only if it was uploaded with an Idempotency-Key: the hashes of the key and of the plan. */

@@ -25,6 +25,8 @@ import { Rows } from './Rows'
 import { UndoImport } from './UndoImport'
 
 const POLL_MS = 400
+/** A longer list of unread lines would push the rows off the screen. */
+const OPEN_LINES_MAX = 10
 
 /** An import's preview, or its result once applied. */
 export function ImportDetails({ id }: { readonly id: string }): ReactNode {
@@ -80,6 +82,7 @@ export function ImportDetails({ id }: { readonly id: string }): ReactNode {
           <Reason parts={importJob.note_parts[index] ?? []} />
         </p>
       ))}
+      <UnreadLines importJob={importJob} />
       {mayChange && <ImportOptions importJob={importJob} choices={upload.choices} />}
       <Rows importJob={importJob} result={resultFilter} mayChange={mayChange} />
       <footer className="import-deeds">
@@ -96,7 +99,7 @@ function headlineOf({
   made: changeCount,
   kept: notUndoneCount,
 }: Import): string {
-  const total = Object.values(summary).reduce((sum, rows) => sum + rows, 0)
+  const total = results.reduce((sum, result) => sum + summary[result], 0)
   switch (state) {
     case 'planned':
       return steps === 0 ? t('nothingNew') : t('rowsWillChange', { n: steps, all: total })
@@ -113,6 +116,24 @@ function headlineOf({
     default:
       return t('importStopped')
   }
+}
+
+function UnreadLines({ importJob }: { readonly importJob: Import }): ReactNode {
+  const {
+    summary: { unread = 0 },
+    unread_lines: lines,
+  } = importJob
+  if (unread === 0) return null
+  const excerpts = lines.map(
+    ({ row, sheet, text }) => `${[sheet, row].filter(Boolean).join(' ').padStart(4)}  ${text}`,
+  )
+  if (unread > lines.length) excerpts.push(t('andMore', { n: unread - lines.length }))
+  return (
+    <details className="unread" open={unread <= OPEN_LINES_MAX}>
+      <summary>{t('nUnread', { n: unread })}</summary>
+      <pre>{excerpts.join('\n')}</pre>
+    </details>
+  )
 }
 
 function Progress({ importJob }: { readonly importJob: Import }): ReactNode {

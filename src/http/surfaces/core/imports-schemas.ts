@@ -127,9 +127,27 @@ export const Import = Type.Object({
     { description: "The file's columns, up to 40." },
   ),
   state: Type.String({ enum: [...importStates.names] }),
-  summary: Type.Object(Object.fromEntries(results.map(name => [name, rowCount])), {
-    description: 'Number of rows per result.',
-  }),
+  summary: Type.Object(
+    {
+      ...Object.fromEntries(results.map(name => [name, rowCount])),
+      unread: Type.Optional(
+        Type.Integer({
+          minimum: 1,
+          description:
+            'Lines with an address that went into no row, or that may hide some; absent if none.',
+        }),
+      ),
+    },
+    { description: 'Number of rows per result.' },
+  ),
+  unread_lines: Type.Array(
+    Type.Object({
+      row: Type.Integer({ nullable: true, description: 'Row or line number; null if unknown.' }),
+      sheet: optionalText,
+      text: Type.String({ description: 'An excerpt.' }),
+    }),
+    { description: 'The first 100 of the lines that `summary.unread` counts.' },
+  ),
   steps: Type.Integer({ description: 'Number of planned changes.' }),
   done: Type.Integer({ description: 'Steps processed so far.' }),
   made: Type.Integer({

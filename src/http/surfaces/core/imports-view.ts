@@ -46,7 +46,7 @@ export class ImportView {
 
   present() {
     const { uid: id, name, state, stepCount, taken, made, kept, actor } = this.stored
-    const { kind, encoding, notes, columns } = this.about
+    const { kind, encoding, notes, columns, unread } = this.about
     const { createdMs, endedMs } = this.stored
     return {
       id,
@@ -57,7 +57,8 @@ export class ImportView {
       note_parts: notes.map(reasonParts),
       columns: [...columns],
       state,
-      summary: this.#summary(),
+      summary: { ...this.#summary(), ...(unread?.count ? { unread: unread.count } : {}) },
+      unread_lines: [...(unread?.lines ?? [])],
       steps: stepCount,
       done: taken,
       made,

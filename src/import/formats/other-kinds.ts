@@ -1,0 +1,44 @@
+// Kinds of file that hold addresses but are not read, so that a refusal can name them. Read as tables or as generic
+// YAML, they would give nothing, or hosts that are none.
+import { FileRefused } from '../refusal.js'
+import { firstLines } from './format.js'
+
+/** Searched in a file's trimmed lines. The first match wins. */
+const otherKinds: readonly (readonly [name: string, sign: RegExp])[] = [
+  ['a pfSense or OPNsense configuration', /^(?:<\?xml.*?>\s*)?<(?:pfsense|opnsense)>/m],
+  ['an OpenWrt configuration', /^config [\w-]+.*\n(?:option|list) \w+ |^\w+\.@\w+\[\d+\]=/m],
+  ['a FortiGate configuration', /^config (?:system|firewall|router) .+\n(?:edit|set) /m],
+  ['a VyOS or EdgeOS configuration', /^(?:set interfaces )?ethernet eth\d+ (?:\{|address)/m],
+  ['a Juniper configuration', /^set interfaces \S+ unit \d|^family inet6? \{$/m],
+  [
+    'the configuration of a Cisco or similar router or switch',
+    /^(?:interface \S+(?: \S+)?|vlan \d+)\n(?:.*\n){0,20}?ip(?:v[46])? address [\da-f]+[.:]|^ip dhcp pool \S+$/m,
+  ],
+  ['a netplan file', /^network:\n(?:.*\n){0,3}?(?:ethernets|bonds|bridges|wifis):$/m],
+  [
+    'a Terraform file',
+    /^(?:resource "\w+"|variable|module|provider) "[\w-]+" \{|^"terraform_version":/m,
+  ],
+  ['a Debian interfaces file', /^iface \S+ inet6? (?:static|dhcp|manual|loopback)$/m],
+  ['a WireGuard configuration', /^\[(?:Interface|Peer)\]\n(?:Address|\w+Key|ListenPort) ?=/m],
+  ['a systemd or NetworkManager profile', /^\[(?:Match|connection)\]\n(?:Name|id|uuid)=/m],
+  ['a BIND configuration and not a zone', /^zone "[^"]+"(?: IN)? \{/im],
+]
+
+/** @throws FileRefused */
+export function refuseOtherKind(text: string): void {
+  const lines = firstLines(text)
+  // A table may quote a configuration in its cells.
+  if (/^[^<!].*[,;\t|]./.test(lines[0] ?? '')) return
+  const start = lines.join('\n')
+  const [name] = otherKinds.find(([, sign]) => sign.test(start)) ?? []
+  if (name !== undefined) throw notRead(name)
+}
+
+export function notRead(name: string): FileRefused {
+  const advice = 'Put its addresses into a table, such as a CSV file, and import that.'
+  return new FileRefused(
+    'file-unknown',
+    `This is ${name}; this kind of file is not read. ${advice}`,
+  )
+}
