@@ -201,7 +201,7 @@ async function showRows(client: Client, output: Output, shown: Import) {
   if (hiddenCount > 0) output.write(`… and ${hiddenCount} more rows; -o csv shows all.\n`)
   for (const note of notes) output.write(`${note}\n`)
   showUnread(output, shown)
-  const counts = Object.entries(summary).filter(([, count]) => count > 0)
+  const counts = Object.entries(summary).filter(([, count]) => count !== 0)
   output.write(`${kind}: ${counts.map(([name, count]) => `${count} ${name}`).join(', ')}\n`)
 }
 
@@ -224,7 +224,10 @@ const RESULTS_BY_PRIORITY: readonly Row['result'][] = ['refused', 'change', 'add
 /** Keeps file order for a short file. For a long one, refused rows come first. */
 async function previewRows(client: Client, id: string, summary: Import['summary']): Promise<Row[]> {
   const request = { method: 'GET', path: ROWS_PATH, params: { id } } as const
-  if (Object.values(summary).reduce((sum, count) => sum + count) <= SHOWN_ROWS_MAX) {
+  if (
+    RESULTS_BY_PRIORITY.reduce((sum, result) => sum + summary[result], summary.same) <=
+    SHOWN_ROWS_MAX
+  ) {
     const all = await client.call(request)
     return all.filter(({ result }) => result !== 'same')
   }
