@@ -16,10 +16,36 @@ export { FastHistogram, type HistogramSeries } from './fast-histogram.js'
 export { foldCase } from './fold-case.js'
 export { IMPORT_BYTES_MAX } from './import-size.js'
 export type { Log } from './log.js'
+export {
+  ASN_MAX,
+  aggregateMarker,
+  HIDDEN_MARKER,
+  type HiddenPool,
+  hiddenAsnPool,
+  hiddenTargetPool,
+  hiddenVlanPool,
+  qualifiedPoolName,
+  type StoredFieldDefaults,
+  storedFieldChanges,
+  storedFieldsOf,
+  VID_MAX,
+} from './netbox-fields.js'
 export { omitUndefined } from './omit-undefined.js'
 export { orAborted } from './or-aborted.js'
 export { escapeControls } from './plain-text.js'
 export { roughDuration } from './rough-duration.js'
+export {
+  DEFAULT_STATUS,
+  type EntryKey,
+  entryKeyOf,
+  isPlain,
+  networkStatuses,
+  type ReferenceKey,
+  referencePaths,
+  statusOf,
+  tagsAfter,
+  tagValue,
+} from './tag-fields.js'
 export { timestamp } from './timestamp.js'
 export { deliveryUuid, idFromUuid, type UuidKind, uuidFromId } from './uuids.js'
 export { programCommit, programRoot, softwareVersion } from './version.js'

@@ -3,25 +3,10 @@
 // explicitly, with a colour and a description.
 
 import { type Details, TAGS_MAX, type Tag } from '../../ledger/index.js'
-import { foldCase } from '../../lib/index.js'
+import { type EntryKey, entryKeyOf, foldCase } from '../../lib/index.js'
 import type { Reads } from '../../service/index.js'
 
 type Context = { readonly reads: Reads }
-
-/** Maps a tag key to the API path of the objects it refers to. */
-export const referencePaths = {
-  tenant: 'tenancy/tenants',
-  site: 'dcim/sites',
-  role: 'ipam/roles',
-  rir: 'ipam/rirs',
-} as const
-export type ReferenceKey = keyof typeof referencePaths
-
-/** Tags with these keys hold the `status` and `role` fields, so they are not listed as tags. */
-const fieldKeys: ReadonlySet<string> = new Set(['status', 'ip-role'])
-
-/** The part of a tag before `=` if it is one of `referencePaths`; null for any other (plain) tag. */
-export type EntryKey = ReferenceKey | null
 
 export type CatalogueEntry = {
   readonly id: number
@@ -43,15 +28,6 @@ export type CatalogueEntry = {
 const IMPLICIT_ID_BASE = 2 ** 30
 /** The same limit as for the catalogue. */
 const IMPLICIT_ENTRIES_MAX = TAGS_MAX
-
-/** @returns null for a plain tag, or undefined for one that backs a field such as `status` */
-export function entryKeyOf(tag: string): EntryKey | undefined {
-  const separator = tag.indexOf('=')
-  if (separator < 0) return null
-  const key = tag.slice(0, separator)
-  if (fieldKeys.has(key)) return undefined
-  return Object.hasOwn(referencePaths, key) ? (key as ReferenceKey) : null
-}
 
 export function entryOf(tag: Tag): CatalogueEntry {
   const { id, revision, description, color, details, createdMs, updatedMs } = tag

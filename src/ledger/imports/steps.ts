@@ -16,6 +16,8 @@ export type ClaimStep = Pick<CreateAllocationCommand, 'type' | 'place' | 'facts'
   readonly outside?: true
   /** The address is its network's gateway. */
   readonly atGateway?: true
+  /** The inside address of a NAT mapping, which an earlier step may have made. If it is not there, there is none. */
+  readonly natInside?: { readonly vrf: string; readonly ip: string }
 }
 /** Allocates a block at an exact CIDR, to reproduce one exported from another cluster. */
 export type BlockStep = Omit<ClaimStep, 'type' | 'place'> & {
@@ -40,6 +42,7 @@ export type NetworkStep = Command<'subnet.create'> &
     readonly pool?: Pick<Command<'pool.create'>, 'name' | 'strategy' | 'description'>
   }
 export type ImportCommand =
+  | Command<'tag.create'>
   | Command<'vrf.create'>
   | NetworkStep
   | (Command<'subnet.update'> & VlanLink)
@@ -55,6 +58,7 @@ export type ImportCommand =
 /** Whether the step has something that only `MODEL_VERSION` can apply. */
 export function needsModelVersion(step: ImportCommand): boolean {
   switch (step.type) {
+    case 'tag.create':
     case 'range.create':
     case 'range.update':
       return true
@@ -63,7 +67,7 @@ export function needsModelVersion(step: ImportCommand): boolean {
     case 'subnet.update':
       return (step.set.allUsable ?? step.vlan) !== undefined
     case 'allocation.create':
-      return (step.outside ?? step.atGateway) !== undefined
+      return (step.outside ?? step.atGateway ?? step.natInside) !== undefined
     case 'reservation.add':
       return step.details !== undefined
     default:
@@ -84,6 +88,7 @@ export type ImportStep = { readonly row: number; readonly command: ImportCommand
 
 /** The kinds of entity that a step can create and an undo deletes by id. */
 export type CreatedEntityKind =
+  | 'tag'
   | 'vrf'
   | 'network'
   | 'allocation'

@@ -16,6 +16,7 @@ import { undoImportStep } from './import-undo.js'
 const BATCH_CHANGES = 500
 /** These refusals mean that someone else has created the entity in the meantime. */
 const alreadyExists: ReadonlySet<Refusal['code']> = new Set([
+  'tag-exists',
   'vrf-exists',
   'network-exists',
   'subnet-exists',

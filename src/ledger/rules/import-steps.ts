@@ -23,6 +23,7 @@ import { allocateNumber } from './numbers.js'
 import { createPool } from './pools.js'
 import { createRange, updateRange } from './ranges.js'
 import { createSubnet, updateSubnet } from './subnets.js'
+import { createTag } from './tag-catalogue.js'
 import { vlanOf } from './vlan-links.js'
 import { createVrf } from './vrfs.js'
 
@@ -71,6 +72,8 @@ function vlanClaimIdOf({ numbers, rows }: CommandContext, { vlan }: VlanLink): n
 
 function applyCommand(context: CommandContext, command: ImportCommand): Decision {
   switch (command.type) {
+    case 'tag.create':
+      return createTag(context, command)
     case 'vrf.create':
       return createVrf(context, command)
     case 'subnet.create':
@@ -110,6 +113,8 @@ function revisionOf(result: Result): number | null {
 
 function undoRecordOfCreate(result: Result, revision: number): UndoRecord | null {
   switch (result.type) {
+    case 'tag':
+      return { revision, made: 'tag', id: result.tag.id }
     case 'vrf':
       return { revision, made: 'vrf', id: result.vrf.id }
     case 'network':

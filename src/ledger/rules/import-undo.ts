@@ -11,6 +11,7 @@ import { deleteNumberPool } from './number-pools.js'
 import { deleteRange, updateRange } from './ranges.js'
 import { endReservationAsCancelled } from './reservations.js'
 import { updateSubnet } from './subnets.js'
+import { deleteTag } from './tag-catalogue.js'
 import { deleteVrf } from './vrfs.js'
 
 /** These refusals mean that the entity is already gone, which counts as success. */
@@ -19,6 +20,7 @@ const gone: ReadonlySet<Refusal['code']> = new Set([
   'allocation-ended',
   'network-not-found',
   'range-not-found',
+  'tag-not-found',
   'vrf-not-found',
 ])
 
@@ -75,6 +77,8 @@ function decideUndo(context: CommandContext, undoRecord: RowUndoRecord): Decisio
       return deleteRange(context, { type: 'range.delete', id, ifRevision })
     case 'network':
       return deleteNetwork(context, { type: 'network.delete', id, ifRevision })
+    case 'tag':
+      return deleteTag(context, { type: 'tag.delete', id, ifRevision })
     case 'vrf':
       return deleteVrf(context, { type: 'vrf.delete', id, ifRevision })
   }

@@ -1,17 +1,17 @@
 // A network's tenant, site, role and status on /api/v1: shown, set, filtered by and listed.
 import { Type } from '@sinclair/typebox'
 import type { Network } from '../../../ledger/index.js'
-import type { Reads } from '../../../service/index.js'
-import { invalidValueError } from '../../answer/api-error.js'
-import { NAME_CHARS_MAX, noExtraFields } from '../../answer/schema-parts.js'
-import { entriesOf, entryNamed, slugOf } from '../../commands/catalogue-entries.js'
 import {
   DEFAULT_STATUS,
   networkStatuses,
   statusOf,
   tagsAfter,
   tagValue,
-} from '../../commands/tag-fields.js'
+} from '../../../lib/index.js'
+import type { Reads } from '../../../service/index.js'
+import { invalidValueError } from '../../answer/api-error.js'
+import { NAME_CHARS_MAX, noExtraFields } from '../../answer/schema-parts.js'
+import { entriesOf, entryNamed, slugOf } from '../../commands/catalogue-entries.js'
 import { defineRoute } from '../../route.js'
 
 const labelKeys = ['tenant', 'site', 'role', 'status'] as const

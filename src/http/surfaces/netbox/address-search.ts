@@ -1,9 +1,10 @@
 // Finds addresses by hostname, description or tag in the search index, to avoid a full scan.
 
 import { type Allocation, DEFAULT_VRF_ID } from '../../../ledger/index.js'
+import type { EntryKey } from '../../../lib/index.js'
 import { type Occupant, type SearchField, visitInSlices } from '../../../service/index.js'
 import { withSignal } from '../../call-signal.js'
-import { allEntriesOf, type EntryKey } from '../../commands/catalogue-entries.js'
+import { allEntriesOf } from '../../commands/catalogue-entries.js'
 import type { Context } from './context.js'
 import type { ListQuery } from './query.js'
 

@@ -8,9 +8,9 @@ import {
   formatCidr,
   type Network,
 } from '../../../ledger/index.js'
+import { aggregateMarker, tagsAfter, tagValue } from '../../../lib/index.js'
 import { newCustomFields } from '../../commands/address-facts.js'
 import { expectNetwork } from '../../commands/submit.js'
-import { tagsAfter, tagValue } from '../../commands/tag-fields.js'
 import { mergeBuiltInFields } from './built-in-fields.js'
 import { cidrField, cidrSortKey, familyField, prefixFilter, presentFamily } from './cidr-fields.js'
 import type { Context } from './context.js'
@@ -32,9 +32,6 @@ const fields = {
   date_added: dayField,
 }
 type Input = InputOf<typeof fields>
-
-/** A custom field that marks networks created as aggregates; only those are deleted with their aggregate. */
-const aggregateMarker = { made_as: 'aggregate' }
 
 export const aggregateKind = defineKind({
   path: 'ipam/aggregates',

@@ -3,13 +3,8 @@
 // Links to other objects (`rir`, `tenant`) are stored as tags.
 
 import { Type } from '@sinclair/typebox'
-import {
-  formatNumber,
-  type NumberPool,
-  parseAddress,
-  parseNumber,
-  rdOf,
-} from '../../../ledger/index.js'
+import { formatNumber, type NumberPool, parseNumber, rdOf } from '../../../ledger/index.js'
+import { ASN_MAX, type HiddenPool, hiddenAsnPool, hiddenTargetPool } from '../../../lib/index.js'
 import type { Route } from '../../route.js'
 import { type Context, urlOf } from './context.js'
 import { WrongFields, WrongValue } from './errors.js'
@@ -35,8 +30,6 @@ import {
 } from './tag-references.js'
 import { targetNamesOf } from './vrf-references.js'
 
-const ASN_MAX = 4_294_967_295
-const TWO_OCTET_MAX = 65_535
 const TARGETS_PATH = 'ipam/route-targets'
 const TARGET_CHARACTERS_MAX = 21
 
@@ -71,17 +64,10 @@ export const asnKind = defineNumberKind({
     provider_count: 0,
   }),
   // Picks the pool for a new number.
-  placeOf: ({ asn: number }, context) => {
-    const range = { rangeStart: 1, rangeEnd: ASN_MAX }
-    const hiddenPool = {
-      name: 'asns',
-      kind: 'asn',
-      format: null,
-      administrator: null,
-      ...range,
-    } as const
-    return { choice: choosePool(hiddenPool, Number(number), context), value: String(number) }
-  },
+  placeOf: ({ asn: number }, context) => ({
+    choice: choosePool(hiddenAsnPool, Number(number), context),
+    value: String(number),
+  }),
   immutableErrors: ({ claim }, { asn: number }) =>
     number === undefined || number === claim.value
       ? {}
@@ -130,23 +116,10 @@ export const routeTargetKind = defineNumberKind({
     tenant: presentReference('tenant', tagsOf(item), context),
   }),
   placeOf: ({ name = '' }, context) => {
-    // A route target is `administrator:number`, where the administrator is an AS number or an IPv4 address.
-    const [, administrator = '', number = ''] = /^([\d.]+):(\d{1,10})$/.exec(name) ?? []
-    const isAddress = parseAddress(administrator)?.family === 4
-    const isTwoOctetAsn = !isAddress && Number(administrator) <= TWO_OCTET_MAX
-    if (administrator === '' || (!isAddress && !/^\d+$/.test(administrator)))
+    const hiddenPool = hiddenTargetPool(name)
+    if (hiddenPool === null)
       throw new WrongFields({ name: ['It must be like 65000:100 or 192.0.2.1:100.'] })
-    const hiddenPool = {
-      name: `route-targets-${administrator}`,
-      kind: 'rt',
-      // The RFC 4364 type: 0 for a two-octet AS number, 1 for an IPv4 address, 2 for a four-octet AS number.
-      format: isAddress ? 1 : isTwoOctetAsn ? 0 : 2,
-      administrator,
-      rangeStart: 0,
-      // The two parts share six octets, so a two-octet administrator leaves four for the number.
-      rangeEnd: isTwoOctetAsn ? ASN_MAX : TWO_OCTET_MAX,
-    } as const
-    return { choice: choosePool(hiddenPool, Number(number), context), value: name }
+    return { choice: choosePool(hiddenPool, Number(name.split(':')[1]), context), value: name }
   },
   immutableErrors: (item, { name }) =>
     name === undefined || name === targetText(item)
@@ -212,11 +185,7 @@ function targetText({ pool, claim }: PooledNumber): string {
 }
 
 /** Picks a user-created pool that covers the number, or else `hiddenPool`, which this API never lists. */
-function choosePool(
-  hiddenPool: Extract<PoolChoice, { readonly hiddenPool: unknown }>['hiddenPool'],
-  number: number,
-  context: Context,
-): PoolChoice {
+function choosePool(hiddenPool: HiddenPool, number: number, context: Context): PoolChoice {
   const hasSameFormat = (pool: NumberPool) =>
     pool.format === hiddenPool.format && pool.administrator === hiddenPool.administrator
   for (const pool of poolsOf(hiddenPool.kind, context))

@@ -2,7 +2,7 @@
 
 import { type TSchema, Type } from '@sinclair/typebox'
 import type { NumberPool } from '../../../ledger/index.js'
-import { tagValue } from '../../commands/tag-fields.js'
+import { tagValue } from '../../../lib/index.js'
 import type { Route } from '../../route.js'
 import { asnKind, asnRangeKind } from './asns.js'
 import { commonFields } from './common-fields.js'

@@ -2,10 +2,10 @@
 // with an entry in the tag catalogue that holds its id, title and details.
 
 import type { Command, DetailChanges, Result, TagUsesView } from '../../../ledger/index.js'
+import type { EntryKey, StoredFieldDefaults } from '../../../lib/index.js'
 import { expectResult } from '../../../service/index.js'
 import {
   type CatalogueEntry,
-  type EntryKey,
   entriesOf,
   entryOf,
   entryWithId,
@@ -13,13 +13,7 @@ import {
   slugOf,
 } from '../../commands/catalogue-entries.js'
 import type { Context } from './context.js'
-import {
-  changedDetails,
-  type StoredFieldDefaults,
-  storedFieldFilters,
-  storedFieldValues,
-  userDetails,
-} from './details.js'
+import { changedDetails, storedFieldFilters, storedFieldValues, userDetails } from './details.js'
 import { WrongFields, WrongValue } from './errors.js'
 import { type Field, type FieldTable, text } from './fields.js'
 import { byText, type FilterTable } from './filters.js'

@@ -4,8 +4,8 @@
 // that have the tag.
 
 import { Type } from '@sinclair/typebox'
+import { statusOf, storedFieldsOf } from '../../../lib/index.js'
 import type { CatalogueEntry } from '../../commands/catalogue-entries.js'
-import { statusOf } from '../../commands/tag-fields.js'
 import type { Route } from '../../route.js'
 import { countTagUses, defineCatalogueKind } from './catalogue-kind.js'
 import { WrongValue } from './errors.js'
@@ -32,7 +32,6 @@ import {
 } from './tag-references.js'
 
 const LINE_CHARACTERS_MAX = 200
-const DEFAULT_WEIGHT = 1000
 
 const countField = readOnlyField(Type.Integer())
 const groupField = refusedField(Type.Null(), NO_GROUPS_MESSAGE)
@@ -62,7 +61,7 @@ export const tagKind = defineCatalogueKind({
     ),
     tagged_items: countField,
   },
-  storedFields: { weight: DEFAULT_WEIGHT },
+  storedFields: storedFieldsOf.tag,
   filters: { color: byText(entry => (entry.color ?? DEFAULT_TAG_COLOR).slice(1)) },
   show: (entry, context) => ({
     color: (entry.color ?? DEFAULT_TAG_COLOR).slice(1),
@@ -82,7 +81,7 @@ export const tenantKind = defineCatalogueKind({
     prefix_count: countField,
     vlan_count: countField,
   },
-  storedFields: {},
+  storedFields: storedFieldsOf.tenant,
   filters: absentFilters(['group']),
   show: (entry, context) => ({
     group: null,
@@ -112,14 +111,7 @@ export const siteKind = defineCatalogueKind({
     prefix_count: countField,
     vlan_count: countField,
   },
-  storedFields: {
-    facility: '',
-    time_zone: null,
-    physical_address: '',
-    shipping_address: '',
-    latitude: null,
-    longitude: null,
-  },
+  storedFields: storedFieldsOf.site,
   filters: {
     status: byText(({ details }) => statusOf(details?.tags ?? [])),
     ...referenceFilters<CatalogueEntry>(['tenant'], ({ details }) => details?.tags ?? []),
@@ -142,7 +134,7 @@ export const roleKind = defineCatalogueKind({
   noun: 'Role',
   nouns: 'Roles',
   fields: { weight: wholeNumber({}), prefix_count: countField, vlan_count: countField },
-  storedFields: { weight: DEFAULT_WEIGHT },
+  storedFields: storedFieldsOf.role,
   show: (entry, context) => ({
     prefix_count: countTagUses(entry, context, 'network'),
     vlan_count: countTagUses(entry, context, 'number'),
@@ -155,7 +147,7 @@ export const rirKind = defineCatalogueKind({
   noun: 'RIR',
   nouns: 'RIRs',
   fields: { is_private: flag(), aggregate_count: countField },
-  storedFields: { is_private: false },
+  storedFields: storedFieldsOf.rir,
   show: (entry, context) => ({ aggregate_count: countTagUses(entry, context, 'network') }),
 })
 

@@ -2,14 +2,9 @@
 // stored there too.
 
 import type { CustomFields, DetailChanges, Details } from '../../../ledger/index.js'
-import { tagsAfter } from '../../commands/tag-fields.js'
+import { type StoredFieldDefaults, storedFieldChanges, tagsAfter } from '../../../lib/index.js'
 import { mergeBuiltInFields } from './built-in-fields.js'
 import { byFlag, byNumber, byText, type Filter, type FilterTable } from './filters.js'
-
-type Value = CustomFields[string] | null
-
-/** The NetBox fields stored as custom fields, with their defaults. */
-export type StoredFieldDefaults = { readonly [field: string]: Value }
 
 type Input = {
   readonly tags?: readonly string[] | undefined
@@ -29,12 +24,8 @@ export function changedDetails(
   storedFields: StoredFieldDefaults = {},
 ): DetailChanges {
   const { custom_fields: userFields, comments, role, rir } = input
-  const inputByField = new Map<string, unknown>(Object.entries(input))
-  const values = Object.entries(storedFields).flatMap(([field, defaultValue]) => {
-    const value = inputByField.get(field)
-    return value === undefined ? [] : [[field, value === defaultValue ? null : value]]
-  })
-  const customFields = mergeBuiltInFields(userFields, { comments, ...Object.fromEntries(values) })
+  const values = storedFieldChanges(input, storedFields)
+  const customFields = mergeBuiltInFields(userFields, { comments, ...values })
   // Status, tenant, site, role and RIR are stored as tags, such as `tenant=acme`.
   const tags = tagsAfter(old?.tags ?? [], input, { role, rir })
   return {

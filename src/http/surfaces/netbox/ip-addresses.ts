@@ -14,10 +14,9 @@ import {
   type Refusal,
   rangeText,
 } from '../../../ledger/index.js'
-import { searchableValues } from '../../../lib/index.js'
+import { searchableValues, statusOf, tagsAfter, tagValue } from '../../../lib/index.js'
 import { hostname } from '../../answer/schema-parts.js'
 import { expectAllocation } from '../../commands/submit.js'
-import { statusOf, tagsAfter, tagValue } from '../../commands/tag-fields.js'
 import { candidateAddresses, inIdOrder, pageFromCounters } from './address-pages.js'
 import {
   type AddressWithMask,

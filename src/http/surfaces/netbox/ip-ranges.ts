@@ -2,9 +2,8 @@
 
 import { Type } from '@sinclair/typebox'
 import { formatAddress, lastAddress } from '../../../ledger/index.js'
-import { searchableValues } from '../../../lib/index.js'
+import { searchableValues, statusOf } from '../../../lib/index.js'
 import { expectAllocation } from '../../commands/submit.js'
-import { statusOf } from '../../commands/tag-fields.js'
 import {
   addressWithMaskField,
   cidrOf,

@@ -2,9 +2,9 @@
 // name, or the custom field `slug` where the two differ: names are unique, but slugs only within a site.
 
 import type { NumberKind, NumberPool, Result } from '../../../ledger/index.js'
+import { qualifiedPoolName, storedFieldsOf, tagValue } from '../../../lib/index.js'
 import { expectResult } from '../../../service/index.js'
 import { isSlug, slugOf } from '../../commands/catalogue-entries.js'
-import { tagValue } from '../../commands/tag-fields.js'
 import type { Context } from './context.js'
 import { changedDetails, userDetails } from './details.js'
 import { notFound, WrongFields } from './errors.js'
@@ -15,7 +15,7 @@ import { type AnyKind, defineKind } from './object-kind.js'
 import { referenceFilters } from './tag-references.js'
 
 const NAME_CHARACTERS_MAX = 100
-const storedFields = { slug: null }
+const storedFields = storedFieldsOf.pool
 
 /** What distinguishes VLAN groups from ASN ranges. */
 export type PoolKindOptions = {
@@ -92,7 +92,7 @@ export function definePoolKind(objects: PoolKindOptions): AnyKind {
       // The name of a duplicate is left for the ledger to refuse, because the request may be a retry.
       const name =
         poolWithSlug(slug, site, context)?.name ??
-        (existsOrIsPlanned(slug, context) ? `${slug}.${site ?? kind}` : slug)
+        (existsOrIsPlanned(slug, context) ? qualifiedPoolName(slug, site, kind) : slug)
       const [rangeStart = defaultRange?.[0], rangeEnd = defaultRange?.[1]] = requestedRange(input)
       if (rangeStart === undefined || rangeEnd === undefined)
         throw new WrongFields({ start: ['This field is required.'] })

@@ -8,22 +8,15 @@ import {
   type NumberPool,
   type Result,
 } from '../../../ledger/index.js'
+import { HIDDEN_MARKER, type HiddenPool, type StoredFieldDefaults } from '../../../lib/index.js'
 import { allPages, expectResult } from '../../../service/index.js'
 import { type Context, isUpgraded } from './context.js'
-import {
-  changedDetails,
-  type StoredFieldDefaults,
-  storedFieldValues,
-  userDetails,
-} from './details.js'
+import { changedDetails, storedFieldValues, userDetails } from './details.js'
 import { type FieldErrors, notFound, WrongFields } from './errors.js'
 import type { FieldTable } from './fields.js'
 import type { FilterTable } from './filters.js'
 import { type AnyKind, defineKind } from './object-kind.js'
 import { referenceFilters } from './tag-references.js'
-
-/** The custom field that marks a hidden pool. Such a pool holds the numbers that are in no user-created pool. */
-const HIDDEN_MARKER = 'unseen'
 
 /** An allocated number (`claim`) together with its pool. */
 export type PooledNumber = {
@@ -35,10 +28,6 @@ export type PooledNumber = {
 
 /** An existing pool, or a hidden one that is created on demand. */
 export type PoolChoice = { readonly pool: NumberPool } | { readonly hiddenPool: HiddenPool }
-export type HiddenPool = Pick<
-  Command<'number-pool.create'>,
-  'name' | 'kind' | 'format' | 'administrator' | 'rangeStart' | 'rangeEnd'
->
 
 /** What differs between VLANs, AS numbers and route targets. */
 export type NumberKindOptions = {

@@ -13,10 +13,9 @@ import {
   type Network,
   parseCidr,
 } from '../../../ledger/index.js'
-import { isFailure } from '../../../lib/index.js'
+import { isFailure, networkStatuses, statusOf, tagsAfter } from '../../../lib/index.js'
 import { newCustomFields } from '../../commands/address-facts.js'
 import { expectNetwork } from '../../commands/submit.js'
-import { networkStatuses, statusOf, tagsAfter } from '../../commands/tag-fields.js'
 import { mergeBuiltInFields } from './built-in-fields.js'
 import {
   cidrField,

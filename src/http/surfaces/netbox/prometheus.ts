@@ -3,10 +3,10 @@
 
 import { Type } from '@sinclair/typebox'
 import { type Allocation, formatAddress } from '../../../ledger/index.js'
+import { statusOf } from '../../../lib/index.js'
 import { visitInSlices } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { entryNamed } from '../../commands/catalogue-entries.js'
-import { statusOf } from '../../commands/tag-fields.js'
 import type { Route } from '../../route.js'
 import { matcherOf } from './common-fields.js'
 import { type Context, contextOf } from './context.js'

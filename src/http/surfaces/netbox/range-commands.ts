@@ -12,7 +12,7 @@ import {
   type Refusal,
   type Vrf,
 } from '../../../ledger/index.js'
-import { tagsAfter } from '../../commands/tag-fields.js'
+import { tagsAfter } from '../../../lib/index.js'
 import { allocationsIn } from './address-walk.js'
 import { mergeBuiltInFields } from './built-in-fields.js'
 import type { AddressWithMask } from './cidr-fields.js'

@@ -3,16 +3,13 @@
 // as it appears in a response.
 
 import { Type } from '@sinclair/typebox'
+import { type EntryKey, isPlain, type ReferenceKey, referencePaths } from '../../../lib/index.js'
 import {
   type CatalogueEntry,
-  type EntryKey,
   entriesOf,
   entryNamed,
   entryWithId,
-  type ReferenceKey,
-  referencePaths,
 } from '../../commands/catalogue-entries.js'
-import { isPlain } from '../../commands/tag-fields.js'
 import { type Context, urlOf } from './context.js'
 import { WrongValue } from './errors.js'
 import { choice, type Field, readOnlyField } from './fields.js'

@@ -5,10 +5,9 @@
 
 import { Type } from '@sinclair/typebox'
 import type { Network, NumberClaim, NumberPool } from '../../../ledger/index.js'
-import { foldCase } from '../../../lib/index.js'
+import { foldCase, hiddenVlanPool, statusOf, tagValue, VID_MAX } from '../../../lib/index.js'
 import { searchTerms } from '../../../service/index.js'
 import { percentHundredths } from '../../answer/percent.js'
-import { statusOf, tagValue } from '../../commands/tag-fields.js'
 import type { Route } from '../../route.js'
 import { type Context, urlOf } from './context.js'
 import { WrongValue } from './errors.js'
@@ -46,7 +45,6 @@ import {
   scopeFilters,
 } from './tag-references.js'
 
-const VID_MAX = 4094
 const NAME_CHARACTERS_MAX = 64
 const NO_QINQ_MESSAGE = 'Q-in-Q is not kept here.'
 const GROUPS_PATH = 'ipam/vlan-groups'
@@ -197,10 +195,7 @@ export const vlanKind = defineNumberKind({
     const { vid, group: pool, site } = input
     const value = String(vid)
     if (pool) return { choice: { pool: pool as NumberPool }, value }
-    const name = site ? `vlans-${site}` : 'vlans'
-    const range = { rangeStart: 1, rangeEnd: VID_MAX }
-    const hiddenPool = { name, kind: 'vlan', format: null, administrator: name, ...range } as const
-    return { choice: { hiddenPool }, value }
+    return { choice: { hiddenPool: hiddenVlanPool(site) }, value }
   },
   immutableErrors: ({ pool }, { group: newGroup }: NumberBody) =>
     newGroup === undefined ||

@@ -1,5 +1,7 @@
 // /api/ipam/vrfs/. The default VRF is not listed, and other objects show it as `null`.
+
 import { DEFAULT_VRF_ID, rdOf, UNIQUE_RD_VERSION, type Vrf } from '../../../ledger/index.js'
+import { storedFieldsOf } from '../../../lib/index.js'
 import { expectVrf } from '../../commands/submit.js'
 import { presentRouteTargets, routeTargetsField } from './asns.js'
 import type { Context } from './context.js'
@@ -15,8 +17,7 @@ import { displayOf, targetNamesOf } from './vrf-references.js'
 const NAME_CHARACTERS_MAX = 100
 const RD_CHARACTERS_MAX = 21
 
-/** NetBox fields that are stored as custom fields, with their defaults. */
-const storedFields = { rd: null, import_targets: null, export_targets: null }
+const storedFields = storedFieldsOf.vrf
 
 const fields = {
   name: text(NAME_CHARACTERS_MAX, true),

@@ -1,6 +1,29 @@
-// Tenant, site, role and status are stored as tags, such as `tenant=acme`. Every API that shows them as fields maps
-// them here.
-import { entryKeyOf } from './catalogue-entries.js'
+// Tenant, site, role and status are stored as tags, such as `tenant=acme`. Every API that shows them as fields, and
+// the import, maps them here.
+
+/** Maps a tag key to the API path of the objects it refers to. */
+export const referencePaths = {
+  tenant: 'tenancy/tenants',
+  site: 'dcim/sites',
+  role: 'ipam/roles',
+  rir: 'ipam/rirs',
+} as const
+export type ReferenceKey = keyof typeof referencePaths
+
+/** Tags with these keys hold the `status` and `role` fields, so they are not listed as tags. */
+const fieldKeys: ReadonlySet<string> = new Set(['status', 'ip-role'])
+
+/** The part of a tag before `=` if it is one of `referencePaths`; null for any other (plain) tag. */
+export type EntryKey = ReferenceKey | null
+
+/** @returns null for a plain tag, or undefined for one that backs a field such as `status` */
+export function entryKeyOf(tag: string): EntryKey | undefined {
+  const separator = tag.indexOf('=')
+  if (separator < 0) return null
+  const key = tag.slice(0, separator)
+  if (fieldKeys.has(key)) return undefined
+  return Object.hasOwn(referencePaths, key) ? (key as ReferenceKey) : null
+}
 
 export const networkStatuses = ['container', 'active', 'reserved', 'deprecated'] as const
 
