@@ -1,5 +1,6 @@
 // The common row model that every format is parsed into.
 import type { NumberKind, PlacementStrategy, ReservationDetails } from '../ledger/index.js'
+import type { HiddenPool } from '../lib/index.js'
 import { Accounts } from './accounts.js'
 import type { Choices } from './choices.js'
 import { FileColumns } from './file-columns.js'
@@ -7,7 +8,15 @@ import { excerptOf, fitToStoredFields } from './fitting.js'
 import { OTHER_ROWS_MAX, ROWS_MAX } from './limits.js'
 import { tooLarge } from './refusal.js'
 
-export const rowTypes = ['vrf', 'network', 'address', 'range', 'reservation', 'number'] as const
+export const rowTypes = [
+  'vrf',
+  'network',
+  'address',
+  'range',
+  'reservation',
+  'number',
+  'tag',
+] as const
 export type RowType = (typeof rowTypes)[number]
 export type Fields = { readonly [name: string]: string | number | boolean }
 
@@ -18,7 +27,16 @@ export type ItemDetails = {
   readonly tags?: readonly string[]
   readonly customFields?: Fields
 }
+/** An entry of the tag catalogue, such as `tenant=acme` with the title "Acme, Inc.". */
+export type TagItem = {
+  readonly type: 'tag'
+  readonly name: string
+  readonly color: string | null
+  readonly description: string | null
+} & ItemDetails
 export type VrfItem = {
+  /** A VRF of its name that has another `rd` is another VRF. */
+  readonly isKnownByRd?: true
   readonly type: 'vrf'
   readonly name: string
   readonly description: string | null
@@ -60,6 +78,7 @@ export type AddressItem = {
   readonly isGateway: boolean
   /** It is an allocation even if it is the gateway too. */
   readonly isHost?: true
+  readonly natInside?: { readonly vrf: string | null; readonly ip: string }
   /** No network is created for it. */
   readonly outside?: true
   /** Skip the address if it is in no known network, as zone files also list external hosts. */
@@ -132,6 +151,8 @@ export type ReservedCidrItem = {
  */
 export type PoolItem = {
   readonly type: 'pool'
+  /** It is a NetBox's group, which is known by its slug and site, whatever its name here. */
+  readonly slug?: string
   readonly name: string
   readonly kind: NumberKind
   readonly administrator: string | null
@@ -145,6 +166,8 @@ export type NumberItem = {
   readonly kind: NumberKind
   /** Defaults to the pool whose range contains the number. */
   readonly pool?: string | null
+  /** Created if there is no such pool. */
+  readonly hiddenPool?: HiddenPool
   readonly value: string
   readonly name: string | null
   readonly description: string | null
@@ -152,6 +175,7 @@ export type NumberItem = {
 } & ItemDetails
 /** Something that a row asks to import. */
 export type Item =
+  | TagItem
   | VrfItem
   | NetworkItem
   | AddressItem

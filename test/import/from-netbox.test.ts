@@ -81,6 +81,7 @@ t.test("NetBox's sites, devices and VLANs become locations, tags and fields", t 
   const { kind, rows } = parseImportFile(Buffer.from(JSON.stringify({ netbox: lists })))
   t.equal(kind, 'netbox')
   t.match(rows, [
+    { item: { type: 'tag', name: 'site=hq', title: 'HQ' } },
     { item: { cidr: '10.1.0.0/24', vlanId: 30, location: 'HQ', tags: ['site=hq'] } },
     { result: 'refused', value: 'x' },
     { item: { type: 'range', first: '10.1.0.100', last: '10.1.0.120' } },

@@ -266,7 +266,7 @@ t.test("a NetBox's prefix gets its own VLAN, or else the bare number", async t =
     fromApi,
     JSON.stringify({ netbox: { 'ipam/prefixes': prefixes, 'ipam/vlans': vlans } }),
   )
-  t.strictSame(await links(fromApi), expected)
+  t.strictSame(await links(fromApi), [[100, 'vlans-a'], [100, 'vlans-b'], ...expected.slice(2)])
   const fromCsv = await startImportServer(t)
   await imported(t, fromCsv, 'VID,Name,Site,Group\n100,users,A,\n100,users,B,\n100,users,,Campus\n')
   const lines = [

@@ -22,6 +22,7 @@ import {
 } from './networks.js'
 import { checkAgainstAllocations } from './overlaps.js'
 import type { PlanOptions } from './types.js'
+import type { VrfPlanner } from './vrfs.js'
 
 export type PlacedItem = AddressItem | RangeItem | NamedRangeItem | ReservationItem
 /** `at` is the index of the first row that needs the network. */
@@ -42,6 +43,7 @@ export class ImpliedNetworks {
 
   constructor(
     readonly networks: NetworkPlanner,
+    readonly vrfs: VrfPlanner,
     readonly options: PlanOptions,
   ) {}
 
@@ -119,7 +121,7 @@ export class ImpliedNetworks {
     for (const [at, row] of rows.ofType('address', 'reservation', 'range', 'named-range')) {
       yield null
       const item = row.item as PlacedItem
-      const [vrf, address] = [item.vrf ?? this.options.vrf, firstAddressOf(item)]
+      const [vrf, address] = [this.vrfs.nameHere(item.vrf), firstAddressOf(item)]
       if (item.type === 'address' && item.isGateway) gateways.push({ vrf, address })
       if (item.type === 'address' && item.knownOnly) continue
       const { cidr, isGuess } = networkFor(item, address)

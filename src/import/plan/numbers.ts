@@ -1,11 +1,19 @@
 // Plans the import of a file's numbers and number pools. Each row gets a verdict: `add`, `same` (it already exists) or
 // `refused`.
 import {
+  type Details,
   isReservedNumber,
   type NumberKind,
   type RouteFormat,
   type VlanLink,
 } from '../../ledger/index.js'
+import {
+  HIDDEN_MARKER,
+  type HiddenPool,
+  hiddenVlanPool,
+  qualifiedPoolName,
+  tagValue,
+} from '../../lib/index.js'
 import type { ItemRow, NetworkItem, NumberItem, PoolItem } from '../rows.js'
 import { detailsOf } from './details.js'
 import type { NumberPoolView, PlannedRow, PlanningState } from './types.js'
@@ -21,6 +29,8 @@ const defaultPools: { readonly [Kind in NumberKind]?: PoolItem } = {
   asn: { ...poolBase, name: 'asns', kind: 'asn', first: 1, last: 2 ** 32 - 1 },
 }
 
+const numberKinds = ['vlan', 'asn', 'rt', 'rd'] as const
+
 export class NumberPlan {
   readonly #state: PlanningState
   /** Names of the pools this import creates. */
@@ -29,12 +39,15 @@ export class NumberPlan {
   readonly #firstRowByNumber = new Map<string, number>()
   /** Number and pool → a VLAN that this import creates. */
   readonly #newVlans = new Map<string, NumberItem>()
+  /** The file's name of a NetBox's group → the name of its pool here. */
+  readonly #groupNames = new Map<string, string>()
 
   constructor(state: PlanningState) {
     this.#state = state
   }
 
-  pool(item: PoolItem): Verdict {
+  pool(wanted: PoolItem): Verdict {
+    const item = wanted.slug === undefined ? wanted : this.#asGroup(wanted, wanted.slug)
     if (this.#newPoolNames.has(item.name)) return unchangedVerdict('the file has it twice')
     const known = this.#state.numbers(item.kind).some(({ pool }) => pool === item.name)
     if (known) return unchangedVerdict()
@@ -56,7 +69,8 @@ export class NumberPlan {
   }
 
   /** @returns the planned row, preceded by one for its pool if that must be created */
-  number(fileRow: ItemRow, item: NumberItem): PlannedRow[] {
+  number(fileRow: ItemRow, wanted: NumberItem): PlannedRow[] {
+    const item = { ...wanted, pool: this.#nameHere(wanted.pool, Number(wanted.value)) }
     const { kind, value, name: numberName, description, owner } = item
     // Each VLAN group has its own ids; other numbers are unique across pools.
     const isPerPool = kind === 'vlan' && !!item.pool
@@ -77,7 +91,7 @@ export class NumberPlan {
     const otherPool = this.#state.numbers(kind).find(hasAllocatedIt)
     if (otherPool !== undefined && !isPerPool)
       return [plannedRow(fileRow, refused(`pool ${otherPool.pool} has given it out`))]
-    const defaultPool = defaultPools[kind]
+    const defaultPool = item.hiddenPool ? hiddenPoolItem(item.hiddenPool) : defaultPools[kind]
     const name = item.pool ?? pool?.pool ?? defaultPool?.name ?? ''
     const step = {
       phase: 'number',
@@ -100,7 +114,7 @@ export class NumberPlan {
     // VLAN ids are unique per layer-2 domain, which a pool stores as its `administrator`. So each VLAN group gets its
     // own domain.
     const isGroup = isPerPool && name !== defaultPool.name
-    const newPool = { ...defaultPool, name, administrator: isGroup ? name : null }
+    const newPool = { ...defaultPool, name, ...(isGroup && { administrator: name }) }
     const poolVerdict = this.pool(newPool)
     const poolRow = { ...fileRow, item: newPool, notes: [], cells: null }
     const reason = 'there is no pool for these numbers yet'
@@ -110,15 +124,51 @@ export class NumberPlan {
   /** The VLAN that the row names, if it is there or this import creates it. Call it after all numbers are planned. */
   linkOf({ vlanId: number, vlan: wanted }: NetworkItem): VlanLink {
     if (number === null || wanted === undefined || !this.#state.hasModelVersion) return {}
-    const view = this.#poolOf({ kind: 'vlan', pool: wanted.pool, value: String(number) }, number)
-    const pool = wanted.pool ?? view?.pool ?? defaultPools.vlan?.name ?? ''
+    const named = this.#nameHere(wanted.pool, number)
+    const view = this.#poolOf({ kind: 'vlan', pool: named, value: String(number) }, number)
+    const pool = named ?? view?.pool ?? defaultPools.vlan?.name ?? ''
     const claim = view?.claim(number)
     const found = claim
       ? { name: claim.name, tags: claim.details?.tags }
       : this.#newVlans.get(`${number} ${pool}`)
     if (found === undefined || (wanted.name ?? found.name) !== found.name) return {}
-    const site = found.tags?.find(tag => tag.startsWith('site='))?.slice('site='.length) ?? null
+    const site = siteOf(found)
     return wanted.sites?.includes(site) === false ? {} : { vlan: { pool, number } }
+  }
+
+  /** The group under the name of its pool, or else under a name that no pool has. */
+  #asGroup(item: PoolItem, slug: string): PoolItem {
+    const { kind, title } = item
+    const isIt = ({ pool, details }: NumberPoolView) =>
+      // Earlier releases imported a group as a pool of its name, without details.
+      details === null
+        ? pool === title
+        : (details.customFields.slug ?? pool) === slug &&
+          siteOf(details) === siteOf(item) &&
+          !details.customFields[HIDDEN_MARKER]
+    const isTaken =
+      this.#newPoolNames.has(item.name) ||
+      numberKinds.some(one => this.#state.numbers(one).some(({ pool }) => pool === item.name))
+    const name =
+      this.#state.numbers(kind).find(isIt)?.pool ??
+      (isTaken ? qualifiedPoolName(item.name, siteOf(item), kind) : item.name)
+    this.#groupNames.set(item.name, name)
+    const customFields = { ...item.customFields, ...(name !== slug && { slug }) }
+    return { ...item, name, administrator: item.administrator && name, customFields }
+  }
+
+  /** A site's VLAN may be in the pool of those without one: earlier imports put it there, and its site can change. */
+  #nameHere(name: string | null | undefined, number: number): string | null {
+    if (!name) return null
+    const siteless = hiddenVlanPool().name
+    const details = this.#state
+      .numbers('vlan')
+      .find(({ pool }) => pool === siteless)
+      ?.claim(number)?.details
+    return (
+      this.#groupNames.get(name) ??
+      (details && hiddenVlanPool(siteOf(details)).name === name ? siteless : name)
+    )
   }
 
   #poolOf(
@@ -136,4 +186,12 @@ export class NumberPlan {
       coveringPools[0]
     )
   }
+}
+
+function hiddenPoolItem({ rangeStart: first, rangeEnd: last, ...pool }: HiddenPool): PoolItem {
+  return { ...poolBase, ...pool, first, last, customFields: { [HIDDEN_MARKER]: true } }
+}
+
+function siteOf({ tags = [] }: { readonly tags?: Details['tags'] | undefined }): string | null {
+  return tagValue(tags, 'site')
 }

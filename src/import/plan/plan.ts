@@ -2,32 +2,41 @@
 
 import { DEFAULT_VRF_NAME } from '../../ledger/index.js'
 import type { PackedRows } from '../packed-rows.js'
-import { emptyNetwork, type Item, type ItemRow, type NetworkItem, type VrfItem } from '../rows.js'
+import { emptyNetwork, type Item, type ItemRow, type NetworkItem } from '../rows.js'
 import { AddressPlanner } from './addresses.js'
-import { detailsOf } from './details.js'
 import { ImpliedNetworks, type PlacedItem } from './implied-networks.js'
 import { addressFrom, compareNetwork, differingFields, joinNetworks } from './merge-fields.js'
+import { withNat } from './nat.js'
 import { cidrFrom, mayBeGateway, NetworkPlanner } from './networks.js'
 import { NumberPlan } from './numbers.js'
 import { checkAgainstAllocations } from './overlaps.js'
 import { PrefixPlanner } from './prefixes.js'
 import { withRequiredFields } from './required-fields.js'
 import { networkStep } from './steps.js'
+import { TagPlanner } from './tags.js'
 import type { PlannedRow, PlanningState, PlanOptions } from './types.js'
 import {
   addVerdict,
   changeVerdict,
   leftOut,
   plannedRow,
-  refused,
   unchangedVerdict,
   type Verdict,
 } from './verdict.js'
+import { VrfPlanner } from './vrfs.js'
 
 const defaultOptions: PlanOptions = { vrf: DEFAULT_VRF_NAME, existing: 'fill' }
 
 /** Planned first, in this order, as other rows depend on them regardless of their position in the file. */
-const earlyTypes: readonly Item['type'][] = ['vrf', 'pool', 'number', 'network', 'ip-pool', 'block']
+const earlyTypes: readonly Item['type'][] = [
+  'tag',
+  'vrf',
+  'pool',
+  'number',
+  'network',
+  'ip-pool',
+  'block',
+]
 
 /**
  * Yields rows in file order, with implicitly created objects inserted where first needed. To save memory, it remembers
@@ -42,18 +51,19 @@ export function* makePlan(
 ): Generator<PlannedRow | null> {
   const planner = new Planner(rows, state, options)
   const plannedEarly = new Map<number, readonly PlannedRow[]>()
-  yield* planner.joinNetworkRows()
-  for (const type of earlyTypes)
+  for (const type of earlyTypes) {
+    if (type === 'network') yield* planner.joinNetworkRows()
     for (const [at, row] of rows.ofType(type)) {
       plannedEarly.set(at, [...planner.plan(at, row)])
       yield null
     }
+  }
   yield* planner.implied.plan(rows)
   // Indexing the addresses first is only needed if the file has ranges.
   const [range] = rows.ofType('range')
   for (const [at, row] of range === undefined ? [] : rows.ofType('address', 'reservation')) {
     const item = row.item as PlacedItem
-    planner.addresses.indexEarly(at, item.vrf ?? options.vrf, item)
+    planner.addresses.indexEarly(at, planner.vrfs.nameHere(item.vrf), item)
     yield null
   }
   for (const [at, row] of rows.all()) {
@@ -70,7 +80,8 @@ function* inTurn(...lists: Iterable<PlannedRow>[]): Generator<PlannedRow> {
 }
 
 class Planner {
-  readonly #vrfs = new Set<string>()
+  readonly #tags: TagPlanner
+  readonly vrfs: VrfPlanner
   readonly #networks: NetworkPlanner
   readonly #prefixes: PrefixPlanner
   readonly implied: ImpliedNetworks
@@ -86,10 +97,12 @@ class Planner {
     readonly state: PlanningState,
     readonly options: PlanOptions,
   ) {
+    this.#tags = new TagPlanner(state)
+    this.vrfs = new VrfPlanner(state, options.vrf)
     this.#numbers = new NumberPlan(state)
     this.#networks = new NetworkPlanner(state)
     this.#prefixes = new PrefixPlanner(state, this.#networks)
-    this.implied = new ImpliedNetworks(this.#networks, options)
+    this.implied = new ImpliedNetworks(this.#networks, this.vrfs, options)
     this.addresses = new AddressPlanner(rows, this.#prefixes, this.implied, options.existing)
   }
 
@@ -99,11 +112,12 @@ class Planner {
    */
   plan(at: number, parsedRow: ItemRow): Iterable<PlannedRow> {
     const { item } = parsedRow
-    if (item.type === 'vrf') return [plannedRow(parsedRow, this.#vrf(item))]
+    if (item.type === 'tag') return [plannedRow(parsedRow, this.#tags.plan(item))]
+    if (item.type === 'vrf') return [plannedRow(parsedRow, this.vrfs.plan(item))]
     if (item.type === 'pool') return [plannedRow(parsedRow, this.#numbers.pool(item))]
     if (item.type === 'number') return this.#numbers.number(parsedRow, item)
-    const vrf = item.vrf ?? this.options.vrf
-    const prerequisites = this.#missingVrf(parsedRow, vrf)
+    const vrf = this.vrfs.nameHere(item.vrf)
+    const prerequisites = this.vrfs.missing(parsedRow, vrf)
     if ('network' in item) prerequisites.push(...this.#missingNetwork(parsedRow, vrf, item.network))
     const withPrerequisites = (verdict: Verdict) => [
       ...prerequisites,
@@ -119,14 +133,17 @@ class Planner {
       case 'reserved-cidr':
         return withPrerequisites(this.#prefixes.reservation(vrf, item))
       default:
-        return inTurn(prerequisites, this.addresses.plan(at, parsedRow, vrf, item))
+        return inTurn(
+          prerequisites,
+          this.addresses.plan(at, parsedRow, vrf, withNat(item, this.#networks, this.vrfs)),
+        )
     }
   }
 
   *joinNetworkRows(): Generator<null> {
     for (const [, row] of this.rows.ofType('network')) {
       const item = row.item as NetworkItem
-      const key = `${item.vrf ?? this.options.vrf} ${item.cidr}`
+      const key = `${this.vrfs.nameHere(item.vrf)} ${item.cidr}`
       const earlier = this.#joined.get(key)
       this.#joined.set(key, earlier === undefined ? item : joinNetworks(earlier, item))
       yield null
@@ -139,23 +156,6 @@ class Planner {
     const item = { ...emptyNetwork, vrf, cidr }
     const parsedRow = { row, sheet, item, notes: ['the file has no row for it'], cells: null }
     return [plannedRow(parsedRow, this.#network(vrf, item, row))]
-  }
-
-  #vrf(item: VrfItem): Verdict {
-    const { name, description } = item
-    if (name === '') return refused('it has no name')
-    if (this.state.hasVrf(name)) return unchangedVerdict()
-    if (this.#vrfs.has(name)) return unchangedVerdict('the file has it twice')
-    this.#vrfs.add(name)
-    const command = { type: 'vrf.create', name, description, ...detailsOf(item) } as const
-    return addVerdict({ phase: 'vrf', command })
-  }
-
-  #missingVrf({ row, sheet }: ItemRow, name: string): PlannedRow[] {
-    if (this.#vrfs.has(name) || this.state.hasVrf(name)) return []
-    const item: VrfItem = { type: 'vrf', name, description: null }
-    const verdict = { ...this.#vrf(item), reason: 'there is no VRF of that name yet' }
-    return [plannedRow({ row, sheet, item, notes: [], cells: null }, verdict)]
   }
 
   #network(vrf: string, own: NetworkItem, row: number): Verdict {

@@ -38,9 +38,14 @@ export function claimStep(
   where: Pick<ClaimStep, 'outside' | 'atGateway'> = {},
 ): Step {
   const place = item.type === 'range' ? { first: item.first, last: item.last } : { ip: item.ip }
+  const inside = item.type === 'address' && item.natInside
+  const nat = inside && { natInside: { ...inside, vrf: inside.vrf ?? vrf } }
   return {
     phase: 'address',
-    command: withAllocationFields({ type: 'allocation.create', vrf, place, ...where }, item),
+    command: withAllocationFields(
+      { type: 'allocation.create', vrf, place, ...where, ...nat },
+      item,
+    ),
   }
 }
 

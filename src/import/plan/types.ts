@@ -5,6 +5,7 @@ import type {
   Allocation,
   Cidr,
   CustomField,
+  Details,
   Family,
   ImportCommand,
   Network,
@@ -54,6 +55,7 @@ export type Holder =
 /** A pool that hands out numbers. */
 export type NumberPoolView = {
   readonly pool: string
+  readonly details: Details | null
   readonly first: number
   readonly last: number
   isAllocated(value: number): boolean
@@ -68,6 +70,11 @@ export interface PlanningState {
   readonly hasModelVersion: boolean
   readonly customFields: readonly CustomField[]
   hasVrf(name: string): boolean
+  rdOfVrf(name: string): string | null
+  /** Its name. */
+  vrfWithRd(rd: string): string | null
+  /** The names in the tag catalogue. */
+  tagNames(): readonly string[]
   hasIpPool(name: string): boolean
   /** Whether exactly that CIDR is reserved. */
   hasExactReservation(vrf: string, cidr: Cidr): boolean

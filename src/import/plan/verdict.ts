@@ -51,6 +51,7 @@ export function plannedRow(
 
 /** The type shown to the user for each type of parsed item. `pool` is a number pool. */
 const rowTypeOf: { readonly [Type in LocatedItem['item']['type']]: RowType } = {
+  tag: 'tag',
   vrf: 'vrf',
   network: 'network',
   'ip-pool': 'network',
@@ -66,6 +67,7 @@ const rowTypeOf: { readonly [Type in LocatedItem['item']['type']]: RowType } = {
 
 export function textOfItem(item: LocatedItem['item']): string {
   switch (item.type) {
+    case 'tag':
     case 'vrf':
     case 'pool':
       return item.name

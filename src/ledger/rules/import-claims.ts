@@ -12,13 +12,15 @@ import { allocateAt, createAllocation } from './allocations.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, invalid, type Refused, refuse } from './decision.js'
 import { resolveVrfCidr } from './networks.js'
+import { nodeForAddress } from './outside.js'
 import { chooseNamedBlock } from './placement.js'
 import { changeReservationDetails } from './reservation-details.js'
 import { reserve } from './reservation-life.js'
 import { findReservationPlace, type ReservationTarget } from './reservation-placement.js'
 import { checkFacts } from './reservations.js'
 
-export function importClaim(context: CommandContext, step: ClaimStep): Decision {
+export function importClaim(context: CommandContext, planned: ClaimStep): Decision {
+  const step = withInsideId(context, planned)
   const { place } = step
   const ip = 'ip' in place ? place.ip : 'first' in place ? place.first : ''
   const site = siteOfAddress(context, step.vrf, ip)
@@ -32,6 +34,19 @@ export function importClaim(context: CommandContext, step: ClaimStep): Decision 
       ? toCreateCommand(context, step, 0, { vrf: step.vrf, address: ip, outside: true })
       : toCreateCommand(context, step, node.network.id, place)
   return checkNotExpired(command, ip) ?? createAllocation(context, command)
+}
+
+/** An address names its inside address by id, in the custom field `nat_inside`. */
+function withInsideId(context: CommandContext, step: ClaimStep): ClaimStep {
+  if (step.natInside === undefined) return step
+  const { vrf, ip } = step.natInside
+  const address = parseAddress(ip)
+  const node = address && nodeForAddress(context, { vrf, outside: true }, address)
+  if (address === null || node === null || isFailure(node)) return step
+  const [inside] = context.rows.claimsIn(node.network.id, address.value, address.value, 1)
+  if (inside?.status !== 'allocated' || inside.kind !== 'address') return step
+  const customFields = { ...step.facts?.customFields, nat_inside: inside.id }
+  return { ...step, facts: { ...step.facts, customFields } }
 }
 
 export function importBlock(context: CommandContext, step: BlockStep): Decision {

@@ -7,6 +7,7 @@ import {
   addressBits,
   type Cidr,
   type CustomField,
+  type Details,
   type Family,
   formatNumber,
   MODEL_VERSION,
@@ -18,6 +19,7 @@ import {
   parseCidr,
   type Range,
   rangesOverlap,
+  rdOf,
 } from '../../ledger/index.js'
 import { isFailure } from '../../lib/index.js'
 import { type Occupant, rangeOfOccupant } from '../../store/index.js'
@@ -27,6 +29,7 @@ import type { View } from '../view.js'
 /** Does not cache `view.reads`, as a snapshot may replace the state between event loop turns. */
 export class ImportState implements PlanningState {
   readonly #poolsByKind = new Map<NumberKind, readonly NumberPoolView[]>()
+  #vrfsByRd: ReadonlyMap<string | null, string> | null = null
 
   readonly hasModelVersion: boolean
   readonly customFields: readonly CustomField[]
@@ -38,6 +41,23 @@ export class ImportState implements PlanningState {
 
   hasVrf(name: string): boolean {
     return this.view.reads.vrfNamed(name) !== null
+  }
+
+  rdOfVrf(name: string): string | null {
+    const vrf = this.view.reads.vrfNamed(name)
+    return vrf && rdOf(vrf)
+  }
+
+  vrfWithRd(rd: string): string | null {
+    this.#vrfsByRd ??= new Map(this.view.reads.vrfs().map(vrf => [rdOf(vrf), vrf.name]))
+    return this.#vrfsByRd.get(rd) ?? null
+  }
+
+  tagNames(): readonly string[] {
+    return this.view.reads
+      .catalogue()
+      .tags()
+      .map(({ name }) => name)
   }
 
   hasIpPool(name: string): boolean {
@@ -124,6 +144,7 @@ function holderOf(occupant: Occupant): Holder {
 class NumberPoolSnapshot implements NumberPoolView {
   /** The pool's name. */
   readonly pool: string
+  readonly details: Details | null
   readonly first: number
   readonly last: number
   readonly #taken = new Set<number>()
@@ -137,6 +158,7 @@ class NumberPoolSnapshot implements NumberPoolView {
     const { id, name, rangeStart, rangeEnd } = pool
     this.#pool = pool
     this.pool = name
+    this.details = pool.details
     this.first = rangeStart
     this.last = rangeEnd
     for (const { value } of allPages(page => reads.numberPage(id, page))) this.#taken.add(value)

@@ -9,6 +9,7 @@ import { addressGenerators } from './address-generators.js'
 import { facts, holdHours } from './attributes.js'
 import type { Draw, Generators } from './draw.js'
 import { numberGenerators } from './number-generators.js'
+import { officeGenerators } from './office-generators.js'
 import { rangeGenerators } from './range-generators.js'
 
 const STEPS_PER_PART = 4
@@ -42,6 +43,7 @@ const stepGenerators: {
     draw: Draw,
   ) => DistributedFields<Extract<ImportCommand, { type: Type }>>
 } = {
+  'tag.create': officeGenerators['tag.create'],
   'vrf.create': addressGenerators['vrf.create'],
   'subnet.create': draw => {
     const { name, strategy, description } = addressGenerators['pool.create'](draw)
@@ -67,7 +69,7 @@ const stepGenerators: {
     return {
       ...claimFields(draw),
       place: { ip: draw.ip() },
-      ...draw.some({ outside: true } as const),
+      ...draw.some({ outside: true, natInside: { vrf: 'default', ip: draw.ip() } } as const),
     }
   },
   'block.place': draw => {

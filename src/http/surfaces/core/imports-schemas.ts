@@ -99,7 +99,9 @@ export const ImportRow = Type.Object({
   row: Type.Integer({ description: 'Row or line number, starting at 1.' }),
   sheet: optionalText,
   result,
-  type: Type.String({ enum: ['vrf', 'network', 'address', 'range', 'reservation', 'number'] }),
+  type: Type.String({
+    enum: ['vrf', 'network', 'address', 'range', 'reservation', 'number', 'tag'],
+  }),
   value: Type.String({ examples: ['10.0.0.5'] }),
   reason: optionalText,
   reason_parts: reasonParts,
