@@ -28,8 +28,13 @@ const rowsByKind = new Map<EntryKind, Cells[]>()
 function add(entry: Entry): void {
   // `entry.entry` is the entry's kind.
   const rows = rowsByKind.get(entry.entry) ?? []
-  rows.push(cellsOf(entry, columnsOf([entry.entry])))
+  rows.push(cellsOf(entry, columnsOf([entry.entry])).map(escapeUnderscores))
   rowsByKind.set(entry.entry, rows)
+}
+
+/** In a workbook `_x0020_` stands for a space, and SheetJS does not escape a text that looks like that. */
+function escapeUnderscores(cell: Cells[number]): Cells[number] {
+  return typeof cell === 'string' ? cell.replace(/_(?=x[\da-f]{4})/gi, '_x005F_') : cell
 }
 
 /** Strings are stored as text cells, so none is treated as a formula. */
@@ -42,7 +47,8 @@ function* piecesOfFile(kinds: readonly EntryKind[]): Generator<Uint8Array> {
       data: [headerOf([kind]), ...(rowsByKind.get(kind) ?? [])] as unknown[][],
       options: {},
     }))
-  const file = workbooks.build(sheets, { parseOptions: { dense: true } })
+  // Shared strings, as SheetJS unescapes any other text twice when it reads the file.
+  const file = workbooks.build(sheets, { parseOptions: { dense: true }, writeOptions: { bookSST: true } })
   // A copy, as a view would be sent with the whole file behind it.
   for (let at = 0; at < file.length; at += PIECE_BYTES)
     yield new Uint8Array(file.subarray(at, at + PIECE_BYTES))

@@ -12,8 +12,8 @@ const library = (): typeof import('node-xlsx') => createRequire(import.meta.url)
 /** SheetJS notation: `r` and `c` are the 0-based row and column; `s` and `e` an area's start and end. */
 type Corner = { readonly r: number; readonly c: number }
 type Area = { readonly s: Corner; readonly e: Corner }
-/** A SheetJS cell: `t` is the type (`e` error, `s` string), `v` the value, `f` the formula, `w` the displayed text. */
-type RawCell = { t: string; v?: unknown; readonly f?: string; readonly w?: string }
+/** A SheetJS cell: `t` is the type (`e` error, `s` string), `v` the value, `f` the formula, `w` the displayed text, `r` a shared string's XML. */
+type RawCell = { t: string; v?: unknown; readonly f?: string; readonly w?: string; readonly r?: string }
 /** `!data` has the cells by row and column, with holes. */
 type RawSheet = {
   readonly '!data'?: readonly (readonly RawCell[])[]
@@ -66,13 +66,22 @@ function layoutOf(sheet: RawSheet, sheetIndex: number): Layout {
   const { s, e } = areaOf(String(sheet['!fullref'] ?? sheet['!ref'] ?? 'A1'))
   if (e.c >= COLUMNS_MAX) throw tooLarge(sheetIndex, `${COLUMNS_MAX} columns`)
   if (e.r >= SHEET_ROWS_MAX) throw tooLarge(sheetIndex, `${SHEET_ROWS_MAX} rows`)
+  const isOwn = sheet['!data']?.[0]?.[0]?.v === 'entry'
   for (const cells of Object.values(sheet['!data'] ?? []))
     for (const cell of Object.values(cells ?? [])) {
+      if (isOwn && cell?.r?.includes('\n')) cell.v = withCarriageReturns(String(cell.v), cell.r)
       if (cell?.t !== 'e') continue
       cell.t = 's'
       cell.v = cell.v === undefined && cell.f !== undefined ? `=${cell.f}` : (cell.w ?? '#ERROR')
     }
   return { top: s.r, merged: mergedValuesOf(sheet, { s, e }) }
+}
+
+/** SheetJS reads CR LF as LF, but our own export must come back unchanged. */
+function withCarriageReturns(text: string, xml: string): string {
+  const breaks = xml.match(/_x[\da-f]{4}_\n?|\n/gi)?.filter(match => match.endsWith('\n')) ?? []
+  let at = 0
+  return text.replaceAll('\n', () => (/^_x000d_/i.test(breaks[at++] ?? '') ? '\r\n' : '\n'))
 }
 
 /** A merged cell has its value only in its first row. Returns that value for the rows below, by row and column. */

@@ -23,7 +23,7 @@ function cellOf(value: Entry[EntryField]): string | number | null {
   if (value === undefined) return null
   if (typeof value === 'string' || typeof value === 'number') return value
   // A list is comma-separated, unless an item would make that ambiguous; then it is JSON.
-  const isList = Array.isArray(value) && value.every(item => !/[,"[]/.test(item))
+  const isList = Array.isArray(value) && value.every(item => !/[,"[]|^\s/.test(item))
   return isList ? value.join(', ') : JSON.stringify(value)
 }
 

@@ -106,6 +106,7 @@ function unescaped(cell: Cell | undefined): string | null {
 function readEntry(row: number, get: FieldGetter, rows: RowEmitter): void {
   const entry = normalizedName(get('entry'))
   if (entry === '') return
+  rows.isExact = true
   try {
     const item = itemOf(entry, get('kind') === 'asn' ? withPlainAsns(get) : get)
     const expiryMs = 'expiresMs' in item ? (item.expiresMs ?? null) : null

@@ -1,0 +1,41 @@
+// Reads our own CSV or JSON as it was written. Other text is tidied before its format is detected, which would change
+// the texts in it, or take a line of a description for another format.
+import { isUtf8 } from 'node:buffer'
+import { CsvError, parse } from 'csv-parse/sync'
+import { ROWS_MAX } from '../limits.js'
+import { tooLarge } from '../refusal.js'
+import type { RowEmitter } from '../rows.js'
+import { ownJson, ownTable } from './ipam-export.js'
+
+const CSV_HEADER = /^entry,(?:\w+,)*(?:vrf|pool)[\w,]*\r?\n/
+const START_BYTES = 1000
+
+/** @returns false if it is another file, or was saved in another way since @throws FileRefused */
+export function readOwnText(bytes: Buffer, rows: RowEmitter): boolean {
+  const decoder = new TextDecoder()
+  const start = decoder.decode(bytes.subarray(0, START_BYTES))
+  const isJson = ownJson.recognizes(start)
+  if (!isJson && !CSV_HEADER.test(start)) return false
+  if ((rows.choices.encoding ?? 'utf-8') !== 'utf-8' || !isUtf8(bytes)) return false
+  const text = decoder.decode(bytes)
+  if (isJson) {
+    ownJson.read(text, rows)
+    rows.accounts.checkText(text, null)
+    return true
+  }
+  const lines = recordsOf(text)?.map((cells, at) => ({ row: at + 1, cells }))
+  if (lines === undefined) return false
+  if (lines.length > ROWS_MAX) throw tooLarge(`has more than ${ROWS_MAX} rows`)
+  ownTable.read(lines, rows)
+  rows.accounts.checkSheets([{ name: null, rows: lines }], false)
+  return true
+}
+
+function recordsOf(text: string): string[][] | null {
+  try {
+    return parse(text, { record_delimiter: ['\r\n', '\n'], relax_column_count: true, to: ROWS_MAX + 1 })
+  } catch (error) {
+    if (error instanceof CsvError) return null
+    throw error
+  }
+}
