@@ -48,7 +48,10 @@ function* piecesOfFile(kinds: readonly EntryKind[]): Generator<Uint8Array> {
       options: {},
     }))
   // Shared strings, as SheetJS unescapes any other text twice when it reads the file.
-  const file = workbooks.build(sheets, { parseOptions: { dense: true }, writeOptions: { bookSST: true } })
+  const file = workbooks.build(sheets, {
+    parseOptions: { dense: true },
+    writeOptions: { bookSST: true },
+  })
   // A copy, as a view would be sent with the whole file behind it.
   for (let at = 0; at < file.length; at += PIECE_BYTES)
     yield new Uint8Array(file.subarray(at, at + PIECE_BYTES))

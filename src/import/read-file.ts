@@ -5,6 +5,7 @@ import type { FileColumn } from './file-columns.js'
 import { unsupportedFileTypes, workbookKindOf } from './file-signatures.js'
 import { commentsOf, tableFormats, textFormats } from './formats/formats.js'
 import { isOwnTable, ownJson, ownTable, readOwnTables } from './formats/ipam-export.js'
+import { readOwnText } from './formats/ipam-export-text.js'
 import { notePartialList } from './formats/json.js'
 import { notRead, refuseOtherKind } from './formats/other-kinds.js'
 import { FileRefused } from './refusal.js'
@@ -59,6 +60,7 @@ export function readFile(
     rows.accounts.checkSheets(sheets, false)
     return buildMetadata(isIpamExport ? ownTable.kind : workbookKind, null, rows)
   }
+  if (readOwnText(bytes, rows)) return buildMetadata(ownTable.kind, 'utf-8', rows)
   const text = decode(bytes, choices.encoding)
   if (text.text.trim() === '') throw new FileRefused('file-empty', 'The file is empty.')
   noteGuessedEncoding(text, rows)

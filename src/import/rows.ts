@@ -260,6 +260,8 @@ export class RowEmitter {
   readonly columns = new FileColumns()
   readonly accounts = new Accounts()
   sheet: string | null = null
+  /** Set for our own formats, whose texts are not tidied. */
+  isExact = false
   /** Returns a row's original cells for the preview; set by the table reader. */
   cellsOf: (row: number) => readonly string[] | null = () => null
 
@@ -303,7 +305,7 @@ export class RowEmitter {
   }
 
   add(row: number, item: Item, notes: readonly string[] = []): void {
-    const fit = fitToStoredFields(item)
+    const fit = fitToStoredFields(item, this.isExact)
     this.#push({
       row,
       sheet: this.sheet,

@@ -13,7 +13,13 @@ const library = (): typeof import('node-xlsx') => createRequire(import.meta.url)
 type Corner = { readonly r: number; readonly c: number }
 type Area = { readonly s: Corner; readonly e: Corner }
 /** A SheetJS cell: `t` is the type (`e` error, `s` string), `v` the value, `f` the formula, `w` the displayed text, `r` a shared string's XML. */
-type RawCell = { t: string; v?: unknown; readonly f?: string; readonly w?: string; readonly r?: string }
+type RawCell = {
+  t: string
+  v?: unknown
+  readonly f?: string
+  readonly w?: string
+  readonly r?: string
+}
 /** `!data` has the cells by row and column, with holes. */
 type RawSheet = {
   readonly '!data'?: readonly (readonly RawCell[])[]

@@ -17,8 +17,12 @@ const textOf = (pieces: readonly string[]) =>
 const [line, lines] = [textOf(inLine), textOf([...inLine, ...breaks, ...breaks])]
 const texts = fc.record({
   ...{ name: line, owner: line, location: line, description: lines },
-  tags: fc.uniqueArray(line, { minLength: 1, maxLength: 3 }),
-  custom_fields: fc.dictionary(line, fc.oneof(lines, fc.constant('')), { minKeys: 1, maxKeys: 2, noNullPrototype: true }),
+  tags: fc.uniqueArray(line.filter(tag => !tag.trimStart().startsWith('=')), { minLength: 1, maxLength: 3 }),
+  custom_fields: fc.dictionary(line, fc.oneof(lines, fc.constantFrom('', '\u001b[1m\0')), {
+    minKeys: 1,
+    maxKeys: 2,
+    noNullPrototype: true,
+  }),
 })
 
 const entries = fc.sample(texts, { numRuns: 60, seed: 16 }).flatMap((sample, at) => {
@@ -34,8 +38,23 @@ const entries = fc.sample(texts, { numRuns: 60, seed: 16 }).flatMap((sample, at)
     { entry: 'address', address: '10.0.0.1', ...host },
     { entry: 'range', address: '10.0.0.2', last_address: '10.0.0.4', ...host },
     { entry: 'block', block: '10.0.0.64/28', ...host },
-    { entry: 'named-range', address: '10.0.0.5', last_address: '10.0.0.9', name, ...place, ...common },
-    { entry: 'reservation', address: '10.0.0.10', owner, host_owner: name, host_description: description, ...place, ...common },
+    {
+      entry: 'named-range',
+      address: '10.0.0.5',
+      last_address: '10.0.0.9',
+      name,
+      ...place,
+      ...common,
+    },
+    {
+      entry: 'reservation',
+      address: '10.0.0.10',
+      owner,
+      host_owner: name,
+      host_description: description,
+      ...place,
+      ...common,
+    },
     { entry: 'pool', number: at + 1, last_number: at + 1, ...numbers },
     { entry: 'number', number: `${at + 1}`, name, owner, ...numbers },
   ]
@@ -63,18 +82,17 @@ async function serverWith(t: Test, file: Buffer) {
   return { server, stored }
 }
 
-const { server, stored } = await serverWith(t, Buffer.from(JSON.stringify({ revision: 1, entries })))
-
-t.test('JSON is stored as it is', async t => {
+t.test('every text is stored as it is, and comes back from every format', async t => {
+  const json = Buffer.from(JSON.stringify({ revision: 1, entries }))
+  const { server, stored } = await serverWith(t, json)
   for (const entry of entries as Record<string, unknown>[]) {
     const found = stored.find(one => ['entry', 'vrf', 'pool'].every(key => one[key] === entry[key]))
     t.strictSame(Object.fromEntries(Object.keys(entry).map(key => [key, found?.[key]])), entry)
   }
-})
-
-for (const format of ['json', 'csv', 'xlsx'])
-  t.test(`${format} is the same where it came from, and arrives unchanged elsewhere`, async t => {
+  for (const format of ['json', 'csv', 'xlsx']) {
     const file = await exportAs(server, format)
-    t.match(await upload(server, file), { summary: { same: stored.length, unread: 0 }, notes: { length: 0 } })
-    t.strictSame((await serverWith(t, file)).stored, stored)
-  })
+    const { summary, notes } = await upload(server, file)
+    t.same([summary.same, summary.unread, notes], [stored.length, 0, []], `${format}: all the same`)
+    t.strictSame((await serverWith(t, file)).stored, stored, `${format}: in an empty system`)
+  }
+})

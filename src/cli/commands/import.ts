@@ -31,6 +31,7 @@ type Options = {
   readonly column: readonly string[]
   readonly dayOrder?: string
   readonly leases?: boolean
+  readonly outside?: boolean
   readonly undo?: string
   readonly fromNetbox?: string
   readonly token?: string
@@ -73,6 +74,7 @@ export function importCommand(io: ProcessIo): Command {
       (mapping: string, previous: readonly string[]) => [...previous, mapping],
       [],
     )
+    .option('--outside', 'import addresses that have no mask and lie in no network without one')
     .option('--leases', "also import a DHCP server's current leases")
     .addOption(
       new Option('--day-order <order>', 'how to read dates such as 5/4/2030').choices([
@@ -117,9 +119,12 @@ export function importCommand(io: ProcessIo): Command {
 async function upload(client: Client, { name, bytes }: Source, options: Options): Promise<Import> {
   const form = new FormData()
   form.set('file', new Blob([bytes]), name)
-  const { vrf, encoding, existing, leases, dayOrder: day_order } = options
+  const { vrf, encoding, existing, leases, outside, dayOrder: day_order } = options
   const columns = Object.fromEntries(options.column.map(parseColumnMapping))
-  form.set('choices', JSON.stringify({ vrf, encoding, existing, leases, day_order, columns }))
+  form.set(
+    'choices',
+    JSON.stringify({ vrf, encoding, existing, leases, outside, day_order, columns }),
+  )
   // Response is only used to encode the form as multipart.
   const body = new Response(form)
   return client.call({

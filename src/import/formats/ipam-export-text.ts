@@ -5,6 +5,7 @@ import { CsvError, parse } from 'csv-parse/sync'
 import { ROWS_MAX } from '../limits.js'
 import { tooLarge } from '../refusal.js'
 import type { RowEmitter } from '../rows.js'
+import { commentsOf } from './formats.js'
 import { ownJson, ownTable } from './ipam-export.js'
 
 const CSV_HEADER = /^entry,(?:\w+,)*(?:vrf|pool)[\w,]*\r?\n/
@@ -20,7 +21,7 @@ export function readOwnText(bytes: Buffer, rows: RowEmitter): boolean {
   const text = decoder.decode(bytes)
   if (isJson) {
     ownJson.read(text, rows)
-    rows.accounts.checkText(text, null)
+    rows.accounts.checkText(text, commentsOf(ownJson, text))
     return true
   }
   const lines = recordsOf(text)?.map((cells, at) => ({ row: at + 1, cells }))
@@ -33,7 +34,11 @@ export function readOwnText(bytes: Buffer, rows: RowEmitter): boolean {
 
 function recordsOf(text: string): string[][] | null {
   try {
-    return parse(text, { record_delimiter: ['\r\n', '\n'], relax_column_count: true, to: ROWS_MAX + 1 })
+    return parse(text, {
+      record_delimiter: ['\r\n', '\n'],
+      relax_column_count: true,
+      to: ROWS_MAX + 1,
+    })
   } catch (error) {
     if (error instanceof CsvError) return null
     throw error

@@ -72,9 +72,14 @@ export async function planImport(
 ): Promise<StoredPlan> {
   const { access } = uploader
   const parts = new PlanParts(rows.roughCount)
-  const plan = makePlan(rows, new ImportState(access.view), options)
+  const notes = [...fileInfo.notes]
+  const plan = makePlan(rows, new ImportState(access.view), options, notes)
   await visitInSlices(access, parts.fill(plan), () => {})
-  return storePlan(uploader, { name, about: { ...fileInfo, counts: parts.counts }, parts }, key)
+  return storePlan(
+    uploader,
+    { name, about: { ...fileInfo, notes, counts: parts.counts }, parts },
+    key,
+  )
 }
 
 /** The ledger decides whether the key is new. If it is not, the result is the import of the earlier try. */

@@ -1,5 +1,5 @@
-// The import options: the VRF, what to do with existing entries, whether to import DHCP leases, the date format and the
-// encoding. Changing one recomputes the preview.
+// The import options: the VRF, what to do with existing entries, DHCP leases and addresses in no network, the date format
+// and the encoding. Changing one recomputes the preview.
 import type { ReactNode } from 'react'
 import type { Api } from '../api/types'
 import { t } from '../look/i18n'
@@ -54,6 +54,18 @@ export function ImportOptions({ importJob, choices: savedChoices }: Props): Reac
           options={[
             ['false', t('skip')],
             ['true', t('importWithExpiry')],
+          ]}
+        />
+      )}
+      {(choices.outside !== undefined ||
+        importJob.notes.some(note => note.includes('--outside'))) && (
+        <SelectField
+          label={t('addressesInNoNetwork')}
+          value={String(choices.outside ?? false)}
+          onChange={value => changeChoices({ outside: value === 'true' })}
+          options={[
+            ['false', t('auto')],
+            ['true', t('importWithoutNetwork')],
           ]}
         />
       )}

@@ -36,6 +36,8 @@ export type Choices = {
   readonly day_order?: string
   /** Whether to import active DHCP leases too. */
   readonly leases?: boolean
+  /** Whether addresses that lie in no network are imported without one. */
+  readonly outside?: boolean
 }
 
 const noChoices: Choices = { columns: {}, cells: [] }

@@ -38,6 +38,12 @@ const importOptions = {
   day_order: Type.Optional(
     Type.String({ enum: [...dayOrders], description: 'How to read dates like 5/4/2030.' }),
   ),
+  outside: Type.Optional(
+    Type.Boolean({
+      description:
+        'Import addresses that have no mask and lie in no network without one, instead of guessing a network or leaving them out.',
+    }),
+  ),
   leases: Type.Optional(
     Type.Boolean({
       description: 'Also import active DHCP leases, with their expiry times.',

@@ -101,7 +101,11 @@ function uploadOf(
       cells: cells.map(cell => ({ ...cell, sheet: cell.sheet ?? null })),
       nowMs: app.nowMs(),
     },
-    options: { vrf, existing: existing as PlanOptions['existing'] },
+    options: {
+      vrf,
+      existing: existing as PlanOptions['existing'],
+      outside: requestOptions.outside === true,
+    },
   }
 }
 
