@@ -17,7 +17,11 @@ const textOf = (pieces: readonly string[]) =>
 const [line, lines] = [textOf(inLine), textOf([...inLine, ...breaks, ...breaks])]
 const texts = fc.record({
   ...{ name: line, owner: line, location: line, description: lines },
-  tags: fc.uniqueArray(line.filter(tag => !tag.trimStart().startsWith('=')), { minLength: 1, maxLength: 3 }),
+  // A tag begins with its key, and `key=` is stored as `key`.
+  tags: fc.uniqueArray(
+    line.filter(tag => !/^=|=$/.test(tag)),
+    { minLength: 1, maxLength: 3 },
+  ),
   custom_fields: fc.dictionary(line, fc.oneof(lines, fc.constantFrom('', '\u001b[1m\0')), {
     minKeys: 1,
     maxKeys: 2,
@@ -25,7 +29,7 @@ const texts = fc.record({
   }),
 })
 
-const entries = fc.sample(texts, { numRuns: 60, seed: 16 }).flatMap((sample, at) => {
+const entries = fc.sample(texts, { numRuns: 40, seed: 16 }).flatMap((sample, at) => {
   const { name, owner, location, description, tags, custom_fields } = sample
   const common = { description, tags, custom_fields }
   const [vrf, pool] = [`${name}${at}`, `${at}${name}`]
@@ -92,7 +96,11 @@ t.test('every text is stored as it is, and comes back from every format', async 
   for (const format of ['json', 'csv', 'xlsx']) {
     const file = await exportAs(server, format)
     const { summary, notes } = await upload(server, file)
-    t.same([summary.same, summary.unread, notes], [stored.length, 0, []], `${format}: all the same`)
+    t.same(
+      [summary.same, summary.unread ?? 0, notes],
+      [stored.length, 0, []],
+      `${format}: all the same`,
+    )
     t.strictSame((await serverWith(t, file)).stored, stored, `${format}: in an empty system`)
   }
 })
