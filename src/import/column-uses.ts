@@ -162,8 +162,13 @@ function useFromLabel(column: Candidate, all: readonly Candidate[]): ColumnMeani
 }
 
 /** In a list of networks, an address column after the network column is not a host: it may be the firewall's address. */
-function belongsToNetwork({ at, sample, values }: Candidate, all: readonly Candidate[]): boolean {
-  const network = withUse(all.slice(0, at), 'network')
+function belongsToNetwork(
+  { at, title, sample, values }: Candidate,
+  all: readonly Candidate[],
+): boolean {
+  // Under a header that says nothing, several rows show the same for a column before it.
+  const isAnywhere = addressLabelOf(title) === null && values.length > 1
+  const network = withUse(isAnywhere ? all : all.slice(0, at), 'network')
   if (network === undefined || withUse(all, 'address', 'mac')) return false
   // A list of hosts names the same network beside several addresses.
   const networks = new Set(sample.map(({ cells }) => textOf(cells[network.at])))
@@ -228,8 +233,7 @@ function guessNetwork(column: Candidate, all: readonly Candidate[]): ColumnMeani
   if (kinds.includes('address') || !mostly(kinds.map(String), kind => kind === 'network'))
     return null
   const isFurther = all.some(one => one.use === 'network' && one.values.some(looksLikeAddress))
-  if (isAboutOtherNetwork(title)) return isFurther || withUse(all, 'address') ? null : 'network'
-  return isFurther && isRepetitive(values) ? null : 'network'
+  return isAboutOtherNetwork(title) || (isFurther && isRepetitive(values)) ? null : 'network'
 }
 
 function guessAddress(column: Candidate, all: readonly Candidate[]): ColumnMeaning | null {
@@ -238,13 +242,14 @@ function guessAddress(column: Candidate, all: readonly Candidate[]): ColumnMeani
   if (!mostly(values, text => looksLikeAddress(text) && !/^(?:255|0)\./.test(text))) return null
   if (withUse(all, 'first', 'asn', 'rd', 'clientId') || belongsToNetwork(column, all)) return null
   if (values.every(isNetwork)) return null
+  const isForeign = isAboutOtherHost(title) || isAboutOtherNetwork(title)
   const main = withUse(all, 'address')
   if (main === undefined) {
     // "Remote end IP" is what a table lists if it lists nothing else.
     const isSubject = addressLabelOf(title) !== null && !withUse(all, 'network', 'vlan')
-    return isSubject || !isAboutOtherHost(title) ? 'address' : null
+    return isSubject || !isForeign ? 'address' : null
   }
-  if (isAboutOtherHost(title) || isRepetitive(values)) return null
+  if (isForeign || isRepetitive(values)) return null
   // Without any header, nothing says whose a second address of the same family is.
   const isOtherFamily = mostly(values, isIpv6) !== mostly(main.values, isIpv6)
   return isOtherFamily || !/^column \d+$/.test(title) ? 'address' : null
@@ -264,7 +269,6 @@ function guessText(
   if (mostly(values, text => HOSTNAME.test(text)))
     // Host names are mostly unique, so a column of repeated values is something else.
     return isRepetitive(values) || withUse(all, 'hostname') ? null : 'hostname'
-  return mostly(values, text => text.includes(' ')) && !withUse(all, 'description')
-    ? 'description'
-    : null
+  const isText = mostly(values, text => /\p{L}/u.test(text))
+  return isText && !withUse(all, 'description') ? 'description' : null
 }

@@ -3,6 +3,7 @@ import { readAligned } from './aligned.js'
 import { isAddress } from './column-uses.js'
 import type { SheetRow } from './sheet.js'
 
+export const FENCE = /^[ \t]*(?:```|~~~)[ \t]*[\w-]*[ \t]*$/
 const BAR = /(?<!\\)[|│┃║]/
 /** `|---|:-:|`, `+===+===+`, `├───┼───┤`, or the line under a heading. */
 const RULE = /^(?=.*[-=\u2500-\u257f])[-=+:|\s\u2500-\u257f]+$/
@@ -13,7 +14,7 @@ const SAMPLE_CHARACTERS = 256 * 1024
 const LINE_CHARACTERS_MAX = 2000
 /** Code, an escaped character, a link, emphasis, or a tag or footnote mark. */
 const MARKUP =
-  /`+([^`]+)`+|\\([^a-zA-Z\d\s])|!?\[([^[\]]*)\]\([^()]*\)|(?<![\w*.])(\*{1,3}|_{1,3})(?![\s*_])(.{1,300}?)(?<!\s)\4(?![\w*])|<\/?(?:a|b|i|em|strong|code|kbd|span|su[bp])\b[^<>]*>|\[\^\w+\]/g
+  /`+([^`]+)`+|\\([^a-zA-Z\d\s])|!?\[\[?([^[\]]*)\](?:\]|\([^()]*\))|(?<![\w*.])(\*{1,3}|_{1,3})(?![\s*_])(.{1,300}?)(?<!\s)\4(?![\w*])|<\/?(?:a|b|i|em|strong|code|kbd|span|su[bp])\b[^<>]*>|\[\^\w+\]/g
 
 export function isDrawn(text: string): boolean {
   const lines = text.slice(0, SAMPLE_CHARACTERS).split('\n')
@@ -29,19 +30,36 @@ const isRow = (line: string) => BAR.test(line) && !RULE.test(line)
 
 export function readDrawn(text: string): SheetRow[] {
   const lines = text.split('\n').map(line => line.replace(/^ *(?:> ?)+/, ''))
-  const kinds = lines.map(line =>
-    line.trim() === '' ? 'blank' : BAR.test(line) || RULE.test(line) ? 'drawn' : 'text',
-  )
+  const kinds = lines.map(line => {
+    if (line.trim() === '' || FENCE.test(line)) return 'blank'
+    return BAR.test(line) || RULE.test(line) ? 'drawn' : 'text'
+  })
   const rows: SheetRow[] = []
+  let [isCode, width] = [false, 0]
   for (let start = 0, end = 1; start < lines.length; start = end++) {
-    while (kinds[end] === kinds[start]) end++
+    if (FENCE.test(lines[start] ?? '')) isCode = !isCode
     if (kinds[start] === 'blank') continue
+    while (kinds[end] === kinds[start]) end++
     const block = lines.slice(start, end)
     const isTable = block.some(line => RULE.test(line) || line.trim().search(BAR) === 0)
-    for (const one of isTable ? tableRows(block) : textRows(block))
-      rows.push({ ...one, row: one.row + start })
+    const found = isTable ? tableRows(block) : textRows(block)
+    const first = found.find(({ role }) => role !== 'prose')?.cells ?? []
+    // The boxes and lines of a diagram are no table.
+    if (isTable && (first.length < 2 || isCode) && !isGrid(found, first.length)) continue
+    // Rows without a header continue the table before them only if they are as wide.
+    if (width > 0 && first.length !== width && first.some(isAddress))
+      rows.push({ row: start + 1, cells: [], role: 'head' })
+    width = first.length || width
+    for (const one of found)
+      if (!isCode || one.role !== 'prose') rows.push({ ...one, row: one.row + start })
   }
   return rows
+}
+
+function isGrid(rows: readonly SheetRow[], width: number): boolean {
+  const hasHead = rows.some(({ role }) => role === 'head')
+  const full = rows.filter(({ cells }) => cells.length === width && !cells.includes(''))
+  return rows.length > 1 && (hasHead || (width > 1 && full.length > rows.length / 2))
 }
 
 function tableRows(lines: readonly string[]): SheetRow[] {

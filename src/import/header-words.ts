@@ -103,9 +103,11 @@ export function meaningOf(header: string): ColumnMeaning | null {
   const whole = meanings.get(normalizeHeader(header))
   if (whole !== undefined || !header.includes('/')) return whole ?? null
   // "Notes/Use" means what its first part means. The others must be known too, unlike in "User/Password".
-  const [first = '', ...others] = header.split('/').map(normalizeHeader)
-  const areKnown = others.every(part => meanings.has(part) || /^len(?:gth)?$/.test(part))
-  return areKnown ? (meanings.get(first) ?? null) : null
+  const parts = header.split('/').map(normalizeHeader)
+  const known = parts
+    .filter(part => !/^(?:len|length|range)$/.test(part))
+    .map(part => meanings.get(part))
+  return known.includes(undefined) ? null : (known[0] ?? null)
 }
 
 /** Normalizes a header, so that `MAC-Adresse*` matches `mac_adresse`. */

@@ -19,11 +19,13 @@ export type SheetTable = {
 
 /** The most title rows above a table. */
 const TITLES_MAX = 20
+/** A network of each family. */
+const FACT_NETWORKS_MAX = 2
 
 /** @param chosen the user's column mappings */
 export function splitIntoTables({ rows }: Sheet, chosen: ColumnMappings): SheetTable[] {
   // An address written as four columns, one per octet, becomes one column.
-  const nonEmptyRows = withOctetsJoined(rows.filter(row => !isEmptyRow(row)))
+  const nonEmptyRows = withOctetsJoined(rows.filter(row => row.role === 'head' || !isEmptyRow(row)))
   const headerIndexes = headerRowIndexes(nonEmptyRows, chosen)
   if (headerIndexes.length === 0)
     return nonEmptyRows.length === 0 ? [] : [blockWithoutHeader(nonEmptyRows, chosen)]
@@ -40,7 +42,7 @@ export function splitIntoTables({ rows }: Sheet, chosen: ColumnMappings): SheetT
     const titleRows = [...pendingTitles, ...nonEmptyRows.slice(starts[n], at)]
     const knownCount = head.cells.filter(cell => useOf(textOf(cell), chosen) !== null).length
     pendingTitles = []
-    if (knownCount === 0 && isFactSheet(body)) {
+    if (knownCount <= 1 && isFactSheet(body)) {
       pendingTitles = [...titleRows, ...body]
       return []
     }
@@ -69,9 +71,13 @@ function isFactSheet(rows: readonly SheetRow[]): boolean {
   const facts = rows.filter(hasAddressCell).map(({ cells }) => cells.map(textOf).filter(Boolean))
   const isLabel = (text: string) =>
     text.endsWith(':') || meaningOf(text) !== null || isAboutOtherHost(text)
+  const networks = facts.filter(texts => networkIn(texts.join(' ')) || texts[1]?.startsWith('255.'))
   return (
-    facts.some(texts => networkIn(texts.join(' ')) !== null || texts[1]?.startsWith('255.')) &&
-    facts.filter(([first = '']) => isLabel(first)).length > facts.length / 2
+    networks.length > 0 &&
+    networks.length <= FACT_NETWORKS_MAX &&
+    facts.filter(([first = '', ...rest]) => isLabel(first) && rest.filter(isAddress).length === 1)
+      .length >
+      facts.length / 2
   )
 }
 
@@ -169,7 +175,7 @@ function firstTitleIndex(
     (nonEmptyRows[at]?.row ?? 0) - (nonEmptyRows[at - 1]?.row ?? 0) > 1
   let start = head
   while (nonEmptyRows[start - 1]?.role === 'prose') start--
-  if (start < head) return start
+  if (start < head || nonEmptyRows[head]?.role === 'head') return start
   while (start > previousHead + 1 && head - start < TITLES_MAX) {
     if (start < head && hasGapAbove(start)) break
     const texts = (nonEmptyRows[start - 1] as SheetRow).cells

@@ -38,7 +38,7 @@ export function spansOf({ cells }: SheetRow): readonly Span[] {
 export function titlesBySpan(titles: readonly SheetRow[], spans: readonly Span[]): SheetRow[][] {
   let previous: SheetRow[] = []
   return spans.map(({ start, end }) => {
-    const spanTitles = titles.map(({ row, cells }) => ({ row, cells: cells.slice(start, end) }))
+    const spanTitles = titles.map(one => ({ ...one, cells: one.cells.slice(start, end) }))
     if (spanTitles.some(({ cells }) => cells.some(cell => textOf(cell) !== '')))
       previous = spanTitles
     return previous

@@ -1,6 +1,7 @@
 // Decodes bytes to text, detecting the encoding by BOM, then by validity, then by heuristics for legacy encodings.
 import { isUtf8 } from 'node:buffer'
 import { stripVTControlCharacters } from 'node:util'
+import { FENCE, isDrawn } from './drawn.js'
 import { FileRefused } from './refusal.js'
 
 export const encodings = [
@@ -42,10 +43,9 @@ export function decode(bytes: Uint8Array, requested: Encoding | null = null): Te
 
 /** Strips ANSI colours and Markdown code fences from pasted tables, preserving line numbers. */
 function tidy(decoded: string): string {
-  return stripVTControlCharacters(decoded)
-    .replaceAll('\0', '')
-    .replace(/\r\n?/g, '\n')
-    .replace(/^[ \t]*(?:```|~~~)[ \t]*\w*[ \t]*$/gm, '')
+  const text = stripVTControlCharacters(decoded).replaceAll('\0', '').replace(/\r\n?/g, '\n')
+  // Among drawn tables, the fences tell code from prose.
+  return isDrawn(text) ? text : text.replace(new RegExp(FENCE, 'gm'), '')
 }
 
 function bomOf([first, second, third]: Uint8Array): Encoding | null {

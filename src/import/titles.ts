@@ -38,7 +38,12 @@ export function readTitles(titles: readonly SheetRow[], rows: RowEmitter): strin
   const texts = titles.map(({ row, cells }) => ({ row, text: tidy(cells.map(textOf).join(' ')) }))
   const named = texts.flatMap((title, at) => {
     const cidr = networkIn(title.text)
-    // A default route or a single host is not a network of the plan.
+    // Prose also gives hosts with their masks. A default route or a single host is not a network of the plan.
+    if (
+      titles[at]?.role === 'prose' &&
+      !title.text.toLowerCase().includes(cidr?.split('/')[0] ?? '')
+    )
+      return []
     return cidr === null || /\/(?:0|128)$|\.\d+\/32$/.test(cidr) ? [] : [{ ...title, at, cidr }]
   })
   const own = innermostOf(named.map(({ cidr }) => cidr))
@@ -89,7 +94,7 @@ export function networkIn(text: string): string | null {
  * @returns the row's cells in this table, or null if it is not a heading
  */
 export function headingIn({ row, cells, role }: SheetRow, columns: Columns): SheetRow | null {
-  if (role === 'prose') return { row, cells }
+  if (role === 'prose') return { row, cells, role }
   const address = cells[columns.at('address')]
   if (typeof address === 'string' && /^[\d.]+$/.test(address)) return null
   const tableCells = cells.filter((_, at) => columns.all[at]?.title !== '').map(textOf)

@@ -79,9 +79,9 @@ const examples: readonly (readonly [name: string, file: string, rows: readonly s
      |---|---|---|
      | hub | 10.20.9.1 | rack |
 
-     | Service | Port |
+     | Source | Destination |
      |---|---|
-     | web | 443 |
+     | 10.1.0.0/16 | 192.0.2.0/24 |
 
      That is all, folks.`,
     [
@@ -129,6 +129,30 @@ const examples: readonly (readonly [name: string, file: string, rows: readonly s
     'an aligned table in a fenced block',
     '| IP | Name |\n|---|---|\n| 10.0.0.5 | a |\n\n```text\nName  IP\nb     10.0.0.6\n```',
     ['address 10.0.0.5 hostname=a', 'address 10.0.0.6 hostname=b'],
+  ],
+  [
+    'commands, diagrams and hosts in prose make no rows',
+    [
+      '| IP | Name |\n|---|---|\n| 10.0.0.5 | [[a]] |\n',
+      '```sh\nip route add 10.8.0.0/24 dev tun0\n```',
+      '```\n+----------+\n| 10.0.0.1 |\n+----------+\n     |\n```',
+      'The modem has 192.0.2.7/24.\n',
+      '| IP | Name |\n|---|---|\n| 10.0.0.6 | b |',
+    ].join('\n'),
+    ['address 10.0.0.5 hostname=a', 'address 10.0.0.6 hostname=b'],
+  ],
+  [
+    'a table with an empty header, or none, is not read under the one before',
+    [
+      '| Subnet | Notes |\n|---|---|\n| 10.0.0.0/24 | lan |',
+      '| | |\n|---|---|\n| a | 10.0.0.5 |',
+      '| 10.0.0.6 | b | in the hall |',
+    ].join('\n\n'),
+    [
+      'network 10.0.0.0/24 description=lan',
+      'address 10.0.0.5 hostname=a',
+      'address 10.0.0.6 description=in the hall hostname=b',
+    ],
   ],
   [
     'Markdown in a cell of a CSV file',

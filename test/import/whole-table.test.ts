@@ -19,6 +19,12 @@ const tables: readonly Table[] = [
     ['network 10.60.0.0/24 description=office', 'network 10.60.8.0/22 description=lab'],
   ],
   [
+    'the same with the address first, and names that are no host names',
+    'Firewall,Block,Area',
+    ['10.60.0.1,10.60.0.0/24,Büro', '10.60.8.1,10.60.8.0/22,Küche'],
+    ['network 10.60.0.0/24 description=Büro', 'network 10.60.8.0/22 description=Küche'],
+  ],
+  [
     'a CIDR that repeats is the network of hosts',
     'Box,Segment,Endpoint',
     ['a,10.6.0.0/25,10.6.0.5', 'b,10.6.0.0/25,10.6.0.6'],
