@@ -28,11 +28,14 @@ const OPTION_CHARACTERS = 300
 const NEVER_INVENTORY = /^(?:(?:0|127|22[4-9]|2[34]\d|25[0-5])\.|fe80:|ff[\da-f]{2}:)/
 /** Settings that name a server for clients to use. Routers (option 3) are not among them: a gateway is inventory. */
 const SERVER =
-  /\b(?:dns|ntp|wins|tftp|relay|forwarders)\b|dns_?servers?|name-?servers?|(?:time|log|next|dhcp)-server|server-id|dhcp-boot|^\s*server=|:\/\/\[?$|(?:option(?:value|id)?[\s=>]+(?:[\w:-]+,)?|"code":\s*)0*(?:[467]|23|4[24]|66|150)\b/i
+  /(?<![a-z])(?:dns|ntp|wins|tftp|relay|forwarders)(?:servers?|(?![a-z\d]))|name-?servers?|(?:time|log|next|dhcp)-server|server-id|dhcp-boot|^\s*server=|:\/\/\[?$|(?:option(?:value|id)?[\s=>]+(?:[\w:-]+,)?|"code":\s*)0*(?:[467]|23|4[24]|66|150)\b/i
 /** The start of a line that has only a value, whose name is in a line above. */
-const ONLY_VALUE = /^\s*(?:"data":|<Value>|-)?[\s"\d.,]*$/
-/** Columns that follow from a row's network. */
-const DERIVED = /usable|broadcast|host ?(?:min|max|range)|nutzbar/i
+const ONLY_VALUE = /^\s*(?:"data":|<Value>|-|\s)[\s"\d.,]*$/
+/** Where the name of a setting stops applying. */
+const SETTING_END = /[;{}\]]|<OptionValue>|gateway|router/i
+/** Columns that follow from a row's network, or only look like addresses. */
+const NOT_MISSED =
+  /usable|nutzbar|broadcast|host ?(?:min|max|range)|(?:first|last) host|firmware|version/i
 
 export class Accounts {
   /** The DNS servers and the like that went into no row. */
@@ -50,26 +53,36 @@ export class Accounts {
   #lastNetwork = ''
 
   get unread(): Unread {
-    return { count: this.#count, lines: this.#lines }
+    // A reader reports its lines before the frame does.
+    const sheets = this.#lines.map(({ sheet }) => sheet)
+    const lines = [...this.#lines].sort(
+      (one, other) =>
+        sheets.indexOf(one.sheet) - sheets.indexOf(other.sheet) ||
+        (one.row ?? 0) - (other.row ?? 0),
+    )
+    return { count: this.#count, lines }
   }
 
   /** Counts all that the row shows as read. */
   enter(row: ParsedRow, columns: readonly FileColumn[]): void {
     if (!('item' in row)) {
-      this.know([row.value, row.cells])
+      // A row that is left out as a heading or a remark does not explain the addresses in its other cells.
+      const isExplained = row.result === 'refused' || [...addressesIn(row.value)].length > 0
+      this.know([row.value, isExplained ? row.cells : null])
       return
     }
     const { item, cells, notes } = row
-    if ('ip' in item) this.#addresses.add(keyOf(item.ip))
+    const ip = 'ip' in item ? item.ip : null
+    if (ip !== null) this.#addresses.add(keyOf(ip))
     if (item.type === 'range' || item.type === 'named-range')
       this.#rangeEnds.add(item.first).add(item.last)
     if (item.type !== 'block' && 'prefixLength' in item && item.prefixLength !== null)
       this.#knowNetworkOf('ip' in item ? item.ip : item.first, item.prefixLength)
-    for (const name in item) if (name !== 'ip') this.know(item[name as keyof typeof item])
+    for (const value of Object.values(item)) if (value && value !== ip) this.know(value)
     this.know(notes)
     for (const [at, cell] of cells?.entries() ?? []) {
       const { use, title } = columns[at] as FileColumn
-      if (use === 'none' || (use === null && DERIVED.test(title))) this.know(cell)
+      if (use === 'none' || (use === null && NOT_MISSED.test(title))) this.know(cell)
       else if (use === null && SERVER.test(title))
         for (const { ip } of addressesIn(cell)) this.#noteServer(ip)
     }
@@ -126,9 +139,10 @@ export class Accounts {
       if (mention.end <= quotedTo || this.#isRead(mention)) continue
       const from = Math.max(0, mention.at - LEAD_CHARACTERS)
       const lead = line.slice(Math.max(0, mention.at - OPTION_CHARACTERS), mention.at)
-      // Only the statement or object that the address stands in says what it is.
-      const setting = (ONLY_VALUE.test(lead) ? above() + lead : lead).split(/[;{}\]]|<OptionValue>/)
-      const isServer = mention.prefixLength === null && SERVER.test(setting.at(-1) ?? '')
+      const context = ONLY_VALUE.test(lead) ? above() + lead : lead
+      const setting = context.split(SETTING_END).at(-1) ?? ''
+      const isServer =
+        mention.prefixLength === null && SERVER.test(setting) && !/range|pool/i.test(setting)
       if (isServer && this.#noteServer(mention.ip)) continue
       const start = line.length <= EXCERPT_CHARACTERS ? 0 : from
       quotedTo = start + EXCERPT_CHARACTERS
@@ -150,9 +164,10 @@ export class Accounts {
 
   #isRead({ ip, prefixLength }: Mention): boolean {
     const isKnown = this.#addresses.has(keyOf(ip))
-    // A network ends in an even digit or a colon, which spares most hosts the arithmetic.
-    const network =
-      prefixLength === null || /[13579]$/.test(ip) ? null : networkOf(ip, prefixLength)
+    // This spares most hosts the arithmetic.
+    const mayBeNetwork =
+      prefixLength !== null && (isSmall(ip, prefixLength) || /(?:[.:]0|:)$/.test(ip))
+    const network = mayBeNetwork ? networkOf(ip, prefixLength) : null
     if (network === null || network.first !== ip || network.last === ip)
       return isKnown || NEVER_INVENTORY.test(ip)
     return (
@@ -164,8 +179,7 @@ export class Accounts {
   }
 
   #knowNetworkOf(ip: string, prefixLength: number): void {
-    const isSmall = prefixLength > (ip.includes(':') ? 112 : 24)
-    const key = `${isSmall ? ip : ip.replace(/\w+$/, '')}/${prefixLength}`
+    const key = `${isSmall(ip, prefixLength) ? ip : ip.replace(/\w+$/, '')}/${prefixLength}`
     const network = key === this.#lastNetwork ? null : networkOf(ip, prefixLength)
     this.#lastNetwork = key
     if (network === null) return
@@ -173,6 +187,9 @@ export class Accounts {
     this.#addresses.add(keyOf(network.first)).add(keyOf(network.last))
   }
 }
+
+/** Whether the prefix reaches into the last octet or group. */
+const isSmall = (ip: string, prefixLength: number) => prefixLength > (ip.includes(':') ? 112 : 24)
 
 function networkOf(ip: string, prefixLength: number) {
   const cidr = parseCidr(`${ip}/${prefixLength}`)

@@ -69,6 +69,7 @@ test('an unknown statement is reported with its line, even inside a pool or besi
     'novel 10.1.0.150;',
     'novel 10.1.0.0/25;',
     'novel 2001:db8::/48;',
+    'novel-pool dns 10.3.0.1 10.3.0.9;',
     'novel "#1" 10.3.0.1;',
     'option ntp-servers 10.2.0.1; novel 10.3.0.1;',
   ])
@@ -98,6 +99,14 @@ test('a column that the user leaves out and a corrected cell are not reported', 
   const text = 'IP,Name,Old IP\n10.1.0.5,web,10.3.0.5\n10.1.0.600,db,\n'
   const cells = [{ sheet: null, row: 3, column: 'IP', text: '10.1.0.60' }]
   assert.equal(read(text, { columns: { 'Old IP': 'none' }, cells }).unread.count, 0)
+})
+
+test('columns of usable addresses and of versions are not reported', () => {
+  for (const text of [
+    'Network,First host,Last host,Broadcast\n10.1.0.0/24,10.1.0.1,10.1.0.254,10.1.0.255\n',
+    'IP,Name,Firmware\n10.1.0.5,ap,4.3.28.11\n',
+  ])
+    assert.equal(read(text).unread.count, 0, text)
 })
 
 test('all lines are counted, and the first hundred are listed', () => {
