@@ -3,10 +3,11 @@ import assert from 'node:assert/strict'
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { isIP } from 'node:net'
 import { join } from 'node:path'
-import { test } from 'node:test'
+import { mock, test } from 'node:test'
 import xlsx from 'node-xlsx'
 import { type Choices, noChoices } from '../../src/import/choices.js'
 import { FileRefused } from '../../src/import/refusal.js'
+import { RowEmitter } from '../../src/import/rows.js'
 import { decode } from '../../src/import/text.js'
 import { type ParsedFile, parseImportFile } from './read.js'
 import { samplesFolder } from './samples.js'
@@ -188,23 +189,27 @@ function addressesOf(text: string): string[] {
   )
 }
 
-/** The addresses that are in no row, note, report or comment, on lines that have no row and no report either. */
+const irrelevant = mock.method(RowEmitter.prototype, 'irrelevant').mock
+
+/** The addresses that are in no row, note, report or comment, and that no reader has declared irrelevant. */
 function lostIn(text: string): string[] {
   let file: ParsedFile
+  irrelevant.resetCalls()
   try {
     file = read(text)
   } catch (error) {
     if (error instanceof FileRefused) return []
     throw error
   }
+  const declared = irrelevant.calls.map(call => call.arguments[0])
   const shown = new Set(
     addressesOf(
-      JSON.stringify([file.rows, file.notes, file.unread])
+      JSON.stringify([file.rows, file.notes, file.unread, declared])
         .replaceAll(/\\./g, ' ')
         .replaceAll('."', '"'),
     ),
   )
-  const reported = new Set(file.unread.lines.map(({ row }) => row))
+  const reported = new Set([...file.unread.lines.map(({ row }) => row), ...declared])
   return text
     .split(/\r?\n/)
     .filter((_, at) => !reported.has(at + 1))

@@ -58,6 +58,16 @@ t.test('a file is imported in the web console', { skip: noBrowser }, async t => 
     await page.getByRole('link', { name: 'plan.csv' }).first().waitFor()
   })
 
+  await t.test('a line that was not read is shown', async t => {
+    const text = 'subnet 10.92.0.0 netmask 255.255.255.0 {\n  novel 10.92.0.9;\n}\n'
+    const other = await world.openAs(t, 'admin', 'import')
+    await other.getByLabel('File', { exact: true }).setInputFiles({
+      ...{ name: 'dhcpd.conf', mimeType: 'text/plain', buffer: Buffer.from(text) },
+    })
+    await other.getByText('1 line was not imported').waitFor()
+    await other.getByText('2 novel 10.92.0.9;').waitFor()
+  })
+
   await t.test('columns can be mapped on a phone too', async t => {
     const viewport = { width: 390, height: 844 }
     const phone = await world.openAs(t, 'admin', 'import', { viewport, hasTouch: true })
