@@ -40,6 +40,9 @@ const hostDetails: readonly ColumnMeaning[] = [
   'clientId',
 ]
 
+const IN_USE_NOTE =
+  'Rows that have only an address count as in use, because the list does not go through their whole network.'
+
 /** Table-wide context. */
 type TableContext = {
   /** The network named in the table's title. */
@@ -98,6 +101,8 @@ class AddressLines {
   readonly #label: string | null
   readonly #hasHostDetails: boolean
   readonly #isLeaseTable: boolean
+  /** The network column mostly repeats the row before, and parsing it is slow. */
+  #lastNetwork: { text: string; cidr: string | null } = { text: '', cidr: null }
   readonly #runs: Run[] = []
   /** Made when the first row with only an address is met. */
   #enumeration: Enumeration | null = null
@@ -302,8 +307,10 @@ class AddressLines {
     const isUsed = line.saysYes('gateway') || hostDetails.some(meaning => line.text(meaning) !== '')
     if (isUsed) return null
     this.#enumeration ??= new Enumeration(this.lines, this.columns.at('address'))
-    const isFree = this.#enumeration.covers(line.text('address'), prefixLength)
-    return isFree ? 'the row has only an address, so it counts as free' : null
+    if (this.#enumeration.covers(line.text('address'), prefixLength))
+      return 'the row has only an address, so it counts as free'
+    if (!this.rows.notes.includes(IN_USE_NOTE)) this.rows.note(IN_USE_NOTE)
+    return null
   }
 
   /** The prefix length from the mask column, the network column or the title, if the address is in that network. */
@@ -312,7 +319,10 @@ class AddressLines {
     if (mask !== '') return readMask(mask, ip)
     const text = line.text('network')
     if (text === '' && this.#network === null) return null
-    const network = [cidrOf(text), this.#network].find(cidr => cidr !== null && contains(cidr, ip))
+    if (text !== this.#lastNetwork.text) this.#lastNetwork = { text, cidr: cidrOf(text) }
+    const network = [this.#lastNetwork.cidr, this.#network].find(
+      cidr => cidr !== null && contains(cidr, ip),
+    )
     return network ? Number(network.split('/')[1]) : null
   }
 }

@@ -142,6 +142,8 @@ t.test('a bare address is free only in a list that enumerates its network', asyn
     const lines = octets.map(n => `10.0.0.${n}${mask},${n === 1 ? 'gw' : ''}`)
     const rows = summarizeRows(['IP,Name', ...lines.toReversed()].join('\n'))
     t.equal(rows.filter(row => row.endsWith('counts as free')).length, free, name)
+    const { notes } = parseImportFile(Buffer.from(['IP,Name', ...lines].join('\n')))
+    t.equal(/count as in use/.test(notes.join()), free === 0, name)
     t.equal(rows.filter(row => row.startsWith('address')).length, octets.length - free, name)
   }
 })
