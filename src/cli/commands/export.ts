@@ -27,7 +27,7 @@ const RETRY_MS = 1000
 /** Idle timeout; there is no limit on an export's total duration. */
 const IDLE_TIMEOUT_MS = 600_000
 /** These hold everything, so they have no warnings. */
-const COMPLETE_FORMATS = ['csv', 'xlsx', 'json']
+const LOSSLESS = ['csv', 'xlsx', 'json']
 
 type Options = {
   readonly format?: string
@@ -91,7 +91,7 @@ export function exportCommand(io: ProcessIo): Command {
 
 /** The lines for standard error. The file is written by now, so a failure here is only one more warning. */
 async function readWarnings(client: Client, request: ApiRequest): Promise<string> {
-  if (COMPLETE_FORMATS.includes(String(request.query?.format))) return ''
+  if (LOSSLESS.includes(String(request.query?.format))) return ''
   try {
     const { body } = await download(client, { ...request, path: `${request.path}/warnings` })
     const { total, warnings } = (await json(body)) as Api.ExportWarnings
