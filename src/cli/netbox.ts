@@ -46,6 +46,8 @@ const NOT_KEPT_ENDPOINTS = [
   ...['virtualization/virtual-machines', 'virtualization/interfaces'],
   ...['tenancy/tenant-groups', 'tenancy/contacts', 'extras/custom-fields'],
 ]
+/** So are the objects that have one of these fields. */
+const NOT_KEPT_FIELDS = { 'ipam/vlans': 'qinq_role', 'ipam/asns': 'sites', 'dcim/sites': 'asns' }
 /** The endpoints and the nested objects that keep their `id`, by which objects refer to each other. */
 const KEEPS_ID =
   /^(?:ipam\/(?:vrfs|vlans|vlan-groups|asn-ranges|ip-addresses)|vrf|vlan|group|nat_inside)$/
@@ -91,6 +93,10 @@ export async function readNetBox(
       unlessForbidden(endpoint),
     )
     if (page !== null && page.count > 0) notKept[endpoint] = page.count
+  }
+  for (const [endpoint, field] of Object.entries(NOT_KEPT_FIELDS)) {
+    const count = lists[endpoint]?.filter(one => field in (one as object)).length
+    if (count) notKept[`${field} of ${endpoint}`] = count
   }
   const text = JSON.stringify({ netbox: lists, not_kept: notKept, forbidden })
   return { name: baseUrl(netbox.url).host, bytes: Buffer.from(text) }

@@ -2,6 +2,7 @@
 import { once } from 'node:events'
 import { createServer, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
+import { join } from 'node:path'
 import t, { type Test } from 'tap'
 import { readNetBox } from '../../src/cli/netbox.js'
 import { startNetBox } from '../http/netbox.js'
@@ -192,6 +193,7 @@ t.test(
         { prefix: '10.0.0.0/8', description: 'all', tenant: { name: 'Acme', ...acme } },
       ],
       'ipam/services': [{}, {}],
+      'ipam/vlans': [{ vid: 5, name: 'a', qinq_role: { value: 'svlan' } }],
     }
     const url = await serve(
       t,
@@ -201,7 +203,7 @@ t.test(
     const target = await startTarget(t)
     const { notes } = await target.json('--from-netbox', url, '--yes')
     t.strictSame(notes, [
-      'NetBox also has what is not kept here: 2 ipam/services.',
+      'NetBox also has what is not kept here: 2 ipam/services, 1 qinq_role of ipam/vlans.',
       'The token may not read tenancy/tenants, so these may be incomplete.',
     ])
     t.match(JSON.parse(await target.list('ipam/aggregates/')).results, [
@@ -209,6 +211,42 @@ t.test(
     ])
   },
 )
+
+t.test('VLANs that are here already are not made twice, and a nested VRF needs no id', async t => {
+  const target = await startTarget(t)
+  const group = { name: 'Floor 1', slug: 'f1' }
+  const vlans = [
+    { vid: 7, name: 'a', group },
+    { vid: 8, name: 'b', site: north },
+  ]
+  // A CSV puts them where earlier releases put a NetBox's.
+  const file = join(
+    t.testdir({ 'vlans.csv': 'VID,Name,Site,Group\n7,a,,Floor 1\n8,b,North,\n' }),
+    'vlans.csv',
+  )
+  await target.run(file, '--yes')
+  const vrfs = [
+    { name: 'a', rd: '1:1' },
+    { name: 'a', rd: '1:2' },
+  ]
+  const prefixes = vlans.map(({ vid, name }, at) => ({
+    prefix: '10.0.0.0/24',
+    vrf: vrfs[at],
+    vlan: { id: at + 1, vid, name },
+  }))
+  const lists = {
+    'ipam/vlan-groups': [group],
+    'ipam/vlans': vlans,
+    'ipam/vrfs': vrfs,
+    'ipam/prefixes': prefixes,
+  }
+  await target.run('--from-netbox', await serve(t, lists), '--yes')
+  t.equal(JSON.parse(await target.list('ipam/vlans/')).count, 2)
+  t.match(JSON.parse(await target.list('ipam/prefixes/')).results, [
+    { vrf: { rd: '1:1' }, vlan: { name: 'a' } },
+    { vrf: { rd: '1:2' }, vlan: { name: 'b' } },
+  ])
+})
 
 t.test('a 429 is waited out, but not for ever', async t => {
   const read = async (refusals: number, after: string) => {

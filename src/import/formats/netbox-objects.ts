@@ -86,10 +86,12 @@ export function uniqueNames(
 ): ReadonlyMap<string, string> {
   const names = new Map<string, string>()
   for (const object of objects) {
-    if (names.has(identityOf(object))) continue
     const wanted = namesOf(object)
     const name = wanted.find(one => !taken.has(one)) ?? `${wanted[0]} (${object.id})`
     names.set(identityOf(object), name)
+    // A nested object may come without its id.
+    const { id: _id, ...labels } = object
+    if (!names.has(identityOf(labels))) names.set(identityOf(labels), name)
     taken.add(name)
   }
   return names
