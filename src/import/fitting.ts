@@ -102,7 +102,9 @@ function fitFields(fields: Fields, isExact: boolean, notes: string[]): Fields {
   const fitted = entries.slice(0, FIELDS_MAX).map(([name, value]) => {
     const shortName = cutAt((isExact ? storableLine : cleanLine)(name) || 'field', FIELD_NAME_MAX)
     if (typeof value !== 'string') return [shortName, value] as const
-    const clean = name === 'comments' ? cleanMultiline : cleanLine
+    const clean = /^(?:comments|(?:physical|shipping)_address)$/.test(name)
+      ? cleanMultiline
+      : cleanLine
     const text = isExact ? value.replace(/\p{Cs}/gu, ' ') : clean(value)
     return [shortName, truncate(shortName, text, FIELD_VALUE_MAX, notes) ?? ''] as const
   })

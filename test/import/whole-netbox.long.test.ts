@@ -24,7 +24,14 @@ const posted: Lists = {
     { name: 'Acme, Inc.', ...acme, comments: 'pays late', tags: [{ slug: 'blue' }] },
   ],
   'dcim/sites': [
-    { name: 'The North', ...north, tenant: acme, latitude: 1.5, status: 'planned' },
+    {
+      name: 'The North',
+      ...north,
+      tenant: acme,
+      latitude: 1.5,
+      physical_address: '1 High Street\nLeeds',
+      status: 'planned',
+    },
     { name: 'The South', ...south },
   ],
   'ipam/roles': [{ name: 'Guest Access', slug: 'guests', weight: 5 }],
