@@ -91,12 +91,38 @@ export const reasonClauses: { readonly [code: string]: string } = {
   'row-sheet-left-out':
     "Sheet '{name}' has no column of addresses, networks, VLANs or AS numbers and is left out.",
   'row-encoding': "Read as {encoding}: is '{sample}' right? If not, choose another encoding.",
+  'row-servers': 'Servers named in settings are not imported: {addresses}.',
+  'row-one-page':
+    "The file is only one page of a longer list, as its '{key}' shows: import the other pages too.",
+  'row-size-guessed': 'its size is a guess',
+  'row-outside': 'it is kept outside every network',
+  'row-rows-differ-in': 'the rows differ in {fields}',
+  'row-networks-guessed':
+    'Networks that are guessed, as the file gives no mask for them: {cidrs}. If they are wrong, create the right ones first, or import the addresses without a network (--outside).',
+  'row-no-known-network':
+    'Addresses that are left out, as they lie in no known network: {n}. Create their networks first, or import them without a network (--outside).',
+  'row-vlans-differ':
+    "The VLANs of the addresses in {cidrs} are left out, as they differ from each other or from the network's.",
+  'row-columns-guessed': 'Columns that were guessed from their contents: {columns}.',
+  'row-bare-in-use':
+    'Rows that have only an address count as in use, because the list does not go through their whole network.',
+  'row-rd-taken': 'the VRF {name} has its rd {rd}',
+  'row-vrf-renamed': 'it is {name} here, as {other} has another rd',
+  'row-vrf-name-taken': 'another VRF has the name {name}',
+  'row-not-target': 'it is not like 65000:100 or 192.0.2.1:100',
+  'row-ranges-joined': 'its ranges become one, {range}',
+  'row-scope-left-out': 'its scope {name} is no site and is left out',
+  'row-no-nat': 'its inside address {address} is missing, so it has no NAT',
+  'row-needs-upgrade': 'it needs every node upgraded',
+  'row-too-many-tags': 'there are {n} tags already',
+  'row-not-kept': 'NetBox also has what is not kept here: {list}.',
+  'row-not-readable': 'The token may not read {list}, so these may be incomplete.',
   'row-replaces': '{field}: {imported} instead of {stored}',
 }
 
 const patterns = Object.entries(reasonClauses).map(([code, clause]) => {
   // A field's length is limited, so that no cell makes the match slow.
-  const source = clause.replace(/[.?()]/g, '\\$&').replace(/\{(\w+)\}/g, '(?<$1>.{0,200}?)')
+  const source = clause.replace(/[.?()]/g, '\\$&').replace(/\{(\w+)\}/g, '(?<$1>.{0,250}?)')
   return { code, pattern: new RegExp(`^${source}${clause.endsWith(':') ? '(?= )' : '$'}`) }
 })
 
