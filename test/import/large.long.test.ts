@@ -32,8 +32,9 @@ t.test('overlaps and duplicates are detected between rows that are far apart', a
     '10.0.0.1,other,',
     '10.0.9.5,printer,',
   ])
-  t.match(rows, [{ value: '10.0.9.1-10.0.9.4' }, { value: '10.0.9.6-10.0.9.9' }])
-  t.match(rows.at(-3), { result: 'refused', reason: /rows 3 and 703 .* host-0 and as other/ })
+  const entries = rows.filter(({ type }: { type: string }) => type !== 'network')
+  t.match(entries, [{ value: '10.0.9.1-10.0.9.4' }, { value: '10.0.9.6-10.0.9.9' }])
+  t.match(entries.at(-2), { result: 'refused', reason: /rows 3 and 703 .* host-0 and as other/ })
   // The two parts of the split range, 701 single addresses, and the seven /24 networks created for them.
   t.match(summary, { add: 2 + 701 + 7, refused: 1 })
 })
