@@ -104,6 +104,8 @@ class AddressLines {
   /** The network column mostly repeats the row before, and parsing it is slow. */
   #lastNetwork: { text: string; cidr: string | null } = { text: '', cidr: null }
   readonly #runs: Run[] = []
+  /** The addresses that any row names as its gateway, after the VRF. */
+  readonly #gateways = new Set<string>()
   /** Made when the first row with only an address is met. */
   #enumeration: Enumeration | null = null
 
@@ -118,6 +120,10 @@ class AddressLines {
     this.#label = label
     this.#hasHostDetails = hostDetails.some(meaning => columns.has(meaning))
     this.#isLeaseTable = columns.has('clientId') && columns.has('expires')
+    for (const source of columns.has('gateway') ? lines : []) {
+      const line = new TableRow(columns, source)
+      this.#gateways.add(`${line.vrf} ${line.text('gateway')}`)
+    }
   }
 
   startNetwork(cidr: string | null): void {
@@ -279,7 +285,7 @@ class AddressLines {
       knownOnly: false,
       vlanId: vlan.id,
       expiresMs: null,
-      isGateway: isGateway(line, ip),
+      isGateway: this.#gateways.has(`${line.vrf} ${ip}`) || isGateway(line),
       // Scanners repeat the address when they find no name.
       hostname: line.text('hostname') === ip ? device : (line.textOrNull('hostname') ?? device),
       mac,
@@ -349,8 +355,7 @@ function statusIn(line: TableRow): Status | null {
   return status
 }
 
-function isGateway(line: TableRow, ip: string): boolean {
-  if (line.text('gateway') === ip) return true
+function isGateway(line: TableRow): boolean {
   return line.saysYes('gateway') || line.saysYes('isGateway') || line.status === 'gateway'
 }
 

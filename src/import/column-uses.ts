@@ -94,6 +94,7 @@ const isDottedMask = (text: string) => text.startsWith('255.') && readMask(text,
 const isIpv6 = (text: string) => text.includes(':') && isAddress(text)
 const isMask = (text: string) => isDottedMask(text) || /^\/\d{1,3}$/.test(text)
 const isNetwork = (text: string) => readAddresses(text)[0]?.kind === 'network'
+const isUnknownList = ({ use, values }: Candidate) => use === null && mostly(values, isAddress)
 const withUse = (all: readonly Candidate[], ...uses: ColumnUse[]) =>
   all.find(({ use }) => uses.includes(use as ColumnUse))
 
@@ -119,8 +120,12 @@ function correctedUse(column: Candidate, all: readonly Candidate[]): ColumnUse |
       if (mostly(values, isMask)) return 'mask'
       if (/cidr|prefix/i.test(title) && mostly(values, text => /^\d{1,3}$/.test(text)))
         return 'mask'
-      if (values.some(looksLikeAddress) || !hasOther('network')) return use
-      return hasOther('address') ? null : 'hostname'
+      if (values.some(looksLikeAddress)) return use
+      if (hasOther('network')) return hasOther('address') ? null : 'hostname'
+      // It only names what an unknown column beside it holds.
+      return !hasOther('address', 'first') && all.some(isUnknownList) ? 'description' : use
+    case 'interface':
+      return mostly(values, text => /^vlan \d/i.test(text)) && !withUse(all, 'vlan') ? 'vlan' : use
     case 'mask':
       return mostly(values, isNetwork) ? 'network' : use
     case 'hostname':

@@ -61,7 +61,7 @@ const words: { readonly [Name in ColumnMeaning]: string } = {
   vlan: 'vlan vlanid vid vlannumber vlannr vlannummer vlantag number 虚拟局域网 vlan号',
   vlanName: 'vlanname vlanbezeichnung nomduvlan vlan名称',
   gateway:
-    'gateway gatewayip gatewayaddress router routers defaultgateway defaultgw gw standardgateway passerelle passerellepardéfaut puertadeenlace puertaenlace 网关 默认网关',
+    'gateway gateways gatewayip gatewayaddress router routers defaultgateway defaultgw gw standardgateway passerelle passerellepardéfaut puertadeenlace puertaenlace 网关 默认网关',
   isGateway: 'isgateway',
   location:
     'location site standort ort rack room raum scope scopename gebäude gebaeude building floor etage stockwerk datacenter datacentre rechenzentrum emplacement lieu salle bâtiment ubicación ubicacion sitio edificio sala posizione sede locatie 位置 地点 机房 机柜',

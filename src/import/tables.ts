@@ -2,7 +2,7 @@
 // are the rows above its header row (`head`). `RowEmitter` collects the result, and carries the user's choices.
 import { readAddressLines } from './address-lines.js'
 import type { CellCorrection } from './choices.js'
-import type { Column } from './column-uses.js'
+import { type Column, isAddress } from './column-uses.js'
 import { inferDayOrder } from './date-cell.js'
 import { shownCells } from './file-columns.js'
 import { excerptOf } from './fitting.js'
@@ -15,7 +15,7 @@ import {
   readVrfLine,
 } from './other-lines.js'
 import type { RowEmitter } from './rows.js'
-import type { Sheet, SheetRow } from './sheet.js'
+import { type Sheet, type SheetRow, textOf } from './sheet.js'
 import { type SheetTable, splitIntoTables } from './sheet-tables.js'
 import { firstAtOrAfter } from './sorted.js'
 import { Columns, TableRow } from './table-row.js'
@@ -89,7 +89,15 @@ function readBlock(
   const { titles, head } = block
   const kind = tableKinds.find(([meaning]) => block.columns.some(({ use }) => use === meaning))?.[1]
   // A table of facts about a network has only titles.
-  if (kind === undefined) return block.columns.length === 0 && readTitles(titles, rows) !== null
+  if (block.columns.length === 0) return readTitles(titles, rows) !== null
+  if (kind === undefined) {
+    // The names would be lost unnoticed if another table has their addresses.
+    if (block.columns.some(({ use }) => use === 'hostname'))
+      for (const { row, cells } of block.rows.filter(line => line.cells.some(isAddress))) {
+        rows.unread(row, cells.map(textOf).filter(Boolean).join(' | '))
+      }
+    return false
+  }
   // For each column, its index among all columns of the file; -1 if it has no header.
   const fileColumnIndexes = block.columns.map(({ title, use }) => {
     const placesVlan =

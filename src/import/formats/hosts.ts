@@ -2,6 +2,7 @@
 import { readAddress, readAddresses } from '../address-cell.js'
 import { cidrOf } from '../cidr-cell.js'
 import { excerptOf } from '../fitting.js'
+import { meaningOf } from '../header-words.js'
 import { statusFromHostname } from '../status-words.js'
 import type { TextFormat } from './format.js'
 
@@ -21,6 +22,13 @@ function entriesOf(text: string): Entry[] | null {
     const [address = '', ...names] = content.trim().split(/[ \t]+/)
     if (address === '') continue
     const ip = readAddress(address)
+    // A header makes it a table, in which a cell of two words is not two names.
+    if (
+      entries.length === invalidCount &&
+      line.includes('\t') &&
+      meaningOf(line.split('\t')[0] ?? '') === 'address'
+    )
+      return null
     const areNames = names.length > 0 && names.every(name => /^[\w.-]+$/.test(name))
     if (ip === null || !areNames) invalidCount++
     entries.push({ row: at + 1, ip, address, names, comment: comment.join('#').trim() })
