@@ -55,6 +55,8 @@ const WITH_COMMAS = /^\d{1,3}(?:[.,]\d{1,3}){3}(?:\/\d{1,2})?$/
 /** `10.0.0.0 255.255.255.0`, `10.0.0.0 mask 255.255.255.0`, `10.0.0.0 (/24)` */
 const TRAILING_MASK =
   /(?<=\d),? \(?(?:\p{L}{1,12}:? )?(255(?:\.\d{1,3}){3})\)?|(?<=\d) ?\(\/(\d{1,3})\)/gu
+/** `10.0.0.5/.6/.7`, `10.0.0.5, .6` */
+const SHORT_LIST = /\b(\d{1,3}\.\d{1,3}\.\d{1,3})\.\d{1,3}(?:[/,] ?\.\d{1,3})+/g
 /** Punctuation, or "and" in several languages. A slash separates two addresses unless a mask follows it. */
 const LIST_SEPARATOR = / (?:und|and|et|y|e) |[ ,;&+|、]|\/(?!255\.)(?=\d{1,3}\.\d|[0-9a-f]{4}:)/i
 
@@ -73,6 +75,7 @@ export function readAddresses(cell: Cell | undefined): ParsedAddressCell[] {
   const whole = readOne(text)
   if (whole.kind !== 'unclear') return [whole]
   const parts = text
+    .replace(SHORT_LIST, (list, start) => list.replace(/[/,] ?/g, `,${start}`))
     .replace(/[[\]'"]/g, ' ')
     .replace(/ ?[-–—] ?| (?:bis|to) /g, '-')
     .split(LIST_SEPARATOR)

@@ -91,11 +91,13 @@ export function addNetwork(line: TableRow, { cidr, note }: NetworkCell, rows: Ro
   const { vlan } = line
   const owner = line.textOrNull('owner')
   const vlanName = line.textOrNull('vlanName')
+  // NetBox's `users (100)` only refers to a VLAN, while `100 (users)` is how people name the network.
+  const label = /\(\d+\)$/.test(line.text('vlan')) ? null : vlan.name
   const gateway = gatewayOf(line, cidr)
   const fields = {
     vrf: line.vrf,
     cidr,
-    description: nameAndDescription(line) ?? vlanName,
+    description: nameAndDescription(line) ?? vlanName ?? label,
     gateway: gateway.ip,
     vlanId: vlan.id,
     ...vlanReferenceOf(line),
@@ -165,8 +167,10 @@ export function readRangeLine(line: TableRow, rows: RowEmitter): void {
     rows.range(row, { ...common, first, last, prefixLength })
   } else if (range.kind === 'address')
     rows.address(row, { ...common, ip: range.ip, prefixLength: range.prefixLength })
-  else if (range.kind === 'unclear')
-    rows.skip(row, 'range', excerptOf(`${line.text('first')}-${line.text('last')}`), range)
+  else if (range.kind === 'unclear') {
+    const text = [line.text('first'), line.text('last')].filter(Boolean).join('-')
+    rows.skip(row, 'range', excerptOf(text), range)
+  }
 }
 
 /** Whether the table lists networks with their DHCP ranges, not just ranges, judging by its columns. */
@@ -188,7 +192,9 @@ function rangeIn(line: TableRow, network: string | null): ParsedAddressCell {
   const text = line.text('last') === '' ? first : `${first}-${last}`
   const [abbreviated, ...others] = [readShortAddress(text, network) ?? readAddresses(text)].flat()
   if (others.length > 0) return refusedCell('the cell has several ranges; give each its own row')
-  return abbreviated?.kind === 'range'
+  // A remark such as "static only" is no mistake.
+  const isRemark = abbreviated?.kind === 'unclear' && network !== null && !/\d/.test(text)
+  return abbreviated?.kind === 'range' || isRemark
     ? abbreviated
     : refusedCell('one of its ends is not an address')
 }

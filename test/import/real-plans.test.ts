@@ -33,6 +33,31 @@ const examples: readonly Example[] = [
     "Subnet,Gateways\n10.5.0.0/24,['10.5.0.254']\n",
     ['network 10.5.0.0/24 gateway=10.5.0.254'],
   ],
+  [
+    'a name behind the number of a VLAN',
+    'VLAN,Subnet\n70 (Tills),10.7.0.0/24\n',
+    ['network 10.7.0.0/24 description=Tills vlan=pool:null,name:Tills,sites:, vlanId=70'],
+  ],
+  [
+    'a remark in place of a DHCP range',
+    'Subnet,DHCP range\n10.8.0.0/24,no pool\n10.8.1.0/24,10.8.1.9-10.8.1.20\n',
+    [
+      'network 10.8.0.0/24',
+      "left-out no pool: 'no pool' is not an address",
+      'network 10.8.1.0/24',
+      'range 10.8.1.9-10.8.1.20 description=DHCP tags=status=dhcp',
+    ],
+  ],
+  [
+    'a list that goes on with last octets',
+    'IP;Use\n10.9.0.5 / .7;a\n10.9.0.8, .9;b\n',
+    [
+      'address 10.9.0.5 description=a',
+      'address 10.9.0.7 description=a',
+      'address 10.9.0.8 description=b',
+      'address 10.9.0.9 description=b',
+    ],
+  ],
 ]
 for (const [name, file, rows] of examples) t.strictSame(summarizeRows(file), rows, name)
 
