@@ -1,6 +1,8 @@
 // Cleans and truncates imported text to fit the stored fields, noting what was changed.
 import type { Fields, Item } from './rows.js'
 
+export const NAME_MOVED = 'so it goes into the description'
+
 const HOSTNAME_MAX = 255
 const DESCRIPTION_MAX = 4096
 const OWNER_MAX = 100
@@ -56,9 +58,7 @@ export function fitToStoredFields<
       fitted.hostname = null
       if (hostname !== '') {
         description = joinTexts(hostname, description)
-        notes.push(
-          `'${excerptOf(hostname)}' is not a valid host name, so it goes into the description`,
-        )
+        notes.push(`'${excerptOf(hostname)}' is not a valid host name, ${NAME_MOVED}`)
       }
     }
   }

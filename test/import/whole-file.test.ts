@@ -47,6 +47,11 @@ t.test('a row without a mask gets the network and VLAN that later rows name', as
   t.same({ networks, notes }, { networks: ['10.8.0.0/23 vlan 20'], notes: [] })
 })
 
+t.test('the row of a gateway promises no description', async t => {
+  const { rows } = plan('Host,IP,Gateway\ncore switch,10.8.0.1/24,10.8.0.1')
+  t.equal(rows.at(-1)?.reason, 'it becomes the gateway of 10.8.0.0/24, not a host')
+})
+
 t.test('a guessed network is marked in its row and in a note', async t => {
   const file = 'IP Address,Hostname\n10.1.0.5,a\n10.2.0.5/25,b'
   t.same(plan(file).networks, ['10.1.0.0/24 guess', '10.2.0.0/25'])

@@ -1,4 +1,5 @@
 // The verdict on one row of an import file: its result, the reason, and the step to run.
+import { NAME_MOVED } from '../fitting.js'
 import type { ItemRow, LocatedItem, RowType } from '../rows.js'
 import type { FieldChange, PlannedRow, RowResult, Step } from './types.js'
 
@@ -43,7 +44,9 @@ export function plannedRow(
   { row, sheet, item, notes, cells }: ItemRow,
   verdict: Verdict,
 ): PlannedRow {
-  const reason = [verdict.reason, ...notes].filter(Boolean).join('; ') || null
+  // A row that writes nothing, such as a gateway's, puts no name into a description.
+  const shown = verdict.result === 'same' ? notes.filter(note => !note.endsWith(NAME_MOVED)) : notes
+  const reason = [verdict.reason, ...shown].filter(Boolean).join('; ') || null
   const { result, step, changes = [] } = verdict
   const [type, value] = [rowTypeOf[item.type], textOfItem(item)]
   return { row, sheet, type, value, result, reason, changes, cells, step }
