@@ -43,6 +43,62 @@ auth:
   lock_after: 10
   # How long an account stays locked, unless an admin unlocks it.
   lock_for: 15m
+  # The only users who may sign in with a password stored here. Passwords of the LDAP directory are not affected.
+  # Default: all.
+  # password_users: [admin]
+
+  # roles:
+  #   # Groups at the identity provider whose people are admins.
+  #   admin: [ipam-admins]
+  #   # Groups whose people are managers.
+  #   manager: [network-team]
+  #   # Groups whose people may read everything.
+  #   user: [helpdesk]
+
+  # Role of people whose groups match no role and no team: member, user or manager. Default: they cannot sign in.
+  # default_role: member
+
+  # How long a sign-in waits for the identity provider or the directory.
+  provider_timeout: 5s
+  # How long after their last sign-in the permanent tokens of a provider's users work.
+  provider_tokens_ttl: 30d
+  # oidc:
+  #   # URL of the OpenID Connect provider, as in its tokens. Needs http.public_url.
+  #   issuer: https://login.example.com/realms/staff
+  #   # Id of this application at the provider.
+  #   client_id: ipam
+  #   # File with its secret, if IPAM_OIDC_CLIENT_SECRET is not set.
+  #   client_secret_file: /etc/ipam/oidc.secret
+  #   # Name of the provider on the sign-in page. Default: the host name of the issuer.
+  #   label: Example staff
+  #   # Scopes to ask for, separated by spaces.
+  #   scopes: openid profile email
+  #   # Claim from which a new user is named.
+  #   username_claim: preferred_username
+  #   # Claim that lists the groups, in the ID token or else in userinfo. Dots lead into nested claims.
+  #   groups_claim: groups
+  # ldap:
+  #   # The directory: ldaps://HOST, or ldap://HOST for StartTLS.
+  #   url: ldaps://ldap.example.com
+  #   # CA certificate (PEM) that signed the directory's certificate. Default: the CAs that Node.js trusts.
+  #   ca_file: /etc/ipam/ldap-ca.pem
+  #   # Account that searches for users and groups. Default: anonymous.
+  #   bind_dn: cn=ipam,dc=example,dc=com
+  #   # File with its password, if IPAM_LDAP_BIND_PASSWORD is not set.
+  #   bind_password_file: /etc/ipam/ldap.password
+  #   # DN below which users are searched.
+  #   user_base: ou=people,dc=example,dc=com
+  #   # Finds the user; {username} is the name that was typed.
+  #   user_filter: (uid={username})
+  #   # Attribute from which a new user is named.
+  #   username_attribute: uid
+  #   # DN below which groups are searched. A group is known by its cn. Default: no groups are read.
+  #   group_base: ou=groups,dc=example,dc=com
+  #   # Finds the groups of a user, and the groups of a group; {dn} is its DN.
+  #   group_filter: (member={dn})
+
+  # Issuers whose signed tokens are accepted for service accounts.
+  # workloads: []
 
 log:
   # debug, info, warn or error.

@@ -40,6 +40,13 @@ export function readCertificates(paths: CertificatePaths): Certificates {
   return { cert, key, ca, expiresMs: Date.parse(leaf.validTo) }
 }
 
+/** @returns the PEM text @throws ConfigError */
+export function readCaFile(path: string): string {
+  const pem = readPem(path)
+  parseCertificate(pem, path)
+  return pem
+}
+
 function parseCertificate(pem: string, path: string): X509Certificate {
   try {
     return new X509Certificate(pem)

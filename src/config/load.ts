@@ -1,27 +1,21 @@
 // Merges file, environment and flags (later wins) into a validated Config. Errors name the option and its source.
 import { readFileSync } from 'node:fs'
-import { parse, parseDocument } from 'yaml'
+import { parse } from 'yaml'
 import type { CertificatePaths } from './certificates.js'
 import { closestWord } from './closest-word.js'
 import { decodeTextFile } from './file-text.js'
 import { environmentName, type OptionKey, type OptionSpec, optionTable } from './option-table.js'
+import { parseOption } from './parse-option.js'
+import { type Providers, providersOf } from './provider-options.js'
 import { readSecret } from './secret-file.js'
 import { httpTlsOf, peerTlsOf } from './tls-options.js'
 import {
   ConfigError,
-  formatDuration,
-  formatSize,
   type HostPort,
   hostNamesOf,
   isLoopbackHost,
   type NodeSpec,
-  parseDuration,
-  parseHostName,
   parseHostPort,
-  parseNodes,
-  parseOrigin,
-  parseRange,
-  parseSize,
 } from './values.js'
 
 /** `buildConfig` shows which option each field comes from; option-table.ts describes the options. */
@@ -45,6 +39,7 @@ export type Config = {
   readonly loginAttemptsMax: number
   readonly lockAfterFailures: number
   readonly lockMs: number
+  readonly providers: Providers
   readonly logLevel: 'debug' | 'info' | 'warn' | 'error'
   readonly heartbeatMs: number
   readonly electionMs: number
@@ -135,7 +130,7 @@ export function loadConfig(sources: ConfigSources): { config: Config; values: Op
     } else values[spec.key] = parseOption(spec, spec.default, spec.key)
   }
   const complete = values as OptionValues
-  const config = buildConfig(complete, defaultPortFrom(sources.environment.PORT))
+  const config = buildConfig(complete, sources.environment)
   return { config, values: withDerivedValues(complete, config) }
 }
 
@@ -190,80 +185,6 @@ function flatten(
   }
 }
 
-function parseOption(spec: OptionSpec, value: unknown, source: string): unknown {
-  if (value === null) return null
-  const refuse = (expected: string): never => {
-    throw new ConfigError(`${source} must be ${expected}, not ${JSON.stringify(value)}`)
-  }
-  switch (spec.type) {
-    case 'integer': {
-      const number = typeof value === 'string' && /^\d+$/.test(value) ? Number(value) : value
-      if (!Number.isSafeInteger(number)) return refuse('a whole number')
-      return checkBounds(spec, number as number, refuse)
-    }
-    case 'duration':
-      return checkBounds(
-        spec,
-        parseDuration(String(value)) ?? refuse('a duration such as 500ms, 10s or 24h'),
-        refuse,
-      )
-    case 'bytes':
-      return checkBounds(
-        spec,
-        parseSize(String(value)) ?? refuse('a size such as 64KiB or 1MiB'),
-        refuse,
-      )
-    case 'flag':
-      if (value === true || value === 'true' || value === '1') return true
-      if (value === false || value === 'false' || value === '0') return false
-      return refuse('true or false')
-    case 'addresses':
-      return toList(value).map(text => parseHostPort(text) ?? refuse('HOST:PORT'))
-    case 'origins':
-      return toList(value).map(
-        text => parseOrigin(text) ?? refuse('origins such as https://ipam.example.com, or *'),
-      )
-    case 'names':
-      return toList(value).map(
-        text => parseHostName(text) ?? refuse('host names such as ipam.example.com'),
-      )
-    case 'ranges':
-      return toList(value).map(
-        text => parseRange(text) ?? refuse('addresses or CIDRs such as 10.0.0.5 or 10.0.0.0/24'),
-      )
-    case 'nodes':
-      if (typeof value !== 'string') return parseNodes(value)
-      return parseDocument(value).errors.length > 0
-        ? refuse('a list in YAML')
-        : parseNodes(parse(value))
-    case 'text': {
-      const text = String(value)
-      if (spec.oneOf !== undefined && !spec.oneOf.includes(text))
-        return refuse(spec.oneOf.join(' or '))
-      return text
-    }
-  }
-}
-
-/** Accepts a YAML list or a comma-separated string. */
-function toList(value: unknown): string[] {
-  return Array.isArray(value) ? value.map(String) : String(value).split(',')
-}
-
-function checkBounds(spec: OptionSpec, value: number, refuse: (expected: string) => never): number {
-  if (spec.min !== undefined && value < spec.min)
-    return refuse(`at least ${formatValue(spec, spec.min)}`)
-  if (spec.max !== undefined && value > spec.max)
-    return refuse(`at most ${formatValue(spec, spec.max)}`)
-  return value
-}
-
-/** Formats a value in the syntax of the configuration file. */
-export function formatValue({ type }: OptionSpec, value: number): string {
-  if (type === 'duration') return formatDuration(value)
-  return type === 'bytes' ? formatSize(value) : String(value)
-}
-
 /** PORT is set by hosting platforms; our own options take precedence over it. */
 function defaultPortFrom(variable: string | undefined): number {
   return variable === undefined || variable === '' ? DEFAULT_PORT : readPort(variable, 'PORT')
@@ -276,7 +197,8 @@ export function readPort(text: string, name: string): number {
   throw new ConfigError(`${name} must be a port such as 8090, not ${JSON.stringify(text)}`)
 }
 
-function buildConfig(values: OptionValues, port: number): Config {
+function buildConfig(values: OptionValues, environment: ConfigSources['environment']): Config {
+  const port = defaultPortFrom(environment.PORT)
   const nodes = (values.nodes ?? []) as readonly NodeSpec[]
   const nodeId = values.node as number
   const self = nodes.find(node => node.nodeId === nodeId)
@@ -318,6 +240,7 @@ function buildConfig(values: OptionValues, port: number): Config {
     loginAttemptsMax: values['auth.login_attempts'] as number,
     lockAfterFailures: values['auth.lock_after'] as number,
     lockMs: values['auth.lock_for'] as number,
+    providers: providersOf(values, environment),
     logLevel: values['log.level'] as Config['logLevel'],
     heartbeatMs,
     electionMs,

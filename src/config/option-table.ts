@@ -1,6 +1,7 @@
 // Every option of a node: key, type, default, help. The YAML file, the IPAM_* variables, cluster.example.yaml
 // and docs/options.md are derived from this table.
 import { leaderOptions } from './leader-options.js'
+import { signInOptions } from './sign-in-options.js'
 
 export type OptionType =
   | 'integer'
@@ -12,11 +13,13 @@ export type OptionType =
   | 'origins'
   | 'ranges'
   | 'names'
+  | 'texts'
   | 'nodes'
+  | 'objects'
 
 export type OptionSpec = {
   readonly key: string
-  /** `addresses`, `origins`, `ranges` (CIDRs), `names` (host names) and `nodes` are lists. */
+  /** `addresses`, `origins`, `ranges` (CIDRs), `names` (host names), `texts`, `nodes` and `objects` (mappings) are lists. */
   readonly type: OptionType
   /** In the syntax of the configuration file; null if there is no default. */
   readonly default: string | number | boolean | null
@@ -28,8 +31,6 @@ export type OptionSpec = {
   /** The description shown in cluster.example.yaml and docs/options.md. */
   readonly help: string
 }
-
-const DAY = 24 * 60 * 60 * 1000
 
 export const optionTable = [
   {
@@ -84,60 +85,7 @@ export const optionTable = [
     default: false,
     help: 'Start empty and wait to be added to a cluster',
   },
-  {
-    key: 'auth.core',
-    type: 'text',
-    default: null,
-    unset: 'open on loopback',
-    oneOf: ['open', 'required'],
-    help: 'Whether /api/v1 needs a token: required or open. Must be set to listen beyond loopback',
-  },
-  {
-    key: 'auth.admin_password_file',
-    type: 'text',
-    default: null,
-    unset: 'generated and printed once',
-    help: 'File with the first password of admin, if IPAM_ADMIN_PASSWORD is not set',
-  },
-  {
-    key: 'auth.access_ttl',
-    type: 'duration',
-    default: '1h',
-    min: 60_000,
-    max: DAY,
-    help: 'How long a login lasts',
-  },
-  {
-    key: 'auth.key_rotation',
-    type: 'duration',
-    default: '30d',
-    min: DAY,
-    help: 'How often the login signing key is replaced; existing logins stay valid until they expire',
-  },
-  {
-    key: 'auth.login_attempts',
-    type: 'integer',
-    default: 5,
-    min: 1,
-    max: 1000,
-    help: 'Failed logins allowed per minute for one user name from one address, across all nodes; further attempts get 429',
-  },
-  {
-    key: 'auth.lock_after',
-    type: 'integer',
-    default: 10,
-    min: 1,
-    max: 1000,
-    help: 'Failed logins in a row that lock an account',
-  },
-  {
-    key: 'auth.lock_for',
-    type: 'duration',
-    default: '15m',
-    min: 1000,
-    max: DAY,
-    help: 'How long an account stays locked, unless an admin unlocks it',
-  },
+  ...signInOptions,
   {
     key: 'log.level',
     type: 'text',

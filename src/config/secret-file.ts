@@ -22,7 +22,7 @@ export function readSecret(path: string | null, needed: boolean): string | null 
   )
 }
 
-function readText(path: string, option: string): string {
+export function readText(path: string, option: string): string {
   try {
     return readFileSync(path, 'utf8')
   } catch (error) {

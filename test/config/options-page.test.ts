@@ -2,7 +2,7 @@
 import t from 'tap'
 import { serveCommand } from '../../src/cli/local/serve.js'
 import { environmentName, type OptionSpec, optionTable } from '../../src/config/index.js'
-import { formatValue } from '../../src/config/load.js'
+import { formatValue } from '../../src/config/parse-option.js'
 import { checkGeneratedPage, markdownTable } from '../support/generated-page.js'
 
 const INTRODUCTION = `# Options
