@@ -1,7 +1,13 @@
 // Identifies the caller from `Authorization: Bearer` (RFC 6750). It holds either an access token, which is a JWT issued
 // at sign-in, or a long-lived API token. "Claims" here are those of the JWT.
 
-import type { ApiToken, Principal, SigningKey, User } from '../ledger/index.js'
+import {
+  type ApiToken,
+  isPast,
+  type Principal,
+  type SigningKey,
+  type User,
+} from '../ledger/index.js'
 import { type Failure, isFailure, unreachable } from '../lib/index.js'
 import type { AccessClaims, AccessFailure } from './access-claims.js'
 import { isAddressAllowed } from './address-limits.js'
@@ -111,6 +117,7 @@ function authenticateApiToken(
   const user = state.user(userId)
   if (user === null) return { ok: false, code: 'token-revoked' }
   if (!user.isActive) return { ok: false, code: 'user-inactive' }
+  if (isPast(user.tokensUntilMs, nowMs)) return { ok: false, code: 'token-expired' }
   return { user, principal: { kind: 'api', userId, apiTokenId }, expiresMs }
 }
 

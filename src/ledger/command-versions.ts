@@ -19,7 +19,7 @@ import { hasSealedSecret } from './sealed.js'
 import { stepVersions } from './transaction-steps.js'
 
 /** Incremented whenever an older release would not apply some command the same way as this one. */
-export const COMMAND_VERSION = 10
+export const COMMAND_VERSION = 11
 
 /** The version that introduced each command. Those in `describedCommands` state their own, as `since`. */
 const introducedIn: {
@@ -53,10 +53,14 @@ export const LINK_LOCAL_VERSION = 8
 /** The version that introduced ranges, addresses outside networks, `allUsable`, named VLANs and reservations' details. */
 export const MODEL_VERSION = 10
 
+/** The version that introduced teams, grants, members, narrowed tokens, service accounts and identity providers. */
+export const ACCESS_VERSION = 11
+
 /** The lowest version that can apply this command. */
 export function commandVersionOf(command: Command, principal: Principal | null = null): number {
   const version = Math.max(typeVersionOf(command.type), contentVersionOf(command))
   if (principal === null) return version
+  if (principal.kind === 'workload') return Math.max(ACCESS_VERSION, version)
   return Math.max(
     principal.permission === 'open' ? DERIVED_PERMISSION_VERSION : PRINCIPAL_VERSION,
     version,
@@ -111,7 +115,12 @@ function contentVersionOf(command: Command | TransactionStep): number {
       return command.inPlace === true ? 7 : 1
     case 'member.remove':
       return command.forced === true ? 2 : 1
+    case 'user.create':
+      return command.role === 'member' ? ACCESS_VERSION : 1
+    case 'user.update':
+      return command.set.role === 'member' ? ACCESS_VERSION : 1
     case 'api-token.create':
+      if (command.narrowing !== undefined) return ACCESS_VERSION
       return command.expiresMs === undefined ? 1 : 7
     case 'number.allocate':
       if (command.details !== undefined) return DETAILS_VERSION

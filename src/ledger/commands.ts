@@ -4,6 +4,7 @@
 // `ifRevision`, unless null, refuses the command if the entity is at another revision. "The entry" is the log entry.
 // A "claim" is an allocation of addresses or of a number.
 
+import { accessCommands } from './access/commands.js'
 import { alertCommands } from './alerts/commands.js'
 import type { AllocationFacts } from './allocation-facts.js'
 import { catalogueCommands } from './catalogue/commands.js'
@@ -225,6 +226,7 @@ export const describedCommands = {
   ...importCommands,
   ...reshapeCommands,
   ...rangeCommands,
+  ...accessCommands,
 }
 export type DescribedCommand = AnyCommandOf<typeof describedCommands>
 type Described<Type extends DescribedCommand['type']> = Extract<

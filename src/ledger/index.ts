@@ -1,7 +1,12 @@
 // The deterministic rules that every node applies. Pure: no clock, disk or network.
 // biome-ignore-all lint/performance/noReExportAll: nothing is bundled, and `export *` keeps this list short
 export { permissionOfStep } from './access/command-permissions.js'
+export * from './access/commands.js'
+export * from './access/entities.js'
+export * from './access/places.js'
 export { refuseCommand, refusePrincipal } from './access/principal.js'
+export { type Allowance, highestLevel, Rights, type Visible } from './access/rights.js'
+export { rightsOfPrincipal } from './access/token-limits.js'
 export * from './address/address-bytes.js'
 export * from './address/address-text.js'
 export * from './address/cidr-text.js'

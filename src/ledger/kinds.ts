@@ -1,5 +1,6 @@
 // All entity kinds and change actions. Ids, storage, hashing, checks and results are driven by these lists.
 
+import { Grant, Team } from './access/entities.js'
 import { Alert } from './alerts/entities.js'
 import { CustomField, Settings, Tag } from './catalogue/entities.js'
 import { Network, NumberPool, OutsideNetwork, Vrf } from './entities.js'
@@ -41,6 +42,8 @@ export const genericEntityKinds = {
   preferences: Preferences,
   ranges: Range,
   outsideNetworks: OutsideNetwork,
+  teams: Team,
+  grants: Grant,
 }
 
 /** The plain kinds, plus those whose storage interface has extra queries. */
@@ -91,6 +94,8 @@ export const answers = {
   webhook: [60, 'webhook', Webhook],
   job: [62, 'job', TagJob],
   range: [70, 'range', Range],
+  team: [80, 'team', Team],
+  grant: [81, 'grant', Grant],
 } as const
 type Answers = typeof answers
 
@@ -125,6 +130,8 @@ export const sequences = [
   'webhook',
   'delivery',
   'job',
+  'team',
+  'grant',
 ] as const
 export type Sequence = (typeof sequences)[number]
 
@@ -139,6 +146,8 @@ export type EntityKind =
   | 'number'
   | 'user'
   | 'api-token'
+  | 'team'
+  | 'grant'
   | 'tag'
   | 'custom-field'
   | 'settings'
@@ -208,6 +217,12 @@ export type ChangeAction =
   /** The token's dates were shifted by a clock correction. */
   | 'api-token.renewed'
   | 'api-token.revoked'
+  | 'team.created'
+  | 'team.updated'
+  | 'team.deleted'
+  | 'grant.created'
+  /** Not recorded for a grant that goes with its user, team, VRF or pool. */
+  | 'grant.deleted'
   | 'signing-key.rotated'
   | 'tag.created'
   | 'tag.updated'

@@ -24,7 +24,7 @@ export function emptyState(rows: LedgerRows): LedgerState {
     deletions: new DeletionTable(undo),
     countries: new CountryTable(),
     undo,
-    identities: new Identities(rows),
+    identities: new Identities(rows, undo),
     catalogue: new Catalogue(rows, undo),
     tagUses: new TagUses(undo),
   }

@@ -65,6 +65,8 @@ export function readIdentity(db: Database): StoredIdentities {
     signingKeys: readAll(db, storedTables.signingKeys),
     revocations: readAll(db, storedTables.revocations),
     loginFailures: readAll(db, storedTables.loginFailures),
+    teams: readAll(db, storedTables.teams),
+    grants: readAll(db, storedTables.grants),
   }
 }
 

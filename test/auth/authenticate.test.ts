@@ -49,6 +49,7 @@ function apiToken(overrides: Partial<ApiToken> = {}): ApiToken {
     expiresMs: null,
     createdMs: NOW_MS,
     revision: 1,
+    narrowing: null,
     ...overrides,
   }
 }

@@ -31,6 +31,10 @@ export const anna: User = {
   createdMs: NOW_MS,
   updatedMs: NOW_MS,
   revision: 1,
+  isService: false,
+  identity: null,
+  groups: [],
+  tokensUntilMs: null,
 }
 
 export function signingKey(id: string, retiresMs: number | null = null): SigningKey {

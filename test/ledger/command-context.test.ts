@@ -23,7 +23,7 @@ t.test('a rolled-back step leaves no gap in the numbering of history records', a
     deletions: new DeletionTable(undo),
     countries: new CountryTable(),
     undo,
-    identities: new Identities(rows),
+    identities: new Identities(rows, undo),
     catalogue: new Catalogue(rows, undo),
     tagUses: new TagUses(undo),
   }

@@ -6,9 +6,12 @@ type Need = Permission | 'cluster'
 /** The first match counts. */
 const patterns: readonly (readonly [need: Need, types: RegExp])[] = [
   ['cluster', /^(genesis|sweep|expire|prune|clock\.(set|move)|member\.(update|forget))$/],
-  ['cluster', /^(login|signing-key|secret|shares|deliveries|alerts?|row|allocations)\./],
+  ['cluster', /^(login|provider|signing-key|secret|shares|deliveries|alerts?|row|allocations)\./],
   ['cluster', /\.(bootstrap|tidy|review|advance|stop)$/],
-  ['admin', /^(effects|clock|member|user|api-token|access-token|settings|country)\./],
+  [
+    'admin',
+    /^(effects|clock|member|user|api-token|access-token|settings|country|team|grant|service-account)\./,
+  ],
   ['read', /^(share|preferences|filter|notification|rule)\./],
   ['release', /\.(release|drop|cancel|dismiss|retire)$/],
   ['allocate', /^range\.open$/],

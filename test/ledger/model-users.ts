@@ -90,6 +90,7 @@ export class ModelUsers {
       ...{ id: this.lastId, ...facts, isActive: true, epoch: 1 },
       ...{ lastLoginMs: null, failedLogins: 0, lockedUntilMs: null },
       ...{ createdMs: timeMs, updatedMs: timeMs, revision },
+      ...{ isService: false, identity: null, groups: [], tokensUntilMs: null },
     }
     this.users = [...this.users, user]
     return { type: 'user', user }

@@ -110,12 +110,14 @@ function isImpliedField(reservation: Reservation, name: string): boolean {
 const laterFields = new Set([
   ...['pool', 'blockId', 'owner', 'subnet', 'details'],
   ...['region', 'host', 'madeNetworkId', 'name', 'vlanClaimId', 'filter'],
+  ...['identity', 'tokensUntilMs', 'narrowing'],
 ])
 
 /** A `JSON.stringify` replacer that gives outcomes their recorded form. Only reservations have `holderId`. */
 function asRecorded(this: object, name: string, value: unknown): unknown {
   if (value === null && laterFields.has(name)) return undefined
-  if (name === 'allUsable' && value === false) return undefined
+  if ((name === 'allUsable' || name === 'isService') && value === false) return undefined
+  if (name === 'groups' && (value as readonly string[]).length === 0) return undefined
   if ('holderId' in this && isImpliedField(this as Reservation, name)) return undefined
   return typeof value === 'bigint' ? `${value}n` : value
 }

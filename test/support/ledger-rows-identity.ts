@@ -20,6 +20,10 @@ export function userRow(overrides: Partial<User> = {}): User {
     createdMs: 1000,
     updatedMs: 2000,
     revision: 7,
+    isService: false,
+    identity: null,
+    groups: [],
+    tokensUntilMs: null,
     ...overrides,
   }
 }
@@ -37,6 +41,7 @@ export function apiTokenRow(overrides: Partial<ApiToken> = {}): ApiToken {
     expiresMs: null,
     createdMs: 1000,
     revision: 8,
+    narrowing: null,
     ...overrides,
   }
 }

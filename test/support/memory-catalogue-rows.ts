@@ -26,6 +26,8 @@ export class MemoryCatalogueRows extends MemoryPlainRows implements CatalogueRow
       signingKeys: this.signingKeys.all(),
       revocations: this.revocations.all(),
       loginFailures: this.loginFailures.all(),
+      teams: this.teams.all(),
+      grants: this.grants.all(),
     }
   }
 

@@ -40,6 +40,51 @@ export const identityRefusals = {
       `${max} sign-ins were ended early and are remembered until they expire; try again later.`,
     chinese: '已撤销的令牌过多，请稍后再试',
   },
+  'team-not-found': {
+    status: 404,
+    english: ({ id }, idFormat) => `Team ${idFormat.other('team', id)} not found.`,
+    chinese: '团队不存在',
+  },
+  'team-exists': {
+    status: 409,
+    english: ({ name }) => `A team named ${name} already exists.`,
+    chinese: '团队名称已存在',
+    fields: ({ id }, idFormat) => ({ existing_id: idFormat.other('team', id) }),
+  },
+  'too-many-teams': {
+    status: 409,
+    english: ({ max }) => `There are already ${max} teams; no more can be added.`,
+    chinese: '团队数量已达上限',
+  },
+  'grant-not-found': {
+    status: 404,
+    english: ({ id }, idFormat) => `Grant ${idFormat.other('grant', id)} not found.`,
+    chinese: '授权不存在',
+  },
+  'grant-exists': {
+    status: 409,
+    english: ({ id }, idFormat) => `The same grant already exists: ${idFormat.other('grant', id)}.`,
+    chinese: '相同的授权已存在',
+    fields: ({ id }, idFormat) => ({ existing_id: idFormat.other('grant', id) }),
+  },
+  'too-many-grants': {
+    status: 409,
+    english: ({ max }) => `There are already ${max} grants; no more can be added.`,
+    chinese: '授权数量已达上限',
+  },
+  'identity-taken': {
+    status: 409,
+    english: ({ username }) => `This identity belongs to the user ${username}; unlink it first.`,
+    chinese: '该身份已关联其他用户',
+  },
+  'token-limited': {
+    status: 403,
+    english: ({ kind }) =>
+      kind === 'narrowed'
+        ? 'A narrowed token cannot make tokens, revoke others or change a user; sign in to do this.'
+        : 'The token of a workload cannot make tokens.',
+    chinese: '此令牌不能执行该操作',
+  },
   'not-signed-in': {
     status: 401,
     english: () =>

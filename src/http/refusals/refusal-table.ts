@@ -16,6 +16,8 @@ export type IdFormat = {
 /** Entity types that only some APIs have. */
 export type ExtraEntityKind =
   | 'user'
+  | 'team'
+  | 'grant'
   | 'tag'
   | 'custom-field'
   | 'reservation'

@@ -3,9 +3,10 @@
 
 import type { Command } from '../commands.js'
 import { type Principal, rolePermissions } from '../identity/entities.js'
-import type { IdentityView } from '../identity/identities.js'
+import { type IdentityView, isPast } from '../identity/identities.js'
 import type { IdentityRefusal } from '../identity/outcomes.js'
 import { needsOf } from './command-permissions.js'
+import { refuseByToken } from './token-limits.js'
 
 const NOT_SIGNED_IN: IdentityRefusal = { code: 'not-signed-in' }
 
@@ -27,10 +28,12 @@ export function refusePrincipal(
     // A password change or deactivation raises the user's epoch, which invalidates all earlier access tokens.
     if (principal.epoch !== user.epoch || identities.isRevoked(principal.tokenId))
       return NOT_SIGNED_IN
+  } else if (principal.kind === 'workload') {
+    if (!user.isService || isPast(principal.expiresMs, timeMs)) return NOT_SIGNED_IN
   } else {
     const token = identities.apiToken(principal.apiTokenId)
     if (token === null || token.userId !== userId) return NOT_SIGNED_IN
-    if (token.expiresMs !== null && token.expiresMs <= timeMs) return NOT_SIGNED_IN
+    if (isPast(token.expiresMs, timeMs) || isPast(user.tokensUntilMs, timeMs)) return NOT_SIGNED_IN
   }
   return permission === 'open' || rolePermissions[user.role].has(permission)
     ? null
@@ -49,6 +52,8 @@ export function refuseCommand(
   const { userId } = principal
   const user = identities.user(userId)
   if (user === null) return NOT_SIGNED_IN
+  const limited = refuseByToken(identities, principal, command)
+  if (limited !== null) return limited
   const granted = rolePermissions[principal.permission === 'open' ? 'admin' : user.role]
   const permission = needsOf(command, principal, identities).find(
     need => need === 'cluster' || !granted.has(need),

@@ -33,9 +33,9 @@ export function graceEndMs({ waitingMs, setMs, addedMs }: ClusterTime): number |
   return waitingMs === 0 ? null : setMs + addedMs + DOWNTIME_GRACE_MS
 }
 
-/** Identifies an entity that has an expiry time. A `claim` is an allocation, live or on hold. */
+/** Identifies an entity that has an expiry time. A `claim` is an allocation, live or on hold; for a `user`, it is the end of their tokens. */
 export type Expiry = {
-  readonly kind: 'claim' | 'reservation' | 'api-token' | 'share'
+  readonly kind: 'claim' | 'reservation' | 'api-token' | 'share' | 'user'
   readonly id: number
 }
 

@@ -1,9 +1,11 @@
 // Commands for users, tokens and keys.
 // The receiving node hashes or generates secrets, so applying a command needs no randomness.
+import { Narrowing } from '../access/entities.js'
 import { type AnyCommandOf, command } from '../records/command.js'
 import { count, flag, maybe, number, oneOf, optional, text, texts } from '../records/field.js'
 import { roles, themes } from '../records/names.js'
-import { changes } from '../records/record.js'
+import { changes, part } from '../records/record.js'
+import { ProviderIdentity } from './entities.js'
 
 export const USERS_MAX = 10_000
 export const API_TOKENS_OF_USER_MAX = 50
@@ -38,8 +40,22 @@ export const identityCommands = {
       passwordHash: text,
     }),
   }),
-  /** Also deletes the user's tokens. The id is never reused. */
+  /** Also deletes the user's tokens and grants. The id is never reused. */
   'user.delete': command(43, 4, target),
+  'service-account.create': command(235, 11, { username: text, role: oneOf(roles) }),
+  /** Says who the user is at an identity provider; null = nobody. */
+  'user.link': command(236, 11, { id: count, identity: maybe(part(ProviderIdentity)) }),
+  /** Records that a provider vouched for somebody, and creates the user at the first time. Never demotes the last admin. */
+  'provider.sign-in': command(237, 11, {
+    identity: part(ProviderIdentity),
+    /** A wish, for a new user only: a name that is taken or not allowed is changed. */
+    username: text,
+    email: text,
+    role: oneOf(roles),
+    groups: texts,
+    tokensUntilMs: maybe(number),
+    failuresKey: text,
+  }),
   /** Records a successful login. */
   'login.record': command(44, 4, {
     userId: count,
@@ -75,6 +91,8 @@ export const identityCommands = {
     ttlMs: maybe(number),
     /** An absolute expiry that overrides `ttlMs`. Since command version 7. */
     expiresMs: optional(count),
+    /** Since command version 11. */
+    narrowing: optional(part(Narrowing)),
   }),
   'api-token.revoke': command(47, 4, { id: count }),
   /** Logout. Idempotent. */

@@ -2,7 +2,10 @@
 // `record` declares an entity by its field types: `count` is a non-negative integer, `maybe` allows null, `historyAs`
 // gives a field another name in history, and `secret` keeps it out of history and results.
 
+import { type Grant, Narrowing, type Team } from '../access/entities.js'
+import { isoTime } from '../changes/iso-time.js'
 import {
+  addedLater,
   count,
   flag,
   historyAs,
@@ -16,7 +19,7 @@ import {
 } from '../records/field.js'
 import type { NameOf } from '../records/name-codes.js'
 import { type permissions, roles, themes } from '../records/names.js'
-import { type RecordOf, record } from '../records/record.js'
+import { part, type RecordOf, record } from '../records/record.js'
 
 /** Most privileged first. `rolePermissions` defines what each may do. */
 export type Role = NameOf<typeof roles>
@@ -28,12 +31,22 @@ export const rolePermissions: { readonly [R in Role]: ReadonlySet<Permission> } 
   admin: new Set(['read', 'allocate', 'release', 'update', 'admin']),
   manager: new Set(['read', 'allocate', 'release', 'update']),
   user: new Set(['read']),
+  /** Has nothing but grants. */
+  member: new Set(),
 }
+
+/** Who a user is at an identity provider. */
+export const ProviderIdentity = record({ issuer: text, subject: text })
+export type ProviderIdentity = RecordOf<typeof ProviderIdentity>
+
+/** The `passwordHash` of a service account, and of a user whom a provider's sign-in created. */
+export const NO_PASSWORD = ''
 
 export const User = record({
   id: count,
   /** Unique, ignoring ASCII case. */
   username: text,
+  /** Empty for a service account, or if the provider knows none. */
   email: text,
   role: oneOf(roles),
   theme: oneOf(themes),
@@ -50,6 +63,23 @@ export const User = record({
   createdMs: time,
   updatedMs: time,
   revision: count,
+  /** Has tokens only. */
+  isService: addedLater(
+    historyAs('is_service', flag, isService => isService || undefined),
+    () => false,
+  ),
+  /** Unique. */
+  identity: addedLater(maybe(part(ProviderIdentity)), () => null),
+  /** From the last sign-in at the provider. The user is in each team that lists one of them. */
+  groups: addedLater(
+    historyAs('groups', texts, groups => (groups.length > 0 ? groups : undefined)),
+    () => [],
+  ),
+  /** The user's API tokens work until then; each sign-in at the provider moves it on. null = no such end. */
+  tokensUntilMs: addedLater(
+    historyAs('tokens_until', maybe(time), ms => (ms === null ? undefined : isoTime(ms))),
+    () => null,
+  ),
 })
 export type User = RecordOf<typeof User>
 
@@ -67,6 +97,7 @@ export const ApiToken = record({
   expiresMs: maybe(time),
   createdMs: time,
   revision: count,
+  narrowing: addedLater(maybe(part(Narrowing)), () => null),
 })
 export type ApiToken = RecordOf<typeof ApiToken>
 
@@ -102,6 +133,8 @@ export type StoredIdentities = {
   readonly signingKeys: readonly SigningKey[]
   readonly revocations: readonly Revocation[]
   readonly loginFailures: readonly LoginFailures[]
+  readonly teams: readonly Team[]
+  readonly grants: readonly Grant[]
 }
 
 /**
@@ -118,4 +151,6 @@ export type Principal = {
 } & (
   | { readonly kind: 'access'; readonly tokenId: string; readonly epoch: number }
   | { readonly kind: 'api'; readonly apiTokenId: number }
+  /** A service account, by a token that a trusted issuer gave to a pod or a job. */
+  | { readonly kind: 'workload'; readonly expiresMs: number }
 )

@@ -1,9 +1,14 @@
 // A write-through cache of users, tokens, keys and failed logins, because every request needs them.
 
+import { AccessTable } from '../access/access-table.js'
+import type { Grant, Narrowing, Team } from '../access/entities.js'
+import { Rights } from '../access/rights.js'
 import type { GenericEntityRows } from '../kinds.js'
+import type { UndoList } from '../undo-list.js'
 import type {
   ApiToken,
   LoginFailures,
+  ProviderIdentity,
   Revocation,
   SigningKey,
   StoredIdentities,
@@ -12,7 +17,7 @@ import type {
 
 type Rows = Pick<
   GenericEntityRows,
-  'users' | 'apiTokens' | 'signingKeys' | 'revocations' | 'loginFailures'
+  'users' | 'apiTokens' | 'signingKeys' | 'revocations' | 'loginFailures' | 'teams' | 'grants'
 >
 
 /** The read-only view. */
@@ -22,6 +27,19 @@ export interface IdentityView {
   /** In id order. */
   users(): readonly User[]
   readonly userCount: number
+  userWithIdentity(issuer: string, subject: string): User | null
+  team(id: number): Team | null
+  teamNamed(name: string): Team | null
+  /** In id order, as are the next three lists. */
+  teams(): readonly Team[]
+  /** The teams that list the user, or one of the user's groups. */
+  teamsOf(userId: number): readonly Team[]
+  grants(): readonly Grant[]
+  /** The user's own, and those of the user's teams. */
+  grantsOf(userId: number): readonly Grant[]
+  grant(id: number): Grant | null
+  /** None for a user who is deleted or inactive. The same object until the user, a team or a grant changes. */
+  rightsOf(userId: number, narrowing: Narrowing | null): Rights
   apiToken(id: number): ApiToken | null
   apiTokenByHash(hash: string): ApiToken | null
   /** In id order. */
@@ -43,9 +61,11 @@ export function isPast(endMs: number | null, timeMs: number): boolean {
 }
 
 export class Identities implements IdentityView {
+  readonly access: AccessTable
   readonly #rows: Rows
   readonly #users = new Map<number, User>()
   readonly #userIdsByName = new Map<string, number>()
+  readonly #userIdsByIdentity = new Map<string, number>()
   readonly #apiTokens = new Map<number, ApiToken>()
   readonly #apiTokenIdsByHash = new Map<string, number>()
   readonly #apiTokenIdsByUser = new Map<number, Set<number>>()
@@ -53,12 +73,14 @@ export class Identities implements IdentityView {
   readonly #revocations = new Map<string, Revocation>()
   readonly #loginFailures = new Map<string, LoginFailures>()
 
-  constructor(rows: Rows) {
+  constructor(rows: Rows, undo: UndoList) {
+    this.access = new AccessTable(rows, undo)
     this.#rows = rows
   }
 
   /** Fills the cache at startup. `image` holds all stored rows. */
   load(image: StoredIdentities): void {
+    this.access.load(image)
     for (const user of image.users) this.#putUser(user)
     for (const token of image.apiTokens) this.#putApiToken(token)
     this.#signingKeys = [...image.signingKeys].sort(byAge)
@@ -84,17 +106,61 @@ export class Identities implements IdentityView {
     return this.#users.size
   }
 
+  userWithIdentity(issuer: string, subject: string): User | null {
+    const id = this.#userIdsByIdentity.get(identityKey({ issuer, subject }))
+    return id === undefined ? null : this.user(id)
+  }
+
   saveUser(user: User): void {
     this.#putUser(user)
     this.#rows.users.save(user)
   }
 
-  /** Also deletes the user's API tokens. */
+  /** Also deletes the user's API tokens and grants. */
   deleteUser({ id, username }: User): void {
+    for (const grant of this.access.grantsTo({ userId: id, teamId: null }))
+      this.access.deleteGrant(grant)
+    this.#forgetDerived(id)
     for (const token of this.apiTokensOf(id)) this.deleteApiToken(token)
     this.#users.delete(id)
     this.#userIdsByName.delete(nameKey(username))
     this.#rows.users.delete(id)
+  }
+
+  team(id: number): Team | null {
+    return this.access.team(id)
+  }
+
+  teamNamed(name: string): Team | null {
+    return this.access.teamNamed(name)
+  }
+
+  teams(): readonly Team[] {
+    return this.access.teams()
+  }
+
+  teamsOf(userId: number): readonly Team[] {
+    const user = this.user(userId)
+    return user === null ? [] : this.access.teamsOf(user)
+  }
+
+  grant(id: number): Grant | null {
+    return this.access.grant(id)
+  }
+
+  grants(): readonly Grant[] {
+    return this.access.grants()
+  }
+
+  grantsOf(userId: number): readonly Grant[] {
+    const user = this.user(userId)
+    return user === null ? [] : this.access.grantsOf(user)
+  }
+
+  rightsOf(userId: number, narrowing: Narrowing | null): Rights {
+    const user = this.user(userId)
+    if (user?.isActive) return this.access.rightsOf(user, narrowing)
+    return new Rights(userId, 'member', [], narrowing)
   }
 
   apiToken(id: number): ApiToken | null {
@@ -196,7 +262,16 @@ export class Identities implements IdentityView {
     )
   }
 
+  /** Drops what follows from the user's present row. */
+  #forgetDerived(userId: number): void {
+    const identity = this.user(userId)?.identity
+    if (identity) this.#userIdsByIdentity.delete(identityKey(identity))
+    this.access.forgetRights(userId)
+  }
+
   #putUser(user: User): void {
+    this.#forgetDerived(user.id)
+    if (user.identity !== null) this.#userIdsByIdentity.set(identityKey(user.identity), user.id)
     this.#users.set(user.id, user)
     this.#userIdsByName.set(nameKey(user.username), user.id)
   }
@@ -218,6 +293,10 @@ function some<T>(items: Iterable<T>, predicate: (item: T) => boolean): boolean {
 /** Usernames are case-insensitive in ASCII only, since other case mappings depend on the runtime's Unicode version. */
 function nameKey(username: string): string {
   return username.replace(/[A-Z]/g, letter => letter.toLowerCase())
+}
+
+function identityKey({ issuer, subject }: ProviderIdentity): string {
+  return JSON.stringify([issuer, subject])
 }
 
 function byAge(a: SigningKey, b: SigningKey): number {

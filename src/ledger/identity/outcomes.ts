@@ -10,6 +10,16 @@ export type IdentityRefusal =
   | { readonly code: 'api-token-not-found'; readonly id: number }
   | { readonly code: 'too-many-api-tokens'; readonly userId: number; readonly max: number }
   | { readonly code: 'too-many-revocations'; readonly max: number }
+  | { readonly code: 'team-not-found'; readonly id: number }
+  | { readonly code: 'team-exists'; readonly name: string; readonly id: number }
+  | { readonly code: 'too-many-teams'; readonly max: number }
+  | { readonly code: 'grant-not-found'; readonly id: number }
+  | { readonly code: 'grant-exists'; readonly id: number }
+  | { readonly code: 'too-many-grants'; readonly max: number }
+  /** That user already has this identity at the provider. */
+  | { readonly code: 'identity-taken'; readonly username: string }
+  /** The caller's token may not do this, whatever its user may. */
+  | { readonly code: 'token-limited'; readonly kind: 'narrowed' | 'workload' }
   /** The user is deleted or inactive, or the token is revoked or expired. */
   | { readonly code: 'not-signed-in' }
   | { readonly code: 'not-permitted'; readonly permission: Need; readonly userId: number }

@@ -23,7 +23,12 @@ export const routeFormats = new NameCodes('format of a number pool', [0, 1, 2])
 
 export const numberKinds = new NameCodes('kind of number', ['rt', 'rd', 'vlan', 'asn'])
 
-export const roles = new NameCodes('role', ['admin', 'manager', 'user'])
+export const roles = new NameCodes('role', ['admin', 'manager', 'user', 'member'])
+
+/** What a grant allows, lowest first. */
+export const levels = new NameCodes('level', ['view', 'allocate', 'manage'])
+
+export const scopeKinds = new NameCodes('kind of scope', ['vrf', 'cidr', 'number-pool'])
 
 export const themes = new NameCodes('theme', ['light', 'dark'])
 

@@ -78,6 +78,8 @@ function followClocks(
 ): void {
   const { stampMs } = context
   context.rows.ends.queueClaimsAndReservations('all')
+  for (const { id, tokensUntilMs } of context.identities.users())
+    if (tokensUntilMs !== null) context.rows.ends.add('moving', { kind: 'user', id })
   const setBackMs = byMs < 0 ? stampMs : time.setBackMs
   setTime(context, cluster, { ...time, movedMs: stampMs, setBackMs, movingMs: byMs }, byMs)
 }

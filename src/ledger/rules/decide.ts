@@ -22,6 +22,7 @@ import type { Decision } from './decision.js'
 import { recordDeliveries } from './deliveries.js'
 import { decideExpire } from './expiry.js'
 import { createFilter, deleteFilter } from './filters.js'
+import { createGrant, deleteGrant } from './grants.js'
 import { createHosts, updateHost } from './hosts.js'
 import { advanceImport } from './import-advance.js'
 import { applyImport, createImport, deleteImport, fillImport, undoImport } from './imports.js'
@@ -39,6 +40,7 @@ import { allocateNumber, releaseNumber, updateNumber } from './numbers.js'
 import { tidyPersonal } from './personal-cleanup.js'
 import { createPool, deletePool, updatePool } from './pools.js'
 import { mergePreferences } from './preferences.js'
+import { linkUser, signInByProvider } from './providers.js'
 import { decidePrune } from './prune.js'
 import { createRange, deleteRange, openRun, updateRange } from './ranges.js'
 import { retireRegion } from './region-retirement.js'
@@ -61,6 +63,7 @@ import { createShare, recordShareViews, revokeShare } from './shares.js'
 import { createSubnet, updateSubnet } from './subnets.js'
 import { decideSweep } from './sweep.js'
 import { createTag, deleteTag, updateTag } from './tag-catalogue.js'
+import { createTeam, deleteTeam, updateTeam } from './teams.js'
 import {
   createApiToken,
   revokeAccessToken,
@@ -69,7 +72,7 @@ import {
   tidyIdentity,
 } from './tokens.js'
 import { decideTransaction } from './transactions.js'
-import { bootstrapUser, createUser, deleteUser, updateUser } from './users.js'
+import { bootstrapUser, createServiceAccount, createUser, deleteUser, updateUser } from './users.js'
 import { createVrf, deleteVrf, updateVrf } from './vrfs.js'
 import { createWebhook, deleteWebhook, updateWebhook } from './webhooks.js'
 
@@ -132,6 +135,14 @@ const rules: Rules = {
   'user.create': createUser,
   'user.update': updateUser,
   'user.delete': deleteUser,
+  'user.link': linkUser,
+  'service-account.create': createServiceAccount,
+  'provider.sign-in': signInByProvider,
+  'team.create': createTeam,
+  'team.update': updateTeam,
+  'team.delete': deleteTeam,
+  'grant.create': createGrant,
+  'grant.delete': deleteGrant,
   'login.record': recordLogin,
   'login.fail': recordLoginFailure,
   'api-token.create': createApiToken,

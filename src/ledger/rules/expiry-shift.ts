@@ -10,6 +10,7 @@ import { imageOf } from '../records/record.js'
 import { Reservation } from '../reservations/entities.js'
 import type { CommandContext } from './command-context.js'
 import { recordAllocationChange } from './region-checks.js'
+import { replaceUser } from './users.js'
 
 /** When the claim's lease or hold expires. */
 export function claimExpiryMs({ status, expiresMs, heldUntilMs }: Allocation): number | null {
@@ -60,6 +61,13 @@ export function shiftExpiry(context: CommandContext, { kind, id }: Expiry, byMs:
       identities.saveApiToken(after)
       const images = [imageOf(ApiToken, before), imageOf(ApiToken, after)] as const
       context.record('api-token.renewed', 'api-token', id, ...images)
+      return
+    }
+    case 'user': {
+      const before = identities.user(id)
+      if (before === null || before.tokensUntilMs === null) return
+      const after = { ...before, tokensUntilMs: shift(before.tokensUntilMs), revision }
+      replaceUser(context, 'user.updated', before, after)
       return
     }
     case 'share': {

@@ -12,7 +12,7 @@ export function recordLogin(context: CommandContext, command: Command<'login.rec
   const { userId, failuresKey, renewedHash } = command
   const user = context.identities.user(userId)
   if (user === null) return refuse({ code: 'user-not-found', id: userId })
-  if (!user.isActive) return refuse({ code: 'not-signed-in' })
+  if (!user.isActive || user.isService) return refuse({ code: 'not-signed-in' })
   context.identities.deleteLoginFailures(failuresKey)
   return replaceUser(context, 'user.logged-in', user, {
     ...user,

@@ -94,6 +94,7 @@ export function deleteNumberPool(
   const claims = rows.numberClaims(pool.id, Math.max(0, CLAIMS_RELEASED_PER_DELETE_MAX - used))
   for (const claim of claims) endNumberClaim(context, claim, pool, timeMs)
   if (numbers.figures(pool, context.version).allocated > 0) deferToSweep(context, deletion)
+  context.identities.access.deleteGrantsOn('number-pool', pool.id)
   rows.numberPools.delete(pool.id)
   numbers.removePool(pool.id)
   context.record('number-pool.deleted', 'number-pool', pool.id, imageOf(NumberPool, pool), null)

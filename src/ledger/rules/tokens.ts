@@ -1,7 +1,10 @@
 // Creates and revokes tokens, rotates signing keys, and deletes both once expired.
 
 import { isFailure } from '../../lib/index.js'
+import { SCOPES_OF_TOKEN_MAX } from '../access/commands.js'
+import type { Scope } from '../access/entities.js'
 import { parseCidr } from '../address/cidr-text.js'
+import { ACCESS_VERSION } from '../command-versions.js'
 import { COMMAND_ROWS_MAX, type Command } from '../commands.js'
 import { API_TOKENS_OF_USER_MAX, REVOCATIONS_MAX, SIGNING_KEYS_MAX } from '../identity/commands.js'
 import { ApiToken } from '../identity/entities.js'
@@ -10,6 +13,7 @@ import { imageOf } from '../records/record.js'
 import { checkRowsMax, checkTtl } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, done, invalid, type Refused, refuse } from './decision.js'
+import { checkScope } from './grants.js'
 
 /** The most CIDRs in an API token's `addresses`, the places from which it may be used. */
 const ADDRESSES_MAX = 32
@@ -20,13 +24,17 @@ export function createApiToken(
   context: CommandContext,
   command: Command<'api-token.create'>,
 ): Decision {
-  const { userId, description, hash, hint, addresses, ttlMs, expiresMs } = command
+  const { userId, description, hash, hint, addresses, ttlMs, expiresMs, narrowing = null } = command
   const { identities, timeMs, revision } = context
   if (identities.user(userId) === null) return refuse({ code: 'user-not-found', id: userId })
   const refused =
     checkTtl(expiresMs === undefined ? ttlMs : expiresMs - timeMs, timeMs) ??
-    checkAddresses(addresses)
+    checkAddresses(addresses) ??
+    checkScopes(context, narrowing?.scopes ?? [])
   if (refused !== null) return refused
+  // The token would take the other's place.
+  if (context.version >= ACCESS_VERSION && identities.apiTokenByHash(hash) !== null)
+    return invalid('token', hint, 'exists already')
   if (identities.apiTokensOf(userId).length >= API_TOKENS_OF_USER_MAX) {
     return refuse({ code: 'too-many-api-tokens', userId, max: API_TOKENS_OF_USER_MAX })
   }
@@ -40,6 +48,7 @@ export function createApiToken(
     expiresMs: expiresMs ?? (ttlMs === null ? null : timeMs + ttlMs),
     createdMs: timeMs,
     revision,
+    narrowing,
   }
   identities.saveApiToken(token)
   context.record('api-token.created', 'api-token', token.id, null, imageOf(ApiToken, token))
@@ -54,6 +63,12 @@ function checkAddresses(addresses: readonly string[]): Refused | null {
     if (isFailure(cidr)) return invalid('addresses', text, cidr.reason)
   }
   return null
+}
+
+function checkScopes(context: CommandContext, scopes: readonly Scope[]): Refused | null {
+  if (scopes.length > SCOPES_OF_TOKEN_MAX)
+    return invalid('scopes', scopes.length, `must be at most ${SCOPES_OF_TOKEN_MAX}`)
+  return scopes.map(scope => checkScope(context, scope)).find(Boolean) ?? null
 }
 
 export function revokeApiToken(

@@ -2,13 +2,14 @@
 
 import type { Command } from '../commands.js'
 import { USERS_MAX } from '../identity/commands.js'
-import { User } from '../identity/entities.js'
+import { NO_PASSWORD, User } from '../identity/entities.js'
 import type { ChangeAction } from '../kinds.js'
 import { imageOf } from '../records/record.js'
 import { checkEmail, checkRevision } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, done, invalid, type Refused, refuse } from './decision.js'
 import { changesNothing } from './no-change.js'
+import { leaveTeams } from './teams.js'
 
 /**
  * Usernames appear in paths and logs.
@@ -16,6 +17,8 @@ import { changesNothing } from './no-change.js'
  */
 const USERNAME =
   /^[A-Za-z0-9\u{a1}-\u{d7ff}\u{e000}-\u{10ffff}][A-Za-z0-9._@+\-\u{a1}-\u{d7ff}\u{e000}-\u{10ffff}]{0,63}$/u
+/** Leaves room in a username for a hyphen and a number beyond `USERS_MAX`. */
+const STEM_CHARACTERS_MAX = 58
 /** The actor that history records for anonymous callers. */
 const ANONYMOUS = 'system'
 
@@ -30,8 +33,29 @@ export function bootstrapUser(
 
 export function createUser(context: CommandContext, command: Command<'user.create'>): Decision {
   const { username, email, role, theme, passwordHash } = command
-  const refused = checkUsername(context, username) ?? checkEmail('email', email)
-  if (refused !== null) return refused
+  return (
+    checkUsername(context, username) ??
+    checkEmail('email', email) ??
+    addUser(context, { username, email, role, theme, passwordHash })
+  )
+}
+
+export function createServiceAccount(
+  context: CommandContext,
+  { username, role }: Command<'service-account.create'>,
+): Decision {
+  return (
+    checkUsername(context, username) ??
+    addUser(context, { username, email: '', role, passwordHash: NO_PASSWORD, isService: true })
+  )
+}
+
+/** @param fields already checked */
+export function addUser(
+  context: CommandContext,
+  fields: Pick<User, 'username' | 'email' | 'role' | 'passwordHash'> & Partial<User>,
+): Decision {
+  const { username, email, role, theme = 'light', passwordHash, ...others } = fields
   if (context.identities.userCount >= USERS_MAX)
     return refuse({ code: 'too-many-users', max: USERS_MAX })
   const user: User = {
@@ -50,6 +74,11 @@ export function createUser(context: CommandContext, command: Command<'user.creat
     createdMs: context.timeMs,
     updatedMs: context.timeMs,
     revision: context.revision,
+    isService: false,
+    identity: null,
+    groups: [],
+    tokensUntilMs: null,
+    ...others,
   }
   context.identities.saveUser(user)
   context.record('user.created', 'user', user.id, null, imageOf(User, user))
@@ -70,7 +99,8 @@ export function updateUser(context: CommandContext, command: Command<'user.updat
   }
   const refused =
     checkRevision(command.ifRevision, old.revision) ??
-    checkEmail('email', user.email) ??
+    (user.email === old.email ? null : checkEmail('email', user.email)) ??
+    (set.passwordHash === undefined ? null : refusePassword(old)) ??
     (isActiveAdmin(user) ? null : refuseLastAdmin(context, old))
   if (refused !== null) return refused
   if (changesNothing(context, old, user)) return answer({ type: 'user', user: old })
@@ -84,6 +114,7 @@ export function deleteUser(context: CommandContext, command: Command<'user.delet
   if (old === null) return refuse({ code: 'user-not-found', id })
   const refused = checkRevision(command.ifRevision, old.revision) ?? refuseLastAdmin(context, old)
   if (refused !== null) return refused
+  leaveTeams(context, old)
   context.identities.deleteUser(old)
   context.record('user.deleted', 'user', id, imageOf(User, old), null)
   return done()
@@ -117,17 +148,39 @@ function unlocks({ passwordHash, isActive }: UserChanges): boolean {
   return passwordHash !== undefined || isActive === true
 }
 
+/** A password would let a provider's user in after the provider has stopped doing so. */
+function refusePassword({ username, isService, identity, passwordHash }: User): Refused | null {
+  if (isService) return invalid('user', username, 'is a service account, which has no password')
+  if (identity === null || passwordHash !== NO_PASSWORD) return null
+  return invalid('user', username, 'signs in through an identity provider, and has no password')
+}
+
+/** A service account does not count, as it cannot sign in. */
 function isActiveAdmin(user: User): boolean {
-  return user.isActive && user.role === 'admin'
+  return user.isActive && user.role === 'admin' && !user.isService
 }
 
 /** @param user the user who would stop being an active admin */
-function refuseLastAdmin({ identities }: CommandContext, user: User): Refused | null {
+export function refuseLastAdmin({ identities }: CommandContext, user: User): Refused | null {
   if (!isActiveAdmin(user)) return null
   const hasOtherAdmin = identities
     .users()
     .some(other => other.id !== user.id && isActiveAdmin(other))
   return hasOtherAdmin ? null : refuse({ code: 'last-admin', id: user.id })
+}
+
+/** The wish itself if it can be had; otherwise something like it, such as `admin-2`. */
+export function freeUsername(context: CommandContext, wish: string): string {
+  if (checkUsername(context, wish) === null) return wish
+  const allowed = Array.from(wish, letter => (USERNAME.test(`a${letter}`) ? letter : '-'))
+  const stem =
+    allowed
+      .slice(0, STEM_CHARACTERS_MAX)
+      .join('')
+      .replace(/^[._@+-]+/, '') || 'user'
+  let name = stem
+  for (let number = 2; checkUsername(context, name) !== null; number++) name = `${stem}-${number}`
+  return name
 }
 
 function checkUsername({ identities }: CommandContext, username: string): Refused | null {

@@ -78,6 +78,7 @@ export function deleteVrf(context: CommandContext, command: Command<'vrf.delete'
     context.rows.outsideNetworks.delete(network.id)
     context.space.outside.delete(network)
   }
+  context.identities.access.deleteGrantsOn('vrf', id)
   context.rows.vrfs.delete(id)
   context.vrfs.delete(id)
   context.record('vrf.deleted', 'vrf', id, imageOf(Vrf, old), null)

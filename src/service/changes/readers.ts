@@ -22,6 +22,8 @@ const readersOf: { readonly [Kind in EntityKind]: Readers } = {
   comment: 'everyone',
   user: 'owner-and-admins',
   'api-token': 'owner-and-admins',
+  team: 'admins',
+  grant: 'admins',
   share: 'owner-and-admins',
   webhook: 'owner-and-admins',
   job: 'owner-and-admins',

@@ -61,6 +61,7 @@ export function rowSources(db: Database): Readonly<Record<string, RowSource>> {
     reservation: reservationRows(db),
     alert: { ...tableSource(db, 'alerts'), mayBeMissing: image => image.resolved_at !== null },
     'api-token': userOwned('apiTokens'),
+    grant: grantRows(db),
     share: {
       ...tableSource(db, 'shares'),
       mayBeMissing: image => isExpired(image) || hasNoUser(image),
@@ -106,6 +107,19 @@ function tableSource(db: Database, name: keyof typeof kinds): RowSource {
       return row === null ? null : imageOf(kinds[name] as RecordDescription<unknown>, row)
     },
     count: rows.prepareCount(''),
+  }
+}
+
+/** A grant goes with its user, team, VRF or pool, and history records only their deletion. */
+function grantRows(db: Database): RowSource {
+  const isGone = (table: string, id: unknown) =>
+    id !== null && db.prepare(`SELECT 1 FROM ${table} WHERE id = ?`).get(id) === undefined
+  return {
+    ...tableSource(db, 'grants'),
+    mayBeMissing: ({ user_id, team_id, scope_kind, scope_id }) =>
+      isGone('users', user_id) ||
+      isGone('teams', team_id) ||
+      isGone(scope_kind === 'number-pool' ? 'number_pools' : 'vrfs', scope_id),
   }
 }
 

@@ -4,12 +4,14 @@ import type { FieldReader } from './field-reader.js'
 
 /**
  * Access token: [user id, permission, token id, epoch]. API token: [user id, permission, API token id].
+ * A workload's token: [user id, permission, null, expiry].
  * The permission `open` is null. The epoch is a counter per user; raising it revokes all of that user's access tokens.
  */
 export function principalFields(principal: Principal): unknown[] {
   const { userId } = principal
   const permission =
     principal.permission === 'open' ? null : permissions.codeOf(principal.permission)
+  if (principal.kind === 'workload') return [userId, permission, null, principal.expiresMs]
   return principal.kind === 'access'
     ? [userId, permission, principal.tokenId, principal.epoch]
     : [userId, permission, principal.apiTokenId]
@@ -22,10 +24,11 @@ export function readPrincipal(fields: FieldReader): Principal {
     permission: fields.skipNull() ? 'open' : permissions.nameOf(fields.count()),
   } as const
   const token = fields.raw()
-  const principal: Principal =
-    typeof token === 'string'
-      ? { ...user, kind: 'access', tokenId: token, epoch: fields.count() }
-      : { ...user, kind: 'api', apiTokenId: asId(token) }
+  let principal: Principal
+  if (token === null) principal = { ...user, kind: 'workload', expiresMs: fields.number() }
+  else if (typeof token === 'string')
+    principal = { ...user, kind: 'access', tokenId: token, epoch: fields.count() }
+  else principal = { ...user, kind: 'api', apiTokenId: asId(token) }
   fields.end()
   return principal
 }

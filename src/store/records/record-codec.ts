@@ -77,7 +77,7 @@ export class RecordCodec<Value, PublicValue = Value> {
       if (field.form === 'constant') continue
       // A field that was added later is stored only if it differs from its default.
       const isStored =
-        field.addedLater === null || item !== field.addedLater.defaultValue(value as never)
+        field.addedLater === null || !isDefault(item, field.addedLater.defaultValue(value as never))
       trailingNulls = isStored ? 0 : trailingNulls + 1
       if (!isStored) packed.push(null)
       else if (packer === null) packed.push(form.toPacked(item as never))
@@ -128,6 +128,12 @@ export class RecordCodec<Value, PublicValue = Value> {
   #isNull(part: readonly unknown[]): boolean {
     return part[this.#firstRequired] === null
   }
+}
+
+/** Any empty list counts as the default one, so that equal records have equal bytes. */
+function isDefault(item: unknown, defaultValue: unknown): boolean {
+  const isEmptyList = (value: unknown) => Array.isArray(value) && value.length === 0
+  return item === defaultValue || (isEmptyList(item) && isEmptyList(defaultValue))
 }
 
 /** The leading fields of a record that always pack to exactly one value each. */

@@ -18,6 +18,7 @@ const kinds = new NameCodes<Expiry['kind']>('kind of end', [
   'reservation',
   'api-token',
   'share',
+  'user',
 ])
 const [RECENT, MOVING] = [lists.codeOf('recent'), lists.codeOf('moving')]
 const [CLAIM, RESERVATION, SHARE] = (['claim', 'reservation', 'share'] as const).map(kind =>

@@ -7,6 +7,7 @@ import {
   type TransactionStep,
 } from '../../../src/ledger/index.js'
 import { stepVersions } from '../../../src/ledger/transaction-steps.js'
+import { accessGenerators } from './access-generators.js'
 import { addressGenerators } from './address-generators.js'
 import { clusterGenerators } from './cluster-generators.js'
 import type { Draw, Generators } from './draw.js'
@@ -22,6 +23,7 @@ const generators: Generators = {
   ...importGenerators,
   ...officeGenerators,
   ...clusterGenerators,
+  ...accessGenerators,
   bulk: draw => ({
     steps: draw.list(1, 4, () =>
       drawCommand(draw, draw.oneOf('allocation.create', 'allocation.release')),

@@ -36,6 +36,7 @@ const groups: readonly (readonly [maker: Move, members: RegExp, rateMin: number]
   ['rule.create', /^(rule|notification|personal|region\.create|hosts)/, 0],
   ['webhook.create', /^(webhook|deliveries|share|filter|preferences)/, 0],
   ['user.create', /^(user|login|api-token|access-token|signing-key|identity|member)/, 0],
+  ['grant.create', /^(grant|team|provider|service-account|user\.(create|link))/, 0],
 ]
 const UNDONE_CHANGES_MAX = 30
 /** How often a request has an idempotency key, an API token, and so on. */

@@ -1,5 +1,6 @@
 // /api/auth/login, logout, refresh: issue, revoke and renew access tokens.
 
+import type { Principal } from '../../../ledger/index.js'
 import { issueToken, signIn } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { submit } from '../../commands/submit.js'
@@ -44,6 +45,8 @@ const logout = defineRoute({
   answers: { 200: { description: 'Revoked on all nodes.', schema: Message } },
   handle: async call => {
     const { principal, expiresMs } = callerOf(call)
+    if (principal.kind === 'workload')
+      throw new ApiError(403, 'access-token-needed', "A workload's token ends only by expiring.")
     const { headers } = await submit(
       call,
       // 'api' is a permanent token; 'access' is a short-lived token from signing in.
@@ -80,7 +83,7 @@ const refresh = defineRoute({
 })
 
 /** A permanent token may be IP-restricted, so it cannot be exchanged for an access token. @throws ApiError 403 */
-export function requireAccessToken(kind: 'access' | 'api'): void {
+export function requireAccessToken(kind: Principal['kind']): void {
   if (kind === 'access') return
   throw new ApiError(
     403,
