@@ -30,6 +30,8 @@ export function ipamIdFormat(call: Call): IdFormat {
           return reads.reservation(id)?.uid ?? formatId.other(noun, id)
         case 'range':
         case 'user':
+        case 'team':
+        case 'grant':
         case 'tag':
         case 'custom-field':
           return formatId.other(noun, id)
