@@ -10,12 +10,18 @@ export type Role = Api.User['role']
 export type User = Api.User
 
 /** Translation keys for each role's name. */
-export const roleNames = { admin: 'roleAdmin', manager: 'roleManager', user: 'roleReader' } as const
+export const roleNames = {
+  admin: 'roleAdmin',
+  manager: 'roleManager',
+  user: 'roleReader',
+  member: 'roleMember',
+} as const
 /** Translation keys for what each role may do. */
 export const roleMeanings = {
   admin: 'canDoEverything',
   manager: 'canChange',
   user: 'canView',
+  member: 'canWhatIsGranted',
 } as const
 
 const refresh = (): Promise<void> => queryClient.invalidateQueries({ queryKey: ['users'] })
