@@ -26,6 +26,7 @@ export type ProcessIo = {
 type ClientFlags = {
   readonly server?: string[]
   readonly token?: string
+  readonly tokenFile?: string
   readonly profile?: string
   readonly ca?: string
   readonly json?: boolean
@@ -40,12 +41,18 @@ export type Context = {
   readonly ca: string | null
 }
 
+type Connection = Pick<Profile, 'servers' | 'ca'> & {
+  readonly token: string | null
+  readonly tokenFile?: string | null
+}
+
 const DEFAULT_SERVER = 'http://127.0.0.1:8080'
 
 /** Options that take a value. The word after one of them is that value, not a command name. */
 export const VALUE_FLAGS: readonly string[] = [
   '--server',
   '--token',
+  '--token-file',
   '--profile',
   '--ca',
   '-o',
@@ -65,6 +72,7 @@ export function withClientOptions(command: Command): Command {
       (value: string, previous: string[] = []) => [...previous, ...splitServers(value)],
     )
     .option('--token <token>', 'API token (IPAM_API_TOKEN)')
+    .option('--token-file <file>', 'read the token from it for each request (IPAM_API_TOKEN_FILE)')
     .option('--profile <name>', 'profile saved by ipam login (IPAM_PROFILE)')
     .option('--ca <file>', 'CA certificates to verify the server with (IPAM_CA)')
     .addOption(new Option('-o, --output <format>', 'how to print the answer').choices(FORMATS))
@@ -87,12 +95,13 @@ export function withListOptions(command: Command): Command {
 export function contextOf(command: Command, io: ProcessIo, profile?: Profile | null): Context {
   const { environment, stdout, isTerminal } = io
   const flags = command.optsWithGlobals<ClientFlags>()
-  const { servers, token, ca } = connectionOf(
+  const connection = connectionOf(
     flags,
     environment,
     profile === undefined ? profileFor(flags, io) : profile,
   )
-  const client = clientOf({ servers, token, ca })
+  const { servers, ca } = connection
+  const client = clientOf(connection)
   const columns = io.columns ?? null
   const output: Output = {
     format: flags.json === true ? 'json' : (flags.output ?? 'table'),
@@ -105,18 +114,15 @@ export function contextOf(command: Command, io: ProcessIo, profile?: Profile | n
 }
 
 /** A client for exactly these servers, ignoring flags and environment variables. @throws UsageError */
-export function clientOf({
-  servers,
-  token,
-  ca,
-}: Pick<Profile, 'servers' | 'ca'> & { readonly token: string | null }): Client {
-  return new Client({ servers, token, ca: readCa(ca), caOptionName: '--ca' })
+export function clientOf({ servers, token, tokenFile = null, ca }: Connection): Client {
+  return new Client({ servers, token, tokenFile, ca: readCa(ca), caOptionName: '--ca' })
 }
 
 function profileFor(flags: ClientFlags, { environment, stderr }: ProcessIo): Profile | null {
   const profileName = flags.profile ?? environment.IPAM_PROFILE ?? null
   // Flags name both server and token, so the profile is not needed.
-  if (profileName === null && flags.server !== undefined && flags.token !== undefined) return null
+  const hasToken = (flags.token ?? flags.tokenFile) !== undefined
+  if (profileName === null && flags.server !== undefined && hasToken) return null
   return pickProfile(readProfiles(environment, stderr), profileName)
 }
 
@@ -125,11 +131,15 @@ function profileFor(flags: ClientFlags, { environment, stderr }: ProcessIo): Pro
  */
 function connectionOf(flags: ClientFlags, environment: Environment, profile: Profile | null) {
   // A profile named by --profile overrides environment variables, too.
-  const { IPAM_SERVER, IPAM_API_TOKEN, IPAM_CA } = flags.profile === undefined ? environment : {}
+  const { IPAM_SERVER, IPAM_API_TOKEN, IPAM_API_TOKEN_FILE, IPAM_CA } = flags.profile === undefined ? environment : {}
   const explicitServers = flags.server ?? splitServers(IPAM_SERVER ?? '')
   const servers = explicitServers.length > 0 ? explicitServers.map(withScheme) : profile?.servers
   const matchingProfile = servers !== undefined && coversServers(profile, servers) ? profile : null
+  if (flags.token !== undefined && flags.tokenFile !== undefined)
+    throw new UsageError('give --token or --token-file, not both')
+  const hasToken = flags.token !== undefined || Boolean(IPAM_API_TOKEN)
   return {
+    tokenFile: flags.tokenFile ?? (hasToken ? null : IPAM_API_TOKEN_FILE || null),
     servers: servers ?? [DEFAULT_SERVER],
     token: flags.token ?? (IPAM_API_TOKEN || (matchingProfile?.token ?? null)),
     ca: absolute(flags.ca ?? (IPAM_CA || (matchingProfile?.ca ?? null))),

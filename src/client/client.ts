@@ -2,6 +2,7 @@
 // can be retried on another server if the connection breaks.
 import { escapeControls } from '../lib/index.js'
 import { describeConnectionError, type HttpAnswer, send } from './request.js'
+import { readTokenFile } from './token-file.js'
 import type {
   Answer,
   Api,
@@ -20,6 +21,8 @@ export type ClientOptions = {
   /** Base URLs such as `http://127.0.0.1:8080`, optionally with a path. Tried in order. */
   readonly servers: readonly string[]
   readonly token?: string | null
+  /** A file that holds the token, in place of `token`. Read for each request, as Kubernetes replaces it. */
+  readonly tokenFile?: string | null
   /** Timeout per attempt; default: 30 seconds. */
   readonly timeoutMs?: number
   /** Trusted CA certificates in PEM; default: the system's. */
@@ -76,7 +79,7 @@ export class Client {
 
   /** A client for the same servers with a different token. */
   withToken(token: string | null): Client {
-    return new Client({ ...this.#options, servers: this.#servers, token })
+    return new Client({ ...this.#options, servers: this.#servers, token, tokenFile: null })
   }
 
   /** Moves the first server to the end of the list. @returns false if there is only one */
@@ -167,7 +170,9 @@ export class Client {
 
   #headers(request: ApiRequest): Record<string, string> {
     const headers: Record<string, string> = { accept: 'application/json' }
-    if (this.#options.token != null) headers.authorization = `Bearer ${this.#options.token}`
+    const { tokenFile } = this.#options
+    const token = tokenFile == null ? this.#options.token : readTokenFile(tokenFile)
+    if (token != null) headers.authorization = `Bearer ${token}`
     if (request.method !== 'GET')
       headers['idempotency-key'] = request.idempotencyKey ?? crypto.randomUUID()
     if (request.requestTimeoutSeconds !== undefined)
