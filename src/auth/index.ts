@@ -24,6 +24,7 @@ export {
   FirstAdminError,
   firstAdminPassword,
 } from './first-admin.js'
+export type { KeysSource } from './issuer-keys.js'
 export { KeyRing } from './key-ring.js'
 export type { PasswordHasherOptions } from './password-hasher.js'
 export { PasswordHasher, passwordHasherDefaults } from './password-hasher.js'
@@ -46,3 +47,4 @@ export {
 } from './sealer.js'
 export { makeSigningKey, newestKey } from './signing-key.js'
 export { VERIFIED_TOKENS_MAX, VerifiedTokens } from './verified-tokens.js'
+export { type WorkloadRefusal, Workloads } from './workloads.js'

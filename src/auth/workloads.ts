@@ -77,7 +77,10 @@ export class Workloads {
     const rule = rules.find(({ claims }) => hasClaims(payload, claims))
     if (rule !== undefined) return { serviceAccount: rule.serviceAccount, expiresMs }
     const { iss, sub, aud } = payload
-    this.dependencies.log.info({ iss, sub, aud }, 'a workload token fits no entry of auth.workloads')
+    this.dependencies.log.info(
+      { iss, sub, aud },
+      'a workload token fits no entry of auth.workloads',
+    )
     return refused(
       rules.length === 0
         ? 'it was issued for another audience'

@@ -131,7 +131,8 @@ function profileFor(flags: ClientFlags, { environment, stderr }: ProcessIo): Pro
  */
 function connectionOf(flags: ClientFlags, environment: Environment, profile: Profile | null) {
   // A profile named by --profile overrides environment variables, too.
-  const { IPAM_SERVER, IPAM_API_TOKEN, IPAM_API_TOKEN_FILE, IPAM_CA } = flags.profile === undefined ? environment : {}
+  const { IPAM_SERVER, IPAM_API_TOKEN, IPAM_API_TOKEN_FILE, IPAM_CA } =
+    flags.profile === undefined ? environment : {}
   const explicitServers = flags.server ?? splitServers(IPAM_SERVER ?? '')
   const servers = explicitServers.length > 0 ? explicitServers.map(withScheme) : profile?.servers
   const matchingProfile = servers !== undefined && coversServers(profile, servers) ? profile : null

@@ -17,6 +17,7 @@ import {
   type NodeSpec,
   parseHostPort,
 } from './values.js'
+import { type WorkloadOptions, workloadsOf } from './workload-options.js'
 
 /** `buildConfig` shows which option each field comes from; option-table.ts describes the options. */
 export type Config = {
@@ -40,6 +41,7 @@ export type Config = {
   readonly lockAfterFailures: number
   readonly lockMs: number
   readonly providers: Providers
+  readonly workloads: readonly WorkloadOptions[]
   readonly logLevel: 'debug' | 'info' | 'warn' | 'error'
   readonly heartbeatMs: number
   readonly electionMs: number
@@ -241,6 +243,7 @@ function buildConfig(values: OptionValues, environment: ConfigSources['environme
     lockAfterFailures: values['auth.lock_after'] as number,
     lockMs: values['auth.lock_for'] as number,
     providers: providersOf(values, environment),
+    workloads: workloadsOf(values),
     logLevel: values['log.level'] as Config['logLevel'],
     heartbeatMs,
     electionMs,

@@ -1,6 +1,7 @@
 // Validates `auth.workloads`: whose tokens are trusted, and which service account each gets.
+import { readCaFile } from './certificates.js'
 import type { OptionValues } from './load.js'
-import { readCaFile, readProviderUrl } from './provider-options.js'
+import { readProviderUrl } from './provider-options.js'
 import { ConfigError } from './values.js'
 
 type Claims = { readonly [name: string]: string | Claims }
@@ -46,8 +47,8 @@ function workloadOf(entry: Record<string, unknown>, name: string): WorkloadOptio
     throw new ConfigError(`${name}.claims must name the workload, as sub does`)
   return {
     issuer: text('issuer'),
-    keysUrl: String(readProviderUrl(text('keys_url'), `${name}.keys_url`)),
-    ca: entry.ca_file == null ? null : readCaFile(text('ca_file'), `${name}.ca_file`),
+    keysUrl: readProviderUrl(text('keys_url'), `${name}.keys_url`),
+    ca: entry.ca_file == null ? null : readCaFile(text('ca_file')),
     audience: text('audience'),
     claims,
     serviceAccount: text('service_account'),

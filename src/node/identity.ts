@@ -10,10 +10,13 @@ import {
   Sealer,
   systemRandom,
   VerifiedTokens,
+  Workloads,
 } from '../auth/index.js'
 import type { Config } from '../config/index.js'
+import type { Log } from '../lib/index.js'
 import { systemClock } from '../raft/index.js'
 import type { IdentityTools } from '../service/index.js'
+import { fetchKeys } from './fetch-keys.js'
 import type { NodeEnvironment } from './node-resources.js'
 import { readOrCreateOwnSecret, readOwnSecret } from './own-secret.js'
 
@@ -39,6 +42,12 @@ export async function createIdentityTools({
   )
   const keys = new KeyRing(sealer, random)
   return { verified: new VerifiedTokens(), keys, sealer, hasher, random }
+}
+
+/** Nothing is fetched before the first token comes, so an issuer that is down cannot delay the start. */
+export function createWorkloads({ workloads }: Config, log: Log): Pick<IdentityTools, 'workloads'> {
+  const dependencies = { fetchKeys, log, monotonicMs: () => systemClock.monotonicMs() }
+  return workloads.length === 0 ? {} : { workloads: new Workloads(workloads, dependencies) }
 }
 
 /** Rereads the password on every call, since the file may be added after startup. */

@@ -17,7 +17,12 @@ import {
 } from './cluster-connection.js'
 import { createTestDeliveries } from './delivery-transports.js'
 import { handOverLeadership } from './hand-over.js'
-import { checkFirstPassword, createIdentityTools, firstAdminPasswordReader } from './identity.js'
+import {
+  checkFirstPassword,
+  createIdentityTools,
+  createWorkloads,
+  firstAdminPasswordReader,
+} from './identity.js'
 import { startJobs } from './jobs.js'
 import { ruleFailureCounter } from './node-metrics.js'
 import type { NodeEnvironment, NodeResources, RunningMember } from './node-resources.js'
@@ -62,7 +67,7 @@ export async function openNode(
       certificates.peers,
     )
     // The tools for authentication: password hasher, signing keys and token cache.
-    const identity = await createIdentityTools(config)
+    const identity = { ...(await createIdentityTools(config)), ...createWorkloads(config, log) }
     const registry = createRegistry()
     let isStateLoaded = false
     const options = { ...httpOptions(config), tls: certificates.http }

@@ -1,5 +1,12 @@
 // What the service needs from the node. It declares its own small Raft types to avoid importing that module.
-import type { KeyRing, PasswordHasher, RandomBytes, Sealer, VerifiedTokens } from '../auth/index.js'
+import type {
+  KeyRing,
+  PasswordHasher,
+  RandomBytes,
+  Sealer,
+  VerifiedTokens,
+  Workloads,
+} from '../auth/index.js'
 import type { GatewayView } from '../gateway/index.js'
 import type { Log } from '../lib/index.js'
 import type { StoreView } from '../store/index.js'
@@ -83,6 +90,8 @@ export type IdentityTools = {
   /** Encrypts secrets before they become part of a command. */
   readonly sealer: Sealer
   readonly hasher: PasswordHasher
+  /** Absent where no issuer of workload tokens is trusted. */
+  readonly workloads?: Workloads
   readonly random: RandomBytes
 }
 

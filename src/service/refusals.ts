@@ -1,5 +1,6 @@
 // How the service says no: a code with data, which each protocol puts into its own words.
 
+import type { WorkloadRefusal } from '../auth/index.js'
 import type { Outcome, Refusal, Result } from '../ledger/index.js'
 import type { WatchRefusal } from './changes/watch-hub.js'
 import type { ImportRefusal } from './imports/store-plan.js'
@@ -25,6 +26,7 @@ export type ServiceRefusal =
   | MemberRefusal
   | SignInRefusal
   | WatchRefusal
+  | WorkloadRefusal
 
 /** The service itself refused, before anything reached the log. */
 export class ServiceRefused extends Error {

@@ -15,6 +15,7 @@ import type { Access, Caller } from './access.js'
 import { rateLimitAddress } from './rate-limit-address.js'
 import { expectResult, Refused, resultOf, ServiceRefused } from './refusals.js'
 import type { Service } from './service.js'
+import { callerOfWorkload } from './workloads.js'
 
 export type TokenFault = AuthenticationFailure['code']
 
@@ -34,7 +35,10 @@ export async function callerOfToken(access: Access, text: string): Promise<Calle
   const bearer = { text, clientAddress: client.address }
   const context = { state: service.identities, verified: service.internal.identity.verified }
   let result = await authenticate(bearer, context, service.nowMs())
-  if (isFailure(result) && mayBeStale(result)) {
+  if (!isFailure(result)) return result
+  const workload = await callerOfWorkload(access, text)
+  if (workload !== null) return workload
+  if (mayBeStale(result)) {
     await access.read()
     result = await authenticate(bearer, context, service.nowMs())
   }

@@ -6,7 +6,8 @@ import { ServiceRefused } from './refusals.js'
 /** @returns null if the token names no trusted issuer @throws ServiceRefused; GatewayError */
 export async function callerOfWorkload(access: Access, text: string): Promise<Caller | null> {
   const { service } = access
-  const workload = (await service.internal.identity.workloads?.verify(text, service.nowMs())) ?? null
+  const workload =
+    (await service.internal.identity.workloads?.verify(text, service.nowMs())) ?? null
   if (workload === null) return null
   if (isFailure(workload)) throw new ServiceRefused(workload)
   const { serviceAccount, expiresMs } = workload

@@ -19,8 +19,12 @@ export function missingProgram(): string | false {
   return missing === undefined ? false : `${missing} is not installed`
 }
 
-/** The processes are killed when the test ends. */
-export async function startKubernetes(t: Test, directory: string): Promise<Kubectl> {
+/** The processes are killed when the test ends. @param apiOptions further options of the API server */
+export async function startKubernetes(
+  t: Test,
+  directory: string,
+  apiOptions = {},
+): Promise<Kubectl> {
   const ports = await freePorts(4)
   const [etcdPort, etcdPeerPort, apiPort, controllerPort] = ports as [
     number,
@@ -71,6 +75,7 @@ export async function startKubernetes(t: Test, directory: string): Promise<Kubec
     'authorization-mode': 'AlwaysAllow',
     'service-cluster-ip-range': '10.0.0.0/24',
     'disable-admission-plugins': 'ServiceAccount',
+    ...apiOptions,
   })
   await until(
     'Kubernetes is ready',

@@ -53,6 +53,8 @@ export const topics: readonly Topic[] = [
     words: {
       unauthorized: 'The request needs a token: `Authorization: Bearer …`.',
       'invalid-credentials': 'The user name or the password is wrong.',
+      'issuer-unavailable':
+        "The keys of a workload token's issuer cannot be fetched now. Retry after `Retry-After`.",
       'token-malformed': 'The `Authorization` header has no token from this server.',
       'token-invalid': 'The token is not valid.',
       'token-expired': 'The token has expired. Sign in again, or make a new permanent token.',

@@ -33,7 +33,9 @@ const BACKGROUND_HEADER = 'ipam-background'
 /** Renews the token in the second half of its lifetime, except on WebSocket upgrades and background requests. */
 export async function renewSession(call: Call): Promise<void> {
   const { caller, app } = call
-  if (caller === null || caller.expiresMs === null || call.upgrade !== null) return
+  // Any other token that was put into the cookie would be exchanged for one without its limits.
+  if (caller?.principal.kind !== 'access') return
+  if (caller.expiresMs === null || call.upgrade !== null) return
   if (call.header(BACKGROUND_HEADER) !== undefined) return
   const remainingSeconds = (caller.expiresMs - app.nowMs()) / 1000
   if (remainingSeconds > app.service.options.accessTtlSeconds / 2) return

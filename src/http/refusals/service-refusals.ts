@@ -59,6 +59,18 @@ const serviceErrors: ServiceErrors = {
       `Somebody has changed some of it since revision ${revision}, so nothing was undone.`,
     ),
   'token-refused': ({ fault }) => tokenError(fault),
+  'workload-refused': ({ why, isExpired }) =>
+    isExpired
+      ? new ApiError(401, 'token-expired', "The workload's token has expired; get a new one.")
+      : new ApiError(401, 'token-invalid', `The workload's token is not accepted: ${why}.`),
+  'issuer-unavailable': ({ why, waitMs }) =>
+    new ApiError(
+      503,
+      'issuer-unavailable',
+      `The token cannot be checked against its issuer now: ${why}.`,
+      { outcome: 'known' },
+      ['Retry-After', String(Math.max(1, Math.ceil(waitMs / 1000)))],
+    ),
   'invalid-credentials': () =>
     new ApiError(401, 'invalid-credentials', 'The user name or the password is wrong.'),
   'too-many-attempts': ({ waitMs }) =>

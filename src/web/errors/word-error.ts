@@ -16,7 +16,7 @@ export type Failure = {
 /** Codes without a text of their own, by the text that they share. */
 const sharedTexts: { readonly [key: string]: RegExp } = {
   gone: /not-found$/,
-  busy: /^(overloaded|stale-request|search-not-ready|no-users-yet|too-many-revocations|\w+-under-way)$/,
+  busy: /^(overloaded|stale-request|search-not-ready|no-users-yet|issuer-unavailable|too-many-revocations|\w+-under-way)$/,
   garbled: /^(malformed-.+|body-missing|request-timeout|idempotency-key-reused)$/,
   'body-too-large': /^(headers-too-large|too-many-headers)$/,
   limit: /^too-many-/,
