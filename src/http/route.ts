@@ -76,6 +76,11 @@ type RouteMetadata = {
   readonly summary: string
   readonly description?: string
   readonly permission: Permission
+  /**
+   * Open to confined callers (members and narrowed tokens), and to users whose grants give what their role lacks. The
+   * handler must read only through `call.view`, and share no cache between callers. Any other route gives them 403.
+   */
+  readonly scoped?: true
   /** Accepts the read consistency parameters `level`, `freshness` and `min_revision`. */
   readonly reads?: boolean
   /** Whether the documentation lists If-None-Match and 304. Default: true for a read whose path ends with `/:id`. */

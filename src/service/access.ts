@@ -1,23 +1,30 @@
 // Submits and reads as one actor, for one request. The actor is checked on arrival, and again against the current
 // state at each read and when its command is applied.
 
-import { type Authenticated, permits } from '../auth/index.js'
+import type { Authenticated } from '../auth/index.js'
 import { GatewayError, type ReadContext } from '../gateway/index.js'
 import {
   type Command,
   DERIVED_PERMISSION_VERSION,
   type IdempotencyKey,
+  type NetworkCommand,
+  type NetworkEffects,
   type Origin,
   type Outcome,
   type Permission,
   type Principal,
   type Refusal,
+  type Rights,
   refusePrincipal,
+  rightsOfPrincipal,
 } from '../ledger/index.js'
-import type { ChangePosition } from '../store/index.js'
+import type { ChangePosition, Reads } from '../store/index.js'
 import { FinderBusyError } from '../store/index.js'
 import type { OpenSink } from './changes/watch-hub.js'
-import { Refused } from './refusals.js'
+import { Refused, replayedFrom } from './refusals.js'
+import { outcomeSeenBy, refusalSeenBy } from './scope/outcomes.js'
+import { Sight } from './scope/sight.js'
+import { scopedView } from './scope/view.js'
 import type { Service } from './service.js'
 import type { View } from './view.js'
 
@@ -52,6 +59,9 @@ export class Access {
   revision = -1
   /** Whether anonymous callers may make this request too. Then the caller's role does not limit it. */
   isOpen = false
+  /** Whether the request keeps to a scope. If not, a confined caller is refused, and grants count for nothing. */
+  isScoped = false
+  #scope: { readonly sight: Sight; readonly view: View; readonly whole: Reads } | null = null
   /** What the request needed so far beyond `read`, in order. */
   readonly #required: Permission[] = []
 
@@ -64,12 +74,28 @@ export class Access {
 
   /** The state as it is now on this node. It is only as fresh as the last `read` made it. */
   get view(): View {
-    return this.service.internal.store
+    return this.#currentScope()?.view ?? this.service.internal.store
+  }
+
+  /** By this node's current state. null if there is no caller, or if anonymous callers may do the same. */
+  get rights(): Rights | null {
+    if (this.caller === null || this.isOpen) return null
+    const { reads } = this.service.internal.store
+    return rightsOfPrincipal(reads.identities(), { ...this.caller.principal, permission: 'read' })
+  }
+
+  /** null if the actor sees everything. For the files of this folder only. */
+  get sight(): Sight | null {
+    return this.#currentScope()?.sight ?? null
   }
 
   /** The namespace of the actor's idempotency keys. Uses the id, as names may be reused; `#` avoids clashes with names. */
   get idempotencyScope(): string {
-    return this.caller === null ? ANONYMOUS : `#${this.caller.user.id}`
+    if (this.caller === null) return ANONYMOUS
+    const { user, principal } = this.caller
+    // A narrowed token must not get the answers that its user got elsewhere.
+    const isNarrowed = principal.kind === 'api' && this.rights?.narrowing
+    return isNarrowed ? `#${user.id}/${principal.apiTokenId}` : `#${user.id}`
   }
 
   /**
@@ -116,7 +142,22 @@ export class Access {
     // The cluster's version may have risen while the command was on its way. It does so only once.
     const isDenied = !outcome.ok && outcome.refusal.code === 'not-permitted'
     const isOutdated = isDenied && permission !== this.#namedPermission()
-    return isOutdated ? this.submit(command, idempotency, version) : outcome
+    if (isOutdated) return this.submit(command, idempotency, version)
+    const { sight } = this
+    return sight === null ? outcome : outcomeSeenBy(sight, outcome, replayedFrom(outcome) !== null)
+  }
+
+  /** What the command would do. Call `read` first. @throws Refused as the command would be */
+  preview(command: NetworkCommand): NetworkEffects {
+    const effects = this.service.internal.store.reads.plan.preview(command)
+    if (!('refusal' in effects)) return effects
+    throw new Refused(this.refusalAsSeen(effects.refusal))
+  }
+
+  /** A refusal that did not come from `submit`, without the holders, networks and pools that the actor may not see. */
+  refusalAsSeen(refusal: Refusal): Refusal {
+    const { sight } = this
+    return sight === null ? refusal : refusalSeenBy(sight, refusal)
   }
 
   /**
@@ -135,7 +176,9 @@ export class Access {
    * is new. Call `read` first: it brings the outcomes up to date, and refuses a caller who has lost the right.
    */
   storedOutcome(key: IdempotencyKey): Outcome | null {
-    return this.view.reads.storedOutcome(key, this.revision)
+    const outcome = this.service.internal.store.reads.storedOutcome(key, this.revision)
+    const { sight } = this
+    return outcome === null || sight === null ? outcome : outcomeSeenBy(sight, outcome, true)
   }
 
   /** Adds to what the caller must be permitted, from now on. @throws GatewayError, Refused not-permitted */
@@ -143,7 +186,7 @@ export class Access {
     if (permission !== 'read' && !this.#required.includes(permission))
       this.#required.push(permission)
     // The role may be stale. A read catches up with the leader, and throws if the permission is still missing.
-    if (this.caller !== null && !permits(this.caller.user.role, permission)) await this.read()
+    if (!this.#mayAskFor(permission)) await this.read()
   }
 
   /** Checks that this node's current state still allows the request. @throws Refused not-signed-in, not-permitted */
@@ -204,19 +247,48 @@ export class Access {
 
   /** Earlier releases cannot read `open`, and their ledger asks for no more than the principal names. */
   #namedPermission(): Principal['permission'] {
-    if (!this.isOpen) return this.#required[0] ?? 'read'
+    const [first = 'read'] = this.#required
+    // What grants allow, the ledger decides by the command.
+    if (!this.isOpen) return this.#passesByGrants(first) ? 'read' : first
     const version = this.view.reads.cluster()?.commandVersion ?? 1
     return version >= DERIVED_PERMISSION_VERSION ? 'open' : 'read'
   }
 
   #refusal(): Refusal | null {
-    for (const permission of this.#required.length > 0 ? this.#required : (['read'] as const)) {
-      const principal = this.#principal(permission)
-      const refusal =
-        principal && refusePrincipal(this.view.reads.identities(), principal, this.service.nowMs())
-      if (refusal !== null) return refusal
+    // `open` asks only whether the caller is still signed in.
+    const principal = this.#principal('open')
+    if (principal === null) return null
+    const identities = this.service.internal.store.reads.identities()
+    const refusal = refusePrincipal(identities, principal, this.service.nowMs())
+    if (refusal !== null) return refusal
+    const required = this.#required.length > 0 ? this.#required : (['read'] as const)
+    const permission = required.find(each => !this.#mayAskFor(each))
+    if (permission === undefined) return null
+    return { code: 'not-permitted', permission, userId: principal.userId }
+  }
+
+  #mayAskFor(permission: Permission): boolean {
+    return (this.rights?.permits(permission) ?? true) || this.#passesByGrants(permission)
+  }
+
+  /** Whether the role lacks the permission, but a grant may give it somewhere. Editing an address is `update` too. */
+  #passesByGrants(permission: Permission): boolean {
+    const { rights } = this
+    if (!this.isScoped || rights === null || rights.permits(permission)) return false
+    if (permission === 'read') return true
+    const isGrantable = ['allocate', 'release', 'update'].includes(permission)
+    return isGrantable && (rights.levelMax === 'allocate' || rights.levelMax === 'manage')
+  }
+
+  #currentScope(): { readonly sight: Sight; readonly view: View } | null {
+    const { rights } = this
+    if (rights === null || rights.visible === null) return null
+    const { store } = this.service.internal
+    if (this.#scope?.sight.rights !== rights || this.#scope.whole !== store.reads) {
+      const sight = new Sight(rights, store)
+      this.#scope = { sight, view: scopedView(store, sight), whole: store.reads }
     }
-    return null
+    return this.#scope
   }
 
   /**

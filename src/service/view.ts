@@ -1,5 +1,4 @@
-// What one actor may see of this node's state. Today every role may read the whole plan, so the view is the store itself.
-// Grants for single networks belong here, inside each query: filtering afterwards would give wrong pages and totals.
+// What one actor may see of this node's state: the store itself, or for a confined caller the view of `scope/`.
 import type { StoreView } from '../store/index.js'
 
 /** Take `reads` anew after each await: a snapshot may have replaced the state meanwhile. */

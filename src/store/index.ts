@@ -37,17 +37,22 @@ export { SCHEMA_VERSION } from './migrations/index.js'
 export { migrateStateFile } from './open-state.js'
 export type { NotificationFilter, PersonalReads } from './personal-view.js'
 export type {
+  AddressReads,
   AlertReads,
   AllocationFilter,
   ChangePosition,
   ChangeRow,
+  HistoryReads,
   JobReads,
   NetworkCounts,
   NetworkReads,
+  NumberReads,
   Occupant,
   OffsetPage,
   PageRequest,
   PageWithTotal,
+  PlanReads,
+  PoolReads,
   Reads,
   RegionReads,
   ReservationFilter,

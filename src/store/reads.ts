@@ -128,9 +128,12 @@ export type PlainReads = {
   readonly [Name in keyof GenericEntityRows]: Pick<GenericEntityRows[Name], 'byKey' | 'all'>
 }
 
+/** The public part of the class, so that a scoped view can stand in for it. */
+export type PlanReads = Pick<PlanView, keyof PlanView>
+
 /** VRFs, and the tree of networks in each. */
 export interface NetworkReads {
-  readonly plan: PlanView
+  readonly plan: PlanReads
   vrf(id: number): Vrf | null
   vrfNamed(name: string): Vrf | null
   /** All VRFs in id order. */
@@ -185,6 +188,16 @@ export interface AddressReads {
   allocationsWithMac(networkId: number, mac: string, limit: number): readonly Allocation[]
   /** Live claims whose custom field `nat_inside` is this id, in id order. */
   natOutside(insideId: number, limit: number): readonly Allocation[]
+}
+
+/** Lists across a set of networks. Those of reservations also have the ones that lie in no network. */
+export type NetworkSetReads = Pick<
+  AddressReads,
+  'expiringLeasePage' | 'expiringReservations' | 'activeReservations'
+> & {
+  allocationPage(ended: boolean, page: PageRequest): readonly Allocation[]
+  /** How many live allocations have each tag. */
+  tagCounts(): readonly (readonly [string, number])[]
 }
 
 export interface PoolReads {
@@ -274,6 +287,7 @@ export interface Reads
   readonly webhooks: WebhookReads
   readonly jobs: JobReads
   readonly imports: ImportReads
+  inNetworks(ids: readonly number[]): NetworkSetReads
   cluster(): ClusterIdentity | null
   identities(): IdentityView
   /** Tag definitions, custom fields and settings. */

@@ -34,6 +34,7 @@ import { ClaimPages } from './claim-pages.js'
 import { HistoryReads } from './history-reads.js'
 import { SqliteImportReads } from './import-reads.js'
 import { SqliteJobReads } from './job-reads.js'
+import { networkSetReader } from './network-set-pages.js'
 import type { Database, Statement } from './open.js'
 import { PageQueries } from './page-queries.js'
 import { SqlitePersonalReads } from './personal-reads.js'
@@ -71,6 +72,7 @@ export class SqliteReads implements Reads {
   readonly jobs: SqliteJobReads
   readonly imports: SqliteImportReads
   readonly regions: SqliteRegionReads
+  readonly inNetworks: Reads['inNetworks']
   readonly #ledger: Ledger
   readonly #state: State
   readonly #pages: PageQueries
@@ -94,6 +96,7 @@ export class SqliteReads implements Reads {
     this.#state = dependencies.state
     this.personal = new SqlitePersonalReads(db)
     this.regions = new SqliteRegionReads(db, dependencies.ledger)
+    this.inNetworks = networkSetReader(db)
     this.#pages = new PageQueries(db)
     this.#claimPages = new ClaimPages(db, () => this.#ledger.hasPendingDeletions())
     this.#activeReservations = new ActiveReservations(db)
@@ -255,12 +258,8 @@ export class SqliteReads implements Reads {
     return this.#alertPages.toMail(limit)
   }
 
-  expiringLeasePage(
-    untilMs: number,
-    after: { readonly expiresMs: number; readonly id: number } | null,
-    limit: number,
-  ): readonly Allocation[] {
-    return this.#claimPages.expiringPage(untilMs, after, limit)
+  expiringLeasePage(...page: Parameters<Reads['expiringLeasePage']>): readonly Allocation[] {
+    return this.#claimPages.expiringPage(...page)
   }
 
   expiringReservations(...page: Parameters<Reads['expiringLeasePage']>): readonly Reservation[] {

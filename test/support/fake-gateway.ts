@@ -180,6 +180,7 @@ export class FakeGateway implements GatewayView {
       tagUses: () => ledger.tagUses(),
       storedOutcome: (key, revision) => replayIdempotentOutcome(rows, key, revision),
       plan: ledger.plan,
+      inNetworks: ids => addressReads.inNetworks(ids),
       vrf: id => ledger.vrf(id),
       vrfNamed: name => ledger.vrfNamed(name),
       vrfs: () => ledger.vrfs(),

@@ -167,6 +167,24 @@ export class MemoryAddressReads implements AddressReads {
     return this.rows.reservations().filter(({ status }) => status === 'active')
   }
 
+  inNetworks(ids: readonly number[]): ReturnType<Reads['inNetworks']> {
+    const inside = <Row extends Allocation | Reservation>(rows: readonly Row[]) =>
+      rows.filter(({ networkId }) => networkId === null || ids.includes(networkId))
+    const pageOf = <Row extends Allocation | Reservation>(rows: Row[], page: PageRequest) =>
+      rows.filter(({ id }) => id > page.afterId).slice(0, page.limit)
+    const allocations = (ended: boolean) =>
+      inside(this.rows.allocations()).filter(({ status }) => ended || status === 'allocated')
+    return {
+      allocationPage: (ended, page) => pageOf(allocations(ended), page),
+      activeReservations: page => pageOf(inside(this.activeReservations()), page),
+      expiringLeasePage: (untilMs, after, limit) =>
+        inside(this.expiringLeasePage(untilMs, after, ALL)).slice(0, limit),
+      expiringReservations: (untilMs, after, limit) =>
+        inside(this.expiringReservations(untilMs, after, ALL)).slice(0, limit),
+      tagCounts: () => allocations(false).flatMap(({ tags }) => tags.map(tag => [tag, 1] as const)),
+    }
+  }
+
   allocationsWithMac(networkId: number, mac: string, limit: number): readonly Allocation[] {
     return this.rows
       .allocations()

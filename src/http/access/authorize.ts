@@ -23,6 +23,7 @@ const BEARER_OR_TOKEN = /^(?:bearer|token)(?: +(.*))?$/i
 
 /** @returns null if there is nothing to await @throws (or rejects with) ApiError 401, 403; Refused; ServiceRefused; GatewayError */
 export function authorize(call: Call, route: Route): Promise<void> | null {
+  call.access.isScoped = route.scoped === true
   const bearer = bearerOf(call)
   // Without a bearer token, a write or a WebSocket upgrade could come from another site's page (CSRF).
   if (bearer === null && (route.method !== 'GET' || call.upgrade !== null)) refuseCrossSite(call)

@@ -43,6 +43,7 @@ function answerError(call: Call, error: unknown): void {
   const apiError = withApiSpecificStatus(toApiError(call, error), call.surface)
   if (apiError.status === 500 || error instanceof DamagedHistoryError)
     call.app.log.error({ error, requestId: call.requestId, url: loggedUrl(call) }, 'request failed')
+  if (error instanceof Refused && apiError.status === 403) logRefusal(call, apiError)
   if (call.response.headersSent) {
     // Drop the connection, so that a partial response does not look complete.
     call.response.destroy()
@@ -59,6 +60,12 @@ function answerError(call: Call, error: unknown): void {
       ...wwwAuthenticateHeader(apiError),
     ],
   })
+}
+
+function logRefusal(call: Call, { reason, message }: ApiError): void {
+  const { caller, request, requestId } = call
+  const what = { method: request.method, url: loggedUrl(call), reason, missing: message }
+  call.app.log.info({ user: caller?.user.username, ...what, requestId }, 'access refused')
 }
 
 /** For routes without sign-in, logs only the path pattern: the real path may contain a public link's secret token. */
@@ -161,9 +168,19 @@ function refusalError(call: Call, { refusal, replayedFrom }: Refused): ApiError 
   return new ApiError(
     refusalStatus(refusal, surface.statusOverrides),
     refusal.code,
-    message,
+    refusal.code === 'not-permitted' ? missingText(call, refusal.permission, message) : message,
     fields,
     [...replayHeaders(replayedFrom), ...retry],
     refusal.code === 'invalid' ? refusal.reason : null,
   )
+}
+
+/** It is not the role that a confined caller lacks. */
+function missingText({ access }: Call, permission: string, ofRole: string): string {
+  const { rights } = access
+  if (!rights?.isConfined) return ofRole
+  const limit = rights.narrowing === null ? 'your grants' : 'the scopes of this token'
+  if (access.isScoped && ['allocate', 'release', 'update'].includes(permission))
+    return `This needs the level allocate or manage, which ${limit} give nowhere.`
+  return `This needs the permission ipam:${permission} on everything, but you are confined to ${limit}.`
 }

@@ -35,6 +35,8 @@ export type OpenApiOperation = {
   responses: { [status: string]: OpenApiResponse }
   /** One of these is enough; `{}` = no token needed. */
   security: { [scheme: string]: string[] }[]
+  /** Members and narrowed tokens may call it, within their scope. */
+  'x-scoped'?: true
 }
 
 export type OpenApiDocument = {
@@ -51,7 +53,7 @@ const bearer = {
   scheme: 'bearer',
   bearerFormat: 'JWT',
   description:
-    'An access token from POST /api/auth/login, or a permanent token (`ipam_…`) from POST /api/auth/permanent-tokens. Each operation lists the permissions the user needs (GET /api/users/{id}/permissions).',
+    'An access token from POST /api/auth/login, or a permanent token (`ipam_…`) from POST /api/auth/permanent-tokens. Each operation lists the permissions the user needs (GET /api/users/{id}/permissions). Members and narrowed tokens may call only the operations marked `x-scoped`, where grants stand in for permissions and what lies outside their scope is not found.',
 }
 
 /** The document's introduction; `description` is Markdown. */
@@ -162,6 +164,7 @@ function operationOf(
     tags: [route.tag],
     summary: route.summary,
     ...(route.description === undefined ? {} : { description: route.description }),
+    ...(route.scoped ? { 'x-scoped': true } : {}),
     parameters: parametersOf(route, schemas, examples),
     ...requestBodyOf(route, schemas, examples),
     responses,

@@ -46,6 +46,7 @@ export function countWithNoun(count: number, noun: string): string {
 
 /** Describes what occupies an address, for an error message. */
 export function holderText(holder: ClaimHolder, spell: IdFormat): string {
+  if (isHidden(holder)) return 'by something outside your scope'
   const until = holder.until === null ? '' : ` until ${wholeSeconds(holder.until)}`
   const name = holder.hostname === null ? '' : ` (${holder.hostname})`
   switch (holder.kind) {
@@ -63,12 +64,18 @@ export function holderText(holder: ClaimHolder, spell: IdFormat): string {
 /** The same as machine-readable fields. For a reservation, `holder.hostname` is the name of whoever made it. */
 export function holderFields(holder: ClaimHolder, spell: IdFormat) {
   const { kind, hostname: name, until } = holder
+  if (isHidden(holder)) return null
   return {
     kind,
     id: holderId(holder, spell),
     ...(kind === 'reservation' ? { hostname: null, reserved_by: name } : { hostname: name }),
     until: until === null ? null : wholeSeconds(until),
   }
+}
+
+/** The service puts this in place of a holder that the caller may not see. */
+function isHidden({ kind, id }: ClaimHolder): boolean {
+  return kind === 'allocation' && id === 0
 }
 
 function holderId({ kind, id }: ClaimHolder, spell: IdFormat): string | number {

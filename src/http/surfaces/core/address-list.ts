@@ -49,6 +49,7 @@ const listAddresses = defineRoute({
   summary: "List and filter a whole network's addresses",
   description: 'Excludes those in child networks.',
   permission: 'read',
+  scoped: true,
   reads: true,
   query: Type.Object({
     q: Type.Optional(
@@ -133,6 +134,7 @@ const countAddresses = defineRoute({
   summary: "Count a network's addresses by state",
   description: 'Excludes those in child networks.',
   permission: 'read',
+  scoped: true,
   reads: true,
   answers: { 200: { description: 'The counts.', schema: AddressCounts } },
   handle: async call => {

@@ -40,6 +40,7 @@ const createAllocation = defineRoute({
   description:
     'Allocates the lowest free address, `count` consecutive ones, the address `ip`, the range `ip` to `end_ip`, or the lowest free block of `prefix_length`. With `range_id`, the lowest free address of that range. With `ip` alone, the network is found.',
   permission: 'allocate',
+  scoped: true,
   body: schemas.NewAllocation,
   example: { network_id: 'net-1', hostname: 'web-1' },
   answers: { 201: { description: 'What was allocated.', schema: views.Allocation.schema } },
@@ -59,6 +60,7 @@ const readAllocation = defineRoute({
   tag,
   summary: 'Read a current or past allocation',
   permission: 'read',
+  scoped: true,
   exampleId: 'alloc-1',
   reads: true,
   answers: { 200: { description: 'The allocation.', schema: views.Allocation.schema } },
@@ -80,6 +82,7 @@ const releaseAllocation = defineRoute({
   tag,
   summary: 'Release',
   permission: 'release',
+  scoped: true,
   conditional: true,
   body: schemas.Release,
   bodyOptional: true,
@@ -103,6 +106,7 @@ const restoreAllocation = defineRoute({
   description:
     'Restores the allocation with all its details, if its addresses are still free or on hold. An expired one needs a new ttl_hours.',
   permission: 'allocate',
+  scoped: true,
   conditional: true,
   body: schemas.Restoration,
   bodyOptional: true,
@@ -124,6 +128,7 @@ const renewAllocation = defineRoute({
   tag,
   summary: 'Set a new time to live, counted from now',
   permission: 'allocate',
+  scoped: true,
   conditional: true,
   body: schemas.Renewal,
   example: { ttl_hours: 24 },
@@ -146,6 +151,7 @@ const updateAllocation = defineRoute({
   description:
     'A different mac_address marks the address as in conflict until the current MAC is sent again.',
   permission: 'update',
+  scoped: true,
   conditional: true,
   body: schemas.AllocationPatch,
   example: { description: 'Web server', tags: ['env=production'] },
@@ -166,6 +172,7 @@ const listAllocations = defineRoute({
   tag,
   summary: 'List allocations, including blocks and ranges',
   permission: 'read',
+  scoped: true,
   reads: true,
   query: Type.Object({
     network_id: Type.Optional(
@@ -228,6 +235,7 @@ const bulk = defineRoute({
   tag,
   summary: 'Allocate, renew, change, reserve and release in bulk, all or nothing',
   permission: 'allocate',
+  scoped: true,
   body: schemas.Bulk,
   example: {
     steps: [

@@ -49,6 +49,7 @@ export const listFreeBlocks = defineRoute({
   description:
     "The largest CIDRs without an inner network, allocation, hold, reservation, range or gateway. An empty network's is its own.",
   permission: 'read',
+  scoped: true,
   reads: true,
   query,
   answers: { 200: { description: 'A page of blocks.', schema: listOf(FreeBlock.schema) } },
@@ -67,6 +68,7 @@ export const listFreeAddresses = defineRoute({
   tag: 'Ranges',
   summary: "List a range's free addresses",
   permission: 'read',
+  scoped: true,
   reads: true,
   query,
   answers: { 200: { description: 'A page of stretches.', schema: listOf(FreeAddresses.schema) } },

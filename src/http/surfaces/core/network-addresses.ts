@@ -51,6 +51,7 @@ export const networkAddresses = defineRoute({
   summary: 'List the used addresses in part of a network',
   description: 'Excludes free addresses and those in child networks.',
   permission: 'read',
+  scoped: true,
   reads: true,
   query: Type.Object({
     from: Type.Optional(

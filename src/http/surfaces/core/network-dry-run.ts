@@ -6,7 +6,7 @@ import {
   type NetworkCommand,
   type NetworkEffects,
 } from '../../../ledger/index.js'
-import { type Reads, Refused } from '../../../service/index.js'
+import type { Reads } from '../../../service/index.js'
 import { listOf, noExtraFields, stringOrNull } from '../../answer/schema-parts.js'
 import { view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
@@ -54,7 +54,5 @@ export const dryRunAnswerNote = { description: 'With dry_run.', schema: DryRun.s
 /** @throws Refused as the command would be */
 export async function answerDryRun(call: Call, command: NetworkCommand): Promise<Answer> {
   const { reads } = await call.awaitLinearizableRead()
-  const effects = reads.plan.preview(command)
-  if ('refusal' in effects) throw new Refused(effects.refusal)
-  return { status: 200, body: DryRun.toJson(effects, reads) }
+  return { status: 200, body: DryRun.toJson(call.access.preview(command), reads) }
 }

@@ -37,6 +37,7 @@ export const networkForecast = defineRoute({
   summary: 'Forecast when networks will be full',
   description: "Based on each network's allocations and releases in the last 90 days.",
   permission: 'read',
+  scoped: true,
   reads: true,
   query: Type.Object({
     ids: Type.String({

@@ -104,6 +104,7 @@ export const listLabels = defineRoute({
   tag: 'Networks',
   summary: 'List the known tenants, sites, roles and statuses',
   permission: 'read',
+  scoped: true,
   reads: true,
   answers: {
     200: {

@@ -95,6 +95,7 @@ export const networkTree = defineRoute({
   description:
     'Covers all VRFs unless one is given. Sorted by address, parents before children, so one response is enough to draw the tree.',
   permission: 'read',
+  scoped: true,
   reads: true,
   query: Type.Object({ vrf: Type.Optional(schemas.vrfName) }),
   answers: { 200: { description: 'Networks.', schema: listOf(NetworkInTree.schema) } },

@@ -45,6 +45,7 @@ const listNetworks = defineRoute({
   tag,
   summary: 'List networks',
   permission: 'read',
+  scoped: true,
   reads: true,
   query: Type.Object({
     vrf: Type.Optional(schemas.vrfName),
@@ -76,7 +77,9 @@ const listNetworks = defineRoute({
     }
     const name = query.vrf ?? DEFAULT_VRF_NAME
     const vrf = reads.vrfNamed(name)
-    if (vrf === null) return notFound('VRF', name)
+    // A caller from whom the default VRF is hidden did not ask for it by name.
+    if (vrf === null)
+      return query.vrf === undefined ? { status: 200, body: '[]' } : notFound('VRF', name)
     const all: NetworkSource = {
       page: page => reads.networkPage(vrf.id, page),
       scan: signal => scans.networks(vrf.id, signal),
@@ -116,6 +119,7 @@ const listOutside = defineRoute({
   description:
     'One for each VRF and family that has such addresses or ranges. List those by its id. Covers all VRFs unless one is given.',
   permission: 'read',
+  scoped: true,
   reads: true,
   query: Type.Object({ vrf: Type.Optional(schemas.vrfName) }),
   answers: { 200: { description: 'Hidden networks.', schema: listOf(views.Network.schema) } },
@@ -135,6 +139,7 @@ const createNetwork = defineRoute({
   description:
     'From a CIDR, or as the lowest free child of a given prefix length in a parent network.',
   permission: 'update',
+  scoped: true,
   body: schemas.NewNetwork,
   example: { cidr: '10.0.0.0/24', description: 'Servers' },
   query: dryRunQuery,
@@ -173,6 +178,7 @@ const readNetwork = defineRoute({
   tag,
   summary: 'Read a network',
   permission: 'read',
+  scoped: true,
   exampleId: 'net-1',
   reads: true,
   answers: { 200: { description: 'The network.', schema: views.Network.schema } },
@@ -192,6 +198,7 @@ const updateNetwork = defineRoute({
   tag,
   summary: 'Change a network',
   permission: 'update',
+  scoped: true,
   conditional: true,
   body: schemas.NetworkPatch,
   example: { gateway: '10.0.0.1', vlan_id: 10, location: 'Berlin' },
@@ -211,6 +218,7 @@ const deleteNetwork = defineRoute({
   tag,
   summary: 'Delete a network that has no active allocations, reservations or ranges',
   permission: 'update',
+  scoped: true,
   conditional: true,
   query: dryRunQuery,
   answers: {
@@ -233,6 +241,7 @@ const readStatistics = defineRoute({
   tag,
   summary: 'How full a network is',
   permission: 'read',
+  scoped: true,
   reads: true,
   answers: { 200: { description: 'Exact figures.', schema: views.NetworkStats.schema } },
   handle: async call => {

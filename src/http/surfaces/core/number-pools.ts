@@ -26,6 +26,7 @@ const listPools = defineRoute({
   tag: NUMBER_POOLS_DOCS_TAG,
   summary: 'List number pools',
   permission: 'read',
+  scoped: true,
   reads: true,
   query: Type.Object({
     kind: Type.Optional(schemas.numberKind),
@@ -76,6 +77,7 @@ const readPool = defineRoute({
   tag: NUMBER_POOLS_DOCS_TAG,
   summary: 'Read a number pool',
   permission: 'read',
+  scoped: true,
   exampleId: 'vlans',
   reads: true,
   answers: { 200: { description: 'The pool.', schema: schemas.NumberPool.schema } },
@@ -97,6 +99,7 @@ const updatePool = defineRoute({
   tag: NUMBER_POOLS_DOCS_TAG,
   summary: 'Change the description of a number pool',
   permission: 'update',
+  scoped: true,
   conditional: true,
   body: schemas.NumberPoolPatch,
   example: { description: 'Offices' },
@@ -118,6 +121,7 @@ const deletePool = defineRoute({
   tag: NUMBER_POOLS_DOCS_TAG,
   summary: 'Delete a number pool and all its allocations',
   permission: 'update',
+  scoped: true,
   conditional: true,
   answers: { 204: { description: 'Deleted.' } },
   handle: async call => {

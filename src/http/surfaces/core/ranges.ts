@@ -28,6 +28,7 @@ const createRange = defineRoute({
   description:
     'Its free addresses are then handed out only to requests that name the range or the address. Allocations inside stay as they are.',
   permission: 'update',
+  scoped: true,
   body: NewRange,
   example: { network_id: 'net-1', first: '10.0.0.20', last: '10.0.0.49', name: 'printers' },
   links: { updateRange: { id: '$response.body#/id' } },
@@ -45,6 +46,7 @@ const openRun = defineRoute({
   description:
     'The allocation ends without a hold. A range with its ends and details takes its place: alloc-7 becomes range-7.',
   permission: 'allocate',
+  scoped: true,
   conditional: true,
   answers: { 200: theRange },
   handle: async call => {
@@ -62,6 +64,7 @@ const listRanges = defineRoute({
   summary: 'List ranges',
   description: 'Covers all VRFs unless one is given.',
   permission: 'read',
+  scoped: true,
   reads: true,
   query: Type.Object({
     network_id: Type.Optional(idSchema('net-1')),
@@ -122,6 +125,7 @@ const readRange = defineRoute({
   tag,
   summary: 'Read a range',
   permission: 'read',
+  scoped: true,
   exampleId: 'range-1',
   reads: true,
   // Its figures change without its revision.
@@ -144,6 +148,7 @@ const updateRange = defineRoute({
   summary: 'Change a range',
   description: 'Allocations stay where they are, whatever its new ends.',
   permission: 'update',
+  scoped: true,
   conditional: true,
   body: RangePatch,
   example: { last: '10.0.0.59' },
@@ -161,6 +166,7 @@ const deleteRange = defineRoute({
   tag,
   summary: 'Delete a range',
   permission: 'update',
+  scoped: true,
   conditional: true,
   answers: { 204: { description: 'It is deleted; its allocations stay.' } },
   handle: async call => {

@@ -32,6 +32,7 @@ const listReservations = defineRoute({
   tag: 'Allocations',
   summary: 'List active reservations, a page at a time',
   permission: 'read',
+  scoped: true,
   reads: true,
   // `expiryListParameters` sort and filter by expiry time.
   query: Type.Object({ ...expiryListParameters, ...pageParameters(PAGE_LIMIT_MAX) }),
@@ -62,6 +63,7 @@ const createReservation = defineRoute({
   summary: 'Reserve an address or a CIDR',
   description: 'Nobody else can allocate from it. It can be reserved before its network exists.',
   permission: 'allocate',
+  scoped: true,
   body: Type.Object(
     {
       cidr: Type.String({
@@ -101,6 +103,7 @@ const readReservation = defineRoute({
   tag: 'Allocations',
   summary: 'Read a current or past reservation',
   permission: 'read',
+  scoped: true,
   exampleId: 'reservation-1',
   reads: true,
   answers: { 200: { description: 'The reservation.', schema: Reservation.schema } },
@@ -121,6 +124,7 @@ const updateReservation = defineRoute({
   summary: 'Change a reservation',
   description: "Your own; admins can change anyone's.",
   permission: 'allocate',
+  scoped: true,
   conditional: true,
   body: ReservationPatch,
   example: { assigned_to: 'Facilities' },
@@ -146,6 +150,7 @@ const cancelReservation = defineRoute({
   summary: 'Cancel a reservation',
   description: "Your own; admins can cancel anyone's.",
   permission: 'release',
+  scoped: true,
   exampleId: 'reservation-1',
   answers: { 204: { description: 'Its addresses are free again.' } },
   handle: async call => {

@@ -26,6 +26,7 @@ const transact = defineRoute({
   description:
     'Each step takes the same body as its own endpoint. In place of a network, range, allocation, pool or block CIDR, {"step": n} refers to an earlier step\'s result. If a step is refused, the response has its status, and `step` identifies it. The token needs each step\'s permission: update (to create), allocate or release.',
   permission: 'read',
+  scoped: true,
   body: Transaction,
   example: {
     steps: [

@@ -26,6 +26,7 @@ export const listVlans = defineRoute({
   tag: NUMBER_POOLS_DOCS_TAG,
   summary: 'List the VLANs of all pools, with their networks',
   permission: 'read',
+  scoped: true,
   reads: true,
   answers: { 200: { description: 'All of them.', schema: Vlans } },
   handle: async call => {

@@ -42,6 +42,7 @@ const logout = defineRoute({
   summary: 'Sign out: revoke the current token',
   description: "Works for permanent tokens too. The user's other tokens stay valid.",
   permission: 'read',
+  scoped: true,
   answers: { 200: { description: 'Revoked on all nodes.', schema: Message } },
   handle: async call => {
     const { principal, expiresMs } = callerOf(call)
@@ -72,6 +73,7 @@ const refresh = defineRoute({
   summary: 'Renew an access token',
   description: 'The current token stays valid until it expires.',
   permission: 'read',
+  scoped: true,
   answers: { 200: { description: 'A token valid for an hour.', schema: AccessToken.schema } },
   handle: async call => {
     requireAccessToken(callerOf(call).principal.kind)

@@ -7,6 +7,7 @@ import {
   findPasswordProblem,
   issueToken,
   passwordProblemMessages,
+  Refused,
 } from '../../../service/index.js'
 import { invalidSecret } from '../../answer/api-error.js'
 import { submit } from '../../commands/submit.js'
@@ -31,6 +32,7 @@ const readProfile = defineRoute({
   tag,
   summary: 'Read your own profile',
   permission: 'read',
+  scoped: true,
   reads: true,
   tagged: true,
   answers: { 200: { description: 'The user.', schema: Profile.schema } },
@@ -48,6 +50,7 @@ const updateProfile = defineRoute({
   tag,
   summary: 'Change your e-mail address or theme',
   permission: 'read',
+  scoped: true,
   conditional: true,
   body: ProfileChange,
   example: { theme: 'dark' },
@@ -68,6 +71,7 @@ const changePassword = defineRoute({
   description:
     'Revokes all your access tokens, including the one sent, and returns a new one. A wrong old password counts as a failed login.',
   permission: 'read',
+  scoped: true,
   body: PasswordChange,
   example: {
     old_password: 'correct horse battery staple',
@@ -80,6 +84,9 @@ const changePassword = defineRoute({
   handle: async (call, { body }) => {
     await call.awaitLinearizableRead()
     const user = currentUserRecord(call)
+    // The ledger refuses this too, but only after the answer has told whether the old password is right.
+    if (call.access.rights?.narrowing)
+      throw new Refused({ code: 'token-limited', kind: 'narrowed' })
     requireValidPassword('new_password', body.new_password, user.username)
     const attempt = { username: user.username, user, password: body.old_password }
     if (!(await checkPassword(call.access, attempt)))

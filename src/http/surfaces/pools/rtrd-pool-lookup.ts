@@ -26,10 +26,9 @@ export function findRtrdPool(call: Call): NumberPool {
  */
 export async function rtrdPoolNameForWrite(call: Call): Promise<string> {
   const name = poolNameOf(call, 'number')
-  const { reads } = call.view
   // This node may be behind, so catch up before concluding that the pool is unknown.
-  if (reads.numberPool(name) === null) await call.awaitRead()
-  const pool = reads.numberPool(name)
+  if (call.view.reads.numberPool(name) === null) await call.awaitRead()
+  const pool = call.view.reads.numberPool(name)
   if (pool !== null && !RTRD_KINDS.includes(pool.kind)) throw poolNotFound('number', name)
   return name
 }

@@ -1,0 +1,104 @@
+// The address plan as a confined caller sees it. Only one network is ever shown in part: the one that holds what lies
+// outside every network.
+import {
+  type AddressRange,
+  type AddressUse,
+  intersectRanges,
+  type Network,
+  networkRange,
+  type Occupant,
+  type Range,
+} from '../../ledger/index.js'
+import type { PlanReads } from '../../store/index.js'
+import { occupantPages } from '../addresses.js'
+import { closed, ifShown, type Sight } from './sight.js'
+
+const UNUSED: AddressUse = { kind: 'free', network: null, occupant: null, range: null }
+
+export function scopedPlan(sight: Sight): PlanReads {
+  const { whole } = sight
+  const { plan } = whole
+  const shown = (networks: readonly Network[]) => networks.filter(each => sight.showsNetwork(each))
+  const rangeIfShown = (range: Range | null) => (range && sight.showsContent(range) ? range : null)
+  const useOf: PlanReads['useOf'] = (vrfId, address) => {
+    const use = plan.useOf(vrfId, address)
+    if (use.network !== null) return sight.showsNetwork(use.network) ? use : UNUSED
+    const range = rangeIfShown(use.range)
+    return { ...(use.occupant && sight.showsOccupant(use.occupant) ? use : UNUSED), range }
+  }
+  return {
+    useOf,
+    occupants: (id, range) => {
+      const network = whole.network(id)
+      if (network === null || sight.showsNetwork(network)) return plan.occupants(id, range)
+      const found: Occupant[] = []
+      for (const occupant of occupantsOutside(sight, network, range))
+        if (found.push(occupant) >= range.limit) break
+      return found
+    },
+    range: id => rangeIfShown(plan.range(id)),
+    rangesOf: (id, within, limit) => {
+      const network = whole.network(id)
+      if (network === null || sight.showsNetwork(network)) return plan.rangesOf(id, within, limit)
+      return rangesOutside(sight, network, within).slice(0, limit)
+    },
+    rangeAt: (vrfId, address) => useOf(vrfId, address).range,
+    rangeFullness: id => rangeIfShown(plan.range(id)) && plan.rangeFullness(id),
+    freeInRange: (id, from) => (rangeIfShown(plan.range(id)) ? plan.freeInRange(id, from) : []),
+    fullness: ifShown(sight, plan.fullness.bind(plan), null),
+    offered: ifShown(sight, plan.offered.bind(plan), []),
+    freeBlocks: ifShown(sight, plan.freeBlocks.bind(plan), []),
+    outsideNetworks: vrfId =>
+      plan
+        .outsideNetworks(vrfId)
+        .filter(network => sight.showsNetwork(network) || holdsVisible(sight, network)),
+    // Asked only about the network of something visible.
+    isOutside: id => plan.isOutside(id),
+    vlanOf: network => {
+      const vlan = plan.vlanOf(network)
+      return vlan !== null && sight.showsPool(vlan.pool.id) ? vlan : null
+    },
+    networksInVlan: claim =>
+      sight.showsPool(claim.poolId) ? shown(plan.networksInVlan(claim)) : [],
+    networksWithVlanNumber: vlanId => shown(plan.networksWithVlanNumber(vlanId)),
+    // `Access` gives dry runs, with the caller's rights.
+    preview: closed(sight),
+    subnetRefusal: closed(sight),
+  }
+}
+
+/** Whether any address or range in the scope lies outside every network. */
+export function holdsVisible(sight: Sight, network: Network): boolean {
+  for (const { kind } of occupantsOutside(sight, network)) if (kind !== 'reservation') return true
+  return rangesOutside(sight, network).length > 0
+}
+
+/** What is visible of a network that is not shown whole, in address order. */
+export function* occupantsOutside(
+  sight: Sight,
+  network: Network,
+  within?: AddressRange,
+): Generator<Occupant> {
+  for (const part of partsInScope(sight, network, within))
+    for (const page of occupantPages(sight.whole, network.id, part))
+      yield* page.filter(occupant => sight.showsOccupant(occupant))
+}
+
+function rangesOutside(sight: Sight, network: Network, within?: AddressRange): Range[] {
+  return partsInScope(sight, network, within)
+    .flatMap(part => sight.whole.plan.rangesOf(network.id, part))
+    .filter(range => sight.showsContent(range))
+}
+
+/** None for a real network: a scope never covers a parent's own addresses. */
+function partsInScope(
+  sight: Sight,
+  network: Network,
+  within = networkRange(network),
+): AddressRange[] {
+  if (!network.isOutside) return []
+  return sight
+    .cidrs(network.vrfId)
+    .filter(({ family }) => family === network.family)
+    .flatMap(cidr => intersectRanges(networkRange(cidr), within) ?? [])
+}

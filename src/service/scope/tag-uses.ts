@@ -1,0 +1,50 @@
+// Counts the tags on what a confined caller sees. Unlike the ledger's counts, these are not kept: they cost a walk
+// through the scope.
+import { numberKinds, type TagUsesView } from '../../ledger/index.js'
+import type { Reads } from '../../store/index.js'
+import { allPages } from '../all-pages.js'
+import { occupantsOutside } from './plan.js'
+import type { Sight } from './sight.js'
+
+type TaggableKind = NonNullable<Parameters<TagUsesView['count']>[1]>
+
+/** @param reads the scoped ones */
+export function scopedTagUses(sight: Sight, reads: Reads): TagUsesView {
+  const uses = new Map<string, Map<TaggableKind, number>>()
+  const add = (kind: TaggableKind, tags: readonly string[] = [], count = 1) => {
+    for (const tag of tags) {
+      const counts = uses.get(tag) ?? new Map<TaggableKind, number>()
+      uses.set(tag, counts.set(kind, (counts.get(kind) ?? 0) + count))
+    }
+  }
+  const networkIds = [...sight.networkIds()]
+  for (const vrf of reads.vrfs()) {
+    add('vrf', vrf.details?.tags)
+    const outside = reads.plan.outsideNetworks(vrf.id)
+    for (const network of [...sight.networks(vrf.id), ...outside]) {
+      add('network', network.tags)
+      for (const range of reads.plan.rangesOf(network.id)) add('range', range.tags)
+    }
+    for (const network of outside) {
+      if (sight.showsNetwork(network)) networkIds.push(network.id)
+      else
+        for (const each of occupantsOutside(sight, network))
+          if (each.kind === 'allocation') add('allocation', each.allocation.tags)
+    }
+  }
+  for (const [tag, count] of sight.whole.inNetworks(networkIds).tagCounts())
+    add('allocation', [tag], count)
+  for (const pool of allPages(page => reads.numberPoolPage(numberKinds.names, page))) {
+    add('number-pool', pool.details?.tags)
+    for (const claim of allPages(page => reads.numberPage(pool.id, page)))
+      add('number', claim.details?.tags)
+  }
+  for (const tag of reads.catalogue().tags()) add('tag', tag.details?.tags)
+  return {
+    count: (tag, kind) =>
+      [...(uses.get(tag) ?? [])]
+        .filter(([used]) => kind === undefined || used === kind)
+        .reduce((sum, [, count]) => sum + count, 0),
+    names: () => uses.keys(),
+  }
+}

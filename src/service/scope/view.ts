@@ -1,0 +1,104 @@
+// The view of a confined caller. Each method of the store is named here or in a neighbour, so a new one does not
+// compile until somebody has said how it is scoped.
+import { setImmediate as nextTurn } from 'node:timers/promises'
+import type { PageRequest, Reads, Scans, StoreView } from '../../store/index.js'
+import type { View } from '../view.js'
+import { scopedChanges } from './changes.js'
+import { scopedContents } from './contents.js'
+import { scopedFinder } from './finder.js'
+import { scopedIdentities } from './identities.js'
+import { scopedNetworks } from './networks.js'
+import { scopedPools } from './pools.js'
+import { closed, closedBut, type Sight } from './sight.js'
+import { scopedTagUses } from './tag-uses.js'
+
+const SCAN_PAGE_ROWS = 500
+
+/** Valid until a snapshot replaces `store.reads`. */
+export function scopedView(store: StoreView, sight: Sight): View {
+  const reads = scopedReads(sight)
+  return {
+    reads,
+    scans: scopedScans(store.scans, reads, sight),
+    finder: scopedFinder(store, sight),
+    finderFailure: () => store.finderFailure(),
+    appliedIndex: () => store.appliedIndex(),
+  }
+}
+
+function scopedReads(sight: Sight): Reads {
+  const { whole } = sight
+  const refuse = closed(sight)
+  const reads: Reads = {
+    ...scopedNetworks(sight),
+    ...scopedContents(sight),
+    ...scopedPools(sight),
+    ...scopedChanges(sight),
+    cluster: () => whole.cluster(),
+    catalogue: () => whole.catalogue(),
+    identities: () => scopedIdentities(sight),
+    tagUses: sight.untilNextEntry(() => scopedTagUses(sight, reads)),
+    inNetworks: refuse,
+    // `Access` gives these, with what is hidden taken out.
+    storedOutcome: refuse,
+    hasPendingDeletions: refuse,
+    nextDueMs: refuse,
+    expiredCountAt: refuse,
+    pendingRows: refuse,
+    hasHadOtherVrfs: refuse,
+    retentionStats: refuse,
+    searchPast: refuse,
+    rows: closedBut(sight, {
+      numberPools: closedBut(sight, {
+        byKey: (id: number) => (sight.showsPool(id) ? whole.rows.numberPools.byKey(id) : null),
+      }),
+    }),
+    regions: closedBut(sight, {
+      regionAt: address => {
+        const region = whole.regions.regionAt(address)
+        return region !== null && sight.showsNetwork(region) ? region : null
+      },
+    }),
+    personal: closedBut(sight, {}),
+    jobs: closedBut(sight, {}),
+  }
+  return reads
+}
+
+/** A list that spans networks or pools is read a page at a time, and so not from one transaction. */
+function scopedScans(scans: Scans, reads: Reads, sight: Sight): Scans {
+  const byId = ({ id }: { readonly id: number }) => id
+  return {
+    networks: (vrfId, signal) =>
+      sight.showsWholeVrf(vrfId)
+        ? scans.networks(vrfId, signal)
+        : paged(page => reads.networkPage(vrfId, page), byId, signal),
+    allocations: (filter, signal) =>
+      paged(page => reads.allocationPage(filter, page), byId, signal),
+    blocks: (id, signal) => (reads.poolFigures(id) ? scans.blocks(id, signal) : nothing()),
+    numbers: (id, signal) => (sight.showsPool(id) ? scans.numbers(id, signal) : nothing()),
+    pools: signal => paged(reads.poolPage, ({ pool }) => pool?.id ?? 0, signal),
+    numberPools: (kinds, signal) => paged(page => reads.numberPoolPage(kinds, page), byId, signal),
+    misplacedClaims: closed(sight),
+    stateHash: closed(sight),
+  }
+}
+
+async function* nothing(): AsyncGenerator<never> {
+  yield* []
+}
+
+async function* paged<Row>(
+  read: (page: PageRequest) => readonly Row[],
+  positionOf: (row: Row) => number,
+  signal: AbortSignal,
+): AsyncGenerator<readonly Row[]> {
+  for (let afterId = 0; ; await nextTurn()) {
+    signal.throwIfAborted()
+    const rows = read({ afterId, limit: SCAN_PAGE_ROWS })
+    const last = rows.at(-1)
+    if (last === undefined) return
+    yield rows
+    afterId = positionOf(last)
+  }
+}
