@@ -156,5 +156,10 @@ export const catalogueRoutes: readonly Route[] = [
   ...objectRoutes(tenantKind, { name: 'Acme', slug: 'acme' }),
   ...objectRoutes(siteKind, { name: 'HQ', slug: 'hq' }),
   ...objectRoutes(roleKind, { name: 'Servers', slug: 'servers' }),
-  ...objectRoutes(rirKind, { name: 'RFC 1918', slug: 'rfc-1918', is_private: true }),
 ]
+
+export const rirRoutes = objectRoutes(rirKind, {
+  name: 'RFC 1918',
+  slug: 'rfc-1918',
+  is_private: true,
+})

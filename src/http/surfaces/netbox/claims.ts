@@ -12,7 +12,6 @@ import {
   type Network,
   type Range,
   type UpdateAllocationCommand,
-  type Vrf,
 } from '../../../ledger/index.js'
 import { timestamp } from '../../answer/timestamps.js'
 import { newCustomFields } from '../../commands/address-facts.js'
@@ -22,7 +21,7 @@ import type { Context } from './context.js'
 import { WrongFields, WrongValue } from './errors.js'
 import type { CommonValues } from './object-kind.js'
 import { expiryField } from './times.js'
-import { vrfText } from './vrf-references.js'
+import { type VrfReference, vrfText } from './vrf-references.js'
 
 const SECOND_MS = 1000
 
@@ -180,7 +179,7 @@ export function maskOf(item: Allocation | Range, { reads }: Context): number {
 /** @param vrf the one that the request names @throws WrongFields */
 export function checkVrfStays(
   { vrfId }: Allocation | Range,
-  vrf: Vrf | undefined,
+  vrf: VrfReference | undefined,
   context: Context,
 ): void {
   if (vrf === undefined || vrf.id === vrfId) return

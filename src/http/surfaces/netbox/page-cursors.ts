@@ -69,13 +69,14 @@ function parseCursor(cursor: string): SortPosition {
   throw invalidBody({ after: ['It must be the value from the link to the next page.'] })
 }
 
-/** Cursors are per client, because each may have seen a different version of the list. */
+/** Cursors are per client, because each may have seen a different version of the list, or another part of it. */
 function cacheKeyOf(
   path: string,
   { filters, ordering, part: selectedFields }: ListQuery,
   { call }: Context,
 ): string {
-  const client = [call.caller?.user.id, clientAddressOf(call), call.header('user-agent')]
+  const scope = call.access.rights?.visible?.key
+  const client = [call.caller?.user.id, scope, clientAddressOf(call), call.header('user-agent')]
   const list = [path, [...filters], ordering, selectedFields]
   return createHash('sha256')
     .update(JSON.stringify([client, list]))

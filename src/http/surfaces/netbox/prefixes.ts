@@ -7,7 +7,7 @@ import {
   type Cidr,
   type Command,
   type CustomFieldChanges,
-  DEFAULT_VRF_ID,
+  DEFAULT_VRF_NAME,
   formatAddress,
   formatCidr,
   type Network,
@@ -160,7 +160,7 @@ export function createPrefixCommand(
 ): Command {
   const create = {
     type: 'network.create',
-    vrf: (input.vrf ?? context.reads.vrf(DEFAULT_VRF_ID))?.name ?? '',
+    vrf: input.vrf?.name ?? DEFAULT_VRF_NAME,
     place,
     description: input.description || null,
     tags: tagsAfter([], tagFieldsOf(input), { role: input.role }) ?? [],

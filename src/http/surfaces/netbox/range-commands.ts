@@ -10,7 +10,6 @@ import {
   lastAddress,
   type Network,
   type Refusal,
-  type Vrf,
 } from '../../../ledger/index.js'
 import { tagsAfter } from '../../../lib/index.js'
 import { allocationsIn } from './address-walk.js'
@@ -26,12 +25,13 @@ import {
 import { type Context, isUpgraded } from './context.js'
 import { type FieldErrors, WrongFields } from './errors.js'
 import { displayName, findRange, type IpRange, isRun, openingOf, whyClosed } from './range-items.js'
+import type { VrfReference } from './vrf-references.js'
 import { vrfText } from './vrf-references.js'
 
 type Input = Parameters<typeof tagsAfter>[1] & {
   readonly start_address?: AddressWithMask | undefined
   readonly end_address?: AddressWithMask | undefined
-  readonly vrf?: Vrf | undefined
+  readonly vrf?: VrfReference | undefined
   readonly role?: string | null | undefined
   readonly description?: string | undefined
   readonly comments?: string | undefined

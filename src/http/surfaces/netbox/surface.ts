@@ -1,12 +1,13 @@
 // The NetBox-compatible API, for pynetbox, Ansible's netbox.netbox and the Terraform provider.
 // It has its own OpenAPI document.
 import { plainIdFormat } from '../../request/ids.js'
+import type { Route } from '../../route.js'
 import type { Surface } from '../../surface.js'
 import { aggregateRoutes } from './aggregates.js'
 import { asnRoutes } from './asns.js'
 import { availableRoutes } from './available.js'
 import { availableNumberRoutes } from './available-numbers.js'
-import { catalogueRoutes } from './catalogue.js'
+import { catalogueRoutes, rirRoutes } from './catalogue.js'
 import { customFieldRoutes } from './custom-fields.js'
 import { API_VERSION, discoveryRoutes } from './discovery.js'
 import { ErrorBody, envelope } from './errors.js'
@@ -18,6 +19,13 @@ import { prometheusRoutes } from './prometheus.js'
 import { tokenRoutes } from './tokens.js'
 import { vlanRoutes } from './vlans.js'
 import { vrfRoutes } from './vrfs.js'
+
+/** Opens the routes to confined callers, whose view of the state shows only their scope. */
+const scoped = (routes: readonly Route[]) =>
+  routes.map((route): Route => ({ ...route, scoped: true }))
+/** For what no grant can change. */
+const scopedReads = (routes: readonly Route[]) =>
+  routes.map((route): Route => (route.permission === 'read' ? { ...route, scoped: true } : route))
 
 export const netboxSurface: Surface = {
   name: 'netbox',
@@ -37,18 +45,19 @@ export const netboxSurface: Surface = {
   ],
   tags: [],
   routes: [
-    ...availableRoutes,
-    ...addressRoutes,
-    ...prefixRoutes,
-    ...rangeRoutes,
-    ...vrfRoutes,
-    ...catalogueRoutes,
-    ...availableNumberRoutes,
-    ...vlanRoutes,
-    ...asnRoutes,
+    ...scoped(availableRoutes),
+    ...scoped(addressRoutes),
+    ...scoped(prefixRoutes),
+    ...scoped(rangeRoutes),
+    ...scopedReads(vrfRoutes),
+    ...scopedReads(catalogueRoutes),
+    ...rirRoutes,
+    ...scoped(availableNumberRoutes),
+    ...scoped(vlanRoutes),
+    ...scoped(asnRoutes),
     ...aggregateRoutes,
-    ...customFieldRoutes,
-    ...tokenRoutes,
+    ...scopedReads(customFieldRoutes),
+    ...scoped(tokenRoutes),
     ...prometheusRoutes,
     // Empty lists for devices and other objects that this server does not store.
     ...inventoryStubRoutes,

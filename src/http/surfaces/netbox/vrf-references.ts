@@ -1,6 +1,6 @@
 // The `vrf` field and filters of prefixes and addresses. NetBox represents the default VRF as `null`.
 import { Type } from '@sinclair/typebox'
-import { DEFAULT_VRF_ID, rdOf, type Vrf } from '../../../ledger/index.js'
+import { DEFAULT_VRF_ID, DEFAULT_VRF_NAME, rdOf, type Vrf } from '../../../ledger/index.js'
 import { type Context, urlOf } from './context.js'
 import { WrongValue } from './errors.js'
 import type { Field } from './fields.js'
@@ -9,11 +9,16 @@ import type { ListQuery } from './query.js'
 
 const PATH = 'ipam/vrfs'
 
+export type VrfReference = Pick<Vrf, 'id' | 'name' | 'details'>
+
+/** Clients name the default VRF when they mean none, also those that may not see it. */
+const unseenDefault = { id: DEFAULT_VRF_ID, name: DEFAULT_VRF_NAME, details: null }
+
 /**
  * A VRF, given as an id or as an object with an id, name or rd (route distinguisher). An object with none of them,
  * which Terraform sends, means the default VRF.
  */
-export const vrfField: Field<Vrf> = {
+export const vrfField: Field<VrfReference> = {
   responseSchema: Type.Object({}, { additionalProperties: true, nullable: true }),
   requestSchema: Type.Unsafe<object>({ description: 'An id, an object with a name, or null.' }),
   isRequired: false,
@@ -35,6 +40,7 @@ export const vrfField: Field<Vrf> = {
     const wantedId = id ?? (name === null ? DEFAULT_VRF_ID : null)
     const found = wantedId === null ? reads.vrfNamed(String(name)) : reads.vrf(Number(wantedId))
     if (found !== null) return found
+    if (id === null && name === null) return unseenDefault
     throw new WrongValue(
       `Related object not found using ${wantedId === null ? 'name' : 'id'} ${wantedId ?? name}.`,
     )
@@ -74,7 +80,10 @@ export const vrfFilters: FilterTable<{ readonly vrfId: number }> = {
 }
 
 /** The names of the VRF's route targets. */
-export function targetNamesOf({ details }: Vrf, direction: 'import' | 'export'): readonly string[] {
+export function targetNamesOf(
+  { details }: VrfReference,
+  direction: 'import' | 'export',
+): readonly string[] {
   const names = details?.customFields[`${direction}_targets`]
   return typeof names === 'string' ? names.split(' ') : []
 }
