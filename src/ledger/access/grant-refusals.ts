@@ -1,0 +1,13 @@
+// Refusals of callers whose grants do not reach.
+import type { Level } from './entities.js'
+
+/** `what` names only what the caller typed or may see. */
+export type GrantRefusal =
+  | { readonly code: 'not-granted'; readonly level: Level; readonly what: string }
+  /** A grant has the level, but one of its limits is in the way. `max` is the limit's value, as text. */
+  | {
+      readonly code: 'grant-limit'
+      readonly limit: 'own_only' | 'addresses_max' | 'prefix_length_min'
+      readonly max: string
+      readonly what: string
+    }

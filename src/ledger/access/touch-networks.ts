@@ -1,0 +1,232 @@
+// What the commands for networks, ranges and address pools touch.
+import { isFailure } from '../../lib/index.js'
+import { formatCidr, parseCidr } from '../address/cidr-text.js'
+import { type Cidr, networkRange, rangeContains, rangeSize } from '../address/range.js'
+import { gatewayOf, type NetworkNode } from '../address-space/network-node.js'
+import type { Command } from '../commands.js'
+import type { SubnetFacet } from '../entities.js'
+import { type Range, rangeText } from '../ranges/entities.js'
+import { readAddress } from '../rules/checks.js'
+import { DEFAULT_VRF_NAME } from '../rules/cluster.js'
+import { invalid, type Refused, refuse } from '../rules/decision.js'
+import { commonSupernet, subtreeOf } from '../rules/network-reshaping.js'
+import type { VrfCidr } from '../rules/networks.js'
+import { reservationsAt } from '../rules/reservation-placement.js'
+import { vlanOf, vlanWithId } from '../rules/vlan-links.js'
+import { placeOfNetwork } from './rights.js'
+import { blockSize, type Guarded, sees, spanOf, type Touch, type Touches } from './touch.js'
+import { atAddress, changing } from './touch-addresses.js'
+import {
+  inNetwork,
+  ofNetwork,
+  placeOf,
+  seenAllocation,
+  seenNetwork,
+  seenPool,
+  seenRange,
+  seenSite,
+  seenVrfId,
+  using,
+} from './touch-targets.js'
+
+export function ofNewNetwork(context: Guarded, command: Command<'network.create'>): Touches {
+  const { vrf, place } = command
+  const link = vlanLink(context, command.vlanClaimId)
+  if ('cidr' in place)
+    return using(seenSite(context, vrf, place.cidr), site => [occupying(context, site), ...link])
+  return using(seenNetwork(context, place.parentId), parent => {
+    const { family } = parent.network
+    const size = { family, count: blockSize(family, place.prefixLength) }
+    return [{ ...inNetwork(parent), size }, ...link]
+  })
+}
+
+/** Both change the network that is there, or else make it. */
+export function ofSubnetOrPool(context: Guarded, command: Command<'subnet.create' | 'pool.create'>): Touches {
+  const isPool = command.type === 'pool.create'
+  return using(seenSite(context, isPool ? DEFAULT_VRF_NAME : command.vrf, command.cidr), site => {
+    const { exact } = context.space.locate(site.vrfId, site.cidr)
+    // A new pool takes over the network's blocks.
+    const touch = exact && (isPool ? withContents(context, [exact]) : ofNetwork(exact))
+    return [touch ?? occupying(context, site), ...vlanLink(context, isPool ? null : command.vlanClaimId)]
+  })
+}
+
+export function ofNetworkEdit(context: Guarded, command: Command<'network.update' | 'subnet.update'>): Touches {
+  const claimId = 'vlanClaimId' in command.set ? command.set.vlanClaimId : null
+  return using(seenNetwork(context, command.id), node => [
+    ofNetwork(node),
+    ...vlanLink(context, claimId, node.network.subnet),
+  ])
+}
+
+/** For a deletion or a split. */
+export function ofWholeNetwork(context: Guarded, { id }: { readonly id: number }): Touches {
+  return using(seenNetwork(context, id), node => [withContents(context, [node])])
+}
+
+export function ofPool(context: Guarded, { type, name }: Command<'pool.update' | 'pool.delete'>): Touches {
+  return using(seenPool(context, name), node => [
+    type === 'pool.update' ? ofNetwork(node) : withContents(context, [node]),
+  ])
+}
+
+export function ofResize(context: Guarded, command: Command<'network.resize'>): Touches {
+  return using(seenNetwork(context, command.id), node => {
+    const cidr = parseCidr(command.cidr)
+    const grows = !isFailure(cidr) && cidr.prefixLength < node.network.prefixLength
+    return [grows ? growing(context, [node], cidr) : withContents(context, [node])]
+  })
+}
+
+export function ofMerge(context: Guarded, { id, others }: Command<'network.merge'>): Touches {
+  const nodes: NetworkNode[] = []
+  for (const one of new Set([id, ...others])) {
+    const node = seenNetwork(context, one)
+    if (isFailure(node)) return node
+    nodes.push(node)
+  }
+  const cidrs = nodes.map(({ network }): Cidr => network)
+  // The rule refuses networks of two families.
+  const isMixed = new Set(cidrs.map(({ family }) => family)).size > 1
+  return isMixed ? nodes.map(ofNetwork) : [growing(context, nodes, cidrs.reduce(commonSupernet))]
+}
+
+/** A grant lies in one VRF, so each side needs its own. */
+export function ofMove(context: Guarded, { id, vrf }: Command<'network.move'>): Touches {
+  return using(seenNetwork(context, id), node =>
+    using(seenVrfId(context, vrf), vrfId => {
+      const { network } = node
+      const leaving = withContents(context, subtreeOf(node))
+      if (vrfId === network.vrfId) return [leaving]
+      const adds = () => context.state.holdings.count(network.vrfId, network).get(context.rights.userId) ?? 0n
+      const what = () => `${formatCidr(network)} in the VRF ${vrf}`
+      const arriving = joined(leaving, occupying(context, { vrfId, cidr: network }))
+      return [leaving, { ...arriving, places: arriving.places.slice(leaving.places.length), what, adds }]
+    }),
+  )
+}
+
+export function ofNewRange(context: Guarded, command: Command<'range.create'>): Touches {
+  const { networkId: id, vrf, outside } = command
+  if (id === null)
+    return using(atAddress(context, vrf, command.first, outside), ({ node, touch }) =>
+      node === null
+        ? outsideRange(context.vrfs.named(vrf)?.id ?? 0, command, touch.what)
+        : [{ ...ofNetwork(node), what: touch.what }],
+    )
+  const hidden = context.space.outside.node(id)
+  if (hidden === null) return using(seenNetwork(context, id), node => [ofNetwork(node)])
+  const touches = outsideRange(hidden.network.vrfId, command, () => command.first)
+  const isSeen = !isFailure(touches) && touches[0].places.every(place => sees(context, place))
+  return isSeen ? touches : refuse({ code: 'network-not-found', id })
+}
+
+export function ofRange(context: Guarded, command: Command<'range.update' | 'range.delete'>): Touches {
+  return using(seenRange(context, command.id), ({ node, range }) => {
+    const touch = { ...ofNetwork(node), places: [placeOf(context, range)], what: () => rangeText(range) }
+    if (!node.network.isOutside || command.type === 'range.delete') return [touch]
+    const [oldFirst = '', oldLast = ''] = rangeText(range).split('-')
+    const { first = oldFirst, last = oldLast } = command.set
+    const after = outsideRange(range.vrfId, { first, last }, () => `${first}-${last}`)
+    return isFailure(after) ? after : [joined(touch, after[0])]
+  })
+}
+
+export function ofRunOpening(context: Guarded, command: Command<'range.open'>): Touches {
+  const opened = seenRange(context, command.id)
+  if (!isFailure(opened))
+    return [{ places: [placeOf(context, opened.range)], what: () => rangeText(opened.range), level: 'allocate' }]
+  if (context.space.ranges.get(command.id) !== null) return refuse({ code: 'allocation-not-found', id: command.id })
+  return using(seenAllocation(context, command.id), run => {
+    const node = context.space.node(run.networkId)
+    return [node === null ? changing(context, run) : joined(ofNetwork(node), changing(context, run))]
+  })
+}
+
+/** Outside every network a range counts by its own ends, and is nobody's. */
+function outsideRange(
+  vrfId: number,
+  ends: { readonly [End in keyof Pick<Range, 'first' | 'last'>]: string },
+  what: () => string,
+): readonly [Touch] | Refused {
+  const [first, last] = [readAddress('first', ends.first), readAddress('last', ends.last)]
+  if (isFailure(first)) return first
+  if (isFailure(last)) return last
+  const places = [first, last].map(({ family, value }) => ({ vrfId, span: { family, first: value, last: value } }))
+  return [{ places, what, creators: () => [null] }]
+}
+
+/**
+ * A network comes to lie at the site. If the network around it has anything there, which would be adopted or be in the
+ * way, that network is touched too. A live block around the site is neither.
+ * @param replaced networks that make way for it
+ */
+function occupying(context: Guarded, { vrfId, cidr }: VrfCidr, replaced: readonly NetworkNode[] = []): Touch {
+  const { space, rows } = context
+  const span = spanOf(cidr)
+  const { first, last } = span
+  let { parent } = space.locate(vrfId, cidr)
+  while (parent !== null && replaced.includes(parent)) parent = parent.parent
+  const from = parent ?? space.outside.of(vrfId, cidr.family)
+  const place = { vrfId, span }
+  const size = { family: cidr.family, count: rangeSize(span) }
+  const [claim] = from === null ? [] : rows.claimsIn(from.network.id, first, last, 1)
+  const isInBlock = claim?.kind === 'block' && claim.status === 'allocated' && rangeContains(claim, span)
+  const ranges = from?.ranges?.overlapping(span, 1) ?? []
+  const gateway = parent && gatewayOf(parent.network)
+  const changesParent = ranges.length > 0 || (gateway !== null && first <= gateway && gateway <= last)
+  const reserved = reservationsAt(context, { node: parent, vrfId, cidr }, 1)
+  const adopts = changesParent || reserved.length > 0 || (claim !== undefined && !isInBlock)
+  if (!adopts) return { places: [place], what: () => formatCidr(cidr), size }
+  const creators = () => [
+    ...(changesParent ? [from?.network.creatorId ?? null] : []),
+    ...creatorsIn(context, from, { vrfId, cidr }),
+  ]
+  if (parent === null) return { places: [place], what: () => formatCidr(cidr), size, creators }
+  // To a caller who lacks the site itself, the refusal must not tell that anything is there.
+  const isOwnSite = context.rights.allows('manage', place)
+  const what = () => `${isOwnSite ? 'the network around ' : ''}${formatCidr(cidr)}`
+  return { places: [place, placeOfNetwork(parent.network)], what, size, creators }
+}
+
+function growing(context: Guarded, nodes: readonly NetworkNode[], cidr: Cidr): Touch {
+  const vrfId = nodes[0]?.network.vrfId ?? 0
+  return joined(withContents(context, nodes), occupying(context, { vrfId, cidr }, nodes))
+}
+
+/** The networks, and all that is directly in them. A refusal names the first. */
+function withContents(context: Guarded, nodes: readonly NetworkNode[]): Touch {
+  const creatorsOf = (node: NetworkNode) => {
+    const { network } = node
+    return [network.creatorId, ...creatorsIn(context, node, { vrfId: network.vrfId, cidr: network })]
+  }
+  return {
+    ...inNetwork(nodes[0] as NetworkNode),
+    places: nodes.map(({ network }) => placeOfNetwork(network)),
+    creators: () => nodes.flatMap(creatorsOf),
+  }
+}
+
+/** Of the node's own claims and reservations at the site. @param node null or hidden: outside every network */
+function creatorsIn(context: Guarded, node: NetworkNode | null, site: VrfCidr): readonly (number | null)[] {
+  const { first, last } = networkRange(site.cidr)
+  const claims = node === null ? [] : context.rows.claimGroups(node.network.id, first, last)
+  const holder = node?.network.isOutside ? null : node
+  const reserved = reservationsAt(context, { node: holder, ...site }, 2 ** 31)
+  return [...claims.map(({ creatorId }) => creatorId), ...reserved.map(({ holderId }) => holderId)]
+}
+
+/** One grant must allow both. A refusal names the second. */
+function joined(a: Touch, b: Touch): Touch {
+  const creators = () => [...(a.creators?.() ?? []), ...(b.creators?.() ?? [])]
+  return { ...b, places: [...a.places, ...b.places], creators }
+}
+
+/** Naming a VLAN needs `view` on its pool, unless the network is in it already. */
+function vlanLink(context: Guarded, claimId: number | null = null, old: SubnetFacet | null = null): readonly Refused[] {
+  if (claimId === null || vlanOf(context, old)?.claim.id === claimId) return []
+  const vlan = vlanWithId(context, claimId)
+  const isSeen = vlan !== null && sees(context, { poolId: vlan.pool.id })
+  return isSeen ? [] : [invalid('vlan', claimId, 'is no VLAN that is allocated')]
+}
