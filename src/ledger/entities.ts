@@ -38,6 +38,9 @@ import { HostFacts, RegionFacet } from './regions/entities.js'
 
 export type Family = NameOf<typeof families>
 
+/** The user who created it, from command version 11. null is nobody. History has the caller of each change instead. */
+const creatorId = addedLater(notInHistory(maybe(count)), () => null)
+
 export const Vrf = record({
   id: count,
   /** Unique; `default` (id 1) always exists. */
@@ -125,6 +128,7 @@ export const Network = record({
     historyAs('all_usable', flag, allUsable => allUsable || undefined),
     () => false,
   ),
+  creatorId,
 })
 export type Network = RecordOf<typeof Network> & {
   /** Set on the hidden network that holds a VRF's addresses outside every network. Its CIDR is 0.0.0.0/0 or ::/0. */
@@ -195,6 +199,8 @@ export type Allocation = {
   /** When the hold after a release or expiry ends; null if not on hold. */
   readonly heldUntilMs: number | null
   readonly revision: number
+  /** The user who created it, from command version 11; absent if it is nobody's. */
+  readonly creatorId?: number
 }
 
 /** What a number pool hands out: route targets, route distinguishers, VLAN ids, AS numbers. */
@@ -241,6 +247,7 @@ export const NumberClaim = record({
   /** For example, a VLAN name. */
   name: addedLater(maybe(text), () => null),
   details,
+  creatorId,
 })
 export type NumberClaim = RecordOf<typeof NumberClaim>
 

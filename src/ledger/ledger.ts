@@ -2,7 +2,9 @@
 // It keeps the address space (networks, their nesting and free space) in memory and everything else in rows.
 // A "claim" is an allocation of addresses or of a number; "rows" is the interface to the database.
 
-import { refuseCommand, refusePrincipal } from './access/principal.js'
+import { refuseUngranted } from './access/command-scopes.js'
+import { replayFor } from './access/replays.js'
+import { actAs, refuseCommand, refusePrincipal } from './access/principal.js'
 import type { Address } from './address/address-text.js'
 import type { AddressRange, Cidr } from './address/range.js'
 import { type AddressCounts, figuresOf } from './address-space/network-figures.js'
@@ -33,7 +35,7 @@ import type {
   Vrf,
 } from './entities.js'
 import { PendingRows } from './failures/pending-rows.js'
-import { replayIdempotentOutcome, storeIdempotentOutcome } from './idempotency.js'
+import { storeIdempotentOutcome } from './idempotency.js'
 import type { IdentityView } from './identity/identities.js'
 import { emptyState, loadState } from './ledger-memory.js'
 import type { Outcome } from './outcomes.js'
@@ -87,9 +89,7 @@ export class Ledger {
       request,
       revision,
       () =>
-        this.checkPrincipal(request, stamp) ??
-        this.replay(request, revision) ??
-        this.decide(request, stamp),
+        this.checkPrincipal(request, stamp) ?? this.decide(request, stamp),
     )
   }
 
@@ -357,11 +357,6 @@ export class Ledger {
     return refusal && { revision, originalRevision: revision, ok: false, refusal }
   }
 
-  /** The stored outcome for the request's Idempotency-Key; null if it has no key or the key is new. */
-  private replay({ idempotency }: Request, revision: number): Outcome | null {
-    return idempotency === null ? null : replayIdempotentOutcome(this.rows, idempotency, revision)
-  }
-
   private decide(request: Request, { revision, timeMs }: LogEntryStamp): Outcome {
     const version = Math.max(request.version, this.version())
     const context = new CommandContext(
@@ -372,7 +367,10 @@ export class Ledger {
       originOf(request),
       version,
     )
-    const decision = decide(context, request.version, request.command)
+    actAs(context, request.principal)
+    const replayed = request.idempotency && replayFor(context, request.idempotency)
+    if (replayed !== null) return replayed
+    const decision = refuseUngranted(context, request.command) ?? decide(context, request.version, request.command)
     if (decision.ok) this.#raiseVersion(request.version, revision)
     // A rule that once threw and was fixed gives this for the old versions, and must leave the same state.
     else if (decision.refusal.code === 'internal-error')

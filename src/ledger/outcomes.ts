@@ -1,6 +1,7 @@
 // A command's outcome is a result or a refusal. Both are plain data, the same on every node, and stored for retries.
 // A "claim" is an allocation, live or on hold. A "run" is a range of consecutive addresses.
 
+import type { GrantRefusal } from './access/grant-refusals.js'
 import type { CatalogueRefusal } from './catalogue/outcomes.js'
 import type {
   Allocation,
@@ -22,6 +23,7 @@ import type { ReservationRefusal, ReservationResult } from './reservations/outco
 
 export type Refusal =
   | IdentityRefusal
+  | GrantRefusal
   | CatalogueRefusal
   | ReservationRefusal
   | RegionRefusal

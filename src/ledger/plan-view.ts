@@ -1,4 +1,9 @@
 // Questions about the address plan that the ledger answers: what is at an address, ranges, fullness, free blocks, dry runs.
+import { refuseUngrantedStep } from './access/command-scopes.js'
+import { actAs } from './access/principal.js'
+import type { Rights } from './access/rights.js'
+import type { Principal } from './identity/entities.js'
+import type { ImportCommand } from './imports/steps.js'
 import { isFailure } from '../lib/index.js'
 import type { Address } from './address/address-text.js'
 import { type AddressRange, type Cidr, rangeSize } from './address/range.js'
@@ -125,20 +130,32 @@ export class PlanView {
   }
 
   /** What the command would do now, or why it would be refused. Writes nothing. */
-  preview(command: NetworkCommand): NetworkEffects | { readonly refusal: Refusal } {
-    const prepared = prepareNetworkCommand(this.#context(), command)
+  preview(command: NetworkCommand, principal: Principal | null = null): NetworkEffects | { readonly refusal: Refusal } {
+    const context = this.#context(principal)
+    const prepared = refuseUngrantedStep(context, command) ?? prepareNetworkCommand(context, command)
     return isFailure(prepared) ? { refusal: prepared.refusal } : prepared.effects()
   }
 
   /** Why the command would be refused; null if it would be applied. */
-  subnetRefusal(command: Command<'subnet.create'>): Refusal | null {
-    const prepared = prepareSubnet(this.#context(), command)
+  subnetRefusal(command: Command<'subnet.create'>, principal: Principal | null = null): Refusal | null {
+    const context = this.#context(principal)
+    const prepared = refuseUngrantedStep(context, command) ?? prepareSubnet(context, command)
     return isFailure(prepared) ? prepared.refusal : null
   }
 
-  /** Revision, time and caller matter only to what is written. */
-  #context(): CommandContext {
+  /** Why these rights would not allow the step now; null if they would. */
+  grantRefusal(rights: Rights, step: ImportCommand): Refusal | null {
+    if (rights.permits('update')) return null
+    const context = Object.assign(this.#context(), { rights })
+    return refuseUngrantedStep(context, step)?.refusal ?? null
+  }
+
+  /** Revision, time and origin matter only to what is written. */
+  #context(principal: Principal | null = null): CommandContext {
     const state = this.state()
-    return new CommandContext(this.rows, state, 0, 0, NOBODY, state.cluster?.commandVersion ?? 1)
+    const version = state.cluster?.commandVersion ?? 1
+    const context = new CommandContext(this.rows, state, 0, 0, NOBODY, version)
+    actAs(context, principal)
+    return context
   }
 }

@@ -1,6 +1,7 @@
 // The ledger's storage interface. Synchronous; every read sees every write before it. Implemented by the store on
 // SQLite, and by a plain in-memory version in test/support that passes the same contract suite.
 // A "claim" is an allocation of addresses or of a number. It is "held" from its release until its hold period ends.
+import type { ClaimGroup } from './access/holdings.js'
 import type { AlertRows } from './alerts/rows.js'
 import type { StoredCatalogue } from './catalogue/entities.js'
 import type { CatalogueRows } from './catalogue/rows.js'
@@ -119,6 +120,8 @@ export interface LedgerRows extends GenericEntityRows, CatalogueRows, Reservatio
   updateAllocation(allocation: Allocation): void
   /** Up to `limit` live or held claims directly in the network that overlap first..last. Disjoint and sorted. */
   claimsIn(networkId: number, first: bigint, last: bigint, limit: number): Allocation[]
+  /** Live and held claims directly in the network that lie wholly in first..last, in no order. */
+  claimGroups(networkId: number, first: bigint, last: bigint): ClaimGroup[]
   /**
    * Up to `limit` live blocks of a network, even a deleted one, in (blockId, id) order. Only a pool's blocks have a
    * `blockId`; the others come first.

@@ -117,6 +117,10 @@ export class SqliteRows extends PlainTables implements LedgerRows {
     return this.#claims.claimsIn(networkId, first, last, limit)
   }
 
+  claimGroups(networkId: number, first: bigint, last: bigint) {
+    return this.#claims.claimGroups(networkId, first, last)
+  }
+
   liveBlocks(networkId: number, limit: number): Allocation[] {
     return this.#claims.liveBlocks(networkId, limit)
   }

@@ -113,6 +113,12 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
     return overlapping.slice(0, limit)
   }
 
+  claimGroups(networkId: number, from: bigint, to: bigint) {
+    return this.claimsOf(networkId)
+      .filter(claim => from <= claim.first && claim.last <= to)
+      .map(({ first, last, creatorId = null }) => ({ first, last, creatorId, count: 1 }))
+  }
+
   liveBlocks(networkId: number, limit: number): Allocation[] {
     return this.claimsOf(networkId)
       .filter(claim => claim.kind === 'block' && claim.status === 'allocated')

@@ -5,7 +5,7 @@ import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import {
   IMPORT_PARTS_MAX,
   type ImportStep,
-  needsModelVersion,
+  importStepVersion,
   PART_CHARACTERS_MAX,
 } from '../../ledger/index.js'
 import { ROWS_CHARACTERS_MAX } from '../limits.js'
@@ -32,8 +32,8 @@ export class PlanParts {
   stepCount = 0
   /** Equal for equal plans. Set by `fill`. */
   digest = ''
-  /** Set by `fill`. */
-  needsModelVersion = false
+  /** The highest command version that a step needs. Set by `fill`. */
+  version = 1
   readonly #rows: string[] = []
   #pendingRows: ShownRow[] = []
   #rowCount = 0
@@ -91,7 +91,7 @@ export class PlanParts {
 
   #addStep(row: number, step: Step): void {
     this.stepCount++
-    this.needsModelVersion ||= needsModelVersion(step.command)
+    this.version = Math.max(this.version, importStepVersion(step.command))
     if (step.phase !== 'network') {
       this.#steps[step.phase].add({ row, command: step.command })
       return

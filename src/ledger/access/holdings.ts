@@ -1,6 +1,7 @@
 // How many addresses each user has in a CIDR: allocations, holds and reservations, by their creator.
 // A CIDR is counted from the rows when a limit first asks for it, and kept up to date from then on. So the figures are
 // the same on every node, whenever it started.
+import { valueAt } from './rights.js'
 import { addressBits } from '../address/family.js'
 import {
   type AddressRange,
@@ -82,7 +83,7 @@ export class Holdings {
 
   reservationChanged(before: Reservation | null, after: Reservation): void {
     const { holderId } = after
-    if (holderId === null) return
+    if (holderId === null || this.#tallies.size === 0) return
     const held = (one: Reservation) => ({ ...one, ...networkRange(one) })
     if (before?.status === 'active') this.#change(holderId, held(before), -1n)
     if (after.status === 'active') this.#change(holderId, held(after), 1n)
@@ -116,7 +117,8 @@ export class Holdings {
 
   #tallyOf(vrfId: number, cidr: Cidr): Tally {
     const bits = BigInt(addressBits(cidr.family) - cidr.prefixLength)
-    const tallies = mapAt(mapAt(this.#tallies, keyOf({ vrfId, family: cidr.family })), bits)
+    const byBits = valueAt(this.#tallies, keyOf({ vrfId, family: cidr.family }), new Map())
+    const tallies = valueAt(byBits, bits, new Map())
     const key = cidr.first >> bits
     const known = tallies.get(key)
     if (known !== undefined) return known
@@ -133,10 +135,4 @@ function keyOf({ vrfId, family }: Pick<Held, 'vrfId' | 'family'>): number {
 
 function add(tally: Tally, userId: number | null, size: bigint): void {
   tally.set(userId, (tally.get(userId) ?? 0n) + size)
-}
-
-function mapAt<Key, Inner, Value>(maps: Map<Key, Map<Inner, Value>>, key: Key): Map<Inner, Value> {
-  const map = maps.get(key) ?? new Map<Inner, Value>()
-  maps.set(key, map)
-  return map
 }

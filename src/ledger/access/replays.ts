@@ -1,12 +1,20 @@
 // A stored answer is given again only while the caller still sees its subject.
-import type { Result } from '../outcomes.js'
+import type { IdempotencyKey } from '../commands.js'
+import { replayIdempotentOutcome } from '../idempotency.js'
+import type { Outcome, Result } from '../outcomes.js'
 import type { CommandContext } from '../rules/command-context.js'
-import { type Place, placeOfNetwork } from './rights.js'
+import { type Place, placeOfNetwork } from './places.js'
 import { sees, spanOf } from './touch.js'
 import { placeOf } from './touch-targets.js'
 
-export function seesResult(context: CommandContext, result: Result): boolean {
-  return placesOf(context, result).every(place => sees(context, place))
+/** null if the key is new. */
+export function replayFor(context: CommandContext, key: IdempotencyKey): Outcome | null {
+  const { rows, revision, rights } = context
+  const outcome = replayIdempotentOutcome(rows, key, revision)
+  if (rights === null || !outcome?.ok) return outcome
+  if (placesOf(context, outcome.result).every(place => sees(context, place))) return outcome
+  const refusal = { code: 'not-granted', level: 'view', what: 'what this key made before' } as const
+  return { revision, originalRevision: revision, ok: false, refusal }
 }
 
 function placesOf(context: CommandContext, result: Result): readonly Place[] {

@@ -1,8 +1,7 @@
 // What the commands for allocations, blocks and reservations touch.
 import { isFailure } from '../../lib/index.js'
 import { parseCidr } from '../address/cidr-text.js'
-import { addressBits } from '../address/family.js'
-import { isSingleAddress, rangeSize } from '../address/range.js'
+import { rangeSize } from '../address/range.js'
 import { nodeAtAddress } from '../address-space/tree-queries.js'
 import { claimText } from '../changes/images.js'
 import type { Command, CreateAllocationCommand } from '../commands.js'
@@ -15,7 +14,7 @@ import { DEFAULT_VRF_NAME } from '../rules/cluster.js'
 import { invalid, type Refused, refuse } from '../rules/decision.js'
 import { reservationNamedBy } from '../rules/placement.js'
 import { networkToRestoreIn } from '../rules/restoring.js'
-import { placeOfContent } from './rights.js'
+import { placeOfContent } from './places.js'
 import { blockSize, type Guarded, sees, spanOf, type Touch, type Touches } from './touch.js'
 import {
   ifSeen,

@@ -13,7 +13,7 @@ import { commonSupernet, subtreeOf } from '../rules/network-reshaping.js'
 import type { VrfCidr } from '../rules/networks.js'
 import { reservationsAt } from '../rules/reservation-placement.js'
 import { vlanOf, vlanWithId } from '../rules/vlan-links.js'
-import { placeOfNetwork } from './rights.js'
+import { placeOfNetwork } from './places.js'
 import { blockSize, type Guarded, sees, spanOf, type Touch, type Touches } from './touch.js'
 import { atAddress, changing } from './touch-addresses.js'
 import {

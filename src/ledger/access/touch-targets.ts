@@ -7,8 +7,8 @@ import type { Allocation, NumberPool } from '../entities.js'
 import type { CommandContext } from '../rules/command-context.js'
 import { type Refused, refuse } from '../rules/decision.js'
 import { resolveVrfCidr, type VrfCidr } from '../rules/networks.js'
-import { type Place, placeOfContent, placeOfNetwork } from './rights.js'
-import { type Span, sees, seesVrf, type Touch, type Touches } from './touch.js'
+import { type Place, placeOfContent, placeOfNetwork, type Span } from './places.js'
+import { sees, seesVrf, type Touch, type Touches } from './touch.js'
 
 /** Goes on with the target, if there is one. */
 export function using<Target>(target: Target | Refused, use: (target: Target) => Touches): Touches {

@@ -1,15 +1,13 @@
 // What a step touches, and whether one of the caller's grants allows all of it within its limits.
 import { isFailure } from '../../lib/index.js'
-import { parseCidr } from '../address/cidr-text.js'
 import { addressBits } from '../address/family.js'
-import { type AddressRange, type Cidr, networkRange } from '../address/range.js'
+import { type Cidr, networkRange } from '../address/range.js'
 import type { Family } from '../entities.js'
 import type { CommandContext } from '../rules/command-context.js'
 import { type Refused, refuse } from '../rules/decision.js'
 import type { Grant, Level, Scope } from './entities.js'
-import type { Place, Rights } from './rights.js'
-
-export type Span = AddressRange & { readonly family: Family }
+import { cidrOfScope, type Place, type Span } from './places.js'
+import type { Rights } from './rights.js'
 
 /** The context of a caller who depends on grants. */
 export type Guarded = CommandContext & { readonly rights: Rights }
@@ -79,14 +77,11 @@ function limited(
   return refuse({ code: 'grant-limit', limit, max: String(max), what: what() })
 }
 
-/** Parsing would cost an allocation a tenth of its time. */
+/** Parsing is too slow to do for every allocation. */
 const scopeCidrs = new WeakMap<Scope, Cidr | null>()
 
 function heldIn({ state }: Guarded, scope: Scope, userId: number): bigint {
-  if (!scopeCidrs.has(scope)) {
-    const cidr = scope.cidr === null ? null : parseCidr(scope.cidr)
-    scopeCidrs.set(scope, isFailure(cidr) ? null : cidr)
-  }
+  if (!scopeCidrs.has(scope)) scopeCidrs.set(scope, cidrOfScope(scope))
   return state.holdings.of(userId, scope.id, scopeCidrs.get(scope) ?? null)
 }
 

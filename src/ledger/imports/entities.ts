@@ -1,9 +1,10 @@
 // An import stores the changes planned from a file, and their results. On request, the leader applies it part by part.
 
-import { count, maybe, oneOf, text, time } from '../records/field.js'
+import { Narrowing } from '../access/entities.js'
+import { addedLater, count, maybe, notInHistory, oneOf, text, time } from '../records/field.js'
 import type { NameOf } from '../records/name-codes.js'
 import { importStates } from '../records/names.js'
-import { type RecordOf, record } from '../records/record.js'
+import { part, type RecordOf, record } from '../records/record.js'
 
 /**
  * `filling`: some parts are still missing.
@@ -46,6 +47,9 @@ export const Import = record({
   /** When it was applied or undone; null: neither. */
   endedMs: maybe(time),
   revision: count,
+  /** Both are set only if a narrowed token made it. The narrowing holds for every step. */
+  narrowing: addedLater(maybe(part(Narrowing)), () => null),
+  apiTokenId: addedLater(notInHistory(maybe(count)), () => null),
 })
 export type Import = RecordOf<typeof Import>
 

@@ -5,8 +5,8 @@ import type { Import, ImportPart } from './entities.js'
 export interface ImportRows {
   readonly imports: RecordRows<Import, string> & {
     count(): number
-    /** The oldest import that is not being applied or undone, or null. */
-    oldestIdle(): Import | null
+    /** The oldest import that is not being applied or undone, or null. @param userId only of this user */
+    oldestIdle(userId?: number): Import | null
   }
   /** An import's rows and steps, stored in chunks. */
   readonly parts: RecordRows<ImportPart, string> & {

@@ -1,4 +1,5 @@
 // An import's steps, one per row that changes something, and the records needed to undo them.
+import { ACCESS_VERSION, MODEL_VERSION } from '../command-versions.js'
 import type { Command, CreateAllocationCommand, UpdateAllocationCommand } from '../commands.js'
 import type { Refusal } from '../outcomes.js'
 import type { ReservationChanges } from '../reservations/commands.js'
@@ -55,10 +56,14 @@ export type ImportCommand =
   | BlockStep
   | ReserveStep
 
-/** Whether the step has something that only `MODEL_VERSION` can apply. */
-export function needsModelVersion(step: ImportCommand): boolean {
+/** The command version that the step needs beyond that of imports; 1 if it needs none. */
+export function importStepVersion(step: ImportCommand): number {
+  if (step.type === 'tag.create' || ('natInside' in step && step.natInside !== undefined)) return ACCESS_VERSION
+  return needsModelVersion(step) ? MODEL_VERSION : 1
+}
+
+function needsModelVersion(step: ImportCommand): boolean {
   switch (step.type) {
-    case 'tag.create':
     case 'range.create':
     case 'range.update':
       return true
@@ -67,7 +72,7 @@ export function needsModelVersion(step: ImportCommand): boolean {
     case 'subnet.update':
       return (step.set.allUsable ?? step.vlan) !== undefined
     case 'allocation.create':
-      return (step.outside ?? step.atGateway ?? step.natInside) !== undefined
+      return (step.outside ?? step.atGateway) !== undefined
     case 'reservation.add':
       return step.details !== undefined
     default:

@@ -101,9 +101,9 @@ export function claimChosenAddresses(
   chosen: ChosenAddresses,
   facts: ClaimFacts,
 ): Allocation {
-  const { rows, timeMs } = context
+  const { rows, timeMs, creatorId } = context
   const { id: networkId, vrfId, family, pool } = node.network
-  const allocation: Allocation = {
+  const allocation: Allocation & { creatorId?: number } = {
     id: rows.nextId('allocation'),
     networkId,
     vrfId,
@@ -125,6 +125,7 @@ export function claimChosenAddresses(
     heldUntilMs: null,
     revision: context.revision,
   }
+  if (creatorId !== null) allocation.creatorId = creatorId
   rows.insertAllocation(allocation)
   context.space.claim(node, chosen)
   // A clock correction in progress must know of every new or changed expiry time ("end").

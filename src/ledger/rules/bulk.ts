@@ -1,4 +1,5 @@
 // Several allocations and releases applied atomically in one log entry.
+import { refuseUngranted } from '../access/command-scopes.js'
 import { isFailure, unreachable } from '../../lib/index.js'
 import type { BulkCommand } from '../commands.js'
 import { createAllocation, releaseAllocation } from './allocations.js'
@@ -7,7 +8,7 @@ import type { CommandContext } from './command-context.js'
 import { answer, type Decision } from './decision.js'
 
 export function decideBulk(context: CommandContext, command: BulkCommand): Decision {
-  const decided = decideSteps(context, command.steps, step => decideStep(context, step))
+  const decided = decideSteps(context, command.steps, step => refuseUngranted(context, step) ?? decideStep(context, step))
   if (isFailure(decided)) return decided
   const allocations = decided.results.flatMap(result =>
     result.type === 'allocation' ? [result.allocation] : [],

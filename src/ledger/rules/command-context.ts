@@ -1,5 +1,8 @@
 // The context for applying one command: the state it can read and write, and the history it records.
 // A "claim" is an allocation, and a `Change` is one record in the history.
+import type { Holdings } from '../access/holdings.js'
+import type { Rights } from '../access/rights.js'
+import { ACCESS_VERSION } from '../command-versions.js'
 import type { AddressSpace } from '../address-space/address-space.js'
 import type { VrfTable } from '../address-space/vrf-table.js'
 import type { Catalogue } from '../catalogue/catalogue.js'
@@ -26,6 +29,7 @@ export type LedgerState = {
   /** Not covered by `undo`, because no bulk command or transaction changes countries. */
   readonly countries: CountryTable
   readonly deletions: DeletionTable
+  readonly holdings: Holdings
   /** Rolls back what the steps changed in memory when a bulk or transaction is refused partway. */
   readonly undo: UndoList
 }
@@ -55,6 +59,10 @@ export class CommandContext {
   private readonly networkChanges = new Map<number, readonly Change[]>()
   /** The log entry's own timestamp: `timeMs` without the offset from clock corrections. It never decreases. */
   readonly stampMs: number
+  /** null if the caller's role allows every command that a grant could, or if there is no caller. */
+  rights: Rights | null = null
+  /** Set only if the caller's token is narrowed. */
+  apiTokenId: number | null = null
 
   constructor(
     readonly rows: LedgerRows,
@@ -84,6 +92,11 @@ export class CommandContext {
   /** Who changes are attributed to in history. */
   get origin(): Origin {
     return this.currentOrigin
+  }
+
+  /** Whom new allocations, numbers and networks belong to. */
+  get creatorId(): number | null {
+    return this.version >= ACCESS_VERSION ? (this.origin.userId ?? null) : null
   }
 
   /** Runs the rest of the command on that user's behalf. */

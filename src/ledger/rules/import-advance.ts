@@ -2,7 +2,7 @@
 // An import is stored in parts. A part's `done` holds its undo records. Its `news` lists the rows that did not go as
 // planned: those that were `refused`, that already existed (`same`), or that an undo could not revert (`kept`).
 import type { Command } from '../commands.js'
-import { rolePermissions } from '../identity/entities.js'
+import type { Rights } from '../access/rights.js'
 import { PART_STEPS_MAX } from '../imports/commands.js'
 import { type Import, type ImportPart, partId } from '../imports/entities.js'
 import type { ImportExceptions, ImportStep, RowUndoRecord } from '../imports/steps.js'
@@ -35,7 +35,8 @@ export function advanceImport(
   // Ignore a duplicate or outdated command.
   if (current.part !== command.part || current.step !== command.step)
     return answer({ type: 'slice', rows: 0, more: true })
-  if (!isStillPermitted(context, current)) {
+  const rights = current.actorId === null ? null : context.identities.rightsOf(current.actorId, current.narrowing)
+  if (rights !== null && !mayImport(context, rights)) {
     imports.save({ ...current, state: 'stopped', revision: context.revision })
     return answer({ type: 'slice', rows: 0, more: false })
   }
@@ -44,6 +45,7 @@ export function advanceImport(
   const userAgent = `${current.state === 'undoing' ? 'undo of ' : ''}import ${uid}${file}`
   const userIdField = actorId === null ? {} : { userId: actorId }
   context.actFor({ actor, clientAddress, userAgent, ...userIdField })
+  if (rights?.permits('update') === false) context.rights = rights
   // During an undo, `part` is the number of parts left.
   const partIndex = current.state === 'applying' ? current.part : current.part - 1
   const part = parts.byKey(partId(uid, partIndex))
@@ -60,10 +62,8 @@ export function advanceImport(
   return answer({ type: 'slice', rows: 1, more: !isFinished })
 }
 
-function isStillPermitted({ identities }: CommandContext, { actorId }: Import): boolean {
-  if (actorId === null) return true
-  const user = identities.user(actorId)
-  return user?.isActive === true && rolePermissions[user.role].has('update')
+function mayImport({ identities }: CommandContext, { userId, levelMax }: Rights): boolean {
+  return identities.user(userId)?.isActive === true && levelMax === 'manage'
 }
 
 function apply(context: CommandContext, current: Import, part: ImportPart): Import {

@@ -1,5 +1,7 @@
 // Import steps that take addresses: hosts, ranges, blocks and reservations.
 // A "site" is a VRF id with a CIDR. Lookups return what they found or a refusal, which `isFailure` tells apart.
+import { sees } from '../access/touch.js'
+import { placeOf } from '../access/touch-targets.js'
 import { isFailure } from '../../lib/index.js'
 import { parseAddress } from '../address/address-text.js'
 import { parseCidr } from '../address/cidr-text.js'
@@ -45,6 +47,7 @@ function withInsideId(context: CommandContext, step: ClaimStep): ClaimStep {
   if (address === null || node === null || isFailure(node)) return step
   const [inside] = context.rows.claimsIn(node.network.id, address.value, address.value, 1)
   if (inside?.status !== 'allocated' || inside.kind !== 'address') return step
+  if (!sees(context, placeOf(context, inside))) return step
   const customFields = { ...step.facts?.customFields, nat_inside: inside.id }
   return { ...step, facts: { ...step.facts, customFields } }
 }

@@ -1,5 +1,7 @@
 // Runs one import step and works out how to undo it.
 
+import { refuseUngrantedStep } from '../access/command-scopes.js'
+import { sees } from '../access/touch.js'
 import { isFailure } from '../../lib/index.js'
 import { formatAddress } from '../address/address-text.js'
 import { parseCidr } from '../address/cidr-text.js'
@@ -8,7 +10,7 @@ import type { Command, UpdateAllocationCommand } from '../commands.js'
 import type { Allocation, CustomFieldChanges, CustomFields, Network } from '../entities.js'
 import {
   type ImportCommand,
-  needsModelVersion,
+  importStepVersion,
   type UndoCommand,
   type UndoRecord,
   type VlanLink,
@@ -33,9 +35,11 @@ export function runImportStep(
   step: ImportCommand,
 ): { readonly decision: Decision; readonly undoRecord: UndoRecord | null } {
   const { revision } = context
-  if (context.version < MODEL_VERSION && needsModelVersion(step))
+  if (context.version < importStepVersion(step))
     return { decision: invalid('steps', step.type, 'needs every node upgraded'), undoRecord: null }
   const command = withVlanClaim(context, step)
+  const ungranted = refuseUngrantedStep(context, command)
+  if (ungranted !== null) return { decision: ungranted, undoRecord: null }
   const undoCommand = undoCommandFor(context, command)
   if (undoCommand !== null && command.type === 'subnet.create' && command.pool !== undefined) {
     const reason = `was created after the preview, and did not get the pool ${command.pool.name}`
@@ -52,7 +56,7 @@ export function runImportStep(
     return { decision, undoRecord }
   // If the pool name has been taken since the preview, the network is kept without a pool and the row reports why.
   const pool = { type: 'pool.create', cidr: command.cidr, ...command.pool } as const
-  return { decision: createPool(context, pool), undoRecord }
+  return { decision: refuseUngrantedStep(context, pool) ?? createPool(context, pool), undoRecord }
 }
 
 function withVlanClaim(context: CommandContext, step: ImportCommand): ImportCommand {
@@ -64,10 +68,11 @@ function withVlanClaim(context: CommandContext, step: ImportCommand): ImportComm
     : { ...step, set: { ...step.set, vlanClaimId } }
 }
 
-function vlanClaimIdOf({ numbers, rows }: CommandContext, { vlan }: VlanLink): number | null {
+function vlanClaimIdOf(context: CommandContext, { vlan }: VlanLink): number | null {
   if (vlan === undefined) return null
-  const pool = numbers.poolNamed(vlan.pool)
-  return pool?.kind === 'vlan' ? (rows.numberClaim(pool.id, vlan.number)?.id ?? null) : null
+  const pool = context.numbers.poolNamed(vlan.pool)
+  if (pool?.kind !== 'vlan' || !sees(context, { poolId: pool.id })) return null
+  return context.rows.numberClaim(pool.id, vlan.number)?.id ?? null
 }
 
 function applyCommand(context: CommandContext, command: ImportCommand): Decision {

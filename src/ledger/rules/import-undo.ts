@@ -1,4 +1,7 @@
 // Undoes one import step, unless the entity was modified since.
+import { refuseUngrantedStep } from '../access/command-scopes.js'
+import { formatNumber } from '../number-space/number-format.js'
+import type { Command } from '../commands.js'
 import type { RowUndoRecord } from '../imports/steps.js'
 import type { Refusal } from '../outcomes.js'
 import { releaseClaim, updateAllocation } from './allocations.js'
@@ -19,16 +22,36 @@ const gone: ReadonlySet<Refusal['code']> = new Set([
   'allocation-not-found',
   'allocation-ended',
   'network-not-found',
+  'pool-not-found',
   'range-not-found',
+  'reservation-not-found',
   'tag-not-found',
   'vrf-not-found',
 ])
 
 /** @returns why the step cannot be undone, or null on success */
 export function undoImportStep(context: CommandContext, undoRecord: RowUndoRecord): Refusal | null {
-  const decision = decideUndo(context, undoRecord)
+  const command = context.rights && commandLike(context, undoRecord)
+  const decision = (command && refuseUngrantedStep(context, command)) ?? decideUndo(context, undoRecord)
   if (decision === null || decision.ok || gone.has(decision.refusal.code)) return null
   return decision.refusal
+}
+
+/** The command that needs the same rights as the undo; null if its pool is gone. */
+function commandLike({ numbers }: CommandContext, undoRecord: RowUndoRecord): Command | null {
+  if ('back' in undoRecord) return undoRecord.back
+  const { made } = undoRecord
+  const ifRevision = null
+  if (made === 'number' || made === 'number-pool') {
+    const pool = numbers.pool(made === 'number' ? undoRecord.poolId : undoRecord.id)
+    if (pool === null) return null
+    if (made === 'number-pool') return { type: 'number-pool.delete', name: pool.name, ifRevision }
+    return { type: 'number.release', pool: pool.name, value: formatNumber(pool, undoRecord.value), ifRevision }
+  }
+  const target = { id: undoRecord.id, ifRevision }
+  if (made === 'allocation') return { type: 'allocation.release', ...target }
+  if (made === 'reservation') return { type: 'reservation.cancel', reason: null, ...target }
+  return { type: `${made}.delete`, ...target }
 }
 
 /**

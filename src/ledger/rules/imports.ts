@@ -1,6 +1,7 @@
 // An import is planned by the node that read the file, and stored in parts; it is `filling` until all have arrived.
 // The leader then applies it, a few steps per log entry. An undo reverts its changes, except to entities that were
 // modified since. History records those changes, not the import itself.
+import { isAdmin, isShownToToken, tokenOf } from './ownership.js'
 import { isFailure } from '../../lib/index.js'
 import type { Command } from '../commands.js'
 import { IMPORT_PARTS_MAX, IMPORTS_MAX, PART_CHARACTERS_MAX } from '../imports/commands.js'
@@ -23,7 +24,9 @@ export function createImport(context: CommandContext, command: Command<'import.c
   // A retry from a node that got no response.
   if (rows.imports.imports.byKey(uid) !== null) return done()
   while (rows.imports.imports.count() >= IMPORTS_MAX) {
-    const oldest = rows.imports.imports.oldestIdle()
+    // Whoever depends on grants gives up their own first, and so cannot push out everybody else's.
+    const own = context.rights && rows.imports.imports.oldestIdle(context.rights.userId)
+    const oldest = own ?? rows.imports.imports.oldestIdle()
     if (oldest === null) return refuse({ code: 'too-many-imports', max: IMPORTS_MAX })
     remove(context, oldest.uid)
   }
@@ -52,6 +55,7 @@ export function createImport(context: CommandContext, command: Command<'import.c
     createdMs,
     endedMs: null,
     revision,
+    ...tokenOf(context),
   })
   return done()
 }
@@ -111,14 +115,13 @@ function remove({ rows }: CommandContext, uid: string): void {
 
 /** Only admins can find another user's import. */
 function findImport(
-  { rows, origin, identities }: CommandContext,
+  context: CommandContext,
   uid: string,
   states: readonly ImportState[],
 ): Import | Refused {
-  const found = rows.imports.imports.byKey(uid)
-  const userId = origin.userId ?? null
-  const isAdmin = userId !== null && identities.user(userId)?.role === 'admin'
-  if (found === null || (found.userId !== userId && !isAdmin))
+  const found = context.rows.imports.imports.byKey(uid)
+  const isOwn = found?.userId === (context.origin.userId ?? null) && isShownToToken(context, found)
+  if (found === null || !(isOwn || isAdmin(context)))
     return refuse({ code: 'import-not-found', uid })
   return states.includes(found.state)
     ? found

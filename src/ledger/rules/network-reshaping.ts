@@ -164,12 +164,12 @@ function inTreeOrder(nodes: readonly NetworkNode[]): NetworkNode[] {
   return [...nodes].sort((a, b) => a.network.prefixLength - b.network.prefixLength)
 }
 
-function subtreeOf(node: NetworkNode): NetworkNode[] {
+export function subtreeOf(node: NetworkNode): NetworkNode[] {
   return inTreeOrder([node, ...node.children.flatMap(subtreeOf)])
 }
 
 /** The smallest CIDR that contains both. */
-function commonSupernet(a: Cidr, b: Cidr): Cidr {
+export function commonSupernet(a: Cidr, b: Cidr): Cidr {
   const { family } = a
   let prefixLength = Math.min(a.prefixLength, b.prefixLength)
   const maskedStart = ({ first }: Cidr) => {

@@ -74,6 +74,7 @@ export function plannedNetwork(
     updatedMs: context.timeMs,
     revision: context.revision,
     allUsable: cidr.allUsable ?? false,
+    creatorId: context.creatorId,
   }
 }
 
@@ -160,6 +161,7 @@ export function dropNetwork(context: CommandContext, node: NetworkNode): void {
   }
   const finalState = network.pool === null ? network : withoutPool
   context.rows.networks.delete(id)
+  context.state.holdings.networkDeleted(network)
   context.space.removeNetwork(node, enclosingBlockStateOf(context, node))
   if (finalState !== network) {
     context.record(

@@ -45,6 +45,7 @@ export function allocateNumber(
     releasedMs: null,
     revision: context.revision,
     details: merged.details,
+    creatorId: context.creatorId,
   }
   context.rows.insertNumberClaim(number)
   context.numbers.claim(pool, value)

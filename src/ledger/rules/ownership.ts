@@ -15,10 +15,21 @@ export type Subject<Item> = {
   readonly item: Item | null
 }
 
-/** Whether the caller is signed in and has the admin permission. */
-export function isAdmin({ identities, origin }: CommandContext): boolean {
+/** Whether the caller is signed in and has the admin permission. A narrowed token never has. */
+export function isAdmin({ identities, origin, rights }: CommandContext): boolean {
+  if (rights !== null) return false
   const user = origin.userId === undefined ? null : identities.user(origin.userId)
   return user !== null && rolePermissions[user.role].has('admin')
+}
+
+/** What an import or a webhook keeps of the token that makes it. */
+export function tokenOf({ rights, apiTokenId }: CommandContext) {
+  return { narrowing: rights?.narrowing ?? null, apiTokenId }
+}
+
+/** A narrowed token sees only the imports and webhooks that it made. */
+export function isShownToToken({ apiTokenId }: CommandContext, made: { readonly apiTokenId: number | null } | null): boolean {
+  return apiTokenId === null || made?.apiTokenId === apiTokenId
 }
 
 export function notSignedIn(): Refused {

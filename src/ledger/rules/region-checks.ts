@@ -42,5 +42,6 @@ export function recordAllocationChange(
   const node = after.kind === 'block' ? null : context.space.node(after.networkId)
   const regionId = node === null ? null : (regionOf(node)?.network.id ?? null)
   const images = [before === null ? null : allocationImage(before), allocationImage(after)] as const
+  context.state.holdings.allocationChanged(before, after)
   context.record(action, 'allocation', after.id, ...images, regionId)
 }

@@ -221,6 +221,7 @@ function applyPlans(
   for (const network of before.values()) {
     if (keptIds.has(network.id)) continue
     rows.networks.delete(network.id)
+    context.state.holdings.networkDeleted(network)
     context.record('network.deleted', 'network', network.id, imageOf(Network, network), null)
   }
   return plans.map(plan => {

@@ -30,7 +30,7 @@ export function restoreAllocation(
   if (found === null) return refuse({ code: 'allocation-not-found', id })
   const opened = context.space.ranges.get(id)
   if (opened !== null) return refuse({ code: 'run-is-open', ...namedRange(opened.range) })
-  const node = networkFor(context, found)
+  const node = networkToRestoreIn(context, found)
   if (isFailure(node)) return node
   const stale = checkRevision(ifRevision, found.revision)
   if (stale !== null) return stale
@@ -61,7 +61,7 @@ export function restoreAllocation(
 }
 
 /** The network that the claim is in, or returns into. It may lack the claim's last addresses. */
-function networkFor(context: CommandContext, claim: Allocation): NetworkNode | Refused {
+export function networkToRestoreIn(context: CommandContext, claim: Allocation): NetworkNode | Refused {
   const { networkId, family, first, status } = claim
   const former = context.space.nodeOfClaims(networkId)
   // A live claim without a network is a block of a deleted pool, which `sweep` has yet to release.

@@ -1,6 +1,7 @@
 // A transaction runs several commands (steps) of different types in one log entry, all or nothing.
 // Each step may refer to an earlier step's result.
 
+import { refuseUngranted } from '../access/command-scopes.js'
 import { isFailure } from '../../lib/index.js'
 import type { Command, TransactionCommand } from '../commands.js'
 import {
@@ -95,5 +96,5 @@ export function decideTransaction(context: CommandContext, command: TransactionC
 function decideStep(context: CommandContext, step: StepCommand): Decision {
   // The cast is safe because the table's type pairs each step with its rule.
   const rule = stepRules[step.type] as (context: CommandContext, step: StepCommand) => Decision
-  return rule(context, step)
+  return refuseUngranted(context, step) ?? rule(context, step)
 }

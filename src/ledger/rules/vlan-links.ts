@@ -91,7 +91,7 @@ function linkOf({ vlanClaimId, customFields: { vlan } }: SubnetFacet): number | 
   return (vlanClaimId ?? (Number.isSafeInteger(vlan) ? Number(vlan) : 0)) || null
 }
 
-function vlanWithId({ rows, numbers }: Lookup, id: number): Vlan | null {
+export function vlanWithId({ rows, numbers }: Lookup, id: number): Vlan | null {
   const claim = rows.numberClaimWithId(id)
   const pool = claim && numbers.pool(claim.poolId)
   return claim !== null && pool?.kind === 'vlan' ? { claim, pool } : null

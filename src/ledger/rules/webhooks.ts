@@ -1,5 +1,6 @@
 // Creates webhooks, and lets their owner or an admin update and delete them.
 
+import { seesVrf } from '../access/touch.js'
 import { isFailure } from '../../lib/index.js'
 import type { Command } from '../commands.js'
 import type { ChangeAction } from '../kinds.js'
@@ -10,7 +11,7 @@ import { endOfEntry } from '../webhooks/position.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, done, invalid, type Refused, refuse } from './decision.js'
 import { changesNothing } from './no-change.js'
-import { findAsOwnerOrAdmin, notSignedIn } from './ownership.js'
+import { findAsOwnerOrAdmin, isShownToToken, notSignedIn, tokenOf } from './ownership.js'
 import { checkSecret, checkWebhook } from './webhook-checks.js'
 
 export function createWebhook(
@@ -21,6 +22,9 @@ export function createWebhook(
   const { url, secret, events, description, filter = null } = command
   if (origin.userId === undefined && filter === null) return notSignedIn()
   const userId = origin.userId ?? NO_OWNER
+  // The events of /ipam are not scoped.
+  if (context.rights !== null && filter === null)
+    return refuse({ code: 'not-permitted', permission: 'update', userId })
   const facts = { url, secret, events, description, filter }
   const refused =
     checkWebhook(facts) ??
@@ -40,6 +44,7 @@ export function createWebhook(
     createdMs: timeMs,
     updatedMs: timeMs,
     revision,
+    ...tokenOf(context),
   }
   rows.webhooks.saveWebhook(webhook)
   context.record('webhook.created', 'webhook', webhook.id, null, imageOf(Webhook, webhook))
@@ -95,13 +100,14 @@ export function deleteWebhook(
 }
 
 function findWebhook(context: CommandContext, id: number) {
-  const item = context.rows.webhooks.webhook(id)
+  const stored = context.rows.webhooks.webhook(id)
+  const item = isShownToToken(context, stored) ? stored : null
   if (item?.userId === NO_OWNER && context.origin.userId === undefined) return { found: item }
   return findAsOwnerOrAdmin(context, { noun: 'webhook', id, item })
 }
 
-function checkVrf({ vrfs }: CommandContext, id: number | null = null): Refused | null {
-  if (id === null || vrfs.get(id) !== null) return null
+function checkVrf(context: CommandContext, id: number | null = null): Refused | null {
+  if (id === null || (context.vrfs.get(id) !== null && seesVrf(context, id))) return null
   return refuse({ code: 'vrf-not-found', vrf: String(id) })
 }
 

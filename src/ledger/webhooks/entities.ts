@@ -1,6 +1,7 @@
 // Webhooks: events sent to a URL. The change history serves as the queue: each webhook has a position in it. Attempts
 // and pending retries are replicated, so that a new leader continues where the last one stopped.
 
+import { Narrowing } from '../access/entities.js'
 import {
   addedLater,
   count,
@@ -65,6 +66,9 @@ export const Webhook = record({
   revision: count,
   /** With a filter, it is sent changes as they are, and has no `events`. A webhook never gains or loses its filter. */
   filter: addedLater(maybe(part(WebhookFilter)), () => null),
+  /** Both are set only if a narrowed token made it. The narrowing holds for every delivery. */
+  narrowing: addedLater(maybe(part(Narrowing)), () => null),
+  apiTokenId: addedLater(notInHistory(maybe(count)), () => null),
 })
 export type Webhook = RecordOf<typeof Webhook>
 export type WebhookWithoutSecret = WithoutSecrets<typeof Webhook>

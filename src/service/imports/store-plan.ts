@@ -15,7 +15,6 @@ import {
   type IdempotencyKey,
   type Import,
   type ImportsCommand,
-  MODEL_VERSION,
 } from '../../ledger/index.js'
 import type { Access } from '../access.js'
 import { Refused, replayedFrom, ServiceRefused } from '../refusals.js'
@@ -26,7 +25,7 @@ import { ImportState } from './import-state.js'
 const PARTS_IN_FLIGHT_MAX = 4
 const RETRIES_MAX = 5
 const RETRY_PAUSE_MS = 500
-/** The command version of a plan that has no step of `MODEL_VERSION`. All nodes must apply it identically. */
+/** The command version of a plan whose steps need no later one. All nodes must apply it identically. */
 const PLAN_VERSION = 8
 
 /** File metadata stored with an import. */
@@ -92,7 +91,7 @@ async function storePlan(
   const create = createCommand(
     upload === null ? plan : { ...plan, about: { ...plan.about, upload } },
   )
-  const version = plan.parts.needsModelVersion ? MODEL_VERSION : PLAN_VERSION
+  const version = Math.max(PLAN_VERSION, plan.parts.version)
   const replayedFrom = await submitWithRetry(uploader, create, key, version)
   if (upload === null || replayedFrom === null) {
     await fill(uploader, create.uid, plan.parts)

@@ -34,8 +34,10 @@ export function encodeAllocation(row: Allocation): unknown[] {
 }
 
 /** `tablelessCodecs` holds the codecs of records that have no table of their own. */
-function encodeAddedFields({ blockId, owner, details }: Allocation): unknown[] {
-  if (details !== null) return [blockId, owner, tablelessCodecs.allocationDetails.pack(details)]
+function encodeAddedFields({ blockId, owner, details, creatorId }: Allocation): unknown[] {
+  const packed = details && tablelessCodecs.allocationDetails.pack(details)
+  if (creatorId !== undefined) return [blockId, owner, packed, creatorId]
+  if (packed !== null) return [blockId, owner, packed]
   return blockId === null && owner === null ? [] : [blockId, owner]
 }
 
@@ -62,8 +64,9 @@ export function readAllocation(fields: FieldReader): Allocation {
   if (!fields.hasMore()) return { ...row, blockId: null, owner: null, details: null }
   const [blockId, owner] = [fields.numberOrNull(), fields.textOrNull()]
   if (!fields.hasMore()) return { ...row, blockId, owner, details: null }
+  if (fields.skipNull()) return { ...row, blockId, owner, details: null, creatorId: fields.count() }
   const nested = fields.fields()
   const details = tablelessCodecs.allocationDetails.read(nested)
   nested.end()
-  return { ...row, blockId, owner, details }
+  return { ...row, blockId, owner, details, ...(fields.hasMore() && { creatorId: fields.count() }) }
 }

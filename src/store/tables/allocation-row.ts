@@ -13,7 +13,7 @@ import { tagsToText, textToTags } from './tags-text.js'
 
 export const ALLOCATION_COLUMNS = `id, network_id, vrf_id, family, first, last, kind, prefix_length,
   hostname, description, tags, status, allocated_ms, expires_ms, released_ms, held_until_ms, revision,
-  block_id, owner, mac, former_macs, details`
+  block_id, owner, mac, former_macs, details, creator_id`
 
 export type AllocationRaw = [
   id: number,
@@ -36,6 +36,7 @@ export type AllocationRaw = [
   blockId: number | null,
   owner: string | null,
   ...details: DetailsRaw,
+  creatorId: number | null,
 ]
 
 export function allocationToRaw(row: Allocation): AllocationRaw {
@@ -64,6 +65,7 @@ export function allocationToRaw(row: Allocation): AllocationRaw {
     mac,
     formerMacs,
     details,
+    row.creatorId ?? null,
   ]
 }
 
@@ -73,7 +75,7 @@ function blobOf(address: bigint): Uint8Array {
 }
 
 export function allocationFromRaw(raw: AllocationRaw): Allocation {
-  return {
+  const allocation: Allocation & { creatorId?: number } = {
     id: raw[0],
     networkId: raw[1],
     vrfId: raw[2],
@@ -95,4 +97,6 @@ export function allocationFromRaw(raw: AllocationRaw): Allocation {
     heldUntilMs: raw[15],
     revision: raw[16],
   }
+  if (raw[22] !== null) allocation.creatorId = raw[22]
+  return allocation
 }

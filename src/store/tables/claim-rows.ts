@@ -1,7 +1,7 @@
 // Allocation rows: claims (live or on hold) in one table, ended ("past") ones in another. In the SQL, status 0 is live
 // and kind 2 is a block.
 
-import { type Allocation, addressToBytes } from '../../ledger/index.js'
+import { type Allocation, addressToBytes, bytesToAddress, type ClaimGroup } from '../../ledger/index.js'
 import { assert } from '../../lib/index.js'
 import type { Database, Statement } from '../open.js'
 import {
@@ -20,6 +20,8 @@ const assignments = columns
 
 type Select<Parameters extends unknown[]> = Statement<Parameters, AllocationRaw>
 
+type GroupRaw = { creatorId: number | null; count: number; first: Uint8Array; last: Uint8Array }
+
 export class ClaimRows {
   readonly #insertClaim: Statement
   readonly #insertPlainClaim: Statement
@@ -32,6 +34,7 @@ export class ClaimRows {
   readonly #claim: Select<[number]>
   readonly #past: Select<[number]>
   readonly #claimsIn: Select<[number, Uint8Array, Uint8Array, number, Uint8Array, number]>
+  readonly #claimGroups: Statement<[number, Uint8Array, Uint8Array, Uint8Array], GroupRaw>
   readonly #liveBlocks: Select<[number, number]>
   readonly #highest: Select<[number]>
   readonly #expired: Select<[number, number]>
@@ -46,11 +49,11 @@ export class ClaimRows {
     // Hot paths: constants are inlined in the SQL, because each bound parameter costs time.
     this.#insertPlainClaim = db.prepare(
       `INSERT INTO claims VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0, ?, ?, NULL, NULL, ?, NULL, NULL,
-         NULL, NULL, NULL)`,
+         NULL, NULL, NULL, ?)`,
     )
     this.#insertLiveBlock = db.prepare(
       `INSERT INTO claims VALUES (?, ?, ?, ?, ?, ?, 2, ?, ?, ?, ?, 0, ?, ?, NULL, NULL, ?, ?, ?,
-         NULL, NULL, NULL)`,
+         NULL, NULL, NULL, ?)`,
     )
     this.#insertPast = db.prepare(`INSERT INTO past_allocations VALUES (${placeholders})`)
     this.#updateClaim = db.prepare(`UPDATE claims SET ${assignments} WHERE id = ?`)
@@ -66,6 +69,11 @@ export class ClaimRows {
          (SELECT first FROM claims INDEXED BY claims_by_address
           WHERE network_id = ? AND first <= ? ORDER BY first DESC LIMIT 1), zeroblob(0))
        ORDER BY first LIMIT ?`,
+    )
+    // The single addresses of a creator are one group, and everything else is a group of its own.
+    this.#claimGroups = db.prepare(
+      `SELECT creator_id AS creatorId, count(*) AS count, first, last FROM claims INDEXED BY claims_by_address
+       WHERE network_id = ? AND first BETWEEN ? AND ? AND last <= ? GROUP BY creator_id, iif(first = last, 0, id)`,
     )
     this.#liveBlocks = select(
       `claims INDEXED BY claims_by_block
@@ -118,6 +126,13 @@ export class ClaimRows {
     return this.#claimsIn.all(networkId, from, to, networkId, from, limit).map(allocationFromRaw)
   }
 
+  claimGroups(networkId: number, first: bigint, last: bigint): ClaimGroup[] {
+    const [from, to] = [addressToBytes(first), addressToBytes(last)]
+    return this.#claimGroups
+      .all(networkId, from, to, to)
+      .map(raw => ({ ...raw, first: bytesToAddress(raw.first), last: bytesToAddress(raw.last) }))
+  }
+
   liveBlocks(networkId: number, limit: number): Allocation[] {
     return this.#liveBlocks.all(networkId, limit).map(allocationFromRaw)
   }
@@ -152,6 +167,7 @@ export class ClaimRows {
       raw[12],
       raw[13],
       raw[16],
+      raw[22],
     )
   }
 
@@ -172,6 +188,7 @@ export class ClaimRows {
       raw[16],
       raw[17],
       raw[18],
+      raw[22],
     )
   }
 }
