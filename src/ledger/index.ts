@@ -3,6 +3,7 @@
 export { permissionOfStep } from './access/command-permissions.js'
 export * from './access/commands.js'
 export * from './access/entities.js'
+export type { ClaimGroup } from './access/holdings.js'
 export * from './access/places.js'
 export { refuseCommand, refusePrincipal } from './access/principal.js'
 export { type Allowance, highestLevel, Rights, type Visible } from './access/rights.js'

@@ -1,4 +1,5 @@
 // Everything that the ledger keeps in memory, and how it is built from the stored rows.
+import { Holdings } from './access/holdings.js'
 import { AddressSpace } from './address-space/address-space.js'
 import { loadAddressSpace } from './address-space/load-address-space.js'
 import { VrfTable } from './address-space/vrf-table.js'
@@ -16,10 +17,12 @@ import { UndoList } from './undo-list.js'
 
 export function emptyState(rows: LedgerRows): LedgerState {
   const undo = new UndoList()
+  const space = new AddressSpace(undo)
   return {
     cluster: null,
     vrfs: new VrfTable(undo),
-    space: new AddressSpace(undo),
+    space,
+    holdings: new Holdings(rows, space, undo),
     numbers: new NumberSpaces(undo),
     deletions: new DeletionTable(undo),
     countries: new CountryTable(),

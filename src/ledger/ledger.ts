@@ -3,8 +3,8 @@
 // A "claim" is an allocation of addresses or of a number; "rows" is the interface to the database.
 
 import { refuseUngranted } from './access/command-scopes.js'
-import { replayFor } from './access/replays.js'
 import { actAs, refuseCommand, refusePrincipal } from './access/principal.js'
+import { replayFor } from './access/replays.js'
 import type { Address } from './address/address-text.js'
 import type { AddressRange, Cidr } from './address/range.js'
 import { type AddressCounts, figuresOf } from './address-space/network-figures.js'
@@ -88,8 +88,7 @@ export class Ledger {
     return this.sessions.once(
       request,
       revision,
-      () =>
-        this.checkPrincipal(request, stamp) ?? this.decide(request, stamp),
+      () => this.checkPrincipal(request, stamp) ?? this.decide(request, stamp),
     )
   }
 
@@ -370,7 +369,8 @@ export class Ledger {
     actAs(context, request.principal)
     const replayed = request.idempotency && replayFor(context, request.idempotency)
     if (replayed !== null) return replayed
-    const decision = refuseUngranted(context, request.command) ?? decide(context, request.version, request.command)
+    const decision =
+      refuseUngranted(context, request.command) ?? decide(context, request.version, request.command)
     if (decision.ok) this.#raiseVersion(request.version, revision)
     // A rule that once threw and was fixed gives this for the old versions, and must leave the same state.
     else if (decision.refusal.code === 'internal-error')

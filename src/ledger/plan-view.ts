@@ -1,10 +1,9 @@
 // Questions about the address plan that the ledger answers: what is at an address, ranges, fullness, free blocks, dry runs.
+
+import { isFailure } from '../lib/index.js'
 import { refuseUngrantedStep } from './access/command-scopes.js'
 import { actAs } from './access/principal.js'
 import type { Rights } from './access/rights.js'
-import type { Principal } from './identity/entities.js'
-import type { ImportCommand } from './imports/steps.js'
-import { isFailure } from '../lib/index.js'
 import type { Address } from './address/address-text.js'
 import { type AddressRange, type Cidr, rangeSize } from './address/range.js'
 import { type AddressUse, useOfAddress } from './address-space/address-use.js'
@@ -14,6 +13,8 @@ import { countHeld } from './address-space/outside-networks.js'
 import { countFreeUsable, countOffered, offeredHostRanges } from './address-space/usable-space.js'
 import type { Command } from './commands.js'
 import type { Network, NumberClaim } from './entities.js'
+import type { Principal } from './identity/entities.js'
+import type { ImportCommand } from './imports/steps.js'
 import type { Refusal } from './outcomes.js'
 import type { LedgerRows } from './ports.js'
 import type { Range } from './ranges/entities.js'
@@ -130,14 +131,21 @@ export class PlanView {
   }
 
   /** What the command would do now, or why it would be refused. Writes nothing. */
-  preview(command: NetworkCommand, principal: Principal | null = null): NetworkEffects | { readonly refusal: Refusal } {
+  preview(
+    command: NetworkCommand,
+    principal: Principal | null = null,
+  ): NetworkEffects | { readonly refusal: Refusal } {
     const context = this.#context(principal)
-    const prepared = refuseUngrantedStep(context, command) ?? prepareNetworkCommand(context, command)
+    const prepared =
+      refuseUngrantedStep(context, command) ?? prepareNetworkCommand(context, command)
     return isFailure(prepared) ? { refusal: prepared.refusal } : prepared.effects()
   }
 
   /** Why the command would be refused; null if it would be applied. */
-  subnetRefusal(command: Command<'subnet.create'>, principal: Principal | null = null): Refusal | null {
+  subnetRefusal(
+    command: Command<'subnet.create'>,
+    principal: Principal | null = null,
+  ): Refusal | null {
     const context = this.#context(principal)
     const prepared = refuseUngrantedStep(context, command) ?? prepareSubnet(context, command)
     return isFailure(prepared) ? prepared.refusal : null

@@ -12,6 +12,7 @@ import { isAsExpected, samples, samplesFolder } from './samples.js'
 /** The state of a new, empty cluster. */
 const emptyState: PlanningState = {
   hasModelVersion: true,
+  hasAccessVersion: true,
   customFields: [],
   holdingNetwork: () => null,
   networkIn: () => null,

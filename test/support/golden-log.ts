@@ -108,6 +108,7 @@ function isImpliedField(reservation: Reservation, name: string): boolean {
 
 /** Fields added after the first log was recorded. They are omitted when null, so that old hashes stay valid. */
 const laterFields = new Set([
+  ...['creatorId', 'apiTokenId'],
   ...['pool', 'blockId', 'owner', 'subnet', 'details'],
   ...['region', 'host', 'madeNetworkId', 'name', 'vlanClaimId', 'filter'],
   ...['identity', 'tokensUntilMs', 'narrowing'],

@@ -11,8 +11,10 @@ class MemoryImports extends MemoryRecordRows<Import, string> {
     return this.map.size
   }
 
-  oldestIdle(): Import | null {
-    const idle = this.all().filter(({ state }) => state !== 'applying' && state !== 'undoing')
+  oldestIdle(userId?: number): Import | null {
+    const idle = this.all()
+      .filter(one => userId === undefined || one.userId === userId)
+      .filter(({ state }) => state !== 'applying' && state !== 'undoing')
     const [oldest = null] = idle.sort(
       (a, b) => a.createdMs - b.createdMs || a.revision - b.revision || (a.uid < b.uid ? -1 : 1),
     )

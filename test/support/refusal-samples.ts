@@ -106,6 +106,8 @@ export const refusalSamples: {
   'too-many-custom-fields': { code: 'too-many-custom-fields', max: 500 },
   'not-signed-in': { code: 'not-signed-in' },
   'not-permitted': { code: 'not-permitted', permission: 'admin', userId: 5 },
+  'not-granted': { code: 'not-granted', level: 'manage', what: '10.1.0.0/16' },
+  'grant-limit': { code: 'grant-limit', limit: 'addresses_max', max: '8', what: '10.1.0.0/16' },
   'allocation-not-found': { code: 'allocation-not-found', id: 4 },
   'allocation-ended': { code: 'allocation-ended', id: 4, status: 'expired' },
   'hold-due': { code: 'hold-due', id: 4, hours: 24 },

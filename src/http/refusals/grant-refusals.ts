@@ -4,7 +4,8 @@ import type { Refusals } from './refusal-table.js'
 export const grantRefusals = {
   'not-granted': {
     status: 403,
-    english: ({ level, what }) => `This needs the level ${level} on ${what}, which you do not have.`,
+    english: ({ level, what }) =>
+      `This needs the level ${level} on ${what}, which you do not have.`,
     chinese: '没有所需的授权',
     fields: ({ level }) => ({ level }),
   },

@@ -5,6 +5,7 @@ import type { Refusal } from '../../ledger/index.js'
 import type { ErrorFields } from '../answer/api-error.js'
 import { allocationRefusals } from './allocation-refusals.js'
 import { catalogueRefusals } from './catalogue-refusals.js'
+import { grantRefusals } from './grant-refusals.js'
 import { identityRefusals } from './identity-refusals.js'
 import { importRefusals } from './import-refusals.js'
 import { memberRefusals } from './member-refusals.js'
@@ -80,6 +81,7 @@ export const refusals: RefusalTable = {
   ...importRefusals,
   ...catalogueRefusals,
   ...identityRefusals,
+  ...grantRefusals,
   ...memberRefusals,
 }
 

@@ -14,7 +14,7 @@ export class TagPlanner {
     const { name, color, description } = item
     this.#names ??= new Set(this.state.tagNames())
     if (this.#names.has(name)) return unchangedVerdict()
-    if (!this.state.hasModelVersion) return leftOut('it needs every node upgraded')
+    if (!this.state.hasAccessVersion) return leftOut('it needs every node upgraded')
     if (this.#names.size >= TAGS_MAX) return leftOut(`there are ${TAGS_MAX} tags already`)
     this.#names.add(name)
     const command = { type: 'tag.create', name, color, description, ...detailsOf(item) } as const

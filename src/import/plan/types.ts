@@ -68,6 +68,8 @@ export type NumberPoolView = {
 export interface PlanningState {
   /** False while a cluster that is being upgraded runs below `MODEL_VERSION`. */
   readonly hasModelVersion: boolean
+  /** Whether every node can apply steps that create tags. */
+  readonly hasAccessVersion: boolean
   readonly customFields: readonly CustomField[]
   hasVrf(name: string): boolean
   rdOfVrf(name: string): string | null

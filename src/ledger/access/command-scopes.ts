@@ -14,7 +14,7 @@ import { ofNetwork, seenNumberPool, using } from './touch-targets.js'
 
 type Scoped<C> = readonly [level: Level, touches: (context: Guarded, command: C) => Touches]
 /**
- * `role`: no grant allows it. `account`: a confined user may do it to their own account, but not with a narrowed token.
+ * `role`: no grant allows it. `account`: a confined user may do it to their own account, as far as `refuseByToken` allows.
  * `steps`: each step is checked when its turn comes.
  */
 type Unscoped = 'role' | 'account' | 'steps'
@@ -73,15 +73,21 @@ const scopes: { readonly [Type in Command['type']]: Scoped<Command<Type>> | Unsc
   'webhook.delete': MANAGES_SOMETHING,
   bulk: 'steps',
   transaction: 'steps',
-  ...all('account', ['user.update', 'preferences.merge', 'api-token.create', 'api-token.revoke', 'access-token.revoke']),
+  ...all('account', ['user.update', 'api-token.create', 'api-token.revoke', 'access-token.revoke']),
   ...all('role', ['vrf.create', 'vrf.update', 'vrf.delete']),
   ...all('role', ['number-pool.create', 'number-pool.update', 'number-pool.delete']),
   ...all('role', ['tag.create', 'tag.update', 'tag.delete', 'tags.apply', 'job.create']),
   ...all('role', ['custom-field.create', 'custom-field.update', 'custom-field.delete']),
   ...all('role', ['country.create', 'country.update', 'country.delete', 'comment.create']),
-  ...all('role', ['region.create', 'region.update', 'region.retire', 'hosts.create', 'host.update']),
+  ...all('role', [
+    'region.create',
+    'region.update',
+    'region.retire',
+    'hosts.create',
+    'host.update',
+  ]),
   ...all('role', ['share.create', 'share.revoke', 'filter.create', 'filter.delete']),
-  ...all('role', ['notification.read', 'notification.delete']),
+  ...all('role', ['preferences.merge', 'notification.read', 'notification.delete']),
   ...all('role', ['rule.create', 'rule.update', 'rule.delete']),
   ...all('role', ['user.create', 'user.delete', 'user.link', 'service-account.create']),
   ...all('role', ['team.create', 'team.update', 'team.delete', 'grant.create', 'grant.delete']),
@@ -117,7 +123,10 @@ export function refuseUngranted(context: CommandContext, command: Command): Refu
 }
 
 /** For a step of an import or of its undo, which no `refuseCommand` has seen. */
-export function refuseUngrantedStep(context: CommandContext, step: ImportCommand | Command): Refused | null {
+export function refuseUngrantedStep(
+  context: CommandContext,
+  step: ImportCommand | Command,
+): Refused | null {
   if (context.rights === null) return null
   const guarded = context as Guarded
   if (isPlacing(step)) return refuseTouches(guarded, 'allocate', ofPlacing(guarded, step))
@@ -140,7 +149,10 @@ function ofPlacing(context: Guarded, step: Placing): Touches {
 }
 
 /** The networks in a VLAN follow it to another number, so each needs `manage`. */
-function ofNumber(context: Guarded, command: Command<`number.${'allocate' | 'update' | 'release'}`>): Touches {
+function ofNumber(
+  context: Guarded,
+  command: Command<`number.${'allocate' | 'update' | 'release'}`>,
+): Touches {
   return using(seenNumberPool(context, command.pool), pool => {
     const touch = { places: [{ poolId: pool.id }], what: () => `the pool ${pool.name}` }
     const value = command.type === 'number.allocate' ? null : parseNumber(pool, command.value)

@@ -1,7 +1,7 @@
 // How many addresses each user has in a CIDR: allocations, holds and reservations, by their creator.
 // A CIDR is counted from the rows when a limit first asks for it, and kept up to date from then on. So the figures are
 // the same on every node, whenever it started.
-import { valueAt } from './rights.js'
+
 import { addressBits } from '../address/family.js'
 import {
   type AddressRange,
@@ -16,11 +16,15 @@ import type { Allocation, Family } from '../entities.js'
 import type { LedgerRows } from '../ports.js'
 import type { Reservation } from '../reservations/entities.js'
 import type { UndoList } from '../undo-list.js'
+import { valueAt } from './rights.js'
 
 /** Addresses by user; null is nobody. */
 export type Tally = Map<number | null, bigint>
 /** `count` claims of one creator, each as large as first..last. */
-export type ClaimGroup = AddressRange & { readonly creatorId: number | null; readonly count: number }
+export type ClaimGroup = AddressRange & {
+  readonly creatorId: number | null
+  readonly count: number
+}
 type Held = AddressRange & { readonly vrfId: number; readonly family: Family }
 
 const FAMILIES: readonly Family[] = [4, 6]
@@ -38,7 +42,8 @@ export class Holdings {
   /** @param cidr null for the whole VRF */
   of(userId: number, vrfId: number, cidr: Cidr | null): bigint {
     if (cidr !== null) return this.#tallyOf(vrfId, cidr).get(userId) ?? 0n
-    const inFamily = (family: Family) => this.of(userId, vrfId, { family, first: 0n, prefixLength: 0 })
+    const inFamily = (family: Family) =>
+      this.of(userId, vrfId, { family, first: 0n, prefixLength: 0 })
     return FAMILIES.reduce((sum, family) => sum + inFamily(family), 0n)
   }
 

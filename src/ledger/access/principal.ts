@@ -1,12 +1,17 @@
 // Checks authorization again when a command is applied. The node that took the request may have missed a deactivation,
 // password change or token revocation earlier in the log.
 
+import { ACCESS_VERSION } from '../command-versions.js'
 import type { Command } from '../commands.js'
-import { type Principal, rolePermissions } from '../identity/entities.js'
+import type { Principal } from '../identity/entities.js'
 import { type IdentityView, isPast } from '../identity/identities.js'
 import type { IdentityRefusal } from '../identity/outcomes.js'
-import { needsOf } from './command-permissions.js'
-import { refuseByToken } from './token-limits.js'
+import type { CommandContext } from '../rules/command-context.js'
+import { type Need, needsOf } from './command-permissions.js'
+import { accessTo } from './command-scopes.js'
+import { isAtLeast } from './entities.js'
+import type { Rights } from './rights.js'
+import { refuseByToken, rightsOfPrincipal } from './token-limits.js'
 
 const NOT_SIGNED_IN: IdentityRefusal = { code: 'not-signed-in' }
 
@@ -35,13 +40,16 @@ export function refusePrincipal(
     if (token === null || token.userId !== userId) return NOT_SIGNED_IN
     if (isPast(token.expiresMs, timeMs) || isPast(user.tokensUntilMs, timeMs)) return NOT_SIGNED_IN
   }
-  return permission === 'open' || rolePermissions[user.role].has(permission)
+  if (permission === 'open' || permission === 'read') return null
+  const rights = rightsOfPrincipal(identities, principal)
+  return rights.permits(permission) || (isGrantable(permission) && mayWrite(rights))
     ? null
     : { code: 'not-permitted', permission, userId }
 }
 
 /**
- * Checks that the caller has what the command needs, whatever permission the principal names.
+ * Checks that the caller has what the command needs, whatever permission the principal names. What a grant could
+ * allow passes here, and is left to `refuseUngranted`.
  * @returns null if allowed
  */
 export function refuseCommand(
@@ -54,9 +62,36 @@ export function refuseCommand(
   if (user === null) return NOT_SIGNED_IN
   const limited = refuseByToken(identities, principal, command)
   if (limited !== null) return limited
-  const granted = rolePermissions[principal.permission === 'open' ? 'admin' : user.role]
-  const permission = needsOf(command, principal, identities).find(
-    need => need === 'cluster' || !granted.has(need),
-  )
+  const rights = rightsOfPrincipal(identities, principal)
+  const permission = needsOf(command, principal, identities).find((need, index) => {
+    if (need === 'cluster') return true
+    if (rights.permits(need)) return false
+    const access = accessTo(
+      (command.type === 'bulk' || command.type === 'transaction'
+        ? (command.steps[index] ?? command)
+        : command
+      ).type,
+    )
+    if (access === 'account') return need !== 'read'
+    return access !== 'grant' || !(rights.isConfined || mayWrite(rights))
+  })
   return permission === undefined ? null : { code: 'not-permitted', permission, userId }
+}
+
+/** Tells the rules which grants and which token the caller depends on. Entries of older versions keep their check. */
+export function actAs(context: CommandContext, principal: Principal | null): void {
+  if (principal === null || context.version < ACCESS_VERSION) return
+  const rights = rightsOfPrincipal(context.identities, principal)
+  if (rights.permits('update')) return
+  context.rights = rights
+  if (principal.kind === 'api' && rights.narrowing !== null)
+    context.apiTokenId = principal.apiTokenId
+}
+
+function isGrantable(need: Need): boolean {
+  return need === 'allocate' || need === 'release' || need === 'update'
+}
+
+function mayWrite({ levelMax }: Rights): boolean {
+  return isAtLeast(levelMax, 'allocate')
 }

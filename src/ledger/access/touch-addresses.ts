@@ -1,12 +1,15 @@
 // What the commands for allocations, blocks and reservations touch.
 import { isFailure } from '../../lib/index.js'
+import { formatAddress } from '../address/address-text.js'
 import { parseCidr } from '../address/cidr-text.js'
 import { rangeSize } from '../address/range.js'
+import type { NetworkNode } from '../address-space/network-node.js'
 import { nodeAtAddress } from '../address-space/tree-queries.js'
 import { claimText } from '../changes/images.js'
 import type { Command, CreateAllocationCommand } from '../commands.js'
 import type { Allocation, CustomFieldChanges, CustomFields, Family } from '../entities.js'
 import type { BlockStep, ClaimStep, ReserveStep } from '../imports/steps.js'
+import { rangeText } from '../ranges/entities.js'
 import type { Reservation } from '../reservations/entities.js'
 import { reservationText } from '../reservations/reservation-text.js'
 import { readAddress } from '../rules/checks.js'
@@ -28,9 +31,6 @@ import {
   seenVrfId,
   using,
 } from './touch-targets.js'
-import type { NetworkNode } from '../address-space/network-node.js'
-import { formatAddress } from '../address/address-text.js'
-import { rangeText } from '../ranges/entities.js'
 
 type Wanted = CreateAllocationCommand['place']
 type Located = { readonly node: NetworkNode | null; readonly touch: Touch }
@@ -43,7 +43,8 @@ export function ofNewAllocation(context: Guarded, command: CreateAllocationComma
     taking(context, found, place),
     ...natReference(context, facts?.customFields),
   ]
-  if ('address' in place) return using(atAddress(context, place.vrf, place.address, place.outside), taken)
+  if ('address' in place)
+    return using(atAddress(context, place.vrf, place.address, place.outside), taken)
   if ('rangeId' in place)
     return using(seenRange(context, place.rangeId), ({ node, range }) =>
       taken({ node, touch: { places: [placeOf(context, range)], what: () => rangeText(range) } }),
@@ -94,7 +95,8 @@ export function ofBlock(context: Guarded, command: Command<'block.release'>): To
   return using(seenPool(context, command.pool), node => {
     const cidr = parseCidr(command.cidr)
     const { id } = node.network
-    const claims = () => (isFailure(cidr) ? [] : context.rows.claimsIn(id, cidr.first, cidr.first, 1))
+    const claims = () =>
+      isFailure(cidr) ? [] : context.rows.claimsIn(id, cidr.first, cidr.first, 1)
     const creators = () => claims().map(({ creatorId = null }) => creatorId)
     return [{ ...inNetwork(node), what: () => command.cidr, creators }]
   })
@@ -133,13 +135,16 @@ export function ofNewReservation(
 ): Touches {
   const reference = natReference(context, command.details?.customFields)
   const holder = 'holder' in command ? command.holder : undefined
-  const holderId = holder === undefined ? undefined : (context.identities.userNamed(holder)?.id ?? null)
+  const holderId =
+    holder === undefined ? undefined : (context.identities.userNamed(holder)?.id ?? null)
   const forHolder = holderId === undefined ? {} : { holderId, creators: () => [holderId] }
   const reserving = (touch: Touch) => [{ adds: ONE, ...touch, ...forHolder }, ...reference]
   if ('networkId' in command)
     return using(seenNetwork(context, command.networkId), node => reserving(inNetwork(node)))
   if ('ip' in command)
-    return using(atAddress(context, command.vrf, command.ip, false), ({ touch }) => reserving(touch))
+    return using(atAddress(context, command.vrf, command.ip, false), ({ touch }) =>
+      reserving(touch),
+    )
   return using(seenSite(context, command.vrf, command.cidr), ({ vrfId, cidr }) => {
     const { exact, parent } = context.space.locate(vrfId, cidr)
     const span = spanOf(cidr)
@@ -164,7 +169,10 @@ export function ofReservation(
 }
 
 /** No grant makes a region. */
-export function ofConversion(context: Guarded, { id, to }: Command<'reservation.convert'>): Touches {
+export function ofConversion(
+  context: Guarded,
+  { id, to }: Command<'reservation.convert'>,
+): Touches {
   if ('host' in to) return ofReservation(context, { id, set: to.host.facts })
   return refuse({ code: 'not-permitted', permission: 'allocate', userId: context.rights.userId })
 }
@@ -185,7 +193,12 @@ function holdersOf(reservation: Reservation | null): readonly (number | null)[] 
 }
 
 /** @param outside whether the address may lie outside every network */
-export function atAddress(context: Guarded, vrf: string, ip: string, outside: boolean): Located | Refused {
+export function atAddress(
+  context: Guarded,
+  vrf: string,
+  ip: string,
+  outside: boolean,
+): Located | Refused {
   const vrfId = seenVrfId(context, vrf)
   if (typeof vrfId !== 'number') return vrfId
   const address = readAddress('ip', ip)
@@ -233,7 +246,11 @@ function sized(family: Family, count: bigint): Pick<Touch, 'size' | 'adds'> {
 }
 
 /** An address may name as its NAT inside address only one that the caller sees. */
-function natReference(context: Guarded, set?: CustomFieldChanges, old?: CustomFields): readonly Refused[] {
+function natReference(
+  context: Guarded,
+  set?: CustomFieldChanges,
+  old?: CustomFields,
+): readonly Refused[] {
   const id = set?.nat_inside ?? null
   if (id === null || id === old?.nat_inside) return []
   const isSeen = typeof id === 'number' && !isFailure(seenAllocation(context, id))

@@ -42,17 +42,26 @@ export function ofNewNetwork(context: Guarded, command: Command<'network.create'
 }
 
 /** Both change the network that is there, or else make it. */
-export function ofSubnetOrPool(context: Guarded, command: Command<'subnet.create' | 'pool.create'>): Touches {
+export function ofSubnetOrPool(
+  context: Guarded,
+  command: Command<'subnet.create' | 'pool.create'>,
+): Touches {
   const isPool = command.type === 'pool.create'
   return using(seenSite(context, isPool ? DEFAULT_VRF_NAME : command.vrf, command.cidr), site => {
     const { exact } = context.space.locate(site.vrfId, site.cidr)
     // A new pool takes over the network's blocks.
     const touch = exact && (isPool ? withContents(context, [exact]) : ofNetwork(exact))
-    return [touch ?? occupying(context, site), ...vlanLink(context, isPool ? null : command.vlanClaimId)]
+    return [
+      touch ?? occupying(context, site),
+      ...vlanLink(context, isPool ? null : command.vlanClaimId),
+    ]
   })
 }
 
-export function ofNetworkEdit(context: Guarded, command: Command<'network.update' | 'subnet.update'>): Touches {
+export function ofNetworkEdit(
+  context: Guarded,
+  command: Command<'network.update' | 'subnet.update'>,
+): Touches {
   const claimId = 'vlanClaimId' in command.set ? command.set.vlanClaimId : null
   return using(seenNetwork(context, command.id), node => [
     ofNetwork(node),
@@ -65,7 +74,10 @@ export function ofWholeNetwork(context: Guarded, { id }: { readonly id: number }
   return using(seenNetwork(context, id), node => [withContents(context, [node])])
 }
 
-export function ofPool(context: Guarded, { type, name }: Command<'pool.update' | 'pool.delete'>): Touches {
+export function ofPool(
+  context: Guarded,
+  { type, name }: Command<'pool.update' | 'pool.delete'>,
+): Touches {
   return using(seenPool(context, name), node => [
     type === 'pool.update' ? ofNetwork(node) : withContents(context, [node]),
   ])
@@ -99,10 +111,14 @@ export function ofMove(context: Guarded, { id, vrf }: Command<'network.move'>): 
       const { network } = node
       const leaving = withContents(context, subtreeOf(node))
       if (vrfId === network.vrfId) return [leaving]
-      const adds = () => context.state.holdings.count(network.vrfId, network).get(context.rights.userId) ?? 0n
+      const adds = () =>
+        context.state.holdings.count(network.vrfId, network).get(context.rights.userId) ?? 0n
       const what = () => `${formatCidr(network)} in the VRF ${vrf}`
       const arriving = joined(leaving, occupying(context, { vrfId, cidr: network }))
-      return [leaving, { ...arriving, places: arriving.places.slice(leaving.places.length), what, adds }]
+      return [
+        leaving,
+        { ...arriving, places: arriving.places.slice(leaving.places.length), what, adds },
+      ]
     }),
   )
 }
@@ -122,9 +138,16 @@ export function ofNewRange(context: Guarded, command: Command<'range.create'>): 
   return isSeen ? touches : refuse({ code: 'network-not-found', id })
 }
 
-export function ofRange(context: Guarded, command: Command<'range.update' | 'range.delete'>): Touches {
+export function ofRange(
+  context: Guarded,
+  command: Command<'range.update' | 'range.delete'>,
+): Touches {
   return using(seenRange(context, command.id), ({ node, range }) => {
-    const touch = { ...ofNetwork(node), places: [placeOf(context, range)], what: () => rangeText(range) }
+    const touch = {
+      ...ofNetwork(node),
+      places: [placeOf(context, range)],
+      what: () => rangeText(range),
+    }
     if (!node.network.isOutside || command.type === 'range.delete') return [touch]
     const [oldFirst = '', oldLast = ''] = rangeText(range).split('-')
     const { first = oldFirst, last = oldLast } = command.set
@@ -136,11 +159,20 @@ export function ofRange(context: Guarded, command: Command<'range.update' | 'ran
 export function ofRunOpening(context: Guarded, command: Command<'range.open'>): Touches {
   const opened = seenRange(context, command.id)
   if (!isFailure(opened))
-    return [{ places: [placeOf(context, opened.range)], what: () => rangeText(opened.range), level: 'allocate' }]
-  if (context.space.ranges.get(command.id) !== null) return refuse({ code: 'allocation-not-found', id: command.id })
+    return [
+      {
+        places: [placeOf(context, opened.range)],
+        what: () => rangeText(opened.range),
+        level: 'allocate',
+      },
+    ]
+  if (context.space.ranges.get(command.id) !== null)
+    return refuse({ code: 'allocation-not-found', id: command.id })
   return using(seenAllocation(context, command.id), run => {
     const node = context.space.node(run.networkId)
-    return [node === null ? changing(context, run) : joined(ofNetwork(node), changing(context, run))]
+    return [
+      node === null ? changing(context, run) : joined(ofNetwork(node), changing(context, run)),
+    ]
   })
 }
 
@@ -153,7 +185,10 @@ function outsideRange(
   const [first, last] = [readAddress('first', ends.first), readAddress('last', ends.last)]
   if (isFailure(first)) return first
   if (isFailure(last)) return last
-  const places = [first, last].map(({ family, value }) => ({ vrfId, span: { family, first: value, last: value } }))
+  const places = [first, last].map(({ family, value }) => ({
+    vrfId,
+    span: { family, first: value, last: value },
+  }))
   return [{ places, what, creators: () => [null] }]
 }
 
@@ -162,7 +197,11 @@ function outsideRange(
  * way, that network is touched too. A live block around the site is neither.
  * @param replaced networks that make way for it
  */
-function occupying(context: Guarded, { vrfId, cidr }: VrfCidr, replaced: readonly NetworkNode[] = []): Touch {
+function occupying(
+  context: Guarded,
+  { vrfId, cidr }: VrfCidr,
+  replaced: readonly NetworkNode[] = [],
+): Touch {
   const { space, rows } = context
   const span = spanOf(cidr)
   const { first, last } = span
@@ -172,10 +211,12 @@ function occupying(context: Guarded, { vrfId, cidr }: VrfCidr, replaced: readonl
   const place = { vrfId, span }
   const size = { family: cidr.family, count: rangeSize(span) }
   const [claim] = from === null ? [] : rows.claimsIn(from.network.id, first, last, 1)
-  const isInBlock = claim?.kind === 'block' && claim.status === 'allocated' && rangeContains(claim, span)
+  const isInBlock =
+    claim?.kind === 'block' && claim.status === 'allocated' && rangeContains(claim, span)
   const ranges = from?.ranges?.overlapping(span, 1) ?? []
   const gateway = parent && gatewayOf(parent.network)
-  const changesParent = ranges.length > 0 || (gateway !== null && first <= gateway && gateway <= last)
+  const changesParent =
+    ranges.length > 0 || (gateway !== null && first <= gateway && gateway <= last)
   const reserved = reservationsAt(context, { node: parent, vrfId, cidr }, 1)
   const adopts = changesParent || reserved.length > 0 || (claim !== undefined && !isInBlock)
   if (!adopts) return { places: [place], what: () => formatCidr(cidr), size }
@@ -199,7 +240,10 @@ function growing(context: Guarded, nodes: readonly NetworkNode[], cidr: Cidr): T
 function withContents(context: Guarded, nodes: readonly NetworkNode[]): Touch {
   const creatorsOf = (node: NetworkNode) => {
     const { network } = node
-    return [network.creatorId, ...creatorsIn(context, node, { vrfId: network.vrfId, cidr: network })]
+    return [
+      network.creatorId,
+      ...creatorsIn(context, node, { vrfId: network.vrfId, cidr: network }),
+    ]
   }
   return {
     ...inNetwork(nodes[0] as NetworkNode),
@@ -209,7 +253,11 @@ function withContents(context: Guarded, nodes: readonly NetworkNode[]): Touch {
 }
 
 /** Of the node's own claims and reservations at the site. @param node null or hidden: outside every network */
-function creatorsIn(context: Guarded, node: NetworkNode | null, site: VrfCidr): readonly (number | null)[] {
+function creatorsIn(
+  context: Guarded,
+  node: NetworkNode | null,
+  site: VrfCidr,
+): readonly (number | null)[] {
   const { first, last } = networkRange(site.cidr)
   const claims = node === null ? [] : context.rows.claimGroups(node.network.id, first, last)
   const holder = node?.network.isOutside ? null : node
@@ -224,7 +272,11 @@ function joined(a: Touch, b: Touch): Touch {
 }
 
 /** Naming a VLAN needs `view` on its pool, unless the network is in it already. */
-function vlanLink(context: Guarded, claimId: number | null = null, old: SubnetFacet | null = null): readonly Refused[] {
+function vlanLink(
+  context: Guarded,
+  claimId: number | null = null,
+  old: SubnetFacet | null = null,
+): readonly Refused[] {
   if (claimId === null || vlanOf(context, old)?.claim.id === claimId) return []
   const vlan = vlanWithId(context, claimId)
   const isSeen = vlan !== null && sees(context, { poolId: vlan.pool.id })

@@ -65,7 +65,8 @@ function refuseByLimit(context: Guarded, grant: Grant, touch: Touch): Refused | 
   const added = touch.adds?.() ?? 0n
   // What is given to nobody would count nowhere.
   const fits =
-    added <= 0n || (holderId !== null && heldIn(context, grant.scope, holderId) + added <= addressesMax)
+    added <= 0n ||
+    (holderId !== null && heldIn(context, grant.scope, holderId) + added <= addressesMax)
   return fits ? null : limited('addresses_max', addressesMax, touch)
 }
 

@@ -58,6 +58,7 @@ export function asNetwork(stored: OutsideNetwork): Network {
     subnet: null,
     region: null,
     allUsable: true,
+    creatorId: null,
     isOutside: true,
   }
 }

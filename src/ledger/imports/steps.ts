@@ -58,7 +58,8 @@ export type ImportCommand =
 
 /** The command version that the step needs beyond that of imports; 1 if it needs none. */
 export function importStepVersion(step: ImportCommand): number {
-  if (step.type === 'tag.create' || ('natInside' in step && step.natInside !== undefined)) return ACCESS_VERSION
+  if (step.type === 'tag.create' || ('natInside' in step && step.natInside !== undefined))
+    return ACCESS_VERSION
   return needsModelVersion(step) ? MODEL_VERSION : 1
 }
 

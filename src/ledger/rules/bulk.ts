@@ -1,6 +1,7 @@
 // Several allocations and releases applied atomically in one log entry.
-import { refuseUngranted } from '../access/command-scopes.js'
+
 import { isFailure, unreachable } from '../../lib/index.js'
+import { refuseUngranted } from '../access/command-scopes.js'
 import type { BulkCommand } from '../commands.js'
 import { createAllocation, releaseAllocation } from './allocations.js'
 import { decideSteps } from './atomic-steps.js'
@@ -8,7 +9,11 @@ import type { CommandContext } from './command-context.js'
 import { answer, type Decision } from './decision.js'
 
 export function decideBulk(context: CommandContext, command: BulkCommand): Decision {
-  const decided = decideSteps(context, command.steps, step => refuseUngranted(context, step) ?? decideStep(context, step))
+  const decided = decideSteps(
+    context,
+    command.steps,
+    step => refuseUngranted(context, step) ?? decideStep(context, step),
+  )
   if (isFailure(decided)) return decided
   const allocations = decided.results.flatMap(result =>
     result.type === 'allocation' ? [result.allocation] : [],

@@ -2,11 +2,11 @@
 // A "claim" is an allocation, and a `Change` is one record in the history.
 import type { Holdings } from '../access/holdings.js'
 import type { Rights } from '../access/rights.js'
-import { ACCESS_VERSION } from '../command-versions.js'
 import type { AddressSpace } from '../address-space/address-space.js'
 import type { VrfTable } from '../address-space/vrf-table.js'
 import type { Catalogue } from '../catalogue/catalogue.js'
 import type { TagUses } from '../catalogue/tag-uses.js'
+import { ACCESS_VERSION } from '../command-versions.js'
 import type { DeletionTable } from '../deletion-table.js'
 import type { Allocation, Change, Image, Origin } from '../entities.js'
 import type { Identities } from '../identity/identities.js'

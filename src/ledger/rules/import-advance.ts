@@ -1,8 +1,9 @@
 // Applies or undoes the next batch of an import's steps, as proposed by the leader.
 // An import is stored in parts. A part's `done` holds its undo records. Its `news` lists the rows that did not go as
 // planned: those that were `refused`, that already existed (`same`), or that an undo could not revert (`kept`).
-import type { Command } from '../commands.js'
+
 import type { Rights } from '../access/rights.js'
+import type { Command } from '../commands.js'
 import { PART_STEPS_MAX } from '../imports/commands.js'
 import { type Import, type ImportPart, partId } from '../imports/entities.js'
 import type { ImportExceptions, ImportStep, RowUndoRecord } from '../imports/steps.js'
@@ -35,7 +36,10 @@ export function advanceImport(
   // Ignore a duplicate or outdated command.
   if (current.part !== command.part || current.step !== command.step)
     return answer({ type: 'slice', rows: 0, more: true })
-  const rights = current.actorId === null ? null : context.identities.rightsOf(current.actorId, current.narrowing)
+  const rights =
+    current.actorId === null
+      ? null
+      : context.identities.rightsOf(current.actorId, current.narrowing)
   if (rights !== null && !mayImport(context, rights)) {
     imports.save({ ...current, state: 'stopped', revision: context.revision })
     return answer({ type: 'slice', rows: 0, more: false })

@@ -1,8 +1,9 @@
 // Import steps that take addresses: hosts, ranges, blocks and reservations.
 // A "site" is a VRF id with a CIDR. Lookups return what they found or a refusal, which `isFailure` tells apart.
+
+import { isFailure } from '../../lib/index.js'
 import { sees } from '../access/touch.js'
 import { placeOf } from '../access/touch-targets.js'
-import { isFailure } from '../../lib/index.js'
 import { parseAddress } from '../address/address-text.js'
 import { parseCidr } from '../address/cidr-text.js'
 import { addressBits } from '../address/family.js'

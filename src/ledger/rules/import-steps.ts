@@ -1,8 +1,8 @@
 // Runs one import step and works out how to undo it.
 
+import { isFailure } from '../../lib/index.js'
 import { refuseUngrantedStep } from '../access/command-scopes.js'
 import { sees } from '../access/touch.js'
-import { isFailure } from '../../lib/index.js'
 import { formatAddress } from '../address/address-text.js'
 import { parseCidr } from '../address/cidr-text.js'
 import { MODEL_VERSION } from '../command-versions.js'

@@ -1,8 +1,8 @@
 // Undoes one import step, unless the entity was modified since.
 import { refuseUngrantedStep } from '../access/command-scopes.js'
-import { formatNumber } from '../number-space/number-format.js'
 import type { Command } from '../commands.js'
 import type { RowUndoRecord } from '../imports/steps.js'
+import { formatNumber } from '../number-space/number-format.js'
 import type { Refusal } from '../outcomes.js'
 import { releaseClaim, updateAllocation } from './allocations.js'
 import { checkRevision } from './checks.js'
@@ -32,7 +32,8 @@ const gone: ReadonlySet<Refusal['code']> = new Set([
 /** @returns why the step cannot be undone, or null on success */
 export function undoImportStep(context: CommandContext, undoRecord: RowUndoRecord): Refusal | null {
   const command = context.rights && commandLike(context, undoRecord)
-  const decision = (command && refuseUngrantedStep(context, command)) ?? decideUndo(context, undoRecord)
+  const decision =
+    (command && refuseUngrantedStep(context, command)) ?? decideUndo(context, undoRecord)
   if (decision === null || decision.ok || gone.has(decision.refusal.code)) return null
   return decision.refusal
 }
@@ -46,7 +47,12 @@ function commandLike({ numbers }: CommandContext, undoRecord: RowUndoRecord): Co
     const pool = numbers.pool(made === 'number' ? undoRecord.poolId : undoRecord.id)
     if (pool === null) return null
     if (made === 'number-pool') return { type: 'number-pool.delete', name: pool.name, ifRevision }
-    return { type: 'number.release', pool: pool.name, value: formatNumber(pool, undoRecord.value), ifRevision }
+    return {
+      type: 'number.release',
+      pool: pool.name,
+      value: formatNumber(pool, undoRecord.value),
+      ifRevision,
+    }
   }
   const target = { id: undoRecord.id, ifRevision }
   if (made === 'allocation') return { type: 'allocation.release', ...target }

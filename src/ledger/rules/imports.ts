@@ -1,7 +1,7 @@
 // An import is planned by the node that read the file, and stored in parts; it is `filling` until all have arrived.
 // The leader then applies it, a few steps per log entry. An undo reverts its changes, except to entities that were
 // modified since. History records those changes, not the import itself.
-import { isAdmin, isShownToToken, tokenOf } from './ownership.js'
+
 import { isFailure } from '../../lib/index.js'
 import type { Command } from '../commands.js'
 import { IMPORT_PARTS_MAX, IMPORTS_MAX, PART_CHARACTERS_MAX } from '../imports/commands.js'
@@ -10,6 +10,7 @@ import { noExceptions } from '../imports/steps.js'
 import { checkBytes } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { type Decision, done, invalid, type Refused, refuse } from './decision.js'
+import { isAdmin, isShownToToken, tokenOf } from './ownership.js'
 
 /** `about` is JSON that describes the import for display. */
 const ABOUT_BYTES_MAX = 64 * 1024

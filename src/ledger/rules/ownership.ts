@@ -28,7 +28,10 @@ export function tokenOf({ rights, apiTokenId }: CommandContext) {
 }
 
 /** A narrowed token sees only the imports and webhooks that it made. */
-export function isShownToToken({ apiTokenId }: CommandContext, made: { readonly apiTokenId: number | null } | null): boolean {
+export function isShownToToken(
+  { apiTokenId }: CommandContext,
+  made: { readonly apiTokenId: number | null } | null,
+): boolean {
   return apiTokenId === null || made?.apiTokenId === apiTokenId
 }
 

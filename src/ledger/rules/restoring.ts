@@ -61,7 +61,10 @@ export function restoreAllocation(
 }
 
 /** The network that the claim is in, or returns into. It may lack the claim's last addresses. */
-export function networkToRestoreIn(context: CommandContext, claim: Allocation): NetworkNode | Refused {
+export function networkToRestoreIn(
+  context: CommandContext,
+  claim: Allocation,
+): NetworkNode | Refused {
   const { networkId, family, first, status } = claim
   const former = context.space.nodeOfClaims(networkId)
   // A live claim without a network is a block of a deleted pool, which `sweep` has yet to release.

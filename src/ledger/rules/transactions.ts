@@ -1,8 +1,8 @@
 // A transaction runs several commands (steps) of different types in one log entry, all or nothing.
 // Each step may refer to an earlier step's result.
 
-import { refuseUngranted } from '../access/command-scopes.js'
 import { isFailure } from '../../lib/index.js'
+import { refuseUngranted } from '../access/command-scopes.js'
 import type { Command, TransactionCommand } from '../commands.js'
 import {
   TRANSACTION_ROWS_MAX,

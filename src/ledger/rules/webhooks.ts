@@ -1,7 +1,7 @@
 // Creates webhooks, and lets their owner or an admin update and delete them.
 
-import { seesVrf } from '../access/touch.js'
 import { isFailure } from '../../lib/index.js'
+import { seesVrf } from '../access/touch.js'
 import type { Command } from '../commands.js'
 import type { ChangeAction } from '../kinds.js'
 import { imageOf } from '../records/record.js'

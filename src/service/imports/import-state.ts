@@ -2,6 +2,7 @@
 
 import type { Holder, NumberPoolView, PlanningState } from '../../import/index.js'
 import {
+  ACCESS_VERSION,
   type Address,
   type AddressRange,
   addressBits,
@@ -32,10 +33,13 @@ export class ImportState implements PlanningState {
   #vrfsByRd: ReadonlyMap<string | null, string> | null = null
 
   readonly hasModelVersion: boolean
+  readonly hasAccessVersion: boolean
   readonly customFields: readonly CustomField[]
 
   constructor(readonly view: View) {
-    this.hasModelVersion = (view.reads.cluster()?.commandVersion ?? 1) >= MODEL_VERSION
+    const version = view.reads.cluster()?.commandVersion ?? 1
+    this.hasModelVersion = version >= MODEL_VERSION
+    this.hasAccessVersion = version >= ACCESS_VERSION
     this.customFields = view.reads.catalogue().customFields()
   }
 

@@ -11,11 +11,7 @@ import {
   type readInProcess,
   type Unread,
 } from '../../import/index.js'
-import {
-  type IdempotencyKey,
-  type Import,
-  type ImportsCommand,
-} from '../../ledger/index.js'
+import type { IdempotencyKey, Import, ImportsCommand } from '../../ledger/index.js'
 import type { Access } from '../access.js'
 import { Refused, replayedFrom, ServiceRefused } from '../refusals.js'
 import { visitInSlices } from '../time-slicer.js'

@@ -1,7 +1,12 @@
 // Allocation rows: claims (live or on hold) in one table, ended ("past") ones in another. In the SQL, status 0 is live
 // and kind 2 is a block.
 
-import { type Allocation, addressToBytes, bytesToAddress, type ClaimGroup } from '../../ledger/index.js'
+import {
+  type Allocation,
+  addressToBytes,
+  bytesToAddress,
+  type ClaimGroup,
+} from '../../ledger/index.js'
 import { assert } from '../../lib/index.js'
 import type { Database, Statement } from '../open.js'
 import {

@@ -40,11 +40,34 @@ export type NumberRaw = [
 
 /** Decodes a row of `number_claims`. */
 export function numberClaimFromRaw(raw: NumberRaw): NumberClaim {
-  const [id, poolId, value, description, owner, allocatedMs, revision, name, creatorId, ...detailColumns] = raw
+  const [
+    id,
+    poolId,
+    value,
+    description,
+    owner,
+    allocatedMs,
+    revision,
+    name,
+    creatorId,
+    ...detailColumns
+  ] = raw
   const live = { status: 'allocated', releasedMs: null } as const
   // The tags column is null only if there are no details at all. `tablelessCodecs.details` converts the three columns.
   const details = detailColumns[1] === null ? null : tablelessCodecs.details.fromRow(detailColumns)
-  return { id, poolId, value, description, owner, allocatedMs, ...live, revision, name, details, creatorId }
+  return {
+    id,
+    poolId,
+    value,
+    description,
+    owner,
+    allocatedMs,
+    ...live,
+    revision,
+    name,
+    details,
+    creatorId,
+  }
 }
 
 export class NumberRows {
@@ -116,5 +139,16 @@ function numberToRaw(claim: NumberClaim): NumberRaw {
   const { id, poolId, value, description, owner, allocatedMs, revision, name, details } = claim
   const detailColumns =
     details === null ? NO_DETAILS : (tablelessCodecs.details.toRow(details) as DetailsRaw)
-  return [id, poolId, value, description, owner, allocatedMs, revision, name, claim.creatorId, ...detailColumns]
+  return [
+    id,
+    poolId,
+    value,
+    description,
+    owner,
+    allocatedMs,
+    revision,
+    name,
+    claim.creatorId,
+    ...detailColumns,
+  ]
 }
