@@ -1,32 +1,13 @@
 // Numbering of the history records (Changes) that one command writes.
+
 import t from 'tap'
-import { AddressSpace } from '../../src/ledger/address-space/address-space.js'
-import { VrfTable } from '../../src/ledger/address-space/vrf-table.js'
-import { Catalogue } from '../../src/ledger/catalogue/catalogue.js'
-import { TagUses } from '../../src/ledger/catalogue/tag-uses.js'
-import { DeletionTable } from '../../src/ledger/deletion-table.js'
-import { Identities } from '../../src/ledger/identity/identities.js'
-import { NumberSpaces } from '../../src/ledger/number-space/number-spaces.js'
-import { CountryTable } from '../../src/ledger/regions/country-table.js'
+import { emptyState } from '../../src/ledger/ledger-memory.js'
 import { CommandContext } from '../../src/ledger/rules/command-context.js'
-import { UndoList } from '../../src/ledger/undo-list.js'
 import { MemoryRows } from '../support/memory-rows.js'
 
 t.test('a rolled-back step leaves no gap in the numbering of history records', async t => {
   const rows = new MemoryRows()
-  const undo = new UndoList()
-  const state = {
-    cluster: null,
-    vrfs: new VrfTable(undo),
-    space: new AddressSpace(undo),
-    numbers: new NumberSpaces(undo),
-    deletions: new DeletionTable(undo),
-    countries: new CountryTable(),
-    undo,
-    identities: new Identities(rows, undo),
-    catalogue: new Catalogue(rows, undo),
-    tagUses: new TagUses(undo),
-  }
+  const state = emptyState(rows)
   const origin = { actor: 'alice', clientAddress: null, userAgent: null }
   const [revision, timeMs, rulesVersion] = [5, 1000, 1]
   const context = new CommandContext(rows, state, revision, timeMs, origin, rulesVersion)

@@ -106,6 +106,7 @@ export class ModelClaims {
       subnet,
       region: null,
       allUsable,
+      creatorId: this.now.userId,
       createdMs: this.now.timeMs,
       updatedMs: this.now.timeMs,
       revision: this.now.revision,
@@ -243,6 +244,7 @@ export class ModelClaims {
       releasedMs: null,
       heldUntilMs: null,
       revision,
+      ...(this.now.userId !== null && { creatorId: this.now.userId }),
     }
     this.space.allocations.push(allocation)
     return allocation

@@ -97,6 +97,7 @@ export class ModelNumbers {
       status: 'allocated',
       allocatedMs,
       releasedMs: null,
+      creatorId: this.now.userId,
     } as const
     const number = { id: this.ids.claim, poolId: pool.id, value, ...facts, revision, details: null }
     this.claims.push(number)

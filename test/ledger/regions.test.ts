@@ -438,6 +438,7 @@ function plainNetwork(id: number, first: bigint): Network {
     tags: [],
     holdHours: 0,
     allUsable: false,
+    creatorId: null,
     ...facets,
     ...times,
   }

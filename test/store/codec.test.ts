@@ -489,6 +489,7 @@ const network: fc.Arbitrary<Network> = fc.record({
   subnet: fc.constant(null),
   region: fc.constant(null),
   allUsable: fc.constant(false),
+  creatorId: fc.constant(null),
   createdMs: count,
   updatedMs: count,
   revision: count,
@@ -522,6 +523,7 @@ const number: fc.Arbitrary<NumberClaim> = fc.record({
   allocatedMs: count,
   releasedMs: numberOrNull,
   revision: count,
+  creatorId: fc.option(id),
   details,
 })
 

@@ -11,6 +11,7 @@ export function importRow(set: Partial<Import> = {}): Import {
     ...{ uid: 'a', userId: null, name: null, about: '{}', state: 'planned' },
     ...{ partCount: 1, filled: 1, stepCount: 0, part: 0, step: 0, taken: 0, refused: 0 },
     ...{ made: 0, kept: 0, actor: 'ann', actorId: null, clientAddress: null },
+    ...{ narrowing: null, apiTokenId: null },
     ...{ createdMs: 10, endedMs: null, revision: 1, ...set },
   }
 }

@@ -76,6 +76,7 @@ export function networkRow(overrides: Partial<Network> & { id: number }): Networ
     subnet: null,
     region: null,
     allUsable: false,
+    creatorId: null,
     createdMs: 1_700_000_000_000,
     updatedMs: 1_700_000_000_001,
     revision: 3,
@@ -150,6 +151,7 @@ export function numberRow(
     releasedMs: null,
     revision: 5,
     details: null,
+    creatorId: null,
     ...overrides,
   }
 }

@@ -25,6 +25,8 @@ export function webhookRow(set: Partial<Webhook> & { id: number }): Webhook {
     updatedMs: 1_700_000_000_001,
     revision: 7,
     filter: null,
+    narrowing: null,
+    apiTokenId: null,
     ...set,
   }
 }

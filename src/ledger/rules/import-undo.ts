@@ -43,10 +43,9 @@ function commandLike({ numbers }: CommandContext, undoRecord: RowUndoRecord): Co
   if ('back' in undoRecord) return undoRecord.back
   const { made } = undoRecord
   const ifRevision = null
-  if (made === 'number' || made === 'number-pool') {
-    const pool = numbers.pool(made === 'number' ? undoRecord.poolId : undoRecord.id)
+  if (made === 'number') {
+    const pool = numbers.pool(undoRecord.poolId)
     if (pool === null) return null
-    if (made === 'number-pool') return { type: 'number-pool.delete', name: pool.name, ifRevision }
     return {
       type: 'number.release',
       pool: pool.name,
@@ -54,6 +53,7 @@ function commandLike({ numbers }: CommandContext, undoRecord: RowUndoRecord): Co
       ifRevision,
     }
   }
+  if (made === 'number-pool') return { type: 'number-pool.delete', name: '', ifRevision }
   const target = { id: undoRecord.id, ifRevision }
   if (made === 'allocation') return { type: 'allocation.release', ...target }
   if (made === 'reservation') return { type: 'reservation.cancel', reason: null, ...target }

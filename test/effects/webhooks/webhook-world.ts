@@ -150,6 +150,7 @@ export class WebhookWorld {
       ...{ id, userId: 7, url: `http://receiver/${id}`, secret: 'whsec_x', description: null },
       ...{ events: ['host.allocated'], isActive: true, failures: 0, lastDeliveryMs: null, seen },
       ...{ createdMs: 0, updatedMs: 0, revision: this.revision, filter: null },
+      ...{ narrowing: null, apiTokenId: null },
       ...overrides,
     })
     return id

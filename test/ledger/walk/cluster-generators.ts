@@ -1,6 +1,8 @@
 // Generators of the commands for the cluster itself: its members, its clock, its users and their secrets.
+
 import { roles, SEALED_PREFIX, secretKinds } from '../../../src/ledger/index.js'
 import { HOUR_MS } from '../world.js'
+import { narrowing } from './access-generators.js'
 import type { Draw, Generators } from './draw.js'
 
 export const clusterGenerators = {
@@ -67,7 +69,7 @@ export const clusterGenerators = {
     hint: 'ipam_1',
     addresses: draw.list(0, 1, () => draw.cidr()),
     ttlMs: draw.ttlMs(),
-    ...draw.some({ expiresMs: draw.nowMs + HOUR_MS }),
+    ...draw.some({ expiresMs: draw.nowMs + HOUR_MS, narrowing: narrowing(draw) }),
   }),
   'api-token.revoke': draw => ({ id: draw.id(draw.reads.rows.apiTokens.all()) }),
   'access-token.revoke': draw => ({ tokenId: draw.name(), expiresMs: draw.nowMs + HOUR_MS }),
