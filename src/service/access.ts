@@ -149,7 +149,10 @@ export class Access {
 
   /** What the command would do. Call `read` first. @throws Refused as the command would be */
   preview(command: NetworkCommand): NetworkEffects {
-    const effects = this.service.internal.store.reads.plan.preview(command)
+    const effects = this.service.internal.store.reads.plan.preview(
+      command,
+      this.#principal(this.#namedPermission()),
+    )
     if (!('refusal' in effects)) return effects
     throw new Refused(this.refusalAsSeen(effects.refusal))
   }

@@ -64,6 +64,7 @@ export function scopedPlan(sight: Sight): PlanReads {
     // `Access` gives dry runs, with the caller's rights.
     preview: closed(sight),
     subnetRefusal: closed(sight),
+    grantRefusal: (rights, step) => plan.grantRefusal(rights, step),
   }
 }
 
