@@ -75,6 +75,9 @@ export class ImportJob {
           ),
         ),
     )
+    const [first] = outcomes
+    if (first?.ok && first.result.type === 'slice' && first.result.rows === 0 && !first.result.more)
+      this.#dependencies.log.warn({ uid }, 'an import stopped before its end')
     const revision = outcomes.at(-1)?.revision ?? 0
     // The revision is the log index, so any other write would have raised it further.
     const wasOnlyWriter = revision - this.#lastRevision === outcomes.length

@@ -29,6 +29,7 @@ export {
 } from './state-comparison.js'
 export { TestDeliveries, type WebhookTestResult } from './test-deliveries.js'
 export { TargetPolicy } from './webhooks/target-policy.js'
+export { webhookAccess } from './webhooks/webhook-access.js'
 export type { WebhookJobDependencies, WebhookJobOptions } from './webhooks/webhook-job.js'
 export { WebhookJob, webhookJobDefaults } from './webhooks/webhook-job.js'
 export { openWebhookTransport } from './webhooks/webhook-transport.js'

@@ -1,6 +1,6 @@
 // Starts a cluster member's background jobs. Most of them work only while it is the leader.
 import { setImmediate } from 'node:timers/promises'
-import { permits, SMTP_PASSWORD_PURPOSE, WEBHOOK_SECRET_PURPOSE } from '../auth/index.js'
+import { SMTP_PASSWORD_PURPOSE, WEBHOOK_SECRET_PURPOSE } from '../auth/index.js'
 import {
   AlertJob,
   alertJobDefaults,
@@ -21,10 +21,11 @@ import {
   RuleJob,
   repairJobDefaults,
   WebhookJob,
+  webhookAccess,
   webhookJobDefaults,
 } from '../effects/index.js'
 import { watchEvent } from '../http/index.js'
-import { type ClusterTime, NO_OWNER, UNCORRECTED_TIME } from '../ledger/index.js'
+import { type ClusterTime, UNCORRECTED_TIME } from '../ledger/index.js'
 import { CLOCK_STEP_MS, systemClock } from '../raft/index.js'
 import { watchForReset } from './admin-reset.js'
 import { mailerFactory, webhookTransportFactory } from './delivery-transports.js'
@@ -316,11 +317,7 @@ function startWebhookJob(
       },
       openSecret: sealed => identity.sealer.open(sealed, WEBHOOK_SECRET_PURPOSE),
       watchEvent,
-      mayWatch: userId => {
-        if (userId === NO_OWNER) return config.coreAuthMode === 'open'
-        const user = store.reads.identities().user(userId)
-        return user?.isActive === true && permits(user.role, 'read')
-      },
+      ...webhookAccess(() => store.reads, { isOpen: config.coreAuthMode === 'open' }),
       openTransport: webhookTransportFactory(opened),
       entryTimeMs: () => driver.entryTimeMs(),
       clock: systemClock,

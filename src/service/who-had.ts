@@ -11,6 +11,7 @@ import {
   Reservation,
 } from '../ledger/index.js'
 import type { ChangeQuery, Occupant, Reads } from '../store/index.js'
+import type { Access } from './access.js'
 import { retainedChangesOf } from './undo/reads.js'
 import type { View } from './view.js'
 
@@ -45,8 +46,8 @@ type Version = Entity & {
 type Step = { readonly change: Change; readonly before: Version; readonly after: Version }
 
 /** The time of the oldest change that is kept. */
-export function historyStartMs(reads: Reads): number | null {
-  return reads.retentionStats().changes.oldestMs
+export function historyStartMs({ service }: Access): number | null {
+  return service.nodeView.reads.retentionStats().changes.oldestMs
 }
 
 /**
@@ -54,15 +55,15 @@ export function historyStartMs(reads: Reads): number | null {
  * @returns null if that is before the history's start, so that nobody can know
  */
 export async function whoHad(
-  view: View,
+  access: Access,
   question: Question,
   signal: AbortSignal,
 ): Promise<Tenure | null> {
   const { atMs } = question
   // Read first: whatever changes from here on is then corrected by its change.
-  const present = presentVersions(view.reads, question)
-  const steps = await readSteps(view, question, signal)
-  if (atMs !== null && atMs < (historyStartMs(view.reads) ?? Infinity)) return null
+  const present = presentVersions(access.view.reads, question)
+  const steps = await readSteps(access, question, signal)
+  if (atMs !== null && atMs < (historyStartMs(access) ?? Infinity)) return null
   const oldest = [...present, ...steps.map(({ before }) => before).reverse()]
   const versions = new Map(oldest.map(version => [keyOf(version), version]))
   // By position, as times are out of order after the clock was set back.
@@ -78,7 +79,16 @@ export async function whoHad(
     if (index <= lastPast) [occupant, sinceMs] = [next, isHandedOver ? change.timeMs : sinceMs]
     else if (isHandedOver) return { occupant, sinceMs, untilMs: change.timeMs }
   }
-  return { occupant, sinceMs, untilMs: null }
+  // A network that grows out of a scope takes its addresses along, and no change of theirs says so.
+  const isOutOfSight =
+    atMs === null &&
+    access.sight !== null &&
+    !present.some(({ entityId }) => entityId === occupant?.id)
+  return {
+    occupant: isOutOfSight ? null : occupant,
+    sinceMs: isOutOfSight && occupant ? null : sinceMs,
+    untilMs: null,
+  }
 }
 
 /** What covers the address now, in any network around it. History may have pruned all changes of these. */
@@ -106,7 +116,12 @@ function presentVersions(reads: Reads, { vrfId, address }: Question): Version[] 
 }
 
 /** The address's changes, oldest first. Every VRF is read, as history goes with a network that is moved. */
-async function readSteps(view: View, { address }: Question, signal: AbortSignal): Promise<Step[]> {
+async function readSteps(
+  access: Access,
+  { address }: Question,
+  signal: AbortSignal,
+): Promise<Step[]> {
+  const { view } = access
   const deletions = await readChanges(view, { address: null, actions: ['vrf.deleted'] }, signal)
   const vrfIds = [...view.reads.vrfs().map(({ id }) => id), ...deletions.map(row => row.entityId)]
   const steps: Step[] = []
@@ -119,7 +134,7 @@ async function readSteps(view: View, { address }: Question, signal: AbortSignal)
         return { entity, entityId, image, vrfId: Number(image?.vrf_id ?? vrfId), homeId }
       }
       const after = version(change.after, formerVrfIds.get(keyOf(change)) ?? homeId)
-      const before = version(change.before, vrfLeftBy(view, change) ?? after.vrfId)
+      const before = version(change.before, vrfLeftBy(access, change) ?? after.vrfId)
       formerVrfIds.set(keyOf(change), before.vrfId)
       steps.push({ change, before, after })
     }
@@ -143,9 +158,10 @@ async function readChanges(
 }
 
 /** A reservation's images name no VRF, but its network's change in the same revision does. */
-function vrfLeftBy(view: View, { action, revision, before }: Change): number | null {
+function vrfLeftBy({ service }: Access, { action, revision, before }: Change): number | null {
   if (action !== 'reservation.moved') return null
-  const ofNetwork = retainedChangesOf(view, revision).find(
+  // From the whole history, but only for an image that the caller is shown.
+  const ofNetwork = retainedChangesOf(service.internal.store, revision).find(
     ({ entity, entityId }) => entity === 'network' && entityId === before?.network_id,
   )
   return ofNetwork?.before ? Number(ofNetwork.before.vrf_id) : null

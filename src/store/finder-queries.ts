@@ -7,6 +7,7 @@ import type {
   ChangeAction,
   Cidr,
   EntityKind,
+  Visible,
 } from '../ledger/index.js'
 import type { ListingPage, ListingQuery } from './listing-queries.js'
 import type { ChangeRow, Occupant, OffsetPage } from './reads.js'
@@ -17,6 +18,9 @@ export type FinderResult<Row> = {
   readonly total: number
   readonly totalIsExact: boolean
 }
+
+/** What a confined caller sees. `parentIds` are the networks around its CIDRs, whose own contents are hidden. */
+export type FinderScope = Visible & { readonly parentIds: readonly number[] }
 
 export type SearchField = 'ip_address' | 'hostname' | 'mac_address' | 'description'
 /** Sort keys for addresses, named as in the HTTP API. */
@@ -40,6 +44,8 @@ export type AddressOrder = (typeof addressOrders)[number]
 
 /** Searches the default VRF's occupants. All conditions must match; null or empty ones are ignored. */
 export type AddressQuery = {
+  /** Leaves out gateways too. */
+  readonly scope?: FinderScope
   readonly networkId: number | null
   /** If true, gateways are left out. They would match whenever their network's text does. */
   readonly isClaimed?: boolean
@@ -63,6 +69,7 @@ export type AddressQuery = {
 
 /** Searches all VRFs except the default one. */
 export type OtherVrfQuery = {
+  readonly scope?: FinderScope
   /** Each word must occur in the hostname, description, address or a tag, or be a prefix or suffix of the MAC. */
   readonly text: string
   /** As in `AddressQuery`. */
@@ -74,6 +81,8 @@ export type OtherVrfQuery = {
 
 /** Searches history, newest first. The time range is [fromMs, beforeMs); null conditions are ignored. */
 export type ChangeQuery = {
+  /** Only what was in it then; an image outside it is null. */
+  readonly scope?: Visible
   readonly userId: number | null
   readonly actions: readonly ChangeAction[] | null
   readonly entities: readonly EntityKind[] | null

@@ -1,4 +1,5 @@
 // Reads the history table. `changes.line` is a serialized change; reads.ts documents the methods.
+import { ChangeScope } from './change-scope.js'
 import type { Database, Statement } from './open.js'
 import type { ChangePosition, ChangeRow } from './reads.js'
 import {
@@ -11,6 +12,7 @@ import type { ChangeRaw } from './tables/change-rows.js'
 import type { State } from './tables/state-row.js'
 
 export class HistoryReads {
+  readonly scope: ChangeScope
   readonly #state: State
   readonly #changesAfter: Statement<[number, number], ChangeRaw>
   readonly #changesBefore: Statement<[number, number], ChangeRaw>
@@ -19,6 +21,7 @@ export class HistoryReads {
   readonly #oldestChangeLine: Statement<[], string>
 
   constructor(db: Database, state: State) {
+    this.scope = new ChangeScope(db)
     this.#state = state
     this.#changesAfter = db.prepare(
       'SELECT * FROM changes WHERE position > ? ORDER BY position LIMIT ?',

@@ -16,6 +16,7 @@ export type {
   DayCount,
   Finder,
   FinderResult,
+  FinderScope,
   HostOrder,
   HostQuery,
   OtherVrfQuery,

@@ -1,5 +1,6 @@
 // Queries of the listing: the allocations, holds and reservations of all VRFs as one sorted list.
 import type { Cidr } from '../ledger/index.js'
+import type { FinderScope } from './finder-queries.js'
 import type { Occupant } from './reads.js'
 
 /** Named as in the HTTP API. */
@@ -31,6 +32,7 @@ export type ListingFilter = {
 
 /** Ties are ordered by address. Rows without the sorted value come last in both directions. */
 export type ListingQuery = ListingFilter & {
+  readonly scope?: FinderScope
   readonly order: ListingOrder
   readonly descending: boolean
   /** null for the first page. */

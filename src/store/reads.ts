@@ -35,6 +35,7 @@ import type {
   ReservationStatus,
   TagJob,
   TagUsesView,
+  Visible,
   Vrf,
 } from '../ledger/index.js'
 import type { ImportReads } from './import-reads.js'
@@ -245,6 +246,8 @@ export interface HistoryReads {
   changesAfter(position: ChangePosition, limit: number): readonly ChangeRow[]
   /** Changes before a position, newest first. */
   changesBefore(position: ChangePosition | null, limit: number): readonly ChangeRow[]
+  /** The change without the images that were outside the scope: the same object if none was, null if all were. */
+  readonly changeInScope: <C extends Change>(visible: Visible, change: C) => C | null
   /** The time of the revision's log entry; null if its changes were pruned. */
   revisionTimeMs(revision: number): number | null
   /** Oldest revision whose changes are still kept; 0 when nothing was ever pruned. */

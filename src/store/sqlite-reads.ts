@@ -61,9 +61,6 @@ import {
 import type { State } from './tables/state-row.js'
 import { SqliteWebhookReads } from './webhook-reads.js'
 
-/** When the next lease, hold and reservation end. */
-type Due = Readonly<Record<'expires' | 'held' | 'reserved', number | null>>
-
 export class SqliteReads implements Reads {
   readonly rows: PlainReads
   readonly plan: PlanView
@@ -73,6 +70,7 @@ export class SqliteReads implements Reads {
   readonly imports: SqliteImportReads
   readonly regions: SqliteRegionReads
   readonly inNetworks: Reads['inNetworks']
+  readonly changeInScope: Reads['changeInScope']
   readonly #ledger: Ledger
   readonly #state: State
   readonly #pages: PageQueries
@@ -81,7 +79,8 @@ export class SqliteReads implements Reads {
   readonly #alertPages: AlertPages
   readonly #deleted: () => DeletedPools
   readonly #history: HistoryReads
-  readonly #due: Statement<[], Due>
+  /** When the next lease, hold and reservation end. */
+  readonly #due: Statement<[], Record<'expires' | 'held' | 'reserved', number | null>>
   readonly #expiredCountAt: Statement<[number, number, number], number>
   readonly #oldestIdempotencyKeyMs: Statement<[], number | null>
   #epoch = 0
@@ -103,6 +102,7 @@ export class SqliteReads implements Reads {
     this.#alertPages = new AlertPages(db)
     this.#deleted = deletedPoolsReader(db)
     this.#history = new HistoryReads(db, dependencies.state)
+    this.changeInScope = (visible, change) => this.#history.scope.seenIn(visible, change)
     this.#due = db.prepare(
       `SELECT (SELECT min(expires_ms) FROM claims WHERE status = 0 AND expires_ms IS NOT NULL) AS expires,
               (SELECT min(held_until_ms) FROM claims WHERE held_until_ms IS NOT NULL) AS held,

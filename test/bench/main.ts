@@ -20,6 +20,7 @@ const benchmarks = new Map<string, () => Promise<unknown>>([
   ['restart', () => import('./restart.js')],
   ['start', () => import('./start.js')],
   ['table', () => import('./table.js')],
+  ['member-table', () => import('./member-table.js')],
 ])
 
 // The name is taken out, so that a benchmark finds its arguments where they are when it runs alone.

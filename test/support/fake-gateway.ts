@@ -260,6 +260,9 @@ export class FakeGateway implements GatewayView {
         changes: { count: rows.changeCount(), oldestMs: this.#changes()[0]?.timeMs ?? null },
         idempotency: { count: rows.idempotencyCount(), oldestMs: rows.oldestKeyMs() },
       }),
+      changeInScope: () => {
+        throw new Error('Scoped history needs the real store: use StoreGateway.')
+      },
       oldestRevision: () => this.#oldestRevision,
       searchPast: (range, limit) => ledger.searchPast(range, limit),
       chainHead: () => {

@@ -60,10 +60,10 @@ export const webhookJobDefaults = {
 
 export type WebhookJobDependencies = Pick<
   WebhookSenderDependencies,
-  'openSecret' | 'watchEvent'
+  'openSecret' | 'watchEvent' | 'changeSeenBy'
 > & {
-  /** Whether that user, or with NO_OWNER anybody, may watch changes on this node now. */
-  readonly mayWatch: (userId: number) => boolean
+  /** Whether its maker may have this webhook on this node now. */
+  readonly mayReceive: (webhook: Webhook) => boolean
   readonly gateway: Pick<GatewayView, 'submit' | 'read'>
   /** The term in which this node leads; null while it does not. */
   readonly leadingTerm: () => number | null
@@ -195,13 +195,9 @@ export class WebhookJob {
   #sync(term: number): void {
     const nowMs = this.#dependencies.clock.monotonicMs()
     if (term === this.#syncedTerm && nowMs < this.#nextSyncMs) return
-    this.#queues.sync(term, this.#dependencies.appliedIndex(), webhook => this.#mayReceive(webhook))
+    this.#queues.sync(term, this.#dependencies.appliedIndex(), this.#dependencies.mayReceive)
     this.#syncedTerm = term
     this.#nextSyncMs = nowMs + this.#options.syncMs
-  }
-
-  #mayReceive({ filter, userId }: Webhook): boolean {
-    return filter === null || this.#dependencies.mayWatch(userId)
   }
 
   async #readChanges(): Promise<void> {
@@ -238,7 +234,7 @@ export class WebhookJob {
     if (!webhook?.isActive || webhook.revision !== queue.revision) this.#queues.refresh(queue.id)
     const delivery = webhook?.isActive ? queue.next(times, retryMs) : null
     if (webhook === null || delivery === null) return false
-    if (!this.#mayReceive(webhook) || !this.#hasQuota(queue)) return false
+    if (!this.#dependencies.mayReceive(webhook) || !this.#hasQuota(queue)) return false
     this.#sender ??= this.#openSender()
     const prepared = prepareDelivery(webhook, delivery, this.#sender)
     if (prepared === null) queue.skip()
@@ -258,11 +254,12 @@ export class WebhookJob {
   }
 
   #openSender(): WebhookSenderDependencies {
-    const { openSecret, watchEvent, openTransport, clock } = this.#dependencies
+    const { openSecret, watchEvent, changeSeenBy, openTransport, clock } = this.#dependencies
     const reads = () => this.#dependencies.reads
     return {
       openSecret,
       watchEvent,
+      changeSeenBy,
       clock,
       transport: openTransport(),
       changeAt: position => reads().webhooks.changeAt(position),

@@ -21,6 +21,8 @@ export type WebhookSenderDependencies = {
   readonly changeAt: (position: HistoryPosition) => Change | null
   /** The change as /api/v1/watch sends it to every role; null if it does not. */
   readonly watchEvent: (change: Change) => { readonly action: string; readonly json: string } | null
+  /** The change as the webhook's maker may see it now; null if not at all. */
+  readonly changeSeenBy: (webhook: Webhook, change: Change) => Change | null
   /** Newest first. */
   readonly attemptsOf: (webhookId: number, limit: number) => readonly DeliveryAttempt[]
   /** Decrypts a webhook's secret; null = it was encrypted with another cluster secret. */
@@ -40,20 +42,24 @@ export type PreparedDelivery = { readonly event: DeliveryEvent } & (
 const SECRET_LOST =
   'its secret was sealed with another cluster secret; delete the webhook and register it anew'
 const CHANGE_PRUNED = 'history does not reach back to the event any more'
+const CHANGE_HIDDEN = 'no grant of its maker covers the event any more'
 /** How many past attempts are searched for the name of an event whose change was pruned. */
 const ATTEMPTS_SEARCHED = 1000
 
 /** What is sent for a change. `name` is the event as the receiver knows it, and `event` as it is recorded. */
 type Message = { readonly event: DeliveryEvent; readonly name: string; readonly body: Buffer }
 
-/** null: nothing is sent, as the change was pruned before the first attempt, or /watch does not show it. */
+/** null: nothing is sent, as the change was pruned before the first attempt, or /watch does not show it to the maker. */
 export function prepareDelivery(
   webhook: Webhook,
   delivery: Delivery,
   dependencies: WebhookSenderDependencies,
 ): PreparedDelivery | null {
   const change = dependencies.changeAt(delivery.position)
-  const message = change && messageOf(webhook, change, dependencies)
+  const seen = change && dependencies.changeSeenBy(webhook, change)
+  if (change !== null && seen === null)
+    return delivery.attempt === 1 ? null : { event: 'change', error: CHANGE_HIDDEN }
+  const message = seen && messageOf(webhook, seen, dependencies)
   if (message === null) return prunedDelivery(webhook, delivery, dependencies)
   const { event, name, body } = message
   const secret = dependencies.openSecret(webhook.secret)

@@ -71,6 +71,7 @@ function eventsOf(change: ChangeRow): readonly WatchEvent[] {
 const endMessages = {
   closing: 'The server is closing; connect to another node.',
   'signed-out': 'The session that started this watch has ended.',
+  'grant-ended': 'The last grant that let you watch has ended.',
   'history-damaged': HISTORY_DAMAGED_MESSAGE,
   internal: 'Something went wrong on this node; ask another node.',
 } as const

@@ -22,7 +22,7 @@ export type WatchSink = {
 
 /** After `closing`, `history-damaged` and `internal`, another node can go on from the same position. */
 export type WatchEnd =
-  | { readonly code: 'signed-out' | 'closing' | 'history-damaged' | 'internal' }
+  | { readonly code: 'signed-out' | 'grant-ended' | 'closing' | 'history-damaged' | 'internal' }
   | { readonly code: 'history-pruned'; readonly oldestRevision: number }
 
 export class Watcher {
@@ -30,6 +30,8 @@ export class Watcher {
   /** Waiting for the send buffer to drain. */
   #blocked = false
   #ended = false
+  /** A member who has no grant yet may wait for one. */
+  #hadGrant = false
   #cancelTimer: () => void = () => undefined
   readonly #unsubscribe: () => void
 
@@ -78,17 +80,30 @@ export class Watcher {
   }
 
   #asSeen(changes: readonly ChangeRow[]): readonly ChangeRow[] {
-    const { caller, view } = this.access
+    const { caller, view, rights } = this.access
+    const visible = rights?.visible ?? null
+    if (visible !== null)
+      return changes.flatMap(change => this.feed.store.reads.changeInScope(visible, change) ?? [])
     // The role as it is now: the one in `caller` is from the start of the watch.
     const reader = caller && view.reads.identities().user(caller.user.id)
     return changes.map(change => changeSeenBy(reader, change))
   }
 
   #checkAuthorized(): boolean {
-    if (this.access.isStillAuthorized()) return true
+    const code = this.access.isStillAuthorized() ? this.#endOfGrants() : 'signed-out'
+    if (code === null) return true
     this.stop()
-    this.sink.end({ code: 'signed-out' })
+    this.sink.end({ code })
     return false
+  }
+
+  #endOfGrants(): 'grant-ended' | null {
+    const { rights, caller, service } = this.access
+    const hasGrant = rights?.levelMax !== null
+    this.#hadGrant ||= hasGrant
+    if (hasGrant || !this.#hadGrant) return null
+    service.internal.log.info({ user: caller?.user.username }, 'a watch ended with its last grant')
+    return 'grant-ended'
   }
 
   #block(): void {

@@ -15,6 +15,7 @@ import type { IdempotencyKey, Import, ImportsCommand } from '../../ledger/index.
 import type { Access } from '../access.js'
 import { Refused, replayedFrom, ServiceRefused } from '../refusals.js'
 import { visitInSlices } from '../time-slicer.js'
+import { grantedRows } from './granted-rows.js'
 import { ImportState } from './import-state.js'
 
 /** Maximum number of parts in flight. */
@@ -68,7 +69,9 @@ export async function planImport(
   const { access } = uploader
   const parts = new PlanParts(rows.roughCount)
   const notes = [...fileInfo.notes]
-  const plan = makePlan(rows, new ImportState(access.view), options, notes)
+  const { view, rights } = access
+  const planned = makePlan(rows, new ImportState(view), options, notes)
+  const plan = rights?.isConfined ? grantedRows(planned, rights, view) : planned
   await visitInSlices(access, parts.fill(plan), () => {})
   return storePlan(
     uploader,

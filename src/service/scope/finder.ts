@@ -1,16 +1,38 @@
-// The search index as a confined caller sees it.
-import type { Finder, StoreView } from '../../store/index.js'
+// The finder for a confined caller: the scope is part of each query, so pages and totals are right.
+import type { Finder, FinderScope, StoreView } from '../../store/index.js'
 import { closed, type Sight } from './sight.js'
 
-export function scopedFinder(_store: StoreView, sight: Sight): Finder {
-  const refuse = closed(sight)
-  return {
-    addresses: refuse,
-    searchOtherVrfs: refuse,
-    changes: refuse,
-    days: refuse,
-    hosts: refuse,
-    listing: refuse,
-    regionDays: refuse,
+export function scopedFinder(store: Pick<StoreView, 'finder'>, sight: Sight): Finder {
+  /** The finder answers from a later state. If a network has come to lie around the scope by then, it is asked again. */
+  async function inScope<Answer>(ask: (scope: FinderScope) => Promise<Answer>): Promise<Answer> {
+    for (;;) {
+      const parentIds = parentIdsOf(sight)
+      const answer = await ask({ ...sight.visible, parentIds })
+      if (parentIdsOf(sight).every(id => parentIds.includes(id))) return answer
+    }
   }
+  return {
+    addresses: (query, signal) =>
+      inScope(scope => store.finder.addresses({ ...query, scope }, signal)),
+    searchOtherVrfs: (query, signal) =>
+      inScope(scope => store.finder.searchOtherVrfs({ ...query, scope }, signal)),
+    listing: (query, signal) => inScope(scope => store.finder.listing({ ...query, scope }, signal)),
+    changes: (query, signal) => store.finder.changes({ ...query, scope: sight.visible }, signal),
+    days: async (query, signal) => {
+      const days = await store.finder.days(query, signal)
+      return days.filter(({ networkId }) => {
+        const network = sight.whole.network(networkId)
+        return network !== null && sight.showsNetwork(network)
+      })
+    },
+    hosts: closed(sight),
+    regionDays: closed(sight),
+  }
+}
+
+function parentIdsOf({ visible, whole }: Sight): number[] {
+  const parents = [...visible.cidrs].flatMap(([vrfId, cidrs]) =>
+    cidrs.flatMap(cidr => whole.surroundings(vrfId, cidr, 0).containing),
+  )
+  return [...new Set(parents.map(({ id }) => id))]
 }

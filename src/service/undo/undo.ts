@@ -4,6 +4,7 @@ import {
   imageOf,
   permissionOfStep,
   Reservation,
+  type Rights,
   type TransactionCommand,
   type TransactionStep,
 } from '../../ledger/index.js'
@@ -36,10 +37,13 @@ export async function undoRevision<Answer>(
   revision: number,
   submit: (command: TransactionCommand) => Promise<Answer>,
 ): Promise<Answer> {
-  const changes = changesOf(await access.read(), revision)
-  const steps = stepsFor(access, changes)
-  // Refuses early what the ledger would refuse.
-  if (!access.isOpen)
+  await access.read()
+  // The whole state: all that the steps touch is shown to the caller, and the ledger checks each step.
+  const { store } = access.service.internal
+  const changes = changesOf(store, revision, access.rights)
+  const steps = stepsFor(access, store, changes)
+  // Refuses early what the ledger would refuse. Only the ledger knows what a grant allows.
+  if (!access.isOpen && !access.rights?.isConfined)
     for (const permission of new Set(steps.map(permissionOfStep))) await access.require(permission)
   try {
     return await submit({ type: 'transaction', steps })
@@ -48,11 +52,15 @@ export async function undoRevision<Answer>(
   }
 }
 
-/** All changes of the revision. */
-function changesOf(view: View, revision: number): readonly Change[] {
+/** All changes of the revision. One that is not wholly shown to the caller does not exist. */
+function changesOf(view: View, revision: number, rights: Rights | null): readonly Change[] {
   const changes = retainedChangesOf(view, revision)
   const [first] = changes
-  if (first === undefined) throw new ServiceRefused({ code: 'change-not-found', revision })
+  const visible = rights?.visible ?? null
+  const isHidden = (change: Change) =>
+    visible !== null && view.reads.changeInScope(visible, change) !== change
+  if (first === undefined || changes.some(isHidden))
+    throw new ServiceRefused({ code: 'change-not-found', revision })
   // Retention deletes the oldest changes first, and may stop in the middle of a revision.
   if (first.n === 0) return changes
   const oldestRevision = view.reads.oldestRevision()
@@ -60,7 +68,8 @@ function changesOf(view: View, revision: number): readonly Change[] {
 }
 
 function stepsFor(
-  { caller, service, view }: Access,
+  { caller, service }: Access,
+  view: View,
   changes: readonly Change[],
 ): readonly TransactionStep[] {
   const [userId, nowMs] = [caller?.user.id ?? null, service.nowMs()]

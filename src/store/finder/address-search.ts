@@ -22,6 +22,7 @@ import { FactCodes } from './fact-codes.js'
 import { type CancellationCheck, type CandidateQuery, type FoundIds, findIds } from './found-ids.js'
 import { STATUS_ALLOCATED, STATUS_RESERVED } from './occupant.js'
 import { FIRST_IPV6_ROW_ID } from './row-keys.js'
+import { scopeCondition } from './scope-checks.js'
 
 /** Up to this many candidates are checked one by one and sorted. */
 const COLLECT_MAX = 5000
@@ -96,6 +97,7 @@ export class AddressSearch {
     const tagged = tagCondition(query.orTags ?? [], this.#tagCodes)
     const conditions = allOr(wordConditions(query, this.#findEnclosing), tagged)
     if (query.tags.length > 0) conditions.push(tagCondition(query.tags, this.#tagCodes))
+    if (query.scope !== undefined) conditions.push(scopeCondition(query.scope))
     if (conditions.some(neverMatches)) return NO_RESULTS
     // `rowFilterChecks` tests an occupant's network, status and kind.
     const check = joinSql(

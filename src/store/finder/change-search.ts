@@ -1,17 +1,24 @@
 // Searches history, newest first. The most selective condition (the "driver") supplies candidate rows, and the others
 // filter them. A position identifies a change in the history. The `audit` table has one row per change, `places` has
 // the address ranges that it affected, and `names` maps the names of actions and entities to numeric codes.
-import { type Address, type Cidr, networkRange } from '../../ledger/index.js'
+import { type Address, type Cidr, networkRange, type Visible } from '../../ledger/index.js'
 import type { ChangeQuery } from '../finder-queries.js'
 import type { Database, Statement } from '../open.js'
 import { type Sql, sql } from './conditions.js'
 import { prepareSizeClassLookup } from './enclosing-ranges.js'
 import { type CancellationCheck, type CandidateQuery, type FoundIds, findIds } from './found-ids.js'
 import { DEFAULT_VRF } from './occupant.js'
-import { addressKey, lowestCoveringStart, type VrfAndFamily } from './row-keys.js'
+import { addressKey, lowestCoveringStart, sizeClassBounds, type VrfAndFamily } from './row-keys.js'
+import { blob, endsOf } from './scope-checks.js'
 
 /** Maximum rows counted to estimate selectivity. */
 const ESTIMATE_MAX = 5000
+/** If a scope has more places than this, scanning history fills a page sooner than sorting them. */
+const SCOPE_PLACES_MAX = 200_000
+/** SQLite combines at most 500. */
+const SCOPE_SELECTS_MAX = 400
+/** Their changes have no places, but are few. */
+const PLACELESS = ['vrf', 'network', 'range', 'number-pool', 'number']
 const NO_RESULTS: FoundIds = { ids: [], total: 0, totalIsExact: true }
 
 /** `check` tests one row. `arms` are SELECTs of positions, to be combined by UNION ALL; each match occurs once. */
@@ -25,9 +32,11 @@ export class ChangeSearch {
   readonly #clockSetPositions: Statement<[number], number>
   readonly #nextChangeTime: Statement<[number], [position: number, timeMs: number]>
   readonly #sizeClasses: (space: VrfAndFamily) => number[]
+  #isShown: (position: number) => boolean = () => false
 
   constructor(db: Database) {
     this.#db = db
+    db.function('is_shown', position => Number(this.#isShown(Number(position))))
     this.#sizeClasses = prepareSizeClassLookup(db, 'places')
     this.#code = db.prepare('SELECT code FROM names WHERE name = ?').pluck() as Statement<
       [string],
@@ -48,13 +57,16 @@ export class ChangeSearch {
   /**
    * @param retained the retained history: `count` changes after position `after`
    * @param tick called periodically; throws if the query was cancelled or timed out
+   * @param isShown whether the query's scope shows the change at a position
    * @returns positions
    */
   find(
     query: ChangeQuery,
     retained: { readonly after: number; readonly count: number },
     tick: CancellationCheck,
+    isShown: (position: number) => boolean,
   ): FoundIds {
+    this.#isShown = isShown
     const ranges = this.#ranges(query, retained.after)
     const [newest, oldest] = [ranges[0], ranges.at(-1)]
     const conditions = this.#conditions(query)
@@ -66,10 +78,11 @@ export class ChangeSearch {
       rows: this.#countUpTo(condition, all),
     }))
     const [mostSelective] = counted.sort((a, b) => a.rows - b.rows)
-    const isUnfiltered = conditions.length === 0 && query.fromMs === null && query.beforeMs === null
-    const { skip, limit } = query
+    const { skip, limit, fromMs, beforeMs, scope } = query
+    const isUnfiltered = conditions.length === 0 && fromMs === null && beforeMs === null && !scope
     const page = { skip, limit, total: isUnfiltered ? retained.count : null, rowsMax: null }
     const others = counted.slice(1).map(({ condition }) => condition.check)
+    if (scope !== undefined) others.push(sql('is_shown(a.position)'))
     const streams = ranges.map(range =>
       this.#stream(mostSelective?.condition ?? null, others, range),
     )
@@ -118,7 +131,41 @@ export class ChangeSearch {
     }
     if (address !== null) conditions.push(this.#addressCondition(address, vrfId))
     if (within !== undefined) conditions.push(this.#networkCondition(within, vrfId))
+    if (query.scope !== undefined && address === null)
+      conditions.push(...this.#scopeCandidates(query.scope))
     return conditions
+  }
+
+  /** Spares reading the changes that cannot be in the scope. `is_shown` decides about the rest. */
+  #scopeCandidates({ vrfIds, cidrs }: Visible): Condition[] {
+    const rows = [...vrfIds].map(vrfId => {
+      const [{ from }, { to }] = [
+        sizeClassBounds({ vrfId, family: 4 }),
+        sizeClassBounds({ vrfId, family: 6 }),
+      ]
+      return `SELECT position FROM places WHERE class BETWEEN ${from} AND ${to}`
+    })
+    const spans = [...cidrs].flatMap(([vrfId, list]) =>
+      list.flatMap(cidr => {
+        const keys = endsOf(cidr).map(end => blob(addressKey(cidr.family, end)))
+        return this.#sizeClasses({ vrfId, family: cidr.family }).map(size => `(${size}, ${keys})`)
+      }),
+    )
+    if (spans.length > 0)
+      rows.push(`SELECT position FROM (VALUES ${spans}) CROSS JOIN places
+        ON class = column1 AND first BETWEEN column2 AND column3`)
+    if (rows.length > SCOPE_SELECTS_MAX) return []
+    // What has left for another VRF took its places along.
+    rows.push(`SELECT earlier.position FROM audit INDEXED BY audit_by_action
+      CROSS JOIN places moved ON moved.position = audit.position
+      CROSS JOIN places earlier ON earlier.class = moved.class AND earlier.first = moved.first
+      WHERE action IN (${this.#codes(['allocation.moved', 'reservation.moved'])})`)
+    rows.push(`SELECT position FROM audit WHERE entity IN (${this.#codes(PLACELESS)})`)
+    const all = rows.join(' UNION ALL ')
+    const count = this.#db.prepare(`SELECT count(*) FROM (${all} LIMIT ${SCOPE_PLACES_MAX})`)
+    if (count.pluck().get() === SCOPE_PLACES_MAX) return []
+    const arm = sql(`SELECT position FROM audit WHERE position IN (${all})`)
+    return [{ check: sql(`a.position IN (${all})`), arms: [arm] }]
   }
 
   #codes(names: readonly string[]): number[] {

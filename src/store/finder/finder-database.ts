@@ -5,7 +5,7 @@ import { vlanMention } from '../../lib/index.js'
 import { APPLICATION_ID, type Database, openDatabase } from '../open.js'
 
 /** Bump whenever the format or what is indexed changes. Files with another version are deleted. */
-const FINDER_VERSION = 9
+const FINDER_VERSION = 10
 const CACHE_BYTES = 16 << 20
 const CHECKPOINT_PAGES = 4000
 const MEMORY = ':memory:'
@@ -21,6 +21,12 @@ const REGION_DAY_COLUMNS = `
   hosts_released INTEGER NOT NULL,
   addresses_allocated INTEGER NOT NULL,
   addresses_released INTEGER NOT NULL`
+
+/** The key of a row of `listing` in `listing_blocks`. An address is cut to its family and its /24 or /64. */
+function blockKeyOf(row: string): string {
+  const cut = (key: string) => `substr(${key}, 1, iif(length(${key}) = 5, 4, 9))`
+  return `${row}.vrf_id, ${cut(`${row}.first`)}, ${cut(`${row}.last`)}, ${row}.network_id`
+}
 
 /**
  * Missing hostnames and MACs are empty blobs, because SQLite sorts a blob after all text and it matches no search. For
@@ -114,6 +120,22 @@ CREATE TABLE listing (
   fields TEXT NOT NULL,
   text TEXT NOT NULL
 ) STRICT;
+-- Counts the rows of listing, so that the total of a scope needs no pass over them (listing-scope.ts).
+CREATE TABLE listing_blocks (
+  vrf_id INTEGER NOT NULL,
+  first BLOB NOT NULL,
+  last BLOB NOT NULL,
+  network_id INTEGER NOT NULL,
+  count INTEGER NOT NULL,
+  PRIMARY KEY (vrf_id, first, last, network_id)
+) STRICT, WITHOUT ROWID;
+CREATE TRIGGER listed AFTER INSERT ON listing BEGIN
+  INSERT INTO listing_blocks VALUES (${blockKeyOf('new')}, 1) ON CONFLICT DO UPDATE SET count = count + 1;
+END;
+CREATE TRIGGER unlisted AFTER DELETE ON listing BEGIN
+  UPDATE listing_blocks SET count = count - 1 WHERE (vrf_id, first, last, network_id) = (${blockKeyOf('old')});
+  DELETE FROM listing_blocks WHERE (vrf_id, first, last, network_id) = (${blockKeyOf('old')}) AND count = 0;
+END;
 -- The distinct trigrams in the words table.
 CREATE VIRTUAL TABLE word_terms USING fts5vocab(words, 'row');
 

@@ -1,6 +1,7 @@
 // Runs queries on the search index. Each call first spends one time slice updating the index. If the index has then
 // caught up with the state database, the query runs. Both happen in one read transaction on that database.
 import type { Allocation } from '../../ledger/index.js'
+import { ChangeScope } from '../change-scope.js'
 import { FinderFailedError } from '../finder-failed-error.js'
 import type { AddressQuery, ChangeQuery, FinderResult, HostQuery } from '../finder-queries.js'
 import type { Database } from '../open.js'
@@ -44,6 +45,7 @@ export class FinderEngine {
   readonly #rows: OccupantRows
   /** Reads the history, which is a hash chain of changes. */
   readonly #chain: HistoryReader
+  readonly #changeScope: ChangeScope
   #tables: Tables | null = null
 
   /**
@@ -55,6 +57,7 @@ export class FinderEngine {
     this.#path = path
     this.#rows = new OccupantRows(state)
     this.#chain = new HistoryReader(state)
+    this.#changeScope = new ChangeScope(state)
   }
 
   /** @throws FinderFailedError if SQLite or the disk fails, after discarding the index so that the next call rebuilds it */
@@ -190,8 +193,17 @@ export class FinderEngine {
     const { anchorPosition, changeCount } = this.#chain.ends()
     const bounded = { ...query, limit: Math.min(query.limit, PAGE_MAX) }
     const retained = { after: anchorPosition, count: changeCount }
-    const { ids, ...found } = changes.find(bounded, retained, checkDeadline)
-    const rows = ids.map(position => this.#chain.at(position))
+    const read = (position: number) => {
+      const change = this.#chain.at(position)
+      return change && query.scope ? this.#changeScope.seenIn(query.scope, change) : change
+    }
+    const { ids, ...found } = changes.find(
+      bounded,
+      retained,
+      checkDeadline,
+      at => read(at) !== null,
+    )
+    const rows = ids.map(read)
     return { ...found, rows: rows.filter(row => row !== null) }
   }
 }

@@ -6,10 +6,15 @@ import { joinSql, type Sql, sql } from './conditions.js'
 import type { CancellationCheck } from './found-ids.js'
 import { listingChecks, startBounds } from './listing-checks.js'
 import { KINDS } from './listing-row.js'
+import { extentOf, type ListingExtent } from './listing-scope.js'
 import type { Reference } from './other-vrf-index.js'
+import { scopeCheck } from './scope-checks.js'
 
 /** Rows to read along an index before passing over the table instead. */
 const ORDERED_ROWS_MAX = 20_000
+/** A scope with fewer rows is sorted at once. Up to the second number, reading its rows beats a pass over the table. */
+const SMALL_SCOPE_ROWS = 2000
+const SCOPE_ROWS_MAX = 200_000
 /** Lets a long statement be cancelled. It asks at every 1,024th allocation. */
 const GOES_ON = sql(`id % ${1024 * KINDS} OR goes_on()`)
 
@@ -25,6 +30,8 @@ const COLUMNS: Readonly<Record<ListingOrder, string>> = {
 /** A part of an order that one walk along its index gives. */
 type Stretch = { readonly bounds: readonly Sql[]; readonly keys: readonly string[] }
 
+type Search = ListingQuery & { readonly extent: ListingExtent | null }
+
 export class ListingSearch {
   readonly #db: Database
   #tick: CancellationCheck = () => {}
@@ -39,12 +46,18 @@ export class ListingSearch {
 
   /** @param tick called periodically; throws if the query was cancelled or timed out */
   find(
-    query: ListingQuery,
+    asked: ListingQuery,
     deletedNetworks: readonly number[],
     tick: CancellationCheck,
   ): Omit<ListingPage, 'rows'> & { readonly references: readonly Reference[] } {
     this.#tick = tick
+    const { scope } = asked
+    const extent = scope === undefined ? null : extentOf(this.#db, scope, deletedNetworks)
+    if (extent?.rowCount === 0)
+      return { references: [], total: asked.after === null ? 0 : null, next: null }
+    const query = { ...asked, extent }
     const checks = listingChecks(query, deletedNetworks)
+    if (scope !== undefined) checks.push(scopeCheck(scope))
     // One more than the page holds shows whether another page follows.
     const wanted = query.limit + 1
     const places = this.#alongIndex(query, checks, wanted) ?? this.#sorted(query, checks, wanted)
@@ -59,8 +72,9 @@ export class ListingSearch {
   }
 
   /** @returns null if that would take too long */
-  #alongIndex(query: ListingQuery, checks: readonly Sql[], wanted: number): ListingPlace[] | null {
-    const { order } = query
+  #alongIndex(query: Search, checks: readonly Sql[], wanted: number): ListingPlace[] | null {
+    const { order, extent } = query
+    if (extent !== null && extent.rowCount < SMALL_SCOPE_ROWS) return null
     const check = allOf(checks)
     const places: ListingPlace[] = []
     let readCount = 0
@@ -79,7 +93,7 @@ export class ListingSearch {
     return places
   }
 
-  #sorted(query: ListingQuery, checks: readonly Sql[], wanted: number): ListingPlace[] {
+  #sorted(query: Search, checks: readonly Sql[], wanted: number): ListingPlace[] {
     const column = COLUMNS[query.order]
     const stretches = stretchesOf(query).map(({ bounds }) => allOf(bounds))
     const rows = matchingRows(query, [...checks, joinSql(stretches, ' OR ', '0')])
@@ -89,7 +103,8 @@ export class ListingSearch {
     return statement.all(...rows.values, wanted) as ListingPlace[]
   }
 
-  #count(query: ListingQuery, checks: readonly Sql[]): number {
+  #count(query: Search, checks: readonly Sql[]): number {
+    if (query.extent?.isExact && listingChecks(query, []).length === 0) return query.extent.rowCount
     // Without a WHERE clause, SQLite counts the pages of its smallest index.
     const rows = checks.length === 0 ? sql('FROM listing') : matchingRows(query, checks)
     const statement = this.#db.prepare(`SELECT count(*) ${rows.text}`).pluck()
@@ -98,14 +113,15 @@ export class ListingSearch {
 }
 
 /** A cursor replaces the bound at its end. Given both, SQLite might start each page at the network's edge. */
-function networkBounds({ within, after, descending }: ListingQuery): Sql[] {
-  const bounds = within === null ? [] : startBounds(within)
+function networkBounds({ within, after, descending, extent }: Search): Sql[] {
+  const bounds = within === null ? [...(extent?.bounds ?? [])] : startBounds(within)
   const startsAtCursor = after !== null && after[0] === null
   return startsAtCursor ? bounds.toSpliced(descending ? 1 : 0, 1) : bounds
 }
 
-function matchingRows({ within }: ListingQuery, checks: readonly Sql[]): Sql {
-  const where = allOf([GOES_ON, ...checks, ...(within === null ? [] : startBounds(within))])
+function matchingRows({ within, extent }: Search, checks: readonly Sql[]): Sql {
+  const ofScope = extent !== null && extent.rowCount <= SCOPE_ROWS_MAX ? [extent.inBlocks] : []
+  const where = allOf([GOES_ON, ...checks, ...(within === null ? ofScope : startBounds(within))])
   const index = within === null ? 'NOT INDEXED' : 'INDEXED BY listing_by_first'
   return sql(`FROM listing ${index} WHERE ${where.text}`, ...where.values)
 }

@@ -10,7 +10,7 @@ export class ListingTable {
 
   constructor(db: Database) {
     this.#write = db.prepare(
-      'INSERT OR REPLACE INTO listing VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)',
+      'INSERT INTO listing VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)',
     )
     this.#delete = db.prepare('DELETE FROM listing WHERE id = ?')
     this.#deleteOfNetwork = db.prepare(
@@ -20,8 +20,9 @@ export class ListingTable {
 
   /** Replaces the occupant of that kind and id; null deletes it. */
   replace(kind: number, ref: number, occupant: IndexedOccupant | null): void {
-    if (occupant === null) this.#delete.run(ref * KINDS + kind)
-    else this.#write.run(...listingRow(occupant))
+    // Not INSERT OR REPLACE, which would skip the trigger that counts a row out.
+    this.#delete.run(ref * KINDS + kind)
+    if (occupant !== null) this.#write.run(...listingRow(occupant))
   }
 
   /** Removes up to `limit` occupants of a network. @returns whether there were fewer than `limit` */

@@ -14,6 +14,7 @@ import {
   searchableText,
   splitSearchWords,
 } from './occupant-words.js'
+import { isListedIn } from './scope-checks.js'
 
 /** A row id is `ref * KINDS + kind`, where `ref` is the id of the allocation (kind 0) or reservation (kind 1). */
 const KINDS = 4
@@ -53,7 +54,7 @@ export class OtherVrfIndex {
 
   /** Results are sorted by address. @param tick called periodically; throws if the query was cancelled or timed out */
   find(query: OtherVrfQuery, tick: CancellationCheck): readonly Reference[] {
-    const { text, vlanId = null, networkId, limit } = query
+    const { text, vlanId = null, networkId, limit, scope } = query
     const matches = indexedMatcher(query)
     const words = [...splitSearchWords(text), ...(vlanId === null ? [] : ['vlan'])]
     const queries = words.map(fullTextQuery).filter(query => query !== null)
@@ -62,7 +63,10 @@ export class OtherVrfIndex {
     if (words.length === 0 || queries.length === 0) return []
     const found: IndexedOccupant[] = []
     let scanned = 0
-    const select = this.#db.prepare('SELECT rowid FROM elsewhere WHERE elsewhere MATCH ?').pluck()
+    const inScope = scope === undefined ? '1' : isListedIn(scope, 'elsewhere.rowid')
+    const select = this.#db
+      .prepare(`SELECT rowid FROM elsewhere WHERE elsewhere MATCH ? AND ${inScope}`)
+      .pluck()
     for (const id of select.iterate(queries.map(query => `(${query})`).join(' AND '))) {
       if (++scanned % ROWS_PER_TICK === 0) tick()
       if (scanned > SCANNED_MAX) break

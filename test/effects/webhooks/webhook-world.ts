@@ -92,7 +92,8 @@ export class WebhookWorld {
         // Fake decryption: a secret that starts with 'lost' cannot be decrypted.
         openSecret: sealed => (sealed.startsWith('lost') ? null : sealed.replace('sealed ', '')),
         watchEvent: ({ action, after }) => ({ action, json: JSON.stringify({ data: after }) }),
-        mayWatch: userId => !this.inactiveUserIds.has(userId),
+        mayReceive: ({ filter, userId }) => filter === null || !this.inactiveUserIds.has(userId),
+        changeSeenBy: (_, change) => change,
         reads: {
           reservation: () => null,
           cluster: () => ({ clusterUuid: 'c-1' }),

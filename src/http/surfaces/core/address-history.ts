@@ -40,6 +40,7 @@ const addressHistory = defineRoute({
   description:
     'The allocations, blocks, reservations and gateways that used it, each with its history. With `at`: who had it then, and the changes up to then.',
   permission: 'read',
+  scoped: true,
   reads: true,
   query: Type.Object({
     limit: Type.Optional(Type.Integer({ minimum: 1, maximum: LIMIT_MAX, default: LIMIT })),
@@ -73,7 +74,7 @@ const addressHistory = defineRoute({
     const events = `[${rows.flatMap(row => watchEvent(row)?.json ?? []).join(',')}]`
     if (query.at === undefined) return { status: 200, body: events }
     const question = { vrfId, address, atMs }
-    const tenure = await withSignal(call, signal => whoHad(call.view, question, signal))
+    const tenure = await withSignal(call, signal => whoHad(call.access, question, signal))
     const { reads } = call.view
     const occupant = tenure?.occupant ?? null
     const answer = {
@@ -84,7 +85,7 @@ const addressHistory = defineRoute({
       holder: occupant && presentHolder(reads, occupant),
       since: timestampOrNull(tenure?.sinceMs ?? null),
       until: timestampOrNull(tenure?.untilMs ?? null),
-      history_starts_at: timestampOrNull(historyStartMs(reads)),
+      history_starts_at: timestampOrNull(historyStartMs(call.access)),
       changes: JSON.parse(events),
     }
     return { status: 200, body: JSON.stringify(answer) }

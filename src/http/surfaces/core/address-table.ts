@@ -81,6 +81,7 @@ const listAddresses = defineRoute({
   description:
     'Allocations, holds and reservations of every VRF, also those outside every network. The header `Link` leads to the next page.',
   permission: 'read',
+  scoped: true,
   reads: true,
   query: Type.Object({
     ...View.properties,
@@ -115,6 +116,7 @@ const exportAddresses = defineRoute({
   summary: 'Export the list of addresses as CSV',
   description: 'Every row of `GET /api/v1/addresses`, in its order. Reads live data.',
   permission: 'read',
+  scoped: true,
   reads: true,
   query: Type.Object({
     ...View.properties,

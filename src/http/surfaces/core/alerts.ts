@@ -50,6 +50,7 @@ const listAlerts = defineRoute({
   tag: 'Networks',
   summary: 'List the alerts of all VRFs, latest first, a page at a time',
   permission: 'read',
+  scoped: true,
   reads: true,
   query: Type.Object({
     vrf: Type.Optional(vrfName),

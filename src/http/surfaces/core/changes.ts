@@ -18,6 +18,7 @@ export const listChanges = defineRoute({
   description:
     'Filters and entries are those of /api/audit-logs. `ip_address` and `user_agent` are always null.',
   permission: 'read',
+  scoped: true,
   reads: true,
   query: auditLogFilters,
   answers: { 200: { description: 'A page of results.', schema: AuditLog } },

@@ -84,6 +84,7 @@ const exportRoute = defineRoute({
   summary: 'Export VRFs, networks, addresses, ranges, reservations and numbers',
   description: `Reads live data, not a snapshot. A workbook has at most ${WORKBOOK_ROWS_MAX} rows.`,
   permission: 'read',
+  scoped: true,
   reads: true,
   query: ExportQuery,
   answers: {
@@ -116,6 +117,7 @@ const warningsRoute = defineRoute({
   summary: 'List what an export leaves out',
   description: 'Takes the parameters of the export, and as long as it does.',
   permission: 'read',
+  scoped: true,
   reads: true,
   query: ExportQuery,
   answers: { 200: { description: 'The warnings.', schema: ExportWarnings } },

@@ -117,6 +117,7 @@ export const reasonClauses: { readonly [code: string]: string } = {
   'row-too-many-tags': 'there are {n} tags already',
   'row-not-kept': 'NetBox also has what is not kept here: {list}.',
   'row-not-readable': 'The token may not read {list}, so these may be incomplete.',
+  'row-not-granted': 'no grant of yours allows it',
   'row-replaces': '{field}: {imported} instead of {stored}',
 }
 

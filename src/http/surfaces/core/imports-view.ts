@@ -8,7 +8,7 @@ import {
   unpackRows,
 } from '../../../import/index.js'
 import type { Import, ImportExceptions, Refusal } from '../../../ledger/index.js'
-import type { ImportMetadata, Reads } from '../../../service/index.js'
+import type { Access, ImportMetadata, Reads } from '../../../service/index.js'
 import { timestamp } from '../../answer/timestamps.js'
 import { describeRefusal } from '../../refusals/describe-refusal.js'
 import { formatId } from '../../request/ids.js'
@@ -27,13 +27,16 @@ type RowOutcome = {
 export class ImportView {
   /** The file's metadata. */
   readonly about: ImportMetadata
+  readonly #reads: Reads
   /** By row index; only rows that did not go as planned. */
   readonly #outcomes = new Map<number, RowOutcome>()
 
   constructor(
-    readonly reads: Reads,
+    readonly access: Access,
     readonly stored: Import,
   ) {
+    const { reads } = access.view
+    this.#reads = reads
     this.about = JSON.parse(stored.about) as ImportMetadata
     // Loading outcomes reads every part, so skip it while the import is running or if all went as planned.
     const isUnderWay = stored.state === 'applying' || stored.state === 'undoing'
@@ -74,7 +77,7 @@ export class ImportView {
     const { counts } = this.about
     for (let part = Math.floor(afterId / PART_ROWS); part < counts.length; part++) {
       if (result !== null && !this.#partMayHave(part, result)) continue
-      const storedPart = this.reads.imports.part(this.stored.uid, part)
+      const storedPart = this.#reads.imports.part(this.stored.uid, part)
       // The part has not been written yet, or the import has been deleted.
       if (storedPart === null) return
       for (const [index, planned] of unpackRows(storedPart.rows).entries()) {
@@ -105,7 +108,7 @@ export class ImportView {
     for (const [row, type, refusal] of refused)
       this.#outcomes.set(row, {
         result: 'refused',
-        why: refusalReason(this.reads, refusal),
+        why: refusalReason(this.access, refusal),
         planned: plannedAs(type),
       })
     for (const [row, type] of same) {
@@ -115,7 +118,7 @@ export class ImportView {
     for (const [row, refusal] of kept)
       this.#outcomes.set(row, {
         result: 'add',
-        why: whyNotUndone(this.reads, refusal),
+        why: whyNotUndone(this.access, refusal),
         planned: null,
       })
   }
@@ -137,17 +140,21 @@ function reasonOf(reason: string | null): Reason {
   return { reason, reason_parts: reasonParts(reason) }
 }
 
-function whyNotUndone(reads: Reads, refusal: Refusal): Reason {
+function whyNotUndone(access: Access, refusal: Refusal): Reason {
   const { reason, reason_parts: parts } =
     refusal.code === 'revision-mismatch'
       ? reasonOf('somebody has changed it since')
-      : refusalReason(reads, refusal)
+      : refusalReason(access, refusal)
   const stays = { code: 'row-stays', fields: {}, text: 'it stays:' }
   return { reason: `${stays.text} ${reason}`, reason_parts: [stays, ...parts] }
 }
 
-function refusalReason(reads: Reads, refusal: Refusal): Reason {
-  const { message, fields } = describeRefusal(refusal, formatId, reads)
+function refusalReason(access: Access, refusal: Refusal): Reason {
+  const { message, fields } = describeRefusal(
+    access.refusalAsSeen(refusal),
+    formatId,
+    access.view.reads,
+  )
   const text = message.replace(/\.$/, '')
   return { reason: text, reason_parts: [{ code: refusal.code, fields, text }] }
 }

@@ -4,9 +4,9 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { type Static, Type } from '@sinclair/typebox'
 import { FileRefused, type RowResult, readInProcess, results } from '../../../import/index.js'
-import { IMPORTS_MAX } from '../../../ledger/index.js'
+import { IMPORTS_MAX, type Import as StoredImport } from '../../../ledger/index.js'
 import { IMPORT_BYTES_MAX } from '../../../lib/index.js'
-import { planImport, Refused, type StoredPlan } from '../../../service/index.js'
+import { isOwnOf, planImport, Refused, type StoredPlan } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import { listOf } from '../../answer/schema-parts.js'
@@ -39,6 +39,7 @@ const createImport = defineRoute({
   summary: 'Upload a file and preview its import, row by row',
   description: `Send the raw file, up to ${IMPORT_BYTES_MAX / 1024 / 1024} MiB: a spreadsheet, an export from another IPAM, or a DHCP or DNS server's file. Or send multipart/form-data with \`file\` and \`choices\`: JSON with the query's options, plus \`columns\` (header: meaning) and corrected \`cells\` ([{sheet, row, column, text}]). No address or network changes until the import is applied. The last ${IMPORTS_MAX} imports are kept.`,
   permission: 'update',
+  scoped: true,
   file: true,
   example: 'IP address,Hostname\n10.0.0.50,printer-1\n',
   query: ImportQuery,
@@ -62,13 +63,15 @@ const listImports = defineRoute({
   tag,
   summary: 'List your imports, newest first',
   permission: 'read',
+  scoped: true,
   reads: true,
   answers: { 200: { description: 'Your imports.', schema: listOf(Import) } },
   handle: async call => {
     await call.awaitRead()
-    const { reads } = call.view
-    const visible = reads.imports.newest().filter(stored => isVisible(call, stored.userId))
-    const rendered = visible.map(stored => writeImport(new ImportView(reads, stored).present()))
+    const visible = call.view.reads.imports.newest().filter(stored => isVisible(call, stored))
+    const rendered = visible.map(stored =>
+      writeImport(new ImportView(call.access, stored).present()),
+    )
     return { status: 200, body: `[${rendered.join(',')}]` }
   },
 })
@@ -80,6 +83,7 @@ const readImport = defineRoute({
   tag,
   summary: 'Read an import and its progress',
   permission: 'read',
+  scoped: true,
   reads: true,
   // `tagged` is about ETags: false leaves If-None-Match and 304 out of this route's documentation.
   tagged: false,
@@ -97,6 +101,7 @@ const listImportRows = defineRoute({
   tag,
   summary: 'List the rows of an import and their results',
   permission: 'read',
+  scoped: true,
   reads: true,
   query: Type.Object({
     result: Type.Optional(Type.String({ enum: [...results] })),
@@ -127,6 +132,7 @@ const applyImport = defineRoute({
   description:
     'Returns at once; read the import for progress. It continues even if this node fails. Rows refused along the way show the reason.',
   permission: 'update',
+  scoped: true,
   answers: acceptedAnswers,
   handle: call => applyOrUndo(call, 'import.apply'),
 })
@@ -140,6 +146,7 @@ const undoImport = defineRoute({
   description:
     'Deletes what it created and reverts what it changed. Anything modified since is kept, and its row says so.',
   permission: 'update',
+  scoped: true,
   answers: acceptedAnswers,
   handle: call => applyOrUndo(call, 'import.undo'),
 })
@@ -152,6 +159,7 @@ const deleteImport = defineRoute({
   summary: "Delete an import's record",
   description: 'The imported data is kept, but the import can no longer be undone.',
   permission: 'update',
+  scoped: true,
   conditional: false,
   answers: { 204: { description: 'The record is deleted.' } },
   handle: async call => {
@@ -198,22 +206,21 @@ async function planUpload(call: Call, query: Static<typeof ImportQuery>): Promis
 }
 
 /** The import as it was before it was applied, so that a retry of the upload gets the first answer. */
-function asUploaded({ reads, stored }: ImportView): ImportView {
+function asUploaded({ access, stored }: ImportView): ImportView {
   const progress = { taken: 0, refused: 0, made: 0, kept: 0, endedMs: null }
-  return new ImportView(reads, { ...stored, ...progress, state: 'planned' })
+  return new ImportView(access, { ...stored, ...progress, state: 'planned' })
 }
 
 /** Users see their own imports and admins see all. Anonymous callers see only imports that were created anonymously. */
-function isVisible({ caller }: Call, userId: number | null): boolean {
-  return userId === (caller?.user.id ?? null) || caller?.user.role === 'admin'
+function isVisible({ caller, access }: Call, stored: StoredImport): boolean {
+  return caller === null ? stored.userId === null : isOwnOf(access, stored)
 }
 
 /** @throws Refused import-not-found */
 function findImport(call: Call, uid = call.param('id')): ImportView {
-  const { reads } = call.view
-  const storedImport = reads.imports.import(uid)
-  if (storedImport !== null && isVisible(call, storedImport.userId))
-    return new ImportView(reads, storedImport)
+  const storedImport = call.view.reads.imports.import(uid)
+  if (storedImport !== null && isVisible(call, storedImport))
+    return new ImportView(call.access, storedImport)
   throw new Refused({ code: 'import-not-found', uid: uid.slice(0, 64) })
 }
 

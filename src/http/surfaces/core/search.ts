@@ -46,6 +46,7 @@ const search = defineRoute({
   description:
     'Every word must match, in any order, part of an address, name, MAC, description, custom field, CIDR, VRF or tag. Addresses and MACs may be pasted in any notation; `vlan 10` finds what is in that VLAN. An exact address match comes first, even if free; then other addresses, including those that start with the text; then the other kinds. If there are too many, addresses get half the limit. The header `X-Total-Count` counts all results, `X-Total-Is-Minimum: true` says that there may be more, and `Link` leads to the next page.',
   permission: 'read',
+  scoped: true,
   reads: true,
   query: Type.Object({
     q: searchText,

@@ -5,6 +5,7 @@ import type { ChangePosition } from '../../../service/index.js'
 import { goDuration } from '../../answer/timestamps.js'
 import { view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
+import { withSignal } from '../../call-signal.js'
 import { dateOrTimeSchema, parsePeriodStartMs } from '../../request/dates.js'
 import { defineRoute, type Route, type Starting } from '../../route.js'
 import { listChanges } from './changes.js'
@@ -70,6 +71,7 @@ const audit = defineRoute({
   tag,
   summary: 'The latest changes, newest first',
   permission: 'read',
+  scoped: true,
   reads: true,
   query: Type.Object({
     limit: Type.Optional(
@@ -89,6 +91,7 @@ const audit = defineRoute({
 })
 
 async function latestEntries(call: Call, limit: number, sinceMs: number): Promise<string[]> {
+  if (call.access.rights?.visible) return latestInScope(call, limit, sinceMs)
   const entries: string[] = []
   let before: ChangePosition | null = null
   for (;;) {
@@ -106,6 +109,21 @@ async function latestEntries(call: Call, limit: number, sinceMs: number): Promis
     before = { revision: last.revision, n: last.n }
     await new Promise(resolve => setImmediate(resolve))
   }
+}
+
+/** Most of history may be hidden, and only the index can skip that. */
+async function latestInScope(call: Call, limit: number, fromMs: number): Promise<string[]> {
+  const any = { userId: null, actions: null, entities: null, address: null, beforeMs: null }
+  // A set, as changes that are made between two pages make some appear twice.
+  const entries = new Set<string>()
+  for (let skip = 0; entries.size < limit; ) {
+    const query = { ...any, fromMs, skip, limit: limit - entries.size }
+    const { rows } = await withSignal(call, signal => call.view.finder.changes(query, signal))
+    if (rows.length === 0) break
+    for (const entry of rows.flatMap(row => auditEntry(row) ?? [])) entries.add(entry)
+    skip += rows.length
+  }
+  return [...entries]
 }
 
 export const systemRoutes: readonly Route[] = [health, audit, listChanges]

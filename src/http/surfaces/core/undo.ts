@@ -18,6 +18,7 @@ const undo = defineRoute({
   description:
     "Undoes the revision's allocations, ranges, reservations, numbers and edits, or its resize, move or split of a network, all or nothing. 409 `changed-since` if any has changed since, `not-undoable` for other kinds of change. The token needs each step's permission: release, allocate or update.",
   permission: 'read',
+  scoped: true,
   body: Type.Object({}, { title: 'Undo', ...noExtraFields }),
   bodyOptional: true,
   example: {},

@@ -35,6 +35,7 @@ const watchRoute: Route = defineRoute({
   description:
     'Server-sent events: `id: revision.n`, `event: <action>`, `data:` a WatchEvent. With `Upgrade: websocket` the same JSON comes as one message per change. `event: end` gives a `reason`; after `closing`, `history-damaged` or `internal`, resume on another node.',
   permission: 'read',
+  scoped: true,
   reads: true,
   query: WatchQuery,
   answers: {

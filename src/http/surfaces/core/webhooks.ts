@@ -9,7 +9,7 @@ import {
   type WebhookFilter,
 } from '../../../ledger/index.js'
 import { isFailure, omitUndefined } from '../../../lib/index.js'
-import { expectResult, permits } from '../../../service/index.js'
+import { expectResult, isOwnOf } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import { listOf } from '../../answer/schema-parts.js'
 import { timestamp } from '../../answer/timestamps.js'
@@ -27,7 +27,7 @@ import { noStoreHeaders, notFound as personalNotFound } from '../ipam/ownership.
 import { WebhookTestResult } from '../ipam/webhook-schemas.js'
 import * as schemas from './webhook-schemas.js'
 
-const common = { tag: 'Webhooks for changes', guarded: true } as const
+const common = { tag: 'Webhooks for changes', guarded: true, scoped: true } as const
 const PATH = '/api/v1/webhooks'
 const pageQuery = Type.Object(pageParameters(PAGE_LIMIT_MAX))
 
@@ -223,12 +223,9 @@ function requireWebhook(call: Call): Webhook {
   return webhook
 }
 
-function isVisible({ caller, view }: Call, { userId, filter }: Webhook): boolean {
-  if (filter === null) return false
-  if (caller === null) return userId === NO_OWNER
-  // The role as it is now: the one in `caller` is from before the read.
-  const user = view.reads.identities().user(caller.user.id)
-  return user !== null && (userId === user.id || permits(user.role, 'admin'))
+function isVisible({ caller, access }: Call, webhook: Webhook): boolean {
+  if (webhook.filter === null) return false
+  return caller === null ? webhook.userId === NO_OWNER : isOwnOf(access, webhook)
 }
 
 export function webhookLimits(options: LimitOptions): readonly LimitRule[] {

@@ -1,0 +1,37 @@
+// What a webhook may be sent: what its maker may see at that moment, through the token with which it was made.
+import {
+  type Change,
+  type IdentityView,
+  NO_OWNER,
+  type Visible,
+  type Webhook,
+} from '../../ledger/index.js'
+import type { WebhookJobDependencies } from './webhook-job.js'
+
+type AccessReads = {
+  identities(): IdentityView
+  changeInScope(visible: Visible, change: Change): Change | null
+}
+
+/** @param isOpen whether anybody may watch changes on this node, without a token */
+export function webhookAccess(
+  reads: () => AccessReads,
+  { isOpen }: { readonly isOpen: boolean },
+): Pick<WebhookJobDependencies, 'mayReceive' | 'changeSeenBy'> {
+  const rightsOf = ({ userId, narrowing }: Webhook) =>
+    reads().identities().rightsOf(userId, narrowing)
+  return {
+    mayReceive: webhook => {
+      const { userId, filter } = webhook
+      if (userId === NO_OWNER) return filter === null || isOpen
+      if (reads().identities().user(userId)?.isActive !== true) return false
+      const { isConfined, levelMax } = rightsOf(webhook)
+      // Those of /ipam have no filter, and their events are not scoped.
+      return !isConfined || (filter !== null && levelMax === 'manage')
+    },
+    changeSeenBy: (webhook, change) => {
+      const visible = webhook.userId === NO_OWNER ? null : rightsOf(webhook).visible
+      return visible === null ? change : reads().changeInScope(visible, change)
+    },
+  }
+}

@@ -1,0 +1,119 @@
+// What a confined caller sees of a change: each image whose subject was in the scope then. Contents count where their
+// network was, so a later split shows nothing of the larger network's past, and a later merge hides nothing.
+import {
+  type Change,
+  type Cidr,
+  type Image,
+  lastAddress,
+  type Network,
+  parseAddress,
+  parseCidr,
+  type Visible,
+} from '../ledger/index.js'
+import { isFailure } from '../lib/index.js'
+import type { Database, Statement } from './open.js'
+import { type PreparedSelect, RecordReader } from './records/record-table.js'
+import { storedTables } from './records/stored-tables.js'
+import { packChangePosition, parseChangeLine } from './tables/change-encoding.js'
+
+/** `cidr` is null outside every network. */
+type Site = { readonly vrfId: number; readonly cidr: Cidr | null }
+
+/** Repeats the condition of the index, without which SQLite would not use it. */
+const OF_NETWORK = `SELECT line FROM changes INDEXED BY changes_by_network
+  WHERE instr(line, '","network",') > 0 AND json_valid(line) AND json_extract(line, '$[7]') = 'network'
+    AND json_extract(line, '$[8]') = ?`
+
+export class ChangeScope {
+  readonly #next: Statement<[number, number], string>
+  readonly #last: Statement<[number], string>
+  readonly #network: PreparedSelect<[number], Network>
+  readonly #outsideVrf: Statement<[number], number>
+  readonly #reservationVrf: Statement<[number], number>
+
+  constructor(db: Database) {
+    const column = <P extends unknown[], Value>(text: string) =>
+      db.prepare(text).pluck() as Statement<P, Value>
+    this.#next = column(`${OF_NETWORK} AND position >= ? ORDER BY position LIMIT 1`)
+    this.#last = column(`${OF_NETWORK} ORDER BY position DESC LIMIT 1`)
+    this.#network = new RecordReader(db, storedTables.networks).select('WHERE id = ?')
+    this.#outsideVrf = column('SELECT vrf_id FROM outside_networks WHERE id = ?')
+    this.#reservationVrf = column('SELECT vrf_id FROM reservations WHERE id = ?')
+  }
+
+  /** @returns the same object if all of it is shown, and null if nothing is */
+  seenIn<C extends Change>(visible: Visible, change: C): C | null {
+    const shown = (image: Image | null, revision: number) =>
+      image !== null && this.#shows(visible, change, image, revision) ? image : null
+    const before = shown(change.before, change.revision)
+    const after = shown(change.after, change.revision + 1)
+    if (before === null && after === null) return null
+    const isWhole = before === change.before && after === change.after
+    return isWhole ? change : { ...change, before, after }
+  }
+
+  /** @param revision the image is of the time just before it */
+  #shows(visible: Visible, { entity, entityId }: Change, image: Image, revision: number): boolean {
+    if (entity === 'vrf') return visible.vrfIds.has(entityId)
+    if (entity === 'number-pool') return visible.poolIds.has(entityId)
+    if (entity === 'number') return visible.poolIds.has(Number(image.pool_id))
+    if (entity === 'network') return covers(visible, siteOf(image), image)
+    if (entity !== 'allocation' && entity !== 'range' && entity !== 'reservation') return false
+    // A reservation's images name no VRF. For the others, their own addresses rule out most.
+    if (entity !== 'reservation') {
+      const vrfId = Number(image.vrf_id)
+      if (visible.vrfIds.has(vrfId)) return true
+      if (!covers(visible, { vrfId, cidr: null }, image)) return false
+    }
+    const site =
+      typeof image.network_id === 'number'
+        ? this.#siteBefore(image.network_id, revision)
+        : outsideOf(this.#reservationVrf.get(entityId))
+    return covers(visible, site, image)
+  }
+
+  /** Where the network was just before the revision; if it did not exist, where it began or ended. */
+  #siteBefore(networkId: number, revision: number): Site | null {
+    const next = this.#next.get(networkId, packChangePosition({ revision, n: 0 }))
+    const network = next === undefined ? this.#network.get(networkId) : null
+    if (network !== null) return { vrfId: network.vrfId, cidr: network }
+    const line = next ?? this.#last.get(networkId)
+    if (line === undefined) return outsideOf(this.#outsideVrf.get(networkId))
+    const { before, after } = parseChangeLine(line)
+    return siteOf(before ?? after ?? {})
+  }
+}
+
+function siteOf(network: Image): Site | null {
+  const cidr = parseCidr(String(network.cidr))
+  return isFailure(cidr) ? null : { vrfId: Number(network.vrf_id), cidr }
+}
+
+function outsideOf(vrfId: number | undefined): Site | null {
+  return vrfId === undefined ? null : { vrfId, cidr: null }
+}
+
+/** Outside every network, the image's own addresses count. */
+function covers(visible: Visible, site: Site | null, image: Image): boolean {
+  if (site === null) return false
+  if (visible.vrfIds.has(site.vrfId)) return true
+  const scopes = visible.cidrs.get(site.vrfId)
+  const span = scopes && (site.cidr === null ? spanOfImage(image) : spanOf(site.cidr))
+  if (!scopes || !span) return false
+  return scopes.some(
+    scope =>
+      scope.family === span.family && scope.first <= span.first && span.last <= lastAddress(scope),
+  )
+}
+
+function spanOf(cidr: Cidr) {
+  return { family: cidr.family, first: cidr.first, last: lastAddress(cidr) }
+}
+
+function spanOfImage(image: Image) {
+  const cidr = typeof image.cidr === 'string' ? parseCidr(image.cidr) : null
+  if (cidr !== null) return isFailure(cidr) ? null : spanOf(cidr)
+  const first = parseAddress(String(image.ip ?? image.first))
+  const last = parseAddress(String(image.end_ip ?? image.last ?? image.ip))
+  return first && last && { family: first.family, first: first.value, last: last.value }
+}

@@ -1,0 +1,40 @@
+// Where a scope's rows are in the table `listing`, and how many, found from the counts in `listing_blocks`.
+import type { FinderScope } from '../finder-queries.js'
+import type { Database } from '../open.js'
+import { type Sql, sql } from './conditions.js'
+import { BLOCK_BITS, scopeCheck } from './scope-checks.js'
+
+export type ListingExtent = {
+  /** The rows of the blocks that the scope touches. */
+  readonly rowCount: number
+  /** False if the scope has a part of a block, so that `rowCount` may be too high. */
+  readonly isExact: boolean
+  /** Bounds that the index by address can use: the lower one, then the upper. */
+  readonly bounds: readonly Sql[]
+  /** Has SQLite read only the rows of those blocks. */
+  readonly inBlocks: Sql
+}
+
+/** Sorts after every address of the block. */
+const endOf = (block: string) => `CAST(${block} || x'${'ff'.repeat(16)}' AS BLOB)`
+
+export function extentOf(
+  db: Database,
+  scope: FinderScope,
+  deletedNetworks: readonly number[],
+): ListingExtent {
+  const blocks = `FROM listing_blocks
+    WHERE (${scopeCheck(scope, true).text}) AND network_id NOT IN (${deletedNetworks})`
+  const [rowCount, first, last] = db
+    .prepare(`SELECT total(count), min(first), ${endOf('max(first)')} ${blocks}`)
+    .raw()
+    .get() as [number, Uint8Array, Uint8Array]
+  const cidrs = [...scope.cidrs.values()].flat()
+  return {
+    rowCount,
+    isExact: cidrs.every(({ family, prefixLength }) => prefixLength <= BLOCK_BITS[family]),
+    bounds: [sql('first >= ?', first), sql('first <= ?', last)],
+    inBlocks: sql(`id IN (SELECT l.id FROM (SELECT DISTINCT first ${blocks}) b
+      CROSS JOIN listing l INDEXED BY listing_by_first ON l.first BETWEEN b.first AND ${endOf('b.first')})`),
+  }
+}
