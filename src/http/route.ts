@@ -89,6 +89,8 @@ type RouteMetadata = {
   readonly direct?: true
   /** Non-loopback clients need an admin token, even with `auth.core: open`. */
   readonly guarded?: true
+  /** Every client needs a token, and its role counts, even with `auth.core: open`. */
+  readonly signedIn?: true
   /** Exempt from rate limits. */
   readonly unlimited?: true
   /** Name of an additional rate limit, one of those that the route's API defines. */

@@ -95,6 +95,7 @@ function bearerOf({ request, surface }: Call): string | null {
  */
 function needsToken(call: Call, route: Route): boolean {
   if (call.surface.signIn === 'always' || call.app.options.auth === 'required') return true
+  if (route.signedIn) return true
   return route.guarded === true && !isLoopback(clientAddressOf(call) ?? '')
 }
 

@@ -1,5 +1,6 @@
 // Sends lists as JSON arrays. Without `limit` the whole list is sent; with it, one page and a link to the next.
 
+import { setImmediate } from 'node:timers/promises'
 import { Type } from '@sinclair/typebox'
 import type { CountedSlice } from '../../service/index.js'
 import { ApiError, invalidValueError } from '../answer/api-error.js'
@@ -11,6 +12,7 @@ import { readAhead } from './read-ahead.js'
 
 /** Longer lists are read in a thread and streamed. */
 const SHORT_LIST_MAX = 200
+const ITEMS_PER_SLICE = 500
 
 export function pageParameters(limitMax: number) {
   return {
@@ -53,6 +55,33 @@ export type InnerListSource<T> = PageSource<T> & {
 }
 
 type PagingQuery = { readonly limit?: number; readonly cursor?: string }
+
+/** @param items sorted by id */
+export function inMemoryList<T extends { readonly id: number }>(
+  items: readonly T[],
+  render: (item: T) => string,
+): ListSource<T> {
+  return {
+    page: ({ afterId, limit }) => {
+      let [from, to] = [0, items.length]
+      while (from < to) {
+        const middle = (from + to) >> 1
+        if ((items[middle]?.id ?? 0) <= afterId) from = middle + 1
+        else to = middle
+      }
+      return items.slice(from, from + limit)
+    },
+    async *scan(signal) {
+      for (let offset = 0; offset < items.length; offset += ITEMS_PER_SLICE) {
+        signal.throwIfAborted()
+        yield items.slice(offset, offset + ITEMS_PER_SLICE)
+        await setImmediate()
+      }
+    },
+    idOf: ({ id }) => id,
+    render,
+  }
+}
 
 /** Returns a page, or streams the whole list and returns null. Call `call.awaitRead()` first. */
 export async function answerList<T>(

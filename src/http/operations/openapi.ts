@@ -135,7 +135,7 @@ class Examples {
 function securityOf(route: Route, surface: Surface, auth: HttpOptions['auth']) {
   if (route.permission === 'open') return []
   const bearerRequirement = [{ bearer: [`ipam:${route.permission}`] }]
-  return auth === 'required' || surface.signIn === 'always'
+  return auth === 'required' || surface.signIn === 'always' || route.signedIn
     ? bearerRequirement
     : [...bearerRequirement, {}]
 }

@@ -23,7 +23,15 @@ export const plainIdFormat: IdFormat = {
 /** The id of an allocated number, such as a VLAN id or an AS number. */
 export const formatNumberId = (id: number) => `num-${id}`
 
-type EntityName = 'Network' | 'Allocation' | 'Range' | 'Reservation' | 'Number' | 'VRF'
+type EntityName =
+  | 'Network'
+  | 'Allocation'
+  | 'Range'
+  | 'Reservation'
+  | 'Number'
+  | 'VRF'
+  | 'Team'
+  | 'Grant'
 const prefixes: { readonly [noun in EntityName]: string } = {
   Network: 'net-',
   Allocation: 'alloc-',
@@ -31,6 +39,8 @@ const prefixes: { readonly [noun in EntityName]: string } = {
   Reservation: 'reservation-',
   Number: 'num-',
   VRF: 'vrf-',
+  Team: 'team-',
+  Grant: 'grant-',
 }
 
 /** Far below 2^53, so that no id loses a digit. */
@@ -56,8 +66,8 @@ export function requireIdOrStepRef<Ref>(entity: EntityName, id: string | Ref): n
 /** @throws ApiError 404 */
 export function notFound(entity: EntityName, text: string): never {
   const truncated = text.length <= 100 ? text : `${text.slice(0, 100)}…`
-  // VRFs have names, so no hint about ids.
-  const isMalformedId = entity !== 'VRF' && parseId(entity, text) === null
+  // VRFs and teams have names, so no hint about ids.
+  const isMalformedId = entity !== 'VRF' && entity !== 'Team' && parseId(entity, text) === null
   const hint = isMalformedId ? `; its id looks like ${prefixes[entity]}1` : ''
   throw new ApiError(
     404,

@@ -10,6 +10,8 @@ import { enumSchemaOf, noExtraFields } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
 import { submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
+import { GrantView } from './access-scopes.js'
+import { presentGrants } from './grants.js'
 
 const tag = 'Sign-in'
 
@@ -26,6 +28,8 @@ const Session = Type.Object(
         { title: 'SessionUser', ...noExtraFields },
       ),
     ]),
+    confined: Type.Boolean({ description: 'The user sees only what `grants` cover.' }),
+    grants: Type.Array(GrantView.schema, { description: "The user's own, and their teams'." }),
     open: Type.Boolean({
       description: 'Networks and addresses can be read and changed without signing in.',
     }),
@@ -98,8 +102,11 @@ const endSession = defineRoute({
 
 function sessionAnswer(call: Call, user: User | null, headers: string[] = []) {
   const { options, version, cluster } = call.app
+  const rights = user && call.view.reads.identities().rightsOf(user.id, null)
   const body: Static<typeof Session> = {
     user: user === null ? null : presentUser(user),
+    confined: options.auth !== 'open' && rights?.isConfined === true,
+    grants: presentGrants(call, rights?.allowances('view') ?? []),
     open: options.auth === 'open',
     local_only: options.listen.every(({ host }) => isLoopback(host)),
     mode: cluster.mode,

@@ -2,6 +2,7 @@
 
 import { formatId } from '../../request/ids.js'
 import type { Surface } from '../../surface.js'
+import { accountRoutes } from './accounts.js'
 import { addressHistoryRoutes } from './address-history.js'
 import { addressTableRoutes } from './address-table.js'
 import { alertRoutes } from './alerts.js'
@@ -11,6 +12,7 @@ import { clockRoutes } from './clock.js'
 import { clusterRoutes } from './cluster.js'
 import { effectsRoutes } from './effects.js'
 import { exportRoutes } from './exports.js'
+import { grantRoutes } from './grants.js'
 import { importRoutes } from './imports.js'
 import { memberRoutes } from './members.js'
 import { networkReshapeRoutes } from './network-reshape.js'
@@ -23,6 +25,8 @@ import { ErrorBody } from './schemas.js'
 import { searchRoutes } from './search.js'
 import { sessionRoutes } from './session.js'
 import { systemRoutes } from './system.js'
+import { teamRoutes } from './teams.js'
+import { tokenRoutes } from './tokens.js'
 import { transactionRoutes } from './transactions.js'
 import { undoRoutes } from './undo.js'
 import { vrfRoutes } from './vrfs.js'
@@ -56,6 +60,10 @@ export const coreSurface: Surface = {
     ...systemRoutes,
     ...searchRoutes,
     ...sessionRoutes,
+    ...teamRoutes,
+    ...grantRoutes,
+    ...tokenRoutes,
+    ...accountRoutes,
     ...backupRoutes,
     ...effectsRoutes,
     ...clusterRoutes,

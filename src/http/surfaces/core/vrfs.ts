@@ -1,11 +1,10 @@
 // /api/v1/vrfs: address spaces; ranges in different ones may overlap.
-import { setImmediate } from 'node:timers/promises'
 import { Type } from '@sinclair/typebox'
 import { VRFS_MAX, type Vrf } from '../../../ledger/index.js'
 import { omitUndefined } from '../../../lib/index.js'
 import { listOf } from '../../answer/schema-parts.js'
 import { expectVrf, submit } from '../../commands/submit.js'
-import { answerList, pageParameters } from '../../lists/lists.js'
+import { answerList, inMemoryList, pageParameters } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
 import { formatId, notFound, requireId } from '../../request/ids.js'
 import { ifMatchRevision, isNotModified } from '../../request/request-headers.js'
@@ -15,7 +14,6 @@ import * as schemas from './schemas.js'
 import * as views from './views.js'
 
 const tag = 'VRFs'
-const VRFS_PER_SLICE = 500
 
 const listVrfs = defineRoute({
   method: 'GET',
@@ -31,12 +29,7 @@ const listVrfs = defineRoute({
   handle: async (call, { query }) => {
     await call.awaitRead()
     const vrfs = call.view.reads.vrfs()
-    return answerList(call, query, {
-      page: ({ afterId, limit }) => pageAfter(vrfs, afterId, limit),
-      scan: signal => inSlices(vrfs, signal),
-      idOf: vrf => vrf.id,
-      render: views.Vrf.toJson,
-    })
+    return answerList(call, query, inMemoryList(vrfs, views.Vrf.toJson))
   },
 })
 
@@ -129,25 +122,6 @@ const deleteVrf = defineRoute({
     return { status: 204, body: null, headers }
   },
 })
-
-/** Binary search; `vrfs` must be sorted by id. */
-function pageAfter(vrfs: readonly Vrf[], afterId: number, limit: number): readonly Vrf[] {
-  let [from, to] = [0, vrfs.length]
-  while (from < to) {
-    const middle = (from + to) >> 1
-    if ((vrfs[middle]?.id ?? 0) <= afterId) from = middle + 1
-    else to = middle
-  }
-  return vrfs.slice(from, from + limit)
-}
-
-async function* inSlices(vrfs: readonly Vrf[], signal: AbortSignal) {
-  for (let offset = 0; offset < vrfs.length; offset += VRFS_PER_SLICE) {
-    signal.throwIfAborted()
-    yield vrfs.slice(offset, offset + VRFS_PER_SLICE)
-    await setImmediate()
-  }
-}
 
 function vrfAnswer(vrf: Vrf, status: number, headers: string[]): Answer {
   headers.push('ETag', `"${vrf.revision}"`)

@@ -2,7 +2,7 @@
 
 import type { Static } from '@sinclair/typebox'
 import { Type } from '@sinclair/typebox'
-import { parseAddress, parseCidr } from '../../../ledger/index.js'
+import { type Command, parseAddress, parseCidr } from '../../../ledger/index.js'
 import { isFailure } from '../../../lib/index.js'
 import { expectResult, permits, Refused } from '../../../service/index.js'
 import { requirePermission } from '../../access/authorize.js'
@@ -44,26 +44,7 @@ const createToken = defineRoute({
     const { user, principal } = callerOf(call)
     // The caller must have signed in with a password; a permanent token cannot create another.
     requireAccessToken(principal.kind)
-    // `text` is the token itself, and `hint` its first characters.
-    const { text, hash, hint } = call.app.service.secrets.newApiToken()
-    const { result, headers } = await submit(
-      call,
-      {
-        type: 'api-token.create',
-        userId: user.id,
-        description: body.description ?? null,
-        hash,
-        hint,
-        addresses: (body.ip_restrictions ?? []).map(requireCidr),
-        ...expiryOf(call, body),
-      },
-      body,
-    )
-    const { token } = expectResult(result, 'api-token')
-    const id = tokenId(token.id)
-    // A different hash means the result was replayed for a repeated Idempotency-Key.
-    if (token.hash !== hash) throw tokenAlreadyShownError(id)
-    headers.push('Location', `${PATH}/${id}`, ...noStoreHeaders)
+    const { token, text, headers } = await makeToken(call, PATH, { userId: user.id }, body)
     return { status: 201, body: CreatedPermanentToken.toJson(token, text), headers }
   },
 })
@@ -106,21 +87,57 @@ const revokeToken = defineRoute({
   permission: 'read',
   answers: { 200: { description: 'Revoked on all nodes.', schema: Message } },
   handle: async call => {
-    const text = call.param('id')
-    const plan = async () => {
-      const id = findToken(call, text)
-      const ownerId = call.view.reads.identities().apiToken(id)?.userId
-      if (ownerId !== undefined && ownerId !== callerOf(call).user.id)
-        await requirePermission(call, 'admin')
-      return { type: 'api-token.revoke', id } as const
-    }
-    const { headers } = await submitOrReplay(call, plan, null).catch(error => {
-      const isMissing = error instanceof Refused && error.refusal.code === 'api-token-not-found'
-      throw isMissing ? tokenNotFoundError(text) : error
-    })
+    const headers = await revokeTokenInPath(call)
     return messageAnswer(call, { en: 'The token was revoked.', zh: '令牌已撤销' }, headers)
   },
 })
+
+/** @param path of the collection, for `Location` @returns the token, its secret text, and the response's headers */
+export async function makeToken(
+  call: Call,
+  path: string,
+  terms: Pick<Command<'api-token.create'>, 'userId' | 'narrowing'>,
+  body: Static<typeof NewPermanentToken>,
+) {
+  // `text` is the token itself, and `hint` its first characters.
+  const { text, hash, hint } = call.app.service.secrets.newApiToken()
+  const { result, headers } = await submit(
+    call,
+    {
+      type: 'api-token.create',
+      ...terms,
+      description: body.description ?? null,
+      hash,
+      hint,
+      addresses: (body.ip_restrictions ?? []).map(requireCidr),
+      ...expiryOf(call, body),
+    },
+    body,
+  )
+  const { token } = expectResult(result, 'api-token')
+  const id = tokenId(token.id)
+  // A different hash means the result was replayed for a repeated Idempotency-Key.
+  if (token.hash !== hash) throw tokenAlreadyShownError(id)
+  headers.push('Location', `${path}/${id}`, ...noStoreHeaders)
+  return { token, text, headers }
+}
+
+/** @returns the response's headers @throws ApiError 404; Refused */
+export async function revokeTokenInPath(call: Call): Promise<readonly string[]> {
+  const text = call.param('id')
+  const plan = async () => {
+    const id = findToken(call, text)
+    const ownerId = call.view.reads.identities().apiToken(id)?.userId
+    if (ownerId !== undefined && ownerId !== callerOf(call).user.id)
+      await requirePermission(call, 'admin')
+    return { type: 'api-token.revoke', id } as const
+  }
+  const { headers } = await submitOrReplay(call, plan, null).catch(error => {
+    const isMissing = error instanceof Refused && error.refusal.code === 'api-token-not-found'
+    throw isMissing ? tokenNotFoundError(text) : error
+  })
+  return headers
+}
 
 /** The numeric id of the caller's token; an admin may also ask for another user's. @throws ApiError 404 */
 function findToken(call: Call, text: string): number {

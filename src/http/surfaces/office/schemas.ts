@@ -84,10 +84,25 @@ export const SignedIn = view<IssuedToken, UserRow>('SignedIn', {
 
 export const Profile = view<UserRow>('Profile', profileFields)
 
+export const Identity = Type.Object(
+  {
+    issuer: Type.String({ description: 'The provider, as the log names it at a sign-in.' }),
+    subject: Type.String({ description: "The ID token's `sub`, or the LDAP entry's UUID." }),
+  },
+  { title: 'Identity', ...noExtraFields },
+)
+
 export const User = view<UserRow>('User', {
   ...profileFields,
   is_active: [Type.Boolean(), user => user.isActive],
   last_login: nullableTimestampField(user => user.lastLoginMs),
+  is_service: [Type.Boolean({ description: 'Has tokens only.' }), user => user.isService],
+  identity: [Type.Union([Type.Null(), Identity]), user => user.identity],
+  groups: [
+    Type.Array(Type.String(), { description: 'From the last sign-in at the identity provider.' }),
+    user => user.groups,
+  ],
+  tokens_until: nullableTimestampField(user => user.tokensUntilMs),
 })
 
 export const ProfileChange = Type.Object(
@@ -186,13 +201,17 @@ export function parseTokenId(text: string): number | null {
   return /^pt_[1-9]\d{0,14}$/.test(text) ? Number(text.slice('pt_'.length)) : null
 }
 
-const tokenFields: ViewFields<ApiToken, unknown> = {
-  token_id: [Type.String({ examples: ['pt_1'] }), ({ id }) => tokenId(id)],
+export const tokenDetails: ViewFields<ApiToken, unknown> = {
   hint: [Type.String({ description: 'The start of the token.' }), ({ hint }) => hint],
   description: [stringOrNull, ({ description }) => description],
   expires_at: nullableTimestampField(({ expiresMs }) => expiresMs),
   ip_restrictions: [Type.Array(Type.String()), ({ addresses }) => addresses],
   created_at: timestampField(({ createdMs }) => createdMs),
+}
+
+const tokenFields: ViewFields<ApiToken, unknown> = {
+  token_id: [Type.String({ examples: ['pt_1'] }), ({ id }) => tokenId(id)],
+  ...tokenDetails,
   is_revoked: [
     Type.Boolean({ description: 'Always false: revoked tokens are not listed.' }),
     () => false,
