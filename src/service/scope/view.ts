@@ -54,6 +54,10 @@ function scopedReads(sight: Sight): Reads {
       }),
     }),
     regions: closedBut(sight, {
+      reservationByUid: uid => {
+        const reservation = whole.regions.reservationByUid(uid)
+        return reservation !== null && sight.showsContent(reservation) ? reservation : null
+      },
       regionAt: address => {
         const region = whole.regions.regionAt(address)
         return region !== null && sight.showsNetwork(region) ? region : null
