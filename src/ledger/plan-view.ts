@@ -3,6 +3,7 @@
 import { isFailure } from '../lib/index.js'
 import { refuseUngrantedStep } from './access/command-scopes.js'
 import { actAs } from './access/principal.js'
+import { replayFor } from './access/replays.js'
 import type { Rights } from './access/rights.js'
 import type { Address } from './address/address-text.js'
 import { type AddressRange, type Cidr, rangeSize } from './address/range.js'
@@ -11,11 +12,11 @@ import { freeBlocksOf } from './address-space/free-blocks.js'
 import { type Occupant, type OccupantRange, occupantsOf } from './address-space/occupants.js'
 import { countHeld } from './address-space/outside-networks.js'
 import { countFreeUsable, countOffered, offeredHostRanges } from './address-space/usable-space.js'
-import type { Command } from './commands.js'
+import type { Command, IdempotencyKey } from './commands.js'
 import type { Network, NumberClaim } from './entities.js'
 import type { Principal } from './identity/entities.js'
 import type { ImportCommand } from './imports/steps.js'
-import type { Refusal } from './outcomes.js'
+import type { Outcome, Refusal } from './outcomes.js'
 import type { LedgerRows } from './ports.js'
 import type { Range } from './ranges/entities.js'
 import { CommandContext, type LedgerState } from './rules/command-context.js'
@@ -158,11 +159,20 @@ export class PlanView {
     return refuseUngrantedStep(context, step)?.refusal ?? null
   }
 
-  /** Revision, time and origin matter only to what is written. */
-  #context(principal: Principal | null = null): CommandContext {
+  /** What the ledger would answer at `revision` to a request with this key; null if the key is new. */
+  storedOutcome(
+    key: IdempotencyKey,
+    principal: Principal | null,
+    revision: number,
+  ): Outcome | null {
+    return replayFor(this.#context(principal, revision), key)
+  }
+
+  /** Time and origin matter only to what is written. */
+  #context(principal: Principal | null = null, revision = 0): CommandContext {
     const state = this.state()
     const version = state.cluster?.commandVersion ?? 1
-    const context = new CommandContext(this.rows, state, 0, 0, NOBODY, version)
+    const context = new CommandContext(this.rows, state, revision, 0, NOBODY, version)
     actAs(context, principal)
     return context
   }

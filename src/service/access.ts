@@ -22,7 +22,7 @@ import type { ChangePosition, Reads } from '../store/index.js'
 import { FinderBusyError } from '../store/index.js'
 import type { OpenSink } from './changes/watch-hub.js'
 import { Refused, replayedFrom } from './refusals.js'
-import { outcomeSeenBy, refusalSeenBy } from './scope/outcomes.js'
+import { refusalSeenBy } from './scope/refusals.js'
 import { Sight } from './scope/sight.js'
 import { scopedView } from './scope/view.js'
 import type { Service } from './service.js'
@@ -143,8 +143,7 @@ export class Access {
     const isDenied = !outcome.ok && outcome.refusal.code === 'not-permitted'
     const isOutdated = isDenied && permission !== this.#namedPermission()
     if (isOutdated) return this.submit(command, idempotency, version)
-    const { sight } = this
-    return sight === null ? outcome : outcomeSeenBy(sight, outcome, replayedFrom(outcome) !== null)
+    return this.#outcomeAsSeen(outcome, replayedFrom(outcome) !== null)
   }
 
   /** What the command would do. Call `read` first. @throws Refused as the command would be */
@@ -179,9 +178,9 @@ export class Access {
    * is new. Call `read` first: it brings the outcomes up to date, and refuses a caller who has lost the right.
    */
   storedOutcome(key: IdempotencyKey): Outcome | null {
-    const outcome = this.service.internal.store.reads.storedOutcome(key, this.revision)
-    const { sight } = this
-    return outcome === null || sight === null ? outcome : outcomeSeenBy(sight, outcome, true)
+    const { plan } = this.service.internal.store.reads
+    const outcome = plan.storedOutcome(key, this.#principal(this.#namedPermission()), this.revision)
+    return outcome && this.#outcomeAsSeen(outcome, true)
   }
 
   /** Adds to what the caller must be permitted, from now on. @throws GatewayError, Refused not-permitted */
@@ -226,6 +225,13 @@ export class Access {
       cancelTimer()
       unsubscribe()
     }
+  }
+
+  /** A result needs no care: the ledger makes and replays it only for a caller who sees its subject. */
+  #outcomeAsSeen(outcome: Outcome, isReplay: boolean): Outcome {
+    const sight = outcome.ok ? null : this.sight
+    if (outcome.ok || sight === null) return outcome
+    return { ...outcome, refusal: refusalSeenBy(sight, outcome.refusal, isReplay) }
   }
 
   #note(outcome: Outcome): Outcome {

@@ -13,7 +13,6 @@ import type {
   Comment,
   Country,
   GenericEntityRows,
-  IdempotencyKey,
   IdentityView,
   Nesting,
   Network,
@@ -23,7 +22,6 @@ import type {
   NumberKind,
   NumberPool,
   Occupant,
-  Outcome,
   PendingRows,
   PlanView,
   PoolFigures,
@@ -296,6 +294,4 @@ export interface Reads
   /** Tag definitions, custom fields and settings. */
   catalogue(): CatalogueView
   tagUses(): TagUsesView
-  /** What the ledger would answer at `revision` to a request with this key; null if the key is new. */
-  storedOutcome(key: IdempotencyKey, revision: number): Outcome | null
 }

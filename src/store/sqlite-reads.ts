@@ -17,7 +17,6 @@ import type {
   NumberFigures,
   NumberKind,
   NumberPool,
-  Outcome,
   PendingRows,
   PlanView,
   PoolFigures,
@@ -27,7 +26,6 @@ import type {
   TagUsesView,
   Vrf,
 } from '../ledger/index.js'
-import { type IdempotencyKey, replayIdempotentOutcome } from '../ledger/index.js'
 import { ActiveReservations, hasExactReservation } from './active-reservations.js'
 import { AlertPages } from './alert-pages.js'
 import { ClaimPages } from './claim-pages.js'
@@ -135,10 +133,6 @@ export class SqliteReads implements Reads {
 
   catalogue(): CatalogueView {
     return this.#ledger.catalogue()
-  }
-
-  storedOutcome(key: IdempotencyKey, revision: number): Outcome | null {
-    return replayIdempotentOutcome(this.#ledger.rows, key, revision)
   }
 
   vrf(id: number): Vrf | null {

@@ -88,7 +88,7 @@ t.test('a refusal names no hidden holder, pool or network', async t => {
   await admin('POST reservations', { cidr: '172.16.0.0/16' })
   const refused = [
     await anna('POST number-pools/ours/allocate', { value: '1' }),
-    await anna('POST number-pools/ours/release', { value: '2' }),
+    await anna('DELETE /api/ipam/vlans/2/'),
     await anna('POST reservations', { cidr: '172.16.1.0/25' }),
   ]
   for (const { status, text } of refused) {
@@ -108,7 +108,7 @@ t.test('an answer is replayed only while its subject is visible', async t => {
   t.same([first.status, (await allocate()).text], [201, first.text])
   gateway.apply({ type: 'grant.delete', id: 1 })
   const { status, text } = await allocate()
-  t.equal(status, 404)
+  t.equal(status, 403)
   t.notMatch(text, /10\.1\./)
 })
 
@@ -139,4 +139,17 @@ t.test('a member changes their own profile and password, and signs out', async t
   const again = asking((await anna('PUT /api/auth/password', body)).json.access_token)
   t.equal((await again('POST /api/auth/logout')).status, 200)
   t.equal((await again('GET networks')).status, 401)
+})
+
+t.test("a member's browser session reads the scope, and ends", async t => {
+  const { harness } = (await startScoped(t, 'view')).office
+  const credentials = { username: 'anna', password: PASSWORD }
+  const { headers } = await harness.call('POST', '/api/v1/session', credentials)
+  const cookie = headers.get('set-cookie')?.split(';')[0] ?? ''
+  const ask = (method: string, path: string) =>
+    harness.call(method, `/api/v1/${path}`, undefined, { cookie })
+  t.equal((await ask('GET', 'networks')).json.length, 2)
+  t.equal((await ask('GET', 'networks/forecast?ids=net-3')).status, 200)
+  t.equal((await ask('DELETE', 'session')).status, 204)
+  t.equal((await ask('GET', 'networks')).status, 401)
 })

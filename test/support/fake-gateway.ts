@@ -19,7 +19,6 @@ import {
   type NumberClaim,
   type NumberKind,
   type Outcome,
-  replayIdempotentOutcome,
 } from '../../src/ledger/index.js'
 import type { SnapshotSource } from '../../src/raft/index.js'
 import type {
@@ -178,7 +177,6 @@ export class FakeGateway implements GatewayView {
       identities: () => ledger.identities(),
       catalogue: () => ledger.catalogue(),
       tagUses: () => ledger.tagUses(),
-      storedOutcome: (key, revision) => replayIdempotentOutcome(rows, key, revision),
       plan: ledger.plan,
       inNetworks: ids => addressReads.inNetworks(ids),
       vrf: id => ledger.vrf(id),

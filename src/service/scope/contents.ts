@@ -40,7 +40,7 @@ export function scopedContents(sight: Sight): AddressReads {
     allocationPage: ({ networkId, ended }, page) => {
       if (networkId === null) return byId(next => inScope().allocationPage(ended, next), page)
       const network = whole.network(networkId)
-      if (network === null || !(network.isOutside || sight.showsNetwork(network))) return []
+      if (network !== null && !network.isOutside && !sight.showsNetwork(network)) return []
       return byId(next => whole.allocationPage({ networkId, ended }, next), page)
     },
     claimCount: (id, kind) => {

@@ -61,7 +61,8 @@ export function scopedPlan(sight: Sight): PlanReads {
     networksInVlan: claim =>
       sight.showsPool(claim.poolId) ? shown(plan.networksInVlan(claim)) : [],
     networksWithVlanNumber: vlanId => shown(plan.networksWithVlanNumber(vlanId)),
-    // `Access` gives dry runs, with the caller's rights.
+    // `Access` gives dry runs and stored outcomes, with the caller's rights.
+    storedOutcome: closed(sight),
     preview: closed(sight),
     subnetRefusal: closed(sight),
     grantRefusal: (rights, step) => plan.grantRefusal(rights, step),

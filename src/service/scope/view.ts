@@ -39,8 +39,6 @@ function scopedReads(sight: Sight): Reads {
     identities: () => scopedIdentities(sight),
     tagUses: sight.untilNextEntry(() => scopedTagUses(sight, reads)),
     inNetworks: refuse,
-    // `Access` gives these, with what is hidden taken out.
-    storedOutcome: refuse,
     hasPendingDeletions: refuse,
     nextDueMs: refuse,
     expiredCountAt: refuse,

@@ -99,7 +99,6 @@ const updatePool = defineRoute({
   tag: NUMBER_POOLS_DOCS_TAG,
   summary: 'Change the description of a number pool',
   permission: 'update',
-  scoped: true,
   conditional: true,
   body: schemas.NumberPoolPatch,
   example: { description: 'Offices' },
@@ -121,7 +120,6 @@ const deletePool = defineRoute({
   tag: NUMBER_POOLS_DOCS_TAG,
   summary: 'Delete a number pool and all its allocations',
   permission: 'update',
-  scoped: true,
   conditional: true,
   answers: { 204: { description: 'Deleted.' } },
   handle: async call => {

@@ -85,7 +85,6 @@ const updateVrf = defineRoute({
   tag,
   summary: 'Rename or describe a VRF',
   permission: 'update',
-  scoped: true,
   conditional: true,
   body: schemas.VrfPatch,
   example: { description: 'Customer A' },
@@ -112,7 +111,6 @@ const deleteVrf = defineRoute({
   tag,
   summary: 'Delete a VRF that has no networks',
   permission: 'update',
-  scoped: true,
   conditional: true,
   answers: { 204: { description: 'Deleted.' } },
   handle: async call => {

@@ -26,7 +26,6 @@ const listCustomFields = defineRoute({
   tag,
   summary: 'List the custom fields that are defined',
   permission: 'read',
-  scoped: true,
   reads: true,
   query: Type.Object({ entity_type: Type.Optional(schemas.entityType) }),
   answers: {
@@ -84,7 +83,6 @@ const readCustomField = defineRoute({
   tag,
   summary: 'Read the definition of a custom field',
   permission: 'read',
-  scoped: true,
   exampleId: '1',
   reads: true,
   answers: { 200: { description: 'The field.', schema: schemas.CustomField.schema } },

@@ -109,7 +109,6 @@ const updateRtrdPool = defineRoute({
   tag: RTRD_POOLS_DOCS_TAG,
   summary: 'Change the description of an RT/RD pool',
   permission: 'update',
-  scoped: true,
   conditional: true,
   body: schemas.RtrdPoolPatch,
   example: { description: 'Route targets of customers' },
@@ -139,7 +138,6 @@ const deleteRtrdPool = defineRoute({
   tag: RTRD_POOLS_DOCS_TAG,
   summary: 'Delete an RT/RD pool and all its allocations',
   permission: 'update',
-  scoped: true,
   conditional: true,
   answers: { 204: { description: 'Deleted.' } },
   handle: async call => {

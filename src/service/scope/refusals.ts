@@ -1,25 +1,10 @@
-// Takes what a confined caller may not see out of outcomes. The ledger words them the same for everybody.
-import {
-  type ClaimHolder,
-  formatCidr,
-  type Network,
-  type Outcome,
-  type Refusal,
-  type Result,
-} from '../../ledger/index.js'
+// Takes what a confined caller may not see out of refusals. The ledger words them the same for everybody.
+import { type ClaimHolder, formatCidr, type Refusal } from '../../ledger/index.js'
 import type { Sight } from './sight.js'
 
 /** Stands for whatever is in the way and may not be named. No entity has the id 0. */
 const SOMETHING: ClaimHolder = { kind: 'allocation', id: 0, hostname: null, until: null }
 const SOMEBODY = 'outside your scope'
-
-/** An answer is replayed only while its subject is visible; after that, the subject is not found. */
-export function outcomeSeenBy(sight: Sight, outcome: Outcome, isReplay: boolean): Outcome {
-  const { revision } = outcome
-  if (!outcome.ok) return { ...outcome, refusal: refusalSeenBy(sight, outcome.refusal, isReplay) }
-  const refusal = isReplay ? hiddenSubjectOf(sight, outcome.result) : null
-  return refusal === null ? outcome : { ok: false, refusal, revision, originalRevision: revision }
-}
 
 /**
  * @param isPast the refusal was stored. Then what is gone counts as hidden; in a new refusal, the refused transaction
@@ -94,48 +79,4 @@ function vlanUseSeenBy(sight: Sight, refusal: Extract<Refusal, { code: 'vlan-in-
 
 function noNetwork(id: number): Refusal {
   return { code: 'network-not-found', id }
-}
-
-/** @returns the refusal for the first subject that is hidden; null if none is */
-function hiddenSubjectOf(sight: Sight, result: Result): Refusal | null {
-  const first = (results: readonly Result[]) =>
-    results.map(each => hiddenSubjectOf(sight, each)).find(Boolean) ?? null
-  const shows = (network: Network) => sight.showsNetwork(sight.whole.network(network.id) ?? network)
-  switch (result.type) {
-    case 'transaction':
-      return first(result.results)
-    case 'bulk':
-      return first(result.allocations.map(allocation => ({ type: 'allocation', allocation })))
-    case 'vrf':
-      return sight.showsVrf(result.vrf.id)
-        ? null
-        : { code: 'vrf-not-found', vrf: String(result.vrf.id) }
-    case 'network':
-    case 'pool':
-      return shows(result.network) ? null : noNetwork(result.network.id)
-    case 'allocation':
-    case 'block': {
-      const { id } = result.allocation
-      const isShown = sight.showsContent(sight.whole.allocation(id) ?? result.allocation)
-      return isShown ? null : { code: 'allocation-not-found', id }
-    }
-    case 'range': {
-      const { id } = result.range
-      const isShown = sight.showsContent(sight.whole.plan.range(id) ?? result.range)
-      return isShown ? null : { code: 'range-not-found', id }
-    }
-    case 'reservation':
-    case 'conversion': {
-      const { id } = result.reservation
-      const isShown = sight.showsContent(sight.whole.reservation(id) ?? result.reservation)
-      return isShown ? null : { code: 'reservation-not-found', id }
-    }
-    case 'number-pool':
-    case 'number':
-      return sight.showsPool(result.pool.id)
-        ? null
-        : { code: 'pool-not-found', kind: 'number', pool: result.pool.name }
-    default:
-      return null
-  }
 }
