@@ -22,4 +22,9 @@ export function isUnknownParameter(error: unknown, name: string): boolean {
   return body.field === name && 'known' in body
 }
 
+/** Whether an older server refused a request because it has no such route. */
+export function isUnknownPath(error: unknown): boolean {
+  return error instanceof RefusedError && Object(error.body).reason === 'no-such-path'
+}
+
 export type WatchEvent = Lacking<Api.WatchEvent, 'details'>

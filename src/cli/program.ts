@@ -145,6 +145,21 @@ const accountCommands: readonly CommandEntry[] = [
     load: async io => (await import('./commands/user.js')).userCommand(io),
   },
   {
+    name: 'team',
+    description: 'teams: users and groups that share grants',
+    load: async io => (await import('./commands/team.js')).teamCommand(io),
+  },
+  {
+    name: 'grant',
+    description: 'give a user or a team a VRF, a CIDR or a number pool',
+    load: async io => (await import('./commands/grant.js')).grantCommand(io),
+  },
+  {
+    name: 'access',
+    description: 'what a user may do, and why',
+    load: async io => (await import('./commands/grant.js')).accessCommand(io),
+  },
+  {
     name: 'token',
     description: 'permanent API tokens, given to programs instead of a password',
     load: async io => (await import('./commands/token.js')).tokenCommand(io),

@@ -55,6 +55,7 @@ export const topics: readonly Topic[] = [
       'invalid-credentials': 'The user name or the password is wrong.',
       'issuer-unavailable':
         "The keys of a workload token's issuer cannot be fetched now. Retry after `Retry-After`.",
+      'wrong-code': 'The code does not belong to the link that `ipam login --browser` printed.',
       'token-malformed': 'The `Authorization` header has no token from this server.',
       'token-invalid': 'The token is not valid.',
       'token-expired': 'The token has expired. Sign in again, or make a new permanent token.',

@@ -56,6 +56,9 @@ const optionNames: { readonly [option: string]: string } = {
   '--range': 'ranges',
   '--vlan': 'vlans',
   '--profile': 'profiles',
+  '--team': 'teams',
+  '--user': 'users',
+  '--for': 'users',
 }
 
 /** The kind of name that a command's argument completes to. */
@@ -70,7 +73,10 @@ const argumentNames: readonly (readonly [RegExp, string])[] = [
   [/^ipam pool (list|show|delete|allocate|release)$/, 'pool'],
   [/^ipam rtrd (list|show|delete|allocate|release)$/, 'rtrd'],
   [/^ipam number (list|show|delete|allocate|release)$/, 'number'],
-  [/^ipam user (passwd|role|activate|deactivate|delete)$/, 'users'],
+  [/^ipam user (passwd|role|link|unlink|activate|deactivate|delete)$/, 'users'],
+  [/^ipam access check$/, 'users'],
+  [/^ipam team (show|edit|delete)$/, 'teams'],
+  [/^ipam grant delete$/, 'grants'],
   [/^ipam token revoke$/, 'tokens'],
   [/^ipam cluster (remove|replace|keep|transfer)$/, 'nodes'],
   [/^ipam (logout|profile use)$/, 'profiles'],

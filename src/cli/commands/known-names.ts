@@ -4,6 +4,7 @@ import type { Client } from '../../client/index.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { readProfiles } from '../profiles.js'
 import { readVlans } from './network-fields.js'
+import { listTokens } from './tokens-api.js'
 
 /** More candidates than this are useless for tab completion. */
 const LIMIT = 1000
@@ -30,13 +31,14 @@ const nameSources: { readonly [kind: string]: NameSource } = {
   rtrd: { path: '/api/v1/rtrd-pools', fields: ['name'] },
   number: { path: '/api/v1/number-pools', fields: ['name'] },
   users: { path: '/api/users', fields: ['username'], rowsField: 'data' },
-  tokens: { path: '/api/auth/permanent-tokens', fields: ['token_id'], rowsField: 'data' },
+  teams: { path: '/api/v1/teams', fields: ['name'], paged: true },
+  grants: { path: '/api/v1/grants', fields: ['id'], paged: true },
   nodes: { path: '/api/v1/cluster/status', fields: ['node_id'], rowsField: 'members' },
 }
 
 export function namesCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('__names')).addArgument(
-    new Argument('<kind>').choices([...Object.keys(nameSources), 'vlans', 'profiles']),
+    new Argument('<kind>').choices([...Object.keys(nameSources), 'vlans', 'tokens', 'profiles']),
   )
   return command.action(async (kind: string) => {
     const { environment, stderr, stdout } = io
@@ -49,6 +51,7 @@ export function namesCommand(io: ProcessIo): Command {
 }
 
 async function namesOf(client: Client, kind: string): Promise<string[]> {
+  if (kind === 'tokens') return (await listTokens(client)).map(token => token.token_id)
   const source = nameSources[kind]
   // VLANs are in no single list.
   if (source === undefined)

@@ -1,6 +1,6 @@
 // ipam login, logout, profile: saves a server and its token for later commands.
 import { hostname } from 'node:os'
-import { Command } from 'commander'
+import { Command, Option } from 'commander'
 import type { Client } from '../../client/index.js'
 import {
   clientOf,
@@ -12,7 +12,7 @@ import {
 import { UsageError } from '../errors.js'
 import { type Column, show, showList } from '../output.js'
 import { wholeNumber } from '../parse.js'
-import { promptLine, readPassword } from '../password.js'
+import { promptLine } from '../password.js'
 import {
   type Profile,
   type Profiles,
@@ -20,18 +20,25 @@ import {
   readProfiles,
   writeProfiles,
 } from '../profiles.js'
+import { awaitBrowserLogin } from './browser-login.js'
+import { createToken, listTokens, revokeToken, signIn } from './tokens-api.js'
 
-const TOKENS_PATH = '/api/auth/permanent-tokens'
 const DEFAULT_NAME = 'default'
 const DEFAULT_TOKEN_DAYS = 90
 const DAY_MS = 86_400_000
 
-type LoginOptions = { readonly user?: string; readonly days: number }
+type LoginOptions = { readonly user?: string; readonly days: number; readonly browser?: true }
 
 export function loginCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('login'))
     .argument('[profile]', `name to save the profile under (default: ${DEFAULT_NAME})`)
     .option('-u, --user <name>', 'user to sign in as; prompts if omitted')
+    .addOption(
+      new Option('--browser', 'confirm in the console, as single sign-on needs').conflicts([
+        'user',
+        'token',
+      ]),
+    )
     .option(
       '--days <n>',
       'the new token expires after this many days',
@@ -44,11 +51,14 @@ export function loginCommand(io: ProcessIo): Command {
     const profiles = readProfiles(environment, stderr)
     const oldProfile = Object.hasOwn(profiles.profiles, name) ? pickProfile(profiles, name) : null
     const { client, output, servers, ca } = contextOf(command, io, oldProfile)
-    const givenToken = command.optsWithGlobals<{ token?: string }>().token
+    const given = command.optsWithGlobals<{ token?: string; tokenFile?: string }>()
+    if (given.tokenFile !== undefined)
+      throw new UsageError('a token file needs no login: set IPAM_API_TOKEN_FILE')
+    const obtainToken = options.browser ? byBrowser : byPassword
     const credentials =
-      givenToken === undefined
-        ? await signIn(client.withToken(null), { ...options, oldProfile, io })
-        : await verifyToken(client, givenToken)
+      given.token === undefined
+        ? await obtainToken(client.withToken(null), { ...options, oldProfile, io })
+        : await verifyToken(client, given.token)
     // The request to revoke the old token authenticates with that token. If a new cluster now runs at this address, the
     // request then fails, instead of revoking an unrelated token with the same id.
     if (
@@ -73,45 +83,39 @@ export function loginCommand(io: ProcessIo): Command {
 
 type Credentials = Pick<Profile, 'token' | 'token_id' | 'user'>
 
+type Attempt = LoginOptions & { readonly oldProfile: Profile | null; readonly io: ProcessIo }
+
 /** Creates one token per machine, so that each can be revoked separately. */
-async function signIn(
-  client: Client,
-  options: LoginOptions & { readonly oldProfile: Profile | null; readonly io: ProcessIo },
-): Promise<Credentials> {
+async function byPassword(client: Client, options: Attempt): Promise<Credentials> {
   const { oldProfile, io, days } = options
   const user = options.user ?? (await promptLine(io, 'User name', oldProfile?.user ?? 'admin'))
-  const password = await readPassword(io, `Password for ${user}`)
-  const { access_token: accessToken } = await client.call({
-    method: 'POST',
-    path: '/api/auth/login',
-    body: { username: user, password },
-  })
-  const signedIn = client.withToken(accessToken)
-  const { token, token_id } = await signedIn.call({
-    method: 'POST',
-    path: TOKENS_PATH,
-    body: {
-      description: `ipam login on ${hostname()}`.slice(0, 200),
-      expires_at: new Date(Date.now() + days * DAY_MS).toISOString(),
-    },
+  const { token, token_id } = await createToken(await signIn(client, user, io), {
+    description: `ipam login on ${hostname()}`.slice(0, 200),
+    expires_at: new Date(Date.now() + days * DAY_MS).toISOString(),
   })
   return { token, token_id, user }
 }
 
+async function byBrowser(client: Client, { days, io }: Attempt): Promise<Credentials> {
+  const token = await awaitBrowserLogin(client, days, io)
+  const own = (await listTokens(client.withToken(token))).findLast(({ hint }) =>
+    token.startsWith(hint),
+  )
+  return { token, token_id: own?.token_id ?? null, user: own?.user ?? null }
+}
+
 /** Checks that the server accepts a token passed with --token. */
 async function verifyToken(client: Client, token: string): Promise<Credentials> {
-  await client.call({ method: 'GET', path: TOKENS_PATH })
+  await listTokens(client)
   return { token, token_id: null, user: null }
 }
 
 /** Best effort. @returns whether the server confirmed it */
 function revoke(client: Client, tokenId: string): Promise<boolean> {
-  return client
-    .call({ method: 'DELETE', path: `${TOKENS_PATH}/{id}`, params: { id: tokenId } })
-    .then(
-      () => true,
-      () => false,
-    )
+  return revokeToken(client, tokenId).then(
+    () => true,
+    () => false,
+  )
 }
 
 export function logoutCommand(io: ProcessIo): Command {

@@ -1,24 +1,25 @@
 // ipam token: permanent API tokens, for scripts and for this CLI (IPAM_API_TOKEN).
 
 import { Command } from 'commander'
-import type { Api } from '../../client/index.js'
-import { type Client, RefusedError } from '../../client/index.js'
+import { type Api, RefusedError } from '../../client/index.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
 import { CommandError, exitCodes } from '../errors.js'
 import { type Column, show, showList } from '../output.js'
 import { commaSeparated, wholeNumber } from '../parse.js'
-import { readPassword } from '../password.js'
+import { levelOption, parseScope, SCOPE_HELP, scopeText } from './scopes.js'
+import { createToken, listTokens, revokeToken, signIn, type Token } from './tokens-api.js'
 
-const PATH = '/api/auth/permanent-tokens'
 const DAY_MS = 86_400_000
 
-const columns: readonly Column<Api.PermanentToken>[] = [
+const columns: readonly Column<Token>[] = [
   { title: 'ID', value: token => token.token_id },
   { title: 'BEGINS', value: token => token.hint },
   { title: 'CREATED', value: token => token.created_at, optional: true },
   { title: 'EXPIRES', value: token => token.expires_at },
   { title: 'FROM', value: token => token.ip_restrictions },
   { title: 'DESCRIPTION', value: token => token.description, text: true },
+  { title: 'LEVEL', value: token => token.level },
+  { title: 'SCOPES', value: token => token.scopes?.map(scopeText), text: true },
 ]
 
 export function tokenCommand(io: ProcessIo): Command {
@@ -28,22 +29,39 @@ export function tokenCommand(io: ProcessIo): Command {
     .addCommand(revokeCommand(io))
 }
 
+type CreateOptions = Pick<Api.NewToken, 'description' | 'level'> & {
+  readonly days?: number
+  readonly from?: string[]
+  readonly scope?: Api.Scope[]
+  readonly for?: string
+}
+
 function createCommand(io: ProcessIo): Command {
   const command = withUserOption(new Command('create'))
     .description('create a token; it is shown only once')
     .option('-d, --description <text>')
     .option('--days <n>', 'expire after this many days', wholeNumber)
     .option('--from <cidr,cidr>', 'accept the token only from these CIDRs', commaSeparated)
-  type Options = { description?: string; days?: number; from?: string[] }
-  return command.action(async ({ description, days, from }: Options) => {
+    .option(
+      '--scope <scope>',
+      `limit it to ${SCOPE_HELP}; repeat it for several`,
+      (text: string, previous: Api.Scope[] = []) => [...previous, parseScope(text)],
+    )
+    .addOption(levelOption('limit it to this level'))
+    .option('--for <name>', 'the service account that gets it; for admins')
+  return command.action(async (options: CreateOptions) => {
+    const { description, days, from, scope: scopes, level, for: user } = options
     const { client, output } = await signedIn(command, io)
     const body = {
       description,
+      user,
+      scopes,
+      level,
       ip_restrictions: from,
       expires_at:
         days === undefined ? undefined : new Date(Date.now() + days * DAY_MS).toISOString(),
     }
-    const answer = await client.call({ method: 'POST', path: PATH, body }).catch(withHint)
+    const answer = await createToken(client, body).catch(withHint)
     await show(output, answer, token => token.token)
   })
 }
@@ -57,12 +75,12 @@ function withHint(error: unknown): never {
 
 function listCommand(io: ProcessIo): Command {
   const command = withUserOption(new Command('list')).description('list your own tokens')
-  return command.action(async () => {
+  command.option('--for <name>', 'list those of another user; for admins')
+  return command.action(async (options: { for?: string }) => {
     const { client, output } = await signedIn(command, io)
-    const answer = await client.call({ method: 'GET', path: PATH })
-    const { data: rows } = answer
+    const rows = await listTokens(client, options.for)
     await showList(output, {
-      answer,
+      answer: { data: rows },
       rows,
       rowsField: 'data',
       columns,
@@ -77,7 +95,7 @@ function revokeCommand(io: ProcessIo): Command {
     .argument('<id>', 'as ipam token list shows it')
   return command.action(async (id: string) => {
     const { client, output } = await signedIn(command, io)
-    await client.call({ method: 'DELETE', path: `${PATH}/{id}`, params: { id } })
+    await revokeToken(client, id)
     await show(output, { revoked: id }, () => `Token ${id} revoked.`)
   })
 }
@@ -96,14 +114,4 @@ async function signedIn(command: Command, io: ProcessIo) {
   const { user } = command.opts<{ user?: string }>()
   if (user === undefined) return context
   return { ...context, client: await signIn(context.client, user, io) }
-}
-
-async function signIn(client: Client, username: string, io: ProcessIo): Promise<Client> {
-  const password = await readPassword(io, `Password for ${username}`)
-  const { access_token: token } = await client.call({
-    method: 'POST',
-    path: '/api/auth/login',
-    body: { username, password },
-  })
-  return client.withToken(token)
 }

@@ -5,11 +5,15 @@ import type { Api } from '../../client/index.js'
 import { type Client, RefusedError } from '../../client/index.js'
 import { type ConfirmOptions, mayGoOn, withConfirmOptions } from '../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
+import { UsageError } from '../errors.js'
 import { type Column, show, showList } from '../output.js'
 import { readNewPassword } from '../password.js'
 
 const PATH = '/api/users'
-const ROLES = ['admin', 'manager', 'user']
+const IDENTITY_PATH = '/api/v1/users/{name}/identity'
+const ROLES = ['admin', 'manager', 'user', 'member']
+
+type AddOptions = { email?: string; role?: Api.User['role']; service?: true }
 
 const columns: readonly Column<Api.User>[] = [
   { title: 'NAME', value: user => user.username },
@@ -17,6 +21,11 @@ const columns: readonly Column<Api.User>[] = [
   { title: 'ACTIVE', value: user => (user.is_active ? 'yes' : 'no') },
   { title: 'EMAIL', value: user => user.email },
   { title: 'LAST LOGIN', value: user => user.last_login, optional: true },
+  {
+    title: 'KIND',
+    value: user => (user.is_service ? 'service' : user.identity?.issuer),
+    text: true,
+  },
 ]
 
 const nameArgument = () => new Argument('<name>', 'name of the user')
@@ -27,6 +36,8 @@ export function userCommand(io: ProcessIo): Command {
     .addCommand(listCommand(io))
     .addCommand(passwdCommand(io))
     .addCommand(roleCommand(io))
+    .addCommand(linkCommand(io))
+    .addCommand(unlinkCommand(io))
     .addCommand(setActiveCommand('activate', 'let a user in again', true, io))
     .addCommand(
       setActiveCommand(
@@ -43,18 +54,55 @@ function addCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('add'))
     .description('add a user; the password is asked for, or taken from IPAM_PASSWORD')
     .addArgument(nameArgument())
-    .requiredOption('-e, --email <address>')
-    .addOption(new Option('-r, --role <role>').choices(ROLES).default('user'))
-  return command.action(
-    async (username: string, options: { email: string; role: Api.User['role'] }) => {
-      const { client, output } = contextOf(command, io)
-      const password = await readNewPassword(io, `Password for ${username}`)
-      const { email, role } = options
-      const body = { username, password, email, role }
-      const answer = await client.call({ method: 'POST', path: PATH, body })
-      await show(output, answer, user => `User ${user.username} added as ${user.role}.`)
-    },
-  )
+    .option('-e, --email <address>', 'needed for a person')
+    .addOption(new Option('--service', 'a service account: it has tokens only').conflicts('email'))
+    .addOption(
+      new Option('-r, --role <role>', 'default: user; with --service, member').choices(ROLES),
+    )
+  return command.action(async (username: string, options: AddOptions) => {
+    const { client, output } = contextOf(command, io)
+    const body = { name: username, role: options.role }
+    const answer = options.service
+      ? await client.call({ method: 'POST', path: '/api/v1/service-accounts', body })
+      : await addPerson(client, username, options, io)
+    await show(output, answer, user => `User ${user.username} added as ${user.role}.`)
+  })
+}
+
+async function addPerson(
+  client: Client,
+  username: string,
+  { email, role = 'user' }: AddOptions,
+  io: ProcessIo,
+): Promise<Api.User> {
+  if (email === undefined) throw new UsageError('--email is needed, or else --service')
+  const password = await readNewPassword(io, `Password for ${username}`)
+  return client.call({ method: 'POST', path: PATH, body: { username, password, email, role } })
+}
+
+function linkCommand(io: ProcessIo): Command {
+  const command = withClientOptions(new Command('link'))
+    .description('say who a user is at the identity provider')
+    .addArgument(nameArgument())
+    .requiredOption('--issuer <url>', 'the provider')
+    .requiredOption('--subject <id>', "the ID token's sub, or the UUID of the LDAP entry")
+  return command.action(async (name: string, { issuer, subject }: Api.Identity) => {
+    const { client, output } = contextOf(command, io)
+    const request = { path: IDENTITY_PATH, params: { name }, body: { issuer, subject } } as const
+    const answer = await client.call({ method: 'PUT', ...request })
+    await show(output, answer, () => `${name} is linked to ${subject} at ${issuer}.`)
+  })
+}
+
+function unlinkCommand(io: ProcessIo): Command {
+  const command = withClientOptions(new Command('unlink'))
+    .description("unlink a user from the identity provider, and end the user's sessions")
+    .addArgument(nameArgument())
+  return command.action(async (name: string) => {
+    const { client, output } = contextOf(command, io)
+    await client.call({ method: 'DELETE', path: IDENTITY_PATH, params: { name } })
+    await show(output, { changed: name }, () => `${name} was unlinked.`)
+  })
 }
 
 function listCommand(io: ProcessIo): Command {
@@ -122,7 +170,7 @@ function deleteCommand(io: ProcessIo): Command {
     const { client, output } = contextOf(command, io)
     const { id, role, email } = await findUser(client, name)
     const lines = [
-      `This would delete the ${role} ${name} (${email}) and all their tokens. It cannot be undone.`,
+      `This would delete the ${role} ${name}${email ? ` (${email})` : ''} and all their tokens. It cannot be undone.`,
     ]
     const preview = async () => ({ answer: { deleted: name }, lines })
     if (!(await mayGoOn({ io, output }, options, preview))) return

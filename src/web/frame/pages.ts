@@ -73,6 +73,11 @@ export const routes: readonly Route[] = [
 
 /** Pages left out of the navigation bar. Other pages link to them when the feature is in use. */
 const unlistedRoutes: readonly Route[] = [
+  {
+    to: 'confirm-login',
+    name: 'confirmLogin',
+    Page: lazyPage(async () => (await import('./ConfirmLogin')).ConfirmLogin),
+  },
   // Countries and their regions.
   {
     to: 'places',

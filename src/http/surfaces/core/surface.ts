@@ -8,6 +8,7 @@ import { addressTableRoutes } from './address-table.js'
 import { alertRoutes } from './alerts.js'
 import { allocationRoutes } from './allocations.js'
 import { backupRoutes } from './backup.js'
+import { browserLoginRoutes } from './browser-login.js'
 import { clockRoutes } from './clock.js'
 import { clusterRoutes } from './cluster.js'
 import { effectsRoutes } from './effects.js'
@@ -64,6 +65,7 @@ export const coreSurface: Surface = {
     ...grantRoutes,
     ...tokenRoutes,
     ...accountRoutes,
+    ...browserLoginRoutes,
     ...backupRoutes,
     ...effectsRoutes,
     ...clusterRoutes,
