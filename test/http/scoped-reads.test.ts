@@ -1,5 +1,7 @@
 // What a member reads: the scope and nothing else, with pages and counts to match.
+import { once } from 'node:events'
 import t from 'tap'
+import { WebSocket } from 'ws'
 import { inDefault, listed, startScoped } from './scoped.js'
 
 t.test('a route that does not say it is scoped is closed, and the refusal is logged', async t => {
@@ -15,6 +17,14 @@ t.test('a route that does not say it is scoped is closed, and the refusal is log
   const { paths } = (await anna('GET /openapi.json')).json
   t.equal(paths['/api/v1/networks'].get['x-scoped'], true)
   t.equal(paths['/api/v1/backup'].get['x-scoped'], undefined)
+})
+
+t.test('asking for a WebSocket does not open a closed route', async t => {
+  const { office } = await startScoped(t)
+  const headers = { authorization: `Bearer ${await office.token('anna')}` }
+  const socket = new WebSocket(`${office.harness.url}/metrics`, { headers })
+  const [error] = await once(socket, 'error')
+  t.match(error.message, /403/)
 })
 
 t.test('networks above and beside the scope are missing from lists', async t => {
