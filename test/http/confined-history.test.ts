@@ -81,7 +81,11 @@ t.test('nothing hidden is found, listed or exported', async t => {
     t.has(json, { state: 'nobody', holder: null }, place)
     t.strictSame(json.changes, [])
   }
-  t.equal((await anna('GET', '/changes')).json.total, 4, 'the network and its three hosts')
+  t.equal(
+    (await anna('GET', '/changes')).json.pagination.total,
+    4,
+    'the network and its three hosts',
+  )
 })
 
 t.test('a member without a grant gets empty lists', async t => {
@@ -90,7 +94,7 @@ t.test('a member without a grant gets empty lists', async t => {
   for (const path of ['/search?q=host', '/audit', '/alerts', '/imports', '/webhooks'])
     t.strictSame((await anna('GET', path)).json, [], path)
   t.strictSame((await anna('GET', '/addresses')).json, { total: 0, addresses: [] })
-  t.equal((await anna('GET', '/changes')).json.total, 0)
+  t.equal((await anna('GET', '/changes')).json.pagination.total, 0)
 })
 
 t.test('a scope cut by a split shows what happened inside it, and only that', async t => {
@@ -121,15 +125,16 @@ t.test('a network that grows out of the scope keeps its past, and shows no prese
   const { anna, admin, network, allocate, grant } = await startWorld(t)
   const id = await network(OWN, 'own')
   await grant(OWN)
-  await allocate(id, '10.1.2.5', 'web')
+  const web = await allocate(id, '10.1.2.5', 'web')
   await admin('POST', `/networks/${id}/resize`, { cidr: '10.1.2.0/23' })
-  await allocate(id, '10.1.2.6', 'secret')
-  await admin('DELETE', `/networks/${id}?force=true`)
+  const later = await allocate(id, '10.1.2.6', 'secret')
+  t.equal((await anna('GET', '/addresses/10.1.2.5/history?at=now')).json.state, 'nobody')
+  for (const each of [web, later]) await admin('POST', `/allocations/${each.id}/release`)
+  await admin('DELETE', `/networks/${id}`)
   await allocate(await network(OWN, 'own again'), '10.1.2.7', 'db')
   const { text } = await anna('GET', '/changes')
   t.match(text, /"db".*"web"/)
   t.notMatch(text, /secret|\/23/)
-  t.equal((await anna('GET', '/addresses/10.1.2.5/history?at=now')).json.state, 'nobody')
 })
 
 t.test('what moves to another VRF keeps its past here, and shows nothing of there', async t => {
@@ -138,7 +143,28 @@ t.test('what moves to another VRF keeps its past here, and shows nothing of ther
   await admin('POST', `/networks/${own}/move`, { vrf: 'far' })
   await allocate(own, '10.1.2.9', 'secret')
   const { json, text } = await anna('GET', '/changes')
-  t.equal(json.total, 8, 'four were made, and four left')
+  t.equal(json.pagination.total, 8, 'four were made, and four left')
+  t.notMatch(text, /secret/)
+})
+
+t.test('outside every network, and in pools, the thing itself counts', async t => {
+  const { gateway, anna, admin, grant } = await startWorld(t)
+  await grant(OWN)
+  for (const [octet, name] of [
+    [2, 'mine'],
+    [3, 'secret'],
+  ] as const) {
+    const place = { vrf: 'default', address: `10.1.${octet}.1`, outside: true }
+    const facts = { hostname: name, description: null, tags: [], ttlMs: null }
+    gateway.apply({ type: 'allocation.create', networkId: 0, place, ...facts })
+    await admin('POST', '/reservations', { cidr: `10.1.${octet}.64/26`, reason: name })
+    await admin('POST', '/number-pools', { name, kind: 'vlan', range_start: 1, range_end: 9 })
+    await admin('POST', `/number-pools/${name}/allocate`, {})
+  }
+  await admin('POST', '/grants', { user: 'anna', scope: { pool: 'mine' }, level: 'view' })
+  t.equal((await anna('GET', '/addresses')).json.total, 2)
+  const { json, text } = await anna('GET', '/audit')
+  t.strictSame(column(json, 'subject'), ['1', 'mine', '10.1.2.64/26', '10.1.2.1'])
   t.notMatch(text, /secret/)
 })
 

@@ -8,6 +8,9 @@ import { OWN, startPlan } from './confined-history-world.js'
 
 const url = 'http://127.0.0.1:9/hook'
 
+// Each upload starts a process.
+t.setTimeout(120_000)
+
 t.test('a watch stops delivering when a grant ends, and ends with the last', async t => {
   const { harness, tokens, allocate, own, other, grant, revoke } = await startPlan(t)
   const revokeOther = await grant('10.1.3.0/24', 'view')
@@ -40,9 +43,7 @@ t.test('a watch stops delivering when a grant ends, and ends with the last', asy
 t.test("a webhook is sent what its maker's token may see at that moment", async t => {
   const { gateway, as, admin, anna, allocate, own, other, grant, revoke } = await startPlan(t)
   const scopes = [{ vrf: 'default', cidr: OWN }]
-  const narrowed = as(
-    (await admin('POST', '/tokens', { name: 'ci', scopes, level: 'manage' })).token,
-  )
+  const narrowed = as((await admin('POST', '/tokens', { scopes, level: 'manage' })).token)
   await admin('POST', '/webhooks', { url })
   t.equal((await narrowed('POST', '/webhooks', { url })).status, 201)
   t.equal((await anna('POST', '/webhooks', { url })).status, 201)
@@ -81,7 +82,7 @@ t.test('an import is planned against the scope, and names nothing hidden', async
   t.notMatch((await rows()).text, /secret|10\.1\.0\.0|alloc-|net-1\b/)
   t.equal((await anna('GET', '/addresses')).json.total, 4)
   const scopes = [{ vrf: 'default', cidr: OWN }]
-  const { token } = await admin('POST', '/tokens', { name: 'ci', scopes, level: 'manage' })
+  const { token } = await admin('POST', '/tokens', { scopes, level: 'manage' })
   await upload(tokens.admin, file)
   const own = await upload(token, file)
   t.match((await as(token)('GET', '/imports')).json, { length: 1, 0: { id: own.id } })
