@@ -75,7 +75,7 @@ export { type ImportMetadata, planImport, type StoredPlan } from './imports/stor
 export { memberChangeBlockedReason } from './members/blockers.js'
 export { awaitRemoval, requireLiveQuorum, transferLeadership } from './members/checks.js'
 export { defaultServiceOptions, type ServiceOptions } from './options.js'
-export { isOwnOf } from './own-things.js'
+export { isOwnOf, requireManage } from './own-things.js'
 export type {
   ClusterFacts,
   IdentityTools,

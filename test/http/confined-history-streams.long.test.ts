@@ -62,7 +62,8 @@ t.test("a webhook is sent what its maker's token may see at that moment", async 
   t.strictSame(await receivers(own, '10.1.2.9'), [1, 2, 3])
   t.strictSame(await receivers(other, '10.1.3.9'), [1])
   await revoke()
-  await grant(OWN, 'view')
+  await grant(OWN, 'allocate')
+  t.equal((await anna('POST', '/webhooks/webhook-3/test')).status, 403)
   t.strictSame(await receivers(own, '10.1.2.10'), [1, 2], 'a webhook needs manage')
 })
 

@@ -168,11 +168,23 @@ t.test('outside every network, and in pools, the thing itself counts', async t =
   t.notMatch(text, /secret/)
 })
 
+t.test('alerts are those of the networks that are shown', async t => {
+  const { gateway, anna, admin, network, grant } = await startWorld(t)
+  await grant(OWN)
+  for (const cidr of ['10.1.2.0/29', '10.1.3.0/29'])
+    await admin('POST', '/allocations', { network_id: await network(cidr, cidr), count: 6 })
+  gateway.apply({ type: 'alerts.review', networkIds: [1, 2], allocationIds: [], forgetBeforeMs: 0 })
+  t.equal((await admin('GET', '/alerts')).length, 2)
+  t.strictSame(column((await anna('GET', '/alerts')).json, 'subject'), ['10.1.2.0/29'])
+})
+
 t.test('only what is wholly shown can be undone', async t => {
   const { anna, admin, allocate, own, other, revision } = await startPlan(t)
   const undo = async () => (await anna('POST', `/changes/${revision()}/undo`)).status
-  await allocate(other, '10.1.3.9', 'secret')
+  const { id } = await allocate(other, '10.1.3.9', 'secret')
   t.equal(await undo(), 404)
+  await admin('POST', `/allocations/${id}/release`)
+  t.equal((await anna('POST', `/allocations/${id}/restore`)).status, 404)
   const steps = [own, other].map(network_id => ({ allocate: { network_id } }))
   await admin('POST', '/transactions', { steps })
   t.equal(await undo(), 404)

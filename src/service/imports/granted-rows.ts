@@ -1,4 +1,4 @@
-// Refuses in the preview what lies outside a confined caller's grants, instead of promising it. The ledger still checks
+// Refuses in the preview what lies outside the caller's grants, instead of promising it. The ledger still checks
 // each step, with the grant's limits.
 import type { PlannedRow } from '../../import/index.js'
 import {

@@ -71,7 +71,8 @@ export async function planImport(
   const notes = [...fileInfo.notes]
   const { view, rights } = access
   const planned = makePlan(rows, new ImportState(view), options, notes)
-  const plan = rights?.isConfined ? grantedRows(planned, rights, view) : planned
+  const plan =
+    rights === null || rights.permits('update') ? planned : grantedRows(planned, rights, view)
   await visitInSlices(access, parts.fill(plan), () => {})
   return storePlan(
     uploader,

@@ -1,6 +1,6 @@
 // The webhook job with webhooks that have a filter, on virtual time.
 import t from 'tap'
-import { SECOND_MS, WebhookWorld } from './webhook-world.js'
+import { SECOND_MS, serverErrorResponse, WebhookWorld } from './webhook-world.js'
 
 const everything = { events: [], filter: { actions: [], vrfId: null, cidr: null } }
 
@@ -35,4 +35,18 @@ t.test('changes that /watch leaves out are passed over, however many', async t =
     world.rows.attemptsOf(id).map(({ event }) => event),
     ['change', 'change'],
   )
+})
+
+t.test("what the maker's grants no longer cover is not sent, nor tried again", async t => {
+  const world = new WebhookWorld()
+  const id = world.addWebhook(everything)
+  world.answer = () => serverErrorResponse
+  // The grant ends as soon as the first attempt has been made.
+  world.start(t, undefined, {
+    changeSeenBy: (_, change) => (world.posts.length === 0 ? change : null),
+  })
+  const [first] = world.addEvents(3)
+  await world.clock.run(60 * SECOND_MS)
+  t.strictSame(world.receivedRevisions(id), [first])
+  t.match(world.rows.attemptsOf(id).at(-1)?.error, /no grant of its maker/)
 })

@@ -9,7 +9,7 @@ import {
   type WebhookFilter,
 } from '../../../ledger/index.js'
 import { isFailure, omitUndefined } from '../../../lib/index.js'
-import { expectResult, isOwnOf } from '../../../service/index.js'
+import { expectResult, isOwnOf, requireManage } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import { listOf } from '../../answer/schema-parts.js'
 import { timestamp } from '../../answer/timestamps.js'
@@ -166,6 +166,7 @@ const testWebhook = defineRoute({
   handle: async call => {
     await call.awaitLinearizableRead()
     const { id, url, secret } = requireWebhook(call)
+    requireManage(call.access)
     const event = {
       ...{ revision: 0, n: 0, time: timestamp(call.app.nowMs()), action: 'test' },
       ...{ resource: formatId.other('webhook', id), before: null, after: null },
