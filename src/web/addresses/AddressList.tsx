@@ -1,6 +1,7 @@
 // Lists a whole network's addresses, ranges and free stretches. An address is never cut: its row grows instead.
 import { useVirtualizer } from '@tanstack/react-virtual'
 import { type ReactNode, type Ref, useEffect, useMemo, useRef } from 'react'
+import { useChangeable } from '../api/rights'
 import { exactTime, formatCount, formatRelativeTime, t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { useScreen } from '../look/screen'
@@ -29,9 +30,8 @@ type Props = {
 
 export function AddressList({ network, listed, selected }: Props): ReactNode {
   const { items = noItems, error, loadMore } = listed
-  const allocationIds = useMemo(
-    () => items.flatMap(({ holder }) => holder?.record?.allocation ?? []),
-    [items],
+  const allocationIds = useChangeable(
+    useMemo(() => items.flatMap(({ holder }) => holder?.record?.allocation ?? []), [items]),
   )
   // The address column fits the longest end of a span; a longer span breaks at its dash.
   const charsMax = useMemo(
@@ -115,7 +115,7 @@ type RowProps = {
   readonly index: number
   readonly network: Network
   readonly item: Item
-  /** All allocation ids in list order, for selecting a range with Shift-click. */
+  /** The allocations that the user may change, in list order, for selecting a range with Shift-click. */
   readonly order: readonly string[]
   readonly top: number
   readonly height: number
@@ -148,7 +148,7 @@ function ListRow(props: RowProps): ReactNode {
       onPointerLeave={() => setHovered(undefined)}
     >
       <span className="mono list-address">
-        {id && <SelectBox kind="address" id={id} name={ip} order={order} />}
+        {id && order.includes(id) && <SelectBox kind="address" id={id} name={ip} order={order} />}
         {range ? <span className="cell swatch ranged" /> : <Swatch state={state} />}
         <Link
           to={range ? linkToRange(range) : `networks/${network.id}${withViewParams(`?a=${ip}`)}`}

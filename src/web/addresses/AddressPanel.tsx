@@ -2,7 +2,7 @@
 
 import { ActionIcon, Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
-import { useHasPermission } from '../api/session'
+import { useMay, useMayChange } from '../api/rights'
 import type { Allocation, Api } from '../api/types'
 import { copy } from '../look/copy'
 import { Icon } from '../look/Icon'
@@ -48,6 +48,7 @@ export function AddressPanel(props: Props): ReactNode {
   const allocation = row && 'allocated_at' in row ? row : undefined
   const reservation = row && 'reserved_by' in row ? row : undefined
   const [isEditing, setEditing] = useState(false)
+  const mayManage = useMay('manage', network)
   const panelRef = usePanelFocus(allocationId, isEditing)
   const state = holder?.state ?? 'free'
   const name = holder?.record?.hostname ?? holder?.record?.description
@@ -99,7 +100,13 @@ export function AddressPanel(props: Props): ReactNode {
               </Button>
             </div>
           )}
-          {allocation && <Actions allocation={allocation} onEdit={() => setEditing(true)} />}
+          {allocation && (
+            <Actions
+              allocation={allocation}
+              mayMakeRange={mayManage}
+              onEdit={() => setEditing(true)}
+            />
+          )}
           {reservation && (
             <ReservationActions
               networkId={network.id}
@@ -114,45 +121,41 @@ export function AddressPanel(props: Props): ReactNode {
   )
 }
 
-type ActionsProps = { readonly allocation: Allocation; readonly onEdit: () => void }
+type ActionsProps = {
+  readonly allocation: Allocation
+  readonly mayMakeRange: boolean
+  readonly onEdit: () => void
+}
 
-/** Shows only the actions that the user has permission for. */
-function Actions({ allocation, onEdit }: ActionsProps): ReactNode {
-  const [mayRenew, mayEdit] = [useHasPermission('allocate'), useHasPermission('update')]
-  const mayRelease = useHasPermission('release')
+function Actions({ allocation, mayMakeRange, onEdit }: ActionsProps): ReactNode {
+  if (!useMayChange(allocation.id)) return null
   const isMany = allocation.end_ip !== null
   const addresses = rangeOf(allocation)
   return (
     <div className="buttons">
-      {mayRenew && (
-        <RenewMenu
-          label={t('renew')}
-          isPrimary={allocation.expires_at !== null}
-          onChoose={hours => renew(allocation, hours)}
-        />
-      )}
-      {mayEdit && (
-        <Button variant="default" onClick={onEdit}>
-          {t('edit')}
-        </Button>
-      )}
-      {mayRenew && isMany && allocation.allocated_cidr === null && (
+      <RenewMenu
+        label={t('renew')}
+        isPrimary={allocation.expires_at !== null}
+        onChoose={hours => renew(allocation, hours)}
+      />
+      <Button variant="default" onClick={onEdit}>
+        {t('edit')}
+      </Button>
+      {mayMakeRange && isMany && allocation.allocated_cidr === null && (
         <AskFirst
           label={t('openThisRange')}
           question={t('askOpenRange', { addresses })}
           work={() => openRun(allocation)}
         />
       )}
-      {mayRelease && isMany && (
+      {isMany && (
         <AskFirst
           label={t('release')}
           question={t('askReleaseAll', { addresses })}
           work={() => release(allocation)}
         />
       )}
-      {mayRelease && !isMany && (
-        <ActionButton work={() => release(allocation)}>{t('release')}</ActionButton>
-      )}
+      {!isMany && <ActionButton work={() => release(allocation)}>{t('release')}</ActionButton>}
     </div>
   )
 }

@@ -3,7 +3,7 @@
 
 import { Button, TextInput } from '@mantine/core'
 import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from 'react'
-import { useHasPermission } from '../api/session'
+import { useMay } from '../api/rights'
 import { FormPopover } from '../look/FormPopover'
 import { Icon } from '../look/Icon'
 import { t } from '../look/i18n'
@@ -50,8 +50,8 @@ type Props = {
 export function AddressesPage({ branch, isOutside = false }: Props): ReactNode {
   const { network } = branch
   const { id, version, start, end } = network
-  const mayAllocate = useHasPermission('allocate')
-  const mayEdit = useHasPermission('update')
+  const mayAllocate = useMay('allocate', network)
+  const mayEdit = useMay('manage', network)
   const isPhone = useScreen('phone')
   const windowHeight = useWindowHeight()
   const route = useLocation()
@@ -265,7 +265,12 @@ export function AddressesPage({ branch, isOutside = false }: Props): ReactNode {
           selected={isAddressLoaded ? urlAddress : undefined}
         />
         {shownRange && !showsPanel && (
-          <RangePanel key={shownRange.record.id} range={shownRange} onSelect={selectAddress} />
+          <RangePanel
+            key={shownRange.record.id}
+            network={network}
+            range={shownRange}
+            onSelect={selectAddress}
+          />
         )}
         {showsPanel && (
           <AddressPanel

@@ -1,5 +1,7 @@
 import type { ReactNode } from 'react'
+import { WhoHasAccess } from '../access/WhoHasAccess'
 import { exportUrl } from '../api/call'
+import { useSession } from '../api/session'
 import { Icon } from '../look/Icon'
 import { t } from '../look/i18n'
 import { Link } from '../look/Link'
@@ -38,6 +40,7 @@ export function NetworkHead({ branch, exportFilter = {}, children }: Props): Rea
     tags,
   } = branch.network
   const { data: details } = useNetworkDetails(branch.network.id)
+  const isAdmin = useSession()?.user?.role === 'admin'
   const customValues = details?.custom_fields ?? {}
   return (
     <header className="network-head">
@@ -75,6 +78,7 @@ export function NetworkHead({ branch, exportFilter = {}, children }: Props): Rea
         <Fact name={t('tags')}>{plainTags(tags).join(', ')}</Fact>
         {children}
         <EditNetwork network={branch.network} />
+        {isAdmin && <WhoHasAccess network={branch.network} />}
         <Link to={`history?${new URLSearchParams({ network: cidr, vrf })}`} className="other-view">
           {t('history')}
         </Link>

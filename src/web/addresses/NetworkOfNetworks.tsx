@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useMemo } from 'react'
-import { useHasPermission } from '../api/session'
+import { useMay } from '../api/rights'
 import { t } from '../look/i18n'
 import { useKeys } from '../look/keys'
 import { Link } from '../look/Link'
@@ -40,7 +40,7 @@ export function NetworkOfNetworks({ branch }: { readonly branch: TreeNode }): Re
 /** The addresses and ranges that lie in none of the inner networks. */
 function OwnHosts({ branch }: { readonly branch: TreeNode }): ReactNode {
   const { network } = branch
-  const mayAllocate = useHasPermission('allocate')
+  const mayAllocate = useMay('allocate', network)
   const next = useCounts(network)?.next_ip
   const listed = useAddressList(branch, useRanges(network), { state: undefined, filter: '' })
   const items = useMemo(

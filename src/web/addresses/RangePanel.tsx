@@ -1,23 +1,25 @@
 // The side panel for one range: its ends, fullness and next free address.
 import { ActionIcon, Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
-import { useHasPermission } from '../api/session'
+import { useMay, useMayChange } from '../api/rights'
 import { Icon } from '../look/Icon'
 import { t } from '../look/i18n'
 import { parseAddress } from '../networks/cidr'
+import type { Network } from '../networks/tree'
 import { CustomFacts, Fact } from './AddressFacts'
 import { AskFirst } from './AskFirst'
 import { RangeForm } from './RangeForm'
 import { deleteRange, fullnessOfRange, type NamedRange, nameOfRange } from './ranges'
 
 type Props = {
+  readonly network: Network
   readonly range: NamedRange
   /** Selects an address, or nothing. */
   readonly onSelect: (address: bigint | undefined) => void
 }
 
-export function RangePanel({ range: { record }, onSelect }: Props): ReactNode {
-  const [mayAllocate, mayEdit] = [useHasPermission('allocate'), useHasPermission('update')]
+export function RangePanel({ network, range: { record }, onSelect }: Props): ReactNode {
+  const [mayAllocate, mayEdit] = [useMay('allocate', network), useMayChange(record.id)]
   const [isEditing, setEditing] = useState(false)
   const { next_ip: next } = record
   const name = nameOfRange(record)

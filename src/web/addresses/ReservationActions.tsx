@@ -1,7 +1,7 @@
 // What the panel of a reserved address offers.
 import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
-import { useHasPermission } from '../api/session'
+import { useMayChange } from '../api/rights'
 import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { ActionButton } from '../parts/ActionButton'
@@ -21,10 +21,10 @@ type Props = {
 }
 
 export function ReservationActions({ networkId, reservation, onEdit }: Props): ReactNode {
-  const [mayAllocate, mayRelease] = [useHasPermission('allocate'), useHasPermission('release')]
+  const mayChange = useMayChange(reservation.id)
   const [isAllocating, setAllocating] = useState(false)
   const { cidr, ip } = reservation
-  if (!mayAllocate) return null
+  if (!mayChange) return null
   if (isAllocating)
     return (
       <Form
@@ -52,10 +52,10 @@ export function ReservationActions({ networkId, reservation, onEdit }: Props): R
       <Button variant="default" onClick={onEdit}>
         {t('edit')}
       </Button>
-      {mayRelease && cidr === null && (
+      {cidr === null && (
         <ActionButton work={() => unreserve(networkId, [ip])}>{t('release')}</ActionButton>
       )}
-      {mayRelease && cidr !== null && (
+      {cidr !== null && (
         <AskFirst
           label={t('release')}
           question={t('askReleaseAll', { addresses: cidr })}

@@ -2,7 +2,7 @@
 
 import { Button, TextInput } from '@mantine/core'
 import { type ReactNode, useRef, useState } from 'react'
-import { useHasPermission } from '../api/session'
+import { useChangeable, useMay } from '../api/rights'
 import { FormButtons, useSubmit } from '../look/Form'
 import { t } from '../look/i18n'
 import { formatAddress } from '../networks/cidr'
@@ -31,8 +31,7 @@ type Props = {
 
 export function SelectionBar({ network, range, taken, onDone }: Props): ReactNode {
   const { id, version } = network
-  const [mayAllocate, mayRelease] = [useHasPermission('allocate'), useHasPermission('release')]
-  const mayEdit = useHasPermission('update')
+  const [mayAllocate, mayEdit] = [useMay('allocate', network), useMay('manage', network)]
   const form = useRef<HTMLFormElement>(null)
   const [hostnameTemplate, setHostnameTemplate] = useState('')
   const isTooMany = range.last - range.first >= STEPS_MAX
@@ -40,10 +39,12 @@ export function SelectionBar({ network, range, taken, onDone }: Props): ReactNod
     ? []
     : freeIn(taken, range).map(address => formatAddress(version, address))
   // The occupants of the range: allocations, reservations, the gateway and child networks.
-  const holders = taken.between(range.first, range.last)
-  const allocationIds = isTooMany ? [] : holders.flatMap(({ record }) => record?.allocation ?? [])
-  const leases = isTooMany ? [] : holders.flatMap(leaseOf)
-  const reservations = isTooMany ? [] : holders.flatMap(reservationOf)
+  const occupants = isTooMany ? [] : taken.between(range.first, range.last)
+  const changeable = useChangeable(occupants.flatMap(idOf))
+  const holders = occupants.filter(holder => idOf(holder).some(id => changeable.includes(id)))
+  const allocationIds = holders.flatMap(({ record }) => record?.allocation ?? [])
+  const leases = holders.flatMap(leaseOf)
+  const reservations = holders.flatMap(reservationOf)
 
   const {
     refusal: error,
@@ -92,21 +93,21 @@ export function SelectionBar({ network, range, taken, onDone }: Props): ReactNod
         </form>
       )}
       {mayEdit && <NewRangeButton network={network} span={range} onDone={onDone} />}
-      {mayRelease && allocationIds.length > 0 && (
+      {allocationIds.length > 0 && (
         <AskFirst
           label={t('releaseN', { n: allocationIds.length })}
           question={t('askReleaseAllocations', { n: allocationIds.length, addresses })}
           work={() => releaseSeveral(id, allocationIds).then(onDone)}
         />
       )}
-      {mayAllocate && leases.length > 0 && (
+      {leases.length > 0 && (
         <RenewMenu
           label={t('renewN', { n: leases.length })}
           isPrimary={false}
           onChoose={hours => renewSeveral(id, leases, hours).then(onDone)}
         />
       )}
-      {mayAllocate && reservations.length > 0 && (
+      {reservations.length > 0 && (
         <AskFirst
           label={t('unreserveN', { n: reservations.length })}
           question={t('askUnreserve', { n: reservations.length, addresses })}
@@ -118,7 +119,7 @@ export function SelectionBar({ network, range, taken, onDone }: Props): ReactNod
           }
         />
       )}
-      {mayAllocate && reservations.length > 0 && (
+      {reservations.length > 0 && (
         <RenewMenu
           label={t('extendN', { n: reservations.length })}
           isPrimary={false}
@@ -132,6 +133,11 @@ export function SelectionBar({ network, range, taken, onDone }: Props): ReactNod
       )}
     </div>
   )
+}
+
+function idOf({ record }: Occupant): string[] {
+  const id = record?.allocation ?? record?.reservation
+  return id ? [id] : []
 }
 
 /** Only allocations that expire need renewing. */

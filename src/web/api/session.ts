@@ -1,10 +1,12 @@
 // The current user and their permissions, used to hide actions that would be refused.
 import { useQuery } from '@tanstack/react-query'
+import { useEffect, useRef } from 'react'
 import { askForSignIn, call, pendingSignIn } from './call'
 import { queryClient } from './client'
 import type { Permission, Session } from './types'
 
 const sessionKey = ['session']
+const GRANTS_POLL_MS = 15_000
 
 export function useSession(): Session | undefined {
   return useQuery({
@@ -14,9 +16,32 @@ export function useSession(): Session | undefined {
   }).data
 }
 
+/** For code outside components. */
+export const knownSession = () => queryClient.getQueryData<Session>(sessionKey)
+
+/** The change feed tells nobody of their own grants, so ask now and then, and read all again when they differ. */
+export function useFreshGrants(): void {
+  const session = useSession()
+  const hasGrants = session !== undefined && (session.confined || session.grants.length > 0)
+  useEffect(() => {
+    if (!hasGrants) return
+    const refresh = () =>
+      queryClient.refetchQueries({ queryKey: sessionKey }, { cancelRefetch: false })
+    const timer = setInterval(refresh, GRANTS_POLL_MS)
+    return () => clearInterval(timer)
+  }, [hasGrants])
+  const grants = session && JSON.stringify(session.grants)
+  const known = useRef(grants)
+  useEffect(() => {
+    if (known.current !== undefined && known.current !== grants)
+      void queryClient.invalidateQueries()
+    known.current = grants
+  }, [grants])
+}
+
 /** If the session has expired, opens the sign-in dialog over the page, so unsaved input is kept. */
 async function readSession(signal: AbortSignal): Promise<Session> {
-  const previous = queryClient.getQueryData<Session>(sessionKey)
+  const previous = knownSession()
   const current = await call<Session>('GET', 'api/v1/session', undefined, {
     signal,
     isSessionRequest: true,
@@ -24,7 +49,7 @@ async function readSession(signal: AbortSignal): Promise<Session> {
   // `open` means that the node allows access without sign-in, so the user need not sign in again.
   const hasEnded = previous?.user && !current.user && !current.open
   if (!hasEnded || !(await askForSignIn())) return current
-  return queryClient.getQueryData<Session>(sessionKey) ?? current
+  return knownSession() ?? current
 }
 
 /** @throws Refusal with the node's error message */
@@ -47,6 +72,9 @@ export async function signOut(): Promise<void> {
 /** Whether the current user has this permission. */
 export const useHasPermission = (permission: Permission): boolean =>
   hasPermission(useSession(), permission)
+
+/** Whether somebody is signed in who reads everything. Only they may use /api and /ipam; a member may not. */
+export const useReadsAll = (): boolean => useSession()?.user?.permissions.includes('read') ?? false
 
 export function hasPermission(session: Session | undefined, permission: Permission): boolean {
   if (!session) return false

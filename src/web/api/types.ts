@@ -5,6 +5,9 @@ export type { Answer, Api } from '../../client/types/index.js'
 
 export type Session = Api.Session
 export type Permission = Api.SessionUser['permissions'][number]
+export type Grant = Api.Grant
+export type Level = Grant['level']
+export type Scope = Grant['scope']
 export type NetworkInTree = Api.NetworkInTree
 export type TakenAddress = Api.TakenAddress
 /** `held`: released, but not yet reusable. `conflict`: seen with more than one MAC address. */

@@ -1,13 +1,13 @@
 import { lazy, type ReactNode, Suspense, useEffect } from 'react'
 import { subscribeToChanges } from '../api/live'
-import { useSession } from '../api/session'
-import { useLanguage } from '../look/i18n'
+import { useFreshGrants, useSession } from '../api/session'
+import { t, useLanguage } from '../look/i18n'
 import { Loading } from '../look/Loading'
 import { useLocation } from '../look/route'
 import { ConnectionBanner } from './ConnectionBanner'
 import { Frame } from './Frame'
 import { PageErrorBoundary } from './PageErrorBoundary'
-import { NetworkPage, routeOf } from './pages'
+import { mayOpen, NetworkPage, routeOf, seesNothing } from './pages'
 import { SignInDialog, SignInPage } from './SignIn'
 
 /** Opened through a public link, with no account needed. */
@@ -23,6 +23,7 @@ export function App(): ReactNode {
   const hasAccess = session !== undefined && (session.user !== null || session.open)
   // Subscribe to live updates.
   useEffect(() => (hasAccess ? subscribeToChanges() : undefined), [hasAccess])
+  useFreshGrants()
   if (firstSegment === 'shared')
     return (
       <Suspense>
@@ -57,6 +58,15 @@ function Page(): ReactNode {
   const [firstSegment = '', ...otherSegments] = path.split('/')
   const rest = otherSegments.join('/')
   const isNetwork = firstSegment === 'networks' && rest !== ''
+  const session = useSession()
+  if (!mayOpen(session, routeOf(path)))
+    return (
+      <section className="first">
+        <title>ipam</title>
+        <h1>{t(seesNothing(session) ? 'noGrantYet' : 'pageNotForYou')}</h1>
+        <p className="quiet">{t('askForGrant', { name: session?.user?.username ?? '' })}</p>
+      </section>
+    )
   const { Page } = isNetwork ? { Page: NetworkPage } : routeOf(path)
   // `PageErrorBoundary` is the error boundary.
   return (

@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query'
 import { type ReactNode, useEffect } from 'react'
 import { connectionProblem, hasNoMajority } from '../api/call'
 import { queryClient } from '../api/client'
-import { useSession } from '../api/session'
+import { useHasPermission, useSession } from '../api/session'
 import { readStatus, statusKey } from '../cluster/status'
 import { t } from '../look/i18n'
 
@@ -12,10 +12,11 @@ const POLL_MS = 5_000
 export function ClusterState(): ReactNode {
   const isReachable = connectionProblem.use() === null
   const mode = useSession()?.mode
+  const mayRead = useHasPermission('read')
   const status = useQuery({
     queryKey: statusKey,
     queryFn: ({ signal }) => readStatus(signal),
-    enabled: mode === 'cluster',
+    enabled: mode === 'cluster' && mayRead,
     refetchInterval: POLL_MS,
     staleTime: POLL_MS,
   })

@@ -2,6 +2,7 @@
 // for connection problems, and `Notice` confirms the last action and offers to undo it.
 import { ActionIcon, useComputedColorScheme, useMantineColorScheme } from '@mantine/core'
 import type { ReactNode } from 'react'
+import { useSession } from '../api/session'
 import { Icon } from '../look/Icon'
 import { t } from '../look/i18n'
 import { Link } from '../look/Link'
@@ -11,8 +12,10 @@ import { ClusterState } from './ClusterState'
 import { ConnectionBanner } from './ConnectionBanner'
 import { MainNavigation } from './MainNavigation'
 import { PersonMenu } from './PersonMenu'
+import { seesNothing } from './pages'
 
 export function Frame({ children }: { readonly children: ReactNode }): ReactNode {
+  const hasSearch = !seesNothing(useSession())
   return (
     <>
       <header className="top">
@@ -21,7 +24,7 @@ export function Frame({ children }: { readonly children: ReactNode }): ReactNode
         </Link>
         <MainNavigation />
         <span className="grow" />
-        <Search />
+        {hasSearch && <Search />}
         <ClusterState />
         <SchemeSwitch />
         <PersonMenu />

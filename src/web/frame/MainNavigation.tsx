@@ -1,12 +1,12 @@
 import { Menu } from '@mantine/core'
 import type { ReactNode } from 'react'
-import { hasPermission, useSession } from '../api/session'
+import { useSession } from '../api/session'
 import { Icon } from '../look/Icon'
 import { t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { navigate, useLocation } from '../look/route'
 import { useScreen } from '../look/screen'
-import { routeOf, routes } from './pages'
+import { mayOpen, routeOf, routes } from './pages'
 
 /** How many tabs fit on each screen in the wordiest language. */
 const TABS_MAX = { narrow: 3, small: 6 }
@@ -19,9 +19,7 @@ export function MainNavigation(): ReactNode {
   const tabsMax = isNarrow ? TABS_MAX.narrow : isSmall ? TABS_MAX.small : routes.length
   const current = routeOf(path)
   const session = useSession()
-  const permitted = routes.filter(
-    ({ needs: permission }) => !permission || hasPermission(session, permission),
-  )
+  const permitted = routes.filter(route => mayOpen(session, route))
   const inBar = isPhone ? permitted.filter(({ icon }) => icon) : permitted.slice(0, tabsMax)
   const inMoreMenu = permitted.filter(route => !inBar.includes(route))
   return (

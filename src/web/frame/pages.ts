@@ -1,6 +1,8 @@
 // The route table. To add a page, add an entry here and its name in texts/. Each page imports its own style sheet.
 import { type ComponentType, lazy } from 'react'
-import type { Permission } from '../api/types'
+import { may } from '../api/rights'
+import { hasPermission } from '../api/session'
+import type { Session } from '../api/types'
 import type { IconName } from '../look/Icon'
 import type { TextKey } from '../look/i18n'
 import type { PageProps } from '../look/route'
@@ -14,14 +16,23 @@ type Route = {
   readonly Page: ComponentType<PageProps>
   /** Pages with an icon appear in the phone's navigation bar, which fits three. The others go under "More". */
   readonly icon?: IconName
-  /** Hidden from users without this permission. */
-  readonly needs?: Permission
+  /** Whom the page is for; by default, whoever sees any part of the plan. */
+  readonly isFor?: (session: Session | undefined) => boolean
 }
 
 /** Loads the page's code on the first visit. */
 function lazyPage(load: () => Promise<ComponentType<PageProps>>): ComponentType<PageProps> {
   return lazy(async () => ({ default: await load() }))
 }
+
+const readsAll = (session: Session | undefined): boolean => hasPermission(session, 'read')
+
+/** A member without any grant. */
+export const seesNothing = (session: Session | undefined): boolean =>
+  session?.confined === true && session.grants.length === 0
+
+export const mayOpen = (session: Session | undefined, { isFor }: Route): boolean =>
+  isFor ? isFor(session) : !seesNothing(session)
 
 const networksRoute: Route = { to: '', name: 'networks', icon: 'networks', Page: NetworksPage }
 export const routes: readonly Route[] = [
@@ -55,18 +66,20 @@ export const routes: readonly Route[] = [
   {
     to: 'import',
     name: 'importExport',
-    needs: 'update',
+    isFor: session => may(session, 'manage'),
     Page: lazyPage(async () => (await import('../import/ImportPage')).ImportPage),
   },
   {
     to: 'cluster',
     name: 'cluster',
     icon: 'cluster',
+    isFor: readsAll,
     Page: lazyPage(async () => (await import('../cluster/ClusterPage')).ClusterPage),
   },
   {
     to: 'settings',
     name: 'settings',
+    isFor: () => true,
     Page: lazyPage(async () => (await import('../settings/SettingsPage')).SettingsPage),
   },
 ]
@@ -75,6 +88,7 @@ export const routes: readonly Route[] = [
 const unlistedRoutes: readonly Route[] = [
   {
     to: 'confirm-login',
+    isFor: () => true,
     name: 'confirmLogin',
     Page: lazyPage(async () => (await import('./ConfirmLogin')).ConfirmLogin),
   },
@@ -82,6 +96,7 @@ const unlistedRoutes: readonly Route[] = [
   {
     to: 'places',
     name: 'place',
+    isFor: readsAll,
     Page: lazyPage(async () => (await import('../places/PlacesPage')).PlacesPage),
   },
 ]

@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { queryClient } from '../api/client'
-import { useHasPermission } from '../api/session'
+import { useChangeable } from '../api/rights'
 import { exactTime, t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { showNotice } from '../look/Notice'
@@ -18,7 +18,7 @@ import {
   nameOf,
   pathOf,
 } from './entry'
-import { canUndoGroup, networksLostByUndo, undoGroup } from './undo'
+import { canUndoGroup, networksLostByUndo, subjectIdOf, undoGroup } from './undo'
 
 const SHOWN_MAX = 50
 
@@ -27,7 +27,8 @@ type Props = { readonly group: EntryGroup; readonly onClose: () => void }
 /** Shows everything that one request changed, field by field. */
 export function ChangePanel({ group, onClose }: Props): ReactNode {
   const { first, entries } = group
-  const mayChange = useHasPermission('update')
+  const subjects = entries.map(subjectIdOf)
+  const mayChange = useChangeable(subjects).length === subjects.length
   const [errorMessage, setErrorMessage] = useState('')
   const [isBusy, setBusy] = useState(false)
   const undo = async (): Promise<void> => {

@@ -69,6 +69,17 @@ export function canUndoGroup(group: EntryGroup): boolean {
   )
 }
 
+const idPrefixes: { readonly [type in Entry['entity_type']]?: string } = {
+  subnet: 'net',
+  range: 'range',
+  ip: 'alloc',
+  number: 'num',
+}
+
+/** The id of what the entry changed, as /api/v1 writes it. */
+export const subjectIdOf = ({ entity_type: type, entity_id: id }: Entry): string =>
+  typeof id === 'string' ? id : `${idPrefixes[type] ?? type}-${id}`
+
 /** The entries of networks that undoing the group deletes for good. */
 export const networksLostByUndo = ({ first, entries }: EntryGroup): Entry[] =>
   isReshaping(first)

@@ -1,10 +1,9 @@
 // The import options: the VRF, what to do with existing entries, DHCP leases and addresses in no network, the date format
 // and the encoding. Changing one recomputes the preview.
 import type { ReactNode } from 'react'
-import type { Api } from '../api/types'
 import { t } from '../look/i18n'
+import { useManagedVrfs } from '../networks/choices'
 import { SelectField } from '../parts/Form'
-import { useData } from '../parts/useData'
 import { type Choices, changeChoices, type Import, usePendingChoices } from './imports'
 
 const encodings = ['utf-8', 'windows-1252', 'windows-1250', 'windows-1251', 'gb18030', 'big5']
@@ -21,7 +20,7 @@ type Props = { readonly importJob: Import; readonly choices: Choices }
 export function ImportOptions({ importJob, choices: savedChoices }: Props): ReactNode {
   // Pending choices are those that the user has changed and the preview does not reflect yet.
   const choices = { ...savedChoices, ...usePendingChoices() }
-  const vrfs = useData<readonly Api.Vrf[]>(['networks', 'vrfs'], 'api/v1/vrfs') ?? []
+  const vrfs = useManagedVrfs()
   const mappedFields = importJob.columns.map(({ use }) => use)
   const hasLeases =
     leaseFileKinds.has(importJob.kind) ||

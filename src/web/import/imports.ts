@@ -2,6 +2,8 @@
 
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
+import { grantsAt } from '../api/rights'
+import { hasPermission, knownSession } from '../api/session'
 import { makeStore } from '../api/store'
 import type { Answer } from '../api/types'
 import { showError } from '../look/Notice'
@@ -42,6 +44,14 @@ export type Choices = {
 
 const noChoices: Choices = { columns: {}, cells: [] }
 
+/** Whoever manages nothing in the default VRF begins with one of their own. */
+function firstChoices(): Choices {
+  const session = knownSession()
+  const vrfs = grantsAt(session, 'manage').flatMap(({ scope }) => scope.vrf ?? [])
+  const vrf = hasPermission(session, 'update') || vrfs.includes('default') ? undefined : vrfs[0]
+  return vrf ? { ...noChoices, vrf } : noChoices
+}
+
 /** One import's file and options. A reload loses them, after which the plan can only be applied as it is. */
 type Upload = { readonly id: string; readonly file: File; readonly choices: Choices }
 export const currentUpload = makeStore<Upload | null>(null)
@@ -50,7 +60,7 @@ export const isUnderWay = ({ state }: Import): boolean =>
   state === 'applying' || state === 'undoing'
 
 /** Uploads the file for planning and opens the preview. @throws Refusal if the file cannot be parsed */
-export async function uploadFile(file: File, choices: Choices = noChoices): Promise<void> {
+export async function uploadFile(file: File, choices: Choices = firstChoices()): Promise<void> {
   const form = new FormData()
   form.set('file', file, file.name)
   form.set('choices', JSON.stringify(choices))

@@ -1,7 +1,6 @@
 // The bulk action bar below a list. Hidden while no rows are selected.
 import { ActionIcon, Button } from '@mantine/core'
 import { type ReactNode, useEffect, useState } from 'react'
-import { useHasPermission } from '../api/session'
 import { Icon } from '../look/Icon'
 import { t } from '../look/i18n'
 import { BulkEditForm } from './BulkEditForm'
@@ -12,7 +11,6 @@ export function BulkActionBar({ kind }: { readonly kind: Kind }): ReactNode {
   const selection = useSelection()
   const [isEditing, setEditing] = useState(false)
   const [isAsking, setAsking] = useState(false)
-  const [mayEdit, mayRelease] = [useHasPermission('update'), useHasPermission('release')]
   // Clear the selection on unmount, so it does not carry over to another list.
   useEffect(() => clearSelection, [])
   const ids = [...(selection.kind === kind ? selection.ids : [])]
@@ -40,8 +38,8 @@ export function BulkActionBar({ kind }: { readonly kind: Kind }): ReactNode {
       )}
       <div className="many-bar">
         <b>{t(kind === 'network' ? 'nNetworks' : 'nAddresses', { n })}</b>
-        {mayEdit && !isFormOpen && <Button onClick={() => setEditing(true)}>{t('edit')}</Button>}
-        {releasable.length > 0 && mayRelease && !isFormOpen && (
+        {!isFormOpen && <Button onClick={() => setEditing(true)}>{t('edit')}</Button>}
+        {releasable.length > 0 && !isFormOpen && (
           <Button variant="default" onClick={() => setAsking(true)}>
             {t('releaseN', { n: releasable.length })}
           </Button>

@@ -1,7 +1,6 @@
 import './many.css'
 import { Checkbox } from '@mantine/core'
 import { lazy, type MouseEvent, type ReactNode, Suspense } from 'react'
-import { useHasPermission } from '../api/session'
 import { clearSelection, type Kind, selectAll, toggle, useSelection } from './selection'
 
 type Props = {
@@ -18,8 +17,6 @@ type Props = {
 /** A row's checkbox. Visible on hover and, through the class `used`, whenever any row is selected. */
 export function SelectBox({ kind, id, name, order, tabIndex }: Props): ReactNode {
   const { kind: selectedKind, ids } = useSelection()
-  const mayChange = useHasPermission('update')
-  if (!mayChange) return null
   const hasSelection = selectedKind === kind && ids.size > 0
   const onClick = (event: MouseEvent): void => toggle(kind, id, event.shiftKey ? order : undefined)
   return (
@@ -44,8 +41,7 @@ type AllProps = {
 /** The header checkbox, which selects all listed rows. */
 export function SelectAllBox({ kind, ids, name }: AllProps): ReactNode {
   const { kind: selectedKind, ids: selected } = useSelection()
-  const mayChange = useHasPermission('update')
-  if (!mayChange || ids.length === 0) return null
+  if (ids.length === 0) return null
   const selectedCount = selectedKind === kind ? selected.size : 0
   const isAll = selectedCount >= ids.length
   return (

@@ -1,5 +1,6 @@
 import { type ReactNode, useCallback, useMemo, useState } from 'react'
-import { useHasPermission } from '../api/session'
+import { may } from '../api/rights'
+import { useSession } from '../api/session'
 import { FormPopover } from '../look/FormPopover'
 import { t } from '../look/i18n'
 import { Link } from '../look/Link'
@@ -45,7 +46,7 @@ export function BlockMap({ branch }: { readonly branch: TreeNode }): ReactNode {
 type MapAreaProps = { readonly part: MapTile; readonly onCreate: (gap: Gap) => void }
 
 function MapArea({ part, onCreate }: MapAreaProps): ReactNode {
-  const mayCreate = useHasPermission('update')
+  const session = useSession()
   const { row, column, rows, columns } = part
   const style = {
     gridRow: `${row + 1} / span ${rows}`,
@@ -67,7 +68,7 @@ function MapArea({ part, onCreate }: MapAreaProps): ReactNode {
         className="part free"
         data-block={gap.block}
         style={style}
-        disabled={!mayCreate}
+        disabled={!may(session, 'manage', { vrf: gap.parent.vrf, cidr: gap.block })}
         title={t('takeCidr', { cidr: gap.block })}
         onClick={() => onCreate(gap)}
       >

@@ -2,7 +2,7 @@
 // CSS classes: `unseen` is text for screen readers only, and `wrong-word` is text in the error colour.
 import { Button } from '@mantine/core'
 import { type ReactNode, useCallback, useRef, useState } from 'react'
-import { useHasPermission } from '../api/session'
+import { useMayChange } from '../api/rights'
 import type { Api } from '../api/types'
 import { FormButtons, useSubmit } from '../look/Form'
 import { FormPopover } from '../look/FormPopover'
@@ -19,7 +19,7 @@ import type { Network } from './tree'
 import { useNetworkDetails } from './useCustomValues'
 
 export function EditNetwork({ network }: { readonly network: Network }): ReactNode {
-  const mayEdit = useHasPermission('update')
+  const mayEdit = useMayChange(network.id)
   const [isOpen, setOpen] = useState(false)
   const button = useRef<HTMLButtonElement>(null)
   const anchor = useCallback(() => button.current, [])

@@ -5,7 +5,7 @@ import { t } from '../look/i18n'
 import { CustomFields } from '../parts/CustomFields'
 import { changedValues } from '../parts/customValues'
 import { createNetwork } from './actions'
-import { useVlans, useVrfs } from './choices'
+import { useCreationScopes, useManagedVrfs, useVlans } from './choices'
 import { Effects } from './Effects'
 import { changesBetween, textsInForm, textsOf } from './form-values'
 import { isShownAtField, NetworkFields } from './NetworkFields'
@@ -15,12 +15,13 @@ type Props = { readonly onDone: () => void; readonly onCancel?: () => void }
 
 /** An error is shown at the CIDR input, unless it concerns one of the `NetworkFields` (`isShownAtField`). */
 export function NewNetworkForm({ onDone, onCancel }: Props): ReactNode {
-  const [vrfs, vlans, dryRun] = [useVrfs(), useVlans(), useDryRun()]
+  const [vrfs, vlans, dryRun] = [useManagedVrfs(), useVlans(), useDryRun()]
+  const [scope] = useCreationScopes()
   const form = useRef<HTMLFormElement>(null)
   const { refusal, isBusy, submit } = useSubmit(async data => {
     const body = {
       cidr: textOf(data, 'cidr'),
-      vrf: textOf(data, 'vrf') || 'default',
+      vrf: textOf(data, 'vrf') || (scope?.vrf ?? 'default'),
       ...changesBetween(textsOf(), textsInForm(data), vlans),
       custom_fields: form.current ? changedValues(form.current) : {},
     }
@@ -34,7 +35,7 @@ export function NewNetworkForm({ onDone, onCancel }: Props): ReactNode {
       <TextInput
         label={t('network')}
         name="cidr"
-        placeholder="10.0.0.0/8"
+        placeholder={scope?.cidr ?? '10.0.0.0/8'}
         error={!isShownAtField(refusal) && refusal?.message}
         required
         withAsterisk={false}

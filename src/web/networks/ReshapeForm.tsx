@@ -2,6 +2,8 @@
 
 import { TextInput } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
+import { may } from '../api/rights'
+import { useSession } from '../api/session'
 import { FormButtons, textOf, useSubmit } from '../look/Form'
 import { t } from '../look/i18n'
 import { type ReshapeAction, reshapeNetwork } from './actions'
@@ -93,8 +95,13 @@ type Choices = { readonly [action in ReshapeAction]: readonly Choice[] } & {
 }
 
 function useChoices(network: Network): Choices {
-  const siblings = siblingsOf(useNetworkTree(), network)
-  const vrfs = useVrfs()
+  const session = useSession()
+  const siblings = siblingsOf(useNetworkTree(), network).filter(sibling =>
+    may(session, 'manage', sibling.network),
+  )
+  const vrfs = useVrfs().filter(({ name }) =>
+    may(session, 'manage', { vrf: name, cidr: network.cidr }),
+  )
   const { length, version, vrf, start, end } = network
   const halvings = Math.min(HALVINGS_MAX, (version === 4 ? 32 : 128) - length)
   return {

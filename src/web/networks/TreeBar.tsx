@@ -1,10 +1,10 @@
 import { Button, Checkbox, Menu, TextInput } from '@mantine/core'
 import type { ReactNode } from 'react'
 import { exportUrl } from '../api/call'
-import { useHasPermission } from '../api/session'
 import { Icon } from '../look/Icon'
 import { t } from '../look/i18n'
 import { useScreen } from '../look/screen'
+import { useCreationScopes } from './choices'
 import { allColumns, type Column, columns as columnSpecs } from './columns'
 import { NewNetworkButton } from './NewNetworkButton'
 
@@ -27,7 +27,7 @@ type Props = {
 export function TreeBar(props: Props): ReactNode {
   const { filter, found, onFilter, onEnter, withFree, onWithFree, columns, onColumns } = props
   const isPhone = useScreen('phone')
-  const mayCreate = useHasPermission('update')
+  const mayCreate = useCreationScopes().length > 0
   return (
     <div className="bar">
       <TextInput

@@ -1,6 +1,6 @@
 // One row of the tree: a VRF, a network, a free range or what is outside every network.
 import { memo, type ReactNode } from 'react'
-import { useHasPermission } from '../api/session'
+import { useMay, useMayManageAll } from '../api/rights'
 import { Icon } from '../look/Icon'
 import { formatCount, t } from '../look/i18n'
 import { Link } from '../look/Link'
@@ -101,16 +101,19 @@ function NetworkCells(props: Props & { readonly row: Row & { kind: 'network' } }
   const { row, columns, isPhone, isCurrent, onToggle } = props
   const { branch, isOpen, key } = row
   const { network, depth, children } = branch
+  const mayChange = useMayManageAll(network)
   const indent = depth * (isPhone ? INDENT.phone : INDENT.wide)
   return (
     <>
       <span className="tree-name" style={{ paddingLeft: indent }}>
-        <SelectBox
-          kind="network"
-          id={network.id}
-          name={network.cidr}
-          tabIndex={isCurrent ? 0 : -1}
-        />
+        {mayChange && (
+          <SelectBox
+            kind="network"
+            id={network.id}
+            name={network.cidr}
+            tabIndex={isCurrent ? 0 : -1}
+          />
+        )}
         {children.length > 0 ? (
           <ExpandToggle
             label={t(isOpen ? 'closeOne' : 'openOne', { name: network.cidr })}
@@ -191,7 +194,7 @@ function remainingCapacity(branch: TreeNode): string {
 
 function FreeCells(props: Props & { readonly gap: Gap }): ReactNode {
   const { gap, isPhone, isCurrent, isCreating, onCreate } = props
-  const mayCreate = useHasPermission('update')
+  const mayCreate = useMay('manage', { vrf: gap.parent.vrf, cidr: gap.block })
   const { parent, depth, start, end, length, fits: blockCount } = gap
   const { version } = parent
   const isSingleBlock = end - start === sizeOf(version, length)

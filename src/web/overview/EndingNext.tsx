@@ -6,7 +6,7 @@ import { timeIn } from '../addresses/durations'
 import { RenewMenu } from '../addresses/RenewMenu'
 import { renewReservations } from '../addresses/reservations'
 import type { Page } from '../api/call'
-import { useHasPermission } from '../api/session'
+import { useMayChange } from '../api/rights'
 import type { Allocation, Api } from '../api/types'
 import { exactTime, formatRelativeTime, t } from '../look/i18n'
 import { Link } from '../look/Link'
@@ -82,7 +82,7 @@ type LineProps = {
 }
 
 function Line({ item, addresses, name, action, onChoose }: LineProps): ReactNode {
-  const mayRenew = useHasPermission('allocate')
+  const mayRenew = useMayChange(item.id)
   const { ip, network_id, expires_at: expiresAt } = item
   return (
     <li>

@@ -2,7 +2,7 @@
 import '../parts/parts.css'
 import './overview.css'
 import { lazy, type ReactNode, Suspense } from 'react'
-import { useSession } from '../api/session'
+import { useReadsAll } from '../api/session'
 import type { Allocation } from '../api/types'
 import { t } from '../look/i18n'
 import { Loading } from '../look/Loading'
@@ -63,8 +63,7 @@ const UnreadNotifications = lazy(async () => ({
 
 /** The user's notifications. Loaded lazily, because most users have none. */
 function Notifications(): ReactNode {
-  const isSignedIn = useSession()?.user != null
-  if (useUnreadNotifications(isSignedIn).recent.length === 0) return null
+  if (useUnreadNotifications(useReadsAll()).recent.length === 0) return null
   return (
     <Suspense>
       <UnreadNotifications />

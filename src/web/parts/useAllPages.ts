@@ -16,9 +16,11 @@ export function useAllPages<Item>(
   key: readonly unknown[],
   path: string,
   field: string,
+  isEnabled = true,
 ): Item[] | undefined {
   return useQuery({
     queryKey: key,
+    enabled: isEnabled,
     queryFn: async ({ signal }) => {
       const items: Item[] = []
       for (let page = 1; ; page++) {

@@ -25,15 +25,21 @@ export function useItem<T>(key: readonly unknown[], path: string): T | null | un
   return isMissing(error) ? null : data
 }
 
-/** Fetches every page of an /api/v1 list; undefined while loading. */
-export function useWholeList<T>(key: readonly unknown[], path: string): T[] | undefined {
+/** Fetches every page of an /api/v1 list; undefined while loading. @param staleTime in ms */
+export function useWholeList<T>(
+  key: readonly unknown[],
+  path: string,
+  staleTime?: number,
+): T[] | undefined {
   return useQuery({
     queryKey: key,
+    ...(staleTime !== undefined && { staleTime }),
     queryFn: async ({ signal }) => {
       const all: T[] = []
       for (let url: string | null = path; url !== null; ) {
         const page: Page<T> = await callPage<T>(url, { signal })
-        all.push(...page.rows)
+        // /api wraps its lists in `{ data }`.
+        all.push(...('data' in page.rows ? (page.rows.data as T[]) : page.rows))
         url = page.next
       }
       return all

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { useHasPermission } from '../api/session'
+import { useChangeable } from '../api/rights'
 import { exactTime, formatRelativeTime, t } from '../look/i18n'
 import { ActionButton } from '../parts/ActionButton'
 import { Confirm } from '../parts/Confirm'
@@ -11,13 +11,14 @@ import { isReleaseFinal, type PoolRef, release } from './pools'
 type Props = {
   readonly pool: PoolRef
   readonly rows: readonly Row[]
+  readonly mayAllocate: boolean
   /** Called when the user picks the first number of a free range. */
   readonly onPickFree: (free: FreeRange) => void
 }
 
 /** A pool's allocations and free ranges. */
-export function ClaimList({ pool, rows, onPickFree }: Props): ReactNode {
-  const [mayAllocate, mayRelease] = [useHasPermission('allocate'), useHasPermission('release')]
+export function ClaimList({ pool, rows, mayAllocate, onPickFree }: Props): ReactNode {
+  const changeable = new Set(useChangeable(rows.flatMap(row => (isFree(row) ? [] : row.id))))
   const columns: (Column<Row> | false)[] = [
     {
       title: pool.family === 'ip' ? t('block') : t('number'),
@@ -64,7 +65,7 @@ export function ClaimList({ pool, rows, onPickFree }: Props): ReactNode {
                 {t('takeValue', { value: row.next })}
               </button>
             )
-          : mayRelease &&
+          : changeable.has(row.id) &&
             (isReleaseFinal(row) ? (
               <Confirm
                 button={t('release')}

@@ -2,6 +2,7 @@
 
 import { type ReactNode, useRef, useState } from 'react'
 import { exportUrl } from '../api/call'
+import { useMay, useMayManageAll } from '../api/rights'
 import { useHasPermission } from '../api/session'
 import type { Api } from '../api/types'
 import { Icon } from '../look/Icon'
@@ -55,7 +56,7 @@ function Pool({ family, pool }: Props): ReactNode {
   const ownerInput = useRef<HTMLInputElement>(null)
   const path = `api/v1/${family}-pools/${encodeURIComponent(name)}`
   const key = [...poolsKey, family, name]
-  const mayAllocate = useHasPermission('allocate')
+  const mayAllocate = useMay('allocate', placeOf(pool))
   const pages = useLongList<readonly Claim[] | Blocks>(
     [...key, 'claims'],
     `${path}/allocations`,
@@ -92,6 +93,7 @@ function Pool({ family, pool }: Props): ReactNode {
         <ClaimList
           pool={{ family, name }}
           rows={rows}
+          mayAllocate={mayAllocate}
           onPickFree={freeRange => {
             setRequestedValue(freeRange.next)
             ownerInput.current?.focus()
@@ -108,7 +110,9 @@ function Pool({ family, pool }: Props): ReactNode {
 type PoolDetailsProps = { readonly pool: IpPool | NumberPool; readonly onEdit: () => void }
 
 function PoolDetails({ pool, onEdit }: PoolDetailsProps): ReactNode {
-  const mayEdit = useHasPermission('update')
+  const [isManaged, mayEditAll] = [useMayManageAll(placeOf(pool)), useHasPermission('update')]
+  // No grant changes a number pool itself.
+  const mayEdit = 'cidr' in pool ? isManaged : mayEditAll
   const strategy = 'cidr' in pool ? pool.strategy : undefined
   return (
     <p className="way">
@@ -141,7 +145,12 @@ function PoolDetails({ pool, onEdit }: PoolDetailsProps): ReactNode {
   )
 }
 
-const asClaim = ({ allocated_cidr: value, ...otherFields }: Api.Block): Claim => ({
+/** IP pools exist only in the default VRF. */
+const placeOf = (pool: IpPool | NumberPool) =>
+  'cidr' in pool ? { vrf: 'default', cidr: pool.cidr } : { pool: pool.name }
+
+const asClaim = ({ id, allocated_cidr: value, ...otherFields }: Api.Block): Claim => ({
+  id: `alloc-${id}`,
   value,
   ...otherFields,
 })

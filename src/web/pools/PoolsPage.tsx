@@ -3,7 +3,7 @@ import './pools.css'
 import { Button } from '@mantine/core'
 import type { ReactNode } from 'react'
 import { exportUrl } from '../api/call'
-import { useHasPermission, useSession } from '../api/session'
+import { useHasPermission, useReadsAll } from '../api/session'
 import { Icon } from '../look/Icon'
 import { formatCount, t } from '../look/i18n'
 import { Link } from '../look/Link'
@@ -36,9 +36,8 @@ export function PoolsPage({ subpath }: PageProps): ReactNode {
   const mayCreate = useHasPermission('update')
   const ipPools = useData<IpPool[]>([...poolsKey, 'ip'], 'api/v1/ip-pools')
   const numberPools = useData<NumberPool[]>([...poolsKey, 'number'], 'api/v1/number-pools')
-  // Listing regions requires sign-in, so skip the request and hide the link for anonymous users.
-  const isSignedIn = useSession()?.user != null
-  const regions = useData<Regions>([...countriesKey, 'any'], 'ipam/regions?page_size=1', isSignedIn)
+  const readsAll = useReadsAll()
+  const regions = useData<Regions>([...countriesKey, 'any'], 'ipam/regions?page_size=1', readsAll)
   const [family, name] = subpath.split('/')
   if (name && (family === 'ip' || family === 'number'))
     return <PoolPage key={subpath} family={family} name={decodeURIComponent(name)} />

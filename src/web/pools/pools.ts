@@ -17,7 +17,7 @@ export type NumberPool = Api.NumberPool
 /** One allocation from a pool. */
 export type Claim = Pick<
   Api.NumberClaim,
-  'value' | 'allocated_to' | 'description' | 'allocated_at'
+  'id' | 'value' | 'allocated_to' | 'description' | 'allocated_at'
 > &
   Partial<Pick<Api.NumberClaim, 'name' | 'networks' | 'tags' | 'custom_fields'>> &
   Pick<Api.Block, 'expires_at'>

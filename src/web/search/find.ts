@@ -2,6 +2,8 @@
 
 import type { AddressState } from '../addresses/taken'
 import { callPage, type Total } from '../api/call'
+import { may } from '../api/rights'
+import { knownSession } from '../api/session'
 import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 
@@ -65,7 +67,10 @@ function resultsOf(found: readonly SearchHit[], networksMax: number): readonly R
     ...ofKind('vlan').map(vlanResult),
     ...networks.slice(0, networksMax).map(network => networkResult(network, 'networks')),
     ...networks
-      .filter(({ free = 0 }) => free > 0)
+      .filter(
+        ({ free = 0, vrf, cidr }) =>
+          free > 0 && vrf && cidr && may(knownSession(), 'allocate', { vrf, cidr }),
+      )
       .slice(0, SHORTCUTS_MAX)
       .map(network => networkResult(network, 'allocateNextIn')),
   ]

@@ -1,9 +1,10 @@
 // The settings section for the user's own e-mail address and password.
 
 import type { ReactNode } from 'react'
+import { GrantLines } from '../access/GrantLines'
 import { call, Refusal } from '../api/call'
 import { queryClient } from '../api/client'
-import { signIn } from '../api/session'
+import { signIn, useSession } from '../api/session'
 import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
@@ -19,6 +20,7 @@ const key = ['profile']
 
 export function AccountSettings({ sections }: SectionProps): ReactNode {
   const profile = useData<Profile>(key, PATH)
+  const grants = useSession()?.grants ?? []
   const setEmail = async (email: string): Promise<void> => {
     await call('PUT', PATH, { email })
     await queryClient.invalidateQueries({ queryKey: key })
@@ -66,6 +68,12 @@ export function AccountSettings({ sections }: SectionProps): ReactNode {
             required
           />
         </Form>
+      )}
+      {grants.length > 0 && (
+        <>
+          <h2>{t('grants')}</h2>
+          <GrantLines grants={grants} />
+        </>
       )}
       <h2>{t('changePassword')}</h2>
       <Form className="edit mail" button={t('changePassword')} send={changePassword}>

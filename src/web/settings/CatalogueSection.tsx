@@ -10,7 +10,7 @@ import { type FieldReader, Form } from '../parts/Form'
 import { type Column, List } from '../parts/List'
 import { MissingPanel } from '../parts/Missing'
 import { Panel, SummaryPage } from '../parts/Page'
-import { useData } from '../parts/useData'
+import { useWholeList } from '../parts/useData'
 import type { Catalogue } from './catalogue'
 import type { SectionProps } from './SettingsPage'
 
@@ -31,6 +31,8 @@ type Props<Row extends { readonly id: number | string }> = SectionProps & {
   readonly nameOf: (row: Row) => string
   /** Renders the form fields; `row` is undefined for a new entry. */
   readonly fields: (row: Row | undefined) => ReactNode
+  /** Shown below the form of an existing entry. */
+  readonly details?: (row: Row) => ReactNode
   /** Builds the request body from the form. */
   readonly read: (readField: FieldReader) => Readonly<Record<string, unknown>>
 }
@@ -45,12 +47,11 @@ export function CatalogueSection<Row extends { readonly id: number | string }>({
   columns,
   nameOf,
   fields,
+  details,
   read,
 }: Props<Row>): ReactNode {
   const mayChange = useHasPermission('update')
-  // Some endpoints wrap their lists in `{ data }`.
-  const response = useData<Row[] | { data: Row[] }>(catalogue.key, catalogue.path)
-  const rows = response && 'data' in response ? response.data : response
+  const rows = useWholeList<Row>(catalogue.key, catalogue.path)
   const row = rows?.find(({ id }) => String(id) === selectedId)
   const isGone = rows && !row && selectedId !== '' && selectedId !== 'new'
   const close = (): void => navigate(`settings/${to}`)
@@ -67,6 +68,7 @@ export function CatalogueSection<Row extends { readonly id: number | string }>({
       <Form send={save} button={t(row ? 'save' : 'create')}>
         {fields(row)}
       </Form>
+      {row && details?.(row)}
       {row && (
         <Confirm
           button={t('delete')}

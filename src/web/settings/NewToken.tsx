@@ -1,5 +1,6 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
+import { readScope, ScopeFields } from '../access/ScopeFields'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import { now } from '../api/clock'
@@ -10,6 +11,7 @@ import { Panel } from '../parts/Page'
 import { Snippet } from '../parts/Snippet'
 import { ansibleSnippet, curlSnippet, pythonSnippet, terraformSnippet } from './snippets'
 
+export const TOKENS_PATH = 'api/v1/tokens'
 export const tokensKey = ['tokens']
 const DAY_MS = 86_400_000
 const lifetimes: readonly (readonly [days: string, name: TextKey])[] = [
@@ -19,15 +21,24 @@ const lifetimes: readonly (readonly [days: string, name: TextKey])[] = [
   ['365', 'oneYear'],
 ]
 
+type Props = {
+  /** A service account; null for a token of one's own. */
+  readonly user: string | null
+  readonly onClose: () => void
+}
+
 /** Creates an API token, then shows it once, with usage examples. */
-export function NewToken({ onClose }: { readonly onClose: () => void }): ReactNode {
+export function NewToken({ user, onClose }: Props): ReactNode {
   const [token, setToken] = useState('')
   const create = async (readField: FieldReader): Promise<void> => {
     const days = Number(readField('days'))
     const allowedSources = readField('ip_restrictions')
       .split(/[,，\s]+/)
       .filter(Boolean)
-    const created = await call<Api.MadePermanentToken>('POST', 'api/auth/permanent-tokens', {
+    const narrowing = readScope(readField)
+    const created = await call<Api.MadeToken>('POST', TOKENS_PATH, {
+      ...(user && { user }),
+      ...(narrowing && { scopes: [narrowing.scope], level: narrowing.level }),
       description: readField('description') || null,
       ip_restrictions: allowedSources,
       expires_at: days > 0 ? new Date(now() + days * DAY_MS).toISOString() : null,
@@ -53,8 +64,7 @@ export function NewToken({ onClose }: { readonly onClose: () => void }): ReactNo
     )
   return (
     <Panel title={t('newToken')} onClose={onClose}>
-      {/* Says what a token is permitted to do. */}
-      <p className="quiet">{t('tokenPermissions')}</p>
+      <p className="quiet">{user ? t('tokensOf', { name: user }) : t('tokenPermissions')}</p>
       <Form button={t('createToken')} onCancel={onClose} send={create}>
         <Field name="description" label={t('purpose')} placeholder="Ansible" autoFocus />
         <SelectField
@@ -68,6 +78,7 @@ export function NewToken({ onClose }: { readonly onClose: () => void }): ReactNo
           placeholder="10.0.0.0/8"
           classNames={{ input: 'mono' }}
         />
+        <ScopeFields everywhere={t('notNarrowed')} />
       </Form>
     </Panel>
   )

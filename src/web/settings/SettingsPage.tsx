@@ -1,8 +1,9 @@
-// Settings for users, API tokens, tags, custom fields, VRFs, webhooks, public links and mail. Each has its own URL.
+// Settings for users, teams, grants, API tokens, tags, custom fields, VRFs, webhooks, public links and mail. Each has its own URL.
 import './settings.css'
 import type { ComponentType, ReactNode } from 'react'
+import { may } from '../api/rights'
 import { hasPermission, useSession } from '../api/session'
-import type { Permission } from '../api/types'
+import type { Permission, Session } from '../api/types'
 import { type TextKey, t } from '../look/i18n'
 import { Link } from '../look/Link'
 import type { PageProps } from '../look/route'
@@ -10,9 +11,11 @@ import { SummaryPage } from '../parts/Page'
 import { RequireSignIn } from '../parts/RequireSignIn'
 import { AccountSettings } from './AccountSettings'
 import { Fields } from './Fields'
+import { Grants } from './Grants'
 import { Links } from './Links'
 import { Mail } from './Mail'
 import { Tags } from './Tags'
+import { Teams } from './Teams'
 import { Tokens } from './Tokens'
 import { Users } from './Users'
 import { Vrfs } from './Vrfs'
@@ -30,25 +33,35 @@ type Section = {
   readonly to: string
   readonly name: TextKey
   readonly Section: ComponentType<SectionProps>
-  /** Hidden from users without this permission. */
-  readonly needs?: Permission
+  /** Whom it is shown to; by default, everybody. */
+  readonly isFor?: (session: Session | undefined) => boolean
 }
 
+const having = (permission: Permission) => (session: Session | undefined) =>
+  hasPermission(session, permission)
+
 const allSections: readonly Section[] = [
-  { to: 'users', name: 'users', Section: Users, needs: 'admin' },
+  { to: 'users', name: 'users', Section: Users, isFor: having('admin') },
+  { to: 'teams', name: 'teams', Section: Teams, isFor: having('admin') },
+  { to: 'grants', name: 'grants', Section: Grants, isFor: having('admin') },
   { to: 'tokens', name: 'tokens', Section: Tokens },
-  { to: 'tags', name: 'tagsTitle', Section: Tags },
-  { to: 'fields', name: 'fields', Section: Fields },
-  { to: 'vrfs', name: 'vrfs', Section: Vrfs },
-  { to: 'webhooks', name: 'webhooks', Section: Webhooks },
-  { to: 'links', name: 'links', Section: Links },
-  { to: 'mail', name: 'mail', Section: Mail, needs: 'admin' },
+  { to: 'tags', name: 'tagsTitle', Section: Tags, isFor: having('read') },
+  { to: 'fields', name: 'fields', Section: Fields, isFor: having('read') },
+  { to: 'vrfs', name: 'vrfs', Section: Vrfs, isFor: having('read') },
+  {
+    to: 'webhooks',
+    name: 'webhooks',
+    Section: Webhooks,
+    isFor: session => hasPermission(session, 'read') || may(session, 'manage'),
+  },
+  { to: 'links', name: 'links', Section: Links, isFor: having('read') },
+  { to: 'mail', name: 'mail', Section: Mail, isFor: having('admin') },
   { to: 'you', name: 'you', Section: AccountSettings },
 ]
 
 export function SettingsPage({ subpath }: PageProps): ReactNode {
   const session = useSession()
-  const permitted = allSections.filter(({ needs }) => !needs || hasPermission(session, needs))
+  const permitted = allSections.filter(({ isFor }) => isFor?.(session) ?? true)
   const [sectionPath, selectedId = ''] = subpath.split('/')
   const current = permitted.find(({ to }) => to === sectionPath) ?? (permitted[0] as Section)
   const sections = (

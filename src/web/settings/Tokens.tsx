@@ -1,7 +1,8 @@
-// The user's API tokens. A new token is shown with usage examples.
+// The user's API tokens, or with `?user=` those of a service account. A new token is shown with usage examples.
 
 import { Button } from '@mantine/core'
 import type { ReactNode } from 'react'
+import { levelNames, scopeText } from '../access/grants'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Api } from '../api/types'
@@ -10,26 +11,26 @@ import { exactTime, formatRelativeTime, t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { Loading } from '../look/Loading'
 import { showNotice } from '../look/Notice'
-import { navigate } from '../look/route'
+import { navigate, useLocation } from '../look/route'
 import { ConfirmByName } from '../parts/ConfirmByName'
 import { type Column, List } from '../parts/List'
 import { MissingPanel } from '../parts/Missing'
 import { Panel, SummaryPage } from '../parts/Page'
-import { useData } from '../parts/useData'
-import { NewToken, tokensKey } from './NewToken'
+import { useWholeList } from '../parts/useData'
+import { NewToken, TOKENS_PATH, tokensKey } from './NewToken'
 import type { SectionProps } from './SettingsPage'
 
-export type Token = Api.PermanentToken
-
-const PATH = 'api/auth/permanent-tokens'
+export type Token = Api.Token
 
 export function Tokens({ selectedId, sections }: SectionProps): ReactNode {
-  const tokens = useData<Api.PermanentTokens>(tokensKey, PATH)?.data
-  const close = (): void => navigate('settings/tokens')
-  const token = tokens?.find(({ token_id }) => token_id === selectedId)
+  const user = useLocation().query.get('user')
+  const query = user ? `?${new URLSearchParams({ user })}` : ''
+  const tokens = useWholeList<Token>([...tokensKey, user], `${TOKENS_PATH}${query}`)
+  const close = (): void => navigate(`settings/tokens${query}`)
+  const token = tokens?.find(({ id }) => id === selectedId)
   const panel =
     selectedId === 'new' ? (
-      <NewToken onClose={close} />
+      <NewToken user={user} onClose={close} />
     ) : token ? (
       <TokenPanel key={selectedId} token={token} onClose={close} />
     ) : (
@@ -38,12 +39,17 @@ export function Tokens({ selectedId, sections }: SectionProps): ReactNode {
   return (
     <SummaryPage
       title={t('tokens')}
-      headline={tokens ? headlineOf(tokens.length) : t('tokens')}
+      headline={
+        user ? t('tokensOf', { name: user }) : tokens ? headlineOf(tokens.length) : t('tokens')
+      }
       panel={panel}
     >
       {sections}
       <div className="bar">
-        <Button leftSection={<Icon name="plus" />} onClick={() => navigate('settings/tokens/new')}>
+        <Button
+          leftSection={<Icon name="plus" />}
+          onClick={() => navigate(`settings/tokens/new${query}`)}
+        >
           {t('newToken')}
         </Button>
       </div>
@@ -52,8 +58,8 @@ export function Tokens({ selectedId, sections }: SectionProps): ReactNode {
         <List
           label={t('tokens')}
           rows={tokens}
-          columns={columns()}
-          keyOf={({ token_id }) => token_id}
+          columns={columns(query)}
+          keyOf={({ id }) => id}
           isSelected={row => row === token}
         />
       )}
@@ -63,11 +69,11 @@ export function Tokens({ selectedId, sections }: SectionProps): ReactNode {
 
 const headlineOf = (n: number): string => (n > 0 ? t('tokensSentence', { n }) : t('noTokens'))
 
-const columns = (): Column<Token>[] => [
+const columns = (query: string): Column<Token>[] => [
   {
     title: t('purpose'),
-    cell: ({ token_id: id, description }) => (
-      <Link to={`settings/tokens/${id}`} className="row-link">
+    cell: ({ id, description }) => (
+      <Link to={`settings/tokens/${id}${query}`} className="row-link">
         <b>{description || t('noDescription')}</b>
       </Link>
     ),
@@ -86,6 +92,11 @@ const columns = (): Column<Token>[] => [
       ),
   },
   {
+    title: t('scope'),
+    cell: ({ scopes, level }) =>
+      level && [t(levelNames[level]), scopes.map(scopeText).join(', ')].filter(Boolean).join(': '),
+  },
+  {
     title: t('onlyFrom'),
     cellClass: 'mono',
     cell: ({ ip_restrictions: allowedSources }) => allowedSources.join(', '),
@@ -95,10 +106,10 @@ const columns = (): Column<Token>[] => [
 type Props = { readonly token: Token; readonly onClose: () => void }
 
 function TokenPanel({ token, onClose }: Props): ReactNode {
-  const { token_id: id, description, hint, created_at: createdAt } = token
+  const { id, description, hint, created_at: createdAt } = token
   const name = description || hint
   const revoke = async (): Promise<void> => {
-    await call('DELETE', `${PATH}/${encodeURIComponent(id)}`)
+    await call('DELETE', `${TOKENS_PATH}/${encodeURIComponent(id)}`)
     showNotice(t('tokenRevoked', { name }))
     await queryClient.invalidateQueries({ queryKey: tokensKey })
     onClose()

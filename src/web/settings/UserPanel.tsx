@@ -1,6 +1,9 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
+import { GrantSection } from '../access/GrantLines'
+import { useGrantsOfUser } from '../access/grants'
 import { t } from '../look/i18n'
+import { Link } from '../look/Link'
 import { navigate } from '../look/route'
 import { ActionButton } from '../parts/ActionButton'
 import { Confirm } from '../parts/Confirm'
@@ -10,6 +13,7 @@ import { Panel } from '../parts/Page'
 import { Snippet } from '../parts/Snippet'
 import {
   changeUser,
+  createServiceAccount,
   createUser,
   deleteUser,
   newPassword,
@@ -61,11 +65,31 @@ export function Invitation({ onClose }: { readonly onClose: () => void }): React
   )
 }
 
+export function NewServiceAccount({ onClose }: { readonly onClose: () => void }): ReactNode {
+  return (
+    <Panel title={t('newServiceAccount')} onClose={onClose}>
+      <p className="quiet">{t('serviceAccountIs')}</p>
+      <Form
+        button={t('create')}
+        onCancel={onClose}
+        send={async readField => {
+          const id = await createServiceAccount(readField('name'), readField('role') as Role)
+          navigate(`settings/users/${id}`)
+        }}
+      >
+        <Field name="name" label={t('name')} autoFocus required autoCapitalize="none" />
+        <RoleChoice chosen="member" />
+      </Form>
+    </Panel>
+  )
+}
+
 type Props = { readonly user: User; readonly isMe: boolean; readonly onClose: () => void }
 
 export function UserPanel({ user, isMe, onClose }: Props): ReactNode {
   const [password, setPassword] = useState('')
-  const { username: name, is_active: isActive } = user
+  const { username: name, is_active: isActive, is_service: isService } = user
+  const grants = useGrantsOfUser(name)
   const resetPassword = async (): Promise<void> => {
     const next = newPassword()
     await changeUser(user, { password: next })
@@ -79,15 +103,30 @@ export function UserPanel({ user, isMe, onClose }: Props): ReactNode {
         send={async readField => {
           const [email, role] = [readField('email'), (readField('role') || user.role) as Role]
           const changes = {
-            ...(email !== user.email && { email }),
+            ...(!isService && email !== user.email && { email }),
             ...(role !== user.role && { role }),
           }
           if (Object.keys(changes).length > 0) await changeUser(user, changes)
         }}
       >
-        <Field name="email" label={t('email')} type="email" defaultValue={user.email} />
+        {!isService && (
+          <Field name="email" label={t('email')} type="email" defaultValue={user.email} />
+        )}
         {!isMe && <RoleChoice chosen={user.role} />}
       </Form>
+      <GrantSection
+        title={t('whatUserMay', { name })}
+        note={`${t(roleNames[user.role])}: ${t(roleMeanings[user.role])}`}
+        grants={grants}
+        subject={{ user: name }}
+      />
+      {isService && (
+        <p className="way">
+          <Link to={`settings/tokens?${new URLSearchParams({ user: name })}`}>
+            {t('tokensOf', { name })}
+          </Link>
+        </p>
+      )}
       {password && (
         <>
           <p>{t('newPasswordIs')}</p>
@@ -99,11 +138,13 @@ export function UserPanel({ user, isMe, onClose }: Props): ReactNode {
           <ActionButton work={() => changeUser(user, { is_active: !isActive })}>
             {t(isActive ? 'lockOut' : 'unlock')}
           </ActionButton>
-          <Confirm
-            button={t('resetPassword')}
-            consequence={t('goesWithPassword', { name })}
-            send={resetPassword}
-          />
+          {!isService && (
+            <Confirm
+              button={t('resetPassword')}
+              consequence={t('goesWithPassword', { name })}
+              send={resetPassword}
+            />
+          )}
           <ConfirmByName
             name={name}
             button={t('deleteUser')}

@@ -13,7 +13,7 @@ import { SummaryPage } from '../parts/Page'
 import { useData } from '../parts/useData'
 import { roleNames, type User } from './people'
 import type { SectionProps } from './SettingsPage'
-import { Invitation, UserPanel } from './UserPanel'
+import { Invitation, NewServiceAccount, UserPanel } from './UserPanel'
 
 /** The settings page that lists the users. `sections` is the row of links to all settings pages. */
 export function Users({ selectedId, sections }: SectionProps): ReactNode {
@@ -21,7 +21,7 @@ export function Users({ selectedId, sections }: SectionProps): ReactNode {
   const myUsername = useSession()?.user?.username
   const close = (): void => navigate('settings/users')
   const user = users?.find(({ id }) => String(id) === selectedId)
-  const activeUsers = users?.filter(({ is_active }) => is_active) ?? []
+  const activeUsers = users?.filter(({ is_active, is_service }) => is_active && !is_service) ?? []
   const adminCount = activeUsers.filter(({ role }) => role === 'admin').length
   return (
     <SummaryPage
@@ -32,6 +32,8 @@ export function Users({ selectedId, sections }: SectionProps): ReactNode {
       panel={
         selectedId === 'new' ? (
           <Invitation onClose={close} />
+        ) : selectedId === 'new-service' ? (
+          <NewServiceAccount onClose={close} />
         ) : user ? (
           <UserPanel
             key={user.id}
@@ -48,6 +50,9 @@ export function Users({ selectedId, sections }: SectionProps): ReactNode {
       <div className="bar">
         <Button leftSection={<Icon name="plus" />} onClick={() => navigate('settings/users/new')}>
           {t('inviteUser')}
+        </Button>
+        <Button variant="default" onClick={() => navigate('settings/users/new-service')}>
+          {t('newServiceAccount')}
         </Button>
       </div>
       {!users && <Loading />}
@@ -74,7 +79,11 @@ const columns = (): Column<User>[] => [
     ),
   },
   { title: t('role'), cell: ({ role }) => t(roleNames[role]) },
-  { title: t('email'), cell: ({ email }) => email },
+  {
+    title: t('email'),
+    cell: ({ email, is_service: isService }) =>
+      isService ? <span className="quiet">{t('serviceAccount')}</span> : email,
+  },
   {
     title: t('lastSignIn'),
     cellClass: 'quiet',

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { call } from '../api/call'
-import { useHasPermission } from '../api/session'
+import { useMay } from '../api/rights'
 import type { Api } from '../api/types'
 import { exactTime, formatRelativeTime, t } from '../look/i18n'
 import { showError, showNotice } from '../look/Notice'
@@ -18,7 +18,7 @@ type TestResult = Api.TriedWebhook
 
 /** A webhook's panel: its settings, a test button and its deliveries. */
 export function WebhookPanel({ hook: webhook, onClose }: Props): ReactNode {
-  const mayChange = useHasPermission('update')
+  const mayChange = useMay('manage')
   const { kind, url, is_active: isActive } = webhook
   const formKey = [url, webhook.events, webhook.vrf, webhook.cidr, webhook.description]
   const save = (readField: FieldReader, form: HTMLFormElement): Promise<void> =>

@@ -2,6 +2,7 @@
 
 import { Button } from '@mantine/core'
 import type { ReactNode } from 'react'
+import { useMay } from '../api/rights'
 import { useHasPermission } from '../api/session'
 import { Icon } from '../look/Icon'
 import { exactTime, formatRelativeTime, t } from '../look/i18n'
@@ -22,7 +23,7 @@ const newKinds = new Map<string, WebhookKind>([
 ])
 
 export function Webhooks({ selectedId, sections }: SectionProps): ReactNode {
-  const mayCreate = useHasPermission('update')
+  const [mayCreate, mayCreateForRegions] = [useMay('manage'), useHasPermission('update')]
   const webhooks = useWebhooks()
   const close = (): void => navigate('settings/webhooks')
   const webhook = webhooks?.find(({ id }) => id === selectedId)
@@ -57,9 +58,11 @@ export function Webhooks({ selectedId, sections }: SectionProps): ReactNode {
           >
             {t('newWebhook')}
           </Button>
-          <Button variant="subtle" onClick={() => navigate('settings/webhooks/new-for-regions')}>
-            {t('hookForRegions')}
-          </Button>
+          {mayCreateForRegions && (
+            <Button variant="subtle" onClick={() => navigate('settings/webhooks/new-for-regions')}>
+              {t('hookForRegions')}
+            </Button>
+          )}
         </div>
       )}
       {!webhooks && <Loading />}

@@ -1,4 +1,4 @@
-// Shared create, update and delete actions, each with undo, for tags, custom fields and VRFs.
+// Shared create, update and delete actions, each with undo, for tags, custom fields, VRFs and teams.
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import { t } from '../look/i18n'
@@ -11,12 +11,15 @@ type Options = {
   readonly key?: readonly string[]
   /** The HTTP method for updates. */
   readonly method?: 'PUT' | 'PATCH'
+  /** Whether a deletion takes more with it than creating the row again would bring back. */
+  readonly isRemovalFinal?: boolean
 }
 
 export class Catalogue<Row extends { readonly id: number | string }> {
   readonly path: string
   readonly key: readonly string[]
   readonly #method: 'PUT' | 'PATCH'
+  readonly #isRemovalFinal: boolean
   readonly #nameOf: (row: Row) => string
   /** Builds the request body that would recreate the row. */
   readonly #bodyOf: (row: Row) => Body
@@ -25,11 +28,12 @@ export class Catalogue<Row extends { readonly id: number | string }> {
     path: string,
     nameOf: (row: Row) => string,
     bodyOf: (row: Row) => Body,
-    { key = [path], method = 'PUT' }: Options = {},
+    { key = [path], method = 'PUT', isRemovalFinal = false }: Options = {},
   ) {
     this.path = path
     this.key = key
     this.#method = method
+    this.#isRemovalFinal = isRemovalFinal
     this.#nameOf = nameOf
     this.#bodyOf = bodyOf
   }
@@ -51,8 +55,10 @@ export class Catalogue<Row extends { readonly id: number | string }> {
 
   async remove(row: Row): Promise<void> {
     await this.#delete(row)
-    await this.#announce(t('itemDeleted', { name: this.#nameOf(row) }), () =>
-      call('POST', this.path, this.#bodyOf(row)),
+    const undo = () => call('POST', this.path, this.#bodyOf(row))
+    await this.#announce(
+      t('itemDeleted', { name: this.#nameOf(row) }),
+      this.#isRemovalFinal ? undefined : undo,
     )
   }
 
@@ -60,12 +66,9 @@ export class Catalogue<Row extends { readonly id: number | string }> {
     return call('DELETE', `${this.path}/${id}`)
   }
 
-  async #announce(text: string, undo: () => Promise<unknown>): Promise<void> {
+  async #announce(text: string, undo?: () => Promise<unknown>): Promise<void> {
     const refresh = (): Promise<void> => queryClient.invalidateQueries({ queryKey: this.key })
-    showNotice(text, async () => {
-      await undo()
-      await refresh()
-    })
+    showNotice(text, undo && (() => undo().then(refresh)))
     await refresh()
   }
 }

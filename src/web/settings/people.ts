@@ -33,6 +33,13 @@ export async function createUser(user: NewUser): Promise<void> {
   await refresh()
 }
 
+/** @returns its id */
+export async function createServiceAccount(name: string, role: Role): Promise<number> {
+  const { id } = await call<{ id: number }>('POST', 'api/v1/service-accounts', { name, role })
+  await refresh()
+  return id
+}
+
 type Changes = Partial<Pick<User, 'email' | 'role' | 'is_active'>> & { readonly password?: string }
 
 /** A password change cannot be undone, because the old password is unknown. */

@@ -2,7 +2,7 @@
 
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
-import { useHasPermission } from '../api/session'
+import { useHasPermission, useReadsAll } from '../api/session'
 import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
@@ -30,7 +30,9 @@ export const pathOf = ({ kind, id }: Webhook): string => `${webhookPaths[kind]}/
 /** The user's own, or for an admin everybody's; undefined while loading. */
 export function useWebhooks(): readonly Webhook[] | undefined {
   const path = `${webhookPaths.regions}${useHasPermission('admin') ? '?all=true' : ''}`
-  const forRegions = useAllPages<Api.Webhook>([...webhooksKey, 'regions'], path, 'webhooks')
+  const readsAll = useReadsAll()
+  const loaded = useAllPages<Api.Webhook>([...webhooksKey, 'regions'], path, 'webhooks', readsAll)
+  const forRegions = readsAll ? loaded : []
   const forChanges = useWholeList<Api.ChangeWebhook>(
     [...webhooksKey, 'changes'],
     webhookPaths.changes,

@@ -1,6 +1,7 @@
 // The table itself. Only the rows in view are rendered, and the next page is asked for near the end.
 import { useVirtualizer } from '@tanstack/react-virtual'
 import { type ReactNode, useEffect, useMemo, useRef } from 'react'
+import { useChangeable } from '../api/rights'
 import { t } from '../look/i18n'
 import { useScreen } from '../look/screen'
 import { SelectAllBox, SelectBox } from '../many/SelectBox'
@@ -42,7 +43,7 @@ export function Rows({ rows, total, columns, sort, isStale, loadMore }: Props): 
   useEffect(() => {
     if (isStale) scroller.current?.scrollTo({ top: 0 })
   }, [isStale])
-  const ids = useMemo(() => rows.filter(isEditable).map(row => row.id), [rows])
+  const ids = useChangeable(useMemo(() => rows.filter(isEditable).map(row => row.id), [rows]))
   const gridTemplateColumns = columns.map(({ width }) => width).join(' ')
   return (
     <div className="table-scroll" ref={scroller}>
@@ -69,7 +70,7 @@ export function Rows({ rows, total, columns, sort, isStale, loadMore }: Props): 
               <tr key={row.id} aria-rowindex={index + 2} style={{ gridTemplateColumns, height }}>
                 {columns.map(({ name, cell }) => (
                   <td key={name}>
-                    {name === 'ip' && !isStale && isEditable(row) && (
+                    {name === 'ip' && !isStale && ids.includes(row.id) && (
                       <SelectBox kind="address" id={row.id} name={addressText(row)} order={ids} />
                     )}
                     {cell(row)}

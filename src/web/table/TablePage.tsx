@@ -96,8 +96,8 @@ export function TablePage(): ReactNode {
 /** The custom fields that are defined, that a loaded row has, or that the view names. */
 function useFieldNames(rows: readonly Row[], { field, columns }: View): readonly string[] {
   const isSignedIn = useSession()?.user != null
-  const path = 'api/custom-fields?entity_type=ip'
-  const defined = useData<Api.CustomFields>(['api/custom-fields', 'ip'], path, isSignedIn)?.data
+  const path = 'api/v1/custom-fields?entity_type=ip'
+  const defined = useData<Api.CustomField[]>(['api/custom-fields', 'ip'], path, isSignedIn)
   const chosen = columns.split(',').filter(name => name.startsWith(PREFIX))
   const names = [
     ...(defined ?? []).map(({ field_name }) => field_name),

@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react'
-import { useHasPermission } from '../api/session'
+import { useMayChange } from '../api/rights'
 import { t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { Confirm } from '../parts/Confirm'
@@ -17,7 +17,7 @@ const fieldsOf = (readField: FieldReader) => ({
 type Props = { readonly vlan: Vlan; readonly onClose: () => void }
 
 export function VlanPanel({ vlan, onClose }: Props): ReactNode {
-  const [mayEdit, mayRelease] = [useHasPermission('update'), useHasPermission('release')]
+  const mayChange = useMayChange(vlan.id)
   // As it was when the form opened, so that saving does not revert other users' changes.
   const [before] = useState(vlan)
   return (
@@ -26,7 +26,7 @@ export function VlanPanel({ vlan, onClose }: Props): ReactNode {
         <Link to={`pools/number/${encodeURIComponent(vlan.pool_name)}`}>{vlan.pool_name}</Link>
       </p>
       <NetworkLinks networks={vlan.networks ?? []} />
-      {mayEdit ? (
+      {mayChange ? (
         <Form
           button={t('save')}
           onCancel={onClose}
@@ -45,7 +45,7 @@ export function VlanPanel({ vlan, onClose }: Props): ReactNode {
       ) : (
         <p>{vlan.description}</p>
       )}
-      {mayRelease && (
+      {mayChange && (
         <Confirm
           button={t('release')}
           consequence={releaseConsequence(vlan)}

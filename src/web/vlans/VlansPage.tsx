@@ -2,7 +2,8 @@
 import './vlans.css'
 import { Button, TextInput } from '@mantine/core'
 import { type ReactNode, useMemo } from 'react'
-import { useHasPermission } from '../api/session'
+import { may } from '../api/rights'
+import { useHasPermission, useSession } from '../api/session'
 import type { Api } from '../api/types'
 import { Icon } from '../look/Icon'
 import { t } from '../look/i18n'
@@ -23,7 +24,7 @@ const SHOWN_MAX = 300
 
 /** @param props.subpath selects the panel: a VLAN's id, or `new` */
 export function VlansPage({ subpath }: PageProps): ReactNode {
-  const [mayTake, mayAddPool] = [useHasPermission('allocate'), useHasPermission('update')]
+  const [session, mayAddPool] = [useSession(), useHasPermission('update')]
   const [filter, setFilter] = useQueryParam('q')
   const answer = useData<Api.Vlans>(vlansKey, 'api/v1/vlans')
   const pools = useData<NumberPool[]>([...vlansKey, 'pools'], 'api/v1/number-pools?kind=vlan')
@@ -34,10 +35,11 @@ export function VlansPage({ subpath }: PageProps): ReactNode {
   const urlOf = (id: string): string =>
     `vlans${id && `/${id}`}${filter && `?${new URLSearchParams({ q: filter })}`}`
   const close = (): void => navigate(urlOf(''))
+  const ownPools = pools.filter(({ name }) => may(session, 'allocate', { pool: name }))
   const selected = answer.vlans.find(({ id }) => id === subpath)
   const panel =
     subpath === 'new' ? (
-      mayTake && <NewVlan pools={pools} onClose={close} />
+      ownPools.length > 0 && <NewVlan pools={ownPools} onClose={close} />
     ) : selected ? (
       <VlanPanel key={subpath} vlan={selected} onClose={close} />
     ) : (
@@ -61,7 +63,7 @@ export function VlansPage({ subpath }: PageProps): ReactNode {
             onChange={event => setFilter(event.currentTarget.value)}
           />
         )}
-        {mayTake && pools.length > 0 && (
+        {ownPools.length > 0 && (
           <Button leftSection={<Icon name="plus" />} onClick={() => navigate(urlOf('new'))}>
             {t('vlanNew')}
           </Button>

@@ -9,8 +9,10 @@ import { alertRoutes } from './alerts.js'
 import { allocationRoutes } from './allocations.js'
 import { backupRoutes } from './backup.js'
 import { browserLoginRoutes } from './browser-login.js'
+import { changeableRoutes } from './changeable.js'
 import { clockRoutes } from './clock.js'
 import { clusterRoutes } from './cluster.js'
+import { customFieldRoutes } from './custom-fields.js'
 import { effectsRoutes } from './effects.js'
 import { exportRoutes } from './exports.js'
 import { grantRoutes } from './grants.js'
@@ -60,6 +62,8 @@ export const coreSurface: Surface = {
     ...undoRoutes,
     ...systemRoutes,
     ...searchRoutes,
+    ...changeableRoutes,
+    ...customFieldRoutes,
     ...sessionRoutes,
     ...teamRoutes,
     ...grantRoutes,

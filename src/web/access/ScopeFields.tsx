@@ -1,0 +1,75 @@
+// The fields for a scope and a level, of a grant or a narrowed token.
+import { type ReactNode, useState } from 'react'
+import type { Api, Level, Scope } from '../api/types'
+import { t } from '../look/i18n'
+import { useVrfs } from '../networks/choices'
+import { Field, type FieldReader, SelectField } from '../parts/Form'
+import { useWholeList } from '../parts/useData'
+import { scopeText } from './grants'
+
+const levelMeanings = {
+  view: 'meansView',
+  allocate: 'meansAllocate',
+  manage: 'meansManage',
+} as const
+
+type Props = {
+  readonly vrf?: string | null
+  readonly cidr?: string | null
+  /** The words for having no scope, which is then the first choice. */
+  readonly everywhere?: string
+  /** More fields, for the chosen VRF or pool. */
+  readonly limits?: (scope: Scope, level: Level) => ReactNode
+}
+
+export function ScopeFields({ vrf, cidr, everywhere, limits }: Props): ReactNode {
+  const pools = useWholeList<Api.NumberPool>(['scope pools'], 'api/v1/number-pools', 0) ?? []
+  const scopes: Scope[] = [
+    ...useVrfs().map(({ name }) => ({ vrf: name })),
+    ...pools.map(({ name }) => ({ pool: name })),
+  ]
+  const [place, setPlace] = useState(everywhere ? '' : JSON.stringify({ vrf: vrf ?? 'default' }))
+  const [level, setLevel] = useState<Level>('allocate')
+  const scope: Scope | null = place ? JSON.parse(place) : null
+  const options = scopes.map(each => [JSON.stringify(each), scopeText(each)] as const)
+  return (
+    <>
+      <SelectField
+        name="place"
+        label={t('scope')}
+        value={place}
+        onChange={setPlace}
+        options={everywhere ? [['', everywhere], ...options] : options}
+      />
+      {scope?.vrf && (
+        <Field
+          name="cidr"
+          label={t('onlyWithin')}
+          placeholder={t('wholeVrf')}
+          defaultValue={cidr ?? ''}
+          classNames={{ input: 'mono' }}
+        />
+      )}
+      {scope && (
+        <SelectField
+          name="level"
+          label={t('level')}
+          value={level}
+          onChange={chosen => setLevel(chosen as Level)}
+          options={Object.entries(levelMeanings).map(([name, meaning]) => [name, t(meaning)])}
+        />
+      )}
+      {scope && limits?.(scope, level)}
+    </>
+  )
+}
+
+/** null if no scope was chosen. */
+export function readScope(readField: FieldReader): { scope: Scope; level: Level } | null {
+  const [place, cidr] = [readField('place'), readField('cidr')]
+  if (place === '') return null
+  return {
+    scope: { ...JSON.parse(place), ...(cidr && { cidr }) },
+    level: readField('level') as Level,
+  }
+}

@@ -1,0 +1,81 @@
+// Grants: their words, and giving and revoking them with undo.
+import { useQuery } from '@tanstack/react-query'
+import { call } from '../api/call'
+import { queryClient } from '../api/client'
+import type { Api, Grant, Scope } from '../api/types'
+import { t } from '../look/i18n'
+import { showNotice } from '../look/Notice'
+import { useWholeList } from '../parts/useData'
+
+const PATH = 'api/v1/grants'
+const grantsKey = ['grants']
+
+export const levelNames = {
+  view: 'levelView',
+  allocate: 'levelAllocate',
+  manage: 'levelManage',
+} as const
+
+/** What a grant allows, whoever has it. */
+export type Terms = Pick<
+  Grant,
+  'scope' | 'level' | 'own_only' | 'addresses_max' | 'prefix_length_min'
+>
+type Holder = Partial<Pick<Grant, 'user' | 'team'>>
+type NewGrant = Terms & Holder
+export type Filter = { readonly [name: string]: string }
+
+export function scopeText({ vrf, cidr, pool }: Scope): string {
+  if (pool) return t('poolNamed', { name: pool })
+  if (!cidr) return `${t('vrf')} ${vrf}`
+  return vrf === 'default' ? cidr : `${cidr} (${vrf})`
+}
+
+export const holderText = ({ user, team }: Holder): string =>
+  user ?? t('teamNamed', { name: team ?? '' })
+
+export function limitsText(terms: Terms): string {
+  const { own_only: ownOnly, addresses_max: n, prefix_length_min: length } = terms
+  const limits = [
+    ownOnly && t('limitOwn'),
+    n !== null && t('limitAddresses', { n }),
+    length !== null && t('limitLength', { length: String(length) }),
+  ]
+  return limits.filter(Boolean).join(', ')
+}
+
+/** undefined while loading. Deleting a user, team, VRF or pool deletes grants too, so they are never kept. */
+export const useGrants = (filter: Filter = {}): Grant[] | undefined =>
+  useWholeList([...grantsKey, filter], `${PATH}?${new URLSearchParams(filter)}`, 0)
+
+/** The user's own grants and their teams'; undefined while loading. */
+export const useGrantsOfUser = (user: string): readonly Grant[] | undefined =>
+  useQuery({
+    queryKey: [...grantsKey, 'of user', user],
+    queryFn: ({ signal }) =>
+      call<Api.Access>('GET', `api/v1/access?${new URLSearchParams({ user })}`, undefined, {
+        signal,
+      }),
+    staleTime: 0,
+  }).data?.grants
+
+async function report(text: string, undo: () => Promise<unknown>): Promise<void> {
+  const refresh = (): Promise<void> => queryClient.invalidateQueries({ queryKey: grantsKey })
+  showNotice(text, () => undo().then(refresh))
+  await refresh()
+}
+
+const wordsOf = (grant: NewGrant) => ({ name: holderText(grant), scope: scopeText(grant.scope) })
+
+export async function createGrant(body: NewGrant): Promise<void> {
+  const grant = await call<Grant>('POST', PATH, body)
+  await report(t('grantGiven', wordsOf(grant)), () => call('DELETE', `${PATH}/${grant.id}`))
+}
+
+export async function revokeGrant(grant: Grant): Promise<void> {
+  const { id, user, team, scope, level, own_only, addresses_max, prefix_length_min } = grant
+  await call('DELETE', `${PATH}/${id}`)
+  await report(t('grantRevoked', wordsOf(grant)), () =>
+    call('POST', PATH, { user, team, scope, level, own_only, addresses_max, prefix_length_min }),
+  )
+}

@@ -1,0 +1,83 @@
+import type { ReactNode } from 'react'
+import { GrantsOf } from '../access/GrantLines'
+import type { Api } from '../api/types'
+import { t } from '../look/i18n'
+import { Link } from '../look/Link'
+import { Field } from '../parts/Form'
+import { CatalogueSection } from './CatalogueSection'
+import { Catalogue } from './catalogue'
+import type { SectionProps } from './SettingsPage'
+
+export const teams = new Catalogue<Api.Team>(
+  'api/v1/teams',
+  ({ name }) => name,
+  ({ name, description, users, groups }) => ({ name, description, users, groups }),
+  // Its grants would not come back.
+  { method: 'PATCH', isRemovalFinal: true },
+)
+
+const split = (text: string, separator: RegExp): string[] =>
+  text
+    .split(separator)
+    .map(name => name.trim())
+    .filter(Boolean)
+
+export function Teams(props: SectionProps): ReactNode {
+  return (
+    <CatalogueSection
+      {...props}
+      to="teams"
+      catalogue={teams}
+      labels={{
+        title: t('teams'),
+        add: t('newTeam'),
+        deletion: 'goesWithTeam',
+        sentence: n => (n > 0 ? t('teamsSentence', { n }) : t('noTeams')),
+      }}
+      nameOf={({ name }) => name}
+      columns={[
+        {
+          title: t('name'),
+          cell: ({ id, name }) => (
+            <Link to={`settings/teams/${id}`} className="row-link">
+              <b>{name}</b>
+            </Link>
+          ),
+        },
+        { title: t('users'), cell: ({ users }) => users.join(', ') },
+        { title: t('providerGroups'), cell: ({ groups }) => groups.join('; ') },
+        { title: t('description'), cellClass: 'quiet', cell: ({ description }) => description },
+      ]}
+      fields={team => (
+        <>
+          <Field name="name" label={t('name')} defaultValue={team?.name} autoFocus required />
+          <Field
+            name="users"
+            label={t('users')}
+            placeholder="anna, ben"
+            defaultValue={team?.users.join(', ')}
+          />
+          <Field
+            name="groups"
+            label={t('providerGroups')}
+            placeholder="net-ops; dc-berlin"
+            defaultValue={team?.groups.join('; ')}
+          />
+          <Field
+            name="description"
+            label={t('description')}
+            defaultValue={team?.description ?? ''}
+          />
+        </>
+      )}
+      details={({ name }) => <GrantsOf title={t('grants')} subject={{ team: name }} />}
+      read={readField => ({
+        name: readField('name'),
+        description: readField('description') || null,
+        users: split(readField('users'), /[,，\s]/),
+        // The name of an LDAP group has commas and spaces in it.
+        groups: split(readField('groups'), /[;；]/),
+      })}
+    />
+  )
+}
