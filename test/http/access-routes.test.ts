@@ -1,5 +1,6 @@
 // /api/v1/teams, grants, access, tokens, service-accounts and the link to an identity provider.
 import t from 'tap'
+import { issueTestToken } from '../auth/identities.js'
 import type { Reply } from './harness.js'
 import { startIpam } from './ipam.js'
 import { PASSWORD } from './office.js'
@@ -66,7 +67,12 @@ t.test('grants are found by holder and place, and /access says what follows', as
   await make('number-pools', { name: 'vlans', kind: 'vlan', range_start: 1, range_end: 9 })
   await make('grants', { team: 'ops', scope: { vrf: 'default' }, level: 'view' })
   await make('grants', { user: 'reader', scope: { pool: 'vlans' }, level: 'allocate' })
-  const sixth = await make('grants', { team: 'ops', scope: { cidr: '2001:DB8:0::/32' }, level: 'manage', own_only: true })
+  const sixth = await make('grants', {
+    team: 'ops',
+    scope: { cidr: '2001:DB8:0::/32' },
+    level: 'manage',
+    own_only: true,
+  })
   t.strictSame(sixth.scope, { vrf: 'default', cidr: '2001:db8::/32' })
   t.notOk('warning' in sixth)
   t.strictSame((await admin('GET grants/grant-4')).json, sixth)
@@ -79,14 +85,21 @@ t.test('grants are found by holder and place, and /access says what follows', as
     'pool=vlans': [3],
     'limit=2': [1, 2],
   }))
-    t.strictSame(await listed(admin, `grants?${query}`, 'id'), numbers.map(n => `grant-${n}`), query)
+    t.strictSame(
+      await listed(admin, `grants?${query}`, 'id'),
+      numbers.map(n => `grant-${n}`),
+      query,
+    )
 
   const { json: here } = await anna('GET access?cidr=10.1.2.0/24')
   t.has(here, { user: 'anna', role: 'member', teams: ['ops'], level: 'allocate', role_level: null })
   t.match(here.grants, [{ user: 'anna' }, { team: 'ops' }])
   t.strictSame((await admin('GET access?user=anna&cidr=10.1.2.0/24')).json, here)
   t.has((await anna('GET access?user=Anna')).json, { level: 'manage' })
-  t.has((await admin('GET access?user=reader&pool=vlans')).json, { level: 'allocate', role_level: 'view' })
+  t.has((await admin('GET access?user=reader&pool=vlans')).json, {
+    level: 'allocate',
+    role_level: 'view',
+  })
   for (const name of ['admin', 'nobody'])
     t.equal(told(await anna(`GET access?user=${name}`)), '403 not-permitted', name)
 
@@ -168,6 +181,35 @@ t.test('an identity is linked to one user, and unlinking ends their sessions', a
   t.equal((await admin('DELETE users/anna/identity')).status, 204)
   t.equal((await anna('GET access')).status, 401)
   t.equal((await admin('PUT users/reader/identity', identity)).status, 200)
+})
+
+t.test("a provider's user cannot renew a sign-in beyond the end of their tokens", async t => {
+  const { office, gateway, asking } = await startScoped(t)
+  const vouched = {
+    username: 'eva',
+    email: '',
+    role: 'user',
+    groups: [],
+    failuresKey: 'k',
+  } as const
+  const signIn = (tokensUntilMs: number) =>
+    gateway.apply({
+      type: 'provider.sign-in',
+      identity: { issuer: 'i', subject: 's' },
+      ...vouched,
+      tokensUntilMs,
+    })
+  signIn(Date.UTC(2999, 0))
+  const [key] = office.identities.signingKeys()
+  const request = { user: office.user('eva'), clusterUuid: 'c-1', nowMs: office.harness.app.nowMs() }
+  const eva = asking((await issueTestToken({ ...request, ...(key && { key }) })).text)
+  const byToken = asking((await eva('POST tokens', {})).json.token)
+  t.equal((await eva('POST /api/auth/refresh')).status, 200)
+  t.equal((await byToken('GET networks')).status, 200)
+  t.equal((await office.login('eva', '')).status, 401)
+  signIn(1)
+  t.equal((await eva('POST /api/auth/refresh')).status, 401)
+  t.equal((await byToken('GET networks')).status, 401)
 })
 
 t.test('the session says whether the user is confined, and to what', async t => {

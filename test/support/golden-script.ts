@@ -174,6 +174,12 @@ function idOf(result: Result): number {
       return result.user.id
     case 'api-token':
       return result.token.id
+    case 'team':
+      return result.team.id
+    case 'grant':
+      return result.grant.id
+    case 'number-pool':
+      return result.pool.id
     case 'vrf':
       return result.vrf.id
     case 'tag':

@@ -69,12 +69,12 @@ function checkLimits(terms: Terms): Refused | null {
   if (scope.kind === 'number-pool' && limitsAddresses)
     return invalid('scope', scope.kind, 'takes no limits on addresses')
   if (addressesMax !== null && !(Number.isSafeInteger(addressesMax) && addressesMax >= 1))
-    return invalid('addressesMax', addressesMax, 'must be a whole number from 1 on')
+    return invalid('addresses_max', addressesMax, 'must be a whole number from 1 on')
   const bits = addressBits(cidrOfScope(scope)?.family ?? 6)
   const length = prefixLengthMin ?? 0
   return Number.isInteger(length) && length >= 0 && length <= bits
     ? null
-    : invalid('prefixLengthMin', length, `must be a whole number from 0 to ${bits}`)
+    : invalid('prefix_length_min', length, `must be a whole number from 0 to ${bits}`)
 }
 
 function allowsTheSame(a: Terms, b: Terms): boolean {

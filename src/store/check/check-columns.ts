@@ -2,6 +2,7 @@
 // optional group of a network's columns (`subnet_*`, `region_*`).
 import { AllocationDetails, HostFacts, ReservationDetails } from '../../ledger/index.js'
 import type { Database } from '../open.js'
+import { accessColumns, accessConsistencyRules } from './access-columns.js'
 import { type ColumnRule, invalidJsonSql } from './column-rule.js'
 import { detailColumns } from './detail-columns.js'
 import type { Findings } from './findings.js'
@@ -120,13 +121,13 @@ const rangeRules: readonly ColumnRule[] = [
 /** @returns whether all rows can be decoded */
 export function checkColumns(db: Database, findings: Findings): boolean {
   const rules = [...subnetRules, ...regionRules, ...detailsRules, ...detailColumns, ...ipamColumns]
-  checkRules(db, [...rules, ...reservationRules, ...rangeRules], findings)
+  checkRules(db, [...rules, ...reservationRules, ...rangeRules, ...accessColumns], findings)
   return findings.list.length === 0
 }
 
 /** Checks that values are consistent. Assumes that `checkColumns` passed. */
 export function checkConsistency(db: Database, findings: Findings): void {
-  checkRules(db, ipamConsistencyRules, findings)
+  checkRules(db, [...ipamConsistencyRules, ...accessConsistencyRules], findings)
 }
 
 function checkRules(db: Database, rules: readonly ColumnRule[], findings: Findings): void {

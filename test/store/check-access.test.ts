@@ -1,0 +1,54 @@
+// `ipam check` on teams, grants, narrowed tokens and the users of identity providers.
+import t from 'tap'
+import { checkState } from '../../src/store/index.js'
+import { assertDamageFound, dataDirectoryAfter } from './damaged-state.js'
+import { genesis, START_MS } from './support.js'
+
+const scope = { kind: 'cidr', id: 1, cidr: '10.1.0.0/16' } as const
+const terms = {
+  scope,
+  level: 'view',
+  ownOnly: false,
+  addressesMax: null,
+  prefixLengthMin: null,
+} as const
+const vouched = {
+  username: 'eva',
+  email: '',
+  role: 'member',
+  groups: ['srv'],
+  tokensUntilMs: START_MS,
+  failuresKey: 'k',
+} as const
+
+t.test('rights that were changed behind the log are found', async t => {
+  const directory = await dataDirectoryAfter(t, [
+    genesis,
+    { type: 'provider.sign-in', identity: { issuer: 'i', subject: '1' }, ...vouched },
+    { type: 'provider.sign-in', identity: { issuer: 'i', subject: '2' }, ...vouched },
+    { type: 'team.create', name: 'servers', description: null, userIds: [1], groups: [] },
+    { type: 'grant.create', userId: null, teamId: 1, ...terms },
+    {
+      ...{ type: 'api-token.create', userId: 1, description: null, hash: 'h', hint: 'h' },
+      ...{ addresses: [], ttlMs: null, narrowing: { scopes: [scope], level: 'view' } },
+    },
+  ])
+  t.strictSame(checkState(directory).findings, [])
+  for (const [sql, area, message] of [
+    ['UPDATE grants SET level = 2', 'history', /^grant 1 has level/],
+    ["UPDATE grants SET scope_cidr = '10.0.0.0/8'", 'history', /^grant 1 has scope_cidr/],
+    ['DELETE FROM grants', 'history', /^grant 1 is missing/],
+    ['UPDATE grants SET level = 3', 'columns', /^Grant 1 has a holder, scope or level/],
+    ['UPDATE grants SET team_id = 2', 'columns', /^Grant 1 is for a user or team/],
+    ['UPDATE grants SET scope_id = 2', 'columns', /^Grant 1 is on a VRF or pool/],
+    ["UPDATE teams SET user_ids = '[1,2]'", 'history', /^team 1 has user_ids/],
+    ["UPDATE teams SET user_ids = '[3]'", 'columns', /^Team 1 lists a user/],
+    ["UPDATE teams SET groups = 'srv'", 'columns', /^Team 1 has users or groups/],
+    ["UPDATE users SET groups = '[]'", 'history', /^user 1 has groups/],
+    ["UPDATE users SET identity_subject = '1'", 'columns', /^User 2 has the identity/],
+    ['UPDATE users SET identity_subject = NULL', 'columns', /^User 1 has an identity/],
+    ["UPDATE api_tokens SET narrowing_scopes = '[]'", 'history', /^api-token 1 has scopes/],
+    ['UPDATE api_tokens SET narrowing_level = NULL', 'columns', /^Token 1 has a narrowing/],
+  ] as const)
+    assertDamageFound(t, directory, { sql, area, message })
+})

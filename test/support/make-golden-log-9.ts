@@ -1,0 +1,30 @@
+// Makes test/fixtures/golden-log-9.jsonl, a recorded Raft log that tests replay to detect changes in behaviour. It
+// covers command version 11. Each "chapter" function appends the commands for one topic to the script.
+// Until that version is released, record the log again whenever it changes:
+// RECORD=1 node --import tsx test/support/make-golden-log-9.ts
+import type { ApplyEntry } from '../../src/raft/index.js'
+import { access } from './golden-chapters/access.js'
+import { identities } from './golden-chapters/identities.js'
+import { imports, networkReshaping } from './golden-chapters/imports.js'
+import { outsideNetworks, ranges } from './golden-chapters/ranges.js'
+import { regions } from './golden-chapters/regions.js'
+import { writeGoldenFixture } from './golden-recorder.js'
+import { GoldenScript } from './golden-script.js'
+
+function record(): readonly ApplyEntry[] {
+  const script = new GoldenScript()
+  script.begin()
+  const users = identities(script)
+  // It has the first command of version 11.
+  access(script, users)
+  // Chapters of earlier logs, run again under this version's rules.
+  ranges(script)
+  outsideNetworks(script)
+  script.restart()
+  regions(script, users)
+  imports(script, users)
+  networkReshaping(script)
+  return script.entries
+}
+
+await writeGoldenFixture(9, record, { isReleased: false })
