@@ -201,7 +201,7 @@ t.test("a provider's user cannot renew a sign-in beyond the end of their tokens"
     })
   signIn(Date.UTC(2999, 0))
   const [key] = office.identities.signingKeys()
-  const request = { user: office.user('eva'), clusterUuid: 'c-1', nowMs: office.harness.app.nowMs() }
+  const request = { user: office.user('eva'), clusterUuid: 'c-1', nowMs: Date.now() }
   const eva = asking((await issueTestToken({ ...request, ...(key && { key }) })).text)
   const byToken = asking((await eva('POST tokens', {})).json.token)
   t.equal((await eva('POST /api/auth/refresh')).status, 200)
