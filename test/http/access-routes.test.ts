@@ -201,7 +201,11 @@ t.test("a provider's user cannot renew a sign-in beyond the end of their tokens"
     })
   signIn(Date.UTC(2999, 0))
   const [key] = office.identities.signingKeys()
-  const request = { user: office.user('eva'), clusterUuid: 'c-1', nowMs: Date.now() }
+  const request = {
+    user: office.user('eva'),
+    clusterUuid: gateway.store.reads.cluster()?.clusterUuid ?? '',
+    nowMs: office.user('admin').lastLoginMs ?? 0,
+  }
   const eva = asking((await issueTestToken({ ...request, ...(key && { key }) })).text)
   const byToken = asking((await eva('POST tokens', {})).json.token)
   t.equal((await eva('POST /api/auth/refresh')).status, 200)

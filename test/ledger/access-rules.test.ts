@@ -16,17 +16,38 @@ import { HOUR_MS, numberPool, START_MS, type World } from './world.js'
 const [ROOT, ANN, JOE] = [1, 2, 4]
 const scope: Scope = { kind: 'cidr', id: 1, cidr: '10.1.0.0/16' }
 const identity = { issuer: 'https://login.example.com', subject: '42' }
-const newTeam = { type: 'team.create', name: 'servers', description: null, userIds: [], groups: ['srv'] } as const
+const newTeam = {
+  type: 'team.create',
+  name: 'servers',
+  description: null,
+  userIds: [],
+  groups: ['srv'],
+} as const
 
 function grant(terms: Partial<Command<'grant.create'>>): Command {
   const limits = { ownOnly: false, addressesMax: null, prefixLengthMin: null }
-  return { type: 'grant.create', userId: null, teamId: null, scope, level: 'allocate', ...limits, ...terms }
+  return {
+    type: 'grant.create',
+    userId: null,
+    teamId: null,
+    scope,
+    level: 'allocate',
+    ...limits,
+    ...terms,
+  }
 }
 
 function signInCommand(fields: Partial<Command<'provider.sign-in'>> = {}): Command {
   const vouched = { username: 'eva', email: 'eva@x.y', role: 'member', groups: ['srv'] } as const
   const tokensUntilMs = START_MS + HOUR_MS
-  return { type: 'provider.sign-in', identity, ...vouched, tokensUntilMs, failuresKey: 'k', ...fields }
+  return {
+    type: 'provider.sign-in',
+    identity,
+    ...vouched,
+    tokensUntilMs,
+    failuresKey: 'k',
+    ...fields,
+  }
 }
 
 function signIn(world: World, fields: Partial<Command<'provider.sign-in'>> = {}): User {
@@ -34,7 +55,15 @@ function signIn(world: World, fields: Partial<Command<'provider.sign-in'>> = {})
 }
 
 function token(userId: number, hash: string): Command<'api-token.create'> {
-  return { type: 'api-token.create', userId, description: null, hash, hint: 'h', addresses: [], ttlMs: null }
+  return {
+    type: 'api-token.create',
+    userId,
+    description: null,
+    hash,
+    hint: 'h',
+    addresses: [],
+    ttlMs: null,
+  }
 }
 
 const update = (id: number, set: Command<'user.update'>['set']) =>
@@ -89,23 +118,27 @@ t.test('the last admin who can sign in stays one', async t => {
   t.equal(signIn(world, { role: 'user' }).role, 'user')
 })
 
-t.test("the tokens of a provider's user end, unless the clock was wrong or they sign in", async t => {
-  const world = worldOfUsers()
-  const { id: userId } = signIn(world, { role: 'user' })
-  world.result(token(userId, 'a'))
-  const principal = { kind: 'api', apiTokenId: 1, userId, permission: 'read' } as const
-  const worksAt = (ms: number) => refusePrincipal(world.ledger.identities(), principal, START_MS + ms) === null
-  t.strictSame([worksAt(HOUR_MS - 1), worksAt(HOUR_MS)], [true, false])
-  const correct = (corrections: number) =>
-    world.result({ type: 'clock.set', how: 'clocks', byMs: 5 * HOUR_MS, corrections })
-  correct(0)
-  world.result({ type: 'clock.move', rowsMax: 10 })
-  t.strictSame([worksAt(6 * HOUR_MS - 1), worksAt(6 * HOUR_MS)], [true, false])
-  correct(1)
-  signIn(world, { role: 'user', tokensUntilMs: START_MS + 20 * HOUR_MS })
-  world.result({ type: 'clock.move', rowsMax: 10 })
-  t.strictSame([worksAt(20 * HOUR_MS - 1), worksAt(20 * HOUR_MS)], [true, false], 'not shifted')
-})
+t.test(
+  "the tokens of a provider's user end, unless the clock was wrong or they sign in",
+  async t => {
+    const world = worldOfUsers()
+    const { id: userId } = signIn(world, { role: 'user' })
+    world.result(token(userId, 'a'))
+    const principal = { kind: 'api', apiTokenId: 1, userId, permission: 'read' } as const
+    const worksAt = (ms: number) =>
+      refusePrincipal(world.ledger.identities(), principal, START_MS + ms) === null
+    t.strictSame([worksAt(HOUR_MS - 1), worksAt(HOUR_MS)], [true, false])
+    const correct = (corrections: number) =>
+      world.result({ type: 'clock.set', how: 'clocks', byMs: 5 * HOUR_MS, corrections })
+    correct(0)
+    world.result({ type: 'clock.move', rowsMax: 10 })
+    t.strictSame([worksAt(6 * HOUR_MS - 1), worksAt(6 * HOUR_MS)], [true, false])
+    correct(1)
+    signIn(world, { role: 'user', tokensUntilMs: START_MS + 20 * HOUR_MS })
+    world.result({ type: 'clock.move', rowsMax: 10 })
+    t.strictSame([worksAt(20 * HOUR_MS - 1), worksAt(20 * HOUR_MS)], [true, false], 'not shifted')
+  },
+)
 
 t.test('grants go with their user, team, VRF or pool, and come back with a rollback', async t => {
   const world = worldOfUsers()
@@ -158,7 +191,11 @@ t.test('no route lets a narrowed or workload token make tokens, not even an open
     t.equal(answerTo(workload, token(5, 'b')), 'token-limited')
     const create = numberPool(permission, { administrator: String(65_000 + world.revision) })
     t.equal(answerTo({ ...workload, expiresMs: START_MS }, create), 'not-signed-in')
-    t.equal(answerTo({ ...workload, userId: ANN }, create), 'not-signed-in', 'not a service account')
+    t.equal(
+      answerTo({ ...workload, userId: ANN }, create),
+      'not-signed-in',
+      'not a service account',
+    )
     t.equal(answerTo(workload, create), 'ok')
   }
   t.equal(world.refusal(token(ANN, 'a')).code, 'invalid', "another token's hash")
