@@ -1,0 +1,256 @@
+// Who may use each operation, written down from docs/access.md and docs/security.md and not from the routes. An
+// operation that is missing here fails access-matrix.long.test.ts. A scoped one has a request that succeeds, which
+// access-two-worlds.long.test.ts sends too.
+import {
+  type AccessClass,
+  all,
+  allocate,
+  ask,
+  type Classes,
+  list,
+  manage,
+  manageAt,
+  newNetwork,
+  note,
+  ungranted,
+  view,
+} from './access-class.js'
+import { netboxClasses } from './access-classes-netbox.js'
+import { PASSWORD } from './office.js'
+
+const job = (line: string, body?: unknown, keeps?: string): AccessClass => ({
+  kind: 'job',
+  isChange: !line.startsWith('GET'),
+  one: { request: ask(line, body), ...(keeps === undefined ? {} : { keeps }) },
+})
+
+const inNetwork = { network_id: 'net-{network}' }
+const newNeighbour = ask('POST networks', { cidr: '10.{k}.{n}.128/25' })
+const newAddress = ask('POST allocations', { ...inNetwork, ttl_hours: 1 })
+const release = ask('POST allocations/alloc-{it}/release', {})
+const ends = { first: '10.{k}.{n}.10', last: '10.{k}.{n}.19' }
+const newRange = [newNetwork, ask('POST ranges', ends)]
+const reservation = { cidr: '10.{k}.{n}.8/30', reason: 'Later' }
+const pool = { name: '{side}-{n}', pool_type: 'ipv4', cidr: '10.{k}.{n}.0/24' }
+const newVlan = ask('POST number-pools/{side}-vlans/allocate', { value: '4000' })
+const webhook = { url: 'https://example.com/{n}', vrf: 'default', cidr: '10.{k}.0.0/16' }
+const file = 'IP address,Hostname\n10.{k}.3.{n},imported-{n}\n'
+
+const open = all(
+  `service databaseHealth livez readyz version health officeHealth session beginSession endSession login
+  beginLogin openShare users_tokens_provision_create api_root core_root dcim_root extras_root ipam_root plugins_root
+  tenancy_root virtualization_root status_retrieve schema_retrieve`,
+  { kind: 'open' },
+)
+
+const closed: Classes = {
+  ...all(
+    `metrics effects clusterStatus clock
+    ipamListHosts ipamPreviewNextHost ipamReadHostByIp ipamLookUpHosts ipamReadHost ipamListHostComments
+    ipamListRegions ipamPreviewNextRegion ipamReadRegion ipamReadRegionUtilization ipamListRegionComments
+    ipamListReservations ipamReadReservation ipamSearch ipamReadDashboard ipamReadForecast ipamReadTrends
+    ipamListCountries ipamReadCountryUtilization ipamReadCountry ipamInterpret createShare listShares revokeShare
+    createFilter listFilters deleteFilter readPreferences changePreferences createRule listRules updateRule
+    deleteRule readUnread listNotifications markNotification deleteNotification listWebhooks listDeliveries
+    readBulkJob readQuotas listIps searchIps readIp readIpHistory checkIpConflicts listSubnets validateSubnet
+    readSubnet listSubnetIps listTags readTag listCustomFields readCustomField
+    readDashboard
+    listPermanentTokens createPermanentToken revokePermanentToken readUtilizationReport readInventoryReport listAlerts plugins_prometheus_sd_ip_addresses_list`,
+    { kind: 'closed', role: 'user' },
+  ),
+  ...all(
+    `ipamCreateHost ipamCreateHosts ipamCreateRegion ipamCreateReservation ipamConvertReservation
+    ipamReleaseHosts ipamReleaseHost ipamRetireRegion ipamDeleteReservation ipamCommentOnHost ipamUpdateHost
+    ipamUpdateRegion ipamCommentOnRegion createWebhook updateWebhook testWebhook deleteWebhook bulkTags
+    allocateIp reserveIp releaseIp createSubnet updateSubnet deleteSubnet createTag updateTag deleteTag
+    createCustomField updateCustomField deleteCustomField exportReport listAuditLogs`,
+    { kind: 'closed', role: 'manager' },
+  ),
+  ...all(
+    `backup switchEffects stateHash settleClock addNode removeNode replaceNode keepNode transferLeadership
+    ipamCreateCountry ipamUpdateCountry ipamDeleteCountry listUsers createUser readUser readUserPermissions
+    updateUser updateUserRole deleteUser readSystemConfig updateSystemConfig testMail
+    listTeams createTeam readTeam updateTeam deleteTeam listGrants createGrant readGrant deleteGrant
+    createServiceAccount linkUser unlinkUser`,
+    { kind: 'closed', role: 'admin' },
+  ),
+}
+
+const ownChange = (line: string, body?: object, keeps?: string): AccessClass => ({
+  kind: 'own',
+  isChange: true,
+  one: { request: ask(line, body), ...(keeps === undefined ? {} : { keeps }) },
+})
+
+const own: Classes = {
+  ...all('readProfile readAccess listTokens users_tokens_retrieve logout', {
+    kind: 'own',
+    isChange: false,
+  }),
+  ...all('refresh confirmLogin', { kind: 'own', isChange: true }),
+  updateProfile: ownChange('PUT /api/auth/profile', { theme: 'dark' }),
+  createToken: ownChange('POST tokens', {}, 'token'),
+  revokeToken: ownChange('DELETE tokens/{token}'),
+  // Last, since nobody signs in with the old password after it.
+  changePassword: ownChange('PUT /api/auth/password', {
+    old_password: PASSWORD,
+    new_password: 'staple battery horse',
+  }),
+}
+
+const native: Classes = {
+  listVrfs: list('vrfs'),
+  readVrf: view('vrfs/vrf-{vrf}'),
+  createVrf: ungranted('POST vrfs', { name: 'new-{k}{n}' }),
+  updateVrf: ungranted('PATCH vrfs/vrf-{vrf}', note),
+  deleteVrf: ungranted('DELETE vrfs/vrf-{it}', undefined, ask('POST vrfs', { name: 'new-{k}{n}' })),
+
+  listNetworks: list('networks'),
+  networkTree: list('networks/tree'),
+  listOutsideNetworks: list('networks/outside'),
+  listNetworkLabels: list('networks/labels'),
+  networkForecast: view('networks/forecast?ids=net-{network}'),
+  readNetwork: view('networks/net-{network}'),
+  readNetworkStatistics: view('networks/net-{parent}/stats'),
+  listNetworkAddresses: view('networks/net-{network}/address-list'),
+  countNetworkAddresses: view('networks/net-{network}/address-counts'),
+  networkAddresses: view('networks/net-{network}/addresses'),
+  listFreeBlocks: view('networks/net-{parent}/free-blocks'),
+  createNetwork: manageAt('POST networks', { cidr: '10.{k}.{n}.0/24' }),
+  updateNetwork: manage('PATCH networks/net-{network}', note),
+  deleteNetwork: manage('DELETE networks/net-{it}', undefined, newNetwork),
+  resizeNetwork: manage('POST networks/net-{it}/resize', { cidr: '10.{k}.{n}.0/24' }, newNetwork),
+  splitNetwork: manage('POST networks/net-{it}/split', { prefix_length: 26 }, newNetwork),
+  mergeNetworks: manage(
+    'POST networks/net-{first}/merge',
+    { with: ['net-{it}'] },
+    newNetwork,
+    newNeighbour,
+  ),
+  moveNetwork: manage('POST networks/net-{it}/move', { vrf: '{side}' }, newNetwork),
+
+  listRanges: list('ranges'),
+  readRange: view('ranges/range-{range}'),
+  listFreeAddresses: view('ranges/range-{range}/free-addresses'),
+  createRange: manageAt('POST ranges', ends, newNetwork),
+  updateRange: manage('PATCH ranges/range-{range}', note),
+  deleteRange: manage('DELETE ranges/range-{it}', undefined, ...newRange),
+  openRun: manage(
+    'POST allocations/alloc-{it}/open',
+    undefined,
+    ask('POST allocations', { ...inNetwork, count: 4 }),
+  ),
+
+  listAllocations: list('allocations'),
+  listAddresses: list('addresses'),
+  exportAddresses: list('addresses/export'),
+  readAllocation: view('allocations/alloc-{address}'),
+  createAllocation: allocate('POST allocations', inNetwork),
+  updateAllocation: allocate('PATCH allocations/alloc-{address}', note),
+  renewAllocation: allocate('POST allocations/alloc-{address}/renew', { ttl_hours: 9 }),
+  releaseAllocation: allocate('POST allocations/alloc-{it}/release', {}, newAddress),
+  restoreAllocation: allocate('POST allocations/alloc-{it}/restore', {}, newAddress, release),
+  bulkAllocations: allocate('POST allocations/bulk', { steps: [{ allocate: inNetwork }] }),
+  transact: allocate('POST transactions', { steps: [{ allocate: inNetwork }] }),
+
+  listReservations: list('reservations'),
+  readReservation: view('reservations/reservation-{reservation}'),
+  // Only its maker or an admin changes a reservation.
+  reserve: {
+    kind: 'place',
+    level: 'allocate',
+    one: { request: ask('POST reservations', reservation), given: [newNetwork], keeps: 'mine' },
+  },
+  updateReservation: allocate('PATCH reservations/reservation-{mine}', note),
+  unreserve: allocate('DELETE reservations/reservation-{mine}'),
+
+  listIpPools: list('ip-pools'),
+  readIpPool: view('ip-pools/{side}-links'),
+  listBlocks: view('ip-pools/{side}-links/allocations'),
+  nextBlock: view('ip-pools/{side}-links/next?prefix_length=30'),
+  createIpPool: manageAt('POST ip-pools', pool),
+  updateIpPool: manage('PATCH ip-pools/{side}-links', note),
+  deleteIpPool: manage('DELETE ip-pools/{side}-{n}', undefined, ask('POST ip-pools', pool)),
+  allocateBlock: allocate('POST ip-pools/{side}-links/allocate', { prefix_length: 30 }),
+  releaseBlock: allocate('POST ip-pools/{side}-links/release', { allocated_cidr: '10.{k}.8.0/30' }),
+
+  listVlans: list('vlans'),
+  listNumberPools: list('number-pools'),
+  readNumberPool: view('number-pools/{side}-vlans'),
+  listNumbers: view('number-pools/{side}-vlans/allocations'),
+  createNumberPool: ungranted('POST number-pools', {
+    name: 'new-{k}{n}',
+    kind: 'vlan',
+    range_start: 1,
+    range_end: 9,
+  }),
+  updateNumberPool: ungranted('PATCH number-pools/{side}-vlans', note),
+  deleteNumberPool: ungranted(
+    'DELETE number-pools/new-{k}{n}',
+    undefined,
+    ask('POST number-pools', { name: 'new-{k}{n}', kind: 'vlan', range_start: 1, range_end: 9 }),
+  ),
+  allocateNumber: allocate('POST number-pools/{side}-vlans/allocate', {}),
+  updateNumber: allocate('POST number-pools/{side}-vlans/update', { value: '1', ...note }),
+  releaseNumber: allocate('POST number-pools/{side}-vlans/release', { value: '4000' }, newVlan),
+
+  listRtrdPools: list('rtrd-pools'),
+  readRtrdPool: view('rtrd-pools/{side}-targets'),
+  listValues: view('rtrd-pools/{side}-targets/allocations'),
+  createRtrdPool: ungranted('POST rtrd-pools', {
+    name: 'new-{k}{n}',
+    pool_type: 'rd',
+    format_type: 0,
+    admin_value: '{k}{n}',
+    range_start: 1,
+    range_end: 9,
+  }),
+  updateRtrdPool: ungranted('PATCH rtrd-pools/{side}-targets', note),
+  deleteRtrdPool: ungranted(
+    'DELETE rtrd-pools/new-{k}{n}',
+    undefined,
+    ask('POST rtrd-pools', {
+      name: 'new-{k}{n}',
+      pool_type: 'rd',
+      format_type: 0,
+      admin_value: '{k}{n}',
+      range_start: 1,
+      range_end: 9,
+    }),
+  ),
+  allocateValue: allocate('POST rtrd-pools/{side}-targets/allocate', {}),
+  releaseValue: allocate(
+    'POST rtrd-pools/{side}-targets/release',
+    { value: '6500{k}:{n}' },
+    ask('POST number-pools/{side}-targets/allocate', { value: '6500{k}:{n}' }),
+  ),
+
+  listChangeable: list('access/changeable?ids=net-{network},alloc-{address},range-{range}'),
+  listFieldDefinitions: list('custom-fields'),
+  search: list('search?q=web'),
+  audit: list('audit'),
+  listChanges: list('changes'),
+  addressHistory: list('addresses/10.{k}.1.6/history'),
+  watch: list('watch'),
+  listVrfAlerts: list('alerts'),
+  export: list('export?format=json'),
+  exportWarnings: list('export/warnings?format=json'),
+  undoChanges: allocate('POST changes/{revision}/undo', {}, newAddress),
+
+  listImports: job('GET imports'),
+  createImport: job('POST imports', file, 'import'),
+  readImport: job('GET imports/{import}'),
+  listImportRows: job('GET imports/{import}/rows'),
+  applyImport: job('POST imports/{import}/apply'),
+  undoImport: job('POST imports/{import}/undo'),
+  deleteImport: job('DELETE imports/{import}'),
+  listChangeWebhooks: job('GET webhooks'),
+  createChangeWebhook: job('POST webhooks', webhook, 'webhook'),
+  readChangeWebhook: job('GET webhooks/webhook-{webhook}'),
+  listChangeDeliveries: job('GET webhooks/webhook-{webhook}/deliveries'),
+  updateChangeWebhook: job('PATCH webhooks/webhook-{webhook}', note),
+  testChangeWebhook: job('POST webhooks/webhook-{webhook}/test'),
+  deleteChangeWebhook: job('DELETE webhooks/webhook-{webhook}'),
+}
+
+export const accessClasses: Classes = { ...open, ...closed, ...native, ...netboxClasses, ...own }
