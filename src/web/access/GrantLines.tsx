@@ -26,7 +26,7 @@ export function GrantLines<G extends Terms>({ grants, holderOf }: Props<G>): Rea
       {grants.map(grant => (
         <li key={JSON.stringify(grant)}>
           <span className={grant.scope.cidr ? 'mono' : ''}>{scopeText(grant.scope)}</span>
-          <b>{t(levelNames[grant.level])}</b>
+          <span>{t(levelNames[grant.level])}</span>
           <span className="quiet">
             {[holderOf?.(grant), limitsText(grant)].filter(Boolean).join(' · ')}
           </span>

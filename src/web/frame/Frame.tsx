@@ -24,7 +24,7 @@ export function Frame({ children }: { readonly children: ReactNode }): ReactNode
         </Link>
         <MainNavigation />
         <span className="grow" />
-        {hasSearch && <Search />}
+        {hasSearch ? <Search /> : <span style={{ flex: 1 }} />}
         <ClusterState />
         <SchemeSwitch />
         <PersonMenu />

@@ -64,7 +64,7 @@ export function NewToken({ user, onClose }: Props): ReactNode {
     )
   return (
     <Panel title={t('newToken')} onClose={onClose}>
-      <p className="quiet">{user ? t('tokensOf', { name: user }) : t('tokenPermissions')}</p>
+      <p className="quiet">{user ? `${t('serviceAccount')} ${user}` : t('tokenPermissions')}</p>
       <Form button={t('createToken')} onCancel={onClose} send={create}>
         <Field name="description" label={t('purpose')} placeholder="Ansible" autoFocus />
         <SelectField
