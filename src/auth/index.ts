@@ -37,6 +37,11 @@ export {
 } from './password-rules.js'
 export type { OfficeFunction } from './permissions.js'
 export { officePermissions, permits } from './permissions.js'
+export { LdapDirectory } from './providers/ldap-directory.js'
+export type { OidcChecks } from './providers/oidc-provider.js'
+export { OidcProvider } from './providers/oidc-provider.js'
+export type { Person, ProviderFault } from './providers/person.js'
+export { ProviderError } from './providers/person.js'
 export type { RandomBytes } from './random.js'
 export { randomText, systemRandom } from './random.js'
 export {

@@ -4,7 +4,9 @@ import {
   type FirstAdminPassword,
   firstAdminPassword,
   KeyRing,
+  LdapDirectory,
   nativeArgon2,
+  OidcProvider,
   PasswordHasher,
   passwordHasherDefaults,
   Sealer,
@@ -24,7 +26,8 @@ import { readOrCreateOwnSecret, readOwnSecret } from './own-secret.js'
 export async function createIdentityTools({
   secret,
   dataDirectory,
-}: Pick<Config, 'secret' | 'dataDirectory'>): Promise<IdentityTools> {
+  providers: { oidc, ldap, rules },
+}: Pick<Config, 'secret' | 'dataDirectory' | 'providers'>): Promise<IdentityTools> {
   const random = systemRandom
   const hashing = { argon2: nativeArgon2, timer: systemClock, random }
   const hasher = await PasswordHasher.open(passwordHasherDefaults, hashing)
@@ -41,7 +44,12 @@ export async function createIdentityTools({
     localSecret === null ? [] : [localSecret],
   )
   const keys = new KeyRing(sealer, random)
-  return { verified: new VerifiedTokens(), keys, sealer, hasher, random }
+  const providers = {
+    oidc: oidc && (await OidcProvider.open(oidc)),
+    ldap: ldap && (await LdapDirectory.open(ldap)),
+    rules,
+  }
+  return { verified: new VerifiedTokens(), keys, sealer, hasher, random, providers }
 }
 
 /** Nothing is fetched before the first token comes, so an issuer that is down cannot delay the start. */

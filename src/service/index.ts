@@ -74,6 +74,13 @@ export {
 export { type ImportMetadata, planImport, type StoredPlan } from './imports/store-plan.js'
 export { memberChangeBlockedReason } from './members/blockers.js'
 export { awaitRemoval, requireLiveQuorum, transferLeadership } from './members/checks.js'
+export {
+  beginOidcSignIn,
+  finishOidcSignIn,
+  OIDC_FLOW_SECONDS,
+  oidcLabel,
+  openOidcFlow,
+} from './oidc-sign-in.js'
 export { defaultServiceOptions, type ServiceOptions } from './options.js'
 export { isOwnOf, requireManage } from './own-things.js'
 export type {
@@ -84,6 +91,7 @@ export type {
   RaftView,
   ServiceClock,
 } from './ports.js'
+export { refusedSignIn } from './provider-sign-in.js'
 export { rateLimitAddress } from './rate-limit-address.js'
 export {
   expectResult,

@@ -1,6 +1,8 @@
 // What the service needs from the node. It declares its own small Raft types to avoid importing that module.
 import type {
   KeyRing,
+  LdapDirectory,
+  OidcProvider,
   PasswordHasher,
   RandomBytes,
   Sealer,
@@ -82,6 +84,17 @@ export type ClusterFacts = {
   removed(): boolean
 }
 
+/** Who may sign in how, and as what. */
+export type ProviderRules = {
+  /** Who may use a password that is stored here; null = every user who belongs to no provider. */
+  readonly passwordUsers: readonly string[] | null
+  readonly roleGroups: { readonly [Role in 'admin' | 'manager' | 'user']: readonly string[] }
+  /** The least role of a provider's people; null = without a matching group they have no access. */
+  readonly defaultRole: 'manager' | 'user' | 'member' | null
+  /** How long permanent tokens work after a sign-in. */
+  readonly tokensTtlMs: number
+}
+
 /** What sign-in needs. */
 export type IdentityTools = {
   /** A cache of tokens that have already been verified. */
@@ -93,6 +106,12 @@ export type IdentityTools = {
   /** Absent where no issuer of workload tokens is trusted. */
   readonly workloads?: Workloads
   readonly random: RandomBytes
+  /** Without it, only stored passwords are checked. */
+  readonly providers?: {
+    readonly oidc: OidcProvider | null
+    readonly ldap: LdapDirectory | null
+    readonly rules: ProviderRules
+  }
 }
 
 export type ServiceDependencies = {

@@ -5,13 +5,17 @@ import {
   type AuthenticationFailure,
   authenticate,
   type IssuedToken,
+  isApiTokenText,
   issueAccessToken,
+  type LdapDirectory,
   newestKey,
 } from '../auth/index.js'
 import { GatewayError } from '../gateway/index.js'
-import type { SigningKey, User } from '../ledger/index.js'
+import { NO_PASSWORD, type SigningKey, type User } from '../ledger/index.js'
 import { isFailure, orAborted } from '../lib/index.js'
 import type { Access, Caller } from './access.js'
+import type { ProviderRules } from './ports.js'
+import { admit, fromProvider, type ProviderRefusal } from './provider-sign-in.js'
 import { rateLimitAddress } from './rate-limit-address.js'
 import { expectResult, Refused, resultOf, ServiceRefused } from './refusals.js'
 import type { Service } from './service.js'
@@ -20,6 +24,7 @@ import { callerOfWorkload } from './workloads.js'
 export type TokenFault = AuthenticationFailure['code']
 
 export type SignInRefusal =
+  | ProviderRefusal
   | { readonly code: 'token-refused'; readonly fault: TokenFault }
   | { readonly code: 'invalid-credentials' }
   | { readonly code: 'too-many-attempts'; readonly waitMs: number }
@@ -38,7 +43,7 @@ export async function callerOfToken(access: Access, text: string): Promise<Calle
   if (!isFailure(result)) return result
   const workload = await callerOfWorkload(access, text)
   if (workload !== null) return workload
-  if (mayBeStale(result)) {
+  if (mayBeStale(result) || mayBeRenewed(service, text, result)) {
     await access.read()
     result = await authenticate(bearer, context, service.nowMs())
   }
@@ -60,21 +65,81 @@ function mayBeStale(failure: AuthenticationFailure): boolean {
   }
 }
 
+/** A sign-in at a provider, perhaps on another node, makes the user's permanent tokens work again. */
+function mayBeRenewed(service: Service, text: string, { code }: AuthenticationFailure): boolean {
+  return code === 'token-expired' && hasProvider(service) && isApiTokenText(text)
+}
+
+function hasProvider(service: Service): boolean {
+  const { providers } = service.internal.identity
+  return (providers?.oidc ?? providers?.ldap ?? null) !== null
+}
+
 /** @throws ServiceRefused; TooBusyError */
 export async function signIn(
   access: Access,
   { username, password }: { readonly username: string; readonly password: string },
 ): Promise<{ readonly user: User; readonly token: IssuedToken }> {
-  // A linearizable read, so that a recent password change or lockout is seen.
+  await prepareSignIn(access)
+  const account = access.view.reads.identities().userNamed(username)
+  const attempt = { username, user: account, password }
+  const { providers } = access.service.internal.identity
+  // A name that has a password here is never tried at the directory, which thus sees no password of ours.
+  const user =
+    providers?.ldap != null && !usesStoredPassword(access, account)
+      ? await signInAtDirectory(access, providers.ldap, providers.rules, attempt)
+      : await signInWithStoredPassword(access, attempt)
+  if (user === null) throw new ServiceRefused({ code: 'invalid-credentials' })
+  return { user, token: await issueToken(access, user) }
+}
+
+/** Catches up, so that a recent password change or lockout is seen. @throws ServiceRefused no-users-yet */
+export async function prepareSignIn(access: Access): Promise<void> {
   await access.read()
   await awaitBootstrap(access)
   requireSigningKey(access)
-  const account = access.view.reads.identities().userNamed(username)
-  const isPasswordValid = await checkPassword(access, { username, user: account, password })
-  if (!isPasswordValid || account === null)
-    throw new ServiceRefused({ code: 'invalid-credentials' })
-  const user = await recordLogin(access, account, password)
-  return { user, token: await issueToken(access, user) }
+}
+
+/**
+ * A provider's user has none, or it would outlast leaving the company. `auth.password_users` can name exceptions, and
+ * without a provider nothing else is left.
+ */
+function usesStoredPassword({ service }: Access, user: User | null): boolean {
+  if (user === null) return false
+  const named = service.internal.identity.providers?.rules.passwordUsers ?? null
+  if (named === null) return user.identity === null || !hasProvider(service)
+  return named.some(name => lowerCase(name) === lowerCase(user.username))
+}
+
+async function signInWithStoredPassword(access: Access, attempt: Attempt): Promise<User | null> {
+  const { user, password } = attempt
+  const isValid = await matchesStoredPassword(access, attempt)
+  return isValid && user !== null ? recordLogin(access, user, password) : null
+}
+
+async function signInAtDirectory(
+  access: Access,
+  ldap: LdapDirectory,
+  rules: ProviderRules,
+  typed: Attempt,
+): Promise<User | null> {
+  const { password } = typed
+  requireBelowLimits(access, { ...typed, user: null })
+  const entry = await fromProvider(access, ldap.find(typed.username))
+  // A directory finds one entry under many spellings of its name, so failures are counted for the entry.
+  const user =
+    entry &&
+    access.view.reads.identities().userWithIdentity(entry.identity.issuer, entry.identity.subject)
+  const attempt = { username: user?.username ?? entry?.username ?? typed.username, user, password }
+  const person = await withinLimits(access, attempt, async () => {
+    const verified = entry && (await fromProvider(access, ldap.verify(entry, password)))
+    // An unknown name may be a password in the wrong field, so it is not logged.
+    const facts = { client: access.client.address, dn: entry?.dn ?? null }
+    if (verified === null)
+      access.service.internal.log.info(facts, 'the directory has no such name and password')
+    return verified
+  })
+  return person && admit(access, rules, person, nameAndAddressKey(access, attempt))
 }
 
 /** @throws ServiceRefused when the cluster has no signing key yet, or this node cannot decrypt it */
@@ -100,25 +165,46 @@ type Attempt = {
 }
 
 /**
- * Checks the limits both before and after hashing, so that parallel guessing gains nothing. Failures are counted.
- * @returns whether an active user has this password
- * @throws ServiceRefused too-many-attempts; TooBusyError
+ * For a signed-in user who must repeat the password.
+ * @throws ServiceRefused password-elsewhere, and as `withinLimits`
  */
 export async function checkPassword(access: Access, attempt: Attempt): Promise<boolean> {
+  if (!usesStoredPassword(access, attempt.user))
+    throw new ServiceRefused({ code: 'password-elsewhere' })
+  return matchesStoredPassword(access, attempt)
+}
+
+/** @returns whether an active user has this password, and may use it */
+async function matchesStoredPassword(access: Access, attempt: Attempt): Promise<boolean> {
   const { user, password } = attempt
+  const { hasher } = access.service.internal.identity
+  const hasHash = user !== null && user.passwordHash !== NO_PASSWORD
+  const hash = hasHash && usesStoredPassword(access, user) ? user.passwordHash : null
+  const check = async () =>
+    (await hasher.verify(hash, password)) && user?.isActive === true ? user : null
+  return (await withinLimits(access, attempt, check)) !== null
+}
+
+/**
+ * Checks the limits both before and after the password, so that parallel guessing gains nothing. Failures are counted.
+ * @param check gives null for a failure
+ * @throws ServiceRefused too-many-attempts; TooBusyError
+ */
+async function withinLimits<Result>(
+  access: Access,
+  attempt: Attempt,
+  check: () => Promise<Result | null>,
+): Promise<Result | null> {
   requireBelowLimits(access, attempt)
-  const matches = await access.service.internal.identity.hasher.verify(
-    user?.passwordHash ?? null,
-    password,
-  )
+  const result = await check()
   requireBelowLimits(access, attempt)
-  if (matches && user?.isActive === true) return true
+  if (result !== null) return result
   if ((await countFailure(access, attempt)) > access.service.options.login.failuresMax)
     throw new ServiceRefused({
       code: 'too-many-attempts',
       waitMs: access.service.options.login.windowMs,
     })
-  return false
+  return null
 }
 
 /** The response reveals neither whether the user exists nor which limit was hit. @throws ServiceRefused too-many-attempts */

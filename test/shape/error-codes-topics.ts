@@ -56,6 +56,20 @@ export const topics: readonly Topic[] = [
       'issuer-unavailable':
         "The keys of a workload token's issuer cannot be fetched now. Retry after `Retry-After`.",
       'wrong-code': 'The code does not belong to the link that `ipam login --browser` printed.',
+      'provider-unreachable': 'The identity provider does not answer; try again later.',
+      'provider-refused':
+        'The identity provider did not confirm the sign-in; the log of the node says why.',
+      'groups-left-out':
+        'You are in too many groups for the provider to list. An admin must make it send only those of this application.',
+      'no-access':
+        'None of your groups gives access here, or your user is deactivated. Ask an admin.',
+      'no-provider': 'No OpenID Connect provider is configured.',
+      'sign-in-expired':
+        'This sign-in is used up, too old, or was begun in another browser. Sign in again.',
+      'foreign-return-path':
+        '`return_to` must be a path of this server, of at most 2000 characters.',
+      'password-elsewhere':
+        'You sign in through the identity provider; change your password there.',
       'token-malformed': 'The `Authorization` header has no token from this server.',
       'token-invalid': 'The token is not valid.',
       'token-expired': 'The token has expired. Sign in again, or make a new permanent token.',

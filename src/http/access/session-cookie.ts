@@ -5,23 +5,49 @@ import type { Call } from '../call.js'
 
 /** @returns the token in the session cookie, or null if there is none */
 export function sessionTokenOf(call: Call): string | null {
-  const { cookie } = call.request.headers
-  if (cookie === undefined) return null
-  const prefix = `${cookieName(call)}=`
-  const match = cookie.split(/; */).find(pair => pair.startsWith(prefix))
-  return match === undefined ? null : match.slice(prefix.length)
+  return call.request.headers.cookie === undefined ? null : cookieOf(call, cookieName(call))
 }
 
 /** @param token null clears the cookie */
 export function sessionHeaders(call: Call, token: IssuedToken | null): string[] {
+  return cookieHeaders(
+    call,
+    `${cookieName(call)}=${token?.text ?? ''}`,
+    token?.ttlSeconds ?? 0,
+    'Strict',
+  )
+}
+
+/** The sealed sign-in that this browser has under way at the identity provider. */
+export function flowCookieOf(call: Call): string | null {
+  return cookieOf(call, `${cookieName(call)}_flow`)
+}
+
+/** Lax, since the browser must send it when the provider's site leads back here. */
+export function flowHeaders(call: Call, sealedFlow: string, ttlSeconds: number): string[] {
+  return cookieHeaders(call, `${cookieName(call)}_flow=${sealedFlow}`, ttlSeconds, 'Lax')
+}
+
+function cookieOf(call: Call, name: string): string | null {
+  const prefix = `${name}=`
+  const match = call.request.headers.cookie?.split(/; */).find(pair => pair.startsWith(prefix))
+  return match === undefined ? null : match.slice(prefix.length)
+}
+
+function cookieHeaders(
+  call: Call,
+  pair: string,
+  ttlSeconds: number,
+  sameSite: 'Strict' | 'Lax',
+): string[] {
   const { publicPath, options } = call.app
   const isEncrypted = usesHttps(call) || options.publicUrl?.startsWith('https:') === true
   const cookie = [
-    `${cookieName(call)}=${token?.text ?? ''}`,
+    pair,
     `Path=${publicPath === '' ? '/' : publicPath}`,
-    `Max-Age=${token?.ttlSeconds ?? 0}`,
+    `Max-Age=${ttlSeconds}`,
     'HttpOnly',
-    'SameSite=Strict',
+    `SameSite=${sameSite}`,
     ...(isEncrypted ? ['Secure'] : []),
   ]
   return ['Set-Cookie', cookie.join('; ')]
@@ -37,6 +63,8 @@ export async function renewSession(call: Call): Promise<void> {
   if (caller?.principal.kind !== 'access') return
   if (caller.expiresMs === null || call.upgrade !== null) return
   if (call.header(BACKGROUND_HEADER) !== undefined) return
+  // Otherwise a session that is kept in use would outlast leaving the company for good.
+  if ((caller.user.tokensUntilMs ?? Number.POSITIVE_INFINITY) <= app.nowMs()) return
   const remainingSeconds = (caller.expiresMs - app.nowMs()) / 1000
   if (remainingSeconds > app.service.options.accessTtlSeconds / 2) return
   try {

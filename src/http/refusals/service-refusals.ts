@@ -73,6 +73,51 @@ const serviceErrors: ServiceErrors = {
     ),
   'invalid-credentials': () =>
     new ApiError(401, 'invalid-credentials', 'The user name or the password is wrong.'),
+  // 424, not 502 or 503: those make balancers and clients take this node for broken, and send the password again.
+  'provider-unreachable': () =>
+    new ApiError(
+      424,
+      'provider-unreachable',
+      'The identity provider does not answer; try again later.',
+    ),
+  'provider-refused': () =>
+    new ApiError(
+      424,
+      'provider-refused',
+      'The identity provider did not confirm the sign-in; the log of the node says why.',
+    ),
+  'groups-left-out': () =>
+    new ApiError(
+      403,
+      'groups-left-out',
+      'You are in too many groups for the provider to list. An admin must make it send only those of this application.',
+    ),
+  'no-access': () =>
+    new ApiError(
+      403,
+      'no-access',
+      'None of your groups gives access here, or your user is deactivated. Ask an admin.',
+    ),
+  'no-provider': () =>
+    new ApiError(404, 'no-provider', 'No OpenID Connect provider is configured.'),
+  'sign-in-expired': () =>
+    new ApiError(
+      400,
+      'sign-in-expired',
+      'This sign-in is used up, too old, or was begun in another browser. Sign in again.',
+    ),
+  'foreign-return-path': () =>
+    new ApiError(
+      400,
+      'foreign-return-path',
+      'return_to must be a path of this server, of at most 2000 characters.',
+    ),
+  'password-elsewhere': () =>
+    new ApiError(
+      409,
+      'password-elsewhere',
+      'You sign in through the identity provider; change your password there.',
+    ),
   'too-many-attempts': ({ waitMs }) =>
     new ApiError(429, 'rate-limited', 'Too many failed attempts; wait before you try again.', {}, [
       'Retry-After',

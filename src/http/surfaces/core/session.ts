@@ -12,6 +12,7 @@ import { submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
 import { GrantView } from './access-scopes.js'
 import { presentGrants } from './grants.js'
+import { presentProvider, SessionProvider } from './provider-sign-in.js'
 
 const tag = 'Sign-in'
 
@@ -36,6 +37,7 @@ const Session = Type.Object(
     local_only: Type.Boolean({ description: 'This node is reachable from localhost only.' }),
     mode: Type.String({ enum: ['cluster', 'standalone'] }),
     version: Type.String(),
+    provider: Type.Optional(SessionProvider),
   },
   { title: 'Session', ...noExtraFields },
 )
@@ -103,6 +105,7 @@ const endSession = defineRoute({
 function sessionAnswer(call: Call, user: User | null, headers: string[] = []) {
   const { options, version, cluster } = call.app
   const rights = user && call.view.reads.identities().rightsOf(user.id, null)
+  const provider = presentProvider(call)
   const body: Static<typeof Session> = {
     user: user === null ? null : presentUser(user),
     confined: options.auth !== 'open' && rights?.isConfined === true,
@@ -111,6 +114,7 @@ function sessionAnswer(call: Call, user: User | null, headers: string[] = []) {
     local_only: options.listen.every(({ host }) => isLoopback(host)),
     mode: cluster.mode,
     version,
+    ...(provider && { provider }),
   }
   return {
     status: 200,

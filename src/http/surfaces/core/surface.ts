@@ -22,6 +22,7 @@ import { networkReshapeRoutes } from './network-reshape.js'
 import { networkRoutes } from './networks.js'
 import { NUMBER_POOLS_DOCS_TAG, numberPoolRoutes } from './number-pools.js'
 import { numberRoutes } from './numbers.js'
+import { providerSignInRoutes } from './provider-sign-in.js'
 import { rangeRoutes } from './ranges.js'
 import { reservationRoutes } from './reservations.js'
 import { ErrorBody } from './schemas.js'
@@ -70,6 +71,7 @@ export const coreSurface: Surface = {
     ...tokenRoutes,
     ...accountRoutes,
     ...browserLoginRoutes,
+    ...providerSignInRoutes,
     ...backupRoutes,
     ...effectsRoutes,
     ...clusterRoutes,

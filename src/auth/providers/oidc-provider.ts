@@ -1,0 +1,162 @@
+// An OpenID Connect provider: the authorization code flow with PKCE (OpenID Connect Core 3.1, RFC 7636).
+import type * as OpenId from 'openid-client'
+import { messagesOf, type Person, ProviderError } from './person.js'
+
+export type OidcOptions = {
+  readonly issuer: string
+  readonly clientId: string
+  readonly clientSecret: string
+  readonly label: string
+  readonly scopes: string
+  readonly usernameClaim: string
+  readonly groupsClaim: string
+  /** For each request to the provider. */
+  readonly timeoutMs: number
+}
+
+/** What ties the provider's answer to the browser that asked. */
+export type OidcChecks = {
+  readonly state: string
+  readonly nonce: string
+  readonly verifier: string
+}
+
+type Claims = { readonly [name: string]: unknown }
+
+/**
+ * Keeps nothing between sign-ins. They are rare, and so new keys and endpoints are in force at once, and a provider that
+ * is down is noticed before the browser is sent there.
+ */
+export class OidcProvider {
+  readonly label: string
+  readonly #options: OidcOptions
+  readonly #library: typeof OpenId
+  #discovering: Promise<OpenId.ServerMetadata> | null = null
+
+  /** Loads the library, but does not contact the provider: a node must start without it. */
+  static async open(options: OidcOptions): Promise<OidcProvider> {
+    return new OidcProvider(options, await import('openid-client'))
+  }
+
+  private constructor(options: OidcOptions, library: typeof OpenId) {
+    this.label = options.label
+    this.#options = options
+    this.#library = library
+  }
+
+  /** @returns where to send the browser @throws ProviderError */
+  async begin(callbackUrl: string): Promise<{ url: string; checks: OidcChecks }> {
+    const library = this.#library
+    const checks = {
+      state: library.randomState(),
+      nonce: library.randomNonce(),
+      verifier: library.randomPKCECodeVerifier(),
+    }
+    try {
+      const url = library.buildAuthorizationUrl(await this.#configuration(), {
+        redirect_uri: callbackUrl,
+        scope: this.#options.scopes,
+        state: checks.state,
+        nonce: checks.nonce,
+        code_challenge: await library.calculatePKCECodeChallenge(checks.verifier),
+        code_challenge_method: 'S256',
+      })
+      return { url: url.href, checks }
+    } catch (error) {
+      throw providerError(error)
+    }
+  }
+
+  /** @param answer the callback's URL with the provider's query @throws ProviderError */
+  async finish(answer: URL, checks: OidcChecks): Promise<Person> {
+    const { groupsClaim, usernameClaim } = this.#options
+    try {
+      const configuration = await this.#configuration()
+      const tokens = await this.#library.authorizationCodeGrant(configuration, answer, {
+        expectedState: checks.state,
+        expectedNonce: checks.nonce,
+        pkceCodeVerifier: checks.verifier,
+        idTokenExpected: true,
+      })
+      const idToken = tokens.claims() as OpenId.IDToken
+      refuseGroupsPointer(idToken, groupsClaim)
+      const isComplete = [groupsClaim, usernameClaim].every(name => claimAt(idToken, name) != null)
+      const userInfo =
+        isComplete || configuration.serverMetadata().userinfo_endpoint === undefined
+          ? {}
+          : await this.#library.fetchUserInfo(configuration, tokens.access_token, idToken.sub)
+      const claims: Claims = { ...userInfo, ...idToken }
+      refuseGroupsPointer(claims, groupsClaim)
+      const [email = null] = textsOf(claims.email)
+      return {
+        identity: { issuer: idToken.iss, subject: idToken.sub },
+        username: textsOf(claimAt(claims, usernameClaim))[0] ?? email ?? idToken.sub,
+        email: claims.email_verified === false ? null : email,
+        groups: textsOf(claimAt(claims, groupsClaim)),
+      }
+    } catch (error) {
+      throw providerError(error)
+    }
+  }
+
+  async #configuration(): Promise<OpenId.Configuration> {
+    const library = this.#library
+    const { issuer, clientId, clientSecret, timeoutMs } = this.#options
+    // The options allow plain HTTP only on this machine.
+    const execute = new URL(issuer).protocol === 'http:' ? [library.allowInsecureRequests] : []
+    const timeout = timeoutMs / 1000
+    // Anybody can begin a sign-in, so those that coincide share one request.
+    this.#discovering ??= library
+      .discovery(new URL(issuer), clientId, undefined, undefined, { execute, timeout })
+      .then(found => found.serverMetadata())
+      .finally(() => {
+        this.#discovering = null
+      })
+    const server = await this.#discovering
+    // Basic is the standard's default, but providers disagree on how it is encoded.
+    const authentication = server.token_endpoint_auth_methods_supported?.includes(
+      'client_secret_post',
+    )
+      ? library.ClientSecretPost(clientSecret)
+      : library.ClientSecretBasic(clientSecret)
+    const configuration = new library.Configuration(server, clientId, undefined, authentication)
+    configuration.timeout = timeout
+    for (const apply of [...execute, library.enableNonRepudiationChecks]) apply(configuration)
+    return configuration
+  }
+}
+
+/** Above 200 groups, Entra ID only says where they could be fetched. That must not pass for having no groups. */
+function refuseGroupsPointer(claims: Claims, groupsClaim: string): void {
+  const isPointer =
+    claimAt(claims, `_claim_names.${groupsClaim}`) !== undefined ||
+    (groupsClaim === 'groups' && claims.hasgroups !== undefined)
+  if (isPointer && claimAt(claims, groupsClaim) === undefined)
+    throw new ProviderError(
+      'groups-left-out',
+      `subject ${claims.sub} has a pointer instead of the claim ${groupsClaim}`,
+    )
+}
+
+/** A name with dots is a claim of its own, such as a URL, or else a path, such as `realm_access.roles`. */
+function claimAt(claims: Claims, name: string): unknown {
+  return (
+    claims[name] ??
+    name.split('.').reduce<unknown>((inner, part) => (inner as Claims | null)?.[part], claims)
+  )
+}
+
+/** Some providers send a list of one as its only item. */
+function textsOf(claim: unknown): string[] {
+  return [claim].flat().filter((item): item is string => typeof item === 'string' && item !== '')
+}
+
+function providerError(error: unknown): ProviderError {
+  if (error instanceof ProviderError) return error
+  const { code, cause, status, error: answer, error_description: description } = error as Claims
+  const httpStatus = Number(cause instanceof Response ? cause.status : status)
+  const message = [messagesOf(error), httpStatus, answer, description].filter(Boolean).join(': ')
+  // `fetch` throws a TypeError when it gets no answer.
+  const isDown = error instanceof TypeError || code === 'OAUTH_TIMEOUT' || httpStatus >= 500
+  return new ProviderError(isDown ? 'provider-unreachable' : 'provider-refused', message)
+}
