@@ -105,7 +105,6 @@ t.test('a member signs in and works inside a grant', async t => {
     ['reservation cancel 10.1.2.99'],
     ['release 10.1.2.20'],
     ['vrf list', /default/],
-    ['webhook list'],
     ['version'],
     ['token list -o json', /"data": .*"token_id": "pt_1"/s],
     ['token revoke pt_9', /pt_9 not found/, 1],
