@@ -61,7 +61,7 @@ t.test('an admin manages teams, grants and links', async t => {
     ['user link anna --issuer https://login.test --subject 7'],
     ['user list', /anna .*https:\/\/login\.test/],
     ['user unlink anna'],
-    ['user list', /anna .* -\n/],
+    ['user list', /^(?!.*login\.test).*anna/s],
   )
 })
 

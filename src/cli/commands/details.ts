@@ -2,6 +2,7 @@
 // An empty value removes what was there.
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { type Api, type Client, RefusedError } from '../../client/index.js'
+import { isUnknownPath } from '../api.js'
 import { UsageError } from '../errors.js'
 import { commaSeparated, positiveNumber, textOrNull } from '../parse.js'
 import { time } from '../times.js'
@@ -82,11 +83,16 @@ export async function hostDetailsOf(client: Client, options: HostOptions) {
   }
 }
 
-/** Only users can read the definitions. Others send text, which the server refuses for a field of another type. */
+/** An older server shows the definitions only to users. Others send text, which it refuses for a field of another type. */
 async function readDefinitions(client: Client, entity: Api.CustomField['entity_type']) {
+  const query = { entity_type: entity }
   try {
-    const query = { entity_type: entity }
-    return (await client.call({ method: 'GET', path: '/api/custom-fields', query })).data
+    return await client
+      .call({ method: 'GET', path: '/api/v1/custom-fields', query })
+      .catch(async error => {
+        if (!isUnknownPath(error)) throw error
+        return (await client.call({ method: 'GET', path: '/api/custom-fields', query })).data
+      })
   } catch (error) {
     if (error instanceof RefusedError && [401, 403].includes(error.status)) return []
     throw error

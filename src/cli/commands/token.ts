@@ -18,6 +18,10 @@ const columns: readonly Column<Token>[] = [
   { title: 'EXPIRES', value: token => token.expires_at },
   { title: 'FROM', value: token => token.ip_restrictions },
   { title: 'DESCRIPTION', value: token => token.description, text: true },
+]
+
+/** Shown only if a token is narrowed. */
+const narrowingColumns: readonly Column<Token>[] = [
   { title: 'LEVEL', value: token => token.level },
   { title: 'SCOPES', value: token => token.scopes?.map(scopeText), text: true },
 ]
@@ -83,7 +87,7 @@ function listCommand(io: ProcessIo): Command {
       answer: { data: rows },
       rows,
       rowsField: 'data',
-      columns,
+      columns: rows.some(token => token.level) ? [...columns, ...narrowingColumns] : columns,
       emptyText: 'No tokens found.',
     })
   })

@@ -21,12 +21,14 @@ const columns: readonly Column<Api.User>[] = [
   { title: 'ACTIVE', value: user => (user.is_active ? 'yes' : 'no') },
   { title: 'EMAIL', value: user => user.email },
   { title: 'LAST LOGIN', value: user => user.last_login, optional: true },
-  {
-    title: 'KIND',
-    value: user => (user.is_service ? 'service' : user.identity?.issuer),
-    text: true,
-  },
 ]
+
+/** Shown only if there is a service account, or a user of an identity provider. */
+const kindColumn: Column<Api.User> = {
+  title: 'KIND',
+  value: user => (user.is_service ? 'service' : user.identity?.issuer),
+  text: true,
+}
 
 const nameArgument = () => new Argument('<name>', 'name of the user')
 
@@ -115,7 +117,7 @@ function listCommand(io: ProcessIo): Command {
       answer,
       rows,
       rowsField: 'data',
-      columns,
+      columns: rows.some(kindColumn.value) ? [...columns, kindColumn] : columns,
       emptyText: 'No users found.',
     })
   })
