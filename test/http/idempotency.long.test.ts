@@ -22,6 +22,7 @@ type Reasons = { readonly [route: string]: string }
 /** Routes that are not sent here, and why a replay would be wrong or means nothing. */
 const notReplayed: Reasons = {
   ...named('a sign-in checks the password each time, and tokens are never stored', [
+    'beginLogin',
     'beginSession',
     'login',
     'refresh',
