@@ -246,8 +246,8 @@ t.test('only admins see teams and grants in history', async t => {
   const { admin, asking, make, office } = await startScoped(t)
   await make('teams', { name: 'secret-project' })
   const manager = asking(await office.token('manager'))
-  t.match((await admin('GET /api/reports/audit')).text, /secret-project/)
-  for (const path of ['/api/reports/audit', 'audit']) {
+  t.match((await admin('GET /api/audit-logs')).text, /secret-project/)
+  for (const path of ['/api/audit-logs', 'audit']) {
     const { status, text } = await manager(`GET ${path}`)
     t.equal(status, 200)
     t.notMatch(text, /secret-project|scope_cidr/)
