@@ -38,6 +38,7 @@ const file = 'IP address,Hostname\n10.{k}.3.{n},imported-{n}\n'
 
 const open = all(
   `service databaseHealth livez readyz version health officeHealth session beginSession endSession login
+  beginProviderSignIn finishProviderSignIn
   beginLogin openShare users_tokens_provision_create api_root core_root dcim_root extras_root ipam_root plugins_root
   tenancy_root virtualization_root status_retrieve schema_retrieve`,
   { kind: 'open' },
