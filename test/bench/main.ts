@@ -10,6 +10,7 @@ const benchmarks = new Map<string, () => Promise<unknown>>([
   ['finder', () => import('./finder.js')],
   ['flatness', () => import('./flatness.js')],
   ['free-space', () => import('./free-space.js')],
+  ['grants', () => import('./grants.js')],
   ['http', () => import('./http.js')],
   ['import', () => import('./import.js')],
   ['ipam', () => import('./ipam.js')],

@@ -1,4 +1,5 @@
 // One ledger on SQLite in memory, which takes steps and is checked after each. Exceptions of rules reach the caller.
+
 import { deepStrictEqual } from 'node:assert'
 import {
   Ledger,
@@ -25,10 +26,12 @@ import type { Database } from '../../../src/store/open.js'
 import { IN_MEMORY, openState } from '../../../src/store/open-state.js'
 import { SqliteRows } from '../../../src/store/rows.js'
 import { SqliteReads } from '../../../src/store/sqlite-reads.js'
+import { checkHoldings } from './holdings-check.js'
 import { differenceOf, loadLedger, spaceLines, toJson } from './memory.js'
 import type { Wish } from './mix.js'
 import { checkNextFree, checkPlan } from './plan-checks.js'
 import { checkPreview, previewOf } from './preview-checks.js'
+import { ScopeJudge } from './scope-judge.js'
 
 /** A request with its place in the log. */
 export type Step = Wish & {
@@ -45,6 +48,7 @@ const ANSWER_TABLES = ['state', 'sessions', 'outcomes', 'idempotency']
 export class Episode {
   readonly ledger: Ledger
   readonly reads: Reads
+  readonly judge: ScopeJudge
   readonly #db: Database
   readonly #rows: SqliteRows
   readonly #countWrites: () => unknown
@@ -55,6 +59,7 @@ export class Episode {
     db.exec('BEGIN')
     this.#rows = new SqliteRows(db)
     this.ledger = new Ledger(this.#rows)
+    this.judge = new ScopeJudge(this.#rows)
     this.reads = new SqliteReads(db, { ledger: this.ledger, state: this.#rows.state })
   }
 
@@ -83,7 +88,9 @@ export class Episode {
     const preview = previewOf(this.ledger, decoded)
     const written = preview && differenceOf(this.#describe(), before)
     if (written) throw new Error(`the preview of ${wish.command.type} changed: ${written}`)
+    const judgeStep = this.judge.watch(step)
     const outcome = this.ledger.execute(decoded, { revision, timeMs })
+    judgeStep()
     if (preview !== null) checkPreview(this.ledger, preview, outcome)
     if (wish.idempotency === null) checkNextFree(this.ledger, wish.command, outcome)
     Object.assign(state, { appliedIndex: revision, appliedTerm: 1, appliedTimeMs: timeMs })
@@ -115,6 +122,7 @@ export class Episode {
     )
     if (difference !== null) throw new Error(`memory differs from the rows: ${difference}`)
     checkPlan(this.ledger, this.reads)
+    checkHoldings(this.ledger, this.reads)
   }
 
   /** Commits, and returns the database as the bytes of a file. No step may follow. */

@@ -19,6 +19,15 @@ const typesByEvent: Readonly<Record<string, readonly string[]>> = {
   "the gateway's address": ['allocation.create', 'allocation.restore', 'expire'],
   'a network with all_usable': ['subnet.update', 'pool.create', ...reshaping],
   'a change of all_usable in a pool': ['subnet.update'],
+  'a change by grants': [
+    'allocation.create',
+    'network.create',
+    'transaction',
+    'import.advance',
+    ...reshaping,
+  ],
+  'not-granted': ['allocation.create', 'network.create', 'network.resize'],
+  'grant-limit': ['allocation.create', 'allocation.release', 'network.split'],
   'a range rolled back': ['transaction'],
   'all_usable rolled back': ['transaction'],
 }

@@ -23,9 +23,12 @@ type Contents = {
 type Preview = { readonly said: ReturnType<Ledger['plan']['preview']>; readonly before: Contents }
 
 /** null if the request has no dry run, or may not reach its rule. */
-export function previewOf(ledger: Ledger, { command, idempotency }: Request): Preview | null {
+export function previewOf(
+  ledger: Ledger,
+  { command, idempotency, principal }: Request,
+): Preview | null {
   if (idempotency !== null || !hasPreview(command)) return null
-  return { said: ledger.plan.preview(command), before: contentsOf(ledger) }
+  return { said: ledger.plan.preview(command, principal), before: contentsOf(ledger) }
 }
 
 function hasPreview(command: Command): command is NetworkCommand {

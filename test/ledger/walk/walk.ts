@@ -1,7 +1,14 @@
 // The walk: episodes of random commands, each from a seed of its own, in which every command meets every other.
-import { type Command, commandVersionOf, type Outcome } from '../../../src/ledger/index.js'
+import { accessTo } from '../../../src/ledger/access/command-scopes.js'
+import {
+  ACCESS_VERSION,
+  type Command,
+  commandVersionOf,
+  type Outcome,
+} from '../../../src/ledger/index.js'
 import { seededRandom } from '../../support/seeded-random.js'
 import { GENESIS, HOUR_MS, START_MS } from '../world.js'
+import { administration, confinedCaller } from './confined.js'
 import { Draw } from './draw.js'
 import { checkEnd } from './end-checks.js'
 import { Episode, type Step } from './episode.js'
@@ -26,6 +33,8 @@ const STEPS_MAX = 300
 const CHECK_EVERY_STEPS = 16
 /** One episode in so many ends with a careless command of each type, so that rare commands are refused too. */
 const ROUND_EVERY_EPISODES = 3
+/** In one episode of so many, most requests depend on grants. */
+const CONFINED_EVERY_EPISODES = 3
 /** One episode in so many is restored from a real backup file. */
 const FILE_EVERY_EPISODES = 20
 
@@ -60,11 +69,13 @@ async function runEpisode(seed: number, version: number, tally: Tally): Promise<
     outcomes.push(outcome)
     tally.count(wish.command.type, outcome)
     tally.meet(meetingsOf(episode.reads, step, outcome))
+    if (episode.judge.wasByGrants) tally.meet([`${wish.command.type}: a change by grants`])
   }
   try {
     take(fromCluster(GENESIS))
     const setUp = new Draw(random, episode.reads, timeMs)
     const mix = new Mix(setUp)
+    const hasMembers = version >= ACCESS_VERSION && seed % CONFINED_EVERY_EPISODES === 1
     const ipv6Rate = setUp.oneOf(0, 0, 0.2, 1)
     const newDraw = (isCareless?: true) => {
       const nowMs = timeMs + (episode.ledger.cluster()?.time?.addedMs ?? 0)
@@ -73,7 +84,11 @@ async function runEpisode(seed: number, version: number, tally: Tally): Promise<
     for (let left = setUp.integer(STEPS_MAX / 4, STEPS_MAX); left > 0; left--) {
       const hasTimePassed = setUp.chance(0.06)
       timeMs += hasTimePassed ? setUp.oneOf(1, 1, 2, 25) * HOUR_MS : 1000
-      take(mix.next(newDraw(), hasTimePassed))
+      const order = hasMembers ? administration(newDraw()) : null
+      if (order !== null) take(fromCluster(order))
+      const wish = mix.next(newDraw(), hasTimePassed)
+      const isTheirs = hasMembers && accessTo(wish.command.type) !== 'role' && setUp.chance(0.7)
+      take({ ...wish, ...(isTheirs && confinedCaller(newDraw())) })
       if (left % CHECK_EVERY_STEPS === 0) episode.checkAddresses()
     }
     for (const type of seed % ROUND_EVERY_EPISODES === 0 ? commandTypes : []) {

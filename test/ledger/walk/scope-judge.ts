@@ -1,0 +1,147 @@
+// Judges from history alone whether a caller changed only what their grants cover. Shares no code with the ledger's
+// check, and knows nothing of commands.
+import {
+  type Change,
+  type Grant,
+  type Image,
+  type LedgerRows,
+  type Narrowing,
+  networkRange,
+  parseAddress,
+  parseCidr,
+  type Scope,
+} from '../../../src/ledger/index.js'
+import type { Step } from './episode.js'
+
+type Spot = { readonly pool: number } | { readonly vrf: number; readonly text: string }
+type Term = Pick<Grant, 'level' | 'ownOnly'> & { readonly scope: Scope | null }
+/** What the caller had before the step. */
+type Caller = {
+  readonly id: number
+  readonly terms: readonly Term[]
+  readonly narrowing: Narrowing | null
+}
+
+const LEVELS = ['view', 'allocate', 'manage']
+/** Of the caller's own account, or raised by the ledger itself. */
+const PERSONAL = /^(user|api-token|webhook|preferences|filter|notification|rule|share)$/
+
+export class ScopeJudge {
+  /** Whether the last step changed the plan by grants. */
+  wasByGrants = false
+  readonly #networks = new Map<number, Spot>()
+  readonly #creators = new Map<string, number | undefined>()
+  readonly #narrowingsOfImports = new Map<string, Narrowing | null>()
+
+  constructor(private readonly rows: LedgerRows) {}
+
+  /** Call before the step. @returns what to call after it, which throws if the step went too far */
+  watch(step: Step): () => void {
+    const caller = this.#callerOf(step)
+    const { command, revision } = step
+    return () => {
+      this.wasByGrants = false
+      if (command.type === 'import.create' && !this.#narrowingsOfImports.has(command.uid))
+        this.#narrowingsOfImports.set(command.uid, caller?.narrowing ?? null)
+      for (const change of this.rows.changesOf(revision)) {
+        const { action, entity, entityId, before, after, origin } = change
+        if (before === null) {
+          const source = command.type === 'network.split' ? `network ${command.id}` : null
+          const creator = source === null ? origin.userId : this.#creators.get(source)
+          this.#creators.set(`${entity} ${entityId}`, creator)
+        }
+        if (caller !== null && !PERSONAL.test(entity)) this.#judge(caller, change)
+        if (action === 'network.deleted') this.#networks.delete(entityId)
+        else if (entity === 'network' && after !== null)
+          this.#networks.set(entityId, spotOfNetwork(after))
+      }
+    }
+  }
+
+  /** null if the role allows every change. */
+  #callerOf({ command, principal }: Step): Caller | null {
+    const { users, teams, grants, apiTokens, imports } = this.rows
+    let id = principal?.permission === 'open' ? null : principal?.userId
+    let narrowing =
+      principal?.kind === 'api' ? apiTokens.byKey(principal.apiTokenId)?.narrowing : null
+    if (command.type === 'import.advance') {
+      id = imports.imports.byKey(command.uid)?.actorId
+      narrowing = this.#narrowingsOfImports.get(command.uid)
+    }
+    const user = users.byKey(id ?? 0)
+    if (user === null) return null
+    const isManager = user.role === 'admin' || user.role === 'manager'
+    if (isManager && !narrowing) return null
+    const teamIds = teams
+      .all()
+      .filter(
+        ({ userIds, groups }) =>
+          userIds.includes(user.id) || groups.some(one => user.groups.includes(one)),
+      )
+      .map(team => team.id)
+    const terms: Term[] = grants
+      .all()
+      .filter(one => one.userId === user.id || teamIds.includes(one.teamId ?? 0))
+    if (isManager) terms.push({ level: 'manage', ownOnly: false, scope: null })
+    return { id: user.id, terms, narrowing: narrowing ?? null }
+  }
+
+  #judge({ id, terms, narrowing }: Caller, change: Change): void {
+    const { action, entity, entityId, before, after } = change
+    const level = LEVELS.indexOf(entity === 'network' || entity === 'range' ? 'manage' : 'allocate')
+    const creator =
+      entity === 'reservation' ? after?.holder_id : this.#creators.get(`${entity} ${entityId}`)
+    // A split's parts are their source's, and a range has no creator.
+    const isOwn = creator === id || entity === 'range'
+    for (const image of [before, after]) {
+      if (image === null) continue
+      const spot = this.#spotOf(change, image)
+      const allows = (term: Term) =>
+        LEVELS.indexOf(term.level) >= level && covers(term.scope, spot) && (isOwn || !term.ownOnly)
+      const isKept =
+        narrowing === null ||
+        (LEVELS.indexOf(narrowing.level) >= level &&
+          (narrowing.scopes.length === 0 || narrowing.scopes.some(scope => covers(scope, spot))))
+      if (!isKept || !terms.some(allows))
+        throw new Error(`${action} went beyond the caller's grants\n  ${JSON.stringify(image)}`)
+    }
+    this.wasByGrants = true
+  }
+
+  #spotOf({ action, entity, entityId }: Change, image: Image): Spot {
+    if (entity === 'network') return spotOfNetwork(image)
+    if (entity === 'number') return { pool: Number(image.pool_id) }
+    if (!/^(allocation|range|reservation)$/.test(entity))
+      throw new Error(`no grant allows ${action}`)
+    const vrf = Number(image.vrf_id ?? this.rows.reservation(entityId)?.vrfId)
+    const text =
+      image.cidr ?? `${image.ip ?? image.first}-${image.end_ip ?? image.last ?? image.ip}`
+    return this.#networks.get(Number(image.network_id)) ?? { vrf, text: String(text) }
+  }
+}
+
+function spotOfNetwork(image: Image): Spot {
+  return { vrf: Number(image.vrf_id), text: String(image.cidr) }
+}
+
+function covers(scope: Scope | null, spot: Spot): boolean {
+  if (scope === null) return true
+  if ('pool' in spot) return scope.kind === 'number-pool' && scope.id === spot.pool
+  if (scope.kind === 'number-pool' || scope.id !== spot.vrf) return false
+  return scope.cidr === null || isWithin(endsOf(spot.text), endsOf(scope.cidr))
+}
+
+type Ends = { readonly family: number; readonly first: bigint; readonly last: bigint }
+
+export function isWithin(inner: Ends, outer: Ends): boolean {
+  return inner.family === outer.family && outer.first <= inner.first && inner.last <= outer.last
+}
+
+/** @param text a CIDR, or `first-last` */
+export function endsOf(text: string): Ends {
+  const cidr = parseCidr(text)
+  if (!('reason' in cidr)) return { family: cidr.family, ...networkRange(cidr) }
+  const [first, last] = text.split('-').map(parseAddress)
+  if (!first || !last) throw new Error(`${text} has no ends`)
+  return { family: first.family, first: first.value, last: last.value }
+}
