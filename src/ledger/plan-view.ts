@@ -4,7 +4,6 @@ import { isFailure } from '../lib/index.js'
 import { refuseUngrantedStep } from './access/command-scopes.js'
 import { actAs } from './access/principal.js'
 import { replayFor } from './access/replays.js'
-import type { Rights } from './access/rights.js'
 import type { Address } from './address/address-text.js'
 import { type AddressRange, type Cidr, rangeSize } from './address/range.js'
 import { type AddressUse, useOfAddress } from './address-space/address-use.js'
@@ -15,7 +14,6 @@ import { countFreeUsable, countOffered, offeredHostRanges } from './address-spac
 import type { Command, IdempotencyKey } from './commands.js'
 import type { Network, NumberClaim } from './entities.js'
 import type { Principal } from './identity/entities.js'
-import type { ImportCommand } from './imports/steps.js'
 import type { Outcome, Refusal } from './outcomes.js'
 import type { LedgerRows } from './ports.js'
 import type { Range } from './ranges/entities.js'
@@ -150,13 +148,6 @@ export class PlanView {
     const context = this.#context(principal)
     const prepared = refuseUngrantedStep(context, command) ?? prepareSubnet(context, command)
     return isFailure(prepared) ? prepared.refusal : null
-  }
-
-  /** Why these rights would not allow the step now; null if they would. */
-  grantRefusal(rights: Rights, step: ImportCommand): Refusal | null {
-    if (rights.permits('update')) return null
-    const context = Object.assign(this.#context(), { rights })
-    return refuseUngrantedStep(context, step)?.refusal ?? null
   }
 
   /** What the ledger would answer at `revision` to a request with this key; null if the key is new. */

@@ -1,5 +1,8 @@
 // Plays a random history: turns its steps into requests that refer to entities the ledger holds at that moment.
+
 import { addressBits, type Command, formatCidr, type Request } from '../../src/ledger/index.js'
+import { grant } from './granted.js'
+import { isForMember, MEMBER_ID } from './model-grants.js'
 import { aimed, type Step } from './model-requests.js'
 import { isLive } from './model-space.js'
 import { vrf } from './reshaping.js'
@@ -12,7 +15,34 @@ const STARTING_POOLS: readonly Command[] = [
   numberPool('o', { rangeStart: 2, rangeEnd: 20 }),
 ]
 
+/** The scopes lie at and inside the starting networks, so that reshaping moves networks in and out of them. */
+const MEMBER: readonly Command[] = [
+  {
+    type: 'user.create',
+    username: 'mia',
+    email: 'm@x.y',
+    passwordHash: 'h',
+    role: 'member',
+    theme: 'light',
+  },
+  grant(MEMBER_ID, 'allocate', '10.0.0.0/26', {
+    ownOnly: true,
+    addressesMax: 6,
+    prefixLengthMin: 30,
+  }),
+  grant(MEMBER_ID, 'allocate', '10.0.0.0/28'),
+  grant(MEMBER_ID, 'view', '2001:db8::/120'),
+]
+const AS_MEMBER = {
+  kind: 'access',
+  userId: MEMBER_ID,
+  permission: 'read',
+  tokenId: 't',
+  epoch: 1,
+} as const
+
 export class History {
+  private hasMember = false
   private readonly requests: Request[] = []
   /** How often the sending node has started. Each start begins a new session. */
   private startCount = 1
@@ -26,10 +56,11 @@ export class History {
     private readonly send: (request: Request) => void,
   ) {}
 
-  /** Creates a second VRF and either one network or a few pools, then plays the steps. */
+  /** Creates a second VRF and either one network or a few pools, and sometimes a member; then plays the steps. */
   play(steps: readonly Step[]): void {
     const setup = steps.length % 2 === 0 ? [network('10.0.0.0/26')] : STARTING_POOLS
-    for (const command of [vrf('red'), ...setup])
+    this.hasMember = steps.length % 3 === 0
+    for (const command of [vrf('red'), ...setup, ...(this.hasMember ? MEMBER : [])])
       this.playStep({ do: 'request', command, key: null })
     for (const step of steps) this.playStep(step)
   }
@@ -103,8 +134,11 @@ export class History {
     // Bulk tagging needs a signed-in user; one request in four has none, to test the refusal.
     const isUser = command.type === 'tags.apply' && this.sequence % 4 > 0
     const origin = { actor, clientAddress: null, userAgent: null, ...(isUser ? { userId: 7 } : {}) }
+    const isMembers =
+      this.hasMember && key === null && this.sequence % 2 === 0 && isForMember(command)
+    const principal = isMembers ? AS_MEMBER : null
     this.recordAndSend(
-      this.world.request(command, { ...this.nextSessionFields(), origin, idempotency }),
+      this.world.request(command, { ...this.nextSessionFields(), origin, principal, idempotency }),
     )
   }
 

@@ -1,4 +1,5 @@
 // Users and permission checks. Part of the slow reference model that the ledger is compared with.
+
 import {
   type Command,
   type Principal,
@@ -8,6 +9,7 @@ import {
   type User,
 } from '../../src/ledger/index.js'
 import { edited } from './model-edits.js'
+import { isForMember } from './model-grants.js'
 import { modelNeeds } from './model-permissions.js'
 import { type Now, refuse } from './model-refused.js'
 
@@ -29,6 +31,7 @@ export class ModelUsers {
     const user = this.user(userId)
     // An access token carries the user's `epoch` at sign-in. Raising the epoch ends all of the user's sessions.
     if (!user?.isActive || user.epoch !== epoch) return { code: 'not-signed-in' }
+    if (user.role === 'member' && isForMember(command)) return null
     const role = permission === 'open' ? 'admin' : user.role
     const named = permission === 'open' ? [] : [permission]
     const missing = [...named, ...modelNeeds(command, principal)].find(

@@ -1,10 +1,12 @@
 // A slow, simple reference model of the ledger (the replicated state machine), written independently of the real rules.
 // Tests compare the two over random command sequences.
+
 import type { Command, Outcome, Refusal, Request, Result } from '../../src/ledger/index.js'
 import { ModelClaims } from './model-claims.js'
 import { ModelConversions } from './model-conversions.js'
 import { ModelCountries } from './model-countries.js'
 import { expire } from './model-expiry.js'
+import { ModelGrants } from './model-grants.js'
 import { ModelHosts } from './model-hosts.js'
 import { ModelMembers } from './model-members.js'
 import { ModelNumbers } from './model-numbers.js'
@@ -36,6 +38,7 @@ export class Model {
   private readonly ranges = new ModelRanges(this.claims)
   readonly reservations = new ModelReservations(this.claims, this.now)
   readonly users = new ModelUsers(this.now)
+  private readonly grants = new ModelGrants(this.claims.space, this.now)
   readonly countries = new ModelCountries(this.now)
   readonly hosts = new ModelHosts(this.claims, this.now)
   readonly regions = new ModelRegions(this.claims, this, this.now)
@@ -119,6 +122,7 @@ export class Model {
 
   private decide(command: Command): Result {
     const { claims } = this
+    this.grants.check(command)
     switch (command.type) {
       case 'genesis':
         // Founds the cluster with these members.
@@ -241,6 +245,8 @@ export class Model {
         return users.create(command)
       case 'user.update':
         return users.update(command)
+      case 'grant.create':
+        return this.grants.create(command)
       case 'user.delete':
         return users.delete(command)
       default:

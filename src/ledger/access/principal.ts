@@ -62,10 +62,10 @@ export function refuseCommand(
   if (user === null) return NOT_SIGNED_IN
   const limited = refuseByToken(identities, principal, command)
   if (limited !== null) return limited
-  const rights = rightsOfPrincipal(identities, principal)
+  const rights = principal.permission === 'open' ? null : rightsOfPrincipal(identities, principal)
   const permission = needsOf(command, principal, identities).find((need, index) => {
     if (need === 'cluster') return true
-    if (rights.permits(need)) return false
+    if (rights === null || rights.permits(need)) return false
     const access = accessTo(
       (command.type === 'bulk' || command.type === 'transaction'
         ? (command.steps[index] ?? command)
@@ -80,7 +80,8 @@ export function refuseCommand(
 
 /** Tells the rules which grants and which token the caller depends on. Entries of older versions keep their check. */
 export function actAs(context: CommandContext, principal: Principal | null): void {
-  if (principal === null || context.version < ACCESS_VERSION) return
+  if (principal === null || principal.permission === 'open' || context.version < ACCESS_VERSION)
+    return
   const rights = rightsOfPrincipal(context.identities, principal)
   if (rights.permits('update')) return
   context.rights = rights

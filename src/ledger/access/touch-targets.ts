@@ -7,8 +7,8 @@ import type { Allocation, NumberPool } from '../entities.js'
 import type { CommandContext } from '../rules/command-context.js'
 import { type Refused, refuse } from '../rules/decision.js'
 import { resolveVrfCidr, type VrfCidr } from '../rules/networks.js'
-import { type Place, placeOfContent, placeOfNetwork, type Span } from './places.js'
-import { sees, seesVrf, type Touch, type Touches } from './touch.js'
+import type { Place, Span } from './places.js'
+import { knownPlaceOf, sees, seesVrf, type Touch, type Touches } from './touch.js'
 
 /** Goes on with the target, if there is one. */
 export function using<Target>(target: Target | Refused, use: (target: Target) => Touches): Touches {
@@ -35,7 +35,7 @@ export function seenPool(context: CommandContext, pool: string): NetworkNode | R
 }
 
 export function ifSeen(context: CommandContext, node: NetworkNode | null): NetworkNode | null {
-  return node !== null && sees(context, placeOfNetwork(node.network)) ? node : null
+  return node !== null && sees(context, knownPlaceOf(node.network)) ? node : null
 }
 
 export function seenNumberPool(context: CommandContext, name: string): NumberPool | Refused {
@@ -61,12 +61,12 @@ export function placeOf(
   { space }: Pick<CommandContext, 'space'>,
   content: Span & { readonly networkId: number | null; readonly vrfId: number },
 ): Place {
-  const network = space.node(content.networkId ?? 0)?.network ?? null
-  return placeOfContent(network, content.vrfId, content)
+  const node = space.node(content.networkId ?? 0)
+  return node === null ? { vrfId: content.vrfId, span: content } : knownPlaceOf(node.network)
 }
 
 export function inNetwork({ network }: NetworkNode): Touch {
-  return { places: [placeOfNetwork(network)], what: () => formatCidr(network) }
+  return { places: [knownPlaceOf(network)], what: () => formatCidr(network) }
 }
 
 /** A change of the network itself, or of its ranges, which have no creator of their own. */

@@ -2,12 +2,12 @@
 import { isFailure } from '../../lib/index.js'
 import { addressBits } from '../address/family.js'
 import { type Cidr, networkRange } from '../address/range.js'
-import type { Family } from '../entities.js'
+import type { Family, Network } from '../entities.js'
 import type { CommandContext } from '../rules/command-context.js'
 import { type Refused, refuse } from '../rules/decision.js'
-import type { Grant, Level, Scope } from './entities.js'
-import { cidrOfScope, type Place, type Span } from './places.js'
-import type { Rights } from './rights.js'
+import { type Grant, isAtLeast, type Level, type Scope } from './entities.js'
+import { cidrOfScope, type Place, placeOfNetwork, type Span } from './places.js'
+import type { Allowance, Rights } from './rights.js'
 
 /** The context of a caller who depends on grants. */
 export type Guarded = CommandContext & { readonly rights: Rights }
@@ -32,6 +32,31 @@ export type Touch = {
 /** Each touch needs one grant. A refusal is that of a target which is missing or hidden. */
 export type Touches = readonly (Touch | Refused)[] | Refused
 
+/** A network's place, with the allowances that were found for it. Both keys are replaced when they change. */
+type KnownPlace = Place & { readonly found?: WeakMap<Rights, readonly Allowance[]> }
+const knownPlaces = new WeakMap<Network, KnownPlace>()
+
+/** Like `placeOfNetwork`, for a network that is asked about with every allocation. */
+export function knownPlaceOf(network: Network): Place {
+  let place = knownPlaces.get(network)
+  if (place === undefined) {
+    place = { ...placeOfNetwork(network), found: new WeakMap() }
+    knownPlaces.set(network, place)
+  }
+  return place
+}
+
+/** Of any level. */
+function allowancesAt(rights: Rights, places: readonly KnownPlace[]): readonly Allowance[] {
+  const found = places.length === 1 ? places[0]?.found : undefined
+  let allowances = found?.get(rights)
+  if (allowances === undefined) {
+    allowances = rights.allowances('view', ...places)
+    found?.set(rights, allowances)
+  }
+  return allowances
+}
+
 export function refuseTouches(context: Guarded, level: Level, touches: Touches): Refused | null {
   if (isFailure(touches)) return touches
   for (const touch of touches) {
@@ -43,7 +68,8 @@ export function refuseTouches(context: Guarded, level: Level, touches: Touches):
 
 function refuseTouch(context: Guarded, level: Level, touch: Touch): Refused | null {
   let nearest: Refused | null = null
-  for (const { grant } of context.rights.allowances(level, ...touch.places)) {
+  for (const { grant, level: granted } of allowancesAt(context.rights, touch.places)) {
+    if (!isAtLeast(granted, level)) continue
     const refused = grant && refuseByLimit(context, grant, touch)
     if (refused === null) return null
     nearest ??= refused
@@ -97,7 +123,7 @@ export function spanOf(cidr: Cidr): Span {
 }
 
 export function sees({ rights }: Pick<CommandContext, 'rights'>, place: Place): boolean {
-  return rights === null || rights.visible === null || rights.allows('view', place)
+  return rights === null || allowancesAt(rights, [place]).length > 0
 }
 
 /** A VRF is known to whoever has a scope in it. */

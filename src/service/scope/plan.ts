@@ -65,7 +65,6 @@ export function scopedPlan(sight: Sight): PlanReads {
     storedOutcome: closed(sight),
     preview: closed(sight),
     subnetRefusal: closed(sight),
-    grantRefusal: (rights, step) => plan.grantRefusal(rights, step),
   }
 }
 

@@ -1,0 +1,109 @@
+// One member's grants on CIDRs, and what they allow of the commands for allocations. Part of the slow reference model:
+// it counts all rows for every request.
+import {
+  type Allocation,
+  addressBits,
+  type Command,
+  formatAddress,
+  formatCidr,
+  type Grant,
+  type Network,
+  type Result,
+} from '../../src/ledger/index.js'
+import { type Now, refuse } from './model-refused.js'
+import { isHeld, isLive, type ModelSpace, rangeOf } from './model-space.js'
+import { endsOf, isWithin } from './walk/scope-judge.js'
+
+export const MEMBER_ID = 1
+
+/** The commands that the model can decide for the member. */
+export function isForMember(command: Command): boolean {
+  if (command.type === 'bulk') return command.steps.every(isForMember)
+  if (command.type === 'allocation.create')
+    return 'count' in command.place || 'prefixLength' in command.place
+  return command.type === 'allocation.release' || command.type === 'allocation.renew'
+}
+
+export class ModelGrants {
+  private readonly grants: Grant[] = []
+
+  constructor(
+    private readonly space: ModelSpace,
+    private readonly now: Now,
+  ) {}
+
+  create({ type: _, ...terms }: Command<'grant.create'>): Result {
+    const { timeMs: createdMs, revision } = this.now
+    const grant = { id: this.grants.length + 1, ...terms, createdMs, revision }
+    this.grants.push(grant)
+    return { type: 'grant', grant }
+  }
+
+  /** Refuses a command or step of the member that no grant allows. */
+  check(command: Command): void {
+    if (this.now.userId !== MEMBER_ID) return
+    if (command.type === 'allocation.create') this.checkNew(command)
+    if (command.type !== 'allocation.release' && command.type !== 'allocation.renew') return
+    const { id } = command
+    const found = this.space.allocations.find(one => one.id === id)
+    const network = this.space.networks.find(one => one.id === found?.networkId)
+    const grants =
+      found === undefined ? [] : this.over(network?.vrfId ?? found.vrfId, network ?? found)
+    if (found === undefined || grants.length === 0) refuse({ code: 'allocation-not-found', id })
+    const isOwn = found.creatorId === MEMBER_ID
+    decide(grants, textOf(found), ({ ownOnly }) => (ownOnly && !isOwn ? ['own_only', true] : null))
+  }
+
+  private checkNew({ networkId: id, place }: Command<'allocation.create'>): void {
+    const network = this.space.networks.find(one => one.id === id)
+    const grants = network === undefined ? [] : this.over(network.vrfId, network)
+    if (network === undefined || grants.length === 0) refuse({ code: 'network-not-found', id })
+    const sizeAt = (length: number) => 2 ** Math.max(0, addressBits(network.family) - length)
+    const size =
+      'prefixLength' in place
+        ? sizeAt(place.prefixLength)
+        : 'count' in place
+          ? Math.max(1, place.count)
+          : 1
+    decide(grants, formatCidr(network), grant => {
+      const { prefixLengthMin: least, addressesMax: most } = grant
+      if (least !== null && size > sizeAt(least)) return ['prefix_length_min', least]
+      return most !== null && this.held(grant) + size > most ? ['addresses_max', most] : null
+    })
+  }
+
+  private over(vrfId: number, thing: Network | Allocation): readonly Grant[] {
+    const ends = { family: thing.family, ...('last' in thing ? thing : rangeOf(thing)) }
+    return this.grants.filter(
+      ({ scope }) => scope.id === vrfId && isWithin(ends, endsOf(scope.cidr ?? '')),
+    )
+  }
+
+  /** The member makes no reservations. */
+  private held({ scope }: Grant): number {
+    const { allocations, networks } = this.space
+    return allocations
+      .filter(one => one.creatorId === MEMBER_ID && (isLive(one) || isHeld(one)))
+      .filter(one => networks.some(({ id }) => id === one.networkId))
+      .filter(one => one.vrfId === scope.id && isWithin(one, endsOf(scope.cidr ?? '')))
+      .reduce((sum, { first, last }) => sum + Number(last - first) + 1, 0)
+  }
+}
+
+type Obstacle = readonly ['own_only' | 'addresses_max' | 'prefix_length_min', number | boolean]
+
+function decide(
+  grants: readonly Grant[],
+  what: string,
+  obstacleOf: (grant: Grant) => Obstacle | null,
+): void {
+  const obstacles = grants.filter(({ level }) => level !== 'view').map(obstacleOf)
+  if (obstacles.includes(null)) return
+  const [limit, max] = obstacles[0] ?? refuse({ code: 'not-granted', level: 'allocate', what })
+  refuse({ code: 'grant-limit', limit, max: String(max), what })
+}
+
+function textOf({ family, first, last, prefixLength }: Allocation): string {
+  if (prefixLength !== null) return formatCidr({ family, first, prefixLength })
+  return [...new Set([first, last])].map(value => formatAddress(family, value)).join('-')
+}
