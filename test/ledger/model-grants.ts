@@ -33,6 +33,8 @@ export class ModelGrants {
   ) {}
 
   create({ type: _, ...terms }: Command<'grant.create'>): Result {
+    const same = this.grants.find(({ scope }) => scope.cidr === terms.scope.cidr)
+    if (same !== undefined) refuse({ code: 'grant-exists', id: same.id })
     const { timeMs: createdMs, revision } = this.now
     const grant = { id: this.grants.length + 1, ...terms, createdMs, revision }
     this.grants.push(grant)

@@ -122,11 +122,10 @@ export class Holdings {
 
   #tallyOf(vrfId: number, cidr: Cidr): Tally {
     const bits = BigInt(addressBits(cidr.family) - cidr.prefixLength)
-    const byBits = valueAt(this.#tallies, keyOf({ vrfId, family: cidr.family }), new Map())
-    const tallies = valueAt(byBits, bits, new Map())
-    const key = cidr.first >> bits
-    const known = tallies.get(key)
+    const [spaceKey, key] = [keyOf({ vrfId, family: cidr.family }), cidr.first >> bits]
+    const known = this.#tallies.get(spaceKey)?.get(bits)?.get(key)
     if (known !== undefined) return known
+    const tallies = valueAt(valueAt(this.#tallies, spaceKey, new Map()), bits, new Map())
     const tally = this.count(vrfId, cidr)
     tallies.set(key, tally)
     this.undo.push(() => tallies.delete(key))
