@@ -29,6 +29,7 @@ t.test('a network is created with host bits cleared, and recorded with all field
     subnet: null,
     region: null,
     allUsable: false,
+    creatorId: null,
     createdMs: world.timeMs,
     updatedMs: world.timeMs,
     revision: 2,

@@ -25,6 +25,7 @@ t.test('a number is returned, stored and recorded in history with all fields', a
     releasedMs: null,
     revision: 3,
     details: null,
+    creatorId: null,
   }
   const pool = world.ledger.numberPool('customers')
   t.strictSame(world.result(command), { type: 'number', number: allocated, pool })

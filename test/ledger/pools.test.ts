@@ -48,6 +48,7 @@ t.test('creating a pool also creates its network if needed', async t => {
     subnet: null,
     region: null,
     allUsable: false,
+    creatorId: null,
     createdMs: START_MS,
     updatedMs: START_MS,
     revision: 2,

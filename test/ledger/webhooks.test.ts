@@ -57,6 +57,8 @@ t.test('a webhook starts at the current revision, and its secret is never return
     updatedMs: START_MS,
     revision,
     filter: null,
+    narrowing: null,
+    apiTokenId: null,
   }
   t.strictSame(webhook, withoutSecret)
   t.strictSame(world.rows.webhooks.webhook(1), { ...withoutSecret, secret: 'whsec_abc' })
