@@ -51,7 +51,8 @@ export class ModelGrants {
     const network = this.space.networks.find(one => one.id === found?.networkId)
     const grants =
       found === undefined ? [] : this.over(network?.vrfId ?? found.vrfId, network ?? found)
-    if (found === undefined || grants.length === 0) refuse({ code: 'allocation-not-found', id })
+    if (found === undefined || grants.length === 0)
+      return refuse({ code: 'allocation-not-found', id })
     const isOwn = found.creatorId === MEMBER_ID
     decide(grants, textOf(found), ({ ownOnly }) => (ownOnly && !isOwn ? ['own_only', true] : null))
   }
@@ -59,7 +60,8 @@ export class ModelGrants {
   private checkNew({ networkId: id, place }: Command<'allocation.create'>): void {
     const network = this.space.networks.find(one => one.id === id)
     const grants = network === undefined ? [] : this.over(network.vrfId, network)
-    if (network === undefined || grants.length === 0) refuse({ code: 'network-not-found', id })
+    if (network === undefined || grants.length === 0)
+      return refuse({ code: 'network-not-found', id })
     const sizeAt = (length: number) => 2 ** Math.max(0, addressBits(network.family) - length)
     const size =
       'prefixLength' in place
