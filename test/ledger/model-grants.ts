@@ -47,21 +47,20 @@ export class ModelGrants {
     if (command.type === 'allocation.create') this.checkNew(command)
     if (command.type !== 'allocation.release' && command.type !== 'allocation.renew') return
     const { id } = command
-    const found = this.space.allocations.find(one => one.id === id)
-    const network = this.space.networks.find(one => one.id === found?.networkId)
-    const grants =
-      found === undefined ? [] : this.over(network?.vrfId ?? found.vrfId, network ?? found)
-    if (found === undefined || grants.length === 0)
-      return refuse({ code: 'allocation-not-found', id })
+    const missing = { code: 'allocation-not-found', id } as const
+    const found = this.space.allocations.find(one => one.id === id) ?? refuse(missing)
+    const network = this.space.networks.find(one => one.id === found.networkId)
+    const grants = this.over(network?.vrfId ?? found.vrfId, network ?? found)
+    if (grants.length === 0) refuse(missing)
     const isOwn = found.creatorId === MEMBER_ID
     decide(grants, textOf(found), ({ ownOnly }) => (ownOnly && !isOwn ? ['own_only', true] : null))
   }
 
   private checkNew({ networkId: id, place }: Command<'allocation.create'>): void {
-    const network = this.space.networks.find(one => one.id === id)
-    const grants = network === undefined ? [] : this.over(network.vrfId, network)
-    if (network === undefined || grants.length === 0)
-      return refuse({ code: 'network-not-found', id })
+    const missing = { code: 'network-not-found', id } as const
+    const network = this.space.networks.find(one => one.id === id) ?? refuse(missing)
+    const grants = this.over(network.vrfId, network)
+    if (grants.length === 0) refuse(missing)
     const sizeAt = (length: number) => 2 ** Math.max(0, addressBits(network.family) - length)
     const size =
       'prefixLength' in place
