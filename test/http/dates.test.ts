@@ -47,6 +47,7 @@ t.test('30 February and past dates are refused by every expiry field', async t =
     ['PUT', '/api/ips/{ip_address}/reserve', '/api/ips/10.0.0.9/reserve', 'reserved_until'],
     ['POST', '/api/auth/permanent-tokens', '/api/auth/permanent-tokens', 'expires_at'],
     ['PATCH', '/api/v1/reservations/{id}', '/api/v1/reservations/reservation-1', 'until'],
+    ['POST', '/api/v1/tokens', '/api/v1/tokens', 'expires_at'],
   ] as const
   for (const [method, , path, field] of expiryFields) {
     const invalid = path.startsWith('/api/v1') ? 400 : 422

@@ -46,7 +46,7 @@ const notReplayed: Reasons = {
 }
 /** Routes whose retry writes nothing, but cannot give the first answer. */
 const answersDiffer: Reasons = {
-  createPermanentToken: 'the token is shown once',
+  ...named('the token is shown once', ['createPermanentToken', 'createToken']),
 }
 /** Routes that answer with the progress of work that goes on between the two requests. */
 const showsProgress: readonly string[] = ['applyImport', 'undoImport']
@@ -189,6 +189,13 @@ t.test('every write of the OpenAPI document is replayed', async t => {
     body: { resource_type: 'region', x_octet: 5, y_octet: 99, reason: 'Spare' },
   })
   answers.spareReservation = JSON.parse(spare.text)
+  // Unlinking the example's user, the admin, would end this session.
+  await retries.sendTwice({
+    route: 'linkUser',
+    method: 'PUT',
+    path: `/api/v1/users/${answers.createUser.username}/identity`,
+    body: { issuer: 'https://login.example.com', subject: 'another' },
+  })
   const run = await retries.sendTwice({
     route: 'createAllocation',
     method: 'POST',
@@ -227,6 +234,10 @@ function writesWithoutBody(
   const deletes = {
     deleteImport: importPath,
     revokePermanentToken: `/api/auth/permanent-tokens/${made.createPermanentToken.token_id}`,
+    unlinkUser: `/api/v1/users/${made.createUser.username}/identity`,
+    revokeToken: `/api/v1/tokens/${made.createToken.id}`,
+    deleteGrant: `/api/v1/grants/${made.createGrant.id}`,
+    deleteTeam: `/api/v1/teams/${made.createTeam.id}`,
     deleteUser: `/api/users/${made.createUser.id}`,
     removeNode: '/api/v1/cluster/nodes/4',
     deleteWebhook: `/ipam/webhooks/${made.createWebhook.webhook_id}`,

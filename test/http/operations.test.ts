@@ -137,7 +137,7 @@ t.test(
         for (const parameter of operation.parameters) t.ok(ajv.compile(parameter.schema), where)
         const statuses = Object.keys(operation.responses)
         t.ok(
-          statuses.some(status => /^2\d\d$/.test(status)),
+          statuses.some(status => /^(2\d\d|303)$/.test(status)),
           where,
         )
         for (const status of statuses) t.match(status, /^[1-5]\d\d$/, where)

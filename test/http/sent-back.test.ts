@@ -18,6 +18,7 @@ type Row = {
 const actionEndpoints = [
   'PUT /api/auth/password',
   'PUT /api/users/{id}/role',
+  'PUT /api/v1/users/{name}/identity',
   'PUT /api/ips/{ip_address}/reserve',
   'PUT /api/ips/{ip_address}/release',
 ]
@@ -91,7 +92,9 @@ async function createResources(ipam: IpamHarness): Promise<Row[]> {
   const notices = async () => (await ipam.callAs('manager', 'GET', '/ipam/notifications')).json
   const [notice] = (await notices()).notifications
   const user = `/api/users/${ipam.office.user('reader').id}`
+  await ipam.callAs('admin', 'POST', '/api/v1/teams', { name: 'servers', users: ['reader'] })
   return [
+    { method: 'PATCH', path: '/api/v1/teams/servers', change: { description: 'x' }, fixed: 'id' },
     {
       method: 'PATCH',
       path: `/api/v1/networks/net-${subnet.id}`,
@@ -202,7 +205,7 @@ async function createResources(ipam: IpamHarness): Promise<Row[]> {
   ]
 }
 
-const adminOnlyPaths = ['/api/users/', '/api/system/', '/ipam/countries/']
+const adminOnlyPaths = ['/api/v1/teams', '/api/users/', '/api/system/', '/ipam/countries/']
 
 t.test('every resource can be sent back as it was read, with one field changed', async t => {
   const ipam = await startIpam(t)

@@ -2,6 +2,7 @@
 // other codes, and advice where a refusal's message is not enough.
 import { allocationRefusals } from '../../src/http/refusals/allocation-refusals.js'
 import { catalogueRefusals } from '../../src/http/refusals/catalogue-refusals.js'
+import { grantRefusals } from '../../src/http/refusals/grant-refusals.js'
 import { identityRefusals } from '../../src/http/refusals/identity-refusals.js'
 import { importRefusals } from '../../src/http/refusals/import-refusals.js'
 import { memberRefusals } from '../../src/http/refusals/member-refusals.js'
@@ -49,7 +50,7 @@ export const topics: readonly Topic[] = [
   },
   {
     title: 'Sign-in, users and tokens',
-    refusals: identityRefusals,
+    refusals: { ...identityRefusals, ...grantRefusals },
     words: {
       unauthorized: 'The request needs a token: `Authorization: Bearer …`.',
       'invalid-credentials': 'The user name or the password is wrong.',

@@ -117,7 +117,7 @@ class Examples {
     readonly uuid: MakeUuid,
   ) {
     for (const { paths, exampleId } of surfaces.flatMap(({ routes }) => routes))
-      if (exampleId !== undefined) this.#ids.set(paths[0].replace(/\/$/, ''), exampleId)
+      if (exampleId !== undefined) this.#ids.set(paths[0].replace(/(\/[^:/]*)*$/, ''), exampleId)
   }
 
   /** @returns `{ example }`, or `{}` if there is none */

@@ -22,7 +22,6 @@ const BEGIN_PATH = '/api/v1/session/oidc'
 const CALLBACK_PATH = `${BEGIN_PATH}/callback`
 /** It must fit into a cookie. */
 const RETURN_URL_CHARS_MAX = 2000
-const noProvider = { description: 'No OpenID Connect provider is configured.' }
 
 export const SessionProvider = Type.Object(
   {
@@ -44,6 +43,7 @@ const begin = defineRoute({
   id: 'beginProviderSignIn',
   tag,
   summary: 'Send this browser to the identity provider',
+  description: 'Answers 404 if no OpenID Connect provider is configured.',
   permission: 'open',
   query: Type.Object({
     return_to: Type.Optional(
@@ -52,7 +52,6 @@ const begin = defineRoute({
   }),
   answers: {
     303: { description: 'To the provider; if it is down, back with `sign_in_error`.' },
-    404: noProvider,
   },
   handle: async call => {
     const returnUrl = returnUrlOf(call, queryOf(call).get('return_to'))
@@ -78,7 +77,6 @@ const finish = defineRoute({
     303: {
       description: 'To the page where the sign-in began: signed in, or with `sign_in_error`.',
     },
-    404: noProvider,
   },
   handle: async call => {
     const answer = new URL(publicUrlOf(call) + CALLBACK_PATH)
