@@ -86,7 +86,8 @@ t.test('a row that contradicts its history is reported', async t => {
     ['DELETE FROM users WHERE id = 2', 'history', /^user 2 is missing; Change 8\.0 left it/],
     [
       `INSERT INTO users SELECT 3, 'mallory', email, role, theme, is_active, password_hash, epoch, last_login_ms,
-         failed_logins, locked_until_ms, created_ms, updated_ms, revision FROM users WHERE id = 1`,
+         failed_logins, locked_until_ms, created_ms, updated_ms, revision, 0, NULL, NULL, '[]', NULL
+       FROM users WHERE id = 1`,
       'history',
       /^1 rows of kind user have no history/,
     ],

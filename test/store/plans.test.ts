@@ -16,6 +16,8 @@ const ALLOWED = [
   /^SCAN sessions$/,
   /^SCAN CONSTANT ROW$/,
   /^SCAN changes$/,
+  // A list that is passed as a parameter.
+  /^SCAN json_each VIRTUAL TABLE/,
   /^SEARCH /,
   /^USING ROWID SEARCH /,
   /^SCALAR SUBQUERY/,
@@ -41,7 +43,10 @@ function* plansOf(db: Database, statements: readonly string[]): Generator<[strin
   for (const sql of statements) {
     if (/^(SAVEPOINT|RELEASE|ROLLBACK)/.test(sql)) continue
     const parameters = Array.from({ length: sql.split('?').length - 1 }, () => 1)
-    const plan = db.prepare(`EXPLAIN QUERY PLAN ${sql}`).all(...parameters) as { detail: string }[]
+    const named = Object.fromEntries([...sql.matchAll(/@(\w+)/g)].map(([, name]) => [name, 1]))
+    const plan = db.prepare(`EXPLAIN QUERY PLAN ${sql}`).all(...parameters, named) as {
+      detail: string
+    }[]
     for (const { detail } of plan) yield [detail, sql]
   }
 }

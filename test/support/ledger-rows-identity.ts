@@ -99,6 +99,8 @@ export function testIdentityRows(withRows: WithRows): void {
       signingKeys: [],
       revocations: [{ tokenId: 'b', expiresMs: 5 }],
       loginFailures: [],
+      teams: [],
+      grants: [],
     })
   })
 }

@@ -25,7 +25,7 @@ const assignments = columns
 
 type Select<Parameters extends unknown[]> = Statement<Parameters, AllocationRaw>
 
-type GroupRaw = { creatorId: number | null; count: number; first: Uint8Array; last: Uint8Array }
+type GroupRaw = { creatorId: number | null; first: Uint8Array | null; last: Uint8Array | null }
 
 export class ClaimRows {
   readonly #insertClaim: Statement
@@ -75,10 +75,10 @@ export class ClaimRows {
           WHERE network_id = ? AND first <= ? ORDER BY first DESC LIMIT 1), zeroblob(0))
        ORDER BY first LIMIT ?`,
     )
-    // The single addresses of a creator are one group, and everything else is a group of its own.
+    // A single address comes without its bytes, because it is only counted.
     this.#claimGroups = db.prepare(
-      `SELECT creator_id AS creatorId, count(*) AS count, first, last FROM claims INDEXED BY claims_by_address
-       WHERE network_id = ? AND first BETWEEN ? AND ? AND last <= ? GROUP BY creator_id, iif(first = last, 0, id)`,
+      `SELECT creator_id AS creatorId, nullif(first, last) AS first, nullif(last, first) AS last
+       FROM claims INDEXED BY claims_by_address WHERE network_id = ? AND first BETWEEN ? AND ? AND last <= ?`,
     )
     this.#liveBlocks = select(
       `claims INDEXED BY claims_by_block
@@ -133,9 +133,23 @@ export class ClaimRows {
 
   claimGroups(networkId: number, first: bigint, last: bigint): ClaimGroup[] {
     const [from, to] = [addressToBytes(first), addressToBytes(last)]
-    return this.#claimGroups
-      .all(networkId, from, to, to)
-      .map(raw => ({ ...raw, first: bytesToAddress(raw.first), last: bytesToAddress(raw.last) }))
+    const groups: ClaimGroup[] = []
+    // Counted as they come: GROUP BY would sort all the rows first.
+    const singles = new Map<number | null, number>()
+    for (const raw of this.#claimGroups.iterate(networkId, from, to, to)) {
+      const { creatorId } = raw
+      if (raw.first === null || raw.last === null)
+        singles.set(creatorId, (singles.get(creatorId) ?? 0) + 1)
+      else
+        groups.push({
+          creatorId,
+          count: 1,
+          first: bytesToAddress(raw.first),
+          last: bytesToAddress(raw.last),
+        })
+    }
+    for (const [creatorId, count] of singles) groups.push({ creatorId, count, first, last: first })
+    return groups
   }
 
   liveBlocks(networkId: number, limit: number): Allocation[] {
