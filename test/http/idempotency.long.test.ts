@@ -189,13 +189,6 @@ t.test('every write of the OpenAPI document is replayed', async t => {
     body: { resource_type: 'region', x_octet: 5, y_octet: 99, reason: 'Spare' },
   })
   answers.spareReservation = JSON.parse(spare.text)
-  // Unlinking the example's user, the admin, would end this session.
-  await retries.sendTwice({
-    route: 'linkUser',
-    method: 'PUT',
-    path: `/api/v1/users/${answers.createUser.username}/identity`,
-    body: { issuer: 'https://login.example.com', subject: 'another' },
-  })
   const run = await retries.sendTwice({
     route: 'createAllocation',
     method: 'POST',

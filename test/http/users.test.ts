@@ -25,6 +25,10 @@ t.test('a user is created, read, updated and deleted', async t => {
     updated_at: '2024-01-15T10:30:00Z',
     is_active: true,
     last_login: null,
+    is_service: false,
+    identity: null,
+    groups: [],
+    tokens_until: null,
   })
   t.equal(created.headers.get('location'), `${USERS}/4`)
   t.equal((await office.login('newuser', 'password123')).status, 200)

@@ -37,6 +37,7 @@ export const groups: readonly string[] = [
   'System',
   'Cluster',
   'Users',
+  'Access',
   'Permanent tokens',
   'Sign-in',
   'Operations',

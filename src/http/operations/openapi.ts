@@ -214,7 +214,9 @@ function supportsIfNoneMatch(route: Route): boolean {
 }
 
 function errorStatuses(route: Route, { statusOverrides, limits }: Surface): number[] {
-  if (route.permission === 'open' && route.body === null) return [500]
+  // The redirects of a sign-in can be refused; probes and documentation cannot.
+  if (route.permission === 'open' && route.body === null)
+    return 303 in route.answers ? [400, 404, 500] : [500]
   const writeStatuses = route.method === 'GET' ? [] : [409, 413, 415, 422]
   const conditional = route.conditional === true ? [412] : []
   // Each surface has its own status for invalid input.

@@ -43,7 +43,7 @@ const linkUser = defineRoute({
   summary: 'Say who a user is at an identity provider',
   description:
     'Whoever signs in there with this identity becomes this user, with the role and teams of their groups. While a provider is configured, their stored password works only if `auth.password_users` names them.',
-  exampleId: 'admin',
+  exampleId: 'anna',
   body: Identity,
   example: { issuer: 'https://login.example.com', subject: '248289761001' },
   answers: { 200: { description: 'The user.', schema: User.schema } },

@@ -15,7 +15,7 @@ import { defineRoute, type Route } from '../../route.js'
 import { callerOf, noStoreHeaders } from '../office/answers.js'
 import { requireAccessToken } from '../office/auth.js'
 
-const tag = 'Sign-in'
+const tag = 'Access'
 const DAY_MS = 86_400_000
 /** Hexadecimal digits of the hash that only the code has. */
 const CODE_CHARS = 10
