@@ -54,7 +54,7 @@ const begin = defineRoute({
     303: { description: 'To the provider; if it is down, back with `sign_in_error`.' },
   },
   handle: async call => {
-    const returnUrl = returnUrlOf(call, queryOf(call).get('return_to'))
+    const returnUrl = returnUrlOf(call, queryOf(call).get('return_to') || null)
     const callbackUrl = publicUrlOf(call) + CALLBACK_PATH
     try {
       const { url, sealedFlow } = await beginOidcSignIn(call.access, { callbackUrl, returnUrl })
