@@ -34,8 +34,9 @@ export const arrows: { readonly [room: string]: readonly string[] } = {
   ],
   'src/client/types': [],
   'src/client': ['src/client/types', 'src/lib'],
+  'src/drivers': ['src/client', 'src/lib'],
   'src/cli/local': ['src/cli', 'src/node', 'src/config', 'src/lib'],
-  'src/cli': ['src/lib', 'src/config', 'src/backup', 'src/client', 'src/cli/local'],
+  'src/cli': ['src/lib', 'src/config', 'src/backup', 'src/client', 'src/drivers', 'src/cli/local'],
   'src/config': ['src/lib'],
   'src/observe': ['src/lib'],
   'src/node': [
@@ -54,7 +55,7 @@ export const arrows: { readonly [room: string]: readonly string[] } = {
     'src/observe',
   ],
   'src/web': ['src/client/types'],
-  bin: ['src/cli', 'src/cli/local', 'src/config'],
+  bin: ['src/cli', 'src/cli/local', 'src/config', 'src/drivers'],
 }
 
 /** Modules that must be deterministic: no clock, no randomness, no async code and no packages. */
