@@ -1,69 +1,94 @@
-// Pages through the contents of a set of networks, by the networks' indexes: the cost does not depend on what other
-// networks hold. In the SQL, status 0 is live, and network 0 has the reservations that lie in no network.
-import type { Allocation, Reservation } from '../ledger/index.js'
-import type { Database, Statement } from './open.js'
-import type { NetworkSetReads } from './reads.js'
-import {
-  ALLOCATION_COLUMNS,
-  type AllocationRaw,
-  allocationFromRaw,
-} from './tables/allocation-row.js'
-import {
-  type ActiveReservationRow,
-  activeReservationFromRow,
-  RESERVATION_COLUMNS,
-} from './tables/reservation-rows.js'
+// Pages through the contents of a set of networks by merging the networks' indexes. A page costs one look into an index
+// for each network and each row, whatever these or other networks hold. In the SQL, status 0 is live, and network 0 has
+// the reservations that lie in no network.
+import type { Database } from './open.js'
+import type { NetworkSetReads, PageRequest } from './reads.js'
+import { ALLOCATION_COLUMNS, allocationFromRaw } from './tables/allocation-row.js'
+import { activeReservationFromRow, RESERVATION_COLUMNS } from './tables/reservation-rows.js'
 
-const IN_SET = 'network_id IN (SELECT value FROM json_each(@ids))'
-const CLAIMS = `claims INDEXED BY claims_by_network WHERE ${IN_SET}`
-const BY_ID = 'id > @afterId ORDER BY id LIMIT @limit'
-const BY_EXPIRY = `(expires_ms, id) > (@expiresMs, @id) AND expires_ms <= @untilMs
-  ORDER BY expires_ms, id LIMIT @limit`
-const START = { expiresMs: Number.MIN_SAFE_INTEGER, id: 0 }
+/** A place in a list. In a list by id, `expiresMs` is 0. */
+type Key = { readonly expiresMs: number; readonly id: number }
+/** The rows of a table, in the order of one of its indexes. */
+type Source<Row> = {
+  keyAfter(networkId: number, after: Key): Key | undefined
+  row(id: number): Row
+}
+type Range = { readonly after: Key; readonly untilMs: number; readonly limit: number }
+
+const START: Key = { expiresMs: Number.MIN_SAFE_INTEGER, id: 0 }
+
+const byId = (from: string) =>
+  `SELECT 0 AS expiresMs, id FROM ${from} AND id > @id ORDER BY id LIMIT 1`
+// Given `(expires_ms, id) > (?, ?)`, SQLite would walk through all that expires at the same time.
+const byExpiry = (from: string) =>
+  `SELECT expires_ms AS expiresMs, id FROM ${from} AND expires_ms = @expiresMs AND id > @id
+   UNION ALL SELECT expires_ms, id FROM ${from} AND expires_ms > @expiresMs ORDER BY 1, 2 LIMIT 1`
 
 /** @returns a function that takes the ids of networks that exist */
 export function networkSetReader(db: Database): (ids: readonly number[]) => NetworkSetReads {
-  const prepare = <Raw, Row>(sql: string, fromRaw: (raw: Raw) => Row) => {
-    const statement = db.prepare(sql).raw() as Statement<[object], Raw>
-    return (values: object) => statement.all(values).map(fromRaw)
-  }
-  const allocations = (from: string) =>
-    prepare<AllocationRaw, Allocation>(
-      `SELECT ${ALLOCATION_COLUMNS} FROM ${from}`,
-      allocationFromRaw,
-    )
-  const reservations = (order: string) =>
-    prepare<ActiveReservationRow, Reservation>(
-      `SELECT ${RESERVATION_COLUMNS} FROM reservations INDEXED BY reservations_by_address
-       WHERE ${IN_SET} AND ${order}`,
-      activeReservationFromRow,
-    )
-  const live = allocations(`${CLAIMS} AND status = 0 AND ${BY_ID}`)
-  const held = allocations(`${CLAIMS} AND status IN (1, 2) AND ${BY_ID}`)
-  const past = allocations(
-    `past_allocations INDEXED BY past_allocations_by_network WHERE ${IN_SET} AND ${BY_ID}`,
-  )
-  const leases = allocations(`${CLAIMS} AND status = 0 AND ${BY_EXPIRY}`)
-  const [active, expiring] = [reservations(BY_ID), reservations(BY_EXPIRY)]
-  const tagCounts = prepare(
-    `SELECT tag.value, count(*)
-     FROM (SELECT tags FROM ${CLAIMS} AND status = 0 AND tags <> '[]'), json_each(tags) AS tag GROUP BY 1`,
-    (raw: [string, number]) => raw,
-  )
-  return networkIds => {
-    const [ids, orNone] = [JSON.stringify(networkIds), JSON.stringify([0, ...networkIds])]
-    return {
-      allocationPage: (ended, page) =>
-        (ended ? [live, held, past] : [live])
-          .flatMap(read => read({ ids, ...page }))
-          .sort((a, b) => a.id - b.id)
-          .slice(0, page.limit),
-      expiringLeasePage: (untilMs, after, limit) =>
-        leases({ ids, untilMs, limit, ...(after ?? START) }),
-      activeReservations: page => active({ ids: orNone, ...page }),
-      expiringReservations: (untilMs, after, limit) =>
-        expiring({ ids: orNone, untilMs, limit, ...(after ?? START) }),
-      tagCounts: () => tagCounts({ ids }),
+  const sourcesOf = <Raw, Row>(table: string, columns: string, fromRaw: (raw: Raw) => Row) => {
+    const row = db.prepare<[number], Raw>(`SELECT ${columns} FROM ${table} WHERE id = ?`).raw()
+    return (order: typeof byId, index: string, condition = ''): Source<Row> => {
+      const next = db.prepare<[object], Key>(
+        order(`${table} INDEXED BY ${index} WHERE network_id = @networkId ${condition}`),
+      )
+      return {
+        keyAfter: (networkId, { expiresMs, id }) => next.get({ networkId, expiresMs, id }),
+        row: id => fromRaw(row.get(id) as Raw),
+      }
     }
   }
+  const claims = sourcesOf('claims', ALLOCATION_COLUMNS, allocationFromRaw)
+  const past = sourcesOf('past_allocations', ALLOCATION_COLUMNS, allocationFromRaw)
+  const reservations = sourcesOf('reservations', RESERVATION_COLUMNS, activeReservationFromRow)
+  const withStatus = (status: number) => claims(byId, 'claims_by_network', `AND status = ${status}`)
+  const live = withStatus(0)
+  const all = [live, withStatus(1), withStatus(2), past(byId, 'past_allocations_by_network')]
+  const leases = claims(byExpiry, 'claims_by_network_expiry', 'AND status = 0')
+  const active = reservations(byId, 'reservations_by_network')
+  const expiring = reservations(byExpiry, 'reservations_by_network_expiry')
+  return ids => {
+    const orNone = [0, ...ids]
+    return {
+      allocationPage: (ended, page) => merge(ended ? all : [live], ids, rangeOf(page)),
+      expiringLeasePage: (untilMs, after, limit) =>
+        merge([leases], ids, { after: after ?? START, untilMs, limit }),
+      activeReservations: page => merge([active], orNone, rangeOf(page)),
+      expiringReservations: (untilMs, after, limit) =>
+        merge([expiring], orNone, { after: after ?? START, untilMs, limit }),
+    }
+  }
+}
+
+function rangeOf({ afterId, limit }: PageRequest): Range {
+  return { after: { expiresMs: 0, id: afterId }, untilMs: 0, limit }
+}
+
+function merge<Row>(
+  sources: readonly Source<Row>[],
+  networkIds: readonly number[],
+  { after, untilMs, limit }: Range,
+): Row[] {
+  const headAfter = (source: Source<Row>, networkId: number, last: Key) => {
+    const key = source.keyAfter(networkId, last)
+    return key === undefined || key.expiresMs > untilMs ? [] : [{ source, networkId, key }]
+  }
+  // The next key of each network and source, in order. Those beyond the limit cannot get onto the page.
+  const heads = sources
+    .flatMap(source => networkIds.flatMap(id => headAfter(source, id, after)))
+    .sort((a, b) => compare(a.key, b.key))
+    .slice(0, limit)
+  const rows: Row[] = []
+  for (let head = heads.shift(); head && rows.length < limit; head = heads.shift()) {
+    rows.push(head.source.row(head.key.id))
+    for (const next of headAfter(head.source, head.networkId, head.key)) {
+      const place = heads.findIndex(({ key }) => compare(key, next.key) > 0)
+      heads.splice(place === -1 ? heads.length : place, 0, next)
+    }
+  }
+  return rows
+}
+
+function compare(a: Key, b: Key): number {
+  return a.expiresMs - b.expiresMs || a.id - b.id
 }

@@ -195,8 +195,6 @@ export type NetworkSetReads = Pick<
   'expiringLeasePage' | 'expiringReservations' | 'activeReservations'
 > & {
   allocationPage(ended: boolean, page: PageRequest): readonly Allocation[]
-  /** How many live allocations have each tag. */
-  tagCounts(): readonly (readonly [string, number])[]
 }
 
 export interface PoolReads {

@@ -181,7 +181,6 @@ export class MemoryAddressReads implements AddressReads {
         inside(this.expiringLeasePage(untilMs, after, ALL)).slice(0, limit),
       expiringReservations: (untilMs, after, limit) =>
         inside(this.expiringReservations(untilMs, after, ALL)).slice(0, limit),
-      tagCounts: () => allocations(false).flatMap(({ tags }) => tags.map(tag => [tag, 1] as const)),
     }
   }
 

@@ -1,6 +1,6 @@
 // Counts tag uses at startup. Allocations ("claims") are counted while other code loads them, so no row is read twice.
 import type { LedgerImage } from '../ports.js'
-import type { TaggableKind, TagUses } from './tag-uses.js'
+import type { TagUses } from './tag-uses.js'
 
 const NO_TAGS: readonly string[] = []
 
@@ -17,22 +17,17 @@ export function withTagCounting(uses: TagUses, image: LedgerImage): LedgerImage 
   for (const [kind, entities] of entitiesByKind)
     for (const { details } of entities) uses.load(kind, details?.tags ?? NO_TAGS)
   const claims = () =>
-    counted(uses, 'allocation', image.claims(), ({ status, tags }) =>
-      status === 'allocated' ? tags : NO_TAGS,
+    counted(image.claims(), ({ status, tags, networkId }) =>
+      uses.load('allocation', status === 'allocated' ? tags : NO_TAGS, networkId),
     )
   const numberClaims = () =>
-    counted(uses, 'number', image.numberClaims(), ({ details }) => details?.tags ?? NO_TAGS)
+    counted(image.numberClaims(), ({ details }) => uses.load('number', details?.tags ?? NO_TAGS))
   return { ...image, claims, numberClaims }
 }
 
-function* counted<Item>(
-  uses: TagUses,
-  kind: TaggableKind,
-  items: Iterable<Item>,
-  tagsOf: (item: Item) => readonly string[],
-): Iterable<Item> {
+function* counted<Item>(items: Iterable<Item>, count: (item: Item) => void): Iterable<Item> {
   for (const item of items) {
-    uses.load(kind, tagsOf(item))
+    count(item)
     yield item
   }
 }

@@ -21,12 +21,15 @@ export interface TagUsesView {
   count(tag: string, kind?: TaggableKind): number
   /** The distinct tags in use, unordered. There may be as many as there are entities. */
   names(): Iterable<string>
+  /** How many of a network's live allocations have each tag; null if none has any. */
+  inNetwork(networkId: number): ReadonlyMap<string, number> | null
 }
 
 export class TagUses implements TagUsesView {
   readonly #counts = new Map<EntityKind, Map<string, number>>(
     taggableKinds.map(kind => [kind, new Map()]),
   )
+  readonly #byNetwork = new Map<number, Map<string, number>>()
   readonly #undo: UndoList
 
   constructor(undo: UndoList) {
@@ -45,20 +48,38 @@ export class TagUses implements TagUsesView {
         if (!maps.slice(0, index).some(earlier => earlier.has(name))) yield name
   }
 
+  inNetwork(networkId: number): ReadonlyMap<string, number> | null {
+    return this.#byNetwork.get(networkId) ?? null
+  }
+
   /** Updates the counts from the entity's snapshots in history: `before` is null on creation, `after` on deletion. */
   changed(kind: EntityKind, before: Image | null, after: Image | null): void {
     const counts = this.#counts.get(kind)
     if (counts === undefined) return
-    const [oldTags, newTags] = [tagsIn(before), tagsIn(after)]
-    if (oldTags.length === 0 && newTags.length === 0) return
-    updateCounts(counts, oldTags, newTags)
-    this.#undo.push(() => updateCounts(counts, newTags, oldTags))
+    if (tagsIn(before).length === 0 && tagsIn(after).length === 0) return
+    const update = (from: Image | null, to: Image | null) => {
+      updateCounts(counts, tagsIn(from), tagsIn(to))
+      if (kind !== 'allocation') return
+      if (to !== null) this.#updateNetwork(Number(to.network_id), NO_TAGS, tagsIn(to))
+      if (from !== null) this.#updateNetwork(Number(from.network_id), tagsIn(from), NO_TAGS)
+    }
+    update(before, after)
+    this.#undo.push(() => update(after, before))
   }
 
-  /** Counts the tags of an entity loaded at startup. */
-  load(kind: TaggableKind, tags: readonly string[]): void {
+  /** Counts the tags of an entity loaded at startup. @param networkId of an allocation */
+  load(kind: TaggableKind, tags: readonly string[], networkId?: number): void {
     const counts = this.#counts.get(kind)
-    if (counts !== undefined && tags.length > 0) updateCounts(counts, NO_TAGS, tags)
+    if (counts === undefined || tags.length === 0) return
+    updateCounts(counts, NO_TAGS, tags)
+    if (networkId !== undefined) this.#updateNetwork(networkId, NO_TAGS, tags)
+  }
+
+  #updateNetwork(id: number, oldTags: readonly string[], newTags: readonly string[]): void {
+    const counts = this.#byNetwork.get(id) ?? new Map<string, number>()
+    updateCounts(counts, oldTags, newTags)
+    if (counts.size > 0) this.#byNetwork.set(id, counts)
+    else this.#byNetwork.delete(id)
   }
 }
 

@@ -1,20 +1,20 @@
-// Counts the tags on what a confined caller sees. Unlike the ledger's counts, these are not kept: they cost a walk
-// through the scope.
+// Counts the tags on what a confined caller sees. The ledger keeps the counts of each network's allocations; the rest
+// costs a walk through the scope.
 import { numberKinds, type TagUsesView } from '../../ledger/index.js'
 import type { Reads } from '../../store/index.js'
 import { allPages } from '../all-pages.js'
 import { occupantsOutside } from './plan.js'
-import type { Sight } from './sight.js'
+import { closed, type Sight } from './sight.js'
 
 type TaggableKind = NonNullable<Parameters<TagUsesView['count']>[1]>
 
 /** @param reads the scoped ones */
 export function scopedTagUses(sight: Sight, reads: Reads): TagUsesView {
   const uses = new Map<string, Map<TaggableKind, number>>()
-  const add = (kind: TaggableKind, tags: readonly string[] = [], count = 1) => {
+  const add = (kind: TaggableKind, tags: readonly string[] = []) => {
     for (const tag of tags) {
       const counts = uses.get(tag) ?? new Map<TaggableKind, number>()
-      uses.set(tag, counts.set(kind, (counts.get(kind) ?? 0) + count))
+      uses.set(tag, counts.set(kind, (counts.get(kind) ?? 0) + 1))
     }
   }
   const networkIds = [...sight.networkIds()]
@@ -32,8 +32,14 @@ export function scopedTagUses(sight: Sight, reads: Reads): TagUsesView {
           if (each.kind === 'allocation') add('allocation', each.allocation.tags)
     }
   }
-  for (const [tag, count] of sight.whole.inNetworks(networkIds).tagCounts())
-    add('allocation', [tag], count)
+  // Added up only for the tags that are asked for: each address may have a tag of its own.
+  const byNetwork = networkIds.flatMap(id => sight.whole.tagUses().inNetwork(id) ?? [])
+  const sums = new Map<string, number>()
+  const inNetworks = (tag: string) => {
+    const sum = sums.get(tag) ?? byNetwork.reduce((n, counts) => n + (counts.get(tag) ?? 0), 0)
+    if (sum > 0) sums.set(tag, sum)
+    return sum
+  }
   for (const pool of allPages(page => reads.numberPoolPage(numberKinds.names, page))) {
     add('number-pool', pool.details?.tags)
     for (const claim of allPages(page => reads.numberPage(pool.id, page)))
@@ -44,7 +50,16 @@ export function scopedTagUses(sight: Sight, reads: Reads): TagUsesView {
     count: (tag, kind) =>
       [...(uses.get(tag) ?? [])]
         .filter(([used]) => kind === undefined || used === kind)
-        .reduce((sum, [, count]) => sum + count, 0),
-    names: () => uses.keys(),
+        .reduce((sum, [, count]) => sum + count, 0) +
+      (kind === undefined || kind === 'allocation' ? inNetworks(tag) : 0),
+    *names() {
+      const seen = new Set<string>()
+      for (const counts of [uses, ...byNetwork])
+        for (const tag of counts.keys()) {
+          if (!seen.has(tag)) yield tag
+          seen.add(tag)
+        }
+    },
+    inNetwork: closed(sight),
   }
 }

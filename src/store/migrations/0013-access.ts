@@ -25,4 +25,9 @@ ALTER TABLE users ADD COLUMN tokens_until_ms INTEGER;
 
 ALTER TABLE api_tokens ADD COLUMN narrowing_scopes TEXT;
 ALTER TABLE api_tokens ADD COLUMN narrowing_level INTEGER;
+
+-- For the lists of a caller who sees only some networks. An allocation that does not expire is in none of them.
+CREATE INDEX claims_by_network_expiry ON claims (network_id, expires_ms) WHERE status = 0 AND expires_ms IS NOT NULL;
+CREATE INDEX reservations_by_network ON reservations (network_id);
+CREATE INDEX reservations_by_network_expiry ON reservations (network_id, expires_ms) WHERE expires_ms IS NOT NULL;
 `

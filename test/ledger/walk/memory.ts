@@ -55,10 +55,11 @@ export function spaceLines(ledger: Ledger): string[] {
       return `${range.id} at ${range.revision} ${spansText([range])} ${node.ranges?.freeCountOf(range)} ${isListed}`
     })
     const rest = node.ranges && spansText(node.ranges.rest.intervals(0n, RANGES_MAX))
+    const tags = [...(ledger.tagUses().inNetwork(id) ?? [])].sort()
     const blocks =
       network.pool &&
       [0, 1, 2, 3].map(bits => ledger.nextBlock(id, addressBits(network.family) - bits)?.first)
-    return `network ${id} ${formatCidr(network)} at ${revision} in ${parent?.network.id}: allocated ${allocated}, in children ${childUsableCount}, reservations ${reservations}, claims ${claims}, free ${free}, usable ${spansText([node.usable])} ${node.usableSize}, ranges ${ranges}, free beside them ${rest}, next blocks ${blocks}`
+    return `network ${id} ${formatCidr(network)} at ${revision} in ${parent?.network.id}: allocated ${allocated}, in children ${childUsableCount}, reservations ${reservations}, claims ${claims}, free ${free}, usable ${spansText([node.usable])} ${node.usableSize}, ranges ${ranges}, free beside them ${rest}, next blocks ${blocks}, tags ${tags}`
   })
   const numbers = ledger
     .numberPools()
