@@ -110,7 +110,14 @@ export {
 } from './search-matcher.js'
 export { indexTerms, onlyWord, type SearchTerms, searchTerms } from './search-terms.js'
 export { Service } from './service.js'
-export { callerOfToken, checkPassword, issueToken, signIn, type TokenFault } from './sign-in.js'
+export {
+  callerOfToken,
+  checkPassword,
+  issueToken,
+  signIn,
+  type TokenFault,
+  usesStoredPassword,
+} from './sign-in.js'
 export { sortInSlices } from './sort-in-slices.js'
 export { networksOf, TimeSlicer, visitInSlices } from './time-slicer.js'
 export { mayBeUndone } from './undo/steps.js'

@@ -104,7 +104,7 @@ export async function prepareSignIn(access: Access): Promise<void> {
  * A provider's user has none, or it would outlast leaving the company. `auth.password_users` can name exceptions, and
  * without a provider nothing else is left.
  */
-function usesStoredPassword({ service }: Access, user: User | null): boolean {
+export function usesStoredPassword({ service }: Access, user: User | null): boolean {
   if (user === null) return false
   const named = service.internal.identity.providers?.rules.passwordUsers ?? null
   if (named === null) return user.identity === null || !hasProvider(service)

@@ -129,6 +129,9 @@ t.test('single sign-on', { skip, timeout: 600_000 }, async t => {
     await page.keyboard.press('Enter')
     await page.waitForURL(`${url}/ui/networks/${ours.id}?q=`)
     t.same(await worksInsideTheGrant(page, '10.1.2.7'), ['member', 0, 404])
+    await page.goto(`${url}/ui/settings/you`)
+    await page.getByText('10.1.0.0/16').or(page.getByText('10.1.2.0/24')).first().waitFor()
+    t.equal(await page.locator('[name=new_password]').count(), 0, 'no password to change')
     await page.close()
   })
 

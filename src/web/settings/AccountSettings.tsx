@@ -20,7 +20,8 @@ const key = ['profile']
 
 export function AccountSettings({ sections }: SectionProps): ReactNode {
   const profile = useData<Profile>(key, PATH)
-  const grants = useSession()?.grants ?? []
+  const session = useSession()
+  const grants = session?.grants ?? []
   const setEmail = async (email: string): Promise<void> => {
     await call('PUT', PATH, { email })
     await queryClient.invalidateQueries({ queryKey: key })
@@ -75,12 +76,16 @@ export function AccountSettings({ sections }: SectionProps): ReactNode {
           <GrantLines grants={grants} />
         </>
       )}
-      <h2>{t('changePassword')}</h2>
-      <Form className="edit mail" button={t('changePassword')} send={changePassword}>
-        <Field name="old_password" type="password" label={t('oldPassword')} required />
-        <Field name="new_password" type="password" label={t('newPassword')} required />
-        <Field name="again" type="password" label={t('confirmPassword')} required />
-      </Form>
+      {!session?.password_elsewhere && (
+        <>
+          <h2>{t('changePassword')}</h2>
+          <Form className="edit mail" button={t('changePassword')} send={changePassword}>
+            <Field name="old_password" type="password" label={t('oldPassword')} required />
+            <Field name="new_password" type="password" label={t('newPassword')} required />
+            <Field name="again" type="password" label={t('confirmPassword')} required />
+          </Form>
+        </>
+      )}
     </SummaryPage>
   )
 }

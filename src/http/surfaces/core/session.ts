@@ -2,7 +2,7 @@
 
 import { type Static, Type } from '@sinclair/typebox'
 import { permissions, rolePermissions, roles, type User } from '../../../ledger/index.js'
-import { signIn } from '../../../service/index.js'
+import { signIn, usesStoredPassword } from '../../../service/index.js'
 import { sessionCaller } from '../../access/authorize.js'
 import { isLoopback } from '../../access/loopback.js'
 import { sessionHeaders } from '../../access/session-cookie.js'
@@ -38,6 +38,9 @@ const Session = Type.Object(
     mode: Type.String({ enum: ['cluster', 'standalone'] }),
     version: Type.String(),
     provider: Type.Optional(SessionProvider),
+    password_elsewhere: Type.Optional(
+      Type.Literal(true, { description: 'The user has no password to change here.' }),
+    ),
   },
   { title: 'Session', ...noExtraFields },
 )
@@ -115,6 +118,7 @@ function sessionAnswer(call: Call, user: User | null, headers: string[] = []) {
     mode: cluster.mode,
     version,
     ...(provider && { provider }),
+    ...(user !== null && !usesStoredPassword(call.access, user) && { password_elsewhere: true }),
   }
   return {
     status: 200,
