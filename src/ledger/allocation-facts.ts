@@ -1,5 +1,5 @@
 // An allocation's attributes ("facts") besides name, description and tags, shared by all create and update commands.
-import { customFieldChanges, maybe, text } from './records/field.js'
+import { customFieldChanges, flag, maybe, text } from './records/field.js'
 import { changes, type ValueOf } from './records/record.js'
 import { hostFacts } from './regions/entities.js'
 
@@ -15,6 +15,8 @@ export const allocationFacts = changes({
   owner: maybe(text),
   /** The attributes that only the `/ipam` API uses. Omitted fields are unchanged. */
   host: changes(hostFacts),
+  /** Only of a single address: more holders may join it. */
+  shared: flag,
 })
 export type AllocationFacts = ValueOf<typeof allocationFacts>
 
@@ -26,11 +28,12 @@ export const factCommandVersions: { readonly [Fact in keyof Required<AllocationF
   customFields: 5,
   owner: 5,
   host: 6,
+  shared: 11,
 }
 
 /** Single-line text attributes, with their API names and maximum lengths in code points. */
 export const singleLineFacts: {
-  readonly [Fact in Exclude<keyof AllocationFacts, 'mac' | 'customFields' | 'host'>]: {
+  readonly [Fact in Exclude<keyof AllocationFacts, 'mac' | 'customFields' | 'host' | 'shared'>]: {
     readonly name: string
     readonly charactersMax: number
   }

@@ -56,6 +56,9 @@ export const MODEL_VERSION = 10
 /** The version that introduced teams, grants, members, narrowed tokens, service accounts and identity providers. */
 export const ACCESS_VERSION = 11
 
+/** The version that introduced holders and shared addresses. */
+export const HOLDER_VERSION = 11
+
 /** The lowest version that can apply this command. */
 export function commandVersionOf(command: Command, principal: Principal | null = null): number {
   const version = Math.max(typeVersionOf(command.type), contentVersionOf(command))
@@ -75,12 +78,16 @@ function typeVersionOf(type: Command['type']): number {
 
 /** The version that the command's fields need, since a field may have been added after the command type. */
 function contentVersionOf(command: Command | TransactionStep): number {
+  if ('holder' in command && command.holder !== undefined) return HOLDER_VERSION
   switch (command.type) {
     case 'allocation.create':
+      if (command.facts?.shared !== undefined) return HOLDER_VERSION
       if ('rangeId' in command.place || 'address' in command.place) return MODEL_VERSION
       // A run given by its first and last address.
       if ('first' in command.place) return 7
       return command.facts === undefined ? 1 : Math.max(5, factsVersionOf(command.facts))
+    case 'reservation.convert':
+      return 'host' in command.to && 'shared' in command.to.host.facts ? HOLDER_VERSION : 1
     case 'hosts.create':
       return factsVersionOf(command.facts)
     case 'allocation.update':

@@ -11,6 +11,7 @@ import { catalogueCommands } from './catalogue/commands.js'
 import { clockCommands } from './clock/commands.js'
 import type { Origin } from './entities.js'
 import { failureCommands } from './failures/commands.js'
+import { holderCommands } from './holders/commands.js'
 import { identityCommands } from './identity/commands.js'
 import type { Principal } from './identity/entities.js'
 import { importCommands } from './imports/commands.js'
@@ -79,6 +80,8 @@ export type CreateAllocationCommand = {
   /** Expiry counts from the entry's time; null = never. */
   readonly ttlMs: number | null
   readonly facts?: AllocationFacts
+  /** Asked again under this name, it gives the same allocation. */
+  readonly holder?: string
 }
 /** Changing `mac` records the old one in `formerMacs`; setting the current MAC again clears that list. */
 export type UpdateAllocationCommand = {
@@ -151,7 +154,7 @@ export type TransactionStep =
   | Described<'network.resize' | 'network.move' | 'network.delete' | 'subnet.create'>
   | Described<'number-pool.update' | 'number-pool.delete' | 'number.update'>
   | Described<`range.${'update' | 'delete' | 'open'}` | 'reservation.update'>
-  | Described<'network.merge'>
+  | Described<'network.merge' | 'holder.release'>
 
 /** Applies the steps in order and atomically, in one log entry. Each step sees the effects of earlier ones. */
 export type TransactionCommand = {
@@ -227,6 +230,7 @@ export const describedCommands = {
   ...reshapeCommands,
   ...rangeCommands,
   ...accessCommands,
+  ...holderCommands,
 }
 export type DescribedCommand = AnyCommandOf<typeof describedCommands>
 type Described<Type extends DescribedCommand['type']> = Extract<

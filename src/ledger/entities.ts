@@ -20,6 +20,7 @@ import {
   notInHistory,
   number,
   oneOf,
+  optional,
   text,
   texts,
   time,
@@ -40,6 +41,9 @@ export type Family = NameOf<typeof families>
 
 /** The user who created it, from command version 11. null is nobody. History has the caller of each change instead. */
 const creatorId = addedLater(notInHistory(maybe(count)), () => null)
+
+/** The names that it is held by, from command version 11; absent if there are none. Read it with `holdersOf`. */
+const holders = optional(texts)
 
 export const Vrf = record({
   id: count,
@@ -129,6 +133,7 @@ export const Network = record({
     () => false,
   ),
   creatorId,
+  holders,
 })
 export type Network = RecordOf<typeof Network> & {
   /** Set on the hidden network that holds a VRF's addresses outside every network. Its CIDR is 0.0.0.0/0 or ::/0. */
@@ -166,6 +171,8 @@ export const AllocationDetails = record({
   releaseReason: maybe(text),
   /** null if no host attributes are set. */
   host: addedLater(maybe(part(HostFacts)), () => null),
+  /** A single address that several holders may have at once; absent unless true. */
+  shared: optional(flag),
 })
 export type AllocationDetails = RecordOf<typeof AllocationDetails>
 
@@ -201,6 +208,8 @@ export type Allocation = {
   readonly revision: number
   /** The user who created it, from command version 11; absent if it is nobody's. */
   readonly creatorId?: number
+  /** Absent if there are none. Read it with `holdersOf`. */
+  readonly holders?: readonly string[]
 }
 
 /** What a number pool hands out: route targets, route distinguishers, VLAN ids, AS numbers. */
@@ -248,6 +257,7 @@ export const NumberClaim = record({
   name: addedLater(maybe(text), () => null),
   details,
   creatorId,
+  holders,
 })
 export type NumberClaim = RecordOf<typeof NumberClaim>
 

@@ -35,6 +35,7 @@ import type {
   Vrf,
 } from './entities.js'
 import { PendingRows } from './failures/pending-rows.js'
+import { type HolderFilter, type HolderPageRequest, holderPage } from './holders/holder-index.js'
 import { storeIdempotentOutcome } from './idempotency.js'
 import type { IdentityView } from './identity/identities.js'
 import { emptyState, loadState } from './ledger-memory.js'
@@ -290,6 +291,10 @@ export class Ledger {
   nextBlock(networkId: number, prefixLength: number): Cidr | null {
     const node = this.state.space.node(networkId)
     return node === null ? null : nextBlock(node, prefixLength)
+  }
+
+  holderPage(filter: HolderFilter, page: HolderPageRequest) {
+    return holderPage({ ...this.state, rows: this.rows }, filter, page)
   }
 
   /** Whether a deleted pool still has claims for the `sweep` command to release. */

@@ -62,6 +62,8 @@ export const networkCommands = {
     ...laterFields,
     /** Since command version 10. */
     subnet: optional(part(SubnetFacts)),
+    /** Only for a next free child. Since command version 11. */
+    holder: optional(text),
   }),
   'network.update': command(5, 1, {
     ...target,

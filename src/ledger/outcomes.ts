@@ -11,6 +11,7 @@ import type {
   NumberPool,
   PoolFigures,
 } from './entities.js'
+import type { HolderRefusal, HoldersResult } from './holders/entities.js'
 import type { IdentityRefusal, IdentityResult } from './identity/outcomes.js'
 import type { ImportRefusal } from './imports/outcomes.js'
 import type { JobResult } from './jobs/outcomes.js'
@@ -31,6 +32,7 @@ export type Refusal =
   | ImportRefusal
   | ReshapeRefusal
   | RangeRefusal
+  | HolderRefusal
   | {
       readonly code: 'invalid'
       readonly field: string
@@ -209,7 +211,11 @@ export type ClaimHolder = {
   readonly until: string | null
 }
 
-export type Result =
+/** `repeated`: the holder had this allocation, block, network or number already. */
+export type Result = PlainResult & { readonly repeated?: true }
+
+type PlainResult =
+  | HoldersResult
   | EntityResult
   | IdentityResult
   | ReservationResult

@@ -31,6 +31,8 @@ export const poolCommands = {
     description: maybe(text),
     owner: maybe(text),
     ttlMs: maybe(number),
+    /** Since command version 11. */
+    holder: optional(text),
   }),
   /** The CIDR must match a block exactly. */
   'block.release': command(26, 3, { pool: text, cidr: text, ifRevision: maybe(number) }),
@@ -59,6 +61,8 @@ export const poolCommands = {
     /** Since command version 7. */
     name: optional(text),
     details: optional(createDetailsField),
+    /** Since command version 11. */
+    holder: optional(text),
   }),
   /** The number must be allocated. */
   'number.update': command(200, 8, {

@@ -21,6 +21,7 @@ import type {
   Vrf,
 } from './entities.js'
 import type { RuleFailure, SetAsideRow } from './failures/entities.js'
+import type { HolderRows } from './holders/entities.js'
 import type { StoredIdentities } from './identity/entities.js'
 import type { ImportRows } from './imports/rows.js'
 import type { JobRows } from './jobs/rows.js'
@@ -108,6 +109,7 @@ export interface LedgerRows extends GenericEntityRows, CatalogueRows, Reservatio
   readonly webhooks: WebhookRows
   readonly jobs: JobRows
   readonly imports: ImportRows
+  readonly holders: HolderRows
   /** Lists of expiry times that a clock correction may shift. */
   readonly ends: ExpiryRows
 

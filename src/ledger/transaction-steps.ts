@@ -51,6 +51,7 @@ export const stepVersions: { readonly [Type in TransactionStep['type']]: number 
   'range.open': 10,
   'reservation.update': 10,
   'network.merge': 10,
+  'holder.release': 11,
 }
 
 export function isStepType(type: Command['type']): type is TransactionStep['type'] {

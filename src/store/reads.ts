@@ -13,6 +13,9 @@ import type {
   Comment,
   Country,
   GenericEntityRows,
+  HolderEntry,
+  HolderFilter,
+  HolderPageRequest,
   IdentityView,
   Nesting,
   Network,
@@ -287,6 +290,8 @@ export interface Reads
   readonly jobs: JobReads
   readonly imports: ImportReads
   inNetworks(ids: readonly number[]): NetworkSetReads
+  /** Live holders, sorted by name and place. */
+  holderPage(filter: HolderFilter, page: HolderPageRequest): readonly HolderEntry[]
   cluster(): ClusterIdentity | null
   identities(): IdentityView
   /** Tag definitions, custom fields and settings. */

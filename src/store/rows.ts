@@ -27,6 +27,7 @@ import { ChangeRows } from './tables/change-rows.js'
 import { ClaimRows } from './tables/claim-rows.js'
 import { DeletionRows } from './tables/deletion-rows.js'
 import { SqliteExpiryRows } from './tables/expiry-rows.js'
+import { SqliteHolderRows } from './tables/holder-rows.js'
 import { IdempotencyRows } from './tables/idempotency-rows.js'
 import { SqliteImportRows } from './tables/import-rows.js'
 import { SqliteJobRows } from './tables/job-rows.js'
@@ -46,6 +47,7 @@ export class SqliteRows extends PlainTables implements LedgerRows {
   readonly webhooks: SqliteWebhookRows
   readonly jobs: SqliteJobRows
   readonly imports: SqliteImportRows
+  readonly holders: SqliteHolderRows
   readonly regions: SqliteRegionRows
   /** Expiry times to shift after a clock correction. */
   readonly ends: SqliteExpiryRows
@@ -74,6 +76,7 @@ export class SqliteRows extends PlainTables implements LedgerRows {
     this.jobs = new SqliteJobRows(db)
     this.imports = new SqliteImportRows(db)
     this.personal = new SqlitePersonalRows(db, { webhooks: this.webhooks, jobs: this.jobs })
+    this.holders = new SqliteHolderRows(db)
     this.regions = new SqliteRegionRows(db)
     this.#claims = new ClaimRows(db)
     this.#numbers = new NumberRows(db)

@@ -68,6 +68,7 @@ export class SqliteReads implements Reads {
   readonly imports: SqliteImportReads
   readonly regions: SqliteRegionReads
   readonly inNetworks: Reads['inNetworks']
+  readonly holderPage: Reads['holderPage']
   readonly changeInScope: Reads['changeInScope']
   readonly #ledger: Ledger
   readonly #state: State
@@ -94,6 +95,7 @@ export class SqliteReads implements Reads {
     this.personal = new SqlitePersonalReads(db)
     this.regions = new SqliteRegionReads(db, dependencies.ledger)
     this.inNetworks = networkSetReader(db)
+    this.holderPage = (filter, page) => this.#ledger.holderPage(filter, page)
     this.#pages = new PageQueries(db)
     this.#claimPages = new ClaimPages(db, () => this.#ledger.hasPendingDeletions())
     this.#activeReservations = new ActiveReservations(db)

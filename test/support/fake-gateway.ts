@@ -179,6 +179,7 @@ export class FakeGateway implements GatewayView {
       tagUses: () => ledger.tagUses(),
       plan: ledger.plan,
       inNetworks: ids => addressReads.inNetworks(ids),
+      holderPage: (filter, page) => ledger.holderPage(filter, page),
       vrf: id => ledger.vrf(id),
       vrfNamed: name => ledger.vrfNamed(name),
       vrfs: () => ledger.vrfs(),

@@ -5,6 +5,7 @@ import type {
   ClusterIdentity,
   EndedAllocation,
   EndedClaim,
+  HolderRow,
   IdempotencyRecord,
   LedgerImage,
   LedgerRows,
@@ -18,6 +19,7 @@ import type {
   SessionState,
 } from '../../src/ledger/index.js'
 import { MemoryExpiryRows } from './memory-expiry-rows.js'
+import { MemoryHolderRows } from './memory-holder-rows.js'
 import { MemoryImportRows } from './memory-import-rows.js'
 import { MemoryJobRows } from './memory-job-rows.js'
 import { MemoryPersonalRows } from './memory-personal-rows.js'
@@ -43,6 +45,7 @@ type Tables = {
   liveNumbers: Map<number, Map<number, NumberClaim>>
   /** Deleted pools whose claims are still being released. */
   deletions: Map<string, PendingPoolDeletion>
+  holders: Map<string, HolderRow>
   changes: Change[]
   sessions: Map<number, Session>
   idempotency: Map<string, IdempotencyRecord>
@@ -53,6 +56,7 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
   readonly webhooks = new MemoryWebhookRows(id => this.hasUser(id))
   readonly jobs = new MemoryJobRows(id => this.hasUser(id))
   readonly imports = new MemoryImportRows()
+  readonly holders = new MemoryHolderRows(() => this.tables.holders)
   readonly personal = new MemoryPersonalRows({
     hasUser: id => this.hasUser(id),
     preferences: this.preferences,
@@ -76,6 +80,7 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
     numberClaims: new Map(),
     liveNumbers: new Map(),
     deletions: new Map(),
+    holders: new Map(),
     changes: [],
     sessions: new Map(),
     idempotency: new Map(),
@@ -386,6 +391,7 @@ function copyTables(tables: Tables): Tables {
     numberClaims: new Map(tables.numberClaims),
     liveNumbers: copyIndex(tables.liveNumbers),
     deletions: new Map(tables.deletions),
+    holders: new Map(tables.holders),
     changes: [...tables.changes],
     sessions: new Map(
       [...tables.sessions].map(([id, session]) => [

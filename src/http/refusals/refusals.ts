@@ -6,6 +6,7 @@ import type { ErrorFields } from '../answer/api-error.js'
 import { allocationRefusals } from './allocation-refusals.js'
 import { catalogueRefusals } from './catalogue-refusals.js'
 import { grantRefusals } from './grant-refusals.js'
+import { holderRefusals } from './holder-refusals.js'
 import { identityRefusals } from './identity-refusals.js'
 import { importRefusals } from './import-refusals.js'
 import { memberRefusals } from './member-refusals.js'
@@ -73,6 +74,7 @@ export const refusals: RefusalTable = {
   },
   ...networkRefusals,
   ...rangeRefusals,
+  ...holderRefusals,
   ...allocationRefusals,
   ...reservationRefusals,
   ...poolRefusals,

@@ -55,6 +55,8 @@ const needs: Needs = {
   'allocation.update': 'update',
   'allocation.release': 'release',
   'allocations.repair': 'cluster',
+  'holder.release': 'release',
+  'holder.keep': 'release',
   'pool.create': 'update',
   'pool.update': 'update',
   'pool.delete': 'update',

@@ -2,11 +2,12 @@
 // compile. Logs are replayed against this table: changing the line of a released command needs a new command version.
 import type { Command } from '../commands.js'
 import type { BlockStep, ClaimStep, ImportCommand, ReserveStep } from '../imports/steps.js'
-import { parseNumber } from '../number-space/number-format.js'
+import { formatNumber, parseNumber } from '../number-space/number-format.js'
 import type { CommandContext } from '../rules/command-context.js'
 import { type Refused, refuse } from '../rules/decision.js'
+import { heldNumber } from '../rules/holders.js'
 import { networksInVlan } from '../rules/vlan-links.js'
-import type { Level } from './entities.js'
+import { isAtLeast, type Level } from './entities.js'
 import { type Guarded, refuseTouches, type Touches } from './touch.js'
 import * as addresses from './touch-addresses.js'
 import * as networks from './touch-networks.js'
@@ -20,13 +21,12 @@ type Scoped<C> = readonly [level: Level, touches: (context: Guarded, command: C)
 type Unscoped = 'role' | 'account' | 'steps'
 
 /** Imports and webhooks touch nothing by themselves. Their steps and deliveries are checked. */
-const MANAGES_SOMETHING: Scoped<unknown> = [
-  'manage',
-  ({ rights }) =>
-    rights.levelMax === 'manage'
-      ? []
-      : refuse({ code: 'not-granted', level: 'manage', what: 'any scope' }),
-]
+const MANAGES_SOMETHING = anywhere('manage')
+
+function anywhere(level: Level): Scoped<unknown> {
+  const refused = refuse({ code: 'not-granted', level, what: 'any scope' })
+  return [level, ({ rights }) => (isAtLeast(rights.levelMax, level) ? [] : refused)]
+}
 
 const scopes: { readonly [Type in Command['type']]: Scoped<Command<Type>> | Unscoped } = {
   'network.create': ['manage', networks.ofNewNetwork],
@@ -63,6 +63,9 @@ const scopes: { readonly [Type in Command['type']]: Scoped<Command<Type>> | Unsc
   'number.allocate': ['allocate', ofNumber],
   'number.update': ['allocate', ofNumber],
   'number.release': ['allocate', ofNumber],
+  // Each holder is checked as the release or deletion of what it has.
+  'holder.release': anywhere('allocate'),
+  'holder.keep': anywhere('allocate'),
   'import.create': MANAGES_SOMETHING,
   'import.fill': MANAGES_SOMETHING,
   'import.apply': MANAGES_SOMETHING,
@@ -155,6 +158,12 @@ function ofNumber(
 ): Touches {
   return using(seenNumberPool(context, command.pool), pool => {
     const touch = { places: [{ poolId: pool.id }], what: () => `the pool ${pool.name}` }
+    const holder = 'holder' in command ? command.holder : undefined
+    const held = holder === undefined ? null : heldNumber(context, pool.id, holder)
+    if (holder !== undefined && held !== null) {
+      const what = () => formatNumber(pool, held.value)
+      return [{ ...touch, holder, what, creators: () => [held.creatorId] }]
+    }
     const value = command.type === 'number.allocate' ? null : parseNumber(pool, command.value)
     const claim = value === null ? null : context.rows.numberClaim(pool.id, value)
     if (claim === null) return [touch]

@@ -15,6 +15,7 @@ import { reservationText } from '../reservations/reservation-text.js'
 import { readAddress } from '../rules/checks.js'
 import { DEFAULT_VRF_NAME } from '../rules/cluster.js'
 import { invalid, type Refused, refuse } from '../rules/decision.js'
+import { heldAllocation, sharedAllocation } from '../rules/holders.js'
 import { reservationNamedBy } from '../rules/placement.js'
 import { networkToRestoreIn } from '../rules/restoring.js'
 import { placeOfContent } from './places.js'
@@ -40,7 +41,7 @@ const ONE = () => 1n
 export function ofNewAllocation(context: Guarded, command: CreateAllocationCommand): Touches {
   const { networkId: id, place, facts } = command
   const taken = (found: Located) => [
-    taking(context, found, place),
+    taking(context, found, place, command.holder),
     ...natReference(context, facts?.customFields),
   ]
   if ('address' in place)
@@ -67,7 +68,7 @@ export function ofImportedClaim(context: Guarded, step: ClaimStep): Touches {
   const { vrf, place, outside = false, facts } = step
   const ip = 'ip' in place ? place.ip : 'first' in place ? place.first : ''
   return using(atAddress(context, vrf, ip, outside), found => [
-    taking(context, found, place),
+    taking(context, found, place, holderOf(step)),
     ...natReference(context, facts?.customFields),
   ])
 }
@@ -79,7 +80,7 @@ export function ofImportedBlock(context: Guarded, step: BlockStep): Touches {
     const block = parseCidr(step.cidr)
     if (isFailure(block)) return invalid('block', step.cidr, block.reason)
     return [
-      taking(context, { node, touch: inNetwork(node) }, block),
+      taking(context, { node, touch: inNetwork(node) }, block, holderOf(step)),
       ...natReference(context, step.facts?.customFields),
     ]
   })
@@ -87,7 +88,7 @@ export function ofImportedBlock(context: Guarded, step: BlockStep): Touches {
 
 export function ofNewBlock(context: Guarded, command: Command<'block.allocate'>): Touches {
   return using(seenPool(context, command.pool), node => [
-    taking(context, { node, touch: inNetwork(node) }, command),
+    taking(context, { node, touch: inNetwork(node) }, command, command.holder),
   ])
 }
 
@@ -219,8 +220,25 @@ export function changing(context: Guarded, allocation: Allocation): Touch {
   }
 }
 
-function taking(context: Guarded, { node, touch }: Located, wanted: Wanted): Touch {
+function holderOf(step: { readonly type: string; readonly holder?: string }): string | undefined {
+  return step.holder
+}
+
+function taking(
+  context: Guarded,
+  { node, touch }: Located,
+  wanted: Wanted,
+  holder?: string,
+): Touch {
   const { places, what } = touch
+  if (node !== null && holder !== undefined) {
+    const held =
+      heldAllocation(context, node, holder, wanted) ?? sharedAllocation(context, node, wanted)
+    // Outside every network, what the holder has may be hidden: then no grant allows the request.
+    if (held !== null && sees(context, placeOf(context, held)))
+      return { ...changing(context, held), places, holder }
+    if (held !== null) return { places: [placeOf(context, held)], what }
+  }
   const family = node?.network.family ?? 4
   const count = countOf(family, wanted)
   if (count > 1n) return { places, what, ...sized(family, count) }

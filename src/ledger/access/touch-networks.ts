@@ -9,6 +9,7 @@ import { type Range, rangeText } from '../ranges/entities.js'
 import { readAddress } from '../rules/checks.js'
 import { DEFAULT_VRF_NAME } from '../rules/cluster.js'
 import { invalid, type Refused, refuse } from '../rules/decision.js'
+import { heldNetwork } from '../rules/holders.js'
 import { commonSupernet, subtreeOf } from '../rules/network-reshaping.js'
 import type { VrfCidr } from '../rules/networks.js'
 import { reservationsAt } from '../rules/reservation-placement.js'
@@ -30,11 +31,16 @@ import {
 } from './touch-targets.js'
 
 export function ofNewNetwork(context: Guarded, command: Command<'network.create'>): Touches {
-  const { vrf, place } = command
+  const { vrf, place, holder } = command
   const link = vlanLink(context, command.vlanClaimId)
   if ('cidr' in place)
     return using(seenSite(context, vrf, place.cidr), site => [occupying(context, site), ...link])
   return using(seenNetwork(context, place.parentId), parent => {
+    const held = holder === undefined ? null : heldNetwork(context, holder, place)
+    if (holder !== undefined && held !== null) {
+      const what = () => formatCidr(held)
+      return [{ ...inNetwork(parent), holder, what, creators: () => [held.creatorId] }]
+    }
     const { family } = parent.network
     const size = { family, count: blockSize(family, place.prefixLength) }
     return [{ ...inNetwork(parent), size }, ...link]

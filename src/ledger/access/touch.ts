@@ -21,6 +21,8 @@ export type Touch = {
   readonly level?: Level
   /** Who created what changes; null is nobody. */
   readonly creators?: () => readonly (number | null)[]
+  /** The holder that asks for what is there already. If that is another user's, `what` is refused as taken. */
+  readonly holder?: string
   /** The addresses of the block, run or network that is asked for. */
   readonly size?: { readonly family: Family; readonly count: bigint }
   /** How many more addresses the holder has afterwards. */
@@ -82,7 +84,9 @@ function refuseByLimit(context: Guarded, grant: Grant, touch: Touch): Refused | 
   const { userId } = context.rights
   const { size, holderId = userId } = touch
   if (ownOnly && touch.creators?.().some(id => id !== userId))
-    return limited('own_only', true, touch)
+    return touch.holder === undefined
+      ? limited('own_only', true, touch)
+      : refuse({ code: 'holder-taken', name: touch.holder, value: touch.what() })
   if (prefixLengthMin !== null && size !== undefined) {
     const largest = blockSize(size.family, prefixLengthMin)
     if (size.count > largest) return limited('prefix_length_min', prefixLengthMin, touch)

@@ -18,7 +18,7 @@ import { isoTime, isoTimeOrNull } from './iso-time.js'
 
 /** `end_ip` is null for a single address, and `allocated_cidr` is null except for blocks. */
 export function allocationImage(allocation: Allocation): Image {
-  const { blockId, owner, details } = allocation
+  const { blockId, owner, details, holders } = allocation
   const image = {
     id: allocation.id,
     vrf_id: allocation.vrfId,
@@ -37,12 +37,13 @@ export function allocationImage(allocation: Allocation): Image {
     held_until: isoTimeOrNull(allocation.heldUntilMs),
     revision: allocation.revision,
   }
-  if (blockId === null && owner === null && details === null) return image
+  if (blockId === null && owner === null && details === null && holders === undefined) return image
   return {
     ...image,
     ...(blockId === null ? {} : { block_id: blockId }),
     ...(owner === null ? {} : { owner }),
     ...(details === null ? {} : imageOf(AllocationDetails, details)),
+    ...(holders && { holders }),
   }
 }
 
@@ -62,6 +63,7 @@ export function numberImage(claim: NumberClaim, pool: NumberPool): Image {
     // Omitted when null, to match older history.
     ...(claim.name === null ? {} : { name: claim.name }),
     ...(claim.details === null ? {} : imageOf(Details, claim.details)),
+    ...(claim.holders && { holders: claim.holders }),
   }
 }
 

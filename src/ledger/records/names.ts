@@ -30,6 +30,7 @@ export const levels = new NameCodes('level', ['view', 'allocate', 'manage'])
 
 export const scopeKinds = new NameCodes('kind of scope', ['vrf', 'cidr', 'number-pool'])
 
+export const holderKinds = new NameCodes('kind of holder', ['allocation', 'network', 'number'])
 export const themes = new NameCodes('theme', ['light', 'dark'])
 
 export const permissions = new NameCodes('permission', [

@@ -39,10 +39,12 @@ const NO_HOST: HostFacts = {
 
 /** Lists and custom fields are empty; everything else is null. */
 const EMPTY_DETAILS = Object.fromEntries(
-  AllocationDetails.fields.map(([name, { form }]) => {
-    if (form === 'texts') return [name, []]
-    return [name, form === 'custom-fields' ? {} : null]
-  }),
+  AllocationDetails.fields
+    .filter(([, { isOptional }]) => !isOptional)
+    .map(([name, { form }]) => {
+      if (form === 'texts') return [name, []]
+      return [name, form === 'custom-fields' ? {} : null]
+    }),
 ) as unknown as AllocationDetails
 
 /** The output of `readFacts`, where `customFields` is the full merged set rather than a patch. */
@@ -120,7 +122,8 @@ export function changedDetails(
   old: AllocationDetails | null,
   set: ValidatedFacts,
 ): AllocationDetails | null {
-  return detailEntries(set).length === 0 ? old : withFacts(old ?? EMPTY_DETAILS, set)
+  const isUnchanged = detailEntries(set).length === 0 && !(set.shared || old?.shared)
+  return isUnchanged ? old : withFacts(old ?? EMPTY_DETAILS, set)
 }
 
 export function releasedDetails(old: AllocationDetails | null, reason: string): AllocationDetails {
@@ -134,9 +137,11 @@ export function restoredDetails(old: AllocationDetails | null): AllocationDetail
 
 /** Omitted fields are unchanged. */
 function withFacts(old: AllocationDetails, set: ValidatedFacts): AllocationDetails {
-  const { mac, host } = set
+  const { shared: wasShared, ...kept } = old
+  const { mac, host, shared = wasShared } = set
   return {
-    ...old,
+    ...kept,
+    ...(shared && { shared }),
     ...Object.fromEntries(detailEntries(set)),
     ...(mac === undefined ? {} : mergeMacs(old, mac)),
     ...(host === undefined ? {} : { host: mergeHost(old.host, host) }),

@@ -4,6 +4,7 @@
 import { assert, isFailure } from '../../lib/index.js'
 import type { NetworkNode } from '../address-space/network-node.js'
 import { childrenIn } from '../address-space/network-node.js'
+import { claimText } from '../changes/images.js'
 import { TIME_MS_MAX } from '../changes/iso-time.js'
 import type {
   Command,
@@ -12,6 +13,7 @@ import type {
   UpdateAllocationCommand,
 } from '../commands.js'
 import type { Allocation } from '../entities.js'
+import { HOLDERS_MAX, holdersOf, isShared } from '../holders/entities.js'
 import type { ChangeAction } from '../kinds.js'
 import {
   changedDetails,
@@ -22,8 +24,9 @@ import {
 } from './allocation-details.js'
 import { checkRevision, checkTtl } from './checks.js'
 import type { CommandContext } from './command-context.js'
-import { answer, type Decision, type Refused, refuse } from './decision.js'
+import { answer, type Decision, invalid, type Refused, refuse } from './decision.js'
 import { claimExpiryMs, noteExpiryChange } from './expiry-shift.js'
+import { checkHolder, fits, heldAllocation, sharedAllocation } from './holders.js'
 import { checkNoRangeAround } from './marked-runs.js'
 import { changesNothing } from './no-change.js'
 import { storedNode } from './outside.js'
@@ -47,6 +50,7 @@ const BLOCK_NETWORKS_SHOWN_MAX = 100
 type ClaimFacts = Pick<Allocation, 'hostname' | 'description' | 'owner' | 'tags' | 'details'> & {
   /** null = never expires. */
   readonly ttlMs: number | null
+  readonly holder?: string | undefined
 }
 
 export function createAllocation(
@@ -62,9 +66,11 @@ export function allocateAt(
   request: CreateAllocationCommand,
   choose: typeof chooseAddresses,
 ): Decision {
-  const { ttlMs } = request
+  const { ttlMs, holder } = request
   const node = chooseNetwork(context, request)
   if (isFailure(node)) return node
+  const again = allocateAgain(context, node, request)
+  if (again !== null) return again
   const reserved = reservationNamedBy(context, node, request.place)
   const command = withReservedDetails(request, reserved?.details ?? null)
   const refused = checkTtl(ttlMs, context.timeMs) ?? checkMayAllocate(node)
@@ -79,9 +85,10 @@ export function allocateAt(
   const { hostname, description } = command
   const owner = parsed?.facts.owner ?? null
   const details = parsed === null ? null : newDetails(context, parsed.facts)
-  const overlap = checkNoRangeAround(node, { ...chosen, details })
+  const overlap =
+    checkNoRangeAround(node, { ...chosen, details }) ?? checkSharing({ kind: chosen.kind, details })
   if (overlap !== null) return overlap
-  const facts = { hostname, description, owner, tags: tagList.tags, details, ttlMs }
+  const facts = { hostname, description, owner, tags: tagList.tags, details, ttlMs, holder }
   const { reservation } = chosen
   if (reservation !== undefined) freeReserved(context, reservation)
   const allocation = claimChosenAddresses(context, storedNode(context, node), chosen, facts)
@@ -89,6 +96,61 @@ export function allocateAt(
     endReservation(context, reservation, { status: 'converted', allocationId: allocation.id })
   }
   return answer({ type: 'allocation', allocation })
+}
+
+/**
+ * Answers a holder that has an allocation already, or that names a shared address. Only the expiry follows the request.
+ * @returns null if a new allocation is to be made
+ */
+export function allocateAgain(
+  context: CommandContext,
+  node: NetworkNode,
+  { holder: name, place, ttlMs }: Pick<CreateAllocationCommand, 'holder' | 'place' | 'ttlMs'>,
+): Decision | null {
+  if (name === undefined) return null
+  const { timeMs, revision } = context
+  const refused = checkHolder(name) ?? checkTtl(ttlMs, timeMs)
+  if (refused !== null) return refused
+  const asked = ttlMs === null ? null : timeMs + ttlMs
+  const held = heldAllocation(context, node, name, place)
+  if (held === null) {
+    const shared = sharedAllocation(context, node, place)
+    return shared && (checkMayAllocate(node) ?? join(context, shared, name, asked))
+  }
+  if (!fits(context, held, place))
+    return refuse({ code: 'holder-differs', name, value: claimText(held) })
+  const expiresMs = holdersOf(held).length > 1 ? laterExpiry(held, asked) : asked
+  const allocation =
+    asked === null || expiresMs === held.expiresMs
+      ? held
+      : replaceAllocation(context, 'allocation.renewed', held, { ...held, expiresMs, revision })
+  return answer({ type: 'allocation', allocation, repeated: true })
+}
+
+function join(
+  context: CommandContext,
+  shared: Allocation,
+  name: string,
+  askedMs: number | null,
+): Decision {
+  const holders = [...holdersOf(shared), name]
+  if (holders.length > HOLDERS_MAX)
+    return refuse({ code: 'too-many-holders', ip: claimText(shared), max: HOLDERS_MAX })
+  const expiresMs = laterExpiry(shared, askedMs)
+  const after = { ...shared, holders, expiresMs, revision: context.revision }
+  return saveIfChanged(context, 'allocation.updated', shared, after)
+}
+
+/** No holder cuts another's lease short. null is never. */
+function laterExpiry({ expiresMs }: Allocation, askedMs: number | null): number | null {
+  return expiresMs === null || askedMs === null ? null : Math.max(expiresMs, askedMs)
+}
+
+function checkSharing(claim: Pick<Allocation, 'kind' | 'details' | 'holders'>): Refused | null {
+  if (isShared(claim))
+    return claim.kind === 'address' ? null : invalid('shared', true, 'is only for a single address')
+  const { length } = holdersOf(claim)
+  return length > 1 ? invalid('shared', false, `must stay while there are ${length} holders`) : null
 }
 
 /**
@@ -103,7 +165,7 @@ export function claimChosenAddresses(
 ): Allocation {
   const { rows, timeMs, creatorId } = context
   const { id: networkId, vrfId, family, pool } = node.network
-  const allocation: Allocation & { creatorId?: number } = {
+  const allocation: Allocation & { creatorId?: number; holders?: readonly string[] } = {
     id: rows.nextId('allocation'),
     networkId,
     vrfId,
@@ -126,6 +188,7 @@ export function claimChosenAddresses(
     revision: context.revision,
   }
   if (creatorId !== null) allocation.creatorId = creatorId
+  if (facts.holder !== undefined) allocation.holders = [facts.holder]
   rows.insertAllocation(allocation)
   context.space.claim(node, chosen)
   // A clock correction in progress must know of every new or changed expiry time ("end").
@@ -166,7 +229,7 @@ export function changeAllocation(
     details: changedDetails(old.details, parsed.facts),
     revision: context.revision,
   }
-  return saveIfChanged(context, 'allocation.updated', old, allocation)
+  return checkSharing(allocation) ?? saveIfChanged(context, 'allocation.updated', old, allocation)
 }
 
 /** Also renews an overdue lease that the `expire` command has not processed yet. */

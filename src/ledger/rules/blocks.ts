@@ -7,7 +7,7 @@ import { addressBits } from '../address/family.js'
 import { type Cidr, lastAddress } from '../address/range.js'
 import type { Command } from '../commands.js'
 import type { Allocation, Network } from '../entities.js'
-import { claimChosenAddresses, releaseClaim } from './allocations.js'
+import { allocateAgain, claimChosenAddresses, releaseClaim } from './allocations.js'
 import { checkRevision, checkTtl } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, invalid, type Refused, refuse } from './decision.js'
@@ -19,23 +19,25 @@ export function allocateBlock(
   context: CommandContext,
   command: Command<'block.allocate'>,
 ): Decision {
-  const { pool: name, prefixLength, description, owner, ttlMs } = command
+  const { pool: name, prefixLength, description, owner, ttlMs, holder } = command
   const found = findPool(context, name)
   if (isFailure(found)) return found
   const { node } = found
   const { network } = node
-  const refused =
-    checkBlockLength(network, prefixLength) ??
-    checkTtl(ttlMs, context.timeMs) ??
-    checkMayAllocate(node)
+  const refused = checkBlockLength(network, prefixLength) ?? checkTtl(ttlMs, context.timeMs)
   if (refused !== null) return refused
+  const again = allocateAgain(context, node, { ...command, place: { prefixLength } })
+  if (again?.ok && again.result.type === 'allocation')
+    return answer({ ...again.result, type: 'block', network })
+  const stopped = again ?? checkMayAllocate(node)
+  if (stopped !== null) return stopped
   // Finds a free block; `claimChosenAddresses` below allocates it.
   const chosen = findFreeBlock(node, prefixLength)
   if (chosen === null) {
     const figures = { wanted: `/${prefixLength}`, free: String(node.space.freeCount) }
     return refuse({ code: 'pool-exhausted', kind: 'ip', pool: name, ...figures })
   }
-  const facts = { hostname: null, description, owner, tags: [], details: null, ttlMs }
+  const facts = { hostname: null, description, owner, tags: [], details: null, ttlMs, holder }
   const allocation = claimChosenAddresses(context, node, chosen, facts)
   return answer({ type: 'block', allocation, network })
 }

@@ -9,6 +9,7 @@ import type { TagUses } from '../catalogue/tag-uses.js'
 import { ACCESS_VERSION } from '../command-versions.js'
 import type { DeletionTable } from '../deletion-table.js'
 import type { Allocation, Change, Image, Origin } from '../entities.js'
+import { indexHolders } from '../holders/holder-index.js'
 import type { Identities } from '../identity/identities.js'
 import type { ChangeAction, EntityKind } from '../kinds.js'
 import type { NumberSpaces } from '../number-space/number-spaces.js'
@@ -130,6 +131,7 @@ export class CommandContext {
     this.changeCount += 1
     if (entity === 'network') this.networkChanges.delete(revision)
     this.state.tagUses.changed(entity, before, after)
+    indexHolders(this.rows.holders, change)
   }
 
   /** The allocation's latest Change; null if it was pruned. */

@@ -23,6 +23,7 @@ import { recordDeliveries } from './deliveries.js'
 import { decideExpire } from './expiry.js'
 import { createFilter, deleteFilter } from './filters.js'
 import { createGrant, deleteGrant } from './grants.js'
+import { keepHolders, releaseHolder } from './holder-release.js'
 import { createHosts, updateHost } from './hosts.js'
 import { advanceImport } from './import-advance.js'
 import { applyImport, createImport, deleteImport, fillImport, undoImport } from './imports.js'
@@ -120,6 +121,8 @@ const rules: Rules = {
   'allocation.restore': restoreAllocation,
   'allocations.repair': repairAllocations,
   bulk: decideBulk,
+  'holder.release': releaseHolder,
+  'holder.keep': keepHolders,
   'pool.create': createPool,
   'pool.update': updatePool,
   'pool.delete': deletePool,

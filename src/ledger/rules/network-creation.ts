@@ -1,11 +1,14 @@
 // Creates a network with all its fields, at a given CIDR or in the lowest free block of another.
 import { isFailure } from '../../lib/index.js'
+import { formatCidr } from '../address/cidr-text.js'
 import { addressBits } from '../address/family.js'
 import { countOffered } from '../address-space/usable-space.js'
 import type { Command } from '../commands.js'
+import { heldBy } from '../holders/entities.js'
 import { checkHoldHours, checkPrefixLength } from './checks.js'
 import type { CommandContext } from './command-context.js'
-import { answer, type Decision, type Refused, refuse } from './decision.js'
+import { answer, type Decision, invalid, type Refused, refuse } from './decision.js'
+import { checkHolder, heldNetwork } from './holders.js'
 import { effectsOf, type Prepared, written } from './network-effects.js'
 import {
   makeNetwork,
@@ -29,6 +32,8 @@ export function prepareCreation(
   command: Command<'network.create'>,
 ): Prepared | Refused {
   const { description, holdHours, place, allUsable = false } = command
+  const again = checkHolder(command.holder) ?? prepareAgain(context, command)
+  if (again !== null) return again
   const tagList = readTags(command.tags)
   if (isFailure(tagList)) return tagList
   const refused = checkHoldHours(holdHours)
@@ -42,11 +47,36 @@ export function prepareCreation(
   if (isFailure(site)) return site
   const plan = planSubnet(context, { ...site, cidr: { ...site.cidr, allUsable } }, facet.gateway)
   if (isFailure(plan)) return plan
-  const facts = { description, tags: tagList.tags, holdHours, subnet: facet.subnet, region: null }
+  const facts = {
+    description,
+    tags: tagList.tags,
+    holdHours,
+    subnet: facet.subnet,
+    region: null,
+    ...heldBy(command.holder),
+  }
   return {
     effects: () =>
       effectsOf(context, [], [{ ...plan, target: plannedNetwork(context, plan, facts) }]),
     write: () => answer({ type: 'network', network: makeNetwork(context, plan, facts) }),
+  }
+}
+
+/** null if a new network is to be made. */
+function prepareAgain(
+  context: CommandContext,
+  { holder: name, place }: Command<'network.create'>,
+): Prepared | Refused | null {
+  if (name === undefined) return null
+  if ('cidr' in place)
+    return invalid('holder', name, 'is only for the next free network of a parent')
+  const network = heldNetwork(context, name, place)
+  if (network === null) return null
+  if (network.prefixLength !== place.prefixLength)
+    return refuse({ code: 'holder-differs', name, value: formatCidr(network) })
+  return {
+    effects: () => effectsOf(context, [], []),
+    write: () => answer({ type: 'network', network, repeated: true }),
   }
 }
 

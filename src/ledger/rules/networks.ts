@@ -21,7 +21,10 @@ import { readTags } from './tags.js'
 export type VrfCidr = { readonly vrfId: number; readonly cidr: HostCidr }
 /** A validated new network and what it will adopt. */
 export type NetworkPlan = VrfCidr & { readonly adoption: Adoption }
-type NetworkFacts = Pick<Network, 'description' | 'tags' | 'holdHours' | 'subnet' | 'region'>
+type NetworkFacts = Pick<
+  Network,
+  'description' | 'tags' | 'holdHours' | 'subnet' | 'region' | 'holders'
+>
 
 /**
  * Checks that a network with this gateway can be created at the site; writes nothing. Pass the plan to `makeNetwork`.
@@ -75,6 +78,7 @@ export function plannedNetwork(
     revision: context.revision,
     allUsable: cidr.allUsable ?? false,
     creatorId: context.creatorId,
+    ...(facts.holders && { holders: facts.holders }),
   }
 }
 

@@ -6,11 +6,13 @@ import { assert, isFailure } from '../../lib/index.js'
 import { numberImage } from '../changes/images.js'
 import { COMMAND_ROWS_MAX, type Command } from '../commands.js'
 import type { NumberClaim, NumberPool } from '../entities.js'
+import { heldBy } from '../holders/entities.js'
 import { formatNumber, isReserved, parseNumber } from '../number-space/number-format.js'
 import { checkLine, checkRevision, NAME_CHARACTERS_MAX } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, invalid, type Refused, refuse } from './decision.js'
 import { changeDetails } from './details.js'
+import { checkHolder, heldNumber } from './holders.js'
 import { saveNetwork } from './networks.js'
 import { changesNothing } from './no-change.js'
 import { endNumberClaim } from './number-claims.js'
@@ -23,6 +25,8 @@ export function allocateNumber(
 ): Decision {
   const pool = findNumberPool(context, command.pool)
   if (isFailure(pool)) return pool
+  const again = checkHolder(command.holder) ?? numberAgain(context, pool, command)
+  if (again !== null) return again
   const value =
     command.value === null
       ? nextNumber(context, pool)
@@ -46,11 +50,25 @@ export function allocateNumber(
     revision: context.revision,
     details: merged.details,
     creatorId: context.creatorId,
+    ...heldBy(command.holder),
   }
   context.rows.insertNumberClaim(number)
   context.numbers.claim(pool, value)
   context.record('number.allocated', 'number', number.id, null, numberImage(number, pool))
   return answer({ type: 'number', number, pool })
+}
+
+/** null unless the holder has a number of the pool already. */
+function numberAgain(
+  context: CommandContext,
+  pool: NumberPool,
+  { holder: name, value }: Command<'number.allocate'>,
+): Decision | null {
+  const number = name === undefined ? null : heldNumber(context, pool.id, name)
+  if (name === undefined || number === null) return null
+  return value === null || parseNumber(pool, value) === number.value
+    ? answer({ type: 'number', number, pool, repeated: true })
+    : refuse({ code: 'holder-differs', name, value: formatNumber(pool, number.value) })
 }
 
 export function updateNumber(context: CommandContext, command: Command<'number.update'>): Decision {

@@ -68,7 +68,7 @@ export function reservationNamedBy(
   return reservation !== null && isSingleAddress(reservation) ? reservation : null
 }
 
-function namedAddress(place: CreateAllocationCommand['place']): string | null {
+export function namedAddress(place: CreateAllocationCommand['place']): string | null {
   if ('ip' in place) return place.ip
   return 'address' in place ? place.address : null
 }

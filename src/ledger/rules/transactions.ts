@@ -20,6 +20,7 @@ import { allocateBlock, releaseBlock } from './blocks.js'
 import type { CommandContext } from './command-context.js'
 import { createCustomField, deleteCustomField, updateCustomField } from './custom-fields.js'
 import { answer, type Decision } from './decision.js'
+import { releaseHolderStep } from './holder-release.js'
 import { createNetwork } from './network-creation.js'
 import { mergeNetworks, moveNetwork, resizeNetwork } from './network-reshaping.js'
 import { deleteNetwork, updateNetwork } from './networks.js'
@@ -57,6 +58,7 @@ const stepRules: {
   'allocation.restore': restoreAllocation,
   'allocation.update': updateAllocation,
   'allocation.renew': renewAllocation,
+  'holder.release': releaseHolderStep,
   'reservation.add': addReservation,
   'reservation.update': updateReservation,
   'reservation.drop': dropReservation,

@@ -39,6 +39,7 @@ function scopedReads(sight: Sight): Reads {
     identities: () => scopedIdentities(sight),
     tagUses: sight.untilNextEntry(() => scopedTagUses(sight, reads)),
     inNetworks: refuse,
+    holderPage: refuse,
     hasPendingDeletions: refuse,
     nextDueMs: refuse,
     expiredCountAt: refuse,

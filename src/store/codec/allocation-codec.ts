@@ -34,8 +34,9 @@ export function encodeAllocation(row: Allocation): unknown[] {
 }
 
 /** `tablelessCodecs` holds the codecs of records that have no table of their own. */
-function encodeAddedFields({ blockId, owner, details, creatorId }: Allocation): unknown[] {
+function encodeAddedFields({ blockId, owner, details, creatorId, holders }: Allocation): unknown[] {
   const packed = details && tablelessCodecs.allocationDetails.pack(details)
+  if (holders !== undefined) return [blockId, owner, packed, creatorId ?? null, holders]
   if (creatorId !== undefined) return [blockId, owner, packed, creatorId]
   if (packed !== null) return [blockId, owner, packed]
   return blockId === null && owner === null ? [] : [blockId, owner]
@@ -64,9 +65,16 @@ export function readAllocation(fields: FieldReader): Allocation {
   if (!fields.hasMore()) return { ...row, blockId: null, owner: null, details: null }
   const [blockId, owner] = [fields.numberOrNull(), fields.textOrNull()]
   if (!fields.hasMore()) return { ...row, blockId, owner, details: null }
-  if (fields.skipNull()) return { ...row, blockId, owner, details: null, creatorId: fields.count() }
-  const nested = fields.fields()
-  const details = tablelessCodecs.allocationDetails.read(nested)
-  nested.end()
-  return { ...row, blockId, owner, details, ...(fields.hasMore() && { creatorId: fields.count() }) }
+  const nested = fields.skipNull() ? null : fields.fields()
+  const details = nested && tablelessCodecs.allocationDetails.read(nested)
+  nested?.end()
+  const known = { ...row, blockId, owner, details }
+  // A null is only ever written in front of a later field.
+  if (details !== null && !fields.hasMore()) return known
+  if (fields.skipNull()) return { ...known, holders: fields.texts() }
+  return {
+    ...known,
+    creatorId: fields.count(),
+    ...(fields.hasMore() && { holders: fields.texts() }),
+  }
 }

@@ -92,8 +92,9 @@ export function encodeCommand(command: Command): unknown[] {
       return [code, id, ifRevision, ...(reason === undefined ? [] : [reason])]
     }
     case 'allocation.create': {
-      const { networkId, place, hostname, description, tags, ttlMs, facts } = command
+      const { networkId, place, hostname, description, tags, ttlMs, facts, holder } = command
       const fields = [networkId, ...encodePlace(place), hostname, description, tags, ttlMs]
+      if (holder !== undefined) return [code, ...fields, facts ? packFacts(facts) : null, holder]
       return [code, ...fields, ...(facts === undefined ? [] : [packFacts(facts)])]
     }
     case 'bulk':
@@ -233,7 +234,13 @@ function readCreateAllocation(fields: FieldReader): CreateAllocationCommand {
     tags: fields.texts(),
     ttlMs: fields.numberOrNull(),
   }
-  return fields.hasMore() ? { ...command, facts: readFacts(fields) } : command
+  if (!fields.hasMore()) return command
+  if (fields.skipNull()) return { ...command, holder: fields.text() }
+  return {
+    ...command,
+    facts: readFacts(fields),
+    ...(fields.hasMore() && { holder: fields.text() }),
+  }
 }
 
 function isDescribedCommand(command: Command): command is DescribedCommand {

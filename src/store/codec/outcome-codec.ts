@@ -42,7 +42,11 @@ const resultCodes = {
   'region-retired': 41,
   preferences: 51,
   tagged: 61,
+  holders: 90,
 } as const satisfies Record<Exclude<Result['type'], EntityType>, number>
+
+/** Stands in front of the code of a result that is `repeated`. */
+const REPEATED = 91
 
 const entityCodecs = Object.entries(answers).map(([type, [code, name, description]]) => {
   const record = new RecordCodec(description as RecordDescription<unknown>)
@@ -94,6 +98,10 @@ function readOutcome(fields: FieldReader): Outcome {
 }
 
 function resultFields(result: Result): unknown[] {
+  return result.repeated ? [REPEATED, ...plainFields(result)] : plainFields(result)
+}
+
+function plainFields(result: Result): unknown[] {
   if (isEntityResult(result)) {
     const { code, name, record } = byType.get(result.type) as (typeof entityCodecs)[number]
     return [code, ...record.pack(Reflect.get(result, name))]
@@ -138,6 +146,8 @@ function resultFields(result: Result): unknown[] {
         allocation && encodeAllocation(allocation),
       ]
     }
+    case 'holders':
+      return [code, result.released, result.next]
     case 'region-retired':
       return [code, result.hosts]
     case 'transaction':
@@ -169,6 +179,11 @@ function readStepResult(fields: FieldReader): Result {
 }
 
 function readResultOf(code: number, fields: FieldReader): Result {
+  if (code !== REPEATED) return readPlainResult(code, fields)
+  return { ...readPlainResult(fields.count(), fields), repeated: true }
+}
+
+function readPlainResult(code: number, fields: FieldReader): Result {
   const codec = byCode.get(code)
   if (codec !== undefined)
     return { type: codec.type, [codec.name]: codec.record.read(fields) } as unknown as Result
@@ -196,6 +211,8 @@ function readResultOf(code: number, fields: FieldReader): Result {
       }
     case resultCodes['region-retired']:
       return { type: 'region-retired', hosts: fields.count() }
+    case resultCodes.holders:
+      return { type: 'holders', released: fields.count(), next: fields.textOrNull() }
     case resultCodes.pool:
       return {
         type: 'pool',

@@ -17,6 +17,7 @@ import { webhooks0012 } from './0012-webhooks.js'
 import { access0013 } from './0013-access.js'
 import { creators0013 } from './0013-creators.js'
 import { history0013 } from './0013-history.js'
+import { holders0013 } from './0013-holders.js'
 
 /** Step n migrates from schema n to n + 1. A released step must never change. */
 const steps: readonly string[] = [
@@ -32,7 +33,7 @@ const steps: readonly string[] = [
   `${ends0010}${imports0010}`,
   details0011,
   `${ranges0012}${webhooks0012}`,
-  `${access0013}${creators0013}${history0013}`,
+  `${access0013}${creators0013}${history0013}${holders0013}`,
 ]
 
 export const SCHEMA_VERSION = steps.length

@@ -105,6 +105,7 @@ export class RecordCodec<Value, PublicValue = Value> {
     for (const { name, field, form, parts } of this.#fields) {
       const item = value[name as keyof Value]
       if (parts !== null) row.push(...(item === null ? parts.#nulls : parts.toRow(item)))
+      else if (field.isOptional && item === undefined) row.push(null)
       else if (field.form !== 'constant') row.push(form.toColumn(item as never))
     }
     return row
@@ -119,8 +120,8 @@ export class RecordCodec<Value, PublicValue = Value> {
         const part = row.slice(index, index + parts.#nulls.length)
         value[name] = field.isNullable && parts.#isNull(part) ? null : parts.fromRow(part)
         index += part.length
-      } else
-        value[name] = form.fromColumn((field.form === 'constant' ? null : row[index++]) as never)
+      } else if (field.isOptional && row[index] === null) index++
+      else value[name] = form.fromColumn((field.form === 'constant' ? null : row[index++]) as never)
     }
     return value as Value
   }

@@ -3,6 +3,7 @@ import {
   AllocationDetails,
   Crossing,
   Details,
+  HolderRow,
   kinds,
   NumberClaim,
   PendingDelivery,
@@ -42,6 +43,7 @@ export const storedTables = Object.fromEntries(
 /** Tables with a composite key. */
 export const linkTables = {
   crossings: new StoredTable('crossings', Crossing),
+  holders: new StoredTable('holders', HolderRow),
   pendingDeliveries: new StoredTable('pending_deliveries', PendingDelivery),
 } as const
 

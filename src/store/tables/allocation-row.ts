@@ -13,7 +13,7 @@ import { tagsToText, textToTags } from './tags-text.js'
 
 export const ALLOCATION_COLUMNS = `id, network_id, vrf_id, family, first, last, kind, prefix_length,
   hostname, description, tags, status, allocated_ms, expires_ms, released_ms, held_until_ms, revision,
-  block_id, owner, mac, former_macs, details, creator_id`
+  block_id, owner, mac, former_macs, details, creator_id, holders`
 
 export type AllocationRaw = [
   id: number,
@@ -37,6 +37,7 @@ export type AllocationRaw = [
   owner: string | null,
   ...details: DetailsRaw,
   creatorId: number | null,
+  holders: string | null,
 ]
 
 export function allocationToRaw(row: Allocation): AllocationRaw {
@@ -66,6 +67,7 @@ export function allocationToRaw(row: Allocation): AllocationRaw {
     formerMacs,
     details,
     row.creatorId ?? null,
+    row.holders === undefined ? null : JSON.stringify(row.holders),
   ]
 }
 
@@ -75,7 +77,7 @@ function blobOf(address: bigint): Uint8Array {
 }
 
 export function allocationFromRaw(raw: AllocationRaw): Allocation {
-  const allocation: Allocation & { creatorId?: number } = {
+  const allocation: Allocation & { creatorId?: number; holders?: readonly string[] } = {
     id: raw[0],
     networkId: raw[1],
     vrfId: raw[2],
@@ -98,5 +100,6 @@ export function allocationFromRaw(raw: AllocationRaw): Allocation {
     revision: raw[16],
   }
   if (raw[22] !== null) allocation.creatorId = raw[22]
+  if (raw[23] !== null) allocation.holders = JSON.parse(raw[23])
   return allocation
 }

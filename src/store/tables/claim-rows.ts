@@ -54,11 +54,11 @@ export class ClaimRows {
     // Hot paths: constants are inlined in the SQL, because each bound parameter costs time.
     this.#insertPlainClaim = db.prepare(
       `INSERT INTO claims VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0, ?, ?, NULL, NULL, ?, NULL, NULL,
-         NULL, NULL, NULL, ?)`,
+         NULL, NULL, NULL, ?, NULL)`,
     )
     this.#insertLiveBlock = db.prepare(
       `INSERT INTO claims VALUES (?, ?, ?, ?, ?, ?, 2, ?, ?, ?, ?, 0, ?, ?, NULL, NULL, ?, ?, ?,
-         NULL, NULL, NULL, ?)`,
+         NULL, NULL, NULL, ?, NULL)`,
     )
     this.#insertPast = db.prepare(`INSERT INTO past_allocations VALUES (${placeholders})`)
     this.#updateClaim = db.prepare(`UPDATE claims SET ${assignments} WHERE id = ?`)
@@ -227,7 +227,7 @@ function isLiveBlock(allocation: Allocation): boolean {
   return isLiveWithoutDetails(allocation) && allocation.kind === 'block'
 }
 
-/** Neither released nor on hold, and without MAC, location or other details. */
-function isLiveWithoutDetails({ releasedMs, heldUntilMs, details }: Allocation): boolean {
-  return releasedMs === null && heldUntilMs === null && details === null
+/** Neither released nor on hold, and without holders, MAC, location or other details. */
+function isLiveWithoutDetails({ releasedMs, heldUntilMs, details, holders }: Allocation): boolean {
+  return releasedMs === null && heldUntilMs === null && details === null && holders === undefined
 }

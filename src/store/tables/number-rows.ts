@@ -15,6 +15,7 @@ const columns = [
   'revision',
   'name',
   'creator_id',
+  'holders',
   'details_title',
   'details_tags',
   'details_custom_fields',
@@ -35,6 +36,7 @@ export type NumberRaw = [
   revision: number,
   name: string | null,
   creatorId: number | null,
+  holders: string | null,
   ...details: DetailsRaw,
 ]
 
@@ -50,6 +52,7 @@ export function numberClaimFromRaw(raw: NumberRaw): NumberClaim {
     revision,
     name,
     creatorId,
+    holders,
     ...detailColumns
   ] = raw
   const live = { status: 'allocated', releasedMs: null } as const
@@ -67,6 +70,7 @@ export function numberClaimFromRaw(raw: NumberRaw): NumberClaim {
     name,
     details,
     creatorId,
+    ...(holders !== null && { holders: JSON.parse(holders) }),
   }
 }
 
@@ -149,6 +153,7 @@ function numberToRaw(claim: NumberClaim): NumberRaw {
     revision,
     name,
     claim.creatorId,
+    claim.holders === undefined ? null : JSON.stringify(claim.holders),
     ...detailColumns,
   ]
 }

@@ -19,6 +19,8 @@ import { rangeGenerators } from './range-generators.js'
 const generators: Generators = {
   ...addressGenerators,
   ...rangeGenerators,
+  'holder.release': () => ({ name: 'a', networkId: null, pool: null, ip: null }),
+  'holder.keep': () => ({ prefix: 'a', keep: [], untilRevision: 1, networkIds: null, after: null }),
   ...numberGenerators,
   ...importGenerators,
   ...officeGenerators,
@@ -77,6 +79,7 @@ const referringFields: {
   'range.update': null,
   'range.delete': null,
   'range.open': null,
+  'holder.release': null,
   'reservation.update': null,
   'network.merge': null,
   'tag.create': null,

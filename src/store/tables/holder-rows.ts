@@ -1,0 +1,61 @@
+// The index of live holders, by name and by place.
+import { type HolderKey, type HolderRow, type HolderRows, holderKinds } from '../../ledger/index.js'
+import type { Database, Statement } from '../open.js'
+import { type PreparedSelect, RecordReader } from '../records/record-table.js'
+import { linkTables } from '../records/stored-tables.js'
+
+type KeyRaw = [name: string, kind: number, placeId: number, id: number]
+
+export class SqliteHolderRows implements HolderRows {
+  readonly #insert: Statement
+  readonly #delete: Statement<KeyRaw, number>
+  readonly #named: PreparedSelect<[string, number, number, number], HolderRow>
+  readonly #page: PreparedSelect<[...KeyRaw, number], HolderRow>
+  readonly #pageOfPlace: PreparedSelect<[number, string, number, number, number], HolderRow>
+
+  constructor(db: Database) {
+    const reader = new RecordReader(db, linkTables.holders)
+    this.#insert = db.prepare('INSERT INTO holders VALUES (?, ?, ?, ?, ?)')
+    this.#delete = db
+      .prepare<KeyRaw, number>(
+        'DELETE FROM holders WHERE name = ? AND kind = ? AND place_id = ? AND id = ? RETURNING revision',
+      )
+      .pluck() as Statement<KeyRaw, number>
+    this.#named = reader.select(
+      'WHERE name = ? AND kind = ? AND place_id BETWEEN ? AND ? ORDER BY place_id, id',
+    )
+    this.#page = reader.select(
+      'WHERE (name, kind, place_id, id) > (?, ?, ?, ?) ORDER BY name, kind, place_id, id LIMIT ?',
+    )
+    this.#pageOfPlace = reader.select(
+      `INDEXED BY holders_by_place
+       WHERE place_id = ? AND (name, kind, id) > (?, ?, ?) ORDER BY name, kind, id LIMIT ?`,
+    )
+  }
+
+  insert(row: HolderRow): void {
+    this.#insert.run(...keyToRaw(row), row.revision)
+  }
+
+  delete(key: HolderKey): number | null {
+    return this.#delete.get(...keyToRaw(key)) ?? null
+  }
+
+  named(name: string, kind: HolderRow['kind'], placeId: number | null): HolderRow[] {
+    const [from, to] = [placeId ?? 0, placeId ?? Number.MAX_SAFE_INTEGER]
+    return this.#named.all(name, holderKinds.codeOf(kind), from, to)
+  }
+
+  page(after: HolderKey, placeId: number | null, limit: number): HolderRow[] {
+    if (placeId === null) return this.#page.all(...keyToRaw(after), limit)
+    const [name, kind, afterPlaceId, id] = keyToRaw(after)
+    // A key in another place lies before or behind all of this place's ids.
+    const afterId =
+      afterPlaceId < placeId ? 0 : afterPlaceId > placeId ? Number.MAX_SAFE_INTEGER : id
+    return this.#pageOfPlace.all(placeId, name, kind, afterId, limit)
+  }
+}
+
+function keyToRaw({ name, kind, placeId, id }: HolderKey): KeyRaw {
+  return [name, holderKinds.codeOf(kind), placeId, id]
+}
