@@ -43,13 +43,18 @@ const networkCommands: readonly CommandEntry[] = [
   },
   {
     name: 'release',
-    description: 'release an allocation, by its id or by its address',
+    description: 'release an allocation, by its id, its address or its holder',
     load: async io => (await import('./commands/allocation.js')).releaseCommand(io),
   },
   {
     name: 'list',
     description: 'list allocations',
     load: async io => (await import('./commands/allocation.js')).listCommand(io),
+  },
+  {
+    name: 'holder',
+    description: 'the names by which containers and pipelines hold addresses, networks and numbers',
+    load: async io => (await import('./commands/holder.js')).holderCommand(io),
   },
   {
     name: 'search',

@@ -104,10 +104,10 @@ export class Client {
     return (await this.callWithHeaders<Api.DryRun>(asked)).answer
   }
 
-  /** Like `call`, but for any path, and also returns the IPAM-Revision and Link headers. */
+  /** Like `call`, but for any path, and also returns the status and the IPAM-Revision and Link headers. */
   async callWithHeaders<Body = unknown>(
     request: ApiRequest,
-  ): Promise<{ answer: Body; revision: number; link: string }> {
+  ): Promise<{ answer: Body; status: number; revision: number; link: string }> {
     const timeoutMs = request.timeoutMs ?? this.#options.timeoutMs ?? TIMEOUT_MS
     const response = await this.#send(request, () => AbortSignal.timeout(timeoutMs))
     const text = await textOf(response)
@@ -115,6 +115,7 @@ export class Client {
     const revision = Number(response.headers['ipam-revision'] ?? 0)
     return {
       answer: (text === '' ? undefined : await parseLossless(text)) as Body,
+      status: response.status,
       revision,
       link: String(response.headers.link ?? ''),
     }

@@ -11,6 +11,7 @@ const benchmarks = new Map<string, () => Promise<unknown>>([
   ['flatness', () => import('./flatness.js')],
   ['free-space', () => import('./free-space.js')],
   ['grants', () => import('./grants.js')],
+  ['holders', () => import('./holders.js')],
   ['http', () => import('./http.js')],
   ['import', () => import('./import.js')],
   ['ipam', () => import('./ipam.js')],

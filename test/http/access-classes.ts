@@ -27,6 +27,7 @@ const job = (line: string, body?: unknown, keeps?: string): AccessClass => ({
 const inNetwork = { network_id: 'net-{network}' }
 const newNeighbour = ask('POST networks', { cidr: '10.{k}.{n}.128/25' })
 const newAddress = ask('POST allocations', { ...inNetwork, ttl_hours: 1 })
+const newHolder = ask('POST allocations', { ...inNetwork, holder: 'job/{n}' })
 const release = ask('POST allocations/alloc-{it}/release', {})
 const ends = { first: '10.{k}.{n}.10', last: '10.{k}.{n}.19' }
 const newRange = [newNetwork, ask('POST ranges', ends)]
@@ -153,6 +154,14 @@ const native: Classes = {
   restoreAllocation: allocate('POST allocations/alloc-{it}/restore', {}, newAddress, release),
   bulkAllocations: allocate('POST allocations/bulk', { steps: [{ allocate: inNetwork }] }),
   transact: allocate('POST transactions', { steps: [{ allocate: inNetwork }] }),
+
+  listHolders: list('holders'),
+  releaseHolder: allocate('POST holders/release', { name: 'job/{n}', ...inNetwork }, newHolder),
+  keepHolders: allocate(
+    'POST holders/keep',
+    { prefix: 'job/', keep: [], revision: 999_999, network_ids: [inNetwork.network_id] },
+    newHolder,
+  ),
 
   listReservations: list('reservations'),
   readReservation: view('reservations/reservation-{reservation}'),

@@ -10,7 +10,13 @@ const secret = {
   description: 'web secret',
   tags: ['web', 'only-blue', 'secret', 'tenant=blue-corp'],
 }
-const secretHost = { ...secret, hostname: 'web-secret', assigned_to: 'blue-team', ttl_hours: 2 }
+const secretHost = {
+  ...secret,
+  hostname: 'web-secret',
+  assigned_to: 'blue-team',
+  ttl_hours: 2,
+  holder: 'web/1',
+}
 const secretPlace = { ...secret, site: 'secret-site', role: 'blue-role', location: 'blue-town' }
 
 /** What only the crowded world has, besides the red side. It touches the blue side wherever it can. */
@@ -85,6 +91,7 @@ const pagedLists = [
   'number-pools',
   'ip-pools',
   'rtrd-pools',
+  'holders',
 ]
 const vrfLists = [
   'networks',
@@ -137,6 +144,7 @@ const reads: readonly string[] = [
     ['net-{network}', 'net-{red.network}'],
     'allocations?network_id=$',
     'ranges?network_id=$',
+    'holders?network_id=$',
     'addresses?network=$',
     'search?q=web&network=$',
     'changes?network=$',
@@ -182,6 +190,7 @@ const reads: readonly string[] = [
     '/api/ipam/ip-addresses/?$',
   ),
   ...each(['secret', 'only-red', 'web'], '/api/extras/tags/?name=$'),
+  ...each(['prefix=web', 'name=web/1', 'pool=blue-vlans', 'pool=red-vlans'], 'holders?$'),
   'allocations?all=true',
   'allocations?conflict=true',
   'audit?limit=3',
@@ -222,6 +231,12 @@ const writes: readonly Request[] = [
     ask('POST /api/ipam/ip-ranges/', { start_address: `${ip}/24`, end_address: `${ip}/24` }),
   ]),
   ask('POST allocations', { range_id: 'range-{red.range}' }),
+  ask('POST allocations', { network_id: 'net-{parent}', holder: 'web/1' }),
+  ask('POST allocations', { network_id: 'net-{red.six}', holder: 'web/1' }),
+  ...[{ ip: '10.1.99.5' }, { ip: '10.9.9.9' }, { pool: 'red-vlans' }].map(place =>
+    ask('POST holders/release', { name: 'web/1', ...place }),
+  ),
+  ask('POST allocations', { network_id: 'net-{network}', holder: 'web/2' }),
   ask('POST transactions', {
     steps: [
       { allocate: { network_id: 'net-{network}' } },
@@ -268,6 +283,8 @@ const script = [
   ...on('blue', [...previews, ...writes.map(request => ({ request })), ...scoped]),
   ...on('blue', allReads),
   ...on('blue', [
+    { request: ask('POST holders/release', { name: 'web/1' }) },
+    { request: ask('POST holders/keep', { prefix: 'web/', keep: [], revision: 999_999 }) },
     {
       given: [ask('PATCH networks/net-{network}', { description: LAST_WORD })],
       request: ask('GET watch?after=0'),
@@ -283,6 +300,7 @@ const counters: readonly (readonly [RegExp, string])[] = [
   [/(\/api\/[a-z/-]+\/)\d+/g, '$1#'],
   [/\b(id:?|revision|found at|hostmaster\.localhost\.) \d[\d.:-]*/gi, '$1 #'],
   [/\b(cursor|after|start|\w+_id|revision)=[\w%.-]+/g, '$1=#'],
+  [/(?<="next":")[\w-]+/g, '#'],
   // Refusals that repeat the id which was sent.
   [/\d+(?= not found| for vlan|","field":"vlan")/g, '#'],
 ]

@@ -35,6 +35,7 @@ const sides = { blue: { side: 'blue', k: '1' }, red: { side: 'red', k: '2' } }
 const post = (path: string, body: object): Request => [`POST /api/v1/${path}`, body]
 const facts = { description: 'web of {side}', tags: ['web', 'only-{side}', 'tenant={side}-corp'] }
 const host = { ...facts, hostname: 'web-{side}', assigned_to: '{side}-team', ttl_hours: 5 }
+const held = { holder: 'web/1' }
 const place = { ...facts, site: '{side}-site', role: '{side}-role', location: '{side}-town' }
 
 /** What each side has, by the name under which its id is kept. */
@@ -53,7 +54,7 @@ const plan: { readonly [name: string]: Request } = {
     range_start: 1,
     range_end: 999,
   }),
-  vlan: post('number-pools/{side}-vlans/allocate', { name: 'web-{side}' }),
+  vlan: post('number-pools/{side}-vlans/allocate', { name: 'web-{side}', ...held }),
   asn: ['POST /api/ipam/asn-ranges/{asns}/available-asns/', {}],
   target: ['POST /api/ipam/route-targets/', { name: '6500{k}:1' }],
   parent: post('networks', { cidr: '10.{k}.0.0/21', ...place }),
@@ -66,10 +67,14 @@ const plan: { readonly [name: string]: Request } = {
   six: post('networks', { cidr: '2001:db8:{k}::/64', ...place }),
   inVrf: post('networks', { cidr: '192.168.0.0/24', vrf: '{side}', ...place }),
   pool: post('ip-pools', { name: '{side}-links', pool_type: 'ipv4', cidr: '10.{k}.8.0/24' }),
-  block: post('ip-pools/{side}-links/allocate', { prefix_length: 30, allocated_to: 'web' }),
+  block: post('ip-pools/{side}-links/allocate', {
+    prefix_length: 30,
+    allocated_to: 'web',
+    ...held,
+  }),
   address: post('allocations', { network_id: 'net-{network}', ip: '10.{k}.1.5', ...host }),
-  addressInVrf: post('allocations', { network_id: 'net-{inVrf}', ...host }),
-  addressOfSix: post('allocations', { network_id: 'net-{six}', ...host }),
+  addressInVrf: post('allocations', { network_id: 'net-{inVrf}', ...host, ...held }),
+  addressOfSix: post('allocations', { network_id: 'net-{six}', ...host, ...held }),
   released: post('allocations', { network_id: 'net-{network}', ip: '10.{k}.1.6', ...host }),
   release: post('allocations/alloc-{released}/release', {}),
   outside: ['POST /api/ipam/ip-addresses/', { address: '172.16.{k}.5/32', dns_name: 'web-lone' }],

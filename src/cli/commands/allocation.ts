@@ -22,6 +22,7 @@ import {
   withExpiryOptions,
   withHostOptions,
 } from './details.js'
+import { type HolderOptions, letGo, take, withHolderOption } from './holder.js'
 
 const PATH = '/api/v1/allocations'
 
@@ -72,15 +73,19 @@ export function allocateCommand(io: ProcessIo): Command {
     .option('-k, --count <n>', 'number of consecutive addresses', wholeNumber)
     .option('--ip <address>', 'this address; with --network also a run such as 10.0.0.10-20')
     .option('--prefix-length <n>', 'an aligned block of this prefix length', wholeNumber)
+  withHolderOption(command).option('--shared', 'further holders may join this address, by --ip')
   withExpiryOptions(withHostOptions(command))
-  return command.action(async (options: PlaceOptions & HostOptions & ExpiryOptions) => {
+  type Options = PlaceOptions & HostOptions & ExpiryOptions & HolderOptions & { shared?: true }
+  return command.action(async (options: Options) => {
     const { client, output } = contextOf(command, io)
     const body = {
       ...(await placeOf(client, options)),
       ...(await hostDetailsOf(client, options)),
       ttl_hours: ttlHoursOf(options),
+      holder: options.holder,
+      shared: options.shared,
     }
-    const answer = await client.call({ method: 'POST', path: PATH, body })
+    const answer = await take<Api.Allocation>(client, { path: PATH, body }, io)
     await show(
       output,
       answer,
@@ -130,13 +135,22 @@ export async function warnOfDuplicateMac(
 
 export function releaseCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('release'))
-    .argument('<id-or-ip>', 'such as alloc-7, 10.0.0.5 or 10.0.0.8/30')
+    .argument('[id-or-ip]', 'such as alloc-7, 10.0.0.5 or 10.0.0.8/30; with --holder, an address')
     .option('-n, --network <id>', 'network to look up the address in: its id or its CIDR')
     .option('--vrf <name>', 'VRF to look up the address in')
     .option('--revision <n>', 'only if the allocation is still at this revision', wholeNumber)
-  type Options = { network?: string; vrf?: string; revision?: number }
-  return command.action(async (name: string, options: Options) => {
+    .addOption(
+      new Option('--holder <name>', 'let go of what this holder has').conflicts('revision'),
+    )
+    .option('--pool <name>', 'with --holder: only in this pool')
+  type Options = Scope & HolderOptions & { revision?: number; pool?: string }
+  return command.action(async (name: string | undefined, options: Options) => {
     const { client, output } = contextOf(command, io)
+    const { holder, pool } = options
+    if (holder !== undefined) return letGo({ client, output }, { ...options, holder, ip: name })
+    if (name === undefined)
+      throw new UsageError("missing required argument 'id-or-ip'\n(--holder will do too)")
+    if (pool !== undefined) throw new UsageError('--pool needs --holder')
     const id = await resolveAllocationId(client, name, options)
     await client.call({
       method: 'POST',

@@ -8,6 +8,7 @@ import { readNetwork, resolveNetworkId } from '../names.js'
 import { isHumanReadable, show } from '../output.js'
 import { wholeNumber } from '../parse.js'
 import { requireChange } from './details.js'
+import { type HolderOptions, take, withHolderOption } from './holder.js'
 import { NETWORKS_PATH, withNetworkArgument } from './network-argument.js'
 import {
   LABELS,
@@ -37,8 +38,9 @@ function addCommand(io: ProcessIo): Command {
     .option('--vrf <name>', "address space (default: default); with --parent, the parent's VRF")
     .option('--parent <id|cidr>', 'take the next free child of this network …')
     .option('--prefix-length <n>', '… of this prefix length', wholeNumber)
-  withConfirmOptions(withNetworkOptions(command))
+  withConfirmOptions(withNetworkOptions(withHolderOption(command)))
   type Options = NetworkOptions &
+    HolderOptions &
     ConfirmOptions & { parent?: string; vrf?: string; prefixLength?: number }
   return command.action(async (cidr: string | undefined, options: Options) => {
     const { client, output } = contextOf(command, io)
@@ -48,6 +50,7 @@ function addCommand(io: ProcessIo): Command {
       cidr,
       parent: parent && (await resolveNetworkId(client, parent, vrf)),
       prefix_length: options.prefixLength,
+      holder: options.holder,
       // If the parent is given as a CIDR, --vrf only says where to look it up. The child gets its parent's VRF.
       vrf: isParentCidr ? undefined : vrf,
       ...(await networkFieldsOf(client, options)),
@@ -55,7 +58,7 @@ function addCommand(io: ProcessIo): Command {
     const request = { method: 'POST', path: NETWORKS_PATH, body } as const
     const preview = async () => previewOf(await client.dryRun(request), null)
     if (!(await mayGoOn({ io, output }, options, preview))) return
-    const answer = await client.call(request)
+    const answer = await take<Api.Network>(client, request, io)
     await show(output, answer, network => `Network ${network.cidr} added as ${network.id}.`)
     const { adopted_allocations: adopted } = answer
     if (adopted) io.stderr(`It adopted ${counted(adopted, 'allocation')}.\n`)

@@ -1,9 +1,11 @@
 // Subcommands shared by all kinds of pool: create, list, show, delete, allocate, release. A PoolFamily supplies the API
 // path, the arguments and the output columns.
+
 import { Argument, Command } from 'commander'
 import { type ConfirmOptions, mayGoOn, withConfirmOptions } from '../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
 import { type Column, formatFields, show, showList } from '../output.js'
+import { type HolderOptions, take, withHolderOption } from './holder.js'
 
 /** Builds a request body from a commander action's parameters: the positional arguments, then the options. */
 export type BodyBuilder = (args: readonly unknown[]) => object
@@ -144,13 +146,16 @@ function addAllocate<Pool, Item>(
 ): void {
   command.addArgument(nameArgument())
   const bodyOf = family.allocation(command)
-  command.option('-d, --description <text>').option('--for <whom>', 'who it is for')
+  withHolderOption(command)
+    .option('-d, --description <text>')
+    .option('--for <whom>', 'who it is for')
   command.action(async (name: string, ...args: unknown[]) => {
     const { client, output } = contextOf(command, io)
-    const { description, for: owner } = command.opts<{ description?: string; for?: string }>()
-    const body = { ...bodyOf(args), description, allocated_to: owner }
+    type Options = HolderOptions & { description?: string; for?: string }
+    const { description, for: owner, holder } = command.opts<Options>()
+    const body = { ...bodyOf(args), description, allocated_to: owner, holder }
     const path = `${pathOf(family, name)}/allocate`
-    const { answer } = await client.callWithHeaders<Item>({ method: 'POST', path, body })
+    const answer = await take<Item>(client, { path, body }, io)
     await show(output, answer, item => `${family.valueOf(item)} allocated from ${name}.`)
   })
 }

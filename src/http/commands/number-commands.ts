@@ -1,7 +1,9 @@
 // Builds state machine commands from requests for number pools (VLAN ids, AS numbers, route targets, distinguishers).
+
 import type { Command, NumberKind, RouteFormat } from '../../ledger/index.js'
 import { parseAsdot } from '../../lib/index.js'
 import { invalidValueError } from '../answer/api-error.js'
+import { holderOf } from './holder-fields.js'
 
 type NewNumberPool = {
   readonly name: string
@@ -55,6 +57,7 @@ type NewNumber = {
   readonly description?: string | null
   readonly allocated_to?: string | null
   readonly name?: string | null
+  readonly holder?: string
 }
 
 /** @param pool the pool's name or, in a transaction, a reference to the step that creates it */
@@ -67,5 +70,6 @@ export function allocateNumberCommand<Pool>(pool: Pool, body: NewNumber) {
     // Treat an empty string as absent: shell scripts send one for an unset variable.
     owner: body.allocated_to || null,
     ...(body.name ? { name: body.name } : {}),
+    ...holderOf(body),
   } satisfies Omit<Command<'number.allocate'>, 'pool'> & { pool: Pool }
 }

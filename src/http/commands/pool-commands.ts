@@ -4,6 +4,7 @@ import { type Command, type Family, type PlacementStrategy, parseCidr } from '..
 import { isFailure } from '../../lib/index.js'
 import { ApiError, invalidValueError, quoted } from '../answer/api-error.js'
 import { ttlMs } from '../answer/timestamps.js'
+import { holderOf } from './holder-fields.js'
 
 type NewPool = {
   readonly name: string
@@ -52,6 +53,7 @@ type NewBlock = {
   readonly description?: string | null
   readonly allocated_to?: string | null
   readonly ttl_hours?: number | null
+  readonly holder?: string
 }
 
 /** @param pool the pool's name or, in a transaction, a reference to the step that creates it */
@@ -64,5 +66,6 @@ export function allocateBlockCommand<Pool>(pool: Pool, body: NewBlock) {
     // Treat an empty string as absent: shell scripts send one for an unset variable.
     owner: body.allocated_to || null,
     ttlMs: ttlMs(body.ttl_hours ?? null),
+    ...holderOf(body),
   } satisfies Omit<Command<'block.allocate'>, 'pool'> & { pool: Pool }
 }

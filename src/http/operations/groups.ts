@@ -4,6 +4,7 @@ import type { OpenApiTag, Surface } from '../surface.js'
 export const groups: readonly string[] = [
   'Networks',
   'Allocations',
+  'Holders',
   'Ranges',
   'VRFs',
   'Transactions',

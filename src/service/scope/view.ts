@@ -6,6 +6,7 @@ import type { View } from '../view.js'
 import { scopedChanges } from './changes.js'
 import { scopedContents } from './contents.js'
 import { scopedFinder } from './finder.js'
+import { scopedHolderPage } from './holders.js'
 import { scopedIdentities } from './identities.js'
 import { scopedNetworks } from './networks.js'
 import { scopedPools } from './pools.js'
@@ -39,7 +40,7 @@ function scopedReads(sight: Sight): Reads {
     identities: () => scopedIdentities(sight),
     tagUses: sight.untilNextEntry(() => scopedTagUses(sight, reads)),
     inNetworks: refuse,
-    holderPage: refuse,
+    holderPage: scopedHolderPage(sight),
     hasPendingDeletions: refuse,
     nextDueMs: refuse,
     expiredCountAt: refuse,

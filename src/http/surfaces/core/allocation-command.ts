@@ -1,4 +1,5 @@
 // Converts allocation requests to commands for the replicated state machine.
+
 import {
   type Address,
   type Command,
@@ -13,6 +14,7 @@ import {
 import { ApiError, invalidValueError } from '../../answer/api-error.js'
 import { ttlMs } from '../../answer/timestamps.js'
 import { readFacts, readNewFacts } from '../../commands/address-facts.js'
+import { holderOf } from '../../commands/holder-fields.js'
 import { requireId, requireIdOrStepRef } from '../../request/ids.js'
 import type { AllocationPatch, NewAllocation } from './schemas.js'
 
@@ -27,7 +29,7 @@ export function allocationCommand<Ref extends StepReference>(
   body: NewAllocationInput<Ref>,
   prefix: string,
 ) {
-  const facts = readNewFacts(body)
+  const facts = body.shared ? { ...readNewFacts(body), shared: true } : readNewFacts(body)
   const { network_id: id } = body
   return {
     type: 'allocation.create' as const,
@@ -40,6 +42,7 @@ export function allocationCommand<Ref extends StepReference>(
     ttlMs: ttlMs(body.ttl_hours ?? null),
     // Omitted when empty, so that older nodes understand the command.
     ...(Object.keys(facts).length === 0 ? {} : { facts }),
+    ...holderOf(body),
   }
 }
 
@@ -65,12 +68,13 @@ export function updateCommand(
   ifRevision: number | null,
   body: AllocationPatch,
 ): UpdateAllocationCommand {
-  const { hostname, description, tags } = body
+  const { hostname, description, tags, shared } = body
   const set = {
     ...(hostname === undefined ? {} : { hostname: hostname || null }),
     ...(description === undefined ? {} : { description }),
     ...(tags === undefined ? {} : { tags: tags ?? [] }),
     ...readFacts(body),
+    ...(shared === undefined ? {} : { shared }),
   }
   return { type: 'allocation.update', id: requireId('Allocation', id), ifRevision, set }
 }

@@ -42,8 +42,10 @@ function commandOf(
   return releaseCommand<never>(release)
 }
 
+/** Only the result of a transaction says which steps were repeats. */
 function isBulkStep(step: TransactionStep): step is BulkStep {
-  return step.type === 'allocation.create' || step.type === 'allocation.release'
+  if (step.type === 'allocation.create') return step.holder === undefined
+  return step.type === 'allocation.release'
 }
 
 /** Renders the result of a `bulkCommand` as JSON. */

@@ -6,6 +6,7 @@ import { requireStepPermissions } from '../../access/authorize.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import { listOf } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
+import { isRepeated, REPEATED, takenStatus } from '../../commands/holder-fields.js'
 import { expectAllocation, submit } from '../../commands/submit.js'
 import { expiryListParameters } from '../../lists/expiry-lists.js'
 import { answerList, pageParameters } from '../../lists/lists.js'
@@ -43,13 +44,16 @@ const createAllocation = defineRoute({
   scoped: true,
   body: schemas.NewAllocation,
   example: { network_id: 'net-1', hostname: 'web-1' },
-  answers: { 201: { description: 'What was allocated.', schema: views.Allocation.schema } },
+  answers: {
+    200: { description: REPEATED, schema: views.Allocation.schema },
+    201: { description: 'What was allocated.', schema: views.Allocation.schema },
+  },
   handle: async (call, { body }) => {
     // `never`: unlike in a transaction, no id can refer to an earlier step. '' is the prefix of field names in errors.
     const { result, headers } = await submit(call, allocationCommand<never>(body, ''), body)
     const allocation = expectAllocation(result)
     headers.push('Location', `/api/v1/allocations/${formatId.allocation(allocation.id)}`)
-    return allocationAnswer(call, allocation, 201, headers)
+    return allocationAnswer(call, allocation, takenStatus(result), headers)
   },
 })
 
@@ -245,6 +249,7 @@ const bulk = defineRoute({
   },
   links: { undoChanges: { revision: '$response.header.IPAM-Revision' } },
   answers: {
+    200: { description: 'Every step was a repeat.', schema: schemas.BulkResult },
     201: { description: 'One allocation for each step.', schema: schemas.BulkResult },
     412: { description: 'The revision in the request is out of date.', schema: schemas.ErrorBody },
   },
@@ -252,7 +257,8 @@ const bulk = defineRoute({
     const command = bulkCommand(body, call.app.nowMs())
     await requireStepPermissions(call, command.steps)
     const { result, headers } = await submit(call, command, body)
-    return { status: 201, body: presentBulk(result, call.view.reads), headers }
+    const onlyRepeats = result.type === 'transaction' && result.results.every(isRepeated)
+    return { status: onlyRepeats ? 200 : 201, body: presentBulk(result, call.view.reads), headers }
   },
 })
 

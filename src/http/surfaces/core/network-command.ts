@@ -11,6 +11,7 @@ import {
 import { isFailure } from '../../../lib/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import { newCustomFields } from '../../commands/address-facts.js'
+import { holderOf } from '../../commands/holder-fields.js'
 import { requireId, requireIdOrStepRef } from '../../request/ids.js'
 import type { NetworkPatch, NewNetwork } from './schemas.js'
 
@@ -40,6 +41,7 @@ export function networkCommand<Ref extends StepReference>(
     ...(hasSubnet ? { subnet } : {}),
     ...(vlan ? { vlanClaimId: requireId('Number', vlan) } : {}),
     ...(body.all_usable ? { allUsable: true } : {}),
+    ...holderOf(body),
   }
 }
 
@@ -64,6 +66,8 @@ function placeAt<Ref>(cidr: string | Ref, body: NewNetworkInput<Ref>, prefix: st
       prefixLength,
       'it cannot be combined with cidr',
     )
+  if (body.holder !== undefined)
+    throw invalidValueError(`${prefix}holder`, body.holder, 'it needs parent in place of cidr')
   if (typeof cidr !== 'string') return { cidr }
   const parsed = parseCidr(cidr)
   if (isFailure(parsed)) throw invalidValueError(`${prefix}cidr`, cidr, parsed.reason)

@@ -1,8 +1,10 @@
 // Creates or changes a network together with its labels and its gateway's name, all or nothing.
+
 import type { Address, Command, Network, TransactionStep } from '../../../ledger/index.js'
 import { Refused } from '../../../service/index.js'
 import { requireStepPermissions } from '../../access/authorize.js'
 import type { Call } from '../../call.js'
+import { isRepeated } from '../../commands/holder-fields.js'
 import { expectNetwork, submit } from '../../commands/submit.js'
 import { requireAddress } from './allocation-command.js'
 import { forClusterVersion, networkUpdateCommand } from './network-command.js'
@@ -18,6 +20,8 @@ type Written = {
   readonly headers: string[]
   /** The allocation that was made for the gateway's name. */
   readonly allocatedId: number | null
+  /** Its holder had it already. */
+  readonly repeated: boolean
 }
 
 export async function submitNewNetwork(
@@ -97,5 +101,6 @@ async function submitSteps(
     network: expectNetwork(results.findLast(({ type }) => type === 'network') ?? result),
     headers,
     allocatedId: allocated?.type === 'allocation' ? allocated.allocation.id : null,
+    repeated: results.some(isRepeated),
   }
 }

@@ -6,6 +6,7 @@ import { COMMAND_ROWS_MAX, DEFAULT_VRF_NAME, type Network } from '../../../ledge
 import { Refused, visitInSlices } from '../../../service/index.js'
 import { listOf } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
+import { REPEATED } from '../../commands/holder-fields.js'
 import { submit } from '../../commands/submit.js'
 import { answerList, type ListSource, pageParameters } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
@@ -144,7 +145,10 @@ const createNetwork = defineRoute({
   example: { cidr: '10.0.0.0/24', description: 'Servers' },
   query: dryRunQuery,
   answers: {
-    200: dryRunAnswerNote,
+    200: {
+      description: `${REPEATED} With dry_run, what would happen.`,
+      schema: Type.Union([views.Network.schema, dryRunAnswerNote.schema]),
+    },
     201: { description: 'The new network.', schema: views.Network.schema },
   },
   handle: async (call, { query, body }) => {
@@ -152,8 +156,9 @@ const createNetwork = defineRoute({
     const tags = tagsWithLabels([], body, call.view.reads) ?? []
     const command = networkCommand<never>({ ...body, tags }, '')
     if (query.dry_run || body.dry_run) return answerDryRun(call, command)
-    const { network, headers, allocatedId } = await submitNewNetwork(call, command, body)
+    const { network, headers, allocatedId, repeated } = await submitNewNetwork(call, command, body)
     headers.push('Location', `/api/v1/networks/${formatId.network(network.id)}`)
+    if (repeated) return networkAnswer(call, network, 200, headers)
     headers.push('ETag', `"${etagOf(call, network)}"`)
     const context = { reads: call.view.reads, adopted: countAdopted(call, network, allocatedId) }
     return { status: 201, body: views.Network.toJson(network, context), headers }

@@ -1,6 +1,7 @@
 // Schemas for number pools of all kinds and their allocated numbers ("claims"). Field names match those of
 // /api/v1/rtrd-pools (route targets and distinguishers) where they overlap. A `view` defines a response object, each
 // field as [schema, getter].
+
 import { Type } from '@sinclair/typebox'
 import {
   type NumberClaim as Claim,
@@ -29,6 +30,7 @@ import {
   stringOrNull,
 } from '../../answer/schema-parts.js'
 import { nullableTimestampField, timestampField, view } from '../../answer/view.js'
+import { holderInput, holdersField } from '../../commands/holder-fields.js'
 import { rangeText } from '../../commands/number-text.js'
 import { formatId, formatNumberId } from '../../request/ids.js'
 import { ERROR_CLAUSE } from '../../request/validation.js'
@@ -126,6 +128,7 @@ export const NumberClaim = view<Claim, Pool & { readonly reads: Reads }>('Number
       return networks.length === 0 ? undefined : networks
     },
   ],
+  holders: holdersField,
 })
 
 const rangeLimit = Type.Union([rangeNumber, Type.String({ pattern: '^\\d{1,5}\\.\\d{1,5}$' })], {
@@ -158,6 +161,7 @@ export const NewNumber = Type.Object(
     allocated_to: Type.Optional(allocatedToSchema),
     // A single line of 1 to 100 characters.
     name: Type.Optional({ ...Type.String(singleLineOptions(1, 100)), nullable: true }),
+    ...holderInput,
   },
   {
     title: 'NewNumber',
@@ -166,8 +170,10 @@ export const NewNumber = Type.Object(
   },
 )
 
+const { holder: _holder, ...numberChanges } = NewNumber.properties
+
 export const NumberUpdate = Type.Object(
-  { ...NewNumber.properties, value: poolNumberSchema, revision: Type.Optional(revision) },
+  { ...numberChanges, value: poolNumberSchema, revision: Type.Optional(revision) },
   {
     title: 'NumberUpdate',
     description: '`value` names the number. Omitted fields are unchanged.',

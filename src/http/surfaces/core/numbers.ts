@@ -5,6 +5,7 @@ import { omitUndefined } from '../../../lib/index.js'
 import { expectResult, type ResultOf } from '../../../service/index.js'
 import { listOf } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
+import { REPEATED, takenStatus } from '../../commands/holder-fields.js'
 import { allocateNumberCommand, plainValue } from '../../commands/number-commands.js'
 import { submit } from '../../commands/submit.js'
 import { answerList, pageParameters, rowsOf } from '../../lists/lists.js'
@@ -28,11 +29,14 @@ const allocate = defineRoute({
   body: schemas.NewNumber,
   bodyOptional: true,
   example: { allocated_to: 'Guests' },
-  answers: { 201: { description: 'The number.', schema: schemas.NumberClaim.schema } },
+  answers: {
+    200: { description: REPEATED, schema: schemas.NumberClaim.schema },
+    201: { description: 'The number.', schema: schemas.NumberClaim.schema },
+  },
   handle: async (call, { body }) => {
     const command = allocateNumberCommand(poolNameOf(call, 'number'), body)
     const { result, headers } = await submit(call, command, body)
-    return numberAnswer(call, expectResult(result, 'number'), 201, headers)
+    return numberAnswer(call, expectResult(result, 'number'), takenStatus(result), headers)
   },
 })
 

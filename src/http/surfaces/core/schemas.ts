@@ -1,6 +1,7 @@
 // Request and error schemas of /api/v1.
 // `title` names a schema in the OpenAPI document; `nullable` is understood by Ajv and fast-json-stringify alike.
 // `singleLineOptions(min, max)` allows one line of text, `idSchema` takes an example id, and `noExtraFields` rejects unknown fields.
+
 import { type Static, Type } from '@sinclair/typebox'
 import { BULK_STEPS_MAX, HOLD_HOURS_MAX } from '../../../ledger/index.js'
 import {
@@ -17,6 +18,7 @@ import {
   ttlHours,
 } from '../../answer/schema-parts.js'
 import { customFields, factInputSchemas, location, vlanId } from '../../commands/address-facts.js'
+import { holderInput } from '../../commands/holder-fields.js'
 import { ERROR_CLAUSE } from '../../request/validation.js'
 import { Reservation, ReserveStep, UnreserveStep } from './reservation-view.js'
 import { Allocation } from './views.js'
@@ -106,6 +108,7 @@ export const NewNetworkStep = Type.Object({
   ),
   parent: Type.Optional(idSchema('net-123')),
   prefix_length: Type.Optional(prefixLength),
+  ...holderInput,
   vrf: Type.Optional(name),
   description: Type.Optional(description),
   tags: Type.Optional(tags),
@@ -128,6 +131,10 @@ export const networkChanges = {
 export const NetworkPatch = Type.Object(
   { ...networkChanges, ...labelFields, gateway_name: gatewayName },
   { title: 'NetworkPatch', minProperties: 1, ...noExtraFields },
+)
+
+const shared = Type.Optional(
+  Type.Boolean({ description: 'Further holders may join this single address, by its ip.' }),
 )
 
 export const NewAllocation = Type.Object(
@@ -168,6 +175,8 @@ export const NewAllocation = Type.Object(
     tags: Type.Optional(tags),
     ttl_hours: Type.Optional(ttlHours),
     ...factInputSchemas,
+    ...holderInput,
+    shared,
   },
   { title: 'NewAllocation', ...noExtraFields },
 )
@@ -178,6 +187,7 @@ export const AllocationPatch = Type.Object(
     description: Type.Optional(description),
     tags: Type.Optional(tags),
     ...factInputSchemas,
+    shared,
   },
   { title: 'AllocationPatch', minProperties: 1, ...noExtraFields },
 )

@@ -16,6 +16,7 @@ import { customFieldRoutes } from './custom-fields.js'
 import { effectsRoutes } from './effects.js'
 import { exportRoutes } from './exports.js'
 import { grantRoutes } from './grants.js'
+import { holderRoutes } from './holders.js'
 import { importRoutes } from './imports.js'
 import { memberRoutes } from './members.js'
 import { networkReshapeRoutes } from './network-reshape.js'
@@ -57,6 +58,7 @@ export const coreSurface: Surface = {
     ...rangeRoutes,
     ...numberRoutes,
     ...numberPoolRoutes,
+    ...holderRoutes,
     ...transactionRoutes,
     ...importRoutes,
     ...exportRoutes,

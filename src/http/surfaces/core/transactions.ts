@@ -5,6 +5,7 @@ import { expectResult } from '../../../service/index.js'
 import { requireStepPermissions } from '../../access/authorize.js'
 import { ApiError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
+import { isRepeated } from '../../commands/holder-fields.js'
 import { submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
 import { Block, IpPool } from '../pools/ip-schemas.js'
@@ -35,7 +36,10 @@ const transact = defineRoute({
     ],
   },
   answers: {
-    200: { description: 'Every step released something.', schema: TransactionResult },
+    200: {
+      description: 'Every step released something, or was a repeat.',
+      schema: TransactionResult,
+    },
     201: { description: 'One result for each step.', schema: TransactionResult },
     412: { description: 'The revision in the request is out of date.', schema: ErrorBody },
   },
@@ -45,9 +49,11 @@ const transact = defineRoute({
     const { result, headers } = await submit(call, { type: 'transaction', steps }, body)
     const { results } = expectResult(result, 'transaction')
     const rendered = results.map(stepResult => presentResult(call, stepResult))
-    const onlyReleases = steps.every(step => permissionOfStep(step) === 'release')
+    const isNothingNew = steps.every(
+      (step, index) => permissionOfStep(step) === 'release' || isRepeated(results[index] ?? result),
+    )
     return {
-      status: onlyReleases ? 200 : 201,
+      status: isNothingNew ? 200 : 201,
       body: `{"results":[${rendered.join(',')}]}`,
       headers,
     }

@@ -8,6 +8,7 @@ import {
   type Fullness as FullnessFigures,
   formatAddress,
   formatCidr,
+  isShared,
   type Network as NetworkRow,
   type NetworkStatistics,
   type Vrf as VrfRow,
@@ -25,6 +26,7 @@ import {
 } from '../../answer/schema-parts.js'
 import { nullableTimestampField, timestampField, type ViewFields, view } from '../../answer/view.js'
 import { customFieldsResponse } from '../../commands/address-facts.js'
+import { holdersField } from '../../commands/holder-fields.js'
 import { formatId, formatNumberId } from '../../request/ids.js'
 import { gatewayHostOf } from './network-gateway.js'
 import { labelOf } from './network-labels.js'
@@ -173,6 +175,7 @@ export const Network = view<NetworkRow, NetworkContext>('Network', {
     ),
     (_, { adopted }) => adopted || undefined,
   ],
+  holders: holdersField,
 })
 
 type StatsContext = NetworkStatistics & { readonly reads: Reads }
@@ -270,6 +273,11 @@ export const Allocation = view<AllocationRow, Reads>('Allocation', {
       }),
     ),
     duplicatesOf,
+  ],
+  holders: holdersField,
+  shared: [
+    flag('true if further holders may join it, else omitted.'),
+    allocation => isShared(allocation) || undefined,
   ],
 })
 

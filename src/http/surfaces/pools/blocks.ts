@@ -3,6 +3,7 @@
 import { Type } from '@sinclair/typebox'
 import { formatCidr } from '../../../ledger/index.js'
 import { expectResult } from '../../../service/index.js'
+import { takenStatus } from '../../commands/holder-fields.js'
 import { allocateBlockCommand } from '../../commands/pool-commands.js'
 import { submit } from '../../commands/submit.js'
 import { answerInnerList, pageParameters } from '../../lists/lists.js'
@@ -25,13 +26,20 @@ const allocate = defineRoute({
   scoped: true,
   body: schemas.NewBlock,
   example: { prefix_length: 30, allocated_to: 'router-1' },
-  answers: { 200: { description: 'The block.', schema: schemas.Block.schema } },
+  answers: {
+    200: {
+      description: 'The block. With a holder: the one that it already has.',
+      schema: schemas.Block.schema,
+    },
+    201: { description: 'The new block of a holder.', schema: schemas.Block.schema },
+  },
   handle: async (call, { body }) => {
     const command = allocateBlockCommand(poolNameOf(call, 'ip'), body)
     const { result, headers } = await submit(call, command, body)
     const { allocation, network } = expectResult(result, 'block')
     headers.push('ETag', `"${allocation.revision}"`)
-    return { status: 200, body: schemas.Block.toJson(allocation, network), headers }
+    const status = body.holder === undefined ? 200 : takenStatus(result)
+    return { status, body: schemas.Block.toJson(allocation, network), headers }
   },
 })
 

@@ -1,5 +1,6 @@
 // Request and response schemas for IP pools and their blocks. A `view` defines a response object, each field as
 // [schema, getter]. `enumSchemaOf` makes an enum schema, and `noExtraFields` rejects unknown fields.
+
 import { type Static, Type } from '@sinclair/typebox'
 import {
   type Allocation,
@@ -31,6 +32,7 @@ import {
 } from '../../answer/schema-parts.js'
 import { timestamp as timeText } from '../../answer/timestamps.js'
 import { timestampField, view } from '../../answer/view.js'
+import { holderInput, holdersField } from '../../commands/holder-fields.js'
 import { allocationListSchema } from './schemas.js'
 
 /** Largest block whose addresses are listed individually. */
@@ -122,6 +124,7 @@ export const Block = view<Allocation, Network>(
       Type.Optional(Type.String(timestampOptions)),
       ({ expiresMs }) => (expiresMs === null ? undefined : timeText(expiresMs)),
     ],
+    holders: holdersField,
   },
   { description: '`expires_at` is omitted if it never expires.' },
 )
@@ -194,6 +197,7 @@ export const NewBlock = Type.Object(
     description: Type.Optional(description),
     allocated_to: Type.Optional(allocatedToSchema),
     ttl_hours: Type.Optional(ttlHours),
+    ...holderInput,
   },
   { title: 'NewBlock', ...noExtraFields },
 )

@@ -1,5 +1,6 @@
 // Request and response schemas for route target (RT) and route distinguisher (RD) pools and their values. In the value
 // 65000:1000, 65000 is the pool's `admin_value`. A `view` gives each response field as [schema, getter].
+
 import { Type } from '@sinclair/typebox'
 import {
   formatNumber,
@@ -19,6 +20,7 @@ import {
   stringOrNull,
 } from '../../answer/schema-parts.js'
 import { timestampField, view } from '../../answer/view.js'
+import { holderInput, holdersField } from '../../commands/holder-fields.js'
 import { rangeText } from '../../commands/number-text.js'
 import { allocationListSchema } from './schemas.js'
 
@@ -58,6 +60,7 @@ export const RtrdValue = view<NumberClaim, NumberPool>('RtrdValue', {
   allocated_to: [stringOrNull, number => number.owner],
   status: [Type.String({ enum: ['allocated', 'released'] }), number => number.status],
   allocated_at: timestampField(number => number.allocatedMs),
+  holders: holdersField,
 })
 
 export const RtrdPoolDetail = Type.Object(
@@ -89,7 +92,11 @@ export const RtrdPoolPatch = Type.Object(
 )
 
 export const NewRtrdValue = Type.Object(
-  { description: Type.Optional(description), allocated_to: Type.Optional(allocatedToSchema) },
+  {
+    description: Type.Optional(description),
+    allocated_to: Type.Optional(allocatedToSchema),
+    ...holderInput,
+  },
   { title: 'NewRtrdValue', ...noExtraFields },
 )
 

@@ -4,6 +4,7 @@
 import { Type } from '@sinclair/typebox'
 import { formatNumber } from '../../../ledger/index.js'
 import { expectResult } from '../../../service/index.js'
+import { takenStatus } from '../../commands/holder-fields.js'
 import { allocateNumberCommand, plainValue } from '../../commands/number-commands.js'
 import { submit } from '../../commands/submit.js'
 import { answerInnerList, pageParameters } from '../../lists/lists.js'
@@ -32,13 +33,20 @@ const allocate = defineRoute({
   body: schemas.NewRtrdValue,
   bodyOptional: true,
   example: { allocated_to: 'Customer A' },
-  answers: { 200: { description: 'The value.', schema: schemas.RtrdValue.schema } },
+  answers: {
+    200: {
+      description: 'The value. With a holder: the one that it already has.',
+      schema: schemas.RtrdValue.schema,
+    },
+    201: { description: 'The new value of a holder.', schema: schemas.RtrdValue.schema },
+  },
   handle: async (call, { body }) => {
     const command = allocateNumberCommand(await rtrdPoolNameForWrite(call), body)
     const { result, headers } = await submit(call, command, body)
     const { number, pool } = expectResult(result, 'number')
     headers.push('ETag', `"${number.revision}"`)
-    return { status: 200, body: schemas.RtrdValue.toJson(number, pool), headers }
+    const status = body.holder === undefined ? 200 : takenStatus(result)
+    return { status, body: schemas.RtrdValue.toJson(number, pool), headers }
   },
 })
 

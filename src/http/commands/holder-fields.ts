@@ -1,0 +1,42 @@
+// What the requests and answers of addresses, blocks, networks and numbers have in common about holders.
+import { Type } from '@sinclair/typebox'
+import { HOLDER_BYTES_MAX, holdersOf, type Result } from '../../ledger/index.js'
+import { singleLineOptions } from '../answer/schema-parts.js'
+
+export const holderName = Type.String({
+  ...singleLineOptions(1, HOLDER_BYTES_MAX),
+  examples: ['prod/web-1'],
+})
+
+/** An empty name is refused: a script with an unset variable would else take something new on each run. */
+export const holderInput = {
+  holder: Type.Optional(
+    Type.String({
+      ...holderName,
+      description: `A name to ask by, of at most ${HOLDER_BYTES_MAX} bytes. Asking again gives the same, with 200.`,
+    }),
+  ),
+}
+
+export const holdersField = [
+  Type.Optional(Type.Array(Type.String(), { description: 'Who holds it. Omitted if nobody.' })),
+  (thing: Parameters<typeof holdersOf>[0]) => {
+    const names = holdersOf(thing)
+    return names.length === 0 ? undefined : names
+  },
+] as const
+
+export const REPEATED = 'What the holder already has.'
+
+/** Omitted when not given, so that older nodes understand the command. */
+export function holderOf({ holder }: { readonly holder?: string }): { holder?: string } {
+  return holder === undefined ? {} : { holder }
+}
+
+export function isRepeated({ repeated }: Result): boolean {
+  return repeated === true
+}
+
+export function takenStatus(result: Result): 200 | 201 {
+  return isRepeated(result) ? 200 : 201
+}
