@@ -69,7 +69,7 @@ const listHolders = defineRoute({
   }),
   answers: { 200: { description: 'One page.', schema: HolderList } },
   handle: async (call, { query }) => {
-    const { reads, appliedIndex } = await call.awaitRead()
+    const { reads } = await call.awaitRead()
     const { prefix = null, name = null, network_id: id, pool, limit = HOLDERS_PER_COMMAND } = query
     // No network has the id 0, so a malformed one matches nothing, as an unknown one does.
     const networkId = id === undefined ? null : (parseId('Network', id) ?? 0)
@@ -80,7 +80,7 @@ const listHolders = defineRoute({
     const body = {
       holders: entries.slice(0, limit).map(entry => Holder.toObject(entry, heldBy(entry, reads))),
       next: writeCursor(last === undefined ? null : holderCursor(last)),
-      revision: appliedIndex(),
+      revision: call.view.appliedIndex(),
     }
     return { status: 200, body: JSON.stringify(body) }
   },
