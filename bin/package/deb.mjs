@@ -60,6 +60,9 @@ function placeProgram(tree, image) {
   rmSync(join(tree, 'LICENSE'))
   move('.', 'usr/lib/ipam')
   symlinkSync('../lib/ipam/ipam', join(image, 'usr/bin/ipam'))
+  // Where Debian's container runtimes look for plugins.
+  mkdirSync(join(image, 'usr/lib/cni'))
+  symlinkSync('../ipam/ipam-cni', join(image, 'usr/lib/cni/ipam-cni'))
 }
 
 function placeService(image) {

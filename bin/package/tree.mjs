@@ -1,5 +1,5 @@
-// The directory that both packages contain: the program, its Node, and a launcher that works wherever it is.
-import { existsSync } from 'node:fs'
+// The directory that both packages contain: the program, its Node, and launchers that work wherever it is.
+import { chmodSync, existsSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { root } from '../prepare/steps.mjs'
 import { copy, EXECUTABLE, filesIn, PLAIN, readManifest, write } from './files.mjs'
@@ -18,7 +18,11 @@ export function writeTree(tree) {
     copy(join(root, path), join(tree, path), SCRIPT.test(path) ? EXECUTABLE : PLAIN)
   const { name, version, license, type } = manifest
   write(join(tree, 'package.json'), `${JSON.stringify({ name, version, license, type })}\n`)
-  copy(join(root, 'bin', 'package', 'launcher.sh'), join(tree, 'ipam'), EXECUTABLE)
+  const launcher = readFileSync(join(root, 'bin', 'package', 'launcher.sh'), 'utf8')
+  for (const [program, script] of Object.entries(manifest.bin)) {
+    write(join(tree, program), launcher.replace(manifest.bin.ipam, script))
+    chmodSync(join(tree, program), EXECUTABLE)
+  }
   copy(process.execPath, join(tree, 'libexec', 'node'), EXECUTABLE)
 
   const modules = runtimeModules()

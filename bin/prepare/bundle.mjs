@@ -87,6 +87,7 @@ const launcher = {
 export async function bundle() {
   const builds = [
     launcher,
+    { ...launcher, entryPoints: ['bin/ipam-cni.ts'], supported: parts.supported },
     { ...parts, entryPoints: ['bin/commands.ts'], plugins: [splitOffNode] },
     { ...parts, entryPoints: { node: 'src/node/index.ts' }, plugins: [expressRouterOnly] },
     { ...modules, entryPoints: ['bin/cluster.ts', ...workerSources('src')], splitting: true },

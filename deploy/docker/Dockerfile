@@ -13,7 +13,7 @@ RUN npm pack --loglevel=error \
 
 FROM docker.io/library/node:${NODE}-slim
 COPY --from=build /opt/ipam /opt/ipam
-RUN ln -s /opt/ipam/bin/ipam /usr/local/bin/ipam && install -d -o 1000 -g 1000 -m 700 /data
+RUN ln -s /opt/ipam/bin/ipam /opt/ipam/bin/ipam-cni /usr/local/bin/ && install -d -o 1000 -g 1000 -m 700 /data
 # The user `node`. By number, so that Kubernetes can see that it is not root.
 USER 1000:1000
 # Environment variables override the configuration file.

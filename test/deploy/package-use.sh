@@ -15,3 +15,6 @@ get '/api/reports/inventory?format=pdf' > report.pdf
 echo "PDF with $(grep -aoE 'SourceSans|NotoSansSC' report.pdf | sort -u | xargs)"
 
 ipam backup all.backup >&2 && ipam check all.backup >&2 && echo 'backup'
+
+program=$(readlink -f "$(command -v ipam)")
+CNI_COMMAND=VERSION "$program-cni" < /dev/null | grep -q supportedVersions && echo 'CNI plugin'

@@ -29,6 +29,7 @@ const USED = [
   'workbook written and read',
   'PDF with NotoSansSC SourceSans',
   'backup',
+  'CNI plugin',
 ]
 const RUNNING = [
   'ipam: the node is running. Its options are in /etc/ipam/cluster.yaml.',

@@ -1,0 +1,143 @@
+// What each CNI command asks of the cluster.
+import { BlockList, isIPv6 } from 'node:net'
+import type { Api } from '../../client/index.js'
+import { type Calls, contains, findNetwork, findRange, withPrefixLength } from '../cluster.js'
+import { CniError } from './cni-error.js'
+import { addressOf, type Configuration, demand, type Options } from './configuration.js'
+import { argument, attachmentName, holderName, nodePrefix, podHostname } from './holder-names.js'
+
+type Place = { readonly network: Api.Network; readonly range: Api.Range | null }
+
+export async function add(calls: Calls, configuration: Configuration): Promise<object> {
+  const { cniVersion, ipam } = configuration
+  const details = { holder: holderName(ipam), hostname: podHostname() }
+  const wanted = wantedAddresses(configuration)
+  const places = await findPlaces(calls, ipam)
+  const steps = places.map((place, position) => ({
+    allocate: { ...placeFields(place, wanted[position]), ...details },
+  }))
+  const path = '/api/v1/transactions'
+  const { results } = await calls.call({ method: 'POST', path, body: { steps } })
+  const ips = places.map(({ network }, position) => {
+    const { ip } = results[position] as Api.Allocation
+    return {
+      ...(cniVersion.startsWith('0.') && { version: isIPv6(ip) ? '6' : '4' }),
+      address: withPrefixLength(ip, network.cidr),
+      gateway: network.gateway ?? undefined,
+    }
+  })
+  return { cniVersion, ips, routes: ipam.routes ?? [], dns: ipam.dns ?? {} }
+}
+
+function placeFields({ network, range }: Place, ip: string | undefined): Api.AllocateStep {
+  if (range === null) return { network_id: network.id, ip }
+  if (ip === undefined) return { range_id: range.id }
+  demand(isInRange(range, ip), `${ip} is not in the range ${range.first}-${range.last}`)
+  return { network_id: network.id, ip }
+}
+
+/** For each configured network, the address that the runtime asks for, if any. */
+function wantedAddresses({ ipam, runtimeConfig, args }: Configuration): (string | undefined)[] {
+  const texts = runtimeConfig?.ips ?? args?.cni?.ips ?? argument('IP')?.split(',') ?? []
+  const wanted: (string | undefined)[] = []
+  for (const text of texts) {
+    const ip = addressOf(text)
+    const position = ipam.networks.findIndex(({ cidr }) => contains(cidr, ip))
+    const cidr = ipam.networks[position]?.cidr
+    demand(cidr !== undefined, `${text} is not an address in any of ipam.networks`)
+    demand(
+      [ip, withPrefixLength(ip, cidr)].includes(text),
+      `${text} does not have the prefix length of ${cidr}`,
+    )
+    demand(wanted[position] === undefined, `an interface can have only one address in ${cidr}`)
+    wanted[position] = ip
+  }
+  return wanted
+}
+
+/** Looks up no network, so that a container can go after its network has. */
+export async function del(calls: Calls, { ipam }: Configuration): Promise<void> {
+  if (ipam.sticky) return
+  const body = { name: holderName(ipam) }
+  await calls.call({ method: 'POST', path: '/api/v1/holders/release', body })
+}
+
+export async function check(calls: Calls, { ipam, prevResult }: Configuration): Promise<void> {
+  const name = holderName(ipam)
+  demand(prevResult != null, 'CHECK needs prevResult')
+  const { holders } = await calls.call({ method: 'GET', path: '/api/v1/holders', query: { name } })
+  const addresses = (prevResult.ips ?? []).map(({ address }) => addressOf(address))
+  // Addresses outside these networks are other plugins'.
+  for (const { cidr } of ipam.networks) {
+    const [used, held] = [addresses, holders.map(({ value }) => value)].map(
+      ips => ips.filter(ip => contains(cidr, ip)).join(', ') || null,
+    )
+    if (held !== null && held === used) continue
+    const facts = `${name} holds ${held ?? 'nothing'}, and prevResult has ${used ?? 'nothing'}`
+    throw new CniError('notHeld', `in ${cidr}, ${facts}`)
+  }
+}
+
+export async function gc(calls: Calls, configuration: Configuration): Promise<void> {
+  const valid = configuration['cni.dev/valid-attachments']
+  demand(valid !== undefined, 'GC needs cni.dev/valid-attachments')
+  const prefix = nodePrefix(configuration.ipam)
+  // First of all, as what is taken after this read stays.
+  const { holders, revision } = await readHolders(calls, prefix)
+  const names = (valid ?? []).map(attachment => attachmentName(prefix, attachment))
+  for (const { network, range } of await findPlaces(calls, configuration.ipam)) {
+    // The rest of the network may serve another configuration, whose attachments are not listed.
+    const others = holders.filter(
+      ({ network_id, value }) =>
+        network_id === network.id && range !== null && !isInRange(range, value),
+    )
+    const keep = [...names, ...others.map(({ name }) => name)]
+    let after: string | undefined
+    do {
+      const body = { prefix, keep, revision, network_ids: [network.id], after }
+      const { next } = await calls.call({ method: 'POST', path: '/api/v1/holders/keep', body })
+      after = next ?? undefined
+    } while (after !== undefined)
+  }
+}
+
+/** The look-up needs what ADD does: a majority, a valid token and the networks. */
+export async function status(calls: Calls, { ipam }: Configuration): Promise<void> {
+  await findPlaces(calls, ipam).catch((error: Error) => {
+    throw new CniError('unavailable', error.message)
+  })
+}
+
+async function findPlaces(calls: Calls, { networks }: Options): Promise<Place[]> {
+  const places = await Promise.all(
+    networks.map(async ({ range, ...source }) => {
+      const network = await findNetwork(calls, source)
+      return { network, range: range === undefined ? null : await findRange(calls, network, range) }
+    }),
+  )
+  for (const [position, { network }] of places.entries()) {
+    const isFirst = places.findIndex(other => other.network.id === network.id) === position
+    demand(isFirst, `ipam.networks has ${network.cidr} twice`)
+  }
+  return places
+}
+
+/** @returns all pages, with the revision of the first */
+async function readHolders(calls: Calls, prefix: string) {
+  const readPage = (after?: string) =>
+    calls.call({ method: 'GET', path: '/api/v1/holders', query: { prefix, after } })
+  let page = await readPage()
+  const all = { revision: page.revision, holders: [...page.holders] }
+  while (page.next !== null) {
+    page = await readPage(page.next)
+    all.holders.push(...page.holders)
+  }
+  return all
+}
+
+function isInRange({ first, last }: Api.Range, ip: string): boolean {
+  const family = isIPv6(first) ? 'ipv6' : 'ipv4'
+  const list = new BlockList()
+  list.addRange(first, last, family)
+  return list.check(ip, family)
+}
