@@ -52,6 +52,8 @@ for (const main of [
       '-ec',
       'ip link add wire type veth peer name far; for link in lo wire far; do ip link set $link up; done',
     )
+    // Without an address of its own, a bridge takes that of a port, and fails its own CHECK when another port joins.
+    await host.run('ip', 'link', 'add', 'cni0', 'address', '02:00:00:00:00:01', 'type', 'bridge')
     const enter = `--net=${host.path}`
     const serve = [process.execPath, ipamProgram(), 'serve', '--data-dir', join(directory, 'data')]
     killOnTeardown(t, spawn('nsenter', [enter, ...serve], { env, stdio: 'ignore' }))

@@ -188,7 +188,7 @@ t.test('if one network is full, nothing is taken in the other', async t => {
   t.same((await host.holders()).sort(), ['a/eth0 10.4.0.2', 'a/eth0 fd00:4::1'])
 })
 
-t.test('every answer is lost once', async t => {
+t.test('two answers in three are lost', async t => {
   const host = await makeHost('lossy', { cidr: '10.5.0.0/24' })
   let count = 0
   const ipam = await startProxy(t, () => count++ % 3 === 2)
@@ -199,11 +199,11 @@ t.test('every answer is lost once', async t => {
 })
 
 t.test('after a reboot, GC frees what this node has lost, and nothing else', async t => {
-  const host = await makeHost('node-1', { cidr: '10.6.0.0/24' }, { cidr: '10.6.1.0/24' })
+  const host = await makeHost('host-1', { cidr: '10.6.0.0/24' }, { cidr: '10.6.1.0/24' })
   const ipam = { networks: [{ cidr: '10.6.0.0/24' }] }
   for (const id of ['gone', 'running']) await host.run('ADD', id, { ipam })
   await host.run('ADD', 'elsewhere', { ipam: { networks: [{ cidr: '10.6.1.0/24' }] } })
-  await host.run('ADD', 'a', { ipam: { ...ipam, node_file: fileWith('node-10', 'node-10') } })
+  await host.run('ADD', 'a', { ipam: { ...ipam, node_file: fileWith('host-10', 'host-10') } })
   let late: Promise<unknown> | undefined
   const proxy = await startProxy(t, async path => {
     if (path.startsWith('/api/v1/networks')) late ??= host.run('ADD', 'late', { ipam })
@@ -218,7 +218,7 @@ t.test('after a reboot, GC frees what this node has lost, and nothing else', asy
   )
   t.same(await host.run('GC', '', { 'cni.dev/valid-attachments': null }), DONE)
   t.same(await host.holders(), [])
-  t.same(await holders('cni/node-10/'), ['a/eth0 10.6.0.3'])
+  t.same(await holders('cni/host-10/'), ['a/eth0 10.6.0.3'])
 })
 
 t.test('a revoked token is a fault of the configuration', async t => {
