@@ -13,6 +13,7 @@ const allocationFields = [
   'description',
   'tags',
   'custom_fields',
+  'holders',
 ] as const
 
 /** The fields of each kind of entry. */
@@ -31,11 +32,12 @@ export const fieldsByEntryKind = {
     'all_usable',
     /** The pool whose number `vlan` is; unset if the network has only the number. */
     'vlan_pool',
+    'holders',
   ],
   /** Extra data for a network that is a region: a 10.X.Y.0/24, where X identifies the country. */
   region: ['vrf', 'network', 'name', 'owner', 'status'],
   /** With `outside`, it lies in no network, and an import makes none for it. */
-  address: ['vrf', 'network', 'address', ...allocationFields, 'outside'],
+  address: ['vrf', 'network', 'address', ...allocationFields, 'outside', 'shared'],
   /** A run: one allocation of several addresses. */
   range: [...range, ...allocationFields],
   /** A part of a network from which single addresses are handed out. */
@@ -73,7 +75,7 @@ export const fieldsByEntryKind = {
     'description',
     ...details,
   ],
-  number: ['pool', 'kind', 'number', 'name', 'owner', 'description', ...details],
+  number: ['pool', 'kind', 'number', 'name', 'owner', 'description', ...details, 'holders'],
 } as const
 
 export type EntryKind = keyof typeof fieldsByEntryKind
@@ -122,6 +124,8 @@ const columnOrder: readonly EntryField[] = [
   'outside',
   'host_owner',
   'host_description',
+  'holders',
+  'shared',
 ]
 
 export function entryFieldText(entry: Entry, field: EntryField): string | null {

@@ -9,6 +9,7 @@ export { type Counts, PART_ROWS, PlanParts, type ShownRow, unpackRows } from './
 export {
   type FieldChange,
   type Holder,
+  type HolderPlace,
   type MergeMode,
   mergeModes,
   type NumberPoolView,

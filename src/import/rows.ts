@@ -27,6 +27,8 @@ export type ItemDetails = {
   readonly tags?: readonly string[]
   readonly customFields?: Fields
 }
+/** Only a single address that is `shared` has more than one holder. The list is never empty. */
+export type Held = { readonly holders?: readonly string[]; readonly shared?: true }
 /** An entry of the tag catalogue, such as `tenant=acme` with the title "Acme, Inc.". */
 export type TagItem = {
   readonly type: 'tag'
@@ -65,7 +67,7 @@ export type NetworkItem = {
   readonly holdHours?: number | null
   readonly tags: readonly string[]
   readonly customFields: Fields
-}
+} & Held
 export type AddressItem = {
   readonly type: 'address'
   readonly vrf: string | null
@@ -95,7 +97,7 @@ export type AddressItem = {
   readonly location: string | null
   readonly tags: readonly string[]
   readonly customFields: Fields
-}
+} & Held
 export type RangeItem = {
   readonly type: 'range'
   readonly vrf: string | null
@@ -172,7 +174,8 @@ export type NumberItem = {
   readonly name: string | null
   readonly description: string | null
   readonly owner: string | null
-} & ItemDetails
+} & ItemDetails &
+  Held
 /** Something that a row asks to import. */
 export type Item =
   | TagItem

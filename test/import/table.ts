@@ -18,6 +18,7 @@ const emptyState: PlanningState = {
   networkIn: () => null,
   ranges: () => [],
   vlanPoolOf: () => null,
+  hasHolder: () => false,
   hasVrf: name => name === 'default',
   rdOfVrf: () => null,
   vrfWithRd: () => null,

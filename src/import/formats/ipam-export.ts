@@ -3,6 +3,8 @@
 
 import {
   addressBits,
+  checkHolder,
+  HOLDERS_MAX,
   isOldVlanLink,
   type NumberKind,
   numberKinds,
@@ -15,7 +17,14 @@ import { cidrOf } from '../cidr-cell.js'
 import { readDateCell } from '../date-cell.js'
 import { excerptOf } from '../fitting.js'
 import { addressFrom } from '../plan/merge-fields.js'
-import { type Fields, type Item, type RowEmitter, type RowType, rowTypes } from '../rows.js'
+import {
+  type Fields,
+  type Held,
+  type Item,
+  type RowEmitter,
+  type RowType,
+  rowTypes,
+} from '../rows.js'
 import type { Cell, Sheet, SheetRow } from '../sheet.js'
 import type { TableFormat, TextFormat } from './format.js'
 import { parseJson } from './json-values.js'
@@ -153,7 +162,7 @@ function itemOf(entry: string, get: FieldGetter): Item | SkippedEntry {
   const common = () => ({
     vrf,
     description,
-    tags: tagsIn(get('tags')),
+    tags: listIn(get('tags'), 'tags'),
     customFields: fieldsIn(get('custom_fields')),
   })
   switch (entry) {
@@ -170,6 +179,7 @@ function itemOf(entry: string, get: FieldGetter): Item | SkippedEntry {
         gateway: gateway === null ? null : addressIn(gateway),
         vlanId,
         holdHours: numberIn(get, 'hold_hours'),
+        ...holdersIn(get),
       }
     }
     case 'address':
@@ -182,6 +192,7 @@ function itemOf(entry: string, get: FieldGetter): Item | SkippedEntry {
         vlanId: null,
         ...common(),
         ...allocationFieldsIn(get),
+        ...holdersIn(get, flagIn(get, 'shared')),
         ...(flagIn(get, 'outside') && { outside: true }),
       }
     case 'named-range':
@@ -193,13 +204,21 @@ function itemOf(entry: string, get: FieldGetter): Item | SkippedEntry {
       }
     case 'range': {
       const [first, last] = [addressIn(get('address')), addressIn(get('last_address'))]
-      return { type: 'range', ...common(), ...allocationFieldsIn(get), first, last }
+      return {
+        type: 'range',
+        ...common(),
+        ...allocationFieldsIn(get),
+        ...holdersIn(get),
+        first,
+        last,
+      }
     }
     case 'block':
       return {
         type: 'block',
         ...common(),
         ...allocationFieldsIn(get),
+        ...holdersIn(get),
         network: cidrIn(get),
         cidr: cidrIn(get, 'block'),
       }
@@ -224,6 +243,7 @@ function itemOf(entry: string, get: FieldGetter): Item | SkippedEntry {
       return {
         ...{ type: 'number', kind: kindIn(get), pool: get('pool'), value: get('number') ?? '' },
         ...{ name: get('name'), description, owner: get('owner') },
+        ...holdersIn(get),
         ...detailsIn(get),
       }
     default:
@@ -232,7 +252,7 @@ function itemOf(entry: string, get: FieldGetter): Item | SkippedEntry {
 }
 
 function detailsIn(get: FieldGetter) {
-  const [tags, customFields] = [tagsIn(get('tags')), fieldsIn(get('custom_fields'))]
+  const [tags, customFields] = [listIn(get('tags'), 'tags'), fieldsIn(get('custom_fields'))]
   return { title: get('title'), tags, customFields }
 }
 
@@ -247,6 +267,15 @@ function allocationFieldsIn(get: FieldGetter) {
     expiresMs: expiryIn(get),
     prefixLength: network === null ? null : Number(cidrIn(get).split('/')[1]),
   }
+}
+
+function holdersIn(get: FieldGetter, isShared = false): Held {
+  const holders = [...new Set(listIn(get('holders'), 'holders'))]
+  const invalid = holders.find(name => checkHolder(name) !== null)
+  if (invalid !== undefined) throwInvalid(invalid, 'a valid name of a holder')
+  if (holders.length > (isShared ? HOLDERS_MAX : 1))
+    throw new InvalidValue(`only a shared address has several holders, and at most ${HOLDERS_MAX}`)
+  return { ...(holders.length > 0 && { holders }), ...(isShared && { shared: true }) }
 }
 
 function reservationIn(get: FieldGetter): Item {
@@ -318,11 +347,11 @@ function kindIn(get: FieldGetter): NumberKind {
   )
 }
 
-function tagsIn(text: string | null): readonly string[] {
+function listIn(text: string | null, what: string): readonly string[] {
   if (text === null) return []
   if (!text.startsWith('[')) return text.split(/,\s*/)
-  const tags = jsonIn(text) as unknown[]
-  return tags.every(tag => typeof tag === 'string') ? tags : throwInvalid(text, 'a list of tags')
+  const list = jsonIn(text) as unknown[]
+  return list.every(one => typeof one === 'string') ? list : throwInvalid(text, `a list of ${what}`)
 }
 
 function fieldsIn(text: string | null): Fields {

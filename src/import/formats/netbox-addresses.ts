@@ -11,7 +11,7 @@ import { aggregateMarker, storedFieldsOf } from '../../lib/index.js'
 import { readAddress } from '../address-cell.js'
 import { cidrOf } from '../cidr-cell.js'
 import { prefixContaining } from '../plan/networks.js'
-import type { RowEmitter } from '../rows.js'
+import type { Held, RowEmitter } from '../rows.js'
 import { firstAtOrAfter } from '../sorted.js'
 import type { NetboxNumbers } from './netbox-numbers.js'
 import {
@@ -22,6 +22,7 @@ import {
   type Reader,
   uniqueNames,
 } from './netbox-objects.js'
+import { sharedHolders } from './netbox-shared.js'
 
 export function addressSpaceReaders(
   lists: Lists,
@@ -34,7 +35,7 @@ export function addressSpaceReaders(
     ['ipam/prefixes', (one, row) => space.prefix(row, one)],
     ['ipam/aggregates', (one, row) => space.prefix(row, one)],
     ['ipam/ip-ranges', (one, row) => space.range(row, one)],
-    ['ipam/ip-addresses', (one, row) => space.address(row, one), space.insidesFirst()],
+    ['ipam/ip-addresses', (one, row) => space.address(row, one), space.ordered],
   ]
 }
 
@@ -45,6 +46,9 @@ class AddressSpace {
   readonly #networks: ReadonlySet<string>
   readonly #lengths: readonly number[]
   readonly #addresses: ReadonlyMap<number | undefined, NetboxObject>
+  readonly #held: ReadonlyMap<NetboxObject, Held>
+  /** The addresses, in the order in which they are read. */
+  readonly ordered: readonly NetboxObject[]
   /** The addresses of each VRF and family, ascending. */
   readonly #used = new Map<string, bigint[]>()
 
@@ -66,6 +70,11 @@ class AddressSpace {
     const lengths = [...this.#networks].map(key => Number(key.split('/').at(-1)))
     this.#lengths = [...new Set(lengths)].filter(Number.isInteger).sort((a, b) => b - a)
     this.#addresses = new Map(addresses.map(one => [one.id, one]))
+    this.ordered = this.#insidesFirst()
+    this.#held = sharedHolders(
+      this.ordered,
+      one => `${this.#vrfOf(one)} ${addressIn(one.address)?.ip}`,
+    )
     for (const one of lists['ipam/ip-ranges']?.length ? addresses : []) {
       const address = addressIn(one.address)
       const key = `${this.#vrfOf(one)} ${address?.family}`
@@ -152,6 +161,7 @@ class AddressSpace {
       row,
       {
         ...{ ...fields, ip: address.ip, hostname, hasOwnMask: true, outside: true },
+        ...this.#held.get(object),
         ...(inside && insideIp && { natInside: { vrf: this.#vrfOf(inside), ip: insideIp } }),
       },
       nat && !insideIp ? [`its inside address ${nat.address} is missing, so it has no NAT`] : [],
@@ -159,7 +169,7 @@ class AddressSpace {
   }
 
   /** The addresses in an order in which the inside address of a NAT mapping exists before its outside one. */
-  insidesFirst(): NetboxObject[] {
+  #insidesFirst(): NetboxObject[] {
     const ordered = new Set<NetboxObject>()
     for (const address of this.lists['ipam/ip-addresses'] ?? []) {
       const chain = new Set<NetboxObject>()

@@ -10,16 +10,19 @@ import {
   formatAddress,
   formatCidr,
   type HostCidr,
+  holdersOf,
   isSingleAddress,
   networkRange,
   rangeContains,
   usableRange,
 } from '../../ledger/index.js'
+import { excerptOf } from '../fitting.js'
 import { ROWS_MAX } from '../limits.js'
 import type { PackedRows } from '../packed-rows.js'
 import { tooLarge } from '../refusal.js'
 import type { AddressItem, ItemRow, RangeItem, ReservationItem } from '../rows.js'
 import { AddressIndex, ascending } from './address-index.js'
+import { type HolderPlanner, withStoredHolders } from './holders.js'
 import {
   firstAddressOf,
   type ImpliedNetworks,
@@ -65,6 +68,7 @@ export class AddressPlanner {
     readonly rows: PackedRows,
     readonly prefixes: PrefixPlanner,
     readonly implied: ImpliedNetworks,
+    readonly holders: HolderPlanner,
     readonly mergeMode: MergeMode,
   ) {
     this.state = prefixes.state
@@ -106,9 +110,11 @@ export class AddressPlanner {
     if (network !== null && item.type === 'address' && item.vlanId !== null)
       this.implied.addVlan(vrf, network, item.vlanId)
     const seenAt = this.#index.add(vrf, address, at)
-    return seenAt === at
-      ? this.#planAddress(vrf, item, address, network)
-      : verdictForDuplicate(this.rows.at(seenAt) as ItemRow, wanted)
+    if (seenAt !== at) return verdictForDuplicate(this.rows.at(seenAt) as ItemRow, wanted)
+    const verdict = this.#planAddress(vrf, item, address, network)
+    return item.type === 'address'
+      ? this.holders.inNetwork(verdict, wanted.row, item, vrf, network?.cidr)
+      : verdict
   }
 
   #withoutNetwork(vrf: string, item: Item, first: Address): Verdict {
@@ -141,7 +147,8 @@ export class AddressPlanner {
     const range = { first: address.value, last: address.value }
     const holder = this.networks.holderAt(vrf, address.family, range, network)
     const atGateway = network !== null && gatewayOf(network) === address.value
-    const isHost = item.type === 'address' && item.isHost && this.state.hasModelVersion
+    const isHost =
+      item.type === 'address' && (item.isHost ?? item.shared) && this.state.hasModelVersion
     const isAllocatedGateway = atGateway && holder?.kind === 'allocation'
     if (item.type === 'address' && network !== null && !isHost && !isAllocatedGateway) {
       const asGateway = this.#planGateway(vrf, item, address, network)
@@ -163,7 +170,8 @@ export class AddressPlanner {
     if (item.type === 'reservation')
       return leftOut(`it is in use here ${nameOf(allocation)}`.trim())
     if (allocation.first !== allocation.last) return refused(`it lies in ${rangeText(allocation)}`)
-    const verdict = verdictForExisting(allocation, item, this.mergeMode)
+    const merged = verdictForExisting(allocation, item, this.mergeMode)
+    const verdict = withStoredHolders(merged, item, holdersOf(allocation))
     return withRequiredFields(this.state, verdict, allocation.details?.customFields)
   }
 
@@ -216,8 +224,9 @@ export class AddressPlanner {
     if (fault !== null) return yield plannedRow(wanted, refused(fault))
     // An existing run may have the gateway inside it.
     const holder = this.networks.holderAt(vrf, family, range, network)
-    const existing = holder && overlapVerdict(holder, family, range)
-    if (existing?.result === 'same') return yield plannedRow(wanted, existing)
+    const existing = holder && overlapVerdict(holder, family, range, {})
+    if (holder && existing?.result === 'same')
+      return yield plannedRow(wanted, overlapVerdict(holder, family, range, item))
     const pieces = splitAroundHoles(range, this.#holes(vrf, range, network))
     if (pieces.length === 0)
       yield plannedRow(wanted, unchangedVerdict('all of its addresses have rows of their own'))
@@ -271,8 +280,8 @@ export class AddressPlanner {
       return refused(`some of it is in the range of row ${overlappingRow}`)
     const holder = this.networks.holderAt(vrf, first.family, range, network)
     return holder === undefined
-      ? this.#add(claimStep(vrf, item))
-      : overlapVerdict(holder, first.family, range)
+      ? this.holders.inNetwork(this.#add(claimStep(vrf, item)), row, item, vrf, network.cidr)
+      : overlapVerdict(holder, first.family, range, item)
   }
 }
 
@@ -306,9 +315,12 @@ function verdictForExisting(
   return kept.length === 0 ? unchangedVerdict() : leftOut(`it already exists: ${kept.join('; ')}`)
 }
 
-/** An exact duplicate counts as unchanged; a conflicting one is refused. */
+/** An exact duplicate counts as unchanged, as does a further holder of a shared address; a conflicting one is refused. */
 function verdictForDuplicate(seen: ItemRow, { row, item }: ItemRow): Verdict {
   if (isDeepStrictEqual(seen.item, item)) return unchangedVerdict(`row ${seen.row} says the same`)
+  const [name] = item.type === 'address' && item.holders?.length === 1 ? item.holders : []
+  if (name && seen.item.type === 'address' && seen.item.shared && seen.item.holders?.includes(name))
+    return unchangedVerdict(`it is the holder ${excerptOf(name)} of the address in row ${seen.row}`)
   const names = [nameIn(seen.item), nameIn(item)]
   return refused(
     `rows ${seen.row} and ${row} both have it, as ${names[0]} and as ${names[1]}; the first one counts`,

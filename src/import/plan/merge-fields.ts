@@ -1,7 +1,7 @@
 // Compares an imported row with the existing network or allocation. The merge mode decides what is written: `fill` (the
 // default) sets only empty fields, `overwrite` sets all that differ, and `keep` sets none.
 import type { Allocation, Command, CustomFields, Network, Range } from '../../ledger/index.js'
-import { formatAddress, parseAddress } from '../../ledger/index.js'
+import { formatAddress, isShared, parseAddress } from '../../ledger/index.js'
 import { FIELDS_MAX, TAGS_MAX } from '../fitting.js'
 import type { AddressItem, NamedRangeItem, NetworkItem } from '../rows.js'
 import type { FieldChange, MergeMode } from './types.js'
@@ -123,6 +123,7 @@ export function compareAddress(stored: Allocation, imported: AddressItem, mergeM
   comparison.value('owner', stored.owner, imported.owner)
   comparison.value('deviceType', details?.deviceType ?? null, imported.deviceType)
   comparison.value('location', details?.location ?? null, imported.location)
+  comparison.value('shared', isShared(stored) || null, imported.shared ?? null)
   comparison.tags(stored.tags, imported.tags)
   comparison.fields(details?.customFields ?? {}, imported.customFields)
   return comparison.end<Partial<AddressItem>>()

@@ -95,6 +95,16 @@ export class NetworkPlanner {
     return known === null ? null : { cidr: this.hostCidrOf(known), known }
   }
 
+  /** The most specific network around a CIDR, new or existing. */
+  around(vrf: string, { family, first: value, prefixLength }: Cidr): Cidr | undefined {
+    for (let length = prefixLength - 1; length >= 0; length--) {
+      const outer = prefixContaining({ family, value }, length)
+      const text = formatCidr(outer)
+      if (this.findPlanned(vrf, text) ?? this.state.network(vrf, text)) return outer
+    }
+    return undefined
+  }
+
   hostCidrOf(known: Network): HostCidr {
     return this.madeAllUsable.has(known.id) ? { ...known, allUsable: true } : known
   }

@@ -2,6 +2,7 @@
 // `refused`.
 import {
   type Details,
+  holdersOf,
   isReservedNumber,
   type NumberKind,
   type RouteFormat,
@@ -16,6 +17,7 @@ import {
 } from '../../lib/index.js'
 import type { ItemRow, NetworkItem, NumberItem, PoolItem } from '../rows.js'
 import { detailsOf } from './details.js'
+import { type HolderPlanner, withStoredHolders } from './holders.js'
 import type { NumberPoolView, PlannedRow, PlanningState } from './types.js'
 import { addVerdict, plannedRow, refused, unchangedVerdict, type Verdict } from './verdict.js'
 
@@ -42,7 +44,10 @@ export class NumberPlan {
   /** The file's name of a NetBox's group → the name of its pool here. */
   readonly #groupNames = new Map<string, string>()
 
-  constructor(state: PlanningState) {
+  constructor(
+    state: PlanningState,
+    readonly holders: HolderPlanner,
+  ) {
     this.#state = state
   }
 
@@ -81,8 +86,11 @@ export class NumberPlan {
     this.#firstRowByNumber.set(key, fileRow.row)
     const number = Number(value.slice(value.lastIndexOf(':') + 1))
     const pool = this.#poolOf(item, number)
-    if (pool?.isAllocated(number))
-      return [plannedRow(fileRow, unchangedVerdict(`pool ${pool.pool} has given it out`))]
+    if (pool?.isAllocated(number)) {
+      const claim = item.holders && pool.claim(number)
+      const verdict = unchangedVerdict(`pool ${pool.pool} has given it out`)
+      return [plannedRow(fileRow, withStoredHolders(verdict, item, claim ? holdersOf(claim) : []))]
+    }
     if (isReservedNumber({ kind }, number))
       return [plannedRow(fileRow, refused('it is a reserved AS number, which nobody may use'))]
     // A value must be unique across all pools of its kind.
@@ -93,6 +101,7 @@ export class NumberPlan {
       return [plannedRow(fileRow, refused(`pool ${otherPool.pool} has given it out`))]
     const defaultPool = item.hiddenPool ? hiddenPoolItem(item.hiddenPool) : defaultPools[kind]
     const name = item.pool ?? pool?.pool ?? defaultPool?.name ?? ''
+    const holder = item.holders?.[0]
     const step = {
       phase: 'number',
       command: {
@@ -103,9 +112,14 @@ export class NumberPlan {
         owner,
         ...(numberName === null ? {} : { name: numberName }),
         ...detailsOf(item),
+        ...(holder && { holder }),
       },
     } as const
-    const row = plannedRow(fileRow, addVerdict(step))
+    const row = plannedRow(
+      fileRow,
+      this.holders.added(addVerdict(step), fileRow.row, item, { pool: name }),
+    )
+    if (row.step === null) return [row]
     if (kind === 'vlan' && !this.#newVlans.has(`${number} ${name}`))
       this.#newVlans.set(`${number} ${name}`, item)
     if (pool !== undefined || this.#newPoolNames.has(name)) return [row]

@@ -7,10 +7,13 @@ import {
   type Family,
   formatAddress,
   type HostCidr,
+  holdersOf,
   networkRange,
   rangeContains,
   usableRange,
 } from '../../ledger/index.js'
+import type { Held } from '../rows.js'
+import { withStoredHolders } from './holders.js'
 import type { Holder, PlanningState } from './types.js'
 import { refused, unchangedVerdict, type Verdict } from './verdict.js'
 
@@ -55,14 +58,19 @@ export const holderWords = {
 } as const
 
 /** For a range or block that overlaps `holder`: unchanged if it matches an allocation exactly, otherwise refused. */
-export function overlapVerdict(holder: Holder, family: Family, range: AddressRange): Verdict {
+export function overlapVerdict(
+  holder: Holder,
+  family: Family,
+  range: AddressRange,
+  item: Held,
+): Verdict {
   if (holder.kind !== 'allocation')
     return refused(
       `${formatAddress(family, holder.range.first)} in it is ${holderWords[holder.kind]}`,
     )
   const { allocation } = holder
   return allocation.first === range.first && allocation.last === range.last
-    ? unchangedVerdict()
+    ? withStoredHolders(unchangedVerdict(), item, holdersOf(allocation))
     : refused(`${rangeText(allocation)} is already in it`)
 }
 

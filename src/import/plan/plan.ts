@@ -1,9 +1,10 @@
 // Compares a file's rows with the current state and decides what an import would do for each. Writes nothing.
 
-import { DEFAULT_VRF_NAME } from '../../ledger/index.js'
+import { DEFAULT_VRF_NAME, holdersOf } from '../../ledger/index.js'
 import type { PackedRows } from '../packed-rows.js'
 import { emptyNetwork, type Item, type ItemRow, type NetworkItem } from '../rows.js'
 import { AddressPlanner } from './addresses.js'
+import { HolderPlanner, withStoredHolders } from './holders.js'
 import { ImpliedNetworks, type PlacedItem } from './implied-networks.js'
 import { addressFrom, compareNetwork, differingFields, joinNetworks } from './merge-fields.js'
 import { withNat } from './nat.js'
@@ -91,6 +92,7 @@ class Planner {
   /** VRF and CIDR → the first row with that network. */
   readonly #firstRowOfNetwork = new Map<string, number>()
   readonly #numbers: NumberPlan
+  readonly #holders: HolderPlanner
 
   constructor(
     readonly rows: PackedRows,
@@ -99,11 +101,18 @@ class Planner {
   ) {
     this.#tags = new TagPlanner(state)
     this.vrfs = new VrfPlanner(state, options.vrf)
-    this.#numbers = new NumberPlan(state)
+    this.#holders = new HolderPlanner(state)
+    this.#numbers = new NumberPlan(state, this.#holders)
     this.#networks = new NetworkPlanner(state)
     this.#prefixes = new PrefixPlanner(state, this.#networks)
     this.implied = new ImpliedNetworks(this.#networks, this.vrfs, options)
-    this.addresses = new AddressPlanner(rows, this.#prefixes, this.implied, options.existing)
+    this.addresses = new AddressPlanner(
+      rows,
+      this.#prefixes,
+      this.implied,
+      this.#holders,
+      options.existing,
+    )
   }
 
   /**
@@ -128,8 +137,12 @@ class Planner {
         return withPrerequisites(this.#network(vrf, item, parsedRow.row))
       case 'ip-pool':
         return withPrerequisites(this.#prefixes.pool(parsedRow.row, vrf, item))
-      case 'block':
-        return withPrerequisites(this.#prefixes.block(parsedRow.row, vrf, item))
+      case 'block': {
+        const verdict = this.#prefixes.block(parsedRow.row, vrf, item)
+        return withPrerequisites(
+          this.#holders.inNetwork(verdict, parsedRow.row, item, vrf, cidrFrom(item.network)),
+        )
+      }
       case 'reserved-cidr':
         return withPrerequisites(this.#prefixes.reservation(vrf, item))
       default:
@@ -189,6 +202,7 @@ class Planner {
       const conflict = checkAgainstAllocations(this.state, vrf, cidr)
       if (conflict !== null) return conflict
       const subnet = { gateway, vlanId, location, customFields }
+      const holder = item.holders?.[0]
       const made = {
         cidr,
         command: {
@@ -200,10 +214,13 @@ class Planner {
           subnet,
           ...usable,
           ...link,
+          ...(holder && { holder }),
           ...(item.holdHours ? { holdHours: item.holdHours } : {}),
         },
       }
-      const verdict = withRequiredFields(this.state, addVerdict(networkStep(made), note))
+      const added = withRequiredFields(this.state, addVerdict(networkStep(made), note))
+      const parent = holder ? this.#networks.around(vrf, cidr) : undefined
+      const verdict = this.#holders.inNetwork(added, row, item, vrf, parent)
       if (verdict.step !== null) this.#networks.add(vrf, made)
       return verdict
     }
@@ -217,12 +234,16 @@ class Planner {
       const target = { id: known.id, ifRevision: null }
       const command = { type: 'subnet.update', ...target, set, ...(vlanPool && link) } as const
       const change = changeVerdict({ phase: 'network', command }, changes, kept)
-      const verdict = withRequiredFields(this.state, change, known.subnet?.customFields)
+      const verdict = withRequiredFields(
+        this.state,
+        withStoredHolders(change, item, holdersOf(known)),
+        known.subnet?.customFields,
+      )
       if (set.allUsable && verdict.step !== null) this.#networks.madeAllUsable.add(known.id)
       return verdict
     }
-    return kept.length === 0
-      ? unchangedVerdict(note)
-      : leftOut(`it already exists: ${kept.join('; ')}`)
+    const verdict =
+      kept.length === 0 ? unchangedVerdict(note) : leftOut(`it already exists: ${kept.join('; ')}`)
+    return withStoredHolders(verdict, item, holdersOf(known))
   }
 }

@@ -56,7 +56,7 @@ export class PrefixPlanner {
     const known = this.state.network(vrf, item.network)
     // A holder is whatever already occupies an address in the range.
     const [holder] = known === null ? [] : this.state.holders(known, range, 1)
-    if (holder !== undefined) return overlapVerdict(holder, cidr.family, range)
+    if (holder !== undefined) return overlapVerdict(holder, cidr.family, range, item)
     const made = this.networks.findPlanned(vrf, item.network)
     const pool = known?.pool ?? made?.command.pool
     const hosts = known === null ? (made?.cidr ?? parent) : this.networks.hostCidrOf(known)

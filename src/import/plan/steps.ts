@@ -64,14 +64,18 @@ function withAllocationFields(
   item: AddressItem | RangeItem | BlockItem,
 ): ImportCommand {
   const { description, tags, owner, mac, deviceType, location, hostname, expiresMs } = item
+  const { holders = null, shared = null } = item
   const customFields = unlessEmpty(item.customFields)
-  const facts = unlessEmpty(assignNonNull({}, { owner, mac, deviceType, location, customFields }))
+  const facts = unlessEmpty(
+    assignNonNull({}, { owner, mac, deviceType, location, customFields, shared }),
+  )
   return assignNonNull(command, {
     description,
     hostname,
     expiresMs,
     tags: unlessEmpty(tags),
     facts,
+    holders,
   })
 }
 

@@ -52,6 +52,11 @@ export type Holder =
   | { readonly kind: 'allocation'; readonly allocation: Allocation }
   | { readonly kind: 'gateway' | 'reservation' | 'hold'; readonly range: AddressRange }
 
+/** Where a holder's name is unique: among a network's allocations, among its children, or in a number pool. */
+export type HolderPlace =
+  | { readonly kind: 'allocation' | 'network'; readonly vrf: string; readonly cidr: string }
+  | { readonly pool: string }
+
 /** A pool that hands out numbers. */
 export type NumberPoolView = {
   readonly pool: string
@@ -94,6 +99,8 @@ export interface PlanningState {
   vlanPoolOf(network: Network): string | null
   /** Up to `limit` holders of addresses in the range, in order, excluding child networks. */
   holders(network: Network, range: AddressRange, limit: number): readonly Holder[]
+  /** Whether the name holds something there. */
+  hasHolder(name: string, place: HolderPlace): boolean
   /** The number pools of that kind. */
   numbers(kind: NumberKind): readonly NumberPoolView[]
 }

@@ -1,5 +1,5 @@
 // An import's steps, one per row that changes something, and the records needed to undo them.
-import { ACCESS_VERSION, MODEL_VERSION } from '../command-versions.js'
+import { ACCESS_VERSION, HOLDER_VERSION, MODEL_VERSION } from '../command-versions.js'
 import type { Command, CreateAllocationCommand, UpdateAllocationCommand } from '../commands.js'
 import type { Refusal } from '../outcomes.js'
 import type { ReservationChanges } from '../reservations/commands.js'
@@ -13,6 +13,7 @@ export type ClaimStep = Pick<CreateAllocationCommand, 'type' | 'place' | 'facts'
   readonly tags?: readonly string[]
   /** Expiry time in ms since 1970. */
   readonly expiresMs?: number
+  readonly holders?: readonly string[]
   /** The address may lie outside every network. */
   readonly outside?: true
   /** The address is its network's gateway. */
@@ -40,6 +41,7 @@ export type VlanLink = { readonly vlan?: { readonly pool: string; readonly numbe
 export type NetworkStep = Command<'subnet.create'> &
   VlanLink & {
     readonly holdHours?: number
+    readonly holder?: string
     readonly pool?: Pick<Command<'pool.create'>, 'name' | 'strategy' | 'description'>
   }
 export type ImportCommand =
@@ -60,7 +62,16 @@ export type ImportCommand =
 export function importStepVersion(step: ImportCommand): number {
   if (step.type === 'tag.create' || ('natInside' in step && step.natInside !== undefined))
     return ACCESS_VERSION
+  if (needsHolderVersion(step)) return HOLDER_VERSION
   return needsModelVersion(step) ? MODEL_VERSION : 1
+}
+
+function needsHolderVersion(step: ImportCommand): boolean {
+  if (step.type === 'allocation.update') return step.set.shared !== undefined
+  if (step.type === 'allocation.create' || step.type === 'block.place')
+    return (step.holders ?? step.facts?.shared) !== undefined
+  // A reservation's `holder` is a user.
+  return step.type !== 'reservation.add' && 'holder' in step
 }
 
 function needsModelVersion(step: ImportCommand): boolean {

@@ -14,6 +14,7 @@ import type { BlockStep, ClaimStep, ReserveStep } from '../imports/steps.js'
 import { allocateAt, createAllocation } from './allocations.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, invalid, type Refused, refuse } from './decision.js'
+import { createHeld } from './import-holders.js'
 import { resolveVrfCidr } from './networks.js'
 import { nodeForAddress } from './outside.js'
 import { chooseNamedBlock } from './placement.js'
@@ -36,7 +37,16 @@ export function importClaim(context: CommandContext, planned: ClaimStep): Decisi
     node === null
       ? toCreateCommand(context, step, 0, { vrf: step.vrf, address: ip, outside: true })
       : toCreateCommand(context, step, node.network.id, place)
-  return checkNotExpired(command, ip) ?? createAllocation(context, command)
+  const { holders } = step
+  const expired = checkNotExpired(command, ip)
+  if (expired !== null || holders === undefined)
+    return expired ?? createAllocation(context, command)
+  const around =
+    node ?? nodeForAddress(context, { vrf: step.vrf, outside: true }, { family, value })
+  if (isFailure(around)) return around
+  return createHeld(context, around, { ...command, holders }, held =>
+    createAllocation(context, held),
+  )
 }
 
 /** An address names its inside address by id, in the custom field `nat_inside`. */
@@ -64,7 +74,9 @@ export function importBlock(context: CommandContext, step: BlockStep): Decision 
   const command = toCreateCommand(context, step, exact.network.id, cidr)
   return (
     checkNotExpired(command, step.cidr) ??
-    allocateAt(context, command, () => chooseNamedBlock(exact, cidr))
+    createHeld(context, exact, { ...command, holders: step.holders ?? [] }, held =>
+      allocateAt(context, held, () => chooseNamedBlock(exact, cidr)),
+    )
   )
 }
 

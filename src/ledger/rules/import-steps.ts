@@ -8,6 +8,7 @@ import { parseCidr } from '../address/cidr-text.js'
 import { MODEL_VERSION } from '../command-versions.js'
 import type { Command, UpdateAllocationCommand } from '../commands.js'
 import type { Allocation, CustomFieldChanges, CustomFields, Network } from '../entities.js'
+import { isShared } from '../holders/entities.js'
 import {
   type ImportCommand,
   importStepVersion,
@@ -20,6 +21,7 @@ import { updateAllocation } from './allocations.js'
 import type { CommandContext } from './command-context.js'
 import { type Decision, invalid } from './decision.js'
 import { importBlock, importClaim, importReservation } from './import-claims.js'
+import { checkNetworkHolder } from './import-holders.js'
 import { createNumberPool } from './number-pools.js'
 import { allocateNumber } from './numbers.js'
 import { createPool } from './pools.js'
@@ -82,7 +84,10 @@ function applyCommand(context: CommandContext, command: ImportCommand): Decision
     case 'vrf.create':
       return createVrf(context, command)
     case 'subnet.create':
-      return createSubnet(context, command, command.holdHours)
+      return (
+        checkNetworkHolder(context, command) ??
+        createSubnet(context, command, command.holdHours, command.holder)
+      )
     case 'subnet.update':
       return updateSubnet(context, command)
     case 'range.create':
@@ -117,6 +122,7 @@ function revisionOf(result: Result): number | null {
 }
 
 function undoRecordOfCreate(result: Result, revision: number): UndoRecord | null {
+  if ('repeated' in result) return null
   switch (result.type) {
     case 'tag':
       return { revision, made: 'tag', id: result.tag.id }
@@ -191,7 +197,16 @@ function previousAllocation(
 ): UpdateAllocationCommand['set'] {
   const { hostname, description, tags, owner, details } = before
   const { mac = null, deviceType = null, location = null, customFields = {} } = details ?? {}
-  const previous = { hostname, description, tags, owner, mac, deviceType, location }
+  const previous = {
+    hostname,
+    description,
+    tags,
+    owner,
+    mac,
+    deviceType,
+    location,
+    shared: isShared(before),
+  }
   return { ...pick(previous, set), ...previousCustomFields(customFields, set.customFields) }
 }
 

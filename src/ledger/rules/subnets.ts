@@ -10,6 +10,7 @@ import { edgesOf } from '../address-space/usable-edges.js'
 import { LINK_LOCAL_VERSION } from '../command-versions.js'
 import type { Command } from '../commands.js'
 import type { Network, SubnetFacet } from '../entities.js'
+import { heldBy } from '../holders/entities.js'
 import type { SubnetFacts } from '../network-commands.js'
 import { addressReservedRefusal, checkAddressInNetwork, reservationAt } from './address-holders.js'
 import { checkHoldHours, checkLine, checkRevision, readAddress } from './checks.js'
@@ -36,13 +37,14 @@ const NO_FACTS: PlainFacts = { vlanId: null, location: null, customFields: {} }
 type PlainFacts = Omit<SubnetFacts, 'gateway'>
 type Gateway = Address | null
 
-/** @param holdHours used only if the network is new */
+/** `holdHours` and `holder` are used only if the network is new. */
 export function createSubnet(
   context: CommandContext,
   command: Command<'subnet.create'>,
   holdHours = 0,
+  holder?: string,
 ): Decision {
-  return written(prepareSubnet(context, command, holdHours))
+  return written(prepareSubnet(context, command, holdHours, holder))
 }
 
 /** Makes every check of `subnet.create`, and writes nothing until `write` is called. */
@@ -50,6 +52,7 @@ export function prepareSubnet(
   context: CommandContext,
   command: Command<'subnet.create'>,
   holdHours = 0,
+  holder?: string,
 ): Pick<Prepared, 'write'> | Refused {
   const { description, subnet: facts } = command
   const tagList = readTags(command.tags)
@@ -74,7 +77,7 @@ export function prepareSubnet(
   }
   const plan = planSubnet(context, { ...site, cidr: { ...site.cidr, allUsable } }, gateway)
   if (isFailure(plan)) return plan
-  const fields = { ...common, holdHours, region: null }
+  const fields = { ...common, holdHours, region: null, ...heldBy(holder) }
   return { write: () => answer({ type: 'network', network: makeNetwork(context, plan, fields) }) }
 }
 

@@ -8,7 +8,9 @@ import {
   formatAddress,
   formatCidr,
   formatNumber,
+  holdersOf,
   isOldVlanLink,
+  isShared,
   isSingleAddress,
   lastAddress,
   type Network,
@@ -45,6 +47,7 @@ export function networkEntry(vrf: Vrf, network: Network, vlan: Vlan | null): Ent
     custom_fields: nonEmpty(subnet && portableFields(subnet, vlan)),
     all_usable: network.allUsable || undefined,
     vlan_pool: vlan?.pool.name,
+    holders: nonEmpty(holdersOf(network)),
   }
 }
 
@@ -117,6 +120,8 @@ export function claimEntry(vrf: Vrf, network: string | undefined, allocation: Al
     tags: nonEmpty(allocation.tags),
     custom_fields: nonEmpty(details?.customFields),
     outside: network === undefined || undefined,
+    holders: nonEmpty(holdersOf(allocation)),
+    shared: isShared(allocation) || undefined,
   }
 }
 
@@ -169,6 +174,7 @@ export function numberEntry(pool: NumberPool, allocatedNumber: NumberClaim): Ent
     owner: nonEmpty(owner),
     description: nonEmpty(description),
     ...detailsOf(details),
+    holders: nonEmpty(holdersOf(allocatedNumber)),
   }
 }
 

@@ -1,6 +1,6 @@
 // The state as the import planner reads it.
 
-import type { Holder, NumberPoolView, PlanningState } from '../../import/index.js'
+import type { Holder, HolderPlace, NumberPoolView, PlanningState } from '../../import/index.js'
 import {
   ACCESS_VERSION,
   type Address,
@@ -11,6 +11,7 @@ import {
   type Details,
   type Family,
   formatNumber,
+  type HolderEntry,
   MODEL_VERSION,
   type Network,
   type NumberClaim,
@@ -124,6 +125,24 @@ export class ImportState implements PlanningState {
   /** What occupies the range: allocations, holds, reservations and the gateway. */
   holders({ id }: Network, { first, last }: AddressRange, limit: number): readonly Holder[] {
     return this.view.reads.occupants(id, first, last, limit).map(holderOf)
+  }
+
+  hasHolder(name: string, place: HolderPlace): boolean {
+    const { reads } = this.view
+    const found =
+      'pool' in place ? reads.numberPool(place.pool) : this.network(place.vrf, place.cidr)
+    if (found === null) return false
+    const isThere = ({ kind, id }: HolderEntry): boolean => {
+      if ('pool' in place || kind !== place.kind) return 'pool' in place
+      const network = kind === 'network' ? reads.network(id) : null
+      return (
+        network === null ||
+        reads.surroundings(network.vrfId, network, 0).containing.at(-1)?.id === found.id
+      )
+    }
+    const within = 'pool' in place ? { poolId: found.id } : { networkId: found.id }
+    const filter = { name, ...within, isShown: isThere }
+    return reads.holderPage(filter, { after: null, limit: 1 }).length > 0
   }
 
   /** The number pools of this kind, as they were at the first call. */

@@ -117,6 +117,13 @@ export const reasonClauses: { readonly [code: string]: string } = {
   'row-too-many-tags': 'there are {n} tags already',
   'row-not-kept': 'NetBox also has what is not kept here: {list}.',
   'row-not-readable': 'The token may not read {list}, so these may be incomplete.',
+  'row-holder-in-row': 'row {row} has its holder {name} too',
+  'row-holder-taken': 'its holder {name} holds something else in {place}',
+  'row-held-by': 'it is held by {name} here',
+  'row-holder-left-out': 'it does not get the holder {name}',
+  'row-further-holder': 'it is the holder {name} of the address in row {row}',
+  'row-not-holder': "'{text}' is not a valid name of a holder",
+  'row-too-many-holders': 'only a shared address has several holders, and at most {max}',
   'row-not-granted': 'no grant of yours allows it',
   'row-replaces': '{field}: {imported} instead of {stored}',
 }

@@ -1,0 +1,57 @@
+// Plans the holders of a file's rows. A name holds one thing in a network or pool, and what exists keeps its own.
+import { type Cidr, formatCidr } from '../../ledger/index.js'
+import { excerptOf } from '../fitting.js'
+import type { Held, Item } from '../rows.js'
+import type { HolderPlace, PlanningState } from './types.js'
+import { leftOut, refused, type Verdict } from './verdict.js'
+
+export class HolderPlanner {
+  /** Place and name → the row that gives the name something there. */
+  readonly #rows = new Map<string, number>()
+
+  constructor(readonly state: PlanningState) {}
+
+  /** As `added`. @param network undefined outside every network, where only the ledger checks */
+  inNetwork(
+    verdict: Verdict,
+    row: number,
+    item: Held & Pick<Item, 'type'>,
+    vrf: string,
+    network?: Cidr,
+  ): Verdict {
+    if (item.holders === undefined || network === undefined) return verdict
+    const kind = item.type === 'network' ? 'network' : 'allocation'
+    return this.added(verdict, row, item, { kind, vrf, cidr: formatCidr(network) })
+  }
+
+  /** For a row that adds something. @returns its verdict, or a refusal if one of its holders is taken */
+  added(verdict: Verdict, row: number, { holders }: Held, place: HolderPlace): Verdict {
+    if (holders === undefined || verdict.result !== 'add') return verdict
+    const where = 'pool' in place ? place.pool : place.cidr
+    const keyOf = (name: string) => JSON.stringify([place, name])
+    for (const name of holders) {
+      const [shown, earlier] = [excerptOf(name), this.#rows.get(keyOf(name))]
+      if (earlier !== undefined) return refused(`row ${earlier} has its holder ${shown} too`)
+      if (this.state.hasHolder(name, place))
+        return refused(`its holder ${shown} holds something else in ${where}`)
+    }
+    for (const name of holders) this.#rows.set(keyOf(name), row)
+    return verdict
+  }
+}
+
+/** For a row whose thing exists, with the holders `stored`. @returns its verdict, if they include the row's */
+export function withStoredHolders(
+  verdict: Verdict,
+  { holders = [] }: Held,
+  stored: readonly string[],
+): Verdict {
+  const missing = holders.find(name => !stored.includes(name))
+  if (missing === undefined || verdict.result === 'refused') return verdict
+  const [other] = stored
+  if (other !== undefined && !holders.some(name => stored.includes(name)))
+    return refused(`it is held by ${excerptOf(other)} here`)
+  const note = `it does not get the holder ${excerptOf(missing)}`
+  if (verdict.result === 'same') return leftOut(`it already exists: ${note}`)
+  return { ...verdict, reason: `${verdict.reason}; ${note}` }
+}

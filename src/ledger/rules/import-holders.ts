@@ -1,0 +1,54 @@
+// Gives holders to what an import step creates. Unlike a request, a step never repeats or joins, as its undo would
+// then remove what it did not make.
+import { isFailure } from '../../lib/index.js'
+import type { NetworkNode } from '../address-space/network-node.js'
+import type { CreateAllocationCommand } from '../commands.js'
+import { HOLDERS_MAX } from '../holders/entities.js'
+import type { NetworkStep } from '../imports/steps.js'
+import { replaceAllocation } from './allocations.js'
+import type { CommandContext } from './command-context.js'
+import { type Decision, invalid, type Refused } from './decision.js'
+import { checkHolder, heldAllocation, holderTaken, sharedAllocation } from './holders.js'
+import { resolveVrfCidr } from './networks.js'
+
+/** @param node where `create` will allocate */
+export function createHeld(
+  context: CommandContext,
+  node: NetworkNode,
+  { holders, ...command }: CreateAllocationCommand & { readonly holders: readonly string[] },
+  create: (command: CreateAllocationCommand) => Decision,
+): Decision {
+  const [holder] = holders
+  // Without a holder, a shared address is refused as taken.
+  if (holder === undefined || sharedAllocation(context, node, command.place)) return create(command)
+  if (
+    new Set(holders).size !== holders.length ||
+    holders.length > (command.facts?.shared ? HOLDERS_MAX : 1)
+  )
+    return invalid('holders', holders.length, 'are too many, or one is named twice')
+  for (const name of holders) {
+    const held = heldAllocation(context, node, name, command.place)
+    const refused = checkHolder(name) ?? (held && holderTaken(name, held))
+    if (refused !== null) return refused
+  }
+  const decision = create({ ...command, holder })
+  if (holders.length > 1 && decision.ok && decision.result.type === 'allocation') {
+    const { allocation } = decision.result
+    replaceAllocation(context, 'allocation.updated', allocation, { ...allocation, holders })
+  }
+  return decision
+}
+
+/** Refuses if another child of the new network's parent has its holder. */
+export function checkNetworkHolder(context: CommandContext, step: NetworkStep): Refused | null {
+  const { holder } = step
+  if (holder === undefined) return null
+  const site = resolveVrfCidr(context, step.vrf, step.cidr)
+  if (isFailure(site)) return site
+  const { parent, exact } = context.space.locate(site.vrfId, site.cidr)
+  const sibling = context.rows.holders
+    .named(holder, 'network', null)
+    .map(({ id }) => context.space.node(id))
+    .find(node => parent !== null && node !== exact && node?.parent === parent)
+  return checkHolder(holder) ?? (sibling ? holderTaken(holder, sibling.network) : null)
+}
