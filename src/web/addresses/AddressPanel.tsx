@@ -12,11 +12,13 @@ import { showNotice } from '../look/Notice'
 import { formatAddress } from '../networks/cidr'
 import type { Network } from '../networks/tree'
 import { ActionButton } from '../parts/ActionButton'
+import { Field } from '../parts/Form'
+import { HolderSection } from '../parts/Holders'
 import { useData } from '../parts/useData'
 import { AddressFacts, Fact } from './AddressFacts'
 import { AddressHistory } from './AddressHistory'
 import { AskFirst } from './AskFirst'
-import { rangeOf, release, renew } from './actions'
+import { allocate, rangeOf, release, renew } from './actions'
 import { EditForm } from './EditForm'
 import { linkToRange } from './RangeBar'
 import { RenewMenu } from './RenewMenu'
@@ -76,6 +78,7 @@ export function AddressPanel(props: Props): ReactNode {
             <dd>
               <Swatch state={state} /> {t(stateNames[state])}
               {state !== 'gateway' && ip === network.gateway && ` · ${t('gateway')}`}
+              {allocation?.shared && ` · ${t('sharedAddress')}`}
               {state === 'conflict' && endsSoon(holder?.record?.ends_at ?? null) && (
                 <span className="soon-word"> · {t('endsSoon')}</span>
               )}
@@ -93,6 +96,13 @@ export function AddressPanel(props: Props): ReactNode {
               )}
             </Fact>
           </dl>
+          {allocation && (
+            <HolderSection
+              names={allocation.holders}
+              id={allocation.id}
+              value={rangeOf(allocation)}
+            />
+          )}
           {onAllocate && (
             <div className="buttons">
               <Button onClick={onAllocate}>
@@ -129,6 +139,7 @@ type ActionsProps = {
 
 function Actions({ allocation, mayMakeRange, onEdit }: ActionsProps): ReactNode {
   if (!useMayChange(allocation.id)) return null
+  const { network_id, ip } = allocation
   const isMany = allocation.end_ip !== null
   const addresses = rangeOf(allocation)
   return (
@@ -141,6 +152,15 @@ function Actions({ allocation, mayMakeRange, onEdit }: ActionsProps): ReactNode 
       <Button variant="default" onClick={onEdit}>
         {t('edit')}
       </Button>
+      {allocation.shared && (
+        <AskFirst
+          label={t('addHolder')}
+          question={t('askAddHolder', { ip })}
+          work={readField => allocate({ network_id, ip }, { holder: readField('holder') })}
+        >
+          <Field name="holder" label={t('holder')} required autoFocus />
+        </AskFirst>
+      )}
       {mayMakeRange && isMany && allocation.allocated_cidr === null && (
         <AskFirst
           label={t('openThisRange')}

@@ -1,6 +1,6 @@
 // Allocates a free address: type a name and press Enter. Other fields and actions are under "More".
 
-import { ActionIcon, Button, TextInput } from '@mantine/core'
+import { ActionIcon, Button, Checkbox, TextInput } from '@mantine/core'
 import { type ReactNode, useRef, useState } from 'react'
 import { FormButtons, splitList, textOf, useSubmit } from '../look/Form'
 import { Icon } from '../look/Icon'
@@ -36,6 +36,8 @@ export function AllocateForm({ network, address, taken, onClose }: Props): React
   const { id, version, end } = network
   const form = useRef<HTMLFormElement>(null)
   const [isExpanded, setExpanded] = useState(false)
+  const [holder, setHolder] = useState('')
+  const [shared, setShared] = useState(false)
   const {
     refusal: error,
     isBusy,
@@ -43,13 +45,15 @@ export function AllocateForm({ network, address, taken, onClose }: Props): React
     run,
   } = useSubmit(async () => {
     const element = form.current as HTMLFormElement
-    await allocate(target, { ...detailsOf(element), ttl_hours: chosenHours(element) })
+    const holding = { ...(holder.trim() && { holder: holder.trim() }), ...(shared && { shared }) }
+    await allocate(target, { ...detailsOf(element), ...holding, ttl_hours: chosenHours(element) })
     onClose()
   })
   const isGateway = taken.at(address)?.state === 'gateway'
-  // 409 means that the address was taken in the meantime.
+  const isHolderError = error?.field === 'holder'
+  // Any other 409 means that the address was taken in the meantime.
   const fallbackAddress =
-    error?.status === 409 && !isGateway
+    error?.status === 409 && !isGateway && !isHolderError
       ? taken.nextFree(address + 1n, end, taken.rangeAt(address))
       : undefined
   const target = { network_id: id, ip: formatAddress(version, fallbackAddress ?? address) }
@@ -75,7 +79,7 @@ export function AllocateForm({ network, address, taken, onClose }: Props): React
       <TextInput
         label={t('hostName')}
         name="hostname"
-        error={!isExtraFieldError && error?.message}
+        error={!isExtraFieldError && !isHolderError && error?.message}
         autoFocus
         autoComplete="off"
         autoCapitalize="none"
@@ -94,6 +98,20 @@ export function AllocateForm({ network, address, taken, onClose }: Props): React
             />
           ))}
           <ExpiryField />
+          <TextInput
+            label={t('holder')}
+            value={holder}
+            onChange={event => setHolder(event.currentTarget.value)}
+            error={isHolderError && error?.message}
+            autoComplete="off"
+            autoCapitalize="none"
+            spellCheck={false}
+          />
+          <Checkbox
+            label={t('sharedByHolders')}
+            checked={shared}
+            onChange={event => setShared(event.currentTarget.checked)}
+          />
         </>
       )}
       <CustomFields of="ip" values={undefined} onlyRequired={!isExpanded} />
@@ -107,7 +125,7 @@ export function AllocateForm({ network, address, taken, onClose }: Props): React
         {isExpanded ? (
           <Button
             variant="default"
-            disabled={isBusy || isGateway}
+            disabled={isBusy || isGateway || holder !== '' || shared}
             onClick={() => void run(reserveAddress)}
           >
             {t('reserve')}

@@ -1,16 +1,18 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useCallback, useRef, useState } from 'react'
 import { FormPopover } from '../look/FormPopover'
-import { Form } from '../parts/Form'
+import { type FieldReader, Form } from '../parts/Form'
 
 type Props = {
   readonly label: string
   readonly question: string
-  readonly work: () => Promise<void>
+  readonly work: (readField: FieldReader) => Promise<void>
+  /** Form fields, of which one takes the focus. */
+  readonly children?: ReactNode
 }
 
 /** A button that says what it would do, and does it only when that is confirmed. */
-export function AskFirst({ label, question, work }: Props): ReactNode {
+export function AskFirst({ label, question, work, children }: Props): ReactNode {
   const [isAsking, setAsking] = useState(false)
   const button = useRef<HTMLButtonElement>(null)
   const anchor = useCallback(() => button.current, [])
@@ -33,11 +35,12 @@ export function AskFirst({ label, question, work }: Props): ReactNode {
             className="give-out"
             button={label}
             onCancel={close}
-            send={() => work().then(close)}
+            send={readField => work(readField).then(close)}
           >
-            <p ref={focus} tabIndex={-1} className="question">
+            <p ref={children ? null : focus} tabIndex={-1} className="question">
               {question}
             </p>
+            {children}
           </Form>
         </FormPopover>
       )}

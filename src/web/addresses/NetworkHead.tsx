@@ -10,6 +10,7 @@ import { EditNetwork } from '../networks/EditNetwork'
 import { Fullness } from '../networks/Fullness'
 import { plainTags, statusText } from '../networks/labels'
 import { ancestorsOf, type TreeNode } from '../networks/tree'
+import { HolderSection } from '../parts/Holders'
 import { Neighbours } from './Neighbours'
 import { useNetworkDetails } from './queries'
 
@@ -99,6 +100,7 @@ export function NetworkHead({ branch, exportFilter = {}, children }: Props): Rea
             {String(value)}
           </Fact>
         ))}
+        <HolderSection names={details?.holders} id={branch.network.id} value={cidr} />
       </div>
     </header>
   )

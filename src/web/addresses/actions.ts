@@ -20,6 +20,8 @@ export type AllocationFields = Pick<
   | 'tags'
   | 'custom_fields'
   | 'ttl_hours'
+  | 'holder'
+  | 'shared'
 >
 
 /** Refetches now instead of waiting for the change feed. */
@@ -34,10 +36,12 @@ export async function refresh(networkId: string): Promise<void> {
 export async function allocate(target: Target, fields: AllocationFields): Promise<void> {
   const allocation = await call<Allocation>('POST', 'api/v1/allocations', { ...target, ...fields })
   const isCopied = await copy(allocation.ip)
-  const name = allocation.hostname ?? ''
+  const name = fields.holder ?? allocation.hostname ?? ''
   const message = t(name ? 'belongsTo' : 'addressAllocated', { ip: allocation.ip, name })
   const sentences = [message, isCopied && t('copied'), sameMacWarning(allocation)]
-  showNotice(sentences.filter(Boolean).join(' '), () => undoAllocation(allocation))
+  // A holder may have had the address before, or share it, and an undo would release it.
+  const undo = fields.holder ? undefined : () => undoAllocation(allocation)
+  showNotice(sentences.filter(Boolean).join(' '), undo)
   await refresh(allocation.network_id)
 }
 

@@ -39,7 +39,8 @@ export async function refusalOf({ status, headers }: Response, body: unknown): P
       : typeof english === 'string'
         ? await inUsersLanguage({ code, fields: { ...fields, field }, english })
         : t('strangeAnswer', { status: String(status) })
-  return new Refusal(status, sentence, field as string | undefined, fields.outcome as string)
+  const shownAt = field ?? (code.includes('holder') ? 'holder' : undefined)
+  return new Refusal(status, sentence, shownAt as string | undefined, fields.outcome as string)
 }
 
 /** Loaded on the first error, so they do not weigh on the first page. */

@@ -3,6 +3,7 @@ import { useChangeable } from '../api/rights'
 import { exactTime, formatRelativeTime, t } from '../look/i18n'
 import { ActionButton } from '../parts/ActionButton'
 import { Confirm } from '../parts/Confirm'
+import { Holders } from '../parts/Holders'
 import { type Column, List } from '../parts/List'
 import { releaseConsequence } from '../vlans/vlans'
 import { type FreeRange, isFree, type Row } from './free-ranges'
@@ -42,6 +43,18 @@ export function ClaimList({ pool, rows, mayAllocate, onPickFree }: Props): React
           )
         ) : (
           row.allocated_to
+        ),
+    },
+    rows.some(row => !isFree(row) && row.holders?.length) && {
+      title: t('holder'),
+      cell: row =>
+        !isFree(row) && (
+          <Holders
+            names={row.holders}
+            id={row.id}
+            value={row.value}
+            mayChange={changeable.has(row.id)}
+          />
         ),
     },
     { title: t('description'), cellClass: 'quiet', cell: row => !isFree(row) && row.description },

@@ -54,6 +54,7 @@ export function TakeNext({
         ...(hours > 0 && { ttl_hours: hours }),
         ...(requestedValue && { value: requestedValue }),
         ...(readField('name') && { name: readField('name') }),
+        ...(readField('holder') && { holder: readField('holder') }),
       },
     )
     form.reset()
@@ -96,6 +97,7 @@ export function TakeNext({
           {pool.kind === 'vlan' && <Field name="name" label={t('name')} />}
         </>
       )}
+      <Field name="holder" label={t('holder')} autoCapitalize="none" />
     </Form>
   )
 }

@@ -19,7 +19,7 @@ export type Claim = Pick<
   Api.NumberClaim,
   'id' | 'value' | 'allocated_to' | 'description' | 'allocated_at'
 > &
-  Partial<Pick<Api.NumberClaim, 'name' | 'networks' | 'tags' | 'custom_fields'>> &
+  Partial<Pick<Api.NumberClaim, 'name' | 'networks' | 'tags' | 'custom_fields' | 'holders'>> &
   Pick<Api.Block, 'expires_at'>
 
 /** Translation keys for the strategies that choose a free block. */
@@ -56,6 +56,7 @@ export type PoolRef = { readonly family: 'ip' | 'number'; readonly name: string 
 type AllocateRequest = {
   readonly allocated_to: string | null
   readonly name?: string
+  readonly holder?: string
   /** IP pools only. */
   readonly prefix_length?: number
   readonly ttl_hours?: number
@@ -65,17 +66,19 @@ type AllocateRequest = {
 
 /** Allocates a value and copies it to the clipboard. @throws Refusal */
 export async function allocate({ family, name }: PoolRef, body: AllocateRequest): Promise<void> {
-  const owner = body.allocated_to
+  const owner = body.holder ?? body.allocated_to
   const allocated = await call<Allocated>('POST', `${urlOf(family, name)}/allocate`, body)
   const value = allocated.value ?? allocated.allocated_cidr ?? ''
   const isCopied = await copy(value)
   const message = owner
     ? t('belongsTo', { ip: value, name: owner })
     : t('addressAllocated', { ip: value })
-  showNotice(isCopied ? `${message} ${t('copied')}` : message, async () => {
+  const undo = async (): Promise<void> => {
     await releaseValue(family, name, value)
     await refresh()
-  })
+  }
+  // A holder may have had the value before, and an undo would release it.
+  showNotice(isCopied ? `${message} ${t('copied')}` : message, body.holder ? undefined : undo)
   await refresh()
 }
 
@@ -97,7 +100,7 @@ export async function release(family: 'ip' | 'number', name: string, claim: Clai
   const undo = async (): Promise<void> => {
     if (block) await call('POST', `api/v1/allocations/${block.id}/restore`, {})
     else {
-      const body = { value, name: claimName, allocated_to, description }
+      const body = { value, name: claimName, allocated_to, description, holder: claim.holders?.[0] }
       await call('POST', `${urlOf(family, name)}/allocate`, body)
     }
     await refresh()

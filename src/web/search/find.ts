@@ -1,18 +1,25 @@
 // Builds the search results: addresses, ranges, VLANs, networks, and shortcuts to allocate the next free address.
 
 import type { AddressState } from '../addresses/taken'
-import { callPage, type Total } from '../api/call'
+import { call, callPage, Refusal, type Total } from '../api/call'
 import { may } from '../api/rights'
 import { knownSession } from '../api/session'
 import type { Api } from '../api/types'
 import { t } from '../look/i18n'
+import type { HolderPage } from '../parts/Holders'
 
 type SearchHit = Api.SearchResult
 
 export type Result = {
   readonly key: string
   /** The heading to list it under. `allocateNextIn` has the shortcuts that allocate a network's next free address. */
-  readonly group: 'addresses' | 'foundRanges' | 'vlansTab' | 'networks' | 'allocateNextIn'
+  readonly group:
+    | 'addresses'
+    | 'holders'
+    | 'foundRanges'
+    | 'vlansTab'
+    | 'networks'
+    | 'allocateNextIn'
   /** The path to open when the result is chosen. */
   readonly to: string
   readonly address: string
@@ -36,6 +43,7 @@ export const SHOWN_MAX = 1000
 const SHORTCUTS_MAX = 3
 /** Limits the first network results, so the shortcuts below them stay visible. */
 const NETWORKS_MAX = 8
+const HOLDERS_MAX = 8
 
 export function searchQuery(text: string, showsAll = false) {
   return {
@@ -44,17 +52,52 @@ export function searchQuery(text: string, showsAll = false) {
       if (text === '') return nothingFound
       const limit = String(showsAll ? PAGE_LIMIT : FIRST_LIMIT)
       const query = new URLSearchParams({ q: text, limit, kinds: 'address,range,vlan,network' })
-      let page = await callPage<SearchHit>(`api/v1/search?${query}`, { signal })
+      let [page, held] = await Promise.all([
+        callPage<SearchHit>(`api/v1/search?${query}`, { signal }),
+        holdersStarting(text, showsAll ? SHOWN_MAX : HOLDERS_MAX, signal),
+      ])
       const hits = [...page.rows]
       while (showsAll && page.next !== null && hits.length < SHOWN_MAX) {
         page = await callPage<SearchHit>(page.next, { signal })
         hits.push(...page.rows)
       }
-      const results = resultsOf(hits, showsAll ? SHOWN_MAX : NETWORKS_MAX)
+      const results = [
+        ...resultsOf(hits, showsAll ? SHOWN_MAX : NETWORKS_MAX),
+        ...held.holders.map(holderResult),
+      ]
       const shown = results.filter(({ group }) => group !== 'allocateNextIn').length
-      return { results, shown, total: page.total, isTotalMinimum: page.isTotalMinimum }
+      const hasMore = held.next !== null
+      const total = page.total + held.holders.length + Number(hasMore)
+      return { results, shown, total, isTotalMinimum: page.isTotalMinimum || hasMore }
     },
     staleTime: 1_000,
+  }
+}
+
+/** A text that cannot be a name is refused, as is the request by a node of an earlier version. */
+async function holdersStarting(prefix: string, limit: number, signal: AbortSignal) {
+  const path = `api/v1/holders?${new URLSearchParams({ prefix, limit: String(limit) })}`
+  return call<HolderPage>('GET', path, undefined, { signal }).catch((error: unknown) => {
+    if (error instanceof Refusal && error.status < 500) return { holders: [], next: null }
+    throw error
+  })
+}
+
+function holderResult(held: HolderPage['holders'][number]): Result {
+  const { name, kind, id, value, vrf, network_id, pool, hostname } = held
+  const paths = {
+    allocation: `networks/${network_id}?a=${value.split(/[/-]/)[0]}`,
+    network: `networks/${id}`,
+    number: `pools/number/${encodeURIComponent(pool ?? '')}`,
+  }
+  return {
+    key: `${id} ${name}`,
+    group: 'holders',
+    to: paths[kind],
+    address: value,
+    name,
+    details: [hostname, pool, vrf !== 'default' && vrf].filter(Boolean).join(', '),
+    state: kind === 'allocation' ? 'used' : undefined,
   }
 }
 

@@ -4,6 +4,7 @@ import { t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { Confirm } from '../parts/Confirm'
 import { Field, type FieldReader, Form, SelectField } from '../parts/Form'
+import { HolderSection } from '../parts/Holders'
 import { Panel } from '../parts/Page'
 import type { NumberPool } from '../pools/pools'
 import { NetworkLinks } from './NetworkLinks'
@@ -26,6 +27,7 @@ export function VlanPanel({ vlan, onClose }: Props): ReactNode {
         <Link to={`pools/number/${encodeURIComponent(vlan.pool_name)}`}>{vlan.pool_name}</Link>
       </p>
       <NetworkLinks networks={vlan.networks ?? []} />
+      <HolderSection names={vlan.holders} id={vlan.id} value={titleOf(vlan)} />
       {mayChange ? (
         <Form
           button={t('save')}

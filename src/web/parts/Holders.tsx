@@ -1,0 +1,77 @@
+// The holders of an address, a block, a network or a number, each with a button that lets it go.
+import type { ReactNode } from 'react'
+import { call } from '../api/call'
+import { queryClient } from '../api/client'
+import { useChangeable } from '../api/rights'
+import type { Answer } from '../api/types'
+import { t } from '../look/i18n'
+import { showNotice } from '../look/Notice'
+import { Confirm } from './Confirm'
+import './holders.css'
+
+export type HolderPage = Answer<'GET', '/api/v1/holders'>
+
+type Props = {
+  readonly names: readonly string[] | undefined
+  /** Of what is held; `value` is its address, CIDR or number. */
+  readonly id: string
+  readonly value: string
+  readonly mayChange: boolean
+}
+
+/** With a heading, for a panel or the head of a page. */
+export function HolderSection(props: Omit<Props, 'mayChange'>): ReactNode {
+  const count = props.names?.length ?? 0
+  const mayChange = useChangeable(count > 0 ? [props.id] : []).length > 0
+  if (count === 0) return null
+  return (
+    <div className="holder-section">
+      <span className="quiet">{t(count === 1 ? 'holder' : 'holders')}</span>
+      <Holders {...props} mayChange={mayChange} />
+    </div>
+  )
+}
+
+export function Holders({ names = [], id, value, mayChange }: Props): ReactNode {
+  if (names.length === 0) return null
+  const question = names.length === 1 ? 'askLetGoLast' : 'askLetGo'
+  return (
+    <ul className="holders" aria-label={t('holders')}>
+      {names.map(name => (
+        <li key={name}>
+          <span className="mono">{name}</span>
+          {mayChange && (
+            <Confirm
+              button={t('letGo')}
+              consequence={t(question, { value })}
+              send={() => letGo(name, id, value)}
+            />
+          )}
+        </li>
+      ))}
+    </ul>
+  )
+}
+
+/** The name may hold something in other places too, or by now something else in this one; that stays. */
+async function letGo(name: string, id: string, value: string): Promise<void> {
+  const held = await findHeld(name, id)
+  if (held) {
+    const { kind, network_id, pool } = held
+    const ip = kind === 'allocation' ? held.value.split(/[/-]/)[0] : undefined
+    const place = kind === 'number' ? { pool } : { network_id, ip }
+    await call('POST', 'api/v1/holders/release', { name, ...place })
+  }
+  showNotice(t('holderGone', { name, value }))
+  void queryClient.invalidateQueries()
+}
+
+async function findHeld(name: string, id: string) {
+  const query = new URLSearchParams({ name })
+  for (;;) {
+    const { holders, next } = await call<HolderPage>('GET', `api/v1/holders?${query}`)
+    const held = holders.find(one => one.id === id)
+    if (held || next === null) return held
+    query.set('after', next)
+  }
+}
