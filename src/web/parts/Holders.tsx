@@ -3,13 +3,11 @@ import type { ReactNode } from 'react'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import { useChangeable } from '../api/rights'
-import type { Answer } from '../api/types'
+import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
 import { Confirm } from './Confirm'
 import './holders.css'
-
-export type HolderPage = Answer<'GET', '/api/v1/holders'>
 
 type Props = {
   readonly names: readonly string[] | undefined
@@ -58,9 +56,9 @@ async function letGo(name: string, id: string, value: string): Promise<void> {
   const held = await findHeld(name, id)
   if (held) {
     const { kind, network_id, pool } = held
-    const ip = kind === 'allocation' ? held.value.split(/[/-]/)[0] : undefined
-    const place = kind === 'number' ? { pool } : { network_id, ip }
-    await call('POST', 'api/v1/holders/release', { name, ...place })
+    const ip = held.value.split(/[/-]/)[0]
+    const places = { allocation: { network_id, ip }, network: { network_id: id }, number: { pool } }
+    await call('POST', 'api/v1/holders/release', { name, ...places[kind] })
   }
   showNotice(t('holderGone', { name, value }))
   void queryClient.invalidateQueries()
@@ -69,7 +67,7 @@ async function letGo(name: string, id: string, value: string): Promise<void> {
 async function findHeld(name: string, id: string) {
   const query = new URLSearchParams({ name })
   for (;;) {
-    const { holders, next } = await call<HolderPage>('GET', `api/v1/holders?${query}`)
+    const { holders, next } = await call<Api.HolderList>('GET', `api/v1/holders?${query}`)
     const held = holders.find(one => one.id === id)
     if (held || next === null) return held
     query.set('after', next)

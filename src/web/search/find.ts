@@ -6,7 +6,6 @@ import { may } from '../api/rights'
 import { knownSession } from '../api/session'
 import type { Api } from '../api/types'
 import { t } from '../look/i18n'
-import type { HolderPage } from '../parts/Holders'
 
 type SearchHit = Api.SearchResult
 
@@ -77,13 +76,13 @@ export function searchQuery(text: string, showsAll = false) {
 /** A text that cannot be a name is refused, as is the request by a node of an earlier version. */
 async function holdersStarting(prefix: string, limit: number, signal: AbortSignal) {
   const path = `api/v1/holders?${new URLSearchParams({ prefix, limit: String(limit) })}`
-  return call<HolderPage>('GET', path, undefined, { signal }).catch((error: unknown) => {
+  return call<Api.HolderList>('GET', path, undefined, { signal }).catch((error: unknown) => {
     if (error instanceof Refusal && error.status < 500) return { holders: [], next: null }
     throw error
   })
 }
 
-function holderResult(held: HolderPage['holders'][number]): Result {
+function holderResult(held: Api.Holder): Result {
   const { name, kind, id, value, vrf, network_id, pool, hostname } = held
   const paths = {
     allocation: `networks/${network_id}?a=${value.split(/[/-]/)[0]}`,
