@@ -8,7 +8,7 @@ t.test('a member sees, finds, adds and lets go of holders', { skip: noBrowser },
   const world = await BrowserFixture.start(t)
   const parent = await world.post('api/v1/networks', { cidr: '10.2.0.0/16' })
   const lan = await world.post('api/v1/networks', {
-    ...{ parent: parent.cidr, prefix_length: 24, holder: 'prod/lan' },
+    ...{ parent: parent.id, prefix_length: 24, holder: 'prod/lan' },
   })
   await world.post('api/v1/allocations', { network_id: lan.id, ip: '10.2.0.5', holder: POD })
   const pool = { name: 'campus', kind: 'vlan', range_start: 10, range_end: 99 }
