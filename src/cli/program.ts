@@ -201,6 +201,11 @@ function operatorCommands(
       load: async io => (await import('./commands/clock.js')).clockCommand(io),
     },
     {
+      name: 'docker-plugin',
+      description: "give this host's Docker containers their addresses",
+      load: async io => (await import('./commands/docker-plugin.js')).dockerPluginCommand(io),
+    },
+    {
       name: 'version',
       description: 'version of this program and of the server',
       load: async io => (await import('./commands/version.js')).versionCommand(io),

@@ -1,2 +1,2 @@
 // The drivers that give containers their addresses. They run on the container hosts, as clients of /api/v1.
-export type { ClusterOptions } from './cluster.js'
+export { startDockerPlugin } from './docker/plugin.js'

@@ -1,6 +1,7 @@
 // The commands that work on a local data directory rather than through the API. Each is loaded when it is called.
 import type { CommandEntry } from '../index.js'
 
+export { tellSystemd } from './tell-systemd.js'
 export { type RestoreVerdict, verdictOnFile, verdictOnStream } from './trial-restore.js'
 
 export const localCommands: readonly CommandEntry[] = [
