@@ -131,7 +131,7 @@ t.test('ADD, CHECK and DEL of an interface with both families', async t => {
 
 t.test('the runtime may name addresses, and the configuration a range', async t => {
   const cidr = '10.2.0.0/24'
-  const { run, made, holders } = await makeHost('named', { cidr })
+  const { run, made, holders } = await makeHost('named', { cidr, gateway: '10.2.0.1' })
   const fixed = { runtimeConfig: { ips: ['10.2.0.50/24'] } }
   t.same(addressesOf(await run('ADD', 'a', fixed)), ['10.2.0.50/24'])
   t.match(await run('ADD', 'b', fixed), { exit: 1, output: { code: 11, msg: '10.2.0.50' } })
@@ -150,6 +150,7 @@ t.test('the runtime may name addresses, and the configuration a range', async t 
   t.same(addressesOf(await run('ADD', 'd', inside)), ['10.2.0.105/24'])
   const refusals: [Overrides, string][] = [
     [{ ...inRange('pods'), ...fixed }, '10.2.0.50 is not in the range'],
+    [{ pod: 'IP=10.2.0.1' }, '10.2.0.1 is the gateway of 10.2.0.0/24'],
     [inRange('dogs'), '10.2.0.0/24 has no range dogs'],
     [{ ipam: { networks: [{ cidr }, { cidr }] } }, '10.2.0.0/24 twice'],
     [{ ipam: { networks: [{ cidr: '10.1.0.0/24' }] } }, 'has no network 10.1.0.0/24'],

@@ -30,9 +30,15 @@ export async function add(calls: Calls, configuration: Configuration): Promise<o
 }
 
 function placeFields({ network, range }: Place, ip: string | undefined): Api.AllocateStep {
-  if (range === null) return { network_id: network.id, ip }
-  if (ip === undefined) return { range_id: range.id }
-  demand(isInRange(range, ip), `${ip} is not in the range ${range.first}-${range.last}`)
+  if (ip === undefined) return range === null ? { network_id: network.id } : { range_id: range.id }
+  // The cluster gives the gateway to whoever names it, so that a router can be recorded.
+  const { gateway, cidr } = network
+  demand(
+    !gateway || !isInRange({ first: gateway, last: gateway }, ip),
+    `${ip} is the gateway of ${cidr}`,
+  )
+  if (range !== null)
+    demand(isInRange(range, ip), `${ip} is not in the range ${range.first}-${range.last}`)
   return { network_id: network.id, ip }
 }
 
@@ -135,7 +141,7 @@ async function readHolders(calls: Calls, prefix: string) {
   return all
 }
 
-function isInRange({ first, last }: Api.Range, ip: string): boolean {
+function isInRange({ first, last }: Pick<Api.Range, 'first' | 'last'>, ip: string): boolean {
   const family = isIPv6(first) ? 'ipv6' : 'ipv4'
   const list = new BlockList()
   list.addRange(first, last, family)
