@@ -8,6 +8,7 @@ import { PageQueries } from '../../src/store/page-queries.js'
 import { SqliteRows } from '../../src/store/rows.js'
 import { hashState } from '../../src/store/scan/state-hash.js'
 import { SqliteReads } from '../../src/store/sqlite-reads.js'
+import { SqliteHolderRows } from '../../src/store/tables/holder-rows.js'
 import { SqliteReservationRows } from '../../src/store/tables/reservation-rows.js'
 
 /** Acceptable plan steps. The allowed scans are small: one row, one row per node, or the first rows in key order. */
@@ -80,6 +81,23 @@ t.test('reservations outside any network are looked up by VRF, family and addres
   for (const [detail, sql] of plansOf(db, outside)) {
     t.match(detail, /\(vrf_id=\? AND family=\? AND first[<>]\?/, sql)
   }
+  db.close()
+})
+
+t.test('holders are looked up by their whole name and place, however many share one', async t => {
+  const db = openDatabase(':memory:', { mode: 'create', cacheBytes: 1 << 20 })
+  migrate(db)
+  const prepared = recordStatements(db)
+  new SqliteHolderRows(db)
+  const selects = prepared.filter(sql => sql.startsWith('SELECT'))
+  t.match(
+    [...plansOf(db, selects)].map(([detail]) => detail),
+    [
+      'PRIMARY KEY (name=? AND kind=? AND place_id>? AND place_id<?)',
+      'PRIMARY KEY ((name,kind,place_id,id)>(?,?,?,?))',
+      'holders_by_place (place_id=? AND (name,kind,id)>(?,?,?))',
+    ],
+  )
   db.close()
 })
 

@@ -5,6 +5,7 @@ import type { Change, LedgerImage, Outcome } from '../../src/ledger/index.js'
 import { testAlertRows } from './ledger-rows-alerts.js'
 import { testCatalogueRows } from './ledger-rows-catalogue.js'
 import { testAllocations, testClaims, testDueClaims, testSavepoint } from './ledger-rows-claims.js'
+import { testHolderRows } from './ledger-rows-holders.js'
 import { testIdentityRows } from './ledger-rows-identity.js'
 import { testImportRows } from './ledger-rows-imports.js'
 import { testPersonalRows } from './ledger-rows-personal.js'
@@ -50,6 +51,7 @@ export function testLedgerRows(t: Test, factory: RowsFactory): void {
   testIdentityRows(withRows)
   testCatalogueRows(withRows)
   testImportRows(withRows)
+  testHolderRows(withRows)
   testReservationRows(withRows)
   testRegionRows(withRows)
   testAlertRows(withRows)

@@ -4,6 +4,7 @@
 // RECORD=1 node --import tsx test/support/make-golden-log-9.ts
 import type { ApplyEntry } from '../../src/raft/index.js'
 import { access } from './golden-chapters/access.js'
+import { holders } from './golden-chapters/holders.js'
 import { identities } from './golden-chapters/identities.js'
 import { imports, networkReshaping } from './golden-chapters/imports.js'
 import { outsideNetworks, ranges } from './golden-chapters/ranges.js'
@@ -24,6 +25,7 @@ function record(): readonly ApplyEntry[] {
   regions(script, users)
   imports(script, users)
   networkReshaping(script)
+  holders(script)
   return script.entries
 }
 
