@@ -40,7 +40,8 @@ for (const [table, description] of Object.entries(tables)) {
 
   // Fields added by later releases may be absent, so only the original ones are corrupted below.
   const requiredFieldCount = description.fields.filter(
-    ([, { form, isSecret, addedLater }]) => form !== 'constant' && !isSecret && addedLater === null,
+    ([, { form, isSecret, isOptional, addedLater }]) =>
+      form !== 'constant' && !isSecret && !isOptional && addedLater === null,
   ).length
 
   t.test(`${table}: a missing or wrongly typed field throws`, async t => {

@@ -14,7 +14,9 @@ const ADDRESS_BYTES = 16
  * may be missing.
  */
 const detailsFields = AllocationDetails.fields.slice(2)
-const FIELDS_MIN = detailsFields.filter(([, { addedLater }]) => addedLater === null).length
+const FIELDS_MIN = detailsFields.filter(
+  ([, field]) => !field.addedLater && !field.isOptional,
+).length
 const FIELDS_MAX = detailsFields.length
 /** Length of the nested array of host fields, if present. */
 const HOST_FIELDS = HostFacts.fields.length
