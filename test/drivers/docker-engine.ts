@@ -106,8 +106,8 @@ export class Engine {
 
   async close(): Promise<void> {
     await this.crash()
-    const ours = ['-type', 'd', '-regex', `.*/${this.#controlGroup}(/.*)?`]
-    spawnSync('find', ['/sys/fs/cgroup', ...ours, '-delete'])
+    const ours = ['(', '-name', this.#controlGroup, '-o', '-path', `*/${this.#controlGroup}/*`, ')']
+    await run('find', ['/sys/fs/cgroup', '-type', 'd', ...ours, '-delete']).catch(() => undefined)
     this.#keeper.stdin.end()
   }
 
