@@ -140,6 +140,8 @@ type ActionsProps = {
 function Actions({ allocation, mayMakeRange, onEdit }: ActionsProps): ReactNode {
   if (!useMayChange(allocation.id)) return null
   const { network_id, ip } = allocation
+  // The later of two expiries counts, and a holder without one would keep the address for ever.
+  const lease = allocation.expires_at === null ? {} : { ttl_hours: 1 }
   const isMany = allocation.end_ip !== null
   const addresses = rangeOf(allocation)
   return (
@@ -156,7 +158,9 @@ function Actions({ allocation, mayMakeRange, onEdit }: ActionsProps): ReactNode 
         <AskFirst
           label={t('addHolder')}
           question={t('askAddHolder', { ip })}
-          work={readField => allocate({ network_id, ip }, { holder: readField('holder') })}
+          work={readField =>
+            allocate({ network_id, ip }, { holder: readField('holder'), ...lease })
+          }
         >
           <Field name="holder" label={t('holder')} required autoFocus />
         </AskFirst>

@@ -60,13 +60,14 @@ export function searchQuery(text: string, showsAll = false) {
         page = await callPage<SearchHit>(page.next, { signal })
         hits.push(...page.rows)
       }
-      const results = [
-        ...resultsOf(hits, showsAll ? SHOWN_MAX : NETWORKS_MAX),
-        ...held.holders.map(holderResult),
-      ]
+      const holders = held.holders.map(holderResult)
+      const found = resultsOf(hits, showsAll ? SHOWN_MAX : NETWORKS_MAX)
+      // The search finds an address by its holder too, but does not name the holder.
+      const others = found.filter(one => one.name || !holders.some(({ to }) => to === one.to))
+      const results = [...others, ...holders]
       const shown = results.filter(({ group }) => group !== 'allocateNextIn').length
       const hasMore = held.next !== null
-      const total = page.total + held.holders.length + Number(hasMore)
+      const total = page.total + results.length - found.length + Number(hasMore)
       return { results, shown, total, isTotalMinimum: page.isTotalMinimum || hasMore }
     },
     staleTime: 1_000,
