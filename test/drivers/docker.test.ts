@@ -117,6 +117,7 @@ t.test('what cannot be given is refused with a reason', async t => {
   await run(1)
   const refusals: [Answer, RegExp][] = [
     [await take(2, LAN, '10.66.0.50'), /10\.66\.0\.50 is taken.*db-1/],
+    [await take(2, LAN, '10.66.0.1'), /10\.66\.0\.1 is the gateway of 10\.66\.0\.0\/24/],
     [await take(1), /app_web_1 has the MAC address 02:42:00:00:00:01 already/],
     [await take(2, 'other'), /the pool other is not/],
     [

@@ -29,6 +29,7 @@ export class HostAddresses {
     this.#asked.add(name)
     const calls = this.#cluster.begin()
     const network = await findNetwork(calls, pool)
+    if (ip === network.gateway) throw new Error(`${ip} is the gateway of ${network.cidr}`)
     const query = { name, network_id: network.id }
     const [held] = (await calls.call({ method: 'GET', path: '/api/v1/holders', query })).holders
     if (held !== undefined) await this.#refuseTwin(mac, withPrefixLength(held.value, pool.cidr))
