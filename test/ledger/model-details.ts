@@ -23,13 +23,14 @@ export function noDetails(allocatedBy: number | null): AllocationDetails {
  */
 export function detailsAfter(
   old: AllocationDetails | null,
-  { mac, deviceType, location, customFields, host }: AllocationFacts,
+  { mac, deviceType, location, customFields, host, shared }: AllocationFacts,
 ): AllocationDetails | null {
   const isSilent = [mac, deviceType, location, customFields, host].every(fact => fact === undefined)
-  if (isSilent) return old
+  if (isSilent && !shared) return old
   const before = old ?? noDetails(null)
   return {
     ...before,
+    ...(shared && { shared }),
     mac: mac === undefined ? before.mac : mac,
     formerMacs: formerMacs(before, mac),
     deviceType: deviceType === undefined ? before.deviceType : deviceType,

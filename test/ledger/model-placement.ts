@@ -1,12 +1,12 @@
 // Which network and which addresses an allocation gets. Part of the slow reference model that the ledger is compared with.
 import {
-  type Allocation,
   asNetwork,
   type CreateAllocationCommand,
   formatAddress,
   isSingleAddress,
   type Network,
   parseAddress,
+  type Result,
   usableRange,
 } from '../../src/ledger/index.js'
 import { note } from './model-cases.js'
@@ -14,14 +14,17 @@ import type { ModelClaims, Place } from './model-claims.js'
 import { carriedOver, detailsAfter, noDetails } from './model-details.js'
 import { aboutRange, coveredBy, isHolder, takenAt } from './model-holders.js'
 import { checkMayAllocate } from './model-hosts.js'
+import { askedAgain } from './model-names.js'
 import { refuse } from './model-refused.js'
 import { contains, isFree, single } from './model-space.js'
 
 type Wanted = CreateAllocationCommand['place']
 
-export function allocated(claims: ModelClaims, command: CreateAllocationCommand): Allocation {
+export function allocated(claims: ModelClaims, command: CreateAllocationCommand): Result {
   const { space, now } = claims
   const network = networkFor(claims, command)
+  const again = askedAgain(claims, network, command)
+  if (again !== null) return again
   checkMayAllocate(space, network)
   const place = choose(claims, network, command.place)
   const [cell] = space.cells(network, single(place.first))
@@ -30,7 +33,8 @@ export function allocated(claims: ModelClaims, command: CreateAllocationCommand)
   const { hostname, description, tags, ttlMs, facts: said } = carriedOver(command, converted)
   const details = said === undefined ? null : detailsAfter(noDetails(now.userId), said)
   const facts = { hostname, description, owner: said?.owner ?? null, tags, ttlMs, details }
-  const allocation = claims.claim(stored(claims, network), place, facts)
+  const held = command.holder === undefined ? {} : { holders: [command.holder] }
+  const allocation = claims.claim(stored(claims, network), place, { ...facts, ...held })
   if (converted !== undefined) {
     const end = { status: 'converted', allocationId: allocation.id } as const
     claims.putReservation({ ...converted, ...end, endedMs: now.timeMs, revision: now.revision })
@@ -43,7 +47,7 @@ export function allocated(claims: ModelClaims, command: CreateAllocationCommand)
     !contains(usableRange({ ...network, allUsable: false }), place)
   )
     note('an edge allocated')
-  return allocation
+  return { type: 'allocation', allocation }
 }
 
 /** The most specific network around the address, or else the hidden one, whose id is 0 until it is `stored`. */

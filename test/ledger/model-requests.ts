@@ -119,9 +119,21 @@ const places: fc.Arbitrary<Place> = fc.oneof(
     }),
   },
 )
+const names = fc.constantFrom('a', 'b', 'c')
+const holding = fc.oneof(
+  { weight: 4, arbitrary: fc.constant({}) },
+  { weight: 1, arbitrary: names.map(holder => ({ holder })) },
+)
 const allocations = fc
-  .tuple(networkIds, places, ttls)
-  .map(([networkId, place, ttlMs]) => allocate(networkId, place, { ttlMs }))
+  .tuple(networkIds, places, ttls, holding)
+  .map(([networkId, place, ttlMs, held]) => ({ ...allocate(networkId, place, { ttlMs }), ...held }))
+const aboutHolders: fc.Arbitrary<Command> = fc
+  .tuple(names, networkIds, fc.constantFrom('10.0.0.2', '10.0.0.2', '10.0.0.3', null), ttls)
+  .map(([name, networkId, ip, ttlMs]) =>
+    ip === null
+      ? { type: 'holder.release', name, networkId: null, pool: null, ip }
+      : { ...allocate(networkId, { ip }, { ttlMs }), holder: name, facts: { shared: true } },
+  )
 const releases = fc
   .tuple(allocationIds, ifRevisions)
   .map(([id, ifRevision]) => release(id, ifRevision))
@@ -147,6 +159,7 @@ const commands: fc.Arbitrary<Command> = fc.oneof(
   { weight: 2, arbitrary: networkIds.map(id => deleteNetwork(id)) },
   { weight: 6, arbitrary: reshapeCommands },
   { weight: 14, arbitrary: allocations },
+  { weight: 6, arbitrary: aboutHolders },
   { weight: 6, arbitrary: releases },
   { weight: 6, arbitrary: restores },
   { weight: 2, arbitrary: renewals },

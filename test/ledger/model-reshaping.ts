@@ -28,6 +28,7 @@ import {
   reserver,
   textOf,
 } from './model-holders.js'
+import { checkNamesApart } from './model-names.js'
 import { refuse } from './model-refused.js'
 import { contains, isHeld, isInside, isLive, rangeOf, single, touches } from './model-space.js'
 
@@ -136,6 +137,9 @@ export class ModelReshaping {
     const contents = this.distribute(sources, targets)
     targets.forEach((target, at) => {
       checkBlocksEmpty(target, [adoptions[at], contents[at]] as Content[])
+    })
+    contents.forEach(({ claims }, at) => {
+      checkNamesApart([...claims, ...(adoptions[at] as Adopted).claims].filter(isLive))
     })
     const networks = targets.map(target => {
       const made = target.id === NEW && { id: this.claims.nextNetworkId(), createdMs: now.timeMs }

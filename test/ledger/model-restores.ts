@@ -8,6 +8,7 @@ import {
 import type { ModelClaims } from './model-claims.js'
 import { aboutRange, takenAt } from './model-holders.js'
 import { checkMayAllocate } from './model-hosts.js'
+import { checkNamesApart } from './model-names.js'
 import { refuse } from './model-refused.js'
 import {
   contains,
@@ -43,6 +44,7 @@ export function restored(claims: ModelClaims, command: Command<'allocation.resto
     checkPlace(claims, network, found)
     checkPool(space, network, found)
   }
+  checkNamesApart([...space.claims(network.id, rangeOf(network)).filter(isLive), found])
   // A block in a pool needs a block id. It has none if it has never been in one.
   const isNumbered = found.kind !== 'block' || found.blockId !== null || network.pool === null
   return claims.put({

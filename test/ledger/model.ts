@@ -9,6 +9,7 @@ import { expire } from './model-expiry.js'
 import { ModelGrants } from './model-grants.js'
 import { ModelHosts } from './model-hosts.js'
 import { ModelMembers } from './model-members.js'
+import { letGo } from './model-names.js'
 import { ModelNumbers } from './model-numbers.js'
 import { allocated } from './model-placement.js'
 import { ModelPools } from './model-pools.js'
@@ -143,7 +144,9 @@ export class Model {
       case 'network.delete':
         return claims.deleteNetwork(command)
       case 'allocation.create':
-        return { type: 'allocation', allocation: allocated(claims, command) }
+        return allocated(claims, command)
+      case 'holder.release':
+        return letGo(claims, command)
       case 'allocation.release':
         return { type: 'allocation', allocation: claims.release(command) }
       case 'allocation.restore':

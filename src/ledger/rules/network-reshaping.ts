@@ -72,12 +72,13 @@ export function prepareSplit(
   const size = 1n << BigInt(addressBits(family) - command.prefixLength)
   // Only the part that contains the gateway keeps it. All parts keep a link-local one, for which `gatewayOf` is null.
   const gateway = gatewayOf(network)
+  const { holders: _, ...unheld } = network
   const targets = Array.from({ length: 2 ** addedBits }, (_, index) => {
     const cidr = { family, first: first + BigInt(index) * size, prefixLength: command.prefixLength }
     const hasGateway = gateway === null || containsAddress(cidr, gateway)
     const facet = subnet && { ...subnet, gateway: hasGateway ? subnet.gateway : null }
-    // The first part keeps the network's id; 0 marks a new network.
-    return { ...network, ...cidr, subnet: facet, id: index === 0 ? network.id : 0 }
+    // The first part keeps the network's id and holder; 0 marks a new network.
+    return { ...(index === 0 ? network : { ...unheld, id: 0 }), ...cidr, subnet: facet }
   })
   return prepareReshaping(context, [node], targets, networks => {
     const results = networks.map(part => ({ type: 'network', network: part }) as const)

@@ -13,6 +13,7 @@ import { type Adoption, adopt, planAdoption } from './adoption.js'
 import { checkHoldHours, checkRevision } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, done, invalid, type Refused, refuse } from './decision.js'
+import { checkChildrenMayRise, checkRootsMayMeet } from './holder-clashes.js'
 import { effectsOf, type Prepared, written } from './network-effects.js'
 import { changesNothing } from './no-change.js'
 import { readTags } from './tags.js'
@@ -39,7 +40,8 @@ export function planNetwork(
   const { exact, parent } = context.space.locate(site.vrfId, site.cidr)
   if (exact !== null) return networkExists(exact)
   const adoption = planAdoption(context, { ...site, parent, gateway, converting })
-  return isFailure(adoption) ? adoption : { ...site, adoption }
+  if (isFailure(adoption)) return adoption
+  return (parent === null ? checkRootsMayMeet(context, site) : null) ?? { ...site, adoption }
 }
 
 export function makeNetwork(
@@ -139,7 +141,8 @@ export function prepareDeletion(
     dropNetwork(context, node)
     return done()
   }
-  return { effects: () => effectsOf(context, [node.network], []), write }
+  const effects = () => effectsOf(context, [node.network], [])
+  return checkChildrenMayRise(node) ?? { effects, write }
 }
 
 /** The refusal for a network that has allocations, reservations or ranges. */

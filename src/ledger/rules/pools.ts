@@ -20,6 +20,7 @@ import { DEFAULT_VRF_ID, DEFAULT_VRF_NAME } from './cluster.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, done, invalid, type Refused, refuse } from './decision.js'
 import { CLAIMS_RELEASED_PER_DELETE_MAX, deferToSweep, endDeletedBlock } from './deletions.js'
+import { checkChildrenMayRise } from './holder-clashes.js'
 import { dropNetwork, makeNetwork, networkInUse, planNetwork } from './networks.js'
 import { changesNothing } from './no-change.js'
 import { rangeInTheWay } from './range-places.js'
@@ -101,6 +102,8 @@ export function deletePool(context: CommandContext, command: Command<'pool.delet
   if (node.network.subnet !== null || node.network.region !== null)
     return removePoolKeepNetwork(context, node)
   if (node.reservations > 0) return networkInUse(node.network.id, 0, node.reservations)
+  const clash = checkChildrenMayRise(node)
+  if (clash !== null) return clash
   const { rows, timeMs, revision } = context
   const { id: networkId } = node.network
   const deletion: PendingPoolDeletion = { kind: 'network', networkId, timeMs, revision }

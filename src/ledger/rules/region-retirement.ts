@@ -10,6 +10,7 @@ import { endAllocation } from './allocations.js'
 import { checkRevision } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, type Refused } from './decision.js'
+import { checkChildrenMayRise } from './holder-clashes.js'
 import { dropNetwork, networkInUse } from './networks.js'
 import { deleteRange } from './ranges.js'
 import { findRegion } from './regions.js'
@@ -27,7 +28,8 @@ export function retireRegion(context: CommandContext, command: Command<'region.r
   const refused =
     checkRevision(command.ifRevision, network.revision) ??
     (reason === null ? null : checkReason(reason)) ??
-    checkUnused(node, cascade)
+    checkUnused(node, cascade) ??
+    checkChildrenMayRise(node)
   if (refused !== null) return refused
   const hosts = hostsOf(context, node)
   for (const host of hosts) {

@@ -16,6 +16,8 @@ import { holderOf, reservationHolderOf } from './address-holders.js'
 import { type Adoption, adopt, type NetworkContents, planAdoption } from './adoption.js'
 import type { CommandContext } from './command-context.js'
 import { type Decision, invalid, type Refused, refuse } from './decision.js'
+import { checkChildrenMayRegroup } from './holder-clashes.js'
+import { checkNoClash } from './holders.js'
 import { effectsOf, type Prepared } from './network-effects.js'
 import { enclosingBlockStateOf } from './networks.js'
 import { rangeInTheWay } from './range-places.js'
@@ -68,6 +70,7 @@ export function prepareReshaping(
   const refused =
     distribute(sources, content, plans) ??
     checkBlocksEmpty(context, plans) ??
+    checkHolders(context, sources, plans) ??
     checkRoomInHistory(context, changeCountOf(sources, plans))
   if (refused !== null) return refused
   return {
@@ -79,6 +82,19 @@ export function prepareReshaping(
       ),
     write: () => answerWith(applyPlans(context, sources, plans)),
   }
+}
+
+/** Refuses if a name would be twice among the live claims of a network, or among its children. */
+function checkHolders(
+  context: CommandContext,
+  sources: readonly NetworkNode[],
+  plans: readonly TargetPlan[],
+): Refused | null {
+  // A move leaves all as it is inside the first target, and the parts of a split only share out what one network had.
+  const [{ target, claims, adoption }, second] = plans as [TargetPlan, ...TargetPlan[]]
+  if (second?.target.id === 0) return null
+  const live = [...claims, ...adoption.moved].filter(({ status }) => status === 'allocated')
+  return checkNoClash(live) ?? checkChildrenMayRegroup(context, sources, target)
 }
 
 /** Before version 9, a command that overran the room threw. */

@@ -17,6 +17,7 @@ import { checkRevision, checkTtl } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { currentVrfId, type NetworkLookup } from './current-vrf.js'
 import { answer, type Decision, type Refused, refuse } from './decision.js'
+import { checkHoldersFree } from './holders.js'
 import { namedRange } from './range-places.js'
 import { checkMayAllocate } from './region-checks.js'
 
@@ -39,7 +40,10 @@ export function restoreAllocation(
   if (isFailure(expiry)) return expiry
   // A hold ends with its network, although the row says so only later.
   const isHeld = found.heldUntilMs !== null && node.network.id === found.networkId
-  const refused = checkMayAllocate(node) ?? (isHeld ? null : checkPlace(context, node, found))
+  const refused =
+    checkMayAllocate(node) ??
+    (isHeld ? null : checkPlace(context, node, found)) ??
+    checkHoldersFree(context, node.network.id, found)
   if (refused !== null) return refused
 
   if (isHeld) context.space.resumeClaim(node, found)

@@ -21,6 +21,7 @@ const allocationFields: FieldNames = {
   tags: 'tags',
   owner: 'owner',
   mac_address: 'mac',
+  shared: 'shared',
   ...factNames,
 }
 const hostFields: FieldNames = {
@@ -49,7 +50,7 @@ const reservedHostFields: FieldNames = {
   mac_address: 'mac',
 }
 /** The values of fields that history omits when they are empty, if not null. */
-const emptyValues: Image = { tags: [], all_usable: false }
+const emptyValues: Image = { tags: [], all_usable: false, shared: false }
 /** Fields that change as a side effect of any edit. */
 const DERIVED: ReadonlySet<string> = new Set(['revision', 'updated_at', 'created_by'])
 

@@ -5,11 +5,11 @@ import type { Change, Command, DetailChanges, Image, TransactionStep } from '../
 import {
   reservationChanges,
   reservedHostChanges,
-  undoAllocationEdit,
   undoNetworkEdit,
   undoNumberEdit,
   undoRangeEdit,
 } from './edits.js'
+import { holdersIn, rejoins, undoHoldersAndEdit } from './holders.js'
 
 /** The net effect of one log entry on one entity. */
 export type NetChange = {
@@ -81,7 +81,7 @@ function undoAllocation(
   const { id, revision, before, after } = change
   if (isAllocated(before) && isAllocated(after)) {
     if (before?.network_id !== after?.network_id) return 'it moved to another network'
-    return asUpdateSteps(undoAllocationEdit(change, nowMs))
+    return asUpdateSteps(undoHoldersAndEdit(change, nowMs))
   }
   if (isAllocated(after)) {
     // Undoing one's own recent allocation skips the hold period, so the address is free at once.
@@ -92,7 +92,7 @@ function undoAllocation(
   if (!isAllocated(before)) return 'it was not in use before or after the change'
   // No revision check, as the end of the address's hold period may have changed the revision since.
   const command = { type: 'allocation.restore', id, ifRevision: null } as const
-  return [{ command, frees: false }]
+  return asUpdateSteps([command, ...rejoins(change)])
 }
 
 function hasMoved({ before, after }: Pick<NetChange, 'before' | 'after'>): boolean {
@@ -168,7 +168,9 @@ function undoNumber(change: NetChange): readonly UndoStep[] | string {
   const fields = { description: text('description'), owner: text('owner') }
   const name = text('name')
   const { title, tags, custom_fields: customFields } = after ?? {}
+  const [holder] = holdersIn(before)
   const optionalFields = {
+    ...(holder !== undefined && { holder }),
     ...(name !== null && { name }),
     ...(tags !== undefined && { details: { title, tags, customFields } as DetailChanges }),
   }

@@ -3,6 +3,7 @@
 import { AllocationDetails, HostFacts, ReservationDetails } from '../../ledger/index.js'
 import type { Database } from '../open.js'
 import { accessColumns, accessConsistencyRules } from './access-columns.js'
+import { holderColumns } from './check-holders.js'
 import { type ColumnRule, invalidJsonSql } from './column-rule.js'
 import { detailColumns } from './detail-columns.js'
 import type { Findings } from './findings.js'
@@ -123,7 +124,11 @@ const rangeRules: readonly ColumnRule[] = [
 /** @returns whether all rows can be decoded */
 export function checkColumns(db: Database, findings: Findings): boolean {
   const rules = [...subnetRules, ...regionRules, ...detailsRules, ...detailColumns, ...ipamColumns]
-  checkRules(db, [...rules, ...reservationRules, ...rangeRules, ...accessColumns], findings)
+  checkRules(
+    db,
+    [...rules, ...reservationRules, ...rangeRules, ...accessColumns, ...holderColumns],
+    findings,
+  )
   return findings.list.length === 0
 }
 

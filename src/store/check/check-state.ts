@@ -11,6 +11,7 @@ import { checkChain } from './check-chain.js'
 import { checkClaims } from './check-claims.js'
 import { checkColumns, checkConsistency } from './check-columns.js'
 import { checkHistory } from './check-history.js'
+import { checkHolders } from './check-holders.js'
 import { checkPools } from './check-pools.js'
 import { checkRanges } from './check-ranges.js'
 import { checkReservations } from './check-reservations.js'
@@ -119,6 +120,7 @@ function checkContent(db: Database, findings: Findings): CheckReport {
   checkPools(db, findings)
   checkReservations(db, findings)
   checkRanges(db, findings)
+  checkHolders(db, findings)
   checkConsistency(db, findings)
   const counts = countRows(db)
   checkCounters(db, state, findings)

@@ -14,6 +14,8 @@ export type CheckArea =
   // Whether each address or number lies in the right network or pool.
   | 'placement'
   | 'pools'
+  // Whether the index of holders agrees with the rows, and no name is twice in one place.
+  | 'holders'
   // Whether the stored counters agree with the rows.
   | 'counters'
 

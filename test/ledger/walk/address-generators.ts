@@ -25,6 +25,7 @@ import {
   tooManyIds,
 } from './attributes.js'
 import { type Draw, FIRST_PAGE, type Generators } from './draw.js'
+import { heldPlace, holder, shared } from './holder-generators.js'
 
 export const addressGenerators = {
   'vrf.create': draw => ({
@@ -44,10 +45,18 @@ export const addressGenerators = {
   'network.create': draw => {
     const parent = draw.network()
     const inParent = { parentId: parent.id, prefixLength: draw.lengthIn(parent) }
-    const place = draw.chance(0.85) ? { cidr: draw.cidr() } : inParent
+    const place = draw.chance(0.75) ? { cidr: draw.cidr() } : inParent
     const subnet = () => subnetFacts(draw, 'cidr' in place ? cidrOrAny(draw, place.cidr) : parent)
     const newer = { ...newerNetworkFields(draw), ...draw.newer(() => ({ subnet: subnet() }), 0.25) }
-    return { vrf: draw.vrf(), place, ...labels(draw), holdHours: holdHours(draw), ...newer }
+    const held = holder(draw, 'cidr' in place ? 0.05 : 0.8)
+    return {
+      vrf: draw.vrf(),
+      place,
+      ...labels(draw),
+      holdHours: holdHours(draw),
+      ...newer,
+      ...held,
+    }
   },
   'network.update': draw => ({
     ...draw.target(draw.networks()),
@@ -98,11 +107,18 @@ export const addressGenerators = {
       ...labels(draw),
       ttlMs: draw.ttlMs(),
       ...draw.some({ facts: facts(draw) }),
+      ...holder(draw),
+      ...(draw.chance(0.2) && { facts: shared(draw, 1) }),
+      ...heldPlace(draw),
     }
   },
   'allocation.update': draw => ({
     ...draw.target(draw.liveAllocations()),
-    set: { ...facts(draw), ...draw.some({ hostname: draw.text(), ...labels(draw) }) },
+    set: {
+      ...facts(draw),
+      ...draw.some({ hostname: draw.text(), ...labels(draw) }),
+      ...shared(draw),
+    },
   }),
   'allocation.renew': draw => ({ ...draw.target(draw.allocations()), ttlMs: draw.ttlMs() }),
   'allocation.release': draw => ({
@@ -140,7 +156,8 @@ export const addressGenerators = {
   'block.allocate': draw => {
     const { name: pool, network } = poolOf(draw)
     const prefixLength = draw.lengthIn(network)
-    return { pool, prefixLength, description: draw.text(), owner: draw.text(), ttlMs: draw.ttlMs() }
+    const texts = { description: draw.text(), owner: draw.text() }
+    return { pool, prefixLength, ...texts, ttlMs: draw.ttlMs(), ...holder(draw) }
   },
   'block.release': draw => {
     const { name: pool, network } = poolOf(draw)

@@ -26,6 +26,7 @@ import type { Database } from '../../../src/store/open.js'
 import { IN_MEMORY, openState } from '../../../src/store/open-state.js'
 import { SqliteRows } from '../../../src/store/rows.js'
 import { SqliteReads } from '../../../src/store/sqlite-reads.js'
+import { HolderJudge } from './holder-checks.js'
 import { checkHoldings } from './holdings-check.js'
 import { differenceOf, loadLedger, spaceLines, toJson } from './memory.js'
 import type { Wish } from './mix.js'
@@ -49,6 +50,7 @@ export class Episode {
   readonly ledger: Ledger
   readonly reads: Reads
   readonly judge: ScopeJudge
+  readonly #holders: HolderJudge
   readonly #db: Database
   readonly #rows: SqliteRows
   readonly #countWrites: () => unknown
@@ -61,6 +63,7 @@ export class Episode {
     this.ledger = new Ledger(this.#rows)
     this.judge = new ScopeJudge(this.#rows)
     this.reads = new SqliteReads(db, { ledger: this.ledger, state: this.#rows.state })
+    this.#holders = new HolderJudge(this.reads)
   }
 
   static async open(): Promise<Episode> {
@@ -94,6 +97,7 @@ export class Episode {
     if (preview !== null) checkPreview(this.ledger, preview, outcome)
     if (wish.idempotency === null) checkNextFree(this.ledger, wish.command, outcome)
     Object.assign(state, { appliedIndex: revision, appliedTerm: 1, appliedTimeMs: timeMs })
+    this.#holders.check(step, outcome)
     const stored = decodeOutcome(encodeOutcome(outcome))
     deepStrictEqual(stored, outcome, `the codec changes the outcome of ${wish.command.type}`)
     if (outcome.ok) return outcome

@@ -11,6 +11,7 @@ import { accessGenerators } from './access-generators.js'
 import { addressGenerators } from './address-generators.js'
 import { clusterGenerators } from './cluster-generators.js'
 import type { Draw, Generators } from './draw.js'
+import { holderGenerators } from './holder-generators.js'
 import { importGenerators } from './import-generators.js'
 import { numberGenerators } from './number-generators.js'
 import { officeGenerators } from './office-generators.js'
@@ -19,8 +20,7 @@ import { rangeGenerators } from './range-generators.js'
 const generators: Generators = {
   ...addressGenerators,
   ...rangeGenerators,
-  'holder.release': () => ({ name: 'a', networkId: null, pool: null, ip: null }),
-  'holder.keep': () => ({ prefix: 'a', keep: [], untilRevision: 1, networkIds: null, after: null }),
+  ...holderGenerators,
   ...numberGenerators,
   ...importGenerators,
   ...officeGenerators,

@@ -24,10 +24,17 @@ const typesByEvent: Readonly<Record<string, readonly string[]>> = {
     'network.create',
     'transaction',
     'import.advance',
+    'holder.release',
+    'holder.keep',
     ...reshaping,
   ],
   'not-granted': ['allocation.create', 'network.create', 'network.resize'],
   'grant-limit': ['allocation.create', 'allocation.release', 'network.split'],
+  'holder-taken': ['allocation.restore', 'network.merge', 'network.resize', 'network.delete'],
+  'holder-differs': ['allocation.create', 'block.allocate', 'network.create', 'number.allocate'],
+  'a holder moved': ['network.create', ...reshaping],
+  'a holder came to a shared address': ['allocation.create', 'transaction'],
+  'a holder left a shared address': ['holder.release', 'holder.keep', 'transaction'],
   'a range rolled back': ['transaction'],
   'all_usable rolled back': ['transaction'],
 }
@@ -59,7 +66,11 @@ function eventsOf(reads: Reads, revision: number): string[] {
     const allocation = entity === 'allocation' ? reads.allocation(entityId) : null
     const network = reads.network(allocation?.networkId ?? Number(after?.network_id ?? entityId))
     const isNetwork = entity === 'network'
+    const [had = 0, has = 0] = [before, after].map(one => (one?.holders as string[])?.length ?? 0)
     const happened = {
+      'a holder moved': action === 'allocation.moved' && has > 0,
+      'a holder came to a shared address': before && has > had,
+      'a holder left a shared address': allocation && has < had,
       'an outside address': allocation && isHidden(allocation.networkId),
       'an adopted outside address':
         allocation && before && isHidden(before.network_id) && !isHidden(allocation.networkId),

@@ -26,6 +26,7 @@ const groups: readonly (readonly [maker: Move, members: RegExp, rateMin: number]
   ['allocation.create', /^(allocation|bulk|undo|expire|prune|row)/, 0.8],
   ['reservation.add', /^reservation/, 0.8],
   ['range.create', /^(range|transaction)/, 0.6],
+  ['holder.release', /^(holder|undo|allocation\.(update|restore))/, 0.5],
   ['pool.create', /^(pool|block|sweep)/, 0.3],
   ['region.create', /^(region|host|comment|country|tags|job)/, 0.15],
   ['import.create', /^import/, 0.2],

@@ -88,7 +88,9 @@ async function runEpisode(seed: number, version: number, tally: Tally): Promise<
       if (order !== null) take(fromCluster(order))
       const wish = mix.next(newDraw(), hasTimePassed)
       const isTheirs = hasMembers && accessTo(wish.command.type) !== 'role' && setUp.chance(0.7)
-      take({ ...wish, ...(isTheirs && confinedCaller(newDraw())) })
+      const asked = { ...wish, ...(isTheirs && confinedCaller(newDraw())) }
+      take(asked)
+      if ('holder' in wish.command && setUp.chance(0.3)) take(asked)
       if (left % CHECK_EVERY_STEPS === 0) episode.checkAddresses()
     }
     for (const type of seed % ROUND_EVERY_EPISODES === 0 ? commandTypes : []) {

@@ -1,0 +1,60 @@
+// Generators of holders' names and of the commands that let go. The names are few, so that they repeat and clash.
+import { formatAddress, HOLDER_VERSION, holdersOf, isShared } from '../../../src/ledger/index.js'
+import type { Draw, Generators } from './draw.js'
+import { allHolders } from './holder-checks.js'
+
+const NAMES = ['a/1', 'a/2', 'a/3', 'a0', 'b/ü']
+
+export const holderGenerators = {
+  'holder.release': draw => {
+    const held = draw.existing(allHolders(draw.reads))
+    const claim = held?.kind === 'allocation' ? draw.reads.allocation(held.id) : null
+    const ip = claim === null ? draw.ip() : formatAddress(claim.family, claim.first)
+    const networkId = claim?.networkId ?? draw.network().id
+    const pool = draw.pick(draw.reads.rows.numberPools.all())?.name ?? draw.name()
+    return {
+      name: draw.rarely('', held?.name ?? name(draw)),
+      ...{ networkId: null, pool: null, ip: null },
+      ...draw.oneOf({}, {}, { networkId }, { networkId, ip }, { ip }, { pool }),
+    }
+  },
+  'holder.keep': draw => {
+    const revision = draw.pick(allHolders(draw.reads))?.revision ?? 0
+    return {
+      prefix: draw.rarely('', draw.oneOf('a', 'a/', 'a/', 'b/')),
+      keep: draw.list(0, 2, () => name(draw)),
+      untilRevision: draw.rarely(
+        1e6,
+        draw.oneOf(revision, draw.reads.changesBefore(null, 1)[0]?.revision ?? 0),
+      ),
+      networkIds: draw.chance(0.3) ? draw.list(1, 2, () => draw.network().id) : null,
+      after: null,
+    }
+  },
+} satisfies Partial<Generators>
+
+function name(draw: Draw): string {
+  return draw.rarely(draw.oneOf('', 'dhcp/1'), draw.oneOf(...NAMES))
+}
+
+function isDrawn(draw: Draw, rate: number): boolean {
+  return (draw.reads.cluster()?.commandVersion ?? 1) >= HOLDER_VERSION && draw.chance(rate)
+}
+
+export function holder(draw: Draw, rate = 0.4): { holder?: string } {
+  return isDrawn(draw, rate) ? { holder: name(draw) } : {}
+}
+
+export function shared(draw: Draw, rate = 0.25): { shared?: boolean } {
+  return isDrawn(draw, rate) ? { shared: draw.chance(0.75) } : {}
+}
+
+/** Now and then the place and name for a request that joins a shared address, or repeats an earlier one. */
+export function heldPlace(draw: Draw) {
+  if (!isDrawn(draw, 0.2)) return {}
+  const live = draw.liveAllocations()
+  const claim = draw.pick(live.filter(one => isShared(one) || holdersOf(one).length > 0))
+  if (claim === undefined) return {}
+  const place = { ip: formatAddress(claim.family, claim.first) }
+  return { networkId: claim.networkId, place, holder: name(draw) }
+}
