@@ -168,8 +168,8 @@ export const refusalSamples: {
     range: '10.0.0.20-10.0.0.49',
     name: 'printers',
   },
-  'holder-differs': { code: 'holder-differs', name: 'prod/web-1', value: '10.0.0.5' },
-  'holder-taken': { code: 'holder-taken', name: 'prod/web-1', value: '10.0.0.5' },
+  'holder-differs': { code: 'holder-differs', name: 'prod/web', value: '10.0.0.5' },
+  'holder-taken': { code: 'holder-taken', name: 'prod/web', value: '10.0.0.5' },
   'too-many-holders': { code: 'too-many-holders', ip: '10.0.0.5', max: 64 },
   'range-full': { code: 'range-full', rangeId: 7, range: '10.0.0.20-10.0.0.49', name: 'printers' },
   'run-is-open': {
