@@ -13,7 +13,7 @@ const patterns: readonly (readonly [need: Need, types: RegExp])[] = [
     /^(effects|clock|member|user|api-token|access-token|settings|country|team|grant|service-account)\./,
   ],
   ['read', /^(share|preferences|filter|notification|rule)\./],
-  ['release', /\.(release|drop|cancel|dismiss|retire)$/],
+  ['release', /\.(release|drop|cancel|dismiss|retire)$|^holder\./],
   ['allocate', /^range\.open$/],
   ['allocate', /^reservation\.|\.(allocate|renew|restore)$|^(allocation|region|hosts)\.create$/],
 ]
