@@ -157,11 +157,12 @@ const native: Classes = {
 
   listHolders: list('holders'),
   releaseHolder: allocate('POST holders/release', { name: 'job/{n}', ...inNetwork }, newHolder),
-  keepHolders: allocate(
-    'POST holders/keep',
-    { prefix: 'job/', keep: [], revision: 999_999, network_ids: [inNetwork.network_id] },
-    newHolder,
-  ),
+  keepHolders: allocate('POST holders/keep', {
+    prefix: 'job/',
+    keep: [],
+    revision: 1,
+    network_ids: [inNetwork.network_id],
+  }),
 
   listReservations: list('reservations'),
   readReservation: view('reservations/reservation-{reservation}'),

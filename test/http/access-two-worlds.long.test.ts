@@ -15,7 +15,7 @@ const secretHost = {
   hostname: 'web-secret',
   assigned_to: 'blue-team',
   ttl_hours: 2,
-  holder: 'web/1',
+  holder: 'web/0',
 }
 const secretPlace = { ...secret, site: 'secret-site', role: 'blue-role', location: 'blue-town' }
 
@@ -234,9 +234,9 @@ const writes: readonly Request[] = [
   ask('POST allocations', { network_id: 'net-{parent}', holder: 'web/1' }),
   ask('POST allocations', { network_id: 'net-{red.six}', holder: 'web/1' }),
   ...[{ ip: '10.1.99.5' }, { ip: '10.9.9.9' }, { pool: 'red-vlans' }].map(place =>
-    ask('POST holders/release', { name: 'web/1', ...place }),
+    ask('POST holders/release', { name: 'web/0', ...place }),
   ),
-  ask('POST allocations', { network_id: 'net-{network}', holder: 'web/2' }),
+  ask('POST allocations', { network_id: 'net-{network}', holder: 'web/0' }),
   ask('POST transactions', {
     steps: [
       { allocate: { network_id: 'net-{network}' } },
@@ -284,7 +284,10 @@ const script = [
   ...on('blue', allReads),
   ...on('blue', [
     { request: ask('POST holders/release', { name: 'web/1' }) },
-    { request: ask('POST holders/keep', { prefix: 'web/', keep: [], revision: 999_999 }) },
+    {
+      given: [ask('POST allocations', { network_id: 'net-{network}', holder: 'web/3' })],
+      request: ask('POST holders/keep', { prefix: 'web/', keep: [], revision: '{#revision}' }),
+    },
     {
       given: [ask('PATCH networks/net-{network}', { description: LAST_WORD })],
       request: ask('GET watch?after=0'),
