@@ -85,6 +85,7 @@ export function presentResult(call: Call, result: Result): string {
     case 'range':
       return Range.toJson(result.range, call.view.reads)
     case 'none':
+    case 'holders':
       return '{}'
     case 'reservation':
       return Reservation.toJson(result.reservation)
