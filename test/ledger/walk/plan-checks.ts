@@ -91,6 +91,8 @@ export function checkNextFree(ledger: Ledger, command: Command, outcome: Outcome
       range && result.type === 'allocation' && rangeContains(range, result.allocation)
     ok(isInRange, 'an address of a range lies elsewhere')
   }
+  // A repeat chooses nothing, and a range may have been laid over what it has.
+  if ('repeated' in result) return
   for (const chosen of leavesTheChoice(command) ? chosenBy(result) : []) {
     const overlaps = (range: Range) =>
       range.vrfId === chosen.vrfId && range.family === chosen.family && rangesOverlap(range, chosen)
