@@ -1,8 +1,10 @@
 // The sections of docs/errors.md. A refusal explains itself by its sample's message; this file holds the words for all
 // other codes, and advice where a refusal's message is not enough.
+
 import { allocationRefusals } from '../../src/http/refusals/allocation-refusals.js'
 import { catalogueRefusals } from '../../src/http/refusals/catalogue-refusals.js'
 import { grantRefusals } from '../../src/http/refusals/grant-refusals.js'
+import { holderRefusals } from '../../src/http/refusals/holder-refusals.js'
 import { identityRefusals } from '../../src/http/refusals/identity-refusals.js'
 import { importRefusals } from '../../src/http/refusals/import-refusals.js'
 import { memberRefusals } from '../../src/http/refusals/member-refusals.js'
@@ -117,6 +119,7 @@ export const topics: readonly Topic[] = [
       'no-space': 'Free addresses may be too scattered for a run or an aligned block.',
     },
   },
+  { title: 'Holders', refusals: holderRefusals, words: {} },
   {
     title: 'Addresses under `/api`',
     words: {
