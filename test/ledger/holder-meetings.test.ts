@@ -42,3 +42,12 @@ t.test('a split leaves the holder to the first part', async t => {
   for (const command of [network('10.0.0.0/24'), child(1), split(2, 29)]) world.result(command)
   t.same(world.ledger.childNetworks(1).map(holdersOf), [['a'], []])
 })
+
+t.test('the first to join a shared address does not shorten its lease by asking again', async t => {
+  const world = new World()
+  world.network('10.0.0.0/24')
+  world.result({ ...allocate(1), facts: { shared: true } })
+  const join = held(allocate(1, { ip: '10.0.0.1' }, { ttlMs: 1000 }))
+  const joined = world.allocation(join)
+  t.same(world.allocation(join), joined)
+})

@@ -47,7 +47,7 @@ export function askedAgain(
     const held =
       found.find(isWanted) ?? refuse({ code: 'holder-differs', name, value: textOf(found[0]) })
     note(own.length > 0 ? 'a holder asked again' : 'a holder found further in')
-    const expiresMs = held.holders?.length === 1 ? asked : longer(held)
+    const expiresMs = held.details?.shared ? longer(held) : asked
     return { ...save(held, asked === null ? {} : { expiresMs }), repeated: true }
   }
   if (!('ip' in place || 'address' in place)) return null

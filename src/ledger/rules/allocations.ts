@@ -119,7 +119,7 @@ export function allocateAgain(
   }
   if (!fits(context, held, place))
     return refuse({ code: 'holder-differs', name, value: claimText(held) })
-  const expiresMs = holdersOf(held).length > 1 ? laterExpiry(held, asked) : asked
+  const expiresMs = isShared(held) ? laterExpiry(held, asked) : asked
   const allocation =
     asked === null || expiresMs === held.expiresMs
       ? held
