@@ -1,6 +1,7 @@
 // Lets go of holders: one by name, or all of a prefix but those to keep. The last holder takes its thing with it.
 import { assert, isFailure } from '../../lib/index.js'
 import { refuseUngranted } from '../access/command-scopes.js'
+import { placeOfNetwork } from '../access/places.js'
 import { sees, seesVrf } from '../access/touch.js'
 import { ifSeen, seenAllocation, seenNumberPool } from '../access/touch-targets.js'
 import type { Address } from '../address/address-text.js'
@@ -91,6 +92,9 @@ export function keepHolders(context: CommandContext, command: Command<'holder.ke
   for (const id of new Set(networkIds)) {
     const node = namedNetwork(context, id)
     if (isFailure(node)) return node
+    const { network } = node
+    if (!network.isOutside && context.rights?.allows('allocate', placeOfNetwork(network)) === false)
+      return refuse({ code: 'not-granted', level: 'allocate', what: formatCidr(network) })
     nodes.push(node)
   }
   const isShown = (entry: HolderEntry) =>
