@@ -43,7 +43,6 @@ export class ModelGrants {
 
   /** Refuses a command or step of the member that no grant allows. */
   check(command: Command): void {
-    if (this.now.userId !== MEMBER_ID) return
     if (command.type === 'allocation.create') this.checkNew(command)
     if (command.type !== 'allocation.release' && command.type !== 'allocation.renew') return
     const { id } = command

@@ -44,6 +44,10 @@ export class ModelUsers {
     return this.users.some(({ id, role }) => id === userId && role === 'admin')
   }
 
+  isMember(userId: number | null): boolean {
+    return this.users.some(({ id, role }) => id === userId && role === 'member')
+  }
+
   bootstrap({ username, email, passwordHash }: Of<'user.bootstrap'>): Result {
     if (this.users.length > 0) return { type: 'none' }
     return this.add({ username, email, passwordHash, role: 'admin', theme: 'light' })

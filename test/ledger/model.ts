@@ -123,7 +123,7 @@ export class Model {
 
   private decide(command: Command): Result {
     const { claims } = this
-    this.grants.check(command)
+    if (this.users.isMember(this.now.userId)) this.grants.check(command)
     switch (command.type) {
       case 'genesis':
         // Founds the cluster with these members.
