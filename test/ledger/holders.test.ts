@@ -256,3 +256,10 @@ t.test("own_only refuses another user's network and number", async t => {
   t.equal(mia.tries(takeNetwork('a', 2, 28)), 'holder-taken a 10.1.0.0/28')
   t.equal(mia.tries(rt), 'holder-taken a 65000:0')
 })
+
+t.test('a holder that has a number cannot ask for another of the pool', async t => {
+  const rt = { ...number('rts'), holder: 'a' }
+  const world = planned(rt)
+  const refusal = { code: 'holder-differs', name: 'a', value: '65000:0' }
+  t.strictSame(world.refusal({ ...rt, value: '65000:1' }), refusal)
+})

@@ -58,3 +58,11 @@ export function heldPlace(draw: Draw) {
   const place = { ip: formatAddress(claim.family, claim.first) }
   return { networkId: claim.networkId, place, holder: name(draw) }
 }
+
+/** Now and then the pool and name of a holder that has a number. */
+export function heldNumber(draw: Draw): { pool?: string; holder?: string } {
+  if (!isDrawn(draw, 0.3)) return {}
+  const held = draw.pick(allHolders(draw.reads).filter(({ kind }) => kind === 'number'))
+  const pool = held && draw.reads.rows.numberPools.byKey(held.placeId)
+  return held && pool ? { pool: pool.name, holder: held.name } : {}
+}

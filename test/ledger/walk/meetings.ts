@@ -30,7 +30,8 @@ const typesByEvent: Readonly<Record<string, readonly string[]>> = {
   ],
   'not-granted': ['allocation.create', 'network.create', 'network.resize'],
   'grant-limit': ['allocation.create', 'allocation.release', 'network.split'],
-  'holder-taken': ['allocation.restore', 'network.merge', 'network.resize', 'network.delete'],
+  // A clash on a resize or deletion is too rare to be drawn; `holder-meetings.test.ts` has both.
+  'holder-taken': ['allocation.restore', 'network.merge'],
   'holder-differs': ['allocation.create', 'block.allocate', 'network.create', 'number.allocate'],
   'a holder moved': ['network.create', ...reshaping],
   'a holder came to a shared address': ['allocation.create', 'transaction'],

@@ -2,7 +2,7 @@
 import { formatNumber, numberKinds } from '../../../src/ledger/index.js'
 import { details } from './attributes.js'
 import { type Draw, FIRST_PAGE, type Generators } from './draw.js'
-import { holder } from './holder-generators.js'
+import { heldNumber, holder } from './holder-generators.js'
 
 export const numberGenerators = {
   'number-pool.create': draw => ({
@@ -38,6 +38,7 @@ export const numberGenerators = {
     owner: draw.text(),
     ...draw.some({ name: draw.name(), details: details(draw) }),
     ...holder(draw),
+    ...heldNumber(draw),
   }),
   'number.update': draw => ({
     ...numberOf(draw),
