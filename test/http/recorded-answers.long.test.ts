@@ -111,6 +111,5 @@ t.test('every route answers every caller as recorded', { timeout: 0 }, async t =
         : [`${name} for ${caller}: was ${before}, is ${now}: ${reply.text}`]
     }),
   )
-  for (const mismatch of mismatches.slice(0, MISMATCHES_SHOWN)) t.comment(mismatch)
-  t.equal(mismatches.length, 0, 'no answer differs')
+  t.same(mismatches.slice(0, MISMATCHES_SHOWN), [], 'no answer differs')
 })

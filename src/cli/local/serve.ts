@@ -125,10 +125,9 @@ function stopSignal(): { signal: AbortSignal; received: Promise<string> } {
   const controller = new AbortController()
   const received = new Promise<string>(resolve => {
     for (const name of ['SIGINT', 'SIGTERM'] as const) {
-      process.once(name, () => {
-        const ignore = () => undefined
-        process.on(name, ignore)
-        setTimeout(() => process.off(name, ignore), DUPLICATE_SIGNAL_MS).unref()
+      // Not `once`: in the moment without a listener, the duplicate would kill the process.
+      process.on(name, function stop() {
+        setTimeout(() => process.off(name, stop), DUPLICATE_SIGNAL_MS).unref()
         controller.abort()
         resolve(name)
       })
