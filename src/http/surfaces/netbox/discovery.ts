@@ -77,7 +77,8 @@ const status: Route = {
 
 /** @param surface returns this API's definition; a function, because that definition includes these routes */
 export function discoveryRoutes(surface: () => Surface): readonly Route[] {
-  let document: string | null = null
+  // It depends on the server's options.
+  const documents = new WeakMap<Call['app'], string>()
   const schema: Route = {
     ...base,
     paths: ['/api/schema/'],
@@ -86,8 +87,9 @@ export function discoveryRoutes(surface: () => Surface): readonly Route[] {
     permission: 'open',
     answers: { 200: { description: 'OpenAPI 3.1.', type: 'application/json' } },
     handle: call => {
-      document ??= JSON.stringify(describe(call, surface()))
-      return { status: 200, body: document }
+      const body = documents.get(call.app) ?? JSON.stringify(describe(call, surface()))
+      documents.set(call.app, body)
+      return { status: 200, body }
     },
   }
   // `/api/users` belongs to another API.
