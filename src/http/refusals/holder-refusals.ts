@@ -5,14 +5,14 @@ export const holderRefusals = {
   'holder-differs': {
     status: 409,
     english: ({ name, value }) =>
-      `The holder ${name} has ${value} already, which is not what it asks for now; release that first.`,
+      `The holder ${name} has ${value} already; release that before asking for another.`,
     chinese: '该持有者已持有其他资源，请先释放',
     fields: ({ name, value }) => ({ name, value }),
   },
   'holder-taken': {
     status: 409,
     english: ({ name, value }) =>
-      `The holder ${name} is not possible here: ${value} has that holder already, or is another user's.`,
+      `The holder ${name} clashes with ${value}, which has the same holder or belongs to another user.`,
     chinese: '该持有者名称已被占用',
     fields: ({ name, value }) => ({ name, value }),
   },
