@@ -48,6 +48,7 @@ export {
   Sealer,
   SMTP_PASSWORD_PURPOSE,
   signingKeyPurpose,
+  TSIG_SECRET_PURPOSE,
   WEBHOOK_SECRET_PURPOSE,
 } from './sealer.js'
 export { makeSigningKey, newestKey } from './signing-key.js'

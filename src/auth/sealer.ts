@@ -16,6 +16,7 @@ const SEALED_PATTERN = /^([\w-]{16})\.([\w-]{22,})$/
 
 // Values for `purpose`. It is GCM's associated data, so a value encrypted for one purpose cannot be used for another.
 export const SMTP_PASSWORD_PURPOSE = 'smtp-password'
+export const TSIG_SECRET_PURPOSE = 'tsig-secret'
 export const WEBHOOK_SECRET_PURPOSE = 'webhook-secret'
 
 export function signingKeyPurpose(keyId: string): string {

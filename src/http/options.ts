@@ -67,6 +67,8 @@ export type HttpOptions = {
   /** Language of `/api` if the client requests no supported language. */
   readonly locale: 'en' | 'zh'
   readonly limits: LimitOptions
+  /** Where this node answers DNS, such as `127.0.0.1:53`; empty = nowhere. */
+  readonly dnsListen: readonly string[]
   /** Origins allowed by CORS; `*` = any; empty = same-origin only. */
   readonly corsOrigins: readonly string[]
   /** Accepted Host names, in addition to that of `publicUrl`. */
@@ -129,6 +131,7 @@ export const defaultHttpOptions: HttpOptions = {
     waitersMax: 1000,
     keysMax: 100_000,
   },
+  dnsListen: [],
   corsOrigins: [],
   allowedHostNames: [],
   listsHostNames: false,

@@ -5,11 +5,16 @@ import {
   type RandomBytes,
   randomText,
   SMTP_PASSWORD_PURPOSE,
+  TSIG_SECRET_PURPOSE,
   WEBHOOK_SECRET_PURPOSE,
 } from '../auth/index.js'
 import type { IdentityTools } from './ports.js'
 
-const purposes = { webhook: WEBHOOK_SECRET_PURPOSE, smtp: SMTP_PASSWORD_PURPOSE } as const
+const purposes = {
+  webhook: WEBHOOK_SECRET_PURPOSE,
+  smtp: SMTP_PASSWORD_PURPOSE,
+  tsig: TSIG_SECRET_PURPOSE,
+} as const
 
 export class Secrets {
   readonly #tools: IdentityTools
