@@ -59,6 +59,9 @@ export const ACCESS_VERSION = 11
 /** The version that introduced holders and shared addresses. */
 export const HOLDER_VERSION = 11
 
+/** The version that introduced DNS zones and records. */
+export const ZONE_VERSION = 11
+
 /** The lowest version that can apply this command. */
 export function commandVersionOf(command: Command, principal: Principal | null = null): number {
   const version = Math.max(typeVersionOf(command.type), contentVersionOf(command))

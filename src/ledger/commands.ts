@@ -32,6 +32,7 @@ import { regionCommands } from './regions/commands.js'
 import { reservationCommands } from './reservations/commands.js'
 import { sealingCommands } from './sealed.js'
 import { webhookCommands } from './webhooks/commands.js'
+import { zoneCommands } from './zones/commands.js'
 
 /** The most steps in one bulk command, and the most items in one request. */
 export const BULK_STEPS_MAX = 400
@@ -155,6 +156,7 @@ export type TransactionStep =
   | Described<'number-pool.update' | 'number-pool.delete' | 'number.update'>
   | Described<`range.${'update' | 'delete' | 'open'}` | 'reservation.update'>
   | Described<'network.merge' | 'holder.release'>
+  | Described<keyof typeof zoneCommands>
 
 /** Applies the steps in order and atomically, in one log entry. Each step sees the effects of earlier ones. */
 export type TransactionCommand = {
@@ -231,6 +233,7 @@ export const describedCommands = {
   ...rangeCommands,
   ...accessCommands,
   ...holderCommands,
+  ...zoneCommands,
 }
 export type DescribedCommand = AnyCommandOf<typeof describedCommands>
 type Described<Type extends DescribedCommand['type']> = Extract<

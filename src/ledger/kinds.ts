@@ -20,6 +20,7 @@ import type { RecordRows } from './records/rows.js'
 import { Comment, Country } from './regions/entities.js'
 import { Reservation } from './reservations/entities.js'
 import { DeliveryAttempt, Webhook } from './webhooks/entities.js'
+import { DnsRecord, Zone } from './zones/entities.js'
 
 /**
  * The entity kinds that need only generic storage, keyed by table name: `rows.tags.save(tag)`. A row's primary key is
@@ -44,6 +45,8 @@ export const genericEntityKinds = {
   outsideNetworks: OutsideNetwork,
   teams: Team,
   grants: Grant,
+  zones: Zone,
+  dnsRecords: DnsRecord,
 }
 
 /** The plain kinds, plus those whose storage interface has extra queries. */
@@ -96,6 +99,8 @@ export const answers = {
   range: [70, 'range', Range],
   team: [80, 'team', Team],
   grant: [81, 'grant', Grant],
+  zone: [90, 'zone', Zone],
+  record: [91, 'record', DnsRecord],
 } as const
 type Answers = typeof answers
 
@@ -132,6 +137,8 @@ export const sequences = [
   'job',
   'team',
   'grant',
+  'zone',
+  'record',
 ] as const
 export type Sequence = (typeof sequences)[number]
 
@@ -162,6 +169,8 @@ export type EntityKind =
   | 'rule'
   | 'webhook'
   | 'job'
+  | 'zone'
+  | 'record'
 
 export type ChangeAction =
   | 'cluster.created'
@@ -221,7 +230,7 @@ export type ChangeAction =
   | 'team.updated'
   | 'team.deleted'
   | 'grant.created'
-  /** Not recorded for a grant that goes with its user, team, VRF or pool. */
+  /** Not recorded for a grant that goes with its user, team, VRF, pool or zone. */
   | 'grant.deleted'
   | 'signing-key.rotated'
   | 'tag.created'
@@ -264,6 +273,11 @@ export type ChangeAction =
   | 'webhook.deleted'
   | 'job.created'
   | 'job.completed'
+  | 'zone.created'
+  | 'zone.updated'
+  | 'zone.deleted'
+  | 'record.created'
+  | 'record.deleted'
   | 'alert.raised'
   | 'alert.changed'
   | 'alert.resolved'

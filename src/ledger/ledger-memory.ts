@@ -1,4 +1,5 @@
 // Everything that the ledger keeps in memory, and how it is built from the stored rows.
+
 import { Holdings } from './access/holdings.js'
 import { AddressSpace } from './address-space/address-space.js'
 import { loadAddressSpace } from './address-space/load-address-space.js'
@@ -14,6 +15,7 @@ import type { LedgerImage, LedgerRows } from './ports.js'
 import { CountryTable } from './regions/country-table.js'
 import type { LedgerState } from './rules/command-context.js'
 import { UndoList } from './undo-list.js'
+import { ZoneTable } from './zones/zone-table.js'
 
 export function emptyState(rows: LedgerRows): LedgerState {
   const undo = new UndoList()
@@ -26,6 +28,7 @@ export function emptyState(rows: LedgerRows): LedgerState {
     numbers: new NumberSpaces(undo),
     deletions: new DeletionTable(undo),
     countries: new CountryTable(),
+    zones: new ZoneTable(undo),
     undo,
     identities: new Identities(rows, undo),
     catalogue: new Catalogue(rows, undo),
@@ -41,6 +44,7 @@ export function* loadState(
   const state = emptyState(rows)
   state.cluster = image.cluster
   for (const vrf of image.vrfs) state.vrfs.put(vrf)
+  for (const zone of image.zones) state.zones.put(zone)
   state.identities.load(image.identity)
   state.catalogue.load(image.catalogue)
   state.countries.load(image.countries)

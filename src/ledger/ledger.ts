@@ -49,6 +49,7 @@ import { nextBlock } from './rules/previews.js'
 import { type PrunableClaimSearch, searchPast } from './rules/prune-ended.js'
 import { lowestFreeNumber } from './rules/vlan-links.js'
 import { Sessions } from './sessions.js'
+import type { ZoneView } from './zones/zone-table.js'
 
 /** The log index and timestamp of a request's entry. */
 export type LogEntryStamp = { readonly revision: number; readonly timeMs: number }
@@ -115,6 +116,10 @@ export class Ledger {
   /** Countries, regions, and what is in them. */
   regions(): RegionView {
     return this.regionView
+  }
+
+  zones(): ZoneView {
+    return this.state.zones
   }
 
   cluster(): ClusterIdentity | null {

@@ -21,6 +21,7 @@ import type { PersonalRefusal, PersonalResult } from './personal/outcomes.js'
 import type { RangeRefusal } from './ranges/outcomes.js'
 import type { RegionRefusal, RegionResult } from './regions/outcomes.js'
 import type { ReservationRefusal, ReservationResult } from './reservations/outcomes.js'
+import type { ZoneRefusal } from './zones/entities.js'
 
 export type Refusal =
   | IdentityRefusal
@@ -33,6 +34,7 @@ export type Refusal =
   | ReshapeRefusal
   | RangeRefusal
   | HolderRefusal
+  | ZoneRefusal
   | {
       readonly code: 'invalid'
       readonly field: string

@@ -1,6 +1,7 @@
 // The ledger's storage interface. Synchronous; every read sees every write before it. Implemented by the store on
 // SQLite, and by a plain in-memory version in test/support that passes the same contract suite.
 // A "claim" is an allocation of addresses or of a number. It is "held" from its release until its hold period ends.
+
 import type { ClaimGroup } from './access/holdings.js'
 import type { AlertRows } from './alerts/rows.js'
 import type { StoredCatalogue } from './catalogue/entities.js'
@@ -34,6 +35,7 @@ import type { RegionRows } from './regions/rows.js'
 import type { Reservation } from './reservations/entities.js'
 import type { ReservationRows } from './reservations/rows.js'
 import type { WebhookRows } from './webhooks/rows.js'
+import type { NameRows, Zone } from './zones/entities.js'
 
 export type ClusterIdentity = {
   readonly clusterId: number
@@ -110,6 +112,7 @@ export interface LedgerRows extends GenericEntityRows, CatalogueRows, Reservatio
   readonly jobs: JobRows
   readonly imports: ImportRows
   readonly holders: HolderRows
+  readonly names: NameRows
   /** Lists of expiry times that a clock correction may shift. */
   readonly ends: ExpiryRows
 
@@ -197,6 +200,7 @@ export interface LedgerImage {
   readonly networks: readonly Network[]
   readonly outsideNetworks: readonly OutsideNetwork[]
   readonly ranges: readonly Range[]
+  readonly zones: readonly Zone[]
   readonly sessions: readonly SessionState[]
   /** Users, tokens and signing keys. */
   readonly identity: StoredIdentities

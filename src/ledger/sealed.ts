@@ -25,7 +25,10 @@ export const sealingCommands = {
   // 170 is the command's code in the log, and 7 the command version that introduced it.
   'secret.seal': command(170, 7, {
     what: oneOf(secretKinds),
-    /** The id of the signing key or webhook. For the mail password, the revision at which it was set. */
+    /**
+     * The id of the signing key or webhook. For the mail password, the revision at which it was set; for a TSIG key,
+     * its zone's id and revision with a space between.
+     */
     id: text,
     sealed: text,
   }),

@@ -52,6 +52,11 @@ export const stepVersions: { readonly [Type in TransactionStep['type']]: number 
   'reservation.update': 10,
   'network.merge': 10,
   'holder.release': 11,
+  'zone.create': 11,
+  'zone.update': 11,
+  'zone.delete': 11,
+  'record.create': 11,
+  'record.delete': 11,
 }
 
 export function isStepType(type: Command['type']): type is TransactionStep['type'] {

@@ -1,10 +1,11 @@
-// Finds stored secrets (signing keys, webhook secrets, the mail password) that need encrypting with the cluster secret.
-// They are either unencrypted, or still encrypted with the secret that this node used while standalone.
+// Finds stored secrets (signing keys, webhook and TSIG secrets, the mail password) that need encrypting with the cluster
+// secret. They are either unencrypted, or still encrypted with the secret that this node used while standalone.
 
 import {
   type Sealer,
   SMTP_PASSWORD_PURPOSE,
   signingKeyPurpose,
+  TSIG_SECRET_PURPOSE,
   WEBHOOK_SECRET_PURPOSE,
 } from '../auth/index.js'
 import type { Command } from '../ledger/index.js'
@@ -29,7 +30,12 @@ export class SecretsToSeal {
   next(reads: Reads): Command<'secret.seal'> | null {
     const isSupported = (reads.cluster()?.commandVersion ?? 1) >= SEALING_VERSION
     if (!this.#sealer.hasSecret || !isSupported) return null
-    return this.#signingKey(reads) ?? this.#webhook(reads) ?? this.#smtpPassword(reads)
+    return (
+      this.#signingKey(reads) ??
+      this.#webhook(reads) ??
+      this.#tsig(reads) ??
+      this.#smtpPassword(reads)
+    )
   }
 
   #signingKey(reads: Reads): Command<'secret.seal'> | null {
@@ -45,6 +51,15 @@ export class SecretsToSeal {
       const sealed = this.#sealer.reseal(secret, WEBHOOK_SECRET_PURPOSE)
       if (sealed !== null) return { type: 'secret.seal', what: 'webhook', id: `${id}`, sealed }
       this.#doneWebhookId = id
+    }
+    return null
+  }
+
+  #tsig(reads: Reads): Command<'secret.seal'> | null {
+    for (const { id, revision, tsig } of reads.zones().all()) {
+      const sealed = tsig && this.#sealer.reseal(tsig.secret, TSIG_SECRET_PURPOSE)
+      if (sealed !== null)
+        return { type: 'secret.seal', what: 'tsig', id: `${id} ${revision}`, sealed }
     }
     return null
   }

@@ -39,6 +39,7 @@ export function readLedgerImage(db: Database): LedgerImage {
     networks: readAll(db, storedTables.networks),
     outsideNetworks: readAll(db, storedTables.outsideNetworks),
     ranges: readAll(db, storedTables.ranges),
+    zones: readAll(db, storedTables.zones),
     sessions: readSessions(db),
     identity: readIdentity(db),
     catalogue: readCatalogue(db),

@@ -17,6 +17,7 @@ import type {
   HolderFilter,
   HolderPageRequest,
   IdentityView,
+  NameRows,
   Nesting,
   Network,
   NetworkStatistics,
@@ -38,6 +39,7 @@ import type {
   TagUsesView,
   Visible,
   Vrf,
+  ZoneView,
 } from '../ledger/index.js'
 import type { ImportReads } from './import-reads.js'
 import type { PersonalReads } from './personal-view.js'
@@ -292,6 +294,9 @@ export interface Reads
   inNetworks(ids: readonly number[]): NetworkSetReads
   /** Live holders, sorted by name and place. */
   holderPage(filter: HolderFilter, page: HolderPageRequest): readonly HolderEntry[]
+  zones(): ZoneView
+  /** DNS records, and live claims by their host names. */
+  readonly names: NameRows
   cluster(): ClusterIdentity | null
   identities(): IdentityView
   /** Tag definitions, custom fields and settings. */

@@ -1,6 +1,7 @@
 // The storage interface of the ledger (the state machine's rules), implemented on SQLite. A claim is a live or held
 // allocation; a session is one run of a node, and stores its requests' outcomes for retries. Writes go straight into
 // the open transaction, except for id sequences, the applied index and sessions, which `flush` writes once per batch.
+
 import type {
   Alert,
   Allocation,
@@ -31,6 +32,7 @@ import { SqliteHolderRows } from './tables/holder-rows.js'
 import { IdempotencyRows } from './tables/idempotency-rows.js'
 import { SqliteImportRows } from './tables/import-rows.js'
 import { SqliteJobRows } from './tables/job-rows.js'
+import { SqliteNameRows } from './tables/name-rows.js'
 import { NumberRows } from './tables/number-rows.js'
 import { PastRows } from './tables/past-rows.js'
 import { SqlitePersonalRows } from './tables/personal-rows.js'
@@ -48,6 +50,7 @@ export class SqliteRows extends PlainTables implements LedgerRows {
   readonly jobs: SqliteJobRows
   readonly imports: SqliteImportRows
   readonly holders: SqliteHolderRows
+  readonly names: SqliteNameRows
   readonly regions: SqliteRegionRows
   /** Expiry times to shift after a clock correction. */
   readonly ends: SqliteExpiryRows
@@ -77,6 +80,7 @@ export class SqliteRows extends PlainTables implements LedgerRows {
     this.imports = new SqliteImportRows(db)
     this.personal = new SqlitePersonalRows(db, { webhooks: this.webhooks, jobs: this.jobs })
     this.holders = new SqliteHolderRows(db)
+    this.names = new SqliteNameRows(db)
     this.regions = new SqliteRegionRows(db)
     this.#claims = new ClaimRows(db)
     this.#numbers = new NumberRows(db)

@@ -69,6 +69,8 @@ export class SqliteReads implements Reads {
   readonly regions: SqliteRegionReads
   readonly inNetworks: Reads['inNetworks']
   readonly holderPage: Reads['holderPage']
+  readonly zones: Reads['zones']
+  readonly names: Reads['names']
   readonly changeInScope: Reads['changeInScope']
   readonly #ledger: Ledger
   readonly #state: State
@@ -96,6 +98,8 @@ export class SqliteReads implements Reads {
     this.regions = new SqliteRegionReads(db, dependencies.ledger)
     this.inNetworks = networkSetReader(db)
     this.holderPage = (filter, page) => this.#ledger.holderPage(filter, page)
+    this.zones = () => this.#ledger.zones()
+    this.names = dependencies.ledger.rows.names
     this.#pages = new PageQueries(db)
     this.#claimPages = new ClaimPages(db, () => this.#ledger.hasPendingDeletions())
     this.#activeReservations = new ActiveReservations(db)

@@ -35,6 +35,7 @@ const scopes: readonly Scope[] = [1, 2].flatMap(id => [
 /** The smallest things in a place. A VRF has more than its addresses: itself. */
 function atomsOf(place: Place): string[] {
   if ('poolId' in place) return [`pool ${place.poolId}`]
+  if ('zoneId' in place) return [`zone ${place.zoneId}`]
   const { vrfId, span } = place
   const all = [4, 6].flatMap(family => Array.from({ length: 8 }, (_, n) => [family, n] as const))
   const inside = all.filter(

@@ -180,6 +180,8 @@ export class FakeGateway implements GatewayView {
       plan: ledger.plan,
       inNetworks: ids => addressReads.inNetworks(ids),
       holderPage: (filter, page) => ledger.holderPage(filter, page),
+      zones: () => ledger.zones(),
+      names: rows.names,
       vrf: id => ledger.vrf(id),
       vrfNamed: name => ledger.vrfNamed(name),
       vrfs: () => ledger.vrfs(),

@@ -1,4 +1,5 @@
 // LedgerRows in plain Maps: the store's stand-in where a test needs no disk. Passes the same contract suite as SQLite.
+
 import type {
   Allocation,
   Change,
@@ -22,6 +23,7 @@ import { MemoryExpiryRows } from './memory-expiry-rows.js'
 import { MemoryHolderRows } from './memory-holder-rows.js'
 import { MemoryImportRows } from './memory-import-rows.js'
 import { MemoryJobRows } from './memory-job-rows.js'
+import { memoryNameRows } from './memory-name-rows.js'
 import { MemoryPersonalRows } from './memory-personal-rows.js'
 import { MemoryRegionRows } from './memory-region-rows.js'
 import { MemoryReservationRows } from './memory-reservation-rows.js'
@@ -57,6 +59,10 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
   readonly jobs = new MemoryJobRows(id => this.hasUser(id))
   readonly imports = new MemoryImportRows()
   readonly holders = new MemoryHolderRows(() => this.tables.holders)
+  readonly names = memoryNameRows(
+    () => this.allocations(),
+    () => this.dnsRecords.all(),
+  )
   readonly personal = new MemoryPersonalRows({
     hasUser: id => this.hasUser(id),
     preferences: this.preferences,
@@ -302,6 +308,7 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
       networks: this.networks.all(),
       outsideNetworks: this.outsideNetworks.all(),
       ranges: this.ranges.all(),
+      zones: this.zones.all(),
       sessions: [...sessions].map(sessionState),
       identity: this.identity(),
       catalogue: this.catalogue(),

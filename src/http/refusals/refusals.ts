@@ -17,6 +17,7 @@ import { rangeRefusals } from './range-refusals.js'
 import type { IdFormat, RefusalTable } from './refusal-table.js'
 import { regionRefusals } from './region-refusals.js'
 import { reservationRefusals } from './reservation-refusals.js'
+import { zoneRefusals } from './zone-refusals.js'
 
 export const refusals: RefusalTable = {
   invalid: {
@@ -75,6 +76,7 @@ export const refusals: RefusalTable = {
   ...networkRefusals,
   ...rangeRefusals,
   ...holderRefusals,
+  ...zoneRefusals,
   ...allocationRefusals,
   ...reservationRefusals,
   ...poolRefusals,

@@ -105,7 +105,7 @@ export class AccessTable {
   }
 
   /** For a VRF or number pool that is deleted. */
-  deleteGrantsOn(kind: 'vrf' | 'number-pool', id: number): void {
+  deleteGrantsOn(kind: 'vrf' | 'number-pool' | 'zone', id: number): void {
     for (const grant of this.#grants.values()) {
       const { scope } = grant
       if (scope.id === id && (scope.kind === 'cidr' ? 'vrf' : scope.kind) === kind)

@@ -1,5 +1,6 @@
 // What a grant must allow for each command: a level, and what the command touches. A command without a line does not
 // compile. Logs are replayed against this table: changing the line of a released command needs a new command version.
+
 import type { Command } from '../commands.js'
 import type { BlockStep, ClaimStep, ImportCommand, ReserveStep } from '../imports/steps.js'
 import { formatNumber, parseNumber } from '../number-space/number-format.js'
@@ -7,6 +8,7 @@ import type { CommandContext } from '../rules/command-context.js'
 import { type Refused, refuse } from '../rules/decision.js'
 import { heldNumber } from '../rules/holders.js'
 import { networksInVlan } from '../rules/vlan-links.js'
+import { seenZone } from '../rules/zones.js'
 import { isAtLeast, type Level } from './entities.js'
 import { type Guarded, refuseTouches, type Touches } from './touch.js'
 import * as addresses from './touch-addresses.js'
@@ -66,6 +68,8 @@ const scopes: { readonly [Type in Command['type']]: Scoped<Command<Type>> | Unsc
   // Each holder is checked as the release or deletion of what it has.
   'holder.release': anywhere('allocate'),
   'holder.keep': anywhere('allocate'),
+  'record.create': ['manage', ofZone],
+  'record.delete': ['manage', ofZone],
   'import.create': MANAGES_SOMETHING,
   'import.fill': MANAGES_SOMETHING,
   'import.apply': MANAGES_SOMETHING,
@@ -78,6 +82,7 @@ const scopes: { readonly [Type in Command['type']]: Scoped<Command<Type>> | Unsc
   transaction: 'steps',
   ...all('account', ['user.update', 'api-token.create', 'api-token.revoke', 'access-token.revoke']),
   ...all('role', ['vrf.create', 'vrf.update', 'vrf.delete']),
+  ...all('role', ['zone.create', 'zone.update', 'zone.delete']),
   ...all('role', ['number-pool.create', 'number-pool.update', 'number-pool.delete']),
   ...all('role', ['tag.create', 'tag.update', 'tag.delete', 'tags.apply', 'job.create']),
   ...all('role', ['custom-field.create', 'custom-field.update', 'custom-field.delete']),
@@ -149,6 +154,12 @@ function ofPlacing(context: Guarded, step: Placing): Touches {
   return step.type === 'allocation.create'
     ? addresses.ofImportedClaim(context, step)
     : addresses.ofNewReservation(context, step)
+}
+
+function ofZone(context: Guarded, { zone }: { readonly zone: string }): Touches {
+  return using(seenZone(context, zone), ({ id, name }) => [
+    { places: [{ zoneId: id }], what: () => `the zone ${name}` },
+  ])
 }
 
 /** The networks in a VLAN follow it to another number, so each needs `manage`. */

@@ -22,10 +22,10 @@ export function isAtLeast(level: Level | null, needed: Level): boolean {
   return level !== null && levels.codeOf(level) >= levels.codeOf(needed)
 }
 
-/** A VRF, a CIDR in a VRF, or a number pool. */
+/** A VRF, a CIDR in a VRF, a number pool or a DNS zone. */
 export const Scope = record({
   kind: historyAs('scope_kind', oneOf(scopeKinds)),
-  /** Of the VRF, or of the pool. */
+  /** Of the VRF, the pool or the zone. */
   id: historyAs('scope_id', count),
   /** Canonical; null unless `kind` is `cidr`. */
   cidr: historyAs('scope_cidr', maybe(text)),
@@ -71,7 +71,7 @@ export type Grant = RecordOf<typeof Grant>
 
 /** What a token keeps of its user's rights. */
 export const Narrowing = record({
-  /** Empty: only the level is narrowed. A scope stays when its VRF or pool is deleted, and then covers nothing. */
+  /** Empty: only the level is narrowed. A scope stays when its VRF, pool or zone is deleted, and then covers nothing. */
   scopes: historyAs('scopes', listOf(Scope), scopes => scopes.map(scopeKey)),
   level: oneOf(levels),
 })

@@ -7,8 +7,11 @@ import type { Scope } from './entities.js'
 
 export type Span = AddressRange & { readonly family: Family }
 
-/** A VRF itself (no span), a stretch of addresses in one, or a number pool. */
-export type Place = { readonly vrfId: number; readonly span?: Span } | { readonly poolId: number }
+/** A VRF itself (no span), a stretch of addresses in one, a number pool or a DNS zone. */
+export type Place =
+  | { readonly vrfId: number; readonly span?: Span }
+  | { readonly poolId: number }
+  | { readonly zoneId: number }
 
 /** Also for a CIDR that is no network yet. */
 export function placeOfNetwork(network: Cidr & { readonly vrfId: number }): Place {
@@ -35,6 +38,7 @@ export function cidrOfScope({ cidr }: Scope): Cidr | null {
 /** All that the scope covers. */
 export function placeOfScope(scope: Scope): Place {
   if (scope.kind === 'number-pool') return { poolId: scope.id }
+  if (scope.kind === 'zone') return { zoneId: scope.id }
   const cidr = cidrOfScope(scope)
   return cidr === null ? { vrfId: scope.id } : placeOfNetwork({ ...cidr, vrfId: scope.id })
 }
@@ -42,7 +46,8 @@ export function placeOfScope(scope: Scope): Place {
 /** A place covers itself. */
 export function placeCovers(outer: Place, inner: Place): boolean {
   if ('poolId' in outer) return 'poolId' in inner && inner.poolId === outer.poolId
-  if ('poolId' in inner || inner.vrfId !== outer.vrfId) return false
+  if ('zoneId' in outer) return 'zoneId' in inner && inner.zoneId === outer.zoneId
+  if (!('vrfId' in inner) || inner.vrfId !== outer.vrfId) return false
   if (outer.span === undefined) return true
   return inner.span?.family === outer.span.family && rangeContains(outer.span, inner.span)
 }

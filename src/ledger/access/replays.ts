@@ -39,6 +39,10 @@ function placesOf(context: CommandContext, result: Result): readonly Place[] {
       return [{ poolId: result.pool.id }]
     case 'vrf':
       return [{ vrfId: result.vrf.id }]
+    case 'zone':
+      return [{ zoneId: result.zone.id }]
+    case 'record':
+      return [{ zoneId: result.record.zoneId }]
     default:
       return []
   }

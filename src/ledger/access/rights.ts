@@ -21,6 +21,7 @@ export type Visible = {
   /** For each other VRF, the outermost CIDRs by family and address. */
   readonly cidrs: ReadonlyMap<number, readonly Cidr[]>
   readonly poolIds: ReadonlySet<number>
+  readonly zoneIds: ReadonlySet<number>
   /** Equal for equal contents. */
   readonly key: string
 }
@@ -45,6 +46,7 @@ export class Rights {
   readonly #everywhere: Entry[] = []
   readonly #byVrf = new Map<number, Entry[]>()
   readonly #byPool = new Map<number, Entry[]>()
+  readonly #byZone = new Map<number, Entry[]>()
   /** VRF → count of host bits → the other bits of the CIDR. Families may meet here, so each hit is checked. */
   readonly #byCidr = new Map<number, Map<bigint, Map<bigint, Entry[]>>>()
   #visible: Visible | null = null
@@ -95,6 +97,7 @@ export class Rights {
   /** The entries that may cover the place. */
   #around(place: Place): readonly Entry[] {
     if ('poolId' in place) return this.#everywhere.concat(this.#byPool.get(place.poolId) ?? [])
+    if ('zoneId' in place) return this.#everywhere.concat(this.#byZone.get(place.zoneId) ?? [])
     let found = this.#everywhere.concat(this.#byVrf.get(place.vrfId) ?? [])
     if (place.span === undefined) return found
     for (const [bits, byPrefix] of this.#byCidr.get(place.vrfId) ?? []) {
@@ -106,6 +109,7 @@ export class Rights {
 
   #listFor(scope: Scope | null): Entry[] {
     if (scope === null) return this.#everywhere
+    if (scope.kind === 'zone') return valueAt(this.#byZone, scope.id, [])
     const cidr = cidrOfScope(scope)
     if (cidr === null)
       return valueAt(scope.kind === 'vrf' ? this.#byVrf : this.#byPool, scope.id, [])
@@ -141,7 +145,7 @@ function visibleOf(scopes: readonly Scope[]): Visible {
   const byId = scopes.toSorted((a, b) => a.id - b.id)
   const idsOf = (kind: Scope['kind']) =>
     new Set(byId.filter(scope => scope.kind === kind).map(({ id }) => id))
-  const [vrfIds, poolIds] = [idsOf('vrf'), idsOf('number-pool')]
+  const [vrfIds, poolIds, zoneIds] = [idsOf('vrf'), idsOf('number-pool'), idsOf('zone')]
   const cidrs = new Map<number, Cidr[]>()
   for (const scope of byId) {
     const cidr = cidrOfScope(scope)
@@ -149,7 +153,8 @@ function visibleOf(scopes: readonly Scope[]): Visible {
   }
   for (const [vrfId, all] of cidrs) cidrs.set(vrfId, outermost(all))
   const cidrTexts = [...cidrs].map(([vrfId, all]) => [vrfId, all.map(formatCidr)])
-  return { vrfIds, cidrs, poolIds, key: JSON.stringify([[...vrfIds], cidrTexts, [...poolIds]]) }
+  const key = JSON.stringify([[...vrfIds], cidrTexts, [...poolIds], [...zoneIds]])
+  return { vrfIds, cidrs, poolIds, zoneIds, key }
 }
 
 function outermost(cidrs: readonly Cidr[]): Cidr[] {

@@ -28,7 +28,16 @@ export const roles = new NameCodes('role', ['admin', 'manager', 'user', 'member'
 /** What a grant allows, lowest first. */
 export const levels = new NameCodes('level', ['view', 'allocate', 'manage'])
 
-export const scopeKinds = new NameCodes('kind of scope', ['vrf', 'cidr', 'number-pool'])
+export const scopeKinds = new NameCodes('kind of scope', ['vrf', 'cidr', 'number-pool', 'zone'])
+
+export const recordTypes = new NameCodes('type of record', [
+  'A',
+  'AAAA',
+  'CNAME',
+  'MX',
+  'SRV',
+  'TXT',
+])
 
 export const holderKinds = new NameCodes('kind of holder', ['allocation', 'network', 'number'])
 export const themes = new NameCodes('theme', ['light', 'dark'])
@@ -132,4 +141,5 @@ export const secretKinds = new NameCodes('kind of secret', [
   'signing-key',
   'webhook',
   'smtp-password',
+  'tsig',
 ])

@@ -1,5 +1,6 @@
 // The context for applying one command: the state it can read and write, and the history it records.
 // A "claim" is an allocation, and a `Change` is one record in the history.
+
 import type { Holdings } from '../access/holdings.js'
 import type { Rights } from '../access/rights.js'
 import type { AddressSpace } from '../address-space/address-space.js'
@@ -17,6 +18,7 @@ import type { ClusterIdentity, EndedClaim, LedgerRows } from '../ports.js'
 import type { CountryTable } from '../regions/country-table.js'
 import { TRANSACTION_ROWS_MAX } from '../transaction-steps.js'
 import type { UndoList } from '../undo-list.js'
+import type { ZoneTable } from '../zones/zone-table.js'
 
 /** The ledger's in-memory state, apart from sessions. */
 export type LedgerState = {
@@ -31,6 +33,7 @@ export type LedgerState = {
   readonly countries: CountryTable
   readonly deletions: DeletionTable
   readonly holdings: Holdings
+  readonly zones: ZoneTable
   /** Rolls back what the steps changed in memory when a bulk or transaction is refused partway. */
   readonly undo: UndoList
 }

@@ -20,6 +20,7 @@ import { createCountry, deleteCountry, updateCountry } from './countries.js'
 import { createCustomField, deleteCustomField, updateCustomField } from './custom-fields.js'
 import type { Decision } from './decision.js'
 import { recordDeliveries } from './deliveries.js'
+import { createRecord, deleteRecord } from './dns-records.js'
 import { decideExpire } from './expiry.js'
 import { createFilter, deleteFilter } from './filters.js'
 import { createGrant, deleteGrant } from './grants.js'
@@ -76,6 +77,7 @@ import { decideTransaction } from './transactions.js'
 import { bootstrapUser, createServiceAccount, createUser, deleteUser, updateUser } from './users.js'
 import { createVrf, deleteVrf, updateVrf } from './vrfs.js'
 import { createWebhook, deleteWebhook, updateWebhook } from './webhooks.js'
+import { createZone, deleteZone, updateZone } from './zones.js'
 
 type Rules = {
   readonly [Type in Command['type']]: (
@@ -123,6 +125,11 @@ const rules: Rules = {
   bulk: decideBulk,
   'holder.release': releaseHolder,
   'holder.keep': keepHolders,
+  'zone.create': createZone,
+  'zone.update': updateZone,
+  'zone.delete': deleteZone,
+  'record.create': createRecord,
+  'record.delete': deleteRecord,
   'pool.create': createPool,
   'pool.update': updatePool,
   'pool.delete': deletePool,

@@ -39,7 +39,11 @@ export function deleteGrant(context: CommandContext, { id }: Command<'grant.dele
 
 export function checkScope(context: CommandContext, { kind, id, cidr }: Scope): Refused | null {
   if ((kind === 'cidr') !== (cidr !== null))
-    return invalid('scope', kind, 'must be a VRF, a CIDR in a VRF, or a number pool')
+    return invalid('scope', kind, 'must be a VRF, a CIDR in a VRF, a number pool or a zone')
+  if (kind === 'zone')
+    return context.state.zones.byId(id) === null
+      ? refuse({ code: 'zone-not-found', name: String(id) })
+      : null
   if (kind === 'number-pool')
     return context.numbers.pool(id) === null
       ? refuse({ code: 'pool-not-found', kind: 'number', pool: String(id) })
@@ -66,6 +70,8 @@ function checkLimits(terms: Terms): Refused | null {
   const limitsAddresses = addressesMax !== null || prefixLengthMin !== null
   if (level === 'view' && (ownOnly || limitsAddresses))
     return invalid('level', level, 'takes no limits, as they apply to changes only')
+  if (scope.kind === 'zone' && (ownOnly || limitsAddresses))
+    return invalid('scope', scope.kind, 'takes no limits')
   if (scope.kind === 'number-pool' && limitsAddresses)
     return invalid('scope', scope.kind, 'takes no limits on addresses')
   if (addressesMax !== null && !(Number.isSafeInteger(addressesMax) && addressesMax >= 1))

@@ -1,5 +1,6 @@
 // Helpers for regions (10.X.Y.0/24 networks): validating names, checking that allocation is allowed, and recording an
 // allocation's region in history.
+
 import type { NetworkNode } from '../address-space/network-node.js'
 import { regionOf } from '../address-space/region-table.js'
 import { allocationImage } from '../changes/images.js'
@@ -8,6 +9,7 @@ import type { ChangeAction } from '../kinds.js'
 import { checkLine } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { invalid, type Refused, refuse } from './decision.js'
+import { advanceSerials } from './zone-serials.js'
 
 /** In code points. */
 const NAME_CHARACTERS_MAX = 100
@@ -43,5 +45,6 @@ export function recordAllocationChange(
   const regionId = node === null ? null : (regionOf(node)?.network.id ?? null)
   const images = [before === null ? null : allocationImage(before), allocationImage(after)] as const
   context.state.holdings.allocationChanged(before, after)
+  advanceSerials(context, before, after)
   context.record(action, 'allocation', after.id, ...images, regionId)
 }

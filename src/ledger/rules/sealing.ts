@@ -1,7 +1,9 @@
 // Replaces a secret stored as plaintext, or under one node's key, with a copy "sealed" (encrypted) for the cluster.
+
 import type { Command } from '../commands.js'
 import type { CommandContext } from './command-context.js'
 import { type Decision, done } from './decision.js'
+import { saveZone } from './zone-serials.js'
 
 /** Does nothing if the value was deleted or replaced in the meantime. */
 export function sealSecret(context: CommandContext, command: Command<'secret.seal'>): Decision {
@@ -16,6 +18,11 @@ export function sealSecret(context: CommandContext, command: Command<'secret.sea
     case 'webhook': {
       const webhook = rows.webhooks.webhook(Number(id))
       if (webhook !== null) rows.webhooks.saveWebhook({ ...webhook, secret })
+      break
+    }
+    case 'tsig': {
+      const zone = context.state.zones.all().find(one => `${one.id} ${one.revision}` === id)
+      if (zone?.tsig) saveZone(context, { ...zone, tsig: { ...zone.tsig, secret } })
       break
     }
     case 'smtp-password': {

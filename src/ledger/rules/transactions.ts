@@ -20,6 +20,7 @@ import { allocateBlock, releaseBlock } from './blocks.js'
 import type { CommandContext } from './command-context.js'
 import { createCustomField, deleteCustomField, updateCustomField } from './custom-fields.js'
 import { answer, type Decision } from './decision.js'
+import { createRecord, deleteRecord } from './dns-records.js'
 import { releaseHolderStep } from './holder-release.js'
 import { createNetwork } from './network-creation.js'
 import { mergeNetworks, moveNetwork, resizeNetwork } from './network-reshaping.js'
@@ -34,6 +35,7 @@ import { resolveStep, type StepCommand } from './step-references.js'
 import { createSubnet, updateSubnet } from './subnets.js'
 import { createTag, deleteTag, updateTag } from './tag-catalogue.js'
 import { createVrf, deleteVrf, updateVrf } from './vrfs.js'
+import { createZone, deleteZone, updateZone } from './zones.js'
 
 const stepRules: {
   readonly [Type in StepCommand['type']]: (context: CommandContext, step: Command<Type>) => Decision
@@ -77,6 +79,11 @@ const stepRules: {
   'custom-field.create': createCustomField,
   'custom-field.update': updateCustomField,
   'custom-field.delete': deleteCustomField,
+  'zone.create': createZone,
+  'zone.update': updateZone,
+  'zone.delete': deleteZone,
+  'record.create': createRecord,
+  'record.delete': deleteRecord,
 }
 
 const limits = { stepsMax: TRANSACTION_STEPS_MAX, rowsMax: TRANSACTION_ROWS_MAX }

@@ -74,6 +74,8 @@ export function deleteVrf(context: CommandContext, command: Command<'vrf.delete'
   if (outside > 0) return refuse({ code: 'vrf-in-use', id, networks, outside })
   const reservations = countReservationsOutside(context, id)
   if (reservations > 0) return refuse({ code: 'vrf-in-use', id, networks, reservations })
+  const zone = context.state.zones.all().find(({ vrfId }) => vrfId === id)
+  if (zone !== undefined) return refuse({ code: 'vrf-has-zones', vrf: old.name, name: zone.name })
   for (const { network } of hidden) {
     context.rows.outsideNetworks.delete(network.id)
     context.space.outside.delete(network)

@@ -15,6 +15,8 @@ const readersOf: { readonly [Kind in EntityKind]: Readers } = {
   reservation: 'everyone',
   'number-pool': 'everyone',
   number: 'everyone',
+  zone: 'everyone',
+  record: 'everyone',
   tag: 'everyone',
   'custom-field': 'everyone',
   alert: 'everyone',

@@ -41,6 +41,9 @@ function scopedReads(sight: Sight): Reads {
     tagUses: sight.untilNextEntry(() => scopedTagUses(sight, reads)),
     inNetworks: refuse,
     holderPage: scopedHolderPage(sight),
+    // Grants do not filter DNS. Routes that show zones, records or names check the caller's rights themselves.
+    zones: () => whole.zones(),
+    names: whole.names,
     hasPendingDeletions: refuse,
     nextDueMs: refuse,
     expiredCountAt: refuse,

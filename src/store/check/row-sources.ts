@@ -62,6 +62,7 @@ export function rowSources(db: Database): Readonly<Record<string, RowSource>> {
     alert: { ...tableSource(db, 'alerts'), mayBeMissing: image => image.resolved_at !== null },
     'api-token': userOwned('apiTokens'),
     grant: grantRows(db),
+    record: tableSource(db, 'dnsRecords'),
     share: {
       ...tableSource(db, 'shares'),
       mayBeMissing: image => isExpired(image) || hasNoUser(image),

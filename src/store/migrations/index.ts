@@ -1,4 +1,6 @@
 // Migrates a state file to the current schema, one transaction per step. `user_version` holds the file's schema.
+
+import { nameKeyOf } from '../../ledger/index.js'
 import type { Database } from '../open.js'
 import { tables0001 } from './0001-tables.js'
 import { rowCounts0002 } from './0002-row-counts.js'
@@ -18,6 +20,7 @@ import { access0013 } from './0013-access.js'
 import { creators0013 } from './0013-creators.js'
 import { history0013 } from './0013-history.js'
 import { holders0013 } from './0013-holders.js'
+import { zones0013 } from './0013-zones.js'
 
 /** Step n migrates from schema n to n + 1. A released step must never change. */
 const steps: readonly string[] = [
@@ -33,7 +36,7 @@ const steps: readonly string[] = [
   `${ends0010}${imports0010}`,
   details0011,
   `${ranges0012}${webhooks0012}`,
-  `${access0013}${creators0013}${history0013}${holders0013}`,
+  `${access0013}${creators0013}${history0013}${holders0013}${zones0013}`,
 ]
 
 export const SCHEMA_VERSION = steps.length
@@ -43,6 +46,7 @@ export const SCHEMA_VERSION = steps.length
  * @throws a readable error if a newer release wrote the file
  */
 export function migrate(db: Database, schema = SCHEMA_VERSION): void {
+  db.function('name_key_of', { deterministic: true }, nameKeyOf)
   for (let version = schemaOf(db); version < schema; version++) {
     db.transaction(() => {
       db.exec(steps[version] ?? '')

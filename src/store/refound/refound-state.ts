@@ -93,6 +93,8 @@ function rewriteState(db: Database, refounding: NewClusterOptions): SnapshotMark
   db.exec('DELETE FROM sessions; DELETE FROM outcomes')
   // Sign everyone out. The new cluster generates its own key, which no old backup contains.
   db.exec('DELETE FROM signing_keys; DELETE FROM revocations')
+  // Secondaries may have names that this state never had, so no difference would bring them here.
+  db.prepare('UPDATE zones SET changed = @index, floor = @index').run({ index: state.appliedIndex })
   rows.flush()
   const { appliedIndex: index, appliedTerm: term, appliedTimeMs: timeMs, membership } = state
   assert(membership !== null, 'a refounded state has a membership')

@@ -39,7 +39,7 @@ function recordTable(name: keyof typeof storedTables, startKey = NUMBER_START_KE
 const orderedTables: readonly Table[] = [
   recordTable('vrfs'),
   { name: 'networks', columns: NETWORK_COLUMNS, startKey: NUMBER_START_KEY },
-  { name: 'claims', columns: ALLOCATION_COLUMNS, startKey: NUMBER_START_KEY },
+  { name: 'claims', columns: `${ALLOCATION_COLUMNS}, name_key`, startKey: NUMBER_START_KEY },
   { name: 'past_allocations', columns: ALLOCATION_COLUMNS, startKey: NUMBER_START_KEY },
   recordTable('numberPools'),
   { name: 'number_claims', columns: NUMBER_COLUMNS, startKey: NUMBER_START_KEY },

@@ -6,6 +6,7 @@ import {
   addressToBytes,
   bytesToAddress,
   type ClaimGroup,
+  nameKeyOf,
 } from '../../ledger/index.js'
 import { assert } from '../../lib/index.js'
 import type { Database, Statement } from '../open.js'
@@ -50,18 +51,18 @@ export class ClaimRows {
       db
         .prepare<P, AllocationRaw>(`SELECT ${ALLOCATION_COLUMNS} FROM ${clauses}`)
         .raw() as Select<P>
-    this.#insertClaim = db.prepare(`INSERT INTO claims VALUES (${placeholders})`)
+    this.#insertClaim = db.prepare(`INSERT INTO claims VALUES (${placeholders}, ?)`)
     // Hot paths: constants are inlined in the SQL, because each bound parameter costs time.
     this.#insertPlainClaim = db.prepare(
       `INSERT INTO claims VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0, ?, ?, NULL, NULL, ?, NULL, NULL,
-         NULL, NULL, NULL, ?, NULL)`,
+         NULL, NULL, NULL, ?, NULL, ?)`,
     )
     this.#insertLiveBlock = db.prepare(
       `INSERT INTO claims VALUES (?, ?, ?, ?, ?, ?, 2, ?, ?, ?, ?, 0, ?, ?, NULL, NULL, ?, ?, ?,
-         NULL, NULL, NULL, ?, NULL)`,
+         NULL, NULL, NULL, ?, NULL, ?)`,
     )
     this.#insertPast = db.prepare(`INSERT INTO past_allocations VALUES (${placeholders})`)
-    this.#updateClaim = db.prepare(`UPDATE claims SET ${assignments} WHERE id = ?`)
+    this.#updateClaim = db.prepare(`UPDATE claims SET ${assignments}, name_key = ? WHERE id = ?`)
     this.#updatePast = db.prepare(`UPDATE past_allocations SET ${assignments} WHERE id = ?`)
     this.#deleteClaim = db.prepare('DELETE FROM claims WHERE id = ?')
     this.#deletePast = db.prepare('DELETE FROM past_allocations WHERE id = ?')
@@ -104,23 +105,24 @@ export class ClaimRows {
     if (!isClaim(allocation)) this.#insertPast.run(...raw)
     else if (isPlain(allocation)) this.#runInsertPlainClaim(raw)
     else if (isLiveBlock(allocation)) this.#runInsertLiveBlock(raw)
-    else this.#insertClaim.run(...raw)
+    else this.#insertClaim.run(...raw, nameKeyOf(allocation.hostname))
   }
 
   /** @throws if no row has this id */
   update(allocation: Allocation): void {
     const raw = allocationToRaw(allocation)
     const { id } = allocation
-    const values = [...raw.slice(1), id]
+    const values = raw.slice(1)
     if (isClaim(allocation)) {
-      if (this.#updateClaim.run(...values).changes === 1) return
+      const nameKey = nameKeyOf(allocation.hostname)
+      if (this.#updateClaim.run(...values, nameKey, id).changes === 1) return
       assert(this.#deletePast.run(id).changes === 1, `allocation ${id} has no row to replace`)
-      this.#insertClaim.run(...raw)
+      this.#insertClaim.run(...raw, nameKey)
     } else if (this.#deleteClaim.run(id).changes === 1) {
       this.#insertPast.run(...raw)
     } else {
       assert(
-        this.#updatePast.run(...values).changes === 1,
+        this.#updatePast.run(...values, id).changes === 1,
         `allocation ${id} has no row to replace`,
       )
     }
@@ -187,6 +189,7 @@ export class ClaimRows {
       raw[13],
       raw[16],
       raw[22],
+      nameKeyOf(raw[8]),
     )
   }
 
@@ -208,6 +211,7 @@ export class ClaimRows {
       raw[17],
       raw[18],
       raw[22],
+      nameKeyOf(raw[8]),
     )
   }
 }

@@ -16,11 +16,13 @@ import { importGenerators } from './import-generators.js'
 import { numberGenerators } from './number-generators.js'
 import { officeGenerators } from './office-generators.js'
 import { rangeGenerators } from './range-generators.js'
+import { zoneGenerators } from './zone-generators.js'
 
 const generators: Generators = {
   ...addressGenerators,
   ...rangeGenerators,
   ...holderGenerators,
+  ...zoneGenerators,
   ...numberGenerators,
   ...importGenerators,
   ...officeGenerators,
@@ -59,6 +61,11 @@ const referringFields: {
   'allocation.restore': null,
   'reservation.add': 'networkId',
   'reservation.drop': null,
+  'zone.create': null,
+  'zone.update': null,
+  'zone.delete': null,
+  'record.create': null,
+  'record.delete': null,
   'pool.create': 'cidr',
   'block.allocate': 'pool',
   'block.release': null,

@@ -1,0 +1,73 @@
+// What an allocation publishes in DNS. Answers, transfers and serials all come from here, so they cannot disagree.
+import { formatAddress } from '../address/address-text.js'
+import { addressBits } from '../address/family.js'
+import type { Allocation } from '../entities.js'
+import type { Zone } from './entities.js'
+import { DNS_NAME_LENGTH_MAX, dnsNameOf, isReverseName, reverseNameOf } from './names.js'
+import type { ZoneView } from './zone-table.js'
+
+/** All that decides what an allocation publishes. */
+export type Publisher = Pick<
+  Allocation,
+  'vrfId' | 'family' | 'first' | 'kind' | 'status' | 'hostname'
+>
+
+export type PublishedRecord = {
+  readonly zone: Zone
+  readonly name: string
+  readonly type: 'A' | 'AAAA' | 'PTR'
+  readonly data: string
+}
+
+/**
+ * At most an address record and a PTR, in that order. Records entered by hand stand beside them, and may be equal to
+ * them; only a CNAME displaces the address record.
+ */
+export function recordsOf(
+  allocation: Publisher,
+  zones: ZoneView,
+  hasCname: (name: string) => boolean,
+): PublishedRecord[] {
+  const name = fullNameOf(allocation, zones)
+  if (name === null) return []
+  const { vrfId, family, first } = allocation
+  const records: PublishedRecord[] = []
+  const zone = forwardZoneOf(allocation, zones, name)
+  if (zone !== null && !hasCname(name))
+    records.push({
+      zone,
+      name,
+      type: family === 4 ? 'A' : 'AAAA',
+      data: formatAddress(family, first),
+    })
+  const reverseName = reverseNameOf({ family, first, prefixLength: addressBits(family) })
+  const reverse = zones.longestFor(reverseName)
+  if (reverse?.vrfId === vrfId && isReverseName(reverse.name))
+    records.push({ zone: reverse, name: reverseName, type: 'PTR', data: name })
+  return records
+}
+
+/** The allocation's name in one of our forward zones; null if it has none there. */
+export function fqdnOf(allocation: Publisher, zones: ZoneView): string | null {
+  const name = fullNameOf(allocation, zones)
+  return name !== null && forwardZoneOf(allocation, zones, name) !== null ? name : null
+}
+
+/** A name with dots is full, even if it lies in none of our zones. */
+function fullNameOf(allocation: Publisher, zones: ZoneView): string | null {
+  const { hostname, kind, status } = allocation
+  if (zones.isEmpty || hostname === null || kind !== 'address' || status !== 'allocated')
+    return null
+  const name = dnsNameOf(hostname)
+  if (name === null || name.includes('.')) return name
+  const [zoneName] = zones.namesAround(allocation)
+  const full = `${name}.${zoneName}`
+  // A bare name must not reach the apex of a zone further down.
+  const isUsable = full.length <= DNS_NAME_LENGTH_MAX && zones.byName(full) === null
+  return zoneName !== undefined && isUsable ? full : null
+}
+
+function forwardZoneOf(allocation: Publisher, zones: ZoneView, name: string): Zone | null {
+  const zone = zones.longestFor(name)
+  return zone !== null && zones.namesAround(allocation).includes(zone.name) ? zone : null
+}

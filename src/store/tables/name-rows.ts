@@ -1,0 +1,105 @@
+// Finds live claims and DNS records by the key of their name. In the SQL, status 0 is live.
+import {
+  type Allocation,
+  type DnsRecord,
+  keyOfName,
+  type NameRows,
+  nameKeyOf,
+} from '../../ledger/index.js'
+import type { Database } from '../open.js'
+import { type PreparedSelect, RecordReader } from '../records/record-table.js'
+import { storedTables } from '../records/stored-tables.js'
+import { ALLOCATION_COLUMNS, type AllocationRaw, allocationFromRaw } from './allocation-row.js'
+
+/** Small, as most callers stop at the first row. Written into the SQL, since a bound limit is slower. */
+const PAGE_ROWS = 32
+const NAMED = `name_key = ? AND id > ? ORDER BY id LIMIT ${PAGE_ROWS}`
+const BETWEEN = `name_key > ? AND name_key < ? ORDER BY name_key, id LIMIT ${PAGE_ROWS}`
+
+export class SqliteNameRows implements NameRows {
+  readonly recordCount: NameRows['recordCount']
+  readonly #claims: ByKey<Allocation>
+  readonly #records: ByKey<DnsRecord>
+  readonly #page: PreparedSelect<[number, number, number], DnsRecord>
+
+  constructor(db: Database) {
+    const claims: Select<Allocation> = where => {
+      const statement = db
+        .prepare(
+          `SELECT ${ALLOCATION_COLUMNS} FROM claims INDEXED BY claims_by_name WHERE status = 0 AND ${where}`,
+        )
+        .raw()
+      return (...values) => (statement.all(...values) as AllocationRaw[]).map(allocationFromRaw)
+    }
+    const reader = new RecordReader(db, storedTables.dnsRecords)
+    this.#claims = new ByKey(claims, ({ hostname }) => nameKeyOf(hostname) ?? '')
+    this.#records = new ByKey(
+      where => reader.select(`INDEXED BY dns_records_by_name WHERE ${where}`).all,
+      ({ nameKey }) => nameKey,
+    )
+    this.#page = reader.select('WHERE zone_id = ? AND id > ? ORDER BY id LIMIT ?')
+    this.recordCount = reader.prepareCount('WHERE zone_id = ?')
+  }
+
+  claimsNamed(key: string): Iterable<Allocation> {
+    return this.#claims.named(key)
+  }
+
+  claimsBelow(key: string): Iterable<Allocation> {
+    return this.#claims.below(key)
+  }
+
+  recordsNamed(key: string): Iterable<DnsRecord> {
+    return this.#records.named(key)
+  }
+
+  recordsBelow(key: string): Iterable<DnsRecord> {
+    return this.#records.below(key)
+  }
+
+  recordPage(zoneId: number, page: Parameters<NameRows['recordPage']>[1]): DnsRecord[] {
+    return this.#page.all(zoneId, page.afterId, page.limit)
+  }
+
+  readonly hasCname = (name: string): boolean => {
+    // A CNAME is alone under its name.
+    const [first] = this.recordsNamed(keyOfName(name))
+    return first?.type === 'CNAME'
+  }
+}
+
+type Select<Row> = (where: string) => (key: string, bound: string | number) => Row[]
+
+/** Reads by pages, so that no statement is left open while the caller reads or writes other rows. */
+class ByKey<Row extends { readonly id: number }> {
+  readonly #named: ReturnType<Select<Row>>
+  readonly #between: ReturnType<Select<Row>>
+
+  constructor(
+    select: Select<Row>,
+    private readonly keyOf: (row: Row) => string,
+  ) {
+    this.#named = select(NAMED)
+    this.#between = select(BETWEEN)
+  }
+
+  *named(key: string, afterId = 0): Generator<Row> {
+    for (let id: number | undefined = afterId; id !== undefined; ) {
+      const page = this.#named(key, id)
+      yield* page
+      id = page[PAGE_ROWS - 1]?.id
+    }
+  }
+
+  *below(key: string): Generator<Row> {
+    for (let after = `${key}.`; ; ) {
+      // The slash is the character after the dot.
+      const page = this.#between(after, `${key}/`)
+      yield* page
+      const last = page[PAGE_ROWS - 1]
+      if (last === undefined) return
+      after = this.keyOf(last)
+      yield* this.named(after, last.id)
+    }
+  }
+}

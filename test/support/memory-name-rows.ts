@@ -1,0 +1,36 @@
+// NameRows by a scan of all claims and records.
+import {
+  type Allocation,
+  type DnsRecord,
+  type NameRows,
+  nameKeyOf,
+} from '../../src/ledger/index.js'
+
+export function memoryNameRows(
+  allocations: () => readonly Allocation[],
+  records: () => readonly DnsRecord[],
+): NameRows {
+  const claimKey = ({ status, hostname }: Allocation) =>
+    (status === 'allocated' && nameKeyOf(hostname)) || ''
+  const recordKey = ({ nameKey }: DnsRecord) => nameKey
+  const ofZone = (id: number) => records().filter(({ zoneId }) => zoneId === id)
+  return {
+    claimsNamed: key => allocations().filter(claim => claimKey(claim) === key),
+    claimsBelow: key => below(allocations(), claimKey, key),
+    recordsNamed: key => records().filter(record => recordKey(record) === key),
+    recordsBelow: key => below(records(), recordKey, key),
+    recordPage: (zoneId, { afterId, limit }) =>
+      ofZone(zoneId)
+        .filter(({ id }) => id > afterId)
+        .slice(0, limit),
+    recordCount: zoneId => ofZone(zoneId).length,
+    hasCname: name => records().some(record => record.name === name && record.type === 'CNAME'),
+  }
+}
+
+/** @param rows in id order */
+function below<Row>(rows: readonly Row[], keyOf: (row: Row) => string, key: string): Row[] {
+  return rows
+    .filter(row => keyOf(row).startsWith(`${key}.`))
+    .sort((a, b) => Number(keyOf(a) > keyOf(b)) - Number(keyOf(a) < keyOf(b)))
+}
