@@ -1,10 +1,9 @@
 // Whatever holds an address and went into no row is reported.
-import assert from 'node:assert/strict'
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { isIP } from 'node:net'
 import { join } from 'node:path'
-import { mock, test } from 'node:test'
 import xlsx from 'node-xlsx'
+import t from 'tap'
 import { type Choices, noChoices } from '../../src/import/choices.js'
 import { FileRefused } from '../../src/import/refusal.js'
 import { RowEmitter } from '../../src/import/rows.js'
@@ -48,40 +47,40 @@ const ownSamples = {
   yaml: '- ip: 10.1.0.5 # was 10.9.0.5\n  name: web\n- ip: 10.1.0.6\n  name: db\n',
 }
 
-test('comments, masks and what is in a row are not reported', () => {
+t.test('comments, masks and what is in a row are not reported', async t => {
   for (const [name, text] of Object.entries(ownSamples))
-    assert.deepEqual(read(text).unread, { count: 0, lines: [] }, name)
+    t.strictSame(read(text).unread, { count: 0, lines: [] }, name)
 })
 
-test('DNS servers are named once, in a note', () => {
+t.test('DNS servers are named once, in a note', async t => {
   const table = 'Network,Name,DNS\n10.1.0.0/24,a,10.2.0.53\n10.1.1.0/24,b,10.2.0.53 10.2.0.54\n'
   for (const text of [dhcpd, kea, table]) {
     const { notes, unread } = read(text)
-    assert.ok(
-      notes.includes('Servers named in settings are not imported: 10.2.0.53, 10.2.0.54.'),
-      text,
-    )
-    assert.equal(unread.count, 0, text)
+    t.ok(notes.includes('Servers named in settings are not imported: 10.2.0.53, 10.2.0.54.'), text)
+    t.equal(unread.count, 0, text)
   }
 })
 
-test('an unknown statement is reported with its line, even inside a pool or beside a server', () => {
-  for (const line of [
-    'novel 10.1.0.150;',
-    'novel 10.1.0.0/25;',
-    'novel 2001:db8::/48;',
-    'novel-pool dns 10.3.0.1 10.3.0.9;',
-    'novel "#1" 10.3.0.1;',
-    'option ntp-servers 10.2.0.1; novel 10.3.0.1;',
-  ])
-    assert.deepEqual(unreadOf(read(`${dhcpd}${line}\n`)), [`7: ${line}`])
+t.test(
+  'an unknown statement is reported with its line, even inside a pool or beside a server',
+  async t => {
+    for (const line of [
+      'novel 10.1.0.150;',
+      'novel 10.1.0.0/25;',
+      'novel 2001:db8::/48;',
+      'novel-pool dns 10.3.0.1 10.3.0.9;',
+      'novel "#1" 10.3.0.1;',
+      'option ntp-servers 10.2.0.1; novel 10.3.0.1;',
+    ])
+      t.strictSame(unreadOf(read(`${dhcpd}${line}\n`)), [`7: ${line}`])
+  },
+)
+
+t.test('an included file counts as unread', async t => {
+  t.strictSame(unreadOf(read(`${dhcpd}include "more.conf";\n`)), ['7: include more.conf'])
 })
 
-test('an included file counts as unread', () => {
-  assert.deepEqual(unreadOf(read(`${dhcpd}include "more.conf";\n`)), ['7: include more.conf'])
-})
-
-test('a workbook is reported by sheet and row', () => {
+t.test('a workbook is reported by sheet and row', async t => {
   const hosts = {
     name: 'Hosts',
     data: [
@@ -91,32 +90,32 @@ test('a workbook is reported by sheet and row', () => {
     options: {},
   }
   const notes = { name: 'Notes', data: [['To do'], ['ask who has 10.3.0.1 now']], options: {} }
-  assert.deepEqual(parseImportFile(xlsx.build([hosts, notes])).unread.lines, [
+  t.strictSame(parseImportFile(xlsx.build([hosts, notes])).unread.lines, [
     { row: 2, sheet: 'Notes', text: 'ask who has 10.3.0.1 now' },
   ])
 })
 
-test('a column that the user leaves out and a corrected cell are not reported', () => {
+t.test('a column that the user leaves out and a corrected cell are not reported', async t => {
   const text = 'IP,Name,Old IP\n10.1.0.5,web,10.3.0.5\n10.1.0.600,db,\n'
   const cells = [{ sheet: null, row: 3, column: 'IP', text: '10.1.0.60' }]
-  assert.equal(read(text, { columns: { 'Old IP': 'none' }, cells }).unread.count, 0)
+  t.equal(read(text, { columns: { 'Old IP': 'none' }, cells }).unread.count, 0)
 })
 
-test('columns of usable addresses and of versions are not reported', () => {
+t.test('columns of usable addresses and of versions are not reported', async t => {
   for (const text of [
     'Network,First host,Last host,Broadcast\n10.1.0.0/24,10.1.0.1,10.1.0.254,10.1.0.255\n',
     'IP,Name,Firmware\n10.1.0.5,ap,4.3.28.11\n',
   ])
-    assert.equal(read(text).unread.count, 0, text)
+    t.equal(read(text).unread.count, 0, text)
 })
 
-test('all lines are counted, and the first hundred are listed', () => {
+t.test('all lines are counted, and the first hundred are listed', async t => {
   const lines = Array.from({ length: 250 }, (_, at) => `novel 10.3.0.${at};\n`)
   const { count, lines: listed } = read(dhcpd + lines.join('')).unread
-  assert.deepEqual([count, listed.length], [250, 100])
+  t.strictSame([count, listed.length], [250, 100])
 })
 
-test('a kind of file that is not read is named', () => {
+t.test('a kind of file that is not read is named', async t => {
   for (const [name, text] of Object.entries({
     OpenWrt: "config host\n\toption name 'boiler'\n\toption ip '10.45.0.21'\n",
     pfSense: '<?xml version="1.0"?>\n<pfsense>\n<ipaddr>10.46.0.1</ipaddr>\n</pfsense>\n',
@@ -129,29 +128,29 @@ test('a kind of file that is not read is named', () => {
     XML: '<network>\n<ip address="10.1.0.1"/>\n</network>\n',
     'neither a table': 'begin\nlisten on 10.1.0.1 now\nend\n',
   }))
-    assert.throws(() => read(text), new RegExp(`This is .*${name}.*is not read`), name)
+    t.throws(() => read(text), new RegExp(`This is .*${name}.*is not read`), name)
 })
 
-test('a table that quotes a configuration is read', () => {
+t.test('a table that quotes a configuration is read', async t => {
   const config = 'interface Vlan30\nip address 10.1.0.5 255.255.255.0\n'
   for (const text of [`IP,Notes\n10.1.0.5,"see\n${config}"\n`, `${ownSamples.markdown}\n${config}`])
-    assert.ok(
+    t.ok(
       summarizeRows(text).some(row => row.startsWith('address 10.1.0.5')),
       text,
     )
 })
 
-test('a YAML list may have a single line', () => {
+t.test('a YAML list may have a single line', async t => {
   for (const text of [
     '- address: 10.1.0.5',
     '- {address: 10.1.0.5}',
     '[{address: 10.1.0.5}]',
     'hosts: [{address: 10.1.0.5}]',
   ])
-    assert.deepEqual(summarizeRows(text), ['address 10.1.0.5'], text)
+    t.strictSame(summarizeRows(text), ['address 10.1.0.5'], text)
 })
 
-test('one page of a longer list is named as such', () => {
+t.test('one page of a longer list is named as such', async t => {
   const isPartial = (text: string) => read(text).notes.some(note => note.includes('one page'))
   const list = '"results": [{"address": "10.1.0.5/24"}]'
   const subnets = '"Subnets": [{"CidrBlock": "10.1.0.0/24"}]'
@@ -164,7 +163,7 @@ test('one page of a longer list is named as such', () => {
     [`{"next": "Tuesday", ${list}, "has_more": false}`, false],
     [`{${subnets}, "NextToken": ""}`, false],
   ] as const)
-    assert.equal(isPartial(text), expected, text)
+    t.equal(isPartial(text), expected, text)
 })
 
 /** The texts of the optional samples too, without workbooks. */
@@ -189,19 +188,23 @@ function addressesOf(text: string): string[] {
   )
 }
 
-const irrelevant = mock.method(RowEmitter.prototype, 'irrelevant').mock
+const irrelevantCalls = t.capture(
+  RowEmitter.prototype,
+  'irrelevant',
+  RowEmitter.prototype.irrelevant,
+)
 
 /** The addresses that are in no row, note, report or comment, and that no reader has declared irrelevant. */
 function lostIn(text: string): string[] {
   let file: ParsedFile
-  irrelevant.resetCalls()
+  irrelevantCalls() // Forgets those of earlier reads.
   try {
     file = read(text)
   } catch (error) {
     if (error instanceof FileRefused) return []
     throw error
   }
-  const declared = irrelevant.calls.map(call => call.arguments[0])
+  const declared = irrelevantCalls().map(call => call.args[0])
   const shown = new Set(
     addressesOf(
       JSON.stringify([file.rows, file.notes, file.unread, declared])
@@ -217,12 +220,12 @@ function lostIn(text: string): string[] {
     .filter(ip => !shown.has(ip) && !/^(?:0\.|127\.|255\.|::|fe80|ff0)/.test(ip))
 }
 
-test('each address of every sample is in a row, reported, or in a comment', () => {
+t.test('each address of every sample is in a row, reported, or in a comment', async t => {
   const lost = allSamples().flatMap(([name, text]) => lostIn(text).map(ip => `${name} ${ip}`))
-  assert.deepEqual(lost, [])
+  t.strictSame(lost, [])
 })
 
-test('so is the address of an unknown statement, wherever it is put', () => {
+t.test('so is the address of an unknown statement, wherever it is put', async t => {
   const statements = [
     'novel 198.18.7.9;',
     '"novel": "198.18.7.0/26",',
@@ -230,14 +233,11 @@ test('so is the address of an unknown statement, wherever it is put', () => {
   ]
   for (const [name, text] of allSamples()) {
     const lines = text.split(/\r?\n/)
+    const lost: string[] = []
     for (let at = 0; at <= lines.length; at += Math.ceil(lines.length / 12))
-      for (const statement of statements) {
-        const lost = lostIn(lines.toSpliced(at, 0, statement).join('\n'))
-        assert.deepEqual(
-          lost.filter(ip => statement.includes(ip)),
-          [],
-          `${name}:${at + 1} ${statement}`,
-        )
-      }
+      for (const statement of statements)
+        if (lostIn(lines.toSpliced(at, 0, statement).join('\n')).some(ip => statement.includes(ip)))
+          lost.push(`${at + 1}: ${statement}`)
+    t.strictSame(lost, [], name)
   }
 })

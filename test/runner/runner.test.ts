@@ -80,6 +80,12 @@ t.test('a process that is killed is a fault, reported with its last output', asy
   t.match(fault, /^ended with SIGKILL in .*bad\.test\.js\nfamous last words$/)
 })
 
+t.test('results that do not come from tap are a fault, and end no file', async t => {
+  const { filesEnded, fault } = await run(t, { 'a.test.js': "console.log('ok 1 - stray')" })
+  t.equal(filesEnded, 1)
+  t.match(fault, /printed lines that read as results\n.*: stray$/)
+})
+
 t.test('a child process that a test leaves running is killed', async t => {
   const { seen, fault } = await run(t, {
     'a.test.js': `import { spawn } from 'node:child_process'

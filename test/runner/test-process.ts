@@ -42,8 +42,10 @@ export function runProcess(files: readonly string[], listener: Listener): Promis
     if (!result.ok && !result.todo) failures += 1
     listener.onResult(result)
   })
-  // Each file is one top-level test, so this fires once per file.
-  parser.on('assert', () => {
+  // Each file is one top-level test. Any other result up there was printed by the code under test.
+  const strays: string[] = []
+  parser.on('assert', ({ name }: Result) => {
+    if (name !== files[filesEnded]) return void strays.push(`${files[filesEnded]}: ${name}`)
     filesEnded += 1
     listener.onFileEnd()
   })
@@ -77,6 +79,8 @@ export function runProcess(files: readonly string[], listener: Listener): Promis
       const ended = isHung
         ? `killed: nothing heard from it for ${SILENT_MS_MAX / 60_000} minutes`
         : `ended with ${signal ?? `exit code ${code}`}`
+      if (strays.length > 0 && filesEnded === files.length)
+        return resolve(`a test printed lines that read as results\n${strays.join('\n')}`)
       const allFilesEnded = filesEnded >= files.length
       if (allFilesEnded && (code === 0 || failures > 0)) return resolve(null)
       resolve(`${ended} in ${files[filesEnded] ?? 'closing'}\n${stderrTail}`.trim())
