@@ -186,6 +186,15 @@ reports:
   # fonts.
   # font: /usr/share/fonts/truetype/wqy/wqy-microhei.ttc
 
+dns:
+  # Where this node answers DNS over UDP and TCP, such as 10.0.0.11:53. Exact addresses, not 0.0.0.0. Default: no DNS
+  # server.
+  # listen: [10.0.0.11:53]
+  # Addresses and CIDRs that may ask, secondaries included. Others get no answer.
+  allow: 127.0.0.0/8,10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,::1,fc00::/7
+  # How long a node that is cut off from the majority answers for the names it has; 0s means never.
+  stale_for: 6h
+
 state:
   # How often the nodes compare their states. One that differs from the majority stops serving.
   compare_every: 1h

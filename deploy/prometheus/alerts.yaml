@@ -97,3 +97,9 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: The mail server does not accept alert mails; the leader's log says why
+      - alert: IpamDnsCutOff
+        expr: ipam_dns_cut_off{job="ipam"} == 1
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: This node reaches no majority, so its DNS answers are stale or SERVFAIL

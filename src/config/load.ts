@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { parse } from 'yaml'
 import type { CertificatePaths } from './certificates.js'
 import { closestWord } from './closest-word.js'
+import { type DnsConfig, dnsOf } from './dns-options.js'
 import { decodeTextFile } from './file-text.js'
 import { environmentName, type OptionKey, type OptionSpec, optionTable } from './option-table.js'
 import { parseOption } from './parse-option.js'
@@ -42,6 +43,7 @@ export type Config = {
   readonly lockMs: number
   readonly providers: Providers
   readonly workloads: readonly WorkloadOptions[]
+  readonly dns: DnsConfig
   readonly logLevel: 'debug' | 'info' | 'warn' | 'error'
   readonly heartbeatMs: number
   readonly electionMs: number
@@ -244,6 +246,7 @@ function buildConfig(values: OptionValues, environment: ConfigSources['environme
     lockMs: values['auth.lock_for'] as number,
     providers: providersOf(values, environment),
     workloads: workloadsOf(values),
+    dns: dnsOf(values),
     logLevel: values['log.level'] as Config['logLevel'],
     heartbeatMs,
     electionMs,

@@ -1,6 +1,7 @@
 // Opens every part of a node in order, connects them, and closes them in reverse.
 
 import { type Config, formatHostPort, type HostPort, isLoopbackHost } from '../config/index.js'
+import type { DnsServer } from '../dns/index.js'
 import { createHttpServer, type HttpDependencies } from '../http/index.js'
 import { deferred, softwareVersion } from '../lib/index.js'
 import { createLogger, createRegistry } from '../observe/index.js'
@@ -82,6 +83,7 @@ export async function openNode(
     certificates.http?.onChange(() => http.renewCertificate())
     const [address] = await http.listen()
     closing.add('waiting requests', () => http.close())
+    const dns = await openDns(config, { log, registry }, closing)
     const members = await join(joining, closing, nodeEnvironment.abort)
     const state = await openState(config, nodeLog, members, {
       log,
@@ -96,11 +98,25 @@ export async function openNode(
     const parts = { nodeLog, joining, members, state, identity, http, registry }
     const opened = { config, nodeEnvironment, log, closing, ...parts, fail, failed }
     const httpAddress = { host: address?.address ?? '', port: address?.port ?? 0 }
-    return { httpAddress, reload: () => certificates.reload(), ...(await run(opened)) }
+    return { httpAddress, reload: () => certificates.reload(), ...(await run(opened, dns)) }
   } catch (error) {
     await closing.run(log)
     throw error
   }
+}
+
+/** Listens before the cluster is joined, so that a port in use is reported at once. */
+async function openDns(
+  { dns: options }: Config,
+  dependencies: Pick<NodeResources, 'log' | 'registry'>,
+  closing: CleanupStack,
+): Promise<DnsServer | null> {
+  if (options.listen.length === 0) return null
+  const { DnsServer } = await import('../dns/index.js')
+  const dns = new DnsServer(options, dependencies)
+  closing.add('dns sockets', () => dns.close())
+  await dns.listen()
+  return dns
 }
 
 /** Warns at startup if other machines can reach this node without TLS. */
@@ -131,7 +147,10 @@ async function join(
 }
 
 /** Starts Raft and the leader's jobs, then serves HTTP requests once the cluster is initialized. */
-async function run(opened: NodeResources): Promise<Omit<IpamNode, 'httpAddress' | 'reload'>> {
+async function run(
+  opened: NodeResources,
+  dns: DnsServer | null,
+): Promise<Omit<IpamNode, 'httpAddress' | 'reload'>> {
   const { config, log, closing, state, http, failed, nodeEnvironment } = opened
   const member = startMember(opened)
   const clockChecked = startJobs(opened, member)
@@ -143,6 +162,8 @@ async function run(opened: NodeResources): Promise<Omit<IpamNode, 'httpAddress' 
     await unlessAborted(unlessFailed(clockChecked, failed), nodeEnvironment.abort)
   const dependencies = httpDependencies(opened, member, () => unavailable)
   http.serve(dependencies)
+  dns?.serve(dependencies.service)
+  closing.add('dns', () => dns?.close())
   const ready = deferred<void>()
   closing.add('readiness', onceReady(dependencies.checks, systemClock, ready.resolve))
   // Added last, and so closed first, so that requests finish before the parts they use are closed.

@@ -1,6 +1,6 @@
 // Derives each module's options from the validated configuration.
 
-import type { Config } from '../config/index.js'
+import { type Config, formatHostPort } from '../config/index.js'
 import { type GatewayOptions, gatewayDefaults } from '../gateway/index.js'
 import { defaultHttpOptions, type HttpOptions, type LimitOptions } from '../http/index.js'
 import type { RaftNodeOptions } from '../raft/core/index.js'
@@ -73,6 +73,7 @@ export function httpOptions(config: Config): HttpOptions {
   return {
     ...defaultHttpOptions,
     listen: config.listen,
+    dnsListen: config.dns.listen.map(formatHostPort),
     auth: config.coreAuthMode,
     limits: limitOptions(config),
     corsOrigins: config.corsOrigins,

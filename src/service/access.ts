@@ -46,7 +46,7 @@ export const LINEARIZABLE: Consistency = {
   freshnessMs: null,
   minRevision: 0,
 }
-const AS_IT_IS: Consistency = { level: 'none', freshnessMs: null, minRevision: 0 }
+export const AS_IT_IS: Consistency = { level: 'none', freshnessMs: null, minRevision: 0 }
 
 const USER_AGENT_CHARS_MAX = 256
 /** The actor recorded in history for unauthenticated requests. */

@@ -93,6 +93,7 @@ export type {
 } from './ports.js'
 export { refusedSignIn } from './provider-sign-in.js'
 export { rateLimitAddress } from './rate-limit-address.js'
+export { type Reading, ReadQueue } from './read-queue.js'
 export {
   expectResult,
   Refused,

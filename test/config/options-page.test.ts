@@ -29,6 +29,7 @@ const sections: { readonly [title: string]: readonly string[] } = {
   'Rate limits': ['limits'],
   'History and retries': ['history', 'idempotency'],
   'Alerts and reports': ['alerts', 'notifications', 'reports'],
+  DNS: ['dns'],
   Webhooks: ['webhooks'],
   'Raft and storage': ['raft', 'store', 'state'],
 }

@@ -135,3 +135,15 @@ tests:
         exp_alerts:
           - exp_labels: { severity: ticket, job: ipam, instance: a }
             exp_annotations: { summary: The mail server does not accept alert mails; the leader's log says why }
+
+  - name: DNS is cut off for a moment, then for long
+    interval: 1m
+    input_series:
+      - { series: 'ipam_dns_cut_off{job="ipam", instance="a"}', values: "0 1 1 0x7 1x10" }
+    alert_rule_test:
+      - { eval_time: 2m, alertname: IpamDnsCutOff }
+      - eval_time: 20m
+        alertname: IpamDnsCutOff
+        exp_alerts:
+          - exp_labels: { severity: ticket, job: ipam, instance: a }
+            exp_annotations: { summary: "This node reaches no majority, so its DNS answers are stale or SERVFAIL" }

@@ -1,0 +1,58 @@
+// The options of the DNS server.
+import { BlockList, isIP } from 'node:net'
+import type { OptionValues } from './load.js'
+import type { OptionSpec } from './option-table.js'
+import { ConfigError, formatHostPort, type HostPort } from './values.js'
+
+export const dnsOptions = [
+  {
+    key: 'dns.listen',
+    type: 'addresses',
+    default: null,
+    unset: 'no DNS server',
+    help: 'Where this node answers DNS over UDP and TCP, such as 10.0.0.11:53. Exact addresses, not 0.0.0.0',
+  },
+  {
+    key: 'dns.allow',
+    type: 'ranges',
+    default: '127.0.0.0/8,10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,::1,fc00::/7',
+    help: 'Addresses and CIDRs that may ask, secondaries included. Others get no answer',
+  },
+  {
+    key: 'dns.stale_for',
+    type: 'duration',
+    default: '6h',
+    min: 0,
+    help: 'How long a node that is cut off from the majority answers for the names it has; 0s means never',
+  },
+] as const satisfies readonly OptionSpec[]
+
+export type DnsConfig = {
+  /** Empty = no server. */
+  readonly listen: readonly HostPort[]
+  readonly allow: readonly string[]
+  readonly staleForMs: number
+}
+
+/** @throws ConfigError */
+export function dnsOf(values: OptionValues): DnsConfig {
+  const listen = (values['dns.listen'] as readonly HostPort[] | null) ?? []
+  for (const address of listen) {
+    const problem = problemOf(address)
+    if (problem !== null)
+      throw new ConfigError(`dns.listen cannot be ${formatHostPort(address)}: ${problem}`)
+  }
+  const allow = values['dns.allow'] as readonly string[]
+  return { listen, allow, staleForMs: values['dns.stale_for'] as number }
+}
+
+function problemOf({ host, port }: HostPort): string | null {
+  if (isIP(host) === 0) return 'give an IP address, such as 127.0.0.1:5300'
+  if (port === 0) return 'give a port, such as 53'
+  const wildcards = new BlockList()
+  wildcards.addAddress('0.0.0.0')
+  wildcards.addAddress('::', 'ipv6')
+  return wildcards.check(host, isIP(host) === 6 ? 'ipv6' : 'ipv4')
+    ? 'answers could leave from another address than was asked. List the exact addresses, such as 10.0.0.11:53'
+    : null
+}

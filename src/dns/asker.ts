@@ -1,0 +1,29 @@
+// The other end of one question, whichever transport brought it.
+
+export type Asker = {
+  readonly address: string
+  /**
+   * Sends one of several messages; null over UDP. Resolves once it is written, and not in this event loop turn.
+   * @throws when the connection is gone
+   */
+  readonly stream: ((message: Buffer) => Promise<void>) | null
+  /** Sends the last message. With null, nothing is sent and a connection is closed. Call it exactly once. */
+  finish(message: Buffer | null): void
+}
+
+export const dropReasons = [
+  'not-allowed',
+  'not-a-question',
+  'overloaded',
+  'too-many-connections',
+  'too-long',
+  'send-failed',
+] as const
+export type DropReason = (typeof dropReasons)[number]
+
+/** What a transport needs of the server. */
+export type Receiver = {
+  allows(address: string): boolean
+  receive(bytes: Buffer, asker: Asker): void
+  countDrop(reason: DropReason): void
+}

@@ -1,0 +1,150 @@
+// Takes questions from the sockets, lets them wait for a linearizable read, and answers them.
+import type { Registry } from 'prom-client'
+import type { Log } from '../lib/index.js'
+import { addGauge, addLabelledCounter } from '../observe/index.js'
+import { type Reading, ReadQueue, type Service } from '../service/index.js'
+import { allowList } from './allow-list.js'
+import { type Asker, type DropReason, dropReasons, type Receiver } from './asker.js'
+import { resolve } from './resolve.js'
+import { listenTcp } from './tcp.js'
+import { listenUdp } from './udp.js'
+import {
+  encodeReply,
+  isQuestion,
+  MESSAGE_BYTES_MAX,
+  type Query,
+  type Reply,
+  rcodes,
+  readQuery,
+  udpBytesMax,
+} from './wire.js'
+
+type Address = { readonly host: string; readonly port: number }
+export type DnsOptions = {
+  readonly listen: readonly Address[]
+  readonly allow: readonly string[]
+  readonly staleForMs: number
+}
+export type DnsDependencies = { readonly log: Log; readonly registry: Registry }
+
+/** Not decoded yet, so that a question that is dropped costs little. */
+type Question = { readonly bytes: Buffer; readonly asker: Asker }
+
+const QUEUE = { timeoutMs: 1000, waitingMax: 10_000 }
+/** A secondary would take an old serial for the newest. */
+const NEVER_STALE = ['SOA', 'AXFR', 'IXFR']
+
+export class DnsServer implements Receiver {
+  readonly allows: (address: string) => boolean
+  readonly #options: DnsOptions
+  readonly #log: Log
+  readonly #closers: (() => void)[] = []
+  readonly #answered: Map<string, number>
+  readonly #dropped: Map<string, number>
+  #queue: ReadQueue<Question> | null = null
+  #hasLoggedBug = false
+
+  constructor(options: DnsOptions, { log, registry }: DnsDependencies) {
+    this.#options = options
+    this.#log = log
+    this.allows = allowList(options.allow)
+    const counter = (name: string, help: string, label: string, values: readonly string[]) => {
+      const counts = new Map(values.map(value => [value, 0]))
+      addLabelledCounter(registry, { name, help, labels: [label] }, () =>
+        [...counts].map(([key, value]) => ({ labels: { [label]: key }, value })),
+      )
+      return counts
+    }
+    this.#answered = counter('ipam_dns_answers_total', 'DNS answers', 'rcode', Object.keys(rcodes))
+    const dropped = 'DNS packets and connections that got no answer'
+    this.#dropped = counter('ipam_dns_dropped_total', dropped, 'reason', dropReasons)
+    addGauge(registry, 'ipam_dns_cut_off', '1 while DNS answers without a majority', () =>
+      Number(this.#queue?.isCutOff ?? false),
+    )
+  }
+
+  /** Until `serve`, the answer is SERVFAIL. @throws an error with a sentence for the operator */
+  async listen(): Promise<void> {
+    for (const address of this.#options.listen) {
+      try {
+        this.#closers.push(await listenUdp(address, this))
+        this.#closers.push(await listenTcp(address, this))
+      } catch (cause) {
+        throw new Error(explainListenFailure(address, cause as Error), { cause })
+      }
+    }
+    this.#log.info({ listen: this.#options.listen }, 'listening for DNS questions')
+  }
+
+  serve(service: Service): void {
+    this.#queue = new ReadQueue(service, QUEUE, (question, reading) =>
+      this.#handle(question, reading),
+    )
+  }
+
+  close(): void {
+    this.#queue?.close()
+    for (const close of this.#closers.splice(0)) close()
+  }
+
+  receive(bytes: Buffer, asker: Asker): void {
+    if (!isQuestion(bytes)) this.#drop(asker, 'not-a-question')
+    else if (this.#queue === null) this.#handle({ bytes, asker }, { view: null, cutOffMs: null })
+    else if (!this.#queue.add({ bytes, asker })) this.#drop(asker, 'overloaded')
+  }
+
+  countDrop(reason: DropReason): void {
+    increment(this.#dropped, reason)
+  }
+
+  #drop(asker: Asker, reason: DropReason): void {
+    this.countDrop(reason)
+    asker.finish(null)
+  }
+
+  #handle({ bytes, asker }: Question, reading: Reading): void {
+    const query = readQuery(bytes)
+    try {
+      this.#send(query, asker, this.#replyTo(query, reading))
+    } catch (error) {
+      // Anybody may ask, so a question that meets a bug must neither end the node nor fill its log.
+      const level = this.#hasLoggedBug ? 'debug' : 'error'
+      this.#log[level]({ err: error, name: query.name }, 'a DNS question could not be answered')
+      this.#hasLoggedBug = true
+      this.#send(query, asker, { rcode: 'SERVFAIL' })
+    }
+  }
+
+  #replyTo(query: Query, { view, cutOffMs }: Reading): Reply {
+    if (query.fault !== null) return { rcode: query.fault }
+    const isStale = cutOffMs !== null
+    if (view === null || (isStale && cutOffMs >= this.#options.staleForMs))
+      return { rcode: 'SERVFAIL' }
+    const { reads } = view
+    const zone = reads.zones().longestFor(query.name)
+    if (zone === null) return { rcode: 'REFUSED' }
+    if (isStale && NEVER_STALE.includes(query.type)) return { rcode: 'SERVFAIL' }
+    if (query.type === 'AXFR' || query.type === 'IXFR') return { rcode: 'REFUSED' }
+    return resolve(query, { reads, zone, isStale })
+  }
+
+  #send(query: Query, asker: Asker, reply: Reply): void {
+    const bytesMax = asker.stream === null ? udpBytesMax(query) : MESSAGE_BYTES_MAX
+    asker.finish(encodeReply(query, reply, bytesMax))
+    increment(this.#answered, reply.rcode)
+  }
+}
+
+function increment(counts: Map<string, number>, key: string): void {
+  counts.set(key, (counts.get(key) ?? 0) + 1)
+}
+
+function explainListenFailure({ host, port }: Address, error: NodeJS.ErrnoException): string {
+  const reasons: { readonly [code: string]: string } = {
+    EADDRINUSE: 'another program or node uses it. Stop that, or choose another address or port',
+    EACCES:
+      'ports below 1024 need the capability CAP_NET_BIND_SERVICE. Give it to the node, or choose a port such as 5300',
+    EADDRNOTAVAIL: 'this machine has no such address',
+  }
+  return `cannot answer DNS on ${host}, port ${port} (dns.listen): ${reasons[error.code ?? ''] ?? error.message}`
+}

@@ -1,0 +1,192 @@
+// Reads questions and writes answers (RFC 1035, EDNS of RFC 6891). dns-packet does the records; the header and the
+// question are copied from the asker's bytes, as the library loses dots within labels and bytes that are not UTF-8.
+import dnsPacket, { type Answer, type DecodedPacket, type OptAnswer } from 'dns-packet'
+import type { Zone } from '../ledger/index.js'
+
+export const rcodes = {
+  NOERROR: 0,
+  FORMERR: 1,
+  SERVFAIL: 2,
+  NXDOMAIN: 3,
+  NOTIMP: 4,
+  REFUSED: 5,
+  NOTAUTH: 9,
+  BADVERS: 16,
+} as const
+export type Rcode = keyof typeof rcodes
+
+export type Query = {
+  readonly bytes: Buffer
+  /** null if it is unreadable. */
+  readonly packet: DecodedPacket | null
+  /** Where the question ends in `bytes`; the header's end if there is none to repeat. */
+  readonly questionEnd: number
+  /** In lower case, without a final dot. */
+  readonly name: string
+  readonly type: string
+  readonly edns: OptAnswer | null
+  /** The answer, if the message alone decides it. */
+  readonly fault: Rcode | null
+}
+
+/** `data` is text as in a zone file, but names have no final dot and TXT has no quotes. */
+export type ResourceRecord = { readonly name: string; readonly type: string; readonly data: string }
+
+export type Reply = {
+  readonly rcode: Rcode
+  /** The zone that answers with authority, and gives the TTL. */
+  readonly zone?: Zone
+  readonly answers?: readonly ResourceRecord[]
+  /** Adds the zone's SOA as authority, which says that the name or type does not exist. */
+  readonly isNegative?: boolean
+  readonly isStale?: boolean
+}
+
+export const MESSAGE_BYTES_MAX = 65_535
+const HEADER_BYTES = 12
+const PLAIN_UDP_BYTES = 512
+/** Fits any IPv6 path without fragments. */
+const EDNS_UDP_BYTES = 1232
+const LABEL_BYTES_MAX = 63
+const TEXT_BYTES_MAX = 255
+/** A question brings at most an SOA, an OPT and a TSIG. The library would make room for any count. */
+const EXTRA_RECORDS_MAX = 8
+const RESPONSE = 0x8000
+const OPCODE = 0x7800
+const POINTER_TO_QUESTION = 0xc000 | HEADER_BYTES
+/** How long resolvers keep "no such name" and stale answers. */
+const BRIEF_TTL = 5
+/** Refresh, retry, expire and minimum, in seconds. */
+const SOA_TIMES = `60 10 604800 ${BRIEF_TTL}`
+/** Extended error 3 (RFC 8914). */
+const STALE_ANSWER = { code: 15, data: Buffer.from([0, 3]) }
+
+/** The library exports its codecs, but does not declare them. */
+const codecs = dnsPacket as unknown as {
+  readonly answer: { encode(answer: object): Buffer }
+  readonly name: { encode(name: string): Buffer }
+}
+
+/** Answering a response could start an endless exchange. */
+export function isQuestion(bytes: Buffer): boolean {
+  return bytes.length >= HEADER_BYTES && (bytes.readUInt16BE(2) & RESPONSE) === 0
+}
+
+/** @param bytes has passed `isQuestion` */
+export function readQuery(bytes: Buffer): Query {
+  const nameEnd = endOfName(bytes)
+  const packet = nameEnd === null ? null : decode(bytes)
+  const question = packet?.questions?.[0]
+  const options = packet?.additionals?.filter(record => record.type === 'OPT') ?? []
+  const edns = options[0] ?? null
+  let fault: Rcode | null = null
+  if ((bytes.readUInt16BE(2) & OPCODE) !== 0) fault = 'NOTIMP'
+  else if (nameEnd === null || question === undefined || options.length > 1) fault = 'FORMERR'
+  else if (edns !== null && edns.ednsVersion > 0) fault = 'BADVERS'
+  else if (question.class !== 'IN') fault = 'REFUSED'
+  else if (codecs.name.encode(question.name).compare(bytes, HEADER_BYTES, nameEnd) !== 0)
+    fault = 'REFUSED'
+  const questionEnd = nameEnd === null || packet === null ? HEADER_BYTES : nameEnd + 4
+  // Only ASCII has case here: `toLowerCase` alone would make a k of the Kelvin sign.
+  const name = question?.name.replace(/[A-Z]+/g, letters => letters.toLowerCase()) ?? ''
+  return { bytes, packet, questionEnd, name, type: question?.type ?? '', edns, fault }
+}
+
+/** null unless there is exactly one question, whose name ends and has no pointer. */
+function endOfName(bytes: Buffer): number | null {
+  if (bytes.readUInt16BE(4) !== 1) return null
+  for (let at = HEADER_BYTES; ; ) {
+    const length = bytes[at]
+    if (length === undefined || length > LABEL_BYTES_MAX) return null
+    at += 1 + length
+    if (length === 0) return at
+  }
+}
+
+function decode(bytes: Buffer): DecodedPacket | null {
+  const recordCount = bytes.readUInt16BE(6) + bytes.readUInt16BE(8) + bytes.readUInt16BE(10)
+  try {
+    return recordCount > EXTRA_RECORDS_MAX ? null : dnsPacket.decode(bytes)
+  } catch {
+    return null
+  }
+}
+
+export function udpBytesMax({ edns }: Query): number {
+  return Math.max(PLAIN_UDP_BYTES, Math.min(edns?.udpPayloadSize ?? 0, EDNS_UDP_BYTES))
+}
+
+/** An answer of more than `bytesMax` gets TC and no records. */
+export function encodeReply(query: Query, reply: Reply, bytesMax = MESSAGE_BYTES_MAX): Buffer {
+  const { zone, answers = [], isNegative = false, isStale = false } = reply
+  const briefTtl = Math.min(zone?.ttl ?? 0, BRIEF_TTL)
+  const ttl = isStale ? briefTtl : (zone?.ttl ?? 0)
+  const records = answers.map(record => encodeRecord(query, record, ttl))
+  if (isNegative && zone !== undefined) records.push(encodeRecord(query, soaOf(zone), briefTtl))
+  const head = query.bytes.subarray(0, query.questionEnd)
+  const tail = query.edns === null ? [] : [encodeOpt(query.edns, reply)]
+  const whole = Buffer.concat([head, ...records, ...tail])
+  const fits = whole.length <= bytesMax
+  const message = fits ? whole : Buffer.concat([head, ...tail])
+  const copied = head.readUInt16BE(2) & (OPCODE | dnsPacket.RECURSION_DESIRED)
+  const authority = zone === undefined ? 0 : dnsPacket.AUTHORITATIVE_ANSWER
+  const truncated = fits ? 0 : dnsPacket.TRUNCATED_RESPONSE
+  message.writeUInt16BE(RESPONSE | copied | authority | truncated | (rcodes[reply.rcode] & 15), 2)
+  message.writeUInt16BE(head.length > HEADER_BYTES ? 1 : 0, 4)
+  message.writeUInt16BE(fits ? answers.length : 0, 6)
+  message.writeUInt16BE(fits ? records.length - answers.length : 0, 8)
+  message.writeUInt16BE(tail.length, 10)
+  return message
+}
+
+/** The name asked becomes a pointer to the question, which is short and keeps the asker's case. */
+function encodeRecord(query: Query, record: ResourceRecord, ttl: number): Buffer {
+  if (record.name !== query.name) return codecs.answer.encode(toAnswer(record, ttl))
+  // The root's name takes one byte, and a pointer two.
+  const unnamed = codecs.answer.encode({ ...toAnswer(record, ttl), name: '.' })
+  const bytes = Buffer.allocUnsafe(unnamed.length + 1)
+  unnamed.copy(bytes, 1)
+  bytes.writeUInt16BE(POINTER_TO_QUESTION)
+  return bytes
+}
+
+function encodeOpt(asked: OptAnswer, { rcode, isStale }: Reply): Buffer {
+  return codecs.answer.encode({
+    type: 'OPT',
+    name: '.',
+    udpPayloadSize: EDNS_UDP_BYTES,
+    extendedRcode: rcodes[rcode] >> 4,
+    flags: asked.flags & dnsPacket.DNSSEC_OK,
+    options: isStale ? [STALE_ANSWER] : [],
+  })
+}
+
+export function soaOf({ name, ns, contact, changed }: Zone): ResourceRecord {
+  return { name, type: 'SOA', data: `${ns[0]} ${contact} ${changed % 2 ** 32} ${SOA_TIMES}` }
+}
+
+export function nsOf({ name, ns }: Zone): ResourceRecord[] {
+  return ns.map(data => ({ name, type: 'NS', data }))
+}
+
+/** The record as dns-packet takes it. */
+export function toAnswer({ name, type, data }: ResourceRecord, ttl: number): Answer {
+  return { name, type, ttl, data: fieldsOf(type, data) } as Answer
+}
+
+function fieldsOf(type: string, data: string): unknown {
+  if (type === 'TXT') return textStrings(Buffer.from(data))
+  if (type !== 'MX' && type !== 'SRV' && type !== 'SOA') return data
+  const words = data.split(' ')
+  const [first, second, third, refresh, retry, expire, minimum] = words.map(Number)
+  if (type === 'MX') return { preference: first, exchange: words[1] }
+  if (type === 'SRV') return { priority: first, weight: second, port: third, target: words[3] }
+  return { mname: words[0], rname: words[1], serial: third, refresh, retry, expire, minimum }
+}
+
+function textStrings(text: Buffer): Buffer[] {
+  const length = Math.max(1, Math.ceil(text.length / TEXT_BYTES_MAX))
+  return Array.from({ length }, (_, n) =>
+    text.subarray(n * TEXT_BYTES_MAX, (n + 1) * TEXT_BYTES_MAX),
+  )
+}

@@ -1,0 +1,90 @@
+// What one zone has under a name, read from the state. Lives for one question, whose work it limits.
+import {
+  type Allocation,
+  cidrOfReverseName,
+  isReverseName,
+  isSingleAddress,
+  keyOfName,
+  recordsOf,
+  type Zone,
+} from '../ledger/index.js'
+import { allocationAt, type Reads } from '../service/index.js'
+import { nsOf, type ResourceRecord, soaOf } from './wire.js'
+
+/** Any number of allocations may share a host name. This many take some 20 ms, and their records fit a message. */
+const CANDIDATES_MAX = 2000
+
+export class ZoneNames {
+  #candidateCount = 0
+
+  constructor(
+    private readonly reads: Reads,
+    private readonly zone: Zone,
+  ) {}
+
+  /** If not, allocations were left unread, and nothing may be denied. */
+  get isComplete(): boolean {
+    return this.#candidateCount <= CANDIDATES_MAX
+  }
+
+  /** Of all types, each once. */
+  recordsAt(name: string): ResourceRecord[] {
+    const entered = [...this.reads.names.recordsNamed(keyOfName(name))]
+    if (entered[0]?.type === 'CNAME') return entered
+    const records: ResourceRecord[] = [...entered]
+    if (name === this.zone.name) records.unshift(...nsOf(this.zone), soaOf(this.zone))
+    for (const record of this.#published(this.#candidates(name)))
+      if (record.name === name) records.push(record)
+    if (records.length < 2) return records
+    return [...new Map(records.map(record => [`${record.type} ${record.data}`, record])).values()]
+  }
+
+  /** Such a name exists even without records: denying it would deny all below it (RFC 8020). */
+  hasBelow(name: string): boolean {
+    const cidr = isReverseName(name) ? cidrOfReverseName(name) : null
+    if (cidr !== null && !isSingleAddress(cidr)) return true
+    const [key, suffix] = [keyOfName(name), `.${name}`]
+    const [entered] = this.reads.names.recordsBelow(key)
+    if (entered !== undefined) return true
+    for (const record of this.#published(this.reads.names.claimsBelow(key)))
+      if (record.name.endsWith(suffix)) return true
+    const zones = this.reads.zones().all()
+    return zones.some(zone => zone.name.endsWith(suffix))
+  }
+
+  /** The `*` child of the closest ancestor that exists (RFC 4592). @param name does not exist */
+  wildcardFor(name: string): string {
+    let ancestor = this.zone.name
+    // From the top, so that a long name that does not exist costs no more than a short one.
+    for (const label of name.slice(0, -ancestor.length).split('.').slice(1, -1).reverse()) {
+      const child = `${label}.${ancestor}`
+      if (!this.hasBelow(child) && this.recordsAt(child).length === 0) break
+      ancestor = child
+    }
+    return `*.${ancestor}`
+  }
+
+  *#candidates(name: string): Iterable<Allocation> {
+    const { reads, zone } = this
+    if (isReverseName(zone.name)) {
+      const cidr = cidrOfReverseName(name)
+      if (cidr === null || !isSingleAddress(cidr)) return
+      const allocation = allocationAt(reads, zone.vrfId, { family: cidr.family, value: cidr.first })
+      if (allocation !== null) yield allocation
+      return
+    }
+    yield* reads.names.claimsNamed(keyOfName(name))
+    const labelLength = name.length - zone.name.length - 1
+    if (labelLength > 0 && name.indexOf('.') === labelLength)
+      yield* reads.names.claimsNamed(name.slice(0, labelLength))
+  }
+
+  *#published(candidates: Iterable<Allocation>): Iterable<ResourceRecord> {
+    for (const allocation of candidates) {
+      this.#candidateCount += 1
+      if (!this.isComplete) return
+      // Callers have looked for a CNAME before.
+      yield* recordsOf(allocation, this.reads.zones(), () => false)
+    }
+  }
+}

@@ -1,0 +1,141 @@
+// Lets many small requests, such as datagrams, share linearizable reads, and handles them in slices so that they cannot
+// hold up Raft. A request never joins a read that was already sent: that read may predate a write which its sender saw.
+import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises'
+import { GatewayError } from '../gateway/index.js'
+import { type Access, AS_IT_IS, LINEARIZABLE } from './access.js'
+import type { Service } from './service.js'
+import type { View } from './view.js'
+
+export type Reading = {
+  /** null if this node's state must not be used: it has diverged, was removed, waits to be added or is stopping. */
+  readonly view: View | null
+  /** null if the view has every write that was answered before the request came; else how long the node is cut off. */
+  readonly cutOffMs: number | null
+}
+
+export type ReadQueueOptions = {
+  /** When a read takes longer, the node counts as cut off. */
+  readonly timeoutMs: number
+  readonly waitingMax: number
+}
+
+const SLICE_MS = 2
+/** Between the reads of a node that is cut off, as some fail at once. */
+const RETRY_MS = 50
+const NOBODY = { address: null, userAgent: null, onGone: () => () => {} }
+
+export class ReadQueue<Request> {
+  readonly #access: Access
+  readonly #waitingMax: number
+  readonly #handle: (request: Request, reading: Reading) => void
+  /** Those that came since the last read was sent. */
+  #unread: Request[] = []
+  /** Those whose read has ended, oldest first. */
+  readonly #due: { readonly requests: Request[]; readonly isFresh: boolean }[] = []
+  #waitingCount = 0
+  #isReading = false
+  #isClosed = false
+  #cutOffSinceMs: number | null = null
+  /** When this node last stopped leading, or else started. A leader hears from no leader. */
+  #ledUntilMs: number
+  readonly #unsubscribe: () => void
+
+  /** @param handle must not throw, nor keep the view across an await */
+  constructor(
+    service: Service,
+    options: ReadQueueOptions,
+    handle: (request: Request, reading: Reading) => void,
+  ) {
+    this.#access = service.as(NOBODY, options.timeoutMs)
+    this.#waitingMax = options.waitingMax
+    this.#handle = handle
+    this.#ledUntilMs = service.startedMs
+    let leads = service.raft.status().role === 'leader'
+    this.#unsubscribe = service.raft.onStatus(({ leaderId }) => {
+      if (leads) this.#ledUntilMs = this.#nowMs()
+      leads = leaderId === service.cluster.nodeId
+    })
+  }
+
+  /** From a failed read until one succeeds. Meanwhile requests wait for none. */
+  get isCutOff(): boolean {
+    return this.#cutOffSinceMs !== null
+  }
+
+  /** @returns false if too many wait */
+  add(request: Request): boolean {
+    if (this.#waitingCount >= this.#waitingMax) return false
+    this.#waitingCount += 1
+    if (this.isCutOff) this.#release([request], false)
+    else this.#unread.push(request)
+    if (!this.#isReading) void this.#keepReading()
+    return true
+  }
+
+  /** Those that wait are not handled. */
+  close(): void {
+    this.#isClosed = true
+    this.#unsubscribe()
+  }
+
+  /** One read at a time, so that a flood costs the leader no more than one message per round trip. */
+  async #keepReading(): Promise<void> {
+    this.#isReading = true
+    await nextTurn()
+    while (!this.#isClosed && (this.#unread.length > 0 || this.isCutOff)) {
+      const requests = this.#unread.splice(0)
+      const isFresh = (await this.#read(LINEARIZABLE)) !== null
+      this.#cutOffSinceMs = isFresh ? null : (this.#cutOffSinceMs ?? this.#lastContactMs())
+      this.#release(isFresh ? requests : requests.concat(this.#unread.splice(0)), isFresh)
+      if (!isFresh) await sleep(RETRY_MS, undefined, { ref: false })
+    }
+    this.#isReading = false
+  }
+
+  #release(requests: Request[], isFresh: boolean): void {
+    if (requests.length > 0 && this.#due.push({ requests, isFresh }) === 1)
+      void this.#keepHandling()
+  }
+
+  async #keepHandling(): Promise<void> {
+    while (this.#due.length > 0) {
+      await nextTurn()
+      // Asks nobody, but tells whether the state may be used now.
+      const view = await this.#read(AS_IT_IS)
+      if (this.#isClosed) return
+      this.#handleSlice(view)
+    }
+  }
+
+  #handleSlice(view: View | null): void {
+    const startMs = this.#nowMs()
+    const cutOffMs = startMs - (this.#cutOffSinceMs ?? startMs)
+    for (let batch = this.#due[0]; batch !== undefined; batch = this.#due[0]) {
+      const reading = { view, cutOffMs: batch.isFresh ? null : cutOffMs }
+      const request = batch.requests.shift() as Request
+      if (batch.requests.length === 0) this.#due.shift()
+      this.#waitingCount -= 1
+      this.#handle(request, reading)
+      if (this.#nowMs() - startMs >= SLICE_MS) return
+    }
+  }
+
+  async #read(consistency: typeof LINEARIZABLE): Promise<View | null> {
+    try {
+      return await this.#access.read(consistency)
+    } catch (error) {
+      if (error instanceof GatewayError) return null
+      throw error
+    }
+  }
+
+  /** The node may have been cut off long before anybody asked it. */
+  #lastContactMs(): number {
+    const { leaderHeardMs } = this.#access.service.raft.status()
+    return Math.max(this.#ledUntilMs, this.#nowMs() - (leaderHeardMs ?? Infinity))
+  }
+
+  #nowMs(): number {
+    return this.#access.service.internal.clock.monotonicMs()
+  }
+}
