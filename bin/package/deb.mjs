@@ -72,7 +72,8 @@ function placeService(image) {
     const unit = readFileSync(join(units, name), 'utf8').replace(/^ExecStart=/m, '$&/usr/bin/')
     write(join(image, 'usr/lib/systemd/system', name), unit)
   }
-  rmSync(units, { recursive: true })
+  // Drop-ins stay, for the administrator to switch on.
+  for (const name of readdirSync(units)) if (!name.endsWith('.conf')) rmSync(join(units, name))
   copy(join(source, 'cluster.yaml'), join(image, CONFIGURATION))
 }
 

@@ -17,6 +17,10 @@ x-node: &node
       printf %s "$$CLUSTER_SECRET" > /run/ipam/cluster.secret
       printf %s "$$CLUSTER_YAML" > /run/ipam/cluster.yaml
       unset CLUSTER_SECRET
+      # For compose.dns.yaml. The option takes no 0.0.0.0, and the container's address is known only now.
+      if [ -n "$${DNS_PORT-}" ]; then
+        export IPAM_DNS_LISTEN="$$(getent ahostsv4 "node$$IPAM_NODE" | sed 's/ .*//;q'):$$DNS_PORT"
+      fi
       exec ipam "$$@"
     - ipam
   command: [serve]

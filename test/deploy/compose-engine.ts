@@ -21,6 +21,7 @@ export type CreateRequest = {
     readonly ReadonlyRootfs: boolean
     readonly CapDrop: readonly string[] | null
     readonly Binds: readonly string[] | null
+    readonly PortBindings: { readonly [port: string]: readonly object[] }
     readonly Tmpfs?: { readonly [path: string]: string }
   }
 }
@@ -75,11 +76,15 @@ class MockEngine {
 }
 
 /**
- * `docker compose up -d` with our file.
+ * `docker compose up -d` with our files.
  * @param variables the text of `.env`
  * @returns the started containers by name @throws with the message of Compose
  */
-export async function composeUp(t: Test, variables: string): Promise<Map<string, CreateRequest>> {
+export async function composeUp(
+  t: Test,
+  variables: string,
+  files = ['compose.yaml'],
+): Promise<Map<string, CreateRequest>> {
   const directory = temporaryDirectory(t)
   const engine = new MockEngine()
   const server = createServer(async (request, response) => {
@@ -101,8 +106,8 @@ export async function composeUp(t: Test, variables: string): Promise<Map<string,
   mkdirSync(env.DOCKER_CONFIG)
   const envFile = join(directory, '.env')
   writeFileSync(envFile, variables)
-  const file = join(projectRoot(), 'deploy', 'docker', 'compose.yaml')
-  const args = ['-f', file, '--env-file', envFile, 'up', '-d']
+  const fileArgs = files.flatMap(file => ['-f', join(projectRoot(), 'deploy', 'docker', file)])
+  const args = [...fileArgs, '--env-file', envFile, 'up', '-d']
   await promisify(execFile)('docker-compose', args, { env })
   return new Map([...engine.containers].filter(([name]) => engine.started.has(name)))
 }

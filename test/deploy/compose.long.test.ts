@@ -1,5 +1,5 @@
 // Tests the compose file: the real Compose accepts it, and the containers that it asks the engine for form a cluster.
-import { spawnSync } from 'node:child_process'
+import { execFileSync, spawnSync } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
@@ -21,7 +21,7 @@ t.test('without a secret, Compose says where to put one', { skip }, async t => {
 })
 
 t.test(
-  'the nodes form a cluster, and keep their data in new containers',
+  'the nodes form a cluster, and keep their data in new containers that answer DNS',
   { skip: skip || cannotRunContainers() },
   async t => {
     const variables = `IPAM_SECRET='a secret with "quotes", %s, \\n and $HOME'\nIPAM_ADMIN_PASSWORD=${PASSWORD}\n`
@@ -34,7 +34,7 @@ t.test(
       t.same(HostConfig.Binds, [`ipam_${NODES[at]}:/data:rw`], 'the volume keeps its name')
     }
 
-    const { start, url } = await makeMachine(t)
+    const { start, url, dig } = await makeMachine(t)
     const first = await start(requests)
     const token = await signIn(url(0), { username: 'admin', password: PASSWORD })
     const post = (at: number, path: string, body: unknown) =>
@@ -43,18 +43,26 @@ t.test(
     for (const node of first) t.notMatch(node.log(), /others can read/)
 
     await Promise.all(first.map(node => node.kill()))
-    await start(requests)
+    const withDns = await composeUp(t, variables, ['compose.yaml', 'compose.dns.yaml'])
+    const published = [{ HostIp: '127.0.53.2', HostPort: '53' }]
+    t.same(withDns.get('ipam-node2-1')?.HostConfig.PortBindings, {
+      '5300/udp': published,
+      '5300/tcp': published,
+    })
+    await start(NODES.map(name => withDns.get(`ipam-${name}-1`) as CreateRequest))
     t.match(await post(2, '/api/v1/allocations', { network_id: 'net-1' }), {
       status: 201,
       body: { ip: '10.0.0.1' },
     })
+    await post(0, '/api/v1/zones', { name: 'lab.example' })
+    for (const at of NODES.keys()) t.equal(dig(at, 'lab.example', 'NS'), 'localhost.\n')
   },
 )
 
 /** Stands in for the engine. The containers share one network, so each gets a loopback address, and all get free ports. */
 async function makeMachine(t: Test) {
   const directory = temporaryDirectory(t)
-  const [httpPort, peerPort] = await freePorts(2)
+  const [httpPort, peerPort, dnsPort] = await freePorts(3)
   const addressOf = (at: number) => `127.0.13.${at + 1}`
   const url = (at: number) => `http://${addressOf(at)}:${httpPort}`
   const hosts = join(directory, 'hosts')
@@ -67,6 +75,7 @@ async function makeMachine(t: Test) {
         .replaceAll('0.0.0.0', addressOf(at))
         .replaceAll(':8080', `:${httpPort}`)
         .replaceAll(':5001', `:${peerPort}`)
+        .replace('DNS_PORT=5300', `DNS_PORT=${dnsPort}`)
         .split(/=(.*)/s, 2),
     )
     const volumes = (HostConfig.Binds ?? []).flatMap(bind => {
@@ -89,5 +98,8 @@ async function makeMachine(t: Test) {
     return nodes
   }
 
-  return { start, url }
+  const dig = (at: number, ...question: string[]) =>
+    String(execFileSync('dig', [`@${addressOf(at)}`, `-p${dnsPort}`, '+short', ...question]))
+
+  return { start, url, dig }
 }

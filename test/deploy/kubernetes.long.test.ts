@@ -37,6 +37,34 @@ t.test(
       const expected = await kubectl('get', 'pdb', 'ipam', '-o', 'jsonpath={.status.expectedPods}')
       return expected === '3'
     })
+
+    await kubectl(
+      'patch',
+      'statefulset',
+      'ipam',
+      '--patch-file',
+      file.replace(/\.yaml$/, '-dns.patch$&'),
+    )
+    await kubectl('apply', '--validate=strict', '-f', file.replace(/\.yaml$/, '-dns$&'), '-f', file)
+    const path = 'jsonpath={.spec.template.spec.containers[0].env[*].name}'
+    const variables = await kubectl('get', 'statefulset', 'ipam', '-o', path)
+    t.match(
+      variables,
+      /POD_IP .*IPAM_DNS_LISTEN/,
+      'the patch outlasts an apply, in the order that $(POD_IP) needs',
+    )
+    t.match(variables, 'IPAM_CONFIG')
+    for (const [at, pod] of PODS.entries()) {
+      const selector = await kubectl(
+        'get',
+        'service',
+        `ipam-dns-${at}`,
+        '-o',
+        'jsonpath={.spec.selector}',
+      )
+      const [label = []] = Object.entries(JSON.parse(selector))
+      t.equal(await kubectl('get', 'pod', '-l', label.join('='), '-o', 'name'), `pod/${pod}\n`)
+    }
   },
 )
 

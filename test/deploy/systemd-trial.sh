@@ -41,6 +41,15 @@ echo "stopped: $(state Result)"
 systemctl start ipam-backup
 echo "backup of a node that is down: $?, $(systemctl is-failed ipam-backup), kept: $(ls /var/lib/ipam-backups | grep -c '^ipam-.*backup$')"
 
+echo IPAM_DNS_LISTEN=127.0.0.1:53 > /etc/ipam/node.env
+systemctl start ipam
+echo "port 53: $?, $(state ActiveState)"
+install -Dm 644 /opt/ipam/deploy/systemd/low-ports.conf /etc/systemd/system/ipam.service.d/low-ports.conf
+systemctl daemon-reload && systemctl restart ipam
+curl -sk -X POST $url/api/v1/zones -H 'Content-Type: application/json' -d '{"name": "lab.example"}' >&2
+echo "with the drop-in: $(dig @127.0.0.1 +short lab.example NS), $(dig @127.0.0.1 +short +tcp lab.example NS)"
+systemctl stop ipam
+
 echo 'lisen: []' >> /etc/ipam/cluster.yaml
 systemctl start ipam
 echo "wrong option: $?, $(state ActiveState), restarts: $(state NRestarts)"
