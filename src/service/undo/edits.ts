@@ -128,7 +128,7 @@ export function reservedHostChanges(before: Image | null, after: Image | null): 
   return { ...oldValues(before, after, reservedHostFields), ...revertedCustomFields(before, after) }
 }
 
-function sameNames(...fields: readonly string[]): FieldNames {
+export function sameNames(...fields: readonly string[]): FieldNames {
   return Object.fromEntries(fields.map(field => [field, field]))
 }
 
@@ -140,7 +140,7 @@ export function changedFields(before: Image | null, after: Image | null): string
 }
 
 /** Previous values of the changed fields, keyed by their names in commands; null if a field was unset. */
-function oldValues(before: Image | null, after: Image | null, names: FieldNames): object {
+export function oldValues(before: Image | null, after: Image | null, names: FieldNames): object {
   const fields = changedFields(before, after).filter(field => field in names)
   return Object.fromEntries(
     fields.map(field => [names[field], before?.[field] ?? emptyValues[field] ?? null]),

@@ -10,6 +10,7 @@ import {
   undoRangeEdit,
 } from './edits.js'
 import { holdersIn, rejoins, undoHoldersAndEdit } from './holders.js'
+import { type NameOf, obstacleOf, undoRecord, undoZone } from './zones.js'
 
 /** The net effect of one log entry on one entity. */
 export type NetChange = {
@@ -35,6 +36,7 @@ export type UndoContext = {
   readonly isFresh: boolean
   /** The network that contains the reservation's address now. */
   readonly networkIdOf: (reservation: NetChange) => number
+  readonly nameOf: NameOf
 }
 
 /** @returns the undo steps, or a phrase explaining why the change cannot be undone */
@@ -52,6 +54,10 @@ export function undoStepsOf(change: NetChange, context: UndoContext): readonly U
       return undoReservation(change, context)
     case 'number':
       return undoNumber(change)
+    case 'zone':
+      return undoZone(change, context.nameOf)
+    case 'record':
+      return undoRecord(change, context.nameOf)
     default:
       return `a change of this kind (${change.entity}) is not undone`
   }
@@ -62,6 +68,8 @@ export function mayBeUndone({ entity, before, after }: Change): boolean {
   if (entity === 'network') return before !== null && after !== null
   if (entity === 'allocation') return isAllocated(before) || isAllocated(after)
   if (entity === 'number') return isAllocated(before) || isAllocated(after)
+  if (entity === 'zone') return before === null || obstacleOf(before, after) === null
+  if (entity === 'record') return true
   if (entity === 'range') return !hasMoved({ before, after })
   if (entity === 'reservation' && before?.status === 'active' && after?.status === 'active')
     return Object.keys(reservationChanges(before, after)).length > 0

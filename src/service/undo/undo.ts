@@ -15,12 +15,21 @@ import { changedFields, reservationChanges } from './edits.js'
 import { reservationLocator, retainedChangesOf } from './reads.js'
 import { undoReshaping } from './reshaping.js'
 import { type NetChange, type UndoStep, undoStepsOf } from './steps.js'
+import { namer } from './zones.js'
 
 /**
  * An allocation's creator may release it without a hold period for ten minutes. One minute less leaves time for the
  * undo to be applied.
  */
 const RECENT_MS = 9 * 60_000
+
+const CHANGED_SINCE: ReadonlySet<string> = new Set([
+  'revision-mismatch',
+  'allocation-ended',
+  'range-not-found',
+  'zone-not-found',
+  'record-not-found',
+])
 
 export type UndoRefusal =
   | { readonly code: 'change-not-found'; readonly revision: number }
@@ -77,8 +86,9 @@ function stepsFor(
   const isCallersChange = (first?.origin.userId ?? null) === userId
   // Undoing one's own recent allocation skips the hold period.
   const isFresh = isCallersChange && nowMs - (first?.timeMs ?? 0) < RECENT_MS
-  const context = { userId, nowMs, isFresh, networkIdOf: reservationLocator(view) }
   const { steps: opposites, rest } = undoReshaping(view.reads, netChangesOf(changes))
+  const lookups = { networkIdOf: reservationLocator(view), nameOf: namer(view, rest) }
+  const context = { userId, nowMs, isFresh, ...lookups }
   const reopened = reopenedRunsOf(rest)
   const renumbered = rest.filter(
     ({ entity, before, after }) =>
@@ -157,5 +167,5 @@ function isChangedSince(error: unknown): boolean {
   if (!(error instanceof Refused)) return false
   const { refusal } = error
   const code = refusal.code === 'step-refused' ? refusal.refusal.code : refusal.code
-  return code === 'revision-mismatch' || code === 'allocation-ended' || code === 'range-not-found'
+  return CHANGED_SINCE.has(code)
 }

@@ -53,8 +53,9 @@ export const accessConsistencyRules: readonly ColumnRule[] = [
     table: 'grants',
     noun: 'Grant',
     violation: `CASE scope_kind WHEN ${POOL} THEN scope_id NOT IN (SELECT id FROM number_pools)
+      WHEN ${scopeKinds.codeOf('zone')} THEN scope_id NOT IN (SELECT id FROM zones)
       ELSE scope_id NOT IN (SELECT id FROM vrfs) END`,
-    message: 'is on a VRF or pool that does not exist',
+    message: 'is on a VRF, pool or zone that does not exist',
   },
   {
     table: 'users',

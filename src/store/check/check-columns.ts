@@ -4,6 +4,7 @@ import { AllocationDetails, HostFacts, ReservationDetails } from '../../ledger/i
 import type { Database } from '../open.js'
 import { accessColumns, accessConsistencyRules } from './access-columns.js'
 import { holderColumns } from './check-holders.js'
+import { zoneColumns, zoneConsistencyRules } from './check-zones.js'
 import { type ColumnRule, invalidJsonSql } from './column-rule.js'
 import { detailColumns } from './detail-columns.js'
 import type { Findings } from './findings.js'
@@ -126,7 +127,14 @@ export function checkColumns(db: Database, findings: Findings): boolean {
   const rules = [...subnetRules, ...regionRules, ...detailsRules, ...detailColumns, ...ipamColumns]
   checkRules(
     db,
-    [...rules, ...reservationRules, ...rangeRules, ...accessColumns, ...holderColumns],
+    [
+      ...rules,
+      ...reservationRules,
+      ...rangeRules,
+      ...accessColumns,
+      ...holderColumns,
+      ...zoneColumns,
+    ],
     findings,
   )
   return findings.list.length === 0
@@ -134,7 +142,11 @@ export function checkColumns(db: Database, findings: Findings): boolean {
 
 /** Checks that values are consistent. Assumes that `checkColumns` passed. */
 export function checkConsistency(db: Database, findings: Findings): void {
-  checkRules(db, [...ipamConsistencyRules, ...accessConsistencyRules], findings)
+  checkRules(
+    db,
+    [...ipamConsistencyRules, ...accessConsistencyRules, ...zoneConsistencyRules],
+    findings,
+  )
 }
 
 function checkRules(db: Database, rules: readonly ColumnRule[], findings: Findings): void {

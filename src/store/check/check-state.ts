@@ -15,6 +15,7 @@ import { checkHolders } from './check-holders.js'
 import { checkPools } from './check-pools.js'
 import { checkRanges } from './check-ranges.js'
 import { checkReservations } from './check-reservations.js'
+import { checkNames } from './check-zones.js'
 import { type CheckFinding, Findings } from './findings.js'
 import { misplacedNotes } from './misplaced-notes.js'
 
@@ -121,6 +122,7 @@ function checkContent(db: Database, findings: Findings): CheckReport {
   checkReservations(db, findings)
   checkRanges(db, findings)
   checkHolders(db, findings)
+  checkNames(db, findings)
   checkConsistency(db, findings)
   const counts = countRows(db)
   checkCounters(db, state, findings)
@@ -192,6 +194,7 @@ const idColumns: { readonly [Name in Sequence]?: readonly Column[] } = {
   ],
   country: [['countries', 'id']],
   filter: [['saved_filters', 'id']],
+  record: [['dns_records', 'id']],
   rule: [['notification_rules', 'id']],
   delivery: [['delivery_attempts', 'id']],
 }

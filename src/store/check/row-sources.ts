@@ -111,7 +111,12 @@ function tableSource(db: Database, name: keyof typeof kinds): RowSource {
   }
 }
 
-/** A grant goes with its user, team, VRF or pool, and history records only their deletion. */
+const scopeTables: Readonly<Record<string, string>> = {
+  'number-pool': 'number_pools',
+  zone: 'zones',
+}
+
+/** A grant goes with its user, team, VRF, pool or zone, and history records only their deletion. */
 function grantRows(db: Database): RowSource {
   const isGone = (table: string, id: unknown) =>
     id !== null && db.prepare(`SELECT 1 FROM ${table} WHERE id = ?`).get(id) === undefined
@@ -120,7 +125,7 @@ function grantRows(db: Database): RowSource {
     mayBeMissing: ({ user_id, team_id, scope_kind, scope_id }) =>
       isGone('users', user_id) ||
       isGone('teams', team_id) ||
-      isGone(scope_kind === 'number-pool' ? 'number_pools' : 'vrfs', scope_id),
+      isGone(scopeTables[String(scope_kind)] ?? 'vrfs', scope_id),
   }
 }
 

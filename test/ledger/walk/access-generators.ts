@@ -39,6 +39,8 @@ function scope(draw: Draw): Scope {
   const pools = draw.reads.rows.numberPools.all()
   if (pools.length > 0 && draw.chance(0.3))
     return { kind: 'number-pool', id: draw.id(pools), cidr: null }
+  const zones = draw.reads.zones().all()
+  if (zones.length > 0 && draw.chance(0.3)) return { kind: 'zone', id: draw.id(zones), cidr: null }
   const id = draw.id(draw.reads.vrfs())
   return draw.chance(0.3)
     ? { kind: 'vrf', id, cidr: null }

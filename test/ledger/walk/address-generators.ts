@@ -26,6 +26,7 @@ import {
 } from './attributes.js'
 import { type Draw, FIRST_PAGE, type Generators } from './draw.js'
 import { heldPlace, holder, shared } from './holder-generators.js'
+import { hostname } from './zone-generators.js'
 
 export const addressGenerators = {
   'vrf.create': draw => ({
@@ -103,7 +104,7 @@ export const addressGenerators = {
     const network = draw.network()
     return {
       ...(newerPlace(draw) ?? { networkId: network.id, place: placeIn(draw, network) }),
-      hostname: draw.text(),
+      hostname: hostname(draw, draw.text()),
       ...labels(draw),
       ttlMs: draw.ttlMs(),
       ...draw.some({ facts: facts(draw) }),
@@ -116,7 +117,7 @@ export const addressGenerators = {
     ...draw.target(draw.liveAllocations()),
     set: {
       ...facts(draw),
-      ...draw.some({ hostname: draw.text(), ...labels(draw) }),
+      ...draw.some({ hostname: hostname(draw, draw.text()), ...labels(draw) }),
       ...shared(draw),
     },
   }),
@@ -194,7 +195,7 @@ export const addressGenerators = {
   'reservation.convert': draw => {
     const target = draw.target(draw.reservations())
     const isRegion = draw.rarely(true, draw.reads.reservation(target.id)?.prefixLength === 24)
-    const host = { hostname: draw.name(), ...labels(draw), facts: facts(draw) }
+    const host = { hostname: hostname(draw, draw.name()), ...labels(draw), facts: facts(draw) }
     return { ...target, to: isRegion ? { region: regionFacts(draw) } : { host } }
   },
   'reservation.dismiss': draw => ({ id: draw.integer(1, 4), ifRevision: draw.ifRevision() }),

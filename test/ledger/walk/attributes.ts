@@ -9,6 +9,7 @@ import {
   type SubnetFacts,
 } from '../../../src/ledger/index.js'
 import { type Draw, FIRST_PAGE } from './draw.js'
+import { hostname } from './zone-generators.js'
 
 export function customFields(draw: Draw) {
   return draw.some({ ada: draw.oneOf('one', 7, true), bob: '2024-01-15', rd: '65000:1' }, 0.15)
@@ -63,7 +64,7 @@ export function newerNetworkFields(draw: Draw) {
 
 export function reservationDetails(draw: Draw): NonNullable<ReservationChanges> {
   return draw.some({
-    hostname: draw.text(),
+    hostname: hostname(draw, draw.text()),
     mac: draw.rarely('none', draw.oneOf(null, '02:00:00:00:00:01')),
     owner: draw.text(),
     ...labels(draw),

@@ -30,7 +30,7 @@ export function administration(draw: Draw): Command | null {
   }
   if (!draw.chance(grants.length < 6 ? 0.4 : 0.05)) return null
   const where = scope(draw)
-  const isLimited = (rate: number) => where.kind !== 'number-pool' && draw.chance(rate)
+  const isLimited = (rate: number) => /vrf|cidr/.test(where.kind) && draw.chance(rate)
   return {
     type: 'grant.create',
     userId: identities.userNamed(draw.oneOf(...MEMBERS))?.id ?? userId,
@@ -65,6 +65,8 @@ function level(draw: Draw) {
 function scope(draw: Draw): Scope {
   const pool = draw.chance(0.3) ? draw.pick(draw.reads.rows.numberPools.all()) : undefined
   if (pool !== undefined) return { kind: 'number-pool', id: pool.id, cidr: null }
+  const zone = draw.chance(0.25) ? draw.pick(draw.reads.zones().all()) : undefined
+  if (zone !== undefined) return { kind: 'zone', id: zone.id, cidr: null }
   const network = draw.chance(0.7) ? draw.existing(draw.networks()) : undefined
   if (network === undefined) return { kind: 'vrf', id: draw.id(draw.reads.vrfs()), cidr: null }
   const id = draw.chance(0.7) ? network.vrfId : draw.id(draw.reads.vrfs())

@@ -74,7 +74,11 @@ async function restoreFile(state: Uint8Array, folder: string): Promise<string> {
 function linesAfterLoading(path: string): string[] {
   const db = openDatabase(path, { mode: 'read', cacheBytes: 1 << 20 })
   try {
-    return memoryLines(loadLedger(db, new SqliteRows(db)))
+    const rows = new SqliteRows(db)
+    const { appliedIndex } = rows.state
+    if (rows.zones.all().some(zone => zone.changed !== appliedIndex || zone.floor !== appliedIndex))
+      throw new Error('a restore left a zone its serial')
+    return memoryLines(loadLedger(db, rows))
   } finally {
     db.close()
   }

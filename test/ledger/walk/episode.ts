@@ -12,6 +12,7 @@ import { checkClaims } from '../../../src/store/check/check-claims.js'
 import { checkPools } from '../../../src/store/check/check-pools.js'
 import { checkRanges } from '../../../src/store/check/check-ranges.js'
 import { checkReservations } from '../../../src/store/check/check-reservations.js'
+import { checkNames } from '../../../src/store/check/check-zones.js'
 import { Findings } from '../../../src/store/check/findings.js'
 import { misplacedNotes } from '../../../src/store/check/misplaced-notes.js'
 import { decodeOutcome, encodeOutcome } from '../../../src/store/codec/outcome-codec.js'
@@ -30,6 +31,7 @@ import { HolderJudge } from './holder-checks.js'
 import { checkHoldings } from './holdings-check.js'
 import { differenceOf, loadLedger, spaceLines, toJson } from './memory.js'
 import type { Wish } from './mix.js'
+import { NameJudge } from './name-judge.js'
 import { checkNextFree, checkPlan } from './plan-checks.js'
 import { checkPreview, previewOf } from './preview-checks.js'
 import { ScopeJudge } from './scope-judge.js'
@@ -50,6 +52,7 @@ export class Episode {
   readonly ledger: Ledger
   readonly reads: Reads
   readonly judge: ScopeJudge
+  readonly names: NameJudge
   readonly #holders: HolderJudge
   readonly #db: Database
   readonly #rows: SqliteRows
@@ -63,6 +66,7 @@ export class Episode {
     this.ledger = new Ledger(this.#rows)
     this.judge = new ScopeJudge(this.#rows)
     this.reads = new SqliteReads(db, { ledger: this.ledger, state: this.#rows.state })
+    this.names = new NameJudge(this.reads)
     this.#holders = new HolderJudge(this.reads)
   }
 
@@ -98,6 +102,7 @@ export class Episode {
     if (wish.idempotency === null) checkNextFree(this.ledger, wish.command, outcome)
     Object.assign(state, { appliedIndex: revision, appliedTerm: 1, appliedTimeMs: timeMs })
     this.#holders.check(step, outcome)
+    this.names.check(step)
     const stored = decodeOutcome(encodeOutcome(outcome))
     deepStrictEqual(stored, outcome, `the codec changes the outcome of ${wish.command.type}`)
     if (outcome.ok) return outcome
@@ -117,7 +122,7 @@ export class Episode {
   checkAddresses(): void {
     this.#rows.flush()
     const findings = new Findings()
-    for (const check of [checkClaims, checkPools, checkReservations, checkRanges])
+    for (const check of [checkClaims, checkPools, checkReservations, checkRanges, checkNames])
       check(this.#db, findings)
     requireClean({ findings: findings.list, notes: misplacedNotes(this.#db) })
     const difference = differenceOf(

@@ -12,7 +12,7 @@ const EVERY = { afterId: 0, limit: ALL }
 export function checkHoldings(ledger: Ledger, reads: Reads): void {
   const scopes = ledger.rows.grants
     .all()
-    .flatMap(({ scope }) => (scope.kind === 'number-pool' ? [] : [scope]))
+    .flatMap(({ scope }) => (/vrf|cidr/.test(scope.kind) ? [scope] : []))
   if (scopes.length === 0) return
   const { holdings, space } = Reflect.get(ledger, 'state') as LedgerState
   const claims = reads

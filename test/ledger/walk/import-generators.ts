@@ -11,6 +11,7 @@ import type { Draw, Generators } from './draw.js'
 import { numberGenerators } from './number-generators.js'
 import { officeGenerators } from './office-generators.js'
 import { rangeGenerators } from './range-generators.js'
+import { hostname } from './zone-generators.js'
 
 const STEPS_PER_PART = 4
 
@@ -84,7 +85,7 @@ const stepGenerators: {
     uid: draw.uid(),
     vrf: draw.vrf(),
     ...draw.some({ reason: 'one', holder: draw.name(), expiresMs: draw.expiresMs() ?? draw.nowMs }),
-    ...draw.some({ details: { hostname: draw.name(), tags: draw.tags() } }),
+    ...draw.some({ details: { hostname: hostname(draw, draw.name()), tags: draw.tags() } }),
     ...draw.oneOf({ ip: draw.ip() }, { cidr: draw.cidr() }),
   }),
 }
@@ -99,7 +100,12 @@ function claimFields(draw: Draw) {
   const expiresMs = draw.expiresMs() ?? draw.nowMs
   return {
     vrf: draw.vrf(),
-    ...draw.some({ hostname: draw.name(), tags: draw.tags(), facts: facts(draw), expiresMs }),
+    ...draw.some({
+      hostname: hostname(draw, draw.name()),
+      tags: draw.tags(),
+      facts: facts(draw),
+      expiresMs,
+    }),
   }
 }
 

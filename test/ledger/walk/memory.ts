@@ -85,7 +85,7 @@ export function spaceLines(ledger: Ledger): string[] {
   return [...networks, ...vlans, ...numbers, ...vrfs, ...tags, ...defined]
 }
 
-/** All of it but the cluster's identity, which a restore changes. */
+/** All of it but the cluster's identity and the zones' serials, which a restore changes. */
 export function memoryLines(ledger: Ledger): string[] {
   const [identities, catalogue, regions] = [
     ledger.identities(),
@@ -105,6 +105,10 @@ export function memoryLines(ledger: Ledger): string[] {
     rights: identities.users().map(({ id }) => identities.rightsOf(id, null).allowances('view')),
     catalogue: [catalogue.tags(), catalogue.customFields(), catalogue.settings()],
     regions: [regions.countries(), regions.regionTotals()],
+    zones: ledger
+      .zones()
+      .all()
+      .map(({ changed: _, floor: __, ...zone }) => zone),
     deletions: ledger.hasPendingDeletions(),
   }
   const lines = Object.entries(cached).map(([what, value]) => `${what} ${inspect(value, inFull)}`)

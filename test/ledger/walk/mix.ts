@@ -11,6 +11,7 @@ import {
 import type { View } from '../../../src/service/index.js'
 import { reservationLocator } from '../../../src/service/undo/reads.js'
 import { type NetChange, undoStepsOf } from '../../../src/service/undo/steps.js'
+import { namer } from '../../../src/service/undo/zones.js'
 import type { Draw } from './draw.js'
 import { commandTypes, drawCommand } from './generators.js'
 
@@ -27,6 +28,7 @@ const groups: readonly (readonly [maker: Move, members: RegExp, rateMin: number]
   ['reservation.add', /^reservation/, 0.8],
   ['range.create', /^(range|transaction)/, 0.6],
   ['holder.release', /^(holder|undo|allocation\.(update|restore))/, 0.5],
+  ['zone.create', /^(zone|record|undo|allocation\.update)/, 0.35],
   ['pool.create', /^(pool|block|sweep)/, 0.3],
   ['region.create', /^(region|host|comment|country|tags|job)/, 0.15],
   ['import.create', /^import/, 0.2],
@@ -57,11 +59,13 @@ export class Mix {
     const otherRate = draw.oneOf(0, 0, 0.15, 0.3, 1)
     const chosen = groups.filter(([, , rateMin]) => draw.chance(Math.max(rateMin, otherRate)))
     const hasVlans = chosen.some(([maker]) => maker === 'number.allocate')
+    const hasZones = chosen.some(([maker]) => maker === 'zone.create')
     const weightOf = (move: Move) => {
       if (move === 'network.create' || move === 'allocation.create') return draw.oneOf(10, 20)
       if (move in reshapeCommands) return draw.oneOf(2, 8, 16)
       if (chosen.some(([maker]) => move === maker)) return draw.oneOf(3, 8)
       if (otherRate === 1) return 3
+      if (hasZones && /^(allocation\.(update|release)|record)/.test(move)) return 8
       if (hasVlans && /^(number|subnet)\.update/.test(move)) return 8
       if (chosen.some(([, members]) => members.test(move))) return draw.oneOf(0, 0, 3, 8)
       return Number(draw.chance(otherRate))
@@ -70,6 +74,8 @@ export class Mix {
     const moves = [...known, 'undo' as const]
     this.#moves = moves.flatMap(move => Array<Move>(weightOf(move)).fill(move))
     if (hasVlans) this.#opening.push('number-pool.create', 'number-pool.create', 'number.allocate')
+    if (hasZones)
+      this.#opening.push('zone.create', 'zone.create')
     this.#signedInRate = otherRate === 0 ? 0 : 0.85
     this.#networksMax = draw.oneOf(3, 4, 6, 9)
   }
@@ -138,8 +144,12 @@ function undoOfRecentChange(draw: Draw): Command {
     const key = `${change.entity} ${change.entityId}`
     changes.set(key, { ...change, id: change.entityId, ...changes.get(key), before: change.before })
   }
-  const networkIdOf = reservationLocator({ reads: draw.reads } as View)
-  const context = { userId: null, nowMs: draw.nowMs, isFresh: draw.chance(0.5), networkIdOf }
+  const view = { reads: draw.reads } as View
+  const lookups = {
+    networkIdOf: reservationLocator(view),
+    nameOf: namer(view, [...changes.values()]),
+  }
+  const context = { userId: null, nowMs: draw.nowMs, isFresh: draw.chance(0.5), ...lookups }
   const steps = [...changes.values()]
     .map(change => undoStepsOf(change, context))
     .flatMap(planned => (typeof planned === 'string' ? [] : planned))

@@ -13,7 +13,10 @@ import {
 } from '../../../src/ledger/index.js'
 import type { Step } from './episode.js'
 
-type Spot = { readonly pool: number } | { readonly vrf: number; readonly text: string }
+type Spot =
+  | { readonly pool: number }
+  | { readonly zone: number }
+  | { readonly vrf: number; readonly text: string }
 type Term = Pick<Grant, 'level' | 'ownOnly'> & { readonly scope: Scope | null }
 /** What the caller had before the step. */
 type Caller = {
@@ -88,11 +91,11 @@ export class ScopeJudge {
 
   #judge({ id, terms, narrowing }: Caller, change: Change): void {
     const { action, entity, entityId, before, after } = change
-    const level = LEVELS.indexOf(entity === 'network' || entity === 'range' ? 'manage' : 'allocate')
+    const level = LEVELS.indexOf(/^(network|range|record)$/.test(entity) ? 'manage' : 'allocate')
     const creator =
       entity === 'reservation' ? after?.holder_id : this.#creators.get(`${entity} ${entityId}`)
-    // A split's parts are their source's, and a range has no creator.
-    const isOwn = creator === id || entity === 'range'
+    // A split's parts are their source's, and ranges and records have no creator.
+    const isOwn = creator === id || entity === 'range' || entity === 'record'
     for (const image of [before, after]) {
       if (image === null) continue
       const spot = this.#spotOf(change, image)
@@ -111,6 +114,7 @@ export class ScopeJudge {
   #spotOf({ action, entity, entityId }: Change, image: Image): Spot {
     if (entity === 'network') return spotOfNetwork(image)
     if (entity === 'number') return { pool: Number(image.pool_id) }
+    if (entity === 'record') return { zone: Number(image.zone_id) }
     if (!/^(allocation|range|reservation)$/.test(entity))
       throw new Error(`no grant allows ${action}`)
     const vrf = Number(image.vrf_id ?? this.rows.reservation(entityId)?.vrfId)
@@ -127,7 +131,8 @@ function spotOfNetwork(image: Image): Spot {
 function covers(scope: Scope | null, spot: Spot): boolean {
   if (scope === null) return true
   if ('pool' in spot) return scope.kind === 'number-pool' && scope.id === spot.pool
-  if (scope.kind === 'number-pool' || scope.id !== spot.vrf) return false
+  if ('zone' in spot) return scope.kind === 'zone' && scope.id === spot.zone
+  if (scope.kind === 'number-pool' || scope.kind === 'zone' || scope.id !== spot.vrf) return false
   return scope.cidr === null || isWithin(endsOf(spot.text), endsOf(scope.cidr))
 }
 

@@ -69,6 +69,7 @@ async function runEpisode(seed: number, version: number, tally: Tally): Promise<
     outcomes.push(outcome)
     tally.count(wish.command.type, outcome)
     tally.meet(meetingsOf(episode.reads, step, outcome))
+    if (episode.names.hasPublished) tally.meet([`${wish.command.type}: a name came or went`])
     if (episode.judge.wasByGrants) tally.meet([`${wish.command.type}: a change by grants`])
   }
   try {

@@ -1,28 +1,74 @@
-// Generators of the commands for DNS zones and records. The names are few, so that they nest and clash.
-import { formatCidr } from '../../../src/ledger/index.js'
+// Generators of the commands for DNS zones and records, and of host names. The names are few, so that they nest and clash.
+import { formatCidr, isReverseName, ZONE_VERSION } from '../../../src/ledger/index.js'
 import type { Draw, Generators } from './draw.js'
 
-const ZONES = ['corp.example', 'lab.corp.example', '10.in-addr.arpa', 'ip6.arpa']
+const FORWARD = ['corp.example', 'corp.example', 'Lab.Corp.Example.', 'example']
+const REVERSE = ['10.in-addr.arpa', '10.1.0.0/24', 'ip6.arpa', '2001:db8::/124']
+/** Bare and dotted, in our zones and elsewhere, a zone's own name, and what DNS cannot carry. */
+const HOSTS = [
+  ...['WEB', 'web.', 'lab', 'Web.Corp.Example.', 'web.corp.example'],
+  ...['web.lab.corp.example', 'web.lab', 'corp.example', 'web.other.test'],
+  ...['web 1', 'wéb', '*', 'a..b', 'x'.repeat(64)],
+]
 
 export const zoneGenerators = {
   'zone.create': draw => {
-    const name = draw.oneOf(...ZONES)
-    return { name, set: name.endsWith('arpa') ? {} : { networks: [formatCidr(draw.network())] } }
+    const isReverse = draw.chance(0.35)
+    const name = draw.rarely('10.1.0.0/26', draw.oneOf(...(isReverse ? REVERSE : FORWARD)))
+    return { name, set: { ...terms(draw), ...(!isReverse && { networks: networks(draw) }) } }
   },
-  'zone.update': draw => ({ name: zone(draw), ifRevision: null, set: { ttl: draw.oneOf(5, 60) } }),
-  'zone.delete': draw => ({ name: zone(draw), ifRevision: null }),
-  'record.create': draw => ({
-    zone: zone(draw),
-    name: draw.oneOf('@', '*', draw.name()),
-    recordType: draw.oneOf('CNAME', 'TXT'),
-    data: 'web',
-  }),
-  'record.delete': draw => ({
-    zone: zone(draw),
-    id: draw.existing(draw.reads.rows.dnsRecords.all())?.id ?? 1,
-  }),
+  'zone.update': draw => {
+    const name = zone(draw)
+    const more = draw.some({ networks: networks(draw) }, isReverseName(name) ? 0.05 : 0.5)
+    return { name, ifRevision: draw.ifRevision(), set: { ...terms(draw), ...more } }
+  },
+  'zone.delete': draw => ({ name: zone(draw), ifRevision: draw.ifRevision() }),
+  'record.create': draw => {
+    const target = draw.oneOf('db', 'localhost.', 'web.other.test', '@')
+    const [recordType, data] = draw.oneOf(
+      ['A', draw.ip()],
+      ['AAAA', '2001:DB8::1'],
+      ['CNAME', target],
+      ['CNAME', target],
+      ['MX', `10 ${draw.oneOf(target, '.')}`],
+      ['SRV', `0 5 5060 ${target}`],
+      ['TXT', draw.oneOf('one', 'two.')],
+    )
+    const name = draw.oneOf('@', '*', 'web', 'web', draw.oneOf(...HOSTS))
+    return { zone: zone(draw), name, recordType, data: draw.rarely('', data) }
+  },
+  'record.delete': draw => {
+    const id = draw.id(draw.reads.rows.dnsRecords.all())
+    const owner = draw.reads.zones().byId(draw.reads.rows.dnsRecords.byKey(id)?.zoneId ?? 0)
+    return { zone: draw.rarely(undefined, owner?.name) ?? zone(draw), id }
+  },
 } satisfies Partial<Generators>
 
+/** Mostly one that meets the zones, once there can be any. */
+export function hostname<Usual>(draw: Draw, usual: Usual): Usual | string {
+  const hasZones = (draw.reads.cluster()?.commandVersion ?? 1) >= ZONE_VERSION
+  if (!hasZones || draw.chance(draw.reads.zones().isEmpty ? 0.7 : 0.15)) return usual
+  return draw.oneOf('web', 'db', draw.oneOf(...HOSTS), draw.oneOf(...HOSTS))
+}
+
 function zone(draw: Draw): string {
-  return draw.existing(draw.reads.zones().all())?.name ?? 'none.example'
+  return draw.rarely(undefined, draw.existing(draw.reads.zones().all())?.name) ?? 'none.example'
+}
+
+function networks(draw: Draw): string[] {
+  const wide = [`10.0.0.0/${draw.integer(8, 15)}`, `2001:db8::/${draw.integer(32, 64)}`]
+  const narrow = () => draw.oneOf(draw.cidr(), formatCidr(draw.network()))
+  return draw.chance(0.6) ? wide : draw.list(1, 3, narrow)
+}
+
+function terms(draw: Draw) {
+  const fields = {
+    vrf: draw.anyVrf(),
+    ttl: draw.rarely(-1, draw.oneOf(0, 5, 60)),
+    ns: draw.list(draw.rarely(0, 1), 2, () => draw.oneOf('ns', 'NS2.corp.example.')),
+    contact: draw.oneOf('ada@corp.example', 'bob'),
+    secondaries: draw.list(0, 2, () => draw.oneOf('10.1.0.5', '[2001:db8::5]:5300')),
+  }
+  const key = { tsigKey: draw.name(), tsigSecret: draw.uid() }
+  return { ...draw.some(fields, 0.25), ...draw.oneOf({}, {}, {}, key, { tsigKey: null }) }
 }

@@ -1,0 +1,76 @@
+// Checks DNS zones and records, and the keys by which questions find records and claims.
+import { keyOfName, nameKeyOf, recordTypes, ZoneTable } from '../../ledger/index.js'
+import { readAll } from '../ledger-image.js'
+import type { Database } from '../open.js'
+import { storedTables } from '../records/stored-tables.js'
+import { type ColumnRule, invalidJsonSql } from './column-rule.js'
+import type { Findings } from './findings.js'
+
+type NamedRow = { id: number; name: string; key: string | null }
+
+const zones = { table: 'zones', noun: 'Zone', key: 'name' }
+const records = { table: 'dns_records', noun: 'Record' }
+
+/** What decoding relies on. */
+export const zoneColumns: readonly ColumnRule[] = [
+  {
+    ...zones,
+    violation: ['networks', 'ns', 'secondaries']
+      .map(list => invalidJsonSql(list, 'array'))
+      .join(' OR '),
+    message: 'has networks, servers or secondaries that are not a list',
+  },
+  {
+    ...zones,
+    violation: 'tsig_key IS NOT tsig_name OR (tsig_name IS NULL) <> (tsig_secret IS NULL)',
+    message: 'has only a part of a TSIG key',
+  },
+  {
+    ...records,
+    violation: `type NOT BETWEEN 0 AND ${recordTypes.highest}`,
+    message: 'has an unknown type',
+  },
+]
+
+export const zoneConsistencyRules: readonly ColumnRule[] = [
+  {
+    ...zones,
+    violation:
+      'vrf_id NOT IN (SELECT id FROM vrfs) OR id NOT IN (SELECT min(id) FROM zones GROUP BY name)',
+    message: 'has no VRF, or the name of another zone',
+  },
+  {
+    ...zones,
+    violation:
+      'NOT (revision <= floor AND floor <= changed AND changed <= (SELECT applied_index FROM state))',
+    message: 'has a serial that does not fit its revisions',
+  },
+  {
+    ...records,
+    violation: `EXISTS (SELECT 1 FROM dns_records other WHERE other.name_key = dns_records.name_key
+      AND other.id < dns_records.id AND (${recordTypes.codeOf('CNAME')} IN (other.type, dns_records.type)
+        OR (other.type = dns_records.type AND other.data = dns_records.data)))`,
+    message: 'repeats another record, or one of the two is a CNAME',
+  },
+]
+
+export function checkNames(db: Database, findings: Findings): void {
+  const rows = <Row>(sql: string) => db.prepare<[], NamedRow & Row>(sql).iterate()
+  const table = ZoneTable.of(readAll(db, storedTables.zones))
+  for (const { id, name, key, zoneId } of rows<{ zoneId: number }>(
+    'SELECT id, name, name_key AS key, zone_id AS zoneId FROM dns_records',
+  )) {
+    if (key !== keyOfName(name))
+      findings.add('columns', `Record ${id} (${name}) is not found by its name.`)
+    if (table.longestFor(name)?.id !== zoneId)
+      findings.add('placement', `Record ${id} (${name}) is not in the zone that answers for it.`)
+  }
+  for (const { id, name, key } of rows(
+    'SELECT id, hostname AS name, name_key AS key FROM claims WHERE coalesce(hostname, name_key) IS NOT NULL',
+  ))
+    if (key !== nameKeyOf(name))
+      findings.add(
+        'columns',
+        `Allocation ${id} has the host name ${name}, but the name key ${key}.`,
+      )
+}

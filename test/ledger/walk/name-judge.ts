@@ -1,0 +1,117 @@
+// Works out what each zone publishes from all rows, sharing no code with the ledger, and judges each step by it: a
+// secondary that goes by `changed` and `floor` must miss nothing, and must not be sent for nothing.
+import { deepStrictEqual } from 'node:assert'
+import { type Allocation, formatAddress, recordsOf, type Zone } from '../../../src/ledger/index.js'
+import type { Reads } from '../../../src/store/index.js'
+import type { Step } from './episode.js'
+import { ALL } from './plan-checks.js'
+import { endsOf, isWithin } from './scope-judge.js'
+
+type Line = {
+  readonly zone: Zone
+  readonly name: string
+  readonly type: string
+  readonly data: string
+}
+type Seen = { readonly zone: Zone; readonly byHand: string; readonly all: string }
+
+export class NameJudge {
+  /** Whether the last step changed what allocations publish. */
+  hasPublished = false
+  #seen = new Map<number, Seen>()
+
+  constructor(private readonly reads: Reads) {}
+
+  /** Call after each step. @throws what is wrong */
+  check({ command, revision }: Step): void {
+    const before = this.#seen
+    this.#seen = this.#look()
+    this.hasPublished = false
+    for (const [id, { zone, byHand, all }] of this.#seen) {
+      const old = before.get(id)
+      const hasRisen = zone.changed === revision
+      if (zone.changed !== old?.zone.changed && !hasRisen)
+        throw new Error(`${command.type} set a serial that is not its revision`)
+      if (all !== old?.all && !hasRisen)
+        throw new Error(
+          `${command.type} changed a zone and not its serial\n  was: ${old?.all}\n  is: ${all}`,
+        )
+      if (byHand !== old?.byHand && zone.floor !== revision)
+        throw new Error(`${command.type} changed what no allocation tells, and not the floor`)
+      if (hasRisen && command.type === 'allocation.renew') throw new Error('a renewal set a serial')
+      if (hasRisen && zone.floor !== revision) this.hasPublished = true
+    }
+  }
+
+  #look(): Map<number, Seen> {
+    const { reads } = this
+    const zones = reads.rows.zones.all()
+    deepStrictEqual(reads.zones().all(), zones, 'the zones in memory are not those of the rows')
+    if (zones.length === 0) return new Map()
+    const records = reads.rows.dnsRecords.all()
+    const aliases = records.filter(({ type }) => type === 'CNAME').map(({ name }) => name)
+    const claims = reads.allocationPage(
+      { networkId: null, ended: true },
+      { afterId: 0, limit: ALL },
+    )
+    const published = claims.flatMap(claim => {
+      const lines = linesOf(claim, zones, aliases)
+      deepStrictEqual(
+        recordsOf(claim, reads.zones(), reads.names.hasCname),
+        lines,
+        'an allocation publishes something else than it should',
+      )
+      return lines
+    })
+    return new Map(
+      zones.map(zone => {
+        const own = records.filter(({ zoneId }) => zoneId === zone.id)
+        const byHand = `${[zone.ttl, zone.contact, zone.ns]}; ${textOf(own)}`
+        const all = `${byHand}; ${textOf(published.filter(line => line.zone === zone))}`
+        return [zone.id, { zone, byHand, all }]
+      }),
+    )
+  }
+}
+
+function textOf(lines: readonly Omit<Line, 'zone'>[]): string {
+  return lines
+    .map(({ name, type, data }) => `${name} ${type} ${data}`)
+    .sort()
+    .join()
+}
+
+function linesOf(claim: Allocation, zones: readonly Zone[], aliases: readonly string[]): Line[] {
+  const { family, first, vrfId } = claim
+  const host = (claim.hostname ?? '').replace(/\.$/, '')
+  if (claim.status !== 'allocated' || claim.kind !== 'address' || !isValid(host)) return []
+  const around = zones
+    .filter(zone => zone.vrfId === vrfId)
+    .flatMap(zone => zone.networks.map(cidr => ({ zone, ends: endsOf(cidr) })))
+    .filter(({ ends }) => isWithin(claim, ends))
+    .sort((a, b) => Number(a.ends.last - a.ends.first - (b.ends.last - b.ends.first)))
+    .map(({ zone }) => zone)
+  const isBare = !host.includes('.')
+  const name = (isBare ? `${host}.${around[0]?.name ?? ''}` : host).toLowerCase()
+  if (!isValid(name) || (isBare && zones.some(zone => zone.name === name))) return []
+  const longest = (full: string) =>
+    zones
+      .filter(zone => `.${full}`.endsWith(`.${zone.name}`))
+      .sort((a, b) => b.name.length - a.name.length)[0]
+  const data = formatAddress(family, first)
+  const pointer =
+    family === 4
+      ? `${data.split('.').reverse().join('.')}.in-addr.arpa`
+      : `${[...first.toString(16).padStart(32, '0')].reverse().join('.')}.ip6.arpa`
+  const [forward, reverse] = [longest(name), longest(pointer)]
+  const lines: Line[] = []
+  if (forward && around.includes(forward) && !aliases.includes(name))
+    lines.push({ zone: forward, name, type: family === 4 ? 'A' : 'AAAA', data })
+  if (reverse?.vrfId === vrfId)
+    lines.push({ zone: reverse, name: pointer, type: 'PTR', data: name })
+  return lines
+}
+
+function isValid(name: string): boolean {
+  return name.length <= 253 && name.split('.').every(label => /^[A-Za-z0-9_-]{1,63}$/.test(label))
+}
