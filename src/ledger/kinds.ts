@@ -99,8 +99,8 @@ export const answers = {
   range: [70, 'range', Range],
   team: [80, 'team', Team],
   grant: [81, 'grant', Grant],
-  zone: [90, 'zone', Zone],
-  record: [91, 'record', DnsRecord],
+  zone: [100, 'zone', Zone],
+  record: [101, 'record', DnsRecord],
 } as const
 type Answers = typeof answers
 
