@@ -30,13 +30,20 @@ async function start(t: Test) {
     store,
     /** @returns the revision */
     async apply(steps: Steps): Promise<number> {
-      if (steps.length > 0) await gateway.submit({ type: 'transaction', steps }, { ...jobSubmitContext, origin })
+      if (steps.length > 0)
+        await gateway.submit({ type: 'transaction', steps }, { ...jobSubmitContext, origin })
       return store.appliedIndex()
     },
     undo: (revision: number) => harness.call('POST', `/api/v1/changes/${revision}/undo`, {}),
     state: () => [
-      ...store.reads.zones().all().map(({ id, changed, floor, createdMs, updatedMs, revision, ...terms }) => terms),
-      ...store.reads.rows.dnsRecords.all().map(one => `${one.name} ${one.type} ${one.data}`).sort(),
+      ...store.reads
+        .zones()
+        .all()
+        .map(({ id, changed, floor, createdMs, updatedMs, revision, ...terms }) => terms),
+      ...store.reads.rows.dnsRecords
+        .all()
+        .map(one => `${one.name} ${one.type} ${one.data}`)
+        .sort(),
     ],
   }
 }
@@ -48,8 +55,14 @@ const undone: Record<string, readonly [before: Steps, change: Steps]> = {
   'an edit of a zone with a key': [[create(key)], [update({ ttl: 5 })]],
   'a new record': [[create()], [record('CNAME', 'localhost.')]],
   'a zone made with its records': [[], [create(), ...records]],
-  'a zone deleted with its records': [[create(), ...records], [update({ ttl: 5 }), drop(1), drop(2), drop(3), remove]],
-  'a CNAME in place of another record': [[create(), record('A', '10.0.0.1')], [drop(1), record('CNAME', 'web')]],
+  'a zone deleted with its records': [
+    [create(), ...records],
+    [update({ ttl: 5 }), drop(1), drop(2), drop(3), remove],
+  ],
+  'a CNAME in place of another record': [
+    [create(), record('A', '10.0.0.1')],
+    [drop(1), record('CNAME', 'web')],
+  ],
 }
 
 for (const [what, [before, change]] of Object.entries(undone))
@@ -69,17 +82,37 @@ for (const [what, [before, change]] of Object.entries(undone))
 
 const lostSecret = /not-undoable/
 const refused: Record<string, readonly [before: Steps, change: Steps, later: Steps, RegExp]> = {
-  'deleting a zone with a key': [[create(key)], [remove], [], /secret that the TSIG key key of the zone lab.example/],
+  'deleting a zone with a key': [
+    [create(key)],
+    [remove],
+    [],
+    /secret that the TSIG key key of the zone lab.example/,
+  ],
   'removing a key': [[create(key)], [update({ tsigKey: null, ttl: 5 })], [], lostSecret],
   'another key': [[create(key)], [update({ ...key, tsigKey: 'other' })], [], lostSecret],
   'another secret': [[create(key)], [update({ ...key, tsigSecret: 'two' })], [], lostSecret],
-  'a key that got another secret since': [[create()], [update(key)], [update({ ...key, tsigSecret: 'two' })], /changed-since/],
+  'a key that got another secret since': [
+    [create()],
+    [update(key)],
+    [update({ ...key, tsigSecret: 'two' })],
+    /changed-since/,
+  ],
   'a zone that has records by now': [[], [create()], records, /zone-has-records/],
   'a zone that is gone': [[], [create()], [remove], /changed-since/],
   'a zone that was made again': [[], [create()], [remove, create()], /changed-since/],
   'a record that is gone': [[create()], records, [drop(2)], /changed-since/],
-  'a record whose zone is gone': [[create(), record('TXT', 'a')], [drop(1)], [remove], /zone of \*.lab.example has been deleted/],
-  'a zone whose VRF is gone': [[red, create(all)], [remove], [{ type: 'vrf.delete', id: 2, ifRevision: null }, red], /VRF of the zone/],
+  'a record whose zone is gone': [
+    [create(), record('TXT', 'a')],
+    [drop(1)],
+    [remove],
+    /zone of \*.lab.example has been deleted/,
+  ],
+  'a zone whose VRF is gone': [
+    [red, create(all)],
+    [remove],
+    [{ type: 'vrf.delete', id: 2, ifRevision: null }, red],
+    /VRF of the zone/,
+  ],
 }
 
 for (const [what, [before, change, later, message]] of Object.entries(refused))

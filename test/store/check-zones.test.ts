@@ -10,7 +10,12 @@ import { allocate, GENESIS, network } from '../ledger/world.js'
 import { assertDamageFound, dataDirectoryAfter, STATE_FILE } from './damaged-state.js'
 
 const zone = 'lab.example'
-const set = { networks: ['10.0.0.0/24'], secondaries: ['10.0.0.5'], tsigKey: 'key', tsigSecret: 'sealed' }
+const set = {
+  networks: ['10.0.0.0/24'],
+  secondaries: ['10.0.0.5'],
+  tsigKey: 'key',
+  tsigSecret: 'sealed',
+}
 const commands: Command[] = [
   GENESIS,
   network('10.0.0.0/24'),
@@ -44,7 +49,8 @@ const damages = [
 t.test('damaged zones, records and name keys are found', async t => {
   const directory = await dataDirectoryAfter(t, commands)
   t.same(checkState(directory).findings, [])
-  for (const [sql, area, message] of damages) assertDamageFound(t, directory, { sql, area, message })
+  for (const [sql, area, message] of damages)
+    assertDamageFound(t, directory, { sql, area, message })
 })
 
 for (const action of ['cluster.restored', 'cluster.recovered'] as const)
@@ -53,7 +59,10 @@ for (const action of ['cluster.restored', 'cluster.recovered'] as const)
     const path = join(directory, STATE_FILE)
     const read = () => {
       const db = openDatabase(path, { mode: 'read', cacheBytes: 1 << 20 })
-      const rows = { zones: readAll(db, storedTables.zones), records: readAll(db, storedTables.dnsRecords) }
+      const rows = {
+        zones: readAll(db, storedTables.zones),
+        records: readAll(db, storedTables.dnsRecords),
+      }
       db.close()
       return rows
     }
@@ -62,7 +71,10 @@ for (const action of ['cluster.restored', 'cluster.recovered'] as const)
     const cluster = { clusterUuid: 'c-2', member, removed: [], effectsOff: false, termAbove: 1 }
     const { index } = resetStateForNewCluster(path, { action, ...cluster })
     t.match(zones, [{ tsig: { secret: 'sealed' } }, { tsig: null }])
-    t.ok(zones.every(({ changed }) => index > changed && index - changed < 2 ** 31), 'RFC 1982')
+    t.ok(
+      zones.every(({ changed }) => index > changed && index - changed < 2 ** 31),
+      'RFC 1982',
+    )
     t.same(read(), { zones: zones.map(one => ({ ...one, changed: index, floor: index })), records })
     t.same(checkState(directory).findings, [])
   })

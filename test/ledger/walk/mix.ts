@@ -74,8 +74,7 @@ export class Mix {
     const moves = [...known, 'undo' as const]
     this.#moves = moves.flatMap(move => Array<Move>(weightOf(move)).fill(move))
     if (hasVlans) this.#opening.push('number-pool.create', 'number-pool.create', 'number.allocate')
-    if (hasZones)
-      this.#opening.push('zone.create', 'zone.create')
+    if (hasZones) this.#opening.push('zone.create', 'zone.create')
     this.#signedInRate = otherRate === 0 ? 0 : 0.85
     this.#networksMax = draw.oneOf(3, 4, 6, 9)
   }
