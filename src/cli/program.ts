@@ -87,6 +87,16 @@ const networkCommands: readonly CommandEntry[] = [
     load: async io => (await import('./commands/vrf.js')).vrfCommand(io),
   },
   {
+    name: 'zone',
+    description: 'DNS zones, in which host names are published',
+    load: async io => (await import('./commands/zone.js')).zoneCommand(io),
+  },
+  {
+    name: 'record',
+    description: 'further DNS records of a zone, such as CNAME and MX',
+    load: async io => (await import('./commands/record.js')).recordCommand(io),
+  },
+  {
     name: 'reservation',
     description: 'addresses and CIDRs that are kept for later',
     load: async io => (await import('./commands/reservation.js')).reservationCommand(io),
@@ -156,7 +166,7 @@ const accountCommands: readonly CommandEntry[] = [
   },
   {
     name: 'grant',
-    description: 'give a user or a team a VRF, a CIDR or a number pool',
+    description: 'give a user or a team a VRF, a CIDR, a number pool or a zone',
     load: async io => (await import('./commands/grant.js')).grantCommand(io),
   },
   {

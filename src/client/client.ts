@@ -121,10 +121,11 @@ export class Client {
     }
   }
 
-  /** Fetches every page of a paginated list. */
+  /** Fetches every page of a paginated list. @param params for a path that has some */
   async fetchAllPages<P extends ListPath>(
     path: P,
     filters?: Filters<P>,
+    params: ApiRequest['params'] = {},
   ): Promise<Answer<'GET', P>> {
     const rows: unknown[] = []
     for (let next: string | undefined = `limit=${PAGE_ROWS}`; next !== undefined; ) {
@@ -132,7 +133,12 @@ export class Client {
         ...(filters as ApiRequest['query']),
         ...Object.fromEntries(new URLSearchParams(next)),
       }
-      const { answer, link } = await this.callWithHeaders<unknown[]>({ method: 'GET', path, query })
+      const { answer, link } = await this.callWithHeaders<unknown[]>({
+        method: 'GET',
+        path,
+        params,
+        query,
+      })
       rows.push(...answer)
       next = /\?([^>]*)>; rel="next"/.exec(link)?.[1]
     }

@@ -125,3 +125,10 @@ export { mayBeUndone } from './undo/steps.js'
 export { undoRevision } from './undo/undo.js'
 export type { View } from './view.js'
 export { historyStartMs, type PastOccupant, type Tenure, whoHad } from './who-had.js'
+export {
+  type PublishedName,
+  readPublishedNames,
+  requireZone,
+  zoneNetworksSeenBy,
+  zonesSeenBy,
+} from './zones.js'

@@ -44,7 +44,9 @@ export class ChangeScope {
   /** @returns the same object if all of it is shown, and null if nothing is */
   seenIn<C extends Change>(visible: Visible, change: C): C | null {
     const shown = (image: Image | null, revision: number) =>
-      image !== null && this.#shows(visible, change, image, revision) ? image : null
+      image !== null && this.#shows(visible, change, image, revision)
+        ? cut(visible, change, image)
+        : null
     const before = shown(change.before, change.revision)
     const after = shown(change.after, change.revision + 1)
     if (before === null && after === null) return null
@@ -84,6 +86,14 @@ export class ChangeScope {
     const { before, after } = parseChangeLine(line)
     return siteOf(before ?? after ?? {})
   }
+}
+
+/** A grant on a zone does not show its networks. */
+function cut(visible: Visible, { entity }: Change, image: Image): Image {
+  if (entity !== 'zone' || !Array.isArray(image.networks)) return image
+  const site = { vrfId: Number(image.vrf_id), cidr: null }
+  const networks = image.networks.filter(cidr => covers(visible, site, { cidr }))
+  return networks.length === image.networks.length ? image : { ...image, networks }
 }
 
 function siteOf(network: Image): Site | null {

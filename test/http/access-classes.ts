@@ -34,6 +34,7 @@ const newRange = [newNetwork, ask('POST ranges', ends)]
 const reservation = { cidr: '10.{k}.{n}.8/30', reason: 'Later' }
 const pool = { name: '{side}-{n}', pool_type: 'ipv4', cidr: '10.{k}.{n}.0/24' }
 const newVlan = ask('POST number-pools/{side}-vlans/allocate', { value: '4000' })
+const record = { name: 'note-{n}', type: 'TXT', data: 'web' }
 const webhook = { url: 'https://example.com/{n}', vrf: 'default', cidr: '10.{k}.0.0/16' }
 const file = 'IP address,Hostname\n10.{k}.3.{n},imported-{n}\n'
 
@@ -234,6 +235,24 @@ const native: Classes = {
     'POST rtrd-pools/{side}-targets/release',
     { value: '6500{k}:{n}' },
     ask('POST number-pools/{side}-targets/allocate', { value: '6500{k}:{n}' }),
+  ),
+
+  listZones: list('zones'),
+  readZone: view('zones/{side}.example'),
+  createZone: ungranted('POST zones', { name: 'new-{k}{n}.example' }),
+  updateZone: ungranted('PATCH zones/{side}.example', { ttl: 30 }),
+  deleteZone: ungranted(
+    'DELETE zones/new-{k}{n}.example',
+    undefined,
+    ask('POST zones', { name: 'new-{k}{n}.example' }),
+  ),
+  listPublishedNames: view('zones/{side}.example/names'),
+  listRecords: view('zones/{side}.example/records'),
+  createRecord: manage('POST zones/{side}.example/records', record),
+  deleteRecord: manage(
+    'DELETE zones/{side}.example/records/record-{it}',
+    undefined,
+    ask('POST zones/{side}.example/records', record),
   ),
 
   listChangeable: list('access/changeable?ids=net-{network},alloc-{address},range-{range}'),

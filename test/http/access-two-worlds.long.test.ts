@@ -35,6 +35,7 @@ const hidden: readonly Request[] = [
   ask('POST allocations/alloc-{it}/release', {}),
   ask('PATCH /api/ipam/ip-addresses/{red.address}/', { nat_inside: '{#address}' }),
   ask('POST /api/ipam/vlans/', { vid: 1, name: 'web-secret' }),
+  ask('POST zones', { name: 'secret.example', networks: ['10.0.0.0/8'], reverse: true }),
   ask('POST webhooks', { url: 'https://example.com/secret' }),
   ask('POST imports', 'IP address,Hostname\n10.2.1.77,web-secret\n'),
   ask('POST imports/{it}/apply'),
@@ -199,6 +200,8 @@ const reads: readonly string[] = [
   'number-pools/blue-vlans/allocations',
   'access?pool=red-vlans',
   'access?vrf=red',
+  'access?zone=red.example',
+  'zones/blue.example/names?limit=1',
   'access',
   'session',
 ]
@@ -298,8 +301,8 @@ const script = [
 /** What is random, and ids and revisions, which count hidden things too. Whether there is one is still compared. */
 const counters: readonly (readonly [RegExp, string])[] = [
   [/\b[\da-f]{8}-[\da-f-]{27}\b|(?<=[/"])[\da-f]{12}(?=")|whsec_[\w-]+/g, '#'],
-  [/\b(net|alloc|range|reservation|num|vrf|webhook|grant|team)-\d+/g, '$1-#'],
-  [/("(?:\w+_)?(?:id|revision)(?<!vlan_id)":)"?\d[\d.:-]*"?/g, '$1#'],
+  [/\b(net|alloc|range|reservation|num|vrf|webhook|grant|team|zone|record)-\d+/g, '$1-#'],
+  [/("(?:\w+_)?(?:id|revision|serial)(?<!vlan_id)":)"?\d[\d.:-]*"?/g, '$1#'],
   [/(\/api\/[a-z/-]+\/)\d+/g, '$1#'],
   [/\b(id:?|revision|found at|hostmaster\.localhost\.) \d[\d.:-]*/gi, '$1 #'],
   [/\b(cursor|after|start|\w+_id|revision)=[\w%.-]+/g, '$1=#'],

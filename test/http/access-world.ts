@@ -57,6 +57,8 @@ const plan: { readonly [name: string]: Request } = {
   vlan: post('number-pools/{side}-vlans/allocate', { name: 'web-{side}', ...held }),
   asn: ['POST /api/ipam/asn-ranges/{asns}/available-asns/', {}],
   target: ['POST /api/ipam/route-targets/', { name: '6500{k}:1' }],
+  zone: post('zones', { name: '{side}.example', networks: ['10.{k}.0.0/16'] }),
+  record: post('zones/{side}.example/records', { name: 'www', type: 'TXT', data: 'web' }),
   parent: post('networks', { cidr: '10.{k}.0.0/21', ...place }),
   network: post('networks', {
     cidr: '10.{k}.1.0/24',
@@ -93,6 +95,7 @@ function scopesOf(side: Side): readonly object[] {
   const cidrs = [`10.${k}.0.0/16`, `2001:db8:${k}::/48`, `172.16.${k}.0/24`]
   return [
     { vrf: side },
+    { zone: `${side}.example` },
     ...cidrs.map(cidr => ({ vrf: 'default', cidr })),
     ...['vlans', 'asns', 'targets'].map(name => ({ pool: `${side}-${name}` })),
   ]

@@ -249,6 +249,8 @@ function writesWithoutBody(
     deleteRtrdPool: `/api/v1/rtrd-pools/${made.createRtrdPool.name}`,
     deleteNumberPool: `/api/v1/number-pools/${made.createNumberPool.name}`,
     deleteIpPool: `/api/v1/ip-pools/${made.createIpPool.name}`,
+    deleteRecord: `/api/v1/zones/${made.createZone.name}/records/${made.createRecord.id}`,
+    deleteZone: `/api/v1/zones/${made.createZone.name}`,
     deleteVrf: `/api/v1/vrfs/${made.createVrf.id}`,
     unreserve: `/api/v1/reservations/${made.reserve.id}`,
     deleteNetwork: `/api/v1/networks/${made.createNetwork.id}`,

@@ -93,7 +93,9 @@ async function createResources(ipam: IpamHarness): Promise<Row[]> {
   const [notice] = (await notices()).notifications
   const user = `/api/users/${ipam.office.user('reader').id}`
   await ipam.callAs('admin', 'POST', '/api/v1/teams', { name: 'servers', users: ['reader'] })
+  await manager('POST', '/api/v1/zones', { name: 'lab.example', secondaries: ['10.9.0.5'] })
   return [
+    { method: 'PATCH', path: '/api/v1/zones/lab.example', change: { ttl: 30 }, fixed: 'id' },
     { method: 'PATCH', path: '/api/v1/teams/servers', change: { description: 'x' }, fixed: 'id' },
     {
       method: 'PATCH',

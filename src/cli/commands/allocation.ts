@@ -39,6 +39,7 @@ const columns: readonly Column<Api.Allocation>[] = [
   },
   { title: 'HOSTNAME', value: row => row.hostname, text: true },
   { title: 'EXPIRES', value: row => row.expires_at, optional: true },
+  { title: 'FQDN', value: row => row.fqdn, wide: true },
   { title: 'MAC', value: row => row.mac_address, wide: true },
   { title: 'FOR', value: row => row.assigned_to, wide: true, text: true },
   { title: 'TAGS', value: row => row.tags, wide: true, text: true },
@@ -89,7 +90,8 @@ export function allocateCommand(io: ProcessIo): Command {
     await show(
       output,
       answer,
-      row => `${addressesOf(row)} allocated as ${row.id}${untilText(row, options)}.`,
+      row =>
+        `${addressesOf(row)} allocated as ${row.id}${untilText(row, options)}.${fqdnText(row)}`,
     )
     await warnOfDuplicateMac(client, answer, io)
   })
@@ -109,6 +111,10 @@ async function placeOf(client: Client, options: PlaceOptions): Promise<Api.NewAl
     )
   if (span.last !== undefined) throw new UsageError(`the run ${ip} needs --network`)
   return { ...place, vrf }
+}
+
+export function fqdnText({ fqdn }: Api.Allocation): string {
+  return fqdn ? ` Its name is ${fqdn}.` : ''
 }
 
 /** Says how `--until` was understood. */

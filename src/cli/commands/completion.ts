@@ -69,6 +69,7 @@ const argumentNames: readonly (readonly [RegExp, string])[] = [
   [/^ipam reservation cancel$/, 'reservations'],
   [/^ipam range (show|edit|delete)$/, 'ranges'],
   [/^ipam vrf (edit|delete)$/, 'vrfs'],
+  [/^ipam (zone (set|delete)|record (add|list|delete))$/, 'zones'],
   [/^ipam webhook (edit|test|deliveries|delete)$/, 'webhooks'],
   [/^ipam pool (list|show|delete|allocate|release)$/, 'pool'],
   [/^ipam rtrd (list|show|delete|allocate|release)$/, 'rtrd'],

@@ -7,7 +7,7 @@ import { resolveHolderId, type Scope } from '../names.js'
 import { show } from '../output.js'
 import { textOrNull } from '../parse.js'
 import { localTime } from '../times.js'
-import { addressesOf, warnOfDuplicateMac } from './allocation.js'
+import { addressesOf, fqdnText, warnOfDuplicateMac } from './allocation.js'
 import {
   type ExpiryOptions,
   expiryTimeOf,
@@ -42,7 +42,8 @@ export function editCommand(io: ProcessIo): Command {
       const answer = isReservation(id)
         ? await updateReservation(client, id, body)
         : await updateAllocation(client, id, details)
-      await show(output, answer, row => `${addressesOf(row)} changed.`)
+      const named = 'end_ip' in answer ? fqdnText(answer) : ''
+      await show(output, answer, row => `${addressesOf(row)} changed.${named}`)
       if ('end_ip' in answer && details.mac_address) await warnOfDuplicateMac(client, answer, io)
     },
   )

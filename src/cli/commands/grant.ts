@@ -69,7 +69,7 @@ function addCommand(io: ProcessIo): Command {
 
 function listCommand(io: ProcessIo): Command {
   const command = withHolderOptions(withListOptions(new Command('list')))
-    .description('list grants: all, those that cover a CIDR, or those in a VRF or pool')
+    .description('list grants: all, those that cover a CIDR, or those in a VRF, pool or zone')
     .argument('[scope]', SCOPE_HELP, parseScope)
   return command.action(async (scope: Api.Scope | undefined, { user, team }: Holder) => {
     const { client, output } = contextOf(command, io)

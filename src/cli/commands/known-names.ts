@@ -27,6 +27,7 @@ const nameSources: { readonly [kind: string]: NameSource } = {
   ranges: { path: '/api/v1/ranges', fields: ['id', 'name'], paged: true },
   webhooks: { path: '/api/v1/webhooks', fields: ['id'] },
   vrfs: { path: '/api/v1/vrfs', fields: ['name'] },
+  zones: { path: '/api/v1/zones', fields: ['name'], rowsField: 'zones' },
   pool: { path: '/api/v1/ip-pools', fields: ['name'] },
   rtrd: { path: '/api/v1/rtrd-pools', fields: ['name'] },
   number: { path: '/api/v1/number-pools', fields: ['name'] },

@@ -2,7 +2,7 @@
 import { InvalidArgumentError, Option } from 'commander'
 import type { Api } from '../../client/index.js'
 
-export const SCOPE_HELP = 'CIDR, CIDR@VRF, vrf:NAME or pool:NAME (a number pool)'
+export const SCOPE_HELP = 'CIDR, CIDR@VRF, vrf:NAME, pool:NAME (a number pool) or zone:NAME'
 
 export function levelOption(help: string): Option {
   return new Option('-l, --level <level>', help).choices(['view', 'allocate', 'manage'])
@@ -10,15 +10,16 @@ export function levelOption(help: string): Option {
 
 /** The server judges the CIDR. */
 export function parseScope(text: string): Api.Scope {
-  const [, kind, name] = /^(vrf|pool):(.+)$/.exec(text) ?? []
-  if (name !== undefined) return kind === 'vrf' ? { vrf: name } : { pool: name }
+  const [, kind = '', name] = /^(vrf|pool|zone):(.+)$/.exec(text) ?? []
+  if (name !== undefined) return { [kind]: name }
   const [, cidr, vrf = 'default'] = /^([\da-f:.]+\/\d+)(?:@(.+))?$/i.exec(text) ?? []
   if (cidr !== undefined) return { vrf, cidr }
   throw new InvalidArgumentError(`${SCOPE_HELP} is needed.`)
 }
 
 /** The reverse of `parseScope`. */
-export function scopeText({ vrf, cidr, pool }: Api.Scope): string {
+export function scopeText({ vrf, cidr, pool, zone }: Api.Scope): string {
+  if (zone !== undefined) return `zone:${zone}`
   if (pool !== undefined) return `pool:${pool}`
   if (cidr === undefined) return `vrf:${vrf}`
   return vrf === 'default' ? cidr : `${cidr}@${vrf}`

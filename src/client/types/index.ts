@@ -38,9 +38,7 @@ export type DryRunPath<M extends Method> = {
 export type ListPath = {
   [P in Path<'GET'>]: Answer<'GET', P> extends readonly unknown[]
     ? 'limit' extends keyof Filters<P>
-      ? Operation<'GET', P> extends { params: unknown }
-        ? never
-        : P
+      ? P
       : never
     : never
 }[Path<'GET'>]

@@ -109,6 +109,12 @@ export function resultOrThrow(call: Call, outcome: Outcome): CommandResult {
   return { result: resultOf(outcome), headers: replayHeaders(replayedFrom(outcome)) }
 }
 
+/** For a transaction whose steps the client did not write: throws the step's own refusal. */
+export function throwWithoutStep(error: unknown): never {
+  if (!(error instanceof Refused) || error.refusal.code !== 'step-refused') throw error
+  throw new Refused(error.refusal.refusal, error.replayedFrom)
+}
+
 export function expectAllocation(result: Result): Allocation {
   return expectResult(result, 'allocation').allocation
 }

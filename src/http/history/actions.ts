@@ -4,6 +4,7 @@ import type { Change, ChangeAction, EntityKind, Image } from '../../ledger/index
 import { roughDuration } from '../../lib/index.js'
 import { wholeSeconds } from '../answer/timestamps.js'
 import { formatId } from '../request/ids.js'
+import { zoneActionNames } from './zone-actions.js'
 
 type ActionNames = {
   /** Its name in the audit log of /api. */
@@ -259,11 +260,7 @@ export const actionNames: { readonly [Action in ChangeAction]: ActionNames } = {
   'team.deleted': { office: 'DELETE' },
   'grant.created': { office: 'CREATE' },
   'grant.deleted': { office: 'DELETE' },
-  'zone.created': { office: 'CREATE' },
-  'zone.updated': { office: 'UPDATE' },
-  'zone.deleted': { office: 'DELETE' },
-  'record.created': { office: 'CREATE' },
-  'record.deleted': { office: 'DELETE' },
+  ...zoneActionNames,
   'signing-key.rotated': { office: 'ROTATE_KEY' },
   'tag.created': { office: 'CREATE' },
   'tag.updated': { office: 'UPDATE' },

@@ -123,6 +123,14 @@ export function answerPage<T>(call: Call, query: PagingQuery, source: PageSource
   return pageAnswer(call, query, source, body => `[${body}]`)
 }
 
+/** The rows to read for a page: one more than it shows, which tells whether another follows. @throws ApiError 400 */
+export function pageRequestOf(
+  { app }: Call,
+  { limit = app.options.pageLimit, cursor }: PagingQuery,
+) {
+  return { afterId: cursor === undefined ? 0 : readCursor(cursor), limit: limit + 1 }
+}
+
 function pageAnswer<T>(
   call: Call,
   query: PagingQuery,
@@ -130,9 +138,9 @@ function pageAnswer<T>(
   wrap: (body: string) => string,
   extraHeaders: readonly string[] = [],
 ): Answer {
-  const { limit = call.app.options.pageLimit, cursor } = query
-  const afterId = cursor === undefined ? 0 : readCursor(cursor)
-  const items = source.page({ afterId, limit: limit + 1 })
+  const request = pageRequestOf(call, query)
+  const limit = request.limit - 1
+  const items = source.page(request)
   const pageItems = items.slice(0, limit)
   const last = pageItems.at(-1)
   const headers = [...extraHeaders]

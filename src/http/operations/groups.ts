@@ -7,6 +7,7 @@ export const groups: readonly string[] = [
   'Holders',
   'Ranges',
   'VRFs',
+  'DNS',
   'Transactions',
   'Imports',
   'Exports',

@@ -6,7 +6,7 @@ import type { ExtraEntityKind, IdFormat, Refusals } from './refusal-table.js'
 const nouns: {
   readonly [Noun in Exclude<
     ExtraEntityKind,
-    'user' | 'team' | 'grant' | 'tag' | 'custom-field' | 'reservation' | 'range'
+    'user' | 'team' | 'grant' | 'tag' | 'custom-field' | 'reservation' | 'range' | 'zone' | 'record'
   >]: string
 } = {
   share: 'Share',

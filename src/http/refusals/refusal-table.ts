@@ -22,6 +22,8 @@ export type ExtraEntityKind =
   | 'custom-field'
   | 'reservation'
   | 'range'
+  | 'zone'
+  | 'record'
   | Extract<Refusal, { code: 'personal-not-found' }>['noun']
 
 type RefusalEntry<Specific extends Refusal> = {

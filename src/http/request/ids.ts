@@ -32,6 +32,7 @@ type EntityName =
   | 'VRF'
   | 'Team'
   | 'Grant'
+  | 'Record'
 const prefixes: { readonly [noun in EntityName]: string } = {
   Network: 'net-',
   Allocation: 'alloc-',
@@ -41,6 +42,7 @@ const prefixes: { readonly [noun in EntityName]: string } = {
   VRF: 'vrf-',
   Team: 'team-',
   Grant: 'grant-',
+  Record: 'record-',
 }
 
 /** Far below 2^53, so that no id loses a digit. */

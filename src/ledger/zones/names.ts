@@ -44,6 +44,19 @@ export function reverseNameOf({ family, first, prefixLength }: Cidr): string {
   return name
 }
 
+/** The reverse zones that together are the CIDR; for less than a /24 or /124, the one around it. */
+export function reverseZoneNamesOf(cidr: Cidr): string[] {
+  const [bits, labelBits] = [addressBits(cidr.family), cidr.family === 4 ? 8 : 4]
+  const prefixLength = Math.min(
+    Math.ceil(cidr.prefixLength / labelBits) * labelBits,
+    bits - labelBits,
+  )
+  return Array.from({ length: 2 ** Math.max(0, prefixLength - cidr.prefixLength) }, (_, n) => {
+    const first = cidr.first + (BigInt(n) << BigInt(bits - prefixLength))
+    return reverseNameOf({ family: cidr.family, first, prefixLength })
+  })
+}
+
 /** The inverse of `reverseNameOf`; null for any other name. */
 export function cidrOfReverseName(name: string): Cidr | null {
   const family = isInZone(name, 'ip6.arpa') ? 6 : 4

@@ -47,6 +47,10 @@ export class Sight {
     return this.visible.poolIds.has(id)
   }
 
+  showsZone(id: number): boolean {
+    return this.visible.zoneIds.has(id)
+  }
+
   showsSpan(vrfId: number, { family, first, last }: Span): boolean {
     return this.rights.allows('view', { vrfId, span: { family, first, last } })
   }
@@ -109,7 +113,7 @@ export class Sight {
   }
 }
 
-function* networksWithin(reads: Reads, vrfId: number, cidr: Cidr): Generator<Network> {
+export function* networksWithin(reads: Reads, vrfId: number, cidr: Cidr): Generator<Network> {
   const { exact, inside } = reads.surroundings(vrfId, cidr, Number.POSITIVE_INFINITY)
   if (exact !== null) yield exact
   for (const child of inside) yield* networksWithin(reads, vrfId, child)

@@ -41,9 +41,13 @@ function scopedReads(sight: Sight): Reads {
     tagUses: sight.untilNextEntry(() => scopedTagUses(sight, reads)),
     inNetworks: refuse,
     holderPage: scopedHolderPage(sight),
-    // Grants do not filter DNS. Routes that show zones, records or names check the caller's rights themselves.
+    // All zones decide a visible allocation's name. Whoever shows zones takes them from `zonesSeenBy`.
     zones: () => whole.zones(),
-    names: whole.names,
+    names: closedBut(sight, {
+      hasCname: whole.names.hasCname,
+      recordPage: (id, page) => (sight.showsZone(id) ? whole.names.recordPage(id, page) : []),
+      recordCount: id => (sight.showsZone(id) ? whole.names.recordCount(id) : 0),
+    }),
     hasPendingDeletions: refuse,
     nextDueMs: refuse,
     expiredCountAt: refuse,

@@ -18,7 +18,7 @@ const SCOPE_PLACES_MAX = 200_000
 /** SQLite combines at most 500. */
 const SCOPE_SELECTS_MAX = 400
 /** Their changes have no places, but are few. */
-const PLACELESS = ['vrf', 'network', 'range', 'number-pool', 'number']
+const PLACELESS = ['vrf', 'network', 'range', 'number-pool', 'number', 'zone', 'record']
 const NO_RESULTS: FoundIds = { ids: [], total: 0, totalIsExact: true }
 
 /** `check` tests one row. `arms` are SELECTs of positions, to be combined by UNION ALL; each match occurs once. */

@@ -11,6 +11,7 @@ import {
   type User,
 } from '../../../ledger/index.js'
 import { isFailure, omitUndefined } from '../../../lib/index.js'
+import { requireZone, zonesSeenBy } from '../../../service/index.js'
 import { requirePermission } from '../../access/authorize.js'
 import { ApiError, invalidValueError, quoted } from '../../answer/api-error.js'
 import { enumSchemaOf, noExtraFields, stringOrNull } from '../../answer/schema-parts.js'
@@ -35,10 +36,11 @@ export const scopeFields = {
   vrf: Type.Optional(nameSchema),
   cidr: Type.Optional(Type.String({ maxLength: 64, examples: ['10.1.0.0/16'] })),
   pool: Type.Optional({ ...nameSchema, description: 'A number pool.' }),
+  zone: Type.Optional({ ...nameSchema, description: 'A DNS zone.' }),
 }
 export const ScopeBody = Type.Object(scopeFields, {
   title: 'Scope',
-  description: 'A VRF; a CIDR in a VRF, by default in `default`; or a number pool.',
+  description: 'A VRF; a CIDR in a VRF, by default in `default`; a number pool; or a DNS zone.',
   ...noExtraFields,
 })
 type NamedScope = Static<typeof ScopeBody>
@@ -57,10 +59,11 @@ export const grantFields: ViewFields<Grant, Call> = {
 export const GrantView = view('Grant', grantFields)
 
 /** @throws ApiError 400, 404; Refused */
-export function requireScope({ view: { reads } }: Call, named: NamedScope): Scope {
-  const { vrf = DEFAULT_VRF_NAME, cidr, pool } = named
-  if ((pool === undefined) === (named.vrf === undefined && cidr === undefined))
-    throw invalidValueError('scope', named, 'it must name a vrf, a cidr in one, or else a pool')
+export function requireScope({ access, view: { reads } }: Call, named: NamedScope): Scope {
+  const { vrf = DEFAULT_VRF_NAME, cidr, pool, zone } = named
+  if ([named.vrf ?? cidr, pool, zone].filter(name => name !== undefined).length !== 1)
+    throw invalidValueError('scope', named, 'it must name a vrf, a cidr in one, a pool or a zone')
+  if (zone !== undefined) return { kind: 'zone', id: requireZone(access, zone).id, cidr: null }
   if (pool !== undefined) {
     const found = reads.numberPool(pool)
     if (found === null) throw poolNotFound('number', pool)
@@ -72,13 +75,20 @@ export function requireScope({ view: { reads } }: Call, named: NamedScope): Scop
 }
 
 /** null if the query names no place. @throws as `requireScope` */
-export function scopeOfQuery(call: Call, { vrf, cidr, pool }: NamedScope): Scope | null {
-  const named = omitUndefined({ vrf, cidr, pool })
+export function scopeOfQuery(call: Call, { vrf, cidr, pool, zone }: NamedScope): Scope | null {
+  const named = omitUndefined({ vrf, cidr, pool, zone })
   return Object.keys(named).length === 0 ? null : requireScope(call, named)
 }
 
-/** A VRF or pool that is gone, or hidden from the caller, is named by its id. */
-export function namedScope({ view: { reads } }: Call, { kind, id, cidr }: Scope): NamedScope {
+/** A VRF, pool or zone that is gone, or hidden from the caller, is named by its id. */
+export function namedScope(
+  { access, view: { reads } }: Call,
+  { kind, id, cidr }: Scope,
+): NamedScope {
+  if (kind === 'zone')
+    return {
+      zone: zonesSeenBy(access).find(zone => zone.id === id)?.name ?? formatId.other('zone', id),
+    }
   if (kind === 'number-pool')
     return { pool: reads.rows.numberPools.byKey(id)?.name ?? formatId.pool('number', id) }
   return { vrf: reads.vrf(id)?.name ?? formatId.vrf(id), ...(cidr === null ? {} : { cidr }) }

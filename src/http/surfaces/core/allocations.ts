@@ -1,7 +1,7 @@
 // /api/v1/allocations: allocate, read, update, renew and release.
 
 import { Type } from '@sinclair/typebox'
-import type { Allocation } from '../../../ledger/index.js'
+import { type Allocation, fqdnOf } from '../../../ledger/index.js'
 import { requireStepPermissions } from '../../access/authorize.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import { listOf } from '../../answer/schema-parts.js'
@@ -273,7 +273,11 @@ function allocationAnswer(
 }
 
 function etagOf({ view: { reads } }: Call, allocation: Allocation): string {
-  const related = [views.rangeIdOf(allocation, reads), views.duplicatesOf(allocation, reads)]
+  const related = [
+    views.rangeIdOf(allocation, reads),
+    views.duplicatesOf(allocation, reads),
+    fqdnOf(allocation, reads.zones()),
+  ]
   return etagWith(allocation.revision, related)
 }
 

@@ -189,7 +189,7 @@ const readAccess = defineRoute({
   id: 'readAccess',
   summary: 'Say what a user may do, and by which grants',
   description:
-    'In one VRF, CIDR or number pool, or else anywhere. About yourself it allows for the narrowing of your token; admins can ask about any `user`.',
+    'In one VRF, CIDR, number pool or zone, or else anywhere. About yourself it allows for the narrowing of your token; admins can ask about any `user`.',
   permission: 'read',
   scoped: true,
   reads: true,

@@ -94,6 +94,8 @@ function subjectOf({ entity, entityId, before, after }: Change) {
       return { ...noSubject, subject: image.value }
     case 'vrf':
     case 'number-pool':
+    case 'zone':
+    case 'record':
       return { ...noSubject, subject: image.name }
     default:
       return noSubject
@@ -146,6 +148,7 @@ function presentField(change: Change, field: string, value: Image[string]): Imag
     if (field === 'network_id') return formatId.network(value)
     if (field === 'allocation_id') return formatId.allocation(value)
     if (field === 'vrf_id') return formatId.vrf(value)
+    if (field === 'zone_id') return formatId.other('zone', value)
     if (field === 'pool_id')
       return formatId.pool(change.entity === 'network' ? 'ip' : 'number', value)
   }

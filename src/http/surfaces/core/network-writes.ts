@@ -5,7 +5,7 @@ import { Refused } from '../../../service/index.js'
 import { requireStepPermissions } from '../../access/authorize.js'
 import type { Call } from '../../call.js'
 import { isRepeated } from '../../commands/holder-fields.js'
-import { expectNetwork, submit } from '../../commands/submit.js'
+import { expectNetwork, submit, throwWithoutStep } from '../../commands/submit.js'
 import { requireAddress } from './allocation-command.js'
 import { forClusterVersion, networkUpdateCommand } from './network-command.js'
 import { gatewayHostOf, gatewayNameSteps } from './network-gateway.js'
@@ -91,10 +91,9 @@ async function submitSteps(
   if (steps.length > 1) await requireStepPermissions(call, steps)
   // A single step refers to no other.
   const command = steps.length > 1 ? { type: 'transaction', steps } : steps[0]
-  const { result, headers } = await submit(call, command as Command, body, part).catch(error => {
-    if (!(error instanceof Refused) || error.refusal.code !== 'step-refused') throw error
-    throw new Refused(error.refusal.refusal, error.replayedFrom)
-  })
+  const { result, headers } = await submit(call, command as Command, body, part).catch(
+    throwWithoutStep,
+  )
   const results = result.type === 'transaction' ? result.results : [result]
   const allocated = results[steps.findIndex(({ type }) => type === 'allocation.create')]
   return {

@@ -37,6 +37,8 @@ import { undoRoutes } from './undo.js'
 import { vrfRoutes } from './vrfs.js'
 import { watchRoutes } from './watch.js'
 import { webhookLimits, webhookRoutes } from './webhooks.js'
+import { zoneRecordRoutes } from './zone-records.js'
+import { zoneRoutes } from './zones.js'
 
 export const coreSurface: Surface = {
   name: 'core',
@@ -80,6 +82,8 @@ export const coreSurface: Surface = {
     ...clockRoutes,
     ...memberRoutes,
     ...vrfRoutes,
+    ...zoneRoutes,
+    ...zoneRecordRoutes,
     ...watchRoutes,
     ...webhookRoutes,
     ...alertRoutes,

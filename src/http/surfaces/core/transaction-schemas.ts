@@ -23,6 +23,7 @@ import {
   UpdateStep,
 } from './schemas.js'
 import { Allocation, Network } from './views.js'
+import { DnsRecord, Zone } from './zone-views.js'
 
 const StepReference = Type.Object(
   { step: Type.Integer({ minimum: 0, maximum: BULK_STEPS_MAX - 1 }) },
@@ -135,7 +136,18 @@ export const Transaction = Type.Object(
   },
 )
 
-const views = [Network, Allocation, IpPool, Block, NumberPool, NumberClaim, Reservation, Range]
+const views = [
+  Network,
+  Allocation,
+  IpPool,
+  Block,
+  NumberPool,
+  NumberClaim,
+  Reservation,
+  Range,
+  Zone,
+  DnsRecord,
+]
 const Nothing = Type.Object({}, { description: 'A step that deleted something.', ...noExtraFields })
 
 export const TransactionResult = Type.Object(

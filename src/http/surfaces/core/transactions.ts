@@ -17,6 +17,7 @@ import { ErrorBody } from './schemas.js'
 import { Transaction, TransactionResult } from './transaction-schemas.js'
 import { planStep } from './transaction-steps.js'
 import * as views from './views.js'
+import { recordJson, Zone } from './zone-views.js'
 
 const transact = defineRoute({
   method: 'POST',
@@ -89,6 +90,10 @@ export function presentResult(call: Call, result: Result): string {
       return '{}'
     case 'reservation':
       return Reservation.toJson(result.reservation)
+    case 'zone':
+      return Zone.toJson(result.zone, call)
+    case 'record':
+      return recordJson(call, result.record)
     case 'pool':
       return IpPool.toJson(result.network, result.figures)
     case 'block':

@@ -8,6 +8,7 @@ import {
   type Fullness as FullnessFigures,
   formatAddress,
   formatCidr,
+  fqdnOf,
   isShared,
   type Network as NetworkRow,
   type NetworkStatistics,
@@ -227,6 +228,10 @@ export const Allocation = view<AllocationRow, Reads>('Allocation', {
     ({ family, first, last }) => (first === last ? null : formatAddress(family, last)),
   ],
   hostname: [stringOrNull, ({ hostname }) => hostname],
+  fqdn: [
+    Type.String({ nullable: true, readOnly: true, description: 'Its full name in a DNS zone.' }),
+    (allocation, reads) => fqdnOf(allocation, reads.zones()),
+  ],
   description: [stringOrNull, ({ description }) => description],
   status: [enumSchemaOf(allocationStatuses), ({ status }) => status],
   allocated_at: timestampField(({ allocatedMs }) => allocatedMs),

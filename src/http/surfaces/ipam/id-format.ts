@@ -29,6 +29,8 @@ export function ipamIdFormat(call: Call): IdFormat {
         case 'reservation':
           return reads.reservation(id)?.uid ?? formatId.other(noun, id)
         case 'range':
+        case 'zone':
+        case 'record':
         case 'user':
         case 'team':
         case 'grant':

@@ -1,0 +1,131 @@
+// ipam zone: the DNS zones that the nodes answer for.
+import { Command } from 'commander'
+import { type Api, RefusedError } from '../../client/index.js'
+import { type ConfirmOptions, counted, mayGoOn, withConfirmOptions } from '../confirm.js'
+import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
+import { UsageError } from '../errors.js'
+import { type Column, isHumanReadable, show, showList } from '../output.js'
+import { commaSeparated, wholeNumber } from '../parse.js'
+import { requireChange } from './details.js'
+
+const PATH = '/api/v1/zones'
+export const ZONE_HELP = 'such as lab.example, or a CIDR for its reverse zone'
+
+type Settings = Pick<Api.ZonePatch, 'networks' | 'ttl' | 'ns' | 'contact' | 'secondaries'> & {
+  readonly tsigKey?: string
+}
+
+const columns: readonly Column<Api.Zone>[] = [
+  { title: 'NAME', value: zone => zone.name },
+  { title: 'VRF', value: zone => zone.vrf, optional: true },
+  { title: 'NETWORKS', value: zone => zone.networks, text: true },
+  { title: 'TTL', value: zone => zone.ttl, optional: true },
+  { title: 'RECORDS', value: zone => zone.record_count, optional: true },
+  { title: 'SERIAL', value: zone => zone.serial, optional: true },
+  { title: 'NS', value: zone => zone.ns, wide: true, text: true },
+  { title: 'CONTACT', value: zone => zone.contact, wide: true },
+  { title: 'SECONDARIES', value: zone => zone.secondaries, wide: true, text: true },
+  { title: 'KEY', value: zone => zone.tsig_key, wide: true },
+]
+
+export function zoneCommand(io: ProcessIo): Command {
+  const group = new Command('zone')
+  for (const make of [addCommand, listCommand, setCommand, deleteCommand])
+    group.addCommand(make(io))
+  return group
+}
+
+function newCommand(name: string, description: string): Command {
+  return withClientOptions(new Command(name)).description(description).argument('<zone>', ZONE_HELP)
+}
+
+function withSettings(command: Command): Command {
+  return command
+    .option('--networks <cidrs>', 'host names in these CIDRs are published here', commaSeparated)
+    .option('--ttl <seconds>', 'how long resolvers keep an answer', wholeNumber)
+    .option('--ns <names>', 'its name servers', commaSeparated)
+    .option('--contact <name>', 'such as hostmaster.lab.example')
+    .option('--secondaries <addresses>', 'who may transfer it: IP or IP:PORT', commaSeparated)
+    .option('--tsig-key <name>', 'transfers need this key, whose secret is in IPAM_TSIG_SECRET')
+}
+
+/** The secret is no argument, which would show in the process list. @throws UsageError */
+function bodyOf({ tsigKey, ...options }: Settings, { environment }: ProcessIo): Api.ZonePatch {
+  const { networks, ttl, ns, contact, secondaries } = options
+  const body = { networks, ttl, ns, contact, secondaries }
+  if (!tsigKey) return { ...body, tsig: tsigKey === '' ? null : undefined }
+  const secret = environment.IPAM_TSIG_SECRET
+  if (!secret) throw new UsageError("--tsig-key needs the key's secret in IPAM_TSIG_SECRET")
+  return { ...body, tsig: { name: tsigKey, secret } }
+}
+
+function addCommand(io: ProcessIo): Command {
+  const command = withSettings(newCommand('add', 'add a zone'))
+    .option('--vrf <name>', 'VRF of its addresses (default: default)')
+    .option('--reverse', 'also add the reverse zones of its networks')
+  type Options = Settings & { vrf?: string; reverse?: true }
+  return command.action(async (name: string, options: Options) => {
+    const { client, output } = contextOf(command, io)
+    const body = { name, vrf: options.vrf, reverse: options.reverse, ...bodyOf(options, io) }
+    const zone = await client.call({ method: 'POST', path: PATH, body })
+    const names = [zone.name, ...(zone.reverse_zones ?? [])]
+    await show(output, zone, () => names.map(added => `Zone ${added} added.`).join('\n'))
+    if (!isHumanReadable(output)) return
+    const { listening } = await client.call({ method: 'GET', path: PATH })
+    output.write(`${howToAsk(zone, listening[0])}\n`)
+  })
+}
+
+function howToAsk({ name, networks, is_reverse }: Api.Zone, listening: string | undefined): string {
+  if (listening === undefined)
+    return 'This node answers no DNS, as dns.listen is not set. Start it with, for example, IPAM_DNS_LISTEN=127.0.0.1:5300.'
+  const [, address, port] = /^\[?(.*?)]?:(\d+)$/.exec(listening) ?? []
+  const dig = `dig @${address}${port === '53' ? '' : ` -p ${port}`}`
+  if (is_reverse) return `Ask with: ${dig} -x ADDRESS`
+  if (networks.length > 0) return `Ask with: ${dig} HOSTNAME.${name}`
+  return `Ask with: ${dig} ${name} SOA\nIt publishes no host names until it has --networks.`
+}
+
+function listCommand(io: ProcessIo): Command {
+  const command = withListOptions(new Command('list')).description('list zones')
+  return command.action(async () => {
+    const { client, output } = contextOf(command, io)
+    const { zones: rows } = await client.call({ method: 'GET', path: PATH })
+    await showList(output, { answer: rows, rows, columns, emptyText: 'No zones found.' })
+  })
+}
+
+function setCommand(io: ProcessIo): Command {
+  const command = withSettings(newCommand('set', 'change a zone')).addHelpText(
+    'after',
+    "\nA list replaces the old one. An empty value removes what was there: --secondaries ''",
+  )
+  return command.action(async (name: string, options: Settings) => {
+    const { client, output } = contextOf(command, io)
+    const body = requireChange(bodyOf(options, io))
+    const target = { path: `${PATH}/{name}`, params: { name } } as const
+    const answer = await client.call({ method: 'PATCH', ...target, body })
+    await show(output, answer, zone => `Zone ${zone.name} changed.`)
+  })
+}
+
+function deleteCommand(io: ProcessIo): Command {
+  const command = withConfirmOptions(newCommand('delete', 'delete a zone that has no records'))
+  return command.action(async (name: string, options: ConfirmOptions) => {
+    const { client, output } = contextOf(command, io)
+    const target = { path: `${PATH}/{name}`, params: { name } } as const
+    const zone = await client.call({ method: 'GET', ...target })
+    const preview = async () => {
+      if (zone.record_count > 0)
+        throw new RefusedError(
+          409,
+          `zone ${zone.name} still has ${counted(zone.record_count, 'record')}; see ipam record list ${zone.name}`,
+        )
+      const lines = [`This would delete zone ${zone.name}, and its names would no longer resolve.`]
+      return { answer: { deleted: zone }, lines }
+    }
+    if (!(await mayGoOn({ io, output }, options, preview))) return
+    await client.call({ method: 'DELETE', ...target })
+    await show(output, { deleted: zone.id }, () => `Zone ${zone.name} deleted.`)
+  })
+}

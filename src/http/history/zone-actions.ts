@@ -1,0 +1,14 @@
+// How the changes of DNS zones and records are named and described; a part of `actionNames`.
+import type { Image } from '../../ledger/index.js'
+
+const zone = (verb: string) => (image: Image) => `${verb} zone ${image.name}`
+const record = (verb: string) => (image: Image) =>
+  `${verb} record ${image.name} ${image.type} ${image.data}`
+
+export const zoneActionNames = {
+  'zone.created': { office: 'CREATE', event: 'zone_created', details: zone('Created') },
+  'zone.updated': { office: 'UPDATE', event: 'zone_updated', details: zone('Updated') },
+  'zone.deleted': { office: 'DELETE', event: 'zone_deleted', details: zone('Deleted') },
+  'record.created': { office: 'CREATE', event: 'record_created', details: record('Created') },
+  'record.deleted': { office: 'DELETE', event: 'record_deleted', details: record('Deleted') },
+}

@@ -1,0 +1,151 @@
+// Requests and answers of /api/v1/zones. The ledger judges names, addresses and the lengths of lists.
+import { Type } from '@sinclair/typebox'
+import {
+  formatAddress,
+  formatSecondary,
+  isReverseName,
+  type DnsRecord as RecordRow,
+  recordTypes,
+  type Zone as ZoneRow,
+} from '../../../ledger/index.js'
+import { type PublishedName as PublishedRow, zoneNetworksSeenBy } from '../../../service/index.js'
+import {
+  enumSchemaOf,
+  idSchema,
+  listOf,
+  noExtraFields,
+  singleLineOptions,
+  stringOrNull,
+} from '../../answer/schema-parts.js'
+import { timestampField, type ViewFields, view } from '../../answer/view.js'
+import type { Call } from '../../call.js'
+import { formatId } from '../../request/ids.js'
+import { ERROR_CLAUSE } from '../../request/validation.js'
+import { vrfName } from './schemas.js'
+import { networkId, networkVrf, vrfNameOf } from './views.js'
+
+export type ShownZone = Omit<ZoneRow, 'tsig'>
+
+const word = (description: string) => Type.String({ ...singleLineOptions(1, 256), description })
+const words = (description: string) =>
+  Type.Array(Type.String(singleLineOptions(1, 256)), { maxItems: 1000, description })
+const strings = listOf(Type.String())
+
+const secret = Type.String({
+  minLength: 24,
+  maxLength: 1024,
+  pattern: '^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$',
+  [ERROR_CLAUSE]: 'it must be at least 16 bytes in base64, as tsig-keygen prints it',
+  writeOnly: true,
+})
+const tsig = Type.Object(
+  { name: word("The key's name."), secret },
+  {
+    description: 'An HMAC-SHA256 key that transfers must be signed with; null removes it.',
+    nullable: true,
+    writeOnly: true,
+    ...noExtraFields,
+  },
+)
+
+const settings = Type.Partial(
+  Type.Object({
+    vrf: vrfName,
+    networks: words('CIDRs whose host names it publishes.'),
+    ttl: Type.Integer({ minimum: 0, maximum: 2 ** 31 - 1, description: 'Seconds; default 60.' }),
+    ns: words('Its name servers; default localhost.'),
+    contact: word('A name or a mail address; default hostmaster in the zone.'),
+    secondaries: words('Who may transfer it: addresses, with a port unless it is 53.'),
+    tsig,
+  }),
+).properties
+
+export const NewZone = Type.Object(
+  {
+    name: word('A CIDR on an octet or nibble boundary means its reverse zone.'),
+    ...settings,
+    reverse: Type.Optional(
+      Type.Boolean({ description: 'Also add the missing reverse zones of its networks.' }),
+    ),
+  },
+  { title: 'NewZone', ...noExtraFields },
+)
+export const ZonePatch = Type.Object(settings, {
+  title: 'ZonePatch',
+  minProperties: 1,
+  ...noExtraFields,
+})
+
+export const NewDnsRecord = Type.Object(
+  {
+    name: word("Relative, unless it ends in a dot or in the zone's name; `@` is the zone itself."),
+    type: enumSchemaOf(recordTypes),
+    data: Type.String({
+      ...singleLineOptions(1, 4096),
+      description: 'An address, a name, `10 mail`, `0 5 5060 sip`, or plain text.',
+    }),
+  },
+  { title: 'NewDnsRecord', ...noExtraFields },
+)
+
+const zoneFields: ViewFields<ShownZone, Call> = {
+  id: [idSchema('zone-1'), ({ id }) => formatId.other('zone', id)],
+  name: [Type.String(), ({ name }) => name],
+  vrf: [networkVrf, (zone, call) => vrfNameOf(zone, call.view.reads)],
+  networks: [strings, (zone, call) => zoneNetworksSeenBy(call.access, zone)],
+  ttl: [Type.Integer(), ({ ttl }) => ttl],
+  ns: [strings, ({ ns }) => ns],
+  contact: [Type.String(), ({ contact }) => contact],
+  secondaries: [strings, ({ secondaries }) => secondaries.map(formatSecondary)],
+  tsig_key: [stringOrNull, ({ tsigKey }) => tsigKey],
+  serial: [Type.Integer({ readOnly: true }), ({ changed }) => changed % 2 ** 32],
+  record_count: [
+    Type.Integer({ readOnly: true, description: 'Without the names of allocations.' }),
+    ({ id }, call) => call.view.reads.names.recordCount(id),
+  ],
+  is_reverse: [Type.Boolean(), ({ name }) => isReverseName(name)],
+  created_at: timestampField(({ createdMs }) => createdMs),
+  updated_at: timestampField(({ updatedMs }) => updatedMs),
+  revision: [Type.Integer(), ({ revision }) => revision],
+}
+export const Zone = view('Zone', zoneFields)
+
+export const CreatedZone = Type.Object(
+  {
+    ...Zone.schema.properties,
+    reverse_zones: Type.Optional({ ...strings, description: 'Those that `reverse` added.' }),
+  },
+  { title: 'MadeZone', ...noExtraFields },
+)
+
+export const ZoneList = Type.Object(
+  {
+    zones: listOf(Zone.schema),
+    listening: { ...strings, description: 'Where this node answers DNS: its option dns.listen.' },
+  },
+  { title: 'ZoneList', ...noExtraFields },
+)
+
+/** Its context is the name of its zone. */
+export const DnsRecord = view<RecordRow, string>('DnsRecord', {
+  id: [idSchema('record-1'), ({ id }) => formatId.other('record', id)],
+  zone: [Type.String(), (_, zone) => zone],
+  name: [Type.String(), ({ name }) => name],
+  type: [enumSchemaOf(recordTypes), ({ type }) => type],
+  data: [Type.String(), ({ data }) => data],
+  created_at: timestampField(({ createdMs }) => createdMs),
+})
+
+export function recordJson({ view: { reads } }: Call, record: RecordRow): string {
+  const zone = reads.zones().byId(record.zoneId)
+  return DnsRecord.toJson(record, zone?.name ?? formatId.other('zone', record.zoneId))
+}
+
+export const PublishedName = view<PublishedRow>('PublishedName', {
+  name: [Type.String(), ({ name }) => name],
+  type: [Type.String({ enum: ['A', 'AAAA', 'PTR'] }), ({ type }) => type],
+  data: [Type.String(), ({ data }) => data],
+  allocation_id: [idSchema('alloc-789'), ({ allocation }) => formatId.allocation(allocation.id)],
+  ip: [Type.String(), ({ allocation: { family, first } }) => formatAddress(family, first)],
+  network_id: [networkId, ({ allocation }) => formatId.network(allocation.networkId)],
+})
