@@ -54,5 +54,9 @@ t.test('each secret is sealed once, including those of webhooks added later', as
   t.equal(scannedAfterIds.at(-1), 2)
   createWebhook('third')
   t.strictSame(sealAll(), ['webhook 3'])
+  const set = { tsigKey: 'transfer', tsigSecret: 'clear' }
+  gateway.apply({ type: 'zone.create', name: 'corp.example', set })
+  t.match(sealAll(), [/^tsig 1 /])
+  t.match(reads.zones().byName('corp.example')?.tsig, { name: 'transfer', secret: /^sealed/ })
   t.equal(new SecretsToSeal(new Sealer(null, systemRandom)).next(reads), null)
 })

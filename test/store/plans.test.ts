@@ -1,4 +1,5 @@
 // SQLite query plans: every hot-path and paging statement uses an index, with no full table scan and no sort.
+
 import t from 'tap'
 import { Ledger } from '../../src/ledger/index.js'
 import { readLedgerImage } from '../../src/store/ledger-image.js'
@@ -9,6 +10,7 @@ import { SqliteRows } from '../../src/store/rows.js'
 import { hashState } from '../../src/store/scan/state-hash.js'
 import { SqliteReads } from '../../src/store/sqlite-reads.js'
 import { SqliteHolderRows } from '../../src/store/tables/holder-rows.js'
+import { SqliteNameRows } from '../../src/store/tables/name-rows.js'
 import { SqliteReservationRows } from '../../src/store/tables/reservation-rows.js'
 
 /** Acceptable plan steps. The allowed scans are small: one row, one row per node, or the first rows in key order. */
@@ -96,6 +98,25 @@ t.test('holders are looked up by their whole name and place, however many share 
       'PRIMARY KEY (name=? AND kind=? AND place_id>? AND place_id<?)',
       'PRIMARY KEY ((name,kind,place_id,id)>(?,?,?,?))',
       'holders_by_place (place_id=? AND (name,kind,id)>(?,?,?))',
+    ],
+  )
+  db.close()
+})
+
+t.test('names are looked up by their key, however many share one', async t => {
+  const db = openDatabase(':memory:', { mode: 'create', cacheBytes: 1 << 20 })
+  migrate(db)
+  const prepared = recordStatements(db)
+  new SqliteNameRows(db)
+  t.match(
+    [...plansOf(db, [...prepared])].map(([detail]) => detail),
+    [
+      'claims_by_name (name_key=? AND rowid>?)',
+      'claims_by_name (name_key>? AND name_key<?)',
+      'dns_records_by_name (name_key=? AND rowid>?)',
+      'dns_records_by_name (name_key>? AND name_key<?)',
+      'dns_records_by_zone (zone_id=? AND rowid>?)',
+      'dns_records_by_zone (zone_id=?)',
     ],
   )
   db.close()

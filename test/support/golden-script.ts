@@ -174,6 +174,10 @@ function idOf(result: Result): number {
       return result.user.id
     case 'api-token':
       return result.token.id
+    case 'zone':
+      return result.zone.id
+    case 'record':
+      return result.record.id
     case 'team':
       return result.team.id
     case 'grant':

@@ -2,6 +2,7 @@
 // covers command version 11. Each "chapter" function appends the commands for one topic to the script.
 // Until that version is released, record the log again whenever it changes:
 // RECORD=1 node --import tsx test/support/make-golden-log-9.ts
+
 import type { ApplyEntry } from '../../src/raft/index.js'
 import { access } from './golden-chapters/access.js'
 import { holders } from './golden-chapters/holders.js'
@@ -9,6 +10,7 @@ import { identities } from './golden-chapters/identities.js'
 import { imports, networkReshaping } from './golden-chapters/imports.js'
 import { outsideNetworks, ranges } from './golden-chapters/ranges.js'
 import { regions } from './golden-chapters/regions.js'
+import { zones } from './golden-chapters/zones.js'
 import { writeGoldenFixture } from './golden-recorder.js'
 import { GoldenScript } from './golden-script.js'
 
@@ -26,6 +28,7 @@ function record(): readonly ApplyEntry[] {
   imports(script, users)
   networkReshaping(script)
   holders(script)
+  zones(script)
   return script.entries
 }
 

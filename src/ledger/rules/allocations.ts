@@ -36,6 +36,7 @@ import {
   chooseNetwork,
   reservationNamedBy,
 } from './placement.js'
+import { checkMayPublish } from './published-names.js'
 import { checkMayAllocate, recordAllocationChange } from './region-checks.js'
 import { withReservedDetails } from './reservation-details.js'
 import { endReservation, freeReserved } from './reservation-life.js'
@@ -85,8 +86,12 @@ export function allocateAt(
   const { hostname, description } = command
   const owner = parsed?.facts.owner ?? null
   const details = parsed === null ? null : newDetails(context, parsed.facts)
+  const { vrfId, family } = node.network
+  const { kind, first } = chosen
   const overlap =
-    checkNoRangeAround(node, { ...chosen, details }) ?? checkSharing({ kind: chosen.kind, details })
+    checkNoRangeAround(node, { ...chosen, details }) ??
+    checkSharing({ kind, details }) ??
+    checkMayPublish(context, { vrfId, family, first, kind, hostname, status: 'allocated' })
   if (overlap !== null) return overlap
   const facts = { hostname, description, owner, tags: tagList.tags, details, ttlMs, holder }
   const { reservation } = chosen
@@ -229,7 +234,11 @@ export function changeAllocation(
     details: changedDetails(old.details, parsed.facts),
     revision: context.revision,
   }
-  return checkSharing(allocation) ?? saveIfChanged(context, 'allocation.updated', old, allocation)
+  return (
+    checkSharing(allocation) ??
+    checkMayPublish(context, allocation, old) ??
+    saveIfChanged(context, 'allocation.updated', old, allocation)
+  )
 }
 
 /** Also renews an overdue lease that the `expire` command has not processed yet. */

@@ -19,6 +19,7 @@ import { DEFAULT_VRF_ID } from './cluster.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, invalid, type Refused, refuse } from './decision.js'
 import { checkNamesFree, readHostname } from './hosts.js'
+import { checkMayPublish } from './published-names.js'
 import { checkMayAllocate } from './region-checks.js'
 import { makeRegion, planRegion } from './regions.js'
 import { withReservedDetails } from './reservation-details.js'
@@ -80,14 +81,15 @@ function toHost(context: CommandContext, source: Reservation, facts: HostFacts):
   if (isFailure(parsed)) return parsed
   const hostname = readHostname(facts.hostname)
   if (typeof hostname !== 'string') return hostname
+  const { vrfId, family, first } = source
+  const place = { first, last: first, kind: 'address', prefixLength: null } as const
   const region = regionOf(node)
   const refused =
     checkMayAllocate(node) ??
+    checkMayPublish(context, { ...place, vrfId, family, hostname, status: 'allocated' }) ??
     (region === null ? null : checkNamesFree(context, region, [hostname], null))
   if (refused !== null) return refused
   freeReserved(context, source)
-  const { first } = source
-  const place = { first, last: first, kind: 'address', prefixLength: null } as const
   const allocation: Allocation = claimChosenAddresses(context, node, place, {
     hostname,
     description: facts.description ?? defaultDescription(source),

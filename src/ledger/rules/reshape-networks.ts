@@ -20,6 +20,7 @@ import { checkChildrenMayRegroup } from './holder-clashes.js'
 import { checkNoClash } from './holders.js'
 import { effectsOf, type Prepared } from './network-effects.js'
 import { enclosingBlockStateOf } from './networks.js'
+import { checkMayPublish } from './published-names.js'
 import { rangeInTheWay } from './range-places.js'
 import { recordAllocationChange } from './region-checks.js'
 import { replaceReservation } from './reservation-life.js'
@@ -71,6 +72,7 @@ export function prepareReshaping(
     distribute(sources, content, plans) ??
     checkBlocksEmpty(context, plans) ??
     checkHolders(context, sources, plans) ??
+    checkNames(context, plans) ??
     checkRoomInHistory(context, changeCountOf(sources, plans))
   if (refused !== null) return refused
   return {
@@ -259,6 +261,18 @@ function applyPlans(
     moveContents(context, network, plan)
     return network
   })
+}
+
+/** In another VRF, host names fall into other zones. */
+function checkNames(context: CommandContext, plans: readonly TargetPlan[]): Refused | null {
+  for (const { target, claims } of plans)
+    for (const claim of claims) {
+      const { vrfId } = target
+      const refused =
+        claim.vrfId === vrfId ? null : checkMayPublish(context, { ...claim, vrfId }, claim)
+      if (refused !== null) return refused
+    }
+  return null
 }
 
 /** Updates the claims and reservations that changed network or VRF. */

@@ -18,6 +18,7 @@ import type { CommandContext } from './command-context.js'
 import { currentVrfId, type NetworkLookup } from './current-vrf.js'
 import { answer, type Decision, type Refused, refuse } from './decision.js'
 import { checkHoldersFree } from './holders.js'
+import { checkMayPublish } from './published-names.js'
 import { namedRange } from './range-places.js'
 import { checkMayAllocate } from './region-checks.js'
 
@@ -43,7 +44,8 @@ export function restoreAllocation(
   const refused =
     checkMayAllocate(node) ??
     (isHeld ? null : checkPlace(context, node, found)) ??
-    checkHoldersFree(context, node.network.id, found)
+    checkHoldersFree(context, node.network.id, found) ??
+    checkMayPublish(context, { ...found, vrfId: node.network.vrfId, status: 'allocated' })
   if (refused !== null) return refused
 
   if (isHeld) context.space.resumeClaim(node, found)

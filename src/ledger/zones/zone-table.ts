@@ -15,11 +15,15 @@ type NetworkIndex = Map<string, Map<number, Map<bigint, string>>>
 
 export class ZoneTable {
   readonly #byName: Map<string, Zone>
+  /** Built on demand and cleared on every change. */
+  #list: readonly Zone[] | null = null
   /** Built on demand. A new serial leaves it alone. */
   #networks: NetworkIndex | null = null
 
   constructor(private readonly undo: UndoList) {
-    this.#byName = new UndoableMap(undo)
+    this.#byName = new UndoableMap(undo, () => {
+      this.#list = null
+    })
   }
 
   /** A table apart from any ledger. */
@@ -35,12 +39,13 @@ export class ZoneTable {
 
   /** In id order. */
   all(): readonly Zone[] {
-    return [...this.#byName.values()].sort((a, b) => a.id - b.id)
+    this.#list ??= [...this.#byName.values()].sort((a, b) => a.id - b.id)
+    return this.#list
   }
 
   /** O(n). */
   byId(id: number): Zone | null {
-    return [...this.#byName.values()].find(zone => zone.id === id) ?? null
+    return this.all().find(zone => zone.id === id) ?? null
   }
 
   byName(name: string): Zone | null {
