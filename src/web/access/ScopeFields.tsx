@@ -1,6 +1,7 @@
 // The fields for a scope and a level, of a grant or a narrowed token.
 import { type ReactNode, useState } from 'react'
 import type { Api, Level, Scope } from '../api/types'
+import { useZones } from '../dns/zones'
 import { t } from '../look/i18n'
 import { useVrfs } from '../networks/choices'
 import { Field, type FieldReader, SelectField } from '../parts/Form'
@@ -12,13 +13,15 @@ const levelMeanings = {
   allocate: 'meansAllocate',
   manage: 'meansManage',
 } as const
+/** Nothing is allocated from a zone. */
+const zoneLevelMeanings = { view: 'meansView', manage: 'meansManageZone' } as const
 
 type Props = {
   readonly vrf?: string | null
   readonly cidr?: string | null
   /** The words for having no scope, which is then the first choice. */
   readonly everywhere?: string
-  /** More fields, for the chosen VRF or pool. */
+  /** More fields, for the chosen VRF, pool or zone. */
   readonly limits?: (scope: Scope, level: Level) => ReactNode
 }
 
@@ -27,10 +30,13 @@ export function ScopeFields({ vrf, cidr, everywhere, limits }: Props): ReactNode
   const scopes: Scope[] = [
     ...useVrfs().map(({ name }) => ({ vrf: name })),
     ...pools.map(({ name }) => ({ pool: name })),
+    ...(useZones()?.zones ?? []).map(({ name }) => ({ zone: name })),
   ]
   const [place, setPlace] = useState(everywhere ? '' : JSON.stringify({ vrf: vrf ?? 'default' }))
-  const [level, setLevel] = useState<Level>('allocate')
+  const [chosenLevel, setLevel] = useState<Level>('allocate')
   const scope: Scope | null = place ? JSON.parse(place) : null
+  const level = scope?.zone && chosenLevel === 'allocate' ? 'manage' : chosenLevel
+  const meanings = scope?.zone ? zoneLevelMeanings : levelMeanings
   const options = scopes.map(each => [JSON.stringify(each), scopeText(each)] as const)
   return (
     <>
@@ -56,7 +62,7 @@ export function ScopeFields({ vrf, cidr, everywhere, limits }: Props): ReactNode
           label={t('level')}
           value={level}
           onChange={chosen => setLevel(chosen as Level)}
-          options={Object.entries(levelMeanings).map(([name, meaning]) => [name, t(meaning)])}
+          options={Object.entries(meanings).map(([name, meaning]) => [name, t(meaning)])}
         />
       )}
       {scope && limits?.(scope, level)}

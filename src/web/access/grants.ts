@@ -25,7 +25,8 @@ type Holder = Partial<Pick<Grant, 'user' | 'team'>>
 type NewGrant = Terms & Holder
 export type Filter = { readonly [name: string]: string }
 
-export function scopeText({ vrf, cidr, pool }: Scope): string {
+export function scopeText({ vrf, cidr, pool, zone }: Scope): string {
+  if (zone) return t('zoneNamed', { name: zone })
   if (pool) return t('poolNamed', { name: pool })
   if (!cidr) return `${t('vrf')} ${vrf}`
   return vrf === 'default' ? cidr : `${cidr} (${vrf})`
@@ -44,7 +45,7 @@ export function limitsText(terms: Terms): string {
   return limits.filter(Boolean).join(', ')
 }
 
-/** undefined while loading. Deleting a user, team, VRF or pool deletes grants too, so they are never kept. */
+/** undefined while loading. Deleting a user, team, VRF, pool or zone deletes grants too, so they are never kept. */
 export const useGrants = (filter: Filter = {}): Grant[] | undefined =>
   useWholeList([...grantsKey, filter], `${PATH}?${new URLSearchParams(filter)}`, 0)
 

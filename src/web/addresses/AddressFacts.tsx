@@ -24,6 +24,7 @@ export function AddressFacts({ record, allocation, reservation }: Props): ReactN
       <Fact name={t('addresses')} isMono>
         {record?.end_ip && rangeOf(record)}
       </Fact>
+      <Fact name={t('dnsName')}>{allocation?.fqdn}</Fact>
       <Fact name={t('since')}>{allocatedAt && <Time time={allocatedAt} />}</Fact>
       <Fact name={t('until')}>
         {endsAt ? (

@@ -43,6 +43,8 @@ export function subscribeToChanges(): () => void {
       if (typeof entity?.network_id === 'string') networks.add(entity.network_id)
       if (typeof entity?.ip === 'string') addresses.add(entity.ip)
     }
+    // Zones decide the full names that addresses show.
+    if (action.startsWith('zone_')) void queryClient.invalidateQueries({ queryKey: ['addresses'] })
     refresh.schedule(BATCH_MS)
     refreshTree.schedule(/^(network|vrf)_/.test(action) ? BATCH_MS : TREE_DELAY_MS)
   }

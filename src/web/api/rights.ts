@@ -6,8 +6,11 @@ import { call } from './call'
 import { hasPermission, useSession } from './session'
 import type { Level, Scope, Session } from './types'
 
-/** A network or block, or a number pool. */
-export type Place = { readonly vrf: string; readonly cidr: string } | { readonly pool: string }
+/** A network or block, a number pool or a DNS zone. */
+export type Place =
+  | { readonly vrf: string; readonly cidr: string }
+  | { readonly pool: string }
+  | { readonly zone: string }
 type WriteLevel = Exclude<Level, 'view'>
 
 const permissionFor = { allocate: 'allocate', manage: 'update' } as const
@@ -20,6 +23,7 @@ export const grantsAt = (session: Session | undefined, level: WriteLevel) =>
 
 function covers(scope: Scope, place: Place): boolean {
   if ('pool' in place) return scope.pool === place.pool
+  if ('zone' in place) return scope.zone === place.zone
   if (scope.vrf !== place.vrf) return false
   if (!scope.cidr) return true
   const [outer, inner] = [parseBlock(scope.cidr), parseBlock(place.cidr)]
@@ -27,10 +31,10 @@ function covers(scope: Scope, place: Place): boolean {
   return outer.start <= inner.start && inner.end <= outer.end
 }
 
-/** Whether the user may create something in the place; without one, anywhere. */
+/** Whether the user may create something in the place; without one, anywhere in the plan. */
 export const may = (session: Session | undefined, level: WriteLevel, place?: Place): boolean =>
   hasPermission(session, permissionFor[level]) ||
-  grantsAt(session, level).some(({ scope }) => !place || covers(scope, place))
+  grantsAt(session, level).some(({ scope }) => (place ? covers(scope, place) : !scope.zone))
 
 export const useMay = (level: WriteLevel, place?: Place): boolean => may(useSession(), level, place)
 
@@ -47,7 +51,7 @@ export function useMayManageAll(place: Place): boolean {
 export function useChangeable(ids: readonly string[]): readonly string[] {
   const session = useSession()
   const mayChangeAll = hasPermission(session, 'update')
-  const isAsked = !mayChangeAll && ids.length > 0 && may(session, 'allocate')
+  const isAsked = !mayChangeAll && ids.length > 0 && grantsAt(session, 'allocate').length > 0
   const { data } = useQuery({
     queryKey: ['changeable', isAsked && ids],
     queryFn: async ({ signal }) => {

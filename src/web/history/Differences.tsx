@@ -31,6 +31,14 @@ const fieldLabels: { readonly [field: string]: TextKey } = {
   reserved_by: 'by',
   all_usable: 'historyAllUsable',
   username: 'userName',
+  networks: 'networks',
+  ttl: 'dnsTtl',
+  ns: 'dnsNameServers',
+  contact: 'dnsContact',
+  secondaries: 'dnsSecondaries',
+  tsig_key: 'dnsKeyName',
+  type: 'type',
+  data: 'dnsData',
 }
 const ISO_TIME = /^\d{4}-\d\d-\d\dT/
 

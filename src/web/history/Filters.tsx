@@ -40,6 +40,8 @@ const kindsForReaders = new Set([
   'number',
   'number_pool',
   'vrf',
+  'zone',
+  'record',
   'cluster',
 ])
 

@@ -72,6 +72,8 @@ export const kinds = {
   number: 'kindNumber',
   number_pool: 'kindNumberPool',
   vrf: 'kindVrf',
+  zone: 'kindZone',
+  record: 'kindRecord',
   user: 'kindUser',
   token: 'kindToken',
   tag: 'kindTag',
@@ -171,6 +173,7 @@ export function nameOf(entry: Entry): string {
 export function aliasOf(entry: Entry): string {
   const { old_values: before, new_values: after } = entry
   const { hostname, assigned_to: owner, pool_name: pool, description } = after ?? before ?? {}
+  if (entry.entity_type === 'record') return `${(after ?? before)?.type} ${(after ?? before)?.data}`
   const rangeName = entry.entity_type === 'range' && asText((after ?? before)?.name)
   const alias =
     rangeName || asText(hostname) || asText(owner) || asText(pool) || asText(description)
@@ -187,6 +190,7 @@ export const isOwnSignIn = ({ action }: Entry): boolean => action.startsWith('LO
 /** Path of the entity's page, if it has one. */
 export function pathOf({ entity_type: type, entity_id: id, new_values: after }: Entry) {
   if (type === 'subnet' && after) return `networks/net-${id}`
+  if (type === 'zone' && after) return `dns/zones/${after.name}`
   const { ip_address: ip, subnet_id: network } = after ?? {}
   if (type === 'range' && network) return `networks/net-${network}`
   return type === 'ip' && network ? `networks/net-${network}?a=${ip}` : undefined

@@ -24,8 +24,12 @@ const verbs: { readonly [action: string]: TextKey } = {
 function verbOf({ action }: AuditEntry): TextKey {
   if (action === 'reservation_created') return 'didReserve'
   return (
-    verbs[action.replace(/^(?:ip|network|number_pool|number|pool|range|reservation|vrf)_/, '')] ??
-    'didChange'
+    verbs[
+      action.replace(
+        /^(?:ip|network|number_pool|number|pool|range|reservation|vrf|zone|record)_/,
+        '',
+      )
+    ] ?? 'didChange'
   )
 }
 

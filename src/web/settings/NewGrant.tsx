@@ -50,8 +50,9 @@ export function NewGrant({ onClose }: { readonly onClose: () => void }): ReactNo
   )
 }
 
-const limitFields = ({ vrf }: Scope, level: Level): ReactNode =>
-  level !== 'view' && (
+const limitFields = ({ vrf, zone }: Scope, level: Level): ReactNode =>
+  level !== 'view' &&
+  !zone && (
     <>
       <CheckboxField name="own_only" label={t('ownOnly')} />
       {vrf && (

@@ -26,6 +26,8 @@ const actionKinds = {
   'range.*': 'hookRanges',
   'number.*': 'hookNumbers',
   'vrf.*': 'vrfs',
+  'zone.*': 'dnsZones',
+  'record.*': 'dnsRecords',
 } as const
 
 type Props = { readonly kind: WebhookKind; readonly webhook?: Webhook }

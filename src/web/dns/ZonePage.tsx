@@ -1,0 +1,131 @@
+// One zone: its records, and the names that its addresses publish.
+import { Button } from '@mantine/core'
+import { type ReactNode, useRef, useState } from 'react'
+import { useMay } from '../api/rights'
+import { useHasPermission } from '../api/session'
+import type { Api } from '../api/types'
+import { Icon } from '../look/Icon'
+import { t } from '../look/i18n'
+import { Link } from '../look/Link'
+import { Loading } from '../look/Loading'
+import { ActionButton } from '../parts/ActionButton'
+import { type Column, List } from '../parts/List'
+import { SummaryPage } from '../parts/Page'
+import { useWholeList } from '../parts/useData'
+import { useLongList } from '../parts/useLongList'
+import { useTruncated } from '../parts/useTruncated'
+import { NewRecord } from './NewRecord'
+import { ServerNote } from './ServerNote'
+import { EditZone } from './ZonePanel'
+import { type DnsRecord, deleteRecord, pathOf, type Zone, zonesKey } from './zones'
+
+const RECORDS_SHOWN = 50
+
+type Props = { readonly zone: Zone; readonly listening: readonly string[] }
+
+export function ZonePage({ zone, listening }: Props): ReactNode {
+  const [mayEdit, mayManage] = [useHasPermission('update'), useMay('manage', { zone: zone.name })]
+  const [task, setTask] = useState<'edit' | 'record'>()
+  const endMarker = useRef<HTMLDivElement>(null)
+  const [key, path] = [[...zonesKey, 'rows', zone.id], pathOf(zone.name)]
+  const records = useWholeList<DnsRecord>([...key, 'records'], `${path}/records?limit=1000`)
+  const names = useLongList<Api.PublishedName[]>(
+    [...key, 'names'],
+    `${path}/names`,
+    endMarker,
+  )?.flat()
+  const [shown, showAllButton] = useTruncated(records ?? [], RECORDS_SHOWN)
+  const close = (): void => setTask(undefined)
+  const [first] = names ?? []
+  return (
+    <SummaryPage
+      title={zone.name}
+      headline={zone.name}
+      panel={
+        (task === 'edit' && mayEdit && <EditZone zone={zone} onClose={close} />) ||
+        (task === 'record' && mayManage && <NewRecord zone={zone.name} onClose={close} />)
+      }
+    >
+      <p className="way">
+        <Link to="dns">{t('dnsZones')}</Link>
+        {zone.is_reverse && <span className="quiet">{t('dnsReverseZone')}</span>}
+        {zone.networks.map(cidr => (
+          <span key={cidr} className="quiet mono">
+            {cidr}
+          </span>
+        ))}
+        {zone.vrf !== 'default' && <span className="quiet">{`${t('vrf')} ${zone.vrf}`}</span>}
+        {mayEdit && (
+          <button type="button" className="word-button" onClick={() => setTask('edit')}>
+            {t('edit')}
+          </button>
+        )}
+      </p>
+      <ServerNote
+        listening={listening}
+        question={first ? `${first.name} ${first.type}` : `${zone.name} SOA`}
+      />
+      <div className="dns-heading">
+        <h2>{t('dnsRecords')}</h2>
+        {mayManage && (
+          <Button leftSection={<Icon name="plus" />} onClick={() => setTask('record')}>
+            {t('dnsNewRecord')}
+          </Button>
+        )}
+      </div>
+      {records?.length === 0 && <p className="quiet">{t('dnsNoRecords')}</p>}
+      {shown.length > 0 && (
+        <List
+          label={t('dnsRecords')}
+          className="dns-list"
+          rows={shown}
+          columns={columnsFor<DnsRecord>(({ name }) => name, mayManage ? [deleteColumn()] : [])}
+          keyOf={({ id }) => id}
+        />
+      )}
+      {showAllButton}
+      <div className="dns-heading">
+        <h2>{t('dnsNames')}</h2>
+      </div>
+      {!(records && names) && <Loading />}
+      {names?.length === 0 && <p className="quiet">{t('dnsNoNames')}</p>}
+      {names && first && (
+        <List
+          label={t('dnsNames')}
+          className="dns-list"
+          rows={names}
+          columns={columnsFor(linkToAddress, [])}
+          keyOf={({ allocation_id: id }) => id}
+        />
+      )}
+      <div ref={endMarker} className="list-end" />
+    </SummaryPage>
+  )
+}
+
+const columnsFor = <Row extends { readonly type: string; readonly data: string }>(
+  name: (row: Row) => ReactNode,
+  more: readonly Column<Row>[],
+): Column<Row>[] => [
+  { title: t('name'), cell: name },
+  { title: t('type'), cellClass: 'quiet', cell: ({ type }) => type },
+  { title: t('dnsData'), cellClass: 'mono', cell: ({ data }) => data },
+  ...more,
+]
+
+const linkToAddress = ({ name, network_id: network, ip }: Api.PublishedName): ReactNode => (
+  <Link to={`networks/${network}?a=${ip}`} className="row-link">
+    {name}
+  </Link>
+)
+
+const deleteColumn = (): Column<DnsRecord> => ({
+  title: t('delete'),
+  cellClass: 'right deed',
+  cell: record => (
+    <ActionButton variant="subtle" work={() => deleteRecord(record)}>
+      {t('delete')}
+      <span className="unseen">{` ${record.name} ${record.type} ${record.data}`}</span>
+    </ActionButton>
+  ),
+})

@@ -1,0 +1,152 @@
+// The forms that add and edit a zone. A name and networks suffice, so the rest is folded away.
+import { type ReactNode, useState } from 'react'
+import { numberOrText } from '../look/Form'
+import { t } from '../look/i18n'
+import { navigate } from '../look/route'
+import { useVrfs } from '../networks/choices'
+import { Confirm } from '../parts/Confirm'
+import { CheckboxField, Field, type FieldReader, Form, SelectField } from '../parts/Form'
+import { Panel } from '../parts/Page'
+import { changeZone, createZone, deleteZone, pageOf, type Zone, type ZoneFields } from './zones'
+
+const mono = { input: 'mono' }
+
+export function NewZone(): ReactNode {
+  const vrfs = useVrfs()
+  const close = (): void => navigate('dns')
+  const create = async (readField: FieldReader): Promise<void> => {
+    const [vrf, reverse] = [readField('vrf') || undefined, readField('reverse') !== '']
+    const zone = await createZone({ name: readField('name'), vrf, reverse, ...fieldsOf(readField) })
+    navigate(pageOf(zone.name))
+  }
+  return (
+    <Panel title={t('dnsNewZone')} onClose={close}>
+      <Form button={t('create')} onCancel={close} send={create}>
+        <Field name="name" label={t('name')} placeholder="lab.example" autoFocus required />
+        {vrfs.length > 1 && (
+          <SelectField
+            name="vrf"
+            label={t('vrf')}
+            defaultValue="default"
+            options={vrfs.map(({ name }) => [name, name])}
+          />
+        )}
+        <Settings />
+      </Form>
+    </Panel>
+  )
+}
+
+type EditProps = { readonly zone: Zone; readonly onClose: () => void }
+
+export function EditZone({ zone, onClose }: EditProps): ReactNode {
+  const [before] = useState(zone)
+  const save = async (readField: FieldReader): Promise<void> => {
+    await changeZone(before, fieldsOf(readField, before))
+    onClose()
+  }
+  return (
+    <Panel title={zone.name} onClose={onClose}>
+      <Form button={t('save')} onCancel={onClose} send={save}>
+        <Settings zone={before} />
+      </Form>
+      {zone.record_count > 0 ? (
+        <p className="quiet">{t('dnsDeleteRecordsFirst')}</p>
+      ) : (
+        <Confirm
+          button={t('dnsDeleteZone')}
+          consequence={t('goesWithZone', { name: zone.name })}
+          send={async () => {
+            await deleteZone(zone)
+            navigate('dns')
+          }}
+        />
+      )}
+    </Panel>
+  )
+}
+
+function Settings({ zone }: { readonly zone?: Zone }): ReactNode {
+  return (
+    <>
+      {!zone?.is_reverse && (
+        <Field
+          name="networks"
+          label={t('networks')}
+          description={t('dnsNetworksHint')}
+          placeholder="10.0.0.0/24, 2001:db8::/64"
+          defaultValue={zone?.networks.join(', ')}
+          classNames={mono}
+        />
+      )}
+      {!zone && <CheckboxField name="reverse" label={t('dnsAddReverse')} />}
+      <details className="dns-more" open={zone?.is_reverse} ref={openIfWrong}>
+        <summary>{t('dnsMore')}</summary>
+        <div className="edit">
+          <Field
+            name="ttl"
+            label={t('dnsTtl')}
+            placeholder="60"
+            inputMode="numeric"
+            defaultValue={zone?.ttl}
+            required={zone !== undefined}
+          />
+          <Field
+            name="ns"
+            label={t('dnsNameServers')}
+            placeholder="localhost"
+            defaultValue={zone?.ns.join(', ')}
+            required={zone !== undefined}
+          />
+          <Field
+            name="contact"
+            label={t('dnsContact')}
+            placeholder="hostmaster.lab.example"
+            defaultValue={zone?.contact}
+            required={zone !== undefined}
+          />
+          <Field
+            name="secondaries"
+            label={t('dnsSecondaries')}
+            placeholder="10.0.0.5, 10.0.0.6:5300"
+            defaultValue={zone?.secondaries.join(', ')}
+            classNames={mono}
+          />
+          <Field name="tsig" label={t('dnsKeyName')} defaultValue={zone?.tsig_key ?? ''} />
+          <Field
+            name="secret"
+            label={t('dnsKeySecret')}
+            type="password"
+            autoComplete="new-password"
+            placeholder={zone?.tsig_key ? t('unchanged') : ''}
+          />
+        </div>
+      </details>
+    </>
+  )
+}
+
+/** A refused value must not stay folded away. */
+function openIfWrong(details: HTMLDetailsElement): () => void {
+  const observer = new MutationObserver(() => {
+    if (details.querySelector('[aria-invalid="true"]')) details.open = true
+  })
+  observer.observe(details, { subtree: true, attributeFilter: ['aria-invalid'] })
+  return () => observer.disconnect()
+}
+
+/** Leaves out what the node has a default for, and a key that stays. */
+function fieldsOf(readField: FieldReader, before?: Zone): ZoneFields {
+  const listIn = (name: string): string[] => readField(name).match(/[^,，\s]+/g) ?? []
+  const [ttl, contact] = [readField('ttl'), readField('contact')]
+  const [name, secret] = [readField('tsig'), readField('secret')]
+  const keepsKey = secret === '' && name === (before?.tsig_key ?? '')
+  return {
+    networks: listIn('networks'),
+    secondaries: listIn('secondaries'),
+    ...(ttl && { ttl: numberOrText(ttl) }),
+    ...(readField('ns') && { ns: listIn('ns') }),
+    ...(contact && { contact }),
+    ...(!keepsKey && { tsig: name || secret ? { name, secret } : null }),
+  }
+}

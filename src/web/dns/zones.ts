@@ -1,0 +1,79 @@
+// DNS zones and records, and the calls that change them, with undo.
+import { call } from '../api/call'
+import { queryClient } from '../api/client'
+import type { Api } from '../api/types'
+import { t } from '../look/i18n'
+import { showNotice } from '../look/Notice'
+import { liveQueryKey, useData } from '../parts/useData'
+
+export type Zone = Api.Zone
+export type DnsRecord = Api.DnsRecord
+/** As typed: the node checks the values. */
+export type ZoneFields = { readonly [field: string]: unknown }
+type RecordFields = { readonly name: string; readonly type: string; readonly data: string }
+
+const PATH = 'api/v1/zones'
+export const zonesKey = liveQueryKey('zones')
+export const pathOf = (zone: string): string => `${PATH}/${encodeURIComponent(zone)}`
+export const pageOf = (zone: string): string => `dns/zones/${encodeURIComponent(zone)}`
+
+export const useZones = (): Api.ZoneList | undefined => useData(zonesKey, PATH)
+
+async function refresh(): Promise<void> {
+  // The list first, so that a deleted zone's page does not ask for its records once more.
+  await queryClient.invalidateQueries({ queryKey: zonesKey, exact: true })
+  await queryClient.invalidateQueries({ queryKey: [...zonesKey, 'rows'] })
+}
+
+async function report(text: string, undo?: () => Promise<unknown>): Promise<void> {
+  showNotice(text, undo && (() => undo().then(refresh)))
+  await refresh()
+}
+
+export async function createZone(fields: ZoneFields): Promise<Zone> {
+  const zone = await call<Zone>('POST', PATH, fields)
+  const names = [zone.name, ...(zone.reverse_zones ?? [])]
+  await report(t('itemCreated', { name: names.join(', ') }), async () => {
+    for (const name of names) await call('DELETE', pathOf(name))
+  })
+  return zone
+}
+
+/** Sends only what differs from `before`, so that saving does not revert other users' changes. */
+export async function changeZone(before: Zone, fields: ZoneFields): Promise<void> {
+  const old: ZoneFields = before
+  const names = Object.keys(fields).filter(
+    name => JSON.stringify(fields[name]) !== JSON.stringify(old[name]),
+  )
+  if (names.length === 0) return
+  const send = (values: ZoneFields) =>
+    call('PATCH', pathOf(before.name), Object.fromEntries(names.map(name => [name, values[name]])))
+  await send(fields)
+  // The former key's secret cannot be read back.
+  const undo = names.includes('tsig') ? undefined : () => send(old)
+  await report(t('itemSaved', { name: before.name }), undo)
+}
+
+export async function deleteZone({ name }: Zone): Promise<void> {
+  await call('DELETE', pathOf(name))
+  await report(t('itemDeleted', { name }))
+}
+
+const postRecord = (zone: string, fields: RecordFields): Promise<DnsRecord> =>
+  call('POST', `${pathOf(zone)}/records`, fields)
+const dropRecord = ({ zone, id }: DnsRecord): Promise<void> =>
+  call('DELETE', `${pathOf(zone)}/records/${id}`)
+const titleOf = ({ name, type }: DnsRecord): string => `${name} ${type}`
+
+export async function createRecord(zone: string, fields: RecordFields): Promise<void> {
+  const record = await postRecord(zone, fields)
+  await report(t('itemCreated', { name: titleOf(record) }), () => dropRecord(record))
+}
+
+export async function deleteRecord(record: DnsRecord): Promise<void> {
+  const { zone, name, type, data } = record
+  await dropRecord(record)
+  await report(t('itemDeleted', { name: titleOf(record) }), () =>
+    postRecord(zone, { name, type, data }),
+  )
+}
