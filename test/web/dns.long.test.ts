@@ -163,7 +163,7 @@ t.test('DNS in the console', { skip: noBrowser }, async t => {
       route.fulfill({ json: { ...list, listening: ['[::1]:5300'] } }),
     )
     await visit('dns/zones/lab.example')
-    await page.getByText('dig @::1 -p 5300 db.lab.example A').waitFor()
+    await page.getByText('dig @::1 -p 5300 web-1.lab.example A').waitFor()
     t.strictSame(endpoints.missingIn((await world.get('openapi.json')) as never), [])
   })
 })

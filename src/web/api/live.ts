@@ -37,14 +37,18 @@ export function subscribeToChanges(): () => void {
   const refreshTree = new CoalescedTask(() =>
     queryClient.invalidateQueries({ queryKey: ['networks'] }),
   )
+  const refreshDns = new CoalescedTask(async () => {
+    await queryClient.invalidateQueries({ queryKey: ['records'] })
+    // They show their full names.
+    await queryClient.invalidateQueries({ queryKey: ['addresses'] })
+  })
 
   const onChange = ({ action, before, after }: Change): void => {
     for (const entity of [before, after]) {
       if (typeof entity?.network_id === 'string') networks.add(entity.network_id)
       if (typeof entity?.ip === 'string') addresses.add(entity.ip)
     }
-    // Zones decide the full names that addresses show.
-    if (action.startsWith('zone_')) void queryClient.invalidateQueries({ queryKey: ['addresses'] })
+    if (/^(zone|record)_/.test(action)) refreshDns.schedule(BATCH_MS)
     refresh.schedule(BATCH_MS)
     refreshTree.schedule(/^(network|vrf)_/.test(action) ? BATCH_MS : TREE_DELAY_MS)
   }
@@ -72,6 +76,7 @@ export function subscribeToChanges(): () => void {
     clearTimeout(timer)
     refresh.stop()
     refreshTree.stop()
+    refreshDns.stop()
   }
 }
 

@@ -11,13 +11,13 @@ import { Loading } from '../look/Loading'
 import { ActionButton } from '../parts/ActionButton'
 import { type Column, List } from '../parts/List'
 import { SummaryPage } from '../parts/Page'
-import { useWholeList } from '../parts/useData'
+import { useData } from '../parts/useData'
 import { useLongList } from '../parts/useLongList'
 import { useTruncated } from '../parts/useTruncated'
 import { NewRecord } from './NewRecord'
 import { ServerNote } from './ServerNote'
 import { EditZone } from './ZonePanel'
-import { type DnsRecord, deleteRecord, pathOf, type Zone, zonesKey } from './zones'
+import { type DnsRecord, deleteRecord, pathOf, recordsKey, type Zone, zonesKey } from './zones'
 
 const RECORDS_SHOWN = 50
 
@@ -27,13 +27,9 @@ export function ZonePage({ zone, listening }: Props): ReactNode {
   const [mayEdit, mayManage] = [useHasPermission('update'), useMay('manage', { zone: zone.name })]
   const [task, setTask] = useState<'edit' | 'record'>()
   const endMarker = useRef<HTMLDivElement>(null)
-  const [key, path] = [[...zonesKey, 'rows', zone.id], pathOf(zone.name)]
-  const records = useWholeList<DnsRecord>([...key, 'records'], `${path}/records?limit=1000`)
-  const names = useLongList<Api.PublishedName[]>(
-    [...key, 'names'],
-    `${path}/names`,
-    endMarker,
-  )?.flat()
+  const [namesKey, path] = [[...zonesKey, zone.id], pathOf(zone.name)]
+  const records = useData<DnsRecord[]>([...recordsKey, zone.id], `${path}/records`)
+  const names = useLongList<Api.PublishedName[]>(namesKey, `${path}/names`, endMarker)?.flat()
   const [shown, showAllButton] = useTruncated(records ?? [], RECORDS_SHOWN)
   const close = (): void => setTask(undefined)
   const [first] = names ?? []

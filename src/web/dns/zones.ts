@@ -14,6 +14,8 @@ type RecordFields = { readonly name: string; readonly type: string; readonly dat
 
 const PATH = 'api/v1/zones'
 export const zonesKey = liveQueryKey('zones')
+/** A long list, so live updates read it again only when a zone or a record has changed. */
+export const recordsKey = ['records']
 export const pathOf = (zone: string): string => `${PATH}/${encodeURIComponent(zone)}`
 export const pageOf = (zone: string): string => `dns/zones/${encodeURIComponent(zone)}`
 
@@ -22,7 +24,7 @@ export const useZones = (): Api.ZoneList | undefined => useData(zonesKey, PATH)
 async function refresh(): Promise<void> {
   // The list first, so that a deleted zone's page does not ask for its records once more.
   await queryClient.invalidateQueries({ queryKey: zonesKey, exact: true })
-  await queryClient.invalidateQueries({ queryKey: [...zonesKey, 'rows'] })
+  await queryClient.invalidateQueries({ queryKey: recordsKey })
 }
 
 async function report(text: string, undo?: () => Promise<unknown>): Promise<void> {
@@ -31,7 +33,7 @@ async function report(text: string, undo?: () => Promise<unknown>): Promise<void
 }
 
 export async function createZone(fields: ZoneFields): Promise<Zone> {
-  const zone = await call<Zone>('POST', PATH, fields)
+  const zone = await call<Api.MadeZone>('POST', PATH, fields)
   const names = [zone.name, ...(zone.reverse_zones ?? [])]
   await report(t('itemCreated', { name: names.join(', ') }), async () => {
     for (const name of names) await call('DELETE', pathOf(name))
