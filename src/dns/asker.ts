@@ -2,6 +2,8 @@
 
 export type Asker = {
   readonly address: string
+  /** What signing adds to each message, if the question was signed. */
+  readonly signatureBytes?: number
   /**
    * Sends one of several messages; null over UDP. Resolves once it is written, and not in this event loop turn.
    * @throws when the connection is gone

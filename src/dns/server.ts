@@ -7,6 +7,9 @@ import { allowList } from './allow-list.js'
 import { type Asker, type DropReason, dropReasons, type Receiver } from './asker.js'
 import { resolve } from './resolve.js'
 import { listenTcp } from './tcp.js'
+import { isSigned } from './transfer/authenticate.js'
+import { Notifier } from './transfer/notifier.js'
+import { Transfers, transferKinds } from './transfer/transfers.js'
 import { listenUdp } from './udp.js'
 import {
   encodeReply,
@@ -41,6 +44,8 @@ export class DnsServer implements Receiver {
   readonly #closers: (() => void)[] = []
   readonly #answered: Map<string, number>
   readonly #dropped: Map<string, number>
+  readonly #transferred: Map<string, number>
+  #transfers: Transfers | null = null
   #queue: ReadQueue<Question> | null = null
   #hasLoggedBug = false
 
@@ -58,6 +63,8 @@ export class DnsServer implements Receiver {
     this.#answered = counter('ipam_dns_answers_total', 'DNS answers', 'rcode', Object.keys(rcodes))
     const dropped = 'DNS packets and connections that got no answer'
     this.#dropped = counter('ipam_dns_dropped_total', dropped, 'reason', dropReasons)
+    const transfers = 'Requests for AXFR and IXFR'
+    this.#transferred = counter('ipam_dns_transfers_total', transfers, 'kind', transferKinds)
     addGauge(registry, 'ipam_dns_cut_off', '1 while DNS answers without a majority', () =>
       Number(this.#queue?.isCutOff ?? false),
     )
@@ -77,6 +84,18 @@ export class DnsServer implements Receiver {
   }
 
   serve(service: Service): void {
+    const dependencies = { service, log: this.#log }
+    const count = (kind: string): void => increment(this.#transferred, kind)
+    const transfers = new Transfers({ ...dependencies, count })
+    const notifier = new Notifier(
+      this.#options.listen.map(({ host }) => host),
+      dependencies,
+    )
+    this.#closers.push(
+      () => transfers.close(),
+      () => notifier.close(),
+    )
+    this.#transfers = transfers
     this.#queue = new ReadQueue(service, QUEUE, (question, reading) =>
       this.#handle(question, reading),
     )
@@ -102,10 +121,17 @@ export class DnsServer implements Receiver {
     asker.finish(null)
   }
 
-  #handle({ bytes, asker }: Question, reading: Reading): void {
-    const query = readQuery(bytes)
+  #handle(question: Question, reading: Reading): void {
+    const query = readQuery(question.bytes)
+    let { asker } = question
     try {
-      this.#send(query, asker, this.#replyTo(query, reading))
+      const { view } = reading
+      const signed =
+        view && isSigned(query) ? this.#transfers?.authenticate(query, asker, view) : null
+      asker = signed?.asker ?? asker
+      const reply = signed?.fault ? { rcode: signed.fault } : this.#replyTo(query, asker, reading)
+      if (reply instanceof Promise) void reply.then(last => this.#send(query, asker, last))
+      else this.#send(query, asker, reply)
     } catch (error) {
       // Anybody may ask, so a question that meets a bug must neither end the node nor fill its log.
       const level = this.#hasLoggedBug ? 'debug' : 'error'
@@ -115,7 +141,7 @@ export class DnsServer implements Receiver {
     }
   }
 
-  #replyTo(query: Query, { view, cutOffMs }: Reading): Reply {
+  #replyTo(query: Query, asker: Asker, { view, cutOffMs }: Reading): Reply | Promise<Reply> {
     if (query.fault !== null) return { rcode: query.fault }
     const isStale = cutOffMs !== null
     if (view === null || (isStale && cutOffMs >= this.#options.staleForMs))
@@ -124,13 +150,14 @@ export class DnsServer implements Receiver {
     const zone = reads.zones().longestFor(query.name)
     if (zone === null) return { rcode: 'REFUSED' }
     if (isStale && NEVER_STALE.includes(query.type)) return { rcode: 'SERVFAIL' }
-    if (query.type === 'AXFR' || query.type === 'IXFR') return { rcode: 'REFUSED' }
+    if (query.type === 'AXFR' || query.type === 'IXFR')
+      return this.#transfers?.answer(query, asker, zone) ?? { rcode: 'SERVFAIL' }
     return resolve(query, { reads, zone, isStale })
   }
 
   #send(query: Query, asker: Asker, reply: Reply): void {
     const bytesMax = asker.stream === null ? udpBytesMax(query) : MESSAGE_BYTES_MAX
-    asker.finish(encodeReply(query, reply, bytesMax))
+    asker.finish(encodeReply(query, reply, bytesMax - (asker.signatureBytes ?? 0)))
     increment(this.#answered, reply.rcode)
   }
 }

@@ -50,7 +50,14 @@ export {
   type Surroundings,
   systemDiskSpace,
 } from '../store/index.js'
-export { type Access, type Caller, type Client, type Consistency, LINEARIZABLE } from './access.js'
+export {
+  type Access,
+  AS_IT_IS,
+  type Caller,
+  type Client,
+  type Consistency,
+  LINEARIZABLE,
+} from './access.js'
 export {
   allocationAt,
   freeRangesOf,
@@ -93,7 +100,7 @@ export type {
 } from './ports.js'
 export { refusedSignIn } from './provider-sign-in.js'
 export { rateLimitAddress } from './rate-limit-address.js'
-export { type Reading, ReadQueue } from './read-queue.js'
+export { NOBODY, type Reading, ReadQueue } from './read-queue.js'
 export {
   expectResult,
   Refused,

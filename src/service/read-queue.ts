@@ -22,7 +22,8 @@ export type ReadQueueOptions = {
 const SLICE_MS = 2
 /** Between the reads of a node that is cut off, as some fail at once. */
 const RETRY_MS = 50
-const NOBODY = { address: null, userAgent: null, onGone: () => () => {} }
+/** The client of reads that serve no single request. */
+export const NOBODY = { address: null, userAgent: null, onGone: () => () => {} }
 
 export class ReadQueue<Request> {
   readonly #access: Access

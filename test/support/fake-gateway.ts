@@ -286,6 +286,9 @@ export class FakeGateway implements GatewayView {
       misplacedClaims: () => {
         throw new Error('the search for misplaced claims is tested on a real store')
       },
+      zone: () => {
+        throw new Error('zone transfers are tested on a real store')
+      },
       blocks: (networkId, signal) => slicesWithTotal(this.#blocks(networkId), signal, beforeSlice),
       numbers: (poolId, signal) => slicesWithTotal(this.#numbers(poolId), signal, beforeSlice),
       pools: signal => slices(this.ledger.poolNetworks(), signal, beforeSlice),

@@ -91,6 +91,7 @@ function scopedScans(scans: Scans, reads: Reads, sight: Sight): Scans {
     pools: signal => paged(reads.poolPage, ({ pool }) => pool?.id ?? 0, signal),
     numberPools: (kinds, signal) => paged(page => reads.numberPoolPage(kinds, page), byId, signal),
     misplacedClaims: closed(sight),
+    zone: closed(sight),
     stateHash: closed(sight),
   }
 }

@@ -10,6 +10,7 @@ import type { AllocationFilter } from '../reads.js'
 import type { ScanRow, ScanSource } from './scan-source.js'
 import type { CountedSlice, Scans } from './scans.js'
 import type { StateHash } from './state-hash.js'
+import type { ZonePart } from './zone-parts.js'
 
 export abstract class BaseScans implements Scans {
   networks(vrfId: number, signal: AbortSignal): AsyncIterable<readonly Network[]> {
@@ -41,6 +42,10 @@ export abstract class BaseScans implements Scans {
     signal: AbortSignal,
   ): AsyncIterable<readonly NumberPool[]> {
     return this.pages<NumberPool>({ table: 'number-pools', kinds }, signal)
+  }
+
+  async *zone(zoneId: number, signal: AbortSignal): AsyncIterable<ZonePart> {
+    for await (const parts of this.pages<ZonePart>({ table: 'zone', zoneId }, signal)) yield* parts
   }
 
   abstract stateHash(signal: AbortSignal): Promise<StateHash>

@@ -4,6 +4,7 @@ import type { Database } from '../open.js'
 import { PageQueries } from '../page-queries.js'
 import type { PageRequest } from '../reads.js'
 import { readMisplacedClaims } from '../tables/misplaced-claims.js'
+import { type ZonePart, zoneParts } from './zone-parts.js'
 
 export class ScanQueries extends PageQueries {
   readonly #db: Database
@@ -15,5 +16,9 @@ export class ScanQueries extends PageQueries {
 
   misplacedClaims(page: PageRequest): Allocation[] {
     return readMisplacedClaims(this.#db, page)
+  }
+
+  zoneParts(zoneId: number, limit: number): Generator<ZonePart, void> {
+    return zoneParts(this.#db, zoneId, limit)
   }
 }

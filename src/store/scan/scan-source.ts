@@ -9,8 +9,9 @@ import type {
 import { assert, unreachable } from '../../lib/index.js'
 import type { AllocationFilter, PageRequest } from '../reads.js'
 import type { ScanQueries } from './scan-queries.js'
+import type { ZonePart } from './zone-parts.js'
 
-export type ScanSource =
+type RowSource =
   | { readonly table: 'networks'; readonly vrfId: number }
   | { readonly table: 'allocations'; readonly filter: AllocationFilter }
   | { readonly table: 'misplaced-claims' }
@@ -19,13 +20,23 @@ export type ScanSource =
   | { readonly table: 'number-pools'; readonly kinds: readonly NumberKind[] }
   | { readonly table: 'numbers'; readonly poolId: number }
 
-export type ScanRow = Network | Allocation | NumberPool | NumberClaim
+export type ScanSource = RowSource | { readonly table: 'zone'; readonly zoneId: number }
+
+type Row = Network | Allocation | NumberPool | NumberClaim
+export type ScanRow = Row | ZonePart
 export type ScanPage = readonly ScanRow[]
 
 const PAGE_ROWS = 500
 
 /** @returns a function that returns the next page on each call, and an empty page at the end */
 export function pageReader(pages: ScanQueries, source: ScanSource): () => ScanPage {
+  if (source.table === 'zone') {
+    const parts = pages.zoneParts(source.zoneId, PAGE_ROWS)
+    return () => {
+      const { done, value } = parts.next()
+      return done ? [] : [value]
+    }
+  }
   let afterId = 0
   return () => {
     const page = readPage(pages, source, { afterId, limit: PAGE_ROWS })
@@ -41,7 +52,7 @@ export function countRows(pages: ScanQueries, source: ScanSource): number | null
   return source.table === 'numbers' ? pages.numberCount(source.poolId) : null
 }
 
-function readPage(pages: ScanQueries, source: ScanSource, page: PageRequest): ScanPage {
+function readPage(pages: ScanQueries, source: RowSource, page: PageRequest): Row[] {
   switch (source.table) {
     case 'networks':
       return pages.networks(source.vrfId, page)
@@ -63,7 +74,7 @@ function readPage(pages: ScanQueries, source: ScanSource, page: PageRequest): Sc
 }
 
 /** Pools and blocks are paged by pool id and block id rather than row id. */
-function positionOf({ table }: ScanSource, row: ScanRow): number {
+function positionOf({ table }: RowSource, row: Row): number {
   if (table === 'pools') {
     const pool = (row as Network).pool
     assert(pool !== null, 'a page of pools has networks with a pool')

@@ -7,6 +7,7 @@ import type {
   NumberPool,
 } from '../../ledger/index.js'
 import type { AllocationFilter } from '../reads.js'
+import type { ZonePart } from './zone-parts.js'
 
 /** A slice of a list, with the whole list's row count. All slices come from one transaction. */
 export type CountedSlice<Row> = { readonly total: number; readonly rows: readonly Row[] }
@@ -24,6 +25,8 @@ export interface Scans {
     kinds: readonly NumberKind[],
     signal: AbortSignal,
   ): AsyncIterable<readonly NumberPool[]>
+  /** What a DNS zone publishes; nothing if there is no such zone. */
+  zone(zoneId: number, signal: AbortSignal): AsyncIterable<ZonePart>
   /** SHA-256 over all replicated tables at one applied index. */
   stateHash(signal: AbortSignal): Promise<{ readonly appliedIndex: number; readonly hash: string }>
 }

@@ -1,0 +1,111 @@
+// Signs and verifies messages with a shared key: TSIG with HMAC-SHA256 (RFC 8945).
+import { createHmac, timingSafeEqual } from 'node:crypto'
+import {
+  appendTsig,
+  bytesOf,
+  CLASS_AND_TTL,
+  type Signed,
+  sized,
+  type Tsig,
+  timersOf,
+  wireName,
+} from './tsig-record.js'
+
+export type TsigKey = { readonly name: string; readonly secret: Buffer }
+/** Gives the message with its TSIG record. Call it for each message of an answer, in order. */
+export type Sign = (message: Buffer) => Buffer
+
+/** The codes in the record. The header says NOTAUTH for all of them. */
+const errors = { BADSIG: 16, BADKEY: 17, BADTIME: 18, BADTRUNC: 22 } as const
+export type TsigError = keyof typeof errors
+
+const ALGORITHM = wireName('hmac-sha256')
+const MAC_BYTES = 32
+/** How far the two clocks may differ. */
+const FUDGE_SECONDS = 300
+const NOTHING = Buffer.alloc(0)
+
+/** Whether the MAC has a size that its algorithm cannot have, which is a FORMERR (§5.2.2.1). */
+export function hasImpossibleMac({ algorithm, mac }: Tsig): boolean {
+  return algorithm.equals(ALGORITHM) && (mac.length > MAC_BYTES || mac.length < MAC_BYTES / 2)
+}
+
+/**
+ * Checks in the order of §5.2.
+ * @param requestMac if the message is an answer, the MAC of its request
+ */
+export function tsigErrorOf(
+  signed: Signed,
+  key: TsigKey | null,
+  nowMs: number,
+  requestMac: Buffer | null = null,
+): TsigError | null {
+  const { keyName, algorithm, mac, unsigned } = signed
+  if (key === null || !keyName.equals(wireName(key.name)) || !algorithm.equals(ALGORITHM))
+    return 'BADKEY'
+  const expected = macOf(key, requestMac, unsigned, variablesOf(signed)).subarray(0, mac.length)
+  if (hasImpossibleMac(signed) || !timingSafeEqual(mac, expected)) return 'BADSIG'
+  const differenceSeconds = Math.abs(secondsOf(nowMs) - signed.signedSeconds)
+  if (differenceSeconds > Math.min(signed.fudgeSeconds, FUDGE_SECONDS)) return 'BADTIME'
+  return mac.length < MAC_BYTES ? 'BADTRUNC' : null
+}
+
+/** `mac` is needed to verify the answer. */
+export function signRequest(
+  message: Buffer,
+  key: TsigKey,
+  nowMs: number,
+): { readonly message: Buffer; readonly mac: Buffer } {
+  const tsig = newTsig(key, nowMs)
+  const mac = macOf(key, null, message, variablesOf(tsig))
+  return { message: appendTsig(message, { ...tsig, mac }), mac }
+}
+
+/** Each MAC covers the one before it, so that no message of a transfer can be left out (§5.3.1). */
+export function answerSigner(request: Signed, key: TsigKey, nowMs: () => number): Sign {
+  let mac = request.mac
+  return message => {
+    const tsig = newTsig(key, nowMs())
+    mac = macOf(key, mac, message, mac === request.mac ? variablesOf(tsig) : timersOf(tsig))
+    return appendTsig(message, { ...tsig, mac })
+  }
+}
+
+/** Adds the record that names the error. It is signed only if the request's MAC was right (§5.3.2). */
+export function errorSigner(
+  request: Signed,
+  key: TsigKey | null,
+  error: TsigError,
+  nowMs: number,
+): Sign {
+  // The time stays the asker's, so that it can verify the answer whatever its clock says.
+  const other = error === 'BADTIME' ? bytesOf(secondsOf(nowMs), 6) : NOTHING
+  const tsig = { ...request, error: errors[error], other }
+  const isSigned = key !== null && error !== 'BADKEY' && error !== 'BADSIG'
+  return message => {
+    const mac = isSigned ? macOf(key, request.mac, message, variablesOf(tsig)) : NOTHING
+    return appendTsig(message, { ...tsig, mac })
+  }
+}
+
+function newTsig({ name }: TsigKey, nowMs: number): Tsig {
+  const timers = { signedSeconds: secondsOf(nowMs), fudgeSeconds: FUDGE_SECONDS }
+  const empty = { mac: NOTHING, error: 0, other: NOTHING }
+  return { keyName: wireName(name), algorithm: ALGORITHM, ...timers, ...empty }
+}
+
+function variablesOf(tsig: Tsig): Buffer {
+  const { keyName, algorithm, error, other } = tsig
+  const rest = [timersOf(tsig), bytesOf(error, 2), sized(other)]
+  return Buffer.concat([keyName, CLASS_AND_TTL, algorithm, ...rest])
+}
+
+function macOf(key: TsigKey, previous: Buffer | null, message: Buffer, variables: Buffer): Buffer {
+  const hmac = createHmac('sha256', key.secret)
+  if (previous !== null) hmac.update(sized(previous))
+  return hmac.update(message).update(variables).digest()
+}
+
+function secondsOf(timeMs: number): number {
+  return Math.floor(timeMs / 1000)
+}
