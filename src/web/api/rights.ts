@@ -51,7 +51,7 @@ export function useMayManageAll(place: Place): boolean {
 export function useChangeable(ids: readonly string[]): readonly string[] {
   const session = useSession()
   const mayChangeAll = hasPermission(session, 'update')
-  const isAsked = !mayChangeAll && ids.length > 0 && grantsAt(session, 'allocate').length > 0
+  const isAsked = !mayChangeAll && ids.length > 0 && may(session, 'allocate')
   const { data } = useQuery({
     queryKey: ['changeable', isAsked && ids],
     queryFn: async ({ signal }) => {

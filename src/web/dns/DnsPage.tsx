@@ -48,6 +48,7 @@ export function DnsPage({ subpath }: PageProps): ReactNode {
       {zones.length > 0 && (
         <List
           label={t('dnsZones')}
+          className="dns-zones"
           rows={forwardFirst}
           columns={columnsFor(zones)}
           keyOf={({ id }) => id}
@@ -76,11 +77,17 @@ const columnsFor = (zones: readonly Zone[]): Column<Zone>[] => [
       ),
   },
   ...(zones.some(({ vrf }) => vrf !== 'default')
-    ? [{ title: t('vrf'), cellClass: 'quiet titled', cell: ({ vrf }: Zone) => vrf }]
+    ? [
+        {
+          title: t('vrf'),
+          cellClass: 'quiet titled',
+          cell: ({ vrf }: Zone) => vrf !== 'default' && vrf,
+        },
+      ]
     : []),
   {
     title: t('dnsRecords'),
     cellClass: 'right num',
-    cell: ({ record_count: count }) => formatCount(count),
+    cell: ({ record_count: count }) => count > 0 && formatCount(count),
   },
 ]

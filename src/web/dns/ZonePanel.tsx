@@ -5,10 +5,18 @@ import { t } from '../look/i18n'
 import { navigate } from '../look/route'
 import { useVrfs } from '../networks/choices'
 import { Confirm } from '../parts/Confirm'
-import { CheckboxField, Field, type FieldReader, Form, SelectField } from '../parts/Form'
+import {
+  CheckboxField,
+  Field,
+  type FieldReader,
+  Form,
+  LinesField,
+  SelectField,
+} from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { changeZone, createZone, deleteZone, pageOf, type Zone, type ZoneFields } from './zones'
 
+const NETWORK_LINES_MAX = 10
 const mono = { input: 'mono' }
 
 export function NewZone(): ReactNode {
@@ -22,7 +30,14 @@ export function NewZone(): ReactNode {
   return (
     <Panel title={t('dnsNewZone')} onClose={close}>
       <Form button={t('create')} onCancel={close} send={create}>
-        <Field name="name" label={t('name')} placeholder="lab.example" autoFocus required />
+        <Field
+          name="name"
+          label={t('name')}
+          description={t('dnsZoneNameHint')}
+          placeholder="lab.example"
+          autoFocus
+          required
+        />
         {vrfs.length > 1 && (
           <SelectField
             name="vrf"
@@ -70,12 +85,13 @@ function Settings({ zone }: { readonly zone?: Zone }): ReactNode {
   return (
     <>
       {!zone?.is_reverse && (
-        <Field
+        <LinesField
           name="networks"
+          rows={Math.min(2 + (zone?.networks.length ?? 0), NETWORK_LINES_MAX)}
           label={t('networks')}
           description={t('dnsNetworksHint')}
-          placeholder="10.0.0.0/24, 2001:db8::/64"
-          defaultValue={zone?.networks.join(', ')}
+          placeholder={'10.0.0.0/24\n2001:db8::/64'}
+          defaultValue={zone?.networks.join('\n')}
           classNames={mono}
         />
       )}
@@ -114,7 +130,7 @@ function Settings({ zone }: { readonly zone?: Zone }): ReactNode {
           />
           <Field name="tsig" label={t('dnsKeyName')} defaultValue={zone?.tsig_key ?? ''} />
           <Field
-            name="secret"
+            name="tsig.secret"
             label={t('dnsKeySecret')}
             type="password"
             autoComplete="new-password"
@@ -139,7 +155,7 @@ function openIfWrong(details: HTMLDetailsElement): () => void {
 function fieldsOf(readField: FieldReader, before?: Zone): ZoneFields {
   const listIn = (name: string): string[] => readField(name).match(/[^,，\s]+/g) ?? []
   const [ttl, contact] = [readField('ttl'), readField('contact')]
-  const [name, secret] = [readField('tsig'), readField('secret')]
+  const [name, secret] = [readField('tsig'), readField('tsig.secret')]
   const keepsKey = secret === '' && name === (before?.tsig_key ?? '')
   return {
     networks: listIn('networks'),

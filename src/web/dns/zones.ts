@@ -74,8 +74,10 @@ export async function createRecord(zone: string, fields: RecordFields): Promise<
 
 export async function deleteRecord(record: DnsRecord): Promise<void> {
   const { zone, name, type, data } = record
+  // Without a final dot, a target of one label would be read as lying in the zone.
+  const dot = /CNAME|MX|SRV/.test(type) && !data.endsWith('.') ? '.' : ''
   await dropRecord(record)
   await report(t('itemDeleted', { name: titleOf(record) }), () =>
-    postRecord(zone, { name, type, data }),
+    postRecord(zone, { name, type, data: data + dot }),
   )
 }

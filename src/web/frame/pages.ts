@@ -59,16 +59,16 @@ export const routes: readonly Route[] = [
     Page: lazyPage(async () => (await import('../pools/PoolsPage')).PoolsPage),
   },
   {
+    to: 'history',
+    name: 'history',
+    Page: lazyPage(async () => (await import('../history/HistoryPage')).HistoryPage),
+  },
+  {
     to: 'dns',
     name: 'dns',
     isFor: session =>
       readsAll(session) || (session?.grants.some(({ scope }) => scope.zone) ?? false),
     Page: lazyPage(async () => (await import('../dns/DnsPage')).DnsPage),
-  },
-  {
-    to: 'history',
-    name: 'history',
-    Page: lazyPage(async () => (await import('../history/HistoryPage')).HistoryPage),
   },
   {
     to: 'import',

@@ -173,7 +173,7 @@ export function nameOf(entry: Entry): string {
 export function aliasOf(entry: Entry): string {
   const { old_values: before, new_values: after } = entry
   const { hostname, assigned_to: owner, pool_name: pool, description } = after ?? before ?? {}
-  if (entry.entity_type === 'record') return `${(after ?? before)?.type} ${(after ?? before)?.data}`
+  if (entry.entity_type === 'record') return asText((after ?? before)?.type)
   const rangeName = entry.entity_type === 'range' && asText((after ?? before)?.name)
   const alias =
     rangeName || asText(hostname) || asText(owner) || asText(pool) || asText(description)

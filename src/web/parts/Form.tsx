@@ -1,5 +1,11 @@
 // A form that shows the server's error below the relevant field and keeps the user's input.
-import { Checkbox, TextInput, type TextInputProps } from '@mantine/core'
+import {
+  Checkbox,
+  Textarea,
+  type TextareaProps,
+  TextInput,
+  type TextInputProps,
+} from '@mantine/core'
 import { createContext, type FormEvent, type ReactNode, useContext, useId, useRef } from 'react'
 import { FormButtons, textOf, useSubmit } from '../look/Form'
 
@@ -69,6 +75,13 @@ export function Field({ name, ...inputProps }: FieldProps): ReactNode {
       {...inputProps}
     />
   )
+}
+
+/** A field of several lines. */
+export function LinesField(props: TextareaProps & { readonly name: string }): ReactNode {
+  const fieldError = useContext(FieldErrorContext)
+  const error = fieldError?.field === props.name && fieldError.message
+  return <Textarea error={error} spellCheck={false} {...props} />
 }
 
 type ChoiceProps = {
