@@ -66,7 +66,7 @@ export class Episode {
     this.ledger = new Ledger(this.#rows)
     this.judge = new ScopeJudge(this.#rows)
     this.reads = new SqliteReads(db, { ledger: this.ledger, state: this.#rows.state })
-    this.names = new NameJudge(this.reads)
+    this.names = new NameJudge(this.reads, this.judge)
     this.#holders = new HolderJudge(this.reads)
   }
 
@@ -102,7 +102,7 @@ export class Episode {
     if (wish.idempotency === null) checkNextFree(this.ledger, wish.command, outcome)
     Object.assign(state, { appliedIndex: revision, appliedTerm: 1, appliedTimeMs: timeMs })
     this.#holders.check(step, outcome)
-    this.names.check(step)
+    this.names.check(step, outcome)
     const stored = decodeOutcome(encodeOutcome(outcome))
     deepStrictEqual(stored, outcome, `the codec changes the outcome of ${wish.command.type}`)
     if (outcome.ok) return outcome

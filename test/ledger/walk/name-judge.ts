@@ -1,11 +1,18 @@
 // Works out what each zone publishes from all rows, sharing no code with the ledger, and judges each step by it: a
-// secondary that goes by `changed` and `floor` must miss nothing, and must not be sent for nothing.
+// secondary that goes by `changed` and `floor` must miss nothing, and must not be sent for nothing. Nor may a
+// caller get a name that is published beyond their grants.
 import { deepStrictEqual } from 'node:assert'
-import { type Allocation, formatAddress, recordsOf, type Zone } from '../../../src/ledger/index.js'
+import {
+  type Allocation,
+  formatAddress,
+  type Outcome,
+  recordsOf,
+  type Zone,
+} from '../../../src/ledger/index.js'
 import type { Reads } from '../../../src/store/index.js'
 import type { Step } from './episode.js'
 import { ALL } from './plan-checks.js'
-import { endsOf, isWithin } from './scope-judge.js'
+import { endsOf, isWithin, type ScopeJudge } from './scope-judge.js'
 
 type Line = {
   readonly zone: Zone
@@ -20,13 +27,35 @@ export class NameJudge {
   hasPublished = false
   #seen = new Map<number, Seen>()
 
-  constructor(private readonly reads: Reads) {}
+  /** The allocations with an address record. */
+  #named: { readonly claim: Allocation; readonly name: string }[] = []
+
+  constructor(
+    private readonly reads: Reads,
+    private readonly scopes: ScopeJudge,
+  ) {}
 
   /** Call after each step. @throws what is wrong */
-  check({ command, revision }: Step): void {
-    const before = this.#seen
-    this.#seen = this.#look()
+  check({ command, revision }: Step, outcome: Outcome): void {
+    const { reads } = this
+    deepStrictEqual(
+      reads.zones().all(),
+      reads.rows.zones.all(),
+      'the zones in memory are not those of the rows',
+    )
     this.hasPublished = false
+    // The episode checks that a refusal changes no row.
+    if (!outcome.ok) return
+    const [before, namedBefore] = [this.#seen, this.#named]
+    this.#named = []
+    this.#seen = this.#look()
+    for (const { claim, name } of this.#named) {
+      const owners = namedBefore.filter(one => one.name === name).map(one => one.claim)
+      // Deleting a CNAME shows the names that it hid.
+      if (claim.revision !== revision || owners.some(({ id }) => id === claim.id)) continue
+      if (owners.some(owner => this.scopes.isOutOfReach(owner)))
+        throw new Error(`${command.type} took a name from beyond the caller's grants\n  ${name}`)
+    }
     for (const [id, { zone, byHand, all }] of this.#seen) {
       const old = before.get(id)
       const hasRisen = zone.changed === revision
@@ -46,7 +75,6 @@ export class NameJudge {
   #look(): Map<number, Seen> {
     const { reads } = this
     const zones = reads.rows.zones.all()
-    deepStrictEqual(reads.zones().all(), zones, 'the zones in memory are not those of the rows')
     if (zones.length === 0) return new Map()
     const records = reads.rows.dnsRecords.all()
     const aliases = records.filter(({ type }) => type === 'CNAME').map(({ name }) => name)
@@ -54,15 +82,18 @@ export class NameJudge {
       { networkId: null, ended: true },
       { afterId: 0, limit: ALL },
     )
-    const published = claims.flatMap(claim => {
-      const lines = linesOf(claim, zones, aliases)
-      deepStrictEqual(
-        recordsOf(claim, reads.zones(), reads.names.hasCname),
-        lines,
-        'an allocation publishes something else than it should',
-      )
-      return lines
-    })
+    const published = claims
+      .filter(({ hostname }) => hostname !== null)
+      .flatMap(claim => {
+        const lines = linesOf(claim, zones, aliases)
+        deepStrictEqual(
+          recordsOf(claim, reads.zones(), reads.names.hasCname),
+          lines,
+          'an allocation publishes something else than it should',
+        )
+        if (lines[0] && lines[0].type !== 'PTR') this.#named.push({ claim, name: lines[0].name })
+        return lines
+      })
     return new Map(
       zones.map(zone => {
         const own = records.filter(({ zoneId }) => zoneId === zone.id)

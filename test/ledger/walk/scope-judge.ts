@@ -1,7 +1,9 @@
 // Judges from history alone whether a caller changed only what their grants cover. Shares no code with the ledger's
 // check, and knows nothing of commands.
 import {
+  type Allocation,
   type Change,
+  formatAddress,
   type Grant,
   type Image,
   type LedgerRows,
@@ -32,6 +34,7 @@ const PERSONAL = /^(user|api-token|webhook|preferences|filter|notification|rule|
 export class ScopeJudge {
   /** Whether the last step changed the plan by grants. */
   wasByGrants = false
+  #lastCaller: Caller | null = null
   readonly #networks = new Map<number, Spot>()
   readonly #creators = new Map<string, number | undefined>()
   readonly #narrowingsOfImports = new Map<string, Narrowing | null>()
@@ -41,6 +44,7 @@ export class ScopeJudge {
   /** Call before the step. @returns what to call after it, which throws if the step went too far */
   watch(step: Step): () => void {
     const caller = this.#callerOf(step)
+    this.#lastCaller = caller
     const { command, revision } = step
     return () => {
       this.wasByGrants = false
@@ -59,6 +63,16 @@ export class ScopeJudge {
           this.#networks.set(entityId, spotOfNetwork(after))
       }
     }
+  }
+
+  /** Whether the caller of the last step has nothing that lets them allocate at this address. */
+  isOutOfReach({ vrfId: vrf, family, first }: Allocation): boolean {
+    if (this.#lastCaller === null) return false
+    const { terms, narrowing } = this.#lastCaller
+    const ip = formatAddress(family, first)
+    const isCovered = (scope: Scope | null) => covers(scope, { vrf, text: `${ip}-${ip}` })
+    const isKept = !narrowing?.scopes.length || narrowing.scopes.some(isCovered)
+    return !isKept || !terms.some(({ level, scope }) => level !== 'view' && isCovered(scope))
   }
 
   /** null if the role allows every change. */
