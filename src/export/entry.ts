@@ -76,6 +76,10 @@ export const fieldsByEntryKind = {
     ...details,
   ],
   number: ['pool', 'kind', 'number', 'name', 'owner', 'description', ...details, 'holders'],
+  /** `tsig_key` is the key's name. Its secret is never exported. */
+  zone: ['vrf', 'zone', 'networks', 'ttl', 'ns', 'contact', 'secondaries', 'tsig_key'],
+  /** `name` is the full name. */
+  record: ['vrf', 'zone', 'name', 'type', 'data'],
 } as const
 
 export type EntryKind = keyof typeof fieldsByEntryKind
@@ -126,6 +130,15 @@ const columnOrder: readonly EntryField[] = [
   'host_description',
   'holders',
   'shared',
+  'zone',
+  'networks',
+  'ttl',
+  'ns',
+  'contact',
+  'secondaries',
+  'tsig_key',
+  'type',
+  'data',
 ]
 
 export function entryFieldText(entry: Entry, field: EntryField): string | null {

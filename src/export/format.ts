@@ -1,4 +1,5 @@
 // The interface of an export format: which entries it supports, and its incremental writer.
+import type { Zone } from '../ledger/index.js'
 import type { Entry, EntryKind } from './entry.js'
 import type { Warnings } from './warnings.js'
 
@@ -11,6 +12,8 @@ export type ExportContext = {
   readonly revision: number
   /** Origin of a reverse zone file, without the trailing dot; null if not requested. */
   readonly reverseZone: string | null
+  /** The zone of a zone file, if it exists here. */
+  readonly servedZone: Zone | null
   readonly warnings: Warnings
 }
 

@@ -13,6 +13,7 @@ const messages = {
   'zero-prefix': () => 'left out, as this format has no /0',
   unusable: () => 'left out, as no host can have this address',
   'link-local': (gateway: string) => `its link-local gateway ${gateway} is left out`,
+  'no-address': () => 'this name server has no address in its zone, so BIND will not load the file',
   nested: (outer: string) => `it lies inside ${outer}, which Kea may choose for its clients`,
 }
 

@@ -21,6 +21,8 @@ const sheetNames: { readonly [Kind in EntryKind]: string } = {
   reservation: 'Reservations',
   pool: 'Pools',
   number: 'Numbers',
+  zone: 'Zones',
+  record: 'Records',
 }
 
 const rowsByKind = new Map<EntryKind, Cells[]>()

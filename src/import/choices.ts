@@ -23,6 +23,10 @@ export type Choices = {
   readonly dayOrder: DayOrder | null
   /** Import active DHCP leases as allocations with the same expiry. */
   readonly leases: boolean
+  /** Create the zone of a zone file, and import its records. */
+  readonly zones: boolean
+  /** The names of the zones that exist. These get the records of their file without being asked for. */
+  readonly zonesHere: readonly string[]
   /** The time against which leases and expiry dates are checked. */
   readonly nowMs: number
 }
@@ -33,5 +37,7 @@ export const noChoices: Choices = {
   cells: [],
   dayOrder: null,
   leases: false,
+  zones: false,
+  zonesHere: [],
   nowMs: 0,
 }

@@ -16,6 +16,8 @@ export const rowTypes = [
   'reservation',
   'number',
   'tag',
+  'zone',
+  'record',
 ] as const
 export type RowType = (typeof rowTypes)[number]
 export type Fields = { readonly [name: string]: string | number | boolean }
@@ -81,6 +83,8 @@ export type AddressItem = {
   /** It is an allocation even if it is the gateway too. */
   readonly isHost?: true
   readonly natInside?: { readonly vrf: string | null; readonly ip: string }
+  /** A zone's names for it. The planner makes one the host name, and records of the others. */
+  readonly dns?: { readonly zone: string; readonly names: readonly string[] }
   /** No network is created for it. */
   readonly outside?: true
   /** Skip the address if it is in no known network, as zone files also list external hosts. */
@@ -176,6 +180,29 @@ export type NumberItem = {
   readonly owner: string | null
 } & ItemDetails &
   Held
+/** What is null or empty gets its default. */
+export type ZoneItem = {
+  readonly type: 'zone'
+  readonly zone: string
+  readonly vrf: string | null
+  /** null: those in which the file's addresses lie. */
+  readonly networks: readonly string[] | null
+  readonly ttl: number | null
+  readonly ns: readonly string[]
+  readonly contact: string | null
+  readonly secondaries: readonly string[]
+  /** Only the key's name: no file has its secret. */
+  readonly tsigKey: string | null
+}
+export type RecordItem = {
+  readonly type: 'record'
+  readonly zone: string
+  /** Unless `isAbsolute`, a name that does not end in the zone's is relative to it. */
+  readonly fullName: string
+  readonly isAbsolute?: true
+  readonly recordType: string
+  readonly data: string
+}
 /** Something that a row asks to import. */
 export type Item =
   | TagItem
@@ -190,6 +217,8 @@ export type Item =
   | ReservedCidrItem
   | PoolItem
   | NumberItem
+  | ZoneItem
+  | RecordItem
 
 /** `row` is 1-based, as shown in a spreadsheet or editor. */
 export type Place = { readonly row: number; readonly sheet: string | null }

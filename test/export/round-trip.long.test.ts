@@ -218,6 +218,18 @@ const anyCommand: fc.Arbitrary<Command> = fc.oneof(
       } as const
     }),
   ),
+  cidr.map(
+    cidr => ({ type: 'zone.create', name: 'lab.example', set: { networks: [cidr] } }) as const,
+  ),
+  poolName.map(name => {
+    return {
+      type: 'record.create',
+      zone: 'lab.example',
+      name,
+      recordType: 'TXT',
+      data: name,
+    } as const
+  }),
   fc.constantFrom('vlan', 'asn', 'rt', 'rd').map(pool => {
     const facts = { description: 'first', owner: 'Ann', name: `of ${pool}` }
     return { type: 'number.allocate', pool, value: null, ...facts } as const

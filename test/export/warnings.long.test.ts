@@ -24,7 +24,7 @@ const span = (entry: 'range' | 'named-range', first: number, last: number) =>
 function write(format: FormatName, entries: readonly Entry[]) {
   const warnings = new Warnings()
   const { kinds, open } = formats[format]
-  const zones = { domain: 'example.com', reverseZone: '0.0.10.in-addr.arpa' }
+  const zones = { domain: 'example.com', reverseZone: '0.0.10.in-addr.arpa', servedZone: null }
   const writer = open({ kinds, revision: 1, warnings, ...zones })
   const held = entries.filter(({ entry }) => kinds.includes(entry))
   const text = writer.head + held.map(entry => writer.write([entry])).join('') + writer.end

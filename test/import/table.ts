@@ -13,7 +13,11 @@ import { isAsExpected, samples, samplesFolder } from './samples.js'
 const emptyState: PlanningState = {
   hasModelVersion: true,
   hasAccessVersion: true,
+  hasZoneVersion: true,
   customFields: [],
+  zones: () => [],
+  names: () => ({ recordsNamed: () => [], recordsBelow: () => [], recordCount: () => 0 }),
+  vrfIdOf: () => null,
   holdingNetwork: () => null,
   networkIn: () => null,
   ranges: () => [],

@@ -32,6 +32,7 @@ type Options = {
   readonly dayOrder?: string
   readonly leases?: boolean
   readonly outside?: boolean
+  readonly zones?: boolean
   readonly undo?: string
   readonly fromNetbox?: string
   readonly token?: string
@@ -75,6 +76,7 @@ export function importCommand(io: ProcessIo): Command {
       [],
     )
     .option('--outside', 'import addresses that have no mask and lie in no network without one')
+    .option('--zones', 'create the zone of a DNS zone file, and import its records')
     .option('--leases', "also import a DHCP server's current leases")
     .addOption(
       new Option('--day-order <order>', 'how to read dates such as 5/4/2030').choices([
@@ -119,11 +121,11 @@ export function importCommand(io: ProcessIo): Command {
 async function upload(client: Client, { name, bytes }: Source, options: Options): Promise<Import> {
   const form = new FormData()
   form.set('file', new Blob([bytes]), name)
-  const { vrf, encoding, existing, leases, outside, dayOrder: day_order } = options
+  const { vrf, encoding, existing, leases, outside, zones, dayOrder: day_order } = options
   const columns = Object.fromEntries(options.column.map(parseColumnMapping))
   form.set(
     'choices',
-    JSON.stringify({ vrf, encoding, existing, leases, outside, day_order, columns }),
+    JSON.stringify({ vrf, encoding, existing, leases, outside, zones, day_order, columns }),
   )
   // Response is only used to encode the form as multipart.
   const body = new Response(form)

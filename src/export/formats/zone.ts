@@ -3,6 +3,7 @@ import { type Address, parseAddress } from '../../ledger/index.js'
 import { addressesText, type Entry } from '../entry.js'
 import type { ExportContext, Format } from '../format.js'
 import { isBindName, withoutFinalDot } from '../host-names.js'
+import { servedZoneWriter } from './served-zone.js'
 
 /** The TTL of all records, and of negative answers. */
 const TTL_SECONDS = 300
@@ -23,6 +24,7 @@ function zoneFormat(
     kinds: ['address', 'range'],
     isSingleVrf: true,
     open(context) {
+      if (context.servedZone !== null) return servedZoneWriter(context.servedZone, context.warnings)
       const zone = zoneOf(context)
       return {
         head: zoneHeader(zone, context),

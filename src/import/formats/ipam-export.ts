@@ -34,7 +34,8 @@ type FieldGetter = (field: string) => string | null
 
 /** How far to search for the header. People edit exports: they add titles, move columns and capitalize headers. */
 const TITLE_ROWS_MAX = 20
-const ENTRY_KIND = /^(vrf|network|address|range|named-range|block|region|reservation|pool|number)$/
+const ENTRY_KIND =
+  /^(vrf|network|address|range|named-range|block|region|reservation|pool|number|zone|record)$/
 
 export function isOwnTable(lines: readonly SheetRow[]): boolean {
   return headerIndex(lines) >= 0
@@ -125,7 +126,12 @@ function readEntry(row: number, get: FieldGetter, rows: RowEmitter): void {
     else rows.add(row, item)
   } catch (error) {
     if (!(error instanceof InvalidValue)) throw error
-    rows.refuse(row, typeOf(entry), get('address') ?? get('network') ?? entry, error.message)
+    rows.refuse(
+      row,
+      typeOf(entry),
+      get('address') ?? get('network') ?? get('zone') ?? entry,
+      error.message,
+    )
   }
 }
 
@@ -245,6 +251,19 @@ function itemOf(entry: string, get: FieldGetter): Item | SkippedEntry {
         ...{ name: get('name'), description, owner: get('owner') },
         ...holdersIn(get),
         ...detailsIn(get),
+      }
+    case 'zone': {
+      const list = (field: string) => listIn(get(field), field)
+      return {
+        ...{ type: 'zone', zone: get('zone') ?? '', vrf, networks: list('networks') },
+        ...{ ttl: numberIn(get, 'ttl'), ns: list('ns'), contact: get('contact') },
+        ...{ secondaries: list('secondaries'), tsigKey: get('tsig_key') },
+      }
+    }
+    case 'record':
+      return {
+        ...{ type: 'record', zone: get('zone') ?? '', fullName: get('name') ?? '' },
+        ...{ recordType: get('type')?.toUpperCase() ?? '', data: get('data') ?? '' },
       }
     default:
       throw new InvalidValue(`'${excerptOf(entry)}' is not a known kind of entry`)

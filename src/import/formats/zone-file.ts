@@ -1,16 +1,16 @@
-// DNS zone files (RFC 1035, 5), read for the host names of addresses.
+// DNS zone files (RFC 1035, 5), read for the host names of addresses, and for the records of our zones.
 import { formatAddress } from '../../ledger/index.js'
 import { readAddress } from '../address-cell.js'
 import { excerptOf } from '../fitting.js'
 import type { RowEmitter } from '../rows.js'
 import type { TextFormat } from './format.js'
+import { addRecord, RECORD_TYPE, zoneOf } from './zone-records.js'
+import { qualifiedName, statementsOf } from './zone-statements.js'
 
 /** `$ORIGIN`, `$TTL` or an SOA record. */
 const ZONE_HEADER = /^\$(?:ORIGIN|TTL|GENERATE|INCLUDE)\s|^\S*\s[^;\n]*\bSOA\b/m
 /** An address or PTR record. Needed to detect an included part of a zone, which has no SOA record. */
 const RECORD = /^\S*[ \t]+(?:\d\w*[ \t]+)?IN[ \t]+(?:A|AAAA|PTR)[ \t]/im
-/** Windows adds a timestamp, `[AGE:3636]`, to dynamic records. */
-const TTL_OR_CLASS = /^(?:\d\w*|IN|CH|HS|\[AGE:\d+\])$/i
 const REVERSE_NAME = /^(.*)\.(in-addr|ip6)\.arpa\.?$/i
 const NO_ORIGIN =
   "The zone does not say its own name. Add it as the first line, such as '$ORIGIN example.com.', or '$ORIGIN 2.0.192.in-addr.arpa.' for 192.0.2.0/24, and import the file again."
@@ -21,11 +21,18 @@ export type NameRecord = { row: number; ip: string; name: string; prefixLength?:
 export const zoneFile: TextFormat = {
   kind: 'zone-file',
   recognizes: text => [ZONE_HEADER, RECORD].some(pattern => pattern.test(text.slice(0, 20_000))),
-  read: (text, rows) => addNames(records(text, rows), rows),
+  read,
 }
 
-/** Adds each address once, with all its names. A name may point to an external host, so it makes no network. */
-export function addNames(records: Iterable<NameRecord>, rows: RowEmitter): void {
+/**
+ * Adds each address once, with all its names. A name may point to an external host, so it makes no network.
+ * @param zone is to answer for all the names
+ */
+export function addNames(
+  records: Iterable<NameRecord>,
+  rows: RowEmitter,
+  zone: string | null = null,
+): void {
   const byIp = new Map<string, NameRecord & { names: string[] }>()
   for (const record of records) {
     const known = byIp.get(record.ip) ?? { ...record, names: [] }
@@ -36,36 +43,37 @@ export function addNames(records: Iterable<NameRecord>, rows: RowEmitter): void 
     const [hostname = null, ...others] = names
     const description = others.length === 0 ? null : `also ${others.join(', ')}`
     const knownOnly = prefixLength === null || /^(?:127\.|::1$)/.test(ip)
-    rows.address(row, { ip, hostname, description, prefixLength, knownOnly })
+    if (zone === null) rows.address(row, { ip, hostname, description, prefixLength, knownOnly })
+    else rows.address(row, { ip, knownOnly, dns: { zone, names } })
   }
 }
 
-function* records(text: string, rows: RowEmitter): Generator<NameRecord> {
-  let origin: string | null = null
+function read(text: string, rows: RowEmitter): void {
+  const found = zoneOf(statementsOf(text))
+  const { zones, zonesHere } = rows.choices
+  const isWanted = found !== null && (zones || zonesHere.includes(found.item.zone))
+  if (isWanted) rows.add(found.row, found.item)
+  const zone = isWanted ? found.item.zone : null
+  // The addresses of a reverse zone need no records: their allocations answer for them.
+  addNames(records(text, zone, rows), rows, REVERSE_NAME.test(zone ?? '') ? null : zone)
+}
+
+/** @param wantedZone gets the other records; with null they are only counted */
+function* records(
+  text: string,
+  wantedZone: string | null,
+  rows: RowEmitter,
+): Generator<NameRecord> {
   let zone: string | null = null
-  let owner = ''
-  let openParentheses = 0
   let lacksOrigin = false
-  for (const [lineIndex, raw] of text.split('\n').entries()) {
-    const row = lineIndex + 1
-    const line = raw.replace(/"(?:\\.|[^"\\])*"/g, '""').replace(/;.*/, '')
-    const isContinuation = openParentheses > 0
-    openParentheses = Math.max(0, openParentheses + line.split('(').length - line.split(')').length)
-    if (isContinuation || line.trim() === '') continue
-    const words = line.trim().split(/\s+/)
-    const directive = words[0]?.toUpperCase() ?? ''
-    if (directive === '$ORIGIN') origin = qualifiedName(words[1] ?? '', origin)
-    else if (directive === '$INCLUDE') rows.noteInclude(row, raw.trim().split(/[\s"]+/)[1] ?? '')
-    else if (directive === '$GENERATE') rows.unread(row, raw.trim())
-    if (directive.startsWith('$')) continue
-    const written = /^\S/.test(line) ? (words.shift() ?? '') : null
-    if (written !== null) owner = qualifiedName(written, origin)
-    while (words[0] !== undefined && TTL_OR_CLASS.test(words[0])) words.shift()
-    const [type, value = ''] = [words[0]?.toUpperCase(), words[1]]
-    if (type === 'SOA' && (origin !== null || written?.endsWith('.'))) {
-      zone = owner
-      origin ??= owner
-    } else if (type === 'A' || type === 'AAAA') {
+  let otherCount = 0
+  for (const statement of statementsOf(text)) {
+    const { row, lastRow, origin, owner, type, words } = statement
+    const [value = ''] = words
+    if (type === '$INCLUDE') rows.noteInclude(row, value.replaceAll('"', ''))
+    else if (type === '$GENERATE' || type === '(') rows.unread(row, statement.text)
+    else if (type === 'SOA' && origin !== null) zone = owner
+    else if (type === 'A' || type === 'AAAA') {
       const ip = readAddress(value)
       if (ip === null) rows.refuse(row, 'address', excerptOf(value), 'it is not an address')
       else yield { row, ip, name: owner }
@@ -74,19 +82,20 @@ function* records(text: string, rows: RowEmitter): Generator<NameRecord> {
       if (ip !== null) yield { row, ip, name, prefixLength: prefixLengthOf(zone ?? origin ?? '') }
       // Service discovery has PTR records too, under names such as `_http._tcp`.
       else if (!/(?:^|\.)_/.test(owner)) {
-        rows.unread(row, raw.trim())
+        rows.unread(row, statement.text)
         lacksOrigin ||= origin === null
-      }
-    } else if (/^(?:TXT|SPF|HTTPS|SVCB)$/.test(type ?? '')) rows.irrelevant(row)
-    if (type === 'SOA' && origin === null) lacksOrigin = true
+      } else if (wantedZone !== null) addRecord(statement, wantedZone, rows)
+    } else if (wantedZone !== null) addRecord(statement, wantedZone, rows)
+    else if (RECORD_TYPE.test(type)) otherCount++
+    if (/^(?:TXT|SPF|HTTPS|SVCB)$/.test(type))
+      for (let line = row; line <= lastRow; line++) rows.irrelevant(line)
+    if (origin === null) lacksOrigin ||= type === 'SOA' || rows.choices.zones
   }
-  if (lacksOrigin) rows.notes.push(NO_ORIGIN)
-}
-
-function qualifiedName(name: string, origin: string | null): string {
-  if (name === '@') return origin ?? ''
-  if (name.endsWith('.')) return name.slice(0, -1)
-  return origin ? `${name}.${origin}` : name
+  if (otherCount > 0)
+    rows.notes.push(
+      `CNAME, MX, SRV and TXT records that are left out: ${otherCount}. Create their zone first, or import it too (--zones).`,
+    )
+  if (lacksOrigin && wantedZone === null) rows.notes.push(NO_ORIGIN)
 }
 
 /** The length of the network that a reverse zone is named for, or null. */

@@ -329,7 +329,8 @@ function verdictForDuplicate(seen: ItemRow, { row, item }: ItemRow): Verdict {
 
 function nameIn(item: ItemRow['item']): string {
   const hostname = 'hostname' in item ? item.hostname : null
-  return hostname ?? item.description?.split('\n')[0] ?? 'nameless'
+  const description = 'description' in item ? item.description : null
+  return hostname ?? description?.split('\n')[0] ?? 'nameless'
 }
 
 /** The verdict for an address that is a gateway, is reserved, or is on hold after its release. */

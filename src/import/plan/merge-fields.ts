@@ -16,7 +16,7 @@ export type Difference<Update> = {
 
 type Value = string | number | true | null
 
-class Comparison {
+export class Comparison {
   readonly set: { [name: string]: unknown } = {}
   readonly changes: FieldChange[] = []
   readonly kept: string[] = []

@@ -25,6 +25,7 @@ import {
   type Verdict,
 } from './verdict.js'
 import { VrfPlanner } from './vrfs.js'
+import { ZonePlanner } from './zones.js'
 
 const defaultOptions: PlanOptions = { vrf: DEFAULT_VRF_NAME, existing: 'fill' }
 
@@ -37,6 +38,7 @@ const earlyTypes: readonly Item['type'][] = [
   'network',
   'ip-pool',
   'block',
+  'zone',
 ]
 
 /**
@@ -55,6 +57,7 @@ export function* makePlan(
   for (const type of earlyTypes) {
     if (type === 'network') yield* planner.joinNetworkRows()
     for (const [at, row] of rows.ofType(type)) {
+      if (row.item.type === 'zone' && row.item.networks === null) yield* planner.findZoneNetworks()
       plannedEarly.set(at, [...planner.plan(at, row)])
       yield null
     }
@@ -93,6 +96,9 @@ class Planner {
   readonly #firstRowOfNetwork = new Map<string, number>()
   readonly #numbers: NumberPlan
   readonly #holders: HolderPlanner
+  readonly #zones: ZonePlanner
+  /** For the zone of a zone file. */
+  #zoneNetworks: readonly string[] = []
 
   constructor(
     readonly rows: PackedRows,
@@ -104,6 +110,7 @@ class Planner {
     this.#holders = new HolderPlanner(state)
     this.#numbers = new NumberPlan(state, this.#holders)
     this.#networks = new NetworkPlanner(state)
+    this.#zones = new ZonePlanner(this.#networks, options.existing)
     this.#prefixes = new PrefixPlanner(state, this.#networks)
     this.implied = new ImpliedNetworks(this.#networks, this.vrfs, options)
     this.addresses = new AddressPlanner(
@@ -125,8 +132,13 @@ class Planner {
     if (item.type === 'vrf') return [plannedRow(parsedRow, this.vrfs.plan(item))]
     if (item.type === 'pool') return [plannedRow(parsedRow, this.#numbers.pool(item))]
     if (item.type === 'number') return this.#numbers.number(parsedRow, item)
+    if (item.type === 'record')
+      return [plannedRow(parsedRow, this.#zones.record(parsedRow.row, item))]
     const vrf = this.vrfs.nameHere(item.vrf)
-    const prerequisites = this.vrfs.missing(parsedRow, vrf)
+    // Whoever has a grant only on a zone does not see its VRF, and needs none for its records.
+    const needsNoVrf =
+      item.type === 'zone' ? this.#zones.keepsVrf(item) : 'dns' in item && !this.options.outside
+    const prerequisites = needsNoVrf ? [] : this.vrfs.missing(parsedRow, vrf)
     if ('network' in item) prerequisites.push(...this.#missingNetwork(parsedRow, vrf, item.network))
     const withPrerequisites = (verdict: Verdict) => [
       ...prerequisites,
@@ -145,12 +157,26 @@ class Planner {
       }
       case 'reserved-cidr':
         return withPrerequisites(this.#prefixes.reservation(vrf, item))
+      case 'zone':
+        return withPrerequisites(this.#zones.zone(parsedRow.row, vrf, item, this.#zoneNetworks))
       default:
-        return inTurn(
-          prerequisites,
-          this.addresses.plan(at, parsedRow, vrf, withNat(item, this.#networks, this.vrfs)),
-        )
+        return inTurn(prerequisites, this.#placed(at, parsedRow, vrf, item))
     }
+  }
+
+  #placed(at: number, row: ItemRow, vrf: string, item: PlacedItem): Iterable<PlannedRow> {
+    if (item.type !== 'address' || item.dns === undefined)
+      return this.addresses.plan(at, row, vrf, withNat(item, this.#networks, this.vrfs))
+    const address = addressFrom(item.ip)
+    const isInPlan =
+      this.#networks.at(vrf, address) !== null || this.implied.staysOutside(vrf, item, address)
+    return this.#zones.address(row, vrf, { ...item, dns: item.dns }, isInPlan, host =>
+      this.addresses.plan(at, row, vrf, host),
+    )
+  }
+
+  *findZoneNetworks(): Generator<null> {
+    this.#zoneNetworks = yield* this.#zones.networksOf(this.rows, this.vrfs.nameHere(null))
   }
 
   *joinNetworkRows(): Generator<null> {

@@ -8,10 +8,12 @@ import type {
   Details,
   Family,
   ImportCommand,
+  NameRows,
   Network,
   NumberClaim,
   NumberKind,
   Range,
+  Zone,
 } from '../../ledger/index.js'
 import type { Place, RowType } from '../rows.js'
 
@@ -75,7 +77,12 @@ export interface PlanningState {
   readonly hasModelVersion: boolean
   /** Whether every node can apply steps that create tags. */
   readonly hasAccessVersion: boolean
+  readonly hasZoneVersion: boolean
   readonly customFields: readonly CustomField[]
+  /** Those that the caller sees. */
+  zones(): readonly Zone[]
+  names(): Pick<NameRows, 'recordsNamed' | 'recordsBelow' | 'recordCount'>
+  vrfIdOf(name: string): number | null
   hasVrf(name: string): boolean
   rdOfVrf(name: string): string | null
   /** Its name. */

@@ -1,5 +1,5 @@
 // The verdict on one row of an import file: its result, the reason, and the step to run.
-import { NAME_MOVED } from '../fitting.js'
+import { excerptOf, NAME_MOVED } from '../fitting.js'
 import type { ItemRow, LocatedItem, RowType } from '../rows.js'
 import type { FieldChange, PlannedRow, RowResult, Step } from './types.js'
 
@@ -66,6 +66,8 @@ const rowTypeOf: { readonly [Type in LocatedItem['item']['type']]: RowType } = {
   'reserved-cidr': 'reservation',
   pool: 'number',
   number: 'number',
+  zone: 'zone',
+  record: 'record',
 }
 
 export function textOfItem(item: LocatedItem['item']): string {
@@ -85,6 +87,10 @@ export function textOfItem(item: LocatedItem['item']): string {
       return `${item.first}-${item.last}`
     case 'number':
       return item.value
+    case 'zone':
+      return item.zone
+    case 'record':
+      return `${item.fullName} ${item.recordType} ${excerptOf(item.data)}`
     default:
       return item.ip
   }

@@ -1,5 +1,5 @@
 // An import's steps, one per row that changes something, and the records needed to undo them.
-import { ACCESS_VERSION, HOLDER_VERSION, MODEL_VERSION } from '../command-versions.js'
+import { ACCESS_VERSION, HOLDER_VERSION, MODEL_VERSION, ZONE_VERSION } from '../command-versions.js'
 import type { Command, CreateAllocationCommand, UpdateAllocationCommand } from '../commands.js'
 import type { Refusal } from '../outcomes.js'
 import type { ReservationChanges } from '../reservations/commands.js'
@@ -54,12 +54,17 @@ export type ImportCommand =
   | UpdateAllocationCommand
   | Command<'number-pool.create'>
   | Command<'number.allocate'>
+  | Command<'zone.create'>
+  | Command<'zone.update'>
+  | Command<'record.create'>
   | ClaimStep
   | BlockStep
   | ReserveStep
 
 /** The command version that the step needs beyond that of imports; 1 if it needs none. */
 export function importStepVersion(step: ImportCommand): number {
+  if (step.type === 'zone.create' || step.type === 'zone.update' || step.type === 'record.create')
+    return ZONE_VERSION
   if (step.type === 'tag.create' || ('natInside' in step && step.natInside !== undefined))
     return ACCESS_VERSION
   if (needsHolderVersion(step)) return HOLDER_VERSION
@@ -112,7 +117,10 @@ export type CreatedEntityKind =
   | 'reservation'
   | 'number-pool'
   | 'range'
+  | 'zone'
+  | 'record'
 export type UndoCommand =
+  | Command<'zone.update'>
   | Command<'subnet.update'>
   | Command<'range.update'>
   | UpdateAllocationCommand

@@ -11,6 +11,7 @@ import {
   isReverseName,
   keyOfName,
 } from '../zones/names.js'
+import type { ZoneView } from '../zones/zone-table.js'
 import { checkBytes, checkLine, readAddress } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, done, invalid, type Refused, refuse } from './decision.js'
@@ -33,14 +34,10 @@ const layouts = {
 } as const
 
 export function createRecord(context: CommandContext, command: Command<'record.create'>): Decision {
-  const { recordType: type } = command
   const zone = seenZone(context, command.zone)
   if (isFailure(zone)) return zone
-  const name = readName(context, zone, command.name)
-  if (isFailure(name)) return name
-  const data = readData(zone, type, command.data)
-  if (isFailure(data)) return data
-  const terms = { name, nameKey: keyOfName(name), type, data }
+  const terms = readRecord(context.state.zones, zone, command)
+  if (isFailure(terms)) return terms
   const refused = checkFits(context, zone, terms)
   if (refused !== null) return refused
   const { rows, timeMs: createdMs, revision } = context
@@ -63,7 +60,24 @@ export function deleteRecord(context: CommandContext, command: Command<'record.d
   return done()
 }
 
-function readName({ state }: CommandContext, zone: Zone, text: string): string | Refused {
+/** The record as it would be stored, whatever other records there are. */
+export function readRecord(
+  zones: ZoneView,
+  zone: Zone,
+  command: Command<'record.create'>,
+): Terms | Refused {
+  const { recordType: type } = command
+  const name = readName(zones, zone, command.name)
+  if (isFailure(name)) return name
+  const data = readData(zone, type, command.data)
+  if (isFailure(data)) return data
+  if (type === 'CNAME' && name === zone.name)
+    return invalid('name', name, 'must not be the zone itself for a CNAME')
+  if (type === 'CNAME' && name === data) return invalid('data', data, 'must not be the name itself')
+  return { name, nameKey: keyOfName(name), type, data }
+}
+
+function readName(zones: ZoneView, zone: Zone, text: string): string | Refused {
   const isFull = text.endsWith('.') || isInZone(text.toLowerCase(), zone.name)
   const full = text === '@' ? zone.name : isFull ? text : `${text}.${zone.name}`
   const star = full.startsWith('*.') ? '*.' : ''
@@ -71,7 +85,7 @@ function readName({ state }: CommandContext, zone: Zone, text: string): string |
   if (rest === null || star.length + rest.length > DNS_NAME_LENGTH_MAX)
     return invalid('name', text, `${NAME_RULE}; it may begin with *.`)
   if (!isInZone(rest, zone.name)) return invalid('name', text, `must lie in ${zone.name}`)
-  const owner = state.zones.longestFor(rest) ?? zone
+  const owner = zones.longestFor(rest) ?? zone
   return owner.id === zone.id
     ? star + rest
     : invalid('name', text, `belongs to the zone ${owner.name}`)
@@ -110,9 +124,6 @@ function targetOf(zone: Zone, text: string): string | null {
 
 function checkFits({ rows }: CommandContext, zone: Zone, terms: Terms): Refused | null {
   const { name, nameKey, type, data } = terms
-  if (type === 'CNAME' && name === zone.name)
-    return invalid('name', name, 'must not be the zone itself for a CNAME')
-  if (type === 'CNAME' && name === data) return invalid('data', data, 'must not be the name itself')
   for (const other of rows.names.recordsNamed(nameKey)) {
     if (other.type === type && other.data === data)
       return refuse({ code: 'record-exists', name, value: `${type} ${data}` })

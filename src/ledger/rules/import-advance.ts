@@ -22,6 +22,8 @@ const alreadyExists: ReadonlySet<Refusal['code']> = new Set([
   'network-exists',
   'subnet-exists',
   'pool-exists',
+  'zone-exists',
+  'record-exists',
 ])
 
 /** Returns a `slice` (batch) result: `rows` is 1 if a batch ran, else 0; `more` means the import is not finished. */

@@ -17,9 +17,11 @@ import {
   type VlanLink,
 } from '../imports/steps.js'
 import type { Result } from '../outcomes.js'
+import { formatSecondary } from '../zones/entities.js'
 import { updateAllocation } from './allocations.js'
 import type { CommandContext } from './command-context.js'
 import { type Decision, invalid } from './decision.js'
+import { createRecord } from './dns-records.js'
 import { importBlock, importClaim, importReservation } from './import-claims.js'
 import { checkNetworkHolder } from './import-holders.js'
 import { createNumberPool } from './number-pools.js'
@@ -30,6 +32,7 @@ import { createSubnet, updateSubnet } from './subnets.js'
 import { createTag } from './tag-catalogue.js'
 import { vlanOf } from './vlan-links.js'
 import { createVrf } from './vrfs.js'
+import { createZone, updateZone } from './zones.js'
 
 /** `undoRecord` names the entity that the step `made`, or has a command that changes it `back`; null if unchanged. */
 export function runImportStep(
@@ -100,6 +103,12 @@ function applyCommand(context: CommandContext, command: ImportCommand): Decision
       return createNumberPool(context, command)
     case 'number.allocate':
       return allocateNumber(context, command)
+    case 'zone.create':
+      return createZone(context, command)
+    case 'zone.update':
+      return updateZone(context, command)
+    case 'record.create':
+      return createRecord(context, command)
     case 'allocation.create':
       return importClaim(context, command)
     case 'block.place':
@@ -117,6 +126,7 @@ function applyCommand(context: CommandContext, command: ImportCommand): Decision
 
 function revisionOf(result: Result): number | null {
   if (result.type === 'network') return result.network.revision
+  if (result.type === 'zone') return result.zone.revision
   if (result.type === 'range') return result.range.revision
   return result.type === 'allocation' ? result.allocation.revision : null
 }
@@ -134,6 +144,10 @@ function undoRecordOfCreate(result: Result, revision: number): UndoRecord | null
       return { revision, made: 'allocation', id: result.allocation.id }
     case 'range':
       return { revision, made: 'range', id: result.range.id }
+    case 'zone':
+      return { revision, made: 'zone', id: result.zone.id }
+    case 'record':
+      return { revision, made: 'record', id: result.record.id }
     case 'reservation':
       return { revision, made: 'reservation', id: result.reservation.id }
     case 'number-pool':
@@ -150,6 +164,13 @@ function undoCommandFor(context: CommandContext, command: ImportCommand): UndoCo
   if (command.type === 'allocation.update') {
     const before = context.rows.allocation(command.id)
     return before === null ? null : { ...command, set: previousAllocation(before, command.set) }
+  }
+  if (command.type === 'zone.update') {
+    const before = context.state.zones.byName(command.name)
+    if (before === null) return null
+    const { networks, ttl, ns, contact } = before
+    const secondaries = before.secondaries.map(formatSecondary)
+    return { ...command, set: pick({ networks, ttl, ns, contact, secondaries }, command.set) }
   }
   if (command.type === 'range.update') {
     const before = context.space.ranges.get(command.id)?.range

@@ -8,6 +8,7 @@ import { releaseClaim, updateAllocation } from './allocations.js'
 import { checkRevision } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { type Decision, refuse } from './decision.js'
+import { deleteRecord } from './dns-records.js'
 import { deleteNetwork } from './networks.js'
 import { endNumberClaim } from './number-claims.js'
 import { deleteNumberPool } from './number-pools.js'
@@ -16,6 +17,7 @@ import { endReservationAsCancelled } from './reservations.js'
 import { updateSubnet } from './subnets.js'
 import { deleteTag } from './tag-catalogue.js'
 import { deleteVrf } from './vrfs.js'
+import { deleteZone, updateZone } from './zones.js'
 
 /** These refusals mean that the entity is already gone, which counts as success. */
 const gone: ReadonlySet<Refusal['code']> = new Set([
@@ -38,13 +40,13 @@ export function undoImportStep(context: CommandContext, undoRecord: RowUndoRecor
   return decision.refusal
 }
 
-/** The command that needs the same rights as the undo; null if its pool is gone. */
-function commandLike({ numbers }: CommandContext, undoRecord: RowUndoRecord): Command | null {
+/** The command that needs the same rights as the undo; null if its pool or zone is gone. */
+function commandLike(context: CommandContext, undoRecord: RowUndoRecord): Command | null {
   if ('back' in undoRecord) return undoRecord.back
   const { made } = undoRecord
   const ifRevision = null
   if (made === 'number') {
-    const pool = numbers.pool(undoRecord.poolId)
+    const pool = context.numbers.pool(undoRecord.poolId)
     if (pool === null) return null
     return {
       type: 'number.release',
@@ -54,6 +56,8 @@ function commandLike({ numbers }: CommandContext, undoRecord: RowUndoRecord): Co
     }
   }
   if (made === 'number-pool') return { type: 'number-pool.delete', name: '', ifRevision }
+  if (made === 'zone') return { type: 'zone.delete', name: '', ifRevision }
+  if (made === 'record') return recordDeletion(context, undoRecord.id)
   const target = { id: undoRecord.id, ifRevision }
   if (made === 'allocation') return { type: 'allocation.release', ...target }
   if (made === 'reservation') return { type: 'reservation.cancel', reason: null, ...target }
@@ -69,6 +73,8 @@ function decideUndo(context: CommandContext, undoRecord: RowUndoRecord): Decisio
   const { revision: ifRevision } = undoRecord
   if ('back' in undoRecord) {
     const { back } = undoRecord
+    if (back.type === 'zone.update')
+      return context.state.zones.byName(back.name) && updateZone(context, { ...back, ifRevision })
     if (back.type === 'range.update') return updateRange(context, { ...back, ifRevision })
     return back.type === 'allocation.update'
       ? updateAllocation(context, { ...back, ifRevision })
@@ -102,6 +108,14 @@ function decideUndo(context: CommandContext, undoRecord: RowUndoRecord): Decisio
       if (allocated > 0) return refuse(inUse)
       return deleteNumberPool(context, { type: 'number-pool.delete', name: pool.name, ifRevision })
     }
+    case 'zone': {
+      const zone = context.state.zones.byId(id)
+      return zone && deleteZone(context, { type: 'zone.delete', name: zone.name, ifRevision })
+    }
+    case 'record': {
+      const command = recordDeletion(context, id)
+      return command && deleteRecord(context, command)
+    }
     case 'range':
       return deleteRange(context, { type: 'range.delete', id, ifRevision })
     case 'network':
@@ -111,6 +125,13 @@ function decideUndo(context: CommandContext, undoRecord: RowUndoRecord): Decisio
     case 'vrf':
       return deleteVrf(context, { type: 'vrf.delete', id, ifRevision })
   }
+}
+
+/** null if the record is gone. It is never edited, so it has no revision to compare. */
+function recordDeletion(context: CommandContext, id: number): Command<'record.delete'> | null {
+  const record = context.rows.dnsRecords.byKey(id)
+  const zone = record && context.state.zones.byId(record.zoneId)
+  return zone && { type: 'record.delete', zone: zone.name, id }
 }
 
 function releaseNumber(

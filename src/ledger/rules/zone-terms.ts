@@ -4,24 +4,30 @@ import { formatAddress } from '../address/address-text.js'
 import { formatCidr, parseCidr } from '../address/cidr-text.js'
 import type { Command } from '../commands.js'
 import { sealedLength } from '../sealed.js'
-import { formatSecondary, type Secondary, type Zone } from '../zones/entities.js'
+import { formatSecondary, type NameRows, type Secondary, type Zone } from '../zones/entities.js'
 import { dnsNameOf, isReverseName } from '../zones/names.js'
+import type { ZoneView } from '../zones/zone-table.js'
 import { checkBytes, readAddress } from './checks.js'
-import type { CommandContext } from './command-context.js'
 import { invalid, type Refused, refuse } from './decision.js'
 
 type ZoneChanges = Command<'zone.update'>['set']
+/** The part of a command's context that the preview of an import can give too. */
+export type ZoneContext = {
+  readonly state: { readonly zones: ZoneView }
+  readonly rows: { readonly names: Pick<NameRows, 'recordsNamed' | 'recordsBelow'> }
+  readonly vrfs: { named(name: string): { readonly id: number } | null }
+}
 
 export const NAME_RULE =
   'must be a DNS name: labels of 1 to 63 letters, digits, - and _, and at most 253 characters in all'
 export const UINT16_MAX = 65_535
-const LIST_LIMITS = { networks: 100, ns: 8, secondaries: 16 }
+export const ZONE_LIST_LIMITS = { networks: 100, ns: 8, secondaries: 16 }
 /** A week, beyond which resolvers keep nothing. */
 const TTL_MAX = 604_800
 /** As base64 text. */
 const TSIG_SECRET_BYTES_MAX = 1024
 
-export function changedZone(context: CommandContext, old: Zone, set: ZoneChanges): Zone | Refused {
+export function changedZone(context: ZoneContext, old: Zone, set: ZoneChanges): Zone | Refused {
   const { vrf, ttl = old.ttl, contact: mailbox = old.contact } = set
   const vrfId = vrf === undefined ? old.vrfId : context.vrfs.named(vrf)?.id
   if (vrfId === undefined) return refuse({ code: 'vrf-not-found', vrf: vrf ?? '' })
@@ -55,11 +61,11 @@ export function changedZone(context: CommandContext, old: Zone, set: ZoneChanges
 
 /** Drops repetitions. */
 function readList<Value>(
-  field: keyof typeof LIST_LIMITS,
+  field: keyof typeof ZONE_LIST_LIMITS,
   texts: readonly string[],
   read: (text: string) => Value | Refused,
 ): readonly Value[] | Refused {
-  const max = LIST_LIMITS[field]
+  const max = ZONE_LIST_LIMITS[field]
   if (texts.length > max) return invalid(field, texts.length, `must have at most ${max} entries`)
   const values = new Map<string, Value>()
   for (const text of texts) {
@@ -94,7 +100,7 @@ function readTsig(old: Zone, { tsigKey, tsigSecret: secret }: ZoneChanges): Zone
   return checkBytes('tsig', secret, sealedLength(TSIG_SECRET_BYTES_MAX)) ?? { name, secret }
 }
 
-function checkNetworks({ state }: CommandContext, zone: Zone): Refused | null {
+function checkNetworks({ state }: ZoneContext, zone: Zone): Refused | null {
   if (isReverseName(zone.name) && zone.networks.length > 0)
     return invalid(
       'networks',

@@ -11,23 +11,26 @@ import type { CommandContext } from './command-context.js'
 import { answer, type Decision, done, invalid, type Refused, refuse } from './decision.js'
 import { changesNothing } from './no-change.js'
 import { restartSerials, saveZone } from './zone-serials.js'
-import { changedZone, NAME_RULE } from './zone-terms.js'
+import { changedZone, NAME_RULE, type ZoneContext } from './zone-terms.js'
 
 const DEFAULT_TTL = 60
 
 export function createZone(context: CommandContext, command: Command<'zone.create'>): Decision {
-  const name = readNewName(context, command.name)
+  const name = readNewZoneName(context, command.name)
   if (isFailure(name)) return name
   if (context.state.zones.all().length >= ZONES_MAX)
     return refuse({ code: 'too-many-zones', max: ZONES_MAX })
-  const { timeMs, revision } = context
-  const defaults: Zone = {
+  const zone = changedZone(context, newZone(name, context.timeMs, context.revision), command.set)
+  return isFailure(zone) ? zone : save(context, null, { ...zone, id: context.rows.nextId('zone') })
+}
+
+/** With the defaults, and no id yet. */
+export function newZone(name: string, timeMs: number, revision: number): Zone {
+  return {
     ...{ id: 0, name, vrfId: DEFAULT_VRF_ID, networks: [], ttl: DEFAULT_TTL, ns: ['localhost'] },
     ...{ contact: `hostmaster.${name}`, secondaries: [], tsigKey: null, tsig: null },
     ...{ changed: revision, floor: revision, createdMs: timeMs, updatedMs: timeMs, revision },
   }
-  const zone = changedZone(context, defaults, command.set)
-  return isFailure(zone) ? zone : save(context, null, { ...zone, id: context.rows.nextId('zone') })
 }
 
 export function updateZone(context: CommandContext, command: Command<'zone.update'>): Decision {
@@ -64,7 +67,7 @@ export function seenZone(context: CommandContext, name: string): Zone | Refused 
   return refuse({ code: 'zone-not-found', name })
 }
 
-function readNewName({ rows, state }: CommandContext, text: string): string | Refused {
+export function readNewZoneName({ rows, state }: ZoneContext, text: string): string | Refused {
   const name = zoneNameOf(text)
   if (name === null) {
     const cidrRule = 'must be a CIDR whose length is a multiple of 8, or of 4 for IPv6'

@@ -10,6 +10,7 @@ import {
   networkRange,
   rangeContains,
   type Vrf,
+  type Zone,
 } from '../../ledger/index.js'
 import type { Occupant, Reads } from '../../store/index.js'
 import type { Access } from '../access.js'
@@ -27,6 +28,7 @@ import {
   reservationEntry,
   vrfEntry,
 } from './converters.js'
+import { publishedEntries, zoneEntries } from './zones.js'
 
 export type ExportFilter = {
   readonly network: (network: Network, vrf: Vrf) => boolean
@@ -45,6 +47,10 @@ export type ExportSelection = {
   /** Limits the export to this pool and its allocations; null exports everything. */
   readonly pool: string | null
   readonly filter: ExportFilter
+  /** The zones that the caller may see. */
+  readonly zones: readonly Zone[]
+  /** For a zone file: an address gives the records that it publishes in this zone, which is the only one in `zones`. */
+  readonly servedZone: Zone | null
   /**
    * For a DHCP server, which must know these whatever the filter: a named range gives an entry for each of its free
    * stretches, and a network's contents carry its gateway.
@@ -87,6 +93,7 @@ function* allEntries(
     for (const vrf of vrfs) yield* networks(reads, vrf, selection)
   if (kinds.has('reservation') && pool === null) yield* reservations(reads, vrfs, selection)
   if (cidr === null && selection.vrf === null) yield* numbers(reads, selection)
+  if (!isPartial || selection.servedZone !== null) yield* zoneEntries(reads, selection)
 }
 
 const allocationKinds: readonly EntryKind[] = ['address', 'range', 'block']
@@ -159,7 +166,7 @@ function* allocations(
   vrf: Vrf,
   network: Network,
   range: AddressRange,
-  { kinds, filter }: ExportSelection,
+  { kinds, filter, servedZone }: ExportSelection,
 ): Generator<Entry | null, void, void> {
   if (!allocationKinds.some(kind => kinds.has(kind))) return
   if (!network.isOutside && !reads.figures(network.id)?.allocated) return
@@ -169,7 +176,9 @@ function* allocations(
     for (const occupant of page) {
       if (occupant.kind !== 'allocation' || !filter.occupant(occupant)) continue
       const entry = claimEntry(vrf, networkCidr, occupant.allocation)
-      if (kinds.has(entry.entry)) yield entry
+      if (!kinds.has(entry.entry)) continue
+      if (servedZone === null) yield entry
+      else yield* publishedEntries(reads, servedZone, occupant.allocation)
     }
   }
 }

@@ -2,16 +2,27 @@
 // each step, with the grant's limits.
 import type { PlannedRow } from '../../import/index.js'
 import {
+  type Level,
   networkRange,
   parseAddress,
   parseCidr,
   type Rights,
   type Span,
+  type Zone,
 } from '../../ledger/index.js'
 import { isFailure } from '../../lib/index.js'
 import type { View } from '../view.js'
 
 const NOT_GRANTED = 'no grant of yours allows it'
+
+/** The store gives every zone, whoever asks. */
+export function grantedZones(
+  { view, rights }: { readonly view: View; readonly rights: Rights | null },
+  level: Level,
+): readonly Zone[] {
+  const zones = view.reads.zones().all()
+  return zones.filter(({ id }) => rights?.allows(level, { zoneId: id }) ?? true)
+}
 
 export function* grantedRows(
   plan: Iterable<PlannedRow | null>,
@@ -27,7 +38,11 @@ export function* grantedRows(
 function isGranted({ step, value }: PlannedRow, rights: Rights, { reads }: View): boolean {
   if (step === null) return true
   const { command } = step
-  if (['tag.create', 'vrf.create', 'number-pool.create'].includes(command.type)) return false
+  if (/^(tag|vrf|number-pool|zone)\./.test(command.type)) return false
+  if (command.type === 'record.create') {
+    const zone = reads.zones().byName(command.zone)
+    return zone !== null && rights.allows('manage', { zoneId: zone.id })
+  }
   // The others change something that the caller sees.
   if (!('vrf' in command) || typeof command.vrf !== 'string') return true
   const [vrf, span] = [reads.vrfNamed(command.vrf), spanOf(value)]

@@ -13,6 +13,7 @@ import {
   formatNumber,
   type HolderEntry,
   MODEL_VERSION,
+  type NameRows,
   type Network,
   type NumberClaim,
   type NumberKind,
@@ -20,13 +21,17 @@ import {
   networkRange,
   parseCidr,
   type Range,
+  type Rights,
   rangesOverlap,
   rdOf,
+  ZONE_VERSION,
+  type Zone,
 } from '../../ledger/index.js'
 import { isFailure } from '../../lib/index.js'
 import { type Occupant, rangeOfOccupant } from '../../store/index.js'
 import { allPages } from '../all-pages.js'
 import type { View } from '../view.js'
+import { grantedZones } from './granted-rows.js'
 
 /** Does not cache `view.reads`, as a snapshot may replace the state between event loop turns. */
 export class ImportState implements PlanningState {
@@ -35,13 +40,30 @@ export class ImportState implements PlanningState {
 
   readonly hasModelVersion: boolean
   readonly hasAccessVersion: boolean
+  readonly hasZoneVersion: boolean
   readonly customFields: readonly CustomField[]
 
-  constructor(readonly view: View) {
+  constructor(
+    readonly view: View,
+    readonly rights: Rights | null = null,
+  ) {
     const version = view.reads.cluster()?.commandVersion ?? 1
     this.hasModelVersion = version >= MODEL_VERSION
     this.hasAccessVersion = version >= ACCESS_VERSION
+    this.hasZoneVersion = version >= ZONE_VERSION
     this.customFields = view.reads.catalogue().customFields()
+  }
+
+  zones(): readonly Zone[] {
+    return grantedZones(this, 'view')
+  }
+
+  names(): NameRows {
+    return this.view.reads.names
+  }
+
+  vrfIdOf(name: string): number | null {
+    return this.view.reads.vrfNamed(name)?.id ?? null
   }
 
   hasVrf(name: string): boolean {

@@ -70,7 +70,7 @@ export async function planImport(
   const parts = new PlanParts(rows.roughCount)
   const notes = [...fileInfo.notes]
   const { view, rights } = access
-  const planned = makePlan(rows, new ImportState(view), options, notes)
+  const planned = makePlan(rows, new ImportState(view, rights), options, notes)
   const plan =
     rights === null || rights.permits('update') ? planned : grantedRows(planned, rights, view)
   await visitInSlices(access, parts.fill(plan), () => {})

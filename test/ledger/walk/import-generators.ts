@@ -11,7 +11,7 @@ import type { Draw, Generators } from './draw.js'
 import { numberGenerators } from './number-generators.js'
 import { officeGenerators } from './office-generators.js'
 import { rangeGenerators } from './range-generators.js'
-import { hostname } from './zone-generators.js'
+import { hostname, zoneGenerators } from './zone-generators.js'
 
 const STEPS_PER_PART = 4
 
@@ -61,6 +61,9 @@ const stepGenerators: {
   }),
   'range.create': rangeGenerators['range.create'],
   'range.update': rangeGenerators['range.update'],
+  'zone.create': zoneGenerators['zone.create'],
+  'zone.update': zoneGenerators['zone.update'],
+  'record.create': zoneGenerators['record.create'],
   'allocation.update': addressGenerators['allocation.update'],
   'number-pool.create': numberGenerators['number-pool.create'],
   'number.allocate': numberGenerators['number.allocate'],

@@ -18,7 +18,7 @@ import {
 } from '../../../export/index.js'
 import { type Cidr, DEFAULT_VRF_NAME, parseCidr } from '../../../ledger/index.js'
 import { exportFormats, isFailure } from '../../../lib/index.js'
-import { type ExportSelection, scanExportEntries } from '../../../service/index.js'
+import { type ExportSelection, grantedZones, scanExportEntries } from '../../../service/index.js'
 import { ApiError, invalidValueError } from '../../answer/api-error.js'
 import { poolName } from '../../answer/schema-parts.js'
 import { timestamp } from '../../answer/timestamps.js'
@@ -81,7 +81,7 @@ const exportRoute = defineRoute({
   paths: ['/api/v1/export'],
   id: 'export',
   tag: 'Exports',
-  summary: 'Export VRFs, networks, addresses, ranges, reservations and numbers',
+  summary: 'Export VRFs, networks, addresses, ranges, reservations, numbers, zones and records',
   description: `Reads live data, not a snapshot. A workbook has at most ${WORKBOOK_ROWS_MAX} rows.`,
   permission: 'read',
   scoped: true,
@@ -146,7 +146,6 @@ function exportChunks(
 ): (signal: AbortSignal) => AsyncGenerator<string, void, void> {
   const { format: name = 'csv', domain = null } = query
   const format = formats[name as FormatName]
-  const selection = selectionOf(call, query, cidr, format)
   const reverseZone =
     cidr === null ? null : reverseZoneOf({ ...cidr, value: cidr.first }, cidr.prefixLength)
   if (name === 'reverse-zone' && reverseZone === null)
@@ -155,8 +154,12 @@ function exportChunks(
     throw invalidValueError('domain', '', 'a zone file needs a domain; give its name')
   if (domain !== null && !isDnsName(domain))
     throw invalidValueError('domain', domain, 'each of its labels must have 1 to 63 characters')
+  const origin = name === 'zone' ? domain : name === 'reverse-zone' ? reverseZone : null
+  const selection =
+    zoneFileSelection(call, query, cidr, origin) ?? selectionOf(call, query, cidr, format)
+  const { servedZone } = selection
   const [kinds, { revision }] = [[...selection.kinds], call.access]
-  const context: ExportContext = { kinds, domain, revision, reverseZone, warnings }
+  const context: ExportContext = { kinds, domain, revision, reverseZone, servedZone, warnings }
   return async function* (signal) {
     const writer = format.open(context)
     yield writer.head
@@ -164,6 +167,22 @@ function exportChunks(
       if (entries.length > 0) yield writer.write(entries)
     yield writer.end
   }
+}
+
+/** If the file's zone exists here, it gets what the server answers, unless another VRF is asked for. */
+function zoneFileSelection(
+  call: Call,
+  query: Query,
+  cidr: Cidr | null,
+  origin: string | null,
+): ExportSelection | null {
+  const zone = grantedZones(call.access, 'view').find(({ name }) => name === origin?.toLowerCase())
+  if (zone === undefined) return null
+  const selection = selectionOf(call, query, cidr, { kinds: formats.zone.kinds })
+  if (selection.vrf !== null && selection.vrf.id !== zone.vrfId) return null
+  const kinds = new Set<EntryKind>([...selection.kinds, 'record'])
+  const vrf = call.view.reads.vrf(zone.vrfId)
+  return { ...selection, kinds, vrf, zones: [zone], servedZone: zone }
 }
 
 async function sendWorkbook(call: Call, query: Query, cidr: Cidr | null): Promise<null> {
@@ -221,6 +240,8 @@ function selectionOf(
     cidr,
     pool,
     filter: exportFilter(query),
+    zones: grantedZones(call.access, 'view'),
+    servedZone: null,
     handsOutAddresses: format.handsOutAddresses === true,
   }
 }

@@ -124,6 +124,19 @@ export const reasonClauses: { readonly [code: string]: string } = {
   'row-further-holder': 'it is the holder {name} of the address in row {row}',
   'row-not-holder': "'{text}' is not a valid name of a holder",
   'row-too-many-holders': 'only a shared address has several holders, and at most {max}',
+  'row-no-zone': 'there is no zone {name}',
+  'row-record-type': 'records of this type are not kept here',
+  'row-record-text': 'its text cannot be read',
+  'row-strings-joined': 'its strings are joined',
+  'row-cname-alone': 'a name with a CNAME can have no other record',
+  'row-zone-full': 'its zone has {n} records already',
+  'row-too-many-zones': 'there are {n} zones already',
+  'row-zone-other-vrf': 'a zone of that name is in another VRF here',
+  'row-zone-network-taken': 'the zone {name} has its network {cidr}',
+  'row-no-secret':
+    'no file has the secret of its key {name}, so set the key and the secondaries again',
+  'row-records-left-out':
+    'CNAME, MX, SRV and TXT records that are left out: {n}. Create their zone first, or import it too (--zones).',
   'row-not-granted': 'no grant of yours allows it',
   'row-replaces': '{field}: {imported} instead of {stored}',
 }

@@ -44,6 +44,12 @@ const importOptions = {
         'Import addresses that have no mask and lie in no network without one, instead of guessing a network or leaving them out.',
     }),
   ),
+  zones: Type.Optional(
+    Type.Boolean({
+      description:
+        'Create the zone of a DNS zone file, and import its records. A zone that exists gets them anyway.',
+    }),
+  ),
   leases: Type.Optional(
     Type.Boolean({
       description: 'Also import active DHCP leases, with their expiry times.',
@@ -106,7 +112,7 @@ export const ImportRow = Type.Object({
   sheet: optionalText,
   result,
   type: Type.String({
-    enum: ['vrf', 'network', 'address', 'range', 'reservation', 'number', 'tag'],
+    enum: ['vrf', 'network', 'address', 'range', 'reservation', 'number', 'tag', 'zone', 'record'],
   }),
   value: Type.String({ examples: ['10.0.0.5'] }),
   reason: optionalText,

@@ -73,7 +73,10 @@ export async function idempotencyOfUpload(
   if (call.header('idempotency-key') === undefined) return null
   const hash = createHash('sha256')
   await visitInSlices(call.access, piecesOf(bytes), piece => hash.update(piece))
-  const request = { name, file: hash.digest('hex'), ...choices, nowMs: null, ...options }
+  // A node of an earlier release, which knows no zones, must come to the same hash.
+  const { zones, zonesHere: _, ...others } = choices
+  const file = hash.digest('hex')
+  const request = { name, file, ...others, nowMs: null, ...options, ...(zones && { zones }) }
   return idempotencyOf(call, call.access.idempotencyScope, request)
 }
 
@@ -97,6 +100,7 @@ function uploadOf(
       encoding: (requestOptions.encoding ?? null) as Choices['encoding'],
       dayOrder: (requestOptions.day_order ?? null) as Choices['dayOrder'],
       leases: requestOptions.leases === true,
+      zones: requestOptions.zones === true,
       columns: columns as Choices['columns'],
       cells: cells.map(cell => ({ ...cell, sheet: cell.sheet ?? null })),
       nowMs: app.nowMs(),

@@ -6,7 +6,13 @@ import { type Static, Type } from '@sinclair/typebox'
 import { FileRefused, type RowResult, readInProcess, results } from '../../../import/index.js'
 import { IMPORTS_MAX, type Import as StoredImport } from '../../../ledger/index.js'
 import { IMPORT_BYTES_MAX } from '../../../lib/index.js'
-import { isOwnOf, planImport, Refused, type StoredPlan } from '../../../service/index.js'
+import {
+  grantedZones,
+  isOwnOf,
+  planImport,
+  Refused,
+  type StoredPlan,
+} from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import { listOf } from '../../answer/schema-parts.js'
@@ -199,7 +205,9 @@ async function planUpload(call: Call, query: Static<typeof ImportQuery>): Promis
   const upload = await readUpload(call, query)
   const { name, bytes, choices, options } = upload
   const key = await idempotencyOfUpload(call, upload)
-  const file = await readInProcess(bytes, choices, whenClientGone(call))
+  await call.awaitRead()
+  const zonesHere = grantedZones(call.access, 'manage').map(zone => zone.name)
+  const file = await readInProcess(bytes, { ...choices, zonesHere }, whenClientGone(call))
   await call.awaitRead()
   const uploader = { access: call.access, isClosing: () => call.app.draining }
   return planImport(uploader, { name, file, options }, key)
