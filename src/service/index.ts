@@ -78,7 +78,6 @@ export {
   forecastOfNetwork,
   POINTS_MIN,
 } from './forecast.js'
-export { grantedZones } from './imports/granted-rows.js'
 export { type ImportMetadata, planImport, type StoredPlan } from './imports/store-plan.js'
 export { memberChangeBlockedReason } from './members/blockers.js'
 export { awaitRemoval, requireLiveQuorum, transferLeadership } from './members/checks.js'

@@ -21,7 +21,7 @@ import { visitInSlices } from './time-slicer.js'
 export type PublishedName = PublishedRecord & { readonly allocation: Allocation }
 
 /** In id order. */
-export function zonesSeenBy(access: Access): readonly Zone[] {
+export function zonesSeenBy(access: Pick<Access, 'view' | 'rights'>): readonly Zone[] {
   return access.view.reads
     .zones()
     .all()
@@ -36,7 +36,7 @@ export function requireZone(access: Access, name: string): Zone {
 }
 
 export function zoneNetworksSeenBy(
-  { rights }: Access,
+  { rights }: Pick<Access, 'rights'>,
   { networks, vrfId }: Pick<Zone, 'networks' | 'vrfId'>,
 ): readonly string[] {
   if (!rights?.visible) return networks
@@ -74,7 +74,7 @@ export async function readPublishedNames(
   return found
 }
 
-function isSeen({ rights }: Access, { id }: Zone): boolean {
+function isSeen({ rights }: Pick<Access, 'rights'>, { id }: Zone): boolean {
   return rights?.visible?.zoneIds.has(id) ?? true
 }
 

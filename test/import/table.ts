@@ -16,6 +16,7 @@ const emptyState: PlanningState = {
   hasZoneVersion: true,
   customFields: [],
   zones: () => [],
+  zoneNetworks: () => [],
   names: () => ({ recordsNamed: () => [], recordsBelow: () => [], recordCount: () => 0 }),
   vrfIdOf: () => null,
   holdingNetwork: () => null,

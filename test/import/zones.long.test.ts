@@ -213,7 +213,9 @@ t.test('the file of a zone has what the server answers, and imports again', asyn
     t.strictSame(await recordsIn(target, format), await recordsIn(source, format), name)
     writeFileSync(join(folder, name), file)
     const { error, status, stdout } = spawnSync('named-checkzone', [name, join(folder, name)])
-    t.equal(status, 0, `named-checkzone: ${stdout}`, { skip: error && 'it is not installed' })
+    t.equal(status, 0, `named-checkzone: ${stdout}`, {
+      skip: error ? 'it is not installed' : false,
+    })
   }
   t.strictSame((await imported(t, source, await exported(source, forward))).results, ['same'])
   const set = { ns: ['ns.lab.example'] }
@@ -243,7 +245,7 @@ t.test('a confined caller exports and imports only the zones of their grants', a
     (await world.send(token, [`GET /api/v1/export?format=${format}`])).text
   const own = await text('json')
   t.match(own, '_sip._udp.lab.example')
-  t.notMatch(own, /red\.example|in-addr|Web/)
+  t.notMatch(own, /red\.example|in-addr|Web|10\.0\.0\.0/)
   t.notMatch(await text('zone&domain=red.example'), 'hidden')
   const file = await text(`zone&domain=${zone}`)
   t.match(file, 'IN SRV')

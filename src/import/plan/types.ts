@@ -81,6 +81,8 @@ export interface PlanningState {
   readonly customFields: readonly CustomField[]
   /** Those that the caller sees. */
   zones(): readonly Zone[]
+  /** Likewise. */
+  zoneNetworks(zone: Zone): readonly string[]
   names(): Pick<NameRows, 'recordsNamed' | 'recordsBelow' | 'recordCount'>
   vrfIdOf(name: string): number | null
   hasVrf(name: string): boolean

@@ -82,13 +82,17 @@ export class ZonePlanner {
 
   /** @param ownNetworks for a zone file, which changes nothing in a zone that exists */
   zone(row: number, vrf: string, item: ZoneItem, ownNetworks: readonly string[]): Verdict {
-    const known = this.#zones.byName(zoneNameOf(item.zone) ?? '')
+    // A reason must name no network that the caller does not see.
+    const zones = ZoneTable.of(
+      this.#zones.all().map(zone => ({ ...zone, networks: this.state.zoneNetworks(zone) })),
+    )
+    const known = zones.byName(zoneNameOf(item.zone) ?? '')
     const firstRow = this.#zoneRows.get(known?.name ?? '')
     if (firstRow !== undefined) return leftOut(`row ${firstRow} has it already`)
     if (known !== null && item.networks === null) return unchangedVerdict()
     if (!this.state.hasZoneVersion) return refused('it needs every node upgraded')
     const context = {
-      state: { zones: this.#zones },
+      state: { zones },
       rows: { names: this.state.names() },
       vrfs: { named: (name: string) => ({ id: this.#vrfIdOf(name) }) },
     }

@@ -47,7 +47,7 @@ export type ExportSelection = {
   /** Limits the export to this pool and its allocations; null exports everything. */
   readonly pool: string | null
   readonly filter: ExportFilter
-  /** The zones that the caller may see. */
+  /** The zones, as far as the caller may see them. */
   readonly zones: readonly Zone[]
   /** For a zone file: an address gives the records that it publishes in this zone, which is the only one in `zones`. */
   readonly servedZone: Zone | null

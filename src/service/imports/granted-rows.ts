@@ -2,27 +2,16 @@
 // each step, with the grant's limits.
 import type { PlannedRow } from '../../import/index.js'
 import {
-  type Level,
   networkRange,
   parseAddress,
   parseCidr,
   type Rights,
   type Span,
-  type Zone,
 } from '../../ledger/index.js'
 import { isFailure } from '../../lib/index.js'
 import type { View } from '../view.js'
 
 const NOT_GRANTED = 'no grant of yours allows it'
-
-/** The store gives every zone, whoever asks. */
-export function grantedZones(
-  { view, rights }: { readonly view: View; readonly rights: Rights | null },
-  level: Level,
-): readonly Zone[] {
-  const zones = view.reads.zones().all()
-  return zones.filter(({ id }) => rights?.allows(level, { zoneId: id }) ?? true)
-}
 
 export function* grantedRows(
   plan: Iterable<PlannedRow | null>,

@@ -31,7 +31,7 @@ import { isFailure } from '../../lib/index.js'
 import { type Occupant, rangeOfOccupant } from '../../store/index.js'
 import { allPages } from '../all-pages.js'
 import type { View } from '../view.js'
-import { grantedZones } from './granted-rows.js'
+import { zoneNetworksSeenBy, zonesSeenBy } from '../zones.js'
 
 /** Does not cache `view.reads`, as a snapshot may replace the state between event loop turns. */
 export class ImportState implements PlanningState {
@@ -55,7 +55,11 @@ export class ImportState implements PlanningState {
   }
 
   zones(): readonly Zone[] {
-    return grantedZones(this, 'view')
+    return zonesSeenBy(this)
+  }
+
+  zoneNetworks(zone: Zone): readonly string[] {
+    return zoneNetworksSeenBy(this, zone)
   }
 
   names(): NameRows {

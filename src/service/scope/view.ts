@@ -1,6 +1,7 @@
 // The view of a confined caller. Each method of the store is named here or in a neighbour, so a new one does not
 // compile until somebody has said how it is scoped.
 import { setImmediate as nextTurn } from 'node:timers/promises'
+import type { DnsRecord } from '../../ledger/index.js'
 import type { PageRequest, Reads, Scans, StoreView } from '../../store/index.js'
 import type { View } from '../view.js'
 import { scopedChanges } from './changes.js'
@@ -30,6 +31,8 @@ export function scopedView(store: StoreView, sight: Sight): View {
 function scopedReads(sight: Sight): Reads {
   const { whole } = sight
   const refuse = closed(sight)
+  const shownRecords = (records: Iterable<DnsRecord>) =>
+    [...records].filter(({ zoneId }) => sight.showsZone(zoneId))
   const reads: Reads = {
     ...scopedNetworks(sight),
     ...scopedContents(sight),
@@ -45,6 +48,8 @@ function scopedReads(sight: Sight): Reads {
     zones: () => whole.zones(),
     names: closedBut(sight, {
       hasCname: whole.names.hasCname,
+      recordsNamed: key => shownRecords(whole.names.recordsNamed(key)),
+      recordsBelow: key => shownRecords(whole.names.recordsBelow(key)),
       recordPage: (id, page) => (sight.showsZone(id) ? whole.names.recordPage(id, page) : []),
       recordCount: id => (sight.showsZone(id) ? whole.names.recordCount(id) : 0),
     }),

@@ -68,6 +68,17 @@ export function ImportOptions({ importJob, choices: savedChoices }: Props): Reac
           ]}
         />
       )}
+      {importJob.kind === 'zone-file' && (
+        <SelectField
+          label={t('importZoneRecords')}
+          value={String(choices.zones ?? false)}
+          onChange={value => changeChoices({ zones: value === 'true' })}
+          options={[
+            ['false', t('importZoneIfExists')],
+            ['true', t('importZoneToo')],
+          ]}
+        />
+      )}
       {mappedFields.includes('expires') && (
         <SelectField
           label={t('dates')}

@@ -40,6 +40,8 @@ export type Choices = {
   readonly leases?: boolean
   /** Whether addresses that lie in no network are imported without one. */
   readonly outside?: boolean
+  /** Whether the zone of a zone file is created. */
+  readonly zones?: boolean
 }
 
 const noChoices: Choices = { columns: {}, cells: [] }

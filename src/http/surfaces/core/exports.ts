@@ -18,7 +18,12 @@ import {
 } from '../../../export/index.js'
 import { type Cidr, DEFAULT_VRF_NAME, parseCidr } from '../../../ledger/index.js'
 import { exportFormats, isFailure } from '../../../lib/index.js'
-import { type ExportSelection, grantedZones, scanExportEntries } from '../../../service/index.js'
+import {
+  type ExportSelection,
+  scanExportEntries,
+  zoneNetworksSeenBy,
+  zonesSeenBy,
+} from '../../../service/index.js'
 import { ApiError, invalidValueError } from '../../answer/api-error.js'
 import { poolName } from '../../answer/schema-parts.js'
 import { timestamp } from '../../answer/timestamps.js'
@@ -176,7 +181,7 @@ function zoneFileSelection(
   cidr: Cidr | null,
   origin: string | null,
 ): ExportSelection | null {
-  const zone = grantedZones(call.access, 'view').find(({ name }) => name === origin?.toLowerCase())
+  const zone = zonesSeenBy(call.access).find(({ name }) => name === origin?.toLowerCase())
   if (zone === undefined) return null
   const selection = selectionOf(call, query, cidr, { kinds: formats.zone.kinds })
   if (selection.vrf !== null && selection.vrf.id !== zone.vrfId) return null
@@ -240,7 +245,10 @@ function selectionOf(
     cidr,
     pool,
     filter: exportFilter(query),
-    zones: grantedZones(call.access, 'view'),
+    zones: zonesSeenBy(call.access).map(zone => ({
+      ...zone,
+      networks: zoneNetworksSeenBy(call.access, zone),
+    })),
     servedZone: null,
     handsOutAddresses: format.handsOutAddresses === true,
   }

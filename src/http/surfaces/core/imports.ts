@@ -7,11 +7,11 @@ import { FileRefused, type RowResult, readInProcess, results } from '../../../im
 import { IMPORTS_MAX, type Import as StoredImport } from '../../../ledger/index.js'
 import { IMPORT_BYTES_MAX } from '../../../lib/index.js'
 import {
-  grantedZones,
   isOwnOf,
   planImport,
   Refused,
   type StoredPlan,
+  zonesSeenBy,
 } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { jsonWriter } from '../../answer/json-writer.js'
@@ -206,7 +206,10 @@ async function planUpload(call: Call, query: Static<typeof ImportQuery>): Promis
   const { name, bytes, choices, options } = upload
   const key = await idempotencyOfUpload(call, upload)
   await call.awaitRead()
-  const zonesHere = grantedZones(call.access, 'manage').map(zone => zone.name)
+  const { rights } = call.access
+  const zonesHere = zonesSeenBy(call.access)
+    .filter(({ id }) => rights?.allows('manage', { zoneId: id }) ?? true)
+    .map(zone => zone.name)
   const file = await readInProcess(bytes, { ...choices, zonesHere }, whenClientGone(call))
   await call.awaitRead()
   const uploader = { access: call.access, isClosing: () => call.app.draining }
