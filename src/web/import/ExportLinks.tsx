@@ -31,6 +31,7 @@ const textByCode = {
   'zero-prefix': 'exportZeroPrefix',
   unusable: 'exportUnusable',
   'link-local': 'exportLinkLocal',
+  'no-address': 'exportNoAddress',
   nested: 'exportNested',
 } as const
 
