@@ -1,5 +1,9 @@
 // Zones, records and published names over HTTP, and what a member sees of them.
 import t from 'tap'
+import { Sealer, systemRandom, TSIG_SECRET_PURPOSE } from '../../src/auth/index.js'
+import { StoreGateway } from '../support/store-gateway.js'
+import { Harness } from './harness.js'
+import { startOffice } from './office.js'
 import { type Ask, listed, startScoped } from './scoped.js'
 
 const LAB = 'zones/lab.example'
@@ -29,7 +33,16 @@ t.test('a zone has defaults, and is changed and deleted under If-Match', async t
 })
 
 t.test("a key's secret is sealed, and is in no answer", async t => {
-  const { admin, gateway } = await startScoped(t)
+  const gateway = await StoreGateway.open()
+  const harness = new Harness<StoreGateway>(gateway)
+  harness.sealer = new Sealer('a secret for tests only', systemRandom)
+  const office = await startOffice(t, {}, harness)
+  t.teardown(() => gateway.store.close())
+  const token = await office.token('admin')
+  const admin: Ask = (request, body) => {
+    const [method = '', path] = request.split(' ')
+    return office.callWithToken(token, method, `/api/v1/${path}`, body)
+  }
   const secret = Buffer.alloc(32, 'key').toString('base64')
   const replies = [
     await admin('POST zones', { ...lab, tsig: { name: 'transfer', secret } }),
@@ -43,7 +56,9 @@ t.test("a key's secret is sealed, and is in no answer", async t => {
     [201, 400, 400, 400, 200],
   )
   for (const { text } of replies) t.notMatch(text, secret.slice(0, 12))
-  t.match(gateway.store.reads.zones().byName('lab.example')?.tsig?.secret, /^sealed\./)
+  const stored = gateway.store.reads.zones().byName('lab.example')?.tsig?.secret ?? ''
+  t.not(stored, secret)
+  t.equal(harness.sealer.open(stored, TSIG_SECRET_PURPOSE), secret)
   t.equal((await admin(`PATCH ${LAB}`, { ttl: 5 })).json.tsig_key, 'transfer')
   t.equal((await admin(`PATCH ${LAB}`, { tsig: null })).json.tsig_key, null)
 })
