@@ -14,6 +14,7 @@ import { poolRefusals } from '../../src/http/refusals/pool-refusals.js'
 import { rangeRefusals } from '../../src/http/refusals/range-refusals.js'
 import { regionRefusals } from '../../src/http/refusals/region-refusals.js'
 import { reservationRefusals } from '../../src/http/refusals/reservation-refusals.js'
+import { zoneRefusals } from '../../src/http/refusals/zone-refusals.js'
 
 export type Topic = {
   readonly title: string
@@ -120,6 +121,7 @@ export const topics: readonly Topic[] = [
     },
   },
   { title: 'Holders', refusals: holderRefusals, words: {} },
+  { title: 'DNS zones and records', refusals: zoneRefusals },
   {
     title: 'Addresses under `/api`',
     words: {

@@ -39,13 +39,13 @@ export const zoneRefusals = {
   },
   'record-exists': {
     status: 409,
-    english: ({ name, value }) => `${name} has the record ${value} already.`,
+    english: ({ name, value }) => `The name ${name} has the record ${value} already.`,
     chinese: 'DNS记录已存在',
   },
   'cname-conflict': {
     status: 409,
     english: ({ name }) =>
-      `${name} has a record already, and a CNAME must be the only one of its name.`,
+      `The name ${name} has a record already, and a CNAME must be its only one.`,
     chinese: 'CNAME记录不能与同名的其他记录共存',
   },
   'too-many-records': {
@@ -56,7 +56,7 @@ export const zoneRefusals = {
   'dns-name-taken': {
     status: 409,
     english: ({ name }) =>
-      `${name} is published in DNS by something outside your scope; choose another host name.`,
+      `The name ${name} is published in DNS by something outside your scope; choose another host name.`,
     chinese: '该DNS名称已被您权限范围之外的资源使用',
   },
 } satisfies Refusals
