@@ -124,20 +124,23 @@ export class DnsServer implements Receiver {
   #handle(question: Question, reading: Reading): void {
     const query = readQuery(question.bytes)
     let { asker } = question
+    const onBug = (error: unknown): void => {
+      // Anybody may ask, so a question that meets a bug must neither end the node nor fill its log.
+      const level = this.#hasLoggedBug ? 'debug' : 'error'
+      this.#log[level]({ err: error, name: query.name }, 'a DNS question could not be answered')
+      this.#hasLoggedBug = true
+      this.#send(query, asker, { rcode: 'SERVFAIL' })
+    }
     try {
       const { view } = reading
       const signed =
         view && isSigned(query) ? this.#transfers?.authenticate(query, asker, view) : null
       asker = signed?.asker ?? asker
       const reply = signed?.fault ? { rcode: signed.fault } : this.#replyTo(query, asker, reading)
-      if (reply instanceof Promise) void reply.then(last => this.#send(query, asker, last))
+      if (reply instanceof Promise) reply.then(last => this.#send(query, asker, last)).catch(onBug)
       else this.#send(query, asker, reply)
     } catch (error) {
-      // Anybody may ask, so a question that meets a bug must neither end the node nor fill its log.
-      const level = this.#hasLoggedBug ? 'debug' : 'error'
-      this.#log[level]({ err: error, name: query.name }, 'a DNS question could not be answered')
-      this.#hasLoggedBug = true
-      this.#send(query, asker, { rcode: 'SERVFAIL' })
+      onBug(error)
     }
   }
 

@@ -69,6 +69,9 @@ t.test('secondaries fetch the zone, then follow by NOTIFY and IXFR', { skip }, a
     ...(await allocate(url, { network_id, hostname })),
     hostname,
   })
+  // More than BIND takes under one name by default.
+  const steps = Array(101).fill({ allocate: { network_id, hostname: 'many.corp.example' } })
+  await create(url, 'allocations/bulk', { steps })
   const names = ['corp.example', 'signed.example']
   const old = await Promise.all(names.map(zone => addName(`old.${zone}`)))
   const secondaries = await startAll(t, nodes, [

@@ -31,7 +31,7 @@ function bind(setup: Setup, directory: string): string[] {
     ),
     ...zones.map(
       ({ name, key }) =>
-        `zone "${name}" { type secondary; file "${name}.db"; primaries { ${primariesWith(key).join(' ')} }; };`,
+        `zone "${name}" { type secondary; file "${name}.db"; max-records-per-type 0; primaries { ${primariesWith(key).join(' ')} }; };`,
     ),
   ]
 }

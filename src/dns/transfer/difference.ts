@@ -29,7 +29,7 @@ export async function readDifference(
 ): Promise<Difference | null> {
   const net = new Map<string, { readonly record: ResourceRecord; readonly count: number }>()
   let position = { revision: since, n: WHOLE_REVISION }
-  for (let readCount = 0; readCount <= CHANGES_MAX; readCount += SLICE_CHANGES) {
+  for (let readCount = 0; ; readCount += SLICE_CHANGES) {
     await nextTurn()
     const reads = await read()
     // While the floor stays, so do the zones and the records by which a change is judged.
@@ -38,6 +38,7 @@ export async function readDifference(
     const changes = reads
       .changesAfter(position, SLICE_CHANGES)
       .filter(({ revision }) => revision <= zone.changed)
+    if (readCount + changes.length > CHANGES_MAX) return null
     const tally = (image: Image | null, step: number): void => {
       const publisher = image && publisherOf(image)
       const record = publisher && entryOf(publisher, zone, reads.zones(), reads.names)
@@ -56,7 +57,6 @@ export async function readDifference(
       [...net.values()].filter(({ count }) => count * sign > 0).map(({ record }) => record)
     return { deleted: withSign(-1), added: withSign(1) }
   }
-  return null
 }
 
 /** null unless the image is of a live single address. */
