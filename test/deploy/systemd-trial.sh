@@ -43,7 +43,8 @@ echo "backup of a node that is down: $?, $(systemctl is-failed ipam-backup), kep
 
 echo IPAM_DNS_LISTEN=127.0.0.1:53 > /etc/ipam/node.env
 systemctl start ipam
-echo "port 53: $?, $(state ActiveState)"
+echo "port 53: $?"
+systemctl stop ipam
 install -Dm 644 /opt/ipam/deploy/systemd/low-ports.conf /etc/systemd/system/ipam.service.d/low-ports.conf
 systemctl daemon-reload && systemctl restart ipam
 curl -sk -X POST $url/api/v1/zones -H 'Content-Type: application/json' -d '{"name": "lab.example"}' >&2

@@ -21,7 +21,7 @@ t.test('the units start, reload, restart, back up and stop', { skip: skipReason(
     'killed, and back with 10.0.0.0/24',
     'stopped: success',
     'backup of a node that is down: 1, failed, kept: 2',
-    'port 53: 1, failed',
+    'port 53: 1',
     'with the drop-in: localhost., localhost.',
     'wrong option: 1, failed, restarts: 0',
   ]

@@ -48,7 +48,8 @@ export const zoneGenerators = {
 export function hostname<Usual>(draw: Draw, usual: Usual): Usual | string {
   const hasZones = (draw.reads.cluster()?.commandVersion ?? 1) >= ZONE_VERSION
   if (!hasZones || draw.chance(draw.reads.zones().isEmpty ? 0.7 : 0.15)) return usual
-  return draw.oneOf('web', 'db', draw.oneOf(...HOSTS), draw.oneOf(...HOSTS))
+  const inUse = draw.pick(draw.liveAllocations())?.hostname ?? 'db'
+  return draw.oneOf('web', 'web', inUse, inUse, draw.oneOf(...HOSTS), draw.oneOf(...HOSTS))
 }
 
 function zone(draw: Draw): string {
