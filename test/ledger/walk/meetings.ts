@@ -30,7 +30,6 @@ const typesByEvent: Readonly<Record<string, readonly string[]>> = {
     ...reshaping,
   ],
   'not-granted': ['allocation.create', 'network.create', 'network.resize'],
-  'dns-name-taken': ['allocation.create'],
   'grant-limit': ['allocation.create', 'allocation.release', 'network.split'],
   // A clash on a resize or deletion is too rare to be drawn; `holder-meetings.test.ts` has both.
   'holder-taken': ['allocation.restore', 'network.merge'],
