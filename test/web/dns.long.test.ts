@@ -168,6 +168,16 @@ t.test('DNS in the console', { skip: noBrowser }, async t => {
     t.strictSame(failures, [])
   })
 
+  await t.test('the preview of an import names zones and records', async t => {
+    const csv =
+      'entry,zone,name,type,data,vrf\nzone,new.example,,,,\nrecord,new.example,a.new.example,TXT,hi,\n'
+    await visit('import')
+    const file = { name: 'plan.csv', mimeType: 'text/csv', buffer: Buffer.from(csv) }
+    await page.locator('input[type=file]').setInputFiles(file)
+    await row(page, 'DNS record a.new.example TXT hi').waitFor()
+    t.equal(await row(page, 'DNS zone new.example').count(), 1)
+  })
+
   await t.test('a node that answers DNS says what to ask it', async t => {
     const list = (await world.get('api/v1/zones')) as object
     await page.route('**/api/v1/zones', route =>

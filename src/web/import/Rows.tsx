@@ -251,7 +251,12 @@ function CellEditor({ title, text, onCorrect }: CellEditorProps): ReactNode {
 function PlainCells({ row, span }: { readonly row: Row; readonly span: number }): ReactNode {
   return (
     <>
-      <td className="mono">{row.value}</td>
+      <td>
+        {(row.type === 'zone' || row.type === 'record') && (
+          <span className="quiet">{t(row.type === 'zone' ? 'kindZone' : 'kindRecord')} </span>
+        )}
+        <span className="mono">{row.value}</span>
+      </td>
       <td colSpan={span} className={row.result === 'refused' ? 'wrong-word' : 'quiet'}>
         <Reason parts={row.reason_parts} />
       </td>
