@@ -13,7 +13,8 @@ export type Asked = {
 
 export function questionFor(name: string, id = 1): Buffer {
   const opt = { type: 'OPT', name: '.', udpPayloadSize: 1232 } as dnsPacket.OptAnswer
-  return dnsPacket.encode({ id, questions: [{ name, type: 'A' }], additionals: [opt] })
+  const flags = dnsPacket.RECURSION_DESIRED
+  return dnsPacket.encode({ id, flags, questions: [{ name, type: 'A' }], additionals: [opt] })
 }
 
 /** Sends the packets. @returns the first answer @throws if none comes */
