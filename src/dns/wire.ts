@@ -51,6 +51,7 @@ const LABEL_BYTES_MAX = 63
 const TEXT_BYTES_MAX = 255
 /** A question brings at most an SOA, an OPT and a TSIG. The library would make room for any count. */
 const EXTRA_RECORDS_MAX = 8
+const DOT = 0x2e
 const RESPONSE = 0x8000
 const OPCODE = 0x7800
 const POINTER_TO_QUESTION = 0xc000 | HEADER_BYTES
@@ -62,9 +63,11 @@ const SOA_TIMES = `60 10 604800 ${BRIEF_TTL}`
 const STALE_ANSWER = { code: 15, data: Buffer.from([0, 3]) }
 
 /** The library exports its codecs, but does not declare them. */
-const codecs = dnsPacket as unknown as {
-  readonly answer: { encode(answer: object): Buffer }
-  readonly name: { encode(name: string): Buffer }
+const { answer: recordCodec } = dnsPacket as unknown as {
+  readonly answer: {
+    encodingLength(record: object): number
+    encode(record: object, into: Buffer, offset: number): void
+  }
 }
 
 /** Answering a response could start an endless exchange. */
@@ -84,8 +87,7 @@ export function readQuery(bytes: Buffer): Query {
   else if (nameEnd === null || question === undefined || options.length > 1) fault = 'FORMERR'
   else if (edns !== null && edns.ednsVersion > 0) fault = 'BADVERS'
   else if (question.class !== 'IN') fault = 'REFUSED'
-  else if (codecs.name.encode(question.name).compare(bytes, HEADER_BYTES, nameEnd) !== 0)
-    fault = 'REFUSED'
+  else if (!isSpelledAs(question.name, bytes)) fault = 'REFUSED'
   const questionEnd = nameEnd === null || packet === null ? HEADER_BYTES : nameEnd + 4
   // Only ASCII has case here: `toLowerCase` alone would make a k of the Kelvin sign.
   const name = question?.name.replace(/[A-Z]+/g, letters => letters.toLowerCase()) ?? ''
@@ -101,6 +103,15 @@ function endOfName(bytes: Buffer): number | null {
     at += 1 + length
     if (length === 0) return at
   }
+}
+
+/** Whether the decoded name would encode back to the question's. */
+function isSpelledAs(name: string, bytes: Buffer): boolean {
+  if (name.includes('\ufffd')) return false
+  for (let at = HEADER_BYTES, length = bytes[at]; length; length = bytes[at]) {
+    for (const end = ++at + length; at < end; at++) if (bytes[at] === DOT) return false
+  }
+  return true
 }
 
 function decode(bytes: Buffer): DecodedPacket | null {
@@ -141,17 +152,22 @@ export function encodeReply(query: Query, reply: Reply, bytesMax = MESSAGE_BYTES
 
 /** The name asked becomes a pointer to the question, which is short and keeps the asker's case. */
 function encodeRecord(query: Query, record: ResourceRecord, ttl: number): Buffer {
-  if (record.name !== query.name) return codecs.answer.encode(toAnswer(record, ttl))
+  if (record.name !== query.name) return encodeAfter(0, toAnswer(record, ttl))
   // The root's name takes one byte, and a pointer two.
-  const unnamed = codecs.answer.encode({ ...toAnswer(record, ttl), name: '.' })
-  const bytes = Buffer.allocUnsafe(unnamed.length + 1)
-  unnamed.copy(bytes, 1)
+  const bytes = encodeAfter(1, toAnswer({ name: '.', type: record.type, data: record.data }, ttl))
   bytes.writeUInt16BE(POINTER_TO_QUESTION)
   return bytes
 }
 
+/** Into Node's buffer pool, as the library's own buffers cost more than the encoding. */
+function encodeAfter(offset: number, record: object): Buffer {
+  const bytes = Buffer.allocUnsafe(offset + recordCodec.encodingLength(record)).fill(0)
+  recordCodec.encode(record, bytes, offset)
+  return bytes
+}
+
 function encodeOpt(asked: OptAnswer, { rcode, isStale }: Reply): Buffer {
-  return codecs.answer.encode({
+  return encodeAfter(0, {
     type: 'OPT',
     name: '.',
     udpPayloadSize: EDNS_UDP_BYTES,

@@ -1,18 +1,16 @@
 // What one zone has under a name, read from the state. Lives for one question, whose work it limits.
 import {
-  type Allocation,
   cidrOfReverseName,
   isReverseName,
   isSingleAddress,
   keyOfName,
+  PUBLISHERS_MAX,
+  type Publisher,
   recordsOf,
   type Zone,
 } from '../ledger/index.js'
 import { allocationAt, type Reads } from '../service/index.js'
 import { nsOf, type ResourceRecord, soaOf } from './wire.js'
-
-/** Any number of allocations may share a host name. This many take some 20 ms, and their records fit a message. */
-const CANDIDATES_MAX = 2000
 
 export class ZoneNames {
   #candidateCount = 0
@@ -24,7 +22,7 @@ export class ZoneNames {
 
   /** If not, allocations were left unread, and nothing may be denied. */
   get isComplete(): boolean {
-    return this.#candidateCount <= CANDIDATES_MAX
+    return this.#candidateCount <= PUBLISHERS_MAX
   }
 
   /** Of all types, each once. */
@@ -64,22 +62,23 @@ export class ZoneNames {
     return `*.${ancestor}`
   }
 
-  *#candidates(name: string): Iterable<Allocation> {
+  #candidates(name: string): readonly Publisher[] {
     const { reads, zone } = this
     if (isReverseName(zone.name)) {
       const cidr = cidrOfReverseName(name)
-      if (cidr === null || !isSingleAddress(cidr)) return
+      if (cidr === null || !isSingleAddress(cidr)) return []
       const allocation = allocationAt(reads, zone.vrfId, { family: cidr.family, value: cidr.first })
-      if (allocation !== null) yield allocation
-      return
+      return allocation === null ? [] : [allocation]
     }
-    yield* reads.names.claimsNamed(keyOfName(name))
-    const labelLength = name.length - zone.name.length - 1
-    if (labelLength > 0 && name.indexOf('.') === labelLength)
-      yield* reads.names.claimsNamed(name.slice(0, labelLength))
+    // Directly below the zone, the host name may be the bare label.
+    const label = name.slice(0, -zone.name.length - 1)
+    return reads.publishersNamed(
+      keyOfName(name),
+      label === '' || label.includes('.') ? null : label,
+    )
   }
 
-  *#published(candidates: Iterable<Allocation>): Iterable<ResourceRecord> {
+  *#published(candidates: Iterable<Publisher>): Iterable<ResourceRecord> {
     for (const allocation of candidates) {
       this.#candidateCount += 1
       if (!this.isComplete) return

@@ -31,6 +31,7 @@ import type {
   PoolFigures,
   PrunableClaimSearch,
   PruneScanRange,
+  Publisher,
   RegionFigures,
   RegionTotals,
   Reservation,
@@ -297,6 +298,8 @@ export interface Reads
   zones(): ZoneView
   /** DNS records, and live claims by their host names. */
   readonly names: NameRows
+  /** Live single addresses with either name key; at most one more than `PUBLISHERS_MAX`. */
+  publishersNamed(key: string, otherKey: string | null): readonly Publisher[]
   cluster(): ClusterIdentity | null
   identities(): IdentityView
   /** Tag definitions, custom fields and settings. */

@@ -36,6 +36,7 @@ import { networkSetReader } from './network-set-pages.js'
 import type { Database, Statement } from './open.js'
 import { PageQueries } from './page-queries.js'
 import { SqlitePersonalReads } from './personal-reads.js'
+import { publisherReader } from './publisher-reads.js'
 import type {
   AllocationFilter,
   ChangePosition,
@@ -71,6 +72,7 @@ export class SqliteReads implements Reads {
   readonly holderPage: Reads['holderPage']
   readonly zones: Reads['zones']
   readonly names: Reads['names']
+  readonly publishersNamed: Reads['publishersNamed']
   readonly changeInScope: Reads['changeInScope']
   readonly #ledger: Ledger
   readonly #state: State
@@ -99,6 +101,7 @@ export class SqliteReads implements Reads {
     this.inNetworks = networkSetReader(db)
     this.holderPage = (filter, page) => this.#ledger.holderPage(filter, page)
     this.zones = () => this.#ledger.zones()
+    this.publishersNamed = publisherReader(db)
     this.names = dependencies.ledger.rows.names
     this.#pages = new PageQueries(db)
     this.#claimPages = new ClaimPages(db, () => this.#ledger.hasPendingDeletions())
@@ -364,12 +367,10 @@ export class SqliteReads implements Reads {
 
   retentionStats(): { readonly changes: RetentionStats; readonly idempotency: RetentionStats } {
     const { changeCount, idempotencyCount } = this.#state
+    const oldestKeyMs = this.#oldestIdempotencyKeyMs.get() ?? null
     return {
       changes: { count: changeCount, oldestMs: this.#history.oldestChangeMs() },
-      idempotency: {
-        count: idempotencyCount,
-        oldestMs: this.#oldestIdempotencyKeyMs.get() ?? null,
-      },
+      idempotency: { count: idempotencyCount, oldestMs: oldestKeyMs },
     }
   }
 

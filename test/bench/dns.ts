@@ -21,6 +21,7 @@ const SIZES = (process.env.DNS_NAMES ?? '100000,1000000').split(',').map(Number)
 const LOAD = `-l ${process.env.DNS_SECONDS ?? 4} -q 200`
 const ROUNDS = Number(process.env.DNS_ROUNDS ?? 3)
 const PROFILES = process.env.DNS_PROFILE === '1'
+const WARM_UP_QUESTIONS = 30_000
 const FIRST_ADDRESS = 0x0a000001
 
 type Figures = { readonly perSecond: number; readonly micros: number }
@@ -59,7 +60,9 @@ async function compare(size: number): Promise<void> {
         'the names are there',
         async () => (await ask(server, `h${size - 1}.corp.example`, 1000)).rcode === 'NOERROR',
       )
-    await dnsperf(follower, questions, LOAD)
+    // Until the code is compiled, however slow the machine is.
+    for (let count = 0; count < WARM_UP_QUESTIONS; )
+      count += (await dnsperf(follower, questions, LOAD)).sent
     const [ours, theirs]: [Figures[], Figures[]] = [[], []]
     for (let round = 0; round < ROUNDS; round++) {
       ours.push(

@@ -136,6 +136,15 @@ t.test('one node', needs('dig'), async t => {
     }
   })
 
+  t.test('a name on more addresses than one question reads is never denied', async t => {
+    const { id: network_id } = await createNetwork(node.url, '172.16.0.0/16')
+    const steps = Array(350).fill({ allocate: { network_id, hostname: 'crowd' } })
+    for (let n = 0; n < 6; n++) await create(node.url, 'allocations/bulk', { steps })
+    t.equal((await dig(node, 'crowd.corp.example')).status, 'SERVFAIL')
+    await create(node.url, 'zones', { name: 'lab.example', networks: ['172.16.0.0/16'] })
+    t.equal((await dig(node, 'crowd.lab.example +tcp')).answers.length, 2000)
+  })
+
   t.test('a scrap and a response get no answer, and all is counted', async t => {
     const response = questionFor('web.corp.example', 2).fill(0x80, 2, 3)
     const first = await exchange(node, [Buffer.alloc(11), response, questionFor('corp.example', 3)])

@@ -12,6 +12,9 @@ export type Publisher = Pick<
   'vrfId' | 'family' | 'first' | 'kind' | 'status' | 'hostname'
 >
 
+/** Any number of allocations may share a host name. One question reads this many, whose records fit a message. */
+export const PUBLISHERS_MAX = 2000
+
 export type PublishedRecord = {
   readonly zone: Zone
   readonly name: string

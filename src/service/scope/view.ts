@@ -53,6 +53,7 @@ function scopedReads(sight: Sight): Reads {
       recordPage: (id, page) => (sight.showsZone(id) ? whole.names.recordPage(id, page) : []),
       recordCount: id => (sight.showsZone(id) ? whole.names.recordCount(id) : 0),
     }),
+    publishersNamed: refuse,
     hasPendingDeletions: refuse,
     nextDueMs: refuse,
     expiredCountAt: refuse,

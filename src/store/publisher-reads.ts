@@ -1,0 +1,26 @@
+// Finds the allocations that may answer a DNS question. It is asked thousands of times a second, so it takes one
+// statement and four columns where `NameRows` takes two and all. In the SQL, status 0 is live and kind 0 an address.
+import { bytesToAddress, families, PUBLISHERS_MAX, type Publisher } from '../ledger/index.js'
+import type { Database } from './open.js'
+import type { Reads } from './reads.js'
+
+type Raw = [vrfId: number, family: number, first: Uint8Array, hostname: string]
+
+const NAMED = `SELECT vrf_id, family, first, hostname FROM claims INDEXED BY claims_by_name
+  WHERE status = 0 AND kind = 0 AND name_key = ?`
+
+export function publisherReader(db: Database): Reads['publishersNamed'] {
+  const statement = db.prepare(`${NAMED} UNION ALL ${NAMED} LIMIT ${PUBLISHERS_MAX + 1}`).raw()
+  return (key, otherKey) => (statement.all(key, otherKey) as Raw[]).map(publisherFromRaw)
+}
+
+function publisherFromRaw([vrfId, family, first, hostname]: Raw): Publisher {
+  return {
+    vrfId,
+    family: families.nameOf(family),
+    first: bytesToAddress(first),
+    hostname,
+    kind: 'address',
+    status: 'allocated',
+  }
+}
