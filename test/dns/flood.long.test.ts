@@ -9,7 +9,7 @@ import { until } from '../system/until.js'
 import { ask } from './ask.js'
 import { needs } from './dig.js'
 import { dnsperf, writeQuestions } from './dnsperf.js'
-import { createCorpZone, type DnsNode, startDnsNodes } from './nodes.js'
+import { createCorpZone, type DnsNode, metricOf, startDnsNodes } from './nodes.js'
 
 const SECONDS = Number(process.env.DNS_FLOOD_SECONDS ?? 3)
 const NAMES = 200
@@ -25,6 +25,8 @@ t.test('a flood causes no election, and allocations go on', needs('dnsperf'), as
   const { perSecond } = await dnsperf(leader, file, `-l ${Math.ceil(SECONDS / 5)} -q 200`)
   const { term } = await statusOf(leader.url)
 
+  const answerCount = () => metricOf(leader.url, 'ipam_dns_answers_total{rcode="NOERROR"}')
+  const countBefore = await answerCount()
   const writers = new SteadyLoad({ url: new URL(leader.url), clients: 4, body: { network_id } })
   const fromMs = performance.now()
   // Lost questions are given up soon, as dnsperf would otherwise wait for them and send less.
@@ -32,11 +34,14 @@ t.test('a flood causes no election, and allocations go on', needs('dnsperf'), as
   const flood = await dnsperf(leader, file, options)
   const writes = writers.figures(fromMs, performance.now())
   await writers.stop()
+  const answered = (await answerCount()) - countBefore
 
-  t.comment(`${Math.round(perSecond)} answers/s before; flood: ${JSON.stringify(flood)}`)
+  t.comment(
+    `${Math.round(perSecond)} answers/s before; flood: ${flood.sent} sent, ${answered} answered`,
+  )
   t.comment(`allocations: ${formatStatistics(writes)}`)
   t.strictSame(writers.failures, [])
-  t.ok(writes.perSecond > 0 && flood.answered > 0)
+  t.ok(writes.perSecond > 0 && answered > 0)
   for (const { url } of nodes) t.equal((await statusOf(url)).term, term)
   await until(
     'it answers again',

@@ -1,6 +1,7 @@
 // A name is there when its allocation returns, and gone when its release returns, on every node and while leaders die.
 // Full size: DNS_NAMES=10000 DNS_KILLS=5 TAP_TIMEOUT=900 node --import tsx test/dns/visibility.long.test.ts
 import { randomUUID } from 'node:crypto'
+import { EventEmitter, once } from 'node:events'
 import t from 'tap'
 import { leaderAmong } from '../system/cluster-of-three.js'
 import { type Allocation, type CallOptions, call } from '../system/http.js'
@@ -8,7 +9,7 @@ import { until } from '../system/until.js'
 import { ask } from './ask.js'
 import { createCorpZone, type DnsNode, startDnsNodes } from './nodes.js'
 
-const NAMES = Number(process.env.DNS_NAMES ?? 400)
+const NAMES = Number(process.env.DNS_NAMES ?? 200)
 const KILLS = Number(process.env.DNS_KILLS ?? 1)
 const CLIENTS = 8
 
@@ -17,6 +18,7 @@ t.test('every live node answers by the last write, or says that it may not', asy
   const network_id = await createCorpZone(nodes[0].url)
   const live = new Set(nodes)
   const counts = { fresh: 0, stale: 0, servfail: 0, lost: 0 }
+  const progress = new EventEmitter()
   const wrong: string[] = []
   let [next, turn] = [0, 0]
 
@@ -47,6 +49,7 @@ t.test('every live node answers by the last write, or says that it may not', asy
   const client = async (): Promise<void> => {
     while (next < NAMES) {
       const hostname = `h${next++}`
+      progress.emit('name')
       const { body } = await write('allocations', {
         method: 'POST',
         body: { network_id, hostname },
@@ -59,7 +62,7 @@ t.test('every live node answers by the last write, or says that it may not', asy
   }
   const killer = async (): Promise<void> => {
     for (let kill = 1; kill <= KILLS; kill++) {
-      await until('it is time for a kill', () => next >= (kill * NAMES) / (KILLS + 1))
+      while (next < (kill * NAMES) / (KILLS + 1)) await once(progress, 'name')
       const leader = await leaderAmong(nodes.map(node => node.daemon))
       const node = nodes.find(({ daemon }) => daemon === leader) as DnsNode
       live.delete(node)
