@@ -181,6 +181,7 @@ export class FakeGateway implements GatewayView {
       inNetworks: ids => addressReads.inNetworks(ids),
       holderPage: (filter, page) => ledger.holderPage(filter, page),
       zones: () => ledger.zones(),
+      publishersNamed: notFaked(),
       names: rows.names,
       vrf: id => ledger.vrf(id),
       vrfNamed: name => ledger.vrfNamed(name),
