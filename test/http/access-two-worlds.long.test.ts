@@ -293,7 +293,7 @@ const script = [
     },
     {
       given: [ask('PATCH networks/net-{network}', { description: LAST_WORD })],
-      request: ask('GET watch?after=0'),
+      request: ask('GET watch?after=0.0'),
     },
   ]),
 ]
@@ -301,7 +301,7 @@ const script = [
 /** What is random, and ids and revisions, which count hidden things too. Whether there is one is still compared. */
 const counters: readonly (readonly [RegExp, string])[] = [
   [/\b[\da-f]{8}-[\da-f-]{27}\b|(?<=[/"])[\da-f]{12}(?=")|whsec_[\w-]+/g, '#'],
-  [/\b(net|alloc|range|reservation|num|vrf|webhook|grant|team|zone|record)-\d+/g, '$1-#'],
+  [/\b(net|alloc|range|reservation|num|pool|vrf|webhook|grant|team|zone|record)-\d+/g, '$1-#'],
   [/("(?:\w+_)?(?:id|revision|serial)(?<!vlan_id)":)"?\d[\d.:-]*"?/g, '$1#'],
   [/(\/api\/[a-z/-]+\/)\d+/g, '$1#'],
   [/\b(id:?|revision|found at|hostmaster\.localhost\.) \d[\d.:-]*/gi, '$1 #'],
@@ -342,6 +342,7 @@ async function compare(t: Test, signIn: (world: AccessWorld) => Promise<string>)
     const name = `${side}: ${one.request[0]} ${JSON.stringify(one.request[1]) ?? ''}`
     if (left !== right) leaks.push(`${name} ${difference(left, right)}`)
     else if (reply.status >= 500) leaks.push(`${name} ${left}`)
+    else if (name.includes('/watch?') && !left.includes(LAST_WORD)) leaks.push(`${name} no events`)
     if (reply.status < 300) successes += 1
   }
   t.same(leaks, [])
