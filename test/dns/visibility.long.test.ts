@@ -56,7 +56,7 @@ t.test('every live node answers by the last write, or says that it may not', asy
       })
       const { id, ip } = body as Allocation
       await Promise.all(nodes.map(node => check(node, hostname, ip)))
-      await write(`allocations/${id}`, { method: 'DELETE' })
+      await write(`allocations/${id}/release`, { method: 'POST', body: {} })
       await Promise.all(nodes.map(node => check(node, hostname, null)))
     }
   }
