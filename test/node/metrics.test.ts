@@ -1,6 +1,7 @@
 // Node metrics: per-peer series appear and disappear with the peer, and every metric in docs/metrics.md exists.
 import { readFileSync } from 'node:fs'
 import t from 'tap'
+import { DnsServer } from '../../src/dns/index.js'
 import { HttpMetrics } from '../../src/http/metrics.js'
 import { comparisonMetrics } from '../../src/node/divergence-monitor.js'
 import {
@@ -14,6 +15,7 @@ import {
 import { addPeerMetrics, type PeerMetricsParts } from '../../src/node/peer-metrics.js'
 import { createRegistry } from '../../src/observe/index.js'
 import type { PeerLinkTraffic, RaftStatus } from '../../src/raft/index.js'
+import { silentLog } from '../store/support.js'
 import { FakeGateway } from '../support/fake-gateway.js'
 import { allocate, GatewayCluster } from '../support/gateway-cluster.js'
 
@@ -134,6 +136,7 @@ t.test('every metric in docs/metrics.md exists, and every metric has a help text
   mailMetrics(registry)
   webhookMetrics(registry)
   addWebhookGauge(registry, () => 0)
+  new DnsServer({ listen: [], allow: [], staleForMs: 0 }, { log: silentLog, registry })
   const metrics = registry.getMetricsAsArray()
   const names = metrics.map(({ name }) => name)
   for (const { name, help } of metrics) t.match(help, /\w+ \w+/, name)

@@ -54,7 +54,7 @@ t.test('rights that were changed behind the log are found', async t => {
     ['DELETE FROM grants', 'history', /^grant 1 is missing/],
     ['UPDATE grants SET level = 3', 'columns', /^Grant 1 has a holder, scope or level/],
     ['UPDATE grants SET team_id = 2', 'columns', /^Grant 1 is for a user or team/],
-    ['UPDATE grants SET scope_id = 2', 'columns', /^Grant 1 is on a VRF or pool/],
+    ['UPDATE grants SET scope_id = 2', 'columns', /^Grant 1 is on a VRF, pool or zone/],
     ["UPDATE teams SET user_ids = '[1,2]'", 'history', /^team 1 has user_ids/],
     ["UPDATE teams SET user_ids = '[3]'", 'columns', /^Team 1 lists a user/],
     ["UPDATE teams SET groups = 'srv'", 'columns', /^Team 1 has users or groups/],

@@ -28,6 +28,8 @@ const ALLOWED = [
   /^CREATE BLOOM FILTER$/,
   /^MERGE \(UNION ALL\)$/,
   /^(LEFT|RIGHT)$/,
+  // One search after the other.
+  /^(COMPOUND QUERY|LEFT-MOST SUBQUERY|UNION ALL)$/,
 ]
 
 /** Notes every statement that is prepared on the connection. */
