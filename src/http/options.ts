@@ -69,6 +69,8 @@ export type HttpOptions = {
   readonly limits: LimitOptions
   /** Where this node answers DNS, such as `127.0.0.1:53`; empty = nowhere. */
   readonly dnsListen: readonly string[]
+  /** The interfaces on which this node answers DHCP. */
+  readonly dhcpInterfaces: readonly string[]
   /** Origins allowed by CORS; `*` = any; empty = same-origin only. */
   readonly corsOrigins: readonly string[]
   /** Accepted Host names, in addition to that of `publicUrl`. */
@@ -132,6 +134,7 @@ export const defaultHttpOptions: HttpOptions = {
     keysMax: 100_000,
   },
   dnsListen: [],
+  dhcpInterfaces: [],
   corsOrigins: [],
   allowedHostNames: [],
   listsHostNames: false,
