@@ -61,6 +61,8 @@ export type DaemonOptions = {
   readonly environment?: { readonly [name: string]: string }
   /** The program to run instead of this checkout's build. */
   readonly program?: string
+  /** A command that executes the rest of its line in its own process, such as `nsenter`. */
+  readonly wrapper?: readonly string[]
 }
 
 const READY_MS_MAX = 120_000
@@ -88,11 +90,12 @@ export class Daemon {
   /** @param extraNodeArgs more arguments for the `node` executable, for this start only */
   start(extraNodeArgs: readonly string[] = []): void {
     const { nodeArgs = [], args, logFile, outputFile, environment } = this.options
-    const { program = ipamProgram() } = this.options
+    const { program = ipamProgram(), wrapper = [] } = this.options
     // The test runner puts its loaders into every child's NODE_OPTIONS. `env -u` unsets it, as in production.
     const command = [
       '-u',
       'NODE_OPTIONS',
+      ...wrapper,
       process.execPath,
       ...nodeArgs,
       ...extraNodeArgs,
