@@ -62,6 +62,9 @@ export const HOLDER_VERSION = 11
 /** The version that introduced DNS zones and records. */
 export const ZONE_VERSION = 11
 
+/** The version that introduced DHCP scopes and leases. */
+export const DHCP_VERSION = 11
+
 /** The lowest version that can apply this command. */
 export function commandVersionOf(command: Command, principal: Principal | null = null): number {
   const version = Math.max(typeVersionOf(command.type), contentVersionOf(command))

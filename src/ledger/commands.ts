@@ -9,6 +9,7 @@ import { alertCommands } from './alerts/commands.js'
 import type { AllocationFacts } from './allocation-facts.js'
 import { catalogueCommands } from './catalogue/commands.js'
 import { clockCommands } from './clock/commands.js'
+import { dhcpCommands } from './dhcp/commands.js'
 import type { Origin } from './entities.js'
 import { failureCommands } from './failures/commands.js'
 import { holderCommands } from './holders/commands.js'
@@ -157,6 +158,7 @@ export type TransactionStep =
   | Described<`range.${'update' | 'delete' | 'open'}` | 'reservation.update'>
   | Described<'network.merge' | 'holder.release'>
   | Described<keyof typeof zoneCommands>
+  | Described<'dhcp.set' | 'dhcp.off'>
 
 /** Applies the steps in order and atomically, in one log entry. Each step sees the effects of earlier ones. */
 export type TransactionCommand = {
@@ -234,6 +236,7 @@ export const describedCommands = {
   ...accessCommands,
   ...holderCommands,
   ...zoneCommands,
+  ...dhcpCommands,
 }
 export type DescribedCommand = AnyCommandOf<typeof describedCommands>
 type Described<Type extends DescribedCommand['type']> = Extract<

@@ -8,6 +8,7 @@ import { formatAddress } from './address/address-text.js'
 import { formatCidr } from './address/cidr-text.js'
 import type { Cidr } from './address/range.js'
 import { details } from './details.js'
+import { dhcpFacet } from './dhcp/scope.js'
 import type { ChangeAction, EntityKind } from './kinds.js'
 import {
   addedLater,
@@ -134,6 +135,8 @@ export const Network = record({
   ),
   creatorId,
   holders,
+  /** Absent unless DHCP serves the network. Read it with `dhcpOf`. */
+  dhcp: optional(dhcpFacet),
 })
 export type Network = RecordOf<typeof Network> & {
   /** Set on the hidden network that holds a VRF's addresses outside every network. Its CIDR is 0.0.0.0/0 or ::/0. */
@@ -173,6 +176,8 @@ export const AllocationDetails = record({
   host: addedLater(maybe(part(HostFacts)), () => null),
   /** A single address that several holders may have at once; absent unless true. */
   shared: optional(flag),
+  /** A lease that the DHCP server gave; absent unless true. */
+  dhcp: optional(flag),
 })
 export type AllocationDetails = RecordOf<typeof AllocationDetails>
 

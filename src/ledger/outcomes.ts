@@ -3,6 +3,7 @@
 
 import type { GrantRefusal } from './access/grant-refusals.js'
 import type { CatalogueRefusal } from './catalogue/outcomes.js'
+import type { DhcpRefusal } from './dhcp/commands.js'
 import type {
   Allocation,
   Network,
@@ -35,6 +36,7 @@ export type Refusal =
   | RangeRefusal
   | HolderRefusal
   | ZoneRefusal
+  | DhcpRefusal
   | {
       readonly code: 'invalid'
       readonly field: string

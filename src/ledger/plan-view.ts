@@ -12,6 +12,7 @@ import { type Occupant, type OccupantRange, occupantsOf } from './address-space/
 import { countHeld } from './address-space/outside-networks.js'
 import { countFreeUsable, countOffered, offeredHostRanges } from './address-space/usable-space.js'
 import type { Command, IdempotencyKey } from './commands.js'
+import { type ClientClaims, claimsOfClient, type DhcpClient } from './dhcp/leases.js'
 import type { Network, NumberClaim } from './entities.js'
 import type { Principal } from './identity/entities.js'
 import type { Outcome, Refusal } from './outcomes.js'
@@ -127,6 +128,14 @@ export class PlanView {
   networksWithVlanNumber(vlanId: number): readonly Network[] {
     const networks = Array.from(this.state().space.vlans.of(vlanId), node => node.network)
     return networks.sort((a, b) => a.id - b.id)
+  }
+
+  claimsOfClient(network: Network, client: DhcpClient): ClientClaims {
+    return claimsOfClient(this.rows, network, client)
+  }
+
+  dhcpLeaseCount(networkId: number): number {
+    return this.rows.dhcp.leaseCount(networkId)
   }
 
   /** What the command would do now, or why it would be refused. Writes nothing. */

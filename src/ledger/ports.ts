@@ -10,6 +10,7 @@ import type { ClusterTime } from './clock/entities.js'
 import type { ExpiryRows } from './clock/rows.js'
 import type { PruneScanRange } from './commands.js'
 import type { Details } from './details.js'
+import type { DhcpRows } from './dhcp/leases.js'
 import type {
   Allocation,
   Change,
@@ -113,6 +114,7 @@ export interface LedgerRows extends GenericEntityRows, CatalogueRows, Reservatio
   readonly imports: ImportRows
   readonly holders: HolderRows
   readonly names: NameRows
+  readonly dhcp: DhcpRows
   /** Lists of expiry times that a clock correction may shift. */
   readonly ends: ExpiryRows
 

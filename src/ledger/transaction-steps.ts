@@ -57,6 +57,8 @@ export const stepVersions: { readonly [Type in TransactionStep['type']]: number 
   'zone.delete': 11,
   'record.create': 11,
   'record.delete': 11,
+  'dhcp.set': 11,
+  'dhcp.off': 11,
 }
 
 export function isStepType(type: Command['type']): type is TransactionStep['type'] {

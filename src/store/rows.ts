@@ -27,6 +27,7 @@ import { SqliteCatalogueRows } from './tables/catalogue-rows.js'
 import { ChangeRows } from './tables/change-rows.js'
 import { ClaimRows } from './tables/claim-rows.js'
 import { DeletionRows } from './tables/deletion-rows.js'
+import { SqliteDhcpRows } from './tables/dhcp-rows.js'
 import { SqliteExpiryRows } from './tables/expiry-rows.js'
 import { SqliteHolderRows } from './tables/holder-rows.js'
 import { IdempotencyRows } from './tables/idempotency-rows.js'
@@ -51,6 +52,7 @@ export class SqliteRows extends PlainTables implements LedgerRows {
   readonly imports: SqliteImportRows
   readonly holders: SqliteHolderRows
   readonly names: SqliteNameRows
+  readonly dhcp: SqliteDhcpRows
   readonly regions: SqliteRegionRows
   /** Expiry times to shift after a clock correction. */
   readonly ends: SqliteExpiryRows
@@ -81,6 +83,7 @@ export class SqliteRows extends PlainTables implements LedgerRows {
     this.personal = new SqlitePersonalRows(db, { webhooks: this.webhooks, jobs: this.jobs })
     this.holders = new SqliteHolderRows(db)
     this.names = new SqliteNameRows(db)
+    this.dhcp = new SqliteDhcpRows(db)
     this.regions = new SqliteRegionRows(db)
     this.#claims = new ClaimRows(db)
     this.#numbers = new NumberRows(db)

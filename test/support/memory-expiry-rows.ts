@@ -33,6 +33,10 @@ export class MemoryExpiryRows implements ExpiryRows {
     this.#lists[list].set(keyOf(expiry), expiry)
   }
 
+  has(list: ExpiryList, expiry: Expiry): boolean {
+    return this.#lists[list].has(keyOf(expiry))
+  }
+
   remove(list: ExpiryList, expiry: Expiry): void {
     this.#lists[list].delete(keyOf(expiry))
   }

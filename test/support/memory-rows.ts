@@ -19,6 +19,7 @@ import type {
   Sequence,
   SessionState,
 } from '../../src/ledger/index.js'
+import { memoryDhcpRows } from './memory-dhcp-rows.js'
 import { MemoryExpiryRows } from './memory-expiry-rows.js'
 import { MemoryHolderRows } from './memory-holder-rows.js'
 import { MemoryImportRows } from './memory-import-rows.js'
@@ -59,6 +60,7 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
   readonly jobs = new MemoryJobRows(id => this.hasUser(id))
   readonly imports = new MemoryImportRows()
   readonly holders = new MemoryHolderRows(() => this.tables.holders)
+  readonly dhcp = memoryDhcpRows(id => this.claimsOf(id))
   readonly names = memoryNameRows(
     () => this.allocations(),
     () => this.dnsRecords.all(),

@@ -5,6 +5,7 @@ import type { Refusal } from '../../ledger/index.js'
 import type { ErrorFields } from '../answer/api-error.js'
 import { allocationRefusals } from './allocation-refusals.js'
 import { catalogueRefusals } from './catalogue-refusals.js'
+import { dhcpRefusals } from './dhcp-refusals.js'
 import { grantRefusals } from './grant-refusals.js'
 import { holderRefusals } from './holder-refusals.js'
 import { identityRefusals } from './identity-refusals.js'
@@ -77,6 +78,7 @@ export const refusals: RefusalTable = {
   ...rangeRefusals,
   ...holderRefusals,
   ...zoneRefusals,
+  ...dhcpRefusals,
   ...allocationRefusals,
   ...reservationRefusals,
   ...poolRefusals,

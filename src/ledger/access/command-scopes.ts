@@ -13,7 +13,7 @@ import { isAtLeast, type Level } from './entities.js'
 import { type Guarded, refuseTouches, type Touches } from './touch.js'
 import * as addresses from './touch-addresses.js'
 import * as networks from './touch-networks.js'
-import { ofNetwork, seenNumberPool, using } from './touch-targets.js'
+import { ofNetwork, seenNetwork, seenNumberPool, using } from './touch-targets.js'
 
 type Scoped<C> = readonly [level: Level, touches: (context: Guarded, command: C) => Touches]
 /**
@@ -44,6 +44,8 @@ const scopes: { readonly [Type in Command['type']]: Scoped<Command<Type>> | Unsc
   'range.update': ['manage', networks.ofRange],
   'range.delete': ['manage', networks.ofRange],
   'range.open': ['manage', networks.ofRunOpening],
+  'dhcp.set': ['manage', ofDhcp],
+  'dhcp.off': ['manage', ofDhcp],
   'pool.create': ['manage', networks.ofSubnetOrPool],
   'pool.update': ['manage', networks.ofPool],
   'pool.delete': ['manage', networks.ofPool],
@@ -108,7 +110,7 @@ const scopes: { readonly [Type in Command['type']]: Scoped<Command<Type>> | Unsc
   ...all('role', ['shares.viewed', 'rules.review', 'alerts.review', 'alert.mailed']),
   ...all('role', ['job.advance', 'job.stop', 'import.advance', 'import.stop']),
   ...all('role', ['deliveries.record', 'allocations.repair', 'row.set-aside']),
-  ...all('role', ['sweep', 'expire', 'prune']),
+  ...all('role', ['sweep', 'expire', 'prune', 'dhcp.lease', 'dhcp.end']),
 }
 
 function all<Type extends Command['type']>(need: Unscoped, types: readonly Type[]) {
@@ -154,6 +156,13 @@ function ofPlacing(context: Guarded, step: Placing): Touches {
   return step.type === 'allocation.create'
     ? addresses.ofImportedClaim(context, step)
     : addresses.ofNewReservation(context, step)
+}
+
+/** To take over is to change allocations, whoever made them. */
+function ofDhcp(context: Guarded, command: Command<'dhcp.set' | 'dhcp.off'>): Touches {
+  const { networkId: id } = command
+  if ('takeOver' in command && command.takeOver) return networks.ofWholeNetwork(context, { id })
+  return using(seenNetwork(context, id), node => [ofNetwork(node)])
 }
 
 function ofZone(context: Guarded, { zone }: { readonly zone: string }): Touches {

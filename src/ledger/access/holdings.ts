@@ -80,10 +80,11 @@ export class Holdings {
   }
 
   allocationChanged(before: Allocation | null, after: Allocation): void {
-    const { creatorId } = after
-    if (creatorId === undefined || this.#tallies.size === 0) return
-    if (before !== null && this.#counts(before)) this.#change(creatorId, before, -1n)
-    if (this.#counts(after)) this.#change(creatorId, after, 1n)
+    if (this.#tallies.size === 0) return
+    if (before?.creatorId !== undefined && this.#counts(before))
+      this.#change(before.creatorId, before, -1n)
+    if (after.creatorId !== undefined && this.#counts(after))
+      this.#change(after.creatorId, after, 1n)
   }
 
   reservationChanged(before: Reservation | null, after: Reservation): void {

@@ -32,7 +32,8 @@ export function allocationImage(allocation: Allocation): Image {
     tags: allocation.tags,
     status: allocation.status,
     allocated_at: isoTime(allocation.allocatedMs),
-    expires_at: isoTimeOrNull(allocation.expiresMs),
+    // A DHCP lease is renewed without a change in history, which its expiry would then contradict.
+    expires_at: details?.dhcp ? null : isoTimeOrNull(allocation.expiresMs),
     released_at: isoTimeOrNull(allocation.releasedMs),
     held_until: isoTimeOrNull(allocation.heldUntilMs),
     revision: allocation.revision,

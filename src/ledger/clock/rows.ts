@@ -9,6 +9,7 @@ export interface ExpiryRows {
   /** Idempotent. */
   add(list: ExpiryList, expiry: Expiry): void
   remove(list: ExpiryList, expiry: Expiry): void
+  has(list: ExpiryList, expiry: Expiry): boolean
   /** Up to `limit` entries in (kind, id) order. */
   list(list: ExpiryList, limit: number): Expiry[]
   clear(list: ExpiryList): void

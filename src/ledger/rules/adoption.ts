@@ -25,6 +25,7 @@ import type { Reservation } from '../reservations/entities.js'
 import { reservationText } from '../reservations/reservation-text.js'
 import type { CommandContext } from './command-context.js'
 import { type Refused, refuse } from './decision.js'
+import { checkNotServed } from './dhcp-guards.js'
 import { checkRangeCount, moveRange, rangeInTheWay } from './range-places.js'
 import { recordAllocationChange } from './region-checks.js'
 import { moveReservation } from './reservation-life.js'
@@ -72,6 +73,8 @@ export function planAdoption(context: CommandContext, place: Place): Adoption | 
   const cut = ranges.find(range => isInBlock || !rangeContains({ first, last }, range))
   if (cut !== undefined) return rangeInTheWay(formatCidr(cidr), cut)
   if (isInBlock) return IN_A_BLOCK
+  const served = checkNotServed(from, ranges)
+  if (served !== null) return served
   const overlapping = reservationsAt(context, { node: parent, vrfId, cidr }, limit)
   const reservations = overlapping.filter(({ id }) => id !== converting?.id)
   const rows = Math.min(claims.length + reservations.length, limit)

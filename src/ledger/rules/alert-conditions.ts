@@ -1,5 +1,6 @@
 // Works out which alerts a network or allocation should have at a given time.
 // An allocation is also called a "claim".
+
 import { formatCidr } from '../address/cidr-text.js'
 import { addressBits } from '../address/family.js'
 import { figuresOf } from '../address-space/network-figures.js'
@@ -7,6 +8,7 @@ import { utilizationOf } from '../address-space/utilization.js'
 import type { Alert, AlertKind, AlertSeverity } from '../alerts/entities.js'
 import { claimText } from '../changes/images.js'
 import { MODEL_VERSION } from '../command-versions.js'
+import { isDhcpLease } from '../dhcp/leases.js'
 import type { Allocation, Network, NetworkStatistics } from '../entities.js'
 import { DEFAULT_VRF_ID } from './cluster.js'
 import type { CommandContext } from './command-context.js'
@@ -159,7 +161,8 @@ export function isAlertCurrent(alert: Alert, condition: AlertCondition): boolean
 
 function expiryConditions(claim: Allocation, timeMs: number): AlertCondition[] {
   const { expiresMs, allocatedMs } = claim
-  if (expiresMs === null || expiresMs - allocatedMs <= SHORT_LEASE_MS) return []
+  if (expiresMs === null || isDhcpLease(claim) || expiresMs - allocatedMs <= SHORT_LEASE_MS)
+    return []
   const leftMs = expiresMs - timeMs
   if (leftMs > EXPIRY_WARNING_MS) return []
   const severity = leftMs > URGENT_EXPIRY_MS ? 'medium' : 'high'

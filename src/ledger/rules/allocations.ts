@@ -12,6 +12,7 @@ import type {
   ReleaseAllocationCommand,
   UpdateAllocationCommand,
 } from '../commands.js'
+import { isDhcpLease } from '../dhcp/leases.js'
 import type { Allocation } from '../entities.js'
 import { HOLDERS_MAX, holdersOf, isShared } from '../holders/entities.js'
 import type { ChangeAction } from '../kinds.js'
@@ -25,6 +26,7 @@ import {
 import { checkRevision, checkTtl } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, invalid, type Refused, refuse } from './decision.js'
+import { checkLeaseEdit, checkMayUseMac, usedUntilMs, withExpiry } from './dhcp-guards.js'
 import { claimExpiryMs, noteExpiryChange } from './expiry-shift.js'
 import { checkHolder, fits, heldAllocation, sharedAllocation } from './holders.js'
 import { checkNoRangeAround } from './marked-runs.js'
@@ -91,6 +93,7 @@ export function allocateAt(
   const overlap =
     checkNoRangeAround(node, { ...chosen, details }) ??
     checkSharing({ kind, details }) ??
+    checkMayUseMac(context, node, details?.mac) ??
     checkMayPublish(context, { vrfId, family, first, kind, hostname, status: 'allocated' })
   if (overlap !== null) return overlap
   const facts = { hostname, description, owner, tags: tagList.tags, details, ttlMs, holder }
@@ -234,14 +237,17 @@ export function changeAllocation(
     details: changedDetails(old.details, parsed.facts),
     revision: context.revision,
   }
+  const { mac } = parsed.facts
   return (
+    checkLeaseEdit(old, allocation) ??
     checkSharing(allocation) ??
+    checkMayUseMac(context, networkOf(context, old), mac === old.details?.mac ? null : mac) ??
     checkMayPublish(context, allocation, old) ??
     saveIfChanged(context, 'allocation.updated', old, allocation)
   )
 }
 
-/** Also renews an overdue lease that the `expire` command has not processed yet. */
+/** Also renews an overdue lease that the `expire` command has not processed yet. A DHCP lease becomes static. */
 export function renewAllocation(
   context: CommandContext,
   command: Command<'allocation.renew'>,
@@ -252,8 +258,7 @@ export function renewAllocation(
   const refused = checkTtl(ttlMs, context.timeMs)
   if (refused !== null) return refused
   return saveIfChanged(context, 'allocation.renewed', existing, {
-    ...existing,
-    expiresMs: ttlMs === null ? null : context.timeMs + ttlMs,
+    ...withExpiry(context, existing, ttlMs === null ? null : context.timeMs + ttlMs),
     revision: context.revision,
   })
 }
@@ -304,7 +309,7 @@ export function releaseClaim(
   return answer({ type: 'allocation', allocation })
 }
 
-/** Ends a live claim, putting it on hold if its network has a hold period. Networks inside a block remain. */
+/** Ends a live claim. It is held for the network's hold period, or as long as a DHCP client may use it. */
 export function endAllocation(
   context: CommandContext,
   allocation: Allocation,
@@ -312,14 +317,26 @@ export function endAllocation(
   details = allocation.details,
   holdHours = networkOf(context, allocation).network.holdHours,
 ): Allocation {
-  const node = networkOf(context, allocation)
-  const { timeMs, revision } = context
-  const isOnHold = holdHours > 0
-  const heldUntilMs = isOnHold ? Math.min(timeMs + holdHours * HOUR_MS, TIME_MS_MAX) : null
-  const after = { ...allocation, details, status, releasedMs: timeMs, heldUntilMs, revision }
-  context.space.endClaim(node, after, isOnHold)
+  const { network } = networkOf(context, allocation)
+  const hours = isDhcpLease(allocation) ? 0 : holdHours
+  const holdMs = hours > 0 ? Math.min(context.timeMs + hours * HOUR_MS, TIME_MS_MAX) : null
+  const usedMs = status === 'released' ? usedUntilMs(context, network, allocation) : null
+  const isUsed = usedMs !== null && usedMs > context.expiryCutoffMs
+  const heldUntilMs = isUsed ? Math.max(usedMs, holdMs ?? 0) : holdMs
+  return endClaim(context, allocation, { ...allocation, details, status, heldUntilMs })
+}
+
+/** Networks inside a block remain. */
+export function endClaim(
+  context: CommandContext,
+  before: Allocation,
+  ended: Allocation & { readonly status: 'released' | 'expired' },
+): Allocation {
+  const after = { ...ended, releasedMs: context.timeMs, revision: context.revision }
+  const isOnHold = after.heldUntilMs !== null
+  context.space.endClaim(networkOf(context, before), after, isOnHold)
   if (!isOnHold) context.noteEndedClaim(after)
-  return replaceAllocation(context, `allocation.${status}`, allocation, after)
+  return replaceAllocation(context, `allocation.${after.status}`, before, after)
 }
 
 /** Ends a hold: the address may be handed out again. */

@@ -20,6 +20,8 @@ import { createCountry, deleteCountry, updateCountry } from './countries.js'
 import { createCustomField, deleteCustomField, updateCustomField } from './custom-fields.js'
 import type { Decision } from './decision.js'
 import { recordDeliveries } from './deliveries.js'
+import { endLease, giveLease } from './dhcp-leases.js'
+import { setDhcp, switchDhcpOff } from './dhcp-scopes.js'
 import { createRecord, deleteRecord } from './dns-records.js'
 import { decideExpire } from './expiry.js'
 import { createFilter, deleteFilter } from './filters.js'
@@ -130,6 +132,10 @@ const rules: Rules = {
   'zone.delete': deleteZone,
   'record.create': createRecord,
   'record.delete': deleteRecord,
+  'dhcp.set': setDhcp,
+  'dhcp.off': switchDhcpOff,
+  'dhcp.lease': giveLease,
+  'dhcp.end': endLease,
   'pool.create': createPool,
   'pool.update': updatePool,
   'pool.delete': deletePool,

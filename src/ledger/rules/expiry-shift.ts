@@ -3,6 +3,7 @@
 
 import { TIME_MS_MAX } from '../changes/iso-time.js'
 import type { Expiry } from '../clock/entities.js'
+import { isDhcpLease } from '../dhcp/leases.js'
 import type { Allocation } from '../entities.js'
 import { ApiToken } from '../identity/entities.js'
 import { Share } from '../personal/entities.js'
@@ -15,6 +16,13 @@ import { replaceUser } from './users.js'
 /** When the claim's lease or hold expires. */
 export function claimExpiryMs({ status, expiresMs, heldUntilMs }: Allocation): number | null {
   return status === 'allocated' ? expiresMs : heldUntilMs
+}
+
+/** The expiry of a claim that has one, with the shift that a clock correction still owes it. */
+export function correctedExpiryMs({ rows, state }: CommandContext, claim: Allocation): number {
+  const movingMs = state.cluster?.time?.movingMs ?? 0
+  const isOwed = movingMs !== 0 && rows.ends.has('moving', { kind: 'claim', id: claim.id })
+  return Math.min(TIME_MS_MAX, (claim.expiresMs ?? 0) + (isOwed ? movingMs : 0))
 }
 
 /**
@@ -89,6 +97,11 @@ function moveClaim(
   if (before === null || claimExpiryMs(before) === null) return
   const { revision } = context
   const isLive = before.status === 'allocated'
+  // History does not show the expiry of a DHCP lease.
+  if (isLive && isDhcpLease(before)) {
+    context.rows.updateAllocation({ ...before, expiresMs: shift(before.expiresMs) })
+    return
+  }
   const after = isLive
     ? { ...before, expiresMs: shift(before.expiresMs), revision }
     : { ...before, heldUntilMs: shift(before.heldUntilMs), revision }

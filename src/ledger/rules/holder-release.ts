@@ -1,4 +1,5 @@
 // Lets go of holders: one by name, or all of a prefix but those to keep. The last holder takes its thing with it.
+
 import { assert, isFailure } from '../../lib/index.js'
 import { refuseUngranted } from '../access/command-scopes.js'
 import { placeOfNetwork } from '../access/places.js'
@@ -10,6 +11,7 @@ import { rangeSize } from '../address/range.js'
 import type { NetworkNode } from '../address-space/network-node.js'
 import { claimText } from '../changes/images.js'
 import type { Command } from '../commands.js'
+import { DHCP_HOLDER_PREFIX } from '../dhcp/leases.js'
 import type { Allocation } from '../entities.js'
 import {
   HOLDERS_PER_COMMAND,
@@ -78,7 +80,7 @@ export function releaseHolderStep(
   return answer({ type: 'holders', released: allowed.length, next })
 }
 
-/** Passes over what is in use or not the caller's to release, so that no one holder stops a clean-up. */
+/** Passes over DHCP leases, and what is in use or not the caller's to release: no one holder stops a clean-up. */
 export function keepHolders(context: CommandContext, command: Command<'holder.keep'>): Decision {
   const { prefix, untilRevision, networkIds, after } = command
   const badPrefix = checkHolderText('prefix', prefix)
@@ -98,7 +100,8 @@ export function keepHolders(context: CommandContext, command: Command<'holder.ke
     nodes.push(node)
   }
   const isShown = (entry: HolderEntry) =>
-    networkIds === null || nodes.some(node => isWithin(nodeOf(context, entry), node))
+    !entry.name.startsWith(DHCP_HOLDER_PREFIX) &&
+    (networkIds === null || nodes.some(node => isWithin(nodeOf(context, entry), node)))
   const { entries, next } = seenBatch(context, { prefix, isShown }, after)
   const kept = new Set(command.keep)
   const stale = entries.filter(({ name, revision }) => revision <= untilRevision && !kept.has(name))

@@ -1,10 +1,12 @@
 // Finds what a holder has already, and checks names and clashes. Writes nothing.
+
 import { parseAddress } from '../address/address-text.js'
 import { formatCidr } from '../address/cidr-text.js'
 import { type Cidr, rangeContains, rangeSize } from '../address/range.js'
 import type { NetworkNode } from '../address-space/network-node.js'
 import { claimText } from '../changes/images.js'
 import type { CreateAllocationCommand } from '../commands.js'
+import { DHCP_HOLDER_PREFIX } from '../dhcp/leases.js'
 import type { Allocation, Network, NumberClaim } from '../entities.js'
 import { HOLDER_BYTES_MAX, holdersOf, isShared } from '../holders/entities.js'
 import { isWithin } from '../holders/holder-index.js'
@@ -16,8 +18,6 @@ import { namedAddress } from './placement.js'
 /** An import names a block by its CIDR. */
 type Wanted = CreateAllocationCommand['place'] | Cidr
 
-const DHCP_PREFIX = 'dhcp/'
-
 export function checkHolderText(field: string, text: string): Refused | null {
   return checkBytes(field, text, HOLDER_BYTES_MAX) ?? checkLine(field, text, HOLDER_BYTES_MAX)
 }
@@ -25,10 +25,10 @@ export function checkHolderText(field: string, text: string): Refused | null {
 /** For a name that a caller wants to take. */
 export function checkHolder(name: string | undefined): Refused | null {
   if (name === undefined) return null
-  const reason = `must not start with ${DHCP_PREFIX}, which is kept for the DHCP server`
+  const reason = `must not start with ${DHCP_HOLDER_PREFIX}, which is kept for the DHCP server`
   return (
     checkHolderText('holder', name) ??
-    (name.startsWith(DHCP_PREFIX) ? invalid('holder', name, reason) : null)
+    (name.startsWith(DHCP_HOLDER_PREFIX) ? invalid('holder', name, reason) : null)
   )
 }
 

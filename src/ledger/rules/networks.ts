@@ -13,6 +13,7 @@ import { type Adoption, adopt, planAdoption } from './adoption.js'
 import { checkHoldHours, checkRevision } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, done, invalid, type Refused, refuse } from './decision.js'
+import { checkDhcpOff, checkNoClients } from './dhcp-guards.js'
 import { checkChildrenMayRise, checkRootsMayMeet } from './holder-clashes.js'
 import { effectsOf, type Prepared, written } from './network-effects.js'
 import { changesNothing } from './no-change.js'
@@ -104,10 +105,18 @@ export function updateNetwork(
 export function saveNetwork(
   context: CommandContext,
   old: Network,
-  set: Partial<Omit<NetworkFacts, 'region'> & Pick<Network, 'allUsable'>>,
+  set: Partial<Omit<NetworkFacts, 'region'> & Pick<Network, 'allUsable'>> & {
+    readonly dhcp?: string | null
+  },
   edgesInBlocks: readonly bigint[] = [],
 ): Decision {
-  const network = { ...old, ...set, updatedMs: context.timeMs, revision: context.revision }
+  const { dhcp, ...fields } = {
+    ...old,
+    ...set,
+    updatedMs: context.timeMs,
+    revision: context.revision,
+  }
+  const network: Network = dhcp ? { ...fields, dhcp } : fields
   if (changesNothing(context, old, network)) return answer({ type: 'network', network: old })
   context.rows.networks.save(network)
   context.space.replaceNetwork(network, edgesInBlocks)
@@ -131,7 +140,7 @@ export function prepareDeletion(
   const { id } = command
   const node = context.space.node(id)
   if (node === null) return refuse({ code: 'network-not-found', id })
-  const refused = checkRevision(command.ifRevision, node.network.revision)
+  const refused = checkRevision(command.ifRevision, node.network.revision) ?? checkDhcpOff(node)
   if (refused !== null) return refused
   const { liveClaims, reservations } = node
   const ranges = node.ranges?.count ?? 0
@@ -142,7 +151,7 @@ export function prepareDeletion(
     return done()
   }
   const effects = () => effectsOf(context, [node.network], [])
-  return checkChildrenMayRise(node) ?? { effects, write }
+  return checkNoClients(context, node) ?? checkChildrenMayRise(node) ?? { effects, write }
 }
 
 /** The refusal for a network that has allocations, reservations or ranges. */

@@ -20,6 +20,7 @@ import { DEFAULT_VRF_ID, DEFAULT_VRF_NAME } from './cluster.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, done, invalid, type Refused, refuse } from './decision.js'
 import { CLAIMS_RELEASED_PER_DELETE_MAX, deferToSweep, endDeletedBlock } from './deletions.js'
+import { checkDhcpOff, checkNoClients } from './dhcp-guards.js'
 import { checkChildrenMayRise } from './holder-clashes.js'
 import { dropNetwork, makeNetwork, networkInUse, planNetwork } from './networks.js'
 import { changesNothing } from './no-change.js'
@@ -49,7 +50,8 @@ export function createPool(context: CommandContext, command: Command<'pool.creat
   }
   const location = { vrfId: DEFAULT_VRF_ID, cidr }
   const { exact } = context.space.locate(location.vrfId, cidr)
-  if (exact !== null) return checkPoolable(exact) ?? addPool(context, exact.network, command)
+  if (exact !== null)
+    return checkDhcpOff(exact) ?? checkPoolable(exact) ?? addPool(context, exact.network, command)
   const plan = planNetwork(context, location, null)
   if (isFailure(plan)) return plan
   const [range] = plan.adoption.ranges
@@ -102,7 +104,7 @@ export function deletePool(context: CommandContext, command: Command<'pool.delet
   if (node.network.subnet !== null || node.network.region !== null)
     return removePoolKeepNetwork(context, node)
   if (node.reservations > 0) return networkInUse(node.network.id, 0, node.reservations)
-  const clash = checkChildrenMayRise(node)
+  const clash = checkNoClients(context, node) ?? checkChildrenMayRise(node)
   if (clash !== null) return clash
   const { rows, timeMs, revision } = context
   const { id: networkId } = node.network

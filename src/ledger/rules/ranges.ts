@@ -1,4 +1,5 @@
 // Creates, updates and deletes ranges, and opens runs. No allocation changes by that, except the run that is opened.
+
 import { assert, isFailure } from '../../lib/index.js'
 import { type Address, formatAddress } from '../address/address-text.js'
 import { formatCidr } from '../address/cidr-text.js'
@@ -15,6 +16,7 @@ import { checkLine, checkRevision, readAddress } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { changeCustomFields } from './custom-values.js'
 import { answer, type Decision, done, invalid, type Refused, refuse } from './decision.js'
+import { checkNotServed } from './dhcp-guards.js'
 import { checkNoMarkedRunIn } from './marked-runs.js'
 import { changesNothing } from './no-change.js'
 import { nodeForAddress, storedNode } from './outside.js'
@@ -36,7 +38,8 @@ export function createRange(context: CommandContext, command: Command<'range.cre
   if (isFailure(node)) return node
   const ends = readEnds(node, first, last)
   if (isFailure(ends)) return ends
-  const refused = checkPlace(context, node, ends, null) ?? checkNoMarkedRunIn(context, node, ends)
+  const refused =
+    checkRangePlace(context, node, ends, null) ?? checkNoMarkedRunIn(context, node, ends)
   if (refused !== null) return refused
   const details = readDetails(context, null, command.details)
   if (isFailure(details)) return details
@@ -60,7 +63,7 @@ export function updateRange(context: CommandContext, command: Command<'range.upd
   if (isFailure(ends)) return ends
   const grows = !rangeContains(old, ends)
   const refused =
-    checkPlace(context, node, ends, old.id) ??
+    checkRangePlace(context, node, ends, old.id) ??
     (grows ? checkNoMarkedRunIn(context, node, ends) : null)
   if (refused !== null) return refused
   const details = readDetails(context, old, set)
@@ -74,7 +77,9 @@ export function updateRange(context: CommandContext, command: Command<'range.upd
 export function deleteRange(context: CommandContext, command: Command<'range.delete'>): Decision {
   const found = findRange(context, command)
   if (isFailure(found)) return found
-  const { range } = found
+  const { node, range } = found
+  const refused = checkNotServed(node, [range])
+  if (refused !== null) return refused
   context.rows.ranges.delete(range.id)
   context.space.ranges.delete(range.id)
   context.record('range.deleted', 'range', range.id, imageOf(Range, range), null)
@@ -89,13 +94,18 @@ export function openRun(context: CommandContext, command: Command<'range.open'>)
   if (run.kind !== 'run') return invalid('id', claimText(run), 'is no run of several addresses')
   const node = context.space.node(run.networkId)
   assert(node !== null, `run ${run.id} lies in no network`)
-  const refused = checkPlace(context, node, run, null)
+  const refused = checkRangePlace(context, node, run, null)
   if (refused !== null) return refused
+  return answer({ type: 'range', range: openClaim(context, node, run) })
+}
+
+/** Puts a range in the place of a live allocation, which has passed `checkRangePlace`. */
+export function openClaim(context: CommandContext, node: NetworkNode, run: Allocation): Range {
   endAllocation(context, run, 'released', run.details, 0)
   const { id, first, last, hostname: name, description, tags, allocatedMs: createdMs } = run
   const details = { name, description, tags, customFields: customFieldsOf(run) }
   const fields = { id, first, last, ...details, createdMs, updatedMs: context.timeMs }
-  return answer({ type: 'range', range: saveRange(context, 'range.created', node, null, fields) })
+  return saveRange(context, 'range.created', node, null, fields)
 }
 
 /** A range has no fields for an owner or a device, so it keeps those of the run as custom fields. */
@@ -152,7 +162,7 @@ function readEnds(node: NetworkNode, first: Address, last: Address): AddressRang
 }
 
 /** @param ownId the range whose ends change; null for a new one */
-function checkPlace(
+export function checkRangePlace(
   { space }: CommandContext,
   node: NetworkNode,
   ends: AddressRange,

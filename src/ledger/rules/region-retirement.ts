@@ -10,6 +10,7 @@ import { endAllocation } from './allocations.js'
 import { checkRevision } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, type Refused } from './decision.js'
+import { checkNoClients } from './dhcp-guards.js'
 import { checkChildrenMayRise } from './holder-clashes.js'
 import { dropNetwork, networkInUse } from './networks.js'
 import { deleteRange } from './ranges.js'
@@ -29,6 +30,7 @@ export function retireRegion(context: CommandContext, command: Command<'region.r
     checkRevision(command.ifRevision, network.revision) ??
     (reason === null ? null : checkReason(reason)) ??
     checkUnused(node, cascade) ??
+    checkNoClients(context, node) ??
     checkChildrenMayRise(node)
   if (refused !== null) return refused
   const hosts = hostsOf(context, node)

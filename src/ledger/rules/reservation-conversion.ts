@@ -18,6 +18,7 @@ import { checkRevision } from './checks.js'
 import { DEFAULT_VRF_ID } from './cluster.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, invalid, type Refused, refuse } from './decision.js'
+import { checkMayUseMac } from './dhcp-guards.js'
 import { checkNamesFree, readHostname } from './hosts.js'
 import { checkMayPublish } from './published-names.js'
 import { checkMayAllocate } from './region-checks.js'
@@ -86,6 +87,7 @@ function toHost(context: CommandContext, source: Reservation, facts: HostFacts):
   const region = regionOf(node)
   const refused =
     checkMayAllocate(node) ??
+    checkMayUseMac(context, node, parsed.facts.mac) ??
     checkMayPublish(context, { ...place, vrfId, family, hostname, status: 'allocated' }) ??
     (region === null ? null : checkNamesFree(context, region, [hostname], null))
   if (refused !== null) return refused

@@ -16,6 +16,7 @@ import { holderOf, reservationHolderOf } from './address-holders.js'
 import { type Adoption, adopt, type NetworkContents, planAdoption } from './adoption.js'
 import type { CommandContext } from './command-context.js'
 import { type Decision, invalid, type Refused, refuse } from './decision.js'
+import { checkDhcpOff, checkNoClients } from './dhcp-guards.js'
 import { checkChildrenMayRegroup } from './holder-clashes.js'
 import { checkNoClash } from './holders.js'
 import { effectsOf, type Prepared } from './network-effects.js'
@@ -51,6 +52,11 @@ export function prepareReshaping(
     ({ network }) => network.pool !== null || network.region !== null,
   )
   if (poolOrRegion !== undefined) return networkFixed(poolOrRegion.network)
+  const leavesVrf = sources[0]?.network.vrfId !== targets[0]?.vrfId
+  for (const source of sources) {
+    const served = leavesVrf ? checkNoClients(context, source) : checkDhcpOff(source)
+    if (served !== null) return served
+  }
   // Counted twice: the checks below would take seconds for a tree that is far too large.
   const obstacle =
     checkRoomInHistory(context, targets.length) ??

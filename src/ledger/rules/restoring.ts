@@ -17,6 +17,7 @@ import { checkRevision, checkTtl } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { currentVrfId, type NetworkLookup } from './current-vrf.js'
 import { answer, type Decision, type Refused, refuse } from './decision.js'
+import { checkMayUseMac, withExpiry } from './dhcp-guards.js'
 import { checkHoldersFree } from './holders.js'
 import { checkMayPublish } from './published-names.js'
 import { namedRange } from './range-places.js'
@@ -39,12 +40,15 @@ export function restoreAllocation(
   if (found.status === 'allocated') return answer({ type: 'allocation', allocation: found })
   const expiry = restoredExpiry(context, found, command.ttlMs)
   if (isFailure(expiry)) return expiry
+  // With a new expiry, a DHCP lease returns as a static address.
+  const revived = command.ttlMs === undefined ? found : withExpiry(context, found, expiry.expiresMs)
   // A hold ends with its network, although the row says so only later.
   const isHeld = found.heldUntilMs !== null && node.network.id === found.networkId
   const refused =
     checkMayAllocate(node) ??
     (isHeld ? null : checkPlace(context, node, found)) ??
-    checkHoldersFree(context, node.network.id, found) ??
+    checkHoldersFree(context, node.network.id, revived) ??
+    checkMayUseMac(context, node, found.details?.mac) ??
     checkMayPublish(context, { ...found, vrfId: node.network.vrfId, status: 'allocated' })
   if (refused !== null) return refused
 
@@ -52,13 +56,12 @@ export function restoreAllocation(
   else context.space.claim(node, found)
   context.forgetEndedClaim(id)
   const allocation = replaceAllocation(context, 'allocation.restored', found, {
-    ...found,
+    ...revived,
     networkId: node.network.id,
     vrfId: context.version >= 9 ? node.network.vrfId : found.vrfId,
     blockId: blockIdOf(context, node, found),
-    details: restoredDetails(found.details),
+    details: restoredDetails(revived.details),
     status: 'allocated',
-    expiresMs: expiry.expiresMs,
     releasedMs: null,
     heldUntilMs: null,
     revision: context.revision,

@@ -20,6 +20,7 @@ import { allocateBlock, releaseBlock } from './blocks.js'
 import type { CommandContext } from './command-context.js'
 import { createCustomField, deleteCustomField, updateCustomField } from './custom-fields.js'
 import { answer, type Decision } from './decision.js'
+import { setDhcp, switchDhcpOff } from './dhcp-scopes.js'
 import { createRecord, deleteRecord } from './dns-records.js'
 import { releaseHolderStep } from './holder-release.js'
 import { createNetwork } from './network-creation.js'
@@ -84,6 +85,8 @@ const stepRules: {
   'zone.delete': deleteZone,
   'record.create': createRecord,
   'record.delete': deleteRecord,
+  'dhcp.set': setDhcp,
+  'dhcp.off': switchDhcpOff,
 }
 
 const limits = { stepsMax: TRANSACTION_STEPS_MAX, rowsMax: TRANSACTION_ROWS_MAX }

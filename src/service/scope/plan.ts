@@ -61,6 +61,9 @@ export function scopedPlan(sight: Sight): PlanReads {
     networksInVlan: claim =>
       sight.showsPool(claim.poolId) ? shown(plan.networksInVlan(claim)) : [],
     networksWithVlanNumber: vlanId => shown(plan.networksWithVlanNumber(vlanId)),
+    dhcpLeaseCount: ifShown(sight, plan.dhcpLeaseCount.bind(plan), 0),
+    // Only the DHCP server asks.
+    claimsOfClient: closed(sight),
     // `Access` gives dry runs and stored outcomes, with the caller's rights.
     storedOutcome: closed(sight),
     preview: closed(sight),

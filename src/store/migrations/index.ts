@@ -18,6 +18,7 @@ import { ranges0012 } from './0012-ranges.js'
 import { webhooks0012 } from './0012-webhooks.js'
 import { access0013 } from './0013-access.js'
 import { creators0013 } from './0013-creators.js'
+import { dhcp0013 } from './0013-dhcp.js'
 import { history0013 } from './0013-history.js'
 import { holders0013 } from './0013-holders.js'
 import { zones0013 } from './0013-zones.js'
@@ -36,7 +37,7 @@ const steps: readonly string[] = [
   `${ends0010}${imports0010}`,
   details0011,
   `${ranges0012}${webhooks0012}`,
-  `${access0013}${creators0013}${history0013}${holders0013}${zones0013}`,
+  `${access0013}${creators0013}${history0013}${holders0013}${zones0013}${dhcp0013}`,
 ]
 
 export const SCHEMA_VERSION = steps.length

@@ -46,12 +46,14 @@ export class SqliteExpiryRows implements ExpiryRows {
   readonly #db: Database
   readonly #add: Statement<[number, number, number]>
   readonly #remove: Statement<[number, number, number]>
+  readonly #has: Statement<[number, number, number]>
   readonly #list: Statement<[number, number], [number, number]>
 
   constructor(db: Database) {
     this.#db = db
     this.#add = db.prepare('INSERT OR IGNORE INTO ends VALUES (?, ?, ?)')
     this.#remove = db.prepare('DELETE FROM ends WHERE list = ? AND kind = ? AND id = ?')
+    this.#has = db.prepare('SELECT 1 FROM ends WHERE list = ? AND kind = ? AND id = ?')
     this.#list = db
       .prepare('SELECT kind, id FROM ends WHERE list = ? ORDER BY kind, id LIMIT ?')
       .raw() as Statement<[number, number], [number, number]>
@@ -63,6 +65,10 @@ export class SqliteExpiryRows implements ExpiryRows {
 
   remove(list: ExpiryList, { kind, id }: Expiry): void {
     this.#remove.run(lists.codeOf(list), kinds.codeOf(kind), id)
+  }
+
+  has(list: ExpiryList, { kind, id }: Expiry): boolean {
+    return this.#has.get(lists.codeOf(list), kinds.codeOf(kind), id) !== undefined
   }
 
   list(list: ExpiryList, limit: number): Expiry[] {

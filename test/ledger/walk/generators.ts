@@ -10,6 +10,7 @@ import { stepVersions } from '../../../src/ledger/transaction-steps.js'
 import { accessGenerators } from './access-generators.js'
 import { addressGenerators } from './address-generators.js'
 import { clusterGenerators } from './cluster-generators.js'
+import { dhcpGenerators } from './dhcp-generators.js'
 import type { Draw, Generators } from './draw.js'
 import { holderGenerators } from './holder-generators.js'
 import { importGenerators } from './import-generators.js'
@@ -23,6 +24,7 @@ const generators: Generators = {
   ...rangeGenerators,
   ...holderGenerators,
   ...zoneGenerators,
+  ...dhcpGenerators,
   ...numberGenerators,
   ...importGenerators,
   ...officeGenerators,
@@ -66,6 +68,8 @@ const referringFields: {
   'zone.delete': null,
   'record.create': null,
   'record.delete': null,
+  'dhcp.set': null,
+  'dhcp.off': null,
   'pool.create': 'cidr',
   'block.allocate': 'pool',
   'block.release': null,

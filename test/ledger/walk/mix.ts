@@ -29,6 +29,7 @@ const groups: readonly (readonly [maker: Move, members: RegExp, rateMin: number]
   ['range.create', /^(range|transaction)/, 0.6],
   ['holder.release', /^(holder|undo|allocation\.(update|restore))/, 0.5],
   ['zone.create', /^(zone|record|undo|allocation\.update)/, 0.35],
+  ['dhcp.set', /^(dhcp|range\.create)/, 0.25],
   ['pool.create', /^(pool|block|sweep)/, 0.3],
   ['region.create', /^(region|host|comment|country|tags|job)/, 0.15],
   ['import.create', /^import/, 0.2],

@@ -1,0 +1,44 @@
+// Commands and refusals of DHCP.
+import type { NamedRange } from '../ranges/outcomes.js'
+import { command } from '../records/command.js'
+import { count, flag, maybe, number, optional, text } from '../records/field.js'
+import { part } from '../records/record.js'
+import { DhcpScope } from './scope.js'
+
+const ifRevision = optional(maybe(number))
+
+export const dhcpCommands = {
+  /**
+   * Answers with the network. `takeOver` adds the imported scopes to the ranges, and makes leases of imported ones.
+   * While some remain it answers with a `slice` instead: send it again, without `ifRevision`.
+   */
+  'dhcp.set': command(252, 11, {
+    networkId: count,
+    scope: part(DhcpScope),
+    takeOver: flag,
+    ifRevision,
+  }),
+  /** Answers with the network. Its leases stay until they expire. */
+  'dhcp.off': command(253, 11, { networkId: count, ifRevision }),
+  /** Takes or renews a lease. `key` is in hex. Without a `hostname`, a lease keeps the one that it has. */
+  'dhcp.lease': command(254, 11, {
+    networkId: count,
+    ip: text,
+    key: text,
+    mac: text,
+    hostname: maybe(text),
+  }),
+  /** The client gives its lease up. Refused if the lease no longer has that expiry. */
+  'dhcp.end': command(255, 11, { id: count, expiresMs: number, declined: flag }),
+}
+
+export type DhcpRefusal =
+  | { readonly code: 'dhcp-is-on'; readonly cidr: string }
+  | ({ readonly code: 'range-is-served' } & NamedRange)
+  /** A client may use `ip` until then, whether its lease is live or on hold. */
+  | {
+      readonly code: 'lease-in-the-way'
+      readonly cidr: string
+      readonly ip: string
+      readonly until: string
+    }

@@ -1,0 +1,104 @@
+// What other rules must observe, so that no address goes to a second DHCP client while the first may still use it.
+import { type Guarded, refuseTouches } from '../access/touch.js'
+import { inNetwork } from '../access/touch-targets.js'
+import { formatCidr } from '../address/cidr-text.js'
+import type { NetworkNode } from '../address-space/network-node.js'
+import { claimText } from '../changes/images.js'
+import { isoTime } from '../changes/iso-time.js'
+import { DHCP_HOLDER_PREFIX, IMPORTED_TAG, isDhcpLease, isInScope } from '../dhcp/leases.js'
+import { type DhcpScope, dhcpOf } from '../dhcp/scope.js'
+import type { Allocation, Network } from '../entities.js'
+import { holdersOf } from '../holders/entities.js'
+import type { Range } from '../ranges/entities.js'
+import type { CommandContext } from './command-context.js'
+import { invalid, type Refused, refuse } from './decision.js'
+import { claimExpiryMs, correctedExpiryMs } from './expiry-shift.js'
+import { namedRange } from './range-places.js'
+
+/** 2 % and 10 s longer than the client is told, since the cluster's time may run 1 % fast. */
+export function leaseMsOf({ leaseSeconds }: DhcpScope): number {
+  return leaseSeconds * 1020 + 10_000
+}
+
+export function isServed({ space }: CommandContext, network: Network, address: bigint): boolean {
+  return isInScope(network, address, id => space.ranges.get(id)?.range ?? null)
+}
+
+/** Until when a client may use the address of an allocation that is released without its knowing; null if none does. */
+export function usedUntilMs(
+  context: CommandContext,
+  network: Network,
+  claim: Allocation,
+): number | null {
+  if (isDhcpLease(claim)) return correctedExpiryMs(context, claim)
+  const scope = dhcpOf(network)
+  // A static address is promised without an entry in the log. In a range, the next client would get it at once.
+  if (scope === null || claim.kind !== 'address' || !claim.details?.mac) return null
+  if (!isServed(context, network, claim.first)) return null
+  return claim.expiresMs === null
+    ? context.timeMs + leaseMsOf(scope)
+    : Math.min(context.timeMs + leaseMsOf(scope), correctedExpiryMs(context, claim))
+}
+
+/** The allocation with a new expiry. A lease becomes static by that, and does not end before its client's time. */
+export function withExpiry(
+  context: CommandContext,
+  claim: Allocation,
+  expiresMs: number | null,
+): Allocation {
+  if (claim.details?.dhcp !== true) return { ...claim, expiresMs }
+  const { dhcp: _, ...details } = claim.details
+  return {
+    ...withoutClient(claim),
+    tags: claim.tags.filter(tag => tag !== IMPORTED_TAG),
+    details,
+    expiresMs: expiresMs && Math.max(expiresMs, correctedExpiryMs(context, claim)),
+  }
+}
+
+export function withoutClient(claim: Allocation): Allocation {
+  const { holders: _, ...unheld } = claim
+  const holders = holdersOf(claim).filter(name => !name.startsWith(DHCP_HOLDER_PREFIX))
+  return holders.length === 0 ? unheld : { ...unheld, holders }
+}
+
+/** A lease has one client, which tells its MAC. */
+export function checkLeaseEdit(old: Allocation, { details }: Allocation): Refused | null {
+  if (!isDhcpLease(old)) return null
+  const reason = `cannot change while ${claimText(old)} is a DHCP lease; make it static first`
+  if (details?.mac !== old.details?.mac) return invalid('mac_address', details?.mac, reason)
+  return details?.shared ? invalid('shared', true, reason) : null
+}
+
+/** Under `own_only`, another's MAC would draw that client to the caller's address. */
+export function checkMayUseMac(
+  context: CommandContext,
+  node: NetworkNode,
+  mac: string | null | undefined,
+): Refused | null {
+  if (context.rights === null || !mac || node.network.dhcp === undefined) return null
+  const creators = () =>
+    context.rows.dhcp.withMac(node.network.id, mac).map(({ creatorId = null }) => creatorId)
+  const touch = { ...inNetwork(node), what: () => `the MAC address ${mac}`, creators }
+  return refuseTouches(context as Guarded, 'allocate', [touch])
+}
+
+export function checkDhcpOff({ network }: NetworkNode): Refused | null {
+  if (network.dhcp === undefined) return null
+  return refuse({ code: 'dhcp-is-on', cidr: formatCidr(network) })
+}
+
+/** For a network that leaves its VRF or is deleted: a new one in its place would know nothing of the clients. */
+export function checkNoClients({ rows }: CommandContext, node: NetworkNode): Refused | null {
+  const lease = node.network.dhcp === undefined ? rows.dhcp.firstLease(node.network.id) : null
+  if (lease === null) return checkDhcpOff(node)
+  const [cidr, until] = [formatCidr(node.network), isoTime(claimExpiryMs(lease) ?? 0)]
+  return refuse({ code: 'lease-in-the-way', cidr, ip: claimText(lease), until })
+}
+
+/** For ranges that would be deleted, or leave the network. */
+export function checkNotServed(node: NetworkNode | null, ranges: readonly Range[]): Refused | null {
+  const scope = node && dhcpOf(node.network)
+  const served = scope && ranges.find(({ id }) => scope.rangeIds.includes(id))
+  return served ? refuse({ code: 'range-is-served', ...namedRange(served) }) : null
+}

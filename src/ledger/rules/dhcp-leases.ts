@@ -1,0 +1,150 @@
+// Gives, renews and ends DHCP leases, for the servers in the nodes. A renewal that changes only the expiry is quiet.
+import { isFailure } from '../../lib/index.js'
+import { parseMac } from '../address/mac-text.js'
+import type { NetworkNode } from '../address-space/network-node.js'
+import { claimText } from '../changes/images.js'
+import type { Command } from '../commands.js'
+import { claimsOfClient, IMPORTED_TAG, isDhcpLease, leaseHolder } from '../dhcp/leases.js'
+import { dhcpOf } from '../dhcp/scope.js'
+import type { Allocation } from '../entities.js'
+import { keyOfName } from '../zones/names.js'
+import { fqdnOf } from '../zones/published.js'
+import { addressTaken, checkAddressInNetwork } from './address-holders.js'
+import { newDetails, releasedDetails } from './allocation-details.js'
+import {
+  claimChosenAddresses,
+  endAllocation,
+  endClaim,
+  liveAllocation,
+  replaceAllocation,
+} from './allocations.js'
+import { readAddress } from './checks.js'
+import type { CommandContext } from './command-context.js'
+import { answer, type Decision, invalid, refuse } from './decision.js'
+import { isServed, leaseMsOf, withoutClient } from './dhcp-guards.js'
+import { correctedExpiryMs, noteExpiryChange } from './expiry-shift.js'
+import { changesNothing } from './no-change.js'
+import { checkMayAllocate } from './region-checks.js'
+
+const DECLINED_HOLD_MS = 3_600_000
+const DECLINED = 'The DHCP client found the address in use.'
+/** Each packet reads all that have its MAC, so a flood of client ids must not make them many. */
+const LEASES_PER_MAC_MAX = 256
+/** Browsers and Windows trust whoever has these names. */
+const UNSAFE_NAMES = ['wpad', 'isatap']
+const HOST_LABEL = /^[a-z\d](?:[a-z\d-]{0,61}[a-z\d])?$/
+
+export function giveLease(context: CommandContext, command: Command<'dhcp.lease'>): Decision {
+  const { networkId, ip, key } = command
+  const node = context.space.node(networkId)
+  if (node === null) return refuse({ code: 'network-not-found', id: networkId })
+  const address = readAddress('ip', ip)
+  if (isFailure(address)) return address
+  const mac = parseMac(command.mac)
+  if (mac === null) return invalid('mac', command.mac, 'must be 12 hexadecimal digits')
+  if (!/^(?:[\da-f]{2})+$/i.test(key)) return invalid('key', key, 'must be bytes in hex')
+  const { network } = node
+  const { value } = address
+  const scope = dhcpOf(network)
+  if (scope === null || address.family !== 4 || !isServed(context, network, value))
+    return invalid('ip', ip, 'lies in no range that DHCP serves')
+  const { lease, withMac } = claimsOfClient(context.rows, network, { key, mac })
+  const asked = { ...command, mac, holder: leaseHolder(key), ttlMs: leaseMsOf(scope) }
+  if (lease?.first === value) return renew(context, lease, asked)
+  if (lease !== null && isServed(context, network, lease.first))
+    return refuse({ code: 'holder-differs', name: asked.holder, value: claimText(lease) })
+  if (!node.space.isFree(value, value))
+    return checkAddressInNetwork(context, network, address) ?? addressTaken(context, node, value)
+  if (withMac.length >= LEASES_PER_MAC_MAX)
+    return invalid('mac', mac, `has ${LEASES_PER_MAC_MAX} addresses in this network`)
+  const refused = checkMayAllocate(node)
+  if (refused !== null) return refused
+  if (lease !== null) endAllocation(context, lease, 'released')
+  return create(context, node, value, asked)
+}
+
+type Asked = Command<'dhcp.lease'> & { readonly holder: string; readonly ttlMs: number }
+
+function create(context: CommandContext, node: NetworkNode, first: bigint, asked: Asked): Decision {
+  const { mac, holder, ttlMs } = asked
+  freeHolder(context, asked)
+  const place = { first, last: first, kind: 'address', prefixLength: null } as const
+  const { vrfId } = node.network
+  const hostname = unlessTaken(context, { id: 0, vrfId, first }, labelOf(asked.hostname))
+  const details = { ...newDetails(context, { mac }), dhcp: true }
+  const facts = { hostname, description: null, owner: null, tags: [], details, ttlMs, holder }
+  const allocation = claimChosenAddresses(context, node, place, facts)
+  return answer({ type: 'allocation', allocation })
+}
+
+function renew(context: CommandContext, lease: Allocation, asked: Asked): Decision {
+  const wanted = asked.hostname === null ? lease.hostname : labelOf(asked.hostname)
+  const updated: Allocation = {
+    ...lease,
+    hostname: unlessTaken(context, lease, wanted),
+    tags: lease.tags.filter(tag => tag !== IMPORTED_TAG),
+    details: lease.details && { ...lease.details, mac: asked.mac },
+    holders: [asked.holder],
+  }
+  // Never earlier, as the client may miss the answer. Never the same, as `dhcp.end` tells renewals apart by it.
+  const expiresMs = Math.max(context.timeMs + asked.ttlMs, correctedExpiryMs(context, lease) + 1)
+  if (changesNothing(context, lease, updated)) {
+    const allocation = { ...lease, expiresMs }
+    context.rows.updateAllocation(allocation)
+    const times = { before: lease.expiresMs, after: expiresMs }
+    noteExpiryChange(context, { kind: 'claim', id: lease.id }, times)
+    return answer({ type: 'allocation', allocation })
+  }
+  freeHolder(context, asked)
+  const after = { ...updated, expiresMs, revision: context.revision }
+  const allocation = replaceAllocation(context, 'allocation.updated', lease, after)
+  return answer({ type: 'allocation', allocation })
+}
+
+/** An import may have given the client's holder to an allocation that was never taken over. */
+function freeHolder(context: CommandContext, { holder, networkId }: Asked): void {
+  const [row] = context.rows.holders.named(holder, 'allocation', networkId)
+  const other = row === undefined ? null : context.rows.allocation(row.id)
+  if (other === null || isDhcpLease(other)) return
+  const after = { ...withoutClient(other), revision: context.revision }
+  replaceAllocation(context, 'allocation.updated', other, after)
+}
+
+function labelOf(name: string | null): string | null {
+  const label = name?.split('.', 1)[0]?.toLowerCase() ?? ''
+  return HOST_LABEL.test(label) && !UNSAFE_NAMES.includes(label) ? label : null
+}
+
+/** null if a record or another allocation has the name in the lease's zone. */
+function unlessTaken(
+  { rows, state: { zones } }: CommandContext,
+  { id, vrfId, first }: Pick<Allocation, 'id' | 'vrfId' | 'first'>,
+  hostname: string | null,
+): string | null {
+  const lease = { vrfId, family: 4, first, kind: 'address', status: 'allocated', hostname } as const
+  const name = fqdnOf(lease, zones)
+  if (name === null) return hostname
+  const [record] = rows.names.recordsNamed(keyOfName(name))
+  if (record !== undefined) return null
+  for (const key of [keyOfName(name), name.slice(0, name.indexOf('.'))])
+    for (const other of rows.names.claimsNamed(key))
+      if (other.id !== id && fqdnOf(other, zones) === name) return null
+  return hostname
+}
+
+/** The lease's time is over then, so it cannot be restored as it was. */
+export function endLease(context: CommandContext, command: Command<'dhcp.end'>): Decision {
+  const { id, expiresMs, declined } = command
+  const lease = liveAllocation(context, { id, ifRevision: null })
+  if (isFailure(lease)) return lease
+  if (!isDhcpLease(lease) || lease.expiresMs !== expiresMs)
+    return invalid('lease', claimText(lease), 'was renewed or made static meanwhile')
+  const allocation = endClaim(context, lease, {
+    ...lease,
+    status: 'released',
+    details: declined ? releasedDetails(lease.details, DECLINED) : lease.details,
+    expiresMs: context.expiryCutoffMs,
+    heldUntilMs: declined ? context.timeMs + DECLINED_HOLD_MS : null,
+  })
+  return answer({ type: 'allocation', allocation })
+}

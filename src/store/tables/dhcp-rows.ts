@@ -1,0 +1,58 @@
+// The questions of DHCP about claims. In the SQL, status 0 is live, and the kinds are 0 address, 1 run, 2 block.
+import { type Allocation, type DhcpRows, holderKinds, IMPORTED_TAG } from '../../ledger/index.js'
+import type { Database, Statement } from '../open.js'
+import { ALLOCATION_COLUMNS, type AllocationRaw, allocationFromRaw } from './allocation-row.js'
+
+/** The places of `shared` and `dhcp` in the column; see `detailsToRaw`. */
+const [SHARED, LEASE] = [`details ->> '$[6]'`, `details ->> '$[7]'`]
+const IN_NETWORK = 'INDEXED BY claims_by_address WHERE network_id = ?'
+const IMPORTED = `${IN_NETWORK} AND status = 0 AND tags <> '[]' AND ${LEASE} IS NULL AND ${SHARED} IS NULL
+  AND EXISTS (SELECT 1 FROM json_each(tags) WHERE value = '${IMPORTED_TAG}')`
+
+type Select<Parameters extends unknown[]> = Statement<Parameters, AllocationRaw>
+
+export class SqliteDhcpRows implements DhcpRows {
+  readonly #withMac: Select<[number, string]>
+  readonly #firstLease: Select<[number]>
+  readonly #leaseCount: Statement<[number], number>
+  readonly #imported: Record<'scopes' | 'leases', Select<[number, number]>>
+
+  constructor(db: Database) {
+    const select = <P extends unknown[]>(clauses: string) =>
+      db.prepare(`SELECT ${ALLOCATION_COLUMNS} FROM claims ${clauses}`).raw() as Select<P>
+    this.#withMac = select(
+      'INDEXED BY claims_by_mac WHERE status = 0 AND network_id = ? AND mac = ? ORDER BY id',
+    )
+    this.#firstLease = select(`${IN_NETWORK} AND ${LEASE} ORDER BY first LIMIT 1`)
+    // `0` follows `/`.
+    this.#leaseCount = db
+      .prepare(
+        `SELECT count(*) FROM holders INDEXED BY holders_by_place
+         WHERE place_id = ? AND name > 'dhcp/' AND name < 'dhcp0' AND kind = ${holderKinds.codeOf('allocation')}`,
+      )
+      .pluck() as Statement<[number], number>
+    const imported = (which: string) =>
+      select<[number, number]>(`${IMPORTED} AND ${which} ORDER BY first LIMIT ?`)
+    this.#imported = {
+      scopes: imported('kind <> 2 AND mac IS NULL AND expires_ms IS NULL'),
+      leases: imported('kind = 0 AND mac IS NOT NULL AND expires_ms IS NOT NULL'),
+    }
+  }
+
+  withMac(networkId: number, mac: string): Allocation[] {
+    return this.#withMac.all(networkId, mac).map(allocationFromRaw)
+  }
+
+  firstLease(networkId: number): Allocation | null {
+    const raw = this.#firstLease.get(networkId)
+    return raw === undefined ? null : allocationFromRaw(raw)
+  }
+
+  leaseCount(networkId: number): number {
+    return this.#leaseCount.get(networkId) ?? 0
+  }
+
+  imported(networkId: number, what: 'scopes' | 'leases', limit: number): Allocation[] {
+    return this.#imported[what].all(networkId, limit).map(allocationFromRaw)
+  }
+}

@@ -1,0 +1,30 @@
+// DhcpRows by a scan of a network's claims.
+import {
+  type Allocation,
+  DHCP_HOLDER_PREFIX,
+  type DhcpRows,
+  holdersOf,
+  isDhcpLease,
+  isImportedLease,
+  isImportedScope,
+} from '../../src/ledger/index.js'
+
+/** @param claimsOf live and held, in address order */
+export function memoryDhcpRows(claimsOf: (networkId: number) => readonly Allocation[]): DhcpRows {
+  const live = (id: number) => claimsOf(id).filter(({ status }) => status === 'allocated')
+  return {
+    withMac: (id, mac) =>
+      live(id)
+        .filter(({ details }) => details?.mac === mac)
+        .sort((a, b) => a.id - b.id),
+    firstLease: id => claimsOf(id).find(isDhcpLease) ?? null,
+    leaseCount: id =>
+      live(id)
+        .flatMap(holdersOf)
+        .filter(name => name.startsWith(DHCP_HOLDER_PREFIX)).length,
+    imported: (id, what, limit) =>
+      claimsOf(id)
+        .filter(what === 'scopes' ? isImportedScope : isImportedLease)
+        .slice(0, limit),
+  }
+}
