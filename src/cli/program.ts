@@ -97,6 +97,11 @@ const networkCommands: readonly CommandEntry[] = [
     load: async io => (await import('./commands/record.js')).recordCommand(io),
   },
   {
+    name: 'dhcp',
+    description: "a network's DHCP scope and its leases",
+    load: async io => (await import('./commands/dhcp.js')).dhcpCommand(io),
+  },
+  {
     name: 'reservation',
     description: 'addresses and CIDRs that are kept for later',
     load: async io => (await import('./commands/reservation.js')).reservationCommand(io),

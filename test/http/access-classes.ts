@@ -31,6 +31,7 @@ const newHolder = ask('POST allocations', { ...inNetwork, holder: 'job/{n}' })
 const release = ask('POST allocations/alloc-{it}/release', {})
 const ends = { first: '10.{k}.{n}.10', last: '10.{k}.{n}.19' }
 const newRange = [newNetwork, ask('POST ranges', ends)]
+const newScope = ask('PUT networks/net-{it}/dhcp', {})
 const reservation = { cidr: '10.{k}.{n}.8/30', reason: 'Later' }
 const pool = { name: '{side}-{n}', pool_type: 'ipv4', cidr: '10.{k}.{n}.0/24' }
 const newVlan = ask('POST number-pools/{side}-vlans/allocate', { value: '4000' })
@@ -254,6 +255,12 @@ const native: Classes = {
     undefined,
     ask('POST zones/{side}.example/records', record),
   ),
+
+  readDhcpScope: view('networks/net-{network}/dhcp'),
+  listDhcpLeases: view('networks/net-{network}/dhcp/leases'),
+  setDhcpScope: manage('PUT networks/net-{it}/dhcp', { lease_time: 600 }, newNetwork),
+  deleteDhcpScope: manage('DELETE networks/net-{it}/dhcp', undefined, newNetwork, newScope),
+  makeStatic: allocate('POST allocations/alloc-{it}/make-static', undefined, newAddress),
 
   listChangeable: list('access/changeable?ids=net-{network},alloc-{address},range-{range}'),
   listFieldDefinitions: list('custom-fields'),

@@ -81,6 +81,7 @@ const plan: { readonly [name: string]: Request } = {
   release: post('allocations/alloc-{released}/release', {}),
   outside: ['POST /api/ipam/ip-addresses/', { address: '172.16.{k}.5/32', dns_name: 'web-lone' }],
   range: post('ranges', { first: '10.{k}.1.200', last: '10.{k}.1.249', name: 'web', ...facts }),
+  scope: ['PUT /api/v1/networks/net-{network}/dhcp', { ranges: ['range-{range}'] }],
   reservation: post('reservations', { cidr: '10.{k}.1.128/30', reason: 'web', ttl_hours: 5 }),
   run: post('allocations', {
     network_id: 'net-{network}',

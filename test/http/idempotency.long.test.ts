@@ -195,6 +195,8 @@ t.test('every write of the OpenAPI document is replayed', async t => {
     path: '/api/v1/allocations',
     body: { network_id: answers.createNetwork.id, count: 2 },
   })
+  const staticPath = `/api/v1/allocations/${JSON.parse(run.text).id}/make-static`
+  await retries.sendTwice({ route: 'makeStatic', method: 'POST', path: staticPath })
   const openPath = `/api/v1/allocations/${JSON.parse(run.text).id}/open`
   const opened = await retries.sendTwice({ route: 'openRun', method: 'POST', path: openPath })
   for (const { id } of [answers.createRange, JSON.parse(opened.text)])
@@ -251,6 +253,7 @@ function writesWithoutBody(
     deleteIpPool: `/api/v1/ip-pools/${made.createIpPool.name}`,
     deleteRecord: `/api/v1/zones/${made.createZone.name}/records/${made.createRecord.id}`,
     deleteZone: `/api/v1/zones/${made.createZone.name}`,
+    deleteDhcpScope: `/api/v1/networks/${made.createNetwork.id}/dhcp`,
     deleteVrf: `/api/v1/vrfs/${made.createVrf.id}`,
     unreserve: `/api/v1/reservations/${made.reserve.id}`,
     deleteNetwork: `/api/v1/networks/${made.createNetwork.id}`,

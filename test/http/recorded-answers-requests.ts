@@ -109,6 +109,7 @@ async function askWritesWithoutExample(world: World, ids: Ids): Promise<void> {
     network_id: 'net-1',
     count: 2,
   })
+  await world.ask(`POST /api/v1/allocations/${run.json.id}/make-static`)
   await world.ask(`POST /api/v1/allocations/${run.json.id}/open`)
   await world.send('admin', `DELETE /api/v1/ranges/${run.json.id.replace('alloc', 'range')}`)
   await world.ask(`POST /ipam/webhooks/${ids['/ipam/webhooks']}/test`)

@@ -94,7 +94,11 @@ async function createResources(ipam: IpamHarness): Promise<Row[]> {
   const user = `/api/users/${ipam.office.user('reader').id}`
   await ipam.callAs('admin', 'POST', '/api/v1/teams', { name: 'servers', users: ['reader'] })
   await manager('POST', '/api/v1/zones', { name: 'lab.example', secondaries: ['10.9.0.5'] })
+  const { id: served } = await manager('POST', '/api/v1/networks', { cidr: '192.168.8.0/24' })
+  const dhcp = `/api/v1/networks/${served}/dhcp`
+  await manager('PUT', dhcp, { domain: 'lab.example', boot: { server: '10.9.0.5', bios: 'a' } })
   return [
+    { method: 'PUT', path: dhcp, change: { lease_time: 600 }, fixed: 'cidr' },
     { method: 'PATCH', path: '/api/v1/zones/lab.example', change: { ttl: 30 }, fixed: 'id' },
     { method: 'PATCH', path: '/api/v1/teams/servers', change: { description: 'x' }, fixed: 'id' },
     {

@@ -3,6 +3,7 @@
 
 import { allocationRefusals } from '../../src/http/refusals/allocation-refusals.js'
 import { catalogueRefusals } from '../../src/http/refusals/catalogue-refusals.js'
+import { dhcpRefusals } from '../../src/http/refusals/dhcp-refusals.js'
 import { grantRefusals } from '../../src/http/refusals/grant-refusals.js'
 import { holderRefusals } from '../../src/http/refusals/holder-refusals.js'
 import { identityRefusals } from '../../src/http/refusals/identity-refusals.js'
@@ -122,6 +123,11 @@ export const topics: readonly Topic[] = [
   },
   { title: 'Holders', refusals: holderRefusals, words: {} },
   { title: 'DNS zones and records', refusals: zoneRefusals },
+  {
+    title: 'DHCP',
+    refusals: dhcpRefusals,
+    words: { 'dhcp-is-off': 'The network has no DHCP scope.' },
+  },
   {
     title: 'Addresses under `/api`',
     words: {

@@ -64,7 +64,8 @@ const optionNames: { readonly [option: string]: string } = {
 /** The kind of name that a command's argument completes to. */
 const argumentNames: readonly (readonly [RegExp, string])[] = [
   [/^ipam network (show|stats|edit|resize|split|merge|move|delete)$/, 'networks'],
-  [/^ipam (release|edit|renew|range open)$/, 'allocations'],
+  [/^ipam dhcp (set|show|off|leases)$/, 'networks'],
+  [/^ipam (release|edit|renew|range open|dhcp static)$/, 'allocations'],
   [/^ipam (who|history)$/, 'addresses'],
   [/^ipam reservation cancel$/, 'reservations'],
   [/^ipam range (show|edit|delete)$/, 'ranges'],

@@ -64,7 +64,7 @@ function describe(tenure: Api.AddressTenure, otherVrfs: string): string {
       holder.expires_at && localTime(holder.expires_at),
   }
   const verdict = {
-    allocation: `allocated as ${holder?.resource}`,
+    allocation: `${holder?.dhcp ? 'leased by DHCP' : 'allocated'} as ${holder?.resource}`,
     hold: `on hold after ${holder?.resource} ended`,
     reservation: `reserved as ${holder?.resource}`,
     gateway: 'the gateway',

@@ -8,6 +8,7 @@ export const groups: readonly string[] = [
   'Ranges',
   'VRFs',
   'DNS',
+  'DHCP',
   'Transactions',
   'Imports',
   'Exports',

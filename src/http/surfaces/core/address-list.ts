@@ -25,7 +25,7 @@ const SOON_MS = 3 * 86_400_000
 /** Counting reads every occupant, and the console counts again after each change. */
 const COUNTED_MAX = 20_000
 
-const states = ['free', 'soon', ...takenStates] as const
+const states = ['free', 'soon', 'lease', ...takenStates] as const
 type State = (typeof states)[number]
 type Taken = ReturnType<typeof presentTaken>
 
@@ -62,7 +62,8 @@ const listAddresses = defineRoute({
     state: Type.Optional(
       Type.String({
         enum: [...states],
-        description: 'soon: used, and ends within three days. used includes conflict.',
+        description:
+          'soon: ends within three days, and is no DHCP lease. used includes soon, lease and conflict.',
       }),
     ),
     from: Type.Optional(Type.String({ maxLength: 64, description: 'Where the page starts.' })),
@@ -106,6 +107,7 @@ const AddressCounts = Type.Object(
         free: count,
         used: count,
         soon: count,
+        lease: count,
         conflict: count,
         reserved: count,
         block: count,
@@ -174,8 +176,11 @@ function* occupantsUntil(
     }
 }
 
-function statesOf({ state, ends_at: endsAt }: Taken, nowMs: number): State[] {
+function statesOf(taken: Taken, nowMs: number): State[] {
+  const { state, ends_at: endsAt } = taken
   if (state === 'conflict') return ['used', state]
+  // A DHCP lease always ends soon, and its client renews it.
+  if ('dhcp' in taken && taken.dhcp) return ['used', 'lease']
   const isSoon = state === 'used' && endsAt !== null && Date.parse(endsAt) - nowMs < SOON_MS
   return isSoon ? ['used', 'soon'] : [state as State]
 }

@@ -1,7 +1,7 @@
 // The rows of GET /api/v1/addresses, as JSON and as CSV.
 import { Type } from '@sinclair/typebox'
 import { csvText, escapeFormula } from '../../../export/index.js'
-import { formatCidr } from '../../../ledger/index.js'
+import { formatCidr, isDhcpLease } from '../../../ledger/index.js'
 import { assert } from '../../../lib/index.js'
 import { listingStates, type Occupant, type Reads } from '../../../service/index.js'
 import {
@@ -41,6 +41,7 @@ export const ListedAddress = Type.Object(
     allocated_at: Type.String({ ...timestampOptions, description: 'Or when it was reserved.' }),
     expires_at: { ...nullableTimestampSchema, description: 'For a hold, when it ends.' },
     custom_fields: customFieldsResponse,
+    dhcp: TakenAddress.properties.dhcp,
   },
   { title: 'ListedAddress', ...noExtraFields },
 )
@@ -85,12 +86,13 @@ function ownFields(occupant: Exclude<Occupant, { kind: 'gateway' }>) {
     description: live?.description ?? null,
     tags: live?.tags ?? [],
     custom_fields: live?.details?.customFields ?? {},
+    dhcp: live !== null && isDhcpLease(live),
   }
 }
 
 export const CUSTOM_COLUMN = 'custom_fields.'
 export const plainColumns = Object.keys(ListedAddress.properties).filter(
-  name => name !== 'custom_fields',
+  name => name !== 'custom_fields' && name !== 'dhcp',
 )
 
 export function listedCsv(

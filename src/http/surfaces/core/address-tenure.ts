@@ -1,8 +1,9 @@
 // The answer to "who had this address then?", which an address's history gives with `at`.
 import { Type } from '@sinclair/typebox'
+import { isDhcpLease } from '../../../ledger/index.js'
 import type { PastOccupant, Reads } from '../../../service/index.js'
 import { listOf, noExtraFields, stringOrNull } from '../../answer/schema-parts.js'
-import { wholeSeconds } from '../../answer/timestamps.js'
+import { timestampOrNull, wholeSeconds } from '../../answer/timestamps.js'
 import { allocatedRangeText, reservedRangeText } from '../../history/actions.js'
 import { formatId } from '../../request/ids.js'
 import { WatchEvent } from './history.js'
@@ -27,7 +28,8 @@ const Holder = Type.Object(
     description: stringOrNull,
     tags: Type.Array(Type.String()),
     custom_fields: Type.Object({}, { additionalProperties: true }),
-    expires_at: nullableText('When it was due to end.'),
+    dhcp: Type.Boolean({ description: 'Whether it was a DHCP lease.' }),
+    expires_at: nullableText('When it was due to end; of a DHCP lease, after its last renewal.'),
   },
   { nullable: true, description: 'With the details it had then.', ...noExtraFields },
 )
@@ -54,6 +56,7 @@ export function presentHolder(reads: Reads, occupant: PastOccupant) {
   const { kind, id, vrfId, image } = occupant
   const text = (value: unknown) => (typeof value === 'string' ? value : null)
   const isClaim = kind === 'allocation' || kind === 'hold'
+  const isLease = kind === 'allocation' && image.dhcp === true
   const networkId = kind === 'gateway' ? id : image.network_id
   const endsAt = text(kind === 'hold' ? image.held_until : image.expires_at)
   return {
@@ -70,6 +73,13 @@ export function presentHolder(reads: Reads, occupant: PastOccupant) {
     description: text(image.description ?? image.reason),
     tags: Array.isArray(image.tags) ? image.tags : [],
     custom_fields: image.custom_fields ?? {},
-    expires_at: endsAt && wholeSeconds(endsAt),
+    dhcp: isLease,
+    expires_at: isLease ? leaseExpiryOf(reads, id) : endsAt && wholeSeconds(endsAt),
   }
+}
+
+/** History has no expiry for a lease. @returns null if it was made static since, or is no longer kept */
+function leaseExpiryOf(reads: Reads, id: number): string | null {
+  const allocation = reads.allocation(id)
+  return allocation && isDhcpLease(allocation) ? timestampOrNull(allocation.expiresMs) : null
 }

@@ -1,7 +1,7 @@
 // /api/v1/allocations: allocate, read, update, renew and release.
 
 import { Type } from '@sinclair/typebox'
-import { type Allocation, fqdnOf } from '../../../ledger/index.js'
+import { type Allocation, fqdnOf, isDhcpLease } from '../../../ledger/index.js'
 import { requireStepPermissions } from '../../access/authorize.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import { listOf } from '../../answer/schema-parts.js'
@@ -131,6 +131,7 @@ const renewAllocation = defineRoute({
   id: 'renewAllocation',
   tag,
   summary: 'Set a new time to live, counted from now',
+  description: 'A DHCP lease becomes a static address with that expiry.',
   permission: 'allocate',
   scoped: true,
   conditional: true,
@@ -142,6 +143,27 @@ const renewAllocation = defineRoute({
   handle: async (call, { body }) => {
     const command = renewCommand({ id: call.param('id'), ...body }, ifMatchRevision(call))
     const { result, headers } = await submit(call, command, body)
+    return allocationAnswer(call, expectAllocation(result), 200, headers)
+  },
+})
+
+const makeStatic = defineRoute({
+  method: 'POST',
+  paths: ['/api/v1/allocations/:id/make-static'],
+  id: 'makeStatic',
+  tag: 'DHCP',
+  summary: 'Make a lease static',
+  description:
+    'It becomes an ordinary allocation without expiry, and keeps its MAC and name. Any other allocation only loses its expiry.',
+  permission: 'allocate',
+  scoped: true,
+  conditional: true,
+  answers: {
+    200: { description: 'The updated allocation.', schema: views.Allocation.schema },
+  },
+  handle: async call => {
+    const command = renewCommand({ id: call.param('id'), ttl_hours: null }, ifMatchRevision(call))
+    const { result, headers } = await submit(call, command, null)
     return allocationAnswer(call, expectAllocation(result), 200, headers)
   },
 })
@@ -199,12 +221,17 @@ const listAllocations = defineRoute({
     conflict: Type.Optional(
       Type.Boolean({ description: 'true: only those that were seen with several MAC addresses.' }),
     ),
+    dhcp: Type.Optional(
+      Type.Boolean({ description: 'With sort=expires_at: only DHCP leases, or none of them.' }),
+    ),
     ...expiryListParameters,
     ...pageParameters(PAGE_LIMIT_MAX),
   }),
   answers: { 200: { description: 'Allocations.', schema: listOf(views.Allocation.schema) } },
   handle: async (call, { query }) => {
     await call.awaitRead()
+    if (query.dhcp !== undefined && query.sort === undefined)
+      throw invalidValueError('dhcp', query.dhcp, 'it can only be used with sort=expires_at')
     if (query.sort !== undefined || query.expires_before !== undefined || query.conflict === true)
       return listExpiringOrConflicting(call, query)
     const networkId = query.network_id === undefined ? null : parseId('Network', query.network_id)
@@ -278,6 +305,8 @@ function etagOf({ view: { reads } }: Call, allocation: Allocation): string {
     views.duplicatesOf(allocation, reads),
     fqdnOf(allocation, reads.zones()),
   ]
+  // A client renews its lease without a new revision.
+  if (isDhcpLease(allocation)) related.push(String(allocation.expiresMs))
   return etagWith(allocation.revision, related)
 }
 
@@ -288,6 +317,7 @@ export const allocationRoutes: readonly Route[] = [
   releaseAllocation,
   restoreAllocation,
   renewAllocation,
+  makeStatic,
   listAllocations,
   updateAllocation,
   bulk,

@@ -8,6 +8,7 @@ import { stringOrNull } from '../../answer/schema-parts.js'
 import { timestamp, wholeSeconds } from '../../answer/timestamps.js'
 import { view } from '../../answer/view.js'
 import { actionNames, allocatedRangeText, reservedRangeText } from '../../history/actions.js'
+import { dhcpDetails } from '../../history/dhcp-details.js'
 import { formatId, formatNumberId } from '../../request/ids.js'
 
 const timeFields: ReadonlySet<string> = new Set([
@@ -112,7 +113,7 @@ export function watchEvent(change: Change): { action: string; json: string } | n
 function descriptionOf(change: Change): string | undefined {
   const entry = actionNames[change.action]
   if (entry.event === undefined) return undefined
-  return entry.details(change.after ?? change.before ?? {}, change)
+  return dhcpDetails(change) ?? entry.details(change.after ?? change.before ?? {}, change)
 }
 
 function resourceOf({ entity, entityId }: Change): string {
@@ -152,5 +153,7 @@ function presentField(change: Change, field: string, value: Image[string]): Imag
     if (field === 'pool_id')
       return formatId.pool(change.entity === 'network' ? 'ip' : 'number', value)
   }
+  if (field === 'dhcp_ranges' && Array.isArray(value))
+    return value.map(id => formatId.other('range', Number(id)))
   return typeof value === 'string' && timeFields.has(field) ? wholeSeconds(value) : value
 }

@@ -13,6 +13,7 @@ import { changeableRoutes } from './changeable.js'
 import { clockRoutes } from './clock.js'
 import { clusterRoutes } from './cluster.js'
 import { customFieldRoutes } from './custom-fields.js'
+import { dhcpRoutes } from './dhcp.js'
 import { effectsRoutes } from './effects.js'
 import { exportRoutes } from './exports.js'
 import { grantRoutes } from './grants.js'
@@ -84,6 +85,7 @@ export const coreSurface: Surface = {
     ...vrfRoutes,
     ...zoneRoutes,
     ...zoneRecordRoutes,
+    ...dhcpRoutes,
     ...watchRoutes,
     ...webhookRoutes,
     ...alertRoutes,

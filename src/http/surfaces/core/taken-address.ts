@@ -2,7 +2,7 @@
 // gateway.
 
 import { Type } from '@sinclair/typebox'
-import { formatAddress, type Network } from '../../../ledger/index.js'
+import { formatAddress, isDhcpLease, type Network } from '../../../ledger/index.js'
 import { isConflict, type Occupant, rangeOfOccupant } from '../../../service/index.js'
 import {
   idSchema,
@@ -31,6 +31,7 @@ export const TakenAddress = Type.Object(
     mac_address: Type.Optional(stringOrNull),
     owner: Type.Optional(stringOrNull),
     tags: Type.Optional(Type.Array(Type.String())),
+    dhcp: Type.Optional(Type.Boolean({ description: 'Whether the allocation is a DHCP lease.' })),
     ends_at: nullableTimestampSchema,
   },
   { title: 'TakenAddress', ...noExtraFields },
@@ -79,6 +80,7 @@ export function presentTaken(occupant: Occupant) {
         mac_address: details?.mac ?? null,
         owner,
         tags,
+        dhcp: isDhcpLease(occupant.allocation),
         ends_at: timeOrNull(expiresMs),
       }
     }

@@ -4,11 +4,13 @@ import { Type } from '@sinclair/typebox'
 import {
   type Allocation as AllocationRow,
   allocationStatuses,
+  dhcpOf,
   type Family,
   type Fullness as FullnessFigures,
   formatAddress,
   formatCidr,
   fqdnOf,
+  isDhcpLease,
   isShared,
   type Network as NetworkRow,
   type NetworkStatistics,
@@ -150,6 +152,10 @@ export const Network = view<NetworkRow, NetworkContext>('Network', {
   vrf: [networkVrf, (network, { reads }) => vrfNameOf(network, reads)],
   hold_hours: [Type.Integer(), ({ holdHours }) => holdHours],
   revision: [revision, ({ revision }) => revision],
+  dhcp: [
+    Type.Boolean({ readOnly: true, description: 'Whether it has a DHCP scope.' }),
+    network => dhcpOf(network) !== null,
+  ],
   gateway: [Type.Optional(Type.String({ nullable: true, description: onlyIfSet })), gatewayOf],
   vlan_id: [Type.Optional(Type.Integer({ nullable: true })), ({ subnet }) => subnet?.vlanId],
   location: [Type.Optional(stringOrNull), ({ subnet }) => subnet?.location],
@@ -245,6 +251,7 @@ export const Allocation = view<AllocationRow, Reads>('Allocation', {
   tags: [Type.Array(Type.String()), ({ tags }) => tags],
   held_until: nullableTimestampField(({ heldUntilMs }) => heldUntilMs),
   revision: [revision, ({ revision }) => revision],
+  dhcp: [Type.Boolean({ readOnly: true, description: 'Whether it is a DHCP lease.' }), isDhcpLease],
   mac_address: [
     Type.Optional(Type.String({ nullable: true, description: onlyIfSet })),
     ({ details }) => details?.mac,

@@ -124,8 +124,9 @@ async function tagsOf(filters: Filters, context: Context): Promise<readonly stri
   if (tag !== undefined && !tag.includes('null')) return tagsBySlug(null, tag.slice(0, 1), context)
   if (tenant !== undefined && !tenant.includes('null')) return tagsBySlug('tenant', tenant, context)
   // The value `null` and the default status `active` mean that there is no tag, which the index cannot search for.
+  // Nor has a DHCP lease one for its status.
   for (const [key, values = []] of Object.entries({ 'ip-role': role, status }))
-    if (values.length > 0 && !values.some(value => value === 'null' || value === 'active'))
+    if (values.length > 0 && !values.some(value => ['null', 'active', 'dhcp'].includes(value)))
       return values.map(value => `${key}=${value}`)
   return []
 }

@@ -111,7 +111,7 @@ export function setsExpiry(request: Input, context: Context): boolean {
 }
 
 /** A user-defined `expires` field is plain data and must not make the address expire. */
-function hasUserDefinedExpires({ reads }: Context): boolean {
+export function hasUserDefinedExpires({ reads }: Context): boolean {
   return reads
     .catalogue()
     .customFields()

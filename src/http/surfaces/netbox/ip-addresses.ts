@@ -10,11 +10,12 @@ import {
   DEFAULT_VRF_NAME,
   formatAddress,
   formatCidr,
+  isDhcpLease,
   type Network,
   type Refusal,
   rangeText,
 } from '../../../ledger/index.js'
-import { searchableValues, statusOf, tagsAfter, tagValue } from '../../../lib/index.js'
+import { searchableValues, tagsAfter, tagValue } from '../../../lib/index.js'
 import { hostname } from '../../answer/schema-parts.js'
 import { expectAllocation } from '../../commands/submit.js'
 import { candidateAddresses, inIdOrder, pageFromCounters } from './address-pages.js'
@@ -38,6 +39,7 @@ import {
   updateClaimCommands,
 } from './claims.js'
 import { type Context, urlOf } from './context.js'
+import { addressStatusOf, withoutSentBack } from './dhcp-leases.js'
 import { type FieldErrors, WrongFields, WrongValue } from './errors.js'
 import { choice, type Field, presentChoice, readOnlyField, text, wholeNumber } from './fields.js'
 import {
@@ -132,7 +134,7 @@ const filters: FilterTable<Allocation> = {
   family: byNumber(({ family }) => family),
   mask_length: byNumber(maskOf),
   dns_name: byText(({ hostname: name }) => name?.toLowerCase() ?? ''),
-  status: byText(({ tags }) => statusOf(tags)),
+  status: byText(addressStatusOf),
   role: byText(({ tags }) => tagValue(tags, ROLE_KEY)),
   nat_inside_id: byNumber((allocation, context) => insideOf(allocation, context)?.id ?? null),
   assigned: byFlag(allocation => assignedTo(allocation, /./) !== null),
@@ -173,7 +175,7 @@ export const addressKind = defineKind({
       address: addressWithMask(allocation, context),
       vrf: presentVrf(vrfId, context),
       tenant: presentReference('tenant', tags, context),
-      status: presentChoice(statusOf(tags)),
+      status: presentChoice(addressStatusOf(allocation)),
       role: presentChoice(tagValue(tags, ROLE_KEY)),
       assigned_object_type: type ?? null,
       assigned_object_id: id ?? null,
@@ -256,20 +258,28 @@ function createCommands(input: Input, context: Context): readonly Command[] {
 /** @throws WrongFields */
 function updateCommands(
   allocation: Allocation,
-  input: Input,
+  request: Input,
   context: Context,
 ): readonly Command[] {
   const { tags } = allocation
+  const input = withoutSentBack(allocation, request, context)
   const mask = changedMask(allocation, input, context)
   checkVrfStays(allocation, input.vrf, context)
   const newTags = tagsAfter(tags, input, { [ROLE_KEY]: input.role })
-  return updateClaimCommands(
+  const commands = updateClaimCommands(
     allocation,
     input,
     newTags,
     { ...storedFieldsOf(input), mask_length: mask },
     context,
   )
+  // Another status makes a DHCP lease static, as a new expiry does.
+  const isMadeStatic = isDhcpLease(allocation) && input.status !== undefined
+  if (!isMadeStatic || commands.some(({ type }) => type === 'allocation.renew')) return commands
+  return [
+    ...commands,
+    { type: 'allocation.renew', id: allocation.id, ifRevision: null, ttlMs: null },
+  ]
 }
 
 /** @returns the mask to store, or undefined to leave it unchanged @throws WrongFields */

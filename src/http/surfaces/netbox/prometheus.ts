@@ -3,13 +3,13 @@
 
 import { Type } from '@sinclair/typebox'
 import { type Allocation, formatAddress } from '../../../ledger/index.js'
-import { statusOf } from '../../../lib/index.js'
 import { visitInSlices } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { entryNamed } from '../../commands/catalogue-entries.js'
 import type { Route } from '../../route.js'
 import { matcherOf } from './common-fields.js'
 import { type Context, contextOf } from './context.js'
+import { addressStatusOf } from './dhcp-leases.js'
 import { addressKind } from './ip-addresses.js'
 import { listQuerySchema, rawQueryReader, readListQuery, searchParamsOf } from './query.js'
 import { presentReference, slugsOf } from './tag-references.js'
@@ -71,7 +71,7 @@ function targetOf(allocation: Allocation, context: Context) {
   const builtIn = {
     id,
     ip: formatAddress(family, first),
-    status: statusOf(tags),
+    status: addressStatusOf(allocation),
     model: 'IPAddress',
     description,
     tenant: tenant?.name,

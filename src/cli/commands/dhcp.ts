@@ -1,0 +1,177 @@
+// ipam dhcp: a network's DHCP scope and its leases.
+import { Command } from 'commander'
+import { type Api, type Client, RefusedError } from '../../client/index.js'
+import { type ConfirmOptions, counted, mayGoOn, withConfirmOptions } from '../confirm.js'
+import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
+import {
+  findRange,
+  findRanges,
+  rangeText,
+  readNetwork,
+  resolveAllocationId,
+  resolveNetworkId,
+  type Scope,
+} from '../names.js'
+import { type Column, formatCell, formatFields, show, showList } from '../output.js'
+import { addressSpan } from '../parse.js'
+import {
+  changedSettings,
+  leaseTimeText,
+  type SettingOptions,
+  withSettings,
+} from './dhcp-settings.js'
+import { withNetworkArgument } from './network-argument.js'
+import { fieldsText } from './network-text.js'
+
+const path = '/api/v1/networks/{id}/dhcp'
+const NOT_SERVED =
+  'This node answers no DHCP, as dhcp.interfaces is not set. Start it with, for example, IPAM_DHCP_INTERFACES=eth1.'
+
+const columns: readonly Column<Api.Allocation>[] = [
+  { title: 'IP', value: row => row.ip },
+  { title: 'MAC', value: row => row.mac_address },
+  { title: 'HOSTNAME', value: row => row.hostname, text: true },
+  { title: 'EXPIRES', value: row => row.expires_at, optional: true },
+  { title: 'SINCE', value: row => row.allocated_at, wide: true },
+  { title: 'FQDN', value: row => row.fqdn, wide: true },
+  { title: 'ID', value: row => row.id, wide: true },
+]
+
+export function dhcpCommand(io: ProcessIo): Command {
+  const group = new Command('dhcp')
+  for (const make of [setCommand, showCommand, offCommand, leasesCommand, staticCommand])
+    group.addCommand(make(io))
+  return group
+}
+
+function newCommand(name: string, description: string): Command {
+  const withOptions = name === 'leases' ? withListOptions : withClientOptions
+  return withNetworkArgument(withOptions(new Command(name)).description(description))
+}
+
+function setCommand(io: ProcessIo): Command {
+  const command = withSettings(newCommand('set', 'switch DHCP on for a network, or change it'))
+  return command.action(async (name: string, options: Scope & SettingOptions) => {
+    const { client, output } = contextOf(command, io)
+    const scope = await setScope(client, await resolveNetworkId(client, name, options.vrf), options)
+    const text = await describe(client, scope)
+    await show(output, scope, () => text)
+  })
+}
+
+async function setScope(client: Client, id: string, flags: SettingOptions): Promise<Api.DhcpScope> {
+  const params = { id }
+  const network = await readNetwork(client, id)
+  let scope = network.dhcp ? await client.call({ method: 'GET', path, params }) : null
+  const put = (more: Api.DhcpSettings) => {
+    const body = { ...changedSettings(scope, flags), ...more }
+    return client.call({ method: 'PUT', path, params, body, ifMatch: (scope ?? network).revision })
+  }
+  // First, as it opens the ranges that --range may name.
+  if (flags.takeOver) scope = await put({ take_over: true })
+  if (flags.range === undefined) return flags.takeOver && scope !== null ? scope : put({})
+  const made: string[] = []
+  try {
+    const ranges: string[] = []
+    for (const name of flags.range) ranges.push(await findOrMakeRange(client, id, name, made))
+    return await put({ ranges })
+  } catch (error) {
+    if (error instanceof RefusedError)
+      for (const id of made)
+        await client.call({ method: 'DELETE', path: '/api/v1/ranges/{id}', params: { id } })
+    throw error
+  }
+}
+
+/** @param made gets the id of a new range @returns its id */
+async function findOrMakeRange(client: Client, network: string, name: string, made: string[]) {
+  try {
+    return (await findRange(client, name, { network })).id
+  } catch (error) {
+    const { first, last } = addressSpan(name)
+    const isMissing = error instanceof RefusedError && error.status === 404
+    if (!isMissing || last === undefined || !/^[\d.]+$/.test(first)) throw error
+    const body = { network_id: network, first, last }
+    const { id } = await client.call({ method: 'POST', path: '/api/v1/ranges', body })
+    made.push(id)
+    return id
+  }
+}
+
+async function describe(client: Client, scope: Api.DhcpScope): Promise<string> {
+  const { network_id: network, cidr, routes, options, boot, size, free, served_on } = scope
+  const ranges = (await findRanges(client, { network })).filter(({ id }) =>
+    scope.ranges.includes(id),
+  )
+  const fields = Object.entries({
+    ranges: ranges.map(rangeText).join(', ') || 'none: only static addresses are served',
+    leases: `${scope.lease_count}; ${free} of ${size} addresses are free`,
+    'lease time': leaseTimeText(scope.lease_time),
+    dns: scope.dns_servers.join(),
+    domain: scope.domain,
+    search: scope.search.join(),
+    ntp: scope.ntp_servers.join(),
+    routes: routes.map(({ cidr, via }) => `${cidr}=${via}`).join(),
+    options: options.map(({ code, hex }) => `${code}=${hex}`).join(),
+    'client id': scope.ignore_client_id && 'ignored',
+    boot: fieldsText(Object.fromEntries(Object.entries(boot ?? {}).filter(([, file]) => file))),
+    'served on': served_on.join(),
+  }).filter(([, value]) => value)
+  const lines = [`DHCP is on for ${cidr}.`, formatFields(Object.fromEntries(fields))]
+  return [...lines, ...(served_on.length === 0 ? [NOT_SERVED] : [])].join('\n')
+}
+
+function showCommand(io: ProcessIo): Command {
+  const command = newCommand('show', "show a network's DHCP settings")
+  return command.action(async (name: string, { vrf }: Scope) => {
+    const { client, output } = contextOf(command, io)
+    const params = { id: await resolveNetworkId(client, name, vrf) }
+    const scope = await client.call({ method: 'GET', path, params })
+    const text = await describe(client, scope)
+    await show(output, scope, () => text)
+  })
+}
+
+function offCommand(io: ProcessIo): Command {
+  const command = withConfirmOptions(newCommand('off', 'switch DHCP off for a network'))
+  return command.action(async (name: string, options: Scope & ConfirmOptions) => {
+    const { client, output } = contextOf(command, io)
+    const params = { id: await resolveNetworkId(client, name, options.vrf) }
+    const scope = await client.call({ method: 'GET', path, params })
+    const leases = `${counted(scope.lease_count, 'lease')} will run out`
+    const lines = [
+      `This would switch DHCP off for ${scope.cidr} and delete its settings; ${leases}.`,
+    ]
+    const preview = async () => ({ answer: { deleted: scope }, lines })
+    if (!(await mayGoOn({ io, output }, options, preview))) return
+    await client.call({ method: 'DELETE', path, params })
+    await show(output, { deleted: params.id }, () => `DHCP is off for ${scope.cidr}; ${leases}.`)
+  })
+}
+
+function leasesCommand(io: ProcessIo): Command {
+  const command = newCommand('leases', "list a network's leases")
+  return command.action(async (name: string, { vrf }: Scope) => {
+    const { client, output } = contextOf(command, io)
+    const id = await resolveNetworkId(client, name, vrf)
+    const rows = await client.fetchAllPages(`${path}/leases`, {}, { id })
+    await showList(output, { answer: rows, rows, columns, emptyText: 'No leases found.' })
+  })
+}
+
+function staticCommand(io: ProcessIo): Command {
+  const command = withClientOptions(new Command('static'))
+    .description('make a lease static: its client keeps the address for good')
+    .argument('<id-or-ip>', 'such as alloc-7 or 10.0.0.100')
+  return command.action(async (name: string) => {
+    const { client, output } = contextOf(command, io)
+    const params = { id: await resolveAllocationId(client, name, { vrf: 'default' }, 'changed') }
+    const path = '/api/v1/allocations/{id}/make-static'
+    const answer = await client.call({ method: 'POST', path, params })
+    await show(output, answer, ({ ip, mac_address: mac }) =>
+      mac
+        ? `${ip} is now the static address of ${formatCell(mac)}.`
+        : `${ip} does not expire, but no client gets it until it has a MAC: ipam edit ${ip} --mac MAC`,
+    )
+  })
+}

@@ -1,0 +1,32 @@
+// DHCP has no actions of its own: a scope is part of its network, and a lease is an allocation. These are its sentences.
+import { type Change, dhcpOfImage, type Image } from '../../ledger/index.js'
+
+/** @returns null if the action's own sentence fits */
+export function dhcpDetails({ action, before, after }: Change): string | null {
+  if (after === null) return null
+  if (action === 'network.updated') return scopeDetails(before ?? {}, after)
+  if (!before?.dhcp && !after.dhcp) return null
+  const { ip, hostname, mac_address: mac } = after
+  const client = hostname ? `${hostname} (${mac})` : mac
+  switch (action) {
+    case 'allocation.created':
+      return `Leased ${ip} to ${client}`
+    case 'allocation.updated':
+    case 'allocation.renewed':
+      if (!after.dhcp) return `Made ${ip} static for ${client}`
+      return before?.dhcp ? null : `Made ${ip} a DHCP lease of ${client}`
+    case 'allocation.released':
+      return `Released the lease of ${ip} from ${client}`
+    case 'allocation.expired':
+      return `The lease of ${ip} to ${client} expired`
+    default:
+      return null
+  }
+}
+
+function scopeDetails(before: Image, after: Image): string | null {
+  const [old, scope] = [dhcpOfImage(before), dhcpOfImage(after)]
+  if (JSON.stringify(old) === JSON.stringify(scope)) return null
+  if (old !== null && scope !== null) return `Changed the DHCP settings of ${after.cidr}`
+  return `Switched DHCP ${scope === null ? 'off' : 'on'} for ${after.cidr}`
+}

@@ -1,0 +1,156 @@
+// /api/v1/networks/{id}/dhcp: a network's DHCP scope and its leases.
+import { Type } from '@sinclair/typebox'
+import {
+  type Allocation,
+  DEFAULT_DHCP_SCOPE,
+  dhcpOf,
+  formatCidr,
+  isDhcpLease,
+  lastAddress,
+  type Network,
+} from '../../../ledger/index.js'
+import { occupantPages, visitInSlices } from '../../../service/index.js'
+import { ApiError } from '../../answer/api-error.js'
+import { listOf } from '../../answer/schema-parts.js'
+import type { Call } from '../../call.js'
+import { expectNetwork, submit } from '../../commands/submit.js'
+import { answerPage, pageParameters, pageRequestOf } from '../../lists/lists.js'
+import { PAGE_LIMIT_MAX } from '../../options.js'
+import { requireId } from '../../request/ids.js'
+import { type Answer, defineRoute, type Route } from '../../route.js'
+import { DhcpScope, DhcpSettings, givenSettings } from './dhcp-views.js'
+import { findRealNetwork } from './lookups.js'
+import { ifMatchNetwork } from './networks.js'
+import * as views from './views.js'
+
+const tag = 'DHCP'
+const PATH = '/api/v1/networks/:id/dhcp'
+const theScope = { description: 'The scope.', schema: DhcpScope.schema }
+
+const setDhcpScope = defineRoute({
+  method: 'PUT',
+  paths: [PATH],
+  id: 'setDhcpScope',
+  tag,
+  summary: 'Switch DHCP on for a network, or replace its settings',
+  description: 'Omitted fields get their defaults.',
+  permission: 'update',
+  scoped: true,
+  conditional: true,
+  body: DhcpSettings,
+  example: { lease_time: 3600, dns_servers: ['10.0.0.53'], domain: 'lab.example' },
+  answers: { 200: theScope },
+  handle: async (call, { body }) => {
+    const { networkId, ifRevision } = await target(call)
+    const scope = { ...DEFAULT_DHCP_SCOPE, ...givenSettings(body) }
+    const command = {
+      type: 'dhcp.set',
+      networkId,
+      scope,
+      takeOver: body.take_over ?? false,
+    } as const
+    let { result, headers } = await submit(call, { ...command, ifRevision }, body)
+    // Each slice takes over some more of the imported leases.
+    for (let part = 1; result.type === 'slice'; part++)
+      ({ result, headers } = await submit(call, command, body, part))
+    return scopeAnswer(call, expectNetwork(result), headers)
+  },
+})
+
+const readDhcpScope = defineRoute({
+  method: 'GET',
+  paths: [PATH],
+  id: 'readDhcpScope',
+  tag,
+  summary: "Read a network's DHCP scope",
+  permission: 'read',
+  scoped: true,
+  reads: true,
+  answers: { 200: theScope },
+  handle: async call => {
+    await call.awaitRead()
+    return scopeAnswer(call, findRealNetwork(call), [])
+  },
+})
+
+const deleteDhcpScope = defineRoute({
+  method: 'DELETE',
+  paths: [PATH],
+  id: 'deleteDhcpScope',
+  tag,
+  summary: 'Switch DHCP off for a network',
+  permission: 'update',
+  scoped: true,
+  conditional: true,
+  answers: { 204: { description: 'The settings are deleted; leases stay until they expire.' } },
+  handle: async call => {
+    const { headers } = await submit(call, { type: 'dhcp.off', ...(await target(call)) }, null)
+    return { status: 204, body: null, headers }
+  },
+})
+
+const { limit, cursor } = pageParameters(PAGE_LIMIT_MAX)
+
+const listDhcpLeases = defineRoute({
+  method: 'GET',
+  paths: [`${PATH}/leases`],
+  id: 'listDhcpLeases',
+  tag,
+  summary: "List a network's DHCP leases",
+  permission: 'read',
+  scoped: true,
+  reads: true,
+  query: Type.Object({ limit: { ...limit, description: 'Page size.' }, cursor }),
+  answers: { 200: { description: 'A page, by address.', schema: listOf(views.Allocation.schema) } },
+  handle: async (call, { query }) => {
+    await call.awaitRead()
+    const { afterId, limit } = pageRequestOf(call, query)
+    const leases = await leasesOf(call, findRealNetwork(call), BigInt(afterId + 1), limit)
+    return answerPage(call, query, {
+      page: () => leases,
+      idOf: ({ first }) => Number(first),
+      render: lease => views.Allocation.toJson(lease, call.view.reads),
+    })
+  },
+})
+
+async function target(call: Call) {
+  return {
+    networkId: requireId('Network', call.param('id')),
+    ifRevision: await ifMatchNetwork(call),
+  }
+}
+
+/** In address order. */
+async function leasesOf(call: Call, network: Network, first: bigint, limit: number) {
+  const leases: Allocation[] = []
+  if (call.view.reads.plan.dhcpLeaseCount(network.id) === 0) return leases
+  const span = { first: first > network.first ? first : network.first, last: lastAddress(network) }
+  function* occupants() {
+    for (const page of occupantPages(call.view.reads, network.id, span)) {
+      yield* page
+      if (leases.length >= limit) return
+    }
+  }
+  await visitInSlices(call.access, occupants(), occupant => {
+    if (occupant.kind === 'allocation' && isDhcpLease(occupant.allocation))
+      leases.push(occupant.allocation)
+  })
+  return leases
+}
+
+/** @throws ApiError 404 */
+function scopeAnswer(call: Call, network: Network, headers: string[]): Answer {
+  const scope = dhcpOf(network)
+  if (scope === null)
+    throw new ApiError(404, 'dhcp-is-off', `DHCP is off for ${formatCidr(network)}.`)
+  headers.push('ETag', `"${network.revision}"`)
+  return { status: 200, body: DhcpScope.toJson(scope, { call, network }), headers }
+}
+
+export const dhcpRoutes: readonly Route[] = [
+  setDhcpScope,
+  readDhcpScope,
+  deleteDhcpScope,
+  listDhcpLeases,
+]

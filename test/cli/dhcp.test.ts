@@ -1,0 +1,49 @@
+// Tests `ipam dhcp` against a real HTTP server.
+import t from 'tap'
+import { lease } from '../http/dhcp-leases.js'
+import { startHarness } from '../http/harness.js'
+import { startPlan } from '../http/plan.js'
+import { ipam } from '../support/command-line.js'
+
+t.test('one command starts a scope, and later ones change only what they name', async t => {
+  const { harness, gateway, json } = await startPlan(t)
+  const check = async (rows: readonly (readonly [string, number, RegExp])[]) => {
+    for (const [line, code, text] of rows) {
+      const run = await ipam(line.split(' '), { IPAM_SERVER: harness.url })
+      t.match({ code: run.code, text: run.out + run.err }, { code, text }, line)
+    }
+  }
+  await check([
+    ['dhcp show net-1', 1, /10.0.0.0\/24/],
+    ['dhcp set net-1 --range 10.0.0.10-19 --dns nowhere', 1, /nowhere/],
+    ['range list', 0, /No ranges/],
+    ['dhcp set net-1 --range printers', 1, /no range printers/],
+    ['dhcp set net-1 --lease-time 12', 2, /30m, 12h or 7d/],
+    ['dhcp set net-1 --routes 10.8.0.0/16', 2, /CIDR=ROUTER/],
+    ['dhcp set 10.0.0.0/24 --range 10.0.0.100-10.0.0.199', 0, /12h\n.*dhcp.interfaces is not set/],
+    ['dhcp set net-1 --range 10.0.0.100-199 --lease-time 90m', 0, /100 of 100 .*\n.* 90m/],
+    ['dhcp set net-1 --dns 10.0.0.53 --domain lab.example --ignore-client-id', 0, /ignored/],
+    ['dhcp set net-1 --boot-server 10.0.0.5 --boot-bios a --options 26=05dc', 0, /26=05dc/],
+    ['dhcp set net-1 --boot-uefi b --domain= --routes 10.8.0.0/16=10.0.0.9', 0, /bios=a, uefi=b/],
+  ])
+  const kept = { lease_time: 5400, dns_servers: ['10.0.0.53'], ignore_client_id: true, size: 100 }
+  t.has(await json('GET /networks/net-1/dhcp'), { ...kept, domain: null })
+  for (const ip of ['10.0.0.100', '10.0.0.101']) lease(gateway, 1, ip, `pc-${ip.slice(-1)}`)
+  await check([
+    ['dhcp leases 10.0.0.0/24', 0, /10.0.0.100 +02:00:0a:00:00:64 +pc-0 +20.*\n10.0.0.101/],
+    ['who 10.0.0.100', 0, /leased by DHCP.*\nhostname: +pc-0\nmac: +02:00:0a:00:00:64\nexpires/],
+    ['dhcp static 10.0.0.100', 0, /now the static address of 02:00:0a:00:00:64/],
+    ['dhcp off net-1 --dry-run', 0, /1 lease will run out.\nNothing was changed/],
+    ['dhcp off net-1', 0, /DHCP is off for 10.0.0.0\/24/],
+    ['dhcp leases net-1', 0, /^IP.*\n10.0.0.101.*\n$/],
+  ])
+})
+
+t.test('--take-over opens an imported scope, which --range may name', async t => {
+  const { url } = await startHarness(t, { dhcpInterfaces: ['eth1'] })
+  const cli = (line: string) => ipam(line.split(' '), { IPAM_SERVER: url })
+  await cli('network add 10.0.0.0/24')
+  await cli('allocate -n net-1 --ip 10.0.0.100-199 --tag status=dhcp')
+  const { out, err } = await cli('dhcp set net-1 --take-over --range 10.0.0.100-199')
+  t.match(out + err, /100 of 100 addresses are free.*served on: +eth1\n$/s)
+})

@@ -1,0 +1,145 @@
+// DHCP scopes and leases over HTTP, on every surface.
+import t, { type Test } from 'tap'
+import { lease } from './dhcp-leases.js'
+import { inDefault, listed, startScoped } from './scoped.js'
+
+const DHCP = 'networks/net-3/dhcp'
+const HOUR_MS = 3_600_000
+const secondOf = (timeMs: number) => new Date(timeMs).toISOString().replace(/\.\d+/, '')
+
+/** net-3 (10.1.2.0/24) leases .100 to .199 for an hour. */
+async function start(t: Test) {
+  const world = await startScoped(t)
+  const range = await world.make('ranges', { first: '10.1.2.100', last: '10.1.2.199' })
+  const settings = { ranges: [range.id], lease_time: 3600 }
+  const scope = await world.admin(`PUT ${DHCP}`, settings)
+  const take = (n: number) => lease(world.gateway, 3, `10.1.2.${n}`, `laptop-${n}`)
+  return { ...world, settings, scope, take }
+}
+
+t.test('a scope has defaults, and is replaced and deleted under If-Match', async t => {
+  const { admin, scope, settings } = await start(t)
+  t.has(scope.json, { cidr: '10.1.2.0/24', domain: null, boot: null, size: 100, free: 100 })
+  t.equal((await admin('GET networks/net-3')).json.dhcp, true)
+  const ifMatch = { 'if-match': scope.headers.get('etag') }
+  const more = {
+    ...settings,
+    dns_servers: ['10.1.2.53'],
+    routes: [{ cidr: '10.8.0.0/16', via: '10.1.2.9' }],
+    options: [{ code: 26, hex: '05dc' }],
+    boot: { server: '10.1.2.5', bios: 'pxe.0' },
+  }
+  t.has((await admin(`PUT ${DHCP}`, more, ifMatch)).json, more)
+  t.equal((await admin(`PUT ${DHCP}`, settings, ifMatch)).status, 412)
+  t.equal((await admin(`DELETE ${DHCP}`, undefined, ifMatch)).status, 412)
+  t.equal((await admin(`DELETE ${DHCP}`)).status, 204)
+  t.match((await admin(`GET ${DHCP}`)).json, { code: 404, error: '10.1.2.0/24' })
+  t.equal((await admin('GET networks/net-3')).json.dhcp, false)
+  t.strictSame((await listed(admin, 'audit?limit=3', 'details')).sort(), [
+    'Changed the DHCP settings of 10.1.2.0/24',
+    'Switched DHCP off for 10.1.2.0/24',
+    'Switched DHCP on for 10.1.2.0/24',
+  ])
+})
+
+t.test('a wrong setting is refused by the name that it has in the request', async t => {
+  const { admin } = await start(t)
+  for (const [field, body] of Object.entries({
+    lease_time: { lease_time: 5 },
+    dns_servers: { dns_servers: ['nowhere'] },
+    ntp_servers: { ntp_servers: ['fd00::1'] },
+    routes: { routes: [{ cidr: '10.8.0.0/16', via: 'x' }] },
+    options: { options: [{ code: 26, hex: 'xyz' }] },
+    boot: { boot: { server: 'x' } },
+  })) {
+    const { json } = await admin(`PUT ${DHCP}`, body)
+    t.match(json, { code: 400, field: new RegExp(`^${field}`) }, field)
+  }
+})
+
+t.test('settings need manage, and leases view', async t => {
+  const { anna, grant, settings, take } = await start(t)
+  take(100)
+  t.equal((await anna(`GET ${DHCP}`)).json.lease_count, 1)
+  t.strictSame(await listed(anna, `${DHCP}/leases`, 'ip'), ['10.1.2.100'])
+  t.equal((await anna('GET networks/net-4/dhcp/leases')).status, 404)
+  t.equal((await anna(`PUT ${DHCP}`, settings)).status, 403)
+  t.equal((await anna(`DELETE ${DHCP}`)).status, 403)
+  grant(inDefault('10.1.2.0/24'), 'manage')
+  t.equal((await anna(`PUT ${DHCP}`, settings)).status, 200)
+})
+
+t.test('leases are paged by address, and told from other allocations', async t => {
+  const { admin, make, take } = await start(t)
+  for (const n of [150, 100, 120]) take(n)
+  await make('allocations', { ip: '10.1.2.110', ttl_hours: 5 })
+  const first = await admin(`GET ${DHCP}/leases?limit=2`)
+  t.match(first.json, [{ ip: '10.1.2.100', dhcp: true }, { ip: '10.1.2.120' }])
+  take(101)
+  const next = /<(.*)>/.exec(first.headers.get('link') ?? '')?.[1] ?? ''
+  t.strictSame(await listed(admin, next, 'ip'), ['10.1.2.150'])
+  t.has((await admin(`GET ${DHCP}`)).json, { lease_count: 4, free: 95 })
+  const { counts } = (await admin('GET networks/net-3/address-counts')).json
+  t.has(counts, { used: 5, lease: 4, soon: 1 })
+  const expiring = 'allocations?sort=expires_at&limit=1&dhcp='
+  t.strictSame(await listed(admin, `${expiring}false`, 'ip'), ['10.1.2.110'])
+  t.strictSame(await listed(admin, `${expiring}true`, 'ip'), ['10.1.2.150'])
+  t.equal((await admin('GET allocations?dhcp=true')).status, 400)
+})
+
+t.test('a quiet renewal shows wherever a lease is read, also after its end', async t => {
+  const { admin, asking, office, gateway, take } = await start(t)
+  const { id } = take(100)
+  const old = await admin(`GET allocations/alloc-${id}`)
+  gateway.timeMs += HOUR_MS / 2
+  const expires = secondOf(take(100).expiresMs ?? 0)
+  const ifNoneMatch = { 'if-none-match': old.headers.get('etag') }
+  const renewed = await admin(`GET allocations/alloc-${id}`, undefined, ifNoneMatch)
+  t.has(renewed.json, { expires_at: expires, revision: old.json.revision })
+  t.equal((await admin('GET /api/ips/10.1.2.100')).json.expires_at, expires)
+  t.equal((await admin(`GET /api/ipam/ip-addresses/${id}/`)).json.custom_fields.expires, expires)
+  const at = secondOf(gateway.timeMs + 0.9 * HOUR_MS)
+  gateway.timeMs += 2 * HOUR_MS
+  gateway.apply({ type: 'expire', rowsMax: 10 })
+  const later = asking(await office.token('admin'))
+  const { json } = await later(`GET addresses/10.1.2.100/history?at=${at}`)
+  const holder = { dhcp: true, hostname: 'laptop-100', mac_address: '02:00:0a:01:02:64' }
+  t.has(json, { state: 'allocation', holder: { ...holder, expires_at: expires } })
+  t.strictSame(await listed(later, 'addresses/10.1.2.100/history', 'details'), [
+    'The lease of 10.1.2.100 to laptop-100 (02:00:0a:01:02:64) expired',
+    'Leased 10.1.2.100 to laptop-100 (02:00:0a:01:02:64)',
+  ])
+})
+
+t.test('an edit keeps a lease, a renewal makes it static, a release holds it', async t => {
+  const { admin, gateway, take } = await start(t)
+  const netbox = 'PATCH /api/ipam/ip-addresses/ID/'
+  const later = secondOf(gateway.timeMs + 9 * HOUR_MS)
+  const earlier = secondOf(gateway.timeMs - HOUR_MS)
+  const [kept, forGood] = [{ dhcp: true }, { dhcp: false, expires_at: null }]
+  let n = 100
+  for (const [line, body, wanted] of [
+    ['PATCH allocations/alloc-ID', { description: 'x' }, kept],
+    [netbox, { status: 'dhcp', description: 'x', custom_fields: { expires: earlier } }, kept],
+    ['POST allocations/alloc-ID/make-static', undefined, forGood],
+    [netbox, { status: 'active' }, forGood],
+    [netbox, { custom_fields: { expires: null } }, forGood],
+    ['POST allocations/alloc-ID/renew', { ttl_hours: 9 }, { dhcp: false, expires_at: later }],
+    [netbox, { custom_fields: { expires: later } }, { dhcp: false, expires_at: later }],
+    ['POST allocations/alloc-ID/release', {}, null],
+    ['PUT /api/ips/IP/release', {}, null],
+    ['DELETE /api/ipam/ip-addresses/ID/', undefined, null],
+  ] as const) {
+    const { id, expiresMs, hostname, details } = take(++n)
+    const reply = await admin(line.replace('ID', `${id}`).replace('IP', `10.1.2.${n}`), body)
+    t.ok(reply.status < 300, `${line}: ${reply.text}`)
+    const { json } = await admin(`GET allocations/alloc-${id}`)
+    const held = { status: 'released', held_until: secondOf(expiresMs ?? 0) }
+    t.has(json, { hostname, mac_address: details?.mac, ...(wanted ?? held) }, line)
+    t.strictSame(json.tags, [])
+  }
+  const [made] = await listed(admin, 'addresses/10.1.2.103/history', 'details')
+  t.equal(made, 'Made 10.1.2.103 static for laptop-103 (02:00:0a:01:02:67)')
+  const { results } = (await admin('GET /api/ipam/ip-addresses/?status=dhcp')).json
+  t.match(results, { length: 2, 0: { address: '10.1.2.101/24', status: { value: 'dhcp' } } })
+})
