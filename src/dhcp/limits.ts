@@ -1,0 +1,52 @@
+// Which packets are let in. This is decided on arrival, so that a flood takes no place in the queue.
+import { allowList, formatIpv4 } from '../ledger/index.js'
+import { RecentMap } from './recent-map.js'
+import type { Request } from './wire.js'
+
+export const dropReasons = ['damaged', 'unknown-relay', 'wrong-source', 'too-often', 'overloaded', 'no-majority', 'no-scope', 'busy', 'no-address', 'failed', 'send-failed'] as const
+export type DropReason = (typeof dropReasons)[number]
+
+export type Arrival = {
+  /** Our address on the interface, which is the server identifier. */
+  readonly local: number
+  readonly source: number
+  readonly isBroadcast: boolean
+}
+
+const PACKETS = { countMax: 20, periodMs: 10_000 }
+const DECLINES = { countMax: 3, periodMs: 3_600_000 }
+
+/** A period begins with the first packet after the last one has ended. */
+type Period = { count: number; endMs: number }
+
+export class Limits {
+  readonly #isRelay: (address: string) => boolean
+  readonly #clients = new RecentMap<string, { packets: Period; declines: Period }>()
+
+  /** @param relays addresses and CIDRs */
+  constructor(relays: readonly string[]) {
+    this.#isRelay = allowList(relays)
+  }
+
+  /** Counts the packet. @param nowMs monotonic @returns null if it may come in */
+  refuse(request: Request, { source, isBroadcast }: Omit<Arrival, 'local'>, nowMs: number): DropReason | null {
+    const { giaddr, ciaddr } = request
+    if (giaddr !== 0) {
+      if (![source, giaddr].every(address => this.#isRelay(formatIpv4(address)))) return 'unknown-relay'
+    } else if (!isBroadcast && (source !== ciaddr || ciaddr === 0)) return 'wrong-source'
+    // With the MAC, as cloned machines have one client identifier.
+    const name = request.mac + (request.clientId ?? '')
+    const client = this.#clients.get(name) ?? { packets: { count: 0, endMs: nowMs }, declines: { count: 0, endMs: nowMs } }
+    this.#clients.set(name, client)
+    if (exceeds(client.packets, PACKETS, nowMs)) return 'too-often'
+    return request.type === 'decline' && exceeds(client.declines, DECLINES, nowMs) ? 'too-often' : null
+  }
+}
+
+function exceeds(period: Period, limit: typeof PACKETS, nowMs: number): boolean {
+  if (nowMs >= period.endMs) {
+    period.count = 0
+    period.endMs = nowMs + limit.periodMs
+  }
+  return ++period.count > limit.countMax
+}

@@ -1,0 +1,87 @@
+// Chooses free addresses, and remembers them for a moment so that clients who ask at once get different ones.
+import { type AddressRange, type Network, rangeSize } from '../ledger/index.js'
+import type { Reads } from '../service/index.js'
+import { RecentMap } from './recent-map.js'
+
+const OFFER_MS = 10_000
+/** A flood can put a whole range on offer, and each packet would then pass all of it. */
+const CANDIDATES_MAX = 1024
+
+/** What a client can be given. */
+export type Supply = {
+  readonly reads: Reads
+  readonly network: Network
+  readonly ranges: readonly AddressRange[]
+}
+
+type Offer = { readonly key: string; address: number; readonly endMs: number }
+
+export class Offers {
+  readonly #byClient = new RecentMap<string, Offer>()
+  readonly #byAddress = new RecentMap<number, Offer>()
+
+  /** The standing offer, else the requested address, else a new choice. null if nothing is free. */
+  choose(supply: Supply, key: string, requested: number, nowMs: number): number | null {
+    const isOpen = (address: number): boolean => {
+      const offer = this.#byAddress.get(address)
+      return offer?.address !== address || offer.key === key || offer.endMs <= nowMs
+    }
+    const standing = this.#byClient.get(`${supply.network.id} ${key}`)
+    for (const address of [standing && standing.endMs > nowMs ? standing.address : 0, requested])
+      if (isInRange(supply, address) && isOpen(address) && isFree(supply, address)) return address
+    let first: number | null = null
+    let count = 0
+    for (const address of freeFrom(supply, hashOf(key))) {
+      if (isOpen(address)) return address
+      first ??= address
+      if (++count === CANDIDATES_MAX) break
+    }
+    return first
+  }
+
+  /** Ends the client's earlier offer in that network. */
+  put({ network }: Supply, key: string, address: number, nowMs: number): void {
+    const [client, offer] = [`${network.id} ${key}`, { key, address, endMs: nowMs + OFFER_MS }]
+    const earlier = this.#byClient.get(client)
+    if (earlier !== undefined) earlier.address = 0
+    this.#byClient.set(client, offer)
+    this.#byAddress.set(address, offer)
+  }
+}
+
+export function isInRange({ ranges }: Supply, address: number): boolean {
+  return ranges.some(({ first, last }) => first <= address && address <= last)
+}
+
+export function isFree({ reads, network }: Supply, address: number): boolean {
+  const [free] = reads.freeRanges(network.id, BigInt(address), 1)
+  return free !== undefined && free.first <= address
+}
+
+/** The free addresses of the ranges, once around from the place that the hash gives. */
+function* freeFrom({ reads, network, ranges }: Supply, hash: number): Generator<number> {
+  if (ranges.length === 0) return
+  let skip = BigInt(hash) % ranges.reduce((sum, range) => sum + rangeSize(range), 0n)
+  const before: AddressRange[] = []
+  const after: AddressRange[] = []
+  for (const { first, last } of ranges) {
+    if (skip > 0n) before.push({ first, last: first + skip <= last ? first + skip - 1n : last })
+    if (first + skip <= last) after.push({ first: skip > 0n ? first + skip : first, last })
+    skip -= last - first + 1n
+  }
+  for (const { first, last } of [...after, ...before])
+    for (let from = first; from <= last; ) {
+      const [free] = reads.freeRanges(network.id, from, 1)
+      if (free === undefined) break
+      const end = Number(free.last < last ? free.last : last)
+      for (let address = Number(free.first); address <= end; address++) yield address
+      from = free.last + 1n
+    }
+}
+
+/** FNV-1a, with its high bits folded in. All nodes start at the same place, so their offers mostly agree. */
+function hashOf(key: string): number {
+  let hash = 0x811c9dc5
+  for (let n = 0; n < key.length; n++) hash = Math.imul(hash ^ key.charCodeAt(n), 0x01000193)
+  return (hash ^ (hash >>> 16)) >>> 0
+}

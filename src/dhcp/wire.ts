@@ -1,0 +1,192 @@
+// Reads and writes DHCPv4 messages (RFC 2131, section 2). Addresses are numbers, and 0 is none.
+
+export const codes = {
+  mask: 1,
+  router: 3,
+  dnsServers: 6,
+  hostname: 12,
+  domain: 15,
+  ntpServers: 42,
+  requested: 50,
+  leaseTime: 51,
+  overload: 52,
+  type: 53,
+  serverId: 54,
+  wanted: 55,
+  sizeMax: 57,
+  renewTime: 58,
+  rebindTime: 59,
+  vendorClass: 60,
+  clientId: 61,
+  userClass: 77,
+  fqdn: 81,
+  relayAgent: 82,
+  architecture: 93,
+  networkInterface: 94,
+  machineId: 97,
+  search: 119,
+  routes: 121,
+} as const
+
+const requestTypes = { 1: 'discover', 3: 'request', 4: 'decline', 7: 'release', 8: 'inform' } as const
+const replyTypes = { offer: 2, ack: 5, nak: 6 } as const
+export const messageTypes = [...Object.values(requestTypes), ...Object.keys(replyTypes)]
+
+export type Option = readonly [code: number, value: Buffer]
+
+export type Request = {
+  readonly type: (typeof requestTypes)[keyof typeof requestTypes]
+  readonly bytes: Buffer
+  readonly ciaddr: number
+  readonly giaddr: number
+  /** As in `aa:bb:cc:dd:ee:ff`. */
+  readonly mac: string
+  /** Option 61 in hex. */
+  readonly clientId: string | null
+  readonly requested: number
+  readonly serverId: number
+  /** The client's network, if option 82 names it (RFC 3527). */
+  readonly link: number
+  readonly options: ReadonlyMap<number, Buffer>
+}
+
+export type Reply = {
+  readonly type: keyof typeof replyTypes
+  readonly serverId: number
+  readonly yiaddr?: number
+  readonly boot?: { readonly server: number; readonly file: string } | null
+  /** Each is left out if it does not fit after those before it. */
+  readonly options?: readonly Option[]
+}
+
+const at = { xid: 4, flags: 10, ciaddr: 12, yiaddr: 16, siaddr: 20, giaddr: 24, chaddr: 28, sname: 44, file: 108, cookie: 236, options: 240 } as const
+/** Operation, hardware type and length of its addresses. */
+const [ETHERNET_REQUEST, ETHERNET_REPLY] = [0x010106, 0x020106]
+const COOKIE = 0x63825363
+const BROADCAST_FLAG = 0x8000
+const [PAD, END] = [0, 255]
+const LINK_SELECTION = 5
+const VALUE_BYTES_MAX = 255
+const IP_AND_UDP_BYTES = 28
+/** Relays may drop less (RFC 1542); every client takes `usual`; `max` fills an Ethernet frame. */
+const sizes = { min: 300, usual: 548, max: 1472 }
+const FIXED_LENGTHS = [[codes.requested, 4], [codes.overload, 1], [codes.type, 1], [codes.serverId, 4], [codes.sizeMax, 2]] as const
+
+/** null unless it is an undamaged request of an Ethernet client. */
+export function readRequest(bytes: Buffer): Request | null {
+  if (bytes.length < at.options || bytes.length > sizes.max) return null
+  if (bytes.readUIntBE(0, 3) !== ETHERNET_REQUEST || bytes.readUInt32BE(at.cookie) !== COOKIE) return null
+  const options = readOptions(bytes)
+  if (options === null) return null
+  const type = requestTypes[options.get(codes.type)?.[0] as keyof typeof requestTypes]
+  const link = readLink(options.get(codes.relayAgent))
+  if (type === undefined || link === null) return null
+  const clientId = options.get(codes.clientId)
+  return {
+    type,
+    bytes,
+    ciaddr: bytes.readUInt32BE(at.ciaddr),
+    giaddr: bytes.readUInt32BE(at.giaddr),
+    mac: bytes.toString('hex', at.chaddr, at.chaddr + 6).replace(/..\B/g, '$&:'),
+    // Some devices send nothing, or only a type. That tells none from another.
+    clientId: clientId !== undefined && clientId.length > 1 ? clientId.toString('hex') : null,
+    requested: options.get(codes.requested)?.readUInt32BE() ?? 0,
+    serverId: options.get(codes.serverId)?.readUInt32BE() ?? 0,
+    link,
+    options,
+  }
+}
+
+function readOptions(bytes: Buffer): Map<number, Buffer> | null {
+  const options = new Map<number, Buffer>()
+  const readField = (start: number, end: number): boolean => {
+    for (let next = start; next < end && bytes[next] !== END; ) {
+      const code = bytes[next++] as number
+      if (code === PAD) continue
+      const valueEnd = next + 1 + (bytes[next] ?? 0)
+      if (valueEnd > end) return false
+      const [earlier, value] = [options.get(code), bytes.subarray(next + 1, valueEnd)]
+      // The parts of a repeated option are one value (RFC 3396).
+      options.set(code, earlier === undefined ? value : Buffer.concat([earlier, value]))
+      next = valueEnd
+    }
+    return true
+  }
+  if (!readField(at.options, bytes.length)) return null
+  const overload = options.get(codes.overload)?.[0] ?? 0
+  if (overload & 1 && !readField(at.file, at.cookie)) return null
+  if (overload & 2 && !readField(at.sname, at.file)) return null
+  const isSound = FIXED_LENGTHS.every(([code, length]) => (options.get(code)?.length ?? length) === length)
+  return isSound ? options : null
+}
+
+/** null if the sub-options are damaged. */
+function readLink(agent: Buffer | undefined): number | null {
+  let link = 0
+  for (let next = 0; agent !== undefined && next < agent.length; ) {
+    const length = agent[next + 1] ?? 0
+    const isLink = agent[next] === LINK_SELECTION
+    if (next + 2 + length > agent.length || (isLink && length !== 4)) return null
+    if (isLink) link = agent.readUInt32BE(next + 2)
+    next += 2 + length
+  }
+  return link
+}
+
+export function encodeReply(request: Request, reply: Reply): Buffer {
+  const bytes = Buffer.allocUnsafe(sizes.max + at.options).fill(0)
+  bytes.writeUIntBE(ETHERNET_REPLY, 0, 3)
+  bytes.writeUInt32BE(request.bytes.readUInt32BE(at.xid), at.xid)
+  // The relay cannot reach a client at an address that is wrong (RFC 2131, 4.3.2).
+  const flag = reply.type === 'nak' && request.giaddr !== 0 ? BROADCAST_FLAG : 0
+  bytes.writeUInt16BE(request.bytes.readUInt16BE(at.flags) | flag, at.flags)
+  if (reply.type === 'ack') bytes.writeUInt32BE(request.ciaddr, at.ciaddr)
+  bytes.writeUInt32BE(reply.yiaddr ?? 0, at.yiaddr)
+  request.bytes.copy(bytes, at.giaddr, at.giaddr, at.sname)
+  if (reply.boot) {
+    bytes.writeUInt32BE(reply.boot.server, at.siaddr)
+    bytes.write(reply.boot.file, at.file, at.cookie - at.file - 1)
+  }
+  bytes.writeUInt32BE(COOKIE, at.cookie)
+  return bytes.subarray(0, Math.max(sizes.min, writeOptions(bytes, request, reply)))
+}
+
+/** @returns where they end */
+function writeOptions(bytes: Buffer, request: Request, reply: Reply): number {
+  // These always go back (RFC 6842, RFC 3046), so they take their room first.
+  const echoes = echoesOf(request, [codes.clientId, codes.relayAgent])
+  const asked = (request.options.get(codes.sizeMax)?.readUInt16BE() ?? 0) - IP_AND_UDP_BYTES
+  const size = Math.min(Math.max(asked, sizes.usual), sizes.max)
+  const endMax = echoes.reduce((rest, option) => rest - sizeOf(option), size - 1)
+  let end = writeOption(bytes, at.options, [codes.type, Buffer.of(replyTypes[reply.type])])
+  end = writeOption(bytes, end, [codes.serverId, words([reply.serverId])])
+  for (const option of reply.options ?? [])
+    if (end + sizeOf(option) <= endMax) end = writeOption(bytes, end, option)
+  for (const option of echoes) end = writeOption(bytes, end, option)
+  return bytes.writeUInt8(END, end)
+}
+
+function sizeOf([, { length }]: Option): number {
+  return length + 2 * Math.max(1, Math.ceil(length / VALUE_BYTES_MAX))
+}
+
+function writeOption(bytes: Buffer, start: number, [code, value]: Option): number {
+  const length = Math.min(value.length, VALUE_BYTES_MAX)
+  bytes[start] = code
+  bytes[start + 1] = length
+  const end = start + 2 + value.copy(bytes, start + 2, 0, length)
+  return length === value.length ? end : writeOption(bytes, end, [code, value.subarray(length)])
+}
+
+/** Those of these options that the request has. */
+export function echoesOf(request: Request, wanted: readonly number[]): Option[] {
+  const present = wanted.filter(code => request.options.has(code))
+  return present.map(code => [code, request.options.get(code) as Buffer])
+}
+
+/** Addresses or seconds, four bytes each. */
+export function words(values: readonly number[]): Buffer {
+  const bytes = Buffer.allocUnsafe(4 * values.length)
+  for (const [n, value] of values.entries()) bytes.writeUInt32BE(value, 4 * n)
+  return bytes
+}
