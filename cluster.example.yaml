@@ -195,6 +195,14 @@ dns:
   # How long a node that is cut off from the majority answers for the names it has; 0s means never.
   stale_for: 6h
 
+# dhcp:
+#   # Interfaces on which this node serves DHCP, such as eth0: up to 8, each on another wire and with a fixed IPv4
+#   # address. Linux only. Default: no DHCP server.
+#   interfaces: [eth0]
+#   # Addresses and CIDRs of DHCP relays: both those that they send from, and those that they have in the clients'
+#   # networks. Default: no relay is answered.
+#   relays: [10.0.0.1, 10.3.0.0/16]
+
 state:
   # How often the nodes compare their states. One that differs from the majority stops serving.
   compare_every: 1h

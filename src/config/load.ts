@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { parse } from 'yaml'
 import type { CertificatePaths } from './certificates.js'
 import { closestWord } from './closest-word.js'
+import { type DhcpConfig, dhcpOf } from './dhcp-options.js'
 import { type DnsConfig, dnsOf } from './dns-options.js'
 import { decodeTextFile } from './file-text.js'
 import { environmentName, type OptionKey, type OptionSpec, optionTable } from './option-table.js'
@@ -44,6 +45,7 @@ export type Config = {
   readonly providers: Providers
   readonly workloads: readonly WorkloadOptions[]
   readonly dns: DnsConfig
+  readonly dhcp: DhcpConfig
   readonly logLevel: 'debug' | 'info' | 'warn' | 'error'
   readonly heartbeatMs: number
   readonly electionMs: number
@@ -247,6 +249,7 @@ function buildConfig(values: OptionValues, environment: ConfigSources['environme
     providers: providersOf(values, environment),
     workloads: workloadsOf(values),
     dns: dnsOf(values),
+    dhcp: dhcpOf(values),
     logLevel: values['log.level'] as Config['logLevel'],
     heartbeatMs,
     electionMs,

@@ -1,5 +1,6 @@
 // Every option of a node: key, type, default, help. The YAML file, the IPAM_* variables, cluster.example.yaml
 // and docs/options.md are derived from this table.
+import { dhcpOptions } from './dhcp-options.js'
 import { dnsOptions } from './dns-options.js'
 import { leaderOptions } from './leader-options.js'
 import { signInOptions } from './sign-in-options.js'
@@ -323,6 +324,7 @@ export const optionTable = [
     help: 'Font file (TTF, OTF, TTC) that PDF reports prefer for everything but Latin',
   },
   ...dnsOptions,
+  ...dhcpOptions,
   ...leaderOptions,
   {
     key: 'tls.peer_cert',

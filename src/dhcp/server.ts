@@ -7,8 +7,8 @@ import { addTally } from '../observe/index.js'
 import { NOBODY, ReadQueue, type Service } from '../service/index.js'
 import { type Arrival, type DropReason, dropReasons, Limits } from './limits.js'
 import { Responder } from './responder.js'
-import { BROADCAST, bind, findWires, isBound, isOnWire, type Wire } from './sockets.js'
-import { messageTypes, type Request, readRequest } from './wire.js'
+import { bind, findWires, isBound, isOnWire, type Wire } from './sockets.js'
+import { BROADCAST, messageTypes, type Request, readRequest } from './wire.js'
 
 export type DhcpOptions = { readonly interfaces: readonly string[]; readonly relays: readonly string[] }
 export type DhcpDependencies = { readonly log: Log; readonly registry: Registry }

@@ -5,10 +5,8 @@ import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import { endianness, networkInterfaces } from 'node:os'
 import { formatIpv4, parseIpv4 } from '../ledger/index.js'
-import { words } from './wire.js'
+import { BROADCAST, SERVER_PORT, words } from './wire.js'
 
-export const [SERVER_PORT, CLIENT_PORT] = [67, 68]
-export const BROADCAST = 0xffffffff
 /** Room for a burst while the node does something else. The system may grant less. */
 const RECEIVE_BUFFER_BYTES = 1 << 21
 

@@ -1,5 +1,8 @@
 // Reads and writes DHCPv4 messages (RFC 2131, section 2). Addresses are numbers, and 0 is none.
 
+export const [SERVER_PORT, CLIENT_PORT] = [67, 68]
+export const BROADCAST = 0xffffffff
+
 export const codes = {
   mask: 1,
   router: 3,

@@ -1,9 +1,9 @@
 // Takes questions from the sockets, lets them wait for a linearizable read, and answers them.
 import type { Registry } from 'prom-client'
+import { allowList } from '../ledger/index.js'
 import type { Log } from '../lib/index.js'
-import { addGauge, addLabelledCounter } from '../observe/index.js'
+import { addGauge, addTally } from '../observe/index.js'
 import { type Reading, ReadQueue, type Service } from '../service/index.js'
-import { allowList } from './allow-list.js'
 import { type Asker, type DropReason, dropReasons, type Receiver } from './asker.js'
 import { resolve } from './resolve.js'
 import { listenTcp } from './tcp.js'
@@ -42,9 +42,9 @@ export class DnsServer implements Receiver {
   readonly #options: DnsOptions
   readonly #log: Log
   readonly #closers: (() => void)[] = []
-  readonly #answered: Map<string, number>
-  readonly #dropped: Map<string, number>
-  readonly #transferred: Map<string, number>
+  readonly #answered: (value: string) => void
+  readonly #dropped: (value: string) => void
+  readonly #transferred: (value: string) => void
   #transfers: Transfers | null = null
   #queue: ReadQueue<Question> | null = null
   #hasLoggedBug = false
@@ -53,13 +53,8 @@ export class DnsServer implements Receiver {
     this.#options = options
     this.#log = log
     this.allows = allowList(options.allow)
-    const counter = (name: string, help: string, label: string, values: readonly string[]) => {
-      const counts = new Map(values.map(value => [value, 0]))
-      addLabelledCounter(registry, { name, help, labels: [label] }, () =>
-        [...counts].map(([key, value]) => ({ labels: { [label]: key }, value })),
-      )
-      return counts
-    }
+    const counter = (name: string, help: string, label: string, values: readonly string[]) =>
+ addTally(registry, { name, help, label }, values)
     this.#answered = counter('ipam_dns_answers_total', 'DNS answers', 'rcode', Object.keys(rcodes))
     const dropped = 'DNS packets and connections that got no answer'
     this.#dropped = counter('ipam_dns_dropped_total', dropped, 'reason', dropReasons)
@@ -85,8 +80,7 @@ export class DnsServer implements Receiver {
 
   serve(service: Service): void {
     const dependencies = { service, log: this.#log }
-    const count = (kind: string): void => increment(this.#transferred, kind)
-    const transfers = new Transfers({ ...dependencies, count })
+    const transfers = new Transfers({ ...dependencies, count: this.#transferred })
     const notifier = new Notifier(
       this.#options.listen.map(({ host }) => host),
       dependencies,
@@ -113,7 +107,7 @@ export class DnsServer implements Receiver {
   }
 
   countDrop(reason: DropReason): void {
-    increment(this.#dropped, reason)
+    this.#dropped(reason)
   }
 
   #drop(asker: Asker, reason: DropReason): void {
@@ -161,12 +155,8 @@ export class DnsServer implements Receiver {
   #send(query: Query, asker: Asker, reply: Reply): void {
     const bytesMax = asker.stream === null ? udpBytesMax(query) : MESSAGE_BYTES_MAX
     asker.finish(encodeReply(query, reply, bytesMax - (asker.signatureBytes ?? 0)))
-    increment(this.#answered, reply.rcode)
+    this.#answered(reply.rcode)
   }
-}
-
-function increment(counts: Map<string, number>, key: string): void {
-  counts.set(key, (counts.get(key) ?? 0) + 1)
 }
 
 function explainListenFailure({ host, port }: Address, error: NodeJS.ErrnoException): string {

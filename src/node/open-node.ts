@@ -1,7 +1,6 @@
 // Opens every part of a node in order, connects them, and closes them in reverse.
 
 import { type Config, formatHostPort, type HostPort, isLoopbackHost } from '../config/index.js'
-import type { DnsServer } from '../dns/index.js'
 import { createHttpServer, type HttpDependencies } from '../http/index.js'
 import { deferred, softwareVersion } from '../lib/index.js'
 import { createLogger, createRegistry } from '../observe/index.js'
@@ -46,6 +45,8 @@ export type IpamNode = {
   close(reason: 'stopping' | 'failed'): Promise<void>
 }
 
+type Server = { listen(): Promise<void>; serve(service: Service): void; close(): void }
+
 /** @throws an error with a one-sentence message for the operator */
 export async function openNode(
   config: Config,
@@ -83,7 +84,7 @@ export async function openNode(
     certificates.http?.onChange(() => http.renewCertificate())
     const [address] = await http.listen()
     closing.add('waiting requests', () => http.close())
-    const dns = await openDns(config, { log, registry }, closing)
+    const servers = await openServers(config, { log, registry }, closing)
     const members = await join(joining, closing, nodeEnvironment.abort)
     const state = await openState(config, nodeLog, members, {
       log,
@@ -98,25 +99,29 @@ export async function openNode(
     const parts = { nodeLog, joining, members, state, identity, http, registry }
     const opened = { config, nodeEnvironment, log, closing, ...parts, fail, failed }
     const httpAddress = { host: address?.address ?? '', port: address?.port ?? 0 }
-    return { httpAddress, reload: () => certificates.reload(), ...(await run(opened, dns)) }
+    return { httpAddress, reload: () => certificates.reload(), ...(await run(opened, servers)) }
   } catch (error) {
     await closing.run(log)
     throw error
   }
 }
 
-/** Listens before the cluster is joined, so that a port in use is reported at once. */
-async function openDns(
-  { dns: options }: Config,
+/** DNS and DHCP, where switched on. They listen before the cluster is joined, so that a port in use is reported at once. */
+async function openServers(
+  { dns, dhcp }: Config,
   dependencies: Pick<NodeResources, 'log' | 'registry'>,
   closing: CleanupStack,
-): Promise<DnsServer | null> {
-  if (options.listen.length === 0) return null
-  const { DnsServer } = await import('../dns/index.js')
-  const dns = new DnsServer(options, dependencies)
-  closing.add('dns sockets', () => dns.close())
-  await dns.listen()
-  return dns
+): Promise<readonly Server[]> {
+  const servers: Server[] = []
+  if (dns.listen.length > 0)
+    servers.push(new (await import('../dns/index.js')).DnsServer(dns, dependencies))
+  if (dhcp.interfaces.length > 0)
+    servers.push(new (await import('../dhcp/index.js')).DhcpServer(dhcp, dependencies))
+  for (const server of servers) {
+    closing.add('sockets of DNS or DHCP', () => server.close())
+    await server.listen()
+  }
+  return servers
 }
 
 /** Warns at startup if other machines can reach this node without TLS. */
@@ -149,7 +154,7 @@ async function join(
 /** Starts Raft and the leader's jobs, then serves HTTP requests once the cluster is initialized. */
 async function run(
   opened: NodeResources,
-  dns: DnsServer | null,
+  servers: readonly Server[],
 ): Promise<Omit<IpamNode, 'httpAddress' | 'reload'>> {
   const { config, log, closing, state, http, failed, nodeEnvironment } = opened
   const member = startMember(opened)
@@ -162,8 +167,10 @@ async function run(
     await unlessAborted(unlessFailed(clockChecked, failed), nodeEnvironment.abort)
   const dependencies = httpDependencies(opened, member, () => unavailable)
   http.serve(dependencies)
-  dns?.serve(dependencies.service)
-  closing.add('dns', () => dns?.close())
+  for (const server of servers) {
+    server.serve(dependencies.service)
+    closing.add('DNS or DHCP', () => server.close())
+  }
   const ready = deferred<void>()
   closing.add('readiness', onceReady(dependencies.checks, systemClock, ready.resolve))
   // Added last, and so closed first, so that requests finish before the parts they use are closed.

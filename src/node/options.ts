@@ -74,6 +74,7 @@ export function httpOptions(config: Config): HttpOptions {
     ...defaultHttpOptions,
     listen: config.listen,
     dnsListen: config.dns.listen.map(formatHostPort),
+    dhcpInterfaces: config.dhcp.interfaces,
     auth: config.coreAuthMode,
     limits: limitOptions(config),
     corsOrigins: config.corsOrigins,

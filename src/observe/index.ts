@@ -8,6 +8,7 @@ export {
   addHistogram,
   addLabelledCounter,
   addLabelledGauge,
+  addTally,
   createRegistry,
   secondsBuckets,
 } from './registry.js'

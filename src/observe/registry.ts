@@ -71,6 +71,19 @@ export function addLabelledCounter(
   })
 }
 
+/** Adds a counter with one label, cheap enough for each packet. Returns a function that counts a value of the label. */
+export function addTally(
+  registry: Registry,
+  { label, ...options }: { readonly name: string; readonly help: string; readonly label: string },
+  values: readonly string[],
+): (value: string) => void {
+  const counts = new Map(values.map(value => [value, 0]))
+  addLabelledCounter(registry, { ...options, labels: [label] }, () =>
+    [...counts].map(([key, value]) => ({ labels: { [label]: key }, value })),
+  )
+  return value => void counts.set(value, (counts.get(value) ?? 0) + 1)
+}
+
 /** Adds a histogram without labels. Returns its only series (a `HistogramSeries`), on which to observe values. */
 export function addHistogram(
   registry: Registry,

@@ -30,6 +30,7 @@ const sections: { readonly [title: string]: readonly string[] } = {
   'History and retries': ['history', 'idempotency'],
   'Alerts and reports': ['alerts', 'notifications', 'reports'],
   DNS: ['dns'],
+  DHCP: ['dhcp'],
   Webhooks: ['webhooks'],
   'Raft and storage': ['raft', 'store', 'state'],
 }

@@ -1,6 +1,7 @@
 // Node metrics: per-peer series appear and disappear with the peer, and every metric in docs/metrics.md exists.
 import { readFileSync } from 'node:fs'
 import t from 'tap'
+import { DhcpServer } from '../../src/dhcp/index.js'
 import { DnsServer } from '../../src/dns/index.js'
 import { HttpMetrics } from '../../src/http/metrics.js'
 import { comparisonMetrics } from '../../src/node/divergence-monitor.js'
@@ -136,6 +137,7 @@ t.test('every metric in docs/metrics.md exists, and every metric has a help text
   mailMetrics(registry)
   webhookMetrics(registry)
   addWebhookGauge(registry, () => 0)
+  new DhcpServer({ interfaces: [], relays: [] }, { log: silentLog, registry })
   new DnsServer({ listen: [], allow: [], staleForMs: 0 }, { log: silentLog, registry })
   const metrics = registry.getMetricsAsArray()
   const names = metrics.map(({ name }) => name)

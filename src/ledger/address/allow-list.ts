@@ -1,5 +1,6 @@
 // Which sources may ask. Checked for each datagram, for which Node's BlockList is too slow.
-import { hostBits, parseAddress } from '../ledger/index.js'
+import { parseAddress } from './address-text.js'
+import { hostBits } from './range.js'
 
 /** @param ranges valid addresses and CIDRs */
 export function allowList(ranges: readonly string[]): (address: string) => boolean {
