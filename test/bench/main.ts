@@ -4,6 +4,7 @@
 const benchmarks = new Map<string, () => Promise<unknown>>([
   ['apply', () => import('./apply.js')],
   ['cli', () => import('./command-line.js')],
+  ['dhcp', () => import('./dhcp.js')],
   ['dns', () => import('./dns.js')],
   ['etcd', () => import('./bench.js')],
   ['export', () => import('./export.js')],

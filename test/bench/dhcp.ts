@@ -1,0 +1,94 @@
+// npm run bench -- dhcp: perfdhcp, as a relay, asks the leader of three nodes and the primary of Kea's hot-standby
+// pair, in turns and at rising rates, in network namespaces.
+// Environment: DHCP_RATES, DHCP_SECONDS (3); DHCP_PROFILE=1 adds where the leader's time goes.
+import { mkdtempSync, rmSync } from 'node:fs'
+import { loadavg, tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { Lab, type LabNode, needsLab, SERVING } from '../dhcp/lab.js'
+import { create } from '../dns/nodes.js'
+import { freePorts } from '../support/processes.js'
+import { leaderAmong } from '../system/cluster-of-three.js'
+import { call, createNetwork } from '../system/http.js'
+import { startKeaPair } from './kea-pair.js'
+import { processorSecondsOf, report } from './profile-report.js'
+import { Profiler } from './profiler.js'
+import { print } from './statistics.js'
+
+const RATES = (process.env.DHCP_RATES ?? '250,500,1000,1500,2000,3000,4000,6000,8000').split(',').map(Number)
+const SECONDS = Number(process.env.DHCP_SECONDS ?? 3)
+const PROFILES = process.env.DHCP_PROFILE === '1'
+const SCOPE = { cidr: '10.64.0.0/12', first: '10.64.1.0', last: '10.79.255.254' }
+const DROPPED_MAX = 0.01
+const WARM_UP = { rate: 2000, seconds: 4 }
+
+type Server = { readonly name: string; readonly address: string; readonly pids: readonly number[] }
+type Figures = { readonly leases: number; readonly dropped: number; readonly micros: number }
+
+const { skip } = needsLab('perfdhcp', 'kea-dhcp4')
+if (skip) throw new Error(`the benchmark cannot run: ${skip}`)
+const directory = mkdtempSync(join(tmpdir(), 'ipam-dhcp-'))
+const lab = await Lab.open(directory)
+let runCount = 0
+try {
+  const inspectorPort = (await freePorts(4)).at(-1) as number
+  const inspect = PROFILES ? { NODE_OPTIONS: `--inspect=127.0.0.1:${inspectorPort}` } : {}
+  const nodes = await lab.startNodes({ ...SERVING, ...inspect })
+  const { url } = await leaderAmong(nodes.map(node => node.daemon))
+  const { address, host } = nodes.find(node => node.url === url) as LabNode
+  await createScope(url)
+  const ipam = { name: 'ipam', address, pids: nodes.map(node => node.daemon.pid) }
+  await compare([ipam, { name: 'Kea', ...(await startKeaPair(lab, SCOPE)) }])
+  if (PROFILES) {
+    await host.forward(inspectorPort)
+    const profiler = await Profiler.start(inspectorPort)
+    const { leases } = await measure(ipam, WARM_UP.rate, WARM_UP.seconds)
+    report([await profiler.stop()], leases)
+  }
+} finally {
+  await lab.close()
+  rmSync(directory, { recursive: true, force: true })
+}
+
+async function createScope(url: string): Promise<void> {
+  const { id } = await createNetwork(url, SCOPE.cidr)
+  const range = await create(url, `networks/${id}/ranges`, { first: SCOPE.first, last: SCOPE.last })
+  const body = { ranges: [range.id] }
+  const answer = await call(url, `/api/v1/networks/${id}/dhcp`, { method: 'PUT', body })
+  if (answer.status >= 300) throw new Error(`the scope was refused: ${JSON.stringify(answer.body)}`)
+}
+
+/** A server is out once it has dropped too much at two rates in a row. */
+async function compare(servers: readonly Server[]): Promise<void> {
+  for (const server of servers) await measure(server, WARM_UP.rate, WARM_UP.seconds)
+  const trials = servers.map(server => ({ server, best: 0, missCount: 0 }))
+  print('asked/s  server  leases/s  dropped  µs a lease, of all its processes')
+  for (const rate of RATES)
+    for (const trial of trials.filter(({ missCount }) => missCount < 2)) {
+      const { leases, dropped, micros } = await measure(trial.server, rate, SECONDS)
+      const perSecond = Math.round(leases / SECONDS)
+      trial.missCount = dropped < DROPPED_MAX ? 0 : trial.missCount + 1
+      if (trial.missCount === 0) trial.best = Math.max(trial.best, perSecond)
+      const cells = [rate, trial.server.name, perSecond, `${(100 * dropped).toFixed(1)} %`, Math.round(micros)]
+      print(cells.map(cell => String(cell).padStart(7)).join('  '))
+    }
+  const [ours = 0, theirs = 0] = trials.map(trial => trial.best)
+  print(`With under 1 % dropped: ipam ${ours}/s, Kea ${theirs}/s; ${(ours / theirs).toFixed(2)} times. Load ${loadavg()[0]?.toFixed(1)}`)
+}
+
+/** Every run has new clients. An answer that takes over a second counts as dropped. */
+async function measure({ address, pids }: Server, rate: number, seconds: number): Promise<Figures> {
+  const used = () => pids.reduce((sum, pid) => sum + processorSecondsOf(pid), 0)
+  const before = used()
+  const mac = `02:${(++runCount).toString(16).padStart(2, '0')}:00:00:00:00`
+  const perfdhcp = lab.router.start(
+    `perfdhcp -4 -l 10.64.0.1 -r ${rate} -p ${seconds} -R 1000000 -b mac=${mac} -W 1000000 -u ${address}`,
+  )
+  // Its status is 3 if anything was dropped.
+  await perfdhcp.exited
+  const counts = (label: string) =>
+    Array.from(perfdhcp.output().matchAll(new RegExp(`^${label}: (\\d+)`, 'gm')), found => Number(found[1]))
+  const [[discovers], [, leases]] = [counts('sent packets'), counts('received packets')]
+  if (!discovers || leases === undefined || counts('non unique addresses')[1] !== 0)
+    throw new Error(`perfdhcp failed, or got an address twice: ${perfdhcp.output()}`)
+  return { leases, dropped: 1 - leases / discovers, micros: ((used() - before) * 1e6) / leases }
+}
