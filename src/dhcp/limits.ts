@@ -3,7 +3,19 @@ import { allowList, formatIpv4 } from '../ledger/index.js'
 import { RecentMap } from './recent-map.js'
 import type { Request } from './wire.js'
 
-export const dropReasons = ['damaged', 'unknown-relay', 'wrong-source', 'too-often', 'overloaded', 'no-majority', 'no-scope', 'busy', 'no-address', 'failed', 'send-failed'] as const
+export const dropReasons = [
+  'damaged',
+  'unknown-relay',
+  'wrong-source',
+  'too-often',
+  'overloaded',
+  'no-majority',
+  'no-scope',
+  'busy',
+  'no-address',
+  'failed',
+  'send-failed',
+] as const
 export type DropReason = (typeof dropReasons)[number]
 
 export type Arrival = {
@@ -29,17 +41,27 @@ export class Limits {
   }
 
   /** Counts the packet. @param nowMs monotonic @returns null if it may come in */
-  refuse(request: Request, { source, isBroadcast }: Omit<Arrival, 'local'>, nowMs: number): DropReason | null {
+  refuse(
+    request: Request,
+    { source, isBroadcast }: Omit<Arrival, 'local'>,
+    nowMs: number,
+  ): DropReason | null {
     const { giaddr, ciaddr } = request
     if (giaddr !== 0) {
-      if (![source, giaddr].every(address => this.#isRelay(formatIpv4(address)))) return 'unknown-relay'
+      if (![source, giaddr].every(address => this.#isRelay(formatIpv4(address))))
+        return 'unknown-relay'
     } else if (!isBroadcast && (source !== ciaddr || ciaddr === 0)) return 'wrong-source'
     // With the MAC, as cloned machines have one client identifier.
     const name = request.mac + (request.clientId ?? '')
-    const client = this.#clients.get(name) ?? { packets: { count: 0, endMs: nowMs }, declines: { count: 0, endMs: nowMs } }
+    const client = this.#clients.get(name) ?? {
+      packets: { count: 0, endMs: nowMs },
+      declines: { count: 0, endMs: nowMs },
+    }
     this.#clients.set(name, client)
     if (exceeds(client.packets, PACKETS, nowMs)) return 'too-often'
-    return request.type === 'decline' && exceeds(client.declines, DECLINES, nowMs) ? 'too-often' : null
+    return request.type === 'decline' && exceeds(client.declines, DECLINES, nowMs)
+      ? 'too-often'
+      : null
   }
 }
 

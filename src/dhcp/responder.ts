@@ -18,7 +18,14 @@ import { type Access, GatewayError, type Reads } from '../service/index.js'
 import type { Arrival, DropReason } from './limits.js'
 import { isFree, isInRange, Offers, type Supply } from './offers.js'
 import { hostnameOf, settingsFor } from './settings.js'
-import { BROADCAST, CLIENT_PORT, encodeReply, type Reply, type Request, SERVER_PORT } from './wire.js'
+import {
+  BROADCAST,
+  CLIENT_PORT,
+  encodeReply,
+  type Reply,
+  type Request,
+  SERVER_PORT,
+} from './wire.js'
 
 export type ResponderDependencies = {
   readonly access: Pick<Access, 'submitUnchecked'> & { readonly view: { readonly reads: Reads } }
@@ -79,7 +86,8 @@ export class Responder {
     const scope = network && dhcpOf(network)
     if (network === null || scope === null) return null
     const ranges = scope.rangeIds.flatMap(id => reads.plan.range(id) ?? [])
-    const key = clientId === null || scope.ignoreClientId ? `01${mac.replaceAll(':', '')}` : clientId
+    const key =
+      clientId === null || scope.ignoreClientId ? `01${mac.replaceAll(':', '')}` : clientId
     const nowMs = this.dependencies.now()
     return { reads, network, ranges, request, arrival, scope, client: { key, mac }, nowMs }
   }
@@ -92,7 +100,9 @@ export class Responder {
         return this.#offer(exchange)
       case 'request':
         if (serverId === 0 || requested === 0)
-          return ciaddr || requested ? this.#decide(exchange, ciaddr || requested) : this.#drop('damaged')
+          return ciaddr || requested
+            ? this.#decide(exchange, ciaddr || requested)
+            : this.#drop('damaged')
         // Also if it chose another node, whose command we may not have seen when the next client asks.
         if (isInRange(exchange, requested)) this.#offers.put(exchange, client.key, requested, nowMs)
         return serverId === arrival.local ? this.#decide(exchange, requested) : null
@@ -125,7 +135,12 @@ export class Responder {
     if (!isInRange(exchange, address)) return leaseAt(exchange, address) === null ? null : NAK
     if (own === null && !isFree(exchange, address)) return NAK
     const { request, arrival, network, client, scope } = exchange
-    const lease = { networkId: network.id, ip: formatIpv4(address), ...client, hostname: hostnameOf(request) }
+    const lease = {
+      networkId: network.id,
+      ip: formatIpv4(address),
+      ...client,
+      hostname: hostnameOf(request),
+    }
     const outcome = await this.#submit(exchange, { type: 'dhcp.lease', ...lease })
     if (outcome === null) return null
     if (!outcome.ok) return outcome.refusal.code === 'internal-error' ? this.#drop('failed') : NAK
@@ -133,7 +148,13 @@ export class Responder {
     const after = this.#exchangeOf(request, arrival)
     const granted = after && leaseAt(after, address)
     if (after === null || granted === null) return NAK
-    return this.#grant(after, 'ack', address, granted, Math.min(scope.leaseSeconds, after.scope.leaseSeconds))
+    return this.#grant(
+      after,
+      'ack',
+      address,
+      granted,
+      Math.min(scope.leaseSeconds, after.scope.leaseSeconds),
+    )
   }
 
   async #end(exchange: Exchange, address: number, declined: boolean): Promise<null> {
@@ -141,22 +162,37 @@ export class Responder {
     if (lease?.expiresMs) {
       const { id, expiresMs } = lease
       await this.#submit(exchange, { type: 'dhcp.end', id, expiresMs, declined })
-    } else if (declined && exchange.nowMs - this.#warnedMs >= WARN_EVERY_MS && ownOf(exchange)?.first === BigInt(address)) {
+    } else if (
+      declined &&
+      exchange.nowMs - this.#warnedMs >= WARN_EVERY_MS &&
+      ownOf(exchange)?.first === BigInt(address)
+    ) {
       this.#warnedMs = exchange.nowMs
       const facts = { ip: formatIpv4(address), mac: exchange.client.mac }
-      this.dependencies.log.warn(facts, 'a DHCP client declined its static address, as another device uses it')
+      this.dependencies.log.warn(
+        facts,
+        'a DHCP client declined its static address, as another device uses it',
+      )
     }
     return null
   }
 
   /** @param own what the address is in the ledger; null if it is only offered */
-  #grant(exchange: Exchange, type: 'offer' | 'ack', yiaddr: number, own: Allocation | null, seconds = exchange.scope.leaseSeconds): Verdict {
+  #grant(
+    exchange: Exchange,
+    type: 'offer' | 'ack',
+    yiaddr: number,
+    own: Allocation | null,
+    seconds = exchange.scope.leaseSeconds,
+  ): Verdict {
     const { request, reads, nowMs } = exchange
-    const leftMs = own?.expiresMs && !isDhcpLease(own) ? own.expiresMs - nowMs - MARGIN.ms : Infinity
+    const leftMs =
+      own?.expiresMs && !isDhcpLease(own) ? own.expiresMs - nowMs - MARGIN.ms : Infinity
     const promised = Math.min(seconds, Math.floor(leftMs / MARGIN.factor / 1000))
     if (promised < 1) return this.#drop('no-address')
     const zones = reads.zones()
-    const hasZone = zones.namesAround({ vrfId: DEFAULT_VRF_ID, family: 4, first: BigInt(yiaddr) }).length > 0
+    const hasZone =
+      zones.namesAround({ vrfId: DEFAULT_VRF_ID, family: 4, first: BigInt(yiaddr) }).length > 0
     const fqdn = hasZone ? ((own && fqdnOf(own, zones)) ?? '') : null
     return { type, yiaddr, ...settingsFor(request, exchange, { seconds: promised, fqdn }) }
   }
@@ -201,8 +237,10 @@ function isInNetwork({ network }: Exchange, address: number): boolean {
 
 function destinationOf(exchange: Exchange, type: Reply['type']): Pick<Answer, 'address' | 'port'> {
   const { request, arrival } = exchange
-  if (request.giaddr !== 0 && request.type !== 'inform') return { address: request.giaddr, port: SERVER_PORT }
+  if (request.giaddr !== 0 && request.type !== 'inform')
+    return { address: request.giaddr, port: SERVER_PORT }
   // Nobody may have us send to an address elsewhere.
-  const isReachable = isInNetwork(exchange, request.ciaddr) && !(type === 'nak' && arrival.isBroadcast)
+  const isReachable =
+    isInNetwork(exchange, request.ciaddr) && !(type === 'nak' && arrival.isBroadcast)
   return { address: isReachable ? request.ciaddr : BROADCAST, port: CLIENT_PORT }
 }

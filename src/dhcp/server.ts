@@ -10,7 +10,10 @@ import { Responder } from './responder.js'
 import { bind, findWires, isBound, isOnWire, type Wire } from './sockets.js'
 import { BROADCAST, messageTypes, type Request, readRequest } from './wire.js'
 
-export type DhcpOptions = { readonly interfaces: readonly string[]; readonly relays: readonly string[] }
+export type DhcpOptions = {
+  readonly interfaces: readonly string[]
+  readonly relays: readonly string[]
+}
 export type DhcpDependencies = { readonly log: Log; readonly registry: Registry }
 
 type Port = Wire & { readonly socket: Socket }
@@ -54,7 +57,10 @@ export class DhcpServer {
     }
     this.#hear(await bind(interfaces.join(', '), BROADCAST), null)
     if (isBound(0))
-      this.#log.warn({ interfaces }, 'another DHCP server or relay runs on this machine: keep it off these interfaces')
+      this.#log.warn(
+        { interfaces },
+        'another DHCP server or relay runs on this machine: keep it off these interfaces',
+      )
     const addresses = this.#ports.map(({ address }) => formatIpv4(address))
     this.#log.info({ interfaces, addresses }, 'listening for DHCP clients')
   }
@@ -94,7 +100,8 @@ export class DhcpServer {
   #receive(bytes: Buffer, source: number, port: Port | null): void {
     const request = readRequest(bytes)
     const isBroadcast = port === null
-    const reason = request && this.#limits.refuse(request, { source, isBroadcast }, performance.now())
+    const reason =
+      request && this.#limits.refuse(request, { source, isBroadcast }, performance.now())
     if (request && reason === 'unknown-relay') this.#warnOfRelay(request, source)
     if (request === null || reason !== null) return this.#drop(reason ?? 'damaged')
     this.#count(request.type)
@@ -137,7 +144,10 @@ export class DhcpServer {
 
   /** Anybody may send, so a packet that meets a bug must neither end the node nor fill its log. */
   #onBug(error: unknown): void {
-    this.#log[this.#hasLoggedBug ? 'debug' : 'error']({ err: error }, 'a DHCP packet could not be answered')
+    this.#log[this.#hasLoggedBug ? 'debug' : 'error'](
+      { err: error },
+      'a DHCP packet could not be answered',
+    )
     this.#hasLoggedBug = true
     this.#drop('failed')
   }

@@ -6,7 +6,12 @@ import { codes, echoesOf, type Option, type Reply, type Request, words } from '.
 const fqdnFlags = { server: 1, overridden: 2, encoded: 4 }
 const FQDN_HEAD_BYTES = 3
 /** By option 93 (RFC 4578). */
-const firmwares: { readonly [architecture: number]: 'bios' | 'uefi' | 'arm64' } = { 0: 'bios', 7: 'uefi', 9: 'uefi', 11: 'arm64' }
+const firmwares: { readonly [architecture: number]: 'bios' | 'uefi' | 'arm64' } = {
+  0: 'bios',
+  7: 'uefi',
+  9: 'uefi',
+  11: 'arm64',
+}
 
 export type Terms = {
   /** null for a client that only asks for settings. */
@@ -26,7 +31,10 @@ export function settingsFor(
   const known = encoded.get(network) ?? encodeScope(network, scope)
   encoded.set(network, known)
   const options = seconds === null ? [] : timesOf(seconds)
-  for (const code of new Set([codes.mask, ...(request.options.get(codes.wanted) ?? known.keys())])) {
+  for (const code of new Set([
+    codes.mask,
+    ...(request.options.get(codes.wanted) ?? known.keys()),
+  ])) {
     const value = known.get(code)
     if (value !== undefined) options.push([code, value])
   }
@@ -34,7 +42,9 @@ export function settingsFor(
   if (flags !== undefined && fqdn !== null) options.push([codes.fqdn, encodeFqdn(flags, fqdn)])
   const boot = bootOf(request, scope)
   if (boot !== null)
-    options.push(...echoesOf(request, [codes.architecture, codes.networkInterface, codes.machineId]))
+    options.push(
+      ...echoesOf(request, [codes.architecture, codes.networkInterface, codes.machineId]),
+    )
   return { options, boot }
 }
 
@@ -94,13 +104,18 @@ function encodeName(name: string): Buffer {
 function encodeFqdn(asked: number, name: string): Buffer {
   const encoding = asked & fqdnFlags.encoded
   const flags = fqdnFlags.server | encoding | (asked & fqdnFlags.server ? 0 : fqdnFlags.overridden)
-  return Buffer.concat([Buffer.of(flags, 255, 255), encoding ? encodeName(name) : Buffer.from(name)])
+  return Buffer.concat([
+    Buffer.of(flags, 255, 255),
+    encoding ? encodeName(name) : Buffer.from(name),
+  ])
 }
 
 function bootOf({ options }: Request, { boot }: DhcpScope): NonNullable<Reply['boot']> | null {
-  if (!boot || !options.get(codes.vendorClass)?.toString('latin1').startsWith('PXEClient')) return null
+  if (!boot || !options.get(codes.vendorClass)?.toString('latin1').startsWith('PXEClient'))
+    return null
   const architecture = options.get(codes.architecture)
-  const firmware = firmwares[architecture && architecture.length > 1 ? architecture.readUInt16BE() : 0]
+  const firmware =
+    firmwares[architecture && architecture.length > 1 ? architecture.readUInt16BE() : 0]
   const isIpxe = options.get(codes.userClass)?.toString('latin1') === 'iPXE'
   const file = (isIpxe ? boot.ipxe : null) ?? (firmware && boot[firmware])
   return file ? { server: boot.server ? parseIpv4(boot.server) : 0, file } : null

@@ -31,7 +31,13 @@ export const codes = {
   routes: 121,
 } as const
 
-const requestTypes = { 1: 'discover', 3: 'request', 4: 'decline', 7: 'release', 8: 'inform' } as const
+const requestTypes = {
+  1: 'discover',
+  3: 'request',
+  4: 'decline',
+  7: 'release',
+  8: 'inform',
+} as const
 const replyTypes = { offer: 2, ack: 5, nak: 6 } as const
 export const messageTypes = [...Object.values(requestTypes), ...Object.keys(replyTypes)]
 
@@ -62,7 +68,19 @@ export type Reply = {
   readonly options?: readonly Option[]
 }
 
-const at = { xid: 4, flags: 10, ciaddr: 12, yiaddr: 16, siaddr: 20, giaddr: 24, chaddr: 28, sname: 44, file: 108, cookie: 236, options: 240 } as const
+const at = {
+  xid: 4,
+  flags: 10,
+  ciaddr: 12,
+  yiaddr: 16,
+  siaddr: 20,
+  giaddr: 24,
+  chaddr: 28,
+  sname: 44,
+  file: 108,
+  cookie: 236,
+  options: 240,
+} as const
 /** Operation, hardware type and length of its addresses. */
 const [ETHERNET_REQUEST, ETHERNET_REPLY] = [0x010106, 0x020106]
 const COOKIE = 0x63825363
@@ -73,12 +91,19 @@ const VALUE_BYTES_MAX = 255
 const IP_AND_UDP_BYTES = 28
 /** Relays may drop less (RFC 1542); every client takes `usual`; `max` fills an Ethernet frame. */
 const sizes = { min: 300, usual: 548, max: 1472 }
-const FIXED_LENGTHS = [[codes.requested, 4], [codes.overload, 1], [codes.type, 1], [codes.serverId, 4], [codes.sizeMax, 2]] as const
+const FIXED_LENGTHS = [
+  [codes.requested, 4],
+  [codes.overload, 1],
+  [codes.type, 1],
+  [codes.serverId, 4],
+  [codes.sizeMax, 2],
+] as const
 
 /** null unless it is an undamaged request of an Ethernet client. */
 export function readRequest(bytes: Buffer): Request | null {
   if (bytes.length < at.options || bytes.length > sizes.max) return null
-  if (bytes.readUIntBE(0, 3) !== ETHERNET_REQUEST || bytes.readUInt32BE(at.cookie) !== COOKIE) return null
+  if (bytes.readUIntBE(0, 3) !== ETHERNET_REQUEST || bytes.readUInt32BE(at.cookie) !== COOKIE)
+    return null
   const options = readOptions(bytes)
   if (options === null) return null
   const type = requestTypes[options.get(codes.type)?.[0] as keyof typeof requestTypes]
@@ -119,7 +144,9 @@ function readOptions(bytes: Buffer): Map<number, Buffer> | null {
   const overload = options.get(codes.overload)?.[0] ?? 0
   if (overload & 1 && !readField(at.file, at.cookie)) return null
   if (overload & 2 && !readField(at.sname, at.file)) return null
-  const isSound = FIXED_LENGTHS.every(([code, length]) => (options.get(code)?.length ?? length) === length)
+  const isSound = FIXED_LENGTHS.every(
+    ([code, length]) => (options.get(code)?.length ?? length) === length,
+  )
   return isSound ? options : null
 }
 

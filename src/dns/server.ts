@@ -54,7 +54,7 @@ export class DnsServer implements Receiver {
     this.#log = log
     this.allows = allowList(options.allow)
     const counter = (name: string, help: string, label: string, values: readonly string[]) =>
- addTally(registry, { name, help, label }, values)
+      addTally(registry, { name, help, label }, values)
     this.#answered = counter('ipam_dns_answers_total', 'DNS answers', 'rcode', Object.keys(rcodes))
     const dropped = 'DNS packets and connections that got no answer'
     this.#dropped = counter('ipam_dns_dropped_total', dropped, 'reason', dropReasons)

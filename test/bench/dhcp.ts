@@ -14,7 +14,9 @@ import { processorSecondsOf, report } from './profile-report.js'
 import { Profiler } from './profiler.js'
 import { print } from './statistics.js'
 
-const RATES = (process.env.DHCP_RATES ?? '250,500,1000,1500,2000,3000,4000,6000,8000').split(',').map(Number)
+const RATES = (process.env.DHCP_RATES ?? '250,500,1000,1500,2000,3000,4000,6000,8000')
+  .split(',')
+  .map(Number)
 const SECONDS = Number(process.env.DHCP_SECONDS ?? 3)
 const PROFILES = process.env.DHCP_PROFILE === '1'
 const SCOPE = { cidr: '10.64.0.0/12', first: '10.64.1.0', last: '10.79.255.254' }
@@ -51,7 +53,11 @@ try {
 
 async function createScope(url: string): Promise<void> {
   const { id } = await createNetwork(url, SCOPE.cidr)
-  const range = await create(url, `networks/${id}/ranges`, { first: SCOPE.first, last: SCOPE.last })
+  const range = await create(url, 'ranges', {
+    network_id: id,
+    first: SCOPE.first,
+    last: SCOPE.last,
+  })
   const body = { ranges: [range.id] }
   const answer = await call(url, `/api/v1/networks/${id}/dhcp`, { method: 'PUT', body })
   if (answer.status >= 300) throw new Error(`the scope was refused: ${JSON.stringify(answer.body)}`)
@@ -68,11 +74,19 @@ async function compare(servers: readonly Server[]): Promise<void> {
       const perSecond = Math.round(leases / SECONDS)
       trial.missCount = dropped < DROPPED_MAX ? 0 : trial.missCount + 1
       if (trial.missCount === 0) trial.best = Math.max(trial.best, perSecond)
-      const cells = [rate, trial.server.name, perSecond, `${(100 * dropped).toFixed(1)} %`, Math.round(micros)]
+      const cells = [
+        rate,
+        trial.server.name,
+        perSecond,
+        `${(100 * dropped).toFixed(1)} %`,
+        Math.round(micros),
+      ]
       print(cells.map(cell => String(cell).padStart(7)).join('  '))
     }
   const [ours = 0, theirs = 0] = trials.map(trial => trial.best)
-  print(`With under 1 % dropped: ipam ${ours}/s, Kea ${theirs}/s; ${(ours / theirs).toFixed(2)} times. Load ${loadavg()[0]?.toFixed(1)}`)
+  print(
+    `With under 1 % dropped: ipam ${ours}/s, Kea ${theirs}/s; ${(ours / theirs).toFixed(2)} times. Load ${loadavg()[0]?.toFixed(1)}`,
+  )
 }
 
 /** Every run has new clients. An answer that takes over a second counts as dropped. */
@@ -86,7 +100,9 @@ async function measure({ address, pids }: Server, rate: number, seconds: number)
   // Its status is 3 if anything was dropped.
   await perfdhcp.exited
   const counts = (label: string) =>
-    Array.from(perfdhcp.output().matchAll(new RegExp(`^${label}: (\\d+)`, 'gm')), found => Number(found[1]))
+    Array.from(perfdhcp.output().matchAll(new RegExp(`^${label}: (\\d+)`, 'gm')), found =>
+      Number(found[1]),
+    )
   const [[discovers], [, leases]] = [counts('sent packets'), counts('received packets')]
   if (!discovers || leases === undefined || counts('non unique addresses')[1] !== 0)
     throw new Error(`perfdhcp failed, or got an address twice: ${perfdhcp.output()}`)

@@ -14,7 +14,10 @@ const PEERS = [
 ]
 
 /** They end with the lab. @returns the primary's address */
-export async function startKeaPair(lab: Lab, scope: Scope): Promise<{ address: string; pids: number[] }> {
+export async function startKeaPair(
+  lab: Lab,
+  scope: Scope,
+): Promise<{ address: string; pids: number[] }> {
   const servers: Running[] = []
   for (const { role, address } of PEERS) {
     const host = await lab.addHost('a', `${address}/24`)
@@ -42,7 +45,11 @@ function configure(name: string, { cidr, first, last }: Scope, directory: string
     'multi-threading': { ...threads, 'http-dedicated-listener': true },
     peers: PEERS.map(({ role, address }) => ({ name: role, role, url: `http://${address}:8000/` })),
   }
-  const logger = (name: string, severity: string) => ({ name, severity, output_options: [{ output: 'stdout' }] })
+  const logger = (name: string, severity: string) => ({
+    name,
+    severity,
+    output_options: [{ output: 'stdout' }],
+  })
   return {
     'interfaces-config': { interfaces: ['e0'], 'dhcp-socket-type': 'udp' },
     'lease-database': { type: 'memfile', name: join(directory, `${name}.csv`) },

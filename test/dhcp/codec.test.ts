@@ -1,0 +1,99 @@
+// What the DHCP codec accepts, and that no packet makes it or the responder throw.
+import t from 'tap'
+import { encodeReply, type Request, readRequest } from '../../src/dhcp/wire.js'
+import { seededRandom } from '../support/seeded-random.js'
+import { openDesk, US } from './desk.js'
+import { numberOf, option, packet, readReply } from './messages.js'
+
+const discover = (...raw: number[]) => packet({ type: 'discover', raw })
+function changed(bytes: Buffer, at: number, ...values: number[]): Buffer {
+  bytes.set(values, at)
+  return bytes
+}
+
+t.test('a damaged packet is not read', async t => {
+  const damaged = {
+    empty: Buffer.alloc(0),
+    'cut in the header': discover().subarray(0, 239),
+    'more than a frame': Buffer.concat([discover(), Buffer.alloc(1300)]),
+    'a reply': changed(discover(), 0, 2),
+    'not Ethernet': changed(discover(), 1, 32),
+    'another length of address': changed(discover(), 2, 16),
+    'no cookie': changed(discover(), 236, 0),
+    BOOTP: changed(discover(), 240, 255),
+    'an OFFER': changed(discover(), 242, 2),
+    'two types': discover(53, 1, 3),
+    'a code without a length': discover(12).subarray(0, -1),
+    'a value beyond the end': discover(12, 9, 65),
+    'a short address': discover(50, 3, 10, 1, 0),
+    'a long server': discover(54, 5, 10, 1, 0, 1, 1),
+    'a short size': discover(57, 1, 5),
+    'a sub-option beyond option 82': discover(82, 3, 1, 2, 0),
+    'a short link': discover(82, 3, 5, 1, 10),
+    'a value beyond the file field': changed(discover(52, 1, 1), 234, 12, 1),
+  }
+  for (const [what, bytes] of Object.entries(damaged)) t.equal(readRequest(bytes), null, what)
+})
+
+t.test('pads are skipped, parts are joined, and nothing after the end is read', async t => {
+  const bytes = discover(0, 61, 1, 1, 0, 0, 52, 1, 3, 61, 1, 2, 255, 50, 99)
+  const request = readRequest(changed(changed(bytes, 108, 61, 1, 3), 44, 61, 1, 4))
+  t.has(request, { type: 'discover', mac: '02:00:00:00:00:01', clientId: '01020304', requested: 0 })
+  t.has(readRequest(discover(61, 0).subarray(0, -1)), { clientId: null })
+})
+
+t.test(
+  "a reply has the request's transaction, flags and MAC, and long options in parts",
+  async t => {
+    const request = readRequest(changed(discover(), 10, 0x80)) as Request
+    const options = [
+      [43, Buffer.alloc(256, 7)],
+      [80, Buffer.alloc(0)],
+    ] as const
+    const bytes = encodeReply(request, { type: 'offer', serverId: 1, options })
+    t.equal(bytes.toString('hex', 0, 12), '02010600deadbeef00008000')
+    t.equal(bytes.toString('hex', 28, 34), '020000000001')
+    t.has(readReply(bytes), { order: [53, 54, 43, 43, 80], hex: { 43: '07'.repeat(256), 80: '' } })
+  },
+)
+
+t.test('no packet throws, and every answer is sound', async t => {
+  const seed = Number(process.env.FUZZ_SEED ?? 1)
+  const random = seededRandom(seed)
+  const below = (limit: number) => Math.floor(random() * limit)
+  const pick = <T>(list: readonly T[]) => list[below(list.length)] as T
+  const boot = { server: '10.1.0.5', ipxe: 'a', bios: 'b', uefi: 'c', arm64: 'd' }
+  const desk = await openDesk(t, { boot, options: [{ code: 43, hex: 'ab'.repeat(200) }] })
+  desk.apply({ type: 'zone.create', name: 'corp.example', set: { networks: ['10.1.0.0/24'] } })
+  desk.allocate('10.1.0.99', { mac: '02:00:00:00:00:01' })
+  const noise = () =>
+    Array.from({ length: pick([0, 1, 2, 3, 4, 7, 255]) }, () => below(pick([4, 256])))
+  const someOptions = () =>
+    pick([
+      () => option(pick([12, 52, 55, 57, 61, 77, 81, 82, 93, 94, 97, below(256)]), noise()),
+      () => [...option(61, noise()), ...option(61, noise())],
+      () => option(60, 'PXEClient'),
+      () => option(12, pick(['a', 'b', 'wpad'])),
+    ])()
+  const seen = new Set<string>()
+  for (let round = 0; round < Number(process.env.FUZZ_ROUNDS ?? 20_000); round++) {
+    const ip = `10.1.0.${95 + below(20)}`
+    const bytes = packet({
+      type: pick(['discover', 'request', 'request', 'decline', 'release', 'inform']),
+      client: below(12),
+      ...pick([{}, { ciaddr: ip }, { requested: ip }, { requested: ip, giaddr: '10.1.0.1' }]),
+      ...pick([{}, { server: US }]),
+      raw: Array.from({ length: below(5) }, someOptions).flat(),
+    })
+    for (let count = below(3); count > 0; count--) bytes[below(bytes.length)] = below(256)
+    const request = readRequest(random() < 0.1 ? bytes.subarray(0, below(bytes.length)) : bytes)
+    desk.gateway.timeMs += 2000
+    const arrival = { local: numberOf(US), source: 0, isBroadcast: random() < 0.7 }
+    const answer = request && (await desk.responder.handle(request, arrival))
+    seen.add(answer?.type ?? (request ? 'silence' : 'damaged'))
+    if (answer && (readReply(answer.bytes).size < 300 || answer.bytes.length > 1472))
+      t.fail(`${answer.bytes.length} bytes for ${bytes.toString('hex')}`)
+  }
+  t.same([...seen].sort(), ['ack', 'damaged', 'nak', 'offer', 'silence'], `seed ${seed}`)
+  t.notOk(desk.drops.includes('failed'), 'no rule of the ledger met a bug')
+})

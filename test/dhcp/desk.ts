@@ -1,0 +1,89 @@
+// A responder on a real store, without sockets. It has 10.1.0.11 in 10.1.0.0/24, whose range is .100 to .199.
+import type { Test } from 'tap'
+import { Responder } from '../../src/dhcp/responder.js'
+import { type Request, readRequest } from '../../src/dhcp/wire.js'
+import type { AllocationFacts, Command, DhcpScope } from '../../src/ledger/index.js'
+import { createSubnet } from '../store/sample-commands.js'
+import { createAllocation } from '../store/support.js'
+import { StoreGateway } from '../support/store-gateway.js'
+import { type Message, numberOf, packet, readReply, textOf } from './messages.js'
+
+export const US = '10.1.0.11'
+export const BROADCAST = '255.255.255.255:68'
+const PLAIN: DhcpScope = {
+  rangeIds: [],
+  leaseSeconds: 3600,
+  dnsServers: [],
+  domain: null,
+  ntpServers: [],
+  search: [],
+  routes: [],
+  options: [],
+  ignoreClientId: false,
+  boot: null,
+}
+
+export async function openDesk(t: Test, scope: Partial<DhcpScope> = {}) {
+  const gateway = await StoreGateway.open()
+  const { store } = gateway
+  t.teardown(() => store.close())
+  const [drops, warnings]: [string[], object[]] = [[], []]
+  const origin = { actor: 'dhcp', clientAddress: null, userAgent: null }
+  const context = { origin, idempotency: null, timeoutMs: 0 }
+  const responder = new Responder({
+    access: { view: store, submitUnchecked: command => gateway.submit(command, context) },
+    now: () => gateway.timeMs,
+    drop: reason => drops.push(reason),
+    log: { warn: facts => warnings.push(facts) },
+  })
+
+  function apply(command: Command): void {
+    const outcome = gateway.apply(command)
+    if (!outcome.ok) throw new Error(`${command.type} was refused: ${outcome.refusal.code}`)
+  }
+  function addRange(networkId: number, first: string, last: string): number {
+    apply({ type: 'range.create', networkId, vrf: '', outside: false, first, last, details: {} })
+    return store.reads.plan
+      .rangesOf(networkId)
+      .find(range => range.first === BigInt(numberOf(first)))?.id as number
+  }
+  /** Network `n` is 10.n.0.0/24. @returns the id of its range */
+  function addNetwork(n: number): number {
+    apply(createSubnet(`10.${n}.0.0/24`, { gateway: `10.${n}.0.1` }))
+    return addRange(n, `10.${n}.0.100`, `10.${n}.0.199`)
+  }
+  const rangeIds = [addNetwork(1)]
+  function setScope(changes: Partial<DhcpScope>, networkId = 1): void {
+    apply({
+      type: 'dhcp.set',
+      networkId,
+      scope: { ...PLAIN, rangeIds, ...changes },
+      takeOver: false,
+    })
+  }
+  setScope(scope)
+
+  /** A broadcast, unless it is relayed or has `ciaddr`. */
+  async function ask(message: Message, isBroadcast = !message.ciaddr && !message.giaddr) {
+    const source = numberOf(message.giaddr ?? message.ciaddr ?? '0.0.0.0')
+    const request = readRequest(packet(message)) as Request
+    const answer = await responder.handle(request, { local: numberOf(US), source, isBroadcast })
+    if (answer === null) return null
+    return {
+      type: answer.type,
+      to: `${textOf(answer.address)}:${answer.port}`,
+      ...readReply(answer.bytes),
+    }
+  }
+  return {
+    ...{ gateway, responder, drops, warnings, apply, addRange, addNetwork, setScope, ask },
+    take: (requested: string, client = 1, raw: readonly number[] = []) =>
+      ask({ type: 'request', server: US, requested, client, raw }),
+    offer: async (client: number, more: Partial<Message> = {}) =>
+      (await ask({ type: 'discover', client, ...more }))?.yiaddr,
+    allocate: (ip: string, facts: AllocationFacts = {}, ttlMs: number | null = null) =>
+      apply(createAllocation(1, { place: { ip }, hostname: null, facts, ttlMs })),
+    /** The types of the commands that were submitted since the last call. */
+    submitted: () => gateway.submitsAsked.splice(0).map(({ command }) => command.type),
+  }
+}

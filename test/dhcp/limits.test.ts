@@ -1,0 +1,74 @@
+// Which DHCP packets are let in, and which options a node refuses.
+import t from 'tap'
+import { loadConfig } from '../../src/config/index.js'
+import { Limits } from '../../src/dhcp/limits.js'
+import { REMEMBERED_MAX, RecentMap } from '../../src/dhcp/recent-map.js'
+import { findWires } from '../../src/dhcp/sockets.js'
+import { type Request, readRequest } from '../../src/dhcp/wire.js'
+import { type Message, numberOf, packet } from './messages.js'
+
+/** @returns a function that tells why a packet is refused; without `source` it is a broadcast */
+function gate(relays: readonly string[] = []) {
+  const limits = new Limits(relays)
+  return (message: Message, nowMs = 0, source?: string) => {
+    const arrival = { source: numberOf(source ?? '0.0.0.0'), isBroadcast: source === undefined }
+    return limits.refuse(readRequest(packet(message)) as Request, arrival, nowMs)
+  }
+}
+
+t.test(
+  "a relay must be listed with both addresses, and another unicast come from its client's",
+  async t => {
+    const refuse = gate(['10.1.0.1', '10.3.0.0/16'])
+    const relayed = { type: 'discover', giaddr: '10.3.7.1' } as const
+    t.equal(refuse(relayed, 0, '10.1.0.1'), null)
+    t.equal(refuse(relayed, 0, '10.1.0.2'), 'unknown-relay')
+    t.equal(refuse(relayed), 'unknown-relay')
+    t.equal(refuse({ ...relayed, giaddr: '10.4.0.1' }, 0, '10.1.0.1'), 'unknown-relay')
+    t.equal(gate()(relayed, 0, '10.1.0.1'), 'unknown-relay')
+    t.equal(refuse({ type: 'request', ciaddr: '10.1.0.5' }, 0, '10.1.0.5'), null)
+    t.equal(refuse({ type: 'request', ciaddr: '10.1.0.5' }, 0, '10.1.0.6'), 'wrong-source')
+    t.equal(refuse({ type: 'discover' }, 0, '0.0.0.0'), 'wrong-source')
+  },
+)
+
+t.test('a client gets 20 packets in 10 s, and 3 DECLINEs an hour', async t => {
+  for (const [type, count, periodMs] of [
+    ['discover', 20, 10_000],
+    ['decline', 3, 3_600_000],
+  ] as const) {
+    const refuse = gate()
+    t.same(
+      Array.from({ length: count }, () => refuse({ type })),
+      Array(count).fill(null),
+    )
+    t.equal(refuse({ type }, periodMs - 1), 'too-often')
+    t.equal(refuse({ type, client: 2 }, periodMs - 1), null)
+    t.equal(refuse({ type }, periodMs), null)
+  }
+})
+
+t.test('what was set longest ago is forgotten first', async t => {
+  const map = new RecentMap<number, boolean>()
+  for (let key = 0; key < REMEMBERED_MAX; key++) map.set(key, true)
+  map.set(0, true)
+  t.equal(map.get(1), true)
+  map.set(-1, true)
+  t.same(
+    [-1, 0, 1, 2000].map(key => map.get(key)),
+    [true, true, undefined, true],
+  )
+})
+
+t.test('options that cannot work are refused', async t => {
+  const load = (environment: { [name: string]: string }) =>
+    loadConfig({ flags: {}, environment }).dhcp
+  t.same(load({}), { interfaces: [], relays: [] })
+  t.same(load({ IPAM_DHCP_INTERFACES: 'e0, e1,e0' }).interfaces, ['e0', 'e1'])
+  t.throws(() => load({ IPAM_DHCP_INTERFACES: 'a,b,c,d,e,f,g,h,i' }), /8 interfaces, not 9/)
+  t.throws(() => load({ IPAM_DHCP_RELAYS: 'fd00::/8' }), /dhcp.relays must be IPv4, not fd00::/)
+  const platform = Object.getOwnPropertyDescriptor(process, 'platform') as PropertyDescriptor
+  t.teardown(() => Object.defineProperty(process, 'platform', platform))
+  Object.defineProperty(process, 'platform', { value: 'darwin' })
+  t.throws(() => findWires(['en0']), /on en0 \(dhcp.interfaces\): that needs Linux/)
+})

@@ -1,0 +1,120 @@
+// The options of a reply: their values, order and size; network boot; names.
+import t from 'tap'
+import { hostnameOf } from '../../src/dhcp/settings.js'
+import { type Request, readRequest } from '../../src/dhcp/wire.js'
+import { openDesk } from './desk.js'
+import { option, packet } from './messages.js'
+
+const hexOf = (text: string): string => Buffer.from(text, 'latin1').toString('hex')
+const agent = option(82, option(1, 'port 7'))
+
+t.test('options come in the order that the client lists, between ours and its own', async t => {
+  const desk = await openDesk(t, {
+    dnsServers: ['10.1.0.11', '10.1.0.12'],
+    domain: 'corp.example',
+    ntpServers: ['10.1.0.2'],
+    search: ['a.example', 'b.example'],
+    routes: [{ cidr: '172.16.0.0/12', via: '10.1.0.2' }],
+    options: [{ code: 26, hex: '05dc' }],
+  })
+  const wanted = option(55, [121, 26, 6, 1, 6, 200, 51, 3, 119, 15, 42])
+  const answer = await desk.ask({
+    type: 'discover',
+    raw: [...agent, ...option(61, 'id'), ...wanted],
+  })
+  t.same(answer?.order, [53, 54, 51, 58, 59, 1, 121, 26, 6, 3, 119, 15, 42, 61, 82])
+  t.same(answer?.hex, {
+    ...{ 53: '02', 54: '0a01000b', 51: '00000e10', 58: '00000708', 59: '00000a8c' },
+    ...{ 1: 'ffffff00', 3: '0a010001', 6: '0a01000b0a01000c', 42: '0a010002', 26: '05dc' },
+    15: hexOf('corp.example'),
+    119: hexOf('\x01a\x07example\0\x01b\x07example\0'),
+    121: '0cac100a010002000a010001',
+    61: hexOf('id'),
+    82: hexOf('\x01\x06port 7'),
+  })
+  const few = await desk.ask({ type: 'discover', raw: option(55, [6]) })
+  t.same([few?.order.slice(5), few?.size], [[1, 6], 300])
+  t.same((await desk.ask({ type: 'discover' }))?.order.slice(5), [1, 3, 6, 15, 42, 119, 121, 26])
+  desk.setScope({ routes: [{ cidr: '0.0.0.0/0', via: '10.1.0.2' }] })
+  t.equal((await desk.ask({ type: 'discover' }))?.hex[121], '000a010002', 'one default route')
+  t.same((await desk.take('10.9.0.1', 1, [...agent, ...wanted]))?.order, [53, 54, 82], 'a NAK')
+})
+
+t.test('what does not fit is left out, and option 57 makes room', async t => {
+  const options = [224, 225].map(code => ({ code, hex: 'ab'.repeat(200) }))
+  const desk = await openDesk(t, { options })
+  const raw = [...option(55, [224, 225, 3]), ...agent]
+  const sizes = [
+    [0, [224, 3, 82], 492],
+    [576, [224, 3, 82], 492],
+    [715, [224, 3, 82], 492],
+    [716, [224, 225, 82], 688],
+    [65_535, [224, 225, 3, 82], 694],
+  ] as const
+  for (const [size, order, bytes] of sizes) {
+    const answer = await desk.ask({
+      type: 'discover',
+      raw: [...raw, ...option(57, [size >> 8, size & 255])],
+    })
+    t.same([answer?.order.slice(6), answer?.size], [order, bytes], `for ${size}`)
+  }
+})
+
+t.test('a machine that boots from the network gets the file for its firmware', async t => {
+  const boot = {
+    server: '10.1.0.5',
+    ipxe: 'http://boot/menu',
+    bios: 'a.kpxe',
+    uefi: 'b.efi',
+    arm64: 'c.efi',
+  }
+  const desk = await openDesk(t, { boot })
+  const pxe = option(60, 'PXEClient:Arch:00000')
+  const ask = (...raw: number[][]) => desk.ask({ type: 'discover', raw: raw.flat() })
+  for (const [architecture, file] of [
+    [0, 'a.kpxe'],
+    [7, 'b.efi'],
+    [9, 'b.efi'],
+    [11, 'c.efi'],
+    [6, ''],
+  ] as const)
+    t.same((await ask(pxe, option(93, [0, architecture])))?.file, file, `for ${architecture}`)
+  const answer = await ask(
+    pxe,
+    option(77, 'iPXE'),
+    option(93, [0, 7]),
+    option(94, [1, 2, 1]),
+    option(97, [0, 9]),
+  )
+  t.has(answer, {
+    siaddr: '10.1.0.5',
+    file: boot.ipxe,
+    hex: { 93: '0007', 94: '010201', 97: '0009' },
+  })
+  t.same((await ask(option(60, 'MSFT 5.0'), option(93, [0, 0])))?.siaddr, '0.0.0.0')
+})
+
+t.test('the name is the first label of option 81, else of 12', async t => {
+  const names: [number[], string | null][] = [
+    [option(12, 'Laptop.home\0'), 'laptop'],
+    [option(12, 'laptop\0'), 'laptop'],
+    [[...option(12, 'other'), ...option(81, '\0\0\0PC-1.corp')], 'pc-1'],
+    [option(81, '\x04\0\0\x02pc\x04corp\0'), 'pc'],
+    [[...option(12, 'other'), ...option(81, '\x04\0\0')], 'other'],
+    [option(12, 'my phone'), null],
+    [option(12, 'a'.repeat(64)), null],
+    [option(81, []), null],
+  ]
+  for (const [raw, name] of names)
+    t.equal(hostnameOf(readRequest(packet({ type: 'request', raw })) as Request), name)
+})
+
+t.test('option 81 is answered with our name where the network has a zone', async t => {
+  const desk = await openDesk(t)
+  const echo = async (value: string) =>
+    (await desk.take('10.1.0.150', 1, option(81, value)))?.hex[81]
+  t.equal(await echo('\x01\0\0pc'), undefined)
+  desk.apply({ type: 'zone.create', name: 'corp.example', set: { networks: ['10.1.0.0/24'] } })
+  t.equal(await echo('\x01\0\0pc.home'), hexOf('\x01\xff\xffpc.corp.example'))
+  t.equal(await echo('\x04\0\0\x02pc'), hexOf('\x07\xff\xff\x02pc\x04corp\x07example\0'))
+})
