@@ -9,7 +9,6 @@ import {
   fqdnOf,
   isDhcpLease,
   lastAddress,
-  leaseOf,
   type Outcome,
   ownAddress,
 } from '../ledger/index.js'
@@ -146,15 +145,9 @@ export class Responder {
     if (!outcome.ok) return outcome.refusal.code === 'internal-error' ? this.#drop('failed') : NAK
     // The lease time may have been changed meanwhile, before the command or after it.
     const after = this.#exchangeOf(request, arrival)
-    const granted = after && leaseAt(after, address)
-    if (after === null || granted === null) return NAK
-    return this.#grant(
-      after,
-      'ack',
-      address,
-      granted,
-      Math.min(scope.leaseSeconds, after.scope.leaseSeconds),
-    )
+    if (after === null || outcome.result.type !== 'allocation') return null
+    const seconds = Math.min(scope.leaseSeconds, after.scope.leaseSeconds)
+    return this.#grant(after, 'ack', address, outcome.result.allocation, seconds)
   }
 
   async #end(exchange: Exchange, address: number, declined: boolean): Promise<null> {
@@ -219,15 +212,12 @@ export class Responder {
   }
 }
 
-/** The static address, else the lease in a range. */
-function ownOf(exchange: Exchange): Allocation | null {
-  const { reads, network, client, nowMs } = exchange
-  const own = ownAddress(reads, network, client, nowMs)
-  return own !== null && isDhcpLease(own) && !isInRange(exchange, Number(own.first)) ? null : own
+function ownOf({ reads, network, client, nowMs }: Exchange): Allocation | null {
+  return ownAddress(reads, network, client, nowMs)
 }
 
 function leaseAt({ reads, network, client }: Exchange, address: number): Allocation | null {
-  const lease = leaseOf(reads, network, client)
+  const { lease } = reads.plan.claimsOfClient(network, client)
   return lease?.first === BigInt(address) ? lease : null
 }
 

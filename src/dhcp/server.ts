@@ -103,7 +103,10 @@ export class DhcpServer {
     const reason =
       request && this.#limits.refuse(request, { source, isBroadcast }, performance.now())
     if (request && reason === 'unknown-relay') this.#warnOfRelay(request, source)
-    if (request === null || reason !== null) return this.#drop(reason ?? 'damaged')
+    if (request === null || reason !== null) {
+      this.#drop(reason ?? 'damaged')
+      return
+    }
     this.#count(request.type)
     for (const { address, socket } of port ? [port] : this.#portsOfBroadcast(request, source)) {
       const packet = { request, socket, arrival: { local: address, source, isBroadcast } }

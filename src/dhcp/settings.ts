@@ -5,6 +5,7 @@ import { codes, echoesOf, type Option, type Reply, type Request, words } from '.
 /** Of option 81 (RFC 4702, 2.1). */
 const fqdnFlags = { server: 1, overridden: 2, encoded: 4 }
 const FQDN_HEAD_BYTES = 3
+const LABEL_LENGTH_MAX = 63
 /** By option 93 (RFC 4578). */
 const firmwares: { readonly [architecture: number]: 'bios' | 'uefi' | 'arm64' } = {
   0: 'bios',
@@ -48,15 +49,14 @@ export function settingsFor(
   return { options, boot }
 }
 
-/** The first label of the name that the client gives itself; null if it is no host name. */
+/** The first label of the name that the client gives itself, or enough of it for the ledger to check. */
 export function hostnameOf({ options }: Request): string | null {
   const fqdn = options.get(codes.fqdn)
   let name = fqdn?.subarray(FQDN_HEAD_BYTES)
   if ((fqdn?.[0] ?? 0) & fqdnFlags.encoded) name = name?.subarray(1, 1 + (name[0] ?? 0))
   const text = (name?.length ? name : options.get(codes.hostname))?.toString('latin1') ?? ''
   // Some clients end it with a zero byte.
-  const [label = ''] = text.split(/[.\0]/, 1)
-  return /^[a-z\d]([a-z\d-]{0,61}[a-z\d])?$/i.test(label) ? label.toLowerCase() : null
+  return text.split(/[.\0]/, 1)[0]?.slice(0, LABEL_LENGTH_MAX + 1) || null
 }
 
 function timesOf(seconds: number): Option[] {

@@ -2,7 +2,12 @@
 import type { Test } from 'tap'
 import { Responder } from '../../src/dhcp/responder.js'
 import { type Request, readRequest } from '../../src/dhcp/wire.js'
-import type { AllocationFacts, Command, DhcpScope } from '../../src/ledger/index.js'
+import {
+  type AllocationFacts,
+  type Command,
+  DEFAULT_DHCP_SCOPE,
+  type DhcpScope,
+} from '../../src/ledger/index.js'
 import { createSubnet } from '../store/sample-commands.js'
 import { createAllocation } from '../store/support.js'
 import { StoreGateway } from '../support/store-gateway.js'
@@ -10,18 +15,6 @@ import { type Message, numberOf, packet, readReply, textOf } from './messages.js
 
 export const US = '10.1.0.11'
 export const BROADCAST = '255.255.255.255:68'
-const PLAIN: DhcpScope = {
-  rangeIds: [],
-  leaseSeconds: 3600,
-  dnsServers: [],
-  domain: null,
-  ntpServers: [],
-  search: [],
-  routes: [],
-  options: [],
-  ignoreClientId: false,
-  boot: null,
-}
 
 export async function openDesk(t: Test, scope: Partial<DhcpScope> = {}) {
   const gateway = await StoreGateway.open()
@@ -57,7 +50,7 @@ export async function openDesk(t: Test, scope: Partial<DhcpScope> = {}) {
     apply({
       type: 'dhcp.set',
       networkId,
-      scope: { ...PLAIN, rangeIds, ...changes },
+      scope: { ...DEFAULT_DHCP_SCOPE, leaseSeconds: 3600, rangeIds, ...changes },
       takeOver: false,
     })
   }

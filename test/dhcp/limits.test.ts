@@ -62,7 +62,7 @@ t.test('what was set longest ago is forgotten first', async t => {
 
 t.test('options that cannot work are refused', async t => {
   const load = (environment: { [name: string]: string }) =>
-    loadConfig({ flags: {}, environment }).dhcp
+    loadConfig({ file: null, flags: {}, environment }).config.dhcp
   t.same(load({}), { interfaces: [], relays: [] })
   t.same(load({ IPAM_DHCP_INTERFACES: 'e0, e1,e0' }).interfaces, ['e0', 'e1'])
   t.throws(() => load({ IPAM_DHCP_INTERFACES: 'a,b,c,d,e,f,g,h,i' }), /8 interfaces, not 9/)

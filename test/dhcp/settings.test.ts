@@ -96,13 +96,12 @@ t.test('a machine that boots from the network gets the file for its firmware', a
 
 t.test('the name is the first label of option 81, else of 12', async t => {
   const names: [number[], string | null][] = [
-    [option(12, 'Laptop.home\0'), 'laptop'],
+    [option(12, 'laptop.home\0'), 'laptop'],
     [option(12, 'laptop\0'), 'laptop'],
-    [[...option(12, 'other'), ...option(81, '\0\0\0PC-1.corp')], 'pc-1'],
+    [[...option(12, 'other'), ...option(81, '\0\0\0pc-1.corp')], 'pc-1'],
     [option(81, '\x04\0\0\x02pc\x04corp\0'), 'pc'],
     [[...option(12, 'other'), ...option(81, '\x04\0\0')], 'other'],
-    [option(12, 'my phone'), null],
-    [option(12, 'a'.repeat(64)), null],
+    [option(12, 'a'.repeat(255)), 'a'.repeat(64)],
     [option(81, []), null],
   ]
   for (const [raw, name] of names)
