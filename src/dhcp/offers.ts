@@ -73,7 +73,7 @@ function* freeFrom({ reads, network, ranges }: Supply, hash: number): Generator<
     for (let from = first; from <= last; ) {
       const [free] = reads.freeRanges(network.id, from, 1)
       if (free === undefined) break
-      const end = Number(free.last < last ? free.last : last)
+      const end = Math.min(Number(free.last), Number(last))
       for (let address = Number(free.first); address <= end; address++) yield address
       from = free.last + 1n
     }
