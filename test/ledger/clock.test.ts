@@ -1,8 +1,8 @@
 // Correcting the cluster's time. `clock.set` corrects it, `clock.move` then shifts expiry times in batches (slices),
 // and `clock.settle` decides whether leases get back the time the cluster was down (a standstill).
 import t, { type Test } from 'tap'
-import { type ClusterTime, type Command, Ledger } from '../../src/ledger/index.js'
-import { openSqliteRows } from './open-sqlite-rows.js'
+import type { ClusterTime, Command } from '../../src/ledger/index.js'
+import { mirrorToSqlite } from './mirror-to-sqlite.js'
 import { region, SHARE_TOKEN, share, worldOfUsers } from './user-data-commands.js'
 import { allocate, expire, HOUR_MS, network, release, renew, START_MS, World } from './world.js'
 
@@ -26,25 +26,6 @@ function clusterTime(world: World): ClusterTime | undefined {
 }
 
 const expiry = (world: World, id: number) => world.rows.allocation(id)?.expiresMs
-
-/** Mirrors every request to a second ledger on SQLite, reloaded after each one, and compares the results. */
-function mirrorToSqlite(t: Test, world = new World()): World {
-  const sqlite = openSqliteRows()
-  let ledger = new Ledger(sqlite.rows)
-  const apply = world.apply.bind(world)
-  world.apply = request => {
-    const outcome = apply(request)
-    const at = { revision: world.revision, timeMs: world.timeMs }
-    t.strictSame(ledger.execute(request, at), outcome, `${request.command.type} on SQLite`)
-    ledger = new Ledger(sqlite.rows)
-    for (const _slice of ledger.load(sqlite.image())) void _slice
-    const changes = sqlite.changes().filter(({ revision }) => revision === world.revision)
-    t.strictSame(changes, world.lastChanges(), 'the same history on SQLite')
-    return outcome
-  }
-  t.teardown(() => sqlite.close())
-  return world
-}
 
 function worldWithNetwork(t: Test, holdHours = 0): World {
   // `false` skips the genesis command, which has to be applied after the mirror is in place.

@@ -9,6 +9,7 @@ import { PageQueries } from '../../src/store/page-queries.js'
 import { SqliteRows } from '../../src/store/rows.js'
 import { hashState } from '../../src/store/scan/state-hash.js'
 import { SqliteReads } from '../../src/store/sqlite-reads.js'
+import { SqliteDhcpRows } from '../../src/store/tables/dhcp-rows.js'
 import { SqliteHolderRows } from '../../src/store/tables/holder-rows.js'
 import { SqliteNameRows } from '../../src/store/tables/name-rows.js'
 import { SqliteReservationRows } from '../../src/store/tables/reservation-rows.js'
@@ -100,6 +101,25 @@ t.test('holders are looked up by their whole name and place, however many share 
       'PRIMARY KEY (name=? AND kind=? AND place_id>? AND place_id<?)',
       'PRIMARY KEY ((name,kind,place_id,id)>(?,?,?,?))',
       'holders_by_place (place_id=? AND (name,kind,id)>(?,?,?))',
+    ],
+  )
+  db.close()
+})
+
+t.test('DHCP finds a client by network and MAC, and counts leases by their holders', async t => {
+  const db = openDatabase(':memory:', { mode: 'create', cacheBytes: 1 << 20 })
+  migrate(db)
+  const prepared = recordStatements(db)
+  new SqliteDhcpRows(db)
+  const inNetwork = 'claims_by_address (network_id=?)'
+  t.match(
+    [...plansOf(db, [...prepared])].map(([detail]) => detail),
+    [
+      'claims_by_mac (network_id=? AND mac=?)',
+      inNetwork,
+      'holders_by_place (place_id=? AND name>? AND name<?)',
+      inNetwork,
+      inNetwork,
     ],
   )
   db.close()

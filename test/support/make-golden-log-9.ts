@@ -5,6 +5,7 @@
 
 import type { ApplyEntry } from '../../src/raft/index.js'
 import { access } from './golden-chapters/access.js'
+import { dhcp } from './golden-chapters/dhcp.js'
 import { holders } from './golden-chapters/holders.js'
 import { identities } from './golden-chapters/identities.js'
 import { imports, networkReshaping } from './golden-chapters/imports.js'
@@ -29,6 +30,7 @@ function record(): readonly ApplyEntry[] {
   networkReshaping(script)
   holders(script)
   zones(script)
+  dhcp(script)
   return script.entries
 }
 

@@ -127,11 +127,11 @@ export function allocateAgain(
   }
   if (!fits(context, held, place))
     return refuse({ code: 'holder-differs', name, value: claimText(held) })
-  const expiresMs = isShared(held) ? laterExpiry(held, asked) : asked
+  const renewed = withExpiry(context, held, isShared(held) ? laterExpiry(held, asked) : asked)
   const allocation =
-    asked === null || expiresMs === held.expiresMs
+    asked === null || renewed.expiresMs === held.expiresMs
       ? held
-      : replaceAllocation(context, 'allocation.renewed', held, { ...held, expiresMs, revision })
+      : replaceAllocation(context, 'allocation.renewed', held, { ...renewed, revision })
   return answer({ type: 'allocation', allocation, repeated: true })
 }
 
@@ -317,10 +317,9 @@ export function endAllocation(
   details = allocation.details,
   holdHours = networkOf(context, allocation).network.holdHours,
 ): Allocation {
-  const { network } = networkOf(context, allocation)
   const hours = isDhcpLease(allocation) ? 0 : holdHours
   const holdMs = hours > 0 ? Math.min(context.timeMs + hours * HOUR_MS, TIME_MS_MAX) : null
-  const usedMs = status === 'released' ? usedUntilMs(context, network, allocation) : null
+  const usedMs = status === 'released' ? usedUntilMs(context, allocation) : null
   const isUsed = usedMs !== null && usedMs > context.expiryCutoffMs
   const heldUntilMs = isUsed ? Math.max(usedMs, holdMs ?? 0) : holdMs
   return endClaim(context, allocation, { ...allocation, details, status, heldUntilMs })

@@ -24,36 +24,31 @@ export function isServed({ space }: CommandContext, network: Network, address: b
   return isInScope(network, address, id => space.ranges.get(id)?.range ?? null)
 }
 
-/** Until when a client may use the address of an allocation that is released without its knowing; null if none does. */
-export function usedUntilMs(
-  context: CommandContext,
-  network: Network,
-  claim: Allocation,
-): number | null {
+/** Until when a client may use the address, if the allocation ends without its knowing; null if there is no client. */
+export function usedUntilMs(context: CommandContext, claim: Allocation): number | null {
   if (isDhcpLease(claim)) return correctedExpiryMs(context, claim)
-  const scope = dhcpOf(network)
+  if (claim.kind !== 'address' || !claim.details?.mac) return null
   // A static address is promised without an entry in the log. In a range, the next client would get it at once.
-  if (scope === null || claim.kind !== 'address' || !claim.details?.mac) return null
-  if (!isServed(context, network, claim.first)) return null
+  const network = context.space.node(claim.networkId)?.network
+  const scope = network && dhcpOf(network)
+  if (!scope || !isServed(context, network, claim.first)) return null
+  const promisedMs = context.timeMs + leaseMsOf(scope)
   return claim.expiresMs === null
-    ? context.timeMs + leaseMsOf(scope)
-    : Math.min(context.timeMs + leaseMsOf(scope), correctedExpiryMs(context, claim))
+    ? promisedMs
+    : Math.min(promisedMs, correctedExpiryMs(context, claim))
 }
 
-/** The allocation with a new expiry. A lease becomes static by that, and does not end before its client's time. */
+/** The allocation with a new expiry, which is not before its client's time is over. A lease becomes static by that. */
 export function withExpiry(
   context: CommandContext,
   claim: Allocation,
-  expiresMs: number | null,
+  askedMs: number | null,
 ): Allocation {
+  const expiresMs = askedMs && Math.max(askedMs, usedUntilMs(context, claim) ?? askedMs)
   if (claim.details?.dhcp !== true) return { ...claim, expiresMs }
   const { dhcp: _, ...details } = claim.details
-  return {
-    ...withoutClient(claim),
-    tags: claim.tags.filter(tag => tag !== IMPORTED_TAG),
-    details,
-    expiresMs: expiresMs && Math.max(expiresMs, correctedExpiryMs(context, claim)),
-  }
+  const tags = claim.tags.filter(tag => tag !== IMPORTED_TAG)
+  return { ...withoutClient(claim), tags, details, expiresMs }
 }
 
 export function withoutClient(claim: Allocation): Allocation {

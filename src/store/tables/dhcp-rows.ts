@@ -6,8 +6,9 @@ import { ALLOCATION_COLUMNS, type AllocationRaw, allocationFromRaw } from './all
 /** The places of `shared` and `dhcp` in the column; see `detailsToRaw`. */
 const [SHARED, LEASE] = [`details ->> '$[6]'`, `details ->> '$[7]'`]
 const IN_NETWORK = 'INDEXED BY claims_by_address WHERE network_id = ?'
-const IMPORTED = `${IN_NETWORK} AND status = 0 AND tags <> '[]' AND ${LEASE} IS NULL AND ${SHARED} IS NULL
-  AND EXISTS (SELECT 1 FROM json_each(tags) WHERE value = '${IMPORTED_TAG}')`
+/** Inside a JSON string, a quote would follow a backslash. */
+const HAS_TAG = `(instr(tags, '["${IMPORTED_TAG}"') OR instr(tags, ',"${IMPORTED_TAG}"'))`
+const IMPORTED = `${IN_NETWORK} AND status = 0 AND ${HAS_TAG} AND ${LEASE} IS NULL AND ${SHARED} IS NULL`
 
 type Select<Parameters extends unknown[]> = Statement<Parameters, AllocationRaw>
 
