@@ -33,15 +33,17 @@ export const fieldsByEntryKind = {
     /** The pool whose number `vlan` is; unset if the network has only the number. */
     'vlan_pool',
     'holders',
+    /** Of its DHCP scope. */
+    'dhcp_settings',
   ],
   /** Extra data for a network that is a region: a 10.X.Y.0/24, where X identifies the country. */
   region: ['vrf', 'network', 'name', 'owner', 'status'],
-  /** With `outside`, it lies in no network, and an import makes none for it. */
-  address: ['vrf', 'network', 'address', ...allocationFields, 'outside', 'shared'],
+  /** With `outside`, it lies in no network, and an import makes none for it. With `dhcp`, it is a lease. */
+  address: ['vrf', 'network', 'address', ...allocationFields, 'outside', 'shared', 'dhcp'],
   /** A run: one allocation of several addresses. */
   range: [...range, ...allocationFields],
-  /** A part of a network from which single addresses are handed out. */
-  'named-range': [...range, 'name', 'description', 'tags', 'custom_fields', 'outside'],
+  /** A part of a network from which single addresses are handed out; with `dhcp`, by the network's scope. */
+  'named-range': [...range, 'name', 'description', 'tags', 'custom_fields', 'outside', 'dhcp'],
   /** A CIDR allocated as a whole, inside which networks may be created. */
   block: ['vrf', 'network', 'block', ...allocationFields],
   /** `owner` holds it and `description` is the reason. The fields after those are for the host that it will become. */
@@ -139,6 +141,8 @@ const columnOrder: readonly EntryField[] = [
   'tsig_key',
   'type',
   'data',
+  'dhcp',
+  'dhcp_settings',
 ]
 
 export function entryFieldText(entry: Entry, field: EntryField): string | null {

@@ -17,7 +17,7 @@ const examples: readonly Example[] = [
       'dhcp-host=aa:22:33:44:55:66,10.8.0.10,nas',
     ].join('\n'),
     [
-      'network 10.8.0.0/24',
+      'network 10.8.0.0/24 customFields=dhcp_lease_time:43200',
       'range 10.8.0.50-10.8.0.150 description=DHCP tags=status=dhcp',
       'address 10.8.0.60 hostname=fred mac=11:22:33:44:55:66 tags=status=reserved',
       'address 10.8.0.10 hostname=nas mac=aa:22:33:44:55:66 tags=status=reserved',

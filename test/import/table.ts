@@ -14,6 +14,7 @@ const emptyState: PlanningState = {
   hasModelVersion: true,
   hasAccessVersion: true,
   hasZoneVersion: true,
+  hasDhcpVersion: true,
   customFields: [],
   zones: () => [],
   zoneNetworks: () => [],

@@ -1,4 +1,5 @@
 // Exports addresses that have a MAC as static DHCP reservations.
+import { IMPORTED_TAG } from '../../ledger/index.js'
 import { addressesText, type Entry } from '../entry.js'
 import type { Format } from '../format.js'
 import { isDnsmasqName, isDnsName, withoutFinalDot } from '../host-names.js'
@@ -14,13 +15,21 @@ const UNUSABLE = ['0.0.0.0', '255.255.255.255']
 
 export const isV6 = (ip: string) => ip.includes(':')
 
+export const hasDhcpTag = ({ tags }: Entry) => [tags].flat().includes(IMPORTED_TAG)
+
+/** Whether it has a MAC, and is no lease of our server or of an imported one. */
+export function isStatic(entry: Entry): boolean {
+  const isImportedLease = entry.expires_at !== undefined && hasDhcpTag(entry)
+  return entry.mac !== undefined && !entry.dhcp && !isImportedLease
+}
+
 /** @returns a function for the entries of one file, in order */
 export function leaseChecker(server: Server, warnings: Warnings): (entry: Entry) => Checked {
   let network: Entry['network']
   /** A server gives a MAC one address in each network. */
   const ipByMac = new Map<string, string>()
   return entry => {
-    if (entry.mac === undefined) return {}
+    if (!isStatic(entry)) return {}
     const [ip, mac] = [addressesText(entry), String(entry.mac)]
     if (entry.entry === 'range') return { warning: warnings.add('run', ip) }
     if (isV6(ip) && !server.hasIpv6) return { warning: warnings.add('ipv4-only', ip) }

@@ -1,12 +1,10 @@
-// A kea-dhcp4 configuration: subnets with their routers, pools and reservations.
-import { formatAddress } from '../../ledger/index.js'
+// A kea-dhcp4 configuration: subnets with their options, pools and reservations.
+import { type CustomFields, formatAddress, scopeOfFields } from '../../ledger/index.js'
 import { addressesText, type Entry } from '../entry.js'
 import type { Format, Writer } from '../format.js'
 import type { Warnings } from '../warnings.js'
-import { iscServer, isV6, leaseChecker } from './dhcp.js'
+import { hasDhcpTag, iscServer, isStatic, isV6, leaseChecker } from './dhcp.js'
 
-/** The tag that an import gives to the run of a DHCP scope. */
-const SCOPE_TAG = 'status=dhcp'
 const SUBNET_ID_MAX = 2 ** 32 - 2
 
 export const kea: Format = {
@@ -46,10 +44,12 @@ class KeaWriter implements Writer {
   }
 
   #textOf(entry: Entry): string {
-    const isScope = entry.entry === 'range' && [entry.tags].flat().includes(SCOPE_TAG)
-    const isPool = isScope || entry.entry === 'named-range'
+    const [isRange, hasScope] = [entry.entry === 'named-range', entry.dhcp_settings !== undefined]
+    const isPool = hasScope
+      ? isRange && entry.dhcp
+      : isRange || (entry.entry === 'range' && hasDhcpTag(entry))
     const isNetwork = entry.entry === 'network'
-    if (!isPool && (isNetwork ? entry.gateway : entry.mac) === undefined) return ''
+    if (!isPool && !(isNetwork ? hasScope || entry.gateway : isStatic(entry))) return ''
     const subject = isNetwork ? String(entry.network) : addressesText(entry)
     const obstacle = obstacleOf(entry, subject)
     if (obstacle !== null) {
@@ -69,9 +69,9 @@ class KeaWriter implements Writer {
     return `${opening}${separator}\n    ${JSON.stringify(reservation)}`
   }
 
-  #openSubnet({ network, gateway }: Entry): string {
+  #openSubnet(entry: Entry): string {
     const closing = this.#closeSubnet(',\n')
-    const cidr = String(network)
+    const cidr = String(entry.network)
     this.#subnet = { cidr, pools: [], hasReservations: false }
     const [address, length] = cidr.split('/')
     const [first, size] = [numberOf(address), 2 ** (32 - Number(length))]
@@ -82,8 +82,10 @@ class KeaWriter implements Writer {
     let id = first + Math.floor(size / 2)
     while (this.#ids.has(id) || id < 1 || id > SUBNET_ID_MAX) id = (id % SUBNET_ID_MAX) + 1
     this.#ids.add(id)
-    const routers = `"option-data": [{"name": "routers", "data": "${gateway}"}], `
-    return `${closing}  {"id": ${id}, "subnet": "${cidr}", ${gateway === undefined ? '' : routers}"reservations": [`
+    const members = Object.entries(settingsOf(entry, this.warnings))
+      .filter(([, value]) => value !== undefined)
+      .map(([name, value]) => `"${name}": ${JSON.stringify(value)}, `)
+    return `${closing}  {"id": ${id}, "subnet": "${cidr}", ${members.join('')}"reservations": [`
   }
 
   #closeSubnet(separator: string): string {
@@ -91,6 +93,45 @@ class KeaWriter implements Writer {
     const pools = this.#subnet.pools.map(pool => `\n    {"pool": "${pool}"}`)
     return `\n  ]${pools.length === 0 ? '' : `, "pools": [${pools}\n  ]`}}${separator}`
   }
+}
+
+function settingsOf({ network, gateway, dhcp_settings: fields = {} }: Entry, warnings: Warnings) {
+  const scope = scopeOfFields(fields as CustomFields)
+  const { boot, routes = [], options = [] } = scope
+  const named = {
+    routers: gateway,
+    'domain-name-servers': scope.dnsServers?.join(', '),
+    'domain-name': scope.domain,
+    'ntp-servers': scope.ntpServers?.join(', '),
+    'domain-search': scope.search?.join(', '),
+  }
+  const allRoutes = gateway ? [...routes, { cidr: '0.0.0.0/0', via: String(gateway) }] : routes
+  const raw = routes.length === 0 ? options : [...options, { code: 121, hex: hexOf(allRoutes) }]
+  const data = [
+    ...Object.entries(named).flatMap(([name, data]) => (data ? [{ name, data }] : [])),
+    ...raw.map(({ code, hex }) => ({ code, 'csv-format': false, data: hex })),
+  ]
+  // Kea chooses between several files by client classes, which belong to no subnet.
+  const [file, ...others] = new Set(
+    [boot?.bios, boot?.uefi, boot?.arm64, boot?.ipxe].filter(Boolean),
+  )
+  for (const other of others) warnings.add('boot-file', String(network), String(other))
+  return {
+    'valid-lifetime': scope.leaseSeconds,
+    'match-client-id': scope.ignoreClientId ? false : undefined,
+    'next-server': boot?.server ?? undefined,
+    'boot-file-name': file,
+    'option-data': data.length === 0 ? undefined : data,
+  }
+}
+
+/** RFC 3442, as Kea before 2.6 has no text form for routes. */
+function hexOf(routes: readonly { readonly cidr: string; readonly via: string }[]): string {
+  const bytes = routes.flatMap(({ cidr, via }) => {
+    const [address = '', length] = cidr.split('/')
+    return [length, ...address.split('.', Math.ceil(Number(length) / 8)), ...via.split('.')]
+  })
+  return Buffer.from(bytes.map(Number)).toString('hex')
 }
 
 /** Why Kea has no subnet for the entry; null if it has one. */

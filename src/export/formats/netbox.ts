@@ -154,7 +154,15 @@ export const netboxAddresses = netboxFormat(
         const name = entryFieldText(entry, 'hostname')
         const isGood = name === null || DNS_NAME.test(name)
         if (!isGood) warn('bad-name', String(entry.address), name)
-        return [[address, 'active', vrfOf(entry), isGood ? name : null, ...textCells(entry)]]
+        return [
+          [
+            address,
+            entry.dhcp ? 'dhcp' : 'active',
+            vrfOf(entry),
+            isGood ? name : null,
+            ...textCells(entry),
+          ],
+        ]
       },
       flush,
     }

@@ -6,6 +6,8 @@ import { cidrOf, contains } from '../cidr-cell.js'
 import { readMac } from '../mac-cell.js'
 import { FileRefused } from '../refusal.js'
 import type { RowEmitter } from '../rows.js'
+import { DhcpSettings, heldBy } from './dhcp-settings.js'
+import { DhcpdSettings, isSetting } from './dhcpd-settings.js'
 import type { TextFormat } from './format.js'
 import {
   addDelegatedPrefix,
@@ -18,16 +20,25 @@ import {
   type Scope,
 } from './scopes.js'
 
-type Statement = {
+export type Statement = {
   /** The line number in the file. */
   readonly row: number
   /** The first is in lower case, as dhcpd's keywords may be in any. */
   readonly words: readonly string[]
   /** The statement's block; null if it ends with a semicolon. */
   readonly inside: readonly Statement[] | null
+  readonly endsInString?: boolean
+}
+/** What a block inherits: routers with the innermost first, and settings with the innermost last. */
+type Around = {
+  readonly routers: readonly string[]
+  readonly settings: readonly Statement[]
+  readonly reader: DhcpdSettings
 }
 
 const DEPTH_MAX = 32
+/** Each subnet reads all that it inherits, so their number is limited. */
+const SETTINGS_MAX = 500
 
 export const dhcpdConf: TextFormat = {
   kind: 'dhcpd-conf',
@@ -35,7 +46,12 @@ export const dhcpdConf: TextFormat = {
     /^(?:[^#\n]*[;{}])?[ \t]*(?:subnet6?\s+[\da-f.:/ ]+\s*(?:netmask\s+[\d.]+\s*)?|(?:shared-network|host)\s+(?:"[^"\n]*"|[^\s{]+)\s*)(?:#.*\s*)?\{/im.test(
       text,
     ),
-  read: (text, rows) => readConf(parse(text), null, [], rows),
+  read(text, rows) {
+    const [statements, reader] = [parse(text), new DhcpdSettings(new DhcpSettings(rows))]
+    readConf(statements, null, { routers: [], settings: [], reader }, rows)
+    reader.reportRest(statements)
+    reader.settings.finish()
+  },
 }
 
 export const dhcpdLeases: TextFormat = {
@@ -70,7 +86,16 @@ function readLease(ip: string, lease: Statement, rows: RowEmitter): void {
     mac: readMac(find(lease, 'hardware')?.words[2] ?? '').mac,
   }
   if (ip.includes('/')) addDelegatedPrefix(lease.row, ip, facts, rows)
-  else rows.lease(lease.row, { ip, ...facts })
+  else rows.lease(lease.row, { ip, ...facts, ...heldBy(clientIdOf(find(lease, 'uid')), facts) })
+}
+
+/** dhcpd writes it in hex, or as a string with octal escapes. */
+function clientIdOf(uid: Statement | null): string {
+  const text = uid?.words[1] ?? ''
+  if (!uid?.endsInString) return text
+  return Array.from(text.matchAll(/\\([0-7]{3})|\\?(.)/gs), ([, octal, plain = '']) =>
+    (octal ? Number.parseInt(octal, 8) : plain.charCodeAt(0)).toString(16),
+  ).join(':')
 }
 
 /** Parses `ends 2 2026/12/22 10:00:00` (UTC), `ends epoch 1790000000` or `ends never` (null). */
@@ -80,15 +105,15 @@ function leaseEndMs([, first = '', day = '', time = '']: readonly string[]): num
   return Number.isNaN(ms) ? null : ms
 }
 
-/** @param routers those of the enclosing blocks, innermost first */
 function readConf(
   statements: readonly Statement[],
   scope: Scope | null,
-  routers: readonly string[],
+  { routers, settings: outer, reader }: Around,
   rows: RowEmitter,
 ): void {
   const own = routerIn(statements, rows)
   const inherited = own === null ? routers : [own, ...routers]
+  const settings = [...outer, ...statements.filter(isSetting)].slice(-SETTINGS_MAX)
   if (scope !== null) scope.gateway ??= own
   for (const statement of statements) {
     const { row, words, inside } = statement
@@ -101,16 +126,18 @@ function readConf(
       // `subnet6 2001:db8::/64`, or `subnet 10.0.0.0 netmask 255.255.255.0`.
       const [address = '', mask = third] = first.split('/')
       const subnetScope: Scope = { row, address, mask, gateway: null, ...empty }
-      readConf(inside, subnetScope, [], rows)
+      readConf(inside, subnetScope, { routers: [], settings: [], reader }, rows)
       const cidr = cidrOf(`${address}/${mask}`) ?? ''
       subnetScope.gateway ??= inherited.find(ip => contains(cidr, ip)) ?? null
-      addScope(subnetScope, rows)
+      const all = word === 'subnet' ? [...settings, ...inside.filter(isSetting)] : []
+      addScope({ ...subnetScope, customFields: reader.fieldsOf(all) }, rows)
     } else if (word === 'range' || word === 'range6') {
       const ends = /^dynamic-bootp$/i.test(first) ? [second, third] : [first, second]
       // A pool of a shared network stands outside its subnets.
       if (scope === null) addDynamicRange(rangeOf(row, ends, null), rows)
       else scope.ranges.push(rangeOf(row, ends, scope))
-    } else if (inside !== null) readConf(inside, scope, inherited, rows)
+    } else if (inside !== null)
+      readConf(inside, scope, { routers: inherited, settings, reader }, rows)
   }
 }
 
@@ -188,6 +215,7 @@ function parse(text: string): Statement[] {
   let words: string[] = []
   let row = 1
   let statementRow = 1
+  let endsInString = false
   for (const [token] of text.matchAll(/"(?:\\.|[^"\\])*"|#[^\n]*|[{};]|\n|[^\s{};",#]+/g)) {
     if (token === '\n') row++
     else if (token === '{') {
@@ -198,12 +226,14 @@ function parse(text: string): Statement[] {
       if (openBlocks.length > DEPTH_MAX)
         throw new FileRefused('file-not-readable', `Row ${row}: too many brackets are open.`)
     } else if (token === ';' || token === '}') {
-      if (words.length > 0) openBlocks.at(-1)?.push({ row: statementRow, words, inside: null })
+      if (words.length > 0)
+        openBlocks.at(-1)?.push({ row: statementRow, words, inside: null, endsInString })
       if (token === '}' && openBlocks.length > 1) openBlocks.pop()
       words = []
     } else if (!token.startsWith('#')) {
       if (words.length === 0) statementRow = row
       const word = token.replace(/^"(.*)"$/s, '$1')
+      endsInString = word !== token
       if (words.length === 0) words.push(word.toLowerCase())
       else if (token.startsWith('/') || words.at(-1)?.endsWith('/')) words.push(words.pop() + word)
       else words.push(word)

@@ -2,10 +2,11 @@
 import { readAddress } from '../address-cell.js'
 import { excerptOf } from '../fitting.js'
 import { readMac } from '../mac-cell.js'
+import { heldBy } from './dhcp-settings.js'
 import { firstLines, numberedLines, type TextFormat } from './format.js'
 
 /** The expiry is in seconds since 1970; 0 means never. */
-const LEASE = /^(0|\d{9,11}) (\S+) ([0-9a-f.:]{3,45}) (\S+) \S+$/i
+const LEASE = /^(0|\d{9,11}) (\S+) ([0-9a-f.:]{3,45}) (\S+) (\S+)$/i
 /** The `duid` line holds the server's own DHCPv6 id, not a lease. */
 const isEntry = (line: string) => line !== '' && !line.startsWith('duid ')
 
@@ -15,15 +16,16 @@ export const dnsmasqLeases: TextFormat = {
   read(text, rows) {
     for (const [row, line] of numberedLines(text)) {
       if (!isEntry(line)) continue
-      const [, seconds, mac = '', address = '', name = '*'] = LEASE.exec(line) ?? []
+      const [, seconds, hardware = '', address = '', name = '*', id = ''] = LEASE.exec(line) ?? []
       const ip = readAddress(address)
+      const facts = { mac: readMac(hardware).mac, expiresMs: Number(seconds) * 1000 || null }
       if (ip === null) rows.refuse(row, 'address', excerptOf(line), 'the line is not a lease')
       else
         rows.lease(row, {
           ip,
-          expiresMs: Number(seconds) * 1000 || null,
           hostname: name === '*' ? null : name,
-          mac: readMac(mac).mac,
+          ...facts,
+          ...heldBy(id, facts),
         })
     }
   },

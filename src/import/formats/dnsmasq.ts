@@ -3,7 +3,8 @@ import { readAddress, readMask } from '../address-cell.js'
 import { cidrOf, contains } from '../cidr-cell.js'
 import { excerptOf } from '../fitting.js'
 import { readMac } from '../mac-cell.js'
-import type { RowEmitter } from '../rows.js'
+import type { Fields, RowEmitter } from '../rows.js'
+import { DhcpSettings, type Setting } from './dhcp-settings.js'
 import { firstLines, numberedLines, type TextFormat } from './format.js'
 import { addDynamicRange, addReservation } from './scopes.js'
 import { addNames, addressOfReverseName, type NameRecord } from './zone-file.js'
@@ -25,14 +26,18 @@ export const dnsmasqConf: TextFormat = {
   read(text, rows) {
     const options = [...numberedLines(text)].map(([row, line]) => optionOf(row, line))
     const gateways = options.flatMap(gatewayOf).slice(0, GATEWAYS_MAX)
+    const settings = new DhcpSettings(rows)
+    const common = options.flatMap(settingsOf).slice(0, GATEWAYS_MAX)
+    const fieldsOf = (range: Option) => settings.fieldsOf([...common, ...leaseTimeOf(range)])
     for (const option of options) {
       const { row, name, values } = option
-      if (name === 'dhcp-range') readRange(option, gateways, rows)
+      if (name === 'dhcp-range') readRange(option, gateways, fieldsOf, rows)
       else if (name === 'dhcp-host') readHost(row, values, rows)
       else if (/^(?:conf-(?:file|dir)|dhcp-hosts(?:file|dir)|addn-hosts)$/.test(name))
         rows.noteInclude(row, values[0] ?? '')
     }
     addNames(options.flatMap(namesOf), rows)
+    settings.finish()
   },
 }
 
@@ -84,8 +89,36 @@ function gatewayOf({ name, values }: Option): string[] {
   return ip === null ? [] : [ip]
 }
 
+/** What depends on a tag is named with it, and so is reported. */
+function settingsOf(option: Option): Setting[] {
+  const { name, values } = option
+  const [first = '', ...others] = values.map(value => value.replaceAll('"', ''))
+  if (name === 'domain' && others.length === 0) return [{ name: 'domain-name', values: [first] }]
+  if (!/^dhcp-(?:option(?:-force)?|boot)$/.test(name) || gatewayOf(option).length > 0) return []
+  if (name !== 'dhcp-boot' && /^(?:option:|\d+$)/.test(first))
+    return [{ name: first.replace('option:', ''), values: others }]
+  if (name !== 'dhcp-boot' || /^(?:tag|net):/.test(first))
+    return [{ name: `${name}=${first},${others[0]}`, values: [] }]
+  const server = values.slice(1).filter(isAddress)
+  const file = { name: 'filename', values: [first] }
+  return server.length === 0 ? [file] : [file, { name: 'next-server', values: server }]
+}
+
+function leaseTimeOf({ values }: Option): Setting[] {
+  const [, count, unit = ''] = /^(\d+)([smhdw]?)$/i.exec(values.at(-1) ?? '') ?? []
+  const seconds =
+    Number(count) * ({ m: 60, h: 3600, d: 86_400, w: 604_800 }[unit.toLowerCase()] ?? 1)
+  return count === undefined ? [] : [{ name: 'lease-time', values: [String(seconds)] }]
+}
+
 /** `[tags,]start[,end or mode][,mask[,broadcast]][,lease time]`; without a mask, the network is unknown. */
-function readRange({ row, values }: Option, gateways: readonly string[], rows: RowEmitter): void {
+function readRange(
+  range: Option,
+  gateways: readonly string[],
+  fieldsOf: (range: Option) => Fields,
+  rows: RowEmitter,
+): void {
+  const { row, values } = range
   const [first = '', ...others] = values.slice(
     // Skip the leading tags: start at the first value that looks like an IPv4 or IPv6 address.
     values.findIndex(value => /^[\d.]{7}|^[0-9a-f]{0,4}:[0-9a-f]{0,4}(?::|$)/i.test(value)),
@@ -100,7 +133,11 @@ function readRange({ row, values }: Option, gateways: readonly string[], rows: R
   )
   const cidr = cidrOf(`${first}/${mask ?? (isIpv6 ? 64 : '')}`)
   if (cidr !== null)
-    rows.network(row, { cidr, gateway: gateways.find(ip => contains(cidr, ip)) ?? null })
+    rows.network(row, {
+      cidr,
+      gateway: gateways.find(ip => contains(cidr, ip)) ?? null,
+      customFields: isIpv6 ? {} : fieldsOf(range),
+    })
   const [last = ''] = others
   if (!/^(?:static|proxy|ra-\w+|slaac|off-link)$/.test(last) && (!isIpv6 || last.includes(':')))
     addDynamicRange({ row, first, last }, rows)

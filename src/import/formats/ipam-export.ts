@@ -5,37 +5,38 @@ import {
   addressBits,
   checkHolder,
   HOLDERS_MAX,
+  IMPORTED_TAG,
+  isLeaseHolder,
   isOldVlanLink,
-  type NumberKind,
-  numberKinds,
   strategies,
 } from '../../ledger/index.js'
 import { isFailure, parseAsdot } from '../../lib/index.js'
-import { readAddress } from '../address-cell.js'
 import { mayLackZero } from '../asn-cell.js'
-import { cidrOf } from '../cidr-cell.js'
-import { readDateCell } from '../date-cell.js'
 import { excerptOf } from '../fitting.js'
 import { addressFrom } from '../plan/merge-fields.js'
-import {
-  type Fields,
-  type Held,
-  type Item,
-  type RowEmitter,
-  type RowType,
-  rowTypes,
-} from '../rows.js'
+import { type Held, type Item, type RowEmitter, type RowType, rowTypes } from '../rows.js'
 import type { Cell, Sheet, SheetRow } from '../sheet.js'
 import type { TableFormat, TextFormat } from './format.js'
+import {
+  addressIn,
+  cidrIn,
+  expiryIn,
+  type FieldGetter,
+  fieldsIn,
+  flagIn,
+  InvalidValue,
+  kindIn,
+  listIn,
+  numberIn,
+  throwInvalid,
+} from './ipam-export-values.js'
 import { parseJson } from './json-values.js'
-
-/** Reads a field of one record. @returns null if it is empty */
-type FieldGetter = (field: string) => string | null
 
 /** How far to search for the header. People edit exports: they add titles, move columns and capitalize headers. */
 const TITLE_ROWS_MAX = 20
 const ENTRY_KIND =
   /^(vrf|network|address|range|named-range|block|region|reservation|pool|number|zone|record)$/
+const NOT_SERVED = 'An import does not switch DHCP on: use ipam dhcp set NETWORK --take-over.'
 
 export function isOwnTable(lines: readonly SheetRow[]): boolean {
   return headerIndex(lines) >= 0
@@ -117,6 +118,7 @@ function readEntry(row: number, get: FieldGetter, rows: RowEmitter): void {
   const entry = normalizedName(get('entry'))
   if (entry === '') return
   rows.isExact = true
+  if (get('dhcp_settings') !== null && !rows.notes.includes(NOT_SERVED)) rows.note(NOT_SERVED)
   try {
     const item = itemOf(entry, get('kind') === 'asn' ? withPlainAsns(get) : get)
     const expiryMs = 'expiresMs' in item ? (item.expiresMs ?? null) : null
@@ -134,9 +136,6 @@ function readEntry(row: number, get: FieldGetter, rows: RowEmitter): void {
     )
   }
 }
-
-/** An invalid value, which means the file was edited after the export. */
-class InvalidValue extends Error {}
 
 /** Exports have plain AS numbers, but whoever edits one may type `1.10`. */
 function withPlainAsns(get: FieldGetter): FieldGetter {
@@ -168,8 +167,9 @@ function itemOf(entry: string, get: FieldGetter): Item | SkippedEntry {
   const common = () => ({
     vrf,
     description,
-    tags: listIn(get('tags'), 'tags'),
-    customFields: fieldsIn(get('custom_fields')),
+    // Leases, scopes and their settings arrive as from any other server: ready for a take-over, and not served.
+    tags: tagsIn(get),
+    customFields: { ...fieldsIn(get('custom_fields')), ...fieldsIn(get('dhcp_settings')) },
   })
   switch (entry) {
     case 'vrf':
@@ -198,7 +198,7 @@ function itemOf(entry: string, get: FieldGetter): Item | SkippedEntry {
         vlanId: null,
         ...common(),
         ...allocationFieldsIn(get),
-        ...holdersIn(get, flagIn(get, 'shared')),
+        ...(hasGuessedKey(get) ? {} : holdersIn(get, flagIn(get, 'shared'))),
         ...(flagIn(get, 'outside') && { outside: true }),
       }
     case 'named-range':
@@ -270,6 +270,17 @@ function itemOf(entry: string, get: FieldGetter): Item | SkippedEntry {
   }
 }
 
+function tagsIn(get: FieldGetter): readonly string[] {
+  const tags = listIn(get('tags'), 'tags')
+  if (!flagIn(get, 'dhcp')) return tags
+  return [...tags.filter(tag => !tag.startsWith('status=')), IMPORTED_TAG]
+}
+
+/** A lease that is still tagged knows only its MAC, from which a take-over makes its holder again. */
+function hasGuessedKey(get: FieldGetter): boolean {
+  return flagIn(get, 'dhcp') && listIn(get('tags'), 'tags').includes(IMPORTED_TAG)
+}
+
 function detailsIn(get: FieldGetter) {
   const [tags, customFields] = [listIn(get('tags'), 'tags'), fieldsIn(get('custom_fields'))]
   return { title: get('title'), tags, customFields }
@@ -290,7 +301,10 @@ function allocationFieldsIn(get: FieldGetter) {
 
 function holdersIn(get: FieldGetter, isShared = false): Held {
   const holders = [...new Set(listIn(get('holders'), 'holders'))]
-  const invalid = holders.find(name => checkHolder(name) !== null)
+  const isAddress = normalizedName(get('entry')) === 'address'
+  const invalid = holders.find(
+    name => checkHolder(name) !== null && !(isAddress && isLeaseHolder(name)),
+  )
   if (invalid !== undefined) throwInvalid(invalid, 'a valid name of a holder')
   if (holders.length > (isShared ? HOLDERS_MAX : 1))
     throw new InvalidValue(`only a shared address has several holders, and at most ${HOLDERS_MAX}`)
@@ -330,64 +344,4 @@ function ipPoolIn(get: FieldGetter): Item {
   const strategy = strategies.names.find(name => name === text) ?? throwInvalid(text, 'a strategy')
   const [vrf, name, description] = [get('vrf'), get('pool') ?? '', get('description')]
   return { type: 'ip-pool', vrf, network: cidrIn(get), name, strategy, description }
-}
-
-function cidrIn(get: FieldGetter, field = 'network'): string {
-  const text = get(field) ?? ''
-  return cidrOf(text) ?? throwInvalid(text, 'a network')
-}
-
-function addressIn(text: string | null): string {
-  return readAddress(text ?? '') ?? throwInvalid(text ?? '', 'an address')
-}
-
-function expiryIn(get: FieldGetter): number | null {
-  const text = get('expires_at')
-  const moment = text === null ? { ms: null } : readDateCell(text, null)
-  return 'ms' in moment ? moment.ms : throwInvalid(text ?? '', 'a date or time')
-}
-
-function numberIn(get: FieldGetter, field: string): number | null {
-  const text = get(field)
-  if (text === null) return null
-  return /^\d{1,10}$/.test(text) ? Number(text) : throwInvalid(text, `a whole number for ${field}`)
-}
-
-function flagIn(get: FieldGetter, field: string): boolean {
-  const text = get(field) ?? 'false'
-  if (!/^(?:true|false)$/i.test(text)) throwInvalid(text, `true or false for ${field}`)
-  return text.toLowerCase() === 'true'
-}
-
-function kindIn(get: FieldGetter): NumberKind {
-  const text = get('kind')
-  return (
-    numberKinds.names.find(kind => kind === text) ?? throwInvalid(text ?? '', 'a kind of number')
-  )
-}
-
-function listIn(text: string | null, what: string): readonly string[] {
-  if (text === null) return []
-  if (!text.startsWith('[')) return text.split(/,\s*/)
-  const list = jsonIn(text) as unknown[]
-  return list.every(one => typeof one === 'string') ? list : throwInvalid(text, `a list of ${what}`)
-}
-
-function fieldsIn(text: string | null): Fields {
-  if (text === null) return {}
-  const fields = text.trimStart().startsWith('{') ? (jsonIn(text) as Fields) : null
-  const isFlat = fields !== null && Object.values(fields).every(value => typeof value !== 'object')
-  return isFlat ? fields : throwInvalid(text, 'a JSON object of strings, numbers and booleans')
-}
-
-function jsonIn(text: string): unknown {
-  try {
-    return JSON.parse(text)
-  } catch {
-    return throwInvalid(text, 'JSON')
-  }
-}
-
-function throwInvalid(text: string, expected: string): never {
-  throw new InvalidValue(`'${excerptOf(text)}' is not ${expected}`)
 }

@@ -3,6 +3,7 @@ import { readAddress } from '../address-cell.js'
 import { excerptOf } from '../fitting.js'
 import { readMac } from '../mac-cell.js'
 import type { RowEmitter } from '../rows.js'
+import { DhcpSettings, type Setting } from './dhcp-settings.js'
 import type { TextFormat } from './format.js'
 import { readLists } from './json.js'
 import { type JsonObject, objectsIn, parseJson, stringIn, stringsIn } from './json-values.js'
@@ -26,6 +27,10 @@ const LISTS = ['arguments', 'Dhcp4', 'Dhcp6', 'subnet4', 'subnet6', 'shared-netw
 /** Kea's `<?include "file"?>`, which may replace an object member, an array element or a value. */
 const INCLUDE = /(:\s*)?<\?include\s+"([^"\n]*)"\s*\?>\s*(,)?/g
 
+/** The members that decide what a client gets. The others are about the server itself. */
+const SETTING =
+  /^(?:valid-lifetime|match-client-id|next-server|boot-file-name|server-hostname|(?:require-)?client-class(?:es)?|client-id|circuit-id|flex-id|duid)$/
+
 export const keaConfig: TextFormat = {
   kind: 'kea-config',
   // The answer to `lease4-get-all` has `hw-address` too.
@@ -44,7 +49,9 @@ export const keaConfig: TextFormat = {
       return part.startsWith('"') ? `{${part}}` : part.startsWith('[') ? part : `[${part}]`
     }
     const document = parseJson(text, enclosed)
-    new KeaReader(rows).read(document, [])
+    const settings = new DhcpSettings(rows)
+    new KeaReader(rows, settings).read(document, [])
+    settings.finish()
     if (rows.count > 0 || rows.notes.length > 0) return
     if (!SERVER.test(text)) readLists(document, rows)
     else rows.notes.push('The configuration has no subnets.')
@@ -55,7 +62,10 @@ class KeaReader {
   /** The row number for the import's report. JSON has no rows, so subnets, pools and reservations are numbered. */
   #row = 0
 
-  constructor(readonly rows: RowEmitter) {}
+  constructor(
+    readonly rows: RowEmitter,
+    readonly settings: DhcpSettings,
+  ) {}
 
   /** @param parents the shared network and the server around the value, innermost first */
   read(value: unknown, parents: readonly JsonObject[]): void {
@@ -74,9 +84,14 @@ class KeaReader {
   }
 
   #rangesOf(pools: unknown, subnet: string | null): RawRange[] {
+    if (subnet?.includes('.')) for (const pool of objectsIn(pools)) this.#leaveOut(pool, 'pool')
     return stringsIn(objectsIn(pools).map(({ pool }) => pool)).map(pool =>
       endsOfPool(++this.#row, pool, subnet ?? pool),
     )
+  }
+
+  #leaveOut(object: JsonObject, place: string): void {
+    for (const { name } of settingsIn(object)) this.settings.leaveOut(`${name} in a ${place}`)
   }
 
   #readSubnet(subnet: JsonObject, parents: readonly JsonObject[]): void {
@@ -84,6 +99,7 @@ class KeaReader {
     const [address = '', mask = ''] = (stringIn(subnet.subnet) ?? '').split('/')
     const ranges = this.#rangesOf(subnet.pools, `${address}/${mask}`)
     const router = [subnet, ...parents].map(routerOf).find(Boolean) ?? null
+    const levels = address.includes(':') ? [] : [subnet, ...parents].reverse()
     addScope(
       {
         ...{ row, address, mask, ranges, exclusions: [] },
@@ -91,6 +107,7 @@ class KeaReader {
         comment: commentOf(subnet) ?? '',
         gateway: this.#gatewayOf(router, `${address}/${mask}`),
         reservations: this.#reservationsOf(subnet.reservations),
+        customFields: this.settings.fieldsOf(levels.flatMap(settingsIn)),
       },
       this.rows,
     )
@@ -120,6 +137,7 @@ class KeaReader {
       const addresses = stringsIn(host['ip-address'] ?? host['ip-addresses']).filter(
         ip => ip !== '0.0.0.0',
       )
+      if ('ip-address' in host) this.#leaveOut(host, 'reservation')
       const prefixes = stringsIn(host.prefixes)
       for (const prefix of prefixes)
         addNetwork(row, prefix, { description: hostname, tags: ['status=reserved'] }, this.rows)
@@ -128,6 +146,19 @@ class KeaReader {
       return addresses.map(ip => ({ row, ip, mac, hostname, description: commentOf(host) }))
     })
   }
+}
+
+/** Without the routers, and without what `config-get` writes for an unset member. */
+function settingsIn(object: JsonObject): Setting[] {
+  const members = Object.entries(object).filter(([name]) => SETTING.test(name))
+  const options = objectsIn(object['option-data']).map(({ name, code, data }) => [
+    name ?? code,
+    data,
+  ])
+  return [...members, ...options]
+    .map(([name, data]) => ({ name: String(name), text: String(data ?? '') }))
+    .filter(({ name, text }) => !/^(?:routers|3)$/.test(name) && !/^(?:0\.0\.0\.0)?$/.test(text))
+    .map(({ name, text }) => ({ name, values: text.split(',').map(value => value.trim()) }))
 }
 
 /** The first address of the `routers` option, as written. */

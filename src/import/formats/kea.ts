@@ -4,6 +4,7 @@ import { normalizeHeader } from '../header-words.js'
 import { readMac } from '../mac-cell.js'
 import { type SheetRow, textOf } from '../sheet.js'
 import { isTotal, normalizeWord } from '../words.js'
+import { heldBy } from './dhcp-settings.js'
 import { findHeaderRow, type TableFormat } from './format.js'
 import { addDelegatedPrefix } from './scopes.js'
 
@@ -36,6 +37,7 @@ export const keaLeases: TableFormat = {
       const expiresMs =
         field('validlifetime') === INFINITE_LIFETIME ? null : Number(field('expire')) * 1000
       const facts = { expiresMs, hostname: field('hostname').replace(/\.$/, '') || null }
+      const { mac } = readMac(field('hwaddr'))
       if (ip === null) rows.refuse(row, 'address', text, 'it is not an address')
       else if (field('validlifetime') === '0')
         rows.leaveOut(row, 'address', ip, 'its lease was released')
@@ -43,7 +45,7 @@ export const keaLeases: TableFormat = {
         rows.leaveOut(row, 'address', ip, 'it was declined, or its lease has expired')
       else if (DELEGATED_TYPE.test(field('leasetype')))
         addDelegatedPrefix(row, `${ip}/${field('prefixlen')}`, facts, rows)
-      else rows.lease(row, { ip, ...facts, mac: readMac(field('hwaddr')).mac })
+      else rows.lease(row, { ip, ...facts, mac, ...heldBy(field('clientid'), { mac, expiresMs }) })
     }
   },
 }

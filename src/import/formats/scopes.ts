@@ -12,7 +12,7 @@ import { isFailure } from '../../lib/index.js'
 import { readAddress } from '../address-cell.js'
 import { cidrOf } from '../cidr-cell.js'
 import { excerptOf } from '../fitting.js'
-import type { NetworkItem, RangeItem, RowEmitter } from '../rows.js'
+import type { Fields, NetworkItem, RangeItem, RowEmitter } from '../rows.js'
 
 /** A range's first and last address as written in the file, not yet validated. */
 export type RawRange = { readonly row: number; readonly first: string; readonly last: string }
@@ -33,6 +33,8 @@ export type Scope = {
   readonly exclusions: RawRange[]
   readonly reservations: Reservation[]
   gateway: string | null
+  /** From `DhcpSettings`. */
+  readonly customFields?: Fields
 }
 
 type ParsedRange = { readonly family: Family; readonly first: bigint; readonly last: bigint }
@@ -40,7 +42,7 @@ type ParsedRange = { readonly family: Family; readonly first: bigint; readonly l
 export const DELEGATION = 'DHCPv6 prefix delegation'
 
 export function addScope(scope: Scope, rows: RowEmitter): void {
-  const { row, name, comment, gateway } = scope
+  const { row, name, comment, gateway, customFields = {} } = scope
   const cidr = cidrOf(`${scope.address}/${scope.mask}`)
   if (cidr === null) {
     rows.refuse(row, 'network', `${scope.address}/${scope.mask}`, 'it is not a network')
@@ -50,6 +52,7 @@ export function addScope(scope: Scope, rows: RowEmitter): void {
     cidr,
     description: [name, comment].filter(Boolean).join('\n') || null,
     gateway,
+    customFields,
   })
   for (const reservation of scope.reservations) addReservation(reservation, rows)
   const reserved = scope.reservations.map(({ row, ip }) => ({ row, first: ip, last: ip }))

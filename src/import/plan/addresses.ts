@@ -11,6 +11,8 @@ import {
   formatCidr,
   type HostCidr,
   holdersOf,
+  IMPORTED_TAG,
+  isImportedLease,
   isSingleAddress,
   networkRange,
   rangeContains,
@@ -22,6 +24,7 @@ import type { PackedRows } from '../packed-rows.js'
 import { tooLarge } from '../refusal.js'
 import type { AddressItem, ItemRow, RangeItem, ReservationItem } from '../rows.js'
 import { AddressIndex, ascending } from './address-index.js'
+import { forFixedAddress, isScopeItem, leaseVerdict } from './dhcp.js'
 import { type HolderPlanner, withStoredHolders } from './holders.js'
 import {
   firstAddressOf,
@@ -111,10 +114,35 @@ export class AddressPlanner {
       this.implied.addVlan(vrf, network, item.vlanId)
     const seenAt = this.#index.add(vrf, address, at)
     if (seenAt !== at) return verdictForDuplicate(this.rows.at(seenAt) as ItemRow, wanted)
-    const verdict = this.#planAddress(vrf, item, address, network)
-    return item.type === 'address'
-      ? this.holders.inNetwork(verdict, wanted.row, item, vrf, network?.cidr)
-      : verdict
+    if (item.type !== 'address') return this.#planAddress(vrf, item, address, network)
+    const range = { first: address.value, last: address.value }
+    const verdict =
+      this.#planUsedScope(wanted.row, vrf, item, range, network) ??
+      this.#planAddress(vrf, item, address, network)
+    // A lease that replaces another may have its holder.
+    const there = item.holders && this.networks.holderAt(vrf, address.family, range, network)
+    return there?.kind === 'allocation' &&
+      isDeepStrictEqual(holdersOf(there.allocation), item.holders)
+      ? verdict
+      : this.holders.inNetwork(verdict, wanted.row, item, vrf, network?.cidr)
+  }
+
+  /** A DHCP scope that has leases already, or had some, is a named range. @returns null for any other row */
+  #planUsedScope(
+    row: number,
+    vrf: string,
+    item: AddressItem | RangeItem,
+    range: AddressRange,
+    network: EnclosingNetwork | null,
+  ): Verdict | null {
+    if (network === null || !('known' in network) || !isScopeItem(item)) return null
+    const [named] = this.state.ranges(network.known, range)
+    const [holder] = this.state.holders(network.known, range, 1)
+    if (named?.tags.includes(IMPORTED_TAG) && rangeContains(named, range)) return unchangedVerdict()
+    if (holder?.kind !== 'allocation' || !isImportedLease(holder.allocation)) return null
+    const [first, last] = 'ip' in item ? [item.ip, item.ip] : [item.first, item.last]
+    const asRange = { ...item, type: 'named-range', name: null, first, last } as const
+    return this.#namedRanges.plan(row, vrf, asRange, network)
   }
 
   #withoutNetwork(vrf: string, item: Item, first: Address): Verdict {
@@ -169,9 +197,12 @@ export class AddressPlanner {
     const { allocation } = holder
     if (item.type === 'reservation')
       return leftOut(`it is in use here ${nameOf(allocation)}`.trim())
+    const asLease = this.state.hasDhcpVersion ? leaseVerdict(vrf, item, allocation) : null
+    if (asLease !== null) return withRequiredFields(this.state, asLease)
     if (allocation.first !== allocation.last) return refused(`it lies in ${rangeText(allocation)}`)
-    const merged = verdictForExisting(allocation, item, this.mergeMode)
-    const verdict = withStoredHolders(merged, item, holdersOf(allocation))
+    const details = forFixedAddress(item, allocation)
+    const merged = verdictForExisting(allocation, details, this.mergeMode)
+    const verdict = withStoredHolders(merged, details, holdersOf(allocation))
     return withRequiredFields(this.state, verdict, allocation.details?.customFields)
   }
 
@@ -278,6 +309,8 @@ export class AddressPlanner {
     const overlappingRow = ranges.take({ ...range, row })
     if (overlappingRow !== null)
       return refused(`some of it is in the range of row ${overlappingRow}`)
+    const asScope = this.#planUsedScope(row, vrf, item, range, network)
+    if (asScope !== null) return asScope
     const holder = this.networks.holderAt(vrf, first.family, range, network)
     return holder === undefined
       ? this.holders.inNetwork(this.#add(claimStep(vrf, item)), row, item, vrf, network.cidr)

@@ -1,6 +1,8 @@
 // Plans named ranges. They occupy nothing, so only networks and other named ranges can be in their way.
 import {
+  dhcpOf,
   formatCidr,
+  IMPORTED_TAG,
   networkRange,
   RANGES_MAX,
   rangeContains,
@@ -42,7 +44,9 @@ export class NamedRangePlanner {
     const around = state.holdingNetwork(vrf, from)
     const [known] = around === null ? [] : state.ranges(around, range)
     if (known?.first === range.first && known.last === range.last) {
-      const { set, changes, kept } = compareRange(known, item, this.mergeMode)
+      const isServed = around !== null && dhcpOf(around)?.rangeIds.includes(known.id)
+      const tags = item.tags.filter(tag => !isServed || tag !== IMPORTED_TAG)
+      const { set, changes, kept } = compareRange(known, { ...item, tags }, this.mergeMode)
       if (set === null)
         return kept.length === 0
           ? unchangedVerdict()

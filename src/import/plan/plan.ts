@@ -4,6 +4,7 @@ import { DEFAULT_VRF_NAME, holdersOf } from '../../ledger/index.js'
 import type { PackedRows } from '../packed-rows.js'
 import { emptyNetwork, type Item, type ItemRow, type NetworkItem } from '../rows.js'
 import { AddressPlanner } from './addresses.js'
+import { withoutServedSettings } from './dhcp.js'
 import { HolderPlanner, withStoredHolders } from './holders.js'
 import { ImpliedNetworks, type PlacedItem } from './implied-networks.js'
 import { addressFrom, compareNetwork, differingFields, joinNetworks } from './merge-fields.js'
@@ -253,8 +254,9 @@ class Planner {
     const { existing: mergeMode } = this.options
     // `kept` describes the fields that differ from the file but are not overwritten.
     const vlanPools = { stored: this.state.vlanPoolOf(known), imported: link.vlan?.pool ?? null }
-    const difference = compareNetwork(known, { ...item, gateway }, mergeMode, vlanPools)
-    const { changes, kept } = difference
+    const unserved = withoutServedSettings({ ...item, gateway }, known)
+    const difference = compareNetwork(known, unserved.item, mergeMode, vlanPools)
+    const [changes, kept] = [difference.changes, [...difference.kept, ...unserved.kept]]
     if (difference.set !== null) {
       const { vlanPool, ...set } = difference.set
       const target = { id: known.id, ifRevision: null }

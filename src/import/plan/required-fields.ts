@@ -1,13 +1,13 @@
 // Applies the ledger's rule for required custom fields to the preview: a row that sets none of the user's fields is
 // accepted with a warning, and any other is refused if one is missing.
-import { type CustomFields, missingRequiredFields } from '../../ledger/index.js'
+import { type CustomFields, isDhcpField, missingRequiredFields } from '../../ledger/index.js'
 import { builtInFields } from '../../lib/index.js'
 import type { PlanningState } from './types.js'
 import { refused, type Verdict } from './verdict.js'
 
 /** The verdict with its warning, or a refusal. @param old the fields of what the step changes */
 export function withRequiredFields(
-  { customFields: definitions, hasModelVersion }: PlanningState,
+  { customFields: definitions, hasModelVersion, hasDhcpVersion }: PlanningState,
   verdict: Verdict,
   old: CustomFields = {},
 ): Verdict {
@@ -22,7 +22,7 @@ export function withRequiredFields(
   if (missing.length === 0) return verdict
   const lack = `the required ${missing.length === 1 ? 'field' : 'fields'} ${missing.join(', ')}`
   const isUsers = (name: string) =>
-    !builtInFields.has(name) ||
+    !(builtInFields.has(name) || (hasDhcpVersion && isDhcpField(name))) ||
     definitions.some(one => one.fieldName === name && one.entityType === role)
   const isChecked = hasModelVersion ? Object.keys(set).some(isUsers) : written.set !== undefined
   if (isChecked) return refused(`it lacks ${lack}`)

@@ -35,7 +35,7 @@ export function blockStep(vrf: string, item: BlockItem, parent: Cidr): Step {
 export function claimStep(
   vrf: string,
   item: AddressItem | RangeItem,
-  where: Pick<ClaimStep, 'outside' | 'atGateway'> = {},
+  where: Pick<ClaimStep, 'outside' | 'atGateway' | 'isLease'> = {},
 ): Step {
   const place = item.type === 'range' ? { first: item.first, last: item.last } : { ip: item.ip }
   const inside = item.type === 'address' && item.natInside

@@ -78,6 +78,7 @@ export interface PlanningState {
   /** Whether every node can apply steps that create tags. */
   readonly hasAccessVersion: boolean
   readonly hasZoneVersion: boolean
+  readonly hasDhcpVersion: boolean
   readonly customFields: readonly CustomField[]
   /** Those that the caller sees. */
   zones(): readonly Zone[]

@@ -1,5 +1,11 @@
 // An import's steps, one per row that changes something, and the records needed to undo them.
-import { ACCESS_VERSION, HOLDER_VERSION, MODEL_VERSION, ZONE_VERSION } from '../command-versions.js'
+import {
+  ACCESS_VERSION,
+  DHCP_VERSION,
+  HOLDER_VERSION,
+  MODEL_VERSION,
+  ZONE_VERSION,
+} from '../command-versions.js'
 import type { Command, CreateAllocationCommand, UpdateAllocationCommand } from '../commands.js'
 import type { Refusal } from '../outcomes.js'
 import type { ReservationChanges } from '../reservations/commands.js'
@@ -18,6 +24,8 @@ export type ClaimStep = Pick<CreateAllocationCommand, 'type' | 'place' | 'facts'
   readonly outside?: true
   /** The address is its network's gateway. */
   readonly atGateway?: true
+  /** It takes its address out of an imported DHCP scope, or from an imported lease. */
+  readonly isLease?: true
   /** The inside address of a NAT mapping, which an earlier step may have made. If it is not there, there is none. */
   readonly natInside?: { readonly vrf: string; readonly ip: string }
 }
@@ -65,6 +73,7 @@ export type ImportCommand =
 export function importStepVersion(step: ImportCommand): number {
   if (step.type === 'zone.create' || step.type === 'zone.update' || step.type === 'record.create')
     return ZONE_VERSION
+  if ('isLease' in step) return DHCP_VERSION
   if (step.type === 'tag.create' || ('natInside' in step && step.natInside !== undefined))
     return ACCESS_VERSION
   if (needsHolderVersion(step)) return HOLDER_VERSION

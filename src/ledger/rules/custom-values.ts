@@ -3,8 +3,9 @@
 import { builtInFields } from '../../lib/index.js'
 import type { CustomField, FieldEntity } from '../catalogue/entities.js'
 import { compilePattern } from '../catalogue/pattern.js'
-import { MODEL_VERSION } from '../command-versions.js'
+import { DHCP_VERSION, MODEL_VERSION } from '../command-versions.js'
 import type { CustomFieldChanges, CustomFields } from '../entities.js'
+import { isDhcpField } from '../imports/dhcp-fields.js'
 import { checkLine, checkText } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { invalid, type Refused } from './decision.js'
@@ -92,7 +93,9 @@ export function checkCustomFields(
     if (refused !== null) return refused
   }
   const isCurrent = context.version >= MODEL_VERSION
-  const isUsers = (name: string) => definitions.has(name) || isUserField(entityType, name)
+  const isImports = (name: string) => context.version >= DHCP_VERSION && isDhcpField(name)
+  const isUsers = (name: string) =>
+    definitions.has(name) || (isUserField(entityType, name) && !isImports(name))
   const changed = Object.keys({ ...old, ...customFields }).filter(
     name => old[name] !== customFields[name],
   )

@@ -15,6 +15,7 @@ import { allocateAt, createAllocation } from './allocations.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, invalid, type Refused, refuse } from './decision.js'
 import { createHeld } from './import-holders.js'
+import { makeRoomForLease } from './import-leases.js'
 import { resolveVrfCidr } from './networks.js'
 import { nodeForAddress } from './outside.js'
 import { chooseNamedBlock } from './placement.js'
@@ -38,9 +39,11 @@ export function importClaim(context: CommandContext, planned: ClaimStep): Decisi
       ? toCreateCommand(context, step, 0, { vrf: step.vrf, address: ip, outside: true })
       : toCreateCommand(context, step, node.network.id, place)
   const { holders } = step
-  const expired = checkNotExpired(command, ip)
-  if (expired !== null || holders === undefined)
-    return expired ?? createAllocation(context, command)
+  const refused =
+    checkNotExpired(command, ip) ??
+    (step.isLease && node ? makeRoomForLease(context, node, value) : null)
+  if (refused !== null || holders === undefined)
+    return refused ?? createAllocation(context, command)
   const around =
     node ?? nodeForAddress(context, { vrf: step.vrf, outside: true }, { family, value })
   if (isFailure(around)) return around

@@ -4,6 +4,7 @@ import { isFailure } from '../../lib/index.js'
 import type { NetworkNode } from '../address-space/network-node.js'
 import type { CreateAllocationCommand } from '../commands.js'
 import { HOLDERS_MAX } from '../holders/entities.js'
+import { isLeaseHolder } from '../imports/dhcp-fields.js'
 import type { NetworkStep } from '../imports/steps.js'
 import { replaceAllocation } from './allocations.js'
 import type { CommandContext } from './command-context.js'
@@ -26,13 +27,15 @@ export function createHeld(
     holders.length > (command.facts?.shared ? HOLDERS_MAX : 1)
   )
     return invalid('holders', holders.length, 'are too many, or one is named twice')
+  // No request may name a client's holder, so a lease gets it afterwards.
+  const isLease = 'ip' in command.place && holders.length === 1 && isLeaseHolder(holder)
   for (const name of holders) {
     const held = heldAllocation(context, node, name, command.place)
-    const refused = checkHolder(name) ?? (held && holderTaken(name, held))
+    const refused = (isLease ? null : checkHolder(name)) ?? (held && holderTaken(name, held))
     if (refused !== null) return refused
   }
-  const decision = create({ ...command, holder })
-  if (holders.length > 1 && decision.ok && decision.result.type === 'allocation') {
+  const decision = create(isLease ? command : { ...command, holder })
+  if ((isLease || holders.length > 1) && decision.ok && decision.result.type === 'allocation') {
     const { allocation } = decision.result
     replaceAllocation(context, 'allocation.updated', allocation, { ...allocation, holders })
   }

@@ -5,10 +5,13 @@ import {
   type Allocation,
   type CustomFields,
   type Details,
+  dhcpOf,
+  fieldsOfScope,
   formatAddress,
   formatCidr,
   formatNumber,
   holdersOf,
+  isDhcpLease,
   isOldVlanLink,
   isShared,
   isSingleAddress,
@@ -21,6 +24,7 @@ import {
   type SubnetFacet,
   type Vlan,
   type Vrf,
+  withoutDhcpFields,
 } from '../../ledger/index.js'
 import { timestamp } from '../../lib/index.js'
 import type { Reads } from '../../store/index.js'
@@ -34,6 +38,7 @@ export function vrfEntry({ name, description, details }: Vrf): Entry {
 export function networkEntry(vrf: Vrf, network: Network, vlan: Vlan | null): Entry {
   const { description, tags, holdHours, subnet, family } = network
   const gateway = subnet?.gateway ?? null
+  const [scope, fields] = [dhcpOf(network), subnet ? portableFields(subnet, vlan) : {}]
   return {
     entry: 'network',
     vrf: vrf.name,
@@ -44,10 +49,11 @@ export function networkEntry(vrf: Vrf, network: Network, vlan: Vlan | null): Ent
     hold_hours: holdHours === 0 ? undefined : holdHours,
     description: nonEmpty(description),
     tags: nonEmpty(tags),
-    custom_fields: nonEmpty(subnet && portableFields(subnet, vlan)),
+    custom_fields: nonEmpty(scope === null ? fields : withoutDhcpFields(fields)),
     all_usable: network.allUsable || undefined,
     vlan_pool: vlan?.pool.name,
     holders: nonEmpty(holdersOf(network)),
+    dhcp_settings: nonEmpty(scope && fieldsOfScope(scope)),
   }
 }
 
@@ -122,6 +128,7 @@ export function claimEntry(vrf: Vrf, network: string | undefined, allocation: Al
     outside: network === undefined || undefined,
     holders: nonEmpty(holdersOf(allocation)),
     shared: isShared(allocation) || undefined,
+    dhcp: isDhcpLease(allocation) || undefined,
   }
 }
 

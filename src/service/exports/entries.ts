@@ -4,17 +4,21 @@ import type { Entry, EntryKind } from '../../export/index.js'
 import {
   type AddressRange,
   type Cidr,
+  dhcpOf,
   formatCidr,
+  isDhcpLease,
+  isImportedLease,
   type Network,
   type NumberKind,
   networkRange,
   rangeContains,
+  usableRange,
   type Vrf,
   type Zone,
 } from '../../ledger/index.js'
-import type { Occupant, Reads } from '../../store/index.js'
+import { type Occupant, type Reads, rangeOfOccupant } from '../../store/index.js'
 import type { Access } from '../access.js'
-import { freeRangesOf, occupantPages } from '../addresses.js'
+import { occupantPages } from '../addresses.js'
 import { allPages } from '../all-pages.js'
 import { TimeSlicer } from '../time-slicer.js'
 import {
@@ -52,8 +56,8 @@ export type ExportSelection = {
   /** For a zone file: an address gives the records that it publishes in this zone, which is the only one in `zones`. */
   readonly servedZone: Zone | null
   /**
-   * For a DHCP server, which must know these whatever the filter: a named range gives an entry for each of its free
-   * stretches, and a network's contents carry its gateway.
+   * For a DHCP server, which must know these whatever the filter: a named range gives an entry for each stretch that is
+   * free or leased, and a network's contents carry its gateway and DHCP settings.
    */
   readonly handsOutAddresses: boolean
 }
@@ -121,12 +125,11 @@ function* networks(
         .map(entryOf => entryOf(vrf, network, reads.plan.vlanOf(network)))
         .filter(entry => entry !== null && kinds.has(entry.entry))
     const within = networkRange(isWithin ? network : cidr)
-    const gateway = selection.handsOutAddresses
-      ? networkEntry(vrf, network, null).gateway
-      : undefined
+    const own = selection.handsOutAddresses ? networkEntry(vrf, network, null) : null
+    const carried = own && { gateway: own.gateway, dhcp_settings: own.dhcp_settings }
     for (const contents of [namedRanges, allocations])
       for (const entry of contents(reads, vrf, network, within, selection))
-        yield entry === null || gateway === undefined ? entry : { ...entry, gateway }
+        yield entry === null || carried === null ? entry : { ...entry, ...carried }
   }
 }
 
@@ -140,16 +143,37 @@ function* namedRanges(
   if (!kinds.has('named-range')) return
   const networkCidr = cidrTextOf(network)
   for (const range of reads.plan.rangesOf(network.id, within)) {
-    const entry = rangeEntry(vrf, networkCidr, range)
+    const dhcp = dhcpOf(network)?.rangeIds.includes(range.id) || undefined
+    const entry = { ...rangeEntry(vrf, networkCidr, range), dhcp }
     if (!rangeContains(within, range) || !filter.other(entry)) yield null
     else if (!handsOutAddresses || network.isOutside || network.family !== 4) yield entry
     else
-      for (const { first, last } of freeRangesOf(reads, network, range.first)) {
-        if (first > range.last) break
-        const free = last < range.last ? { first, last } : { first }
-        yield rangeEntry(vrf, networkCidr, { ...range, ...free })
-      }
+      for (const stretch of dynamicStretches(reads, network, range))
+        yield stretch && { ...rangeEntry(vrf, networkCidr, { ...range, ...stretch }), dhcp }
   }
+}
+
+/** The usable addresses of the range that are free or leased. */
+function* dynamicStretches(
+  reads: Reads,
+  network: Network,
+  range: AddressRange,
+): Generator<AddressRange | null, void, void> {
+  const usable = usableRange(network)
+  let { first, last } = range
+  if (first < usable.first) first++
+  if (last > usable.last) last--
+  for (const page of occupantPages(reads, network.id, { first, last })) {
+    yield null
+    for (const occupant of page) {
+      const allocation = occupant.kind === 'allocation' ? occupant.allocation : null
+      if (allocation && (isDhcpLease(allocation) || isImportedLease(allocation))) continue
+      const taken = rangeOfOccupant(occupant)
+      if (taken.first > first) yield { first, last: taken.first - 1n }
+      if (taken.last >= first) first = taken.last + 1n
+    }
+  }
+  if (first <= last) yield { first, last }
 }
 
 function* withHiddenNetworks(reads: Reads, vrf: Vrf): Generator<Network, void, void> {

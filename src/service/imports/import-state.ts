@@ -9,6 +9,7 @@ import {
   type Cidr,
   type CustomField,
   type Details,
+  DHCP_VERSION,
   type Family,
   formatNumber,
   type HolderEntry,
@@ -41,6 +42,7 @@ export class ImportState implements PlanningState {
   readonly hasModelVersion: boolean
   readonly hasAccessVersion: boolean
   readonly hasZoneVersion: boolean
+  readonly hasDhcpVersion: boolean
   readonly customFields: readonly CustomField[]
 
   constructor(
@@ -51,6 +53,7 @@ export class ImportState implements PlanningState {
     this.hasModelVersion = version >= MODEL_VERSION
     this.hasAccessVersion = version >= ACCESS_VERSION
     this.hasZoneVersion = version >= ZONE_VERSION
+    this.hasDhcpVersion = version >= DHCP_VERSION
     this.customFields = view.reads.catalogue().customFields()
   }
 

@@ -32,6 +32,7 @@ const textByCode = {
   unusable: 'exportUnusable',
   'link-local': 'exportLinkLocal',
   'no-address': 'exportNoAddress',
+  'boot-file': 'exportBootFile',
   nested: 'exportNested',
 } as const
 

@@ -8,6 +8,7 @@ import {
   isDhcpLease,
   lastAddress,
   type Network,
+  scopeOfFields,
 } from '../../../ledger/index.js'
 import { occupantPages, visitInSlices } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
@@ -33,7 +34,8 @@ const setDhcpScope = defineRoute({
   id: 'setDhcpScope',
   tag,
   summary: 'Switch DHCP on for a network, or replace its settings',
-  description: 'Omitted fields get their defaults.',
+  description:
+    "Omitted fields get their defaults; with take_over, the scope's values, or else the imported ones.",
   permission: 'update',
   scoped: true,
   conditional: true,
@@ -42,7 +44,8 @@ const setDhcpScope = defineRoute({
   answers: { 200: theScope },
   handle: async (call, { body }) => {
     const { networkId, ifRevision } = await target(call)
-    const scope = { ...DEFAULT_DHCP_SCOPE, ...givenSettings(body) }
+    const kept = body.take_over ? await settingsToTakeOver(call) : {}
+    const scope = { ...DEFAULT_DHCP_SCOPE, ...kept, ...givenSettings(body) }
     const command = {
       type: 'dhcp.set',
       networkId,
@@ -119,6 +122,13 @@ async function target(call: Call) {
     networkId: requireId('Network', call.param('id')),
     ifRevision: await ifMatchNetwork(call),
   }
+}
+
+/** A take-over that is repeated keeps what the first has set. */
+async function settingsToTakeOver(call: Call) {
+  await call.awaitLinearizableRead()
+  const network = findRealNetwork(call)
+  return dhcpOf(network) ?? scopeOfFields(network.subnet?.customFields ?? {})
 }
 
 /** In address order. */

@@ -1,0 +1,73 @@
+// Reads single values of our own export.
+import { type NumberKind, numberKinds } from '../../ledger/index.js'
+import { readAddress } from '../address-cell.js'
+import { cidrOf } from '../cidr-cell.js'
+import { readDateCell } from '../date-cell.js'
+import { excerptOf } from '../fitting.js'
+import type { Fields } from '../rows.js'
+
+/** Reads a field of one record. @returns null if it is empty */
+export type FieldGetter = (field: string) => string | null
+
+/** An invalid value, which means the file was edited after the export. */
+export class InvalidValue extends Error {}
+
+export function cidrIn(get: FieldGetter, field = 'network'): string {
+  const text = get(field) ?? ''
+  return cidrOf(text) ?? throwInvalid(text, 'a network')
+}
+
+export function addressIn(text: string | null): string {
+  return readAddress(text ?? '') ?? throwInvalid(text ?? '', 'an address')
+}
+
+export function expiryIn(get: FieldGetter): number | null {
+  const text = get('expires_at')
+  const moment = text === null ? { ms: null } : readDateCell(text, null)
+  return 'ms' in moment ? moment.ms : throwInvalid(text ?? '', 'a date or time')
+}
+
+export function numberIn(get: FieldGetter, field: string): number | null {
+  const text = get(field)
+  if (text === null) return null
+  return /^\d{1,10}$/.test(text) ? Number(text) : throwInvalid(text, `a whole number for ${field}`)
+}
+
+export function flagIn(get: FieldGetter, field: string): boolean {
+  const text = get(field) ?? 'false'
+  if (!/^(?:true|false)$/i.test(text)) throwInvalid(text, `true or false for ${field}`)
+  return text.toLowerCase() === 'true'
+}
+
+export function kindIn(get: FieldGetter): NumberKind {
+  const text = get('kind')
+  return (
+    numberKinds.names.find(kind => kind === text) ?? throwInvalid(text ?? '', 'a kind of number')
+  )
+}
+
+export function listIn(text: string | null, what: string): readonly string[] {
+  if (text === null) return []
+  if (!text.startsWith('[')) return text.split(/,\s*/)
+  const list = jsonIn(text) as unknown[]
+  return list.every(one => typeof one === 'string') ? list : throwInvalid(text, `a list of ${what}`)
+}
+
+export function fieldsIn(text: string | null): Fields {
+  if (text === null) return {}
+  const fields = text.trimStart().startsWith('{') ? (jsonIn(text) as Fields) : null
+  const isFlat = fields !== null && Object.values(fields).every(value => typeof value !== 'object')
+  return isFlat ? fields : throwInvalid(text, 'a JSON object of strings, numbers and booleans')
+}
+
+function jsonIn(text: string): unknown {
+  try {
+    return JSON.parse(text)
+  } catch {
+    return throwInvalid(text, 'JSON')
+  }
+}
+
+export function throwInvalid(text: string, expected: string): never {
+  throw new InvalidValue(`'${excerptOf(text)}' is not ${expected}`)
+}

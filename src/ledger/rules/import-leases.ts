@@ -1,0 +1,31 @@
+// Makes room for an imported lease.
+import { refuseUngrantedStep } from '../access/command-scopes.js'
+import type { NetworkNode } from '../address-space/network-node.js'
+import { isImportedLease, isImportedScope } from '../dhcp/leases.js'
+import { releaseClaim } from './allocations.js'
+import type { CommandContext } from './command-context.js'
+import type { Refused } from './decision.js'
+import { checkRangePlace, openClaim } from './ranges.js'
+
+/** A scope becomes a range, so that it stays whole however its leases come and go. An earlier import's lease ends. */
+export function makeRoomForLease(
+  context: CommandContext,
+  node: NetworkNode,
+  value: bigint,
+): Refused | null {
+  const [claim] = context.rows.claimsIn(node.network.id, value, value, 1)
+  if (claim?.status !== 'allocated') return null
+  const target = { id: claim.id, ifRevision: null }
+  if (isImportedLease(claim)) {
+    const decision =
+      refuseUngrantedStep(context, { type: 'allocation.release', ...target }) ??
+      releaseClaim(context, claim, claim.details, 0)
+    return decision.ok ? null : decision
+  }
+  if (!isImportedScope(claim)) return null
+  const refused =
+    refuseUngrantedStep(context, { type: 'range.open', ...target }) ??
+    checkRangePlace(context, node, claim, null)
+  if (refused === null) openClaim(context, node, claim)
+  return refused
+}
