@@ -3,6 +3,7 @@
 import * as fc from 'fast-check'
 import {
   allocationFacts,
+  DhcpScope,
   type Field,
   field,
   maybe,
@@ -84,6 +85,7 @@ function arbitraryOfForm(
     case 'number':
       return name.endsWith('Ms') ? fc.integer({ min: 0, max: TIME_MS_MAX }) : fc.integer()
     case 'text':
+      if (name === 'dhcp') return arbitraryOf(DhcpScope).map(scope => JSON.stringify(scope))
       return fc.string({ unit: 'grapheme', maxLength: 20 })
     case 'flag':
       return fc.boolean()
