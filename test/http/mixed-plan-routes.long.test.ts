@@ -14,6 +14,7 @@ t.setTimeout(0)
 t.test('no route fails, or shows or counts a hidden network', { timeout: 0 }, async t => {
   const plan = await startMixedPlan(t)
   const { ipam, hidden, ranges, allocations, reservations } = plan
+  await plan.call('PUT', `/api/v1/networks/net-${plan.office}/dhcp`, {})
   const networks = [plan.office, plan.nat, plan.region, ...hidden]
   const addresses = ['192.168.1.1', '192.168.1.21', '192.168.1.60', '198.51.100.3', '10.5.23.255']
   addresses.push('203.0.113.5', '203.0.113.6', '203.0.113.100', '10.5.99.1', '2001:db8::5')

@@ -151,11 +151,11 @@ export const Network = view<NetworkRow, NetworkContext>('Network', {
   updated_at: timestampField(({ updatedMs }) => updatedMs),
   vrf: [networkVrf, (network, { reads }) => vrfNameOf(network, reads)],
   hold_hours: [Type.Integer(), ({ holdHours }) => holdHours],
-  revision: [revision, ({ revision }) => revision],
   dhcp: [
     Type.Boolean({ readOnly: true, description: 'Whether it has a DHCP scope.' }),
     network => dhcpOf(network) !== null,
   ],
+  revision: [revision, ({ revision }) => revision],
   gateway: [Type.Optional(Type.String({ nullable: true, description: onlyIfSet })), gatewayOf],
   vlan_id: [Type.Optional(Type.Integer({ nullable: true })), ({ subnet }) => subnet?.vlanId],
   location: [Type.Optional(stringOrNull), ({ subnet }) => subnet?.location],
@@ -250,8 +250,8 @@ export const Allocation = view<AllocationRow, Reads>('Allocation', {
   ],
   tags: [Type.Array(Type.String()), ({ tags }) => tags],
   held_until: nullableTimestampField(({ heldUntilMs }) => heldUntilMs),
-  revision: [revision, ({ revision }) => revision],
   dhcp: [Type.Boolean({ readOnly: true, description: 'Whether it is a DHCP lease.' }), isDhcpLease],
+  revision: [revision, ({ revision }) => revision],
   mac_address: [
     Type.Optional(Type.String({ nullable: true, description: onlyIfSet })),
     ({ details }) => details?.mac,
