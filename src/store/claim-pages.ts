@@ -9,6 +9,7 @@ import {
   type AllocationRaw,
   allocationFromRaw,
 } from './tables/allocation-row.js'
+import { LEASE } from './tables/dhcp-rows.js'
 
 /** `all` is used when no deletion is pending; `notDeleted` filters out deleted networks. */
 type Selects<Parameters extends unknown[]> = Readonly<
@@ -41,7 +42,7 @@ export class ClaimPages {
     }
     this.#expiring = select(
       `INDEXED BY claims_by_expiry WHERE status = 0 AND expires_ms IS NOT NULL
-         AND (expires_ms, id) > (?, ?) AND expires_ms <= ?`,
+         AND (expires_ms, id) > (?, ?) AND expires_ms <= ? AND ${LEASE} IS NULL`,
       'expires_ms, id',
     )
     this.#conflicts = select(

@@ -4,6 +4,7 @@
 import type { Database } from './open.js'
 import type { NetworkSetReads, PageRequest } from './reads.js'
 import { ALLOCATION_COLUMNS, allocationFromRaw } from './tables/allocation-row.js'
+import { LEASE } from './tables/dhcp-rows.js'
 import { activeReservationFromRow, RESERVATION_COLUMNS } from './tables/reservation-rows.js'
 
 /** A place in a list. In a list by id, `expiresMs` is 0. */
@@ -44,7 +45,7 @@ export function networkSetReader(db: Database): (ids: readonly number[]) => Netw
   const withStatus = (status: number) => claims(byId, 'claims_by_network', `AND status = ${status}`)
   const live = withStatus(0)
   const all = [live, withStatus(1), withStatus(2), past(byId, 'past_allocations_by_network')]
-  const leases = claims(byExpiry, 'claims_by_network_expiry', 'AND status = 0')
+  const leases = claims(byExpiry, 'claims_by_network_expiry', `AND status = 0 AND ${LEASE} IS NULL`)
   const active = reservations(byId, 'reservations_by_network')
   const expiring = reservations(byExpiry, 'reservations_by_network_expiry')
   return ids => {

@@ -176,7 +176,7 @@ export interface AddressReads {
   reservation(id: number): Reservation | null
   /** Whether exactly this CIDR is reserved, inside a network or not. */
   hasExactReservation(vrfId: number, cidr: Cidr): boolean
-  /** Live claims that expire by `untilMs`, in (expiresMs, id) order. `after` is an exclusive cursor. */
+  /** Live claims, but no DHCP leases, that expire by `untilMs`, in (expiresMs, id) order. `after` is an exclusive cursor. */
   expiringLeasePage(
     untilMs: number,
     after: { readonly expiresMs: number; readonly id: number } | null,

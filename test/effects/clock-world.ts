@@ -92,6 +92,14 @@ export class ClockWorld {
     await this.run(3_000)
   }
 
+  /** Kills one node, and starts it again after `durationMs`. */
+  async restart(node: GatewayNode, durationMs: number): Promise<void> {
+    await node.crash()
+    await this.run(durationMs)
+    await node.start()
+    this.#startJobs(node)
+  }
+
   /** Submits a command to the leader and returns its outcome. */
   async submitToLeader(command: Command) {
     const leader = await this.cluster.leader()

@@ -340,7 +340,10 @@ export class ModelClaims {
     status: 'released' | 'expired',
     holdHours = this.findHome(claim.networkId).holdHours,
   ): Allocation {
-    const heldUntilMs = holdHours > 0 ? this.now.timeMs + holdHours * HOUR_MS : null
+    const holdMs = holdHours > 0 ? this.now.timeMs + holdHours * HOUR_MS : null
+    // The client of a DHCP lease uses its address until the expiry, and no longer.
+    const usedMs = Number(claim.expiresMs) > this.now.timeMs ? claim.expiresMs : null
+    const heldUntilMs = claim.details?.dhcp ? usedMs : holdMs
     const facts = { status, releasedMs: this.now.timeMs, heldUntilMs, revision: this.now.revision }
     return this.put({ ...claim, ...facts })
   }

@@ -14,6 +14,7 @@ import {
 } from '../../src/ledger/index.js'
 import { imageOf } from '../../src/ledger/records/record.js'
 import { Reservation } from '../../src/ledger/reservations/entities.js'
+import { lease, setScope } from './dhcp-scopes.js'
 import { History } from './history.js'
 import { Model } from './model.js'
 import {
@@ -39,9 +40,20 @@ import {
 } from './model-requests.js'
 import { isLive, rangeOf } from './model-space.js'
 import { cancel, reserve, updateSubnet } from './office.js'
+import { range } from './range-commands.js'
 import { region, retire, updateRegion } from './regions-world.js'
 import { merge, move, resize, split, vrf } from './reshaping.js'
-import { allocate, block, deleteNetwork, network, pool, release, restore, World } from './world.js'
+import {
+  allocate,
+  block,
+  deleteNetwork,
+  expire,
+  network,
+  pool,
+  release,
+  restore,
+  World,
+} from './world.js'
 
 const RUNS = 240
 /** Runs with sequences that concentrate on regions. */
@@ -224,6 +236,36 @@ t.test(
     fc.assert(fc.property(historiesOfRanges, compare), { numRuns: RUNS_OF_RANGES, ...BUDGET })
   },
 )
+
+/** Each step is a kind of move and two numbers to choose by. Allocations 1 and 2 are ranges. */
+function compareLeases(steps: readonly (readonly [number, number, number])[]): void {
+  const comparison = new Comparison()
+  const { world } = comparison
+  const send = (command: Command) => comparison.send(world.request(command))
+  send(network('10.0.0.0/28', { holdHours: 1 }))
+  for (const at of [1, 4]) send(range(1, `10.0.0.${at}`, `10.0.0.${at + 2}`))
+  send(setScope(1, [1, 2]))
+  for (const [move, a, b] of steps) {
+    const [ip, all] = [`10.0.0.${1 + (a % 7)}`, world.rows.allocations()]
+    const { id = 99, expiresMs = null } = all.at(-1 - (a % 4)) ?? {}
+    world.timeMs += (b % 3) * 300_000
+    const moves: readonly Command[] = [
+      { type: 'dhcp.end', id, expiresMs: Number(expiresMs) - Number(b === 0), declined: b > 5 },
+      setScope(1, [[1], [2], [1, 2]][a % 3] ?? [], { leaseSeconds: b > 5 ? 600 : 3600 }),
+      allocate(1, { ip }, { ttlMs: 600_000 }),
+      release(id),
+      restore(id),
+      expire(),
+    ]
+    const asked = lease(1, ip, 1 + (b % 3))
+    send(moves[move] ?? (b === 9 ? { ...asked, mac: '02:00:00:00:00:09' } : asked))
+  }
+}
+
+t.test('whatever DHCP clients ask, it answers as the model, too', async () => {
+  const steps = fc.array(fc.tuple(fc.nat(11), fc.nat(83), fc.nat(9)), { minLength: 40 })
+  fc.assert(fc.property(steps, compareLeases), { numRuns: RUNS_OF_REGIONS, ...BUDGET })
+})
 
 /** A fixed sequence for cases that random ones rarely reach. The first two commands create networks 1 and 2. */
 const directed: readonly Command[] = [

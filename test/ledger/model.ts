@@ -8,6 +8,7 @@ import { ModelCountries } from './model-countries.js'
 import { expire } from './model-expiry.js'
 import { ModelGrants } from './model-grants.js'
 import { ModelHosts } from './model-hosts.js'
+import { givenUp, leased, served } from './model-leases.js'
 import { ModelMembers } from './model-members.js'
 import { letGo } from './model-names.js'
 import { ModelNumbers } from './model-numbers.js'
@@ -206,6 +207,12 @@ export class Model {
         return { type: 'range', range: ranges.open(command) }
       case 'range.delete':
         return ranges.delete(command)
+      case 'dhcp.set':
+        return { type: 'network', network: served(claims, command) }
+      case 'dhcp.lease':
+        return { type: 'allocation', allocation: leased(claims, command) }
+      case 'dhcp.end':
+        return { type: 'allocation', allocation: givenUp(claims, command) }
       default:
         return this.decidePools(command)
     }

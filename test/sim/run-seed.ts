@@ -1,6 +1,7 @@
-// Each seed runs four simulations. ClockSimulation tests leases under wrong clocks and suspended machines, Simulation
+// Each seed runs five simulations. ClockSimulation tests leases under wrong clocks and suspended machines, Simulation
 // is the main one, with reliable disks, and RestoreSimulation restores disks from older backups. The fourth is the main one
-// with the commands of the walk.
+// with the commands of the walk. DhcpSimulation checks that no two DHCP clients hold one address.
+import { DhcpSimulation } from './dhcp/dhcp-simulation.js'
 import { walkPlan } from './plan.js'
 import { RestoreSimulation } from './put-back/put-back-simulation.js'
 import { type SeedReport, Totals } from './report.js'
@@ -12,6 +13,7 @@ const scenarios = {
   main: (seed: number) => new Simulation(seed),
   'put-back': (seed: number) => new RestoreSimulation(seed),
   walk: (seed: number) => new Simulation(seed, walkPlan),
+  dhcp: (seed: number) => new DhcpSimulation(seed),
 }
 export type ScenarioName = keyof typeof scenarios
 

@@ -27,7 +27,7 @@ import { changesNothing } from './no-change.js'
 import { checkMayAllocate } from './region-checks.js'
 
 const DECLINED_HOLD_MS = 3_600_000
-const DECLINED = 'The DHCP client found the address in use.'
+export const DECLINED = 'The DHCP client found the address in use.'
 /** Each packet reads all that have its MAC, so a flood of client ids must not make them many. */
 const LEASES_PER_MAC_MAX = 256
 /** Browsers and Windows trust whoever has these names. */

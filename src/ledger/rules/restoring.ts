@@ -8,6 +8,7 @@ import type { NetworkNode } from '../address-space/network-node.js'
 import { nodeAtAddress, relatedNetworksOf } from '../address-space/tree-queries.js'
 import { isoTime } from '../changes/iso-time.js'
 import type { Command } from '../commands.js'
+import { isDhcpLease } from '../dhcp/leases.js'
 import type { Allocation } from '../entities.js'
 import { freeParts } from '../free-space/free-intervals.js'
 import { addressTaken, checkAddressInNetwork, isAllocatable } from './address-holders.js'
@@ -18,6 +19,7 @@ import type { CommandContext } from './command-context.js'
 import { currentVrfId, type NetworkLookup } from './current-vrf.js'
 import { answer, type Decision, type Refused, refuse } from './decision.js'
 import { checkMayUseMac, withExpiry } from './dhcp-guards.js'
+import { DECLINED } from './dhcp-leases.js'
 import { checkHoldersFree } from './holders.js'
 import { checkMayPublish } from './published-names.js'
 import { namedRange } from './range-places.js'
@@ -38,10 +40,11 @@ export function restoreAllocation(
   const stale = checkRevision(ifRevision, found.revision)
   if (stale !== null) return stale
   if (found.status === 'allocated') return answer({ type: 'allocation', allocation: found })
-  const expiry = restoredExpiry(context, found, command.ttlMs)
+  const ended = withClientsTime(context, found)
+  const expiry = restoredExpiry(context, ended, command.ttlMs)
   if (isFailure(expiry)) return expiry
   // With a new expiry, a DHCP lease returns as a static address.
-  const revived = command.ttlMs === undefined ? found : withExpiry(context, found, expiry.expiresMs)
+  const revived = command.ttlMs === undefined ? ended : withExpiry(context, ended, expiry.expiresMs)
   // A hold ends with its network, although the row says so only later.
   const isHeld = found.heldUntilMs !== null && node.network.id === found.networkId
   const refused =
@@ -103,6 +106,13 @@ function lookupOf(context: CommandContext): NetworkLookup {
     surroundings: (vrfId, cidr) => relatedNetworksOf(space, vrfId, cidr, 0),
     networkChangesOf: revision => context.networkChangesOf(revision),
   }
+}
+
+/** A clock correction moves the hold of an ended DHCP lease, and not its expiry. Without a hold, no client has it. */
+function withClientsTime({ expiryCutoffMs }: CommandContext, claim: Allocation): Allocation {
+  if (!isDhcpLease(claim)) return claim
+  const usedUntilMs = claim.details?.releaseReason === DECLINED ? null : claim.heldUntilMs
+  return { ...claim, expiresMs: usedUntilMs ?? Math.min(claim.expiresMs ?? 0, expiryCutoffMs) }
 }
 
 /** With `ttlMs` undefined, the old expiry time is kept, and the restore is refused if that has passed. */

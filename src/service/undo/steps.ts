@@ -2,13 +2,8 @@
 // are not overwritten. An `Image` is an entity's fields as the history stores them.
 import { randomUUID } from 'node:crypto'
 import type { Change, Command, DetailChanges, Image, TransactionStep } from '../../ledger/index.js'
-import {
-  reservationChanges,
-  reservedHostChanges,
-  undoNetworkEdit,
-  undoNumberEdit,
-  undoRangeEdit,
-} from './edits.js'
+import { leaseObstacleOf, undoScopeAndEdit } from './dhcp.js'
+import { reservationChanges, reservedHostChanges, undoNumberEdit, undoRangeEdit } from './edits.js'
 import { holdersIn, rejoins, undoHoldersAndEdit } from './holders.js'
 import { type NameOf, obstacleOf, undoRecord, undoZone } from './zones.js'
 
@@ -47,7 +42,7 @@ export function undoStepsOf(change: NetChange, context: UndoContext): readonly U
     case 'network':
       return change.before === null || change.after === null
         ? 'creating or deleting a network is not reversible'
-        : asUpdateSteps(undoNetworkEdit(change))
+        : undoScopeAndEdit(change)
     case 'range':
       return undoRange(change)
     case 'reservation':
@@ -66,6 +61,7 @@ export function undoStepsOf(change: NetChange, context: UndoContext): readonly U
 /** Whether the web console offers to undo the change; later changes may still prevent the undo. */
 export function mayBeUndone({ entity, before, after }: Change): boolean {
   if (entity === 'network') return before !== null && after !== null
+  if (entity === 'allocation' && leaseObstacleOf(before, after) !== null) return false
   if (entity === 'allocation') return isAllocated(before) || isAllocated(after)
   if (entity === 'number') return isAllocated(before) || isAllocated(after)
   if (entity === 'zone') return before === null || obstacleOf(before, after) === null
@@ -87,6 +83,8 @@ function undoAllocation(
   { nowMs, isFresh }: UndoContext,
 ): readonly UndoStep[] | string {
   const { id, revision, before, after } = change
+  const obstacle = leaseObstacleOf(before, after)
+  if (obstacle !== null) return obstacle
   if (isAllocated(before) && isAllocated(after)) {
     if (before?.network_id !== after?.network_id) return 'it moved to another network'
     return asUpdateSteps(undoHoldersAndEdit(change, nowMs))

@@ -3,6 +3,7 @@
 import { AllocationDetails, HostFacts, ReservationDetails } from '../../ledger/index.js'
 import type { Database } from '../open.js'
 import { accessColumns, accessConsistencyRules } from './access-columns.js'
+import { dhcpColumns } from './check-dhcp.js'
 import { holderColumns } from './check-holders.js'
 import { zoneColumns, zoneConsistencyRules } from './check-zones.js'
 import { type ColumnRule, invalidJsonSql } from './column-rule.js'
@@ -134,6 +135,7 @@ export function checkColumns(db: Database, findings: Findings): boolean {
       ...accessColumns,
       ...holderColumns,
       ...zoneColumns,
+      ...dhcpColumns,
     ],
     findings,
   )

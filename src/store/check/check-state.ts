@@ -10,6 +10,7 @@ import { readState, type State } from '../tables/state-row.js'
 import { checkChain } from './check-chain.js'
 import { checkClaims } from './check-claims.js'
 import { checkColumns, checkConsistency } from './check-columns.js'
+import { checkDhcp } from './check-dhcp.js'
 import { checkHistory } from './check-history.js'
 import { checkHolders } from './check-holders.js'
 import { checkPools } from './check-pools.js'
@@ -123,6 +124,7 @@ function checkContent(db: Database, findings: Findings): CheckReport {
   checkRanges(db, findings)
   checkHolders(db, findings)
   checkNames(db, findings)
+  checkDhcp(db, findings)
   checkConsistency(db, findings)
   const counts = countRows(db)
   checkCounters(db, state, findings)

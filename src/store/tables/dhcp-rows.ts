@@ -4,7 +4,7 @@ import type { Database, Statement } from '../open.js'
 import { ALLOCATION_COLUMNS, type AllocationRaw, allocationFromRaw } from './allocation-row.js'
 
 /** The places of `shared` and `dhcp` in the column; see `detailsToRaw`. */
-const [SHARED, LEASE] = [`details ->> '$[6]'`, `details ->> '$[7]'`]
+export const [SHARED, LEASE] = [`details ->> '$[6]'`, `details ->> '$[7]'`]
 const IN_NETWORK = 'INDEXED BY claims_by_address WHERE network_id = ?'
 /** Inside a JSON string, a quote would follow a backslash. */
 const HAS_TAG = `(instr(tags, '["${IMPORTED_TAG}"') OR instr(tags, ',"${IMPORTED_TAG}"'))`

@@ -24,6 +24,7 @@ import {
   subnetFacts,
   tooManyIds,
 } from './attributes.js'
+import { forDhcp } from './dhcp-generators.js'
 import { type Draw, FIRST_PAGE, type Generators } from './draw.js'
 import { heldPlace, holder, shared } from './holder-generators.js'
 import { hostname } from './zone-generators.js'
@@ -111,6 +112,7 @@ export const addressGenerators = {
       ...holder(draw),
       ...(draw.chance(0.2) && { facts: shared(draw, 1) }),
       ...heldPlace(draw),
+      ...forDhcp(draw),
     }
   },
   'allocation.update': draw => ({

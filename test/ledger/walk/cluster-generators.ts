@@ -9,10 +9,10 @@ export const clusterGenerators = {
   genesis: draw => ({ clusterId: 7, clusterUuid: draw.uid(), members: [] }),
   'effects.switch': draw => ({ on: draw.chance(0.5) }),
   'clock.set': draw => ({
-    ...draw.oneOf(
-      { how: 'standstill', byMs: 2 * HOUR_MS },
-      { how: 'clocks', byMs: draw.oneOf(-40, -1, 1, 40) * HOUR_MS },
-    ),
+    // A correction mostly follows downtime, as that is where the two meet.
+    ...(draw.chance(draw.reads.cluster()?.time?.waitingMs ? 0.15 : 0.6)
+      ? { how: 'standstill', byMs: 2 * HOUR_MS }
+      : { how: 'clocks', byMs: draw.oneOf(-40, -1, 1, 40) * HOUR_MS }),
     corrections: draw.rarely(99, draw.reads.cluster()?.time?.corrections ?? 0),
   }),
   'clock.move': draw => ({ rowsMax: draw.rowsMax() }),

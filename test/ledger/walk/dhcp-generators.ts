@@ -1,23 +1,78 @@
-// Generators of the commands of DHCP. The clients are few, so that they meet.
-import { DEFAULT_DHCP_SCOPE, formatAddress, isDhcpLease } from '../../../src/ledger/index.js'
-import type { Generators } from './draw.js'
+// Generators of DHCP scopes and leases. The clients are few, and share their MACs with ordinary allocations.
+import {
+  type Allocation,
+  DEFAULT_VRF_ID,
+  DHCP_VERSION,
+  dhcpOf,
+  formatAddress,
+  IMPORTED_TAG,
+  isDhcpLease,
+  type Network,
+} from '../../../src/ledger/index.js'
+import { lease, setScope } from '../dhcp-scopes.js'
+import { HOUR_MS } from '../world.js'
+import type { Draw, Generators } from './draw.js'
+import { hostname } from './zone-generators.js'
 
 export const dhcpGenerators = {
   'dhcp.set': draw => {
-    const range = draw.pick(draw.ranges())
-    const scope = { ...DEFAULT_DHCP_SCOPE, rangeIds: range ? [range.id] : [] }
-    return { networkId: range?.networkId ?? draw.network().id, scope, takeOver: draw.chance(0.3) }
+    const fit = draw.networks().filter(one => one.family === 4 && one.vrfId === DEFAULT_VRF_ID)
+    const rangesOf = (id: number) => draw.ranges().filter(({ networkId }) => networkId === id)
+    const withRanges = fit.filter(({ id }) => rangesOf(id).length > 0)
+    const chosen = draw.existing(withRanges.length > 0 && draw.chance(0.8) ? withRanges : fit)
+    const network = draw.rarely(undefined, chosen) ?? draw.network()
+    const own = rangesOf(network.id).filter(() => draw.chance(0.85))
+    const rangeIds = draw.rarely(draw.ranges(), own).map(({ id }) => id)
+    const settings = {
+      leaseSeconds: draw.rarely(1, draw.oneOf(120, 3600, 12 * 3600, 7 * 86_400)),
+      ...draw.some({
+        dnsServers: [draw.rarely('dns', '10.1.0.2')],
+        domain: 'corp.example',
+        routes: [{ cidr: '10.9.0.0/16', via: draw.ipIn(network) }],
+        options: [{ code: draw.rarely(51, 224), hex: '01ff' }],
+        ignoreClientId: true,
+      }),
+    }
+    return { ...setScope(network.id, rangeIds, settings), takeOver: draw.chance(0.4) }
   },
-  'dhcp.off': draw => ({ networkId: draw.network().id, ifRevision: draw.ifRevision() }),
+  'dhcp.off': draw => ({ networkId: draw.id(scoped(draw)), ifRevision: draw.ifRevision() }),
   'dhcp.lease': draw => {
-    const range = draw.existing(draw.ranges())
-    const ip = range ? formatAddress(range.family, draw.oneOf(range.first, range.last)) : draw.ip()
-    const client = draw.integer(1, 3)
-    const names = { key: `0${client}`, mac: `02:00:00:00:00:0${client}`, hostname: 'web' }
-    return { networkId: range?.networkId ?? 0, ip, ...names }
+    const network = draw.existing(scoped(draw)) ?? draw.network()
+    const known = draw.chance(0.5) ? draw.pick(leases(draw)) : undefined
+    const rangeIds = scoped(draw).flatMap(one => (one === network && dhcpOf(one)?.rangeIds) || [])
+    const range = draw.pick(draw.ranges().filter(({ id }) => rangeIds.includes(id)))
+    const inRange = range && range.first + BigInt(draw.integer(0, Number(range.last - range.first)))
+    const value = known?.first ?? draw.rarely(undefined, inRange) ?? draw.valueIn(network)
+    const client = (draw.chance(0.7) && Number(known?.details?.mac?.at(-1))) || draw.integer(1, 5)
+    const ip = formatAddress(known?.family ?? network.family, value)
+    const asked = lease(known?.networkId ?? network.id, ip, client, hostname(draw, null))
+    return draw.chance(0.15) ? { ...asked, key: `ff0${client}` } : asked
   },
   'dhcp.end': draw => {
-    const lease = draw.existing(draw.liveAllocations().filter(isDhcpLease))
-    return { id: lease?.id ?? 0, expiresMs: lease?.expiresMs ?? 0, declined: draw.chance(0.3) }
+    const known = draw.existing(draw.rarely(draw.allocations(), leases(draw)))
+    const expiresMs = draw.rarely(null, known?.expiresMs) ?? draw.nowMs
+    return { id: known?.id ?? 99, expiresMs, declined: draw.chance(0.4) }
   },
 } satisfies Partial<Generators>
+
+/** Now and then what makes an allocation a scope or a lease as imports leave them, or a client's static address. */
+export function forDhcp(draw: Draw) {
+  const hasDhcp = (draw.reads.cluster()?.commandVersion ?? 1) >= DHCP_VERSION
+  const network = hasDhcp && draw.chance(0.3) ? draw.pick(scoped(draw)) : undefined
+  if (network === undefined) return {}
+  const [networkId, tags] = [network.id, [IMPORTED_TAG]]
+  const facts = { mac: `02:00:00:00:00:0${draw.integer(1, 5)}` }
+  const client = { networkId, place: { ip: draw.ipIn(network) }, facts }
+  const scope = { networkId, place: { count: 3 }, facts: {}, tags, ttlMs: null }
+  return draw.oneOf(client, { ...client, tags, ttlMs: 30 * HOUR_MS }, scope)
+}
+
+function scoped(draw: Draw): readonly Network[] {
+  return draw.networks().filter(network => dhcpOf(network) !== null)
+}
+
+/** Live and ended ones. */
+function leases(draw: Draw): readonly Allocation[] {
+  const all = draw.allocations().filter(isDhcpLease)
+  return draw.chance(0.8) ? all.filter(({ status }) => status === 'allocated') : all
+}

@@ -9,6 +9,7 @@ import {
   sequences,
 } from '../../../src/ledger/index.js'
 import { checkClaims } from '../../../src/store/check/check-claims.js'
+import { checkDhcp } from '../../../src/store/check/check-dhcp.js'
 import { checkPools } from '../../../src/store/check/check-pools.js'
 import { checkRanges } from '../../../src/store/check/check-ranges.js'
 import { checkReservations } from '../../../src/store/check/check-reservations.js'
@@ -29,6 +30,7 @@ import { SqliteRows } from '../../../src/store/rows.js'
 import { SqliteReads } from '../../../src/store/sqlite-reads.js'
 import { HolderJudge } from './holder-checks.js'
 import { checkHoldings } from './holdings-check.js'
+import { LeaseJudge } from './lease-judge.js'
 import { differenceOf, loadLedger, spaceLines, toJson } from './memory.js'
 import type { Wish } from './mix.js'
 import { NameJudge } from './name-judge.js'
@@ -54,6 +56,7 @@ export class Episode {
   readonly judge: ScopeJudge
   readonly names: NameJudge
   readonly #holders: HolderJudge
+  readonly #leases: LeaseJudge
   readonly #db: Database
   readonly #rows: SqliteRows
   readonly #countWrites: () => unknown
@@ -68,6 +71,7 @@ export class Episode {
     this.reads = new SqliteReads(db, { ledger: this.ledger, state: this.#rows.state })
     this.names = new NameJudge(this.reads, this.judge)
     this.#holders = new HolderJudge(this.reads)
+    this.#leases = new LeaseJudge(this.reads)
   }
 
   static async open(): Promise<Episode> {
@@ -102,6 +106,7 @@ export class Episode {
     if (wish.idempotency === null) checkNextFree(this.ledger, wish.command, outcome)
     Object.assign(state, { appliedIndex: revision, appliedTerm: 1, appliedTimeMs: timeMs })
     this.#holders.check(step, outcome)
+    this.#leases.check(step, outcome)
     this.names.check(step, outcome)
     const stored = decodeOutcome(encodeOutcome(outcome))
     deepStrictEqual(stored, outcome, `the codec changes the outcome of ${wish.command.type}`)
@@ -122,8 +127,8 @@ export class Episode {
   checkAddresses(): void {
     this.#rows.flush()
     const findings = new Findings()
-    for (const check of [checkClaims, checkPools, checkReservations, checkRanges, checkNames])
-      check(this.#db, findings)
+    const checks = [checkClaims, checkPools, checkReservations, checkRanges, checkNames, checkDhcp]
+    for (const check of checks) check(this.#db, findings)
     requireClean({ findings: findings.list, notes: misplacedNotes(this.#db) })
     const difference = differenceOf(
       spaceLines(this.ledger),

@@ -27,6 +27,7 @@ const typesByEvent: Readonly<Record<string, readonly string[]>> = {
     'holder.release',
     'holder.keep',
     'record.create',
+    'dhcp.set',
     ...reshaping,
   ],
   'not-granted': ['allocation.create', 'network.create', 'network.resize'],
@@ -44,8 +45,23 @@ const typesByEvent: Readonly<Record<string, readonly string[]>> = {
     'allocation.restore',
     'expire',
     'network.move',
+    'dhcp.lease',
     'transaction',
   ],
+  'a DHCP lease': [
+    'dhcp.set',
+    'dhcp.lease',
+    'dhcp.end',
+    'allocation.update',
+    'allocation.release',
+    'allocation.restore',
+    'expire',
+    'transaction',
+  ],
+  'a lease made static': ['allocation.renew', 'allocation.restore'],
+  'range.created': ['dhcp.set'],
+  'range-is-served': ['range.delete'],
+  'dhcp-is-on': reshaping,
   'a range rolled back': ['transaction'],
   'all_usable rolled back': ['transaction'],
 }
@@ -79,6 +95,8 @@ function eventsOf(reads: Reads, revision: number): string[] {
     const isNetwork = entity === 'network'
     const [had = 0, has = 0] = [before, after].map(one => (one?.holders as string[])?.length ?? 0)
     const happened = {
+      'a DHCP lease': after?.dhcp,
+      'a lease made static': before?.dhcp && !after?.dhcp,
       'a holder moved': action === 'allocation.moved' && has > 0,
       'a holder came to a shared address': before && has > had,
       'a holder left a shared address': allocation && has < had,

@@ -29,7 +29,7 @@ const groups: readonly (readonly [maker: Move, members: RegExp, rateMin: number]
   ['range.create', /^(range|transaction)/, 0.6],
   ['holder.release', /^(holder|undo|allocation\.(update|restore))/, 0.5],
   ['zone.create', /^(zone|record|undo|allocation\.update)/, 0.35],
-  ['dhcp.set', /^(dhcp|range\.create)/, 0.25],
+  ['dhcp.set', /^(dhcp|undo|range|clock|allocation\.(renew|release|restore))/, 0.35],
   ['pool.create', /^(pool|block|sweep)/, 0.3],
   ['region.create', /^(region|host|comment|country|tags|job)/, 0.15],
   ['import.create', /^import/, 0.2],
@@ -61,10 +61,13 @@ export class Mix {
     const chosen = groups.filter(([, , rateMin]) => draw.chance(Math.max(rateMin, otherRate)))
     const hasVlans = chosen.some(([maker]) => maker === 'number.allocate')
     const hasZones = chosen.some(([maker]) => maker === 'zone.create')
+    const hasDhcp = chosen.some(([maker]) => maker === 'dhcp.set')
     const weightOf = (move: Move) => {
       if (move === 'network.create' || move === 'allocation.create') return draw.oneOf(10, 20)
       if (move in reshapeCommands) return draw.oneOf(2, 8, 16)
       if (chosen.some(([maker]) => move === maker)) return draw.oneOf(3, 8)
+      if (hasDhcp && move === 'dhcp.lease') return draw.oneOf(16, 40)
+      if (hasDhcp && /^(dhcp\.end|range\.create|undo|allocation\.re)/.test(move)) return 6
       if (otherRate === 1) return 3
       if (hasZones && /^(allocation\.(update|release)|record)/.test(move)) return 8
       if (hasVlans && /^(number|subnet)\.update/.test(move)) return 8
@@ -76,6 +79,7 @@ export class Mix {
     this.#moves = moves.flatMap(move => Array<Move>(weightOf(move)).fill(move))
     if (hasVlans) this.#opening.push('number-pool.create', 'number-pool.create', 'number.allocate')
     if (hasZones) this.#opening.push('zone.create', 'zone.create')
+    if (hasDhcp) this.#opening.push('range.create', 'range.create', 'dhcp.set')
     this.#signedInRate = otherRate === 0 ? 0 : 0.85
     this.#networksMax = draw.oneOf(3, 4, 6, 9)
   }
@@ -111,7 +115,7 @@ function jobOf(draw: Draw, hasTimePassed: boolean): Move | null {
   if (draw.chance(0.5)) return null
   if (draw.reads.imports.running(1).length > 0) return 'import.advance'
   const { movingMs, waitingMs } = draw.reads.cluster()?.time ?? UNCORRECTED_TIME
-  if (movingMs !== 0) return draw.oneOf('clock.move', 'clock.move', 'clock.settle')
+  if (movingMs !== 0) return draw.oneOf('clock.move', waitingMs > 0 ? 'clock.settle' : 'clock.move')
   return waitingMs > 0 && draw.chance(0.3) ? draw.oneOf('clock.set', 'clock.settle') : null
 }
 

@@ -2,7 +2,7 @@
 
 import { type Static, Type } from '@sinclair/typebox'
 import type { Entry } from '../../../export/index.js'
-import { type CustomFields, parseAddress } from '../../../ledger/index.js'
+import { type CustomFields, isDhcpLease, parseAddress } from '../../../ledger/index.js'
 import { searchableValues } from '../../../lib/index.js'
 import {
   type ExportFilter,
@@ -79,7 +79,7 @@ function expiryMatcher(beforeMs: number): (occupant: Occupant) => boolean {
     const { expiresMs } =
       occupant.kind === 'reservation'
         ? occupant.reservation
-        : occupant.kind === 'allocation'
+        : occupant.kind === 'allocation' && !isDhcpLease(occupant.allocation)
           ? occupant.allocation
           : { expiresMs: null }
     return expiresMs !== null && expiresMs < beforeMs

@@ -1,0 +1,42 @@
+// Undoes changes of DHCP scopes, and says which changes of leases are not undone: history does not know a lease's expiry,
+// and its client goes on using the address whatever is undone here.
+import { dhcpOfImage, type Image, type TransactionStep } from '../../ledger/index.js'
+import { changedFields, undoNetworkEdit } from './edits.js'
+import type { NetChange, UndoStep } from './steps.js'
+
+/** Why the change of an allocation cannot be undone; null if it can, or has nothing to do with DHCP. */
+export function leaseObstacleOf(before: Image | null, after: Image | null): string | null {
+  if (!before?.dhcp && !after?.dhcp) return null
+  const ip = (after ?? before)?.ip
+  if (!after?.dhcp) return `${ip} was made static; release it, and its client asks for a new lease`
+  if (!before?.dhcp || changedFields(before, after).includes('holders'))
+    return `${ip} was leased to a DHCP client, which still uses it`
+  const isOver = after.status !== 'allocated' && after.held_until === null
+  return isOver ? `the DHCP lease of ${ip} is over, and only its client can ask for it again` : null
+}
+
+/** @returns the undo steps of an edit of a network, or a phrase explaining why it cannot be undone */
+export function undoScopeAndEdit(change: NetChange): readonly UndoStep[] | string {
+  const { id: networkId, revision: ifRevision, before, after } = change
+  const edits = undoNetworkEdit({ ...change, before: omitScope(before), after: omitScope(after) })
+  if (typeof edits === 'string') return edits
+  if (!changedFields(before, after).some(isOfScope))
+    return edits.map(command => ({ command, frees: false }))
+  const scope = before && dhcpOfImage(before)
+  const target = { networkId, ifRevision }
+  const step: TransactionStep =
+    scope === null
+      ? { type: 'dhcp.off', ...target }
+      : { type: 'dhcp.set', ...target, scope, takeOver: false }
+  // The scope goes first, as it keeps its ranges from being deleted. It changes the revision.
+  const rest = edits.map(edit => ({ command: { ...edit, ifRevision: null }, frees: false }))
+  return [{ command: step, frees: true }, ...rest]
+}
+
+function isOfScope(field: string): boolean {
+  return field.startsWith('dhcp_')
+}
+
+function omitScope(image: Image | null): Image {
+  return Object.fromEntries(Object.entries(image ?? {}).filter(([field]) => !isOfScope(field)))
+}

@@ -1,0 +1,36 @@
+// What the clients believe, by true time: no two of them may hold an unexpired ACK for one address.
+type Ack = { readonly ip: string; readonly untilMs: number }
+
+export class AckWatch {
+  readonly findings: string[] = []
+  readonly counts = { 'DHCP leases': 0, 'DHCP renewals': 0, 'DHCP addresses reused': 0 }
+  readonly #acks = new Map<string, Ack>()
+  readonly #lastClients = new Map<string, string>()
+
+  constructor(private readonly nowMs: () => number) {}
+
+  /** The lease counts from the arrival of the ACK, which is the latest that any client counts it from. */
+  acknowledged(client: string, ip: string, forMs: number): void {
+    const nowMs = this.nowMs()
+    for (const [other, ack] of this.#acks)
+      if (other !== client && ack.ip === ip && ack.untilMs > nowMs)
+        this.findings.push(
+          `${client} got ${ip}, which ${other} holds for another ${Math.round(ack.untilMs - nowMs)} ms`,
+        )
+    this.counts[this.#acks.get(client)?.ip === ip ? 'DHCP renewals' : 'DHCP leases'] += 1
+    if ((this.#lastClients.get(ip) ?? client) !== client) this.counts['DHCP addresses reused'] += 1
+    this.#lastClients.set(ip, client)
+    this.#acks.set(client, { ip, untilMs: nowMs + forMs })
+  }
+
+  /** The client has stopped using its address. */
+  dropped(client: string): void {
+    this.#acks.delete(client)
+  }
+
+  /** How long until the next ACK runs out; 0 if there is none. */
+  get untilNextEndMs(): number {
+    const left = [...this.#acks.values()].map(({ untilMs }) => untilMs - this.nowMs())
+    return left.length === 0 ? 0 : Math.min(...left)
+  }
+}

@@ -1,0 +1,49 @@
+// `ipam check`, backup and restore with DHCP scopes and leases.
+import Database from 'better-sqlite3'
+import t from 'tap'
+import { COMMAND_VERSION } from '../../src/ledger/index.js'
+import { lease, setScope } from '../ledger/dhcp-scopes.js'
+import { range } from '../ledger/range-commands.js'
+import { checkEnd } from '../ledger/walk/end-checks.js'
+import { Episode } from '../ledger/walk/episode.js'
+import { GENESIS, network, START_MS } from '../ledger/world.js'
+import { checkDatabaseBytes } from '../sim/watch/state-check.js'
+
+/** A lease that was renewed twice. */
+async function served(): Promise<Episode> {
+  const episode = await Episode.open()
+  const origin = { actor: 'system', clientAddress: null, userAgent: null }
+  const common = { origin, principal: null, idempotency: null, version: COMMAND_VERSION }
+  const asked = lease(1, '10.0.0.10', 1, 'laptop')
+  const scope = [network('10.0.0.0/24'), range(1, '10.0.0.10', '10.0.0.19'), setScope(1, [1])]
+  for (const [at, command] of [GENESIS, ...scope, asked, asked, asked].entries()) {
+    const place = { revision: at + 1, timeMs: START_MS + at * 60_000, lastIds: episode.lastIds }
+    if (!episode.take({ ...common, ...place, command }).ok) throw new Error(`${at} was refused`)
+  }
+  return episode
+}
+
+t.test('a backup with quiet renewals is sound, and restores', async t => {
+  const episode = await served()
+  t.teardown(() => episode.close())
+  await t.resolves(checkEnd(episode, true))
+})
+
+const damages: Record<string, RegExp> = {
+  "UPDATE networks SET dhcp = '{'": /DHCP scope that cannot be read/,
+  "UPDATE networks SET dhcp = '{}'": /DHCP scope that cannot be read/,
+  "UPDATE networks SET dhcp = json_set(dhcp, '$.leaseSeconds', 1)": /10.0.0.0\/24 has an invalid/,
+  'DELETE FROM ranges': /10.0.0.0\/24 serves range 1/,
+  'UPDATE claims SET expires_ms = NULL': /2 is a DHCP lease, but lacks/,
+  'UPDATE claims SET holders = NULL': /2 is a DHCP lease, but lacks/,
+}
+t.test('damage is found', async t => {
+  const episode = await served()
+  t.teardown(() => episode.close())
+  const image = episode.finish()
+  for (const [sql, finding] of Object.entries(damages)) {
+    const db = new Database(Buffer.from(image)).exec(sql)
+    t.match(checkDatabaseBytes(db.serialize()).join('\n'), finding, sql)
+    db.close()
+  }
+})
