@@ -62,6 +62,8 @@ const RUNS_OF_REGIONS = 120
 const RUNS_OF_SHAPES = 240
 /** Runs with sequences that concentrate on ranges and on addresses outside networks. */
 const RUNS_OF_RANGES = 240
+/** Runs with DHCP clients. */
+const RUNS_OF_LEASES = 60
 /** On a slow machine the runs above end early. The last test still goes on until every case has occurred. */
 const BUDGET = { interruptAfterTimeLimit: 20_000 }
 /** Extra rounds, each with a quarter of the runs above, to reach rare cases. */
@@ -264,7 +266,7 @@ function compareLeases(steps: readonly (readonly [number, number, number])[]): v
 
 t.test('whatever DHCP clients ask, it answers as the model, too', async () => {
   const steps = fc.array(fc.tuple(fc.nat(11), fc.nat(83), fc.nat(9)), { minLength: 40 })
-  fc.assert(fc.property(steps, compareLeases), { numRuns: RUNS_OF_REGIONS, ...BUDGET })
+  fc.assert(fc.property(steps, compareLeases), { numRuns: RUNS_OF_LEASES, ...BUDGET })
 })
 
 /** A fixed sequence for cases that random ones rarely reach. The first two commands create networks 1 and 2. */

@@ -37,7 +37,7 @@ export const dhcpGenerators = {
   },
   'dhcp.off': draw => ({ networkId: draw.id(scoped(draw)), ifRevision: draw.ifRevision() }),
   'dhcp.lease': draw => {
-    const network = draw.existing(scoped(draw)) ?? draw.network()
+    const network = draw.existing(served(draw)) ?? draw.network()
     const known = draw.chance(0.5) ? draw.pick(leases(draw)) : undefined
     const rangeIds = scoped(draw).flatMap(one => (one === network && dhcpOf(one)?.rangeIds) || [])
     const range = draw.pick(draw.ranges().filter(({ id }) => rangeIds.includes(id)))
@@ -65,6 +65,11 @@ export function forDhcp(draw: Draw) {
   const client = { networkId, place: { ip: draw.ipIn(network) }, facts }
   const scope = { networkId, place: { count: 3 }, facts: {}, tags, ttlMs: null }
   return draw.oneOf(client, { ...client, tags, ttlMs: 30 * HOUR_MS }, scope)
+}
+
+/** The networks that have a range to lease from. */
+export function served(draw: Draw): readonly Network[] {
+  return draw.networks().filter(network => dhcpOf(network)?.rangeIds.length)
 }
 
 function scoped(draw: Draw): readonly Network[] {

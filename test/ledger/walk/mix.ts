@@ -12,6 +12,7 @@ import type { View } from '../../../src/service/index.js'
 import { reservationLocator } from '../../../src/service/undo/reads.js'
 import { type NetChange, undoStepsOf } from '../../../src/service/undo/steps.js'
 import { namer } from '../../../src/service/undo/zones.js'
+import { served } from './dhcp-generators.js'
 import type { Draw } from './draw.js'
 import { commandTypes, drawCommand } from './generators.js'
 
@@ -66,7 +67,7 @@ export class Mix {
       if (move === 'network.create' || move === 'allocation.create') return draw.oneOf(10, 20)
       if (move in reshapeCommands) return draw.oneOf(2, 8, 16)
       if (chosen.some(([maker]) => move === maker)) return draw.oneOf(3, 8)
-      if (hasDhcp && move === 'dhcp.lease') return draw.oneOf(16, 40)
+      if (hasDhcp && move === 'dhcp.lease') return draw.oneOf(30, 80)
       if (hasDhcp && /^(dhcp\.end|range\.create|undo|allocation\.re)/.test(move)) return 6
       if (otherRate === 1) return 3
       if (hasZones && /^(allocation\.(update|release)|record)/.test(move)) return 8
@@ -79,7 +80,6 @@ export class Mix {
     this.#moves = moves.flatMap(move => Array<Move>(weightOf(move)).fill(move))
     if (hasVlans) this.#opening.push('number-pool.create', 'number-pool.create', 'number.allocate')
     if (hasZones) this.#opening.push('zone.create', 'zone.create')
-    if (hasDhcp) this.#opening.push('range.create', 'range.create', 'dhcp.set')
     this.#signedInRate = otherRate === 0 ? 0 : 0.85
     this.#networksMax = draw.oneOf(3, 4, 6, 9)
   }
@@ -94,15 +94,17 @@ export class Mix {
   }
 
   /** Adds the caller, and now and then an idempotency key. */
-  wishFor(draw: Draw, command: Command): Wish {
+  wishFor(draw: Draw, command: Command, signedInRate = this.#signedInRate): Wish {
     // Few keys, so that some requests get an earlier answer and others are refused for reusing a key.
     const key = { scopeHash: `key-${draw.integer(1, 4)}`, requestHash: command.type }
-    const caller = callerOf(draw, command, draw.chance(this.#signedInRate))
+    const caller = callerOf(draw, command, draw.chance(signedInRate))
     return { command, ...caller, idempotency: draw.chance(RARE) ? key : null }
   }
 
   #move(draw: Draw): Move {
     const move = draw.oneOf(...this.#moves)
+    if (move === 'dhcp.lease' && served(draw).length === 0 && draw.chance(0.7))
+      return draw.oneOf('dhcp.set', 'range.create')
     const addsNetworks = /^(network\.(create|split)|subnet\.create)/.test(move)
     const isCrowded = addsNetworks && draw.networks().length >= this.#networksMax
     return isCrowded && draw.chance(0.9) ? this.#move(draw) : move

@@ -31,7 +31,7 @@ export type WalkOptions = {
 
 const STEPS_MAX = 300
 const CHECK_EVERY_STEPS = 16
-/** One episode in so many ends with a careless command of each type, so that rare commands are refused too. */
+/** One episode in so many ends with a careful and a careless command of each type, so that rare ones meet both fates. */
 const ROUND_EVERY_EPISODES = 3
 /** In one episode of so many, most requests depend on grants. */
 const CONFINED_EVERY_EPISODES = 3
@@ -78,7 +78,7 @@ async function runEpisode(seed: number, version: number, tally: Tally): Promise<
     const mix = new Mix(setUp)
     const hasMembers = version >= ACCESS_VERSION && seed % CONFINED_EVERY_EPISODES === 1
     const ipv6Rate = setUp.oneOf(0, 0, 0.2, 1)
-    const newDraw = (isCareless?: true) => {
+    const newDraw = (isCareless?: boolean) => {
       const nowMs = timeMs + (episode.ledger.cluster()?.time?.addedMs ?? 0)
       return new Draw(random, episode.reads, nowMs, ipv6Rate, isCareless)
     }
@@ -95,8 +95,10 @@ async function runEpisode(seed: number, version: number, tally: Tally): Promise<
       if (left % CHECK_EVERY_STEPS === 0) episode.checkAddresses()
     }
     for (const type of seed % ROUND_EVERY_EPISODES === 0 ? commandTypes : []) {
-      const draw = newDraw(true)
-      take(mix.wishFor(draw, drawCommand(draw, type)))
+      for (const isCareless of [false, true]) {
+        const draw = newDraw(isCareless)
+        take(mix.wishFor(draw, drawCommand(draw, type), 0.85))
+      }
     }
     await checkEnd(episode, seed % FILE_EVERY_EPISODES === 0)
     return null
