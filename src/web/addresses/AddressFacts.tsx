@@ -16,7 +16,7 @@ type Props = {
 
 /** An address's details. Empty fields are left out. */
 export function AddressFacts({ record, allocation, reservation }: Props): ReactNode {
-  const endsAt = record?.ends_at
+  const endsAt = allocation?.dhcp ? allocation.expires_at : record?.ends_at
   const formerMacs = allocation?.former_mac_addresses?.join(' ')
   const { device_type: deviceType, location, allocated_at: allocatedAt } = allocation ?? {}
   return (
@@ -28,7 +28,7 @@ export function AddressFacts({ record, allocation, reservation }: Props): ReactN
       <Fact name={t('since')}>{allocatedAt && <Time time={allocatedAt} />}</Fact>
       <Fact name={t('until')}>
         {endsAt ? (
-          <Time time={endsAt} />
+          <Time time={endsAt} isCalm={record?.dhcp} />
         ) : (
           allocation && <span className="quiet">{t('noEnd')}</span>
         )}
@@ -88,9 +88,12 @@ export function Fact({ name, children, isMono, isError }: FactProps): ReactNode 
   )
 }
 
+/** `isCalm`: never highlighted, as a lease that its client will renew. */
+type TimeProps = { readonly time: string; readonly isCalm?: boolean | undefined }
+
 /** A relative time, highlighted if it is in the near future. The tooltip has the exact time. */
-export function Time({ time }: { readonly time: string }): ReactNode {
-  const isSoon = Date.parse(time) > now() && endsSoon(time)
+export function Time({ time, isCalm }: TimeProps): ReactNode {
+  const isSoon = !isCalm && Date.parse(time) > now() && endsSoon(time)
   return (
     <time dateTime={time} title={exactTime(time)} className={isSoon ? 'soon-word' : ''}>
       {formatRelativeTime(time)}

@@ -68,8 +68,7 @@ export function AddressHistory({ network, ip }: Props): ReactNode {
       <ol>
         {changes.map((change, index) => (
           <li key={`${change.revision} ${change.n}`}>
-            {/* The only actions without a label are changes of the gateway. */}
-            <b>{change.user}</b> {t(actionLabels[change.action] ?? 'madeItGateway')}
+            <b>{change.user}</b> {t(labelOf(change))}
             {index === 0 && <UndoButton change={change} />}
             <time className="quiet small" dateTime={change.time} title={exactTime(change.time)}>
               {formatRelativeTime(change.time)}
@@ -80,6 +79,13 @@ export function AddressHistory({ network, ip }: Props): ReactNode {
       </ol>
     </section>
   )
+}
+
+function labelOf({ action, before, after }: Change): TextKey {
+  if (action === 'ip_allocated' && after?.dhcp) return 'dhcpLeasedIt'
+  if (before?.dhcp === true && after && !after.dhcp) return 'dhcpMadeItStatic'
+  // The only actions without a label are changes of the gateway.
+  return actionLabels[action] ?? 'madeItGateway'
 }
 
 function UndoButton({ change }: { readonly change: Change }): ReactNode {

@@ -4,6 +4,7 @@ import { ActionIcon, Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { useMay, useMayChange } from '../api/rights'
 import type { Allocation, Api } from '../api/types'
+import { makeStatic } from '../dhcp/scope'
 import { copy } from '../look/copy'
 import { Icon } from '../look/Icon'
 import { t } from '../look/i18n'
@@ -96,7 +97,7 @@ export function AddressPanel(props: Props): ReactNode {
               )}
             </Fact>
           </dl>
-          {allocation && (
+          {allocation && !allocation.dhcp && (
             <HolderSection
               names={allocation.holders}
               id={allocation.id}
@@ -146,11 +147,17 @@ function Actions({ allocation, mayMakeRange, onEdit }: ActionsProps): ReactNode 
   const addresses = rangeOf(allocation)
   return (
     <div className="buttons">
-      <RenewMenu
-        label={t('renew')}
-        isPrimary={allocation.expires_at !== null}
-        onChoose={hours => renew(allocation, hours)}
-      />
+      {allocation.dhcp ? (
+        <ActionButton variant="filled" work={() => makeStatic(allocation)}>
+          {t('dhcpMakeStatic')}
+        </ActionButton>
+      ) : (
+        <RenewMenu
+          label={t('renew')}
+          isPrimary={allocation.expires_at !== null}
+          onChoose={hours => renew(allocation, hours)}
+        />
+      )}
       <Button variant="default" onClick={onEdit}>
         {t('edit')}
       </Button>

@@ -4,6 +4,8 @@
 import { Button, TextInput } from '@mantine/core'
 import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import { useMay } from '../api/rights'
+import { DhcpPanel } from '../dhcp/DhcpPanel'
+import { canHaveScope, useRenewals } from '../dhcp/scope'
 import { FormPopover } from '../look/FormPopover'
 import { Icon } from '../look/Icon'
 import { t } from '../look/i18n'
@@ -151,6 +153,9 @@ export function AddressesPage({ branch, isOutside = false }: Props): ReactNode {
   )
   const showsPanel = isAddressLoaded && allocatingAddress === undefined
   const shownRange = ranges.find(({ record }) => record.id === route.query.get('range'))
+  const showsDhcp = route.query.has('dhcp') && canHaveScope(network) && !isOutside
+  const opened = showsPanel ? taken.at(urlAddress)?.record : undefined
+  useRenewals(network, opened?.dhcp ? opened.allocation : undefined)
   const shownRangeStart = shownRange?.first
   useEffect(() => {
     if (shownRangeStart !== undefined) grid.current?.show(shownRangeStart)
@@ -168,7 +173,7 @@ export function AddressesPage({ branch, isOutside = false }: Props): ReactNode {
     return true
   }
   const goBack = (): void => {
-    if (urlAddress === undefined && range === undefined && !shownRange) goUp(branch)
+    if (urlAddress === undefined && range === undefined && !shownRange && !showsDhcp) goUp(branch)
     else onSelect(undefined, true)
   }
   useKeys({ n: selectNextFree, Escape: goBack })
@@ -216,7 +221,7 @@ export function AddressesPage({ branch, isOutside = false }: Props): ReactNode {
       </div>
       <Legend counts={summary?.counts} chosen={state} onChoose={setState} />
       <div
-        className={`halves shows-${view}${showsPanel || shownRange ? ' with-panel' : ''}${showsMap ? ' with-map' : ''}`}
+        className={`halves shows-${view}${showsPanel || shownRange || showsDhcp ? ' with-panel' : ''}${showsMap ? ' with-map' : ''}`}
       >
         {showsMap && (
           <PageMap
@@ -271,6 +276,9 @@ export function AddressesPage({ branch, isOutside = false }: Props): ReactNode {
             range={shownRange}
             onSelect={selectAddress}
           />
+        )}
+        {showsDhcp && !showsPanel && !shownRange && (
+          <DhcpPanel network={network} ranges={ranges} onClose={() => selectAddress(undefined)} />
         )}
         {showsPanel && (
           <AddressPanel

@@ -9,6 +9,7 @@ const displayOrder = [
   'free',
   'used',
   'soon',
+  'lease',
   'conflict',
   'reserved',
   'block',

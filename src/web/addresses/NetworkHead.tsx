@@ -2,6 +2,8 @@ import type { ReactNode } from 'react'
 import { WhoHasAccess } from '../access/WhoHasAccess'
 import { exportUrl } from '../api/call'
 import { useSession } from '../api/session'
+import { DhcpLink } from '../dhcp/DhcpPanel'
+import { canHaveScope } from '../dhcp/scope'
 import { Icon } from '../look/Icon'
 import { t } from '../look/i18n'
 import { Link } from '../look/Link'
@@ -79,6 +81,7 @@ export function NetworkHead({ branch, exportFilter = {}, children }: Props): Rea
         <Fact name={t('tags')}>{plainTags(tags).join(', ')}</Fact>
         {children}
         <EditNetwork network={branch.network} />
+        {canHaveScope(branch.network) && <DhcpLink network={branch.network} />}
         {isAdmin && <WhoHasAccess network={branch.network} />}
         <Link to={`history?${new URLSearchParams({ network: cidr, vrf })}`} className="other-view">
           {t('history')}

@@ -19,7 +19,7 @@ export function NetworkPage({ subpath: id }: PageProps): ReactNode {
   if (!forest) return <Loading />
   if (!branch) return <OutsidePage id={id} />
   const { cidr, name } = branch.network
-  const asksForAddresses = ['a', 'addresses', 'range', 'view', 'state'].some(name =>
+  const asksForAddresses = ['a', 'addresses', 'range', 'dhcp', 'view', 'state'].some(name =>
     query.has(name),
   )
   const showsNetworks = query.has('networks') || (opensAsNetworks(branch) && !asksForAddresses)

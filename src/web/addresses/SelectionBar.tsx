@@ -140,10 +140,10 @@ function idOf({ record }: Occupant): string[] {
   return id ? [id] : []
 }
 
-/** Only allocations that expire need renewing. */
+/** Only allocations that expire need renewing, and a DHCP client renews its own. */
 function leaseOf({ record }: Occupant): Lease[] {
   const { allocation: id, ends_at: ends = null } = record ?? {}
-  return id === undefined || ends === null ? [] : [{ id, ends }]
+  return id === undefined || ends === null || record?.dhcp ? [] : [{ id, ends }]
 }
 
 /** Only reservations of a single address; reserved ranges are skipped. */

@@ -7,6 +7,7 @@ export const stateNames: { readonly [state in AddressState]: TextKey } = {
   free: 'free',
   used: 'used',
   soon: 'endsSoon',
+  lease: 'dhcpLease',
   conflict: 'conflict',
   reserved: 'reserved',
   block: 'block',

@@ -61,7 +61,8 @@ export async function undoAllocation({
 export async function release(allocation: Allocation): Promise<void> {
   const { id, revision, network_id } = allocation
   await call('POST', `api/v1/allocations/${id}/release`, { revision })
-  showNotice(t('addressReleased', { ip: rangeOf(allocation) }), () => restore(allocation))
+  const undo = allocation.dhcp ? undefined : () => restore(allocation)
+  showNotice(t('addressReleased', { ip: rangeOf(allocation) }), undo)
   await refresh(network_id)
 }
 

@@ -12,8 +12,8 @@ export function filterPredicate(state: AddressState | undefined, filter: string)
   if (state === undefined && words.length === 0) return undefined
   return (holder: Occupant | undefined): boolean => {
     const actual = holder?.state ?? 'free'
-    // Addresses that expire soon or are in conflict also count as used.
-    const isUsed = state === 'used' && (actual === 'soon' || actual === 'conflict')
+    // Leases and addresses that expire soon or are in conflict also count as used.
+    const isUsed = state === 'used' && ['soon', 'lease', 'conflict'].includes(actual)
     if (state !== undefined && state !== actual && !isUsed) return false
     if (words.length === 0) return true
     const { ip, hostname, description, mac_address: mac, owner, tags } = holder?.record ?? {}
@@ -31,9 +31,9 @@ export function filterPredicate(state: AddressState | undefined, filter: string)
   }
 }
 
-/** Converts the filter to export parameters; null for free and held addresses and the gateway, which exports omit. */
+/** Converts the filter to export parameters; null for free and held addresses and the gateway, which exports omit, and for leases, which they cannot single out. */
 export function exportFilterOf(state: AddressState | undefined, filter: string) {
-  if (state === 'free' || state === 'held' || state === 'gateway') return null
+  if (state === 'free' || state === 'held' || state === 'gateway' || state === 'lease') return null
   const params = { q: filter.trim(), entries: 'address,range,block,reservation' }
   if (state === undefined) return params.q === '' ? {} : params
   if (state !== 'soon') return { ...params, state: state === 'used' ? 'used,conflict' : state }

@@ -6,8 +6,8 @@ import { formatAddress, parseAddress, widthOf } from '../networks/cidr'
 import type { Network, TreeNode } from '../networks/tree'
 import type { NamedRange } from './ranges'
 
-/** `soon` is a used address that expires soon; `edge` is the network or broadcast address. */
-export type AddressState = TakenState | 'free' | 'soon' | 'edge'
+/** `soon` is a used address that expires soon, `lease` one that DHCP gave out; `edge` is the network or broadcast address. */
+export type AddressState = TakenState | 'free' | 'soon' | 'lease' | 'edge'
 
 /** Whatever occupies an address or range: an allocation, a reservation, the gateway or a child network. */
 export type Occupant = {
@@ -29,8 +29,14 @@ export const endsSoon = (time: string | null): boolean =>
 export function parseOccupant(record: TakenAddress): Occupant {
   const first = parseAddress(record.ip)?.value ?? 0n
   const last = record.end_ip === null ? first : (parseAddress(record.end_ip)?.value ?? first)
-  const state = record.state === 'used' && endsSoon(record.ends_at) ? 'soon' : record.state
-  return { first, last, state, record }
+  return { first, last, state: stateOf(record), record }
+}
+
+function stateOf({ state, dhcp, ends_at: endsAt }: TakenAddress): AddressState {
+  if (state !== 'used') return state
+  // A lease always ends soon, and its client renews it.
+  if (dhcp) return 'lease'
+  return endsSoon(endsAt) ? 'soon' : state
 }
 
 /** What the tree does not say of a network. `isAllUsable`: its first and last address are handed out too. */

@@ -22,6 +22,8 @@ const editableFields = new Set([
 
 /** @returns undefined if the change cannot be undone */
 export function undoOf({ action, resource: id, before, after }: Change): Undo | undefined {
+  // A lease is its client's doing, which would go on using the address.
+  if (before?.dhcp || after?.dhcp) return undefined
   const network_id = String((after ?? before)?.network_id)
   const path = `api/v1/allocations/${id}`
   switch (action) {

@@ -142,15 +142,6 @@ function Settings({ zone }: { readonly zone?: Zone }): ReactNode {
   )
 }
 
-/** A refused value must not stay folded away. */
-function openIfWrong(details: HTMLDetailsElement): () => void {
-  const observer = new MutationObserver(() => {
-    if (details.querySelector('[aria-invalid="true"]')) details.open = true
-  })
-  observer.observe(details, { subtree: true, attributeFilter: ['aria-invalid'] })
-  return () => observer.disconnect()
-}
-
 /** Leaves out what the node has a default for, and a key that stays. */
 function fieldsOf(readField: FieldReader, before?: Zone): ZoneFields {
   const listIn = (name: string): string[] => readField(name).match(/[^,，\s]+/g) ?? []

@@ -39,6 +39,16 @@ const fieldLabels: { readonly [field: string]: TextKey } = {
   tsig_key: 'dnsKeyName',
   type: 'type',
   data: 'dnsData',
+  ranges: 'rangesOfNetwork',
+  lease_time: 'dhcpLeaseTime',
+  dns_servers: 'dhcpDnsServers',
+  domain: 'dhcpDomain',
+  search: 'dhcpSearch',
+  ntp_servers: 'dhcpNtpServers',
+  routes: 'dhcpRoutes',
+  options: 'dhcpOptions',
+  boot: 'dhcpBoot',
+  ignore_client_id: 'dhcpByMac',
 }
 const ISO_TIME = /^\d{4}-\d\d-\d\dT/
 

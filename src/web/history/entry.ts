@@ -1,5 +1,6 @@
 // Audit log entries, and how to group and label them. The `did…` and `kind…` strings are translation keys.
 import type { Api } from '../api/types'
+import { formatLeaseTime } from '../dhcp/scope'
 import { type TextKey, t } from '../look/i18n'
 
 export type Values = Readonly<Record<string, unknown>>
@@ -8,7 +9,7 @@ export type Entry = Api.OfficeAuditEntry
 /** The entries of one user action, which may span several requests. Consecutive sign-ins are grouped too. */
 export type EntryGroup = {
   readonly revision: number
-  /** What the group is named after: the reshaped network if there is one, else `entries[0]`. */
+  /** What the group is named after: the network that is reshaped or whose DHCP changes, else `entries[0]`. */
   readonly first: Entry
   readonly entries: readonly Entry[]
 }
@@ -44,7 +45,10 @@ export function groupEntries(entries: readonly Entry[]): EntryGroup[] {
     }
     entitiesInGroup.add(entity)
   }
-  return groups.map(group => ({ ...group, first: group.entries.find(isReshaping) ?? group.first }))
+  return groups.map(group => ({
+    ...group,
+    first: group.entries.find(isReshaping) ?? group.entries.find(changesScope) ?? group.first,
+  }))
 }
 
 /** Whether a network got another CIDR or VRF: by a resize, split, merge or move. */
@@ -52,6 +56,9 @@ export function isReshaping({ entity_type: type, old_values: before, new_values:
   if (type !== 'subnet' || !before || !after) return false
   return before.network !== after.network || before.vrf_id !== after.vrf_id
 }
+
+const changesScope = ({ entity_type: type, old_values: before, new_values: after }: Entry) =>
+  type === 'subnet' && before && after && display(before.dhcp) !== display(after.dhcp)
 
 export const hasNetworkEntry = ({ entries }: EntryGroup, action: 'CREATE' | 'DELETE'): boolean =>
   entries.some(entry => entry.entity_type === 'subnet' && entry.action === action)
@@ -124,13 +131,21 @@ const actionLabels: { readonly [action: string]: TextKey } = {
 
 export function actionLabelOf(group: EntryGroup): string {
   const { action, old_values: before, new_values: after } = group.first
+  if (action === 'ALLOCATE' && after?.dhcp) return t('didLease')
+  if (before && after && Boolean(before.dhcp) !== Boolean(after.dhcp)) {
+    if (group.first.entity_type === 'ip') return t(after.dhcp ? 'didTakeOver' : 'didMakeStatic')
+    return t(after.dhcp ? 'didSwitchOn' : 'didSwitchOff')
+  }
   if (!isReshaping(group.first)) return t(actionLabels[action] ?? 'didChange')
   if (hasNetworkEntry(group, 'DELETE')) return t('didMerge')
   if (hasNetworkEntry(group, 'CREATE')) return t('didSplit')
   return t(before?.vrf_id === after?.vrf_id ? 'didResize' : 'didMove')
 }
 
-export function kindOf({ entity_type: type, action, new_values: after }: Entry): string {
+export function kindOf(entry: Entry): string {
+  const { entity_type: type, action, old_values: before, new_values: after } = entry
+  if (type === 'ip' && action !== 'ALLOCATE' && (before?.dhcp || after?.dhcp)) return t('kindLease')
+  if (changesScope(entry)) return t('kindScope')
   // The log files reservations under their address, which reads well only after "reserved" and "allocated".
   if (after?.reserved_by !== undefined && action !== 'RESERVE' && action !== 'ALLOCATE')
     return t('kindReservation')
@@ -227,7 +242,16 @@ const hiddenFields = new Set([
 /** Ids, except those that people use, and the VRF's, which is shown as its name when it changes. */
 const INTERNAL_ID = /(?<!^(?:vlan|vrf|node|cluster))_id$/
 
-export function differencesOf({ old_values: before, new_values: after }: Entry): Difference[] {
+/** Each setting of a DHCP scope is a field of its own. The label of a lease says that it is one. */
+function withScope({ dhcp, ...values }: Values): Values {
+  if (typeof dhcp !== 'object' || dhcp === null) return values
+  const { lease_time: seconds, ranges, ignore_client_id: isByMac, ...settings } = dhcp as Values
+  const shown = { lease_time: formatLeaseTime(Number(seconds)), ignore_client_id: isByMac || null }
+  return { ...values, ...shown, ...settings, ranges }
+}
+
+export function differencesOf({ old_values, new_values }: Entry): Difference[] {
+  const [before, after] = [old_values, new_values].map(values => values && withScope(values))
   const names = new Set([...Object.keys(before ?? {}), ...Object.keys(after ?? {})])
   return [...names]
     .filter(name => !hiddenFields.has(name) && !INTERNAL_ID.test(name))

@@ -64,7 +64,11 @@ function Forms({ network, onClose }: Props): ReactNode {
         onToggle={event => setTask(event.currentTarget.open ? 'reshape' : 'edit')}
       >
         <summary>{t('resizeSplitMergeMove')}</summary>
-        <ReshapeForm network={network} onClose={onClose} />
+        {details?.dhcp ? (
+          <p className="new-network">{t('dhcpNoReshaping', { cidr: network.cidr })}</p>
+        ) : (
+          <ReshapeForm network={network} onClose={onClose} />
+        )}
       </details>
     </>
   )

@@ -135,3 +135,12 @@ type TickProps = {
 export function CheckboxField({ name, label, value, isOn = false }: TickProps): ReactNode {
   return <Checkbox name={name} label={label} value={value} defaultChecked={isOn} />
 }
+
+/** A refused value must not stay folded away. */
+export function openIfWrong(details: HTMLDetailsElement): () => void {
+  const observer = new MutationObserver(() => {
+    if (details.querySelector('[aria-invalid="true"]')) details.open = true
+  })
+  observer.observe(details, { subtree: true, attributeFilter: ['aria-invalid'] })
+  return () => observer.disconnect()
+}

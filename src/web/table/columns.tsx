@@ -61,7 +61,7 @@ export function allColumns(rows: readonly Row[], fieldNames: readonly string[]):
   return [
     sortable(column('ip', 'address', widthFor(rows.map(addressText), 56), addressCell)),
     sortable(column('hostname', 'hostName', 'minmax(170px, 2fr)', row => text(row.hostname))),
-    column('state', 'state', '90px', row => text(t(stateNames[row.state]))),
+    column('state', 'state', '110px', row => text(t(stateNames[row.dhcp ? 'lease' : row.state]))),
     column('vrf', 'vrf', TEXT_WIDTH, row => text(row.vrf)),
     column('network', 'network', widthFor(networks, 12), networkCell),
     column('mac_address', 'mac', widthFor(['00:00:00:00:00:00'], 12), row => (

@@ -1,0 +1,109 @@
+// The side panel for a network's DHCP, and the link in the network's head that opens it.
+import { ActionIcon, Button } from '@mantine/core'
+import { type ReactNode, useState } from 'react'
+import { Fact } from '../addresses/AddressFacts'
+import { AskFirst } from '../addresses/AskFirst'
+import { formatSpan, type NamedRange } from '../addresses/ranges'
+import { withViewParams } from '../addresses/useViewParams'
+import { useMayChange } from '../api/rights'
+import { Icon } from '../look/Icon'
+import { t } from '../look/i18n'
+import { Link } from '../look/Link'
+import type { Network } from '../networks/tree'
+import { ScopeForm } from './ScopeForm'
+import { formatLeaseTime, optionLines, routeLines, type Scope, switchOff, useScope } from './scope'
+import './dhcp.css'
+
+const usageOf = ({ lease_count: n, size }: Scope): string =>
+  size === 0 ? t('dhcpStaticOnly') : t('dhcpLeased', { n, size })
+
+export function DhcpLink({ network }: { readonly network: Network }): ReactNode {
+  const [scope, mayEdit] = [useScope(network), useMayChange(network.id)]
+  if (!scope && !mayEdit) return null
+  return (
+    <Link to={`networks/${network.id}${withViewParams('?dhcp')}`} className="other-view">
+      DHCP {scope && <span className="quiet dhcp-usage">{usageOf(scope)}</span>}
+    </Link>
+  )
+}
+
+type Props = {
+  readonly network: Network
+  readonly ranges: readonly NamedRange[]
+  readonly onClose: () => void
+}
+
+export function DhcpPanel({ network, ranges, onClose }: Props): ReactNode {
+  const [scope, mayEdit] = [useScope(network), useMayChange(network.id)]
+  const [isEditing, setEditing] = useState(false)
+  const form = { network, ranges, onDone: () => setEditing(false) }
+  return (
+    <aside className="panel dhcp-panel" aria-label="DHCP">
+      <header>
+        <h2>DHCP</h2>
+        <ActionIcon aria-label={t('close')} onClick={onClose}>
+          <Icon name="cross" />
+        </ActionIcon>
+      </header>
+      {scope === null && <p>{t('dhcpIsOff', { cidr: network.cidr })}</p>}
+      {scope === null && mayEdit && <ScopeForm {...form} scope={null} onCancel={onClose} />}
+      {scope && isEditing && <ScopeForm {...form} scope={scope} onCancel={form.onDone} />}
+      {scope && !isEditing && <ScopeFacts network={network} ranges={ranges} scope={scope} />}
+      {scope && !isEditing && mayEdit && (
+        <div className="buttons">
+          <Button variant="default" onClick={() => setEditing(true)}>
+            {t('edit')}
+          </Button>
+          <AskFirst
+            label={t('dhcpSwitchOff')}
+            question={t('dhcpAskOff', { cidr: network.cidr })}
+            work={() => switchOff(network).then(onClose)}
+          />
+        </div>
+      )}
+    </aside>
+  )
+}
+
+function ScopeFacts(props: Omit<Props, 'onClose'> & { readonly scope: Scope }): ReactNode {
+  const { network, ranges, scope } = props
+  const served = ranges.filter(({ record }) => scope.ranges.includes(record.id))
+  const boot = Object.values(scope.boot ?? {}).filter(Boolean)
+  return (
+    <>
+      {scope.served_on.length === 0 && <p className="dhcp-warning">{t('dhcpNotServed')}</p>}
+      <dl>
+        <Fact name={t('dhcpLeases')}>{usageOf(scope)}</Fact>
+        <Fact name={t('free')} isError={scope.free === 0}>
+          {scope.size > 0 && (scope.free === 0 ? t('none') : t('nLeft', { n: scope.free }))}
+        </Fact>
+        <Fact name={t('rangesOfNetwork')} isMono>
+          {served.map(range => formatSpan(network, range)).join('\n')}
+        </Fact>
+        <Fact name={t('dhcpLeaseTime')}>{formatLeaseTime(scope.lease_time)}</Fact>
+        <Fact name={t('gateway')} isMono={Boolean(network.gateway)}>
+          {network.gateway ?? t('none')}
+        </Fact>
+        <Fact name={t('dhcpDnsServers')} isMono>
+          {scope.dns_servers.join('\n')}
+        </Fact>
+        <Fact name={t('dhcpDomain')}>{scope.domain}</Fact>
+        <Fact name={t('dhcpSearch')}>{scope.search.join('\n')}</Fact>
+        <Fact name={t('dhcpNtpServers')} isMono>
+          {scope.ntp_servers.join('\n')}
+        </Fact>
+        <Fact name={t('dhcpRoutes')} isMono>
+          {routeLines(scope)}
+        </Fact>
+        <Fact name={t('dhcpOptions')} isMono>
+          {optionLines(scope)}
+        </Fact>
+        <Fact name={t('dhcpBoot')}>{boot.join('\n')}</Fact>
+        <Fact name={t('dhcpByMac')}>{scope.ignore_client_id && t('yes')}</Fact>
+        <Fact name={t('dhcpServedOn')} isMono>
+          {scope.served_on.join(', ')}
+        </Fact>
+      </dl>
+    </>
+  )
+}

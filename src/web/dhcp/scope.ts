@@ -1,0 +1,99 @@
+// A network's DHCP scope: reading it, and the actions on it and on its leases.
+import { keepPreviousData, useQuery } from '@tanstack/react-query'
+import { useEffect } from 'react'
+import { refresh } from '../addresses/actions'
+import { call } from '../api/call'
+import { queryClient } from '../api/client'
+import type { Allocation, Api } from '../api/types'
+import { t } from '../look/i18n'
+import { showNotice } from '../look/Notice'
+import type { Network } from '../networks/tree'
+import { networkTreeKey } from '../networks/tree-query'
+import { useNetworkDetails } from '../networks/useCustomValues'
+import { useData } from '../parts/useData'
+
+export type Scope = Api.DhcpScope
+
+const REREAD_MS = 30_000
+const IMPORTED_TAG = 'status=dhcp'
+
+export const canHaveScope = ({ version, vrf }: Network): boolean =>
+  version === 4 && vrf === 'default'
+
+/** null if DHCP is off; undefined while loading. */
+export function useScope({ id }: Network): Scope | null | undefined {
+  const details = useNetworkDetails(id)
+  const { data } = useQuery({
+    // Read again when a lease comes or goes, and when the network changes.
+    queryKey: ['addresses', id, 'dhcp', details?.revision],
+    queryFn: ({ signal }) =>
+      call<Scope>('GET', `api/v1/networks/${id}/dhcp`, undefined, { signal }),
+    enabled: details?.dhcp === true,
+    placeholderData: keepPreviousData,
+  })
+  return details && (details.dhcp ? data : null)
+}
+
+/** A renewal sends no event, so the expiries are read again now and then, and for the lease that is opened. */
+export function useRenewals({ id }: Network, openLeaseId: string | undefined): void {
+  const isOn = useNetworkDetails(id)?.dhcp
+  useEffect(() => {
+    const reread = (): void => {
+      if (!document.hidden) void queryClient.invalidateQueries({ queryKey: ['addresses', id] })
+    }
+    if (openLeaseId) reread()
+    const timer = isOn ? setInterval(reread, REREAD_MS) : undefined
+    return () => clearInterval(timer)
+  }, [id, isOn, openLeaseId])
+}
+
+/** Whether an import left a scope (no MAC) or leases (an expiry) here that are not taken over yet. */
+export function useHasImported({ id }: Network): boolean | undefined {
+  const path = `api/v1/networks/${id}/address-list?${new URLSearchParams({ q: IMPORTED_TAG })}`
+  return useData<Api.AddressList>(['addresses', id, 'imported'], path)?.taken.some(
+    ({ tags, dhcp, mac_address: mac, ends_at: endsAt }) =>
+      tags?.includes(IMPORTED_TAG) && !dhcp && (!mac || endsAt !== null),
+  )
+}
+
+/** @param before null switches DHCP on */
+export async function saveScope(
+  network: Network,
+  body: object,
+  before: Scope | null,
+): Promise<void> {
+  const options = before ? { ifMatch: before.revision } : {}
+  await call('PUT', `api/v1/networks/${network.id}/dhcp`, body, options)
+  await announce(network, t(before ? 'dhcpSaved' : 'dhcpIsOn', { cidr: network.cidr }))
+}
+
+export async function switchOff(network: Network): Promise<void> {
+  await call('DELETE', `api/v1/networks/${network.id}/dhcp`)
+  await announce(network, t('dhcpIsOff', { cidr: network.cidr }))
+}
+
+/** Only the network is read again: the scope follows its revision, and the change feed brings the rest. */
+function announce({ id }: Network, text: string): Promise<void> {
+  showNotice(text)
+  return queryClient.invalidateQueries({ queryKey: [...networkTreeKey, id] })
+}
+
+export async function makeStatic({ id, ip, network_id }: Allocation): Promise<void> {
+  await call('POST', `api/v1/allocations/${id}/make-static`, {})
+  showNotice(t('dhcpMadeStatic', { ip }))
+  await refresh(network_id)
+}
+
+/** In the largest unit that divides it: "12 hours". */
+export function formatLeaseTime(seconds: number): string {
+  const units = { day: 86_400, hour: 3600, minute: 60 }
+  const [unit, length] = Object.entries(units).find(([, n]) => seconds % n === 0) ?? ['second', 1]
+  const style = { style: 'unit', unit, unitDisplay: 'long' } as const
+  return (seconds / length).toLocaleString(document.documentElement.lang, style)
+}
+
+export const routeLines = (scope: Scope | null): string =>
+  scope?.routes.map(({ cidr, via }) => `${cidr} via ${via}`).join('\n') ?? ''
+
+export const optionLines = (scope: Scope | null): string =>
+  scope?.options.map(({ code, hex }) => `${code} ${hex}`).join('\n') ?? ''
