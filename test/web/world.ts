@@ -22,14 +22,17 @@ const TIMEOUT_MS = 120_000
 
 type Body = { readonly [name: string]: unknown }
 
-export class BrowserFixture {
-  readonly daemon: Daemon
+/** A node, or a server in the test's own process. */
+type Served = Pick<Daemon, 'url' | 'ready'>
+
+export class BrowserFixture<Server extends Served = Daemon> {
+  readonly daemon: Server
   readonly #browser: Browser
   /** Cookies by user name. Password hashing is slow by design, so each user signs in only once. */
   readonly #sessions = new Map<string, Cookie[]>()
   #adminContext: BrowserContext | null = null
 
-  private constructor(daemon: Daemon, browser: Browser) {
+  private constructor(daemon: Server, browser: Browser) {
     this.daemon = daemon
     this.#browser = browser
   }
@@ -50,7 +53,10 @@ export class BrowserFixture {
   }
 
   /** Launches a browser for a node that has already been started. */
-  static async attachTo(t: Test, daemon: Daemon): Promise<BrowserFixture> {
+  static async attachTo<Server extends Served>(
+    t: Test,
+    daemon: Server,
+  ): Promise<BrowserFixture<Server>> {
     const browser = await chromium.launch(chromiumOptions())
     t.teardown(() => browser.close())
     await daemon.ready()

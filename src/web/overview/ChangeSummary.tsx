@@ -33,6 +33,26 @@ function verbOf({ action }: AuditEntry): TextKey {
   )
 }
 
+/** DHCP has no actions of its own, so its changes are known by the server's sentence. */
+const dhcpWords: readonly (readonly [RegExp, ...TextKey[]])[] = [
+  [/^Switched DHCP on /, 'didSwitchOn', 'kindScope'],
+  [/^Switched DHCP off /, 'didSwitchOff', 'kindScope'],
+  [/^Changed the DHCP /, 'didChange', 'kindScope'],
+  [/^Leased /, 'didLease'],
+  [/^Made \S+ static /, 'didMakeStatic'],
+  [/^Made \S+ a DHCP lease /, 'didTakeOver', 'kindLease'],
+  [/^Released the lease /, 'didRelease', 'kindLease'],
+  [/^The lease of /, 'didEnd', 'kindLease'],
+]
+
+function wordsOf(entry: AuditEntry): string {
+  const [, ...keys] = dhcpWords.find(([start]) => start.test(entry.details)) ?? [
+    null,
+    verbOf(entry),
+  ]
+  return keys.map(key => t(key)).join(' ')
+}
+
 /** Describes an audit entry; shown after the name of the user who acted. The address or network links to its page. */
 export function ChangeSummary({ entry }: { readonly entry: AuditEntry }): ReactNode {
   const { subject, hostname, network_id: network, details } = entry
@@ -43,7 +63,7 @@ export function ChangeSummary({ entry }: { readonly entry: AuditEntry }): ReactN
   const isAddress = /^[\d.]+$|:/.test(ip) && !ip.includes('/')
   return (
     <>
-      {t(verbOf(entry))}{' '}
+      {wordsOf(entry)}{' '}
       {network ? (
         <Link to={`networks/${network}${isAddress ? `?a=${ip}` : ''}`} className="mono">
           {subject}

@@ -1,0 +1,194 @@
+// Tests DHCP on a network's page, in a real browser. The server runs in this process, so that leases can be made by the
+// ledger's command, without any DHCP traffic.
+import type { Page } from 'playwright-core'
+import t from 'tap'
+import { Harness } from '../http/harness.js'
+import { rotateKey } from '../http/office.js'
+import { StoreGateway } from '../support/store-gateway.js'
+import { accessibilityViolations } from './axe.js'
+import { CalledEndpoints } from './endpoints.js'
+import { keyboardAccessProblems } from './keyboard-access.js'
+import { BrowserFixture, noBrowser, PASSWORD } from './world.js'
+
+const HOUR_MS = 3_600_000
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
+const field = (page: Page, name: string) => page.locator(`.panel [name="${name}"]`)
+const row = (page: Page, text: string) => page.getByRole('row').filter({ hasText: text })
+const dhcpLink = (page: Page) => page.locator('.network-head').getByRole('link', { name: /^DHCP/ })
+const wrongField = (page: Page, name: string) =>
+  page.locator(`[name="${name}"][aria-invalid="true"]`)
+
+t.test('DHCP in the console', { skip: noBrowser }, async t => {
+  const gateway = await StoreGateway.open()
+  gateway.timeMs = Date.now()
+  const harness = await new Harness<StoreGateway>(gateway).start({ auth: 'required' })
+  rotateKey(harness)
+  const passwordHash = await harness.hasher.hash(PASSWORD)
+  const addUser = (username: string, role: 'admin' | 'member' | 'user') => {
+    const email = `${username}@example.com`
+    gateway.apply({ type: 'user.create', username, email, role, theme: 'light', passwordHash })
+  }
+  const world = await BrowserFixture.attachTo(t, { url: harness.url, ready: async () => {} })
+  t.teardown(() => harness.server.close())
+  addUser('admin', 'admin')
+  addUser('anna', 'member')
+  addUser('rita', 'user')
+
+  const addNetwork = (body: object) => world.post('api/v1/networks', { ...body })
+  const lan = await addNetwork({ cidr: '10.0.0.0/24', gateway: '10.0.0.1', description: 'Office' })
+  const old = await addNetwork({ cidr: '10.0.1.0/24', description: 'Imported' })
+  const six = await addNetwork({ cidr: '2001:db8::/64' })
+  const span = { first: '10.0.0.100', last: '10.0.0.149' }
+  const range = await world.post('api/v1/ranges', { network_id: lan.id, name: 'Laptops', ...span })
+  const scopePath = `api/v1/networks/${lan.id}/dhcp`
+  const lease = (host: number, hostname: string): void => {
+    const mac = `02:00:00:00:00:${host.toString(16)}`
+    const networkId = Number(String(lan.id).slice('net-'.length))
+    const client = { key: `01${mac.replaceAll(':', '')}`, mac, hostname }
+    gateway.apply({ type: 'dhcp.lease', networkId, ip: `10.0.0.${host}`, ...client })
+  }
+
+  const failures: string[] = []
+  const endpoints = new CalledEndpoints()
+  const openAs = async (username: string): Promise<Page> => {
+    const page = await world.open(t)
+    endpoints.recordRequests(page.context())
+    page.on('response', response => {
+      if (response.status() >= 400) failures.push(`${response.status()} ${response.url()}`)
+    })
+    await world.signIn(page.context(), username)
+    await page.goto(`${harness.url}/ui/networks/${lan.id}`)
+    return page
+  }
+  const page = await openAs('admin')
+  const visit = (path: string) => page.goto(`${harness.url}/ui/${path}`)
+
+  await t.test('it is switched on, after two wrong values', async t => {
+    await dhcpLink(page).click()
+    await page.getByText('Stop any other DHCP server').waitFor()
+    await page.getByLabel('10.0.0.100–149 Laptops').check()
+    await page.getByLabel('Lease time').selectOption({ label: '4 hours' })
+    await field(page, 'dns_servers').fill('10.0.0.2, nowhere')
+    await button(page, 'Switch on').click()
+    await wrongField(page, 'dns_servers').waitFor()
+    t.match(await page.locator('.panel').textContent(), 'nowhere')
+    await field(page, 'dns_servers').fill('10.0.0.2, 10.0.0.3')
+    await page.locator('.panel summary').click()
+    await field(page, 'routes').fill('10.9.0.0/16 via 10.0.0.2\n10.8.0.0/33 10.0.0.2')
+    await field(page, 'options').fill('26 05dc')
+    await field(page, 'boot.server').fill('10.0.0.4')
+    await field(page, 'boot.uefi').fill('ipxe.efi')
+    await page.locator('.panel summary').click()
+    await button(page, 'Switch on').click()
+    await wrongField(page, 'routes').waitFor()
+    t.strictSame(await accessibilityViolations(page), [])
+    await field(page, 'routes').fill('10.9.0.0/16 via 10.0.0.2')
+    await button(page, 'Switch on').click()
+    await page.getByText('This node answers no DHCP').waitFor()
+    t.equal(failures.splice(0).length, 2)
+  })
+
+  await t.test('an edit keeps the other settings', async t => {
+    await page.locator('.panel').getByRole('button', { name: 'Edit' }).click()
+    await field(page, 'domain').fill('lab.example')
+    await button(page, 'Save').click()
+    await page.locator('.panel dd').getByText('lab.example').waitFor()
+    t.match(await world.get(scopePath), {
+      ranges: [range.id],
+      lease_time: 14_400,
+      dns_servers: ['10.0.0.2', '10.0.0.3'],
+      routes: [{ cidr: '10.9.0.0/16', via: '10.0.0.2' }],
+      options: [{ code: 26, hex: '05dc' }],
+      boot: { server: '10.0.0.4', uefi: 'ipxe.efi' },
+    })
+  })
+
+  await t.test('leases appear as they come, and do not count as ending soon', async t => {
+    lease(100, 'laptop')
+    lease(101, 'printer')
+    await button(page, '10.0.0.101 dhcp lease, printer, Laptops').waitFor()
+    await page.locator('.panel').getByText('2 of 50 leased').waitFor()
+    await button(page, 'DHCP lease 2').waitFor()
+    t.notMatch(await page.locator('.legend').textContent(), 'Ends soon')
+    t.strictSame(await accessibilityViolations(page), [])
+    t.strictSame(await keyboardAccessProblems(page), [])
+  })
+
+  await t.test('a lease shows its expiry after a quiet renewal, and is made static', async t => {
+    gateway.timeMs += HOUR_MS
+    lease(101, 'printer')
+    const [, renewed] = (await world.get(`${scopePath}/leases`)) as Record<string, string>[]
+    await page.locator('.cell[aria-label^="10.0.0.101 "]').click()
+    await page.locator(`.panel dd time[datetime="${renewed?.expires_at}"]`).waitFor()
+    await page.locator('.panel dd').getByText('02:00:00:00:00:65').waitFor()
+    await button(page, 'Make static').click()
+    await button(page, '10.0.0.101 used, printer, Laptops').waitFor()
+    await page.getByText('made it static').waitFor()
+    const kept = { dhcp: false, expires_at: null, mac_address: '02:00:00:00:00:65' }
+    t.has(await world.get(`api/v1/allocations/${renewed?.id}`), kept)
+  })
+
+  await t.test('the network says why it cannot be reshaped', async t => {
+    await button(page, 'Edit 10.0.0.0/24').click()
+    await page.getByText('Resize, split, merge, move').click()
+    await page.getByText('Switch DHCP off to resize').waitFor()
+    t.equal(await page.getByLabel('Resize to').count(), 0)
+  })
+
+  await t.test('a member and a reader see it all, and no button', async t => {
+    const scope = { vrf: 'default', cidr: '10.0.0.0/24' }
+    await world.post('api/v1/grants', { user: 'anna', level: 'view', scope })
+    for (const username of ['anna', 'rita']) {
+      const other = await openAs(username)
+      await dhcpLink(other).click()
+      await other.locator('.panel').getByText('1 of 50 leased').waitFor()
+      t.equal(await other.locator('.panel .buttons').count(), 0, username)
+      await other.locator('.cell.lease[data-at]').click()
+      await other.getByText('leased it').waitFor()
+      t.equal(await other.locator('.panel .buttons').count(), 0, username)
+      await other.close()
+    }
+  })
+
+  await t.test('an imported scope is taken over with its lease', async t => {
+    const imported = { network_id: old.id, tags: ['status=dhcp'] }
+    await world.post('api/v1/allocations', { ...imported, ip: '10.0.1.10', end_ip: '10.0.1.19' })
+    const client = { ip: '10.0.1.20', mac_address: '02:00:00:00:01:14', ttl_hours: 5 }
+    await world.post('api/v1/allocations', { ...imported, ...client })
+    await visit(`networks/${old.id}?dhcp`)
+    t.ok(await page.getByLabel('Take over the imported scope').isChecked())
+    await button(page, 'Switch on').click()
+    await page
+      .locator('.panel')
+      .getByText(/^1 of \d+ leased/)
+      .waitFor()
+    await page.locator('.cell.lease[aria-label^="10.0.1.20 "]').waitFor()
+  })
+
+  await t.test('it is switched off; the table, History and Overview word it all', async t => {
+    await visit(`networks/${lan.id}?dhcp`)
+    await button(page, 'Switch off').click()
+    await page.getByRole('dialog').getByRole('button', { name: 'Switch off' }).click()
+    await page.locator('.panel').waitFor({ state: 'detached' })
+    await visit('addresses')
+    t.match(await row(page, 'laptop').textContent(), 'DHCP lease')
+    await visit('history')
+    await row(page, 'switched off DHCP in 10.0.0.0/24').waitFor()
+    await row(page, 'made static DHCP lease 10.0.0.101').waitFor()
+    await row(page, 'leased address 10.0.0.100').waitFor()
+    t.match(await row(page, 'changed DHCP in 10.0.0.0/24').textContent(), /Domain +lab\.example/)
+    await visit('overview')
+    await page.getByText('switched off DHCP in 10.0.0.0/24').waitFor()
+    await page.getByText('leased 10.0.0.101').waitFor()
+    t.equal(await page.locator('#leases').count(), 0)
+  })
+
+  await t.test('IPv6 has no DHCP, and no request failed', async t => {
+    await visit(`networks/${six.id}?dhcp`)
+    await page.locator('.legend').waitFor()
+    t.equal(await page.getByText('DHCP').count(), 0)
+    t.strictSame(failures, [])
+    t.strictSame(endpoints.missingIn((await world.get('openapi.json')) as never), [])
+  })
+})
