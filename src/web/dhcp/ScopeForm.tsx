@@ -1,5 +1,6 @@
 import { type ReactNode, useState } from 'react'
 import { formatSpan, type NamedRange } from '../addresses/ranges'
+import { useMayManageAll } from '../api/rights'
 import { numberOrText } from '../look/Form'
 import { t } from '../look/i18n'
 import type { Network } from '../networks/tree'
@@ -14,6 +15,7 @@ import {
 } from '../parts/Form'
 import {
   formatLeaseTime,
+  IMPORTED_TAG,
   optionLines,
   routeLines,
   type Scope,
@@ -36,15 +38,20 @@ type Props = {
 export function ScopeForm({ network, ranges, scope: current, onDone, onCancel }: Props): ReactNode {
   // Its revision is sent, so that saving does not revert what others changed meanwhile.
   const [scope] = useState(current)
-  const hasImported = useHasImported(network)
+  const isImported = !scope && ranges.some(({ record }) => record.tags.includes(IMPORTED_TAG))
+  const hasImported = useHasImported(network) || isImported
+  const offersTakeOver = useMayManageAll(network) && hasImported
+  const mayInherit = offersTakeOver && !scope
   const leaseTime = scope?.lease_time ?? LEASE_SECONDS.usual
   const leaseTimes = [...new Set([...LEASE_SECONDS.offered, leaseTime])].sort((a, b) => a - b)
+  const choices = leaseTimes.map(seconds => [String(seconds), formatLeaseTime(seconds)] as const)
+  const save = async (read: FieldReader, form: HTMLFormElement): Promise<void> => {
+    const body = bodyOf(read, form)
+    await saveScope(network, scope ? body : withoutEmpty(body), scope)
+    onDone()
+  }
   return (
-    <Form
-      button={t(scope ? 'save' : 'dhcpSwitchOn')}
-      onCancel={onCancel}
-      send={(read, form) => saveScope(network, bodyOf(read, form), scope).then(onDone)}
-    >
+    <Form button={t(scope ? 'save' : 'dhcpSwitchOn')} onCancel={onCancel} send={save}>
       {!scope && <p className="dhcp-warning">{t('dhcpOtherServer')}</p>}
       <fieldset>
         <legend>{t('dhcpLeaseFrom')}</legend>
@@ -57,14 +64,17 @@ export function ScopeForm({ network, ranges, scope: current, onDone, onCancel }:
             isOn={scope ? scope.ranges.includes(record.id) : /dhcp/i.test(record.name ?? '')}
           />
         ))}
-        {hasImported && <CheckboxField name="take_over" label={t('dhcpTakeOver')} isOn={!scope} />}
-        <p className="quiet small">{t('dhcpRangesHint')}</p>
+        {offersTakeOver && (
+          <CheckboxField name="take_over" label={t('dhcpTakeOver')} isOn={!scope} />
+        )}
+        <p className="quiet small">{t(mayInherit ? 'dhcpTakeOverHint' : 'dhcpRangesHint')}</p>
       </fieldset>
       <SelectField
+        key={String(mayInherit)}
         name="lease_time"
         label={t('dhcpLeaseTime')}
-        options={leaseTimes.map(seconds => [String(seconds), formatLeaseTime(seconds)])}
-        defaultValue={String(leaseTime)}
+        options={mayInherit ? [['', t('dhcpAsImported')], ...choices] : choices}
+        defaultValue={mayInherit ? '' : String(leaseTime)}
       />
       <Field
         name="dns_servers"
@@ -122,6 +132,10 @@ function RareFields({ scope }: Pick<Props, 'scope'>): ReactNode {
     </div>
   )
 }
+
+/** A take-over fills in from the import what is not given. */
+const withoutEmpty = (body: object): object =>
+  Object.fromEntries(Object.entries(body).filter(([, value]) => value && value.length !== 0))
 
 /** What cannot be understood is sent as it was typed, so that the node names it. */
 function bodyOf(read: FieldReader, form: HTMLFormElement): object {

@@ -15,7 +15,7 @@ import { useData } from '../parts/useData'
 export type Scope = Api.DhcpScope
 
 const REREAD_MS = 30_000
-const IMPORTED_TAG = 'status=dhcp'
+export const IMPORTED_TAG = 'status=dhcp'
 
 export const canHaveScope = ({ version, vrf }: Network): boolean =>
   version === 4 && vrf === 'default'

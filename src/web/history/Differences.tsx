@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import type { Api } from '../api/types'
+import { formatLeaseTime } from '../dhcp/scope'
 import { formatRelativeTime, type TextKey, t } from '../look/i18n'
 import { useData } from '../parts/useData'
 import { type Difference, differencesOf, type Entry } from './entry'
@@ -39,16 +40,16 @@ const fieldLabels: { readonly [field: string]: TextKey } = {
   tsig_key: 'dnsKeyName',
   type: 'type',
   data: 'dnsData',
-  ranges: 'rangesOfNetwork',
-  lease_time: 'dhcpLeaseTime',
-  dns_servers: 'dhcpDnsServers',
-  domain: 'dhcpDomain',
-  search: 'dhcpSearch',
-  ntp_servers: 'dhcpNtpServers',
-  routes: 'dhcpRoutes',
-  options: 'dhcpOptions',
-  boot: 'dhcpBoot',
-  ignore_client_id: 'dhcpByMac',
+  dhcp_ranges: 'rangesOfNetwork',
+  dhcp_lease_time: 'dhcpLeaseTime',
+  dhcp_dns_servers: 'dhcpDnsServers',
+  dhcp_domain: 'dhcpDomain',
+  dhcp_search: 'dhcpSearch',
+  dhcp_ntp_servers: 'dhcpNtpServers',
+  dhcp_routes: 'dhcpRoutes',
+  dhcp_options: 'dhcpOptions',
+  dhcp_boot: 'dhcpBoot',
+  dhcp_ignore_client_id: 'dhcpByMac',
 }
 const ISO_TIME = /^\d{4}-\d\d-\d\dT/
 
@@ -81,11 +82,15 @@ function VrfLine({ field, before, after }: Difference): ReactNode {
 
 function Line({ field, before, after }: Difference): ReactNode {
   const label = fieldLabels[field]
+  const format = (value: string): string => {
+    if (field === 'dhcp_lease_time') return formatLeaseTime(Number(value))
+    if (field === 'dhcp_ranges') return value.replace(/\d+/g, 'range-$&')
+    return ISO_TIME.test(value) ? formatRelativeTime(value) : value
+  }
   return (
     <span className="difference">
       <span className="quiet">{label ? t(label) : field.replaceAll('_', ' ')} </span>
-      {before && <del>{ISO_TIME.test(before) ? formatRelativeTime(before) : before}</del>}{' '}
-      {after && <ins>{ISO_TIME.test(after) ? formatRelativeTime(after) : after}</ins>}
+      {before && <del>{format(before)}</del>} {after && <ins>{format(after)}</ins>}
     </span>
   )
 }

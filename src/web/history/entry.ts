@@ -1,6 +1,5 @@
 // Audit log entries, and how to group and label them. The `did…` and `kind…` strings are translation keys.
 import type { Api } from '../api/types'
-import { formatLeaseTime } from '../dhcp/scope'
 import { type TextKey, t } from '../look/i18n'
 
 export type Values = Readonly<Record<string, unknown>>
@@ -57,8 +56,11 @@ export function isReshaping({ entity_type: type, old_values: before, new_values:
   return before.network !== after.network || before.vrf_id !== after.vrf_id
 }
 
-const changesScope = ({ entity_type: type, old_values: before, new_values: after }: Entry) =>
-  type === 'subnet' && before && after && display(before.dhcp) !== display(after.dhcp)
+const changesScope = (entry: Entry): boolean =>
+  entry.action === 'UPDATE' && differencesOf(entry).some(({ field }) => field.startsWith('dhcp_'))
+
+/** Whether these are the values of a lease, or of a network with a scope. */
+const isDhcp = (values: Values): boolean => Boolean(values.dhcp ?? values.dhcp_lease_time)
 
 export const hasNetworkEntry = ({ entries }: EntryGroup, action: 'CREATE' | 'DELETE'): boolean =>
   entries.some(entry => entry.entity_type === 'subnet' && entry.action === action)
@@ -132,9 +134,9 @@ const actionLabels: { readonly [action: string]: TextKey } = {
 export function actionLabelOf(group: EntryGroup): string {
   const { action, old_values: before, new_values: after } = group.first
   if (action === 'ALLOCATE' && after?.dhcp) return t('didLease')
-  if (before && after && Boolean(before.dhcp) !== Boolean(after.dhcp)) {
+  if (before && after && isDhcp(before) !== isDhcp(after)) {
     if (group.first.entity_type === 'ip') return t(after.dhcp ? 'didTakeOver' : 'didMakeStatic')
-    return t(after.dhcp ? 'didSwitchOn' : 'didSwitchOff')
+    return t(isDhcp(after) ? 'didSwitchOn' : 'didSwitchOff')
   }
   if (!isReshaping(group.first)) return t(actionLabels[action] ?? 'didChange')
   if (hasNetworkEntry(group, 'DELETE')) return t('didMerge')
@@ -237,21 +239,13 @@ const hiddenFields = new Set([
   'pool_created_at',
   'status',
   'released_at',
+  'dhcp',
 ])
 
 /** Ids, except those that people use, and the VRF's, which is shown as its name when it changes. */
 const INTERNAL_ID = /(?<!^(?:vlan|vrf|node|cluster))_id$/
 
-/** Each setting of a DHCP scope is a field of its own. The label of a lease says that it is one. */
-function withScope({ dhcp, ...values }: Values): Values {
-  if (typeof dhcp !== 'object' || dhcp === null) return values
-  const { lease_time: seconds, ranges, ignore_client_id: isByMac, ...settings } = dhcp as Values
-  const shown = { lease_time: formatLeaseTime(Number(seconds)), ignore_client_id: isByMac || null }
-  return { ...values, ...shown, ...settings, ranges }
-}
-
-export function differencesOf({ old_values, new_values }: Entry): Difference[] {
-  const [before, after] = [old_values, new_values].map(values => values && withScope(values))
+export function differencesOf({ old_values: before, new_values: after }: Entry): Difference[] {
   const names = new Set([...Object.keys(before ?? {}), ...Object.keys(after ?? {})])
   return [...names]
     .filter(name => !hiddenFields.has(name) && !INTERNAL_ID.test(name))
