@@ -11,6 +11,7 @@ import {
   type FieldReader,
   Form,
   LinesField,
+  openIfWrong,
   SelectField,
 } from '../parts/Form'
 import { Panel } from '../parts/Page'
