@@ -79,14 +79,13 @@ export const GridRow = memo(function GridRow(props: Props): ReactNode {
             {range && (address === range.first || address === firstAddress) && (
               <span
                 className="range-label"
+                data-name={range.record.name}
                 style={
                   {
                     '--cells': cells.filter(at => address <= at && at <= range.last).length,
                   } as object
                 }
-              >
-                {range.record.name}
-              </span>
+              />
             )}
           </button>
         )
