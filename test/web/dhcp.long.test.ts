@@ -10,7 +10,7 @@ import { CalledEndpoints } from './endpoints.js'
 import { keyboardAccessProblems } from './keyboard-access.js'
 import { BrowserFixture, noBrowser, PASSWORD } from './world.js'
 
-const HOUR_MS = 3_600_000
+const MINUTE_MS = 60_000
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
 const field = (page: Page, name: string) => page.locator(`.panel [name="${name}"]`)
@@ -116,7 +116,7 @@ t.test('DHCP in the console', { skip: noBrowser }, async t => {
   })
 
   await t.test('a lease shows its expiry after a quiet renewal, and is made static', async t => {
-    gateway.timeMs += HOUR_MS
+    gateway.timeMs += MINUTE_MS
     lease(101, 'printer')
     const [, renewed] = (await world.get(`${scopePath}/leases`)) as Record<string, string>[]
     await page.locator('.cell[aria-label^="10.0.0.101 "]').click()
