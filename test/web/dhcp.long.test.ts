@@ -23,6 +23,7 @@ t.test('DHCP in the console', { skip: noBrowser }, async t => {
   const gateway = await StoreGateway.open()
   gateway.timeMs = Date.now()
   const harness = await new Harness<StoreGateway>(gateway).start({ auth: 'required' })
+  harness.raftStatus = { ...harness.raftStatus, role: 'leader', leaderId: 1 }
   rotateKey(harness)
   const passwordHash = await harness.hasher.hash(PASSWORD)
   const addUser = (username: string, role: 'admin' | 'member' | 'user') => {
@@ -174,7 +175,7 @@ t.test('DHCP in the console', { skip: noBrowser }, async t => {
     await visit('addresses')
     t.match(await row(page, 'laptop').textContent(), 'DHCP lease')
     await visit('history')
-    await row(page, 'switched off DHCP in 10.0.0.0/24').waitFor()
+    await row(page, 'switched off DHCP in 10.0.0.0/24').getByText('Laptops').waitFor()
     await row(page, 'made static DHCP lease 10.0.0.101').waitFor()
     await row(page, 'leased address 10.0.0.100').waitFor()
     t.match(await row(page, 'changed DHCP in 10.0.0.0/24').textContent(), /Domain +lab\.example/)

@@ -1,7 +1,9 @@
 import type { ReactNode } from 'react'
+import { nameOfRange } from '../addresses/ranges'
 import type { Api } from '../api/types'
 import { formatLeaseTime } from '../dhcp/scope'
 import { formatRelativeTime, type TextKey, t } from '../look/i18n'
+import { useNetworkTree } from '../networks/tree-query'
 import { useData } from '../parts/useData'
 import { type Difference, differencesOf, type Entry } from './entry'
 
@@ -67,6 +69,8 @@ export function Differences({ entry, fieldsMax }: Props): ReactNode {
   return shown.map(difference =>
     difference.field === 'vrf_id' ? (
       <VrfLine key={difference.field} {...difference} />
+    ) : difference.field === 'dhcp_ranges' ? (
+      <RangesLine key={difference.field} networkId={`net-${entry.entity_id}`} {...difference} />
     ) : (
       <Line key={difference.field} {...difference} />
     ),
@@ -80,11 +84,23 @@ function VrfLine({ field, before, after }: Difference): ReactNode {
   return vrfs && <Line field={field} before={nameOf(before)} after={nameOf(after)} />
 }
 
+function RangesLine(props: Difference & { readonly networkId: string }): ReactNode {
+  const { networkId: id, field, before, after } = props
+  const exists = useNetworkTree()?.byId.has(id) ?? false
+  const path = `api/v1/ranges?network_id=${id}`
+  const ranges = useData<Api.Range[]>(['addresses', id, 'ranges'], path, exists)
+  const named = (numbers: string): string =>
+    numbers.replace(/\d+/g, number => {
+      const range = ranges?.find(each => each.id === `range-${number}`)
+      return range ? nameOfRange(range) : `range-${number}`
+    })
+  return <Line field={field} before={named(before)} after={named(after)} />
+}
+
 function Line({ field, before, after }: Difference): ReactNode {
   const label = fieldLabels[field]
   const format = (value: string): string => {
     if (field === 'dhcp_lease_time') return formatLeaseTime(Number(value))
-    if (field === 'dhcp_ranges') return value.replace(/\d+/g, 'range-$&')
     return ISO_TIME.test(value) ? formatRelativeTime(value) : value
   }
   return (

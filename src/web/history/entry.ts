@@ -19,7 +19,11 @@ const GROUP_GAP_MAX_MS = 2_000
 /** @param entries newest first */
 export function groupEntries(entries: readonly Entry[]): EntryGroup[] {
   const groups: EntryGroup[] = []
-  const reshapings = new Set(entries.filter(isReshaping).map(({ revision }) => revision))
+  const ungrouped = new Set(
+    entries
+      .filter(entry => isReshaping(entry) || changesScope(entry))
+      .map(({ revision }) => revision),
+  )
   // Two changes to the same entity stay in separate groups, so each can be undone on its own.
   let entitiesInGroup = new Set<string>()
   for (const entry of entries) {
@@ -31,8 +35,8 @@ export function groupEntries(entries: readonly Entry[]): EntryGroup[] {
     else if (
       last?.revision === revision ||
       (last &&
-        !reshapings.has(revision) &&
-        !reshapings.has(last.revision) &&
+        !ungrouped.has(revision) &&
+        !ungrouped.has(last.revision) &&
         !entitiesInGroup.has(entity) &&
         isSameAction(entry, last.first) &&
         isWithinGroupGap(entry, last.first))
