@@ -21,6 +21,7 @@ const wrongField = (page: Page, name: string) =>
 
 t.test('DHCP in the console', { skip: noBrowser }, async t => {
   const gateway = await StoreGateway.open()
+  t.teardown(() => gateway.store.close())
   gateway.timeMs = Date.now()
   const harness = await new Harness<StoreGateway>(gateway).start({ auth: 'required' })
   harness.raftStatus = { ...harness.raftStatus, role: 'leader', leaderId: 1 }
