@@ -1,6 +1,5 @@
 // What other rules must observe, so that no address goes to a second DHCP client while the first may still use it.
-import { type Guarded, refuseTouches } from '../access/touch.js'
-import { inNetwork } from '../access/touch-targets.js'
+import { type Guarded, knownPlaceOf, refuseTouches } from '../access/touch.js'
 import { formatCidr } from '../address/cidr-text.js'
 import type { NetworkNode } from '../address-space/network-node.js'
 import { claimText } from '../changes/images.js'
@@ -74,7 +73,11 @@ export function checkMayUseMac(
   if (context.rights === null || !mac || node.network.dhcp === undefined) return null
   const creators = () =>
     context.rows.dhcp.withMac(node.network.id, mac).map(({ creatorId = null }) => creatorId)
-  const touch = { ...inNetwork(node), what: () => `the MAC address ${mac}`, creators }
+  const touch = {
+    places: [knownPlaceOf(node.network)],
+    what: () => `the MAC address ${mac}`,
+    creators,
+  }
   return refuseTouches(context as Guarded, 'allocate', [touch])
 }
 
