@@ -4,6 +4,7 @@ import t, { type Test } from 'tap'
 import { ask } from './access-class.js'
 import { accessClasses } from './access-classes.js'
 import { AccessWorld, type Case, LAST_WORD, type Request, type Side } from './access-world.js'
+import { lease } from './dhcp-leases.js'
 import type { Reply } from './recorded-answers-world.js'
 
 const secret = {
@@ -194,6 +195,9 @@ const reads: readonly string[] = [
   ...each(['prefix=web', 'name=web/1', 'pool=blue-vlans', 'pool=red-vlans'], 'holders?$'),
   'allocations?all=true',
   'allocations?conflict=true',
+  'allocations?sort=expires_at&dhcp=true',
+  'allocations?sort=expires_at&dhcp=false&limit=2',
+  '/api/ipam/ip-addresses/?status=dhcp',
   'audit?limit=3',
   'export?pool=red-links',
   'networks/net-{parent}',
@@ -330,6 +334,10 @@ async function compare(t: Test, signIn: (world: AccessWorld) => Promise<string>)
   const bare = await AccessWorld.open(t, ['blue'])
   const crowded = await AccessWorld.open(t, ['blue', 'red'])
   for (const request of hidden) await crowded.make('it', request)
+  const leaseIn = (world: AccessWorld, side: 'blue' | 'red', ip: string) =>
+    lease(world.office.harness.gateway, Number(world.lookUp('network', side)), ip, 'web-pc')
+  for (const world of [bare, crowded]) leaseIn(world, 'blue', '10.1.1.240')
+  leaseIn(crowded, 'red', '10.2.1.240')
   const [bareToken, crowdedToken] = [await signIn(bare), await signIn(crowded)]
   const leaks: string[] = []
   let successes = 0
