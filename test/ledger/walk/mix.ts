@@ -69,6 +69,7 @@ export class Mix {
       if (chosen.some(([maker]) => move === maker)) return draw.oneOf(3, 8)
       if (hasDhcp && move === 'dhcp.lease') return draw.oneOf(30, 80)
       if (hasDhcp && /^(dhcp\.end|range\.create|undo|allocation\.re)/.test(move)) return 6
+      if (move === 'range.open' && chosen.some(([maker]) => maker === 'range.create')) return 6
       if (otherRate === 1) return 3
       if (hasZones && /^(allocation\.(update|release)|record)/.test(move)) return 8
       if (hasVlans && /^(number|subnet)\.update/.test(move)) return 8

@@ -74,14 +74,11 @@ export const officeGenerators = {
   'preferences.merge': draw => ({ patch: json(draw) }),
   'filter.create': draw => ({ name: draw.name(), criteria: json(draw) }),
   'filter.delete': draw => ({ id: ownedId(draw, id => draw.reads.personal.filtersOf(id)) }),
-  'notification.read': draw => ({ id: notificationId(draw), isRead: draw.chance(0.5) }),
-  'notification.delete': draw => ({ id: notificationId(draw) }),
   'rule.create': ruleFields,
   'rule.update': draw => ({
     id: ruleId(draw),
     set: draw.some({ ...ruleFields(draw), isActive: draw.chance(0.7) }),
   }),
-  'rule.delete': draw => ({ id: ruleId(draw) }),
   'rules.review': draw => {
     const crossing = (resourceId: number) =>
       ({ ruleId: ruleId(draw), resourceType: draw.oneOf('country', 'region'), resourceId }) as const
@@ -91,6 +88,10 @@ export const officeGenerators = {
         .map(crossing),
     }
   },
+  // In this order, a round of all commands finds a rule to review, and then a notification.
+  'notification.read': draw => ({ id: notificationId(draw), isRead: draw.chance(0.5) }),
+  'notification.delete': draw => ({ id: notificationId(draw) }),
+  'rule.delete': draw => ({ id: ruleId(draw) }),
   'personal.tidy': draw => ({
     notificationsBeforeMs: draw.beforeMs(),
     sharesBeforeMs: draw.beforeMs(),

@@ -27,7 +27,10 @@ export const rangeGenerators = {
     }
   },
   'range.delete': draw => draw.target(draw.ranges()),
-  'range.open': draw => draw.target(draw.allocations().filter(({ kind }) => kind === 'run')),
+  'range.open': draw => {
+    const among = draw.chance(0.8) ? draw.liveAllocations() : draw.allocations()
+    return draw.target(among.filter(({ kind }) => kind === 'run'))
+  },
   'reservation.update': draw => ({
     ...draw.target(draw.reservations()),
     set: {
