@@ -17,9 +17,17 @@ export type DhcpOptions = {
 export type DhcpDependencies = { readonly log: Log; readonly registry: Registry }
 
 type Port = Wire & { readonly socket: Socket }
-type Packet = { readonly request: Request; readonly arrival: Arrival; readonly socket: Socket }
+type Packet = {
+  readonly request: Request
+  readonly arrival: Arrival
+  readonly socket: Socket
+  readonly arrivedMs: number
+}
 
-const QUEUE = { timeoutMs: 2000, waitingMax: 4096 }
+/** No client notices the pause. It makes batches of the reads, and so of the commands. */
+const QUEUE = { timeoutMs: 2000, waitingMax: 4096, pauseMs: 20 }
+/** By then the client has asked again, and an answer would only keep newer packets waiting. */
+const WAIT_MS_MAX = 4000
 /** Outlasts an election. Clients ask again after about as long. */
 const COMMAND_TIMEOUT_MS = 4000
 /** Answers that wait for a congested interface. */
@@ -74,6 +82,7 @@ export class DhcpServer {
     })
     this.#queue = new ReadQueue(service, QUEUE, (packet, { view, cutOffMs }) => {
       if (view === null || cutOffMs !== null) this.#drop('no-majority')
+      else if (performance.now() - packet.arrivedMs > WAIT_MS_MAX) this.#drop('overloaded')
       else void this.#answer(responder, packet)
     })
   }
@@ -99,9 +108,8 @@ export class DhcpServer {
 
   #receive(bytes: Buffer, source: number, port: Port | null): void {
     const request = readRequest(bytes)
-    const isBroadcast = port === null
-    const reason =
-      request && this.#limits.refuse(request, { source, isBroadcast }, performance.now())
+    const [isBroadcast, arrivedMs] = [port === null, performance.now()]
+    const reason = request && this.#limits.refuse(request, { source, isBroadcast }, arrivedMs)
     if (request && reason === 'unknown-relay') this.#warnOfRelay(request, source)
     if (request === null || reason !== null) {
       this.#drop(reason ?? 'damaged')
@@ -109,7 +117,12 @@ export class DhcpServer {
     }
     this.#count(request.type)
     for (const { address, socket } of port ? [port] : this.#portsOfBroadcast(request, source)) {
-      const packet = { request, socket, arrival: { local: address, source, isBroadcast } }
+      const packet = {
+        request,
+        socket,
+        arrivedMs,
+        arrival: { local: address, source, isBroadcast },
+      }
       if (!this.#queue?.add(packet)) this.#drop(this.#queue ? 'overloaded' : 'no-majority')
     }
   }

@@ -163,8 +163,11 @@ function readLink(agent: Buffer | undefined): number | null {
   return link
 }
 
+/** Echoes may exceed the size that the client takes, but not that of its request. */
+const scratch = Buffer.alloc(sizes.max + at.options)
+
 export function encodeReply(request: Request, reply: Reply): Buffer {
-  const bytes = Buffer.allocUnsafe(sizes.max + at.options).fill(0)
+  const bytes = scratch.fill(0, 0, sizes.min)
   bytes.writeUIntBE(ETHERNET_REPLY, 0, 3)
   bytes.writeUInt32BE(request.bytes.readUInt32BE(at.xid), at.xid)
   // The relay cannot reach a client at an address that is wrong (RFC 2131, 4.3.2).
@@ -178,7 +181,7 @@ export function encodeReply(request: Request, reply: Reply): Buffer {
     bytes.write(reply.boot.file, at.file, at.cookie - at.file - 1)
   }
   bytes.writeUInt32BE(COOKIE, at.cookie)
-  return bytes.subarray(0, Math.max(sizes.min, writeOptions(bytes, request, reply)))
+  return Buffer.from(bytes.subarray(0, Math.max(sizes.min, writeOptions(bytes, request, reply))))
 }
 
 /** @returns where they end */

@@ -17,6 +17,8 @@ export type ReadQueueOptions = {
   /** When a read takes longer, the node counts as cut off. */
   readonly timeoutMs: number
   readonly waitingMax: number
+  /** After each read, so that more requests share the next. */
+  readonly pauseMs?: number
 }
 
 const SLICE_MS = 2
@@ -28,6 +30,7 @@ export const NOBODY = { address: null, userAgent: null, onGone: () => () => {} }
 export class ReadQueue<Request> {
   readonly #access: Access
   readonly #waitingMax: number
+  readonly #pauseMs: number
   readonly #handle: (request: Request, reading: Reading) => void
   /** Those that came since the last read was sent. */
   #unread: Request[] = []
@@ -49,6 +52,7 @@ export class ReadQueue<Request> {
   ) {
     this.#access = service.as(NOBODY, options.timeoutMs)
     this.#waitingMax = options.waitingMax
+    this.#pauseMs = options.pauseMs ?? 0
     this.#handle = handle
     this.#ledUntilMs = service.startedMs
     let leads = service.raft.status().role === 'leader'
@@ -88,7 +92,8 @@ export class ReadQueue<Request> {
       const isFresh = (await this.#read(LINEARIZABLE)) !== null
       this.#cutOffSinceMs = isFresh ? null : (this.#cutOffSinceMs ?? this.#lastContactMs())
       this.#release(isFresh ? requests : requests.concat(this.#unread.splice(0)), isFresh)
-      if (!isFresh) await sleep(RETRY_MS, undefined, { ref: false })
+      const pauseMs = isFresh ? this.#pauseMs : RETRY_MS
+      if (pauseMs > 0) await sleep(pauseMs, undefined, { ref: false })
     }
     this.#isReading = false
   }

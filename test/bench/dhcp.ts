@@ -4,7 +4,8 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { loadavg, tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { Lab, type LabNode, needsLab, SERVING } from '../dhcp/lab.js'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { Lab, type LabNode, needsLab } from '../dhcp/lab.js'
 import { create } from '../dns/nodes.js'
 import { freePorts } from '../support/processes.js'
 import { leaderAmong } from '../system/cluster-of-three.js'
@@ -14,14 +15,16 @@ import { processorSecondsOf, report } from './profile-report.js'
 import { Profiler } from './profiler.js'
 import { print } from './statistics.js'
 
-const RATES = (process.env.DHCP_RATES ?? '250,500,1000,1500,2000,3000,4000,6000,8000')
+const RATES = (process.env.DHCP_RATES ?? '250,500,750,1000,1500,2000,3000,4000,6000')
   .split(',')
   .map(Number)
 const SECONDS = Number(process.env.DHCP_SECONDS ?? 3)
 const PROFILES = process.env.DHCP_PROFILE === '1'
 const SCOPE = { cidr: '10.64.0.0/12', first: '10.64.1.0', last: '10.79.255.254' }
 const DROPPED_MAX = 0.01
-const WARM_UP = { rate: 2000, seconds: 4 }
+/** After a server has fallen behind, so that its backlog does not count against the next run. */
+const REST_MS = 3000
+const WARM_UP = { rate: 2 * (RATES[0] as number), seconds: 8 }
 
 type Server = { readonly name: string; readonly address: string; readonly pids: readonly number[] }
 type Figures = { readonly leases: number; readonly dropped: number; readonly micros: number }
@@ -32,9 +35,15 @@ const directory = mkdtempSync(join(tmpdir(), 'ipam-dhcp-'))
 const lab = await Lab.open(directory)
 let runCount = 0
 try {
+  // perfdhcp listens only on the device that has its address.
+  await lab.router.ip('addr del 10.64.0.1/16 dev e2', 'addr add 10.64.0.1/16 dev e0')
   const inspectorPort = (await freePorts(4)).at(-1) as number
-  const inspect = PROFILES ? { NODE_OPTIONS: `--inspect=127.0.0.1:${inspectorPort}` } : {}
-  const nodes = await lab.startNodes({ ...SERVING, ...inspect })
+  const nodes = await lab.startNodes()
+  for (const { daemon } of PROFILES ? nodes : []) {
+    await daemon.end('SIGTERM')
+    daemon.start([`--inspect=127.0.0.1:${inspectorPort}`])
+    await daemon.ready()
+  }
   const { url } = await leaderAmong(nodes.map(node => node.daemon))
   const { address, host } = nodes.find(node => node.url === url) as LabNode
   await createScope(url)
@@ -95,7 +104,7 @@ async function measure({ address, pids }: Server, rate: number, seconds: number)
   const before = used()
   const mac = `02:${(++runCount).toString(16).padStart(2, '0')}:00:00:00:00`
   const perfdhcp = lab.router.start(
-    `perfdhcp -4 -l 10.64.0.1 -r ${rate} -p ${seconds} -R 1000000 -b mac=${mac} -W 1000000 -u ${address}`,
+    `perfdhcp -4 -g single -l 10.64.0.1 -r ${rate} -p ${seconds} -R 1000000 -b mac=${mac} -W 1000000 -u ${address}`,
   )
   // Its status is 3 if anything was dropped.
   await perfdhcp.exited
@@ -106,5 +115,7 @@ async function measure({ address, pids }: Server, rate: number, seconds: number)
   const [[discovers], [, leases]] = [counts('sent packets'), counts('received packets')]
   if (!discovers || leases === undefined || counts('non unique addresses')[1] !== 0)
     throw new Error(`perfdhcp failed, or got an address twice: ${perfdhcp.output()}`)
-  return { leases, dropped: 1 - leases / discovers, micros: ((used() - before) * 1e6) / leases }
+  const dropped = 1 - leases / discovers
+  if (dropped >= DROPPED_MAX) await sleep(REST_MS)
+  return { leases, dropped, micros: ((used() - before) * 1e6) / leases }
 }

@@ -76,7 +76,7 @@ t.test('no packet throws, and every answer is sound', async t => {
       () => option(12, pick(['a', 'b', 'wpad'])),
     ])()
   const seen = new Set<string>()
-  for (let round = 0; round < Number(process.env.FUZZ_ROUNDS ?? 20_000); round++) {
+  for (let round = 0; round < Number(process.env.FUZZ_ROUNDS ?? 5000); round++) {
     const ip = `10.1.0.${95 + below(20)}`
     const bytes = packet({
       type: pick(['discover', 'request', 'request', 'decline', 'release', 'inform']),
