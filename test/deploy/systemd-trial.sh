@@ -49,6 +49,17 @@ install -Dm 644 /opt/ipam/deploy/systemd/low-ports.conf /etc/systemd/system/ipam
 systemctl daemon-reload && systemctl restart ipam
 curl -sk -X POST $url/api/v1/zones -H 'Content-Type: application/json' -d '{"name": "lab.example"}' >&2
 echo "with the drop-in: $(dig @127.0.0.1 +short lab.example NS), $(dig @127.0.0.1 +short +tcp lab.example NS)"
+
+ip netns add client
+ip link add e0 up type veth peer name e0 netns client
+ip addr add 10.0.0.11/24 dev e0
+ip -n client link set e0 up address 02:00:00:00:00:01
+echo IPAM_DHCP_INTERFACES=e0 > /etc/ipam/node.env
+systemctl restart ipam
+curl -sk -X PUT $url/api/v1/networks/net-1/dhcp -H 'Content-Type: application/json' -d '{"ranges": []}' >&2
+curl -sk $url/api/v1/allocations -H 'Content-Type: application/json' \
+    -d '{"network_id": "net-1", "ip": "10.0.0.40", "mac_address": "02:00:00:00:00:01"}' >&2
+echo "port 67: $(ip netns exec client busybox udhcpc -i e0 -fnq -t 30 -T 1 -s /bin/true 2>&1 | grep -o 'lease of [0-9.]*')"
 systemctl stop ipam
 
 echo 'lisen: []' >> /etc/ipam/cluster.yaml

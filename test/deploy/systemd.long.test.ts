@@ -23,6 +23,7 @@ t.test('the units start, reload, restart, back up and stop', { skip: skipReason(
     'backup of a node that is down: 1, failed, kept: 2',
     'port 53: 1',
     'with the drop-in: localhost., localhost.',
+    'port 67: lease of 10.0.0.40',
     'wrong option: 1, failed, restarts: 0',
   ]
   t.same(outputLines, expected, { errorOutput })
