@@ -1,9 +1,12 @@
 // Generators of the commands for imports. An import's steps meet whatever happened since they were planned.
 import {
+  formatAddress,
   formatCidr,
+  IMPORTED_TAG,
   type Import,
   type ImportCommand,
   type ImportState,
+  isDhcpLease,
 } from '../../../src/ledger/index.js'
 import { addressGenerators } from './address-generators.js'
 import { facts, holdHours } from './attributes.js'
@@ -70,6 +73,18 @@ const stepGenerators: {
   'allocation.create': draw => {
     const { place } = addressGenerators['allocation.create'](draw)
     if ('first' in place) return { ...claimFields(draw), place }
+    const leased = draw
+      .allocations()
+      .findLast(one => isDhcpLease(one) || one.tags.includes(IMPORTED_TAG))
+    if (leased !== undefined && draw.chance(0.6)) {
+      const lease = {
+        tags: [IMPORTED_TAG],
+        facts: { mac: '02:00:00:00:00:03' },
+        isLease: true,
+      } as const
+      const ip = formatAddress(leased.family, leased.first)
+      return { ...lease, vrf: 'default', place: { ip }, expiresMs: draw.nowMs + 3_600_000 }
+    }
     return {
       ...claimFields(draw),
       place: { ip: draw.ip() },
