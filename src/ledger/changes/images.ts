@@ -19,7 +19,7 @@ import { isoTime, isoTimeOrNull } from './iso-time.js'
 /** `end_ip` is null for a single address, and `allocated_cidr` is null except for blocks. */
 export function allocationImage(allocation: Allocation): Image {
   const { blockId, owner, details, holders } = allocation
-  const image = {
+  const image: Record<string, Image[string]> = {
     id: allocation.id,
     vrf_id: allocation.vrfId,
     network_id: allocation.networkId,
@@ -38,14 +38,12 @@ export function allocationImage(allocation: Allocation): Image {
     held_until: isoTimeOrNull(allocation.heldUntilMs),
     revision: allocation.revision,
   }
-  if (blockId === null && owner === null && details === null && holders === undefined) return image
-  return {
-    ...image,
-    ...(blockId === null ? {} : { block_id: blockId }),
-    ...(owner === null ? {} : { owner }),
-    ...(details === null ? {} : imageOf(AllocationDetails, details)),
-    ...(holders && { holders }),
-  }
+  // Assigned, as spreads would copy the image for every address.
+  if (blockId !== null) image.block_id = blockId
+  if (owner !== null) image.owner = owner
+  if (details !== null) Object.assign(image, imageOf(AllocationDetails, details))
+  if (holders !== undefined) image.holders = holders
+  return image
 }
 
 /** `value` is in the pool's format, such as `65000:1000`. */

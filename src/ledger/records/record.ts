@@ -3,6 +3,9 @@
 import type { Image } from '../entities.js'
 import { type Field, field, type OptionalField, type SecretField } from './field.js'
 
+/** Remembered, as every image asks for the name of every field. */
+const historyNames = new Map<string, string>()
+
 export type FieldsOf = Readonly<Record<string, Field<unknown>>>
 
 /** The type of one field. */
@@ -90,7 +93,9 @@ export function imageOf<Value>(
 
 /** A field's name in history: `createdMs` becomes `created_at`. */
 function historyName(name: string): string {
-  return snakeCase(name).replace(/_ms$/, '_at')
+  const known = historyNames.get(name) ?? snakeCase(name).replace(/_ms$/, '_at')
+  historyNames.set(name, known)
+  return known
 }
 
 export function snakeCase(name: string): string {
