@@ -65,6 +65,9 @@ export const ZONE_VERSION = 11
 /** The version that introduced DHCP scopes and leases. */
 export const DHCP_VERSION = 11
 
+/** The version that introduced sightings and discovered reservations. */
+export const SIGHTING_VERSION = 11
+
 /** The lowest version that can apply this command. */
 export function commandVersionOf(command: Command, principal: Principal | null = null): number {
   const version = Math.max(typeVersionOf(command.type), contentVersionOf(command))

@@ -32,6 +32,7 @@ import { maybe, number, optional } from './records/field.js'
 import { regionCommands } from './regions/commands.js'
 import { reservationCommands } from './reservations/commands.js'
 import { sealingCommands } from './sealed.js'
+import { sightingCommands } from './sightings/commands.js'
 import { webhookCommands } from './webhooks/commands.js'
 import { zoneCommands } from './zones/commands.js'
 
@@ -237,6 +238,7 @@ export const describedCommands = {
   ...holderCommands,
   ...zoneCommands,
   ...dhcpCommands,
+  ...sightingCommands,
 }
 export type DescribedCommand = AnyCommandOf<typeof describedCommands>
 type Described<Type extends DescribedCommand['type']> = Extract<

@@ -19,6 +19,7 @@ import type { RecordDescription, RecordOf, WithoutSecrets } from './records/reco
 import type { RecordRows } from './records/rows.js'
 import { Comment, Country } from './regions/entities.js'
 import { Reservation } from './reservations/entities.js'
+import { Scan } from './sightings/entities.js'
 import { DeliveryAttempt, Webhook } from './webhooks/entities.js'
 import { DnsRecord, Zone } from './zones/entities.js'
 
@@ -47,6 +48,7 @@ export const genericEntityKinds = {
   grants: Grant,
   zones: Zone,
   dnsRecords: DnsRecord,
+  scans: Scan,
 }
 
 /** The plain kinds, plus those whose storage interface has extra queries. */
@@ -66,7 +68,7 @@ export const kinds = {
 /** The type of a record's primary key, which is its first field. */
 type KeyOf<Value> = Value extends { readonly id: infer Key }
   ? Key
-  : Value extends { readonly userId: number }
+  : Value extends { readonly userId: number } | { readonly networkId: number }
     ? number
     : string
 type RowsOf<D extends RecordDescription<unknown, unknown>> = RecordRows<

@@ -22,6 +22,7 @@ import type { PersonalRefusal, PersonalResult } from './personal/outcomes.js'
 import type { RangeRefusal } from './ranges/outcomes.js'
 import type { RegionRefusal, RegionResult } from './regions/outcomes.js'
 import type { ReservationRefusal, ReservationResult } from './reservations/outcomes.js'
+import type { SightingsResult } from './sightings/commands.js'
 import type { ZoneRefusal } from './zones/entities.js'
 
 export type Refusal =
@@ -226,6 +227,7 @@ type PlainResult =
   | RegionResult
   | PersonalResult
   | JobResult
+  | SightingsResult
   | { readonly type: 'none' }
   | { readonly type: 'allocation'; readonly allocation: Allocation }
   /** A network that is a pool. */

@@ -24,6 +24,7 @@ import { type NetworkCommand, prepareNetworkCommand } from './rules/previews.js'
 import { freeInRange } from './rules/range-places.js'
 import { prepareSubnet } from './rules/subnets.js'
 import { networksInVlan, type Vlan, vlanOf } from './rules/vlan-links.js'
+import type { SightingReads } from './sightings/entities.js'
 
 /** `used` is whatever is not free: allocations, holds, reservations, the gateway and inner networks. */
 export type Fullness = { readonly size: bigint; readonly used: bigint; readonly free: bigint }
@@ -36,6 +37,10 @@ export class PlanView {
     private readonly rows: LedgerRows,
     private readonly state: () => LedgerState,
   ) {}
+
+  get sightings(): SightingReads {
+    return this.rows.sightings
+  }
 
   useOf(vrfId: number, address: Address): AddressUse {
     return useOfAddress({ space: this.state().space, rows: this.rows }, vrfId, address)

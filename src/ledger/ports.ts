@@ -35,6 +35,7 @@ import type { Country } from './regions/entities.js'
 import type { RegionRows } from './regions/rows.js'
 import type { Reservation } from './reservations/entities.js'
 import type { ReservationRows } from './reservations/rows.js'
+import type { SightingRows } from './sightings/entities.js'
 import type { WebhookRows } from './webhooks/rows.js'
 import type { NameRows, Zone } from './zones/entities.js'
 
@@ -115,6 +116,7 @@ export interface LedgerRows extends GenericEntityRows, CatalogueRows, Reservatio
   readonly holders: HolderRows
   readonly names: NameRows
   readonly dhcp: DhcpRows
+  readonly sightings: SightingRows
   /** Lists of expiry times that a clock correction may shift. */
   readonly ends: ExpiryRows
 

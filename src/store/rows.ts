@@ -40,6 +40,7 @@ import { SqlitePersonalRows } from './tables/personal-rows.js'
 import { SqliteRegionRows } from './tables/region-rows.js'
 import { SqliteReservationRows } from './tables/reservation-rows.js'
 import { SessionRows } from './tables/session-rows.js'
+import { SqliteSightingRows } from './tables/sighting-rows.js'
 import { readState, type State, StateWriter } from './tables/state-row.js'
 import { SqliteWebhookRows } from './tables/webhook-rows.js'
 
@@ -53,6 +54,7 @@ export class SqliteRows extends PlainTables implements LedgerRows {
   readonly holders: SqliteHolderRows
   readonly names: SqliteNameRows
   readonly dhcp: SqliteDhcpRows
+  readonly sightings: SqliteSightingRows
   readonly regions: SqliteRegionRows
   /** Expiry times to shift after a clock correction. */
   readonly ends: SqliteExpiryRows
@@ -84,6 +86,7 @@ export class SqliteRows extends PlainTables implements LedgerRows {
     this.holders = new SqliteHolderRows(db)
     this.names = new SqliteNameRows(db)
     this.dhcp = new SqliteDhcpRows(db)
+    this.sightings = new SqliteSightingRows(db)
     this.regions = new SqliteRegionRows(db)
     this.#claims = new ClaimRows(db)
     this.#numbers = new NumberRows(db)

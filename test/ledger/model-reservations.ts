@@ -229,6 +229,7 @@ export class ModelReservations {
       madeNetworkId: null,
       cancelReason: null,
       isHidden: false,
+      discovered: false,
       details: changed(null, details),
       revision,
     }

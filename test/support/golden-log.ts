@@ -118,7 +118,7 @@ const laterFields = new Set([
 /** A `JSON.stringify` replacer that gives outcomes their recorded form. Only reservations have `holderId`. */
 function asRecorded(this: object, name: string, value: unknown): unknown {
   if (value === null && laterFields.has(name)) return undefined
-  if ((name === 'allUsable' || name === 'isService') && value === false) return undefined
+  if (['allUsable', 'isService', 'discovered'].includes(name) && value === false) return undefined
   if (name === 'groups' && (value as readonly string[]).length === 0) return undefined
   if ('holderId' in this && isImpliedField(this as Reservation, name)) return undefined
   return typeof value === 'bigint' ? `${value}n` : value

@@ -23,6 +23,7 @@ export function reservationRow(
     madeNetworkId: null,
     cancelReason: null,
     isHidden: false,
+    discovered: false,
     details: null,
     revision: 7,
     ...set,

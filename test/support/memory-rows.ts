@@ -18,6 +18,7 @@ import type {
   Reservation,
   Sequence,
   SessionState,
+  Sighting,
 } from '../../src/ledger/index.js'
 import { memoryDhcpRows } from './memory-dhcp-rows.js'
 import { MemoryExpiryRows } from './memory-expiry-rows.js'
@@ -28,6 +29,7 @@ import { memoryNameRows } from './memory-name-rows.js'
 import { MemoryPersonalRows } from './memory-personal-rows.js'
 import { MemoryRegionRows } from './memory-region-rows.js'
 import { MemoryReservationRows } from './memory-reservation-rows.js'
+import { memorySightingRows } from './memory-sighting-rows.js'
 import { MemoryWebhookRows } from './memory-webhook-rows.js'
 
 /**
@@ -49,6 +51,7 @@ type Tables = {
   /** Deleted pools whose claims are still being released. */
   deletions: Map<string, PendingPoolDeletion>
   holders: Map<string, HolderRow>
+  sightings: Map<string, Sighting>
   changes: Change[]
   sessions: Map<number, Session>
   idempotency: Map<string, IdempotencyRecord>
@@ -61,6 +64,11 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
   readonly imports = new MemoryImportRows()
   readonly holders = new MemoryHolderRows(() => this.tables.holders)
   readonly dhcp = memoryDhcpRows(id => this.claimsOf(id))
+  readonly sightings = memorySightingRows({
+    sightings: () => this.tables.sightings,
+    scans: () => this.scans.all(),
+    reservations: () => this.activeReservations(),
+  })
   readonly names = memoryNameRows(
     () => this.allocations(),
     () => this.dnsRecords.all(),
@@ -89,6 +97,7 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
     liveNumbers: new Map(),
     deletions: new Map(),
     holders: new Map(),
+    sightings: new Map(),
     changes: [],
     sessions: new Map(),
     idempotency: new Map(),
@@ -401,6 +410,7 @@ function copyTables(tables: Tables): Tables {
     liveNumbers: copyIndex(tables.liveNumbers),
     deletions: new Map(tables.deletions),
     holders: new Map(tables.holders),
+    sightings: new Map(tables.sightings),
     changes: [...tables.changes],
     sessions: new Map(
       [...tables.sessions].map(([id, session]) => [

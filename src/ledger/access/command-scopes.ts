@@ -13,7 +13,7 @@ import { isAtLeast, type Level } from './entities.js'
 import { type Guarded, refuseTouches, type Touches } from './touch.js'
 import * as addresses from './touch-addresses.js'
 import * as networks from './touch-networks.js'
-import { ofNetwork, seenNetwork, seenNumberPool, using } from './touch-targets.js'
+import { ofNetwork, seenNetwork, seenNumberPool, seenVrfId, using } from './touch-targets.js'
 
 type Scoped<C> = readonly [level: Level, touches: (context: Guarded, command: C) => Touches]
 /**
@@ -46,6 +46,11 @@ const scopes: { readonly [Type in Command['type']]: Scoped<Command<Type>> | Unsc
   'range.open': ['manage', networks.ofRunOpening],
   'dhcp.set': ['manage', ofDhcp],
   'dhcp.off': ['manage', ofDhcp],
+  'sightings.record': ['manage', ofReport],
+  'sightings.forget': [
+    'manage',
+    (context, { networkId }) => using(seenNetwork(context, networkId), node => [ofNetwork(node)]),
+  ],
   'pool.create': ['manage', networks.ofSubnetOrPool],
   'pool.update': ['manage', networks.ofPool],
   'pool.delete': ['manage', networks.ofPool],
@@ -110,7 +115,7 @@ const scopes: { readonly [Type in Command['type']]: Scoped<Command<Type>> | Unsc
   ...all('role', ['shares.viewed', 'rules.review', 'alerts.review', 'alert.mailed']),
   ...all('role', ['job.advance', 'job.stop', 'import.advance', 'import.stop']),
   ...all('role', ['deliveries.record', 'allocations.repair', 'row.set-aside']),
-  ...all('role', ['sweep', 'expire', 'prune', 'dhcp.lease', 'dhcp.end']),
+  ...all('role', ['sweep', 'expire', 'prune', 'dhcp.lease', 'dhcp.end', 'sightings.sweep']),
 }
 
 function all<Type extends Command['type']>(need: Unscoped, types: readonly Type[]) {
@@ -163,6 +168,12 @@ function ofDhcp(context: Guarded, command: Command<'dhcp.set' | 'dhcp.off'>): To
   const { networkId: id } = command
   if ('takeOver' in command && command.takeOver) return networks.ofWholeNetwork(context, { id })
   return using(seenNetwork(context, id), node => [ofNetwork(node)])
+}
+
+/** The rule checks each network, and ignores those that the caller does not manage. */
+function ofReport(context: Guarded, command: Command<'sightings.record'>): Touches {
+  const vrfId = seenVrfId(context, command.vrf)
+  return typeof vrfId === 'number' ? MANAGES_SOMETHING[1](context, command) : vrfId
 }
 
 function ofZone(context: Guarded, { zone }: { readonly zone: string }): Touches {

@@ -154,9 +154,11 @@ export function ofNewReservation(
   })
 }
 
+/** @param adds what the caller gains if it is a discovered one, which has counted for nobody */
 export function ofReservation(
   context: Guarded,
   command: { readonly id: number; readonly set?: { readonly customFields?: CustomFieldChanges } },
+  adds = () => 0n,
 ): Touches {
   const { id, set } = command
   const found = context.rows.reservation(id)
@@ -164,7 +166,12 @@ export function ofReservation(
   if (found === null || place === null || !sees(context, place))
     return refuse({ code: 'reservation-not-found', id })
   return [
-    { places: [place], what: () => reservationText(found), creators: () => [found.holderId] },
+    {
+      places: [place],
+      what: () => reservationText(found),
+      creators: () => holdersOf(found),
+      ...(found.discovered && { adds }),
+    },
     ...natReference(context, set?.customFields, found.details?.customFields),
   ]
 }
@@ -174,7 +181,7 @@ export function ofConversion(
   context: Guarded,
   { id, to }: Command<'reservation.convert'>,
 ): Touches {
-  if ('host' in to) return ofReservation(context, { id, set: to.host.facts })
+  if ('host' in to) return ofReservation(context, { id, set: to.host.facts }, ONE)
   return refuse({ code: 'not-permitted', permission: 'allocate', userId: context.rights.userId })
 }
 
@@ -190,7 +197,7 @@ export function ofReservedAddress(context: Guarded, command: Command<'reservatio
 }
 
 function holdersOf(reservation: Reservation | null): readonly (number | null)[] {
-  return reservation === null ? [] : [reservation.holderId]
+  return reservation === null || reservation.discovered ? [] : [reservation.holderId]
 }
 
 /** @param outside whether the address may lie outside every network */

@@ -39,6 +39,13 @@ export const recordTypes = new NameCodes('type of record', [
   'TXT',
 ])
 
+export const sightingSources = new NameCodes('source of a sighting', [
+  'ping',
+  'neighbor',
+  'snmp',
+  'dhcp',
+])
+
 export const holderKinds = new NameCodes('kind of holder', ['allocation', 'network', 'number'])
 export const themes = new NameCodes('theme', ['light', 'dark'])
 

@@ -87,5 +87,10 @@ export const Reservation = record({
   ),
   /** null if none are set. */
   details: addedLater(maybe(part(ReservationDetails)), () => null),
+  /** Made because a device was seen at the address. Anyone who may allocate there may convert or cancel it. */
+  discovered: addedLater(
+    historyAs('discovered', flag, discovered => discovered || undefined),
+    () => false,
+  ),
 })
 export type Reservation = RecordOf<typeof Reservation>

@@ -91,6 +91,11 @@ export function isHeldByCaller({ origin }: CommandContext, reservation: Reservat
   return origin.userId === undefined && holder === origin.actor
 }
 
+/** Whether the caller may convert or cancel the reservation. A discovered one is anybody's. */
+export function isOpenToCaller(context: CommandContext, reservation: Reservation): boolean {
+  return reservation.discovered || isHeldByCaller(context, reservation)
+}
+
 /** The refusal for a taken address, naming its holder. */
 export function addressTaken(context: CommandContext, node: NetworkNode, address: bigint): Refused {
   const { network } = node

@@ -5,10 +5,12 @@
 // it from the latest outage. `movingMs` is the shift still due to the `moving` list. `stampMs` is the log entry's
 // uncorrected timestamp, and cluster time is that plus `addedMs`; `setMs`, `movedMs` and `setBackMs` are the stamps of
 // the last correction, the last shift and the last shift backwards.
+
 import { isoTime, TIME_MS_MAX } from '../changes/iso-time.js'
 import { type ClusterTime, UNCORRECTED_TIME } from '../clock/entities.js'
 import { COMMAND_ROWS_MAX, type Command } from '../commands.js'
 import type { ClusterIdentity } from '../ports.js'
+import { SIGHTING_REFRESH_MS } from '../sightings/verdicts.js'
 import { checkRowsMax } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, done, invalid } from './decision.js'
@@ -101,6 +103,10 @@ function setTime(
       rows.ends.add('moving', { kind: 'api-token', id })
   shiftAuthTimes(context, byMs)
   rows.capIdempotencyTimes(newMs)
+  rows.sightings.capTimes(newMs)
+  // Silence is counted anew: times from before and after a large correction cannot be compared.
+  if (Math.abs(byMs) > SIGHTING_REFRESH_MS)
+    for (const { networkId } of rows.scans.all()) rows.scans.delete(networkId)
   const isMoving = rows.ends.list('moving', 1).length > 0
   const addedMs = time.addedMs + byMs
   save(context, cluster, { ...time, addedMs, movingMs: isMoving ? time.movingMs : 0 })

@@ -64,6 +64,7 @@ import { reviewRules } from './rule-review.js'
 import { sealSecret } from './sealing.js'
 import { updateSettings } from './settings.js'
 import { createShare, recordShareViews, revokeShare } from './shares.js'
+import { forgetSightings, recordSightings, sweepSightings } from './sightings.js'
 import { createSubnet, updateSubnet } from './subnets.js'
 import { decideSweep } from './sweep.js'
 import { createTag, deleteTag, updateTag } from './tag-catalogue.js'
@@ -136,6 +137,9 @@ const rules: Rules = {
   'dhcp.off': switchDhcpOff,
   'dhcp.lease': giveLease,
   'dhcp.end': endLease,
+  'sightings.record': recordSightings,
+  'sightings.forget': forgetSightings,
+  'sightings.sweep': sweepSightings,
   'pool.create': createPool,
   'pool.update': updatePool,
   'pool.delete': deletePool,

@@ -1,5 +1,7 @@
 // Gives, renews and ends DHCP leases, for the servers in the nodes. A renewal that changes only the expiry is quiet.
+
 import { isFailure } from '../../lib/index.js'
+import type { Address } from '../address/address-text.js'
 import { parseMac } from '../address/mac-text.js'
 import type { NetworkNode } from '../address-space/network-node.js'
 import { claimText } from '../changes/images.js'
@@ -7,9 +9,10 @@ import type { Command } from '../commands.js'
 import { claimsOfClient, IMPORTED_TAG, isDhcpLease, leaseHolder } from '../dhcp/leases.js'
 import { dhcpOf } from '../dhcp/scope.js'
 import type { Allocation } from '../entities.js'
+import type { Reservation } from '../reservations/entities.js'
 import { keyOfName } from '../zones/names.js'
 import { fqdnOf } from '../zones/published.js'
-import { addressTaken, checkAddressInNetwork } from './address-holders.js'
+import { addressTaken, checkAddressInNetwork, reservationAt } from './address-holders.js'
 import { newDetails, releasedDetails } from './allocation-details.js'
 import {
   claimChosenAddresses,
@@ -25,6 +28,7 @@ import { isServed, leaseMsOf, withoutClient } from './dhcp-guards.js'
 import { correctedExpiryMs, noteExpiryChange } from './expiry-shift.js'
 import { changesNothing } from './no-change.js'
 import { checkMayAllocate } from './region-checks.js'
+import { endReservation, freeReserved } from './reservation-life.js'
 
 const DECLINED_HOLD_MS = 3_600_000
 export const DECLINED = 'The DHCP client found the address in use.'
@@ -53,19 +57,42 @@ export function giveLease(context: CommandContext, command: Command<'dhcp.lease'
   if (lease?.first === value) return renew(context, lease, asked)
   if (lease !== null && isServed(context, network, lease.first))
     return refuse({ code: 'holder-differs', name: asked.holder, value: claimText(lease) })
-  if (!node.space.isFree(value, value))
+  const isFree = node.space.isFree(value, value)
+  const discovered = isFree ? null : discoveredFor(context, node, address, mac)
+  if (!isFree && discovered === null)
     return checkAddressInNetwork(context, network, address) ?? addressTaken(context, node, value)
   if (withMac.length >= LEASES_PER_MAC_MAX)
     return invalid('mac', mac, `has ${LEASES_PER_MAC_MAX} addresses in this network`)
   const refused = checkMayAllocate(node)
   if (refused !== null) return refused
   if (lease !== null) endAllocation(context, lease, 'released')
-  return create(context, node, value, asked)
+  if (discovered !== null) freeReserved(context, discovered)
+  const allocation = create(context, node, value, asked)
+  if (discovered !== null)
+    endReservation(context, discovered, { status: 'converted', allocationId: allocation.id })
+  return answer({ type: 'allocation', allocation })
+}
+
+/** The address's discovered reservation, if this is the device that was seen there. */
+function discoveredFor(
+  context: CommandContext,
+  node: NetworkNode,
+  address: Address,
+  mac: string,
+): Reservation | null {
+  const reservation = reservationAt(context, node, address.value)
+  if (!reservation?.discovered) return null
+  return context.rows.sightings.at(reservation.vrfId, address)?.mac === mac ? reservation : null
 }
 
 type Asked = Command<'dhcp.lease'> & { readonly holder: string; readonly ttlMs: number }
 
-function create(context: CommandContext, node: NetworkNode, first: bigint, asked: Asked): Decision {
+function create(
+  context: CommandContext,
+  node: NetworkNode,
+  first: bigint,
+  asked: Asked,
+): Allocation {
   const { mac, holder, ttlMs } = asked
   freeHolder(context, asked)
   const place = { first, last: first, kind: 'address', prefixLength: null } as const
@@ -73,8 +100,7 @@ function create(context: CommandContext, node: NetworkNode, first: bigint, asked
   const hostname = unlessTaken(context, { id: 0, vrfId, first }, labelOf(asked.hostname))
   const details = { ...newDetails(context, { mac }), dhcp: true }
   const facts = { hostname, description: null, owner: null, tags: [], details, ttlMs, holder }
-  const allocation = claimChosenAddresses(context, node, place, facts)
-  return answer({ type: 'allocation', allocation })
+  return claimChosenAddresses(context, node, place, facts)
 }
 
 function renew(context: CommandContext, lease: Allocation, asked: Asked): Decision {

@@ -177,6 +177,7 @@ export function dropNetwork(context: CommandContext, node: NetworkNode): void {
   }
   const finalState = network.pool === null ? network : withoutPool
   context.rows.networks.delete(id)
+  context.rows.scans.delete(id)
   context.state.holdings.networkDeleted(network)
   context.space.removeNetwork(node, enclosingBlockStateOf(context, node))
   if (finalState !== network) {

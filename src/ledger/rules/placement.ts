@@ -24,7 +24,7 @@ import {
   checkAddressInNetwork,
   checkNoEnclosingReservation,
   isAllocatable,
-  isHeldByCaller,
+  isOpenToCaller,
   reservationAt,
 } from './address-holders.js'
 import { checkPrefixLength, readAddress } from './checks.js'
@@ -166,7 +166,7 @@ function chooseAddress(
   if (
     reservation === null ||
     !isSingleAddress(reservation) ||
-    !isHeldByCaller(context, reservation)
+    !isOpenToCaller(context, reservation)
   )
     return addressTaken(context, node, value)
   // Not even its holder may allocate the address while a CIDR around it is also reserved.

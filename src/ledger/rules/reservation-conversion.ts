@@ -11,7 +11,7 @@ import type { Allocation } from '../entities.js'
 import { isRegionCidr } from '../regions/region-cidr.js'
 import type { Reservation } from '../reservations/entities.js'
 import { reservationText } from '../reservations/reservation-text.js'
-import { checkNoEnclosingReservation, isHeldByCaller } from './address-holders.js'
+import { checkNoEnclosingReservation, isOpenToCaller } from './address-holders.js'
 import { newDetails, readFacts } from './allocation-details.js'
 import { claimChosenAddresses } from './allocations.js'
 import { checkRevision } from './checks.js'
@@ -31,13 +31,13 @@ type ConversionTarget = Command<'reservation.convert'>['to']
 type RegionFacts = Extract<ConversionTarget, { readonly region: unknown }>['region']
 type HostFacts = Extract<ConversionTarget, { readonly host: unknown }>['host']
 
-/** Only the holder may convert a reservation. Everyone else, including admins, gets "not found". */
+/** Only the holder may convert a reservation, unless it was discovered. Everyone else, including admins, gets "not found". */
 export function convertReservation(
   context: CommandContext,
   { id, ifRevision, to }: Command<'reservation.convert'>,
 ): Decision {
   const reservation = context.rows.reservation(id)
-  if (reservation === null || !isHeldByCaller(context, reservation)) {
+  if (reservation === null || !isOpenToCaller(context, reservation)) {
     return refuse({ code: 'reservation-not-found', id })
   }
   const { status } = reservation

@@ -13,7 +13,7 @@ import { noteExpiryChange } from './expiry-shift.js'
 
 /** The client-supplied fields. */
 export type ReservationFacts = Pick<Reservation, 'uid' | 'reason' | 'expiresMs'> &
-  Partial<Pick<Reservation, 'details'>>
+  Partial<Pick<Reservation, 'details' | 'discovered'>>
 
 /** A reservation's final status, with the allocation or network it was converted to, or why it was cancelled. */
 export type ReservationEnding = Partial<
@@ -29,7 +29,7 @@ const ADDRESSES_PER_PAGE = 1000
 export function reserve(
   context: CommandContext,
   place: { readonly node: NetworkNode | null; readonly vrfId: number; readonly cidr: Cidr },
-  { uid, reason, expiresMs, details = null }: ReservationFacts,
+  { uid, reason, expiresMs, details = null, discovered = false }: ReservationFacts,
   holder: Origin = context.origin,
 ): Reservation {
   const { rows, timeMs, revision } = context
@@ -55,6 +55,7 @@ export function reserve(
     isHidden: false,
     revision,
     details,
+    discovered,
   }
   rows.insertReservation(reservation)
   context.state.holdings.reservationChanged(null, reservation)

@@ -9,7 +9,12 @@ import { TIME_MS_MAX } from '../changes/iso-time.js'
 import type { Command } from '../commands.js'
 import type { ReservationChanges } from '../reservations/commands.js'
 import type { Reservation } from '../reservations/entities.js'
-import { checkAddressInNetwork, isHeldByCaller, reservationAt } from './address-holders.js'
+import {
+  checkAddressInNetwork,
+  isHeldByCaller,
+  isOpenToCaller,
+  reservationAt,
+} from './address-holders.js'
 import { checkLine, checkRevision, checkText, checkTtl, readAddress } from './checks.js'
 import { DEFAULT_VRF_ID } from './cluster.js'
 import type { CommandContext } from './command-context.js'
@@ -155,7 +160,7 @@ export function updateReservation(
   context: CommandContext,
   command: Command<'reservation.update'>,
 ): Decision {
-  const old = ownActiveReservation(context, command)
+  const old = ownActiveReservation(context, command, isHeldByCaller)
   if (isFailure(old)) return old
   const { reason = old.reason, expiresMs = old.expiresMs, ...set } = command.set
   const refused =
@@ -174,7 +179,7 @@ export function cancelReservation(
   command: Command<'reservation.cancel'>,
 ): Decision {
   const { reason: cancelReason } = command
-  const found = ownActiveReservation(context, command)
+  const found = ownActiveReservation(context, command, isOpenToCaller)
   if (isFailure(found)) return found
   const refused = checkReason(cancelReason, REASON_CHARACTERS_MAX)
   if (refused !== null) return refused
@@ -185,12 +190,14 @@ export function cancelReservation(
 function ownActiveReservation(
   context: CommandContext,
   { id, ifRevision }: { readonly id: number; readonly ifRevision: number | null },
+  isOwn: typeof isHeldByCaller,
 ): Reservation | Refused {
   const found = context.rows.reservation(id)
   if (found === null) return refuse({ code: 'reservation-not-found', id })
   const { status } = found
   if (status !== 'active') return refuse({ code: 'reservation-ended', id, status })
-  return checkHolderOrAdmin(context, found) ?? checkRevision(ifRevision, found.revision) ?? found
+  const refused = isOwn(context, found) ? null : checkHolderOrAdmin(context, found)
+  return refused ?? checkRevision(ifRevision, found.revision) ?? found
 }
 
 /** Cancels without checking the holder. @returns the updated reservation */

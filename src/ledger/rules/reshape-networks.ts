@@ -2,6 +2,7 @@
 // The old networks are the "sources" and the new ones the "targets". A "claim" is an allocation, live or on hold.
 
 import { isFailure } from '../../lib/index.js'
+import { spanOf } from '../access/touch.js'
 import { formatAddress } from '../address/address-text.js'
 import { formatCidr } from '../address/cidr-text.js'
 import { networkRange, rangeContains } from '../address/range.js'
@@ -241,6 +242,7 @@ function applyPlans(
   // Remove the most specific first, so each returns its range to its parent.
   for (const [index, node] of [...sources.entries()].reverse())
     space.removeNetwork(node, enclosures[index] ?? 'none')
+  carrySightings(context, sources, plans)
   const keptIds = new Set(plans.map(({ target }) => target.id))
   for (const network of before.values()) {
     if (keptIds.has(network.id)) continue
@@ -267,6 +269,18 @@ function applyPlans(
     moveContents(context, network, plan)
     return network
   })
+}
+
+/** Scans count anew, since the old ones may not have covered what the networks are now. */
+function carrySightings(
+  { rows }: CommandContext,
+  sources: readonly NetworkNode[],
+  plans: readonly TargetPlan[],
+): void {
+  for (const { network } of sources) rows.scans.delete(network.id)
+  const [{ target }] = plans as [TargetPlan]
+  const from = sources[0]?.network.vrfId ?? target.vrfId
+  if (from !== target.vrfId) rows.sightings.move(spanOf(target), { from, to: target.vrfId })
 }
 
 /** In another VRF, host names fall into other zones. */

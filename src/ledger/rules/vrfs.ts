@@ -82,6 +82,7 @@ export function deleteVrf(context: CommandContext, command: Command<'vrf.delete'
   }
   context.identities.access.deleteGrantsOn('vrf', id)
   context.rows.vrfs.delete(id)
+  context.rows.sightings.deleteVrf(id)
   context.vrfs.delete(id)
   context.record('vrf.deleted', 'vrf', id, imageOf(Vrf, old), null)
   return done()

@@ -28,6 +28,7 @@ export function scopedPlan(sight: Sight): PlanReads {
   }
   return {
     useOf,
+    sightings: scopedSightings(sight),
     occupants: (id, range) => {
       const network = whole.network(id)
       if (network === null || sight.showsNetwork(network)) return plan.occupants(id, range)
@@ -68,6 +69,32 @@ export function scopedPlan(sight: Sight): PlanReads {
     storedOutcome: closed(sight),
     preview: closed(sight),
     subnetRefusal: closed(sight),
+  }
+}
+
+/** A sighting is shown with the innermost network around it. */
+function scopedSightings(sight: Sight): PlanReads['sightings'] {
+  const { whole } = sight
+  const { sightings } = whole.plan
+  const isShown = (network: Network | null) => network !== null && sight.showsNetwork(network)
+  return {
+    at: (vrfId, address) =>
+      isShown(whole.networkAt(vrfId, address)) ? sightings.at(vrfId, address) : null,
+    page: (vrfId, span, limit) =>
+      sight.showsSpan(vrfId, span)
+        ? sightings
+            .page(vrfId, span, limit)
+            .filter(({ family, address: value }) =>
+              isShown(whole.networkAt(vrfId, { family, value })),
+            )
+        : [],
+    scan: ifShown(sight, sightings.scan.bind(sightings), null),
+    scans: () => sightings.scans().filter(({ networkId }) => isShown(whole.network(networkId))),
+    discovered: ifShown(sight, sightings.discovered.bind(sightings), []),
+    // Only the nodes themselves ask.
+    seenBefore: closed(sight),
+    silent: closed(sight),
+    discoveredWithMac: closed(sight),
   }
 }
 

@@ -43,6 +43,7 @@ const resultCodes = {
   preferences: 51,
   tagged: 61,
   holders: 90,
+  sightings: 140,
 } as const satisfies Record<Exclude<Result['type'], EntityType>, number>
 
 /** Stands in front of the code of a result that is `repeated`. */
@@ -148,6 +149,8 @@ function plainFields(result: Result): unknown[] {
     }
     case 'holders':
       return [code, result.released, result.next]
+    case 'sightings':
+      return [code, result.recorded, result.reserved, result.ignored]
     case 'region-retired':
       return [code, result.hosts]
     case 'transaction':
@@ -213,6 +216,13 @@ function readPlainResult(code: number, fields: FieldReader): Result {
       return { type: 'region-retired', hosts: fields.count() }
     case resultCodes.holders:
       return { type: 'holders', released: fields.count(), next: fields.textOrNull() }
+    case resultCodes.sightings:
+      return {
+        type: 'sightings',
+        recorded: fields.count(),
+        reserved: fields.texts(),
+        ignored: fields.count(),
+      }
     case resultCodes.pool:
       return {
         type: 'pool',

@@ -21,6 +21,7 @@ import { creators0013 } from './0013-creators.js'
 import { dhcp0013 } from './0013-dhcp.js'
 import { history0013 } from './0013-history.js'
 import { holders0013 } from './0013-holders.js'
+import { sightings0013 } from './0013-sightings.js'
 import { zones0013 } from './0013-zones.js'
 
 /** Step n migrates from schema n to n + 1. A released step must never change. */
@@ -37,7 +38,7 @@ const steps: readonly string[] = [
   `${ends0010}${imports0010}`,
   details0011,
   `${ranges0012}${webhooks0012}`,
-  `${access0013}${creators0013}${history0013}${holders0013}${zones0013}${dhcp0013}`,
+  `${access0013}${creators0013}${history0013}${holders0013}${zones0013}${dhcp0013}${sightings0013}`,
 ]
 
 export const SCHEMA_VERSION = steps.length

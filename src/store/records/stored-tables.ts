@@ -11,6 +11,7 @@ import {
   type RecordOf,
   Reservation,
   Settings,
+  Sighting,
   snakeCase,
   TagOutcome,
   type WithoutSecrets,
@@ -44,6 +45,7 @@ export const storedTables = Object.fromEntries(
 export const linkTables = {
   crossings: new StoredTable('crossings', Crossing),
   holders: new StoredTable('holders', HolderRow),
+  sightings: new StoredTable('sightings', Sighting),
   pendingDeliveries: new StoredTable('pending_deliveries', PendingDelivery),
 } as const
 

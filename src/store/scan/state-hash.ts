@@ -76,6 +76,7 @@ const orderedTables: readonly Table[] = [
   recordTable('comments'),
   { name: 'ends', columns: EXPIRY_COLUMNS, startKey: [-1, -1, -1] },
   { name: 'holders', columns: linkTables.holders.columns, startKey: ['', -1, -1, -1] },
+  { name: 'sightings', columns: linkTables.sightings.columns, startKey: [-1, -1, -1] },
   { name: 'changes', columns: 'position, line, hash', startKey: NUMBER_START_KEY },
   {
     name: 'idempotency',

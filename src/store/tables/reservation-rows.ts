@@ -21,7 +21,7 @@ import type { Database, Statement } from '../open.js'
 import { RecordCodec } from '../records/record-codec.js'
 
 export const RESERVATION_COLUMNS = `id, uid, network_id, vrf_id, family, first, reason, holder, holder_id,
-  created_ms, expires_ms, revision, prefix_length, details`
+  created_ms, expires_ms, revision, prefix_length, details, discovered`
 export const PAST_RESERVATION_COLUMNS = `${RESERVATION_COLUMNS}, status, ended_ms, allocation_id, cancel_reason,
   made_network_id, hidden`
 
@@ -40,6 +40,7 @@ export type ActiveReservationRow = [
   revision: number,
   prefixLength: number | null,
   details: string | null,
+  discovered: number,
 ]
 /**
  * The extra columns of an ended reservation. `allocationId` or `madeNetworkId` is what it was converted to, and
@@ -246,17 +247,18 @@ export function activeReservationFromRow(raw: ActiveReservationRow): Reservation
     expiresMs: raw[10],
     revision: raw[11],
     details: raw[13] === null ? null : detailsCodec.fromRow(JSON.parse(raw[13])),
+    discovered: raw[14] === 1,
   }
 }
 
 export function pastReservationFromRow(raw: PastReservationRow): Reservation {
   const end = {
-    status: reservationStatuses.nameOf(raw[14]),
-    endedMs: raw[15],
-    allocationId: raw[16],
-    cancelReason: raw[17],
-    madeNetworkId: raw[18],
-    isHidden: raw[19] === 1,
+    status: reservationStatuses.nameOf(raw[15]),
+    endedMs: raw[16],
+    allocationId: raw[17],
+    cancelReason: raw[18],
+    madeNetworkId: raw[19],
+    isHidden: raw[20] === 1,
   }
   return {
     ...activeReservationFromRow(raw.slice(0, ACTIVE_FIELDS) as ActiveReservationRow),
@@ -280,6 +282,7 @@ function activeToRaw(reservation: Reservation): ActiveReservationRow {
     revision,
     prefixLength,
     details,
+    reservation.discovered ? 1 : 0,
   ]
 }
 

@@ -17,6 +17,7 @@ import { importGenerators } from './import-generators.js'
 import { numberGenerators } from './number-generators.js'
 import { officeGenerators } from './office-generators.js'
 import { rangeGenerators } from './range-generators.js'
+import { sightingGenerators } from './sighting-generators.js'
 import { zoneGenerators } from './zone-generators.js'
 
 const generators: Generators = {
@@ -25,6 +26,7 @@ const generators: Generators = {
   ...holderGenerators,
   ...zoneGenerators,
   ...dhcpGenerators,
+  ...sightingGenerators,
   ...numberGenerators,
   ...importGenerators,
   ...officeGenerators,
