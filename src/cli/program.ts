@@ -102,6 +102,11 @@ const networkCommands: readonly CommandEntry[] = [
     load: async io => (await import('./commands/dhcp.js')).dhcpCommand(io),
   },
   {
+    name: 'scan',
+    description: 'find who is really on a network, so that their addresses are not handed out',
+    load: async io => (await import('./commands/scan.js')).scanCommand(io),
+  },
+  {
     name: 'reservation',
     description: 'addresses and CIDRs that are kept for later',
     load: async io => (await import('./commands/reservation.js')).reservationCommand(io),

@@ -60,9 +60,14 @@ curl -sk -X PUT $url/api/v1/networks/net-1/dhcp -H 'Content-Type: application/js
 curl -sk $url/api/v1/allocations -H 'Content-Type: application/json' \
     -d '{"network_id": "net-1", "ip": "10.0.0.40", "mac_address": "02:00:00:00:00:01"}' >&2
 echo "port 67: $(ip netns exec client busybox udhcpc -i e0 -fnq -t 30 -T 1 -s /bin/true 2>&1 | grep -o 'lease of [0-9.]*')"
+
+ip -n client addr add 10.0.0.41/24 dev e0
+printf 'IPAM_SERVER=%s\nIPAM_CA=/etc/ipam/server.pem\nIPAM_SCAN=10.0.0.40/30 --interval 2\n' $url > /etc/ipam/scan.env
+systemctl start ipam-scan
+echo "scan: $?, reserved: $(curl -sk $url/api/v1/reservations | grep -o 10.0.0.41 | uniq), timer: $(systemctl is-enabled ipam-scan.timer)"
 systemctl stop ipam
 
 echo 'lisen: []' >> /etc/ipam/cluster.yaml
 systemctl start ipam
 echo "wrong option: $?, $(state ActiveState), restarts: $(state NRestarts)"
-journalctl --no-pager -u ipam -u ipam-backup >&2
+journalctl --no-pager -u ipam -u ipam-backup -u ipam-scan >&2

@@ -24,6 +24,7 @@ t.test('the units start, reload, restart, back up and stop', { skip: skipReason(
     'port 53: 1',
     'with the drop-in: localhost., localhost.',
     'port 67: lease of 10.0.0.40',
+    'scan: 0, reserved: 10.0.0.41, timer: disabled',
     'wrong option: 1, failed, restarts: 0',
   ]
   t.same(outputLines, expected, { errorOutput })
@@ -55,7 +56,7 @@ t.test(
   'the units are hardened',
   { skip: spawnSync('systemd-analyze', ['--version']).status === 0 ? false : 'no systemd' },
   async t => {
-    for (const unit of ['ipam.service', 'ipam-backup.service']) {
+    for (const unit of ['ipam.service', 'ipam-backup.service', 'ipam-scan.service']) {
       const args = ['security', '--offline=true', '--threshold=20', join(units, unit)]
       const { status, stdout } = spawnSync('systemd-analyze', args, { encoding: 'utf8' })
       t.equal(status, 0, stdout.split('\n').at(-2) ?? unit)

@@ -37,8 +37,17 @@ export const arrows: { readonly [room: string]: readonly string[] } = {
   'src/client/types': [],
   'src/client': ['src/client/types', 'src/lib'],
   'src/drivers': ['src/client', 'src/lib'],
+  'src/scan': ['src/client', 'src/ledger'],
   'src/cli/local': ['src/cli', 'src/node', 'src/config', 'src/lib'],
-  'src/cli': ['src/lib', 'src/config', 'src/backup', 'src/client', 'src/drivers', 'src/cli/local'],
+  'src/cli': [
+    'src/lib',
+    'src/config',
+    'src/backup',
+    'src/client',
+    'src/drivers',
+    'src/scan',
+    'src/cli/local',
+  ],
   'src/config': ['src/lib'],
   'src/observe': ['src/lib'],
   'src/node': [

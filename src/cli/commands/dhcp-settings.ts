@@ -76,7 +76,7 @@ export function leaseTimeText(seconds: number): string {
   return `${seconds / (size ?? 1)}${unit}`
 }
 
-function seconds(text: string): number {
+export function seconds(text: string): number {
   const [, count, unit] = /^(\d+)([dhms])$/.exec(text) ?? []
   if (unit === undefined) throw new InvalidArgumentError('A time like 30m, 12h or 7d is needed.')
   return Number(count) * UNIT_SECONDS[unit as keyof typeof UNIT_SECONDS]

@@ -1,0 +1,6 @@
+// What `ipam scan` needs.
+export type { Sighting } from './findings.js'
+export { isOverlapping, parseTargets, type Target } from './pieces.js'
+export { type Report, Reporter } from './reporter.js'
+export { type ScanEvents, type ScanOptions, scan } from './scan.js'
+export { snmpAccessOf } from './snmp-access.js'
