@@ -29,16 +29,16 @@ const expressRouterOnly = {
   },
 }
 
-/** Splits src/node into a bundle loaded on demand, as most commands do not need it. */
-const splitOffNode = {
-  name: 'node-apart',
+/** Splits src/node and src/scan into bundles loaded on demand, as most commands need neither. */
+const splitOffParts = {
+  name: 'parts-apart',
   setup(build) {
-    build.onResolve({ filter: /\.\.\/node\/index\.js$/ }, () => ({
-      path: 'node',
+    build.onResolve({ filter: /\.\.\/(node|scan)\/index\.js$/ }, ({ path }) => ({
+      path: basename(dirname(path)),
       namespace: 'part',
     }))
-    build.onLoad({ filter: /^node$/, namespace: 'part' }, () => ({
-      contents: "module.exports = loadPart(new URL('./node.cjs', importMetaUrl))",
+    build.onLoad({ filter: /./, namespace: 'part' }, ({ path }) => ({
+      contents: `module.exports = loadPart(new URL('./${path}.cjs', importMetaUrl))`,
     }))
   },
 }
@@ -88,8 +88,9 @@ export async function bundle() {
   const builds = [
     launcher,
     { ...launcher, entryPoints: ['bin/ipam-cni.ts'], supported: parts.supported },
-    { ...parts, entryPoints: ['bin/commands.ts'], plugins: [splitOffNode] },
+    { ...parts, entryPoints: ['bin/commands.ts'], plugins: [splitOffParts] },
     { ...parts, entryPoints: { node: 'src/node/index.ts' }, plugins: [expressRouterOnly] },
+    { ...parts, entryPoints: { scan: 'src/scan/index.ts' } },
     { ...modules, entryPoints: ['bin/cluster.ts', ...workerSources('src')], splitting: true },
   ]
   // `esbuildPackage()` returns the package name under which esbuild is installed.

@@ -15,8 +15,6 @@ export const sqliteDriver = Number(process.versions.napi) >= 10 ? SQLITE_13 : SQ
 export const unbundledPackages = [
   ...['classic-level', 'msgpackr-extract', '@node-rs/argon2', '@node-rs/crc32'],
   ...['pdfkit', 'fontkit'],
-  // Only `ipam scan --router` needs it, and in the bundle every command would load it.
-  'net-snmp',
 ]
 
 /** The names of the packages that the program needs at run time on this Node, without their own dependencies. */
