@@ -68,6 +68,8 @@ export type Refusal =
       readonly allocations: number
       readonly reservations?: number
       readonly ranges?: number
+      /** How many of the reservations were discovered. */
+      readonly discovered?: number
     }
   /** The network already has subnet settings (gateway, VLAN, location). */
   | { readonly code: 'subnet-exists'; readonly id: number; readonly cidr: string }

@@ -13,6 +13,7 @@ import { SqliteDhcpRows } from '../../src/store/tables/dhcp-rows.js'
 import { SqliteHolderRows } from '../../src/store/tables/holder-rows.js'
 import { SqliteNameRows } from '../../src/store/tables/name-rows.js'
 import { SqliteReservationRows } from '../../src/store/tables/reservation-rows.js'
+import { SqliteSightingRows } from '../../src/store/tables/sighting-rows.js'
 
 /** Acceptable plan steps. The allowed scans are small: one row, one row per node, or the first rows in key order. */
 const ALLOWED = [
@@ -20,6 +21,8 @@ const ALLOWED = [
   /^SCAN sessions$/,
   /^SCAN CONSTANT ROW$/,
   /^SCAN changes$/,
+  // One row for each scanned network, for the leader's sweep.
+  /^SCAN scans$/,
   // A list that is passed as a parameter.
   /^SCAN json_each VIRTUAL TABLE/,
   /^SEARCH /,
@@ -105,6 +108,22 @@ t.test('holders are looked up by their whole name and place, however many share 
   )
   db.close()
 })
+
+t.test(
+  'sightings are found by address, time and MAC, and reservations only if discovered',
+  async t => {
+    const db = openDatabase(':memory:', { mode: 'create', cacheBytes: 1 << 20 })
+    migrate(db)
+    const prepared = recordStatements(db)
+    new SqliteSightingRows(db)
+    const details = [...plansOf(db, [...prepared])].map(([detail]) => detail).join('\n')
+    t.match(details, 'PRIMARY KEY (vrf_id=? AND family=? AND address>? AND address<?)')
+    t.match(details, 'sightings_by_time (seen_ms<?)')
+    t.match(details, 'sightings_by_mac (mac=?)')
+    t.match(details, 'reservations_discovered (network_id=? AND first=?')
+    db.close()
+  },
+)
 
 t.test('DHCP finds a client by network and MAC, and counts leases by their holders', async t => {
   const db = openDatabase(':memory:', { mode: 'create', cacheBytes: 1 << 20 })

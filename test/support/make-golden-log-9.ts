@@ -11,6 +11,7 @@ import { identities } from './golden-chapters/identities.js'
 import { imports, networkReshaping } from './golden-chapters/imports.js'
 import { outsideNetworks, ranges } from './golden-chapters/ranges.js'
 import { regions } from './golden-chapters/regions.js'
+import { sightings } from './golden-chapters/sightings.js'
 import { zones } from './golden-chapters/zones.js'
 import { writeGoldenFixture } from './golden-recorder.js'
 import { GoldenScript } from './golden-script.js'
@@ -31,6 +32,7 @@ function record(): readonly ApplyEntry[] {
   holders(script)
   zones(script)
   dhcp(script)
+  sightings(script)
   return script.entries
 }
 

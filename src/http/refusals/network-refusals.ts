@@ -61,7 +61,7 @@ export const networkRefusals = {
   'network-in-use': {
     status: 409,
     english: (refusal, spell) =>
-      `Network ${spell.network(refusal.id)} has ${usageText(refusal)}; ${refusal.ranges ? 'remove' : 'release'} them first.`,
+      `Network ${spell.network(refusal.id)} has ${usageText(refusal)}; ${refusal.ranges ? 'remove' : 'release'} them first.${discoveredText(refusal)}`,
     chinese: '网段中仍有已分配或保留的IP地址',
     fields: ({ code: _code, id: _id, ...counts }) => counts,
   },
@@ -116,6 +116,12 @@ export const networkRefusals = {
     fields: ({ wanted, size }) => ({ wanted, size }),
   },
 } satisfies Refusals
+
+function discoveredText({ discovered }: { readonly discovered?: number }): string {
+  if (discovered === undefined) return ''
+  const devices = countWithNoun(discovered, 'unknown device')
+  return ` To free the addresses of ${devices}, forget the network's sightings: on its Seen tab, or with "ipam seen forget".`
+}
 
 function usageText({
   allocations,

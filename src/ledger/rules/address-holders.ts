@@ -54,6 +54,18 @@ export function reservationAt(
   return context.rows.reservationsIn(node.network.id, address, address, 2).at(-1) ?? null
 }
 
+/** The address's discovered reservation. No reserved CIDR lies around one. */
+export function discoveredAt(
+  context: CommandContext,
+  node: NetworkNode,
+  address: bigint,
+): Reservation | null {
+  const reservation = node.space.isFree(address, address)
+    ? null
+    : reservationAt(context, node, address)
+  return reservation?.discovered ? reservation : null
+}
+
 /** Whether one address can be allocated by name. From version 10 the gateway's can, to give it a name and a MAC. */
 export function isAllocatable(
   context: CommandContext,

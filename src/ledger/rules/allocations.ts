@@ -41,7 +41,7 @@ import {
 import { checkMayPublish } from './published-names.js'
 import { checkMayAllocate, recordAllocationChange } from './region-checks.js'
 import { withReservedDetails } from './reservation-details.js'
-import { endReservation, freeReserved } from './reservation-life.js'
+import { converting } from './reservation-life.js'
 import { checkMaySkipHold } from './skip-hold.js'
 import { readTags } from './tags.js'
 
@@ -97,12 +97,9 @@ export function allocateAt(
     checkMayPublish(context, { vrfId, family, first, kind, hostname, status: 'allocated' })
   if (overlap !== null) return overlap
   const facts = { hostname, description, owner, tags: tagList.tags, details, ttlMs, holder }
-  const { reservation } = chosen
-  if (reservation !== undefined) freeReserved(context, reservation)
-  const allocation = claimChosenAddresses(context, storedNode(context, node), chosen, facts)
-  if (reservation !== undefined) {
-    endReservation(context, reservation, { status: 'converted', allocationId: allocation.id })
-  }
+  const allocation = converting(context, chosen.reservation ?? null, () =>
+    claimChosenAddresses(context, storedNode(context, node), chosen, facts),
+  )
   return answer({ type: 'allocation', allocation })
 }
 

@@ -1,7 +1,6 @@
 // Gives, renews and ends DHCP leases, for the servers in the nodes. A renewal that changes only the expiry is quiet.
 
 import { isFailure } from '../../lib/index.js'
-import type { Address } from '../address/address-text.js'
 import { parseMac } from '../address/mac-text.js'
 import type { NetworkNode } from '../address-space/network-node.js'
 import { claimText } from '../changes/images.js'
@@ -9,10 +8,9 @@ import type { Command } from '../commands.js'
 import { claimsOfClient, IMPORTED_TAG, isDhcpLease, leaseHolder } from '../dhcp/leases.js'
 import { dhcpOf } from '../dhcp/scope.js'
 import type { Allocation } from '../entities.js'
-import type { Reservation } from '../reservations/entities.js'
 import { keyOfName } from '../zones/names.js'
 import { fqdnOf } from '../zones/published.js'
-import { addressTaken, checkAddressInNetwork, reservationAt } from './address-holders.js'
+import { addressTaken, checkAddressInNetwork, discoveredAt } from './address-holders.js'
 import { newDetails, releasedDetails } from './allocation-details.js'
 import {
   claimChosenAddresses,
@@ -28,7 +26,7 @@ import { isServed, leaseMsOf, withoutClient } from './dhcp-guards.js'
 import { correctedExpiryMs, noteExpiryChange } from './expiry-shift.js'
 import { changesNothing } from './no-change.js'
 import { checkMayAllocate } from './region-checks.js'
-import { endReservation, freeReserved } from './reservation-life.js'
+import { converting } from './reservation-life.js'
 
 const DECLINED_HOLD_MS = 3_600_000
 export const DECLINED = 'The DHCP client found the address in use.'
@@ -57,32 +55,18 @@ export function giveLease(context: CommandContext, command: Command<'dhcp.lease'
   if (lease?.first === value) return renew(context, lease, asked)
   if (lease !== null && isServed(context, network, lease.first))
     return refuse({ code: 'holder-differs', name: asked.holder, value: claimText(lease) })
-  const isFree = node.space.isFree(value, value)
-  const discovered = isFree ? null : discoveredFor(context, node, address, mac)
-  if (!isFree && discovered === null)
+  const discovered = discoveredAt(context, node, value)
+  const wasSeenThere =
+    discovered !== null && context.rows.sightings.at(network.vrfId, address)?.mac === mac
+  if (!wasSeenThere && !node.space.isFree(value, value))
     return checkAddressInNetwork(context, network, address) ?? addressTaken(context, node, value)
   if (withMac.length >= LEASES_PER_MAC_MAX)
     return invalid('mac', mac, `has ${LEASES_PER_MAC_MAX} addresses in this network`)
   const refused = checkMayAllocate(node)
   if (refused !== null) return refused
   if (lease !== null) endAllocation(context, lease, 'released')
-  if (discovered !== null) freeReserved(context, discovered)
-  const allocation = create(context, node, value, asked)
-  if (discovered !== null)
-    endReservation(context, discovered, { status: 'converted', allocationId: allocation.id })
+  const allocation = converting(context, discovered, () => create(context, node, value, asked))
   return answer({ type: 'allocation', allocation })
-}
-
-/** The address's discovered reservation, if this is the device that was seen there. */
-function discoveredFor(
-  context: CommandContext,
-  node: NetworkNode,
-  address: Address,
-  mac: string,
-): Reservation | null {
-  const reservation = reservationAt(context, node, address.value)
-  if (!reservation?.discovered) return null
-  return context.rows.sightings.at(reservation.vrfId, address)?.mac === mac ? reservation : null
 }
 
 type Asked = Command<'dhcp.lease'> & { readonly holder: string; readonly ttlMs: number }

@@ -17,12 +17,17 @@ import { checkDhcpOff, checkNoClients } from './dhcp-guards.js'
 import { checkChildrenMayRise, checkRootsMayMeet } from './holder-clashes.js'
 import { effectsOf, type Prepared, written } from './network-effects.js'
 import { changesNothing } from './no-change.js'
+import { giveWayToGateway } from './reservation-life.js'
 import { readTags } from './tags.js'
 
 /** Where a network is, or will be: a CIDR in a VRF. */
 export type VrfCidr = { readonly vrfId: number; readonly cidr: HostCidr }
 /** A validated new network and what it will adopt. */
-export type NetworkPlan = VrfCidr & { readonly adoption: Adoption }
+export type NetworkPlan = VrfCidr & {
+  readonly adoption: Adoption
+  /** The discovered reservation at its gateway. */
+  readonly router?: Reservation
+}
 type NetworkFacts = Pick<
   Network,
   'description' | 'tags' | 'holdHours' | 'subnet' | 'region' | 'holders'
@@ -50,6 +55,7 @@ export function makeNetwork(
   plan: NetworkPlan,
   facts: NetworkFacts,
 ): Network {
+  if (plan.router !== undefined) giveWayToGateway(context, plan.router)
   const network = { ...plannedNetwork(context, plan, facts), id: context.rows.nextId('network') }
   context.rows.networks.save(network)
   context.record('network.created', 'network', network.id, null, imageOf(Network, network))
@@ -145,7 +151,7 @@ export function prepareDeletion(
   const { liveClaims, reservations } = node
   const ranges = node.ranges?.count ?? 0
   if (liveClaims + reservations + ranges > 0)
-    return networkInUse(id, liveClaims, reservations, ranges)
+    return networkInUse(context, id, liveClaims, reservations, ranges)
   const write = () => {
     dropNetwork(context, node)
     return done()
@@ -156,13 +162,21 @@ export function prepareDeletion(
 
 /** The refusal for a network that has allocations, reservations or ranges. */
 export function networkInUse(
+  { rows }: CommandContext,
   id: number,
   allocations: number,
   reservations: number,
   ranges = 0,
 ): Refused {
   const others = { ...(reservations > 0 && { reservations }), ...(ranges > 0 && { ranges }) }
-  return refuse({ code: 'network-in-use', id, allocations, ...others })
+  const discovered = rows.sightings.discovered(id, reservations).length
+  return refuse({
+    code: 'network-in-use',
+    id,
+    allocations,
+    ...others,
+    ...(discovered > 0 && { discovered }),
+  })
 }
 
 /** Deletes a network without checking for claims. If it is a pool, history records the pool's deletion first. */

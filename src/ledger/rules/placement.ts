@@ -23,6 +23,7 @@ import {
   addressTaken,
   checkAddressInNetwork,
   checkNoEnclosingReservation,
+  discoveredAt,
   isAllocatable,
   isOpenToCaller,
   reservationAt,
@@ -35,7 +36,7 @@ import { freeInRange, namedRange } from './range-places.js'
 
 /** The chosen addresses: usable ones in a network, or a block of its pool. */
 export type ChosenAddresses = Pick<Allocation, 'first' | 'last' | 'kind' | 'prefixLength'> & {
-  /** Set if the caller had reserved the address. */
+  /** Set if the caller had reserved the address, or a device was discovered there. */
   readonly reservation?: Reservation
 }
 
@@ -189,6 +190,8 @@ function chooseRange(
   if (refused !== null) return refused
   const [first, last] = [from.value, to.value]
   if (last < first) return invalid('last', place.last, 'must not be below first')
+  if (first === last && discoveredAt(context, node, first) !== null)
+    return chooseAddress(context, node, place.first)
   const kind = first === last ? 'address' : 'run'
   if (node.space.isFree(first, last)) return { first, last, kind, prefixLength: null }
   // Find the lowest taken address, to name it in the refusal.

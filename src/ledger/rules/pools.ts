@@ -103,7 +103,7 @@ export function deletePool(context: CommandContext, command: Command<'pool.delet
   if (allocations > 0) return refuse({ code: 'pool-in-use', pool: name, allocations })
   if (node.network.subnet !== null || node.network.region !== null)
     return removePoolKeepNetwork(context, node)
-  if (node.reservations > 0) return networkInUse(node.network.id, 0, node.reservations)
+  if (node.reservations > 0) return networkInUse(context, node.network.id, 0, node.reservations)
   const clash = checkNoClients(context, node) ?? checkChildrenMayRise(node)
   if (clash !== null) return clash
   const { rows, timeMs, revision } = context

@@ -29,7 +29,7 @@ export function retireRegion(context: CommandContext, command: Command<'region.r
   const refused =
     checkRevision(command.ifRevision, network.revision) ??
     (reason === null ? null : checkReason(reason)) ??
-    checkUnused(node, cascade) ??
+    checkUnused(context, node, cascade) ??
     checkNoClients(context, node) ??
     checkChildrenMayRise(node)
   if (refused !== null) return refused
@@ -48,15 +48,15 @@ export function retireRegion(context: CommandContext, command: Command<'region.r
 }
 
 /** Allocated blocks (CIDRs) always prevent retirement, since `cascade` does not release them. */
-function checkUnused(node: NetworkNode, cascade: boolean): Refused | null {
+function checkUnused(context: CommandContext, node: NetworkNode, cascade: boolean): Refused | null {
   const { id } = node.network
-  if (cascade) return node.liveBlocks === 0 ? null : networkInUse(id, node.liveBlocks, 0)
+  if (cascade) return node.liveBlocks === 0 ? null : networkInUse(context, id, node.liveBlocks, 0)
   const allocations = hostsIn(node) + node.liveBlocks
   const { reservations } = node
   const ranges = node.ranges?.count ?? 0
   return allocations + reservations + ranges === 0
     ? null
-    : networkInUse(id, allocations, reservations, ranges)
+    : networkInUse(context, id, allocations, reservations, ranges)
 }
 
 /** In address order, network by network. */

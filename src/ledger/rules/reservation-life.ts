@@ -4,7 +4,7 @@
 import { assert } from '../../lib/index.js'
 import { type Cidr, isSingleAddress, networkRange } from '../address/range.js'
 import type { NetworkNode } from '../address-space/network-node.js'
-import type { Origin } from '../entities.js'
+import type { Allocation, Origin } from '../entities.js'
 import type { ChangeAction } from '../kinds.js'
 import { imageOf } from '../records/record.js'
 import { Reservation } from '../reservations/entities.js'
@@ -86,6 +86,25 @@ export function endReservation(
   const { timeMs: endedMs, revision } = context
   const after = { ...reservation, ...end, endedMs, revision }
   return replaceReservation(context, `reservation.${end.status}`, reservation, after)
+}
+
+/** Gives the reservation's address to the allocation that `take` makes. Without a reservation, just calls `take`. */
+export function converting(
+  context: CommandContext,
+  reservation: Reservation | null,
+  take: () => Allocation,
+): Allocation {
+  if (reservation === null) return take()
+  freeReserved(context, reservation)
+  const allocation = take()
+  endReservation(context, reservation, { status: 'converted', allocationId: allocation.id })
+  return allocation
+}
+
+/** For a discovered reservation whose device turns out to be the router. */
+export function giveWayToGateway(context: CommandContext, reservation: Reservation): void {
+  freeReserved(context, reservation)
+  endReservation(context, reservation, { status: 'cancelled', cancelReason: 'It is the gateway.' })
 }
 
 /** The target network's free space must already have the addresses marked as taken. */

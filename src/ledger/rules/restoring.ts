@@ -11,7 +11,12 @@ import type { Command } from '../commands.js'
 import { isDhcpLease } from '../dhcp/leases.js'
 import type { Allocation } from '../entities.js'
 import { freeParts } from '../free-space/free-intervals.js'
-import { addressTaken, checkAddressInNetwork, isAllocatable } from './address-holders.js'
+import {
+  addressTaken,
+  checkAddressInNetwork,
+  discoveredAt,
+  isAllocatable,
+} from './address-holders.js'
 import { restoredDetails } from './allocation-details.js'
 import { replaceAllocation } from './allocations.js'
 import { checkRevision, checkTtl } from './checks.js'
@@ -24,6 +29,7 @@ import { checkHoldersFree } from './holders.js'
 import { checkMayPublish } from './published-names.js'
 import { namedRange } from './range-places.js'
 import { checkMayAllocate } from './region-checks.js'
+import { converting } from './reservation-life.js'
 
 /** Succeeds without a change if the allocation is already live. */
 export function restoreAllocation(
@@ -55,10 +61,7 @@ export function restoreAllocation(
     checkMayPublish(context, { ...found, vrfId: node.network.vrfId, status: 'allocated' })
   if (refused !== null) return refused
 
-  if (isHeld) context.space.resumeClaim(node, found)
-  else context.space.claim(node, found)
-  context.forgetEndedClaim(id)
-  const allocation = replaceAllocation(context, 'allocation.restored', found, {
+  const restored: Allocation = {
     ...revived,
     networkId: node.network.id,
     vrfId: context.version >= 9 ? node.network.vrfId : found.vrfId,
@@ -68,6 +71,12 @@ export function restoreAllocation(
     releasedMs: null,
     heldUntilMs: null,
     revision: context.revision,
+  }
+  const allocation = converting(context, discoveredAt(context, node, found.first), () => {
+    if (isHeld) context.space.resumeClaim(node, found)
+    else context.space.claim(node, found)
+    context.forgetEndedClaim(id)
+    return replaceAllocation(context, 'allocation.restored', found, restored)
   })
   return answer({ type: 'allocation', allocation })
 }
@@ -149,6 +158,7 @@ function checkEnds(context: CommandContext, node: NetworkNode, claim: Allocation
 function checkFree(context: CommandContext, node: NetworkNode, claim: Allocation): Refused | null {
   const { network, space } = node
   const isAddress = claim.kind === 'address'
+  if (isAddress && discoveredAt(context, node, claim.first) !== null) return null
   if (isAddress ? isAllocatable(context, node, claim.first) : space.isFree(claim.first, claim.last))
     return null
   const value = isAddress ? claim.first : lowestTaken(node, claim)

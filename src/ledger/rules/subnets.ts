@@ -5,14 +5,19 @@ import { type Address, formatAddress } from '../address/address-text.js'
 import { formatCidr } from '../address/cidr-text.js'
 import { isLinkLocalGateway } from '../address/link-local.js'
 import { isSingleAddress, networkRange, rangeContains } from '../address/range.js'
-import type { NetworkNode } from '../address-space/network-node.js'
+import { gatewayOf, type NetworkNode } from '../address-space/network-node.js'
 import { edgesOf } from '../address-space/usable-edges.js'
 import { LINK_LOCAL_VERSION } from '../command-versions.js'
 import type { Command } from '../commands.js'
 import type { Network, SubnetFacet } from '../entities.js'
 import { heldBy } from '../holders/entities.js'
 import type { SubnetFacts } from '../network-commands.js'
-import { addressReservedRefusal, checkAddressInNetwork, reservationAt } from './address-holders.js'
+import {
+  addressReservedRefusal,
+  checkAddressInNetwork,
+  discoveredAt,
+  reservationAt,
+} from './address-holders.js'
 import { checkHoldHours, checkLine, checkRevision, readAddress } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { changeCustomFields, checkCustomFields } from './custom-values.js'
@@ -26,6 +31,7 @@ import {
   saveNetwork,
   type VrfCidr,
 } from './networks.js'
+import { giveWayToGateway } from './reservation-life.js'
 import { readTags } from './tags.js'
 import { VLAN_ID_MAX, withVlan } from './vlan-links.js'
 
@@ -198,7 +204,13 @@ function prepareEdit(
         `must stay on while ${ip} of ${formatCidr(network)} is in use`,
       )
   }
-  return { write: () => saveNetwork(context, network, set, edgesInBlocks) }
+  const write = () => {
+    const gateway = gatewayOf({ ...network, ...set })
+    const router = gateway === null ? null : discoveredAt(context, node, gateway)
+    if (router !== null) giveWayToGateway(context, router)
+    return saveNetwork(context, network, set, edgesInBlocks)
+  }
+  return { write }
 }
 
 /** Checks that the network can be created with this gateway. Writes nothing. */
@@ -219,10 +231,13 @@ export function planSubnet(
   const reservation = plan.adoption.reservations.findLast(candidate =>
     rangeContains(networkRange(candidate), { first: value, last: value }),
   )
-  return reservation === undefined ? plan : addressReservedRefusal(reservation, value)
+  if (reservation === undefined) return plan
+  if (!reservation.discovered) return addressReservedRefusal(reservation, value)
+  const reservations = plan.adoption.reservations.filter(other => other !== reservation)
+  return { ...plan, adoption: { ...plan.adoption, reservations }, router: reservation }
 }
 
-/** Refuses a reserved address, but not one that is allocated or on hold: the gateway takes over when that ends. */
+/** Refuses an address that someone reserved, but not one that is allocated or on hold: the gateway takes over when that ends. */
 function checkGateway(
   context: CommandContext,
   node: NetworkNode,
@@ -233,7 +248,8 @@ function checkGateway(
   const gatewayRefusal = checkAddressInNetwork(context, { ...node.network, allUsable }, gateway)
   if (gatewayRefusal !== null) return gatewayRefusal
   const reservation = reservationAt(context, node, gateway.value)
-  return reservation === null ? null : addressReservedRefusal(reservation, gateway.value)
+  if (reservation === null || reservation.discovered) return null
+  return addressReservedRefusal(reservation, gateway.value)
 }
 
 /** A link-local gateway outside the network uses none of its addresses, so it needs no checks. */

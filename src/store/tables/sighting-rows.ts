@@ -42,10 +42,10 @@ export class SqliteSightingRows implements SightingRows {
         `SELECT id FROM ${DISCOVERED} WHERE discovered = 1 AND network_id = ? ORDER BY first LIMIT ?`,
       ),
       silent: pluck(
-        `SELECT r.id FROM scans c CROSS JOIN ${DISCOVERED} ON r.discovered = 1 AND r.network_id = c.network_id
+        `SELECT r.id FROM scans CROSS JOIN ${DISCOVERED} ON r.discovered = 1 AND r.network_id = scans.network_id
          LEFT JOIN sightings s ON ${SAME_ADDRESS}
-         WHERE c.last_scan_ms - c.first_scan_ms > ${SILENT_AFTER_MS} AND c.last_scan_ms - ifnull(s.seen_ms, 0) > ${SILENT_AFTER_MS}
-         ORDER BY c.network_id, r.first LIMIT ?`,
+         WHERE last_scan_ms - first_scan_ms > ${SILENT_AFTER_MS} AND last_scan_ms - ifnull(s.seen_ms, 0) > ${SILENT_AFTER_MS}
+         ORDER BY scans.network_id, r.first LIMIT ?`,
       ),
     }
     this.#withMac = pluck(
