@@ -7,6 +7,9 @@ const OFFER_MS = 10_000
 /** A flood can put a whole range on offer, and each packet would then pass all of it. */
 const CANDIDATES_MAX = 1024
 
+/** A MAC may have been seen on many addresses. */
+const SEEN_MAX = 64
+
 /** What a client can be given. */
 export type Supply = {
   readonly reads: Reads
@@ -56,6 +59,12 @@ export function isInRange({ ranges }: Supply, address: number): boolean {
 export function isFree({ reads, network }: Supply, address: number): boolean {
   const [free] = reads.freeRanges(network.id, BigInt(address), 1)
   return free !== undefined && free.first <= address
+}
+
+/** The addresses in the ranges that a scan has reserved, having seen this MAC there. They are free for it alone. */
+export function seenWith(supply: Supply, mac: string): number[] {
+  const found = supply.reads.plan.sightings.discoveredWithMac(supply.network.id, mac, SEEN_MAX)
+  return found.map(Number).filter(address => isInRange(supply, address))
 }
 
 /** The free addresses of the ranges, once around from the place that the hash gives. */

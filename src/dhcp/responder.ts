@@ -15,7 +15,7 @@ import {
 import type { Log } from '../lib/index.js'
 import { type Access, GatewayError, type Reads } from '../service/index.js'
 import type { Arrival, DropReason } from './limits.js'
-import { isFree, isInRange, Offers, type Supply } from './offers.js'
+import { isFree, isInRange, Offers, type Supply, seenWith } from './offers.js'
 import { hostnameOf, settingsFor } from './settings.js'
 import {
   BROADCAST,
@@ -37,6 +37,8 @@ export type ResponderDependencies = {
 export type Answer = {
   readonly type: Reply['type']
   readonly bytes: Buffer
+  /** The address that it gives the client; 0 if none. */
+  readonly yiaddr: number
   readonly address: number
   readonly port: number
 }
@@ -52,7 +54,7 @@ type Exchange = Supply & {
 type Verdict = Omit<Reply, 'serverId'> | null
 
 const COMMANDS_MAX = 1000
-const ACTOR = 'dhcp'
+export const ACTOR = 'dhcp'
 const NAK = { type: 'nak' } as const
 /** As the ledger adds to a lease, since the client's clock is not the cluster's. */
 const MARGIN = { factor: 1.02, ms: 10_000 }
@@ -73,7 +75,12 @@ export class Responder {
     const verdict = await this.#answer(exchange)
     if (verdict === null) return null
     const bytes = encodeReply(request, { ...verdict, serverId: arrival.local })
-    return { type: verdict.type, bytes, ...destinationOf(exchange, verdict.type) }
+    return {
+      type: verdict.type,
+      bytes,
+      yiaddr: verdict.yiaddr ?? 0,
+      ...destinationOf(exchange, verdict.type),
+    }
   }
 
   #exchangeOf(request: Request, arrival: Arrival): Exchange | null {
@@ -119,7 +126,11 @@ export class Responder {
     const { request, client, nowMs } = exchange
     const own = ownOf(exchange)
     if (own !== null) return this.#grant(exchange, 'offer', Number(own.first), own)
-    const address = this.#offers.choose(exchange, client.key, request.requested, nowMs)
+    const seen = seenWith(exchange, client.mac)
+    const address =
+      seen.find(one => one === request.requested) ??
+      seen[0] ??
+      this.#offers.choose(exchange, client.key, request.requested, nowMs)
     if (address === null) return this.#drop('no-address')
     this.#offers.put(exchange, client.key, address, nowMs)
     return this.#grant(exchange, 'offer', address, null)
@@ -132,8 +143,9 @@ export class Responder {
     if (own !== null && !isDhcpLease(own)) return this.#grant(exchange, 'ack', address, own)
     // It may be another server's to give.
     if (!isInRange(exchange, address)) return leaseAt(exchange, address) === null ? null : NAK
-    if (own === null && !isFree(exchange, address)) return NAK
     const { request, arrival, network, client, scope } = exchange
+    const isTaken = own === null && !isFree(exchange, address)
+    if (isTaken && !seenWith(exchange, client.mac).includes(address)) return NAK
     const lease = {
       networkId: network.id,
       ip: formatIpv4(address),

@@ -5,6 +5,7 @@ import { formatIpv4, parseIpv4 } from '../ledger/index.js'
 import type { Log } from '../lib/index.js'
 import { addTally } from '../observe/index.js'
 import { NOBODY, ReadQueue, type Service } from '../service/index.js'
+import { AckReports } from './ack-reports.js'
 import { type Arrival, type DropReason, dropReasons, Limits } from './limits.js'
 import { Responder } from './responder.js'
 import { bind, findWires, isBound, isOnWire, type Wire } from './sockets.js'
@@ -42,6 +43,7 @@ export class DhcpServer {
   readonly #sockets: Socket[] = []
   readonly #ports: Port[] = []
   #queue: ReadQueue<Packet> | null = null
+  #acks: AckReports | null = null
   #hasLoggedBug = false
   #hasLoggedRelay = false
 
@@ -74,12 +76,9 @@ export class DhcpServer {
   }
 
   serve(service: Service): void {
-    const responder = new Responder({
-      access: service.as(NOBODY, COMMAND_TIMEOUT_MS),
-      now: () => service.nowMs(),
-      drop: this.#drop,
-      log: this.#log,
-    })
+    const node = { access: service.as(NOBODY, COMMAND_TIMEOUT_MS), now: () => service.nowMs() }
+    const responder = new Responder({ ...node, drop: this.#drop, log: this.#log })
+    this.#acks = new AckReports({ ...node, onBug: error => this.#onBug(error) })
     this.#queue = new ReadQueue(service, QUEUE, (packet, { view, cutOffMs }) => {
       if (view === null || cutOffMs !== null) this.#drop('no-majority')
       else if (performance.now() - packet.arrivedMs > WAIT_MS_MAX) this.#drop('overloaded')
@@ -90,6 +89,7 @@ export class DhcpServer {
   /** Commands under way get no answer: their clients ask another node. */
   close(): void {
     this.#queue?.close()
+    this.#acks?.close()
     for (const socket of this.#sockets.splice(0)) socket.close()
   }
 
@@ -141,6 +141,7 @@ export class DhcpServer {
       if (socket.getSendQueueCount() >= UNSENT_MAX) return this.#drop('send-failed')
       socket.send(answer.bytes, answer.port, formatIpv4(answer.address), this.#onSent)
       this.#count(answer.type)
+      if (answer.type === 'ack' && answer.yiaddr !== 0) this.#acks?.note(answer.yiaddr, request.mac)
     } catch (error) {
       this.#onBug(error)
     }
