@@ -21,6 +21,7 @@ export { RepairJob, repairJobDefaults } from './repair-job.js'
 export type { Retention, StoredRows } from './retention.js'
 export type { RuleReads } from './rule-crossings.js'
 export { RuleJob, type RuleJobDependencies, type RuleJobOptions } from './rule-job.js'
+export { SightingJob } from './sighting-job.js'
 export {
   divergedReason,
   StateComparison,

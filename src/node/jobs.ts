@@ -33,6 +33,7 @@ import { firstAdminPasswordReader } from './identity.js'
 import { addWebhookGauge, mailMetrics, webhookMetrics } from './node-metrics.js'
 import type { NodeResources, RunningMember } from './node-resources.js'
 import { SecretsToSeal } from './secret-to-seal.js'
+import { startSightingJob } from './start-sighting-job.js'
 
 /** Old signing keys and failed logins are kept this much longer, as clocks and options may differ between nodes. */
 const SLACK_MS = 5 * 60_000
@@ -63,6 +64,7 @@ export function startJobs(opened: NodeResources, member: RunningMember): Promise
   closing.add('review of notification rules', () => ruleJob.close())
   const webhookJob = startWebhookJob(opened, member)
   closing.add('deliveries of webhooks', () => webhookJob.close())
+  closing.add('sweep of sightings', startSightingJob(opened, member))
   const memberJob = startMemberJob(opened, member)
   closing.add('membership job', () => memberJob.close())
   closing.add('removal watcher', watchRemoval(opened, member))
