@@ -23,6 +23,7 @@ import type { CommandContext } from './command-context.js'
 import { type Decision, invalid } from './decision.js'
 import { createRecord } from './dns-records.js'
 import { importBlock, importClaim, importReservation } from './import-claims.js'
+import { overDiscovered } from './import-discovered.js'
 import { checkNetworkHolder } from './import-holders.js'
 import { createNumberPool } from './number-pools.js'
 import { allocateNumber } from './numbers.js'
@@ -110,11 +111,11 @@ function applyCommand(context: CommandContext, command: ImportCommand): Decision
     case 'record.create':
       return createRecord(context, command)
     case 'allocation.create':
-      return importClaim(context, command)
+      return overDiscovered(context, command, importClaim)
     case 'block.place':
-      return importBlock(context, command)
+      return overDiscovered(context, command, importBlock)
     case 'reservation.add':
-      return importReservation(context, command)
+      return overDiscovered(context, command, importReservation)
     default:
       return invalid(
         'steps',

@@ -153,7 +153,7 @@ function* namedRanges(
   }
 }
 
-/** The usable addresses of the range that are free or leased. */
+/** The usable addresses of the range that are free or leased. A scan sees the other server's clients, too. */
 function* dynamicStretches(
   reads: Reads,
   network: Network,
@@ -168,6 +168,7 @@ function* dynamicStretches(
     for (const occupant of page) {
       const allocation = occupant.kind === 'allocation' ? occupant.allocation : null
       if (allocation && (isDhcpLease(allocation) || isImportedLease(allocation))) continue
+      if (occupant.kind === 'reservation' && occupant.reservation.discovered) continue
       const taken = rangeOfOccupant(occupant)
       if (taken.first > first) yield { first, last: taken.first - 1n }
       if (taken.last >= first) first = taken.last + 1n
@@ -207,6 +208,7 @@ function* allocations(
   }
 }
 
+/** Without what scans reserved: that is no part of the plan, and an import would reserve it for good. */
 function* reservations(
   reads: Reads,
   vrfs: readonly Vrf[],
@@ -216,7 +218,8 @@ function* reservations(
   for (const reservation of allPages(page => reads.activeReservations(page))) {
     const vrf = vrfNames.get(reservation.vrfId)
     const isWithin = cidr === null || contains(cidr, reservation)
-    const matches = isWithin && filter.occupant({ kind: 'reservation', reservation })
+    const isPlanned = isWithin && !reservation.discovered
+    const matches = isPlanned && filter.occupant({ kind: 'reservation', reservation })
     yield vrf !== undefined && matches ? reservationEntry(reads, vrf, reservation) : null
   }
 }

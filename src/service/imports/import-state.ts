@@ -30,6 +30,7 @@ import {
 } from '../../ledger/index.js'
 import { isFailure } from '../../lib/index.js'
 import { type Occupant, rangeOfOccupant } from '../../store/index.js'
+import { occupantPages } from '../addresses.js'
 import { allPages } from '../all-pages.js'
 import type { View } from '../view.js'
 import { zoneNetworksSeenBy, zonesSeenBy } from '../zones.js'
@@ -151,9 +152,17 @@ export class ImportState implements PlanningState {
     return this.view.reads.plan.vlanOf(network)?.pool.name ?? null
   }
 
-  /** What occupies the range: allocations, holds, reservations and the gateway. */
+  /** What occupies the range: allocations, holds, reservations and the gateway. What scans reserved gives way. */
   holders({ id }: Network, { first, last }: AddressRange, limit: number): readonly Holder[] {
-    return this.view.reads.occupants(id, first, last, limit).map(holderOf)
+    const { reads } = this.view
+    const lowest = reads.occupants(id, first, last, limit)
+    if (!lowest.some(isDiscovered)) return lowest.map(holderOf)
+    const holders: Holder[] = []
+    for (const page of occupantPages(reads, id, { first, last })) {
+      holders.push(...page.filter(occupant => !isDiscovered(occupant)).map(holderOf))
+      if (holders.length >= limit) break
+    }
+    return holders.slice(0, limit)
   }
 
   hasHolder(name: string, place: HolderPlace): boolean {
@@ -185,6 +194,10 @@ export class ImportState implements PlanningState {
     }
     return numbers
   }
+}
+
+function isDiscovered(occupant: Occupant): boolean {
+  return occupant.kind === 'reservation' && occupant.reservation.discovered
 }
 
 function holderOf(occupant: Occupant): Holder {

@@ -34,6 +34,9 @@ export type UndoContext = {
   readonly nameOf: NameOf
 }
 
+export const SCANS_DECIDE =
+  'only a scan reserves what it has seen: scan again, or forget its sightings'
+
 /** @returns the undo steps, or a phrase explaining why the change cannot be undone */
 export function undoStepsOf(change: NetChange, context: UndoContext): readonly UndoStep[] | string {
   switch (change.entity) {
@@ -69,7 +72,7 @@ export function mayBeUndone({ entity, before, after }: Change): boolean {
   if (entity === 'range') return !hasMoved({ before, after })
   if (entity === 'reservation' && before?.status === 'active' && after?.status === 'active')
     return Object.keys(reservationChanges(before, after)).length > 0
-  if (entity !== 'reservation' || !isAddressInNetwork(after)) return false
+  if (entity !== 'reservation' || !isAddressInNetwork(after) || after?.discovered) return false
   return after?.status === 'active' || after?.status === 'cancelled'
 }
 
@@ -136,6 +139,8 @@ function undoReservation(change: NetChange, context: UndoContext): readonly Undo
     return asUpdateSteps([{ type: 'reservation.update', id, ifRevision: revision, set }])
   }
   const image = after ?? before
+  // It must not return as somebody's own, which would last for good. The next scan reserves the address again.
+  if (image?.discovered) return after?.status === 'active' ? SCANS_DECIDE : []
   const { ip, holder, holder_id: holderId, reason } = image ?? {}
   if (!isAddressInNetwork(image))
     return 'it reserves a range, or lies in no network: use /api/v1/reservations'

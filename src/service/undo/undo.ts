@@ -14,7 +14,7 @@ import type { View } from '../view.js'
 import { changedFields, reservationChanges } from './edits.js'
 import { reservationLocator, retainedChangesOf } from './reads.js'
 import { undoReshaping } from './reshaping.js'
-import { type NetChange, type UndoStep, undoStepsOf } from './steps.js'
+import { type NetChange, SCANS_DECIDE, type UndoStep, undoStepsOf } from './steps.js'
 import { namer } from './zones.js'
 
 /**
@@ -107,6 +107,8 @@ function stepsFor(
     if (typeof stepsOrReason !== 'string') return stepsOrReason
     throw new ServiceRefused({ code: 'not-undoable', why: stepsOrReason })
   })
+  if (steps.length + opposites.length === 0 && rest.some(({ after }) => after?.discovered))
+    throw new ServiceRefused({ code: 'not-undoable', why: SCANS_DECIDE })
   // Steps that free something run first, as the others may need it.
   const ordered = [...steps.filter(({ frees }) => frees), ...steps.filter(({ frees }) => !frees)]
   const all = [...ordered.map(({ command }) => command), ...opposites]

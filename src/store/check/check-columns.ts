@@ -5,6 +5,7 @@ import type { Database } from '../open.js'
 import { accessColumns, accessConsistencyRules } from './access-columns.js'
 import { dhcpColumns } from './check-dhcp.js'
 import { holderColumns } from './check-holders.js'
+import { sightingColumns } from './check-sightings.js'
 import { zoneColumns, zoneConsistencyRules } from './check-zones.js'
 import { type ColumnRule, invalidJsonSql } from './column-rule.js'
 import { detailColumns } from './detail-columns.js'
@@ -136,6 +137,7 @@ export function checkColumns(db: Database, findings: Findings): boolean {
       ...holderColumns,
       ...zoneColumns,
       ...dhcpColumns,
+      ...sightingColumns,
     ],
     findings,
   )
