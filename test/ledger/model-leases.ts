@@ -6,6 +6,7 @@ import { noDetails } from './model-details.js'
 import { edited } from './model-edits.js'
 import { takenAt, textOf } from './model-holders.js'
 import { refuse } from './model-refused.js'
+import type { ModelSightings } from './model-sightings.js'
 import { contains, isFree, isLive, single } from './model-space.js'
 
 const HOUR_MS = 3_600_000
@@ -17,7 +18,11 @@ export function served(claims: ModelClaims, { networkId, scope }: Command<'dhcp.
   return network
 }
 
-export function leased(claims: ModelClaims, command: Command<'dhcp.lease'>): Allocation {
+export function leased(
+  claims: ModelClaims,
+  command: Command<'dhcp.lease'>,
+  { seen }: ModelSightings,
+): Allocation {
   const { space, now } = claims
   const { ip, key, mac } = command
   const network = claims.findNetwork(command.networkId)
@@ -38,12 +43,16 @@ export function leased(claims: ModelClaims, command: Command<'dhcp.lease'>): All
     return claims.put({ ...updated, expiresMs })
   }
   if (own && isServed(own.first)) refuse({ code: 'holder-differs', name, value: textOf(own) })
-  if (!isFree(cell)) refuse(takenAt(network, cell, ip))
+  const found = cell.reservation?.discovered && seen.get(value)?.mac === mac && cell.reservation
+  if (!isFree(cell) && !found) refuse(takenAt(network, cell, ip))
   if (own) claims.end(own, 'released')
   const place = { ...single(value), kind: 'address', prefixLength: null } as const
   const nothing = { hostname: null, description: null, owner: null, tags: [] }
   const client = { details: { ...noDetails(null), mac, dhcp: true }, holders: [name] }
-  return claims.claim(network, place, { ...nothing, ...client, ttlMs })
+  const lease = claims.claim(network, place, { ...nothing, ...client, ttlMs })
+  const end = { allocationId: lease.id, endedMs: now.timeMs, revision: now.revision }
+  if (found) claims.putReservation({ ...found, ...end, status: 'converted' })
+  return lease
 }
 
 export function givenUp(claims: ModelClaims, command: Command<'dhcp.end'>): Allocation {

@@ -109,7 +109,7 @@ function one(address: bigint): Place {
 function named(claims: ModelClaims, network: Network, ip: string): Place {
   const { value, cell } = claims.own(network, ip)
   const { reservation, covering } = cell
-  if (isFree(cell) || cell.gateway) return one(value)
+  if (isFree(cell) || cell.gateway || reservation?.discovered) return one(value)
   if (reservation === null || !isSingleAddress(reservation) || !isHolder(claims.now, reservation))
     return refuse(takenAt(network, cell, ip))
   return covering === null ? one(value) : refuse(coveredBy(reservation, covering))

@@ -204,7 +204,7 @@ export class ModelReservations {
     return !isSingleAddress(reservation) && isHolder(this.now, reservation)
   }
 
-  private reserve(
+  reserve(
     { family, first, prefixLength }: Cidr,
     network: Network | undefined,
     { uid, reason, expiresMs, details }: Facts,

@@ -45,6 +45,10 @@ export function restored(claims: ModelClaims, command: Command<'allocation.resto
     checkPool(space, network, found)
   }
   checkNamesApart([...space.claims(network.id, rangeOf(network)).filter(isLive), found])
+  const end = { allocationId: id, endedMs: now.timeMs, revision: now.revision }
+  for (const { reservation } of space.cells(network, single(found.first)))
+    if (reservation?.discovered)
+      claims.putReservation({ ...reservation, ...end, status: 'converted' })
   // A block in a pool needs a block id. It has none if it has never been in one.
   const isNumbered = found.kind !== 'block' || found.blockId !== null || network.pool === null
   return claims.put({
@@ -96,7 +100,7 @@ function checkPlace(claims: ModelClaims, network: Network, found: Allocation): v
     const cell = cells.find(one => one.address === address)
     const isUsable = cell?.usable || network.pool !== null
     if (cell !== undefined && isFree(cell) && isUsable) continue
-    if (cell?.gateway && found.kind === 'address') continue
+    if ((cell?.gateway || cell?.reservation?.discovered) && found.kind === 'address') continue
     const ip = formatAddress(network.family, address)
     // `own` refuses an address that is in a child network or that hosts cannot use.
     if (cell === undefined || cell.claim === null) claims.own(network, ip)

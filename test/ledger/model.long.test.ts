@@ -251,7 +251,15 @@ function compareLeases(steps: readonly (readonly [number, number, number])[]): v
     const [ip, all] = [`10.0.0.${1 + (a % 7)}`, world.rows.allocations()]
     const { id = 99, expiresMs = null } = all.at(-1 - (a % 4)) ?? {}
     world.timeMs += (b % 3) * 300_000
+    const source = (['ping', 'neighbor', 'snmp', 'dhcp'] as const)[b % 4] ?? 'ping'
+    const sightings = [{ ip, mac: a % 4 === 0 ? null : `02:00:00:00:00:0${a % 4}`, source }]
+    const scanned = ['10.0.0.0/28']
+    const seen: Command = { type: 'sightings.record', vrf: 'default', sightings, scanned }
+    if (a === 0) world.timeMs += 25 * 3_600_000
     const moves: readonly Command[] = [
+      ...[seen, seen, seen],
+      b === 9 ? { type: 'sightings.forget', networkId: 1 } : { type: 'sightings.sweep' },
+      allocate(1),
       { type: 'dhcp.end', id, expiresMs: Number(expiresMs) - Number(b === 0), declined: b > 5 },
       setScope(1, [[1], [2], [1, 2]][a % 3] ?? [], { leaseSeconds: b > 5 ? 600 : 3600 }),
       allocate(1, { ip }, { ttlMs: 600_000 }),
@@ -264,8 +272,8 @@ function compareLeases(steps: readonly (readonly [number, number, number])[]): v
   }
 }
 
-t.test('whatever DHCP clients ask, it answers as the model, too', async () => {
-  const steps = fc.array(fc.tuple(fc.nat(11), fc.nat(83), fc.nat(9)), { minLength: 40 })
+t.test('whatever DHCP clients ask and scans see, it answers as the model, too', async () => {
+  const steps = fc.array(fc.tuple(fc.nat(16), fc.nat(83), fc.nat(9)), { minLength: 40 })
   fc.assert(fc.property(steps, compareLeases), { numRuns: RUNS_OF_LEASES, ...BUDGET })
 })
 

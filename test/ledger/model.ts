@@ -21,6 +21,7 @@ import { ModelRegions } from './model-regions.js'
 import { ModelReservations } from './model-reservations.js'
 import { ModelReshaping } from './model-reshaping.js'
 import { restored } from './model-restores.js'
+import { ModelSightings } from './model-sightings.js'
 import type { ModelSpace } from './model-space.js'
 import { ModelSubnets } from './model-subnets.js'
 import { ModelTags } from './model-tags.js'
@@ -39,6 +40,7 @@ export class Model {
   private readonly subnets = new ModelSubnets(this.claims, this.numbers, this.now)
   private readonly ranges = new ModelRanges(this.claims)
   readonly reservations = new ModelReservations(this.claims, this.now)
+  private readonly sightings = new ModelSightings(this.claims, this.reservations)
   readonly users = new ModelUsers(this.now)
   private readonly grants = new ModelGrants(this.claims.space, this.now)
   readonly countries = new ModelCountries(this.now)
@@ -210,9 +212,15 @@ export class Model {
       case 'dhcp.set':
         return { type: 'network', network: served(claims, command) }
       case 'dhcp.lease':
-        return { type: 'allocation', allocation: leased(claims, command) }
+        return { type: 'allocation', allocation: leased(claims, command, this.sightings) }
       case 'dhcp.end':
         return { type: 'allocation', allocation: givenUp(claims, command) }
+      case 'sightings.record':
+        return this.sightings.record(command)
+      case 'sightings.forget':
+        return this.sightings.forget()
+      case 'sightings.sweep':
+        return this.sightings.sweep()
       default:
         return this.decidePools(command)
     }

@@ -28,6 +28,7 @@ import type { Database } from '../../../src/store/open.js'
 import { IN_MEMORY, openState } from '../../../src/store/open-state.js'
 import { SqliteRows } from '../../../src/store/rows.js'
 import { SqliteReads } from '../../../src/store/sqlite-reads.js'
+import { watchDiscovered } from './discovered-check.js'
 import { HolderJudge } from './holder-checks.js'
 import { checkHoldings } from './holdings-check.js'
 import { LeaseJudge } from './lease-judge.js'
@@ -100,8 +101,10 @@ export class Episode {
     const written = preview && differenceOf(this.#describe(), before)
     if (written) throw new Error(`the preview of ${wish.command.type} changed: ${written}`)
     const judgeStep = this.judge.watch(step)
+    const judgeDiscovered = watchDiscovered(this.reads, step)
     const outcome = this.ledger.execute(decoded, { revision, timeMs })
     judgeStep()
+    judgeDiscovered(outcome)
     if (preview !== null) checkPreview(this.ledger, preview, outcome)
     if (wish.idempotency === null) checkNextFree(this.ledger, wish.command, outcome)
     Object.assign(state, { appliedIndex: revision, appliedTerm: 1, appliedTimeMs: timeMs })

@@ -28,6 +28,7 @@ const typesByEvent: Readonly<Record<string, readonly string[]>> = {
     'holder.keep',
     'record.create',
     'dhcp.set',
+    'sightings.record',
     ...reshaping,
   ],
   'not-granted': ['allocation.create', 'network.create', 'network.resize'],
@@ -57,6 +58,17 @@ const typesByEvent: Readonly<Record<string, readonly string[]>> = {
     'allocation.restore',
     'expire',
     'transaction',
+  ],
+  'a discovered reservation': [
+    'sightings.record',
+    'sightings.forget',
+    'sightings.sweep',
+    'allocation.create',
+    'dhcp.lease',
+    'import.advance',
+    'network.create',
+    'transaction',
+    ...reshaping,
   ],
   'a lease made static': ['allocation.renew', 'allocation.restore'],
   'range.created': ['dhcp.set'],
@@ -96,6 +108,7 @@ function eventsOf(reads: Reads, revision: number): string[] {
     const [had = 0, has = 0] = [before, after].map(one => (one?.holders as string[])?.length ?? 0)
     const happened = {
       'a DHCP lease': after?.dhcp,
+      'a discovered reservation': after?.discovered,
       'a lease made static': before?.dhcp && !after?.dhcp,
       'a holder moved': action === 'allocation.moved' && has > 0,
       'a holder came to a shared address': before && has > had,

@@ -31,6 +31,7 @@ const groups: readonly (readonly [maker: Move, members: RegExp, rateMin: number]
   ['holder.release', /^(holder|undo|allocation\.(update|restore))/, 0.5],
   ['zone.create', /^(zone|record|undo|allocation\.update)/, 0.35],
   ['dhcp.set', /^(dhcp|undo|range|clock|allocation\.(renew|release|restore))/, 0.35],
+  ['sightings.record', /^(sightings|undo|reservation\.(cancel|drop|convert))/, 0.3],
   ['pool.create', /^(pool|block|sweep)/, 0.3],
   ['region.create', /^(region|host|comment|country|tags|job)/, 0.15],
   ['import.create', /^import/, 0.2],
@@ -66,6 +67,7 @@ export class Mix {
     const weightOf = (move: Move) => {
       if (move === 'network.create' || move === 'allocation.create') return draw.oneOf(10, 20)
       if (move in reshapeCommands) return draw.oneOf(2, 8, 16)
+      if (move === 'sightings.record' && chosen.some(([maker]) => move === maker)) return 16
       if (chosen.some(([maker]) => move === maker)) return draw.oneOf(3, 8)
       if (hasDhcp && move === 'dhcp.lease') return draw.oneOf(30, 80)
       if (hasDhcp && /^(dhcp\.end|range\.create|undo|allocation\.re)/.test(move)) return 6

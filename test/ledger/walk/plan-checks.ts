@@ -100,7 +100,7 @@ export function checkNextFree(ledger: Ledger, command: Command, outcome: Outcome
   }
 }
 
-function leavesTheChoice(command: Command): boolean {
+export function leavesTheChoice(command: Command): boolean {
   if (!('place' in command)) return command.type === 'hosts.create'
   return ['count', 'prefixLength', 'country'].some(field => field in command.place)
 }
