@@ -107,6 +107,11 @@ const networkCommands: readonly CommandEntry[] = [
     load: async io => (await import('./commands/scan.js')).scanCommand(io),
   },
   {
+    name: 'seen',
+    description: 'what scans have found: unknown devices, silent addresses, other MACs',
+    load: async io => (await import('./commands/seen.js')).seenCommand(io),
+  },
+  {
     name: 'reservation',
     description: 'addresses and CIDRs that are kept for later',
     load: async io => (await import('./commands/reservation.js')).reservationCommand(io),

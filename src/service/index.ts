@@ -119,6 +119,19 @@ export {
 export { indexTerms, onlyWord, type SearchTerms, searchTerms } from './search-terms.js'
 export { Service } from './service.js'
 export {
+  actionsFor,
+  commandOfAction,
+  type SightingAction,
+  sightingActions,
+} from './sightings/actions.js'
+export {
+  type Finding,
+  readFindings,
+  type ScanSummary,
+  summarizeScans,
+} from './sightings/findings.js'
+export { reportSightings } from './sightings/report.js'
+export {
   callerOfToken,
   checkPassword,
   issueToken,

@@ -5,6 +5,7 @@ import type { Outcome, Refusal, Result } from '../ledger/index.js'
 import type { WatchRefusal } from './changes/watch-hub.js'
 import type { ImportRefusal } from './imports/store-plan.js'
 import type { MemberRefusal } from './members/checks.js'
+import type { SightingRefusal } from './sightings/actions.js'
 import type { SignInRefusal } from './sign-in.js'
 import type { UndoRefusal } from './undo/undo.js'
 
@@ -24,6 +25,7 @@ export type ServiceRefusal =
   | UndoRefusal
   | ImportRefusal
   | MemberRefusal
+  | SightingRefusal
   | SignInRefusal
   | WatchRefusal
   | WorkloadRefusal

@@ -16,6 +16,7 @@ import {
   view,
 } from './access-class.js'
 import { netboxClasses } from './access-classes-netbox.js'
+import type { Request } from './access-world.js'
 import { PASSWORD } from './office.js'
 
 const job = (line: string, body?: unknown, keeps?: string): AccessClass => ({
@@ -32,6 +33,10 @@ const release = ask('POST allocations/alloc-{it}/release', {})
 const ends = { first: '10.{k}.{n}.10', last: '10.{k}.{n}.19' }
 const newRange = [newNetwork, ask('POST ranges', ends)]
 const newScope = ask('PUT networks/net-{it}/dhcp', {})
+const device = { ip: '10.{k}.{n}.9', mac_address: '02:00:00:00:00:09', source: 'neighbor' }
+const sighting = ask('POST sightings', { sightings: [device] })
+const act = (action: string, ...given: Request[]) =>
+  allocate(`POST networks/net-{first}/sightings/${device.ip}/${action}`, {}, newNetwork, ...given)
 const reservation = { cidr: '10.{k}.{n}.8/30', reason: 'Later' }
 const pool = { name: '{side}-{n}', pool_type: 'ipv4', cidr: '10.{k}.{n}.0/24' }
 const newVlan = ask('POST number-pools/{side}-vlans/allocate', { value: '4000' })
@@ -261,6 +266,18 @@ const native: Classes = {
   setDhcpScope: manage('PUT networks/net-{it}/dhcp', { lease_time: 600 }, newNetwork),
   deleteDhcpScope: manage('DELETE networks/net-{it}/dhcp', undefined, newNetwork, newScope),
   makeStatic: allocate('POST allocations/alloc-{it}/make-static', undefined, newAddress),
+
+  reportSightings: job('POST sightings', {
+    sightings: ['10.{k}.17.{n}', '10.2.17.{n}', '10.9.9.9'].map(ip => ({ ...device, ip })),
+    scanned: ['10.0.0.0/8'],
+  }),
+  summarizeSightings: list('sightings/summary'),
+  listSightings: view('networks/net-{scanned}/sightings'),
+  forgetSightings: manage('DELETE networks/net-{it}/sightings', undefined, newNetwork, sighting),
+  adoptSighting: act('adopt', sighting),
+  ignoreSighting: act('ignore', sighting),
+  acceptSighting: act('accept', ask('POST allocations', { ip: device.ip }), sighting),
+  releaseSighting: allocate('POST networks/net-{scanned}/sightings/10.{k}.17.5/release'),
 
   listChangeable: list('access/changeable?ids=net-{network},alloc-{address},range-{range}'),
   listFieldDefinitions: list('custom-fields'),

@@ -152,6 +152,7 @@ const reads: readonly string[] = [
     'changes?network=$',
     'export?network=$',
     'networks/forecast?ids=$',
+    'sightings/summary?network_id=$',
   ),
   ...each(
     [

@@ -90,6 +90,18 @@ const plan: { readonly [name: string]: Request } = {
   }),
 }
 
+const scan = post('sightings', {
+  sightings: [{ ip: '10.{k}.17.9', mac_address: '02:00:00:00:0{k}:09', source: 'neighbor' }],
+  scanned: ['10.{k}.17.0/24'],
+})
+/** Made more than a day before the plan, so that the address is silent by then. */
+const earlier = {
+  scanned: post('networks', { cidr: '10.{k}.17.0/24' }),
+  silent: post('allocations', { ip: '10.{k}.17.5' }),
+  scan,
+}
+const EARLIER_MS = 25 * 3_600_000
+
 /** Scopes of each kind, which together cover the side. */
 function scopesOf(side: Side): readonly object[] {
   const { k } = sides[side]
@@ -130,10 +142,13 @@ export class AccessWorld {
       job.close()
       world.#agent.destroy()
     })
-    world.#adminToken = await world.office.token('admin')
-    for (const side of built) {
-      world.#built.add(side)
-      for (const [name, step] of Object.entries(plan)) await world.make(name, step, side)
+    for (const steps of [earlier, { ...plan, scan }]) {
+      world.#adminToken = await world.office.token('admin')
+      for (const side of built) {
+        world.#built.add(side)
+        for (const [name, step] of Object.entries(steps)) await world.make(name, step, side)
+      }
+      if (steps === earlier) gateway.timeMs += EARLIER_MS
     }
     return world
   }

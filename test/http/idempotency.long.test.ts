@@ -30,6 +30,9 @@ const notReplayed: Reasons = {
   ]),
   ...named('it ends the session that would retry it', ['endSession', 'logout', 'changePassword']),
   ipam_ip_ranges_available_ips_create: 'it is always refused: a range has all its addresses',
+  reportSightings: 'a report is compared with what is known, so a retry has nothing new to write',
+  releaseSighting:
+    'it needs a day of silence: sightings.test.ts, which can set the clock, retries it',
   ...named('it only reads', [
     'validateSubnet',
     'checkIpConflicts',
@@ -88,6 +91,12 @@ class Retries {
   async read(path: string) {
     const response = await fetch(this.url + path, { headers: { cookie: this.cookie } })
     return JSON.parse(await response.text())
+  }
+
+  async report(sightings: unknown): Promise<void> {
+    const headers = { cookie: this.cookie, 'content-type': 'application/json' }
+    const body = JSON.stringify(sightings)
+    await fetch(`${this.url}/api/v1/sightings`, { method: 'POST', headers, body })
   }
 
   async sendTwice(write: Write): Promise<Reply> {
@@ -168,6 +177,7 @@ t.test('every write of the OpenAPI document is replayed', async t => {
   for (const example of apiExamples(document)) {
     const { method, contentType, operation } = example
     const route = operation.operationId
+    if (route === 'reportSightings') await retries.report(example.body)
     if (route in notReplayed) continue
     if (route === 'markNotification')
       await until('a notification rule has created a notification', async () => {
@@ -205,6 +215,7 @@ t.test('every write of the OpenAPI document is replayed', async t => {
       method: 'DELETE',
       path: `/api/v1/ranges/${id}`,
     })
+  await actOnSightings(retries, answers.createNetwork.id)
   for (const [route, method, path] of writesWithoutBody(answers)) {
     if (route === 'ipamDeleteCountry') await releaseAllocations(retries)
     await retries.sendTwice({ route, method, path })
@@ -220,6 +231,16 @@ t.test('every write of the OpenAPI document is replayed', async t => {
   )
   t.same(retries.missing(writes.map(({ operationId }) => operationId)), [])
 })
+
+async function actOnSightings(retries: Retries, network: string): Promise<void> {
+  const ips = { ignore: '10.0.0.241', accept: '10.0.0.240' }
+  const seen = { mac_address: '02:00:5e:10:00:08', source: 'neighbor' }
+  await retries.report({ sightings: Object.values(ips).map(ip => ({ ip, ...seen })) })
+  for (const [action, ip] of Object.entries(ips)) {
+    const path = `/api/v1/networks/${network}/sightings/${ip}/${action}`
+    await retries.sendTwice({ route: `${action}Sighting`, method: 'POST', path })
+  }
+}
 
 /** In an order in which they succeed after the examples. */
 function writesWithoutBody(
@@ -254,6 +275,7 @@ function writesWithoutBody(
     deleteRecord: `/api/v1/zones/${made.createZone.name}/records/${made.createRecord.id}`,
     deleteZone: `/api/v1/zones/${made.createZone.name}`,
     deleteDhcpScope: `/api/v1/networks/${made.createNetwork.id}/dhcp`,
+    forgetSightings: `/api/v1/networks/${made.createNetwork.id}/sightings`,
     deleteVrf: `/api/v1/vrfs/${made.createVrf.id}`,
     unreserve: `/api/v1/reservations/${made.reserve.id}`,
     deleteNetwork: `/api/v1/networks/${made.createNetwork.id}`,

@@ -55,6 +55,7 @@ async function askExamples(world: World, ids: Ids): Promise<void> {
     if (sessionRoutes.includes(route)) continue
     const example = operation.parameters.find(parameter => parameter.in === 'path')?.example
     if (example !== undefined) ids[path.slice(0, path.indexOf('/{'))] ??= example
+    if (route === 'adoptSighting') ids['/api/v1/networks/{id}/sightings'] = '10.0.0.240'
     if (route === 'markNotification') raiseNotification(world)
     const reply = await world.ask(`${method.toUpperCase()} ${withIds(path, ids)}`, body)
     const field = idFields[route]
@@ -112,6 +113,12 @@ async function askWritesWithoutExample(world: World, ids: Ids): Promise<void> {
   await world.ask(`POST /api/v1/allocations/${run.json.id}/make-static`)
   await world.ask(`POST /api/v1/allocations/${run.json.id}/open`)
   await world.send('admin', `DELETE /api/v1/ranges/${run.json.id.replace('alloc', 'range')}`)
+  const seen = { mac_address: '02:00:5e:10:00:08', source: 'neighbor' }
+  const sightings = ['10.0.0.240', '10.0.0.241'].map(ip => ({ ip, ...seen }))
+  await world.send('admin', 'POST /api/v1/sightings', { sightings })
+  // The last is refused, as nothing is silent yet.
+  for (const action of ['241/ignore', '240/accept', '240/release'])
+    await world.ask(`POST /api/v1/networks/net-1/sightings/10.0.0.${action}`)
   await world.ask(`POST /ipam/webhooks/${ids['/ipam/webhooks']}/test`)
   await world.ask(`POST /api/v1/webhooks/${ids['/api/v1/webhooks']}/test`)
   await world.send('admin', 'PUT /api/system/config', {

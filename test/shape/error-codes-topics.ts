@@ -129,6 +129,10 @@ export const topics: readonly Topic[] = [
     words: { 'dhcp-is-off': 'The network has no DHCP scope.' },
   },
   {
+    title: 'Discovery',
+    words: { 'verdict-differs': 'The address does not have the verdict that the action is for.' },
+  },
+  {
     title: 'Addresses under `/api`',
     words: {
       'invalid-ip-format': 'The text is not an IP address.',

@@ -66,7 +66,7 @@ function describe(tenure: Api.AddressTenure, otherVrfs: string): string {
   const verdict = {
     allocation: `${holder?.dhcp ? 'leased by DHCP' : 'allocated'} as ${holder?.resource}`,
     hold: `on hold after ${holder?.resource} ended`,
-    reservation: `reserved as ${holder?.resource}`,
+    reservation: `reserved${holder?.discovered ? ' for an unknown device' : ''} as ${holder?.resource}`,
     gateway: 'the gateway',
     nobody: 'nobody',
   }[state]

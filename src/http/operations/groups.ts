@@ -9,6 +9,7 @@ export const groups: readonly string[] = [
   'VRFs',
   'DNS',
   'DHCP',
+  'Discovery',
   'Transactions',
   'Imports',
   'Exports',

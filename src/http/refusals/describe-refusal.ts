@@ -2,6 +2,7 @@
 import { formatAddress, formatCidr, type Refusal, reservationText } from '../../ledger/index.js'
 import type { Reads } from '../../service/index.js'
 import type { ErrorFields } from '../answer/api-error.js'
+import { timestamp } from '../answer/timestamps.js'
 import type { ExtraEntityKind, IdFormat } from './refusal-table.js'
 import { refusalFields, refusalMessage } from './refusals.js'
 
@@ -55,11 +56,24 @@ export function describeRefusal(
     other: (noun, id) => named(spell.other(noun, id), knownOther(reads, noun, id)),
   })
   const fields = { ...names, ...plainFields(cause), ...refusalFields(refusal, spell) }
-  if (!isHidden) return { message, fields }
+  if (!isHidden) return { message: message + seenText(cause, reads), fields }
   return {
     message: `${message} That id only stands for what lies outside every network of VRF ${names.vrf}; create a network around those addresses first.`,
     fields: { ...fields, outside: true },
   }
+}
+
+/** Says why the reservation in the way was made, if it was discovered. */
+function seenText(refusal: Refusal, reads: Reads): string {
+  const holder = 'holder' in refusal && typeof refusal.holder === 'object' ? refusal.holder : null
+  const named = 'reservationId' in refusal ? refusal.reservationId : null
+  const id = holder?.kind === 'reservation' ? holder.id : named
+  const found = id === null ? null : reads.reservation(id)
+  if (!found?.discovered) return ''
+  const seen = reads.plan.sightings.at(found.vrfId, { family: found.family, value: found.first })
+  if (seen === null) return ''
+  const mac = seen.mac === null ? '' : ` with MAC ${seen.mac}`
+  return ` ${reservationText(found)} was seen in use at ${timestamp(seen.seenMs)}${mac}.`
 }
 
 function plainFields(refusal: Refusal): ErrorFields {

@@ -7,6 +7,13 @@ export type ServiceErrors<Refusal extends ServiceRefusal = ServiceRefusal> = {
   readonly [Code in Refusal['code']]: (refusal: Extract<Refusal, { code: Code }>) => ApiError
 }
 
+const neededVerdicts = {
+  adopt: 'an unknown device',
+  ignore: 'an unknown device',
+  accept: 'a single allocation that was seen with a MAC which it does not have',
+  release: 'a silent allocation',
+}
+
 const serviceErrors: ServiceErrors = {
   'member-not-found': ({ nodeId }) =>
     new ApiError(404, 'member-not-found', `Node ${nodeId} is not a member of the cluster.`),
@@ -58,6 +65,15 @@ const serviceErrors: ServiceErrors = {
       'changed-since',
       `Somebody has changed some of it since revision ${revision}, so nothing was undone.`,
     ),
+  'verdict-differs': ({ action, ip, cidr }) =>
+    new ApiError(
+      409,
+      'verdict-differs',
+      `There is nothing to ${action}: ${ip} in ${cidr} is not ${neededVerdicts[action]}.`,
+      { ip, cidr },
+    ),
+  'finding-changed': ({ ip }) =>
+    new ApiError(412, 'revision-mismatch', `${ip} has changed meanwhile: read it again.`),
   'token-refused': ({ fault }) => tokenError(fault),
   'workload-refused': ({ why, isExpired }) =>
     isExpired

@@ -42,6 +42,7 @@ export const ListedAddress = Type.Object(
     expires_at: { ...nullableTimestampSchema, description: 'For a hold, when it ends.' },
     custom_fields: customFieldsResponse,
     dhcp: TakenAddress.properties.dhcp,
+    discovered: TakenAddress.properties.discovered,
   },
   { title: 'ListedAddress', ...noExtraFields },
 )
@@ -63,7 +64,7 @@ export function presentListed(reads: Reads, occupant: Occupant) {
 
 function ownFields(occupant: Exclude<Occupant, { kind: 'gateway' }>) {
   if (occupant.kind === 'reservation') {
-    const { id, createdMs, holder, reason, details } = occupant.reservation
+    const { id, createdMs, holder, reason, details, discovered } = occupant.reservation
     return {
       id: formatId.other('reservation', id),
       allocated_at: timestamp(createdMs),
@@ -73,6 +74,7 @@ function ownFields(occupant: Exclude<Occupant, { kind: 'gateway' }>) {
       description: details?.description ?? reason,
       tags: details?.tags ?? [],
       custom_fields: details?.customFields ?? {},
+      discovered,
     }
   }
   const { id, allocatedMs } = occupant.allocation
@@ -92,7 +94,7 @@ function ownFields(occupant: Exclude<Occupant, { kind: 'gateway' }>) {
 
 export const CUSTOM_COLUMN = 'custom_fields.'
 export const plainColumns = Object.keys(ListedAddress.properties).filter(
-  name => name !== 'custom_fields' && name !== 'dhcp',
+  name => !['custom_fields', 'dhcp', 'discovered'].includes(name),
 )
 
 export function listedCsv(

@@ -29,6 +29,7 @@ const Holder = Type.Object(
     tags: Type.Array(Type.String()),
     custom_fields: Type.Object({}, { additionalProperties: true }),
     dhcp: Type.Boolean({ description: 'Whether it was a DHCP lease.' }),
+    discovered: Type.Boolean({ description: 'Whether it was reserved for an unknown device.' }),
     expires_at: nullableText('When it was due to end; of a DHCP lease, after its last renewal.'),
   },
   { nullable: true, description: 'With the details it had then.', ...noExtraFields },
@@ -74,6 +75,7 @@ export function presentHolder(reads: Reads, occupant: PastOccupant) {
     tags: Array.isArray(image.tags) ? image.tags : [],
     custom_fields: image.custom_fields ?? {},
     dhcp: isLease,
+    discovered: image.discovered === true,
     expires_at: isLease ? leaseExpiryOf(reads, id) : endsAt && wholeSeconds(endsAt),
   }
 }

@@ -9,6 +9,7 @@ import { timestamp, wholeSeconds } from '../../answer/timestamps.js'
 import { view } from '../../answer/view.js'
 import { actionNames, allocatedRangeText, reservedRangeText } from '../../history/actions.js'
 import { dhcpDetails } from '../../history/dhcp-details.js'
+import { sightingDetails } from '../../history/sighting-details.js'
 import { formatId, formatNumberId } from '../../request/ids.js'
 
 const timeFields: ReadonlySet<string> = new Set([
@@ -113,7 +114,8 @@ export function watchEvent(change: Change): { action: string; json: string } | n
 function descriptionOf(change: Change): string | undefined {
   const entry = actionNames[change.action]
   if (entry.event === undefined) return undefined
-  return dhcpDetails(change) ?? entry.details(change.after ?? change.before ?? {}, change)
+  const special = dhcpDetails(change) ?? sightingDetails(change)
+  return special ?? entry.details(change.after ?? change.before ?? {}, change)
 }
 
 function resourceOf({ entity, entityId }: Change): string {

@@ -46,6 +46,10 @@ export const Reservation = view<Row>('Reservation', {
   status: [enumSchemaOf(reservationStatuses), ({ status }) => status],
   created_at: timestampField(({ createdMs }) => createdMs),
   expires_at: nullableTimestampField(({ expiresMs }) => expiresMs),
+  discovered: [
+    Type.Boolean({ description: 'Made because the address was seen in use.' }),
+    ({ discovered }) => discovered,
+  ],
   revision: [
     Type.Integer({ description: 'Log index of its last change.' }),
     ({ revision }) => revision,

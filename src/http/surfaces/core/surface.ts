@@ -30,6 +30,7 @@ import { reservationRoutes } from './reservations.js'
 import { ErrorBody } from './schemas.js'
 import { searchRoutes } from './search.js'
 import { sessionRoutes } from './session.js'
+import { sightingRoutes } from './sightings.js'
 import { systemRoutes } from './system.js'
 import { teamRoutes } from './teams.js'
 import { tokenRoutes } from './tokens.js'
@@ -86,6 +87,7 @@ export const coreSurface: Surface = {
     ...zoneRoutes,
     ...zoneRecordRoutes,
     ...dhcpRoutes,
+    ...sightingRoutes,
     ...watchRoutes,
     ...webhookRoutes,
     ...alertRoutes,

@@ -32,6 +32,9 @@ export const TakenAddress = Type.Object(
     owner: Type.Optional(stringOrNull),
     tags: Type.Optional(Type.Array(Type.String())),
     dhcp: Type.Optional(Type.Boolean({ description: 'Whether the allocation is a DHCP lease.' })),
+    discovered: Type.Optional(
+      Type.Boolean({ description: 'Whether it is reserved because it was seen in use.' }),
+    ),
     ends_at: nullableTimestampSchema,
   },
   { title: 'TakenAddress', ...noExtraFields },
@@ -49,11 +52,12 @@ export function presentTaken(occupant: Occupant) {
     case 'gateway':
       return { ...baseFields(occupant.network.family), state: 'gateway' }
     case 'reservation': {
-      const { id, family, reason, holder, expiresMs, details } = occupant.reservation
+      const { id, family, reason, holder, expiresMs, details, discovered } = occupant.reservation
       const fields = {
         reservation: formatId.other('reservation', id),
         description: reason,
         owner: details?.owner ?? holder,
+        discovered,
         ends_at: timeOrNull(expiresMs),
       }
       const given = details && {

@@ -28,6 +28,7 @@ const apiFieldNames: { readonly [field: string]: string } = {
   release_reason: 'release_reason',
   reason: 'reason',
   holder: 'reserved_by',
+  discovered: 'discovered',
   cancel_reason: 'release_reason',
   cidr: 'network',
   gateway: 'gateway',
