@@ -71,14 +71,13 @@ function actionCommand(io: ProcessIo, action: keyof typeof actions): Command {
   return command.action(async (ip: string, { vrf, hostname }: Scope & { hostname?: string }) => {
     const { client, output } = contextOf(command, io)
     const params = { id: await networkIdAt(client, ip, vrf ?? 'default'), ip }
-    const answer = await (action === 'adopt'
-      ? client.call({
-          method: 'POST',
-          path: `${path}/{ip}/adopt`,
-          params,
-          body: hostname === undefined ? {} : { hostname },
-        })
-      : client.call({ method: 'POST', path: `${path}/{ip}/${action}`, params }))
+    const body = hostname === undefined ? {} : { body: { hostname } }
+    const { answer } = await client.callWithHeaders<Api.Allocation | Api.Reservation>({
+      method: 'POST',
+      path: `${path}/{ip}/${action}`,
+      params,
+      ...body,
+    })
     const mac = answer.mac_address ? ` (${formatCell(answer.mac_address)})` : ''
     await show(output, answer, () => `${actions[action].done} ${answer.ip}${mac}.`)
   })
