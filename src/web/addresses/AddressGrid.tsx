@@ -39,6 +39,7 @@ export type SelectHandler = (range: Range | undefined, isDone: boolean) => void
 type Props = {
   readonly network: Network
   readonly loaded: LoadedAddresses
+  readonly isScanned: boolean
   /** Start addresses of the expanded pages. */
   readonly pages: readonly bigint[]
   /** Expands the page that starts at this address. */
@@ -56,7 +57,7 @@ type Props = {
 export function AddressGrid(props: Props): ReactNode {
   const { network, loaded, pages, onOpen, onVisibleRange, matchesFilter, selected, onSelect } =
     props
-  const { columns, rowHeight, handle } = props
+  const { columns, rowHeight, handle, isScanned } = props
   const { taken, isLoaded } = loaded
   const scroller = useRef<HTMLDivElement>(null)
   const lines = useMemo(() => linesOf(network, pages, columns), [network, pages, columns])
@@ -143,6 +144,7 @@ export function AddressGrid(props: Props): ReactNode {
               at={line.at}
               count={line.count}
               taken={taken}
+              isScanned={isScanned}
               isLoading={!isLoaded(line.at)}
               matchesFilter={matchesFilter}
               selected={overlapsSelection ? selected : undefined}

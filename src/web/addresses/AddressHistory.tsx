@@ -82,6 +82,7 @@ export function AddressHistory({ network, ip }: Props): ReactNode {
 }
 
 function labelOf({ action, before, after }: Change): TextKey {
+  if (action === 'reservation_created' && after?.discovered) return 'discoveredIt'
   if (action === 'ip_allocated' && after?.dhcp) return 'dhcpLeasedIt'
   if (before?.dhcp === true && after && !after.dhcp) return 'dhcpMadeItStatic'
   // The only actions without a label are changes of the gateway.

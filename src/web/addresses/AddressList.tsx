@@ -8,6 +8,7 @@ import { useScreen } from '../look/screen'
 import { SelectAllBox, SelectBox, SelectionBar } from '../many/SelectBox'
 import { formatAddress } from '../networks/cidr'
 import type { Network } from '../networks/tree'
+import { VerdictAt } from '../seen/Verdicts'
 import { setHovered, useIsHovered } from './hover'
 import { linkToRange } from './RangeBar'
 import { formatSpan, fullnessOfRange } from './ranges'
@@ -25,10 +26,11 @@ const noItems: readonly Item[] = []
 type Props = {
   readonly network: Network
   readonly listed: Listed
+  readonly isScanned?: boolean
   readonly selected: bigint | undefined
 }
 
-export function AddressList({ network, listed, selected }: Props): ReactNode {
+export function AddressList({ network, listed, selected, isScanned = false }: Props): ReactNode {
   const { items = noItems, error, loadMore } = listed
   const allocationIds = useChangeable(
     useMemo(() => items.flatMap(({ holder }) => holder?.record?.allocation ?? []), [items]),
@@ -90,6 +92,7 @@ export function AddressList({ network, listed, selected }: Props): ReactNode {
               network={network}
               item={items[index] as Item}
               order={allocationIds}
+              isScanned={isScanned}
               top={start}
               height={height}
               isSelected={index === selectedIndex}
@@ -120,10 +123,11 @@ type RowProps = {
   readonly top: number
   readonly height: number
   readonly isSelected: boolean
+  readonly isScanned: boolean
 }
 
 function ListRow(props: RowProps): ReactNode {
-  const { ref, index, network, item, order, top, height, isSelected } = props
+  const { ref, index, network, item, order, top, height, isSelected, isScanned } = props
   const { first, last, holder, range } = item
   const isHovered = useIsHovered(first, last) && !range
   const state = holder?.state ?? 'free'
@@ -161,7 +165,10 @@ function ListRow(props: RowProps): ReactNode {
           <b className="cut">{range.record.name ?? t('range')}</b> {fullnessOfRange(range.record)}
         </span>
       ) : (
-        <span className="cut">{name}</span>
+        <span className="list-name">
+          <span className="cut">{name}</span>
+          {isScanned && holder && first === last && <VerdictAt network={network} address={first} />}
+        </span>
       )}
       <span className="mono quiet">{mac}</span>
       <span className="cut when">

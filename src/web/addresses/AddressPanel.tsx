@@ -16,6 +16,7 @@ import { ActionButton } from '../parts/ActionButton'
 import { Field } from '../parts/Form'
 import { HolderSection } from '../parts/Holders'
 import { useData } from '../parts/useData'
+import { SightingSection } from '../seen/SightingActions'
 import { AddressFacts, Fact } from './AddressFacts'
 import { AddressHistory } from './AddressHistory'
 import { AskFirst } from './AskFirst'
@@ -32,6 +33,7 @@ import { usePanelFocus } from './usePanelFocus'
 type Props = {
   readonly network: Network
   readonly address: bigint
+  readonly isScanned: boolean
   /** What occupies the address; undefined if it is free. */
   readonly holder: Occupant | undefined
   readonly range: NamedRange | undefined
@@ -41,7 +43,7 @@ type Props = {
 }
 
 export function AddressPanel(props: Props): ReactNode {
-  const { network, address, holder, range, onAllocate, onClose } = props
+  const { network, address, isScanned, holder, range, onAllocate, onClose } = props
   const ip = formatAddress(network.version, address)
   const { allocation: allocationId, reservation: reservationId } = holder?.record ?? {}
   // Under the network's key, so that they are read again when somebody else changes it.
@@ -97,6 +99,7 @@ export function AddressPanel(props: Props): ReactNode {
               )}
             </Fact>
           </dl>
+          {isScanned && <SightingSection network={network} address={address} />}
           {allocation && !allocation.dhcp && (
             <HolderSection
               names={allocation.holders}

@@ -15,6 +15,9 @@ import { navigate, useLocation } from '../look/route'
 import { useScreen, useWindowHeight } from '../look/screen'
 import { formatAddress, parseAddress } from '../networks/cidr'
 import type { TreeNode } from '../networks/tree'
+import { SeenList } from '../seen/SeenList'
+import { useSeenCounts } from '../seen/sightings'
+import { VerdictLinks } from '../seen/Verdicts'
 import { AddressGrid, type GridHandle, type VisibleRange } from './AddressGrid'
 import { AddressList } from './AddressList'
 import { AddressPanel } from './AddressPanel'
@@ -77,6 +80,9 @@ export function AddressesPage({ branch, isOutside = false }: Props): ReactNode {
   const { pages, open: expandPage, free: freePerPage } = usePages(branch, view === 'grid')
   const ranges = useRanges(network)
   const summary = useCounts(network)
+  const allSeen = useSeenCounts(isOutside ? undefined : id, view === 'seen')
+  const seen = allSeen?.find(counts => counts.network_id === id)
+  const isScanned = seen !== undefined
   const nextFree = parseAddress(summary?.next_ip ?? '')?.value
   // Addresses are fetched in chunks of CHUNK_SIZE. These are the start addresses of the chunks needed now.
   const chunkStarts = useMemo(() => {
@@ -208,6 +214,7 @@ export function AddressesPage({ branch, isOutside = false }: Props): ReactNode {
           </Button>
         )}
         <TextInput
+          disabled={view === 'seen'}
           className="filter"
           aria-label={t('filter')}
           placeholder={t('filterAddresses')}
@@ -219,7 +226,11 @@ export function AddressesPage({ branch, isOutside = false }: Props): ReactNode {
         {!isOutside && <ViewSwitch view={view} onView={setView} />}
         {mayEdit && !isOutside && <NewRangeButton network={network} />}
       </div>
-      <Legend counts={summary?.counts} chosen={state} onChoose={setState} />
+      {view !== 'seen' && (
+        <Legend counts={summary?.counts} chosen={state} onChoose={setState}>
+          {seen && <VerdictLinks counts={seen} />}
+        </Legend>
+      )}
       <div
         className={`halves shows-${view}${showsPanel || shownRange || showsDhcp ? ' with-panel' : ''}${showsMap ? ' with-map' : ''}`}
       >
@@ -236,6 +247,7 @@ export function AddressesPage({ branch, isOutside = false }: Props): ReactNode {
             <AddressGrid
               network={network}
               loaded={loaded}
+              isScanned={isScanned}
               pages={pages}
               onOpen={expandPage}
               onVisibleRange={setVisibleRange}
@@ -264,11 +276,15 @@ export function AddressesPage({ branch, isOutside = false }: Props): ReactNode {
             )}
           </section>
         )}
-        <AddressList
-          network={network}
-          listed={listed}
-          selected={isAddressLoaded ? urlAddress : undefined}
-        />
+        {view === 'seen' && allSeen && <SeenList network={network} counts={seen} />}
+        {view !== 'seen' && (
+          <AddressList
+            isScanned={isScanned}
+            network={network}
+            listed={listed}
+            selected={isAddressLoaded ? urlAddress : undefined}
+          />
+        )}
         {shownRange && !showsPanel && (
           <RangePanel
             key={shownRange.record.id}
@@ -285,6 +301,7 @@ export function AddressesPage({ branch, isOutside = false }: Props): ReactNode {
             key={String(urlAddress)}
             network={network}
             address={urlAddress}
+            isScanned={isScanned}
             holder={taken.at(urlAddress)}
             range={taken.rangeAt(urlAddress)}
             onAllocate={isAllocatable && mayAllocate ? openAllocateForm : undefined}

@@ -2,6 +2,8 @@ import { type CSSProperties, memo, type ReactNode } from 'react'
 import { t } from '../look/i18n'
 import { formatAddress } from '../networks/cidr'
 import type { Network } from '../networks/tree'
+import { useSightings } from '../seen/sightings'
+import { Mark, verdictNames } from '../seen/Verdicts'
 import { nameOfRange } from './ranges'
 import { stateNames } from './States'
 import type { AddressState, Occupant, TakenIndex } from './taken'
@@ -15,6 +17,7 @@ type Props = {
   readonly count: number
   /** Looks up what occupies an address (its "holder"). */
   readonly taken: TakenIndex
+  readonly isScanned: boolean
   readonly isLoading: boolean
   readonly matchesFilter: ((holder: Occupant | undefined) => boolean) | undefined
   /** The selection, if it overlaps this row. */
@@ -38,6 +41,7 @@ export const GridRow = memo(function GridRow(props: Props): ReactNode {
     style,
   } = props
   const cells = Array.from({ length: count }, (_, column) => firstAddress + BigInt(column))
+  const sightings = useSightings(props.isScanned ? network : undefined, firstAddress)
   if (isLoading)
     return (
       <div className="grid-row" style={style}>
@@ -54,6 +58,12 @@ export const GridRow = memo(function GridRow(props: Props): ReactNode {
         const isSelected = selected && selected.first <= address && address <= selected.last
         const range = taken.rangeAt(address)
         const isGateway = state === 'used' && holder?.record?.ip === network.gateway
+        const verdict = sightings?.get(address)?.verdict
+        const labels = [
+          ariaLabel(network, address, holder),
+          range && nameOfRange(range.record),
+          verdict && t(verdictNames[verdict]),
+        ]
         const classes = [
           'cell',
           isGateway ? 'gateway' : state,
@@ -70,12 +80,11 @@ export const GridRow = memo(function GridRow(props: Props): ReactNode {
             data-at={String(address)}
             tabIndex={address === focus ? 0 : -1}
             aria-pressed={isSelected ?? false}
-            aria-label={
-              ariaLabel(network, address, holder) + (range ? `, ${nameOfRange(range.record)}` : '')
-            }
+            aria-label={labels.filter(Boolean).join(', ')}
             className={classes.filter(Boolean).join(' ')}
           >
             {cellText(network, address, isGateway ? 'gateway' : state)}
+            {verdict && <Mark verdict={verdict} />}
             {range && (address === range.first || address === firstAddress) && (
               <span
                 className="range-label"
@@ -98,6 +107,7 @@ function arePropsEqual(before: Props, after: Props): boolean {
   const names = ['network', 'taken', 'at', 'count', 'isLoading', 'matchesFilter', 'focus'] as const
   return (
     names.every(name => before[name] === after[name]) &&
+    before.isScanned === after.isScanned &&
     before.selected?.first === after.selected?.first &&
     before.selected?.last === after.selected?.last &&
     before.style.transform === after.style.transform &&

@@ -23,10 +23,11 @@ type Props = {
   /** The state that is filtered for. */
   readonly chosen: AddressState | undefined
   readonly onChoose: (state: AddressState | undefined) => void
+  readonly children: ReactNode
 }
 
 /** The states and their counts. Clicking a state filters the list, and highlights its cells. */
-export function Legend({ counts, chosen, onChoose }: Props): ReactNode {
+export function Legend({ counts, chosen, onChoose, children }: Props): ReactNode {
   return (
     <div className="legend">
       {displayOrder.map(state => {
@@ -44,6 +45,7 @@ export function Legend({ counts, chosen, onChoose }: Props): ReactNode {
           </button>
         )
       })}
+      {children}
     </div>
   )
 }

@@ -1,4 +1,4 @@
-// The filter and view (grid or list) of a network's addresses. They are in the URL, so reloads and links keep them.
+// The filter and view (grid, list or seen) of a network's addresses. They are in the URL, so reloads and links keep them.
 import { useQueryParam } from '../look/route'
 import { stateNames } from './States'
 import type { AddressState } from './taken'
@@ -15,7 +15,7 @@ export function useViewParams(firstView: View) {
     state:
       Object.hasOwn(stateNames, state) && state !== 'edge' ? (state as AddressState) : undefined,
     setState: (next: AddressState | undefined) => setState(next ?? ''),
-    view: view === 'list' || view === 'grid' ? view : firstView,
+    view: view === 'list' || view === 'grid' || view === 'seen' ? view : firstView,
     setView: (next: View) => setView(next),
   }
 }
@@ -23,7 +23,7 @@ export function useViewParams(firstView: View) {
 /** Appends the current filter and view parameters to a query string. */
 export function withViewParams(query: string): string {
   const all = [...new URLSearchParams(location.search)]
-  const kept = all.filter(([name]) => ['q', 'state', 'view'].includes(name))
+  const kept = all.filter(([name]) => ['q', 'state', 'view', 'verdict'].includes(name))
   if (kept.length === 0) return query
   return `${query}${query === '' ? '?' : '&'}${new URLSearchParams(kept)}`
 }

@@ -138,6 +138,7 @@ const actionLabels: { readonly [action: string]: TextKey } = {
 export function actionLabelOf(group: EntryGroup): string {
   const { action, old_values: before, new_values: after } = group.first
   if (action === 'ALLOCATE' && after?.dhcp) return t('didLease')
+  if (action === 'RESERVE' && after?.discovered) return t('didDiscover')
   if (before && after && isDhcp(before) !== isDhcp(after)) {
     if (group.first.entity_type === 'ip') return t(after.dhcp ? 'didTakeOver' : 'didMakeStatic')
     return t(isDhcp(after) ? 'didSwitchOn' : 'didSwitchOff')
@@ -244,6 +245,7 @@ const hiddenFields = new Set([
   'status',
   'released_at',
   'dhcp',
+  'discovered',
 ])
 
 /** Ids, except those that people use, and the VRF's, which is shown as its name when it changes. */

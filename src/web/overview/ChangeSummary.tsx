@@ -33,12 +33,13 @@ function verbOf({ action }: AuditEntry): TextKey {
   )
 }
 
-/** DHCP has no actions of its own, so its changes are known by the server's sentence. */
-const dhcpWords: readonly (readonly [RegExp, ...TextKey[]])[] = [
+/** DHCP and scans have no actions of their own, so their changes are known by the server's sentence. */
+const sentenceWords: readonly (readonly [RegExp, ...TextKey[]])[] = [
   [/^Switched DHCP on /, 'didSwitchOn', 'kindScope'],
   [/^Switched DHCP off /, 'didSwitchOff', 'kindScope'],
   [/^Changed the DHCP /, 'didChange', 'kindScope'],
   [/^Leased /, 'didLease'],
+  [/^Discovered /, 'didDiscover'],
   [/^Made \S+ static /, 'didMakeStatic'],
   [/^Made \S+ a DHCP lease /, 'didTakeOver', 'kindLease'],
   [/^Released the lease /, 'didRelease', 'kindLease'],
@@ -46,7 +47,7 @@ const dhcpWords: readonly (readonly [RegExp, ...TextKey[]])[] = [
 ]
 
 function wordsOf(entry: AuditEntry): string {
-  const [, ...keys] = dhcpWords.find(([start]) => start.test(entry.details)) ?? [
+  const [, ...keys] = sentenceWords.find(([start]) => start.test(entry.details)) ?? [
     null,
     verbOf(entry),
   ]

@@ -8,11 +8,13 @@ import { t } from '../look/i18n'
 import { Loading } from '../look/Loading'
 import { useNetworkTree } from '../networks/tree-query'
 import { useUnreadNotifications } from '../places/notices'
+import { useSeenCounts } from '../seen/sightings'
 import { Conflicts } from './Conflicts'
 import { LeasesEnding, ReservationsEnding, type Reserved } from './EndingNext'
 import { countOf, useConflicts, useExpiringSoon, useNearlyFullNetworks } from './figures'
 import { NearlyFull } from './NearlyFull'
 import { RecentChanges } from './RecentChanges'
+import { SeenByScans, unsettledIn } from './SeenByScans'
 import { Troubles } from './Troubles'
 
 export function OverviewPage(): ReactNode {
@@ -21,14 +23,21 @@ export function OverviewPage(): ReactNode {
   // The leases and reservations that expire soonest.
   const leases = useExpiringSoon<Allocation>('allocations')
   const reservations = useExpiringSoon<Reserved>('reservations')
+  const unsettled = useSeenCounts()?.filter(counts => unsettledIn(counts) > 0)
   const hasNetworks = useNetworkTree()?.byId.size !== 0
   // Wait for all responses, so the summary does not change while it is being read.
-  if (!nearlyFullNetworks || !conflicts || !leases || !reservations) return <Loading />
+  if (!nearlyFullNetworks || !conflicts || !leases || !reservations || !unsettled)
+    return <Loading />
   // The parts of the summary sentence. `text` is a translation key.
   const counts = [
     { sectionId: 'full', n: nearlyFullNetworks.length, text: 'networksNearlyFull' },
     { sectionId: 'leases', n: countOf(leases), text: 'leasesExpireSoon' },
     { sectionId: 'conflicts', n: countOf(conflicts), text: 'addressesInConflict' },
+    {
+      sectionId: 'seen',
+      n: unsettled.reduce((sum, each) => sum + unsettledIn(each), 0),
+      text: 'seenAddressesDiffer',
+    },
   ] as const
   return (
     <div className="overview">
@@ -39,9 +48,10 @@ export function OverviewPage(): ReactNode {
       />
       <Notifications />
       <div className="columns">
-        {(conflicts.rows.length > 0 || nearlyFullNetworks.length > 0) && (
+        {(conflicts.rows.length > 0 || nearlyFullNetworks.length > 0 || unsettled.length > 0) && (
           <div>
             {conflicts.rows.length > 0 && <Conflicts found={conflicts} />}
+            {unsettled.length > 0 && <SeenByScans networks={unsettled} />}
             {nearlyFullNetworks.length > 0 && <NearlyFull filling={nearlyFullNetworks} />}
           </div>
         )}

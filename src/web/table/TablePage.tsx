@@ -14,6 +14,7 @@ import { SelectionBar } from '../many/SelectBox'
 import { clearSelection } from '../many/selection'
 import { PREFIX } from '../parts/customValues'
 import { liveQueryKey, useData } from '../parts/useData'
+import { useSeenCounts } from '../seen/sightings'
 import { allColumns, type Column, type Row, shownNames } from './columns'
 import { Filters } from './Filters'
 import { Rows } from './Rows'
@@ -44,10 +45,13 @@ export function TablePage(): ReactNode {
   useEffect(clearSelection, [path])
   const total = list.data?.pages[0]?.total
   const fieldNames = useFieldNames(rows, view)
-  const columns = allColumns(rows, fieldNames)
+  const columns = allColumns(rows, fieldNames, useSeenCounts() ?? [])
   const shown = columns.filter(({ name }) => shownNames(chosen).includes(name))
-  // A block has its last address in a field of its own.
-  const exported = shown.map(({ name }) => (name === 'ip' ? 'ip,end_ip' : name)).join()
+  // A block has its last address in a field of its own. A verdict is no field of an address.
+  const exported = shown
+    .filter(({ name }) => name !== 'verdict')
+    .map(({ name }) => (name === 'ip' ? 'ip,end_ip' : name))
+    .join()
   const exportPath = `api/v1/addresses/export?${withoutEmpty({ ...question, columns: exported })}`
   const canLoadMore = list.hasNextPage && !list.isFetching && !list.isError
   const isFiltered = filterNames.some(name => view[name] !== '')

@@ -4,7 +4,11 @@ import { stateNames } from '../addresses/States'
 import type { Api } from '../api/types'
 import { exactTime, formatRelativeTime, type TextKey, t } from '../look/i18n'
 import { Link } from '../look/Link'
+import { parseAddress } from '../networks/cidr'
+import { useNetworkTree } from '../networks/tree-query'
 import { PREFIX } from '../parts/customValues'
+import type { Counts } from '../seen/sightings'
+import { VerdictAt } from '../seen/Verdicts'
 
 export type Row = Api.ListedAddress
 
@@ -17,7 +21,7 @@ export type Column = {
   readonly cell: (row: Row) => ReactNode
 }
 
-const DEFAULT_COLUMNS = 'hostname,state,vrf,network,owner,description,expires_at'
+const DEFAULT_COLUMNS = 'hostname,state,verdict,vrf,network,owner,description,expires_at'
 const TEXT_WIDTH = 'minmax(110px, 1fr)'
 
 const text = (value: string | null): ReactNode => (
@@ -44,6 +48,11 @@ function networkCell({ network }: Row): ReactNode {
   return network ? <span className="mono">{network}</span> : text(t('tableOutside'))
 }
 
+function VerdictCell({ row }: { readonly row: Row }): ReactNode {
+  const network = useNetworkTree()?.byId.get(row.network_id)?.network
+  return <VerdictAt network={network} address={parseAddress(row.ip)?.value ?? 0n} />
+}
+
 /** Wide enough for the longest of these texts, so that no address is cut. */
 function widthFor(texts: readonly string[], marginPx: number): string {
   const length = texts.reduce((longest, each) => Math.max(longest, each.length), 15)
@@ -51,17 +60,29 @@ function widthFor(texts: readonly string[], marginPx: number): string {
 }
 
 /** The address comes first. @param rows those that are loaded */
-export function allColumns(rows: readonly Row[], fieldNames: readonly string[]): Column[] {
+export function allColumns(
+  rows: readonly Row[],
+  fieldNames: readonly string[],
+  scanned: readonly Counts[],
+): Column[] {
   const column = (name: string, title: TextKey, width: string, cell: Column['cell']): Column => ({
     ...{ name, width, cell },
     title: t(title),
   })
   const sortable = (each: Column): Column => ({ ...each, isSortable: true })
   const networks = rows.map(row => row.network ?? '')
+  const scannedIds = new Set(scanned.map(counts => counts.network_id))
+  const verdict = column(
+    'verdict',
+    'verdict',
+    '160px',
+    row => scannedIds.has(row.network_id) && !row.end_ip && <VerdictCell row={row} />,
+  )
   return [
     sortable(column('ip', 'address', widthFor(rows.map(addressText), 56), addressCell)),
     sortable(column('hostname', 'hostName', 'minmax(170px, 2fr)', row => text(row.hostname))),
     column('state', 'state', '110px', row => text(t(stateNames[row.dhcp ? 'lease' : row.state]))),
+    ...(scanned.length > 0 ? [verdict] : []),
     column('vrf', 'vrf', TEXT_WIDTH, row => text(row.vrf)),
     column('network', 'network', widthFor(networks, 12), networkCell),
     column('mac_address', 'mac', widthFor(['00:00:00:00:00:00'], 12), row => (

@@ -1,0 +1,90 @@
+// What scans have seen, and the action for each verdict. Sightings send no events, so they are polled.
+import { useQuery } from '@tanstack/react-query'
+import { refresh, restore } from '../addresses/actions'
+import { ADDRESSES_PER_PAGE, pageOf } from '../addresses/lines'
+import { call } from '../api/call'
+import type { Api } from '../api/types'
+import { t } from '../look/i18n'
+import { showNotice } from '../look/Notice'
+import { formatAddress, parseAddress } from '../networks/cidr'
+import type { Network } from '../networks/tree'
+import { liveQueryKey } from '../parts/useData'
+
+export type SightingPage = Api.SightingPage
+export type Sighting = SightingPage['sightings'][number]
+export type Verdict = Sighting['verdict']
+export type Counts = Api.SightingSummary['networks'][number]
+
+export const POLL_MS = 15_000
+
+/** The counts of every scanned network, or of the one named. While there is none, nothing is polled unless `isAwaited`. */
+export function useSeenCounts(
+  networkId?: string,
+  isAwaited = false,
+): readonly Counts[] | undefined {
+  const path = `api/v1/sightings/summary${networkId ? `?network_id=${networkId}` : ''}`
+  return useQuery({
+    queryKey: networkId ? ['addresses', networkId, 'seen'] : liveQueryKey('seen'),
+    queryFn: ({ signal }) => call<Api.SightingSummary>('GET', path, undefined, { signal }),
+    refetchInterval: ({ state }) => (isAwaited || state.data?.networks.length ? POLL_MS : false),
+  }).data?.networks
+}
+
+/**
+ * The sightings on the page of 256 addresses that has `address`. All rows of a page share one request.
+ * @param network undefined if it has no sightings
+ */
+export function useSightings(network: Network | undefined, address: bigint) {
+  return useQuery({
+    queryKey: ['addresses', network?.id, 'seen', network && String(pageOf(network, address))],
+    enabled: network !== undefined,
+    queryFn: async ({ signal }) => {
+      const { id, version, end } = network as Network
+      const first = pageOf(network as Network, address)
+      const query = new URLSearchParams({
+        first: formatAddress(version, first),
+        last: formatAddress(
+          version,
+          (end - first < ADDRESSES_PER_PAGE ? end : first + ADDRESSES_PER_PAGE) - 1n,
+        ),
+        limit: String(ADDRESSES_PER_PAGE),
+      })
+      const path = `api/v1/networks/${id}/sightings?${query}`
+      const { sightings } = await call<SightingPage>('GET', path, undefined, { signal })
+      return new Map(sightings.map(row => [parseAddress(row.ip)?.value, row]))
+    },
+    refetchInterval: POLL_MS,
+  }).data
+}
+
+const notices = {
+  adopt: 'seenAdopted',
+  ignore: 'seenIgnored',
+  accept: 'seenAccepted',
+  release: 'addressReleased',
+} as const
+
+/** Sends the revision, so a click on stale data changes nothing. */
+export async function settle(
+  networkId: string,
+  sighting: Sighting,
+  action: keyof typeof notices,
+): Promise<void> {
+  const { ip, revision, mac_address: mac, allocation_id: id } = sighting
+  const path = `api/v1/networks/${networkId}/sightings/${ip}/${action}`
+  try {
+    await call('POST', path, {}, revision === null ? {} : { ifMatch: revision })
+    const undo =
+      action === 'release' && id ? () => restore({ id, network_id: networkId }) : undefined
+    showNotice(t(notices[action], { ip, mac: mac ?? '' }), undo)
+  } finally {
+    // A refusal means that the verdict has changed.
+    await refresh(networkId)
+  }
+}
+
+export async function forget({ id, cidr }: Network): Promise<void> {
+  await call('DELETE', `api/v1/networks/${id}/sightings`)
+  showNotice(t('seenForgotten', { cidr }))
+  await refresh(id)
+}
