@@ -26,7 +26,11 @@ t.test('sightings in the console', { skip: noBrowser }, async t => {
   const passwordHash = await harness.hasher.hash(PASSWORD)
   const world = await BrowserFixture.attachTo(t, { url: harness.url, ready: async () => {} })
   t.teardown(() => harness.server.close())
-  for (const [username, role] of [['admin', 'admin'], ['anna', 'member'], ['rita', 'user']] as const) {
+  for (const [username, role] of [
+    ['admin', 'admin'],
+    ['anna', 'member'],
+    ['rita', 'user'],
+  ] as const) {
     const email = `${username}@example.com`
     gateway.apply({ type: 'user.create', username, email, role, theme: 'light', passwordHash })
   }
@@ -40,13 +44,18 @@ t.test('sightings in the console', { skip: noBrowser }, async t => {
   const bare = await allocate(12, { hostname: 'bare' })
   const report = (hosts: readonly number[]) =>
     world.post('api/v1/sightings', {
-      sightings: hosts.map(host => ({ ip: `10.0.0.${host}`, mac_address: macOf(host), source: 'neighbor' })),
+      sightings: hosts.map(host => ({
+        ip: `10.0.0.${host}`,
+        mac_address: macOf(host),
+        source: 'neighbor',
+      })),
       scanned: ['10.0.0.0/24'],
     })
   await report([12])
   gateway.timeMs = Date.now()
   await report([11, 12, 20, 21, 22])
-  //GRANT
+  const scope = { vrf: 'default', cidr: '10.0.0.0/24' }
+  await world.post('api/v1/grants', { user: 'anna', level: 'allocate', own_only: true, scope })
 
   const [failures, requests]: [string[], string[]] = [[], []]
   const endpoints = new CalledEndpoints()
@@ -102,7 +111,10 @@ t.test('sightings in the console', { skip: noBrowser }, async t => {
   })
 
   await t.test('a reader has no buttons, and a member those that her grant allows', async t => {
-    for (const [username, expected] of [['rita', []], ['anna', ['Adopt', 'Ignore']]] as const) {
+    for (const [username, expected] of [
+      ['rita', []],
+      ['anna', ['Adopt', 'Ignore']],
+    ] as const) {
       const other = await openAs(username)
       await visit('overview', other)
       await other.locator('#seen').waitFor()
@@ -132,7 +144,12 @@ t.test('sightings in the console', { skip: noBrowser }, async t => {
     t.match(await world.get(`api/v1/allocations/${swapped.id}`), { mac_address: macOf(11) })
     t.match(await world.get(`api/v1/allocations/${bare.id}`), { mac_address: macOf(12) })
     t.match(await world.get(`api/v1/networks/${lan.id}/sightings`), {
-      sightings: [{}, {}, { ip: '10.0.0.20', allocation_id: String, expected_mac_address: macOf(20) }, { ip: '10.0.0.21', reservation_id: String }],
+      sightings: [
+        {},
+        {},
+        { ip: '10.0.0.20', allocation_id: String, expected_mac_address: macOf(20) },
+        { ip: '10.0.0.21', reservation_id: String },
+      ],
     })
   })
 

@@ -39,7 +39,7 @@ const sentenceWords: readonly (readonly [RegExp, ...TextKey[]])[] = [
   [/^Switched DHCP off /, 'didSwitchOff', 'kindScope'],
   [/^Changed the DHCP /, 'didChange', 'kindScope'],
   [/^Leased /, 'didLease'],
-  [/^Discovered /, 'didDiscover'],
+  [/^Reserved \S+ for an unknown device/, 'didDiscover'],
   [/^Made \S+ static /, 'didMakeStatic'],
   [/^Made \S+ a DHCP lease /, 'didTakeOver', 'kindLease'],
   [/^Released the lease /, 'didRelease', 'kindLease'],

@@ -8,20 +8,16 @@ import { ActionButton } from '../parts/ActionButton'
 import { type Sighting, settle, useSightings } from './sightings'
 import { VerdictName } from './Verdicts'
 
-function actionsFor({ verdict, mac_address: mac, expected_mac_address: expected }: Sighting) {
-  if (verdict === 'unknown')
-    return [
-      ['adopt', 'seenAdopt'],
-      ['ignore', 'seenIgnore'],
-    ] as const
-  if (verdict === 'silent') return [['release', 'release']] as const
-  if (verdict === 'other_mac') return [['accept', 'seenAccept']] as const
-  return mac && !expected ? ([['accept', 'seenSaveMac']] as const) : []
-}
+const labels = {
+  adopt: 'seenAdopt',
+  ignore: 'seenIgnore',
+  accept: 'seenAccept',
+  release: 'release',
+} as const
 
 /** The allocations that have an action which the user may take. */
 export const useSettleable = (rows: readonly Sighting[]): readonly string[] =>
-  useChangeable(rows.flatMap(row => (actionsFor(row).length > 0 && row.allocation_id) || []))
+  useChangeable(rows.flatMap(row => (row.actions.length > 0 && row.allocation_id) || []))
 
 type Props = {
   readonly network: Network
@@ -37,9 +33,9 @@ export function SightingActions({ network, sighting, settleable }: Props): React
   if (!isAllowed) return null
   return (
     <div className="seen-actions">
-      {actionsFor(sighting).map(([action, label]) => (
+      {sighting.actions.map(action => (
         <ActionButton key={action} work={() => settle(network.id, sighting, action)}>
-          {t(label)}
+          {t(sighting.verdict === 'seen' ? 'seenSaveMac' : labels[action])}
         </ActionButton>
       ))}
     </div>

@@ -11,9 +11,9 @@ import type { Network } from '../networks/tree'
 import { liveQueryKey } from '../parts/useData'
 
 export type SightingPage = Api.SightingPage
-export type Sighting = SightingPage['sightings'][number]
+export type Sighting = Api.Sighting
 export type Verdict = Sighting['verdict']
-export type Counts = Api.SightingSummary['networks'][number]
+export type Counts = Api.ScannedNetwork
 
 export const POLL_MS = 15_000
 
@@ -25,7 +25,7 @@ export function useSeenCounts(
   const path = `api/v1/sightings/summary${networkId ? `?network_id=${networkId}` : ''}`
   return useQuery({
     queryKey: networkId ? ['addresses', networkId, 'seen'] : liveQueryKey('seen'),
-    queryFn: ({ signal }) => call<Api.SightingSummary>('GET', path, undefined, { signal }),
+    queryFn: ({ signal }) => call<{ networks: Counts[] }>('GET', path, undefined, { signal }),
     refetchInterval: ({ state }) => (isAwaited || state.data?.networks.length ? POLL_MS : false),
   }).data?.networks
 }
@@ -73,7 +73,7 @@ export async function settle(
   const { ip, revision, mac_address: mac, allocation_id: id } = sighting
   const path = `api/v1/networks/${networkId}/sightings/${ip}/${action}`
   try {
-    await call('POST', path, {}, revision === null ? {} : { ifMatch: revision })
+    await call('POST', path, undefined, revision === null ? {} : { ifMatch: revision })
     const undo =
       action === 'release' && id ? () => restore({ id, network_id: networkId }) : undefined
     showNotice(t(notices[action], { ip, mac: mac ?? '' }), undo)
