@@ -53,6 +53,7 @@ t.test('sightings in the console', { skip: noBrowser }, async t => {
     })
   await report([12])
   gateway.timeMs = Date.now()
+  world.forgetSessions()
   await report([11, 12, 20, 21, 22])
   const scope = { vrf: 'default', cidr: '10.0.0.0/24' }
   await world.post('api/v1/grants', { user: 'anna', level: 'allocate', own_only: true, scope })

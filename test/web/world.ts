@@ -89,6 +89,11 @@ export class BrowserFixture<Server extends Served = Daemon> {
     this.#sessions.set(username, await context.cookies())
   }
 
+  /** For a test that has moved the node's clock past their end. */
+  forgetSessions(): void {
+    this.#sessions.clear()
+  }
+
   /** Calls the API as admin from outside the page under test, like a concurrent user. So do `patch` and `get`. */
   async post(path: string, body: Body): Promise<Body> {
     return this.#postFrom(await this.#signedInAdmin(), path, body)

@@ -49,7 +49,7 @@ function networkCell({ network }: Row): ReactNode {
 }
 
 function VerdictCell({ row }: { readonly row: Row }): ReactNode {
-  const network = useNetworkTree()?.byId.get(row.network_id)?.network
+  const network = useNetworkTree()?.byId.get(row.network_id ?? '')?.network
   return <VerdictAt network={network} address={parseAddress(row.ip)?.value ?? 0n} />
 }
 
@@ -76,7 +76,7 @@ export function allColumns(
     'verdict',
     'verdict',
     '160px',
-    row => scannedIds.has(row.network_id) && !row.end_ip && <VerdictCell row={row} />,
+    row => scannedIds.has(row.network_id ?? '') && !row.end_ip && <VerdictCell row={row} />,
   )
   return [
     sortable(column('ip', 'address', widthFor(rows.map(addressText), 56), addressCell)),
