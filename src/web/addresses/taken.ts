@@ -29,7 +29,9 @@ export const endsSoon = (time: string | null): boolean =>
 export function parseOccupant(record: TakenAddress): Occupant {
   const first = parseAddress(record.ip)?.value ?? 0n
   const last = record.end_ip === null ? first : (parseAddress(record.end_ip)?.value ?? first)
-  return { first, last, state: stateOf(record), record }
+  // The node's reason for such a reservation is in English, and its verdict says the same.
+  const shown = record.discovered ? { ...record, description: null } : record
+  return { first, last, state: stateOf(record), record: shown }
 }
 
 function stateOf({ state, dhcp, ends_at: endsAt }: TakenAddress): AddressState {

@@ -161,7 +161,7 @@ function macCell({
   if (verdict !== 'other_mac') return mac && <span className="mono">{mac}</span>
   return (
     <>
-      <span className="mono wrong-word">{mac}</span>{' '}
+      <span className="mono wrong-word">{mac}</span>&ensp;
       <span className="quiet expected">
         {t('seenInsteadOf')} <span className="mono">{expected}</span>
       </span>
