@@ -3,6 +3,7 @@
 
 import {
   type Command,
+  isSweepDue,
   type Request,
   refuseCommand,
   reshapeCommands,
@@ -118,6 +119,7 @@ export class Mix {
 function jobOf(draw: Draw, hasTimePassed: boolean): Move | null {
   if (hasTimePassed && draw.chance(0.8)) return 'expire'
   if (draw.chance(0.5)) return null
+  if (isSweepDue(draw.reads, draw.nowMs)) return 'sightings.sweep'
   if (draw.reads.imports.running(1).length > 0) return 'import.advance'
   const { movingMs, waitingMs } = draw.reads.cluster()?.time ?? UNCORRECTED_TIME
   if (movingMs !== 0) return draw.oneOf('clock.move', waitingMs > 0 ? 'clock.settle' : 'clock.move')

@@ -108,8 +108,8 @@ export class ScopeJudge {
     const level = LEVELS.indexOf(/^(network|range|record)$/.test(entity) ? 'manage' : 'allocate')
     const creator =
       entity === 'reservation' ? after?.holder_id : this.#creators.get(`${entity} ${entityId}`)
-    // A split's parts are their source's, and ranges and records have no creator.
-    const isOwn = creator === id || entity === 'range' || entity === 'record'
+    // A split's parts are their source's, and ranges and records have no creator. What was discovered is anybody's.
+    const isOwn = creator === id || entity === 'range' || entity === 'record' || after?.discovered
     for (const image of [before, after]) {
       if (image === null) continue
       const spot = this.#spotOf(change, image)
