@@ -70,7 +70,7 @@ export class Lab {
     try {
       for (const [position, wire] of WIRES.entries()) {
         await lab.bridges.ip(`link add name wire-${wire} up type bridge`)
-        await lab.#plug(lab.router, wire, position, `10.${position + 1}.0.1/24`)
+        await lab.plug(lab.router, wire, position, `10.${position + 1}.0.1/24`)
       }
       await lab.router.ip('addr add 10.64.0.1/16 dev e2')
       await lab.router.run(['sh', '-c', 'echo 1 > /proc/sys/net/ipv4/ip_forward'])
@@ -85,7 +85,7 @@ export class Lab {
   async addHost(wire: Wire, address?: string): Promise<Host> {
     const host = await Host.open()
     this.#hosts.push(host)
-    await this.#plug(host, wire, 0, address)
+    await this.plug(host, wire, 0, address)
     return host
   }
 
@@ -115,7 +115,7 @@ export class Lab {
     const nodes: LabNode[] = []
     for (const { id, port, address } of members) {
       const host = await this.addHost('a', `${address}/24`)
-      await this.#plug(host, 'b', 1, `10.2.0.${10 + id}/24`)
+      await this.plug(host, 'b', 1, `10.2.0.${10 + id}/24`)
       await host.ip('route add default via 10.1.0.1')
       await host.forward(port)
       const dataDirectory = join(this.directory, `node-${id}`)
@@ -139,7 +139,7 @@ export class Lab {
     await Promise.all(this.#hosts.map(host => host.close()))
   }
 
-  async #plug(host: Host, wire: Wire, position: number, address?: string): Promise<void> {
+  async plug(host: Host, wire: Wire, position: number, address?: string): Promise<void> {
     const [device, port] = [`e${position}`, `p${host.pid}e${position}`]
     await this.bridges.ip(
       `link add name ${port} up master wire-${wire} type veth peer name ${device} netns ${host.pid}`,
