@@ -197,7 +197,7 @@ const reads: readonly string[] = [
   'allocations?all=true',
   'allocations?conflict=true',
   'allocations?sort=expires_at&dhcp=true',
-  'allocations?sort=expires_at&dhcp=false&limit=2',
+  'allocations?sort=expires_at&limit=2',
   '/api/ipam/ip-addresses/?status=dhcp',
   'audit?limit=3',
   'export?pool=red-links',

@@ -81,10 +81,7 @@ t.test('leases are paged by address, and told from other allocations', async t =
   t.has((await admin(`GET ${DHCP}`)).json, { lease_count: 4, free: 95 })
   const { counts } = (await admin('GET networks/net-3/address-counts')).json
   t.has(counts, { used: 5, lease: 4, soon: 1 })
-  const expiring = 'allocations?sort=expires_at&limit=1&dhcp='
-  t.strictSame(await listed(admin, `${expiring}false`, 'ip'), ['10.1.2.110'])
-  t.strictSame(await listed(admin, `${expiring}true`, 'ip'), ['10.1.2.150'])
-  t.equal((await admin('GET allocations?dhcp=true')).status, 400)
+  t.strictSame(await listed(admin, 'allocations?sort=expires_at', 'ip'), ['10.1.2.110'])
 })
 
 t.test('a quiet renewal shows wherever a lease is read, also after its end', async t => {

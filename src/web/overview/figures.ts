@@ -101,8 +101,6 @@ export function useExpiringSoon<T extends ExpiringItem>(
         sort: 'expires_at',
         expires_before: new Date(now() + SOON_DAYS * DAY_MS).toISOString(),
         limit: String(ROWS_MAX),
-        // A DHCP client renews its lease by itself.
-        ...(resource === 'allocations' && { dhcp: 'false' }),
       })
       return callPage<T>(`api/v1/${resource}?${query}`, { signal })
     },

@@ -1,6 +1,5 @@
 // Allocation lists across all networks: leases by expiry time, and addresses with a MAC conflict.
-import { isDhcpLease, type Allocation as Row } from '../../../ledger/index.js'
-import { type Reads, visitInSlices } from '../../../service/index.js'
+import type { Allocation as Row } from '../../../ledger/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { answerByExpiry, type ExpiryListQuery } from '../../lists/expiry-lists.js'
@@ -8,13 +7,10 @@ import { answerPage } from '../../lists/lists.js'
 import type { Answer } from '../../route.js'
 import { Allocation } from './views.js'
 
-const ROWS_PER_READ = 128
-
 /** `ExpiryListQuery` has the parameters of a list sorted by expiry: `expires_before`, `limit` and `cursor`. */
 type Query = ExpiryListQuery & {
   readonly sort?: string
   readonly conflict?: boolean
-  readonly dhcp?: boolean
   readonly network_id?: string
   readonly all?: boolean
   readonly ip?: string
@@ -22,7 +18,7 @@ type Query = ExpiryListQuery & {
 }
 
 /** @throws ApiError 400 for parameters that cannot be combined */
-export async function listExpiringOrConflicting(call: Call, query: Query): Promise<Answer> {
+export function listExpiringOrConflicting(call: Call, query: Query): Answer {
   const selector = query.conflict === true ? 'conflict' : 'sort'
   for (const field of ['network_id', 'all', 'ip', 'vrf'] as const)
     if (query[field] !== undefined)
@@ -33,10 +29,7 @@ export async function listExpiringOrConflicting(call: Call, query: Query): Promi
     return answerByExpiry(
       call,
       query,
-      (...page) =>
-        query.dhcp === undefined
-          ? reads.expiringLeasePage(...page)
-          : expiringOfKind(call, query.dhcp, page),
+      (untilMs, after, limit) => reads.expiringLeasePage(untilMs, after, limit),
       render,
     )
   if (query.sort !== undefined)
@@ -46,26 +39,4 @@ export async function listExpiringOrConflicting(call: Call, query: Query): Promi
     idOf: ({ id }) => id,
     render,
   })
-}
-
-/** A page of only DHCP leases, or of only the others. */
-async function expiringOfKind(
-  call: Call,
-  isDhcp: boolean,
-  [untilMs, start, limit]: Parameters<Reads['expiringLeasePage']>,
-): Promise<Row[]> {
-  const found: Row[] = []
-  function* rows() {
-    for (let after = start; found.length < limit; ) {
-      const page = call.view.reads.expiringLeasePage(untilMs, after, ROWS_PER_READ)
-      yield* page
-      const last = page[ROWS_PER_READ - 1]
-      if (last === undefined) return
-      after = { expiresMs: last.expiresMs ?? 0, id: last.id }
-    }
-  }
-  await visitInSlices(call.access, rows(), row => {
-    if (isDhcpLease(row) === isDhcp) found.push(row)
-  })
-  return found
 }

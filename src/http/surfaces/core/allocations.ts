@@ -221,17 +221,12 @@ const listAllocations = defineRoute({
     conflict: Type.Optional(
       Type.Boolean({ description: 'true: only those that were seen with several MAC addresses.' }),
     ),
-    dhcp: Type.Optional(
-      Type.Boolean({ description: 'With sort=expires_at: only DHCP leases, or none of them.' }),
-    ),
     ...expiryListParameters,
     ...pageParameters(PAGE_LIMIT_MAX),
   }),
   answers: { 200: { description: 'Allocations.', schema: listOf(views.Allocation.schema) } },
   handle: async (call, { query }) => {
     await call.awaitRead()
-    if (query.dhcp !== undefined && query.sort === undefined)
-      throw invalidValueError('dhcp', query.dhcp, 'it can only be used with sort=expires_at')
     if (query.sort !== undefined || query.expires_before !== undefined || query.conflict === true)
       return listExpiringOrConflicting(call, query)
     const networkId = query.network_id === undefined ? null : parseId('Network', query.network_id)
