@@ -70,7 +70,7 @@ const insertReservation = (
   lastOctetHex: string,
   prefixLength: number | null = null,
 ) =>
-  `INSERT INTO reservations VALUES (${id}, 'u', ${network}, 1, 4, ${ADDRESS_PREFIX}${lastOctetHex}', NULL, 'x', NULL, 1, NULL, 1, ${prefixLength}, NULL, NULL)`
+  `INSERT INTO reservations VALUES (${id}, 'u', ${network}, 1, 4, ${ADDRESS_PREFIX}${lastOctetHex}', NULL, 'x', NULL, 1, NULL, 1, ${prefixLength}, NULL, 0)`
 
 t.test('an edited row is reported', async t => {
   const undamaged = await makeState(t)

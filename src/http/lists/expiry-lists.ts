@@ -35,26 +35,18 @@ export type ExpiryListQuery = {
  * @param readPage returns items that expire at or before `untilMs`, sorted by (expiresMs, id)
  * @throws ApiError 400
  */
-export async function answerByExpiry<Item extends Expiring>(
+export function answerByExpiry<Item extends Expiring>(
   call: Call,
   query: ExpiryListQuery,
-  readPage: (
-    untilMs: number,
-    after: ExpiryCursor | null,
-    limit: number,
-  ) => readonly Item[] | Promise<readonly Item[]>,
+  readPage: (untilMs: number, after: ExpiryCursor | null, limit: number) => readonly Item[],
   render: (item: Item) => string,
-): Promise<Answer> {
+): Answer {
   const { limit = call.app.options.pageLimit, cursor, expires_before: before } = query
   const untilMs =
     before === undefined
       ? Number.MAX_SAFE_INTEGER
       : parsePeriodStartMs('expires_before', before) - 1
-  const items = await readPage(
-    untilMs,
-    cursor === undefined ? null : parseCursor(cursor),
-    limit + 1,
-  )
+  const items = readPage(untilMs, cursor === undefined ? null : parseCursor(cursor), limit + 1)
   const pageItems = items.slice(0, limit)
   const last = pageItems.at(-1)
   const next =
