@@ -1,17 +1,11 @@
 // Sends the sightings of one scan, one request at a time, while the scan goes on.
-import type { Client } from '../client/index.js'
+import type { Api, Client } from '../client/index.js'
+import { SIGHTINGS_PER_COMMAND } from '../ledger/index.js'
 import type { Sighting } from './findings.js'
 
-export type Report = {
-  readonly received: number
-  readonly written: number
-  readonly ignored: number
-  readonly new: readonly { ip: string; mac_address: string | null; network_id: string }[]
-  readonly other_mac: readonly { ip: string; mac_address: string; expected: string }[]
-}
+export type Report = Api.SightingReceipt
 
-/** Four of the ledger's commands. */
-const BATCH_SIZE = 1000
+const BATCH_SIZE = 4 * SIGHTINGS_PER_COMMAND
 
 export class Reporter {
   readonly #failure = new AbortController()
@@ -36,7 +30,9 @@ export class Reporter {
 
   /** @param scanned the CIDRs that were covered @returns the sum of all answers @throws the signal's reason */
   async finish(scanned: readonly string[]): Promise<Report> {
-    if (this.#waiting.length + scanned.length > 0) this.#send(scanned)
+    const cidrs = [...scanned]
+    while (this.#waiting.length + cidrs.length > 0)
+      this.#send(cidrs.splice(0, SIGHTINGS_PER_COMMAND))
     await this.#sending
     this.signal.throwIfAborted()
     return this.#report
@@ -48,7 +44,7 @@ export class Reporter {
     this.#sending = this.#sending
       .then(async () => {
         if (this.signal.aborted) return
-        const { answer } = await this.client.callWithHeaders<Report>(request)
+        const answer = await this.client.call(request)
         const sum = this.#report
         this.#report = {
           received: sum.received + answer.received,

@@ -99,6 +99,6 @@ t.test('a scan reports what it saw', needsLab('fping', 'python3'), async t => {
     const second = JSON.parse((await timed('second scan', scan(`${cidr} --json`))).output)
     t.has(second, { complete: true, received: count, written: 0 })
     t.not(await lastScanOf('net-3'), scanAt)
-    t.ok((await revision()) <= before + 1, 'one entry of the log at most')
+    t.ok(before > 0 && (await revision()) <= before + 1, 'one revision at most')
   })
 })
