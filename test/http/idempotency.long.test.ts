@@ -238,7 +238,10 @@ async function actOnSightings(retries: Retries, network: string): Promise<void> 
   await retries.report({ sightings: Object.values(ips).map(ip => ({ ip, ...seen })) })
   for (const [action, ip] of Object.entries(ips)) {
     const path = `/api/v1/networks/${network}/sightings/${ip}/${action}`
-    await retries.sendTwice({ route: `${action}Sighting`, method: 'POST', path })
+    const { text } = await retries.sendTwice({ route: `${action}Sighting`, method: 'POST', path })
+    if (action !== 'ignore') continue
+    const kept = `/api/v1/reservations/${JSON.parse(text).id}`
+    await retries.sendTwice({ route: 'unreserve', method: 'DELETE', path: kept })
   }
 }
 

@@ -9,7 +9,6 @@ export const groups: readonly string[] = [
   'VRFs',
   'DNS',
   'DHCP',
-  'Discovery',
   'Transactions',
   'Imports',
   'Exports',
@@ -37,6 +36,8 @@ export const groups: readonly string[] = [
   'Notifications',
   'Webhooks',
   'Quotas',
+  // Late, as its examples use up ids that those above count on.
+  'Discovery',
   'System configuration',
   'System',
   'Cluster',
