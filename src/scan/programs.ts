@@ -43,7 +43,7 @@ export async function readNeighbours(signal: AbortSignal): Promise<TableRow[]> {
   }).catch(error => {
     throw error.code === 'ENOENT' ? new Error('ip is missing: install the package iproute2') : error
   })
-  if (code !== 0) throw new Error(`ip, which must be that of iproute2, failed: ${complaint}`)
+  if (code !== 0) throw new Error(`ip of iproute2 failed: ${complaint || `it ended with ${code}`}`)
   const entries: { dst: string; lladdr?: string }[] = JSON.parse(json || '[]')
   return entries.map(({ dst, lladdr = '' }) => ({ ip: dst, mac: lladdr, isFresh: true }))
 }
