@@ -312,6 +312,7 @@ const counters: readonly (readonly [RegExp, string])[] = [
   [/\b(id:?|revision|found at|hostmaster\.localhost\.) \d[\d.:-]*/gi, '$1 #'],
   [/\b(cursor|after|start|\w+_id|revision)=[\w%.-]+/g, '$1=#'],
   [/(?<="next":")[\w-]+/g, '#'],
+  [/(?<="dhcp_ranges":\[[^\]]*)\d+/g, '#'],
   // Refusals that repeat the id which was sent.
   [/\d+(?= not found| for vlan|","field":"vlan")/g, '#'],
 ]
