@@ -21,11 +21,18 @@ t.test('lists and their counts cover the scope', async t => {
       '10.1.0.0/21',
       '10.1.1.0/24',
       '10.1.8.0/24',
+      '10.1.17.0/24',
       '2001:db8:1::/64',
       '192.168.0.0/24',
     ],
-    'ipam/ip-addresses/': ['10.1.1.5/24', '172.16.1.5/32', '2001:db8:1::1/64', '192.168.0.1/24'],
-    'ipam/ip-addresses/?parent=10.0.0.0/8': ['10.1.1.5/24'],
+    'ipam/ip-addresses/': [
+      '10.1.1.5/24',
+      '10.1.17.5/24',
+      '172.16.1.5/32',
+      '2001:db8:1::1/64',
+      '192.168.0.1/24',
+    ],
+    'ipam/ip-addresses/?parent=10.0.0.0/8': ['10.1.1.5/24', '10.1.17.5/24'],
     'ipam/ip-addresses/?parent=172.16.0.0/12': ['172.16.1.5/32'],
     'ipam/ip-addresses/?dns_name=web-blue': ['10.1.1.5/24', '2001:db8:1::1/64', '192.168.0.1/24'],
     'ipam/ip-ranges/': ['10.1.1.160-169/24', '10.1.1.200-249/24'],
@@ -38,13 +45,13 @@ t.test('lists and their counts cover the scope', async t => {
   }
   for (const [path, items] of Object.entries(lists))
     t.same(await listed(blue, path), [items.length, ...items], path)
-  t.same(await listed(blue, 'ipam/prefixes/?within=10.0.0.0/8', '_depth'), [3, 0, 1, 0])
+  t.same(await listed(blue, 'ipam/prefixes/?within=10.0.0.0/8', '_depth'), [4, 0, 1, 0, 0])
   t.same(await listed(blue, 'extras/tags/?name=web', 'tagged_items'), [1, 8])
 })
 
 t.test("a page does not start where that of the user's other token ended", async t => {
   await listed(red, 'ipam/prefixes/?limit=1')
-  t.same(await listed(blue, 'ipam/prefixes/?limit=1&offset=1'), [5, '10.1.1.0/24'])
+  t.same(await listed(blue, 'ipam/prefixes/?limit=1&offset=1'), [6, '10.1.1.0/24'])
 })
 
 t.test("a range without a VRF goes into the only one that is seen, as Terraform's do", async t => {

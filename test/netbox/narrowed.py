@@ -15,6 +15,7 @@ assert [str(prefix) for prefix in nb.ipam.prefixes.filter(within="10.0.0.0/8")] 
     "10.1.0.0/21",
     "10.1.1.0/24",
     "10.1.8.0/24",
+    "10.1.17.0/24",
 ]
 assert nb.ipam.prefixes.get(hidden_id) is None
 assert nb.ipam.prefixes.get(prefix="10.2.1.0/24") is None
