@@ -5,6 +5,7 @@ import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
 import { parse } from 'yaml'
+import { startDnsNodes } from '../dns/nodes.js'
 import { freePorts, projectRoot } from '../support/processes.js'
 import { startCluster, temporaryDirectory } from '../system/cluster-of-three.js'
 import { allocate, call, createNetwork } from '../system/http.js'
@@ -97,9 +98,10 @@ t.test(
   'real nodes provide every metric that the alerts and the dashboard use',
   { skip },
   async t => {
-    const { urls, directory } = await startCluster(t)
+    // With DNS, as one alert is about it.
+    const urls = (await startDnsNodes(t, 3)).map(node => node.url)
     const [first = ''] = urls
-    const prometheus = await startPrometheus(directory)
+    const prometheus = await startPrometheus(temporaryDirectory(t))
     const { id } = await createNetwork(first, '10.0.0.0/24')
     await call(first, '/api/v1/backup')
 

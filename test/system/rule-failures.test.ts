@@ -79,7 +79,11 @@ for (const role of ['leader', 'follower'])
     const path = currentDatabasePath(dataDirectoryOf(damaged)) as string
     const db = openDatabase(path, { mode: 'write', cacheBytes: 1 << 20 })
     // Its release now breaks a constraint on this node alone.
-    db.exec('INSERT INTO past_allocations SELECT * FROM claims')
+    const columns = db
+      .prepare("SELECT name FROM pragma_table_info('past_allocations')")
+      .pluck()
+      .all()
+    db.exec(`INSERT INTO past_allocations SELECT ${columns} FROM claims`)
     db.close()
     damaged.start()
     await damaged.ready()
