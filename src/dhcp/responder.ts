@@ -9,6 +9,7 @@ import {
   fqdnOf,
   isDhcpLease,
   lastAddress,
+  leaseSecondsWithin,
   type Outcome,
   ownAddress,
 } from '../ledger/index.js'
@@ -56,8 +57,6 @@ type Verdict = Omit<Reply, 'serverId'> | null
 const COMMANDS_MAX = 1000
 export const ACTOR = 'dhcp'
 const NAK = { type: 'nak' } as const
-/** As the ledger adds to a lease, since the client's clock is not the cluster's. */
-const MARGIN = { factor: 1.02, ms: 10_000 }
 const WARN_EVERY_MS = 60_000
 
 export class Responder {
@@ -191,9 +190,8 @@ export class Responder {
     seconds = exchange.scope.leaseSeconds,
   ): Verdict {
     const { request, reads, nowMs } = exchange
-    const leftMs =
-      own?.expiresMs && !isDhcpLease(own) ? own.expiresMs - nowMs - MARGIN.ms : Infinity
-    const promised = Math.min(seconds, Math.floor(leftMs / MARGIN.factor / 1000))
+    const leftMs = own?.expiresMs && !isDhcpLease(own) ? own.expiresMs - nowMs : Infinity
+    const promised = Math.min(seconds, leaseSecondsWithin(leftMs))
     if (promised < 1) return this.#drop('no-address')
     const zones = reads.zones()
     const hasZone =

@@ -1,5 +1,12 @@
 // What a reply tells a client besides its address: the scope's options, the file to boot, and its name.
-import { type DhcpScope, type Network, parseIpv4 } from '../ledger/index.js'
+import {
+  type DhcpScope,
+  formatIpv4,
+  type Network,
+  nameBytesOf,
+  parseIpv4,
+  routeBytesOf,
+} from '../ledger/index.js'
 import { codes, echoesOf, type Option, type Reply, type Request, words } from './wire.js'
 
 /** Of option 81 (RFC 4702, 2.1). */
@@ -68,36 +75,20 @@ function timesOf(seconds: number): Option[] {
 }
 
 function encodeScope({ prefixLength, subnet }: Network, scope: DhcpScope): Map<number, Buffer> {
-  const gateways = subnet === null || subnet.gateway === null ? [] : [Number(subnet.gateway)]
+  const gateway =
+    subnet === null || subnet.gateway === null ? null : formatIpv4(Number(subnet.gateway))
   const addresses = (texts: readonly string[]) => words(texts.map(text => parseIpv4(text)))
   const own: Option[] = [
     [codes.mask, words([2 ** 32 - 2 ** (32 - prefixLength)])],
-    [codes.router, words(gateways)],
+    [codes.router, addresses(gateway === null ? [] : [gateway])],
     [codes.dnsServers, addresses(scope.dnsServers)],
     [codes.domain, Buffer.from(scope.domain ?? '')],
     [codes.ntpServers, addresses(scope.ntpServers)],
-    [codes.search, Buffer.concat(scope.search.map(encodeName))],
-    [codes.routes, encodeRoutes(scope.routes, gateways)],
+    [codes.search, Buffer.from(scope.search.flatMap(nameBytesOf))],
+    [codes.routes, Buffer.from(routeBytesOf(scope.routes, gateway))],
   ]
   const others = scope.options.map(({ code, hex }): Option => [code, Buffer.from(hex, 'hex')])
   return new Map([...own.filter(([, value]) => value.length > 0), ...others])
-}
-
-/** With the default route, since a client that gets routes ignores option 3 (RFC 3442). */
-function encodeRoutes(routes: DhcpScope['routes'], gateways: readonly number[]): Buffer {
-  const parts = routes.flatMap(({ cidr, via }) => {
-    const [first = '', length] = cidr.split('/')
-    const prefix = words([parseIpv4(first)]).subarray(0, Math.ceil(Number(length) / 8))
-    return [Buffer.of(Number(length)), prefix, words([parseIpv4(via)])]
-  })
-  if (routes.length > 0 && gateways.length > 0 && !routes.some(({ cidr }) => cidr.endsWith('/0')))
-    parts.push(Buffer.of(0), words(gateways))
-  return Buffer.concat(parts)
-}
-
-function encodeName(name: string): Buffer {
-  const labels = name.split('.').map(label => String.fromCharCode(label.length) + label)
-  return Buffer.from(name === '' ? '' : `${labels.join('')}\0`, 'latin1')
 }
 
 /** Tells the client that the server keeps its records, whatever it asked for. */
@@ -106,7 +97,7 @@ function encodeFqdn(asked: number, name: string): Buffer {
   const flags = fqdnFlags.server | encoding | (asked & fqdnFlags.server ? 0 : fqdnFlags.overridden)
   return Buffer.concat([
     Buffer.of(flags, 255, 255),
-    encoding ? encodeName(name) : Buffer.from(name),
+    encoding && name !== '' ? Buffer.from(nameBytesOf(name)) : Buffer.from(name),
   ])
 }
 

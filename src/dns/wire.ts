@@ -1,7 +1,7 @@
 // Reads questions and writes answers (RFC 1035, EDNS of RFC 6891). dns-packet does the records; the header and the
 // question are copied from the asker's bytes, as the library loses dots within labels and bytes that are not UTF-8.
 import dnsPacket, { type Answer, type DecodedPacket, type OptAnswer } from 'dns-packet'
-import type { Zone } from '../ledger/index.js'
+import { BRIEF_TTL, soaNumbersOf, type Zone } from '../ledger/index.js'
 
 export const rcodes = {
   NOERROR: 0,
@@ -55,10 +55,6 @@ const DOT = 0x2e
 const RESPONSE = 0x8000
 const OPCODE = 0x7800
 const POINTER_TO_QUESTION = 0xc000 | HEADER_BYTES
-/** How long resolvers keep "no such name" and stale answers. */
-const BRIEF_TTL = 5
-/** Refresh, retry, expire and minimum, in seconds. */
-const SOA_TIMES = `60 10 604800 ${BRIEF_TTL}`
 /** Extended error 3 (RFC 8914). */
 const STALE_ANSWER = { code: 15, data: Buffer.from([0, 3]) }
 
@@ -177,8 +173,9 @@ function encodeOpt(asked: OptAnswer, { rcode, isStale }: Reply): Buffer {
   })
 }
 
-export function soaOf({ name, ns, contact, changed }: Zone): ResourceRecord {
-  return { name, type: 'SOA', data: `${ns[0]} ${contact} ${changed % 2 ** 32} ${SOA_TIMES}` }
+export function soaOf(zone: Zone): ResourceRecord {
+  const { name, ns, contact } = zone
+  return { name, type: 'SOA', data: `${ns[0]} ${contact} ${soaNumbersOf(zone)}` }
 }
 
 export function nsOf({ name, ns }: Zone): ResourceRecord[] {

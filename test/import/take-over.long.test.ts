@@ -128,3 +128,11 @@ t.test('a scope and its leases in exports', async t => {
       t.strictSame(await target.entries(), await source.entries())
     })
 })
+
+t.test("Kea gets a scope's own default route, and no second one", async t => {
+  const { imported, scope, exported } = await open(t)
+  await imported(CONF)
+  await scope({ routes: [{ cidr: '0.0.0.0/0', via: '10.0.0.2' }] })
+  const [subnet] = JSON.parse(await exported('kea')).Dhcp4.subnet4
+  t.match(subnet['option-data'].at(-1), { code: 121, data: /^000a000002$/ })
+})

@@ -87,7 +87,7 @@ t.test('DHCP in the console', { skip: noBrowser }, async t => {
     t.strictSame(await accessibilityViolations(page), [])
     await field(page, 'routes').fill('10.9.0.0/16 via 10.0.0.2')
     await button(page, 'Switch on').click()
-    await page.getByText('This node answers no DHCP').waitFor()
+    await page.getByText('This node does not serve DHCP').waitFor()
     t.equal(failures.splice(0).length, 2)
   })
 

@@ -25,7 +25,7 @@ import { fieldsText } from './network-text.js'
 
 const path = '/api/v1/networks/{id}/dhcp'
 const NOT_SERVED =
-  'This node answers no DHCP, as dhcp.interfaces is not set. Start it with, for example, IPAM_DHCP_INTERFACES=eth1.'
+  'This node does not serve DHCP, as dhcp.interfaces is not set. Start it with, for example, IPAM_DHCP_INTERFACES=eth1.'
 
 const columns: readonly Column<Api.Allocation>[] = [
   { title: 'IP', value: row => row.ip },

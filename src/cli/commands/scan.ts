@@ -196,8 +196,7 @@ function reportText(report: Report, cidrs: readonly string[]): string {
       `${formatCell(ip).padEnd(width)}  ${formatCell(mac_address).padEnd(17)}  ${note}`,
   )
   if (rows.length > LISTED_MAX) lines.push(`and ${rows.length - LISTED_MAX} more: see ipam seen`)
-  if (ignored > 0)
-    lines.push(`${ignored} ignored: in no network on which you have the right manage.`)
+  if (ignored > 0) lines.push(`${ignored} ignored: outside the networks that you manage.`)
   const news = `${found.length} new, ${changed.length} with another MAC`
   return [...lines, `${counted(received, 'device')} seen in ${cidrs.join(', ')}: ${news}.`].join(
     '\n',

@@ -78,7 +78,7 @@ function addCommand(io: ProcessIo): Command {
 
 function howToAsk({ name, networks, is_reverse }: Api.Zone, listening: string | undefined): string {
   if (listening === undefined)
-    return 'This node answers no DNS, as dns.listen is not set. Start it with, for example, IPAM_DNS_LISTEN=127.0.0.1:5300.'
+    return 'This node does not serve DNS, as dns.listen is not set. Start it with, for example, IPAM_DNS_LISTEN=127.0.0.1:5300.'
   const [, address, port] = /^\[?(.*?)]?:(\d+)$/.exec(listening) ?? []
   const dig = `dig @${address}${port === '53' ? '' : ` -p ${port}`}`
   if (is_reverse) return `Ask with: ${dig} -x ADDRESS`

@@ -1,4 +1,5 @@
 // Reads and writes the TSIG record at the end of a message (RFC 8945 §4.2), which dns-packet does not know.
+import { nameBytesOf } from '../../ledger/index.js'
 
 export const HEADER_BYTES = 12
 const ADDITIONAL_COUNT_AT = 10
@@ -71,8 +72,7 @@ export function timersOf({ signedSeconds, fudgeSeconds }: Tsig): Buffer {
 
 /** @param name a valid name in lower case, without a final dot */
 export function wireName(name: string): Buffer {
-  const labels = name.split('.').map(label => String.fromCharCode(label.length) + label)
-  return Buffer.from(`${labels.join('')}\0`, 'latin1')
+  return Buffer.from(nameBytesOf(name))
 }
 
 /** The bytes after their length. */

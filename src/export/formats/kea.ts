@@ -1,5 +1,10 @@
 // A kea-dhcp4 configuration: subnets with their options, pools and reservations.
-import { type CustomFields, formatAddress, scopeOfFields } from '../../ledger/index.js'
+import {
+  type CustomFields,
+  formatAddress,
+  routeBytesOf,
+  scopeOfFields,
+} from '../../ledger/index.js'
 import { addressesText, type Entry } from '../entry.js'
 import type { Format, Writer } from '../format.js'
 import type { Warnings } from '../warnings.js'
@@ -105,8 +110,9 @@ function settingsOf({ network, gateway, dhcp_settings: fields = {} }: Entry, war
     'ntp-servers': scope.ntpServers?.join(', '),
     'domain-search': scope.search?.join(', '),
   }
-  const allRoutes = gateway ? [...routes, { cidr: '0.0.0.0/0', via: String(gateway) }] : routes
-  const raw = routes.length === 0 ? options : [...options, { code: 121, hex: hexOf(allRoutes) }]
+  // Kea before 2.6 has no text form for routes.
+  const hex = Buffer.from(routeBytesOf(routes, gateway ? String(gateway) : null)).toString('hex')
+  const raw = routes.length === 0 ? options : [...options, { code: 121, hex }]
   const data = [
     ...Object.entries(named).flatMap(([name, data]) => (data ? [{ name, data }] : [])),
     ...raw.map(({ code, hex }) => ({ code, 'csv-format': false, data: hex })),
@@ -123,15 +129,6 @@ function settingsOf({ network, gateway, dhcp_settings: fields = {} }: Entry, war
     'boot-file-name': file,
     'option-data': data.length === 0 ? undefined : data,
   }
-}
-
-/** RFC 3442, as Kea before 2.6 has no text form for routes. */
-function hexOf(routes: readonly { readonly cidr: string; readonly via: string }[]): string {
-  const bytes = routes.flatMap(({ cidr, via }) => {
-    const [address = '', length] = cidr.split('/')
-    return [length, ...address.split('.', Math.ceil(Number(length) / 8)), ...via.split('.')]
-  })
-  return Buffer.from(bytes.map(Number)).toString('hex')
 }
 
 /** Why Kea has no subnet for the entry; null if it has one. */

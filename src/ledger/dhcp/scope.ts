@@ -53,6 +53,29 @@ export function dhcpOf(network: { readonly dhcp?: string }): DhcpScope | null {
   return scope
 }
 
+/** The ledger keeps a lease 2 % and 10 s longer than the client is told, since the cluster's time may run 1 % fast. */
+const MARGIN = { msPerSecond: 1020, ms: 10_000 }
+
+export function leaseMsOf({ leaseSeconds }: DhcpScope): number {
+  return leaseSeconds * MARGIN.msPerSecond + MARGIN.ms
+}
+
+/** The longest lease time that a client may be told if its address ends in `ms`. */
+export function leaseSecondsWithin(ms: number): number {
+  return Math.floor((ms - MARGIN.ms) / MARGIN.msPerSecond)
+}
+
+/** Option 121. It has the default route too, since a client that gets routes ignores option 3 (RFC 3442). */
+export function routeBytesOf(routes: DhcpScope['routes'], gateway: string | null): number[] {
+  const lacksDefault = routes.length > 0 && !routes.some(({ cidr }) => cidr.endsWith('/0'))
+  const all = lacksDefault && gateway ? [...routes, { cidr: '0.0.0.0/0', via: gateway }] : routes
+  return all.flatMap(({ cidr, via }) => {
+    const [address = '', length] = cidr.split('/')
+    const prefix = address.split('.', Math.ceil(Number(length) / 8))
+    return [length, ...prefix, ...via.split('.')].map(Number)
+  })
+}
+
 const shown = (read: (scope: DhcpScope) => unknown) => (json: string | undefined) =>
   json === undefined ? undefined : read(JSON.parse(json))
 

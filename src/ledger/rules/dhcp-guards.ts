@@ -5,7 +5,7 @@ import type { NetworkNode } from '../address-space/network-node.js'
 import { claimText } from '../changes/images.js'
 import { isoTime } from '../changes/iso-time.js'
 import { DHCP_HOLDER_PREFIX, IMPORTED_TAG, isDhcpLease, isInScope } from '../dhcp/leases.js'
-import { type DhcpScope, dhcpOf } from '../dhcp/scope.js'
+import { dhcpOf, leaseMsOf } from '../dhcp/scope.js'
 import type { Allocation, Network } from '../entities.js'
 import { holdersOf } from '../holders/entities.js'
 import type { Range } from '../ranges/entities.js'
@@ -13,11 +13,6 @@ import type { CommandContext } from './command-context.js'
 import { invalid, type Refused, refuse } from './decision.js'
 import { claimExpiryMs, correctedExpiryMs } from './expiry-shift.js'
 import { namedRange } from './range-places.js'
-
-/** 2 % and 10 s longer than the client is told, since the cluster's time may run 1 % fast. */
-export function leaseMsOf({ leaseSeconds }: DhcpScope): number {
-  return leaseSeconds * 1020 + 10_000
-}
 
 export function isServed({ space }: CommandContext, network: Network, address: bigint): boolean {
   return isInScope(network, address, id => space.ranges.get(id)?.range ?? null)

@@ -52,6 +52,23 @@ export const Zone = record({
 })
 export type Zone = RecordOf<typeof Zone>
 
+/** How long resolvers keep "no such name" and stale answers, in seconds. */
+export const BRIEF_TTL = 5
+
+export function serialOf({ changed }: Pick<Zone, 'changed'>): number {
+  return changed % 2 ** 32
+}
+
+/** The SOA's serial, refresh, retry, expire and minimum. */
+export function soaNumbersOf(zone: Zone): string {
+  return `${serialOf(zone)} 60 10 604800 ${BRIEF_TTL}`
+}
+
+/** A record's data with a final dot on its target, which would otherwise be read as relative to the zone. */
+export function withFinalDot(type: string, data: string): string {
+  return ['CNAME', 'MX', 'SRV'].includes(type) && !data.endsWith('.') ? `${data}.` : data
+}
+
 export const DnsRecord = record({
   id: count,
   zoneId: count,

@@ -1,6 +1,6 @@
 // Builds the steps that undo changes of DNS zones and records. History has the name of a TSIG key but never its secret, so
 // an undo that needs the secret is refused: going on without it would leave transfers unprotected.
-import type { Command, Image } from '../../ledger/index.js'
+import { type Command, type Image, withFinalDot } from '../../ledger/index.js'
 import type { View } from '../view.js'
 import { oldValues, sameNames } from './edits.js'
 import type { NetChange, UndoStep } from './steps.js'
@@ -56,8 +56,10 @@ export function undoRecord(change: NetChange, nameOf: NameOf): readonly UndoStep
   if (zone === undefined) return `the zone of ${image.name} has been deleted`
   if (before === null) return [{ command: { type: 'record.delete', zone, id }, frees: true }]
   const recordType = image.type as Command<'record.create'>['recordType']
-  // Without a final dot, a target of one label would be read as lying in the zone.
-  const needsDot = ['CNAME', 'MX', 'SRV'].includes(recordType) && !String(image.data).endsWith('.')
-  const terms = { name: `${image.name}.`, recordType, data: `${image.data}${needsDot ? '.' : ''}` }
+  const terms = {
+    name: `${image.name}.`,
+    recordType,
+    data: withFinalDot(recordType, String(image.data)),
+  }
   return [{ command: { type: 'record.create', zone, ...terms }, frees: false }]
 }

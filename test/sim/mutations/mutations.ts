@@ -341,8 +341,8 @@ export const mutations: readonly Mutation[] = [
     name: 'lease-without-a-margin',
     foundAt: 1,
     foundIn: 'dhcp',
-    module: 'src/ledger/rules/dhcp-guards',
-    edits: [{ find: 'leaseSeconds * 1020', replace: 'leaseSeconds * 1000 - 10000' }],
+    module: 'src/ledger/dhcp/scope',
+    edits: [{ find: 'leaseSeconds * MARGIN.msPerSecond', replace: 'leaseSeconds * 1000 - 10000' }],
   },
   {
     name: 'suspect-who-was-power-cut',

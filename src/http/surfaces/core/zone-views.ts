@@ -6,6 +6,7 @@ import {
   isReverseName,
   type DnsRecord as RecordRow,
   recordTypes,
+  serialOf,
   type Zone as ZoneRow,
 } from '../../../ledger/index.js'
 import { type PublishedName as PublishedRow, zoneNetworksSeenBy } from '../../../service/index.js'
@@ -98,7 +99,7 @@ const zoneFields: ViewFields<ShownZone, Call> = {
   contact: [Type.String(), ({ contact }) => contact],
   secondaries: [strings, ({ secondaries }) => secondaries.map(formatSecondary)],
   tsig_key: [stringOrNull, ({ tsigKey }) => tsigKey],
-  serial: [Type.Integer({ readOnly: true }), ({ changed }) => changed % 2 ** 32],
+  serial: [Type.Integer({ readOnly: true }), serialOf],
   record_count: [
     Type.Integer({ readOnly: true, description: 'Without the names of allocations.' }),
     ({ id }, call) => call.view.reads.names.recordCount(id),
