@@ -66,7 +66,7 @@ export function soaNumbersOf(zone: Zone): string {
 
 /** A record's data with a final dot on its target, which would otherwise be read as relative to the zone. */
 export function withFinalDot(type: string, data: string): string {
-  return ['CNAME', 'MX', 'SRV'].includes(type) && !data.endsWith('.') ? `${data}.` : data
+  return ['CNAME', 'MX', 'SRV', 'PTR'].includes(type) && !data.endsWith('.') ? `${data}.` : data
 }
 
 export const DnsRecord = record({
