@@ -1,6 +1,6 @@
-// Reads the history table. `changes.line` is a serialized change; reads.ts documents the methods.
+// Reads the history. reads.ts documents the methods.
 import { ChangeScope } from './change-scope.js'
-import type { Database, Statement } from './open.js'
+import type { Database } from './open.js'
 import type { ChangePosition, ChangeRow } from './reads.js'
 import {
   changeNumberOf,
@@ -8,47 +8,27 @@ import {
   parseChangeLine,
   revisionOf,
 } from './tables/change-encoding.js'
-import type { ChangeRaw } from './tables/change-rows.js'
+import { ChangeLines, type ChangeRaw } from './tables/change-lines.js'
 import type { State } from './tables/state-row.js'
 
 export class HistoryReads {
   readonly scope: ChangeScope
   readonly #state: State
-  readonly #changesAfter: Statement<[number, number], ChangeRaw>
-  readonly #changesBefore: Statement<[number, number], ChangeRaw>
-  readonly #firstOfRevision: Statement<[number, number], string>
-  readonly #oldestPosition: Statement<[], number>
-  readonly #oldestChangeLine: Statement<[], string>
+  readonly #lines: ChangeLines
 
   constructor(db: Database, state: State) {
     this.scope = new ChangeScope(db)
     this.#state = state
-    this.#changesAfter = db.prepare(
-      'SELECT * FROM changes WHERE position > ? ORDER BY position LIMIT ?',
-    )
-    this.#changesBefore = db.prepare(
-      'SELECT * FROM changes WHERE position < ? ORDER BY position DESC LIMIT ?',
-    )
-    this.#firstOfRevision = db
-      .prepare<[number, number], string>(
-        'SELECT line FROM changes WHERE position BETWEEN ? AND ? ORDER BY position LIMIT 1',
-      )
-      .pluck() as Statement<[number, number], string>
-    this.#oldestPosition = db
-      .prepare<[], number>('SELECT position FROM changes ORDER BY position LIMIT 1')
-      .pluck() as Statement<[], number>
-    this.#oldestChangeLine = db
-      .prepare<[], string>('SELECT line FROM changes ORDER BY position LIMIT 1')
-      .pluck() as Statement<[], string>
+    this.#lines = new ChangeLines(db)
   }
 
   changesAfter(position: ChangePosition, limit: number): readonly ChangeRow[] {
-    return this.#changesAfter.all(packChangePosition(position), limit).map(changeRowOf)
+    return this.#lines.after(packChangePosition(position), limit).map(changeRowOf)
   }
 
   changesBefore(position: ChangePosition | null, limit: number): readonly ChangeRow[] {
     const before = position === null ? Number.MAX_SAFE_INTEGER : packChangePosition(position)
-    return this.#changesBefore.all(before, limit).map(changeRowOf)
+    return this.#lines.before(before, limit).map(changeRowOf)
   }
 
   revisionTimeMs(revision: number): number | null {
@@ -56,12 +36,12 @@ export class HistoryReads {
       packChangePosition({ revision, n: 0 }),
       packChangePosition({ revision, n: Infinity }),
     ]
-    const line = this.#firstOfRevision.get(from, to)
+    const line = this.#lines.between(from, to, 1)[0]?.line
     return line === undefined ? null : parseChangeLine(line).timeMs
   }
 
   oldestChangeMs(): number | null {
-    const line = this.#oldestChangeLine.get()
+    const line = this.#lines.after(-1, 1)[0]?.line
     return line === undefined ? null : parseChangeLine(line).timeMs
   }
 
@@ -70,7 +50,7 @@ export class HistoryReads {
     // The anchor is the last pruned change; 0 if nothing was pruned.
     const { anchorPosition } = this.#state
     if (anchorPosition === 0) return 0
-    const oldest = this.#oldestPosition.get()
+    const oldest = this.#lines.after(-1, 1)[0]?.position
     const isComplete = oldest !== undefined && changeNumberOf(oldest) === 0
     return isComplete ? revisionOf(oldest) : revisionOf(anchorPosition) + 1
   }

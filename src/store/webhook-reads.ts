@@ -11,7 +11,7 @@ import type { ChangePosition, ChangeRow, OffsetPage, PageRequest, PageWithTotal 
 import { type PreparedSelect, RecordReader } from './records/record-table.js'
 import { linkTables, storedTables } from './records/stored-tables.js'
 import { packChangePosition, parseChangeLine } from './tables/change-encoding.js'
-import type { ChangeRaw } from './tables/change-rows.js'
+import { ChangeLines } from './tables/change-lines.js'
 import type { ActiveWebhook, WebhookReads } from './webhook-view.js'
 
 export class SqliteWebhookReads implements WebhookReads {
@@ -27,7 +27,7 @@ export class SqliteWebhookReads implements WebhookReads {
   readonly #attemptsAfter: PreparedSelect<[number, number, number, number], DeliveryAttempt>
   /** Counts the webhook's delivery attempts since that time. */
   readonly attemptCountSince: (webhookId: number, sinceMs: number) => number
-  readonly #change: Statement<[number], ChangeRaw>
+  readonly #lines: ChangeLines
 
   /** @param identities returns the current view on each call */
   constructor(db: Database, identities: () => IdentityView) {
@@ -54,7 +54,7 @@ export class SqliteWebhookReads implements WebhookReads {
       `${whereWebhook} AND (attempted_ms, id) < (?, ?) ORDER BY attempted_ms DESC, id DESC LIMIT ?`,
     )
     this.attemptCountSince = attempts.prepareCount(`${whereWebhook} AND attempted_ms >= ?`)
-    this.#change = db.prepare('SELECT * FROM changes WHERE position = ?')
+    this.#lines = new ChangeLines(db)
   }
 
   webhook(id: number): Webhook | null {
@@ -100,7 +100,7 @@ export class SqliteWebhookReads implements WebhookReads {
   }
 
   changeAt(position: ChangePosition): ChangeRow | null {
-    const raw = this.#change.get(packChangePosition(position))
-    return raw === undefined ? null : { ...parseChangeLine(raw.line), hash: raw.hash }
+    const raw = this.#lines.at(packChangePosition(position))
+    return raw === null ? null : { ...parseChangeLine(raw.line), hash: raw.hash }
   }
 }

@@ -4,7 +4,7 @@ import { migrate } from '../../src/store/migrations/index.js'
 import { openDatabase } from '../../src/store/open.js'
 import { SqliteRows } from '../../src/store/rows.js'
 import { parseChangeLine } from '../../src/store/tables/change-encoding.js'
-import type { ChangeRaw } from '../../src/store/tables/change-rows.js'
+import { ChangeLines } from '../../src/store/tables/change-lines.js'
 
 const CACHE_BYTES = 1 << 20
 
@@ -15,8 +15,7 @@ export function openSqliteRows() {
   db.exec('BEGIN')
   const rows = new SqliteRows(db)
   const changes = () => {
-    const select = db.prepare<[], ChangeRaw>('SELECT * FROM changes ORDER BY position')
-    return select.all().map(row => parseChangeLine(row.line))
+    return [...new ChangeLines(db).allAfter(-1)].map(row => parseChangeLine(row.line))
   }
   const image = () => {
     rows.state.appliedIndex += 1

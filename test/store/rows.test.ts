@@ -5,7 +5,7 @@ import { migrate } from '../../src/store/migrations/index.js'
 import { openDatabase } from '../../src/store/open.js'
 import { SqliteRows } from '../../src/store/rows.js'
 import { parseChangeLine } from '../../src/store/tables/change-encoding.js'
-import type { ChangeRaw } from '../../src/store/tables/change-rows.js'
+import { ChangeLines } from '../../src/store/tables/change-lines.js'
 import { testLedgerRows } from '../support/ledger-rows-suite.js'
 
 testLedgerRows(t, () => {
@@ -22,8 +22,7 @@ testLedgerRows(t, () => {
       return readLedgerImage(db)
     },
     changes: () => {
-      const select = db.prepare<[], ChangeRaw>('SELECT * FROM changes ORDER BY position')
-      return select.all().map(row => parseChangeLine(row.line))
+      return [...new ChangeLines(db).allAfter(-1)].map(row => parseChangeLine(row.line))
     },
     close: () => {
       db.close()

@@ -8,7 +8,7 @@ import {
   parseChangeLine,
   revisionOf,
 } from '../tables/change-encoding.js'
-import type { ChangeRaw } from '../tables/change-rows.js'
+import { ChangeLines, type ChangeRaw } from '../tables/change-lines.js'
 import type { State } from '../tables/state-row.js'
 import type { Findings } from './findings.js'
 
@@ -17,8 +17,7 @@ export function checkChain(db: Database, state: State, findings: Findings): numb
   let hash = state.anchorHash
   let position = state.anchorPosition
   let count = 0
-  const select = db.prepare<[], ChangeRaw>('SELECT * FROM changes ORDER BY position')
-  for (const row of select.iterate()) {
+  for (const row of new ChangeLines(db).allAfter(-1)) {
     if (row.position <= state.anchorPosition) {
       findings.add('chain', `Change ${formatPosition(row.position)} is older than the anchor.`)
     }

@@ -2,7 +2,7 @@
 import type { Database, Statement } from '../open.js'
 import type { ChangeRow } from '../reads.js'
 import { parseChangeLine } from '../tables/change-encoding.js'
-import type { ChangeRaw } from '../tables/change-rows.js'
+import { ChangeLines, type ChangeRaw } from '../tables/change-lines.js'
 
 /** Where the stored history begins (the anchor) and ends (the head). */
 export type HistoryBounds = {
@@ -22,8 +22,7 @@ type EndsRaw = Omit<HistoryBounds, 'cluster'> & { readonly cluster: string | nul
 
 export class HistoryReader {
   readonly #ends: Statement<[], EndsRaw>
-  readonly #after: Statement<[number], ChangeRaw>
-  readonly #at: Statement<[number], ChangeRaw>
+  readonly #lines: ChangeLines
 
   constructor(db: Database) {
     this.#ends = db.prepare(
@@ -31,8 +30,7 @@ export class HistoryReader {
          head_position AS headPosition, change_count AS changeCount,
          last_allocation_id AS lastAllocationId FROM state`,
     )
-    this.#after = db.prepare('SELECT * FROM changes WHERE position > ? ORDER BY position')
-    this.#at = db.prepare('SELECT * FROM changes WHERE position = ?')
+    this.#lines = new ChangeLines(db)
   }
 
   ends(): HistoryBounds {
@@ -43,18 +41,18 @@ export class HistoryReader {
   }
 
   after(position: number): IterableIterator<ChangeRaw> {
-    return this.#after.iterate(position)
+    return this.#lines.allAfter(position)
   }
 
   at(position: number): ChangeRow | null {
-    const raw = this.#at.get(position)
-    return raw === undefined ? null : { ...parseChangeLine(raw.line), hash: raw.hash }
+    const raw = this.#lines.at(position)
+    return raw === null ? null : { ...parseChangeLine(raw.line), hash: raw.hash }
   }
 
   /** Whether the change at `position` has this hash. Also works for the last pruned change. */
   has(position: number, hash: Uint8Array, ends: HistoryBounds): boolean {
     const storedHash =
-      position === ends.anchorPosition ? ends.anchorHash : this.#at.get(position)?.hash
+      position === ends.anchorPosition ? ends.anchorHash : this.#lines.at(position)?.hash
     return storedHash !== undefined && Buffer.compare(storedHash, hash) === 0
   }
 }

@@ -1,7 +1,7 @@
 // The history table: changes are appended to the hash chain, read by position and pruned oldest first. The head is the
 // newest change, and the anchor the last pruned one. A position packs a revision and `n`, the change's number within
 // that log entry, into one sortable number. A line is the change as stored text.
-import type { Change, PruneBatch } from '../../ledger/index.js'
+import { CHANGES_PER_REVISION, type Change, type PruneBatch } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import {
   nextHash,
@@ -9,33 +9,20 @@ import {
   parseChangeLine,
   serializeChange,
 } from './change-encoding.js'
+import { ChangeLines } from './change-lines.js'
 import type { State } from './state-row.js'
-
-export type ChangeRaw = {
-  readonly position: number
-  readonly line: string
-  readonly hash: Uint8Array
-}
 
 export class ChangeRows {
   readonly #state: State
   readonly #insert: Statement<[number, string, Uint8Array]>
-  readonly #oldest: Statement<[number], ChangeRaw>
-  readonly #between: Statement<[number, number], Pick<ChangeRaw, 'line'>>
   readonly #deleteUpTo: Statement<[number]>
-  readonly #lastHash: Statement<[number], Pick<ChangeRaw, 'hash'>>
+  readonly #lines: ChangeLines
 
   constructor(db: Database, state: State) {
     this.#state = state
     this.#insert = db.prepare('INSERT INTO changes VALUES (?, ?, ?)')
-    this.#oldest = db.prepare('SELECT * FROM changes ORDER BY position LIMIT ?')
-    this.#between = db.prepare(
-      'SELECT line FROM changes WHERE position BETWEEN ? AND ? ORDER BY position',
-    )
     this.#deleteUpTo = db.prepare('DELETE FROM changes WHERE position <= ?')
-    this.#lastHash = db.prepare(
-      'SELECT hash FROM changes WHERE position <= ? ORDER BY position DESC LIMIT 1',
-    )
+    this.#lines = new ChangeLines(db)
   }
 
   add(change: Change): void {
@@ -52,8 +39,8 @@ export class ChangeRows {
   /** All changes made by one log entry. */
   ofRevision(revision: number): Change[] {
     const [first, last] = [0, Number.MAX_SAFE_INTEGER].map(n => packChangePosition({ revision, n }))
-    return this.#between
-      .all(first as number, last as number)
+    return this.#lines
+      .between(first as number, last as number, CHANGES_PER_REVISION)
       .map(({ line }) => parseChangeLine(line))
   }
 
@@ -64,12 +51,12 @@ export class ChangeRows {
     const end = packChangePosition({ revision: revision + 1, n: -1 })
     if (headPosition <= end) return headHash
     if (anchorPosition > end) return null
-    return this.#lastHash.get(end)?.hash ?? anchorHash
+    return this.#lines.before(end + 1, 1)[0]?.hash ?? anchorHash
   }
 
   /** The last deleted change becomes the anchor for verifying the rest of the chain. @returns the number deleted */
   prune({ beforeMs, excess, limit }: PruneBatch): number {
-    const oldest = this.#oldest.all(limit)
+    const oldest = this.#lines.after(-1, limit)
     // The first `excess` rows are over the row limit, and are deleted whatever their age.
     const end = oldest.findIndex(
       (row, index) => index >= excess && parseChangeLine(row.line).timeMs >= beforeMs,
