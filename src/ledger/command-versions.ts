@@ -19,7 +19,7 @@ import { hasSealedSecret } from './sealed.js'
 import { stepVersions } from './transaction-steps.js'
 
 /** Incremented whenever an older release would not apply some command the same way as this one. */
-export const COMMAND_VERSION = 11
+export const COMMAND_VERSION = 12
 
 /** The version that introduced each command. Those in `describedCommands` state their own, as `since`. */
 const introducedIn: {
@@ -67,6 +67,9 @@ export const DHCP_VERSION = 11
 
 /** The version that introduced sightings and discovered reservations. */
 export const SIGHTING_VERSION = 11
+
+/** The version that introduced the short forms of an import's steps, undo records and shown rows. */
+export const SHORT_IMPORT_VERSION = 12
 
 /** The lowest version that can apply this command. */
 export function commandVersionOf(command: Command, principal: Principal | null = null): number {

@@ -59,9 +59,9 @@ export const ImportPart = record({
   id: text,
   /** Packed rows for display; opaque to the ledger. */
   rows: text,
-  /** JSON array of `ImportStep`; `[]` once all have run. */
+  /** The steps, as `parseSteps` reads them; `[]` once all have run. */
   steps: text,
-  /** JSON array of `RowUndoRecord`, in execution order. */
+  /** The undo records in execution order, as `parseUndoRecords` reads them. */
   done: text,
   /** The rows that did not go as planned: `ImportExceptions` as JSON. */
   news: text,

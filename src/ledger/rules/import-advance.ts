@@ -6,6 +6,7 @@ import type { Rights } from '../access/rights.js'
 import type { Command } from '../commands.js'
 import { PART_STEPS_MAX } from '../imports/commands.js'
 import { type Import, type ImportPart, partId } from '../imports/entities.js'
+import { parseSteps, parseUndoRecords, undoRecordsText } from '../imports/part-text.js'
 import type { ImportExceptions, ImportStep, RowUndoRecord } from '../imports/steps.js'
 import type { Refusal } from '../outcomes.js'
 import type { CommandContext } from './command-context.js'
@@ -73,8 +74,8 @@ function mayImport({ identities }: CommandContext, { userId, levelMax }: Rights)
 }
 
 function apply(context: CommandContext, current: Import, part: ImportPart): Import {
-  const steps = JSON.parse(part.steps) as readonly ImportStep[]
-  const undoRecords = JSON.parse(part.done) as RowUndoRecord[]
+  const steps = parseSteps(part.steps, context.version)
+  const undoRecords = parseUndoRecords(part.done)
   const exceptions = JSON.parse(part.news) as ImportExceptions
   const [refused, same] = [[...exceptions.refused], [...exceptions.same]]
   const recordCountBefore = undoRecords.length
@@ -92,7 +93,7 @@ function apply(context: CommandContext, current: Import, part: ImportPart): Impo
   context.rows.imports.parts.save({
     ...part,
     steps: isFinished ? '[]' : part.steps,
-    done: JSON.stringify(undoRecords),
+    done: undoRecordsText(undoRecords, context.version),
     news: JSON.stringify({ ...exceptions, refused, same }),
   })
   return {
@@ -106,7 +107,7 @@ function apply(context: CommandContext, current: Import, part: ImportPart): Impo
 }
 
 function undo(context: CommandContext, current: Import, part: ImportPart): Import {
-  const undoRecords = JSON.parse(part.done) as RowUndoRecord[]
+  const undoRecords = parseUndoRecords(part.done)
   const exceptions = JSON.parse(part.news) as ImportExceptions
   const kept = [...exceptions.kept]
   const recordCountBefore = undoRecords.length
@@ -117,7 +118,7 @@ function undo(context: CommandContext, current: Import, part: ImportPart): Impor
   }
   context.rows.imports.parts.save({
     ...part,
-    done: JSON.stringify(undoRecords),
+    done: undoRecordsText(undoRecords, context.version),
     news: JSON.stringify({ ...exceptions, kept }),
   })
   return {
