@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { makeCluster } from '../support/processes.js'
 import { call, createNetwork } from '../system/http.js'
+import { addressOf, dotted } from './bulk-rows.js'
 import { formatPeakMemory } from './memory.js'
 import { print } from './statistics.js'
 import { formatStatistics, reportFailures, SteadyLoad } from './steady-load.js'
@@ -14,7 +15,6 @@ const ROWS = Number(process.env.IMPORT_ROWS ?? 100_000)
 const CLIENTS = Number(process.env.IMPORT_CLIENTS ?? 8)
 /** How long the clients run before the import starts, as a baseline. */
 const QUIET_MS = Number(process.env.IMPORT_QUIET_SECONDS ?? 10) * 1000
-const HOSTS_PER_NETWORK = 250
 const POLL_MS = 50
 
 const directory = mkdtempSync(join(tmpdir(), 'ipam-import-'))
@@ -49,7 +49,7 @@ async function importUnderLoad(load: SteadyLoad, url: string): Promise<void> {
   await sleep(QUIET_MS)
   const sentMs = performance.now()
   print(`before        ${formatStatistics(load.figures(begunMs, sentMs))}`)
-  const lines = Array.from({ length: ROWS }, (_, n) => `${ipOf(n)},host-${n}`)
+  const lines = Array.from({ length: ROWS }, (_, n) => `${dotted(addressOf(n))},host-${n}`)
   const file = ['IP,Hostname', ...lines].join('\n')
   const answer = await fetch(`${url}/api/v1/imports`, { method: 'POST', body: file })
   const { id, summary } = (await answer.json()) as { id: string; summary: object }
@@ -69,11 +69,6 @@ async function waitForImport(url: string, id: string): Promise<string> {
     if (state !== 'applying') return state
     await sleep(POLL_MS)
   }
-}
-
-function ipOf(n: number): string {
-  const network = Math.floor(n / HOSTS_PER_NETWORK)
-  return `10.${Math.floor(network / 256)}.${network % 256}.${(n % HOSTS_PER_NETWORK) + 1}`
 }
 
 function seconds(ms: number): string {

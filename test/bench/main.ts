@@ -3,6 +3,7 @@
 /** Each is a script that measures as it is loaded. */
 const benchmarks = new Map<string, () => Promise<unknown>>([
   ['apply', () => import('./apply.js')],
+  ['bulk', () => import('./bulk.js')],
   ['cli', () => import('./command-line.js')],
   ['dhcp', () => import('./dhcp.js')],
   ['dns', () => import('./dns.js')],

@@ -17,11 +17,38 @@ export const formatPeakMemory = (processes: readonly Process[]): string =>
 export const formatCurrentMemory = (processes: readonly Process[]): string =>
   megabytes(processes, 'VmRSS')
 
+/**
+ * Watches a process together with its children, such as the one that reads an import's file.
+ * @returns a function that stops watching, and gives the peak in MB
+ */
+export function watchPeakMemory(pid: number): () => number {
+  resetPeakMemory([{ pid }])
+  let peak = 0
+  const timer = setInterval(() => {
+    const children = readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').match(/\d+/g) ?? []
+    const sizes = [pid, ...children.map(Number)].map(each => megabytesOf(each, 'VmRSS'))
+    peak = Math.max(
+      peak,
+      sizes.reduce((sum, size) => sum + size),
+    )
+  }, 50)
+  return () => {
+    clearInterval(timer)
+    return Math.max(peak, megabytesOf(pid, 'VmHWM'))
+  }
+}
+
 function megabytes(processes: readonly Process[], field: string): string {
-  const sizes = processes.map(({ pid }) => {
+  return processes.map(({ pid }) => `${megabytesOf(pid, field)} MB`).join(', ')
+}
+
+/** 0 if the process has ended. */
+export function megabytesOf(pid: number, field: string): number {
+  try {
     const status = readFileSync(`/proc/${pid}/status`, 'utf8')
-    const [, kilobytes] = new RegExp(`${field}:\\s+(\\d+)`).exec(status) ?? []
-    return `${Math.round(Number(kilobytes) / 1024)} MB`
-  })
-  return sizes.join(', ')
+    const [, kilobytes = 0] = new RegExp(`${field}:\\s+(\\d+)`).exec(status) ?? []
+    return Math.round(Number(kilobytes) / 1024)
+  } catch {
+    return 0
+  }
 }

@@ -1,18 +1,9 @@
-// Tells how much processor time a process took, and from its profile where that went.
-import { readFileSync } from 'node:fs'
+// Tells from a process's profile where its time went.
 import type { CpuProfile } from './profiler.js'
 import { type Frame, sourceLocation } from './source-location.js'
 import { print } from './statistics.js'
 
 const FUNCTIONS_SHOWN = Number(process.env.PROFILE_FUNCTIONS ?? 40)
-/** Linux counts processor time in hundredths of a second. */
-const TICKS_PER_SECOND = 100
-
-/** utime + stime from /proc. */
-export function processorSecondsOf(pid: number): number {
-  const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1]?.split(' ') ?? []
-  return (Number(fields[11]) + Number(fields[12])) / TICKS_PER_SECOND
-}
 
 export function report(profiles: readonly CpuProfile[], requests: number): void {
   const byModule = new Map<string, number>()
