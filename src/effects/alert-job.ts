@@ -6,17 +6,19 @@ import { type Command, EXPIRY_WARNING_MS, REVIEW_SUBJECTS_MAX } from '../ledger/
 import { type AlertReads, type AlertSubject, subjectsToReview } from './alert-subjects.js'
 import { submitJobCommand } from './job-commands.js'
 import { LeaderWork, type LeaderWorkDependencies } from './leader-work.js'
+import type { Sleep } from './repeating-task.js'
 
 export type AlertJobOptions = {
   /** From the start of one review to the start of the next, ms. */
   readonly everyMs: number
-  /** How often to check whether this node leads, ms. */
+  /** The least time between two checks of whether a review is due, ms. */
   readonly pollMs: number
 }
 
 export const alertJobDefaults = { pollMs: 1_000 } as const
 
-export type AlertJobDependencies = Required<LeaderWorkDependencies> & {
+export type AlertJobDependencies = LeaderWorkDependencies & {
+  readonly effectsOff: () => boolean
   readonly gateway: Pick<GatewayView, 'submit'>
   /** Queries on the state. Do not cache: installing a snapshot may replace this object. */
   readonly reads: AlertReads & {
@@ -25,7 +27,6 @@ export type AlertJobDependencies = Required<LeaderWorkDependencies> & {
   }
   /** The cluster's current time, ms since 1970. */
   readonly entryTimeMs: () => number
-  readonly clock: { monotonicMs(): number }
 }
 
 const HOUR_MS = 3_600_000
@@ -66,20 +67,23 @@ export class AlertJob {
     this.#options = options
     this.#dependencies = dependencies
     const { pollMs: everyMs } = options
-    this.#leaderWork = new LeaderWork({ everyMs, warning }, dependencies, () => this.#poll())
+    this.#leaderWork = new LeaderWork({ everyMs, warning }, dependencies, () => this.#reviewIfDue())
   }
 
   close(): void {
     this.#leaderWork.close()
   }
 
-  async #poll(): Promise<void> {
+  async #reviewIfDue(): Promise<Sleep> {
     const { isLeader, clock } = this.#dependencies
     if (!isLeader()) this.#schedule = newSchedule()
-    if (!this.#leaderWork.isActive || clock.monotonicMs() < this.#schedule.reviewAtMs) return
-    this.#schedule.reviewAtMs = clock.monotonicMs() + this.#options.everyMs
-    await this.#review()
-    await this.#deleteOldAlerts()
+    if (!this.#leaderWork.isActive) return
+    if (clock.monotonicMs() >= this.#schedule.reviewAtMs) {
+      this.#schedule.reviewAtMs = clock.monotonicMs() + this.#options.everyMs
+      await this.#review()
+      await this.#deleteOldAlerts()
+    }
+    return this.#schedule.reviewAtMs - clock.monotonicMs()
   }
 
   async #review(): Promise<void> {

@@ -46,6 +46,12 @@ export class LeaderGracePeriod {
     return true
   }
 
+  /** After `hasElapsed` returned false: how long it will go on doing so, ms. Infinity if this node does not lead. */
+  get remainingMs(): number {
+    const sinceMs = this.#leadership?.sinceMs ?? Number.POSITIVE_INFINITY
+    return sinceMs + this.#settleMs - this.#dependencies.clock.monotonicMs()
+  }
+
   /** The term in which `hasElapsed` returned true, as long as this node still leads in that term; otherwise null. */
   get term(): number | null {
     const leadership = this.#leadership

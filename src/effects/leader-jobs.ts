@@ -11,11 +11,12 @@ import {
   TAGGED_AT_ONCE_MAX,
   type TagJob,
 } from '../ledger/index.js'
-import type { Log } from '../lib/index.js'
 import { jobSubmitContext, submitJobCommand } from './job-commands.js'
-import { exceedsRetention, pruneTarget, type Retention, type StoredRows } from './retention.js'
+import { RepeatingTask, type RepeatingTaskDependencies, type Sleep } from './repeating-task.js'
+import { pruneAfterMs, pruneTarget, type Retention, type StoredRows } from './retention.js'
 import { type RowJobDependencies, runRowJob } from './row-job.js'
 
+/** A job that has nothing to do sleeps, so these are the shortest intervals. */
 export type LeaderJobsOptions = {
   /** How often leases are checked, ms. */
   readonly expiryEveryMs: number
@@ -39,6 +40,7 @@ export const leaderJobsDefaults = {
   tidyEveryMs: 3_600_000,
 } as const
 
+const warning = 'a background job on the leader failed; will retry later'
 const DAY_MS = 86_400_000
 /** Retention periods of per-user data. For share links and tag jobs they start on expiry or completion. */
 const RETENTION_MS = {
@@ -52,38 +54,39 @@ const TAG_JOBS_MAX = 20
 /** Rows per command, to keep each apply short. */
 const BATCH_ROWS_MAX = 250
 
-export type LeaderJobsDependencies = Pick<RowJobDependencies, 'firstRow'> & {
-  readonly gateway: GatewayView
-  readonly isLeader: () => boolean
-  /** True after a restore, until `ipam effects on`. Time-driven work is suspended meanwhile. */
-  readonly effectsOff: () => boolean
-  /** When the next lease or hold ends, ms since 1970; null when none will. */
-  readonly nextDueMs: () => number | null
-  /** Whether a deleted pool still has allocations to release. */
-  readonly hasPendingDeletions: () => boolean
-  /** Tag jobs that are not completed, in id order. */
-  readonly openJobs: (limit: number) => readonly TagJob[]
-  /** Whether the `personal.tidy` command would delete anything. */
-  readonly hasDataToTidy: (cutoffs: TidyCutoffs) => boolean
-  /** Finds released or expired allocations whose history has been pruned, so that they can be deleted too. */
-  readonly pastAllocations: {
-    /** Whether every member runs a version that can delete them. */
-    readonly canDelete: () => boolean
-    /** The oldest revision that history still contains. */
-    readonly oldestRevision: () => number
-    readonly search: (range: PruneScanRange, limit: number) => PrunableClaimSearch
-    /** Lets other work run. */
-    readonly pause: () => Promise<void>
+export type LeaderJobsDependencies = RepeatingTaskDependencies &
+  Pick<RowJobDependencies, 'firstRow'> & {
+    readonly gateway: GatewayView
+    readonly isLeader: () => boolean
+    /** True after a restore, until `ipam effects on`. Time-driven work is suspended meanwhile. */
+    readonly effectsOff: () => boolean
+    /** When the next lease or hold ends, ms since 1970; null when none will. */
+    readonly nextDueMs: () => number | null
+    /** Defaults to false. True while the cluster's time is in question. */
+    readonly isExpirySuspended?: () => boolean
+    /** Whether a deleted pool still has allocations to release. */
+    readonly hasPendingDeletions: () => boolean
+    /** Tag jobs that are not completed, in id order. */
+    readonly openJobs: (limit: number) => readonly TagJob[]
+    /** Whether the `personal.tidy` command would delete anything. */
+    readonly hasDataToTidy: (cutoffs: TidyCutoffs) => boolean
+    /** Finds released or expired allocations whose history has been pruned, so that they can be deleted too. */
+    readonly pastAllocations: {
+      /** Whether every member runs a version that can delete them. */
+      readonly canDelete: () => boolean
+      /** The oldest revision that history still contains. */
+      readonly oldestRevision: () => number
+      readonly search: (range: PruneScanRange, limit: number) => PrunableClaimSearch
+      /** Lets other work run. */
+      readonly pause: () => Promise<void>
+    }
+    /** How much history and how many idempotency keys this node currently stores. */
+    readonly storedRows: () => { readonly changes: StoredRows; readonly idempotency: StoredRows }
+    /** Defaults to true. False for a while after cluster time jumped, so that history is not pruned by age. */
+    readonly mayForgetByAge?: () => boolean
+    /** The time used for expiry: cluster time, minus any downtime for which leases still get a grace period. */
+    readonly entryTimeMs: () => number
   }
-  /** How much history and how many idempotency keys this node currently stores. */
-  readonly storedRows: () => { readonly changes: StoredRows; readonly idempotency: StoredRows }
-  /** Defaults to true. False for a while after cluster time jumped, so that history is not pruned by age. */
-  readonly mayForgetByAge?: () => boolean
-  /** The time used for expiry: cluster time, minus any downtime for which leases still get a grace period. */
-  readonly entryTimeMs: () => number
-  readonly clock: { after(delayMs: number, callback: () => void): () => void }
-  readonly log: Pick<Log, 'warn'>
-}
 
 /** How often all ended allocations are checked, instead of the new ones only. */
 const FULL_SCAN_EVERY_MS = 3_600_000
@@ -104,7 +107,7 @@ const PRUNE_NOTHING = {
 
 export class LeaderJobs {
   readonly #dependencies: LeaderJobsDependencies
-  readonly #cancel = new Map<string, () => void>()
+  readonly #tasks: RepeatingTask[] = []
   #closed = false
   /** Nothing is left to delete below `revision`. `fullScanMs` is the time of the last full scan. */
   #endedAllocationScan = { revision: 0, fullScanMs: 0 }
@@ -125,43 +128,39 @@ export class LeaderJobs {
 
   close(): void {
     this.#closed = true
-    for (const cancel of this.#cancel.values()) cancel()
+    for (const task of this.#tasks) void task.close()
   }
 
-  /** Runs `job` every `everyMs`, one at a time, only while leading. */
-  #repeat(name: string, everyMs: number, job: () => Promise<void>): void {
-    const { clock, isLeader, log } = this.#dependencies
-    const run = async (): Promise<void> => {
+  /** Runs `job` only while leading. */
+  #repeat(name: string, pauseMs: number, job: () => Promise<Sleep>): void {
+    const { isLeader, log } = this.#dependencies
+    const work = async (): Promise<Sleep> => {
       try {
-        if (isLeader()) await job()
+        if (isLeader()) return await job()
       } catch (error) {
         // The pause after a bug in a rule is no news: the bug was logged.
         const isPaused = error instanceof GatewayError && error.code === 'recently-failed'
-        if (!isPaused)
-          log.warn(
-            { job: name, error: String(error) },
-            'a background job on the leader failed; will retry later',
-          )
+        if (!isPaused) log.warn({ job: name, error: String(error) }, warning)
+        return 0
       }
-      if (!this.#closed) this.#repeat(name, everyMs, job)
     }
-    this.#cancel.set(
-      name,
-      clock.after(everyMs, () => void run()),
-    )
+    this.#tasks.push(new RepeatingTask(this.#dependencies, { pauseMs, work, warning }))
   }
 
-  async #expire(): Promise<void> {
-    const { effectsOff, nextDueMs, entryTimeMs } = this.#dependencies
+  async #expire(): Promise<Sleep> {
+    const { effectsOff, isExpirySuspended, nextDueMs, entryTimeMs } = this.#dependencies
     if (effectsOff()) return
-    const dueMs = nextDueMs()
-    if (dueMs !== null && dueMs <= entryTimeMs()) await this.#runRowJob('expire')
+    if (isExpirySuspended?.() === true) return 0
+    const dueInMs = (nextDueMs() ?? Number.POSITIVE_INFINITY) - entryTimeMs()
+    if (dueInMs <= 0) await this.#runRowJob('expire')
+    return dueInMs
   }
 
   /** Ignores `effectsOff`: a user deleted the pool, and its numbers would otherwise stay allocated. */
-  async #sweepDeletedPools(): Promise<void> {
+  async #sweepDeletedPools(): Promise<Sleep> {
     if (!this.#dependencies.hasPendingDeletions()) return
     await this.#runRowJob('sweep')
+    return 0
   }
 
   #runRowJob(job: RowJob): Promise<void> {
@@ -170,19 +169,21 @@ export class LeaderJobs {
     return runRowJob(job, BATCH_ROWS_MAX, { gateway, firstRow, log, isActive })
   }
 
-  async #prune(table: 'changes' | 'idempotency', retention: Retention): Promise<void> {
+  async #prune(table: 'changes' | 'idempotency', retention: Retention): Promise<Sleep> {
     const { effectsOff, storedRows, entryTimeMs } = this.#dependencies
     // Idempotency keys are only for recent retries, so they are pruned even with `effectsOff`.
     if (table === 'changes' && effectsOff()) return
     const byAge = table === 'idempotency' || (this.#dependencies.mayForgetByAge?.() ?? true)
     const nowMs = byAge ? entryTimeMs() : 0
-    if (!exceedsRetention(storedRows()[table], retention, nowMs)) return
+    const dueInMs = pruneAfterMs(storedRows()[table], retention) - nowMs
+    if (dueInMs >= 0) return byAge ? dueInMs : 0
     const { beforeMs, rowsMax } = pruneTarget(retention, nowMs)
     const limits =
       table === 'changes'
         ? { changesBeforeMs: beforeMs, changesMax: rowsMax }
         : { idempotencyBeforeMs: beforeMs, idempotencyMax: rowsMax }
     await this.#submitUntilDone({ ...PRUNE_NOTHING, ...limits })
+    return 0
   }
 
   /** Deletes released or expired allocations once their history has been pruned. */
@@ -232,7 +233,7 @@ export class LeaderJobs {
     }
   }
 
-  async #tidyPersonalData(): Promise<void> {
+  async #tidyPersonalData(): Promise<Sleep> {
     const { effectsOff, hasDataToTidy, entryTimeMs } = this.#dependencies
     if (effectsOff()) return
     const nowMs = entryTimeMs()
@@ -243,8 +244,10 @@ export class LeaderJobs {
       deliveriesBeforeMs: beforeMs(RETENTION_MS.deliveries),
       jobsBeforeMs: beforeMs(RETENTION_MS.jobs),
     }
-    if (!hasDataToTidy(cutoffs)) return
-    await this.#submitUntilDone({ type: 'personal.tidy', ...cutoffs, rowsMax: BATCH_ROWS_MAX })
+    if (hasDataToTidy(cutoffs))
+      await this.#submitUntilDone({ type: 'personal.tidy', ...cutoffs, rowsMax: BATCH_ROWS_MAX })
+    // Rows grow old without any entry.
+    return 0
   }
 
   #isActive(): boolean {

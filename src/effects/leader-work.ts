@@ -1,19 +1,16 @@
-// Shared polling loop for leader jobs. It scans in batches and yields to the event loop between them.
-import type { Log } from '../lib/index.js'
-import { RepeatingTask } from './repeating-task.js'
+// Shared loop for leader jobs. It scans in batches and yields to the event loop between them.
+import { RepeatingTask, type RepeatingTaskDependencies, type Sleep } from './repeating-task.js'
 
-export type LeaderWorkDependencies = {
+export type LeaderWorkDependencies = RepeatingTaskDependencies & {
   readonly isLeader: () => boolean
   /** True while jobs are off: after a restore, until `ipam effects on`. Omit it for work that runs regardless. */
   readonly effectsOff?: () => boolean
-  readonly clock: { after(delayMs: number, callback: () => void): () => void }
-  readonly log: Pick<Log, 'warn'>
 }
 
 type Options = {
-  /** Delay between the end of one poll and the start of the next, ms. */
+  /** The least time from the end of one round to the start of the next, ms. */
   readonly everyMs: number
-  /** Logged when a poll fails; the next poll retries. */
+  /** Logged when a round fails; the next one retries. */
   readonly warning: string
 }
 
@@ -25,10 +22,10 @@ export class LeaderWork {
   readonly #dependencies: LeaderWorkDependencies
   readonly #rounds: RepeatingTask
 
-  constructor(options: Options, dependencies: LeaderWorkDependencies, poll: () => Promise<void>) {
+  constructor(options: Options, dependencies: LeaderWorkDependencies, work: () => Promise<Sleep>) {
     this.#dependencies = dependencies
     const { everyMs: pauseMs, warning } = options
-    this.#rounds = new RepeatingTask(dependencies, { pauseMs, warning, work: poll })
+    this.#rounds = new RepeatingTask(dependencies, { pauseMs, warning, work })
   }
 
   /** Work in progress stops at its next pause. */

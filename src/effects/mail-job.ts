@@ -12,10 +12,10 @@ import { classifyMailFailure, type MailFailure } from './mail-failure.js'
 import { type MailRoute, routeLogFields, routeOf } from './mail-route.js'
 import { composeMail, type Mail, type MailLocale } from './mail-text.js'
 import type { Mailer, MailServer } from './mail-transport.js'
-import { RepeatingTask } from './repeating-task.js'
+import { RepeatingTask, type RepeatingTaskDependencies, type Sleep } from './repeating-task.js'
 
 export type MailJobOptions = {
-  /** Polling interval, ms. */
+  /** The least time between two checks for mail, ms. */
   readonly everyMs: number
   /** How long a new leader waits for its predecessor to record what it has just sent, ms. */
   readonly settleMs: number
@@ -26,7 +26,7 @@ export type MailJobOptions = {
 
 export const mailJobDefaults = { everyMs: 1_000, settleMs: 2_000, stopMs: 5_000 } as const
 
-export type MailJobDependencies = {
+export type MailJobDependencies = RepeatingTaskDependencies & {
   readonly gateway: Pick<GatewayView, 'submit' | 'read'>
   /** The term in which this node leads; null while it does not. */
   readonly leadingTerm: () => number | null
@@ -45,10 +45,6 @@ export type MailJobDependencies = {
   readonly openMailer: (server: MailServer) => Mailer
   /** The cluster's current time, ms since 1970. */
   readonly entryTimeMs: () => number
-  readonly clock: {
-    monotonicMs(): number
-    after(delayMs: number, callback: () => void): () => void
-  }
   /** Uniform in [0, 1). */
   readonly random: () => number
   readonly log: Pick<Log, 'info' | 'warn'>
@@ -98,13 +94,15 @@ export class MailJob {
     this.#mailer?.mailer.close()
   }
 
-  async #sendPending(): Promise<void> {
+  async #sendPending(): Promise<Sleep> {
     await this.#recordSentMail()
-    if (!(await this.#gracePeriod.hasElapsed())) return
+    if (!(await this.#gracePeriod.hasElapsed())) return this.#gracePeriod.remainingMs
     for (let next = this.#nextMail(); next !== null; next = this.#nextMail()) {
       await this.#send(next.alert, next.route)
       await this.#recordSentMail()
     }
+    // Mail that is still waiting after an attempt is in backoff.
+    if (this.#mailer !== null && this.#dependencies.alertsToMail(1).length > 0) return 0
   }
 
   /** The alert to mail now, with the server and recipient (its "route"); null when there is none. */

@@ -10,9 +10,10 @@ import {
   type MemberStep,
   nextMemberStep,
 } from './member-steps.js'
+import { RepeatingTask, type RepeatingTaskDependencies, type Sleep } from './repeating-task.js'
 
 export type MemberJobOptions = {
-  /** Polling interval, ms. */
+  /** The least time between two steps, ms. */
   readonly everyMs: number
   /** A learner is promoted once it has stayed caught up for this long, ms. */
   readonly stableMs: number
@@ -40,7 +41,8 @@ export type MemberJobStatus = {
   }[]
 }
 
-export type MemberJobDependencies = {
+/** `onWake` must also fire when `connected` has news. */
+export type MemberJobDependencies = RepeatingTaskDependencies & {
   readonly gateway: Pick<GatewayView, 'submit'>
   readonly raft: {
     status(): MemberJobStatus
@@ -58,10 +60,6 @@ export type MemberJobDependencies = {
   readonly addressBook: () => readonly Member[] | null
   /** What peers reported about themselves when they connected. */
   readonly connected: () => readonly ConnectedNode[]
-  readonly clock: {
-    monotonicMs(): number
-    after(delayMs: number, callback: () => void): () => void
-  }
   readonly log: Pick<Log, 'info' | 'warn'>
 }
 
@@ -77,34 +75,28 @@ export class MemberJob {
   #transfersTried = 0
   /** The reason last logged for a blocked removal. */
   #lastLoggedReason = ''
-  #cancelPoll: () => void
-  #closed = false
+  readonly #rounds: RepeatingTask
 
   constructor(options: MemberJobOptions, dependencies: MemberJobDependencies) {
     this.#options = options
     this.#dependencies = dependencies
-    this.#cancelPoll = this.#schedule()
+    this.#rounds = new RepeatingTask(dependencies, {
+      pauseMs: options.everyMs,
+      work: () => this.#takeStep(),
+      warning: 'a membership change failed; will retry',
+    })
   }
 
   close(): void {
-    this.#closed = true
-    this.#cancelPoll()
+    void this.#rounds.close()
   }
 
-  #schedule(): () => void {
-    const { clock } = this.#dependencies
-    return clock.after(this.#options.everyMs, () => void this.#poll())
-  }
-
-  async #poll(): Promise<void> {
-    try {
-      const step = this.#nextStep()
-      if (step !== null) await this.#execute(step)
-    } catch (error) {
-      const fields = { error: String(error) }
-      this.#dependencies.log.warn(fields, 'a membership change failed; will retry')
-    }
-    if (!this.#closed) this.#cancelPoll = this.#schedule()
+  async #takeStep(): Promise<Sleep> {
+    const step = this.#nextStep()
+    if (step !== null) await this.#execute(step)
+    const { role, membership } = this.#dependencies.raft.status()
+    // Nothing announces that a learner has caught up, or that the voters that a removal waits for are back.
+    if (step !== null || (role === 'leader' && membership.learners.length > 0)) return 0
   }
 
   #nextStep(): MemberStep | null {

@@ -8,7 +8,7 @@ import { submitJobCommand } from './job-commands.js'
 import { LeaderWork, type LeaderWorkDependencies } from './leader-work.js'
 
 export type RepairJobOptions = {
-  /** How often to check whether the pass can be made, ms. */
+  /** The least time between two checks of whether the pass can be made, ms. */
   readonly pollMs: number
   /** The most allocations in one command. */
   readonly batchSize: number

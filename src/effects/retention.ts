@@ -10,15 +10,17 @@ export type StoredRows = { readonly count: number; readonly oldestMs: number | n
 const SLACK_DIVISOR = 100
 const SLACK_MS_MAX = 3_600_000
 
-/** Whether pruning is due: there are too many rows, or the oldest is older than `keptMs` plus the slack. */
-export function exceedsRetention(
+/**
+ * The time after which pruning is due: when the oldest row is older than `keptMs` plus the slack. -Infinity if there
+ * are too many rows, Infinity if there are none.
+ */
+export function pruneAfterMs(
   { count, oldestMs }: StoredRows,
-  retention: Retention,
-  nowMs: number,
-): boolean {
-  const { keptMs, rowsMax } = retention
+  { keptMs, rowsMax }: Retention,
+): number {
+  if (count > rowsMax) return Number.NEGATIVE_INFINITY
   const slackMs = Math.min(SLACK_MS_MAX, keptMs / SLACK_DIVISOR)
-  return count > rowsMax || (oldestMs !== null && oldestMs < nowMs - keptMs - slackMs)
+  return (oldestMs ?? Number.POSITIVE_INFINITY) + keptMs + slackMs
 }
 
 /** The pruning target: delete everything older than `beforeMs` and keep at most `rowsMax` of the rest. */

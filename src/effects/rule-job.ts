@@ -8,11 +8,12 @@ import { LeaderWork, type LeaderWorkDependencies } from './leader-work.js'
 import { crossingsToReview, type RuleReads } from './rule-crossings.js'
 
 export type RuleJobOptions = {
-  /** From the end of one review to the start of the next, ms. */
+  /** The least time from the end of one review to the start of the next, ms. */
   readonly everyMs: number
 }
 
-export type RuleJobDependencies = Required<LeaderWorkDependencies> & {
+export type RuleJobDependencies = LeaderWorkDependencies & {
+  readonly effectsOff: () => boolean
   readonly gateway: Pick<GatewayView, 'submit'>
   readonly appliedIndex: () => number
   /** Queries on the state. Do not cache: installing a snapshot may replace this object. */

@@ -4,7 +4,8 @@ import { isSweepDue } from '../ledger/index.js'
 import { runLoggingErrors, submitJobCommand } from './job-commands.js'
 import type { LeaderWorkDependencies } from './leader-work.js'
 
-export type SightingJobDependencies = Required<LeaderWorkDependencies> & {
+export type SightingJobDependencies = LeaderWorkDependencies & {
+  readonly effectsOff: () => boolean
   readonly gateway: Pick<GatewayView, 'submit'>
   readonly reads: Parameters<typeof isSweepDue>[0]
   readonly entryTimeMs: () => number

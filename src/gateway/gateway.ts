@@ -38,7 +38,7 @@ export type GatewayOptions = {
   readonly pendingMax: number
   /** A command without an outcome is sent again after this long, then twice as long, and so on. */
   readonly resendMs: number
-  /** How often deadlines and resends are checked. */
+  /** How often deadlines and resends are checked while anything is pending. */
   readonly sweepMs: number
 }
 
@@ -76,7 +76,7 @@ export class Gateway implements GatewayView {
   readonly #withheld = new Map<number, Outcome>()
   #nextSequence = 1
   #availability: Availability = null
-  #cancelSweep: () => void
+  #cancelSweep: (() => void) | null = null
 
   constructor(options: GatewayOptions, dependencies: GatewayDependencies) {
     this.#options = options
@@ -88,7 +88,6 @@ export class Gateway implements GatewayView {
       dependencies.store.onApplied(requests => this.#onApplied(requests)),
       dependencies.raft.onStatus(status => this.#onStatus(status)),
     ]
-    this.#cancelSweep = this.#scheduleSweep()
   }
 
   async submit(command: Command, context: SubmitContext): Promise<Outcome> {
@@ -116,6 +115,7 @@ export class Gateway implements GatewayView {
     const deadlineMs = nowMs + context.timeoutMs
     const bytes = encodeRequest(request)
     const pending = this.#pending.add(sequence, { bytes, version, deadlineMs })
+    this.#scheduleSweep()
     this.#dispatch(pending)
     const outcome = await pending.outcome.promise
     if (!outcome.ok && outcome.refusal.code === 'internal-error')
@@ -146,6 +146,7 @@ export class Gateway implements GatewayView {
 
   async leaderView(timeoutMs: number): Promise<LeaderView> {
     this.#assertAvailable()
+    this.#scheduleSweep()
     return this.#leaderViews.ask(timeoutMs)
   }
 
@@ -177,7 +178,7 @@ export class Gateway implements GatewayView {
   /** Rejects all pending commands. The outcome is `unknown` for any that may have reached a leader. */
   close(): void {
     this.#availability = 'stopping'
-    this.#cancelSweep()
+    this.#cancelSweep?.()
     this.#outbox.clear()
     this.#leaderViews.close()
     for (const unsubscribe of this.#unsubscribe) unsubscribe()
@@ -356,10 +357,12 @@ export class Gateway implements GatewayView {
     this.#pending.reject(command, new GatewayError(code, 'known', message))
   }
 
-  #scheduleSweep(): () => void {
-    return this.#dependencies.clock.after(this.#options.sweepMs, () => {
+  /** An outcome does not cancel the timer, so that commands share it. It lapses once a sweep leaves nothing. */
+  #scheduleSweep(): void {
+    this.#cancelSweep ??= this.#dependencies.clock.after(this.#options.sweepMs, () => {
+      this.#cancelSweep = null
       this.#sweep()
-      this.#cancelSweep = this.#scheduleSweep()
+      if (this.#pending.size > 0 || this.#leaderViews.isWaiting) this.#scheduleSweep()
     })
   }
 

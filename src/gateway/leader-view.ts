@@ -80,7 +80,11 @@ export class LeaderViewExchange {
     return true
   }
 
-  /** Called periodically. Answers pending requests if this node has become leader, or else expires or resends them. */
+  get isWaiting(): boolean {
+    return this.#requests.size > 0
+  }
+
+  /** Call while `isWaiting`. Answers pending requests if this node has become leader, or else expires or resends them. */
   sweep(nowMs: number): void {
     for (const [id, request] of this.#requests) {
       const localView = this.#localView()

@@ -10,6 +10,7 @@ import {
   ImportJob,
   identityJobDefaults,
   importJobDefaults,
+  jobWakeups,
   LeaderJobs,
   leaderJobsDefaults,
   MailJob,
@@ -140,7 +141,8 @@ function startLeaderJobs(
       gateway,
       isLeader: () => driver.roleStatus().role === 'leader',
       effectsOff: () => store.reads.cluster()?.effects === 'off',
-      nextDueMs: () => (clockJob.isExpirySuspended ? null : store.reads.nextDueMs()),
+      nextDueMs: () => store.reads.nextDueMs(),
+      isExpirySuspended: () => clockJob.isExpirySuspended,
       hasPendingDeletions: () =>
         store.reads.hasPendingDeletions() && store.reads.pendingRows().canSweep(),
       firstRow: job => store.reads.pendingRows().first(job, expiryTimeMs(opened, member)),
@@ -157,6 +159,7 @@ function startLeaderJobs(
         pause: () => setImmediate(),
       },
       entryTimeMs: () => expiryTimeMs(opened, member),
+      onWake: jobWakeups(store, driver),
       clock: systemClock,
       log,
     },
@@ -171,6 +174,7 @@ function startImportJob(
     gateway,
     isLeader: () => driver.roleStatus().role === 'leader',
     runningImports: limit => state.store.reads.imports.running(limit),
+    onWake: jobWakeups(state.store, driver),
     clock: systemClock,
     log,
   })
@@ -188,6 +192,7 @@ function startRepairJob(
     misplacedClaims: async function* (signal) {
       if (store.reads.hasHadOtherVrfs()) yield* store.scans.misplacedClaims(signal)
     },
+    onWake: jobWakeups(store, driver),
     clock: systemClock,
     log,
   })
@@ -239,6 +244,7 @@ function startAlertJob(opened: NodeResources, { gateway, driver }: RunningMember
         return state.store.reads
       },
       entryTimeMs: () => driver.entryTimeMs(),
+      onWake: jobWakeups(state.store, driver),
       clock: systemClock,
       log,
     },
@@ -266,6 +272,7 @@ function startMailJob(
       vrfName: id => store.reads.vrf(id)?.name ?? null,
       openMailer: mailerFactory(opened),
       entryTimeMs: () => driver.entryTimeMs(),
+      onWake: jobWakeups(store, driver),
       clock: systemClock,
       random: Math.random,
       log,
@@ -294,6 +301,7 @@ function startRuleJob(opened: NodeResources, { gateway, driver }: RunningMember)
         return store.reads
       },
       hasUser: id => store.reads.identities().user(id) !== null,
+      onWake: jobWakeups(store, driver),
       clock: systemClock,
       log,
     },
@@ -322,6 +330,7 @@ function startWebhookJob(
       ...webhookAccess(() => store.reads, { isOpen: config.coreAuthMode === 'open' }),
       openTransport: webhookTransportFactory(opened),
       entryTimeMs: () => driver.entryTimeMs(),
+      onWake: jobWakeups(store, driver),
       clock: systemClock,
       log,
       metrics: webhookMetrics(registry),
@@ -353,6 +362,7 @@ function startMemberJob(
     raft: driver,
     addressBook: () => store.reads.cluster()?.members ?? null,
     connected: joining.connected,
+    onWake: jobWakeups(store, driver, listener => joining.bootstrap.onPeerUpdate(listener)),
     clock: systemClock,
     log,
   })

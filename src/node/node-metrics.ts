@@ -4,6 +4,7 @@ import {
   addCounter,
   addGauge,
   addHistogram,
+  addLoopLag,
   type createRegistry,
   secondsBuckets,
 } from '../observe/index.js'
@@ -91,6 +92,7 @@ export function raftMetrics(registry: Registry): RaftMetrics {
     applySeconds: seconds => apply.observe(seconds),
     applyEntries: entries => applyEntries.observe(entries),
     electionsTotal: () => elections.inc(),
+    loopLagSeconds: addLoopLag(registry),
     loopStallSeconds: seconds => stalls.observe(seconds),
   }
 }

@@ -1,6 +1,7 @@
 // Logging and metrics.
 export type { LogLevel } from './logger.js'
 export { createLogger } from './logger.js'
+export { addLoopLag } from './loop-lag.js'
 export type { LabelledValue } from './registry.js'
 export {
   addCounter,

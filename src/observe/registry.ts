@@ -8,9 +8,12 @@ export const secondsBuckets = [
   2.5, 10,
 ]
 
+/** prom-client's sampling of event loop lag cannot be turned off, only slowed. `addLoopLag` takes its place. */
+const UNUSED_SAMPLING_MS = 86_400_000
+
 export function createRegistry(): Registry {
   const registry = new Registry()
-  collectDefaultMetrics({ register: registry })
+  collectDefaultMetrics({ register: registry, eventLoopMonitoringPrecision: UNUSED_SAMPLING_MS })
   return registry
 }
 

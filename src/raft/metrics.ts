@@ -20,6 +20,8 @@ export type RaftMetrics = {
   readonly diskStallsTotal?: () => void
   /** Another node's history differs from this one's, or this node has lost entries it had acknowledged. */
   readonly historyConflictsTotal?: () => void
+  /** How late the timer of a tick fired. */
+  readonly loopLagSeconds?: (seconds: number) => void
   /** How long the event loop or the whole process was stalled. */
   readonly loopStallSeconds?: (seconds: number) => void
 }

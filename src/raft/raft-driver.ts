@@ -15,6 +15,7 @@ import type { RaftMetrics } from './metrics.js'
 import { PendingChanges } from './pending-changes.js'
 import { ReadIndexBatcher } from './read-index-batcher.js'
 import type { SnapshotsUnderWay } from './snapshots/snapshot-traffic.js'
+import { TimeJumps } from './time-jumps.js'
 
 /** The driver sets the transport's handlers; the caller starts the transport, sets its peers and closes it. */
 export type RaftDriverDependencies = Omit<CoreLoopDependencies, 'metrics'> & {
@@ -55,6 +56,7 @@ export class RaftDriver implements Raft {
   readonly #history: HistoryWatch | null
   readonly #changes = new PendingChanges()
   readonly #listeners = new Set<(status: RoleStatus) => void>()
+  readonly #timeJumps = new TimeJumps()
   #state: 'new' | 'started' | 'stopped' = 'new'
   #role: RoleStatus
   #announced: RoleStatus
@@ -222,6 +224,11 @@ export class RaftDriver implements Raft {
     return () => this.#listeners.delete(listener)
   }
 
+  /** Called on the leader when `entryTimeMs` has gained on the monotonic clock. Returns an unsubscribe function. */
+  onTimeJump(listener: () => void): () => void {
+    return this.#timeJumps.subscribe(listener)
+  }
+
   transferLeadership(target: NodeId): void {
     this.#loop.guard(() => this.#dependencies.core.transferLeadership(target))
     this.#loop.schedule()
@@ -274,6 +281,7 @@ export class RaftDriver implements Raft {
     this.#reads.expire(nowMs)
     this.#appliedWaiters.expire(nowMs)
     this.#changes.expire(nowMs)
+    if (this.#role.role === 'leader') this.#timeJumps.observe(this.entryTimeMs() - nowMs)
   }
 
   #onRole(role: RoleStatus): void {

@@ -42,6 +42,7 @@ export class Ticker {
   #onTimer(): void {
     const { tickMs, stallTicksMax } = this.#options
     const nowMs = this.#dependencies.clock.monotonicMs()
+    this.#dependencies.metrics.loopLagSeconds?.(Math.max(0, nowMs - this.#lastMs - tickMs) / 1000)
     const ticks = Math.floor((nowMs - this.#lastMs) / tickMs)
     if (ticks > stallTicksMax) {
       this.#wakeFromStall(nowMs - this.#lastMs)

@@ -3,6 +3,7 @@
 import {
   ClockJob,
   clockJobDefaults,
+  jobWakeups,
   LeaderJobs,
   leaderJobsDefaults,
 } from '../../src/effects/index.js'
@@ -173,7 +174,9 @@ export class ClockWorld {
       {
         ...{ gateway, effectsOff, clock, log: record.log },
         isLeader: () => driver.roleStatus().role === 'leader',
-        nextDueMs: () => (clockJob.isExpirySuspended ? null : store.reads.nextDueMs()),
+        onWake: jobWakeups(store, driver),
+        nextDueMs: () => store.reads.nextDueMs(),
+        isExpirySuspended: () => clockJob.isExpirySuspended,
         firstRow: () => null,
         ...{ hasPendingDeletions: () => false, openJobs: () => [], hasDataToTidy: () => false },
         storedRows: () => store.reads.retentionStats(),

@@ -1,7 +1,7 @@
 // A simulated cluster on virtual time: members are added, removed and replaced while leaders crash and clients write.
 // The address book is the replicated member list. The leader's membership job makes the Raft configuration follow it.
 import t from 'tap'
-import { MemberJob } from '../../src/effects/index.js'
+import { jobWakeups, MemberJob } from '../../src/effects/index.js'
 import type { Command } from '../../src/ledger/index.js'
 import {
   allocate,
@@ -68,6 +68,7 @@ class GrowingCluster {
           // `named`: the addresses come from the node's configured list of nodes.
           return alive ? [{ nodeId, dataUuid, ...addresses, named: true }] : []
         }),
+      onWake: jobWakeups(store, driver),
       clock: process,
       log: node.record.log,
     })

@@ -3,6 +3,7 @@ import t, { type Test } from 'tap'
 import {
   ImportJob,
   importJobDefaults,
+  jobWakeups,
   LeaderJobs,
   leaderJobsDefaults,
 } from '../../src/effects/index.js'
@@ -20,7 +21,8 @@ async function leaderWithJobs(t: Test) {
   const node = cluster.node(1)
   const { gateway, driver, process: clock, store } = node
   const { reads } = store
-  const common = { gateway, isLeader: () => true, clock, log: node.record.log }
+  const onWake = jobWakeups(store, driver)
+  const common = { gateway, onWake, isLeader: () => true, clock, log: node.record.log }
   const jobs = new LeaderJobs(
     { ...leaderJobsDefaults, history: FOR_EVER, idempotency: FOR_EVER },
     {

@@ -13,10 +13,9 @@ import type {
   ReportedAttempt,
   Webhook,
 } from '../../ledger/index.js'
-import type { Log } from '../../lib/index.js'
 import { runLoggingErrors } from '../job-commands.js'
 import { LeaderGracePeriod } from '../leader-grace-period.js'
-import { RepeatingTask } from '../repeating-task.js'
+import { RepeatingTask, type RepeatingTaskDependencies, type Sleep } from '../repeating-task.js'
 import { DeliveryReports } from './delivery-reports.js'
 import type { Delivery, WebhookQueue } from './webhook-queue.js'
 import { type WebhookQueueReads, WebhookQueues } from './webhook-queues.js'
@@ -29,9 +28,9 @@ import {
 import type { WebhookTransport } from './webhook-transport.js'
 
 export type WebhookJobOptions = {
-  /** Polling interval, ms. */
+  /** The least time between two checks for events, ms. */
   readonly everyMs: number
-  /** How often the list of webhooks is read, ms. */
+  /** The least time between two reads of the list of webhooks, ms. */
   readonly syncMs: number
   /** How long a new leader waits for its predecessor to record what it has just sent, ms. */
   readonly settleMs: number
@@ -58,31 +57,24 @@ export const webhookJobDefaults = {
   stopMs: 2_000,
 } as const
 
-export type WebhookJobDependencies = Pick<
-  WebhookSenderDependencies,
-  'openSecret' | 'watchEvent' | 'changeSeenBy'
-> & {
-  /** Whether its maker may have this webhook on this node now. */
-  readonly mayReceive: (webhook: Webhook) => boolean
-  readonly gateway: Pick<GatewayView, 'submit' | 'read'>
-  /** The term in which this node leads; null while it does not. */
-  readonly leadingTerm: () => number | null
-  /** True after a restore, until `ipam effects on`: nothing is sent out of the cluster. */
-  readonly effectsOff: () => boolean
-  readonly appliedIndex: () => number
-  /** Queries on the state. Do not cache: installing a snapshot may replace this object. */
-  readonly reads: WebhookJobReads
-  /** Called lazily, when the first event is sent. */
-  readonly openTransport: () => WebhookTransport
-  /** The cluster's current time, ms since 1970. */
-  readonly entryTimeMs: () => number
-  readonly clock: {
-    monotonicMs(): number
-    after(delayMs: number, callback: () => void): () => void
+export type WebhookJobDependencies = RepeatingTaskDependencies &
+  Pick<WebhookSenderDependencies, 'openSecret' | 'watchEvent' | 'changeSeenBy'> & {
+    /** Whether its maker may have this webhook on this node now. */
+    readonly mayReceive: (webhook: Webhook) => boolean
+    readonly gateway: Pick<GatewayView, 'submit' | 'read'>
+    /** The term in which this node leads; null while it does not. */
+    readonly leadingTerm: () => number | null
+    /** True after a restore, until `ipam effects on`: nothing is sent out of the cluster. */
+    readonly effectsOff: () => boolean
+    readonly appliedIndex: () => number
+    /** Queries on the state. Do not cache: installing a snapshot may replace this object. */
+    readonly reads: WebhookJobReads
+    /** Called lazily, when the first event is sent. */
+    readonly openTransport: () => WebhookTransport
+    /** The cluster's current time, ms since 1970. */
+    readonly entryTimeMs: () => number
+    readonly metrics: { ended(result: 'delivered' | 'failed', seconds: number): void }
   }
-  readonly log: Pick<Log, 'warn'>
-  readonly metrics: { ended(result: 'delivered' | 'failed', seconds: number): void }
-}
 
 export type WebhookJobReads = WebhookQueueReads & {
   /** `idSpace` is the namespace of the UUIDs in events. It stays the same after a restore. */
@@ -125,6 +117,7 @@ export class WebhookJob {
   #sender: WebhookSenderDependencies | null = null
   #nextSyncMs = Number.NEGATIVE_INFINITY
   #syncedTerm: number | null = null
+  #syncedIndex = -1
 
   constructor(options: WebhookJobOptions, dependencies: WebhookJobDependencies) {
     const { batchMs, recordRetryMs: retryMs } = options
@@ -147,7 +140,7 @@ export class WebhookJob {
     )
     this.#rounds = new RepeatingTask(dependencies, {
       pauseMs: options.everyMs,
-      work: () => this.#poll(),
+      work: () => this.#runRound(),
       warning: ROUND_FAILED_WARNING,
     })
   }
@@ -177,13 +170,30 @@ export class WebhookJob {
     cancel()
   }
 
-  async #poll(): Promise<void> {
-    if (!(await this.#gracePeriod.hasElapsed()) || this.#term === null) return
+  async #runRound(): Promise<Sleep> {
+    if (!(await this.#gracePeriod.hasElapsed())) return this.#gracePeriod.remainingMs
+    if (this.#term === null) return
     this.#sync(this.#term)
     this.#startAttempts()
     await this.#readChanges()
     this.#startAttempts()
     this.#reportIdleCursors()
+    return this.#sleepMs()
+  }
+
+  /** The time until the webhooks or history must be read, an attempt is due, or a cursor must be recorded. */
+  #sleepMs(): Sleep {
+    const term = this.#term
+    if (term === null) return
+    const { appliedIndex, clock, entryTimeMs } = this.#dependencies
+    const times = { entryMs: entryTimeMs(), monotonicMs: clock.monotonicMs() }
+    let atMs = this.#syncedIndex === appliedIndex() ? Number.POSITIVE_INFINITY : this.#nextSyncMs
+    for (const queue of this.#queues.ofTerm(term)) {
+      if (queue.hasToRead(appliedIndex())) return 0
+      const attemptAtMs = queue.nextAttemptAtMs(times, this.#options.retryMs)
+      atMs = Math.min(atMs, attemptAtMs, this.#reportAtMs(queue, times.monotonicMs))
+    }
+    return this.inFlight > 0 ? 0 : atMs - times.monotonicMs
   }
 
   /** The term in which this node may deliver; null if it may not. */
@@ -195,7 +205,9 @@ export class WebhookJob {
   #sync(term: number): void {
     const nowMs = this.#dependencies.clock.monotonicMs()
     if (term === this.#syncedTerm && nowMs < this.#nextSyncMs) return
-    this.#queues.sync(term, this.#dependencies.appliedIndex(), this.#dependencies.mayReceive)
+    const index = this.#dependencies.appliedIndex()
+    this.#queues.sync(term, index, this.#dependencies.mayReceive)
+    this.#syncedIndex = index
     this.#syncedTerm = term
     this.#nextSyncMs = nowMs + this.#options.syncMs
   }
@@ -320,12 +332,16 @@ export class WebhookJob {
     const nowMs = this.#dependencies.clock.monotonicMs()
     for (const queue of this.#queues.ofTerm(term)) {
       queue.reportedAtMs ??= nowMs
-      const elapsedMs = nowMs - queue.reportedAtMs
-      const isFarBehind =
-        queue.unreportedRevisions >= UNREPORTED_REVISIONS_MAX && elapsedMs >= this.#options.syncMs
-      const isOverdue = queue.unreportedRevisions > 0 && elapsedMs >= UNREPORTED_MS_MAX
-      if (!queue.isBusy && (isFarBehind || isOverdue)) this.#report(queue, queue.seen, null)
+      if (!queue.isBusy && nowMs >= this.#reportAtMs(queue, nowMs))
+        this.#report(queue, queue.seen, null)
     }
+  }
+
+  /** When the webhook's cursor is to be recorded even without an attempt, by the monotonic clock. */
+  #reportAtMs({ unreportedRevisions, reportedAtMs }: WebhookQueue, nowMs: number): number {
+    if (unreportedRevisions <= 0) return Number.POSITIVE_INFINITY
+    const isFarBehind = unreportedRevisions >= UNREPORTED_REVISIONS_MAX
+    return (reportedAtMs ?? nowMs) + (isFarBehind ? this.#options.syncMs : UNREPORTED_MS_MAX)
   }
 
   #onRecorded(reports: Command<'deliveries.record'>['reports']): void {

@@ -79,9 +79,10 @@ export class WebhookQueue {
     return Number(this.#runningFirstAttempt !== null) + Number(this.#runningRetry !== null)
   }
 
-  get wantsMore(): boolean {
+  /** Whether history may have more for this webhook, and the queue has room for it. */
+  hasToRead(appliedIndex: number): boolean {
     if (this.#skipToRevision !== null && this.#readTo.revision >= this.#skipToRevision) return false
-    return this.#queued.length <= QUEUE_MAX / 2
+    return this.#queued.length <= QUEUE_MAX / 2 && this.readAllAtIndex !== appliedIndex
   }
 
   /** The cursor that is safe to record: every event up to it has been attempted. */
@@ -164,14 +165,29 @@ export class WebhookQueue {
       : (this.#nextRetry(times, retryMs) ?? this.#nextFirstAttempt())
   }
 
-  #nextRetry({ entryMs, monotonicMs }: QueueTimes, retryMs: number): Delivery | null {
+  /** The earliest monotonic time at which `next` may have an attempt; Infinity if none waits. */
+  nextAttemptAtMs(times: QueueTimes, retryMs: number): number {
+    if (this.#skipToRevision !== null) return Number.POSITIVE_INFINITY
+    if (this.isBusy) return times.monotonicMs
+    const firstAtMs = this.#nextFirstAttempt() === null ? [] : [times.monotonicMs]
+    const retriesAtMs = this.#pending.map(pending => this.#retryAtMs(pending, times, retryMs))
+    return Math.max(this.pausedUntilMs, Math.min(...firstAtMs, ...retriesAtMs))
+  }
+
+  #retryAtMs(
+    pending: PendingDelivery,
+    { entryMs, monotonicMs }: QueueTimes,
+    retryMs: number,
+  ): number {
+    const firstSeenMs = this.#firstSeenMs.get(retryKey(pending)) ?? monotonicMs
+    const waitedAtMs = firstSeenMs + retryDelayMs(retryMs, pending.attempts)
+    return Math.min(waitedAtMs, monotonicMs + (pending.dueMs - entryMs))
+  }
+
+  #nextRetry(times: QueueTimes, retryMs: number): Delivery | null {
     if (this.#runningRetry !== null) return null
-    const hasWaitedEnough = (pending: PendingDelivery) => {
-      const firstSeenMs = this.#firstSeenMs.get(retryKey(pending)) ?? monotonicMs
-      return firstSeenMs + retryDelayMs(retryMs, pending.attempts) <= monotonicMs
-    }
     const [due] = this.#pending
-      .filter(pending => pending.dueMs <= entryMs || hasWaitedEnough(pending))
+      .filter(pending => this.#retryAtMs(pending, times, retryMs) <= times.monotonicMs)
       .sort((left, right) => left.dueMs - right.dueMs)
     return due === undefined ? null : { position: due.position, attempt: due.attempts + 1 }
   }

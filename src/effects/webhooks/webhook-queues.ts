@@ -126,10 +126,7 @@ export class WebhookQueues {
    * @returns false if there was nothing to read
    */
   readPage(term: number, appliedIndex: number): boolean {
-    // `readAllAtIndex` is the applied index at which the queue last reached the end of history.
-    const waiting = this.ofTerm(term).filter(
-      queue => queue.wantsMore && queue.readAllAtIndex !== appliedIndex,
-    )
+    const waiting = this.ofTerm(term).filter(queue => queue.hasToRead(appliedIndex))
     const [longestWaiting] = waiting.sort(byTurnAndPosition)
     if (longestWaiting === undefined) return false
     this.#turn += 1

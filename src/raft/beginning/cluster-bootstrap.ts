@@ -28,6 +28,7 @@ export class ClusterBootstrap {
   readonly #config: BootstrapConfig
   readonly #dependencies: ClusterBootstrapDependencies
   readonly #knownPeers = new Map<NodeId, KnownPeer>()
+  readonly #peerListeners = new Set<() => void>()
   readonly #listeners = new Set<() => void>()
   readonly #begun: Deferred<readonly BootstrapMember[]> = deferred()
   #ownData: LocalNodeData
@@ -130,6 +131,12 @@ export class ClusterBootstrap {
     return () => this.#listeners.delete(listener)
   }
 
+  /** Called when a peer has connected or described itself anew; returns a function that unsubscribes. */
+  onPeerUpdate(listener: () => void): () => void {
+    this.#peerListeners.add(listener)
+    return () => this.#peerListeners.delete(listener)
+  }
+
   #updatePeer(known: KnownPeer): void {
     if (this.#knownPeers.size >= KNOWN_PEERS_MAX && !this.#knownPeers.has(known.peer.nodeId)) return
     const previous = this.#knownPeers.get(known.peer.nodeId)?.peer
@@ -140,6 +147,7 @@ export class ClusterBootstrap {
       known.peer.beginning === null
     this.#knownPeers.set(known.peer.nodeId, stale ? { ...known, peer: previous } : known)
     this.#evaluate()
+    for (const listener of this.#peerListeners) listener()
   }
 
   #evaluate(): void {

@@ -1,6 +1,11 @@
 // Starts a simulated node's background jobs as the daemon does: the leader's jobs, membership changes, and noticing its
 // own removal.
-import { type ConnectedNode, LeaderJobs, MemberJob } from '../../../src/effects/index.js'
+import {
+  type ConnectedNode,
+  jobWakeups,
+  LeaderJobs,
+  MemberJob,
+} from '../../../src/effects/index.js'
 import { startOfficeJobs } from './office-jobs.js'
 import type { SimulatedNode } from './sim-node.js'
 import { startWebhookJob } from './webhook-job.js'
@@ -50,6 +55,7 @@ export function startJobs(node: SimulatedNode, context: ClusterContext): void {
       pause: () => Promise.resolve(),
     },
     entryTimeMs: () => driver.entryTimeMs(),
+    onWake: jobWakeups(store, driver),
     clock,
     log,
   })
@@ -61,6 +67,7 @@ export function startJobs(node: SimulatedNode, context: ClusterContext): void {
     raft: driver,
     addressBook: () => store.reads.cluster()?.members ?? null,
     connected: () => context.nodes().flatMap(asConnectedNode),
+    onWake: jobWakeups(store, driver),
     clock,
     log,
   })

@@ -1,6 +1,6 @@
 // Starts the leader's alert and mail jobs as the daemon does, with a fake mailer that accepts everything.
 
-import { AlertJob, MailJob } from '../../../src/effects/index.js'
+import { AlertJob, jobWakeups, MailJob } from '../../../src/effects/index.js'
 import type { Command } from '../../../src/ledger/index.js'
 import type { SimulatedNode } from './sim-node.js'
 
@@ -29,6 +29,7 @@ export function startOfficeJobs({
     // True after a restore, until `ipam effects on`.
     effectsOff: () => store.reads.cluster()?.effects === 'off',
     entryTimeMs: () => driver.entryTimeMs(),
+    onWake: jobWakeups(store, driver),
     clock: process,
     log: record.log,
   }

@@ -1,5 +1,5 @@
 // Starts the leader's webhook job as the daemon does, with in-memory receivers that accept or refuse at random.
-import { WebhookJob, webhookJobDefaults } from '../../../src/effects/index.js'
+import { jobWakeups, WebhookJob, webhookJobDefaults } from '../../../src/effects/index.js'
 import { type Command, webhookEvents } from '../../../src/ledger/index.js'
 import type { SimulatedNode } from './sim-node.js'
 
@@ -53,6 +53,7 @@ export function startWebhookJob(node: SimulatedNode): void {
     changeSeenBy: (_, change) => change,
     openTransport: () => ({ post, close: () => {} }),
     entryTimeMs: () => driver.entryTimeMs(),
+    onWake: jobWakeups(store, driver),
     clock: process,
     log: record.log,
     metrics: { ended: () => {} },
