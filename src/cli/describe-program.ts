@@ -1,7 +1,7 @@
 // Formats the program's name and version.
 import { programCommit, softwareVersion } from '../lib/index.js'
 
-/** `ipam 1.0.0 (eed1854a1b2c)` */
+/** `ipam 1.1.0 (3f9c2a7d41be)` */
 export function describeProgram(): string {
   return `ipam ${withCommit(softwareVersion, programCommit)}`
 }

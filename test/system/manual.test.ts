@@ -3,6 +3,7 @@ import { spawn, spawnSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
+import { softwareVersion } from '../../src/lib/index.js'
 import {
   Daemon,
   dataDirectoryOf,
@@ -64,7 +65,7 @@ t.test('everyday commands from the manual work', async t => {
     ['ipam list -n net-1', /alloc-2[\s\S]*alloc-4/],
     ['ipam list --all', /alloc-1 .*released/],
     ['ipam list --json | jq -r length', /^2\n$/],
-    ['ipam version', /^\S*.*1\.0\.0/],
+    ['ipam version', new RegExp(`ipam ${softwareVersion}`)],
     ['ipam completion bash', /complete .*-F _ipam ipam/],
     ['ipam network add 10.9.0.0/24 && ipam network delete net-2', /net-2/],
   ]
