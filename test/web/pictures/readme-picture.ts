@@ -6,8 +6,8 @@ import type { APIRequestContext, Browser } from 'playwright-core'
 import { makeCluster, projectRoot } from '../../support/processes.js'
 import { open } from './pages.js'
 
-/** Low and wide, so that the picture fits on the README's first screen, and stays legible when scaled down. */
-const viewport = { width: 1200, height: 464 }
+/** Low, so that the picture fits on the README's first screen, and just wide enough to show every tab. */
+const viewport = { width: 1280, height: 464 }
 
 type PlannedNetwork = {
   readonly cidr: string
@@ -57,7 +57,9 @@ async function createNetwork(
 ): Promise<void> {
   const { id } = await post(request, 'networks', { cidr, description })
   if (!hosts) return
-  const data = { gateway: cidr.replace(/0\/\d+$/, '1'), vlan_id: hosts.vlan, location: hosts.place }
+  const gateway = cidr.replace(/0\/\d+$/, '1')
+  const site = hosts.place === 'FRA' ? 'frankfurt' : 'hamburg'
+  const data = { gateway, vlan_id: hosts.vlan, location: hosts.place, site }
   await request.patch(`/api/v1/networks/${id}`, { data, failOnStatusCode: true })
   await post(request, 'allocations', { network_id: id, count: hosts.count })
 }
