@@ -9,7 +9,8 @@ export const systemClock: Clock = {
   // On other platforms, uptime and the monotonic clock either both include suspend or both exclude it.
   ...(platform() === 'linux' ? { uptimeMs: () => uptime() * 1000 } : {}),
   after(delayMs, callback) {
-    const timer = setTimeout(callback, delayMs)
+    // Node would round down. A timer that fires early finds nothing due, and costs a second wake-up.
+    const timer = setTimeout(callback, Math.ceil(delayMs))
     return () => clearTimeout(timer)
   },
   soon(callback) {
