@@ -6,9 +6,11 @@ const SLICE_ITEMS = 1000
 export class LoadBatchCounter {
   private items = 0
 
-  /** Counts one item. @returns true when it is time to yield. */
-  isFull(): boolean {
-    this.items = (this.items + 1) % SLICE_ITEMS
-    return this.items === 0
+  /** Counts items. @returns true when it is time to yield. */
+  isFull(count = 1): boolean {
+    this.items += count
+    if (this.items < SLICE_ITEMS) return false
+    this.items = 0
+    return true
   }
 }

@@ -197,6 +197,14 @@ export interface LedgerRows extends GenericEntityRows, CatalogueRows, Reservatio
   atomically(run: () => boolean): void
 }
 
+/** One claim, or `count` claims of consecutive single addresses that differ in none of these fields. */
+export type LoadedClaims = Pick<
+  Allocation,
+  'networkId' | 'first' | 'last' | 'kind' | 'status' | 'tags'
+> & {
+  readonly count: number
+}
+
 /** Everything the ledger keeps in memory, read once at startup. */
 export interface LedgerImage {
   readonly cluster: ClusterIdentity | null
@@ -228,7 +236,5 @@ export interface LedgerImage {
   /** In id order; null if the default table was never edited. */
   readonly countries: readonly Country[] | null
   /** Live and held claims in (networkId, first) order, including holds in deleted networks. */
-  claims(): Iterable<
-    Pick<Allocation, 'id' | 'networkId' | 'first' | 'last' | 'kind' | 'status' | 'tags'>
-  >
+  claims(): Iterable<LoadedClaims>
 }

@@ -1,74 +1,90 @@
 // Reads all claims (live or held allocations) at startup, for the ledger's in-memory structures. SQLite aggregates each
-// page into one columnar row, because returning a million rows with two blobs each takes several times as long.
+// page into one row, because returning a million rows with two blobs each takes several times as long. Consecutive
+// addresses that are alike become one item, so most rows need no object and no bigint.
 import {
   ADDRESS_BYTES,
   addressAt,
   allocationKinds,
   allocationStatuses,
-  type LedgerImage,
+  type LoadedClaims,
 } from '../ledger/index.js'
 import { assert } from '../lib/index.js'
 import type { Database } from './open.js'
+import { textToTags } from './tables/tags-text.js'
 
 const PAGE_ROWS = 2000
+/** Sorts after every address. */
+const END = Buffer.alloc(ADDRESS_BYTES + 1, 0xff)
+const START = Buffer.alloc(0)
 
-type Claim = ReturnType<LedgerImage['claims']> extends Iterable<infer Item> ? Item : never
-/** `ids` and `others` (a list of `ExtraFields`) are JSON; `firsts` holds the start addresses, concatenated. */
-type Page = { readonly ids: string; readonly firsts: Buffer | null; readonly others: string }
-/** Extra fields for any claim other than a single live untagged address. `last` is hex, or null if equal to `first`. */
-type ExtraFields = readonly [
-  id: number,
-  last: string | null,
-  kind: number,
-  status: number,
-  tags: readonly string[],
-]
-
-const NO_EXTRA_FIELDS: ExtraFields = [0, null, 0, 0, []]
+/**
+ * `firsts` holds the start addresses, concatenated. `lines` has a line for each: the tags, which are a JSON array, and
+ * for anything but a live single address also `<tab>kind<tab>status<tab>last`. `last` is hex, or empty if equal to `first`.
+ */
+type Page = { readonly firsts: Buffer | null; readonly lines: string | null }
 
 /** Pages by (network, address), which is unique because claims in a network never overlap. */
-export function* readClaims(db: Database): Generator<Claim> {
+export function* readClaims(db: Database): Generator<LoadedClaims> {
   const nextNetwork = db
     .prepare<[number], number | null>('SELECT min(network_id) FROM claims WHERE network_id > ?')
     .pluck()
-  const nextPage = db.prepare<[number, Uint8Array], Page>(
-    `SELECT json_group_array(id) AS ids, CAST(group_concat(first, '') AS BLOB) AS firsts,
-       json_group_array(json_array(id, iif(last = first, NULL, hex(last)), kind, status, json(tags)))
-         FILTER (WHERE last <> first OR kind <> 0 OR status <> 0 OR tags <> '[]') AS others
-     FROM (SELECT id, first, last, kind, status, tags FROM claims INDEXED BY claims_by_address
-           WHERE network_id = ? AND first > ? ORDER BY first LIMIT ${PAGE_ROWS})`,
+  const rows = 'claims INDEXED BY claims_by_address WHERE network_id = ? AND first > ?'
+  // Finding the end in the index first is quicker than aggregating over a subquery with a limit.
+  const pageEnd = db
+    .prepare<[number, Buffer], Buffer>(
+      `SELECT first FROM ${rows} ORDER BY first LIMIT 1 OFFSET ${PAGE_ROWS - 1}`,
+    )
+    .pluck()
+  const readPage = db.prepare<[number, Buffer, Buffer], Page>(
+    `SELECT CAST(group_concat(first, '') AS BLOB) AS firsts,
+       group_concat(iif(kind = 0 AND status = 0 AND last = first, tags,
+         concat_ws(char(9), tags, kind, status, iif(last = first, '', hex(last)))), char(10)) AS lines
+     FROM ${rows} AND first <= ?`,
   )
   let networkId = nextNetwork.get(-1)
-  let after: Uint8Array = Buffer.alloc(0)
+  let after: Buffer = START
   while (typeof networkId === 'number') {
-    const page = nextPage.get(networkId, after) as Page
-    const claims = unpack(networkId, page)
-    yield* claims
-    if (page.firsts !== null && claims.length === PAGE_ROWS)
-      after = page.firsts.subarray(-ADDRESS_BYTES)
-    else [networkId, after] = [nextNetwork.get(networkId), Buffer.alloc(0)]
+    const end = pageEnd.get(networkId, after)
+    yield* unpack(networkId, readPage.get(networkId, after, end ?? END) as Page)
+    if (end === undefined) networkId = nextNetwork.get(networkId)
+    after = end ?? START
   }
 }
 
-function unpack(networkId: number, page: Page): Claim[] {
-  const { firsts } = page
-  if (firsts === null) return []
-  const ids: number[] = JSON.parse(page.ids)
-  const extras: ExtraFields[] = JSON.parse(page.others)
-  assert(firsts.length === ids.length * ADDRESS_BYTES, 'an address blob has 16 bytes')
-  let nextExtra = 0
-  return ids.map((id, index) => {
-    const extra =
-      extras[nextExtra]?.[0] === id ? (extras[nextExtra++] as ExtraFields) : NO_EXTRA_FIELDS
-    const first = addressAt(firsts, index * ADDRESS_BYTES)
-    return {
-      id,
+function unpack(networkId: number, { firsts, lines: text }: Page): LoadedClaims[] {
+  if (firsts === null || text === null) return []
+  const lines = text.split('\n')
+  assert(firsts.length === lines.length * ADDRESS_BYTES, 'a claim has one address and one line')
+  const words = new DataView(firsts.buffer, firsts.byteOffset, firsts.length)
+  const claims: LoadedClaims[] = []
+  for (let start = 0, end = 1; start < lines.length; start = end++) {
+    const line = lines[start] as string
+    const [tags = '', kindCode = '0', statusCode = '0', last = ''] = line.split('\t')
+    const kind = allocationKinds.nameOf(Number(kindCode))
+    if (kind === 'address' && last === '')
+      while (lines[end] === line && followsPrevious(words, end * ADDRESS_BYTES)) end++
+    const first = addressAt(firsts, start * ADDRESS_BYTES)
+    const count = end - start
+    claims.push({
       networkId,
       first,
-      last: extra[1] === null ? first : BigInt(`0x${extra[1]}`),
-      kind: allocationKinds.nameOf(extra[2]),
-      status: allocationStatuses.nameOf(extra[3]),
-      tags: extra[4],
-    }
-  })
+      last: last === '' ? first + BigInt(count - 1) : BigInt(`0x${last}`),
+      count,
+      kind,
+      status: allocationStatuses.nameOf(Number(statusCode)),
+      tags: textToTags(tags),
+    })
+  }
+  return claims
+}
+
+/** Whether the address at that byte is the one before it plus one. A carry out of the last word just ends a run. */
+function followsPrevious(words: DataView, offset: number): boolean {
+  const previous = offset - ADDRESS_BYTES
+  return (
+    words.getUint32(offset + 12) === words.getUint32(previous + 12) + 1 &&
+    words.getUint32(offset + 8) === words.getUint32(previous + 8) &&
+    words.getUint32(offset + 4) === words.getUint32(previous + 4) &&
+    words.getUint32(offset) === words.getUint32(previous)
+  )
 }

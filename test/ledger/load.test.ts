@@ -88,5 +88,5 @@ t.test('loading throws on a live claim whose network is missing', async t => {
   world.network('10.0.0.0/24')
   world.allocation(allocate(1))
   world.rows.networks.delete(1)
-  t.throws(() => world.reopened(), /live claim 1 lies in no network/)
+  t.throws(() => world.reopened(), /live claims of network \d+ lie in no network/)
 })

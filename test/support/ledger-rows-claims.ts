@@ -6,7 +6,7 @@ import type { LedgerRows } from '../../src/ledger/index.js'
 import {
   allocationRow,
   changeRow,
-  claimIds,
+  claimFirsts,
   detailsOf,
   HIGH_LIMIT,
   IPV6_LAST,
@@ -150,10 +150,10 @@ export function testClaims(withRows: WithRows): void {
     rows.updateAllocation(allocationRow({ id: 1, first: 10n, ...releasedFields(900) }))
     rows.updateAllocation(allocationRow({ id: 2, first: 11n, ...releasedFields(null) }))
     t.strictSame(ids(rows.claimsIn(1, 0n, 99n, HIGH_LIMIT)), [1])
-    t.strictSame(claimIds(image()), [1])
+    t.strictSame(claimFirsts(image()), [10n])
     rows.updateAllocation(allocationRow({ id: 1, first: 10n, ...releasedFields(null) }))
     t.strictSame(ids(rows.claimsIn(1, 0n, 99n, HIGH_LIMIT)), [])
-    t.strictSame(claimIds(image()), [])
+    t.strictSame(claimFirsts(image()), [])
     t.equal(rows.allocation(1)?.status, 'released', 'the released row is kept')
   })
 
@@ -163,7 +163,7 @@ export function testClaims(withRows: WithRows): void {
     rows.updateAllocation(allocationRow({ id: 2, first: 8n, networkId: 3 }))
     t.strictSame(ids(rows.claimsIn(2, 0n, 99n, HIGH_LIMIT)), [1])
     t.strictSame(ids(rows.claimsIn(3, 0n, 99n, HIGH_LIMIT)), [2])
-    t.strictSame(claimIds(image()), [1, 2])
+    t.strictSame(claimFirsts(image()), [10n, 8n])
   })
 
   withRows('a released address may be claimed again', (t, { rows }) => {
@@ -208,23 +208,22 @@ export function testClaims(withRows: WithRows): void {
       rows.insertAllocation(
         allocationRow({ id: 5, first: 8n, networkId: 2, ...releasedFields(null) }),
       )
-      const found = [...image().claims()].map(({ id, networkId, first, last, kind, status }) => {
-        return { id, networkId, first, last, kind, status }
+      const found = [...image().claims()].map(({ networkId, first, last, kind, status }) => {
+        return { networkId, first, last, kind, status }
       })
       t.strictSame(found, [
-        { id: 2, networkId: 2, first: 9n, last: 9n, kind: 'address', status: 'released' },
-        { id: 3, networkId: 2, first: 64n, last: 127n, kind: 'block', status: 'allocated' },
+        { networkId: 2, first: 9n, last: 9n, kind: 'address', status: 'released' },
+        { networkId: 2, first: 64n, last: 127n, kind: 'block', status: 'allocated' },
         {
-          id: 4,
           networkId: 2,
           first: 1n << 100n,
           last: 1n << 100n,
           kind: 'address',
           status: 'allocated',
         },
-        { id: 1, networkId: 11, first: 10n, last: 10n, kind: 'address', status: 'allocated' },
+        { networkId: 11, first: 10n, last: 10n, kind: 'address', status: 'allocated' },
       ])
-      t.strictSame(claimIds(image()), [2, 3, 4, 1], 'can be read again')
+      t.strictSame(claimFirsts(image()), [9n, 64n, 1n << 100n, 10n], 'can be read again')
     },
   )
 }
@@ -302,7 +301,7 @@ export function testSavepoint(withRows: WithRows): void {
       t.strictSame(ids(rows.claimsIn(1, 0n, 99n, HIGH_LIMIT)), [1, 2])
       t.strictSame(ids(rows.expiredClaims(5, HIGH_LIMIT)), [2])
       t.strictSame(ids(rows.endedHolds(50, HIGH_LIMIT)), [])
-      t.strictSame(claimIds(image()), [1, 2])
+      t.strictSame(claimFirsts(image()), [1n, 90n])
       t.equal(changes().length, 1)
       t.equal(rows.changeCount(), 1)
       t.equal(rows.nextId('allocation'), 3)

@@ -59,8 +59,8 @@ export function testBlocks(withRows: WithRows): void {
     rows.networks.delete(1)
     t.strictSame(ids(rows.liveBlocks(1, HIGH_LIMIT)), [1])
     t.strictSame(
-      [...image().claims()].map(claim => claim.id),
-      [1],
+      [...image().claims()].map(({ networkId, first }) => [networkId, first]),
+      [[1, 0n]],
     )
   })
 }

@@ -180,4 +180,8 @@ export function changeRow(overrides: { revision: number; n: number; timeMs: numb
 }
 
 export const ids = (rows: readonly { id: number }[]) => rows.map(row => row.id)
-export const claimIds = (image: LedgerImage) => [...image.claims()].map(claim => claim.id)
+/** The first address of each claim that a ledger would load. */
+export const claimFirsts = (image: LedgerImage) =>
+  [...image.claims()].flatMap(({ first, count }) =>
+    Array.from({ length: count }, (_, at) => first + BigInt(at)),
+  )

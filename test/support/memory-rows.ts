@@ -329,7 +329,8 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
       numberClaims: () => poolIds.flatMap(id => this.numbersOf(id)),
       endedClaims: (networkId, sinceRevision) => this.endedClaims(networkId, sinceRevision),
       reservations: () => this.activeReservations().flatMap(keyOfReservation),
-      claims: () => networkIds.flatMap(id => this.claimsOf(id)),
+      claims: () =>
+        networkIds.flatMap(id => this.claimsOf(id)).map(claim => ({ ...claim, count: 1 })),
     }
   }
 

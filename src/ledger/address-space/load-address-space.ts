@@ -40,10 +40,14 @@ export function* loadAddressSpace(
     }
     const live = claim.status === 'allocated'
     if (filler === null && live)
-      assert(deletedNetworkIds.has(networkId), `live claim ${claim.id} lies in no network`)
+      assert(
+        deletedNetworkIds.has(networkId),
+        `live claims of network ${networkId} lie in no network`,
+      )
     const state = live ? 'live' : 'held'
-    filler?.addClaim({ first: claim.first, last: claim.last, state, block: claim.kind === 'block' })
-    if (batch.isFull()) yield
+    const { first, last, kind, count } = claim
+    filler?.addClaim({ first, last, state, block: kind === 'block' }, count)
+    if (batch.isFull(count)) yield
   }
   filler?.finish()
 

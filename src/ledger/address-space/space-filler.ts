@@ -59,8 +59,9 @@ export class SpaceFiller {
   /**
    * Call in address order, with a reserved CIDR before the addresses in it.
    * A claim may contain children and the gateway, but must not partly overlap a child.
+   * @param count above 1, the range stands for that many claims of one address each
    */
-  addClaim(claim: ClaimRange): void {
+  addClaim(claim: ClaimRange, count = 1): void {
     const { node } = this
     if (claim.state === 'reserved' && this.addReservation(claim)) return
     this.takeFixedBefore(claim.first)
@@ -78,9 +79,9 @@ export class SpaceFiller {
     this.builder.addTaken(claim.first, claim.last)
     if (claim.state !== 'live') return
     node.allocated += usableWithin(node, claim) - childAddressCount
-    node.liveClaims += 1
+    node.liveClaims += count
     if (claim.block) node.liveBlocks += 1
-    else if (isLiveRangeClaim(claim)) node.liveRangeCount += 1
+    else if (count === 1 && isLiveRangeClaim(claim)) node.liveRangeCount += 1
   }
 
   /** Sets the node's free space. Call once, after the last claim. */

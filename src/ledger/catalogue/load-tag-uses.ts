@@ -17,9 +17,9 @@ export function withTagCounting(uses: TagUses, image: LedgerImage): LedgerImage 
   for (const [kind, entities] of entitiesByKind)
     for (const { details } of entities) uses.load(kind, details?.tags ?? NO_TAGS)
   const claims = () =>
-    counted(image.claims(), ({ status, tags, networkId }) =>
-      uses.load('allocation', status === 'allocated' ? tags : NO_TAGS, networkId),
-    )
+    counted(image.claims(), claims => {
+      if (claims.status === 'allocated') uses.loadAllocations(claims)
+    })
   const numberClaims = () =>
     counted(image.numberClaims(), ({ details }) => uses.load('number', details?.tags ?? NO_TAGS))
   return { ...image, claims, numberClaims }

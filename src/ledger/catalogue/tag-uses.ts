@@ -2,6 +2,7 @@
 // starts.
 import type { Image } from '../entities.js'
 import type { EntityKind } from '../kinds.js'
+import type { LoadedClaims } from '../ports.js'
 import type { UndoList } from '../undo-list.js'
 
 const taggableKinds = [
@@ -67,12 +68,18 @@ export class TagUses implements TagUsesView {
     this.#undo.push(() => update(after, before))
   }
 
-  /** Counts the tags of an entity loaded at startup. @param networkId of an allocation */
-  load(kind: TaggableKind, tags: readonly string[], networkId?: number): void {
+  /** Counts the tags of an entity loaded at startup, or of `count` that have the same. */
+  load(kind: TaggableKind, tags: readonly string[], count = 1): void {
     const counts = this.#counts.get(kind)
-    if (counts === undefined || tags.length === 0) return
-    updateCounts(counts, NO_TAGS, tags)
-    if (networkId !== undefined) this.#updateNetwork(networkId, NO_TAGS, tags)
+    if (counts !== undefined) addUses(counts, tags, count)
+  }
+
+  loadAllocations({ tags, networkId, count }: LoadedClaims): void {
+    if (tags.length === 0) return
+    this.load('allocation', tags, count)
+    const counts = this.#byNetwork.get(networkId) ?? new Map<string, number>()
+    addUses(counts, tags, count)
+    this.#byNetwork.set(networkId, counts)
   }
 
   #updateNetwork(id: number, oldTags: readonly string[], newTags: readonly string[]): void {
@@ -91,12 +98,16 @@ function tagsIn(image: Image | null): readonly string[] {
   return Array.isArray(tags) && status === 'allocated' ? tags : NO_TAGS
 }
 
+function addUses(counts: Map<string, number>, tags: readonly string[], uses: number): void {
+  for (const tag of tags) counts.set(tag, (counts.get(tag) ?? 0) + uses)
+}
+
 function updateCounts(
   counts: Map<string, number>,
   oldTags: readonly string[],
   newTags: readonly string[],
 ): void {
-  for (const tag of newTags) counts.set(tag, (counts.get(tag) ?? 0) + 1)
+  addUses(counts, newTags, 1)
   for (const tag of oldTags) {
     const remaining = (counts.get(tag) ?? 0) - 1
     if (remaining > 0) counts.set(tag, remaining)
