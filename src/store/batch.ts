@@ -19,6 +19,7 @@ export function applyEntries(
   { rows, ledger }: { readonly rows: SqliteRows; readonly ledger: Ledger },
 ): BatchResult {
   const applied: AppliedRequest[] = []
+  let hasEndedImport = false
   const { state, commandSavepoint: savepoint } = rows
   for (const entry of entries) {
     if (entry.index !== state.appliedIndex + 1) {
@@ -40,9 +41,11 @@ export function applyEntries(
         } catch (error) {
           if (entry.index === refusedIndex || !isBugInRule(error)) throw error
           savepoint.undo()
-          return { applied, thrown: { index: entry.index, command: request.command.type, error } }
+          const thrown = { index: entry.index, command: request.command.type, error }
+          return { applied, thrown, hasEndedImport }
         }
         savepoint.keep()
+        if (request.command.type === 'import.advance') hasEndedImport ||= isLastSlice(outcome)
         applied.push({ session: request.session, sequence: request.sequence, outcome })
         break
       }
@@ -59,5 +62,9 @@ export function applyEntries(
     state.appliedTerm = entry.term
     state.appliedTimeMs = entry.timeMs
   }
-  return { applied, thrown: null }
+  return { applied, thrown: null, hasEndedImport }
+}
+
+function isLastSlice(outcome: Outcome): boolean {
+  return outcome.ok && outcome.result.type === 'slice' && !outcome.result.more
 }

@@ -117,6 +117,12 @@ export class LiveState {
     return this.#rows.state.appliedIndex
   }
 
+  /** About how many rows the search index would hold, of its larger part: allocations or changes. */
+  get searchableRowCount(): number {
+    const { sequences, changeCount } = this.#rows.state
+    return Math.max(sequences.allocation, changeCount)
+  }
+
   /** Cluster time at the last applied entry. */
   get appliedTimeMs(): number {
     return clusterTimeMsOf(this.#rows.state)

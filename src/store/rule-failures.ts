@@ -20,6 +20,8 @@ export type BatchResult = {
   readonly applied: readonly AppliedRequest[]
   /** The command at which the batch ended early, if one threw. The entries before it are applied. */
   readonly thrown: ThrownCommand | null
+  /** Whether the last step of an import, or of its undoing, was among the applied entries. */
+  readonly hasEndedImport: boolean
 }
 
 export class RuleFailures {

@@ -31,6 +31,9 @@ import { systemDiskSpace } from './snapshot/no-room-error.js'
 import { removeReplacedState } from './snapshot/snapshot-files.js'
 import type { AppliedRequest, OpenStoreOptions, StoreDependencies, StoreView } from './types.js'
 
+/** A smaller state is indexed in well under a second, so its first query can wait and spare the node a thread. */
+const INDEX_AHEAD_ROWS = 20_000
+
 type AppliedListener = (requests: readonly AppliedRequest[]) => void
 
 export class Store implements StateMachine, StoreView, SnapshotStore {
@@ -76,7 +79,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     const db = await openState(options)
     const live = await LiveState.open(db, options, { ...dependencies, onBroken })
     store = new Store(options, dependencies, live)
-    store.#resumeIndexing()
+    store.#indexAhead()
     return store
   }
 
@@ -133,8 +136,10 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     if (unapplied.length === 0) return undefined
     // Split the batch at the index that `hashAt` is waiting for, so the hash sees exactly that state.
     const splitAt = this.#wantedHash.splitPoint(unapplied)
-    const { applied, thrown } = this.#applyBatch(unapplied.slice(0, splitAt))
-    this.#ruleFailures.note({ applied, thrown })
+    const batch = this.#applyBatch(unapplied.slice(0, splitAt))
+    const { applied, thrown } = batch
+    this.#ruleFailures.note(batch)
+    if (batch.hasEndedImport) this.#indexAhead()
     this.#wantedHash.onIndexApplied(this.appliedIndex(), () => this.#live.scans.hashNow())
     if (thrown !== null) return this.#reloadAndResume(applied, unapplied)
     for (const listener of this.#listeners) listener(applied)
@@ -274,13 +279,15 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
       .catch(error => log.warn({ error: String(error) }, 'a replaced state could not be removed'))
       .finally(() => this.#retiring.delete(state))
     this.#retiring.set(state, retired)
-    this.#resumeIndexing()
+    this.#indexAhead()
   }
 
-  /** If a search index already exists, keeps it up to date without waiting for the first query. */
-  #resumeIndexing(): void {
+  /** Keeps the search index up to date without waiting for the first query, if it exists or the state is large. */
+  #indexAhead(): void {
     const { directory } = this.#options
-    if (directory === IN_MEMORY || !existsSync(finderFile(directory))) return
+    if (directory === IN_MEMORY) return
+    if (this.#live.searchableRowCount < INDEX_AHEAD_ROWS && !existsSync(finderFile(directory)))
+      return
     this.#finder.startIndexing().catch(error => {
       if (!this.#isClosed) this.#dependencies.log.warn({ error: String(error) }, 'indexing failed')
     })

@@ -4,9 +4,11 @@
 // also has a row in `spans`, so that it can be found by any address in its range.
 import { assert } from '../../lib/index.js'
 import type { Database, Statement } from '../open.js'
+import { CounterTable } from './counter-table.js'
 import { FACT_DEVICE, FACT_OWNER, FACT_TAG, FactCodes, formatFactsColumn } from './fact-codes.js'
-import { indexedText } from './full-text.js'
+import { INDEXED_TEXT_SQL } from './full-text.js'
 import type { IndexedOccupant } from './occupant.js'
+import { RowInserter } from './row-inserter.js'
 import {
   addressKey,
   CODE_SPARE,
@@ -18,192 +20,187 @@ import {
 
 /** Stands for a missing hostname or MAC: an empty blob sorts after all text and matches no search. */
 const ABSENT = new Uint8Array(0)
-/** Searchable text in its column representation. */
-type Words = {
-  readonly hostname: string | Uint8Array
-  readonly description: string
-  readonly mac: string | Uint8Array
-}
-type Row = Words & {
+const ROW_COLUMNS = `o.id, ref, network_id AS networkId, status, nullif(hostname, x'') AS hostname,
+  description, nullif(mac, x'') AS mac, facts`
+
+type Counted = { readonly networkId: number; readonly status: number }
+type Row = Counted & {
   readonly id: number
-  readonly networkId: number
-  readonly status: number
+  readonly ref: number
+  readonly hostname: string | null
+  readonly description: string
+  readonly mac: string | null
   readonly facts: string
 }
 
 export class AddressTable {
-  readonly #insert: Statement
+  readonly #rows: RowInserter
+  readonly #spans: RowInserter
+  readonly #counts: CounterTable
   readonly #update: Statement
-  readonly #delete: Statement<[number]>
-  readonly #rowCountWithId: Statement<[number], number>
-  readonly #insertWords: Statement
-  readonly #deleteWords: Statement<[number]>
-  readonly #insertFacts: Statement<[number, string]>
-  readonly #deleteFacts: Statement<[number]>
-  readonly #insertSpan: Statement
-  readonly #deleteSpan: Statement<[number]>
-  readonly #addToCount: Statement<[number, number, number]>
-  readonly #page: Statement<
-    [number, number],
-    Words & { readonly id: number; readonly facts: string }
-  >
+  readonly #deleteRow: readonly Statement<[number]>[]
+  readonly #deleteWords: readonly Statement<[number]>[]
+  readonly #takenIds: Statement<[string], number>
+  readonly #pageEnd: Statement<[number, number], number | null>
+  readonly #addWordsBetween: readonly Statement[]
+  readonly #addWordsOf: readonly Statement[]
   readonly #db: Database
   readonly #factCodes: FactCodes
-  #byRef: Statement<[number, number], Row> | null = null
-  #ofNetwork: Statement<[number, number], [number, number]> | null = null
+  #byRefs: Statement<[string, number], Row> | null = null
+  #ofNetwork: Statement<[number, number], Row> | null = null
 
   constructor(db: Database) {
+    const deletes = (tables: readonly string[]) =>
+      tables.map(table => db.prepare<[number]>(`DELETE FROM ${table} WHERE rowid = ?`))
+    // In the order of the ids: the full-text index batches rows only while they ascend.
+    const addWords = (ids: string) => [
+      db.prepare(`INSERT INTO words (rowid, text)
+        SELECT id, ${INDEXED_TEXT_SQL} FROM occupants WHERE ${ids} ORDER BY id`),
+      db.prepare(`INSERT INTO facts_of (rowid, facts)
+        SELECT id, facts FROM occupants WHERE ${ids} AND facts != '' ORDER BY id`),
+    ]
     this.#db = db
     this.#factCodes = new FactCodes(db)
-    this.#insert = db.prepare(
-      'INSERT INTO occupants VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)',
-    )
+    this.#rows = new RowInserter(db, 'occupants')
+    this.#spans = new RowInserter(db, 'spans')
+    this.#counts = new CounterTable(db, 'counts', {
+      key: ['network_id', 'status'],
+      amounts: ['count'],
+    })
     this.#update = db.prepare(
       `UPDATE occupants SET network_id = ?, status = ?, hostname = ?, description = ?, mac = ?,
          taken_ms = ?, host = ?, facts = ?, revision = ?, taken_by = ? WHERE id = ?`,
     )
-    this.#delete = db.prepare('DELETE FROM occupants WHERE id = ?')
-    this.#rowCountWithId = db
-      .prepare('SELECT count(*) FROM occupants WHERE id = ?')
-      .pluck() as Statement<[number], number>
-    this.#insertWords = db.prepare('INSERT INTO words (rowid, text) VALUES (?, ?)')
-    this.#deleteWords = db.prepare('DELETE FROM words WHERE rowid = ?')
-    this.#insertFacts = db.prepare('INSERT INTO facts_of (rowid, facts) VALUES (?, ?)')
-    this.#deleteFacts = db.prepare('DELETE FROM facts_of WHERE rowid = ?')
-    this.#insertSpan = db.prepare('INSERT INTO spans VALUES (?, ?, ?, ?)')
-    this.#deleteSpan = db.prepare('DELETE FROM spans WHERE id = ?')
-    this.#page = db.prepare(
-      'SELECT id, hostname, description, mac, facts FROM occupants WHERE id > ? ORDER BY id LIMIT ?',
-    )
-    this.#addToCount = db.prepare(
-      `INSERT INTO counts VALUES (?, ?, ?)
-       ON CONFLICT DO UPDATE SET count = count + excluded.count`,
-    )
+    this.#deleteRow = deletes(['occupants', 'spans'])
+    this.#deleteWords = deletes(['words', 'facts_of'])
+    this.#takenIds = db
+      .prepare('SELECT o.id FROM json_each(?) CROSS JOIN occupants o ON o.id = value')
+      .pluck() as Statement<[string], number>
+    this.#pageEnd = db
+      .prepare('SELECT max(id) FROM (SELECT id FROM occupants WHERE id > ? ORDER BY id LIMIT ?)')
+      .pluck() as Statement<[number, number], number | null>
+    this.#addWordsBetween = addWords('id > ? AND id <= ?')
+    this.#addWordsOf = addWords('id IN (SELECT value FROM json_each(?))')
   }
 
-  /** Inserts a new occupant without indexing its words and facts. Call `addWords` after the last one. */
-  add(occupant: IndexedOccupant): void {
-    this.#insertRow(this.#findFreeId(occupant), occupant)
+  /**
+   * Inserts new occupants without indexing their words and facts. Call `addWords` after the last one.
+   * @returns their row ids
+   */
+  add(occupants: readonly IndexedOccupant[]): number[] {
+    const ids = this.#freeIds(occupants)
+    const spans: unknown[][] = []
+    const rows = occupants.map((occupant, at) => {
+      const { kind, ref, family, first, last, networkId, status, hostname, mac } = occupant
+      const id = ids[at]
+      if (first !== last) {
+        const bounds = [addressKey(family, first), addressKey(family, last)]
+        spans.push([id, spanClass(occupant, first, last), ...bounds])
+      }
+      return [
+        id,
+        kind,
+        ref,
+        networkId,
+        status,
+        family === 4 ? null : addressKey(6, first),
+        hostname ?? ABSENT,
+        occupant.description,
+        mac ?? ABSENT,
+        occupant.takenMs,
+        hostFlag(occupant),
+        this.#factsOf(occupant),
+        occupant.revision,
+        occupant.takenBy,
+      ]
+    })
+    this.#rows.insert(rows)
+    this.#spans.insert(spans)
+    this.#count(occupants, 1)
+    return ids
   }
 
   /** Indexes the words and facts of up to `limit` occupants after `afterId`. @returns the last id, or null if none */
   addWords(afterId: number, limit: number): number | null {
-    const rows = this.#page.all(afterId, limit)
-    for (const row of rows) {
-      this.#writeWords(row.id, row)
-      this.#writeFacts(row.id, row.facts)
-    }
-    return rows.at(-1)?.id ?? null
+    const lastId = this.#pageEnd.get(afterId, limit) ?? null
+    for (const statement of this.#addWordsBetween) statement.run(afterId, lastId)
+    return lastId
   }
 
-  /** Replaces the occupant with that kind and id; null deletes it. For many occupants, call in id order. */
-  replace(kind: number, ref: number, occupant: IndexedOccupant | null): void {
-    const old = this.#rowOf(kind, ref)
-    if (occupant === null) {
-      if (old !== null) this.#remove(old)
-    } else if (old === null) {
-      const id = this.#findFreeId(occupant)
-      this.#writeFacts(id, this.#insertRow(id, occupant))
-      this.#writeWords(id, wordsOf(occupant))
-    } else if (this.#idMatches(old.id, occupant)) {
-      this.#updateRow(old, occupant)
-    } else {
-      // A gateway moved to another address.
-      this.#remove(old)
-      this.replace(kind, ref, occupant)
+  /** Replaces the occupants of that kind and those ids. @param occupants those of them that remain */
+  replace(kind: number, refs: readonly number[], occupants: readonly IndexedOccupant[]): void {
+    this.#byRefs ??= this.#db.prepare(
+      `SELECT ${ROW_COLUMNS} FROM json_each(?) CROSS JOIN occupants o INDEXED BY occupants_by_ref
+       ON kind = ? AND ref = value ORDER BY o.id`,
+    )
+    const oldRows = this.#byRefs.all(JSON.stringify(refs), kind)
+    const unplaced = new Map(occupants.map(occupant => [occupant.ref, occupant]))
+    const updated: IndexedOccupant[] = []
+    const reworded: number[] = []
+    for (const old of oldRows) {
+      const occupant = unplaced.get(old.ref)
+      // A gateway may have moved to another address.
+      if (occupant === undefined || !idMatches(old.id, occupant)) {
+        this.#remove(old.id)
+        continue
+      }
+      unplaced.delete(old.ref)
+      updated.push(occupant)
+      if (this.#updateRow(old, occupant)) reworded.push(old.id)
     }
+    this.#count(oldRows, -1)
+    this.#count(updated, 1)
+    const ids = [...reworded, ...this.add([...unplaced.values()])]
+    if (ids.length > 0) for (const statement of this.#addWordsOf) statement.run(JSON.stringify(ids))
   }
 
   /** Removes up to `limit` occupants of a network. @returns whether there were fewer than `limit` */
   removeNetworkOccupants(networkId: number, limit: number): boolean {
-    this.#ofNetwork ??= this.#db
-      .prepare('SELECT kind, ref FROM occupants WHERE network_id = ? LIMIT ?')
-      .raw() as Statement<[number, number], [number, number]>
-    const rows = this.#ofNetwork.all(networkId, limit)
-    for (const [kind, ref] of rows) this.replace(kind, ref, null)
-    return rows.length < limit
-  }
-
-  #rowOf(kind: number, ref: number): Row | null {
-    this.#byRef ??= this.#db.prepare(
-      `SELECT id, network_id AS networkId, status, hostname, description, mac, facts
-       FROM occupants INDEXED BY occupants_by_ref WHERE kind = ? AND ref = ?`,
+    this.#ofNetwork ??= this.#db.prepare(
+      `SELECT ${ROW_COLUMNS} FROM occupants o WHERE network_id = ? LIMIT ?`,
     )
-    return this.#byRef.get(kind, ref) ?? null
-  }
-
-  /** Whether the row id still fits the occupant's address. IPv6 gateways (kind 2) are always reinserted. */
-  #idMatches(id: number, { family, first, kind, ref }: IndexedOccupant): boolean {
-    if (family === 6) return kind !== 2 && id === ipv6Id(kind, ref)
-    return id >= ipv4Id(first, 0) && id <= lastRowIdOfAddress(first)
+    const rows = this.#ofNetwork.all(networkId, limit)
+    for (const { id } of rows) this.#remove(id)
+    this.#count(rows, -1)
+    return rows.length < limit
   }
 
   /**
    * An IPv4 row id combines the address with a small code, which orders the occupants that start at that address.
    * Nested blocks can have the same range and code; the later block then takes the first free code from CODE_SPARE up.
    */
-  #findFreeId({ family, first, code, kind, ref }: IndexedOccupant): number {
-    if (family === 6) return ipv6Id(kind, ref)
-    let id = ipv4Id(first, code)
-    if (this.#rowCountWithId.get(id) === 0) return id
-    id = ipv4Id(first, CODE_SPARE)
-    while (this.#rowCountWithId.get(id) !== 0) id++
-    assert(id <= lastRowIdOfAddress(first), 'an address has few occupants')
-    return id
+  #freeIds(occupants: readonly IndexedOccupant[]): number[] {
+    const wanted = occupants.map(({ family, first, code, kind, ref }) =>
+      family === 6 ? ipv6Id(kind, ref) : ipv4Id(first, code),
+    )
+    const taken = new Set(this.#takenIds.all(JSON.stringify(wanted)))
+    return occupants.map(({ family, first }, at) => {
+      let id = wanted[at] as number
+      if (family === 4 && taken.has(id)) {
+        id = ipv4Id(first, CODE_SPARE)
+        while (taken.has(id) || this.#takenIds.get(`[${id}]`) !== undefined) id++
+        assert(id <= lastRowIdOfAddress(first), 'an address has few occupants')
+      }
+      taken.add(id)
+      return id
+    })
   }
 
-  /** @returns the row's `facts` column */
-  #insertRow(id: number, occupant: IndexedOccupant): string {
-    const { kind, ref, vrfId, family, first, last, networkId, status, takenMs } = occupant
-    const address = family === 4 ? null : addressKey(6, first)
-    const { hostname, description, mac } = wordsOf(occupant)
-    const identity = [id, kind, ref, networkId, status, address]
+  /** @returns whether its words and facts have changed, and were therefore taken out of their indexes */
+  #updateRow(old: Row, occupant: IndexedOccupant): boolean {
+    const { networkId, status, hostname, description, mac, takenMs, revision, takenBy } = occupant
     const facts = this.#factsOf(occupant)
-    const words = [hostname, description, mac]
-    const revisionAndUser = [occupant.revision, occupant.takenBy]
-    this.#insert.run(...identity, ...words, takenMs, hostFlag(occupant), facts, ...revisionAndUser)
-    this.#adjustCounts(networkId, status, 1)
-    if (first !== last) {
-      const bounds = [addressKey(family, first), addressKey(family, last)]
-      this.#insertSpan.run(id, spanClass({ vrfId, family }, first, last), ...bounds)
-    }
-    return facts
+    const words = [hostname ?? ABSENT, description, mac ?? ABSENT]
+    const rest = [takenMs, hostFlag(occupant), facts, revision, takenBy]
+    this.#update.run(networkId, status, ...words, ...rest, old.id)
+    const hasSameText = hostname === old.hostname && description === old.description
+    if (hasSameText && mac === old.mac && facts === old.facts) return false
+    for (const statement of this.#deleteWords) statement.run(old.id)
+    return true
   }
 
-  #updateRow(old: Row, occupant: IndexedOccupant): void {
-    const { networkId, status, takenMs, revision, takenBy } = occupant
-    const words = wordsOf(occupant)
-    const { hostname, description, mac } = words
-    const facts = this.#factsOf(occupant)
-    const { id } = old
-    const host = hostFlag(occupant)
-    const values = [hostname, description, mac, takenMs, host, facts, revision, takenBy]
-    this.#update.run(networkId, status, ...values, id)
-    this.#adjustCounts(old.networkId, old.status, -1)
-    this.#adjustCounts(networkId, status, 1)
-    if (facts !== old.facts) {
-      this.#deleteFacts.run(id)
-      this.#writeFacts(id, facts)
-    }
-    if (textOfRow(old) === textOfRow(words)) return
-    this.#deleteWords.run(id)
-    this.#writeWords(id, words)
-  }
-
-  #remove({ id, networkId, status }: Row): void {
-    this.#delete.run(id)
-    this.#deleteWords.run(id)
-    this.#deleteFacts.run(id)
-    this.#deleteSpan.run(id)
-    this.#adjustCounts(networkId, status, -1)
-  }
-
-  #writeWords(id: number, words: Words): void {
-    this.#insertWords.run(id, textOfRow(words))
-  }
-
-  #writeFacts(id: number, facts: string): void {
-    if (facts !== '') this.#insertFacts.run(id, facts)
+  #remove(id: number): void {
+    for (const statement of [...this.#deleteRow, ...this.#deleteWords]) statement.run(id)
   }
 
   #factsOf({ deviceType, owner, tags }: IndexedOccupant): string {
@@ -216,27 +213,26 @@ export class AddressTable {
   }
 
   /** Network id 0 holds the totals over all networks. */
-  #adjustCounts(networkId: number, status: number, delta: number): void {
-    this.#addToCount.run(networkId, status, delta)
-    this.#addToCount.run(0, status, delta)
+  #count(rows: readonly Counted[], delta: number): void {
+    const amounts = [delta]
+    this.#counts.add(rows.map(({ networkId, status }) => ({ key: [networkId, status], amounts })))
+    this.#counts.add(rows.map(({ status }) => ({ key: [0, status], amounts })))
   }
+}
+
+/** Whether the row id still fits the occupant's address. IPv6 gateways (kind 2) are always reinserted. */
+function idMatches(id: number, { family, first, kind, ref }: IndexedOccupant): boolean {
+  if (family === 6) return kind !== 2 && id === ipv6Id(kind, ref)
+  return id >= ipv4Id(first, 0) && id <= lastRowIdOfAddress(first)
 }
 
 function hostFlag({ isHost }: IndexedOccupant): number | null {
   return isHost ? 1 : null
 }
 
-function wordsOf({ hostname, description, mac }: IndexedOccupant): Words {
-  return { hostname: hostname ?? ABSENT, description, mac: mac ?? ABSENT }
-}
-
-function textOfRow({ hostname, description, mac }: Words): string {
-  const text = (column: string | Uint8Array) => (typeof column === 'string' ? column : null)
-  return indexedText(text(hostname), description, text(mac))
-}
-
 /** A `key=value` tag can also be found by its key alone. */
 function searchTags(tags: readonly string[]): readonly string[] {
+  if (tags.length === 0) return tags
   const searchable = new Set(tags)
   for (const tag of tags) {
     const end = tag.indexOf('=')

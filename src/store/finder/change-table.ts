@@ -3,19 +3,21 @@
 import type { Change } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { packChangePosition } from '../tables/change-encoding.js'
+import { type Count, CounterTable } from './counter-table.js'
 import type { OccupantRows } from './occupant-rows.js'
 import { PlaceTable } from './place-table.js'
 import { addressCountOf, RegionDayTable } from './region-day-table.js'
+import { RowInserter } from './row-inserter.js'
 
 const DAY_MS = 86_400_000
 
 export class ChangeTable {
-  readonly #insertChange: Statement
+  readonly #audit: RowInserter
   readonly #places: PlaceTable
   readonly #insertName: Statement<[string]>
   readonly #selectCode: Statement<[string], number>
   readonly #codes = new Map<string, number>()
-  readonly #addToDay: Statement<number[]>
+  readonly #days: CounterTable
   readonly #prune: readonly Statement<[number, number]>[]
   readonly #pruneDays: Statement<[number]>
   readonly #oldestMs: Statement<[], number>
@@ -23,19 +25,17 @@ export class ChangeTable {
 
   /** @param rows the state's rows, used to look up a reservation's address range */
   constructor(db: Database, rows: OccupantRows) {
-    this.#insertChange = db.prepare('INSERT INTO audit VALUES (?, ?, ?, ?, ?)')
+    this.#audit = new RowInserter(db, 'audit')
     this.#places = new PlaceTable(db, rows)
     this.#insertName = db.prepare('INSERT OR IGNORE INTO names (name) VALUES (?)')
     this.#selectCode = db.prepare('SELECT code FROM names WHERE name = ?').pluck() as Statement<
       [string],
       number
     >
-    this.#addToDay = db.prepare(
-      `INSERT INTO days VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO UPDATE
-       SET allocated = allocated + excluded.allocated, released = released + excluded.released,
-         addresses_allocated = addresses_allocated + excluded.addresses_allocated,
-         addresses_released = addresses_released + excluded.addresses_released`,
-    )
+    this.#days = new CounterTable(db, 'days', {
+      key: ['day', 'network_id', 'vrf_id'],
+      amounts: ['allocated', 'released', 'addresses_allocated', 'addresses_released'],
+    })
     this.#prune = ['audit', 'places'].map(table =>
       db.prepare(`DELETE FROM ${table} WHERE position <= ? ORDER BY position LIMIT ?`),
     )
@@ -46,15 +46,20 @@ export class ChangeTable {
       .pluck() as Statement<[], number>
   }
 
-  /** The change must not be indexed yet. */
-  add(change: Change): void {
-    const { action, entity, timeMs, origin } = change
-    const position = packChangePosition(change)
-    const codes = [this.#codeOf(action), this.#codeOf(entity)]
-    this.#insertChange.run(position, origin.userId ?? null, ...codes, timeMs)
-    this.#places.add(position, change)
-    this.#countDay(change)
-    this.#regionDays.add(change)
+  /** @param changes the next ones that are not indexed yet, in the order of history */
+  add(changes: readonly Change[]): void {
+    this.#audit.insert(
+      changes.map(change => [
+        packChangePosition(change),
+        change.origin.userId ?? null,
+        this.#codeOf(change.action),
+        this.#codeOf(change.entity),
+        change.timeMs,
+      ]),
+    )
+    this.#places.add(changes)
+    this.#days.add(changes.map(dayCount).filter(count => count !== null))
+    this.#regionDays.add(changes)
   }
 
   /**
@@ -86,15 +91,16 @@ export class ChangeTable {
     this.#codes.set(name, code)
     return code
   }
+}
 
-  #countDay({ action, timeMs, after }: Change): void {
-    if (after === null) return
-    const isAllocation = action === 'allocation.created' || action === 'allocation.restored'
-    if (!isAllocation && action !== 'allocation.released' && action !== 'allocation.expired') return
-    const day = Math.floor(timeMs / DAY_MS)
-    const [network, vrf] = [after.network_id as number, after.vrf_id as number]
-    const addresses = addressCountOf(after)
-    if (isAllocation) this.#addToDay.run(day, network, vrf, 1, 0, addresses, 0)
-    else this.#addToDay.run(day, network, vrf, 0, 1, 0, addresses)
+function dayCount({ action, timeMs, after }: Change): Count | null {
+  if (after === null) return null
+  const isAllocation = action === 'allocation.created' || action === 'allocation.restored'
+  if (!isAllocation && action !== 'allocation.released' && action !== 'allocation.expired')
+    return null
+  const addresses = addressCountOf(after)
+  return {
+    key: [Math.floor(timeMs / DAY_MS), after.network_id as number, after.vrf_id as number],
+    amounts: isAllocation ? [1, 0, addresses, 0] : [0, 1, 0, addresses],
   }
 }

@@ -3,9 +3,10 @@
 import { closeSync, existsSync, openSync, rmSync } from 'node:fs'
 import { vlanMention } from '../../lib/index.js'
 import { APPLICATION_ID, type Database, openDatabase } from '../open.js'
+import { nonAsciiPairs } from './full-text.js'
 
 /** Bump whenever the format or what is indexed changes. Files with another version are deleted. */
-const FINDER_VERSION = 10
+const FINDER_VERSION = 11
 const CACHE_BYTES = 16 << 20
 const CHECKPOINT_PAGES = 4000
 const MEMORY = ':memory:'
@@ -23,7 +24,7 @@ const REGION_DAY_COLUMNS = `
   addresses_released INTEGER NOT NULL`
 
 /** The key of a row of `listing` in `listing_blocks`. An address is cut to its family and its /24 or /64. */
-function blockKeyOf(row: string): string {
+export function blockKeyOf(row: string): string {
   const cut = (key: string) => `substr(${key}, 1, iif(length(${key}) = 5, 4, 9))`
   return `${row}.vrf_id, ${cut(`${row}.first`)}, ${cut(`${row}.last`)}, ${row}.network_id`
 }
@@ -43,7 +44,7 @@ CREATE TABLE progress (
   cursor INTEGER NOT NULL,
   position INTEGER NOT NULL,
   hash BLOB NOT NULL,
-  rows_from INTEGER NOT NULL,
+  history_position INTEGER NOT NULL,
   pruned_to INTEGER NOT NULL
 ) STRICT;
 
@@ -129,9 +130,6 @@ CREATE TABLE listing_blocks (
   count INTEGER NOT NULL,
   PRIMARY KEY (vrf_id, first, last, network_id)
 ) STRICT, WITHOUT ROWID;
-CREATE TRIGGER listed AFTER INSERT ON listing BEGIN
-  INSERT INTO listing_blocks VALUES (${blockKeyOf('new')}, 1) ON CONFLICT DO UPDATE SET count = count + 1;
-END;
 CREATE TRIGGER unlisted AFTER DELETE ON listing BEGIN
   UPDATE listing_blocks SET count = count - 1 WHERE (vrf_id, first, last, network_id) = (${blockKeyOf('old')});
   DELETE FROM listing_blocks WHERE (vrf_id, first, last, network_id) = (${blockKeyOf('old')}) AND count = 0;
@@ -230,6 +228,7 @@ function open(path: string): Database {
   db.function('said_line', { deterministic: true }, (text, line) => {
     return String(text).split('\n', Number(line) + 1)[Number(line)] || ABSENT
   })
+  db.function('non_ascii_pairs', { deterministic: true }, text => nonAsciiPairs(String(text)))
   db.function('mentions_vlan', { deterministic: true }, (text, vlanId) =>
     Number(vlanMention(Number(vlanId)).test(String(text))),
   )

@@ -15,7 +15,13 @@ import { HistoryReader } from './history-reader.js'
 import { HostSearch } from './host-search.js'
 import { IndexUpdater } from './index-updater.js'
 import { ListingSearch } from './listing-search.js'
-import type { Answers, FinderQuery, FinderRequest, Reply } from './messages.js'
+import {
+  type Answers,
+  type FinderQuery,
+  type FinderRequest,
+  isSearch,
+  type Reply,
+} from './messages.js'
 import { OccupantRows } from './occupant-rows.js'
 import { OtherVrfIndex } from './other-vrf-index.js'
 import { RegionDaySearch } from './region-day-search.js'
@@ -61,14 +67,14 @@ export class FinderEngine {
   }
 
   /** @throws FinderFailedError if SQLite or the disk fails, after discarding the index so that the next call rebuilds it */
-  call({ question, cancelFlag }: FinderRequest): Reply {
+  call(request: FinderRequest): Reply {
     const deadlineMs = performance.now() + QUERY_TIMEOUT_MS
     const checkDeadline = () => {
-      if (Atomics.load(cancelFlag, 0) !== 0) throw new Error('The query was cancelled.')
+      if (Atomics.load(request.cancelFlag, 0) !== 0) throw new Error('The query was cancelled.')
       if (performance.now() > deadlineMs) throw new Error('The query took too long.')
     }
     try {
-      return this.#inStateTransaction(() => this.#step(question, checkDeadline))
+      return this.#inStateTransaction(() => this.#step(request, checkDeadline))
     } catch (error) {
       const { code, syscall, message } = error as NodeJS.ErrnoException
       if (syscall !== undefined) throw new FinderFailedError(message)
@@ -88,16 +94,19 @@ export class FinderEngine {
     return this.#state.memory ? work() : this.#state.transaction(work)()
   }
 
-  #step(question: FinderQuery | null, checkDeadline: CancellationCheck): Reply {
+  #step({ question, isSearchWaiting }: FinderRequest, checkDeadline: CancellationCheck): Reply {
     const tables = this.#ensureOpen()
     const { updater } = tables
-    if (!updater.status().isCurrent) updater.advance()
-    const { isCurrent, percent } = updater.status()
+    const before = updater.status()
+    if (!(isSearchWaiting ? before.hasOccupants : before.isCurrent))
+      updater.advance(isSearchWaiting)
+    const status = updater.status()
     // Cleanup runs only when there is no query and the index is current. `tidy()` returns whether more remains.
-    const isTidy = question !== null || !isCurrent || !updater.tidy()
-    const answer =
-      question !== null && isCurrent ? this.#answer(tables, question, checkDeadline) : null
-    return { answer, isCurrent, isTidy, percent }
+    const isTidy = question !== null || !status.isCurrent || !updater.tidy()
+    const isReady =
+      question !== null && (isSearch(question) ? status.hasOccupants : status.isCurrent)
+    const answer = isReady ? this.#answer(tables, question, checkDeadline) : null
+    return { ...status, answer, isTidy }
   }
 
   #ensureOpen(): Tables {

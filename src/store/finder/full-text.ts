@@ -22,6 +22,15 @@ export function indexedText(
   return [...parts, nonAsciiPairs(hostname ?? ''), nonAsciiPairs(description)].join('\n')
 }
 
+/** `indexedText` for a row of `occupants`, in which an empty blob stands for null. */
+export const INDEXED_TEXT_SQL = [
+  'hostname',
+  `description || iif(mac = x'', '', char(10) || '${MAC_START_MARK}' || mac || '${MAC_END_MARK}')`,
+  ...['hostname', 'description'].map(
+    text => `iif(length(${text}) = octet_length(${text}), '', non_ascii_pairs(${text}))`,
+  ),
+].join(' || char(10) || ')
+
 /** @returns a query that finds every row containing the word; null if the word is too short for the index */
 export function wordQuery(word: string): string | null {
   const letters = [...word]
@@ -53,10 +62,10 @@ export function macQuery(digits: string): string | null {
   return begins === null || ends === null ? null : `(${begins}) OR (${ends})`
 }
 
-function nonAsciiPairs(text: string): string {
-  const letters = [...text]
+export function nonAsciiPairs(text: string): string {
   // Fast path for ASCII, the common case.
-  if (letters.length === text.length && !letters.some(isNonAscii)) return ''
+  if (Buffer.byteLength(text) === text.length) return ''
+  const letters = [...text]
   let pairs = ''
   for (let index = 0; index + 1 < letters.length; index++) {
     const [first = '', second = ''] = [letters[index], letters[index + 1]]

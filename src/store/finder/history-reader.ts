@@ -13,6 +13,7 @@ export type HistoryBounds = {
   readonly anchorHash: Uint8Array
   /** Position of the newest change. */
   readonly headPosition: number
+  readonly headHash: Uint8Array
   readonly changeCount: number
   /** The last id given to an allocation. */
   readonly lastAllocationId: number
@@ -27,7 +28,7 @@ export class HistoryReader {
   constructor(db: Database) {
     this.#ends = db.prepare(
       `SELECT cluster, anchor_position AS anchorPosition, anchor_hash AS anchorHash,
-         head_position AS headPosition, change_count AS changeCount,
+         head_position AS headPosition, head_hash AS headHash, change_count AS changeCount,
          last_allocation_id AS lastAllocationId FROM state`,
     )
     this.#lines = new ChangeLines(db)
@@ -40,8 +41,9 @@ export class HistoryReader {
     return { ...raw, cluster: uuid }
   }
 
-  after(position: number): IterableIterator<ChangeRaw> {
-    return this.#lines.allAfter(position)
+  /** Up to `limit` lines after `position`, and none after `lastPosition`. */
+  after(position: number, lastPosition: number, limit: number): ChangeRaw[] {
+    return this.#lines.between(position + 1, lastPosition, limit)
   }
 
   at(position: number): ChangeRow | null {

@@ -8,6 +8,7 @@ import { AddressTable } from './address-table.js'
 import { ChangeTable } from './change-table.js'
 import { OCCUPANT_INDEXES } from './finder-database.js'
 import { type HistoryBounds, HistoryReader } from './history-reader.js'
+import { listingId } from './listing-row.js'
 import { ListingTable } from './listing-table.js'
 import {
   DEFAULT_VRF,
@@ -24,22 +25,30 @@ import { RegionBits, regionKeyOf } from './region-bits.js'
 /** Time limit per slice, because an open read transaction blocks WAL resets. */
 const SLICE_MS = 40
 const PAGE_ROWS = 500
-/** Maximum changes per slice. This bounds the re-reading of the rows they touched, which `SLICE_MS` does not cover. */
-const SLICE_CHANGES = 1000
+/** Larger, because each page becomes a segment of the full-text index, and segments must be merged. */
+const WORDS_PAGE_ROWS = 8000
+/** The changes that the occupants follow in one slice. */
+const SLICE_CHANGES = 2000
 const PRUNE_BATCH_ROWS = 2000
 const PURGE_BATCH_ROWS = 500
 const PERCENT_MAX = 99
 /** Each phase's approximate share of the work, in percent. */
 const PHASE_WEIGHTS: Readonly<Record<Phase, number>> = {
-  claims: 25,
+  claims: 35,
   reservations: 1,
   networks: 1,
-  words: 29,
-  indexes: 4,
-  changes: 40,
+  words: 18,
+  indexes: 15,
+  changes: 30,
 }
 
-export type IndexStatus = { readonly isCurrent: boolean; readonly percent: number }
+export type IndexStatus = {
+  /** Whether searches and lists can be answered. */
+  readonly hasOccupants: boolean
+  /** Whether history is indexed too. */
+  readonly isCurrent: boolean
+  readonly percent: number
+}
 
 export type IndexUpdaterSources = {
   readonly state: Database
@@ -102,16 +111,17 @@ export class IndexUpdater {
   /** Whether the index has reached the latest change visible to this transaction. */
   status(): IndexStatus {
     const ends = this.#chain.ends()
-    const isCurrent =
-      this.#progress?.phase === 'changes' && this.#progress.position === ends.headPosition
-    return { isCurrent, percent: this.#percent(ends) }
+    const progress = this.#progress
+    const hasOccupants = progress?.phase === 'changes' && progress.position === ends.headPosition
+    const isCurrent = hasOccupants && progress.historyPosition === ends.headPosition
+    return { hasOccupants, isCurrent, percent: this.#percent(ends) }
   }
 
-  /** Runs one slice. Call inside a transaction on the state. */
-  advance(): void {
+  /** Runs one slice. Call inside a transaction on the state. @param isSearchWaiting if so, history is left for later */
+  advance(isSearchWaiting: boolean): void {
     this.#db.transaction(() => {
       const progress = this.#progress ?? this.#initialProgress()
-      this.#saveProgress(this.#runSlice(progress))
+      this.#saveProgress(this.#runSlice(progress, isSearchWaiting))
     })()
   }
 
@@ -126,19 +136,19 @@ export class IndexUpdater {
   }
 
   #initialProgress(): Progress {
-    const { cluster, anchorPosition, anchorHash, headPosition } = this.#chain.ends()
+    const { cluster, anchorPosition, headPosition, headHash } = this.#chain.ends()
     return {
       cluster,
       phase: PHASES[0],
       cursor: 0,
-      position: anchorPosition,
-      hash: anchorHash,
-      rowsFrom: headPosition,
+      position: headPosition,
+      hash: headHash,
+      historyPosition: anchorPosition,
       prunedTo: anchorPosition,
     }
   }
 
-  #runSlice(progress: Progress): Progress {
+  #runSlice(progress: Progress, isSearchWaiting: boolean): Progress {
     switch (progress.phase) {
       case 'claims':
         return this.#paged(progress, after => this.#addAll(this.#rows.claims(after, PAGE_ROWS)))
@@ -149,11 +159,11 @@ export class IndexUpdater {
       case 'networks':
         return this.#paged(progress, after => this.#addNetworks(after))
       case 'words':
-        return this.#paged(progress, after => this.#addresses.addWords(after, PAGE_ROWS))
+        return this.#paged(progress, after => this.#addresses.addWords(after, WORDS_PAGE_ROWS))
       case 'indexes':
         return this.#paged(progress, createdCount => this.#createSqlIndex(createdCount))
       case 'changes':
-        return this.#indexChanges(progress)
+        return this.#follow(progress, isSearchWaiting)
     }
   }
 
@@ -176,21 +186,15 @@ export class IndexUpdater {
 
   /** @returns the last occupant's allocation or reservation id (`ref`); null if there are none */
   #addAll(occupants: readonly IndexedOccupant[]): number | null {
-    for (const occupant of occupants) {
-      const table = occupant.vrfId === DEFAULT_VRF ? this.#addresses : this.#otherVrfs
-      table.add(occupant)
-      this.#listing.replace(occupant.kind, occupant.ref, occupant)
-    }
+    this.#addresses.add(occupants.filter(isInDefaultVrf))
+    this.#list(occupants)
     return occupants.at(-1)?.ref ?? null
   }
 
   #addNetworks(afterId: number): number | null {
     const networks = this.#rows.networks(afterId, PAGE_ROWS)
     this.#regionBits.write(new Map(networks.flatMap(regionEntry)))
-    for (const network of networks) {
-      const gateway = this.#rows.gateway(network)
-      if (gateway !== null) this.#addresses.add(gateway)
-    }
+    this.#addresses.add(this.#gatewaysOf(networks))
     return networks.at(-1)?.id ?? null
   }
 
@@ -201,37 +205,50 @@ export class IndexUpdater {
     return createdCount + 1
   }
 
-  #indexChanges(progress: Progress): Progress {
+  #gatewaysOf(networks: readonly (Network | null)[]): IndexedOccupant[] {
+    const gateways = networks.map(network => network && this.#rows.gateway(network))
+    return gateways.filter(gateway => gateway !== null)
+  }
+
+  /** The occupants come first. History that is level with them stays so, which spares reading its lines twice. */
+  #follow(progress: Progress, isSearchWaiting: boolean): Progress {
     const deadlineMs = performance.now() + SLICE_MS
-    const touched = new TouchedEntities(progress.rowsFrom)
-    let { position, hash } = progress
-    let count = 0
-    for (const row of this.#chain.after(progress.position)) {
-      const change = parseChangeLine(row.line)
-      this.#changes.add(change)
-      touched.add(row.position, change)
-      position = row.position
-      hash = row.hash
-      if (++count === SLICE_CHANGES || performance.now() > deadlineMs) break
-    }
-    this.#refresh(touched)
-    return { ...progress, position, hash }
+    const { headPosition } = this.#chain.ends()
+    const lines = this.#chain.after(progress.position, headPosition, SLICE_CHANGES)
+    const changes = lines.map(({ line }) => parseChangeLine(line))
+    const { position, hash } = lines.at(-1) ?? progress
+    if (changes.length > 0) this.#refresh(new TouchedEntities(changes))
+    const followed = { ...progress, position, hash }
+    if (isSearchWaiting) return followed
+    if (progress.historyPosition < progress.position) return this.#addHistory(followed, deadlineMs)
+    this.#changes.add(changes)
+    return { ...followed, historyPosition: position }
+  }
+
+  /** Adds at least a page, so that history catches up under constant writes too. */
+  #addHistory(progress: Progress, deadlineMs: number): Progress {
+    let { historyPosition } = progress
+    do {
+      const lines = this.#chain.after(historyPosition, progress.position, PAGE_ROWS)
+      this.#changes.add(lines.map(({ line }) => parseChangeLine(line)))
+      // No lines are left if they were pruned meanwhile.
+      historyPosition = lines.at(-1)?.position ?? progress.position
+    } while (historyPosition < progress.position && performance.now() < deadlineMs)
+    return { ...progress, historyPosition }
   }
 
   #refresh({ allocations, reservations, networks, deleted, regionKeys }: TouchedEntities): void {
-    for (const id of reservations) {
-      this.#replace(KIND_RESERVATION, id, this.#rows.reservation(id))
-    }
-    const claims = [...allocations].map(id => ({ id, claim: this.#rows.claim(id) }))
-    for (const { claim } of claims) if (claim !== null) networks.add(claim.networkId)
-    // Sort by address, which is the order of the full-text index's row ids. SQLite batches rows only while ids ascend.
-    claims.sort((a, b) => compare(a.claim?.first ?? -1n, b.claim?.first ?? -1n))
-    for (const { id, claim } of claims) this.#replace(KIND_ALLOCATION, id, claim)
-    for (const id of networks) {
-      const network = this.#rows.network(id)
-      const gateway = network === null ? null : this.#rows.gateway(network)
-      this.#addresses.replace(KIND_GATEWAY, id, gateway)
-    }
+    const reserved = [...reservations].map(id => this.#rows.reservation(id))
+    this.#replace(
+      KIND_RESERVATION,
+      [...reservations],
+      reserved.filter(row => row !== null),
+    )
+    const claims = this.#rows.claimsWithIds([...allocations])
+    for (const claim of claims) networks.add(claim.networkId)
+    this.#replace(KIND_ALLOCATION, [...allocations], claims)
+    const gateways = this.#gatewaysOf([...networks].map(id => this.#rows.network(id)))
+    this.#addresses.replace(KIND_GATEWAY, [...networks], gateways)
     for (const id of deleted) this.#deletedNetworks.add(id)
     // Several networks may have had the same CIDR in turn. Set its bit if any of them is a region now.
     const regions = new Map([...regionKeys.values()].map(key => [key, false]))
@@ -242,11 +259,21 @@ export class IndexUpdater {
     this.#regionBits.write(regions)
   }
 
-  #replace(kind: number, id: number, occupant: IndexedOccupant | null): void {
-    const isInDefaultVrf = occupant?.vrfId === DEFAULT_VRF
-    this.#addresses.replace(kind, id, isInDefaultVrf ? occupant : null)
-    this.#otherVrfs.replace(kind, id, isInDefaultVrf ? null : occupant)
-    this.#listing.replace(kind, id, occupant)
+  /** @param occupants those of `refs` that remain */
+  #replace(kind: number, refs: readonly number[], occupants: readonly IndexedOccupant[]): void {
+    if (refs.length === 0) return
+    this.#addresses.replace(kind, refs, occupants.filter(isInDefaultVrf))
+    this.#unlist(refs.map(ref => listingId({ kind, ref })))
+    this.#list(occupants)
+  }
+
+  #list(occupants: readonly IndexedOccupant[]): void {
+    this.#listing.add(occupants)
+    this.#otherVrfs.add(occupants.filter(occupant => !isInDefaultVrf(occupant)))
+  }
+
+  #unlist(ids: readonly number[]): void {
+    this.#otherVrfs.remove(this.#listing.remove(ids))
   }
 
   /** @returns whether all changes pruned from history are now gone from the index too */
@@ -263,8 +290,12 @@ export class IndexUpdater {
   #purgeDeletedNetwork(): boolean {
     const [id] = this.#deletedNetworks.list()
     if (id === undefined) return false
-    const tables = [this.#addresses, this.#listing]
-    if (tables.every(table => table.removeNetworkOccupants(id, PURGE_BATCH_ROWS))) {
+    const ids = this.#listing.ofNetwork(id, PURGE_BATCH_ROWS)
+    this.#unlist(ids)
+    if (
+      this.#addresses.removeNetworkOccupants(id, PURGE_BATCH_ROWS) &&
+      ids.length < PURGE_BATCH_ROWS
+    ) {
       this.#db.prepare('DELETE FROM gone WHERE network_id = ?').run(id)
     }
     return true
@@ -283,13 +314,16 @@ export class IndexUpdater {
     if (progress.phase === 'changes') {
       percent +=
         PHASE_WEIGHTS.changes *
-        fraction(progress.position - anchorPosition, headPosition - anchorPosition)
+        fraction(
+          Math.max(0, progress.historyPosition - anchorPosition),
+          headPosition - anchorPosition,
+        )
     }
     return Math.min(PERCENT_MAX, Math.floor(percent))
   }
 }
 
-/** The entities touched by a slice's changes, ignoring changes that the initial row scan covered. */
+/** The entities touched by a slice's changes. */
 class TouchedEntities {
   readonly allocations = new Set<number>()
   readonly reservations = new Set<number>()
@@ -297,15 +331,12 @@ class TouchedEntities {
   readonly deleted = new Set<number>()
   /** `RegionBits` keys by network id, for networks whose CIDR could be a region. */
   readonly regionKeys = new Map<number, number>()
-  /** The history's position when the row scan began. */
-  readonly #scanStartPosition: number
 
-  constructor(scanStartPosition: number) {
-    this.#scanStartPosition = scanStartPosition
+  constructor(changes: readonly Change[]) {
+    for (const change of changes) this.#add(change)
   }
 
-  add(position: number, { action, entity, entityId, before, after }: Change): void {
-    if (position <= this.#scanStartPosition) return
+  #add({ action, entity, entityId, before, after }: Change): void {
     if (entity === 'network') {
       this.networks.add(entityId)
       const key = regionKeyOf(after ?? before)
@@ -335,7 +366,6 @@ function fraction(done: number, total: number): number {
   return total <= 0 ? 0 : Math.min(1, done / total)
 }
 
-function compare(a: bigint, b: bigint): number {
-  if (a === b) return 0
-  return a < b ? -1 : 1
+function isInDefaultVrf({ vrfId }: IndexedOccupant): boolean {
+  return vrfId === DEFAULT_VRF
 }

@@ -3,22 +3,38 @@ import type { Family } from '../../ledger/index.js'
 import { foldCase } from '../../lib/index.js'
 import type { IndexedOccupant } from './occupant.js'
 import { searchableText } from './occupant-words.js'
-import { addressKey } from './row-keys.js'
+import { keyAfter } from './row-keys.js'
 
 /** A row id is `ref * KINDS + kind`. */
 export const KINDS = 4
 
+export function listingId({ kind, ref }: Pick<IndexedOccupant, 'kind' | 'ref'>): number {
+  return ref * KINDS + kind
+}
+
 /** In the order of the table's columns. */
 export function listingRow(occupant: IndexedOccupant): unknown[] {
-  const { kind, ref, vrfId, networkId, family, first, last, state, takenMs, expiresMs } = occupant
+  const { vrfId, networkId, family, first, last, state, takenMs, expiresMs } = occupant
   // A hold keeps the details of its allocation, but lists show only that it is held.
   const shown = state === 'held' ? { ...occupant, ...NO_DETAILS } : occupant
-  const fields = Object.entries(shown.customFields).map(([name, value]) => fieldToken(name, value))
+  const firstKey = listingKey(family, first)
+  let [tags, fields] = ['', '']
+  for (const tag of shown.tags) tags += `${tagStart(tag)}\n`
+  for (const [name, value] of Object.entries(shown.customFields)) fields += fieldToken(name, value)
   return [
-    ...[ref * KINDS + kind, vrfId, networkId, listingKey(family, first), listingKey(family, last)],
-    ...[state, shown.hostname, shown.listedOwner, takenMs, expiresMs, shown.mac],
-    shown.tags.map(tag => `${tagStart(tag)}\n`).join(''),
-    fields.join(''),
+    listingId(occupant),
+    vrfId,
+    networkId,
+    firstKey,
+    last === first ? firstKey : listingKey(family, last),
+    state,
+    shown.hostname,
+    shown.listedOwner,
+    takenMs,
+    expiresMs,
+    shown.mac,
+    tags,
+    fields,
     `${searchableText(shown)}\n${shown.hostname ?? ''}`,
   ]
 }
@@ -34,7 +50,9 @@ const NO_DETAILS = {
 
 /** Sorts by address, IPv4 first. */
 export function listingKey(family: Family, address: bigint): Uint8Array {
-  return Uint8Array.of(family, ...addressKey(family, address))
+  const key = keyAfter(1, family, address)
+  key[0] = family
+  return key
 }
 
 /** In the column `tags`, a newline follows this. */

@@ -31,6 +31,11 @@ export type FinderQuery =
   | { readonly type: 'listing'; readonly query: ListingQuery }
   | { readonly type: 'regionDays'; readonly query: RegionDayQuery }
 
+/** Whether the question needs only the occupants, and so does not wait for the index of history. */
+export function isSearch({ type }: FinderQuery): boolean {
+  return type !== 'changes' && type !== 'days' && type !== 'regionDays'
+}
+
 export type Answers = {
   addresses: FinderResult<Occupant>
   changes: FinderResult<ChangeRow>
@@ -44,7 +49,9 @@ export type Answers = {
 export type Reply = {
   /** null if the index has not caught up yet, or if there was no question. */
   readonly answer: Answers[keyof Answers] | null
-  /** Whether the index has caught up with the state. */
+  /** Whether the occupants have caught up with the state. */
+  readonly hasOccupants: boolean
+  /** Whether history has too. */
   readonly isCurrent: boolean
   /** Whether the index has no cleanup left to do. */
   readonly isTidy: boolean
@@ -56,6 +63,8 @@ export type Reply = {
 export type FinderRequest = {
   readonly question: FinderQuery | null
   readonly cancelFlag: Int32Array
+  /** If so, the slice is spent on the occupants alone. */
+  readonly isSearchWaiting: boolean
 }
 
 /** Access to the index, on a worker or on this thread. */

@@ -32,6 +32,7 @@ type Page = [afterId: number, limit: number]
 export class OccupantRows {
   readonly #claim: Statement<[number], AllocationRaw>
   readonly #claims: Statement<Page, AllocationRaw>
+  readonly #claimsWithIds: Statement<[string], AllocationRaw>
   readonly #network: PreparedSelect<[number], Network>
   readonly #networks: PreparedSelect<Page, Network>
   readonly #coveringClaimCount: Statement<[number, Uint8Array, Uint8Array], number>
@@ -49,6 +50,9 @@ export class OccupantRows {
     const inDefault = `WHERE vrf_id = ${DEFAULT_VRF}`
     this.#claim = prepare(`${claims} AND id = ?`)
     this.#claims = prepare(`${claims} AND id > ? ORDER BY id LIMIT ?`)
+    this.#claimsWithIds = prepare(
+      `${claims} AND id IN (SELECT value FROM json_each(?)) ORDER BY id`,
+    )
     this.#network = networks.select(`${inDefault} AND id = ?`)
     this.#networks = networks.select(`${inDefault} AND id > ? ORDER BY id LIMIT ?`)
     // Claims in a network never overlap, so only the last one that starts at or before the address can cover it.
@@ -78,6 +82,12 @@ export class OccupantRows {
 
   claims(afterId: number, limit: number): IndexedOccupant[] {
     return this.#claims.all(afterId, limit).map(raw => allocationOccupant(allocationFromRaw(raw)))
+  }
+
+  /** Those of them that occupy addresses, by id. */
+  claimsWithIds(ids: readonly number[]): IndexedOccupant[] {
+    const raws = this.#claimsWithIds.all(JSON.stringify(ids))
+    return raws.map(raw => allocationOccupant(allocationFromRaw(raw)))
   }
 
   /** null if it occupies no addresses. */

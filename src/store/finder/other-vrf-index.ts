@@ -5,6 +5,7 @@ import type { OtherVrfQuery } from '../finder-queries.js'
 import type { Database, Statement } from '../open.js'
 import type { CancellationCheck } from './found-ids.js'
 import { indexedText, macQuery, wordQuery } from './full-text.js'
+import { KINDS, listingId } from './listing-row.js'
 import type { IndexedOccupant } from './occupant.js'
 import type { OccupantRows } from './occupant-rows.js'
 import {
@@ -16,8 +17,6 @@ import {
 } from './occupant-words.js'
 import { isListedIn } from './scope-checks.js'
 
-/** A row id is `ref * KINDS + kind`, where `ref` is the id of the allocation (kind 0) or reservation (kind 1). */
-const KINDS = 4
 /** Maximum number of candidates to check. */
 const SCANNED_MAX = 20_000
 const ROWS_PER_TICK = 256
@@ -41,15 +40,13 @@ export class OtherVrfIndex {
     this.#delete = db.prepare('DELETE FROM elsewhere WHERE rowid = ?')
   }
 
-  /** The occupant must not be indexed yet. */
-  add(occupant: IndexedOccupant): void {
-    this.#insert.run(rowIdOf(occupant), textToIndex(occupant))
+  /** The occupants must not be indexed yet. Their row ids are those of `listing`. */
+  add(occupants: readonly IndexedOccupant[]): void {
+    for (const occupant of occupants) this.#insert.run(listingId(occupant), textToIndex(occupant))
   }
 
-  /** Replaces the occupant of that kind and id; null deletes it. */
-  replace(kind: number, ref: number, occupant: IndexedOccupant | null): void {
-    this.#delete.run(rowIdOf({ kind, ref }))
-    if (occupant !== null) this.add(occupant)
+  remove(ids: readonly number[]): void {
+    for (const id of ids) this.#delete.run(id)
   }
 
   /** Results are sorted by address. @param tick called periodically; throws if the query was cancelled or timed out */
@@ -83,8 +80,6 @@ export class OtherVrfIndex {
     return id % KINDS === 0 ? this.#rows.claim(ref) : this.#rows.reservation(ref)
   }
 }
-
-const rowIdOf = ({ kind, ref }: Reference): number => ref * KINDS + kind
 
 function textToIndex(occupant: IndexedOccupant): string {
   const { networkId, hostname, mac } = occupant

@@ -2,6 +2,7 @@
 // goes to another VRF, its earlier places go with it. Its history is then whole in the new VRF and absent from the old
 // one, however much of it had been indexed before.
 import {
+  type Address,
   type AddressRange,
   type Change,
   type Image,
@@ -9,8 +10,10 @@ import {
   parseAddress,
 } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
+import { packChangePosition } from '../tables/change-encoding.js'
 import { KIND_ALLOCATION, KIND_GATEWAY, KIND_RESERVATION } from './occupant.js'
 import type { OccupantRows } from './occupant-rows.js'
+import { RowInserter } from './row-inserter.js'
 import { addressKey, spanClass, type VrfAndFamily } from './row-keys.js'
 
 type Place = {
@@ -24,13 +27,15 @@ type Source = { readonly position: number; readonly kind: number; readonly ref: 
 
 export class PlaceTable {
   readonly #rows: OccupantRows
-  readonly #insert: Statement
+  readonly #places: RowInserter
   readonly #move: Statement
   readonly #moveReservation: Statement
+  /** Rows that are inserted together: at the end of `add`, or before a move that may concern them. */
+  #pending: unknown[][] = []
 
   constructor(db: Database, rows: OccupantRows) {
     this.#rows = rows
-    this.#insert = db.prepare('INSERT OR IGNORE INTO places VALUES (?, ?, ?, ?, ?, ?)')
+    this.#places = new RowInserter(db, 'places', 'IGNORE')
     this.#move = db.prepare(
       'UPDATE places SET class = ? WHERE class = ? AND first = ? AND kind = ? AND ref = ?',
     )
@@ -41,7 +46,17 @@ export class PlaceTable {
   }
 
   /** Changes must be added in the order of history. */
-  add(position: number, change: Change): void {
+  add(changes: readonly Change[]): void {
+    this.#pending = []
+    for (const change of changes) this.#addChange(packChangePosition(change), change)
+    this.#flush()
+  }
+
+  #flush(): void {
+    this.#places.insert(this.#pending.splice(0))
+  }
+
+  #addChange(position: number, change: Change): void {
     const { entity, entityId: ref } = change
     if (entity === 'allocation')
       this.#addAllocation({ position, kind: KIND_ALLOCATION, ref }, change)
@@ -68,19 +83,23 @@ export class PlaceTable {
     const reservation = this.#rows.storedReservation(source.ref)
     if (reservation === null) return
     const place = placeOf(reservation, networkRange(reservation))
-    if (action === 'reservation.moved') this.#moveReservation.run(place.spanClass, source.ref)
+    if (action === 'reservation.moved') {
+      this.#flush()
+      this.#moveReservation.run(place.spanClass, source.ref)
+    }
     this.#write(source, place)
   }
 
   /** A move to another VRF never changes the addresses. */
   #moveEarlier({ kind, ref }: Source, from: Place | null, to: Place | null): void {
-    if (from !== null && to !== null)
-      this.#move.run(to.spanClass, from.spanClass, from.first, kind, ref)
+    if (from === null || to === null) return
+    this.#flush()
+    this.#move.run(to.spanClass, from.spanClass, from.first, kind, ref)
   }
 
   #write({ position, kind, ref }: Source, place: Place | null): void {
     if (place !== null)
-      this.#insert.run(place.spanClass, place.first, position, place.last, kind, ref)
+      this.#pending.push([place.spanClass, place.first, position, place.last, kind, ref])
   }
 }
 
@@ -98,16 +117,19 @@ function gatewayPlace(image: Image | null): Place | null {
 
 /** null unless both ends are addresses. */
 function imagePlace({ vrf_id }: Image, from: unknown, to: unknown): Place | null {
-  const [first, last] = [from, to].map(ip => (typeof ip === 'string' ? parseAddress(ip) : null))
+  const first = addressOf(from)
+  const last = to === from ? first : addressOf(to)
   if (!first || !last) return null
   const space = { vrfId: vrf_id as number, family: first.family }
   return placeOf(space, { first: first.value, last: last.value })
 }
 
+function addressOf(ip: unknown): Address | null {
+  return typeof ip === 'string' ? parseAddress(ip) : null
+}
+
 function placeOf(space: VrfAndFamily, { first, last }: AddressRange): Place {
-  return {
-    spanClass: spanClass(space, first, last),
-    first: addressKey(space.family, first),
-    last: addressKey(space.family, last),
-  }
+  const firstKey = addressKey(space.family, first)
+  const lastKey = last === first ? firstKey : addressKey(space.family, last)
+  return { spanClass: spanClass(space, first, last), first: firstKey, last: lastKey }
 }

@@ -14,11 +14,14 @@ export type Progress = {
   readonly phase: Phase
   /** The last id processed, in phases that page by id. */
   readonly cursor: number
-  /** Position and hash of the last indexed change. The index is valid for any state whose history has it. */
+  /**
+   * The occupants reflect every change up to this one: at first the newest when their copying began. The index is valid
+   * for any state whose history has it, with this hash.
+   */
   readonly position: number
   readonly hash: Uint8Array
-  /** The history's last position when the copying of rows began. Rows touched by later changes must be re-read. */
-  readonly rowsFrom: number
+  /** The last change in the tables of history. historyPosition <= position */
+  readonly historyPosition: number
   /** Changes up to this position have been pruned from the index. */
   readonly prunedTo: number
 }
@@ -29,7 +32,7 @@ type Raw = [
   cursor: number,
   position: number,
   hash: Uint8Array,
-  rowsFrom: number,
+  historyPosition: number,
   prunedTo: number,
 ]
 
@@ -39,7 +42,9 @@ export class ProgressRow {
 
   constructor(db: Database) {
     this.#select = db
-      .prepare('SELECT cluster, phase, cursor, position, hash, rows_from, pruned_to FROM progress')
+      .prepare(
+        'SELECT cluster, phase, cursor, position, hash, history_position, pruned_to FROM progress',
+      )
       .raw() as Statement<[], Raw>
     this.#replace = db.prepare<Raw>('REPLACE INTO progress VALUES (1, ?, ?, ?, ?, ?, ?, ?)')
   }
@@ -48,13 +53,21 @@ export class ProgressRow {
   read(): Progress | null {
     const raw = this.#select.get()
     if (raw === undefined) return null
-    const [cluster, phase, cursor, position, hash, rowsFrom, prunedTo] = raw
+    const [cluster, phase, cursor, position, hash, historyPosition, prunedTo] = raw
     const name = PHASES[phase] ?? PHASES[0]
-    return { cluster, phase: name, cursor, position, hash, rowsFrom, prunedTo }
+    return { cluster, phase: name, cursor, position, hash, historyPosition, prunedTo }
   }
 
   write(progress: Progress): void {
-    const { cluster, phase, cursor, position, hash, rowsFrom, prunedTo } = progress
-    this.#replace.run(cluster, PHASES.indexOf(phase), cursor, position, hash, rowsFrom, prunedTo)
+    const { cluster, phase, cursor, position, hash, historyPosition, prunedTo } = progress
+    this.#replace.run(
+      cluster,
+      PHASES.indexOf(phase),
+      cursor,
+      position,
+      hash,
+      historyPosition,
+      prunedTo,
+    )
   }
 }

@@ -2,6 +2,7 @@
 // it was in at the time.
 import { type Change, type Image, parseAddress } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
+import { type Count, CounterTable } from './counter-table.js'
 import { regionKeyOf } from './region-bits.js'
 
 const DAY_MS = 86_400_000
@@ -19,34 +20,34 @@ type RegionCounts = { readonly regionId: number; readonly x: number; readonly co
 const IPV4 = /^10\.(\d{1,3})\.\d{1,3}\.\d{1,3}$/
 
 export class RegionDayTable {
-  readonly #add: readonly Statement[]
+  readonly #byRegion: CounterTable
+  readonly #byX: CounterTable
   readonly #prune: readonly Statement<[number]>[]
 
   constructor(db: Database) {
-    const sums = COLUMNS.map(column => `${column} = ${column} + excluded.${column}`).join(', ')
-    this.#add = [
-      ['region_days', 'region_id'],
-      ['x_days', 'x'],
-    ].map(([table, key]) =>
-      db.prepare(
-        `INSERT INTO ${table} (${key}, day, ${COLUMNS.join(', ')}) VALUES (?, ?, ?, ?, ?, ?, ?, ?)
-         ON CONFLICT DO UPDATE SET ${sums}`,
-      ),
-    )
+    this.#byRegion = new CounterTable(db, 'region_days', {
+      key: ['region_id', 'day'],
+      amounts: COLUMNS,
+    })
+    this.#byX = new CounterTable(db, 'x_days', { key: ['x', 'day'], amounts: COLUMNS })
     this.#prune = ['region_days', 'x_days'].map(table =>
       db.prepare<[number]>(`DELETE FROM ${table} WHERE day < ?`),
     )
   }
 
-  /** The change must not have been counted yet. */
-  add(change: Change): void {
-    const counted = regionCounts(change) ?? hostCounts(change)
-    if (counted === null) return
-    const day = Math.floor(change.timeMs / DAY_MS)
-    const counts = COLUMNS.map(column => counted.counts[column] ?? 0)
-    const [byRegion, byX] = this.#add
-    byRegion?.run(counted.regionId, day, ...counts)
-    byX?.run(counted.x, day, ...counts)
+  /** The changes must not have been counted yet. */
+  add(changes: readonly Change[]): void {
+    const [byRegion, byX]: [Count[], Count[]] = [[], []]
+    for (const change of changes) {
+      const counted = regionCounts(change) ?? hostCounts(change)
+      if (counted === null) continue
+      const day = Math.floor(change.timeMs / DAY_MS)
+      const amounts = COLUMNS.map(column => counted.counts[column] ?? 0)
+      byRegion.push({ key: [counted.regionId, day], amounts })
+      byX.push({ key: [counted.x, day], amounts })
+    }
+    this.#byRegion.add(byRegion)
+    this.#byX.add(byX)
   }
 
   prune(beforeDay: number): void {

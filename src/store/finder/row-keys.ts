@@ -1,7 +1,7 @@
 // Row ids and address keys in the search index. Each row is an occupant: an allocation, hold, reservation or gateway.
 // An IPv4 row's id is `address * 128 + code`, so ids sort by address. For IPv6 the address is a column, and the ids are
 // above all IPv4 ids.
-import { addressToBytes, type Family } from '../../ledger/index.js'
+import { ADDRESS_BYTES, addressToBytes, type Family } from '../../ledger/index.js'
 
 /** Codes per address: 0 to 32 for blocks by prefix length, then the codes below, then spares for collisions. */
 const CODES_PER_ADDRESS = 128
@@ -21,8 +21,7 @@ const KINDS = 4
 const CLASSES_PER_FAMILY = 256
 /** The family's number (4 or 6) is used as an index, so each VRF has space for 8. */
 const CLASSES_PER_VRF = 8 * CLASSES_PER_FAMILY
-/** An IPv4 address is the last 4 of 16 bytes. */
-const IPV4_BYTES_FROM = 12
+const IPV4_BYTES = 4
 
 /** An address space; addresses are unique only within a VRF. */
 export type VrfAndFamily = { readonly vrfId: number; readonly family: Family }
@@ -43,8 +42,18 @@ export function ipv6Id(kind: number, ref: number): number {
 
 /** The address as a blob that sorts in address order: 4 bytes for IPv4, 16 for IPv6. */
 export function addressKey(family: Family, address: bigint): Uint8Array {
-  const bytes = addressToBytes(address)
-  return family === 4 ? bytes.slice(IPV4_BYTES_FROM) : bytes
+  return keyAfter(0, family, address)
+}
+
+/**
+ * The address's key, after `offset` bytes that the caller fills. Uses Node's buffer pool; a new typed array would have
+ * to be moved off the heap for SQLite to read it.
+ */
+export function keyAfter(offset: number, family: Family, address: bigint): Uint8Array {
+  const key = Buffer.allocUnsafe(offset + (family === 4 ? IPV4_BYTES : ADDRESS_BYTES))
+  if (family === 4) key.writeUInt32BE(Number(address), offset)
+  else addressToBytes(address, key.subarray(offset))
+  return key
 }
 
 /**
@@ -52,7 +61,7 @@ export function addressKey(family: Family, address: bigint): Uint8Array {
  * before an address a range that covers it can start.
  */
 export function spanClass(space: VrfAndFamily, first: bigint, last: bigint): number {
-  return sizeClassBounds(space).from + (last - first).toString(2).length - (last === first ? 1 : 0)
+  return sizeClassBounds(space).from + (last === first ? 0 : (last - first).toString(2).length)
 }
 
 /** The lowest start from which a range in this class can cover the address. */

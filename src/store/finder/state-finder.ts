@@ -1,8 +1,8 @@
-// The search index of one open state database. It is built on the first query and kept up to date from then on; queries
-// wait for it to catch up. After a failure they are refused with its cause, until another attempt has succeeded.
+// The search index of one open state database. It is kept up to date from `startIndexing` or the first query on; a query
+// waits for the part that it needs. After a failure queries are refused with its cause, until an attempt has succeeded.
 import { setImmediate } from 'node:timers/promises'
 import { type Allocation, DamagedHistoryError } from '../../ledger/index.js'
-import { orAborted } from '../../lib/index.js'
+import { type Deferred, deferred, orAborted } from '../../lib/index.js'
 import type { Clock, Log } from '../../raft/index.js'
 import { FinderBusyError } from '../finder-busy-error.js'
 import { FinderFailedError } from '../finder-failed-error.js'
@@ -21,13 +21,14 @@ import type { ListingPage, ListingQuery } from '../listing-queries.js'
 import type { ChangeRow, Occupant } from '../reads.js'
 import { ScanError } from '../scan/scan-slots.js'
 import { QUERY_TIMEOUT_MS } from './finder-engine.js'
-import type {
-  Answers,
-  DayQuery,
-  FinderPort,
-  FinderQuery,
-  FinderRequest,
-  Reply,
+import {
+  type Answers,
+  type DayQuery,
+  type FinderPort,
+  type FinderQuery,
+  type FinderRequest,
+  isSearch,
+  type Reply,
 } from './messages.js'
 
 /** How often the index is brought up to date. */
@@ -54,6 +55,8 @@ export class StateFinder implements Finder {
   readonly #deadlines = new Set<QueryDeadline>()
   /** The running catch-up, shared by all waiting queries. */
   #catchingUp: Promise<void> | null = null
+  /** Set while searches wait; resolved when the occupants have caught up. */
+  #occupantsReady: Deferred<void> | null = null
   /** How much of the index has been built. */
   #percent = 0
   /** The log index up to which the search index is known to be current. */
@@ -140,15 +143,16 @@ export class StateFinder implements Finder {
     const { signal } = deadline
     const cancelFlag = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT))
     signal.addEventListener('abort', () => Atomics.store(cancelFlag, 0, 1), { once: true })
+    const isSearchWaiting = isSearch(question)
     for (;;) {
       if (this.#failure !== null) throw this.#failure
       deadline.start()
-      const reply = await this.#call({ question, cancelFlag }, signal)
+      const reply = await this.#call({ question, cancelFlag, isSearchWaiting }, signal)
       this.#percent = reply.percent
       this.startIndexing()
       if (reply.answer !== null) return reply.answer
       deadline.pause()
-      await this.#catchUp()
+      await (isSearchWaiting ? this.#catchUpOccupants() : this.#catchUp())
       signal.throwIfAborted()
     }
   }
@@ -192,15 +196,28 @@ export class StateFinder implements Finder {
     return this.#catchingUp
   }
 
+  #catchUpOccupants(): Promise<void> {
+    this.#occupantsReady ??= deferred()
+    return Promise.race([this.#occupantsReady.promise, this.#catchUp()])
+  }
+
   async #runCatchUp(): Promise<void> {
     const { appliedIndex } = this.#dependencies
     for (;;) {
       const index = appliedIndex()
       const reply = await this.#call(
-        { question: null, cancelFlag: NEVER_CANCELLED },
+        {
+          question: null,
+          cancelFlag: NEVER_CANCELLED,
+          isSearchWaiting: this.#occupantsReady !== null,
+        },
         this.#closing.signal,
       )
       this.#percent = reply.percent
+      if (reply.hasOccupants) {
+        this.#occupantsReady?.resolve()
+        this.#occupantsReady = null
+      }
       if (reply.isCurrent) this.#recordCaughtUp(index)
       // `isTidy`: the index has no cleanup left to do.
       if (reply.isCurrent && reply.isTidy) return

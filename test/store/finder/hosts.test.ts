@@ -364,7 +364,7 @@ for (const limits of lowLimits) {
     t.teardown(() => db.close())
     const table = new AddressTable(db)
     const hosts = manyHosts(random)
-    for (const host of hosts) table.add(allocationOccupant(host))
+    table.add(hosts.map(allocationOccupant))
     // Build the word index over all rows.
     table.addWords(0, hosts.length)
     for (const index of OCCUPANT_INDEXES) db.exec(index)

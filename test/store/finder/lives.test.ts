@@ -48,7 +48,7 @@ async function initialize(store: Store, entries: EntryMaker, count: number): Pro
   addAllocations(store, entries, count)
 }
 
-t.test('the index is not created until the first query', async t => {
+t.test('the index of a small state is not created until the first query', async t => {
   const directory = temporaryDirectory(t)
   const store = await openStore(t, directory)
   await initialize(store, new EntryMaker(), 3)

@@ -1,6 +1,6 @@
 // While the finder (the search index) is being built, a query waits until its caller aborts.
 import t from 'tap'
-import type { Reply } from '../../../src/store/finder/messages.js'
+import type { FinderRequest, Reply } from '../../../src/store/finder/messages.js'
 import { StateFinder } from '../../../src/store/finder/state-finder.js'
 import { FinderBusyError } from '../../../src/store/index.js'
 import { SimClock } from '../../support/sim-clock.js'
@@ -13,13 +13,20 @@ function finderBeingBuilt() {
   const clock = new SimClock()
   const nodeClock = clock.node()
   let isBuilt = false
+  let hasOccupants = false
   const port = {
-    call: async ({ question }: { question: unknown }) => {
+    call: async ({ question, isSearchWaiting }: FinderRequest) => {
       // Each batch of indexing takes 40 ms.
       if (!isBuilt) await new Promise<void>(resolve => nodeClock.after(40, resolve))
-      const found = question !== null && isBuilt ? answer : null
+      const found = question !== null && (isSearchWaiting ? hasOccupants : isBuilt) ? answer : null
       // `isCurrent`: the index has caught up. `isTidy`: it has no cleanup left to do.
-      return { answer: found, isCurrent: isBuilt, isTidy: isBuilt, percent: 30 } as unknown as Reply
+      return {
+        answer: found,
+        hasOccupants,
+        isCurrent: isBuilt,
+        isTidy: isBuilt,
+        percent: 30,
+      } as unknown as Reply
     },
     close: async () => undefined,
   }
@@ -30,10 +37,14 @@ function finderBeingBuilt() {
     clock: nodeClock,
     log: { debug: noop, info: noop, warn: noop, error: noop },
   })
+  const finishOccupants = () => {
+    hasOccupants = true
+  }
   const finishIndex = () => {
+    finishOccupants()
     isBuilt = true
   }
-  return { clock, finder, finishIndex }
+  return { clock, finder, finishOccupants, finishIndex }
 }
 
 const query = { networkId: null, fromDay: 0, toDay: 1 }
@@ -50,6 +61,26 @@ t.test('a query waits for the index as long as its caller does', async t => {
   finishIndex()
   await clock.run(1_000)
   t.strictSame(await pending, answer)
+  await finder.close(new Error('over'))
+})
+
+t.test('a search goes on as soon as the occupants are indexed, while history waits', async t => {
+  const { clock, finder, finishOccupants, finishIndex } = finderBeingBuilt()
+  const { signal } = new AbortController()
+  const answered: string[] = []
+  const history = finder.days(query, signal).then(() => answered.push('history'))
+  const words = { networkId: null, text: 'web', limit: 1 }
+  const search = finder.searchOtherVrfs(words, signal).then(() => answered.push('search'))
+  await clock.run(1_000)
+  t.strictSame(answered, [])
+  finishOccupants()
+  await clock.run(1_000)
+  await search
+  t.strictSame(answered, ['search'])
+  finishIndex()
+  await clock.run(1_000)
+  await history
+  t.strictSame(answered, ['search', 'history'])
   await finder.close(new Error('over'))
 })
 
