@@ -16,15 +16,23 @@ const banner = {
 }
 
 /**
- * Only Express's Router is used. The rest (body parsers, charset and MIME tables) cannot be tree-shaken, and makes a
- * node's start cost 437 ms of CPU instead of 361. Express takes its Router from the package `router`;
- * test/http/shortcuts.test.ts fails if that changes.
+ * What a node uses of these packages, in a form that loads them at the first call, which most nodes never make. Each
+ * takes 15 ms. The rest of Express (body parsers, charset and MIME tables) cannot be tree-shaken, and would take 75 ms
+ * more. Express takes its Router from the package `router`; test/http/shortcuts.test.ts fails if that changes.
  */
-const expressRouterOnly = {
-  name: 'router-of-express',
+const USED_OF_PACKAGE = {
+  express: "export const Router = options => require('router')(options)",
+  'ip-num': "export const Asn = { fromString: text => require('ip-num').Asn.fromString(text) }",
+}
+const loadedAtFirstCall = {
+  name: 'loaded-at-first-call',
   setup(build) {
-    build.onLoad({ filter: /node_modules[\\/]express[\\/]index\.js$/ }, () => ({
-      contents: "export { default as Router } from 'router'",
+    build.onResolve({ filter: oneOf(Object.keys(USED_OF_PACKAGE)) }, ({ path, kind }) =>
+      kind === 'import-statement' ? { path, namespace: 'used' } : null,
+    )
+    build.onLoad({ filter: /./, namespace: 'used' }, ({ path }) => ({
+      contents: USED_OF_PACKAGE[path],
+      resolveDir: root,
     }))
   },
 }
@@ -37,10 +45,34 @@ const splitOffParts = {
       path: basename(dirname(path)),
       namespace: 'part',
     }))
-    build.onLoad({ filter: /./, namespace: 'part' }, ({ path }) => ({
-      contents: `module.exports = loadPart(new URL('./${path}.cjs', importMetaUrl))`,
-    }))
+    build.onLoad({ filter: /./, namespace: 'part' }, loadedAsPart)
   },
+}
+
+/** Libraries of features that most nodes leave off. Each is a part, as even code that never runs takes memory. */
+const LIBRARIES_APART = ['ldapts', 'nodemailer', 'openid-client']
+const librariesApart = {
+  name: 'libraries-apart',
+  setup(build) {
+    build.onResolve({ filter: oneOf(LIBRARIES_APART) }, ({ path, kind }) =>
+      kind === 'require-call'
+        ? null
+        : { path, namespace: kind === 'entry-point' ? 'library' : 'part' },
+    )
+    build.onLoad({ filter: /./, namespace: 'library' }, ({ path }) => ({
+      contents: `module.exports = require('${path}')`,
+      resolveDir: root,
+    }))
+    build.onLoad({ filter: /./, namespace: 'part' }, loadedAsPart)
+  },
+}
+
+function oneOf(names) {
+  return new RegExp(`^(${names.join('|')})$`)
+}
+
+function loadedAsPart({ path }) {
+  return { contents: `module.exports = loadPart(new URL('./${path}.cjs', importMetaUrl))` }
 }
 
 const common = {
@@ -89,7 +121,12 @@ export async function bundle() {
     launcher,
     { ...launcher, entryPoints: ['bin/ipam-cni.ts'], supported: parts.supported },
     { ...parts, entryPoints: ['bin/commands.ts'], plugins: [splitOffParts] },
-    { ...parts, entryPoints: { node: 'src/node/index.ts' }, plugins: [expressRouterOnly] },
+    {
+      ...parts,
+      entryPoints: { node: 'src/node/index.ts' },
+      plugins: [loadedAtFirstCall, librariesApart],
+    },
+    { ...parts, entryPoints: LIBRARIES_APART, plugins: [librariesApart] },
     { ...parts, entryPoints: { scan: 'src/scan/index.ts' } },
     { ...modules, entryPoints: ['bin/cluster.ts', ...workerSources('src')], splitting: true },
   ]

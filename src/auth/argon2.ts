@@ -1,5 +1,6 @@
 // Argon2id (RFC 9106). Only this file imports the package, so tests can count the calls.
 import { hash, parseOptions, verify } from '@node-rs/argon2'
+import type { RandomBytes } from './random.js'
 
 export type Argon2Parameters = {
   readonly memoryKib: number
@@ -21,6 +22,9 @@ export interface Argon2 {
 // Values of the package's enums, which exist only at compile time. The version is 0x13 (1.3).
 const ARGON2ID = 2
 const VERSION_13 = 1
+/** As in the package's hashes. */
+const SALT_BYTES = 16
+const DIGEST_BYTES = 32
 
 export const nativeArgon2: Argon2 = {
   hash: (password, { memoryKib, passes, lanes }) =>
@@ -32,6 +36,17 @@ export const nativeArgon2: Argon2 = {
       parallelism: lanes,
     }),
   verify: (phc, password) => verify(phc, password),
+}
+
+/** A PHC string of random bytes. It takes no hashing to make, and as long to verify against as a real one. */
+export function randomHash(
+  { memoryKib, passes, lanes }: Argon2Parameters,
+  random: RandomBytes,
+): string {
+  const [salt, digest] = [SALT_BYTES, DIGEST_BYTES].map(count =>
+    Buffer.from(random(count)).toString('base64').replaceAll('=', ''),
+  )
+  return `$argon2id$v=19$m=${memoryKib},t=${passes},p=${lanes}$${salt}$${digest}`
 }
 
 /** Whether the hash uses exactly this algorithm and these parameters. @throws if it is not a PHC string */

@@ -1,7 +1,13 @@
 // Hashes and verifies passwords with limited concurrency. Each hash takes 19 MiB and 10 ms on the thread pool that also
 // fsyncs the Raft log.
 import { assert } from '../lib/index.js'
-import { type Argon2, type Argon2Parameters, argon2Defaults, usesParameters } from './argon2.js'
+import {
+  type Argon2,
+  type Argon2Parameters,
+  argon2Defaults,
+  randomHash,
+  usesParameters,
+} from './argon2.js'
 import { ConcurrencyLimiter, type Timer } from './concurrency-limiter.js'
 import { normalizePassword, PASSWORD_UNITS_MAX } from './password-rules.js'
 import type { RandomBytes } from './random.js'
@@ -32,28 +38,14 @@ export class PasswordHasher {
   readonly #parameters: Argon2Parameters
   readonly #limiter: ConcurrencyLimiter
   readonly #argon2: Argon2
-  /** Hash of a random password, to verify unknown users against. */
+  /** What unknown users are verified against. */
   readonly #dummyHash: string
 
-  private constructor(
-    options: PasswordHasherOptions,
-    { argon2, timer }: Dependencies,
-    dummyHash: string,
-  ) {
+  constructor(options: PasswordHasherOptions, { argon2, timer, random }: Dependencies) {
     this.#parameters = options.parameters
     this.#limiter = new ConcurrencyLimiter(options, { timer })
     this.#argon2 = argon2
-    this.#dummyHash = dummyHash
-  }
-
-  /** Computes the dummy hash, so it takes as long as hashing one password. */
-  static async open(
-    options: PasswordHasherOptions,
-    dependencies: Dependencies,
-  ): Promise<PasswordHasher> {
-    const dummyPassword = Buffer.from(dependencies.random(32)).toString('base64url')
-    const hash = await dependencies.argon2.hash(dummyPassword, options.parameters)
-    return new PasswordHasher(options, dependencies, hash)
+    this.#dummyHash = randomHash(options.parameters, random)
   }
 
   get waitingCount(): number {

@@ -1,6 +1,7 @@
 // Mounts all surfaces (the server's separate APIs), maps a path to its surface, and runs its routes.
 import { Router } from 'express'
 import { pathToRegexp } from 'path-to-regexp'
+import { lazy } from '../lib/index.js'
 import type { Call, RoutedRequest } from './call.js'
 import { Endpoint } from './endpoint.js'
 import { FastRouteTable } from './fast-route-table.js'
@@ -72,32 +73,39 @@ export function allowedMethods(mounted: MountedSurface, path: string): string[] 
 
 type RouterHandler = (request: unknown, response: unknown, done: (error?: unknown) => void) => void
 
+/** Each part is built when a request first needs it: most nodes serve only one or two of the surfaces. */
 function mount(surface: Surface, limits: Limits): MountedSurface {
-  const endpoints = surface.routes.map(
-    route => new Endpoint(route, limits.gateOf(surface, route), representationOf(surface, route)),
+  const endpoints = lazy(() =>
+    surface.routes.map(
+      route => new Endpoint(route, limits.gateOf(surface, route), representationOf(surface, route)),
+    ),
   )
-  const shortcuts = new FastRouteTable()
-  for (const endpoint of endpoints)
-    for (const path of endpoint.route.paths) shortcuts.add(endpoint.route.method, path, endpoint)
-  // Built lazily to speed up startup, as most nodes never need them.
-  let router: RouterHandler | null = null
-  let patterns: MountedSurface['patterns'] | null = null
+  const shortcuts = lazy(() => shortcutsOf(endpoints()))
+  const router = lazy(() => routerOf(endpoints()))
+  const patterns = lazy(() =>
+    surface.routes.flatMap(({ method, paths }) =>
+      paths.map(path => ({ pattern: patternOf(path), method })),
+    ),
+  )
   return {
     surface,
     get patterns() {
-      patterns ??= surface.routes.flatMap(({ method, paths }) =>
-        paths.map(path => ({ pattern: patternOf(path), method })),
-      )
-      return patterns
+      return patterns()
     },
     unroutedGate: limits.unroutedGateOf(surface),
     run: (call, done) => {
-      const endpoint = shortcuts.find(call.request)
+      const endpoint = shortcuts().find(call.request)
       if (endpoint !== null) return void endpoint.run(call)
-      router ??= routerOf(endpoints)
-      router(call.request, call.response, done)
+      router()(call.request, call.response, done)
     },
   }
+}
+
+function shortcutsOf(endpoints: readonly Endpoint[]): FastRouteTable {
+  const shortcuts = new FastRouteTable()
+  for (const endpoint of endpoints)
+    for (const path of endpoint.route.paths) shortcuts.add(endpoint.route.method, path, endpoint)
+  return shortcuts
 }
 
 function routerOf(endpoints: readonly Endpoint[]): RouterHandler {

@@ -22,7 +22,6 @@ import { fetchKeys } from './fetch-keys.js'
 import type { NodeEnvironment } from './node-resources.js'
 import { readOrCreateOwnSecret, readOwnSecret } from './own-secret.js'
 
-/** Takes as long as hashing one password. */
 export async function createIdentityTools({
   secret,
   dataDirectory,
@@ -30,7 +29,7 @@ export async function createIdentityTools({
 }: Pick<Config, 'secret' | 'dataDirectory' | 'providers'>): Promise<IdentityTools> {
   const random = systemRandom
   const hashing = { argon2: nativeArgon2, timer: systemClock, random }
-  const hasher = await PasswordHasher.open(passwordHasherDefaults, hashing)
+  const hasher = new PasswordHasher(passwordHasherDefaults, hashing)
   // Without `secret_file`, a node generates a local secret. If `secret_file` is added later, the local secret is kept
   // to decrypt older values.
   const localSecret =

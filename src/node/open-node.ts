@@ -1,6 +1,8 @@
 // Opens every part of a node in order, connects them, and closes them in reverse.
 
 import { type Config, formatHostPort, type HostPort, isLoopbackHost } from '../config/index.js'
+import { DhcpServer } from '../dhcp/index.js'
+import { DnsServer } from '../dns/index.js'
 import { createHttpServer, type HttpDependencies } from '../http/index.js'
 import { deferred, softwareVersion } from '../lib/index.js'
 import { createLogger, createRegistry } from '../observe/index.js'
@@ -113,10 +115,8 @@ async function openServers(
   closing: CleanupStack,
 ): Promise<readonly Server[]> {
   const servers: Server[] = []
-  if (dns.listen.length > 0)
-    servers.push(new (await import('../dns/index.js')).DnsServer(dns, dependencies))
-  if (dhcp.interfaces.length > 0)
-    servers.push(new (await import('../dhcp/index.js')).DhcpServer(dhcp, dependencies))
+  if (dns.listen.length > 0) servers.push(new DnsServer(dns, dependencies))
+  if (dhcp.interfaces.length > 0) servers.push(new DhcpServer(dhcp, dependencies))
   for (const server of servers) {
     closing.add('sockets of DNS or DHCP', () => server.close())
     await server.listen()

@@ -154,7 +154,7 @@ async function ourServer(): Promise<{ port: number }> {
   const noop = () => undefined
   const timer = { after: () => noop }
   const hashing = { argon2: nativeArgon2, timer, random: systemRandom }
-  const hasher = await PasswordHasher.open(passwordHasherDefaults, hashing)
+  const hasher = new PasswordHasher(passwordHasherDefaults, hashing)
   const sealer = new Sealer('a secret for measurements only', systemRandom)
   const keys = new KeyRing(sealer, systemRandom)
   const server = createHttpServer(

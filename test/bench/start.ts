@@ -11,7 +11,7 @@ import { Daemon, freePorts, ipamProgram } from '../support/processes.js'
 import { call } from '../system/http.js'
 import { fill } from './fill.js'
 import { megabytesOf } from './memory.js'
-import { processorSecondsOf } from './profile-report.js'
+import { threadsTime } from './processor-time.js'
 import { median, print } from './statistics.js'
 
 const ADDRESSES = Number(process.env.START_ADDRESSES ?? 1_000_000)
@@ -70,7 +70,8 @@ async function compareStarts(label: string): Promise<void> {
   print(`${label}:`)
   for (const [name, unit] of FIGURES) {
     const [ours = 0, older] = starts.map(all => median(all.map(start => start[name])))
-    const compared = older && ` | older ${Math.round(older)} ${unit} | ${(ours / older).toFixed(2)} x`
+    const compared =
+      older && ` | older ${Math.round(older)} ${unit} | ${(ours / older).toFixed(2)} x`
     print(`  ${name} ${Math.round(ours)} ${unit}${compared ?? ''}`)
   }
 }
@@ -81,7 +82,7 @@ async function measureStart(daemon: Daemon): Promise<Start> {
   await daemon.ready(() => sleep(POLL_MS))
   const whenReady = {
     'ready in': performance.now() - begunMs,
-    processor: processorSecondsOf(daemon.pid) * 1000,
+    processor: threadsTime(daemon.pid) / 1000,
     memory: megabytesOf(daemon.pid, 'VmRSS'),
   }
   await sleep(LATER_MS)

@@ -111,7 +111,7 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
 
   /** Listens like a node that is still starting: requests wait until `serve` is called. */
   async listen(options: Partial<HttpOptions & ServiceOptions> = {}): Promise<this> {
-    const hasher = await PasswordHasher.open(
+    const hasher = new PasswordHasher(
       { ...passwordHasherDefaults, parameters: cheapParameters },
       { argon2: this.#argon2(), timer: { after: afterTimeout }, random: systemRandom },
     )

@@ -1,5 +1,6 @@
 // A view defines a response object: each field is declared once, with its schema and a getter.
 import { type TObject, type TSchema, Type } from '@sinclair/typebox'
+import { lazy } from '../../lib/index.js'
 import { jsonWriter } from './json-writer.js'
 import {
   noExtraFields,
@@ -41,7 +42,9 @@ export function view<Source, Context = undefined>(
     Object.fromEntries(fieldEntries.map(([name, [schema]]) => [name, schema])),
     { ...(title === null ? {} : { title }), ...notes, ...noExtraFields },
   )
-  const toObject = compileRenderer(fields) as View<Source, Context>['toObject']
+  const renderer = lazy(() => compileRenderer(fields))
+  const render: FieldGetter<Source, Context> = (source, context) => renderer()(source, context)
+  const toObject = render as View<Source, Context>['toObject']
   const stringify = jsonWriter(schema)
   return { schema, toObject, toJson: (...args) => stringify(toObject(...args)) }
 }

@@ -8,6 +8,7 @@ import {
   type SpecialForm,
   snakeCase,
 } from '../../ledger/index.js'
+import { lazy } from '../../lib/index.js'
 import { FieldReader } from '../codec/field-reader.js'
 import { type FieldCodec, fieldCodecFor, nullable, passThrough } from './field-codecs.js'
 import { updateCodecFor } from './update-codec.js'
@@ -41,7 +42,7 @@ export class RecordCodec<Value, PublicValue = Value> {
   readonly #firstRequired: number
   readonly #fields: readonly StoredField[]
   readonly #publicFields: readonly StoredField[]
-  readonly #head: Head
+  readonly #head: () => Head
   /** The fields after the head, which may be omitted or pack to several values. */
   readonly #tail: readonly StoredField[]
 
@@ -51,7 +52,7 @@ export class RecordCodec<Value, PublicValue = Value> {
     this.#publicFields = this.#fields.filter(({ field }) => !field.isSecret)
     const firstTailField = this.#publicFields.findIndex(needsTail)
     const length = firstTailField < 0 ? this.#publicFields.length : firstTailField
-    this.#head = headOf(this.#publicFields.slice(0, length))
+    this.#head = lazy(() => headOf(this.#publicFields.slice(0, length)))
     this.#tail = this.#publicFields.slice(length)
     const columns = this.#fields.flatMap(columnsOf)
     this.columns = columns.join(', ')
@@ -61,9 +62,9 @@ export class RecordCodec<Value, PublicValue = Value> {
 
   /** Packs the fields in description order, omitting secrets. */
   pack(value: PublicValue): unknown[] {
-    const packed = this.#head.valuesOf(value)
-    for (const [index, form] of this.#head.forms)
-      packed[index] = form.toPacked(packed[index] as never)
+    const head = this.#head()
+    const packed = head.valuesOf(value)
+    for (const [index, form] of head.forms) packed[index] = form.toPacked(packed[index] as never)
     let trailingNulls = 0
     for (const { name, field, form, packer } of this.#tail) {
       const item = value[name as keyof PublicValue]

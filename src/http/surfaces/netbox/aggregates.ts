@@ -137,7 +137,8 @@ function customFieldsFromInput({ custom_fields: others, comments, date_added }: 
   return mergeBuiltInFields(others, { comments, date_added })
 }
 
-export const aggregateRoutes = objectRoutes(aggregateKind, {
-  prefix: '10.0.0.0/8',
-  rir: { slug: 'rfc-1918' },
-})
+export const aggregateRoutes = () =>
+  objectRoutes(aggregateKind, {
+    prefix: '10.0.0.0/8',
+    rir: { slug: 'rfc-1918' },
+  })

@@ -199,7 +199,7 @@ function choosePool(hiddenPool: HiddenPool, number: number, context: Context): P
   return { hiddenPool }
 }
 
-export const asnRoutes: readonly Route[] = [
+export const asnRoutes = (): readonly Route[] => [
   ...objectRoutes(asnKind, { asn: 65001, description: 'Berlin' }),
   ...objectRoutes(asnRangeKind, { name: 'Private', slug: 'private', start: 64512, end: 65534 }),
   ...objectRoutes(routeTargetKind, { name: '65000:100' }),

@@ -151,15 +151,16 @@ export const rirKind = defineCatalogueKind({
   show: (entry, context) => ({ aggregate_count: countTagUses(entry, context, 'network') }),
 })
 
-export const catalogueRoutes: readonly Route[] = [
+export const catalogueRoutes = (): readonly Route[] => [
   ...objectRoutes(tagKind, { name: 'Blue', slug: 'blue', color: '2196f3' }),
   ...objectRoutes(tenantKind, { name: 'Acme', slug: 'acme' }),
   ...objectRoutes(siteKind, { name: 'HQ', slug: 'hq' }),
   ...objectRoutes(roleKind, { name: 'Servers', slug: 'servers' }),
 ]
 
-export const rirRoutes = objectRoutes(rirKind, {
-  name: 'RFC 1918',
-  slug: 'rfc-1918',
-  is_private: true,
-})
+export const rirRoutes = () =>
+  objectRoutes(rirKind, {
+    name: 'RFC 1918',
+    slug: 'rfc-1918',
+    is_private: true,
+  })

@@ -352,8 +352,9 @@ function nameOfType({ fieldType, details }: CustomField): TypeName {
 }
 
 // The second argument is an example request body for the API documentation.
-export const customFieldRoutes = objectRoutes(customFieldKind, {
-  name: 'rack',
-  type: 'text',
-  object_types: ['ipam.ipaddress', 'ipam.prefix'],
-})
+export const customFieldRoutes = () =>
+  objectRoutes(customFieldKind, {
+    name: 'rack',
+    type: 'text',
+    object_types: ['ipam.ipaddress', 'ipam.prefix'],
+  })

@@ -342,7 +342,8 @@ function whyTaken(
   return [duplicate, 'Unlike in NetBox, an address exists only once, whatever its role.']
 }
 
-export const addressRoutes = objectRoutes(addressKind, {
-  address: '10.20.0.7/24',
-  dns_name: 'db-1.example.com',
-})
+export const addressRoutes = () =>
+  objectRoutes(addressKind, {
+    address: '10.20.0.7/24',
+    dns_name: 'db-1.example.com',
+  })

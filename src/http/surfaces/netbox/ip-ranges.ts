@@ -135,7 +135,8 @@ function requestedCidrs(filters: ListQuery['filters']) {
   return addressValues?.map(singleAddressOf) ?? filters.get('parent')?.map(cidrOf) ?? null
 }
 
-export const rangeRoutes = objectRoutes(rangeKind, {
-  start_address: '10.20.0.100/24',
-  end_address: '10.20.0.199/24',
-})
+export const rangeRoutes = () =>
+  objectRoutes(rangeKind, {
+    start_address: '10.20.0.100/24',
+    end_address: '10.20.0.199/24',
+  })

@@ -289,7 +289,8 @@ function* candidates(
   }
 }
 
-export const prefixRoutes = objectRoutes(prefixKind, {
-  prefix: '10.20.0.0/24',
-  description: 'Web servers',
-})
+export const prefixRoutes = () =>
+  objectRoutes(prefixKind, {
+    prefix: '10.20.0.0/24',
+    description: 'Web servers',
+  })

@@ -1,5 +1,6 @@
 // The NetBox-compatible API, for pynetbox, Ansible's netbox.netbox and the Terraform provider.
 // It has its own OpenAPI document.
+import { lazy } from '../../../lib/index.js'
 import { plainIdFormat } from '../../request/ids.js'
 import type { Route } from '../../route.js'
 import type { Surface } from '../../surface.js'
@@ -27,6 +28,27 @@ const scoped = (routes: readonly Route[]) =>
 const scopedReads = (routes: readonly Route[]) =>
   routes.map((route): Route => (route.permission === 'read' ? { ...route, scoped: true } : route))
 
+/** Their schemas take a tenth of a node's start, and most nodes never need them. */
+const allRoutes = lazy((): readonly Route[] => [
+  ...scoped(availableRoutes),
+  ...scoped(addressRoutes()),
+  ...scoped(prefixRoutes()),
+  ...scoped(rangeRoutes()),
+  ...scopedReads(vrfRoutes()),
+  ...scopedReads(catalogueRoutes()),
+  ...rirRoutes(),
+  ...scoped(availableNumberRoutes),
+  ...scoped(vlanRoutes()),
+  ...scoped(asnRoutes()),
+  ...aggregateRoutes(),
+  ...scopedReads(customFieldRoutes()),
+  ...scoped(tokenRoutes),
+  ...prometheusRoutes,
+  // Empty lists for devices and other objects that this server does not store.
+  ...inventoryStubRoutes,
+  ...discoveryRoutes(() => netboxSurface),
+])
+
 export const netboxSurface: Surface = {
   name: 'netbox',
   // Other paths under /api belong to the server's other APIs.
@@ -44,25 +66,9 @@ export const netboxSurface: Surface = {
     '/api/users/tokens',
   ],
   tags: [],
-  routes: [
-    ...scoped(availableRoutes),
-    ...scoped(addressRoutes),
-    ...scoped(prefixRoutes),
-    ...scoped(rangeRoutes),
-    ...scopedReads(vrfRoutes),
-    ...scopedReads(catalogueRoutes),
-    ...rirRoutes,
-    ...scoped(availableNumberRoutes),
-    ...scoped(vlanRoutes),
-    ...scoped(asnRoutes),
-    ...aggregateRoutes,
-    ...scopedReads(customFieldRoutes),
-    ...scoped(tokenRoutes),
-    ...prometheusRoutes,
-    // Empty lists for devices and other objects that this server does not store.
-    ...inventoryStubRoutes,
-    ...discoveryRoutes(() => netboxSurface),
-  ],
+  get routes() {
+    return allRoutes()
+  },
   // Error messages use plain numeric ids, without prefixes such as `net-`.
   idFormat: plainIdFormat,
   signIn: 'as-configured',

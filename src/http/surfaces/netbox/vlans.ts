@@ -255,7 +255,7 @@ function displayOf({ name, value }: NumberClaim): string {
   return `${name ?? 'VLAN'} (${value})`
 }
 
-export const vlanRoutes: readonly Route[] = [
+export const vlanRoutes = (): readonly Route[] => [
   ...objectRoutes(vlanGroupKind, { name: 'Campus', slug: 'campus' }),
   ...objectRoutes(vlanKind, { vid: 30, name: 'web' }),
 ]

@@ -124,4 +124,4 @@ function validated(input: Input, id: number | null, { reads }: Context): Input {
 }
 
 const exampleBody = { name: 'Mgmt', description: 'Management' }
-export const vrfRoutes = objectRoutes(vrfKind, exampleBody)
+export const vrfRoutes = () => objectRoutes(vrfKind, exampleBody)
