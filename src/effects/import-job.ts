@@ -6,7 +6,7 @@ import { submitJobCommand } from './job-commands.js'
 import { LeaderWork, type LeaderWorkDependencies } from './leader-work.js'
 
 export type ImportJobOptions = {
-  /** How often to check for pending imports, ms. */
+  /** The least time between two checks for pending imports, ms. */
   readonly pollMs: number
 }
 

@@ -14,7 +14,7 @@ export type NetworkTreePosition = {
 }
 
 export class NetworkForest {
-  private readonly roots = new Map<string, NetworkNode[]>()
+  private readonly roots = new Map<number, NetworkNode[]>()
 
   /** O(depth · log n). */
   locate(vrfId: number, cidr: Cidr): NetworkTreePosition {
@@ -95,6 +95,6 @@ export class NetworkForest {
   }
 }
 
-function rootKey(vrfId: number, family: Family): string {
-  return `${vrfId}/${family}`
+function rootKey(vrfId: number, family: Family): number {
+  return 2 * vrfId + (family === 4 ? 0 : 1)
 }

@@ -41,7 +41,7 @@ export function allocationImage(allocation: Allocation): Image {
   // Assigned, as spreads would copy the image for every address.
   if (blockId !== null) image.block_id = blockId
   if (owner !== null) image.owner = owner
-  if (details !== null) Object.assign(image, imageOf(AllocationDetails, details))
+  if (details !== null) imageOf(AllocationDetails, details, image)
   if (holders !== undefined) image.holders = holders
   return image
 }

@@ -8,11 +8,19 @@ const DAYS_IN_400_YEARS = 146_097
 /** Last millisecond that has a four-digit year: 9999-12-31T23:59:59.999Z. */
 export const TIME_MS_MAX = 253_402_300_799_999
 
+/** Remembered, as all changes of a log entry have the same time. */
+let latest = { timeMs: 0, text: formatTime(0) }
+
 /**
  * `YYYY-MM-DDTHH:MM:SS.mmmZ` of a time in ms since 1970, 0 to TIME_MS_MAX. Years are counted from March, so that a
  * leap day is the last of its year and months have a formula (as in Richards, Explanatory Supplement, 15.11).
  */
 export function isoTime(timeMs: number): string {
+  if (timeMs !== latest.timeMs) latest = { timeMs, text: formatTime(timeMs) }
+  return latest.text
+}
+
+function formatTime(timeMs: number): string {
   const day = Math.floor(timeMs / DAY_MS)
   const ms = timeMs - day * DAY_MS
   const hours = twoDigits(Math.floor(ms / 3_600_000))

@@ -1,5 +1,6 @@
 // How a part of an import stores its steps and its undo records: as JSON arrays, whose commonest items have a short
 // form from `SHORT_IMPORT_VERSION` on. Both forms may stand side by side, and the long one is read for ever.
+import type { Writable } from '../../lib/index.js'
 import { SHORT_IMPORT_VERSION } from '../command-versions.js'
 import type { ClaimStep, ImportStep, RowUndoRecord } from './steps.js'
 
@@ -47,7 +48,7 @@ export function parseSteps(text: string, version: number): readonly ImportStep[]
 }
 
 function lengthen([row, vrf, ip, hostname, description, tags, facts]: ShortStep): ImportStep {
-  const command: { -readonly [Name in keyof ClaimStep]: ClaimStep[Name] } = {
+  const command: Writable<ClaimStep> = {
     type: 'allocation.create',
     vrf,
     place: { ip },

@@ -76,12 +76,13 @@ function nestedHistory({
 /**
  * Builds a record's history image. Key order is part of the storage format, since history entries are hashed.
  * @param parent the record; each field's `as` function gets it along with the value to convert
+ * @param image gets the record's properties after its own
  */
 export function imageOf<Value>(
   { fields }: RecordDescription<Value, unknown>,
   parent: Value,
+  image: Record<string, unknown> = {},
 ): Image {
-  const image: Record<string, unknown> = {}
   for (const [name, { historyProperties: historyFields }] of fields) {
     for (const { name: customName, as } of historyFields) {
       const converted = as(parent[name as keyof Value] as never, parent as never)
@@ -93,9 +94,11 @@ export function imageOf<Value>(
 
 /** A field's name in history: `createdMs` becomes `created_at`. */
 function historyName(name: string): string {
-  const known = historyNames.get(name) ?? snakeCase(name).replace(/_ms$/, '_at')
-  historyNames.set(name, known)
-  return known
+  const known = historyNames.get(name)
+  if (known !== undefined) return known
+  const made = snakeCase(name).replace(/_ms$/, '_at')
+  historyNames.set(name, made)
+  return made
 }
 
 export function snakeCase(name: string): string {

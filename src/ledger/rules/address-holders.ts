@@ -28,18 +28,23 @@ export function checkAddressInNetwork(
   const { id: networkId, vrfId, family, prefixLength } = network
   const { value } = address
   const range = networkRange(network)
-  const ip = formatAddress(address.family, value)
+  const ip = () => formatAddress(address.family, value)
   if (address.family !== family || value < range.first || value > range.last) {
-    return refuse({ code: 'address-outside-network', ip, networkId })
+    return refuse({ code: 'address-outside-network', ip: ip(), networkId })
   }
   const inner = nodeAtAddress(context.space, vrfId, address)?.network
   if (inner !== undefined && (inner.prefixLength > prefixLength || network.isOutside)) {
-    return refuse({ code: 'address-in-child', ip, childId: inner.id, cidr: formatCidr(inner) })
+    return refuse({
+      code: 'address-in-child',
+      ip: ip(),
+      childId: inner.id,
+      cidr: formatCidr(inner),
+    })
   }
   const usable = usableRange(network)
   if (value >= usable.first && value <= usable.last) return null
   const reason = whyNotUsable(network, value)
-  return refuse({ code: 'address-not-usable', ip, networkId, reason })
+  return refuse({ code: 'address-not-usable', ip: ip(), networkId, reason })
 }
 
 /** The address's own active reservation or, failing that, that of an enclosing CIDR. */

@@ -1,9 +1,14 @@
 // Validates and merges allocation details: device, MAC addresses, custom fields and release reason.
 // "Facts" are these attributes as the client supplied them.
 
-import { isFailure } from '../../lib/index.js'
+import { isFailure, type Writable } from '../../lib/index.js'
 import { parseMac } from '../address/mac-text.js'
-import { type AllocationFacts, singleLineFactNames, singleLineFacts } from '../allocation-facts.js'
+import {
+  type AllocationFacts,
+  factCommandVersions,
+  singleLineFactNames,
+  singleLineFacts,
+} from '../allocation-facts.js'
 import { AllocationDetails, type CustomFields } from '../entities.js'
 import type { HostFacts } from '../regions/entities.js'
 import { checkLine, checkText } from './checks.js'
@@ -46,6 +51,10 @@ const EMPTY_DETAILS = Object.fromEntries(
       return [name, form === 'custom-fields' ? {} : null]
     }),
 ) as unknown as AllocationDetails
+/** The facts that are stored under their own name in the details. */
+const detailNames = Object.keys(factCommandVersions).filter(
+  name => name in EMPTY_DETAILS,
+) as readonly (keyof AllocationFacts)[]
 
 /** The output of `readFacts`, where `customFields` is the full merged set rather than a patch. */
 export type ValidatedFacts = Omit<AllocationFacts, 'customFields'> & {
@@ -61,19 +70,21 @@ export function readFacts(
   input: AllocationFacts,
   old: CustomFields | null = null,
 ): { readonly facts: ValidatedFacts } | Refused {
-  const { customFields: set, ...others } = input
+  const { customFields: set, host, mac: macText } = input
   const refused = checkLines(input)
   if (refused !== null) return refused
   const custom = set === undefined ? null : changeCustomFields(context, 'ip', old, set)
   if (isFailure(custom)) return custom
-  const facts = custom === null ? others : { ...others, customFields: custom.fields }
-  const hostRefusal = facts.host === undefined ? null : checkHost(facts.host)
+  const hostRefusal = host === undefined ? null : checkHost(host)
   if (hostRefusal !== null) return hostRefusal
-  const host = facts.host === undefined ? {} : { host: emptyToNull(facts.host) }
-  if (facts.mac === undefined || facts.mac === null) return { facts: { ...facts, ...host } }
-  const mac = parseMac(facts.mac)
-  if (mac !== null) return { facts: { ...facts, ...host, mac } }
-  return invalid('mac_address', facts.mac, 'must be 12 hexadecimal digits')
+  // The only custom fields that `input` can have are replaced below.
+  const facts = { ...input } as Writable<ValidatedFacts>
+  if (custom !== null) facts.customFields = custom.fields
+  if (host !== undefined) facts.host = emptyToNull(host)
+  if (macText === undefined || macText === null) return { facts }
+  facts.mac = parseMac(macText)
+  if (facts.mac !== null) return { facts }
+  return invalid('mac_address', macText, 'must be 12 hexadecimal digits')
 }
 
 /** Validates the single-line text attributes, which `singleLineFacts` lists. */
@@ -110,8 +121,9 @@ export function checkReason(reason: string): Refused | null {
 
 /** @param facts the output of `readFacts` */
 export function newDetails(context: CommandContext, facts: ValidatedFacts): AllocationDetails {
-  const allocatedBy = context.origin.userId ?? null
-  return { ...withFacts(EMPTY_DETAILS, facts), allocatedBy }
+  const details = withFacts(EMPTY_DETAILS, facts)
+  details.allocatedBy = context.origin.userId ?? null
+  return details
 }
 
 /**
@@ -122,7 +134,8 @@ export function changedDetails(
   old: AllocationDetails | null,
   set: ValidatedFacts,
 ): AllocationDetails | null {
-  const isUnchanged = detailEntries(set).length === 0 && !(set.shared || old?.shared)
+  const isUnchanged =
+    !detailNames.some(name => set[name] !== undefined) && !(set.shared || old?.shared)
   return isUnchanged ? old : withFacts(old ?? EMPTY_DETAILS, set)
 }
 
@@ -135,22 +148,17 @@ export function restoredDetails(old: AllocationDetails | null): AllocationDetail
   return old === null ? null : { ...old, releaseReason: null }
 }
 
-/** Omitted fields are unchanged. */
-function withFacts(old: AllocationDetails, set: ValidatedFacts): AllocationDetails {
-  const { shared: wasShared, ...kept } = old
-  const { mac, host, shared = wasShared } = set
-  return {
-    ...kept,
-    ...(shared && { shared }),
-    ...Object.fromEntries(detailEntries(set)),
-    ...(mac === undefined ? {} : mergeMacs(old, mac)),
-    ...(host === undefined ? {} : { host: mergeHost(old.host, host) }),
-  }
-}
-
-/** The given entries that are fields of `AllocationDetails`. */
-function detailEntries(set: ValidatedFacts): [string, unknown][] {
-  return Object.entries(set).filter(([name, fact]) => name in EMPTY_DETAILS && fact !== undefined)
+/** Omitted fields are unchanged. One copy is assigned to, as each further spread would cost a microsecond. */
+function withFacts(old: AllocationDetails, set: ValidatedFacts): Writable<AllocationDetails> {
+  const { mac, host, shared = old.shared } = set
+  const details: Writable<AllocationDetails> = { ...old }
+  if (old.shared !== undefined) delete details.shared
+  if (shared) details.shared = shared
+  const byName: Record<string, unknown> = details
+  for (const name of detailNames) if (set[name] !== undefined) byName[name] = set[name]
+  if (mac !== undefined) details.formerMacs = formerMacsAfter(old, mac)
+  if (host !== undefined) details.host = mergeHost(old.host, host)
+  return details
 }
 
 /** Keeps the keys in a fixed order. Returns null if every field is null. */
@@ -163,12 +171,11 @@ function mergeHost(old: HostFacts | null, set: Partial<HostFacts>): HostFacts | 
  * A replaced MAC goes into `formerMacs`, which marks the address as in conflict. Setting the current MAC again, or
  * null, clears that list.
  */
-function mergeMacs(
+function formerMacsAfter(
   { mac: old, formerMacs }: AllocationDetails,
   mac: string | null,
-): Pick<AllocationDetails, 'mac' | 'formerMacs'> {
-  if (mac === null || mac === old) return { mac, formerMacs: [] }
+): readonly string[] {
+  if (mac === null || mac === old) return []
   const former = old === null ? formerMacs : [old, ...formerMacs]
-  const others = former.filter(other => other !== mac)
-  return { mac, formerMacs: others.slice(0, FORMER_MACS_MAX) }
+  return former.filter(other => other !== mac).slice(0, FORMER_MACS_MAX)
 }

@@ -89,9 +89,9 @@ export function allocateAt(
   const owner = parsed?.facts.owner ?? null
   const details = parsed === null ? null : newDetails(context, parsed.facts)
   const { vrfId, family } = node.network
-  const { kind, first } = chosen
+  const { kind, first, last } = chosen
   const overlap =
-    checkNoRangeAround(node, { ...chosen, details }) ??
+    checkNoRangeAround(node, { first, last, kind, details }) ??
     checkSharing({ kind, details }) ??
     checkMayUseMac(context, node, details?.mac) ??
     checkMayPublish(context, { vrfId, family, first, kind, hostname, status: 'allocated' })

@@ -66,8 +66,9 @@ export function checkLine(field: string, text: string, charactersMax: number): R
 
 /** @param field named in the refusal @param charactersMax in code points */
 export function checkText(field: string, text: string, charactersMax: number): Refused | null {
-  // A code point is at most two code units, so very long text is refused without scanning it.
-  if (text.length > 2 * charactersMax || Array.from(text).length > charactersMax)
+  // A code point is one or two code units, so neither short nor very long text is counted.
+  const { length } = text
+  if (length > charactersMax && (length > 2 * charactersMax || [...text].length > charactersMax))
     return invalid(field, text, `must have at most ${charactersMax} characters`)
   return /\p{Surrogate}/u.test(text) ? invalid(field, text, 'must be well-formed Unicode') : null
 }

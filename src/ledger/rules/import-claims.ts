@@ -1,7 +1,7 @@
 // Import steps that take addresses: hosts, ranges, blocks and reservations.
 // A "site" is a VRF id with a CIDR. Lookups return what they found or a refusal, which `isFailure` tells apart.
 
-import { isFailure } from '../../lib/index.js'
+import { isFailure, type Writable } from '../../lib/index.js'
 import { sees } from '../access/touch.js'
 import { placeOf } from '../access/touch-targets.js'
 import { parseAddress } from '../address/address-text.js'
@@ -138,8 +138,8 @@ function toCreateCommand(
   networkId: number,
   place: CreateAllocationCommand['place'],
 ): CreateAllocationCommand {
-  const command = {
-    type: 'allocation.create' as const,
+  const command: Writable<CreateAllocationCommand> = {
+    type: 'allocation.create',
     networkId,
     place,
     hostname: hostname ?? null,
@@ -147,7 +147,8 @@ function toCreateCommand(
     tags,
     ttlMs: expiresMs === undefined ? null : expiresMs - timeMs,
   }
-  return facts === undefined ? command : { facts, ...command }
+  if (facts !== undefined) command.facts = facts
+  return command
 }
 
 function checkNotExpired({ ttlMs }: CreateAllocationCommand, what: string): Refused | null {

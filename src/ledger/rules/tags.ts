@@ -10,16 +10,17 @@ const NO_TAGS: TagList = { tags: [] }
 export function readTags(input: readonly string[]): TagList {
   if (input.length === 0) return NO_TAGS
   const values = new Map<string, string>()
+  const tags: string[] = []
   for (const text of input) {
     const equals = text.indexOf('=')
     const key = equals < 0 ? text : text.slice(0, equals)
     const value = equals < 0 ? '' : text.slice(equals + 1)
     if (key === '') return invalid('tags', text, 'a tag begins with its key')
     const earlier = values.get(key)
-    if (earlier !== undefined && earlier !== value) {
-      return invalid('tags', text, `the key ${key} has two values`)
-    }
+    if (earlier === value) continue
+    if (earlier !== undefined) return invalid('tags', text, `the key ${key} has two values`)
     values.set(key, value)
+    tags.push(value === '' ? key : text)
   }
-  return { tags: Array.from(values, ([key, value]) => (value === '' ? key : `${key}=${value}`)) }
+  return { tags }
 }
