@@ -1,8 +1,10 @@
 // Accounts for every address of a file: it is in a row, is known not to be inventory, or is reported. Readers need do
 // nothing for that, as the rows are compared with the file afterwards, by value.
+
 import { formatAddress, formatCidr, networkRange, parseCidr } from '../ledger/index.js'
 import { isFailure } from '../lib/index.js'
-import { addressesIn, keyOf, type Mention } from './address-finder.js'
+import { addressesIn, type Mention } from './address-finder.js'
+import { AddressSet } from './address-set.js'
 import type { FileColumn } from './file-columns.js'
 import { excerptOf } from './fitting.js'
 import { METADATA_BYTES_MAX } from './limits.js'
@@ -40,7 +42,7 @@ const NOT_MISSED =
 export class Accounts {
   /** The DNS servers and the like that went into no row. */
   readonly servers = new Set<string>()
-  readonly #addresses = new Set<number | string>()
+  readonly #addresses = new AddressSet()
   readonly #networks = new Set<string>()
   /** A CIDR may have become a range with the same ends. */
   readonly #rangeEnds = new Set<string>()
@@ -73,7 +75,7 @@ export class Accounts {
     }
     const { item, cells, notes } = row
     const ip = 'ip' in item ? item.ip : null
-    if (ip !== null) this.#addresses.add(keyOf(ip))
+    if (ip !== null) this.#addresses.add(ip)
     if (item.type === 'range' || item.type === 'named-range')
       this.#rangeEnds.add(item.first).add(item.last)
     if (item.type !== 'block' && 'prefixLength' in item && item.prefixLength !== null)
@@ -92,7 +94,7 @@ export class Accounts {
   know(value: unknown): void {
     if (typeof value === 'string')
       for (const { ip, prefixLength } of addressesIn(value)) {
-        this.#addresses.add(keyOf(ip))
+        this.#addresses.add(ip)
         if (prefixLength !== null) this.#knowNetworkOf(ip, prefixLength)
       }
     else if (typeof value === 'object' && value !== null)
@@ -163,7 +165,7 @@ export class Accounts {
   }
 
   #isRead({ ip, prefixLength }: Mention): boolean {
-    const isKnown = this.#addresses.has(keyOf(ip))
+    const isKnown = this.#addresses.has(ip)
     // This spares most hosts the arithmetic.
     const mayBeNetwork =
       prefixLength !== null && (isSmall(ip, prefixLength) || /(?:[.:]0|:)$/.test(ip))
@@ -184,7 +186,7 @@ export class Accounts {
     this.#lastNetwork = key
     if (network === null) return
     this.#networks.add(network.cidr)
-    this.#addresses.add(keyOf(network.first)).add(keyOf(network.last))
+    this.#addresses.add(network.first).add(network.last)
   }
 }
 

@@ -1,10 +1,12 @@
 // Splits a table with several address columns (e.g. "IP" and "iLO IP") into one view per address column. Each view
 // keeps only the other columns that describe that address.
+
 import type { ColumnUse } from './choices.js'
 import type { Column } from './column-uses.js'
 import { addressLabelOf, macLabelOf } from './header-labels.js'
 import { meaningOf } from './header-words.js'
-import { type SheetRow, textOf } from './sheet.js'
+import { textOf } from './sheet.js'
+import type { SheetRows } from './sheet-rows.js'
 import { Columns } from './table-row.js'
 
 export type AddressColumn = {
@@ -31,10 +33,7 @@ const mainInterfaceUses: ReadonlySet<ColumnUse | null> = new Set([
  * The main column comes first: the first one without a label, or else the leftmost. A label is what a header says
  * besides "IP address" or "MAC", such as "iLO". A labelled MAC column belongs to the address with the same label.
  */
-export function addressColumnsOf(
-  columns: readonly Column[],
-  rows: readonly SheetRow[],
-): AddressColumn[] {
+export function addressColumnsOf(columns: readonly Column[], rows: SheetRows): AddressColumn[] {
   const addressColumns = columns.flatMap(({ use, title }, at) =>
     use === 'address' ? [{ at, title, label: labelOf(title) }] : [],
   )
@@ -69,7 +68,7 @@ function labelOf(title: string): string {
   return addressLabelOf(title) ?? (isPlain ? '' : title.toLowerCase())
 }
 
-function isIpv6(rows: readonly SheetRow[], at: number): boolean {
+function isIpv6(rows: SheetRows, at: number): boolean {
   const has = (pattern: RegExp) => rows.some(({ cells }) => pattern.test(textOf(cells[at])))
   return !has(/\d\.\d/) && has(/:/)
 }

@@ -1,6 +1,7 @@
 // Reads the rows of a table that lists addresses, and turns each into an address, range, reservation or lease.
 // A `TableRow` is one input row, with its cells looked up by meaning. `RowEmitter` collects the output: the items to import,
 // and the reason for each one that is left out or refused.
+
 import { parseAddress } from '../ledger/index.js'
 import {
   asNetwork,
@@ -20,7 +21,8 @@ import type { ColumnMeaning } from './header-words.js'
 import { readMac } from './mac-cell.js'
 import { addNetwork, descriptionOf, nameAndDescription, networkOf, tagsOf } from './other-lines.js'
 import type { AddressItem, Fields, RowEmitter } from './rows.js'
-import { type SheetRow, textOf } from './sheet.js'
+import { textOf } from './sheet.js'
+import type { SheetRows } from './sheet-rows.js'
 import { isShortAddress, readShortAddress } from './short-address.js'
 import { type Status, statusFromHostname } from './status-words.js'
 import { type Columns, TableRow } from './table-row.js'
@@ -55,7 +57,7 @@ type TableContext = {
 /** Reads each address column of each row. A heading between the rows may name the network of those below it. */
 export function readAddressLines(
   columns: readonly Column[],
-  lines: readonly SheetRow[],
+  lines: SheetRows,
   context: TableContext,
   rows: RowEmitter,
 ): void {
@@ -111,7 +113,7 @@ class AddressLines {
 
   constructor(
     { columns, isMain, label }: AddressColumn,
-    readonly lines: readonly SheetRow[],
+    readonly lines: SheetRows,
     readonly context: TableContext,
     readonly rows: RowEmitter,
   ) {

@@ -1,6 +1,7 @@
 // Decides what each column holds: its header proposes a meaning, and its cells must not contradict it.
 // That meaning is the column's "use"; `first` and `last` are the ends of a range. A header's "label" says which of a
 // host's addresses it is about: "ilo" in "iLO IP". `isAboutOtherHost` matches headers such as "Gateway" or "DNS".
+
 import { asNetwork, readAddresses, readMask } from './address-cell.js'
 import type { ColumnUse } from './choices.js'
 import {
@@ -12,6 +13,7 @@ import {
 import { type ColumnMeaning, meaningOf, normalizeHeader } from './header-words.js'
 import { samplerOf } from './row-sample.js'
 import { type Cell, type SheetRow, textOf } from './sheet.js'
+import type { SheetRows } from './sheet-rows.js'
 import { isShortAddress } from './short-address.js'
 
 /** `use` is null for an unrecognized column, which is skipped. `isGuessed`: only its cells gave it a use. */
@@ -54,7 +56,7 @@ export function isAddress(cell: Cell | undefined): boolean {
 /** @param titles '' for a column to ignore @param hasHeaders whether the headers are mostly known ones */
 export function columnsOf(
   titles: readonly string[],
-  rows: readonly SheetRow[],
+  rows: SheetRows,
   chosen: ColumnMappings,
   hasHeaders: boolean,
 ): Column[] {

@@ -55,7 +55,7 @@ export function readDateCell(cell: Cell | undefined, order: DayOrder | null): Pa
 }
 
 /** Infers the day/month order from a column's cells; null if all are ambiguous. */
-export function inferDayOrder(cells: readonly (Cell | undefined)[]): DayOrder | null {
+export function inferDayOrder(cells: Iterable<Cell | undefined>): DayOrder | null {
   for (const cell of cells) {
     const [, first = '', separator, second = ''] = NUMERIC_DATE.exec(textOf(cell)) ?? []
     if (first.length > 2 || separator === undefined) continue

@@ -1,5 +1,7 @@
 // Tells a list that enumerates a network, where an address without details is free, from a list of what is in use.
-import { type SheetRow, textOf } from './sheet.js'
+
+import { textOf } from './sheet.js'
+import type { SheetRows } from './sheet-rows.js'
 
 /** A list of fewer addresses enumerates only a network that has no more. */
 const ENUMERATED_MIN = 16
@@ -13,7 +15,7 @@ export class Enumeration {
   readonly #answers = new Map<string, boolean>()
 
   /** @param at the index of the address column */
-  constructor(lines: readonly SheetRow[], at: number) {
+  constructor(lines: SheetRows, at: number) {
     for (const { cells } of lines) {
       const [start, last] = partsOf(textOf(cells[at]))
       if (last >= 0) this.#listed.set(start, (this.#listed.get(start) ?? new Set()).add(last))

@@ -5,7 +5,8 @@ export { type DayOrder, dayOrders } from './date-cell.js'
 export type { FileColumn } from './file-columns.js'
 export { meaningNames } from './header-words.js'
 export { makePlan } from './plan/plan.js'
-export { type Counts, PART_ROWS, PlanParts, type ShownRow, unpackRows } from './plan/plan-parts.js'
+export { type Counts, PART_ROWS, PlanParts } from './plan/plan-parts.js'
+export { type ShownRow, unpackRows } from './plan/shown-rows.js'
 export {
   type FieldChange,
   type Holder,

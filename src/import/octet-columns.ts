@@ -1,6 +1,8 @@
 // Joins four columns that hold one octet each into a single address column.
+
 import { meaningOf, normalizeHeader } from './header-words.js'
 import { type Cell, isEmpty, type SheetRow, textOf } from './sheet.js'
+import type { SheetRows } from './sheet-rows.js'
 
 /** The header must be among this many rows at the top. */
 const HEADER_SEARCH_ROWS = 20
@@ -8,9 +10,9 @@ const HEADER_SEARCH_ROWS = 20
 const OCTET_HEADER = /^(?:ip)?(?:\d(?:st|nd|rd|th)?)?(?:o[ck]t(?:ett?o?)?|byte|ip)\d?$/
 
 /** @returns the same rows if there are no such columns */
-export function withOctetsJoined(rows: readonly SheetRow[]): readonly SheetRow[] {
-  for (const [headerIndex, header] of rows.slice(0, HEADER_SEARCH_ROWS).entries()) {
-    const below = rows[headerIndex + 1]?.cells ?? []
+export function withOctetsJoined(rows: SheetRows): SheetRows {
+  for (const [headerIndex, header] of [...rows.slice(0, HEADER_SEARCH_ROWS)].entries()) {
+    const below = rows.get(headerIndex + 1)?.cells ?? []
     const start = below.findIndex(
       (_, at) => areOctets(below.slice(at, at + 4)) && areOctetHeaders(header.cells, at),
     )

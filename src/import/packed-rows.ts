@@ -1,13 +1,15 @@
 // A file's rows, compressed in small batches. As objects, a million rows would take a gigabyte, and GC pauses would
 // delay the node's heartbeats.
+
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import { PACKED_BYTES_MAX, ROW_CHARACTERS_MAX, ROWS_CHARACTERS_MAX } from './limits.js'
 import { FileRefused, tooLarge } from './refusal.js'
 import type { Item, ItemRow, ParsedRow } from './rows.js'
+import { parsedRowOf, type ShortRow, shortRowOf } from './short-row.js'
 
 const BATCH_ROWS = 128
 
-/** Can be sent to another process. `bytes`: one line of JSON per row, compressed. `types`: the item types in it. */
+/** Can be sent to another process. `bytes`: a JSON list of short rows, compressed. `types`: the item types in it. */
 export type RowBatch = { readonly types: readonly Item['type'][]; readonly bytes: Uint8Array }
 
 export class RowPacker {
@@ -34,7 +36,9 @@ export class RowPacker {
   #pack(): void {
     const types = new Set<Item['type']>()
     for (const row of this.#rows) if ('item' in row) types.add(row.item.type)
-    const packed = deflateRawSync(this.#rows.map(row => this.#lineOf(row)).join('\n'), { level: 1 })
+    const packed = deflateRawSync(`[${this.#rows.map(row => this.#lineOf(row)).join()}]`, {
+      level: 1,
+    })
     this.#packedBytes += packed.length
     if (this.#packedBytes > PACKED_BYTES_MAX || this.#characters > ROWS_CHARACTERS_MAX)
       throw tooLarge('has too much text')
@@ -44,7 +48,7 @@ export class RowPacker {
   }
 
   #lineOf(row: ParsedRow): string {
-    const line = JSON.stringify(row)
+    const line = JSON.stringify(shortRowOf(row))
     if (line.length > ROW_CHARACTERS_MAX)
       throw new FileRefused('file-too-large', `Row ${row.row} has too much text; shorten it.`)
     this.#characters += line.length
@@ -59,7 +63,7 @@ export class RowPacker {
 export class PackedRows {
   readonly #batches: readonly RowBatch[]
   /** Caches the batch that was unpacked last. */
-  #unpacked: { readonly batch: number; readonly lines: readonly string[] } | null = null
+  #unpacked: { readonly batch: number; readonly rows: readonly ShortRow[] } | null = null
 
   constructor(batches: readonly RowBatch[]) {
     this.#batches = batches
@@ -70,33 +74,36 @@ export class PackedRows {
     return this.#batches.length * BATCH_ROWS
   }
 
-  *all(): Generator<readonly [at: number, row: ParsedRow]> {
-    for (const batch of this.#batches.keys()) yield* this.#rowsOf(batch)
+  all(): Generator<readonly [at: number, row: ParsedRow]> {
+    return this.#rows(null)
   }
 
   /** The rows with an item of one of these types. Batches that have none are not unpacked. */
-  *ofType(...types: Item['type'][]): Generator<readonly [at: number, row: ItemRow]> {
-    for (const [batch, { types: batchTypes }] of this.#batches.entries()) {
-      if (!batchTypes.some(type => types.includes(type))) continue
-      for (const [at, row] of this.#rowsOf(batch))
-        if ('item' in row && types.includes(row.item.type)) yield [at, row]
-    }
+  ofType(...types: Item['type'][]) {
+    return this.#rows(types) as Generator<readonly [at: number, row: ItemRow]>
   }
 
   at(index: number): ParsedRow {
-    return JSON.parse(this.#linesOf(Math.floor(index / BATCH_ROWS))[index % BATCH_ROWS] as string)
+    return parsedRowOf(this.#unpack(Math.floor(index / BATCH_ROWS))[index % BATCH_ROWS] as ShortRow)
   }
 
-  *#rowsOf(batch: number): Generator<readonly [at: number, row: ParsedRow]> {
-    let at = batch * BATCH_ROWS
-    for (const line of this.#linesOf(batch)) yield [at++, JSON.parse(line)]
+  *#rows(types: readonly Item['type'][] | null): Generator<readonly [at: number, row: ParsedRow]> {
+    for (const [batch, { types: batchTypes }] of this.#batches.entries()) {
+      if (types !== null && !batchTypes.some(type => types.includes(type))) continue
+      let at = batch * BATCH_ROWS
+      for (const short of this.#unpack(batch)) {
+        const row = parsedRowOf(short)
+        if (types === null || ('item' in row && types.includes(row.item.type))) yield [at, row]
+        at++
+      }
+    }
   }
 
-  #linesOf(batch: number): readonly string[] {
+  #unpack(batch: number): readonly ShortRow[] {
     if (this.#unpacked?.batch !== batch) {
       const { bytes } = this.#batches[batch] as RowBatch
-      this.#unpacked = { batch, lines: inflateRawSync(bytes).toString().split('\n') }
+      this.#unpacked = { batch, rows: JSON.parse(inflateRawSync(bytes).toString()) }
     }
-    return this.#unpacked.lines
+    return this.#unpacked.rows
   }
 }

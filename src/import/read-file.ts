@@ -35,12 +35,14 @@ export type FileMetadata = {
 /**
  * @param choices the user's import options, such as the encoding
  * @param onRow called with each row as it is read
+ * @param release called when a text is decoded, and its bytes are no longer needed
  * @throws FileRefused
  */
 export function readFile(
   bytes: Buffer,
   choices: Choices,
   onRow: (row: ParsedRow) => void,
+  release: () => void = () => {},
 ): FileMetadata {
   if (bytes.length === 0) throw new FileRefused('file-empty', 'The file is empty.')
   const unsupported = unsupportedFileTypes.find(({ start }) =>
@@ -60,8 +62,9 @@ export function readFile(
     rows.accounts.checkSheets(sheets, false)
     return buildMetadata(isIpamExport ? ownTable.kind : workbookKind, null, rows)
   }
-  if (readOwnText(bytes, rows)) return buildMetadata(ownTable.kind, 'utf-8', rows)
+  if (readOwnText(bytes, rows, release)) return buildMetadata(ownTable.kind, 'utf-8', rows)
   const text = decode(bytes, choices.encoding)
+  release()
   if (text.text.trim() === '') throw new FileRefused('file-empty', 'The file is empty.')
   noteGuessedEncoding(text, rows)
   return buildMetadata(readText(text.text, rows), text.encoding, rows)
@@ -104,9 +107,9 @@ function readText(text: string, rows: RowEmitter): string {
   if (tableFormat === undefined) readTables([sheet], rows)
   else tableFormat.read(sheet.rows, rows)
   rows.accounts.checkSheets([sheet], !isMarkdown)
-  const isColumnless =
+  const isColumnless = () =>
     sheet.rows.filter(({ cells }) => cells.length > 1).length < sheet.rows.length / 4
-  if (rows.count === 0 && rows.accounts.unread.count > 0 && isColumnless && !isMarkdown)
+  if (rows.count === 0 && rows.accounts.unread.count > 0 && !isMarkdown && isColumnless())
     throw notRead('neither a table nor a known format')
   return tableFormat?.kind ?? 'table'
 }

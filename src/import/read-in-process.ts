@@ -1,4 +1,5 @@
 // Parses a file in a child process, so that even a malicious file cannot block or end the node.
+
 import { getHeapStatistics } from 'node:v8'
 import { CapExceeded, CappedProcess, type Caps, PIECE_BYTES } from '../lib/index.js'
 import type { Choices } from './choices.js'
@@ -7,10 +8,11 @@ import { PackedRows, type RowBatch } from './packed-rows.js'
 import type { FileMetadata } from './read-file.js'
 import type { ReadAnswer, ReadQuestion, ReadWork } from './read-worker.js'
 import { FileRefused } from './refusal.js'
+import { releaseBytes } from './release-bytes.js'
 
 const ENTRY = new URL('./read-worker.js', import.meta.url)
 
-/** @throws FileRefused, the signal's reason, or an internal Error */
+/** @param bytes are taken over, and may be empty afterwards @throws FileRefused, the signal's reason, or an internal Error */
 export async function readInProcess(
   bytes: Uint8Array,
   choices: Choices,
@@ -23,6 +25,7 @@ export async function readInProcess(
   try {
     for (let at = 0; at < bytes.length; at += PIECE_BYTES)
       await reader.ask({ at, piece: bytes.subarray(at, at + PIECE_BYTES) })
+    releaseBytes(bytes)
     const batches: RowBatch[] = []
     for (;;) {
       const answer = await reader.ask('next')

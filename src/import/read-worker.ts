@@ -1,4 +1,5 @@
 // Parses one file, in a child process. The file arrives in pieces, and its rows go back in pieces.
+
 import { parentPort, workerData } from 'node:worker_threads'
 import { PIECE_BYTES } from '../lib/index.js'
 import type { Choices } from './choices.js'
@@ -6,6 +7,7 @@ import { METADATA_BYTES_MAX } from './limits.js'
 import { type RowBatch, RowPacker } from './packed-rows.js'
 import { type FileMetadata, readFile } from './read-file.js'
 import { type FileFault, FileRefused, tooLarge } from './refusal.js'
+import { releaseBytes } from './release-bytes.js'
 
 export type ReadWork = {
   readonly fileBytes: number
@@ -31,7 +33,7 @@ const file = Buffer.alloc(fileBytes)
 function* read(): Generator<ReadAnswer> {
   const packer = new RowPacker(otherCharactersMax)
   try {
-    const metadata = readFile(file, choices, packer.add)
+    const metadata = readFile(file, choices, packer.add, () => releaseBytes(file))
     if (Buffer.byteLength(JSON.stringify(metadata)) > METADATA_BYTES_MAX)
       throw tooLarge('has too much text in its headers')
     yield* inPieces(packer.finish())

@@ -1,21 +1,24 @@
 // Chooses the rows by which a column is judged, in such a way that the order of a table's rows does not matter.
+
 import { isEmpty, type SheetRow } from './sheet.js'
+import type { SheetRows } from './sheet-rows.js'
 
 const SAMPLE_ROWS = 1000
 /** More than a table has rows. A 32-bit hash times this is still an exact number. */
 const INDEXES = 2 ** 21
 
 /** @returns a function that gives rows which have a value in a column */
-export function samplerOf(rows: readonly SheetRow[]): (at: number) => SheetRow[] {
+export function samplerOf(rows: SheetRows): (at: number) => SheetRow[] {
   const order = new Float64Array(rows.length)
-  for (const [index, row] of rows.entries()) order[index] = hashOf(row) * INDEXES + index
+  for (let index = 0; index < rows.length; index++)
+    order[index] = hashOf(rows.get(index) as SheetRow) * INDEXES + index
   order.sort()
   return at => {
     const sample: SheetRow[] = []
     const hasValue = (row: SheetRow) => row.role !== 'prose' && !isEmpty(row.cells[at])
     if (!rows.some(hasValue)) return sample
     for (const key of order) {
-      const row = rows[key % INDEXES] as SheetRow
+      const row = rows.get(key % INDEXES) as SheetRow
       if (hasValue(row) && sample.push(row) === SAMPLE_ROWS) break
     }
     return sample

@@ -246,7 +246,7 @@ export const emptyNetwork = {
   tags: [],
   customFields: {},
 } as const
-const emptyAddress = {
+export const emptyAddress = {
   type: 'address',
   vrf: null,
   prefixLength: null,
@@ -263,7 +263,7 @@ const emptyAddress = {
   tags: [],
   customFields: {},
 } as const
-const emptyRange = {
+export const emptyRange = {
   type: 'range',
   vrf: null,
   prefixLength: null,

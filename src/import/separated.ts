@@ -1,10 +1,12 @@
 // Parses delimited text into a sheet, choosing the delimiter that gives the most consistent column count.
-import { parse } from 'csv-parse/sync'
+
 import { readAligned, readSpaced } from './aligned.js'
+import { CsvRecords } from './csv-records.js'
 import { isDrawn, readDrawn } from './drawn.js'
-import { CELL_CHARACTERS_MAX, COLUMNS_MAX, ROWS_MAX } from './limits.js'
+import { COLUMNS_MAX, ROWS_MAX } from './limits.js'
 import { FileRefused, tooLarge } from './refusal.js'
 import type { Sheet, SheetRow } from './sheet.js'
+import { SheetRows } from './sheet-rows.js'
 
 const separators = [',', ';', '\t', '|'] as const
 /** Sample size for delimiter detection. */
@@ -16,7 +18,7 @@ const QUOTED = /[,;\t]"[^"]*"/g
 
 /** @throws FileRefused */
 export function readDelimitedText(text: string): Sheet {
-  if (isDrawn(text)) return { name: null, rows: drawnRows(text) }
+  if (isDrawn(text)) return { name: null, rows: SheetRows.of(drawnRows(text)) }
   const lastBlankLineEnd = /^\s*/.exec(text)?.[0].lastIndexOf('\n') ?? -1
   const preamble = PREAMBLE.exec(text.slice(lastBlankLineEnd + 1))
   // Leave an empty line in place of the preamble to preserve row numbers.
@@ -27,7 +29,7 @@ export function readDelimitedText(text: string): Sheet {
   const separator = preamble?.[1] ?? separatorOf(body)
   // Without a delimiter, try columns that are aligned or separated by spaces.
   const spacedRows = separator === null ? (readAligned(body) ?? readSpaced(body)) : null
-  const parsedRows = spacedRows ?? split(body, separator ?? ',')
+  const parsedRows = spacedRows === null ? split(body, separator ?? ',') : SheetRows.of(spacedRows)
   return {
     name: null,
     rows:
@@ -69,7 +71,7 @@ function consistencyScore(sample: string, separator: string): number {
 }
 
 /** The sample may end inside a quoted cell, so retry with a closing quote. */
-function splitSample(sample: string, separator: string): SheetRow[] {
+function splitSample(sample: string, separator: string): SheetRows {
   try {
     return split(sample, separator)
   } catch (error) {
@@ -78,35 +80,21 @@ function splitSample(sample: string, separator: string): SheetRow[] {
   }
 }
 
-function split(text: string, separator: string): SheetRow[] {
-  // Without quotes each line is a row, and counting them is much quicker than parsing.
-  if (!text.includes('"') && lineCount(text) > ROWS_MAX) throw tooManyRows()
-  let records: string[][]
-  try {
-    records = parse(text, {
-      delimiter: separator,
-      relax_column_count: true,
-      relax_quotes: true,
-      skip_empty_lines: false,
-      bom: true,
-      max_record_size: COLUMNS_MAX * CELL_CHARACTERS_MAX,
-      record_delimiter: '\n',
-      to: ROWS_MAX + 1,
-    })
-  } catch (error) {
-    throw new FileRefused(
-      'file-not-readable',
-      `The table cannot be read: ${describeParseError(error)}.`,
-    )
+function split(text: string, separator: string): SheetRows {
+  const { rows, unclosedAt, tooLongRow, tooWideRow } = new CsvRecords(text, separator)
+  if (unclosedAt !== null) {
+    const line = lineCount(text.slice(0, unclosedAt)) + 1
+    throw notReadable(`a quote that opens in line ${line} is never closed`)
   }
-  if (records.length > ROWS_MAX) throw tooManyRows()
-  // A cell may have several lines; spreadsheets count rows, not lines.
-  return records.map((cells, at) => withinWidth({ row: at + 1, cells }))
+  if (rows.length > ROWS_MAX) throw tooManyRows()
+  if (tooWideRow !== null) throw tooWide(tooWideRow)
+  if (tooLongRow !== null) throw notReadable(`row ${tooLongRow} is too long`)
+  return rows
 }
 
 function withinWidth(line: SheetRow): SheetRow {
   if (line.cells.length <= COLUMNS_MAX) return line
-  throw new FileRefused('file-too-large', `Row ${line.row} has more than ${COLUMNS_MAX} columns.`)
+  throw tooWide(line.row)
 }
 
 function lineCount(text: string): number {
@@ -116,9 +104,7 @@ function lineCount(text: string): number {
 }
 
 const tooManyRows = () => tooLarge(`has more than ${ROWS_MAX} rows`)
-
-function describeParseError(error: unknown): string {
-  const { code, lines } = error as { code?: string; lines?: number }
-  if (code === 'CSV_QUOTE_NOT_CLOSED') return `a quote that opens in line ${lines} is never closed`
-  return (error as Error).message.replace(/\.$/, '')
-}
+const tooWide = (row: number) =>
+  new FileRefused('file-too-large', `Row ${row} has more than ${COLUMNS_MAX} columns.`)
+const notReadable = (why: string) =>
+  new FileRefused('file-not-readable', `The table cannot be read: ${why}.`)

@@ -1,9 +1,11 @@
 // Splits a sheet into tables. Each starts with a header row, and the text above it is its title.
+
 import { type Column, type ColumnMappings, columnsOf, isAddress, useOf } from './column-uses.js'
 import { addressLabelOf, isAboutOtherHost } from './header-labels.js'
 import { type ColumnMeaning, keyMeanings, meaningOf } from './header-words.js'
 import { withOctetsJoined } from './octet-columns.js'
 import { type Cell, isEmpty, isEmptyRow, type Sheet, type SheetRow, textOf } from './sheet.js'
+import { SheetRows } from './sheet-rows.js'
 import { isShortAddress } from './short-address.js'
 import { spansOf, titlesBySpan } from './side-by-side.js'
 import { networkIn } from './titles.js'
@@ -14,7 +16,7 @@ export type SheetTable = {
   /** The header row; null if there is none. */
   readonly head: SheetRow | null
   readonly columns: readonly Column[]
-  readonly rows: readonly SheetRow[]
+  readonly rows: SheetRows
 }
 
 /** The most title rows above a table. */
@@ -35,11 +37,11 @@ export function splitIntoTables({ rows }: Sheet, chosen: ColumnMappings): SheetT
   // What stands above the first header is a table too, if it has rows of data.
   const top = nonEmptyRows.slice(0, starts[0])
   const hasTopTable = top.filter(hasAddressCell).length > 1 && !isFactSheet(top)
-  let pendingTitles = hasTopTable ? [] : top
+  let pendingTitles = hasTopTable ? [] : [...top]
   const tables = headerIndexes.flatMap((at, n): SheetTable[] => {
-    const head = nonEmptyRows[at] as SheetRow
+    const head = nonEmptyRows.get(at) as SheetRow
     const body = withoutClosingProse(nonEmptyRows.slice(at + 1, starts[n + 1]))
-    const titleRows = [...pendingTitles, ...nonEmptyRows.slice(starts[n], at)]
+    const titleRows = [...pendingTitles, ...nonEmptyRows.slice(starts[n] as number, at)]
     const knownCount = head.cells.filter(cell => useOf(textOf(cell), chosen) !== null).length
     pendingTitles = []
     if (knownCount <= 1 && isFactSheet(body)) {
@@ -58,7 +60,7 @@ export function splitIntoTables({ rows }: Sheet, chosen: ColumnMappings): SheetT
   })
   if (hasTopTable) tables.unshift(blockWithoutHeader(top, chosen))
   if (pendingTitles.length > 0)
-    tables.push({ titles: pendingTitles, head: null, columns: [], rows: [] })
+    tables.push({ titles: pendingTitles, head: null, columns: [], rows: SheetRows.of([]) })
   return tables
 }
 
@@ -66,9 +68,11 @@ const hasAddressCell = ({ cells, role }: SheetRow) => role !== 'prose' && cells.
 const filledCount = ({ cells }: SheetRow) => cells.filter(cell => !isEmpty(cell)).length
 
 /** Whether the rows give facts about one network, each behind its label: "Subnet, 10.0.0.0/24", "Gateway, 10.0.0.1". */
-function isFactSheet(rows: readonly SheetRow[]): boolean {
+function isFactSheet(rows: SheetRows): boolean {
   if (rows.length > TITLES_MAX) return false
-  const facts = rows.filter(hasAddressCell).map(({ cells }) => cells.map(textOf).filter(Boolean))
+  const facts = [...rows]
+    .filter(hasAddressCell)
+    .map(({ cells }) => cells.map(textOf).filter(Boolean))
   const isLabel = (text: string) =>
     text.endsWith(':') || meaningOf(text) !== null || isAboutOtherHost(text)
   const networks = facts.filter(texts => networkIn(texts.join(' ')) || texts[1]?.startsWith('255.'))
@@ -81,29 +85,34 @@ function isFactSheet(rows: readonly SheetRow[]): boolean {
   )
 }
 
-function withoutClosingProse(rows: readonly SheetRow[]): SheetRow[] {
-  return rows.slice(0, rows.findLastIndex(({ role }) => role !== 'prose') + 1)
+function withoutClosingProse(rows: SheetRows): SheetRows {
+  let end = rows.length
+  while (rows.get(end - 1)?.role === 'prose') end--
+  return rows.slice(0, end)
 }
 
 /** The indexes of the header rows. */
-function headerRowIndexes(nonEmptyRows: readonly SheetRow[], chosen: ColumnMappings): number[] {
-  const headerIndexes = nonEmptyRows.flatMap((row, at) =>
-    row.role === 'head' ||
-    isHeaderRow(row, nonEmptyRows[at + 1], chosen) ||
-    opensTable(nonEmptyRows, at, chosen)
-      ? [at]
-      : [],
-  )
+function headerRowIndexes(nonEmptyRows: SheetRows, chosen: ColumnMappings): number[] {
+  const headerIndexes: number[] = []
+  for (let at = 0; at < nonEmptyRows.length; at++) {
+    const row = nonEmptyRows.get(at) as SheetRow
+    const isHeader =
+      row.role === 'head' ||
+      (!row.cells.some(startsAsAddress) &&
+        (isHeaderRow(row, nonEmptyRows.get(at + 1), chosen) ||
+          opensTable(nonEmptyRows, at, chosen)))
+    if (isHeader) headerIndexes.push(at)
+  }
   // A row such as "10, Network, Server" is data, with 10 as the last octet of an address. So rows with such a number
   // count as headers only if the first header row has one too.
   const hasNumber = (at = 0) =>
-    nonEmptyRows[at]?.role !== 'head' &&
-    nonEmptyRows[at]?.cells.some(cell => isShortAddress(textOf(cell)))
+    nonEmptyRows.get(at)?.role !== 'head' &&
+    nonEmptyRows.get(at)?.cells.some(cell => isShortAddress(textOf(cell)))
   if (headerIndexes.length > 0)
     return hasNumber(headerIndexes[0]) ? headerIndexes : headerIndexes.filter(at => !hasNumber(at))
   const single = nonEmptyRows
     .slice(0, TITLES_MAX)
-    .findIndex((row, at) => isSingleHeader(row, nonEmptyRows[at + 1], chosen))
+    .findIndex((row, at) => isSingleHeader(row, nonEmptyRows.get(at + 1), chosen))
   return single < 0 ? [] : [single]
 }
 
@@ -115,7 +124,6 @@ function isHeaderRow(
   next: SheetRow | undefined,
   chosen: ColumnMappings,
 ): boolean {
-  if (cells.some(startsAsAddress)) return false
   const uses = cells.map((cell, at) => {
     const title = textOf(cell)
     const isAddressHeader = startsAsAddress(next?.cells[at]) && addressLabelOf(title) !== null
@@ -130,9 +138,9 @@ function isHeaderRow(
  * Whether the row is a header although few of its words are known: it stands apart, right above addresses, and either
  * names them, or they are in other columns than those of the rows before.
  */
-function opensTable(rows: readonly SheetRow[], at: number, chosen: ColumnMappings): boolean {
-  const [above, row, next] = [rows[at - 1], rows[at] as SheetRow, rows[at + 1]]
-  if (above === undefined || next === undefined || row.cells.some(startsAsAddress)) return false
+function opensTable(rows: SheetRows, at: number, chosen: ColumnMappings): boolean {
+  const [above, row, next] = [rows.get(at - 1), rows.get(at) as SheetRow, rows.get(at + 1)]
+  if (above === undefined || next === undefined) return false
   if (row.row - above.row === 1 && filledCount(above) > 1) return false
   if (filledCount(row) < Math.max(2, filledCount(next)) || hasAddressCell(row)) return false
   const previous = rows.slice(Math.max(0, at - TITLES_MAX), at).filter(hasAddressCell)
@@ -165,20 +173,16 @@ function isSingleHeader(
 }
 
 /** The index of the first title row above the header at `head`. @param previousHead -1 for the first */
-function firstTitleIndex(
-  nonEmptyRows: readonly SheetRow[],
-  head: number,
-  previousHead: number,
-): number {
-  const tableCount = spansOf(nonEmptyRows[head] as SheetRow).length
+function firstTitleIndex(nonEmptyRows: SheetRows, head: number, previousHead: number): number {
+  const tableCount = spansOf(nonEmptyRows.get(head) as SheetRow).length
   const hasGapAbove = (at: number) =>
-    (nonEmptyRows[at]?.row ?? 0) - (nonEmptyRows[at - 1]?.row ?? 0) > 1
+    (nonEmptyRows.get(at)?.row ?? 0) - (nonEmptyRows.get(at - 1)?.row ?? 0) > 1
   let start = head
-  while (nonEmptyRows[start - 1]?.role === 'prose') start--
-  if (start < head || nonEmptyRows[head]?.role === 'head') return start
+  while (nonEmptyRows.get(start - 1)?.role === 'prose') start--
+  if (start < head || nonEmptyRows.get(head)?.role === 'head') return start
   while (start > previousHead + 1 && head - start < TITLES_MAX) {
     if (start < head && hasGapAbove(start)) break
-    const texts = (nonEmptyRows[start - 1] as SheetRow).cells
+    const texts = (nonEmptyRows.get(start - 1) as SheetRow).cells
       .map(textOf)
       .filter(text => text !== '')
     const isData = texts.some(
@@ -196,10 +200,11 @@ function firstTitleIndex(
 }
 
 /** A unique title for each non-empty column; duplicates are numbered. */
-function headersOf({ cells }: SheetRow, rows: readonly SheetRow[]): string[] {
-  const width = rows.reduce((most, row) => Math.max(most, row.cells.length), 0)
+function headersOf({ cells }: SheetRow, rows: SheetRows): string[] {
+  let width = cells.length
+  for (const row of rows) width = Math.max(width, row.cells.length)
   const seen = new Map<string, number>()
-  return Array.from({ length: Math.max(cells.length, width) }, (_, at) => {
+  return Array.from({ length: width }, (_, at) => {
     const text = textOf(cells[at]).replace(/\s+/g, ' ')
     const isUsed = text !== '' || rows.some(row => !isEmpty(row.cells[at]))
     const title = text !== '' ? text : isUsed ? `column ${at + 1}` : ''
@@ -210,19 +215,18 @@ function headersOf({ cells }: SheetRow, rows: readonly SheetRow[]): string[] {
 }
 
 /** Guesses each column's meaning from its cells. A row above the first address may hold unrecognized headers. */
-function blockWithoutHeader(nonEmptyRows: readonly SheetRow[], chosen: ColumnMappings): SheetTable {
+function blockWithoutHeader(nonEmptyRows: SheetRows, chosen: ColumnMappings): SheetTable {
   const first = Math.max(0, nonEmptyRows.findIndex(hasAddressCell))
-  const addressAt = nonEmptyRows[first]?.cells.findIndex(isAddress) ?? 0
+  const addressAt = nonEmptyRows.get(first)?.cells.findIndex(isAddress) ?? 0
   // The first rows of data may lack an address, so the header is the row that looks most like one.
   const score = ({ cells }: SheetRow) =>
     cells.filter(cell => useOf(textOf(cell), chosen) !== null).length +
     (isEmpty(cells[addressAt]) ? 0 : 2)
-  const candidates = nonEmptyRows
-    .slice(0, Math.min(first, TITLES_MAX))
-    .filter(row => filledCount(row) >= 2)
+  const top = [...nonEmptyRows.slice(0, Math.min(first, TITLES_MAX))]
+  const candidates = top.filter(row => filledCount(row) >= 2)
   const head = candidates.toSorted((one, other) => score(one) - score(other)).at(-1) ?? null
-  const titleCount = head !== null ? nonEmptyRows.indexOf(head) : first < TITLES_MAX ? first : 0
+  const titleCount = head !== null ? top.indexOf(head) : first < TITLES_MAX ? first : 0
   const rows = withoutClosingProse(nonEmptyRows.slice(titleCount + (head === null ? 0 : 1)))
   const columns = columnsOf(headersOf(head ?? { row: 0, cells: [] }, rows), rows, chosen, false)
-  return { titles: nonEmptyRows.slice(0, titleCount), head, columns, rows }
+  return { titles: top.slice(0, titleCount), head, columns, rows }
 }

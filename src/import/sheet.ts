@@ -1,4 +1,5 @@
 // The sheet and cell model shared by all tabular formats.
+import type { SheetRows } from './sheet-rows.js'
 import { normalizeWord } from './words.js'
 
 /** Numbers and dates come from workbooks. In an address column they mean the spreadsheet mangled the value. */
@@ -6,7 +7,7 @@ export type Cell = string | number | Date | null
 export type Sheet = {
   /** null for a file with a single table. */
   readonly name: string | null
-  readonly rows: readonly SheetRow[]
+  readonly rows: SheetRows
 }
 export type SheetRow = {
   /** The row number shown in the spreadsheet. */

@@ -15,9 +15,9 @@ import {
   readVrfLine,
 } from './other-lines.js'
 import type { RowEmitter } from './rows.js'
-import { type Sheet, type SheetRow, textOf } from './sheet.js'
+import { type Sheet, textOf } from './sheet.js'
+import type { SheetRows } from './sheet-rows.js'
 import { type SheetTable, splitIntoTables } from './sheet-tables.js'
-import { firstAtOrAfter } from './sorted.js'
 import { Columns, TableRow } from './table-row.js'
 import { networkInSheetName, readTitles } from './titles.js'
 import { isSite, isVlanGroup } from './vlan-columns.js'
@@ -116,15 +116,14 @@ function readBlock(
   if ((head === null || guessed.length > 0) && !rows.notes.includes(note)) rows.note(note)
   const lines = corrections.length === 0 ? block.rows : corrected(block, corrections)
   rows.cellsOf = row => {
-    const source = lines[firstAtOrAfter(lines, row, line => line.row)]
-    return source?.row === row ? shownCells(source, fileColumnIndexes) : null
+    const source = lines.numbered(row)
+    return source === undefined ? null : shownCells(source, fileColumnIndexes)
   }
   const network = readTitles(titles, rows)
   if (kind.is === 'address') {
     const expiryColumn = block.columns.findIndex(({ use }) => use === 'expires')
     const dayOrder =
-      rows.choices.dayOrder ??
-      (expiryColumn < 0 ? null : inferDayOrder(lines.map(({ cells }) => cells[expiryColumn])))
+      rows.choices.dayOrder ?? (expiryColumn < 0 ? null : inferDayOrder(lines.column(expiryColumn)))
     const sheetNetwork = networkInSheetName(sheetName ?? '')
     readAddressLines(block.columns, lines, { network, sheetNetwork, dayOrder }, rows)
   } else {
@@ -153,7 +152,7 @@ function networkViews(columns: readonly Column[]): Columns[] {
 function corrected(
   { columns, rows }: SheetTable,
   corrections: readonly CellCorrection[],
-): SheetRow[] {
+): SheetRows {
   const byRow = new Map<number, CellCorrection[]>()
   for (const one of corrections) byRow.set(one.row, [...(byRow.get(one.row) ?? []), one])
   return rows.map(line => {

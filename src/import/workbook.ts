@@ -1,9 +1,11 @@
 // Reads XLSX, XLS, ODS, and HTML or XML saved as .xls, into sheets. Formulas are never evaluated; their cached results
 // are used.
+
 import { createRequire } from 'node:module'
 import { CELLS_MAX, COLUMNS_MAX, SHEET_ROWS_MAX, SHEETS_MAX, UNPACKED_BYTES_MAX } from './limits.js'
 import { FileRefused } from './refusal.js'
 import type { Cell, Sheet } from './sheet.js'
+import { SheetRows } from './sheet-rows.js'
 import { checkUnpacked } from './unpacked-size.js'
 
 /** A wrapper of SheetJS. Loaded lazily, as loading takes as long as parsing a thousand lines of text. */
@@ -57,7 +59,7 @@ export function readWorkbook(bytes: Buffer): Sheet[] {
       cells: Array.from(cells, cell => (typeof cell === 'boolean' ? String(cell) : (cell ?? null))),
       above: merged.get(top + index) ?? null,
     }))
-    return { name, rows }
+    return { name, rows: SheetRows.of(rows) }
   })
 }
 

@@ -1,4 +1,5 @@
 // A list typed in a text editor: on each line an address or network, a dash or an equals sign, then a name.
+import { SheetRows } from '../sheet-rows.js'
 import { readTables } from '../tables.js'
 import { firstLines, numberedLines, type TextFormat } from './format.js'
 
@@ -17,6 +18,9 @@ export const addressList: TextFormat = {
       const [, address, name = ''] = ENTRY.exec(line) ?? []
       return { row, cells: address === undefined ? [line] : [address, name] }
     })
-    readTables([{ name: null, rows: [{ row: 0, cells: ['IP', 'Name'] }, ...lines] }], rows)
+    readTables(
+      [{ name: null, rows: SheetRows.of([{ row: 0, cells: ['IP', 'Name'] }, ...lines]) }],
+      rows,
+    )
   },
 }

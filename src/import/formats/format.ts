@@ -1,6 +1,8 @@
 // Interfaces for detecting and reading formats other than plain tables. `read` adds what it finds to `rows`.
+
 import type { RowEmitter } from '../rows.js'
 import { isEmptyRow, type SheetRow } from '../sheet.js'
+import type { SheetRows } from '../sheet-rows.js'
 
 export type TextFormat = {
   /** The format's name, as reported to the user. */
@@ -15,8 +17,8 @@ export type TableFormat = {
   /** The format's name, as reported to the user. */
   readonly kind: string
   /** Whether the rows look like this format. */
-  recognizes(lines: readonly SheetRow[]): boolean
-  read(lines: readonly SheetRow[], rows: RowEmitter): void
+  recognizes(lines: SheetRows): boolean
+  read(lines: SheetRows, rows: RowEmitter): void
 }
 
 /** How far to search for the header, as title rows may precede it. */
@@ -24,15 +26,16 @@ const HEADER_SEARCH_ROWS_MAX = 20
 
 /** The first header row near the start of the file, or null. */
 export function findHeaderRow(
-  lines: readonly SheetRow[],
+  lines: SheetRows,
   isHeader: (line: SheetRow) => boolean,
 ): SheetRow | null {
-  return (
-    lines
-      .filter(line => !isEmptyRow(line))
-      .slice(0, HEADER_SEARCH_ROWS_MAX)
-      .find(isHeader) ?? null
-  )
+  let searched = 0
+  for (const line of lines) {
+    if (isEmptyRow(line)) continue
+    if (isHeader(line)) return line
+    if (++searched === HEADER_SEARCH_ROWS_MAX) break
+  }
+  return null
 }
 
 const SAMPLE_CHARACTERS = 20_000
@@ -46,5 +49,9 @@ export function firstLines(text: string): string[] {
 
 /** Each line with its 1-based number, trimmed. */
 export function* numberedLines(text: string): Generator<readonly [row: number, line: string]> {
-  for (const [at, line] of text.split('\n').entries()) yield [at + 1, line.trim()]
+  for (let [row, start] = [1, 0]; start <= text.length; row++) {
+    const next = text.indexOf('\n', start) + 1 || text.length + 1
+    yield [row, text.slice(start, next - 1).trim()]
+    start = next
+  }
 }

@@ -1,7 +1,7 @@
 // Reads our own CSV or JSON as it was written. Other text is tidied before its format is detected, which would change
 // the texts in it, or take a line of a description for another format.
 import { isUtf8 } from 'node:buffer'
-import { CsvError, parse } from 'csv-parse/sync'
+import { CsvRecords } from '../csv-records.js'
 import { ROWS_MAX } from '../limits.js'
 import { tooLarge } from '../refusal.js'
 import type { RowEmitter } from '../rows.js'
@@ -11,8 +11,11 @@ import { ownJson, ownTable } from './ipam-export.js'
 const CSV_HEADER = /^entry,(?:\w+,)*(?:vrf|pool)[\w,]*\r?\n/
 const START_BYTES = 1000
 
-/** @returns false if it is another file, or was saved in another way since @throws FileRefused */
-export function readOwnText(bytes: Buffer, rows: RowEmitter): boolean {
+/**
+ * @param release see `readFile`
+ * @returns false if it is another file, or was saved in another way since @throws FileRefused
+ */
+export function readOwnText(bytes: Buffer, rows: RowEmitter, release: () => void): boolean {
   const decoder = new TextDecoder()
   const start = decoder.decode(bytes.subarray(0, START_BYTES))
   const isJson = ownJson.recognizes(start)
@@ -20,27 +23,16 @@ export function readOwnText(bytes: Buffer, rows: RowEmitter): boolean {
   if ((rows.choices.encoding ?? 'utf-8') !== 'utf-8' || !isUtf8(bytes)) return false
   const text = decoder.decode(bytes)
   if (isJson) {
+    release()
     ownJson.read(text, rows)
     rows.accounts.checkText(text, commentsOf(ownJson, text))
     return true
   }
-  const lines = recordsOf(text)?.map((cells, at) => ({ row: at + 1, cells }))
-  if (lines === undefined) return false
+  const { rows: lines, unclosedAt, hasStrayQuote } = new CsvRecords(text, ',')
+  if (unclosedAt !== null || hasStrayQuote) return false
   if (lines.length > ROWS_MAX) throw tooLarge(`has more than ${ROWS_MAX} rows`)
+  release()
   ownTable.read(lines, rows)
   rows.accounts.checkSheets([{ name: null, rows: lines }], false)
   return true
-}
-
-function recordsOf(text: string): string[][] | null {
-  try {
-    return parse(text, {
-      record_delimiter: ['\r\n', '\n'],
-      relax_column_count: true,
-      to: ROWS_MAX + 1,
-    })
-  } catch (error) {
-    if (error instanceof CsvError) return null
-    throw error
-  }
 }

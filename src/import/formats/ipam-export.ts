@@ -15,7 +15,8 @@ import { mayLackZero } from '../asn-cell.js'
 import { excerptOf } from '../fitting.js'
 import { addressFrom } from '../plan/merge-fields.js'
 import { type Held, type Item, type RowEmitter, type RowType, rowTypes } from '../rows.js'
-import type { Cell, Sheet, SheetRow } from '../sheet.js'
+import type { Cell, Sheet } from '../sheet.js'
+import type { SheetRows } from '../sheet-rows.js'
 import type { TableFormat, TextFormat } from './format.js'
 import {
   addressIn,
@@ -38,17 +39,17 @@ const ENTRY_KIND =
   /^(vrf|network|address|range|named-range|block|region|reservation|pool|number|zone|record)$/
 const NOT_SERVED = 'An import does not switch DHCP on: use ipam dhcp set NETWORK --take-over.'
 
-export function isOwnTable(lines: readonly SheetRow[]): boolean {
+export function isOwnTable(lines: SheetRows): boolean {
   return headerIndex(lines) >= 0
 }
 
-function headerIndex(lines: readonly SheetRow[]): number {
+function headerIndex(lines: SheetRows): number {
   return lines.slice(0, TITLE_ROWS_MAX + 1).findIndex(({ cells }, at) => {
     const names = cells.map(normalizedName)
     if (!names.includes('vrf') && !names.includes('pool')) return false
     if (at === 0 && cells[0] === 'entry') return true
     // A hand-made table may also have an "Entry" column, with row numbers, so check the value below the header.
-    return ENTRY_KIND.test(normalizedName(lines[at + 1]?.cells[names.indexOf('entry')]))
+    return ENTRY_KIND.test(normalizedName(lines.get(at + 1)?.cells[names.indexOf('entry')]))
   })
 }
 
@@ -70,12 +71,12 @@ export const ownTable: TableFormat = {
 }
 
 function readLines(
-  lines: readonly SheetRow[],
+  lines: SheetRows,
   rows: RowEmitter,
   textOf: (cell: Cell | undefined) => string | null,
 ): void {
   const headerAt = headerIndex(lines)
-  const header = lines[headerAt]?.cells ?? []
+  const header = lines.get(headerAt)?.cells ?? []
   const columns = new Map(header.map((cell, at) => [normalizedName(cell), at]))
   // Spaces belong to a value, unless the header shows that the whole table is padded.
   const isPadded = header.some(cell => rawText(cell)?.startsWith(' '))

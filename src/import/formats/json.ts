@@ -1,9 +1,11 @@
 // Generic JSON, as any API might return: each list of objects is read as a table.
+
 import { type ColumnMeaning, keyMeanings, meaningOf } from '../header-words.js'
 import { COLUMNS_MAX, SHEETS_MAX } from '../limits.js'
 import { FileRefused, tooLarge } from '../refusal.js'
 import type { RowEmitter } from '../rows.js'
 import type { Cell, Sheet } from '../sheet.js'
+import { SheetRows } from '../sheet-rows.js'
 import { readTables } from '../tables.js'
 import type { TextFormat } from './format.js'
 import { isObject, type JsonObject, parseJson } from './json-values.js'
@@ -137,7 +139,7 @@ function sheetOf(name: string | null, objects: readonly JsonObject[]): Sheet {
     row: at + 1,
     cells: keys.map(key => cellOf(object[key])),
   }))
-  return { name, rows: [{ row: 0, cells: keys }, ...lines] }
+  return { name, rows: SheetRows.of([{ row: 0, cells: keys }, ...lines]) }
 }
 
 /** Flattens a value to a cell; a nested object becomes its display name. */

@@ -5,8 +5,11 @@ import { firstAtOrAfter } from '../sorted.js'
 const PAGE_BITS = 12n
 const PAGE_MASK = (1n << PAGE_BITS) - 1n
 
-/** High address bits → low address bits → row index. Many small integer maps avoid long rehashing pauses. */
-type Pages = Map<bigint, Map<number, number>>
+/** More than a file has rows. */
+const INDEXES = 2 ** 21
+
+/** High address bits → for each address `low bits * INDEXES + row index`, ascending. That is 8 bytes an address. */
+type Pages = Map<bigint, number[]>
 
 export class AddressIndex {
   readonly #spaces = new Map<string, { readonly pages: Pages; sorted: bigint[] | null }>()
@@ -14,16 +17,19 @@ export class AddressIndex {
   /** @param at the row's index @returns the index of the first row with this address, which is `at` if it is new */
   add(vrf: string, { family, value }: Address, at: number): number {
     const space = this.#spaceOf(vrf, family)
-    let page = space.pages.get(value >> PAGE_BITS)
+    const start = Number(value & PAGE_MASK) * INDEXES
+    const page = space.pages.get(value >> PAGE_BITS)
     if (page === undefined) {
-      page = new Map()
-      space.pages.set(value >> PAGE_BITS, page)
+      space.pages.set(value >> PAGE_BITS, [start + at])
       space.sorted = null
+      return at
     }
-    const low = Number(value & PAGE_MASK)
-    const first = page.get(low)
-    if (first === undefined) page.set(low, at)
-    return first ?? at
+    const place = firstAtOrAfter(page, start, entry => entry)
+    const next = page[place]
+    if (next === undefined) page.push(start + at)
+    else if (next < start + INDEXES) return next - start
+    else page.splice(place, 0, start + at)
+    return at
   }
 
   /** The indexed addresses in the range, in ascending order. */
@@ -33,11 +39,13 @@ export class AddressIndex {
     const found: bigint[] = []
     for (let at = firstAtOrAfter(space.sorted, first >> PAGE_BITS, high => high); ; at++) {
       const high = space.sorted[at]
-      if (high === undefined || high > last >> PAGE_BITS) return found.sort(ascending)
+      if (high === undefined || high > last >> PAGE_BITS) return found
       const base = high << PAGE_BITS
       const [from, to] = [Number(first - base), Number(last - base)]
-      for (const low of space.pages.get(high)?.keys() ?? [])
+      for (const entry of space.pages.get(high) ?? []) {
+        const low = Math.floor(entry / INDEXES)
         if (from <= low && low <= to) found.push(base + BigInt(low))
+      }
     }
   }
 

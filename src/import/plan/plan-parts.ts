@@ -1,5 +1,6 @@
 // Splits an import plan into parts, each small enough to be stored in the replicated state: compressed rows for the
 // preview, and steps in execution order.
+
 import { createHash } from 'node:crypto'
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import {
@@ -7,9 +8,11 @@ import {
   type ImportStep,
   importStepVersion,
   PART_CHARACTERS_MAX,
+  stepText,
 } from '../../ledger/index.js'
 import { ROWS_CHARACTERS_MAX } from '../limits.js'
 import { tooLarge } from '../refusal.js'
+import { packRows, type ShownRow } from './shown-rows.js'
 import { type PlannedRow, results, type Step } from './types.js'
 
 /** Preview rows per part. */
@@ -22,8 +25,6 @@ const PART_STEPS = 100
 const PARTS_TARGET = 0.8 * IMPORT_PARTS_MAX
 const FAST_COMPRESSION = { level: 1 }
 
-/** A row as the preview shows it. */
-export type ShownRow = Omit<PlannedRow, 'step'>
 /** For each part, the number of rows with each result, in the order of `results`. */
 export type Counts = readonly (readonly number[])[]
 
@@ -42,8 +43,13 @@ export class PlanParts {
   readonly #networks: { readonly row: number; readonly step: Step }[][] = []
   #stepParts: readonly Uint8Array[] = []
 
-  constructor(rowsExpected: number) {
-    const parts = () => new StepParts(Math.max(PART_STEPS, rowsExpected / PARTS_TARGET))
+  /** @param clusterVersion every node must be able to read the parts */
+  constructor(
+    rowsExpected: number,
+    readonly clusterVersion: number,
+  ) {
+    const parts = () =>
+      new StepParts(Math.max(PART_STEPS, rowsExpected / PARTS_TARGET), clusterVersion)
     this.#steps = { vrf: parts(), network: parts(), address: parts(), number: parts() }
   }
 
@@ -105,10 +111,13 @@ export class PlanParts {
     const rows = this.#pendingRows
     this.#pendingRows = []
     this.counts.push(results.map(result => rows.filter(row => row.result === result).length))
-    let packed = packRows(rows)
+    let packed = packRows(rows, this.clusterVersion)
     // If the part is too large, drop the original cells: the preview works without them.
     if (packed.length > PART_CHARACTERS_MAX)
-      packed = packRows(rows.map(row => ({ ...row, cells: null })))
+      packed = packRows(
+        rows.map(row => ({ ...row, cells: null })),
+        this.clusterVersion,
+      )
     if (packed.length > PART_CHARACTERS_MAX) throw tooLarge('has too much text')
     this.#rows.push(packed)
   }
@@ -121,11 +130,14 @@ class StepParts {
   #bytes = 0
   #bytesInAll = 0
 
-  constructor(readonly stepsMax: number) {}
+  constructor(
+    readonly stepsMax: number,
+    readonly clusterVersion: number,
+  ) {}
 
   /** @throws FileRefused */
   add(step: ImportStep): void {
-    const text = JSON.stringify(step)
+    const text = stepText(step, this.clusterVersion)
     const bytes = Buffer.byteLength(text) + ','.length
     // Each piece of a range repeats the range's text, so the steps can be much larger than the rows.
     this.#bytesInAll += bytes
@@ -149,12 +161,4 @@ class StepParts {
     this.#pendingSteps = []
     this.#bytes = 0
   }
-}
-
-function packRows(rows: readonly ShownRow[]): string {
-  return deflateRawSync(JSON.stringify(rows), FAST_COMPRESSION).toString('base64')
-}
-
-export function unpackRows(packed: string): ShownRow[] {
-  return JSON.parse(inflateRawSync(Buffer.from(packed, 'base64')).toString())
 }

@@ -42,6 +42,7 @@ export function objectOr(value: Json | undefined, fallback: JsonObject): JsonObj
 
 /** The text's length in UTF-8 bytes. It must contain no lone surrogates. */
 export function utf8Bytes(text: string): number {
+  if (!/[\u0080-\uffff]/.test(text)) return text.length
   let bytes = 0
   for (const character of text) {
     const point = character.codePointAt(0) ?? 0

@@ -67,9 +67,9 @@ export async function planImport(
   key: IdempotencyKey | null,
 ): Promise<StoredPlan> {
   const { access } = uploader
-  const parts = new PlanParts(rows.roughCount)
   const notes = [...fileInfo.notes]
   const { view, rights } = access
+  const parts = new PlanParts(rows.roughCount, view.reads.cluster()?.commandVersion ?? 1)
   const planned = makePlan(rows, new ImportState(view, rights), options, notes)
   const plan =
     rights === null || rights.permits('update') ? planned : grantedRows(planned, rights, view)

@@ -1,0 +1,74 @@
+// The stored form of a part of a preview's rows: JSON, deflated, in base64. What has once been stored is read for ever.
+import { deflateRawSync, inflateRawSync } from 'node:zlib'
+import { SHORT_IMPORT_VERSION } from '../../ledger/index.js'
+import type { PlannedRow } from './types.js'
+
+/** A row as the preview shows it. */
+export type ShownRow = Omit<PlannedRow, 'step'>
+
+/** What most rows say. A part leaves out a field in which all of its rows say this. */
+const usual = { sheet: null, type: 'address', result: 'add', reason: null, changes: [] } as const
+type UsualField = keyof typeof usual
+
+/** The rows field by field, as like beside like compresses best. Before `SHORT_IMPORT_VERSION` a part is a list of rows. */
+type Columns = {
+  /** How far each row's number is from the one before, beginning at 0. */
+  readonly rowGaps: readonly number[]
+  /** A number is the index of the row's cell that has the same text. */
+  readonly values: readonly (string | number)[]
+  /** The number of each row's cells, null if it has none. */
+  readonly widths: readonly (number | null)[]
+  /** By column, then by row. */
+  readonly cells: readonly (readonly string[])[]
+} & { readonly [Field in UsualField]?: readonly ShownRow[Field][] }
+
+/** @param version the cluster's command version */
+export function packRows(rows: readonly ShownRow[], version: number): string {
+  const json = JSON.stringify(version >= SHORT_IMPORT_VERSION ? columnsOf(rows) : rows)
+  return deflateRawSync(json, { level: 1 }).toString('base64')
+}
+
+export function unpackRows(packed: string): ShownRow[] {
+  const json = inflateRawSync(Buffer.from(packed, 'base64')).toString()
+  const stored: Columns | ShownRow[] = JSON.parse(json)
+  return Array.isArray(stored) ? stored : rowsOf(stored)
+}
+
+function columnsOf(rows: readonly ShownRow[]): Columns {
+  const widths = rows.map(({ cells }) => cells?.length ?? null)
+  const width = Math.max(0, ...widths.map(Number))
+  const unusual = (Object.keys(usual) as UsualField[])
+    .filter(field =>
+      rows.some(row =>
+        field === 'changes' ? row.changes.length > 0 : row[field] !== usual[field],
+      ),
+    )
+    .map(field => [field, rows.map(row => row[field])])
+  return {
+    rowGaps: rows.map(({ row }, at) => row - (rows[at - 1]?.row ?? 0)),
+    values: rows.map(({ value, cells }) => (cells?.includes(value) ? cells.indexOf(value) : value)),
+    widths,
+    cells: Array.from({ length: width }, (_, at) => rows.map(({ cells }) => cells?.[at] ?? '')),
+    ...Object.fromEntries(unusual),
+  }
+}
+
+function rowsOf(columns: Columns): ShownRow[] {
+  let row = 0
+  return columns.values.map((value, at) => {
+    const width = columns.widths[at] ?? null
+    const cells =
+      width === null ? null : columns.cells.slice(0, width).map(texts => texts[at] as string)
+    row += columns.rowGaps[at] as number
+    return {
+      row,
+      sheet: columns.sheet?.[at] ?? usual.sheet,
+      type: columns.type?.[at] ?? usual.type,
+      value: typeof value === 'string' ? value : (cells?.[value] as string),
+      result: columns.result?.[at] ?? usual.result,
+      reason: columns.reason?.[at] ?? usual.reason,
+      changes: columns.changes?.[at] ?? usual.changes,
+      cells,
+    }
+  })
+}

@@ -1,0 +1,130 @@
+// Tests the compact forms in which a preview holds its rows, each against the plain form that it stands for.
+import { parse } from 'csv-parse/sync'
+import t from 'tap'
+import { AddressSet } from '../../src/import/address-set.js'
+import { CsvRecords } from '../../src/import/csv-records.js'
+import { PackedRows, RowPacker } from '../../src/import/packed-rows.js'
+import { AddressIndex } from '../../src/import/plan/address-index.js'
+import { packRows, type ShownRow, unpackRows } from '../../src/import/plan/shown-rows.js'
+import { emptyAddress, emptyNetwork, type Item, type ParsedRow } from '../../src/import/rows.js'
+import { readDelimitedText } from '../../src/import/separated.js'
+import { SHORT_IMPORT_VERSION } from '../../src/ledger/index.js'
+
+/** Every text of up to `length` of these pieces. */
+function* textsOf(pieces: readonly string[], length: number): Generator<string> {
+  yield ''
+  if (length > 0)
+    for (const rest of textsOf(pieces, length - 1)) for (const piece of pieces) yield piece + rest
+}
+
+function libraryCells(text: string, isStrict: boolean): string[][] | null {
+  try {
+    return parse(text, {
+      relax_column_count: true,
+      relax_quotes: !isStrict,
+      bom: true,
+      record_delimiter: ['\r\n', '\n'],
+    })
+  } catch {
+    return null
+  }
+}
+
+t.test('CSV is split as csv-parse splits it, with and without stray quotes', async t => {
+  const texts = [
+    ...textsOf(['"', ',', '\n', 'é'], 6),
+    ...textsOf(['"', ',', '\n', '\r', ' ', '\ufeff'], 4),
+  ]
+  const differing = texts.filter(text => {
+    const { rows, unclosedAt, hasStrayQuote } = new CsvRecords(text, ',')
+    const relaxed = unclosedAt === null ? [...rows].map(({ cells }) => cells) : null
+    const theirs = [libraryCells(text, false), libraryCells(text, true)]
+    return JSON.stringify([relaxed, hasStrayQuote ? null : relaxed]) !== JSON.stringify(theirs)
+  })
+  t.same(differing, [])
+})
+
+t.test('a quote that is never closed is refused with the line in which it opens', async t => {
+  t.throws(() => readDelimitedText('IP,Name\n10.0.0.1,"a\n10.0.0.2,b\n10.0.0.3,c\n'), {
+    message: /opens in line 2 is never closed/,
+  })
+})
+
+t.test("a sheet's rows keep their numbers through filters and slices", async t => {
+  const { rows } = new CsvRecords('a\n\nb\n"c\nc"\n\nd', ',')
+  const some = rows.filter(({ cells }) => cells[0] !== '').slice(1, 99)
+  t.same([...some.column(0)], ['b', 'c\nc', 'd'])
+  t.same(
+    [6, 1, 3, 5, 4, 7].map(row => some.numbered(row)?.cells[0] ?? null),
+    ['d', null, 'b', null, 'c\nc', null],
+  )
+  t.same([some.get(-1), some.get(3)], [undefined, undefined])
+})
+
+t.test('packed rows of every shape come back as they were', async t => {
+  const address = { ...emptyAddress, ip: '2001:db8::1', hasOwnMask: false }
+  const items: Item[] = [
+    address,
+    { ...address, vrf: 'blå', description: '', expiresMs: 0, prefixLength: 0, hasOwnMask: true },
+    { ...address, tags: ['a'], customFields: { length: 0 }, holders: ['h'], outside: true },
+    { ...emptyNetwork, cidr: '10.0.0.0/24', holdHours: null },
+    { type: 'reservation', vrf: null, ip: '10.0.0.1', prefixLength: null, description: null },
+    { type: 'vrf', name: 'red', description: null, tags: [] },
+  ]
+  const rows = Array.from({ length: 600 }, (_, row): ParsedRow => {
+    const place = { row, sheet: row % 5 === 0 ? 'Büro' : null, cells: row % 4 ? ['', 'x'] : null }
+    const item = items[row % (items.length + 1)]
+    return item === undefined
+      ? { ...place, result: 'refused', type: 'address', value: 'x', reason: 'no address' }
+      : { ...place, item, notes: row % 3 === 0 ? ['a note'] : [] }
+  })
+  const packer = new RowPacker()
+  for (const row of rows) packer.add(row)
+  const packed = new PackedRows(packer.finish())
+  t.strictSame([...packed.all()], [...rows.entries()])
+  t.strictSame(packed.at(300), rows[300])
+})
+
+t.test('shown rows are the same in both stored forms, and smaller in the new one', async t => {
+  const plain = Array.from({ length: 500 }, (_, n): ShownRow => {
+    const [row, value] = [n + 2, `10.0.${n >> 8}.${n & 255}`]
+    const verdict = { result: 'add', reason: null, changes: [] } as const
+    return { row, sheet: null, type: 'address', value, ...verdict, cells: [`host-${n}`, value] }
+  })
+  const first = plain[0] as ShownRow
+  const varied: ShownRow[] = [
+    { ...first, row: 9, sheet: 'Büro', type: 'network', value: '10.0.0.0/24', cells: null },
+    { ...first, result: 'change', changes: [{ field: 'mac', from: null, to: 'a' }], cells: [] },
+    { ...first, result: 'left-out', value: '', reason: 'no address', cells: ['a', '', '1'] },
+    first,
+  ]
+  for (const rows of [plain, varied, []])
+    for (const version of [SHORT_IMPORT_VERSION - 1, SHORT_IMPORT_VERSION])
+      t.strictSame(unpackRows(packRows(rows, version)), rows)
+  const sizeAt = (version: number) => packRows(plain, version).length
+  t.ok(sizeAt(SHORT_IMPORT_VERSION) < 0.7 * sizeAt(SHORT_IMPORT_VERSION - 1))
+})
+
+t.test('a set of addresses tells neighbours apart', async t => {
+  const ips =
+    '10.0.0.0 10.0.0.15 10.0.0.16 200.0.0.1 10.0.0.300 10.0.0.301 1:: 1::1 1::f 1::10'.split(' ')
+  for (const ip of ips) {
+    const set = new AddressSet().add(ip)
+    t.same(
+      ips.filter(other => set.has(other)),
+      [ip],
+    )
+  }
+})
+
+t.test('the index finds the first row of an address, in whatever order they come', async t => {
+  const index = new AddressIndex()
+  const values = [9n, 4095n, 0n, 4096n, 5n, 9n, 0n, 4096n]
+  t.same(
+    values.map(
+      (value, at) => index.add('default', { family: 6, value }, 1_000_000 + at) - 1_000_000,
+    ),
+    [0, 1, 2, 3, 4, 0, 2, 3],
+  )
+  t.same(index.within('default', 6, { first: 1n, last: 4096n }), [5n, 9n, 4095n, 4096n])
+})
