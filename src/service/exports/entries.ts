@@ -62,7 +62,9 @@ export type ExportSelection = {
   readonly handsOutAddresses: boolean
 }
 
-const PAGE_ROWS = 128
+const PAGE_ROWS = 512
+/** Reading the clock for every entry would be a twentieth of the work. */
+const ENTRIES_PER_CHECK = 16
 const numberKinds: readonly NumberKind[] = ['vlan', 'asn', 'rd', 'rt']
 
 /** Ordered by VRF and address, each network before its contents. @throws the signal's reason */
@@ -75,7 +77,7 @@ export async function* scanExportEntries(
   let entries: Entry[] = []
   for (const entry of allEntries(access.view.reads, selection)) {
     // A null entry is only a chance to check whether the time slice is used up.
-    if (entry !== null) entries.push(entry)
+    if (entry !== null && entries.push(entry) % ENTRIES_PER_CHECK !== 0) continue
     const pause = slicer.pauseIfDue()
     if (pause === null && entries.length < PAGE_ROWS) continue
     yield entries

@@ -15,13 +15,26 @@ export const ALLOCATION_COLUMNS = `id, network_id, vrf_id, family, first, last, 
   hostname, description, tags, status, allocated_ms, expires_ms, released_ms, held_until_ms, revision,
   block_id, owner, mac, former_macs, details, creator_id, holders`
 
-export type AllocationRaw = [
+/**
+ * The same row as one JSON text, for `allocationFromJson`. It is read in half the time, because the driver pays for each
+ * value that it hands over, and most for a blob.
+ */
+export const ALLOCATION_JSON = `json_array(${ALLOCATION_COLUMNS.replace(
+  'first, last',
+  'hex(first), iif(last = first, NULL, hex(last))',
+)})`
+
+export type AllocationRaw = Raw<Uint8Array, Uint8Array>
+/** Addresses are hexadecimal, and the last is null if it is the first. */
+type JsonRaw = Raw<string, string | null>
+
+type Raw<First, Last> = [
   id: number,
   networkId: number,
   vrfId: number,
   family: number,
-  first: Uint8Array,
-  last: Uint8Array,
+  first: First,
+  last: Last,
   kind: number,
   prefixLength: number | null,
   hostname: string | null,
@@ -77,13 +90,23 @@ function blobOf(address: bigint): Uint8Array {
 }
 
 export function allocationFromRaw(raw: AllocationRaw): Allocation {
+  return allocationOf(raw, bytesToAddress(raw[4]), bytesToAddress(raw[5]))
+}
+
+export function allocationFromJson(text: string): Allocation {
+  const raw: JsonRaw = JSON.parse(text)
+  const first = BigInt(`0x${raw[4]}`)
+  return allocationOf(raw, first, raw[5] === null ? first : BigInt(`0x${raw[5]}`))
+}
+
+function allocationOf(raw: Raw<unknown, unknown>, first: bigint, last: bigint): Allocation {
   const allocation: Allocation & { creatorId?: number; holders?: readonly string[] } = {
     id: raw[0],
     networkId: raw[1],
     vrfId: raw[2],
     family: families.nameOf(raw[3]),
-    first: bytesToAddress(raw[4]),
-    last: bytesToAddress(raw[5]),
+    first,
+    last,
     kind: allocationKinds.nameOf(raw[6]),
     prefixLength: raw[7],
     blockId: raw[17],

@@ -1,5 +1,5 @@
 // Allocation rows: claims (live or on hold) in one table, ended ("past") ones in another. In the SQL, status 0 is live
-// and kind 2 is a block.
+// and kind 2 is a block. A limit is `+?`, because SQLite compiles a statement with a bare `LIMIT ?` again for each run.
 
 import {
   type Allocation,
@@ -12,8 +12,9 @@ import { assert } from '../../lib/index.js'
 import type { Database, Statement } from '../open.js'
 import {
   ALLOCATION_COLUMNS,
+  ALLOCATION_JSON,
   type AllocationRaw,
-  allocationFromRaw,
+  allocationFromJson,
   allocationToRaw,
 } from './allocation-row.js'
 
@@ -24,7 +25,7 @@ const assignments = columns
   .map(column => `${column} = ?`)
   .join(',')
 
-type Select<Parameters extends unknown[]> = Statement<Parameters, AllocationRaw>
+type Select<Parameters extends unknown[]> = Statement<Parameters, string>
 
 type GroupRaw = { creatorId: number | null; first: Uint8Array | null; last: Uint8Array | null }
 
@@ -48,9 +49,7 @@ export class ClaimRows {
 
   constructor(db: Database) {
     const select = <P extends unknown[]>(clauses: string): Select<P> =>
-      db
-        .prepare<P, AllocationRaw>(`SELECT ${ALLOCATION_COLUMNS} FROM ${clauses}`)
-        .raw() as Select<P>
+      db.prepare<P, string>(`SELECT ${ALLOCATION_JSON} FROM ${clauses}`).pluck() as Select<P>
     this.#insertClaim = db.prepare(`INSERT INTO claims VALUES (${placeholders}, ?)`)
     // Hot paths: constants are inlined in the SQL, because each bound parameter costs time.
     this.#insertPlainClaim = db.prepare(
@@ -74,7 +73,7 @@ export class ClaimRows {
        WHERE network_id = ? AND last >= ? AND first <= ? AND first >= coalesce(
          (SELECT first FROM claims INDEXED BY claims_by_address
           WHERE network_id = ? AND first <= ? ORDER BY first DESC LIMIT 1), zeroblob(0))
-       ORDER BY first LIMIT ?`,
+       ORDER BY first LIMIT +?`,
     )
     // A single address comes without its bytes, because it is only counted.
     this.#claimGroups = db.prepare(
@@ -83,21 +82,21 @@ export class ClaimRows {
     )
     this.#liveBlocks = select(
       `claims INDEXED BY claims_by_block
-       WHERE network_id = ? AND kind = 2 AND status = 0 ORDER BY block_id, id LIMIT ?`,
+       WHERE network_id = ? AND kind = 2 AND status = 0 ORDER BY block_id, id LIMIT +?`,
     )
     this.#highest = select(
       `claims INDEXED BY claims_by_address
        WHERE network_id = ? AND status = 0 ORDER BY first DESC LIMIT 1`,
     )
     this.#expired = select(
-      'claims WHERE status = 0 AND expires_ms <= ? ORDER BY expires_ms, id LIMIT ?',
+      'claims WHERE status = 0 AND expires_ms <= ? ORDER BY expires_ms, id LIMIT +?',
     )
-    this.#endedHolds = select('claims WHERE held_until_ms <= ? ORDER BY held_until_ms, id LIMIT ?')
+    this.#endedHolds = select('claims WHERE held_until_ms <= ? ORDER BY held_until_ms, id LIMIT +?')
   }
 
   allocation(id: number): Allocation | null {
-    const raw = this.#claim.get(id) ?? this.#past.get(id)
-    return raw === undefined ? null : allocationFromRaw(raw)
+    const json = this.#claim.get(id) ?? this.#past.get(id)
+    return json === undefined ? null : allocationFromJson(json)
   }
 
   insert(allocation: Allocation): void {
@@ -130,7 +129,7 @@ export class ClaimRows {
 
   claimsIn(networkId: number, first: bigint, last: bigint, limit: number): Allocation[] {
     const [from, to] = [addressToBytes(first), addressToBytes(last)]
-    return this.#claimsIn.all(networkId, from, to, networkId, from, limit).map(allocationFromRaw)
+    return this.#claimsIn.all(networkId, from, to, networkId, from, limit).map(allocationFromJson)
   }
 
   claimGroups(networkId: number, first: bigint, last: bigint): ClaimGroup[] {
@@ -155,20 +154,20 @@ export class ClaimRows {
   }
 
   liveBlocks(networkId: number, limit: number): Allocation[] {
-    return this.#liveBlocks.all(networkId, limit).map(allocationFromRaw)
+    return this.#liveBlocks.all(networkId, limit).map(allocationFromJson)
   }
 
   highestClaim(networkId: number): Allocation | null {
-    const raw = this.#highest.get(networkId)
-    return raw === undefined ? null : allocationFromRaw(raw)
+    const json = this.#highest.get(networkId)
+    return json === undefined ? null : allocationFromJson(json)
   }
 
   expiredClaims(timeMs: number, limit: number): Allocation[] {
-    return this.#expired.all(timeMs, limit).map(allocationFromRaw)
+    return this.#expired.all(timeMs, limit).map(allocationFromJson)
   }
 
   endedHolds(timeMs: number, limit: number): Allocation[] {
-    return this.#endedHolds.all(timeMs, limit).map(allocationFromRaw)
+    return this.#endedHolds.all(timeMs, limit).map(allocationFromJson)
   }
 
   /** Binds only the columns that are not constants in the statement; indexes follow ALLOCATION_COLUMNS. */

@@ -2,7 +2,13 @@
 // gateway.
 
 import { Type } from '@sinclair/typebox'
-import { formatAddress, isDhcpLease, type Network } from '../../../ledger/index.js'
+import {
+  type AddressRange,
+  type Allocation,
+  formatAddress,
+  isDhcpLease,
+  type Network,
+} from '../../../ledger/index.js'
 import { isConflict, type Occupant, rangeOfOccupant } from '../../../service/index.js'
 import {
   idSchema,
@@ -41,16 +47,10 @@ export const TakenAddress = Type.Object(
 )
 
 export function presentTaken(occupant: Occupant) {
-  const { first, last } = rangeOfOccupant(occupant)
-  const defaults = { hostname: null, description: null, ends_at: null }
-  const baseFields = (family: Network['family']) => ({
-    ...defaults,
-    ip: formatAddress(family, first),
-    end_ip: first === last ? null : formatAddress(family, last),
-  })
+  const range = rangeOfOccupant(occupant)
   switch (occupant.kind) {
     case 'gateway':
-      return { ...baseFields(occupant.network.family), state: 'gateway' }
+      return { ...baseFields(occupant.network.family, range), state: 'gateway' }
     case 'reservation': {
       const { id, family, reason, holder, expiresMs, details, discovered } = occupant.reservation
       const fields = {
@@ -66,27 +66,41 @@ export function presentTaken(occupant: Occupant) {
         mac_address: details.mac,
         tags: details.tags,
       }
-      return { ...baseFields(family), state: 'reserved', ...fields, ...given }
+      return { ...baseFields(family, range), state: 'reserved', ...fields, ...given }
     }
     case 'hold': {
       const { family, heldUntilMs } = occupant.allocation
-      return { ...baseFields(family), state: 'held', ends_at: timeOrNull(heldUntilMs) }
+      return { ...baseFields(family, range), state: 'held', ends_at: timeOrNull(heldUntilMs) }
     }
-    case 'allocation': {
-      const { id, family, hostname, description, owner, tags, details, expiresMs } =
-        occupant.allocation
-      return {
-        ...baseFields(family),
-        state: isConflict(occupant.allocation) ? 'conflict' : first === last ? 'used' : 'block',
-        hostname,
-        description,
-        allocation: formatId.allocation(id),
-        mac_address: details?.mac ?? null,
-        owner,
-        tags,
-        dhcp: isDhcpLease(occupant.allocation),
-        ends_at: timeOrNull(expiresMs),
-      }
-    }
+    case 'allocation':
+      return presentAllocation(occupant.allocation)
+  }
+}
+
+function baseFields(family: Network['family'], { first, last }: AddressRange) {
+  return {
+    ip: formatAddress(family, first),
+    end_ip: first === last ? null : formatAddress(family, last),
+    hostname: null,
+    description: null,
+    ends_at: null,
+  }
+}
+
+/** Without spreads, for speed: an answer may have thousands of these. */
+function presentAllocation(allocation: Allocation) {
+  const { family, first, last } = allocation
+  return {
+    ip: formatAddress(family, first),
+    end_ip: first === last ? null : formatAddress(family, last),
+    state: isConflict(allocation) ? 'conflict' : first === last ? 'used' : 'block',
+    hostname: allocation.hostname,
+    description: allocation.description,
+    allocation: formatId.allocation(allocation.id),
+    mac_address: allocation.details?.mac ?? null,
+    owner: allocation.owner,
+    tags: allocation.tags,
+    dhcp: isDhcpLease(allocation),
+    ends_at: timeOrNull(allocation.expiresMs),
   }
 }
