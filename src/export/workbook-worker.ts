@@ -2,13 +2,19 @@
 import { parentPort } from 'node:worker_threads'
 import workbooks from 'node-xlsx'
 import { PIECE_BYTES } from '../lib/index.js'
-import { columnsOf, type Entry, type EntryKind } from './entry.js'
+import { addressesText, columnsOf, type Entry, type EntryKind } from './entry.js'
 import { type Cells, cellsOf, headerOf } from './formats/table.js'
 
 /** First the entries; then the kinds, one for each sheet, until the answer is null instead of a piece of the file. */
 export type WorkbookQuestion =
   | { readonly entries: readonly Entry[] }
   | { readonly kinds: readonly EntryKind[] }
+
+/** null after a batch of entries, and after the last piece. */
+export type WorkbookAnswer = Uint8Array | { readonly refusal: string } | null
+
+/** Excel's limit. */
+const CELL_CHARS_MAX = 32_767
 
 const sheetNames: { readonly [Kind in EntryKind]: string } = {
   vrf: 'VRFs',
@@ -27,11 +33,29 @@ const sheetNames: { readonly [Kind in EntryKind]: string } = {
 
 const rowsByKind = new Map<EntryKind, Cells[]>()
 
-function add(entry: Entry): void {
-  // `entry.entry` is the entry's kind.
-  const rows = rowsByKind.get(entry.entry) ?? []
-  rows.push(cellsOf(entry, columnsOf([entry.entry])).map(escapeUnderscores))
-  rowsByKind.set(entry.entry, rows)
+function add(entries: readonly Entry[]): WorkbookAnswer {
+  for (const entry of entries) {
+    // `entry.entry` is the entry's kind.
+    const cells = cellsOf(entry, columnsOf([entry.entry])).map(escapeUnderscores)
+    const tooLong = cells.findIndex(cell => String(cell).length > CELL_CHARS_MAX)
+    if (tooLong >= 0)
+      return {
+        refusal: `A workbook's cell holds at most ${CELL_CHARS_MAX} characters, which is too few for ${headerOf([entry.entry])[tooLong]} of ${labelOf(entry)}; shorten it, or ask for CSV.`,
+      }
+    const rows = rowsByKind.get(entry.entry) ?? []
+    rows.push(cells)
+    rowsByKind.set(entry.entry, rows)
+  }
+  return null
+}
+
+/** As in `address 10.0.0.5 in VRF default`. */
+function labelOf(entry: Entry): string {
+  const { entry: kind, vrf, address, block, pool, network, number, name, zone } = entry
+  if (kind === 'vrf') return `VRF ${vrf}`
+  if (kind === 'number') return `number ${number} of pool ${pool}`
+  const subject = address ? addressesText(entry) : (block ?? pool ?? network ?? name ?? zone)
+  return vrf === undefined ? `${kind} ${subject}` : `${kind} ${subject} in VRF ${vrf}`
 }
 
 /** In a workbook `_x0020_` stands for a space, and SheetJS does not escape a text that looks like that. */
@@ -61,7 +85,7 @@ function* piecesOfFile(kinds: readonly EntryKind[]): Generator<Uint8Array> {
 
 let pieces: Generator<Uint8Array> | null = null
 parentPort?.on('message', (question: WorkbookQuestion) => {
-  if ('entries' in question) question.entries.forEach(add)
-  else pieces ??= piecesOfFile(question.kinds)
-  parentPort?.postMessage(pieces?.next().value ?? null)
+  if ('entries' in question) return parentPort?.postMessage(add(question.entries))
+  pieces ??= piecesOfFile(question.kinds)
+  parentPort?.postMessage(pieces.next().value ?? null)
 })

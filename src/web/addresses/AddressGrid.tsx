@@ -39,6 +39,8 @@ export type SelectHandler = (range: Range | undefined, isDone: boolean) => void
 type Props = {
   readonly network: Network
   readonly loaded: LoadedAddresses
+  /** The address that the network hands out next. */
+  readonly lowestFree: bigint | undefined
   readonly isScanned: boolean
   /** Start addresses of the expanded pages. */
   readonly pages: readonly bigint[]
@@ -57,7 +59,7 @@ type Props = {
 export function AddressGrid(props: Props): ReactNode {
   const { network, loaded, pages, onOpen, onVisibleRange, matchesFilter, selected, onSelect } =
     props
-  const { columns, rowHeight, handle, isScanned } = props
+  const { columns, rowHeight, handle, isScanned, lowestFree } = props
   const { taken, isLoaded } = loaded
   const scroller = useRef<HTMLDivElement>(null)
   const lines = useMemo(() => linesOf(network, pages, columns), [network, pages, columns])
@@ -106,7 +108,7 @@ export function AddressGrid(props: Props): ReactNode {
       scroller.current?.querySelector<HTMLElement>(`[data-at="${address}"]`)?.focus(),
     )
   }
-  const keys = useGridKeys({ network, taken, columns, selected, onSelect, goTo })
+  const keys = useGridKeys({ network, loaded, lowestFree, columns, selected, onSelect, goTo })
   const pointer = useGridPointer({ selected, onSelect, onFocus: setFocus })
   return (
     <div className="grid-scroll" ref={scroller} {...keys} {...pointer}>

@@ -84,22 +84,22 @@ export function AddressesPage({ branch, isOutside = false }: Props): ReactNode {
   const seen = allSeen?.find(counts => counts.network_id === id)
   const isScanned = seen !== undefined
   const nextFree = parseAddress(summary?.next_ip ?? '')?.value
+  // The selection while it is being dragged or spans several addresses.
+  const [range, setRange] = useState<Range>()
   // Addresses are fetched in chunks of CHUNK_SIZE. These are the start addresses of the chunks needed now.
   const chunkStarts = useMemo(() => {
     const neededAddresses = [
-      nextFree ?? network.start,
-      visibleRange.first,
-      visibleRange.last,
+      ...(view === 'grid' ? [visibleRange.first, visibleRange.middle, visibleRange.last] : []),
+      // A selection may begin in a chunk that has scrolled out of view.
+      ...(range === undefined ? [] : [range.first, range.last]),
       ...(urlAddress === undefined ? [] : [urlAddress]),
     ]
     return [...new Set(neededAddresses.map(address => chunkOf(network, address)))]
-  }, [network, nextFree, visibleRange, urlAddress])
+  }, [network, view, visibleRange, range, urlAddress])
   const loaded = useTaken(branch, chunkStarts, ranges)
   // `taken.at(address)` is whatever occupies the address, or undefined if it is free.
   const { taken, isLoaded } = loaded
 
-  // The selection while it is being dragged or spans several addresses.
-  const [range, setRange] = useState<Range>()
   const [allocatingAddress, setAllocatingAddress] = useState<bigint>()
   const matchesFilter = useMemo(() => filterPredicate(state, filter), [state, filter])
   const grid = useRef<GridHandle>(null)
@@ -247,6 +247,7 @@ export function AddressesPage({ branch, isOutside = false }: Props): ReactNode {
             <AddressGrid
               network={network}
               loaded={loaded}
+              lowestFree={nextFree}
               isScanned={isScanned}
               pages={pages}
               onOpen={expandPage}

@@ -12,7 +12,7 @@ import type { NamedRange } from './ranges'
 import { type Occupant, parseOccupant, TakenIndex } from './taken'
 
 /** Addresses per request. */
-export const CHUNK_SIZE = 4096n
+const CHUNK_SIZE = 1024n
 
 export type LoadedAddresses = {
   /** The occupied ranges ("holders") in the loaded chunks. */

@@ -4,11 +4,12 @@ import type { SelectHandler } from './AddressGrid'
 import type { Range } from './GridRow'
 import { setHovered } from './hover'
 import { ADDRESSES_PER_PAGE } from './lines'
-import type { TakenIndex } from './taken'
+import type { LoadedAddresses } from './queries'
 
 type Options = {
   readonly network: Network
-  readonly taken: TakenIndex
+  readonly loaded: LoadedAddresses
+  readonly lowestFree: bigint | undefined
   readonly columns: number
   readonly selected: Range | undefined
   readonly onSelect: SelectHandler
@@ -21,7 +22,7 @@ type Options = {
  * jumps to the next free address. Page Up and Page Down move by 256 addresses (`ADDRESSES_PER_PAGE`).
  */
 export function useGridKeys(grid: Options) {
-  const { network, taken, columns, selected, onSelect, goTo } = grid
+  const { network, loaded, lowestFree, columns, selected, onSelect, goTo } = grid
   // A ref rather than state, because the next key may arrive before React renders.
   const focus = useRef(network.start)
   /** Where the Shift selection started. */
@@ -60,13 +61,19 @@ export function useGridKeys(grid: Options) {
       false,
     )
   }
+  const nextFree = (from: bigint): bigint | undefined => {
+    const found = loaded.taken.nextFree(from, network.end)
+    if (found === undefined || loaded.isLoaded(found)) return found
+    // What is not loaded only looks free.
+    return lowestFree !== undefined && lowestFree > found ? lowestFree : found
+  }
   const onKeyDown = (event: KeyboardEvent): void => {
     const { at: cellAddress } = (event.target as HTMLElement).dataset
     if (cellAddress === undefined || event.ctrlKey || event.metaKey) return
     const step = steps[event.key]
     const focused = focus.current
     if (step !== undefined) moveBy(step, event.shiftKey)
-    else if (event.key === 'n') move(taken.nextFree(focused + 1n, network.end) ?? focused)
+    else if (event.key === 'n') move(nextFree(focused + 1n) ?? focused)
     else if (event.key === 'Escape' && selected) {
       anchor.current = undefined
       onSelect(undefined, true)

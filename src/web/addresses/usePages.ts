@@ -6,7 +6,6 @@ import type { NetworkAddresses } from '../api/types'
 import { formatAddress, parseAddress } from '../networks/cidr'
 import { gapsOf, type Network, type TreeNode } from '../networks/tree'
 import { ADDRESSES_PER_PAGE, isPaged, pageOf } from './lines'
-import { CHUNK_SIZE } from './queries'
 
 type Pages = {
   /** Sorted start addresses of the pages to show. */
@@ -21,6 +20,10 @@ type PageScan = { readonly filled: readonly bigint[]; readonly free: readonly nu
 const emptyScan: PageScan = { filled: [], free: null }
 /** Maximum requests when scanning a large network. Each one skips ahead to the next taken address. */
 const REQUESTS_MAX = 64
+/** Addresses per request of that scan. */
+const SCAN_SIZE = 4096n
+/** Up to this size, every answer has the free count of every page, so one address is enough to ask for. */
+const COUNTED_SIZE_MAX = 65_536n
 
 export function usePages(branch: TreeNode, isShown: boolean): Pages {
   const { network, children } = branch
@@ -55,13 +58,13 @@ export function usePages(branch: TreeNode, isShown: boolean): Pages {
 async function findPages(network: Network, signal: AbortSignal): Promise<PageScan> {
   const { id, version, start, end } = network
   const filled = new Set<bigint>()
+  const size = end - start <= COUNTED_SIZE_MAX ? 1n : SCAN_SIZE
   let from: bigint | undefined = start
   for (let requestCount = 0; requestCount < REQUESTS_MAX && from !== undefined; requestCount++) {
     const remaining: bigint = end - from
-    const count = remaining < CHUNK_SIZE ? remaining : CHUNK_SIZE
+    const count = remaining < size ? remaining : size
     const path: string = `api/v1/networks/${id}/addresses?from=${formatAddress(version, from)}&count=${count}`
     const chunk: NetworkAddresses = await call<NetworkAddresses>('GET', path, undefined, { signal })
-    // For a network of up to 65,536 addresses, the response already has the free count of every page.
     if (chunk.pages) return { filled: nonEmptyPages(network, chunk.pages), free: chunk.pages }
     for (const { ip } of chunk.taken) filled.add(pageOf(network, parseAddress(ip)?.value ?? from))
     const next: bigint | undefined =

@@ -145,7 +145,8 @@ const countAddresses = defineRoute({
     const nowMs = call.app.nowMs()
     const sums = new Map<State, bigint>(states.map(state => [state, 0n]))
     let seen = 0
-    const isTooMany = () => seen > COUNTED_MAX
+    const addressCount = reads.claimCount(network.id, 'address')
+    const isTooMany = () => Math.max(seen, addressCount) > COUNTED_MAX
     const occupants = occupantsUntil(reads, network, network.first, isTooMany)
     await visitInSlices(call.access, occupants, occupant => {
       const { first, last } = rangeOfOccupant(occupant)
@@ -199,6 +200,7 @@ function matcherOf(q: string, state: string | undefined, nowMs: number) {
   return (occupant: Occupant): boolean => {
     const taken = presentTaken(occupant)
     if (state !== undefined && !statesOf(taken, nowMs).includes(state as State)) return false
+    if (words.length === 0) return true
     const mac = 'mac_address' in taken ? taken.mac_address : null
     const owner = 'owner' in taken ? taken.owner : null
     const { ip, hostname, description } = taken

@@ -2,6 +2,7 @@
 
 import { Type } from '@sinclair/typebox'
 import {
+  CellTooLong,
   type Entry,
   type EntryKind,
   type ExportContext,
@@ -197,7 +198,11 @@ async function sendWorkbook(call: Call, query: Query, cidr: Cidr | null): Promis
     const file = makeWorkbook([...selection.kinds], batches, signal)
     return cappedFile(call.app, 'workbook', WORKBOOKS_AT_ONCE_MAX, file)
   }
-  await streamResponse(call, chunks, attachmentHeader(call, XLSX, XLSX), WORKBOOK_TYPE)
+  try {
+    await streamResponse(call, chunks, attachmentHeader(call, XLSX, XLSX), WORKBOOK_TYPE)
+  } catch (error) {
+    throw error instanceof CellTooLong ? new ApiError(413, 'file-too-large', error.message) : error
+  }
   return null
 }
 
