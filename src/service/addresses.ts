@@ -28,11 +28,12 @@ export function* occupantPages(
   reads: Reads,
   networkId: number,
   range: AddressRange,
+  limit = OCCUPANTS_PER_READ,
 ): Generator<readonly Occupant[], void, void> {
   for (let { first } = range; first <= range.last; ) {
-    const page = reads.occupants(networkId, first, range.last, OCCUPANTS_PER_READ)
+    const page = reads.occupants(networkId, first, range.last, limit)
     yield page
-    const last = page[OCCUPANTS_PER_READ - 1]
+    const last = page[limit - 1]
     if (last === undefined) return
     first = rangeOfOccupant(last).last + 1n
   }

@@ -63,6 +63,8 @@ export type ExportSelection = {
 }
 
 const PAGE_ROWS = 512
+/** A /24 in one read, which takes about a millisecond. */
+const OCCUPANTS_PER_READ = 256
 /** Reading the clock for every entry would be a twentieth of the work. */
 const ENTRIES_PER_CHECK = 16
 const numberKinds: readonly NumberKind[] = ['vlan', 'asn', 'rd', 'rt']
@@ -198,7 +200,7 @@ function* allocations(
   if (!allocationKinds.some(kind => kinds.has(kind))) return
   if (!network.isOutside && !reads.figures(network.id)?.allocated) return
   const networkCidr = cidrTextOf(network)
-  for (const page of occupantPages(reads, network.id, range)) {
+  for (const page of occupantPages(reads, network.id, range, OCCUPANTS_PER_READ)) {
     yield null
     for (const occupant of page) {
       if (occupant.kind !== 'allocation' || !filter.occupant(occupant)) continue

@@ -95,8 +95,13 @@ export function allocationFromRaw(raw: AllocationRaw): Allocation {
 
 export function allocationFromJson(text: string): Allocation {
   const raw: JsonRaw = JSON.parse(text)
-  const first = BigInt(`0x${raw[4]}`)
-  return allocationOf(raw, first, raw[5] === null ? first : BigInt(`0x${raw[5]}`))
+  const first = addressOf(raw[3], raw[4])
+  return allocationOf(raw, first, raw[5] === null ? first : addressOf(raw[3], raw[5]))
+}
+
+/** An IPv4 address goes through a number, which is parsed faster. */
+function addressOf(family: number, hex: string): bigint {
+  return BigInt(family === 4 ? Number.parseInt(hex, 16) : `0x${hex}`)
 }
 
 function allocationOf(raw: Raw<unknown, unknown>, first: bigint, last: bigint): Allocation {
