@@ -168,3 +168,23 @@ t.test('a tag job that meets a bug completes, with its remaining items failed', 
   t.match(reads.jobs.job(1), { outcomes: ['Stopped by an internal error'], completedMs: Number })
   t.ok(await isQuiet())
 })
+
+t.test('a malformed step stops its import, and the node goes on', async t => {
+  const { clock, reads, run, lease, live } = await leaderWithJobs(t)
+  const short = (rest: string) => `[[0,"default","10.0.0.9",${rest}]]`
+  const malformed = [
+    ...['[', '{}', '[null]', '[7]', '["step"]', '[[]]', '[{}]', '[{"row":0,"command":null}]'],
+    ...['[["0","default","10.0.0.9",null,null]]', '[[0,"default",9,null,null]]'],
+    ...['"a"', '7,null', 'null,["a"]', 'null,null,"a"', 'null,null,[7]'].map(short),
+  ]
+  for (const [at, steps] of malformed.entries()) {
+    const uid = `import-${at}`
+    const header = { uid, name: null, about: '{}', partCount: 1, stepCount: 1 }
+    await run({ type: 'import.create', ...header, rows: '', steps })
+    await run({ type: 'import.apply', uid })
+    await clock.run(1_000)
+    t.match(reads.imports.import(uid), { state: 'stopped', made: 0 }, steps)
+  }
+  await lease('later')
+  t.equal(live().length, 1)
+})

@@ -1,7 +1,7 @@
 // Recorded logs must always replay to the recorded results; a failure means that nodes of two releases would diverge.
 // The first line of a recording holds the expected results. Only its state hash may ever be updated, and only after a
 // schema change, because new columns and tables change the hash even when they are empty. To update it, run
-// `REWRITE=1 node --import tsx test/support/make-golden-log.ts`, and likewise make-golden-log-2.ts to -8.ts.
+// `REWRITE=1 node --import tsx test/support/make-golden-log.ts`, and likewise make-golden-log-2.ts to -10.ts.
 import t from 'tap'
 import { COMMAND_VERSION, commandVersionOf } from '../../src/ledger/index.js'
 import { decodeRequest, encodeRequest } from '../../src/store/index.js'
@@ -66,8 +66,10 @@ t.test('every command version of this program is in a recorded log', async t => 
 function reencodesIdentically(data: Uint8Array): boolean {
   const request = decodeRequest(data)
   const { version, command, principal } = request
+  // A repeated `genesis` is how a leader raises the cluster's version.
+  const isUpgrade = command.type === 'genesis' && command.members.length === 0
   return (
-    version === commandVersionOf(command, principal) &&
+    (isUpgrade || version === commandVersionOf(command, principal)) &&
     Buffer.compare(encodeRequest(request), data) === 0
   )
 }

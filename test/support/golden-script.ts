@@ -6,6 +6,7 @@ import {
   type Command,
   commandVersionOf,
   type IdempotencyKey,
+  type Import,
   Ledger,
   type Outcome,
   type Principal,
@@ -27,6 +28,8 @@ export type Caller = {
   /** The caller's name in the history. Default: the principal's username, or `system`. */
   readonly actor?: string
   readonly idempotency?: IdempotencyKey | null
+  /** The request's command version. Default: the lowest that the command needs. */
+  readonly version?: number
 }
 
 export class GoldenScript {
@@ -66,13 +69,14 @@ export class GoldenScript {
   }
 
   /** Runs the command and returns its outcome, even if that is a refusal. */
-  tryRun(command: Command, { principal = null, actor, idempotency = null }: Caller = {}): Outcome {
+  tryRun(command: Command, caller: Caller = {}): Outcome {
+    const { principal = null, actor, idempotency = null } = caller
     const nodeId = 1 + (this.entries.length % 3)
     const sequence = (this.#sequences.get(nodeId) ?? 0) + 1
     this.#sequences.set(nodeId, sequence)
     const name = principal === null ? 'system' : this.user(principal.userId)?.username
     const data = encodeRequest({
-      version: commandVersionOf(command, principal),
+      version: caller.version ?? commandVersionOf(command, principal),
       session: { nodeId, start: this.#starts },
       sequence,
       // As if the node were still waiting for the outcomes of its last 20 requests, which may thus be retried.
@@ -127,6 +131,10 @@ export class GoldenScript {
     // A token is valid only while it carries the user's current epoch, which a password change raises.
     const epoch = this.user(userId)?.epoch ?? 0
     return { principal: { kind: 'access', tokenId, epoch, userId, permission } }
+  }
+
+  import(uid: string): Import | null {
+    return this.#rows.imports.imports.byKey(uid)
   }
 
   /** The oldest open alert about a network or an allocation. */

@@ -1,7 +1,5 @@
 // Makes test/fixtures/golden-log-9.jsonl, a recorded Raft log that tests replay to detect changes in behaviour. It
 // covers command version 11. Each "chapter" function appends the commands for one topic to the script.
-// Until that version is released, record the log again whenever it changes:
-// RECORD=1 node --import tsx test/support/make-golden-log-9.ts
 
 import type { ApplyEntry } from '../../src/raft/index.js'
 import { access } from './golden-chapters/access.js'
@@ -36,4 +34,4 @@ function record(): readonly ApplyEntry[] {
   return script.entries
 }
 
-await writeGoldenFixture(9, record, { isReleased: false })
+await writeGoldenFixture(9, record)

@@ -1,6 +1,6 @@
 // How a part of an import stores its steps and its undo records: as JSON arrays, whose commonest items have a short
 // form from `SHORT_IMPORT_VERSION` on. Both forms may stand side by side, and the long one is read for ever.
-import type { Writable } from '../../lib/index.js'
+import { assert, type Writable } from '../../lib/index.js'
 import { SHORT_IMPORT_VERSION } from '../command-versions.js'
 import type { ClaimStep, ImportStep, RowUndoRecord } from './steps.js'
 
@@ -41,6 +41,7 @@ function shorten({ row, command }: ImportStep): ShortStep | null {
   return [row, vrf, place.ip, hostname, description]
 }
 
+/** @throws if a step is malformed, which stops the import as any bug in a rule does */
 export function parseSteps(text: string, version: number): readonly ImportStep[] {
   if (version < SHORT_IMPORT_VERSION) return JSON.parse(text)
   const stored: readonly (ImportStep | ShortStep)[] = JSON.parse(text)
@@ -48,6 +49,10 @@ export function parseSteps(text: string, version: number): readonly ImportStep[]
 }
 
 function lengthen([row, vrf, ip, hostname, description, tags, facts]: ShortStep): ImportStep {
+  const hasPlace = Number.isSafeInteger(row) && isText(vrf) && isText(ip)
+  const hasTexts =
+    isTextOrNull(hostname) && isTextOrNull(description) && (tags?.every(isText) ?? true)
+  assert(hasPlace && hasTexts, 'a short step has a row, a VRF, an address, and texts or nulls')
   const command: Writable<ClaimStep> = {
     type: 'allocation.create',
     vrf,
@@ -58,6 +63,14 @@ function lengthen([row, vrf, ip, hostname, description, tags, facts]: ShortStep)
   if (tags != null) command.tags = tags
   if (facts !== undefined) command.facts = facts
   return { row, command }
+}
+
+function isText(value: unknown): boolean {
+  return typeof value === 'string'
+}
+
+function isTextOrNull(value: unknown): boolean {
+  return value === null || isText(value)
 }
 
 /** A part's `done`, as every node of a cluster at command `version` writes it. */

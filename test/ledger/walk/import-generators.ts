@@ -7,6 +7,7 @@ import {
   type ImportCommand,
   type ImportState,
   isDhcpLease,
+  stepText,
 } from '../../../src/ledger/index.js'
 import { addressGenerators } from './address-generators.js'
 import { facts, holdHours } from './attributes.js'
@@ -130,9 +131,12 @@ function claimFields(draw: Draw) {
 function part(draw: Draw, number: number) {
   const steps = draw.list(STEPS_PER_PART, STEPS_PER_PART, index => {
     const [type, generate] = draw.oneOf(...Object.entries(stepGenerators))
-    return { row: number * STEPS_PER_PART + index, command: { type, ...generate(draw) } }
+    const command = { type, ...generate(draw) } as ImportCommand
+    // Every other step is written as before the short form.
+    const version = index % 2 === 0 ? (draw.reads.cluster()?.commandVersion ?? 1) : 1
+    return stepText({ row: number * STEPS_PER_PART + index, command }, version)
   })
-  return { rows: '', steps: JSON.stringify(steps) }
+  return { rows: '', steps: `[${steps.join(',')}]` }
 }
 
 /** An import in one of these states; failing that, any. */

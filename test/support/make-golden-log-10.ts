@@ -1,0 +1,38 @@
+// Makes test/fixtures/golden-log-10.jsonl, a recorded Raft log that tests replay to detect changes in behaviour. It
+// covers command version 12. Each "chapter" function appends the commands for one topic to the script.
+
+import type { ApplyEntry } from '../../src/raft/index.js'
+import { access } from './golden-chapters/access.js'
+import { dhcp } from './golden-chapters/dhcp.js'
+import { holders } from './golden-chapters/holders.js'
+import { identities } from './golden-chapters/identities.js'
+import { imports } from './golden-chapters/imports.js'
+import { outsideNetworks, ranges } from './golden-chapters/ranges.js'
+import { regions } from './golden-chapters/regions.js'
+import { importsAcrossUpgrade, shortImports } from './golden-chapters/short-imports.js'
+import { sightings } from './golden-chapters/sightings.js'
+import { zones } from './golden-chapters/zones.js'
+import { writeGoldenFixture } from './golden-recorder.js'
+import { GoldenScript } from './golden-script.js'
+
+function record(): readonly ApplyEntry[] {
+  const script = new GoldenScript()
+  script.begin()
+  const users = identities(script)
+  access(script, users)
+  // It raises the version to 12.
+  importsAcrossUpgrade(script)
+  shortImports(script)
+  // Chapters of earlier logs, run again under this version's rules.
+  ranges(script)
+  outsideNetworks(script)
+  regions(script, users)
+  imports(script, users)
+  holders(script)
+  zones(script)
+  dhcp(script)
+  sightings(script)
+  return script.entries
+}
+
+await writeGoldenFixture(10, record)
