@@ -15,18 +15,17 @@ import type { Database, Statement } from './open.js'
 import { type PreparedSelect, RecordReader } from './records/record-table.js'
 import { storedTables } from './records/stored-tables.js'
 import { packChangePosition, parseChangeLine } from './tables/change-encoding.js'
+import { ChangeLines } from './tables/change-lines.js'
 
 /** `cidr` is null outside every network. */
 type Site = { readonly vrfId: number; readonly cidr: Cidr | null }
 
-/** Repeats the condition of the index, without which SQLite would not use it. */
-const OF_NETWORK = `SELECT line FROM changes INDEXED BY changes_by_network
-  WHERE instr(line, '","network",') > 0 AND json_valid(line) AND json_extract(line, '$[7]') = 'network'
-    AND json_extract(line, '$[8]') = ?`
+const OF_NETWORK = 'SELECT position FROM network_changes WHERE network_id = ?'
 
 export class ChangeScope {
-  readonly #next: Statement<[number, number], string>
-  readonly #last: Statement<[number], string>
+  readonly #lines: ChangeLines
+  readonly #next: Statement<[number, number], number>
+  readonly #last: Statement<[number], number>
   readonly #network: PreparedSelect<[number], Network>
   readonly #outsideVrf: Statement<[number], number>
   readonly #reservationVrf: Statement<[number], number>
@@ -34,6 +33,7 @@ export class ChangeScope {
   constructor(db: Database) {
     const column = <P extends unknown[], Value>(text: string) =>
       db.prepare(text).pluck() as Statement<P, Value>
+    this.#lines = new ChangeLines(db)
     this.#next = column(`${OF_NETWORK} AND position >= ? ORDER BY position LIMIT 1`)
     this.#last = column(`${OF_NETWORK} ORDER BY position DESC LIMIT 1`)
     this.#network = new RecordReader(db, storedTables.networks).select('WHERE id = ?')
@@ -81,8 +81,10 @@ export class ChangeScope {
     const next = this.#next.get(networkId, packChangePosition({ revision, n: 0 }))
     const network = next === undefined ? this.#network.get(networkId) : null
     if (network !== null) return { vrfId: network.vrfId, cidr: network }
-    const line = next ?? this.#last.get(networkId)
-    if (line === undefined) return outsideOf(this.#outsideVrf.get(networkId))
+    const position = next ?? this.#last.get(networkId)
+    if (position === undefined) return outsideOf(this.#outsideVrf.get(networkId))
+    const line = this.#lines.at(position)?.line
+    if (line === undefined) return null
     const { before, after } = parseChangeLine(line)
     return siteOf(before ?? after ?? {})
   }

@@ -32,12 +32,7 @@ export class HistoryReads {
   }
 
   revisionTimeMs(revision: number): number | null {
-    const [from, to] = [
-      packChangePosition({ revision, n: 0 }),
-      packChangePosition({ revision, n: Infinity }),
-    ]
-    const line = this.#lines.between(from, to, 1)[0]?.line
-    return line === undefined ? null : parseChangeLine(line).timeMs
+    return this.#lines.timeOf(revision)
   }
 
   oldestChangeMs(): number | null {

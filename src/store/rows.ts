@@ -1,6 +1,7 @@
 // The storage interface of the ledger (the state machine's rules), implemented on SQLite. A claim is a live or held
 // allocation; a session is one run of a node, and stores its requests' outcomes for retries. Writes go straight into
-// the open transaction, except for id sequences, the applied index and sessions, which `flush` writes once per batch.
+// the open transaction, except for id sequences, the applied index, sessions and the newest changes, which `flush`
+// writes before the commit.
 
 import type {
   Alert,
@@ -100,12 +101,13 @@ export class SqliteRows extends PlainTables implements LedgerRows {
     this.#sessions = new SessionRows(db)
     this.#idempotency = new IdempotencyRows(db, this.state)
     this.#stateWriter = new StateWriter(db)
-    this.commandSavepoint = new Savepoint(db, 'command', this.state)
-    this.#stepsSavepoint = new Savepoint(db, 'steps', this.state)
+    this.commandSavepoint = new Savepoint(db, 'command', this.state, this.#changes)
+    this.#stepsSavepoint = new Savepoint(db, 'steps', this.state, this.#changes)
   }
 
   /** Ends a batch by writing the buffered state into the transaction. */
   flush(): void {
+    this.#changes.flush()
     this.#sessions.flush(this.state.appliedIndex)
     this.#stateWriter.write(this.state)
   }

@@ -1,5 +1,6 @@
-// An SQLite savepoint that also covers the state row, which stays in memory until the commit.
+// An SQLite savepoint that also covers the state row and the newest changes, which stay in memory until the commit.
 import type { Database, Statement } from './open.js'
+import type { ChangeRows } from './tables/change-rows.js'
 import type { State } from './tables/state-row.js'
 
 /** One use at a time, but savepoints of different names may nest. */
@@ -8,18 +9,22 @@ export class Savepoint {
   readonly #release: Statement
   readonly #rollback: Statement
   readonly #state: State
+  readonly #changes: ChangeRows
   #saved: State
+  #undoChanges = () => {}
 
-  constructor(db: Database, name: string, state: State) {
+  constructor(db: Database, name: string, state: State, changes: ChangeRows) {
     this.#begin = db.prepare(`SAVEPOINT ${name}`)
     this.#release = db.prepare(`RELEASE ${name}`)
     this.#rollback = db.prepare(`ROLLBACK TO ${name}`)
     this.#state = state
+    this.#changes = changes
     this.#saved = state
   }
 
   begin(): void {
     this.#saved = { ...this.#state, sequences: { ...this.#state.sequences } }
+    this.#undoChanges = this.#changes.mark()
     this.#begin.run()
   }
 
@@ -32,5 +37,6 @@ export class Savepoint {
     this.#rollback.run()
     this.#release.run()
     Object.assign(this.#state, this.#saved)
+    this.#undoChanges()
   }
 }

@@ -21,6 +21,7 @@ import type { Finder } from './finder-queries.js'
 import { LiveState } from './live-state.js'
 import { type Database, openSerializedDatabase } from './open.js'
 import { IN_MEMORY, openState, openStateAt } from './open-state.js'
+import { packHistory } from './pack-history.js'
 import { PendingStateHash } from './pending-state-hash.js'
 import type { Reads } from './reads.js'
 import { type BatchResult, RuleFailures } from './rule-failures.js'
@@ -76,7 +77,8 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     let store: Store | null = null
     const onBroken = (error: Error, state: LiveState) =>
       store === null ? dependencies.onFailure?.(error) : store.#fail(error, state)
-    const db = await openState(options)
+    const { log } = dependencies
+    const db = await packHistory(await openState(options), options.cachePagesBytes, log)
     const live = await LiveState.open(db, options, { ...dependencies, onBroken })
     store = new Store(options, dependencies, live)
     store.#indexAhead()

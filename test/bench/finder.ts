@@ -14,7 +14,11 @@ import {
   Store,
 } from '../../src/store/index.js'
 import { openDatabase } from '../../src/store/open.js'
-import { packChangePosition, serializeChange } from '../../src/store/tables/change-encoding.js'
+import {
+  nextHash,
+  packChangePosition,
+  serializeChange,
+} from '../../src/store/tables/change-encoding.js'
 import { createNetwork, EntryMaker, genesis, membership, silentLog } from '../store/support.js'
 
 const CLAIMS = 1_000_000
@@ -83,7 +87,7 @@ async function fill(directory: string): Promise<void> {
       )
     }
     const insertChange = db.prepare('INSERT INTO changes VALUES (?, ?, ?)')
-    const hash = new Uint8Array(32)
+    let hash = db.prepare('SELECT head_hash FROM state').pluck().get() as Uint8Array
     for (let at = 0; at < CHANGES; at++) {
       const [revision, userId, id] = [100 + at, 1 + (at % 500), 1 + at]
       const origin = { actor: 'u', userId, clientAddress: null, userAgent: null }
@@ -91,7 +95,9 @@ async function fill(directory: string): Promise<void> {
       const what = { action: 'allocation.created', entity: 'allocation', entityId: id } as const
       const timeMs = START_MS + at * 1000
       const row = { revision, n: 0, timeMs, origin, ...what, before: null, after: image }
-      insertChange.run(packChangePosition(row), serializeChange(row), hash)
+      const line = serializeChange(row)
+      hash = nextHash(hash, line)
+      insertChange.run(packChangePosition(row), line, hash)
     }
     db.prepare(
       `UPDATE state SET last_allocation_id = ?, head_position = ?, head_hash = ?,

@@ -1,7 +1,5 @@
 // `ipam check` must use little memory for a state of any size, because it may run next to the daemon.
 import { execFileSync } from 'node:child_process'
-import { statSync } from 'node:fs'
-import { join } from 'node:path'
 import t from 'tap'
 import { createNetwork, EntryMaker, genesis, openStore, temporaryDirectory } from './support.js'
 
@@ -45,8 +43,8 @@ t.test('a long history is not held in memory', async t => {
   const args = [...heapOptions, '--input-type=module', '-e', CHECK_SCRIPT, directory]
   const { ok, grownKib } = JSON.parse(execFileSync(process.execPath, args, { encoding: 'utf8' }))
   t.equal(ok, true)
-  const fileKib = statSync(join(directory, 'state', '0-0', 'state.db')).size / 1024
-  t.ok(fileKib > 100_000)
-  // Sorting the history in memory would take more than three times the file's size.
-  t.ok(grownKib < fileKib, `${grownKib} KiB for a state of ${fileKib} KiB`)
+  // Each change holds the description twice. The file is much smaller, as its history is deflated.
+  const historyKib = (UPDATES * 2 * DESCRIPTION_CHARACTERS) / 1024
+  // Sorting the history in memory would take more than three times its size.
+  t.ok(grownKib < historyKib, `${grownKib} KiB for a history of ${historyKib} KiB`)
 })

@@ -13,12 +13,13 @@ import {
   neverAborted,
   openStore,
   temporaryDirectory,
+  unpackHistory,
 } from './support.js'
 
 const FILE = join('state', '0-0', 'state.db')
 
 /** Replays a recorded log and returns the data directory. */
-async function replayed(log: 1 | 2): Promise<string> {
+async function replayed(log: 1 | 2 | 9): Promise<string> {
   const directory = temporaryDirectory(t)
   const store = await openStore(t, directory)
   store.apply(readGoldenLog(log).entries)
@@ -27,16 +28,22 @@ async function replayed(log: 1 | 2): Promise<string> {
 }
 
 const [stateOfLog1, stateOfLog2] = [await replayed(1), await replayed(2)]
+const stateOfLog9 = await replayed(9)
 
 /** Returns a new data directory, in the current schema, whose data also fits the given older schema. */
 function makeState(t: Test, schema: number): string {
   const directory = temporaryDirectory(t)
-  cpSync(schema < 3 ? stateOfLog1 : stateOfLog2, directory, { recursive: true })
+  cpSync(schema < 3 ? stateOfLog1 : schema < 13 ? stateOfLog2 : stateOfLog9, directory, {
+    recursive: true,
+  })
   return directory
 }
 
 /** Copies the data into a new database with the given older schema. */
 function writeAs(schema: number, from: string, to: string): void {
+  const newer = openDatabase(from, { mode: 'write', cacheBytes: 1 << 20 })
+  unpackHistory(newer)
+  newer.close()
   const db = openDatabase(to, { mode: 'create', cacheBytes: 1 << 20 })
   migrate(db, schema)
   db.prepare('ATTACH ? AS newer').run(from)
@@ -53,9 +60,11 @@ function tablesOf(db: Database): string[] {
   return db.prepare<[], string>(sql).pluck().all() as unknown as string[]
 }
 
-/** The schema and all rows. */
+/** The schema and all rows. History counts by its lines, because pruning moves the ends of blocks. */
 function contentOf(path: string): unknown {
-  const db = openDatabase(path, { mode: 'read', cacheBytes: 1 << 20 })
+  const db = openDatabase(path, { mode: 'write', cacheBytes: 1 << 20 })
+  db.exec('BEGIN')
+  unpackHistory(db)
   const schema = db.prepare('SELECT type, name, sql FROM sqlite_schema ORDER BY name').raw().all()
   const rows = tablesOf(db).map(table => db.prepare(`SELECT * FROM ${table}`).raw().all())
   const version = db.pragma('user_version')

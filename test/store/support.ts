@@ -16,6 +16,8 @@ import {
   Store,
   type StoreDependencies,
 } from '../../src/store/index.js'
+import type { Database } from '../../src/store/open.js'
+import { ChangeLines } from '../../src/store/tables/change-lines.js'
 
 export const membership: Membership = {
   voters: [1, 2, 3],
@@ -199,4 +201,14 @@ export function createNumberPool(
 
 export function allocateNumber(pool: string, value: string | null = null): Command {
   return { type: 'number.allocate', pool, value, description: null, owner: null }
+}
+
+/** Stores every line of history loose, as programs before schema 14 did. */
+export function unpackHistory(db: Database): void {
+  const insert = db.prepare('INSERT OR IGNORE INTO changes VALUES (?, ?, ?)')
+  db.transaction(() => {
+    for (const { position, line, hash } of new ChangeLines(db).allAfter(-1))
+      insert.run(position, line, hash)
+    db.exec('DELETE FROM change_blocks')
+  })()
 }

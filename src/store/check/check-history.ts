@@ -1,63 +1,65 @@
 // Verifies the history: each change's `before` equals its entity's previous `after`, and each row matches its latest
-// change. `before` and `after` are images: JSON copies of the entity. A change's `line` is a JSON array in which item 7
-// is the entity kind, 8 its id, 9 `before` and 10 `after`.
+// change. `before` and `after` are images: JSON copies of the entity. History is read twice from its start, because
+// reading single changes would inflate a block for each.
+import { createHash } from 'node:crypto'
+import { type Change, DamagedHistoryError, type Image } from '../../ledger/index.js'
 import type { Database } from '../open.js'
-import { changeNumberOf, revisionOf } from '../tables/change-encoding.js'
-import { formatPosition } from './check-chain.js'
+import {
+  changeNumberOf,
+  formatPosition,
+  parseChangeLine,
+  revisionOf,
+} from '../tables/change-encoding.js'
+import { ChangeLines } from '../tables/change-lines.js'
 import type { Findings } from './findings.js'
 import { type RowImage, type RowSource, rowSources } from './row-sources.js'
 
-type HistoryRow = {
+/** As many as a number holds. */
+const DIGEST_BYTES = 6
+
+/** `ordinal` counts the changes that are checked, from 0. */
+type CheckedChange = {
   readonly position: number
-  readonly entity: string
-  readonly id: number
-  readonly before: string | null
+  readonly ordinal: number
+  readonly change: Change
 }
-type LatestChange = Omit<HistoryRow, 'before'> & { readonly after: string | null }
-/** Keeps only the position of each entity's latest change, as there may be millions. Images are re-read. */
-type LatestPositions = ReadonlyMap<string, ReadonlyMap<number, number>>
+/** Keeps only the ordinal of each entity's latest change, by kind and id, as there may be millions. */
+type LatestOrdinals = ReadonlyMap<string, ReadonlyMap<number, number>>
+
+type HistoryContext = { readonly pruned: boolean; readonly lines: ChangeLines }
 
 /** @param pruned whether old changes were pruned, so an entity's oldest change need not be its creation */
 export function checkHistory(db: Database, pruned: boolean, findings: Findings): void {
-  const afterAt = db
-    .prepare<[number], string | null>(
-      `SELECT json_extract(line, '$[10]') FROM changes WHERE position = ?`,
-    )
-    .pluck()
-  const readAfter = (position: number) => afterAt.get(position) ?? null
-  const newest = checkContinuity(db, { pruned, readAfter }, findings)
-  checkRows(db, { pruned, readAfter, newest }, findings)
+  const lines = new ChangeLines(db, () => {})
+  const newest = checkContinuity({ pruned, lines }, findings)
+  checkRows(db, { pruned, lines, newest }, findings)
 }
 
-type HistoryContext = {
-  readonly pruned: boolean
-  /** The `after` image of the change at that position, as JSON text. */
-  readonly readAfter: (position: number) => string | null
+/** Skips cluster changes, which are events without rows, and what cannot be read, which `checkChain` reports. */
+function* changesIn(lines: ChangeLines): Generator<CheckedChange> {
+  let ordinal = 0
+  for (const { position, line } of lines.allAfter(-1)) {
+    try {
+      const change = parseChangeLine(line)
+      if (change.entity !== 'cluster') yield { position, ordinal: ordinal++, change }
+    } catch (error) {
+      if (!(error instanceof DamagedHistoryError)) throw error
+    }
+  }
 }
 
-/**
- * Skips cluster changes, which are events without rows. Images can be compared as text because one function writes them
- * all, field by field.
- */
-function checkContinuity(
-  db: Database,
-  { pruned, readAfter }: HistoryContext,
-  findings: Findings,
-): LatestPositions {
+function checkContinuity({ pruned, lines }: HistoryContext, findings: Findings): LatestOrdinals {
   const newest = new Map<string, Map<number, number>>()
-  const changes = db.prepare<[], HistoryRow>(
-    `SELECT position, json_extract(line, '$[7]') AS entity, json_extract(line, '$[8]') AS id,
-            json_extract(line, '$[9]') AS before
-     FROM changes WHERE json_valid(line) AND json_extract(line, '$[7]') <> 'cluster'
-     ORDER BY position`,
-  )
-  for (const { position, entity, id, before } of changes.iterate()) {
-    const positions = newest.get(entity) ?? new Map<number, number>()
-    newest.set(entity, positions)
-    const last = positions.get(id)
-    positions.set(id, position)
-    const previous = last === undefined ? null : readAfter(last)
-    if (before === previous || (last === undefined && pruned)) continue
+  const afterDigests: number[] = []
+  for (const { position, ordinal, change } of changesIn(lines)) {
+    const { entity, entityId: id } = change
+    const ordinals = newest.get(entity) ?? new Map<number, number>()
+    newest.set(entity, ordinals)
+    const last = ordinals.get(id)
+    ordinals.set(id, ordinal)
+    afterDigests.push(digestOf(change.after))
+    const previous = last === undefined ? digestOf(null) : afterDigests[last]
+    if (digestOf(change.before) === previous || (last === undefined && pruned)) continue
     findings.add(
       'history',
       `Change ${formatPosition(position)} of ${entity} ${id} does not begin where the one before it ended.`,
@@ -66,33 +68,40 @@ function checkContinuity(
   return newest
 }
 
+/** Images can be compared as text because one function writes them all, field by field. */
+function digestOf(image: Image | null): number {
+  if (image === null) return -1
+  return createHash('sha256').update(JSON.stringify(image)).digest().readUIntBE(0, DIGEST_BYTES)
+}
+
 function checkRows(
   db: Database,
-  { pruned, readAfter, newest }: HistoryContext & { readonly newest: LatestPositions },
+  { pruned, lines, newest }: HistoryContext & { readonly newest: LatestOrdinals },
   findings: Findings,
 ): void {
   // Before command version 9, ended rows could be deleted while a part of their last revision was still in history.
-  const oldest =
-    db.prepare<[], number | null>('SELECT min(position) FROM changes').pluck().get() ?? 0
+  const oldest = lines.after(-1, 1)[0]?.position ?? 0
   const halfPruned = changeNumberOf(oldest) > 0 ? revisionOf(oldest) : null
-  for (const [entity, source] of Object.entries(rowSources(db))) {
-    let rowsWithHistory = 0
-    for (const [id, position] of newest.get(entity) ?? []) {
-      const after = readAfter(position)
-      const row = source.image(id)
-      if (row !== null) rowsWithHistory += 1
-      else if (after !== null && source.mayBeMissing?.(JSON.parse(after)) === true) continue
-      else if (after !== null && revisionOf(position) === halfPruned && hasEnded(after)) continue
-      checkRow({ position, entity, id, after }, { source, row }, findings)
-    }
-    const rowsWithoutHistory = pruned ? 0 : source.count() - rowsWithHistory
+  const sources = new Map(Object.entries(rowSources(db)))
+  const rowsWithHistory = new Map<string, number>()
+  for (const checked of changesIn(lines)) {
+    const { entity, entityId: id, revision, after } = checked.change
+    const source = sources.get(entity)
+    if (source === undefined || newest.get(entity)?.get(id) !== checked.ordinal) continue
+    const row = source.image(id)
+    if (row !== null) rowsWithHistory.set(entity, (rowsWithHistory.get(entity) ?? 0) + 1)
+    else if (after !== null && source.mayBeMissing?.(after) === true) continue
+    else if (after !== null && revision === halfPruned && hasEnded(after)) continue
+    checkRow(checked, { source, row }, findings)
+  }
+  for (const [entity, source] of pruned ? [] : sources) {
+    const rowsWithoutHistory = source.count() - (rowsWithHistory.get(entity) ?? 0)
     if (rowsWithoutHistory > 0)
       findings.add('history', `${rowsWithoutHistory} rows of kind ${entity} have no history.`)
   }
 }
 
-function hasEnded(image: string): boolean {
-  const { status } = JSON.parse(image) as RowImage
+function hasEnded({ status }: RowImage): boolean {
   return status !== undefined && status !== 'allocated' && status !== 'active'
 }
 
@@ -103,16 +112,16 @@ type CurrentRow = {
   readonly row: RowImage | null
 }
 
-function checkRow(newest: LatestChange, { source, row }: CurrentRow, findings: Findings): void {
-  const { position, entity, id, after } = newest
-  const change = `Change ${formatPosition(position)}`
+function checkRow(newest: CheckedChange, { source, row }: CurrentRow, findings: Findings): void {
+  const { entity, entityId: id, after } = newest.change
+  const change = `Change ${formatPosition(newest.position)}`
   if (after === null) {
     if (row === null) return
     findings.add('history', `${entity} ${id} exists, but ${change} deleted it.`)
   } else if (row === null) {
     findings.add('history', `${entity} ${id} is missing; ${change} left it.`)
   } else {
-    const image = parseImage(entity, after)
+    const image = asStored(entity, after)
     const field = comparedFields(source, row, image).find(
       name => !sameValue(row[name], image[name]),
     )
@@ -137,9 +146,8 @@ function comparedFields(
   return [...fields].filter(name => !TIME_FIELD.test(name) && !untrackedFields.includes(name))
 }
 
-/** Parses an image. History records a route target as `65000:12`, while the row stores only the number, 12. */
-function parseImage(entity: string, text: string): RowImage {
-  const image = JSON.parse(text) as RowImage
+/** History records a route target as `65000:12`, while the row stores only the number, 12. */
+function asStored(entity: string, image: RowImage): RowImage {
   if (entity !== 'number') return image
   const value = String(image.value)
   return { ...image, value: Number(value.slice(value.lastIndexOf(':') + 1)) }

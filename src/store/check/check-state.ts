@@ -245,11 +245,11 @@ function hasRevision(db: Database, table: string): boolean {
 /** With a wrong count, pruning would delete too much or never run. */
 function checkRowCounts(db: Database, state: State, findings: Findings): void {
   const { changeCount, idempotencyCount } = state
-  for (const [table, expected] of [
-    ['changes', changeCount],
-    ['idempotency', idempotencyCount],
+  const packed = db.prepare('SELECT total(line_count) FROM change_blocks').pluck().get() as number
+  for (const [table, actual, expected] of [
+    ['changes', countOf(db, 'changes') + packed, changeCount],
+    ['idempotency', countOf(db, 'idempotency'), idempotencyCount],
   ] as const) {
-    const actual = countOf(db, table)
     if (actual === expected) continue
     findings.add('counters', `Table ${table} has ${actual} rows, and the state counts ${expected}.`)
   }

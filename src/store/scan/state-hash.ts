@@ -6,6 +6,7 @@ import type { Database } from '../open.js'
 import { linkTables, storedTables } from '../records/stored-tables.js'
 import { ALLOCATION_COLUMNS } from '../tables/allocation-row.js'
 import { SETTINGS_COLUMNS } from '../tables/catalogue-rows.js'
+import { ChangeLines } from '../tables/change-lines.js'
 import { DELETION_COLUMNS } from '../tables/deletion-rows.js'
 import { EXPIRY_COLUMNS } from '../tables/expiry-rows.js'
 import { NUMBER_COLUMNS } from '../tables/number-rows.js'
@@ -23,6 +24,13 @@ type Key = readonly (number | string)[]
 
 const NUMBER_START_KEY: Key = [-1]
 const TEXT_START_KEY: Key = ['']
+
+/** Hashed line by line, because each node packs its own blocks. */
+const HISTORY: Table = {
+  name: 'changes',
+  columns: 'position, line, hash',
+  startKey: NUMBER_START_KEY,
+}
 
 /** The hash takes `subnet_custom_fields` before the other subnet columns, unlike the record's field order. */
 const NETWORK_COLUMNS = storedTables.networks.columns.replace(
@@ -77,7 +85,7 @@ const orderedTables: readonly Table[] = [
   { name: 'ends', columns: EXPIRY_COLUMNS, startKey: [-1, -1, -1] },
   { name: 'holders', columns: linkTables.holders.columns, startKey: ['', -1, -1, -1] },
   { name: 'sightings', columns: linkTables.sightings.columns, startKey: [-1, -1, -1] },
-  { name: 'changes', columns: 'position, line, hash', startKey: NUMBER_START_KEY },
+  HISTORY,
   {
     name: 'idempotency',
     columns: 'scope_hash, request_hash, time_ms, outcome',
@@ -103,7 +111,7 @@ export function* hashState(db: Database): Generator<void, StateHash, void> {
   sha.update(pack(Object.values(state)))
   for (const table of tables) {
     sha.update(table.name)
-    for (const page of pagesOf(db, table)) {
+    for (const page of table === HISTORY ? pagesOfHistory(db) : pagesOf(db, table)) {
       sha.update(pack(page))
       yield
     }
@@ -114,6 +122,16 @@ export function* hashState(db: Database): Generator<void, StateHash, void> {
     sha.update(encodeOutcomes([...outcomes]))
   }
   return { appliedIndex: state.appliedIndex, hash: sha.digest('hex') }
+}
+
+/** A damaged block is left out, so that this node's hash differs from the others'. */
+function* pagesOfHistory(db: Database): Generator<unknown[][]> {
+  const lines = new ChangeLines(db, () => {})
+  let page = lines.after(-1, PAGE_ROWS)
+  for (let last = page.at(-1); last !== undefined; last = page.at(-1)) {
+    yield page.map(({ position, line, hash }) => [position, line, hash])
+    page = lines.after(last.position, PAGE_ROWS)
+  }
 }
 
 function* pagesOf(db: Database, { name, columns, startKey }: Table): Generator<unknown[][]> {

@@ -38,6 +38,11 @@ export function changeNumberOf(position: number): number {
   return position % CHANGES_PER_REVISION
 }
 
+/** Formats a position as `revision.n`. */
+export function formatPosition(position: number): string {
+  return `${revisionOf(position)}.${changeNumberOf(position)}`
+}
+
 /**
  * [revision, n, time, actor, client address, user agent, action, entity, id, before, after], optionally followed by the
  * user id and region id.
@@ -91,6 +96,19 @@ export function parseChangeLine(line: string): Change {
   const region = fields[12] === undefined ? {} : { regionId: fields[12] }
   const [before, after] = [fields[9], fields[10]]
   return { revision, n, timeMs, origin, action, entity, entityId, ...region, before, after }
+}
+
+/** Reads only the line's first two fields; NaN if it has none. */
+export function positionOfLine(line: string): number {
+  const comma = line.indexOf(',')
+  const n = Number(line.slice(comma + 1, line.indexOf(',', comma + 1)))
+  return Number(line.slice(1, comma)) * CHANGES_PER_REVISION + n
+}
+
+/** Reads only the line's third field; NaN if it has none. */
+export function timeOfLine(line: string): number {
+  const start = line.indexOf(',', line.indexOf(',') + 1) + 1
+  return Number(line.slice(start, line.indexOf(',', start)))
 }
 
 function fieldsOf(line: string): Line {

@@ -1,42 +1,86 @@
-// The one reader of history's stored lines. A line is a change as text, and a position packs its revision and its
-// number within that log entry (change-encoding.ts).
+// The one reader of history's lines. A line is a change as text, and a position packs its revision and its number
+// within that log entry (change-encoding.ts). A line lies in a block, or loose in `changes`, or is not written yet.
+// Lines move into blocks, so a connection that does not write must read within a transaction.
+import { DamagedHistoryError } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
+import { type BlockRow, ChangeBlock, type ChangeRaw } from './change-block.js'
+import { packChangePosition, parseChangeLine, revisionOf } from './change-encoding.js'
+
+export type { ChangeRaw }
 
 const PAGE_LINES = 256
+const CACHED_BLOCKS = 16
+const END = Number.MAX_SAFE_INTEGER
 
-export type ChangeRaw = {
-  readonly position: number
-  readonly line: string
-  /** May be computed when it is read, so read it only where it is needed. */
-  readonly hash: Uint8Array
-}
+/** For a connection that writes: its newest lines, which wait for their block or the commit. */
+export const unwrittenLines = new WeakMap<Database, () => readonly ChangeRaw[]>()
 
+/** Is told of a block that cannot be read, which is then left out. */
+export type OnDamage = (error: DamagedHistoryError) => void
+
+/** Methods that return lines throw DamagedHistoryError for a block that cannot be read. */
 export class ChangeLines {
-  readonly #between: Statement<[number, number, number], ChangeRaw>
-  readonly #before: Statement<[number, number], ChangeRaw>
+  readonly #db: Database
+  readonly #looseUp: Statement<[number, number, number], ChangeRaw>
+  readonly #looseDown: Statement<[number, number, number], ChangeRaw>
+  readonly #blockFrom: Statement<[number], BlockRow>
+  readonly #blockBefore: Statement<[number], BlockRow>
+  readonly #blockTime: Statement<[number], Pick<BlockRow, 'first' | 'first_ms' | 'times'>>
+  readonly #onDamage: OnDamage | null
+  /** By last position, the least recently used first. */
+  readonly #opened = new Map<number, ChangeBlock>()
 
-  constructor(db: Database) {
-    this.#between = db.prepare(
-      'SELECT * FROM changes WHERE position BETWEEN ? AND ? ORDER BY position LIMIT ?',
-    )
-    this.#before = db.prepare(
-      'SELECT * FROM changes WHERE position < ? ORDER BY position DESC LIMIT ?',
+  constructor(db: Database, onDamage: OnDamage | null = null) {
+    const loose = 'SELECT * FROM changes WHERE position BETWEEN ? AND ? ORDER BY position'
+    const blockFrom = 'FROM change_blocks WHERE last >= ? ORDER BY last LIMIT 1'
+    this.#db = db
+    this.#onDamage = onDamage
+    this.#looseUp = db.prepare(`${loose} LIMIT +?`)
+    this.#looseDown = db.prepare(`${loose} DESC LIMIT +?`)
+    this.#blockFrom = db.prepare(`SELECT * ${blockFrom}`)
+    this.#blockTime = db.prepare(`SELECT first, first_ms, times ${blockFrom}`)
+    this.#blockBefore = db.prepare(
+      'SELECT * FROM change_blocks WHERE last < ? ORDER BY last DESC LIMIT 1',
     )
   }
 
   /** Oldest first; both ends are included. */
   between(first: number, last: number, limit: number): ChangeRaw[] {
-    return this.#between.all(first, last, limit)
+    const found: ChangeRaw[] = []
+    const take = (lines: readonly ChangeRaw[]) => {
+      for (const raw of lines)
+        if (raw.position >= first && raw.position <= last && found.length < limit) found.push(raw)
+    }
+    for (let from = first; from <= last && found.length < limit; ) {
+      const block = this.#blockFrom.get(from)
+      const looseEnd = Math.min(last, (block?.first ?? END) - 1)
+      if (from <= looseEnd) take(this.#looseUp.all(from, looseEnd, limit - found.length))
+      if (block === undefined) take(this.#unwritten())
+      else if (block.first <= last && found.length < limit) take(this.#open(block))
+      from = (block?.last ?? END) + 1
+    }
+    return found
   }
 
   /** Oldest first. */
   after(position: number, limit: number): ChangeRaw[] {
-    return this.between(position + 1, Number.MAX_SAFE_INTEGER, limit)
+    return this.between(position + 1, END, limit)
   }
 
   /** Newest first. */
   before(position: number, limit: number): ChangeRaw[] {
-    return this.#before.all(position, limit)
+    const found: ChangeRaw[] = []
+    const take = (lines: readonly ChangeRaw[]) => {
+      for (const raw of lines) if (raw.position < position && found.length < limit) found.push(raw)
+    }
+    take(this.#unwritten().toReversed())
+    for (let to = position - 1; to >= 0 && found.length < limit; ) {
+      const block = this.#blockUpTo(to)
+      take(this.#looseDown.all((block?.last ?? -1) + 1, to, limit - found.length))
+      if (block !== undefined && found.length < limit) take(this.#open(block).toReversed())
+      to = Math.min(to, block?.first ?? 0) - 1
+    }
+    return found
   }
 
   at(position: number): ChangeRaw | null {
@@ -49,6 +93,51 @@ export class ChangeLines {
     for (let last = page.at(-1); last !== undefined; last = page.at(-1)) {
       yield* page
       page = this.after(last.position, PAGE_LINES)
+    }
+  }
+
+  /** When the revision was written; null if history has no line of it. Opens no block. */
+  timeOf(revision: number): number | null {
+    const first = packChangePosition({ revision, n: 0 })
+    const last = packChangePosition({ revision, n: Infinity })
+    const block = this.#blockTime.get(first)
+    if (block !== undefined && block.first <= last) {
+      const key = `"${revision - revisionOf(block.first)}":`
+      const at = block.times.indexOf(key)
+      if (at === -1) return null
+      return block.first_ms + Number.parseFloat(block.times.slice(at + key.length))
+    }
+    const raw =
+      this.#looseUp.get(first, last, 1) ??
+      this.#unwritten().find(({ position }) => revisionOf(position) === revision)
+    return raw === undefined ? null : parseChangeLine(raw.line).timeMs
+  }
+
+  /** The last block that begins at or before the position. */
+  #blockUpTo(position: number): BlockRow | undefined {
+    const next = this.#blockFrom.get(position)
+    return next !== undefined && next.first <= position ? next : this.#blockBefore.get(position)
+  }
+
+  #unwritten(): readonly ChangeRaw[] {
+    return unwrittenLines.get(this.#db)?.() ?? []
+  }
+
+  #open(row: BlockRow): readonly ChangeRaw[] {
+    const known = this.#opened.get(row.last)
+    this.#opened.delete(row.last)
+    // Pruning cuts a block, and after a rollback another may end at the same position.
+    const isSame = known?.row.first === row.first && Buffer.compare(known.row.hash, row.hash) === 0
+    try {
+      const block = isSame ? known : new ChangeBlock(row)
+      this.#opened.set(row.last, block)
+      const [oldest = 0] = this.#opened.keys()
+      if (this.#opened.size > CACHED_BLOCKS) this.#opened.delete(oldest)
+      return block.lines
+    } catch (error) {
+      if (this.#onDamage === null || !(error instanceof DamagedHistoryError)) throw error
+      this.#onDamage(error)
+      return []
     }
   }
 }

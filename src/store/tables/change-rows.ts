@@ -1,7 +1,13 @@
-// The history table: changes are appended to the hash chain, read by position and pruned oldest first. The head is the
+// The history: changes are appended to the hash chain, read by position and pruned oldest first. The head is the
 // newest change, and the anchor the last pruned one. A position packs a revision and `n`, the change's number within
 // that log entry, into one sortable number. A line is the change as stored text.
-import { CHANGES_PER_REVISION, type Change, type PruneBatch } from '../../ledger/index.js'
+import {
+  CHANGES_PER_REVISION,
+  type Change,
+  DamagedHistoryError,
+  type PruneBatch,
+} from '../../ledger/index.js'
+import { assert } from '../../lib/index.js'
 import type { Database, Statement } from '../open.js'
 import {
   nextHash,
@@ -10,30 +16,45 @@ import {
   serializeChange,
 } from './change-encoding.js'
 import { ChangeLines } from './change-lines.js'
+import { ChangePacker } from './change-packer.js'
 import type { State } from './state-row.js'
 
 export class ChangeRows {
   readonly #state: State
-  readonly #insert: Statement<[number, string, Uint8Array]>
-  readonly #deleteUpTo: Statement<[number]>
+  readonly #insertOfNetwork: Statement<[number, number]>
+  readonly #deleteOfNetworks: Statement<[number]>
+  readonly #packer: ChangePacker
   readonly #lines: ChangeLines
 
   constructor(db: Database, state: State) {
     this.#state = state
-    this.#insert = db.prepare('INSERT INTO changes VALUES (?, ?, ?)')
-    this.#deleteUpTo = db.prepare('DELETE FROM changes WHERE position <= ?')
+    this.#insertOfNetwork = db.prepare('INSERT INTO network_changes VALUES (?, ?)')
+    this.#deleteOfNetworks = db.prepare('DELETE FROM network_changes WHERE position <= ?')
+    this.#packer = new ChangePacker(db, state)
     this.#lines = new ChangeLines(db)
   }
 
   add(change: Change): void {
     const state = this.#state
     const position = packChangePosition(change)
+    assert(position > state.headPosition, 'a change comes after the head')
     const line = serializeChange(change)
     const hash = nextHash(state.headHash, line)
-    this.#insert.run(position, line, hash)
+    this.#packer.append({ position, line, hash })
+    if (change.entity === 'network') this.#insertOfNetwork.run(position, change.entityId)
     state.headPosition = position
     state.headHash = hash
     state.changeCount++
+  }
+
+  /** Call before each commit. */
+  flush(): void {
+    this.#packer.flush()
+  }
+
+  /** @returns what forgets the changes added from now on, once the rows were rolled back */
+  mark(): () => void {
+    return this.#packer.mark()
   }
 
   /** All changes made by one log entry. */
@@ -44,14 +65,20 @@ export class ChangeRows {
       .map(({ line }) => parseChangeLine(line))
   }
 
-  /** Hash of the last change at or before the revision, which covers all earlier ones; null if pruned. */
+  /** Hash of the last change at or before the revision, which covers all earlier ones; null if pruned or damaged. */
   hashAt(revision: number): Uint8Array | null {
     const { headPosition, headHash, anchorPosition, anchorHash } = this.#state
     // n = -1 is the position just before a revision's first change.
     const end = packChangePosition({ revision: revision + 1, n: -1 })
     if (headPosition <= end) return headHash
     if (anchorPosition > end) return null
-    return this.#lines.before(end + 1, 1)[0]?.hash ?? anchorHash
+    try {
+      return this.#lines.before(end + 1, 1)[0]?.hash ?? anchorHash
+    } catch (error) {
+      // Raft asks, and must go on. Comparing the states finds the damage.
+      if (error instanceof DamagedHistoryError) return null
+      throw error
+    }
   }
 
   /** The last deleted change becomes the anchor for verifying the rest of the chain. @returns the number deleted */
@@ -64,10 +91,11 @@ export class ChangeRows {
     const count = end === -1 ? oldest.length : end
     const last = oldest[count - 1]
     if (last === undefined) return 0
-    this.#deleteUpTo.run(last.position)
     this.#state.anchorPosition = last.position
     this.#state.anchorHash = last.hash
     this.#state.changeCount -= count
+    this.#packer.deleteUpTo(last)
+    this.#deleteOfNetworks.run(last.position)
     return count
   }
 }
