@@ -101,6 +101,8 @@ CREATE TABLE gone (network_id INTEGER PRIMARY KEY) STRICT;
 -- Trigrams without positions, which makes the index half as large and twice as fast. Matches are rechecked in the row.
 CREATE VIRTUAL TABLE words USING fts5(
   text, content='', contentless_delete=1, tokenize='trigram', detail=none);
+-- Merging 8 segments at a time, not 4, rewrites each entry a third less often.
+INSERT INTO words (words, rank) VALUES ('automerge', 8);
 -- The same for occupants outside the default VRF, which are not in occupants (other-vrf-index.ts).
 CREATE VIRTUAL TABLE elsewhere USING fts5(
   text, content='', contentless_delete=1, tokenize='trigram', detail=none);

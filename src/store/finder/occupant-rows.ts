@@ -11,11 +11,7 @@ import type { Database, Statement } from '../open.js'
 import type { Occupant } from '../reads.js'
 import { type PreparedSelect, RecordReader } from '../records/record-table.js'
 import { storedTables } from '../records/stored-tables.js'
-import {
-  ALLOCATION_COLUMNS,
-  type AllocationRaw,
-  allocationFromRaw,
-} from '../tables/allocation-row.js'
+import { ALLOCATION_JSON, allocationFromJson } from '../tables/allocation-row.js'
 import { SqliteReservationRows } from '../tables/reservation-rows.js'
 import {
   allocationOccupant,
@@ -30,9 +26,9 @@ import {
 type Page = [afterId: number, limit: number]
 
 export class OccupantRows {
-  readonly #claim: Statement<[number], AllocationRaw>
-  readonly #claims: Statement<Page, AllocationRaw>
-  readonly #claimsWithIds: Statement<[string], AllocationRaw>
+  readonly #claim: Statement<[number], string>
+  readonly #claims: Statement<Page, string>
+  readonly #claimsWithIds: Statement<[string], string>
   readonly #network: PreparedSelect<[number], Network>
   readonly #networks: PreparedSelect<Page, Network>
   readonly #coveringClaimCount: Statement<[number, Uint8Array, Uint8Array], number>
@@ -41,15 +37,15 @@ export class OccupantRows {
 
   constructor(db: Database) {
     const prepare = <P extends unknown[], Row>(sql: string) =>
-      db.prepare<P, Row>(sql).raw() as Statement<P, Row>
+      db.prepare<P, Row>(sql).pluck() as Statement<P, Row>
     // A deleted network leaves holds and blocks behind until the `sweep` command; they occupy no addresses.
-    const claims = `SELECT ${ALLOCATION_COLUMNS} FROM claims
+    const claims = `SELECT ${ALLOCATION_JSON} FROM claims
       WHERE (EXISTS (SELECT 1 FROM networks WHERE id = network_id)
         OR EXISTS (SELECT 1 FROM outside_networks WHERE id = network_id))`
     const networks = new RecordReader(db, storedTables.networks)
     const inDefault = `WHERE vrf_id = ${DEFAULT_VRF}`
     this.#claim = prepare(`${claims} AND id = ?`)
-    this.#claims = prepare(`${claims} AND id > ? ORDER BY id LIMIT ?`)
+    this.#claims = prepare(`${claims} AND id > ? ORDER BY id LIMIT +?`)
     this.#claimsWithIds = prepare(
       `${claims} AND id IN (SELECT value FROM json_each(?)) ORDER BY id`,
     )
@@ -76,18 +72,20 @@ export class OccupantRows {
 
   /** null if it occupies no addresses. */
   allocation(id: number): Allocation | null {
-    const raw = this.#claim.get(id)
-    return raw === undefined ? null : allocationFromRaw(raw)
+    const json = this.#claim.get(id)
+    return json === undefined ? null : allocationFromJson(json)
   }
 
   claims(afterId: number, limit: number): IndexedOccupant[] {
-    return this.#claims.all(afterId, limit).map(raw => allocationOccupant(allocationFromRaw(raw)))
+    return this.#claims
+      .all(afterId, limit)
+      .map(json => allocationOccupant(allocationFromJson(json)))
   }
 
   /** Those of them that occupy addresses, by id. */
   claimsWithIds(ids: readonly number[]): IndexedOccupant[] {
-    const raws = this.#claimsWithIds.all(JSON.stringify(ids))
-    return raws.map(raw => allocationOccupant(allocationFromRaw(raw)))
+    const texts = this.#claimsWithIds.all(JSON.stringify(ids))
+    return texts.map(json => allocationOccupant(allocationFromJson(json)))
   }
 
   /** null if it occupies no addresses. */
