@@ -182,7 +182,8 @@ t.test('a malformed step stops its import, and the node goes on', async t => {
     const header = { uid, name: null, about: '{}', partCount: 1, stepCount: 1 }
     await run({ type: 'import.create', ...header, rows: '', steps })
     await run({ type: 'import.apply', uid })
-    await clock.run(1_000)
+    // After a failure, the node refuses that type of command for a minute.
+    await clock.run(61_000)
     t.match(reads.imports.import(uid), { state: 'stopped', made: 0 }, steps)
   }
   await lease('later')
