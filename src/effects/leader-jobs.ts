@@ -13,7 +13,7 @@ import {
 } from '../ledger/index.js'
 import { jobSubmitContext, submitJobCommand } from './job-commands.js'
 import { RepeatingTask, type RepeatingTaskDependencies, type Sleep } from './repeating-task.js'
-import { pruneAfterMs, pruneTarget, type Retention, type StoredRows } from './retention.js'
+import { pruneAtMs, pruneTarget, type Retention, type StoredRows } from './retention.js'
 import { type RowJobDependencies, runRowJob } from './row-job.js'
 
 /** A job that has nothing to do sleeps, so these are the shortest intervals. */
@@ -175,8 +175,8 @@ export class LeaderJobs {
     if (table === 'changes' && effectsOff()) return
     const byAge = table === 'idempotency' || (this.#dependencies.mayForgetByAge?.() ?? true)
     const nowMs = byAge ? entryTimeMs() : 0
-    const dueInMs = pruneAfterMs(storedRows()[table], retention) - nowMs
-    if (dueInMs >= 0) return byAge ? dueInMs : 0
+    const dueInMs = pruneAtMs(storedRows()[table], retention) - nowMs
+    if (dueInMs > 0) return byAge ? dueInMs : 0
     const { beforeMs, rowsMax } = pruneTarget(retention, nowMs)
     const limits =
       table === 'changes'

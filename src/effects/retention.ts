@@ -11,16 +11,13 @@ const SLACK_DIVISOR = 100
 const SLACK_MS_MAX = 3_600_000
 
 /**
- * The time after which pruning is due: when the oldest row is older than `keptMs` plus the slack. -Infinity if there
+ * The time from which pruning is due: when the oldest row is older than `keptMs` plus the slack. -Infinity if there
  * are too many rows, Infinity if there are none.
  */
-export function pruneAfterMs(
-  { count, oldestMs }: StoredRows,
-  { keptMs, rowsMax }: Retention,
-): number {
+export function pruneAtMs({ count, oldestMs }: StoredRows, { keptMs, rowsMax }: Retention): number {
   if (count > rowsMax) return Number.NEGATIVE_INFINITY
   const slackMs = Math.min(SLACK_MS_MAX, keptMs / SLACK_DIVISOR)
-  return (oldestMs ?? Number.POSITIVE_INFINITY) + keptMs + slackMs
+  return (oldestMs ?? Number.POSITIVE_INFINITY) + keptMs + Math.floor(slackMs) + 1
 }
 
 /** The pruning target: delete everything older than `beforeMs` and keep at most `rowsMax` of the rest. */

@@ -37,8 +37,8 @@ export function* readClaims(db: Database): Generator<LoadedClaims> {
     .pluck()
   const readPage = db.prepare<[number, Buffer, Buffer], Page>(
     `SELECT CAST(group_concat(first, '') AS BLOB) AS firsts,
-       group_concat(iif(kind = 0 AND status = 0 AND last = first, tags,
-         concat_ws(char(9), tags, kind, status, iif(last = first, '', hex(last)))), char(10)) AS lines
+       group_concat(CASE WHEN kind = 0 AND status = 0 AND last = first THEN tags
+         ELSE concat_ws('\t', tags, kind, status, iif(last = first, '', hex(last))) END, '\n') AS lines
      FROM ${rows} AND first <= ?`,
   )
   let networkId = nextNetwork.get(-1)

@@ -44,10 +44,9 @@ export class WebhookWorld {
   readonly warnings: string[] = []
   /** The result of each finished delivery, as reported to the metrics. */
   readonly deliveryResults: string[] = []
-  /** The Raft term in which this node leads; null while it is a follower. */
-  term: number | null = 1
-  /** Whether the leader's jobs are switched off, as they are after a restore. */
-  effectsOff = false
+  #term: number | null = 1
+  #effectsOff = false
+  readonly #listeners = new Set<() => void>()
   /** Users who may not sign in. */
   readonly inactiveUserIds = new Set<number>()
   /** The offset added to the timestamp of log entries, to simulate a clock change. */
@@ -128,6 +127,10 @@ export class WebhookWorld {
           return { post: (post, signal) => this.#receive(post, signal), close: () => {} }
         },
         entryTimeMs: () => this.timeMs + this.clockOffsetMs,
+        onWake: listener => {
+          this.#listeners.add(listener)
+          return () => this.#listeners.delete(listener)
+        },
         clock: clock.node(),
         log: { warn: (_, message) => void this.warnings.push(message) },
         metrics: { ended: result => void this.deliveryResults.push(result) },
@@ -137,6 +140,31 @@ export class WebhookWorld {
     // Not awaited: closing waits on virtual time, which no longer advances.
     t.teardown(() => void job.close())
     return job
+  }
+
+  /** The Raft term in which this node leads; null while it is a follower. */
+  get term(): number | null {
+    return this.#term
+  }
+
+  set term(term: number | null) {
+    this.#term = term
+    this.wake()
+  }
+
+  /** Whether the leader's jobs are switched off, as they are after a restore. */
+  get effectsOff(): boolean {
+    return this.#effectsOff
+  }
+
+  set effectsOff(isOff: boolean) {
+    this.#effectsOff = isOff
+    this.wake()
+  }
+
+  /** As a node does after an entry, a change of leader or a jump of its time. */
+  wake(): void {
+    for (const listener of this.#listeners) listener()
   }
 
   get timeMs(): number {
@@ -154,6 +182,7 @@ export class WebhookWorld {
       ...{ narrowing: null, apiTokenId: null },
       ...overrides,
     })
+    this.wake()
     return id
   }
 
@@ -170,8 +199,14 @@ export class WebhookWorld {
     for (let at = 0; at < count; at += 1) this.#addChange({ action: 'allocation.moved' })
   }
 
+  /** An entry was applied. @returns its revision */
+  addEntry(): number {
+    this.wake()
+    return ++this.revision
+  }
+
   #addChange({ action }: Pick<Change, 'action'>): number {
-    const revision = ++this.revision
+    const revision = this.addEntry()
     this.changes.push({
       ...{ revision, n: 0, timeMs: this.timeMs, action, entity: 'allocation' },
       ...{ origin: { actor: 'a', userId: 3, clientAddress: null, userAgent: null } },
@@ -182,7 +217,7 @@ export class WebhookWorld {
   }
 
   apply(command: Command): Outcome {
-    const revision = ++this.revision
+    const revision = this.addEntry()
     if (command.type !== 'deliveries.record') throw new Error(command.type)
     const context = {
       rows: { webhooks: this.rows, nextId: () => ++this.#lastId },
