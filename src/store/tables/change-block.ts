@@ -11,8 +11,8 @@ import {
   timeOfLine,
 } from './change-encoding.js'
 
-/** Lines repeat their neighbours, so the fastest level and a small window lose little. */
-const DEFLATE = { level: 1, memLevel: 6, windowBits: 13 }
+/** Lines repeat their neighbours, so the fastest level loses little. */
+const DEFLATE = { level: 1 }
 /** Most blocks inflate into one buffer of this size. */
 const INFLATE = { chunkSize: 64 << 10 }
 
