@@ -342,9 +342,10 @@ export class Gateway implements GatewayView {
 
   /** An entry that a member cannot apply stops that member. */
   #isVersionSupported(version: number): boolean {
-    const { versionLimit } = this.#dependencies
-    // Every release supports version 1, which nearly all commands use.
-    return version === 1 || version <= (versionLimit?.() ?? COMMAND_VERSION)
+    const { versionLimit, store } = this.#dependencies
+    // Every member supports what is in use already, so the members need not be looked at for each command.
+    if (version === 1 || version <= (store.reads.cluster()?.commandVersion ?? 1)) return true
+    return version <= (versionLimit?.() ?? COMMAND_VERSION)
   }
 
   /** A command sent once and refused is in no log. If it was sent more often, an earlier copy may still be applied. */
