@@ -99,11 +99,13 @@ async function run(): Promise<void> {
     ],
     theirs: url => [requestBytes('POST', new URL('/v3/kv/range', url), { key, serializable })],
   })
-  // Warm up both sides first: servers run for months, so JIT-compiled code is what counts.
-  await measureAll(writes(WARM_UP_CLIENTS), WARM_UP_SECONDS)
+  // Warm up both sides first: servers run for months, so JIT-compiled code is what counts. Blocks need their own
+  // warm-up: the first one makes V8 drop the code that it had compiled for addresses alone.
+  for (const contest of [writes, blocks])
+    await measureAll(contest(WARM_UP_CLIENTS), WARM_UP_SECONDS)
   const contests = [
-    ...CLIENTS.map(writes),
-    ...BLOCK_CLIENTS.map(blocks),
+    // Few clients first, so that a single client does not pay for the checkpoints that hundreds left behind.
+    ...[...CLIENTS.map(writes), ...BLOCK_CLIENTS.map(blocks)].sort((a, b) => a.clients - b.clients),
     reads('linearizable', false),
     reads('none', true),
   ]
