@@ -25,6 +25,7 @@ export class AlertingWorld {
   /** How many rows of expiring leases have been read. */
   leaseRowsRead = 0
   #startMs: number
+  readonly #listeners = new Set<() => void>()
 
   /** @param version the version of the ledger's rules to apply, until a command of a newer version arrives */
   constructor(version?: number) {
@@ -46,12 +47,22 @@ export class AlertingWorld {
         effectsOff: () => this.effectsOff,
         reads: { ...this.reads(), alertCount: filter => this.alerts(filter).length },
         entryTimeMs: () => this.timeMs(),
+        onWake: this.onWake,
         clock: this.clock.node(),
         log: { warn: this.log('warn') },
       },
     )
     t.teardown(() => job.close())
     return job
+  }
+
+  readonly onWake = (listener: () => void): (() => void) => {
+    this.#listeners.add(listener)
+    const unsubscribe = this.gateway.store.onApplied(listener)
+    return () => {
+      this.#listeners.delete(listener)
+      unsubscribe()
+    }
   }
 
   log(level: string) {
@@ -64,6 +75,8 @@ export class AlertingWorld {
 
   /** Advances time and runs the jobs. Commands proposed meanwhile are stamped with the current virtual time. */
   async run(durationMs: number): Promise<void> {
+    // Tests set the role and other state between runs, where a node would announce the change.
+    for (const listener of this.#listeners) listener()
     const endMs = this.clock.nowMs + durationMs
     const stepMs = Math.max(SECOND_MS, durationMs / 1000)
     while (this.clock.nowMs < endMs) {

@@ -57,6 +57,7 @@ class MailWorld extends AlertingWorld {
           }
         },
         entryTimeMs: () => this.timeMs(),
+        onWake: this.onWake,
         clock: this.clock.node(),
         random: () => 0,
         log: { info: this.log('info'), warn: this.log('warn') },
