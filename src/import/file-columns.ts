@@ -40,8 +40,10 @@ export class FileColumns {
  */
 export function shownCells({ cells }: SheetRow, columnIndexes: readonly number[]): string[] {
   const shown: string[] = []
-  for (const [at, columnIndex] of columnIndexes.entries())
-    if (columnIndex >= 0 && columnIndex < SHOWN_MAX)
-      shown[columnIndex] = textOf(cells[at]).slice(0, SHOWN_CHARACTERS_MAX)
-  return Array.from(shown, text => text ?? '')
+  columnIndexes.forEach((columnIndex, at) => {
+    if (columnIndex < 0 || columnIndex >= SHOWN_MAX) return
+    while (shown.length < columnIndex) shown.push('')
+    shown[columnIndex] = textOf(cells[at]).slice(0, SHOWN_CHARACTERS_MAX)
+  })
+  return shown
 }

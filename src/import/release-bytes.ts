@@ -1,9 +1,13 @@
 // Gives a large buffer's memory back early. One that has lived for a while would stay until the next full collection,
 // which may come only after the work is done.
+import { MessageChannel } from 'node:worker_threads'
 import { PIECE_BYTES } from '../lib/index.js'
 
 /** Empties the bytes and all that shares their memory. A small buffer may be part of a pool, and is left alone. */
 export function releaseBytes({ buffer, length }: Uint8Array): void {
-  // The new owner is a young object, which the next minor collection frees.
-  if (length > PIECE_BYTES) structuredClone(buffer, { transfer: [buffer as ArrayBuffer] })
+  if (length <= PIECE_BYTES) return
+  // What is transferred to a closed port is freed at once.
+  const { port1 } = new MessageChannel()
+  port1.close()
+  port1.postMessage(null, [buffer as ArrayBuffer])
 }

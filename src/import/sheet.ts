@@ -37,10 +37,13 @@ export function isBlankOrPlaceholder(text: string): boolean {
 /** Non-breaking and zero-width spaces. */
 const BLANKS = /[\u00a0\u202f\u200b\ufeff]/g
 const ESCAPED = /^['=]/
+/** ASCII with nothing to trim or unwrap. No placeholder has a digit, or is that long. */
+const TIDY = /^(?=.*\d|.{13})[a-zA-Z\d][ -~]*$(?<! )/
 
 /** The trimmed text; '' for an empty cell or a placeholder. */
 export function textOf(cell: Cell | undefined): string {
   if (typeof cell === 'string') {
+    if (TIDY.test(cell)) return cell
     const text = cell.replace(BLANKS, ' ').trim()
     const bare = ESCAPED.test(text) ? unwrapped(text) : text
     return isBlankOrPlaceholder(bare) ? '' : bare

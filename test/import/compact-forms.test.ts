@@ -6,6 +6,7 @@ import { CsvRecords } from '../../src/import/csv-records.js'
 import { PackedRows, RowPacker } from '../../src/import/packed-rows.js'
 import { AddressIndex } from '../../src/import/plan/address-index.js'
 import { packRows, type ShownRow, unpackRows } from '../../src/import/plan/shown-rows.js'
+import { releaseBytes } from '../../src/import/release-bytes.js'
 import { emptyAddress, emptyNetwork, type Item, type ParsedRow } from '../../src/import/rows.js'
 import { readDelimitedText } from '../../src/import/separated.js'
 import { SHORT_IMPORT_VERSION } from '../../src/ledger/index.js'
@@ -127,4 +128,11 @@ t.test('the index finds the first row of an address, in whatever order they come
     [0, 1, 2, 3, 4, 0, 2, 3],
   )
   t.same(index.within('default', 6, { first: 1n, last: 4096n }), [5n, 9n, 4095n, 4096n])
+})
+
+t.test('a large buffer is released, and one from the pool is left alone', async t => {
+  const [large, small] = [Buffer.alloc(2 << 20), Buffer.from('IP')]
+  releaseBytes(large.subarray(10))
+  releaseBytes(small)
+  t.same([large.length, small.toString()], [0, 'IP'])
 })
