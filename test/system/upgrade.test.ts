@@ -1,14 +1,38 @@
 // Tests upgrading from an older version. IPAM_OLDER_PROGRAM is the path of its dist/bin/ipam.js, built in a separate
 // checkout.
 import { execFileSync } from 'node:child_process'
+import { copyFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
+import { currentDatabasePath } from '../../src/store/directory-layout.js'
+import { openDatabase } from '../../src/store/open.js'
+import { BLOCK_LINES } from '../../src/store/tables/change-packer.js'
 import { Daemon, dataDirectoryOf, freePorts } from '../support/processes.js'
 import { killOnTeardown, startCluster, temporaryDirectory } from './cluster-of-three.js'
+import { listAllocations } from './cluster-queries.js'
 import { type Allocation, allocate, call, createNetwork } from './http.js'
 import { runIpam } from './run-ipam.js'
 import { adjustableClock } from './shifted-clock.js'
+import { signIn } from './signed-in.js'
 import { until } from './until.js'
+import {
+  differences,
+  type History,
+  historyDifferences,
+  type Lists,
+  listPathsOf,
+  readHistory,
+  readLists,
+  withoutRows,
+} from './upgrade-lists.js'
+import {
+  fillPlan,
+  IMPORT_ROWS,
+  previewImport,
+  runImport,
+  type Site,
+  write,
+} from './upgrade-plan.js'
 import { checkNothingLost, startWriters } from './writers.js'
 
 const { IPAM_OLDER_PROGRAM: olderProgram } = process.env
@@ -17,6 +41,26 @@ const HOUR_MS = 3_600_000
 const YEAR_MS = 365 * 24 * HOUR_MS
 const TOLERANCE_MS = 10 * 60_000
 const CLIENTS = 6
+const ADMIN = { username: 'admin', password: 'a password for tests' }
+/** The writers have a VRF of their own, which the totals of `/api` and `/ipam` do not count. */
+const WRITERS_PREFIX = '172.'
+/** Networks whose creation ends a reading of history. */
+const LAST_OLD_CIDR = '203.0.113.0/25'
+const LAST_NEW_CIDR = '203.0.113.128/25'
+
+/** The ids of two imports. */
+type Imports = { readonly applied: string; readonly previewed: string }
+
+/** What the older version was given, and what it answered. */
+type Older = {
+  readonly writersNetworkId: string
+  readonly lease: Allocation
+  /** null if that version has none. */
+  readonly imports: Imports | null
+  readonly paths: readonly string[]
+  readonly lists: Lists
+  readonly history: History
+}
 
 /** The same daemon, running the older version. */
 function withOlderVersion({ options }: Daemon): Daemon {
@@ -30,22 +74,118 @@ function withCurrentVersion({ options: { program: _, ...options } }: Daemon): Da
   return new Daemon(options)
 }
 
+/** With a known password, no rate limits, and alerts and comparisons of the states at once. */
+function withTestOptions({ options }: Daemon): Daemon {
+  const environment = {
+    IPAM_ADMIN_PASSWORD: ADMIN.password,
+    IPAM_LIMITS_ENABLED: 'false',
+    IPAM_ALERTS_REVIEW_EVERY: '1s',
+    IPAM_STATE_COMPARE_EVERY: '1s',
+  }
+  return new Daemon({ ...options, environment: { ...options.environment, ...environment } })
+}
+
 t.test('three nodes are upgraded one by one while clients write', { skip }, async t => {
   const directory = temporaryDirectory(t)
   // A fake wall clock: `applyTo` gives it to a daemon, and `shift` sets its offset from the real time.
   const clock = adjustableClock(join(directory, 'clock'))
-  const { daemons, urls } = await startCluster(t, daemon => withOlderVersion(clock.applyTo(daemon)))
-  const { id } = await createNetwork(urls[0] as string, '10.0.0.0/12')
-  const lease = await allocate(urls[0] as string, { network_id: id, ttl_hours: 5 })
-  const writers = startWriters({ urls, networkId: id, clients: CLIENTS })
-  t.teardown(() => writers.stop())
+  const cluster = await startCluster(t, daemon =>
+    withOlderVersion(withTestOptions(clock.applyTo(daemon))),
+  )
+  const { daemons, urls } = cluster
+  const [url = ''] = urls
+  const site = { url, token: await createToken(url) }
+  const older = await prepareOlder(site)
+  const backup = join(directory, 'older.backup')
+  execFileSync(process.execPath, [olderProgram ?? '', 'backup', backup, '--server', url])
+
   const upgraded = daemons.map(withCurrentVersion)
   killOnTeardown(t, upgraded)
+  const mixedImport = await upgradeUnderWriters(t, { daemons, upgraded, site }, older)
+  await checkSameLists(t, { urls, token: site.token }, older)
+  if (mixedImport !== null) await checkUndo(t, site, mixedImport)
+  await checkImports(t, site, older)
+  await checkNothingLost(t, urls, [older.lease])
+
+  // The upgraded cluster must detect how long all its nodes were down.
+  for (const daemon of upgraded) await daemon.end('SIGTERM')
+  clock.shift(10 * HOUR_MS)
+  for (const daemon of upgraded) daemon.start()
+  for (const daemon of upgraded) await daemon.ready()
+  await until('the 10 hours of downtime are detected', async () => {
+    const { body } = await call(url, '/api/v1/cluster/clock')
+    // `standstill_seconds` is the downtime. `waiting` counts the leases that ran out meanwhile and await release.
+    const { standstill_seconds, waiting } = body as Record<string, number>
+    return Math.abs((standstill_seconds ?? 0) - 36_000) < 600 && waiting === 1
+  })
+  t.equal(await statusOf(url, older.lease), 'allocated')
+  for (const daemon of upgraded) await stopAndCheck(t, daemon, older)
+
+  await t.test('the backup of the older version restores', async t => {
+    const restored = withTestOptions(await standalone(directory, 'restored'))
+    const restore = await runIpam('restore', backup, '--data-dir', dataDirectoryOf(restored))
+    t.match(restore, { code: 0 })
+    // The manual says to keep the secret.
+    copyFileSync(join(cluster.directory, 'secret'), join(dataDirectoryOf(restored), 'secret'))
+    killOnTeardown(t, [restored])
+    restored.start()
+    await restored.ready()
+    const there = { url: restored.url, token: site.token }
+    t.same(differences(older.lists, await readLists(there, older.paths)), [], 'the same lists')
+    t.same(historyDifferences(older.history, await readHistory(there, LAST_OLD_CIDR)), [])
+    await write(there, '/api/v1/effects', { enabled: true })
+    await checkImports(t, there, older)
+    await stopAndCheck(t, restored, older)
+  })
+})
+
+/** A permanent one, which outlasts the shifted clock and a restore. */
+async function createToken(url: string): Promise<string> {
+  const site = { url, token: await until('admin can sign in', () => signIn(url, ADMIN)) }
+  return (await write<{ token: string }>(site, '/api/auth/permanent-tokens', {})).token
+}
+
+/** Fills the older cluster, and notes what it answers. */
+async function prepareOlder(site: Site): Promise<Older> {
+  const { url } = site
+  await fillPlan(site)
+  await write(site, '/api/v1/vrfs', { name: 'writers' })
+  const network = { cidr: `${WRITERS_PREFIX}16.0.0/12`, vrf: 'writers' }
+  const { id } = await write(site, '/api/v1/networks', network)
+  const lease = await allocate(url, { network_id: id, ttl_hours: 5 })
+  const paths = await listPathsOf(url)
+  const imports = paths.includes('/api/v1/imports') ? await prepareImports(site) : null
+  if (imports) paths.push(...Object.values(imports).map(each => `/api/v1/imports/${each}/rows`))
+  await createNetwork(url, LAST_OLD_CIDR)
+  const lists = await readLists(site, paths)
+  const history = await readHistory(site, LAST_OLD_CIDR)
+  return { writersNetworkId: id, lease, imports, paths, lists, history }
+}
+
+async function prepareImports(site: Site): Promise<Imports> {
+  const applied = await previewImport(site.url, '192.168.100')
+  await runImport(site, applied, 'apply')
+  return { applied, previewed: await previewImport(site.url, '192.168.102') }
+}
+
+/** @returns the id of an import that a new node previewed while the others were old, if those have imports */
+async function upgradeUnderWriters(
+  t: Test,
+  { daemons, upgraded, site }: Record<'daemons' | 'upgraded', readonly Daemon[]> & { site: Site },
+  { writersNetworkId: networkId, imports }: Older,
+): Promise<string | null> {
+  let mixedImport: string | null = null
+  const urls = daemons.map(({ url }) => url)
+  const writers = startWriters({ urls, networkId, clients: CLIENTS })
+  t.teardown(() => writers.stop())
   for (const [at, daemon] of daemons.entries()) {
     await daemon.end('SIGTERM')
     upgraded[at]?.start()
     await upgraded[at]?.ready()
     t.match((await call(urls[0] as string, '/api/v1/cluster/status')).status, 200)
+    if (at > 0 || !imports) continue
+    mixedImport = await previewImport(site.url, `${WRITERS_PREFIX}32.0`, 'writers')
+    t.match(await runImport(site, mixedImport, 'apply'), { state: 'applied' })
   }
   const reports = await writers.stop()
   t.same(
@@ -54,21 +194,65 @@ t.test('three nodes are upgraded one by one while clients write', { skip }, asyn
     'no client got an error response',
   )
   const acknowledged = reports.flatMap(({ allocations }) => allocations)
-  await checkNothingLost(t, urls, [...acknowledged, lease])
+  t.comment(`${acknowledged.length} writes were acknowledged during the upgrade`)
+  await checkNothingLost(t, urls, acknowledged)
+  return mixedImport
+}
 
-  // The upgraded cluster must detect how long all its nodes were down.
-  for (const daemon of upgraded) await daemon.end('SIGTERM')
-  clock.shift(10 * HOUR_MS)
-  for (const daemon of upgraded) daemon.start()
-  for (const daemon of upgraded) await daemon.ready()
-  await until('the 10 hours of downtime are detected', async () => {
-    const { body } = await call(urls[0] as string, '/api/v1/cluster/clock')
-    // `standstill_seconds` is the downtime. `waiting` counts the leases that ran out meanwhile and await release.
-    const { standstill_seconds, waiting } = body as Record<string, number>
-    return Math.abs((standstill_seconds ?? 0) - 36_000) < 600 && waiting === 1
-  })
-  t.equal(await statusOf(urls[0] as string, lease), 'allocated')
-})
+/** Each node answers as the older version did, but for the writers' rows; and with those, as the other nodes do. */
+async function checkSameLists(
+  t: Test,
+  { urls, token }: { readonly urls: readonly string[]; readonly token: string },
+  older: Older,
+): Promise<void> {
+  const before = withoutRows(older.lists, WRITERS_PREFIX)
+  const readings: Lists[] = []
+  for (const url of urls) {
+    const lists = await readLists({ url, token }, older.paths)
+    t.same(differences(before, withoutRows(lists, WRITERS_PREFIX)), [], `the lists of ${url}`)
+    readings.push(lists)
+    t.same(differences(readings[0], lists), [], 'are those of the first node')
+  }
+  await createNetwork(urls[0] as string, LAST_NEW_CIDR)
+  let first: History | undefined
+  for (const url of urls) {
+    const history = await readHistory({ url, token }, LAST_NEW_CIDR)
+    first ??= history
+    t.same(historyDifferences(older.history, history), [], `the history of ${url}`)
+    t.same(historyDifferences(first, history), [], 'is that of the first node')
+  }
+  t.comment(`${older.paths.length} lists and ${older.history.audit.length} changes were compared`)
+}
+
+/** What the older version applied is undone, and what it previewed is applied and undone. */
+async function checkImports(t: Test, site: Site, { imports }: Older): Promise<void> {
+  if (!imports) return t.comment('the older version has no import')
+  t.match(await runImport(site, imports.previewed, 'apply'), { state: 'applied' })
+  t.equal(await countImported(site), 2 * IMPORT_ROWS)
+  await checkUndo(t, site, imports.applied)
+  await checkUndo(t, site, imports.previewed)
+}
+
+async function checkUndo(t: Test, site: Site, id: string): Promise<void> {
+  const count = await countImported(site)
+  t.match(await runImport(site, id, 'undo'), { state: 'undone', kept: 0 })
+  t.equal(await countImported(site), count - IMPORT_ROWS, 'its rows are gone')
+}
+
+async function stopAndCheck(t: Test, daemon: Daemon, { history }: Older): Promise<void> {
+  await daemon.end('SIGTERM')
+  const directory = dataDirectoryOf(daemon)
+  t.match(await runIpam('check', '--data-dir', directory), { code: 0 })
+  const path = currentDatabasePath(directory) as string
+  const db = openDatabase(path, { mode: 'read', cacheBytes: 1 << 20 })
+  const packed = db.prepare('SELECT total(line_count) FROM change_blocks').pluck().get() as number
+  db.close()
+  t.ok(packed > history.audit.length - BLOCK_LINES, `${packed} changes are packed`)
+}
+
+async function countImported({ url }: Site): Promise<number> {
+  return (await listAllocations(url)).filter(row => row.hostname?.startsWith('imported-')).length
+}
 
 t.test(
   'times are corrected in data that an older version wrote while its clock was wrong',
