@@ -20,7 +20,8 @@ const queries: { readonly [path: string]: string } = {
   '/api/ips': '?size=1000',
   '/api/ips/search': '?q=web',
 }
-const PAGE_ROWS = 1_000
+/** Older releases cut the audit log short if a write falls between larger pages. */
+const PAGE_ROWS = 400
 const innerLists = [
   '/api/v1/ip-pools/links/allocations',
   '/api/v1/number-pools/vlans/allocations',
