@@ -72,6 +72,20 @@ t.test('rows deleted before the current page cause none to be skipped', async t 
   t.equal(ips.json.data.length, 3, 'a page can also be requested on its own')
 })
 
+t.test('the largest pages from the search index lose no row to a write between them', async t => {
+  const ipam = await startIpam(t)
+  const namesIn = (y: number) => Array.from({ length: 100 }, (_, n) => `host-${y}-${n}`)
+  for (let y = 0; y < 22; y++) ipam.addHosts(ipam.addRegion(5, y), ...namesIn(y))
+  const lists = [
+    ['/api/audit-logs?size=1000&entity_type=ip', 'id'],
+    ['/api/ips?size=1000&sort=hostname', 'ip_address'],
+  ] as const
+  for (const [at, [path, key]] of lists.entries()) {
+    const rows = await walk(ipam, path, 'data', page => ipam.addRegion(6 + at, page))
+    t.same([rows.length, new Set(rows.map(row => row[key])).size], [2200, 2200], path)
+  }
+})
+
 type List = {
   /** The path as it appears in the OpenAPI document. */
   readonly name: string

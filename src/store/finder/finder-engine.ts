@@ -28,7 +28,8 @@ import { RegionDaySearch } from './region-day-search.js'
 
 /** Query timeout. */
 export const QUERY_TIMEOUT_MS = 10_000
-const PAGE_MAX = 1000
+/** More than a client may ask for: a numbered page is read with the rows around the page before it. */
+const PAGE_MAX = 5000
 
 type Tables = {
   readonly db: Database
