@@ -1,9 +1,10 @@
 // Runs the 20 curl examples of the pool API's specification (test/fixtures/document-003-examples.md) against a real
 // server, and compares each response field by field with the documented JSON. The examples are reordered, because the
 // specification deletes its pools before it allocates from them.
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
-import { makeCluster } from '../support/processes.js'
+import { makeCluster, projectRoot } from '../support/processes.js'
 import { temporaryDirectory } from '../system/cluster-of-three.js'
 import {
   type CurlAnswer,
@@ -17,6 +18,7 @@ import {
 /** The server URL used in the examples; it is replaced with the test server's. */
 const BASE = 'http://localhost:8000'
 const examples = readExamples('document-003-examples.md')
+const { version } = JSON.parse(readFileSync(join(projectRoot(), 'package.json'), 'utf8'))
 
 type Step = {
   readonly endpoint: string
@@ -27,7 +29,8 @@ type Step = {
   readonly expected?: string
   /**
    * Expected values that override the documented ones, by JSON path: counters that depend on the order of the steps,
-   * and descriptions that differ between the specification's request and response. `#4` stands for the integer 4.
+   * descriptions that differ between the specification's request and response, and the program's version. `#4` stands
+   * for the integer 4.
    */
   readonly others?: { readonly [path: string]: unknown }
   /** Modifies the command, to create a second value that the specification lists but never allocates. */
@@ -40,7 +43,7 @@ const RTRD_POOLS = '/api/v1/rtrd-pools'
 const UPLINK = 'Point-to-point link to router'
 
 const steps: readonly Step[] = [
-  { endpoint: 'GET /', status: 200 },
+  { endpoint: 'GET /', status: 200, others: { version } },
   { endpoint: 'GET /health', status: 200 },
   { endpoint: `POST ${IP_POOLS}`, status: 201 },
   {

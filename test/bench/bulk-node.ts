@@ -84,6 +84,8 @@ class NodeTurn implements Turn {
   async #withImport(id: string, emptyStart: number): Promise<void> {
     const { jobs, rows } = this.options
     await this.#measure('apply', () => this.#apply(id))
+    // The node begins its index by itself after an import; that must not count for the next job.
+    await this.#askIndex()
     if (jobs.has('export')) await this.#measure('export', () => this.#export())
     await this.#settle()
     const start = await this.#restart(() => {
@@ -114,6 +116,7 @@ class NodeTurn implements Turn {
     await this.#restart(() => rmSync(this.data, { recursive: true }))
     const { id } = await createNetwork(url, '10.0.0.0/16')
     await this.#apply(await this.#preview(csvOf(Math.min(rows, 64_000), kind)))
+    await this.#askIndex()
     await this.#measure('grid', async () => {
       for (let read = 0, chunk = 0; read < rows; chunk++) {
         const from = dotted(addressOf(0) - 1 + (chunk % 16) * 4096)
