@@ -30,7 +30,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'count-a-learner',
-    foundAt: 5,
+    foundAt: 6,
     module: 'src/raft/core/replication',
     edits: [
       {
@@ -42,7 +42,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'commit-an-older-term',
-    foundAt: 4,
+    foundAt: 1,
     module: 'src/raft/core/replication',
     edits: [
       {
@@ -70,7 +70,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'read-without-a-quorum',
-    foundAt: 8,
+    foundAt: 45,
     module: 'src/raft/core/reads',
     edits: [{ find: 'if (answered < reads.round)', replace: 'if (answered < 0)' }],
   },
@@ -150,7 +150,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'install-without-verifying-the-mark',
-    foundAt: 39,
+    foundAt: 19,
     module: 'src/store/snapshot/same-snapshot',
     edits: [
       { find: 'if (isSameMark(found, announced)) return', replace: 'if (found.index > 0) return' },
@@ -186,7 +186,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'use-a-member-id-again',
-    foundAt: 12,
+    foundAt: 24,
     module: 'src/ledger/rules/members',
     edits: [
       {
@@ -227,7 +227,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'convert-and-keep-the-reservation',
-    foundAt: 10,
+    foundAt: 2,
     module: 'src/ledger/rules/reservation-life',
     edits: [
       {
@@ -241,7 +241,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'forget-a-reserved-cidr-in-a-new-network',
-    foundAt: 61,
+    foundAt: 1,
     module: 'src/ledger/rules/adoption',
     edits: [
       {
@@ -252,7 +252,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'see-an-event-before-its-attempt-has-ended',
-    foundAt: 3,
+    foundAt: 2,
     module: 'src/effects/webhooks/webhook-queue',
     edits: [
       {
@@ -320,7 +320,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'elect-who-lacks-what-is-committed',
-    foundAt: 15,
+    foundAt: 39,
     foundIn: 'put-back',
     module: 'src/raft/core/node-state',
     edits: [{ find: 'lastTerm !== term ? lastTerm < term : lastIndex < index', replace: 'false' }],
