@@ -8,6 +8,7 @@ import { call, createNetwork } from '../system/http.js'
 import { addressOf, csvOf, dotted, type Kind } from './bulk-rows.js'
 import { watchPeakMemory } from './memory.js'
 import { processorTime, threadsTime } from './processor-time.js'
+import { waitForIndex } from './search-index.js'
 
 export const JOBS = [
   'preview',
@@ -35,8 +36,6 @@ export const IDLE_MS = 5_000
 const POLL_MS = 100
 /** A node has finished its work when it uses less than a twentieth of a processor for this long. */
 const QUIET_MS = 500
-/** The first needs the addresses' part of the search index, the second its history part. */
-const INDEX_QUESTIONS = ['/api/v1/search?q=host-77', '/api/v1/changes?entity_type=subnet']
 
 export async function runTurn(options: TurnOptions): Promise<Turn> {
   const directory = mkdtempSync(join(tmpdir(), 'ipam-bulk-'))
@@ -85,7 +84,7 @@ class NodeTurn implements Turn {
     const { jobs, rows } = this.options
     await this.#measure('apply', () => this.#apply(id))
     // The node begins its index by itself after an import; that must not count for the next job.
-    await this.#askIndex()
+    await waitForIndex(this.daemon.url)
     if (jobs.has('export')) await this.#measure('export', () => this.#export())
     await this.#settle()
     const start = await this.#restart(() => {
@@ -95,17 +94,17 @@ class NodeTurn implements Turn {
     })
     this.costs.start = (start - emptyStart) / rows
     // Counted from the moment the node is ready, as it begins by itself.
-    if (jobs.has('index')) await this.#count('index', () => this.#askIndex())
+    if (jobs.has('index')) await this.#count('index', () => waitForIndex(this.daemon.url))
   }
 
   /** Until the index has the new rows too. */
   async #indexedApply(file: string): Promise<void> {
     await this.#restart(() => rmSync(this.data, { recursive: true }))
     const id = await this.#preview(file)
-    await this.#askIndex()
+    await waitForIndex(this.daemon.url)
     await this.#measure('indexed-apply', async () => {
       await this.#apply(id)
-      await this.#askIndex()
+      await waitForIndex(this.daemon.url)
     })
   }
 
@@ -116,7 +115,7 @@ class NodeTurn implements Turn {
     await this.#restart(() => rmSync(this.data, { recursive: true }))
     const { id } = await createNetwork(url, '10.0.0.0/16')
     await this.#apply(await this.#preview(csvOf(Math.min(rows, 64_000), kind)))
-    await this.#askIndex()
+    await waitForIndex(this.daemon.url)
     await this.#measure('grid', async () => {
       for (let read = 0, chunk = 0; read < rows; chunk++) {
         const from = dotted(addressOf(0) - 1 + (chunk % 16) * 4096)
@@ -155,13 +154,6 @@ class NodeTurn implements Turn {
     const answer = await fetch(`${this.daemon.url}/api/v1/export?format=csv&entries=address`)
     const lines = (await answer.text()).split('\n').length - 2
     if (lines !== this.options.rows) throw new Error(`the export has ${lines} rows`)
-  }
-
-  async #askIndex(): Promise<void> {
-    for (const path of INDEX_QUESTIONS) {
-      while ((await call(this.daemon.url, path)).status === 503) await sleep(POLL_MS)
-      await this.#get(path)
-    }
   }
 
   async #get(path: string): Promise<unknown> {

@@ -3,7 +3,6 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
 import type { Test } from 'tap'
 import { defaultCountries } from '../../src/ledger/index.js'
 import { uuidFromId } from '../../src/lib/index.js'
@@ -11,6 +10,7 @@ import { Harness } from '../http/harness.js'
 import { type OfficeHarness, startOffice } from '../http/office.js'
 import { StoreGateway } from '../support/store-gateway.js'
 import { call } from '../system/http.js'
+import { waitForIndex } from './search-index.js'
 import { percentile, print } from './statistics.js'
 
 const HOSTS = Number(process.env.IPAM_HOSTS ?? 1_000_000)
@@ -101,9 +101,7 @@ async function run(): Promise<void> {
   const headers = { authorization: `Bearer ${await office.token('reader')}` }
   const { url } = office.harness
   const begunMs = performance.now()
-  for (let status = 503; status === 503; await sleep(100)) {
-    status = (await call(url, '/ipam/search?hostname=needle', { headers })).status
-  }
+  await waitForIndex(url, headers)
   print(`search index made in ${((performance.now() - begunMs) / 1000).toFixed(1)} s`)
   const plain = await timeQuery(
     office,

@@ -7,6 +7,7 @@ import { Harness } from '../http/harness.js'
 import { OfficeHarness, rotateKey } from '../http/office.js'
 import { projectRoot } from '../support/processes.js'
 import { openLargeSampleStore } from '../web/pictures/large-sample-store.js'
+import { waitForIndex } from './search-index.js'
 import { median, print } from './statistics.js'
 
 const NOW_MS = Date.UTC(2026, 11, 23, 10)
@@ -32,7 +33,9 @@ mkdirSync(directory, { recursive: true })
 const gateway = await openLargeSampleStore(directory, NOW_MS, new AbortController().signal)
 const office = new OfficeHarness(await new Harness(gateway).start({ auth: 'required' }))
 try {
-  await measure(await signIn())
+  const tokens = await signIn()
+  await waitForIndex(office.harness.url, { authorization: `Bearer ${tokens.get('admin')}` })
+  await measure(tokens)
 } finally {
   await office.harness.server.close()
   await gateway.store.close()
@@ -52,16 +55,13 @@ async function signIn(): Promise<Map<string, string>> {
   return tokens
 }
 
-/** Waits for the search index. */
 async function ask(token: string, path: string, body?: object): Promise<{ total?: number }> {
-  for (;;) {
-    const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' }
-    const sent = body === undefined ? {} : { method: 'POST', body: JSON.stringify(body) }
-    const response = await fetch(`${office.harness.url}/api/v1${path}`, { headers, ...sent })
-    const text = await response.text()
-    if (response.ok) return JSON.parse(text)
-    if (response.status !== 503) throw new Error(text)
-  }
+  const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' }
+  const sent = body === undefined ? {} : { method: 'POST', body: JSON.stringify(body) }
+  const response = await fetch(`${office.harness.url}/api/v1${path}`, { headers, ...sent })
+  const text = await response.text()
+  if (!response.ok) throw new Error(text)
+  return JSON.parse(text)
 }
 
 async function measure(tokens: ReadonlyMap<string, string>): Promise<void> {

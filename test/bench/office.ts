@@ -8,6 +8,7 @@ import { type Daemon, makeCluster } from '../support/processes.js'
 import { call } from '../system/http.js'
 import { until } from '../system/until.js'
 import { fill } from './fill.js'
+import { waitForIndex } from './search-index.js'
 import { percentile, print } from './statistics.js'
 
 const ALLOCATIONS = Number(process.env.OFFICE_ALLOCATIONS ?? 1_000_000)
@@ -69,9 +70,7 @@ async function run(): Promise<void> {
   await call(url, '/api/subnets', { method: 'POST', headers, body: subnet })
   await fill(url, ALLOCATIONS, allocationFieldsOf)
   const begunMs = performance.now()
-  for (let status = 503; status === 503; await sleep(100)) {
-    status = (await call(url, '/api/ips/search?q=needle', { headers })).status
-  }
+  await waitForIndex(url, headers)
   print(
     `search index built ${((performance.now() - begunMs) / 1000).toFixed(1)} s after the first query`,
   )

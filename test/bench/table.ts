@@ -3,18 +3,17 @@
 import { mkdirSync } from 'node:fs'
 import { loadavg } from 'node:os'
 import { join } from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { type Browser, chromium, type Page } from 'playwright-core'
 import { Harness } from '../http/harness.js'
 import { freePorts, projectRoot } from '../support/processes.js'
 import { chromiumOptions, noBrowser } from '../web/browser.js'
 import { openLargeSampleStore } from '../web/pictures/large-sample-store.js'
+import { waitForIndex } from './search-index.js'
 import { median, print } from './statistics.js'
 
 const ROUNDS = Number(process.env.TABLE_ROUNDS ?? 5)
 const RATIO_MAX = 3
 const TIMEOUT_MS = 120_000
-const INDEX_POLL_MS = 500
 const PORTS = { first: 22_000, last: 22_999 }
 const NOW_MS = Date.UTC(2026, 11, 23, 10)
 const TREE = '.tree-row.network a'
@@ -54,21 +53,14 @@ harness.mode = 'standalone'
 const [port = 0] = await freePorts(1, PORTS)
 await harness.start({ listen: [{ host: '127.0.0.1', port }] })
 try {
-  print(`\n${await countOnceIndexed()} addresses at ${harness.url}`)
+  await waitForIndex(harness.url)
+  const { json } = await harness.call('GET', '/api/v1/addresses?limit=1')
+  print(`\n${json.total} addresses at ${harness.url}`)
   const browser = await chromium.launch(chromiumOptions())
   await measure(browser).finally(() => browser.close())
 } finally {
   await harness.server.close()
   await gateway.store.close()
-}
-
-async function countOnceIndexed(): Promise<number> {
-  for (;;) {
-    const { status, json, text } = await harness.call('GET', '/api/v1/addresses?limit=1')
-    if (status === 200) return json.total
-    if (status !== 503) throw new Error(text)
-    await sleep(INDEX_POLL_MS)
-  }
 }
 
 async function measure(browser: Browser): Promise<void> {

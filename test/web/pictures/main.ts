@@ -3,8 +3,8 @@
 // --readme renews docs/console.png instead.
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { type Browser, chromium } from 'playwright-core'
+import { waitForIndex } from '../../bench/search-index.js'
 import { Harness } from '../../http/harness.js'
 import { freePorts, projectRoot } from '../../support/processes.js'
 import { chromiumOptions, noBrowser } from '../browser.js'
@@ -14,7 +14,6 @@ import { takePictures } from './pages.js'
 import { takeReadmePicture } from './readme-picture.js'
 
 const directory = join(projectRoot(), 'dist', 'pictures')
-const INDEX_POLL_MS = 500
 const PORTS = { first: 22_000, last: 22_999 }
 /** A fixed time, so that screenshots change only when the pages do. */
 const NOW_MS = Date.UTC(2026, 11, 23, 10)
@@ -47,16 +46,11 @@ async function visitLargeCompany(browser: Browser): Promise<void> {
   const [port = 0] = await freePorts(1, PORTS)
   await harness.start({ listen: [{ host: '127.0.0.1', port }] })
   cleanups.push(() => harness.server.close())
-  await waitForSearchIndex(harness.url)
+  await waitForIndex(harness.url)
   const site = { browser, url: harness.url, nowMs: NOW_MS }
   const only = process.argv
     .find(argument => argument.startsWith('--only='))
     ?.slice('--only='.length)
   if (process.argv.includes('--measure')) await measure(site)
   else await takePictures(site, directory, only ?? '')
-}
-
-/** The first search on new data builds the search index, which takes a minute or more. */
-async function waitForSearchIndex(url: string): Promise<void> {
-  while ((await fetch(`${url}/api/v1/search?q=varnish`)).status !== 200) await sleep(INDEX_POLL_MS)
 }
