@@ -177,7 +177,7 @@ export const topics: readonly Topic[] = [
       'file-not-readable': 'The file is damaged or was cut off.',
       'file-encrypted': 'The workbook has a password. Save it without one.',
       'file-too-large':
-        'With 422: the file to import is over a [limit](import.md#limits); send it in parts. With 413: a workbook or PDF takes too much memory to write; ask for CSV, or for fewer rows.',
+        'With 422: the file to import is over a [limit](import.md#limits); send it in parts. With 413: a workbook or PDF takes too much memory to write, or a cell is too long for a workbook; ask for CSV, or for fewer rows.',
       'file-too-slow': 'As `file-too-large`, but it takes [too long](limits.md#files).',
       'backup-under-way': 'This node is already sending a backup. Wait, or ask another node.',
       'no-room':
