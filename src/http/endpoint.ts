@@ -19,6 +19,7 @@ import {
 import { applyRequestTimeout } from './request/request-headers.js'
 import type { Shown } from './request/sent-back.js'
 import type { Route } from './route.js'
+import { withWarnings } from './warnings/warnings.js'
 
 export class Endpoint {
   readonly metrics: RouteMetrics = new Map()
@@ -72,7 +73,9 @@ export class Endpoint {
       const body =
         this.#bodyCheck === null ? undefined : await this.#readBody(call, this.#bodyCheck)
       const answer = await this.route.handle(call, { query, body })
-      if (answer !== null) send(call, answer)
+      if (answer === null) return
+      const { warnings } = call.access
+      send(call, warnings && call.surface.givesWarnings ? withWarnings(answer, warnings) : answer)
     } catch (error) {
       sendFailure(call, error)
     }

@@ -29,6 +29,8 @@ export type Surface = {
   readonly headers?: readonly string[]
   /** Also accepts `Authorization: Token …` and returns 403 instead of 401, like Django REST framework. */
   readonly takesTokenScheme?: true
+  /** Its answers to writes carry `warnings`. */
+  readonly givesWarnings?: true
   /** Whether messages follow Accept-Language. If not, they are in English. */
   readonly localizesMessages: boolean
   /** HTTP statuses that this surface uses instead of the defaults in refusals/refusals.ts. */

@@ -19,7 +19,7 @@ import { hasSealedSecret } from './sealed.js'
 import { stepVersions } from './transaction-steps.js'
 
 /** Incremented whenever an older release would not apply some command the same way as this one. */
-export const COMMAND_VERSION = 12
+export const COMMAND_VERSION = 13
 
 /** The version that introduced each command. Those in `describedCommands` state their own, as `since`. */
 const introducedIn: {
@@ -71,6 +71,9 @@ export const SIGHTING_VERSION = 11
 /** The version that introduced the short forms of an import's steps, undo records and shown rows. */
 export const SHORT_IMPORT_VERSION = 12
 
+/** The version that introduced promises to DHCP clients, warnings, and names that stay unpublished. */
+export const PROMISE_VERSION = 13
+
 /** The lowest version that can apply this command. */
 export function commandVersionOf(command: Command, principal: Principal | null = null): number {
   const version = Math.max(typeVersionOf(command.type), contentVersionOf(command))
@@ -90,6 +93,7 @@ function typeVersionOf(type: Command['type']): number {
 
 /** The version that the command's fields need, since a field may have been added after the command type. */
 function contentVersionOf(command: Command | TransactionStep): number {
+  if ('force' in command && command.force === true) return PROMISE_VERSION
   if ('holder' in command && command.holder !== undefined) return HOLDER_VERSION
   switch (command.type) {
     case 'allocation.create':
@@ -158,6 +162,11 @@ function contentVersionOf(command: Command | TransactionStep): number {
     case 'tag.update':
     case 'number-pool.update':
       return detailNames.some(name => name in command.set) ? DETAILS_VERSION : 1
+    case 'dhcp.set':
+      return command.scope.pingCheck === undefined ? 1 : PROMISE_VERSION
+    case 'zone.create':
+    case 'zone.update':
+      return command.set.serial === undefined ? 1 : PROMISE_VERSION
     case 'prune':
       return command.past === undefined ? 1 : 7
     case 'webhook.update':

@@ -85,6 +85,8 @@ export type CreateAllocationCommand = {
   readonly facts?: AllocationFacts
   /** Asked again under this name, it gives the same allocation. */
   readonly holder?: string
+  /** The device for which the named address is held is gone. */
+  readonly force?: true
 }
 /** Changing `mac` records the old one in `formerMacs`; setting the current MAC again clears that list. */
 export type UpdateAllocationCommand = {
@@ -105,6 +107,8 @@ export type ReleaseAllocationCommand = {
   readonly reason?: string
   /** Skips the network's hold period. Only allowed for the caller who just created the allocation. */
   readonly hold?: false
+  /** The device is gone, so the address is not held for it. */
+  readonly force?: true
 }
 
 /** Applies the steps in order and atomically, in one log entry. */

@@ -35,7 +35,7 @@ import {
   routeFormats,
   strategies,
 } from './records/names.js'
-import { inlinedRecord, part, type RecordOf, record } from './records/record.js'
+import { inlinedRecord, listOf, part, type RecordOf, record } from './records/record.js'
 import { HostFacts, RegionFacet } from './regions/entities.js'
 
 export type Family = NameOf<typeof families>
@@ -178,6 +178,14 @@ export const AllocationDetails = record({
   shared: optional(flag),
   /** A lease that the DHCP server gave; absent unless true. */
   dhcp: optional(flag),
+  /** What the DHCP clients of a static address were told. Read them with `promisesOf`. */
+  promises: optional(notInHistory(listOf(record({ mac: text, untilMs: number })))),
+  /** When `promises` was last written, stored like their times. */
+  promisesAtMs: optional(notInHistory(number)),
+  /** A person or program gave this lease its name, so its client cannot change it; absent unless true. */
+  isNamed: optional(notInHistory(flag)),
+  /** Its host name is not in DNS, as whoever gave it may not publish that name; absent unless true. */
+  unpublished: optional(flag),
 })
 export type AllocationDetails = RecordOf<typeof AllocationDetails>
 
@@ -290,6 +298,21 @@ export type Member = {
   readonly forced?: true
   /** The id of the node it replaces. That node is removed in the same step that makes this one a voter. */
   readonly replaces?: number
+  /** Absent unless it serves DHCP. */
+  readonly dhcp?: MemberDhcp
+}
+
+/** What a node last reported of its DHCP server. */
+export type MemberDhcp = {
+  /** All IPv4 addresses of its DHCP interfaces. */
+  readonly addresses: readonly string[]
+  /** Those from which it answers, as `10.0.0.2/24`. */
+  readonly wires: readonly string[]
+  /** Its option `dhcp.relays`. */
+  readonly relays: readonly string[]
+  readonly canProbe: boolean
+  /** The networks in which every address that it probes answers, so that probing tells nothing. */
+  readonly allAnswer: readonly number[]
 }
 
 /** The caller, as recorded in history. `actor` is `system` if there is no named caller. */

@@ -23,7 +23,7 @@ import { freeHostRanges, poolFigures } from './address-space/usable-space.js'
 import { utilizationOf } from './address-space/utilization.js'
 import type { CatalogueView } from './catalogue/catalogue.js'
 import type { TagUsesView } from './catalogue/tag-uses.js'
-import { DERIVED_PERMISSION_VERSION } from './command-versions.js'
+import { DERIVED_PERMISSION_VERSION, PROMISE_VERSION } from './command-versions.js'
 import type { PruneScanRange, Request } from './commands.js'
 import type {
   Network,
@@ -45,6 +45,7 @@ import type { ClusterIdentity, LedgerImage, LedgerRows } from './ports.js'
 import { RegionView } from './regions/region-view.js'
 import { CommandContext, type LedgerState } from './rules/command-context.js'
 import { decide, requireKnownCommand } from './rules/decide.js'
+import { unrecordedAcks } from './rules/dhcp-guards.js'
 import { nextBlock } from './rules/previews.js'
 import { type PrunableClaimSearch, searchPast } from './rules/prune-ended.js'
 import { lowestFreeNumber } from './rules/vlan-links.js'
@@ -318,8 +319,8 @@ export class Ledger {
   }
 
   /** Records the first use of a command version, which tells older releases they can no longer read the log. */
-  #raiseVersion(version: number, revision: number): void {
-    const { rows, state } = this
+  #raiseVersion(version: number, context: CommandContext): void {
+    const { rows, state, revision } = context
     const { cluster } = state
     const before = cluster?.commandVersion ?? 1
     if (cluster === null || version <= before) return
@@ -327,7 +328,9 @@ export class Ledger {
     const since = startsMailTls ? { mailTlsSince: revision } : {}
     // The new rules may have the fix for rows that were set aside.
     const { setAside: _, ...kept } = cluster
-    state.cluster = { ...kept, commandVersion: version, ...since }
+    const acks =
+      version >= PROMISE_VERSION && before < PROMISE_VERSION ? unrecordedAcks(context) : {}
+    state.cluster = { ...kept, commandVersion: version, ...since, ...acks }
     rows.saveCluster(state.cluster)
   }
 
@@ -381,13 +384,15 @@ export class Ledger {
     if (replayed !== null) return replayed
     const decision =
       refuseUngranted(context, request.command) ?? decide(context, request.version, request.command)
-    if (decision.ok) this.#raiseVersion(request.version, revision)
+    if (decision.ok) this.#raiseVersion(request.version, context)
     // A rule that once threw and was fixed gives this for the old versions, and must leave the same state.
     else if (decision.refusal.code === 'internal-error')
       return this.#internalError(request, { revision, timeMs })
-    const outcome: Outcome = decision.ok
+    let outcome: Outcome = decision.ok
       ? { revision, originalRevision: revision, ok: true, result: decision.result }
       : { revision, originalRevision: revision, ok: false, refusal: decision.refusal }
+    if (outcome.ok && context.warnings !== null)
+      outcome = { ...outcome, warnings: context.warnings }
     if (request.idempotency !== null)
       storeIdempotentOutcome(this.rows, request.idempotency, timeMs, outcome)
     return outcome

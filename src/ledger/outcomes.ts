@@ -23,6 +23,7 @@ import type { RangeRefusal } from './ranges/outcomes.js'
 import type { RegionRefusal, RegionResult } from './regions/outcomes.js'
 import type { ReservationRefusal, ReservationResult } from './reservations/outcomes.js'
 import type { SightingsResult } from './sightings/commands.js'
+import type { Warning } from './warnings.js'
 import type { ZoneRefusal } from './zones/entities.js'
 
 export type Refusal =
@@ -216,6 +217,8 @@ export type ClaimHolder = {
   readonly hostname: string | null
   /** ISO time at which the hold or lease ends; null if never. */
   readonly until: string | null
+  /** The DHCP client for which the address is held. */
+  readonly mac?: string
 }
 
 /** `repeated`: the holder had this allocation, block, network or number already. */
@@ -249,7 +252,7 @@ export type Outcome = {
   readonly revision: number
   /** For an idempotent replay, the log index of the original request; otherwise equal to `revision`. */
   readonly originalRevision: number
-} & (
-  | { readonly ok: true; readonly result: Result }
+} /** `warnings` is absent if there are none. */ & (
+  | { readonly ok: true; readonly result: Result; readonly warnings?: readonly Warning[] }
   | { readonly ok: false; readonly refusal: Refusal }
 )

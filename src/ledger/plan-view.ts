@@ -13,7 +13,9 @@ import { countHeld } from './address-space/outside-networks.js'
 import { countFreeUsable, countOffered, offeredHostRanges } from './address-space/usable-space.js'
 import type { Command, IdempotencyKey } from './commands.js'
 import { type ClientClaims, claimsOfClient, type DhcpClient } from './dhcp/leases.js'
-import type { Network, NumberClaim } from './entities.js'
+import { type DhcpPromise, promisesOf } from './dhcp/promises.js'
+import { scopesOf, servingNode, staticsInside } from './dhcp/served.js'
+import type { Allocation, Network, NumberClaim } from './entities.js'
 import type { Principal } from './identity/entities.js'
 import type { Outcome, Refusal } from './outcomes.js'
 import type { LedgerRows } from './ports.js'
@@ -136,7 +138,29 @@ export class PlanView {
   }
 
   claimsOfClient(network: Network, client: DhcpClient): ClientClaims {
-    return claimsOfClient(this.rows, network, client)
+    const claims = claimsOfClient(this.rows, network, client)
+    const inner = staticsInside(this.rows, this.state().space, network, client.mac)
+    return inner.length === 0 ? claims : { ...claims, withMac: [...claims.withMac, ...inner] }
+  }
+
+  /** The innermost network with a scope that is this one or lies around it. */
+  servingNetwork(networkId: number): Network | null {
+    return servingNode(this.state().space.node(networkId))?.network ?? null
+  }
+
+  /** The networks that have a scope, by address. */
+  scopes(): Network[] {
+    return scopesOf(this.state().space)
+  }
+
+  /** What the clients of a live or held allocation were told, the latest first. */
+  promisesOf(claim: Allocation, nowMs: number): DhcpPromise[] {
+    const { cluster, space } = this.state()
+    return promisesOf(
+      claim,
+      { cluster, nowMs },
+      servingNode(space.node(claim.networkId))?.network.id,
+    )
   }
 
   dhcpLeaseCount(networkId: number): number {
@@ -151,7 +175,9 @@ export class PlanView {
     const context = this.#context(principal)
     const prepared =
       refuseUngrantedStep(context, command) ?? prepareNetworkCommand(context, command)
-    return isFailure(prepared) ? { refusal: prepared.refusal } : prepared.effects()
+    if (isFailure(prepared)) return { refusal: prepared.refusal }
+    const effects = prepared.effects()
+    return context.warnings === null ? effects : { ...effects, warnings: context.warnings }
   }
 
   /** Why the command would be refused; null if it would be applied. */

@@ -11,6 +11,8 @@ import type { ExpiryRows } from './clock/rows.js'
 import type { PruneScanRange } from './commands.js'
 import type { Details } from './details.js'
 import type { DhcpRows } from './dhcp/leases.js'
+import type { UnrecordedAcks } from './dhcp/promises.js'
+import type { LostLeases } from './dhcp/unsure.js'
 import type {
   Allocation,
   Change,
@@ -64,6 +66,9 @@ export type ClusterIdentity = {
   readonly lastFailure?: RuleFailure
   /** Absent while there are none. */
   readonly setAside?: readonly SetAsideRow[]
+  readonly unrecordedAcks?: UnrecordedAcks
+  /** Set by a restore or a recovery. */
+  readonly lostLeases?: LostLeases
 }
 
 /** One run of a node's process, with the outcomes of its commands by sequence number, so that none is applied twice. */

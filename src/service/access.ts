@@ -17,6 +17,8 @@ import {
   type Rights,
   refusePrincipal,
   rightsOfPrincipal,
+  WARNINGS_MAX,
+  type Warning,
 } from '../ledger/index.js'
 import type { ChangePosition, Reads } from '../store/index.js'
 import { FinderBusyError } from '../store/index.js'
@@ -61,6 +63,8 @@ export class Access {
   isOpen = false
   /** Whether the request keeps to a scope. If not, a confined caller is refused, and grants count for nothing. */
   isScoped = false
+  /** Of the commands and dry runs so far; null while there are none. */
+  warnings: Warning[] | null = null
   #scope: { readonly sight: Sight; readonly view: View; readonly whole: Reads } | null = null
   /** What the request needed so far beyond `read`, in order. */
   readonly #required: Permission[] = []
@@ -152,8 +156,15 @@ export class Access {
       command,
       this.#principal(this.#namedPermission()),
     )
-    if (!('refusal' in effects)) return effects
-    throw new Refused(this.refusalAsSeen(effects.refusal))
+    if ('refusal' in effects) throw new Refused(this.refusalAsSeen(effects.refusal))
+    this.warn(effects.warnings)
+    return effects
+  }
+
+  /** Adds to what the answer tells the actor. A warning names only what its command touches, so none is hidden. */
+  warn(warnings: readonly Warning[] | undefined): void {
+    if (warnings === undefined) return
+    this.warnings = [...(this.warnings ?? []), ...warnings].slice(0, WARNINGS_MAX)
   }
 
   /** A refusal that did not come from `submit`, without the holders, networks and pools that the actor may not see. */
@@ -236,6 +247,7 @@ export class Access {
 
   #note(outcome: Outcome): Outcome {
     this.revision = outcome.revision
+    if (outcome.ok) this.warn(outcome.warnings)
     return outcome
   }
 

@@ -68,6 +68,7 @@ export { allPages } from './all-pages.js'
 export { startPosition, WHOLE_REVISION } from './changes/position.js'
 export { changeSeenBy, isForEveryone } from './changes/readers.js'
 export type { WatchEnd, WatchSink } from './changes/watcher.js'
+export type { DhcpDecision } from './dhcp-decisions.js'
 export { type ExportFilter, type ExportSelection, scanExportEntries } from './exports/entries.js'
 export { factNames } from './fact-names.js'
 export {

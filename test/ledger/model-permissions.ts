@@ -7,7 +7,7 @@ type Need = Permission | 'cluster'
 const patterns: readonly (readonly [need: Need, types: RegExp])[] = [
   ['cluster', /^(genesis|sweep|expire|prune|clock\.(set|move)|member\.(update|forget))$/],
   ['cluster', /^(login|provider|signing-key|secret|shares|deliveries|alerts?|row|allocations)\./],
-  ['cluster', /^dhcp\.(lease|end)$|^sightings\.sweep$/],
+  ['cluster', /^dhcp\.(lease|end|promise|give-up|wires)$|^sightings\.sweep$/],
   ['cluster', /\.(bootstrap|tidy|review|advance|stop)$/],
   [
     'admin',

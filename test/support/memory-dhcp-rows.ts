@@ -10,13 +10,25 @@ import {
 } from '../../src/ledger/index.js'
 
 /** @param claimsOf live and held, in address order */
-export function memoryDhcpRows(claimsOf: (networkId: number) => readonly Allocation[]): DhcpRows {
+export function memoryDhcpRows(
+  claimsOf: (networkId: number) => readonly Allocation[],
+  all: () => Iterable<Allocation>,
+): DhcpRows {
   const live = (id: number) => claimsOf(id).filter(({ status }) => status === 'allocated')
   return {
     withMac: (id, mac) =>
       live(id)
         .filter(({ details }) => details?.mac === mac)
         .sort((a, b) => a.id - b.id),
+    anywhereWithMac: (mac, limit) =>
+      Array.from(all())
+        .filter(({ status, details }) => status === 'allocated' && details?.mac === mac)
+        .sort((a, b) => a.networkId - b.networkId || a.id - b.id)
+        .slice(0, limit),
+    withClients: (id, from, limit) =>
+      claimsOf(id)
+        .filter(({ first, details }) => first >= from && (details?.mac || details?.promises))
+        .slice(0, limit),
     firstLease: id => claimsOf(id).find(isDhcpLease) ?? null,
     leaseCount: id =>
       live(id)

@@ -63,7 +63,10 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
   readonly jobs = new MemoryJobRows(id => this.hasUser(id))
   readonly imports = new MemoryImportRows()
   readonly holders = new MemoryHolderRows(() => this.tables.holders)
-  readonly dhcp = memoryDhcpRows(id => this.claimsOf(id))
+  readonly dhcp = memoryDhcpRows(
+    id => this.claimsOf(id),
+    () => this.tables.allocations.values(),
+  )
   readonly sightings = memorySightingRows({
     sightings: () => this.tables.sightings,
     scans: () => this.scans.all(),

@@ -6,6 +6,7 @@ import type { HttpOptions } from '../options.js'
 import { ERROR_CLAUSE, FILTERS_KEYWORD } from '../request/validation.js'
 import type { AnswerNote, Example, MakeUuid, Route } from '../route.js'
 import type { OpenApiTag, Surface } from '../surface.js'
+import { warningsSchema } from '../warnings/warnings.js'
 import { describeGroups } from './groups.js'
 
 export type Json = { [key: string]: unknown }
@@ -152,6 +153,7 @@ function operationOf(
       ...responseOf(note, schemas),
       ...(status.startsWith('2') ? linksOf(route) : {}),
     }
+  if (surface.givesWarnings && route.method !== 'GET') addWarnings(responses, schemas)
   const error = {
     description: 'An error.',
     content: { 'application/json': { schema: schemaOrReference(surface.errorSchema, schemas) } },
@@ -169,6 +171,18 @@ function operationOf(
     ...requestBodyOf(route, schemas, examples),
     responses,
   }
+}
+
+/** Any write may warn, so no view declares the field itself. */
+function addWarnings(responses: { [status: string]: OpenApiResponse }, schemas: Schemas): void {
+  const addTo = (given: Json | undefined): void => {
+    const schema = given?.$ref ? schemas[String(given.$ref).split('/').at(-1) ?? ''] : given
+    for (const choice of (schema?.anyOf ?? schema?.oneOf ?? []) as Json[]) addTo(choice)
+    const properties = schema?.properties as Json | undefined
+    if (properties !== undefined) properties.warnings ??= schemaOrReference(warningsSchema, schemas)
+  }
+  for (const [status, { content }] of Object.entries(responses))
+    if (status.startsWith('2')) addTo(content?.['application/json']?.schema as Json | undefined)
 }
 
 function requestBodyOf(route: Route, schemas: Schemas, examples: Examples) {

@@ -54,8 +54,12 @@ export function holderText(holder: ClaimHolder, spell: IdFormat): string {
   switch (holder.kind) {
     case 'allocation':
       return `allocated to ${spell.allocation(holder.id)}${name}${until}`
-    case 'hold':
-      return `on hold after the release of ${spell.allocation(holder.id)}${name}${until}`
+    case 'hold': {
+      const held = `on hold after the release of ${spell.allocation(holder.id)}${name}${until}`
+      return holder.mac === undefined
+        ? held
+        : `${held}, as the DHCP client ${holder.mac} may still use it. If that device is gone, say so with force`
+    }
     case 'reservation':
       return `reserved by ${holder.hostname ?? 'somebody'}${until}`
     case 'gateway':
@@ -72,6 +76,7 @@ export function holderFields(holder: ClaimHolder, spell: IdFormat) {
     id: holderId(holder, spell),
     ...(kind === 'reservation' ? { hostname: null, reserved_by: name } : { hostname: name }),
     until: until === null ? null : wholeSeconds(until),
+    ...(holder.mac !== undefined && { mac_address: holder.mac }),
   }
 }
 

@@ -45,12 +45,17 @@ export async function dropUnchangedReadOnlyFields(
   { schema, read }: Shown,
   requestSchema: TSchema,
 ): Promise<{ readonly remaining: Json; readonly changed: Json } | null> {
-  const fields = invalidFields.filter(field => Object.hasOwn(schema.properties, field))
+  // What is sent back may be the answer to a write.
+  const isShown = (field: string) => field === 'warnings' || Object.hasOwn(schema.properties, field)
+  const fields = invalidFields.filter(isShown)
   if (fields.length === 0) return null
   const current = (await read(call, body)) as Json
   // A `readOnly` field is worked out from other things, so it changes without its resource.
   const differing = fields.filter(
-    field => !schema.properties[field].readOnly && !isUnchanged(field, body, current),
+    field =>
+      field !== 'warnings' &&
+      !schema.properties[field].readOnly &&
+      !isUnchanged(field, body, current),
   )
   const readOnly = differing.filter(field => !Object.hasOwn(requestSchema.properties ?? {}, field))
   if (readOnly.length > 0) throw readOnlyError(body, readOnly)

@@ -4,6 +4,7 @@
 import type { Command } from '../commands.js'
 import type { BlockStep, ClaimStep, ImportCommand, ReserveStep } from '../imports/steps.js'
 import { formatNumber, parseNumber } from '../number-space/number-format.js'
+import { DEFAULT_VRF_ID } from '../rules/cluster.js'
 import type { CommandContext } from '../rules/command-context.js'
 import { type Refused, refuse } from '../rules/decision.js'
 import { heldNumber } from '../rules/holders.js'
@@ -46,6 +47,7 @@ const scopes: { readonly [Type in Command['type']]: Scoped<Command<Type>> | Unsc
   'range.open': ['manage', networks.ofRunOpening],
   'dhcp.set': ['manage', ofDhcp],
   'dhcp.off': ['manage', ofDhcp],
+  'dhcp.resume': ['manage', ofResume],
   'sightings.record': ['manage', ofReport],
   'sightings.forget': [
     'manage',
@@ -116,6 +118,7 @@ const scopes: { readonly [Type in Command['type']]: Scoped<Command<Type>> | Unsc
   ...all('role', ['job.advance', 'job.stop', 'import.advance', 'import.stop']),
   ...all('role', ['deliveries.record', 'allocations.repair', 'row.set-aside']),
   ...all('role', ['sweep', 'expire', 'prune', 'dhcp.lease', 'dhcp.end', 'sightings.sweep']),
+  ...all('role', ['dhcp.promise', 'dhcp.give-up', 'dhcp.wires']),
 }
 
 function all<Type extends Command['type']>(need: Unscoped, types: readonly Type[]) {
@@ -134,7 +137,9 @@ export function refuseUngranted(context: CommandContext, command: Command): Refu
   // The cast is safe because the table pairs each command type with its function.
   const line = scopes[command.type] as Scoped<Command> | Unscoped
   if (typeof line === 'string') return null
-  return refuseTouches(context as Guarded, line[0], line[1](context as Guarded, command))
+  // To say that a device is gone can give its address to a second one.
+  const level = 'force' in command && command.force === true ? 'manage' : line[0]
+  return refuseTouches(context as Guarded, level, line[1](context as Guarded, command))
 }
 
 /** For a step of an import or of its undo, which no `refuseCommand` has seen. */
@@ -168,6 +173,13 @@ function ofDhcp(context: Guarded, command: Command<'dhcp.set' | 'dhcp.off'>): To
   const { networkId: id } = command
   if ('takeOver' in command && command.takeOver) return networks.ofWholeNetwork(context, { id })
   return using(seenNetwork(context, id), node => [ofNetwork(node)])
+}
+
+/** To resume all scopes takes `manage` on the whole VRF. */
+function ofResume(context: Guarded, { networkId }: Command<'dhcp.resume'>): Touches {
+  if (networkId !== null) return using(seenNetwork(context, networkId), node => [ofNetwork(node)])
+  const span = { family: 4, first: 0n, last: 0xffff_ffffn } as const
+  return [{ places: [{ vrfId: DEFAULT_VRF_ID, span }], what: () => 'all scopes' }]
 }
 
 /** The rule checks each network, and ignores those that the caller does not manage. */

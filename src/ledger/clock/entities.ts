@@ -23,6 +23,8 @@ export type ClusterTime = {
   readonly setBackMs: number | null
   /** Expiry times are shifted in batches. This is what to add to those still queued; 0 if none are queued. */
   readonly movingMs: number
+  /** The sum of the shifts that moved all expiry times, from command version 13. Promises to DHCP clients follow it. */
+  readonly shiftedMs?: number
 }
 
 /** Minimum grace period for leases that ran out during downtime, as clocks may be wrong right after startup. */

@@ -1,7 +1,7 @@
 // Commands and refusals of DHCP.
 import type { NamedRange } from '../ranges/outcomes.js'
 import { command } from '../records/command.js'
-import { count, flag, maybe, number, optional, text } from '../records/field.js'
+import { count, flag, maybe, number, numbers, optional, text, texts } from '../records/field.js'
 import { part } from '../records/record.js'
 import { DhcpScope } from './scope.js'
 
@@ -30,6 +30,21 @@ export const dhcpCommands = {
   }),
   /** The client gives its lease up. Refused if the lease no longer has that expiry. */
   'dhcp.end': command(255, 11, { id: count, expiresMs: number, declined: flag }),
+  /** A static address is about to be acknowledged for `seconds`. It ends the lease that the client has in that scope. */
+  'dhcp.promise': command(272, 13, { id: count, key: text, mac: text, seconds: count }),
+  /** The client gives up a static or held address. Refused if its promise no longer has that end. */
+  'dhcp.give-up': command(273, 13, { id: count, mac: text, untilMs: number }),
+  /** What a node's DHCP server has found: see `MemberDhcp`. Three empty lists say that it serves nothing. */
+  'dhcp.wires': command(274, 13, {
+    nodeId: count,
+    addresses: texts,
+    wires: texts,
+    relays: texts,
+    canProbe: flag,
+    allAnswer: numbers,
+  }),
+  /** The scope is no longer unsure; null means all scopes. */
+  'dhcp.resume': command(275, 13, { networkId: maybe(count) }),
 }
 
 export type DhcpRefusal =

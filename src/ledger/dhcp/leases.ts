@@ -9,6 +9,8 @@ import { dhcpOf } from './scope.js'
 export const DHCP_HOLDER_PREFIX = 'dhcp/'
 /** Imports mark scopes and leases so. A lease keeps it for as long as only its MAC is known. */
 export const IMPORTED_TAG = 'status=dhcp'
+/** The release reason of a lease that its client declined. */
+export const DECLINED = 'The DHCP client found the address in use.'
 const KEY_DIGITS_MAX = 500
 const FNV_128 = { basis: 0x6c62272e07bb014262b821756295c58dn, prime: (1n << 88n) + 0x13bn }
 
@@ -18,8 +20,12 @@ export type DhcpClient = { readonly key: Uint8Array | string; readonly mac: stri
 export interface DhcpRows {
   /** The network's live allocations with that MAC, in id order. */
   withMac(networkId: number, mac: string): Allocation[]
+  /** Live allocations with that MAC, by network and id. */
+  anywhereWithMac(mac: string, limit: number): Allocation[]
   /** The network's lowest lease that is live or on hold. */
   firstLease(networkId: number): Allocation | null
+  /** The network's live or held allocations from `first` on that have a MAC or a promise, in address order. */
+  withClients(networkId: number, first: bigint, limit: number): Allocation[]
   /** How many of the network's allocations have the holder of a client. */
   leaseCount(networkId: number): number
   /** Those for which `isImportedScope` or `isImportedLease` is true, in address order. */

@@ -1,7 +1,17 @@
 // A scope is what DHCP serves in one IPv4 network. The network stores it as JSON, and history shows it field by field.
 import type { Image } from '../entities.js'
-import { flag, historyFields, maybe, number, numbers, text, texts } from '../records/field.js'
+import {
+  flag,
+  historyFields,
+  maybe,
+  number,
+  numbers,
+  optional,
+  text,
+  texts,
+} from '../records/field.js'
 import { listOf, part, type RecordOf, record } from '../records/record.js'
+import type { Equipment } from './served.js'
 
 /** The file for each kind of client, and the address of the server that has them. */
 const DhcpBoot = record({
@@ -26,8 +36,16 @@ export const DhcpScope = record({
   /** For cloned machines: the key of a client is its MAC, whatever option 61 says. */
   ignoreClientId: flag,
   boot: maybe(part(DhcpBoot)),
+  /** An address is probed before it is first offered. Absent in scopes from before command version 13, which do not. */
+  pingCheck: optional(flag),
 })
 export type DhcpScope = RecordOf<typeof DhcpScope>
+
+export const DHCP_LEASE_SECONDS = { min: 120, max: 7 * 86_400 }
+
+export type ScopeWarning =
+  /** `ip` lies in a served range, and is a server's or router's. */
+  { readonly code: 'range-has-equipment'; readonly ip: string; readonly what: Equipment }
 
 export const DEFAULT_DHCP_SCOPE: DhcpScope = {
   rangeIds: [],
@@ -56,7 +74,7 @@ export function dhcpOf(network: { readonly dhcp?: string }): DhcpScope | null {
 /** The ledger keeps a lease 2 % and 10 s longer than the client is told, since the cluster's time may run 1 % fast. */
 const MARGIN = { msPerSecond: 1020, ms: 10_000 }
 
-export function leaseMsOf({ leaseSeconds }: DhcpScope): number {
+export function leaseMsOf({ leaseSeconds }: Pick<DhcpScope, 'leaseSeconds'>): number {
   return leaseSeconds * MARGIN.msPerSecond + MARGIN.ms
 }
 
@@ -90,6 +108,7 @@ export const dhcpFacet = historyFields(text, {
   dhcp_routes: shown(scope => scope.routes.map(({ cidr, via }) => `${cidr} ${via}`)),
   dhcp_options: shown(scope => scope.options.map(({ code, hex }) => `${code} ${hex}`)),
   dhcp_ignore_client_id: shown(scope => scope.ignoreClientId),
+  dhcp_ping_check: shown(scope => scope.pingCheck),
   dhcp_boot: shown(
     ({ boot }) => boot && Object.fromEntries(Object.entries(boot).filter(([, value]) => value)),
   ),
@@ -111,5 +130,6 @@ export function dhcpOfImage(image: Image): DhcpScope | null {
     options: pairs('dhcp_options').map(([code, hex]) => ({ code: Number(code), hex })),
     ignoreClientId: image.dhcp_ignore_client_id === true,
     boot: image.dhcp_boot ? { ...NO_BOOT, ...(image.dhcp_boot as object) } : null,
+    ...(image.dhcp_ping_check !== undefined && { pingCheck: image.dhcp_ping_check === true }),
   }
 }

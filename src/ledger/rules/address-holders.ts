@@ -14,6 +14,7 @@ import type { ClaimHolder } from '../outcomes.js'
 import type { Reservation } from '../reservations/entities.js'
 import type { CommandContext } from './command-context.js'
 import { type Refused, refuse } from './decision.js'
+import { promisesIn } from './dhcp-guards.js'
 import { reservedOutside } from './outside.js'
 
 /**
@@ -130,7 +131,10 @@ function holderAt(context: CommandContext, node: NetworkNode, address: bigint): 
   const { id } = node.network
   const { occupant } = useInNode(context.rows, node, address)
   if (occupant?.kind === 'reservation') return reservationHolderOf(occupant.reservation)
-  if (occupant !== null && occupant.kind !== 'gateway') return holderOf(occupant.allocation)
+  if (occupant !== null && occupant.kind !== 'gateway') {
+    const [promise] = occupant.kind === 'hold' ? promisesIn(context, occupant.allocation) : []
+    return { ...holderOf(occupant.allocation), ...(promise && { mac: promise.mac }) }
+  }
   assert(
     node.gatewayCountsAsAllocated,
     `nobody has the address ${address} of network ${id}, and it is not free`,

@@ -6,6 +6,7 @@ import type { NetworkNode } from '../address-space/network-node.js'
 import { childrenIn } from '../address-space/network-node.js'
 import { claimText } from '../changes/images.js'
 import { TIME_MS_MAX } from '../changes/iso-time.js'
+import { PROMISE_VERSION } from '../command-versions.js'
 import type {
   Command,
   CreateAllocationCommand,
@@ -26,13 +27,25 @@ import {
 import { checkRevision, checkTtl } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, invalid, type Refused, refuse } from './decision.js'
-import { checkLeaseEdit, checkMayUseMac, usedUntilMs, withExpiry } from './dhcp-guards.js'
+import {
+  checkLeaseEdit,
+  checkMayUseMac,
+  keepingPromises,
+  promisesIn,
+  usedUntilMs,
+  warnOfHandOver,
+  warnOfPromise,
+  withExpiry,
+  withPromises,
+} from './dhcp-guards.js'
+import { checkMayEndHold, holdThatYields } from './dhcp-promises.js'
 import { claimExpiryMs, noteExpiryChange } from './expiry-shift.js'
 import { checkHolder, fits, heldAllocation, sharedAllocation } from './holders.js'
 import { checkNoRangeAround } from './marked-runs.js'
 import { changesNothing } from './no-change.js'
 import { storedNode } from './outside.js'
 import {
+  addressNamedBy,
   type ChosenAddresses,
   chooseAddresses,
   chooseNetwork,
@@ -82,7 +95,11 @@ export function allocateAt(
   if (isFailure(tagList)) return tagList
   const parsed = command.facts === undefined ? null : readFacts(context, command.facts)
   if (isFailure(parsed)) return parsed
-  const chosen = choose(context, node, command.place)
+  const mac = parsed?.facts.mac ?? null
+  const named = addressNamedBy(node, command.place)
+  const held =
+    named === null ? null : holdThatYields(context, node, named, { mac, force: command.force })
+  const chosen: ChosenAddresses | Refused = held ?? choose(context, node, command.place)
   if (isFailure(chosen)) return chosen
 
   const { hostname, description } = command
@@ -93,14 +110,34 @@ export function allocateAt(
   const overlap =
     checkNoRangeAround(node, { first, last, kind, details }) ??
     checkSharing({ kind, details }) ??
+    checkMayEndHold(context, node, held) ??
     checkMayUseMac(context, node, details?.mac) ??
     checkMayPublish(context, { vrfId, family, first, kind, hostname, status: 'allocated' })
   if (overlap !== null) return overlap
   const facts = { hostname, description, owner, tags: tagList.tags, details, ttlMs, holder }
-  const allocation = converting(context, chosen.reservation ?? null, () =>
-    claimChosenAddresses(context, storedNode(context, node), chosen, facts),
-  )
+  const allocation =
+    held === null
+      ? converting(context, chosen.reservation ?? null, () =>
+          claimChosenAddresses(context, storedNode(context, node), chosen, facts),
+        )
+      : claimHeldAddress(context, node, held, facts)
   return answer({ type: 'allocation', allocation })
+}
+
+/** What the new MAC was promised goes along. The other promises end, as `force` said that their devices are gone. */
+function claimHeldAddress(
+  context: CommandContext,
+  node: NetworkNode,
+  held: Allocation,
+  facts: ClaimFacts,
+): Allocation {
+  const own = promisesIn(context, held).filter(({ mac }) => mac === facts.details?.mac)
+  endHold(context, held)
+  const made = claimChosenAddresses(context, node, held, facts)
+  if (own.length === 0) return made
+  const allocation = withPromises(context, made, own)
+  context.rows.updateAllocation(allocation)
+  return allocation
 }
 
 /**
@@ -235,12 +272,19 @@ export function changeAllocation(
     revision: context.revision,
   }
   const { mac } = parsed.facts
+  const hasNewMac = mac !== undefined && mac !== old.details?.mac
+  if (hasNewMac) warnOfHandOver(context, old, mac)
   return (
     checkLeaseEdit(old, allocation) ??
     checkSharing(allocation) ??
     checkMayUseMac(context, networkOf(context, old), mac === old.details?.mac ? null : mac) ??
     checkMayPublish(context, allocation, old) ??
-    saveIfChanged(context, 'allocation.updated', old, allocation)
+    saveIfChanged(
+      context,
+      'allocation.updated',
+      old,
+      hasNewMac ? keepingPromises(context, old, allocation) : allocation,
+    )
   )
 }
 
@@ -287,7 +331,7 @@ export function releaseAllocation(
   if (refused !== null) return refused
   const details =
     reason === undefined ? existing.details : releasedDetails(existing.details, reason)
-  return releaseClaim(context, existing, details, keepsHold ? holdHours : 0)
+  return releaseClaim(context, existing, details, keepsHold ? holdHours : 0, command.force)
 }
 
 /** Refuses if the claim is a block that contains networks. @param details the details to store on release */
@@ -296,13 +340,16 @@ export function releaseClaim(
   claim: Allocation,
   details = claim.details,
   holdHours = networkOf(context, claim).network.holdHours,
+  isDeviceGone = false,
 ): Decision {
   const inside = claim.kind === 'block' ? childrenIn(networkOf(context, claim), claim) : []
   if (inside.length > 0) {
     const networkIds = inside.slice(0, BLOCK_NETWORKS_SHOWN_MAX).map(child => child.network.id)
     return refuse({ code: 'block-in-use', id: claim.id, networkIds })
   }
-  const allocation = endAllocation(context, claim, 'released', details, holdHours)
+  const allocation = endAllocation(context, claim, 'released', details, holdHours, isDeviceGone)
+  const [promise] = promisesIn(context, allocation)
+  if (promise !== undefined) warnOfPromise(context, 'held-for-client', allocation, promise)
   return answer({ type: 'allocation', allocation })
 }
 
@@ -313,13 +360,24 @@ export function endAllocation(
   status: 'released' | 'expired',
   details = allocation.details,
   holdHours = networkOf(context, allocation).network.holdHours,
+  isDeviceGone = false,
 ): Allocation {
   const hours = isDhcpLease(allocation) ? 0 : holdHours
   const holdMs = hours > 0 ? Math.min(context.timeMs + hours * HOUR_MS, TIME_MS_MAX) : null
-  const usedMs = status === 'released' ? usedUntilMs(context, allocation) : null
+  // A static address may have been given an earlier expiry than its client was told.
+  const endsEarly =
+    status === 'released' || (context.version >= PROMISE_VERSION && !isDhcpLease(allocation))
+  const usedMs = endsEarly && !isDeviceGone ? usedUntilMs(context, allocation) : null
   const isUsed = usedMs !== null && usedMs > context.expiryCutoffMs
   const heldUntilMs = isUsed ? Math.max(usedMs, holdMs ?? 0) : holdMs
-  return endClaim(context, allocation, { ...allocation, details, status, heldUntilMs })
+  const edited = { ...allocation, details }
+  const ended =
+    isDeviceGone && details?.promises !== undefined
+      ? withPromises(context, edited, [])
+      : isDeviceGone
+        ? edited
+        : keepingPromises(context, allocation, edited)
+  return endClaim(context, allocation, { ...ended, status, heldUntilMs })
 }
 
 /** Networks inside a block remain. */

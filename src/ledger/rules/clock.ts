@@ -8,6 +8,7 @@
 
 import { isoTime, TIME_MS_MAX } from '../changes/iso-time.js'
 import { type ClusterTime, UNCORRECTED_TIME } from '../clock/entities.js'
+import { PROMISE_VERSION } from '../command-versions.js'
 import { COMMAND_ROWS_MAX, type Command } from '../commands.js'
 import type { ClusterIdentity } from '../ports.js'
 import { SIGHTING_REFRESH_MS } from '../sightings/verdicts.js'
@@ -83,7 +84,12 @@ function followClocks(
   for (const { id, tokensUntilMs } of context.identities.users())
     if (tokensUntilMs !== null) context.rows.ends.add('moving', { kind: 'user', id })
   const setBackMs = byMs < 0 ? stampMs : time.setBackMs
-  setTime(context, cluster, { ...time, movedMs: stampMs, setBackMs, movingMs: byMs }, byMs)
+  const moved = { ...shifted(context, time, byMs), movedMs: stampMs, setBackMs, movingMs: byMs }
+  setTime(context, cluster, moved, byMs)
+}
+
+function shifted({ version }: CommandContext, time: ClusterTime, byMs: number): ClusterTime {
+  return version < PROMISE_VERSION ? time : { ...time, shiftedMs: (time.shiftedMs ?? 0) + byMs }
 }
 
 function setTime(
@@ -177,7 +183,8 @@ export function endDowntimeGrace(
   rows.ends.clear('recent')
   const isMoving = keep && rows.ends.list('moving', 1).length > 0
   const movingMs = isMoving ? time.waitingMs : 0
-  save(context, cluster, { ...time, waitingMs: 0, standstillMs: 0, movingMs, setMs: stampMs })
+  const kept = keep ? shifted(context, time, time.waitingMs) : time
+  save(context, cluster, { ...kept, waitingMs: 0, standstillMs: 0, movingMs, setMs: stampMs })
   context.record('clock.settled', 'cluster', cluster.clusterId, null, {
     seconds: Math.round(time.waitingMs / 1000),
     kept: keep,

@@ -7,7 +7,7 @@ import type { AddressSpace } from '../address-space/address-space.js'
 import type { VrfTable } from '../address-space/vrf-table.js'
 import type { Catalogue } from '../catalogue/catalogue.js'
 import type { TagUses } from '../catalogue/tag-uses.js'
-import { ACCESS_VERSION } from '../command-versions.js'
+import { ACCESS_VERSION, PROMISE_VERSION } from '../command-versions.js'
 import type { DeletionTable } from '../deletion-table.js'
 import type { Allocation, Change, Image, Origin } from '../entities.js'
 import { indexHolders } from '../holders/holder-index.js'
@@ -18,6 +18,7 @@ import type { ClusterIdentity, EndedClaim, LedgerRows } from '../ports.js'
 import type { CountryTable } from '../regions/country-table.js'
 import { TRANSACTION_ROWS_MAX } from '../transaction-steps.js'
 import type { UndoList } from '../undo-list.js'
+import { WARNINGS_MAX, type Warning } from '../warnings.js'
 import type { ZoneTable } from '../zones/zone-table.js'
 
 /** The ledger's in-memory state, apart from sessions. */
@@ -67,6 +68,8 @@ export class CommandContext {
   rights: Rights | null = null
   /** Set only if the caller's token is narrowed. */
   apiTokenId: number | null = null
+  /** null while there are none. */
+  warnings: Warning[] | null = null
 
   constructor(
     readonly rows: LedgerRows,
@@ -106,6 +109,13 @@ export class CommandContext {
   /** Runs the rest of the command on that user's behalf. */
   actFor(origin: Origin): void {
     this.currentOrigin = origin
+  }
+
+  /** Tells the caller something, if the command succeeds. Outcomes of earlier versions have no warnings. */
+  warn(warning: Warning): void {
+    if (this.version < PROMISE_VERSION) return
+    this.warnings ??= []
+    if (this.warnings.length < WARNINGS_MAX) this.warnings.push(warning)
   }
 
   /** How many changes the command has recorded. */

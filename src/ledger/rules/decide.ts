@@ -21,7 +21,10 @@ import { createCustomField, deleteCustomField, updateCustomField } from './custo
 import type { Decision } from './decision.js'
 import { recordDeliveries } from './deliveries.js'
 import { endLease, giveLease } from './dhcp-leases.js'
+import { giveUpPromise, promiseAddress } from './dhcp-promises.js'
+import { resumeDhcp } from './dhcp-resume.js'
 import { setDhcp, switchDhcpOff } from './dhcp-scopes.js'
+import { recordWires } from './dhcp-wires.js'
 import { createRecord, deleteRecord } from './dns-records.js'
 import { decideExpire } from './expiry.js'
 import { createFilter, deleteFilter } from './filters.js'
@@ -137,6 +140,10 @@ const rules: Rules = {
   'dhcp.off': switchDhcpOff,
   'dhcp.lease': giveLease,
   'dhcp.end': endLease,
+  'dhcp.promise': promiseAddress,
+  'dhcp.give-up': giveUpPromise,
+  'dhcp.wires': recordWires,
+  'dhcp.resume': resumeDhcp,
   'sightings.record': recordSightings,
   'sightings.forget': forgetSightings,
   'sightings.sweep': sweepSightings,

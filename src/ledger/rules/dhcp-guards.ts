@@ -4,11 +4,22 @@ import { formatCidr } from '../address/cidr-text.js'
 import type { NetworkNode } from '../address-space/network-node.js'
 import { claimText } from '../changes/images.js'
 import { isoTime } from '../changes/iso-time.js'
+import { PROMISE_VERSION } from '../command-versions.js'
 import { DHCP_HOLDER_PREFIX, IMPORTED_TAG, isDhcpLease, isInScope } from '../dhcp/leases.js'
+import {
+  type DhcpPromise,
+  type PromiseWarning,
+  promisesOf,
+  shiftedMsOf,
+  unrecordedAcksFrom,
+} from '../dhcp/promises.js'
 import { dhcpOf, leaseMsOf } from '../dhcp/scope.js'
+import { scopesOf, servingNode, staticsInside } from '../dhcp/served.js'
 import type { Allocation, Network } from '../entities.js'
 import { holdersOf } from '../holders/entities.js'
+import type { ClusterIdentity } from '../ports.js'
 import type { Range } from '../ranges/entities.js'
+import { DEFAULT_VRF_ID } from './cluster.js'
 import type { CommandContext } from './command-context.js'
 import { invalid, type Refused, refuse } from './decision.js'
 import { claimExpiryMs, correctedExpiryMs } from './expiry-shift.js'
@@ -18,11 +29,64 @@ export function isServed({ space }: CommandContext, network: Network, address: b
   return isInScope(network, address, id => space.ranges.get(id)?.range ?? null)
 }
 
+/** Each new MAC of an address can add one. Those that end first go, so the address is held no shorter. */
+const PROMISES_MAX = 8
+const CLIENTS_PER_PAGE = 256
+
+/** What the clients of a live or held allocation were told, the latest first. None before command version 13. */
+export function promisesIn(context: CommandContext, claim: Allocation): DhcpPromise[] {
+  if (claim.details === null || context.version < PROMISE_VERSION) return []
+  const { state, space, timeMs: nowMs } = context
+  const isLiveLease = claim.status === 'allocated' && isDhcpLease(claim)
+  const corrected = isLiveLease ? { ...claim, expiresMs: correctedExpiryMs(context, claim) } : claim
+  const servingId = servingNode(space.node(claim.networkId))?.network.id
+  return promisesOf(corrected, { cluster: state.cluster, nowMs }, servingId)
+}
+
+/** @param promises the latest first */
+export function withPromises(
+  { state, timeMs }: CommandContext,
+  claim: Allocation,
+  promises: readonly DhcpPromise[],
+): Allocation {
+  if (claim.details === null) return claim
+  const shiftedMs = shiftedMsOf(state.cluster)
+  const stored = promises
+    .toSorted((a, b) => b.untilMs - a.untilMs)
+    .slice(0, PROMISES_MAX)
+    .map(({ mac, untilMs }) => ({ mac, untilMs: untilMs - shiftedMs }))
+  const details = { ...claim.details, promises: stored, promisesAtMs: timeMs - shiftedMs }
+  return { ...claim, details }
+}
+
+/** For a static address that changes or ends: what was only assumed is written down, so that no change shortens it. */
+export function keepingPromises(
+  context: CommandContext,
+  before: Allocation,
+  after: Allocation,
+): Allocation {
+  if (context.state.cluster?.unrecordedAcks === undefined || isDhcpLease(before)) return after
+  const promises = promisesIn(context, before)
+  return promises.length === 0 ? after : withPromises(context, after, promises)
+}
+
+/** For the cluster's identity, when promises begin. */
+export function unrecordedAcks(context: CommandContext): Pick<ClusterIdentity, 'unrecordedAcks'> {
+  const { cluster } = context.state
+  const scopes = scopesOf(context.space).map(network => ({
+    networkId: network.id,
+    leaseSeconds: dhcpOf(network)?.leaseSeconds ?? 0,
+  }))
+  if (cluster === null || scopes.length === 0) return {}
+  return { unrecordedAcks: unrecordedAcksFrom(cluster, context.timeMs, scopes) }
+}
+
 /** Until when a client may use the address, if the allocation ends without its knowing; null if there is no client. */
 export function usedUntilMs(context: CommandContext, claim: Allocation): number | null {
   if (isDhcpLease(claim)) return correctedExpiryMs(context, claim)
+  if (context.version >= PROMISE_VERSION) return promisesIn(context, claim)[0]?.untilMs ?? null
   if (claim.kind !== 'address' || !claim.details?.mac) return null
-  // A static address is promised without an entry in the log. In a range, the next client would get it at once.
+  // Before version 13, a static address is promised without an entry in the log. In a range, the next client would get it at once.
   const network = context.space.node(claim.networkId)?.network
   const scope = network && dhcpOf(network)
   if (!scope || !isServed(context, network, claim.first)) return null
@@ -38,11 +102,18 @@ export function withExpiry(
   claim: Allocation,
   askedMs: number | null,
 ): Allocation {
+  // What a static address has promised outlasts its expiry as a hold.
+  if (context.version >= PROMISE_VERSION && !isDhcpLease(claim))
+    return askedMs === claim.expiresMs
+      ? claim
+      : keepingPromises(context, claim, { ...claim, expiresMs: askedMs })
   const expiresMs = askedMs && Math.max(askedMs, usedUntilMs(context, claim) ?? askedMs)
   if (claim.details?.dhcp !== true) return { ...claim, expiresMs }
-  const { dhcp: _, ...details } = claim.details
+  const { dhcp: _, isNamed: __, ...details } = claim.details
   const tags = claim.tags.filter(tag => tag !== IMPORTED_TAG)
-  return { ...withoutClient(claim), tags, details, expiresMs }
+  const made = { ...withoutClient(claim), tags, details, expiresMs }
+  const promises = promisesIn(context, claim)
+  return promises.length === 0 ? made : withPromises(context, made, promises)
 }
 
 export function withoutClient(claim: Allocation): Allocation {
@@ -59,21 +130,51 @@ export function checkLeaseEdit(old: Allocation, { details }: Allocation): Refuse
   return details?.shared ? invalid('shared', true, reason) : null
 }
 
+/** A new MAC is an order to hand the address over. The former device learns of it only when it next asks. */
+export function warnOfHandOver(
+  context: CommandContext,
+  old: Allocation,
+  mac: string | null | undefined,
+): void {
+  if (!mac || mac === old.details?.mac) return
+  const former = promisesIn(context, old).find(promise => promise.mac !== mac)
+  if (former !== undefined) warnOfPromise(context, 'address-handed-over', old, former)
+}
+
+export function warnOfPromise(
+  context: CommandContext,
+  code: PromiseWarning['code'],
+  claim: Allocation,
+  { mac, untilMs }: DhcpPromise,
+): void {
+  context.warn({ code, ip: claimText(claim), mac, until: isoTime(untilMs) })
+}
+
 /** Under `own_only`, another's MAC would draw that client to the caller's address. */
 export function checkMayUseMac(
   context: CommandContext,
   node: NetworkNode,
   mac: string | null | undefined,
 ): Refused | null {
-  if (context.rights === null || !mac || node.network.dhcp === undefined) return null
-  const creators = () =>
-    context.rows.dhcp.withMac(node.network.id, mac).map(({ creatorId = null }) => creatorId)
-  const touch = {
-    places: [knownPlaceOf(node.network)],
+  if (context.rights === null || !mac) return null
+  const { rows, space, version } = context
+  const serving = version >= PROMISE_VERSION ? servingNode(node) : node
+  if (serving?.network.dhcp === undefined) return null
+  const touchIn = ({ network }: NetworkNode, claims: () => readonly Allocation[]) => ({
+    places: [knownPlaceOf(network)],
     what: () => `the MAC address ${mac}`,
-    creators,
+    creators: () => claims().map(({ creatorId = null }) => creatorId),
+  })
+  const touches = [touchIn(node, () => rows.dhcp.withMac(node.network.id, mac))]
+  // One scope serves all these networks, so a grant on one would draw the clients of another.
+  if (version >= PROMISE_VERSION && serving.children.length > 0) {
+    const inner = staticsInside(rows, space, serving.network, mac)
+    for (const claim of [...rows.dhcp.withMac(serving.network.id, mac), ...inner]) {
+      const other = space.node(claim.networkId)
+      if (other !== null && other !== node) touches.push(touchIn(other, () => [claim]))
+    }
   }
-  return refuseTouches(context as Guarded, 'allocate', [touch])
+  return refuseTouches(context as Guarded, 'allocate', touches)
 }
 
 export function checkDhcpOff({ network }: NetworkNode): Refused | null {
@@ -82,11 +183,30 @@ export function checkDhcpOff({ network }: NetworkNode): Refused | null {
 }
 
 /** For a network that leaves its VRF or is deleted: a new one in its place would know nothing of the clients. */
-export function checkNoClients({ rows }: CommandContext, node: NetworkNode): Refused | null {
-  const lease = node.network.dhcp === undefined ? rows.dhcp.firstLease(node.network.id) : null
-  if (lease === null) return checkDhcpOff(node)
-  const [cidr, until] = [formatCidr(node.network), isoTime(claimExpiryMs(lease) ?? 0)]
-  return refuse({ code: 'lease-in-the-way', cidr, ip: claimText(lease), until })
+export function checkNoClients(context: CommandContext, node: NetworkNode): Refused | null {
+  if (node.network.dhcp !== undefined) return checkDhcpOff(node)
+  const lease = context.rows.dhcp.firstLease(node.network.id)
+  const [claim, untilMs] = lease ? [lease, claimExpiryMs(lease) ?? 0] : firstPromised(context, node)
+  if (claim === null) return null
+  const [cidr, until] = [formatCidr(node.network), isoTime(untilMs)]
+  return refuse({ code: 'lease-in-the-way', cidr, ip: claimText(claim), until })
+}
+
+function firstPromised(
+  context: CommandContext,
+  { network }: NetworkNode,
+): [Allocation | null, number] {
+  if (context.version < PROMISE_VERSION || network.family !== 4 || network.vrfId !== DEFAULT_VRF_ID)
+    return [null, 0]
+  for (let first = network.first; ; ) {
+    const page = context.rows.dhcp.withClients(network.id, first, CLIENTS_PER_PAGE)
+    for (const claim of page) {
+      const [promise] = promisesIn(context, claim)
+      if (promise !== undefined) return [claim, promise.untilMs]
+      first = claim.last + 1n
+    }
+    if (page.length < CLIENTS_PER_PAGE) return [null, 0]
+  }
 }
 
 /** For ranges that would be deleted, or leave the network. */

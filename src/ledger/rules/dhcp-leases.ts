@@ -4,9 +4,11 @@ import { isFailure } from '../../lib/index.js'
 import { parseMac } from '../address/mac-text.js'
 import type { NetworkNode } from '../address-space/network-node.js'
 import { claimText } from '../changes/images.js'
+import { PROMISE_VERSION } from '../command-versions.js'
 import type { Command } from '../commands.js'
-import { claimsOfClient, IMPORTED_TAG, isDhcpLease, leaseHolder } from '../dhcp/leases.js'
+import { claimsOfClient, DECLINED, IMPORTED_TAG, isDhcpLease, leaseHolder } from '../dhcp/leases.js'
 import { dhcpOf, leaseMsOf } from '../dhcp/scope.js'
+import { equipmentOf } from '../dhcp/served.js'
 import type { Allocation } from '../entities.js'
 import { keyOfName } from '../zones/names.js'
 import { fqdnOf } from '../zones/published.js'
@@ -16,20 +18,21 @@ import {
   claimChosenAddresses,
   endAllocation,
   endClaim,
+  endHold,
   liveAllocation,
   replaceAllocation,
 } from './allocations.js'
 import { readAddress } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, invalid, refuse } from './decision.js'
-import { isServed, withoutClient } from './dhcp-guards.js'
+import { isServed, promisesIn, withoutClient } from './dhcp-guards.js'
+import { forgetUnrecordedAcks, holdThatYields } from './dhcp-promises.js'
 import { correctedExpiryMs, noteExpiryChange } from './expiry-shift.js'
 import { changesNothing } from './no-change.js'
 import { checkMayAllocate } from './region-checks.js'
 import { converting } from './reservation-life.js'
 
 const DECLINED_HOLD_MS = 3_600_000
-export const DECLINED = 'The DHCP client found the address in use.'
 /** Each packet reads all that have its MAC, so a flood of client ids must not make them many. */
 const LEASES_PER_MAC_MAX = 256
 /** Browsers and Windows trust whoever has these names. */
@@ -50,22 +53,36 @@ export function giveLease(context: CommandContext, command: Command<'dhcp.lease'
   const scope = dhcpOf(network)
   if (scope === null || address.family !== 4 || !isServed(context, network, value))
     return invalid('ip', ip, 'lies in no range that DHCP serves')
+  const equipment = equipmentOf(network, context.state.cluster)
+  if (context.version >= PROMISE_VERSION && equipment.has(Number(value)))
+    return invalid('ip', ip, 'belongs to a server or router')
   const { lease, withMac } = claimsOfClient(context.rows, network, { key, mac })
   const asked = { ...command, mac, holder: leaseHolder(key), ttlMs: leaseMsOf(scope) }
   if (lease?.first === value) return renew(context, lease, asked)
-  if (lease !== null && isServed(context, network, lease.first))
+  const mustMove = context.version >= PROMISE_VERSION && equipment.has(Number(lease?.first))
+  if (lease !== null && isServed(context, network, lease.first) && !mustMove)
     return refuse({ code: 'holder-differs', name: asked.holder, value: claimText(lease) })
   const discovered = discoveredAt(context, node, value)
   const wasSeenThere =
     discovered !== null && context.rows.sightings.at(network.vrfId, address)?.mac === mac
-  if (!wasSeenThere && !node.space.isFree(value, value))
+  const held = holdThatYields(context, node, value, { mac })
+  if (held === null && !wasSeenThere && !node.space.isFree(value, value))
     return checkAddressInNetwork(context, network, address) ?? addressTaken(context, node, value)
   if (withMac.length >= LEASES_PER_MAC_MAX)
     return invalid('mac', mac, `has ${LEASES_PER_MAC_MAX} addresses in this network`)
   const refused = checkMayAllocate(node)
   if (refused !== null) return refused
   if (lease !== null) endAllocation(context, lease, 'released')
-  const allocation = converting(context, discovered, () => create(context, node, value, asked))
+  // The client may miss the answer, and keep what it was told before.
+  const ttlMs = Math.max(
+    asked.ttlMs,
+    ((held && promisesIn(context, held)[0]?.untilMs) ?? 0) - context.timeMs,
+  )
+  if (held !== null) endHold(context, held)
+  const allocation = converting(context, discovered, () =>
+    create(context, node, value, { ...asked, ttlMs }),
+  )
+  forgetUnrecordedAcks(context)
   return answer({ type: 'allocation', allocation })
 }
 

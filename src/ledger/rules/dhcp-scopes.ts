@@ -2,9 +2,11 @@
 import { assert, isFailure } from '../../lib/index.js'
 import { formatCidr } from '../address/cidr-text.js'
 import type { NetworkNode } from '../address-space/network-node.js'
+import { PROMISE_VERSION } from '../command-versions.js'
 import type { Command } from '../commands.js'
 import { DHCP_HOLDER_PREFIX, holderOfMac, IMPORTED_TAG, isDhcpLease } from '../dhcp/leases.js'
-import type { Allocation } from '../entities.js'
+import { type DhcpScope, dhcpOf } from '../dhcp/scope.js'
+import type { Allocation, Network } from '../entities.js'
 import { holdersOf } from '../holders/entities.js'
 import { RANGES_MAX, rangeText } from '../ranges/entities.js'
 import { endClaim, replaceAllocation } from './allocations.js'
@@ -12,6 +14,7 @@ import { checkRevision } from './checks.js'
 import { DEFAULT_VRF_ID } from './cluster.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, invalid, type Refused, refuse } from './decision.js'
+import { promisesIn } from './dhcp-guards.js'
 import { readDhcpTerms } from './dhcp-terms.js'
 import { saveNetwork } from './networks.js'
 import { checkRangeCount } from './range-places.js'
@@ -35,12 +38,25 @@ export function setDhcp(context: CommandContext, command: Command<'dhcp.set'>): 
   const ranges = command.takeOver ? (node.ranges?.overlapping(node.range) ?? []) : []
   const imported = ranges.filter(({ tags }) => tags.includes(IMPORTED_TAG)).map(({ id }) => id)
   const rangeIds = [...new Set([...terms.rangeIds, ...imported])]
-  const saved = saveNetwork(context, network, { dhcp: JSON.stringify({ ...terms, rangeIds }) })
+  const scope = { ...terms, rangeIds, ...laterFields(context, network, terms) }
+  const saved = saveNetwork(context, network, { dhcp: JSON.stringify(scope) })
   if (!command.takeOver) return saved
   const leases = rows.dhcp.imported(network.id, 'leases', LEASES_TAKEN_OVER_MAX + 1)
   const more = leases.splice(LEASES_TAKEN_OVER_MAX).length > 0
   for (const lease of leases) takeOverLease(context, lease)
   return more ? answer({ type: 'slice', rows: leases.length, more }) : saved
+}
+
+/** Programs written for 1.1 send all the fields that they know, so a later one keeps its value when it is omitted. */
+function laterFields(
+  { version }: CommandContext,
+  network: Network,
+  asked: DhcpScope,
+): Partial<DhcpScope> {
+  if (version < PROMISE_VERSION) return {}
+  const old = dhcpOf(network)
+  const pingCheck = asked.pingCheck ?? (old === null ? true : old.pingCheck)
+  return pingCheck === undefined ? {} : { pingCheck }
 }
 
 export function switchDhcpOff(context: CommandContext, command: Command<'dhcp.off'>): Decision {
@@ -92,10 +108,12 @@ function takeOverLease(context: CommandContext, before: Allocation): void {
   const known = holdersOf(before).find(name => name.startsWith(DHCP_HOLDER_PREFIX))
   const holder = known ?? holderOfMac(before.details.mac)
   const { creatorId: _, ...unowned } = before
+  const { promises: __, promisesAtMs: ___, ...details } = before.details
   const lease: Allocation = {
     ...unowned,
+    expiresMs: Math.max(Number(before.expiresMs), promisesIn(context, before)[0]?.untilMs ?? 0),
     tags: known ? before.tags.filter(tag => tag !== IMPORTED_TAG) : before.tags,
-    details: { ...before.details, formerMacs: [], dhcp: true },
+    details: { ...details, formerMacs: [], dhcp: true },
     holders: [holder],
     revision,
   }

@@ -2,11 +2,10 @@
 import { isFailure } from '../../lib/index.js'
 import { formatAddress, parseAddress } from '../address/address-text.js'
 import { formatCidr, parseCidr } from '../address/cidr-text.js'
-import { type DhcpScope, NO_BOOT } from '../dhcp/scope.js'
+import { DHCP_LEASE_SECONDS, type DhcpScope, NO_BOOT } from '../dhcp/scope.js'
 import { dnsNameOf } from '../zones/names.js'
 import { invalid, type Refused } from './decision.js'
 
-export const DHCP_LEASE_SECONDS = { min: 120, max: 7 * 86_400 }
 /** Of servers, search domains, routes and options. */
 export const DHCP_LIST_MAX = 32
 /** The server sets these itself, or from other settings. */
@@ -76,6 +75,7 @@ export function readDhcpTerms(scope: DhcpScope): DhcpScope | Refused {
     }),
     ignoreClientId: scope.ignoreClientId,
     boot: server !== null || Object.values(files).some(Boolean) ? { server, ...files } : null,
+    ...(scope.pingCheck !== undefined && { pingCheck: scope.pingCheck }),
   }
   return refusals[0] ?? terms
 }

@@ -3,6 +3,7 @@ import { isFailure } from '../../lib/index.js'
 import { networkRange, rangeContains } from '../address/range.js'
 import { relatedNetworksOf } from '../address-space/tree-queries.js'
 import type { Network } from '../entities.js'
+import type { Warning } from '../warnings.js'
 import type { Adoption } from './adoption.js'
 import type { CommandContext } from './command-context.js'
 import type { Decision, Refused } from './decision.js'
@@ -20,6 +21,8 @@ export type NetworkEffects = {
     readonly ranges: number
     readonly networks: number
   }
+  /** Absent if there are none. */
+  readonly warnings?: readonly Warning[]
 }
 
 /** A command that has passed all its checks. */

@@ -62,11 +62,20 @@ export function reservationNamedBy(
   node: NetworkNode,
   place: CreateAllocationCommand['place'],
 ): Reservation | null {
+  const address = addressNamedBy(node, place)
+  const reservation = address === null ? null : reservationAt(context, node, address)
+  return reservation !== null && isSingleAddress(reservation) ? reservation : null
+}
+
+/** null unless the command names one address of the network's family. */
+export function addressNamedBy(
+  node: NetworkNode,
+  place: CreateAllocationCommand['place'],
+): bigint | null {
   const text = namedAddress(place)
   const address = text === null ? null : readAddress('ip', text)
   if (address === null || isFailure(address) || address.family !== node.network.family) return null
-  const reservation = reservationAt(context, node, address.value)
-  return reservation !== null && isSingleAddress(reservation) ? reservation : null
+  return address.value
 }
 
 export function namedAddress(place: CreateAllocationCommand['place']): string | null {

@@ -16,6 +16,7 @@ const set = changes({
   /** Comes with its sealed `tsigSecret`; null removes the key. */
   tsigKey: maybe(text),
   tsigSecret: text,
+  serial: number,
 })
 const target = { name: text, ifRevision: maybe(number) }
 

@@ -15,6 +15,9 @@ export type Publisher = Pick<
 /** Any number of allocations may share a host name. One question reads this many, whose records fit a message. */
 export const PUBLISHERS_MAX = 2000
 
+/** The allocation has the host name, but DNS does not answer with it. */
+export type NameWarning = { readonly code: 'name-not-published'; readonly name: string }
+
 export type PublishedRecord = {
   readonly zone: Zone
   readonly name: string

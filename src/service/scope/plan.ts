@@ -63,6 +63,10 @@ export function scopedPlan(sight: Sight): PlanReads {
       sight.showsPool(claim.poolId) ? shown(plan.networksInVlan(claim)) : [],
     networksWithVlanNumber: vlanId => shown(plan.networksWithVlanNumber(vlanId)),
     dhcpLeaseCount: ifShown(sight, plan.dhcpLeaseCount.bind(plan), 0),
+    servingNetwork: id => shown([plan.servingNetwork(id) ?? []].flat())[0] ?? null,
+    scopes: () => shown(plan.scopes()),
+    // Asked only about an allocation that is visible.
+    promisesOf: (claim, nowMs) => plan.promisesOf(claim, nowMs),
     // Only the DHCP server asks.
     claimsOfClient: closed(sight),
     // `Access` gives dry runs and stored outcomes, with the caller's rights.

@@ -41,10 +41,18 @@ const PRUNE_WITHOUT_LIMITS = 13
 const REMOVE_FORCED = 19
 /** `member.add` of a node at the same address as the one that it replaces. */
 const ADD_IN_PLACE = 171
+/** `allocation.create` and `allocation.release` with `force`. */
+const [CREATE_FORCED, RELEASE_FORCED] = [270, 271]
 
 const types = new Map<number, Command['type']>(
   Object.entries(codes).map(([type, code]) => [code, type as Command['type']]),
 )
+  .set(CREATE_FORCED, 'allocation.create')
+  .set(RELEASE_FORCED, 'allocation.release')
+
+function withForce<C extends Command>(code: number, command: C): C {
+  return code === CREATE_FORCED || code === RELEASE_FORCED ? { ...command, force: true } : command
+}
 
 /** Which addresses an allocation asks for: a count, one IP, a prefix length or a range. */
 type CreatePlace = CreateAllocationCommand['place']
@@ -87,15 +95,17 @@ export function encodeCommand(command: Command): unknown[] {
       return [code, command.id, command.ifRevision, basicFields, ...(facts === null ? [] : [facts])]
     }
     case 'allocation.release': {
-      const { id, ifRevision, reason, hold } = command
-      if (hold !== undefined) return [code, id, ifRevision, reason ?? null, hold]
-      return [code, id, ifRevision, ...(reason === undefined ? [] : [reason])]
+      const { id, ifRevision, reason, hold, force } = command
+      const first = force ? RELEASE_FORCED : code
+      if (hold !== undefined) return [first, id, ifRevision, reason ?? null, hold]
+      return [first, id, ifRevision, ...(reason === undefined ? [] : [reason])]
     }
     case 'allocation.create': {
       const { networkId, place, hostname, description, tags, ttlMs, facts, holder } = command
       const fields = [networkId, ...encodePlace(place), hostname, description, tags, ttlMs]
-      if (holder !== undefined) return [code, ...fields, facts ? packFacts(facts) : null, holder]
-      return [code, ...fields, ...(facts === undefined ? [] : [packFacts(facts)])]
+      const first = command.force ? CREATE_FORCED : code
+      if (holder !== undefined) return [first, ...fields, facts ? packFacts(facts) : null, holder]
+      return [first, ...fields, ...(facts === undefined ? [] : [packFacts(facts)])]
     }
     case 'bulk':
       return [code, command.steps.map(encodeCommand)]
@@ -123,7 +133,7 @@ export function decodeCommand(values: unknown): Command {
   const code = fields.count()
   const type = types.get(code)
   let command: Command
-  if (type !== undefined) command = readCommand(type, fields)
+  if (type !== undefined) command = withForce(code, readCommand(type, fields))
   else if (code === PRUNE_WITHOUT_LIMITS) command = readPruneWithoutLimits(fields)
   else if (code === REMOVE_FORCED)
     command = { type: 'member.remove', nodeId: fields.count(), forced: true }
@@ -290,13 +300,13 @@ function readPlace(fields: FieldReader): CreatePlace {
 function readSteps(fields: FieldReader): BulkCommand['steps'] {
   return fields.list(step => {
     const code = step.count()
+    const type = types.get(code)
     let command: CreateAllocationCommand | ReleaseAllocationCommand
-    if (code === codes['allocation.create']) command = readCreateAllocation(step)
-    else if (code === codes['allocation.release']) {
-      command = readReleaseAllocation(step)
-    } else throw new Error(`A bulk command is damaged: code ${code} is not a step.`)
+    if (type === 'allocation.create') command = readCreateAllocation(step)
+    else if (type === 'allocation.release') command = readReleaseAllocation(step)
+    else throw new Error(`A bulk command is damaged: code ${code} is not a step.`)
     step.end()
-    return command
+    return withForce(code, command)
   })
 }
 

@@ -14,6 +14,7 @@ import {
   type Refusal,
   type Result,
   type TagOutcome,
+  type Warning,
 } from '../../ledger/index.js'
 import { unreachable } from '../../lib/index.js'
 import { RecordCodec } from '../records/record-codec.js'
@@ -81,21 +82,22 @@ export function decodeOutcome(bytes: Uint8Array): Outcome {
   return readOutcome(new FieldReader(unpackWithFormat(OUTCOMES_FORMAT, bytes, label), label))
 }
 
-/** [revision, original revision, ok, result or refusal]. */
+/** [revision, original revision, ok, result or refusal], and the warnings if there are any. */
 export function outcomeFields(outcome: Outcome): unknown[] {
   const { revision, originalRevision } = outcome
-  return outcome.ok
-    ? [revision, originalRevision, true, resultFields(outcome.result)]
-    : [revision, originalRevision, false, outcome.refusal]
+  if (!outcome.ok) return [revision, originalRevision, false, outcome.refusal]
+  const fields = [revision, originalRevision, true, resultFields(outcome.result)]
+  return outcome.warnings === undefined ? fields : [...fields, outcome.warnings]
 }
 
 function readOutcome(fields: FieldReader): Outcome {
   const revisions = { revision: fields.count(), originalRevision: fields.count() }
   const outcome: Outcome = fields.boolean()
     ? { ...revisions, ok: true, result: readResult(fields.fields()) }
-    : { ...revisions, ok: false, refusal: readRefusal(fields.raw()) }
+    : { ...revisions, ok: false, refusal: readCoded(fields.raw(), 'refusal') }
+  const warnings = outcome.ok && fields.hasMore() ? readWarnings(fields.raw()) : null
   fields.end()
-  return outcome
+  return outcome.ok && warnings !== null ? { ...outcome, warnings } : outcome
 }
 
 function resultFields(result: Result): unknown[] {
@@ -282,10 +284,16 @@ function readNumberFigures(fields: FieldReader): NumberFigures {
   return { total: fields.count(), allocated: fields.count(), available: fields.count() }
 }
 
-/** Refusals are stored as plain objects: they are rare, and each has different fields. */
-function readRefusal(value: unknown): Refusal {
+function readWarnings(value: unknown): Warning[] {
+  if (!Array.isArray(value) || value.length === 0)
+    throw new Error('A stored outcome is damaged: it has more fields than expected.')
+  return value.map(warning => readCoded<Warning>(warning, 'warning'))
+}
+
+/** Refusals and warnings are stored as plain objects: they are rare, and each has different fields. */
+function readCoded<Value extends Refusal | Warning>(value: unknown, what: string): Value {
   if (typeof value !== 'object' || value === null || !('code' in value)) {
-    throw new Error('A stored outcome is damaged: its refusal has no code.')
+    throw new Error(`A stored outcome is damaged: its ${what} has no code.`)
   }
-  return value as Refusal
+  return value as Value
 }

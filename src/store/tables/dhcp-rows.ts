@@ -1,10 +1,17 @@
 // The questions of DHCP about claims. In the SQL, status 0 is live, and the kinds are 0 address, 1 run, 2 block.
-import { type Allocation, type DhcpRows, holderKinds, IMPORTED_TAG } from '../../ledger/index.js'
+import {
+  type Allocation,
+  addressToBytes,
+  type DhcpRows,
+  holderKinds,
+  IMPORTED_TAG,
+} from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { ALLOCATION_COLUMNS, type AllocationRaw, allocationFromRaw } from './allocation-row.js'
 
 /** The places of `shared` and `dhcp` in the column; see `detailsToRaw`. */
 export const [SHARED, LEASE] = [`details ->> '$[6]'`, `details ->> '$[7]'`]
+const PROMISES = `details ->> '$[8]'`
 const IN_NETWORK = 'INDEXED BY claims_by_address WHERE network_id = ?'
 /** Inside a JSON string, a quote would follow a backslash. */
 const HAS_TAG = `(instr(tags, '["${IMPORTED_TAG}"') OR instr(tags, ',"${IMPORTED_TAG}"'))`
@@ -14,6 +21,8 @@ type Select<Parameters extends unknown[]> = Statement<Parameters, AllocationRaw>
 
 export class SqliteDhcpRows implements DhcpRows {
   readonly #withMac: Select<[number, string]>
+  readonly #anywhereWithMac: Select<[string, number]>
+  readonly #withClients: Select<[number, Uint8Array, number]>
   readonly #firstLease: Select<[number]>
   readonly #leaseCount: Statement<[number], number>
   readonly #imported: Record<'scopes' | 'leases', Select<[number, number]>>
@@ -23,6 +32,12 @@ export class SqliteDhcpRows implements DhcpRows {
       db.prepare(`SELECT ${ALLOCATION_COLUMNS} FROM claims ${clauses}`).raw() as Select<P>
     this.#withMac = select(
       'INDEXED BY claims_by_mac WHERE status = 0 AND network_id = ? AND mac = ? ORDER BY id',
+    )
+    this.#anywhereWithMac = select(
+      'INDEXED BY claims_by_mac WHERE status = 0 AND mac = ? ORDER BY network_id, id LIMIT ?',
+    )
+    this.#withClients = select(
+      `${IN_NETWORK} AND first >= ? AND (mac IS NOT NULL OR ${PROMISES} IS NOT NULL) ORDER BY first LIMIT ?`,
     )
     this.#firstLease = select(`${IN_NETWORK} AND ${LEASE} ORDER BY first LIMIT 1`)
     // `0` follows `/`.
@@ -42,6 +57,14 @@ export class SqliteDhcpRows implements DhcpRows {
 
   withMac(networkId: number, mac: string): Allocation[] {
     return this.#withMac.all(networkId, mac).map(allocationFromRaw)
+  }
+
+  anywhereWithMac(mac: string, limit: number): Allocation[] {
+    return this.#anywhereWithMac.all(mac, limit).map(allocationFromRaw)
+  }
+
+  withClients(networkId: number, first: bigint, limit: number): Allocation[] {
+    return this.#withClients.all(networkId, addressToBytes(first), limit).map(allocationFromRaw)
   }
 
   firstLease(networkId: number): Allocation | null {

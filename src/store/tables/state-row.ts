@@ -123,7 +123,7 @@ function membershipText(membership: Membership): string {
 
 function clusterText(cluster: ClusterIdentity): string {
   const { clusterId, clusterUuid, members, removed, effects, commandVersion, idSpace } = cluster
-  const { mailTlsSince, time, lastFailure, setAside } = cluster
+  const { mailTlsSince, time, lastFailure, setAside, unrecordedAcks, lostLeases } = cluster
   return JSON.stringify({
     clusterId,
     clusterUuid,
@@ -131,7 +131,7 @@ function clusterText(cluster: ClusterIdentity): string {
     ...omitUndefined({ removed, effects, commandVersion, mailTlsSince, idSpace }),
     ...(time === undefined ? {} : { time: orderedTime(time) }),
     // Each is built in one place, and so has one order of keys.
-    ...omitUndefined({ lastFailure, setAside }),
+    ...omitUndefined({ lastFailure, setAside, unrecordedAcks, lostLeases }),
   })
 }
 
@@ -139,16 +139,26 @@ function clusterText(cluster: ClusterIdentity): string {
 function orderedTime(time: ClusterTime): ClusterTime {
   const { corrections, addedMs, waitingMs, standstillMs, setMs, movedMs, setBackMs, movingMs } =
     time
-  return { corrections, addedMs, waitingMs, standstillMs, setMs, movedMs, setBackMs, movingMs }
+  const first = {
+    corrections,
+    addedMs,
+    waitingMs,
+    standstillMs,
+    setMs,
+    movedMs,
+    setBackMs,
+    movingMs,
+  }
+  return { ...first, ...omitUndefined({ shiftedMs: time.shiftedMs }) }
 }
 
 function orderedMember(member: Member): Member {
-  const { nodeId, raftAddress, apiAddress, dataUuid, leaving, forced, replaces } = member
+  const { nodeId, raftAddress, apiAddress, dataUuid, leaving, forced, replaces, dhcp } = member
   return {
     nodeId,
     raftAddress,
     apiAddress,
     dataUuid,
-    ...omitUndefined({ leaving, forced, replaces }),
+    ...omitUndefined({ leaving, forced, replaces, dhcp }),
   }
 }

@@ -53,6 +53,37 @@ export const dhcpGenerators = {
     const expiresMs = draw.rarely(null, known?.expiresMs) ?? draw.nowMs
     return { id: known?.id ?? 99, expiresMs, declined: draw.chance(0.4) }
   },
+  'dhcp.promise': draw => {
+    const known = draw.existing(draw.allocations().filter(({ details }) => details?.mac))
+    const mac = known?.details?.mac ?? '02:00:00:00:00:01'
+    const key = `01${mac.replaceAll(':', '')}`
+    return { id: known?.id ?? 99, key, mac, seconds: draw.rarely(0, draw.oneOf(120, 86_400)) }
+  },
+  'dhcp.give-up': draw => {
+    const promises = draw
+      .allocations()
+      .flatMap(claim =>
+        draw.reads.plan
+          .promisesOf(claim, draw.nowMs)
+          .map(promise => ({ id: claim.id, ...promise })),
+      )
+    return draw.pick(promises) ?? { id: 99, mac: '02:00:00:00:00:01', untilMs: draw.nowMs }
+  },
+  'dhcp.wires': draw => {
+    const addresses = draw.chance(0.3)
+      ? []
+      : [draw.ipIn(draw.existing(served(draw)) ?? draw.network())]
+    const wires = addresses.map(address => `${address}/24`)
+    return {
+      nodeId: draw.integer(1, 4),
+      addresses,
+      wires,
+      relays: [],
+      canProbe: draw.chance(0.5),
+      allAnswer: [],
+    }
+  },
+  'dhcp.resume': draw => ({ networkId: draw.chance(0.3) ? null : draw.id(scoped(draw)) }),
 } satisfies Partial<Generators>
 
 /** Now and then what makes an allocation a scope or a lease as imports leave them, or a client's static address. */

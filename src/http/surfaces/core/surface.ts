@@ -94,6 +94,7 @@ export const coreSurface: Surface = {
   ],
   limits: webhookLimits,
   idFormat: formatId,
+  givesWarnings: true,
   // The option `auth.core` decides whether callers must sign in.
   signIn: 'as-configured',
   // Messages are always in English, and refusals have their default HTTP statuses.

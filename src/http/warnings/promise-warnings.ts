@@ -1,0 +1,11 @@
+// Sentences for the warnings about addresses that DHCP clients may still use.
+import type { PromiseWarning } from '../../ledger/index.js'
+import { wholeSeconds } from '../answer/timestamps.js'
+import type { Sentences } from './sentences.js'
+
+export const promiseWarnings: Sentences<PromiseWarning> = {
+  'address-handed-over': ({ ip, mac, until }) =>
+    `${mac} was told that it may use ${ip} until ${wholeSeconds(until)}, and is refused only when it next asks. Switch it off before the new device starts.`,
+  'held-for-client': ({ ip, mac, until }) =>
+    `${ip} stays held until ${wholeSeconds(until)}, as the DHCP client ${mac} may use it until then.`,
+}

@@ -1,0 +1,42 @@
+// The sentence for each warning, and how an answer carries them. A warning without a sentence does not compile.
+import { Type } from '@sinclair/typebox'
+import type { Warning } from '../../ledger/index.js'
+import { noExtraFields } from '../answer/schema-parts.js'
+import type { Answer } from '../route.js'
+import { nameWarnings } from './name-warnings.js'
+import { promiseWarnings } from './promise-warnings.js'
+import { scopeWarnings } from './scope-warnings.js'
+import type { Sentences } from './sentences.js'
+
+export const WARNINGS_HEADER = 'IPAM-Warnings'
+
+const sentences: Sentences<Warning> = { ...promiseWarnings, ...scopeWarnings, ...nameWarnings }
+
+export const warningsSchema = Type.Array(
+  Type.Object(
+    { code: Type.String(), message: Type.String() },
+    { title: 'Warning', ...noExtraFields },
+  ),
+  {
+    readOnly: true,
+    description: 'What may surprise. Only in answers to writes, and only if there is any.',
+  },
+)
+
+export function shownWarning(warning: Warning): {
+  readonly code: string
+  readonly message: string
+} {
+  // The cast is safe because `Sentences` pairs each code with its function.
+  const sentence = sentences[warning.code] as (warning: Warning) => string
+  return { code: warning.code, message: sentence(warning) }
+}
+
+/** They are the last field of a body that is an object. Any other answer has them in a header, as JSON in ASCII. */
+export function withWarnings(answer: Answer, warnings: readonly Warning[]): Answer {
+  const json = JSON.stringify(warnings.map(shownWarning))
+  const { body, headers = [] } = answer
+  if (body?.startsWith('{"')) return { ...answer, body: `${body.slice(0, -1)},"warnings":${json}}` }
+  const escaped = (text: string) => `\\u${text.charCodeAt(0).toString(16).padStart(4, '0')}`
+  return { ...answer, headers: [...headers, WARNINGS_HEADER, json.replace(/[^ -~]/g, escaped)] }
+}

@@ -1,0 +1,117 @@
+// Writes down what the clients of static addresses were told, and lets a held address go back to its client.
+import { isFailure } from '../../lib/index.js'
+import { type Guarded, knownPlaceOf, refuseTouches } from '../access/touch.js'
+import { parseMac } from '../address/mac-text.js'
+import type { NetworkNode } from '../address-space/network-node.js'
+import { claimText } from '../changes/images.js'
+import type { Command } from '../commands.js'
+import { claimsOfClient, isDhcpLease } from '../dhcp/leases.js'
+import { DHCP_LEASE_SECONDS, leaseMsOf } from '../dhcp/scope.js'
+import { servingNode } from '../dhcp/served.js'
+import type { Allocation } from '../entities.js'
+import { endAllocation, endHold, liveAllocation, replaceAllocation } from './allocations.js'
+import type { CommandContext } from './command-context.js'
+import { answer, type Decision, invalid, type Refused, refuse } from './decision.js'
+import { promisesIn, withPromises } from './dhcp-guards.js'
+
+const HOUR_MS = 3_600_000
+
+/** As quiet as the renewal of a lease. */
+export function promiseAddress(
+  context: CommandContext,
+  command: Command<'dhcp.promise'>,
+): Decision {
+  const { id, key, seconds } = command
+  const claim = liveAllocation(context, { id, ifRevision: null })
+  if (isFailure(claim)) return claim
+  const mac = parseMac(command.mac)
+  const serving = servingNode(context.space.node(claim.networkId))
+  const isStatic = claim.kind === 'address' && !isDhcpLease(claim)
+  if (mac === null || serving === null || !isStatic || claim.details?.mac !== mac)
+    return invalid(
+      'ip',
+      claimText(claim),
+      `is no static address that DHCP serves to ${command.mac}`,
+    )
+  if (seconds < 1 || seconds > DHCP_LEASE_SECONDS.max)
+    return invalid('seconds', seconds, `must be from 1 to ${DHCP_LEASE_SECONDS.max}`)
+  const promises = promisesIn(context, claim)
+  // Never earlier, as the client may miss the answer. Never the same, as `dhcp.give-up` tells promises apart by it.
+  const earlierMs = promises.find(promise => promise.mac === mac)?.untilMs ?? 0
+  const untilMs = Math.max(context.timeMs + leaseMsOf({ leaseSeconds: seconds }), earlierMs + 1)
+  const others = promises.filter(promise => promise.mac !== mac)
+  const allocation = withPromises(context, claim, [{ mac, untilMs }, ...others])
+  context.rows.updateAllocation(allocation)
+  const { lease } = claimsOfClient(context.rows, serving.network, { key, mac })
+  if (lease !== null) endAllocation(context, lease, 'released')
+  forgetUnrecordedAcks(context)
+  return answer({ type: 'allocation', allocation })
+}
+
+/** The list is written with every batch, so it goes when its last time has passed. */
+export function forgetUnrecordedAcks({ rows, state, expiryCutoffMs }: CommandContext): void {
+  if (state.cluster?.unrecordedAcks === undefined) return
+  const { unrecordedAcks, ...cluster } = state.cluster
+  const cutoffMs = expiryCutoffMs - (cluster.time?.shiftedMs ?? 0)
+  if (unrecordedAcks.scopes.some(([, untilMs]) => untilMs > cutoffMs)) return
+  state.cluster = cluster
+  rows.saveCluster(cluster)
+}
+
+/** The client no longer uses its static address, or the address that is held for it. */
+export function giveUpPromise(context: CommandContext, command: Command<'dhcp.give-up'>): Decision {
+  const { id, mac, untilMs } = command
+  const claim = context.rows.allocation(id)
+  if (claim === null) return refuse({ code: 'allocation-not-found', id })
+  const node = context.space.node(claim.networkId)
+  const promises = promisesIn(context, claim)
+  const others = promises.filter(promise => promise.mac !== mac || promise.untilMs !== untilMs)
+  const isLive = claim.status === 'allocated'
+  if (node === null || others.length === promises.length || (isLive && isDhcpLease(claim)))
+    return invalid('promise', claimText(claim), 'was renewed or has ended meanwhile')
+  const freed = isDhcpLease(claim) ? claim : withPromises(context, claim, others)
+  const heldUntilMs = Math.max(others[0]?.untilMs ?? 0, networkHoldEndMs(node, claim))
+  if (isLive) context.rows.updateAllocation(freed)
+  else if (heldUntilMs <= context.expiryCutoffMs) endHold(context, freed)
+  else {
+    const after = { ...freed, heldUntilMs, revision: context.revision }
+    replaceAllocation(context, 'allocation.updated', claim, after)
+  }
+  return answer({ type: 'allocation', allocation: context.rows.allocation(id) ?? freed })
+}
+
+function networkHoldEndMs({ network }: NetworkNode, claim: Allocation): number {
+  if (network.holdHours === 0 || isDhcpLease(claim)) return 0
+  return Math.min((claim.releasedMs ?? 0) + network.holdHours * HOUR_MS, claim.heldUntilMs ?? 0)
+}
+
+/**
+ * The allocation that holds the address for a client, if the hold may end for whoever asks: for that client at once,
+ * and for others if `force` says that the device is gone and the network's own hold is over.
+ */
+export function holdThatYields(
+  context: CommandContext,
+  node: NetworkNode,
+  address: bigint,
+  { mac, force = false }: { readonly mac: string | null; readonly force?: boolean | undefined },
+): Allocation | null {
+  if ((mac === null && !force) || node.space.isFree(address, address)) return null
+  const [held] = context.rows.claimsIn(node.network.id, address, address, 1)
+  if (held === undefined || held.status === 'allocated') return null
+  const promises = promisesIn(context, held)
+  if (promises.length === 0) return null
+  if (promises.every(promise => promise.mac === mac)) return held
+  return force && networkHoldEndMs(node, held) <= context.expiryCutoffMs ? held : null
+}
+
+/** Anybody can learn a MAC, so under `own_only` it does not open another's hold. */
+export function checkMayEndHold(
+  context: CommandContext,
+  node: NetworkNode,
+  held: Allocation | null,
+): Refused | null {
+  if (held === null || context.rights === null) return null
+  const places = [knownPlaceOf(node.network)]
+  const touch = { places, what: () => claimText(held), creators: () => [held.creatorId ?? null] }
+  return refuseTouches(context as Guarded, 'allocate', [touch])
+}

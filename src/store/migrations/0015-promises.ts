@@ -1,0 +1,5 @@
+// Schema 15: a MAC is found in whichever network has it, since a scope also serves the networks inside it.
+export const promises0015 = `
+DROP INDEX claims_by_mac;
+CREATE INDEX claims_by_mac ON claims (mac, network_id) WHERE status = 0 AND mac IS NOT NULL;
+`
