@@ -21,6 +21,11 @@ export type DropReason = (typeof dropReasons)[number]
 export type Arrival = {
   /** Our address on the interface, which is the server identifier. */
   readonly local: number
+  /** The interface, and the mask of our address there. */
+  readonly name?: string
+  readonly mask?: number
+  /** The node stood still, so the packet may be old. */
+  readonly mayHaveWaited?: boolean
   readonly source: number
   readonly isBroadcast: boolean
 }
@@ -43,7 +48,7 @@ export class Limits {
   /** Counts the packet. @param nowMs monotonic @returns null if it may come in */
   refuse(
     request: Request,
-    { source, isBroadcast }: Omit<Arrival, 'local'>,
+    { source, isBroadcast }: Pick<Arrival, 'source' | 'isBroadcast'>,
     nowMs: number,
   ): DropReason | null {
     const { giaddr, ciaddr } = request

@@ -1,4 +1,5 @@
 // Decides what each DHCP message gets, and what it writes to the log. It has no socket and no clock of its own.
+import type { Registry } from 'prom-client'
 import {
   type Allocation,
   type Command,
@@ -14,7 +15,7 @@ import {
   ownAddress,
 } from '../ledger/index.js'
 import type { Log } from '../lib/index.js'
-import { type Access, GatewayError, type Reads } from '../service/index.js'
+import { type Access, type DhcpDecision, GatewayError, type Reads } from '../service/index.js'
 import type { Arrival, DropReason } from './limits.js'
 import { isFree, isInRange, Offers, type Supply, seenWith } from './offers.js'
 import { hostnameOf, settingsFor } from './settings.js'
@@ -31,7 +32,11 @@ export type ResponderDependencies = {
   readonly access: Pick<Access, 'submitUnchecked'> & { readonly view: { readonly reads: Reads } }
   /** Cluster time. */
   readonly now: () => number
+  /** At most once for each `handle`. */
   readonly drop: (reason: DropReason) => void
+  readonly registry?: Registry
+  /** Once for each `handle`. */
+  readonly decided?: (decision: DhcpDecision, arrival: Arrival) => void
   readonly log: Pick<Log, 'warn'>
 }
 
@@ -65,6 +70,10 @@ export class Responder {
   readonly #busy = new Set<string>()
   #warnedMs = -Infinity
 
+  readonly canProbe: boolean = false
+  /** The networks in which every address answers a probe. */
+  readonly allAnswer: number[] = []
+
   constructor(private readonly dependencies: ResponderDependencies) {}
 
   /** Call it right after a linearizable read. @returns null for silence */
@@ -81,6 +90,12 @@ export class Responder {
       ...destinationOf(exchange, verdict.type),
     }
   }
+
+  unprobedOffers(_networkId: number): number {
+    return 0
+  }
+
+  close(): void {}
 
   #exchangeOf(request: Request, arrival: Arrival): Exchange | null {
     const { reads } = this.dependencies.access.view
