@@ -14,6 +14,7 @@ import { clockRoutes } from './clock.js'
 import { clusterRoutes } from './cluster.js'
 import { customFieldRoutes } from './custom-fields.js'
 import { dhcpRoutes } from './dhcp.js'
+import { dhcpResumeRoutes } from './dhcp-resume.js'
 import { effectsRoutes } from './effects.js'
 import { exportRoutes } from './exports.js'
 import { grantRoutes } from './grants.js'
@@ -87,6 +88,7 @@ export const coreSurface: Surface = {
     ...zoneRoutes,
     ...zoneRecordRoutes,
     ...dhcpRoutes,
+    ...dhcpResumeRoutes,
     ...sightingRoutes,
     ...watchRoutes,
     ...webhookRoutes,
