@@ -2,7 +2,8 @@
 import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { type Command, Option } from 'commander'
-import { Client } from '../client/index.js'
+import { type Api, Client, type ClientOptions } from '../client/index.js'
+import { escapeControls } from '../lib/index.js'
 import { UsageError } from './errors.js'
 import { FORMATS, type Format, type Output } from './output.js'
 import { type Profile, pickProfile, readProfiles } from './profiles.js'
@@ -101,7 +102,7 @@ export function contextOf(command: Command, io: ProcessIo, profile?: Profile | n
     profile === undefined ? profileFor(flags, io) : profile,
   )
   const { servers, ca } = connection
-  const client = clientOf(connection)
+  const client = clientOf(connection, warningPrinter(io))
   const columns = io.columns ?? null
   const output: Output = {
     format: flags.json === true ? 'json' : (flags.output ?? 'table'),
@@ -114,8 +115,21 @@ export function contextOf(command: Command, io: ProcessIo, profile?: Profile | n
 }
 
 /** A client for exactly these servers, ignoring flags and environment variables. @throws UsageError */
-export function clientOf({ servers, token, tokenFile = null, ca }: Connection): Client {
-  return new Client({ servers, token, tokenFile, ca: readCa(ca), caOptionName: '--ca' })
+export function clientOf(
+  { servers, token, tokenFile = null, ca }: Connection,
+  more: Pick<ClientOptions, 'onWarning'> = {},
+): Client {
+  return new Client({ servers, token, tokenFile, ca: readCa(ca), caOptionName: '--ca', ...more })
+}
+
+/** Each is printed once, though a command may preview its change before it makes it. */
+function warningPrinter({ stderr }: ProcessIo): Pick<ClientOptions, 'onWarning'> {
+  const printed = new Set<string>()
+  const onWarning = ({ message }: Api.Warning) => {
+    if (!printed.has(message)) stderr(`warning: ${escapeControls(message)}\n`)
+    printed.add(message)
+  }
+  return { onWarning }
 }
 
 function profileFor(flags: ClientFlags, { environment, stderr }: ProcessIo): Profile | null {

@@ -29,6 +29,8 @@ export type ClientOptions = {
   readonly ca?: string | null
   /** What the user calls `ca`, for the message about an untrusted certificate. */
   readonly caOptionName?: string
+  /** Called for each warning in the answer to a write or a dry run. */
+  readonly onWarning?: (warning: Api.Warning) => void
 }
 
 /** The server returned an error response. */
@@ -113,8 +115,12 @@ export class Client {
     const text = await textOf(response)
     if (response.status >= 300) throw refusedError(request, response.status, text)
     const revision = Number(response.headers['ipam-revision'] ?? 0)
+    const answer = text === '' ? undefined : await parseLossless(text)
+    const { onWarning } = this.#options
+    if (onWarning !== undefined && request.method !== 'GET')
+      for (const warning of warningsOf(response, answer)) onWarning(warning)
     return {
-      answer: (text === '' ? undefined : await parseLossless(text)) as Body,
+      answer: answer as Body,
       status: response.status,
       revision,
       link: String(response.headers.link ?? ''),
@@ -190,6 +196,14 @@ export class Client {
     if (request.ifMatch !== undefined) headers['if-match'] = `"${request.ifMatch}"`
     return headers
   }
+}
+
+/** An answer without an object for a body has them in a header. */
+function warningsOf({ headers }: HttpAnswer, answer: unknown): readonly Api.Warning[] {
+  const header = headers['ipam-warnings']
+  if (typeof header === 'string') return JSON.parse(header)
+  const { warnings } = (answer ?? {}) as { readonly warnings?: unknown }
+  return Array.isArray(warnings) ? warnings.filter(one => typeof one?.message === 'string') : []
 }
 
 /** Detects integers that JSON.parse would round. A false match inside a string only costs time. */

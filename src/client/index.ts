@@ -4,6 +4,7 @@ export {
   type Api,
   type ApiRequest,
   Client,
+  type ClientOptions,
   RefusedError,
   type Stream,
   UnreachableError,

@@ -37,3 +37,7 @@ export function giveUp({ id, expiresMs }: Pick<Allocation, 'id' | 'expiresMs'>, 
 export function withMac(n: number, ip: string, more: Partial<CreateAllocationCommand> = {}) {
   return { ...allocate(1, { ip }), facts: { mac: client(n).mac }, ...more }
 }
+
+export function promise(id: number, n: number, seconds: number) {
+  return { type: 'dhcp.promise', id, ...client(n), seconds } as const
+}

@@ -75,8 +75,10 @@ export function allocateCommand(io: ProcessIo): Command {
     .option('--ip <address>', 'this address; with --network also a run such as 10.0.0.10-20')
     .option('--prefix-length <n>', 'an aligned block of this prefix length', wholeNumber)
   withHolderOption(command).option('--shared', 'further holders may join this address, by --ip')
+  command.option('--force', 'with --ip: the DHCP client for which the address is held is gone')
   withExpiryOptions(withHostOptions(command))
-  type Options = PlaceOptions & HostOptions & ExpiryOptions & HolderOptions & { shared?: true }
+  type Flags = { shared?: true; force?: true }
+  type Options = PlaceOptions & HostOptions & ExpiryOptions & HolderOptions & Flags
   return command.action(async (options: Options) => {
     const { client, output } = contextOf(command, io)
     const body = {
@@ -85,6 +87,7 @@ export function allocateCommand(io: ProcessIo): Command {
       ttl_hours: ttlHoursOf(options),
       holder: options.holder,
       shared: options.shared,
+      force: options.force,
     }
     const answer = await take<Api.Allocation>(client, { path: PATH, body }, io)
     await show(
@@ -149,7 +152,12 @@ export function releaseCommand(io: ProcessIo): Command {
       new Option('--holder <name>', 'let go of what this holder has').conflicts('revision'),
     )
     .option('--pool <name>', 'with --holder: only in this pool')
-  type Options = Scope & HolderOptions & { revision?: number; pool?: string }
+    .addOption(
+      new Option('--force', 'its DHCP client is gone: do not hold the address for it').conflicts(
+        'holder',
+      ),
+    )
+  type Options = Scope & HolderOptions & { revision?: number; pool?: string; force?: true }
   return command.action(async (name: string | undefined, options: Options) => {
     const { client, output } = contextOf(command, io)
     const { holder, pool } = options
@@ -163,6 +171,7 @@ export function releaseCommand(io: ProcessIo): Command {
       path: `${PATH}/{id}/release`,
       params: { id },
       ifMatch: options.revision?.toString(),
+      ...(options.force && { body: { force: true } }),
     })
     await show(output, { released: id }, () => `${name} released.`)
   })

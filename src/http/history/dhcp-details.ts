@@ -1,5 +1,5 @@
 // DHCP has no actions of its own: a scope is part of its network, and a lease is an allocation. These are its sentences.
-import { type Change, dhcpOfImage, type Image } from '../../ledger/index.js'
+import { type Change, DECLINED, dhcpOfImage, type Image } from '../../ledger/index.js'
 
 /** @returns null if the action's own sentence fits */
 export function dhcpDetails({ action, before, after }: Change): string | null {
@@ -16,6 +16,8 @@ export function dhcpDetails({ action, before, after }: Change): string | null {
       if (!after.dhcp) return `Made ${ip} static for ${client}`
       return before?.dhcp ? null : `Made ${ip} a DHCP lease of ${client}`
     case 'allocation.released':
+      if (after.release_reason === DECLINED)
+        return `${client} declined ${ip}, as another device uses it`
       return `Released the lease of ${ip} from ${client}`
     case 'allocation.expired':
       return `The lease of ${ip} to ${client} expired`

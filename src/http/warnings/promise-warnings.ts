@@ -8,4 +8,6 @@ export const promiseWarnings: Sentences<PromiseWarning> = {
     `${mac} was told that it may use ${ip} until ${wholeSeconds(until)}, and is refused only when it next asks. Switch it off before the new device starts.`,
   'held-for-client': ({ ip, mac, until }) =>
     `${ip} stays held until ${wholeSeconds(until)}, as the DHCP client ${mac} may use it until then.`,
+  'reservation-not-served': ({ ip, mac }) =>
+    `A reservation only keeps ${ip} free: DHCP does not give it to ${mac}. For that, allocate it: ipam allocate --ip ${ip} --mac ${mac}`,
 }

@@ -1,7 +1,8 @@
 // The sentence for each warning, and how an answer carries them. A warning without a sentence does not compile.
 import { Type } from '@sinclair/typebox'
-import type { Warning } from '../../ledger/index.js'
+import { snakeCase, type Warning } from '../../ledger/index.js'
 import { noExtraFields } from '../answer/schema-parts.js'
+import { wholeSeconds } from '../answer/timestamps.js'
 import type { Answer } from '../route.js'
 import { nameWarnings } from './name-warnings.js'
 import { promiseWarnings } from './promise-warnings.js'
@@ -14,7 +15,13 @@ const sentences: Sentences<Warning> = { ...promiseWarnings, ...scopeWarnings, ..
 
 export const warningsSchema = Type.Array(
   Type.Object(
-    { code: Type.String(), message: Type.String() },
+    {
+      code: Type.String(),
+      message: Type.String(),
+      details: Type.Record(Type.String(), Type.Unknown(), {
+        description: 'The values in the message.',
+      }),
+    },
     { title: 'Warning', ...noExtraFields },
   ),
   {
@@ -23,13 +30,15 @@ export const warningsSchema = Type.Array(
   },
 )
 
-export function shownWarning(warning: Warning): {
-  readonly code: string
-  readonly message: string
-} {
+function shownWarning(warning: Warning): object {
+  const { code, ...values } = warning
   // The cast is safe because `Sentences` pairs each code with its function.
-  const sentence = sentences[warning.code] as (warning: Warning) => string
-  return { code: warning.code, message: sentence(warning) }
+  const sentence = sentences[code] as (warning: Warning) => string
+  const details = Object.entries(values).map(([name, value]) => [
+    snakeCase(name),
+    name === 'until' ? wholeSeconds(String(value)) : value,
+  ])
+  return { code, message: sentence(warning), details: Object.fromEntries(details) }
 }
 
 /** They are the last field of a body that is an object. Any other answer has them in a header, as JSON in ASCII. */

@@ -31,6 +31,8 @@ export type PromiseWarning =
       readonly mac: string
       readonly until: string
     }
+  /** `mac` is that of a reservation, which DHCP does not serve. */
+  | { readonly code: 'reservation-not-served'; readonly ip: string; readonly mac: string }
 
 /** Docker and CNI record a container's MAC, but set its address themselves. */
 const CONTAINER_HOLDER = /^(docker|cni)\//

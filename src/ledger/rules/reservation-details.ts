@@ -1,8 +1,11 @@
 // What a reservation keeps for the allocation that it will become.
 import { isFailure } from '../../lib/index.js'
+import { isSingleAddress } from '../address/range.js'
 import type { CreateAllocationCommand } from '../commands.js'
+import { servingNode } from '../dhcp/served.js'
 import type { ReservationChanges } from '../reservations/commands.js'
-import type { ReservationDetails } from '../reservations/entities.js'
+import type { Reservation, ReservationDetails } from '../reservations/entities.js'
+import { reservationText } from '../reservations/reservation-text.js'
 import { readFacts } from './allocation-details.js'
 import type { CommandContext } from './command-context.js'
 import type { Refused } from './decision.js'
@@ -39,6 +42,18 @@ export function changeReservationDetails(
   } = parsed.facts
   const details = { hostname, mac, owner, description, tags: tagList.tags, customFields }
   return { details: changesNothing({ version: 10 }, NO_DETAILS, details) ? null : details }
+}
+
+/** In Kea and Windows a reservation with a MAC is what DHCP serves. Here that is an allocation. */
+export function warnIfNotServed(context: CommandContext, reservation: Reservation): void {
+  const { networkId, details, discovered } = reservation
+  if (!details?.mac || discovered || networkId === null || !isSingleAddress(reservation)) return
+  if (servingNode(context.space.node(networkId)) === null) return
+  context.warn({
+    code: 'reservation-not-served',
+    ip: reservationText(reservation),
+    mac: details.mac,
+  })
 }
 
 /** Fills in what the request leaves open. */

@@ -22,7 +22,7 @@ import { answer, type Decision, invalid, type Refused, refuse } from './decision
 import { resolveVrfCidr } from './networks.js'
 import { changesNothing } from './no-change.js'
 import { isAdmin } from './ownership.js'
-import { changeReservationDetails } from './reservation-details.js'
+import { changeReservationDetails, warnIfNotServed } from './reservation-details.js'
 import {
   endReservation,
   freeReserved,
@@ -153,6 +153,7 @@ function reserveAt(
   if (isFailure(changed)) return changed
   const facts = { uid, reason, expiresMs, ...changed }
   const reservation = reserve(context, { ...site, node: found.node }, facts)
+  warnIfNotServed(context, reservation)
   return answer({ type: 'reservation', reservation })
 }
 
@@ -171,6 +172,7 @@ export function updateReservation(
   const after = { ...old, reason, expiresMs, ...changed, revision: context.revision }
   const isSame = changesNothing(context, old, after)
   const reservation = isSame ? old : replaceReservation(context, 'reservation.updated', old, after)
+  if (set.mac !== undefined) warnIfNotServed(context, reservation)
   return answer({ type: 'reservation', reservation })
 }
 

@@ -18,6 +18,8 @@ import { holderOf } from '../../commands/holder-fields.js'
 import { requireId, requireIdOrStepRef } from '../../request/ids.js'
 import type { AllocationPatch, NewAllocation } from './schemas.js'
 
+const FORCED = { force: true } as const
+
 /** In a transaction, `network_id` and `range_id` may refer to an earlier step. Elsewhere `Ref` is `never`. */
 type NewAllocationInput<Ref> = Omit<NewAllocation, 'network_id' | 'range_id'> & {
   network_id?: string | Ref
@@ -31,6 +33,8 @@ export function allocationCommand<Ref extends StepReference>(
 ) {
   const facts = body.shared ? { ...readNewFacts(body), shared: true } : readNewFacts(body)
   const { network_id: id } = body
+  if (body.force && (body.ip === undefined || body.end_ip !== undefined))
+    throw invalidValueError(`${prefix}force`, true, 'it is for one address, named by ip')
   return {
     type: 'allocation.create' as const,
     networkId: id === undefined ? 0 : requireIdOrStepRef<Ref>('Network', id),
@@ -43,6 +47,7 @@ export function allocationCommand<Ref extends StepReference>(
     // Omitted when empty, so that older nodes understand the command.
     ...(Object.keys(facts).length === 0 ? {} : { facts }),
     ...holderOf(body),
+    ...(body.force ? FORCED : {}),
   }
 }
 
@@ -50,6 +55,7 @@ type ReleaseInput<Ref> = {
   readonly id: string | Ref
   readonly revision?: number
   readonly hold?: false
+  readonly force?: boolean
 }
 
 /** @throws ApiError 404 */
@@ -59,6 +65,7 @@ export function releaseCommand<Ref extends StepReference>(body: ReleaseInput<Ref
     id: requireIdOrStepRef<Ref>('Allocation', body.id),
     ifRevision: body.revision ?? null,
     ...(body.hold === undefined ? {} : { hold: body.hold }),
+    ...(body.force ? FORCED : {}),
   }
 }
 

@@ -137,6 +137,13 @@ const shared = Type.Optional(
   Type.Boolean({ description: 'Further holders may join this single address, by its ip.' }),
 )
 
+const force = Type.Optional(
+  Type.Boolean({
+    description:
+      'The device that DHCP gave the address to is gone, so the address is not kept for it. Needs the level manage.',
+  }),
+)
+
 export const NewAllocation = Type.Object(
   {
     network_id: Type.Optional(idSchema('net-123')),
@@ -177,6 +184,7 @@ export const NewAllocation = Type.Object(
     ...factInputSchemas,
     ...holderInput,
     shared,
+    force,
   },
   { title: 'NewAllocation', ...noExtraFields },
 )
@@ -217,7 +225,7 @@ const hold = Type.Literal(false, {
 })
 
 export const Release = Type.Object(
-  { revision: Type.Optional(revision), hold: Type.Optional(hold) },
+  { revision: Type.Optional(revision), hold: Type.Optional(hold), force },
   {
     title: 'Release',
     description:
