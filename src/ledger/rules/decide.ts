@@ -4,12 +4,8 @@ import { COMMAND_VERSION } from '../command-versions.js'
 import type { Command } from '../commands.js'
 import { setRowAside, stopImport, stopJob } from '../failures/rules.js'
 import { markMailed, reviewAlerts } from './alerts.js'
-import {
-  createAllocation,
-  releaseAllocation,
-  renewAllocation,
-  updateAllocation,
-} from './allocations.js'
+import { createAllocation } from './allocation-creation.js'
+import { releaseAllocation, renewAllocation, updateAllocation } from './allocations.js'
 import { allocateBlock, releaseBlock } from './blocks.js'
 import { decideBulk } from './bulk.js'
 import { endDowntimeGrace, setClock, shiftExpiryBatch } from './clock.js'

@@ -13,9 +13,9 @@ import type { Allocation } from '../entities.js'
 import { keyOfName } from '../zones/names.js'
 import { fqdnOf } from '../zones/published.js'
 import { addressTaken, checkAddressInNetwork, discoveredAt } from './address-holders.js'
+import { claimChosenAddresses } from './allocation-creation.js'
 import { newDetails, releasedDetails } from './allocation-details.js'
 import {
-  claimChosenAddresses,
   endAllocation,
   endClaim,
   endHold,

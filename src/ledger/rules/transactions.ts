@@ -9,12 +9,8 @@ import {
   TRANSACTION_STEPS_MAX,
   WHOLE_LISTS_VERSION,
 } from '../transaction-steps.js'
-import {
-  createAllocation,
-  releaseAllocation,
-  renewAllocation,
-  updateAllocation,
-} from './allocations.js'
+import { createAllocation } from './allocation-creation.js'
+import { releaseAllocation, renewAllocation, updateAllocation } from './allocations.js'
 import { bulkLimits, decideSteps } from './atomic-steps.js'
 import { allocateBlock, releaseBlock } from './blocks.js'
 import type { CommandContext } from './command-context.js'
