@@ -39,9 +39,10 @@ export function goldenLogPath(number: number): string {
  * The ids of the logs, and the features each one adds. 1: everything before pools; 2: pools; 3: members, users, subnets,
  * reservations and alerts; 4: regions and per-user data; 5: clock corrections; 6: details of VRFs, tags and numbers;
  * 7: repairs, bugs in rules, and transactions of every kind; 8: ranges, addresses outside networks, named VLANs;
- * 9: teams, grants, narrowed tokens, identity providers and holders; 10: imports with short steps.
+ * 9: teams, grants, narrowed tokens, identity providers and holders; 10: imports with short steps;
+ * 11: promises to DHCP clients, and warnings.
  */
-export const goldenLogs = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10] as const
+export const goldenLogs = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11] as const
 
 export function readGoldenLog(number = 1): GoldenLog {
   return parseGoldenLog(readFileSync(goldenLogPath(number), 'utf8'))
