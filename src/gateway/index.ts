@@ -3,6 +3,7 @@ export type { GatewayDependencies, GatewayOptions } from './gateway.js'
 export { Gateway, gatewayDefaults } from './gateway.js'
 export type { QuorumRisk } from './live-quorum.js'
 export { describeRisk, quorumRisk, quorumRiskOfRemoving } from './live-quorum.js'
+export { PeerQuestions } from './peer-questions.js'
 export type {
   Availability,
   GatewayView,

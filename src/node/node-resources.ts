@@ -1,6 +1,7 @@
 // Types for the resources a node has open when it starts participating in the cluster.
 
 import type { Config } from '../config/index.js'
+import type { DhcpServer } from '../dhcp/index.js'
 import type { Gateway } from '../gateway/index.js'
 import type { HttpServer } from '../http/index.js'
 import type { createRegistry } from '../observe/index.js'
@@ -8,6 +9,7 @@ import type { BootstrapMember, Log, RaftDriver } from '../raft/index.js'
 import type { IdentityTools } from '../service/index.js'
 import type { CleanupStack } from './cleanup-stack.js'
 import type { ClusterConnection } from './cluster-connection.js'
+import type { NodeDhcpDesk } from './dhcp-desk.js'
 import type { DivergenceMonitor } from './divergence-monitor.js'
 import type { HistoryConflictHandler } from './history-conflict.js'
 import type { NodeLog, NodeState } from './open-log-and-state.js'
@@ -38,6 +40,8 @@ export type NodeResources = {
   readonly identity: IdentityTools
   /** Already listening; holds requests until the node can serve them. */
   readonly http: HttpServer
+  /** Already listening; null without `dhcp.interfaces`. */
+  readonly dhcp: DhcpServer | null
   /** The metrics registry. */
   readonly registry: ReturnType<typeof createRegistry>
   /** Reports a fatal error. Only the first call has an effect. */
@@ -55,5 +59,6 @@ export type RunningMember = {
   readonly comparison: DivergenceMonitor
   /** Detects that this node's disk was rolled back. */
   readonly conflicts: HistoryConflictHandler
+  readonly dhcpDesk: NodeDhcpDesk
   readonly registry: ReturnType<typeof createRegistry>
 }

@@ -18,6 +18,7 @@ import {
   unlessAborted,
 } from './cluster-connection.js'
 import { createTestDeliveries } from './delivery-transports.js'
+import { startDhcpReport } from './dhcp-report.js'
 import { handOverLeadership } from './hand-over.js'
 import {
   checkFirstPassword,
@@ -98,7 +99,8 @@ export async function openNode(
     // From now on, peer addresses come from the replicated member list. Closing unsubscribes from it.
     closing.add('address book', joining.useState(state.store))
     const failed = failure.promise
-    const parts = { nodeLog, joining, members, state, identity, http, registry }
+    const dhcp = servers.find(server => server instanceof DhcpServer) ?? null
+    const parts = { dhcp, nodeLog, joining, members, state, identity, http, registry }
     const opened = { config, nodeEnvironment, log, closing, ...parts, fail, failed }
     const httpAddress = { host: address?.address ?? '', port: address?.port ?? 0 }
     return { httpAddress, reload: () => certificates.reload(), ...(await run(opened, servers)) }
@@ -171,6 +173,7 @@ async function run(
     server.serve(dependencies.service)
     closing.add('DNS or DHCP', () => server.close())
   }
+  closing.add('report of DHCP interfaces', startDhcpReport(dependencies.service, opened.dhcp, log))
   const ready = deferred<void>()
   closing.add('readiness', onceReady(dependencies.checks, systemClock, ready.resolve))
   // Added last, and so closed first, so that requests finish before the parts they use are closed.
@@ -194,7 +197,7 @@ async function run(
 /** @param unavailable returns why this node should get no more requests, or null if it is available */
 function httpDependencies(
   opened: NodeResources,
-  { driver, gateway, comparison, conflicts }: RunningMember,
+  { driver, gateway, comparison, conflicts, dhcpDesk }: RunningMember,
   unavailable: () => string | null,
 ): HttpDependencies {
   const { config, joining, members, state, identity } = opened
@@ -215,6 +218,7 @@ function httpDependencies(
         removed: () => joining.removalReason() !== null,
       },
       identity,
+      dhcp: dhcpDesk,
       clock: systemClock,
       log: opened.log,
     }),

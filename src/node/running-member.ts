@@ -11,6 +11,7 @@ import {
   WsSnapshotStreams,
   WsTransport,
 } from '../raft/index.js'
+import { createDhcpDesk } from './dhcp-desk.js'
 import { startDivergenceMonitor } from './divergence-monitor.js'
 import { proposeGenesis } from './genesis.js'
 import { createHistoryConflictHandler } from './history-conflict.js'
@@ -46,6 +47,7 @@ export function startMember(opened: NodeResources): RunningMember {
     history: conflicts.history,
     // Receives the frames that are not Raft messages.
     onApplication: (from, frame) => {
+      if (dhcpDesk.onFrame(from, frame)) return
       if (!comparison.onFrame(from, frame)) gateway.onFrame(from, frame)
     },
   })
@@ -55,7 +57,8 @@ export function startMember(opened: NodeResources): RunningMember {
   const comparisonDependencies = { raft: driver, store, gateway, directory, registry, log, fail }
   const comparison = startDivergenceMonitor(config, comparisonDependencies)
   closing.add('comparison of states', () => comparison.close())
-  const member = { driver, gateway, comparison, conflicts, registry }
+  const dhcpDesk = createDhcpDesk(opened, driver, directory.identity.startCount)
+  const member = { driver, gateway, comparison, conflicts, dhcpDesk, registry }
   addGauges(opened, member)
   driver.start()
   const { clusterId } = config

@@ -68,7 +68,14 @@ export { allPages } from './all-pages.js'
 export { startPosition, WHOLE_REVISION } from './changes/position.js'
 export { changeSeenBy, isForEveryone } from './changes/readers.js'
 export type { WatchEnd, WatchSink } from './changes/watcher.js'
-export type { DhcpDecision } from './dhcp-decisions.js'
+export {
+  type DecisionQuestion,
+  type DhcpDecision,
+  type DhcpDesk,
+  type GatheredDecisions,
+  gatherDecisions,
+} from './dhcp-decisions.js'
+export { notServedCodes, type Serving, scopeIdAt, servingOf } from './dhcp-serving.js'
 export { type ExportFilter, type ExportSelection, scanExportEntries } from './exports/entries.js'
 export { factNames } from './fact-names.js'
 export {

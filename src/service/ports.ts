@@ -12,6 +12,7 @@ import type {
 import type { GatewayView } from '../gateway/index.js'
 import type { Log } from '../lib/index.js'
 import type { StoreView } from '../store/index.js'
+import type { DhcpDesk } from './dhcp-decisions.js'
 
 export type ServiceClock = {
   /** Monotonic milliseconds. */
@@ -123,6 +124,8 @@ export type ServiceDependencies = {
   readonly raft: RaftView
   readonly cluster: ClusterFacts
   readonly identity: IdentityTools
+  /** Absent where the service runs without a node. */
+  readonly dhcp?: DhcpDesk
   readonly clock: ServiceClock
   readonly log: Log
 }

@@ -1,19 +1,23 @@
 // Requests and answers of /api/v1/networks/{id}/dhcp. The ledger judges addresses, names, times and the lengths of lists.
 import { type Static, type TSchema, Type } from '@sinclair/typebox'
 import {
+  fillOfScope,
   formatCidr,
   type Network,
   NO_BOOT,
   type DhcpScope as Scope,
 } from '../../../ledger/index.js'
 import { omitUndefined } from '../../../lib/index.js'
+import { notServedCodes, type Serving } from '../../../service/index.js'
 import {
   idSchema,
   listOf,
   noExtraFields,
+  nullableTimestampSchema,
   singleLineOptions,
   stringOrNull,
 } from '../../answer/schema-parts.js'
+import { timestampOrNull } from '../../answer/timestamps.js'
 import { view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
 import { formatId, requireId } from '../../request/ids.js'
@@ -38,6 +42,10 @@ const settings = {
     'Any other option.',
   ),
   ignore_client_id: Type.Boolean({ description: 'Tell clients apart by their MAC alone.' }),
+  ping_check: Type.Boolean({
+    description:
+      'Probe an address before it is first offered. On for a new scope; keeps its value when omitted.',
+  }),
   boot: Type.Object(
     { server: wordOrNull, ipxe: wordOrNull, bios: wordOrNull, uefi: wordOrNull, arm64: wordOrNull },
     {
@@ -70,19 +78,32 @@ export function givenSettings(body: Static<typeof DhcpSettings>): Partial<Scope>
     routes: body.routes,
     options: body.options,
     ignoreClientId: body.ignore_client_id,
+    pingCheck: body.ping_check,
     boot: body.boot && { ...NO_BOOT, ...body.boot },
   })
 }
 
-type Context = { readonly call: Call; readonly network: Network }
+type Context = { readonly call: Call; readonly network: Network; readonly serving: Serving }
 
-const sumOf =
-  (name: 'size' | 'free') =>
-  ({ rangeIds }: Scope, { call }: Context) =>
-    rangeIds.reduce(
-      (sum, id) => sum + Number(call.view.reads.plan.rangeFullness(id)?.[name] ?? 0),
-      0,
-    )
+/** The addresses of a scope's ranges, and those that can be leased. */
+export function roomOf(call: Call, { rangeIds }: Scope): { size: number; free: number } {
+  const ranges = rangeIds.flatMap(id => call.view.reads.plan.rangeFullness(id) ?? [])
+  const sumOf = (name: 'size' | 'free') => ranges.reduce((sum, one) => sum + Number(one[name]), 0)
+  return { size: sumOf('size'), free: sumOf('free') }
+}
+
+const oneOf = (words: readonly string[], description: string) =>
+  Type.String({ enum: [...words], readOnly: true, description })
+
+const ScopeServer = view<Serving['servers'][number]>(null, {
+  node_id: [Type.Integer(), ({ nodeId }) => nodeId],
+  address: [
+    { ...stringOrNull, description: "The node's; null if the caller may not see it." },
+    ({ address }) => address,
+  ],
+  via: [Type.String({ enum: ['wire', 'relay'] }), ({ via }) => via],
+  can_probe: [Type.Boolean(), ({ canProbe }) => canProbe],
+})
 
 export const DhcpScope = view<Scope, Context>('DhcpScope', {
   network_id: [networkId, (_, { network }) => formatId.network(network.id)],
@@ -101,8 +122,8 @@ export const DhcpScope = view<Scope, Context>('DhcpScope', {
     figure("The network's leases."),
     (_, { call, network }) => call.view.reads.plan.dhcpLeaseCount(network.id),
   ],
-  size: [figure('The addresses of its ranges.'), sumOf('size')],
-  free: [figure('Those that can be leased.'), sumOf('free')],
+  size: [figure('The addresses of its ranges.'), (scope, { call }) => roomOf(call, scope).size],
+  free: [figure('Those that can be leased.'), (scope, { call }) => roomOf(call, scope).free],
   served_on: [
     { ...listOf(Type.String()), readOnly: true, description: "This node's dhcp.interfaces." },
     (_, { call }) => call.app.options.dhcpInterfaces,
@@ -110,5 +131,45 @@ export const DhcpScope = view<Scope, Context>('DhcpScope', {
   revision: [
     Type.Integer({ description: "The network's; its ETag." }),
     (_, { network }) => network.revision,
+  ],
+  ping_check: [settings.ping_check, ({ pingCheck }) => pingCheck ?? false],
+  served: [
+    Type.Boolean({ readOnly: true, description: 'Whether a client could get an answer.' }),
+    (_, { serving }) => serving.servers.length > 0,
+  ],
+  not_served_reason: [
+    { ...stringOrNull, readOnly: true, description: 'A sentence; null if it is served.' },
+    (_, { serving }) => serving.notServed?.sentence ?? null,
+  ],
+  not_served_code: [
+    { ...stringOrNull, readOnly: true, description: `One of ${notServedCodes.join(', ')}.` },
+    (_, { serving }) => serving.notServed?.code ?? null,
+  ],
+  served_by: [
+    { ...listOf(ScopeServer.schema), readOnly: true, description: 'The nodes that answer.' },
+    (_, { serving }) => serving.servers.map(server => ScopeServer.toObject(server)),
+  ],
+  probing: [
+    oneOf(
+      ['on', 'off', 'impossible', 'all-answer'],
+      'impossible: none of its nodes can probe. all-answer: every address answers, so probing tells nothing.',
+    ),
+    (_, { serving }) => serving.probing,
+  ],
+  unprobed_offers: [
+    figure('Offers that this node should have probed and could not, since it started.'),
+    (_, { serving }) => serving.unprobedOffers,
+  ],
+  unsure_until: [
+    {
+      ...nullableTimestampSchema,
+      readOnly: true,
+      description: 'After a restore or recovery, new clients get only probed addresses until then.',
+    },
+    (_, { serving }) => timestampOrNull(serving.unsureUntilMs),
+  ],
+  fill: [
+    oneOf(['ok', 'nearly-full', 'full'], 'Of its ranges.'),
+    (scope, { call }) => fillOfScope(roomOf(call, scope)),
   ],
 })

@@ -10,7 +10,7 @@ import {
   type Network,
   scopeOfFields,
 } from '../../../ledger/index.js'
-import { occupantPages, visitInSlices } from '../../../service/index.js'
+import { occupantPages, servingOf, visitInSlices } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { listOf } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
@@ -19,7 +19,8 @@ import { answerPage, pageParameters, pageRequestOf } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
 import { requireId } from '../../request/ids.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
-import { DhcpScope, DhcpSettings, givenSettings } from './dhcp-views.js'
+import { listDhcpDecisions } from './dhcp-decisions.js'
+import { DhcpScope, DhcpSettings, givenSettings, roomOf } from './dhcp-views.js'
 import { findRealNetwork } from './lookups.js'
 import { ifMatchNetwork } from './networks.js'
 import * as views from './views.js'
@@ -35,7 +36,7 @@ const setDhcpScope = defineRoute({
   tag,
   summary: 'Switch DHCP on for a network, or replace its settings',
   description:
-    "Omitted fields get their defaults; with take_over, the scope's values, or else the imported ones.",
+    "Omitted fields but ping_check get their defaults; with take_over, the scope's values, or else the imported ones.",
   permission: 'update',
   scoped: true,
   conditional: true,
@@ -117,6 +118,32 @@ const listDhcpLeases = defineRoute({
   },
 })
 
+const listDhcpScopes = defineRoute({
+  method: 'GET',
+  paths: ['/api/v1/dhcp/scopes'],
+  id: 'listDhcpScopes',
+  tag,
+  summary: 'List the DHCP scopes',
+  permission: 'read',
+  scoped: true,
+  reads: true,
+  answers: { 200: { description: 'The fullest first.', schema: listOf(DhcpScope.schema) } },
+  handle: async call => {
+    const { reads } = await call.awaitRead()
+    const listed: { readonly json: string; readonly freeShare: number }[] = []
+    await visitInSlices(call.access, reads.plan.scopes(), network => {
+      const scope = dhcpOf(network)
+      if (scope === null) return
+      const { size, free } = roomOf(call, scope)
+      const serving = servingOf(call.access, network)
+      const json = DhcpScope.toJson(scope, { call, network, serving })
+      listed.push({ json, freeShare: size === 0 ? 1 : free / size })
+    })
+    listed.sort((a, b) => a.freeShare - b.freeShare)
+    return { status: 200, body: `[${listed.map(({ json }) => json).join()}]` }
+  },
+})
+
 async function target(call: Call) {
   return {
     networkId: requireId('Network', call.param('id')),
@@ -155,7 +182,8 @@ function scopeAnswer(call: Call, network: Network, headers: string[]): Answer {
   if (scope === null)
     throw new ApiError(404, 'dhcp-is-off', `DHCP is off for ${formatCidr(network)}.`)
   headers.push('ETag', `"${network.revision}"`)
-  return { status: 200, body: DhcpScope.toJson(scope, { call, network }), headers }
+  const serving = servingOf(call.access, network)
+  return { status: 200, body: DhcpScope.toJson(scope, { call, network, serving }), headers }
 }
 
 export const dhcpRoutes: readonly Route[] = [
@@ -163,4 +191,6 @@ export const dhcpRoutes: readonly Route[] = [
   readDhcpScope,
   deleteDhcpScope,
   listDhcpLeases,
+  listDhcpScopes,
+  listDhcpDecisions,
 ]

@@ -1,0 +1,117 @@
+// Keeps a socket on each chosen interface that can be served, while interfaces come, go and change their addresses.
+import type { Socket } from 'node:dgram'
+import { formatIpv4 } from '../ledger/index.js'
+import type { Log } from '../lib/index.js'
+import { bind, CannotServe, findWires, isBound, type Wire } from './sockets.js'
+import { BROADCAST } from './wire.js'
+
+export type Port = Wire & { readonly socket: Socket }
+
+const LOOK_EVERY_MS = 2000
+
+export class Ports {
+  /** Replaced when it changes. */
+  open: readonly Port[] = []
+  /** All IPv4 addresses of the interfaces that are up. */
+  addresses: readonly string[] = []
+  hasUnseenInterface = false
+  /** What the log last said of each interface that is not served. */
+  #problems = new Map<string, string>()
+  #broadcasts: Socket | null = null
+  #timer: NodeJS.Timeout | undefined
+  #isClosed = false
+
+  /** @param hear gets each new socket; its port is null for the socket of broadcasts */
+  constructor(
+    private readonly interfaces: readonly string[],
+    private readonly log: Log,
+    private readonly hear: (socket: Socket, port: Port | null) => void,
+  ) {}
+
+  /** @throws CannotServe for what waiting does not mend, such as a port in use */
+  async listen(): Promise<void> {
+    const { interfaces, log } = this
+    if (process.platform !== 'linux')
+      throw new CannotServe(interfaces.join(', '), 'that needs Linux')
+    const problems = await this.#look()
+    const lasting = problems.find(({ mayPass }) => !mayPass)
+    if (lasting !== undefined) throw lasting
+    this.#broadcasts = await bind(interfaces.join(', '), BROADCAST)
+    this.hear(this.#broadcasts, null)
+    this.#warn(problems)
+    if (isBound(0))
+      log.warn(
+        { interfaces },
+        'another DHCP server or relay runs on this machine: keep it off these interfaces',
+      )
+    this.#lookLater()
+  }
+
+  has(socket: Socket): boolean {
+    return this.open.some(port => port.socket === socket)
+  }
+
+  close(): void {
+    this.#isClosed = true
+    clearTimeout(this.#timer)
+    this.#broadcasts?.close()
+    this.#broadcasts = null
+    this.#closeAllBut([])
+  }
+
+  #lookLater(): void {
+    if (this.#isClosed) return
+    this.#timer = setTimeout(async () => {
+      this.#warn(await this.#look())
+      this.#lookLater()
+    }, LOOK_EVERY_MS).unref()
+  }
+
+  /** @returns why the other interfaces are not served */
+  async #look(): Promise<CannotServe[]> {
+    const { wires, addresses, problems } = findWires(this.interfaces)
+    this.addresses = addresses
+    this.hasUnseenInterface = problems.some(({ mayPass }) => mayPass)
+    this.#closeAllBut(wires)
+    const added: Port[] = []
+    for (const wire of wires.filter(wire => !this.open.some(port => isSame(port, wire))))
+      try {
+        const port = { ...wire, socket: await bind(wire.name, wire.address) }
+        this.hear(port.socket, port)
+        this.open = [...this.open, port]
+        added.push(port)
+      } catch (error) {
+        problems.push(
+          error instanceof CannotServe ? error : new CannotServe(wire.name, String(error)),
+        )
+      }
+    if (this.#isClosed) this.#closeAllBut([])
+    else if (added.length > 0) {
+      const interfaces = added.map(({ name }) => name)
+      const addresses = added.map(({ address }) => formatIpv4(address))
+      this.log.info({ interfaces, addresses }, 'listening for DHCP clients')
+    }
+    return problems
+  }
+
+  #closeAllBut(wires: readonly Wire[]): void {
+    const gone = this.open.filter(port => !wires.some(wire => isSame(port, wire)))
+    this.open = this.open.filter(port => !gone.includes(port))
+    for (const { socket } of gone) socket.close()
+  }
+
+  /** Once for each change. */
+  #warn(problems: readonly CannotServe[]): void {
+    for (const { interfaceName, reason } of problems)
+      if (this.#problems.get(interfaceName) !== reason)
+        this.log.warn(
+          { interface: interfaceName, reason },
+          'an interface of dhcp.interfaces is not served until this is mended',
+        )
+    this.#problems = new Map(problems.map(({ interfaceName, reason }) => [interfaceName, reason]))
+  }
+}
+
+function isSame(a: Wire, b: Wire): boolean {
+  return a.name === b.name && a.address === b.address && a.mask === b.mask
+}

@@ -1,0 +1,134 @@
+// Whether a client of a scope could get an answer, and from which nodes.
+import {
+  DEFAULT_VRF_ID,
+  dhcpOf,
+  formatCidr,
+  lastAddress,
+  type MemberDhcp,
+  type Network,
+  PROMISE_VERSION,
+  parseIpv4,
+  unsureUntilMs,
+} from '../ledger/index.js'
+import type { Access } from './access.js'
+import type { Service } from './service.js'
+
+export type ScopeServer = {
+  readonly nodeId: number
+  /** null if the actor may not see it. */
+  readonly address: string | null
+  readonly via: 'wire' | 'relay'
+  readonly canProbe: boolean
+}
+
+export const notServedCodes = [
+  'no-server',
+  'interfaces-down',
+  'no-wire-or-relay',
+  'nodes-unreachable',
+  'upgrading',
+] as const
+type NotServedCode = (typeof notServedCodes)[number]
+
+export type Serving = {
+  readonly servers: readonly ScopeServer[]
+  /** null if there are servers. */
+  readonly notServed: { readonly code: NotServedCode; readonly sentence: string } | null
+  readonly probing: 'on' | 'off' | 'impossible' | 'all-answer'
+  /** Of this node. */
+  readonly unprobedOffers: number
+  readonly unsureUntilMs: number | null
+}
+
+type Reported = MemberDhcp & { readonly nodeId: number }
+
+/** @param network has a scope, and the actor may see it */
+export function servingOf(access: Access, network: Network): Serving {
+  const { service } = access
+  const cluster = service.nodeView.reads.cluster()
+  const reports = reportsOf(service)
+  const placed = reports.flatMap(report => serverOf(access, network, report) ?? [])
+  // What a member reported outlasts it.
+  const servers = placed.filter(({ nodeId }) => service.internal.dhcp?.isLinked(nodeId) ?? true)
+  const unsureMs = unsureUntilMs(network, { cluster, nowMs: service.nowMs() })
+  const probing = (): Serving['probing'] => {
+    if (!dhcpOf(network)?.pingCheck && unsureMs === null) return 'off'
+    if (servers.length > 0 && !servers.some(({ canProbe }) => canProbe)) return 'impossible'
+    return reports.some(({ allAnswer }) => allAnswer.includes(network.id)) ? 'all-answer' : 'on'
+  }
+  const whyNot = (): Serving['notServed'] => {
+    const because = (code: NotServedCode, sentence: string) => ({ code, sentence })
+    if (placed.length > 0) {
+      const nodeIds = placed.map(({ nodeId }) => nodeId).join(' and node ')
+      return because('nodes-unreachable', `Node ${nodeIds} would serve it, but cannot be reached.`)
+    }
+    if ((cluster?.commandVersion ?? 1) < PROMISE_VERSION)
+      return because(
+        'upgrading',
+        'This node does not serve it. The others say what they serve once all are upgraded.',
+      )
+    if (reports.length === 0)
+      return because(
+        'no-server',
+        'No node serves DHCP. Start one with, for example, IPAM_DHCP_INTERFACES=eth1.',
+      )
+    if (reports.every(({ wires }) => wires.length === 0))
+      return because(
+        'interfaces-down',
+        "No interface in dhcp.interfaces is up with an IPv4 address. The nodes' logs say more.",
+      )
+    return because(
+      'no-wire-or-relay',
+      `No node has a working DHCP interface in ${formatCidr(network)}, and dhcp.relays names no relay there.`,
+    )
+  }
+  return {
+    servers,
+    notServed: servers.length > 0 ? null : whyNot(),
+    probing: probing(),
+    unprobedOffers: service.internal.dhcp?.unprobedOffers(network.id) ?? 0,
+    unsureUntilMs: unsureMs,
+  }
+}
+
+/** The network whose scope serves that IPv4 address, by this node's state; null if there is none, or no state. */
+export function scopeIdAt(service: Service, address: number): number | null {
+  const { store } = service.internal
+  if (store.isLoading) return null
+  const network = store.reads.networkAt(DEFAULT_VRF_ID, { family: 4, value: BigInt(address) })
+  return network && (store.reads.plan.servingNetwork(network.id)?.id ?? null)
+}
+
+/** This node knows itself better than the ledger does. */
+function reportsOf({ nodeView, cluster, internal }: Service): Reported[] {
+  return (nodeView.reads.cluster()?.members ?? []).flatMap(({ nodeId, dhcp }) => {
+    const report = nodeId === cluster.nodeId && internal.dhcp ? internal.dhcp.wires() : dhcp
+    return report ? [{ ...report, nodeId }] : []
+  })
+}
+
+function serverOf(access: Access, network: Network, report: Reported): ScopeServer | null {
+  const { service, sight } = access
+  const { nodeId, canProbe } = report
+  const addresses = report.wires.map(wire => wire.replace(/\/.*/, ''))
+  const onWire = addresses.find(text => scopeIdAt(service, parseIpv4(text)) === network.id)
+  if (onWire !== undefined) return { nodeId, address: onWire, via: 'wire', canProbe }
+  const [address] = addresses
+  if (address === undefined || !report.relays.some(relay => mayRelay(service, network, relay)))
+    return null
+  return { nodeId, address: sight === null ? address : null, via: 'relay', canProbe }
+}
+
+/** @param relay an address or CIDR of `dhcp.relays` */
+function mayRelay(service: Service, network: Network, relay: string): boolean {
+  if (relay.includes(':')) return false
+  const [address = '', length = '32'] = relay.split('/')
+  const size = 2 ** (32 - Number(length))
+  const first = Math.floor(parseIpv4(address) / size) * size
+  const last = first + size - 1
+  if (last < network.first || first > lastAddress(network)) return false
+  if (first <= network.first && last >= lastAddress(network)) return true
+  // It may lie in an inner network that has its own scope.
+  const scopeId = scopeIdAt(service, first)
+  return scopeId === network.id || scopeId !== scopeIdAt(service, last)
+}
