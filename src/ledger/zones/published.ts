@@ -1,22 +1,31 @@
 // What an allocation publishes in DNS. Answers, transfers and serials all come from here, so they cannot disagree.
 import { formatAddress } from '../address/address-text.js'
 import { addressBits } from '../address/family.js'
-import type { Allocation } from '../entities.js'
+import type { Allocation, AllocationDetails } from '../entities.js'
 import type { Zone } from './entities.js'
-import { DNS_NAME_LENGTH_MAX, dnsNameOf, isReverseName, reverseNameOf } from './names.js'
+import { DNS_NAME_LENGTH_MAX, dnsNameOf, isReverseName, nameKeyOf, reverseNameOf } from './names.js'
 import type { ZoneView } from './zone-table.js'
 
 /** All that decides what an allocation publishes. */
 export type Publisher = Pick<
   Allocation,
   'vrfId' | 'family' | 'first' | 'kind' | 'status' | 'hostname'
->
+> & { readonly details?: Partial<Pick<AllocationDetails, 'mac' | 'unpublished'>> | null }
 
 /** Any number of allocations may share a host name. One question reads this many, whose records fit a message. */
 export const PUBLISHERS_MAX = 2000
 
+/** The rule on what may be published reads this many rows of one name. If it finds that many, the name is `crowded`. */
+export const NAMESAKES_MAX = 64
+
+export type NameObstacle = 'reserved' | 'taken' | 'wildcard' | 'crowded'
+
 /** The allocation has the host name, but DNS does not answer with it. */
-export type NameWarning = { readonly code: 'name-not-published'; readonly name: string }
+export type NameWarning = {
+  readonly code: 'name-not-published'
+  readonly name: string
+  readonly reason: NameObstacle
+}
 
 export type PublishedRecord = {
   readonly zone: Zone
@@ -59,12 +68,21 @@ export function fqdnOf(allocation: Publisher, zones: ZoneView): string | null {
   return name !== null && forwardZoneOf(allocation, zones, name) !== null ? name : null
 }
 
+export function isUnpublished({ details }: Pick<Publisher, 'details'>): boolean {
+  return details?.unpublished === true
+}
+
+/** The key by which DNS finds the allocation. Unpublished names have none, so that they use up no bound on reads. */
+export function publishedKeyOf(allocation: Pick<Publisher, 'hostname' | 'details'>): string | null {
+  return isUnpublished(allocation) ? null : nameKeyOf(allocation.hostname)
+}
+
 /** A name with dots is full, even if it lies in none of our zones. */
 function fullNameOf(allocation: Publisher, zones: ZoneView): string | null {
   const { hostname, kind, status } = allocation
   if (zones.isEmpty || hostname === null || kind !== 'address' || status !== 'allocated')
     return null
-  const name = dnsNameOf(hostname)
+  const name = isUnpublished(allocation) ? null : dnsNameOf(hostname)
   if (name === null || name.includes('.')) return name
   const [zoneName] = zones.namesAround(allocation)
   const full = `${name}.${zoneName}`
