@@ -23,7 +23,7 @@ import { freeHostRanges, poolFigures } from './address-space/usable-space.js'
 import { utilizationOf } from './address-space/utilization.js'
 import type { CatalogueView } from './catalogue/catalogue.js'
 import type { TagUsesView } from './catalogue/tag-uses.js'
-import { DERIVED_PERMISSION_VERSION, PROMISE_VERSION } from './command-versions.js'
+import { DERIVED_PERMISSION_VERSION } from './command-versions.js'
 import type { PruneScanRange, Request } from './commands.js'
 import type {
   Network,
@@ -45,18 +45,15 @@ import type { ClusterIdentity, LedgerImage, LedgerRows } from './ports.js'
 import { RegionView } from './regions/region-view.js'
 import { CommandContext, type LedgerState } from './rules/command-context.js'
 import { decide, requireKnownCommand } from './rules/decide.js'
-import { unrecordedAcks } from './rules/dhcp-guards.js'
 import { nextBlock } from './rules/previews.js'
 import { type PrunableClaimSearch, searchPast } from './rules/prune-ended.js'
+import { raiseVersion } from './rules/raise-version.js'
 import { lowestFreeNumber } from './rules/vlan-links.js'
 import { Sessions } from './sessions.js'
 import type { ZoneView } from './zones/zone-table.js'
 
 /** The log index and timestamp of a request's entry. */
 export type LogEntryStamp = { readonly revision: number; readonly timeMs: number }
-
-/** From this version, an SMTP password requires TLS. */
-const MAIL_TLS_VERSION = 7
 
 export class Ledger {
   readonly plan: PlanView
@@ -318,22 +315,6 @@ export class Ledger {
     return searchPast({ rows: this.rows, space: this.state.space }, range, limit)
   }
 
-  /** Records the first use of a command version, which tells older releases they can no longer read the log. */
-  #raiseVersion(version: number, context: CommandContext): void {
-    const { rows, state, revision } = context
-    const { cluster } = state
-    const before = cluster?.commandVersion ?? 1
-    if (cluster === null || version <= before) return
-    const startsMailTls = version >= MAIL_TLS_VERSION && before < MAIL_TLS_VERSION
-    const since = startsMailTls ? { mailTlsSince: revision } : {}
-    // The new rules may have the fix for rows that were set aside.
-    const { setAside: _, ...kept } = cluster
-    const acks =
-      version >= PROMISE_VERSION && before < PROMISE_VERSION ? unrecordedAcks(context) : {}
-    state.cluster = { ...kept, commandVersion: version, ...since, ...acks }
-    rows.saveCluster(state.cluster)
-  }
-
   /** An entry's timestamp plus the clock corrections so far. */
   #clusterTimeMs(entryTimeMs: number): number {
     return entryTimeMs + (this.state.cluster?.time?.addedMs ?? 0)
@@ -384,7 +365,7 @@ export class Ledger {
     if (replayed !== null) return replayed
     const decision =
       refuseUngranted(context, request.command) ?? decide(context, request.version, request.command)
-    if (decision.ok) this.#raiseVersion(request.version, context)
+    if (decision.ok) raiseVersion(context, request.version)
     // A rule that once threw and was fixed gives this for the old versions, and must leave the same state.
     else if (decision.refusal.code === 'internal-error')
       return this.#internalError(request, { revision, timeMs })
