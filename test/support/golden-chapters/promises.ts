@@ -17,7 +17,8 @@ export function promises(script: GoldenScript): void {
   const run = (command: Command) => (script.run(command) as { allocation: Allocation }).allocation
   script.run(serve(networkId, settings))
   const [unrecorded, printer] = [fix(1), fix(2)]
-  script.run({ ...foundingCommand, members: [] }, { version: PROMISE_VERSION })
+  const upgrade = { ...foundingCommand, members: [] }
+  script.run(upgrade, { version: PROMISE_VERSION })
   script.restart()
   script.run(release(unrecorded))
   script.expectRefusal('address-taken', withMac(9, ip(1), { networkId }))
