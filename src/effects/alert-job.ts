@@ -1,9 +1,15 @@
 // Keeps alerts up to date, on the leader. Each review finds networks and allocations whose alerts may need to change
 // and submits their ids; the state machine then raises or resolves the alerts. The job scans in batches with pauses, as
-// there may be a million rows. A new leader starts over.
+// there may be a million rows. A new leader starts over. While effects are off, only DHCP scopes are reviewed: they
+// serve clients all the same.
 import type { GatewayView } from '../gateway/index.js'
 import { type Command, EXPIRY_WARNING_MS, REVIEW_SUBJECTS_MAX } from '../ledger/index.js'
-import { type AlertReads, type AlertSubject, subjectsToReview } from './alert-subjects.js'
+import {
+  type AlertReads,
+  type AlertSubject,
+  scopesToReview,
+  subjectsToReview,
+} from './alert-subjects.js'
 import { submitJobCommand } from './job-commands.js'
 import { LeaderWork, type LeaderWorkDependencies } from './leader-work.js'
 import type { Sleep } from './repeating-task.js'
@@ -35,6 +41,8 @@ const DAY_MS = 24 * HOUR_MS
 const RETENTION_MS = 90 * DAY_MS
 /** Maximum number of resolved alerts that one review deletes. */
 const DELETE_BATCH_MAX = 100
+/** A scope's network may have five alerts, where the command's limit allows for two of each subject. */
+const SCOPES_BATCH_MAX = (REVIEW_SUBJECTS_MAX * 2) / 5
 /**
  * A review normally checks only leases that have come close to expiry since the last one. Once an hour it checks all
  * expiring leases, to catch those that were shortened.
@@ -62,12 +70,14 @@ export class AlertJob {
   readonly #dependencies: AlertJobDependencies
   readonly #leaderWork: LeaderWork
   #schedule = newSchedule()
+  #wereEffectsOff = false
 
   constructor(options: AlertJobOptions, dependencies: AlertJobDependencies) {
     this.#options = options
     this.#dependencies = dependencies
     const { pollMs: everyMs } = options
-    this.#leaderWork = new LeaderWork({ everyMs, warning }, dependencies, () => this.#reviewIfDue())
+    const { effectsOff: _, ...regardless } = dependencies
+    this.#leaderWork = new LeaderWork({ everyMs, warning }, regardless, () => this.#reviewIfDue())
   }
 
   close(): void {
@@ -75,15 +85,25 @@ export class AlertJob {
   }
 
   async #reviewIfDue(): Promise<Sleep> {
-    const { isLeader, clock } = this.#dependencies
-    if (!isLeader()) this.#schedule = newSchedule()
+    const { isLeader, effectsOff, clock } = this.#dependencies
+    if (!isLeader() || effectsOff() !== this.#wereEffectsOff) this.#schedule = newSchedule()
+    this.#wereEffectsOff = effectsOff()
     if (!this.#leaderWork.isActive) return
     if (clock.monotonicMs() >= this.#schedule.reviewAtMs) {
       this.#schedule.reviewAtMs = clock.monotonicMs() + this.#options.everyMs
-      await this.#review()
-      await this.#deleteOldAlerts()
+      await this.#reviewScopes()
+      if (!effectsOff()) await this.#review()
+      if (!effectsOff()) await this.#deleteOldAlerts()
     }
     return this.#schedule.reviewAtMs - clock.monotonicMs()
+  }
+
+  async #reviewScopes(): Promise<void> {
+    const { gateway, entryTimeMs, reads } = this.#dependencies
+    const scopes = scopesToReview(reads, entryTimeMs())
+    await this.#leaderWork.submitInBatches(scopes, SCOPES_BATCH_MAX, batch =>
+      submitJobCommand(gateway, reviewCommand(batch, this.#retentionCutoffMs())),
+    )
   }
 
   async #review(): Promise<void> {
@@ -124,6 +144,7 @@ export class AlertJob {
   }
 
   #retentionCutoffMs(): number {
+    if (this.#dependencies.effectsOff()) return 0
     return Math.max(0, this.#dependencies.entryTimeMs() - RETENTION_MS)
   }
 }

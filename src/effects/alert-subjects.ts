@@ -9,9 +9,13 @@ import {
   conditionsOfClaim,
   EXPIRY_WARNING_MS,
   isAlertCurrent,
+  isScopeAlert,
   type Network,
   type NetworkUse,
   networkConditions,
+  PROMISE_VERSION,
+  type ScopePlan,
+  scopeConditions,
 } from '../ledger/index.js'
 
 export type AlertSubject = { readonly kind: 'network' | 'allocation'; readonly id: number }
@@ -20,7 +24,8 @@ type Page = { readonly afterId: number; readonly limit: number }
 
 /** The state queries that the alert review needs. */
 export type AlertReads = {
-  cluster(): Pick<ClusterIdentity, 'commandVersion'> | null
+  cluster(): ClusterIdentity | null
+  readonly plan: ScopePlan & { scopes(): readonly Network[] }
   vrfs(): readonly { readonly id: number }[]
   network(id: number): Network | null
   networksInTreeOrder(vrfId: number): Iterable<Network>
@@ -72,23 +77,42 @@ export function* subjectsToReview(
     yield openAlerts.firstMissing(conditionsOfClaim(claim, now))
 }
 
+/** Like `subjectsToReview`, for the alerts of DHCP scopes, which that leaves out. */
+export function* scopesToReview(
+  reads: AlertReads,
+  nowMs: number,
+): Generator<AlertSubject | null, void> {
+  if (versionOf(reads) < PROMISE_VERSION) return
+  const open = new Map<number, Alert[]>(reads.plan.scopes().map(({ id }) => [id, []]))
+  for (const alert of pagesOf(page => reads.openAlertPage(page))) {
+    if (isScopeAlert(alert))
+      open.set(alert.networkId, [...(open.get(alert.networkId) ?? []), alert])
+    yield null
+  }
+  for (const [id, alerts] of open) {
+    const network = reads.network(id)
+    const now = { plan: reads.plan, open: alerts, cluster: reads.cluster(), nowMs }
+    const conditions = network === null ? [] : scopeConditions(network, now)
+    const isRaised = (condition: AlertCondition) =>
+      alerts.some(alert => alert.kind === condition.kind && isAlertCurrent(alert, condition))
+    const isCurrent = conditions.length === alerts.length && conditions.every(isRaised)
+    yield isCurrent ? null : { kind: 'network', id }
+  }
+}
+
 /** The subjects that have an open alert, by kind of alert. Keeps only their ids, as there may be very many. */
 class OpenAlerts {
-  readonly #ids: Readonly<Record<AlertKind, Set<number>>> = {
-    utilization: new Set(),
-    expiry: new Set(),
-    conflict: new Set(),
-    full: new Set(),
-  }
+  readonly #ids = new Map<AlertKind, Set<number>>()
 
   add(alert: Alert): void {
-    this.#ids[alert.kind].add(subjectOf(alert).id)
+    const ids = this.#ids.get(alert.kind) ?? new Set()
+    this.#ids.set(alert.kind, ids.add(subjectOf(alert).id))
   }
 
   /** The subject of the first condition without an open alert. Existing alerts are left to `outdatedSubjects`. */
   firstMissing(conditions: readonly AlertCondition[]): AlertSubject | null {
     const missing = conditions.find(
-      condition => !this.#ids[condition.kind].has(subjectOf(condition).id),
+      condition => !this.#ids.get(condition.kind)?.has(subjectOf(condition).id),
     )
     return missing === undefined ? null : subjectOf(missing)
   }
@@ -101,6 +125,7 @@ function* outdatedSubjects(
   openAlerts: OpenAlerts,
 ): Generator<AlertSubject | null, void> {
   for (const alert of pagesOf(page => reads.openAlertPage(page))) {
+    if (isScopeAlert(alert)) continue
     openAlerts.add(alert)
     const condition = currentConditions(reads, alert, nowMs).find(({ kind }) => kind === alert.kind)
     yield condition !== undefined && isAlertCurrent(alert, condition) ? null : subjectOf(alert)

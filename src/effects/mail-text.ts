@@ -50,7 +50,15 @@ type Translation = {
 
 const english: Translation = {
   severities: { low: 'Low', medium: 'Medium', high: 'High', critical: 'Critical' },
-  kinds: { utilization: 'utilization', expiry: 'expiry', conflict: 'conflict', full: 'full' },
+  kinds: {
+    utilization: 'utilization',
+    expiry: 'expiry',
+    conflict: 'conflict',
+    full: 'full',
+    'scope-full': 'DHCP scope full',
+    'scope-unsure': 'DHCP scope unsure',
+    'scope-all-answer': 'DHCP probing',
+  },
   labels: {
     severity: 'Severity',
     kind: 'Kind',
@@ -65,6 +73,12 @@ const english: Translation = {
     conflict: ({ subject, figure }) => `${subject} is held under ${figure} MAC addresses`,
     full: ({ subject, figure }) =>
       `${subject} ran out of addresses: ${percent(figure)} allocated, the rest reserved or on hold`,
+    'scope-full': ({ subject, severity, figure }) =>
+      `the DHCP scope ${subject} ${severity === 'critical' ? 'ran out of addresses' : `is ${percent(figure)} full`}`,
+    'scope-unsure': ({ subject }) =>
+      `the DHCP scope ${subject} may have lost leases, so new clients get only probed addresses`,
+    'scope-all-answer': ({ subject }) =>
+      `every probed address of the DHCP scope ${subject} answers`,
   },
   resolvedNote: 'It has been resolved since.',
   closing: 'All open alerts: GET /api/v1/alerts',
@@ -72,7 +86,15 @@ const english: Translation = {
 
 const chinese: Translation = {
   severities: { low: '低', medium: '中', high: '高', critical: '严重' },
-  kinds: { utilization: '使用率', expiry: '到期', conflict: '冲突', full: '已满' },
+  kinds: {
+    utilization: '使用率',
+    expiry: '到期',
+    conflict: '冲突',
+    full: '已满',
+    'scope-full': 'DHCP 作用域已满',
+    'scope-unsure': 'DHCP 作用域状态不确定',
+    'scope-all-answer': 'DHCP 探测',
+  },
   labels: {
     severity: '级别',
     kind: '类型',
@@ -87,6 +109,11 @@ const chinese: Translation = {
     conflict: ({ subject, figure }) => `${subject} 对应 ${figure} 个 MAC 地址`,
     full: ({ subject, figure }) =>
       `网段 ${subject} 的地址已用尽：已分配 ${percent(figure)}，其余为预留或处于保留期`,
+    'scope-full': ({ subject, severity, figure }) =>
+      `DHCP 作用域 ${subject} ${severity === 'critical' ? '的地址已用尽' : `的使用率已达 ${percent(figure)}`}`,
+    'scope-unsure': ({ subject }) =>
+      `DHCP 作用域 ${subject} 可能丢失了租约，新客户端只能获得经过探测的地址`,
+    'scope-all-answer': ({ subject }) => `DHCP 作用域 ${subject} 中所有被探测的地址都有应答`,
   },
   resolvedNote: '该告警现已解除。',
   closing: '查看全部未解除的告警：GET /api/v1/alerts',

@@ -181,6 +181,8 @@ export type ChangeAction =
   | 'cluster.recovered'
   /** The leader's background jobs were turned on or off. */
   | 'effects.switched'
+  /** An operator ended the time in which scopes are unsure. */
+  | 'dhcp.resumed'
   /** The whole cluster was down, and its clock has caught up. */
   | 'clock.stood-still'
   | 'clock.set'

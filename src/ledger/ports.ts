@@ -69,6 +69,8 @@ export type ClusterIdentity = {
   readonly unrecordedAcks?: UnrecordedAcks
   /** Set by a restore or a recovery. */
   readonly lostLeases?: LostLeases
+  /** What new zones get as theirs. Set by a restore or a recovery. */
+  readonly serialOffset?: number
 }
 
 /** One run of a node's process, with the outcomes of its commands by sequence number, so that none is applied twice. */

@@ -10,6 +10,7 @@ import {
 } from '../observe/index.js'
 import type { Raft, RaftMetrics } from '../raft/index.js'
 import type { StoreView } from '../store/index.js'
+import { addScopeGauges } from './scope-metrics.js'
 
 /** Capped because the rows are counted one by one on every scrape. */
 const MAILS_COUNTED_MAX = 1000
@@ -161,6 +162,7 @@ export function addNodeGauges(
   parts: { readonly raft: Raft; readonly store: StoreView; readonly pendingCount: () => number },
 ): void {
   const { raft, store, pendingCount } = parts
+  addScopeGauges(registry, store)
   addGauge(registry, 'raft_term', 'Current term', () => raft.status().term)
   addGauge(registry, 'raft_leader', '1 when this node leads', () =>
     raft.status().role === 'leader' ? 1 : 0,

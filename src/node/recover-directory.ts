@@ -34,6 +34,7 @@ export type RecoveryResult = {
   readonly index: number
   /** Sentences that name the allocations whose VRF is not their network's. */
   readonly notes: readonly string[]
+  readonly unsureScopeCount: number
 }
 
 const CACHE_BYTES = 16 << 20
@@ -63,11 +64,13 @@ export async function recoverDirectory(path: string): Promise<RecoveryResult> {
       const highestTerm = await applyWholeLog(directory, identity, offlineState)
       await rewriteAsNewCluster(directory, newIdentity, highestTerm)
     }
-    const { applied, databasePath } = await requireState(directory)
+    const { applied, cluster, databasePath } = await requireState(directory)
     const { recovering: _, diverged: __, ...finalIdentity } = newIdentity
     // Starts a new, empty Raft log at the state's index, and writes the final identity file.
     await createLogForNewCluster(directory, { ...finalIdentity, installing: null }, applied)
-    return { nodeId, clusterUuid, index: applied.index, notes: readMisplacedNotes(databasePath) }
+    const notes = readMisplacedNotes(databasePath)
+    const unsureScopeCount = cluster?.lostLeases?.scopes?.length ?? 0
+    return { nodeId, clusterUuid, index: applied.index, notes, unsureScopeCount }
   } finally {
     await lock.release()
   }

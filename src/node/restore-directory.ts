@@ -12,7 +12,12 @@ import {
   OWN_SECRET_FILE,
   type SnapshotMark,
 } from '../raft/index.js'
-import { type CheckReport, installAsCurrentState, resetStateForNewCluster } from '../store/index.js'
+import {
+  type CheckReport,
+  installAsCurrentState,
+  readOfflineState,
+  resetStateForNewCluster,
+} from '../store/index.js'
 import { checkExtracted } from './check-backup.js'
 import { extractBackup } from './extract-backup.js'
 
@@ -30,6 +35,7 @@ export type RestoreResult = {
   readonly index: number
   /** Whether the directory already held a standalone node's secret file. */
   readonly hasSecret: boolean
+  readonly unsureScopeCount: number
 }
 
 type RestoredState = Pick<RestoreResult, 'header' | 'report' | 'clusterUuid'> & {
@@ -58,9 +64,10 @@ export async function restoreDirectory(options: RestoreOptions): Promise<Restore
     // Make the state current, and start an empty Raft log at its index.
     await installAsCurrentState(directory, path, logPosition)
     await createLogForNewCluster(directory, identity, logPosition)
+    const unsureScopeCount = readOfflineState(directory)?.cluster?.lostLeases?.scopes?.length ?? 0
     await lock.release()
     const hasSecret = existsSync(join(directory, OWN_SECRET_FILE))
-    return { header, report, clusterUuid, index: logPosition.index, hasSecret }
+    return { header, report, clusterUuid, index: logPosition.index, hasSecret, unsureScopeCount }
   } catch (error) {
     await lock.release()
     await clear(directory)

@@ -43,7 +43,7 @@ export type { Raft, RaftDriverOptions, RaftStatus, RoleStatus } from './driver.j
 export { RaftError } from './driver.js'
 export type { HistoryConflict } from './history/conflict.js'
 export type { ClockReading } from './ledger-clock.js'
-export { CLOCK_STEP_MS } from './ledger-clock.js'
+export { CLOCK_STEP_MS, downtimeMsOf } from './ledger-clock.js'
 export type { LogDamageCode } from './level-log-store/errors.js'
 export { LogDamagedError, LogStoreFailedError } from './level-log-store/errors.js'
 export type { LogReport } from './level-log-store/inspect.js'

@@ -38,6 +38,16 @@ export type ClockReading = {
   readonly isStart: boolean
 }
 
+/** How much of the clocks' lead over the last entry's time counts as downtime: all, or nothing if it is implausible. */
+export function downtimeMsOf(
+  differenceMs: number,
+  { stampMs, setBackMs }: { readonly stampMs: number; readonly setBackMs: number | null },
+): number {
+  if (differenceMs <= 0 || differenceMs > DOWNTIME_MAX_MS) return 0
+  const wasSetBack = setBackMs !== null && stampMs - setBackMs < AFTER_SET_BACK_MS
+  return wasSetBack && differenceMs > CLOCK_STEP_MS ? 0 : differenceMs
+}
+
 export type LedgerClockDependencies = {
   readonly core: RaftNode
   readonly clock: Clock
@@ -200,10 +210,7 @@ export class LedgerClock {
   #downtimeMs(): number {
     const { setBackMs = null } = this.#dependencies.stateMachine.time ?? {}
     const differenceMs = Math.floor(this.#differenceMs() ?? 0)
-    if (differenceMs <= 0 || differenceMs > DOWNTIME_MAX_MS) return 0
-    const wasSetBack =
-      setBackMs !== null && this.#unroundedStampMs() - setBackMs < AFTER_SET_BACK_MS
-    return wasSetBack && differenceMs > CLOCK_STEP_MS ? 0 : differenceMs
+    return downtimeMsOf(differenceMs, { stampMs: this.#unroundedStampMs(), setBackMs })
   }
 
   /** The voters' clock, or `timeMs` if that clock is implausibly far ahead of it. */

@@ -150,6 +150,7 @@ export class AlertingWorld {
     const live = () => rows.allocations().filter(({ status }) => status === 'allocated')
     return {
       cluster: () => ledger.cluster(),
+      plan: ledger.plan,
       vrfs: () => ledger.vrfs(),
       network: id => ledger.network(id),
       figures: id => ledger.statistics(id),

@@ -13,6 +13,7 @@ export const ZONE_HELP = 'such as lab.example, or a CIDR for its reverse zone'
 
 type Settings = Pick<Api.ZonePatch, 'networks' | 'ttl' | 'ns' | 'contact' | 'secondaries'> & {
   readonly tsigKey?: string
+  readonly serial?: number
 }
 
 const columns: readonly Column<Api.Zone>[] = [
@@ -46,13 +47,14 @@ function withSettings(command: Command): Command {
     .option('--ns <names>', 'its name servers', commaSeparated)
     .option('--contact <name>', 'such as hostmaster.lab.example')
     .option('--secondaries <addresses>', 'who may transfer it: IP or IP:PORT', commaSeparated)
+    .option('--serial <number>', 'the serial to go on from', wholeNumber)
     .option('--tsig-key <name>', 'transfers need this key, whose secret is in IPAM_TSIG_SECRET')
 }
 
 /** The secret is no argument, which would show in the process list. @throws UsageError */
 function bodyOf({ tsigKey, ...options }: Settings, { environment }: ProcessIo): Api.ZonePatch {
   const { networks, ttl, ns, contact, secondaries } = options
-  const body = { networks, ttl, ns, contact, secondaries }
+  const body = { networks, ttl, ns, contact, secondaries, set_serial: options.serial }
   if (!tsigKey) return { ...body, tsig: tsigKey === '' ? null : undefined }
   const secret = environment.IPAM_TSIG_SECRET
   if (!secret) throw new UsageError("--tsig-key needs the key's secret in IPAM_TSIG_SECRET")

@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs'
 import { Command } from 'commander'
 import type { RecoveryPlan } from '../../node/index.js'
 import { CommandError, exitCodes, type ProcessIo } from '../index.js'
+import { unsureNote } from './unsure-note.js'
 
 type RecoverOptions = {
   readonly dataDir: string
@@ -29,9 +30,12 @@ export function recoverCommand({ stdout, stderr }: ProcessIo): Command {
       if (options.dryRun) return
       if (!options.yes)
         throw new CommandError('nothing was changed; to go ahead, pass --yes', exitCodes.usage)
-      const { nodeId, clusterUuid, index, notes } = await recoverDirectory(dataDir)
+      const { nodeId, clusterUuid, index, notes, unsureScopeCount } =
+        await recoverDirectory(dataDir)
       const text = `\nNode ${nodeId} is the only member of the new cluster ${clusterUuid}; its log begins at ${index}. Start it as usual; add others under new ids, with empty directories: ipam cluster add ID HOST:PORT`
       if (!options.json) stdout(`${text}\n`)
+      const say = options.json ? stderr : stdout
+      if (unsureScopeCount > 0) say(`DHCP: ${unsureNote(unsureScopeCount)}\n`)
       for (const note of notes) stderr(`note: ${note}\n`)
     })
 }

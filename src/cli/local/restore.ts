@@ -5,6 +5,7 @@ import { Command } from 'commander'
 import type { RestoreResult } from '../../node/index.js'
 import { CommandError, exitCodes, type ProcessIo } from '../index.js'
 import { nodeIdOf } from './node-id.js'
+import { unsureNote } from './unsure-note.js'
 
 type RestoreOptions = { readonly dataDir: string; readonly nodeId: number; readonly json?: boolean }
 
@@ -23,19 +24,25 @@ export function restoreCommand({ stdout }: ProcessIo): Command {
     })
 }
 
-function json({ header, report, clusterUuid, index }: RestoreResult): string {
+function json({ header, report, clusterUuid, index, unsureScopeCount }: RestoreResult): string {
   const { clusterId } = header
   const from = { cluster_uuid: header.clusterUuid, index: header.index, term: header.term }
   const summary = { cluster_id: clusterId, cluster_uuid: clusterUuid, index, effects: false }
   return JSON.stringify(
-    { ...summary, from, verified: report.verified, notes: report.notes },
+    {
+      ...summary,
+      from,
+      verified: report.verified,
+      notes: report.notes,
+      unsure_scopes: unsureScopeCount,
+    },
     null,
     2,
   )
 }
 
 function describe(
-  { header, report, clusterUuid, index, hasSecret }: RestoreResult,
+  { header, report, clusterUuid, index, hasSecret, unsureScopeCount }: RestoreResult,
   options: RestoreOptions,
 ): string {
   const { networks, allocations, liveClaims } = report.verified
@@ -46,6 +53,7 @@ function describe(
     `backup:   index ${header.index} of cluster ${header.clusterUuid}, taken ${new Date(header.timeMs).toISOString()}`,
     `cluster:  ${clusterUuid}, a new one; node ${nodeId} is its only member, and its log begins at ${index}`,
     'effects:  off. No lease ends and no history is pruned until you say: ipam effects on',
+    ...(unsureScopeCount === 0 ? [] : [`dhcp:     ${unsureNote(unsureScopeCount)}`]),
     ...report.notes.map(note => `note:     ${note}`),
     ...(hasSecret ? [] : [missingSecretNote(dataDir)]),
     '',

@@ -1,6 +1,13 @@
 // What allocations changed in a zone since a serial, merged into one difference (RFC 1995 §6).
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import { entryOf, type Image, type Publisher, parseAddress, type Zone } from '../../ledger/index.js'
+import {
+  entryOf,
+  type Image,
+  type Publisher,
+  parseAddress,
+  serialOf,
+  type Zone,
+} from '../../ledger/index.js'
 import { type Reads, WHOLE_REVISION } from '../../service/index.js'
 import type { ResourceRecord } from '../wire.js'
 
@@ -13,8 +20,8 @@ const CHANGES_MAX = 10_000
 const SLICE_CHANGES = 200
 
 /** The latest revision that has this serial. */
-export function revisionOfSerial({ changed }: Zone, serial: number): number {
-  return changed - ((changed - serial) >>> 0)
+export function revisionOfSerial(zone: Zone, serial: number): number {
+  return zone.changed - ((serialOf(zone) - serial) >>> 0)
 }
 
 /**
@@ -59,10 +66,11 @@ export async function readDifference(
   }
 }
 
-/** null unless the image is of a live single address. */
+/** null unless the image is of a live single address that may be published. */
 function publisherOf(image: Image): Publisher | null {
   const address = parseAddress(String(image.ip))
   if (address === null || image.end_ip !== null || image.status !== 'allocated') return null
+  if (image.unpublished === true) return null
   const [vrfId, hostname] = [image.vrf_id as number, image.hostname as string | null]
   const { family, value: first } = address
   return { vrfId, family, first, kind: 'address', status: 'allocated', hostname }

@@ -7,6 +7,7 @@ import { encodeReply, nsOf, type Query, type Reply, type ResourceRecord, soaOf }
 import { type Authenticated, authenticate, isSigned, keyOf } from './authenticate.js'
 import { readDifference, revisionOfSerial } from './difference.js'
 import { Turns } from './turns.js'
+import { WholeFirst } from './whole-first.js'
 
 export const transferKinds = ['full', 'incremental', 'soa', 'refused', 'failed'] as const
 type TransferKind = (typeof transferKinds)[number]
@@ -32,6 +33,7 @@ export class Transfers {
   readonly #dependencies: TransferDependencies
   readonly #access: Access
   readonly #turns = new Turns(RUNNING_MAX, WAIT_MS)
+  readonly #wholeFirst = new WholeFirst()
   readonly #closing = new AbortController()
 
   constructor(dependencies: TransferDependencies) {
@@ -80,9 +82,13 @@ export class Transfers {
     const send: Send = reply => stream(encodeReply(query, reply))
     const read = async () => (await this.#access.read(AS_IT_IS)).reads
     return this.#turns.run(async () => {
-      const difference = since === null ? null : await readDifference(zone, since, read)
-      if (since === null || difference === null)
+      const isKnown =
+        since !== null && this.#wholeFirst.allowsDifference(zone, asker.address, since)
+      const difference = isKnown ? await readDifference(zone, since, read) : null
+      if (since === null || difference === null) {
+        this.#wholeFirst.noteWhole(zone, asker.address)
         return ['full', await sendParts(this.#wholeZone(zone), send)]
+      }
       const [current, old] = [soaOf(zone), soaOf({ ...zone, changed: since })]
       const records = [current, old, ...difference.deleted, current, ...difference.added]
       return ['incremental', await sendParts([{ zone, records }], send)]

@@ -44,6 +44,11 @@ export const actionNames: { readonly [Action in ChangeAction]: ActionNames } = {
     event: 'effects_switched',
     details: image => `Switched effects ${image.effects}`,
   },
+  'dhcp.resumed': {
+    office: 'UPDATE',
+    event: 'dhcp_resumed',
+    details: image => `Resumed DHCP for new clients in ${image.cidr ?? 'all scopes'}`,
+  },
   'work.set-aside': {
     office: 'UPDATE',
     event: 'work_set_aside',

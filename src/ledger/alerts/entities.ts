@@ -1,4 +1,5 @@
-// Alerts: a network is filling up or has no free address, a lease is about to expire, or an address has several MACs.
+// Alerts: a network is filling up or has no free address, a lease is about to expire, an address has several MACs, or a
+// DHCP scope may turn clients away.
 
 import { count, historyAs, maybe, number, oneOf, text, time } from '../records/field.js'
 import type { NameOf } from '../records/name-codes.js'
@@ -21,7 +22,7 @@ export const Alert = record({
   subject: text,
   /**
    * The measured value, by `kind`. utilization, full: hundredths of a percent allocated; expiry: the expiry time in ms since 1970;
-   * conflict: the number of MACs.
+   * conflict: the number of MACs; those of a scope: hundredths of a percent of its ranges that are taken.
    */
   figure: number,
   raisedMs: time,

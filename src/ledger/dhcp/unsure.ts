@@ -1,13 +1,15 @@
 // After a restore or a recovery the ledger may lack leases that clients still use. For one lease time, a scope is unsure.
 import type { Network } from '../entities.js'
-import { type PromiseClock, shiftedMsOf } from './promises.js'
+import type { PromiseClock } from './promises.js'
 import { dhcpOf, leaseMsOf } from './scope.js'
 
-/** `sinceMs` is stored like the time of a promise. */
 export type LostLeases = {
+  /** In the time of log entries, which follows elapsed time: no correction of the clock, nor `clock keep`, moves it. */
   readonly sinceMs: number
-  /** The networks of which an operator has said that they may go on. */
+  /** The networks whose time is over, or of which an operator has said that they may go on. */
   readonly resumed: readonly number[]
+  /** The lease times at `sinceMs`, since lowering one does not shorten the leases that were lost. */
+  readonly scopes?: readonly (readonly [networkId: number, leaseSeconds: number])[]
 }
 
 /** null if the scope is sure. One that was made after the restore is unsure too: the lost cluster may have had it. */
@@ -15,8 +17,8 @@ export function unsureUntilMs(network: Network, { cluster, nowMs }: PromiseClock
   const lost = cluster?.lostLeases
   const scope = lost && dhcpOf(network)
   if (!scope || lost.resumed.includes(network.id)) return null
-  // The lease time may have been lowered since.
-  const [, thenMs = 0] = cluster?.unrecordedAcks?.scopes.find(([id]) => id === network.id) ?? []
-  const untilMs = Math.max(lost.sinceMs + leaseMsOf(scope), thenMs) + shiftedMsOf(cluster)
+  const [, thenSeconds = 0] = lost.scopes?.find(([id]) => id === network.id) ?? []
+  const leaseSeconds = Math.max(scope.leaseSeconds, thenSeconds)
+  const untilMs = lost.sinceMs + (cluster?.time?.addedMs ?? 0) + leaseMsOf({ leaseSeconds })
   return untilMs > nowMs ? untilMs : null
 }

@@ -80,6 +80,9 @@ export const alertKinds = new NameCodes('kind of alert', [
   'expiry',
   'conflict',
   'full',
+  'scope-full',
+  'scope-unsure',
+  'scope-all-answer',
 ])
 
 export const severities = new NameCodes('severity of an alert', [

@@ -7,11 +7,13 @@ import { figuresOf } from '../address-space/network-figures.js'
 import { utilizationOf } from '../address-space/utilization.js'
 import type { Alert, AlertKind, AlertSeverity } from '../alerts/entities.js'
 import { claimText } from '../changes/images.js'
-import { MODEL_VERSION } from '../command-versions.js'
+import { MODEL_VERSION, PROMISE_VERSION } from '../command-versions.js'
 import { isDhcpLease } from '../dhcp/leases.js'
 import type { Allocation, Network, NetworkStatistics } from '../entities.js'
+import { PlanView } from '../plan-view.js'
 import { DEFAULT_VRF_ID } from './cluster.js'
 import type { CommandContext } from './command-context.js'
+import { scopeConditions } from './scope-conditions.js'
 
 /**
  * A reason for an alert. `subject` is the CIDR or addresses as text. `figure` depends on `kind`: the utilization, the
@@ -60,7 +62,12 @@ export function conditionsOfNetwork(
   const { version } = context
   if (node === null) return []
   const use = { ...figuresOf(node), utilization: utilizationOf(node, version) }
-  return networkConditions(node.network, use, { open, version })
+  const conditions = networkConditions(node.network, use, { open, version })
+  if (version < PROMISE_VERSION) return conditions
+  const { rows, state, timeMs: nowMs } = context
+  const plan = new PlanView(rows, () => state)
+  const { cluster } = state
+  return [...conditions, ...scopeConditions(node.network, { plan, open, cluster, nowMs })]
 }
 
 /**

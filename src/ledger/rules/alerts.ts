@@ -15,6 +15,7 @@ import {
 } from './alert-conditions.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, done, invalid, refuse } from './decision.js'
+import { forgetLostLeases } from './dhcp-resume.js'
 
 /** A review deletes at most this many old alerts, which leaves room for two alerts per subject in its row limit. */
 const OLD_ALERTS_DELETED_MAX = 100
@@ -26,6 +27,7 @@ export function reviewAlerts(context: CommandContext, command: Command<'alerts.r
   if (subjects > REVIEW_SUBJECTS_MAX)
     return refuse({ code: 'too-many-rows', rows: subjects, rowsMax: REVIEW_SUBJECTS_MAX })
   const { rows } = context
+  forgetLostLeases(context)
   for (const networkId of networkIds) {
     const open = rows.openAlertsAbout({ networkId })
     reconcile(context, open, conditionsOfNetwork(context, networkId, open))

@@ -1,10 +1,11 @@
 // Creates, edits and deletes DNS zones. Each may take names from other zones or leave them some, so all serials restart.
-import { isFailure } from '../../lib/index.js'
+import { isFailure, omitUndefined } from '../../lib/index.js'
 import { sees } from '../access/touch.js'
 import type { Command } from '../commands.js'
 import { imageOf } from '../records/record.js'
 import { ZONES_MAX, Zone } from '../zones/entities.js'
 import { cidrOfReverseName, isReverseName, keyOfName, zoneNameOf } from '../zones/names.js'
+import { SERIAL_MAX, serialOffsetOf } from '../zones/serials.js'
 import { checkRevision } from './checks.js'
 import { DEFAULT_VRF_ID } from './cluster.js'
 import type { CommandContext } from './command-context.js'
@@ -20,7 +21,12 @@ export function createZone(context: CommandContext, command: Command<'zone.creat
   if (isFailure(name)) return name
   if (context.state.zones.all().length >= ZONES_MAX)
     return refuse({ code: 'too-many-zones', max: ZONES_MAX })
-  const zone = changedZone(context, newZone(name, context.timeMs, context.revision), command.set)
+  const serialOffset = context.state.cluster?.serialOffset
+  const fresh = {
+    ...newZone(name, context.timeMs, context.revision),
+    ...omitUndefined({ serialOffset }),
+  }
+  const zone = withChanges(context, fresh, command.set)
   return isFailure(zone) ? zone : save(context, null, { ...zone, id: context.rows.nextId('zone') })
 }
 
@@ -37,11 +43,25 @@ export function updateZone(context: CommandContext, command: Command<'zone.updat
   const old = seenZone(context, command.name)
   if (isFailure(old)) return old
   const zone =
-    checkRevision(command.ifRevision, old.revision) ?? changedZone(context, old, command.set)
+    checkRevision(command.ifRevision, old.revision) ?? withChanges(context, old, command.set)
   if (isFailure(zone)) return zone
   if (changesNothing(context, old, zone)) return answerWith(old)
   const { timeMs: updatedMs, revision } = context
   return save(context, old, { ...zone, changed: revision, floor: revision, updatedMs, revision })
+}
+
+function withChanges(
+  context: CommandContext,
+  old: Zone,
+  set: Command<'zone.update'>['set'],
+): Zone | Refused {
+  const { serial } = set
+  const zone = changedZone(context, old, set)
+  if (isFailure(zone) || serial === undefined) return zone
+  if (!Number.isInteger(serial) || serial < 0 || serial > SERIAL_MAX)
+    return invalid('serial', serial, `must be a whole number from 0 to ${SERIAL_MAX}`)
+  const { revision } = context
+  return { ...zone, changed: revision, serialOffset: serialOffsetOf(serial, revision) }
 }
 
 export function deleteZone(context: CommandContext, command: Command<'zone.delete'>): Decision {

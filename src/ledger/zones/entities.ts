@@ -6,6 +6,7 @@ import {
   maybe,
   notInHistory,
   oneOf,
+  optional,
   secret,
   text,
   texts,
@@ -13,6 +14,7 @@ import {
 } from '../records/field.js'
 import { recordTypes } from '../records/names.js'
 import { listOf, part, type RecordOf, record } from '../records/record.js'
+import { serialOf } from './serials.js'
 
 export const ZONES_MAX = 500
 export const RECORDS_OF_ZONE_MAX = 10_000
@@ -49,15 +51,13 @@ export const Zone = record({
   createdMs: time,
   updatedMs: time,
   revision: count,
+  /** What the serial differs from `changed` by; absent if it never did. */
+  serialOffset: optional(notInHistory(count)),
 })
 export type Zone = RecordOf<typeof Zone>
 
 /** How long resolvers keep "no such name" and stale answers, in seconds. */
 export const BRIEF_TTL = 5
-
-export function serialOf({ changed }: Pick<Zone, 'changed'>): number {
-  return changed % 2 ** 32
-}
 
 /** The SOA's serial, refresh, retry, expire and minimum. */
 export function soaNumbersOf(zone: Zone): string {

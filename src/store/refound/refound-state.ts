@@ -13,6 +13,7 @@ import { openStateAt } from '../open-state.js'
 import { SqliteRows } from '../rows.js'
 import { stateFolderName } from '../snapshot/snapshot-files.js'
 import { clusterTimeMsOf, readState } from '../tables/state-row.js'
+import { lostDhcpWork, restartZones } from './lost-work.js'
 
 /**
  * The new cluster's log index jumps ahead by this much, so that it reuses no revision that the lost cluster issued (in
@@ -33,6 +34,8 @@ export type NewClusterOptions = {
   readonly effectsOff: boolean
   /** The new term will exceed both this and the state's term. */
   readonly termAbove: number
+  /** The wall clock, in ms since 1970; only tests pass one. */
+  readonly nowMs?: number
 }
 
 /**
@@ -60,6 +63,8 @@ function rewriteState(db: Database, refounding: NewClusterOptions): SnapshotMark
   const before = state.cluster
   if (before === null) throw new Error(`${db.name} never belonged to a cluster.`)
   const { action, member, removed, clusterUuid, effectsOff, termAbove } = refounding
+  const { nowMs = Date.now() } = refounding
+  const loss = { cluster: before, index: state.appliedIndex, stampMs: state.appliedTimeMs, nowMs }
   state.appliedIndex += REVISIONS_SKIPPED
   state.appliedTerm = Math.max(state.appliedTerm, termAbove) + 1
   state.membership = membershipOf(member.nodeId)
@@ -76,6 +81,8 @@ function rewriteState(db: Database, refounding: NewClusterOptions): SnapshotMark
     // Entity UUIDs are derived from this namespace, so they stay the same.
     idSpace,
     ...(time === undefined ? {} : { time }),
+    ...lostDhcpWork(db, loss),
+    serialOffset: restartZones(rows, loss),
   }
   rows.saveCluster(after)
   rows.addChange({
@@ -93,8 +100,6 @@ function rewriteState(db: Database, refounding: NewClusterOptions): SnapshotMark
   db.exec('DELETE FROM sessions; DELETE FROM outcomes')
   // Sign everyone out. The new cluster generates its own key, which no old backup contains.
   db.exec('DELETE FROM signing_keys; DELETE FROM revocations')
-  // Secondaries may have names that this state never had, so no difference would bring them here.
-  db.prepare('UPDATE zones SET changed = @index, floor = @index').run({ index: state.appliedIndex })
   rows.flush()
   const { appliedIndex: index, appliedTerm: term, appliedTimeMs: timeMs, membership } = state
   assert(membership !== null, 'a refounded state has a membership')

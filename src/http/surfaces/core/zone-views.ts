@@ -6,6 +6,7 @@ import {
   isReverseName,
   type DnsRecord as RecordRow,
   recordTypes,
+  SERIAL_MAX,
   serialOf,
   type Zone as ZoneRow,
 } from '../../../ledger/index.js'
@@ -58,6 +59,14 @@ const settings = Type.Partial(
     contact: word('A name or a mail address; default hostmaster in the zone.'),
     secondaries: words('Who may transfer it: addresses, with a port unless it is 53.'),
     tsig,
+    // Not `serial`: a client that sends back what it has read would set an old one.
+    set_serial: Type.Integer({
+      minimum: 0,
+      maximum: SERIAL_MAX,
+      writeOnly: true,
+      description:
+        'The serial to go on from. Secondaries follow only one that is newer than theirs.',
+    }),
   }),
 ).properties
 

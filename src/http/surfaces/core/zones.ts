@@ -127,9 +127,15 @@ function target(call: Call) {
   return { name: call.param('name'), ifRevision: ifMatchRevision(call) }
 }
 
-function changesOf({ app }: Call, { tsig, ...others }: Static<typeof ZonePatch>) {
+function changesOf({ app }: Call, body: Static<typeof ZonePatch>) {
+  const { tsig, set_serial: serial, ...others } = body
   const tsigSecret = tsig ? app.service.secrets.seal(tsig.secret, 'tsig') : undefined
-  return omitUndefined({ ...others, tsigKey: tsig === null ? null : tsig?.name, tsigSecret })
+  return omitUndefined({
+    ...others,
+    serial,
+    tsigKey: tsig === null ? null : tsig?.name,
+    tsigSecret,
+  })
 }
 
 /** A network that is no CIDR is left for the ledger to refuse. @throws ApiError 400 */

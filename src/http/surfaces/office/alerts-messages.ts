@@ -3,7 +3,7 @@ import type { Alert } from '../../../ledger/index.js'
 import { timestamp } from '../../answer/timestamps.js'
 import type { Language } from '../../request/language.js'
 
-/** `figure` is hundredths of a percent for utilization and full, a time for expiry, and a number of MACs for a conflict. */
+/** `figure` is hundredths of a percent for a network or scope, a time for expiry, and a number of MACs for a conflict. */
 export function alertMessage(alert: Alert, language: Language): string {
   const { kind, subject, figure } = alert
   switch (kind) {
@@ -19,6 +19,21 @@ export function alertMessage(alert: Alert, language: Language): string {
         ? `网段${subject}的地址已用尽：已分配${percent}%，其余为预留或处于保留期`
         : `Subnet ${subject} ran out of addresses: ${percent} % allocated, the rest reserved or on hold.`
     }
+    case 'scope-full': {
+      const percent = (figure / 100).toFixed(2)
+      const isFull = alert.severity === 'critical'
+      return language === 'zh'
+        ? `DHCP作用域${subject}${isFull ? '的地址已用尽' : `的使用率已达${percent}%`}`
+        : `The DHCP scope ${subject} ${isFull ? 'ran out of addresses' : `is nearly full: ${percent} % taken`}.`
+    }
+    case 'scope-unsure':
+      return language === 'zh'
+        ? `DHCP作用域${subject}可能在恢复时丢失了租约：在一个租期内或执行ipam dhcp resume之前，新客户端只能获得经过探测的地址`
+        : `The DHCP scope ${subject} may have lost leases in a restore or recovery. New clients get only probed addresses, for one lease time or until: ipam dhcp resume`
+    case 'scope-all-answer':
+      return language === 'zh'
+        ? `DHCP作用域${subject}中所有被探测的地址都有应答，探测无法判断哪些地址空闲`
+        : `Every probed address of the DHCP scope ${subject} answers, so probing cannot tell which are free.`
     case 'expiry':
       return language === 'zh'
         ? `${subject}的分配将于${timestamp(figure)}到期`

@@ -26,7 +26,7 @@ const AlertView = view<Alert, Call>('Alert', {
   // The clients of this API know three types.
   type: [
     enumSchemaOf(alertKinds.only('utilization', 'expiry', 'conflict')),
-    ({ kind }) => (kind === 'full' ? 'utilization' : kind),
+    ({ kind }) => (kind === 'expiry' || kind === 'conflict' ? kind : 'utilization'),
   ],
   severity: [severity, ({ severity }) => severity],
   alert_message: [
@@ -157,11 +157,14 @@ function cidrOf({ networkId }: Alert, { view }: Call): string | null {
   return network === null ? null : formatCidr(network)
 }
 
-/** `figure` is hundredths of a percent for utilization and full, a time for expiry, and a number of MACs for a conflict. */
+/** `figure` is hundredths of a percent for a network or scope, a time for expiry, and a number of MACs for a conflict. */
 function valueOfAlert({ kind, figure }: Alert, { app }: Call): number {
   switch (kind) {
     case 'utilization':
     case 'full':
+    case 'scope-full':
+    case 'scope-unsure':
+    case 'scope-all-answer':
       return figure / 100
     case 'expiry':
       return Math.max(0, Math.round(((figure - app.nowMs()) / DAY_MS) * 10) / 10)

@@ -1,0 +1,45 @@
+// The gauges of DHCP scopes. They come from the ledger, so every node has them, whether or not it serves DHCP.
+import {
+  doAllAnswer,
+  fillOfScope,
+  formatCidr,
+  type Network,
+  unsureUntilMs,
+  useOfScope,
+} from '../ledger/index.js'
+import { addLabelledGauge, type createRegistry } from '../observe/index.js'
+import type { StoreView } from '../store/index.js'
+
+export function addScopeGauges(
+  registry: ReturnType<typeof createRegistry>,
+  store: StoreView,
+): void {
+  // Finding the scopes takes a walk through all networks, which the gauges of one scrape share.
+  let found: { readonly index: number; readonly scopes: readonly Network[] } | null = null
+  const scopes = (): readonly Network[] => {
+    const index = store.appliedIndex()
+    if (found?.index !== index) found = { index, scopes: store.reads.plan.scopes() }
+    return found.scopes
+  }
+  const add = (name: string, help: string, read: (network: Network) => number | boolean): void =>
+    addLabelledGauge(registry, { name, help, labels: ['network'] }, () =>
+      scopes().map(one => ({ labels: { network: formatCidr(one) }, value: Number(read(one)) })),
+    )
+  const use = (network: Network) => useOfScope(store.reads.plan, network, store.reads.cluster())
+  add('ipam_dhcp_scope_size', "The addresses of the scope's ranges", one => use(one).size)
+  add('ipam_dhcp_scope_free', 'The addresses that the scope can lease', one => use(one).free)
+  add(
+    'ipam_dhcp_scope_nearly_full',
+    '1 while the scope is nearly full or full',
+    one => fillOfScope(use(one)) !== 'ok',
+  )
+  add(
+    'ipam_dhcp_scope_unsure',
+    '1 while new clients get only probed addresses, after a restore or a recovery',
+    one =>
+      unsureUntilMs(one, { cluster: store.reads.cluster(), nowMs: store.appliedTimeMs() }) !== null,
+  )
+  add('ipam_dhcp_scope_all_answer', '1 while every address that a node probes answers', one =>
+    doAllAnswer(one, store.reads.cluster()),
+  )
+}

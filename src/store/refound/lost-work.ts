@@ -1,0 +1,66 @@
+// What a new cluster must allow for, since the lost one went on after this state: DHCP clients have addresses and DNS
+// secondaries have serials that the state knows nothing of.
+import {
+  type ClusterIdentity,
+  dhcpOf,
+  serialFromClock,
+  serialOffsetOf,
+  unrecordedAcksFrom,
+} from '../../ledger/index.js'
+import { downtimeMsOf } from '../../raft/index.js'
+import type { Database } from '../open.js'
+import type { SqliteRows } from '../rows.js'
+
+/** The lost cluster's last entry in this state, and the wall clock. */
+export type Loss = {
+  readonly cluster: ClusterIdentity
+  readonly index: number
+  readonly stampMs: number
+  readonly nowMs: number
+}
+
+function readScopes(db: Database): { networkId: number; leaseSeconds: number }[] {
+  return db
+    .prepare<[], { id: number; dhcp: string }>(
+      'SELECT id, dhcp FROM networks WHERE dhcp IS NOT NULL ORDER BY id',
+    )
+    .all()
+    .map(network => ({ networkId: network.id, leaseSeconds: dhcpOf(network)?.leaseSeconds ?? 0 }))
+}
+
+export function lostDhcpWork(
+  db: Database,
+  { cluster, stampMs, nowMs }: Loss,
+): Pick<ClusterIdentity, 'lostLeases' | 'unrecordedAcks'> {
+  const { addedMs = 0, setBackMs = null } = cluster.time ?? {}
+  // What the first leader will stamp its entries with. A gap that it takes for a wrong clock is corrected later.
+  const sinceMs = stampMs + downtimeMsOf(nowMs - addedMs - stampMs, { stampMs, setBackMs })
+  const scopes = readScopes(db)
+  const lostLeases = {
+    sinceMs,
+    resumed: [],
+    scopes: scopes.map(({ networkId, leaseSeconds }) => [networkId, leaseSeconds] as const),
+  }
+  const unrecordedAcks = unrecordedAcksFrom(cluster, sinceMs + addedMs, scopes)
+  return unrecordedAcks.scopes.length === 0 ? { lostLeases } : { lostLeases, unrecordedAcks }
+}
+
+/**
+ * Secondaries may have names that this state never had, so no difference would bring them here.
+ * @returns the offset for zones that are added later, as the lost cluster may have served them too
+ */
+export function restartZones(rows: SqliteRows, { cluster, index, nowMs }: Loss): number {
+  const revision = rows.state.appliedIndex
+  const offsetAfter = ({ serialOffset }: { readonly serialOffset?: number }): number => {
+    const last = { changed: index, ...(serialOffset !== undefined && { serialOffset }) }
+    return serialOffsetOf(serialFromClock(last, nowMs), revision)
+  }
+  for (const zone of rows.zones.all())
+    rows.zones.save({
+      ...zone,
+      changed: revision,
+      floor: revision,
+      serialOffset: offsetAfter(zone),
+    })
+  return offsetAfter(cluster)
+}
