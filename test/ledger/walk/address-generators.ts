@@ -24,7 +24,7 @@ import {
   subnetFacts,
   tooManyIds,
 } from './attributes.js'
-import { forDhcp } from './dhcp-generators.js'
+import { force, forDhcp } from './dhcp-generators.js'
 import { type Draw, FIRST_PAGE, type Generators } from './draw.js'
 import { heldPlace, holder, shared } from './holder-generators.js'
 import { hostname } from './zone-generators.js'
@@ -127,6 +127,7 @@ export const addressGenerators = {
   'allocation.release': draw => ({
     ...draw.target(draw.liveAllocations()),
     ...draw.some({ reason: 'done', hold: false }, 0.15),
+    ...force(draw, 0.1),
   }),
   'allocation.restore': draw => {
     const ended = draw.allocations().filter(({ status }) => status !== 'allocated')

@@ -8,7 +8,9 @@ import {
   IMPORTED_TAG,
   isDhcpLease,
   type Network,
+  PROMISE_VERSION,
 } from '../../../src/ledger/index.js'
+import type { Reads } from '../../../src/store/index.js'
 import { lease, setScope } from '../dhcp-scopes.js'
 import { HOUR_MS } from '../world.js'
 import type { Draw, Generators } from './draw.js'
@@ -32,13 +34,15 @@ export const dhcpGenerators = {
         options: [{ code: draw.rarely(51, 224), hex: '01ff' }],
         ignoreClientId: true,
       }),
+      ...(hasPromises(draw.reads) && draw.some({ pingCheck: draw.chance(0.5) })),
     }
     return { ...setScope(network.id, rangeIds, settings), takeOver: draw.chance(0.4) }
   },
   'dhcp.off': draw => ({ networkId: draw.id(scoped(draw)), ifRevision: draw.ifRevision() }),
   'dhcp.lease': draw => {
     const network = draw.existing(served(draw)) ?? draw.network()
-    const known = draw.chance(0.5) ? draw.pick(leases(draw)) : undefined
+    const earlier = draw.chance(0.8) ? leases(draw) : draw.allocations()
+    const known = draw.chance(0.5) ? draw.pick(earlier) : undefined
     const rangeIds = scoped(draw).flatMap(one => (one === network && dhcpOf(one)?.rangeIds) || [])
     const range = draw.pick(draw.ranges().filter(({ id }) => rangeIds.includes(id)))
     const inRange = range && range.first + BigInt(draw.integer(0, Number(range.last - range.first)))
@@ -54,48 +58,93 @@ export const dhcpGenerators = {
     return { id: known?.id ?? 99, expiresMs, declined: draw.chance(0.4) }
   },
   'dhcp.promise': draw => {
-    const known = draw.existing(draw.allocations().filter(({ details }) => details?.mac))
-    const mac = known?.details?.mac ?? '02:00:00:00:00:01'
-    const key = `01${mac.replaceAll(':', '')}`
-    return { id: known?.id ?? 99, key, mac, seconds: draw.rarely(0, draw.oneOf(120, 86_400)) }
+    const known = draw.existing(draw.rarely(draw.allocations(), statics(draw)))
+    const mac = draw.rarely(null, known?.details?.mac) ?? anyMac(draw)
+    const network = known && draw.reads.plan.servingNetwork(known.networkId)
+    const seconds = draw.rarely(0, (network && dhcpOf(network)?.leaseSeconds) ?? 120)
+    return { id: known?.id ?? 99, key: `01${mac.replaceAll(':', '')}`, mac, seconds }
   },
   'dhcp.give-up': draw => {
     const promises = draw
       .allocations()
+      .filter(claim => draw.rarely(true, claim.status !== 'allocated' || !isDhcpLease(claim)))
       .flatMap(claim =>
-        draw.reads.plan
-          .promisesOf(claim, draw.nowMs)
-          .map(promise => ({ id: claim.id, ...promise })),
+        draw.reads.plan.promisesOf(claim, draw.nowMs).map(one => ({ id: claim.id, ...one })),
       )
-    return draw.pick(promises) ?? { id: 99, mac: '02:00:00:00:00:01', untilMs: draw.nowMs }
+    const { id = 99, mac = anyMac(draw), untilMs = draw.nowMs } = draw.existing(promises) ?? {}
+    // A late copy names the end of an earlier promise.
+    return { id, mac: draw.rarely(anyMac(draw), mac), untilMs: untilMs - draw.rarely(1, 0) }
   },
   'dhcp.wires': draw => {
-    const addresses = draw.chance(0.3)
-      ? []
-      : [draw.ipIn(draw.existing(served(draw)) ?? draw.network())]
-    const wires = addresses.map(address => `${address}/24`)
+    const network = draw.pick(served(draw)) ?? draw.network()
+    const leased = draw.pick(leases(draw))
+    const anyIp = () => draw.rarely('10.1.0', draw.ipIn(network))
+    const addresses = draw.list(0, 2, () =>
+      leased && draw.chance(0.3) ? formatAddress(leased.family, leased.first) : anyIp(),
+    )
+    const member = draw.pick(draw.reads.cluster()?.members ?? [])
     return {
-      nodeId: draw.integer(1, 4),
+      nodeId: draw.rarely(undefined, member?.nodeId) ?? 9,
       addresses,
-      wires,
-      relays: [],
+      wires: addresses.slice(0, 1).map(address => `${address}/${network.prefixLength}`),
+      relays: draw.list(0, 1, () => '10.1.0.0/24'),
       canProbe: draw.chance(0.5),
-      allAnswer: [],
+      allAnswer: draw.list(0, 1, () => network.id),
     }
   },
   'dhcp.resume': draw => ({ networkId: draw.chance(0.3) ? null : draw.id(scoped(draw)) }),
 } satisfies Partial<Generators>
 
-/** Now and then what makes an allocation a scope or a lease as imports leave them, or a client's static address. */
+export function hasPromises(reads: Pick<Reads, 'cluster'>): boolean {
+  return (reads.cluster()?.commandVersion ?? 1) >= PROMISE_VERSION
+}
+
+export function force(draw: Draw, rate: number): { force?: true } {
+  return hasPromises(draw.reads) && draw.chance(rate) ? { force: true } : {}
+}
+
+/**
+ * Now and then what makes an allocation a scope or a lease as imports leave them, or a client's static address. That
+ * may be in an inner network, or be held for a client.
+ */
 export function forDhcp(draw: Draw) {
   const hasDhcp = (draw.reads.cluster()?.commandVersion ?? 1) >= DHCP_VERSION
-  const network = hasDhcp && draw.chance(0.3) ? draw.pick(scoped(draw)) : undefined
+  const network = hasDhcp && draw.chance(0.5) ? draw.pick(answered(draw)) : undefined
   if (network === undefined) return {}
   const [networkId, tags] = [network.id, [IMPORTED_TAG]]
-  const facts = { mac: `02:00:00:00:00:0${draw.integer(1, 5)}` }
-  const client = { networkId, place: { ip: draw.ipIn(network) }, facts }
+  const isHeld = (one: Allocation) => one.heldUntilMs !== null && one.details?.mac
+  const held = draw.chance(0.4) ? draw.pick(draw.allocations().filter(isHeld)) : undefined
+  const facts = { mac: (draw.chance(0.5) && held?.details?.mac) || anyMac(draw) }
+  const ip = held ? formatAddress(held.family, held.first) : draw.ipIn(network)
+  const place = { networkId: held?.networkId ?? networkId, place: { ip } }
+  const client = { ...place, facts, ...force(draw, held ? 0.3 : 0.03) }
   const scope = { networkId, place: { count: 3 }, facts: {}, tags, ttlMs: null }
-  return draw.oneOf(client, { ...client, tags, ttlMs: 30 * HOUR_MS }, scope)
+  const lasting = { ...client, ttlMs: null }
+  return draw.oneOf(client, lasting, lasting, { ...client, tags, ttlMs: 30 * HOUR_MS }, scope)
+}
+
+/** Now and then the address and MAC of a static device, for a step of an import. */
+export function importedStatic(draw: Draw) {
+  const network = draw.chance(0.5) ? draw.pick(answered(draw)) : undefined
+  if (network === undefined) return null
+  return { vrf: 'default', place: { ip: draw.ipIn(network) }, facts: { mac: anyMac(draw) } }
+}
+
+/** The live static addresses that a scope serves. */
+export function statics(draw: Draw): readonly Allocation[] {
+  return draw
+    .liveAllocations()
+    .filter(one => one.kind === 'address' && one.details?.mac && !isDhcpLease(one))
+    .filter(({ networkId }) => draw.reads.plan.servingNetwork(networkId) !== null)
+}
+
+function anyMac(draw: Draw): string {
+  return `02:00:00:00:00:0${draw.integer(1, 5)}`
+}
+
+/** The networks that have a scope, or lie in one that has. */
+function answered(draw: Draw): readonly Network[] {
+  return draw.networks().filter(({ id }) => draw.reads.plan.servingNetwork(id) !== null)
 }
 
 /** The networks that have a range to lease from. */

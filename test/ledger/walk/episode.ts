@@ -4,6 +4,7 @@ import { deepStrictEqual } from 'node:assert'
 import {
   Ledger,
   type Outcome,
+  PROMISE_VERSION,
   type Request,
   type Sequence,
   sequences,
@@ -28,10 +29,11 @@ import type { Database } from '../../../src/store/open.js'
 import { IN_MEMORY, openState } from '../../../src/store/open-state.js'
 import { SqliteRows } from '../../../src/store/rows.js'
 import { SqliteReads } from '../../../src/store/sqlite-reads.js'
+import { DeviceJudge } from './device-judge.js'
+import { hasPromises } from './dhcp-generators.js'
 import { watchDiscovered } from './discovered-check.js'
 import { HolderJudge } from './holder-checks.js'
 import { checkHoldings } from './holdings-check.js'
-import { LeaseJudge } from './lease-judge.js'
 import { differenceOf, loadLedger, spaceLines, toJson } from './memory.js'
 import type { Wish } from './mix.js'
 import { NameJudge } from './name-judge.js'
@@ -42,6 +44,8 @@ import { ScopeJudge } from './scope-judge.js'
 /** A request with its place in the log. */
 export type Step = Wish & {
   readonly version: number
+  /** A later step of the episode has command version 13. */
+  readonly awaitsUpgrade?: boolean
   readonly revision: number
   readonly timeMs: number
   /** The last ids given out before it. With these, a step makes the same ids when earlier steps are left out. */
@@ -56,8 +60,8 @@ export class Episode {
   readonly reads: Reads
   readonly judge: ScopeJudge
   readonly names: NameJudge
+  readonly devices: DeviceJudge
   readonly #holders: HolderJudge
-  readonly #leases: LeaseJudge
   readonly #db: Database
   readonly #rows: SqliteRows
   readonly #countWrites: () => unknown
@@ -72,7 +76,7 @@ export class Episode {
     this.reads = new SqliteReads(db, { ledger: this.ledger, state: this.#rows.state })
     this.names = new NameJudge(this.reads, this.judge)
     this.#holders = new HolderJudge(this.reads)
-    this.#leases = new LeaseJudge(this.reads)
+    this.devices = new DeviceJudge(this.ledger, this.reads, this.#rows)
   }
 
   static async open(): Promise<Episode> {
@@ -87,7 +91,12 @@ export class Episode {
 
   /** @throws if the rule does, or if the step shows a bug in another way */
   take(step: Step): Outcome {
-    const { revision, timeMs, lastIds, ...wish } = step
+    const { revision, timeMs, lastIds, awaitsUpgrade: _, ...wish } = step
+    if (wish.command.type === 'dhcp.promise' && wish.version < PROMISE_VERSION) {
+      this.devices.answerUnlogged(wish.command, step)
+      return { revision, originalRevision: revision, ok: true, result: { type: 'none' } }
+    }
+    if (wish.version >= PROMISE_VERSION && !hasPromises(this.reads)) this.devices.upgrade(timeMs)
     const { state } = this.#rows
     for (const name of sequences)
       state.sequences[name] = Math.max(state.sequences[name], lastIds[name])
@@ -109,7 +118,7 @@ export class Episode {
     if (wish.idempotency === null) checkNextFree(this.ledger, wish.command, outcome)
     Object.assign(state, { appliedIndex: revision, appliedTerm: 1, appliedTimeMs: timeMs })
     this.#holders.check(step, outcome)
-    this.#leases.check(step, outcome)
+    this.devices.check(step, outcome)
     this.names.check(step, outcome)
     const stored = decodeOutcome(encodeOutcome(outcome))
     deepStrictEqual(stored, outcome, `the codec changes the outcome of ${wish.command.type}`)

@@ -11,6 +11,7 @@ import {
 } from '../../../src/ledger/index.js'
 import { addressGenerators } from './address-generators.js'
 import { facts, holdHours } from './attributes.js'
+import { importedStatic } from './dhcp-generators.js'
 import type { Draw, Generators } from './draw.js'
 import { numberGenerators } from './number-generators.js'
 import { officeGenerators } from './office-generators.js'
@@ -72,6 +73,8 @@ const stepGenerators: {
   'number-pool.create': numberGenerators['number-pool.create'],
   'number.allocate': numberGenerators['number.allocate'],
   'allocation.create': draw => {
+    const device = importedStatic(draw)
+    if (device !== null) return device
     const { place } = addressGenerators['allocation.create'](draw)
     if ('first' in place) return { ...claimFields(draw), place }
     const leased = draw
@@ -130,7 +133,11 @@ function claimFields(draw: Draw) {
 
 function part(draw: Draw, number: number) {
   const steps = draw.list(STEPS_PER_PART, STEPS_PER_PART, index => {
-    const [type, generate] = draw.oneOf(...Object.entries(stepGenerators))
+    const all = Object.entries(stepGenerators)
+    const isForDevices = draw.reads.plan.scopes().length > 0 && draw.chance(0.5)
+    const [type, generate] = draw.oneOf(
+      ...all.filter(([name]) => !isForDevices || name.startsWith('allocation.')),
+    )
     const command = { type, ...generate(draw) } as ImportCommand
     // Every other step is written as before the short form.
     const version = index % 2 === 0 ? (draw.reads.cluster()?.commandVersion ?? 1) : 1

@@ -13,7 +13,7 @@ import type { View } from '../../../src/service/index.js'
 import { reservationLocator } from '../../../src/service/undo/reads.js'
 import { type NetChange, undoStepsOf } from '../../../src/service/undo/steps.js'
 import { namer } from '../../../src/service/undo/zones.js'
-import { served } from './dhcp-generators.js'
+import { served, statics } from './dhcp-generators.js'
 import type { Draw } from './draw.js'
 import { commandTypes, drawCommand } from './generators.js'
 
@@ -45,6 +45,9 @@ const groups: readonly (readonly [maker: Move, members: RegExp, rateMin: number]
   ['user.create', /^(user|login|api-token|access-token|signing-key|identity|member)/, 0],
   ['grant.create', /^(grant|team|provider|service-account|user\.(create|link))/, 0],
 ]
+/** What devices do, and all that may take their addresses from them. */
+const aroundDevices =
+  /^(dhcp|allocation\.|undo|expire|holder|import\.(create|apply|undo)|clock\.set|network|range|subnet|transaction|bulk|pool|region\.(create|retire)|reservation\.(add|convert)|host\.)/
 const UNDONE_CHANGES_MAX = 30
 /** How often a request has an idempotency key, an API token, and so on. */
 const RARE = 0.04
@@ -57,21 +60,29 @@ export class Mix {
   readonly #networksMax: number
   readonly #opening: Move[] = ['user.bootstrap', 'vrf.create', 'network.create']
 
-  /** @param types the commands to choose from */
-  constructor(draw: Draw, types = commandTypes) {
+  /**
+   * @param types the commands to choose from
+   * @param hasDevices whether the episode is mostly about DHCP devices
+   */
+  constructor(draw: Draw, types = commandTypes, hasDevices = false) {
     // The chance of any group. With 1, the episode has every command.
-    const otherRate = draw.oneOf(0, 0, 0.15, 0.3, 1)
+    const otherRate = hasDevices ? 0 : draw.oneOf(0, 0, 0.15, 0.3, 1)
     const chosen = groups.filter(([, , rateMin]) => draw.chance(Math.max(rateMin, otherRate)))
     const hasVlans = chosen.some(([maker]) => maker === 'number.allocate')
     const hasZones = chosen.some(([maker]) => maker === 'zone.create')
-    const hasDhcp = chosen.some(([maker]) => maker === 'dhcp.set')
+    const hasDhcp = hasDevices || chosen.some(([maker]) => maker === 'dhcp.set')
     const weightOf = (move: Move) => {
+      if (hasDhcp && move === 'dhcp.promise') return hasDevices ? 50 : 15
+      if (hasDevices && move === 'allocation.create') return 30
+      if (hasDevices && move === 'dhcp.lease') return draw.oneOf(5, 30)
+      if (hasDevices && /^(undo|allocation\.(release|update))/.test(move)) return 10
+      if (hasDevices) return aroundDevices.test(move) ? draw.oneOf(0, 1, 3, 6) : 0
       if (move === 'network.create' || move === 'allocation.create') return draw.oneOf(10, 20)
       if (move in reshapeCommands) return draw.oneOf(2, 8, 16)
       if (move === 'sightings.record' && chosen.some(([maker]) => move === maker)) return 16
       if (chosen.some(([maker]) => move === maker)) return draw.oneOf(3, 8)
       if (hasDhcp && move === 'dhcp.lease') return draw.oneOf(30, 80)
-      if (hasDhcp && /^(dhcp\.end|range\.create|undo|allocation\.re)/.test(move)) return 6
+      if (hasDhcp && /^(dhcp\.(end|give-up)|range\.create|undo|allocation\.re)/.test(move)) return 6
       if (move === 'range.open' && chosen.some(([maker]) => maker === 'range.create')) return 6
       if (otherRate === 1) return 3
       if (hasZones && /^(allocation\.(update|release)|record)/.test(move)) return 8
@@ -84,6 +95,7 @@ export class Mix {
     this.#moves = moves.flatMap(move => Array<Move>(weightOf(move)).fill(move))
     if (hasVlans) this.#opening.push('number-pool.create', 'number-pool.create', 'number.allocate')
     if (hasZones) this.#opening.push('zone.create', 'zone.create')
+    if (hasDevices) this.#opening.push('network.create', 'range.create', 'dhcp.set')
     this.#signedInRate = otherRate === 0 ? 0 : 0.85
     this.#networksMax = draw.oneOf(3, 4, 6, 9)
   }
@@ -109,6 +121,10 @@ export class Mix {
     const move = draw.oneOf(...this.#moves)
     if (move === 'dhcp.lease' && served(draw).length === 0 && draw.chance(0.7))
       return draw.oneOf('dhcp.set', 'range.create')
+    if (move === 'dhcp.promise' && statics(draw).length === 0 && draw.chance(0.9))
+      return draw.reads.plan.scopes().length > 0
+        ? 'allocation.create'
+        : draw.oneOf('dhcp.set', 'network.create')
     const addsNetworks = /^(network\.(create|split)|subnet\.create)/.test(move)
     const isCrowded = addsNetworks && draw.networks().length >= this.#networksMax
     return isCrowded && draw.chance(0.9) ? this.#move(draw) : move

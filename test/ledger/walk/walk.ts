@@ -4,7 +4,9 @@ import {
   ACCESS_VERSION,
   type Command,
   commandVersionOf,
+  DHCP_VERSION,
   type Outcome,
+  PROMISE_VERSION,
 } from '../../../src/ledger/index.js'
 import { seededRandom } from '../../support/seeded-random.js'
 import { GENESIS, HOUR_MS, START_MS } from '../world.js'
@@ -35,6 +37,10 @@ const CHECK_EVERY_STEPS = 16
 const ROUND_EVERY_EPISODES = 3
 /** In one episode of so many, most requests depend on grants. */
 const CONFINED_EVERY_EPISODES = 3
+/** One episode in so many begins with the rules from before promises, and is upgraded on the way. */
+const UPGRADE_EVERY_EPISODES = 5
+/** The share of the other episodes that are mostly about DHCP devices. */
+const DEVICES_RATE = 0.15
 /** One episode in so many is restored from a real backup file. */
 const FILE_EVERY_EPISODES = 20
 
@@ -55,18 +61,25 @@ export async function walk(options: WalkOptions): Promise<{ tally: Tally; failur
   return { tally, failures: [...failures.values()] }
 }
 
-async function runEpisode(seed: number, version: number, tally: Tally): Promise<Failure | null> {
+async function runEpisode(seed: number, newest: number, tally: Tally): Promise<Failure | null> {
   const random = seededRandom(seed)
   const episode = await Episode.open()
   const steps: Step[] = []
   const outcomes: Outcome[] = []
   let timeMs = START_MS
+  let awaitsUpgrade = newest >= PROMISE_VERSION && seed % UPGRADE_EVERY_EPISODES === 2
   const take = (wish: Wish): void => {
-    if (commandVersionOf(wish.command, wish.principal) > version) return
-    const step = { ...wish, version, revision: steps.length + 1, timeMs, lastIds: episode.lastIds }
+    const version = awaitsUpgrade ? PROMISE_VERSION - 1 : newest
+    // Static devices are answered under any version, though not with a command.
+    const isUnlogged = wish.command.type === 'dhcp.promise' && version < PROMISE_VERSION
+    if (!isUnlogged && commandVersionOf(wish.command, wish.principal) > version) return
+    const place = { revision: steps.length + 1, timeMs, lastIds: episode.lastIds }
+    const step = { ...wish, version, awaitsUpgrade, ...place }
     steps.push(step)
     const outcome = episode.take(step)
     outcomes.push(outcome)
+    if (isUnlogged) return
+    tally.meet(episode.devices.events.map(event => `${wish.command.type}: ${event}`))
     tally.count(wish.command.type, outcome)
     tally.meet(meetingsOf(episode.reads, step, outcome))
     if (episode.names.hasPublished) tally.meet([`${wish.command.type}: a name came or went`])
@@ -75,14 +88,16 @@ async function runEpisode(seed: number, version: number, tally: Tally): Promise<
   try {
     take(fromCluster(GENESIS))
     const setUp = new Draw(random, episode.reads, timeMs)
-    const mix = new Mix(setUp)
-    const hasMembers = version >= ACCESS_VERSION && seed % CONFINED_EVERY_EPISODES === 1
-    const ipv6Rate = setUp.oneOf(0, 0, 0.2, 1)
+    const hasDevices = newest >= DHCP_VERSION && (awaitsUpgrade || setUp.chance(DEVICES_RATE))
+    const mix = new Mix(setUp, commandTypes, hasDevices)
+    const hasMembers = newest >= ACCESS_VERSION && seed % CONFINED_EVERY_EPISODES === 1
+    const ipv6Rate = hasDevices ? 0 : setUp.oneOf(0, 0, 0.2, 1)
     const newDraw = (isCareless?: boolean) => {
       const nowMs = timeMs + (episode.ledger.cluster()?.time?.addedMs ?? 0)
       return new Draw(random, episode.reads, nowMs, ipv6Rate, isCareless)
     }
     for (let left = setUp.integer(STEPS_MAX / 4, STEPS_MAX); left > 0; left--) {
+      if (awaitsUpgrade && steps.length > STEPS_MAX / 8) awaitsUpgrade = setUp.chance(0.96)
       const hasTimePassed = setUp.chance(0.06)
       timeMs += hasTimePassed ? setUp.oneOf(1, 1, 2, 25) * HOUR_MS : 1000
       const order = hasMembers ? administration(newDraw()) : null
@@ -94,6 +109,7 @@ async function runEpisode(seed: number, version: number, tally: Tally): Promise<
       if ('holder' in wish.command && setUp.chance(0.3)) take(asked)
       if (left % CHECK_EVERY_STEPS === 0) episode.checkAddresses()
     }
+    awaitsUpgrade = false
     for (const type of seed % ROUND_EVERY_EPISODES === 0 ? commandTypes : []) {
       for (const isCareless of [false, true]) {
         const draw = newDraw(isCareless)

@@ -1,5 +1,10 @@
 // Generators of the commands for DNS zones and records, and of host names. The names are few, so that they nest and clash.
-import { formatCidr, isReverseName, ZONE_VERSION } from '../../../src/ledger/index.js'
+import {
+  formatCidr,
+  isReverseName,
+  PROMISE_VERSION,
+  ZONE_VERSION,
+} from '../../../src/ledger/index.js'
 import type { Draw, Generators } from './draw.js'
 
 const FORWARD = ['corp.example', 'corp.example', 'Lab.Corp.Example.', 'example']
@@ -20,7 +25,10 @@ export const zoneGenerators = {
   'zone.update': draw => {
     const name = zone(draw)
     const more = draw.some({ networks: networks(draw) }, isReverseName(name) ? 0.05 : 0.5)
-    return { name, ifRevision: draw.ifRevision(), set: { ...terms(draw), ...more } }
+    const hasSerial = (draw.reads.cluster()?.commandVersion ?? 1) >= PROMISE_VERSION
+    const serial = draw.rarely(2 ** 32, draw.oneOf(1, 2024011501, 2 ** 32 - 1))
+    const set = { ...terms(draw), ...more, ...(hasSerial && draw.some({ serial }, 0.2)) }
+    return { name, ifRevision: draw.ifRevision(), set }
   },
   'zone.delete': draw => ({ name: zone(draw), ifRevision: draw.ifRevision() }),
   'record.create': draw => {

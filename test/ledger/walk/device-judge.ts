@@ -1,0 +1,196 @@
+// DHCP devices that remember what they were told. While its time runs, a device's address is neither free nor another's,
+// unless the device let go or an administrator ordered the hand-over. The judge never reads the ledger's promises.
+// Time is counted by the log's timestamps, which no correction of the clock moves. Any answer may be lost, so a device
+// that is told something new may still go by what it was told before.
+import { ok } from 'node:assert'
+import {
+  type Allocation,
+  type Command,
+  DEFAULT_VRF_ID,
+  dhcpOf,
+  formatAddress,
+  holdersOf,
+  isDhcpLease,
+  type Ledger,
+  type LedgerRows,
+  leaseSecondsWithin,
+  type Outcome,
+  ownAddress,
+  type Result,
+} from '../../../src/ledger/index.js'
+import type { Reads } from '../../../src/store/index.js'
+import type { Step } from './episode.js'
+
+type Ack = {
+  readonly key: string
+  readonly mac: string
+  readonly address: bigint
+  untilMs: number
+  /** The allocation that keeps the address, as it was after the last step. */
+  claim: Allocation
+  /** The MACs to which an administrator has handed the address over. */
+  readonly heirs: Set<string>
+  /** It left no trace in the log, as with static addresses before command version 13. */
+  readonly isUnlogged: boolean
+  readonly isLease: boolean
+}
+
+export class DeviceJudge {
+  /** What the last step did to addresses that devices use. */
+  events: string[] = []
+  #acks: Ack[] = []
+
+  constructor(
+    private readonly ledger: Ledger,
+    private readonly reads: Reads,
+    private readonly rows: LedgerRows,
+  ) {}
+
+  /** Answers a static device as servers do before command version 13: from the state, without a command. */
+  answerUnlogged({ id, key, mac }: Command<'dhcp.promise'>, { timeMs }: Step): void {
+    this.events = []
+    const claim = this.reads.allocation(id)
+    const network = claim && this.reads.network(claim.networkId)
+    const scope = network && dhcpOf(network)
+    if (!scope || isDhcpLease(claim)) return
+    const nowMs = timeMs + (this.ledger.cluster()?.time?.addedMs ?? 0)
+    if (ownAddress(this.reads, network, { key, mac }, nowMs)?.id !== id) return
+    const leftMs = (claim.expiresMs ?? Infinity) - nowMs
+    const seconds = Math.min(scope.leaseSeconds, leaseSecondsWithin(leftMs))
+    this.#acks.push({ ...ackOf(claim, { key, mac }, timeMs + seconds * 1000), isUnlogged: true })
+  }
+
+  /**
+   * Call before the first step of command version 13 takes effect. From then on, an unlogged ACK is safe for one lease
+   * time, unless a container holds the address or its allocation has changed since.
+   */
+  upgrade(timeMs: number): void {
+    const { addedMs = 0, movingMs = 0 } = this.ledger.cluster()?.time ?? {}
+    for (const ack of this.#acks.filter(({ isUnlogged }) => isUnlogged)) {
+      const { claim } = ack
+      const network = this.reads.plan.servingNetwork(claim.networkId)
+      const isKnown =
+        claim.status === 'allocated' &&
+        claim.details?.mac === ack.mac &&
+        !holdersOf(claim).some(name => /^(docker|cni)\//.test(name))
+      const seconds = (isKnown && network && dhcpOf(network)?.leaseSeconds) || 0
+      const endMs = (claim.expiresMs ?? Infinity) + Math.min(0, movingMs) - addedMs
+      ack.untilMs = Math.min(ack.untilMs, timeMs + seconds * 1000, endMs)
+    }
+  }
+
+  /** Call after each step. @throws if an address is no longer safe */
+  check(step: Step, outcome: Outcome): void {
+    this.events = []
+    if (!outcome.ok || outcome.originalRevision !== step.revision) return
+    const { command, timeMs } = step
+    this.#acks = this.#acks.filter(({ untilMs }) => untilMs > timeMs)
+    this.#hear(command, outcome.result, timeMs)
+    this.#acks = this.#acks.filter(ack => {
+      const harm = this.#follow(ack)
+      if (harm === null) return true
+      // Before an upgrade, the known fault of the old rules would end the episode.
+      if (step.awaitsUpgrade && (ack.isUnlogged || !isDhcpLease(ack.claim))) return false
+      throw new Error(`${command.type} ${harm}\n  ${textOf(ack)}`)
+    })
+  }
+
+  #hear(command: Command, result: Result, timeMs: number): void {
+    if (command.type === 'transaction' || command.type === 'bulk') {
+      const results = resultsOf(result)
+      for (const [at, step] of command.steps.entries())
+        if ('force' in step && results[at]) this.#hear(step as Command, results[at], timeMs)
+    }
+    if (result.type !== 'allocation') return
+    const claim = result.allocation
+    if (claim.vrfId !== DEFAULT_VRF_ID || claim.family !== 4) return
+    const mac = claim.details?.mac ?? ''
+    switch (command.type) {
+      case 'dhcp.lease': {
+        const network = this.reads.network(command.networkId)
+        const scope = network && dhcpOf(network)
+        ok(scope, 'a lease was granted without a scope')
+        this.#acknowledge(ackOf(claim, command, timeMs + scope.leaseSeconds * 1000))
+        return
+      }
+      case 'dhcp.promise':
+        this.#acknowledge(ackOf(claim, command, timeMs + command.seconds * 1000))
+        return
+      case 'dhcp.end':
+        this.#forget(claim, 'a device let go', ack => ack.mac === mac || ack.heirs.has(mac))
+        return
+      case 'dhcp.give-up':
+        this.#forget(claim, 'a device let go', ack => ack.mac === command.mac)
+        return
+      case 'allocation.release':
+        if (command.force) this.#forget(claim, 'a device is gone', () => true)
+        return
+      case 'allocation.create':
+        if (command.force && !result.repeated)
+          this.#forget(claim, 'a device is gone', ack => ack.mac !== mac)
+    }
+  }
+
+  #acknowledge(told: Ack): void {
+    const network = this.reads.network(told.claim.networkId)
+    const ignoresKeys = network && dhcpOf(network)?.ignoreClientId
+    for (const ack of this.#acks.filter(({ address }) => address === told.address)) {
+      const mayShare = ack.mac === told.mac || ack.heirs.has(told.mac)
+      ok(mayShare, `two devices were given one address\n  ${textOf(ack)}, and ${told.mac}`)
+    }
+    const last = this.#acks.findLast(({ claim }) => claim.id === told.claim.id)
+    const isRenewal = last?.mac === told.mac && last.isLease && told.isLease
+    ok(!isRenewal || ignoresKeys || last.key === told.key, 'a lease went to another key')
+    this.#acks.push(told)
+  }
+
+  #forget({ first }: Allocation, event: string, isOver: (ack: Ack) => boolean): void {
+    const left = this.#acks.filter(ack => ack.address !== first || !isOver(ack))
+    if (left.length < this.#acks.length) this.events.push(event)
+    this.#acks = left
+  }
+
+  /** Finds what keeps the address now. @returns the harm, if there is one */
+  #follow(ack: Ack): string | null {
+    const { address, claim: before } = ack
+    const network = this.reads.networkAt(DEFAULT_VRF_ID, { family: 4, value: address })
+    const homes = network ? [network] : this.reads.plan.outsideNetworks(DEFAULT_VRF_ID)
+    const [claim] = homes
+      .filter(({ family }) => family === 4)
+      .flatMap(({ id }) => this.rows.claimsIn(id, address, address, 1))
+    const isFree = network && this.ledger.freeRanges(network.id, address, 1)[0]?.first === address
+    if (claim === undefined || isFree) return 'freed an address that a device still uses'
+    const mac = claim.details?.mac ?? null
+    if (claim.id !== before.id) {
+      if (mac !== ack.mac && !ack.heirs.has(mac ?? '')) return "gave a device's address away"
+      this.events.push('an address went back to its device')
+    } else if (mac !== null && mac !== before.details?.mac && mac !== ack.mac) {
+      if (isDhcpLease(before) && isDhcpLease(claim)) return "gave a device's lease another MAC"
+      ack.heirs.add(mac)
+      this.events.push('an address was handed over')
+    }
+    if (!isDhcpLease(before)) {
+      const kind = ack.isUnlogged ? 'an unlogged' : 'a static'
+      if (before.status === 'allocated' && claim.status !== 'allocated')
+        this.events.push(`${kind} device's allocation ended`)
+      if (before.networkId !== claim.networkId) this.events.push(`${kind} device changed networks`)
+    }
+    ack.claim = claim
+    return null
+  }
+}
+
+function ackOf(claim: Allocation, { key, mac }: Pick<Ack, 'key' | 'mac'>, untilMs: number): Ack {
+  const kind = { isUnlogged: false, isLease: isDhcpLease(claim) }
+  return { key, mac, address: claim.first, untilMs, claim, heirs: new Set(), ...kind }
+}
+
+function resultsOf(result: Result): readonly Result[] {
+  if (result.type === 'transaction') return result.results
+  if (result.type !== 'bulk') return []
+  return result.allocations.map(allocation => ({ type: 'allocation', allocation }))
+}
+
+function textOf({ address, mac, claim }: Ack): string {
+  return `${formatAddress(4, address)} of ${mac}, allocation ${claim.id}`
+}
