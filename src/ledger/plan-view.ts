@@ -11,6 +11,7 @@ import { freeBlocksOf } from './address-space/free-blocks.js'
 import { type Occupant, type OccupantRange, occupantsOf } from './address-space/occupants.js'
 import { countHeld } from './address-space/outside-networks.js'
 import { countFreeUsable, countOffered, offeredHostRanges } from './address-space/usable-space.js'
+import { TIME_MS_MAX } from './changes/iso-time.js'
 import type { Command, IdempotencyKey } from './commands.js'
 import { type ClientClaims, claimsOfClient, type DhcpClient } from './dhcp/leases.js'
 import { type DhcpPromise, promisesOf } from './dhcp/promises.js'
@@ -167,12 +168,16 @@ export class PlanView {
     return this.rows.dhcp.leaseCount(networkId)
   }
 
-  /** What the command would do now, or why it would be refused. Writes nothing. */
+  /**
+   * What the command would do now, or why it would be refused. Writes nothing.
+   * @param nowMs cluster time; without it, every promise to a DHCP client counts as over
+   */
   preview(
     command: NetworkCommand,
     principal: Principal | null = null,
+    nowMs = TIME_MS_MAX,
   ): NetworkEffects | { readonly refusal: Refusal } {
-    const context = this.#context(principal)
+    const context = this.#context(principal, 0, nowMs)
     const prepared =
       refuseUngrantedStep(context, command) ?? prepareNetworkCommand(context, command)
     if (isFailure(prepared)) return { refusal: prepared.refusal }
@@ -199,11 +204,11 @@ export class PlanView {
     return replayFor(this.#context(principal, revision), key)
   }
 
-  /** Time and origin matter only to what is written. */
-  #context(principal: Principal | null = null, revision = 0): CommandContext {
+  /** The origin matters only to what is written. */
+  #context(principal: Principal | null = null, revision = 0, nowMs = 0): CommandContext {
     const state = this.state()
     const version = state.cluster?.commandVersion ?? 1
-    const context = new CommandContext(this.rows, state, revision, 0, NOBODY, version)
+    const context = new CommandContext(this.rows, state, revision, nowMs, NOBODY, version)
     actAs(context, principal)
     return context
   }

@@ -155,6 +155,7 @@ export class Access {
     const effects = this.service.internal.store.reads.plan.preview(
       command,
       this.#principal(this.#namedPermission()),
+      this.service.nowMs(),
     )
     if ('refusal' in effects) throw new Refused(this.refusalAsSeen(effects.refusal))
     this.warn(effects.warnings)

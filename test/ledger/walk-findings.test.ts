@@ -1,8 +1,9 @@
 // Bugs in the ledger's rules and memory that only showed where two features meet, each with its fewest commands.
 import t from 'tap'
 import { type Command, formatCidr } from '../../src/ledger/index.js'
+import { client, serve, withMac } from './dhcp-commands.js'
 import { region, retire } from './regions-world.js'
-import { allocate, World } from './world.js'
+import { allocate, deleteNetwork, HOUR_MS, release, World } from './world.js'
 
 const anywhere = { vrf: 'default', outside: true }
 
@@ -26,4 +27,20 @@ t.test("a country's next region has no address or range from outside every netwo
   world.result(range('10.1.1.250', '10.1.2.5'))
   const country = world.ledger.regions().countryOfX(1)
   t.equal(formatCidr(world.network(region(country?.code ?? ''))), '10.1.3.0/24')
+})
+
+t.test('a dry run knows whether a promise to a static device is over', async t => {
+  const world = new World()
+  world.network('10.0.0.0/24')
+  const inner = world.network('10.0.0.0/28')
+  world.result(serve(1))
+  const { id } = world.allocation(withMac(1, '10.0.0.5', { networkId: inner.id }))
+  world.result({ type: 'dhcp.promise', id, ...client(1), seconds: 3600 })
+  world.result(release(id))
+  const deletion = deleteNetwork(inner.id) as Command<'network.delete'>
+  const preview = () => world.ledger.plan.preview(deletion, null, world.timeMs)
+  t.same(preview(), { refusal: world.refusal(deletion) })
+  world.timeMs += 2 * HOUR_MS
+  t.notOk('refusal' in preview())
+  t.ok(world.run(deletion).ok)
 })

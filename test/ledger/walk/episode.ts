@@ -106,7 +106,7 @@ export class Episode {
     deepStrictEqual(decoded, request, `the codec changes the request ${wish.command.type}`)
 
     const before = this.#describe()
-    const preview = previewOf(this.ledger, decoded)
+    const preview = previewOf(this.ledger, decoded, timeMs)
     const written = preview && differenceOf(this.#describe(), before)
     if (written) throw new Error(`the preview of ${wish.command.type} changed: ${written}`)
     const judgeStep = this.judge.watch(step)

@@ -26,9 +26,11 @@ type Preview = { readonly said: ReturnType<Ledger['plan']['preview']>; readonly 
 export function previewOf(
   ledger: Ledger,
   { command, idempotency, principal }: Request,
+  timeMs: number,
 ): Preview | null {
   if (idempotency !== null || !hasPreview(command)) return null
-  return { said: ledger.plan.preview(command, principal), before: contentsOf(ledger) }
+  const nowMs = timeMs + (ledger.cluster()?.time?.addedMs ?? 0)
+  return { said: ledger.plan.preview(command, principal, nowMs), before: contentsOf(ledger) }
 }
 
 function hasPreview(command: Command): command is NetworkCommand {

@@ -85,6 +85,11 @@ async function runEpisode(seed: number, newest: number, tally: Tally): Promise<F
     if (episode.names.hasPublished) tally.meet([`${wish.command.type}: a name came or went`])
     if (episode.judge.wasByGrants) tally.meet([`${wish.command.type}: a change by grants`])
   }
+  /** As the leader does, once every node has the newer version. */
+  const upgrade = (): void => {
+    awaitsUpgrade = false
+    take(fromCluster(GENESIS))
+  }
   try {
     take(fromCluster(GENESIS))
     const setUp = new Draw(random, episode.reads, timeMs)
@@ -97,7 +102,7 @@ async function runEpisode(seed: number, newest: number, tally: Tally): Promise<F
       return new Draw(random, episode.reads, nowMs, ipv6Rate, isCareless)
     }
     for (let left = setUp.integer(STEPS_MAX / 4, STEPS_MAX); left > 0; left--) {
-      if (awaitsUpgrade && steps.length > STEPS_MAX / 8) awaitsUpgrade = setUp.chance(0.96)
+      if (awaitsUpgrade && steps.length > STEPS_MAX / 8 && setUp.chance(0.04)) upgrade()
       const hasTimePassed = setUp.chance(0.06)
       timeMs += hasTimePassed ? setUp.oneOf(1, 1, 2, 25) * HOUR_MS : 1000
       const order = hasMembers ? administration(newDraw()) : null
@@ -109,7 +114,7 @@ async function runEpisode(seed: number, newest: number, tally: Tally): Promise<F
       if ('holder' in wish.command && setUp.chance(0.3)) take(asked)
       if (left % CHECK_EVERY_STEPS === 0) episode.checkAddresses()
     }
-    awaitsUpgrade = false
+    if (awaitsUpgrade) upgrade()
     for (const type of seed % ROUND_EVERY_EPISODES === 0 ? commandTypes : []) {
       for (const isCareless of [false, true]) {
         const draw = newDraw(isCareless)
