@@ -14,11 +14,13 @@ import {
   type Reservation,
   type Result,
   type SubnetFacet,
+  type Warning,
 } from '../../src/ledger/index.js'
 import { adopt, adoptedAt } from './model-adoption.js'
 import { detailsAfter, noDetails } from './model-details.js'
 import { edited } from './model-edits.js'
-import { takenByReservation } from './model-holders.js'
+import { takenByReservation, textOf } from './model-holders.js'
+import { promised, promising, warningOf } from './model-promises.js'
 import { type Now, refuse } from './model-refused.js'
 import {
   type Cell,
@@ -45,6 +47,8 @@ export function checkUnused(id: number, allocations: number, reservations: numbe
 
 export class ModelClaims {
   readonly space = new ModelSpace()
+  /** Of the command being applied. */
+  warnings: Warning[] = []
   /** The last id of each sequence. */
   private ids = { network: 0, allocation: 0, block: 0, reservation: 0 }
 
@@ -317,6 +321,9 @@ export class ModelClaims {
       tags: tags ?? found.tags,
       details: detailsAfter(found.details, said),
     }
+    const former = promised(this.now, found).find(({ mac }) => mac !== said.mac)
+    if (former && said.mac && said.mac !== found.details?.mac)
+      this.warnings.push(warningOf('address-handed-over', textOf(found), former))
     return this.put(edited(this.now, found, after))
   }
 
@@ -329,9 +336,18 @@ export class ModelClaims {
       refuse({ code: 'block-in-use', id: found.id, networkIds: inside.map(child => child.id) })
     }
     const { reason: releaseReason } = command
-    if (releaseReason === undefined) return this.end(found, 'released')
-    const details = { ...(found.details ?? noDetails(null)), releaseReason }
-    return this.end({ ...found, details }, 'released')
+    const details =
+      releaseReason === undefined
+        ? found.details
+        : { ...(found.details ?? noDetails(null)), releaseReason }
+    const claim = { ...found, details }
+    if (command.force && details?.dhcp)
+      return this.put({ ...this.end(claim, 'released'), heldUntilMs: null })
+    const isGone = command.force && details?.promises
+    const ended = this.end(isGone ? promising(this.now, claim, []) : claim, 'released')
+    const [promise] = promised(this.now, ended)
+    if (promise) this.warnings.push(warningOf('held-for-client', textOf(ended), promise))
+    return ended
   }
 
   /** Ends the claim, and starts its hold if the network has a hold period. */
@@ -341,9 +357,9 @@ export class ModelClaims {
     holdHours = this.findHome(claim.networkId).holdHours,
   ): Allocation {
     const holdMs = holdHours > 0 ? this.now.timeMs + holdHours * HOUR_MS : null
-    // The client of a DHCP lease uses its address until the expiry, and no longer.
-    const usedMs = Number(claim.expiresMs) > this.now.timeMs ? claim.expiresMs : null
-    const heldUntilMs = claim.details?.dhcp ? usedMs : holdMs
+    // A DHCP client uses its address for as long as it was told. The network's hold is not for leases.
+    const usedMs = promised(this.now, claim)[0]?.untilMs ?? 0
+    const heldUntilMs = Math.max(usedMs, claim.details?.dhcp ? 0 : (holdMs ?? 0)) || null
     const facts = { status, releasedMs: this.now.timeMs, heldUntilMs, revision: this.now.revision }
     return this.put({ ...claim, ...facts })
   }

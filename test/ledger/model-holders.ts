@@ -10,6 +10,7 @@ import {
   type Refusal,
   type Reservation,
 } from '../../src/ledger/index.js'
+import { promised } from './model-promises.js'
 import type { Now } from './model-refused.js'
 import { type Cell, isLive } from './model-space.js'
 
@@ -25,10 +26,16 @@ export function isHolder(now: Now, { holder, holderId }: Reservation): boolean {
 }
 
 /** The refusal for a taken address. A `Cell` is the model's state of one address. */
-export function takenAt(network: Network, { claim, reservation }: Cell, ip: string): Refusal {
+export function takenAt(
+  now: Now,
+  network: Network,
+  { claim, reservation }: Cell,
+  ip: string,
+): Refusal {
   if (reservation !== null) return takenByReservation(reservation, ip)
   const holder = claim === null ? gatewayHolder(network) : claimHolder(claim)
-  return { code: 'address-taken', ip, holder }
+  const [promise] = claim === null || isLive(claim) ? [] : promised(now, claim)
+  return { code: 'address-taken', ip, holder: { ...holder, ...(promise && { mac: promise.mac }) } }
 }
 
 export function takenByReservation(reservation: Reservation, ip: string): Refusal {

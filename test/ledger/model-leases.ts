@@ -5,6 +5,7 @@ import type { ModelClaims } from './model-claims.js'
 import { noDetails } from './model-details.js'
 import { edited } from './model-edits.js'
 import { takenAt, textOf } from './model-holders.js'
+import { keptMsOf, plainHoldEndMs, promised, promising, yielding } from './model-promises.js'
 import { refuse } from './model-refused.js'
 import type { ModelSightings } from './model-sightings.js'
 import { contains, isFree, isLive, single } from './model-space.js'
@@ -13,7 +14,8 @@ const HOUR_MS = 3_600_000
 
 export function served(claims: ModelClaims, { networkId, scope }: Command<'dhcp.set'>): Network {
   const old = claims.findNetwork(networkId)
-  const network = edited(claims.now, old, { ...old, dhcp: JSON.stringify(scope) })
+  const pingCheck = scope.pingCheck ?? dhcpOf(old)?.pingCheck ?? true
+  const network = edited(claims.now, old, { ...old, dhcp: JSON.stringify({ ...scope, pingCheck }) })
   claims.space.replaceNetwork(network)
   return network
 }
@@ -22,6 +24,7 @@ export function leased(
   claims: ModelClaims,
   command: Command<'dhcp.lease'>,
   { seen }: ModelSightings,
+  nodeAddresses: readonly string[],
 ): Allocation {
   const { space, now } = claims
   const { ip, key, mac } = command
@@ -32,27 +35,76 @@ export function leased(
   const { value, cell } = claims.own(network, ip)
   if (!isServed(value))
     refuse({ code: 'invalid', field: 'ip', value: ip, reason: 'lies in no range that DHCP serves' })
+  if (nodeAddresses.includes(ip))
+    refuse({ code: 'invalid', field: 'ip', value: ip, reason: 'belongs to a server or router' })
   const name = `dhcp/${key}`
-  const ttlMs = leaseSeconds * 1000 + leaseSeconds * 20 + 10_000
-  const own = space.allocations.find(
-    one => isLive(one) && one.networkId === network.id && one.holders?.includes(name),
-  )
+  const ttlMs = keptMsOf(leaseSeconds)
+  const own = leaseOf(claims, network.id, key)
   if (own?.first === value) {
     const updated = edited(now, own, { ...own, details: own.details && { ...own.details, mac } })
     const expiresMs = Math.max(now.timeMs + ttlMs, Number(own.expiresMs) + 1)
     return claims.put({ ...updated, expiresMs })
   }
-  if (own && isServed(own.first)) refuse({ code: 'holder-differs', name, value: textOf(own) })
+  if (own && isServed(own.first) && !nodeAddresses.includes(textOf(own)))
+    refuse({ code: 'holder-differs', name, value: textOf(own) })
   const found = cell.reservation?.discovered && seen.get(value)?.mac === mac && cell.reservation
-  if (!isFree(cell) && !found) refuse(takenAt(network, cell, ip))
+  const hold = yielding(now, network, cell, { mac })
+  if (!isFree(cell) && !found && !hold) refuse(takenAt(now, network, cell, ip))
   if (own) claims.end(own, 'released')
+  const toldMs = hold ? Number(promised(now, hold)[0]?.untilMs) - now.timeMs : 0
+  if (hold) claims.put({ ...hold, heldUntilMs: null, revision: now.revision })
   const place = { ...single(value), kind: 'address', prefixLength: null } as const
   const nothing = { hostname: null, description: null, owner: null, tags: [] }
   const client = { details: { ...noDetails(null), mac, dhcp: true }, holders: [name] }
-  const lease = claims.claim(network, place, { ...nothing, ...client, ttlMs })
+  const lease = claims.claim(network, place, {
+    ...nothing,
+    ...client,
+    ttlMs: Math.max(ttlMs, toldMs),
+  })
   const end = { allocationId: lease.id, endedMs: now.timeMs, revision: now.revision }
   if (found) claims.putReservation({ ...found, ...end, status: 'converted' })
   return lease
+}
+
+function leaseOf({ space }: ModelClaims, networkId: number, key: string): Allocation | undefined {
+  return space.allocations.find(
+    one => isLive(one) && one.networkId === networkId && one.holders?.includes(`dhcp/${key}`),
+  )
+}
+
+export function acknowledged(claims: ModelClaims, command: Command<'dhcp.promise'>): Allocation {
+  const { now } = claims
+  const { id, key, mac, seconds } = command
+  const claim = claims.findLive({ id, ifRevision: null })
+  if (claim.details?.dhcp || claim.details?.mac !== mac) {
+    const reason = `is no static address that DHCP serves to ${mac}`
+    refuse({ code: 'invalid', field: 'ip', value: textOf(claim), reason })
+  }
+  const earlier = promised(now, claim)
+  const ends = earlier.filter(one => one.mac === mac).map(({ untilMs }) => untilMs + 1)
+  const promise = { mac, untilMs: Math.max(now.timeMs + keptMsOf(seconds), ...ends) }
+  const lease = leaseOf(claims, claim.networkId, key)
+  if (lease) claims.end(lease, 'released')
+  return claims.put(promising(now, claim, [promise, ...earlier.filter(one => one.mac !== mac)]))
+}
+
+export function withdrawn(claims: ModelClaims, command: Command<'dhcp.give-up'>): Allocation {
+  const { now, space } = claims
+  const { id, mac, untilMs } = command
+  const claim = space.allocation(id) ?? refuse({ code: 'allocation-not-found', id })
+  const all = promised(now, claim)
+  const isLease = claim.details?.dhcp === true
+  if (!all.some(one => one.mac === mac && one.untilMs === untilMs) || (isLease && isLive(claim))) {
+    const reason = 'was renewed or has ended meanwhile'
+    refuse({ code: 'invalid', field: 'promise', value: textOf(claim), reason })
+  }
+  const others = all.filter(one => one.mac !== mac)
+  const left = isLease ? claim : promising(now, claim, others)
+  if (isLive(claim)) return claims.put(left)
+  const plainMs = plainHoldEndMs(claims.findHome(claim.networkId), claim)
+  const endMs = Math.max(plainMs, ...others.map(one => one.untilMs))
+  const heldUntilMs = endMs > now.timeMs ? endMs : null
+  return claims.put({ ...left, heldUntilMs, revision: now.revision })
 }
 
 export function givenUp(claims: ModelClaims, command: Command<'dhcp.end'>): Allocation {

@@ -15,6 +15,7 @@ import { carriedOver, detailsAfter, noDetails } from './model-details.js'
 import { aboutRange, coveredBy, isHolder, takenAt } from './model-holders.js'
 import { checkMayAllocate } from './model-hosts.js'
 import { askedAgain } from './model-names.js'
+import { promised, promising, yielding } from './model-promises.js'
 import { refuse } from './model-refused.js'
 import { contains, isFree, single } from './model-space.js'
 
@@ -26,6 +27,11 @@ export function allocated(claims: ModelClaims, command: CreateAllocationCommand)
   const again = askedAgain(claims, network, command)
   if (again !== null) return again
   checkMayAllocate(space, network)
+  const mac = command.facts?.mac
+  const asked = 'ip' in command.place ? claims.own(network, command.place.ip).cell : null
+  const hold = asked && yielding(now, network, asked, { mac, force: command.force })
+  const kept = hold ? promised(now, hold).filter(promise => promise.mac === mac) : []
+  if (hold) claims.put({ ...hold, heldUntilMs: null, revision: now.revision })
   const place = choose(claims, network, command.place)
   const [cell] = space.cells(network, single(place.first))
   const converted = cell?.reservation ?? undefined
@@ -34,7 +40,8 @@ export function allocated(claims: ModelClaims, command: CreateAllocationCommand)
   const details = said === undefined ? null : detailsAfter(noDetails(now.userId), said)
   const facts = { hostname, description, owner: said?.owner ?? null, tags, ttlMs, details }
   const held = command.holder === undefined ? {} : { holders: [command.holder] }
-  const allocation = claims.claim(stored(claims, network), place, { ...facts, ...held })
+  const made = claims.claim(stored(claims, network), place, { ...facts, ...held })
+  const allocation = kept.length === 0 ? made : claims.put(promising(now, made, kept))
   if (converted !== undefined) {
     const end = { status: 'converted', allocationId: allocation.id } as const
     claims.putReservation({ ...converted, ...end, endedMs: now.timeMs, revision: now.revision })
@@ -111,7 +118,7 @@ function named(claims: ModelClaims, network: Network, ip: string): Place {
   const { reservation, covering } = cell
   if (isFree(cell) || cell.gateway || reservation?.discovered) return one(value)
   if (reservation === null || !isSingleAddress(reservation) || !isHolder(claims.now, reservation))
-    return refuse(takenAt(network, cell, ip))
+    return refuse(takenAt(claims.now, network, cell, ip))
   return covering === null ? one(value) : refuse(coveredBy(reservation, covering))
 }
 
@@ -136,7 +143,7 @@ function between(
   for (let at = first; at <= last; at++) {
     const ip = formatAddress(network.family, at)
     const { cell } = claims.own(network, ip)
-    if (!isFree(cell)) refuse(takenAt(network, cell, ip))
+    if (!isFree(cell)) refuse(takenAt(claims.now, network, cell, ip))
   }
   return { first, last, kind: first === last ? 'address' : 'run', prefixLength: null }
 }

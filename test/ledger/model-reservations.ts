@@ -139,7 +139,7 @@ export class ModelReservations {
     const { cell } = this.claims.own(network, ip)
     const { reservation } = cell
     if (isFree(cell) || (reservation !== null && this.isMyRange(reservation))) return
-    refuse(takenAt(network, cell, ip))
+    refuse(takenAt(this.now, network, cell, ip))
   }
 
   /** Refuses an address that is taken. Returns the network it is in, if any. */

@@ -104,7 +104,7 @@ function checkPlace(claims: ModelClaims, network: Network, found: Allocation): v
     const ip = formatAddress(network.family, address)
     // `own` refuses an address that is in a child network or that hosts cannot use.
     if (cell === undefined || cell.claim === null) claims.own(network, ip)
-    if (cell !== undefined) refuse(takenAt(network, cell, ip))
+    if (cell !== undefined) refuse(takenAt(claims.now, network, cell, ip))
   }
 }
 

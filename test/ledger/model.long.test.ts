@@ -63,7 +63,7 @@ const RUNS_OF_SHAPES = 240
 /** Runs with sequences that concentrate on ranges and on addresses outside networks. */
 const RUNS_OF_RANGES = 240
 /** Runs with DHCP clients. */
-const RUNS_OF_LEASES = 60
+const RUNS_OF_LEASES = 200
 /** On a slow machine the runs above end early. The last test still goes on until every case has occurred. */
 const BUDGET = { interruptAfterTimeLimit: 20_000 }
 /** Extra rounds, each with a quarter of the runs above, to reach rare cases. */
@@ -244,12 +244,23 @@ function compareLeases(steps: readonly (readonly [number, number, number])[]): v
   const comparison = new Comparison()
   const { world } = comparison
   const send = (command: Command) => comparison.send(world.request(command))
-  send(network('10.0.0.0/28', { holdHours: 1 }))
+  send(network('10.0.0.0/28', { holdHours: (steps[0]?.[1] ?? 0) % 2 }))
   for (const at of [1, 4]) send(range(1, `10.0.0.${at}`, `10.0.0.${at + 2}`))
   send(setScope(1, [1, 2]))
   for (const [move, a, b] of steps) {
     const [ip, all] = [`10.0.0.${1 + (a % 7)}`, world.rows.allocations()]
-    const { id = 99, expiresMs = null } = all.at(-1 - (a % 4)) ?? {}
+    const claim = all.at(-1 - (a % 4))
+    const { id = 99, expiresMs = null } = claim ?? {}
+    const asked = lease(1, ip, 1 + (b % 3))
+    const mac = (b > 1 && claim?.details?.mac) || asked.mac
+    const [told] = claim ? world.ledger.plan.promisesOf(claim, world.timeMs) : []
+    const key = `01${mac.replaceAll(':', '')}`
+    const promise: Command = { type: 'dhcp.promise', id, key, mac, seconds: b > 5 ? 600 : 7200 }
+    const fixed = {
+      ...allocate(1, { ip }, { ttlMs: b > 6 ? 600_000 : null }),
+      facts: { mac: asked.mac },
+    }
+    const noWires = { wires: [], relays: [], canProbe: false, allAnswer: [] }
     world.timeMs += (b % 3) * 300_000
     const source = (['ping', 'neighbor', 'snmp', 'dhcp'] as const)[b % 4] ?? 'ping'
     const sightings = [{ ip, mac: a % 4 === 0 ? null : `02:00:00:00:00:0${a % 4}`, source }]
@@ -266,14 +277,21 @@ function compareLeases(steps: readonly (readonly [number, number, number])[]): v
       release(id),
       restore(id),
       expire(),
+      ...[fixed, fixed, promise, promise, promise, release(id)],
+      { ...fixed, force: true },
+      { ...release(id), force: true },
+      { type: 'dhcp.give-up', id, mac, untilMs: Number(told?.untilMs ?? 0) - Number(b === 0) },
+      claim?.details?.dhcp
+        ? expire()
+        : { type: 'allocation.update', id, ifRevision: null, set: { mac: asked.mac } },
+      { type: 'dhcp.wires', nodeId: 1, addresses: [ip], ...noWires },
     ]
-    const asked = lease(1, ip, 1 + (b % 3))
     send(moves[move] ?? (b === 9 ? { ...asked, mac: '02:00:00:00:00:09' } : asked))
   }
 }
 
 t.test('whatever DHCP clients ask and scans see, it answers as the model, too', async () => {
-  const steps = fc.array(fc.tuple(fc.nat(16), fc.nat(83), fc.nat(9)), { minLength: 40 })
+  const steps = fc.array(fc.tuple(fc.nat(28), fc.nat(83), fc.nat(9)), { minLength: 60 })
   fc.assert(fc.property(steps, compareLeases), { numRuns: RUNS_OF_LEASES, ...BUDGET })
 })
 

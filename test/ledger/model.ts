@@ -8,7 +8,7 @@ import { ModelCountries } from './model-countries.js'
 import { expire } from './model-expiry.js'
 import { ModelGrants } from './model-grants.js'
 import { ModelHosts } from './model-hosts.js'
-import { givenUp, leased, served } from './model-leases.js'
+import { acknowledged, givenUp, leased, served, withdrawn } from './model-leases.js'
 import { ModelMembers } from './model-members.js'
 import { letGo } from './model-names.js'
 import { ModelNumbers } from './model-numbers.js'
@@ -52,6 +52,8 @@ export class Model {
   private readonly answers = new Map<string, Outcome>()
   /** By node id: its latest process start, and the lowest sequence number that still awaits a response. */
   private readonly sessions = new Map<number, { start: number; awaitedFrom: number }>()
+  /** By node id, the addresses of its DHCP interfaces. */
+  private readonly wires = new Map<number, readonly string[]>()
   /** The idempotency keys seen so far. */
   private readonly keys = new Map<string, { requestHash: string; outcome: Outcome }>()
 
@@ -103,7 +105,10 @@ export class Model {
         return this.refused({ code: 'idempotency-key-reused' })
       return { ...record.outcome, revision: this.now.revision }
     }
-    const outcome = told ?? this.outcome(() => this.decide(command))
+    this.claims.warnings = []
+    const decided = told ?? this.outcome(() => this.decide(command))
+    const { warnings } = this.claims
+    const outcome = decided.ok && warnings.length > 0 ? { ...decided, warnings } : decided
     if (idempotency !== null) {
       this.keys.set(idempotency.scopeHash, { requestHash: idempotency.requestHash, outcome })
     }
@@ -212,7 +217,17 @@ export class Model {
       case 'dhcp.set':
         return { type: 'network', network: served(claims, command) }
       case 'dhcp.lease':
-        return { type: 'allocation', allocation: leased(claims, command, this.sightings) }
+        return {
+          type: 'allocation',
+          allocation: leased(claims, command, this.sightings, [...this.wires.values()].flat()),
+        }
+      case 'dhcp.promise':
+        return { type: 'allocation', allocation: acknowledged(claims, command) }
+      case 'dhcp.give-up':
+        return { type: 'allocation', allocation: withdrawn(claims, command) }
+      case 'dhcp.wires':
+        this.wires.set(command.nodeId, command.addresses)
+        return { type: 'none' }
       case 'dhcp.end':
         return { type: 'allocation', allocation: givenUp(claims, command) }
       case 'sightings.record':
