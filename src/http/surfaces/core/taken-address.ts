@@ -5,6 +5,7 @@ import { Type } from '@sinclair/typebox'
 import {
   type AddressRange,
   type Allocation,
+  DECLINED,
   formatAddress,
   isDhcpLease,
   type Network,
@@ -34,7 +35,10 @@ export const TakenAddress = Type.Object(
     description: stringOrNull,
     allocation: Type.Optional(idSchema('alloc-789')),
     reservation: Type.Optional(idSchema('reservation-12')),
-    mac_address: Type.Optional(stringOrNull),
+    mac_address: Type.Optional({
+      ...stringOrNull,
+      description: 'If held: the DHCP client that it is held for.',
+    }),
     owner: Type.Optional(stringOrNull),
     tags: Type.Optional(Type.Array(Type.String())),
     dhcp: Type.Optional(Type.Boolean({ description: 'Whether the allocation is a DHCP lease.' })),
@@ -70,11 +74,19 @@ export function presentTaken(occupant: Occupant) {
     }
     case 'hold': {
       const { family, heldUntilMs } = occupant.allocation
-      return { ...baseFields(family, range), state: 'held', ends_at: timeOrNull(heldUntilMs) }
+      const mac = clientOfHold(occupant.allocation)
+      const fields = { ends_at: timeOrNull(heldUntilMs), ...(mac && { mac_address: mac }) }
+      return { ...baseFields(family, range), state: 'held', ...fields }
     }
     case 'allocation':
       return presentAllocation(occupant.allocation)
   }
+}
+
+/** The MAC of the DHCP client that was told that it may use the address. */
+function clientOfHold({ details }: Allocation): string | null | undefined {
+  if (details?.releaseReason === DECLINED) return null
+  return isDhcpLease({ details }) ? details?.mac : details?.promises?.[0]?.mac
 }
 
 function baseFields(family: Network['family'], { first, last }: AddressRange) {
