@@ -87,18 +87,21 @@ t.test('DHCP in the console', { skip: noBrowser }, async t => {
     t.strictSame(await accessibilityViolations(page), [])
     await field(page, 'routes').fill('10.9.0.0/16 via 10.0.0.2')
     await button(page, 'Switch on').click()
-    await page.getByText('This node does not serve DHCP').waitFor()
+    await page.getByText('Not served. No node serves DHCP.').waitFor()
     t.equal(failures.splice(0).length, 2)
+    t.has(await world.get(scopePath), { ping_check: true })
   })
 
   await t.test('an edit keeps the other settings', async t => {
     await page.locator('.panel').getByRole('button', { name: 'Edit' }).click()
     await field(page, 'domain').fill('lab.example')
+    await page.getByLabel('Probe an address before offering it').uncheck()
     await button(page, 'Save').click()
     await page.locator('.panel dd').getByText('lab.example').waitFor()
     t.match(await world.get(scopePath), {
       ranges: [range.id],
       lease_time: 14_400,
+      ping_check: false,
       dns_servers: ['10.0.0.2', '10.0.0.3'],
       routes: [{ cidr: '10.9.0.0/16', via: '10.0.0.2' }],
       options: [{ code: 26, hex: '05dc' }],

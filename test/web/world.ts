@@ -94,14 +94,22 @@ export class BrowserFixture<Server extends Served = Daemon> {
     this.#sessions.clear()
   }
 
-  /** Calls the API as admin from outside the page under test, like a concurrent user. So do `patch` and `get`. */
+  /** Calls the API as admin from outside the page under test, like a concurrent user. So do `patch`, `put` and `get`. */
   async post(path: string, body: Body): Promise<Body> {
     return this.#postFrom(await this.#signedInAdmin(), path, body)
   }
 
-  async patch(path: string, body: Body): Promise<void> {
+  patch(path: string, body: Body): Promise<void> {
+    return this.#send('PATCH', path, body)
+  }
+
+  put(path: string, body: Body): Promise<void> {
+    return this.#send('PUT', path, body)
+  }
+
+  async #send(method: string, path: string, body: Body): Promise<void> {
     const { request } = await this.#signedInAdmin()
-    const response = await request.patch(`${this.daemon.url}/${path}`, { data: body })
+    const response = await request.fetch(`${this.daemon.url}/${path}`, { method, data: body })
     if (!response.ok()) throw new Error(`${path}: ${response.status()} ${await response.text()}`)
   }
 

@@ -5,6 +5,7 @@ import type { ReactNode } from 'react'
 import { call, indexing } from '../api/call'
 import { useHasPermission } from '../api/session'
 import type { Change, CustomValues, FieldSnapshot } from '../api/types'
+import { isDeclined } from '../dhcp/scope'
 import { exactTime, formatRelativeTime, type TextKey, t } from '../look/i18n'
 import { showError } from '../look/Notice'
 import type { Network } from '../networks/tree'
@@ -84,6 +85,7 @@ export function AddressHistory({ network, ip }: Props): ReactNode {
 function labelOf({ action, before, after }: Change): TextKey {
   if (action === 'reservation_created' && after?.discovered) return 'discoveredIt'
   if (action === 'ip_allocated' && after?.dhcp) return 'dhcpLeasedIt'
+  if (action === 'ip_released' && isDeclined(after)) return 'dhcpDeclinedIt'
   if (before?.dhcp === true && after && !after.dhcp) return 'dhcpMadeItStatic'
   // The only actions without a label are changes of the gateway.
   return actionLabels[action] ?? 'madeItGateway'

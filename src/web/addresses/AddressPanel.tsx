@@ -5,6 +5,7 @@ import { type ReactNode, useState } from 'react'
 import { useMay, useMayChange } from '../api/rights'
 import type { Allocation, Api } from '../api/types'
 import { makeStatic } from '../dhcp/scope'
+import { useIsUnderScope, useScopes } from '../dhcp/scopes'
 import { copy } from '../look/copy'
 import { Icon } from '../look/Icon'
 import { t } from '../look/i18n'
@@ -54,6 +55,9 @@ export function AddressPanel(props: Props): ReactNode {
   const reservation = row && 'reserved_by' in row ? row : undefined
   const [isEditing, setEditing] = useState(false)
   const mayManage = useMay('manage', network)
+  const isUnderScope = useIsUnderScope(network)
+  const hasScopes = Boolean(useScopes()?.length)
+  const mac = holder?.record?.mac_address
   const panelRef = usePanelFocus(allocationId, isEditing)
   const state = holder?.state ?? 'free'
   const name = holder?.record?.hostname ?? holder?.record?.description
@@ -91,6 +95,13 @@ export function AddressPanel(props: Props): ReactNode {
               allocation={allocation}
               reservation={reservation}
             />
+            <Fact name={t('dhcp')}>
+              {mac && network.version === 4 && hasScopes && (
+                <Link to={`dhcp/why?mac=${mac}`} className="other-view">
+                  {t('dhcpWhyOfClient')}
+                </Link>
+              )}
+            </Fact>
             <Fact name={t('range')}>
               {range && (
                 <Link to={linkToRange(range)} className="other-view">
@@ -99,6 +110,7 @@ export function AddressPanel(props: Props): ReactNode {
               )}
             </Fact>
           </dl>
+          {state === 'held' && mac && <p className="quiet">{t('dhcpHeldForClient')}</p>}
           {isScanned && <SightingSection network={network} address={address} />}
           {allocation && !allocation.dhcp && (
             <HolderSection
@@ -118,6 +130,7 @@ export function AddressPanel(props: Props): ReactNode {
             <Actions
               allocation={allocation}
               mayMakeRange={mayManage}
+              mayForce={mayManage && (isUnderScope || allocation.dhcp)}
               onEdit={() => setEditing(true)}
             />
           )}
@@ -138,12 +151,14 @@ export function AddressPanel(props: Props): ReactNode {
 type ActionsProps = {
   readonly allocation: Allocation
   readonly mayMakeRange: boolean
+  /** Whether a DHCP client may have the address, and the user may say that it is gone. */
+  readonly mayForce: boolean
   readonly onEdit: () => void
 }
 
-function Actions({ allocation, mayMakeRange, onEdit }: ActionsProps): ReactNode {
+function Actions({ allocation, mayMakeRange, mayForce, onEdit }: ActionsProps): ReactNode {
   if (!useMayChange(allocation.id)) return null
-  const { network_id, ip } = allocation
+  const { network_id, ip, mac_address: mac } = allocation
   // The later of two expiries counts, and a holder without one would keep the address for ever.
   const lease = allocation.expires_at === null ? {} : { ttl_hours: 1 }
   const isMany = allocation.end_ip !== null
@@ -190,6 +205,13 @@ function Actions({ allocation, mayMakeRange, onEdit }: ActionsProps): ReactNode 
         />
       )}
       {!isMany && <ActionButton work={() => release(allocation)}>{t('release')}</ActionButton>}
+      {!isMany && mayForce && mac && (
+        <AskFirst
+          label={t('dhcpGone')}
+          question={t('dhcpAskGone', { ip, mac })}
+          work={() => release(allocation, true)}
+        />
+      )}
     </div>
   )
 }

@@ -35,6 +35,7 @@ import { NewRangeButton, RangeBar } from './RangeBar'
 import { RangePanel } from './RangePanel'
 import { useRanges } from './ranges'
 import { SelectionBar } from './SelectionBar'
+import type { Occupant } from './taken'
 import { useAddressList } from './useAddressList'
 import { usePages } from './usePages'
 import { useViewParams, withViewParams } from './useViewParams'
@@ -130,8 +131,7 @@ export function AddressesPage({ branch, isOutside = false }: Props): ReactNode {
     if (isAddressLoaded && view === 'grid') grid.current?.show(urlAddress)
   }, [urlAddress, isAddressLoaded, view])
 
-  // The gateway gets its name and MAC by being allocated.
-  const isAllocatable = isAddressLoaded && (taken.at(urlAddress)?.state ?? 'gateway') === 'gateway'
+  const isAllocatable = isAddressLoaded && canBeAllocated(taken.at(urlAddress))
   const openAllocateForm = useCallback(() => {
     if (isAllocatable && mayAllocate) setAllocatingAddress(urlAddress)
   }, [isAllocatable, mayAllocate, urlAddress])
@@ -323,6 +323,12 @@ export function AddressesPage({ branch, isOutside = false }: Props): ReactNode {
       )}
     </div>
   )
+}
+
+/** The gateway gets its name and MAC by being allocated. What is held for a DHCP client may go back to it, or be forced. */
+function canBeAllocated(occupant: Occupant | undefined): boolean {
+  if (occupant === undefined || occupant.state === 'gateway') return true
+  return occupant.state === 'held' && Boolean(occupant.record?.mac_address)
 }
 
 const cellAt = (address: bigint | undefined): HTMLElement | null =>

@@ -2,6 +2,7 @@
 
 import { ActionIcon, Button, Checkbox, TextInput } from '@mantine/core'
 import { type ReactNode, useRef, useState } from 'react'
+import { useMay } from '../api/rights'
 import { FormButtons, splitList, textOf, useSubmit } from '../look/Form'
 import { Icon } from '../look/Icon'
 import { type TextKey, t } from '../look/i18n'
@@ -38,22 +39,24 @@ export function AllocateForm({ network, address, taken, onClose }: Props): React
   const [isExpanded, setExpanded] = useState(false)
   const [holder, setHolder] = useState('')
   const [shared, setShared] = useState(false)
-  const {
-    refusal: error,
-    isBusy,
-    submit,
-    run,
-  } = useSubmit(async () => {
+  const mayForce = useMay('manage', network)
+  const send = async (force?: true): Promise<void> => {
     const element = form.current as HTMLFormElement
     const holding = { ...(holder.trim() && { holder: holder.trim() }), ...(shared && { shared }) }
-    await allocate(target, { ...detailsOf(element), ...holding, ttl_hours: chosenHours(element) })
+    await allocate(target, {
+      ...detailsOf(element),
+      ...holding,
+      ttl_hours: chosenHours(element),
+      force,
+    })
     onClose()
-  })
+  }
+  const { refusal: error, isBusy, submit, run } = useSubmit(() => send())
   const isGateway = taken.at(address)?.state === 'gateway'
   const isHolderError = error?.field === 'holder'
   // Any other 409 means that the address was taken in the meantime.
   const fallbackAddress =
-    error?.status === 409 && !isGateway && !isHolderError
+    error?.status === 409 && !isGateway && !isHolderError && !error.isHeldForClient
       ? taken.nextFree(address + 1n, end, taken.rangeAt(address))
       : undefined
   const target = { network_id: id, ip: formatAddress(version, fallbackAddress ?? address) }
@@ -136,6 +139,11 @@ export function AllocateForm({ network, address, taken, onClose }: Props): React
           </Button>
         )}
       </FormButtons>
+      {error?.isHeldForClient && mayForce && (
+        <Button variant="default" disabled={isBusy} onClick={() => void run(() => send(true))}>
+          {t('dhcpGoneAllocate')}
+        </Button>
+      )}
       {isExpanded && <AddressHistory network={network} ip={formatAddress(version, address)} />}
     </form>
   )

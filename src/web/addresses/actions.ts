@@ -22,6 +22,7 @@ export type AllocationFields = Pick<
   | 'ttl_hours'
   | 'holder'
   | 'shared'
+  | 'force'
 >
 
 /** Refetches now instead of waiting for the change feed. */
@@ -57,10 +58,10 @@ export async function undoAllocation({
   await refresh(network_id)
 }
 
-/** Sends the revision, so a click on stale data cannot release someone else's address. */
-export async function release(allocation: Allocation): Promise<void> {
+/** Sends the revision, so a click on stale data cannot release someone else's address. @param force says that the device is gone */
+export async function release(allocation: Allocation, force?: true): Promise<void> {
   const { id, revision, network_id } = allocation
-  await call('POST', `api/v1/allocations/${id}/release`, { revision })
+  await call('POST', `api/v1/allocations/${id}/release`, { revision, force })
   const undo = allocation.dhcp ? undefined : () => restore(allocation)
   showNotice(t('addressReleased', { ip: rangeOf(allocation) }), undo)
   await refresh(network_id)

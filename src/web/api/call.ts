@@ -4,6 +4,7 @@ import { syncClock } from './clock'
 import { recordFirstRevision } from './first-revision'
 import { refusalOf } from './refusal'
 import { makeStore } from './store'
+import { collectWarnings } from './warnings'
 
 export { Refusal } from './refusal'
 
@@ -59,6 +60,8 @@ const RETRY_MS = [300, 700, 1500, 3000]
 const retryableStatuses = new Set([502, 503, 504])
 /** These concern only the node that is asked, and take no read level. */
 const LOCAL_PATH = /^api\/v1\/(session|cluster)/
+/** Its warnings stand in its preview, as nothing has happened yet. */
+const DRY_RUN = /[?&]dry_run=true/
 /** How long a request waits for a leader that is known to be missing. */
 const NO_MAJORITY_TIMEOUT_SECONDS = 2
 
@@ -69,7 +72,10 @@ export async function call<T>(
   body?: object,
   options: Options = {},
 ): Promise<T> {
-  return readBody<T>(await fetchWithRetry(method, path, body, options))
+  const response = await fetchWithRetry(method, path, body, options)
+  const answer = await readBody<T>(response)
+  if (method !== 'GET' && !DRY_RUN.test(path)) collectWarnings(response, answer)
+  return answer
 }
 
 export type Page<T> = {

@@ -11,6 +11,8 @@ export class Refusal extends Error {
     readonly field: string | undefined,
     /** For a 503: 'known' if the request was certainly not applied. */
     readonly outcome?: string,
+    /** Whether the address is held because a DHCP client may still use it. */
+    readonly isHeldForClient = false,
   ) {
     super(message)
   }
@@ -40,7 +42,15 @@ export async function refusalOf({ status, headers }: Response, body: unknown): P
         ? await inUsersLanguage({ code, fields: { ...fields, field }, english })
         : t('strangeAnswer', { status: String(status) })
   const shownAt = field ?? (code.includes('holder') ? 'holder' : undefined)
-  return new Refusal(status, sentence, shownAt as string | undefined, fields.outcome as string)
+  const holder = fields.holder as Fields | null | undefined
+  const isHeldForClient = holder?.kind === 'hold' && holder.mac_address !== undefined
+  return new Refusal(
+    status,
+    sentence,
+    shownAt as string | undefined,
+    fields.outcome as string,
+    isHeldForClient,
+  )
 }
 
 /** Loaded on the first error, so they do not weigh on the first page. */
@@ -52,14 +62,18 @@ const errorTexts = {
   es: () => import('../errors/es.json'),
 } satisfies Record<Language, () => Promise<{ readonly default: ErrorTexts }>>
 
+export async function loadErrorTexts(): Promise<ErrorTexts> {
+  return (await errorTexts[document.documentElement.lang.slice(0, 2) as Language]()).default
+}
+
 /** @returns a function that words failures in the current language */
 export async function loadWording(): Promise<(failure: Failure) => string> {
   const { lang } = document.documentElement
   const [{ wordError }, texts] = await Promise.all([
     import('../errors/word-error'),
-    errorTexts[lang.slice(0, 2) as Language](),
+    loadErrorTexts(),
   ])
-  return failure => wordError(failure, texts.default, lang)
+  return failure => wordError(failure, texts, lang)
 }
 
 function inUsersLanguage(failure: Failure): Promise<string> {

@@ -11,18 +11,20 @@ import { t } from '../look/i18n'
 import { Link } from '../look/Link'
 import type { Network } from '../networks/tree'
 import { ScopeForm } from './ScopeForm'
-import { formatLeaseTime, optionLines, routeLines, type Scope, switchOff, useScope } from './scope'
+import { fillClasses, Probing, Room, Serving, Unsure, usageOf } from './ScopeState'
+import { formatLeaseTime, optionLines, routeLines, switchOff, useScope } from './scope'
+import type { Scope } from './scopes'
 import './dhcp.css'
-
-const usageOf = ({ lease_count: n, size }: Scope): string =>
-  size === 0 ? t('dhcpStaticOnly') : t('dhcpLeased', { n, size })
 
 export function DhcpLink({ network }: { readonly network: Network }): ReactNode {
   const [scope, mayEdit] = [useScope(network), useMayChange(network.id)]
   if (!scope && !mayEdit) return null
   return (
     <Link to={`networks/${network.id}${withViewParams('?dhcp')}`} className="other-view">
-      DHCP {scope && <span className="quiet dhcp-usage">{usageOf(scope)}</span>}
+      DHCP{' '}
+      {scope && (
+        <span className={`dhcp-usage ${fillClasses[scope.fill] || 'quiet'}`}>{usageOf(scope)}</span>
+      )}
     </Link>
   )
 }
@@ -71,11 +73,15 @@ function ScopeFacts(props: Omit<Props, 'onClose'> & { readonly scope: Scope }): 
   const boot = Object.values(scope.boot ?? {}).filter(Boolean)
   return (
     <>
-      {scope.served_on.length === 0 && <p className="dhcp-warning">{t('dhcpNotServed')}</p>}
+      <p className={scope.served ? '' : 'dhcp-warning'}>
+        <Serving scope={scope} />
+      </p>
+      <Unsure scope={scope} />
       <dl>
         <Fact name={t('dhcpLeases')}>{usageOf(scope)}</Fact>
-        <Fact name={t('free')} isError={scope.free === 0}>
-          {scope.size > 0 && (scope.free === 0 ? t('none') : t('nLeft', { n: scope.free }))}
+        <Fact name={t('free')}>{scope.size > 0 && <Room scope={scope} />}</Fact>
+        <Fact name={t('dhcpProbing')}>
+          <Probing scope={scope} />
         </Fact>
         <Fact name={t('rangesOfNetwork')} isMono>
           {served.map(range => formatSpan(network, range)).join('\n')}
@@ -100,10 +106,12 @@ function ScopeFacts(props: Omit<Props, 'onClose'> & { readonly scope: Scope }): 
         </Fact>
         <Fact name={t('dhcpBoot')}>{boot.join('\n')}</Fact>
         <Fact name={t('dhcpByMac')}>{scope.ignore_client_id && t('yes')}</Fact>
-        <Fact name={t('dhcpServedOn')} isMono>
-          {scope.served_on.join(', ')}
-        </Fact>
       </dl>
+      <p>
+        <Link to={`dhcp/why?network=${network.id}`} className="other-view">
+          {t('dhcpWhyOfScope')}
+        </Link>
+      </p>
     </>
   )
 }

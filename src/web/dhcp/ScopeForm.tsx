@@ -18,10 +18,10 @@ import {
   IMPORTED_TAG,
   optionLines,
   routeLines,
-  type Scope,
   saveScope,
   useHasImported,
 } from './scope'
+import type { Scope } from './scopes'
 
 const LEASE_SECONDS = { usual: 43_200, offered: [600, 3600, 14_400, 43_200, 86_400, 604_800] }
 const bootFiles = { bios: 'BIOS', uefi: 'UEFI', arm64: 'ARM64', ipxe: 'iPXE' } as const
@@ -47,7 +47,11 @@ export function ScopeForm({ network, ranges, scope: current, onDone, onCancel }:
   const choices = leaseTimes.map(seconds => [String(seconds), formatLeaseTime(seconds)] as const)
   const save = async (read: FieldReader, form: HTMLFormElement): Promise<void> => {
     const body = bodyOf(read, form)
-    await saveScope(network, scope ? body : withoutEmpty(body), scope)
+    await saveScope(
+      network,
+      { ...(scope ? body : withoutEmpty(body)), ping_check: read('ping_check') !== '' },
+      scope,
+    )
     onDone()
   }
   return (
@@ -82,6 +86,11 @@ export function ScopeForm({ network, ranges, scope: current, onDone, onCancel }:
         defaultValue={scope?.dns_servers.join(', ')}
       />
       <Field name="domain" label={t('dhcpDomain')} defaultValue={scope?.domain ?? ''} />
+      <CheckboxField
+        name="ping_check"
+        label={t('dhcpPingCheck')}
+        isOn={scope?.ping_check ?? true}
+      />
       <details ref={openIfWrong}>
         <summary>{t('dhcpMore')}</summary>
         <RareFields scope={scope} />

@@ -11,11 +11,14 @@ import type { Network } from '../networks/tree'
 import { networkTreeKey } from '../networks/tree-query'
 import { useNetworkDetails } from '../networks/useCustomValues'
 import { useData } from '../parts/useData'
-
-export type Scope = Api.DhcpScope
+import type { Scope } from './scopes'
 
 const REREAD_MS = 30_000
 export const IMPORTED_TAG = 'status=dhcp'
+
+/** A DECLINE is a release, known by its reason. */
+export const isDeclined = (values: Readonly<Record<string, unknown>> | null | undefined): boolean =>
+  values?.release_reason === 'The DHCP client found the address in use.'
 
 export const canHaveScope = ({ version, vrf }: Network): boolean =>
   version === 4 && vrf === 'default'

@@ -129,6 +129,13 @@ function Settings({ zone }: { readonly zone?: Zone }): ReactNode {
             defaultValue={zone?.secondaries.join(', ')}
             classNames={mono}
           />
+          <Field
+            name="set_serial"
+            label={t('dnsSerial')}
+            description={t('dnsSerialHint')}
+            placeholder={zone && String(zone.serial)}
+            inputMode="numeric"
+          />
           <Field name="tsig" label={t('dnsKeyName')} defaultValue={zone?.tsig_key ?? ''} />
           <Field
             name="tsig.secret"
@@ -155,6 +162,7 @@ function fieldsOf(readField: FieldReader, before?: Zone): ZoneFields {
     ...(ttl && { ttl: numberOrText(ttl) }),
     ...(readField('ns') && { ns: listIn('ns') }),
     ...(contact && { contact }),
+    ...(readField('set_serial') && { set_serial: numberOrText(readField('set_serial')) }),
     ...(!keepsKey && { tsig: name || secret ? { name, secret } : null }),
   }
 }

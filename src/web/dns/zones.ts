@@ -51,8 +51,8 @@ export async function changeZone(before: Zone, fields: ZoneFields): Promise<void
   const send = (values: ZoneFields) =>
     call('PATCH', pathOf(before.name), Object.fromEntries(names.map(name => [name, values[name]])))
   await send(fields)
-  // The former key's secret cannot be read back.
-  const undo = names.includes('tsig') ? undefined : () => send(old)
+  // The former key's secret cannot be read back, and secondaries would not follow a serial that goes back.
+  const undo = names.includes('tsig') || names.includes('set_serial') ? undefined : () => send(old)
   await report(t('itemSaved', { name: before.name }), undo)
 }
 

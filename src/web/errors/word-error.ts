@@ -51,6 +51,20 @@ export function wordError(failure: Failure, texts: ErrorTexts, locale: string): 
   return fill(texts[`${key}.${variant}`] ?? texts[key ?? ''], values) ?? sentence
 }
 
+/** Words a sentence that is no refusal, such as a warning. @returns undefined if no text fits */
+export function wordSentence(
+  text: ErrorTexts[string] | undefined,
+  fields: Fields,
+  locale: string,
+): string | undefined {
+  return fill(text, { ...fields, until: timeText(fields.until, locale) })
+}
+
+function timeText(time: unknown, locale: string): string | undefined {
+  const style = { dateStyle: 'medium', timeStyle: 'short' } as const
+  return time ? new Date(String(time)).toLocaleString(locale, style) : undefined
+}
+
 const PLACEHOLDER = /\{(\w+)\}/g
 
 function fill(text: ErrorTexts[string] | undefined, values: Fields): string | undefined {
@@ -63,11 +77,11 @@ function fill(text: ErrorTexts[string] | undefined, values: Fields): string | un
 /** What has an address, or the name of who has a number or a reservation. */
 function holderText(holder: unknown, texts: ErrorTexts, locale: string): unknown {
   if (typeof holder !== 'object' || holder === null) return holder
-  const { kind, hostname, reserved_by: reservedBy, until } = holder as Fields
-  const style = { dateStyle: 'medium', timeStyle: 'short' } as const
+  const { kind, hostname, reserved_by: reservedBy, until, mac_address: mac } = holder as Fields
   return fill(texts[`holder.${kind}`], {
     name: hostname ?? reservedBy,
-    until: until && new Date(String(until)).toLocaleString(locale, style),
+    until: timeText(until, locale),
+    mac,
   })
 }
 

@@ -7,6 +7,7 @@ import { Icon } from '../look/Icon'
 import { t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { Notice } from '../look/Notice'
+import { Warnings } from '../look/Warnings'
 import { Search } from '../search/Search'
 import { ClusterState } from './ClusterState'
 import { ConnectionBanner } from './ConnectionBanner'
@@ -30,6 +31,7 @@ export function Frame({ children }: { readonly children: ReactNode }): ReactNode
         <PersonMenu />
       </header>
       <ConnectionBanner />
+      <Warnings />
       <main>{children}</main>
       <Notice />
     </>

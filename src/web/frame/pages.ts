@@ -71,6 +71,11 @@ export const routes: readonly Route[] = [
     Page: lazyPage(async () => (await import('../dns/DnsPage')).DnsPage),
   },
   {
+    to: 'dhcp',
+    name: 'dhcp',
+    Page: lazyPage(async () => (await import('../dhcp/DhcpPage')).DhcpPage),
+  },
+  {
     to: 'import',
     name: 'importExport',
     isFor: session => may(session, 'manage'),

@@ -50,6 +50,7 @@ const fieldLabels: { readonly [field: string]: TextKey } = {
   dhcp_ntp_servers: 'dhcpNtpServers',
   dhcp_routes: 'dhcpRoutes',
   dhcp_options: 'dhcpOptions',
+  dhcp_ping_check: 'dhcpProbing',
   dhcp_boot: 'dhcpBoot',
   dhcp_ignore_client_id: 'dhcpByMac',
 }

@@ -1,5 +1,6 @@
 // Audit log entries, and how to group and label them. The `did…` and `kind…` strings are translation keys.
 import type { Api } from '../api/types'
+import { isDeclined } from '../dhcp/scope'
 import { type TextKey, t } from '../look/i18n'
 
 export type Values = Readonly<Record<string, unknown>>
@@ -138,6 +139,7 @@ const actionLabels: { readonly [action: string]: TextKey } = {
 export function actionLabelOf(group: EntryGroup): string {
   const { action, old_values: before, new_values: after } = group.first
   if (action === 'ALLOCATE' && after?.dhcp) return t('didLease')
+  if (action === 'RELEASE' && isDeclined(after)) return t('didDecline')
   if (action === 'RESERVE' && after?.discovered) return t('didDiscover')
   if (before && after && isDhcp(before) !== isDhcp(after)) {
     if (group.first.entity_type === 'ip') return t(after.dhcp ? 'didTakeOver' : 'didMakeStatic')

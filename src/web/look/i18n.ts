@@ -125,10 +125,16 @@ export const isToday = (time: string): boolean =>
   new Date(time).toDateString() === new Date(now()).toDateString()
 
 /** The time of day if it is today, otherwise the date. */
-export function formatTimeOrDay(time: string): string {
+export function formatTimeOrDay(time: string, { withSeconds = false } = {}): string {
   const date = new Date(time)
   if (!isToday(time)) return formatDay(date)
-  return date.toLocaleTimeString(locale(), { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' })
+  const second = withSeconds ? '2-digit' : undefined
+  return date.toLocaleTimeString(locale(), {
+    hour: '2-digit',
+    minute: '2-digit',
+    second,
+    hourCycle: 'h23',
+  })
 }
 
 /** For tooltips: local time and UTC. */

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import type { Api } from '../api/types'
 import { t } from '../look/i18n'
+import { WarningText } from '../look/Warnings'
 import type { Network } from './tree'
 
 const NAMED_MAX = 8
@@ -41,6 +42,11 @@ export function Effects({ effects, network }: Props): ReactNode {
       {names.length > 0 && (
         <p className="wrong-word">{t('willBeDeleted', { list: shortList(names) })}</p>
       )}
+      {effects.warnings?.map(warning => (
+        <p key={warning.message} className="soon-word">
+          <WarningText warning={warning} />
+        </p>
+      ))}
     </div>
   )
 }

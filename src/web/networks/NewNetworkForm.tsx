@@ -58,7 +58,7 @@ export function NewNetworkForm({ onDone, onCancel }: Props): ReactNode {
       )}
       {dryRun.effects && <Effects effects={dryRun.effects} />}
       <FormButtons
-        action={t(dryRun.effects ? 'createAndAdopt' : 'create')}
+        action={t(dryRun.effects && adoptsAddresses(dryRun.effects) ? 'createAndAdopt' : 'create')}
         isBusy={isBusy}
         onCancel={onCancel}
       />

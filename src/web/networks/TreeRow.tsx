@@ -1,6 +1,7 @@
 // One row of the tree: a VRF, a network, a free range or what is outside every network.
 import { memo, type ReactNode } from 'react'
 import { useMay, useMayManageAll } from '../api/rights'
+import { ScopeMark } from '../dhcp/ScopeMark'
 import { Icon } from '../look/Icon'
 import { formatCount, t } from '../look/i18n'
 import { Link } from '../look/Link'
@@ -103,6 +104,14 @@ function NetworkCells(props: Props & { readonly row: Row & { kind: 'network' } }
   const { network, depth, children } = branch
   const mayChange = useMayManageAll(network)
   const indent = depth * (isPhone ? INDENT.phone : INDENT.wide)
+  const markedName = (
+    <>
+      <span className="cut" title={network.name}>
+        {network.name}
+      </span>
+      <ScopeMark network={network} isFolded={children.length > 0 && !isOpen} />
+    </>
+  )
   return (
     <>
       <span className="tree-name" style={{ paddingLeft: indent }}>
@@ -132,14 +141,10 @@ function NetworkCells(props: Props & { readonly row: Row & { kind: 'network' } }
           >
             {network.cidr}
           </Link>
-          {isPhone && <span className="cut quiet small">{network.name}</span>}
+          {isPhone && <span className="marked quiet small">{markedName}</span>}
         </span>
       </span>
-      {!isPhone && (
-        <span className="cut" title={network.name}>
-          {network.name}
-        </span>
-      )}
+      {!isPhone && <span className="marked">{markedName}</span>}
       <Fullness branch={branch} />
       {!isPhone &&
         columns.map(name => (

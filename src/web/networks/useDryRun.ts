@@ -6,7 +6,7 @@ import type { Api } from '../api/types'
 type DryRunState = {
   /** What the user is being asked about. */
   readonly effects: Api.DryRun | undefined
-  /** @returns the effects if they are those shown, or need no question; otherwise it shows them @throws Refusal */
+  /** @returns the effects if they are those shown, or need no question and have no warning; otherwise it shows them @throws Refusal */
   readonly confirms: (
     method: 'POST' | 'DELETE',
     path: string,
@@ -24,7 +24,8 @@ export function useDryRun(): DryRunState {
     // It runs on the second submission too: the plan may have changed while the question was open.
     confirms: async (method, path, body, needsAsking = () => true) => {
       const now = await call<Api.DryRun>(method, `${path}?dry_run=true`, body)
-      if (!needsAsking(now) || JSON.stringify(now) === JSON.stringify(effects)) return now
+      const isHarmless = !needsAsking(now) && now.warnings === undefined
+      if (isHarmless || JSON.stringify(now) === JSON.stringify(effects)) return now
       setEffects(now)
       return undefined
     },

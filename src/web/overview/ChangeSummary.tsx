@@ -43,6 +43,7 @@ const sentenceWords: readonly (readonly [RegExp, ...TextKey[]])[] = [
   [/^Made \S+ static /, 'didMakeStatic'],
   [/^Made \S+ a DHCP lease /, 'didTakeOver', 'kindLease'],
   [/^Released the lease /, 'didRelease', 'kindLease'],
+  [/ declined \S+, as another device uses it/, 'didDecline', 'kindLease'],
   [/^The lease of /, 'didEnd', 'kindLease'],
 ]
 

@@ -4,6 +4,8 @@ import './overview.css'
 import { lazy, type ReactNode, Suspense } from 'react'
 import { useReadsAll } from '../api/session'
 import type { Allocation } from '../api/types'
+import { useFreshScopes } from '../dhcp/scopes'
+import { isTroubled, scopeTroubles } from '../dhcp/troubles'
 import { t } from '../look/i18n'
 import { Loading } from '../look/Loading'
 import { useNetworkTree } from '../networks/tree-query'
@@ -15,10 +17,12 @@ import { countOf, useConflicts, useExpiringSoon, useNearlyFullNetworks } from '.
 import { NearlyFull } from './NearlyFull'
 import { RecentChanges } from './RecentChanges'
 import { SeenByScans, unsettledIn } from './SeenByScans'
+import { TroubledScopes } from './TroubledScopes'
 import { Troubles } from './Troubles'
 
 export function OverviewPage(): ReactNode {
   const nearlyFullNetworks = useNearlyFullNetworks()
+  const scopes = useFreshScopes()?.filter(isTroubled)
   const conflicts = useConflicts()
   // The leases and reservations that expire soonest.
   const leases = useExpiringSoon<Allocation>('allocations')
@@ -26,10 +30,11 @@ export function OverviewPage(): ReactNode {
   const unsettled = useSeenCounts()?.filter(counts => unsettledIn(counts) > 0)
   const hasNetworks = useNetworkTree()?.byId.size !== 0
   // Wait for all responses, so the summary does not change while it is being read.
-  if (!nearlyFullNetworks || !conflicts || !leases || !reservations || !unsettled)
+  if (!scopes || !nearlyFullNetworks || !conflicts || !leases || !reservations || !unsettled)
     return <Loading />
   // The parts of the summary sentence. `text` is a translation key.
   const counts = [
+    ...scopeTroubles(scopes).map(trouble => ({ sectionId: 'scopes', ...trouble })),
     { sectionId: 'full', n: nearlyFullNetworks.length, text: 'networksNearlyFull' },
     { sectionId: 'leases', n: countOf(leases), text: 'leasesExpireSoon' },
     { sectionId: 'conflicts', n: countOf(conflicts), text: 'addressesInConflict' },
@@ -48,8 +53,9 @@ export function OverviewPage(): ReactNode {
       />
       <Notifications />
       <div className="columns">
-        {(conflicts.rows.length > 0 || nearlyFullNetworks.length > 0 || unsettled.length > 0) && (
+        {[scopes, conflicts.rows, nearlyFullNetworks, unsettled].some(list => list.length > 0) && (
           <div>
+            {scopes.length > 0 && <TroubledScopes scopes={scopes} />}
             {conflicts.rows.length > 0 && <Conflicts found={conflicts} />}
             {unsettled.length > 0 && <SeenByScans networks={unsettled} />}
             {nearlyFullNetworks.length > 0 && <NearlyFull filling={nearlyFullNetworks} />}

@@ -10,7 +10,7 @@ import { liveQueryKey, useData } from '../parts/useData'
 import { changeView, filterNames, type View } from './view'
 
 const TYPING_MS = 200
-const states = ['used', 'block', 'conflict', 'reserved', 'held'] as const
+const states = ['used', 'lease', 'block', 'conflict', 'reserved', 'held'] as const
 
 type Props = { readonly view: View; readonly fieldNames: readonly string[] }
 

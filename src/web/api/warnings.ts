@@ -1,0 +1,20 @@
+// What the node said may surprise about writes that succeeded. The HTTP client collects it, so no page can forget to.
+import type { Fields } from '../errors/word-error'
+import { makeStore } from './store'
+
+export type Warning = { readonly code: string; readonly message: string; readonly details?: Fields }
+
+/** Older ones make room. */
+const WARNINGS_MAX = 100
+
+/** Those that are not dismissed yet, the newest first. */
+export const openWarnings = makeStore<readonly Warning[]>([])
+
+/** @param body an answer that is no object has its warnings in a header */
+export function collectWarnings({ headers }: Response, body: unknown): void {
+  const inBody = (body as { readonly warnings?: readonly Warning[] } | undefined)?.warnings
+  const given: readonly Warning[] = inBody ?? JSON.parse(headers.get('IPAM-Warnings') ?? '[]')
+  if (given.length === 0) return
+  const bySentence = new Map([...given, ...openWarnings.get()].map(each => [each.message, each]))
+  openWarnings.set([...bySentence.values()].slice(0, WARNINGS_MAX))
+}

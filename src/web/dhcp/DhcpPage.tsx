@@ -1,0 +1,90 @@
+// All scopes, the fullest first, and why a client got what it got.
+import './dhcp.css'
+import type { ReactNode } from 'react'
+import { t } from '../look/i18n'
+import { Link } from '../look/Link'
+import { Loading } from '../look/Loading'
+import type { PageProps } from '../look/route'
+import { useNetworkTree } from '../networks/tree-query'
+import { type Column, List } from '../parts/List'
+import { SummaryPage } from '../parts/Page'
+import { useTruncated } from '../parts/useTruncated'
+import { Probing, Room, Serving, Unsure, usageOf } from './ScopeState'
+import { panelOf, type Scope, useFreshScopes } from './scopes'
+import { scopeTroubles } from './troubles'
+import { Why } from './Why'
+
+const SHOWN_MAX = 100
+
+/** @param props.subpath `why` for the decisions */
+export function DhcpPage({ subpath }: PageProps): ReactNode {
+  const scopes = useFreshScopes()
+  if (!scopes) return <Loading />
+  const isWhy = subpath === 'why'
+  return (
+    <SummaryPage title={t('dhcp')} headline={headlineOf(scopes)}>
+      <nav className="sections" aria-label={t('dhcp')}>
+        <Link to="dhcp" aria-current={isWhy ? undefined : 'page'}>
+          {t('dhcpScopes')}
+        </Link>
+        <Link to="dhcp/why" aria-current={isWhy ? 'page' : undefined}>
+          {t('dhcpWhy')}
+        </Link>
+      </nav>
+      {isWhy ? <Why scopes={scopes} /> : <Scopes scopes={scopes} />}
+    </SummaryPage>
+  )
+}
+
+function headlineOf(scopes: readonly Scope[]): string {
+  if (scopes.length === 0) return t('dhcpNoScopes')
+  const unservedCount = scopes.filter(({ served }) => !served).length
+  const sentences = [
+    ...scopeTroubles(scopes).map(({ text, n }) => t(text, { n }).replace(/[[\]]/g, '')),
+    ...(unservedCount > 0 ? [t('scopesNotServed', { n: unservedCount })] : []),
+  ]
+  return sentences.join(' ') || t('scopesAreWell', { n: scopes.length })
+}
+
+function Scopes({ scopes }: { readonly scopes: readonly Scope[] }): ReactNode {
+  const [shown, showAllButton] = useTruncated(scopes, SHOWN_MAX)
+  const networks = useNetworkTree()?.byId
+  if (scopes.length === 0) return <p className="dhcp-note">{t('dhcpHowToStart')}</p>
+  const columns: Column<Scope>[] = [
+    {
+      title: t('network'),
+      cellClass: 'unbroken',
+      cell: scope => (
+        <Link to={panelOf(scope)} className="row-link mono">
+          {scope.cidr}
+        </Link>
+      ),
+    },
+    { title: t('name'), cell: ({ network_id: id }) => networks?.get(id)?.network.name },
+    { title: t('free'), cellClass: 'unbroken', cell: scope => <Room scope={scope} /> },
+    { title: t('dhcpLeases'), cellClass: 'num unbroken', cell: usageOf },
+    {
+      title: t('state'),
+      cellClass: 'sentence',
+      cell: scope => (
+        <>
+          <Serving scope={scope} />
+          <Unsure scope={scope} />
+        </>
+      ),
+    },
+    { title: t('dhcpProbing'), cellClass: 'titled', cell: scope => <Probing scope={scope} /> },
+  ]
+  return (
+    <>
+      <List
+        label={t('dhcpScopes')}
+        className="dhcp-list"
+        rows={shown}
+        columns={columns}
+        keyOf={({ network_id: id }) => id}
+      />
+      {showAllButton}
+    </>
+  )
+}

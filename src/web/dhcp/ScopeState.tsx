@@ -1,0 +1,79 @@
+// How a scope is doing, in the words that its panel, the DHCP page and Overview share.
+import './dhcp.css'
+import type { ReactNode } from 'react'
+import { AskFirst } from '../addresses/AskFirst'
+import { useMayManageAll } from '../api/rights'
+import { useSentences } from '../errors/useSentences'
+import { formatRelativeTime, type TextKey, t } from '../look/i18n'
+import { resume, type Scope } from './scopes'
+
+type Props = { readonly scope: Scope }
+
+export const usageOf = ({ lease_count: n, size }: Scope): string =>
+  size === 0 ? t('dhcpStaticOnly') : t('dhcpLeased', { n, size })
+
+export const fillClasses = { ok: '', 'nearly-full': 'soon-word', full: 'wrong-word' } as const
+
+export function Room({ scope: { fill, free, size } }: Props): ReactNode {
+  if (size === 0) return null
+  return (
+    <span className={`num ${fillClasses[fill]}`}>
+      {fill === 'full' ? t('dhcpFull') : t('nLeft', { n: free })}
+    </span>
+  )
+}
+
+/** Who answers its clients, or why nobody does. */
+export function Serving({ scope }: Props): ReactNode {
+  const word = useSentences()
+  if (!scope.served)
+    return (
+      <span>
+        <b className="soon-word">{t('dhcpNotServed')}</b>{' '}
+        {word(`not-served.${scope.not_served_code}`, scope, scope.not_served_reason ?? '')}
+      </span>
+    )
+  const nodesBy = (way: 'wire' | 'relay', text: TextKey): string => {
+    const ids = new Set(scope.served_by.filter(({ via }) => via === way).map(by => by.node_id))
+    return ids.size === 0 ? '' : t(text, { n: ids.size, nodes: [...ids].join(', ') })
+  }
+  return `${nodesBy('wire', 'dhcpServedOnWire')} ${nodesBy('relay', 'dhcpServedByRelay')}`.trim()
+}
+
+const probingTexts = {
+  on: 'dhcpProbingOn',
+  off: 'dhcpProbingOff',
+  impossible: 'dhcpProbingImpossible',
+  'all-answer': 'dhcpProbingAllAnswer',
+} as const
+
+export function Probing({ scope: { probing, served, unprobed_offers: n } }: Props): ReactNode {
+  const isTrouble = served && (probing === 'impossible' || probing === 'all-answer')
+  return (
+    <span className={isTrouble ? 'soon-word' : ''}>
+      {t(probingTexts[probing])}
+      {n > 0 && <span className="quiet"> · {t('dhcpUnprobed', { n })}</span>}
+    </span>
+  )
+}
+
+export function Unsure({ scope }: Props): ReactNode {
+  const { cidr, unsure_until: until, probing } = scope
+  const mayResume = useMayManageAll({ vrf: 'default', cidr })
+  if (until === null) return null
+  return (
+    <div className="dhcp-warning dhcp-unsure">
+      <p>
+        {t('dhcpUnsure', { when: formatRelativeTime(until) })}{' '}
+        {t(probing === 'impossible' ? 'dhcpUnsureWait' : 'dhcpUnsureProbed')}
+      </p>
+      {mayResume && (
+        <AskFirst
+          label={t('dhcpResume')}
+          question={t('dhcpAskResume', { cidr })}
+          work={() => resume(scope)}
+        />
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,150 @@
+// What the nodes did with the packets of one client, or of all, and why.
+import { TextInput } from '@mantine/core'
+import type { ReactNode } from 'react'
+import { useSentences, type Wording } from '../errors/useSentences'
+import { exactTime, formatTimeOrDay, t } from '../look/i18n'
+import { Link } from '../look/Link'
+import { Loading } from '../look/Loading'
+import { useQueryParam } from '../look/route'
+import { SelectField } from '../parts/Form'
+import { type Column, List } from '../parts/List'
+import { macIn } from './mac'
+import { DECISIONS_MAX, type Decision, type Scope, useDecisions } from './scopes'
+
+export function Why({ scopes }: { readonly scopes: readonly Scope[] }): ReactNode {
+  const [typed, setTyped] = useQueryParam('mac')
+  const [networkId, setNetworkId] = useQueryParam('network')
+  const mac = macIn(typed)
+  const networks = new Map(
+    scopes
+      .map(({ network_id: id, cidr }): [string, string] => [id, cidr])
+      .sort(([, a], [, b]) => a.localeCompare(b, 'en', { numeric: true })),
+  )
+  // A link may name a network whose scope is gone, and the field must not then say "All".
+  if (networkId !== '' && !networks.has(networkId)) networks.set(networkId, networkId)
+  return (
+    <>
+      <div className="bar">
+        <TextInput
+          label={t('mac')}
+          placeholder="aa:bb:cc:dd:ee:ff"
+          classNames={{ input: 'mono' }}
+          value={typed}
+          onChange={event => setTyped(event.currentTarget.value)}
+          autoComplete="off"
+          autoCapitalize="none"
+          spellCheck={false}
+        />
+        <SelectField
+          label={t('network')}
+          options={[['', t('tableAll')], ...networks]}
+          value={networkId}
+          onChange={setNetworkId}
+        />
+      </div>
+      {mac === null && typed.trim() !== '' ? (
+        <p className="dhcp-note">{t('dhcpNotAMac')}</p>
+      ) : (
+        <DecisionList mac={mac} networkId={networkId} />
+      )}
+    </>
+  )
+}
+
+type ListProps = { readonly mac: string | null; readonly networkId: string }
+
+function DecisionList({ mac, networkId }: ListProps): ReactNode {
+  const found = useDecisions({ ...(mac && { mac }), ...(networkId && { network_id: networkId }) })
+  const word = useSentences()
+  if (!found) return <Loading />
+  const { decisions, unreachable_nodes: nodes } = found
+  return (
+    <>
+      {nodes.length > 0 && (
+        <p className="dhcp-warning dhcp-note">
+          {t('dhcpNodesUnreachable', { n: nodes.length, nodes: nodes.join(', ') })}
+        </p>
+      )}
+      {decisions.length === 0 ? (
+        <p className="dhcp-note">{mac ? t('dhcpNeverHeard', { mac }) : t('dhcpNoDecisions')}</p>
+      ) : (
+        <List
+          label={t('dhcpDecisions')}
+          className="dhcp-list"
+          rows={decisions}
+          columns={columnsFor(word)}
+          keyOf={decision => decisions.indexOf(decision)}
+        />
+      )}
+      {decisions.length === DECISIONS_MAX && (
+        <p className="dhcp-note">{t('dhcpNewestOnly', { n: DECISIONS_MAX })}</p>
+      )}
+    </>
+  )
+}
+
+/** A node with several wires cannot tell on which one a broadcast came, and says so only in its sentence. */
+function reasonOf({ reason: code, sentence }: Decision, word: Wording): string {
+  const [, wire, english = sentence] = /^If the client is on (\S+): (.*)/.exec(sentence) ?? []
+  const reason = word(`decision.${code}`, {}, english)
+  return wire ? t('dhcpIfOnWire', { wire, reason }) : reason
+}
+
+const columnsFor = (word: Wording): Column<Decision>[] => [
+  {
+    title: t('when'),
+    cellClass: 'num unbroken quiet',
+    cell: ({ time }) => (
+      <time dateTime={time} title={exactTime(time)}>
+        {formatTimeOrDay(time, { withSeconds: true })}
+      </time>
+    ),
+  },
+  {
+    title: t('mac'),
+    cellClass: 'mono unbroken',
+    cell: ({ mac }) => <Link to={`dhcp/why?mac=${mac}`}>{mac}</Link>,
+  },
+  {
+    title: t('dhcpExchange'),
+    cellClass: 'unbroken',
+    cell: ({ message, answer }) => (
+      <>
+        {message.toUpperCase()}
+        {/* A client expects no answer to these two. */}
+        {message !== 'release' && message !== 'decline' && (
+          <span className={answer === null || answer === 'nak' ? 'soon-word' : ''}>
+            {' → '}
+            {answer?.toUpperCase() ?? t('dhcpNoAnswer')}
+          </span>
+        )}
+      </>
+    ),
+  },
+  {
+    title: t('address'),
+    cellClass: 'mono unbroken',
+    cell: ({ ip, answer, network_id: id }) =>
+      id && ip && answer === 'ack' ? <Link to={`networks/${id}?a=${ip}`}>{ip}</Link> : ip,
+  },
+  {
+    title: t('why'),
+    cellClass: 'sentence',
+    cell: decision => reasonOf(decision, word),
+  },
+  {
+    title: t('network'),
+    cellClass: 'unbroken',
+    cell: ({ network_id: id, cidr, relay }) => (
+      <>
+        {id && (
+          <Link to={`networks/${id}?dhcp`} className="mono">
+            {cidr}
+          </Link>
+        )}
+        {relay && <div className="quiet small">{t('dhcpViaRelay', { relay })}</div>}
+      </>
+    ),
+  },
+  { title: t('node'), cellClass: 'right num', cell: ({ node_id: id }) => id },
+]

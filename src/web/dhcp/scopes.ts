@@ -1,0 +1,73 @@
+// All scopes that the user may see, and what the nodes decided about clients.
+import { useQuery } from '@tanstack/react-query'
+import { useEffect } from 'react'
+import { call } from '../api/call'
+import { queryClient } from '../api/client'
+import type { Api } from '../api/types'
+import { t } from '../look/i18n'
+import { showNotice } from '../look/Notice'
+import { parseBlock } from '../networks/cidr'
+import type { Network } from '../networks/tree'
+import { useWholeList } from '../parts/useData'
+
+export type Scope = Api.DhcpScope
+export type Decisions = Api.DhcpDecisions
+export type Decision = Decisions['decisions'][number]
+
+/** Read again with the tree, whose pace suits leases that come and go. */
+const scopesKey = ['networks', 'dhcp-scopes']
+const SCOPES_POLL_MS = 15_000
+const DECISIONS_POLL_MS = 5_000
+export const DECISIONS_MAX = 100
+
+/** The fullest first; undefined while loading. */
+export const useScopes = (): readonly Scope[] | undefined =>
+  useWholeList<Scope>(scopesKey, 'api/v1/dhcp/scopes')
+
+/** For pages that stay open: whether a scope is served, unsure or probed changes without an event. */
+export function useFreshScopes(): readonly Scope[] | undefined {
+  const scopes = useScopes()
+  const hasScopes = Boolean(scopes?.length)
+  useEffect(() => {
+    const reread = (): void => {
+      if (!document.hidden) void queryClient.invalidateQueries({ queryKey: scopesKey })
+    }
+    const timer = hasScopes ? setInterval(reread, SCOPES_POLL_MS) : undefined
+    return () => clearInterval(timer)
+  }, [hasScopes])
+  return scopes
+}
+
+export const panelOf = ({ network_id: id }: Scope): string => `networks/${id}?dhcp`
+
+/** Positive if the network lies in the scope's, negative if around it; undefined if they are apart. */
+export function depthIn(scope: Scope, network: Network): number | undefined {
+  const block = network.vrf === 'default' && network.version === 4 && parseBlock(scope.cidr)
+  if (!block || block.end <= network.start || network.end <= block.start) return undefined
+  return Number(block.end - block.start - (network.end - network.start))
+}
+
+/** Whether a scope serves the network's static addresses: its own, or one around it. */
+export const useIsUnderScope = (network: Network): boolean =>
+  useScopes()?.some(scope => (depthIn(scope, network) ?? -1) >= 0) ?? false
+
+export async function resume({ network_id, cidr }: Scope): Promise<void> {
+  await call('POST', 'api/v1/dhcp/resume', { network_id })
+  showNotice(t('dhcpResumed', { cidr }))
+  await Promise.all([
+    queryClient.invalidateQueries({ queryKey: scopesKey }),
+    queryClient.invalidateQueries({ queryKey: ['addresses', network_id] }),
+  ])
+}
+
+/** Decisions are no changes of the plan, so they are polled. @param filter the API's parameters */
+export function useDecisions(filter: Readonly<Record<string, string>>): Decisions | undefined {
+  const query = new URLSearchParams({ ...filter, limit: String(DECISIONS_MAX) })
+  const path = `api/v1/dhcp/decisions?${query}`
+  return useQuery({
+    queryKey: ['dhcp-decisions', path],
+    queryFn: ({ signal }) => call<Decisions>('GET', path, undefined, { signal }),
+    refetchInterval: DECISIONS_POLL_MS,
+    staleTime: 0,
+  }).data
+}

@@ -1,0 +1,133 @@
+// Tests what the console says of scopes and of clients, with three real nodes and real clients in a lab.
+import type { Page } from 'playwright-core'
+import t from 'tap'
+import { Client } from '../dhcp/clients.js'
+import { type LabNode, needsLab, openLab } from '../dhcp/lab.js'
+import { createScope, smallNetwork } from '../dhcp/scopes.js'
+import { create } from '../dns/nodes.js'
+import { dataDirectoryOf } from '../support/processes.js'
+import { runIpam } from '../system/run-ipam.js'
+import { accessibilityViolations } from './axe.js'
+import { keyboardAccessProblems } from './keyboard-access.js'
+import { BrowserFixture, noBrowser } from './world.js'
+
+const [LUCKY, LATE] = ['02:00:00:00:00:0a', '02:00:00:00:00:0b']
+
+const headline = (page: Page) => page.getByRole('heading', { level: 1 })
+const row = (page: Page, text: string) => page.getByRole('row').filter({ hasText: text })
+const mark = (page: Page, cidr: string) =>
+  page.locator('.tree-row.network').filter({ hasText: cidr }).locator('.scope-mark')
+
+t.setTimeout(600_000)
+
+t.test('the DHCP page', { skip: noBrowser || needsLab('busybox').skip }, async t => {
+  const lab = await openLab(t)
+  const [first, second, third] = (await lab.startNodes()) as [LabNode, LabNode, LabNode]
+  const { url, daemon } = first
+  const world = await BrowserFixture.attachTo(t, daemon)
+  const page = await world.open(t)
+  const visit = (path: string) => page.goto(`${url}/ui/${path}`)
+
+  await t.test('without a scope it says how to begin', async t => {
+    await visit('dhcp')
+    await page.getByText('choose DHCP in its head').waitFor()
+    t.equal(await headline(page).textContent(), 'DHCP is off in all networks.')
+  })
+
+  await create(url, 'networks', { cidr: '10.0.0.0/8', description: 'Company' })
+  await create(url, 'networks', { cidr: '2001:db8::/48', description: 'Company' })
+  await createScope(url, smallNetwork(3))
+  await createScope(url, smallNetwork(9), { ping_check: false })
+  const office = await createScope(url, { ...smallNetwork(1), last: '10.1.0.100' })
+  const lucky = (await Client.plug(lab, 'a', LUCKY)).udhcpc()
+  await lucky.bound()
+  await lucky.stop()
+
+  await t.test('a full scope leads Overview, the tree and the list of scopes', async t => {
+    await visit('overview')
+    t.equal((await headline(page).textContent())?.trim(), 'One DHCP scope is full.')
+    t.match(await page.locator('#scopes li').allTextContents(), [/^10\.1\.0\.0\/24.*Full$/])
+    t.strictSame(await accessibilityViolations(page), [])
+    await visit('')
+    t.equal(await mark(page, '10.1.0.0/24').textContent(), 'DHCP full')
+    t.equal(await mark(page, '10.3.0.0/24').textContent(), 'DHCP')
+    t.equal(await mark(page, '10.0.0.0/8').count(), 0)
+    t.strictSame(await accessibilityViolations(page), [])
+    await page
+      .locator('.tree-row.network')
+      .filter({ hasText: '10.0.0.0/8' })
+      .locator('.twist')
+      .click()
+    t.equal(
+      await mark(page, '10.0.0.0/8').textContent(),
+      'DHCP full',
+      'also when it is folded away',
+    )
+
+    await page.getByRole('navigation', { name: 'Pages' }).getByText('DHCP').click()
+    await row(page, '10.1.0.0/24').getByText('Served by nodes 1, 2, 3.').waitFor()
+    await row(page, '10.3.0.0/24').getByText('Served through a relay').waitFor()
+    await row(page, '10.9.0.0/24')
+      .getByText(/Not served\. No node has .* no relay there/)
+      .waitFor()
+    t.equal(await headline(page).textContent(), 'One DHCP scope is full. One scope is not served.')
+    t.match(
+      await page.locator('tbody tr').first().textContent(),
+      /^10\.1\.0\.0\/24Full1 of 1 leased/,
+    )
+    t.strictSame(await accessibilityViolations(page), [])
+    t.strictSame(await keyboardAccessProblems(page), [])
+  })
+
+  await t.test('it says why one more client gets nothing', async t => {
+    await page.getByRole('link', { name: '10.1.0.0/24' }).click()
+    await page.locator('.panel').getByText('Served by nodes 1, 2, 3.').waitFor()
+    t.strictSame(await accessibilityViolations(page), [])
+    await page.getByRole('link', { name: 'Why did a client get no address?' }).click()
+    await row(page, LUCKY).getByText('ACK').first().waitFor()
+    const late = (await Client.plug(lab, 'a', LATE)).udhcpc()
+    await row(page, LATE).first().waitFor()
+    await late.stop()
+    t.strictSame(await accessibilityViolations(page), [])
+
+    await page.getByLabel('MAC').fill('0200.0000')
+    await page.getByText('A MAC has twelve hex digits').waitFor()
+    await page.getByLabel('MAC').fill('0200.0000.00FF')
+    await page.getByText('No decision about 02:00:00:00:00:ff').waitFor()
+    await page.getByLabel('MAC').fill('02-00-00-00-00-0B')
+    await row(page, LATE).getByText('ranges have no free address').first().waitFor()
+    t.match(await row(page, LATE).first().textContent(), 'DISCOVER → no answer')
+    t.equal(await row(page, LUCKY).count(), 0)
+
+    const german = await world.open(t, { locale: 'de-DE' })
+    await german.goto(page.url())
+    await row(german, LATE).getByText('keine freie Adresse').first().waitFor()
+    t.strictSame(await accessibilityViolations(german), [])
+  })
+
+  await t.test("an address leads to its client's decisions; a dead node is named", async t => {
+    await third.daemon.end('SIGKILL')
+    await visit(`networks/${office}?a=10.1.0.100`)
+    await page.getByRole('link', { name: 'What this MAC was told' }).click()
+    await page.getByText('Node 3 could not be reached').waitFor()
+    t.equal(await page.getByLabel('MAC').inputValue(), LUCKY)
+    t.strictSame(await accessibilityViolations(page), [])
+  })
+
+  await t.test('after a recovery the scopes are unsure, until they are resumed', async t => {
+    for (const node of [first, second]) await node.daemon.end('SIGTERM')
+    const directory = dataDirectoryOf(daemon)
+    t.has(await runIpam('cluster', 'recover', '--data-dir', directory, '--yes'), { code: 0 })
+    daemon.start()
+    await daemon.ready()
+    await visit('overview')
+    t.match(await headline(page).textContent(), '3 DHCP scopes are unsure of their leases.')
+    t.strictSame(await accessibilityViolations(page), [])
+    await visit('dhcp')
+    await row(page, '10.3.0.0/24').getByRole('button', { name: 'Resume' }).click()
+    t.strictSame(await accessibilityViolations(page), [])
+    await page.getByRole('dialog').getByRole('button', { name: 'Resume' }).click()
+    await headline(page).getByText('2 DHCP scopes are unsure').waitFor()
+    t.notMatch(await row(page, '10.3.0.0/24').textContent(), 'Unsure')
+  })
+})
