@@ -90,11 +90,11 @@ t.test('the DHCP page', { skip: noBrowser || needsLab('busybox').skip }, async t
     await late.stop()
     t.strictSame(await accessibilityViolations(page), [])
 
-    await page.getByLabel('MAC').fill('0200.0000')
+    await page.getByRole('textbox', { name: 'MAC' }).fill('0200.0000')
     await page.getByText('A MAC has twelve hex digits').waitFor()
-    await page.getByLabel('MAC').fill('0200.0000.00FF')
+    await page.getByRole('textbox', { name: 'MAC' }).fill('0200.0000.00FF')
     await page.getByText('No decision about 02:00:00:00:00:ff').waitFor()
-    await page.getByLabel('MAC').fill('02-00-00-00-00-0B')
+    await page.getByRole('textbox', { name: 'MAC' }).fill('02-00-00-00-00-0B')
     await row(page, LATE).getByText('ranges have no free address').first().waitFor()
     t.match(await row(page, LATE).first().textContent(), 'DISCOVER → no answer')
     t.equal(await row(page, LUCKY).count(), 0)
@@ -110,7 +110,7 @@ t.test('the DHCP page', { skip: noBrowser || needsLab('busybox').skip }, async t
     await visit(`networks/${office}?a=10.1.0.100`)
     await page.getByRole('link', { name: 'What this MAC was told' }).click()
     await page.getByText('Node 3 could not be reached').waitFor()
-    t.equal(await page.getByLabel('MAC').inputValue(), LUCKY)
+    t.equal(await page.getByRole('textbox', { name: 'MAC' }).inputValue(), LUCKY)
     t.strictSame(await accessibilityViolations(page), [])
   })
 
