@@ -98,7 +98,7 @@ const networkCommands: readonly CommandEntry[] = [
   },
   {
     name: 'dhcp',
-    description: "a network's DHCP scope and its leases",
+    description: 'DHCP scopes, their leases, and why a client got no address',
     load: async io => (await import('./commands/dhcp.js')).dhcpCommand(io),
   },
   {

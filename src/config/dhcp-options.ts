@@ -12,7 +12,7 @@ export const dhcpOptions = [
     type: 'texts',
     default: null,
     unset: 'no DHCP server',
-    help: `Interfaces on which this node serves DHCP, such as eth0: up to ${INTERFACES_MAX}, each on another wire and with a fixed IPv4 address. Linux only`,
+    help: `Interfaces on which this node serves DHCP, such as eth0: up to ${INTERFACES_MAX}, each on another wire and with an IPv4 address. One that is missing or down is served when it comes. Linux only`,
   },
   {
     key: 'dhcp.relays',

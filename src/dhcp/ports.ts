@@ -103,13 +103,20 @@ export class Ports {
   /** Once for each change. */
   #warn(problems: readonly CannotServe[]): void {
     for (const { interfaceName, reason } of problems)
-      if (this.#problems.get(interfaceName) !== reason)
+      if (this.#problems.get(interfaceName) !== gistOf(reason))
         this.log.warn(
           { interface: interfaceName, reason },
           'an interface of dhcp.interfaces is not served until this is mended',
         )
-    this.#problems = new Map(problems.map(({ interfaceName, reason }) => [interfaceName, reason]))
+    this.#problems = new Map(
+      problems.map(({ interfaceName, reason }) => [interfaceName, gistOf(reason)]),
+    )
   }
+}
+
+/** The rest may list the machine's other interfaces, which come and go with containers. */
+function gistOf(reason: string): string {
+  return reason.split('. ', 1)[0] ?? reason
 }
 
 function isSame(a: Wire, b: Wire): boolean {

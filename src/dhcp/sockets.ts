@@ -109,7 +109,7 @@ function explainNoAddress(name: string): string {
   const names: string[] = systemTable('dev').match(/\S+(?=:)/g) ?? []
   return names.includes(deviceOf(name)) || names.length === 0
     ? 'it is down, has no carrier, or has no IPv4 address'
-    : 'there is no such interface'
+    : `there is no such interface. This machine has ${names.join(', ')}`
 }
 
 /** Empty where /proc is hidden. */

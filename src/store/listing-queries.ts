@@ -7,7 +7,8 @@ import type { Occupant } from './reads.js'
 export const listingOrders = ['ip', 'hostname', 'owner', 'allocated_at', 'expires_at'] as const
 export type ListingOrder = (typeof listingOrders)[number]
 
-export const listingStates = ['used', 'block', 'conflict', 'reserved', 'held'] as const
+/** As a filter, `used` includes `lease`, which is a DHCP lease. */
+export const listingStates = ['used', 'block', 'conflict', 'reserved', 'held', 'lease'] as const
 export type ListingState = (typeof listingStates)[number]
 
 /** A row's place in an order: the sorted value (null if it has none), its address in hexadecimal, and its row id. */

@@ -20,7 +20,19 @@ t.test('one command starts a scope, and later ones change only what they name', 
     ['dhcp set net-1 --range printers', 1, /no range printers/],
     ['dhcp set net-1 --lease-time 12', 2, /30m, 12h or 7d/],
     ['dhcp set net-1 --routes 10.8.0.0/16', 2, /CIDR=ROUTER/],
-    ['dhcp set 10.0.0.0/24 --range 10.0.0.100-10.0.0.199', 0, /12h\n.*dhcp.interfaces is not set/],
+    [
+      'dhcp set 10.0.0.0/24 --range 10.0.0.100-10.0.0.199',
+      0,
+      /probing: +on\nIt is not served. No node serves DHCP/,
+    ],
+    ['dhcp set net-1 --no-ping-check', 0, /probing: +off/],
+    ['dhcp set net-1 --ntp 10.0.0.150', 0, /probing: +off.*10.0.0.150 .* NTP server/s],
+    ['dhcp set net-1 --ntp= --ping-check', 0, /probing: +on/],
+    ['dhcp list', 0, /10.0.0.0\/24 +0 +100 +100 +not served/],
+    ['dhcp why 0200.0000.0001', 0, /No node remembers/],
+    ['dhcp why printer', 1, /MAC address/],
+    ['dhcp resume 10.0.0.0/24', 0, /as usual in 10.0.0.0\/24/],
+    ['dhcp resume', 0, /all networks/],
     ['dhcp set net-1 --range 10.0.0.100-199 --lease-time 90m', 0, /100 of 100 .*\n.* 90m/],
     ['dhcp set net-1 --dns 10.0.0.53 --domain lab.example --ignore-client-id', 0, /ignored/],
     ['dhcp set net-1 --boot-server 10.0.0.5 --boot-bios a --options 26=05dc', 0, /26=05dc/],
@@ -40,10 +52,10 @@ t.test('one command starts a scope, and later ones change only what they name', 
 })
 
 t.test('--take-over opens an imported scope, which --range may name', async t => {
-  const { url } = await startHarness(t, { dhcpInterfaces: ['eth1'] })
+  const { url } = await startHarness(t)
   const cli = (line: string) => ipam(line.split(' '), { IPAM_SERVER: url })
   await cli('network add 10.0.0.0/24')
   await cli('allocate -n net-1 --ip 10.0.0.100-199 --tag status=dhcp')
   const { out, err } = await cli('dhcp set net-1 --take-over --range 10.0.0.100-199')
-  t.match(out + err, /100 of 100 addresses are free.*served on: +eth1\n$/s)
+  t.match(out + err, /100 of 100 addresses are free/)
 })

@@ -7,7 +7,7 @@ import { needsLab, openLab } from './lab.js'
 t.test('a node that cannot serve DHCP ends, and says why', needsLab(), async t => {
   const lab = await openLab(t)
   const [{ host, daemon }] = await lab.startNodes({ IPAM_DHCP_INTERFACES: 'e0' }, 1)
-  await host.ip('link add name bare up type bridge', 'addr add 10.1.0.99/24 dev e1 label e1:twin')
+  await host.ip('addr add 10.1.0.99/24 dev e1 label e1:twin')
   const refusal = async (interfaces: string, expected: string, wrapper: string[] = []) => {
     const serve = [ipamProgram(), 'serve', '--data-dir', join(lab.directory, 'second')]
     const node = host.start([
@@ -20,8 +20,6 @@ t.test('a node that cannot serve DHCP ends, and says why', needsLab(), async t =
     t.not(await node.exited, 0)
     t.match(node.output(), `(dhcp.interfaces): ${expected}`)
   }
-  await refusal('eth9', 'there is no such interface. This machine has lo, e0, e1, bare')
-  await refusal('bare', 'it is down or has no IPv4 address')
   await refusal('e0,e1:twin', 'it is in the same network as e0')
   await refusal('e1,e0', 'another DHCP server, relay or node uses port 67')
   const unprivileged = ['setpriv', '--bounding-set', '-net_bind_service', '--inh-caps', '-all']

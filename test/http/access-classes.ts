@@ -262,6 +262,8 @@ const native: Classes = {
   ),
 
   readDhcpScope: view('networks/net-{network}/dhcp'),
+  listDhcpScopes: list('dhcp/scopes'),
+  listDhcpDecisions: view('dhcp/decisions?network_id=net-{network}'),
   listDhcpLeases: view('networks/net-{network}/dhcp/leases'),
   setDhcpScope: manage('PUT networks/net-{it}/dhcp', { lease_time: 600 }, newNetwork),
   deleteDhcpScope: manage('DELETE networks/net-{it}/dhcp', undefined, newNetwork, newScope),

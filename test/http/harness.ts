@@ -14,6 +14,7 @@ import {
   systemRandom,
   VerifiedTokens,
 } from '../../src/auth/index.js'
+import { Decisions } from '../../src/dhcp/decisions.js'
 import type { GatewayView } from '../../src/gateway/index.js'
 import {
   createHttpServer,
@@ -61,6 +62,8 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
   /** Makes test deliveries fail with this message. */
   testDeliveryError: string | null = null
   readonly logged: Logged[] = []
+  /** Of node 1. Node 2 does not answer. */
+  readonly dhcpDecisions = new Decisions()
   readonly registry = new Registry()
   /** The target node of each requested leadership transfer. */
   readonly leadershipTransfers: number[] = []
@@ -159,6 +162,12 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
             this.#onStatus = listener
             return () => undefined
           },
+        },
+        dhcp: {
+          wires: () => gateway.store.reads.cluster()?.members[0]?.dhcp ?? null,
+          isLinked: () => true,
+          unprobedOffers: () => 0,
+          ask: async (_, question) => new Map([[1, this.dhcpDecisions.select(question)]]),
         },
         cluster: {
           mode: this.mode,

@@ -45,6 +45,11 @@ const imported = allocate(1, { first: '10.0.0.50', last: '10.0.0.59' }, { tags: 
 const undone: Record<string, readonly [before: Command[], change: Command]> = {
   'a new scope': [[], everything],
   'an edit of every setting': [[setScope(1, [])], everything],
+  'probing switched off': [
+    [everything],
+    { ...everything, scope: { ...everything.scope, pingCheck: false } },
+  ],
+  'switching off a scope that does not probe': [[setScope(1, [1], { pingCheck: false })], off],
   'switching off, with leases': [[everything, lease(1, IP, 1)], off],
   'a scope with another edit': [[], { type: 'transaction', steps: [describe, everything] }],
   'a take-over of a scope': [[imported], { ...everything, takeOver: true }],

@@ -64,7 +64,7 @@ const optionNames: { readonly [option: string]: string } = {
 /** The kind of name that a command's argument completes to. */
 const argumentNames: readonly (readonly [RegExp, string])[] = [
   [/^ipam network (show|stats|edit|resize|split|merge|move|delete)$/, 'networks'],
-  [/^ipam (dhcp (set|show|off|leases)|seen (list|forget))$/, 'networks'],
+  [/^ipam (dhcp (set|show|off|leases|resume)|seen (list|forget))$/, 'networks'],
   [/^ipam (release|edit|renew|range open|dhcp static)$/, 'allocations'],
   [/^ipam (who|history)$/, 'addresses'],
   [/^ipam reservation cancel$/, 'reservations'],

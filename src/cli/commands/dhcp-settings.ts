@@ -13,6 +13,7 @@ export type SettingOptions = Pick<Settings, 'domain' | 'search' | 'routes' | 'op
   readonly dns?: string[]
   readonly ntp?: string[]
   readonly ignoreClientId?: boolean
+  readonly pingCheck?: boolean
   readonly takeOver?: true
 } & { readonly [Part in 'Server' | 'Ipxe' | 'Bios' | 'Uefi' | 'Arm64' as `boot${Part}`]?: string }
 
@@ -33,6 +34,8 @@ export function withSettings(command: Command): Command {
     .option('--options <options>', 'others, as CODE=HEX: 26=05dc', rawOptions)
     .option('--ignore-client-id', 'tell clients apart by their MAC alone')
     .option('--no-ignore-client-id')
+    .option('--ping-check', 'probe an address before it is first offered; on for a new scope')
+    .option('--no-ping-check')
     .option('--boot-server <address>', 'the TFTP server for network boot')
     .option('--boot-bios <file>', 'the file for BIOS clients')
     .option('--boot-uefi <file>', 'the file for x86-64 UEFI clients')
@@ -66,6 +69,7 @@ export function changedSettings(scope: Api.DhcpScope | null, flags: SettingOptio
     routes: flags.routes ?? scope?.routes,
     options: flags.options ?? scope?.options,
     ignore_client_id: flags.ignoreClientId ?? scope?.ignore_client_id,
+    ping_check: flags.pingCheck,
     boot: boot.length === 0 ? undefined : Object.fromEntries(boot.filter(([, value]) => value)),
   })
 }

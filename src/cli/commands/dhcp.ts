@@ -14,18 +14,19 @@ import {
 } from '../names.js'
 import { type Column, formatCell, formatFields, show, showList } from '../output.js'
 import { addressSpan } from '../parse.js'
+import { listCommand } from './dhcp-list.js'
 import {
   changedSettings,
   leaseTimeText,
   type SettingOptions,
   withSettings,
 } from './dhcp-settings.js'
+import { notesOf, probingText, servedByText } from './dhcp-text.js'
+import { whyCommand } from './dhcp-why.js'
 import { withNetworkArgument } from './network-argument.js'
 import { fieldsText } from './network-text.js'
 
 const path = '/api/v1/networks/{id}/dhcp'
-const NOT_SERVED =
-  'This node does not serve DHCP, as dhcp.interfaces is not set. Start it with, for example, IPAM_DHCP_INTERFACES=eth1.'
 
 const columns: readonly Column<Api.Allocation>[] = [
   { title: 'IP', value: row => row.ip },
@@ -39,7 +40,16 @@ const columns: readonly Column<Api.Allocation>[] = [
 
 export function dhcpCommand(io: ProcessIo): Command {
   const group = new Command('dhcp')
-  for (const make of [setCommand, showCommand, offCommand, leasesCommand, staticCommand])
+  for (const make of [
+    setCommand,
+    showCommand,
+    listCommand,
+    offCommand,
+    leasesCommand,
+    staticCommand,
+    whyCommand,
+    resumeCommand,
+  ])
     group.addCommand(make(io))
   return group
 }
@@ -99,7 +109,7 @@ async function findOrMakeRange(client: Client, network: string, name: string, ma
 }
 
 async function describe(client: Client, scope: Api.DhcpScope): Promise<string> {
-  const { network_id: network, cidr, routes, options, boot, size, free, served_on } = scope
+  const { network_id: network, cidr, routes, options, boot, size, free } = scope
   const ranges = (await findRanges(client, { network })).filter(({ id }) =>
     scope.ranges.includes(id),
   )
@@ -115,14 +125,15 @@ async function describe(client: Client, scope: Api.DhcpScope): Promise<string> {
     options: options.map(({ code, hex }) => `${code}=${hex}`).join(),
     'client id': scope.ignore_client_id && 'ignored',
     boot: fieldsText(Object.fromEntries(Object.entries(boot ?? {}).filter(([, file]) => file))),
-    'served on': served_on.join(),
+    probing: probingText(scope),
+    'served by': servedByText(scope),
   }).filter(([, value]) => value)
   const lines = [`DHCP is on for ${cidr}.`, formatFields(Object.fromEntries(fields))]
-  return [...lines, ...(served_on.length === 0 ? [NOT_SERVED] : [])].join('\n')
+  return [...lines, ...notesOf(scope)].join('\n')
 }
 
 function showCommand(io: ProcessIo): Command {
-  const command = newCommand('show', "show a network's DHCP settings")
+  const command = newCommand('show', "show a network's DHCP settings, and who serves it")
   return command.action(async (name: string, { vrf }: Scope) => {
     const { client, output } = contextOf(command, io)
     const params = { id: await resolveNetworkId(client, name, vrf) }
@@ -173,5 +184,19 @@ function staticCommand(io: ProcessIo): Command {
         ? `${ip} is now the static address of ${formatCell(mac)}.`
         : `${ip} does not expire, but no client gets it until it has a MAC: ipam edit ${ip} --mac MAC`,
     )
+  })
+}
+
+function resumeCommand(io: ProcessIo): Command {
+  const command = withClientOptions(new Command('resume'))
+    .description('after a restore or recovery: give new clients addresses that were not probed')
+    .argument('[id|cidr]', 'such as net-1 or 10.0.0.0/24; default: all networks')
+  return command.action(async (name: string | undefined) => {
+    const { client, output } = contextOf(command, io)
+    const id = name === undefined ? null : await resolveNetworkId(client, name, 'default')
+    const body = id === null ? {} : { network_id: id }
+    await client.call({ method: 'POST', path: '/api/v1/dhcp/resume', body })
+    const where = name ?? 'all networks'
+    await show(output, { resumed: id ?? 'all' }, () => `DHCP goes on as usual in ${where}.`)
   })
 }

@@ -15,6 +15,8 @@ import { DEFAULT_VRF_ID } from './cluster.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, invalid, type Refused, refuse } from './decision.js'
 import { promisesIn } from './dhcp-guards.js'
+import { forgetLostLeases } from './dhcp-resume.js'
+import { equipmentInRanges, warnOfEquipment, warnOfReservations } from './dhcp-scope-warnings.js'
 import { readDhcpTerms } from './dhcp-terms.js'
 import { saveNetwork } from './networks.js'
 import { checkRangeCount } from './range-places.js'
@@ -34,12 +36,17 @@ export function setDhcp(context: CommandContext, command: Command<'dhcp.set'>): 
   const refused = checkServable(node) ?? checkRanges(context, node, terms.rangeIds, runs)
   if (refused !== null) return refused
 
+  forgetLostLeases(context)
+  const equipment = equipmentInRanges(context, node)
   for (const run of runs) openClaim(context, node, run)
   const ranges = command.takeOver ? (node.ranges?.overlapping(node.range) ?? []) : []
   const imported = ranges.filter(({ tags }) => tags.includes(IMPORTED_TAG)).map(({ id }) => id)
   const rangeIds = [...new Set([...terms.rangeIds, ...imported])]
-  const scope = { ...terms, rangeIds, ...laterFields(context, network, terms) }
+  const { pingCheck: _, ...earlier } = terms
+  const scope = { ...earlier, rangeIds, ...laterFields(context, network, terms) }
   const saved = saveNetwork(context, network, { dhcp: JSON.stringify(scope) })
+  warnOfEquipment(context, node, equipment)
+  if (network.dhcp === undefined) warnOfReservations(context, node)
   if (!command.takeOver) return saved
   const leases = rows.dhcp.imported(network.id, 'leases', LEASES_TAKEN_OVER_MAX + 1)
   const more = leases.splice(LEASES_TAKEN_OVER_MAX).length > 0
@@ -56,7 +63,9 @@ function laterFields(
   if (version < PROMISE_VERSION) return {}
   const old = dhcpOf(network)
   const pingCheck = asked.pingCheck ?? (old === null ? true : old.pingCheck)
-  return pingCheck === undefined ? {} : { pingCheck }
+  // An older scope that is sent back as it was shown does not change.
+  const isAsBefore = old !== null && old.pingCheck === undefined && !pingCheck
+  return isAsBefore ? {} : { pingCheck: pingCheck === true }
 }
 
 export function switchDhcpOff(context: CommandContext, command: Command<'dhcp.off'>): Decision {

@@ -17,6 +17,7 @@ import type { CommandContext } from './command-context.js'
 import { changeCustomFields } from './custom-values.js'
 import { answer, type Decision, done, invalid, type Refused, refuse } from './decision.js'
 import { checkNotServed } from './dhcp-guards.js'
+import { equipmentInRanges, warnOfEquipment } from './dhcp-scope-warnings.js'
 import { checkNoMarkedRunIn } from './marked-runs.js'
 import { changesNothing } from './no-change.js'
 import { nodeForAddress, storedNode } from './outside.js'
@@ -70,7 +71,9 @@ export function updateRange(context: CommandContext, command: Command<'range.upd
   if (isFailure(details)) return details
   const after = { ...old, ...ends, ...details, updatedMs: context.timeMs }
   const isSame = changesNothing(context, old, after)
+  const equipment = equipmentInRanges(context, node)
   const range = isSame ? old : saveRange(context, 'range.updated', node, old, after)
+  warnOfEquipment(context, node, equipment)
   return answer({ type: 'range', range })
 }
 

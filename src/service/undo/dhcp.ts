@@ -22,7 +22,9 @@ export function undoScopeAndEdit(change: NetChange): readonly UndoStep[] | strin
   if (typeof edits === 'string') return edits
   if (!changedFields(before, after).some(isOfScope))
     return edits.map(command => ({ command, frees: false }))
-  const scope = before && dhcpOfImage(before)
+  const old = before && dhcpOfImage(before)
+  // An older scope did not probe. Left unsaid, that would stay as it is now.
+  const scope = old && after?.dhcp_ping_check ? { pingCheck: false, ...old } : old
   const target = { networkId, ifRevision }
   const step: TransactionStep =
     scope === null

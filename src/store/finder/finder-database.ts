@@ -6,7 +6,7 @@ import { APPLICATION_ID, type Database, openDatabase } from '../open.js'
 import { nonAsciiPairs } from './full-text.js'
 
 /** Bump whenever the format or what is indexed changes. Files with another version are deleted. */
-const FINDER_VERSION = 11
+const FINDER_VERSION = 12
 const CACHE_BYTES = 16 << 20
 const CHECKPOINT_PAGES = 4000
 const MEMORY = ':memory:'

@@ -14,7 +14,8 @@ export function listingChecks(filter: ListingFilter, deletedNetworks: readonly n
   const checks = [
     vrfId !== null && sql('vrf_id = ?', vrfId),
     within !== null && withinCheck(within),
-    states.length > 0 && listCheck('state IN', states),
+    states.length > 0 &&
+      listCheck('state IN', states.includes('used') ? [...states, 'lease'] : states),
     deletedNetworks.length > 0 && listCheck('network_id NOT IN', deletedNetworks),
     owner !== null && contains('owner', foldCase(owner)),
     tags.length > 0 && anyOf(tagTokens.map(token => contains('tags', token))),

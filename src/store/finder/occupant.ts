@@ -176,6 +176,7 @@ function searchText(fields: TextFields, ...texts: readonly (string | null)[]): s
 function stateOf({ status, details, first, last }: Allocation): ListingState {
   if (status !== 'allocated') return 'held'
   if (details !== null && details.formerMacs.length > 0) return 'conflict'
+  if (details?.dhcp) return 'lease'
   return first === last ? 'used' : 'block'
 }
 

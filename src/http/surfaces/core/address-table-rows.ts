@@ -23,7 +23,10 @@ export const ListedAddress = Type.Object(
     }),
     ip: TakenAddress.properties.ip,
     end_ip: TakenAddress.properties.end_ip,
-    state: { ...TakenAddress.properties.state, enum: [...listingStates] },
+    state: {
+      ...TakenAddress.properties.state,
+      enum: listingStates.filter(state => state !== 'lease'),
+    },
     vrf: Type.String(),
     network_id: stringOrNull,
     network: Type.String({ nullable: true, description: 'Its CIDR; null outside every network.' }),

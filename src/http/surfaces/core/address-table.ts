@@ -45,7 +45,7 @@ const View = Type.Object({
   state: Type.Optional(
     Type.String({
       pattern: `^(${listingStates.join('|')})(,(${listingStates.join('|')}))*$`,
-      description: `Comma-separated: ${listingStates.join(', ')}.`,
+      description: `Comma-separated: ${listingStates.join(', ')}. A DHCP lease is also used, and its row says used.`,
       examples: ['reserved'],
       [ERROR_CLAUSE]: `it must be a comma-separated list of ${listingStates.join(', ')}`,
     }),

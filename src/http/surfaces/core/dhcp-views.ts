@@ -6,9 +6,11 @@ import {
   type Network,
   NO_BOOT,
   type DhcpScope as Scope,
+  type ScopeUse,
+  useOfScope,
 } from '../../../ledger/index.js'
 import { omitUndefined } from '../../../lib/index.js'
-import { notServedCodes, type Serving } from '../../../service/index.js'
+import { notServedCodes, type Serving, servingOf } from '../../../service/index.js'
 import {
   idSchema,
   listOf,
@@ -83,13 +85,11 @@ export function givenSettings(body: Static<typeof DhcpSettings>): Partial<Scope>
   })
 }
 
-type Context = { readonly call: Call; readonly network: Network; readonly serving: Serving }
-
-/** The addresses of a scope's ranges, and those that can be leased. */
-export function roomOf(call: Call, { rangeIds }: Scope): { size: number; free: number } {
-  const ranges = rangeIds.flatMap(id => call.view.reads.plan.rangeFullness(id) ?? [])
-  const sumOf = (name: 'size' | 'free') => ranges.reduce((sum, one) => sum + Number(one[name]), 0)
-  return { size: sumOf('size'), free: sumOf('free') }
+type Context = {
+  readonly call: Call
+  readonly network: Network
+  readonly serving: Serving
+  readonly use: ScopeUse
 }
 
 const oneOf = (words: readonly string[], description: string) =>
@@ -122,8 +122,8 @@ export const DhcpScope = view<Scope, Context>('DhcpScope', {
     figure("The network's leases."),
     (_, { call, network }) => call.view.reads.plan.dhcpLeaseCount(network.id),
   ],
-  size: [figure('The addresses of its ranges.'), (scope, { call }) => roomOf(call, scope).size],
-  free: [figure('Those that can be leased.'), (scope, { call }) => roomOf(call, scope).free],
+  size: [figure('The addresses of its ranges.'), (_, { use }) => use.size],
+  free: [figure('Those that can be leased.'), (_, { use }) => use.free],
   served_on: [
     { ...listOf(Type.String()), readOnly: true, description: "This node's dhcp.interfaces." },
     (_, { call }) => call.app.options.dhcpInterfaces,
@@ -168,8 +168,12 @@ export const DhcpScope = view<Scope, Context>('DhcpScope', {
     },
     (_, { serving }) => timestampOrNull(serving.unsureUntilMs),
   ],
-  fill: [
-    oneOf(['ok', 'nearly-full', 'full'], 'Of its ranges.'),
-    (scope, { call }) => fillOfScope(roomOf(call, scope)),
-  ],
+  fill: [oneOf(['ok', 'nearly-full', 'full'], 'Of its ranges.'), (_, { use }) => fillOfScope(use)],
 })
+
+/** What `DhcpScope` needs beside the scope. */
+export function scopeContext(call: Call, network: Network): Context {
+  const { reads } = call.view
+  const use = useOfScope(reads.plan, network, reads.cluster())
+  return { call, network, serving: servingOf(call.access, network), use }
+}

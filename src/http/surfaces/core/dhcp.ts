@@ -8,9 +8,10 @@ import {
   isDhcpLease,
   lastAddress,
   type Network,
+  PROMISE_VERSION,
   scopeOfFields,
 } from '../../../ledger/index.js'
-import { occupantPages, servingOf, visitInSlices } from '../../../service/index.js'
+import { occupantPages, visitInSlices } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { listOf } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
@@ -20,7 +21,7 @@ import { PAGE_LIMIT_MAX } from '../../options.js'
 import { requireId } from '../../request/ids.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
 import { listDhcpDecisions } from './dhcp-decisions.js'
-import { DhcpScope, DhcpSettings, givenSettings, roomOf } from './dhcp-views.js'
+import { DhcpScope, DhcpSettings, givenSettings, scopeContext } from './dhcp-views.js'
 import { findRealNetwork } from './lookups.js'
 import { ifMatchNetwork } from './networks.js'
 import * as views from './views.js'
@@ -47,6 +48,9 @@ const setDhcpScope = defineRoute({
     const { networkId, ifRevision } = await target(call)
     const kept = body.take_over ? await settingsToTakeOver(call) : {}
     const scope = { ...DEFAULT_DHCP_SCOPE, ...kept, ...givenSettings(body) }
+    // Until all nodes are upgraded nothing is probed, and a scope that is sent back must not be refused for saying so.
+    const isMixed = (call.view.reads.cluster()?.commandVersion ?? 1) < PROMISE_VERSION
+    if (isMixed && scope.pingCheck === false) delete scope.pingCheck
     const command = {
       type: 'dhcp.set',
       networkId,
@@ -134,9 +138,9 @@ const listDhcpScopes = defineRoute({
     await visitInSlices(call.access, reads.plan.scopes(), network => {
       const scope = dhcpOf(network)
       if (scope === null) return
-      const { size, free } = roomOf(call, scope)
-      const serving = servingOf(call.access, network)
-      const json = DhcpScope.toJson(scope, { call, network, serving })
+      const context = scopeContext(call, network)
+      const { size, free } = context.use
+      const json = DhcpScope.toJson(scope, context)
       listed.push({ json, freeShare: size === 0 ? 1 : free / size })
     })
     listed.sort((a, b) => a.freeShare - b.freeShare)
@@ -182,8 +186,7 @@ function scopeAnswer(call: Call, network: Network, headers: string[]): Answer {
   if (scope === null)
     throw new ApiError(404, 'dhcp-is-off', `DHCP is off for ${formatCidr(network)}.`)
   headers.push('ETag', `"${network.revision}"`)
-  const serving = servingOf(call.access, network)
-  return { status: 200, body: DhcpScope.toJson(scope, { call, network, serving }), headers }
+  return { status: 200, body: DhcpScope.toJson(scope, scopeContext(call, network)), headers }
 }
 
 export const dhcpRoutes: readonly Route[] = [

@@ -1,0 +1,36 @@
+// What `ipam dhcp set` and `show` say of a scope's state: who serves it, and what keeps clients from addresses.
+import type { Api } from '../../client/index.js'
+import { localTime } from '../times.js'
+
+export function servedByText({ served_by: servers }: Api.DhcpScope): string {
+  return (servers ?? [])
+    .map(({ node_id: id, address, via }) =>
+      via === 'wire' ? `node ${id} at ${address}` : `node ${id} through a relay`,
+    )
+    .join(', ')
+}
+
+export function probingText({ probing, served_by, unprobed_offers: count }: Api.DhcpScope): string {
+  const unable = (served_by ?? []).filter(node => !node.can_probe).map(node => node.node_id)
+  const words = {
+    on: unable.length === 0 ? 'on' : `on, but not possible on node ${unable.join(', ')}`,
+    off: 'off',
+    impossible: 'not possible: install fping, and under systemd the drop-in low-ports.conf',
+    'all-answer': 'of no use: every address answers, as with proxy ARP',
+  }[probing]
+  return count > 0 ? `${words}; unprobed offers of this node: ${count}` : (words ?? '')
+}
+
+/** A sentence for each thing that the operator should know. A server of 1.1 has none of these fields. */
+export function notesOf(scope: Api.DhcpScope): string[] {
+  const { cidr, not_served_reason: reason, unsure_until: until, fill, free, probing } = scope
+  const meanwhile =
+    probing === 'on' ? 'new clients get only probed addresses' : 'new clients may have to wait'
+  return [
+    reason && `It is not served. ${reason}`,
+    fill === 'full' && 'Its ranges are full: a new client gets no address.',
+    fill === 'nearly-full' && `Its ranges are nearly full: ${free} left.`,
+    until &&
+      `It is unsure until ${localTime(until)}, as a restore or recovery may have lost leases: ${meanwhile}. To end that now: ipam dhcp resume ${cidr}`,
+  ].filter(note => typeof note === 'string')
+}
