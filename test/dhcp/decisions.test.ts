@@ -20,8 +20,9 @@ t.test('the last 10,000 are kept, and selected newest first', async t => {
 })
 
 t.test('a member sees those of her networks, however many others are newer', async t => {
-  const { harness, admin, anna } = await startScoped(t)
-  for (const [timeMs, id] of [3, 4, null].entries()) harness.dhcpDecisions.add(decision(timeMs, id))
+  const { office, admin, anna } = await startScoped(t)
+  for (const [timeMs, id] of [3, 4, null].entries())
+    office.harness.dhcpDecisions.add(decision(timeMs, id))
   const all = (await admin('GET dhcp/decisions')).json
   t.has(all, { decisions: [{ cidr: null }, { network_id: 'net-4' }, { cidr: '10.1.2.0/24' }] })
   t.strictSame(all.unreachable_nodes, [2])

@@ -84,7 +84,11 @@ t.test('a range over equipment warns once, and says what that is', async t => {
 t.test('a new scope warns of reservations with a MAC', async t => {
   const { admin, make } = await start(t)
   await admin(`DELETE ${DHCP}`)
-  await make('reservations', { ip: '10.1.2.50', reason: 'x', mac_address: '02:00:00:00:00:50' })
+  await make('reservations', {
+    cidr: '10.1.2.50/32',
+    reason: 'x',
+    mac_address: '02:00:00:00:00:50',
+  })
   t.match((await admin(`PUT ${DHCP}`, {})).json.warnings, [{ code: 'reservation-not-served' }])
 })
 
