@@ -39,7 +39,16 @@ export const fieldsByEntryKind = {
   /** Extra data for a network that is a region: a 10.X.Y.0/24, where X identifies the country. */
   region: ['vrf', 'network', 'name', 'owner', 'status'],
   /** With `outside`, it lies in no network, and an import makes none for it. With `dhcp`, it is a lease. */
-  address: ['vrf', 'network', 'address', ...allocationFields, 'outside', 'shared', 'dhcp'],
+  address: [
+    'vrf',
+    'network',
+    'address',
+    ...allocationFields,
+    'outside',
+    'shared',
+    'dhcp',
+    'unpublished',
+  ],
   /** A run: one allocation of several addresses. */
   range: [...range, ...allocationFields],
   /** A part of a network from which single addresses are handed out; with `dhcp`, by the network's scope. */
@@ -143,7 +152,13 @@ const columnOrder: readonly EntryField[] = [
   'data',
   'dhcp',
   'dhcp_settings',
+  'unpublished',
 ]
+
+/** The host name, for a file from which DNS is answered; null if there is none or it is unpublished. */
+export function publishedNameOf(entry: Entry): string | null {
+  return entry.unpublished ? null : entryFieldText(entry, 'hostname')
+}
 
 export function entryFieldText(entry: Entry, field: EntryField): string | null {
   const value = entry[field]

@@ -17,6 +17,10 @@ export const allocationFacts = changes({
   host: changes(hostFacts),
   /** Only of a single address: more holders may join it. */
   shared: flag,
+  /** For undo and imports, which bring a host name back as it was: true keeps it out of DNS. */
+  unpublished: flag,
+  /** For undo: false gives a lease its host name as its client's choice. */
+  isNamed: flag,
 })
 export type AllocationFacts = ValueOf<typeof allocationFacts>
 
@@ -29,11 +33,16 @@ export const factCommandVersions: { readonly [Fact in keyof Required<AllocationF
   owner: 5,
   host: 6,
   shared: 11,
+  unpublished: 13,
+  isNamed: 13,
 }
 
 /** Single-line text attributes, with their API names and maximum lengths in code points. */
 export const singleLineFacts: {
-  readonly [Fact in Exclude<keyof AllocationFacts, 'mac' | 'customFields' | 'host' | 'shared'>]: {
+  readonly [Fact in Exclude<
+    keyof AllocationFacts,
+    'mac' | 'customFields' | 'host' | 'shared' | 'unpublished' | 'isNamed'
+  >]: {
     readonly name: string
     readonly charactersMax: number
   }

@@ -94,6 +94,8 @@ function typeVersionOf(type: Command['type']): number {
 /** The version that the command's fields need, since a field may have been added after the command type. */
 function contentVersionOf(command: Command | TransactionStep): number {
   if ('force' in command && command.force === true) return PROMISE_VERSION
+  if (command.type === 'allocation.create' && command.facts?.unpublished !== undefined)
+    return PROMISE_VERSION
   if ('holder' in command && command.holder !== undefined) return HOLDER_VERSION
   switch (command.type) {
     case 'allocation.create':

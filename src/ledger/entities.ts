@@ -183,7 +183,7 @@ export const AllocationDetails = record({
   /** When `promises` was last written, stored like their times. */
   promisesAtMs: optional(notInHistory(number)),
   /** A person or program gave this lease its name, so its client cannot change it; absent unless true. */
-  isNamed: optional(notInHistory(flag)),
+  isNamed: optional(flag),
   /** Its host name is not in DNS, as whoever gave it may not publish that name; absent unless true. */
   unpublished: optional(flag),
 })

@@ -3,7 +3,7 @@ import t from 'tap'
 import { readDifference, revisionOfSerial } from '../../src/dns/transfer/difference.js'
 import type { Zone } from '../../src/ledger/index.js'
 import { allocate, network, release } from '../ledger/world.js'
-import { record, zone } from '../ledger/zone-commands.js'
+import { record, rename, zone } from '../ledger/zone-commands.js'
 import { StoreGateway } from '../support/store-gateway.js'
 
 /** `a` is added after the revision `since`. */
@@ -45,4 +45,18 @@ t.test('a serial means the latest revision that has it', async t => {
   t.equal(revisionOfSerial(wrapped, 3), 2 ** 32 + 3)
   t.equal(revisionOfSerial(wrapped, 2 ** 32 - 1), 2 ** 32 - 1)
   t.equal(revisionOfSerial(wrapped, 6), 6)
+})
+
+t.test('an unpublished name is in no difference', async t => {
+  const gateway = await StoreGateway.open()
+  const { reads } = gateway.store
+  const current = () => reads.zones().byName('corp.example') as Zone
+  gateway.apply(network('10.0.0.0/24'))
+  gateway.apply(zone('corp.example', { networks: ['10.0.0.0/24'] }))
+  const since = current().changed
+  for (const hostname of ['wpad', 'isatap'])
+    gateway.apply({ ...allocate(1, { count: 1 }, { hostname }), facts: { unpublished: true } })
+  gateway.apply(rename(2, 'isatap'))
+  const added = [{ name: 'isatap.corp.example', type: 'A', data: '10.0.0.2' }]
+  t.same(await readDifference(current(), since, async () => reads), { deleted: [], added })
 })

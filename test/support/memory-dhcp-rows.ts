@@ -4,9 +4,11 @@ import {
   DHCP_HOLDER_PREFIX,
   type DhcpRows,
   holdersOf,
+  isClientNamed,
   isDhcpLease,
   isImportedLease,
   isImportedScope,
+  publishedKeyOf,
 } from '../../src/ledger/index.js'
 
 /** @param claimsOf live and held, in address order */
@@ -20,6 +22,12 @@ export function memoryDhcpRows(
       live(id)
         .filter(({ details }) => details?.mac === mac)
         .sort((a, b) => a.id - b.id),
+    clientNamed: (key, limit) =>
+      Array.from(all())
+        .filter(claim => claim.status === 'allocated' && isClientNamed(claim))
+        .filter(claim => publishedKeyOf(claim) === key)
+        .sort((a, b) => a.id - b.id)
+        .slice(0, limit),
     anywhereWithMac: (mac, limit) =>
       Array.from(all())
         .filter(({ status, details }) => status === 'allocated' && details?.mac === mac)

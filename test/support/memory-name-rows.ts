@@ -3,15 +3,15 @@ import {
   type Allocation,
   type DnsRecord,
   type NameRows,
-  nameKeyOf,
+  publishedKeyOf,
 } from '../../src/ledger/index.js'
 
 export function memoryNameRows(
   allocations: () => readonly Allocation[],
   records: () => readonly DnsRecord[],
 ): NameRows {
-  const claimKey = ({ status, hostname }: Allocation) =>
-    (status === 'allocated' && nameKeyOf(hostname)) || ''
+  const claimKey = (claim: Allocation) =>
+    (claim.status === 'allocated' && publishedKeyOf(claim)) || ''
   const recordKey = ({ nameKey }: DnsRecord) => nameKey
   const ofZone = (id: number) => records().filter(({ zoneId }) => zoneId === id)
   return {

@@ -1,6 +1,6 @@
 // Exports addresses that have a MAC as static DHCP reservations.
 import { IMPORTED_TAG } from '../../ledger/index.js'
-import { addressesText, type Entry } from '../entry.js'
+import { addressesText, type Entry, publishedNameOf } from '../entry.js'
 import type { Format } from '../format.js'
 import { isDnsmasqName, isDnsName, withoutFinalDot } from '../host-names.js'
 import type { Warnings } from '../warnings.js'
@@ -39,7 +39,8 @@ export function leaseChecker(server: Server, warnings: Warnings): (entry: Entry)
     const first = ipByMac.get(mac)
     if (first !== undefined) return { warning: warnings.add('same-mac', ip, first) }
     ipByMac.set(mac, ip)
-    const hostname = entry.hostname === undefined ? null : withoutFinalDot(String(entry.hostname))
+    const name = publishedNameOf(entry)
+    const hostname = name === null ? null : withoutFinalDot(name)
     if (hostname === null || server.isName(hostname)) return { lease: { ip, mac, hostname } }
     return { lease: { ip, mac, hostname: null }, warning: warnings.add('bad-name', ip, hostname) }
   }

@@ -1,5 +1,5 @@
 // Exports named addresses in the format of /etc/hosts.
-import { addressesText, type Entry } from '../entry.js'
+import { addressesText, type Entry, publishedNameOf } from '../entry.js'
 import type { ExportContext, Format } from '../format.js'
 import { isHostsName, withoutFinalDot } from '../host-names.js'
 
@@ -16,7 +16,7 @@ export const hosts: Format = {
 }
 
 function lineOf(entry: Entry, { domain, warnings }: ExportContext): string {
-  if (entry.hostname === undefined) return ''
+  if (publishedNameOf(entry) === null) return ''
   const subject = addressesText(entry)
   if (entry.entry === 'range') return `# ${warnings.add('run', subject)}\n`
   const name = withoutFinalDot(String(entry.hostname))

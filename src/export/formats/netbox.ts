@@ -7,6 +7,7 @@ import {
   type EntryField,
   type EntryKind,
   entryFieldText,
+  publishedNameOf,
 } from '../entry.js'
 import type { Format } from '../format.js'
 import type { Warnings } from '../warnings.js'
@@ -151,7 +152,7 @@ export const netboxAddresses = netboxFormat(
         const address = withMaskLength(entry, 'address')
         const isGateway = String(gateway?.[0]).startsWith(`${entry.address}/`)
         if (isGateway && gateway?.[2] === vrfOf(entry)) gateway = null
-        const name = entryFieldText(entry, 'hostname')
+        const name = publishedNameOf(entry)
         const isGood = name === null || DNS_NAME.test(name)
         if (!isGood) warn('bad-name', String(entry.address), name)
         return [

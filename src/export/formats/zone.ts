@@ -1,6 +1,6 @@
 // DNS zone files, forward and reverse.
 import { type Address, parseAddress } from '../../ledger/index.js'
-import { addressesText, type Entry } from '../entry.js'
+import { addressesText, type Entry, publishedNameOf } from '../entry.js'
 import type { ExportContext, Format } from '../format.js'
 import { isBindName, withoutFinalDot } from '../host-names.js'
 import { servedZoneWriter } from './served-zone.js'
@@ -30,7 +30,7 @@ function zoneFormat(
         head: zoneHeader(zone, context),
         write: entries =>
           entries
-            .filter(({ hostname }) => hostname !== undefined)
+            .filter(entry => publishedNameOf(entry) !== null)
             .map(entry =>
               entry.entry === 'range'
                 ? `; ${context.warnings.add('run', addressesText(entry))}\n`

@@ -200,6 +200,7 @@ function itemOf(entry: string, get: FieldGetter): Item | SkippedEntry {
         ...common(),
         ...allocationFieldsIn(get),
         ...(hasGuessedKey(get) ? {} : holdersIn(get, flagIn(get, 'shared'))),
+        ...(flagIn(get, 'unpublished') && { unpublished: true }),
         ...(flagIn(get, 'outside') && { outside: true }),
       }
     case 'named-range':

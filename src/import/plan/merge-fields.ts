@@ -117,7 +117,8 @@ export function differingFields(joined: NetworkItem, row: NetworkItem): string[]
 export function compareAddress(stored: Allocation, imported: AddressItem, mergeMode: MergeMode) {
   const comparison = new Comparison(mergeMode)
   const { details } = stored
-  comparison.value('hostname', stored.hostname, imported.hostname)
+  // Setting a name would publish it.
+  comparison.value('hostname', stored.hostname, imported.unpublished ? null : imported.hostname)
   comparison.value('mac', details?.mac ?? null, imported.mac)
   comparison.value('description', stored.description, imported.description)
   comparison.value('owner', stored.owner, imported.owner)

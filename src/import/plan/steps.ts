@@ -65,9 +65,10 @@ function withAllocationFields(
 ): ImportCommand {
   const { description, tags, owner, mac, deviceType, location, hostname, expiresMs } = item
   const { holders = null, shared = null } = item
+  const unpublished = (item.type === 'address' && item.unpublished) || null
   const customFields = unlessEmpty(item.customFields)
   const facts = unlessEmpty(
-    assignNonNull({}, { owner, mac, deviceType, location, customFields, shared }),
+    assignNonNull({}, { owner, mac, deviceType, location, customFields, shared, unpublished }),
   )
   return assignNonNull(command, {
     description,

@@ -22,6 +22,8 @@ export interface DhcpRows {
   withMac(networkId: number, mac: string): Allocation[]
   /** Live allocations with that MAC, by network and id. */
   anywhereWithMac(mac: string, limit: number): Allocation[]
+  /** Live leases for which `isClientNamed` is true, by the key of their published name, in id order. */
+  clientNamed(key: string, limit: number): Allocation[]
   /** The network's lowest lease that is live or on hold. */
   firstLease(networkId: number): Allocation | null
   /** The network's live or held allocations from `first` on that have a MAC or a promise, in address order. */
@@ -34,6 +36,11 @@ export interface DhcpRows {
 
 export function isDhcpLease({ details }: Pick<Allocation, 'details'>): boolean {
   return details?.dhcp === true
+}
+
+/** A lease whose host name, if it has one, is its client's choice. */
+export function isClientNamed(claim: Pick<Allocation, 'details'>): boolean {
+  return isDhcpLease(claim) && claim.details?.isNamed !== true
 }
 
 export function isImportedScope(claim: Allocation): boolean {

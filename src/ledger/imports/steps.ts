@@ -4,6 +4,7 @@ import {
   DHCP_VERSION,
   HOLDER_VERSION,
   MODEL_VERSION,
+  PROMISE_VERSION,
   ZONE_VERSION,
 } from '../command-versions.js'
 import type { Command, CreateAllocationCommand, UpdateAllocationCommand } from '../commands.js'
@@ -71,6 +72,7 @@ export type ImportCommand =
 
 /** The command version that the step needs beyond that of imports; 1 if it needs none. */
 export function importStepVersion(step: ImportCommand): number {
+  if (step.type === 'allocation.create' && step.facts?.unpublished) return PROMISE_VERSION
   if (step.type === 'zone.create' || step.type === 'zone.update' || step.type === 'record.create')
     return ZONE_VERSION
   if ('isLease' in step) return DHCP_VERSION

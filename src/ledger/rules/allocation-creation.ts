@@ -6,7 +6,7 @@ import { claimText } from '../changes/images.js'
 import type { CreateAllocationCommand } from '../commands.js'
 import type { Allocation } from '../entities.js'
 import { HOLDERS_MAX, holdersOf, isShared } from '../holders/entities.js'
-import { newDetails, readFacts } from './allocation-details.js'
+import { newDetails, readFacts, withNaming } from './allocation-details.js'
 import { checkSharing, endHold, replaceAllocation, saveIfChanged } from './allocations.js'
 import { checkTtl } from './checks.js'
 import type { CommandContext } from './command-context.js'
@@ -15,6 +15,7 @@ import { checkMayUseMac, promisesIn, withExpiry, withPromises } from './dhcp-gua
 import { checkMayEndHold, holdThatYields } from './dhcp-promises.js'
 import { noteExpiryChange } from './expiry-shift.js'
 import { checkHolder, fits, heldAllocation, sharedAllocation } from './holders.js'
+import { displaceClients } from './lease-names.js'
 import { checkNoRangeAround } from './marked-runs.js'
 import { storedNode } from './outside.js'
 import {
@@ -24,7 +25,7 @@ import {
   chooseNetwork,
   reservationNamedBy,
 } from './placement.js'
-import { checkMayPublish } from './published-names.js'
+import { decidePublication } from './published-names.js'
 import { checkMayAllocate, recordAllocationChange } from './region-checks.js'
 import { withReservedDetails } from './reservation-details.js'
 import { converting } from './reservation-life.js'
@@ -79,10 +80,23 @@ export function allocateAt(
     checkNoRangeAround(node, { first, last, kind, details }) ??
     checkSharing({ kind, details }) ??
     checkMayEndHold(context, node, held) ??
-    checkMayUseMac(context, node, details?.mac) ??
-    checkMayPublish(context, { vrfId, family, first, kind, hostname, status: 'allocated' })
+    checkMayUseMac(context, node, details?.mac)
   if (overlap !== null) return overlap
-  const facts = { hostname, description, owner, tags: tagList.tags, details, ttlMs, holder }
+  const publication =
+    hostname !== null && parsed?.facts.unpublished
+      ? { unpublished: true }
+      : decidePublication(context, {
+          vrfId,
+          family,
+          first,
+          kind,
+          hostname,
+          details,
+          status: 'allocated',
+        })
+  if (isFailure(publication)) return publication
+  const given = { hostname, description, owner, tags: tagList.tags, details, ttlMs, holder }
+  const facts = publication.unpublished ? withNaming(given, publication) : given
   const allocation =
     held === null
       ? converting(context, chosen.reservation ?? null, () =>
@@ -201,5 +215,6 @@ export function claimChosenAddresses(
     { before: null, after: allocation.expiresMs },
   )
   recordAllocationChange(context, 'allocation.created', null, allocation)
+  if (facts.hostname !== null) displaceClients(context, [allocation])
   return allocation
 }

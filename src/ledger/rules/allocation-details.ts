@@ -143,6 +143,19 @@ export function releasedDetails(old: AllocationDetails | null, reason: string): 
   return { ...(old ?? EMPTY_DETAILS), releaseReason: reason }
 }
 
+/** Sets or clears what is known of the host name. Omitted flags are unchanged. */
+export function withNaming<Claim extends { readonly details: AllocationDetails | null }>(
+  claim: Claim,
+  set: Pick<AllocationFacts, 'isNamed' | 'unpublished'>,
+): Claim {
+  const { isNamed: wasNamed = false, unpublished: wasUnpublished = false } = claim.details ?? {}
+  const { isNamed = wasNamed, unpublished = wasUnpublished } = set
+  if (isNamed === wasNamed && unpublished === wasUnpublished) return claim
+  const { isNamed: _, unpublished: __, ...others } = claim.details ?? EMPTY_DETAILS
+  const details = { ...others, ...(isNamed && { isNamed }), ...(unpublished && { unpublished }) }
+  return { ...claim, details }
+}
+
 /** Clears the release reason. */
 export function restoredDetails(old: AllocationDetails | null): AllocationDetails | null {
   return old === null ? null : { ...old, releaseReason: null }

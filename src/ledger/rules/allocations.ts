@@ -7,11 +7,17 @@ import { childrenIn } from '../address-space/network-node.js'
 import { TIME_MS_MAX } from '../changes/iso-time.js'
 import { PROMISE_VERSION } from '../command-versions.js'
 import type { Command, ReleaseAllocationCommand, UpdateAllocationCommand } from '../commands.js'
-import { isDhcpLease } from '../dhcp/leases.js'
+import { isClientNamed, isDhcpLease } from '../dhcp/leases.js'
 import type { Allocation } from '../entities.js'
 import { holdersOf, isShared } from '../holders/entities.js'
 import type { ChangeAction } from '../kinds.js'
-import { changedDetails, checkReason, readFacts, releasedDetails } from './allocation-details.js'
+import {
+  changedDetails,
+  checkReason,
+  readFacts,
+  releasedDetails,
+  withNaming,
+} from './allocation-details.js'
 import { checkRevision, checkTtl } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, invalid, type Refused, refuse } from './decision.js'
@@ -27,8 +33,9 @@ import {
   withPromises,
 } from './dhcp-guards.js'
 import { claimExpiryMs, noteExpiryChange } from './expiry-shift.js'
+import { displaceClients, withNameIfFree } from './lease-names.js'
 import { changesNothing } from './no-change.js'
-import { checkMayPublish } from './published-names.js'
+import { decidePublication } from './published-names.js'
 import { recordAllocationChange } from './region-checks.js'
 import { checkMaySkipHold } from './skip-hold.js'
 import { readTags } from './tags.js'
@@ -68,18 +75,34 @@ export function changeAllocation(
   const { mac } = parsed.facts
   const hasNewMac = mac !== undefined && mac !== old.details?.mac
   if (hasNewMac) warnOfHandOver(context, old, mac)
-  return (
+  const named =
     checkLeaseEdit(old, allocation) ??
     checkSharing(allocation) ??
     checkMayUseMac(context, networkOf(context, old), mac === old.details?.mac ? null : mac) ??
-    checkMayPublish(context, allocation, old) ??
-    saveIfChanged(
-      context,
-      'allocation.updated',
-      old,
-      hasNewMac ? keepingPromises(context, old, allocation) : allocation,
-    )
-  )
+    (set.hostname === undefined ? allocation : withGivenName(context, old, allocation, set))
+  if (isFailure(named)) return named
+  const after = hasNewMac ? keepingPromises(context, old, named) : named
+  const decision = saveIfChanged(context, 'allocation.updated', old, after)
+  if (hasNewMac || set.hostname !== undefined) displaceClients(context, [after])
+  return decision
+}
+
+/** Setting a host name, even the same, decides anew whether it is published, and takes a lease's from its client. */
+function withGivenName(
+  context: CommandContext,
+  old: Allocation,
+  edited: Allocation,
+  set: UpdateAllocationCommand['set'],
+): Allocation | Refused {
+  const hasName = edited.hostname !== null && context.version >= PROMISE_VERSION
+  const asked = withNaming(edited, {
+    isNamed: hasName && isDhcpLease(old) && set.isNamed !== false,
+    unpublished: hasName && set.unpublished === true,
+  })
+  const publication = decidePublication(context, asked, old)
+  if (isFailure(publication)) return publication
+  const named = withNaming(asked, publication)
+  return hasName && isClientNamed(named) ? withNameIfFree(context, named) : named
 }
 
 /** Also renews an overdue lease that the `expire` command has not processed yet. A DHCP lease becomes static. */

@@ -6,15 +6,21 @@ import type { NetworkNode } from '../address-space/network-node.js'
 import { claimText } from '../changes/images.js'
 import { PROMISE_VERSION } from '../command-versions.js'
 import type { Command } from '../commands.js'
-import { claimsOfClient, DECLINED, IMPORTED_TAG, isDhcpLease, leaseHolder } from '../dhcp/leases.js'
+import {
+  claimsOfClient,
+  DECLINED,
+  IMPORTED_TAG,
+  isClientNamed,
+  isDhcpLease,
+  leaseHolder,
+} from '../dhcp/leases.js'
 import { dhcpOf, leaseMsOf } from '../dhcp/scope.js'
 import { equipmentOf } from '../dhcp/served.js'
 import type { Allocation } from '../entities.js'
-import { keyOfName } from '../zones/names.js'
-import { fqdnOf } from '../zones/published.js'
+import { isUnpublished } from '../zones/published.js'
 import { addressTaken, checkAddressInNetwork, discoveredAt } from './address-holders.js'
 import { claimChosenAddresses } from './allocation-creation.js'
-import { newDetails, releasedDetails } from './allocation-details.js'
+import { newDetails, releasedDetails, withNaming } from './allocation-details.js'
 import {
   endAllocation,
   endClaim,
@@ -28,6 +34,7 @@ import { answer, type Decision, invalid, refuse } from './decision.js'
 import { isServed, promisesIn, withoutClient } from './dhcp-guards.js'
 import { forgetUnrecordedAcks, holdThatYields } from './dhcp-promises.js'
 import { correctedExpiryMs, noteExpiryChange } from './expiry-shift.js'
+import { labelOf, takeName } from './lease-names.js'
 import { changesNothing } from './no-change.js'
 import { checkMayAllocate } from './region-checks.js'
 import { converting } from './reservation-life.js'
@@ -35,9 +42,6 @@ import { converting } from './reservation-life.js'
 const DECLINED_HOLD_MS = 3_600_000
 /** Each packet reads all that have its MAC, so a flood of client ids must not make them many. */
 const LEASES_PER_MAC_MAX = 256
-/** Browsers and Windows trust whoever has these names. */
-const UNSAFE_NAMES = ['wpad', 'isatap']
-const HOST_LABEL = /^[a-z\d](?:[a-z\d-]{0,61}[a-z\d])?$/
 
 export function giveLease(context: CommandContext, command: Command<'dhcp.lease'>): Decision {
   const { networkId, ip, key } = command
@@ -97,22 +101,30 @@ function create(
   const { mac, holder, ttlMs } = asked
   freeHolder(context, asked)
   const place = { first, last: first, kind: 'address', prefixLength: null } as const
-  const { vrfId } = node.network
-  const hostname = unlessTaken(context, { id: 0, vrfId, first }, labelOf(asked.hostname))
+  const { vrfId, family } = node.network
   const details = { ...newDetails(context, { mac }), dhcp: true }
+  const lease = {
+    ...place,
+    id: 0,
+    vrfId,
+    family,
+    details,
+    holders: [holder],
+    status: 'allocated',
+  } as const
+  const hostname = takeName(context, { ...lease, hostname: labelOf(asked.hostname) }, false)
   const facts = { hostname, description: null, owner: null, tags: [], details, ttlMs, holder }
   return claimChosenAddresses(context, node, place, facts)
 }
 
 function renew(context: CommandContext, lease: Allocation, asked: Asked): Decision {
-  const wanted = asked.hostname === null ? lease.hostname : labelOf(asked.hostname)
-  const updated: Allocation = {
+  const heard: Allocation = {
     ...lease,
-    hostname: unlessTaken(context, lease, wanted),
     tags: lease.tags.filter(tag => tag !== IMPORTED_TAG),
     details: lease.details && { ...lease.details, mac: asked.mac },
     holders: [asked.holder],
   }
+  const updated = isClientNamed(lease) ? withClientsName(context, heard, asked.hostname) : heard
   // Never earlier, as the client may miss the answer. Never the same, as `dhcp.end` tells renewals apart by it.
   const expiresMs = Math.max(context.timeMs + asked.ttlMs, correctedExpiryMs(context, lease) + 1)
   if (changesNothing(context, lease, updated)) {
@@ -128,6 +140,18 @@ function renew(context: CommandContext, lease: Allocation, asked: Asked): Decisi
   return answer({ type: 'allocation', allocation })
 }
 
+/** @param sent null keeps the name that the lease has */
+function withClientsName(
+  context: CommandContext,
+  lease: Allocation,
+  sent: string | null,
+): Allocation {
+  const hostname = sent === null ? lease.hostname : labelOf(sent)
+  const hasIt = hostname === lease.hostname && !isUnpublished(lease)
+  const wish = withNaming({ ...lease, hostname }, { unpublished: false })
+  return { ...wish, hostname: takeName(context, wish, hasIt) }
+}
+
 /** An import may have given the client's holder to an allocation that was never taken over. */
 function freeHolder(context: CommandContext, { holder, networkId }: Asked): void {
   const [row] = context.rows.holders.named(holder, 'allocation', networkId)
@@ -135,28 +159,6 @@ function freeHolder(context: CommandContext, { holder, networkId }: Asked): void
   if (other === null || isDhcpLease(other)) return
   const after = { ...withoutClient(other), revision: context.revision }
   replaceAllocation(context, 'allocation.updated', other, after)
-}
-
-function labelOf(name: string | null): string | null {
-  const label = name?.split('.', 1)[0]?.toLowerCase() ?? ''
-  return HOST_LABEL.test(label) && !UNSAFE_NAMES.includes(label) ? label : null
-}
-
-/** null if a record or another allocation has the name in the lease's zone. */
-function unlessTaken(
-  { rows, state: { zones } }: CommandContext,
-  { id, vrfId, first }: Pick<Allocation, 'id' | 'vrfId' | 'first'>,
-  hostname: string | null,
-): string | null {
-  const lease = { vrfId, family: 4, first, kind: 'address', status: 'allocated', hostname } as const
-  const name = fqdnOf(lease, zones)
-  if (name === null) return hostname
-  const [record] = rows.names.recordsNamed(keyOfName(name))
-  if (record !== undefined) return null
-  for (const key of [keyOfName(name), name.slice(0, name.indexOf('.'))])
-    for (const other of rows.names.claimsNamed(key))
-      if (other.id !== id && fqdnOf(other, zones) === name) return null
-  return hostname
 }
 
 /** The lease's time is over then, so it cannot be restored as it was. */

@@ -1,4 +1,5 @@
 // Adds and deletes the records of a zone that are entered by hand. A record is never edited.
+
 import { isFailure } from '../../lib/index.js'
 import { formatAddress } from '../address/address-text.js'
 import type { Command } from '../commands.js'
@@ -15,6 +16,7 @@ import type { ZoneView } from '../zones/zone-table.js'
 import { checkBytes, checkLine, readAddress } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, done, invalid, type Refused, refuse } from './decision.js'
+import { displaceClientsAt } from './lease-names.js'
 import { restartSerials } from './zone-serials.js'
 import { NAME_RULE, UINT16_MAX } from './zone-terms.js'
 import { seenZone } from './zones.js'
@@ -45,6 +47,7 @@ export function createRecord(context: CommandContext, command: Command<'record.c
   rows.dnsRecords.save(record)
   restartSerials(context, [zone])
   context.record('record.created', 'record', record.id, null, imageOf(DnsRecord, record))
+  if (record.type !== 'TXT') displaceClientsAt(context, record.name)
   return answer({ type: 'record', record })
 }
 

@@ -5,8 +5,9 @@ import { refuseUngrantedStep } from '../access/command-scopes.js'
 import { sees } from '../access/touch.js'
 import { formatAddress } from '../address/address-text.js'
 import { parseCidr } from '../address/cidr-text.js'
-import { MODEL_VERSION } from '../command-versions.js'
+import { MODEL_VERSION, PROMISE_VERSION } from '../command-versions.js'
 import type { Command, UpdateAllocationCommand } from '../commands.js'
+import { isClientNamed } from '../dhcp/leases.js'
 import type { Allocation, CustomFieldChanges, CustomFields, Network } from '../entities.js'
 import { isShared } from '../holders/entities.js'
 import {
@@ -18,6 +19,7 @@ import {
 } from '../imports/steps.js'
 import type { Result } from '../outcomes.js'
 import { formatSecondary } from '../zones/entities.js'
+import { isUnpublished } from '../zones/published.js'
 import { updateAllocation } from './allocations.js'
 import type { CommandContext } from './command-context.js'
 import { type Decision, invalid } from './decision.js'
@@ -164,7 +166,9 @@ function undoRecordOfCreate(result: Result, revision: number): UndoRecord | null
 function undoCommandFor(context: CommandContext, command: ImportCommand): UndoCommand | null {
   if (command.type === 'allocation.update') {
     const before = context.rows.allocation(command.id)
-    return before === null ? null : { ...command, set: previousAllocation(before, command.set) }
+    return before === null
+      ? null
+      : { ...command, set: previousAllocation(context, before, command.set) }
   }
   if (command.type === 'zone.update') {
     const before = context.state.zones.byName(command.name)
@@ -214,6 +218,7 @@ function undoCommandFor(context: CommandContext, command: ImportCommand): UndoCo
 }
 
 function previousAllocation(
+  { version }: CommandContext,
   before: Allocation,
   set: UpdateAllocationCommand['set'],
 ): UpdateAllocationCommand['set'] {
@@ -229,7 +234,15 @@ function previousAllocation(
     location,
     shared: isShared(before),
   }
-  return { ...pick(previous, set), ...previousCustomFields(customFields, set.customFields) }
+  const naming = set.hostname !== undefined && {
+    ...(isUnpublished(before) && { unpublished: true }),
+    ...(version >= PROMISE_VERSION && isClientNamed(before) && { isNamed: false }),
+  }
+  return {
+    ...pick(previous, set),
+    ...naming,
+    ...previousCustomFields(customFields, set.customFields),
+  }
 }
 
 function previousNetwork(

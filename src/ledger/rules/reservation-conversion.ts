@@ -13,14 +13,14 @@ import type { Reservation } from '../reservations/entities.js'
 import { reservationText } from '../reservations/reservation-text.js'
 import { checkNoEnclosingReservation, isOpenToCaller } from './address-holders.js'
 import { claimChosenAddresses } from './allocation-creation.js'
-import { newDetails, readFacts } from './allocation-details.js'
+import { newDetails, readFacts, withNaming } from './allocation-details.js'
 import { checkRevision } from './checks.js'
 import { DEFAULT_VRF_ID } from './cluster.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, invalid, type Refused, refuse } from './decision.js'
 import { checkMayUseMac } from './dhcp-guards.js'
 import { checkNamesFree, readHostname } from './hosts.js'
-import { checkMayPublish } from './published-names.js'
+import { decidePublication } from './published-names.js'
 import { checkMayAllocate } from './region-checks.js'
 import { makeRegion, planRegion } from './regions.js'
 import { withReservedDetails } from './reservation-details.js'
@@ -85,19 +85,20 @@ function toHost(context: CommandContext, source: Reservation, facts: HostFacts):
   const { vrfId, family, first } = source
   const place = { first, last: first, kind: 'address', prefixLength: null } as const
   const region = regionOf(node)
-  const refused =
+  const named = { hostname, details: newDetails(context, parsed.facts) }
+  const publication =
     checkMayAllocate(node) ??
     checkMayUseMac(context, node, parsed.facts.mac) ??
-    checkMayPublish(context, { ...place, vrfId, family, hostname, status: 'allocated' }) ??
-    (region === null ? null : checkNamesFree(context, region, [hostname], null))
+    decidePublication(context, { ...place, ...named, vrfId, family, status: 'allocated' })
+  if (isFailure(publication)) return publication
+  const refused = region === null ? null : checkNamesFree(context, region, [hostname], null)
   if (refused !== null) return refused
   freeReserved(context, source)
   const allocation: Allocation = claimChosenAddresses(context, node, place, {
-    hostname,
+    ...withNaming(named, publication),
     description: facts.description ?? defaultDescription(source),
     owner: parsed.facts.owner ?? callerName(context),
     tags: tagList.tags,
-    details: newDetails(context, parsed.facts),
     ttlMs: null,
   })
   const end = { status: 'converted', allocationId: allocation.id } as const

@@ -13,16 +13,20 @@ import { type Allocation, Network } from '../entities.js'
 import { imageOf } from '../records/record.js'
 import type { Reservation } from '../reservations/entities.js'
 import { reservationText } from '../reservations/reservation-text.js'
+import { isUnpublished } from '../zones/published.js'
 import { holderOf, reservationHolderOf } from './address-holders.js'
 import { type Adoption, adopt, type NetworkContents, planAdoption } from './adoption.js'
+import { withNaming } from './allocation-details.js'
 import type { CommandContext } from './command-context.js'
 import { type Decision, invalid, type Refused, refuse } from './decision.js'
 import { checkDhcpOff, checkNoClients } from './dhcp-guards.js'
 import { checkChildrenMayRegroup } from './holder-clashes.js'
 import { checkNoClash } from './holders.js'
+import { displaceClients } from './lease-names.js'
+import type { NameUse } from './name-rule.js'
 import { effectsOf, type Prepared } from './network-effects.js'
 import { enclosingBlockStateOf } from './networks.js'
-import { checkMayPublish } from './published-names.js'
+import { decidePublication } from './published-names.js'
 import { rangeInTheWay } from './range-places.js'
 import { recordAllocationChange } from './region-checks.js'
 import { replaceReservation } from './reservation-life.js'
@@ -75,12 +79,13 @@ export function prepareReshaping(
     if (taken !== null) return taken
     plans.push({ target, adoption, claims: [], reservations: [], ranges: [] })
   }
-  const refused =
+  const unpublishedIds =
     distribute(sources, content, plans) ??
     checkBlocksEmpty(context, plans) ??
     checkHolders(context, sources, plans) ??
-    checkNames(context, plans) ??
-    checkRoomInHistory(context, changeCountOf(sources, plans))
+    decideNames(context, plans)
+  if (isFailure(unpublishedIds)) return unpublishedIds
+  const refused = checkRoomInHistory(context, changeCountOf(sources, plans))
   if (refused !== null) return refused
   return {
     effects: () =>
@@ -89,7 +94,11 @@ export function prepareReshaping(
         sources.map(({ network }) => network),
         plans,
       ),
-    write: () => answerWith(applyPlans(context, sources, plans)),
+    write: () => {
+      const networks = applyPlans(context, sources, plans, unpublishedIds)
+      if (leavesVrf) displaceClients(context, movedClaims(plans, unpublishedIds))
+      return answerWith(networks)
+    },
   }
 }
 
@@ -235,6 +244,7 @@ function applyPlans(
   context: CommandContext,
   sources: readonly NetworkNode[],
   plans: readonly TargetPlan[],
+  unpublishedIds: ReadonlySet<number>,
 ): readonly Network[] {
   const { rows, space } = context
   const before = new Map(sources.map(({ network }) => [network.id, network]))
@@ -266,7 +276,7 @@ function applyPlans(
         : (['network.updated', imageOf(Network, old)] as const)
     context.record(action, 'network', network.id, image, imageOf(Network, network))
     adopt(context, network, plan.adoption, plan)
-    moveContents(context, network, plan)
+    moveContents(context, network, plan, unpublishedIds)
     return network
   })
 }
@@ -283,26 +293,43 @@ function carrySightings(
   if (from !== target.vrfId) rows.sightings.move(spanOf(target), { from, to: target.vrfId })
 }
 
-/** In another VRF, host names fall into other zones. */
-function checkNames(context: CommandContext, plans: readonly TargetPlan[]): Refused | null {
+/** In another VRF, host names fall into other zones. @returns the ids of the claims that are not published there */
+function decideNames(context: CommandContext, plans: readonly TargetPlan[]): Set<number> | Refused {
+  const [ids, uses] = [new Set<number>(), new Map<string, NameUse>()]
   for (const { target, claims } of plans)
     for (const claim of claims) {
       const { vrfId } = target
-      const refused =
-        claim.vrfId === vrfId ? null : checkMayPublish(context, { ...claim, vrfId }, claim)
-      if (refused !== null) return refused
+      if (claim.vrfId === vrfId) continue
+      const publication = decidePublication(context, { ...claim, vrfId }, claim, uses)
+      if (isFailure(publication)) return publication
+      if (publication.unpublished) ids.add(claim.id)
     }
-  return null
+  return ids
+}
+
+/** As they are in their new VRF. */
+function movedClaims(plans: readonly TargetPlan[], exceptIds: ReadonlySet<number>): Allocation[] {
+  return plans.flatMap(({ target: { vrfId }, claims }) =>
+    claims.filter(({ id }) => !exceptIds.has(id)).map(claim => ({ ...claim, vrfId })),
+  )
 }
 
 /** Updates the claims and reservations that changed network or VRF. */
-function moveContents(context: CommandContext, network: Network, plan: TargetPlan): void {
+function moveContents(
+  context: CommandContext,
+  network: Network,
+  plan: TargetPlan,
+  unpublishedIds: ReadonlySet<number>,
+): void {
   const { revision } = context
   const location = { networkId: network.id, vrfId: network.vrfId, revision }
   const savedPlan = { ...plan, target: network }
   for (const claim of plan.claims) {
     if (!mustMove(savedPlan, claim)) continue
-    const after = { ...claim, ...location }
+    const after = withNaming(
+      { ...claim, ...location },
+      { unpublished: unpublishedIds.has(claim.id) || isUnpublished(claim) },
+    )
     context.rows.updateAllocation(after)
     recordAllocationChange(context, 'allocation.moved', claim, after)
   }

@@ -7,8 +7,9 @@ import { rangeContains } from '../address/range.js'
 import type { NetworkNode } from '../address-space/network-node.js'
 import { nodeAtAddress, relatedNetworksOf } from '../address-space/tree-queries.js'
 import { isoTime } from '../changes/iso-time.js'
+import { PROMISE_VERSION } from '../command-versions.js'
 import type { Command } from '../commands.js'
-import { DECLINED, isDhcpLease } from '../dhcp/leases.js'
+import { DECLINED, isClientNamed, isDhcpLease } from '../dhcp/leases.js'
 import type { Allocation } from '../entities.js'
 import { freeParts } from '../free-space/free-intervals.js'
 import {
@@ -17,7 +18,7 @@ import {
   discoveredAt,
   isAllocatable,
 } from './address-holders.js'
-import { restoredDetails } from './allocation-details.js'
+import { restoredDetails, withNaming } from './allocation-details.js'
 import { replaceAllocation } from './allocations.js'
 import { checkRevision, checkTtl } from './checks.js'
 import type { CommandContext } from './command-context.js'
@@ -25,7 +26,8 @@ import { currentVrfId, type NetworkLookup } from './current-vrf.js'
 import { answer, type Decision, type Refused, refuse } from './decision.js'
 import { checkMayUseMac, withExpiry } from './dhcp-guards.js'
 import { checkHoldersFree } from './holders.js'
-import { checkMayPublish } from './published-names.js'
+import { displaceClients, withNameIfFree } from './lease-names.js'
+import { decidePublication } from './published-names.js'
 import { namedRange } from './range-places.js'
 import { checkMayAllocate } from './region-checks.js'
 import { converting } from './reservation-life.js'
@@ -56,11 +58,16 @@ export function restoreAllocation(
     checkMayAllocate(node) ??
     (isHeld ? null : checkPlace(context, node, found)) ??
     checkHoldersFree(context, node.network.id, revived) ??
-    checkMayUseMac(context, node, found.details?.mac) ??
-    checkMayPublish(context, { ...found, vrfId: node.network.vrfId, status: 'allocated' })
+    checkMayUseMac(context, node, found.details?.mac)
   if (refused !== null) return refused
+  const publication = decidePublication(context, {
+    ...found,
+    vrfId: node.network.vrfId,
+    status: 'allocated',
+  })
+  if (isFailure(publication)) return publication
 
-  const restored: Allocation = {
+  const live: Allocation = {
     ...revived,
     networkId: node.network.id,
     vrfId: context.version >= 9 ? node.network.vrfId : found.vrfId,
@@ -71,12 +78,16 @@ export function restoreAllocation(
     heldUntilMs: null,
     revision: context.revision,
   }
+  const named = withNaming(live, publication)
+  const isClients = context.version >= PROMISE_VERSION && isClientNamed(found)
+  const restored = isClients ? withNameIfFree(context, named) : named
   const allocation = converting(context, discoveredAt(context, node, found.first), () => {
     if (isHeld) context.space.resumeClaim(node, found)
     else context.space.claim(node, found)
     context.forgetEndedClaim(id)
     return replaceAllocation(context, 'allocation.restored', found, restored)
   })
+  displaceClients(context, [allocation])
   return answer({ type: 'allocation', allocation })
 }
 

@@ -1,7 +1,7 @@
 // Keeps `changed` and `floor` of the zones, from which secondaries learn what to fetch. Neither is in history.
 import type { Allocation } from '../entities.js'
 import type { Zone } from '../zones/entities.js'
-import { type PublishedRecord, recordsOf } from '../zones/published.js'
+import { isUnpublished, type PublishedRecord, recordsOf } from '../zones/published.js'
 import type { CommandContext } from './command-context.js'
 
 export function saveZone({ rows, state }: CommandContext, zone: Zone): void {
@@ -35,7 +35,11 @@ export function advanceSerials(
 /** True for a renewal, without a look at any zone. */
 function publishesTheSame(a: Allocation, b: Allocation): boolean {
   return (
-    a.hostname === b.hostname && a.status === b.status && a.vrfId === b.vrfId && a.first === b.first
+    a.hostname === b.hostname &&
+    a.status === b.status &&
+    a.vrfId === b.vrfId &&
+    a.first === b.first &&
+    isUnpublished(a) === isUnpublished(b)
   )
 }
 

@@ -129,6 +129,7 @@ export function claimEntry(vrf: Vrf, network: string | undefined, allocation: Al
     holders: nonEmpty(holdersOf(allocation)),
     shared: isShared(allocation) || undefined,
     dhcp: isDhcpLease(allocation) || undefined,
+    unpublished: details?.unpublished || undefined,
   }
 }
 

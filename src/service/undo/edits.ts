@@ -9,7 +9,7 @@ import type {
   TransactionStep,
 } from '../../ledger/index.js'
 import { factNames } from '../fact-names.js'
-import type { NetChange } from './steps.js'
+import type { NetChange, UndoContext } from './steps.js'
 
 type EditOf<Type extends TransactionStep['type']> = Extract<TransactionStep, { type: Type }>
 /** Field name in the history → its name in commands. */
@@ -56,11 +56,12 @@ const DERIVED: ReadonlySet<string> = new Set(['revision', 'updated_at', 'created
 
 export function undoAllocationEdit(
   { id, revision, before, after }: NetChange,
-  nowMs: number,
+  { nowMs, hasNameRules }: UndoContext,
 ): readonly TransactionStep[] {
   const host = oldValues(before, after, hostFields)
   const set = {
     ...oldValues(before, after, allocationFields),
+    ...(hasNameRules && oldName(before, after)),
     ...revertedCustomFields(before, after),
     ...(Object.keys(host).length === 0 ? {} : { host }),
   } as EditOf<'allocation.update'>['set']
@@ -78,6 +79,17 @@ export function undoAllocationEdit(
     edits.push({ type: 'allocation.renew', ...nextTarget(), ttlMs })
   }
   return edits
+}
+
+/** Set plainly, the name would count as given by whoever undoes, and be published with their rights. */
+function oldName(before: Image | null, after: Image | null): object {
+  const fields = ['hostname', 'unpublished', 'is_named']
+  if (!changedFields(before, after).some(field => fields.includes(field))) return {}
+  return {
+    hostname: before?.hostname ?? null,
+    ...(before?.unpublished === true && { unpublished: true }),
+    ...(before?.dhcp === true && !before.is_named && { isNamed: false }),
+  }
 }
 
 /** @returns the undo steps, or a phrase explaining why the edit cannot be undone */

@@ -1,7 +1,7 @@
 // Builds the transaction steps that give an allocation the holders that it had before a change.
 import type { Image, TransactionStep } from '../../ledger/index.js'
 import { undoAllocationEdit } from './edits.js'
-import type { NetChange } from './steps.js'
+import type { NetChange, UndoContext } from './steps.js'
 
 export function holdersIn(image: Image | null): readonly string[] {
   return (image?.holders ?? []) as readonly string[]
@@ -13,7 +13,7 @@ export function holdersIn(image: Image | null): readonly string[] {
  */
 export function undoHoldersAndEdit(
   change: NetChange,
-  nowMs: number,
+  context: UndoContext,
 ): readonly TransactionStep[] | string {
   const { id, revision, before, after } = change
   const joined = holdersIn(after).filter(name => !holdersIn(before).includes(name))
@@ -25,7 +25,7 @@ export function undoHoldersAndEdit(
     ...rejoins(change),
     ...joined.map(name => ({ type: 'holder.release', name, ...place }) as const),
   ]
-  const edits = undoAllocationEdit(change, nowMs)
+  const edits = undoAllocationEdit(change, context)
   if (holders.length === 0) return edits
   // Holders come and go while the address is shared.
   const steps = before?.shared ? [...edits, ...holders] : [...holders, ...edits]

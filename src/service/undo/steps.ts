@@ -29,6 +29,8 @@ export type UndoContext = {
   readonly nowMs: number
   /** Whether the same caller made the change within the last few minutes. */
   readonly isFresh: boolean
+  /** Whether the cluster knows who gave a lease its name. */
+  readonly hasNameRules?: boolean
   /** The network that contains the reservation's address now. */
   readonly networkIdOf: (reservation: NetChange) => number
   readonly nameOf: NameOf
@@ -81,20 +83,17 @@ function isAddressInNetwork(reservation: Image | null): boolean {
   return typeof reservation?.network_id === 'number' && reservation.cidr === undefined
 }
 
-function undoAllocation(
-  change: NetChange,
-  { nowMs, isFresh }: UndoContext,
-): readonly UndoStep[] | string {
+function undoAllocation(change: NetChange, context: UndoContext): readonly UndoStep[] | string {
   const { id, revision, before, after } = change
   const obstacle = leaseObstacleOf(before, after)
   if (obstacle !== null) return obstacle
   if (isAllocated(before) && isAllocated(after)) {
     if (before?.network_id !== after?.network_id) return 'it moved to another network'
-    return asUpdateSteps(undoHoldersAndEdit(change, nowMs))
+    return asUpdateSteps(undoHoldersAndEdit(change, context))
   }
   if (isAllocated(after)) {
     // Undoing one's own recent allocation skips the hold period, so the address is free at once.
-    const hold = before === null && isFresh ? ({ hold: false } as const) : {}
+    const hold = before === null && context.isFresh ? ({ hold: false } as const) : {}
     const command = { type: 'allocation.release', id, ifRevision: revision, ...hold } as const
     return [{ command, frees: true }]
   }

@@ -2,6 +2,7 @@
 import {
   type Change,
   imageOf,
+  PROMISE_VERSION,
   permissionOfStep,
   Reservation,
   type Rights,
@@ -88,7 +89,8 @@ function stepsFor(
   const isFresh = isCallersChange && nowMs - (first?.timeMs ?? 0) < RECENT_MS
   const { steps: opposites, rest } = undoReshaping(view.reads, netChangesOf(changes))
   const lookups = { networkIdOf: reservationLocator(view), nameOf: namer(view, rest) }
-  const context = { userId, nowMs, isFresh, ...lookups }
+  const hasNameRules = (view.reads.cluster()?.commandVersion ?? 1) >= PROMISE_VERSION
+  const context = { userId, nowMs, isFresh, hasNameRules, ...lookups }
   const reopened = reopenedRunsOf(rest)
   const renumbered = rest.filter(
     ({ entity, before, after }) =>

@@ -54,6 +54,9 @@ export const zoneConsistencyRules: readonly ColumnRule[] = [
   },
 ]
 
+/** Its place in the column; see `detailsToRaw`. */
+const UNPUBLISHED = `details ->> '$[11]'`
+
 export function checkNames(db: Database, findings: Findings): void {
   const rows = <Row>(sql: string) => db.prepare<[], NamedRow & Row>(sql).iterate()
   const table = ZoneTable.of(readAll(db, storedTables.zones))
@@ -65,10 +68,11 @@ export function checkNames(db: Database, findings: Findings): void {
     if (table.longestFor(name)?.id !== zoneId)
       findings.add('placement', `Record ${id} (${name}) is not in the zone that answers for it.`)
   }
-  for (const { id, name, key } of rows(
-    'SELECT id, hostname AS name, name_key AS key FROM claims WHERE coalesce(hostname, name_key) IS NOT NULL',
+  for (const { id, name, key, unpublished } of rows<{ unpublished: unknown }>(
+    `SELECT id, hostname AS name, name_key AS key, iif(json_valid(details), ${UNPUBLISHED}, NULL) AS unpublished
+     FROM claims WHERE coalesce(hostname, name_key) IS NOT NULL`,
   ))
-    if (key !== nameKeyOf(name))
+    if (key !== (unpublished ? null : nameKeyOf(name)))
       findings.add(
         'columns',
         `Allocation ${id} has the host name ${name}, but the name key ${key}.`,

@@ -7,6 +7,7 @@ import {
   bytesToAddress,
   type ClaimGroup,
   nameKeyOf,
+  publishedKeyOf,
 } from '../../ledger/index.js'
 import { assert } from '../../lib/index.js'
 import type { Database, Statement } from '../open.js'
@@ -104,7 +105,7 @@ export class ClaimRows {
     if (!isClaim(allocation)) this.#insertPast.run(...raw)
     else if (isPlain(allocation)) this.#runInsertPlainClaim(raw)
     else if (isLiveBlock(allocation)) this.#runInsertLiveBlock(raw)
-    else this.#insertClaim.run(...raw, nameKeyOf(allocation.hostname))
+    else this.#insertClaim.run(...raw, publishedKeyOf(allocation))
   }
 
   /** @throws if no row has this id */
@@ -113,7 +114,7 @@ export class ClaimRows {
     const { id } = allocation
     const values = raw.slice(1)
     if (isClaim(allocation)) {
-      const nameKey = nameKeyOf(allocation.hostname)
+      const nameKey = publishedKeyOf(allocation)
       if (this.#updateClaim.run(...values, nameKey, id).changes === 1) return
       assert(this.#deletePast.run(id).changes === 1, `allocation ${id} has no row to replace`)
       this.#insertClaim.run(...raw, nameKey)

@@ -12,6 +12,7 @@ import { ALLOCATION_COLUMNS, type AllocationRaw, allocationFromRaw } from './all
 /** The places of `shared` and `dhcp` in the column; see `detailsToRaw`. */
 export const [SHARED, LEASE] = [`details ->> '$[6]'`, `details ->> '$[7]'`]
 const PROMISES = `details ->> '$[8]'`
+const IS_NAMED = `details ->> '$[10]'`
 const IN_NETWORK = 'INDEXED BY claims_by_address WHERE network_id = ?'
 /** Inside a JSON string, a quote would follow a backslash. */
 const HAS_TAG = `(instr(tags, '["${IMPORTED_TAG}"') OR instr(tags, ',"${IMPORTED_TAG}"'))`
@@ -22,6 +23,7 @@ type Select<Parameters extends unknown[]> = Statement<Parameters, AllocationRaw>
 export class SqliteDhcpRows implements DhcpRows {
   readonly #withMac: Select<[number, string]>
   readonly #anywhereWithMac: Select<[string, number]>
+  readonly #clientNamed: Select<[string, number]>
   readonly #withClients: Select<[number, Uint8Array, number]>
   readonly #firstLease: Select<[number]>
   readonly #leaseCount: Statement<[number], number>
@@ -35,6 +37,10 @@ export class SqliteDhcpRows implements DhcpRows {
     )
     this.#anywhereWithMac = select(
       'INDEXED BY claims_by_mac WHERE status = 0 AND mac = ? ORDER BY network_id, id LIMIT ?',
+    )
+    this.#clientNamed = select(
+      `INDEXED BY claims_by_client_name WHERE status = 0 AND name_key = ? AND mac IS NOT NULL
+         AND ${LEASE} IS NOT NULL AND ${IS_NAMED} IS NULL ORDER BY id LIMIT ?`,
     )
     this.#withClients = select(
       `${IN_NETWORK} AND first >= ? AND (mac IS NOT NULL OR ${PROMISES} IS NOT NULL) ORDER BY first LIMIT ?`,
@@ -61,6 +67,10 @@ export class SqliteDhcpRows implements DhcpRows {
 
   anywhereWithMac(mac: string, limit: number): Allocation[] {
     return this.#anywhereWithMac.all(mac, limit).map(allocationFromRaw)
+  }
+
+  clientNamed(key: string, limit: number): Allocation[] {
+    return this.#clientNamed.all(key, limit).map(allocationFromRaw)
   }
 
   withClients(networkId: number, first: bigint, limit: number): Allocation[] {
