@@ -1,24 +1,26 @@
 // More DHCP clients than addresses, served by three nodes whose clocks are wrong, whose links are cut, and which are
-// frozen, killed or all switched off.
-import type { Command } from '../../../src/ledger/index.js'
+// frozen, killed or all switched off. Some clients have static addresses, and an administrator changes things.
 import { ClockWorld, DAY_MS, HOUR_MS, MINUTE_MS } from '../../effects/clock-world.js'
-import { setScope } from '../../ledger/dhcp-scopes.js'
 import { range } from '../../ledger/range-commands.js'
 import { seededRandom } from '../../support/sim-clock.js'
 import type { SeedReport } from '../report.js'
 import { WorldTrace } from '../watch/trace.js'
 import { AckWatch } from './ack-watch.js'
+import { Administrator } from './administrator.js'
 import { DhcpClient } from './client.js'
 import { Wire } from './wire.js'
 
 const ROUNDS = 8
-const CLIENTS = 7
-const [FIRST, LAST] = ['10.0.0.10', '10.0.0.14']
+const DEEDS_PER_ROUND = 2
+const MACS = [1, 2, 3, 4, 5, 6, 7, 8].map(at => `02:00:00:00:00:0${at}`)
+const ADDRESSES = [10, 11, 12, 13, 14, 15].map(at => `10.0.0.${at}`)
+/** So many clients begin with a static address. */
+const STATICS = 2
 const LEASES_MS = [2 * MINUTE_MS, 10 * MINUTE_MS, HOUR_MS]
 /** Cluster time follows 9 minutes by running 1 % fast or slow, and the larger errors by a step. */
 const CLOCK_ERRORS_MS = [9, 9, 9, -9, 0].map(minutes => minutes * MINUTE_MS)
 const CLOCK_STEPS_MS = [3 * HOUR_MS, -3 * HOUR_MS, 30 * DAY_MS]
-const faults = ['clocks', 'cut', 'freeze', 'kill', 'shutdown', 'removal'] as const
+const faults = ['clocks', 'cut', 'freeze', 'kill', 'shutdown'] as const
 
 export class DhcpSimulation {
   readonly #random: () => number
@@ -46,17 +48,30 @@ export class DhcpSimulation {
     const [world, watch, random] = [await ClockWorld.begin(3), this.#watch, this.#random]
     this.#world = world
     const leaseMs = this.#pick(LEASES_MS)
-    await world.submitToLeader(range(world.networkId, FIRST, LAST))
-    await world.submitToLeader(setScope(world.networkId, [1], { leaseSeconds: leaseMs / 1000 }))
+    await world.submitToLeader(range(world.networkId, ADDRESSES[0] ?? '', ADDRESSES.at(-1) ?? ''))
+    const administrator = new Administrator(
+      { macs: MACS, leaseMs },
+      {
+        world,
+        watch,
+        pick: items => this.#pick(items),
+        trace: line => this.#trace.add('world', line),
+      },
+    )
+    await world.submitToLeader(administrator.scope())
+    for (const [at, mac] of MACS.slice(0, STATICS).entries())
+      await world.submitToLeader(administrator.staticAddress(ADDRESSES[at] ?? '', mac))
     const wire = new Wire(world.cluster, { random, onError })
     const trace = (line: string) => this.#trace.add('client', line)
-    for (let at = 1; at <= CLIENTS; at++)
-      new DhcpClient(`02:00:00:00:00:0${at}`, { wire, watch, random, trace, nowMs: this.#nowMs })
-        .run()
-        .catch(onError)
+    for (const mac of MACS)
+      new DhcpClient(mac, { wire, watch, random, trace, nowMs: this.#nowMs }).run().catch(onError)
     world.setClockError(this.#pick(CLOCK_ERRORS_MS))
     for (let round = 0; round < ROUNDS && watch.findings.length === 0; round++) {
       await world.run(MINUTE_MS + (random() * leaseMs) / 4)
+      for (let left = DEEDS_PER_ROUND; left > 0; left--) {
+        const deed = await administrator.act()
+        if (deed !== null) this.#count(deed)
+      }
       await this.#inject(this.#pick(faults), MINUTE_MS / 4 + (random() * leaseMs) / 4)
     }
     const acks = () => watch.counts['DHCP leases'] + watch.counts['DHCP renewals']
@@ -75,7 +90,7 @@ export class DhcpSimulation {
     const ids = some.map(({ nodeId }) => nodeId)
     // After a start, only the clocks can tell how long the cluster was off. If they are ahead, leases end early.
     if (fault === 'shutdown' && (await world.clusterTimeErrorMs()) < -1000) return
-    this.#faultCounts[`DHCP: ${fault}`] = (this.#faultCounts[`DHCP: ${fault}`] ?? 0) + 1
+    this.#count(fault)
     this.#trace.add('world', `${fault}: nodes ${ids}, ${Math.round(forMs)} ms`)
     switch (fault) {
       case 'clocks':
@@ -95,18 +110,11 @@ export class DhcpSimulation {
         return world.restart(await world.cluster.leader(), forMs)
       case 'shutdown':
         return world.shutDownFor(forMs)
-      case 'removal':
-        return this.#removeLease()
     }
   }
 
-  /** An administrator releases an address that its client goes on using. */
-  async #removeLease(): Promise<void> {
-    const leader = await this.#world.cluster.leader()
-    const lease = leader.allocations().find(({ status }) => status === 'allocated')
-    if (lease === undefined) return
-    const command: Command = { type: 'allocation.release', id: lease.id, ifRevision: null }
-    await this.#world.submitToLeader(command)
+  #count(what: string): void {
+    this.#faultCounts[`DHCP: ${what}`] = (this.#faultCounts[`DHCP: ${what}`] ?? 0) + 1
   }
 
   #pick<Item>(items: readonly Item[]): Item {

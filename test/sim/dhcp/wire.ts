@@ -1,5 +1,6 @@
 // Carries DHCP messages between clients and the nodes' responders. It loses, delays and repeats them.
 import { Responder } from '../../../src/dhcp/responder.js'
+import { STALL_MS } from '../../../src/dhcp/stall-watch.js'
 import { codes, type Request } from '../../../src/dhcp/wire.js'
 import { GatewayError } from '../../../src/gateway/index.js'
 import { type Command, formatIpv4, parseIpv4 } from '../../../src/ledger/index.js'
@@ -17,6 +18,7 @@ export type Answer = {
   readonly server: number
   readonly leaseMs: number
 }
+type Delivery = { readonly isBroadcast: boolean; readonly arrivedMs: number }
 type Dependencies = { readonly random: () => number; readonly onError: (error: Error) => void }
 
 /** How long a client waits for an answer. */
@@ -44,27 +46,32 @@ export class Wire {
   ask(message: Message, to: number | null = null): Promise<Answer | null> {
     const { clock, nodes } = this.cluster
     const { random, onError } = this.dependencies
-    const endMs = clock.nowMs + ANSWER_MS
     const carry = (deliver: () => void) => {
       for (const rate of [1 - LOST_RATE, DOUBLED_RATE])
         if (random() < rate) clock.at(random() * DELAY_MAX_MS, deliver)
     }
     return new Promise(resolve => {
       clock.at(ANSWER_MS, () => resolve(null))
-      const serve = (node: GatewayNode) => {
-        // A frozen node gets its packets late. No server can tell a late RELEASE from one of the client's next lease.
-        if (message.type === 'release' && clock.nowMs > endMs) return
+      const serve = (node: GatewayNode, arrivedMs: number) => {
         const reply = (answer: Answer | null) => answer && carry(() => resolve(answer))
-        this.#serve(node, message, to === null)
+        this.#serve(node, message, { isBroadcast: to === null, arrivedMs })
           .then(reply)
           .catch(onError)
       }
       for (const node of nodes.filter(({ nodeId }) => to === null || nodeId === to))
-        carry(() => node.alive && node.process.scheduleIo(0, () => serve(node)))
+        carry(() => {
+          // A frozen node gets its packets late.
+          const arrivedMs = clock.nowMs
+          if (node.alive) node.process.scheduleIo(0, () => serve(node, arrivedMs))
+        })
     })
   }
 
-  async #serve(node: GatewayNode, message: Message, isBroadcast: boolean): Promise<Answer | null> {
+  async #serve(
+    node: GatewayNode,
+    message: Message,
+    { isBroadcast, arrivedMs }: Delivery,
+  ): Promise<Answer | null> {
     const { process, nodeId } = node
     try {
       await node.read({ timeoutMs: READ_MS })
@@ -76,7 +83,9 @@ export class Wire {
     const responder = this.#responders.get(process) ?? responderOf(node)
     this.#responders.set(process, responder)
     const request = requestOf(message)
-    const arrival = { local: addressOf(nodeId), source: request.ciaddr, isBroadcast }
+    const mayHaveWaited = this.cluster.clock.nowMs - arrivedMs > STALL_MS
+    const port = { local: addressOf(nodeId), name: 'eth0', mask: parseIpv4('255.255.0.0') }
+    const arrival = { ...port, source: request.ciaddr, isBroadcast, mayHaveWaited }
     const answer = await responder.handle(request, arrival)
     if (answer === null) return null
     const { type, bytes } = answer
