@@ -124,8 +124,8 @@ export function forDhcp(draw: Draw) {
 }
 
 /** Now and then the address and MAC of a static device, for a step of an import. */
-export function importedStatic(draw: Draw) {
-  const network = draw.chance(0.5) ? draw.pick(answered(draw)) : undefined
+export function importedStatic(draw: Draw, rate = 0.5) {
+  const network = draw.chance(rate) ? draw.pick(answered(draw)) : undefined
   if (network === undefined) return null
   return { vrf: 'default', place: { ip: draw.ipIn(network) }, facts: { mac: anyMac(draw) } }
 }

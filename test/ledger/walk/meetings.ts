@@ -79,7 +79,7 @@ const typesByEvent: Readonly<Record<string, readonly string[]>> = {
     'transaction',
   ],
   "an unlogged device's allocation ended": ['allocation.release'],
-  'a static device changed networks': ['network.create', 'network.resize'],
+  'a static device changed networks': ['network.create', 'network.split'],
   'an address went back to its device': ['allocation.create', 'dhcp.lease'],
   'an address was handed over': ['allocation.update'],
   'a device is gone': ['allocation.create', 'allocation.release'],

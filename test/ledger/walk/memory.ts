@@ -108,7 +108,7 @@ export function memoryLines(ledger: Ledger): string[] {
     zones: ledger
       .zones()
       .all()
-      .map(({ changed: _, floor: __, ...zone }) => zone),
+      .map(({ changed: _, floor: __, serialOffset: ___, ...zone }) => zone),
     deletions: ledger.hasPendingDeletions(),
   }
   const lines = Object.entries(cached).map(([what, value]) => `${what} ${inspect(value, inFull)}`)

@@ -13,6 +13,7 @@ import type { View } from '../../../src/service/index.js'
 import { reservationLocator } from '../../../src/service/undo/reads.js'
 import { type NetChange, undoStepsOf } from '../../../src/service/undo/steps.js'
 import { namer } from '../../../src/service/undo/zones.js'
+import { deviceStory, type Scene } from './device-stories.js'
 import { served, statics } from './dhcp-generators.js'
 import type { Draw } from './draw.js'
 import { commandTypes, drawCommand } from './generators.js'
@@ -58,7 +59,9 @@ export class Mix {
   readonly #signedInRate: number
   /** Beyond this, few networks are made: among many, two commands rarely meet. */
   readonly #networksMax: number
-  readonly #opening: Move[] = ['user.bootstrap', 'vrf.create', 'network.create']
+  readonly #storyRate: number
+  /** What comes before anything else is drawn. */
+  readonly #opening: Scene[] = ['user.bootstrap', 'vrf.create', 'network.create']
 
   /**
    * @param types the commands to choose from
@@ -96,14 +99,19 @@ export class Mix {
     if (hasVlans) this.#opening.push('number-pool.create', 'number-pool.create', 'number.allocate')
     if (hasZones) this.#opening.push('zone.create', 'zone.create')
     if (hasDevices) this.#opening.push('network.create', 'range.create', 'dhcp.set')
+    this.#storyRate = hasDevices ? draw.oneOf(0, 0.03, 0.08) : 0
     this.#signedInRate = otherRate === 0 ? 0 : 0.85
     this.#networksMax = draw.oneOf(3, 4, 6, 9)
   }
 
   /** @param hasTimePassed whether leases may have run out since the last request */
   next(draw: Draw, hasTimePassed: boolean): Wish {
+    const mayTell = this.#storyRate > 0 && this.#opening.length === 0
+    if (mayTell && draw.chance(this.#storyRate) && draw.reads.plan.scopes().length > 0)
+      this.#opening.push(...deviceStory(draw))
     const command = draw.sensible(() => {
       const move = this.#opening.shift() ?? jobOf(draw, hasTimePassed) ?? this.#move(draw)
+      if (typeof move === 'function') return move(draw)
       return move === 'undo' ? undoOfRecentChange(draw) : drawCommand(draw, move)
     })
     return this.wishFor(draw, command)

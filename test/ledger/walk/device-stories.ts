@@ -1,0 +1,63 @@
+// Runs of commands that bring a static device into a place where chance alone would seldom take it.
+import {
+  type Command,
+  formatAddress,
+  type ImportCommand,
+  stepText,
+} from '../../../src/ledger/index.js'
+import { allocate, childNetwork, release } from '../world.js'
+import { importedStatic, statics } from './dhcp-generators.js'
+import type { Draw } from './draw.js'
+import { drawCommand } from './generators.js'
+
+/** A type of command, or what draws one when its turn has come. */
+export type Scene = Command['type'] | ((draw: Draw) => Command)
+
+export function deviceStory(draw: Draw): Scene[] {
+  return draw.chance(0.35) ? undoneImport : innerNetwork(draw)
+}
+
+const undoneImport: Scene[] = [
+  draw => {
+    const device = importedStatic(draw, 1) ?? { vrf: 'default', place: { ip: draw.ip() } }
+    const command: ImportCommand = { type: 'allocation.create', ...device }
+    const steps = `[${stepText({ row: 0, command }, 1)}]`
+    return { ...drawCommand(draw, 'import.create'), partCount: 1, stepCount: 1, steps }
+  },
+  draw => ({ type: 'import.apply', uid: newestImport(draw) }),
+  'import.advance',
+  acknowledgeNewest,
+  draw => ({ type: 'import.undo', uid: newestImport(draw) }),
+  'import.advance',
+]
+
+/** A network inside a scope's gets a device, and is then reshaped, perhaps with the address on hold. */
+function innerNetwork(draw: Draw): Scene[] {
+  const scope = draw.pick(draw.reads.plan.scopes()) ?? draw.network()
+  const inner = (later: Draw) => later.networks().at(-1) ?? later.network()
+  const device: Scene = later => {
+    const { id, family, first } = inner(later)
+    const ip = formatAddress(family, first + BigInt(later.integer(1, 2)))
+    return { ...allocate(id, { ip }), facts: { mac: `02:00:00:00:00:0${later.integer(1, 5)}` } }
+  }
+  const ending: Scene = later => release(later.allocations().at(-1)?.id ?? 99)
+  const type = draw.oneOf('network.delete', 'network.move', 'network.resize', 'network.split')
+  const reshaping: Scene = later => ({ ...drawCommand(later, type), id: inner(later).id })
+  return [
+    () => childNetwork(scope.id, Math.min(30, scope.prefixLength + draw.integer(2, 3))),
+    device,
+    acknowledgeNewest,
+    ...(draw.chance(0.6) ? [ending] : []),
+    draw.oneOf(reshaping, reshaping, 'network.merge', 'network.create'),
+  ]
+}
+
+function newestImport(draw: Draw): string {
+  return draw.reads.imports.newest()[0]?.uid ?? 'none'
+}
+
+function acknowledgeNewest(draw: Draw): Command {
+  const newest = statics(draw).at(-1)
+  const [command, mac] = [drawCommand(draw, 'dhcp.promise'), newest?.details?.mac]
+  return mac ? { ...command, id: newest.id, mac, key: `01${mac.replaceAll(':', '')}` } : command
+}
