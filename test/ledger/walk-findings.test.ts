@@ -1,7 +1,7 @@
 // Bugs in the ledger's rules and memory that only showed where two features meet, each with its fewest commands.
 import t from 'tap'
 import { type Command, formatCidr } from '../../src/ledger/index.js'
-import { client, serve, withMac } from './dhcp-commands.js'
+import { client, lease, serve, withMac } from './dhcp-commands.js'
 import { region, retire } from './regions-world.js'
 import { allocate, deleteNetwork, HOUR_MS, release, World } from './world.js'
 
@@ -43,4 +43,16 @@ t.test('a dry run knows whether a promise to a static device is over', async t =
   world.timeMs += 2 * HOUR_MS
   t.notOk('refusal' in preview())
   t.ok(world.run(deletion).ok)
+})
+
+t.test('a held lease that returns during a clock correction keeps its time', async t => {
+  const world = new World()
+  const { id: networkId } = world.network('10.0.0.0/24')
+  world.result(range('10.0.0.10', '10.0.0.19'))
+  world.result(serve(networkId, { rangeIds: [1] }))
+  const { id, expiresMs } = world.allocation(lease(1, '10.0.0.10'))
+  world.result(release(id))
+  world.result({ type: 'clock.set', how: 'clocks', byMs: HOUR_MS, corrections: 0 })
+  const fixed = world.allocation(withMac(1, '10.0.0.10'))
+  t.equal(world.allocation(release(fixed.id)).heldUntilMs, Number(expiresMs) + HOUR_MS)
 })

@@ -46,6 +46,16 @@ export class DeviceJudge {
     private readonly rows: LedgerRows,
   ) {}
 
+  /** The allocations that devices rely on, each with the last moment at which its device does, the earliest first. */
+  get uses(): { readonly id: number; readonly lastMs: number }[] {
+    const lastMs = new Map<number, number>()
+    for (const { claim, untilMs } of this.#acks)
+      lastMs.set(claim.id, Math.max(untilMs - 1, lastMs.get(claim.id) ?? 0))
+    return Array.from(lastMs, ([id, lastMs]) => ({ id, lastMs })).sort(
+      (a, b) => a.lastMs - b.lastMs,
+    )
+  }
+
   /** Answers a static device as servers do before command version 13: from the state, without a command. */
   answerUnlogged({ id, key, mac }: Command<'dhcp.promise'>, { timeMs }: Step): void {
     this.events = []
@@ -61,12 +71,12 @@ export class DeviceJudge {
   }
 
   /**
-   * Call before the first step of command version 13 takes effect. From then on, an unlogged ACK is safe for one lease
+   * Call before the first step of command version 13 takes effect. From then on, a static address is safe for one lease
    * time, unless a container holds the address or its allocation has changed since.
    */
   upgrade(timeMs: number): void {
     const { addedMs = 0, movingMs = 0 } = this.ledger.cluster()?.time ?? {}
-    for (const ack of this.#acks.filter(({ isUnlogged }) => isUnlogged)) {
+    for (const ack of this.#acks.filter(isStatic)) {
       const { claim } = ack
       const network = this.reads.plan.servingNetwork(claim.networkId)
       const isKnown =
@@ -90,7 +100,7 @@ export class DeviceJudge {
       const harm = this.#follow(ack)
       if (harm === null) return true
       // Before an upgrade, the known fault of the old rules would end the episode.
-      if (step.awaitsUpgrade && (ack.isUnlogged || !isDhcpLease(ack.claim))) return false
+      if (step.awaitsUpgrade && isStatic(ack)) return false
       throw new Error(`${command.type} ${harm}\n  ${textOf(ack)}`)
     })
   }
@@ -183,6 +193,11 @@ export class DeviceJudge {
 function ackOf(claim: Allocation, { key, mac }: Pick<Ack, 'key' | 'mac'>, untilMs: number): Ack {
   const kind = { isUnlogged: false, isLease: isDhcpLease(claim) }
   return { key, mac, address: claim.first, untilMs, claim, heirs: new Set(), ...kind }
+}
+
+/** Also if it was a lease at first, or has become one. */
+function isStatic({ isLease, claim }: Ack): boolean {
+  return !isLease || !isDhcpLease(claim)
 }
 
 function resultsOf(result: Result): readonly Result[] {

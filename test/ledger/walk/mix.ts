@@ -48,7 +48,7 @@ const groups: readonly (readonly [maker: Move, members: RegExp, rateMin: number]
 ]
 /** What devices do, and all that may take their addresses from them. */
 const aroundDevices =
-  /^(dhcp|allocation\.|undo|expire|holder|import\.(create|apply|undo)|clock\.set|network|range|subnet|transaction|bulk|pool|region\.(create|retire)|reservation\.(add|convert)|host\.)/
+  /^(dhcp|allocation\.|undo|expire|holder|import\.(create|apply|undo)|network|range|subnet|transaction|bulk|pool|region\.(create|retire)|reservation\.(add|convert)|host\.)/
 const UNDONE_CHANGES_MAX = 30
 /** How often a request has an idempotency key, an API token, and so on. */
 const RARE = 0.04
@@ -79,6 +79,7 @@ export class Mix {
       if (hasDevices && move === 'allocation.create') return 30
       if (hasDevices && move === 'dhcp.lease') return draw.oneOf(5, 30)
       if (hasDevices && /^(undo|allocation\.(release|update))/.test(move)) return 10
+      if (hasDevices && move === 'clock.set') return draw.oneOf(0, 4, 12)
       if (hasDevices) return aroundDevices.test(move) ? draw.oneOf(0, 1, 3, 6) : 0
       if (move === 'network.create' || move === 'allocation.create') return draw.oneOf(10, 20)
       if (move in reshapeCommands) return draw.oneOf(2, 8, 16)

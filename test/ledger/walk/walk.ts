@@ -9,7 +9,7 @@ import {
   PROMISE_VERSION,
 } from '../../../src/ledger/index.js'
 import { seededRandom } from '../../support/seeded-random.js'
-import { GENESIS, HOUR_MS, START_MS } from '../world.js'
+import { expire, GENESIS, HOUR_MS, release, START_MS } from '../world.js'
 import { administration, confinedCaller } from './confined.js'
 import { Draw } from './draw.js'
 import { checkEnd } from './end-checks.js'
@@ -90,6 +90,18 @@ async function runEpisode(seed: number, newest: number, tally: Tally): Promise<F
     awaitsUpgrade = false
     take(fromCluster(GENESIS))
   }
+  /** A promise that was cut short shows only if its allocation ends, and somebody looks just before its time is over. */
+  const outwaitDevices = (): void => {
+    const { uses } = episode.devices
+    if (uses.length === 0) return
+    for (const { id } of uses) take(fromCluster(release(id)))
+    take(fromCluster({ type: 'clock.move', rowsMax: 1000 }))
+    take(fromCluster({ type: 'clock.settle', keep: false }))
+    for (const { lastMs } of uses) {
+      timeMs = Math.max(timeMs, lastMs)
+      take(fromCluster(expire()))
+    }
+  }
   try {
     take(fromCluster(GENESIS))
     const setUp = new Draw(random, episode.reads, timeMs)
@@ -115,6 +127,7 @@ async function runEpisode(seed: number, newest: number, tally: Tally): Promise<F
       if (left % CHECK_EVERY_STEPS === 0) episode.checkAddresses()
     }
     if (awaitsUpgrade) upgrade()
+    if (hasDevices) outwaitDevices()
     for (const type of seed % ROUND_EVERY_EPISODES === 0 ? commandTypes : []) {
       for (const isCareless of [false, true]) {
         const draw = newDraw(isCareless)
