@@ -7,10 +7,10 @@ import {
   SIGHTINGS_PER_COMMAND,
 } from '../ledger/index.js'
 import { GatewayError } from '../service/index.js'
+import { ACTOR, type CommandDependencies } from './commands.js'
 import { REMEMBERED_MAX } from './recent-map.js'
-import { ACTOR, type ResponderDependencies } from './responder.js'
 
-type Dependencies = Pick<ResponderDependencies, 'access' | 'now'> & {
+type Dependencies = CommandDependencies & {
   readonly onBug: (error: unknown) => void
 }
 

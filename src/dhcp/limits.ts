@@ -31,14 +31,13 @@ export type Arrival = {
 }
 
 const PACKETS = { countMax: 20, periodMs: 10_000 }
-const DECLINES = { countMax: 3, periodMs: 3_600_000 }
 
 /** A period begins with the first packet after the last one has ended. */
 type Period = { count: number; endMs: number }
 
 export class Limits {
   readonly #isRelay: (address: string) => boolean
-  readonly #clients = new RecentMap<string, { packets: Period; declines: Period }>()
+  readonly #clients = new RecentMap<string, Period>()
 
   /** @param relays addresses and CIDRs */
   constructor(relays: readonly string[]) {
@@ -58,22 +57,10 @@ export class Limits {
     } else if (!isBroadcast && (source !== ciaddr || ciaddr === 0)) return 'wrong-source'
     // With the MAC, as cloned machines have one client identifier.
     const name = request.mac + (request.clientId ?? '')
-    const client = this.#clients.get(name) ?? {
-      packets: { count: 0, endMs: nowMs },
-      declines: { count: 0, endMs: nowMs },
-    }
-    this.#clients.set(name, client)
-    if (exceeds(client.packets, PACKETS, nowMs)) return 'too-often'
-    return request.type === 'decline' && exceeds(client.declines, DECLINES, nowMs)
-      ? 'too-often'
-      : null
+    const known = this.#clients.get(name)
+    const period =
+      known && nowMs < known.endMs ? known : { count: 0, endMs: nowMs + PACKETS.periodMs }
+    this.#clients.set(name, period)
+    return ++period.count > PACKETS.countMax ? 'too-often' : null
   }
-}
-
-function exceeds(period: Period, limit: typeof PACKETS, nowMs: number): boolean {
-  if (nowMs >= period.endMs) {
-    period.count = 0
-    period.endMs = nowMs + limit.periodMs
-  }
-  return ++period.count > limit.countMax
 }

@@ -17,6 +17,16 @@ export type Supply = {
   readonly ranges: readonly AddressRange[]
 }
 
+export type Wish = {
+  readonly key: string
+  readonly requested: number
+  readonly isBarred: (address: number) => boolean
+  /** Their neighbours are taken only if there is nothing else. */
+  readonly declined: readonly number[]
+  /** Other than 0, it moves the place where the search starts. */
+  readonly salt: number
+}
+
 type Offer = { readonly key: string; address: number; readonly endMs: number }
 
 export class Offers {
@@ -24,19 +34,26 @@ export class Offers {
   readonly #byAddress = new RecentMap<number, Offer>()
 
   /** The standing offer, else the requested address, else a new choice. null if nothing is free. */
-  choose(supply: Supply, key: string, requested: number, nowMs: number): number | null {
+  choose(supply: Supply, wish: Wish, nowMs: number): number | null {
+    const { key, requested, isBarred, declined, salt } = wish
     const isOpen = (address: number): boolean => {
       const offer = this.#byAddress.get(address)
       return offer?.address !== address || offer.key === key || offer.endMs <= nowMs
     }
+    // Addresses that were set by hand come in blocks.
+    const isGood = (address: number): boolean =>
+      isOpen(address) && !declined.some(other => Math.abs(other - address) === 1)
     const standing = this.#byClient.get(`${supply.network.id} ${key}`)
     for (const address of [standing && standing.endMs > nowMs ? standing.address : 0, requested])
-      if (isInRange(supply, address) && isOpen(address) && isFree(supply, address)) return address
+      if (isInRange(supply, address) && isGood(address) && isFree(supply, address))
+        if (!isBarred(address)) return address
     let first: number | null = null
     let count = 0
-    for (const address of freeFrom(supply, hashOf(key))) {
-      if (isOpen(address)) return address
-      first ??= address
+    for (const address of freeFrom(supply, hashOf(salt === 0 ? key : `${salt} ${key}`))) {
+      if (!isBarred(address)) {
+        if (isGood(address)) return address
+        first ??= address
+      }
       if (++count === CANDIDATES_MAX) break
     }
     return first

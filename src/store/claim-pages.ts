@@ -1,7 +1,7 @@
 // Pages through allocations that expire soon, have a MAC conflict or are a NAT's outside. Those in a deleted network
 // count as released, though their rows still exist. In the SQL, status 0 is live, and a deletion of kind 0 is that of a
 // network.
-import type { Allocation } from '../ledger/index.js'
+import { type Allocation, addressToBytes } from '../ledger/index.js'
 import type { Database, Statement } from './open.js'
 import type { AddressReads, PageRequest } from './reads.js'
 import {
@@ -24,6 +24,7 @@ export class ClaimPages {
   readonly #expiring: Selects<[number, number, number, number]>
   readonly #conflicts: Selects<[number, number]>
   readonly #withMac: Selects<[number, string, number]>
+  readonly #lastEnded: Statement<[number, Uint8Array], AllocationRaw>
   readonly #natOutside: Selects<[number, number]>
 
   constructor(db: Database, hasPendingDeletions: () => boolean) {
@@ -53,6 +54,12 @@ export class ClaimPages {
       'INDEXED BY claims_by_mac WHERE status = 0 AND network_id = ? AND mac = ?',
       'id',
     )
+    this.#lastEnded = db
+      .prepare(
+        `SELECT ${ALLOCATION_COLUMNS} FROM past_allocations INDEXED BY past_clients_by_address
+         WHERE network_id = ? AND first = ? AND mac IS NOT NULL ORDER BY revision DESC, id DESC LIMIT 1`,
+      )
+      .raw() as Statement<[number, Uint8Array], AllocationRaw>
     this.#natOutside = select(
       `INDEXED BY claims_by_nat_inside WHERE status = 0 AND details LIKE '%"nat_inside":%'
          AND details ->> '$[2].nat_inside' = ?`,
@@ -71,6 +78,11 @@ export class ClaimPages {
 
   withMac(networkId: number, mac: string, limit: number): Allocation[] {
     return this.#choose(this.#withMac).all(networkId, mac, limit).map(allocationFromRaw)
+  }
+
+  lastEndedAt(networkId: number, address: bigint): Allocation | null {
+    const raw = this.#lastEnded.get(networkId, addressToBytes(address))
+    return raw === undefined ? null : allocationFromRaw(raw)
   }
 
   natOutside(insideId: number, limit: number): Allocation[] {

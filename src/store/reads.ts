@@ -191,6 +191,8 @@ export interface AddressReads {
   conflictPage(page: PageRequest): readonly Allocation[]
   /** The network's live claims with this MAC address, in id order. */
   allocationsWithMac(networkId: number, mac: string, limit: number): readonly Allocation[]
+  /** Of the network's allocations that had the address and a MAC, and are no longer held, the one that ended last. */
+  lastEndedAt(networkId: number, address: bigint): Allocation | null
   /** Live claims whose custom field `nat_inside` is this id, in id order. */
   natOutside(insideId: number, limit: number): readonly Allocation[]
 }

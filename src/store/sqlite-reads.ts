@@ -281,6 +281,10 @@ export class SqliteReads implements Reads {
     return this.#claimPages.withMac(networkId, mac, limit)
   }
 
+  lastEndedAt(networkId: number, address: bigint): Allocation | null {
+    return this.#claimPages.lastEndedAt(networkId, address)
+  }
+
   natOutside(insideId: number, limit: number): readonly Allocation[] {
     return this.#claimPages.natOutside(insideId, limit)
   }

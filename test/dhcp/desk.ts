@@ -4,27 +4,41 @@ import { Responder } from '../../src/dhcp/responder.js'
 import { type Request, readRequest } from '../../src/dhcp/wire.js'
 import {
   type AllocationFacts,
+  type ClusterIdentity,
   type Command,
   DEFAULT_DHCP_SCOPE,
   type DhcpScope,
 } from '../../src/ledger/index.js'
+import type { DhcpDecision, Reads } from '../../src/service/index.js'
 import { createSubnet } from '../store/sample-commands.js'
 import { createAllocation } from '../store/support.js'
 import { StoreGateway } from '../support/store-gateway.js'
+import { FakeProber } from './fake-prober.js'
 import { type Message, numberOf, packet, readReply, textOf } from './messages.js'
 
 export const US = '10.1.0.11'
 export const BROADCAST = '255.255.255.255:68'
 
-export async function openDesk(t: Test, scope: Partial<DhcpScope> = {}) {
-  const gateway = await StoreGateway.open()
+export async function openDesk(t: Test, scope: Partial<DhcpScope> = {}, version?: number) {
+  const gateway = await StoreGateway.open(':memory:', version)
   const { store } = gateway
   t.teardown(() => store.close())
   const [drops, warnings]: [string[], object[]] = [[], []]
   const origin = { actor: 'dhcp', clientAddress: null, userAgent: null }
   const context = { origin, idempotency: null, timeoutMs: 0 }
+  const [prober, decisions] = [new FakeProber(), [] as DhcpDecision[]]
+  let lostLeases: ClusterIdentity['lostLeases']
+  const reads = new Proxy(store.reads, {
+    get: (whole, name: keyof Reads) => {
+      if (name === 'cluster' && lostLeases) return () => ({ ...whole.cluster(), lostLeases })
+      const value = whole[name]
+      return typeof value === 'function' ? value.bind(whole) : value
+    },
+  })
   const responder = new Responder({
-    access: { view: store, submitUnchecked: command => gateway.submit(command, context) },
+    prober,
+    decided: decision => decisions.push(decision),
+    access: { view: { reads }, submitUnchecked: command => gateway.submit(command, context) },
     now: () => gateway.timeMs,
     drop: reason => drops.push(reason),
     log: { warn: facts => warnings.push(facts) },
@@ -57,10 +71,21 @@ export async function openDesk(t: Test, scope: Partial<DhcpScope> = {}) {
   setScope(scope)
 
   /** A broadcast, unless it is relayed or has `ciaddr`. */
-  async function ask(message: Message, isBroadcast = !message.ciaddr && !message.giaddr) {
+  async function ask(
+    message: Message,
+    isBroadcast = !message.ciaddr && !message.giaddr,
+    mayHaveWaited = false,
+  ) {
     const source = numberOf(message.giaddr ?? message.ciaddr ?? '0.0.0.0')
     const request = readRequest(packet(message)) as Request
-    const answer = await responder.handle(request, { local: numberOf(US), source, isBroadcast })
+    const answer = await responder.handle(request, {
+      local: numberOf(US),
+      name: 'e0',
+      mask: 0xffffff00,
+      source,
+      isBroadcast,
+      mayHaveWaited,
+    })
     if (answer === null) return null
     return {
       type: answer.type,
@@ -70,6 +95,12 @@ export async function openDesk(t: Test, scope: Partial<DhcpScope> = {}) {
   }
   return {
     ...{ gateway, responder, drops, warnings, apply, addRange, addNetwork, setScope, ask },
+    ...{ prober, decisions },
+    reason: () => decisions.at(-1)?.reason,
+    /** As a restore does. */
+    loseLeases: () => {
+      lostLeases = { sinceMs: gateway.timeMs, resumed: [] }
+    },
     take: (requested: string, client = 1, raw: readonly number[] = []) =>
       ask({ type: 'request', server: US, requested, client, raw }),
     offer: async (client: number, more: Partial<Message> = {}) =>

@@ -2,8 +2,8 @@
 import t from 'tap'
 import { loadConfig } from '../../src/config/index.js'
 import { Limits } from '../../src/dhcp/limits.js'
+import { Ports } from '../../src/dhcp/ports.js'
 import { REMEMBERED_MAX, RecentMap } from '../../src/dhcp/recent-map.js'
-import { findWires } from '../../src/dhcp/sockets.js'
 import { type Request, readRequest } from '../../src/dhcp/wire.js'
 import { type Message, numberOf, packet } from './messages.js'
 
@@ -32,19 +32,16 @@ t.test(
   },
 )
 
-t.test('a client gets 20 packets in 10 s, and 3 DECLINEs an hour', async t => {
-  for (const [type, count, periodMs] of [
-    ['discover', 20, 10_000],
-    ['decline', 3, 3_600_000],
-  ] as const) {
+t.test('a client gets 20 packets in 10 s', async t => {
+  for (const type of ['discover', 'decline'] as const) {
     const refuse = gate()
     t.same(
-      Array.from({ length: count }, () => refuse({ type })),
-      Array(count).fill(null),
+      Array.from({ length: 20 }, () => refuse({ type })),
+      Array(20).fill(null),
     )
-    t.equal(refuse({ type }, periodMs - 1), 'too-often')
-    t.equal(refuse({ type, client: 2 }, periodMs - 1), null)
-    t.equal(refuse({ type }, periodMs), null)
+    t.equal(refuse({ type }, 9999), 'too-often')
+    t.equal(refuse({ type, client: 2 }, 9999), null)
+    t.equal(refuse({ type }, 10_000), null)
   }
 })
 
@@ -70,5 +67,7 @@ t.test('options that cannot work are refused', async t => {
   const platform = Object.getOwnPropertyDescriptor(process, 'platform') as PropertyDescriptor
   t.teardown(() => Object.defineProperty(process, 'platform', platform))
   Object.defineProperty(process, 'platform', { value: 'darwin' })
-  t.throws(() => findWires(['en0']), /on en0 \(dhcp.interfaces\): that needs Linux/)
+  const quiet = () => {}
+  const ports = new Ports(['en0'], { debug: quiet, info: quiet, warn: quiet, error: quiet }, quiet)
+  await t.rejects(ports.listen(), /on en0 \(dhcp.interfaces\): that needs Linux/)
 })

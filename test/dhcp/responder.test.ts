@@ -99,7 +99,7 @@ t.test('selecting, rebooting, renewing and rebinding are decided alike', async t
     }
     await check('outside the network', 2, '10.9.0.150', isBroadcast ? 'nak' : null)
     await check('its static address is another', 1, A, 'nak')
-    await check('its static address', 1, STATIC, 'ack')
+    await check('its static address', 1, STATIC, 'ack', ['dhcp.promise'])
     await check('in no range', 2, '10.1.0.60', null)
     await check('allocated', 2, '10.1.0.160', 'nak')
     await check('free', 2, A, 'ack', ['dhcp.lease'])
@@ -128,7 +128,7 @@ t.test('the log decides between two clients, and an unknown outcome is silence',
 })
 
 t.test('at most 1,000 commands are under way', async t => {
-  const desk = await openDesk(t)
+  const desk = await openDesk(t, { pingCheck: false })
   const gate = deferred<void>()
   desk.gateway.beforeSubmit = () => gate.promise
   const answers = Promise.all(Array.from({ length: 1001 }, (_, client) => desk.take(A, client)))

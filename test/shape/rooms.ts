@@ -33,7 +33,7 @@ export const arrows: { readonly [room: string]: readonly string[] } = {
     'src/lib',
   ],
   'src/dns': ['src/service', 'src/ledger', 'src/observe', 'src/lib'],
-  'src/dhcp': ['src/service', 'src/ledger', 'src/observe', 'src/lib'],
+  'src/dhcp': ['src/service', 'src/ledger', 'src/scan', 'src/observe', 'src/lib'],
   'src/client/types': [],
   'src/client': ['src/client/types', 'src/lib'],
   'src/drivers': ['src/client', 'src/lib'],

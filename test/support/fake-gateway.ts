@@ -229,6 +229,7 @@ export class FakeGateway implements GatewayView {
       activeReservations: page => pageOf(addressReads.activeReservations(), page),
       conflictPage: page => addressReads.conflictPage(page),
       allocationsWithMac: (id, mac, limit) => addressReads.allocationsWithMac(id, mac, limit),
+      lastEndedAt: (id, address) => addressReads.lastEndedAt(id, address),
       natOutside: (id, limit) => addressReads.natOutside(id, limit),
       pool: name => ledger.pool(name),
       poolFigures: id => ledger.poolFigures(id),

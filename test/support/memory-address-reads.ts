@@ -41,6 +41,7 @@ type AddressReads = Pick<
   | 'expiringLeasePage'
   | 'conflictPage'
   | 'natOutside'
+  | 'lastEndedAt'
   | 'allocationsWithMac'
 >
 
@@ -190,6 +191,18 @@ export class MemoryAddressReads implements AddressReads {
       .filter(claim => claim.status === 'allocated' && claim.networkId === networkId)
       .filter(({ details }) => details?.mac === mac)
       .slice(0, limit)
+  }
+
+  lastEndedAt(networkId: number, address: bigint): Allocation | null {
+    const there = this.rows
+      .allocations()
+      .filter(claim => claim.networkId === networkId && claim.first === address)
+    return (
+      there
+        .filter(one => one.status !== 'allocated' && one.heldUntilMs === null && one.details?.mac)
+        .sort((a, b) => a.revision - b.revision)
+        .at(-1) ?? null
+    )
   }
 
   natOutside(insideId: number, limit: number): readonly Allocation[] {

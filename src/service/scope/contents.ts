@@ -72,6 +72,7 @@ export function scopedContents(sight: Sight): AddressReads {
       whole.network(id)?.isOutside
         ? whole.allocationsWithMac(id, mac, ALL_ROWS).filter(isShown).slice(0, limit)
         : whole.allocationsWithMac(id, mac, limit).filter(isShown),
+    lastEndedAt: (id, address) => rowIfShown(whole.lastEndedAt(id, address)),
     natOutside: (id, limit) => whole.natOutside(id, ALL_ROWS).filter(isShown).slice(0, limit),
   }
 }

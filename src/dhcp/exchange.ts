@@ -1,0 +1,137 @@
+// A DHCP message in the network that it is for, what the ledger knows about it there, and the verdicts that it can get.
+import {
+  type Allocation,
+  DEFAULT_VRF_ID,
+  type DhcpScope,
+  dhcpOf,
+  equipmentOf,
+  fqdnOf,
+  isDhcpLease,
+  lastAddress,
+  leaseSecondsWithin,
+  type Network,
+  ownAddress,
+  PROMISE_VERSION,
+} from '../ledger/index.js'
+import type { Reads } from '../service/index.js'
+import type { Arrival } from './limits.js'
+import type { Supply } from './offers.js'
+import type { Reason } from './reasons.js'
+import { settingsFor } from './settings.js'
+import type { Reply, Request } from './wire.js'
+
+/** All but the message itself is good only until the next await. */
+export type Exchange = Supply & {
+  readonly request: Request
+  readonly arrival: Arrival
+  readonly scope: DhcpScope
+  readonly client: { readonly key: string; readonly mac: string }
+  readonly nowMs: number
+}
+
+/** No reply is silence. */
+export type Verdict = { readonly reason: Reason; readonly reply?: Omit<Reply, 'serverId'> }
+
+/** null if no scope serves the place from which the client asks. */
+export function exchangeOf(
+  request: Request,
+  arrival: Arrival,
+  { reads, nowMs }: Pick<Exchange, 'reads' | 'nowMs'>,
+): Exchange | null {
+  const { giaddr, link, ciaddr, mac, clientId } = request
+  // Only a relay is trusted to name another network.
+  const place = giaddr !== 0 ? link || giaddr : arrival.isBroadcast ? arrival.local : ciaddr
+  const network = servingAt(reads, place)
+  const scope = network && dhcpOf(network)
+  if (network === null || scope === null) return null
+  const ranges = scope.rangeIds.flatMap(id => reads.plan.range(id) ?? [])
+  const key = clientId === null || scope.ignoreClientId ? `01${mac.replaceAll(':', '')}` : clientId
+  return { reads, network, ranges, request, arrival, scope, client: { key, mac }, nowMs }
+}
+
+export function servingAt(reads: Reads, address: number): Network | null {
+  const network = networkAt(reads, address)
+  return network === null || network.dhcp ? network : reads.plan.servingNetwork(network.id)
+}
+
+function networkAt(reads: Reads, address: number): Network | null {
+  return reads.networkAt(DEFAULT_VRF_ID, { family: 4, value: BigInt(address) })
+}
+
+export function isInNetwork({ network }: Exchange, address: number): boolean {
+  return address !== 0 && network.first <= address && address <= lastAddress(network)
+}
+
+export function isEquipment(exchange: Exchange, address: number): boolean {
+  const { network, reads, request, arrival } = exchange
+  if (address === arrival.local) return true
+  if (request.giaddr !== 0 && (address === request.giaddr || address === arrival.source))
+    return true
+  return equipmentOf(network, reads.cluster()).has(address)
+}
+
+export function hasPromises({ reads }: Exchange): boolean {
+  return (reads.cluster()?.commandVersion ?? 1) >= PROMISE_VERSION
+}
+
+export function ownOf({ reads, network, client, nowMs }: Exchange): Allocation | null {
+  return ownAddress(reads, network, client, nowMs)
+}
+
+export function leaseAt({ reads, network, client }: Exchange, address: number): Allocation | null {
+  const { lease } = reads.plan.claimsOfClient(network, client)
+  return lease?.first === BigInt(address) ? lease : null
+}
+
+/** The live or held allocation that has the address. */
+export function claimAt({ reads }: Exchange, address: number): Allocation | null {
+  const { occupant } = reads.plan.useOf(DEFAULT_VRF_ID, { family: 4, value: BigInt(address) })
+  return occupant && 'allocation' in occupant ? occupant.allocation : null
+}
+
+/** The last ended allocation of the address that had a MAC. It is kept as long as its history. */
+export function endedAt({ reads }: Exchange, address: number): Allocation | null {
+  const network = networkAt(reads, address)
+  return network && reads.lastEndedAt(network.id, BigInt(address))
+}
+
+/** Whether the address is held because of this client, and of no other. */
+export function isHeldForClient(exchange: Exchange, address: number): boolean {
+  const claim = hasPromises(exchange) ? claimAt(exchange, address) : null
+  if (claim === null || claim.status === 'allocated') return false
+  const promises = exchange.reads.plan.promisesOf(claim, exchange.nowMs)
+  return promises.length > 0 && promises.every(({ mac }) => mac === exchange.client.mac)
+}
+
+export function nak(reason: Reason): Verdict {
+  return { reason, reply: { type: 'nak' } }
+}
+
+/** For how long the address may be promised. Below 1 if it may not. */
+export function secondsFor({ scope, nowMs }: Exchange, own: Allocation | null): number {
+  const leftMs = own?.expiresMs && !isDhcpLease(own) ? own.expiresMs - nowMs : Infinity
+  return Math.min(scope.leaseSeconds, leaseSecondsWithin(leftMs))
+}
+
+type Grant = {
+  readonly type: 'offer' | 'ack'
+  readonly reason: Reason
+  readonly address: number
+  /** What the address is in the ledger; null if it is only offered. */
+  readonly own: Allocation | null
+  readonly secondsMax?: number
+}
+
+export function grant(
+  exchange: Exchange,
+  { type, reason, address, own, secondsMax = Infinity }: Grant,
+): Verdict {
+  const seconds = Math.min(secondsMax, secondsFor(exchange, own))
+  if (seconds < 1) return { reason: 'expiring' }
+  const zones = exchange.reads.zones()
+  const hasZone =
+    zones.namesAround({ vrfId: DEFAULT_VRF_ID, family: 4, first: BigInt(address) }).length > 0
+  const fqdn = hasZone ? ((own && fqdnOf(own, zones)) ?? '') : null
+  const settings = settingsFor(exchange.request, exchange, { seconds, fqdn })
+  return { reason, reply: { type, yiaddr: address, ...settings } }
+}

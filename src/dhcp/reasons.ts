@@ -1,0 +1,77 @@
+// Why a DHCP message got the answer that it got. The sentences are constant, as every packet needs one.
+import type { DropReason } from './limits.js'
+
+type Explanation = {
+  readonly sentence: string
+  /** Under what the silence is counted, if the client should have had an answer. */
+  readonly drop?: DropReason
+}
+
+const table = {
+  // Offers and ACKs
+  static: { sentence: 'The address is recorded for this MAC address.' },
+  'own-lease': { sentence: "The address is this client's lease." },
+  'former-address': { sentence: 'This client had the address before, and nobody else since.' },
+  free: { sentence: 'The address was free.' },
+  probed: { sentence: 'The address was free, and no other device answered a probe of it.' },
+  unprobed: { sentence: 'The address was free, but could not be probed.' },
+  informed: { sentence: 'The client asked only for settings.' },
+  // NAKs
+  'wrong-network': { sentence: 'The address is not in the network from which the client asks.' },
+  'has-another': { sentence: 'The client has another address in this network.' },
+  taken: { sentence: 'The address is allocated, reserved or held, and not for this client.' },
+  'static-ended': { sentence: "The address is no longer this client's static address." },
+  'left-range': { sentence: "The client's lease is no longer in a range of the scope." },
+  equipment: { sentence: 'The address belongs to a node, relay, router or server.' },
+  'in-use': { sentence: 'Another device answered a probe of the address.' },
+  refused: { sentence: 'The ledger refused the address: it was taken or changed meanwhile.' },
+  // RELEASE and DECLINE
+  released: { sentence: 'The client gave the address back.' },
+  declined: { sentence: 'The client found the address in use by another device.' },
+  'declined-often': {
+    sentence: 'The client has declined too many addresses in an hour, so this one is not held.',
+  },
+  'nothing-to-end': { sentence: 'The client has no lease or promise of the address.' },
+  late: { sentence: 'The node stood still, so the message may be out of date.' },
+  // Silence
+  'other-server': { sentence: 'The message is for another node or server.' },
+  'not-ours': { sentence: "The address is in no range, and may be another server's to give." },
+  'no-scope': {
+    sentence: 'The network from which the client asks has no scope.',
+    drop: 'no-scope',
+  },
+  'no-range': {
+    sentence: 'The scope has no range, and the client no static address.',
+    drop: 'no-address',
+  },
+  'range-full': { sentence: "The scope's ranges have no free address.", drop: 'no-address' },
+  'all-in-use': {
+    sentence: 'Devices answered at the free addresses that were probed.',
+    drop: 'no-address',
+  },
+  'all-declined': {
+    sentence: 'The client has declined the addresses that are free.',
+    drop: 'no-address',
+  },
+  unsure: {
+    sentence:
+      'The ledger may have lost leases, and this node cannot probe. New clients wait for `ipam dhcp resume`.',
+    drop: 'no-address',
+  },
+  'probes-busy': {
+    sentence: 'The ledger may have lost leases, and too many clients wait for a probe.',
+    drop: 'overloaded',
+  },
+  expiring: { sentence: "The client's static address is about to expire.", drop: 'no-address' },
+  damaged: { sentence: 'The request names no address.', drop: 'damaged' },
+  busy: { sentence: "The client's last message is still being recorded.", drop: 'busy' },
+  overloaded: { sentence: 'The node has too much to do.', drop: 'overloaded' },
+  'no-majority': {
+    sentence: 'The node could not reach a majority of the cluster in time.',
+    drop: 'no-majority',
+  },
+  failed: { sentence: "The message met a bug: see the node's log.", drop: 'failed' },
+} as const
+
+export type Reason = keyof typeof table
+export const reasons: { readonly [reason in Reason]: Explanation } = table

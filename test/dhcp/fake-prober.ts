@@ -1,0 +1,26 @@
+// A wire on which a test says who answers probes.
+import type { Echo, Prober } from '../../src/dhcp/prober.js'
+import { textOf } from './messages.js'
+
+export const ROUTER_MAC = '02:00:00:00:ff:01'
+
+export class FakeProber implements Prober {
+  canProbe = true
+  /** The MAC of the device at each address; null behind a relay. */
+  readonly devices = new Map<string, string | null>()
+  /** MACs that the neighbour table remembers, of devices that do not answer. */
+  readonly remembered = new Map<string, string>()
+  readonly probed: string[] = []
+  /** Awaited during each probe. */
+  meanwhile: () => Promise<unknown> = () => Promise.resolve()
+
+  async probe(address: number): Promise<Echo> {
+    const ip = textOf(address)
+    this.probed.push(ip)
+    await this.meanwhile()
+    const mac = this.devices.get(ip) ?? this.remembered.get(ip) ?? null
+    return { isAnswered: this.devices.has(ip), mac, routerMac: ROUTER_MAC }
+  }
+
+  close(): void {}
+}
