@@ -14,7 +14,7 @@ import { reservationLocator } from '../../../src/service/undo/reads.js'
 import { type NetChange, undoStepsOf } from '../../../src/service/undo/steps.js'
 import { namer } from '../../../src/service/undo/zones.js'
 import { deviceStory, type Scene } from './device-stories.js'
-import { served, statics } from './dhcp-generators.js'
+import { hasPromises, served, statics } from './dhcp-generators.js'
 import type { Draw } from './draw.js'
 import { commandTypes, drawCommand } from './generators.js'
 
@@ -185,7 +185,8 @@ function undoOfRecentChange(draw: Draw): Command {
     networkIdOf: reservationLocator(view),
     nameOf: namer(view, [...changes.values()]),
   }
-  const context = { userId: null, nowMs: draw.nowMs, isFresh: draw.chance(0.5), ...lookups }
+  const rules = { isFresh: draw.chance(0.5), hasNameRules: hasPromises(draw.reads) }
+  const context = { userId: null, nowMs: draw.nowMs, ...rules, ...lookups }
   const steps = [...changes.values()]
     .map(change => undoStepsOf(change, context))
     .flatMap(planned => (typeof planned === 'string' ? [] : planned))

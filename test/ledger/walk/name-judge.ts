@@ -115,6 +115,7 @@ function textOf(lines: readonly Omit<Line, 'zone'>[]): string {
 function linesOf(claim: Allocation, zones: readonly Zone[], aliases: readonly string[]): Line[] {
   const { family, first, vrfId } = claim
   const host = (claim.hostname ?? '').replace(/\.$/, '')
+  if (claim.details?.unpublished) return []
   if (claim.status !== 'allocated' || claim.kind !== 'address' || !isValid(host)) return []
   const around = zones
     .filter(zone => zone.vrfId === vrfId)

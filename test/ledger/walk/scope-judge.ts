@@ -1,5 +1,6 @@
 // Judges from history alone whether a caller changed only what their grants cover. Shares no code with the ledger's
 // check, and knows nothing of commands.
+import { isDeepStrictEqual } from 'node:util'
 import {
   type Allocation,
   type Change,
@@ -57,7 +58,8 @@ export class ScopeJudge {
           const creator = source === null ? origin.userId : this.#creators.get(source)
           this.#creators.set(`${entity} ${entityId}`, creator)
         }
-        if (caller !== null && !PERSONAL.test(entity)) this.#judge(caller, change)
+        if (caller !== null && !PERSONAL.test(entity) && !dropsClientsName(change))
+          this.#judge(caller, change)
         if (action === 'network.deleted') this.#networks.delete(entityId)
         else if (entity === 'network' && after !== null)
           this.#networks.set(entityId, spotOfNetwork(after))
@@ -136,6 +138,14 @@ export class ScopeJudge {
       image.cidr ?? `${image.ip ?? image.first}-${image.end_ip ?? image.last ?? image.ip}`
     return this.#networks.get(Number(image.network_id)) ?? { vrf, text: String(text) }
   }
+}
+
+/** A name that somebody gives wins over a DHCP client's choice, wherever that client is. */
+function dropsClientsName({ before, after }: Change): boolean {
+  if (!before?.dhcp || before.is_named || !before.hostname || after === null) return false
+  const { hostname: _, ...kept } = before
+  const { hostname, ...left } = after
+  return !hostname && isDeepStrictEqual(kept, left)
 }
 
 function spotOfNetwork(image: Image): Spot {

@@ -12,7 +12,7 @@ const REVERSE = ['10.in-addr.arpa', '10.1.0.0/24', 'ip6.arpa', '2001:db8::/124']
 /** Bare and dotted, in our zones and elsewhere, a zone's own name, and what DNS cannot carry. */
 const HOSTS = [
   ...['WEB', 'web.', 'lab', 'Web.Corp.Example.', 'web.corp.example'],
-  ...['web.lab.corp.example', 'web.lab', 'corp.example', 'web.other.test'],
+  ...['web.lab.corp.example', 'web.lab', 'corp.example', 'web.other.test', 'wpad'],
   ...['web 1', 'wéb', '*', 'a..b', 'x'.repeat(64)],
 ]
 
