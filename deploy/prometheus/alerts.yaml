@@ -103,3 +103,28 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: This node reaches no majority, so its DNS answers are stale or SERVFAIL
+      # Every node has the figures of every scope. One that is cut off has old ones, so all must agree.
+      - alert: IpamScopeFull
+        expr: max by (job, network) (ipam_dhcp_scope_free{job="ipam"}) == 0 and max by (job, network) (ipam_dhcp_scope_size{job="ipam"}) > 0
+        for: 2m
+        labels: { severity: page }
+        annotations:
+          summary: "The DHCP scope {{ $labels.network }} has no free address, so new clients get none"
+      - alert: IpamScopeNearlyFull
+        expr: min by (job, network) (ipam_dhcp_scope_nearly_full{job="ipam"}) == 1
+        for: 15m
+        labels: { severity: ticket }
+        annotations:
+          summary: "The DHCP scope {{ $labels.network }} is nearly full; add a range or shorten the lease time"
+      - alert: IpamScopeUnsure
+        expr: min by (job, network) (ipam_dhcp_scope_unsure{job="ipam"}) == 1
+        for: 2m
+        labels: { severity: ticket }
+        annotations:
+          summary: "The DHCP scope {{ $labels.network }} may have lost leases, so new clients get only probed addresses; see `ipam dhcp show`"
+      - alert: IpamScopeAllAnswer
+        expr: min by (job, network) (ipam_dhcp_scope_all_answer{job="ipam"}) == 1
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "Every probed address of the DHCP scope {{ $labels.network }} answers; look for proxy ARP or a firewall that answers pings"

@@ -32,6 +32,8 @@ t.test('zones and records are added, listed, changed and deleted', async t => {
     ['record list lab.example --all', 0, /record-3 +www.*\nalloc-1 +web.lab.example +A +10.0.0.1/],
     ['record list 10.0.0.0/24 --all', 0, /PTR +web.lab.example/],
     ['zone set lab.example --ttl 30 --secondaries 10.0.0.5', 0, /changed/],
+    ['zone set lab.example --serial 4294967295 -o json', 0, /"serial": 4294967295/],
+    ['zone set lab.example --serial 4294967296', 1, /serial/],
     ['zone set lab.example', 2, /nothing to change/],
     ['zone set lab.example --tsig-key k', 2, /IPAM_TSIG_SECRET/],
     ['zone list -o wide', 0, /lab.example +default +10.0.0.0\/24 +30 +3 .*10.0.0.5:53/],

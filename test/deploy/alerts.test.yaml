@@ -147,3 +147,44 @@ tests:
         exp_alerts:
           - exp_labels: { severity: ticket, job: ipam, instance: a }
             exp_annotations: { summary: "This node reaches no majority, so its DNS answers are stale or SERVFAIL" }
+
+  - name: a scope gets into trouble and out of it; another has no ranges
+    interval: 1m
+    input_series:
+      - { series: 'ipam_dhcp_scope_size{job="ipam", instance="a", network="10.0.0.0/24"}', values: "20x80" }
+      - { series: 'ipam_dhcp_scope_free{job="ipam", instance="a", network="10.0.0.0/24"}', values: "9x10 0x30 9x40" }
+      - { series: 'ipam_dhcp_scope_free{job="ipam", instance="b", network="10.0.0.0/24"}', values: "9x10 0x30 9x40" }
+      - { series: 'ipam_dhcp_scope_nearly_full{job="ipam", instance="a", network="10.0.0.0/24"}', values: "0x10 1x30 0x40" }
+      - { series: 'ipam_dhcp_scope_unsure{job="ipam", instance="a", network="10.0.0.0/24"}', values: "0x10 1x30 0x40" }
+      - { series: 'ipam_dhcp_scope_all_answer{job="ipam", instance="a", network="10.0.0.0/24"}', values: "0x10 1x30 0x40" }
+      - { series: 'ipam_dhcp_scope_size{job="ipam", instance="a", network="10.0.1.0/24"}', values: "0x80" }
+      - { series: 'ipam_dhcp_scope_free{job="ipam", instance="a", network="10.0.1.0/24"}', values: "0x80" }
+    alert_rule_test:
+      - { eval_time: 11m, alertname: IpamScopeFull }
+      - eval_time: 35m
+        alertname: IpamScopeFull
+        exp_alerts:
+          - exp_labels: { severity: page, job: ipam, network: 10.0.0.0/24 }
+            exp_annotations: { summary: "The DHCP scope 10.0.0.0/24 has no free address, so new clients get none" }
+      - { eval_time: 50m, alertname: IpamScopeFull }
+      - { eval_time: 11m, alertname: IpamScopeNearlyFull }
+      - eval_time: 35m
+        alertname: IpamScopeNearlyFull
+        exp_alerts:
+          - exp_labels: { severity: ticket, job: ipam, network: 10.0.0.0/24 }
+            exp_annotations: { summary: "The DHCP scope 10.0.0.0/24 is nearly full; add a range or shorten the lease time" }
+      - { eval_time: 50m, alertname: IpamScopeNearlyFull }
+      - { eval_time: 11m, alertname: IpamScopeUnsure }
+      - eval_time: 35m
+        alertname: IpamScopeUnsure
+        exp_alerts:
+          - exp_labels: { severity: ticket, job: ipam, network: 10.0.0.0/24 }
+            exp_annotations: { summary: "The DHCP scope 10.0.0.0/24 may have lost leases, so new clients get only probed addresses; see `ipam dhcp show`" }
+      - { eval_time: 50m, alertname: IpamScopeUnsure }
+      - { eval_time: 11m, alertname: IpamScopeAllAnswer }
+      - eval_time: 35m
+        alertname: IpamScopeAllAnswer
+        exp_alerts:
+          - exp_labels: { severity: ticket, job: ipam, network: 10.0.0.0/24 }
+            exp_annotations: { summary: "Every probed address of the DHCP scope 10.0.0.0/24 answers; look for proxy ARP or a firewall that answers pings" }
+      - { eval_time: 50m, alertname: IpamScopeAllAnswer }

@@ -103,6 +103,7 @@ t.test(
     const [first = ''] = urls
     const prometheus = await startPrometheus(temporaryDirectory(t))
     const { id } = await createNetwork(first, '10.0.0.0/24')
+    await call(first, `/api/v1/networks/${id}/dhcp`, { method: 'PUT', body: {} })
     await call(first, '/api/v1/backup')
 
     const pages = await Promise.all(urls.map(url => call(url, '/metrics')))

@@ -1,7 +1,7 @@
 // `ipam check` on zones, records and name keys, and what a restore or recovery makes of zones.
 import { join } from 'node:path'
 import t from 'tap'
-import type { Command } from '../../src/ledger/index.js'
+import { type Command, serialOf } from '../../src/ledger/index.js'
 import { checkState, resetStateForNewCluster } from '../../src/store/index.js'
 import { readAll } from '../../src/store/ledger-image.js'
 import { openDatabase } from '../../src/store/open.js'
@@ -71,10 +71,13 @@ for (const action of ['cluster.restored', 'cluster.recovered'] as const)
     const cluster = { clusterUuid: 'c-2', member, removed: [], effectsOff: false, termAbove: 1 }
     const { index } = resetStateForNewCluster(path, { action, ...cluster })
     t.match(zones, [{ tsig: { secret: 'sealed' } }, { tsig: null }])
+    const after = read()
+    const serialOffset = after.zones[0]?.serialOffset ?? 0
+    const restarted = { changed: index, floor: index, serialOffset }
     t.ok(
-      zones.every(({ changed }) => index > changed && index - changed < 2 ** 31),
+      zones.every(zone => ((serialOf(restarted) - serialOf(zone)) | 0) > 0),
       'RFC 1982',
     )
-    t.same(read(), { zones: zones.map(one => ({ ...one, changed: index, floor: index })), records })
+    t.same(after, { zones: zones.map(one => ({ ...one, ...restarted })), records })
     t.same(checkState(directory).findings, [])
   })

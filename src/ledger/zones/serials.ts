@@ -17,7 +17,8 @@ export function serialOffsetOf(serial: number, revision: number): number {
 const PERIOD = 2 ** 30
 /** Serials rise with the log, so the clock counts faster than most clusters write: ten times a second. */
 const TICK_MS = 100
-const CLOCK_START_MS = Date.UTC(2026, 11, 1)
+/** 2026-12-01. */
+const CLOCK_START_MS = 1_796_083_200_000
 /** Until 1.1 a restore added this to the serials, which secondaries may have from an earlier restore of the backup. */
 const EARLIER_JUMP = 1_000_000_000
 /** Room for the writes that a backup lacks, where the clock says nothing about them. */

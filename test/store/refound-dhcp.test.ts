@@ -1,0 +1,120 @@
+// How long scopes are unsure after a restore or a recovery, on a real store.
+import { join } from 'node:path'
+import t, { type Test } from 'tap'
+import { type Command, leaseMsOf, unsureUntilMs } from '../../src/ledger/index.js'
+import { resetStateForNewCluster } from '../../src/store/index.js'
+import { client, promise, serve, withMac } from '../ledger/dhcp-commands.js'
+import { GENESIS, HOUR_MS, network } from '../ledger/world.js'
+import { dataDirectoryAfter, STATE_FILE } from './damaged-state.js'
+import { EntryMaker, openStore, START_MS } from './support.js'
+
+const DAY_MS = 24 * HOUR_MS
+const [SHORT_MS, LONG_MS] = [leaseMsOf({ leaseSeconds: 600 }), leaseMsOf({ leaseSeconds: 7200 })]
+const RESTORE_MS = START_MS + 3 * DAY_MS
+const REVIEW: Command = {
+  type: 'alerts.review',
+  networkIds: [1, 2],
+  allocationIds: [],
+  forgetBeforeMs: 0,
+}
+const resume = (networkId: number | null): Command => ({ type: 'dhcp.resume', networkId })
+
+/** The backup has no command of version 13. Network 1 leases for ten minutes, and 2 for two hours. */
+async function restored(t: Test, nowMs = RESTORE_MS) {
+  const directory = await dataDirectoryAfter(t, [
+    GENESIS,
+    ...['10.0.1.0/24', '10.0.2.0/24', '10.0.3.0/24'].map(cidr => network(cidr)),
+    serve(1, { leaseSeconds: 600 }),
+    serve(2, { leaseSeconds: 7200 }),
+    withMac(1, '10.0.1.5'),
+    withMac(2, '10.0.1.6'),
+  ])
+  const member = { nodeId: 1, raftAddress: '', apiAddress: '', dataUuid: 'd-2' }
+  const { index } = resetStateForNewCluster(join(directory, STATE_FILE), {
+    ...{ action: 'cluster.restored', clusterUuid: 'c-2', member, removed: [] },
+    ...{ effectsOff: true, termAbove: 0, nowMs },
+  })
+  const store = await openStore(t, directory)
+  const { reads } = store
+  const entries = new EntryMaker(index)
+  return {
+    reads,
+    apply: (command: Command, timeMs = RESTORE_MS) =>
+      store.apply([{ ...entries.command(command, { timeMs }), term: 2 }]),
+    /** For each scope, how much longer it is unsure. */
+    leftMs: (atMs = RESTORE_MS) =>
+      reads.plan
+        .scopes()
+        .map(one => (unsureUntilMs(one, { cluster: reads.cluster(), nowMs: atMs }) ?? atMs) - atMs),
+  }
+}
+
+t.test('the time counts from the restore, and a later command version adds none', async t => {
+  const { reads, apply, leftMs } = await restored(t)
+  t.same(leftMs(), [SHORT_MS, LONG_MS])
+  const claim = reads.allocation(1)
+  t.same(claim && reads.plan.promisesOf(claim, RESTORE_MS), [
+    { mac: client(1).mac, untilMs: RESTORE_MS + SHORT_MS },
+  ])
+  apply(promise(2, 2, 600), RESTORE_MS + 60_000)
+  t.equal(reads.cluster()?.commandVersion, 13)
+  t.same(leftMs(), [SHORT_MS, LONG_MS])
+})
+
+t.test('neither keeping nor counting the downtime changes it', async t => {
+  for (const keep of [true, false]) {
+    const { reads, apply, leftMs } = await restored(t)
+    apply(promise(2, 2, 600))
+    apply({ type: 'clock.set', how: 'standstill', byMs: 3 * DAY_MS, corrections: 0 })
+    t.same(leftMs(), [SHORT_MS, LONG_MS])
+    apply({ type: 'clock.settle', keep })
+    t.match(reads.cluster()?.time, { corrections: 1, waitingMs: 0 })
+    t.same(leftMs(), [SHORT_MS, LONG_MS])
+  }
+})
+
+t.test('a gap that is taken for a wrong clock leaves one lease time', async t => {
+  for (const byMs of [400 * DAY_MS, -30 * DAY_MS]) {
+    const lastMs = START_MS + 8
+    const { apply, leftMs } = await restored(t, lastMs + byMs)
+    t.same(leftMs(lastMs), [SHORT_MS, LONG_MS])
+    apply({ type: 'clock.set', how: 'clocks', byMs, corrections: 0 }, lastMs)
+    t.same(leftMs(lastMs + byMs), [SHORT_MS, LONG_MS])
+  }
+})
+
+t.test('a clock that was ahead only for the restore does not prolong it', async t => {
+  const { apply, leftMs } = await restored(t, RESTORE_MS + 100 * DAY_MS)
+  apply(promise(2, 2, 600))
+  apply(REVIEW)
+  t.same(leftMs(), [SHORT_MS, LONG_MS])
+})
+
+t.test('a lower lease time does not shorten it, and a new scope has it too', async t => {
+  const { apply, leftMs } = await restored(t)
+  apply(serve(2, { leaseSeconds: 600 }))
+  apply(serve(3, { leaseSeconds: 600 }))
+  t.same(leftMs(), [SHORT_MS, LONG_MS, SHORT_MS])
+})
+
+t.test('once it is over, a higher lease time does not bring it back', async t => {
+  const { reads, apply, leftMs } = await restored(t)
+  apply(promise(2, 2, 600))
+  apply(serve(1, { leaseSeconds: 86_400 }), RESTORE_MS + SHORT_MS)
+  t.same(leftMs(RESTORE_MS + SHORT_MS), [0, LONG_MS - SHORT_MS])
+  apply(REVIEW, RESTORE_MS + LONG_MS)
+  t.equal(reads.cluster()?.lostLeases, undefined)
+})
+
+t.test('an operator resumes one scope or all, and history says so once', async t => {
+  const { reads, apply, leftMs } = await restored(t)
+  for (const id of [1, 1, 3, 9]) apply(resume(id))
+  t.same(leftMs(), [0, LONG_MS])
+  for (const id of [null, null]) apply(resume(id))
+  t.equal(reads.cluster()?.lostLeases, undefined)
+  const changes = reads.changesAfter({ revision: 0, n: 0 }, 100)
+  t.same(
+    changes.filter(({ action }) => action === 'dhcp.resumed').map(({ after }) => after),
+    [{ cidr: '10.0.1.0/24' }, { cidr: null }],
+  )
+})
