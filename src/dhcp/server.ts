@@ -9,6 +9,7 @@ import { AckReports } from './ack-reports.js'
 import { Decisions, silenceOf } from './decisions.js'
 import { type Arrival, type DropReason, dropReasons, Limits } from './limits.js'
 import { type Port, Ports } from './ports.js'
+import { PingProber } from './prober.js'
 import { RecentMap } from './recent-map.js'
 import { type Answer, Responder } from './responder.js'
 import { deviceOf, isOnWire } from './sockets.js'
@@ -92,10 +93,10 @@ export class DhcpServer {
       ...node,
       log: this.#log,
       registry: this.#registry,
-      drop: (reason: DropReason, arrival?: Arrival) => {
-        const turn = arrival && this.#turns.get(arrival)
+      prober: new PingProber(this.#log),
+      drop: (reason, arrival) => {
+        const turn = this.#turns.get(arrival)
         if (turn) turn.dropped = reason
-        else this.#drop(reason)
       },
       decided: (decision, arrival) => this.#note(decision, this.#turns.get(arrival)),
     })
