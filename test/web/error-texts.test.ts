@@ -2,10 +2,12 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
+import { reasons } from '../../src/dhcp/reasons.js'
 import { describeRefusal } from '../../src/http/refusals/describe-refusal.js'
 import { formatId } from '../../src/http/request/ids.js'
 import { reasonClauses, reasonParts } from '../../src/http/surfaces/core/imports-reasons.js'
 import type { Refusal } from '../../src/ledger/index.js'
+import { notServedCodes } from '../../src/service/dhcp-serving.js'
 import type { Reads } from '../../src/service/index.js'
 import { statusesByCode, textsIn } from '../shape/error-codes-in-source.js'
 import { projectRoot } from '../support/processes.js'
@@ -61,6 +63,21 @@ t.test('every code that the console can meet has a text in every language', asyn
     const sentences = failures.map(failure => worded(failure, language))
     const flawed = sentences.filter(text => /\b[a-z]+-\d+\b|undefined|null|[{[]/.test(text))
     t.same(flawed, [], `no id and no gap in ${language}`)
+  }
+})
+
+t.test('every reason of DHCP has a text in every language', async t => {
+  const keys = [
+    ...Object.keys(reasons).map(reason => `decision.${reason}`),
+    ...notServedCodes.map(code => `not-served.${code}`),
+  ]
+  for (const language of translations) {
+    const texts = textsOf(language)
+    t.same(
+      keys.filter(key => !(key in texts)),
+      [],
+      language,
+    )
   }
 })
 

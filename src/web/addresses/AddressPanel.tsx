@@ -110,7 +110,7 @@ export function AddressPanel(props: Props): ReactNode {
               )}
             </Fact>
           </dl>
-          {state === 'held' && mac && <p className="quiet">{t('dhcpHeldForClient')}</p>}
+          {state === 'held' && mac && <p className="quiet dhcp-note">{t('dhcpHeldForClient')}</p>}
           {isScanned && <SightingSection network={network} address={address} />}
           {allocation && !allocation.dhcp && (
             <HolderSection

@@ -1,6 +1,8 @@
 // All scopes, the fullest first, and why a client got what it got.
 import './dhcp.css'
 import type { ReactNode } from 'react'
+import { AskFirst } from '../addresses/AskFirst'
+import { useMayManageAll } from '../api/rights'
 import { t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { Loading } from '../look/Loading'
@@ -10,7 +12,7 @@ import { type Column, List } from '../parts/List'
 import { SummaryPage } from '../parts/Page'
 import { useTruncated } from '../parts/useTruncated'
 import { Probing, Room, Serving, Unsure, usageOf } from './ScopeState'
-import { panelOf, type Scope, useFreshScopes } from './scopes'
+import { panelOf, resume, type Scope, useFreshScopes } from './scopes'
 import { scopeTroubles } from './troubles'
 import { Why } from './Why'
 
@@ -46,6 +48,21 @@ function headlineOf(scopes: readonly Scope[]): string {
   return sentences.join(' ') || t('scopesAreWell', { n: scopes.length })
 }
 
+function ResumeAll({ scopes }: { readonly scopes: readonly Scope[] }): ReactNode {
+  const mayResume = useMayManageAll({ vrf: 'default', cidr: '0.0.0.0/0' })
+  const n = scopes.filter(scope => scope.unsure_until !== null).length
+  if (!mayResume || n < 2) return null
+  return (
+    <div className="bar">
+      <AskFirst
+        label={t('dhcpResumeAll', { n })}
+        question={t('dhcpAskResumeAll')}
+        work={() => resume(null)}
+      />
+    </div>
+  )
+}
+
 function Scopes({ scopes }: { readonly scopes: readonly Scope[] }): ReactNode {
   const [shown, showAllButton] = useTruncated(scopes, SHOWN_MAX)
   const networks = useNetworkTree()?.byId
@@ -77,6 +94,7 @@ function Scopes({ scopes }: { readonly scopes: readonly Scope[] }): ReactNode {
   ]
   return (
     <>
+      <ResumeAll scopes={scopes} />
       <List
         label={t('dhcpScopes')}
         className="dhcp-list"

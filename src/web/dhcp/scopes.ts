@@ -51,12 +51,13 @@ export function depthIn(scope: Scope, network: Network): number | undefined {
 export const useIsUnderScope = (network: Network): boolean =>
   useScopes()?.some(scope => (depthIn(scope, network) ?? -1) >= 0) ?? false
 
-export async function resume({ network_id, cidr }: Scope): Promise<void> {
-  await call('POST', 'api/v1/dhcp/resume', { network_id })
-  showNotice(t('dhcpResumed', { cidr }))
+/** @param scope null for all */
+export async function resume(scope: Scope | null): Promise<void> {
+  await call('POST', 'api/v1/dhcp/resume', { network_id: scope?.network_id })
+  showNotice(scope ? t('dhcpResumed', { cidr: scope.cidr }) : t('dhcpResumedAll'))
   await Promise.all([
     queryClient.invalidateQueries({ queryKey: scopesKey }),
-    queryClient.invalidateQueries({ queryKey: ['addresses', network_id] }),
+    queryClient.invalidateQueries({ queryKey: ['addresses'] }),
   ])
 }
 

@@ -22,7 +22,7 @@ export function groupEntries(entries: readonly Entry[]): EntryGroup[] {
   const groups: EntryGroup[] = []
   const ungrouped = new Set(
     entries
-      .filter(entry => isReshaping(entry) || changesScope(entry))
+      .filter(entry => isReshaping(entry) || changesScope(entry) || resumesDhcp(entry))
       .map(({ revision }) => revision),
   )
   // Two changes to the same entity stay in separate groups, so each can be undone on its own.
@@ -63,6 +63,9 @@ export function isReshaping({ entity_type: type, old_values: before, new_values:
 
 const changesScope = (entry: Entry): boolean =>
   entry.action === 'UPDATE' && differencesOf(entry).some(({ field }) => field.startsWith('dhcp_'))
+
+const resumesDhcp = ({ entity_type: type, new_values: after }: Entry): boolean =>
+  type === 'cluster' && after?.cidr !== undefined
 
 /** Whether these are the values of a lease, or of a network with a scope. */
 const isDhcp = (values: Values): boolean => Boolean(values.dhcp ?? values.dhcp_lease_time)
@@ -139,6 +142,7 @@ const actionLabels: { readonly [action: string]: TextKey } = {
 export function actionLabelOf(group: EntryGroup): string {
   const { action, old_values: before, new_values: after } = group.first
   if (action === 'ALLOCATE' && after?.dhcp) return t('didLease')
+  if (resumesDhcp(group.first)) return t('didResume')
   if (action === 'RELEASE' && isDeclined(after)) return t('didDecline')
   if (action === 'RESERVE' && after?.discovered) return t('didDiscover')
   if (before && after && isDhcp(before) !== isDhcp(after)) {
@@ -154,7 +158,7 @@ export function actionLabelOf(group: EntryGroup): string {
 export function kindOf(entry: Entry): string {
   const { entity_type: type, action, old_values: before, new_values: after } = entry
   if (type === 'ip' && action !== 'ALLOCATE' && (before?.dhcp || after?.dhcp)) return t('kindLease')
-  if (changesScope(entry)) return t('kindScope')
+  if (changesScope(entry) || resumesDhcp(entry)) return t('kindScope')
   // The log files reservations under their address, which reads well only after "reserved" and "allocated".
   if (after?.reserved_by !== undefined && action !== 'RESERVE' && action !== 'ALLOCATE')
     return t('kindReservation')
@@ -171,6 +175,7 @@ export function nameOf(entry: Entry): string {
   const { old_values: before, new_values: after, entity_id: id, entity_type: type } = entry
   const values = after ?? before ?? {}
   if (singletons.has(type)) return ''
+  if (resumesDhcp(entry)) return asText(after?.cidr) || t('dhcpAllNetworks')
   if (isReshaping(entry)) return asText(before?.network)
   if (type === 'range') return `${values.first}–${values.last}`
   if (type === 'user') return asText(values.username) || String(id)
