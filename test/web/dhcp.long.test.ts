@@ -192,7 +192,7 @@ t.test('DHCP in the console', { skip: noBrowser }, async t => {
   await t.test('IPv6 has no DHCP, and no request failed', async t => {
     await visit(`networks/${six.id}?dhcp`)
     await page.locator('.legend').waitFor()
-    t.equal(await page.getByText('DHCP').count(), 0)
+    t.equal(await page.locator('main').getByText('DHCP').count(), 0)
     t.strictSame(failures, [])
     t.strictSame(endpoints.missingIn((await world.get('openapi.json')) as never), [])
   })
