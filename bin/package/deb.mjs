@@ -114,7 +114,7 @@ function writeControl(image, architecture) {
     Maintainer: MAINTAINER,
     'Installed-Size': files.reduce((sum, path) => sum + sizeKib(path), 0),
     Depends: `${libraryDependencies(binaries, dirname(image))}, passwd`,
-    Suggests: 'fping, iproute2',
+    Recommends: 'fping, iproute2',
     Section: 'net',
     Priority: 'optional',
     Description: readFileSync(join(source, 'description'), 'utf8').trim().replaceAll('\n', '\n '),

@@ -1,4 +1,4 @@
-# docker build -f deploy/docker/Dockerfile -t ipam .     (in a clone). Adds 108 MB to the image of Node.
+# docker build -f deploy/docker/Dockerfile -t ipam .     (in a clone). Adds 108 MB, fping and ip to the image of Node.
 ARG NODE=24-bookworm
 
 # The full image has git, which tells the build its commit. Nothing is compiled.
@@ -12,6 +12,8 @@ RUN npm pack --loglevel=error \
  && rm -rf deps src prebuilds/darwin-* prebuilds/win32-*
 
 FROM docker.io/library/node:${NODE}-slim
+# For DHCP's probes and `ipam scan`.
+RUN apt-get update && apt-get install -y --no-install-recommends fping iproute2 libcap2-bin && rm -rf /var/lib/apt/lists/*
 COPY --from=build /opt/ipam /opt/ipam
 RUN ln -s /opt/ipam/bin/ipam /opt/ipam/bin/ipam-cni /usr/local/bin/ && install -d -o 1000 -g 1000 -m 700 /data
 # The user `node`. By number, so that Kubernetes can see that it is not root.

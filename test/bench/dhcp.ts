@@ -68,7 +68,8 @@ async function createScope(url: string): Promise<void> {
     first: SCOPE.first,
     last: SCOPE.last,
   })
-  const body = { ranges: [range.id] }
+  // Kea does not probe.
+  const body = { ranges: [range.id], ping_check: false }
   const answer = await call(url, `/api/v1/networks/${id}/dhcp`, { method: 'PUT', body })
   if (answer.status >= 300) throw new Error(`the scope was refused: ${JSON.stringify(answer.body)}`)
 }

@@ -65,6 +65,21 @@ ip -n client addr add 10.0.0.41/24 dev e0
 printf 'IPAM_SERVER=%s\nIPAM_CA=/etc/ipam/server.pem\nIPAM_SCAN=10.0.0.40/30 --interval 2\n' $url > /etc/ipam/scan.env
 systemctl start ipam-scan
 echo "scan: $?, reserved: $(curl -sk $url/api/v1/reservations | grep -o 10.0.0.41 | uniq), timer: $(systemctl is-enabled ipam-scan.timer)"
+
+# A host has two of the range's three addresses. The first client asks for one of them, and the second finds none.
+ip -n client link set e0 address 02:00:00:00:00:02
+ip -n client addr add 10.0.0.50/24 dev e0
+ip -n client addr add 10.0.0.51/24 dev e0
+ip -n client link add link e0 name m0 up address 02:00:00:00:00:03 type macvlan
+range=$(curl -sk $url/api/v1/ranges -H 'Content-Type: application/json' \
+    -d '{"network_id": "net-1", "first": "10.0.0.50", "last": "10.0.0.52"}' | grep -o 'range-[0-9]*' | head -1)
+curl -sk -X PUT $url/api/v1/networks/net-1/dhcp -H 'Content-Type: application/json' -d "{\"ranges\": [\"$range\"]}" >&2
+ip netns exec client sysctl -q net.ipv4.conf.all.arp_ignore=1
+join() { ip netns exec client busybox udhcpc -i m0 -r 10.0.0.50 -fnq -t "$1" -T 3 -s /bin/true 2>&1 | grep -o 'lease of [0-9.]*\|no lease'; }
+echo "probed: $(join 10)"
+ip -n client link set m0 address 02:00:00:00:00:04
+echo "the next client: $(join 1)"
+echo "$(curl -sk $url/api/v1/networks/net-1/dhcp | grep -o '"probing":"[a-z-]*"'), $(curl -sk $url/metrics | grep ^ipam_dhcp_unprobed)"
 systemctl stop ipam
 
 echo 'lisen: []' >> /etc/ipam/cluster.yaml

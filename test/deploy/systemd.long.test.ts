@@ -25,6 +25,9 @@ t.test('the units start, reload, restart, back up and stop', { skip: skipReason(
     'with the drop-in: localhost., localhost.',
     'port 67: lease of 10.0.0.40',
     'scan: 0, reserved: 10.0.0.41, timer: disabled',
+    'probed: lease of 10.0.0.52',
+    'the next client: no lease',
+    '"probing":"on", ipam_dhcp_unprobed_offers_total 0',
     'wrong option: 1, failed, restarts: 0',
   ]
   t.same(outputLines, expected, { errorOutput })

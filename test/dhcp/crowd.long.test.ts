@@ -29,7 +29,7 @@ t.test('a crowd of clients', needsLab(), async t => {
   const nodes = await lab.startNodes()
   const daemons = nodes.map(node => node.daemon)
   const { url } = nodes[0]
-  const networkId = await createScope(url, LARGE_NETWORK)
+  const networkId = await createScope(url, LARGE_NETWORK, { ping_check: false })
   const crowd = await Crowd.open(lab, nodes)
   t.teardown(() => crowd.close())
   const grants: Grant[] = []
@@ -101,6 +101,9 @@ t.test('a crowd of clients', needsLab(), async t => {
 
   await t.test('a flood causes no election, and the API goes on', async t => {
     const network_id = await createScope(url, smallNetwork(1))
+    const path = `/api/v1/networks/${networkId}/dhcp`
+    const { ranges } = (await call(url, path)).body as { ranges: string[] }
+    await call(url, path, { method: 'PUT', body: { ranges, ping_check: true } })
     const { term } = await statusOf((await leaderAmong(daemons)).url)
     const endMs = performance.now() + FLOOD_SECONDS * 1000
     let sentCount = 0

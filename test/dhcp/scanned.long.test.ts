@@ -18,7 +18,7 @@ t.setTimeout(300_000)
 t.test('a scanned network is filled', needsLab('fping'), async t => {
   const lab = await openLab(t)
   const [{ url, daemon, address, host }] = await lab.startNodes(undefined, 1)
-  const id = await createScope(url, plan)
+  const id = await createScope(url, plan, { ping_check: false })
   // Of each pair, one lies in the DHCP range.
   const loud = await lab.addHost('far', `${ip(3)}/24`)
   await loud.ip(`addr add ${ip(21)}/24 dev e0`)
