@@ -59,5 +59,6 @@ function newestImport(draw: Draw): string {
 function acknowledgeNewest(draw: Draw): Command {
   const newest = statics(draw).at(-1)
   const [command, mac] = [drawCommand(draw, 'dhcp.promise'), newest?.details?.mac]
-  return mac ? { ...command, id: newest.id, mac, key: `01${mac.replaceAll(':', '')}` } : command
+  if (!newest || !mac) return command
+  return { ...command, id: newest.id, mac, key: `01${mac.replaceAll(':', '')}` }
 }
