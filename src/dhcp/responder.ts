@@ -10,7 +10,7 @@ import { Endings } from './endings.js'
 import { type Exchange, isInNetwork, type Verdict } from './exchange.js'
 import type { Arrival, DropReason } from './limits.js'
 import { Offers } from './offers.js'
-import { PingProber, type Prober } from './prober.js'
+import type { Prober } from './prober.js'
 import { Probes } from './probes.js'
 import { reasons } from './reasons.js'
 import { answerRequest } from './requests.js'
@@ -31,7 +31,7 @@ export type ResponderDependencies = CommandDependencies & {
   readonly decided?: (decision: DhcpDecision, arrival: Arrival) => void
   readonly log: Pick<Log, 'warn'>
   readonly registry?: Registry
-  /** In place of fping and the neighbour table. */
+  /** Closed with the responder. Without one, nothing can be probed. */
   readonly prober?: Prober
 }
 
@@ -51,7 +51,7 @@ export class Responder {
   readonly #parts: Parts
 
   constructor(private readonly dependencies: ResponderDependencies) {
-    const { log, now, registry, prober = registry ? new PingProber(log) : NO_PROBER } = dependencies
+    const { log, now, registry, prober = NO_PROBER } = dependencies
     const [commands, declines] = [new Commands(dependencies), new Declines()]
     const probes = new Probes({ prober, commands, now, registry })
     const endings = new Endings({ commands, declines, log })
