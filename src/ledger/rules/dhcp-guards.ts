@@ -37,8 +37,13 @@ const CLIENTS_PER_PAGE = 256
 export function promisesIn(context: CommandContext, claim: Allocation): DhcpPromise[] {
   if (claim.details === null || context.version < PROMISE_VERSION) return []
   const { state, space, timeMs: nowMs } = context
-  const isLiveLease = claim.status === 'allocated' && isDhcpLease(claim)
-  const corrected = isLiveLease ? { ...claim, expiresMs: correctedExpiryMs(context, claim) } : claim
+  // The end of a lease, or of its hold, may still be owed a correction of the clock.
+  const endMs = isDhcpLease(claim) ? claimExpiryMs(claim) : null
+  const field = claim.status === 'allocated' ? 'expiresMs' : 'heldUntilMs'
+  const corrected =
+    endMs === null
+      ? claim
+      : { ...claim, [field]: correctedExpiryMs(context, { ...claim, expiresMs: endMs }) }
   const servingId = servingNode(space.node(claim.networkId))?.network.id
   return promisesOf(corrected, { cluster: state.cluster, nowMs }, servingId)
 }
