@@ -41,7 +41,7 @@ t.test('it is in no file that another program answers from', async t => {
     t.strictSame([text.includes('web'), text.includes('wpad')], [true, false], format)
   }
   const { json } = await harness.call('GET', '/api/v1/allocations/alloc-1')
-  t.has(json, { hostname: 'wpad', fqdn: null })
+  t.has(json, { hostname: 'wpad', fqdn: null, unpublished: true })
 })
 
 t.test('an export and its import do not publish it', async t => {

@@ -277,6 +277,16 @@ export const Allocation = view<AllocationRow, Reads>('Allocation', {
     rangeIdOf,
   ],
   outside: outsideField,
+  unpublished: [
+    Type.Optional(
+      Type.Boolean({
+        readOnly: true,
+        description:
+          'True if its host name is kept out of DNS, as whoever gave it may not publish it. Else omitted.',
+      }),
+    ),
+    ({ details }) => details?.unpublished,
+  ],
   duplicate_mac: [
     Type.Optional(
       Type.Array(Type.String(), {
