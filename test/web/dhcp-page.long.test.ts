@@ -2,14 +2,14 @@
 import type { Page } from 'playwright-core'
 import t from 'tap'
 import { Client } from '../dhcp/clients.js'
-import { type LabNode, needsLab, openLab } from '../dhcp/lab.js'
+import { type LabNode, needsLab, openLab, SERVING } from '../dhcp/lab.js'
 import { createScope, smallNetwork } from '../dhcp/scopes.js'
 import { create } from '../dns/nodes.js'
 import { dataDirectoryOf } from '../support/processes.js'
 import { runIpam } from '../system/run-ipam.js'
 import { accessibilityViolations } from './axe.js'
 import { keyboardAccessProblems } from './keyboard-access.js'
-import { BrowserFixture, noBrowser } from './world.js'
+import { BrowserFixture, noBrowser, PASSWORD } from './world.js'
 
 const [LUCKY, LATE] = ['02:00:00:00:00:0a', '02:00:00:00:00:0b']
 
@@ -22,7 +22,10 @@ t.setTimeout(600_000)
 
 t.test('the DHCP page', { skip: noBrowser || needsLab('busybox').skip }, async t => {
   const lab = await openLab(t)
-  const [first, second, third] = (await lab.startNodes()) as [LabNode, LabNode, LabNode]
+  const [first, second, third] = (await lab.startNodes({
+    ...SERVING,
+    IPAM_ADMIN_PASSWORD: PASSWORD,
+  })) as [LabNode, LabNode, LabNode]
   const { url, daemon } = first
   const world = await BrowserFixture.attachTo(t, daemon)
   const page = await world.open(t)
@@ -132,6 +135,7 @@ t.test('the DHCP page', { skip: noBrowser || needsLab('busybox').skip }, async t
     await page.getByRole('button', { name: 'Resume all 2' }).click()
     await page.getByRole('dialog').getByRole('button', { name: 'Resume all 2' }).click()
     await headline(page).getByText('unsure').waitFor({ state: 'detached' })
+    await world.signIn(page.context(), 'admin')
     await visit('history')
     await row(page, 'resumed DHCP in 10.3.0.0/24').waitFor()
     await row(page, 'resumed DHCP in all networks').waitFor()
