@@ -74,6 +74,7 @@ t.test('settings are stored in canonical form, and history has all of them', asy
     domain: 'corp.example',
     search: ['lab.example'],
     options,
+    pingCheck: true,
   }
   t.strictSame(dhcpOf(world.network(serve(1, given))), stored)
   t.strictSame(dhcpOfImage(world.lastChanges()[0]?.after ?? {}), stored)

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs'
 import t from 'tap'
 import { DhcpServer } from '../../src/dhcp/index.js'
+import { Probes } from '../../src/dhcp/probes.js'
 import { DnsServer } from '../../src/dns/index.js'
 import { HttpMetrics } from '../../src/http/metrics.js'
 import { comparisonMetrics } from '../../src/node/divergence-monitor.js'
@@ -138,6 +139,7 @@ t.test('every metric in docs/metrics.md exists, and every metric has a help text
   webhookMetrics(registry)
   addWebhookGauge(registry, () => 0)
   new DhcpServer({ interfaces: [], relays: [] }, { log: silentLog, registry })
+  new Probes({ registry } as ConstructorParameters<typeof Probes>[0])
   new DnsServer({ listen: [], allow: [], staleForMs: 0 }, { log: silentLog, registry })
   const metrics = registry.getMetricsAsArray()
   const names = metrics.map(({ name }) => name)
