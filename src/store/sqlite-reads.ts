@@ -29,6 +29,7 @@ import type {
 import { ActiveReservations, hasExactReservation } from './active-reservations.js'
 import { AlertPages } from './alert-pages.js'
 import { ClaimPages } from './claim-pages.js'
+import { DueReads } from './due-reads.js'
 import { HistoryReads } from './history-reads.js'
 import { SqliteImportReads } from './import-reads.js'
 import { SqliteJobReads } from './job-reads.js'
@@ -82,9 +83,7 @@ export class SqliteReads implements Reads {
   readonly #alertPages: AlertPages
   readonly #deleted: () => DeletedPools
   readonly #history: HistoryReads
-  /** When the next lease, hold and reservation end. */
-  readonly #due: Statement<[], Record<'expires' | 'held' | 'reserved', number | null>>
-  readonly #expiredCountAt: Statement<[number, number, number], number>
+  readonly #due: DueReads
   readonly #oldestIdempotencyKeyMs: Statement<[], number | null>
   #epoch = 0
 
@@ -110,18 +109,7 @@ export class SqliteReads implements Reads {
     this.#deleted = deletedPoolsReader(db)
     this.#history = new HistoryReads(db, dependencies.state)
     this.changeInScope = (visible, change) => this.#history.scope.seenIn(visible, change)
-    this.#due = db.prepare(
-      `SELECT (SELECT min(expires_ms) FROM claims WHERE status = 0 AND expires_ms IS NOT NULL) AS expires,
-              (SELECT min(held_until_ms) FROM claims WHERE held_until_ms IS NOT NULL) AS held,
-              (SELECT min(expires_ms) FROM reservations WHERE expires_ms IS NOT NULL) AS reserved`,
-    )
-    this.#expiredCountAt = db
-      .prepare<[number, number, number], number>(
-        `SELECT (SELECT count(*) FROM claims WHERE status = 0 AND expires_ms <= ?)
-           + (SELECT count(*) FROM claims WHERE held_until_ms <= ?)
-           + (SELECT count(*) FROM reservations WHERE expires_ms <= ?)`,
-      )
-      .pluck() as Statement<[number, number, number], number>
+    this.#due = new DueReads(db)
     this.#oldestIdempotencyKeyMs = db
       .prepare<[], number | null>('SELECT min(time_ms) FROM idempotency')
       .pluck() as Statement<[], number | null>
@@ -356,13 +344,11 @@ export class SqliteReads implements Reads {
   nextDueMs(): number | null {
     // The statement is quicker, but knows nothing of rows that were set aside.
     if (this.cluster()?.setAside !== undefined) return this.pendingRows().nextDueMs()
-    const times = Object.values(this.#due.get() ?? {}).filter(time => time !== null)
-    return times.length === 0 ? null : Math.min(...times)
+    return this.#due.nextMs()
   }
 
   expiredCountAt(timeMs: number): number {
-    const count = this.#expiredCountAt.get(timeMs, timeMs, timeMs) ?? 0
-    return count - this.pendingRows().setAsideCountAt(timeMs)
+    return this.#due.countAt(timeMs) - this.pendingRows().setAsideCountAt(timeMs)
   }
 
   hasHadOtherVrfs(): boolean {

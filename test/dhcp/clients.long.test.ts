@@ -18,6 +18,8 @@ t.test('real clients', needsLab(...PROGRAMS), async t => {
   const addresses = nodes.map(node => node.address)
   const a = await createScope(url, smallNetwork(1), {
     lease_time: 3600,
+    // So that a client finds a conflict itself. The other scopes probe.
+    ping_check: false,
     dns_servers: addresses,
     domain: 'corp.example',
     search: ['corp.example', 'lab.corp.example'],
