@@ -12,12 +12,26 @@ import { contains, isFree, isLive, single } from './model-space.js'
 
 const HOUR_MS = 3_600_000
 
-export function served(claims: ModelClaims, { networkId, scope }: Command<'dhcp.set'>): Network {
+export function served(
+  claims: ModelClaims,
+  { networkId, scope }: Command<'dhcp.set'>,
+  nodeAddresses: readonly string[],
+): Network {
   const old = claims.findNetwork(networkId)
   const pingCheck = scope.pingCheck ?? dhcpOf(old)?.pingCheck ?? true
   const network = edited(claims.now, old, { ...old, dhcp: JSON.stringify({ ...scope, pingCheck }) })
   claims.space.replaceNetwork(network)
+  for (const ip of nodeAddresses) {
+    const { value } = claims.own(network, ip)
+    if (serves(claims, network, value) && !serves(claims, old, value))
+      claims.warnings.push({ code: 'range-has-equipment', ip, what: 'node' })
+  }
   return network
+}
+
+function serves({ space }: ModelClaims, network: Network, address: bigint): boolean {
+  const { rangeIds = [] } = dhcpOf(network) ?? {}
+  return space.ranges.some(range => rangeIds.includes(range.id) && contains(range, single(address)))
 }
 
 export function leased(
@@ -26,12 +40,11 @@ export function leased(
   { seen }: ModelSightings,
   nodeAddresses: readonly string[],
 ): Allocation {
-  const { space, now } = claims
+  const { now } = claims
   const { ip, key, mac } = command
   const network = claims.findNetwork(command.networkId)
-  const { rangeIds = [], leaseSeconds = 0 } = dhcpOf(network) ?? {}
-  const isServed = (address: bigint) =>
-    space.ranges.some(range => rangeIds.includes(range.id) && contains(range, single(address)))
+  const { leaseSeconds = 0 } = dhcpOf(network) ?? {}
+  const isServed = (address: bigint) => serves(claims, network, address)
   const { value, cell } = claims.own(network, ip)
   if (!isServed(value))
     refuse({ code: 'invalid', field: 'ip', value: ip, reason: 'lies in no range that DHCP serves' })

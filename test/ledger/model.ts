@@ -57,6 +57,10 @@ export class Model {
   /** The idempotency keys seen so far. */
   private readonly keys = new Map<string, { requestHash: string; outcome: Outcome }>()
 
+  private get nodeAddresses(): string[] {
+    return [...this.wires.values()].flat()
+  }
+
   get space(): ModelSpace {
     return this.claims.space
   }
@@ -215,11 +219,11 @@ export class Model {
       case 'range.delete':
         return ranges.delete(command)
       case 'dhcp.set':
-        return { type: 'network', network: served(claims, command) }
+        return { type: 'network', network: served(claims, command, this.nodeAddresses) }
       case 'dhcp.lease':
         return {
           type: 'allocation',
-          allocation: leased(claims, command, this.sightings, [...this.wires.values()].flat()),
+          allocation: leased(claims, command, this.sightings, this.nodeAddresses),
         }
       case 'dhcp.promise':
         return { type: 'allocation', allocation: acknowledged(claims, command) }
