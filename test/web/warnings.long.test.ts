@@ -193,4 +193,14 @@ t.test('warnings and held addresses in the console', { skip: noBrowser }, async 
     await page.locator('.panel').waitFor({ state: 'detached' })
     t.has(await world.get('api/v1/zones/lab.example'), { serial: 2_030_010_100 })
   })
+
+  await t.test('a name that a member may not publish warns, and its panel says so', async t => {
+    const anna = await world.openAs(t, 'anna', pageOf(30))
+    await anna.getByLabel('Host name').fill('wpad')
+    await anna.keyboard.press('Enter')
+    await warnings(anna).getByText('is not published in DNS').waitFor()
+    await visit(pageOf(30))
+    await page.locator('.panel dd').getByText('Not published').waitFor()
+    t.strictSame(await accessibilityViolations(page), [])
+  })
 })

@@ -24,7 +24,13 @@ export function AddressFacts({ record, allocation, reservation }: Props): ReactN
       <Fact name={t('addresses')} isMono>
         {record?.end_ip && rangeOf(record)}
       </Fact>
-      <Fact name={t('dnsName')}>{allocation?.fqdn}</Fact>
+      <Fact name={t('dnsName')}>
+        {allocation?.unpublished ? (
+          <span className="soon-word">{t('dnsUnpublished')}</span>
+        ) : (
+          allocation?.fqdn
+        )}
+      </Fact>
       <Fact name={t('since')}>{allocatedAt && <Time time={allocatedAt} />}</Fact>
       <Fact name={t('until')}>
         {endsAt ? (

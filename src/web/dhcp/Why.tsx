@@ -108,12 +108,16 @@ const columnsFor = (word: Wording): Column<Decision>[] => [
   {
     title: t('dhcpExchange'),
     cellClass: 'unbroken',
-    cell: ({ message, answer }) => (
+    cell: ({ message, answer, reason }) => (
       <>
         {message.toUpperCase()}
         {/* A client expects no answer to these two. */}
         {message !== 'release' && message !== 'decline' && (
-          <span className={answer === null || answer === 'nak' ? 'soon-word' : ''}>
+          <span
+            className={
+              answer === 'nak' || (answer === null && reason !== 'other-server') ? 'soon-word' : ''
+            }
+          >
             {' → '}
             {answer?.toUpperCase() ?? t('dhcpNoAnswer')}
           </span>
