@@ -65,7 +65,7 @@ const changesScope = (entry: Entry): boolean =>
   entry.action === 'UPDATE' && differencesOf(entry).some(({ field }) => field.startsWith('dhcp_'))
 
 const resumesDhcp = ({ entity_type: type, new_values: after }: Entry): boolean =>
-  type === 'cluster' && after?.cidr !== undefined
+  type === 'cluster' && after?.network !== undefined
 
 /** Whether these are the values of a lease, or of a network with a scope. */
 const isDhcp = (values: Values): boolean => Boolean(values.dhcp ?? values.dhcp_lease_time)
@@ -175,7 +175,7 @@ export function nameOf(entry: Entry): string {
   const { old_values: before, new_values: after, entity_id: id, entity_type: type } = entry
   const values = after ?? before ?? {}
   if (singletons.has(type)) return ''
-  if (resumesDhcp(entry)) return asText(after?.cidr) || t('dhcpAllNetworks')
+  if (resumesDhcp(entry)) return asText(after?.network) || t('dhcpAllNetworks')
   if (isReshaping(entry)) return asText(before?.network)
   if (type === 'range') return `${values.first}–${values.last}`
   if (type === 'user') return asText(values.username) || String(id)
