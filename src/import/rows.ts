@@ -82,7 +82,6 @@ export type AddressItem = {
   readonly isGateway: boolean
   /** It is an allocation even if it is the gateway too. */
   readonly isHost?: true
-  /** Its host name stays out of DNS. */
   readonly unpublished?: true
   readonly natInside?: { readonly vrf: string | null; readonly ip: string }
   /** A zone's names for it. The planner makes one the host name, and records of the others. */
