@@ -266,6 +266,7 @@ const native: Classes = {
   listDhcpDecisions: view('dhcp/decisions?network_id=net-{network}'),
   listDhcpLeases: view('networks/net-{network}/dhcp/leases'),
   setDhcpScope: manage('PUT networks/net-{it}/dhcp', { lease_time: 600 }, newNetwork),
+  resumeDhcp: manage('POST dhcp/resume', inNetwork),
   deleteDhcpScope: manage('DELETE networks/net-{it}/dhcp', undefined, newNetwork, newScope),
   makeStatic: allocate('POST allocations/alloc-{it}/make-static', undefined, newAddress),
 
