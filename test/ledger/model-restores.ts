@@ -34,7 +34,10 @@ export function restored(claims: ModelClaims, command: Command<'allocation.resto
   }
   if (isLive(found)) return found
   const newEnd = ttlMs == null ? null : now.timeMs + ttlMs
-  const expiresMs = ttlMs === undefined ? found.expiresMs : newEnd
+  // A DHCP lease that is not held has no client any more.
+  const isGivenUp = found.details?.dhcp && !isHeld(found)
+  const oldEnd = isGivenUp ? Math.min(Number(found.expiresMs), now.timeMs) : found.expiresMs
+  const expiresMs = ttlMs === undefined ? oldEnd : newEnd
   if (expiresMs !== null && expiresMs <= now.timeMs) {
     refuse({ code: 'lease-over', id, until: new Date(expiresMs).toISOString() })
   }
