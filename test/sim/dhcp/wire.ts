@@ -26,6 +26,8 @@ export const ANSWER_MS = 4000
 const READ_MS = 2000
 const DELAY_MAX_MS = 500
 const [LOST_RATE, DOUBLED_RATE] = [0.08, 0.05]
+/** A RELEASE or DECLINE seldom meets a freeze by chance, so some wait in their node as if they had. */
+const STUCK = { rate: 0.5, msMax: 300_000 }
 const [YIADDR_AT, OPTIONS_AT] = [16, 240]
 const addressOf = (nodeId: number) => parseIpv4(`10.0.0.${nodeId}`)
 
@@ -62,7 +64,9 @@ export class Wire {
         carry(() => {
           // A frozen node gets its packets late.
           const arrivedMs = clock.nowMs
-          if (node.alive) node.process.scheduleIo(0, () => serve(node, arrivedMs))
+          const isEnding = message.type === 'release' || message.type === 'decline'
+          const waitMs = isEnding && random() < STUCK.rate ? random() * STUCK.msMax : 0
+          if (node.alive) node.process.scheduleIo(waitMs, () => serve(node, arrivedMs))
         })
     })
   }

@@ -345,6 +345,13 @@ export const mutations: readonly Mutation[] = [
     edits: [{ find: 'leaseSeconds * MARGIN.msPerSecond', replace: 'leaseSeconds * 1000 - 10000' }],
   },
   {
+    name: 'heed-a-late-release',
+    foundAt: 2,
+    foundIn: 'dhcp',
+    module: 'src/dhcp/endings',
+    edits: [{ find: 'if (arrival.mayHaveWaited)', replace: 'if (false)' }],
+  },
+  {
     name: 'suspect-who-was-power-cut',
     foundAt: 1,
     module: 'src/raft/history/history-watch',
