@@ -47,7 +47,7 @@ import { CommandContext, type LedgerState } from './rules/command-context.js'
 import { decide, requireKnownCommand } from './rules/decide.js'
 import { nextBlock } from './rules/previews.js'
 import { type PrunableClaimSearch, searchPast } from './rules/prune-ended.js'
-import { raiseVersion } from './rules/raise-version.js'
+import { underVersion } from './rules/raise-version.js'
 import { lowestFreeNumber } from './rules/vlan-links.js'
 import { Sessions } from './sessions.js'
 import type { ZoneView } from './zones/zone-table.js'
@@ -364,10 +364,12 @@ export class Ledger {
     const replayed = request.idempotency && replayFor(context, request.idempotency)
     if (replayed !== null) return replayed
     const decision =
-      refuseUngranted(context, request.command) ?? decide(context, request.version, request.command)
-    if (decision.ok) raiseVersion(context, request.version)
+      refuseUngranted(context, request.command) ??
+      underVersion(context, request.version, () =>
+        decide(context, request.version, request.command),
+      )
     // A rule that once threw and was fixed gives this for the old versions, and must leave the same state.
-    else if (decision.refusal.code === 'internal-error')
+    if (!decision.ok && decision.refusal.code === 'internal-error')
       return this.#internalError(request, { revision, timeMs })
     let outcome: Outcome = decision.ok
       ? { revision, originalRevision: revision, ok: true, result: decision.result }

@@ -77,7 +77,7 @@ t.test('no client loses its address in an upgrade', options, async t => {
     await renewAll(`with ${at + 1} upgraded`)
   }
   await until('the new rules are in force', async () => {
-    const body = { lease_time: 120, ping_check: false }
+    const body = { lease_time: 120, ping_check: true }
     const path = `/api/v1/networks/${networkId}/dhcp`
     const { ranges } = (await call(url, path)).body as { ranges: string[] }
     return (await call(url, path, { method: 'PUT', body: { ...body, ranges } })).status === 200

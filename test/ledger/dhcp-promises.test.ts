@@ -234,6 +234,14 @@ t.test('after the upgrade, a static address counts as promised for one lease tim
   t.equal(world.allocation(release(2)).heldUntilMs, null, 'a lease time later')
 })
 
+t.test('that holds also if the command that raises the version lowers the lease time', async t => {
+  const world = served(t, { version: 12 })
+  world.refusal(serve(1, { leaseSeconds: 1, pingCheck: true }))
+  t.has(world.ledger.cluster(), { commandVersion: 12, unrecordedAcks: undefined })
+  world.result(serve(1, { leaseSeconds: 120, pingCheck: true }))
+  t.equal(world.allocation(release(2)).heldUntilMs, DAY_ENDS_MS)
+})
+
 t.test('a reservation with a MAC warns where DHCP serves', async t => {
   const world = served(t)
   const reserve = (ip: string): Command => ({
