@@ -84,15 +84,20 @@ export class MemberFactsExchange {
 
   async #respond(from: NodeId, sessionStart: number, id: number): Promise<void> {
     const { raft, clock } = this.#dependencies
-    const { name, diskUsedBytes, diskTotalBytes } = await this.#readLocalFacts()
-    const body = [clock.wallMs(), name, diskUsedBytes, diskTotalBytes]
+    const {
+      name,
+      diskUsedBytes,
+      diskTotalBytes,
+      diskRoomBytes = null,
+    } = await this.#readLocalFacts()
+    const body = [clock.wallMs(), name, diskUsedBytes, diskTotalBytes, diskRoomBytes]
     raft.sendApplication(from, packr.pack([FACTS_RESPONSE, sessionStart, id, body]))
   }
 
   #onResponse(from: NodeId, id: number, body: unknown): void {
     const request = this.#requests.get(id)
     if (request === undefined || !request.awaitedNodes.delete(from) || !Array.isArray(body)) return
-    const [wallMs, name, used, total] = body as unknown[]
+    const [wallMs, name, used, total, room] = body as unknown[]
     if (!isCount(wallMs)) return
     // Assume the peer read its clock halfway through the round trip.
     const halfwayMs = (request.sentMs + this.#dependencies.clock.wallMs()) / 2
@@ -100,6 +105,7 @@ export class MemberFactsExchange {
       name: typeof name === 'string' ? name.slice(0, NAME_CHARACTERS_MAX) : null,
       diskUsedBytes: isCount(used) ? used : null,
       diskTotalBytes: isCount(total) ? total : null,
+      ...(isCount(room) && { diskRoomBytes: room }),
       clockAheadMs: Math.round(wallMs - halfwayMs),
     })
     if (request.awaitedNodes.size === 0) request.result.resolve(request.facts)

@@ -95,6 +95,8 @@ export type MachineFacts = {
   /** Usage of the disk that holds the data directory. */
   readonly diskUsedBytes: number | null
   readonly diskTotalBytes: number | null
+  /** What the node may still write there, and yet copy its state. Earlier releases do not say. */
+  readonly diskRoomBytes?: number
 }
 
 /** `clockAheadMs` is the node's clock minus the requesting node's clock. */

@@ -4,10 +4,11 @@ import { hostname } from 'node:os'
 import type { MachineFacts } from '../gateway/index.js'
 
 export async function machineFacts(directory: string): Promise<MachineFacts> {
-  const { blocks, bfree, bsize } = await statfs(directory)
+  const { blocks, bfree, bavail, bsize } = await statfs(directory)
   return {
     name: hostname(),
     diskUsedBytes: (blocks - bfree) * bsize,
     diskTotalBytes: blocks * bsize,
+    diskRoomBytes: bavail * bsize,
   }
 }

@@ -170,6 +170,8 @@ export const topics: readonly Topic[] = [
     title: 'Imports, exports and backups',
     refusals: importRefusals,
     words: {
+      'no-room-for-import':
+        'A member has too little disk space for this upload. Free some, or send a smaller file.',
       'import-under-way': 'This node is reading other files. Retry in a moment.',
       'file-empty': 'The file to import is empty.',
       'file-unknown':

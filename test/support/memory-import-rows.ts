@@ -11,6 +11,10 @@ class MemoryImports extends MemoryRecordRows<Import, string> {
     return this.map.size
   }
 
+  newest(): Import[] {
+    return this.all().sort((a, b) => b.createdMs - a.createdMs || (a.uid < b.uid ? -1 : 1))
+  }
+
   oldestIdle(userId?: number): Import | null {
     const idle = this.all()
       .filter(one => userId === undefined || one.userId === userId)

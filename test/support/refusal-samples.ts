@@ -29,6 +29,7 @@ export const refusalSamples: {
   'import-not-found': { code: 'import-not-found', uid: '5f0c1a2b3c4d' },
   'import-state': { code: 'import-state', uid: '5f0c1a2b3c4d', state: 'applying' },
   'too-many-imports': { code: 'too-many-imports', max: 50 },
+  'imports-too-large': { code: 'imports-too-large', maxMib: 512 },
   'reservation-not-found': { code: 'reservation-not-found', id: 9 },
   'reservation-ended': { code: 'reservation-ended', id: 9, status: 'expired' },
   'reservation-not-yours': { code: 'reservation-not-yours', id: 9, holder: 'anna' },

@@ -29,4 +29,10 @@ export const importRefusals = {
     english: ({ max }) => `${max} imports are under way; wait until one has ended.`,
     chinese: '正在进行的导入过多，请稍后再试',
   },
+  'imports-too-large': {
+    status: 409,
+    english: ({ maxMib }) =>
+      `Stored imports would take more than ${maxMib} MiB; wait until those under way have ended, or delete one.`,
+    chinese: '已保存的导入占用空间过大，请稍后再试或删除其中一项',
+  },
 } satisfies Refusals

@@ -145,6 +145,12 @@ const serviceErrors: ServiceErrors = {
       'import-not-found',
       'An earlier try with this Idempotency-Key made an import that has been deleted since; send the file with a new key.',
     ),
+  'no-room-for-import': ({ nodeId }) =>
+    new ApiError(
+      507,
+      'no-room-for-import',
+      `Node ${nodeId} has too little disk space for this import; free up some there, or send a smaller file.`,
+    ),
   'no-users-yet': () =>
     new ApiError(
       503,

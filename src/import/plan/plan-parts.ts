@@ -82,6 +82,12 @@ export class PlanParts {
     return Math.max(1, this.#rows.length, this.#stepParts.length)
   }
 
+  /** The size of all parts as they are stored. */
+  get bytes(): number {
+    const steps = Object.values(this.#steps).reduce((sum, { bytesInAll }) => sum + bytesInAll, 0)
+    return this.#rows.reduce((sum, rows) => sum + rows.length, steps)
+  }
+
   part(at: number): { readonly rows: string; readonly steps: string } {
     const packed = this.#stepParts[at]
     const steps = packed === undefined ? '[]' : inflateRawSync(packed).toString()
@@ -128,7 +134,7 @@ class StepParts {
   readonly #parts: Uint8Array[] = []
   #pendingSteps: string[] = []
   #bytes = 0
-  #bytesInAll = 0
+  bytesInAll = 0
 
   constructor(
     readonly stepsMax: number,
@@ -140,8 +146,8 @@ class StepParts {
     const text = stepText(step, this.clusterVersion)
     const bytes = Buffer.byteLength(text) + ','.length
     // Each piece of a range repeats the range's text, so the steps can be much larger than the rows.
-    this.#bytesInAll += bytes
-    if (this.#bytesInAll > ROWS_CHARACTERS_MAX) throw tooLarge('has too much text')
+    this.bytesInAll += bytes
+    if (this.bytesInAll > ROWS_CHARACTERS_MAX) throw tooLarge('has too much text')
     const isFull =
       this.#pendingSteps.length >= this.stepsMax || this.#bytes + bytes >= PART_CHARACTERS_MAX
     if (isFull) this.#finishPart()

@@ -1,6 +1,7 @@
 // Commands for importing a file. The planned changes ("steps") are uploaded in parts, then applied by the leader.
 import { type AnyCommandOf, command } from '../records/command.js'
 import { count, maybe, text } from '../records/field.js'
+import type { Import } from './entities.js'
 
 /** The most parts per import, and the most steps per part. */
 export const IMPORT_PARTS_MAX = 10_000
@@ -9,6 +10,22 @@ export const PART_STEPS_MAX = 250
 export const PART_CHARACTERS_MAX = 512 * 1024
 /** The most imports that a cluster keeps. At the limit, the oldest one not in progress is deleted. */
 export const IMPORTS_MAX = 50
+/** What a user's earlier imports may take beside a new one. The new one does not count, so the largest fits. */
+export const USER_IMPORT_BYTES_MAX = 512 * 2 ** 20
+/** What all imports may take together. */
+export const IMPORTS_BYTES_MAX = 4 * 2 ** 30
+/** An import that is still `filling` after this long was cut off. */
+const FILLING_MS_MAX = 3_600_000
+
+/** The size of all its parts, as the node that planned it announced. 0 for an import of an earlier release. */
+export function importBytesOf({ about }: Pick<Import, 'about'>): number {
+  const [, digits = 0] = /^\{"bytes":(\d{1,15})[,}]/.exec(about) ?? []
+  return Number(digits)
+}
+
+export function isBeingUploaded({ state, createdMs }: Import, nowMs: number): boolean {
+  return state === 'filling' && nowMs - createdMs < FILLING_MS_MAX
+}
 
 const target = { uid: text }
 /** `rows` holds rows of the file, for display. `steps` is a JSON array of steps. */
@@ -24,7 +41,7 @@ export const importCommands = {
     uid: text,
     /** The file name. */
     name: maybe(text),
-    /** JSON for display; the ledger does not look into it. */
+    /** JSON for display. The ledger reads only `bytes`, which comes first; there, nodes of every version keep it. */
     about: text,
     partCount: count,
     stepCount: count,

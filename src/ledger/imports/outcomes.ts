@@ -7,3 +7,5 @@ export type ImportRefusal =
   | { readonly code: 'import-state'; readonly uid: string; readonly state: ImportState }
   /** The maximum number of imports is stored, and all are in progress, so none can be dropped. */
   | { readonly code: 'too-many-imports'; readonly max: number }
+  /** The budget of bytes is taken by imports that cannot be dropped for this caller. */
+  | { readonly code: 'imports-too-large'; readonly maxMib: number }

@@ -4,12 +4,18 @@
 
 import { isFailure } from '../../lib/index.js'
 import type { Command } from '../commands.js'
-import { IMPORT_PARTS_MAX, IMPORTS_MAX, PART_CHARACTERS_MAX } from '../imports/commands.js'
+import {
+  IMPORT_PARTS_MAX,
+  IMPORTS_MAX,
+  importBytesOf,
+  PART_CHARACTERS_MAX,
+} from '../imports/commands.js'
 import { type Import, type ImportState, partId } from '../imports/entities.js'
 import { noExceptions } from '../imports/steps.js'
 import { checkBytes } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { type Decision, done, invalid, type Refused, refuse } from './decision.js'
+import { importsToDrop } from './import-budget.js'
 import { isAdmin, isShownToToken, tokenOf } from './ownership.js'
 
 /** `about` is JSON that describes the import for display. */
@@ -24,6 +30,9 @@ export function createImport(context: CommandContext, command: Command<'import.c
   if (refused !== null) return refused
   // A retry from a node that got no response.
   if (rows.imports.imports.byKey(uid) !== null) return done()
+  const dropped = importsToDrop(context, importBytesOf(command))
+  if (isFailure(dropped)) return dropped
+  for (const old of dropped) remove(context, old.uid)
   while (rows.imports.imports.count() >= IMPORTS_MAX) {
     // Whoever depends on grants gives up their own first, and so cannot push out everybody else's.
     const own = context.rights && rows.imports.imports.oldestIdle(context.rights.userId)

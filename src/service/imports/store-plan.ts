@@ -15,11 +15,14 @@ import type { IdempotencyKey, Import, ImportsCommand } from '../../ledger/index.
 import type { Access } from '../access.js'
 import { Refused, replayedFrom, ServiceRefused } from '../refusals.js'
 import { visitInSlices } from '../time-slicer.js'
+import { requireDiskRoom } from './disk-room.js'
 import { grantedRows } from './granted-rows.js'
 import { ImportState } from './import-state.js'
 
 /** Maximum number of parts in flight. */
 const PARTS_IN_FLIGHT_MAX = 4
+/** The members' disks are looked at again after this much: others write to them too. */
+const DISK_CHECK_BYTES = 16 << 20
 const RETRIES_MAX = 5
 const RETRY_PAUSE_MS = 500
 /** The command version of a plan whose steps need no later one. All nodes must apply it identically. */
@@ -39,8 +42,10 @@ export type ImportMetadata = {
   readonly upload?: { readonly key: string; readonly plan: string }
 }
 
-/** An earlier try with the same idempotency key made an import, which is gone. */
-export type ImportRefusal = { readonly code: 'earlier-import-deleted' }
+export type ImportRefusal =
+  /** An earlier try with the same idempotency key made an import, which is gone. */
+  | { readonly code: 'earlier-import-deleted' }
+  | { readonly code: 'no-room-for-import'; readonly nodeId: number }
 
 type Uploader = {
   readonly access: Access
@@ -92,6 +97,10 @@ async function storePlan(
     upload === null ? plan : { ...plan, about: { ...plan.about, upload } },
   )
   const version = Math.max(PLAN_VERSION, plan.parts.version)
+  const { access } = uploader
+  // A repeated upload that is stored already needs no room.
+  if (key === null || access.storedOutcome(key) === null)
+    await requireDiskRoom(access.service, create.uid, plan.parts.bytes)
   const replayedFrom = await submitWithRetry(uploader, create, key, version)
   if (upload === null || replayedFrom === null) {
     await fill(uploader, create.uid, plan.parts)
@@ -115,7 +124,7 @@ function createCommand({ name, about, parts }: Plan) {
     type: 'import.create',
     uid: randomBytes(6).toString('hex'),
     name,
-    about: JSON.stringify(about),
+    about: JSON.stringify({ bytes: parts.bytes, ...about }),
     partCount: parts.count,
     stepCount: parts.stepCount,
     ...parts.part(0),
@@ -133,18 +142,28 @@ function importWithKey({ view }: Access, key: string): Import {
   throw new ServiceRefused({ code: 'earlier-import-deleted' })
 }
 
-/** Stores the parts after the first. */
+/** Stores the parts after the first. The first look at the disks sees the uploads that began at the same time. */
 async function fill(uploader: Uploader, uid: string, parts: PlanParts): Promise<void> {
   let nextPart = 1
-  const sendRemainingParts = async () => {
-    while (nextPart < parts.count) {
+  let sentBytes = 0
+  const sendUpTo = async (bytes: number) => {
+    while (nextPart < parts.count && sentBytes < bytes) {
       const part = nextPart++
-      await submitWithRetry(uploader, { type: 'import.fill', uid, part, ...parts.part(part) })
+      const content = parts.part(part)
+      sentBytes += content.rows.length + Buffer.byteLength(content.steps)
+      await submitWithRetry(uploader, { type: 'import.fill', uid, part, ...content })
     }
   }
   try {
-    await Promise.all(Array.from({ length: PARTS_IN_FLIGHT_MAX }, sendRemainingParts))
+    while (nextPart < parts.count) {
+      await requireDiskRoom(uploader.access.service, uid, parts.bytes - sentBytes)
+      const bytes = sentBytes + DISK_CHECK_BYTES
+      await Promise.all(Array.from({ length: PARTS_IN_FLIGHT_MAX }, () => sendUpTo(bytes)))
+    }
   } catch (error) {
+    // What it has announced would keep other uploads out.
+    if (error instanceof ServiceRefused)
+      await submitWithRetry(uploader, { type: 'import.delete', uid })
     // Another try with the same key has stored the rest, and its client has applied the import already.
     if (!(error instanceof Refused) || error.refusal.code !== 'import-state') throw error
   }

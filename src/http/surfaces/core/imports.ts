@@ -51,8 +51,10 @@ const createImport = defineRoute({
   query: ImportQuery,
   answers: {
     201: { description: 'What an import would do.', schema: Import },
+    409: { description: 'Stored imports leave no room.', schema: ErrorBody },
     413: { description: 'The file is too large.', schema: ErrorBody },
     422: { description: 'The file cannot be imported.', schema: ErrorBody },
+    507: { description: 'A member is short of disk space.', schema: ErrorBody },
   },
   handle: async (call, { query }) => {
     const { uid, replayedFrom } = await withParseSlot(call.app, () => planUpload(call, query))

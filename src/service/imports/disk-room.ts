@@ -1,0 +1,43 @@
+// Refuses an upload for which some member lacks the disk space. A full disk ends a node, and every member stores it.
+import { GatewayError } from '../../gateway/index.js'
+import { importBytesOf, isBeingUploaded } from '../../ledger/index.js'
+import { systemDiskSpace } from '../../store/index.js'
+import { ServiceRefused } from '../refusals.js'
+import type { Service } from '../service.js'
+
+/** Each byte is written to the Raft log, the write-ahead log, the state, and the state's copy for a snapshot. */
+const COPIES = 4
+const ANSWER_TIMEOUT_MS = 2_000
+
+/**
+ * Counts what the other uploads, through any node, have yet to store.
+ * @param bytes what this upload has yet to store @throws ServiceRefused no-room-for-import
+ */
+export async function requireDiskRoom(service: Service, uid: string, bytes: number): Promise<void> {
+  const announced = service.nodeView.reads.imports
+    .newest()
+    .filter(other => other.uid !== uid && isBeingUploaded(other, service.nowMs()))
+    .reduce((sum, other) => sum + importBytesOf(other) * (1 - other.filled / other.partCount), 0)
+  const needed = COPIES * (bytes + announced) + systemDiskSpace.spareBytes
+  const members = await service.memberFacts(await activeIds(service), ANSWER_TIMEOUT_MS)
+  for (const [nodeId, facts] of members) {
+    const { diskRoomBytes, diskTotalBytes: total, diskUsedBytes: used } = facts
+    const room = diskRoomBytes ?? (total === null || used === null ? null : total - used)
+    if (room !== null && room < needed)
+      throw new ServiceRefused({ code: 'no-room-for-import', nodeId })
+  }
+}
+
+/** Imports must work while a member is down, so only those that the leader hears are waited for. */
+async function activeIds(service: Service): Promise<number[]> {
+  try {
+    const { leaderId, progress } = await service.leaderView(ANSWER_TIMEOUT_MS)
+    const ids = progress.filter(({ active }) => active).map(({ nodeId }) => nodeId)
+    return [...new Set([service.cluster.nodeId, leaderId, ...ids])]
+  } catch (error) {
+    if (!(error instanceof GatewayError)) throw error
+    // An upload outlasts an election.
+    const { voters, votersOutgoing, learners } = service.raft.status().membership
+    return [...new Set([...voters, ...votersOutgoing, ...learners])]
+  }
+}
