@@ -1,15 +1,19 @@
 // `dry_run`: answers what a command would do to networks, and submits nothing.
 import { Type } from '@sinclair/typebox'
 import {
+  type Command,
+  commandVersionOf,
   formatCidr,
   type Network,
   type NetworkCommand,
   type NetworkEffects,
+  type TransactionStep,
 } from '../../../ledger/index.js'
 import type { Reads } from '../../../service/index.js'
 import { listOf, noExtraFields, stringOrNull } from '../../answer/schema-parts.js'
 import { view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
+import { requireVersion } from '../../commands/require-version.js'
 import { formatId } from '../../request/ids.js'
 import type { Answer } from '../../route.js'
 import { dryRunField } from './schemas.js'
@@ -51,8 +55,14 @@ export const DryRun = view<NetworkEffects, Reads>('DryRun', {
 
 export const dryRunAnswerNote = { description: 'With dry_run.', schema: DryRun.schema }
 
-/** @throws Refused as the command would be */
-export async function answerDryRun(call: Call, command: NetworkCommand): Promise<Answer> {
+/** @param steps what would be submitted, if not the command alone @throws Refused, GatewayError as the command would */
+export async function answerDryRun(
+  call: Call,
+  command: NetworkCommand,
+  steps: readonly TransactionStep[] = [],
+): Promise<Answer> {
   const { reads } = await call.awaitLinearizableRead()
+  const submitted: Command = steps.length > 1 ? { type: 'transaction', steps } : command
+  requireVersion(reads, commandVersionOf(submitted))
   return { status: 200, body: DryRun.toJson(call.access.preview(command), reads) }
 }

@@ -3,12 +3,14 @@ import {
   type Address,
   type Allocation,
   formatAddress,
+  MODEL_VERSION,
   type Network,
   type StepReference,
   type TransactionStep,
 } from '../../../ledger/index.js'
 import type { Reads } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
+import { requireVersion } from '../../commands/require-version.js'
 import { allocationCommand } from './allocation-command.js'
 
 /** The allocation or hold of exactly this address. */
@@ -34,7 +36,7 @@ type Wanted = {
 
 /**
  * The steps that follow the network's own.
- * @param old the allocation at the gateway so far @throws ApiError 400
+ * @param old the allocation at the gateway so far @throws ApiError 400, GatewayError
  */
 export function gatewayNameSteps(
   old: Allocation | null,
@@ -64,6 +66,8 @@ function arrivingSteps(
     if (claim.hostname === null) return [renamed(claim, name)]
     throw invalidValueError('gateway_name', name, `${ip} is already named ${claim.hostname}`)
   }
+  // Earlier rules would refuse the address as taken, by the gateway itself.
+  requireVersion(reads, MODEL_VERSION)
   // A name that was taken away must not keep the next one out for the time of the hold.
   if (claim !== null && hasOnlyName(claim))
     return [{ type: 'allocation.restore', id: claim.id, ifRevision: null }, renamed(claim, name)]

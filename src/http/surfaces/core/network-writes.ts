@@ -29,15 +29,24 @@ export async function submitNewNetwork(
   command: Command<'network.create'>,
   body: NewNetwork,
 ): Promise<Written> {
+  return submitSteps(call, await newNetworkSteps(call, command, body), body)
+}
+
+/** @throws ApiError 400, GatewayError */
+export async function newNetworkSteps(
+  call: Call,
+  command: Command<'network.create'>,
+  body: NewNetwork,
+): Promise<TransactionStep[]> {
   const steps = forClusterVersion(command, call.view.reads.cluster()?.commandVersion ?? 1)
-  if (!body.gateway_name) return submitSteps(call, steps, body)
+  if (!body.gateway_name) return steps
   const { reads } = await call.awaitLinearizableRead()
   const { place, vrf } = command
   const vrfId = 'parentId' in place ? reads.network(place.parentId)?.vrfId : reads.vrfNamed(vrf)?.id
   const wanted = { networkId: { step: 0 }, gateway: addressOf(body), name: body.gateway_name }
   // Without a parent or VRF, the first step is refused.
   const naming = vrfId === undefined ? [] : gatewayNameSteps(null, { ...wanted, vrfId }, reads)
-  return submitSteps(call, [...steps, ...naming], body)
+  return [...steps, ...naming]
 }
 
 export async function submitNetworkPatch(

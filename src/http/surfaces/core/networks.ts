@@ -33,7 +33,7 @@ import { networkForecast } from './network-forecast.js'
 import { gatewayHostOf } from './network-gateway.js'
 import { labelFilters, labelMatcher, listLabels, tagsWithLabels } from './network-labels.js'
 import { networkTree } from './network-tree.js'
-import { submitNetworkPatch, submitNewNetwork } from './network-writes.js'
+import { newNetworkSteps, submitNetworkPatch, submitNewNetwork } from './network-writes.js'
 import * as schemas from './schemas.js'
 import * as views from './views.js'
 
@@ -155,7 +155,8 @@ const createNetwork = defineRoute({
     // `never` and '': this is not a step of a transaction, so it has no step references and no field name prefix.
     const tags = tagsWithLabels([], body, call.view.reads) ?? []
     const command = networkCommand<never>({ ...body, tags }, '')
-    if (query.dry_run || body.dry_run) return answerDryRun(call, command)
+    if (query.dry_run || body.dry_run)
+      return answerDryRun(call, command, await newNetworkSteps(call, command, body))
     const { network, headers, allocatedId, repeated } = await submitNewNetwork(call, command, body)
     headers.push('Location', `/api/v1/networks/${formatId.network(network.id)}`)
     if (repeated) return networkAnswer(call, network, 200, headers)
