@@ -84,7 +84,7 @@ export function allocateCommand(io: ProcessIo): Command {
     const body = {
       ...(await placeOf(client, options)),
       ...(await hostDetailsOf(client, options)),
-      ttl_hours: ttlHoursOf(options),
+      ttl_hours: await ttlHoursOf(client, options),
       holder: options.holder,
       shared: options.shared,
       force: options.force,

@@ -3,6 +3,7 @@
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { type Api, type Client, RefusedError } from '../../client/index.js'
 import { isUnknownPath } from '../api.js'
+import { clusterNowMs } from '../cluster-time.js'
 import { UsageError } from '../errors.js'
 import { commaSeparated, positiveNumber, textOrNull } from '../parse.js'
 import { time } from '../times.js'
@@ -110,15 +111,24 @@ function typedValue([name, text]: FieldText, type?: Api.CustomField['field_type'
 }
 
 /** The server counts from when it gets the request, so call this last. @throws UsageError */
-export function ttlHoursOf({ ttlHours, until }: ExpiryOptions): number | undefined {
+export async function ttlHoursOf(
+  client: Client,
+  { ttlHours, until }: ExpiryOptions,
+): Promise<number | undefined> {
   if (until === undefined) return ttlHours
-  const hours = (until.getTime() - Date.now()) / HOUR_MS
+  const hours = (until.getTime() - (await clusterNowMs(client))) / HOUR_MS
   if (hours <= 0) throw new UsageError('--until must be in the future')
   return hours
 }
 
-export function expiryTimeOf({ ttlHours, until }: ExpiryOptions): string | undefined {
-  return (ttlHours === undefined ? until : new Date(Date.now() + ttlHours * HOUR_MS))?.toISOString()
+/** @throws UsageError */
+export async function expiryTimeOf(
+  client: Client,
+  options: ExpiryOptions,
+): Promise<string | undefined> {
+  const hours = await ttlHoursOf(client, options)
+  if (hours === undefined) return undefined
+  return (options.until ?? new Date((await clusterNowMs(client)) + hours * HOUR_MS)).toISOString()
 }
 
 /** @throws UsageError if no option has set a field */

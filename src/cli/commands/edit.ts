@@ -70,16 +70,18 @@ export function renewCommand(io: ProcessIo): Command {
   return command.action(
     async (name: string, options: ExpiryOptions & Scope & { forever?: true }) => {
       const { client, output } = contextOf(command, io)
-      if (ttlHoursOf(options) === undefined && !options.forever)
+      if ((options.ttlHours ?? options.until) === undefined && !options.forever)
         throw new UsageError('say for how long: --ttl-hours, --until or --forever')
       const id = await resolveHolderId(client, name, options)
       const answer = isReservation(id)
-        ? await updateReservation(client, id, { until: expiryTimeOf(options) ?? null })
+        ? await updateReservation(client, id, {
+            until: (await expiryTimeOf(client, options)) ?? null,
+          })
         : await client.call({
             method: 'POST',
             path: '/api/v1/allocations/{id}/renew',
             params: { id },
-            body: { ttl_hours: ttlHoursOf(options) ?? null },
+            body: { ttl_hours: (await ttlHoursOf(client, options)) ?? null },
           })
       const end = answer.expires_at === null ? 'for good' : `until ${localTime(answer.expires_at)}`
       await show(output, answer, row => `${addressesOf(row)} renewed ${end}.`)

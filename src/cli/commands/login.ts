@@ -1,13 +1,16 @@
 // ipam login, logout, profile: saves a server and its token for later commands.
+
 import { hostname } from 'node:os'
 import { Command, Option } from 'commander'
 import type { Client } from '../../client/index.js'
+import { timeInDays } from '../cluster-time.js'
 import {
   clientOf,
   contextOf,
   type Environment,
   type ProcessIo,
   withClientOptions,
+  withListOptions,
 } from '../context.js'
 import { UsageError } from '../errors.js'
 import { type Column, show, showList } from '../output.js'
@@ -25,7 +28,6 @@ import { createToken, listTokens, revokeToken, signIn } from './tokens-api.js'
 
 const DEFAULT_NAME = 'default'
 const DEFAULT_TOKEN_DAYS = 90
-const DAY_MS = 86_400_000
 
 type LoginOptions = { readonly user?: string; readonly days: number; readonly browser?: true }
 
@@ -89,9 +91,10 @@ type Attempt = LoginOptions & { readonly oldProfile: Profile | null; readonly io
 async function byPassword(client: Client, options: Attempt): Promise<Credentials> {
   const { oldProfile, io, days } = options
   const user = options.user ?? (await promptLine(io, 'User name', oldProfile?.user ?? 'admin'))
-  const { token, token_id } = await createToken(await signIn(client, user, io), {
+  const signedIn = await signIn(client, user, io)
+  const { token, token_id } = await createToken(signedIn, {
     description: `ipam login on ${hostname()}`.slice(0, 200),
-    expires_at: new Date(Date.now() + days * DAY_MS).toISOString(),
+    expires_at: await timeInDays(signedIn, days),
   })
   return { token, token_id, user }
 }
@@ -156,7 +159,7 @@ const columns: readonly Column<ProfileRow>[] = [
 
 export function profileCommand(io: ProcessIo): Command {
   const { environment, stderr } = io
-  const list = withClientOptions(new Command('list')).description(
+  const list = withListOptions(new Command('list')).description(
     'list the profiles saved by ipam login',
   )
   list.action(async () => {

@@ -49,7 +49,7 @@ function addCommand(io: ProcessIo): Command {
     const { client, output } = contextOf(command, io)
     const { vrf, reason } = options
     const details = await hostDetailsOf(client, options)
-    const body = { cidr, vrf, reason, ...details, ttl_hours: ttlHoursOf(options) }
+    const body = { cidr, vrf, reason, ...details, ttl_hours: await ttlHoursOf(client, options) }
     const answer = await client.call({ method: 'POST', path: PATH, body })
     const note = answer.network_id === null ? '; no network contains it yet' : ''
     await show(

@@ -2,14 +2,13 @@
 
 import { Command } from 'commander'
 import { type Api, RefusedError } from '../../client/index.js'
+import { timeInDays } from '../cluster-time.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
 import { CommandError, exitCodes } from '../errors.js'
 import { type Column, show, showList } from '../output.js'
 import { commaSeparated, wholeNumber } from '../parse.js'
 import { levelOption, parseScope, SCOPE_HELP, scopeText } from './scopes.js'
 import { createToken, listTokens, revokeToken, signIn, type Token } from './tokens-api.js'
-
-const DAY_MS = 86_400_000
 
 const columns: readonly Column<Token>[] = [
   { title: 'ID', value: token => token.token_id },
@@ -62,8 +61,7 @@ function createCommand(io: ProcessIo): Command {
       scopes,
       level,
       ip_restrictions: from,
-      expires_at:
-        days === undefined ? undefined : new Date(Date.now() + days * DAY_MS).toISOString(),
+      expires_at: days === undefined ? undefined : await timeInDays(client, days),
     }
     const answer = await createToken(client, body).catch(withHint)
     await show(output, answer, token => token.token)

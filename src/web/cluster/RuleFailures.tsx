@@ -1,5 +1,6 @@
 // Says that a command met a bug in the server, and what is left over from it.
 import type { ReactNode } from 'react'
+import { now } from '../api/clock'
 import { formatTimeOrDay, t } from '../look/i18n'
 import type { Status } from './status'
 
@@ -8,7 +9,7 @@ const SHOWN_MS = 7 * 86_400_000
 
 export function RuleFailures({ status }: { readonly status: Status }): ReactNode {
   const { last_failure: failure, set_aside: setAside } = status
-  const isRecent = failure !== null && Date.now() - Date.parse(failure.at) < SHOWN_MS
+  const isRecent = failure !== null && now() - Date.parse(failure.at) < SHOWN_MS
   if (!isRecent && setAside.length === 0) return null
   return (
     <section className="waits">
