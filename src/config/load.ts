@@ -35,6 +35,7 @@ export type Config = {
   readonly join: boolean
   /** Whether /api/v1 needs a token. */
   readonly coreAuthMode: 'open' | 'required'
+  readonly isCoreAuthChosen: boolean
   /** null if not set. The file is used only while no user exists. */
   readonly adminPasswordFile: string | null
   readonly accessTtlMs: number
@@ -122,9 +123,22 @@ const DEFAULT_PORT = 8080
 
 /** @throws ConfigError with one full sentence. */
 export function loadConfig(sources: ConfigSources): { config: Config; values: OptionValues } {
+  const complete = readValues(sources, optionTable) as OptionValues
+  const config = buildConfig(complete, sources.environment)
+  return { config, values: withDerivedValues(complete, config) }
+}
+
+/** The directory that a node would use. Its other options need not be complete. @throws ConfigError */
+export function loadDataDirectory(sources: ConfigSources): string {
+  const specs = optionTable.filter(({ key }) => key === 'data_dir')
+  return readValues(sources, specs).data_dir as string
+}
+
+/** A flag overrides the environment, which overrides the file. */
+function readValues(sources: ConfigSources, specs: readonly OptionSpec[]): Record<string, unknown> {
   const fromFile = sources.file === null ? {} : readFile(sources.file)
   const values: Record<string, unknown> = {}
-  for (const spec of optionTable as readonly OptionSpec[]) {
+  for (const spec of specs) {
     const flag = (sources.flags as Record<string, unknown>)[spec.key]
     const variable = sources.environment[environmentName(spec.key)]
     if (flag !== undefined)
@@ -135,9 +149,7 @@ export function loadConfig(sources: ConfigSources): { config: Config; values: Op
       values[spec.key] = parseOption(spec, fromFile[spec.key], `${spec.key} in ${sources.file}`)
     } else values[spec.key] = parseOption(spec, spec.default, spec.key)
   }
-  const complete = values as OptionValues
-  const config = buildConfig(complete, sources.environment)
-  return { config, values: withDerivedValues(complete, config) }
+  return values
 }
 
 /** Fills in the values that are derived from other options. */
@@ -240,6 +252,7 @@ function buildConfig(values: OptionValues, environment: ConfigSources['environme
     peerListen,
     join: values.join as boolean,
     coreAuthMode: coreAuthentication(values['auth.core'] as Config['coreAuthMode'] | null, listen),
+    isCoreAuthChosen: values['auth.core'] !== null,
     adminPasswordFile: values['auth.admin_password_file'] as string | null,
     accessTtlMs: values['auth.access_ttl'] as number,
     keyRotationMs: values['auth.key_rotation'] as number,

@@ -64,6 +64,8 @@ export type HttpOptions = {
   readonly tls: HttpTls | null
   /** `required`: every route except health and documentation needs a token. */
   readonly auth: 'open' | 'required'
+  /** Nobody chose `open`: it follows from listening on loopback, and so does not hold for strangers behind a proxy. */
+  readonly isOpenOnlyLocally: boolean
   /** Language of `/api` if the client requests no supported language. */
   readonly locale: 'en' | 'zh'
   readonly limits: LimitOptions
@@ -113,6 +115,7 @@ export type HttpOptions = {
 export const defaultHttpOptions: HttpOptions = {
   listen: [{ host: '127.0.0.1', port: 8080 }],
   auth: 'open',
+  isOpenOnlyLocally: false,
   locale: 'en',
   limits: {
     enabled: true,

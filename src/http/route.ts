@@ -87,7 +87,7 @@ type RouteMetadata = {
   readonly tagged?: boolean
   /** Concerns only this node: it submits no command and accepts no read consistency level. */
   readonly direct?: true
-  /** Non-loopback clients need an admin token, even with `auth.core: open`. */
+  /** Clients that are not local need an admin token, even with `auth.core: open`. */
   readonly guarded?: true
   /** Every client needs a token, and its role counts, even with `auth.core: open`. */
   readonly signedIn?: true

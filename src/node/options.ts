@@ -76,6 +76,7 @@ export function httpOptions(config: Config): HttpOptions {
     dnsListen: config.dns.listen.map(formatHostPort),
     dhcpInterfaces: config.dhcp.interfaces,
     auth: config.coreAuthMode,
+    isOpenOnlyLocally: !config.isCoreAuthChosen,
     limits: limitOptions(config),
     corsOrigins: config.corsOrigins,
     allowedHostNames: config.allowedHostNames,

@@ -9,10 +9,9 @@ import {
 import { type Caller, callerOfToken, GatewayError, ServiceRefused } from '../../service/index.js'
 import type { Call } from '../call.js'
 import type { Route } from '../route.js'
-import { clientAddressOf } from './client-address.js'
+import { isLocal, isOpenTo } from './client-address.js'
 import { refuseCrossSite } from './cross-site.js'
 import { requireKnownHost } from './known-host.js'
-import { isLoopback } from './loopback.js'
 import { renewSession, sessionTokenOf } from './session-cookie.js'
 import { unauthorized } from './token-errors.js'
 
@@ -91,12 +90,12 @@ function bearerOf({ request, surface }: Call): string | null {
 
 /**
  * With the option `auth.core: open`, a token is needed only by APIs that always require sign-in, and by sensitive
- * routes (`guarded`, such as backup) when called from another machine.
+ * routes (`guarded`, such as backup) when called from another machine or through a proxy.
  */
 function needsToken(call: Call, route: Route): boolean {
-  if (call.surface.signIn === 'always' || call.app.options.auth === 'required') return true
+  if (call.surface.signIn === 'always' || !isOpenTo(call)) return true
   if (route.signedIn) return true
-  return route.guarded === true && !isLoopback(clientAddressOf(call) ?? '')
+  return route.guarded === true && !isLocal(call)
 }
 
 async function authorizeToken(

@@ -1,5 +1,36 @@
 // The client's address: the socket's peer, or the address forwarded by a trusted proxy.
 import type { Call } from '../call.js'
+import { isLoopback } from './loopback.js'
+
+/** Proxies add at least one of these. They need no trust here: whoever forges one only loses by it. */
+const PROXY_HEADERS = [
+  'x-forwarded-for',
+  'x-forwarded-proto',
+  'x-forwarded-host',
+  'x-real-ip',
+  'forwarded',
+  'via',
+] as const
+
+/** Whether a program on this machine sent the request itself. What a proxy passes on is never local. */
+export function isLocal({ request: { socket, headers } }: Call): boolean {
+  return (
+    isLoopback(socket.remoteAddress ?? '') &&
+    PROXY_HEADERS.every(name => headers[name] === undefined)
+  )
+}
+
+/** Whether this client may use /api/v1 without a token. */
+export function isOpenTo(call: Call): boolean {
+  const { auth, isOpenOnlyLocally } = call.app.options
+  return auth === 'open' && (!isOpenOnlyLocally || isLocal(call) || isRelayedFromHere(call))
+}
+
+/** Whether a balancer names only this machine as the client, as for a try in front of `npm run cluster`. */
+function isRelayedFromHere({ request }: Call): boolean {
+  const hops = String(request.headers['x-forwarded-for'] ?? '').split(',')
+  return hops.every(hop => isLoopback(hop.trim()))
+}
 
 /** IPv4-mapped addresses are returned as plain IPv4; null if the connection is closed. */
 export function clientAddressOf({ app, request }: Call): string | null {

@@ -4,6 +4,7 @@ import { type Static, Type } from '@sinclair/typebox'
 import { permissions, rolePermissions, roles, type User } from '../../../ledger/index.js'
 import { signIn, usesStoredPassword } from '../../../service/index.js'
 import { sessionCaller } from '../../access/authorize.js'
+import { isLocal, isOpenTo } from '../../access/client-address.js'
 import { isLoopback } from '../../access/loopback.js'
 import { sessionHeaders } from '../../access/session-cookie.js'
 import { enumSchemaOf, noExtraFields } from '../../answer/schema-parts.js'
@@ -111,10 +112,10 @@ function sessionAnswer(call: Call, user: User | null, headers: string[] = []) {
   const provider = presentProvider(call)
   const body: Static<typeof Session> = {
     user: user === null ? null : presentUser(user),
-    confined: options.auth !== 'open' && rights?.isConfined === true,
+    confined: !isOpenTo(call) && rights?.isConfined === true,
     grants: presentGrants(call, rights?.allowances('view') ?? []),
-    open: options.auth === 'open',
-    local_only: options.listen.every(({ host }) => isLoopback(host)),
+    open: isOpenTo(call),
+    local_only: isLocal(call) && options.listen.every(({ host }) => isLoopback(host)),
     mode: cluster.mode,
     version,
     ...(provider && { provider }),
