@@ -4,15 +4,13 @@ import { existsSync } from 'node:fs'
 import { Command } from 'commander'
 import type { BackupReport, DirectoryReport } from '../../node/index.js'
 import { CommandError, exitCodes, type ProcessIo } from '../index.js'
+import { type DirectoryOptions, dataDirectoryOf, withDirectoryOptions } from './data-directory.js'
 
-type CheckOptions = { readonly dataDir?: string; readonly json?: boolean }
+type CheckOptions = DirectoryOptions & { readonly json?: boolean }
 
-const DATA_DIRECTORY = './ipam-data'
-
-export function checkCommand({ stdout }: ProcessIo): Command {
-  return new Command('check')
+export function checkCommand({ stdout, environment }: ProcessIo): Command {
+  return withDirectoryOptions(new Command('check'), 'where log and state are kept')
     .argument('[file]', 'a backup, instead of a data directory')
-    .option('--data-dir <dir>', `where log and state are kept (default: ${DATA_DIRECTORY})`)
     .option('--json', 'print the report as JSON')
     .action(async (file: string | undefined, options: CheckOptions) => {
       const printReport = <R extends { readonly ok: boolean }>(
@@ -32,7 +30,7 @@ export function checkCommand({ stdout }: ProcessIo): Command {
         printReport({ ok: report.state.ok, ...report }, describeBackup(report), 'the backup')
         return
       }
-      const directory = options.dataDir ?? DATA_DIRECTORY
+      const directory = dataDirectoryOf(options, environment)
       requireExists(directory, 'directory')
       const report = await checkDirectory(directory)
       printReport(report, describeDirectory(report), 'the data directory')

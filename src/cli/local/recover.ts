@@ -4,24 +4,23 @@ import { existsSync } from 'node:fs'
 import { Command } from 'commander'
 import type { RecoveryPlan } from '../../node/index.js'
 import { CommandError, exitCodes, type ProcessIo } from '../index.js'
+import { type DirectoryOptions, dataDirectoryOf, withDirectoryOptions } from './data-directory.js'
 import { unsureNote } from './unsure-note.js'
 
-type RecoverOptions = {
-  readonly dataDir: string
+type RecoverOptions = DirectoryOptions & {
   readonly yes?: boolean
   readonly dryRun?: boolean
   readonly json?: boolean
 }
 
-export function recoverCommand({ stdout, stderr }: ProcessIo): Command {
-  return new Command('recover')
+export function recoverCommand({ stdout, stderr, environment }: ProcessIo): Command {
+  return withDirectoryOptions(new Command('recover'), 'where its log and state are kept')
     .description('turn a stopped node into a new cluster when the majority is permanently lost')
-    .requiredOption('--data-dir <dir>', 'where its log and state are kept')
     .option('--dry-run', 'only show what data this node has, to compare the surviving nodes')
     .option('--yes', 'recover; changes that only the other nodes had are lost')
     .option('--json', 'print the report as JSON')
     .action(async (options: RecoverOptions) => {
-      const { dataDir } = options
+      const dataDir = dataDirectoryOf(options, environment)
       if (!existsSync(dataDir))
         throw new CommandError(`there is no directory ${dataDir}`, exitCodes.usage)
       const { planRecovery, recoverDirectory } = await import('../../node/index.js')

@@ -4,23 +4,24 @@ import { existsSync } from 'node:fs'
 import { Command } from 'commander'
 import type { RestoreResult } from '../../node/index.js'
 import { CommandError, exitCodes, type ProcessIo } from '../index.js'
+import { type DirectoryOptions, dataDirectoryOf, withDirectoryOptions } from './data-directory.js'
 import { nodeIdOf } from './node-id.js'
 import { unsureNote } from './unsure-note.js'
 
-type RestoreOptions = { readonly dataDir: string; readonly nodeId: number; readonly json?: boolean }
+type RestoreOptions = DirectoryOptions & { readonly nodeId: number; readonly json?: boolean }
 
-export function restoreCommand({ stdout }: ProcessIo): Command {
-  return new Command('restore')
+export function restoreCommand({ stdout, environment }: ProcessIo): Command {
+  return withDirectoryOptions(new Command('restore'), 'the empty directory')
     .argument('<file>', 'the backup')
-    .requiredOption('--data-dir <dir>', 'the empty directory')
     .option('--node-id <id>', 'the id of the member', nodeIdOf, 1)
     .option('--json', 'print what was restored as JSON')
     .action(async (file: string, options: RestoreOptions) => {
       if (!existsSync(file)) throw new CommandError(`there is no file ${file}`, exitCodes.usage)
       const { restoreDirectory } = await import('../../node/index.js')
-      const { dataDir: directory, nodeId } = options
+      const { nodeId } = options
+      const directory = dataDirectoryOf(options, environment)
       const restored = await restoreDirectory({ file, directory, nodeId })
-      stdout(`${options.json ? json(restored) : describe(restored, options)}\n`)
+      stdout(`${options.json ? json(restored) : describe(restored, directory, nodeId)}\n`)
     })
 }
 
@@ -43,10 +44,10 @@ function json({ header, report, clusterUuid, index, unsureScopeCount }: RestoreR
 
 function describe(
   { header, report, clusterUuid, index, hasSecret, unsureScopeCount }: RestoreResult,
-  options: RestoreOptions,
+  dataDir: string,
+  nodeId: number,
 ): string {
   const { networks, allocations, liveClaims } = report.verified
-  const { dataDir, nodeId } = options
   const clusterIdVariable = header.clusterId === 1 ? '' : `IPAM_CLUSTER_ID=${header.clusterId} `
   return [
     `restored: ${networks} networks, ${allocations} allocations, ${liveClaims} of them live; every byte and every rule verified`,
