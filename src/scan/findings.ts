@@ -8,7 +8,13 @@ export type Sighting = {
   readonly source: 'ping' | 'neighbor' | 'snmp'
 }
 /** As a table has it, unchecked. A row that is not fresh only lends its MAC to an answered ping. */
-export type TableRow = { readonly ip: string; readonly mac: string; readonly isFresh: boolean }
+export type TableRow = {
+  readonly ip: string
+  readonly mac: string
+  readonly isFresh: boolean
+  /** It was stale, and the table's owner is finding out whether it is still there. */
+  readonly isProbed?: boolean
+}
 type Row = TableRow & { readonly source: 'neighbor' | 'snmp' }
 
 const ADDRESSES_PER_MAC_MAX = 64
@@ -38,9 +44,17 @@ export class Findings {
       if (address === null || mac === null || mac === NO_MAC) continue
       if (!this.targets.some(target => contains(target, address.family, address.value))) continue
       const ip = formatAddress(address.family, address.value)
-      if (!this.#rows.get(ip)?.isFresh)
-        this.#rows.set(ip, { ip, mac, isFresh: row.isFresh, source })
+      if (!this.#rows.get(ip)?.isFresh) this.#rows.set(ip, { ...row, ip, mac, source })
     }
+  }
+
+  /** Whether an IPv4 address that answered no ping may yet turn fresh in a table. */
+  get awaitsProbes(): boolean {
+    return [...this.#rows.values()].some(({ ip, isProbed }) => {
+      const address = isProbed ? parseAddress(ip) : null
+      if (address?.family !== 4) return false
+      return !this.#blocks.get(address.value - (address.value % BLOCK_SIZE))?.has(address.value)
+    })
   }
 
   /** Takes out the answers of each /24 that lies wholly in the span. No table may still have rows for it. */
