@@ -1,5 +1,6 @@
 # A second interface for pods, on the nodes' wire, with an address from the cluster. Needs Multus and ipam-cni.yaml.
 # A pod asks for it with the annotation `k8s.v1.cni.cncf.io/networks: lan`.
+# If Kubernetes clusters share the network, give each its own name in "ipam", such as "cluster": "east".
 apiVersion: k8s.cni.cncf.io/v1
 kind: NetworkAttachmentDefinition
 metadata:

@@ -33,6 +33,7 @@ t.test('bad input is refused with its code and a reason', async t => {
     [{}, 'null', 6, /not a JSON object/],
     [{}, { cniVersion: '1.0.0' }, 7, /no object ipam/],
     [{}, withOptions({ stiky: true }), 7, /ipam.stiky is not an option/],
+    [{}, withOptions({ cluster: 'a/b' }), 7, /ipam.cluster must be a name/],
     [{}, withOptions({ servers: ['ipam-1:8080'] }), 7, /ipam.servers must be/],
     [{}, withOptions({ networks: [] }), 7, /ipam.networks must be/],
     [{}, withOptions({ networks: [{ cidr: '10.0.0.0/33' }] }), 7, /ipam.networks must be/],

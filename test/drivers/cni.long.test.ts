@@ -178,6 +178,71 @@ t.test('a sticky pod has its address again on another node', async t => {
   t.same(await holders('pod/'), ['prod/db-0/eth0 10.3.0.1'])
 })
 
+t.test('pods of one name in several clusters have an address each', async t => {
+  const { run } = await makeHost('pods', { cidr: '10.9.0.0/24' })
+  const pod = 'K8S_POD_NAMESPACE=shop;K8S_POD_NAME=db-0'
+  const add = (ipam: object) => run('ADD', 'a', { ipam: { sticky: true, ...ipam }, pod })
+  await post('allocations', { ip: '10.9.0.77', holder: 'pod/shop/db-0/eth0' })
+  const heir = { cluster: 'old', inherit: true }
+  for (const [ipam, address] of [
+    [{}, '10.9.0.77/24'],
+    [{ cluster: 'east' }, '10.9.0.1/24'],
+    [{ cluster: 'west' }, '10.9.0.2/24'],
+    [{ cluster: 'east' }, '10.9.0.1/24'],
+    [heir, '10.9.0.77/24'],
+  ] as const)
+    t.same(addressesOf(await add(ipam)), [address], JSON.stringify(ipam))
+  const prevResult = { ips: [{ address: '10.9.0.77/24' }] }
+  t.same(await run('CHECK', 'a', { ipam: { sticky: true, ...heir }, pod, prevResult }), DONE)
+  await run('ADD', 'b', { ipam: { sticky: true, ...heir }, pod: pod.replace('db-0', 'db-1') })
+  t.same(await holders('pod/old:'), ['shop/db-1/eth0 10.9.0.3'], 'a new pod names its cluster')
+})
+
+t.test("a node frees nothing of another cluster's node of the same name", async t => {
+  const { run, holders: unnamed } = await makeHost('worker', { cidr: '10.10.0.0/24' })
+  const [east, west] = [{ cluster: 'east' }, { cluster: 'west' }]
+  const before = await run('ADD', 'before')
+  await run('ADD', 'lost')
+  await run('ADD', 'w', { ipam: west })
+  await run('ADD', 'e', { ipam: east })
+  t.same(await run('GC', '', { ipam: east, ...attachments() }), DONE)
+  t.same(await holders('cni/east:worker/'), [])
+  t.equal((await unnamed()).length, 2)
+  await run('GC', '', { ipam: { ...east, inherit: true }, ...attachments('before') })
+  t.same(await unnamed(), ['before/eth0 10.10.0.1'])
+  t.same(await run('CHECK', 'before', { ipam: east, prevResult: before.output }), DONE)
+  await run('DEL', 'before', { ipam: east })
+  t.same(await unnamed(), [], 'a container that is older than the name is let go')
+  t.same(await holders('cni/west:worker/'), ['w/eth0 10.10.0.3'])
+})
+
+t.test('STATUS fails while ADD would find no address', async t => {
+  const cidr = '10.11.0.0/30'
+  const { run, made } = await makeHost('status', { cidr })
+  await post('ranges', {
+    network_id: made[0]?.id,
+    first: '10.11.0.2',
+    last: '10.11.0.2',
+    name: 'pods',
+  })
+  const inRange = { networks: [{ cidr, range: 'pods' }] }
+  const sticky = { sticky: true, cluster: 'status' }
+  const full = (msg: string) => ({
+    exit: 1,
+    output: { code: 50, msg: `${msg} has no free address` },
+  })
+  await run('ADD', 'a')
+  t.match(await run('STATUS', ''), full(cidr), 'a range is not for those who do not name it')
+  t.match(await run('STATUS', '', { ipam: sticky }), full(cidr))
+  t.same(await run('STATUS', '', { ipam: inRange }), DONE)
+  await run('ADD', 'b', { ipam: inRange })
+  t.match(await run('STATUS', '', { ipam: inRange }), full('10.11.0.2-10.11.0.2'))
+  await run('DEL', 'a')
+  t.same(await run('STATUS', ''), DONE)
+  await run('ADD', 'c', { ipam: sticky, pod: 'K8S_POD_NAMESPACE=a;K8S_POD_NAME=b' })
+  t.same(await run('STATUS', '', { ipam: sticky }), DONE, 'a sticky pod can still come back')
+})
+
 t.test('if one network is full, nothing is taken in the other', async t => {
   const host = await makeHost(
     'full',

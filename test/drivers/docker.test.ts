@@ -22,7 +22,7 @@ const atOnce = async () => undefined
 let hostCount = 0
 
 /** A host with a mock engine. `way.passes` decides whether the node's answer to a request arrives. */
-async function startHost(t: Test) {
+async function startHost(t: Test, needsMac = true) {
   const hostName = `host-${++hostCount}`
   const engine = { endpoints: [] as Endpoint[], failingPath: '' }
   const way = { passes: async (_path: string) => true, before: async (_path: string) => {} }
@@ -52,7 +52,9 @@ async function startHost(t: Test) {
     caOptionName: '',
   })
   const addresses = new HostAddresses({ hostName, engineSocket }, cluster)
-  const plugin = protocolServer(cluster, addresses, () => undefined).listen(socketPath)
+  const plugin = protocolServer(cluster, addresses, { needsMac, report: () => undefined }).listen(
+    socketPath,
+  )
   t.teardown(() => {
     for (const server of [mock, proxy, plugin]) server.close().closeAllConnections()
   })
@@ -92,7 +94,10 @@ t.test('two hosts get the same pool and gateway, and different addresses', async
     RequiresMACAddress: true,
     RequiresRequestReplay: false,
   })
-  t.hasProps(await a.call('GetDefaultAddressSpaces'), ['LocalDefaultAddressSpace'])
+  t.same(await a.call('GetDefaultAddressSpaces'), {
+    LocalDefaultAddressSpace: 'ipam',
+    GlobalDefaultAddressSpace: 'ipam-global',
+  })
   for (const [Pool, start, length] of [
     ['10.66.0.0/24', '10.66.0.', 24],
     ['fd66::/64', 'fd66::', 64],
@@ -192,6 +197,23 @@ t.test('a clean-up that is under way does not free a leftover that is asked for 
   way.before = async path => void (path.endsWith('/keep') && (await take(1)))
   t.equal(await addresses.cleanUp(atOnce), 0)
   t.same(await held(), [1])
+})
+
+t.test('without MACs, a container is known by its address', async t => {
+  const { addresses, engine, call, holders } = await startHost(t, false)
+  t.match(await call('GetCapabilities'), { RequiresMACAddress: false })
+  const take = (Address = '') => call('RequestAddress', { PoolID: LAN, Address, Options: null })
+  const [web, gone, fixed] = [await take(), await take(), await take('10.66.0.99')]
+  t.not(web.Address, gone.Address)
+  t.same(await take('10.66.0.99'), fixed, 'after a crash, its --ip is found again')
+  for (const [Name, { Address = '' }] of Object.entries({ web, fixed }))
+    engine.endpoints.push({ Name, MacAddress: '', IPv4Address: Address, IPv6Address: '' })
+  t.match(await take('10.66.0.99'), { Error: /fixed has the address 10\.66\.0\.99 already/ })
+  t.equal(await addresses.cleanUp(atOnce), 1)
+  await addresses.nameAll()
+  t.same((await holders()).map(({ hostname }) => hostname).sort(), ['fixed', 'web'])
+  await call('ReleaseAddress', { PoolID: LAN, Address: '10.66.0.99' })
+  t.match(await holders(), [{ hostname: 'web', mac_address: null }])
 })
 
 t.test('a failed or partial listing frees nothing', async t => {

@@ -3,15 +3,35 @@ import { BlockList, isIPv6 } from 'node:net'
 import type { Api } from '../../client/index.js'
 import { type Calls, contains, findNetwork, findRange, withPrefixLength } from '../cluster.js'
 import { CniError } from './cni-error.js'
-import { addressOf, type Configuration, demand, type Options } from './configuration.js'
-import { argument, attachmentName, holderName, nodePrefix, podHostname } from './holder-names.js'
+import {
+  type Attachment,
+  addressOf,
+  type Configuration,
+  demand,
+  type Options,
+} from './configuration.js'
+import {
+  argument,
+  attachmentName,
+  holderName,
+  nodePrefix,
+  ownNamings,
+  podHostname,
+  podPrefix,
+  unnamed,
+} from './holder-names.js'
 
 type Place = { readonly network: Api.Network; readonly range: Api.Range | null }
 
 export async function add(calls: Calls, configuration: Configuration): Promise<object> {
   const { cniVersion, ipam } = configuration
-  const details = { holder: holderName(ipam), hostname: podHostname() }
+  const name = holderName(ipam)
   const wanted = wantedAddresses(configuration)
+  const details = { holder: (await formerName(calls, ipam)) ?? name, hostname: podHostname() }
+  if (ipam.sticky && ipam.cluster == null)
+    process.stderr.write(
+      `ipam-cni: warning: ${name} names no cluster, so a pod of that name in another cluster would get the same address: set ipam.cluster\n`,
+    )
   const places = await findPlaces(calls, ipam)
   const steps = places.map((place, position) => ({
     allocate: { ...placeFields(place, wanted[position]), ...details },
@@ -27,6 +47,19 @@ export async function add(calls: Calls, configuration: Configuration): Promise<o
     }
   })
   return { cniVersion, ips, routes: ipam.routes ?? [], dns: ipam.dns ?? {} }
+}
+
+/** The holder from before the cluster had a name, if that has an address in these networks. */
+async function formerName(calls: Calls, ipam: Options): Promise<string | null> {
+  // A container's id is the same nowhere else, but a pod's name may be that of another cluster's running pod.
+  if (ipam.cluster == null || (ipam.sticky && !ipam.inherit)) return null
+  const name = holderName(unnamed(ipam))
+  const { holders } = await calls.call({ method: 'GET', path: '/api/v1/holders', query: { name } })
+  const isHere = (held: Api.Holder) =>
+    ipam.networks.some(
+      ({ cidr, vrf = 'default' }) => held.vrf === vrf && contains(cidr, held.value),
+    )
+  return holders.some(isHere) ? name : null
 }
 
 function placeFields({ network, range }: Place, ip: string | undefined): Api.AllocateStep {
@@ -64,13 +97,13 @@ function wantedAddresses({ ipam, runtimeConfig, args }: Configuration): (string 
 /** Looks up no network, so that a container can go after its network has. */
 export async function del(calls: Calls, { ipam }: Configuration): Promise<void> {
   if (ipam.sticky) return
-  const body = { name: holderName(ipam) }
-  await calls.call({ method: 'POST', path: '/api/v1/holders/release', body })
+  for (const name of new Set([ipam, unnamed(ipam)].map(holderName)))
+    await calls.call({ method: 'POST', path: '/api/v1/holders/release', body: { name } })
 }
 
 export async function check(calls: Calls, { ipam, prevResult }: Configuration): Promise<void> {
-  const name = holderName(ipam)
   demand(prevResult != null, 'CHECK needs prevResult')
+  const name = (await formerName(calls, ipam)) ?? holderName(ipam)
   const { holders } = await calls.call({ method: 'GET', path: '/api/v1/holders', query: { name } })
   const addresses = (prevResult.ips ?? []).map(({ address }) => addressOf(address))
   // Addresses outside these networks are other plugins'.
@@ -87,11 +120,15 @@ export async function check(calls: Calls, { ipam, prevResult }: Configuration): 
 export async function gc(calls: Calls, configuration: Configuration): Promise<void> {
   const valid = configuration['cni.dev/valid-attachments']
   demand(valid !== undefined, 'GC needs cni.dev/valid-attachments')
-  const prefix = nodePrefix(configuration.ipam)
+  for (const ipam of ownNamings(configuration.ipam)) await keepOnly(calls, ipam, valid ?? [])
+}
+
+async function keepOnly(calls: Calls, ipam: Options, valid: readonly Attachment[]): Promise<void> {
+  const prefix = nodePrefix(ipam)
   // First of all, as what is taken after this read stays.
   const { holders, revision } = await readHolders(calls, prefix)
-  const names = (valid ?? []).map(attachment => attachmentName(prefix, attachment))
-  for (const { network, range } of await findPlaces(calls, configuration.ipam)) {
+  const names = valid.map(attachment => attachmentName(prefix, attachment))
+  for (const { network, range } of await findPlaces(calls, ipam)) {
     // The rest of the network may serve another configuration, whose attachments are not listed.
     const others = holders.filter(
       ({ network_id, value }) =>
@@ -107,11 +144,36 @@ export async function gc(calls: Calls, configuration: Configuration): Promise<vo
   }
 }
 
-/** The look-up needs what ADD does: a majority, a valid token and the networks. */
+/** Needs what ADD does: a majority, a valid token, the networks, and an address in each. */
 export async function status(calls: Calls, { ipam }: Configuration): Promise<void> {
-  await findPlaces(calls, ipam).catch((error: Error) => {
-    throw new CniError('unavailable', error.message)
-  })
+  try {
+    for (const place of await findPlaces(calls, ipam)) {
+      if ((await hasFreeAddress(calls, place)) || (await hasStickyPods(calls, ipam, place)))
+        continue
+      const { network, range } = place
+      const what = range === null ? network.cidr : `the range ${range.first}-${range.last}`
+      throw new Error(`${what} has no free address`)
+    }
+  } catch (error) {
+    throw new CniError('unavailable', (error as Error).message)
+  }
+}
+
+async function hasFreeAddress(calls: Calls, { network, range }: Place): Promise<boolean> {
+  if (range !== null) return range.next_ip !== null
+  const params = { id: network.id }
+  const stats = await calls.call({ method: 'GET', path: '/api/v1/networks/{id}/stats', params })
+  return stats.first_available !== null
+}
+
+/** They need no free address, and a runtime that is told of a failure would not start them again. */
+async function hasStickyPods(calls: Calls, ipam: Options, { network }: Place): Promise<boolean> {
+  for (const prefix of ipam.sticky ? ownNamings(ipam).map(podPrefix) : []) {
+    const query = { prefix, network_id: network.id, limit: 1 }
+    const { holders } = await calls.call({ method: 'GET', path: '/api/v1/holders', query })
+    if (holders.length > 0) return true
+  }
+  return false
 }
 
 async function findPlaces(calls: Calls, { networks }: Options): Promise<Place[]> {

@@ -14,6 +14,10 @@ export type Options = {
   readonly routes?: readonly object[]
   readonly dns?: object
   readonly sticky?: boolean
+  /** The Kubernetes cluster: the names of nodes and pods are unique only within one. */
+  readonly cluster?: string
+  /** The holders that name no cluster are this one's. */
+  readonly inherit?: boolean
 }
 
 export type Configuration = {
@@ -32,6 +36,8 @@ type Test = (value: unknown) => boolean
 type Fields = { readonly [name: string]: unknown }
 
 const isText: Test = value => typeof value === 'string' && value !== ''
+const isBoolean: Test = value => typeof value === 'boolean'
+const isName: Test = value => typeof value === 'string' && /^[\w.-]+$/.test(value)
 const isCidr: Test = value => typeof value === 'string' && contains(value, addressOf(value))
 const isUrl: Test = value => /^https?:\/\//.test(String(value)) && URL.canParse(String(value))
 const isObject = (value: unknown): value is Fields =>
@@ -61,7 +67,9 @@ const options: { readonly [name in keyof Options | 'type']-?: readonly [Test, st
   node_file: [optional(isText), 'a path'],
   routes: [optional(listOf(isRoute, 0)), 'a list such as [{"dst": "0.0.0.0/0"}]'],
   dns: [optional(isObject), 'an object'],
-  sticky: [optional(value => typeof value === 'boolean'), 'true or false'],
+  sticky: [optional(isBoolean), 'true or false'],
+  cluster: [optional(isName), 'a name of letters, digits, dots, dashes and underscores'],
+  inherit: [optional(isBoolean), 'true or false'],
 }
 
 /** @throws CniError */

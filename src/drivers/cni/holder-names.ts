@@ -7,10 +7,29 @@ import { type Attachment, demand, type Options } from './configuration.js'
 const HOSTNAME_LENGTH_MAX = 255
 
 /** How the names of all this node's attachments start. */
-export function nodePrefix({ node_file }: Options): string {
+export function nodePrefix({ node_file, cluster }: Options): string {
   const node = node_file == null ? hostname() : readFileSync(node_file, 'utf8').trim()
   demand(/^[^\s/]+$/.test(node), `${node_file} must hold one name, without spaces or slashes`)
-  return `cni/${node}/`
+  return `cni/${qualifier(cluster)}${node}/`
+}
+
+/** How the names of the cluster's sticky pods start. */
+export function podPrefix({ cluster }: Options): string {
+  return `pod/${qualifier(cluster)}`
+}
+
+function qualifier(cluster: string | undefined): string {
+  return cluster == null ? '' : `${cluster}:`
+}
+
+/** The options as they were before the cluster had a name. */
+export function unnamed({ cluster: _, ...others }: Options): Options {
+  return others
+}
+
+/** The options under whose names this cluster has holders. */
+export function ownNamings(options: Options): Options[] {
+  return options.cluster != null && options.inherit ? [options, unnamed(options)] : [options]
 }
 
 export function attachmentName(prefix: string, { containerID, ifname }: Attachment): string {
@@ -25,7 +44,7 @@ export function holderName(options: Options): string {
   const [namespace, pod] = ['K8S_POD_NAMESPACE', 'K8S_POD_NAME'].map(name =>
     namePart(`with sticky, ${name} in CNI_ARGS`, argument(name)),
   )
-  return `pod/${namespace}/${pod}/${ifname}`
+  return `${podPrefix(options)}${namespace}/${pod}/${ifname}`
 }
 
 /** `web-0.prod`. Podman sends no namespace. */

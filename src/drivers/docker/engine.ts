@@ -7,14 +7,19 @@ import { json } from 'node:stream/consumers'
 export type Endpoint = {
   readonly Name: string
   readonly MacAddress: string
-  /** With its prefix length, or empty. */
+  /** With or without its prefix length, or empty. */
   readonly IPv4Address: string
   readonly IPv6Address: string
 }
 
 type Network = {
   readonly Id: string
-  readonly IPAM: { readonly Driver: string }
+  readonly IPAM: {
+    readonly Driver: string
+    readonly Config?:
+      | readonly { readonly AuxiliaryAddresses?: Readonly<Record<string, string>> }[]
+      | null
+  }
   readonly Containers: Readonly<Record<string, Endpoint>>
 }
 
@@ -28,6 +33,10 @@ export async function readEndpoints(socketPath: string, signal: AbortSignal): Pr
     if (IPAM.Driver === 'default') continue
     const { Containers } = (await read(`/networks/${Id}`)) as Network
     endpoints.push(...Object.values(Containers))
+    // Without a MAC, a request for an --aux-address looks like a container's, so it is held like one.
+    for (const { AuxiliaryAddresses } of IPAM.Config ?? [])
+      for (const [Name, ip] of Object.entries(AuxiliaryAddresses ?? {}))
+        endpoints.push({ Name, MacAddress: '', IPv4Address: ip, IPv6Address: ip })
   }
   return endpoints
 }

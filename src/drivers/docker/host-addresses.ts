@@ -1,4 +1,5 @@
-// The addresses of one Docker host, held as `docker/HOST/MAC`: taken, let go, named and cleaned up.
+// The addresses of one Docker host, held as `docker/HOST/MAC` or `docker/HOST/ip-…`: taken, let go, named and cleaned up.
+import { isIPv6, SocketAddress } from 'node:net'
 import { type Api, RefusedError } from '../../client/index.js'
 import { type Calls, type Cluster, findNetwork, findRange, withPrefixLength } from '../cluster.js'
 import { type Endpoint, readEndpoints } from './engine.js'
@@ -7,6 +8,8 @@ import type { Pool } from './pools.js'
 const LISTING_MS = 20_000
 /** An engine that is starting asks for addresses before it answers. */
 const GLANCE_MS = 1000
+/** In place of a MAC. Then follows the address that was asked for, or else a random id. */
+const NO_MAC = 'ip-'
 
 export class HostAddresses {
   readonly #cluster: Cluster
@@ -23,33 +26,38 @@ export class HostAddresses {
     this.#prefix = `docker/${options.hostName}/`
   }
 
-  /** @param ip Docker's --ip, or empty @returns the address with its prefix length */
+  /** @param mac empty for ipvlan @param ip Docker's --ip, or empty @returns the address with its prefix length */
   async take(pool: Pool, { mac, ip }: { mac: string; ip: string }): Promise<string> {
-    const name = this.#prefix + mac
+    const name = this.#prefix + (mac || NO_MAC + (ip || crypto.randomUUID()))
     this.#asked.add(name)
     const calls = this.#cluster.begin()
     const network = await findNetwork(calls, pool)
     if (ip === network.gateway) throw new Error(`${ip} is the gateway of ${network.cidr}`)
     const query = { name, network_id: network.id }
     const [held] = (await calls.call({ method: 'GET', path: '/api/v1/holders', query })).holders
-    if (held !== undefined) await this.#refuseTwin(mac, withPrefixLength(held.value, pool.cidr))
+    if (held !== undefined) await this.#refuseTwin(mac, held.value)
     // Taken anew, it has a later revision than that clean-up.
     if (held !== undefined && this.#doomed.has(name)) await release(calls, query)
     const range =
       ip === '' && pool.range !== '' ? await findRange(calls, network, pool.range) : null
     const place = range === null ? { network_id: network.id } : { range_id: range.id }
-    const body = { ...place, ...(ip !== '' && { ip }), holder: name, mac_address: mac }
+    const body = {
+      ...place,
+      ...(ip !== '' && { ip }),
+      holder: name,
+      ...(mac !== '' && { mac_address: mac }),
+    }
     const allocation = await calls.call({ method: 'POST', path: '/api/v1/allocations', body })
     return withPrefixLength(allocation.ip, pool.cidr)
   }
 
-  /** Two containers with one --mac-address would be one holder, and have one address. */
-  async #refuseTwin(mac: string, address: string): Promise<void> {
+  /** Two containers with one --mac-address, or without a MAC and with one --ip, would be one holder, and have one address. */
+  async #refuseTwin(mac: string, ip: string): Promise<void> {
     const twin = (await this.#endpoints(GLANCE_MS).catch(() => [])).find(
-      ({ MacAddress, IPv4Address, IPv6Address }) =>
-        MacAddress === mac && [IPv4Address, IPv6Address].includes(address),
+      endpoint => (mac === '' || endpoint.MacAddress === mac) && addressesOf(endpoint).includes(ip),
     )
-    if (twin !== undefined) throw new Error(`${twin.Name} has the MAC address ${mac} already`)
+    const what = mac === '' ? `address ${ip}` : `MAC address ${mac}`
+    if (twin !== undefined) throw new Error(`${twin.Name} has the ${what} already`)
   }
 
   /** Does nothing unless this host holds the address. */
@@ -69,9 +77,10 @@ export class HostAddresses {
 
   /** Gives allocations without a host name that of their container. @returns the refusals */
   async nameAll(): Promise<string[]> {
-    const names = await this.#containerNames()
+    const { holders } = await this.#readHolders()
+    const names = await this.#containerNames(holders)
     const refusals: string[] = []
-    for (const { name, id, hostname: present } of (await this.#readHolders()).holders) {
+    for (const { name, id, hostname: present } of holders) {
       const hostname = names.get(name)
       if (present !== null || hostname === undefined) continue
       const change = { params: { id }, body: { hostname } }
@@ -94,7 +103,7 @@ export class HostAddresses {
     this.#asked.clear()
     const { holders, revision } = await this.#readHolders()
     await settle()
-    const keep = new Set([...(await this.#containerNames()).keys(), ...this.#asked])
+    const keep = new Set([...(await this.#containerNames(holders)).keys(), ...this.#asked])
     const gone = holders.filter(({ name }) => !keep.has(name))
     if (gone.length === 0) return 0
     for (const { name } of gone) this.#doomed.add(name)
@@ -124,15 +133,33 @@ export class HostAddresses {
     return { ...page, holders: [...page.holders, ...(await this.#readHolders(page.next)).holders] }
   }
 
-  /** @returns by holder */
-  async #containerNames(): Promise<Map<string, string>> {
+  /** @param holders those without a MAC are known by their address @returns by holder */
+  async #containerNames(holders: readonly Api.Holder[]): Promise<Map<string, string>> {
     const endpoints = await this.#endpoints(LISTING_MS)
-    return new Map(endpoints.map(({ MacAddress, Name }) => [this.#prefix + MacAddress, Name]))
+    const names = new Map(
+      endpoints.map(({ MacAddress, Name }) => [this.#prefix + MacAddress, Name]),
+    )
+    const byAddress = new Map(
+      endpoints.flatMap(one => addressesOf(one).map(ip => [ip, one.Name] as const)),
+    )
+    for (const { name, value } of holders) {
+      const container = byAddress.get(value)
+      if (container !== undefined && name.startsWith(this.#prefix + NO_MAC))
+        names.set(name, container)
+    }
+    return names
   }
 
   #endpoints(timeoutMs: number): Promise<Endpoint[]> {
     return readEndpoints(this.#engineSocket, AbortSignal.timeout(timeoutMs))
   }
+}
+
+/** Written as the cluster writes them: an --aux-address is listed as it was typed. */
+function addressesOf({ IPv4Address, IPv6Address }: Endpoint): string[] {
+  return [IPv4Address, IPv6Address]
+    .map(text => text.replace(/\/\d+$/, ''))
+    .map(ip => (isIPv6(ip) ? new SocketAddress({ address: ip, family: 'ipv6' }).address : ip))
 }
 
 function release(calls: Calls, body: { name: string; network_id: string; ip?: string }) {

@@ -1,4 +1,4 @@
-// The running Docker plugin: its socket, and the work that keeps the cluster in step with the engine.
+// The running Docker plugin: its two sockets, and the work that keeps the cluster in step with the engine.
 import { once } from 'node:events'
 import { chmodSync, lstatSync, mkdirSync, rmSync } from 'node:fs'
 import { connect } from 'node:net'
@@ -25,9 +25,16 @@ export async function startDockerPlugin(options: DockerPluginOptions, report: Re
   const { socket, engineSocket } = options
   const cluster = new Cluster(options)
   const addresses = new HostAddresses(options, cluster)
-  await makeRoomFor(socket)
-  await once(protocolServer(cluster, addresses, report).listen(socket), 'listening')
-  chmodSync(socket, 0o600)
+  // Docker knows a driver by the name of its socket, and asks each only once whether it needs a MAC.
+  const drivers = [
+    { path: socket, needsMac: true },
+    { path: socket.replace(/(\.sock)?$/, '-ipvlan$1'), needsMac: false },
+  ]
+  for (const { path } of drivers) await makeRoomFor(path)
+  for (const { path, needsMac } of drivers) {
+    await once(protocolServer(cluster, addresses, { needsMac, report }).listen(path), 'listening')
+    chmodSync(path, 0o600)
+  }
 
   void repeat('no clean-up', SETTLE_MS, report, async () => {
     const count = await addresses.cleanUp(() => sleep(SETTLE_MS))

@@ -8,16 +8,22 @@ import { findPool, gatewayOf, type PoolRequest, parsePoolId, poolIdOf } from './
 type Request = PoolRequest & { readonly PoolID?: string; readonly Address?: string }
 export type Report = (line: string) => void
 
-const FIXED_ANSWERS = new Map<string, object>([
-  ['/Plugin.Activate', { Implements: ['IpamDriver'] }],
-  ['/IpamDriver.GetCapabilities', { RequiresMACAddress: true, RequiresRequestReplay: false }],
-  [
-    '/IpamDriver.GetDefaultAddressSpaces',
-    { LocalDefaultAddressSpace: 'ipam', GlobalDefaultAddressSpace: 'ipam' },
-  ],
-])
+/** Docker makes up a MAC address if the driver asks for one, and ipvlan refuses an interface that has one. */
+export type Driver = { readonly needsMac: boolean; readonly report: Report }
 
-export function protocolServer(cluster: Cluster, addresses: HostAddresses, report: Report): Server {
+/** Since 27, Docker looks for overlapping routes only if the two differ. Its stored networks have the first. */
+const SPACES = { LocalDefaultAddressSpace: 'ipam', GlobalDefaultAddressSpace: 'ipam-global' }
+
+export function protocolServer(
+  cluster: Cluster,
+  addresses: HostAddresses,
+  { needsMac, report }: Driver,
+): Server {
+  const fixedAnswers = new Map<string, object>([
+    ['/Plugin.Activate', { Implements: ['IpamDriver'] }],
+    ['/IpamDriver.GetCapabilities', { RequiresMACAddress: needsMac, RequiresRequestReplay: false }],
+    ['/IpamDriver.GetDefaultAddressSpaces', SPACES],
+  ])
   /** Next free networks that Docker has not used yet. It asks without end while one overlaps a route of the host. */
   const offered = new Set<string>()
 
@@ -35,8 +41,8 @@ export function protocolServer(cluster: Cluster, addresses: HostAddresses, repor
     offered.delete(PoolID)
     if (Options?.RequestAddressType === 'com.docker.network.gateway')
       return withPrefixLength(gatewayOf(await findNetwork(cluster.begin(), pool), ip), pool.cidr)
-    const mac = Options?.['com.docker.network.endpoint.macaddress']
-    if (mac) return addresses.take(pool, { mac, ip })
+    const mac = Options?.['com.docker.network.endpoint.macaddress'] ?? ''
+    if (mac !== '' || !needsMac) return addresses.take(pool, { mac, ip })
     throw new Error(
       `${ip} is not for a container: reserve it in the IPAM, in place of --aux-address`,
     )
@@ -66,7 +72,7 @@ export function protocolServer(cluster: Cluster, addresses: HostAddresses, repor
   return createServer({ keepAliveTimeout: 0 }, async (request, response) => {
     const path = request.url ?? ''
     const answered = await text(request)
-      .then(body => FIXED_ANSWERS.get(path) ?? answer(path, body))
+      .then(body => fixedAnswers.get(path) ?? answer(path, body))
       .catch(({ message }: Error) => {
         report(`${path} refused: ${message}`)
         return { Error: message }
