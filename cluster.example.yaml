@@ -69,6 +69,8 @@ auth:
   #   client_id: ipam
   #   # File with its secret, if IPAM_OIDC_CLIENT_SECRET is not set.
   #   client_secret_file: /etc/ipam/oidc.secret
+  #   # How the secret is sent: client_secret_basic, client_secret_post, or auto, which tries both.
+  #   client_auth: auto
   #   # Name of the provider on the sign-in page. Default: the host name of the issuer.
   #   label: Example staff
   #   # Scopes to ask for, separated by spaces.

@@ -52,6 +52,10 @@ function oidcOf(values: OptionValues, environment: Environment) {
       environment,
       'IPAM_OIDC_CLIENT_SECRET',
     ),
+    clientAuth: values['auth.oidc.client_auth'] as
+      | 'auto'
+      | 'client_secret_basic'
+      | 'client_secret_post',
     label: (values['auth.oidc.label'] as string | null) ?? new URL(issuer).hostname,
     scopes,
     usernameClaim: required('auth.oidc.username_claim'),

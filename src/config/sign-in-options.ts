@@ -125,6 +125,13 @@ export const signInOptions = [
     help: 'File with its secret, if IPAM_OIDC_CLIENT_SECRET is not set',
   },
   {
+    key: 'auth.oidc.client_auth',
+    type: 'text',
+    default: 'auto',
+    oneOf: ['auto', 'client_secret_basic', 'client_secret_post'],
+    help: 'How the secret is sent: client_secret_basic, client_secret_post, or auto, which tries both',
+  },
+  {
     key: 'auth.oidc.label',
     type: 'text',
     default: null,

@@ -5,7 +5,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import Provider from 'oidc-provider'
 import { freePorts } from './processes.js'
 
-const CLIENT = { client_id: 'ipam', client_secret: 'a secret + of the client' }
+export const CLIENT = { client_id: 'ipam', client_secret: 'a secret + of the client' }
 const LOGIN_PAGE =
   '<!doctype html><title>Provider</title><form><input name="login" aria-label="Login"><button>Continue</button></form>'
 
@@ -13,6 +13,10 @@ export class TestProvider {
   /** Claims by subject. */
   readonly people = new Map<string, object>()
   state: 'up' | 'down' | 'silent' = 'up'
+  /** Holds the client to one way of sending its secret, as Authelia does. oidc-provider itself takes either. */
+  registeredFor: string | null = null
+  /** How the secret came, for each request for tokens. */
+  readonly secretMethods: string[] = []
   #provider: Provider
   readonly #server = createServer((request, response) => void this.#answer(request, response))
 
@@ -76,6 +80,14 @@ export class TestProvider {
     if (this.state === 'down') return request.socket.destroy()
     const provider = this.#provider
     const url = new URL(request.url ?? '', this.issuer)
+    if (url.pathname === '/token') {
+      const method = request.headers.authorization ? 'client_secret_basic' : 'client_secret_post'
+      this.secretMethods.push(method)
+      if (method !== (this.registeredFor ?? method))
+        return response
+          .writeHead(401, { 'Content-Type': 'application/json' })
+          .end('{"error":"invalid_client"}')
+    }
     if (!url.pathname.startsWith('/interaction/')) return provider.callback()(request, response)
     const accountId = url.searchParams.get('login')
     if (accountId === null) return response.setHeader('Content-Type', 'text/html').end(LOGIN_PAGE)

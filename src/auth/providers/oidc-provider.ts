@@ -2,10 +2,13 @@
 import type * as OpenId from 'openid-client'
 import { messagesOf, type Person, ProviderError } from './person.js'
 
+type SecretMethod = 'client_secret_post' | 'client_secret_basic'
+
 export type OidcOptions = {
   readonly issuer: string
   readonly clientId: string
   readonly clientSecret: string
+  readonly clientAuth: SecretMethod | 'auto'
   readonly label: string
   readonly scopes: string
   readonly usernameClaim: string
@@ -24,7 +27,7 @@ export type OidcChecks = {
 type Claims = { readonly [name: string]: unknown }
 
 /**
- * Keeps nothing between sign-ins. They are rare, and so new keys and endpoints are in force at once, and a provider that
+ * Keeps no metadata between sign-ins. They are rare, and so new keys and endpoints are in force at once, and a provider that
  * is down is noticed before the browser is sent there.
  */
 export class OidcProvider {
@@ -32,6 +35,8 @@ export class OidcProvider {
   readonly #options: OidcOptions
   readonly #library: typeof OpenId
   #discovering: Promise<OpenId.ServerMetadata> | null = null
+  /** How the provider last took the secret, so that not every sign-in leaves a failure in its log. */
+  #accepted: SecretMethod | null = null
 
   /** Loads the library, but does not contact the provider: a node must start without it. */
   static async open(options: OidcOptions): Promise<OidcProvider> {
@@ -53,7 +58,9 @@ export class OidcProvider {
       verifier: library.randomPKCECodeVerifier(),
     }
     try {
-      const url = library.buildAuthorizationUrl(await this.#configuration(), {
+      // No secret is sent yet.
+      const configuration = this.#configuration(await this.#discover(), library.None())
+      const url = library.buildAuthorizationUrl(configuration, {
         redirect_uri: callbackUrl,
         scope: this.#options.scopes,
         state: checks.state,
@@ -71,13 +78,7 @@ export class OidcProvider {
   async finish(answer: URL, checks: OidcChecks): Promise<Person> {
     const { groupsClaim, usernameClaim } = this.#options
     try {
-      const configuration = await this.#configuration()
-      const tokens = await this.#library.authorizationCodeGrant(configuration, answer, {
-        expectedState: checks.state,
-        expectedNonce: checks.nonce,
-        pkceCodeVerifier: checks.verifier,
-        idTokenExpected: true,
-      })
+      const { configuration, tokens } = await this.#redeem(answer, checks)
       const idToken = tokens.claims() as OpenId.IDToken
       refuseGroupsPointer(idToken, groupsClaim)
       const isComplete = [groupsClaim, usernameClaim].every(name => claimAt(idToken, name) != null)
@@ -99,31 +100,83 @@ export class OidcProvider {
     }
   }
 
-  async #configuration(): Promise<OpenId.Configuration> {
+  /**
+   * A provider lists the methods of all its clients, and may hold each to the one that it was registered with. It checks
+   * the client before it uses up the code, so the other method can be tried, at the same endpoint.
+   */
+  async #redeem(answer: URL, checks: OidcChecks) {
     const library = this.#library
-    const { issuer, clientId, clientSecret, timeoutMs } = this.#options
-    // The options allow plain HTTP only on this machine.
-    const execute = new URL(issuer).protocol === 'http:' ? [library.allowInsecureRequests] : []
-    const timeout = timeoutMs / 1000
+    const server = await this.#discover()
+    let refusal: unknown
+    for (const method of this.#methodsFor(server)) {
+      const send =
+        method === 'client_secret_post' ? library.ClientSecretPost : library.ClientSecretBasic
+      const configuration = this.#configuration(server, send(this.#options.clientSecret))
+      try {
+        const tokens = await library.authorizationCodeGrant(configuration, answer, {
+          expectedState: checks.state,
+          expectedNonce: checks.nonce,
+          pkceCodeVerifier: checks.verifier,
+          idTokenExpected: true,
+        })
+        this.#accepted = method
+        return { configuration, tokens }
+      } catch (error) {
+        if (!isClientRefused(error)) throw error
+        refusal ??= error
+      }
+    }
+    throw refusal
+  }
+
+  /** @returns at least one, in the order in which to try them */
+  #methodsFor(server: OpenId.ServerMetadata): SecretMethod[] {
+    const { clientAuth } = this.#options
+    if (clientAuth !== 'auto') return [clientAuth]
+    // Basic is the standard's default, but providers disagree on how it is encoded.
+    const both: SecretMethod[] = ['client_secret_post', 'client_secret_basic']
+    const listed = both.filter(one => server.token_endpoint_auth_methods_supported?.includes(one))
+    const methods = listed.length > 0 ? listed : both.reverse()
+    return methods[1] === this.#accepted ? methods.reverse() : methods
+  }
+
+  #discover(): Promise<OpenId.ServerMetadata> {
+    const { issuer, clientId, timeoutMs } = this.#options
+    const settings = { execute: this.#allowances(), timeout: timeoutMs / 1000 }
     // Anybody can begin a sign-in, so those that coincide share one request.
-    this.#discovering ??= library
-      .discovery(new URL(issuer), clientId, undefined, undefined, { execute, timeout })
+    this.#discovering ??= this.#library
+      .discovery(new URL(issuer), clientId, undefined, undefined, settings)
       .then(found => found.serverMetadata())
       .finally(() => {
         this.#discovering = null
       })
-    const server = await this.#discovering
-    // Basic is the standard's default, but providers disagree on how it is encoded.
-    const authentication = server.token_endpoint_auth_methods_supported?.includes(
-      'client_secret_post',
-    )
-      ? library.ClientSecretPost(clientSecret)
-      : library.ClientSecretBasic(clientSecret)
+    return this.#discovering
+  }
+
+  #configuration(
+    server: OpenId.ServerMetadata,
+    authentication: OpenId.ClientAuth,
+  ): OpenId.Configuration {
+    const library = this.#library
+    const { clientId, timeoutMs } = this.#options
     const configuration = new library.Configuration(server, clientId, undefined, authentication)
-    configuration.timeout = timeout
-    for (const apply of [...execute, library.enableNonRepudiationChecks]) apply(configuration)
+    configuration.timeout = timeoutMs / 1000
+    for (const apply of [...this.#allowances(), library.enableNonRepudiationChecks])
+      apply(configuration)
     return configuration
   }
+
+  /** The options allow plain HTTP only on this machine. */
+  #allowances(): ((configuration: OpenId.Configuration) => void)[] {
+    const isPlain = new URL(this.#options.issuer).protocol === 'http:'
+    return isPlain ? [this.#library.allowInsecureRequests] : []
+  }
+}
+
+/** RFC 6749, 5.2. An error in the callback's query has no status. */
+function isClientRefused(error: unknown): boolean {
+  const { status, error: answer } = error as Claims
+  return status === 401 || (status === 400 && answer === 'invalid_client')
 }
 
 /** Above 200 groups, Entra ID only says where they could be fetched. That must not pass for having no groups. */
