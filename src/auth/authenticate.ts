@@ -3,7 +3,8 @@
 
 import {
   type ApiToken,
-  isPast,
+  type Loss,
+  lossOf,
   type Principal,
   type SigningKey,
   type User,
@@ -97,8 +98,8 @@ function authenticateClaims(
   const { userId, tokenId, epoch, expiresMs } = claims
   const user = state.user(userId)
   if (user === null || state.isRevoked(tokenId)) return { ok: false, code: 'token-revoked' }
-  if (!user.isActive) return { ok: false, code: 'user-inactive' }
-  if (user.epoch !== epoch) return { ok: false, code: 'token-revoked' }
+  const loss = lossOf(user, { timeMs: null, isRevoked: user.epoch !== epoch })
+  if (loss !== null) return failureOf(loss)
   return { user, principal: { kind: 'access', userId, tokenId, epoch }, expiresMs }
 }
 
@@ -116,9 +117,14 @@ function authenticateApiToken(
   if (expiresMs !== null && nowMs >= expiresMs) return { ok: false, code: 'token-expired' }
   const user = state.user(userId)
   if (user === null) return { ok: false, code: 'token-revoked' }
-  if (!user.isActive) return { ok: false, code: 'user-inactive' }
-  if (isPast(user.tokensUntilMs, nowMs)) return { ok: false, code: 'token-expired' }
+  const loss = lossOf(user, { timeMs: nowMs })
+  if (loss !== null) return failureOf(loss)
   return { user, principal: { kind: 'api', userId, apiTokenId }, expiresMs }
+}
+
+function failureOf(loss: Loss): AuthenticationFailure {
+  if (loss === 'provider-time-over') return { ok: false, code: 'token-expired' }
+  return { ok: false, code: loss === 'user-inactive' ? loss : 'token-revoked' }
 }
 
 function accessFailure({ code }: AccessFailure): AuthenticationFailure {

@@ -125,7 +125,7 @@ function* outdatedSubjects(
   openAlerts: OpenAlerts,
 ): Generator<AlertSubject | null, void> {
   for (const alert of pagesOf(page => reads.openAlertPage(page))) {
-    if (isScopeAlert(alert)) continue
+    if (isScopeAlert(alert) || alert.kind === 'webhook-stopped') continue
     openAlerts.add(alert)
     const condition = currentConditions(reads, alert, nowMs).find(({ kind }) => kind === alert.kind)
     yield condition !== undefined && isAlertCurrent(alert, condition) ? null : subjectOf(alert)

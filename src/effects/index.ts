@@ -1,4 +1,6 @@
 // Background jobs of the leader: leases, alerts, mail, webhooks, membership and time.
+
+export { AccessJob } from './access-job.js'
 export type { AlertJobDependencies, AlertJobOptions } from './alert-job.js'
 export { AlertJob, alertJobDefaults } from './alert-job.js'
 export type { AlertReads } from './alert-subjects.js'

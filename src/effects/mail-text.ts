@@ -4,6 +4,7 @@ import {
   type AlertKind,
   type AlertSeverity,
   DEFAULT_VRF_ID,
+  NOWHERE,
   type Settings,
 } from '../ledger/index.js'
 
@@ -58,6 +59,7 @@ const english: Translation = {
     'scope-full': 'DHCP scope full',
     'scope-unsure': 'DHCP scope unsure',
     'scope-all-answer': 'DHCP probing',
+    'webhook-stopped': 'webhook stopped',
   },
   labels: {
     severity: 'Severity',
@@ -79,6 +81,8 @@ const english: Translation = {
       `the DHCP scope ${subject} may have lost leases, so new clients get only probed addresses`,
     'scope-all-answer': ({ subject }) =>
       `every probed address of the DHCP scope ${subject} answers`,
+    'webhook-stopped': ({ figure }) =>
+      `${figure === 1 ? 'a webhook has' : `${figure} webhooks have`} stopped for lack of access`,
   },
   resolvedNote: 'It has been resolved since.',
   closing: 'All open alerts: GET /api/v1/alerts',
@@ -94,6 +98,7 @@ const chinese: Translation = {
     'scope-full': 'DHCP 作用域已满',
     'scope-unsure': 'DHCP 作用域状态不确定',
     'scope-all-answer': 'DHCP 探测',
+    'webhook-stopped': 'Webhook 已停止',
   },
   labels: {
     severity: '级别',
@@ -114,6 +119,7 @@ const chinese: Translation = {
     'scope-unsure': ({ subject }) =>
       `DHCP 作用域 ${subject} 可能丢失了租约，新客户端只能获得经过探测的地址`,
     'scope-all-answer': ({ subject }) => `DHCP 作用域 ${subject} 中所有被探测的地址都有应答`,
+    'webhook-stopped': ({ figure }) => `${figure} 个 Webhook 因失去访问权限而停止`,
   },
   resolvedNote: '该告警现已解除。',
   closing: '查看全部未解除的告警：GET /api/v1/alerts',
@@ -126,7 +132,7 @@ export function composeMail(alert: Alert, context: MailContext): Mail {
   const { settings, clusterUuid, vrfName, locale, nowMs } = context
   const { id, kind, severity, mails: mailNumber } = alert
   const { severities, sentences } = translations[locale]
-  const inVrf = alert.vrfId === DEFAULT_VRF_ID ? '' : ` (VRF ${vrfName})`
+  const inVrf = [DEFAULT_VRF_ID, NOWHERE].includes(alert.vrfId) ? '' : ` (VRF ${vrfName})`
   return {
     from: senderOf(settings),
     to: settings.alertEmail,
@@ -152,7 +158,7 @@ function bodyText(alert: Alert, { clusterUuid, vrfName, locale }: MailContext): 
     [labels.severity, severities[severity]],
     [labels.kind, kinds[kind]],
     [labels.subject, subject],
-    ['VRF', vrfName],
+    ...(alert.vrfId === NOWHERE ? [] : [['VRF', vrfName]]),
     [labels.raised, timeText(raisedMs)],
     ...(resolvedMs === null ? [] : [[labels.resolved, timeText(resolvedMs)]]),
     [labels.cluster, clusterUuid],

@@ -44,7 +44,7 @@ const FULL_UTILIZATION = 10_000
 /**
  * Yields once per row checked so that the caller can pause; null means the row needs no action. Scans the regions once
  * in total, not once per rule.
- * @param hasUser whether a rule's user still exists
+ * @param hasUser whether a rule may still act for its user
  */
 export function* crossingsToReview(
   reads: RuleReads,

@@ -26,7 +26,7 @@ import {
   webhookJobDefaults,
 } from '../effects/index.js'
 import { watchEvent } from '../http/index.js'
-import { type ClusterTime, UNCORRECTED_TIME } from '../ledger/index.js'
+import { type ClusterTime, mayActFor, UNCORRECTED_TIME } from '../ledger/index.js'
 import { CLOCK_STEP_MS, systemClock } from '../raft/index.js'
 import { watchForReset } from './admin-reset.js'
 import { mailerFactory, webhookTransportFactory } from './delivery-transports.js'
@@ -34,6 +34,7 @@ import { firstAdminPasswordReader } from './identity.js'
 import { addWebhookGauge, mailMetrics, webhookMetrics } from './node-metrics.js'
 import type { NodeResources, RunningMember } from './node-resources.js'
 import { SecretsToSeal } from './secret-to-seal.js'
+import { startAccessJob } from './start-access-job.js'
 import { startSightingJob } from './start-sighting-job.js'
 
 /** Old signing keys and failed logins are kept this much longer, as clocks and options may differ between nodes. */
@@ -65,6 +66,7 @@ export function startJobs(opened: NodeResources, member: RunningMember): Promise
   closing.add('review of notification rules', () => ruleJob.close())
   const webhookJob = startWebhookJob(opened, member)
   closing.add('deliveries of webhooks', () => webhookJob.close())
+  closing.add('review of access', startAccessJob(opened, member))
   closing.add('sweep of sightings', startSightingJob(opened, member))
   const memberJob = startMemberJob(opened, member)
   closing.add('membership job', () => memberJob.close())
@@ -300,7 +302,8 @@ function startRuleJob(opened: NodeResources, { gateway, driver }: RunningMember)
       get reads() {
         return store.reads
       },
-      hasUser: id => store.reads.identities().user(id) !== null,
+      hasUser: id =>
+        mayActFor(store.reads.identities(), id, { right: 'read', timeMs: driver.entryTimeMs() }),
       onWake: jobWakeups(store, driver),
       clock: systemClock,
       log,
@@ -327,7 +330,10 @@ function startWebhookJob(
       },
       openSecret: sealed => identity.sealer.open(sealed, WEBHOOK_SECRET_PURPOSE),
       watchEvent,
-      ...webhookAccess(() => store.reads, { isOpen: config.coreAuthMode === 'open' }),
+      ...webhookAccess(() => store.reads, {
+        isOpen: config.coreAuthMode === 'open',
+        timeMs: () => driver.entryTimeMs(),
+      }),
       openTransport: webhookTransportFactory(opened),
       entryTimeMs: () => driver.entryTimeMs(),
       onWake: jobWakeups(store, driver),

@@ -28,6 +28,7 @@ import { refusalSeenBy } from './scope/refusals.js'
 import { Sight } from './scope/sight.js'
 import { scopedView } from './scope/view.js'
 import type { Service } from './service.js'
+import { isSessionOver } from './stored-password.js'
 import type { View } from './view.js'
 
 /** The holder of a valid token. */
@@ -283,6 +284,11 @@ export class Access {
     const identities = this.service.internal.store.reads.identities()
     const refusal = refusePrincipal(identities, principal, this.service.nowMs())
     if (refusal !== null) return refusal
+    if (
+      principal.kind === 'access' &&
+      isSessionOver(this.service, identities.user(principal.userId))
+    )
+      return { code: 'not-signed-in' }
     const required = this.#required.length > 0 ? this.#required : (['read'] as const)
     const permission = required.find(each => !this.#mayAskFor(each))
     if (permission === undefined) return null

@@ -148,6 +148,7 @@ export {
   usesStoredPassword,
 } from './sign-in.js'
 export { sortInSlices } from './sort-in-slices.js'
+export { dependsOnProvider } from './stored-password.js'
 export { networksOf, TimeSlicer, visitInSlices } from './time-slicer.js'
 export { mayBeUndone } from './undo/steps.js'
 export { undoRevision } from './undo/undo.js'

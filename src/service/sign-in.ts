@@ -5,7 +5,6 @@ import {
   type AuthenticationFailure,
   authenticate,
   type IssuedToken,
-  isApiTokenText,
   issueAccessToken,
   type LdapDirectory,
   newestKey,
@@ -19,6 +18,7 @@ import { admit, fromProvider, type ProviderRefusal } from './provider-sign-in.js
 import { rateLimitAddress } from './rate-limit-address.js'
 import { expectResult, Refused, resultOf, ServiceRefused } from './refusals.js'
 import type { Service } from './service.js'
+import { hasProvider, isSessionOver, lowerCase, mayUseStoredPassword } from './stored-password.js'
 import { callerOfWorkload } from './workloads.js'
 
 export type TokenFault = AuthenticationFailure['code']
@@ -38,14 +38,13 @@ export type SignInRefusal =
 export async function callerOfToken(access: Access, text: string): Promise<Caller> {
   const { service, client } = access
   const bearer = { text, clientAddress: client.address }
-  const context = { state: service.identities, verified: service.internal.identity.verified }
-  let result = await authenticate(bearer, context, service.nowMs())
+  let result = await identify(service, bearer)
   if (!isFailure(result)) return result
   const workload = await callerOfWorkload(access, text)
   if (workload !== null) return workload
-  if (mayBeStale(result) || mayBeRenewed(service, text, result)) {
+  if (mayBeStale(result) || mayBeRenewed(service, result)) {
     await access.read()
-    result = await authenticate(bearer, context, service.nowMs())
+    result = await identify(service, bearer)
   }
   if (!isFailure(result)) return result
   service.internal.log.debug({ client: client.address, failure: result }, 'token refused')
@@ -65,14 +64,19 @@ function mayBeStale(failure: AuthenticationFailure): boolean {
   }
 }
 
-/** A sign-in at a provider, perhaps on another node, makes the user's permanent tokens work again. */
-function mayBeRenewed(service: Service, text: string, { code }: AuthenticationFailure): boolean {
-  return code === 'token-expired' && hasProvider(service) && isApiTokenText(text)
+/** A sign-in at a provider, perhaps on another node, makes the user's tokens work again. */
+function mayBeRenewed(service: Service, { code }: AuthenticationFailure): boolean {
+  return code === 'token-expired' && hasProvider(service.internal.identity)
 }
 
-function hasProvider(service: Service): boolean {
-  const { providers } = service.internal.identity
-  return (providers?.oidc ?? providers?.ldap ?? null) !== null
+async function identify(
+  service: Service,
+  bearer: Parameters<typeof authenticate>[0],
+): Promise<Caller | AuthenticationFailure> {
+  const context = { state: service.identities, verified: service.internal.identity.verified }
+  const result = await authenticate(bearer, context, service.nowMs())
+  if (isFailure(result) || result.principal.kind !== 'access') return result
+  return isSessionOver(service, result.user) ? { ok: false, code: 'token-expired' } : result
 }
 
 /** @throws ServiceRefused; TooBusyError */
@@ -100,15 +104,8 @@ export async function prepareSignIn(access: Access): Promise<void> {
   requireSigningKey(access)
 }
 
-/**
- * A provider's user has none, or it would outlast leaving the company. `auth.password_users` can name exceptions, and
- * without a provider nothing else is left.
- */
 export function usesStoredPassword({ service }: Access, user: User | null): boolean {
-  if (user === null) return false
-  const named = service.internal.identity.providers?.rules.passwordUsers ?? null
-  if (named === null) return user.identity === null || !hasProvider(service)
-  return named.some(name => lowerCase(name) === lowerCase(user.username))
+  return user !== null && mayUseStoredPassword(service.internal.identity, user)
 }
 
 async function signInWithStoredPassword(access: Access, attempt: Attempt): Promise<User | null> {
@@ -317,9 +314,4 @@ function nameAndAddressKey(access: Access, { username, user }: Omit<Attempt, 'pa
  */
 function nameKey({ service }: Access, username: string): string {
   return service.internal.identity.sealer.digest(lowerCase(username))
-}
-
-/** Lowercases only ASCII letters, matching how user names are compared in the replicated state. */
-function lowerCase(username: string): string {
-  return username.replace(/[A-Z]/g, letter => letter.toLowerCase())
 }

@@ -50,7 +50,10 @@ t.test("a webhook is sent what its maker's token may see at that moment", async 
   t.match((await narrowed('GET', '/webhooks')).json, { length: 1, 0: { id: 'webhook-2' } })
   t.equal((await narrowed('GET', '/webhooks/webhook-1')).status, 404)
   const { reads } = gateway.store
-  const { mayReceive, changeSeenBy } = webhookAccess(() => reads, { isOpen: false })
+  const { mayReceive, changeSeenBy } = webhookAccess(() => reads, {
+    isOpen: false,
+    timeMs: () => 0,
+  })
   const receivers = async (networkId: string, ip: string) => {
     await allocate(networkId, ip, 'new')
     const [change] = reads.changesBefore(null, 1)

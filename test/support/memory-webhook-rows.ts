@@ -23,6 +23,11 @@ export class MemoryWebhookRows implements WebhookRows {
     return this.#webhooks.get(id) ?? null
   }
 
+  webhookIdsOf(userId: number): readonly number[] {
+    const own = this.webhooks().filter(one => one.userId === userId)
+    return own.map(({ id }) => id).sort((a, b) => a - b)
+  }
+
   saveWebhook(webhook: Webhook): void {
     this.#webhooks.set(webhook.id, webhook)
   }

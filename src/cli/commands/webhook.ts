@@ -21,6 +21,7 @@ const columns: readonly Column<Api.ChangeWebhook>[] = [
   { title: 'FAILURES', value: hook => hook.failure_count, optional: true },
   { title: 'LAST', value: hook => hook.last_delivery, wide: true },
   { title: 'DESCRIPTION', value: hook => hook.description, text: true, optional: true },
+  { title: 'STOPPED', value: hook => hook.stopped_reason },
 ]
 
 const deliveryColumns: readonly Column<Api.ChangeDelivery>[] = [

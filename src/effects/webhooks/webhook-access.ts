@@ -2,6 +2,7 @@
 import {
   type Change,
   type IdentityView,
+  lossOfWebhook,
   NO_OWNER,
   type Visible,
   type Webhook,
@@ -16,19 +17,13 @@ type AccessReads = {
 /** @param isOpen whether anybody may watch changes on this node, without a token */
 export function webhookAccess(
   reads: () => AccessReads,
-  { isOpen }: { readonly isOpen: boolean },
+  { isOpen, timeMs }: { readonly isOpen: boolean; readonly timeMs: () => number },
 ): Pick<WebhookJobDependencies, 'mayReceive' | 'changeSeenBy'> {
   const rightsOf = ({ userId, narrowing }: Webhook) =>
     reads().identities().rightsOf(userId, narrowing)
   return {
-    mayReceive: webhook => {
-      const { userId, filter } = webhook
-      if (userId === NO_OWNER) return filter === null || isOpen
-      if (reads().identities().user(userId)?.isActive !== true) return false
-      const { isConfined, levelMax } = rightsOf(webhook)
-      // Those of /ipam have no filter, and their events are not scoped.
-      return !isConfined || (filter !== null && levelMax === 'manage')
-    },
+    mayReceive: webhook =>
+      lossOfWebhook(reads().identities(), webhook, { isOpen, timeMs: timeMs() }) === null,
     changeSeenBy: (webhook, change) => {
       const visible = webhook.userId === NO_OWNER ? null : rightsOf(webhook).visible
       return visible === null ? change : reads().changeInScope(visible, change)

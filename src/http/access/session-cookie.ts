@@ -63,8 +63,6 @@ export async function renewSession(call: Call): Promise<void> {
   if (caller?.principal.kind !== 'access') return
   if (caller.expiresMs === null || call.upgrade !== null) return
   if (call.header(BACKGROUND_HEADER) !== undefined) return
-  // Otherwise a session that is kept in use would outlast leaving the company for good.
-  if ((caller.user.tokensUntilMs ?? Number.POSITIVE_INFINITY) <= app.nowMs()) return
   const remainingSeconds = (caller.expiresMs - app.nowMs()) / 1000
   if (remainingSeconds > app.service.options.accessTtlSeconds / 2) return
   try {

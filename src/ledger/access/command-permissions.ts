@@ -107,6 +107,7 @@ const needs: Needs = {
     ownOrAdmin(principal.kind === 'access' && principal.tokenId === tokenId),
   'signing-key.rotate': 'cluster',
   'identity.tidy': 'cluster',
+  'access.review': 'cluster',
   'tag.create': 'update',
   'tag.update': 'update',
   'tag.delete': 'update',

@@ -114,6 +114,7 @@ const scopes: { readonly [Type in Command['type']]: Scoped<Command<Type>> | Unsc
   ...all('role', ['genesis', 'clock.set', 'clock.move', 'member.update', 'member.forget']),
   ...all('role', ['user.bootstrap', 'login.record', 'login.fail', 'provider.sign-in']),
   ...all('role', ['signing-key.rotate', 'identity.tidy', 'secret.seal', 'personal.tidy']),
+  ...all('role', ['access.review']),
   ...all('role', ['shares.viewed', 'rules.review', 'alerts.review', 'alert.mailed']),
   ...all('role', ['job.advance', 'job.stop', 'import.advance', 'import.stop']),
   ...all('role', ['deliveries.record', 'allocations.repair', 'row.set-aside']),

@@ -1,9 +1,9 @@
 // Checks authorization again when a command is applied. The node that took the request may have missed a deactivation,
 // password change or token revocation earlier in the log.
 
-import { ACCESS_VERSION } from '../command-versions.js'
+import { ACCESS_VERSION, PROMISE_VERSION } from '../command-versions.js'
 import type { Command } from '../commands.js'
-import type { Principal } from '../identity/entities.js'
+import type { Principal, User } from '../identity/entities.js'
 import { type IdentityView, isPast } from '../identity/identities.js'
 import type { IdentityRefusal } from '../identity/outcomes.js'
 import type { CommandContext } from '../rules/command-context.js'
@@ -11,6 +11,7 @@ import { type Need, needsOf } from './command-permissions.js'
 import { accessTo } from './command-scopes.js'
 import { isAtLeast } from './entities.js'
 import type { Rights } from './rights.js'
+import { type Acting, lossOf } from './standing.js'
 import { refuseByToken, rightsOfPrincipal } from './token-limits.js'
 
 const NOT_SIGNED_IN: IdentityRefusal = { code: 'not-signed-in' }
@@ -28,18 +29,8 @@ export function refusePrincipal(
 ): IdentityRefusal | null {
   const { userId, permission } = principal
   const user = identities.user(userId)
-  if (user === null || !user.isActive) return NOT_SIGNED_IN
-  if (principal.kind === 'access') {
-    // A password change or deactivation raises the user's epoch, which invalidates all earlier access tokens.
-    if (principal.epoch !== user.epoch || identities.isRevoked(principal.tokenId))
-      return NOT_SIGNED_IN
-  } else if (principal.kind === 'workload') {
-    if (!user.isService || isPast(principal.expiresMs, timeMs)) return NOT_SIGNED_IN
-  } else {
-    const token = identities.apiToken(principal.apiTokenId)
-    if (token === null || token.userId !== userId) return NOT_SIGNED_IN
-    if (isPast(token.expiresMs, timeMs) || isPast(user.tokensUntilMs, timeMs)) return NOT_SIGNED_IN
-  }
+  if (user === null || lossOf(user, actingOf(identities, user, principal, timeMs)) !== null)
+    return NOT_SIGNED_IN
   if (permission === 'open' || permission === 'read') return null
   const rights = rightsOfPrincipal(identities, principal)
   return rights.permits(permission) || (isGrantable(permission) && mayWrite(rights))
@@ -80,6 +71,8 @@ export function refuseCommand(
 
 /** Tells the rules which grants and which token the caller depends on. Entries of older versions keep their check. */
 export function actAs(context: CommandContext, principal: Principal | null): void {
+  if (principal?.kind === 'api' && context.version >= PROMISE_VERSION)
+    context.callerTokenId = principal.apiTokenId
   if (principal === null || principal.permission === 'open' || context.version < ACCESS_VERSION)
     return
   const rights = rightsOfPrincipal(context.identities, principal)
@@ -87,6 +80,28 @@ export function actAs(context: CommandContext, principal: Principal | null): voi
   context.rights = rights
   if (principal.kind === 'api' && rights.narrowing !== null)
     context.apiTokenId = principal.apiTokenId
+}
+
+function actingOf(
+  identities: IdentityView,
+  user: User,
+  principal: Principal,
+  timeMs: number,
+): Acting {
+  switch (principal.kind) {
+    case 'access': {
+      // A password change or deactivation raises the user's epoch, which invalidates all earlier access tokens.
+      const isRevoked = principal.epoch !== user.epoch || identities.isRevoked(principal.tokenId)
+      // Whether the provider's time binds a session depends on options, so the service asks that.
+      return { timeMs: null, isRevoked }
+    }
+    case 'workload':
+      return { timeMs: null, isRevoked: !user.isService || isPast(principal.expiresMs, timeMs) }
+    case 'api': {
+      const token = identities.apiToken(principal.apiTokenId)
+      return { timeMs, isRevoked: token?.userId !== user.id || isPast(token.expiresMs, timeMs) }
+    }
+  }
 }
 
 function isGrantable(need: Need): boolean {

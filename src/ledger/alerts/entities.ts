@@ -1,5 +1,5 @@
-// Alerts: a network is filling up or has no free address, a lease is about to expire, an address has several MACs, or a
-// DHCP scope may turn clients away.
+// Alerts: a network is filling up or has no free address, a lease is about to expire, an address has several MACs, a
+// DHCP scope may turn clients away, or webhooks have stopped.
 
 import { count, historyAs, maybe, number, oneOf, text, time } from '../records/field.js'
 import type { NameOf } from '../records/name-codes.js'
@@ -9,6 +9,9 @@ import { DEFAULT_VRF_ID } from '../rules/cluster.js'
 
 export type AlertKind = NameOf<typeof alertKinds>
 export type AlertSeverity = NameOf<typeof severities>
+
+/** The `networkId` and `vrfId` of the alert about stopped webhooks. */
+export const NOWHERE = 0
 
 /** There is at most one open alert of a kind about a network, or about an allocation. */
 export const Alert = record({

@@ -2,7 +2,17 @@
 // The receiving node hashes or generates secrets, so applying a command needs no randomness.
 import { Narrowing } from '../access/entities.js'
 import { type AnyCommandOf, command } from '../records/command.js'
-import { count, flag, maybe, number, oneOf, optional, text, texts } from '../records/field.js'
+import {
+  count,
+  flag,
+  maybe,
+  number,
+  numbers,
+  oneOf,
+  optional,
+  text,
+  texts,
+} from '../records/field.js'
 import { roles, themes } from '../records/names.js'
 import { changes, part } from '../records/record.js'
 import { ProviderIdentity } from './entities.js'
@@ -15,6 +25,9 @@ export const REVOCATIONS_MAX = 100_000
 export const LOGIN_FAILURES_MAX = 10_000
 /** The most signing keys that may be valid for verification at once. */
 export const SIGNING_KEYS_MAX = 16
+
+/** The most users in one `access.review`. */
+export const REVIEWED_USERS_MAX = 200
 
 const target = { id: count, ifRevision: maybe(number) }
 
@@ -104,6 +117,14 @@ export const identityCommands = {
     keepMs: count,
     /** If true, the key is added only if there is none yet, as in a new cluster. */
     onlyFirst: flag,
+  }),
+  /** Proposed by the leader, since both lists depend on its options. */
+  'access.review': command(238, 13, {
+    /** Linked users whose provider's time begins now, unless it has begun. */
+    linkedUserIds: numbers,
+    providerTtlMs: count,
+    /** All webhooks that have lost their access. The alert about them is raised, changed or resolved. */
+    stoppedWebhookIds: numbers,
   }),
   /** Proposed by the leader. Deletes expired revocations, API tokens, keys and login failures, up to `rowsMax` each. */
   'identity.tidy': command(50, 4, { failuresBeforeMs: number, rowsMax: number }),

@@ -47,8 +47,9 @@ export const Import = record({
   /** When it was applied or undone; null: neither. */
   endedMs: maybe(time),
   revision: count,
-  /** Both are set only if a narrowed token made it. The narrowing holds for every step. */
+  /** Of the token that made it. It holds for every step. */
   narrowing: addedLater(maybe(part(Narrowing)), () => null),
+  /** It stops when this token is gone. Before command version 13, only narrowed tokens were noted. */
   apiTokenId: addedLater(notInHistory(maybe(count)), () => null),
 })
 export type Import = RecordOf<typeof Import>

@@ -83,6 +83,7 @@ export const alertKinds = new NameCodes('kind of alert', [
   'scope-full',
   'scope-unsure',
   'scope-all-answer',
+  'webhook-stopped',
 ])
 
 export const severities = new NameCodes('severity of an alert', [

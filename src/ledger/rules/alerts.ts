@@ -2,7 +2,7 @@
 // alerts as mailed.
 
 import { REVIEW_SUBJECTS_MAX } from '../alerts/commands.js'
-import { Alert } from '../alerts/entities.js'
+import { Alert, NOWHERE } from '../alerts/entities.js'
 import type { Command } from '../commands.js'
 import type { ChangeAction } from '../kinds.js'
 import { imageOf } from '../records/record.js'
@@ -29,6 +29,7 @@ export function reviewAlerts(context: CommandContext, command: Command<'alerts.r
   const { rows } = context
   forgetLostLeases(context)
   for (const networkId of networkIds) {
+    if (networkId === NOWHERE) continue
     const open = rows.openAlertsAbout({ networkId })
     reconcile(context, open, conditionsOfNetwork(context, networkId, open))
   }
@@ -59,7 +60,7 @@ export function markMailed(
 }
 
 /** Reconciles one subject's open alerts with its current conditions. Each list has at most one entry per kind. */
-function reconcile(
+export function reconcile(
   context: CommandContext,
   open: readonly Alert[],
   conditions: readonly AlertCondition[],

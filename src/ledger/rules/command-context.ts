@@ -68,6 +68,8 @@ export class CommandContext {
   rights: Rights | null = null
   /** Set only if the caller's token is narrowed. */
   apiTokenId: number | null = null
+  /** The caller's permanent token, narrowed or not. Since command version 13. */
+  callerTokenId: number | null = null
   /** null while there are none. */
   warnings: Warning[] | null = null
 
@@ -94,6 +96,11 @@ export class CommandContext {
    */
   get expiryCutoffMs(): number {
     return this.timeMs - (this.state.cluster?.time?.waitingMs ?? 0)
+  }
+
+  /** The time for `lossOf`. Before command version 13, the provider's time ended nothing but tokens. */
+  get standingMs(): number | null {
+    return this.version >= PROMISE_VERSION ? this.timeMs : null
   }
 
   /** Who changes are attributed to in history. */

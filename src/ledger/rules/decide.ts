@@ -3,6 +3,7 @@
 import { COMMAND_VERSION } from '../command-versions.js'
 import type { Command } from '../commands.js'
 import { setRowAside, stopImport, stopJob } from '../failures/rules.js'
+import { reviewAccess } from './access-review.js'
 import { markMailed, reviewAlerts } from './alerts.js'
 import { createAllocation } from './allocation-creation.js'
 import { releaseAllocation, renewAllocation, updateAllocation } from './allocations.js'
@@ -173,6 +174,7 @@ const rules: Rules = {
   'access-token.revoke': revokeAccessToken,
   'signing-key.rotate': rotateSigningKey,
   'identity.tidy': tidyIdentity,
+  'access.review': reviewAccess,
   'tag.create': createTag,
   'tag.update': updateTag,
   'tag.delete': deleteTag,

@@ -3,6 +3,8 @@
 // planned: those that were `refused`, that already existed (`same`), or that an undo could not revert (`kept`).
 
 import type { Rights } from '../access/rights.js'
+import { lossOf } from '../access/standing.js'
+import { PROMISE_VERSION } from '../command-versions.js'
 import type { Command } from '../commands.js'
 import { PART_STEPS_MAX } from '../imports/commands.js'
 import { type Import, type ImportPart, partId } from '../imports/entities.js'
@@ -43,7 +45,7 @@ export function advanceImport(
     current.actorId === null
       ? null
       : context.identities.rightsOf(current.actorId, current.narrowing)
-  if (rights !== null && !mayImport(context, rights)) {
+  if (rights !== null && !mayImport(context, rights, current)) {
     imports.save({ ...current, state: 'stopped', revision: context.revision })
     return answer({ type: 'slice', rows: 0, more: false })
   }
@@ -69,8 +71,12 @@ export function advanceImport(
   return answer({ type: 'slice', rows: 1, more: !isFinished })
 }
 
-function mayImport({ identities }: CommandContext, { userId, levelMax }: Rights): boolean {
-  return identities.user(userId)?.isActive === true && levelMax === 'manage'
+function mayImport(context: CommandContext, rights: Rights, { apiTokenId }: Import): boolean {
+  const { identities, standingMs: timeMs, version } = context
+  const isRevoked =
+    version >= PROMISE_VERSION && apiTokenId !== null && identities.apiToken(apiTokenId) === null
+  const needs = { right: 'manage', of: rights } as const
+  return lossOf(identities.user(rights.userId), { timeMs, isRevoked, needs }) === null
 }
 
 function apply(context: CommandContext, current: Import, part: ImportPart): Import {

@@ -1,8 +1,8 @@
 // Bulk tagging, either immediate or as a job that the leader runs in batches.
 
 import { isFailure } from '../../lib/index.js'
+import { mayActFor } from '../access/standing.js'
 import type { Command } from '../commands.js'
-import { rolePermissions } from '../identity/entities.js'
 import { JOBS_MAX, TAGGED_AT_ONCE_MAX, TAGGED_BY_JOB_MAX } from '../jobs/commands.js'
 import { TagJob } from '../jobs/entities.js'
 import { imageOf } from '../records/record.js'
@@ -77,9 +77,10 @@ export function failRestOfJob(context: CommandContext, job: TagJob, error: strin
 function tagBatch(context: CommandContext, job: TagJob, count: number): (string | null)[] {
   const from = job.outcomes.length
   const items = job.items.slice(from, from + count)
-  const user = context.identities.user(job.userId)
-  const mayTag = user?.isActive === true && rolePermissions[user.role].has('update')
-  if (!mayTag) return items.map(() => NOT_PERMITTED)
+  const { identities, standingMs: timeMs } = context
+  const user = identities.user(job.userId)
+  if (user === null || !mayActFor(identities, user.id, { right: 'update', timeMs }))
+    return items.map(() => NOT_PERMITTED)
   const { username: actor, id: userId } = user
   context.actFor({ actor, userId, clientAddress: null, userAgent: null })
   return items.map(({ id }) => tagResource(context, job, id))

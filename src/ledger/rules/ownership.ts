@@ -1,4 +1,5 @@
 // Ownership checks. A user's items appear not to exist to others, except that admins may revoke or delete them.
+import { PROMISE_VERSION } from '../command-versions.js'
 import { rolePermissions } from '../identity/entities.js'
 import type { PersonalRefusal } from '../personal/outcomes.js'
 import type { CommandContext } from './command-context.js'
@@ -23,8 +24,17 @@ export function isAdmin({ identities, origin, rights }: CommandContext): boolean
 }
 
 /** What an import or a webhook keeps of the token that makes it. */
-export function tokenOf({ rights, apiTokenId }: CommandContext) {
-  return { narrowing: rights?.narrowing ?? null, apiTokenId }
+export function tokenOf({ rights, apiTokenId, callerTokenId }: CommandContext) {
+  return { narrowing: rights?.narrowing ?? null, apiTokenId: callerTokenId ?? apiTokenId }
+}
+
+/** An import runs on the token that starts it. A narrowed token keeps its own, or it would no longer see them. */
+export function tokenOfRun(
+  { version, identities, callerTokenId }: CommandContext,
+  { narrowing, apiTokenId }: ReturnType<typeof tokenOf>,
+): { readonly apiTokenId: number | null } {
+  const isKept = narrowing !== null && identities.apiToken(apiTokenId ?? 0) !== null
+  return { apiTokenId: version < PROMISE_VERSION || isKept ? apiTokenId : callerTokenId }
 }
 
 /** A narrowed token sees only the imports and webhooks that it made. */

@@ -1,6 +1,8 @@
 // Evaluates notification rules for the resources listed in the command.
 // A resource is reported once on reaching the threshold, and again only after dropping below it.
 // A "crossing" is a (rule, resource) pair; it is stored while the resource is at or above the threshold.
+import { mayActFor } from '../access/standing.js'
+import { PROMISE_VERSION } from '../command-versions.js'
 import type { Command } from '../commands.js'
 import { CROSSINGS_PER_REVIEW_MAX } from '../personal/commands.js'
 import type { Crossing, NotificationRule } from '../personal/entities.js'
@@ -52,13 +54,21 @@ function review(
   const { personal } = context.rows
   const { ruleId, resourceType, resourceId } = crossing
   const rule = personal.rules.byKey(ruleId)
-  if (rule === null || !rule.isActive || context.identities.user(rule.userId) === null) return
+  if (rule === null || !rule.isActive || !mayNotify(context, rule)) return
   const utilization = ruleAppliesTo(rule, resourceType, resourceId) ? utilizationOf(crossing) : null
   const isBelow = utilization === null || !isThresholdReached(rule, utilization)
   // Nothing to do if what is stored already matches: below and not stored, or crossed and stored.
   if (isBelow === !personal.crossings.has(crossing)) return
   if (isBelow) personal.crossings.end(crossing)
   else fire(context, rule, crossing, utilization)
+}
+
+function mayNotify(
+  { identities, version, timeMs }: CommandContext,
+  { userId }: NotificationRule,
+): boolean {
+  if (version < PROMISE_VERSION) return identities.user(userId) !== null
+  return mayActFor(identities, userId, { right: 'read', timeMs })
 }
 
 function fire(

@@ -4,7 +4,7 @@ import { isFailure } from '../../lib/index.js'
 import { SCOPES_OF_TOKEN_MAX } from '../access/commands.js'
 import type { Scope } from '../access/entities.js'
 import { parseCidr } from '../address/cidr-text.js'
-import { ACCESS_VERSION } from '../command-versions.js'
+import { ACCESS_VERSION, PROMISE_VERSION } from '../command-versions.js'
 import { COMMAND_ROWS_MAX, type Command } from '../commands.js'
 import { API_TOKENS_OF_USER_MAX, REVOCATIONS_MAX, SIGNING_KEYS_MAX } from '../identity/commands.js'
 import { ApiToken } from '../identity/entities.js'
@@ -14,6 +14,7 @@ import { checkRowsMax, checkTtl } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, done, invalid, type Refused, refuse } from './decision.js'
 import { checkScope } from './grants.js'
+import { stopWebhooksOf } from './webhooks.js'
 
 /** The most CIDRs in an API token's `addresses`, the places from which it may be used. */
 const ADDRESSES_MAX = 32
@@ -78,6 +79,7 @@ export function revokeApiToken(
   const token = context.identities.apiToken(id)
   if (token === null) return refuse({ code: 'api-token-not-found', id })
   endApiToken(context, token)
+  if (context.version >= PROMISE_VERSION) stopWebhooksOf(context, token)
   return done()
 }
 

@@ -3,10 +3,11 @@
 import { isFailure } from '../../lib/index.js'
 import { seesVrf } from '../access/touch.js'
 import type { Command } from '../commands.js'
+import type { ApiToken } from '../identity/entities.js'
 import type { ChangeAction } from '../kinds.js'
 import { imageOf } from '../records/record.js'
 import { WEBHOOKS_MAX, WEBHOOKS_OF_CLUSTER_MAX } from '../webhooks/commands.js'
-import { NO_OWNER, Webhook } from '../webhooks/entities.js'
+import { NO_OWNER, REVOKED_TOKEN, Webhook } from '../webhooks/entities.js'
 import { endOfEntry } from '../webhooks/position.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, done, invalid, type Refused, refuse } from './decision.js'
@@ -68,8 +69,30 @@ export function updateWebhook(
   const isReenabled = !found.isActive && set.isActive === true
   const reset = isReenabled ? { failures: 0, seen: endOfEntry(context.revision) } : {}
   if (changesNothing(context, found, { ...found, ...set })) return answerWithoutSecret(found)
-  const webhook = changeWebhook(context, 'webhook.updated', found, { ...set, ...reset })
-  return answerWithoutSecret(webhook)
+  const apiTokenId = tokenAfter(context, found, { ...found, ...set })
+  return answerWithoutSecret(
+    changeWebhook(context, 'webhook.updated', found, { ...set, ...reset, apiTokenId }),
+  )
+}
+
+/** A token of its maker that starts it again or points it elsewhere answers for it from then on. */
+function tokenAfter(context: CommandContext, before: Webhook, after: Webhook): number | null {
+  const own = context.origin.userId === before.userId ? context.callerTokenId : null
+  if (before.apiTokenId === REVOKED_TOKEN) return after.isActive ? own : REVOKED_TOKEN
+  // A narrowed token would no longer see its webhook.
+  const isTakenOver = after.url !== before.url && before.narrowing === null
+  return (isTakenOver ? own : null) ?? before.apiTokenId
+}
+
+/** Switches off the webhooks of a token that is revoked. */
+export function stopWebhooksOf(context: CommandContext, token: ApiToken): void {
+  const { webhooks } = context.rows
+  for (const id of webhooks.webhookIdsOf(token.userId)) {
+    const webhook = webhooks.webhook(id)
+    if (webhook?.apiTokenId !== token.id || !webhook.isActive) continue
+    const stopped = { isActive: false, apiTokenId: REVOKED_TOKEN }
+    changeWebhook(context, 'webhook.disabled', webhook, stopped)
+  }
 }
 
 /** @returns the updated webhook */

@@ -36,6 +36,9 @@ export type DeliveryEvent = NameOf<typeof deliveryEventCodes>
 /** The `userId` of a webhook that was created without signing in. */
 export const NO_OWNER = 0
 
+/** The `apiTokenId` of a webhook whose token was revoked, until it is switched on again. */
+export const REVOKED_TOKEN = 0
+
 export const filterFields = {
   /** Actions of history, and kinds of them such as `allocation.*`. Empty = all. */
   actions: texts,
@@ -66,8 +69,9 @@ export const Webhook = record({
   revision: count,
   /** With a filter, it is sent changes as they are, and has no `events`. A webhook never gains or loses its filter. */
   filter: addedLater(maybe(part(WebhookFilter)), () => null),
-  /** Both are set only if a narrowed token made it. The narrowing holds for every delivery. */
+  /** Of the token that made it. It holds for every delivery. */
   narrowing: addedLater(maybe(part(Narrowing)), () => null),
+  /** Revoking this token stops it; its expiry does not. Before command version 13, only narrowed tokens were noted. */
   apiTokenId: addedLater(notInHistory(maybe(count)), () => null),
 })
 export type Webhook = RecordOf<typeof Webhook>

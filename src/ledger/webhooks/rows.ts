@@ -4,6 +4,8 @@ import type { HistoryPosition } from './position.js'
 
 export interface WebhookRows {
   webhook(id: number): Webhook | null
+  /** In id order. */
+  webhookIdsOf(userId: number): readonly number[]
   /** Adds or replaces the row of that id. */
   saveWebhook(webhook: Webhook): void
   /** Also deletes its pending deliveries. */

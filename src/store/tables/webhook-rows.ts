@@ -86,6 +86,10 @@ export class SqliteWebhookRows implements WebhookRows {
     return this.#webhooks.byKey(id)
   }
 
+  webhookIdsOf(userId: number): readonly number[] {
+    return this.#webhookIdsOf.all(userId)
+  }
+
   saveWebhook(webhook: Webhook): void {
     this.#webhooks.save(webhook)
   }

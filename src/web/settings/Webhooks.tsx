@@ -113,11 +113,16 @@ const columns = (): Column<Webhook>[] => [
   },
   {
     title: t('webhookState'),
-    cell: ({ is_active: isActive, failure_count: failures }) =>
+    cell: ({ is_active: isActive, failure_count: failures, stopped_reason: reason }) =>
       isActive ? (
         failures > 0 && <span className="soon-word">{t('nFailed', { n: failures })}</span>
       ) : (
-        <span className="wrong-word">{t('switchedOff')}</span>
+        <span className="wrong-word">{t(stoppedText(reason))}</span>
       ),
   },
 ]
+
+function stoppedText(reason: string | null) {
+  if (reason === null) return 'switchedOff'
+  return reason === 'token-revoked' ? 'stoppedByToken' : 'stoppedByAccess'
+}

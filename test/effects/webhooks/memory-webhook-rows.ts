@@ -16,6 +16,10 @@ export class MemoryWebhookRows implements WebhookRows {
     return this.#webhooks.get(id) ?? null
   }
 
+  webhookIdsOf(): never {
+    throw new Error('No token is revoked in these tests.')
+  }
+
   saveWebhook(webhook: Webhook): void {
     this.#webhooks.set(webhook.id, webhook)
   }

@@ -20,6 +20,14 @@ export const accessGenerators = {
   'grant.delete': draw => ({ id: draw.id(draw.reads.identities().grants()) }),
   'service-account.create': draw => ({ username: draw.name(), role: draw.oneOf(...roles.names) }),
   'user.link': draw => ({ id: draw.id(draw.users()), identity: draw.oneOf(null, identity(draw)) }),
+  'access.review': draw => ({
+    linkedUserIds: [draw.id(draw.users()), draw.id(draw.users())],
+    providerTtlMs: draw.oneOf(0, 60_000, 86_400_000),
+    stoppedWebhookIds: draw.reads.webhooks
+      .allWebhooks()
+      .filter(() => draw.chance(0.5))
+      .map(({ id }) => id),
+  }),
   'provider.sign-in': draw => ({
     identity: identity(draw),
     username: draw.oneOf(draw.name(), 'admin', 'system', '*)('),

@@ -3,6 +3,7 @@ import { Type } from '@sinclair/typebox'
 import {
   type Alert,
   alertKinds,
+  NOWHERE,
   overlapsCidr,
   parseCidr,
   severities,
@@ -27,14 +28,20 @@ const AlertView = view<Alert, Call>('VrfAlert', {
   severity: [enumSchemaOf(severities), ({ severity }) => severity],
   message: [Type.String(), alert => alertMessage(alert, 'en')],
   vrf: [
-    Type.String({ description: 'Its id, if the VRF was deleted.' }),
-    ({ vrfId }, { view }) => view.reads.vrf(vrfId)?.name ?? formatId.vrf(vrfId),
+    Type.String({ description: 'Its id, if the VRF was deleted. Empty for `webhook-stopped`.' }),
+    ({ vrfId }, { view }) =>
+      vrfId === NOWHERE ? '' : (view.reads.vrf(vrfId)?.name ?? formatId.vrf(vrfId)),
   ],
   subject: [
-    Type.String({ description: "The network's CIDR, or the allocation's addresses." }),
+    Type.String({
+      description: "The network's CIDR, the allocation's addresses, or the webhooks' ids.",
+    }),
     ({ subject }) => subject,
   ],
-  network_id: [Type.String(), ({ networkId }) => formatId.network(networkId)],
+  network_id: [
+    Type.String({ description: 'Empty for `webhook-stopped`.' }),
+    ({ networkId }) => (networkId === NOWHERE ? '' : formatId.network(networkId)),
+  ],
   allocation_id: [
     stringOrNull,
     ({ allocationId: id }) => (id === null ? null : formatId.allocation(id)),

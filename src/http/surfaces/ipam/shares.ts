@@ -1,6 +1,6 @@
 // /ipam/shares: public links to one country, region or host each.
 
-import type { Share } from '../../../ledger/index.js'
+import { mayActFor, type Share } from '../../../ledger/index.js'
 import { expectResult } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import type { App } from '../../app.js'
@@ -131,12 +131,12 @@ const revokeShare = defineRoute({
   },
 })
 
-/** Finds an unexpired share whose owner is still active. */
+/** Finds an unexpired share whose maker may still see what it shows. */
 function findValidShare({ app, view }: Call, token: string): Share | null {
   const share = view.reads.personal.shareByToken(token)
   if (share === null || share.expiresMs <= app.nowMs()) return null
-  const owner = view.reads.identities().user(share.userId)
-  return owner?.isActive === true ? share : null
+  const needs = { right: 'read', timeMs: app.nowMs() } as const
+  return mayActFor(view.reads.identities(), share.userId, needs) ? share : null
 }
 
 function countView(app: App, shareId: number): Promise<void> {

@@ -3,6 +3,9 @@ import { Type } from '@sinclair/typebox'
 import {
   type DeliveryAttempt,
   EVENTS_PER_WEBHOOK_MAX,
+  type Loss,
+  losses,
+  lossOfWebhook,
   type WebhookEvent,
   type Webhook as WebhookRow,
   webhookEvents,
@@ -54,7 +57,7 @@ export const stateFields: ViewFields<WebhookWithoutSecret, Call> = {
   description: [stringOrNull, ({ description }) => description],
   is_active: [
     Type.Boolean({ description: 'false: nothing is sent to it.' }),
-    ({ isActive }) => isActive,
+    (webhook, call) => webhook.isActive && stoppedReasonOf(webhook, call) === null,
   ],
   last_delivery: nullableTimestampField(({ lastDeliveryMs }) => lastDeliveryMs),
   failure_count: [
@@ -68,6 +71,18 @@ export const stateFields: ViewFields<WebhookWithoutSecret, Call> = {
     stringOrNull,
     ({ userId }, { view }) => view.reads.identities().user(userId)?.username ?? null,
   ],
+  stopped_reason: [
+    Type.String({
+      nullable: true,
+      description: `Why it may no longer act for its maker: ${losses.join(', ')}. null: it may.`,
+    }),
+    stoppedReasonOf,
+  ],
+}
+
+function stoppedReasonOf(webhook: WebhookWithoutSecret, { app, view }: Call): Loss | null {
+  const now = { timeMs: app.nowMs(), isOpen: app.options.auth === 'open' }
+  return lossOfWebhook(view.reads.identities(), webhook, now)
 }
 
 export const Webhook = view<WebhookWithoutSecret, Call>('Webhook', {

@@ -34,6 +34,10 @@ export function alertMessage(alert: Alert, language: Language): string {
       return language === 'zh'
         ? `DHCP作用域${subject}中所有被探测的地址都有应答，探测无法判断哪些地址空闲`
         : `Every probed address of the DHCP scope ${subject} answers, so probing cannot tell which are free.`
+    case 'webhook-stopped':
+      return language === 'zh'
+        ? `因令牌被吊销或创建者失去权限而停止：${subject}`
+        : `Stopped, because the token was revoked or the maker lost access: ${subject}.`
     case 'expiry':
       return language === 'zh'
         ? `${subject}的分配将于${timestamp(figure)}到期`

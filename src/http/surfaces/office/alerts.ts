@@ -168,6 +168,7 @@ function valueOfAlert({ kind, figure }: Alert, { app }: Call): number {
       return figure / 100
     case 'expiry':
       return Math.max(0, Math.round(((figure - app.nowMs()) / DAY_MS) * 10) / 10)
+    case 'webhook-stopped':
     case 'conflict':
       return figure
   }

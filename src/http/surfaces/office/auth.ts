@@ -1,7 +1,7 @@
 // /api/auth/login, logout, refresh: issue, revoke and renew access tokens.
 
-import { isPast, NO_PASSWORD, type Principal } from '../../../ledger/index.js'
-import { issueToken, Refused, signIn } from '../../../service/index.js'
+import type { Principal } from '../../../ledger/index.js'
+import { issueToken, signIn } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
@@ -80,9 +80,6 @@ const refresh = defineRoute({
     // A linearizable read, so that the new token is issued from the user's current record.
     await call.awaitLinearizableRead()
     const user = currentUserRecord(call)
-    // Else somebody whom the identity provider no longer knows could stay signed in for good.
-    if (user.passwordHash === NO_PASSWORD && isPast(user.tokensUntilMs, call.app.nowMs()))
-      throw new Refused({ code: 'not-signed-in' })
     const token = await issueToken(call.access, user)
     return { status: 200, body: AccessToken.toJson(token), headers: noStoreHeaders }
   },
