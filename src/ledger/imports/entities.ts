@@ -21,7 +21,7 @@ export const Import = record({
   userId: maybe(count),
   /** The file name. */
   name: maybe(text),
-  /** JSON for display; opaque to the ledger. */
+  /** JSON for display. The ledger reads only its size, by `importBytesOf`. */
   about: text,
   state: oneOf(importStates),
   partCount: count,

@@ -16,7 +16,7 @@ import { checkBytes } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { type Decision, done, invalid, type Refused, refuse } from './decision.js'
 import { importsToDrop } from './import-budget.js'
-import { isAdmin, isShownToToken, tokenOf } from './ownership.js'
+import { isAdmin, isShownToToken, tokenOf, tokenOfRun } from './ownership.js'
 
 /** `about` is JSON that describes the import for display. */
 const ABOUT_BYTES_MAX = 64 * 1024
@@ -115,7 +115,14 @@ function begin(context: CommandContext, found: Import, state: ImportState): void
   const { rows, origin, revision } = context
   const { actor, clientAddress } = origin
   const caller = { actor, actorId: origin.userId ?? null, clientAddress }
-  rows.imports.imports.save({ ...found, ...caller, state, endedMs: null, revision })
+  rows.imports.imports.save({
+    ...found,
+    ...caller,
+    ...tokenOfRun(context, found),
+    state,
+    endedMs: null,
+    revision,
+  })
 }
 
 function remove({ rows }: CommandContext, uid: string): void {
