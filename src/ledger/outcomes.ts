@@ -113,6 +113,8 @@ export type Refusal =
    * the release to choose blocks.
    */
   | { readonly code: 'allocation-rests'; readonly id: number; readonly pool: string }
+  /** The allocation's network no longer has its address, and history does not tell which VRF has it now. */
+  | { readonly code: 'network-untraceable'; readonly id: number }
   | { readonly code: 'block-in-use'; readonly id: number; readonly networkIds: readonly number[] }
   /** The request is larger than the network could ever hold. */
   | { readonly code: 'larger-than-network'; readonly wanted: string; readonly size: string }

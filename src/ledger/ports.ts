@@ -137,7 +137,7 @@ export interface LedgerRows extends GenericEntityRows, CatalogueRows, Reservatio
   /** Up to `limit` live or held claims directly in the network that overlap first..last. Disjoint and sorted. */
   claimsIn(networkId: number, first: bigint, last: bigint, limit: number): Allocation[]
   /** Live and held claims directly in the network that lie wholly in first..last, in no order. */
-  claimGroups(networkId: number, first: bigint, last: bigint): ClaimGroup[]
+  claimGroups(networkId: number, first: bigint, last: bigint, limit?: number): ClaimGroup[]
   /**
    * Up to `limit` live blocks of a network, even a deleted one, in (blockId, id) order. Only a pool's blocks have a
    * `blockId`; the others come first.

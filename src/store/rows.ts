@@ -132,8 +132,8 @@ export class SqliteRows extends PlainTables implements LedgerRows {
     return this.#claims.claimsIn(networkId, first, last, limit)
   }
 
-  claimGroups(networkId: number, first: bigint, last: bigint) {
-    return this.#claims.claimGroups(networkId, first, last)
+  claimGroups(networkId: number, first: bigint, last: bigint, limit?: number) {
+    return this.#claims.claimGroups(networkId, first, last, limit)
   }
 
   liveBlocks(networkId: number, limit: number): Allocation[] {

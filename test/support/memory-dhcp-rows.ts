@@ -11,6 +11,8 @@ import {
   publishedKeyOf,
 } from '../../src/ledger/index.js'
 
+const promisedUntilMs = ({ details }: Allocation) => details?.promises?.[0]?.untilMs ?? 0
+
 /** @param claimsOf live and held, in address order */
 export function memoryDhcpRows(
   claimsOf: (networkId: number) => readonly Allocation[],
@@ -18,10 +20,11 @@ export function memoryDhcpRows(
 ): DhcpRows {
   const live = (id: number) => claimsOf(id).filter(({ status }) => status === 'allocated')
   return {
-    withMac: (id, mac) =>
+    withMac: (id, mac, limit) =>
       live(id)
         .filter(({ details }) => details?.mac === mac)
-        .sort((a, b) => a.id - b.id),
+        .sort((a, b) => a.id - b.id)
+        .slice(0, limit),
     clientNamed: (key, limit) =>
       Array.from(all())
         .filter(claim => claim.status === 'allocated' && isClientNamed(claim))
@@ -33,10 +36,14 @@ export function memoryDhcpRows(
         .filter(({ status, details }) => status === 'allocated' && details?.mac === mac)
         .sort((a, b) => a.networkId - b.networkId || a.id - b.id)
         .slice(0, limit),
-    withClients: (id, from, limit) =>
+    withClients: (id, limit) =>
       claimsOf(id)
-        .filter(({ first, details }) => first >= from && (details?.mac || details?.promises))
+        .filter(({ details }) => !details?.dhcp && (details?.mac || details?.promises))
         .slice(0, limit),
+    lastPromised: id =>
+      claimsOf(id)
+        .filter(({ details }) => !details?.dhcp && details?.promises?.length)
+        .sort((a, b) => promisedUntilMs(b) - promisedUntilMs(a) || b.id - a.id)[0] ?? null,
     firstLease: id => claimsOf(id).find(isDhcpLease) ?? null,
     leaseCount: id =>
       live(id)

@@ -138,9 +138,10 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
     return overlapping.slice(0, limit)
   }
 
-  claimGroups(networkId: number, from: bigint, to: bigint) {
+  claimGroups(networkId: number, from: bigint, to: bigint, limit?: number) {
     return this.claimsOf(networkId)
       .filter(claim => from <= claim.first && claim.last <= to)
+      .slice(0, limit)
       .map(({ first, last, creatorId = null }) => ({ first, last, creatorId, count: 1 }))
   }
 

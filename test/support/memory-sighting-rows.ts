@@ -39,6 +39,7 @@ export function memorySightingRows({ sightings, scans, reservations }: Tables): 
   return {
     at: (vrfId, { family, value }) => sightings().get(keyOf(vrfId, family, value)) ?? null,
     page: (vrfId, span, limit) => within(vrfId, span).slice(0, limit),
+    count: (vrfId, span, limit) => Math.min(within(vrfId, span).length, limit),
     scan: id => scans().find(({ networkId }) => networkId === id) ?? null,
     scans,
     seenBefore: (timeMs, limit) =>

@@ -114,6 +114,7 @@ export const refusalSamples: {
   'hold-due': { code: 'hold-due', id: 4, hours: 24 },
   'lease-over': { code: 'lease-over', id: 4, until: '2024-01-15T10:30:00.250Z' },
   'allocation-rests': { code: 'allocation-rests', id: 4, pool: 'links' },
+  'network-untraceable': { code: 'network-untraceable', id: 4 },
   'block-in-use': { code: 'block-in-use', id: 4, networkIds: [5, 6] },
   'larger-than-network': { code: 'larger-than-network', wanted: '300', size: '254' },
   'no-space': { code: 'no-space', networkId: 3, wanted: '/28', free: '8' },

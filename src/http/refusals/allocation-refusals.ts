@@ -42,6 +42,12 @@ export const allocationRefusals = {
       `Allocation ${spell.allocation(id)} cannot be restored: pool '${pool}' tracks how long each address has been free; allocate it again.`,
     chinese: '该地址池按释放时间分配，无法撤销释放',
   },
+  'network-untraceable': {
+    status: 409,
+    english: ({ id }, spell) =>
+      `Allocation ${spell.allocation(id)} cannot be restored: its network was replaced, and the history since is too long or too old to tell in which VRF the address is now; allocate it again.`,
+    chinese: '原网段已被替换，无法确定该地址现在所属的 VRF，请重新分配',
+  },
   'block-in-use': {
     status: 409,
     english: ({ id, networkIds }, spell) =>

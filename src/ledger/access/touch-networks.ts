@@ -3,6 +3,7 @@ import { isFailure } from '../../lib/index.js'
 import { formatCidr, parseCidr } from '../address/cidr-text.js'
 import { type Cidr, networkRange, rangeContains, rangeSize } from '../address/range.js'
 import { gatewayOf, type NetworkNode } from '../address-space/network-node.js'
+import { PROMISE_VERSION } from '../command-versions.js'
 import type { Command } from '../commands.js'
 import type { SubnetFacet } from '../entities.js'
 import { type Range, rangeText } from '../ranges/entities.js'
@@ -12,6 +13,7 @@ import { invalid, type Refused, refuse } from '../rules/decision.js'
 import { heldNetwork } from '../rules/holders.js'
 import { commonSupernet, subtreeOf } from '../rules/network-reshaping.js'
 import type { VrfCidr } from '../rules/networks.js'
+import { READS_MAX, readsSpent, spendReads } from '../rules/read-budget.js'
 import { reservationsAt } from '../rules/reservation-placement.js'
 import { vlanOf, vlanWithId } from '../rules/vlan-links.js'
 import { placeOfNetwork } from './places.js'
@@ -265,9 +267,15 @@ function creatorsIn(
   site: VrfCidr,
 ): readonly (number | null)[] {
   const { first, last } = networkRange(site.cidr)
-  const claims = node === null ? [] : context.rows.claimGroups(node.network.id, first, last)
+  const left = Math.max(0, READS_MAX - readsSpent(context, 'creators'))
+  const limit = context.version < PROMISE_VERSION ? 2 ** 31 : left + 1
+  const claims = node === null ? [] : context.rows.claimGroups(node.network.id, first, last, limit)
   const holder = node?.network.isOutside ? null : node
-  const reserved = reservationsAt(context, { node: holder, ...site }, 2 ** 31)
+  const reserved = reservationsAt(context, { node: holder, ...site }, limit)
+  const count = claims.reduce((sum, group) => sum + group.count, reserved.length)
+  spendReads(context, 'creators', count)
+  // What was not read may be somebody else's.
+  if (count >= limit) return [null]
   return [...claims.map(({ creatorId }) => creatorId), ...reserved.map(({ holderId }) => holderId)]
 }
 

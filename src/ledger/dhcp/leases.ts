@@ -1,5 +1,6 @@
 // What a DHCP lease is, and which addresses are a client's own. The server and the rules both ask here.
 import { rangeContains } from '../address/range.js'
+import { PROMISE_VERSION } from '../command-versions.js'
 import type { Allocation, Network } from '../entities.js'
 import { holdersOf } from '../holders/entities.js'
 import type { LedgerRows } from '../ports.js'
@@ -11,6 +12,8 @@ export const DHCP_HOLDER_PREFIX = 'dhcp/'
 export const IMPORTED_TAG = 'status=dhcp'
 /** The release reason of a lease that its client declined. */
 export const DECLINED = 'The DHCP client found the address in use.'
+/** A MAC that is on more addresses than this is a placeholder. DHCP sees only so many of them. */
+export const WITH_MAC_MAX = 1024
 const KEY_DIGITS_MAX = 500
 const FNV_128 = { basis: 0x6c62272e07bb014262b821756295c58dn, prime: (1n << 88n) + 0x13bn }
 
@@ -19,15 +22,17 @@ export type DhcpClient = { readonly key: Uint8Array | string; readonly mac: stri
 
 export interface DhcpRows {
   /** The network's live allocations with that MAC, in id order. */
-  withMac(networkId: number, mac: string): Allocation[]
+  withMac(networkId: number, mac: string, limit: number): Allocation[]
   /** Live allocations with that MAC, by network and id. */
   anywhereWithMac(mac: string, limit: number): Allocation[]
   /** Live leases for which `isClientNamed` is true, by the key of their published name, in id order. */
   clientNamed(key: string, limit: number): Allocation[]
   /** The network's lowest lease that is live or on hold. */
   firstLease(networkId: number): Allocation | null
-  /** The network's live or held allocations from `first` on that have a MAC or a promise, in address order. */
-  withClients(networkId: number, first: bigint, limit: number): Allocation[]
+  /** The network's live or held allocations that have a MAC or a promise and are no leases, in address order. */
+  withClients(networkId: number, limit: number): Allocation[]
+  /** Of those, the one whose stored promise ends last; of equals, the newest. */
+  lastPromised(networkId: number): Allocation | null
   /** How many of the network's allocations have the holder of a client. */
   leaseCount(networkId: number): number
   /** Those for which `isImportedScope` or `isImportedLease` is true, in address order. */
@@ -80,12 +85,18 @@ export type ClientClaims = {
   readonly withMac: readonly Allocation[]
 }
 
+/** Before command version 13, rules saw all. */
+export function withMacMax(version: number): number {
+  return version < PROMISE_VERSION ? 2 ** 31 : WITH_MAC_MAX
+}
+
 export function claimsOfClient(
   rows: LedgerRows,
   network: Network,
   { key, mac }: DhcpClient,
+  limit = WITH_MAC_MAX,
 ): ClientClaims {
-  const withMac = rows.dhcp.withMac(network.id, mac)
+  const withMac = rows.dhcp.withMac(network.id, mac, limit)
   const [row] = rows.holders.named(leaseHolder(key), 'allocation', network.id)
   const held = row && (withMac.find(({ id }) => id === row.id) ?? rows.allocation(row.id))
   if (held && isDhcpLease(held)) return { lease: held, withMac }

@@ -6,7 +6,7 @@ import { networksInTreeOrder } from '../address-space/tree-queries.js'
 import type { Allocation, Network } from '../entities.js'
 import type { ClusterIdentity, LedgerRows } from '../ports.js'
 import { DEFAULT_VRF_ID } from '../rules/cluster.js'
-import { isDhcpLease } from './leases.js'
+import { isDhcpLease, WITH_MAC_MAX } from './leases.js'
 import { dhcpOf } from './scope.js'
 
 /** The innermost network with a scope that is this one or lies around it. */
@@ -16,23 +16,21 @@ export function servingNode(node: NetworkNode | null): NetworkNode | null {
   return serving
 }
 
-/** A MAC that is on more addresses than this is a placeholder. */
-const WITH_MAC_MAX = 1024
-
 /** The live allocations with that MAC in the inner networks that the network's scope serves. */
 export function staticsInside(
   rows: LedgerRows,
   space: AddressSpace,
   network: Network,
   mac: string,
+  onRead?: (rows: number) => void,
 ): Allocation[] {
   const node = space.node(network.id)
   if (node === null || node.children.length === 0) return []
   const isServedHere = ({ networkId }: Allocation) =>
     networkId !== network.id && servingNode(space.node(networkId)) === node
-  return rows.dhcp
-    .anywhereWithMac(mac, WITH_MAC_MAX)
-    .filter(claim => isServedHere(claim) && !isDhcpLease(claim))
+  const anywhere = rows.dhcp.anywhereWithMac(mac, WITH_MAC_MAX)
+  onRead?.(anywhere.length)
+  return anywhere.filter(claim => isServedHere(claim) && !isDhcpLease(claim))
 }
 
 export function scopesOf(space: AddressSpace): Network[] {

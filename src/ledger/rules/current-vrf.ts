@@ -23,8 +23,8 @@ export type NetworkLookup = {
   readonly vrfs: readonly Vrf[]
   network(id: number): Network | null
   surroundings(vrfId: number, cidr: Cidr): RelatedNetworks
-  /** What one log entry did to networks, in order, as far as history has kept it. */
-  networkChangesOf(revision: number): readonly Change[]
+  /** What one log entry did to networks, in order; null if history no longer has all of it, or too much was read. */
+  networkChangesOf(revision: number): readonly Change[] | null
 }
 
 /** A network as one log entry left it. */
@@ -33,13 +33,15 @@ type NetworkVersion = Pick<Network, 'id' | 'revision'>
 /**
  * The VRF of the former network, if that still contains the address; else of the network that got the address from it
  * by splits and merges; else the former VRF.
+ * @returns null if a network in another VRF may have got the address, and history does not tell
  */
-export function currentVrfId(lookup: NetworkLookup, place: FormerPlace): number {
+export function currentVrfId(lookup: NetworkLookup, place: FormerPlace): number | null {
   const former = lookup.network(place.networkId)
   if (former !== null && containsPlace(former, place)) return former.vrfId
   const { family, first } = place
   const address = { family, first, prefixLength: addressBits(family) }
   let entryCount = 0
+  let isSure = true
   for (const { id: vrfId } of lookup.vrfs) {
     if (vrfId === place.vrfId) continue
     const { exact, containing } = lookup.surroundings(vrfId, address)
@@ -48,20 +50,21 @@ export function currentVrfId(lookup: NetworkLookup, place: FormerPlace): number 
       if (version.id === place.networkId) return vrfId
       if (version.revision < place.revision) continue
       entryCount += 1
-      if (entryCount > ENTRIES_MAX) return place.vrfId
-      pending.push(...predecessorsOf(lookup, version, place))
+      if (entryCount > ENTRIES_MAX) return null
+      const changes = lookup.networkChangesOf(version.revision)
+      if (changes === null) isSure = false
+      else pending.push(...predecessorsOf(changes, version, place))
     }
   }
-  return place.vrfId
+  return isSure ? place.vrfId : null
 }
 
 /** Who had the address before the version's log entry: the network itself, and those that gave it up in that entry. */
 function predecessorsOf(
-  lookup: NetworkLookup,
-  { id, revision }: NetworkVersion,
+  changes: readonly Change[],
+  { id }: NetworkVersion,
   place: FormerPlace,
 ): NetworkVersion[] {
-  const changes = lookup.networkChangesOf(revision)
   const own = changes.find(({ entityId }) => entityId === id)
   if (own === undefined) return []
   const gaveUp = ({ before, after }: Change) =>

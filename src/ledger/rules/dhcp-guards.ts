@@ -5,7 +5,13 @@ import type { NetworkNode } from '../address-space/network-node.js'
 import { claimText } from '../changes/images.js'
 import { isoTime } from '../changes/iso-time.js'
 import { PROMISE_VERSION } from '../command-versions.js'
-import { DHCP_HOLDER_PREFIX, IMPORTED_TAG, isDhcpLease, isInScope } from '../dhcp/leases.js'
+import {
+  DHCP_HOLDER_PREFIX,
+  IMPORTED_TAG,
+  isDhcpLease,
+  isInScope,
+  withMacMax,
+} from '../dhcp/leases.js'
 import {
   type DhcpPromise,
   type PromiseWarning,
@@ -24,6 +30,7 @@ import type { CommandContext } from './command-context.js'
 import { invalid, type Refused, refuse } from './decision.js'
 import { claimExpiryMs, correctedExpiryMs } from './expiry-shift.js'
 import { namedRange } from './range-places.js'
+import { oncePerCommand, READS_MAX, readsSpent, spendReads } from './read-budget.js'
 
 export function isServed({ space }: CommandContext, network: Network, address: bigint): boolean {
   return isInScope(network, address, id => space.ranges.get(id)?.range ?? null)
@@ -31,7 +38,8 @@ export function isServed({ space }: CommandContext, network: Network, address: b
 
 /** Each new MAC of an address can add one. Those that end first go, so the address is held no shorter. */
 const PROMISES_MAX = 8
-const CLIENTS_PER_PAGE = 256
+/** Among so many, the lowest promised address is found; beyond, the one that is promised longest. */
+const CLIENTS_MAX = 256
 
 /** What the clients of a live or held allocation were told, the latest first. None before command version 13. */
 export function promisesIn(context: CommandContext, claim: Allocation): DhcpPromise[] {
@@ -162,24 +170,44 @@ export function checkMayUseMac(
   mac: string | null | undefined,
 ): Refused | null {
   if (context.rights === null || !mac) return null
-  const { rows, space, version } = context
-  const serving = version >= PROMISE_VERSION ? servingNode(node) : node
+  const serving = context.version >= PROMISE_VERSION ? servingNode(node) : node
   if (serving?.network.dhcp === undefined) return null
+  const check = () => checkUsersOfMac(context as Guarded, { node, serving }, mac)
+  if (context.version < PROMISE_VERSION) return check()
+  const rows = readsSpent(context, 'macs')
+  if (rows > READS_MAX) return refuse({ code: 'too-many-rows', rows, rowsMax: READS_MAX })
+  const key = `mac ${mac} in ${node.network.id} under ${serving.network.id}`
+  // An import goes on after a refusal, and its later steps may remove the cause.
+  return oncePerCommand(context, key, check) && check()
+}
+
+function checkUsersOfMac(
+  context: Guarded,
+  { node, serving }: Record<'node' | 'serving', NetworkNode>,
+  mac: string,
+): Refused | null {
+  const { rows, space, version } = context
+  const spend = (count: number) => spendReads(context, 'macs', count)
+  const claimsIn = ({ network }: NetworkNode) => {
+    const claims = rows.dhcp.withMac(network.id, mac, withMacMax(version))
+    spend(claims.length)
+    return claims
+  }
   const touchIn = ({ network }: NetworkNode, claims: () => readonly Allocation[]) => ({
     places: [knownPlaceOf(network)],
     what: () => `the MAC address ${mac}`,
     creators: () => claims().map(({ creatorId = null }) => creatorId),
   })
-  const touches = [touchIn(node, () => rows.dhcp.withMac(node.network.id, mac))]
+  const touches = [touchIn(node, () => claimsIn(node))]
   // One scope serves all these networks, so a grant on one would draw the clients of another.
   if (version >= PROMISE_VERSION && serving.children.length > 0) {
-    const inner = staticsInside(rows, space, serving.network, mac)
-    for (const claim of [...rows.dhcp.withMac(serving.network.id, mac), ...inner]) {
+    const inner = staticsInside(rows, space, serving.network, mac, spend)
+    for (const claim of [...(serving === node ? [] : claimsIn(serving)), ...inner]) {
       const other = space.node(claim.networkId)
       if (other !== null && other !== node) touches.push(touchIn(other, () => [claim]))
     }
   }
-  return refuseTouches(context as Guarded, 'allocate', touches)
+  return refuseTouches(context, 'allocate', touches)
 }
 
 export function checkDhcpOff({ network }: NetworkNode): Refused | null {
@@ -197,21 +225,22 @@ export function checkNoClients(context: CommandContext, node: NetworkNode): Refu
   return refuse({ code: 'lease-in-the-way', cidr, ip: claimText(claim), until })
 }
 
-function firstPromised(
-  context: CommandContext,
-  { network }: NetworkNode,
-): [Allocation | null, number] {
+function firstPromised(context: CommandContext, node: NetworkNode): [Allocation | null, number] {
+  const { network } = node
   if (context.version < PROMISE_VERSION || network.family !== 4 || network.vrfId !== DEFAULT_VRF_ID)
     return [null, 0]
-  for (let first = network.first; ; ) {
-    const page = context.rows.dhcp.withClients(network.id, first, CLIENTS_PER_PAGE)
-    for (const claim of page) {
-      const [promise] = promisesIn(context, claim)
-      if (promise !== undefined) return [claim, promise.untilMs]
-      first = claim.last + 1n
-    }
-    if (page.length < CLIENTS_PER_PAGE) return [null, 0]
+  const { dhcp } = context.rows
+  // Promises that are only assumed are in no index. A network with more addresses than are read then cannot move,
+  // and cannot be deleted either: only live addresses have such promises.
+  const servingId = servingNode(node)?.network.id
+  const isAssumed = context.state.cluster?.unrecordedAcks?.scopes.some(([id]) => id === servingId)
+  const clients = dhcp.withClients(network.id, isAssumed ? READS_MAX : CLIENTS_MAX)
+  const last = clients.length < CLIENTS_MAX ? null : dhcp.lastPromised(network.id)
+  for (const claim of last === null ? clients : [...clients, last]) {
+    const [promise] = promisesIn(context, claim)
+    if (promise !== undefined) return [claim, promise.untilMs]
   }
+  return [null, 0]
 }
 
 /** For ranges that would be deleted, or leave the network. */

@@ -13,6 +13,7 @@ import {
   isClientNamed,
   isDhcpLease,
   leaseHolder,
+  withMacMax,
 } from '../dhcp/leases.js'
 import { dhcpOf, leaseMsOf } from '../dhcp/scope.js'
 import { equipmentOf } from '../dhcp/served.js'
@@ -60,7 +61,12 @@ export function giveLease(context: CommandContext, command: Command<'dhcp.lease'
   const equipment = equipmentOf(network, context.state.cluster)
   if (context.version >= PROMISE_VERSION && equipment.has(Number(value)))
     return invalid('ip', ip, 'belongs to a server or router')
-  const { lease, withMac } = claimsOfClient(context.rows, network, { key, mac })
+  const { lease, withMac } = claimsOfClient(
+    context.rows,
+    network,
+    { key, mac },
+    withMacMax(context.version),
+  )
   const asked = { ...command, mac, holder: leaseHolder(key), ttlMs: leaseMsOf(scope) }
   if (lease?.first === value) return renew(context, lease, asked)
   const mustMove = context.version >= PROMISE_VERSION && equipment.has(Number(lease?.first))

@@ -12,7 +12,6 @@ import {
 } from '../address/range.js'
 import { gatewayOf, type NetworkNode } from '../address-space/network-node.js'
 import { claimText } from '../changes/images.js'
-import { COMMAND_ROWS_MAX } from '../commands.js'
 import type { Allocation, Network } from '../entities.js'
 import type { ClaimHolder } from '../outcomes.js'
 import type { Range } from '../ranges/entities.js'
@@ -40,6 +39,7 @@ export function distribute(
   sources: readonly NetworkNode[],
   { claims, reservations, ranges }: NetworkContents,
   plans: readonly TargetPlan[],
+  movesMax: number,
 ): Refused | null {
   const cidr = plans.map(({ target }) => formatCidr(target)).join(', ')
   const leftOutside = (what: string, holder: ClaimHolder) =>
@@ -87,8 +87,8 @@ export function distribute(
       formatAddress(networkLosingGateway.family, gatewayOf(networkLosingGateway) ?? 0n),
       gatewayHolder(networkLosingGateway),
     )
-  if (moveCount <= COMMAND_ROWS_MAX) return null
-  return refuse({ code: 'too-many-rows', rows: moveCount, rowsMax: COMMAND_ROWS_MAX })
+  if (moveCount <= movesMax) return null
+  return refuse({ code: 'too-many-rows', rows: moveCount, rowsMax: movesMax })
 }
 
 /** Refuses overlapping claims, which arise when a block and the allocations inside it end up in one network. */

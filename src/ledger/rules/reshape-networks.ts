@@ -8,7 +8,8 @@ import { formatCidr } from '../address/cidr-text.js'
 import { networkRange, rangeContains } from '../address/range.js'
 import { gatewayOf, type NetworkNode } from '../address-space/network-node.js'
 import { claimText } from '../changes/images.js'
-import { CHANGES_PER_REVISION } from '../commands.js'
+import { PROMISE_VERSION } from '../command-versions.js'
+import { CHANGES_PER_REVISION, COMMAND_ROWS_MAX } from '../commands.js'
 import { type Allocation, Network } from '../entities.js'
 import { imageOf } from '../records/record.js'
 import type { Reservation } from '../reservations/entities.js'
@@ -28,6 +29,7 @@ import { effectsOf, type Prepared } from './network-effects.js'
 import { enclosingBlockStateOf } from './networks.js'
 import { decidePublication } from './published-names.js'
 import { rangeInTheWay } from './range-places.js'
+import { READS_MAX, readsSpent, spendReads } from './read-budget.js'
 import { recordAllocationChange } from './region-checks.js'
 import { replaceReservation } from './reservation-life.js'
 import { reservationsAt } from './reservation-placement.js'
@@ -38,9 +40,6 @@ import {
   type TargetNetwork,
   type TargetPlan,
 } from './reshape-contents.js'
-
-/** The most claims and reservations to read in one command; more would stall the log. */
-const CLAIMS_MAX = 65_536
 
 /**
  * @param sources the networks to replace; each is deleted unless a target has its id
@@ -68,7 +67,7 @@ export function prepareReshaping(
     checkNoNetworkBetween(sources, targets) ??
     checkLinkLocal(sources, targets)
   if (obstacle !== null) return obstacle
-  const content = contentOf(context, sources)
+  const content = (leavesVrf && checkSightings(context, sources)) || contentOf(context, sources)
   if (isFailure(content)) return content
   const plans: TargetPlan[] = []
   const vrfIds = new Set(sources.map(({ network }) => network.vrfId))
@@ -80,7 +79,12 @@ export function prepareReshaping(
     plans.push({ target, adoption, claims: [], reservations: [], ranges: [] })
   }
   const unpublishedIds =
-    distribute(sources, content, plans) ??
+    distribute(
+      sources,
+      content,
+      plans,
+      context.version < PROMISE_VERSION ? COMMAND_ROWS_MAX : CHANGES_PER_REVISION,
+    ) ??
     checkBlocksEmpty(context, plans) ??
     checkHolders(context, sources, plans) ??
     decideNames(context, plans)
@@ -176,16 +180,29 @@ function contentOf(
 ): NetworkContents | Refused {
   const claims: Allocation[] = []
   const reservations: Reservation[] = []
+  const spent = readsSpent(context, 'contents')
   for (const node of sources) {
     const { id, vrfId } = node.network
-    const limit = CLAIMS_MAX + 1 - claims.length - reservations.length
+    const limit = READS_MAX + 1 - spent - claims.length - reservations.length
     claims.push(...context.rows.claimsIn(id, node.range.first, node.range.last, limit))
     reservations.push(...reservationsAt(context, { node, vrfId, cidr: node.network }, limit))
-    const rows = claims.length + reservations.length
-    if (rows > CLAIMS_MAX) return refuse({ code: 'too-many-rows', rows, rowsMax: CLAIMS_MAX })
+    const rows = spent + claims.length + reservations.length
+    if (rows > READS_MAX) return refuse({ code: 'too-many-rows', rows, rowsMax: READS_MAX })
   }
+  spendReads(context, 'contents', claims.length + reservations.length)
   const ranges = sources.flatMap(node => node.ranges?.overlapping(node.range) ?? [])
   return { claims, reservations, ranges }
+}
+
+/** Sightings move with the outermost source, in one statement. */
+function checkSightings(context: CommandContext, [source]: readonly NetworkNode[]): Refused | null {
+  if (context.version < PROMISE_VERSION || source === undefined) return null
+  const { network } = source
+  const spent = readsSpent(context, 'contents')
+  const count = context.rows.sightings.count(network.vrfId, spanOf(network), READS_MAX + 1 - spent)
+  spendReads(context, 'contents', count)
+  const rows = spent + count
+  return rows > READS_MAX ? refuse({ code: 'too-many-rows', rows, rowsMax: READS_MAX }) : null
 }
 
 /** Refuses a move if the addresses are already taken in the target VRF. */

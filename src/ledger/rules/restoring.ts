@@ -29,8 +29,12 @@ import { checkHoldersFree } from './holders.js'
 import { displaceClients, withNameIfFree } from './lease-names.js'
 import { decidePublication } from './published-names.js'
 import { namedRange } from './range-places.js'
+import { oncePerCommand, readsSpent, spendReads } from './read-budget.js'
 import { checkMayAllocate } from './region-checks.js'
 import { converting } from './reservation-life.js'
+
+/** A line of history costs several times as much as a row. */
+const HISTORY_READS_MAX = 16_384
 
 /** Succeeds without a change if the allocation is already live. */
 export function restoreAllocation(
@@ -103,7 +107,9 @@ export function networkToRestoreIn(
     return former ?? refuse({ code: 'network-not-found', id: networkId })
   if (former !== null && claim.heldUntilMs !== null) return former
   const vrfId = currentVrfId(lookupOf(context), claim)
-  let node = nodeAtAddress(context.space, vrfId, { family, value: first })
+  if (vrfId === null && context.version >= PROMISE_VERSION)
+    return refuse({ code: 'network-untraceable', id: claim.id })
+  let node = nodeAtAddress(context.space, vrfId ?? claim.vrfId, { family, value: first })
   if (node === null && former?.network.isOutside) return former
   if (node === null)
     return refuse({ code: 'address-in-no-network', ip: formatAddress(family, first) })
@@ -123,8 +129,20 @@ function lookupOf(context: CommandContext): NetworkLookup {
     vrfs: vrfs.all(),
     network: id => space.nodeOfClaims(id)?.network ?? null,
     surroundings: (vrfId, cidr) => relatedNetworksOf(space, vrfId, cidr, 0),
-    networkChangesOf: revision => context.networkChangesOf(revision),
+    networkChangesOf: revision =>
+      isReadable(context, revision) ? context.networkChangesOf(revision) : null,
   }
+}
+
+/** Whether history has the whole entry, and the command may still read it. */
+function isReadable(context: CommandContext, revision: number): boolean {
+  if (context.version < PROMISE_VERSION || revision === context.revision) return true
+  return oncePerCommand(context, `entry ${revision}`, () => {
+    if (readsSpent(context, 'history') > HISTORY_READS_MAX) return false
+    const changes = context.rows.changesOf(revision)
+    spendReads(context, 'history', changes.length)
+    return changes[0]?.n === 0
+  })
 }
 
 /** A clock correction moves the hold of an ended DHCP lease, and not its expiry. Without a hold, no client has it. */

@@ -45,6 +45,8 @@ export interface SightingReads {
 
 export interface SightingRows extends SightingReads {
   /** Adds the row, or replaces that of the same address. */
+  /** Up to `limit`. */
+  count(vrfId: number, span: Span, limit: number): number
   save(sighting: Sighting): void
   delete(sighting: Sighting): void
   deleteVrf(vrfId: number): void

@@ -20,9 +20,9 @@ export function retainedChangesOf({ reads }: View, revision: number): readonly C
 
 /**
  * Returns a function that finds the id of the network that contains a reservation's address now. If there is none, it
- * gives the former network, for the step's refusal to name.
+ * gives the former network, for the step's refusal to name. It gives null if history does not tell the VRF.
  */
-export function reservationLocator(view: View): (reservation: NetChange) => number {
+export function reservationLocator(view: View): (reservation: NetChange) => number | null {
   const { reads } = view
   const lookup = lookupOf(view)
   return ({ id, revision, after }) => {
@@ -31,23 +31,27 @@ export function reservationLocator(view: View): (reservation: NetChange) => numb
     if (reservation === null || reservation.status === 'active') return networkId
     const { family, first: value } = reservation
     const vrfId = currentVrfId(lookup, { ...reservation, networkId, revision })
+    if (vrfId === null) return null
     return reads.networkAt(vrfId, { family, value })?.id ?? networkId
   }
 }
 
 function lookupOf(view: View): NetworkLookup {
   const { reads } = view
-  const cache = new Map<number, readonly Change[]>()
+  const cache = new Map<number, readonly Change[] | null>()
   return {
     vrfs: reads.vrfs(),
     network: id => reads.network(id),
     surroundings: (vrfId, cidr) => reads.surroundings(vrfId, cidr, 0),
     networkChangesOf: revision => {
-      const changes =
-        cache.get(revision) ??
-        retainedChangesOf(view, revision).filter(({ entity }) => entity === 'network')
-      cache.set(revision, changes)
-      return changes
+      if (!cache.has(revision)) {
+        const all = retainedChangesOf(view, revision)
+        cache.set(
+          revision,
+          all[0]?.n === 0 ? all.filter(({ entity }) => entity === 'network') : null,
+        )
+      }
+      return cache.get(revision) ?? null
     },
   }
 }

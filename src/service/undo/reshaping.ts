@@ -1,6 +1,6 @@
 // Undoes a resize, move or split by the opposite command, which takes the networks' contents back with it.
 import {
-  COMMAND_ROWS_MAX,
+  CHANGES_PER_REVISION,
   type Image,
   networkRange,
   parseCidr,
@@ -123,11 +123,11 @@ function checkAdoptsNothing(reads: Reads, command: Opposite, revision: number): 
     throw changedSince(revision)
 }
 
-/** A move takes at most `COMMAND_ROWS_MAX` rows along, so no more need to be read. */
+/** A move takes at most `CHANGES_PER_REVISION` rows along, so no more need to be read. */
 function hasNewContents(reads: Reads, { id, revision, after }: NetChange): boolean {
   const range = rangeOf(after)
   const occupants =
-    range === null ? [] : reads.occupants(id, range.first, range.last, COMMAND_ROWS_MAX + 1)
+    range === null ? [] : reads.occupants(id, range.first, range.last, CHANGES_PER_REVISION + 1)
   const rows = occupants.flatMap<{ readonly revision: number }>(occupant =>
     'allocation' in occupant
       ? occupant.allocation

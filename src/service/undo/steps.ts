@@ -31,8 +31,8 @@ export type UndoContext = {
   readonly isFresh: boolean
   /** Whether the cluster knows who gave a lease its name. */
   readonly hasNameRules?: boolean
-  /** The network that contains the reservation's address now. */
-  readonly networkIdOf: (reservation: NetChange) => number
+  /** The network that contains the reservation's address now; null if that cannot be told. */
+  readonly networkIdOf: (reservation: NetChange) => number | null
   readonly nameOf: NameOf
 }
 
@@ -143,7 +143,10 @@ function undoReservation(change: NetChange, context: UndoContext): readonly Undo
   const { ip, holder, holder_id: holderId, reason } = image ?? {}
   if (!isAddressInNetwork(image))
     return 'it reserves a range, or lies in no network: use /api/v1/reservations'
-  const place = { networkId: context.networkIdOf(change), ip: String(ip) }
+  const networkId = context.networkIdOf(change)
+  if (networkId === null)
+    return 'its network was replaced, and history does not tell in which VRF it is now'
+  const place = { networkId, ip: String(ip) }
   if (after?.status === 'active') {
     const command = { type: 'reservation.drop', ...place } as const
     return [{ command, frees: true }]

@@ -42,7 +42,7 @@ export class ClaimRows {
   readonly #claim: Select<[number]>
   readonly #past: Select<[number]>
   readonly #claimsIn: Select<[number, Uint8Array, Uint8Array, number, Uint8Array, number]>
-  readonly #claimGroups: Statement<[number, Uint8Array, Uint8Array, Uint8Array], GroupRaw>
+  readonly #claimGroups: Statement<[number, Uint8Array, Uint8Array, Uint8Array, number], GroupRaw>
   readonly #liveBlocks: Select<[number, number]>
   readonly #highest: Select<[number]>
   readonly #expired: Select<[number, number]>
@@ -79,7 +79,8 @@ export class ClaimRows {
     // A single address comes without its bytes, because it is only counted.
     this.#claimGroups = db.prepare(
       `SELECT creator_id AS creatorId, nullif(first, last) AS first, nullif(last, first) AS last
-       FROM claims INDEXED BY claims_by_address WHERE network_id = ? AND first BETWEEN ? AND ? AND last <= ?`,
+       FROM claims INDEXED BY claims_by_address WHERE network_id = ? AND first BETWEEN ? AND ? AND last <= ?
+       LIMIT +?`,
     )
     this.#liveBlocks = select(
       `claims INDEXED BY claims_by_block
@@ -133,12 +134,12 @@ export class ClaimRows {
     return this.#claimsIn.all(networkId, from, to, networkId, from, limit).map(allocationFromJson)
   }
 
-  claimGroups(networkId: number, first: bigint, last: bigint): ClaimGroup[] {
+  claimGroups(networkId: number, first: bigint, last: bigint, limit = -1): ClaimGroup[] {
     const [from, to] = [addressToBytes(first), addressToBytes(last)]
     const groups: ClaimGroup[] = []
     // Counted as they come: GROUP BY would sort all the rows first.
     const singles = new Map<number | null, number>()
-    for (const raw of this.#claimGroups.iterate(networkId, from, to, to)) {
+    for (const raw of this.#claimGroups.iterate(networkId, from, to, to, limit)) {
       const { creatorId } = raw
       if (raw.first === null || raw.last === null)
         singles.set(creatorId, (singles.get(creatorId) ?? 0) + 1)

@@ -1,11 +1,5 @@
 // The questions of DHCP about claims. In the SQL, status 0 is live, and the kinds are 0 address, 1 run, 2 block.
-import {
-  type Allocation,
-  addressToBytes,
-  type DhcpRows,
-  holderKinds,
-  IMPORTED_TAG,
-} from '../../ledger/index.js'
+import { type Allocation, type DhcpRows, holderKinds, IMPORTED_TAG } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { ALLOCATION_COLUMNS, type AllocationRaw, allocationFromRaw } from './allocation-row.js'
 
@@ -13,18 +7,20 @@ import { ALLOCATION_COLUMNS, type AllocationRaw, allocationFromRaw } from './all
 export const [SHARED, LEASE] = [`details ->> '$[6]'`, `details ->> '$[7]'`]
 const PROMISES = `details ->> '$[8]'`
 const IS_NAMED = `details ->> '$[10]'`
-const IN_NETWORK = 'INDEXED BY claims_by_address WHERE network_id = ?'
+const PROMISED_UNTIL = `details ->> '$[8][0][1]'`
 /** Inside a JSON string, a quote would follow a backslash. */
 const HAS_TAG = `(instr(tags, '["${IMPORTED_TAG}"') OR instr(tags, ',"${IMPORTED_TAG}"'))`
-const IMPORTED = `${IN_NETWORK} AND status = 0 AND ${HAS_TAG} AND ${LEASE} IS NULL AND ${SHARED} IS NULL`
+const IMPORTED = `INDEXED BY claims_imported WHERE network_id = ? AND status = 0
+  AND instr(tags, '"${IMPORTED_TAG}"') > 0 AND ${HAS_TAG} AND ${LEASE} IS NULL AND ${SHARED} IS NULL`
 
 type Select<Parameters extends unknown[]> = Statement<Parameters, AllocationRaw>
 
 export class SqliteDhcpRows implements DhcpRows {
-  readonly #withMac: Select<[number, string]>
+  readonly #withMac: Select<[number, string, number]>
   readonly #anywhereWithMac: Select<[string, number]>
   readonly #clientNamed: Select<[string, number]>
-  readonly #withClients: Select<[number, Uint8Array, number]>
+  readonly #withClients: Select<[number, number]>
+  readonly #lastPromised: Select<[number]>
   readonly #firstLease: Select<[number]>
   readonly #leaseCount: Statement<[number], number>
   readonly #imported: Record<'scopes' | 'leases', Select<[number, number]>>
@@ -33,7 +29,7 @@ export class SqliteDhcpRows implements DhcpRows {
     const select = <P extends unknown[]>(clauses: string) =>
       db.prepare(`SELECT ${ALLOCATION_COLUMNS} FROM claims ${clauses}`).raw() as Select<P>
     this.#withMac = select(
-      'INDEXED BY claims_by_mac WHERE status = 0 AND network_id = ? AND mac = ? ORDER BY id',
+      'INDEXED BY claims_by_mac WHERE status = 0 AND network_id = ? AND mac = ? ORDER BY id LIMIT +?',
     )
     this.#anywhereWithMac = select(
       'INDEXED BY claims_by_mac WHERE status = 0 AND mac = ? ORDER BY network_id, id LIMIT ?',
@@ -43,9 +39,16 @@ export class SqliteDhcpRows implements DhcpRows {
          AND ${LEASE} IS NOT NULL AND ${IS_NAMED} IS NULL ORDER BY id LIMIT ?`,
     )
     this.#withClients = select(
-      `${IN_NETWORK} AND first >= ? AND (mac IS NOT NULL OR ${PROMISES} IS NOT NULL) ORDER BY first LIMIT ?`,
+      `INDEXED BY claims_with_client WHERE network_id = ? AND (mac IS NOT NULL OR ${PROMISES} IS NOT NULL)
+         AND ${LEASE} IS NULL ORDER BY first LIMIT +?`,
     )
-    this.#firstLease = select(`${IN_NETWORK} AND ${LEASE} ORDER BY first LIMIT 1`)
+    this.#lastPromised = select(
+      `INDEXED BY claims_by_promise WHERE network_id = ? AND ${PROMISED_UNTIL} IS NOT NULL
+         AND ${LEASE} IS NULL ORDER BY ${PROMISED_UNTIL} DESC, id DESC LIMIT 1`,
+    )
+    this.#firstLease = select(
+      `INDEXED BY claims_leased WHERE network_id = ? AND ${LEASE} IS NOT NULL AND ${LEASE} ORDER BY first LIMIT 1`,
+    )
     // `0` follows `/`.
     this.#leaseCount = db
       .prepare(
@@ -61,8 +64,8 @@ export class SqliteDhcpRows implements DhcpRows {
     }
   }
 
-  withMac(networkId: number, mac: string): Allocation[] {
-    return this.#withMac.all(networkId, mac).map(allocationFromRaw)
+  withMac(networkId: number, mac: string, limit: number): Allocation[] {
+    return this.#withMac.all(networkId, mac, limit).map(allocationFromRaw)
   }
 
   anywhereWithMac(mac: string, limit: number): Allocation[] {
@@ -73,8 +76,13 @@ export class SqliteDhcpRows implements DhcpRows {
     return this.#clientNamed.all(key, limit).map(allocationFromRaw)
   }
 
-  withClients(networkId: number, first: bigint, limit: number): Allocation[] {
-    return this.#withClients.all(networkId, addressToBytes(first), limit).map(allocationFromRaw)
+  withClients(networkId: number, limit: number): Allocation[] {
+    return this.#withClients.all(networkId, limit).map(allocationFromRaw)
+  }
+
+  lastPromised(networkId: number): Allocation | null {
+    const raw = this.#lastPromised.get(networkId)
+    return raw === undefined ? null : allocationFromRaw(raw)
   }
 
   firstLease(networkId: number): Allocation | null {

@@ -25,8 +25,9 @@ const [CLAIM, RESERVATION, SHARE] = (['claim', 'reservation', 'share'] as const)
   kinds.codeOf(kind),
 )
 
-const EXPIRING_CLAIMS = `SELECT ${MOVING}, ${CLAIM}, id FROM claims
-  WHERE (status = ${allocationStatuses.codeOf('allocated')} AND expires_ms IS NOT NULL) OR held_until_ms IS NOT NULL`
+const EXPIRING_CLAIMS = `SELECT ${MOVING}, ${CLAIM}, id FROM claims INDEXED BY claims_by_expiry
+  WHERE status = ${allocationStatuses.codeOf('allocated')} AND expires_ms IS NOT NULL
+  UNION ALL SELECT ${MOVING}, ${CLAIM}, id FROM claims INDEXED BY claims_by_hold WHERE held_until_ms IS NOT NULL`
 const EXPIRING_RESERVATIONS = `SELECT ${MOVING}, ${RESERVATION}, id FROM reservations
   WHERE expires_ms IS NOT NULL`
 const IS_RECENT = (kind: number | undefined) =>

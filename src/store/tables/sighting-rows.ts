@@ -22,6 +22,7 @@ export class SqliteSightingRows implements SightingRows {
   readonly #select: Record<'at' | 'page' | 'seenBefore', PreparedSelect<unknown[], Sighting>>
   readonly #scans: Record<'one' | 'all', PreparedSelect<unknown[], Scan>>
   readonly #ids: Record<'discovered' | 'silent', Statement<unknown[], number>>
+  readonly #count: Statement<unknown[], number>
   readonly #withMac: Statement<unknown[], Uint8Array>
   readonly #write: Record<'save' | 'delete' | 'deleteVrf' | 'move' | 'capTimes', Statement>
 
@@ -48,6 +49,7 @@ export class SqliteSightingRows implements SightingRows {
          ORDER BY scans.network_id, r.first LIMIT ?`,
       ),
     }
+    this.#count = pluck(`SELECT count(*) FROM (SELECT 1 FROM sightings WHERE ${IN_SPAN} LIMIT ?)`)
     this.#withMac = pluck(
       `SELECT s.address FROM sightings s INDEXED BY sightings_by_mac
        CROSS JOIN ${DISCOVERED} ON r.discovered = 1 AND r.network_id = ? AND ${SAME_ADDRESS}
@@ -72,6 +74,10 @@ export class SqliteSightingRows implements SightingRows {
 
   page(vrfId: number, span: Span, limit: number): Sighting[] {
     return this.#select.page.all(vrfId, ...spanToRaw(span), limit)
+  }
+
+  count(vrfId: number, span: Span, limit: number): number {
+    return this.#count.get(vrfId, ...spanToRaw(span), limit) ?? 0
   }
 
   scan(networkId: number): Scan | null {

@@ -1,0 +1,151 @@
+// A command's work is bounded by what it changes. Every command of the walk runs on a lopsided state and on one ten
+// times as large, as admin and as member, and may read more there only if it changes more.
+import t from 'tap'
+import { AccessTable } from '../../../src/ledger/access/access-table.js'
+import { Rights } from '../../../src/ledger/access/rights.js'
+import type { Command } from '../../../src/ledger/index.js'
+import { seededRandom } from '../../support/seeded-random.js'
+import { lease } from '../dhcp-scopes.js'
+import { move, resize, split } from '../reshaping.js'
+import { Draw } from '../walk/draw.js'
+import { commandTypes, drawCommand } from '../walk/generators.js'
+import { allocate, deleteNetwork, START_MS } from '../world.js'
+import {
+  ADMIN,
+  BUSY,
+  CountedLedger,
+  CROWDED,
+  INNER,
+  lopsidedState,
+  MAC,
+  MEMBER,
+  SEEN,
+} from './lopsided-state.js'
+
+/** The smaller is above the usual limits of a slice, so what these cap does not grow. */
+const SIZES = [1100, 11_000]
+const ROUNDS = 3
+/** The states drift apart a little, as their next free addresses differ. */
+const SLACK_ROWS = 200
+const READS_PER_WRITE = 8
+const GRANTS = 'grants in memory'
+
+/** What may grow, up to a limit in docs/limits.md. */
+const capped: readonly (readonly [commands: RegExp, source: RegExp, limit: string])[] = [
+  [
+    /^(network\.(move|resize|split|merge)|transaction)$/,
+    /^claims .* last >= \?/,
+    '65,536 contents',
+  ],
+  [
+    /^(network\.|pool\.|dhcp\.set|transaction)/,
+    /^claims .* first BETWEEN/,
+    '65,536 under own_only',
+  ],
+  [
+    /^(grant\.|team\.|user\.|(vrf|zone|number-pool)\.delete|transaction)/,
+    /^grants in/,
+    '50,000 grants',
+  ],
+]
+
+/** Chance seldom aims at the crowded places. These come first in a round. */
+const aimed: readonly Command[] = [
+  ...[CROWDED, INNER].map(id => ({
+    ...allocate(id, { count: 1 }, { hostname: 'web' }),
+    facts: { mac: MAC },
+  })),
+  lease(CROWDED, '10.1.0.16', 1, 'web'),
+  { type: 'dhcp.off', networkId: CROWDED, ifRevision: null },
+  { type: 'allocation.release', id: 2, ifRevision: null, force: true },
+  ...[CROWDED, SEEN, BUSY].flatMap(id => [move(id, 'red'), move(id, 'default')]),
+  resize(CROWDED, '10.1.0.0/17'),
+  split(CROWDED, 18),
+  ...[CROWDED, SEEN, BUSY].map(id => deleteNetwork(id)),
+]
+
+type Work = { readonly reads: ReadonlyMap<string, number>; readonly writes: number }
+
+t.setTimeout(600_000)
+
+let measured: CountedLedger | null = null
+
+/** Counts the items that a method gives. */
+function countGrants<Name extends string>(
+  prototype: Record<Name, (...values: never[]) => readonly unknown[]>,
+  name: Name,
+): void {
+  const original = prototype[name]
+  prototype[name] = function (this: unknown, ...values) {
+    const found = original.apply(this, values)
+    measured?.counter?.add(GRANTS, found.length)
+    return found
+  }
+}
+countGrants(AccessTable.prototype, 'grantsTo')
+countGrants(Rights.prototype, 'allowances')
+
+function measure(state: CountedLedger, command: Command, userId: number | null): Work {
+  const written = () => Number(state.db.prepare('SELECT total_changes()').pluck().get())
+  // Rights are built when they are next needed. That counts for the command that made it necessary.
+  const buildRights = () => [ADMIN, MEMBER].map(id => state.ledger.identities().rightsOf(id, null))
+  buildRights()
+  const before = written()
+  measured = state
+  state.counter?.take()
+  state.execute(command, userId)
+  buildRights()
+  measured = null
+  return { reads: state.counter?.take() ?? new Map(), writes: written() - before }
+}
+
+t.test('no command reads more on a larger state, unless it changes more', async t => {
+  const images = await Promise.all(SIZES.map(lopsidedState))
+  const grown = new Map<string, string>()
+  const usedCaps = new Set<unknown>()
+  const run = (states: readonly CountedLedger[], command: Command, userId: number | null) => {
+    const [small, large] = states.map(state => measure(state, command, userId)) as [Work, Work]
+    const allowed = SLACK_ROWS + READS_PER_WRITE * Math.max(0, large.writes - small.writes)
+    for (const [source, rows] of large.reads) {
+      const fewer = small.reads.get(source) ?? 0
+      if (rows - fewer <= allowed) continue
+      const cap = capped.find(([types, from]) => types.test(command.type) && from.test(source))
+      if (cap !== undefined) usedCaps.add(cap)
+      else grown.set(`${command.type}: ${source}`, `${fewer} to ${rows} rows, as user ${userId}`)
+    }
+  }
+  const inRound = (play: (states: [CountedLedger, CountedLedger]) => void) => {
+    const states = images.map(CountedLedger.of) as [CountedLedger, CountedLedger]
+    play(states)
+    for (const { db } of states) db.close()
+  }
+  for (const userId of [MEMBER, ADMIN, null])
+    inRound(states => {
+      for (const command of aimed) run(states, command, userId)
+    })
+  for (let round = 1; round <= ROUNDS; round++)
+    inRound(states => {
+      const random = seededRandom(round)
+      // Last what may take the callers' access away.
+      const rank = (type: string) => random() + Number(/^(user|team|grant|provider)/.test(type))
+      const order = commandTypes.map(type => ({ type, rank: rank(type) }))
+      for (const { type } of order.sort((a, b) => a.rank - b.rank))
+        for (const userId of [MEMBER, ADMIN, null]) {
+          const draw = new Draw(random, states[0].reads, START_MS + states[0].revision, 0, false)
+          run(
+            states,
+            draw.sensible(() => drawCommand(draw, type)),
+            userId,
+          )
+        }
+    })
+  t.strictSame(
+    [...grown].map(entry => entry.join(': ')),
+    [],
+  )
+  t.strictSame(
+    capped.filter(cap => !usedCaps.has(cap)),
+    [],
+    'each exception is needed, which also shows that rows are counted',
+  )
+})
