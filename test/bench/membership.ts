@@ -11,6 +11,7 @@ import { type Daemon, makeCluster } from '../support/processes.js'
 import { type JoiningNode, leaderAmong, prepareJoiningNode } from '../system/cluster-of-three.js'
 import { metricOf, stateHashes } from '../system/cluster-queries.js'
 import { call, createNetwork } from '../system/http.js'
+import { adminEnvironment, adminToken } from '../system/proxy-admin.js'
 import { print } from './statistics.js'
 import { formatStatistics, reportFailures, SteadyLoad } from './steady-load.js'
 
@@ -22,7 +23,11 @@ const WARM_UP_MS = 15_000
 /** Each phase is compared with an undisturbed period of this length just before it. */
 const BEFORE_MS = 10_000
 /** Compacts the log early, so that a joining node needs a snapshot. */
-const environment = { IPAM_RAFT_COMPACT_ENTRIES: '5000', IPAM_RAFT_TAIL_ENTRIES: '1000' }
+const environment = {
+  ...adminEnvironment,
+  IPAM_RAFT_COMPACT_ENTRIES: '5000',
+  IPAM_RAFT_TAIL_ENTRIES: '1000',
+}
 
 const directory = mkdtempSync(join(tmpdir(), 'ipam-membership-'))
 const founders = await makeCluster({ directory, nodes: 3, environment })
@@ -35,6 +40,8 @@ try {
   for (const daemon of founders) daemon.start()
   await Promise.all(founders.map(daemon => daemon.ready()))
   const haproxy = await startHaproxy(everyone.map(({ url }) => url))
+  // The commands below inherit it.
+  process.env.IPAM_API_TOKEN = await adminToken(haproxy.url)
   await run(haproxy.url).finally(haproxy.stop)
 } finally {
   await Promise.all(everyone.map(daemon => daemon.end('SIGKILL')))

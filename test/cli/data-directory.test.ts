@@ -1,8 +1,14 @@
 // The commands that open a data directory find it as `ipam serve` does.
+import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
-import { ipam } from '../support/command-line.js'
+import { ipamProgram } from '../support/processes.js'
+
+function ipam(args: readonly string[], env: Record<string, string>) {
+  const run = spawnSync(process.execPath, [ipamProgram(), ...args], { env, encoding: 'utf8' })
+  return { code: run.status, err: run.stderr }
+}
 
 const folder = t.testdir({
   // Without its secret and --node, no node could start from it.
@@ -21,14 +27,14 @@ for (const command of [['check'], ['cluster', 'recover', '--dry-run']])
       [['--data-dir', '/none/flag'], { IPAM_CONFIG: '/none', IPAM_DATA_DIR: '/' }, '/none/flag'],
     ] as const) {
       const err = new RegExp(`there is no directory ${directory}$`, 'm')
-      t.match(await ipam([...command, ...flags], environment), { code: 2, err }, directory)
+      t.match(ipam([...command, ...flags], environment), { code: 2, err }, directory)
     }
-    t.match(await ipam(command, { IPAM_CONFIG: '/none' }), { code: 2, err: /cannot read \/none/ })
+    t.match(ipam(command, { IPAM_CONFIG: '/none' }), { code: 2, err: /cannot read \/none/ })
   })
 
 t.test('restore', async t => {
   const used = join(folder, 'used')
-  const { err } = await ipam(['restore', join(folder, 'backup')], { IPAM_DATA_DIR: used })
+  const { err } = ipam(['restore', join(folder, 'backup')], { IPAM_DATA_DIR: used })
   t.match(err, used)
   t.ok(existsSync(join(used, 'file')))
 })

@@ -4,9 +4,10 @@ import { spawn } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
-import { ipamProgram } from '../support/processes.js'
+import { Daemon, ipamProgram } from '../support/processes.js'
 import { startCluster } from '../system/cluster-of-three.js'
 import { allocate, createNetwork } from '../system/http.js'
+import { adminEnvironment, adminToken } from '../system/proxy-admin.js'
 import { runIpam } from '../system/run-ipam.js'
 import { until } from '../system/until.js'
 import { runBash } from '../system/workflow.js'
@@ -22,10 +23,16 @@ process.env.NODE_TLS_REJECT_UNAUTHORIZED = '0'
 for (const balancer of balancers) {
   const skip = skipWithout(balancer)
   t.test(`${balancer}: a node is killed, another restarts`, { skip }, async t => {
-    const { daemons, urls, directory } = await startCluster(t)
+    const { daemons, urls, directory } = await startCluster(
+      t,
+      ({ options }) =>
+        new Daemon({ ...options, environment: { ...options.environment, ...adminEnvironment } }),
+    )
     // Starts the load balancer in front of the nodes.
     const { url, ca } = await startLoadBalancer(t, balancer, { directory, urls })
     const { id: networkId } = await createNetwork(url, '10.0.0.0/16')
+    t.equal((await fetch(`${url}/api/v1/backup`)).status, 401, 'what it passes on is not local')
+    const asAdmin = `-H 'Authorization: Bearer ${await adminToken(url)}'`
 
     const watcher = spawn(process.execPath, [
       ...[ipamProgram(), 'watch', '--from', '1', '--json', '--server', url, '--ca', ca],
@@ -70,13 +77,13 @@ for (const balancer of balancers) {
       const { size } = JSON.parse(
         (
           await runBash(
-            `curl -s --cacert ${ca} -o ${file} -w '{"size":%{size_download}}' ${url}/api/v1/backup`,
+            `curl -s ${asAdmin} --cacert ${ca} -o ${file} -w '{"size":%{size_download}}' ${url}/api/v1/backup`,
           )
         ).printed,
       ) as { size: number }
       const rate = Math.ceil(size / DOWNLOAD_SECONDS)
       // The node may still be removing its first copy, and says 429 meanwhile.
-      const slow = `curl -sf --retry 5 --cacert ${ca} --limit-rate ${rate} -o ${file} ${url}/api/v1/backup`
+      const slow = `curl -sf ${asAdmin} --retry 5 --cacert ${ca} --limit-rate ${rate} -o ${file} ${url}/api/v1/backup`
       t.match(await runBash(slow), { exitCode: 0 }, 'a slow download completes')
       t.match(await runIpam('check', file), { code: 0 }, 'and is intact')
     }

@@ -13,12 +13,17 @@ import {
 import { appliedIndexOf, metricOf } from './cluster-queries.js'
 import { haproxyFor } from './haproxy.js'
 import { createNetwork } from './http.js'
+import { adminEnvironment, adminToken } from './proxy-admin.js'
 import { until } from './until.js'
 import { checkNothingLost, startWriters } from './writers.js'
 
 const CLIENTS = 8
 /** Makes sure that the log is compacted before the fourth node joins. */
-const environment = { IPAM_RAFT_COMPACT_ENTRIES: '100', IPAM_RAFT_TAIL_ENTRIES: '100' }
+const environment = {
+  ...adminEnvironment,
+  IPAM_RAFT_COMPACT_ENTRIES: '100',
+  IPAM_RAFT_TAIL_ENTRIES: '100',
+}
 const ENTRIES_BEFORE_JOIN = 500
 
 t.test(
@@ -37,6 +42,7 @@ t.test(
       t,
       everyone.map(({ url }) => url),
     )
+    const asAdmin = ['--token', await adminToken(proxyUrl)]
     const network = await createNetwork(proxyUrl, '10.0.0.0/16')
     const writers = startWriters({ urls: [proxyUrl], networkId: network.id, clients: CLIENTS })
     await until(
@@ -47,7 +53,7 @@ t.test(
 
     fourth.daemon.start()
     t.match(
-      await runClusterCommand(proxyUrl, ['add', '4', fourth.peerAddress]),
+      await runClusterCommand(proxyUrl, ['add', '4', fourth.peerAddress, ...asAdmin]),
       /4 is a voting member/,
     )
     await fourth.daemon.ready()
@@ -57,7 +63,13 @@ t.test(
     const leader = await leaderAmong([...members.values()])
     const [oldId, old] = [...members].find(([, daemon]) => daemon !== leader) as [number, Daemon]
     fifth.daemon.start()
-    await runClusterCommand(proxyUrl, ['replace', String(oldId), '5', fifth.peerAddress])
+    await runClusterCommand(proxyUrl, [
+      'replace',
+      String(oldId),
+      '5',
+      fifth.peerAddress,
+      ...asAdmin,
+    ])
     await fifth.daemon.ready()
     members.delete(oldId)
     members.set(5, fifth.daemon)
@@ -68,7 +80,7 @@ t.test(
       number,
       Daemon,
     ]
-    await runClusterCommand(proxyUrl, ['remove', String(leaderId)])
+    await runClusterCommand(proxyUrl, ['remove', String(leaderId), ...asAdmin])
     members.delete(leaderId)
     t.equal(await currentLeader.end('SIGTERM'), 0)
 
