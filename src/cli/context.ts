@@ -5,7 +5,7 @@ import { type Command, Option } from 'commander'
 import { type Api, Client, type ClientOptions } from '../client/index.js'
 import { escapeControls } from '../lib/index.js'
 import { UsageError } from './errors.js'
-import { FORMATS, type Format, type Output } from './output.js'
+import { type ColumnChoice, FORMATS, type Format, type Output } from './output.js'
 import { type Profile, pickProfile, readProfiles } from './profiles.js'
 import { paintFor } from './terminal.js'
 
@@ -33,6 +33,7 @@ type ClientFlags = {
   readonly json?: boolean
   readonly output?: Format
   readonly sort?: string
+  readonly columns?: string
 }
 
 export type Context = {
@@ -81,11 +82,19 @@ export function withClientOptions(command: Command): Command {
     .optionsGroup('Options:')
 }
 
-/** Adds the shared options and --sort. */
+/** Adds the shared options, --sort and --columns. */
 export function withListOptions(command: Command): Command {
-  return withClientOptions(command).option(
+  return withColumnsOption(command).option(
     '--sort <fields>',
     'such as hostname or -allocated_at,ip; a leading - sorts in descending order',
+  )
+}
+
+/** Adds the shared options and --columns. */
+export function withColumnsOption(command: Command): Command {
+  return withClientOptions(command).option(
+    '--columns <names>',
+    'print only these columns of the table or CSV, in this order; named as in the header',
   )
 }
 
@@ -104,14 +113,26 @@ export function contextOf(command: Command, io: ProcessIo, profile?: Profile | n
   const { servers, ca } = connection
   const client = clientOf(connection, warningPrinter(io))
   const columns = io.columns ?? null
+  const format = flags.json === true ? 'json' : (flags.output ?? 'table')
   const output: Output = {
-    format: flags.json === true ? 'json' : (flags.output ?? 'table'),
+    format,
     write: stdout,
     sort: flags.sort ?? null,
+    choice: flags.columns === undefined ? null : columnChoiceOf(command, flags.columns, format),
     columns,
     paint: paintFor(isTerminal && columns !== null, environment),
   }
   return { client, output, servers, ca }
+}
+
+/** @throws UsageError */
+function columnChoiceOf(command: Command, text: string, format: Format): ColumnChoice {
+  if (format === 'json' || format === 'yaml')
+    throw new UsageError(`--columns is for tables and CSV, not for ${format}`)
+  const names = text.split(',').map(name => name.trim().toLowerCase())
+  if (names.includes('')) throw new UsageError('--columns needs names, such as ip,hostname')
+  const group = command.parent?.parent ? `${command.parent.name()} ` : ''
+  return { names, command: group + command.name() }
 }
 
 /** A client for exactly these servers, ignoring flags and environment variables. @throws UsageError */

@@ -17,11 +17,20 @@ export type Column<Row> = {
   readonly colour?: (row: Row) => keyof Paint | null
 }
 
+export type ColumnChoice = {
+  /** In lower case. */
+  readonly names: readonly string[]
+  /** Such as `network list`. */
+  readonly command: string
+}
+
 export type Output = {
   readonly format: Format
   readonly write: (text: string) => void
   /** Fields to sort by, `-` for descending; null = the server's order. */
   readonly sort: string | null
+  /** What --columns names; null = the usual ones. */
+  readonly choice: ColumnChoice | null
   /** Terminal width; null = not a terminal, so nothing is truncated. */
   readonly columns: number | null
   /** Functions that colour text, or leave it unchanged if colours are off. */
@@ -35,7 +44,7 @@ export async function show<Answer>(
   formatText: (answer: Answer) => string,
 ): Promise<void> {
   if (isHumanReadable(output)) output.write(`${formatText(answer)}\n`)
-  else output.write(await machineText(output.format, answer, [answer as object]))
+  else output.write(await machineText(output, answer, [answer].flat() as object[]))
 }
 
 export type List<Answer, Row> = {
@@ -53,10 +62,15 @@ export async function showList<Answer, Row extends object>(
   output: Output,
   { answer, rows, rowsField, columns, emptyText }: List<Answer, Row>,
 ): Promise<void> {
-  const { format, sort } = output
+  const { format, sort, choice } = output
   const sorted = sort === null ? rows : (await import('./sorting.js')).sortRows(rows, sort, columns)
   if (isHumanReadable(output)) {
-    const shown = columns.filter(column => !column.wide || format === 'wide')
+    const shown =
+      choice === null
+        ? columns.filter(column => !column.wide || format === 'wide')
+        : (await import('./columns.js'))
+            .chooseColumns(choice, rows, columns)
+            .map(column => ({ ...column, title: column.title.toUpperCase() }))
     const text =
       rows.length === 0
         ? emptyText
@@ -65,7 +79,7 @@ export async function showList<Answer, Row extends object>(
     return
   }
   const sortedAnswer = rowsField === undefined ? sorted : { ...answer, [rowsField]: sorted }
-  output.write(await machineText(format, sortedAnswer, sorted))
+  output.write(await machineText(output, sortedAnswer, sorted))
 }
 
 /** One `name: value` line per field. */
@@ -97,12 +111,12 @@ function bigintReplacer(_key: string, value: unknown): unknown {
 
 /** JSON and YAML show the whole response; CSV shows only `rows`. */
 async function machineText(
-  format: Format,
+  { format, choice }: Output,
   answer: unknown,
   rows: readonly object[],
 ): Promise<string> {
   if (format === 'yaml') return (await import('yaml')).stringify(answer)
-  if (format === 'csv') return (await import('./csv.js')).csvOf(rows)
+  if (format === 'csv') return (await import('./csv.js')).csvOf(rows, choice)
   return `${await jsonText(answer)}\n`
 }
 

@@ -5,7 +5,8 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { Command, Option } from 'commander'
 import type { Answer, Client } from '../../client/index.js'
 import { IMPORT_BYTES_MAX } from '../../lib/index.js'
-import { contextOf, type ProcessIo, readCa, withClientOptions } from '../context.js'
+import { chooseColumns } from '../columns.js'
+import { contextOf, type ProcessIo, readCa, withColumnsOption } from '../context.js'
 import { CommandError, exitCodes, UsageError } from '../errors.js'
 import { readNetBox } from '../netbox.js'
 import { type Column, isHumanReadable, type Output, showList } from '../output.js'
@@ -54,7 +55,7 @@ const columns: readonly Column<Row>[] = [
 ]
 
 export function importCommand(io: ProcessIo): Command {
-  const command = withClientOptions(new Command('import'))
+  const command = withColumnsOption(new Command('import'))
     .argument('[file]', 'CSV, XLSX, XLS, or a file written by another program')
     .option(
       '--from-netbox <url>',
@@ -91,6 +92,9 @@ export function importCommand(io: ProcessIo): Command {
     // With --from-netbox, --token is NetBox's token and must not be sent to the ipam server.
     if (url !== undefined) command.setOptionValue('token', undefined)
     const { client, output, ca } = contextOf(command, io)
+    // With --yes the rows are printed last, which is too late to refuse a column.
+    if (output.choice !== null)
+      chooseColumns(output.choice, [{} as never], isHumanReadable(output) ? columns : [])
     if (options.undo !== undefined) {
       await undoImport(client, io, output, options.undo)
       return

@@ -170,12 +170,14 @@ function addRelease<Pool, Item>(
   command.action(async (name: string, ...args: unknown[]) => {
     const { client, output } = contextOf(command, io)
     const path = `${pathOf(family, name)}/release`
-    const { answer } = await client.callWithHeaders<object>({
+    const { answer } = await client.callWithHeaders<object | undefined>({
       method: 'POST',
       path,
       body: bodyOf(args),
     })
-    await show(output, answer, () => `${String(args[0])} released.`)
+    const released = String(args[0])
+    // `/number-pools` answers without a body.
+    await show(output, answer ?? { released }, () => `${released} released.`)
   })
 }
 

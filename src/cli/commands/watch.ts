@@ -27,14 +27,11 @@ async function print(event: WatchEvent, output: Output): Promise<void> {
     output.write('---\n')
     await show(output, event, String)
   } else if (isHumanReadable(output)) output.write(`${await describe(event, output)}\n`)
-  else output.write(`${csvLine(event)}\n`)
+  else output.write((await import('../csv.js')).csvLine(cellsOf(event)))
 }
 
-function csvLine({ time, revision, action, resource, user, details = '' }: WatchEvent): string {
-  const cells = [time, revision, action, resource, user, details].map(cell =>
-    escapeControls(String(cell)),
-  )
-  return cells.map(cell => `"${cell.replaceAll('"', '""')}"`).join(',')
+function cellsOf({ time, revision, action, resource, user, details = '' }: WatchEvent): string[] {
+  return [time, revision, action, resource, user, details].map(cell => escapeControls(String(cell)))
 }
 
 async function describe(event: WatchEvent, { columns, paint }: Output): Promise<string> {
