@@ -59,7 +59,7 @@ t.test('the --columns of the changelog give the headers of e91f449', async t => 
       'token list --user manager',
       'token_id,hint,description,expires_at,ip_restrictions,created_at,is_revoked',
     ],
-  ]) {
+  ] as const) {
     const { out } = await cli(`${line} -o csv --columns ${header}`)
     t.match(out, new RegExp(`^${header}\n\\w.+\n$`), line)
   }
