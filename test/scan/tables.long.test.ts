@@ -43,3 +43,15 @@ t.test('a slow scan sees who is stale again at its end', needsLab('fping'), asyn
   t.equal(code, 0)
   t.match(output, /10\.1\.0\.2 +\S{17}/)
 })
+
+t.test('a host that the router has as stale is waited for', needsLab('fping', 'snmpd'), async t => {
+  const lab = await openLab(t)
+  const { scan } = await openSite(lab)
+  const shy = await lab.addHost('far', '10.3.0.2/24')
+  await shy.ip('link set e0 address 02:00:00:00:03:02')
+  await shy.run(DROP_PINGS)
+  await lab.router.ip('neigh replace 10.3.0.2 lladdr 02:00:00:00:03:02 dev e2 nud stale')
+  await startSnmpd(lab, ['rocommunity lab 10.1.0.0/24'])
+  const { output } = await scan(`10.3.0.0/30 --router ${ROUTER} --dry-run`, COMMUNITY)
+  t.match(output, /10\.3\.0\.2 +02:00:00:00:03:02/)
+})
