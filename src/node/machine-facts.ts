@@ -1,6 +1,8 @@
 // The host information a node reports to its peers: its host name and the usage of its data disk.
+import { readdirSync, statSync } from 'node:fs'
 import { statfs } from 'node:fs/promises'
 import { hostname } from 'node:os'
+import { join } from 'node:path'
 import type { MachineFacts } from '../gateway/index.js'
 
 export async function machineFacts(directory: string): Promise<MachineFacts> {
@@ -9,6 +11,15 @@ export async function machineFacts(directory: string): Promise<MachineFacts> {
     name: hostname(),
     diskUsedBytes: (blocks - bfree) * bsize,
     diskTotalBytes: blocks * bsize,
-    diskRoomBytes: bavail * bsize,
+    diskRoomBytes: Math.max(0, bavail * bsize - stateBytes(directory)),
   }
+}
+
+/** While a snapshot is being installed there are two states, and either may vanish. */
+function stateBytes(directory: string): number {
+  const folder = join(directory, 'state')
+  const sizes = readdirSync(folder).map(
+    name => statSync(join(folder, name, 'state.db'), { throwIfNoEntry: false })?.size ?? 0,
+  )
+  return Math.max(0, ...sizes)
 }
