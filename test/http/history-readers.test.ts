@@ -69,6 +69,7 @@ t.test('the watch and the histories of addresses list only what everyone may rea
     clock: 'cluster',
     member: 'cluster',
     work: 'cluster',
+    dhcp: 'cluster',
     pool: 'network',
   }
   for (const [action, names] of Object.entries(actionNames)) {
