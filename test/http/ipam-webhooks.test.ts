@@ -27,6 +27,7 @@ t.test('the secret is returned only on creation, and stored encrypted', async t 
     is_active: true,
     last_delivery: null,
     failure_count: 0,
+    stopped_reason: null,
     created_at: '2025-11-12T10:00:00Z',
   })
   t.match(created.headers.get('cache-control'), 'no-store')

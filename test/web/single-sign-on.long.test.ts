@@ -252,7 +252,7 @@ t.test('single sign-on', { skip, timeout: 600_000 }, async t => {
     t.same([await read(session), await read(key)], [200, 200])
     move('delete')
     t.equal(reasonOf(await login('mark')), 'no-access')
-    t.same([await read(session), await read(key)], [404, 401])
+    t.same([await read(session), await read(key)], [401, 401])
     move('add')
     await login('mark')
     t.equal(await read(key), 200, 'and has them again on return')
