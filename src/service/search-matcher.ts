@@ -50,15 +50,17 @@ function matchesWord(item: Searchable, word: SearchWord, content: string): boole
   const { family, first, last, label } = item
   switch (word.type) {
     case 'text':
-      return content.includes(word.text) || label.includes(word.text)
+      return content.includes(word.text) || label.includes(word.text) || word.begins(family, first)
     case 'mac':
-      return content.includes(word.text) || content.includes(word.mac)
+      return content.includes(word.text) || content.includes(word.mac) || word.begins(family, first)
     case 'cidr':
       return content.includes(word.text) || label === word.text
     case 'address': {
       const { address, isComplete, text } = word
       if (family === address.family && first <= address.value && address.value <= last) return true
-      return !isComplete && (content.includes(text) || (first === last && label.startsWith(text)))
+      return (
+        !isComplete && (content.includes(text) || (first === last && word.begins(family, first)))
+      )
     }
   }
 }

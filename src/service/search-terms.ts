@@ -10,9 +10,15 @@ import {
   parseMac,
 } from '../ledger/index.js'
 import { foldCase, isFailure } from '../lib/index.js'
+import { beginningTest } from '../store/index.js'
 
 /** `text` is in lower case. An address or CIDR has its canonical spelling. */
-export type SearchWord = { readonly text: string } & (
+export type SearchWord = Reading & {
+  /** Whether an address begins with the word, in any notation. */
+  readonly begins: ReturnType<typeof beginningTest>
+}
+
+type Reading = { readonly text: string } & (
   | { readonly type: 'text' }
   /** `text` stays as it was typed: twelve digits may also be a serial number. */
   | { readonly type: 'mac'; readonly mac: string }
@@ -34,7 +40,10 @@ const WITH_MASK = /^([^/]+)\/([\d.]+)$/
 const URL_OR_HOST = /^(?:\w+:\/\/)?([^/]+)/
 const WITH_PORT = /^(\[.+\]|[\d.]+):\d+$/
 const PADDED_IPV4 = /^\d{1,3}(?:\.\d{1,3}){3}$/
-const IPV6_BEGINNING = /^[23f][\da-f]{3}(?::[\da-f]{0,4})+$/
+/** The last octet has only its padding so far. */
+const PADDED_BEGINNING = /^(?=.*\b0\d.*\.)(?:\d{3}\.){3}00?$/
+/** Not with a last group of `0`, which only the padding of the others tells from a whole group. */
+const IPV6_BEGINNING = /^[23f][\da-f]{3}(?::[\da-f]{0,4})+(?<!:0)$/
 /** As `arp` prints it on BSD and macOS: 0:1b:2:a:bc:d. */
 const UNPADDED_MAC = /^[\da-f]{1,2}(?::[\da-f]{1,2}){5}$/
 
@@ -61,6 +70,12 @@ export function indexTerms({ words, vlanId }: SearchTerms) {
 }
 
 function searchWord(word: string): SearchWord {
+  const reading = readWord(word)
+  return { ...reading, begins: beginningTest(reading.text) }
+}
+
+function readWord(word: string): Reading {
+  if (PADDED_BEGINNING.test(word)) return { type: 'text', text: word }
   const text = UNPADDED_MAC.test(word) ? word.replace(/\b(?=\w\b)/g, '0') : word
   const mac = parseMac(text)
   if (mac !== null) return { type: 'mac', text, mac }
@@ -71,7 +86,7 @@ function searchWord(word: string): SearchWord {
 }
 
 /** Accepts a scheme, port or path around the address. */
-function addressWord(text: string): SearchWord | null {
+function addressWord(text: string): Reading | null {
   const authority = URL_OR_HOST.exec(text)?.[1] ?? ''
   const host = WITH_PORT.exec(authority)?.[1] ?? authority
   const address = readAddress(host)
@@ -79,7 +94,7 @@ function addressWord(text: string): SearchWord | null {
 }
 
 /** 10.0.0.0/24 is a network; 10.0.0.5/24 and 10.0.0.5/32 are an address. */
-function maskedWord(text: string): SearchWord | null {
+function maskedWord(text: string): Reading | null {
   const [, host = '', mask = ''] = WITH_MASK.exec(text) ?? []
   const address = readAddress(host)
   if (address === null) return null
@@ -106,7 +121,7 @@ function readAddress(host: string): Address | null {
   return bare.includes(':') ? parseAddress(bare.replace(/%.+$/, '')) : null
 }
 
-function wordOf(address: Address, isComplete: boolean): SearchWord {
+function wordOf(address: Address, isComplete: boolean): Reading {
   const text = formatAddress(address.family, address.value)
   return { type: 'address', text, address, isComplete }
 }

@@ -12,6 +12,7 @@ import {
 } from '../ledger/index.js'
 import type { ChangeQuery, Occupant, Reads } from '../store/index.js'
 import type { Access } from './access.js'
+import { TimeSlicer } from './time-slicer.js'
 import { retainedChangesOf } from './undo/reads.js'
 import type { View } from './view.js'
 
@@ -70,7 +71,9 @@ export async function whoHad(
   const lastPast = steps.findLastIndex(({ change }) => atMs === null || change.timeMs <= atMs)
   let occupant = occupantAmong(versions, question)
   let sinceMs = occupant && startOf(occupant)
+  const slicer = new TimeSlicer(access.service.internal.clock, signal)
   for (const [index, { change, after }] of steps.entries()) {
+    await slicer.pauseIfDue()
     versions.set(keyOf(after), after)
     // A revision is one step: a split takes a gateway from one network before it gives it to another.
     if (steps[index + 1]?.change.revision === change.revision) continue
@@ -115,20 +118,21 @@ function presentVersions(reads: Reads, { vrfId, address }: Question): Version[] 
   ]
 }
 
-/** The address's changes, oldest first. Every VRF is read, as history goes with a network that is moved. */
+/** The address's changes, oldest first. They may be in any VRF, as history goes with a network that is moved. */
 async function readSteps(
   access: Access,
   { address }: Question,
   signal: AbortSignal,
 ): Promise<Step[]> {
   const { view } = access
-  const deletions = await readChanges(view, { address: null, actions: ['vrf.deleted'] }, signal)
-  const vrfIds = [...view.reads.vrfs().map(({ id }) => id), ...deletions.map(row => row.entityId)]
+  const vrfIds = await view.finder.vrfsWithChanges(address, signal)
+  const slicer = new TimeSlicer(access.service.internal.clock, signal)
   const steps: Step[] = []
   for (const homeId of vrfIds) {
     const changes = await readChanges(view, { address, vrfId: homeId }, signal)
     const formerVrfIds = new Map<string, number>()
     for (const change of changes) {
+      await slicer.pauseIfDue()
       const { entity, entityId } = change
       const version = (image: Image | null, vrfId: number): Version => {
         return { entity, entityId, image, vrfId: Number(image?.vrf_id ?? vrfId), homeId }
@@ -142,15 +146,17 @@ async function readSteps(
   return steps.sort((a, b) => a.change.revision - b.change.revision || a.change.n - b.change.n)
 }
 
-/** Newest first. Changes made between two pages make some appear twice, which does no harm to a replay. */
+/** Newest first. */
 async function readChanges(
   view: View,
-  filter: Pick<ChangeQuery, 'address'> & Partial<ChangeQuery>,
+  filter: Pick<ChangeQuery, 'address' | 'vrfId'>,
   signal: AbortSignal,
 ): Promise<Change[]> {
   const changes: Change[] = []
   for (;;) {
-    const query = { ...ANY_CHANGE, ...filter, skip: changes.length, limit: CHANGES_PER_READ }
+    const last = changes.at(-1)
+    const rest = last && { olderThan: { revision: last.revision, n: last.n } }
+    const query = { ...ANY_CHANGE, ...filter, ...rest, skip: 0, limit: CHANGES_PER_READ }
     const { rows } = await view.finder.changes(query, signal)
     changes.push(...rows)
     if (rows.length < CHANGES_PER_READ) return changes

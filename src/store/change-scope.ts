@@ -8,6 +8,7 @@ import {
   type Network,
   parseAddress,
   parseCidr,
+  type Span,
   type Visible,
 } from '../ledger/index.js'
 import { isFailure } from '../lib/index.js'
@@ -16,6 +17,7 @@ import { type PreparedSelect, RecordReader } from './records/record-table.js'
 import { storedTables } from './records/stored-tables.js'
 import { packChangePosition, parseChangeLine } from './tables/change-encoding.js'
 import { ChangeLines } from './tables/change-lines.js'
+import { cidrsOverlapping } from './visible-cidrs.js'
 
 /** `cidr` is null outside every network. */
 type Site = { readonly vrfId: number; readonly cidr: Cidr | null }
@@ -111,20 +113,18 @@ function outsideOf(vrfId: number | undefined): Site | null {
 function covers(visible: Visible, site: Site | null, image: Image): boolean {
   if (site === null) return false
   if (visible.vrfIds.has(site.vrfId)) return true
-  const scopes = visible.cidrs.get(site.vrfId)
-  const span = scopes && (site.cidr === null ? spanOfImage(image) : spanOf(site.cidr))
-  if (!scopes || !span) return false
-  return scopes.some(
-    scope =>
-      scope.family === span.family && scope.first <= span.first && span.last <= lastAddress(scope),
-  )
+  if (!visible.cidrs.has(site.vrfId)) return false
+  const span = site.cidr === null ? spanOfImage(image) : spanOf(site.cidr)
+  if (span === null) return false
+  const [scope] = cidrsOverlapping(visible, site.vrfId, span)
+  return scope !== undefined && scope.first <= span.first && span.last <= lastAddress(scope)
 }
 
 function spanOf(cidr: Cidr) {
   return { family: cidr.family, first: cidr.first, last: lastAddress(cidr) }
 }
 
-function spanOfImage(image: Image) {
+export function spanOfImage(image: Image): Span | null {
   const cidr = typeof image.cidr === 'string' ? parseCidr(image.cidr) : null
   if (cidr !== null) return isFailure(cidr) ? null : spanOf(cidr)
   const first = parseAddress(String(image.ip ?? image.first))

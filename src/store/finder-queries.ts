@@ -92,6 +92,8 @@ export type ChangeQuery = {
   readonly within?: Cidr
   /** The VRF for `address` and `within`; the default VRF if omitted. */
   readonly vrfId?: number
+  /** Continues after the last change of a page, which costs less than `skip`. */
+  readonly olderThan?: Pick<ChangeRow, 'revision' | 'n'>
   readonly fromMs: number | null
   readonly beforeMs: number | null
   readonly skip: number
@@ -175,6 +177,8 @@ export interface Finder {
   /** The first matching allocations, holds and reservations outside the default VRF, sorted by address. */
   searchOtherVrfs(query: OtherVrfQuery, signal: AbortSignal): Promise<readonly Occupant[]>
   changes(query: ChangeQuery, signal: AbortSignal): Promise<FinderResult<ChangeRow>>
+  /** The VRFs in which `changes` may find something for the address. */
+  vrfsWithChanges(address: Address, signal: AbortSignal): Promise<readonly number[]>
   /** Days with activity, in (day, networkId) order. A null `networkId` covers the whole default VRF. */
   days(
     query: { readonly networkId: number | null; readonly fromDay: number; readonly toDay: number },

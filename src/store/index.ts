@@ -7,6 +7,7 @@ export type { CheckArea, CheckFinding } from './check/findings.js'
 export { readMisplacedNotes } from './check/misplaced-notes.js'
 export { decodeRequest, encodeRequest, predecodeRequest } from './codec/request-codec.js'
 export { occupantMatcher } from './finder/occupant-words.js'
+export { beginningTest } from './finder/partial-addresses.js'
 export { FinderBusyError } from './finder-busy-error.js'
 export { FinderFailedError } from './finder-failed-error.js'
 export type {
@@ -78,4 +79,5 @@ export type {
   StoreOptions,
   StoreView,
 } from './types.js'
+export { cidrsOverlapping } from './visible-cidrs.js'
 export type { WebhookReads } from './webhook-view.js'

@@ -138,6 +138,49 @@ for (const surface of surfaces)
     }
   })
 
+t.test('every beginning of an address is found, in every notation', async t => {
+  const table = {
+    path: '/api/v1/addresses?q=',
+    rows: ({ json }) => json.addresses,
+    shows: addresses,
+  } satisfies Surface
+  const spellings = [
+    [HOST4, '010.005.023.007'],
+    [HOST4, 'https://10.5.23.7'],
+    [HOST6, '2001:0DB8:0001:00A0:0000:0000:0000:0DDE'],
+    [HOST6, '[2001:db8:1:a0::dde'],
+    [LAB_HOST, '2001:0db8:0002:00b0:0000:0000:0000:000e'],
+    [LAB_HOST, '2001:db8:2:b0:0:0:0:e'],
+  ] as const
+  const ipamHosts = { path: '/ipam/search?ip_address=', rows: results, shows: [HOST4] }
+  for (const surface of [...surfaces, table, ipamHosts])
+    for (const [host, spelling] of spellings) {
+      if (!surface.shows.includes(host) || (surface === ipamHosts && spelling.includes('/')))
+        continue
+      const missed: string[] = []
+      for (let end = spelling.search(/\d[.:]/) + 2; end <= spelling.length; end++)
+        if (!(await found(surface, spelling.slice(0, end))).includes(host))
+          missed.push(spelling.slice(0, end))
+      // Until an octet or a group shows padding, a lone 0 is whole.
+      t.same(
+        missed.filter(text => text !== '2001:0'),
+        [],
+        surface.path + spelling,
+      )
+    }
+  for (const surface of surfaces) {
+    const shown = (...names: string[]) => names.filter(name => surface.shows.includes(name)).sort()
+    t.same(await found(surface, '010.005.'), shown(HOST4, NET4), surface.path)
+    t.same(await found(surface, '2001:db8:2:b0:0:0'), shown(LAB_HOST, LAB), surface.path)
+    t.same(await found(surface, '010.006.'), [], surface.path)
+  }
+})
+
+t.test("a VLAN's number alone finds its networks in the search and the export", async t => {
+  for (const surface of surfaces.slice(0, 2))
+    t.same(await found(surface, '210'), ['110.5.23.0/24', '110.5.23.7'], surface.path)
+})
+
 t.test('/ipam finds a host and its region', async t => {
   for (const path of ['/ipam/search?q=', '/ipam/search?ip_address='])
     for (const text of [...ipv4Notations, NET4])

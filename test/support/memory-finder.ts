@@ -63,11 +63,20 @@ export class MemoryFinder implements Finder {
 
   async changes(query: ChangeQuery, signal: AbortSignal): Promise<FinderResult<ChangeRow>> {
     this.#throwIfFailing(signal)
+    const { olderThan } = query
     const found = this.reads.rows
       .changes()
       .filter(change => matchesQuery(change, query))
+      .filter(
+        ({ revision, n }) => !olderThan || (revision - olderThan.revision || n - olderThan.n) < 0,
+      )
       .map(change => ({ ...change, hash: new Uint8Array(32) }))
     return this.#page(found.reverse(), query)
+  }
+
+  async vrfsWithChanges(): Promise<readonly number[]> {
+    const ofVrfs = this.reads.rows.changes().filter(({ entity }) => entity === 'vrf')
+    return [...new Set([1, ...ofVrfs.map(({ entityId }) => entityId)])]
   }
 
   async days(

@@ -76,15 +76,14 @@ export class Rights {
 
   /** Those that allow all of the places at once: the role first, then grants by id. Without places, all of that level. */
   allowances(level: Level, ...places: readonly Place[]): readonly Allowance[] {
-    const covers = ({ place: outer }: Entry) =>
-      outer === null || places.every(place => placeCovers(outer, place))
     return (places[0] === undefined ? this.#entries : this.#around(places[0]))
-      .filter(entry => isAtLeast(entry.level, level) && covers(entry))
+      .filter(entry => isAllowedBy(entry, level, places))
       .sort((a, b) => (a.grant?.id ?? 0) - (b.grant?.id ?? 0))
   }
 
   allows(level: Level, ...places: readonly Place[]): boolean {
-    return this.allowances(level, ...places).length > 0
+    const entries = places[0] === undefined ? this.#entries : this.#around(places[0])
+    return entries.some(entry => isAllowedBy(entry, level, places))
   }
 
   /** null: everything. */
@@ -121,6 +120,16 @@ export class Rights {
 
 export function highestLevel(allowances: readonly Allowance[]): Level | null {
   return levels.names.findLast(name => allowances.some(({ level }) => level === name)) ?? null
+}
+
+function isAllowedBy(
+  { level, place: outer }: Entry,
+  least: Level,
+  places: readonly Place[],
+): boolean {
+  return (
+    isAtLeast(level, least) && (outer === null || places.every(place => placeCovers(outer, place)))
+  )
 }
 
 function parsed(scope: Scope): { readonly scope: Scope; readonly place: Place } {

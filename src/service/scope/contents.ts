@@ -9,7 +9,8 @@ type ExpiryPage<Item> = (...page: Parameters<AddressReads['expiringLeasePage']>)
 
 /** How many rows are read at least, when some of them may be hidden. */
 const BATCH_ROWS = 128
-const ALL_ROWS = Number.MAX_SAFE_INTEGER
+/** How many addresses with one MAC, or one NAT inside, are searched for those that are visible. */
+const RELATED_ROWS_MAX = 1000
 
 export function scopedContents(sight: Sight): AddressReads {
   const { whole } = sight
@@ -21,6 +22,12 @@ export function scopedContents(sight: Sight): AddressReads {
     const outside = sight.vrfIds().flatMap(plan.outsideNetworks)
     return whole.inNetworks([...sight.networkIds(), ...outside.map(({ id }) => id)])
   })
+  /** A page may have many addresses with the same MAC. */
+  const withMac = sight.eachUntilNextEntry((id: number) =>
+    sight.eachUntilNextEntry((mac: string) =>
+      whole.allocationsWithMac(id, mac, RELATED_ROWS_MAX).filter(isShown),
+    ),
+  )
   const byId = <Item extends Row>(
     read: (page: PageRequest) => readonly Item[],
     page: PageRequest,
@@ -70,10 +77,11 @@ export function scopedContents(sight: Sight): AddressReads {
     conflictPage: page => byId(next => whole.conflictPage(next), page),
     allocationsWithMac: (id, mac, limit) =>
       whole.network(id)?.isOutside
-        ? whole.allocationsWithMac(id, mac, ALL_ROWS).filter(isShown).slice(0, limit)
+        ? withMac(id)(mac).slice(0, limit)
         : whole.allocationsWithMac(id, mac, limit).filter(isShown),
     lastEndedAt: (id, address) => rowIfShown(whole.lastEndedAt(id, address)),
-    natOutside: (id, limit) => whole.natOutside(id, ALL_ROWS).filter(isShown).slice(0, limit),
+    natOutside: (id, limit) =>
+      whole.natOutside(id, RELATED_ROWS_MAX).filter(isShown).slice(0, limit),
   }
 }
 

@@ -3,12 +3,13 @@ import type { Finder, FinderScope, StoreView } from '../../store/index.js'
 import { closed, type Sight } from './sight.js'
 
 export function scopedFinder(store: Pick<StoreView, 'finder'>, sight: Sight): Finder {
+  const currentParentIds = sight.untilNextEntry(() => parentIdsOf(sight))
   /** The finder answers from a later state. If a network has come to lie around the scope by then, it is asked again. */
   async function inScope<Answer>(ask: (scope: FinderScope) => Promise<Answer>): Promise<Answer> {
     for (;;) {
-      const parentIds = parentIdsOf(sight)
-      const answer = await ask({ ...sight.visible, parentIds })
-      if (parentIdsOf(sight).every(id => parentIds.includes(id))) return answer
+      const parentIds = currentParentIds()
+      const answer = await ask({ ...sight.visible, parentIds: [...parentIds] })
+      if ([...currentParentIds()].every(id => parentIds.has(id))) return answer
     }
   }
   return {
@@ -18,6 +19,8 @@ export function scopedFinder(store: Pick<StoreView, 'finder'>, sight: Sight): Fi
       inScope(scope => store.finder.searchOtherVrfs({ ...query, scope }, signal)),
     listing: (query, signal) => inScope(scope => store.finder.listing({ ...query, scope }, signal)),
     changes: (query, signal) => store.finder.changes({ ...query, scope: sight.visible }, signal),
+    vrfsWithChanges: async (address, signal) =>
+      (await store.finder.vrfsWithChanges(address, signal)).filter(id => sight.showsVrf(id)),
     days: async (query, signal) => {
       const days = await store.finder.days(query, signal)
       return days.filter(({ networkId }) => {
@@ -30,9 +33,9 @@ export function scopedFinder(store: Pick<StoreView, 'finder'>, sight: Sight): Fi
   }
 }
 
-function parentIdsOf({ visible, whole }: Sight): number[] {
+function parentIdsOf({ visible, whole }: Sight): ReadonlySet<number> {
   const parents = [...visible.cidrs].flatMap(([vrfId, cidrs]) =>
     cidrs.flatMap(cidr => whole.surroundings(vrfId, cidr, 0).containing),
   )
-  return [...new Set(parents.map(({ id }) => id))]
+  return new Set(parents.map(({ id }) => id))
 }

@@ -1,12 +1,6 @@
 // VRFs and networks as a confined caller sees them. A visible network shows all that is in it; one whose parent is
 // hidden is a root.
-import {
-  type Cidr,
-  type Network,
-  networkRange,
-  rangeContains,
-  type Vrf,
-} from '../../ledger/index.js'
+import { type Cidr, networkRange, type Vrf } from '../../ledger/index.js'
 import type { NetworkReads, Surroundings } from '../../store/index.js'
 import { holdsVisible, scopedPlan } from './plan.js'
 import { ifShown, type Sight } from './sight.js'
@@ -14,14 +8,13 @@ import { ifShown, type Sight } from './sight.js'
 export function scopedNetworks(sight: Sight): NetworkReads {
   const { whole } = sight
   const vrfIfShown = (vrf: Vrf | null) => (vrf !== null && sight.showsVrf(vrf.id) ? vrf : null)
-  const sorted = new Map<number, () => readonly Network[]>()
-  const inIdOrder = (vrfId: number) => {
-    const read =
-      sorted.get(vrfId) ??
-      sight.untilNextEntry(() => [...sight.networks(vrfId)].sort((a, b) => a.id - b.id))
-    sorted.set(vrfId, read)
-    return read()
-  }
+  const inIdOrder = sight.eachUntilNextEntry((vrfId: number) =>
+    [...sight.networks(vrfId)].sort((a, b) => a.id - b.id),
+  )
+  const isPartlyShown = sight.eachUntilNextEntry((id: number) => {
+    const network = whole.network(id)
+    return network !== null && holdsVisible(sight, network)
+  })
   return {
     plan: scopedPlan(sight),
     vrf: id => vrfIfShown(whole.vrf(id)),
@@ -30,7 +23,7 @@ export function scopedNetworks(sight: Sight): NetworkReads {
     network: id => {
       const network = whole.network(id)
       if (network === null || sight.showsNetwork(network)) return network
-      return network.isOutside && holdsVisible(sight, network) ? network : null
+      return network.isOutside && isPartlyShown(id) ? network : null
     },
     networkPage: (vrfId, page) =>
       sight.showsWholeVrf(vrfId)
@@ -62,12 +55,9 @@ function surroundingsOf(sight: Sight, vrfId: number, cidr: Cidr, insideMax: numb
     const found = sight.whole.surroundings(vrfId, cidr, insideMax)
     return { ...found, containing: found.containing.filter(each => sight.showsNetwork(each)) }
   }
-  const inside = sight
-    .cidrs(vrfId)
-    .filter(scope => scope.family === cidr.family && rangeContains(range, networkRange(scope)))
-    .flatMap(scope => {
-      const found = sight.whole.surroundings(vrfId, scope, insideMax)
-      return found.exact ?? found.inside
-    })
+  const inside = [...sight.cidrsIn(vrfId, { family: cidr.family, ...range })].flatMap(scope => {
+    const found = sight.whole.surroundings(vrfId, scope, insideMax)
+    return found.exact ?? found.inside
+  })
   return { exact: null, containing: [], inside: inside.slice(0, insideMax) }
 }

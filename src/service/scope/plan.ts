@@ -132,8 +132,6 @@ function partsInScope(
   within = networkRange(network),
 ): AddressRange[] {
   if (!network.isOutside) return []
-  return sight
-    .cidrs(network.vrfId)
-    .filter(({ family }) => family === network.family)
-    .flatMap(cidr => intersectRanges(networkRange(cidr), within) ?? [])
+  const cidrs = sight.cidrsIn(network.vrfId, { ...within, family: network.family })
+  return [...cidrs].flatMap(cidr => intersectRanges(networkRange(cidr), within) ?? [])
 }

@@ -12,6 +12,11 @@ export function scopedPools(sight: Sight): PoolReads & NumberReads {
       .flatMap(network => (network.pool === null ? [] : { network, id: network.pool.id }))
       .sort((a, b) => a.id - b.id),
   )
+  const numberPools = sight.untilNextEntry(() =>
+    [...sight.visible.poolIds]
+      .sort((a, b) => a - b)
+      .flatMap(id => whole.rows.numberPools.byKey(id) ?? []),
+  )
   const claimIfShown = (claim: NumberClaim | null) =>
     claim !== null && sight.showsPool(claim.poolId) ? claim : null
   return {
@@ -33,11 +38,8 @@ export function scopedPools(sight: Sight): PoolReads & NumberReads {
       return pool !== null && sight.showsPool(pool.id) ? pool : null
     },
     numberPoolPage: (kinds, { afterId, limit }) =>
-      [...sight.visible.poolIds]
-        .filter(id => id > afterId)
-        .sort((a, b) => a - b)
-        .flatMap(id => whole.rows.numberPools.byKey(id) ?? [])
-        .filter(({ kind }) => kinds.includes(kind))
+      numberPools()
+        .filter(({ id, kind }) => id > afterId && kinds.includes(kind))
         .slice(0, limit),
     numberFigures: id => (sight.showsPool(id) ? whole.numberFigures(id) : null),
     nextNumber: id => (sight.showsPool(id) ? whole.nextNumber(id) : null),

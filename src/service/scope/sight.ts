@@ -10,7 +10,7 @@ import {
   type Span,
 } from '../../ledger/index.js'
 import { assert } from '../../lib/index.js'
-import type { Reads, StoreView } from '../../store/index.js'
+import { cidrsOverlapping, type Reads, type StoreView } from '../../store/index.js'
 import { Refused } from '../refusals.js'
 
 /** An allocation, range or reservation. */
@@ -90,6 +90,11 @@ export class Sight {
     return this.visible.cidrs.get(vrfId) ?? []
   }
 
+  /** Those of `cidrs` that share an address with the span. */
+  cidrsIn(vrfId: number, span: Span): Iterable<Cidr> {
+    return cidrsOverlapping(this.visible, vrfId, span)
+  }
+
   /** The visible VRFs, in id order. */
   vrfIds(): number[] {
     return [...new Set([...this.visible.vrfIds, ...this.visible.cidrs.keys()])].sort(
@@ -101,6 +106,15 @@ export class Sight {
   readonly networkIds: () => readonly number[] = this.untilNextEntry(() =>
     this.vrfIds().flatMap(vrfId => Array.from(this.networks(vrfId), ({ id }) => id)),
   )
+
+  /** Like `untilNextEntry`, for each key. */
+  eachUntilNextEntry<Key, Value>(compute: (key: Key) => Value): (key: Key) => Value {
+    const kept = this.untilNextEntry(() => new Map<Key, Value>())
+    return key => {
+      if (!kept().has(key)) kept().set(key, compute(key))
+      return kept().get(key) as Value
+    }
+  }
 
   /** Computes a value when it is first asked for, and again once the state has changed. */
   untilNextEntry<Value>(compute: () => Value): () => Value {

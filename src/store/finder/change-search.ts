@@ -4,21 +4,17 @@
 import { type Address, type Cidr, networkRange, type Visible } from '../../ledger/index.js'
 import type { ChangeQuery } from '../finder-queries.js'
 import type { Database, Statement } from '../open.js'
+import { packChangePosition } from '../tables/change-encoding.js'
 import { type Sql, sql } from './conditions.js'
 import { prepareSizeClassLookup } from './enclosing-ranges.js'
 import { type CancellationCheck, type CandidateQuery, type FoundIds, findIds } from './found-ids.js'
 import { DEFAULT_VRF } from './occupant.js'
-import { addressKey, lowestCoveringStart, sizeClassBounds, type VrfAndFamily } from './row-keys.js'
-import { blob, endsOf } from './scope-checks.js'
+import { addressKey, lowestCoveringStart, type VrfAndFamily, vrfOfClass } from './row-keys.js'
 
 /** Maximum rows counted to estimate selectivity. */
 const ESTIMATE_MAX = 5000
 /** If a scope has more places than this, scanning history fills a page sooner than sorting them. */
 const SCOPE_PLACES_MAX = 200_000
-/** SQLite combines at most 500. */
-const SCOPE_SELECTS_MAX = 400
-/** Their changes have no places, but are few. */
-const PLACELESS = ['vrf', 'network', 'range', 'number-pool', 'number', 'zone', 'record']
 const NO_RESULTS: FoundIds = { ids: [], total: 0, totalIsExact: true }
 
 /** `check` tests one row. `arms` are SELECTs of positions, to be combined by UNION ALL; each match occurs once. */
@@ -79,7 +75,8 @@ export class ChangeSearch {
     }))
     const [mostSelective] = counted.sort((a, b) => a.rows - b.rows)
     const { skip, limit, fromMs, beforeMs, scope } = query
-    const isUnfiltered = conditions.length === 0 && fromMs === null && beforeMs === null && !scope
+    const isUnfiltered =
+      conditions.length === 0 && fromMs === null && beforeMs === null && !scope && !query.olderThan
     const page = { skip, limit, total: isUnfiltered ? retained.count : null, rowsMax: null }
     const others = counted.slice(1).map(({ condition }) => condition.check)
     if (scope !== undefined) others.push(sql('is_shown(a.position)'))
@@ -89,12 +86,29 @@ export class ChangeSearch {
     return findIds(streams, page, tick) ?? NO_RESULTS
   }
 
+  /** The VRFs that have changes of the address. @param tick as for `find` */
+  vrfsAt({ family, value }: Address, tick: CancellationCheck): number[] {
+    const nextClass = this.#db.prepare('SELECT min(class) FROM places WHERE class > ?').pluck()
+    const covering = this.#db.prepare(
+      'SELECT 1 FROM places WHERE class = ? AND first BETWEEN ? AND ? AND last >= ? AND length(first) = ? LIMIT 1',
+    )
+    const key = addressKey(family, value)
+    const found = new Set<number>()
+    for (let size = nextClass.get(0); typeof size === 'number'; size = nextClass.get(size)) {
+      tick()
+      const lowest = addressKey(family, lowestCoveringStart(size, value))
+      if (covering.get(size, lowest, key, key, key.length)) found.add(vrfOfClass(size))
+    }
+    return [...found]
+  }
+
   /** Position ranges for the time window, newest first. Time is monotonic only between two `clock.set` changes. */
-  #ranges({ fromMs, beforeMs }: ChangeQuery, retainedAfter: number): Range[] {
-    const whole = { from: retainedAfter + 1, before: Number.MAX_SAFE_INTEGER }
+  #ranges({ fromMs, beforeMs, olderThan }: ChangeQuery, retainedAfter: number): Range[] {
+    const end = olderThan === undefined ? Number.MAX_SAFE_INTEGER : packChangePosition(olderThan)
+    const whole = { from: retainedAfter + 1, before: end }
     if (fromMs === null && beforeMs === null) return [whole]
     const ends = [
-      ...this.#clockSetPositions.all(retainedAfter).map(position => position + 1),
+      ...this.#clockSetPositions.all(retainedAfter).map(position => Math.min(position + 1, end)),
       whole.before,
     ]
     const ranges = ends.map((before, index) => {
@@ -138,30 +152,27 @@ export class ChangeSearch {
 
   /** Spares reading the changes that cannot be in the scope. `is_shown` decides about the rest. */
   #scopeCandidates({ vrfIds, cidrs }: Visible): Condition[] {
-    const rows = [...vrfIds].map(vrfId => {
-      const [{ from }, { to }] = [
-        sizeClassBounds({ vrfId, family: 4 }),
-        sizeClassBounds({ vrfId, family: 6 }),
-      ]
-      return `SELECT position FROM places WHERE class BETWEEN ${from} AND ${to}`
-    })
-    const spans = [...cidrs].flatMap(([vrfId, list]) =>
-      list.flatMap(cidr => {
-        const keys = endsOf(cidr).map(end => blob(addressKey(cidr.family, end)))
-        return this.#sizeClasses({ vrfId, family: cidr.family }).map(size => `(${size}, ${keys})`)
-      }),
+    const classes = [...vrfIds, ...cidrs.keys()].flatMap(vrfId =>
+      ([4, 6] as const).flatMap(family =>
+        this.#sizeClasses({ vrfId, family }).map(size => [size, vrfId, family]),
+      ),
     )
-    if (spans.length > 0)
-      rows.push(`SELECT position FROM (VALUES ${spans}) CROSS JOIN places
-        ON class = column1 AND first BETWEEN column2 AND column3`)
-    if (rows.length > SCOPE_SELECTS_MAX) return []
+    const sites = `scope_spans s CROSS JOIN sites ON sites.space = s.space AND sites.first BETWEEN s.first AND s.last`
     // What has left for another VRF took its places along.
-    rows.push(`SELECT earlier.position FROM audit INDEXED BY audit_by_action
+    const earlier = (moves: string, action: string) => `SELECT earlier.position FROM ${moves}
       CROSS JOIN places moved ON moved.position = audit.position
       CROSS JOIN places earlier ON earlier.class = moved.class AND earlier.first = moved.first
-      WHERE action IN (${this.#codes(['allocation.moved', 'reservation.moved'])})`)
-    rows.push(`SELECT position FROM audit WHERE entity IN (${this.#codes(PLACELESS)})`)
-    const all = rows.join(' UNION ALL ')
+      WHERE action IN (${this.#codes([action])})`
+    const all = [
+      `SELECT position FROM json_each('${JSON.stringify(classes)}') size
+        CROSS JOIN scope_spans s ON s.space = size.value ->> 1 AND s.family = size.value ->> 2
+        CROSS JOIN places ON class = size.value ->> 0
+          AND places.first BETWEEN substr(s.first, 2) AND substr(s.last, 2)`,
+      `SELECT position FROM ${sites}`,
+      earlier(`${sites} CROSS JOIN audit ON audit.position = sites.position`, 'allocation.moved'),
+      // A reservation's images name no VRF, so its moves have no site.
+      earlier('audit INDEXED BY audit_by_action', 'reservation.moved'),
+    ].join(' UNION ALL ')
     const count = this.#db.prepare(`SELECT count(*) FROM (${all} LIMIT ${SCOPE_PLACES_MAX})`)
     if (count.pluck().get() === SCOPE_PLACES_MAX) return []
     const arm = sql(`SELECT position FROM audit WHERE position IN (${all})`)

@@ -8,12 +8,14 @@ import type { OccupantRows } from './occupant-rows.js'
 import { PlaceTable } from './place-table.js'
 import { addressCountOf, RegionDayTable } from './region-day-table.js'
 import { RowInserter } from './row-inserter.js'
+import { SiteTable } from './site-table.js'
 
 const DAY_MS = 86_400_000
 
 export class ChangeTable {
   readonly #audit: RowInserter
   readonly #places: PlaceTable
+  readonly #sites: SiteTable
   readonly #insertName: Statement<[string]>
   readonly #selectCode: Statement<[string], number>
   readonly #codes = new Map<string, number>()
@@ -27,6 +29,7 @@ export class ChangeTable {
   constructor(db: Database, rows: OccupantRows) {
     this.#audit = new RowInserter(db, 'audit')
     this.#places = new PlaceTable(db, rows)
+    this.#sites = new SiteTable(db)
     this.#insertName = db.prepare('INSERT OR IGNORE INTO names (name) VALUES (?)')
     this.#selectCode = db.prepare('SELECT code FROM names WHERE name = ?').pluck() as Statement<
       [string],
@@ -36,7 +39,7 @@ export class ChangeTable {
       key: ['day', 'network_id', 'vrf_id'],
       amounts: ['allocated', 'released', 'addresses_allocated', 'addresses_released'],
     })
-    this.#prune = ['audit', 'places'].map(table =>
+    this.#prune = ['audit', 'places', 'sites'].map(table =>
       db.prepare(`DELETE FROM ${table} WHERE position <= ? ORDER BY position LIMIT ?`),
     )
     this.#regionDays = new RegionDayTable(db)
@@ -58,6 +61,7 @@ export class ChangeTable {
       ]),
     )
     this.#places.add(changes)
+    this.#sites.add(changes)
     this.#days.add(changes.map(dayCount).filter(count => count !== null))
     this.#regionDays.add(changes)
   }

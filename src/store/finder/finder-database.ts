@@ -6,7 +6,7 @@ import { APPLICATION_ID, type Database, openDatabase } from '../open.js'
 import { nonAsciiPairs } from './full-text.js'
 
 /** Bump whenever the format or what is indexed changes. Files with another version are deleted. */
-const FINDER_VERSION = 12
+const FINDER_VERSION = 13
 const CACHE_BYTES = 16 << 20
 const CHECKPOINT_PAGES = 4000
 const MEMORY = ':memory:'
@@ -23,10 +23,12 @@ const REGION_DAY_COLUMNS = `
   addresses_allocated INTEGER NOT NULL,
   addresses_released INTEGER NOT NULL`
 
-/** The key of a row of `listing` in `listing_blocks`. An address is cut to its family and its /24 or /64. */
+/** Cuts a key of `listing` to its family and its /24 or /64. */
+export const blockOf = (key: string): string => `substr(${key}, 1, iif(length(${key}) = 5, 4, 9))`
+
+/** The key of a row of `listing` in `listing_blocks`. */
 export function blockKeyOf(row: string): string {
-  const cut = (key: string) => `substr(${key}, 1, iif(length(${key}) = 5, 4, 9))`
-  return `${row}.vrf_id, ${cut(`${row}.first`)}, ${cut(`${row}.last`)}, ${row}.network_id`
+  return `${row}.vrf_id, ${blockOf(`${row}.first`)}, ${blockOf(`${row}.last`)}, ${row}.network_id`
 }
 
 /**
@@ -163,6 +165,14 @@ CREATE TABLE places (
 ) STRICT, WITHOUT ROWID;
 CREATE INDEX places_by_position ON places (position);
 CREATE INDEX places_by_reservation ON places (ref) WHERE kind = 1;
+-- Where the subjects of the other changes were (site-table.ts).
+CREATE TABLE sites (
+  space INTEGER NOT NULL,
+  first BLOB NOT NULL,
+  position INTEGER NOT NULL,
+  PRIMARY KEY (space, first, position)
+) STRICT, WITHOUT ROWID;
+CREATE INDEX sites_by_position ON sites (position);
 CREATE TABLE days (
   day INTEGER NOT NULL,
   network_id INTEGER NOT NULL,

@@ -25,6 +25,7 @@ import {
 import { OccupantRows } from './occupant-rows.js'
 import { OtherVrfIndex } from './other-vrf-index.js'
 import { RegionDaySearch } from './region-day-search.js'
+import { ScopeTable } from './scope-table.js'
 
 /** Query timeout. */
 export const QUERY_TIMEOUT_MS = 10_000
@@ -34,6 +35,7 @@ const PAGE_MAX = 5000
 type Tables = {
   readonly db: Database
   readonly updater: IndexUpdater
+  readonly scope: ScopeTable
   readonly addresses: AddressSearch
   readonly changes: ChangeSearch
   /** Daily counts of allocations and releases. */
@@ -124,6 +126,7 @@ export class FinderEngine {
     return {
       db,
       elsewhere,
+      scope: new ScopeTable(db),
       updater: new IndexUpdater(db, { state: this.#state, rows: this.#rows, elsewhere }),
       addresses: new AddressSearch(db),
       changes: new ChangeSearch(db),
@@ -144,6 +147,7 @@ export class FinderEngine {
     question: FinderQuery,
     checkDeadline: CancellationCheck,
   ): Answers[FinderQuery['type']] {
+    if ('scope' in question.query && question.query.scope) tables.scope.load(question.query.scope)
     switch (question.type) {
       case 'addresses':
         return this.#occupants(tables, question.query, checkDeadline)
@@ -167,6 +171,8 @@ export class FinderEngine {
       }
       case 'regionDays':
         return tables.regionDays.find(question.query)
+      case 'vrfs':
+        return tables.changes.vrfsAt(question.query, checkDeadline)
     }
   }
 

@@ -6,6 +6,7 @@ import { FinderFailedError } from '../finder-failed-error.js'
 import { openDatabase } from '../open.js'
 import { FinderEngine } from './finder-engine.js'
 import type { FinderPaths, FinderRequest, FromFinder, ToFinder } from './messages.js'
+import { unpackScope } from './packed-scope.js'
 
 const STATE_CACHE_BYTES = 4 << 20
 
@@ -25,7 +26,7 @@ port.on('message', (message: ToFinder) => {
 
 function handleCall(call: number, request: FinderRequest): FromFinder {
   try {
-    return { call, reply: engine.call(request) }
+    return { call, reply: engine.call(unpackScope(request)) }
   } catch (error) {
     if (error instanceof DamagedHistoryError) return { call, damage: error.message }
     if (error instanceof FinderFailedError) return { call, failure: error.reason }

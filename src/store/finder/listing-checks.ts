@@ -5,6 +5,7 @@ import type { ListingFilter } from '../listing-queries.js'
 import { joinSql, type Sql, type SqlValue, sql } from './conditions.js'
 import { fieldToken, listingKey, tagStart } from './listing-row.js'
 import { macDigits } from './occupant-words.js'
+import { beginningSpans } from './partial-addresses.js'
 
 /** @param deletedNetworks their occupants may still be in the table */
 export function listingChecks(filter: ListingFilter, deletedNetworks: readonly number[]): Sql[] {
@@ -34,17 +35,24 @@ function wordCheck(word: string): Sql {
     return anyOf([overlaps, contains('text', word)])
   }
   const address = parseAddress(word)
+  const begins = beginningSpans(word).map(({ family, first, last }) =>
+    sql('first BETWEEN ? AND ?', listingKey(family, first), listingKey(family, last)),
+  )
   if (address !== null) {
     const key = listingKey(address.family, address.value)
     // 10.0.0.5 finds 10.0.0.50, and a description that mentions it, but not 110.0.0.5.
     const isMentioned = `instr(text, ?) > 0
       AND (instr(text, ?) = 1 OR instr(substr(text, instr(text, char(10))), ?) > 0)`
-    return anyOf([sql('? BETWEEN first AND last', key), sql(isMentioned, word, word, word)])
+    return anyOf([
+      sql('? BETWEEN first AND last', key),
+      sql(isMentioned, word, word, word),
+      ...begins,
+    ])
   }
   const digits = macDigits(word)
-  if (digits === null) return contains('text', word)
+  if (digits === null) return anyOf([contains('text', word), ...begins])
   const isInMac = sql('instr(mac, ?) = 1 OR substr(mac, ?) = ?', digits, -digits.length, digits)
-  return anyOf([contains('text', word), isInMac])
+  return anyOf([contains('text', word), isInMac, ...begins])
 }
 
 /** Bounds that the index by address can use: the lower one, then the upper. */

@@ -2,7 +2,8 @@
 import type { FinderScope } from '../finder-queries.js'
 import type { Database } from '../open.js'
 import { type Sql, sql } from './conditions.js'
-import { BLOCK_BITS, scopeCheck } from './scope-checks.js'
+import { blockOf } from './finder-database.js'
+import { BLOCK_BITS } from './scope-checks.js'
 
 export type ListingExtent = {
   /** The rows of the blocks that the scope touches. */
@@ -11,20 +12,24 @@ export type ListingExtent = {
   readonly isExact: boolean
   /** Bounds that the index by address can use: the lower one, then the upper. */
   readonly bounds: readonly Sql[]
-  /** Has SQLite read only the rows of those blocks. */
-  readonly inBlocks: Sql
+  /** Selects the ids of the rows at those blocks' addresses. */
+  readonly ids: string
 }
 
 /** Sorts after every address of the block. */
 const endOf = (block: string) => `CAST(${block} || x'${'ff'.repeat(16)}' AS BLOB)`
 
+/** @param vrfCheck tests `s.space`, to leave VRFs out */
 export function extentOf(
   db: Database,
   scope: FinderScope,
   deletedNetworks: readonly number[],
+  vrfCheck = '1',
 ): ListingExtent {
-  const blocks = `FROM listing_blocks
-    WHERE (${scopeCheck(scope, true).text}) AND network_id NOT IN (${deletedNetworks})`
+  // Several spans may lie in one block.
+  const blocks = `FROM (SELECT DISTINCT b.* FROM scope_spans s CROSS JOIN listing_blocks b
+    WHERE ${vrfCheck} AND b.vrf_id = s.space AND b.first BETWEEN ${blockOf('s.first')} AND ${blockOf('s.last')}
+      AND b.last <= ${blockOf('s.last')} AND b.network_id NOT IN (${[...scope.parentIds, ...deletedNetworks]}))`
   const [rowCount, first, last] = db
     .prepare(`SELECT total(count), min(first), ${endOf('max(first)')} ${blocks}`)
     .raw()
@@ -34,7 +39,7 @@ export function extentOf(
     rowCount,
     isExact: cidrs.every(({ family, prefixLength }) => prefixLength <= BLOCK_BITS[family]),
     bounds: [sql('first >= ?', first), sql('first <= ?', last)],
-    inBlocks: sql(`id IN (SELECT l.id FROM (SELECT DISTINCT first ${blocks}) b
-      CROSS JOIN listing l INDEXED BY listing_by_first ON l.first BETWEEN b.first AND ${endOf('b.first')})`),
+    ids: `SELECT l.id FROM (SELECT DISTINCT first ${blocks}) b
+      CROSS JOIN listing l INDEXED BY listing_by_first ON l.first BETWEEN b.first AND ${endOf('b.first')}`,
   }
 }

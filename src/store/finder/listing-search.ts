@@ -120,7 +120,8 @@ function networkBounds({ within, after, descending, extent }: Search): Sql[] {
 }
 
 function matchingRows({ within, extent }: Search, checks: readonly Sql[]): Sql {
-  const ofScope = extent !== null && extent.rowCount <= SCOPE_ROWS_MAX ? [extent.inBlocks] : []
+  const ofScope =
+    extent !== null && extent.rowCount <= SCOPE_ROWS_MAX ? [sql(`id IN (${extent.ids})`)] : []
   const where = allOf([GOES_ON, ...checks, ...(within === null ? ofScope : startBounds(within))])
   const index = within === null ? 'NOT INDEXED' : 'INDEXED BY listing_by_first'
   return sql(`FROM listing ${index} WHERE ${where.text}`, ...where.values)

@@ -1,5 +1,5 @@
 // Requests to the search index and its replies, with or without a worker thread.
-import type { Allocation } from '../../ledger/index.js'
+import type { Address, Allocation } from '../../ledger/index.js'
 import type {
   AddressQuery,
   ChangeQuery,
@@ -30,10 +30,11 @@ export type FinderQuery =
   | { readonly type: 'hosts'; readonly query: HostQuery }
   | { readonly type: 'listing'; readonly query: ListingQuery }
   | { readonly type: 'regionDays'; readonly query: RegionDayQuery }
+  | { readonly type: 'vrfs'; readonly query: Address }
 
 /** Whether the question needs only the occupants, and so does not wait for the index of history. */
 export function isSearch({ type }: FinderQuery): boolean {
-  return type !== 'changes' && type !== 'days' && type !== 'regionDays'
+  return type !== 'changes' && type !== 'days' && type !== 'regionDays' && type !== 'vrfs'
 }
 
 export type Answers = {
@@ -44,6 +45,7 @@ export type Answers = {
   hosts: FinderResult<Allocation>
   listing: ListingPage
   regionDays: readonly RegionDay[]
+  vrfs: readonly number[]
 }
 
 export type Reply = {

@@ -9,6 +9,7 @@ import {
   type IndexedOccupant,
   reservationOccupant,
 } from './occupant.js'
+import { beginningTest } from './partial-addresses.js'
 
 const WORDS_MAX = 10
 /** Marks a word as one whole address, not the beginning of others. */
@@ -54,13 +55,15 @@ export function indexedMatcher({
 /** The test's `content` is all of the occupant's text. Its first line is the address. */
 function wordTest(word: string): (occupant: IndexedOccupant, content: string) => boolean {
   const address = parseAddress(word.replace(HOST_MASK, ''))
+  const begins = beginningTest(word)
   if (address !== null)
     return ({ family, first, last }, content) =>
       (family === address.family && first <= address.value && address.value <= last) ||
-      content.startsWith(word) ||
+      begins(family, first) ||
       content.includes(word, content.indexOf('\n'))
   const digits = macDigits(word)
-  return ({ mac }, content) =>
+  return ({ family, first, mac }, content) =>
+    begins(family, first) ||
     content.includes(word) ||
     (digits !== null && mac !== null && (mac.startsWith(digits) || mac.endsWith(digits)))
 }

@@ -1,12 +1,13 @@
 // Text search for occupants (allocations, holds and reservations) outside the default VRF. They have only a word index,
 // the table `elsewhere`, so each candidate is read from the state and checked.
 
-import type { OtherVrfQuery } from '../finder-queries.js'
+import type { FinderScope, OtherVrfQuery } from '../finder-queries.js'
 import type { Database, Statement } from '../open.js'
 import type { CancellationCheck } from './found-ids.js'
 import { indexedText, macQuery, wordQuery } from './full-text.js'
 import { KINDS, listingId } from './listing-row.js'
-import type { IndexedOccupant } from './occupant.js'
+import { extentOf } from './listing-scope.js'
+import { DEFAULT_VRF, type IndexedOccupant } from './occupant.js'
 import type { OccupantRows } from './occupant-rows.js'
 import {
   HOST_MASK,
@@ -15,10 +16,13 @@ import {
   searchableText,
   splitSearchWords,
 } from './occupant-words.js'
+import { beginningSpans, canonicalBeginning } from './partial-addresses.js'
 import { isListedIn } from './scope-checks.js'
 
 /** Maximum number of candidates to check. */
 const SCANNED_MAX = 20_000
+/** A scope with up to this many rows supplies the candidates, however common the words are outside it. */
+const SMALL_SCOPE_ROWS = 500
 const ROWS_PER_TICK = 256
 /** The network id is indexed as three 11-bit digits, in private-use characters that normal text does not contain. */
 const PRIVATE_USE_START = 0xe000
@@ -60,7 +64,7 @@ export class OtherVrfIndex {
     if (words.length === 0 || queries.length === 0) return []
     const found: IndexedOccupant[] = []
     let scanned = 0
-    const inScope = scope === undefined ? '1' : isListedIn(scope, 'elsewhere.rowid')
+    const inScope = scope === undefined ? '1' : this.#scopeCheck(scope)
     const select = this.#db
       .prepare(`SELECT rowid FROM elsewhere WHERE elsewhere MATCH ? AND ${inScope}`)
       .pluck()
@@ -73,6 +77,13 @@ export class OtherVrfIndex {
       if (found.push(occupant) === limit) break
     }
     return found.sort(byAddress)
+  }
+
+  #scopeCheck(scope: FinderScope): string {
+    const { rowCount, ids } = extentOf(this.#db, scope, [], `s.space <> ${DEFAULT_VRF}`)
+    if (rowCount === 0) return '0'
+    const check = isListedIn(scope, 'elsewhere.rowid')
+    return rowCount > SMALL_SCOPE_ROWS ? check : `rowid IN (${ids}) AND ${check}`
   }
 
   #read(id: number): IndexedOccupant | null {
@@ -97,7 +108,10 @@ function fullTextQuery(word: string): string | null {
   const text = wordQuery(word.replace(HOST_MASK, ''))
   const digits = macDigits(word)
   const mac = digits === null ? null : macQuery(digits)
-  return text === null || mac === null ? text : `(${text}) OR ${mac}`
+  if (text === null) return null
+  const beginning = beginningSpans(word).length > 0 ? wordQuery(canonicalBeginning(word)) : null
+  const queries = new Set([text, mac, beginning].filter(query => query !== null))
+  return [...queries].map(query => `(${query})`).join(' OR ')
 }
 
 function byAddress(a: IndexedOccupant, b: IndexedOccupant): number {

@@ -14,7 +14,6 @@ export type AddressMatches = {
   readonly covered: AddressSpan | null
 }
 
-const NO_MATCHES: AddressMatches = { spans: [], covered: null }
 const PARTIAL_IPV4 = /^\d{1,3}(\.\d{1,3}){0,3}\.?$/
 const OCTETS = 4
 const OCTET_BITS = 8
@@ -27,53 +26,80 @@ const GROUP_BITS = 16
 const GROUP_MAX = 0xffff
 /** The minimum number of zero groups that `::` stands for (RFC 5952, 4.2.2). */
 const ZEROS_MIN = 2
+/** What may be pasted before an address. */
+const SCHEME_AND_BRACKET = /^(?:\w+:\/\/)?\[?/
+/** An octet or a group with a leading zero. */
+const PADDING = /(?:^|[.:])0[0-9a-f]/
+const OCTET = { radix: 10, digits: 3, max: OCTET_MAX }
+const GROUP = { radix: 16, digits: 4, max: GROUP_MAX }
 
 /** @param word one word of a search, in lower case */
 export function partialAddressRanges(word: string): AddressMatches {
   const cidr = word.includes('/') ? parseCidr(word) : null
-  if (cidr !== null) {
-    if (isFailure(cidr)) return NO_MATCHES
+  if (cidr !== null && !isFailure(cidr)) {
     const exact = { family: cidr.family, first: cidr.first, last: lastAddress(cidr) }
     return { spans: [exact], covered: exact }
   }
   const address = parseAddress(word)
   const exact = address === null ? null : spanOf(address.family, address.value, address.value, 0)
-  const ipv4Matches = PARTIAL_IPV4.test(word) ? ipv4Spans(word) : []
-  const ipv6Matches = PARTIAL_IPV6.test(word) ? ipv6Spans(word) : []
-  return {
-    spans: mergeSpans([...ipv4Matches, ...ipv6Matches, ...(exact === null ? [] : [exact])]),
-    covered: exact,
-  }
+  const spans = /^[0-9a-f]+$/.test(word) ? spansOf(word, false) : beginningSpans(word)
+  return { spans: mergeSpans([...spans, ...(exact === null ? [] : [exact])]), covered: exact }
+}
+
+/** The addresses that begin with the word in some notation. None for a word without a dot or colon. */
+export function beginningSpans(word: string): AddressSpan[] {
+  const bare = word.replace(SCHEME_AND_BRACKET, '')
+  return /[.:]/.test(bare) ? spansOf(bare, PADDING.test(bare)) : []
+}
+
+/** @returns a predicate: whether an address begins with the word in some notation */
+export function beginningTest(word: string): (family: Family, address: bigint) => boolean {
+  const spans = beginningSpans(word)
+  return (family, address) =>
+    spans.some(span => span.family === family && span.first <= address && address <= span.last)
+}
+
+/** What the canonical spellings of all `beginningSpans` begin with. Groups of zeros may be left out there. */
+export function canonicalBeginning(word: string): string {
+  const bare = word.replace(SCHEME_AND_BRACKET, '')
+  const sure = bare.includes(':') ? bare.replace(/(^|:)(?:0+(?::|$)|:).*/, '$1') : bare
+  return sure.replace(/(^|\.)0+$/, '$1').replace(/(^|[.:])0+(?=[0-9a-f])/g, '$1')
+}
+
+function spansOf(word: string, isPadded: boolean): AddressSpan[] {
+  return [
+    ...(PARTIAL_IPV4.test(word) ? ipv4Spans(word, isPadded) : []),
+    ...(PARTIAL_IPV6.test(word) ? ipv6Spans(word, isPadded) : []),
+  ]
 }
 
 /** `10.1` matches 10.1.*, 10.10.* to 10.19.*, and 10.100.* to 10.199.*. */
-function ipv4Spans(word: string): AddressSpan[] {
+function ipv4Spans(word: string, isPadded: boolean): AddressSpan[] {
   const octets = word.split('.')
   if (octets.length > OCTETS) return []
   const partial = octets.pop() ?? ''
   const numbers = octets.map(Number)
-  if (numbers.some((number, index) => number > OCTET_MAX || String(number) !== octets[index]))
-    return []
+  if (numbers.some(number => number > OCTET_MAX)) return []
   const bits = (OCTETS - numbers.length) * OCTET_BITS
   const leading = numbers.reduce((value, octet) => value * 256n + BigInt(octet), 0n)
   if (partial === '') return [spanOf(4, leading, leading, bits)]
   const shifted = leading << BigInt(OCTET_BITS)
-  return numbersStartingWith(partial, 10, OCTET_MAX).map(([from, to]) =>
+  return numbersStartingWith(partial, OCTET, isPadded).map(([from, to]) =>
     spanOf(4, shifted + BigInt(from), shifted + BigInt(to), bits - OCTET_BITS),
   )
 }
 
-function ipv6Spans(word: string): AddressSpan[] {
+function ipv6Spans(word: string, isPadded: boolean): AddressSpan[] {
   const parts = word.split('::')
   if (parts.length > 2) return []
   const [head = '', tail] = parts
-  if (tail === undefined) return groupSpans(groupsOf(head))
+  if (tail === undefined) return groupSpans(groupsOf(head), isPadded)
   const leading = groupsOf(head)
-  if (tail === '') return groupSpans([...leading, ...zeros(ZEROS_MIN), ''])
+  if (tail === '') return groupSpans([...leading, ...zeros(ZEROS_MIN), ''], isPadded)
   const spans: AddressSpan[] = []
   // Try every number of zero groups that `::` could stand for.
   for (let count = ZEROS_MIN; count < GROUPS; count++) {
-    spans.push(...groupSpans([...leading, ...zeros(count), ...groupsOf(tail)]))
+    spans.push(...groupSpans([...leading, ...zeros(count), ...groupsOf(tail)], isPadded))
   }
   return spans
 }
@@ -87,7 +113,7 @@ function zeros(count: number): string[] {
 }
 
 /** The last group is a prefix that more digits may follow. If empty, it matches anything. */
-function groupSpans(groups: readonly string[]): AddressSpan[] {
+function groupSpans(groups: readonly string[], isPadded: boolean): AddressSpan[] {
   const complete = groups.slice(0, -1)
   const partial = groups.at(-1) ?? ''
   if (complete.length > GROUPS || (complete.length === GROUPS && partial !== '')) return []
@@ -95,16 +121,20 @@ function groupSpans(groups: readonly string[]): AddressSpan[] {
   const bits = (GROUPS - complete.length) * GROUP_BITS
   if (partial === '') return [spanOf(6, leading, leading, bits)]
   const shifted = leading << BigInt(GROUP_BITS)
-  return numbersStartingWith(partial, 16, GROUP_MAX).map(([from, to]) =>
+  return numbersStartingWith(partial, GROUP, isPadded).map(([from, to]) =>
     spanOf(6, shifted + BigInt(from), shifted + BigInt(to), bits - GROUP_BITS),
   )
 }
 
-/** Ranges of the numbers up to `max` that start with `text`. With a leading zero, only `0` itself matches. */
-function numbersStartingWith(text: string, radix: number, max: number): [number, number][] {
+/** Ranges of the numbers that start with `text`. @param isPadded they may be written with all their digits */
+function numbersStartingWith(
+  text: string,
+  { radix, digits, max }: typeof OCTET,
+  isPadded: boolean,
+): [number, number][] {
   const number = Number.parseInt(text, radix)
-  if (number.toString(radix) !== text || number > max) return []
-  if (number === 0) return [[0, 0]]
+  if (number > max || (!isPadded && number.toString(radix) !== text)) return []
+  if (number === 0) return [[0, isPadded ? radix ** (digits - text.length) - 1 : 0]]
   const ranges: [number, number][] = []
   for (let size = 1; number * size <= max; size *= radix) {
     ranges.push([number * size, Math.min(max, number * size + size - 1)])

@@ -70,6 +70,10 @@ export function lowestCoveringStart(spanClass: number, address: bigint): bigint 
   return address < length ? 0n : address - length + 1n
 }
 
+export function vrfOfClass(spanClass: number): number {
+  return Math.floor(spanClass / CLASSES_PER_VRF)
+}
+
 /** The classes that ranges of a VRF and family can be in. */
 export function sizeClassBounds({ vrfId, family }: VrfAndFamily): {
   readonly from: number

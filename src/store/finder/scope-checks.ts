@@ -1,39 +1,28 @@
 // A confined caller's scope as SQL. The table `listing` decides for every search, as it has the VRF, the network and
-// both ends of each row. Values are written into the text, since a scope may have more than SQLite has parameters.
-import { type Cidr, lastAddress } from '../../ledger/index.js'
+// both ends of each row. The scope must have been loaded (scope-table.ts).
+import { lastAddress } from '../../ledger/index.js'
 import type { FinderScope } from '../finder-queries.js'
 import { type Condition, type Sql, sql } from './conditions.js'
-import { KINDS, listingKey } from './listing-row.js'
+import { KINDS } from './listing-row.js'
 import { DEFAULT_VRF } from './occupant.js'
 import { addressKey, ipv4Id, lastRowIdOfAddress } from './row-keys.js'
 
 /** A block is a /24 or a /64; `listing_blocks` counts the rows of each. */
 export const BLOCK_BITS = { 4: 24, 6: 64 } as const
-/** With more CIDRs than this, a search takes its candidates from its words. */
+/** With more CIDRs than this, a search's candidates are joined to the scope, and so must be sorted. */
 const SOURCES_MAX = 50
+const JOINED_SOURCES = [
+  's.family = 4 AND id BETWEEN s.first_id AND s.last_id',
+  's.family = 6 AND occupants.first BETWEEN substr(s.first, 2) AND substr(s.last, 2)',
+].map(on =>
+  sql(`SELECT id FROM scope_spans s CROSS JOIN occupants WHERE s.space = ${DEFAULT_VRF} AND ${on}`),
+)
 
-export const blob = (bytes: Uint8Array): string => `x'${Buffer.from(bytes).toString('hex')}'`
-export const endsOf = (cidr: Cidr): bigint[] => [cidr.first, lastAddress(cidr)]
-
-/** Tests a row of `listing`; with `ofBlocks`, whether a row of `listing_blocks` may have such rows. */
-export function scopeCheck({ vrfIds, cidrs, parentIds }: FinderScope, ofBlocks = false): Sql {
-  const boundsOf = (cidr: Cidr) => {
-    const bytes = ofBlocks ? 1 + BLOCK_BITS[cidr.family] / 8 : undefined
-    return endsOf(cidr).map(end => blob(listingKey(cidr.family, end).subarray(0, bytes)))
-  }
-  const parts = [...cidrs].map(([vrfId, list]) => `WHEN ${vrfId} THEN ${inAny(list.map(boundsOf))}`)
-  const inCidrs = parts.length === 0 ? '0' : `CASE vrf_id ${parts.join(' ')} ELSE 0 END`
-  return sql(`vrf_id IN (${[...vrfIds]}) OR (${inCidrs} AND network_id NOT IN (${parentIds}))`)
-}
-
-/** A binary search. @param bounds sorted pairs of literals */
-function inAny(bounds: readonly (readonly string[])[]): string {
-  const middle = bounds.length >> 1
-  const [first, last] = bounds[middle] ?? []
-  if (first === undefined) return '0'
-  if (middle === 0) return `(first >= ${first} AND last <= ${last})`
-  const [lower, upper] = [bounds.slice(0, middle), bounds.slice(middle)]
-  return `CASE WHEN first < ${first} THEN ${inAny(lower)} ELSE ${inAny(upper)} END`
+/** Tests a row of `listing`. Only the last span that starts before it can hold it. */
+export function scopeCheck({ parentIds }: FinderScope): Sql {
+  return sql(`listing.last <= (SELECT s.last FROM scope_spans s
+      WHERE s.space = listing.vrf_id AND s.first <= listing.first ORDER BY s.first DESC LIMIT 1)
+    AND listing.network_id NOT IN (${parentIds})`)
 }
 
 /** @param id SQL for a row id of `listing` */
@@ -45,10 +34,11 @@ export function isListedIn(scope: FinderScope, id: string): string {
 export function scopeCondition(scope: FinderScope): Condition {
   const check = sql(isListedIn(scope, `o.ref * ${KINDS} + o.kind`))
   const cidrs = scope.cidrs.get(DEFAULT_VRF) ?? []
-  if (scope.vrfIds.has(DEFAULT_VRF) || cidrs.length > SOURCES_MAX) return { check, sources: null }
+  if (scope.vrfIds.has(DEFAULT_VRF)) return { check, sources: null }
+  if (cidrs.length > SOURCES_MAX) return { check, sources: { words: null, ids: JOINED_SOURCES } }
   const ids = cidrs.map(cidr => {
     if (cidr.family === 6) {
-      const keys = endsOf(cidr).map(end => addressKey(6, end))
+      const keys = [cidr.first, lastAddress(cidr)].map(end => addressKey(6, end))
       return sql('SELECT id FROM occupants WHERE first BETWEEN ? AND ?', ...keys)
     }
     const bounds = [ipv4Id(cidr.first, 0), lastRowIdOfAddress(lastAddress(cidr))]

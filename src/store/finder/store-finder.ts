@@ -1,6 +1,6 @@
 // Keeps search working across snapshot installs. Each new state gets its own finder (search service), using the same
 // index file.
-import type { Allocation } from '../../ledger/index.js'
+import type { Address, Allocation } from '../../ledger/index.js'
 import { FinderBusyError } from '../finder-busy-error.js'
 import type {
   AddressQuery,
@@ -35,6 +35,10 @@ export class StoreFinder implements Finder {
 
   changes(query: ChangeQuery, signal: AbortSignal): Promise<FinderResult<ChangeRow>> {
     return this.#query(finder => finder.changes(query, signal), signal)
+  }
+
+  vrfsWithChanges(address: Address, signal: AbortSignal): Promise<readonly number[]> {
+    return this.#query(finder => finder.vrfsWithChanges(address, signal), signal)
   }
 
   /** How many allocations began and ended, per network and day. */

@@ -13,6 +13,7 @@ import type {
   Reply,
   ToFinder,
 } from './messages.js'
+import { packScope } from './packed-scope.js'
 
 type Thread = { readonly worker: Worker; readonly ended: Promise<void> }
 
@@ -31,7 +32,11 @@ export class WorkerPort implements FinderPort {
     const call = this.#nextCallId++
     const reply = deferred<Reply>()
     this.#pendingCalls.set(call, reply)
-    this.#thread.worker.postMessage({ type: 'call', call, request } satisfies ToFinder)
+    this.#thread.worker.postMessage({
+      type: 'call',
+      call,
+      request: packScope(request),
+    } satisfies ToFinder)
     return reply.promise
   }
 

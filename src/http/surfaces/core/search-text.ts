@@ -6,5 +6,8 @@ import { matchesTerms, type SearchTerms, searchableNetwork } from '../../../serv
 export const searchText = Type.String({ minLength: 1, maxLength: 200 })
 
 export function networkMatcher(terms: SearchTerms): (network: Network, vrf: Vrf) => boolean {
-  return (network, vrf) => matchesTerms(searchableNetwork(network, vrf.name), terms)
+  return (network, vrf) => {
+    const vlan = network.subnet?.vlanId ? `vlan ${network.subnet.vlanId}` : ''
+    return matchesTerms(searchableNetwork(network, vrf.name, vlan), terms)
+  }
 }

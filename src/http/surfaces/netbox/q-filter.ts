@@ -34,5 +34,8 @@ export const networkQ: Filter<Network> = byPredicate(wanted => {
 function termsOf(wanted: string): SearchTerms {
   const terms = searchTerms(wanted)
   if (terms.words.length <= 1) return terms
-  return { words: [{ type: 'text', text: foldCase(wanted.trim()) }], vlanId: null }
+  return {
+    words: [{ type: 'text', text: foldCase(wanted.trim()), begins: () => false }],
+    vlanId: null,
+  }
 }
