@@ -57,8 +57,10 @@ const createWebhook = defineRoute({
     }
     const { result, headers } = await submitOrReplay(call, plan, body)
     const { webhook } = expectResult(result, 'webhook')
-    const shown = schemas.Webhook.toObject(webhook, call)
-    const response = JSON.stringify({ ...shown, secret_key: secretOf(call, webhook.id) })
+    // The command line's CSV has the order of the fields, in which later ones must come last.
+    const { stopped_reason, ...shown } = schemas.Webhook.toObject(webhook, call)
+    const secret_key = secretOf(call, webhook.id)
+    const response = JSON.stringify({ ...shown, secret_key, stopped_reason })
     headers.push('Location', `${PATH}/${formatId.other('webhook', webhook.id)}`, ...noStoreHeaders)
     return { status: 201, body: response, headers }
   },
