@@ -29,6 +29,8 @@ const ALLOWED = [
   /^USING ROWID SEARCH /,
   /^SCALAR SUBQUERY/,
   /^LIST SUBQUERY/,
+  // Counts the rows of a subquery, whose own steps are checked.
+  /^(CO-ROUTINE|SCAN) \(subquery-\d+\)$/,
   /^CREATE BLOOM FILTER$/,
   /^MERGE \(UNION ALL\)$/,
   /^(LEFT|RIGHT)$/,
@@ -130,15 +132,18 @@ t.test('DHCP finds a client by network and MAC, and counts leases by their holde
   migrate(db)
   const prepared = recordStatements(db)
   new SqliteDhcpRows(db)
-  const inNetwork = 'claims_by_address (network_id=?)'
   t.match(
     [...plansOf(db, [...prepared])].map(([detail]) => detail),
     [
-      'claims_by_mac (network_id=? AND mac=?)',
-      inNetwork,
+      'claims_by_mac (mac=? AND network_id=?)',
+      'claims_by_mac (mac=?)',
+      'claims_by_client_name (name_key=?)',
+      'claims_with_client (network_id=?)',
+      'claims_by_promise (network_id=?',
+      'claims_leased (network_id=?)',
       'holders_by_place (place_id=? AND name>? AND name<?)',
-      inNetwork,
-      inNetwork,
+      'claims_imported (network_id=?)',
+      'claims_imported (network_id=?)',
     ],
   )
   db.close()
