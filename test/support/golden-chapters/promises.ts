@@ -53,6 +53,9 @@ export function promises(script: GoldenScript): void {
   script.run(release(inside))
   script.expectRefusal('lease-in-the-way', deleteNetwork(inner))
   script.run({ type: 'dhcp.resume', networkId })
+  const review = { type: 'access.review', linkedUserIds: [1], providerTtlMs: HOUR_MS } as const
+  script.run({ ...review, stoppedWebhookIds: [1] })
+  script.run({ ...review, stoppedWebhookIds: [] })
   script.wait(3 * HOUR_MS)
   script.run(expire())
   script.run(lease(7, ip(102), { networkId }))
