@@ -2,7 +2,7 @@
 // misplaces one from version 9 on, so one complete pass is enough for the life of the process.
 
 import type { GatewayView } from '../gateway/index.js'
-import { type Allocation, describedCommands } from '../ledger/index.js'
+import { type Allocation, commandTable } from '../ledger/index.js'
 import type { Log } from '../lib/index.js'
 import { submitJobCommand } from './job-commands.js'
 import { LeaderWork, type LeaderWorkDependencies } from './leader-work.js'
@@ -47,7 +47,7 @@ export class RepairJob {
 
   async #repairAll(): Promise<void> {
     const { gateway, commandVersion, log } = this.#dependencies
-    const { since } = describedCommands['allocations.repair']
+    const { since } = commandTable['allocations.repair']
     if (!this.#work.isActive || commandVersion() < since) return
     const found = await this.#findIds()
     const count = await this.#work.submitInBatches(found, this.#options.batchSize, ids =>

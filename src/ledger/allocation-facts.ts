@@ -1,41 +1,39 @@
 // An allocation's attributes ("facts") besides name, description and tags, shared by all create and update commands.
+
+import { HOLDER_VERSION } from './command-versions.js'
+import { byValue, since } from './records/command.js'
 import { customFieldChanges, flag, maybe, text } from './records/field.js'
 import { changes, type ValueOf } from './records/record.js'
-import { hostFacts } from './regions/entities.js'
+import { hostFacts } from './region-facts.js'
+
+/** Removing a custom field, by null, needs command version 7. */
+export const removableFields = byValue(
+  (fields: object) => (Object.values(fields).includes(null) ? 7 : 1),
+  customFieldChanges,
+)
+
+export const factFields = {
+  mac: since(5, maybe(text)),
+  deviceType: since(5, maybe(text)),
+  location: since(5, maybe(text)),
+  customFields: since(5, removableFields),
+  owner: since(5, maybe(text)),
+  /** The attributes that only the `/ipam` API uses. Omitted fields are unchanged. */
+  host: since(6, changes(hostFacts)),
+  /** Only of a single address: more holders may join it. */
+  shared: since(HOLDER_VERSION, flag),
+  /** For undo and imports, which bring a host name back as it was: true keeps it out of DNS. */
+  unpublished: flag,
+  /** For undo: false gives a lease its host name as its client's choice. */
+  isNamed: flag,
+}
 
 /**
  * `changes` makes every field optional. For a new allocation, omitted values default to null and custom fields to
  * empty.
  */
-export const allocationFacts = changes({
-  mac: maybe(text),
-  deviceType: maybe(text),
-  location: maybe(text),
-  customFields: customFieldChanges,
-  owner: maybe(text),
-  /** The attributes that only the `/ipam` API uses. Omitted fields are unchanged. */
-  host: changes(hostFacts),
-  /** Only of a single address: more holders may join it. */
-  shared: flag,
-  /** For undo and imports, which bring a host name back as it was: true keeps it out of DNS. */
-  unpublished: flag,
-  /** For undo: false gives a lease its host name as its client's choice. */
-  isNamed: flag,
-})
+export const allocationFacts = changes(factFields)
 export type AllocationFacts = ValueOf<typeof allocationFacts>
-
-/** The command version that introduced each attribute. */
-export const factCommandVersions: { readonly [Fact in keyof Required<AllocationFacts>]: number } = {
-  mac: 5,
-  deviceType: 5,
-  location: 5,
-  customFields: 5,
-  owner: 5,
-  host: 6,
-  shared: 11,
-  unpublished: 13,
-  isNamed: 13,
-}
 
 /** Single-line text attributes, with their API names and maximum lengths in code points. */
 export const singleLineFacts: {

@@ -1,5 +1,8 @@
 // Extra attributes of VRFs, tags, custom fields, numbers and number pools.
+
+import { DETAILS_VERSION } from './command-versions.js'
 import type { CustomFields } from './entities.js'
+import { since } from './records/command.js'
 import {
   addedLater,
   customFieldChanges,
@@ -27,12 +30,12 @@ export const details = addedLater(maybe(part(Details)), () => null)
 
 /** The detail fields of an update command. Omitted fields are unchanged. */
 export const detailChanges = {
-  title: maybe(text),
-  tags: texts,
-  customFields: customFieldChanges,
+  title: since(DETAILS_VERSION, maybe(text)),
+  tags: since(DETAILS_VERSION, texts),
+  customFields: since(DETAILS_VERSION, customFieldChanges),
 }
-/** The `details` field of a create command. Since command version 8. */
-export const createDetailsField = changes(detailChanges)
+/** The `details` field of a create command. */
+export const createDetailsField = since(DETAILS_VERSION, changes(detailChanges))
 export type DetailChanges = ValueOf<typeof createDetailsField>
 
 export const NO_DETAILS: Details = { title: null, tags: [], customFields: {} as CustomFields }

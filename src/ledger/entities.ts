@@ -36,7 +36,7 @@ import {
   strategies,
 } from './records/names.js'
 import { inlinedRecord, listOf, part, type RecordOf, record } from './records/record.js'
-import { HostFacts, RegionFacet } from './regions/entities.js'
+import { HostFacts, RegionFacet } from './region-facts.js'
 
 export type Family = NameOf<typeof families>
 

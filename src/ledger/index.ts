@@ -1,11 +1,11 @@
 // The deterministic rules that every node applies. Pure: no clock, disk or network.
 // biome-ignore-all lint/performance/noReExportAll: nothing is bundled, and `export *` keeps this list short
-export { permissionOfStep } from './access/command-permissions.js'
+
 export * from './access/commands.js'
 export * from './access/entities.js'
 export type { ClaimGroup } from './access/holdings.js'
 export * from './access/places.js'
-export { refuseCommand, refusePrincipal } from './access/principal.js'
+export { refusePrincipal } from './access/principal.js'
 export { type Allowance, highestLevel, Rights, type Visible } from './access/rights.js'
 export * from './access/standing.js'
 export { rightsOfPrincipal } from './access/token-limits.js'
@@ -25,11 +25,12 @@ export { type Occupant, rangeOfOccupant } from './address-space/occupants.js'
 export { asNetwork } from './address-space/outside-networks.js'
 export type { RegionFigures, RegionTotals } from './address-space/region-figures.js'
 export type { Nesting, RelatedNetworks } from './address-space/tree-queries.js'
-export { rdOf } from './address-space/vrf-table.js'
+export { DEFAULT_VRF_ID, DEFAULT_VRF_NAME, rdOf } from './address-space/vrf-table.js'
 export * from './alerts/commands.js'
 export * from './alerts/entities.js'
 export * from './alerts/rows.js'
 export * from './allocation-facts.js'
+export * from './allocations/commands.js'
 export type { CatalogueView } from './catalogue/catalogue.js'
 export * from './catalogue/commands.js'
 export * from './catalogue/entities.js'
@@ -82,6 +83,7 @@ export {
   isReserved as isReservedNumber,
   parseNumber,
 } from './number-space/number-format.js'
+export * from './numbers/commands.js'
 export * from './outcomes.js'
 export * from './personal/commands.js'
 export * from './personal/entities.js'
@@ -95,12 +97,15 @@ export * from './ports.js'
 export * from './ranges/commands.js'
 export * from './ranges/entities.js'
 export * from './ranges/outcomes.js'
+export * from './ranges/range-view.js'
 export * from './records/command.js'
 export * from './records/field.js'
+export * from './records/limits.js'
 export * from './records/name-codes.js'
 export * from './records/names.js'
 export * from './records/record.js'
 export * from './records/rows.js'
+export * from './region-facts.js'
 export * from './regions/commands.js'
 export { defaultCountries } from './regions/default-countries.js'
 export * from './regions/entities.js'
@@ -108,6 +113,15 @@ export * from './regions/outcomes.js'
 export { HOSTS_PER_REGION } from './regions/region-cidr.js'
 export * from './regions/region-view.js'
 export * from './regions/rows.js'
+export {
+  accessTo,
+  commandTable,
+  commandVersionOf,
+  isStepType,
+  permissionOfStep,
+  refuseCommand,
+  UnknownCommandError,
+} from './registry.js'
 export * from './reservations/commands.js'
 export * from './reservations/entities.js'
 export * from './reservations/outcomes.js'
@@ -123,10 +137,8 @@ export {
   networkConditions,
 } from './rules/alert-conditions.js'
 export { HOLD_HOURS_MAX } from './rules/checks.js'
-export { DEFAULT_VRF_ID, DEFAULT_VRF_NAME } from './rules/cluster.js'
 export { currentVrfId, type NetworkLookup } from './rules/current-vrf.js'
 export { missingRequiredFields } from './rules/custom-values.js'
-export { UnknownCommandError } from './rules/decide.js'
 export { DHCP_LIST_MAX, readDhcpTerms } from './rules/dhcp-terms.js'
 export { readRecord } from './rules/dns-records.js'
 export { checkHolder } from './rules/holders.js'
@@ -145,7 +157,8 @@ export { isSealed, SEALED_PREFIX } from './sealed.js'
 export * from './sightings/commands.js'
 export * from './sightings/entities.js'
 export * from './sightings/verdicts.js'
-export * from './transaction-steps.js'
+export * from './transactions/commands.js'
+export * from './upkeep/commands.js'
 export * from './warnings.js'
 export * from './webhooks/commands.js'
 export * from './webhooks/entities.js'

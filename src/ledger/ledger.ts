@@ -3,7 +3,7 @@
 // A "claim" is an allocation of addresses or of a number; "rows" is the interface to the database.
 
 import { refuseUngranted } from './access/command-scopes.js'
-import { actAs, refuseCommand, refusePrincipal } from './access/principal.js'
+import { actAs, refusePrincipal } from './access/principal.js'
 import { replayFor } from './access/replays.js'
 import type { Address } from './address/address-text.js'
 import type { AddressRange, Cidr } from './address/range.js'
@@ -24,7 +24,7 @@ import { utilizationOf } from './address-space/utilization.js'
 import type { CatalogueView } from './catalogue/catalogue.js'
 import type { TagUsesView } from './catalogue/tag-uses.js'
 import { DERIVED_PERMISSION_VERSION } from './command-versions.js'
-import type { PruneScanRange, Request } from './commands.js'
+import type { Request } from './commands.js'
 import type {
   Network,
   NetworkStatistics,
@@ -43,13 +43,15 @@ import type { Outcome } from './outcomes.js'
 import { PlanView } from './plan-view.js'
 import type { ClusterIdentity, LedgerImage, LedgerRows } from './ports.js'
 import { RegionView } from './regions/region-view.js'
+import { commandTable, refuseCommand, requireKnownCommand } from './registry.js'
 import { CommandContext, type LedgerState } from './rules/command-context.js'
-import { decide, requireKnownCommand } from './rules/decide.js'
+import type { Decision } from './rules/decision.js'
 import { nextBlock } from './rules/previews.js'
 import { type PrunableClaimSearch, searchPast } from './rules/prune-ended.js'
 import { underVersion } from './rules/raise-version.js'
 import { lowestFreeNumber } from './rules/vlan-links.js'
 import { Sessions } from './sessions.js'
+import type { PruneScanRange } from './upkeep/commands.js'
 import type { ZoneView } from './zones/zone-table.js'
 
 /** The log index and timestamp of a request's entry. */
@@ -359,15 +361,14 @@ export class Ledger {
       timeMs,
       originOf(request),
       version,
+      commandTable,
     )
     actAs(context, request.principal)
     const replayed = request.idempotency && replayFor(context, request.idempotency)
     if (replayed !== null) return replayed
     const decision =
       refuseUngranted(context, request.command) ??
-      underVersion(context, request.version, () =>
-        decide(context, request.version, request.command),
-      )
+      underVersion(context, request.version, () => decide(context, request))
     // A rule that once threw and was fixed gives this for the old versions, and must leave the same state.
     if (!decision.ok && decision.refusal.code === 'internal-error')
       return this.#internalError(request, { revision, timeMs })
@@ -385,4 +386,10 @@ export class Ledger {
 /** Adds the signed-in user's id, because names can be reused and ids cannot. */
 function originOf({ origin, principal }: Request): Origin {
   return principal === null ? origin : { ...origin, userId: principal.userId }
+}
+
+/** @throws UnknownCommandError */
+function decide(context: CommandContext, { version, command }: Request): Decision {
+  requireKnownCommand(version, command)
+  return commandTable[command.type].rule(context, command)
 }

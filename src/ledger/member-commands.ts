@@ -1,5 +1,5 @@
 // Commands that edit the cluster's address book, its list of members.
-import { type AnyCommandOf, command } from './records/command.js'
+import { type AnyCommandOf, command, PLAIN, packedByHand, plain, since } from './records/command.js'
 import { count, text } from './records/field.js'
 import { changes } from './records/record.js'
 
@@ -31,20 +31,53 @@ export type RemoveMemberCommand = {
   readonly forced?: true
 }
 
-/** The arguments of `command` are its code in the log, the command version that introduced it, and its fields. */
 export const memberCommands = {
+  genesis: packedByHand<GenesisCommand>(
+    0,
+    1,
+    'cluster',
+    plain('clusterId', 'clusterUuid', 'members'),
+  ),
+  'effects.switch': packedByHand<SwitchEffectsCommand>(21, 2, 'admin', plain('on')),
+  'member.add': packedByHand<AddMemberCommand>(15, 1, 'admin', {
+    ...plain('nodeId', 'raftAddress', 'apiAddress', 'replaces'),
+    inPlace: since(7, PLAIN),
+  }),
+  'member.remove': packedByHand<RemoveMemberCommand>(17, 1, 'admin', {
+    nodeId: PLAIN,
+    forced: since(2, PLAIN),
+  }),
   /** `dataUuid` identifies a data directory. The first one seen is bound to the node id permanently. */
-  'member.update': command(16, 1, {
+  'member.update': command(16, 1, 'cluster', {
     nodeId: count,
     set: changes({ raftAddress: text, apiAddress: text, dataUuid: text }),
   }),
   /** Cancels a pending removal. If the member was being replaced, its replacement is removed instead. */
-  'member.keep': command(20, 2, { nodeId: count }),
+  'member.keep': command(20, 2, 'admin', { nodeId: count }),
   /** Proposed by the leader once a leaving node is out of the Raft configuration. Its id is never reused. */
-  'member.forget': command(18, 1, { nodeId: count }),
+  'member.forget': command(18, 1, 'cluster', { nodeId: count }),
 }
 
-export type MemberCommand =
-  | AddMemberCommand
-  | RemoveMemberCommand
-  | AnyCommandOf<typeof memberCommands>
+export type MemberCommand = Extract<
+  AnyCommandOf<typeof memberCommands>,
+  { type: `member.${string}` }
+>
+
+export type ClusterMember = {
+  readonly nodeId: number
+  readonly raftAddress: string
+  readonly apiAddress: string
+  /** Generated once per data directory. */
+  readonly dataUuid: string
+}
+
+/** First command of every cluster: creates its identity. Idempotent. */
+export type GenesisCommand = {
+  readonly type: 'genesis'
+  readonly clusterId: number
+  readonly clusterUuid: string
+  readonly members: readonly ClusterMember[]
+}
+
+/** Turns automatic effects (expiry, pruning, mail, webhooks) on or off. Idempotent. */
+export type SwitchEffectsCommand = { readonly type: 'effects.switch'; readonly on: boolean }

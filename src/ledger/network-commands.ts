@@ -1,15 +1,18 @@
 // Commands for VRFs and networks.
-// `command(code, firstVersion, fields)` declares one. A network's "subnet facet" is its optional LAN attributes.
+// A network's "subnet facet" is its optional LAN attributes.
 // A `maybe` field may be null; an `optional` one may be absent. A `count` is a non-negative integer.
+
+import { parseAddress } from './address/address-text.js'
+import { isLinkLocal } from './address/link-local.js'
+import { removableFields } from './allocation-facts.js'
+import { HOLDER_VERSION, LINK_LOCAL_VERSION, MODEL_VERSION } from './command-versions.js'
 import { createDetailsField, detailChanges } from './details.js'
-import { command } from './records/command.js'
+import { byValue, command, since } from './records/command.js'
 import {
   count,
-  customFieldChanges,
   customFields,
   field,
   flag,
-  ids,
   maybe,
   number,
   optional,
@@ -20,20 +23,24 @@ import { changes, inlinedRecord, part, type RecordOf, record } from './records/r
 
 const target = { id: number, ifRevision: maybe(number) }
 
+const gateway = byValue((text: string | null) => {
+  const address = text ? parseAddress(text) : null
+  return address !== null && isLinkLocal(address) ? LINK_LOCAL_VERSION : 1
+}, maybe(text))
+
 /** Client-supplied subnet attributes. `gateway` is an address as text. */
 const SubnetFacts = record({
-  gateway: maybe(text),
+  gateway,
   vlanId: maybe(number),
   location: maybe(text),
   customFields,
 })
 export type SubnetFacts = RecordOf<typeof SubnetFacts>
 
-/** Since command version 10. */
 const laterFields = {
-  allUsable: optional(flag),
+  allUsable: since(MODEL_VERSION, optional(flag)),
   /** The VLAN that the network is in: a claim of a VLAN pool. It sets the VLAN number too. */
-  vlanClaimId: optional(number),
+  vlanClaimId: since(MODEL_VERSION, optional(number)),
 }
 
 type NetworkPlace =
@@ -42,17 +49,17 @@ type NetworkPlace =
   | { readonly parentId: number; readonly prefixLength: number }
 
 export const networkCommands = {
-  'vrf.create': command(1, 1, {
+  'vrf.create': command(1, 1, 'update', {
     name: text,
     description: maybe(text),
     details: optional(createDetailsField),
-  }),
-  'vrf.update': command(2, 1, {
+  }).asStep(9),
+  'vrf.update': command(2, 1, 'update', {
     ...target,
     set: changes({ name: text, description: maybe(text), ...detailChanges }),
-  }),
-  'vrf.delete': command(3, 1, target),
-  'network.create': command(4, 1, {
+  }).asStep(9),
+  'vrf.delete': command(3, 1, 'update', target).asStep(9),
+  'network.create': command(4, 1, 'update', {
     /** VRF name; ignored when `place` names a parent, whose VRF is used instead. */
     vrf: text,
     place: field<NetworkPlace>('network-place'),
@@ -60,46 +67,43 @@ export const networkCommands = {
     tags: texts,
     holdHours: number,
     ...laterFields,
-    /** Since command version 10. */
-    subnet: optional(part(SubnetFacts)),
-    /** Only for a next free child. Since command version 11. */
-    holder: optional(text),
-  }),
-  'network.update': command(5, 1, {
+    subnet: since(MODEL_VERSION, optional(part(SubnetFacts))),
+    /** Only for a next free child. */
+    holder: since(HOLDER_VERSION, optional(text)),
+  }).asStep(3),
+  'network.update': command(5, 1, 'update', {
     ...target,
     set: changes({ description: maybe(text), tags: texts, holdHours: number }),
-  }),
-  'network.delete': command(6, 1, target),
+  }).asStep(7),
+  'network.delete': command(6, 1, 'update', target).asStep(9),
   /**
    * Creates a network with a subnet facet.
    * If the network exists without one, adds the facet and overwrites its description and tags.
    */
-  'subnet.create': command(70, 5, {
+  'subnet.create': command(70, 5, 'update', {
     vrf: text,
     cidr: text,
     description: maybe(text),
     tags: texts,
     subnet: inlinedRecord(SubnetFacts),
     ...laterFields,
-  }),
+  }).asStep(9),
   /** Works on any network, adding the subnet facet if one of its fields is set. Omitted fields are unchanged. */
-  'subnet.update': command(71, 5, {
-    id: count,
+  'subnet.update': command(71, 5, 'update', {
+    /** In a transaction, an object refers to an earlier step. */
+    id: byValue((id: unknown) => (typeof id === 'object' ? 8 : 1), count),
     ifRevision: maybe(number),
     set: changes({
-      gateway: maybe(text),
+      gateway,
       vlanId: maybe(number),
       location: maybe(text),
-      customFields: customFieldChanges,
+      customFields: removableFields,
       description: maybe(text),
       tags: texts,
-      /** Since command version 7. */
-      holdHours: number,
-      /** Both since command version 10. A `vlanClaimId` of null leaves the bare number. */
-      allUsable: flag,
-      vlanClaimId: maybe(number),
+      holdHours: since(7, number),
+      /** A `vlanClaimId` of null leaves the bare number. */
+      allUsable: since(MODEL_VERSION, flag),
+      vlanClaimId: since(MODEL_VERSION, maybe(number)),
     }),
-  }),
-  /** Proposed by the leader. Moves those of the allocations whose VRF is not their network's to that VRF. */
-  'allocations.repair': command(201, 9, { ids }),
+  }).asStep(7),
 }

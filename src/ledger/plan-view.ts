@@ -1,11 +1,11 @@
 // Questions about the address plan that the ledger answers: what is at an address, ranges, fullness, free blocks, dry runs.
 
 import { isFailure } from '../lib/index.js'
-import { refuseUngrantedStep } from './access/command-scopes.js'
+import { refuseUngranted } from './access/command-scopes.js'
 import { actAs } from './access/principal.js'
 import { replayFor } from './access/replays.js'
 import type { Address } from './address/address-text.js'
-import { type AddressRange, type Cidr, rangeSize } from './address/range.js'
+import type { AddressRange, Cidr } from './address/range.js'
 import { type AddressUse, useOfAddress } from './address-space/address-use.js'
 import { freeBlocksOf } from './address-space/free-blocks.js'
 import { type Occupant, type OccupantRange, occupantsOf } from './address-space/occupants.js'
@@ -19,28 +19,19 @@ import { scopesOf, servingNode, staticsInside } from './dhcp/served.js'
 import type { Allocation, Network, NumberClaim } from './entities.js'
 import type { Principal } from './identity/entities.js'
 import type { Outcome, Refusal } from './outcomes.js'
-import type { LedgerRows } from './ports.js'
 import type { Range } from './ranges/entities.js'
-import { CommandContext, type LedgerState } from './rules/command-context.js'
+import { type Fullness, RangeView } from './ranges/range-view.js'
+import { commandTable } from './registry.js'
+import { CommandContext } from './rules/command-context.js'
 import type { NetworkEffects } from './rules/network-effects.js'
 import { type NetworkCommand, prepareNetworkCommand } from './rules/previews.js'
-import { freeInRange } from './rules/range-places.js'
 import { prepareSubnet } from './rules/subnets.js'
 import { networksInVlan, type Vlan, vlanOf } from './rules/vlan-links.js'
 import type { SightingReads } from './sightings/entities.js'
 
-/** `used` is whatever is not free: allocations, holds, reservations, the gateway and inner networks. */
-export type Fullness = { readonly size: bigint; readonly used: bigint; readonly free: bigint }
-
 const NOBODY = { actor: '', clientAddress: null, userAgent: null }
 
-export class PlanView {
-  /** @param state gives the memory in use, which loading replaces */
-  constructor(
-    private readonly rows: LedgerRows,
-    private readonly state: () => LedgerState,
-  ) {}
-
+export class PlanView extends RangeView {
   get sightings(): SightingReads {
     return this.rows.sightings
   }
@@ -55,10 +46,6 @@ export class PlanView {
     return node === null ? [] : occupantsOf(node.network, this.rows, range)
   }
 
-  range(id: number): Range | null {
-    return this.state().space.ranges.get(id)?.range ?? null
-  }
-
   /** The network's own ranges that overlap `within`, in address order. */
   rangesOf(networkId: number, within?: AddressRange, limit?: number): readonly Range[] {
     const node = this.state().space.nodeOfClaims(networkId)
@@ -67,23 +54,6 @@ export class PlanView {
 
   rangeAt(vrfId: number, address: Address): Range | null {
     return this.useOf(vrfId, address).range
-  }
-
-  /** O(log n); outside every network, O(free intervals). null if there is no such range. */
-  rangeFullness(id: number): Fullness | null {
-    const place = this.state().space.ranges.get(id)
-    if (place === null) return null
-    const { node, range } = place
-    let free = 0n
-    if (!node.network.isOutside) free = node.ranges?.freeCountOf(range) ?? 0n
-    else for (const part of freeInRange({ rows: this.rows }, place)) free += rangeSize(part)
-    return { size: rangeSize(range), used: rangeSize(range) - free, free }
-  }
-
-  /** In address order. The first address is the one that the range hands out next. Valid until the next command. */
-  freeInRange(id: number, from?: bigint): Iterable<AddressRange> {
-    const place = this.state().space.ranges.get(id)
-    return place === null ? [] : freeInRange({ rows: this.rows }, place, from)
   }
 
   /**
@@ -178,8 +148,7 @@ export class PlanView {
     nowMs = TIME_MS_MAX,
   ): NetworkEffects | { readonly refusal: Refusal } {
     const context = this.#context(principal, 0, nowMs)
-    const prepared =
-      refuseUngrantedStep(context, command) ?? prepareNetworkCommand(context, command)
+    const prepared = refuseUngranted(context, command) ?? prepareNetworkCommand(context, command)
     if (isFailure(prepared)) return { refusal: prepared.refusal }
     const effects = prepared.effects()
     return context.warnings === null ? effects : { ...effects, warnings: context.warnings }
@@ -191,7 +160,7 @@ export class PlanView {
     principal: Principal | null = null,
   ): Refusal | null {
     const context = this.#context(principal)
-    const prepared = refuseUngrantedStep(context, command) ?? prepareSubnet(context, command)
+    const prepared = refuseUngranted(context, command) ?? prepareSubnet(context, command)
     return isFailure(prepared) ? prepared.refusal : null
   }
 
@@ -208,7 +177,15 @@ export class PlanView {
   #context(principal: Principal | null = null, revision = 0, nowMs = 0): CommandContext {
     const state = this.state()
     const version = state.cluster?.commandVersion ?? 1
-    const context = new CommandContext(this.rows, state, revision, nowMs, NOBODY, version)
+    const context = new CommandContext(
+      this.rows,
+      state,
+      revision,
+      nowMs,
+      NOBODY,
+      version,
+      commandTable,
+    )
     actAs(context, principal)
     return context
   }

@@ -49,6 +49,7 @@ export {
 } from './tag-fields.js'
 export { timestamp } from './timestamp.js'
 export { deliveryUuid, idFromUuid, type UuidKind, uuidFromId } from './uuids.js'
+export { valueAt } from './value-at.js'
 export { programCommit, programRoot, softwareVersion } from './version.js'
 export { vlanMention } from './vlan-mention.js'
 export { startWorker } from './worker-thread.js'

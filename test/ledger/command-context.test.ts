@@ -2,6 +2,7 @@
 
 import t from 'tap'
 import { emptyState } from '../../src/ledger/ledger-memory.js'
+import { commandTable } from '../../src/ledger/registry.js'
 import { CommandContext } from '../../src/ledger/rules/command-context.js'
 import { MemoryRows } from '../support/memory-rows.js'
 
@@ -10,7 +11,15 @@ t.test('a rolled-back step leaves no gap in the numbering of history records', a
   const state = emptyState(rows)
   const origin = { actor: 'alice', clientAddress: null, userAgent: null }
   const [revision, timeMs, rulesVersion] = [5, 1000, 1]
-  const context = new CommandContext(rows, state, revision, timeMs, origin, rulesVersion)
+  const context = new CommandContext(
+    rows,
+    state,
+    revision,
+    timeMs,
+    origin,
+    rulesVersion,
+    commandTable,
+  )
   const record = (id: number) => context.record('vrf.created', 'vrf', id, null, { id })
   record(1)
   // Returning false rolls the step back.

@@ -2,7 +2,8 @@
 import * as fc from 'fast-check'
 import t from 'tap'
 import { PREFERENCES_BYTES_MAX } from '../../src/ledger/index.js'
-import { type Json, type JsonObject, mergeJson, utf8Bytes } from '../../src/ledger/personal/json.js'
+import { type Json, type JsonObject, mergeJson } from '../../src/ledger/personal/json.js'
+import { utf8Bytes } from '../../src/ledger/rules/checks.js'
 import {
   ANNA,
   BEN,

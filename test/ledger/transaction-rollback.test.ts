@@ -3,9 +3,9 @@
 import t from 'tap'
 import {
   type Command,
+  commandTable,
   commandVersionOf,
   type Ledger,
-  stepVersions,
   type TransactionStep,
 } from '../../src/ledger/index.js'
 import { allocate, block, network, number, numberPool, pool, release, World } from './world.js'
@@ -112,7 +112,7 @@ t.test('after a refused transaction, the ledger is as before and as if loaded an
     }
   }
   t.strictSame(faults, [])
-  const newest = Object.entries(stepVersions).filter(([, version]) => version === 9)
+  const newest = Object.entries(commandTable).filter(([, { stepSince }]) => stepSince === 9)
   t.strictSame(
     newest.filter(([type]) => !rolledBack.has(type)),
     [],

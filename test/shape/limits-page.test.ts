@@ -9,16 +9,19 @@ import { defaultHttpOptions as http, PAGE_LIMIT_MAX } from '../../src/http/optio
 import { EXPIRES_DAYS_MAX } from '../../src/http/surfaces/ipam/reservation-schemas.js'
 import { CELLS_MAX, READING_CAPS, ROWS_MAX } from '../../src/import/limits.js'
 import * as catalogue from '../../src/ledger/catalogue/commands.js'
-import { BULK_STEPS_MAX, COMMAND_ROWS_MAX } from '../../src/ledger/commands.js'
 import * as identity from '../../src/ledger/identity/commands.js'
 import { IMPORTS_MAX } from '../../src/ledger/imports/commands.js'
 import * as jobs from '../../src/ledger/jobs/commands.js'
 import { MEMBERS_MAX, REMOVED_MEMBERS_MAX } from '../../src/ledger/member-commands.js'
 import * as personal from '../../src/ledger/personal/commands.js'
+import {
+  BULK_STEPS_MAX,
+  COMMAND_ROWS_MAX,
+  TRANSACTION_ROWS_MAX,
+} from '../../src/ledger/records/limits.js'
 import * as regions from '../../src/ledger/regions/commands.js'
 import { HOLD_HOURS_MAX } from '../../src/ledger/rules/checks.js'
 import { VRFS_MAX } from '../../src/ledger/rules/vrfs.js'
-import { TRANSACTION_ROWS_MAX } from '../../src/ledger/transaction-steps.js'
 import * as webhooks from '../../src/ledger/webhooks/commands.js'
 import { IMPORT_BYTES_MAX } from '../../src/lib/import-size.js'
 import { PDF_CAPS } from '../../src/reports/pdf.js'

@@ -6,12 +6,12 @@ import {
   answers,
   COMMAND_VERSION,
   type Command,
-  type CommandDescription,
+  commandTable,
   commandVersionOf,
-  describedCommands,
   type Outcome,
   type Principal,
   permissions,
+  type RecordDescription,
   type Request,
 } from '../../src/ledger/index.js'
 import { decodeOutcome, encodeOutcome } from '../../src/store/codec/outcome-codec.js'
@@ -54,11 +54,12 @@ function requestOf(command: Command, principal: Principal | null): Request {
   }
 }
 
-for (const [type, description] of Object.entries(describedCommands)) {
+for (const [type, description] of Object.entries(commandTable)) {
+  if (description.isPackedByHand) continue
   t.test(`${type} round-trips`, async t => {
     // The command version that introduced this command.
-    const { since } = description as CommandDescription<unknown>
-    const fields = arbitraryOf(description as CommandDescription<object>)
+    const { since } = description
+    const fields = arbitraryOf(description as unknown as RecordDescription<object>)
     fc.assert(
       fc.property(fields, fc.option(principal), (fields, principal) => {
         const command = { type, ...fields } as Command

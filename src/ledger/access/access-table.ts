@@ -1,9 +1,11 @@
 // A write-through cache of teams and grants, indexed by whom they are for, and of the rights that follow from them.
+
+import { valueAt } from '../../lib/index.js'
 import type { User } from '../identity/entities.js'
 import type { GenericEntityRows } from '../kinds.js'
 import type { UndoList } from '../undo-list.js'
 import { type Grant, type Narrowing, scopeKey, type Team } from './entities.js'
-import { Rights, valueAt } from './rights.js'
+import { Rights } from './rights.js'
 
 /** Bounds the memory that cached rights take: each counts once, and once more for each of its grants. */
 const CACHED_GRANTS_MAX = 200_000

@@ -15,10 +15,10 @@ const target = { id: count, ifRevision: maybe(number) }
 const teamFields = { name: text, description: maybe(text), userIds: numbers, groups: texts }
 
 export const accessCommands = {
-  'team.create': command(230, 11, teamFields),
-  'team.update': command(231, 11, { ...target, set: changes(teamFields) }),
+  'team.create': command(230, 11, 'admin', teamFields),
+  'team.update': command(231, 11, 'admin', { ...target, set: changes(teamFields) }),
   /** Also deletes the team's grants. */
-  'team.delete': command(232, 11, target),
-  'grant.create': command(233, 11, grantTerms),
-  'grant.delete': command(234, 11, { id: count }),
+  'team.delete': command(232, 11, 'admin', target),
+  'grant.create': command(233, 11, 'admin', grantTerms),
+  'grant.delete': command(234, 11, 'admin', { id: count }),
 }

@@ -2,6 +2,7 @@
 // A CIDR is counted from the rows when a limit first asks for it, and kept up to date from then on. So the figures are
 // the same on every node, whenever it started.
 
+import { valueAt } from '../../lib/index.js'
 import { addressBits } from '../address/family.js'
 import {
   type AddressRange,
@@ -16,7 +17,6 @@ import type { Allocation, Family } from '../entities.js'
 import type { LedgerRows } from '../ports.js'
 import type { Reservation } from '../reservations/entities.js'
 import type { UndoList } from '../undo-list.js'
-import { valueAt } from './rights.js'
 
 /** Addresses by user; null is nobody. */
 export type Tally = Map<number | null, bigint>

@@ -2,19 +2,17 @@
 // password change or token revocation earlier in the log.
 
 import { ACCESS_VERSION, PROMISE_VERSION } from '../command-versions.js'
-import type { Command } from '../commands.js'
 import type { Principal, User } from '../identity/entities.js'
 import { type IdentityView, isPast } from '../identity/identities.js'
 import type { IdentityRefusal } from '../identity/outcomes.js'
+import type { Need } from '../records/command.js'
 import type { CommandContext } from '../rules/command-context.js'
-import { type Need, needsOf } from './command-permissions.js'
-import { accessTo } from './command-scopes.js'
 import { isAtLeast } from './entities.js'
 import type { Rights } from './rights.js'
 import { type Acting, lossOf } from './standing.js'
-import { refuseByToken, rightsOfPrincipal } from './token-limits.js'
+import { rightsOfPrincipal } from './token-limits.js'
 
-const NOT_SIGNED_IN: IdentityRefusal = { code: 'not-signed-in' }
+export const NOT_SIGNED_IN: IdentityRefusal = { code: 'not-signed-in' }
 
 /**
  * Checks that the caller (`principal`) is still signed in and has the permission that it names. Reads are checked
@@ -36,37 +34,6 @@ export function refusePrincipal(
   return rights.permits(permission) || (isGrantable(permission) && mayWrite(rights))
     ? null
     : { code: 'not-permitted', permission, userId }
-}
-
-/**
- * Checks that the caller has what the command needs, whatever permission the principal names. What a grant could
- * allow passes here, and is left to `refuseUngranted`.
- * @returns null if allowed
- */
-export function refuseCommand(
-  identities: IdentityView,
-  principal: Principal,
-  command: Command,
-): IdentityRefusal | null {
-  const { userId } = principal
-  const user = identities.user(userId)
-  if (user === null) return NOT_SIGNED_IN
-  const limited = refuseByToken(identities, principal, command)
-  if (limited !== null) return limited
-  const rights = principal.permission === 'open' ? null : rightsOfPrincipal(identities, principal)
-  const permission = needsOf(command, principal, identities).find((need, index) => {
-    if (need === 'cluster') return true
-    if (rights === null || rights.permits(need)) return false
-    const access = accessTo(
-      (command.type === 'bulk' || command.type === 'transaction'
-        ? (command.steps[index] ?? command)
-        : command
-      ).type,
-    )
-    if (access === 'account') return need !== 'read'
-    return access !== 'grant' || !(rights.isConfined || mayWrite(rights))
-  })
-  return permission === undefined ? null : { code: 'not-permitted', permission, userId }
 }
 
 /** Tells the rules which grants and which token the caller depends on. Entries of older versions keep their check. */
@@ -108,6 +75,6 @@ function isGrantable(need: Need): boolean {
   return need === 'allocate' || need === 'release' || need === 'update'
 }
 
-function mayWrite({ levelMax }: Rights): boolean {
+export function mayWrite({ levelMax }: Rights): boolean {
   return isAtLeast(levelMax, 'allocate')
 }

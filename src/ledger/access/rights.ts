@@ -1,5 +1,7 @@
 // What one caller may do where: role and grants, cut to the token's narrowing. Indexed by place, so that a question
 // costs one look-up for each prefix length in use, however many grants there are.
+
+import { valueAt } from '../../lib/index.js'
 import { formatCidr } from '../address/cidr-text.js'
 import { type Cidr, hostBits, lastAddress } from '../address/range.js'
 import { type Permission, type Role, rolePermissions } from '../identity/entities.js'
@@ -176,10 +178,4 @@ function outermost(cidrs: readonly Cidr[]): Cidr[] {
     if (previous?.family !== cidr.family || lastAddress(previous) < cidr.first) kept.push(cidr)
   }
   return kept
-}
-
-/** Adds `empty` if the key is new. */
-export function valueAt<Key, Value>(map: Map<Key, Value>, key: Key, empty: NoInfer<Value>): Value {
-  if (!map.has(key)) map.set(key, empty)
-  return map.get(key) ?? empty
 }

@@ -1,36 +1,22 @@
-// What the commands for networks, ranges and address pools touch.
+// What the commands for networks touch.
 import { isFailure } from '../../lib/index.js'
 import { formatCidr, parseCidr } from '../address/cidr-text.js'
 import { type Cidr, networkRange, rangeContains, rangeSize } from '../address/range.js'
 import { gatewayOf, type NetworkNode } from '../address-space/network-node.js'
+import { DEFAULT_VRF_NAME } from '../address-space/vrf-table.js'
 import { PROMISE_VERSION } from '../command-versions.js'
 import type { Command } from '../commands.js'
 import type { SubnetFacet } from '../entities.js'
-import { type Range, rangeText } from '../ranges/entities.js'
-import { readAddress } from '../rules/checks.js'
-import { DEFAULT_VRF_NAME } from '../rules/cluster.js'
-import { invalid, type Refused, refuse } from '../rules/decision.js'
+import { invalid, type Refused } from '../rules/decision.js'
 import { heldNetwork } from '../rules/holders.js'
 import { commonSupernet, subtreeOf } from '../rules/network-reshaping.js'
-import type { VrfCidr } from '../rules/networks.js'
 import { READS_MAX, readsSpent, spendReads } from '../rules/read-budget.js'
 import { reservationsAt } from '../rules/reservation-placement.js'
 import { vlanOf, vlanWithId } from '../rules/vlan-links.js'
+import type { VrfCidr } from '../rules/vrf-cidr.js'
 import { placeOfNetwork } from './places.js'
 import { blockSize, type Guarded, sees, spanOf, type Touch, type Touches } from './touch.js'
-import { atAddress, changing } from './touch-addresses.js'
-import {
-  inNetwork,
-  ofNetwork,
-  placeOf,
-  seenAllocation,
-  seenNetwork,
-  seenPool,
-  seenRange,
-  seenSite,
-  seenVrfId,
-  using,
-} from './touch-targets.js'
+import { inNetwork, ofNetwork, seenNetwork, seenSite, seenVrfId, using } from './touch-targets.js'
 
 export function ofNewNetwork(context: Guarded, command: Command<'network.create'>): Touches {
   const { vrf, place, holder } = command
@@ -82,15 +68,6 @@ export function ofWholeNetwork(context: Guarded, { id }: { readonly id: number }
   return using(seenNetwork(context, id), node => [withContents(context, [node])])
 }
 
-export function ofPool(
-  context: Guarded,
-  { type, name }: Command<'pool.update' | 'pool.delete'>,
-): Touches {
-  return using(seenPool(context, name), node => [
-    type === 'pool.update' ? ofNetwork(node) : withContents(context, [node]),
-  ])
-}
-
 export function ofResize(context: Guarded, command: Command<'network.resize'>): Touches {
   return using(seenNetwork(context, command.id), node => {
     const cidr = parseCidr(command.cidr)
@@ -129,75 +106,6 @@ export function ofMove(context: Guarded, { id, vrf }: Command<'network.move'>): 
       ]
     }),
   )
-}
-
-export function ofNewRange(context: Guarded, command: Command<'range.create'>): Touches {
-  const { networkId: id, vrf, outside } = command
-  if (id === null)
-    return using(atAddress(context, vrf, command.first, outside), ({ node, touch }) =>
-      node === null
-        ? outsideRange(context.vrfs.named(vrf)?.id ?? 0, command, touch.what)
-        : [{ ...ofNetwork(node), what: touch.what }],
-    )
-  const hidden = context.space.outside.node(id)
-  if (hidden === null) return using(seenNetwork(context, id), node => [ofNetwork(node)])
-  const touches = outsideRange(hidden.network.vrfId, command, () => command.first)
-  const isSeen = !isFailure(touches) && touches[0].places.every(place => sees(context, place))
-  return isSeen ? touches : refuse({ code: 'network-not-found', id })
-}
-
-export function ofRange(
-  context: Guarded,
-  command: Command<'range.update' | 'range.delete'>,
-): Touches {
-  return using(seenRange(context, command.id), ({ node, range }) => {
-    const touch = {
-      ...ofNetwork(node),
-      places: [placeOf(context, range)],
-      what: () => rangeText(range),
-    }
-    if (!node.network.isOutside || command.type === 'range.delete') return [touch]
-    const [oldFirst = '', oldLast = ''] = rangeText(range).split('-')
-    const { first = oldFirst, last = oldLast } = command.set
-    const after = outsideRange(range.vrfId, { first, last }, () => `${first}-${last}`)
-    return isFailure(after) ? after : [joined(touch, after[0])]
-  })
-}
-
-export function ofRunOpening(context: Guarded, command: Command<'range.open'>): Touches {
-  const opened = seenRange(context, command.id)
-  if (!isFailure(opened))
-    return [
-      {
-        places: [placeOf(context, opened.range)],
-        what: () => rangeText(opened.range),
-        level: 'allocate',
-      },
-    ]
-  if (context.space.ranges.get(command.id) !== null)
-    return refuse({ code: 'allocation-not-found', id: command.id })
-  return using(seenAllocation(context, command.id), run => {
-    const node = context.space.node(run.networkId)
-    return [
-      node === null ? changing(context, run) : joined(ofNetwork(node), changing(context, run)),
-    ]
-  })
-}
-
-/** Outside every network a range counts by its own ends, and is nobody's. */
-function outsideRange(
-  vrfId: number,
-  ends: { readonly [End in keyof Pick<Range, 'first' | 'last'>]: string },
-  what: () => string,
-): readonly [Touch] | Refused {
-  const [first, last] = [readAddress('first', ends.first), readAddress('last', ends.last)]
-  if (isFailure(first)) return first
-  if (isFailure(last)) return last
-  const places = [first, last].map(({ family, value }) => ({
-    vrfId,
-    span: { family, first: value, last: value },
-  }))
-  return [{ places, what, creators: () => [null] }]
 }
 
 /**
@@ -245,7 +153,7 @@ function growing(context: Guarded, nodes: readonly NetworkNode[], cidr: Cidr): T
 }
 
 /** The networks, and all that is directly in them. A refusal names the first. */
-function withContents(context: Guarded, nodes: readonly NetworkNode[]): Touch {
+export function withContents(context: Guarded, nodes: readonly NetworkNode[]): Touch {
   const creatorsOf = (node: NetworkNode) => {
     const { network } = node
     return [
@@ -280,7 +188,7 @@ function creatorsIn(
 }
 
 /** One grant must allow both. A refusal names the second. */
-function joined(a: Touch, b: Touch): Touch {
+export function joined(a: Touch, b: Touch): Touch {
   const creators = () => [...(a.creators?.() ?? []), ...(b.creators?.() ?? [])]
   return { ...b, places: [...a.places, ...b.places], creators }
 }

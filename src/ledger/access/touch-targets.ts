@@ -6,7 +6,7 @@ import type { RangePlace } from '../address-space/range-table.js'
 import type { Allocation, NumberPool } from '../entities.js'
 import type { CommandContext } from '../rules/command-context.js'
 import { type Refused, refuse } from '../rules/decision.js'
-import { resolveVrfCidr, type VrfCidr } from '../rules/networks.js'
+import { resolveVrfCidr, type VrfCidr } from '../rules/vrf-cidr.js'
 import type { Place, Span } from './places.js'
 import { knownPlaceOf, sees, seesVrf, type Touch, type Touches } from './touch.js'
 

@@ -63,3 +63,7 @@ export class VrfTable {
     return this.list
   }
 }
+
+export const DEFAULT_VRF_ID = 1
+
+export const DEFAULT_VRF_NAME = 'default'

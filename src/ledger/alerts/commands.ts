@@ -6,19 +6,18 @@ import { count, number, numbers } from '../records/field.js'
 /** The most networks and allocations, combined, in one review. */
 export const REVIEW_SUBJECTS_MAX = 400
 
-/** In `command(code, since, fields)`, `code` identifies it in the log and `since` is its first command version. */
 export const alertCommands = {
   /**
    * Raises, updates and resolves alerts to match the current state of these networks and allocations; deleted ones have
    * no alerts. Also deletes up to 100 alerts resolved before `forgetBeforeMs`.
    */
-  'alerts.review': command(80, 5, {
+  'alerts.review': command(80, 5, 'cluster', {
     networkIds: numbers,
     allocationIds: numbers,
     forgetBeforeMs: number,
   }),
   /** Records that the mail server accepted mail number `number` about alert `id`. Idempotent. */
-  'alert.mailed': command(81, 5, { id: count, number: count }),
+  'alert.mailed': command(81, 5, 'cluster', { id: count, number: count }),
 }
 
 export type AlertCommand = AnyCommandOf<typeof alertCommands>

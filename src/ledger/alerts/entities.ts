@@ -1,11 +1,11 @@
 // Alerts: a network is filling up or has no free address, a lease is about to expire, an address has several MACs, a
 // DHCP scope may turn clients away, or webhooks have stopped.
 
+import { DEFAULT_VRF_ID } from '../address-space/vrf-table.js'
 import { count, historyAs, maybe, number, oneOf, text, time } from '../records/field.js'
 import type { NameOf } from '../records/name-codes.js'
 import { alertKinds, severities } from '../records/names.js'
 import { type RecordOf, record } from '../records/record.js'
-import { DEFAULT_VRF_ID } from '../rules/cluster.js'
 
 export type AlertKind = NameOf<typeof alertKinds>
 export type AlertSeverity = NameOf<typeof severities>

@@ -1,11 +1,14 @@
 // Commands for tags, custom fields and settings.
+
+import { MODEL_VERSION } from '../command-versions.js'
 import type { Command } from '../commands.js'
-import { createDetailsField, detailChanges } from '../details.js'
-import { type AnyCommandOf, command } from '../records/command.js'
+import { createDetailsField, type DetailChanges, detailChanges } from '../details.js'
+import { type AnyCommandOf, byValue, command } from '../records/command.js'
 import { count, flag, maybe, number, oneOf, optional, text, texts } from '../records/field.js'
-import { fieldTypes } from '../records/names.js'
+import { fieldEntities, fieldTypes } from '../records/names.js'
 import { changes } from '../records/record.js'
-import { definedEntities } from './entities.js'
+import { secretField } from '../sealed.js'
+import { definedEntities, valueLimits } from './entities.js'
 
 export const TAGS_MAX = 10_000
 /** For all entity types together. */
@@ -15,18 +18,18 @@ export const FIELD_OPTIONS_MAX = 100
 /** With `ifRevision` set, the command is refused unless the item still has that revision. */
 const target = { id: count, ifRevision: maybe(number) }
 
-/**
- * `command(code, since, fields)`: `code` identifies the command in the log, and `since` is the command version that
- * introduced it.
- */
+const entityVersion = (name: string) => (fieldEntities.has(name) ? 1 : MODEL_VERSION)
+const limitsVersion = ({ customFields = {} }: DetailChanges) =>
+  valueLimits.some(limit => customFields[limit] != null) ? MODEL_VERSION : 1
+
 export const catalogueCommands = {
-  'tag.create': command(60, 4, {
+  'tag.create': command(60, 4, 'update', {
     name: text,
     color: maybe(text),
     description: maybe(text),
     details: optional(createDetailsField),
-  }),
-  'tag.update': command(61, 4, {
+  }).asStep(9),
+  'tag.update': command(61, 4, 'update', {
     ...target,
     set: changes({
       name: text,
@@ -34,36 +37,39 @@ export const catalogueCommands = {
       description: maybe(text),
       ...detailChanges,
     }),
-  }),
-  'tag.delete': command(62, 4, target),
-  'custom-field.create': command(63, 4, {
-    entityType: oneOf(definedEntities),
+  }).asStep(9),
+  'tag.delete': command(62, 4, 'update', target).asStep(9),
+  'custom-field.create': command(63, 4, 'update', {
+    entityType: byValue(entityVersion, oneOf(definedEntities)),
     fieldName: text,
     fieldType: oneOf(fieldTypes),
     isRequired: flag,
     fieldOptions: maybe(texts),
-    details: optional(createDetailsField),
-  }),
+    details: byValue(limitsVersion, optional(createDetailsField)),
+  }).asStep(9),
   /** Changing to a type other than select clears the options. The entity type cannot change. */
-  'custom-field.update': command(64, 4, {
+  'custom-field.update': command(64, 4, 'update', {
     ...target,
-    set: changes({
-      fieldName: text,
-      fieldType: oneOf(fieldTypes),
-      isRequired: flag,
-      fieldOptions: maybe(texts),
-      ...detailChanges,
-    }),
-  }),
-  'custom-field.delete': command(65, 4, target),
+    set: byValue(
+      limitsVersion,
+      changes({
+        fieldName: text,
+        fieldType: oneOf(fieldTypes),
+        isRequired: flag,
+        fieldOptions: maybe(texts),
+        ...detailChanges,
+      }),
+    ),
+  }).asStep(9),
+  'custom-field.delete': command(65, 4, 'update', target).asStep(9),
   /** Omitted fields are unchanged; null restores the default. */
-  'settings.update': command(66, 4, {
+  'settings.update': command(66, 4, 'admin', {
     ifRevision: maybe(number),
     set: changes({
       smtpHost: maybe(text),
       smtpPort: maybe(number),
       smtpUser: maybe(text),
-      smtpPassword: maybe(text),
+      smtpPassword: secretField(maybe(text)),
       smtpFrom: maybe(text),
       alertEmail: maybe(text),
       backupRetentionDays: maybe(number),

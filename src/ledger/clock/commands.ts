@@ -10,16 +10,16 @@ export const clockCommands = {
    * With `how: 'standstill'`, records that the cluster was down for `byMs`; cluster time has already advanced.
    * With `how: 'clocks'`, shifts cluster time by `byMs` to match the nodes' clocks.
    */
-  'clock.set': command(150, 7, {
+  'clock.set': command(150, 7, 'cluster', {
     how: oneOf(clockCorrectionReasons),
     byMs: number,
     /** How many corrections the proposer has seen. The command is refused if the cluster's count differs. */
     corrections: number,
   }),
   /** Shifts up to `rowsMax` expiry times after a correction. */
-  'clock.move': command(151, 7, { rowsMax: number }),
+  'clock.move': command(151, 7, 'cluster', { rowsMax: number }),
   /** Expires the leases that ran out during downtime. With `keep`, extends all older leases by the downtime instead. */
-  'clock.settle': command(152, 7, { keep: flag }),
+  'clock.settle': command(152, 7, 'admin', { keep: flag }),
 }
 
 export type ClockCommand = AnyCommandOf<typeof clockCommands>

@@ -1,7 +1,7 @@
 // How full a scope is. Lists, alerts and metrics share this one threshold.
 import type { Network } from '../entities.js'
-import type { PlanView } from '../plan-view.js'
 import type { ClusterIdentity } from '../ports.js'
+import type { RangeView } from '../ranges/range-view.js'
 import { dhcpOf } from './scope.js'
 import { equipmentOf } from './served.js'
 
@@ -22,7 +22,7 @@ export function fillOfScope({ size, free }: ScopeUse): ScopeFill {
 
 /** The addresses of servers and routers are never leased, so they are not free even if nobody has allocated them. */
 export function useOfScope(
-  plan: Pick<PlanView, 'range' | 'rangeFullness' | 'freeInRange'>,
+  plan: Pick<RangeView, 'range' | 'rangeFullness' | 'freeInRange'>,
   network: Network,
   cluster: Pick<ClusterIdentity, 'members'> | null,
 ): ScopeUse {

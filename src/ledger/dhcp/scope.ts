@@ -1,5 +1,8 @@
 // A scope is what DHCP serves in one IPv4 network. The network stores it as JSON, and history shows it field by field.
+
+import { PROMISE_VERSION } from '../command-versions.js'
 import type { Image } from '../entities.js'
+import { since } from '../records/command.js'
 import {
   flag,
   historyFields,
@@ -37,7 +40,7 @@ export const DhcpScope = record({
   ignoreClientId: flag,
   boot: maybe(part(DhcpBoot)),
   /** An address is probed before it is first offered. Absent in scopes from before command version 13, which do not. */
-  pingCheck: optional(flag),
+  pingCheck: since(PROMISE_VERSION, optional(flag)),
 })
 export type DhcpScope = RecordOf<typeof DhcpScope>
 

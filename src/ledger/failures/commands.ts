@@ -5,9 +5,13 @@ import { setAsideKinds } from './entities.js'
 
 export const failureCommands = {
   /** Refused unless `expire` or `sweep` would take this row next. */
-  'row.set-aside': command(210, 9, { kind: oneOf(setAsideKinds), id: count, revision: count }),
+  'row.set-aside': command(210, 9, 'cluster', {
+    kind: oneOf(setAsideKinds),
+    id: count,
+    revision: count,
+  }),
   /** What the import has done so far stays, and can be undone. */
-  'import.stop': command(211, 9, { uid: text }),
+  'import.stop': command(211, 9, 'cluster', { uid: text }),
   /** Completes a tag job; the resources that it has not reached count as failed. */
-  'job.stop': command(212, 9, { id: count }),
+  'job.stop': command(212, 9, 'cluster', { id: count }),
 }

@@ -31,13 +31,9 @@ const target = { uid: text }
 /** `rows` holds rows of the file, for display. `steps` is a JSON array of steps. */
 const partContent = { rows: text, steps: text }
 
-/**
- * `command(code, since, fields)`: `code` identifies the command in the log, and `since` is the command version that
- * introduced it.
- */
 export const importCommands = {
   /** Stores the import with its first part, without applying anything. */
-  'import.create': command(180, 7, {
+  'import.create': command(180, 7, 'update', {
     uid: text,
     /** The file name. */
     name: maybe(text),
@@ -48,14 +44,14 @@ export const importCommands = {
     ...partContent,
   }),
   /** Adds the part with the number `part`, unless it already exists. */
-  'import.fill': command(181, 7, { uid: text, part: count, ...partContent }),
+  'import.fill': command(181, 7, 'update', { uid: text, part: count, ...partContent }),
   /** Starts the import. The leader runs its steps on the caller's behalf. */
-  'import.apply': command(182, 7, target),
+  'import.apply': command(182, 7, 'update', target),
   /** Deletes what the import created and reverts what it changed, except for anything modified since. */
-  'import.undo': command(183, 7, target),
-  'import.delete': command(184, 7, target),
+  'import.undo': command(183, 7, 'update', target),
+  'import.delete': command(184, 7, 'update', target),
   /** Proposed by the leader to run the next steps. Does nothing if the import is no longer at this part and step. */
-  'import.advance': command(185, 7, { uid: text, part: count, step: count }),
+  'import.advance': command(185, 7, 'cluster', { uid: text, part: count, step: count }),
 }
 
 export type ImportsCommand = AnyCommandOf<typeof importCommands>

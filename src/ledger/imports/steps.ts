@@ -1,4 +1,6 @@
 // An import's steps, one per row that changes something, and the records needed to undo them.
+
+import type { CreateAllocationCommand, UpdateAllocationCommand } from '../allocations/commands.js'
 import {
   ACCESS_VERSION,
   DHCP_VERSION,
@@ -7,7 +9,7 @@ import {
   PROMISE_VERSION,
   ZONE_VERSION,
 } from '../command-versions.js'
-import type { Command, CreateAllocationCommand, UpdateAllocationCommand } from '../commands.js'
+import type { Command } from '../commands.js'
 import type { Refusal } from '../outcomes.js'
 import type { ReservationChanges } from '../reservations/commands.js'
 

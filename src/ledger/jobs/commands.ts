@@ -13,10 +13,10 @@ export const JOBS_MAX = 20
 /** `command` takes the command's code in the log, the command version that introduced it, and its fields. */
 export const jobCommands = {
   /** Tags up to TAGGED_AT_ONCE_MAX items. A failure on one does not affect the others. */
-  'tags.apply': command(130, 6, { ...tagOperationFields, items: listOf(TagItem) }),
-  'job.create': command(131, 6, { ...tagOperationFields, items: listOf(TagItem) }),
+  'tags.apply': command(130, 6, 'update', { ...tagOperationFields, items: listOf(TagItem) }),
+  'job.create': command(131, 6, 'update', { ...tagOperationFields, items: listOf(TagItem) }),
   /** Proposed by the leader to process the next `count` items. Does nothing unless exactly `from` items are done. */
-  'job.advance': command(132, 6, { id: count, from: number, count: number }),
+  'job.advance': command(132, 6, 'cluster', { id: count, from: number, count: number }),
 }
 
 export type JobCommand = AnyCommandOf<typeof jobCommands>

@@ -13,16 +13,16 @@ export const reshapeCommands = {
    * The new CIDR must contain the old one or be inside it. A network that grows takes over its parent's
    * allocations in the new range.
    */
-  'network.resize': command(190, 7, { ...target, cidr: text }),
+  'network.resize': command(190, 7, 'update', { ...target, cidr: text }).asStep(9),
   /** Splits into equal parts that inherit the attributes. The first keeps the id; the gateway keeps its address. */
-  'network.split': command(191, 7, { ...target, prefixLength: count }),
+  'network.split': command(191, 7, 'update', { ...target, prefixLength: count }),
   /**
    * Merges networks of one VRF into the smallest CIDR that covers them.
    * The network `id` keeps its id and attributes; the others are deleted.
    */
-  'network.merge': command(192, 7, { ...target, others: ids }),
+  'network.merge': command(192, 7, 'update', { ...target, others: ids }).asStep(10),
   /** Moves a network and all its contents, including child networks, to another VRF. */
-  'network.move': command(193, 7, { ...target, vrf: text }),
+  'network.move': command(193, 7, 'update', { ...target, vrf: text }).asStep(9),
 }
 
 export type ReshapeCommand = AnyCommandOf<typeof reshapeCommands>

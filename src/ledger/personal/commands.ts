@@ -38,11 +38,13 @@ const ruleFields = {
 }
 
 /**
- * `command(code, since, fields)`: `code` identifies the command in the log, and `since` is the command version that
- * introduced it.
+ * For a user's own things. Their rules answer "not found" for another's (`ownership.ts`), as a refusal here would
+ * tell that they exist. The same holds, with higher permissions, for webhooks, imports and reservations.
  */
+const OWNER = 'read'
+
 export const personalCommands = {
-  'share.create': command(100, 6, {
+  'share.create': command(100, 6, OWNER, {
     token: text,
     resourceType: oneOf(resourceTypes),
     resourceId: number,
@@ -51,32 +53,37 @@ export const personalCommands = {
     ttlMs: number,
   }),
   /** Deletes the share. */
-  'share.revoke': command(101, 6, target),
+  'share.revoke': command(101, 6, OWNER, target),
   /** Adds views counted by the serving nodes. Skips deleted shares and writes no history. */
-  'shares.viewed': command(102, 6, { views: listOf(record({ id: count, count: number })) }),
+  'shares.viewed': command(102, 6, 'cluster', {
+    views: listOf(record({ id: count, count: number })),
+  }),
   /** `patch` is a JSON object as text. Objects merge recursively, other values replace, and null deletes. */
-  'preferences.merge': command(103, 6, { patch: text }),
+  'preferences.merge': command(103, 6, OWNER, { patch: text }),
   /** At SAVED_FILTERS_MAX, the oldest is deleted. */
-  'filter.create': command(104, 6, { name: text, criteria: text }),
-  'filter.delete': command(105, 6, target),
+  'filter.create': command(104, 6, OWNER, { name: text, criteria: text }),
+  'filter.delete': command(105, 6, OWNER, target),
   /** Idempotent. */
-  'notification.read': command(106, 6, { id: count, isRead: flag }),
-  'notification.delete': command(107, 6, target),
-  'rule.create': command(108, 6, ruleFields),
+  'notification.read': command(106, 6, OWNER, { id: count, isRead: flag }),
+  'notification.delete': command(107, 6, OWNER, target),
+  'rule.create': command(108, 6, OWNER, ruleFields),
   /** Omitted fields are unchanged. Re-enabling a rule notifies again about everything above its threshold. */
-  'rule.update': command(109, 6, { id: count, set: changes({ ...ruleFields, isActive: flag }) }),
-  'rule.delete': command(110, 6, target),
+  'rule.update': command(109, 6, OWNER, {
+    id: count,
+    set: changes({ ...ruleFields, isActive: flag }),
+  }),
+  'rule.delete': command(110, 6, OWNER, target),
   /**
    * Proposed by the leader, which lists the (rule, resource) pairs to check. The ledger compares current utilization
    * with each threshold, then notifies, or notes that it has dropped below the threshold again. Nothing is written if
    * nothing changed.
    */
-  'rules.review': command(111, 6, { crossings: listOf(Crossing) }),
+  'rules.review': command(111, 6, 'cluster', { crossings: listOf(Crossing) }),
   /**
    * Proposed by the leader. Deletes up to `rowsMax` rows that are too old or belong to deleted users and rules.
    * Writes no history.
    */
-  'personal.tidy': command(112, 6, {
+  'personal.tidy': command(112, 6, 'cluster', {
     notificationsBeforeMs: number,
     /** Deletes shares that expired before this time. */
     sharesBeforeMs: number,

@@ -25,7 +25,7 @@ import {
   watchedTypes,
 } from '../records/names.js'
 import { type RecordOf, record, type WithoutSecrets } from '../records/record.js'
-import { utf8Bytes } from './json.js'
+import { utf8Bytes } from '../rules/checks.js'
 
 /** A public link to one resource, read-only. */
 export const Share = record({

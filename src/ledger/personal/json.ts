@@ -40,17 +40,6 @@ export function objectOr(value: Json | undefined, fallback: JsonObject): JsonObj
   return isObject(value) ? value : fallback
 }
 
-/** The text's length in UTF-8 bytes. It must contain no lone surrogates. */
-export function utf8Bytes(text: string): number {
-  if (!/[\u0080-\uffff]/.test(text)) return text.length
-  let bytes = 0
-  for (const character of text) {
-    const point = character.codePointAt(0) ?? 0
-    bytes += point < 0x80 ? 1 : point < 0x800 ? 2 : point < 0x10000 ? 3 : 4
-  }
-  return bytes
-}
-
 /** Returns undefined for invalid JSON. */
 function parse(text: string): Json | undefined {
   try {

@@ -51,6 +51,9 @@ export type Field<Value> = {
   readonly isSecret: boolean
   /** The properties that the field adds to the entity's snapshot in history: usually one, or none if it is left out. */
   readonly historyProperties: readonly HistoryField[]
+  /** In a command: the version that introduced the field, and the one that a value needs. See command.ts. */
+  readonly since?: number
+  readonly versionOf?: (value: never) => number
   /** Lets TypeScript infer the value type. Only constant fields set it at runtime. */
   readonly value?: Value
 }

@@ -1,9 +1,9 @@
 // The entities of `/ipam`: countries (ranges of X in 10.X.Y.Z), regions (10.X.Y.0/24 networks with extra attributes)
 // and comments. A region's country is derived from X, never stored.
 
-import { count, historyAs, maybe, number, oneOf, text, time } from '../records/field.js'
+import { count, maybe, number, oneOf, text, time } from '../records/field.js'
 import type { NameOf } from '../records/name-codes.js'
-import { commentedTypes, regionStatuses, type resourceTypes } from '../records/names.js'
+import { commentedTypes, type regionStatuses, type resourceTypes } from '../records/names.js'
 import { type RecordOf, record } from '../records/record.js'
 
 /** Countries can be edited. Until the first edit, the built-in list (`defaultCountries`) applies. */
@@ -26,34 +26,6 @@ export type Country = RecordOf<typeof Country>
 
 /** A region with the status Reserved refuses all allocations, for every user and API. */
 export type RegionStatus = NameOf<typeof regionStatuses>
-
-/**
- * Makes a 10.X.Y.0/24 network in the default VRF a region. It uses the network's tags and description. `historyAs`
- * gives a field's name in history.
- */
-export const RegionFacet = record({
-  /** Unique in its country; case-sensitive. */
-  name: historyAs('region_name', text),
-  /** Who is responsible for it, as given by the client. */
-  owner: historyAs('region_owner', maybe(text)),
-  status: historyAs('region_status', oneOf(regionStatuses)),
-  /** The creator's id and name at the time; null if anonymous. */
-  createdBy: historyAs('region_created_by', maybe(number)),
-  createdByName: historyAs('region_created_by_name', maybe(text)),
-  createdMs: historyAs('region_created_at', time),
-})
-export type RegionFacet = RecordOf<typeof RegionFacet>
-
-/** Host attributes specific to `/ipam`. */
-export const hostFacts = {
-  osType: maybe(text),
-  application: maybe(text),
-  costCenter: maybe(text),
-  purpose: maybe(text),
-  notes: maybe(text),
-}
-export const HostFacts = record(hostFacts)
-export type HostFacts = RecordOf<typeof HostFacts>
 
 /** The target of a share, tag, comment or notification. Its id is a country, network or allocation id. */
 export type ResourceType = NameOf<typeof resourceTypes>

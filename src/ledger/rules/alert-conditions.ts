@@ -5,13 +5,13 @@ import { formatCidr } from '../address/cidr-text.js'
 import { addressBits } from '../address/family.js'
 import { figuresOf } from '../address-space/network-figures.js'
 import { utilizationOf } from '../address-space/utilization.js'
+import { DEFAULT_VRF_ID } from '../address-space/vrf-table.js'
 import type { Alert, AlertKind, AlertSeverity } from '../alerts/entities.js'
 import { claimText } from '../changes/images.js'
 import { MODEL_VERSION, PROMISE_VERSION } from '../command-versions.js'
 import { isDhcpLease } from '../dhcp/leases.js'
 import type { Allocation, Network, NetworkStatistics } from '../entities.js'
-import { PlanView } from '../plan-view.js'
-import { DEFAULT_VRF_ID } from './cluster.js'
+import { RangeView } from '../ranges/range-view.js'
 import type { CommandContext } from './command-context.js'
 import { scopeConditions } from './scope-conditions.js'
 
@@ -65,7 +65,7 @@ export function conditionsOfNetwork(
   const conditions = networkConditions(node.network, use, { open, version })
   if (version < PROMISE_VERSION) return conditions
   const { rows, state, timeMs: nowMs } = context
-  const plan = new PlanView(rows, () => state)
+  const plan = new RangeView(rows, () => state)
   const { cluster } = state
   return [...conditions, ...scopeConditions(node.network, { plan, open, cluster, nowMs })]
 }

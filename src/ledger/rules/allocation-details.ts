@@ -5,12 +5,12 @@ import { isFailure, type Writable } from '../../lib/index.js'
 import { parseMac } from '../address/mac-text.js'
 import {
   type AllocationFacts,
-  factCommandVersions,
+  factFields,
   singleLineFactNames,
   singleLineFacts,
 } from '../allocation-facts.js'
 import { AllocationDetails, type CustomFields } from '../entities.js'
-import type { HostFacts } from '../regions/entities.js'
+import type { HostFacts } from '../region-facts.js'
 import { checkLine, checkText } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { changeCustomFields } from './custom-values.js'
@@ -52,7 +52,7 @@ const EMPTY_DETAILS = Object.fromEntries(
     }),
 ) as unknown as AllocationDetails
 /** The facts that are stored under their own name in the details. */
-const detailNames = Object.keys(factCommandVersions).filter(
+const detailNames = Object.keys(factFields).filter(
   name => name in EMPTY_DETAILS,
 ) as readonly (keyof AllocationFacts)[]
 

@@ -1,6 +1,9 @@
 // Applies several commands atomically in one log entry.
-import { BULK_STEPS_MAX, COMMAND_ROWS_MAX } from '../commands.js'
+
+import { refuseUngranted } from '../access/command-scopes.js'
+import type { StepCommand } from '../commands.js'
 import type { Result } from '../outcomes.js'
+import { BULK_STEPS_MAX, COMMAND_ROWS_MAX } from '../records/limits.js'
 import type { CommandContext } from './command-context.js'
 import { type Decision, invalid, type Refused, refuse } from './decision.js'
 
@@ -13,7 +16,7 @@ export const bulkLimits = { stepsMax: BULK_STEPS_MAX, rowsMax: COMMAND_ROWS_MAX 
 export function decideSteps<Step>(
   context: CommandContext,
   steps: readonly Step[],
-  decideStep: (step: Step, results: readonly Result[]) => Decision,
+  decideOne: (step: Step, results: readonly Result[]) => Decision,
   { stepsMax, rowsMax } = bulkLimits,
 ): { readonly results: readonly Result[] } | Refused {
   if (steps.length === 0) return invalid('steps', '', 'must hold at least one step')
@@ -22,7 +25,7 @@ export function decideSteps<Step>(
   let refused: Refused | null = null
   context.atomically(() => {
     for (const [step, command] of steps.entries()) {
-      const decision = decideStep(command, results)
+      const decision = decideOne(command, results)
       if (!decision.ok) refused = refuse({ code: 'step-refused', step, refusal: decision.refusal })
       else if (context.changesMade > rowsMax) {
         refused = tooMany(context.changesMade, rowsMax)
@@ -33,6 +36,10 @@ export function decideSteps<Step>(
     return true
   })
   return refused === null ? { results } : refused
+}
+
+export function decideStep(context: CommandContext, step: StepCommand): Decision {
+  return refuseUngranted(context, step) ?? context.commands[step.type].rule(context, step)
 }
 
 function tooMany(rows: number, rowsMax: number): Refused {

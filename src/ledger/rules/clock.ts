@@ -8,14 +8,15 @@
 
 import { isoTime, TIME_MS_MAX } from '../changes/iso-time.js'
 import { type ClusterTime, UNCORRECTED_TIME } from '../clock/entities.js'
+import { shiftExpiry } from '../clock/shift-expiry.js'
 import { PROMISE_VERSION } from '../command-versions.js'
-import { COMMAND_ROWS_MAX, type Command } from '../commands.js'
+import type { Command } from '../commands.js'
 import type { ClusterIdentity } from '../ports.js'
+import { COMMAND_ROWS_MAX } from '../records/limits.js'
 import { SIGHTING_REFRESH_MS } from '../sightings/verdicts.js'
 import { checkRowsMax } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, done, invalid } from './decision.js'
-import { shiftExpiry } from './expiry-shift.js'
 import { replaceUser } from './users.js'
 
 /** 2020-01-01. A clock showing an earlier time was never set. */

@@ -1,17 +1,14 @@
 // The cluster's first command ("genesis"), and the switch for its automatic effects (expiry, pruning, mail, webhooks).
 
 import { assert } from '../../lib/index.js'
+import { DEFAULT_VRF_ID, DEFAULT_VRF_NAME } from '../address-space/vrf-table.js'
 import { clusterImage } from '../changes/images.js'
-import type { GenesisCommand, SwitchEffectsCommand } from '../commands.js'
 import { Vrf } from '../entities.js'
+import type { GenesisCommand, SwitchEffectsCommand } from '../member-commands.js'
 import type { ClusterIdentity } from '../ports.js'
 import { imageOf } from '../records/record.js'
 import type { CommandContext } from './command-context.js'
 import { type Decision, done, invalid } from './decision.js'
-
-export const DEFAULT_VRF_ID = 1
-export const DEFAULT_VRF_NAME = 'default'
-
 /** Creates the cluster's identity and default VRF. Does nothing if they exist. */
 export function decideGenesis(context: CommandContext, command: GenesisCommand): Decision {
   const { rows, state, vrfs } = context

@@ -15,11 +15,12 @@ import type { Identities } from '../identity/identities.js'
 import type { ChangeAction, EntityKind } from '../kinds.js'
 import type { NumberSpaces } from '../number-space/number-spaces.js'
 import type { ClusterIdentity, EndedClaim, LedgerRows } from '../ports.js'
+import { TRANSACTION_ROWS_MAX } from '../records/limits.js'
 import type { CountryTable } from '../regions/country-table.js'
-import { TRANSACTION_ROWS_MAX } from '../transaction-steps.js'
 import type { UndoList } from '../undo-list.js'
 import { WARNINGS_MAX, type Warning } from '../warnings.js'
 import type { ZoneTable } from '../zones/zone-table.js'
+import type { CommandTable } from './feature.js'
 
 /** The ledger's in-memory state, apart from sessions. */
 export type LedgerState = {
@@ -80,6 +81,8 @@ export class CommandContext {
     readonly timeMs: number,
     private currentOrigin: Origin,
     readonly version: number,
+    /** For rules that run other commands as their steps. */
+    readonly commands: CommandTable,
   ) {
     this.space = state.space
     this.vrfs = state.vrfs

@@ -1,21 +1,16 @@
 // Writes down what the clients of static addresses were told, and lets a held address go back to its client.
 import { isFailure } from '../../lib/index.js'
-import { type Guarded, knownPlaceOf, refuseTouches } from '../access/touch.js'
 import { parseMac } from '../address/mac-text.js'
-import type { NetworkNode } from '../address-space/network-node.js'
 import { claimText } from '../changes/images.js'
 import type { Command } from '../commands.js'
 import { claimsOfClient, isDhcpLease } from '../dhcp/leases.js'
 import { DHCP_LEASE_SECONDS, leaseMsOf } from '../dhcp/scope.js'
 import { servingNode } from '../dhcp/served.js'
-import type { Allocation } from '../entities.js'
 import { endAllocation, endHold, liveAllocation, replaceAllocation } from './allocations.js'
 import type { CommandContext } from './command-context.js'
-import { answer, type Decision, invalid, type Refused, refuse } from './decision.js'
+import { answer, type Decision, invalid, refuse } from './decision.js'
 import { promisesIn, withPromises } from './dhcp-guards.js'
-
-const HOUR_MS = 3_600_000
-
+import { networkHoldEndMs } from './held-addresses.js'
 /** As quiet as the renewal of a lease. */
 export function promiseAddress(
   context: CommandContext,
@@ -78,40 +73,4 @@ export function giveUpPromise(context: CommandContext, command: Command<'dhcp.gi
     replaceAllocation(context, 'allocation.updated', claim, after)
   }
   return answer({ type: 'allocation', allocation: context.rows.allocation(id) ?? freed })
-}
-
-function networkHoldEndMs({ network }: NetworkNode, claim: Allocation): number {
-  if (network.holdHours === 0 || isDhcpLease(claim)) return 0
-  return Math.min((claim.releasedMs ?? 0) + network.holdHours * HOUR_MS, claim.heldUntilMs ?? 0)
-}
-
-/**
- * The allocation that holds the address for a client, if the hold may end for whoever asks: for that client at once,
- * and for others if `force` says that the device is gone and the network's own hold is over.
- */
-export function holdThatYields(
-  context: CommandContext,
-  node: NetworkNode,
-  address: bigint,
-  { mac, force = false }: { readonly mac: string | null; readonly force?: boolean | undefined },
-): Allocation | null {
-  if ((mac === null && !force) || node.space.isFree(address, address)) return null
-  const [held] = context.rows.claimsIn(node.network.id, address, address, 1)
-  if (held === undefined || held.status === 'allocated') return null
-  const promises = promisesIn(context, held)
-  if (promises.length === 0) return null
-  if (promises.every(promise => promise.mac === mac)) return held
-  return force && networkHoldEndMs(node, held) <= context.expiryCutoffMs ? held : null
-}
-
-/** Anybody can learn a MAC, so under `own_only` it does not open another's hold. */
-export function checkMayEndHold(
-  context: CommandContext,
-  node: NetworkNode,
-  held: Allocation | null,
-): Refused | null {
-  if (held === null || context.rights === null) return null
-  const places = [knownPlaceOf(node.network)]
-  const touch = { places, what: () => claimText(held), creators: () => [held.creatorId ?? null] }
-  return refuseTouches(context as Guarded, 'allocate', [touch])
 }

@@ -1,7 +1,8 @@
 // Ends whatever is due, in batches: leases, then holds on released addresses, then reservations.
-import { COMMAND_ROWS_MAX, type Command } from '../commands.js'
+import type { Command } from '../commands.js'
 import type { Allocation } from '../entities.js'
 import { PendingRows } from '../failures/pending-rows.js'
+import { COMMAND_ROWS_MAX } from '../records/limits.js'
 import { endAllocation, endHold } from './allocations.js'
 import { checkRowsMax } from './checks.js'
 import type { CommandContext } from './command-context.js'

@@ -7,7 +7,7 @@ import type { Network } from '../entities.js'
 import type { CommandContext } from './command-context.js'
 import type { Refused } from './decision.js'
 import { checkNoClash } from './holders.js'
-import type { VrfCidr } from './networks.js'
+import type { VrfCidr } from './vrf-cidr.js'
 
 /** For a new network without a parent. Any other takes its children from one parent, where they did not clash. */
 export function checkRootsMayMeet(

@@ -5,12 +5,12 @@ import { parseAddress } from '../address/address-text.js'
 import { parseCidr } from '../address/cidr-text.js'
 import { networkRange } from '../address/range.js'
 import { nodeAtAddress } from '../address-space/tree-queries.js'
-import { COMMAND_ROWS_MAX } from '../commands.js'
 import type { BlockStep, ClaimStep, ReserveStep } from '../imports/steps.js'
+import { COMMAND_ROWS_MAX } from '../records/limits.js'
 import type { Reservation } from '../reservations/entities.js'
 import type { CommandContext } from './command-context.js'
 import type { Decision } from './decision.js'
-import { endReservationAsCancelled } from './reservations.js'
+import { endReservationAsCancelled } from './reservation-life.js'
 
 type Step = BlockStep | ClaimStep | ReserveStep
 

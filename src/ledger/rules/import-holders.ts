@@ -2,7 +2,7 @@
 // then remove what it did not make.
 import { isFailure } from '../../lib/index.js'
 import type { NetworkNode } from '../address-space/network-node.js'
-import type { CreateAllocationCommand } from '../commands.js'
+import type { CreateAllocationCommand } from '../allocations/commands.js'
 import { HOLDERS_MAX } from '../holders/entities.js'
 import { isLeaseHolder } from '../imports/dhcp-fields.js'
 import type { NetworkStep } from '../imports/steps.js'
@@ -10,7 +10,7 @@ import { replaceAllocation } from './allocations.js'
 import type { CommandContext } from './command-context.js'
 import { type Decision, invalid, type Refused } from './decision.js'
 import { checkHolder, heldAllocation, holderTaken, sharedAllocation } from './holders.js'
-import { resolveVrfCidr } from './networks.js'
+import { resolveVrfCidr } from './vrf-cidr.js'
 
 /** @param node where `create` will allocate */
 export function createHeld(

@@ -1,7 +1,8 @@
 // Makes room for an imported lease.
-import { refuseUngrantedStep } from '../access/command-scopes.js'
+
 import type { NetworkNode } from '../address-space/network-node.js'
 import { isImportedLease, isImportedScope } from '../dhcp/leases.js'
+import { refuseUngrantedStep } from '../imports/grants.js'
 import { releaseClaim } from './allocations.js'
 import type { CommandContext } from './command-context.js'
 import type { Refused } from './decision.js'

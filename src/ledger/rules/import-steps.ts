@@ -1,15 +1,16 @@
 // Runs one import step and works out how to undo it.
 
 import { isFailure } from '../../lib/index.js'
-import { refuseUngrantedStep } from '../access/command-scopes.js'
 import { sees } from '../access/touch.js'
 import { formatAddress } from '../address/address-text.js'
 import { parseCidr } from '../address/cidr-text.js'
+import type { UpdateAllocationCommand } from '../allocations/commands.js'
 import { MODEL_VERSION, PROMISE_VERSION } from '../command-versions.js'
-import type { Command, UpdateAllocationCommand } from '../commands.js'
+import type { Command } from '../commands.js'
 import { isClientNamed } from '../dhcp/leases.js'
 import type { Allocation, CustomFieldChanges, CustomFields, Network } from '../entities.js'
 import { isShared } from '../holders/entities.js'
+import { refuseUngrantedStep } from '../imports/grants.js'
 import {
   type ImportCommand,
   importStepVersion,

@@ -1,6 +1,7 @@
 // Undoes one import step, unless the entity was modified since.
-import { refuseUngrantedStep } from '../access/command-scopes.js'
+
 import type { Command } from '../commands.js'
+import { refuseUngrantedStep } from '../imports/grants.js'
 import type { RowUndoRecord } from '../imports/steps.js'
 import { formatNumber } from '../number-space/number-format.js'
 import type { Refusal } from '../outcomes.js'
@@ -13,7 +14,7 @@ import { deleteNetwork } from './networks.js'
 import { endNumberClaim } from './number-claims.js'
 import { deleteNumberPool } from './number-pools.js'
 import { deleteRange, updateRange } from './ranges.js'
-import { endReservationAsCancelled } from './reservations.js'
+import { endReservationAsCancelled } from './reservation-life.js'
 import { updateSubnet } from './subnets.js'
 import { deleteTag } from './tag-catalogue.js'
 import { deleteVrf } from './vrfs.js'

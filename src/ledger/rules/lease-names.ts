@@ -1,10 +1,10 @@
 // The names that DHCP clients choose. Such a name follows its device, and yields to any that a person or program gave.
-import { valueAt } from '../access/rights.js'
+import { valueAt } from '../../lib/index.js'
 import { PROMISE_VERSION } from '../command-versions.js'
-import { CHANGES_PER_REVISION } from '../commands.js'
 import { isClientNamed } from '../dhcp/leases.js'
 import type { Allocation } from '../entities.js'
 import { holdersOf } from '../holders/entities.js'
+import { CHANGES_PER_REVISION } from '../records/limits.js'
 import { keyOfName } from '../zones/names.js'
 import { fqdnOf, NAMESAKES_MAX, type Publisher } from '../zones/published.js'
 import { withNaming } from './allocation-details.js'

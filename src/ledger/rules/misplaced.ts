@@ -1,6 +1,7 @@
 // Moves misplaced claims (allocations, live or on hold) to the VRF of their network. Before command version 9, an
 // allocation that was restored after its network had moved kept the old VRF.
-import { COMMAND_ROWS_MAX, type Command } from '../commands.js'
+import type { Command } from '../commands.js'
+import { COMMAND_ROWS_MAX } from '../records/limits.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, refuse } from './decision.js'
 import { recordAllocationChange } from './region-checks.js'

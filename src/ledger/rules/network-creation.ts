@@ -10,15 +10,10 @@ import type { CommandContext } from './command-context.js'
 import { answer, type Decision, invalid, type Refused, refuse } from './decision.js'
 import { checkHolder, heldNetwork } from './holders.js'
 import { effectsOf, type Prepared, written } from './network-effects.js'
-import {
-  makeNetwork,
-  networkExists,
-  plannedNetwork,
-  resolveVrfCidr,
-  type VrfCidr,
-} from './networks.js'
+import { makeNetwork, networkExists, plannedNetwork } from './networks.js'
 import { planSubnet, readOptionalFacet } from './subnets.js'
 import { readTags } from './tags.js'
+import { resolveVrfCidr, type VrfCidr } from './vrf-cidr.js'
 
 export function createNetwork(
   context: CommandContext,

@@ -2,8 +2,7 @@
 // A network can be deleted only if it has no live claims, reservations or ranges.
 
 import { isFailure } from '../../lib/index.js'
-import { formatCidr, parseCidr } from '../address/cidr-text.js'
-import type { HostCidr } from '../address/range.js'
+import { formatCidr } from '../address/cidr-text.js'
 import type { NetworkNode } from '../address-space/network-node.js'
 import type { Command } from '../commands.js'
 import { Network } from '../entities.js'
@@ -12,16 +11,14 @@ import type { Reservation } from '../reservations/entities.js'
 import { type Adoption, adopt, planAdoption } from './adoption.js'
 import { checkHoldHours, checkRevision } from './checks.js'
 import type { CommandContext } from './command-context.js'
-import { answer, type Decision, done, invalid, type Refused, refuse } from './decision.js'
+import { answer, type Decision, done, type Refused, refuse } from './decision.js'
 import { checkDhcpOff, checkNoClients } from './dhcp-guards.js'
 import { checkChildrenMayRise, checkRootsMayMeet } from './holder-clashes.js'
 import { effectsOf, type Prepared, written } from './network-effects.js'
 import { changesNothing } from './no-change.js'
 import { giveWayToGateway } from './reservation-life.js'
 import { readTags } from './tags.js'
-
-/** Where a network is, or will be: a CIDR in a VRF. */
-export type VrfCidr = { readonly vrfId: number; readonly cidr: HostCidr }
+import type { VrfCidr } from './vrf-cidr.js'
 /** A validated new network and what it will adopt. */
 export type NetworkPlan = VrfCidr & {
   readonly adoption: Adoption
@@ -216,19 +213,6 @@ export function enclosingBlockStateOf(
   const [claim] = context.rows.claimsIn(node.parent.network.id, first, last, 1)
   if (claim === undefined || claim.first > first || claim.last < last) return 'none'
   return claim.status === 'allocated' ? 'live' : 'held'
-}
-
-/** The site that a VRF name and a CIDR's text specify, or a refusal. */
-export function resolveVrfCidr(
-  context: CommandContext,
-  vrfName: string,
-  text: string,
-): VrfCidr | Refused {
-  const vrf = context.vrfs.named(vrfName)
-  if (vrf === null) return refuse({ code: 'vrf-not-found', vrf: vrfName })
-  const cidr = parseCidr(text)
-  if (isFailure(cidr)) return invalid('cidr', text, cidr.reason)
-  return { vrfId: vrf.id, cidr }
 }
 
 export function networkExists(node: NetworkNode): Refused {

@@ -1,11 +1,11 @@
 // Creates, updates and deletes pools of route targets, route distinguishers, VLAN ids and AS numbers.
 
 import { isFailure } from '../../lib/index.js'
+import { WHOLE_LISTS_VERSION } from '../command-versions.js'
 import type { Command } from '../commands.js'
 import { NumberPool, type PendingPoolDeletion } from '../entities.js'
 import { explainInvalidAdministrator, numberLimits } from '../number-space/number-format.js'
 import { imageOf } from '../records/record.js'
-import { WHOLE_LISTS_VERSION } from '../transaction-steps.js'
 import { checkName, checkRevision } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, done, invalid, type Refused, refuse } from './decision.js'

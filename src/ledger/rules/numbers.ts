@@ -4,10 +4,11 @@
 
 import { assert, isFailure } from '../../lib/index.js'
 import { numberImage } from '../changes/images.js'
-import { COMMAND_ROWS_MAX, type Command } from '../commands.js'
+import type { Command } from '../commands.js'
 import type { NumberClaim, NumberPool } from '../entities.js'
 import { heldBy } from '../holders/entities.js'
 import { formatNumber, isReserved, parseNumber } from '../number-space/number-format.js'
+import { COMMAND_ROWS_MAX } from '../records/limits.js'
 import { checkLine, checkRevision, NAME_CHARACTERS_MAX } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, invalid, type Refused, refuse } from './decision.js'

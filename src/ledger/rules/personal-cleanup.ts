@@ -1,5 +1,6 @@
 // Deletes per-user items, delivery attempts and jobs that are too old or whose user is gone, in batches.
-import { COMMAND_ROWS_MAX, type Command } from '../commands.js'
+import type { Command } from '../commands.js'
+import { COMMAND_ROWS_MAX } from '../records/limits.js'
 import { checkRowsMax } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision } from './decision.js'

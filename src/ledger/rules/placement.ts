@@ -16,7 +16,7 @@ import {
   firstFreeHostAddress,
   firstFreeHostRange,
 } from '../address-space/usable-space.js'
-import type { CreateAllocationCommand } from '../commands.js'
+import type { CreateAllocationCommand } from '../allocations/commands.js'
 import type { Allocation } from '../entities.js'
 import type { Reservation } from '../reservations/entities.js'
 import {

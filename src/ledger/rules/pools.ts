@@ -5,7 +5,8 @@ import { assert, isFailure } from '../../lib/index.js'
 import { formatCidr, parseCidr } from '../address/cidr-text.js'
 import type { NetworkNode } from '../address-space/network-node.js'
 import { poolFigures } from '../address-space/usable-space.js'
-import { COMMAND_ROWS_MAX, type Command } from '../commands.js'
+import { DEFAULT_VRF_ID, DEFAULT_VRF_NAME } from '../address-space/vrf-table.js'
+import type { Command } from '../commands.js'
 import {
   type Family,
   Network,
@@ -13,10 +14,10 @@ import {
   type PlacementStrategy,
   type PoolFacet,
 } from '../entities.js'
+import { COMMAND_ROWS_MAX } from '../records/limits.js'
 import { imageOf } from '../records/record.js'
 import { endHold, replaceAllocation } from './allocations.js'
 import { checkName, checkRevision } from './checks.js'
-import { DEFAULT_VRF_ID, DEFAULT_VRF_NAME } from './cluster.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, done, invalid, type Refused, refuse } from './decision.js'
 import { CLAIMS_RELEASED_PER_DELETE_MAX, deferToSweep, endDeletedBlock } from './deletions.js'

@@ -1,9 +1,9 @@
 // Deletes ended claims (allocations of addresses or numbers) and reservations once history no longer mentions them.
 import type { AddressRange } from '../address/range.js'
 import type { AddressSpace } from '../address-space/address-space.js'
-import type { PruneScanRange } from '../commands.js'
 import { overlap, without } from '../free-space/intervals.js'
 import type { EndedAllocation, LedgerRows } from '../ports.js'
+import type { PruneScanRange } from '../upkeep/commands.js'
 import type { CommandContext } from './command-context.js'
 
 type Stores = { readonly rows: LedgerRows; readonly space: AddressSpace }

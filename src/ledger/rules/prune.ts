@@ -1,7 +1,8 @@
 // Deletes what is older than its retention or exceeds its limit, in batches: history, then idempotency keys,
 // then ended allocations and reservations that history no longer mentions.
 import { isoTime } from '../changes/iso-time.js'
-import { COMMAND_ROWS_MAX, type PruneCommand } from '../commands.js'
+import { COMMAND_ROWS_MAX } from '../records/limits.js'
+import type { PruneCommand } from '../upkeep/commands.js'
 import { checkRetentionLimit, checkRowsMax } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision } from './decision.js'

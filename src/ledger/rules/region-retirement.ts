@@ -3,8 +3,9 @@
 import { isFailure } from '../../lib/index.js'
 import type { NetworkNode } from '../address-space/network-node.js'
 import { hostsIn, nodeAndDescendants } from '../address-space/region-figures.js'
-import { COMMAND_ROWS_MAX, type Command } from '../commands.js'
+import type { Command } from '../commands.js'
 import type { Allocation } from '../entities.js'
+import { COMMAND_ROWS_MAX } from '../records/limits.js'
 import { checkReason, releasedDetails } from './allocation-details.js'
 import { endAllocation } from './allocations.js'
 import { checkRevision } from './checks.js'
@@ -15,7 +16,7 @@ import { checkChildrenMayRise } from './holder-clashes.js'
 import { dropNetwork, networkInUse } from './networks.js'
 import { deleteRange } from './ranges.js'
 import { findRegion } from './regions.js'
-import { endReservationAsCancelled } from './reservations.js'
+import { endReservationAsCancelled } from './reservation-life.js'
 
 /**
  * Networks inside the region move up one level in the tree, keeping their reservations and blocks.

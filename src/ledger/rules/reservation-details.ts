@@ -1,7 +1,7 @@
 // What a reservation keeps for the allocation that it will become.
 import { isFailure } from '../../lib/index.js'
 import { isSingleAddress } from '../address/range.js'
-import type { CreateAllocationCommand } from '../commands.js'
+import type { CreateAllocationCommand } from '../allocations/commands.js'
 import { servingNode } from '../dhcp/served.js'
 import type { ReservationChanges } from '../reservations/commands.js'
 import type { Reservation, ReservationDetails } from '../reservations/entities.js'

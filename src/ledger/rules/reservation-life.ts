@@ -151,3 +151,13 @@ function addressesIn({ rows }: CommandContext, networkId: number, cidr: Cidr): b
     from = lastRow.first + 1n
   }
 }
+
+/** Cancels without checking the holder. @returns the updated reservation */
+export function endReservationAsCancelled(
+  context: CommandContext,
+  reservation: Reservation,
+  cancelReason: string | null,
+): Reservation {
+  freeReserved(context, reservation)
+  return endReservation(context, reservation, { status: 'cancelled', cancelReason })
+}

@@ -6,8 +6,8 @@ import { type AddressRange, type Cidr, isSingleAddress, networkRange } from '../
 import { gatewayOf, type NetworkNode } from '../address-space/network-node.js'
 import { nodeAtAddress, relatedNetworksOf } from '../address-space/tree-queries.js'
 import { claimText } from '../changes/images.js'
-import { COMMAND_ROWS_MAX } from '../commands.js'
 import type { ClaimHolder } from '../outcomes.js'
+import { COMMAND_ROWS_MAX } from '../records/limits.js'
 import type { Reservation } from '../reservations/entities.js'
 import { reservationText } from '../reservations/reservation-text.js'
 import {

@@ -5,6 +5,7 @@ import type { Address } from '../address/address-text.js'
 import { addressBits } from '../address/family.js'
 import { isSingleAddress } from '../address/range.js'
 import { nodeAtAddress } from '../address-space/tree-queries.js'
+import { DEFAULT_VRF_ID } from '../address-space/vrf-table.js'
 import { TIME_MS_MAX } from '../changes/iso-time.js'
 import type { Command } from '../commands.js'
 import type { ReservationChanges } from '../reservations/commands.js'
@@ -16,21 +17,21 @@ import {
   reservationAt,
 } from './address-holders.js'
 import { checkLine, checkRevision, checkText, checkTtl, readAddress } from './checks.js'
-import { DEFAULT_VRF_ID } from './cluster.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, invalid, type Refused, refuse } from './decision.js'
-import { resolveVrfCidr } from './networks.js'
 import { changesNothing } from './no-change.js'
 import { isAdmin } from './ownership.js'
 import { changeReservationDetails, warnIfNotServed } from './reservation-details.js'
 import {
   endReservation,
+  endReservationAsCancelled,
   freeReserved,
   type ReservationFacts,
   replaceReservation,
   reserve,
 } from './reservation-life.js'
 import { findReservationPlace, type ReservationTarget } from './reservation-placement.js'
+import { resolveVrfCidr } from './vrf-cidr.js'
 
 /** In code points. */
 const REASON_CHARACTERS_MAX = 1000
@@ -200,16 +201,6 @@ function ownActiveReservation(
   if (status !== 'active') return refuse({ code: 'reservation-ended', id, status })
   const refused = isOwn(context, found) ? null : checkHolderOrAdmin(context, found)
   return refused ?? checkRevision(ifRevision, found.revision) ?? found
-}
-
-/** Cancels without checking the holder. @returns the updated reservation */
-export function endReservationAsCancelled(
-  context: CommandContext,
-  reservation: Reservation,
-  cancelReason: string | null,
-): Reservation {
-  freeReserved(context, reservation)
-  return endReservation(context, reservation, { status: 'cancelled', cancelReason })
 }
 
 /** Hides an expired or converted reservation. Does nothing if it is cancelled or already hidden. */

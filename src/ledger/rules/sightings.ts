@@ -23,8 +23,7 @@ import {
 import { readAddress } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision, invalid, type Refused, refuse } from './decision.js'
-import { reserve } from './reservation-life.js'
-import { endReservationAsCancelled } from './reservations.js'
+import { endReservationAsCancelled, reserve } from './reservation-life.js'
 
 /** No user holds a discovered reservation, so it counts against no grant and outlives whoever scanned. */
 const DISCOVERY = { actor: 'discovery', clientAddress: null, userAgent: null }

@@ -2,12 +2,10 @@
 
 import { isFailure } from '../../lib/index.js'
 import { formatCidr } from '../address/cidr-text.js'
-import type { Command, StepReference, TransactionStep } from '../commands.js'
+import type { StepCommand } from '../commands.js'
 import type { Result } from '../outcomes.js'
+import type { StepReference, TransactionStep } from '../transactions/commands.js'
 import { invalid, type Refused } from './decision.js'
-
-/** A step whose references have been replaced by values. */
-export type StepCommand = Command<TransactionStep['type']>
 
 /** Extracts a referenced value from a result. `read` returns null if the result has none. */
 type Extractor<Value> = { readonly description: string; read(result: Result): Value | null }

@@ -23,17 +23,11 @@ import type { CommandContext } from './command-context.js'
 import { changeCustomFields, checkCustomFields } from './custom-values.js'
 import { answer, type Decision, invalid, type Refused, refuse } from './decision.js'
 import { type Prepared, written } from './network-effects.js'
-import {
-  makeNetwork,
-  type NetworkPlan,
-  planNetwork,
-  resolveVrfCidr,
-  saveNetwork,
-  type VrfCidr,
-} from './networks.js'
+import { makeNetwork, type NetworkPlan, planNetwork, saveNetwork } from './networks.js'
 import { giveWayToGateway } from './reservation-life.js'
 import { readTags } from './tags.js'
 import { VLAN_ID_MAX, withVlan } from './vlan-links.js'
+import { resolveVrfCidr, type VrfCidr } from './vrf-cidr.js'
 
 /** In code points. */
 const LOCATION_CHARACTERS_MAX = 200

@@ -1,7 +1,8 @@
 // Releases, in batches, the blocks and numbers ("claims") that deleted pools still had.
-import { COMMAND_ROWS_MAX, type Command } from '../commands.js'
+import type { Command } from '../commands.js'
 import type { PendingPoolDeletion } from '../entities.js'
 import { PendingRows } from '../failures/pending-rows.js'
+import { COMMAND_ROWS_MAX } from '../records/limits.js'
 import { checkRowsMax } from './checks.js'
 import type { CommandContext } from './command-context.js'
 import { answer, type Decision } from './decision.js'

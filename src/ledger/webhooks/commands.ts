@@ -1,5 +1,7 @@
 // Webhook commands, including the leader's reports of delivery attempts.
-import { type AnyCommandOf, command } from '../records/command.js'
+
+import { MODEL_VERSION } from '../command-versions.js'
+import { type AnyCommandOf, command, since } from '../records/command.js'
 import {
   count,
   enumCodeList,
@@ -12,6 +14,7 @@ import {
 } from '../records/field.js'
 import { deliveryEventCodes, webhookEventCodes } from '../records/names.js'
 import { changes, inlinedRecord, listOf, part, type RecordOf, record } from '../records/record.js'
+import { secretField } from '../sealed.js'
 import { filterFields, WebhookFilter } from './entities.js'
 import { HistoryPosition } from './position.js'
 
@@ -50,27 +53,31 @@ export type ReportedAttempt = RecordOf<typeof ReportedAttempt>
 
 /** `command` takes the command's code in the log, the command version that introduced it, and its fields. */
 export const webhookCommands = {
-  'webhook.create': command(120, 6, {
+  'webhook.create': command(120, 6, 'update', {
     url: webhookFields.url,
-    secret: text,
+    secret: secretField(text),
     events: webhookFields.events,
     description: webhookFields.description,
-    filter: optional(part(WebhookFilter)),
+    filter: since(MODEL_VERSION, optional(part(WebhookFilter))),
   }),
   /** Disabling drops pending retries. Re-enabling resets the failure count and delivers only new events. */
-  'webhook.update': command(121, 6, {
+  'webhook.update': command(121, 6, 'update', {
     id: count,
-    set: changes({ ...webhookFields, isActive: flag, filter: changes(filterFields) }),
+    set: changes({
+      ...webhookFields,
+      isActive: flag,
+      filter: since(MODEL_VERSION, changes(filterFields)),
+    }),
   }),
   /** Also deletes pending retries. `personal.tidy` deletes the recorded attempts later. */
-  'webhook.delete': command(122, 6, { id: count }),
+  'webhook.delete': command(122, 6, 'update', { id: count }),
   /**
    * Proposed by the leader to record delivery attempts; a 2xx status means success. A first attempt counts only if its
    * event lies after `seen`, the webhook's cursor in the history. A retry counts only if it is the next attempt of a
    * pending delivery. Anything else is skipped as a duplicate. For a disabled webhook, first attempts are recorded but
    * not retried.
    */
-  'deliveries.record': command(123, 6, {
+  'deliveries.record': command(123, 6, 'cluster', {
     reports: listOf(
       record({
         webhookId: count,

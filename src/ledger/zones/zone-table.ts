@@ -1,6 +1,5 @@
 // Zones are kept in memory, since every question and every change of a named allocation looks for its zone.
-import { assert, isFailure } from '../../lib/index.js'
-import { valueAt } from '../access/rights.js'
+import { assert, isFailure, valueAt } from '../../lib/index.js'
 import { parseCidr } from '../address/cidr-text.js'
 import { hostBits } from '../address/range.js'
 import type { Allocation } from '../entities.js'

@@ -6,7 +6,7 @@ import {
   type BulkCommand,
   type Command,
   type CreateAllocationCommand,
-  type DescribedCommand,
+  commandTable,
   isStepType,
   maybe,
   type PruneScanRange,
@@ -16,24 +16,14 @@ import {
 } from '../../ledger/index.js'
 import { unreachable } from '../../lib/index.js'
 import { packFacts, readFacts, updatePacker } from './allocation-facts.js'
-import { describedCodes, isDescribed, packDescribed, readDescribed } from './described-commands.js'
+import {
+  type DescribedCommand,
+  isDescribed,
+  packDescribed,
+  readDescribed,
+} from './described-commands.js'
 import { FieldReader } from './field-reader.js'
 import { joinStep, splitStep } from './transaction-steps.js'
-
-/** Commands with a declarative description get their encoding from it; those listed here are encoded by hand. */
-const codes = {
-  ...describedCodes,
-  genesis: 0,
-  'allocation.create': 7,
-  'allocation.update': 8,
-  'allocation.release': 10,
-  bulk: 11,
-  prune: 14,
-  'member.add': 15,
-  'member.remove': 17,
-  'effects.switch': 21,
-  transaction: 32,
-} as const satisfies Record<Command['type'], number>
 
 /** The old form of `prune`, without maximum row counts. */
 const PRUNE_WITHOUT_LIMITS = 13
@@ -45,7 +35,7 @@ const ADD_IN_PLACE = 171
 const [CREATE_FORCED, RELEASE_FORCED] = [270, 271]
 
 const types = new Map<number, Command['type']>(
-  Object.entries(codes).map(([type, code]) => [code, type as Command['type']]),
+  Object.entries(commandTable).map(([type, { code }]) => [code, type as Command['type']]),
 )
   .set(CREATE_FORCED, 'allocation.create')
   .set(RELEASE_FORCED, 'allocation.release')
@@ -70,7 +60,7 @@ const placeCodes = {
 const allocationUpdate = updatePacker(maybe(text))
 
 export function encodeCommand(command: Command): unknown[] {
-  const code = codes[command.type]
+  const { code } = commandTable[command.type]
   if (isDescribedCommand(command)) return [code, ...packDescribed(command)]
   switch (command.type) {
     case 'genesis': {

@@ -1,26 +1,30 @@
 // Encodes and decodes "described" commands: those defined by a declarative field list (src/ledger/records/command.ts).
 // The encoding is the numeric code of the command's type, then the fields in order. `specialPackers` encodes the few
 // values that take several fields.
-import {
-  type Command,
-  type CommandDescription,
-  type DescribedCommand,
-  describedCommands,
-} from '../../ledger/index.js'
+import { type Command, commandTable, type RecordDescription } from '../../ledger/index.js'
 import { RecordCodec } from '../records/record-codec.js'
 import { specialPackers } from '../records/special-packers.js'
 import type { FieldReader } from './field-reader.js'
 
-type Type = DescribedCommand['type']
+type PackedByHand =
+  | 'genesis'
+  | 'effects.switch'
+  | `member.${'add' | 'remove'}`
+  | `allocation.${'create' | 'update' | 'release'}`
+  | 'bulk'
+  | 'transaction'
+  | 'prune'
+type Type = Exclude<Command['type'], PackedByHand>
+export type DescribedCommand = Command<Type>
 
-const described = Object.entries(describedCommands) as [Type, CommandDescription<unknown>][]
-const codecs = new Map<Command['type'], RecordCodec<unknown>>(
-  described.map(([type, command]) => [type, new RecordCodec(command, specialPackers)]),
+const codecs = new Map(
+  Object.entries(commandTable)
+    .filter(([, { isPackedByHand }]) => !isPackedByHand)
+    .map(([type, command]) => [
+      type,
+      new RecordCodec(command as unknown as RecordDescription<unknown>, specialPackers),
+    ]),
 )
-
-export const describedCodes = Object.fromEntries(
-  described.map(([type, { code }]) => [type, code]),
-) as Readonly<Record<Type, number>>
 
 export function isDescribed(type: Command['type']): type is Type {
   return codecs.has(type)

@@ -6,7 +6,7 @@ import {
   MODEL_VERSION,
   type TransactionStep,
 } from '../../../src/ledger/index.js'
-import { stepVersions } from '../../../src/ledger/transaction-steps.js'
+import { commandTable } from '../../../src/ledger/registry.js'
 import { accessGenerators } from './access-generators.js'
 import { addressGenerators } from './address-generators.js'
 import { clusterGenerators } from './cluster-generators.js'
@@ -103,7 +103,9 @@ const referringFields: {
   'custom-field.delete': null,
 }
 const stepTypes = Object.keys(referringFields) as readonly TransactionStep['type'][]
-const olderStepTypes = stepTypes.filter(type => stepVersions[type] < MODEL_VERSION)
+const olderStepTypes = stepTypes.filter(
+  type => Number(commandTable[type].stepSince) < MODEL_VERSION,
+)
 /** With the older steps that have new things to roll back. */
 const newerStepTypes = stepTypes.filter(
   type =>

@@ -1,5 +1,5 @@
 // The walk: episodes of random commands, each from a seed of its own, in which every command meets every other.
-import { accessTo } from '../../../src/ledger/access/command-scopes.js'
+
 import {
   ACCESS_VERSION,
   type Command,
@@ -8,6 +8,7 @@ import {
   type Outcome,
   PROMISE_VERSION,
 } from '../../../src/ledger/index.js'
+import { accessTo } from '../../../src/ledger/registry.js'
 import { seededRandom } from '../../support/seeded-random.js'
 import { expire, GENESIS, HOUR_MS, release, START_MS } from '../world.js'
 import { administration, confinedCaller } from './confined.js'

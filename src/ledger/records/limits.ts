@@ -1,0 +1,16 @@
+// How large one command may be.
+
+/** The most steps in one bulk command, and the most items in one request. */
+export const BULK_STEPS_MAX = 400
+
+/** The most database rows that one command, or one step of a transaction, may write. */
+export const COMMAND_ROWS_MAX = 1000
+
+/** The room that history has for one log entry. Must never change, as positions are on disk. */
+export const CHANGES_PER_REVISION = 4096
+
+/** A list of `BULK_STEPS_MAX` prefixes, each of which is checked, resized, moved and edited. */
+export const TRANSACTION_STEPS_MAX = 4 * BULK_STEPS_MAX
+
+/** Just below `CHANGES_PER_REVISION`. */
+export const TRANSACTION_ROWS_MAX = 4000

@@ -1,0 +1,187 @@
+// The one list of features, and what follows from their declarations: each command's rule, version and permission.
+
+import { mayWrite, NOT_SIGNED_IN } from './access/principal.js'
+import { refuseByToken, rightsOfPrincipal } from './access/token-limits.js'
+import { alerts } from './alerts/feature.js'
+import { allocations } from './allocations/feature.js'
+import { catalogue } from './catalogue/feature.js'
+import { clock } from './clock/feature.js'
+import { cluster } from './cluster/feature.js'
+import {
+  ACCESS_VERSION,
+  COMMAND_VERSION,
+  DERIVED_PERMISSION_VERSION,
+  PRINCIPAL_VERSION,
+} from './command-versions.js'
+import type { Command } from './commands.js'
+import { dhcp } from './dhcp/feature.js'
+import { failures } from './failures/feature.js'
+import { holders } from './holders/feature.js'
+import type { Permission, Principal } from './identity/entities.js'
+import { identity } from './identity/feature.js'
+import type { IdentityView } from './identity/identities.js'
+import type { IdentityRefusal } from './identity/outcomes.js'
+import { imports } from './imports/feature.js'
+import { jobs } from './jobs/feature.js'
+import { networks } from './networks/feature.js'
+import { numbers } from './numbers/feature.js'
+import { personal } from './personal/feature.js'
+import { pools } from './pools/feature.js'
+import { ranges } from './ranges/feature.js'
+import { type CommandDescription, type Need, versionOfFields } from './records/command.js'
+import { regions } from './regions/feature.js'
+import { reservations } from './reservations/feature.js'
+import type { CommandTable, Feature, KnownCommand } from './rules/feature.js'
+import { sightings } from './sightings/feature.js'
+import { teams } from './teams/feature.js'
+import type { TransactionStep } from './transactions/commands.js'
+import { transactions } from './transactions/feature.js'
+import { upkeep } from './upkeep/feature.js'
+import { webhooks } from './webhooks/feature.js'
+import { zones } from './zones/feature.js'
+
+const features = [
+  cluster,
+  clock,
+  identity,
+  teams,
+  catalogue,
+  networks,
+  ranges,
+  allocations,
+  reservations,
+  pools,
+  numbers,
+  holders,
+  zones,
+  dhcp,
+  sightings,
+  regions,
+  personal,
+  webhooks,
+  alerts,
+  jobs,
+  imports,
+  transactions,
+  upkeep,
+  failures,
+] as const
+
+type AllOf<Union> = (Union extends unknown ? (one: Union) => void : never) extends (
+  all: infer All,
+) => void
+  ? All
+  : never
+
+/** The declarations of all commands, by type. */
+export type Descriptions = AllOf<(typeof features)[number]['commands']>
+
+// The casts are safe because `Feature` pairs each command with its rule and its grant check.
+export const commandTable = Object.fromEntries(
+  (features as unknown as Feature<Record<string, CommandDescription<unknown>>>[]).flatMap(
+    ({ commands, rules }) =>
+      Object.entries(commands).map(([type, description]) => {
+        const [rule, ...scoped] = rules[type] ?? []
+        const unscoped = description.needs === 'steps' ? 'steps' : (scoped[0] ?? 'role')
+        return [type, { ...description, rule, grant: scoped.length === 2 ? scoped : unscoped }]
+      }),
+  ),
+) as unknown as CommandTable
+
+/** This program does not know the version or the type of a command. Other nodes may, so this one must stop. */
+export class UnknownCommandError extends Error {
+  override readonly name = 'UnknownCommandError'
+}
+
+/** @throws UnknownCommandError */
+export function requireKnownCommand(version: number, command: Command): void {
+  // Avoids `assert`, which would build the message for every command.
+  if (!(version >= 1 && version <= COMMAND_VERSION)) {
+    throw new UnknownCommandError(
+      `command version ${version} is not known to this program, which knows versions up to ${COMMAND_VERSION}`,
+    )
+  }
+  if (!Object.hasOwn(commandTable, command.type))
+    throw new UnknownCommandError(`unknown command: ${JSON.stringify(command)}`)
+}
+
+/** The lowest version that can apply this command. */
+export function commandVersionOf(command: Command, principal: Principal | null = null): number {
+  let version = versionOf(command)
+  if (command.type === 'bulk' || command.type === 'transaction')
+    for (const step of command.steps) {
+      const asStep = command.type === 'bulk' ? 1 : (commandTable[step.type].stepSince ?? 1)
+      version = Math.max(version, asStep, versionOf(step))
+    }
+  if (principal === null) return version
+  if (principal.kind === 'workload') return Math.max(ACCESS_VERSION, version)
+  return Math.max(
+    principal.permission === 'open' ? DERIVED_PERMISSION_VERSION : PRINCIPAL_VERSION,
+    version,
+  )
+}
+
+function versionOf(command: Command | TransactionStep): number {
+  const { since, fields } = commandTable[command.type]
+  return Math.max(since, versionOfFields(fields, command))
+}
+
+export function isStepType(type: Command['type']): type is TransactionStep['type'] {
+  return commandTable[type].stepSince !== undefined
+}
+
+/** A step needs a permission that a role has, whatever it is about. */
+export function permissionOfStep({ type }: Pick<TransactionStep, 'type'>): Permission {
+  return commandTable[type].needs as Permission
+}
+
+/** All that the command needs; for a bulk or a transaction, in the order of its steps. */
+export function needsOf(
+  command: Command,
+  principal: Principal,
+  identities: IdentityView,
+): readonly Need[] {
+  if (command.type === 'bulk' || command.type === 'transaction')
+    return command.steps.map(permissionOfStep)
+  const { needs } = commandTable[command.type]
+  return [
+    typeof needs === 'function' ? needs(command as never, principal, identities) : (needs as Need),
+  ]
+}
+
+/** How a caller can get at the command without the role for it. */
+export function accessTo(type: Command['type']): 'grant' | Extract<KnownCommand['grant'], string> {
+  const { grant } = commandTable[type]
+  return typeof grant === 'string' ? grant : 'grant'
+}
+
+/**
+ * Checks that the caller has what the command needs, whatever permission the principal names. What a grant could
+ * allow passes here, and is left to `refuseUngranted`.
+ * @returns null if allowed
+ */
+export function refuseCommand(
+  identities: IdentityView,
+  principal: Principal,
+  command: Command,
+): IdentityRefusal | null {
+  const { userId } = principal
+  const user = identities.user(userId)
+  if (user === null) return NOT_SIGNED_IN
+  const limited = refuseByToken(identities, principal, command)
+  if (limited !== null) return limited
+  const rights = principal.permission === 'open' ? null : rightsOfPrincipal(identities, principal)
+  const permission = needsOf(command, principal, identities).find((need, index) => {
+    if (need === 'cluster') return true
+    if (rights === null || rights.permits(need)) return false
+    const access = accessTo(
+      (command.type === 'bulk' || command.type === 'transaction'
+        ? (command.steps[index] ?? command)
+        : command
+      ).type,
+    )
+    if (access === 'account') return need !== 'read'
+    return access !== 'grant' || !(rights.isConfined || mayWrite(rights))
+  })
+  return permission === undefined ? null : { code: 'not-permitted', permission, userId }
+}
