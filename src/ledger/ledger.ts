@@ -2,29 +2,18 @@
 // It keeps the address space (networks, their nesting and free space) in memory and everything else in rows.
 // A "claim" is an allocation of addresses or of a number; "rows" is the interface to the database.
 
-import { refuseUngranted } from './access/command-scopes.js'
-import { actAs, refusePrincipal } from './access/principal.js'
-import { replayFor } from './access/replays.js'
-import type { Address } from './address/address-text.js'
-import type { AddressRange, Cidr } from './address/range.js'
-import { type AddressCounts, figuresOf } from './address-space/network-figures.js'
-import { countHeld } from './address-space/outside-networks.js'
-import { freeAddresses, ownAddresses } from './address-space/own-addresses.js'
-import { statisticsOf } from './address-space/statistics.js'
+import { refuseUngranted } from './core/access/command-scopes.js'
+import type { IdentityView } from './core/access/identities.js'
+import { actAs, refusePrincipal } from './core/access/principal.js'
+import { replayFor } from './core/access/replays.js'
 import {
-  type Nesting,
-  nestingOf,
-  networksInTreeOrder,
-  nodeAtAddress,
-  type RelatedNetworks,
-  relatedNetworksOf,
-} from './address-space/tree-queries.js'
-import { freeHostRanges, poolFigures } from './address-space/usable-space.js'
-import { utilizationOf } from './address-space/utilization.js'
-import type { CatalogueView } from './catalogue/catalogue.js'
-import type { TagUsesView } from './catalogue/tag-uses.js'
-import { DERIVED_PERMISSION_VERSION } from './command-versions.js'
-import type { Request } from './commands.js'
+  type HolderFilter,
+  type HolderPageRequest,
+  holderPage,
+} from './core/claims/holder-index.js'
+import { CommandContext, type LedgerState } from './core/command-context.js'
+import type { Request } from './core/commands.js'
+import type { Decision } from './core/decision.js'
 import type {
   Network,
   NetworkStatistics,
@@ -33,26 +22,41 @@ import type {
   Origin,
   PoolFigures,
   Vrf,
-} from './entities.js'
-import { PendingRows } from './failures/pending-rows.js'
-import { type HolderFilter, type HolderPageRequest, holderPage } from './holders/holder-index.js'
-import { storeIdempotentOutcome } from './idempotency.js'
-import type { IdentityView } from './identity/identities.js'
+} from './core/entities.js'
+import { storeIdempotentOutcome } from './core/idempotency.js'
+import type { Outcome } from './core/outcomes.js'
+import type { ClusterIdentity, LedgerImage, LedgerRows } from './core/ports.js'
+import { underVersion } from './core/raise-version.js'
+import { Sessions } from './core/sessions.js'
+import type { CatalogueView } from './features/catalogue/catalogue.js'
+import type { TagUsesView } from './features/catalogue/tag-uses.js'
+import { PendingRows } from './features/failures/pending-rows.js'
+import { lowestFreeNumber } from './features/networks/vlan-links.js'
+import { nextBlock } from './features/previews.js'
+import { RegionView } from './features/regions/region-view.js'
+import type { PruneScanRange } from './features/upkeep/commands.js'
+import { type PrunableClaimSearch, searchPast } from './features/upkeep/prune-ended.js'
+import type { ZoneView } from './features/zones/zone-table.js'
 import { emptyState, loadState } from './ledger-memory.js'
-import type { Outcome } from './outcomes.js'
 import { PlanView } from './plan-view.js'
-import type { ClusterIdentity, LedgerImage, LedgerRows } from './ports.js'
-import { RegionView } from './regions/region-view.js'
+import { DERIVED_PERMISSION_VERSION } from './records/command-versions.js'
 import { commandTable, refuseCommand, requireKnownCommand } from './registry.js'
-import { CommandContext, type LedgerState } from './rules/command-context.js'
-import type { Decision } from './rules/decision.js'
-import { nextBlock } from './rules/previews.js'
-import { type PrunableClaimSearch, searchPast } from './rules/prune-ended.js'
-import { underVersion } from './rules/raise-version.js'
-import { lowestFreeNumber } from './rules/vlan-links.js'
-import { Sessions } from './sessions.js'
-import type { PruneScanRange } from './upkeep/commands.js'
-import type { ZoneView } from './zones/zone-table.js'
+import type { Address } from './space/address/address-text.js'
+import type { AddressRange, Cidr } from './space/address/range.js'
+import { type AddressCounts, figuresOf } from './space/networks/network-figures.js'
+import { countHeld } from './space/networks/outside-networks.js'
+import { freeAddresses, ownAddresses } from './space/networks/own-addresses.js'
+import { statisticsOf } from './space/networks/statistics.js'
+import {
+  type Nesting,
+  nestingOf,
+  networksInTreeOrder,
+  nodeAtAddress,
+  type RelatedNetworks,
+  relatedNetworksOf,
+} from './space/networks/tree-queries.js'
+import { freeHostRanges, poolFigures } from './space/networks/usable-space.js'
+import { utilizationOf } from './space/networks/utilization.js'
 
 /** The log index and timestamp of a request's entry. */
 export type LogEntryStamp = { readonly revision: number; readonly timeMs: number }

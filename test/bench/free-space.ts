@@ -3,11 +3,11 @@
 // Takes about a minute of CPU: npm run bench -- free-space
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
-import { parseCidr } from '../../src/ledger/address/cidr-text.js'
-import { networkRange } from '../../src/ledger/address/range.js'
-import type { PlacementStrategy } from '../../src/ledger/entities.js'
-import { FreeSpace } from '../../src/ledger/free-space/free-space.js'
-import { makeBlockChoice } from '../../src/ledger/free-space/make-block-choice.js'
+import type { PlacementStrategy } from '../../src/ledger/core/entities.js'
+import { parseCidr } from '../../src/ledger/space/address/cidr-text.js'
+import { networkRange } from '../../src/ledger/space/address/range.js'
+import { FreeSpace } from '../../src/ledger/space/free-space/free-space.js'
+import { makeBlockChoice } from '../../src/ledger/space/free-space/make-block-choice.js'
 
 const FILLS = (process.env.BENCH_CLAIMS ?? '0,10000,100000,1000000').split(',').map(Number)
 const NETWORKS = ['10.0.0.0/8', '2001:db8::/32']

@@ -2,7 +2,8 @@
 // history records (Changes) after every command. A claim is an allocation that is live or on hold.
 import fc from 'fast-check'
 import t from 'tap'
-import { allocationImage } from '../../src/ledger/changes/images.js'
+import { Reservation } from '../../src/ledger/core/claims/reservation.js'
+import { allocationImage } from '../../src/ledger/core/history/images.js'
 import {
   asNetwork,
   type Change,
@@ -13,7 +14,6 @@ import {
   type Request,
 } from '../../src/ledger/index.js'
 import { imageOf } from '../../src/ledger/records/record.js'
-import { Reservation } from '../../src/ledger/reservations/entities.js'
 import { lease, setScope } from './dhcp-scopes.js'
 import { History } from './history.js'
 import { Model } from './model.js'

@@ -1,7 +1,8 @@
 // Measures the cost of finding a country's next free region (a 10.X.Y.0/24) in steps, which is steadier than timing.
-import type { AddressSpace } from '../../src/ledger/address-space/address-space.js'
+
+import { nextRegion } from '../../src/ledger/features/regions/region-queries.js'
 import type { Country, LedgerRows } from '../../src/ledger/index.js'
-import { nextRegion } from '../../src/ledger/regions/region-queries.js'
+import type { AddressSpace } from '../../src/ledger/space/networks/address-space.js'
 
 /** Counts the networks visited and the method calls made while searching 10.1.0.0 to 10.31.255.255. */
 export function stepsToNextRegion(space: AddressSpace, rows: LedgerRows): number {

@@ -16,7 +16,7 @@ export type Choice = {
   readonly paths: readonly string[]
 }
 
-/** `dist/test/ledger/pools.test.js` and `test/ledger/pools.test.ts` are both `ledger/pools`. */
+/** `dist/test/ledger/pools.test.js` and `test/ledger/features/pools/pools.test.ts` are both `ledger/pools`. */
 const nameOf = (path: string) =>
   path.replace(/^(\.\/)?(dist\/)?test(\/|$)/, '').replace(/\.test(\.[jt]s)?$/, '')
 

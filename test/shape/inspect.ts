@@ -1,7 +1,7 @@
 // Checks source files against the architecture rules in rooms.ts. A "room" is a module (a folder), and its "door" is
 // its index.ts. A pure function over a map of files, so that it can be tested with deliberate violations.
 import { dirname, join, normalize } from 'node:path/posix'
-import { arrows, impureWords, linesMax, pureRooms, vocabulary } from './rooms.js'
+import { arrows, impureWords, ledgerFloors, linesMax, pureRooms, vocabulary } from './rooms.js'
 
 /** Path from the project's root → text. */
 export type Sources = ReadonlyMap<string, string>
@@ -30,11 +30,15 @@ export function inspectShape(sources: Sources): string[] {
       findings.push(`${path}: reaches past the service to the store and the gateway`)
     if (/^\s*export default/m.test(text)) findings.push(`${path}: a default export has no name`)
   }
-  return [...findings, ...findCircles(sources)]
+  return [...findings, ...findCircles(sources), ...checkLedgerFloors(sources)]
 }
 
 /** In a circle of imports, one file runs before the values that it imports exist. */
 function findCircles(sources: Sources): string[] {
+  return circlesOf(sources.keys(), path => valueImportsOf(sources, path))
+}
+
+function circlesOf(starts: Iterable<string>, importsOf: (path: string) => string[]): string[] {
   const findings: string[] = []
   const visited = new Set<string>()
   const visit = (path: string, importers: readonly string[]): void => {
@@ -44,16 +48,41 @@ function findCircles(sources: Sources): string[] {
     }
     if (visited.has(path)) return
     visited.add(path)
-    const text = (sources.get(path) ?? '').replace(LOADS_NOTHING_FIRST, '')
-    for (const specifier of new Set(importsOf(text))) {
-      if (!specifier.startsWith('.')) continue
-      const target = targetOf(path, specifier)
-      const names = [target, `${target}x`, `${target}.ts`, `${target}.tsx`]
-      visit(names.find(name => sources.has(name)) ?? target, [...importers, path])
-    }
+    for (const target of new Set(importsOf(path))) visit(target, [...importers, path])
   }
-  for (const path of sources.keys()) visit(path, [])
+  for (const path of starts) visit(path, [])
   return findings
+}
+
+function valueImportsOf(sources: Sources, path: string): string[] {
+  const text = (sources.get(path) ?? '').replace(LOADS_NOTHING_FIRST, '')
+  return importsOf(text).flatMap(specifier => {
+    if (!specifier.startsWith('.')) return []
+    const target = targetOf(path, specifier)
+    const names = [target, `${target}x`, `${target}.ts`, `${target}.tsx`]
+    return names.find(name => sources.has(name)) ?? target
+  })
+}
+
+function checkLedgerFloors(sources: Sources): string[] {
+  const floorOf = (path: string): number => {
+    const floor = ledgerFloors.findIndex(name => path.startsWith(`src/ledger/${name}/`))
+    return floor < 0 ? ledgerFloors.length : floor
+  }
+  const featureOf = (path: string) => /^src\/ledger\/features\/[^/]+(?=\/)/.exec(path)?.[0] ?? path
+  const findings: string[] = []
+  const uses = new Map<string, string[]>()
+  for (const path of sources.keys()) {
+    if (roomOf(path) !== 'src/ledger') continue
+    const targets = valueImportsOf(sources, path).filter(target => roomOf(target) === 'src/ledger')
+    for (const target of targets)
+      if (floorOf(target) > floorOf(path))
+        findings.push(`${path}: imports a value from above, ${target}`)
+    const own = featureOf(path)
+    const others = targets.map(featureOf).filter(other => other !== own)
+    if (own !== path) uses.set(own, [...(uses.get(own) ?? []), ...others])
+  }
+  return [...findings, ...circlesOf(uses.keys(), feature => uses.get(feature) ?? [])]
 }
 
 function targetOf(path: string, specifier: string): string {

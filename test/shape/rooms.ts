@@ -71,6 +71,12 @@ export const arrows: { readonly [room: string]: readonly string[] } = {
   bin: ['src/cli', 'src/cli/local', 'src/config', 'src/drivers'],
 }
 
+/**
+ * The floors of the ledger, lowest first; what is in none of them is on top. Values are imported downwards only, and
+ * between features in no circle.
+ */
+export const ledgerFloors: readonly string[] = ['records', 'space', 'core', 'features']
+
 /** Modules that must be deterministic: no clock, no randomness, no async code and no packages. */
 export const pureRooms: readonly string[] = ['src/raft/core', 'src/ledger']
 

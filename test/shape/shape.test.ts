@@ -38,7 +38,7 @@ t.test('the code follows the architecture rules', async t => {
 
 const violations: readonly { path: string; text: string; finding: RegExp }[] = [
   {
-    path: 'src/ledger/rules/planted.ts',
+    path: 'src/ledger/core/planted.ts',
     text: 'export const now = () => Date.now()',
     finding: /pure room uses the clock/,
   },
@@ -83,6 +83,16 @@ const violations: readonly { path: string; text: string; finding: RegExp }[] = [
     finding: /src\/http may not import src\/store/,
   },
   { path: 'src/http/planted.ts', text: 'app.service.internal.store', finding: /past the service/ },
+  {
+    path: 'src/ledger/core/planted.ts',
+    text: "import { dhcp } from '../features/dhcp/feature.js'",
+    finding: /imports a value from above/,
+  },
+  {
+    path: 'src/ledger/features/dhcp/planted.ts',
+    text: "import { commandTable } from '../../registry.js'",
+    finding: /imports a value from above/,
+  },
   { path: 'src/utils/planted.ts', text: '', finding: /belongs to no room/ },
   { path: 'src/lib/planted.ts', text: 'x\n'.repeat(500), finding: /longer than 400 lines/ },
   { path: 'src/lib/planted.ts', text: "export * from './assert.js'", finding: /export \*/ },
@@ -117,6 +127,14 @@ t.test('files may import each other in a circle only for types, or on demand', a
   t.same(closedBy("import type {\n  A,\n} from './a.js'"), [])
   t.same(closedBy("export type { A } from './a.js'"), [])
   t.same(closedBy("export const c = () => import('./a.js')"), [])
+})
+
+t.test("two of the ledger's features may not use each other's values", async t => {
+  const sources = new Map([
+    ['src/ledger/features/a/one.ts', "import { b } from '../b/two.js'"],
+    ['src/ledger/features/b/one.ts', "import { a } from '../a/two.js'"],
+  ])
+  t.match(inspectShape(sources), [/features\/a: is in a circle/])
 })
 
 t.test('comments and strings are not treated as code', async t => {

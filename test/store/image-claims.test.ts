@@ -1,7 +1,7 @@
 // Claims are loaded in runs of consecutive addresses. The ledger must be the same as if they came one by one.
 import t from 'tap'
+import type { LedgerState } from '../../src/ledger/core/command-context.js'
 import { type Allocation, Ledger, type LedgerImage, type Network } from '../../src/ledger/index.js'
-import type { LedgerState } from '../../src/ledger/rules/command-context.js'
 import { openSqliteRows } from '../ledger/open-sqlite-rows.js'
 import { spaceLines, spansText } from '../ledger/walk/memory.js'
 import {

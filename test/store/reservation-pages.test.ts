@@ -1,8 +1,8 @@
 // Listing reservations for the /ipam endpoints, and how a reserved CIDR appears among a network's occupants (whatever
 // uses its addresses).
 import t from 'tap'
-import { occupantsOf, rangeOfOccupant } from '../../src/ledger/address-space/occupants.js'
 import type { Reservation } from '../../src/ledger/index.js'
+import { occupantsOf, rangeOfOccupant } from '../../src/ledger/space/networks/occupants.js'
 import { migrate } from '../../src/store/migrations/index.js'
 import { openDatabase } from '../../src/store/open.js'
 import type { ReservationFilter } from '../../src/store/reads.js'

@@ -1,7 +1,7 @@
 // Makes rules throw in this process, just after they have written their rows, memory and history.
 import type { Test } from 'tap'
+import { CommandContext } from '../../src/ledger/core/command-context.js'
 import type { Image } from '../../src/ledger/index.js'
-import { CommandContext } from '../../src/ledger/rules/command-context.js'
 
 /**
  * @param errorFor is asked at each change; it returns what to throw, or null

@@ -1,7 +1,8 @@
 // Declares a command once: its code, its fields with the version of each, the permission that it needs, and whether it
 // may be a step. Logs are replayed against all this, so changing a released command needs a new command version.
-import type { Permission, Principal } from '../identity/entities.js'
-import type { IdentityView } from '../identity/identities.js'
+
+import type { IdentityView } from '../core/access/identities.js'
+import type { Permission, Principal } from '../core/access/identity.js'
 import type { Field } from './field.js'
 import type { FieldsOf, ValuesOf } from './record.js'
 

@@ -8,10 +8,10 @@ import {
   webhookJobDefaults,
 } from '../../../src/effects/index.js'
 import type { WebhookAnswer, WebhookPost } from '../../../src/effects/webhooks/webhook-transport.js'
+import type { CommandContext } from '../../../src/ledger/core/command-context.js'
+import { recordDeliveries } from '../../../src/ledger/features/webhooks/deliveries.js'
 import type { Change, Command, Outcome, Webhook } from '../../../src/ledger/index.js'
 import { comparePositions } from '../../../src/ledger/index.js'
-import type { CommandContext } from '../../../src/ledger/rules/command-context.js'
-import { recordDeliveries } from '../../../src/ledger/rules/deliveries.js'
 import { SIM_EPOCH_MS, SimClock } from '../../support/sim-clock.js'
 import { MemoryWebhookRows } from './memory-webhook-rows.js'
 

@@ -1,7 +1,7 @@
 // Compares the running counts behind `addresses_max` with a count of all rows. Asking also starts them.
 
+import type { LedgerState } from '../../../src/ledger/core/command-context.js'
 import { cidrOfScope, type Ledger, networkRange, rangeSize } from '../../../src/ledger/index.js'
-import type { LedgerState } from '../../../src/ledger/rules/command-context.js'
 import type { Reads } from '../../../src/store/index.js'
 import { ALL } from './plan-checks.js'
 import { endsOf, isWithin } from './scope-judge.js'

@@ -1,5 +1,6 @@
 // Describes what a ledger keeps in memory, as lines that can be compared: free space, counters and cached entities.
 import { inspect } from 'node:util'
+import type { LedgerState } from '../../../src/ledger/core/command-context.js'
 import {
   type AddressRange,
   addressBits,
@@ -7,7 +8,6 @@ import {
   Ledger,
   type LedgerRows,
 } from '../../../src/ledger/index.js'
-import type { LedgerState } from '../../../src/ledger/rules/command-context.js'
 
 import { readLedgerImage } from '../../../src/store/ledger-image.js'
 import type { Database } from '../../../src/store/open.js'

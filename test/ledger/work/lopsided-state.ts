@@ -1,6 +1,6 @@
 // A small plan with very much of a few things: one host name, one MAC, one team's grants, one network's sightings and
 // one address's history. States of different sizes have the same ids for all else, so they take the same commands.
-import type { Identities } from '../../../src/ledger/identity/identities.js'
+import type { Identities } from '../../../src/ledger/core/access/identities.js'
 import {
   COMMAND_VERSION,
   type Command,

@@ -112,7 +112,7 @@ export const mutations: readonly Mutation[] = [
   {
     name: 'drop-the-dedupe-record',
     foundAt: 1,
-    module: 'src/ledger/sessions',
+    module: 'src/ledger/core/sessions',
     edits: [
       {
         find: 'session.outcomes.set(sequence, outcome)',
@@ -187,7 +187,7 @@ export const mutations: readonly Mutation[] = [
   {
     name: 'use-a-member-id-again',
     foundAt: 24,
-    module: 'src/ledger/rules/members',
+    module: 'src/ledger/features/cluster/members',
     edits: [
       {
         find: "if (book.removed.includes(nodeId)) return refuse({ code: 'member-id-used', nodeId })",
@@ -198,7 +198,7 @@ export const mutations: readonly Mutation[] = [
   {
     name: 'keep-the-address-of-an-expired-reservation',
     foundAt: 2,
-    module: 'src/ledger/rules/reservation-life',
+    module: 'src/ledger/core/claims/reservation-life',
     edits: [
       {
         find: 'if (networkId === null) return',
@@ -210,7 +210,7 @@ export const mutations: readonly Mutation[] = [
   {
     name: 'free-a-gateway-with-the-claim-on-it',
     foundAt: 5,
-    module: 'src/ledger/address-space/address-space',
+    module: 'src/ledger/space/networks/address-space',
     edits: [
       {
         find: 'releaseRest(node, claim)',
@@ -228,7 +228,7 @@ export const mutations: readonly Mutation[] = [
   {
     name: 'convert-and-keep-the-reservation',
     foundAt: 2,
-    module: 'src/ledger/rules/reservation-life',
+    module: 'src/ledger/core/claims/reservation-life',
     edits: [
       {
         find: '...reservation, ...end, endedMs, revision',
@@ -242,7 +242,7 @@ export const mutations: readonly Mutation[] = [
   {
     name: 'forget-a-reserved-cidr-in-a-new-network',
     foundAt: 1,
-    module: 'src/ledger/rules/adoption',
+    module: 'src/ledger/features/networks/adoption',
     edits: [
       {
         find: "...networkRange(reservation), state: 'reserved'",
@@ -277,7 +277,7 @@ export const mutations: readonly Mutation[] = [
     name: 'set-the-time-and-move-no-ends',
     foundAt: 1,
     foundIn: 'wrong-clocks',
-    module: 'src/ledger/rules/clock',
+    module: 'src/ledger/features/clock/clock',
     edits: [{ find: "context.rows.ends.queueClaimsAndReservations('all')", replace: 'void 0' }],
   },
   {
@@ -341,7 +341,7 @@ export const mutations: readonly Mutation[] = [
     name: 'lease-without-a-margin',
     foundAt: 1,
     foundIn: 'dhcp',
-    module: 'src/ledger/dhcp/scope',
+    module: 'src/ledger/core/dhcp/scope',
     edits: [{ find: 'leaseSeconds * MARGIN.msPerSecond', replace: 'leaseSeconds * 1000 - 10000' }],
   },
   {

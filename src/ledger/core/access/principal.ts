@@ -1,0 +1,80 @@
+// Checks authorization again when a command is applied. The node that took the request may have missed a deactivation,
+// password change or token revocation earlier in the log.
+
+import type { IdentityRefusal } from '../../features/identity/outcomes.js'
+import type { Need } from '../../records/command.js'
+import { ACCESS_VERSION, PROMISE_VERSION } from '../../records/command-versions.js'
+import type { CommandContext } from '../command-context.js'
+import { isAtLeast } from './entities.js'
+import { type IdentityView, isPast } from './identities.js'
+import type { Principal, User } from './identity.js'
+import type { Rights } from './rights.js'
+import { type Acting, lossOf } from './standing.js'
+import { rightsOfPrincipal } from './token-limits.js'
+
+export const NOT_SIGNED_IN: IdentityRefusal = { code: 'not-signed-in' }
+
+/**
+ * Checks that the caller (`principal`) is still signed in and has the permission that it names. Reads are checked
+ * this way too.
+ * @param timeMs the time of the log entry or of the read
+ * @returns null if allowed
+ */
+export function refusePrincipal(
+  identities: IdentityView,
+  principal: Principal,
+  timeMs: number,
+): IdentityRefusal | null {
+  const { userId, permission } = principal
+  const user = identities.user(userId)
+  if (user === null || lossOf(user, actingOf(identities, user, principal, timeMs)) !== null)
+    return NOT_SIGNED_IN
+  if (permission === 'open' || permission === 'read') return null
+  const rights = rightsOfPrincipal(identities, principal)
+  return rights.permits(permission) || (isGrantable(permission) && mayWrite(rights))
+    ? null
+    : { code: 'not-permitted', permission, userId }
+}
+
+/** Tells the rules which grants and which token the caller depends on. Entries of older versions keep their check. */
+export function actAs(context: CommandContext, principal: Principal | null): void {
+  if (principal?.kind === 'api' && context.version >= PROMISE_VERSION)
+    context.callerTokenId = principal.apiTokenId
+  if (principal === null || principal.permission === 'open' || context.version < ACCESS_VERSION)
+    return
+  const rights = rightsOfPrincipal(context.identities, principal)
+  if (rights.permits('update')) return
+  context.rights = rights
+  if (principal.kind === 'api' && rights.narrowing !== null)
+    context.apiTokenId = principal.apiTokenId
+}
+
+function actingOf(
+  identities: IdentityView,
+  user: User,
+  principal: Principal,
+  timeMs: number,
+): Acting {
+  switch (principal.kind) {
+    case 'access': {
+      // A password change or deactivation raises the user's epoch, which invalidates all earlier access tokens.
+      const isRevoked = principal.epoch !== user.epoch || identities.isRevoked(principal.tokenId)
+      // Whether the provider's time binds a session depends on options, so the service asks that.
+      return { timeMs: null, isRevoked }
+    }
+    case 'workload':
+      return { timeMs: null, isRevoked: !user.isService || isPast(principal.expiresMs, timeMs) }
+    case 'api': {
+      const token = identities.apiToken(principal.apiTokenId)
+      return { timeMs, isRevoked: token?.userId !== user.id || isPast(token.expiresMs, timeMs) }
+    }
+  }
+}
+
+function isGrantable(need: Need): boolean {
+  return need === 'allocate' || need === 'release' || need === 'update'
+}
+
+export function mayWrite({ levelMax }: Rights): boolean {
+  return isAtLeast(levelMax, 'allocate')
+}

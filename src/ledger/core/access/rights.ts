@@ -1,0 +1,181 @@
+// What one caller may do where: role and grants, cut to the token's narrowing. Indexed by place, so that a question
+// costs one look-up for each prefix length in use, however many grants there are.
+
+import { valueAt } from '../../../lib/index.js'
+import { levels } from '../../records/names.js'
+import { formatCidr } from '../../space/address/cidr-text.js'
+import { type Cidr, hostBits, lastAddress } from '../../space/address/range.js'
+import { type Grant, isAtLeast, type Level, type Narrowing, type Scope } from './entities.js'
+import { type Permission, type Role, rolePermissions } from './identity.js'
+import { cidrOfScope, type Place, placeCovers, placeOfScope } from './places.js'
+
+export type Allowance = {
+  /** null: the role, which has no limits. A grant's limits count in `grant.scope`, which no narrowing cuts. */
+  readonly grant: Grant | null
+  /** null: everywhere. */
+  readonly scope: Scope | null
+  readonly level: Level
+}
+
+export type Visible = {
+  /** Whole VRFs. */
+  readonly vrfIds: ReadonlySet<number>
+  /** For each other VRF, the outermost CIDRs by family and address. */
+  readonly cidrs: ReadonlyMap<number, readonly Cidr[]>
+  readonly poolIds: ReadonlySet<number>
+  readonly zoneIds: ReadonlySet<number>
+  /** Equal for equal contents. */
+  readonly key: string
+}
+
+/** `place` is the scope, parsed. */
+type Entry = Allowance & { readonly place: Place | null }
+
+const roleLevels: { readonly [R in Role]: Level | null } = {
+  admin: 'manage',
+  manager: 'manage',
+  user: 'view',
+  member: null,
+}
+
+export class Rights {
+  /** A member, or narrowed. */
+  readonly isConfined: boolean
+  /** The highest level that the caller has anywhere. */
+  readonly levelMax: Level | null
+  readonly #role: Role
+  readonly #entries: readonly Entry[]
+  readonly #everywhere: Entry[] = []
+  readonly #byVrf = new Map<number, Entry[]>()
+  readonly #byPool = new Map<number, Entry[]>()
+  readonly #byZone = new Map<number, Entry[]>()
+  /** VRF → count of host bits → the other bits of the CIDR. Families may meet here, so each hit is checked. */
+  readonly #byCidr = new Map<number, Map<bigint, Map<bigint, Entry[]>>>()
+  #visible: Visible | null = null
+
+  constructor(
+    readonly userId: number,
+    role: Role,
+    grants: readonly Grant[],
+    readonly narrowing: Narrowing | null,
+  ) {
+    this.#role = role
+    this.isConfined = role === 'member' || narrowing !== null
+    const level = roleLevels[role]
+    const whole: Entry[] = [
+      ...(level === null ? [] : [{ grant: null, scope: null, level, place: null }]),
+      ...grants.map(grant => ({ grant, level: grant.level, ...parsed(grant.scope) })),
+    ]
+    this.#entries = narrowing === null ? whole : narrowed(whole, narrowing)
+    for (const entry of this.#entries) this.#listFor(entry.scope).push(entry)
+    this.levelMax = highestLevel(this.#entries)
+  }
+
+  /** By the role alone, everywhere. Never if confined. */
+  permits(permission: Permission): boolean {
+    return !this.isConfined && rolePermissions[this.#role].has(permission)
+  }
+
+  /** Those that allow all of the places at once: the role first, then grants by id. Without places, all of that level. */
+  allowances(level: Level, ...places: readonly Place[]): readonly Allowance[] {
+    return (places[0] === undefined ? this.#entries : this.#around(places[0]))
+      .filter(entry => isAllowedBy(entry, level, places))
+      .sort((a, b) => (a.grant?.id ?? 0) - (b.grant?.id ?? 0))
+  }
+
+  allows(level: Level, ...places: readonly Place[]): boolean {
+    const entries = places[0] === undefined ? this.#entries : this.#around(places[0])
+    return entries.some(entry => isAllowedBy(entry, level, places))
+  }
+
+  /** null: everything. */
+  get visible(): Visible | null {
+    if (this.#everywhere.length > 0) return null
+    this.#visible ??= visibleOf(this.#entries.flatMap(({ scope }) => scope ?? []))
+    return this.#visible
+  }
+
+  /** The entries that may cover the place. */
+  #around(place: Place): readonly Entry[] {
+    if ('poolId' in place) return this.#everywhere.concat(this.#byPool.get(place.poolId) ?? [])
+    if ('zoneId' in place) return this.#everywhere.concat(this.#byZone.get(place.zoneId) ?? [])
+    let found = this.#everywhere.concat(this.#byVrf.get(place.vrfId) ?? [])
+    if (place.span === undefined) return found
+    for (const [bits, byPrefix] of this.#byCidr.get(place.vrfId) ?? []) {
+      const entries = byPrefix.get(place.span.first >> bits)
+      if (entries !== undefined) found = found.concat(entries)
+    }
+    return found
+  }
+
+  #listFor(scope: Scope | null): Entry[] {
+    if (scope === null) return this.#everywhere
+    if (scope.kind === 'zone') return valueAt(this.#byZone, scope.id, [])
+    const cidr = cidrOfScope(scope)
+    if (cidr === null)
+      return valueAt(scope.kind === 'vrf' ? this.#byVrf : this.#byPool, scope.id, [])
+    const bits = BigInt(hostBits(cidr.family, cidr.prefixLength))
+    const byPrefix = valueAt(valueAt(this.#byCidr, scope.id, new Map()), bits, new Map())
+    return valueAt(byPrefix, cidr.first >> bits, [])
+  }
+}
+
+export function highestLevel(allowances: readonly Allowance[]): Level | null {
+  return levels.names.findLast(name => allowances.some(({ level }) => level === name)) ?? null
+}
+
+function isAllowedBy(
+  { level, place: outer }: Entry,
+  least: Level,
+  places: readonly Place[],
+): boolean {
+  return (
+    isAtLeast(level, least) && (outer === null || places.every(place => placeCovers(outer, place)))
+  )
+}
+
+function parsed(scope: Scope): { readonly scope: Scope; readonly place: Place } {
+  return { scope, place: placeOfScope(scope) }
+}
+
+/** Two scopes are either nested or apart, so what they share is the inner one. */
+function narrowed(entries: readonly Entry[], narrowing: Narrowing): readonly Entry[] {
+  const kept = narrowing.scopes.map(parsed)
+  return entries.flatMap(whole => {
+    const { place } = whole
+    const level = isAtLeast(whole.level, narrowing.level) ? narrowing.level : whole.level
+    const isKept = place !== null && kept.some(outer => placeCovers(outer.place, place))
+    if (isKept || kept.length === 0) return [{ ...whole, level }]
+    return kept
+      .filter(inner => place === null || placeCovers(place, inner.place))
+      .map(inner => ({ ...whole, level, ...inner }))
+  })
+}
+
+function visibleOf(scopes: readonly Scope[]): Visible {
+  const byId = scopes.toSorted((a, b) => a.id - b.id)
+  const idsOf = (kind: Scope['kind']) =>
+    new Set(byId.filter(scope => scope.kind === kind).map(({ id }) => id))
+  const [vrfIds, poolIds, zoneIds] = [idsOf('vrf'), idsOf('number-pool'), idsOf('zone')]
+  const cidrs = new Map<number, Cidr[]>()
+  for (const scope of byId) {
+    const cidr = cidrOfScope(scope)
+    if (cidr !== null && !vrfIds.has(scope.id)) valueAt(cidrs, scope.id, []).push(cidr)
+  }
+  for (const [vrfId, all] of cidrs) cidrs.set(vrfId, outermost(all))
+  const cidrTexts = [...cidrs].map(([vrfId, all]) => [vrfId, all.map(formatCidr)])
+  const key = JSON.stringify([[...vrfIds], cidrTexts, [...poolIds], [...zoneIds]])
+  return { vrfIds, cidrs, poolIds, zoneIds, key }
+}
+
+function outermost(cidrs: readonly Cidr[]): Cidr[] {
+  const sorted = cidrs.toSorted(
+    (a, b) => a.family - b.family || Number(a.first - b.first) || a.prefixLength - b.prefixLength,
+  )
+  const kept: Cidr[] = []
+  for (const cidr of sorted) {
+    const previous = kept.at(-1)
+    if (previous?.family !== cidr.family || lastAddress(previous) < cidr.first) kept.push(cidr)
+  }
+  return kept
+}

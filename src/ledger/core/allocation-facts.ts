@@ -1,0 +1,53 @@
+// An allocation's attributes ("facts") besides name, description and tags, shared by all create and update commands.
+
+import { byValue, since } from '../records/command.js'
+import { HOLDER_VERSION, PROMISE_VERSION } from '../records/command-versions.js'
+import { customFieldChanges, flag, maybe, text } from '../records/field.js'
+import { changes, type ValueOf } from '../records/record.js'
+import { hostFacts } from './region-facts.js'
+
+/** Removing a custom field, by null, needs command version 7. */
+export const removableFields = byValue(
+  (fields: object) => (Object.values(fields).includes(null) ? 7 : 1),
+  customFieldChanges,
+)
+
+export const factFields = {
+  mac: since(5, maybe(text)),
+  deviceType: since(5, maybe(text)),
+  location: since(5, maybe(text)),
+  customFields: since(5, removableFields),
+  owner: since(5, maybe(text)),
+  /** The attributes that only the `/ipam` API uses. Omitted fields are unchanged. */
+  host: since(6, changes(hostFacts)),
+  /** Only of a single address: more holders may join it. */
+  shared: since(HOLDER_VERSION, flag),
+  /** For undo and imports, which bring a host name back as it was: true keeps it out of DNS. */
+  unpublished: since(PROMISE_VERSION, flag),
+  /** For undo: false gives a lease its host name as its client's choice. */
+  isNamed: since(PROMISE_VERSION, flag),
+}
+
+/**
+ * `changes` makes every field optional. For a new allocation, omitted values default to null and custom fields to
+ * empty.
+ */
+export const allocationFacts = changes(factFields)
+export type AllocationFacts = ValueOf<typeof allocationFacts>
+
+/** Single-line text attributes, with their API names and maximum lengths in code points. */
+export const singleLineFacts: {
+  readonly [Fact in Exclude<
+    keyof AllocationFacts,
+    'mac' | 'customFields' | 'host' | 'shared' | 'unpublished' | 'isNamed'
+  >]: {
+    readonly name: string
+    readonly charactersMax: number
+  }
+} = {
+  deviceType: { name: 'device_type', charactersMax: 50 },
+  location: { name: 'location', charactersMax: 200 },
+  owner: { name: 'assigned_to', charactersMax: 100 },
+}
+export type FactLine = keyof typeof singleLineFacts
+export const singleLineFactNames = Object.keys(singleLineFacts) as readonly FactLine[]

@@ -1,0 +1,225 @@
+// Validates custom field values against their definitions in the catalogue.
+
+import { builtInFields } from '../../../lib/index.js'
+import { DHCP_VERSION, MODEL_VERSION } from '../../records/command-versions.js'
+import { checkLine, checkText } from '../checks.js'
+import type { CommandContext } from '../command-context.js'
+import { invalid, type Refused } from '../decision.js'
+import { isDhcpField } from '../dhcp/dhcp-fields.js'
+import type { CustomFieldChanges, CustomFields } from '../entities.js'
+import type { CustomField, FieldEntity } from './entities.js'
+import { compilePattern } from './pattern.js'
+
+/** The most custom fields on one allocation or network. */
+const FIELDS_MAX = 50
+/** In code points; the same limit as for a field definition's name. */
+const NAME_CHARACTERS_MAX = 100
+const VALUE_CHARACTERS_MAX = 1000
+/** Many ways of copying a JavaScript object lose a property with this name. */
+const FORBIDDEN_NAME = '__proto__'
+
+type Value = CustomFields[string]
+
+/** Where NetBox's API keeps the built-in fields of VRFs, pools, sites and the like. */
+const builtInDetails: ReadonlySet<string> = new Set([
+  ...['unseen', 'slug', 'rd', 'import_targets', 'export_targets', 'weight', 'is_private'],
+  ...['facility', 'time_zone', 'physical_address', 'shipping_address', 'latitude', 'longitude'],
+])
+
+/** An allocation may stand for a range or become one, and a network may stand for an aggregate. */
+const secondRoles: { readonly [entity: string]: FieldEntity } = {
+  ip: 'range',
+  range: 'ip',
+  subnet: 'aggregate',
+}
+
+/** Before this command version, a command replaced all custom fields instead of patching them. */
+const PATCH_VERSION = 7
+
+/**
+ * Applies a command's changes to an entity's custom fields. A refusal names `custom_fields.<name>`.
+ * @param entityType null if no definitions apply
+ * @param old the current values, or null for a new entity; they stay valid even if their definition changed
+ */
+export function changeCustomFields(
+  context: CommandContext,
+  entityType: FieldEntity | null,
+  old: CustomFields | null,
+  set: CustomFieldChanges,
+): { readonly fields: CustomFields } | Refused {
+  if (context.version < PATCH_VERSION) {
+    const fields = set as CustomFields
+    const refused = checkCustomFields(context, entityType, fields)
+    return refused === null ? { fields } : refused
+  }
+  // Values that are sent back unchanged are not checked again.
+  if (old !== null && changesNothing(old, set)) return { fields: old }
+  const fields = applyPatch(old ?? {}, set)
+  const refused = checkCustomFields(context, entityType, fields, old ?? {})
+  return refused === null ? { fields } : refused
+}
+
+function changesNothing(old: CustomFields, set: CustomFieldChanges): boolean {
+  const valueIn = (name: string) => (Object.hasOwn(old, name) ? old[name] : null)
+  return Object.entries(set).every(([name, value]) => valueIn(name) === value)
+}
+
+function applyPatch(old: CustomFields, set: CustomFieldChanges): CustomFields {
+  const remaining = Object.entries({ ...old, ...set }).filter(([, value]) => value !== null)
+  return Object.fromEntries(remaining) as CustomFields
+}
+
+/**
+ * A field without a definition accepts any string, number or boolean.
+ * @param old existing values, which are not checked again
+ * @returns a refusal naming `custom_fields.<name>`, or null
+ */
+export function checkCustomFields(
+  context: CommandContext,
+  entityType: FieldEntity | null,
+  customFields: CustomFields,
+  old: CustomFields = {},
+): Refused | null {
+  const entries = Object.entries(customFields)
+  if (entries.length > FIELDS_MAX)
+    return invalid('custom_fields', entries.length, `must be at most ${FIELDS_MAX}`)
+  const all = context.catalogue.customFields()
+  const definitions = definitionsOf(all, entityType, customFields)
+  for (const [name, value] of entries) {
+    if (Object.hasOwn(old, name) && old[name] === value) continue
+    const definition = definitions.get(name) ?? null
+    const refused =
+      checkFieldName(name) ?? checkValue(context, `custom_fields.${name}`, value, definition)
+    if (refused !== null) return refused
+  }
+  const isCurrent = context.version >= MODEL_VERSION
+  const isImports = (name: string) => context.version >= DHCP_VERSION && isDhcpField(name)
+  const isUsers = (name: string) =>
+    definitions.has(name) || (isUserField(entityType, name) && !isImports(name))
+  const changed = Object.keys({ ...old, ...customFields }).filter(
+    name => old[name] !== customFields[name],
+  )
+  // A write that changes no field of the user's is accepted, whichever way it comes in.
+  if (isCurrent && !changed.some(isUsers)) return null
+  const role = isCurrent ? roleOf(entityType, customFields) : entityType
+  // The definitions are in id order, so all nodes report the same missing field.
+  const [missing] = missingRequiredFields(all, role, customFields)
+  return missing === undefined ? null : invalid(`custom_fields.${missing}`, '', 'is required')
+}
+
+function isUserField(entityType: FieldEntity | null, name: string): boolean {
+  const hasDetails = !['ip', 'subnet', 'range'].includes(entityType ?? '')
+  return !builtInFields.has(name) && !(hasDetails && builtInDetails.has(name))
+}
+
+/** The names of the required fields that `values` lacks, in the order of `definitions`. */
+export function missingRequiredFields(
+  definitions: readonly Pick<CustomField, 'entityType' | 'fieldName' | 'isRequired'>[],
+  entityType: FieldEntity | null,
+  values: CustomFields,
+): readonly string[] {
+  return definitions
+    .filter(field => field.isRequired && field.entityType === entityType)
+    .map(({ fieldName }) => fieldName)
+    .filter(name => !Object.hasOwn(values, name))
+}
+
+function roleOf(entityType: FieldEntity | null, values: CustomFields): FieldEntity | null {
+  if (entityType === 'ip' && values.ip_range === true) return 'range'
+  return entityType === 'subnet' && values.made_as === 'aggregate' ? 'aggregate' : entityType
+}
+
+/** The definitions by field name. Where both roles of an entity define a name, that of its own role counts. */
+function definitionsOf(
+  all: readonly CustomField[],
+  entityType: FieldEntity | null,
+  values: CustomFields,
+): ReadonlyMap<string, CustomField> {
+  const roles = [secondRoles[entityType ?? ''], entityType, roleOf(entityType, values)]
+  const definitions = roles.flatMap(role => all.filter(field => field.entityType === role))
+  return new Map(definitions.map(field => [field.fieldName, field]))
+}
+
+/** Checks a value of the right type against the limits in the definition's details. */
+function checkLimits(
+  { version }: CommandContext,
+  field: string,
+  value: Value,
+  { details }: CustomField,
+): Refused | null {
+  if (version < MODEL_VERSION || details === null) return null
+  const settings = details.customFields
+  const { validation_minimum: least, validation_maximum: most, validation_regex: regex } = settings
+  if (typeof value === 'number') {
+    if (settings.type === 'integer' && !Number.isInteger(value))
+      return invalid(field, value, 'must be a whole number')
+    if (typeof least === 'number' && value < least)
+      return invalid(field, value, `must be at least ${least}`)
+    if (typeof most === 'number' && value > most)
+      return invalid(field, value, `must not exceed ${most}`)
+  }
+  // As in NetBox, an empty text needs no match.
+  if (typeof value !== 'string' || value === '' || typeof regex !== 'string') return null
+  const isMatch = compilePattern(regex)?.(value)
+  if (isMatch === null) return invalid(field, value, `takes too long to match with '${regex}'`)
+  return isMatch === false ? invalid(field, value, `must match regex '${regex}'`) : null
+}
+
+function checkFieldName(name: string): Refused | null {
+  if (name === FORBIDDEN_NAME) return invalid('custom_fields', name, 'is no name of a field')
+  return checkLine('custom_fields', name, NAME_CHARACTERS_MAX)
+}
+
+/** @param field what a refusal calls the value */
+export function checkValue(
+  context: CommandContext,
+  field: string,
+  value: Value,
+  definition: CustomField | null,
+): Refused | null {
+  const refused = checkAnyValue(field, value)
+  if (refused !== null || definition === null) return refused
+  return checkType(field, value, definition) ?? checkLimits(context, field, value, definition)
+}
+
+function checkType(field: string, value: Value, definition: CustomField): Refused | null {
+  switch (definition.fieldType) {
+    case 'text':
+      return typeof value === 'string' ? null : invalid(field, value, 'must be a text')
+    case 'number':
+      return typeof value === 'number' ? null : invalid(field, value, 'must be a number')
+    case 'boolean':
+      return typeof value === 'boolean' ? null : invalid(field, value, 'must be true or false')
+    case 'date':
+      return isDate(value) ? null : invalid(field, value, 'must be a day as YYYY-MM-DD')
+    case 'select':
+      return checkOption(field, value, definition.fieldOptions ?? [])
+  }
+}
+
+function checkAnyValue(field: string, value: Value): Refused | null {
+  if (typeof value === 'string') return checkText(field, value, VALUE_CHARACTERS_MAX)
+  if (typeof value === 'boolean' || Number.isFinite(value)) return null
+  return invalid(field, value, 'must be a text, a finite number, true or false')
+}
+
+function checkOption(field: string, value: Value, options: readonly string[]): Refused | null {
+  return options.some(option => option === value)
+    ? null
+    : invalid(field, value, `must be one of ${options.join(', ')}`)
+}
+
+/** Uses the proleptic Gregorian calendar (ISO 8601). */
+function isDate(value: Value): boolean {
+  const parts = /^(\d{4})-(\d{2})-(\d{2})$/.exec(String(value))
+  if (parts === null) return false
+  const [year = 0, month = 0, day = 0] = parts.slice(1).map(Number)
+  return day >= 1 && day <= daysIn(year, month)
+}
+
+/** 0 for a month that does not exist. */
+function daysIn(year: number, month: number): number {
+  if (month < 1 || month > 12) return 0
+  if (month !== 2) return [4, 6, 9, 11].includes(month) ? 30 : 31
+  return year % 4 === 0 && (year % 100 !== 0 || year % 400 === 0) ? 29 : 28
+}

@@ -1,0 +1,269 @@
+// Updates, renews and releases allocations (also called "claims").
+// An allocation is "live" until it is released or expires; its addresses may then stay on hold for a while.
+
+import { assert, isFailure } from '../../../lib/index.js'
+import type {
+  ReleaseAllocationCommand,
+  UpdateAllocationCommand,
+} from '../../features/allocations/commands.js'
+import type { ChangeAction } from '../../features/kinds.js'
+import { PROMISE_VERSION } from '../../records/command-versions.js'
+import { TIME_MS_MAX } from '../../records/iso-time.js'
+import type { NetworkNode } from '../../space/networks/network-node.js'
+import { childrenIn } from '../../space/networks/network-node.js'
+import { readTags } from '../catalogue/tags.js'
+import { checkRevision, checkTtl } from '../checks.js'
+import type { CommandContext } from '../command-context.js'
+import type { Command } from '../commands.js'
+import { answer, type Decision, invalid, type Refused, refuse } from '../decision.js'
+import {
+  checkLeaseEdit,
+  checkMayUseMac,
+  keepingPromises,
+  promisesIn,
+  usedUntilMs,
+  warnOfHandOver,
+  warnOfPromise,
+  withExpiry,
+  withPromises,
+} from '../dhcp/dhcp-guards.js'
+import { isClientNamed, isDhcpLease } from '../dhcp/leases.js'
+import type { Allocation } from '../entities.js'
+import { displaceClients, withNameIfFree } from '../names/lease-names.js'
+import { decidePublication } from '../names/published-names.js'
+import { changesNothing } from '../no-change.js'
+import {
+  changedDetails,
+  checkReason,
+  readFacts,
+  releasedDetails,
+  withNaming,
+} from './allocation-details.js'
+import { claimExpiryMs, noteExpiryChange } from './expiry-shift.js'
+import { holdersOf, isShared } from './holder.js'
+import { recordAllocationChange } from './region-checks.js'
+import { checkMaySkipHold } from './skip-hold.js'
+
+const HOUR_MS = 3_600_000
+/** A `block-in-use` refusal lists at most this many networks, lowest first. */
+const BLOCK_NETWORKS_SHOWN_MAX = 100
+
+/** Ended allocations are history and cannot be edited. */
+export function updateAllocation(
+  context: CommandContext,
+  command: UpdateAllocationCommand,
+): Decision {
+  const existing = liveAllocation(context, command)
+  return isFailure(existing) ? existing : changeAllocation(context, existing, command.set)
+}
+
+/** @param old must be live */
+export function changeAllocation(
+  context: CommandContext,
+  old: Allocation,
+  set: UpdateAllocationCommand['set'],
+): Decision {
+  const tagList = readTags(set.tags ?? old.tags)
+  if (isFailure(tagList)) return tagList
+  const parsed = readFacts(context, set, old.details?.customFields ?? {})
+  if (isFailure(parsed)) return parsed
+  const allocation: Allocation = {
+    ...old,
+    hostname: set.hostname === undefined ? old.hostname : set.hostname,
+    description: set.description === undefined ? old.description : set.description,
+    owner: set.owner === undefined ? old.owner : set.owner,
+    tags: tagList.tags,
+    details: changedDetails(old.details, parsed.facts),
+    revision: context.revision,
+  }
+  const { mac } = parsed.facts
+  const hasNewMac = mac !== undefined && mac !== old.details?.mac
+  if (hasNewMac) warnOfHandOver(context, old, mac)
+  const named =
+    checkLeaseEdit(old, allocation) ??
+    checkSharing(allocation) ??
+    checkMayUseMac(context, networkOf(context, old), mac === old.details?.mac ? null : mac) ??
+    (set.hostname === undefined ? allocation : withGivenName(context, old, allocation, set))
+  if (isFailure(named)) return named
+  const after = hasNewMac ? keepingPromises(context, old, named) : named
+  const decision = saveIfChanged(context, 'allocation.updated', old, after)
+  if (hasNewMac || set.hostname !== undefined) displaceClients(context, [after])
+  return decision
+}
+
+/** Setting a host name, even the same, decides anew whether it is published, and takes a lease's from its client. */
+function withGivenName(
+  context: CommandContext,
+  old: Allocation,
+  edited: Allocation,
+  set: UpdateAllocationCommand['set'],
+): Allocation | Refused {
+  const hasName = edited.hostname !== null && context.version >= PROMISE_VERSION
+  const asked = withNaming(edited, {
+    isNamed: hasName && isDhcpLease(old) && set.isNamed !== false,
+    unpublished: hasName && set.unpublished === true,
+  })
+  const publication = decidePublication(context, asked, old)
+  if (isFailure(publication)) return publication
+  const named = withNaming(asked, publication)
+  return hasName && isClientNamed(named) ? withNameIfFree(context, named) : named
+}
+
+/** Also renews an overdue lease that the `expire` command has not processed yet. A DHCP lease becomes static. */
+export function renewAllocation(
+  context: CommandContext,
+  command: Command<'allocation.renew'>,
+): Decision {
+  const { ttlMs } = command
+  const existing = liveAllocation(context, command)
+  if (isFailure(existing)) return existing
+  const refused = checkTtl(ttlMs, context.timeMs)
+  if (refused !== null) return refused
+  return saveIfChanged(context, 'allocation.renewed', existing, {
+    ...withExpiry(context, existing, ttlMs === null ? null : context.timeMs + ttlMs),
+    revision: context.revision,
+  })
+}
+
+export function checkSharing(
+  claim: Pick<Allocation, 'kind' | 'details' | 'holders'>,
+): Refused | null {
+  if (isShared(claim))
+    return claim.kind === 'address' ? null : invalid('shared', true, 'is only for a single address')
+  const { length } = holdersOf(claim)
+  return length > 1 ? invalid('shared', false, `must stay while there are ${length} holders`) : null
+}
+
+export function saveIfChanged(
+  context: CommandContext,
+  action: ChangeAction,
+  before: Allocation,
+  after: Allocation,
+): Decision {
+  const isSame = changesNothing(context, before, after)
+  const allocation = isSame ? before : replaceAllocation(context, action, before, after)
+  return answer({ type: 'allocation', allocation })
+}
+
+export function releaseAllocation(
+  context: CommandContext,
+  command: ReleaseAllocationCommand,
+): Decision {
+  const { reason } = command
+  // `hold: false` skips the hold. `checkMaySkipHold` allows that only to the caller who has just created the allocation.
+  const keepsHold = command.hold === undefined
+  const existing = liveAllocation(context, command)
+  if (isFailure(existing)) return existing
+  const { holdHours } = networkOf(context, existing).network
+  const refused =
+    (reason === undefined ? null : checkReason(reason)) ??
+    (keepsHold ? null : checkMaySkipHold(context, existing, holdHours))
+  if (refused !== null) return refused
+  const details =
+    reason === undefined ? existing.details : releasedDetails(existing.details, reason)
+  return releaseClaim(context, existing, details, keepsHold ? holdHours : 0, command.force)
+}
+
+/** Refuses if the claim is a block that contains networks. @param details the details to store on release */
+export function releaseClaim(
+  context: CommandContext,
+  claim: Allocation,
+  details = claim.details,
+  holdHours = networkOf(context, claim).network.holdHours,
+  isDeviceGone = false,
+): Decision {
+  const inside = claim.kind === 'block' ? childrenIn(networkOf(context, claim), claim) : []
+  if (inside.length > 0) {
+    const networkIds = inside.slice(0, BLOCK_NETWORKS_SHOWN_MAX).map(child => child.network.id)
+    return refuse({ code: 'block-in-use', id: claim.id, networkIds })
+  }
+  const allocation = endAllocation(context, claim, 'released', details, holdHours, isDeviceGone)
+  const [promise] = promisesIn(context, allocation)
+  if (promise !== undefined) warnOfPromise(context, 'held-for-client', allocation, promise)
+  return answer({ type: 'allocation', allocation })
+}
+
+/** Ends a live claim. It is held for the network's hold period, or as long as a DHCP client may use it. */
+export function endAllocation(
+  context: CommandContext,
+  allocation: Allocation,
+  status: 'released' | 'expired',
+  details = allocation.details,
+  holdHours = networkOf(context, allocation).network.holdHours,
+  isDeviceGone = false,
+): Allocation {
+  const hours = isDhcpLease(allocation) ? 0 : holdHours
+  const holdMs = hours > 0 ? Math.min(context.timeMs + hours * HOUR_MS, TIME_MS_MAX) : null
+  // A static address may have been given an earlier expiry than its client was told.
+  const endsEarly =
+    status === 'released' || (context.version >= PROMISE_VERSION && !isDhcpLease(allocation))
+  const usedMs = endsEarly && !isDeviceGone ? usedUntilMs(context, allocation) : null
+  const isUsed = usedMs !== null && usedMs > context.expiryCutoffMs
+  const heldUntilMs = isUsed ? Math.max(usedMs, holdMs ?? 0) : holdMs
+  const edited = { ...allocation, details }
+  const ended =
+    isDeviceGone && details?.promises !== undefined
+      ? withPromises(context, edited, [])
+      : isDeviceGone
+        ? edited
+        : keepingPromises(context, allocation, edited)
+  return endClaim(context, allocation, { ...ended, status, heldUntilMs })
+}
+
+/** Networks inside a block remain. */
+export function endClaim(
+  context: CommandContext,
+  before: Allocation,
+  ended: Allocation & { readonly status: 'released' | 'expired' },
+): Allocation {
+  const after = { ...ended, releasedMs: context.timeMs, revision: context.revision }
+  const isOnHold = after.heldUntilMs !== null
+  context.space.endClaim(networkOf(context, before), after, isOnHold)
+  if (!isOnHold) context.noteEndedClaim(after)
+  return replaceAllocation(context, `allocation.${after.status}`, before, after)
+}
+
+/** Ends a hold: the address may be handed out again. */
+export function endHold(context: CommandContext, allocation: Allocation): void {
+  // If the network was deleted, its holds are already gone from memory and only the row needs updating.
+  const node = context.space.nodeOfClaims(allocation.networkId)
+  const after = { ...allocation, heldUntilMs: null, revision: context.revision }
+  if (node !== null) context.space.endHold(node, after)
+  replaceAllocation(context, 'allocation.hold-ended', allocation, after)
+}
+
+export function liveAllocation(
+  context: CommandContext,
+  command: { readonly id: number; readonly ifRevision: number | null },
+): Allocation | Refused {
+  const { id, ifRevision } = command
+  const existing = context.rows.allocation(id)
+  if (existing === null) return refuse({ code: 'allocation-not-found', id })
+  const { status } = existing
+  if (status !== 'allocated') return refuse({ code: 'allocation-ended', id, status })
+  // The allocation was deleted with its pool, but the background `sweep` command has not updated its row yet.
+  if (context.space.nodeOfClaims(existing.networkId) === null) {
+    return refuse({ code: 'allocation-ended', id, status: 'released' })
+  }
+  return checkRevision(ifRevision, existing.revision) ?? existing
+}
+
+function networkOf(context: CommandContext, allocation: Allocation): NetworkNode {
+  const node = context.space.nodeOfClaims(allocation.networkId)
+  assert(node !== null, `live allocation ${allocation.id} lies in no network`)
+  return node
+}
+
+/** Stores the changed allocation and records the change in history. @returns `after` */
+export function replaceAllocation(
+  context: CommandContext,
+  action: ChangeAction,
+  before: Allocation,
+  after: Allocation,
+): Allocation {
+  context.rows.updateAllocation(after)
+  const expiryTimes = { before: claimExpiryMs(before), after: claimExpiryMs(after) }
+  noteExpiryChange(context, { kind: 'claim', id: after.id }, expiryTimes)
+  recordAllocationChange(context, action, before, after)
+  return after
+}

@@ -1,0 +1,36 @@
+// What rules that read or change an expiry time must observe while the clock is being corrected.
+
+import type { Expiry } from '../../features/clock/entities.js'
+import { TIME_MS_MAX } from '../../records/iso-time.js'
+import type { CommandContext } from '../command-context.js'
+import type { Allocation } from '../entities.js'
+
+/** When the claim's lease or hold expires. */
+export function claimExpiryMs({ status, expiresMs, heldUntilMs }: Allocation): number | null {
+  return status === 'allocated' ? expiresMs : heldUntilMs
+}
+
+/** The expiry of a claim that has one, with the shift that a clock correction still owes it. */
+export function correctedExpiryMs({ rows, state }: CommandContext, claim: Allocation): number {
+  const movingMs = state.cluster?.time?.movingMs ?? 0
+  const isOwed = movingMs !== 0 && rows.ends.has('moving', { kind: 'claim', id: claim.id })
+  return Math.min(TIME_MS_MAX, (claim.expiresMs ?? 0) + (isOwed ? movingMs : 0))
+}
+
+/**
+ * Call whenever an expiry time changes. The new time is already correct, so while a shift is under way (`movingMs`),
+ * the entity leaves the `moving` list of those still to be shifted. During the grace period after cluster downtime
+ * (`waitingMs`), it joins the `recent` list of those whose expiry was set after the downtime.
+ */
+export function noteExpiryChange(
+  { rows, state }: CommandContext,
+  end: Expiry,
+  { before, after }: { readonly before: number | null; readonly after: number | null },
+): void {
+  const time = state.cluster?.time
+  if (time === undefined || before === after) return
+  if (time.movingMs !== 0) rows.ends.remove('moving', end)
+  if (time.waitingMs === 0) return
+  if (after === null) rows.ends.remove('recent', end)
+  else rows.ends.add('recent', end)
+}

@@ -1,0 +1,216 @@
+// Chooses an allocation's addresses: the ones requested, or free ones of the requested size.
+
+import { isFailure } from '../../../lib/index.js'
+import type { CreateAllocationCommand } from '../../features/allocations/commands.js'
+import { formatCidr } from '../../space/address/cidr-text.js'
+import { addressBits } from '../../space/address/family.js'
+import {
+  type Cidr,
+  hostBits,
+  isSingleAddress,
+  networkRange,
+  rangeContains,
+} from '../../space/address/range.js'
+import { type NetworkNode, offeredSpace } from '../../space/networks/network-node.js'
+import {
+  countOffered,
+  firstFreeHostAddress,
+  firstFreeHostRange,
+} from '../../space/networks/usable-space.js'
+import { checkPrefixLength, readAddress } from '../checks.js'
+import type { CommandContext } from '../command-context.js'
+import { invalid, type Refused, refuse } from '../decision.js'
+import type { Allocation } from '../entities.js'
+import {
+  addressTaken,
+  checkAddressInNetwork,
+  checkNoEnclosingReservation,
+  discoveredAt,
+  isAllocatable,
+  isOpenToCaller,
+  reservationAt,
+} from './address-holders.js'
+import { nodeForAddress } from './outside.js'
+import { freeInRange, namedRange } from './range-places.js'
+import type { Reservation } from './reservation.js'
+
+/** The chosen addresses: usable ones in a network, or a block of its pool. */
+export type ChosenAddresses = Pick<Allocation, 'first' | 'last' | 'kind' | 'prefixLength'> & {
+  /** Set if the caller had reserved the address, or a device was discovered there. */
+  readonly reservation?: Reservation
+}
+
+/** The network that the command allocates in. It may stand in for a hidden one: see `nodeForAddress`. */
+export function chooseNetwork(
+  context: CommandContext,
+  { networkId: id, place }: CreateAllocationCommand,
+): NetworkNode | Refused {
+  const { space } = context
+  if ('rangeId' in place) {
+    const { rangeId } = place
+    return space.ranges.get(rangeId)?.node ?? refuse({ code: 'range-not-found', id: rangeId })
+  }
+  if (!('address' in place))
+    return space.nodeOfClaims(id) ?? refuse({ code: 'network-not-found', id })
+  const address = readAddress('ip', place.address)
+  return isFailure(address) ? address : nodeForAddress(context, place, address)
+}
+
+/** The reservation of the address that the command names, whoever holds it. */
+export function reservationNamedBy(
+  context: CommandContext,
+  node: NetworkNode,
+  place: CreateAllocationCommand['place'],
+): Reservation | null {
+  const address = addressNamedBy(node, place)
+  const reservation = address === null ? null : reservationAt(context, node, address)
+  return reservation !== null && isSingleAddress(reservation) ? reservation : null
+}
+
+/** null unless the command names one address of the network's family. */
+export function addressNamedBy(
+  node: NetworkNode,
+  place: CreateAllocationCommand['place'],
+): bigint | null {
+  const text = namedAddress(place)
+  const address = text === null ? null : readAddress('ip', text)
+  if (address === null || isFailure(address) || address.family !== node.network.family) return null
+  return address.value
+}
+
+export function namedAddress(place: CreateAllocationCommand['place']): string | null {
+  if ('ip' in place) return place.ip
+  return 'address' in place ? place.address : null
+}
+
+export function chooseAddresses(
+  context: CommandContext,
+  node: NetworkNode,
+  place: CreateAllocationCommand['place'],
+): ChosenAddresses | Refused {
+  if ('ip' in place) return chooseAddress(context, node, place.ip)
+  if ('address' in place) return chooseAddress(context, node, place.address)
+  if ('rangeId' in place) return chooseInRange(context, place.rangeId)
+  if (node.network.isOutside)
+    return invalid('ip', '', 'must be given: outside every network there is no next free address')
+  if ('first' in place) return chooseRange(context, node, place)
+  if ('count' in place) return chooseRun(node, place.count)
+  return chooseBlock(node, place.prefixLength)
+}
+
+function chooseInRange(context: CommandContext, id: number): ChosenAddresses | Refused {
+  const place = context.space.ranges.get(id)
+  if (place === null) return refuse({ code: 'range-not-found', id })
+  const [free] = freeInRange(context, place)
+  if (free === undefined) return refuse({ code: 'range-full', ...namedRange(place.range) })
+  return { first: free.first, last: free.first, kind: 'address', prefixLength: null }
+}
+
+/** Picks the lowest `count` consecutive free addresses (a "run"). */
+function chooseRun(node: NetworkNode, count: number): ChosenAddresses | Refused {
+  if (count === 1) {
+    const first = firstFreeHostAddress(node)
+    if (first === null) return noSpace(node, '1', countOffered(node))
+    return { first, last: first, kind: 'address', prefixLength: null }
+  }
+  if (!Number.isSafeInteger(count) || count < 1) {
+    return invalid('count', count, 'must be a whole number above 0')
+  }
+  const size = BigInt(count)
+  if (size > node.usableSize) {
+    const figures = { wanted: String(count), size: String(node.usableSize) }
+    return refuse({ code: 'larger-than-network', ...figures })
+  }
+  const first = firstFreeHostRange(node, size)
+  if (first === null) return noSpace(node, String(count), countOffered(node))
+  return { first, last: first + size - 1n, kind: 'run', prefixLength: null }
+}
+
+function chooseBlock(node: NetworkNode, prefixLength: number): ChosenAddresses | Refused {
+  const { family, prefixLength: networkLength } = node.network
+  const refused = checkPrefixLength(prefixLength, addressBits(family))
+  if (refused !== null) return refused
+  if (prefixLength < networkLength) {
+    const figures = { wanted: `/${prefixLength}`, size: `/${networkLength}` }
+    return refuse({ code: 'larger-than-network', ...figures })
+  }
+  return (
+    findFreeBlock(node, prefixLength) ??
+    noSpace(node, `/${prefixLength}`, offeredSpace(node).freeCount)
+  )
+}
+
+/** Finds a free block: by the pool's strategy (`choice`), or the lowest if there is no pool. null if there is none. */
+export function findFreeBlock(node: NetworkNode, prefixLength: number): ChosenAddresses | null {
+  const { choice, network } = node
+  const sizeLog2 = hostBits(network.family, prefixLength)
+  const first = choice === null ? offeredSpace(node).firstBlock(sizeLog2) : choice.choose(sizeLog2)
+  if (first === null) return null
+  return { first, last: first + (1n << BigInt(sizeLog2)) - 1n, kind: 'block', prefixLength }
+}
+
+/** Picks exactly the requested block, if it is free. */
+export function chooseNamedBlock(node: NetworkNode, cidr: Cidr): ChosenAddresses | Refused {
+  const range = networkRange(cidr)
+  const { first, last } = range
+  const isInside = cidr.family === node.network.family && rangeContains(node.range, range)
+  if (isInside && node.space.isFree(first, last))
+    return { first, last, kind: 'block', prefixLength: cidr.prefixLength }
+  return invalid('block', formatCidr(cidr), `is not free in ${formatCidr(node.network)}`)
+}
+
+/** `checkAddressInNetwork` refuses an address that is outside the network, in a child network, or not usable by a host. */
+function chooseAddress(
+  context: CommandContext,
+  node: NetworkNode,
+  text: string,
+): ChosenAddresses | Refused {
+  const address = readAddress('ip', text)
+  if (isFailure(address)) return address
+  const refused = checkAddressInNetwork(context, node.network, address)
+  if (refused !== null) return refused
+  const { value } = address
+  const chosen = { first: value, last: value, kind: 'address', prefixLength: null } as const
+  if (isAllocatable(context, node, value)) return chosen
+  const reservation = reservationAt(context, node, value)
+  if (
+    reservation === null ||
+    !isSingleAddress(reservation) ||
+    !isOpenToCaller(context, reservation)
+  )
+    return addressTaken(context, node, value)
+  // Not even its holder may allocate the address while a CIDR around it is also reserved.
+  return checkNoEnclosingReservation(context, reservation) ?? { ...chosen, reservation }
+}
+
+/** The whole range must be free, which also rules out child networks inside it. */
+function chooseRange(
+  context: CommandContext,
+  node: NetworkNode,
+  place: { readonly first: string; readonly last: string },
+): ChosenAddresses | Refused {
+  const from = readAddress('first', place.first)
+  if (isFailure(from)) return from
+  const to = readAddress('last', place.last)
+  if (isFailure(to)) return to
+  const refused =
+    checkAddressInNetwork(context, node.network, from) ??
+    checkAddressInNetwork(context, node.network, to)
+  if (refused !== null) return refused
+  const [first, last] = [from.value, to.value]
+  if (last < first) return invalid('last', place.last, 'must not be below first')
+  if (first === last && discoveredAt(context, node, first) !== null)
+    return chooseAddress(context, node, place.first)
+  const kind = first === last ? 'address' : 'run'
+  if (node.space.isFree(first, last)) return { first, last, kind, prefixLength: null }
+  // Find the lowest taken address, to name it in the refusal.
+  const [free] = node.space.intervals(first, 1)
+  const value = free?.first === first ? free.last + 1n : first
+  const address = { family: from.family, value }
+  return checkAddressInNetwork(context, node.network, address) ?? addressTaken(context, node, value)
+}
+
+function noSpace(node: NetworkNode, wanted: string, free: bigint): Refused {
+  const networkId = node.network.id
+  return refuse({ code: 'no-space', networkId, wanted, free: String(free) })
+}

@@ -1,0 +1,215 @@
+// The context for applying one command: the state it can read and write, and the history it records.
+// A "claim" is an allocation, and a `Change` is one record in the history.
+
+import type { Catalogue } from '../features/catalogue/catalogue.js'
+import type { TagUses } from '../features/catalogue/tag-uses.js'
+import type { ChangeAction, EntityKind } from '../features/kinds.js'
+import type { CountryTable } from '../features/regions/country-table.js'
+import type { ZoneTable } from '../features/zones/zone-table.js'
+import { ACCESS_VERSION, PROMISE_VERSION } from '../records/command-versions.js'
+import { TRANSACTION_ROWS_MAX } from '../records/limits.js'
+import type { AddressSpace } from '../space/networks/address-space.js'
+import type { VrfTable } from '../space/networks/vrf-table.js'
+import type { NumberSpaces } from '../space/numbers/number-spaces.js'
+import type { UndoList } from '../space/undo-list.js'
+import type { Holdings } from './access/holdings.js'
+import type { Identities } from './access/identities.js'
+import type { Rights } from './access/rights.js'
+import type { DeletionTable } from './claims/deletion-table.js'
+import { indexHolders } from './claims/holder-index.js'
+import type { Allocation, Change, Image, Origin } from './entities.js'
+import type { CommandTable } from './feature.js'
+import type { ClusterIdentity, EndedClaim, LedgerRows } from './ports.js'
+import { WARNINGS_MAX, type Warning } from './warnings.js'
+
+/** The ledger's in-memory state, apart from sessions. */
+export type LedgerState = {
+  cluster: ClusterIdentity | null
+  readonly vrfs: VrfTable
+  readonly space: AddressSpace
+  readonly identities: Identities
+  readonly catalogue: Catalogue
+  readonly tagUses: TagUses
+  readonly numbers: NumberSpaces
+  /** Not covered by `undo`, because no bulk command or transaction changes countries. */
+  readonly countries: CountryTable
+  readonly deletions: DeletionTable
+  readonly holdings: Holdings
+  readonly zones: ZoneTable
+  /** Rolls back what the steps changed in memory when a bulk or transaction is refused partway. */
+  readonly undo: UndoList
+}
+
+/**
+ * `revision` is the command's log index and `timeMs` the cluster time. `version` is the highest command version
+ * applied, including this command. A changed rule keeps its old behaviour at lower versions, so old logs replay
+ * identically.
+ */
+export class CommandContext {
+  readonly space: AddressSpace
+  readonly vrfs: VrfTable
+  readonly identities: Identities
+  readonly catalogue: Catalogue
+  readonly tagUses: TagUses
+  readonly numbers: NumberSpaces
+  /**
+   * Claims that ended in this log entry. A pool created later in the same entry must take them into account, to end up
+   * in the same state as when it is reloaded after a restart.
+   */
+  private endedClaims: (EndedClaim & { readonly networkId: number })[] = []
+  private changeCount = 0
+  /** Whether a refusal rolls back what was written, as in a step of a transaction. */
+  isAtomic = false
+  /** Cache of earlier entries: revision → allocation id → its last Change in that entry. */
+  private readonly changesByRevision = new Map<number, ReadonlyMap<number, Change>>()
+  /** Cache of `networkChangesOf`, by revision. */
+  private readonly networkChanges = new Map<number, readonly Change[]>()
+  /** The log entry's own timestamp: `timeMs` without the offset from clock corrections. It never decreases. */
+  readonly stampMs: number
+  /** null if the caller's role allows every command that a grant could, or if there is no caller. */
+  rights: Rights | null = null
+  /** Set only if the caller's token is narrowed. */
+  apiTokenId: number | null = null
+  /** The caller's permanent token, narrowed or not. Since command version 13. */
+  callerTokenId: number | null = null
+  /** null while there are none. */
+  warnings: Warning[] | null = null
+
+  constructor(
+    readonly rows: LedgerRows,
+    readonly state: LedgerState,
+    readonly revision: number,
+    readonly timeMs: number,
+    private currentOrigin: Origin,
+    readonly version: number,
+    /** For rules that run other commands as their steps. */
+    readonly commands: CommandTable,
+  ) {
+    this.space = state.space
+    this.vrfs = state.vrfs
+    this.identities = state.identities
+    this.catalogue = state.catalogue
+    this.tagUses = state.tagUses
+    this.numbers = state.numbers
+    this.stampMs = timeMs - (state.cluster?.time?.addedMs ?? 0)
+  }
+
+  /**
+   * Leases and reservations that end by this time have expired. Normally this is `timeMs`. For a grace period after the
+   * whole cluster was down, the downtime (`waitingMs`) is subtracted, so that clients have time to renew.
+   */
+  get expiryCutoffMs(): number {
+    return this.timeMs - (this.state.cluster?.time?.waitingMs ?? 0)
+  }
+
+  /** The time for `lossOf`. Before command version 13, the provider's time ended nothing but tokens. */
+  get standingMs(): number | null {
+    return this.version >= PROMISE_VERSION ? this.timeMs : null
+  }
+
+  /** Who changes are attributed to in history. */
+  get origin(): Origin {
+    return this.currentOrigin
+  }
+
+  /** Whom new allocations, numbers and networks belong to. */
+  get creatorId(): number | null {
+    return this.version >= ACCESS_VERSION ? (this.origin.userId ?? null) : null
+  }
+
+  /** Runs the rest of the command on that user's behalf. */
+  actFor(origin: Origin): void {
+    this.currentOrigin = origin
+  }
+
+  /** Tells the caller something, if the command succeeds. Outcomes of earlier versions have no warnings. */
+  warn(warning: Warning): void {
+    if (this.version < PROMISE_VERSION) return
+    this.warnings ??= []
+    if (this.warnings.length < WARNINGS_MAX) this.warnings.push(warning)
+  }
+
+  /** How many changes the command has recorded. */
+  get changesMade(): number {
+    return this.changeCount
+  }
+
+  /**
+   * Writes a history record. Call it for every change, in order. `before` is null on creation, `after` on deletion.
+   * @param regionId for an address allocation, its region if any
+   */
+  record(
+    action: ChangeAction,
+    entity: EntityKind,
+    entityId: number,
+    before: Image | null,
+    after: Image | null,
+    regionId: number | null = null,
+  ): void {
+    const { revision, timeMs, origin } = this
+    const n = this.changeCount
+    const change = { revision, n, timeMs, origin, action, entity, entityId, before, after }
+    // One step can go far past the limit, and past the room in history, before its transaction is refused.
+    const willRollBack = this.isAtomic && n >= TRANSACTION_ROWS_MAX
+    if (!willRollBack) this.rows.addChange(regionId === null ? change : { regionId, ...change })
+    this.changeCount += 1
+    if (entity === 'network') this.networkChanges.delete(revision)
+    this.state.tagUses.changed(entity, before, after)
+    indexHolders(this.rows.holders, change)
+  }
+
+  /** The allocation's latest Change; null if it was pruned. */
+  lastChangeOf({ id, revision }: Allocation): Change | null {
+    let changes = this.changesByRevision.get(revision)
+    if (changes === undefined) {
+      const allocationChanges = this.rows
+        .changesOf(revision)
+        .filter(({ entity }) => entity === 'allocation')
+      changes = new Map(allocationChanges.map(change => [change.entityId, change]))
+      this.changesByRevision.set(revision, changes)
+    }
+    return changes.get(id) ?? null
+  }
+
+  /** What one log entry did to networks, in order, as far as history has kept it. */
+  networkChangesOf(revision: number): readonly Change[] {
+    const changes =
+      this.networkChanges.get(revision) ??
+      this.rows.changesOf(revision).filter(({ entity }) => entity === 'network')
+    this.networkChanges.set(revision, changes)
+    return changes
+  }
+
+  /** Notes a claim that ended without a hold. */
+  noteEndedClaim(claim: EndedClaim & { readonly networkId: number }): void {
+    this.endedClaims.push(claim)
+  }
+
+  /** Undoes `noteEndedClaim` for a restored claim. */
+  forgetEndedClaim(id: number): void {
+    this.endedClaims = this.endedClaims.filter(claim => claim.id !== id)
+  }
+
+  /** The network's claims that ended in this entry, in (revision, id) order. */
+  claimsEndedIn(networkId: number): readonly EndedClaim[] {
+    return this.endedClaims
+      .filter(claim => claim.networkId === networkId)
+      .sort((a, b) => a.id - b.id)
+  }
+
+  /** Rolls back rows, memory and history if `run` returns false. */
+  atomically(run: () => boolean): void {
+    const changeCount = this.changeCount
+    this.rows.atomically(() => {
+      let committed = false
+      this.state.undo.attempt(() => {
+        this.isAtomic = true
+        committed = run()
+        this.isAtomic = false
+        return committed
+      })
+      if (!committed) this.changeCount = changeCount
+      return committed
+    })
+  }
+}

@@ -1,0 +1,48 @@
+// Lets an address that is held for a DHCP client go back to it, or to another by force.
+
+import type { NetworkNode } from '../../space/networks/network-node.js'
+import { type Guarded, knownPlaceOf, refuseTouches } from '../access/touch.js'
+import type { CommandContext } from '../command-context.js'
+import type { Refused } from '../decision.js'
+import type { Allocation } from '../entities.js'
+import { claimText } from '../history/images.js'
+import { promisesIn } from './dhcp-guards.js'
+import { isDhcpLease } from './leases.js'
+
+const HOUR_MS = 3_600_000
+
+export function networkHoldEndMs({ network }: NetworkNode, claim: Allocation): number {
+  if (network.holdHours === 0 || isDhcpLease(claim)) return 0
+  return Math.min((claim.releasedMs ?? 0) + network.holdHours * HOUR_MS, claim.heldUntilMs ?? 0)
+}
+
+/**
+ * The allocation that holds the address for a client, if the hold may end for whoever asks: for that client at once,
+ * and for others if `force` says that the device is gone and the network's own hold is over.
+ */
+export function holdThatYields(
+  context: CommandContext,
+  node: NetworkNode,
+  address: bigint,
+  { mac, force = false }: { readonly mac: string | null; readonly force?: boolean | undefined },
+): Allocation | null {
+  if ((mac === null && !force) || node.space.isFree(address, address)) return null
+  const [held] = context.rows.claimsIn(node.network.id, address, address, 1)
+  if (held === undefined || held.status === 'allocated') return null
+  const promises = promisesIn(context, held)
+  if (promises.length === 0) return null
+  if (promises.every(promise => promise.mac === mac)) return held
+  return force && networkHoldEndMs(node, held) <= context.expiryCutoffMs ? held : null
+}
+
+/** Anybody can learn a MAC, so under `own_only` it does not open another's hold. */
+export function checkMayEndHold(
+  context: CommandContext,
+  node: NetworkNode,
+  held: Allocation | null,
+): Refused | null {
+  if (held === null || context.rights === null) return null
+  const places = [knownPlaceOf(node.network)]
+  const touch = { places, what: () => claimText(held), creators: () => [held.creatorId ?? null] }
+  return refuseTouches(context as Guarded, 'allocate', [touch])
+}

@@ -1,0 +1,76 @@
+// Which scope serves a network, and which addresses of it must never be leased.
+import { parseIpv4 } from '../../space/address/ipv4-text.js'
+import type { AddressSpace } from '../../space/networks/address-space.js'
+import type { NetworkNode } from '../../space/networks/network-node.js'
+import { networksInTreeOrder } from '../../space/networks/tree-queries.js'
+import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'
+import type { Allocation, Network } from '../entities.js'
+import type { ClusterIdentity, LedgerRows } from '../ports.js'
+import { isDhcpLease, WITH_MAC_MAX } from './leases.js'
+import { dhcpOf } from './scope.js'
+
+/** The innermost network with a scope that is this one or lies around it. */
+export function servingNode(node: NetworkNode | null): NetworkNode | null {
+  let serving = node
+  while (serving !== null && serving.network.dhcp === undefined) serving = serving.parent
+  return serving
+}
+
+/** The live allocations with that MAC in the inner networks that the network's scope serves. */
+export function staticsInside(
+  rows: LedgerRows,
+  space: AddressSpace,
+  network: Network,
+  mac: string,
+  onRead?: (rows: number) => void,
+): Allocation[] {
+  const node = space.node(network.id)
+  if (node === null || node.children.length === 0) return []
+  const isServedHere = ({ networkId }: Allocation) =>
+    networkId !== network.id && servingNode(space.node(networkId)) === node
+  const anywhere = rows.dhcp.anywhereWithMac(mac, WITH_MAC_MAX)
+  onRead?.(anywhere.length)
+  return anywhere.filter(claim => isServedHere(claim) && !isDhcpLease(claim))
+}
+
+export function scopesOf(space: AddressSpace): Network[] {
+  const scopes: Network[] = []
+  for (const network of networksInTreeOrder(space, DEFAULT_VRF_ID))
+    if (network.dhcp !== undefined) scopes.push(network)
+  return scopes
+}
+
+export type Equipment = 'gateway' | 'node' | 'router' | 'dns-server' | 'ntp-server' | 'boot-server'
+
+/** Every packet asks. Both keys are replaced when they change. */
+const known = new WeakMap<
+  Network,
+  { readonly members: unknown; readonly found: Map<number, Equipment> }
+>()
+
+/** The addresses that the ledger knows to be a server's or router's, whether or not they are allocated. */
+export function equipmentOf(
+  network: Network,
+  cluster: Pick<ClusterIdentity, 'members'> | null,
+): ReadonlyMap<number, Equipment> {
+  const members = cluster?.members
+  const cached = known.get(network)
+  if (cached !== undefined && cached.members === members) return cached.found
+  const found = new Map<number, Equipment>()
+  const add = (what: Equipment, addresses: readonly string[] = []) => {
+    for (const address of addresses) found.set(parseIpv4(address.split('/', 1)[0] ?? ''), what)
+  }
+  const scope = dhcpOf(network)
+  add('boot-server', scope?.boot?.server ? [scope.boot.server] : [])
+  add('ntp-server', scope?.ntpServers)
+  add('dns-server', scope?.dnsServers)
+  add(
+    'router',
+    scope?.routes.map(({ via }) => via),
+  )
+  for (const { dhcp } of members ?? []) add('node', dhcp?.addresses)
+  const gateway = network.subnet?.gateway ?? null
+  if (gateway !== null) found.set(Number(gateway), 'gateway')
+  known.set(network, { members, found })
+  return found
+}

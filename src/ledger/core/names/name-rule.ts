@@ -1,0 +1,89 @@
+// The one rule on what DHCP clients and members may publish in DNS: nothing that changes somebody else's answer, and
+// no name that other programs trust. It reads a bounded number of rows, however many have the name.
+
+import type { CommandContext } from '../command-context.js'
+import type { Allocation } from '../entities.js'
+import { keyOfName } from './names.js'
+import { fqdnOf, NAMESAKES_MAX, type NameObstacle, type Publisher } from './published.js'
+
+/** Browsers, mail programs and Windows trust whoever has a name that begins so. */
+const TRUSTED_LABELS = ['localhost', 'wpad', 'isatap', 'autodiscover']
+
+/** What a full name is in use for. */
+export type NameUse = {
+  readonly name: string
+  /** Other than TXT, which draws no traffic. */
+  readonly hasRecord: boolean
+  /** The allocations that publish it. */
+  readonly namesakes: readonly Allocation[]
+  /** If not, rows were left unread. */
+  readonly isComplete: boolean
+}
+
+export function readNameUse(context: CommandContext, name: string): NameUse {
+  const hasRecord = hasRecordAt(context, name)
+  const use = { name, hasRecord: hasRecord === true, namesakes: [] as Allocation[] }
+  let readCount = 0
+  for (const key of keysOf(name))
+    for (const other of context.rows.names.claimsNamed(key)) {
+      if (fqdnOf(other, context.state.zones) === name) use.namesakes.push(other)
+      if (++readCount === NAMESAKES_MAX) return { ...use, isComplete: false }
+    }
+  return { ...use, isComplete: hasRecord !== null }
+}
+
+/** An allocation has a full name as it is, or as its first label. */
+export function keysOf(name: string): string[] {
+  return name.includes('.') ? [keyOfName(name), name.slice(0, name.indexOf('.'))] : [name]
+}
+
+/** @param mayJoin whether the asker may have the name although that allocation has it */
+export function obstacleTo(
+  context: CommandContext,
+  use: NameUse,
+  mayJoin: (other: Allocation) => boolean,
+): NameObstacle | null {
+  const { name } = use
+  if (isReserved(context, name)) return 'reserved'
+  if (isTaken(use, mayJoin)) return 'taken'
+  if (!use.isComplete) return 'crowded'
+  return use.namesakes.length === 0 && isUnderWildcard(context, name) ? 'wildcard' : null
+}
+
+export function isTaken(use: NameUse, mayJoin: (other: Allocation) => boolean): boolean {
+  return use.hasRecord || !use.namesakes.every(mayJoin)
+}
+
+export function isTrustedLabel(label: string): boolean {
+  return TRUSTED_LABELS.includes(label)
+}
+
+/** The IPv4 and the IPv6 address of one device. */
+export function areTwins(a: Publisher, b: Publisher): boolean {
+  return a.family !== b.family && Boolean(a.details?.mac) && a.details?.mac === b.details?.mac
+}
+
+function isReserved({ state: { zones } }: CommandContext, name: string): boolean {
+  return (
+    isTrustedLabel(name.split('.', 1)[0] ?? '') ||
+    zones.all().some(zone => zone.name === name || zone.ns.includes(name))
+  )
+}
+
+/** A wildcard at the zone's top does not count, as it would leave no name to anybody. */
+function isUnderWildcard(context: CommandContext, name: string): boolean {
+  const topLength = (context.state.zones.longestFor(name)?.name ?? name).length
+  for (let rest = name; rest.length > topLength; rest = rest.slice(rest.indexOf('.') + 1))
+    if (rest !== name && hasRecordAt(context, `*.${rest}`) !== false) return true
+  return false
+}
+
+/** null if there are too many TXT records to tell. */
+function hasRecordAt({ rows }: CommandContext, name: string): boolean | null {
+  let readCount = 0
+  for (const { type } of rows.names.recordsNamed(keyOfName(name))) {
+    if (type !== 'TXT') return true
+    if (++readCount === NAMESAKES_MAX) return null
+  }
+  return false
+}

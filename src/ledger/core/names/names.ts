@@ -1,0 +1,91 @@
+// DNS names as text: which are valid, the key under which they are found, and the names of addresses.
+import { isFailure } from '../../../lib/index.js'
+import { parseCidr } from '../../space/address/cidr-text.js'
+import { addressBits } from '../../space/address/family.js'
+import type { Cidr } from '../../space/address/range.js'
+
+export const DNS_NAME_LENGTH_MAX = 253
+const LABELS = /^[\w-]{1,63}(\.[\w-]{1,63})*$/
+
+/** In lower case, without a final dot; null unless DNS can carry it. */
+export function dnsNameOf(text: string): string | null {
+  const name = text.endsWith('.') ? text.slice(0, -1) : text
+  return name.length <= DNS_NAME_LENGTH_MAX && LABELS.test(name) ? name.toLowerCase() : null
+}
+
+/** The labels reversed, so that all names below a name are neighbours: `example.corp.web`. */
+export function keyOfName(name: string): string {
+  return name.includes('.') ? name.split('.').reverse().join('.') : name
+}
+
+/** null unless the host name is a valid DNS name. */
+export function nameKeyOf(hostname: string | null): string | null {
+  const name = hostname === null ? null : dnsNameOf(hostname)
+  return name === null ? null : keyOfName(name)
+}
+
+/** A valid name as DNS and DHCP send it (RFC 1035, 3.1). */
+export function nameBytesOf(name: string): number[] {
+  return [...name.split('.'), ''].flatMap(label => [
+    label.length,
+    ...Array.from(label, letter => letter.charCodeAt(0)),
+  ])
+}
+
+/** Also true for the zone's own name. */
+export function isInZone(name: string, zoneName: string): boolean {
+  return name === zoneName || name.endsWith(`.${zoneName}`)
+}
+
+export function isReverseName(name: string): boolean {
+  return isInZone(name, 'in-addr.arpa') || isInZone(name, 'ip6.arpa')
+}
+
+/** `2.0.10.in-addr.arpa` for 10.0.2.0/24. Bits that fill no whole octet or nibble are left out. */
+export function reverseNameOf({ family, first, prefixLength }: Cidr): string {
+  const [labelBits, radix] = family === 4 ? [8, 10] : [4, 16]
+  let name = family === 4 ? 'in-addr.arpa' : 'ip6.arpa'
+  for (let bits = labelBits; bits <= prefixLength; bits += labelBits) {
+    const label = BigInt.asUintN(labelBits, first >> BigInt(addressBits(family) - bits))
+    name = `${label.toString(radix)}.${name}`
+  }
+  return name
+}
+
+/** The reverse zones that together are the CIDR; for less than a /24 or /124, the one around it. */
+export function reverseZoneNamesOf(cidr: Cidr): string[] {
+  const [bits, labelBits] = [addressBits(cidr.family), cidr.family === 4 ? 8 : 4]
+  const prefixLength = Math.min(
+    Math.ceil(cidr.prefixLength / labelBits) * labelBits,
+    bits - labelBits,
+  )
+  return Array.from({ length: 2 ** Math.max(0, prefixLength - cidr.prefixLength) }, (_, n) => {
+    const first = cidr.first + (BigInt(n) << BigInt(bits - prefixLength))
+    return reverseNameOf({ family: cidr.family, first, prefixLength })
+  })
+}
+
+/** The inverse of `reverseNameOf`; null for any other name. */
+export function cidrOfReverseName(name: string): Cidr | null {
+  const family = isInZone(name, 'ip6.arpa') ? 6 : 4
+  const [labelBits, radix] = family === 4 ? [8, 10] : [4, 16]
+  const labels = name.split('.').slice(0, -2).reverse()
+  const prefixLength = labels.length * labelBits
+  if (prefixLength > addressBits(family)) return null
+  let first = 0n
+  for (const label of labels)
+    first = (first << BigInt(labelBits)) | BigInt(Number.parseInt(label.slice(0, 3), radix) || 0)
+  const cidr = {
+    family,
+    first: first << BigInt(addressBits(family) - prefixLength),
+    prefixLength,
+  } as const
+  return reverseNameOf(cidr) === name ? cidr : null
+}
+
+/** Reads a name, or a CIDR on an octet or nibble boundary, which means its reverse zone. null for anything else. */
+export function zoneNameOf(text: string): string | null {
+  const cidr = parseCidr(text)
+  if (isFailure(cidr)) return dnsNameOf(text)
+  return cidr.prefixLength % (cidr.family === 4 ? 8 : 4) === 0 ? reverseNameOf(cidr) : null
+}

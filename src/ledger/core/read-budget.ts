@@ -1,0 +1,40 @@
+// What one command may read without changing it. Its steps share the budget, or a transaction would multiply it.
+import { PROMISE_VERSION } from '../records/command-versions.js'
+import type { CommandContext } from './command-context.js'
+
+/** For each purpose. More would stall the log. */
+export const READS_MAX = 65_536
+
+type Purpose = 'contents' | 'creators' | 'macs' | 'history'
+type Budget = Record<Purpose, number> & { readonly answers: Map<string, unknown> }
+
+const budgets = new WeakMap<CommandContext, Budget>()
+
+/** Before command version 13, reads are not added up. */
+export function readsSpent(context: CommandContext, purpose: Purpose): number {
+  return context.version < PROMISE_VERSION ? 0 : budgetOf(context)[purpose]
+}
+
+export function spendReads(context: CommandContext, purpose: Purpose, rows: number): void {
+  budgetOf(context)[purpose] += rows
+}
+
+/** Later steps of the command get the first answer. */
+export function oncePerCommand<Answer>(
+  context: CommandContext,
+  key: string,
+  find: () => Answer,
+): Answer {
+  const { answers } = budgetOf(context)
+  if (!answers.has(key)) answers.set(key, find())
+  return answers.get(key) as Answer
+}
+
+function budgetOf(context: CommandContext): Budget {
+  let budget = budgets.get(context)
+  if (budget === undefined) {
+    budget = { contents: 0, creators: 0, macs: 0, history: 0, answers: new Map() }
+    budgets.set(context, budget)
+  }
+  return budget
+}

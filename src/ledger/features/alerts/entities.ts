@@ -1,0 +1,42 @@
+// Alerts: a network is filling up or has no free address, a lease is about to expire, an address has several MACs, a
+// DHCP scope may turn clients away, or webhooks have stopped.
+
+import { count, historyAs, maybe, number, oneOf, text, time } from '../../records/field.js'
+import type { NameOf } from '../../records/name-codes.js'
+import { alertKinds, severities } from '../../records/names.js'
+import { type RecordOf, record } from '../../records/record.js'
+import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'
+
+export type AlertKind = NameOf<typeof alertKinds>
+export type AlertSeverity = NameOf<typeof severities>
+
+/** The `networkId` and `vrfId` of the alert about stopped webhooks. */
+export const NOWHERE = 0
+
+/** There is at most one open alert of a kind about a network, or about an allocation. */
+export const Alert = record({
+  id: count,
+  kind: oneOf(alertKinds),
+  severity: oneOf(severities),
+  networkId: count,
+  /** null for alerts about a network. */
+  allocationId: maybe(count),
+  /** The network's CIDR, or the allocation's addresses as text. */
+  subject: text,
+  /**
+   * The measured value, by `kind`. utilization, full: hundredths of a percent allocated; expiry: the expiry time in ms since 1970;
+   * conflict: the number of MACs; those of a scope: hundredths of a percent of its ranges that are taken.
+   */
+  figure: number,
+  raisedMs: time,
+  /** null while it is open. */
+  resolvedMs: maybe(time),
+  /** Mails due so far: one when raised and one per rise in severity, if there was a recipient at the time. */
+  mails: count,
+  /** How many of these were sent. */
+  mailed: count,
+  revision: count,
+  /** Left out of history for the default VRF, to match older history. */
+  vrfId: historyAs('vrf_id', count, id => (id === DEFAULT_VRF_ID ? undefined : id)),
+})
+export type Alert = RecordOf<typeof Alert>

@@ -1,0 +1,13 @@
+// The rule of each command, and what a grant must allow for it.
+
+import type { Feature } from '../../core/feature.js'
+import { markMailed, reviewAlerts } from './alerts.js'
+import { alertCommands } from './commands.js'
+
+export const alerts: Feature<typeof alertCommands> = {
+  commands: alertCommands,
+  rules: {
+    'alerts.review': [reviewAlerts],
+    'alert.mailed': [markMailed],
+  },
+}

@@ -1,0 +1,16 @@
+// Several allocations and releases applied atomically in one log entry.
+
+import { isFailure } from '../../../lib/index.js'
+import { decideStep, decideSteps } from '../../core/atomic-steps.js'
+import type { CommandContext } from '../../core/command-context.js'
+import { answer, type Decision } from '../../core/decision.js'
+import type { BulkCommand } from './commands.js'
+
+export function decideBulk(context: CommandContext, command: BulkCommand): Decision {
+  const decided = decideSteps(context, command.steps, step => decideStep(context, step))
+  if (isFailure(decided)) return decided
+  const allocations = decided.results.flatMap(result =>
+    result.type === 'allocation' ? [result.allocation] : [],
+  )
+  return answer({ type: 'bulk', allocations })
+}

@@ -1,0 +1,104 @@
+// Commands for allocations.
+import type { AllocationFacts } from '../../core/allocation-facts.js'
+import { allocationFacts, factFields } from '../../core/allocation-facts.js'
+import { byValue, command, PLAIN, packedByHand, plain, since } from '../../records/command.js'
+import { HOLDER_VERSION, MODEL_VERSION, PROMISE_VERSION } from '../../records/command-versions.js'
+import { ids, maybe, number, optional, text, texts } from '../../records/field.js'
+import { changes, type ValueOf } from '../../records/record.js'
+
+export type CreateAllocationCommand = {
+  readonly type: 'allocation.create'
+  /** 0 if `place` tells the network. */
+  readonly networkId: number
+  readonly place: /** The lowest `count` consecutive free addresses. */
+    | { readonly count: number }
+    /** A specific address. */
+    | { readonly ip: string }
+    /** The lowest free aligned block. */
+    | { readonly prefixLength: number }
+    /** All of these addresses, both ends included. */
+    | { readonly first: string; readonly last: string }
+    /** The lowest free address of that range. */
+    | { readonly rangeId: number }
+    /** A specific address, in whichever network of the VRF has it. With `outside`, it need not be in any. */
+    | { readonly vrf: string; readonly address: string; readonly outside: boolean }
+  readonly hostname: string | null
+  readonly description: string | null
+  readonly tags: readonly string[]
+  /** Expiry counts from the entry's time; null = never. */
+  readonly ttlMs: number | null
+  readonly facts?: AllocationFacts
+  /** Asked again under this name, it gives the same allocation. */
+  readonly holder?: string
+  /** The device for which the named address is held is gone. */
+  readonly force?: true
+}
+
+/** Changing `mac` records the old one in `formerMacs`; setting the current MAC again clears that list. */
+export type UpdateAllocationCommand = {
+  readonly type: 'allocation.update'
+  readonly id: number
+  readonly ifRevision: number | null
+  readonly set: ValueOf<typeof set>
+}
+
+export type ReleaseAllocationCommand = {
+  readonly type: 'allocation.release'
+  readonly id: number
+  readonly ifRevision: number | null
+  /** The client's reason, kept with the allocation. */
+  readonly reason?: string
+  /** Skips the network's hold period. Only allowed for the caller who just created the allocation. */
+  readonly hold?: false
+  /** The device is gone, so the address is not held for it. */
+  readonly force?: true
+}
+
+/** Applies the steps in order and atomically, in one log entry. */
+export type BulkCommand = {
+  readonly type: 'bulk'
+  readonly steps: readonly (CreateAllocationCommand | ReleaseAllocationCommand)[]
+}
+
+const set = changes({ hostname: maybe(text), description: maybe(text), tags: texts, ...factFields })
+
+const ofPlace = (place: CreateAllocationCommand['place']) => {
+  if ('rangeId' in place || 'address' in place) return MODEL_VERSION
+  return 'first' in place ? 7 : 1
+}
+
+export const allocationCommands = {
+  'allocation.create': packedByHand<CreateAllocationCommand>(7, 1, 'allocate', {
+    ...plain('networkId', 'hostname', 'description', 'tags', 'ttlMs'),
+    place: byValue(ofPlace, PLAIN),
+    facts: since(5, allocationFacts),
+    holder: since(HOLDER_VERSION, PLAIN),
+    force: since(PROMISE_VERSION, PLAIN),
+  }).asStep(3),
+  'allocation.update': packedByHand<UpdateAllocationCommand>(8, 1, 'update', {
+    ...plain('id', 'ifRevision'),
+    set,
+  }).asStep(7),
+  'allocation.release': packedByHand<ReleaseAllocationCommand>(10, 1, 'release', {
+    ...plain('id', 'ifRevision'),
+    reason: since(5, PLAIN),
+    hold: since(7, PLAIN),
+    force: since(PROMISE_VERSION, PLAIN),
+  }).asStep(3),
+  bulk: packedByHand<BulkCommand>(11, 1, 'steps', plain('steps')),
+  /** The new TTL counts from the entry's time; null = never expires. */
+  'allocation.renew': command(9, 1, 'allocate', {
+    id: number,
+    ifRevision: maybe(number),
+    ttlMs: maybe(number),
+  }).asStep(7),
+  /** Undoes a release or expiry. The allocation keeps its id and attributes. */
+  'allocation.restore': command(172, 7, 'allocate', {
+    id: number,
+    ifRevision: maybe(number),
+    /** Counts from the entry's time; null = never expires; absent = keep the previous expiry. */
+    ttlMs: optional(maybe(number)),
+  }).asStep(7),
+  /** Proposed by the leader. Moves those of the allocations whose VRF is not their network's to that VRF. */
+  'allocations.repair': command(201, 9, 'cluster', { ids }),
+}

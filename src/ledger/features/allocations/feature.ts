@@ -1,0 +1,27 @@
+// The rule of each command, and what a grant must allow for it.
+
+import { createAllocation } from '../../core/claims/allocation-creation.js'
+import {
+  releaseAllocation,
+  renewAllocation,
+  updateAllocation,
+} from '../../core/claims/allocations.js'
+import type { Feature } from '../../core/feature.js'
+import { decideBulk } from './bulk.js'
+import { allocationCommands } from './commands.js'
+import { ofAllocation, ofNewAllocation, ofRestoration } from './grants.js'
+import { repairAllocations } from './misplaced.js'
+import { restoreAllocation } from './restoring.js'
+
+export const allocations: Feature<typeof allocationCommands> = {
+  commands: allocationCommands,
+  rules: {
+    'allocation.create': [createAllocation, 'allocate', ofNewAllocation],
+    'allocation.update': [updateAllocation, 'allocate', ofAllocation],
+    'allocation.release': [releaseAllocation, 'allocate', ofAllocation],
+    bulk: [decideBulk],
+    'allocation.renew': [renewAllocation, 'allocate', ofAllocation],
+    'allocation.restore': [restoreAllocation, 'allocate', ofRestoration],
+    'allocations.repair': [repairAllocations],
+  },
+}

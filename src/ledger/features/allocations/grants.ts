@@ -1,0 +1,81 @@
+// What the commands for allocations touch.
+import { isFailure } from '../../../lib/index.js'
+import { type Guarded, sees, spanOf, type Touches } from '../../core/access/touch.js'
+import {
+  atAddress,
+  changing,
+  type Located,
+  natReference,
+  sized,
+  taking,
+} from '../../core/access/touch-addresses.js'
+import {
+  inNetwork,
+  placeOf,
+  seenAllocation,
+  seenNetwork,
+  seenRange,
+  using,
+} from '../../core/access/touch-targets.js'
+import { readAddress } from '../../core/checks.js'
+import { rangeText } from '../../core/claims/range.js'
+import type { Command } from '../../core/commands.js'
+import { refuse } from '../../core/decision.js'
+import type { CustomFieldChanges } from '../../core/entities.js'
+import { formatAddress } from '../../space/address/address-text.js'
+import { rangeSize } from '../../space/address/range.js'
+import type { CreateAllocationCommand } from './commands.js'
+import { networkToRestoreIn } from './restoring.js'
+
+export function ofNewAllocation(context: Guarded, command: CreateAllocationCommand): Touches {
+  const { networkId: id, place, facts } = command
+  const taken = (found: Located) => [
+    taking(context, found, place, command.holder),
+    ...natReference(context, facts?.customFields),
+  ]
+  if ('address' in place)
+    return using(atAddress(context, place.vrf, place.address, place.outside), taken)
+  if ('rangeId' in place)
+    return using(seenRange(context, place.rangeId), ({ node, range }) =>
+      taken({ node, touch: { places: [placeOf(context, range)], what: () => rangeText(range) } }),
+    )
+  const outside = context.space.outside.node(id)
+  if (outside === null)
+    return using(seenNetwork(context, id), node => taken({ node, touch: inNetwork(node) }))
+  // Outside every network only a named address can be had, and it counts by itself.
+  const address = readAddress('ip', 'ip' in place ? place.ip : '')
+  const span = isFailure(address)
+    ? spanOf(outside.network)
+    : { family: outside.network.family, first: address.value, last: address.value }
+  const where = { vrfId: outside.network.vrfId, span }
+  if (!sees(context, where)) return refuse({ code: 'network-not-found', id })
+  const what = () => formatAddress(span.family, span.first)
+  return taken({ node: outside, touch: { places: [where], what } })
+}
+
+export function ofAllocation(
+  context: Guarded,
+  command: { readonly id: number; readonly set?: { readonly customFields?: CustomFieldChanges } },
+): Touches {
+  return using(seenAllocation(context, command.id), found => [
+    changing(context, found),
+    ...natReference(context, command.set?.customFields, found.details?.customFields),
+  ])
+}
+
+/** It may return into another network than the one that it left. */
+export function ofRestoration(context: Guarded, { id }: Command<'allocation.restore'>): Touches {
+  return using(seenAllocation(context, id), found => {
+    const touch = changing(context, found)
+    const node = networkToRestoreIn(context, found)
+    if (isFailure(node) || found.status === 'allocated') return [touch]
+    const { id: networkId, vrfId } = node.network
+    const place = placeOf(context, { ...found, networkId, vrfId })
+    const { family, first, creatorId = null, heldUntilMs } = found
+    if (!sees(context, place))
+      return refuse({ code: 'address-in-no-network', ip: formatAddress(family, first) })
+    const isHeld = heldUntilMs !== null && networkId === found.networkId
+    const taken = isHeld ? {} : sized(family, rangeSize(found))
+    return [{ ...touch, ...taken, places: [place], holderId: creatorId }]
+  })
+}

@@ -1,0 +1,85 @@
+// Commands for tags, custom fields and settings.
+
+import {
+  createDetailsField,
+  type DetailChanges,
+  detailChanges,
+} from '../../core/catalogue/details.js'
+import { definedEntities, valueLimits } from '../../core/catalogue/entities.js'
+import type { Command } from '../../core/commands.js'
+import { secretField } from '../../core/sealed.js'
+import { type AnyCommandOf, byValue, command } from '../../records/command.js'
+import { MODEL_VERSION } from '../../records/command-versions.js'
+import { count, flag, maybe, number, oneOf, optional, text, texts } from '../../records/field.js'
+import { fieldEntities, fieldTypes } from '../../records/names.js'
+import { changes } from '../../records/record.js'
+
+export const TAGS_MAX = 10_000
+/** For all entity types together. */
+export const CUSTOM_FIELDS_MAX = 500
+export const FIELD_OPTIONS_MAX = 100
+
+/** With `ifRevision` set, the command is refused unless the item still has that revision. */
+const target = { id: count, ifRevision: maybe(number) }
+
+const entityVersion = (name: string) => (fieldEntities.has(name) ? 1 : MODEL_VERSION)
+const limitsVersion = ({ customFields = {} }: DetailChanges) =>
+  valueLimits.some(limit => customFields[limit] != null) ? MODEL_VERSION : 1
+
+export const catalogueCommands = {
+  'tag.create': command(60, 4, 'update', {
+    name: text,
+    color: maybe(text),
+    description: maybe(text),
+    details: optional(createDetailsField),
+  }).asStep(9),
+  'tag.update': command(61, 4, 'update', {
+    ...target,
+    set: changes({
+      name: text,
+      color: maybe(text),
+      description: maybe(text),
+      ...detailChanges,
+    }),
+  }).asStep(9),
+  'tag.delete': command(62, 4, 'update', target).asStep(9),
+  'custom-field.create': command(63, 4, 'update', {
+    entityType: byValue(entityVersion, oneOf(definedEntities)),
+    fieldName: text,
+    fieldType: oneOf(fieldTypes),
+    isRequired: flag,
+    fieldOptions: maybe(texts),
+    details: byValue(limitsVersion, optional(createDetailsField)),
+  }).asStep(9),
+  /** Changing to a type other than select clears the options. The entity type cannot change. */
+  'custom-field.update': command(64, 4, 'update', {
+    ...target,
+    set: byValue(
+      limitsVersion,
+      changes({
+        fieldName: text,
+        fieldType: oneOf(fieldTypes),
+        isRequired: flag,
+        fieldOptions: maybe(texts),
+        ...detailChanges,
+      }),
+    ),
+  }).asStep(9),
+  'custom-field.delete': command(65, 4, 'update', target).asStep(9),
+  /** Omitted fields are unchanged; null restores the default. */
+  'settings.update': command(66, 4, 'admin', {
+    ifRevision: maybe(number),
+    set: changes({
+      smtpHost: maybe(text),
+      smtpPort: maybe(number),
+      smtpUser: maybe(text),
+      smtpPassword: secretField(maybe(text)),
+      smtpFrom: maybe(text),
+      alertEmail: maybe(text),
+      backupRetentionDays: maybe(number),
+    }),
+  }),
+}
+
+export type CatalogueCommand = AnyCommandOf<typeof catalogueCommands>
+export type SettingName = keyof Command<'settings.update'>['set']

@@ -1,0 +1,20 @@
+// The rule of each command, and what a grant must allow for it.
+
+import type { Feature } from '../../core/feature.js'
+import { catalogueCommands } from './commands.js'
+import { createCustomField, deleteCustomField, updateCustomField } from './custom-fields.js'
+import { updateSettings } from './settings.js'
+import { createTag, deleteTag, updateTag } from './tag-catalogue.js'
+
+export const catalogue: Feature<typeof catalogueCommands> = {
+  commands: catalogueCommands,
+  rules: {
+    'tag.create': [createTag],
+    'tag.update': [updateTag],
+    'tag.delete': [deleteTag],
+    'custom-field.create': [createCustomField],
+    'custom-field.update': [updateCustomField],
+    'custom-field.delete': [deleteCustomField],
+    'settings.update': [updateSettings],
+  },
+}

@@ -1,0 +1,200 @@
+// Corrects cluster time, the replicated clock by which leases expire, so that it follows the voters' clocks.
+// Pending expiry times ("ends") shift with it, so leases keep their length. They are queued on the `moving` list and
+// shifted in batches; the `recent` list holds those set since the cluster was last down.
+// In `ClusterTime`, `waitingMs` is the downtime that `endDowntimeGrace` has yet to deal with, and `standstillMs` the part of
+// it from the latest outage. `movingMs` is the shift still due to the `moving` list. `stampMs` is the log entry's
+// uncorrected timestamp, and cluster time is that plus `addedMs`; `setMs`, `movedMs` and `setBackMs` are the stamps of
+// the last correction, the last shift and the last shift backwards.
+
+import { checkRowsMax } from '../../core/checks.js'
+import type { CommandContext } from '../../core/command-context.js'
+import type { Command } from '../../core/commands.js'
+import { answer, type Decision, done, invalid } from '../../core/decision.js'
+import type { ClusterIdentity } from '../../core/ports.js'
+import { PROMISE_VERSION } from '../../records/command-versions.js'
+import { isoTime, TIME_MS_MAX } from '../../records/iso-time.js'
+import { COMMAND_ROWS_MAX } from '../../records/limits.js'
+import { replaceUser } from '../identity/users.js'
+import { SIGHTING_REFRESH_MS } from '../sightings/verdicts.js'
+import { type ClusterTime, UNCORRECTED_TIME } from './entities.js'
+import { shiftExpiry } from './shift-expiry.js'
+
+/** 2020-01-01. A clock showing an earlier time was never set. */
+const EARLIEST_PLAUSIBLE_MS = 1_577_836_800_000
+
+export function setClock(context: CommandContext, command: Command<'clock.set'>): Decision {
+  const { how: reason, byMs, corrections } = command
+  const { cluster } = context.state
+  if (cluster === null) return invalid('clock', byMs, 'the cluster is not founded yet')
+  const time = cluster.time ?? UNCORRECTED_TIME
+  if (corrections !== time.corrections)
+    return invalid('corrections', corrections, `there were ${time.corrections}`)
+  if (time.movingMs !== 0) return invalid('clock', byMs, 'ends are still moving')
+  if (!Number.isSafeInteger(byMs)) return invalid('byMs', byMs, 'must be whole milliseconds')
+  const newMs = context.timeMs + (reason === 'clocks' ? byMs : 0)
+  if (newMs < 0 || newMs > TIME_MS_MAX)
+    return invalid('byMs', byMs, 'must lead to a time from 1970 to 9999')
+  const corrected = { ...time, corrections: corrections + 1, setMs: context.stampMs }
+  // `standstill`: the whole cluster was down for `byMs`. `clocks`: cluster time is to be shifted by `byMs`.
+  if (reason === 'standstill') recordDowntime(context, cluster, corrected, byMs)
+  else if (byMs < 0 && time.waitingMs > 0) reduceDowntime(context, cluster, corrected, byMs)
+  else followClocks(context, cluster, corrected, byMs)
+  return done()
+}
+
+/** Records cluster downtime. Leases that ran out during it do not expire yet, as clocks may be wrong after a start. */
+function recordDowntime(
+  context: CommandContext,
+  cluster: ClusterIdentity,
+  time: ClusterTime,
+  byMs: number,
+): void {
+  context.rows.ends.clear('recent')
+  save(context, cluster, { ...time, waitingMs: time.waitingMs + byMs, standstillMs: byMs })
+  context.record('clock.stood-still', 'cluster', cluster.clusterId, null, {
+    time: isoTime(context.timeMs),
+    seconds: Math.round(byMs / 1000),
+  })
+}
+
+/** The clocks were ahead at startup, so the downtime was overestimated. Only expiry times set since are shifted. */
+function reduceDowntime(
+  context: CommandContext,
+  cluster: ClusterIdentity,
+  time: ClusterTime,
+  byMs: number,
+): void {
+  const backMs = Math.min(-byMs, time.waitingMs)
+  const movingMs = -Math.min(backMs, time.standstillMs)
+  const waitingMs = time.waitingMs - backMs
+  const standstillMs = time.standstillMs + movingMs
+  context.rows.ends.queueClaimsAndReservations('recent')
+  if (waitingMs === 0) context.rows.ends.clear('recent')
+  setTime(context, cluster, { ...time, waitingMs, standstillMs, movingMs }, -backMs)
+}
+
+/** Shifts all pending expiry times by the clock correction. */
+function followClocks(
+  context: CommandContext,
+  cluster: ClusterIdentity,
+  time: ClusterTime,
+  byMs: number,
+): void {
+  const { stampMs } = context
+  context.rows.ends.queueClaimsAndReservations('all')
+  for (const { id, tokensUntilMs } of context.identities.users())
+    if (tokensUntilMs !== null) context.rows.ends.add('moving', { kind: 'user', id })
+  const setBackMs = byMs < 0 ? stampMs : time.setBackMs
+  const moved = { ...shifted(context, time, byMs), movedMs: stampMs, setBackMs, movingMs: byMs }
+  setTime(context, cluster, moved, byMs)
+}
+
+function shifted({ version }: CommandContext, time: ClusterTime, byMs: number): ClusterTime {
+  return version < PROMISE_VERSION ? time : { ...time, shiftedMs: (time.shiftedMs ?? 0) + byMs }
+}
+
+function setTime(
+  context: CommandContext,
+  cluster: ClusterIdentity,
+  time: ClusterTime,
+  byMs: number,
+): void {
+  const { rows, timeMs } = context
+  const newMs = timeMs + byMs
+  // API tokens and share links keep their dates, unless they were created before `beforeMs` or after `afterMs`, which
+  // shows that the clock was wrong then.
+  const implausible = { beforeMs: Math.min(EARLIEST_PLAUSIBLE_MS, newMs), afterMs: newMs }
+  rows.ends.queueShares(implausible)
+  for (const { id, createdMs } of context.identities.apiTokens())
+    if (createdMs < implausible.beforeMs || createdMs > implausible.afterMs)
+      rows.ends.add('moving', { kind: 'api-token', id })
+  shiftAuthTimes(context, byMs)
+  rows.capIdempotencyTimes(newMs)
+  rows.sightings.capTimes(newMs)
+  // Silence is counted anew: times from before and after a large correction cannot be compared.
+  if (Math.abs(byMs) > SIGHTING_REFRESH_MS)
+    for (const { networkId } of rows.scans.all()) rows.scans.delete(networkId)
+  const isMoving = rows.ends.list('moving', 1).length > 0
+  const addedMs = time.addedMs + byMs
+  save(context, cluster, { ...time, addedMs, movingMs: isMoving ? time.movingMs : 0 })
+  const image = (ms: number) => ({ time: isoTime(ms) })
+  context.record('clock.set', 'cluster', cluster.clusterId, image(timeMs), image(newMs))
+}
+
+/**
+ * Shifts the dates of signing keys and account locks, and resets login failures. Access tokens have a fixed expiry, so
+ * revocations are only ever extended.
+ */
+function shiftAuthTimes(context: CommandContext, byMs: number): void {
+  const { identities, timeMs, revision } = context
+  for (const key of identities.signingKeys()) {
+    const retiresMs = key.retiresMs === null ? null : key.retiresMs + byMs
+    identities.saveSigningKey({ ...key, createdMs: key.createdMs + byMs, retiresMs })
+  }
+  if (byMs > 0)
+    for (const revocation of [...identities.revocations()])
+      identities.saveRevocation({ ...revocation, expiresMs: revocation.expiresMs + byMs })
+  for (const { key } of [...identities.allLoginFailures()]) identities.deleteLoginFailures(key)
+  for (const user of identities.users()) {
+    const { lockedUntilMs } = user
+    if (lockedUntilMs === null || lockedUntilMs <= timeMs) continue
+    const after = { ...user, lockedUntilMs: lockedUntilMs + byMs, revision }
+    replaceUser(context, 'user.updated', user, after)
+  }
+}
+
+/**
+ * Shifts one batch of expiry times. The result has `more` set until all are shifted. Nothing expires in the meantime.
+ */
+export function shiftExpiryBatch(
+  context: CommandContext,
+  { rowsMax }: Command<'clock.move'>,
+): Decision {
+  const refused = checkRowsMax(rowsMax, COMMAND_ROWS_MAX)
+  if (refused !== null) return refused
+  const { rows, state } = context
+  const { cluster } = state
+  const time = cluster?.time
+  if (cluster === null || time === undefined || time.movingMs === 0)
+    return answer({ type: 'slice', rows: 0, more: false })
+  const ends = rows.ends.list('moving', rowsMax)
+  for (const end of ends) {
+    shiftExpiry(context, end, time.movingMs)
+    rows.ends.remove('moving', end)
+  }
+  const more = rows.ends.list('moving', 1).length > 0
+  if (!more) save(context, cluster, { ...time, movingMs: 0 })
+  return answer({ type: 'slice', rows: ends.length, more })
+}
+
+/** Ends the grace period after downtime: overdue leases now expire or, with `keep`, are extended by the downtime. */
+export function endDowntimeGrace(
+  context: CommandContext,
+  { keep }: Command<'clock.settle'>,
+): Decision {
+  const { rows, state, stampMs } = context
+  const { cluster } = state
+  const time = cluster?.time
+  if (cluster === null || time === undefined || time.waitingMs === 0) return done()
+  const choice = keep ? 'keep' : 'count'
+  if (time.movingMs !== 0)
+    return invalid('standstill', choice, 'leases are still moving with the time; try again')
+  // `others` are the expiry times that are not on the `recent` list.
+  if (keep) rows.ends.queueClaimsAndReservations('others')
+  rows.ends.clear('recent')
+  const isMoving = keep && rows.ends.list('moving', 1).length > 0
+  const movingMs = isMoving ? time.waitingMs : 0
+  const kept = keep ? shifted(context, time, time.waitingMs) : time
+  save(context, cluster, { ...kept, waitingMs: 0, standstillMs: 0, movingMs, setMs: stampMs })
+  context.record('clock.settled', 'cluster', cluster.clusterId, null, {
+    seconds: Math.round(time.waitingMs / 1000),
+    kept: keep,
+  })
+  return done()
+}
+
+function save({ rows, state }: CommandContext, cluster: ClusterIdentity, time: ClusterTime): void {
+  const changed = { ...cluster, time }
+  rows.saveCluster(changed)
+  state.cluster = changed
+}

@@ -1,0 +1,25 @@
+// Commands that correct cluster time, the replicated clock by which leases expire.
+// The leader proposes them; an operator may also request `clock.settle`.
+// The two numbers passed to `command` are its code in the log and the command version that introduced it.
+import { type AnyCommandOf, command } from '../../records/command.js'
+import { flag, number, oneOf } from '../../records/field.js'
+import { clockCorrectionReasons } from '../../records/names.js'
+
+export const clockCommands = {
+  /**
+   * With `how: 'standstill'`, records that the cluster was down for `byMs`; cluster time has already advanced.
+   * With `how: 'clocks'`, shifts cluster time by `byMs` to match the nodes' clocks.
+   */
+  'clock.set': command(150, 7, 'cluster', {
+    how: oneOf(clockCorrectionReasons),
+    byMs: number,
+    /** How many corrections the proposer has seen. The command is refused if the cluster's count differs. */
+    corrections: number,
+  }),
+  /** Shifts up to `rowsMax` expiry times after a correction. */
+  'clock.move': command(151, 7, 'cluster', { rowsMax: number }),
+  /** Expires the leases that ran out during downtime. With `keep`, extends all older leases by the downtime instead. */
+  'clock.settle': command(152, 7, 'admin', { keep: flag }),
+}
+
+export type ClockCommand = AnyCommandOf<typeof clockCommands>

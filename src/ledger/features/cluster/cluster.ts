@@ -1,0 +1,49 @@
+// The cluster's first command ("genesis"), and the switch for its automatic effects (expiry, pruning, mail, webhooks).
+
+import { assert } from '../../../lib/index.js'
+import type { CommandContext } from '../../core/command-context.js'
+import { type Decision, done, invalid } from '../../core/decision.js'
+import { Vrf } from '../../core/entities.js'
+import { clusterImage } from '../../core/history/images.js'
+import type { ClusterIdentity } from '../../core/ports.js'
+import { imageOf } from '../../records/record.js'
+import { DEFAULT_VRF_ID, DEFAULT_VRF_NAME } from '../../space/networks/vrf-table.js'
+import type { GenesisCommand, SwitchEffectsCommand } from './commands.js'
+/** Creates the cluster's identity and default VRF. Does nothing if they exist. */
+export function decideGenesis(context: CommandContext, command: GenesisCommand): Decision {
+  const { rows, state, vrfs } = context
+  if (state.cluster !== null) return done()
+  const { clusterId, clusterUuid, members } = command
+  const cluster = { clusterId, clusterUuid, members }
+  rows.saveCluster(cluster)
+  state.cluster = cluster
+  context.record('cluster.created', 'cluster', clusterId, null, clusterImage(cluster))
+
+  const vrf: Vrf = {
+    id: rows.nextId('vrf'),
+    name: DEFAULT_VRF_NAME,
+    description: null,
+    createdMs: context.timeMs,
+    revision: context.revision,
+    details: null,
+  }
+  assert(vrf.id === DEFAULT_VRF_ID, 'genesis comes before every other VRF')
+  rows.vrfs.save(vrf)
+  vrfs.put(vrf)
+  context.record('vrf.created', 'vrf', vrf.id, null, imageOf(Vrf, vrf))
+  return done()
+}
+
+export function switchEffects(context: CommandContext, { on }: SwitchEffectsCommand): Decision {
+  const { rows, state } = context
+  if (state.cluster === null)
+    return invalid('enabled', String(on), 'the cluster is not founded yet')
+  const { effects, ...cluster } = state.cluster
+  if (on === (effects !== 'off')) return done()
+  const switched: ClusterIdentity = on ? cluster : { ...cluster, effects: 'off' }
+  rows.saveCluster(switched)
+  state.cluster = switched
+  const image = (isOn: boolean) => ({ effects: isOn ? 'on' : 'off' })
+  context.record('effects.switched', 'cluster', cluster.clusterId, image(!on), image(on))
+  return done()
+}

@@ -1,0 +1,20 @@
+// The rule of each command, and what a grant must allow for it.
+
+import type { Feature } from '../../core/feature.js'
+import { decideGenesis, switchEffects } from './cluster.js'
+import { memberCommands } from './commands.js'
+import { addMember, forgetMember, keepMember, removeMember, updateMember } from './members.js'
+
+export const cluster: Feature<typeof memberCommands> = {
+  commands: memberCommands,
+  rules: {
+    genesis: [decideGenesis],
+    'effects.switch': [switchEffects],
+    'member.add': [addMember],
+    'member.remove': [removeMember],
+    'member.update': [updateMember],
+    // Cancels a pending removal.
+    'member.keep': [keepMember],
+    'member.forget': [forgetMember],
+  },
+}

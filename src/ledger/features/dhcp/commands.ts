@@ -1,0 +1,60 @@
+// Commands and refusals of DHCP.
+
+import { DhcpScope } from '../../core/dhcp/scope.js'
+import { command } from '../../records/command.js'
+import { count, flag, maybe, number, numbers, optional, text, texts } from '../../records/field.js'
+import { part } from '../../records/record.js'
+import type { NamedRange } from '../ranges/outcomes.js'
+
+const ifRevision = optional(maybe(number))
+
+export const dhcpCommands = {
+  /**
+   * Answers with the network. `takeOver` adds the imported scopes to the ranges, and makes leases of imported ones.
+   * While some remain it answers with a `slice` instead: send it again, without `ifRevision`.
+   */
+  'dhcp.set': command(252, 11, 'update', {
+    networkId: count,
+    scope: part(DhcpScope),
+    takeOver: flag,
+    ifRevision,
+  }).asStep(11),
+  /** Answers with the network. Its leases stay until they expire. */
+  'dhcp.off': command(253, 11, 'update', { networkId: count, ifRevision }).asStep(11),
+  /** Takes or renews a lease. `key` is in hex. Without a `hostname`, a lease keeps the one that it has. */
+  'dhcp.lease': command(254, 11, 'cluster', {
+    networkId: count,
+    ip: text,
+    key: text,
+    mac: text,
+    hostname: maybe(text),
+  }),
+  /** The client gives its lease up. Refused if the lease no longer has that expiry. */
+  'dhcp.end': command(255, 11, 'cluster', { id: count, expiresMs: number, declined: flag }),
+  /** A static address is about to be acknowledged for `seconds`. It ends the lease that the client has in that scope. */
+  'dhcp.promise': command(272, 13, 'cluster', { id: count, key: text, mac: text, seconds: count }),
+  /** The client gives up a static or held address. Refused if its promise no longer has that end. */
+  'dhcp.give-up': command(273, 13, 'cluster', { id: count, mac: text, untilMs: number }),
+  /** What a node's DHCP server has found: see `MemberDhcp`. Three empty lists say that it serves nothing. */
+  'dhcp.wires': command(274, 13, 'cluster', {
+    nodeId: count,
+    addresses: texts,
+    wires: texts,
+    relays: texts,
+    canProbe: flag,
+    allAnswer: numbers,
+  }),
+  /** The scope is no longer unsure; null means all scopes. */
+  'dhcp.resume': command(275, 13, 'update', { networkId: maybe(count) }),
+}
+
+export type DhcpRefusal =
+  | { readonly code: 'dhcp-is-on'; readonly cidr: string }
+  | ({ readonly code: 'range-is-served' } & NamedRange)
+  /** A client may use `ip` until then, whether its lease is live or on hold. */
+  | {
+      readonly code: 'lease-in-the-way'
+      readonly cidr: string
+      readonly ip: string
+      readonly until: string
+    }

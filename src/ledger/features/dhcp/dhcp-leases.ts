@@ -1,0 +1,190 @@
+// Gives, renews and ends DHCP leases, for the servers in the nodes. A renewal that changes only the expiry is quiet.
+
+import { isFailure } from '../../../lib/index.js'
+import { readAddress } from '../../core/checks.js'
+import {
+  addressTaken,
+  checkAddressInNetwork,
+  discoveredAt,
+} from '../../core/claims/address-holders.js'
+import { claimChosenAddresses } from '../../core/claims/allocation-creation.js'
+import { newDetails, releasedDetails, withNaming } from '../../core/claims/allocation-details.js'
+import {
+  endAllocation,
+  endClaim,
+  endHold,
+  liveAllocation,
+  replaceAllocation,
+} from '../../core/claims/allocations.js'
+import { correctedExpiryMs, noteExpiryChange } from '../../core/claims/expiry-shift.js'
+import { checkMayAllocate } from '../../core/claims/region-checks.js'
+import { converting } from '../../core/claims/reservation-life.js'
+import type { CommandContext } from '../../core/command-context.js'
+import type { Command } from '../../core/commands.js'
+import { answer, type Decision, invalid, refuse } from '../../core/decision.js'
+import { isServed, promisesIn, withoutClient } from '../../core/dhcp/dhcp-guards.js'
+import { holdThatYields } from '../../core/dhcp/held-addresses.js'
+import {
+  claimsOfClient,
+  DECLINED,
+  IMPORTED_TAG,
+  isClientNamed,
+  isDhcpLease,
+  leaseHolder,
+  withMacMax,
+} from '../../core/dhcp/leases.js'
+import { dhcpOf, leaseMsOf } from '../../core/dhcp/scope.js'
+import { equipmentOf } from '../../core/dhcp/served.js'
+import type { Allocation } from '../../core/entities.js'
+import { claimText } from '../../core/history/images.js'
+import { labelOf, takeName } from '../../core/names/lease-names.js'
+import { isUnpublished } from '../../core/names/published.js'
+import { changesNothing } from '../../core/no-change.js'
+import { PROMISE_VERSION } from '../../records/command-versions.js'
+import { parseMac } from '../../space/address/mac-text.js'
+import type { NetworkNode } from '../../space/networks/network-node.js'
+import { forgetUnrecordedAcks } from './promise-rules.js'
+
+const DECLINED_HOLD_MS = 3_600_000
+/** Each packet reads all that have its MAC, so a flood of client ids must not make them many. */
+const LEASES_PER_MAC_MAX = 256
+
+export function giveLease(context: CommandContext, command: Command<'dhcp.lease'>): Decision {
+  const { networkId, ip, key } = command
+  const node = context.space.node(networkId)
+  if (node === null) return refuse({ code: 'network-not-found', id: networkId })
+  const address = readAddress('ip', ip)
+  if (isFailure(address)) return address
+  const mac = parseMac(command.mac)
+  if (mac === null) return invalid('mac', command.mac, 'must be 12 hexadecimal digits')
+  if (!/^(?:[\da-f]{2})+$/i.test(key)) return invalid('key', key, 'must be bytes in hex')
+  const { network } = node
+  const { value } = address
+  const scope = dhcpOf(network)
+  if (scope === null || address.family !== 4 || !isServed(context, network, value))
+    return invalid('ip', ip, 'lies in no range that DHCP serves')
+  const equipment = equipmentOf(network, context.state.cluster)
+  if (context.version >= PROMISE_VERSION && equipment.has(Number(value)))
+    return invalid('ip', ip, 'belongs to a server or router')
+  const { lease, withMac } = claimsOfClient(
+    context.rows,
+    network,
+    { key, mac },
+    withMacMax(context.version),
+  )
+  const asked = { ...command, mac, holder: leaseHolder(key), ttlMs: leaseMsOf(scope) }
+  if (lease?.first === value) return renew(context, lease, asked)
+  const mustMove = context.version >= PROMISE_VERSION && equipment.has(Number(lease?.first))
+  if (lease !== null && isServed(context, network, lease.first) && !mustMove)
+    return refuse({ code: 'holder-differs', name: asked.holder, value: claimText(lease) })
+  const discovered = discoveredAt(context, node, value)
+  const wasSeenThere =
+    discovered !== null && context.rows.sightings.at(network.vrfId, address)?.mac === mac
+  const held = holdThatYields(context, node, value, { mac })
+  if (held === null && !wasSeenThere && !node.space.isFree(value, value))
+    return checkAddressInNetwork(context, network, address) ?? addressTaken(context, node, value)
+  if (withMac.length >= LEASES_PER_MAC_MAX)
+    return invalid('mac', mac, `has ${LEASES_PER_MAC_MAX} addresses in this network`)
+  const refused = checkMayAllocate(node)
+  if (refused !== null) return refused
+  if (lease !== null) endAllocation(context, lease, 'released')
+  // The client may miss the answer, and keep what it was told before.
+  const ttlMs = Math.max(
+    asked.ttlMs,
+    ((held && promisesIn(context, held)[0]?.untilMs) ?? 0) - context.timeMs,
+  )
+  if (held !== null) endHold(context, held)
+  const allocation = converting(context, discovered, () =>
+    create(context, node, value, { ...asked, ttlMs }),
+  )
+  forgetUnrecordedAcks(context)
+  return answer({ type: 'allocation', allocation })
+}
+
+type Asked = Command<'dhcp.lease'> & { readonly holder: string; readonly ttlMs: number }
+
+function create(
+  context: CommandContext,
+  node: NetworkNode,
+  first: bigint,
+  asked: Asked,
+): Allocation {
+  const { mac, holder, ttlMs } = asked
+  freeHolder(context, asked)
+  const place = { first, last: first, kind: 'address', prefixLength: null } as const
+  const { vrfId, family } = node.network
+  const details = { ...newDetails(context, { mac }), dhcp: true }
+  const lease = {
+    ...place,
+    id: 0,
+    vrfId,
+    family,
+    details,
+    holders: [holder],
+    status: 'allocated',
+  } as const
+  const hostname = takeName(context, { ...lease, hostname: labelOf(asked.hostname) }, false)
+  const facts = { hostname, description: null, owner: null, tags: [], details, ttlMs, holder }
+  return claimChosenAddresses(context, node, place, facts)
+}
+
+function renew(context: CommandContext, lease: Allocation, asked: Asked): Decision {
+  const heard: Allocation = {
+    ...lease,
+    tags: lease.tags.filter(tag => tag !== IMPORTED_TAG),
+    details: lease.details && { ...lease.details, mac: asked.mac },
+    holders: [asked.holder],
+  }
+  const updated = isClientNamed(lease) ? withClientsName(context, heard, asked.hostname) : heard
+  // Never earlier, as the client may miss the answer. Never the same, as `dhcp.end` tells renewals apart by it.
+  const expiresMs = Math.max(context.timeMs + asked.ttlMs, correctedExpiryMs(context, lease) + 1)
+  if (changesNothing(context, lease, updated)) {
+    const allocation = { ...lease, expiresMs }
+    context.rows.updateAllocation(allocation)
+    const times = { before: lease.expiresMs, after: expiresMs }
+    noteExpiryChange(context, { kind: 'claim', id: lease.id }, times)
+    return answer({ type: 'allocation', allocation })
+  }
+  freeHolder(context, asked)
+  const after = { ...updated, expiresMs, revision: context.revision }
+  const allocation = replaceAllocation(context, 'allocation.updated', lease, after)
+  return answer({ type: 'allocation', allocation })
+}
+
+/** @param sent null keeps the name that the lease has */
+function withClientsName(
+  context: CommandContext,
+  lease: Allocation,
+  sent: string | null,
+): Allocation {
+  const hostname = sent === null ? lease.hostname : labelOf(sent)
+  const hasIt = hostname === lease.hostname && !isUnpublished(lease)
+  const wish = withNaming({ ...lease, hostname }, { unpublished: false })
+  return { ...wish, hostname: takeName(context, wish, hasIt) }
+}
+
+/** An import may have given the client's holder to an allocation that was never taken over. */
+function freeHolder(context: CommandContext, { holder, networkId }: Asked): void {
+  const [row] = context.rows.holders.named(holder, 'allocation', networkId)
+  const other = row === undefined ? null : context.rows.allocation(row.id)
+  if (other === null || isDhcpLease(other)) return
+  const after = { ...withoutClient(other), revision: context.revision }
+  replaceAllocation(context, 'allocation.updated', other, after)
+}
+
+/** The lease's time is over then, so it cannot be restored as it was. */
+export function endLease(context: CommandContext, command: Command<'dhcp.end'>): Decision {
+  const { id, expiresMs, declined } = command
+  const lease = liveAllocation(context, { id, ifRevision: null })
+  if (isFailure(lease)) return lease
+  if (!isDhcpLease(lease) || lease.expiresMs !== expiresMs)
+    return invalid('lease', claimText(lease), 'was renewed or made static meanwhile')
+  const allocation = endClaim(context, lease, {
+    ...lease,
+    status: 'released',
+    details: declined ? releasedDetails(lease.details, DECLINED) : lease.details,
+    expiresMs: context.expiryCutoffMs,
+    heldUntilMs: declined ? context.timeMs + DECLINED_HOLD_MS : null,
+  })
+  return answer({ type: 'allocation', allocation })
+}

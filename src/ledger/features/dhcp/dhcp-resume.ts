@@ -1,0 +1,60 @@
+// Ends the time in which scopes are unsure: on an operator's word, or because it has passed.
+
+import type { CommandContext } from '../../core/command-context.js'
+import type { Command } from '../../core/commands.js'
+import { type Decision, done, refuse } from '../../core/decision.js'
+import { DHCP_LEASE_SECONDS, leaseMsOf } from '../../core/dhcp/scope.js'
+import { scopesOf } from '../../core/dhcp/served.js'
+import type { Network } from '../../core/entities.js'
+import { PROMISE_VERSION } from '../../records/command-versions.js'
+import { formatCidr } from '../../space/address/cidr-text.js'
+import { type LostLeases, unsureUntilMs } from './unsure.js'
+
+const LEASE_MS_MAX = leaseMsOf({ leaseSeconds: DHCP_LEASE_SECONDS.max })
+
+export function resumeDhcp(context: CommandContext, command: Command<'dhcp.resume'>): Decision {
+  const { state, space } = context
+  const { networkId: id } = command
+  const network = id === null ? null : space.node(id)?.network
+  if (network === undefined) return refuse({ code: 'network-not-found', id: id ?? 0 })
+  const { cluster } = state
+  const lost = cluster?.lostLeases
+  if (cluster === null || lost === undefined) return done()
+  if (network !== null && !isUnsure(context, network)) return done()
+  save(context, network && { ...lost, resumed: [...lost.resumed, network.id] })
+  forgetLostLeases(context)
+  const cidr = network && formatCidr(network)
+  context.record('dhcp.resumed', 'cluster', cluster.clusterId, null, { cidr })
+  return done()
+}
+
+/** Writes down whose time is over, so that it does not come back when a lease time is raised. */
+export function forgetLostLeases(context: CommandContext): void {
+  const lost = context.state.cluster?.lostLeases
+  if (lost === undefined || context.version < PROMISE_VERSION) return
+  const scopes = scopesOf(context.space)
+  const sure = scopes.filter(network => !isUnsure(context, network)).map(({ id }) => id)
+  // Without a scope, the time goes on for those that the lost cluster may have had.
+  const isOver =
+    scopes.length === 0
+      ? context.stampMs >= lost.sinceMs + LEASE_MS_MAX
+      : sure.length === scopes.length
+  // The clock that the restore read may have been ahead.
+  const sinceMs = Math.min(lost.sinceMs, context.stampMs)
+  const resumed = [...new Set([...lost.resumed, ...sure])]
+  save(context, isOver ? null : { ...lost, sinceMs, resumed })
+}
+
+function isUnsure(
+  { state: { cluster }, timeMs: nowMs }: CommandContext,
+  network: Network,
+): boolean {
+  return unsureUntilMs(network, { cluster, nowMs }) !== null
+}
+
+function save({ rows, state }: CommandContext, lostLeases: LostLeases | null): void {
+  if (state.cluster === null) return
+  const { lostLeases: _, ...sure } = state.cluster
+  state.cluster = lostLeases === null ? sure : { ...sure, lostLeases }
+  rows.saveCluster(state.cluster)
+}

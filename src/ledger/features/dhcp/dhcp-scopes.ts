@@ -1,0 +1,147 @@
+// Switches DHCP on and off in a network, and takes over the scopes and leases that an import left there.
+import { assert, isFailure } from '../../../lib/index.js'
+import { checkRevision } from '../../core/checks.js'
+import { endClaim, replaceAllocation } from '../../core/claims/allocations.js'
+import { holdersOf } from '../../core/claims/holder.js'
+import { RANGES_MAX, rangeText } from '../../core/claims/range.js'
+import { checkRangeCount } from '../../core/claims/range-places.js'
+import type { CommandContext } from '../../core/command-context.js'
+import type { Command } from '../../core/commands.js'
+import { answer, type Decision, invalid, type Refused, refuse } from '../../core/decision.js'
+import { promisesIn } from '../../core/dhcp/dhcp-guards.js'
+import {
+  equipmentInRanges,
+  warnOfEquipment,
+  warnOfReservations,
+} from '../../core/dhcp/dhcp-scope-warnings.js'
+import {
+  DHCP_HOLDER_PREFIX,
+  holderOfMac,
+  IMPORTED_TAG,
+  isDhcpLease,
+} from '../../core/dhcp/leases.js'
+import { type DhcpScope, dhcpOf } from '../../core/dhcp/scope.js'
+import type { Allocation, Network } from '../../core/entities.js'
+import { PROMISE_VERSION } from '../../records/command-versions.js'
+import { formatCidr } from '../../space/address/cidr-text.js'
+import type { NetworkNode } from '../../space/networks/network-node.js'
+import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'
+import { saveNetwork } from '../networks/networks.js'
+import { checkRangePlace, openClaim } from '../ranges/ranges.js'
+import { forgetLostLeases } from './dhcp-resume.js'
+import { readDhcpTerms } from './dhcp-terms.js'
+
+/** With two changes for each at most, and those of the ranges, they fit into one transaction. */
+const LEASES_TAKEN_OVER_MAX = 500
+
+export function setDhcp(context: CommandContext, command: Command<'dhcp.set'>): Decision {
+  const node = findNetwork(context, command)
+  if (isFailure(node)) return node
+  const terms = readDhcpTerms(command.scope)
+  if (isFailure(terms)) return terms
+  const { rows } = context
+  const { network } = node
+  const runs = command.takeOver ? rows.dhcp.imported(network.id, 'scopes', RANGES_MAX + 1) : []
+  const refused = checkServable(node) ?? checkRanges(context, node, terms.rangeIds, runs)
+  if (refused !== null) return refused
+
+  forgetLostLeases(context)
+  const equipment = equipmentInRanges(context, node)
+  for (const run of runs) openClaim(context, node, run)
+  const ranges = command.takeOver ? (node.ranges?.overlapping(node.range) ?? []) : []
+  const imported = ranges.filter(({ tags }) => tags.includes(IMPORTED_TAG)).map(({ id }) => id)
+  const rangeIds = [...new Set([...terms.rangeIds, ...imported])]
+  const { pingCheck: _, ...earlier } = terms
+  const scope = { ...earlier, rangeIds, ...laterFields(context, network, terms) }
+  const saved = saveNetwork(context, network, { dhcp: JSON.stringify(scope) })
+  warnOfEquipment(context, node, equipment)
+  if (network.dhcp === undefined) warnOfReservations(context, node)
+  if (!command.takeOver) return saved
+  const leases = rows.dhcp.imported(network.id, 'leases', LEASES_TAKEN_OVER_MAX + 1)
+  const more = leases.splice(LEASES_TAKEN_OVER_MAX).length > 0
+  for (const lease of leases) takeOverLease(context, lease)
+  return more ? answer({ type: 'slice', rows: leases.length, more }) : saved
+}
+
+/** Programs written for 1.1 send all the fields that they know, so a later one keeps its value when it is omitted. */
+function laterFields(
+  { version }: CommandContext,
+  network: Network,
+  asked: DhcpScope,
+): Partial<DhcpScope> {
+  if (version < PROMISE_VERSION) return {}
+  const old = dhcpOf(network)
+  const pingCheck = asked.pingCheck ?? (old === null ? true : old.pingCheck)
+  // An older scope that is sent back as it was shown does not change.
+  const isAsBefore = old !== null && old.pingCheck === undefined && !pingCheck
+  return isAsBefore ? {} : { pingCheck: pingCheck === true }
+}
+
+export function switchDhcpOff(context: CommandContext, command: Command<'dhcp.off'>): Decision {
+  const node = findNetwork(context, command)
+  return isFailure(node) ? node : saveNetwork(context, node.network, { dhcp: null })
+}
+
+function findNetwork(
+  { space }: CommandContext,
+  { networkId: id, ifRevision = null }: Omit<Command<'dhcp.off'>, 'type'>,
+): NetworkNode | Refused {
+  const node = space.node(id)
+  if (node === null) return refuse({ code: 'network-not-found', id })
+  return checkRevision(ifRevision, node.network.revision) ?? node
+}
+
+function checkServable({ network }: NetworkNode): Refused | null {
+  const unfit = (reason: string) => invalid('network', formatCidr(network), reason)
+  if (network.family !== 4) return unfit('is IPv6, and DHCP serves IPv4 only')
+  if (network.vrfId !== DEFAULT_VRF_ID) return unfit('is not in the VRF default, which DHCP serves')
+  return network.pool === null ? null : unfit('is a pool, which hands out blocks')
+}
+
+/** @param runs will be opened as ranges */
+function checkRanges(
+  context: CommandContext,
+  node: NetworkNode,
+  ids: readonly number[],
+  runs: readonly Allocation[],
+): Refused | null {
+  for (const id of ids) {
+    const place = context.space.ranges.get(id)
+    if (place?.node === node || runs.some(run => run.id === id)) continue
+    // Another network's range may be hidden from the caller.
+    if (place === null || context.rights !== null) return refuse({ code: 'range-not-found', id })
+    return invalid('ranges', rangeText(place.range), `is no range of ${formatCidr(node.network)}`)
+  }
+  for (const run of runs) {
+    const refused = checkRangePlace(context, node, run, null)
+    if (refused !== null) return refused
+  }
+  return checkRangeCount(node.network, (node.ranges?.count ?? 0) + runs.length)
+}
+
+/** A client has one lease in a network. Of two, the one that ends first is only held until then. */
+function takeOverLease(context: CommandContext, before: Allocation): void {
+  const { rows, revision } = context
+  assert(before.details?.mac != null, 'an imported lease has a MAC')
+  const known = holdersOf(before).find(name => name.startsWith(DHCP_HOLDER_PREFIX))
+  const holder = known ?? holderOfMac(before.details.mac)
+  const { creatorId: _, ...unowned } = before
+  const { promises: __, promisesAtMs: ___, ...details } = before.details
+  const lease: Allocation = {
+    ...unowned,
+    expiresMs: Math.max(Number(before.expiresMs), promisesIn(context, before)[0]?.untilMs ?? 0),
+    tags: known ? before.tags.filter(tag => tag !== IMPORTED_TAG) : before.tags,
+    details: { ...details, formerMacs: [], dhcp: true },
+    holders: [holder],
+    revision,
+  }
+  const [row] = known ? [] : rows.holders.named(holder, 'allocation', before.networkId)
+  const other = row === undefined ? null : rows.allocation(row.id)
+  if (other !== null) {
+    const yields = !isDhcpLease(other) || Number(other.expiresMs) >= Number(lease.expiresMs)
+    const [old, ended] = yields ? [before, lease] : [other, other]
+    endClaim(context, old, { ...ended, status: 'released', heldUntilMs: ended.expiresMs })
+    if (yields) return
+  }
+  replaceAllocation(context, 'allocation.updated', before, lease)
+}

@@ -1,0 +1,34 @@
+// A node tells the cluster where it serves DHCP, so that no node leases those addresses, also while that one is down.
+
+import type { CommandContext } from '../../core/command-context.js'
+import type { Command } from '../../core/commands.js'
+import { type Decision, done, invalid, refuse } from '../../core/decision.js'
+import { parseAddress } from '../../space/address/address-text.js'
+
+const ADDRESSES_MAX = 256
+
+/** It is no part of history: nobody did anything. */
+export function recordWires(
+  { rows, state }: CommandContext,
+  command: Command<'dhcp.wires'>,
+): Decision {
+  const { nodeId, addresses, wires, relays, canProbe, allAnswer } = command
+  const { cluster } = state
+  if (!cluster?.members.some(member => member.nodeId === nodeId))
+    return refuse({ code: 'member-not-found', nodeId })
+  for (const [field, list] of Object.entries({ addresses, wires, relays, allAnswer }))
+    if (list.length > ADDRESSES_MAX)
+      return invalid(field, list.length, `must have at most ${ADDRESSES_MAX} entries`)
+  const isIpv4 = (text: string) => parseAddress(text.replace(/\/\d\d?$/, ''))?.family === 4
+  const wrong = [...addresses, ...wires].find(text => !isIpv4(text))
+  if (wrong !== undefined) return invalid('addresses', wrong, 'must be an IPv4 address')
+  const isOff = addresses.length + wires.length + relays.length === 0
+  const members = cluster.members.map(member => {
+    if (member.nodeId !== nodeId) return member
+    const { dhcp: _, ...plain } = member
+    return isOff ? plain : { ...plain, dhcp: { addresses, wires, relays, canProbe, allAnswer } }
+  })
+  state.cluster = { ...cluster, members }
+  rows.saveCluster(state.cluster)
+  return done()
+}

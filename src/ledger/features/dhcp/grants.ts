@@ -1,0 +1,21 @@
+// What the commands of DHCP touch.
+
+import type { Guarded, Touches } from '../../core/access/touch.js'
+import { ofNetwork, seenNetwork, using } from '../../core/access/touch-targets.js'
+import type { Command } from '../../core/commands.js'
+import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'
+import { ofWholeNetwork } from '../networks/grants.js'
+
+/** To take over is to change allocations, whoever made them. */
+export function ofDhcp(context: Guarded, command: Command<'dhcp.set' | 'dhcp.off'>): Touches {
+  const { networkId: id } = command
+  if ('takeOver' in command && command.takeOver) return ofWholeNetwork(context, { id })
+  return using(seenNetwork(context, id), node => [ofNetwork(node)])
+}
+
+/** To resume all scopes takes `manage` on the whole VRF. */
+export function ofResume(context: Guarded, { networkId }: Command<'dhcp.resume'>): Touches {
+  if (networkId !== null) return using(seenNetwork(context, networkId), node => [ofNetwork(node)])
+  const span = { family: 4, first: 0n, last: 0xffff_ffffn } as const
+  return [{ places: [{ vrfId: DEFAULT_VRF_ID, span }], what: () => 'all scopes' }]
+}

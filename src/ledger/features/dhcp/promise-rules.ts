@@ -1,0 +1,81 @@
+// Writes down what the clients of static addresses were told, and lets a held address go back to its client.
+import { isFailure } from '../../../lib/index.js'
+import {
+  endAllocation,
+  endHold,
+  liveAllocation,
+  replaceAllocation,
+} from '../../core/claims/allocations.js'
+import type { CommandContext } from '../../core/command-context.js'
+import type { Command } from '../../core/commands.js'
+import { answer, type Decision, invalid, refuse } from '../../core/decision.js'
+import { promisesIn, withPromises } from '../../core/dhcp/dhcp-guards.js'
+import { networkHoldEndMs } from '../../core/dhcp/held-addresses.js'
+import { claimsOfClient, isDhcpLease } from '../../core/dhcp/leases.js'
+import { DHCP_LEASE_SECONDS, leaseMsOf } from '../../core/dhcp/scope.js'
+import { servingNode } from '../../core/dhcp/served.js'
+import { claimText } from '../../core/history/images.js'
+import { parseMac } from '../../space/address/mac-text.js'
+/** As quiet as the renewal of a lease. */
+export function promiseAddress(
+  context: CommandContext,
+  command: Command<'dhcp.promise'>,
+): Decision {
+  const { id, key, seconds } = command
+  const claim = liveAllocation(context, { id, ifRevision: null })
+  if (isFailure(claim)) return claim
+  const mac = parseMac(command.mac)
+  const serving = servingNode(context.space.node(claim.networkId))
+  const isStatic = claim.kind === 'address' && !isDhcpLease(claim)
+  if (mac === null || serving === null || !isStatic || claim.details?.mac !== mac)
+    return invalid(
+      'ip',
+      claimText(claim),
+      `is no static address that DHCP serves to ${command.mac}`,
+    )
+  if (seconds < 1 || seconds > DHCP_LEASE_SECONDS.max)
+    return invalid('seconds', seconds, `must be from 1 to ${DHCP_LEASE_SECONDS.max}`)
+  const promises = promisesIn(context, claim)
+  // Never earlier, as the client may miss the answer. Never the same, as `dhcp.give-up` tells promises apart by it.
+  const earlierMs = promises.find(promise => promise.mac === mac)?.untilMs ?? 0
+  const untilMs = Math.max(context.timeMs + leaseMsOf({ leaseSeconds: seconds }), earlierMs + 1)
+  const others = promises.filter(promise => promise.mac !== mac)
+  const allocation = withPromises(context, claim, [{ mac, untilMs }, ...others])
+  context.rows.updateAllocation(allocation)
+  const { lease } = claimsOfClient(context.rows, serving.network, { key, mac })
+  if (lease !== null) endAllocation(context, lease, 'released')
+  forgetUnrecordedAcks(context)
+  return answer({ type: 'allocation', allocation })
+}
+
+/** The list is written with every batch, so it goes when its last time has passed. */
+export function forgetUnrecordedAcks({ rows, state, expiryCutoffMs }: CommandContext): void {
+  if (state.cluster?.unrecordedAcks === undefined) return
+  const { unrecordedAcks, ...cluster } = state.cluster
+  const cutoffMs = expiryCutoffMs - (cluster.time?.shiftedMs ?? 0)
+  if (unrecordedAcks.scopes.some(([, untilMs]) => untilMs > cutoffMs)) return
+  state.cluster = cluster
+  rows.saveCluster(cluster)
+}
+
+/** The client no longer uses its static address, or the address that is held for it. */
+export function giveUpPromise(context: CommandContext, command: Command<'dhcp.give-up'>): Decision {
+  const { id, mac, untilMs } = command
+  const claim = context.rows.allocation(id)
+  if (claim === null) return refuse({ code: 'allocation-not-found', id })
+  const node = context.space.node(claim.networkId)
+  const promises = promisesIn(context, claim)
+  const others = promises.filter(promise => promise.mac !== mac || promise.untilMs !== untilMs)
+  const isLive = claim.status === 'allocated'
+  if (node === null || others.length === promises.length || (isLive && isDhcpLease(claim)))
+    return invalid('promise', claimText(claim), 'was renewed or has ended meanwhile')
+  const freed = isDhcpLease(claim) ? claim : withPromises(context, claim, others)
+  const heldUntilMs = Math.max(others[0]?.untilMs ?? 0, networkHoldEndMs(node, claim))
+  if (isLive) context.rows.updateAllocation(freed)
+  else if (heldUntilMs <= context.expiryCutoffMs) endHold(context, freed)
+  else {
+    const after = { ...freed, heldUntilMs, revision: context.revision }
+    replaceAllocation(context, 'allocation.updated', claim, after)
+  }
+  return answer({ type: 'allocation', allocation: context.rows.allocation(id) ?? freed })
+}

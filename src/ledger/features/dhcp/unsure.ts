@@ -1,0 +1,25 @@
+// After a restore or a recovery the ledger may lack leases that clients still use. For one lease time, a scope is unsure.
+
+import type { PromiseClock } from '../../core/dhcp/promises.js'
+import { dhcpOf, leaseMsOf } from '../../core/dhcp/scope.js'
+import type { Network } from '../../core/entities.js'
+
+export type LostLeases = {
+  /** In the time of log entries, which follows elapsed time: no correction of the clock, nor `clock keep`, moves it. */
+  readonly sinceMs: number
+  /** The networks whose time is over, or of which an operator has said that they may go on. */
+  readonly resumed: readonly number[]
+  /** The lease times at `sinceMs`, since lowering one does not shorten the leases that were lost. */
+  readonly scopes?: readonly (readonly [networkId: number, leaseSeconds: number])[]
+}
+
+/** null if the scope is sure. One that was made after the restore is unsure too: the lost cluster may have had it. */
+export function unsureUntilMs(network: Network, { cluster, nowMs }: PromiseClock): number | null {
+  const lost = cluster?.lostLeases
+  const scope = lost && dhcpOf(network)
+  if (!scope || lost.resumed.includes(network.id)) return null
+  const [, thenSeconds = 0] = lost.scopes?.find(([id]) => id === network.id) ?? []
+  const leaseSeconds = Math.max(scope.leaseSeconds, thenSeconds)
+  const untilMs = lost.sinceMs + (cluster?.time?.addedMs ?? 0) + leaseMsOf({ leaseSeconds })
+  return untilMs > nowMs ? untilMs : null
+}

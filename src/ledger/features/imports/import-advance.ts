@@ -1,0 +1,139 @@
+// Applies or undoes the next batch of an import's steps, as proposed by the leader.
+// An import is stored in parts. A part's `done` holds its undo records. Its `news` lists the rows that did not go as
+// planned: those that were `refused`, that already existed (`same`), or that an undo could not revert (`kept`).
+
+import type { Rights } from '../../core/access/rights.js'
+import { lossOf } from '../../core/access/standing.js'
+import type { CommandContext } from '../../core/command-context.js'
+import type { Command } from '../../core/commands.js'
+import { answer, type Decision } from '../../core/decision.js'
+import type { Refusal } from '../../core/outcomes.js'
+import { PROMISE_VERSION } from '../../records/command-versions.js'
+import { PART_STEPS_MAX } from './commands.js'
+import { type Import, type ImportPart, partId } from './entities.js'
+import { runImportStep } from './import-steps.js'
+import { undoImportStep } from './import-undo.js'
+import { parseSteps, parseUndoRecords, undoRecordsText } from './part-text.js'
+import type { ImportExceptions, ImportStep, RowUndoRecord } from './steps.js'
+
+/** A batch stops early after this many changes, since creating a network also moves its contents. */
+const BATCH_CHANGES = 500
+/** These refusals mean that someone else has created the entity in the meantime. */
+const alreadyExists: ReadonlySet<Refusal['code']> = new Set([
+  'tag-exists',
+  'vrf-exists',
+  'network-exists',
+  'subnet-exists',
+  'pool-exists',
+  'zone-exists',
+  'record-exists',
+])
+
+/** Returns a `slice` (batch) result: `rows` is 1 if a batch ran, else 0; `more` means the import is not finished. */
+export function advanceImport(
+  context: CommandContext,
+  command: Command<'import.advance'>,
+): Decision {
+  const { imports, parts } = context.rows.imports
+  const current = imports.byKey(command.uid)
+  const isUnderWay = current?.state === 'applying' || current?.state === 'undoing'
+  if (current === null || !isUnderWay) return answer({ type: 'slice', rows: 0, more: false })
+  // Ignore a duplicate or outdated command.
+  if (current.part !== command.part || current.step !== command.step)
+    return answer({ type: 'slice', rows: 0, more: true })
+  const rights =
+    current.actorId === null
+      ? null
+      : context.identities.rightsOf(current.actorId, current.narrowing)
+  if (rights !== null && !mayImport(context, rights, current)) {
+    imports.save({ ...current, state: 'stopped', revision: context.revision })
+    return answer({ type: 'slice', rows: 0, more: false })
+  }
+  const { actor, actorId, clientAddress, name, uid } = current
+  const file = name === null ? '' : ` of ${name}`
+  const userAgent = `${current.state === 'undoing' ? 'undo of ' : ''}import ${uid}${file}`
+  const userIdField = actorId === null ? {} : { userId: actorId }
+  context.actFor({ actor, clientAddress, userAgent, ...userIdField })
+  if (rights?.permits('update') === false) context.rights = rights
+  // During an undo, `part` is the number of parts left.
+  const partIndex = current.state === 'applying' ? current.part : current.part - 1
+  const part = parts.byKey(partId(uid, partIndex))
+  const after =
+    part === null
+      ? { ...current, part: current.part + (current.state === 'applying' ? 1 : -1), step: 0 }
+      : current.state === 'applying'
+        ? apply(context, current, part)
+        : undo(context, current, part)
+  const isFinished = after.state === 'applying' ? after.part >= after.partCount : after.part <= 0
+  const ended = { endedMs: context.timeMs, revision: context.revision }
+  const state = after.state === 'applying' ? 'applied' : 'undone'
+  imports.save(isFinished ? { ...after, state, ...ended } : after)
+  return answer({ type: 'slice', rows: 1, more: !isFinished })
+}
+
+function mayImport(context: CommandContext, rights: Rights, { apiTokenId }: Import): boolean {
+  const { identities, standingMs: timeMs, version } = context
+  const isRevoked =
+    version >= PROMISE_VERSION && apiTokenId !== null && identities.apiToken(apiTokenId) === null
+  const needs = { right: 'manage', of: rights } as const
+  return lossOf(identities.user(rights.userId), { timeMs, isRevoked, needs }) === null
+}
+
+function apply(context: CommandContext, current: Import, part: ImportPart): Import {
+  const steps = parseSteps(part.steps, context.version)
+  const undoRecords = parseUndoRecords(part.done)
+  const exceptions = JSON.parse(part.news) as ImportExceptions
+  const [refused, same] = [[...exceptions.refused], [...exceptions.same]]
+  const recordCountBefore = undoRecords.length
+  let next = current.step
+  const last = Math.min(steps.length, next + PART_STEPS_MAX)
+  for (; next < last && context.changesMade < BATCH_CHANGES; next++) {
+    const { row, command } = steps[next] as ImportStep
+    const { decision, undoRecord } = runImportStep(context, command)
+    if (undoRecord !== null) undoRecords.push({ row, ...undoRecord })
+    const exists = decision.ok || alreadyExists.has(decision.refusal.code)
+    if (undoRecord === null && exists) same.push([row, command.type])
+    else if (!decision.ok) refused.push([row, command.type, decision.refusal])
+  }
+  const isFinished = next >= steps.length
+  context.rows.imports.parts.save({
+    ...part,
+    steps: isFinished ? '[]' : part.steps,
+    done: undoRecordsText(undoRecords, context.version),
+    news: JSON.stringify({ ...exceptions, refused, same }),
+  })
+  return {
+    ...current,
+    ...(isFinished ? { part: current.part + 1, step: 0 } : { step: next }),
+    // `taken` counts the steps run, and `made` the entities created or changed.
+    taken: current.taken + next - current.step,
+    refused: current.refused + refused.length - exceptions.refused.length,
+    made: current.made + undoRecords.length - recordCountBefore,
+  }
+}
+
+function undo(context: CommandContext, current: Import, part: ImportPart): Import {
+  const undoRecords = parseUndoRecords(part.done)
+  const exceptions = JSON.parse(part.news) as ImportExceptions
+  const kept = [...exceptions.kept]
+  const recordCountBefore = undoRecords.length
+  while (undoRecords.length > 0 && context.changesMade < BATCH_CHANGES) {
+    const undoRecord = undoRecords.pop() as RowUndoRecord
+    const refusal = undoImportStep(context, undoRecord)
+    if (refusal !== null) kept.push([undoRecord.row, refusal])
+  }
+  context.rows.imports.parts.save({
+    ...part,
+    done: undoRecordsText(undoRecords, context.version),
+    news: JSON.stringify({ ...exceptions, kept }),
+  })
+  return {
+    ...current,
+    // Advancing `step` distinguishes the next command from a duplicate of this one.
+    ...(undoRecords.length === 0
+      ? { part: current.part - 1, step: 0 }
+      : { step: current.step + 1 }),
+    made: current.made - (recordCountBefore - undoRecords.length),
+    kept: current.kept + kept.length - exceptions.kept.length,
+  }
+}

@@ -1,0 +1,148 @@
+// Undoes one import step, unless the entity was modified since.
+
+import { checkRevision } from '../../core/checks.js'
+import { releaseClaim, updateAllocation } from '../../core/claims/allocations.js'
+import { endReservationAsCancelled } from '../../core/claims/reservation-life.js'
+import type { CommandContext } from '../../core/command-context.js'
+import type { Command } from '../../core/commands.js'
+import { type Decision, refuse } from '../../core/decision.js'
+import type { Refusal } from '../../core/outcomes.js'
+import { formatNumber } from '../../space/numbers/number-format.js'
+import { deleteTag } from '../catalogue/tag-catalogue.js'
+import { deleteNetwork } from '../networks/networks.js'
+import { updateSubnet } from '../networks/subnets.js'
+import { deleteVrf } from '../networks/vrfs.js'
+import { endNumberClaim } from '../numbers/number-claims.js'
+import { deleteNumberPool } from '../numbers/number-pools.js'
+import { deleteRange, updateRange } from '../ranges/ranges.js'
+import { deleteRecord } from '../zones/dns-records.js'
+import { deleteZone, updateZone } from '../zones/zones.js'
+import { refuseUngrantedStep } from './grants.js'
+import type { RowUndoRecord } from './steps.js'
+
+/** These refusals mean that the entity is already gone, which counts as success. */
+const gone: ReadonlySet<Refusal['code']> = new Set([
+  'allocation-not-found',
+  'allocation-ended',
+  'network-not-found',
+  'pool-not-found',
+  'range-not-found',
+  'reservation-not-found',
+  'tag-not-found',
+  'vrf-not-found',
+])
+
+/** @returns why the step cannot be undone, or null on success */
+export function undoImportStep(context: CommandContext, undoRecord: RowUndoRecord): Refusal | null {
+  const command = context.rights && commandLike(context, undoRecord)
+  const decision =
+    (command && refuseUngrantedStep(context, command)) ?? decideUndo(context, undoRecord)
+  if (decision === null || decision.ok || gone.has(decision.refusal.code)) return null
+  return decision.refusal
+}
+
+/** The command that needs the same rights as the undo; null if its pool or zone is gone. */
+function commandLike(context: CommandContext, undoRecord: RowUndoRecord): Command | null {
+  if ('back' in undoRecord) return undoRecord.back
+  const { made } = undoRecord
+  const ifRevision = null
+  if (made === 'number') {
+    const pool = context.numbers.pool(undoRecord.poolId)
+    if (pool === null) return null
+    return {
+      type: 'number.release',
+      pool: pool.name,
+      value: formatNumber(pool, undoRecord.value),
+      ifRevision,
+    }
+  }
+  if (made === 'number-pool') return { type: 'number-pool.delete', name: '', ifRevision }
+  if (made === 'zone') return { type: 'zone.delete', name: '', ifRevision }
+  if (made === 'record') return recordDeletion(context, undoRecord.id)
+  const target = { id: undoRecord.id, ifRevision }
+  if (made === 'allocation') return { type: 'allocation.release', ...target }
+  if (made === 'reservation') return { type: 'reservation.cancel', reason: null, ...target }
+  return { type: `${made}.delete`, ...target }
+}
+
+/**
+ * Runs the record's `back` command, which reverts an update, or deletes the entity that the step `made`.
+ * @returns null if there is nothing left to undo, or if a reservation or number was ended successfully
+ */
+function decideUndo(context: CommandContext, undoRecord: RowUndoRecord): Decision | null {
+  const { rows, numbers } = context
+  const { revision: ifRevision } = undoRecord
+  if ('back' in undoRecord) {
+    const { back } = undoRecord
+    if (back.type === 'zone.update')
+      return context.state.zones.byName(back.name) && updateZone(context, { ...back, ifRevision })
+    if (back.type === 'range.update') return updateRange(context, { ...back, ifRevision })
+    return back.type === 'allocation.update'
+      ? updateAllocation(context, { ...back, ifRevision })
+      : updateSubnet(context, { ...back, ifRevision })
+  }
+  if (undoRecord.made === 'number') return releaseNumber(context, undoRecord)
+  const { id } = undoRecord
+  switch (undoRecord.made) {
+    case 'allocation': {
+      const found = rows.allocation(id)
+      if (found === null || found.status !== 'allocated') return null
+      // A block of a deleted pool is as good as released; `sweep` updates its row.
+      if (context.version >= 9 && context.space.nodeOfClaims(found.networkId) === null) return null
+      // The hold is 0 hours: nobody can have come to rely on the address, so it is free at once.
+      return (
+        checkRevision(ifRevision, found.revision) ?? releaseClaim(context, found, found.details, 0)
+      )
+    }
+    case 'reservation': {
+      const found = rows.reservation(id)
+      if (found === null || found.status !== 'active') return null
+      const refused = checkRevision(ifRevision, found.revision)
+      if (refused === null) endReservationAsCancelled(context, found, null)
+      return refused
+    }
+    case 'number-pool': {
+      const pool = numbers.pool(id)
+      if (pool === null) return null
+      const { allocated } = numbers.figures(pool, context.version)
+      const inUse = { code: 'pool-in-use', pool: pool.name, allocations: allocated } as const
+      if (allocated > 0) return refuse(inUse)
+      return deleteNumberPool(context, { type: 'number-pool.delete', name: pool.name, ifRevision })
+    }
+    case 'zone': {
+      const zone = context.state.zones.byId(id)
+      return zone && deleteZone(context, { type: 'zone.delete', name: zone.name, ifRevision })
+    }
+    case 'record': {
+      const command = recordDeletion(context, id)
+      return command && deleteRecord(context, command)
+    }
+    case 'range':
+      return deleteRange(context, { type: 'range.delete', id, ifRevision })
+    case 'network':
+      return deleteNetwork(context, { type: 'network.delete', id, ifRevision })
+    case 'tag':
+      return deleteTag(context, { type: 'tag.delete', id, ifRevision })
+    case 'vrf':
+      return deleteVrf(context, { type: 'vrf.delete', id, ifRevision })
+  }
+}
+
+/** null if the record is gone. It is never edited, so it has no revision to compare. */
+function recordDeletion(context: CommandContext, id: number): Command<'record.delete'> | null {
+  const record = context.rows.dnsRecords.byKey(id)
+  const zone = record && context.state.zones.byId(record.zoneId)
+  return zone && { type: 'record.delete', zone: zone.name, id }
+}
+
+function releaseNumber(
+  context: CommandContext,
+  { poolId, value, revision }: Extract<RowUndoRecord, { made: 'number' }>,
+): Decision | null {
+  const claim = context.rows.numberClaim(poolId, value)
+  const pool = context.numbers.pool(poolId)
+  if (claim === null || pool === null) return null
+  const refused = checkRevision(revision, claim.revision)
+  if (refused === null) endNumberClaim(context, claim, pool, context.timeMs)
+  return refused
+}

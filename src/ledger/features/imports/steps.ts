@@ -1,0 +1,160 @@
+// An import's steps, one per row that changes something, and the records needed to undo them.
+
+import type { Command } from '../../core/commands.js'
+import type { Refusal } from '../../core/outcomes.js'
+import {
+  ACCESS_VERSION,
+  DHCP_VERSION,
+  HOLDER_VERSION,
+  MODEL_VERSION,
+  PROMISE_VERSION,
+  ZONE_VERSION,
+} from '../../records/command-versions.js'
+import type { CreateAllocationCommand, UpdateAllocationCommand } from '../allocations/commands.js'
+import type { ReservationChanges } from '../reservations/commands.js'
+
+/** Allocates in the most specific network containing the address, which an earlier step may have created. */
+export type ClaimStep = Pick<CreateAllocationCommand, 'type' | 'place' | 'facts'> & {
+  readonly vrf: string
+  /** The optional fields default to null or empty. */
+  readonly hostname?: string
+  readonly description?: string
+  readonly tags?: readonly string[]
+  /** Expiry time in ms since 1970. */
+  readonly expiresMs?: number
+  readonly holders?: readonly string[]
+  /** The address may lie outside every network. */
+  readonly outside?: true
+  /** The address is its network's gateway. */
+  readonly atGateway?: true
+  /** It takes its address out of an imported DHCP scope, or from an imported lease. */
+  readonly isLease?: true
+  /** The inside address of a NAT mapping, which an earlier step may have made. If it is not there, there is none. */
+  readonly natInside?: { readonly vrf: string; readonly ip: string }
+}
+/** Allocates a block at an exact CIDR, to reproduce one exported from another cluster. */
+export type BlockStep = Omit<ClaimStep, 'type' | 'place'> & {
+  readonly type: 'block.place'
+  readonly network: string
+  readonly cidr: string
+}
+/** Reserves an address inside a network, or a CIDR anywhere. `uid` is the new reservation's UUID. */
+export type ReserveStep = Pick<Command<'reservation.add'>, 'type' | 'uid'> & {
+  readonly vrf: string
+  readonly reason?: string
+  readonly expiresMs?: number
+  /** A username; defaults to the importing user. */
+  readonly holder?: string
+  readonly details?: ReservationChanges
+} & ({ readonly ip: string } | { readonly cidr: string })
+/** The network's VLAN, which an earlier step may have made. If it is not there, the network gets only its number. */
+export type VlanLink = { readonly vlan?: { readonly pool: string; readonly number: number } }
+export type NetworkStep = Command<'subnet.create'> &
+  VlanLink & {
+    readonly holdHours?: number
+    readonly holder?: string
+    readonly pool?: Pick<Command<'pool.create'>, 'name' | 'strategy' | 'description'>
+  }
+export type ImportCommand =
+  | Command<'tag.create'>
+  | Command<'vrf.create'>
+  | NetworkStep
+  | (Command<'subnet.update'> & VlanLink)
+  | Command<'range.create'>
+  | Command<'range.update'>
+  | UpdateAllocationCommand
+  | Command<'number-pool.create'>
+  | Command<'number.allocate'>
+  | Command<'zone.create'>
+  | Command<'zone.update'>
+  | Command<'record.create'>
+  | ClaimStep
+  | BlockStep
+  | ReserveStep
+
+/** The command version that the step needs beyond that of imports; 1 if it needs none. */
+export function importStepVersion(step: ImportCommand): number {
+  if (step.type === 'allocation.create' && step.facts?.unpublished) return PROMISE_VERSION
+  if (step.type === 'zone.create' || step.type === 'zone.update' || step.type === 'record.create')
+    return ZONE_VERSION
+  if ('isLease' in step) return DHCP_VERSION
+  if (step.type === 'tag.create' || ('natInside' in step && step.natInside !== undefined))
+    return ACCESS_VERSION
+  if (needsHolderVersion(step)) return HOLDER_VERSION
+  return needsModelVersion(step) ? MODEL_VERSION : 1
+}
+
+function needsHolderVersion(step: ImportCommand): boolean {
+  if (step.type === 'allocation.update') return step.set.shared !== undefined
+  if (step.type === 'allocation.create' || step.type === 'block.place')
+    return (step.holders ?? step.facts?.shared) !== undefined
+  // A reservation's `holder` is a user.
+  return step.type !== 'reservation.add' && 'holder' in step
+}
+
+function needsModelVersion(step: ImportCommand): boolean {
+  switch (step.type) {
+    case 'range.create':
+    case 'range.update':
+      return true
+    case 'subnet.create':
+      return (step.allUsable ?? step.vlan) !== undefined
+    case 'subnet.update':
+      return (step.set.allUsable ?? step.vlan) !== undefined
+    case 'allocation.create':
+      return (step.outside ?? step.atGateway) !== undefined
+    case 'reservation.add':
+      return step.details !== undefined
+    default:
+      return false
+  }
+}
+
+/**
+ * Earlier releases kept a VLAN's id in a network's custom field `vlan`, which means nothing in another cluster. A value
+ * that repeats the VLAN number, or stands without one, is the user's own.
+ */
+export function isOldVlanLink(value: unknown, vlanId: number | null): boolean {
+  return Number.isSafeInteger(value) && vlanId !== null && value !== vlanId
+}
+
+/** `row` is the zero-based row index in the import. */
+export type ImportStep = { readonly row: number; readonly command: ImportCommand }
+
+/** The kinds of entity that a step can create and an undo deletes by id. */
+export type CreatedEntityKind =
+  | 'tag'
+  | 'vrf'
+  | 'network'
+  | 'allocation'
+  | 'reservation'
+  | 'number-pool'
+  | 'range'
+  | 'zone'
+  | 'record'
+export type UndoCommand =
+  | Command<'zone.update'>
+  | Command<'subnet.update'>
+  | Command<'range.update'>
+  | UpdateAllocationCommand
+/**
+ * How to undo one row: delete the entity that it `made`, or run the `back` command. It applies only while the entity is
+ * still at `revision`.
+ */
+export type UndoRecord = { readonly revision: number } & (
+  | { readonly made: CreatedEntityKind; readonly id: number }
+  | { readonly made: 'number'; readonly poolId: number; readonly value: number }
+  | { readonly back: UndoCommand }
+)
+export type RowUndoRecord = { readonly row: number } & UndoRecord
+/** Rows that did not go as planned. `type` is the step's type. */
+export type ImportExceptions = {
+  readonly refused: readonly (readonly [row: number, type: StepType, refusal: Refusal])[]
+  /** Rows whose entity already existed when the step ran. */
+  readonly same: readonly (readonly [row: number, type: StepType])[]
+  /** Rows that could not be undone, with the reason. */
+  readonly kept: readonly (readonly [row: number, refusal: Refusal])[]
+}
+type StepType = ImportCommand['type']
+
+export const noExceptions: ImportExceptions = { refused: [], same: [], kept: [] }

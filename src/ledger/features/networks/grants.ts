@@ -1,0 +1,220 @@
+// What the commands for networks touch.
+import { isFailure } from '../../../lib/index.js'
+import { placeOfNetwork } from '../../core/access/places.js'
+import {
+  blockSize,
+  type Guarded,
+  sees,
+  spanOf,
+  type Touch,
+  type Touches,
+} from '../../core/access/touch.js'
+import {
+  inNetwork,
+  ofNetwork,
+  seenNetwork,
+  seenSite,
+  seenVrfId,
+  using,
+} from '../../core/access/touch-targets.js'
+import { heldNetwork } from '../../core/claims/holders.js'
+import { reservationsAt } from '../../core/claims/reservation-placement.js'
+import type { Command } from '../../core/commands.js'
+import { invalid, type Refused } from '../../core/decision.js'
+import type { SubnetFacet } from '../../core/entities.js'
+import { READS_MAX, readsSpent, spendReads } from '../../core/read-budget.js'
+import type { VrfCidr } from '../../core/vrf-cidr.js'
+import { PROMISE_VERSION } from '../../records/command-versions.js'
+import { formatCidr, parseCidr } from '../../space/address/cidr-text.js'
+import { type Cidr, networkRange, rangeContains, rangeSize } from '../../space/address/range.js'
+import { gatewayOf, type NetworkNode } from '../../space/networks/network-node.js'
+import { DEFAULT_VRF_NAME } from '../../space/networks/vrf-table.js'
+import { commonSupernet, subtreeOf } from './network-reshaping.js'
+import { vlanOf, vlanWithId } from './vlan-links.js'
+
+export function ofNewNetwork(context: Guarded, command: Command<'network.create'>): Touches {
+  const { vrf, place, holder } = command
+  const link = vlanLink(context, command.vlanClaimId)
+  if ('cidr' in place)
+    return using(seenSite(context, vrf, place.cidr), site => [occupying(context, site), ...link])
+  return using(seenNetwork(context, place.parentId), parent => {
+    const held = holder === undefined ? null : heldNetwork(context, holder, place)
+    if (holder !== undefined && held !== null) {
+      const what = () => formatCidr(held)
+      return [{ ...inNetwork(parent), holder, what, creators: () => [held.creatorId] }]
+    }
+    const { family } = parent.network
+    const size = { family, count: blockSize(family, place.prefixLength) }
+    return [{ ...inNetwork(parent), size }, ...link]
+  })
+}
+
+/** Both change the network that is there, or else make it. */
+export function ofSubnetOrPool(
+  context: Guarded,
+  command: Command<'subnet.create' | 'pool.create'>,
+): Touches {
+  const isPool = command.type === 'pool.create'
+  return using(seenSite(context, isPool ? DEFAULT_VRF_NAME : command.vrf, command.cidr), site => {
+    const { exact } = context.space.locate(site.vrfId, site.cidr)
+    // A new pool takes over the network's blocks.
+    const touch = exact && (isPool ? withContents(context, [exact]) : ofNetwork(exact))
+    return [
+      touch ?? occupying(context, site),
+      ...vlanLink(context, isPool ? null : command.vlanClaimId),
+    ]
+  })
+}
+
+export function ofNetworkEdit(
+  context: Guarded,
+  command: Command<'network.update' | 'subnet.update'>,
+): Touches {
+  const claimId = 'vlanClaimId' in command.set ? command.set.vlanClaimId : null
+  return using(seenNetwork(context, command.id), node => [
+    ofNetwork(node),
+    ...vlanLink(context, claimId, node.network.subnet),
+  ])
+}
+
+/** For a deletion or a split. */
+export function ofWholeNetwork(context: Guarded, { id }: { readonly id: number }): Touches {
+  return using(seenNetwork(context, id), node => [withContents(context, [node])])
+}
+
+export function ofResize(context: Guarded, command: Command<'network.resize'>): Touches {
+  return using(seenNetwork(context, command.id), node => {
+    const cidr = parseCidr(command.cidr)
+    const grows = !isFailure(cidr) && cidr.prefixLength < node.network.prefixLength
+    return [grows ? growing(context, [node], cidr) : withContents(context, [node])]
+  })
+}
+
+export function ofMerge(context: Guarded, { id, others }: Command<'network.merge'>): Touches {
+  const nodes: NetworkNode[] = []
+  for (const one of new Set([id, ...others])) {
+    const node = seenNetwork(context, one)
+    if (isFailure(node)) return node
+    nodes.push(node)
+  }
+  const cidrs = nodes.map(({ network }): Cidr => network)
+  // The rule refuses networks of two families.
+  const isMixed = new Set(cidrs.map(({ family }) => family)).size > 1
+  return isMixed ? nodes.map(ofNetwork) : [growing(context, nodes, cidrs.reduce(commonSupernet))]
+}
+
+/** A grant lies in one VRF, so each side needs its own. */
+export function ofMove(context: Guarded, { id, vrf }: Command<'network.move'>): Touches {
+  return using(seenNetwork(context, id), node =>
+    using(seenVrfId(context, vrf), vrfId => {
+      const { network } = node
+      const leaving = withContents(context, subtreeOf(node))
+      if (vrfId === network.vrfId) return [leaving]
+      const adds = () =>
+        context.state.holdings.count(network.vrfId, network).get(context.rights.userId) ?? 0n
+      const what = () => `${formatCidr(network)} in the VRF ${vrf}`
+      const arriving = joined(leaving, occupying(context, { vrfId, cidr: network }))
+      return [
+        leaving,
+        { ...arriving, places: arriving.places.slice(leaving.places.length), what, adds },
+      ]
+    }),
+  )
+}
+
+/**
+ * A network comes to lie at the site. If the network around it has anything there, which would be adopted or be in the
+ * way, that network is touched too. A live block around the site is neither.
+ * @param replaced networks that make way for it
+ */
+function occupying(
+  context: Guarded,
+  { vrfId, cidr }: VrfCidr,
+  replaced: readonly NetworkNode[] = [],
+): Touch {
+  const { space, rows } = context
+  const span = spanOf(cidr)
+  const { first, last } = span
+  let { parent } = space.locate(vrfId, cidr)
+  while (parent !== null && replaced.includes(parent)) parent = parent.parent
+  const from = parent ?? space.outside.of(vrfId, cidr.family)
+  const place = { vrfId, span }
+  const size = { family: cidr.family, count: rangeSize(span) }
+  const [claim] = from === null ? [] : rows.claimsIn(from.network.id, first, last, 1)
+  const isInBlock =
+    claim?.kind === 'block' && claim.status === 'allocated' && rangeContains(claim, span)
+  const ranges = from?.ranges?.overlapping(span, 1) ?? []
+  const gateway = parent && gatewayOf(parent.network)
+  const changesParent =
+    ranges.length > 0 || (gateway !== null && first <= gateway && gateway <= last)
+  const reserved = reservationsAt(context, { node: parent, vrfId, cidr }, 1)
+  const adopts = changesParent || reserved.length > 0 || (claim !== undefined && !isInBlock)
+  if (!adopts) return { places: [place], what: () => formatCidr(cidr), size }
+  const creators = () => [
+    ...(changesParent ? [from?.network.creatorId ?? null] : []),
+    ...creatorsIn(context, from, { vrfId, cidr }),
+  ]
+  if (parent === null) return { places: [place], what: () => formatCidr(cidr), size, creators }
+  // To a caller who lacks the site itself, the refusal must not tell that anything is there.
+  const isOwnSite = context.rights.allows('manage', place)
+  const what = () => `${isOwnSite ? 'the network around ' : ''}${formatCidr(cidr)}`
+  return { places: [place, placeOfNetwork(parent.network)], what, size, creators }
+}
+
+function growing(context: Guarded, nodes: readonly NetworkNode[], cidr: Cidr): Touch {
+  const vrfId = nodes[0]?.network.vrfId ?? 0
+  return joined(withContents(context, nodes), occupying(context, { vrfId, cidr }, nodes))
+}
+
+/** The networks, and all that is directly in them. A refusal names the first. */
+export function withContents(context: Guarded, nodes: readonly NetworkNode[]): Touch {
+  const creatorsOf = (node: NetworkNode) => {
+    const { network } = node
+    return [
+      network.creatorId,
+      ...creatorsIn(context, node, { vrfId: network.vrfId, cidr: network }),
+    ]
+  }
+  return {
+    ...inNetwork(nodes[0] as NetworkNode),
+    places: nodes.map(({ network }) => placeOfNetwork(network)),
+    creators: () => nodes.flatMap(creatorsOf),
+  }
+}
+
+/** Of the node's own claims and reservations at the site. @param node null or hidden: outside every network */
+function creatorsIn(
+  context: Guarded,
+  node: NetworkNode | null,
+  site: VrfCidr,
+): readonly (number | null)[] {
+  const { first, last } = networkRange(site.cidr)
+  const left = Math.max(0, READS_MAX - readsSpent(context, 'creators'))
+  const limit = context.version < PROMISE_VERSION ? 2 ** 31 : left + 1
+  const claims = node === null ? [] : context.rows.claimGroups(node.network.id, first, last, limit)
+  const holder = node?.network.isOutside ? null : node
+  const reserved = reservationsAt(context, { node: holder, ...site }, limit)
+  const count = claims.reduce((sum, group) => sum + group.count, reserved.length)
+  spendReads(context, 'creators', count)
+  // What was not read may be somebody else's.
+  if (count >= limit) return [null]
+  return [...claims.map(({ creatorId }) => creatorId), ...reserved.map(({ holderId }) => holderId)]
+}
+
+/** One grant must allow both. A refusal names the second. */
+export function joined(a: Touch, b: Touch): Touch {
+  const creators = () => [...(a.creators?.() ?? []), ...(b.creators?.() ?? [])]
+  return { ...b, places: [...a.places, ...b.places], creators }
+}
+
+/** Naming a VLAN needs `view` on its pool, unless the network is in it already. */
+function vlanLink(
+  context: Guarded,
+  claimId: number | null = null,
+  old: SubnetFacet | null = null,
+): readonly Refused[] {
+  if (claimId === null || vlanOf(context, old)?.claim.id === claimId) return []
+  const vlan = vlanWithId(context, claimId)
+  const isSeen = vlan !== null && sees(context, { poolId: vlan.pool.id })
+  return isSeen ? [] : [invalid('vlan', claimId, 'is no VLAN that is allocated')]
+}

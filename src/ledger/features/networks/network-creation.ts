@@ -1,0 +1,99 @@
+// Creates a network with all its fields, at a given CIDR or in the lowest free block of another.
+import { isFailure } from '../../../lib/index.js'
+import { readTags } from '../../core/catalogue/tags.js'
+import { checkHoldHours, checkPrefixLength } from '../../core/checks.js'
+import { heldBy } from '../../core/claims/holder.js'
+import { checkHolder, heldNetwork } from '../../core/claims/holders.js'
+import type { CommandContext } from '../../core/command-context.js'
+import type { Command } from '../../core/commands.js'
+import { answer, type Decision, invalid, type Refused, refuse } from '../../core/decision.js'
+import { resolveVrfCidr, type VrfCidr } from '../../core/vrf-cidr.js'
+import { formatCidr } from '../../space/address/cidr-text.js'
+import { addressBits } from '../../space/address/family.js'
+import { countOffered } from '../../space/networks/usable-space.js'
+import { effectsOf, type Prepared, written } from './network-effects.js'
+import { makeNetwork, networkExists, plannedNetwork } from './networks.js'
+import { planSubnet, readOptionalFacet } from './subnets.js'
+
+export function createNetwork(
+  context: CommandContext,
+  command: Command<'network.create'>,
+): Decision {
+  return written(prepareCreation(context, command))
+}
+
+export function prepareCreation(
+  context: CommandContext,
+  command: Command<'network.create'>,
+): Prepared | Refused {
+  const { description, holdHours, place, allUsable = false } = command
+  const again = checkHolder(command.holder) ?? prepareAgain(context, command)
+  if (again !== null) return again
+  const tagList = readTags(command.tags)
+  if (isFailure(tagList)) return tagList
+  const refused = checkHoldHours(holdHours)
+  if (refused !== null) return refused
+  const facet = readOptionalFacet(context, command)
+  if (isFailure(facet)) return facet
+  const site =
+    'cidr' in place
+      ? resolveVrfCidr(context, command.vrf, place.cidr)
+      : firstFreeSite(context, place.parentId, place.prefixLength)
+  if (isFailure(site)) return site
+  const plan = planSubnet(context, { ...site, cidr: { ...site.cidr, allUsable } }, facet.gateway)
+  if (isFailure(plan)) return plan
+  const facts = {
+    description,
+    tags: tagList.tags,
+    holdHours,
+    subnet: facet.subnet,
+    region: null,
+    ...heldBy(command.holder),
+  }
+  return {
+    effects: () =>
+      effectsOf(context, [], [{ ...plan, target: plannedNetwork(context, plan, facts) }]),
+    write: () => answer({ type: 'network', network: makeNetwork(context, plan, facts) }),
+  }
+}
+
+/** null if a new network is to be made. */
+function prepareAgain(
+  context: CommandContext,
+  { holder: name, place }: Command<'network.create'>,
+): Prepared | Refused | null {
+  if (name === undefined) return null
+  if ('cidr' in place)
+    return invalid('holder', name, 'is only for the next free network of a parent')
+  const network = heldNetwork(context, name, place)
+  if (network === null) return null
+  if (network.prefixLength !== place.prefixLength)
+    return refuse({ code: 'holder-differs', name, value: formatCidr(network) })
+  return {
+    effects: () => effectsOf(context, [], []),
+    write: () => answer({ type: 'network', network, repeated: true }),
+  }
+}
+
+function firstFreeSite(
+  context: CommandContext,
+  parentId: number,
+  prefixLength: number,
+): VrfCidr | Refused {
+  const parent = context.space.node(parentId)
+  if (parent === null) return refuse({ code: 'network-not-found', id: parentId })
+  const { network } = parent
+  const refused = checkPrefixLength(prefixLength, addressBits(network.family))
+  if (refused !== null) return refused
+  const wanted = `/${prefixLength}`
+  if (prefixLength === network.prefixLength) return networkExists(parent)
+  if (prefixLength < network.prefixLength) {
+    return refuse({ code: 'larger-than-network', wanted, size: `/${network.prefixLength}` })
+  }
+  const first = context.space.firstChildRange(parent, prefixLength)
+  if (first === null) {
+    const free = String(countOffered(parent))
+    return refuse({ code: 'no-space', networkId: parentId, wanted, free })
+  }
+  return { vrfId: network.vrfId, cidr: { family: network.family, first, prefixLength } }
+}

@@ -1,0 +1,221 @@
+// Plans, makes, updates and deletes networks. A new network takes over ("adopts") the claims (allocations) in its range.
+// A network can be deleted only if it has no live claims, reservations or ranges.
+
+import { isFailure } from '../../../lib/index.js'
+import { readTags } from '../../core/catalogue/tags.js'
+import { checkHoldHours, checkRevision } from '../../core/checks.js'
+import type { Reservation } from '../../core/claims/reservation.js'
+import { giveWayToGateway } from '../../core/claims/reservation-life.js'
+import type { CommandContext } from '../../core/command-context.js'
+import type { Command } from '../../core/commands.js'
+import { answer, type Decision, done, type Refused, refuse } from '../../core/decision.js'
+import { checkDhcpOff, checkNoClients } from '../../core/dhcp/dhcp-guards.js'
+import { Network } from '../../core/entities.js'
+import { changesNothing } from '../../core/no-change.js'
+import type { VrfCidr } from '../../core/vrf-cidr.js'
+import { imageOf } from '../../records/record.js'
+import { formatCidr } from '../../space/address/cidr-text.js'
+import type { NetworkNode } from '../../space/networks/network-node.js'
+import { type Adoption, adopt, planAdoption } from './adoption.js'
+import { checkChildrenMayRise, checkRootsMayMeet } from './holder-clashes.js'
+import { effectsOf, type Prepared, written } from './network-effects.js'
+/** A validated new network and what it will adopt. */
+export type NetworkPlan = VrfCidr & {
+  readonly adoption: Adoption
+  /** The discovered reservation at its gateway. */
+  readonly router?: Reservation
+}
+type NetworkFacts = Pick<
+  Network,
+  'description' | 'tags' | 'holdHours' | 'subnet' | 'region' | 'holders'
+>
+
+/**
+ * Checks that a network with this gateway can be created at the site; writes nothing. Pass the plan to `makeNetwork`.
+ * @param converting the reservation that is being turned into this network; free its addresses before `makeNetwork`
+ */
+export function planNetwork(
+  context: CommandContext,
+  site: VrfCidr,
+  gateway: bigint | null,
+  converting: Reservation | null = null,
+): NetworkPlan | Refused {
+  const { exact, parent } = context.space.locate(site.vrfId, site.cidr)
+  if (exact !== null) return networkExists(exact)
+  const adoption = planAdoption(context, { ...site, parent, gateway, converting })
+  if (isFailure(adoption)) return adoption
+  return (parent === null ? checkRootsMayMeet(context, site) : null) ?? { ...site, adoption }
+}
+
+export function makeNetwork(
+  context: CommandContext,
+  plan: NetworkPlan,
+  facts: NetworkFacts,
+): Network {
+  if (plan.router !== undefined) giveWayToGateway(context, plan.router)
+  const network = { ...plannedNetwork(context, plan, facts), id: context.rows.nextId('network') }
+  context.rows.networks.save(network)
+  context.record('network.created', 'network', network.id, null, imageOf(Network, network))
+  adopt(context, network, plan.adoption)
+  return network
+}
+
+/** Its id is 0. */
+export function plannedNetwork(
+  context: CommandContext,
+  plan: VrfCidr,
+  facts: NetworkFacts,
+): Network {
+  const { cidr } = plan
+  return {
+    id: 0,
+    vrfId: plan.vrfId,
+    family: cidr.family,
+    first: cidr.first,
+    prefixLength: cidr.prefixLength,
+    description: facts.description,
+    tags: facts.tags,
+    holdHours: facts.holdHours,
+    pool: null,
+    subnet: facts.subnet,
+    region: facts.region,
+    createdMs: context.timeMs,
+    updatedMs: context.timeMs,
+    revision: context.revision,
+    allUsable: cidr.allUsable ?? false,
+    creatorId: context.creatorId,
+    ...(facts.holders && { holders: facts.holders }),
+  }
+}
+
+export function updateNetwork(
+  context: CommandContext,
+  command: Command<'network.update'>,
+): Decision {
+  const { id, set } = command
+  const old = context.space.node(id)?.network
+  if (old === undefined) return refuse({ code: 'network-not-found', id })
+  const tagList = readTags(set.tags ?? old.tags)
+  if (isFailure(tagList)) return tagList
+  const holdHours = set.holdHours ?? old.holdHours
+  const refused = checkRevision(command.ifRevision, old.revision) ?? checkHoldHours(holdHours)
+  if (refused !== null) return refused
+  const { description = old.description } = set
+  return saveNetwork(context, old, { description, tags: tagList.tags, holdHours })
+}
+
+/** Stores an edit, unless it changes nothing. @param edgesInBlocks see `replaceNetwork` */
+export function saveNetwork(
+  context: CommandContext,
+  old: Network,
+  set: Partial<Omit<NetworkFacts, 'region'> & Pick<Network, 'allUsable'>> & {
+    readonly dhcp?: string | null
+  },
+  edgesInBlocks: readonly bigint[] = [],
+): Decision {
+  const { dhcp, ...fields } = {
+    ...old,
+    ...set,
+    updatedMs: context.timeMs,
+    revision: context.revision,
+  }
+  const network: Network = dhcp ? { ...fields, dhcp } : fields
+  if (changesNothing(context, old, network)) return answer({ type: 'network', network: old })
+  context.rows.networks.save(network)
+  context.space.replaceNetwork(network, edgesInBlocks)
+  const images = [imageOf(Network, old), imageOf(Network, network)] as const
+  context.record('network.updated', 'network', old.id, ...images)
+  return answer({ type: 'network', network })
+}
+
+/** Holds on the network's released addresses end with it; the `expire` command updates their rows later. */
+export function deleteNetwork(
+  context: CommandContext,
+  command: Command<'network.delete'>,
+): Decision {
+  return written(prepareDeletion(context, command))
+}
+
+export function prepareDeletion(
+  context: CommandContext,
+  command: Command<'network.delete'>,
+): Prepared | Refused {
+  const { id } = command
+  const node = context.space.node(id)
+  if (node === null) return refuse({ code: 'network-not-found', id })
+  const refused = checkRevision(command.ifRevision, node.network.revision) ?? checkDhcpOff(node)
+  if (refused !== null) return refused
+  const { liveClaims, reservations } = node
+  const ranges = node.ranges?.count ?? 0
+  if (liveClaims + reservations + ranges > 0)
+    return networkInUse(context, id, liveClaims, reservations, ranges)
+  const write = () => {
+    dropNetwork(context, node)
+    return done()
+  }
+  const effects = () => effectsOf(context, [node.network], [])
+  return checkNoClients(context, node) ?? checkChildrenMayRise(node) ?? { effects, write }
+}
+
+/** The refusal for a network that has allocations, reservations or ranges. */
+export function networkInUse(
+  { rows }: CommandContext,
+  id: number,
+  allocations: number,
+  reservations: number,
+  ranges = 0,
+): Refused {
+  const others = { ...(reservations > 0 && { reservations }), ...(ranges > 0 && { ranges }) }
+  const discovered = rows.sightings.discovered(id, reservations).length
+  return refuse({
+    code: 'network-in-use',
+    id,
+    allocations,
+    ...others,
+    ...(discovered > 0 && { discovered }),
+  })
+}
+
+/** Deletes a network without checking for claims. If it is a pool, history records the pool's deletion first. */
+export function dropNetwork(context: CommandContext, node: NetworkNode): void {
+  const { network } = node
+  const { id } = network
+  const withoutPool = {
+    ...network,
+    pool: null,
+    updatedMs: context.timeMs,
+    revision: context.revision,
+  }
+  const finalState = network.pool === null ? network : withoutPool
+  context.rows.networks.delete(id)
+  context.rows.scans.delete(id)
+  context.state.holdings.networkDeleted(network)
+  context.space.removeNetwork(node, enclosingBlockStateOf(context, node))
+  if (finalState !== network) {
+    context.record(
+      'pool.deleted',
+      'network',
+      id,
+      imageOf(Network, network),
+      imageOf(Network, finalState),
+    )
+  }
+  context.record('network.deleted', 'network', id, imageOf(Network, finalState), null)
+}
+
+/** Whether the network is inside a live or held block of its parent. */
+export function enclosingBlockStateOf(
+  context: CommandContext,
+  node: NetworkNode,
+): 'none' | 'live' | 'held' {
+  if (node.parent === null) return 'none'
+  const { first, last } = node.range
+  const [claim] = context.rows.claimsIn(node.parent.network.id, first, last, 1)
+  if (claim === undefined || claim.first > first || claim.last < last) return 'none'
+  return claim.status === 'allocated' ? 'live' : 'held'
+}
+
+export function networkExists(node: NetworkNode): Refused {
+  const { network } = node
+  return refuse({ code: 'network-exists', id: network.id, cidr: formatCidr(network) })
+}

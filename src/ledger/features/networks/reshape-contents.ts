@@ -1,0 +1,173 @@
+// Decides which of the resulting networks gets each claim, reservation and range when networks are reshaped.
+// The old networks are the "sources" and the new ones the "targets". A "claim" is an allocation, live or on hold.
+
+import { gatewayHolder, holderOf, reservationHolderOf } from '../../core/claims/address-holders.js'
+import type { Range } from '../../core/claims/range.js'
+import { checkRangeCount, rangeInTheWay } from '../../core/claims/range-places.js'
+import type { Reservation } from '../../core/claims/reservation.js'
+import { reservationText } from '../../core/claims/reservation-text.js'
+import type { CommandContext } from '../../core/command-context.js'
+import { type Refused, refuse } from '../../core/decision.js'
+import type { Allocation, Network } from '../../core/entities.js'
+import { claimText } from '../../core/history/images.js'
+import type { ClaimHolder } from '../../core/outcomes.js'
+import { formatAddress } from '../../space/address/address-text.js'
+import { formatCidr } from '../../space/address/cidr-text.js'
+import {
+  type AddressRange,
+  isSingleAddress,
+  networkRange,
+  rangeContains,
+  rangesOverlap,
+  usableRange,
+} from '../../space/address/range.js'
+import { gatewayOf, type NetworkNode } from '../../space/networks/network-node.js'
+import type { Adoption, NetworkContents } from './adoption.js'
+
+/** A network's desired state; `id` is 0 for a new one. */
+export type TargetNetwork = Network
+/** One target with what it takes over from its parent (`adoption`) and from the sources. */
+export type TargetPlan = {
+  readonly target: TargetNetwork
+  readonly adoption: Adoption
+  readonly claims: Allocation[]
+  readonly reservations: Reservation[]
+  readonly ranges: Range[]
+}
+
+/** Assigns each claim, reservation and range to a target, preferring its current network. @returns a refusal, or null */
+export function distribute(
+  sources: readonly NetworkNode[],
+  { claims, reservations, ranges }: NetworkContents,
+  plans: readonly TargetPlan[],
+  movesMax: number,
+): Refused | null {
+  const cidr = plans.map(({ target }) => formatCidr(target)).join(', ')
+  const leftOutside = (what: string, holder: ClaimHolder) =>
+    refuse({ code: 'left-outside', cidr, what, holder })
+  const plansById = new Map(plans.map(plan => [plan.target.id, plan]))
+  const planFor = (networkId: number | null, fits: (target: TargetNetwork) => boolean) => {
+    const plan = plansById.get(networkId ?? 0)
+    return plan !== undefined && fits(plan.target) ? plan : plans.find(other => fits(other.target))
+  }
+  let moveCount = 0
+  for (const claim of claims) {
+    const plan = planFor(claim.networkId, target => rangeContains(usableRange(target), claim))
+    if (plan === undefined) return leftOutside(claimText(claim), holderOf(claim))
+    plan.claims.push(claim)
+    if (mustMove(plan, claim)) moveCount++
+  }
+  for (const reservation of reservations) {
+    const plan = planFor(reservation.networkId, target => mayReserve(target, reservation))
+    if (plan === undefined)
+      return leftOutside(reservationText(reservation), reservationHolderOf(reservation))
+    plan.reservations.push(reservation)
+    if (mustMove(plan, reservation)) moveCount++
+  }
+  for (const range of ranges) {
+    const plan = planFor(range.networkId, target => rangeContains(networkRange(target), range))
+    if (plan === undefined) {
+      // Of a split's many parts, name the first that would cut the range.
+      const part = plans.find(({ target }) => rangesOverlap(networkRange(target), range))
+      return rangeInTheWay(part === undefined ? cidr : formatCidr(part.target), range)
+    }
+    plan.ranges.push(range)
+    if (mustMove(plan, range)) moveCount++
+  }
+  const overlapping = plans
+    .map(
+      plan =>
+        checkNoOverlap(plan) ??
+        checkRangeCount(plan.target, plan.ranges.length + plan.adoption.ranges.length),
+    )
+    .find(refused => refused !== null)
+  if (overlapping) return overlapping
+  const networkLosingGateway = sources.find(({ network }) => !keepsGateway(network, plans))?.network
+  if (networkLosingGateway !== undefined)
+    return leftOutside(
+      formatAddress(networkLosingGateway.family, gatewayOf(networkLosingGateway) ?? 0n),
+      gatewayHolder(networkLosingGateway),
+    )
+  if (moveCount <= movesMax) return null
+  return refuse({ code: 'too-many-rows', rows: moveCount, rowsMax: movesMax })
+}
+
+/** Refuses overlapping claims, which arise when a block and the allocations inside it end up in one network. */
+function checkNoOverlap({ target, claims }: TargetPlan): Refused | null {
+  const sorted = [...claims].sort(byFirstAddress)
+  const index = sorted.findIndex((claim, n) => claim.first <= (sorted[n - 1]?.last ?? -1n))
+  const claim = sorted[index]
+  return claim === undefined ? null : claimInTheWay(target, claim)
+}
+
+/**
+ * Refuses if a block would end up in one network with a reservation or claim inside it, in the cases that
+ * `checkNoOverlap` does not see: reservations, and a block on hold that is adopted from the parent. It comes after all
+ * other checks, because before version 9 these cases passed them and then threw.
+ */
+export function checkBlocksEmpty(
+  context: CommandContext,
+  plans: readonly TargetPlan[],
+): Refused | null {
+  for (const plan of plans) {
+    const block = occupiedBlockOf(plan)
+    if (block === null) continue
+    if (context.version < 9) return refuse({ code: 'internal-error' })
+    return claimInTheWay(plan.target, block)
+  }
+  return null
+}
+
+function occupiedBlockOf({ adoption, claims, reservations }: TargetPlan): Allocation | null {
+  const allClaims = [...adoption.moved, ...claims]
+  const blocks = allClaims.filter(({ kind }) => kind === 'block')
+  const others = [
+    ...allClaims.filter(({ kind }) => kind !== 'block'),
+    ...[...adoption.reservations, ...reservations].map(networkRange),
+  ]
+  // The sort is stable, so a block stays before what begins with it.
+  const sorted = [...blocks, ...others].sort(byFirstAddress)
+  const isOccupied = (block: AddressRange, index: number) => {
+    const next = sorted[index + 1]
+    return next !== undefined && next.first <= block.last
+  }
+  const occupied = new Set(sorted.filter(isOccupied))
+  return blocks.find(block => occupied.has(block)) ?? null
+}
+
+function byFirstAddress(a: AddressRange, b: AddressRange): number {
+  return a.first < b.first ? -1 : a.first > b.first ? 1 : 0
+}
+
+function claimInTheWay(target: TargetNetwork, claim: Allocation): Refused {
+  const [cidr, allocationId] = [formatCidr(target), claim.id]
+  return refuse({ code: 'claim-in-the-way', cidr, allocationId, claim: claimText(claim) })
+}
+
+/** A CIDR reservation may include the network and broadcast addresses; a single address may not. */
+function mayReserve(target: TargetNetwork, reservation: Reservation): boolean {
+  const range = networkRange(reservation)
+  return isSingleAddress(reservation)
+    ? rangeContains(usableRange(target), range)
+    : reservation.prefixLength > target.prefixLength && rangeContains(networkRange(target), range)
+}
+
+export function mustMove(
+  { target }: TargetPlan,
+  item: { readonly networkId: number | null; readonly vrfId: number },
+): boolean {
+  return target.id !== item.networkId || target.vrfId !== item.vrfId
+}
+
+/** Whether the network's gateway, if any, is still the gateway and a usable address of some target. */
+function keepsGateway(network: Network, plans: readonly TargetPlan[]): boolean {
+  const gateway = gatewayOf(network)
+  return (
+    gateway === null ||
+    plans.some(
+      ({ target }) =>
+        gatewayOf(target) === gateway &&
+        rangeContains(usableRange(target), { first: gateway, last: gateway }),
+    )
+  )
+}

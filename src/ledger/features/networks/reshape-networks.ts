@@ -1,0 +1,365 @@
+// Resizes, splits, merges or moves networks that are in use. Their contents move with them, or nothing changes.
+// The old networks are the "sources" and the new ones the "targets". A "claim" is an allocation, live or on hold.
+
+import { isFailure } from '../../../lib/index.js'
+import { spanOf } from '../../core/access/touch.js'
+import { holderOf, reservationHolderOf } from '../../core/claims/address-holders.js'
+import { withNaming } from '../../core/claims/allocation-details.js'
+import { checkNoClash } from '../../core/claims/holders.js'
+import { rangeInTheWay } from '../../core/claims/range-places.js'
+import { recordAllocationChange } from '../../core/claims/region-checks.js'
+import type { Reservation } from '../../core/claims/reservation.js'
+import { replaceReservation } from '../../core/claims/reservation-life.js'
+import { reservationsAt } from '../../core/claims/reservation-placement.js'
+import { reservationText } from '../../core/claims/reservation-text.js'
+import type { CommandContext } from '../../core/command-context.js'
+import { type Decision, invalid, type Refused, refuse } from '../../core/decision.js'
+import { checkDhcpOff, checkNoClients } from '../../core/dhcp/dhcp-guards.js'
+import { type Allocation, Network } from '../../core/entities.js'
+import { claimText } from '../../core/history/images.js'
+import { displaceClients } from '../../core/names/lease-names.js'
+import type { NameUse } from '../../core/names/name-rule.js'
+import { isUnpublished } from '../../core/names/published.js'
+import { decidePublication } from '../../core/names/published-names.js'
+import { READS_MAX, readsSpent, spendReads } from '../../core/read-budget.js'
+import { PROMISE_VERSION } from '../../records/command-versions.js'
+import { CHANGES_PER_REVISION, COMMAND_ROWS_MAX } from '../../records/limits.js'
+import { imageOf } from '../../records/record.js'
+import { formatAddress } from '../../space/address/address-text.js'
+import { formatCidr } from '../../space/address/cidr-text.js'
+import { networkRange, rangeContains } from '../../space/address/range.js'
+import { gatewayOf, type NetworkNode } from '../../space/networks/network-node.js'
+import { type Adoption, adopt, type NetworkContents, planAdoption } from './adoption.js'
+import { checkChildrenMayRegroup } from './holder-clashes.js'
+import { effectsOf, type Prepared } from './network-effects.js'
+import { enclosingBlockStateOf } from './networks.js'
+import {
+  checkBlocksEmpty,
+  distribute,
+  mustMove,
+  type TargetNetwork,
+  type TargetPlan,
+} from './reshape-contents.js'
+
+/**
+ * @param sources the networks to replace; each is deleted unless a target has its id
+ * @param targets largest first
+ * @param answerWith gets the resulting networks, in the order of the targets
+ */
+export function prepareReshaping(
+  context: CommandContext,
+  sources: readonly NetworkNode[],
+  targets: readonly TargetNetwork[],
+  answerWith: (networks: readonly Network[]) => Decision,
+): Prepared | Refused {
+  const poolOrRegion = sources.find(
+    ({ network }) => network.pool !== null || network.region !== null,
+  )
+  if (poolOrRegion !== undefined) return networkFixed(poolOrRegion.network)
+  const leavesVrf = sources[0]?.network.vrfId !== targets[0]?.vrfId
+  for (const source of sources) {
+    const served = leavesVrf ? checkNoClients(context, source) : checkDhcpOff(source)
+    if (served !== null) return served
+  }
+  // Counted twice: the checks below would take seconds for a tree that is far too large.
+  const obstacle =
+    checkRoomInHistory(context, targets.length) ??
+    checkNoNetworkBetween(sources, targets) ??
+    checkLinkLocal(sources, targets)
+  if (obstacle !== null) return obstacle
+  const content = (leavesVrf && checkSightings(context, sources)) || contentOf(context, sources)
+  if (isFailure(content)) return content
+  const plans: TargetPlan[] = []
+  const vrfIds = new Set(sources.map(({ network }) => network.vrfId))
+  for (const target of targets) {
+    const adoption = adoptionOf(context, sources, targets, target)
+    if (isFailure(adoption)) return adoption
+    const taken = vrfIds.has(target.vrfId) ? null : checkTargetFree(target, adoption)
+    if (taken !== null) return taken
+    plans.push({ target, adoption, claims: [], reservations: [], ranges: [] })
+  }
+  const unpublishedIds =
+    distribute(
+      sources,
+      content,
+      plans,
+      context.version < PROMISE_VERSION ? COMMAND_ROWS_MAX : CHANGES_PER_REVISION,
+    ) ??
+    checkBlocksEmpty(context, plans) ??
+    checkHolders(context, sources, plans) ??
+    decideNames(context, plans)
+  if (isFailure(unpublishedIds)) return unpublishedIds
+  const refused = checkRoomInHistory(context, changeCountOf(sources, plans))
+  if (refused !== null) return refused
+  return {
+    effects: () =>
+      effectsOf(
+        context,
+        sources.map(({ network }) => network),
+        plans,
+      ),
+    write: () => {
+      const networks = applyPlans(context, sources, plans, unpublishedIds)
+      if (leavesVrf) displaceClients(context, movedClaims(plans, unpublishedIds))
+      return answerWith(networks)
+    },
+  }
+}
+
+/** Refuses if a name would be twice among the live claims of a network, or among its children. */
+function checkHolders(
+  context: CommandContext,
+  sources: readonly NetworkNode[],
+  plans: readonly TargetPlan[],
+): Refused | null {
+  // A move leaves all as it is inside the first target, and the parts of a split only share out what one network had.
+  const [{ target, claims, adoption }, second] = plans as [TargetPlan, ...TargetPlan[]]
+  if (second?.target.id === 0) return null
+  const live = [...claims, ...adoption.moved].filter(({ status }) => status === 'allocated')
+  return checkNoClash(live) ?? checkChildrenMayRegroup(context, sources, target)
+}
+
+/** Before version 9, a command that overran the room threw. */
+function checkRoomInHistory({ version }: CommandContext, rows: number): Refused | null {
+  if (version < 9 || rows <= CHANGES_PER_REVISION) return null
+  return refuse({ code: 'too-many-rows', rows, rowsMax: CHANGES_PER_REVISION })
+}
+
+/** How many changes `applyPlans` will record. */
+function changeCountOf(sources: readonly NetworkNode[], plans: readonly TargetPlan[]): number {
+  const keptIds = new Set(plans.map(({ target }) => target.id))
+  let count = sources.filter(({ network }) => !keptIds.has(network.id)).length
+  for (const plan of plans) {
+    const { claims, reservations, ranges, adoption } = plan
+    const moved = [...claims, ...reservations, ...ranges].filter(item => mustMove(plan, item))
+    count += 1 + moved.length
+    count += adoption.moved.length + adoption.reservations.length + adoption.ranges.length
+  }
+  return count
+}
+
+/**
+ * Refuses if a link-local gateway would end up inside its network, where it would occupy an address that may be in use.
+ */
+function checkLinkLocal(
+  sources: readonly NetworkNode[],
+  targets: readonly TargetNetwork[],
+): Refused | null {
+  const oldGateways = new Set(sources.map(({ network }) => gatewayOf(network)))
+  for (const target of targets) {
+    const gateway = gatewayOf(target)
+    if (gateway === null || oldGateways.has(gateway)) continue
+    const text = formatAddress(target.family, gateway)
+    return invalid('gateway', text, 'would lie inside the network; take it away first')
+  }
+  return null
+}
+
+/** Refuses if another network is nested between a source and its target, as the addresses would belong to it. */
+function checkNoNetworkBetween(
+  sources: readonly NetworkNode[],
+  targets: readonly TargetNetwork[],
+): Refused | null {
+  for (const target of targets)
+    for (const { parent } of sources)
+      for (let ancestor = parent; ancestor !== null; ancestor = ancestor.parent)
+        if (!sources.includes(ancestor) && contains(target, ancestor.network))
+          return overlappingNetworkRefusal(target, ancestor.network)
+  return null
+}
+
+/** The refusal for a pool or region, whose CIDR and VRF cannot change. */
+function networkFixed({ id, pool, ...network }: Network): Refused {
+  const facet = pool === null ? 'region' : 'pool'
+  return refuse({ code: 'network-fixed', id, cidr: formatCidr(network), facet })
+}
+
+function contentOf(
+  context: CommandContext,
+  sources: readonly NetworkNode[],
+): NetworkContents | Refused {
+  const claims: Allocation[] = []
+  const reservations: Reservation[] = []
+  const spent = readsSpent(context, 'contents')
+  for (const node of sources) {
+    const { id, vrfId } = node.network
+    const limit = READS_MAX + 1 - spent - claims.length - reservations.length
+    claims.push(...context.rows.claimsIn(id, node.range.first, node.range.last, limit))
+    reservations.push(...reservationsAt(context, { node, vrfId, cidr: node.network }, limit))
+    const rows = spent + claims.length + reservations.length
+    if (rows > READS_MAX) return refuse({ code: 'too-many-rows', rows, rowsMax: READS_MAX })
+  }
+  spendReads(context, 'contents', claims.length + reservations.length)
+  const ranges = sources.flatMap(node => node.ranges?.overlapping(node.range) ?? [])
+  return { claims, reservations, ranges }
+}
+
+/** Sightings move with the outermost source, in one statement. */
+function checkSightings(context: CommandContext, [source]: readonly NetworkNode[]): Refused | null {
+  if (context.version < PROMISE_VERSION || source === undefined) return null
+  const { network } = source
+  const spent = readsSpent(context, 'contents')
+  const count = context.rows.sightings.count(network.vrfId, spanOf(network), READS_MAX + 1 - spent)
+  spendReads(context, 'contents', count)
+  const rows = spent + count
+  return rows > READS_MAX ? refuse({ code: 'too-many-rows', rows, rowsMax: READS_MAX }) : null
+}
+
+/** Refuses a move if the addresses are already taken in the target VRF. */
+function checkTargetFree(
+  target: TargetNetwork,
+  { moved: [claim], reservations: [reservation], ranges: [range] }: Adoption,
+): Refused | null {
+  const cidr = formatCidr(target)
+  if (claim !== undefined)
+    return refuse({ code: 'place-taken', cidr, taken: claimText(claim), holder: holderOf(claim) })
+  if (reservation === undefined) return range === undefined ? null : rangeInTheWay(cidr, range)
+  const taken = reservationText(reservation)
+  return refuse({ code: 'place-taken', cidr, taken, holder: reservationHolderOf(reservation) })
+}
+
+/** What the target adopts from its parent once the source networks are removed. */
+function adoptionOf(
+  context: CommandContext,
+  sources: readonly NetworkNode[],
+  targets: readonly TargetNetwork[],
+  target: TargetNetwork,
+): Adoption | Refused {
+  const outer = targets.find(other => other !== target && contains(other, target))
+  if (outer !== undefined) {
+    const node = sources.find(({ network }) => network.id === target.id)
+    // The enclosure is `live` if the network lies inside a block that is allocated in its parent.
+    const isInBlock = node !== undefined && enclosingBlockStateOf(context, node) === 'live'
+    return { moved: [], reservations: [], ranges: [], enclosure: isInBlock ? 'live' : 'none' }
+  }
+  const { vrfId } = target
+  const { exact, parent: directParent } = context.space.locate(vrfId, target)
+  if (exact !== null && !sources.includes(exact)) {
+    const { network } = exact
+    return refuse({ code: 'network-exists', id: network.id, cidr: formatCidr(network) })
+  }
+  let parent = directParent
+  while (parent !== null && sources.includes(parent)) parent = parent.parent
+  const enclosing = parent?.network
+  if (enclosing !== undefined && sources.some(old => contains(old.network, enclosing)))
+    return overlappingNetworkRefusal(target, enclosing)
+  return planAdoption(context, {
+    vrfId,
+    cidr: target,
+    parent,
+    gateway: gatewayOf(target),
+    converting: null,
+  })
+}
+
+export function overlappingNetworkRefusal(target: Network, network: Network): Refused {
+  const obstacle = { networkId: network.id, network: formatCidr(network) }
+  return refuse({ code: 'network-in-the-way', cidr: formatCidr(target), ...obstacle })
+}
+
+function applyPlans(
+  context: CommandContext,
+  sources: readonly NetworkNode[],
+  plans: readonly TargetPlan[],
+  unpublishedIds: ReadonlySet<number>,
+): readonly Network[] {
+  const { rows, space } = context
+  const before = new Map(sources.map(({ network }) => [network.id, network]))
+  const enclosures = sources.map(node => enclosingBlockStateOf(context, node))
+  // Remove the most specific first, so each returns its range to its parent.
+  for (const [index, node] of [...sources.entries()].reverse())
+    space.removeNetwork(node, enclosures[index] ?? 'none')
+  carrySightings(context, sources, plans)
+  const keptIds = new Set(plans.map(({ target }) => target.id))
+  for (const network of before.values()) {
+    if (keptIds.has(network.id)) continue
+    rows.networks.delete(network.id)
+    context.state.holdings.networkDeleted(network)
+    context.record('network.deleted', 'network', network.id, imageOf(Network, network), null)
+  }
+  return plans.map(plan => {
+    const old = before.get(plan.target.id) ?? null
+    const { timeMs, revision } = context
+    const network = {
+      ...plan.target,
+      ...(old === null ? { id: rows.nextId('network'), createdMs: timeMs } : {}),
+      updatedMs: timeMs,
+      revision,
+    }
+    rows.networks.save(network)
+    const [action, image] =
+      old === null
+        ? (['network.created', null] as const)
+        : (['network.updated', imageOf(Network, old)] as const)
+    context.record(action, 'network', network.id, image, imageOf(Network, network))
+    adopt(context, network, plan.adoption, plan)
+    moveContents(context, network, plan, unpublishedIds)
+    return network
+  })
+}
+
+/** Scans count anew, since the old ones may not have covered what the networks are now. */
+function carrySightings(
+  { rows }: CommandContext,
+  sources: readonly NetworkNode[],
+  plans: readonly TargetPlan[],
+): void {
+  for (const { network } of sources) rows.scans.delete(network.id)
+  const [{ target }] = plans as [TargetPlan]
+  const from = sources[0]?.network.vrfId ?? target.vrfId
+  if (from !== target.vrfId) rows.sightings.move(spanOf(target), { from, to: target.vrfId })
+}
+
+/** In another VRF, host names fall into other zones. @returns the ids of the claims that are not published there */
+function decideNames(context: CommandContext, plans: readonly TargetPlan[]): Set<number> | Refused {
+  const [ids, uses] = [new Set<number>(), new Map<string, NameUse>()]
+  for (const { target, claims } of plans)
+    for (const claim of claims) {
+      const { vrfId } = target
+      if (claim.vrfId === vrfId) continue
+      const publication = decidePublication(context, { ...claim, vrfId }, claim, uses)
+      if (isFailure(publication)) return publication
+      if (publication.unpublished) ids.add(claim.id)
+    }
+  return ids
+}
+
+/** As they are in their new VRF. */
+function movedClaims(plans: readonly TargetPlan[], exceptIds: ReadonlySet<number>): Allocation[] {
+  return plans.flatMap(({ target: { vrfId }, claims }) =>
+    claims.filter(({ id }) => !exceptIds.has(id)).map(claim => ({ ...claim, vrfId })),
+  )
+}
+
+/** Updates the claims and reservations that changed network or VRF. */
+function moveContents(
+  context: CommandContext,
+  network: Network,
+  plan: TargetPlan,
+  unpublishedIds: ReadonlySet<number>,
+): void {
+  const { revision } = context
+  const location = { networkId: network.id, vrfId: network.vrfId, revision }
+  const savedPlan = { ...plan, target: network }
+  for (const claim of plan.claims) {
+    if (!mustMove(savedPlan, claim)) continue
+    const after = withNaming(
+      { ...claim, ...location },
+      { unpublished: unpublishedIds.has(claim.id) || isUnpublished(claim) },
+    )
+    context.rows.updateAllocation(after)
+    recordAllocationChange(context, 'allocation.moved', claim, after)
+  }
+  for (const reservation of plan.reservations)
+    if (mustMove(savedPlan, reservation))
+      replaceReservation(context, 'reservation.moved', reservation, { ...reservation, ...location })
+}
+
+function contains(outer: Network, inner: Network): boolean {
+  return (
+    outer.vrfId === inner.vrfId &&
+    outer.family === inner.family &&
+    outer.prefixLength < inner.prefixLength &&
+    rangeContains(networkRange(outer), networkRange(inner))
+  )
+}

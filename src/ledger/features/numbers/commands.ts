@@ -1,0 +1,61 @@
+// Commands for number pools and their numbers.
+
+import { createDetailsField, detailChanges } from '../../core/catalogue/details.js'
+import { command, since } from '../../records/command.js'
+import { HOLDER_VERSION, MODEL_VERSION } from '../../records/command-versions.js'
+import { flag, maybe, number, oneOf, optional, text } from '../../records/field.js'
+import { numberKinds, routeFormats } from '../../records/names.js'
+import { changes } from '../../records/record.js'
+
+const target = { name: text, ifRevision: maybe(number) }
+/** Refuses if a network is in a VLAN that would go; otherwise it keeps the bare number. */
+const unlessUsed = since(MODEL_VERSION, optional(flag))
+
+export const numberCommands = {
+  'number-pool.create': command(27, 3, 'update', {
+    name: text,
+    description: maybe(text),
+    kind: oneOf(numberKinds),
+    format: maybe(oneOf(routeFormats)),
+    administrator: maybe(text),
+    rangeStart: number,
+    rangeEnd: number,
+    details: optional(createDetailsField),
+  }).asStep(3),
+  'number-pool.update': command(28, 3, 'update', {
+    ...target,
+    set: changes({ description: maybe(text), ...detailChanges }),
+  }).asStep(9),
+  /** Releases its numbers too. */
+  'number-pool.delete': command(29, 3, 'update', { ...target, unlessUsed }).asStep(9),
+  'number.allocate': command(30, 3, 'allocate', {
+    pool: text,
+    /** In the pool's format (`65000:1000`, `100`); null picks the lowest free number. */
+    value: maybe(text),
+    description: maybe(text),
+    owner: maybe(text),
+    name: since(7, optional(text)),
+    details: optional(createDetailsField),
+    holder: since(HOLDER_VERSION, optional(text)),
+  }).asStep(3),
+  /** The number must be allocated. */
+  'number.update': command(200, 8, 'update', {
+    pool: text,
+    value: text,
+    ifRevision: maybe(number),
+    set: changes({
+      name: maybe(text),
+      description: maybe(text),
+      owner: maybe(text),
+      ...detailChanges,
+      /** Another free number of the pool; the networks in a VLAN follow it. */
+      value: since(MODEL_VERSION, text),
+    }),
+  }).asStep(9),
+  'number.release': command(31, 3, 'release', {
+    pool: text,
+    value: text,
+    ifRevision: maybe(number),
+    unlessUsed,
+  }).asStep(3),
+}

@@ -1,0 +1,38 @@
+import { command, since } from '../../records/command.js'
+import { HOLDER_VERSION } from '../../records/command-versions.js'
+import { maybe, number, oneOf, optional, text } from '../../records/field.js'
+import { strategies } from '../../records/names.js'
+import { changes } from '../../records/record.js'
+
+const target = { name: text, ifRevision: maybe(number) }
+
+export const poolCommands = {
+  /** Adds a pool to the default VRF's network at that CIDR, creating the network if needed. */
+  'pool.create': command(22, 3, 'update', {
+    name: text,
+    cidr: text,
+    description: maybe(text),
+    strategy: oneOf(strategies),
+  }).asStep(3),
+  'pool.update': command(23, 3, 'update', {
+    ...target,
+    set: changes({ description: maybe(text), strategy: oneOf(strategies) }),
+  }),
+  /** Releases its blocks and deletes its network; child networks move up. */
+  'pool.delete': command(24, 3, 'update', target),
+  /** Allocates a free aligned block using the pool's strategy. */
+  'block.allocate': command(25, 3, 'allocate', {
+    pool: text,
+    prefixLength: number,
+    description: maybe(text),
+    owner: maybe(text),
+    ttlMs: maybe(number),
+    holder: since(HOLDER_VERSION, optional(text)),
+  }).asStep(3),
+  /** The CIDR must match a block exactly. */
+  'block.release': command(26, 3, 'release', {
+    pool: text,
+    cidr: text,
+    ifRevision: maybe(number),
+  }).asStep(3),
+}

@@ -1,0 +1,27 @@
+// A transaction runs several commands (steps) of different types in one log entry, all or nothing.
+// Each step may refer to an earlier step's result.
+
+import { isFailure } from '../../../lib/index.js'
+import { bulkLimits, decideStep, decideSteps } from '../../core/atomic-steps.js'
+import type { CommandContext } from '../../core/command-context.js'
+import { answer, type Decision } from '../../core/decision.js'
+import { WHOLE_LISTS_VERSION } from '../../records/command-versions.js'
+import { TRANSACTION_ROWS_MAX, TRANSACTION_STEPS_MAX } from '../../records/limits.js'
+import type { TransactionCommand } from './commands.js'
+import { resolveStep } from './step-references.js'
+
+const limits = { stepsMax: TRANSACTION_STEPS_MAX, rowsMax: TRANSACTION_ROWS_MAX }
+
+export function decideTransaction(context: CommandContext, command: TransactionCommand): Decision {
+  const decided = decideSteps(
+    context,
+    command.steps,
+    (step, results) => {
+      const resolved = resolveStep(step, results)
+      return isFailure(resolved) ? resolved : decideStep(context, resolved.command)
+    },
+    context.version >= WHOLE_LISTS_VERSION ? limits : bulkLimits,
+  )
+  if (isFailure(decided)) return decided
+  return answer({ type: 'transaction', results: decided.results })
+}

@@ -1,0 +1,40 @@
+// Ends whatever is due, in batches: leases, then holds on released addresses, then reservations.
+
+import { checkRowsMax } from '../../core/checks.js'
+import { endAllocation, endHold } from '../../core/claims/allocations.js'
+import { endOverdueBlock } from '../../core/claims/deletions.js'
+import type { CommandContext } from '../../core/command-context.js'
+import type { Command } from '../../core/commands.js'
+import { answer, type Decision } from '../../core/decision.js'
+import type { Allocation } from '../../core/entities.js'
+import { COMMAND_ROWS_MAX } from '../../records/limits.js'
+import { PendingRows } from '../failures/pending-rows.js'
+import { expireReservation } from '../reservations/reservations.js'
+
+/**
+ * Nothing ends while the cluster's time is being corrected. A hold that begins in this batch does not end in it.
+ * The result, a `slice`, says how many items ended and whether another batch is needed.
+ */
+export function decideExpire(context: CommandContext, command: Command<'expire'>): Decision {
+  const { rowsMax } = command
+  const refused = checkRowsMax(rowsMax, COMMAND_ROWS_MAX)
+  if (refused !== null) return refused
+  const { rows, expiryCutoffMs: timeMs, state } = context
+  // After a clock correction, `movingMs` is the shift that some expiry times have yet to receive.
+  const isCorrectingTime = (state.cluster?.time?.movingMs ?? 0) !== 0
+  if (isCorrectingTime) return answer({ type: 'slice', rows: 0, more: false })
+  // Read one extra row to find out whether another batch is needed.
+  const due = new PendingRows(rows, state.cluster).due(timeMs, rowsMax + 1)
+  for (const { what, row } of due.slice(0, rowsMax)) {
+    if (what === 'reservation') expireReservation(context, row)
+    else if (what === 'hold') endHold(context, row)
+    else endLease(context, row)
+  }
+  return answer({ type: 'slice', rows: Math.min(due.length, rowsMax), more: due.length > rowsMax })
+}
+
+/** A lease in a deleted pool is recorded as released at the time of the deletion, not as expired. */
+function endLease(context: CommandContext, lease: Allocation): void {
+  if (context.space.nodeOfClaims(lease.networkId) === null) endOverdueBlock(context, lease)
+  else endAllocation(context, lease, 'expired')
+}

@@ -1,0 +1,36 @@
+// Replaces a secret stored as plaintext, or under one node's key, with a copy "sealed" (encrypted) for the cluster.
+
+import type { CommandContext } from '../../core/command-context.js'
+import type { Command } from '../../core/commands.js'
+import { type Decision, done } from '../../core/decision.js'
+import { saveZone } from '../../core/names/zone-serials.js'
+
+/** Does nothing if the value was deleted or replaced in the meantime. */
+export function sealSecret(context: CommandContext, command: Command<'secret.seal'>): Decision {
+  const { catalogue, identities, rows } = context
+  const { id, sealed: secret } = command
+  switch (command.what) {
+    case 'signing-key': {
+      const key = identities.signingKeys().find(candidate => candidate.id === id)
+      if (key !== undefined) identities.saveSigningKey({ ...key, secret })
+      break
+    }
+    case 'webhook': {
+      const webhook = rows.webhooks.webhook(Number(id))
+      if (webhook !== null) rows.webhooks.saveWebhook({ ...webhook, secret })
+      break
+    }
+    case 'tsig': {
+      const zone = context.state.zones.all().find(one => `${one.id} ${one.revision}` === id)
+      if (zone?.tsig) saveZone(context, { ...zone, tsig: { ...zone.tsig, secret } })
+      break
+    }
+    case 'smtp-password': {
+      // The password has no id, so `id` is the revision at which it was set.
+      const settings = catalogue.storedSettings()
+      if (settings !== null && String(settings.smtpPasswordRevision) === id)
+        catalogue.saveSettings({ ...settings, smtpPassword: secret })
+    }
+  }
+  return done()
+}

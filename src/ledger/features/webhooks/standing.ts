@@ -1,0 +1,22 @@
+// Whether a webhook may still act for its maker.
+
+import type { IdentityView } from '../../core/access/identities.js'
+import { type Loss, lossOf } from '../../core/access/standing.js'
+import { NO_OWNER, REVOKED_TOKEN, type WebhookWithoutSecret } from './entities.js'
+
+/**
+ * @param isOpen whether anybody may watch changes without a token. Then a role asks for no more than that.
+ * @returns why it is sent nothing, apart from being switched off
+ */
+export function lossOfWebhook(
+  identities: IdentityView,
+  { userId, narrowing, apiTokenId, filter }: WebhookWithoutSecret,
+  { timeMs, isOpen }: { readonly timeMs: number; readonly isOpen: boolean },
+): Loss | null {
+  if (userId === NO_OWNER) return filter === null || isOpen ? null : 'right-lost'
+  const rights = identities.rightsOf(userId, narrowing)
+  // Those of /ipam have no filter, and their events are not scoped.
+  const right = filter === null ? 'update' : isOpen && !rights.isConfined ? 'read' : 'manage'
+  const isRevoked = apiTokenId === REVOKED_TOKEN
+  return lossOf(identities.user(userId), { timeMs, isRevoked, needs: { right, of: rights } })
+}

@@ -1,0 +1,18 @@
+// The rule of each command, and what a grant must allow for it.
+
+import type { Feature } from '../../core/feature.js'
+import { zoneCommands } from './commands.js'
+import { createRecord, deleteRecord } from './dns-records.js'
+import { ofZone } from './grants.js'
+import { createZone, deleteZone, updateZone } from './zones.js'
+
+export const zones: Feature<typeof zoneCommands> = {
+  commands: zoneCommands,
+  rules: {
+    'zone.create': [createZone],
+    'zone.update': [updateZone],
+    'zone.delete': [deleteZone],
+    'record.create': [createRecord, 'manage', ofZone],
+    'record.delete': [deleteRecord, 'manage', ofZone],
+  },
+}

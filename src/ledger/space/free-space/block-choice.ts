@@ -1,0 +1,31 @@
+// Which free aligned block a pool hands out next, by its placement strategy.
+import type { PlacementStrategy } from '../../core/entities.js'
+import type { EndedClaim } from '../../core/ports.js'
+import type { FreeSpace } from './free-space.js'
+
+/**
+ * A pool's placement strategy, kept alongside its free space.
+ * Its choice depends only on free space and ended claims (released or expired allocations), so a restarted node chooses
+ * the same block as the others.
+ */
+export interface BlockChoice {
+  readonly strategy: PlacementStrategy
+  /** Start of the free block of 2^sizeLog2 addresses, aligned to its own size; null when there is none. */
+  choose(sizeLog2: number): bigint | null
+  /**
+   * Records that a claim has ended. Call it before freeing the claim's addresses.
+   * @returns an undo function, to be called after the addresses are taken again
+   */
+  ended(claim: EndedClaim): () => void
+  /** Whether this claim, previously passed to `ended`, still affects the choice. */
+  remembers(claim: EndedClaim): boolean
+  /** Stops observing the free space. */
+  close(): void
+}
+
+/** @param ended past claims of the network since its strategy was set, in (revision, id) order. */
+export type MakeBlockChoice = (
+  space: FreeSpace,
+  strategy: PlacementStrategy,
+  ended: Iterable<EndedClaim>,
+) => BlockChoice

@@ -1,0 +1,167 @@
+// The number pools (VLANs, ASNs, RTs, RDs) in memory. Pools of the same kind, format and administrator share a "space",
+// in which a number can be taken ("claimed") only once. The administrator is the part of an RT or RD before the colon,
+// or a VLAN's domain. Callers validate first; nothing is checked here.
+import { assert } from '../../../lib/index.js'
+import type { NumberFigures, NumberPool } from '../../core/entities.js'
+import type { UndoList } from '../undo-list.js'
+import { CrossFormatNumbers } from './cross-format-numbers.js'
+import { type NumberSpaceId, reservedIn } from './number-format.js'
+import { NumberSpace } from './number-space.js'
+
+type PoolEntry = { pool: NumberPool; readonly space: NumberSpace; allocated: number }
+
+export class NumberSpaces {
+  private readonly spaces = new Map<string, NumberSpace>()
+  private readonly byId = new Map<number, PoolEntry>()
+  private readonly byName = new Map<string, PoolEntry>()
+  /** Tracks RTs and RDs that are written the same in two formats, such as `65000:100`. */
+  private readonly sameText = new CrossFormatNumbers()
+
+  /** @param undo each change pushes its inverse onto this list */
+  constructor(private readonly undo: UndoList) {}
+
+  pool(id: number): NumberPool | null {
+    return this.byId.get(id)?.pool ?? null
+  }
+
+  poolNamed(name: string): NumberPool | null {
+    return this.byName.get(name)?.pool ?? null
+  }
+
+  /** In creation order. */
+  pools(): readonly NumberPool[] {
+    return Array.from(this.byId.values(), entry => entry.pool).sort((a, b) => a.id - b.id)
+  }
+
+  /**
+   * Usage of an existing pool. The cost does not grow with the number of claims or pools.
+   * @param version the command version in force: see `conflictsByText`
+   */
+  figures(pool: NumberPool, version: number): NumberFigures {
+    const entry = this.byId.get(pool.id)
+    assert(entry !== undefined, `number pool ${pool.id} has figures`)
+    const { space, allocated } = entry
+    const rangeSize = pool.rangeEnd - pool.rangeStart + 1
+    if (!conflictsByText(version))
+      return { total: rangeSize, allocated, available: rangeSize - space.takenIn(pool) }
+    const total = rangeSize - this.reservedIn(pool).length
+    return { total, allocated, available: total - this.sameText.takenIn(pool, space) }
+  }
+
+  /** The pool's lowest number that no pool of its space has handed out; null when there is none. */
+  lowestFree(pool: NumberPool, version: number): number | null {
+    const space = this.spaceOf(pool)
+    if (!conflictsByText(version)) return space.lowestFree(pool)
+    const reserved = this.reservedIn(pool)
+    let number = this.sameText.lowestFree(pool, space)
+    while (number !== null && reserved.includes(number))
+      number = space.lowestFree({ rangeStart: number + 1, rangeEnd: pool.rangeEnd })
+    return number
+  }
+
+  /** Id of the pool that allocated the number, even if the pool was deleted; null if the number is free. */
+  holder(spaceId: NumberSpaceId, number: number, version: number): number | null {
+    const holder = this.spaceOf(spaceId).holder(number)
+    return holder === null && conflictsByText(version)
+      ? this.sameText.holder(spaceId, number)
+      : holder
+  }
+
+  /** The pool's reserved AS numbers, except those that an older version allocated and are still in use. */
+  private reservedIn(pool: NumberPool): readonly number[] {
+    return reservedIn(pool).filter(asn => this.spaceOf(pool).holder(asn) === null)
+  }
+
+  addPool(pool: NumberPool): void {
+    const entry = { pool, space: this.spaceOf(pool), allocated: 0 }
+    this.put(entry)
+    this.undo.push(() => this.drop(entry))
+  }
+
+  /** Updates a pool's metadata. Its name, format and range never change. */
+  replacePool(pool: NumberPool): void {
+    const entry = this.byId.get(pool.id)
+    assert(entry !== undefined, `number pool ${pool.id} is replaced and does not exist`)
+    const old = entry.pool
+    entry.pool = pool
+    this.undo.push(() => {
+      entry.pool = old
+    })
+  }
+
+  /** Its numbers stay taken until each of them is released. */
+  removePool(id: number): void {
+    const entry = this.byId.get(id)
+    assert(entry !== undefined, `number pool ${id} is removed and does not exist`)
+    this.drop(entry)
+    this.undo.push(() => this.put(entry))
+  }
+
+  claim(pool: NumberPool, number: number): void {
+    this.take(pool, number)
+    this.undo.push(() => this.free(pool, number))
+  }
+
+  /** @param pool may already be deleted */
+  release(pool: NumberPool, number: number): void {
+    this.free(pool, number)
+    this.undo.push(() => this.take(pool, number))
+  }
+
+  private take(pool: NumberPool, number: number): void {
+    this.spaceOf(pool).take(number, pool.id)
+    this.sameText.take(pool, number)
+    const entry = this.byId.get(pool.id)
+    if (entry !== undefined) entry.allocated += 1
+  }
+
+  private free(pool: NumberPool, number: number): void {
+    const space = this.spaceOf(pool)
+    space.release(number)
+    this.sameText.release(pool, number)
+    const entry = this.byId.get(pool.id)
+    if (entry !== undefined) entry.allocated -= 1
+    this.dropIfEmpty(pool, space)
+  }
+
+  private put(entry: PoolEntry): void {
+    const { pool, space } = entry
+    this.spaces.set(spaceKey(pool), space)
+    space.pools += 1
+    this.byId.set(pool.id, entry)
+    this.byName.set(pool.name, entry)
+  }
+
+  private drop({ pool, space }: PoolEntry): void {
+    this.byId.delete(pool.id)
+    this.byName.delete(pool.name)
+    space.pools -= 1
+    this.dropIfEmpty(pool, space)
+  }
+
+  private spaceOf(spaceId: NumberSpaceId): NumberSpace {
+    const key = spaceKey(spaceId)
+    let space = this.spaces.get(key)
+    if (space === undefined) {
+      space = new NumberSpace(spaceId)
+      this.spaces.set(key, space)
+    }
+    return space
+  }
+
+  private dropIfEmpty(spaceId: NumberSpaceId, space: NumberSpace): void {
+    if (space.pools === 0 && space.takenCount === 0) this.spaces.delete(spaceKey(spaceId))
+  }
+}
+
+/**
+ * Since version 7, numbers with the same text form conflict across formats, and reserved AS numbers are never
+ * allocated. Before that, formats were independent.
+ */
+function conflictsByText(version: number): boolean {
+  return version >= 7
+}
+
+function spaceKey({ kind, format, administrator }: NumberSpaceId): string {
+  return `${kind} ${format ?? '-'} ${administrator === null ? '' : `=${administrator}`}`
+}
