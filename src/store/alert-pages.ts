@@ -5,6 +5,8 @@ import type { PageRequest } from './reads.js'
 import { type PreparedSelect, RecordTable } from './records/record-table.js'
 import { storedTables } from './records/stored-tables.js'
 
+const PAGE_ROWS = 128
+
 export class AlertPages {
   readonly #newest: PreparedSelect<[number, number], Alert>
   readonly #newestOpen: PreparedSelect<[number, number], Alert>
@@ -37,6 +39,15 @@ export class AlertPages {
   newestFirst({ open }: { readonly open: boolean }, { afterId, limit }: PageRequest): Alert[] {
     const select = open ? this.#newestOpen : this.#newest
     return select.all(afterId === 0 ? Number.MAX_SAFE_INTEGER : afterId, limit)
+  }
+
+  /** Newest first. Each page shows the state when it is read. */
+  *all(filter: { readonly open: boolean }): Generator<Alert> {
+    for (let afterId: number | undefined = 0; afterId !== undefined; ) {
+      const page = this.newestFirst(filter, { afterId, limit: PAGE_ROWS })
+      yield* page
+      afterId = page[PAGE_ROWS - 1]?.id
+    }
   }
 
   open({ afterId, limit }: PageRequest): Alert[] {

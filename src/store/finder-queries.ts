@@ -167,6 +167,9 @@ export type RegionDay = {
   readonly addressesReleased: number
 }
 
+/** With `among`, only those VRFs are looked at. */
+export type VrfsQuery = Address & { readonly among?: readonly number[] }
+
 /**
  * Searches a node-local index that is derived from the state and never replicated. The index catches up with the
  * applied state before answering.
@@ -178,7 +181,7 @@ export interface Finder {
   searchOtherVrfs(query: OtherVrfQuery, signal: AbortSignal): Promise<readonly Occupant[]>
   changes(query: ChangeQuery, signal: AbortSignal): Promise<FinderResult<ChangeRow>>
   /** The VRFs in which `changes` may find something for the address. */
-  vrfsWithChanges(address: Address, signal: AbortSignal): Promise<readonly number[]>
+  vrfsWithChanges(address: VrfsQuery, signal: AbortSignal): Promise<readonly number[]>
   /** Days with activity, in (day, networkId) order. A null `networkId` covers the whole default VRF. */
   days(
     query: { readonly networkId: number | null; readonly fromDay: number; readonly toDay: number },

@@ -46,6 +46,11 @@ export function networkSetReader(db: Database): (ids: readonly number[]) => Netw
   const live = withStatus(0)
   const all = [live, withStatus(1), withStatus(2), past(byId, 'past_allocations_by_network')]
   const leases = claims(byExpiry, 'claims_by_network_expiry', `AND status = 0 AND ${LEASE} IS NULL`)
+  const conflicts = claims(
+    byId,
+    'conflicts_by_network',
+    'AND status = 0 AND former_macs IS NOT NULL',
+  )
   const active = reservations(byId, 'reservations_by_network')
   const expiring = reservations(byExpiry, 'reservations_by_network_expiry')
   return ids => {
@@ -54,6 +59,7 @@ export function networkSetReader(db: Database): (ids: readonly number[]) => Netw
       allocationPage: (ended, page) => merge(ended ? all : [live], ids, rangeOf(page)),
       expiringLeasePage: (untilMs, after, limit) =>
         merge([leases], ids, { after: after ?? START, untilMs, limit }),
+      conflictPage: page => merge([conflicts], ids, rangeOf(page)),
       activeReservations: page => merge([active], orNone, rangeOf(page)),
       expiringReservations: (untilMs, after, limit) =>
         merge([expiring], orNone, { after: after ?? START, untilMs, limit }),

@@ -16,6 +16,7 @@ import type {
   HolderEntry,
   HolderFilter,
   HolderPageRequest,
+  HolderRows,
   IdentityView,
   NameRows,
   Nesting,
@@ -200,7 +201,7 @@ export interface AddressReads {
 /** Lists across a set of networks. Those of reservations also have the ones that lie in no network. */
 export type NetworkSetReads = Pick<
   AddressReads,
-  'expiringLeasePage' | 'expiringReservations' | 'activeReservations'
+  'expiringLeasePage' | 'expiringReservations' | 'activeReservations' | 'conflictPage'
 > & {
   allocationPage(ended: boolean, page: PageRequest): readonly Allocation[]
 }
@@ -238,6 +239,8 @@ export interface AlertReads {
   alert(id: number): Alert | null
   /** Newest first. Returns ids below `afterId`; 0 starts from the newest. */
   alertPage(filter: { readonly open: boolean }, page: PageRequest): readonly Alert[]
+  /** Newest first, read as they are taken. Gives null for a hidden one, so that the caller can pause there too. */
+  alerts(filter: { readonly open: boolean }): Iterable<Alert | null>
   alertCount(filter: { readonly open: boolean; readonly vrfId?: number }): number
   /** In id order. */
   openAlertPage(page: PageRequest): readonly Alert[]
@@ -297,6 +300,8 @@ export interface Reads
   inNetworks(ids: readonly number[]): NetworkSetReads
   /** Live holders, sorted by name and place. */
   holderPage(filter: HolderFilter, page: HolderPageRequest): readonly HolderEntry[]
+  /** The index behind `holderPage`, with the rows of deleted pools. */
+  readonly holderRows: Pick<HolderRows, 'page'>
   zones(): ZoneView
   /** DNS records, and live claims by their host names. */
   readonly names: NameRows

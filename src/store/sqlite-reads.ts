@@ -71,6 +71,7 @@ export class SqliteReads implements Reads {
   readonly regions: SqliteRegionReads
   readonly inNetworks: Reads['inNetworks']
   readonly holderPage: Reads['holderPage']
+  readonly holderRows: Reads['holderRows']
   readonly zones: Reads['zones']
   readonly names: Reads['names']
   readonly publishersNamed: Reads['publishersNamed']
@@ -99,6 +100,7 @@ export class SqliteReads implements Reads {
     this.regions = new SqliteRegionReads(db, dependencies.ledger)
     this.inNetworks = networkSetReader(db)
     this.holderPage = (filter, page) => this.#ledger.holderPage(filter, page)
+    this.holderRows = dependencies.ledger.rows.holders
     this.zones = () => this.#ledger.zones()
     this.publishersNamed = publisherReader(db)
     this.names = dependencies.ledger.rows.names
@@ -235,6 +237,10 @@ export class SqliteReads implements Reads {
 
   alertPage(filter: { readonly open: boolean }, page: PageRequest): readonly Alert[] {
     return this.#alertPages.newestFirst(filter, page)
+  }
+
+  alerts(filter: { readonly open: boolean }): Iterable<Alert> {
+    return this.#alertPages.all(filter)
   }
 
   alertCount(filter: { readonly open: boolean; readonly vrfId?: number }): number {

@@ -177,6 +177,7 @@ export class MemoryAddressReads implements AddressReads {
       inside(this.rows.allocations()).filter(({ status }) => ended || status === 'allocated')
     return {
       allocationPage: (ended, page) => pageOf(allocations(ended), page),
+      conflictPage: page => pageOf(inside(this.conflictPage({ ...page, limit: ALL })), page),
       activeReservations: page => pageOf(inside(this.activeReservations()), page),
       expiringLeasePage: (untilMs, after, limit) =>
         inside(this.expiringLeasePage(untilMs, after, ALL)).slice(0, limit),

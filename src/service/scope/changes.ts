@@ -3,7 +3,6 @@
 import { type Alert, networkRange, overlapsCidr, parseCidr } from '../../ledger/index.js'
 import { isFailure } from '../../lib/index.js'
 import type { AlertReads, HistoryReads, Reads } from '../../store/index.js'
-import { allPages } from '../all-pages.js'
 import { closed, closedBut, type Sight } from './sight.js'
 
 type ChangeReads = HistoryReads & AlertReads & Pick<Reads, 'webhooks' | 'imports'>
@@ -18,13 +17,10 @@ export function scopedChanges(sight: Sight): ChangeReads {
     revisionTimeMs: revision => sight.whole.revisionTimeMs(revision),
     oldestRevision: () => sight.whole.oldestRevision(),
     alert: refuse,
-    alertPage: (filter, { afterId, limit }) => {
-      const shown: Alert[] = []
-      for (const alert of allPages(page =>
-        sight.whole.alertPage(filter, { ...page, afterId: page.afterId || afterId }),
-      ))
-        if (showsAlert(sight, alert) && shown.push(alert) === limit) break
-      return shown
+    alertPage: refuse,
+    *alerts(filter) {
+      for (const alert of sight.whole.alerts(filter))
+        yield alert && showsAlert(sight, alert) ? alert : null
     },
     alertCount: refuse,
     openAlertPage: refuse,

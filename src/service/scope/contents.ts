@@ -73,8 +73,7 @@ export function scopedContents(sight: Sight): AddressReads {
     expiringLeasePage: byExpiry((...page) => inScope().expiringLeasePage(...page)),
     expiringReservations: byExpiry((...page) => inScope().expiringReservations(...page)),
     activeReservations: page => byId(inScope().activeReservations, page),
-    // Conflicts are few, and have an index of their own.
-    conflictPage: page => byId(next => whole.conflictPage(next), page),
+    conflictPage: page => byId(inScope().conflictPage, page),
     allocationsWithMac: (id, mac, limit) =>
       whole.network(id)?.isOutside
         ? withMac(id)(mac).slice(0, limit)

@@ -19,8 +19,8 @@ export function scopedFinder(store: Pick<StoreView, 'finder'>, sight: Sight): Fi
       inScope(scope => store.finder.searchOtherVrfs({ ...query, scope }, signal)),
     listing: (query, signal) => inScope(scope => store.finder.listing({ ...query, scope }, signal)),
     changes: (query, signal) => store.finder.changes({ ...query, scope: sight.visible }, signal),
-    vrfsWithChanges: async (address, signal) =>
-      (await store.finder.vrfsWithChanges(address, signal)).filter(id => sight.showsVrf(id)),
+    vrfsWithChanges: (address, signal) =>
+      store.finder.vrfsWithChanges({ ...address, among: sight.vrfIds() }, signal),
     days: async (query, signal) => {
       const days = await store.finder.days(query, signal)
       return days.filter(({ networkId }) => {

@@ -93,7 +93,11 @@ function scopedSightings(sight: Sight): PlanReads['sightings'] {
             )
         : [],
     scan: ifShown(sight, sightings.scan.bind(sightings), null),
-    scans: () => sightings.scans().filter(({ networkId }) => isShown(whole.network(networkId))),
+    scans: () =>
+      sight
+        .networkIds()
+        .flatMap(id => sightings.scan(id) ?? [])
+        .sort((a, b) => a.networkId - b.networkId),
     discovered: ifShown(sight, sightings.discovered.bind(sightings), []),
     // Only the nodes themselves ask.
     seenBefore: closed(sight),

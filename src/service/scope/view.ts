@@ -44,6 +44,7 @@ function scopedReads(sight: Sight): Reads {
     tagUses: sight.untilNextEntry(() => scopedTagUses(sight, reads)),
     inNetworks: refuse,
     holderPage: scopedHolderPage(sight),
+    holderRows: closedBut(sight, {}),
     // All zones decide a visible allocation's name. Whoever shows zones takes them from `zonesSeenBy`.
     zones: () => whole.zones(),
     names: closedBut(sight, {

@@ -2,7 +2,7 @@
 // filter them. A position identifies a change in the history. The `audit` table has one row per change, `places` has
 // the address ranges that it affected, and `names` maps the names of actions and entities to numeric codes.
 import { type Address, type Cidr, networkRange, type Visible } from '../../ledger/index.js'
-import type { ChangeQuery } from '../finder-queries.js'
+import type { ChangeQuery, VrfsQuery } from '../finder-queries.js'
 import type { Database, Statement } from '../open.js'
 import { packChangePosition } from '../tables/change-encoding.js'
 import { type Sql, sql } from './conditions.js'
@@ -87,19 +87,25 @@ export class ChangeSearch {
   }
 
   /** The VRFs that have changes of the address. @param tick as for `find` */
-  vrfsAt({ family, value }: Address, tick: CancellationCheck): number[] {
-    const nextClass = this.#db.prepare('SELECT min(class) FROM places WHERE class > ?').pluck()
+  vrfsAt({ family, value, among }: VrfsQuery, tick: CancellationCheck): number[] {
     const covering = this.#db.prepare(
       'SELECT 1 FROM places WHERE class = ? AND first BETWEEN ? AND ? AND last >= ? AND length(first) = ? LIMIT 1',
     )
     const key = addressKey(family, value)
     const found = new Set<number>()
-    for (let size = nextClass.get(0); typeof size === 'number'; size = nextClass.get(size)) {
+    const sizes =
+      among?.flatMap(vrfId => this.#sizeClasses({ vrfId, family })) ?? this.#allClasses()
+    for (const size of sizes) {
       tick()
       const lowest = addressKey(family, lowestCoveringStart(size, value))
       if (covering.get(size, lowest, key, key, key.length)) found.add(vrfOfClass(size))
     }
     return [...found]
+  }
+
+  *#allClasses(): Generator<number> {
+    const next = this.#db.prepare('SELECT min(class) FROM places WHERE class > ?').pluck()
+    for (let size = next.get(0); typeof size === 'number'; size = next.get(size)) yield size
   }
 
   /** Position ranges for the time window, newest first. Time is monotonic only between two `clock.set` changes. */
@@ -170,7 +176,8 @@ export class ChangeSearch {
           AND places.first BETWEEN substr(s.first, 2) AND substr(s.last, 2)`,
       `SELECT position FROM ${sites}`,
       earlier(`${sites} CROSS JOIN audit ON audit.position = sites.position`, 'allocation.moved'),
-      // A reservation's images name no VRF, so its moves have no site.
+      // A reservation's images name no VRF, so its moves have no site. Those of others count towards
+      // SCOPE_PLACES_MAX, which bounds them.
       earlier('audit INDEXED BY audit_by_action', 'reservation.moved'),
     ].join(' UNION ALL ')
     const count = this.#db.prepare(`SELECT count(*) FROM (${all} LIMIT ${SCOPE_PLACES_MAX})`)

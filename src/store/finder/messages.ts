@@ -1,5 +1,5 @@
 // Requests to the search index and its replies, with or without a worker thread.
-import type { Address, Allocation } from '../../ledger/index.js'
+import type { Allocation } from '../../ledger/index.js'
 import type {
   AddressQuery,
   ChangeQuery,
@@ -9,6 +9,7 @@ import type {
   OtherVrfQuery,
   RegionDay,
   RegionDayQuery,
+  VrfsQuery,
 } from '../finder-queries.js'
 import type { ListingPage, ListingQuery } from '../listing-queries.js'
 import type { ChangeRow, Occupant } from '../reads.js'
@@ -30,7 +31,7 @@ export type FinderQuery =
   | { readonly type: 'hosts'; readonly query: HostQuery }
   | { readonly type: 'listing'; readonly query: ListingQuery }
   | { readonly type: 'regionDays'; readonly query: RegionDayQuery }
-  | { readonly type: 'vrfs'; readonly query: Address }
+  | { readonly type: 'vrfs'; readonly query: VrfsQuery }
 
 /** Whether the question needs only the occupants, and so does not wait for the index of history. */
 export function isSearch({ type }: FinderQuery): boolean {

@@ -1,7 +1,7 @@
 // The search index of one open state database. It is kept up to date from `startIndexing` or the first query on; a query
 // waits for the part that it needs. After a failure queries are refused with its cause, until an attempt has succeeded.
 import { setImmediate } from 'node:timers/promises'
-import { type Address, type Allocation, DamagedHistoryError } from '../../ledger/index.js'
+import { type Allocation, DamagedHistoryError } from '../../ledger/index.js'
 import { type Deferred, deferred, orAborted } from '../../lib/index.js'
 import type { Clock, Log } from '../../raft/index.js'
 import { FinderBusyError } from '../finder-busy-error.js'
@@ -16,6 +16,7 @@ import type {
   OtherVrfQuery,
   RegionDay,
   RegionDayQuery,
+  VrfsQuery,
 } from '../finder-queries.js'
 import type { ListingPage, ListingQuery } from '../listing-queries.js'
 import type { ChangeRow, Occupant } from '../reads.js'
@@ -77,7 +78,7 @@ export class StateFinder implements Finder {
     return this.#query({ type: 'changes', query }, signal)
   }
 
-  vrfsWithChanges(address: Address, signal: AbortSignal): Promise<readonly number[]> {
+  vrfsWithChanges(address: VrfsQuery, signal: AbortSignal): Promise<readonly number[]> {
     return this.#query({ type: 'vrfs', query: address }, signal)
   }
 

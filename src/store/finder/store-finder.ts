@@ -1,6 +1,6 @@
 // Keeps search working across snapshot installs. Each new state gets its own finder (search service), using the same
 // index file.
-import type { Address, Allocation } from '../../ledger/index.js'
+import type { Allocation } from '../../ledger/index.js'
 import { FinderBusyError } from '../finder-busy-error.js'
 import type {
   AddressQuery,
@@ -12,6 +12,7 @@ import type {
   OtherVrfQuery,
   RegionDay,
   RegionDayQuery,
+  VrfsQuery,
 } from '../finder-queries.js'
 import type { ListingPage, ListingQuery } from '../listing-queries.js'
 import type { ChangeRow, Occupant } from '../reads.js'
@@ -37,7 +38,7 @@ export class StoreFinder implements Finder {
     return this.#query(finder => finder.changes(query, signal), signal)
   }
 
-  vrfsWithChanges(address: Address, signal: AbortSignal): Promise<readonly number[]> {
+  vrfsWithChanges(address: VrfsQuery, signal: AbortSignal): Promise<readonly number[]> {
     return this.#query(finder => finder.vrfsWithChanges(address, signal), signal)
   }
 

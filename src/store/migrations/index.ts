@@ -25,6 +25,7 @@ import { sightings0013 } from './0013-sightings.js'
 import { zones0013 } from './0013-zones.js'
 import { blocks0014 } from './0014-blocks.js'
 import { bounds0015 } from './0015-bounds.js'
+import { conflicts0015 } from './0015-conflicts.js'
 import { names0015 } from './0015-names.js'
 import { promises0015 } from './0015-promises.js'
 import { serials0015 } from './0015-serials.js'
@@ -45,7 +46,7 @@ const steps: readonly string[] = [
   `${ranges0012}${webhooks0012}`,
   `${access0013}${creators0013}${history0013}${holders0013}${zones0013}${dhcp0013}${sightings0013}`,
   blocks0014,
-  `${promises0015}${names0015}${serials0015}${bounds0015}`,
+  `${promises0015}${names0015}${serials0015}${bounds0015}${conflicts0015}`,
 ]
 
 export const SCHEMA_VERSION = steps.length

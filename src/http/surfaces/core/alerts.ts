@@ -9,7 +9,7 @@ import {
   severities,
 } from '../../../ledger/index.js'
 import { isFailure } from '../../../lib/index.js'
-import { allPages, visitInSlices } from '../../../service/index.js'
+import { visitInSlices } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import { enumSchemaOf, listOf, stringOrNull } from '../../answer/schema-parts.js'
 import { nullableTimestampField, timestampField, view } from '../../answer/view.js'
@@ -76,8 +76,9 @@ const listAlerts = defineRoute({
     const { reads } = call.view
     const vrfId = vrf === undefined ? null : (reads.vrfNamed(vrf) ?? notFound('VRF', vrf)).id
     const found: Alert[] = []
-    const alerts = allPages(page => reads.alertPage({ open: status === 'open' }, page))
+    const alerts = reads.alerts({ open: status === 'open' })
     await visitInSlices(call.access, alerts, alert => {
+      if (alert === null) return
       if (!matchesAlertFilters(alert, query) || (vrfId !== null && alert.vrfId !== vrfId)) return
       if (cidr === null || overlapsCidr(alert.subject, cidr)) found.push(alert)
     })

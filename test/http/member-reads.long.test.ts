@@ -11,9 +11,10 @@ const [SMALL, LARGE] = [10, 100]
 /** For what is read once or in batches of a fixed size. */
 const SLACK_STEPS = 60
 const SLACK_CHARACTERS = 500
-/** These pass over the holders, the scanned networks and the VRFs of others, a few steps for each. */
-const STILL_GROWING = ['listHolders', 'summarizeSightings', 'addresses/10.1.1.6/history?at=now']
+/** A list of over 200 rows is streamed in slices, from its start again, so its first rows are read twice. */
+const READ_TWICE = 'listAllocations'
 const MAC = '02:00:00:00:00:77'
+const OTHER_MAC = '02:00:00:00:00:78'
 
 t.setTimeout(300_000)
 const work = countWork(t)
@@ -42,6 +43,9 @@ for (const path of [
   `search?q=${MAC}`,
   'search?q=10.',
   'changes?limit=1000',
+  'allocations?limit=1000',
+  'allocations?conflict=true',
+  'holders?name=web/1',
   '/api/ipam/ip-addresses/?q=web',
 ])
   cases.set(path, { request: ask(`GET ${path}`) })
@@ -67,7 +71,9 @@ async function measure(): Promise<Figures> {
 function grown(small: Figures, large: Figures, factor: number): string[] {
   return [...large].flatMap(([name, after]) => {
     const before = small.get(name) ?? after
-    const allowed = Math.max(factor, after.bytes / (before.bytes || 1))
+    const allowed =
+      Math.max(factor, after.bytes / (before.bytes || 1)) *
+      (name === READ_TWICE && factor > 1 ? 2 : 1)
     if (after.steps > before.steps * allowed + SLACK_STEPS)
       return `${name}: ${before.steps} steps, then ${after.steps}`
     // Preparing takes the square of a statement's literals.
@@ -93,16 +99,14 @@ t.test('no read grows with what others have', async t => {
     await post('allocations', { network_id: 'net-{made}', ip: '10.1.1.6', ...same })
     await post('networks', { cidr: `10.8.${i}.0/24` })
     await post('allocations', { network_id: 'net-{made}', ...same })
+    await world.make('made', ask('PATCH allocations/alloc-{made}', { mac_address: OTHER_MAC }))
     await post('grants', { team: 'others', scope: { cidr: `10.8.${i}.0/24` }, level: 'view' })
     await post('sightings', {
       sightings: [{ ip: `10.9.1.${i}`, mac_address: MAC, source: 'neighbor' }],
       scanned: [`10.8.${i}.0/24`],
     })
   }, 1)
-  t.strictSame(
-    found.filter(line => !STILL_GROWING.some(name => line.startsWith(`${name}:`))),
-    [],
-  )
+  t.strictSame(found, [])
 })
 
 t.test("no read grows faster than the member's grants, networks and history", async t => {
@@ -113,9 +117,29 @@ t.test("no read grows faster than the member's grants, networks and history", as
     await post('allocations', { ip: '10.1.1.6', hostname: 'web', mac_address: MAC })
     await post('allocations/alloc-{made}/release', {})
   }, LARGE / SMALL)
-  // It grows somewhat faster, but is read a page at a time, with other requests in between.
-  t.strictSame(
-    found.filter(line => !line.startsWith('listAllocations:')),
-    [],
-  )
+  t.strictSame(found, [])
 })
+
+t.test(
+  'holders and conflicts that are merged from many networks are all there, in order',
+  async t => {
+    type Holders = { holders: { name: string; id: string }[]; next: string | null }
+    const admin = await world.office.token('admin')
+    const read = async (who: string, path: string) =>
+      (await world.send(who, ask(`GET ${path}`))).json
+    const { holders: all } = (await read(admin, 'holders')) as Holders
+    const expected = all.filter(row => !String(Reflect.get(row, 'vrf')).startsWith('other-'))
+    const paged: Holders['holders'] = []
+    for (let after: string | null = ''; after !== null; ) {
+      const page = (await read(token, `holders?limit=7${after && `&after=${after}`}`)) as Holders
+      paged.push(...page.holders)
+      after = page.next
+    }
+    t.ok(expected.length > LARGE)
+    t.strictSame(paged, expected)
+    const conflicts = 'allocations?conflict=true&limit=1000'
+    const mine = await read(token, conflicts)
+    t.equal(mine.length, LARGE)
+    t.strictSame(mine, await read(admin, conflicts))
+  },
+)
