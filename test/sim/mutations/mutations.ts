@@ -186,7 +186,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'use-a-member-id-again',
-    foundAt: 24,
+    foundAt: 32,
     module: 'src/ledger/features/cluster/members',
     edits: [
       {
@@ -320,7 +320,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'elect-who-lacks-what-is-committed',
-    foundAt: 39,
+    foundAt: 51,
     foundIn: 'put-back',
     module: 'src/raft/core/node-state',
     edits: [{ find: 'lastTerm !== term ? lastTerm < term : lastIndex < index', replace: 'false' }],
@@ -339,7 +339,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'lease-without-a-margin',
-    foundAt: 1,
+    foundAt: 15,
     foundIn: 'dhcp',
     module: 'src/ledger/core/dhcp/scope',
     edits: [{ find: 'leaseSeconds * MARGIN.msPerSecond', replace: 'leaseSeconds * 1000 - 10000' }],
