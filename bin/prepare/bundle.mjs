@@ -15,13 +15,9 @@ const banner = {
   js: "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);",
 }
 
-/**
- * What a node uses of these packages, in a form that loads them at the first call, which most nodes never make. Each
- * takes 15 ms. The rest of Express (body parsers, charset and MIME tables) cannot be tree-shaken, and would take 75 ms
- * more. Express takes its Router from the package `router`; test/http/shortcuts.test.ts fails if that changes.
- */
+/** What a node uses of these packages, in a form that loads them at the first call, which many nodes never make. */
 const USED_OF_PACKAGE = {
-  express: "export const Router = options => require('router')(options)",
+  express: "export const Router = options => require('express').Router(options)",
   'ip-num': "export const Asn = { fromString: text => require('ip-num').Asn.fromString(text) }",
 }
 const loadedAtFirstCall = {
@@ -49,13 +45,13 @@ const splitOffParts = {
   },
 }
 
-/** Libraries of features that most nodes leave off. Each is a part, as even code that never runs takes memory. */
-const LIBRARIES_APART = ['ldapts', 'nodemailer', 'openid-client']
+/** Libraries that many nodes never use. Each is a part, as even code that never runs takes memory. */
+const LIBRARIES_APART = ['express', 'ldapts', 'nodemailer', 'openid-client']
 const librariesApart = {
   name: 'libraries-apart',
   setup(build) {
-    build.onResolve({ filter: oneOf(LIBRARIES_APART) }, ({ path, kind }) =>
-      kind === 'require-call'
+    build.onResolve({ filter: oneOf(LIBRARIES_APART) }, ({ path, kind, namespace }) =>
+      namespace === 'library'
         ? null
         : { path, namespace: kind === 'entry-point' ? 'library' : 'part' },
     )

@@ -93,10 +93,9 @@ t.test('common paths are found by the shortcut', async t => {
   )
 })
 
-t.test("the bundle and the Allow header use Express's own parts", async t => {
+t.test("the Allow header uses Express's own path matcher", async t => {
   const ours = createRequire(import.meta.url)
   const ofExpress = createRequire(ours.resolve('express'))
-  t.equal(ofExpress('router'), Router, 'bin/prepare/bundle.mjs puts `router` in place of Express')
   const ofRouter = createRequire(ofExpress.resolve('router'))
   t.equal(ours.resolve('path-to-regexp'), ofRouter.resolve('path-to-regexp'))
 })
