@@ -1,6 +1,5 @@
 // Commands that correct cluster time, the replicated clock by which leases expire.
 // The leader proposes them; an operator may also request `clock.settle`.
-// The two numbers passed to `command` are its code in the log and the command version that introduced it.
 import { type AnyCommandOf, command } from '../../records/command.js'
 import { flag, number, oneOf } from '../../records/field.js'
 import { clockCorrectionReasons } from '../../records/names.js'

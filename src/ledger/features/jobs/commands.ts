@@ -10,7 +10,6 @@ export const TAGGED_BY_JOB_MAX = 500
 /** The most unfinished jobs per user. */
 export const JOBS_MAX = 20
 
-/** `command` takes the command's code in the log, the command version that introduced it, and its fields. */
 export const jobCommands = {
   /** Tags up to TAGGED_AT_ONCE_MAX items. A failure on one does not affect the others. */
   'tags.apply': command(130, 6, 'update', { ...tagOperationFields, items: listOf(TagItem) }),

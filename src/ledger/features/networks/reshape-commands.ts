@@ -1,5 +1,4 @@
 // Commands that resize, split, merge or move networks while keeping their contents.
-// `command` takes the command's code in the log, the command version that introduced it, and the types of its fields.
 // `count` is a non-negative integer, and `maybe` allows null.
 import { type AnyCommandOf, command } from '../../records/command.js'
 import { count, ids, maybe, text } from '../../records/field.js'

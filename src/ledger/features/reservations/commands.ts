@@ -1,5 +1,4 @@
 // Commands for reservations, which set an address or CIDR aside so that only their holder can allocate it.
-// The two numbers passed to `command` are its code in the log and the command version that introduced it.
 import type { AllocationFacts } from '../../core/allocation-facts.js'
 import { type AnyCommandOf, byValue, command, since } from '../../records/command.js'
 import { HOLDER_VERSION, MODEL_VERSION } from '../../records/command-versions.js'

@@ -58,7 +58,6 @@ const ReportedAttempt = record({
 })
 export type ReportedAttempt = RecordOf<typeof ReportedAttempt>
 
-/** `command` takes the command's code in the log, the command version that introduced it, and its fields. */
 export const webhookCommands = {
   'webhook.create': command(120, 6, 'update', {
     url: webhookFields.url,
