@@ -67,15 +67,6 @@ const features = [
   failures,
 ] as const
 
-type AllOf<Union> = (Union extends unknown ? (one: Union) => void : never) extends (
-  all: infer All,
-) => void
-  ? All
-  : never
-
-/** The declarations of all commands, by type. */
-export type Descriptions = AllOf<(typeof features)[number]['commands']>
-
 // The casts are safe because `Feature` pairs each command with its rule and its grant check.
 export const commandTable = Object.fromEntries(
   (features as unknown as Feature<Record<string, CommandDescription<unknown>>>[]).flatMap(
@@ -145,7 +136,9 @@ export function needsOf(
     return command.steps.map(permissionOfStep)
   const { needs } = commandTable[command.type]
   return [
-    typeof needs === 'function' ? needs(command as never, principal, identities) : (needs as Need),
+    typeof needs === 'function'
+      ? (needs as (...args: unknown[]) => Need)(command, principal, identities)
+      : (needs as Need),
   ]
 }
 

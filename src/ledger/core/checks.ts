@@ -1,6 +1,7 @@
 // Checks shared by several rules. Each returns a refusal, or null if it passes.
 
 import { TIME_MS_MAX } from '../records/iso-time.js'
+import { utf8Bytes } from '../records/utf8-bytes.js'
 import { type Address, parseAddress } from '../space/address/address-text.js'
 import { explainInvalidAddress } from '../space/address/explain-address.js'
 import { invalid, type Refused, refuse } from './decision.js'
@@ -95,15 +96,4 @@ export function checkEmail(field: string, email: string): Refused | null {
 
 export function readAddress(field: string, text: string): Address | Refused {
   return parseAddress(text) ?? invalid(field, text, explainInvalidAddress(text) ?? 'not an address')
-}
-
-/** The text's length in UTF-8 bytes. It must contain no lone surrogates. */
-export function utf8Bytes(text: string): number {
-  if (!/[\u0080-\uffff]/.test(text)) return text.length
-  let bytes = 0
-  for (const character of text) {
-    const point = character.codePointAt(0) ?? 0
-    bytes += point < 0x80 ? 1 : point < 0x800 ? 2 : point < 0x10000 ? 3 : 4
-  }
-  return bytes
 }

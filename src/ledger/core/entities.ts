@@ -4,7 +4,6 @@
 // In a `record`, `count` is a non-negative integer, `historyAs` gives a field's name in history, and `addedLater` gives
 // its default for data from older releases. `part` stores a nested record as its own array; `inlinedRecord` stores it inline.
 
-import type { ChangeAction, EntityKind } from '../features/kinds.js'
 import {
   addedLater,
   address,
@@ -33,12 +32,11 @@ import {
 import { inlinedRecord, listOf, part, type RecordOf, record } from '../records/record.js'
 import { formatAddress } from '../space/address/address-text.js'
 import { formatCidr } from '../space/address/cidr-text.js'
+import type { Family } from '../space/address/family.js'
 import type { Cidr } from '../space/address/range.js'
 import { details } from './catalogue/details.js'
 import { dhcpFacet } from './dhcp/scope.js'
 import { HostFacts, RegionFacet } from './region-facts.js'
-
-export type Family = NameOf<typeof families>
 
 /** The user who created it, from command version 11. null is nobody. History has the caller of each change instead. */
 const creatorId = addedLater(notInHistory(maybe(count)), () => null)
@@ -77,11 +75,6 @@ export const PoolFacet = record({
   createdMs: historyAs('pool_created_at', time),
 })
 export type PoolFacet = RecordOf<typeof PoolFacet>
-
-/** JSON values by field name. A name does not need a definition. */
-export type CustomFields = { readonly [name: string]: string | number | boolean }
-/** Omitted fields are unchanged; null removes a field. */
-export type CustomFieldChanges = { readonly [name: string]: CustomFields[string] | null }
 
 /** A network's optional LAN attributes. */
 export const SubnetFacet = record({
@@ -322,28 +315,6 @@ export type Origin = {
   readonly userId?: number
   readonly clientAddress: string | null
   readonly userAgent: string | null
-}
-
-/** A snapshot of an entity as stored in history: JSON values only, addresses as text, no secrets. */
-export type Image = {
-  readonly [field: string]: string | number | boolean | null | readonly string[] | CustomFields
-}
-
-/** One history record, identified by (revision, n). n is its zero-based index within the log entry. */
-export type Change = {
-  readonly revision: number
-  readonly n: number
-  readonly timeMs: number
-  readonly origin: Origin
-  readonly action: ChangeAction
-  readonly entity: EntityKind
-  readonly entityId: number
-  /** For address allocations and utilization alerts: the network id of their region at the time, if any. */
-  readonly regionId?: number
-  /** null when created. */
-  readonly before: Image | null
-  /** null when deleted. */
-  readonly after: Image | null
 }
 
 /** Exact address counts for one network. */

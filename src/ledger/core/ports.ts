@@ -19,6 +19,7 @@ import type { SightingRows } from '../features/sightings/entities.js'
 import type { PruneScanRange } from '../features/upkeep/commands.js'
 import type { WebhookRows } from '../features/webhooks/rows.js'
 import type { NameRows, Zone } from '../features/zones/entities.js'
+import type { EndedClaim } from '../space/free-space/block-choice.js'
 import type { ClaimGroup } from './access/holdings.js'
 import type { StoredIdentities } from './access/identity.js'
 import type { Details } from './catalogue/details.js'
@@ -30,7 +31,6 @@ import type { DhcpRows } from './dhcp/leases.js'
 import type { UnrecordedAcks } from './dhcp/promises.js'
 import type {
   Allocation,
-  Change,
   Member,
   Network,
   NumberClaim,
@@ -39,6 +39,7 @@ import type {
   PendingPoolDeletion,
   Vrf,
 } from './entities.js'
+import type { Change } from './history/change.js'
 import type { Outcome } from './outcomes.js'
 
 export type ClusterIdentity = {
@@ -97,14 +98,6 @@ export type PruneBatch = {
   readonly beforeMs: number
   readonly excess: number
   readonly limit: number
-}
-
-/** An ended claim that is not on hold, for `least_recently_released` pools. Ordered by (revision, id). */
-export type EndedClaim = {
-  readonly id: number
-  readonly revision: number
-  readonly first: bigint
-  readonly last: bigint
 }
 
 export type EndedAllocation = EndedClaim & { readonly networkId: number }

@@ -1,20 +1,15 @@
 // Declares a command once: its code, its fields with the version of each, the permission that it needs, and whether it
 // may be a step. Logs are replayed against all this, so changing a released command needs a new command version.
 
-import type { IdentityView } from '../core/access/identities.js'
-import type { Permission, Principal } from '../core/access/identity.js'
 import type { Field } from './field.js'
+import type { NameOf } from './name-codes.js'
+import type { permissions } from './names.js'
 import type { FieldsOf, ValuesOf } from './record.js'
 
 /** `cluster`: no role has it. The nodes issue such commands themselves, without a principal. */
-export type Need = Permission | 'cluster'
-export type NeedByTarget<C> = (
-  command: C,
-  principal: Principal,
-  identities: IdentityView,
-) => Permission
-/** `steps`: those of its steps. */
-type Needs<C> = Need | 'steps' | NeedByTarget<C>
+export type Need = NameOf<typeof permissions> | 'cluster'
+/** `steps`: those of its steps. A function is a `NeedByTarget`. */
+type Needs = Need | 'steps' | ((command: never, principal: never, identities: never) => Need)
 
 /** What decides the command version of a field's value. */
 export type Versioned = Pick<Field<unknown>, 'since' | 'versionOf' | 'of'>
@@ -24,7 +19,7 @@ export type CommandDescription<Values> = {
   readonly code: number
   /** The command version that introduced it. */
   readonly since: number
-  readonly needs: Needs<never>
+  readonly needs: Needs
   /** In the order they are encoded in the log, unless the store packs the command by hand. */
   readonly fields: readonly (readonly [name: string, field: Versioned])[]
   readonly isPackedByHand: boolean
@@ -43,7 +38,7 @@ type Declared<Values> = CommandDescription<Values> & {
 export function command<F extends FieldsOf>(
   code: number,
   firstVersion: number,
-  needs: Needs<never>,
+  needs: Needs,
   fields: F,
 ): Declared<ValuesOf<F>> {
   return declared({
@@ -59,7 +54,7 @@ export function command<F extends FieldsOf>(
 export function packedByHand<C>(
   code: number,
   firstVersion: number,
-  needs: Needs<never>,
+  needs: Needs,
   fields: { readonly [Name in Exclude<keyof C, 'type'>]-?: Versioned },
 ): Declared<Omit<C, 'type'>> {
   return declared({

@@ -1,7 +1,7 @@
 // Field types for declaring records (entities and commands). A record is stored as a database row, or "packed" as an
 // array in the log and in saved results. Stored data depends on field order and type, so add new fields at the end.
 
-import type { CustomFieldChanges, CustomFields } from '../core/entities.js'
+import type { CustomFieldChanges, CustomFields } from './image.js'
 import { isoTime } from './iso-time.js'
 import type { NameCodes } from './name-codes.js'
 import type { RecordDescription } from './record.js'

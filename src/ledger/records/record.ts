@@ -1,7 +1,8 @@
 // Each entity kind is declared once, as a record description. Its TypeScript type, database row, snapshot in history
 // ("image") and packed form (an array, for the log) are all derived from that.
-import type { Image } from '../core/entities.js'
+
 import { type Field, field, type OptionalField, type SecretField } from './field.js'
+import type { Image } from './image.js'
 
 /** Remembered, as every image asks for the name of every field. */
 const historyNames = new Map<string, string>()

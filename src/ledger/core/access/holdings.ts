@@ -3,6 +3,7 @@
 // the same on every node, whenever it started.
 
 import { valueAt } from '../../../lib/index.js'
+import type { Family } from '../../space/address/family.js'
 import { addressBits } from '../../space/address/family.js'
 import {
   type AddressRange,
@@ -15,7 +16,7 @@ import type { AddressSpace } from '../../space/networks/address-space.js'
 import { childrenIn, indexAfter, indexFrom } from '../../space/networks/network-node.js'
 import type { UndoList } from '../../space/undo-list.js'
 import type { Reservation } from '../claims/reservation.js'
-import type { Allocation, Family } from '../entities.js'
+import type { Allocation } from '../entities.js'
 import type { LedgerRows } from '../ports.js'
 
 /** Addresses by user; null is nobody. */

@@ -1,13 +1,14 @@
 // What a command touches or a read shows, in the terms in which scopes cover it.
 import { assert, isFailure } from '../../../lib/index.js'
 import { parseCidr } from '../../space/address/cidr-text.js'
+import type { Family } from '../../space/address/family.js'
 import {
   type AddressRange,
   type Cidr,
   lastAddress,
   rangeContains,
 } from '../../space/address/range.js'
-import type { Family, Network } from '../entities.js'
+import type { Network } from '../entities.js'
 import type { Scope } from './entities.js'
 
 export type Span = AddressRange & { readonly family: Family }

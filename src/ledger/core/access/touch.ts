@@ -1,10 +1,11 @@
 // What a step touches, and whether one of the caller's grants allows all of it within its limits.
 import { isFailure } from '../../../lib/index.js'
+import type { Family } from '../../space/address/family.js'
 import { addressBits } from '../../space/address/family.js'
 import { type Cidr, networkRange } from '../../space/address/range.js'
 import type { CommandContext } from '../command-context.js'
 import { type Refused, refuse } from '../decision.js'
-import type { Family, Network } from '../entities.js'
+import type { Network } from '../entities.js'
 import { type Grant, isAtLeast, type Level, type Scope } from './entities.js'
 import { cidrOfScope, type Place, placeOfNetwork, type Span } from './places.js'
 import type { Allowance, Rights } from './rights.js'

@@ -2,11 +2,11 @@
 
 import { builtInFields } from '../../../lib/index.js'
 import { DHCP_VERSION, MODEL_VERSION } from '../../records/command-versions.js'
+import type { CustomFieldChanges, CustomFields } from '../../records/image.js'
 import { checkLine, checkText } from '../checks.js'
 import type { CommandContext } from '../command-context.js'
 import { invalid, type Refused } from '../decision.js'
 import { isDhcpField } from '../dhcp/dhcp-fields.js'
-import type { CustomFieldChanges, CustomFields } from '../entities.js'
 import type { CustomField, FieldEntity } from './entities.js'
 import { compilePattern } from './pattern.js'
 

@@ -10,8 +10,8 @@ import {
   text,
   texts,
 } from '../../records/field.js'
+import type { CustomFields } from '../../records/image.js'
 import { changes, part, type RecordOf, record, type ValueOf } from '../../records/record.js'
-import type { CustomFields } from '../entities.js'
 
 export const Details = record({
   /** Display name; null means the name is shown. */

@@ -2,6 +2,7 @@
 // "Facts" are these attributes as the client supplied them.
 
 import { isFailure, type Writable } from '../../../lib/index.js'
+import type { CustomFields } from '../../records/image.js'
 import { parseMac } from '../../space/address/mac-text.js'
 import {
   type AllocationFacts,
@@ -13,7 +14,7 @@ import { changeCustomFields } from '../catalogue/custom-values.js'
 import { checkLine, checkText } from '../checks.js'
 import type { CommandContext } from '../command-context.js'
 import { invalid, type Refused } from '../decision.js'
-import { AllocationDetails, type CustomFields } from '../entities.js'
+import { AllocationDetails } from '../entities.js'
 import type { HostFacts } from '../region-facts.js'
 
 const FORMER_MACS_MAX = 8

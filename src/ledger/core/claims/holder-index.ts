@@ -1,9 +1,10 @@
 // Keeps the index of holders in step with history, and looks things up in it.
 
+import type { Image } from '../../records/image.js'
 import { holderKinds } from '../../records/names.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import type { CommandContext } from '../command-context.js'
-import type { Change, Image } from '../entities.js'
+import type { Change } from '../history/change.js'
 import {
   type HolderEntry,
   type HolderKey,

@@ -15,8 +15,8 @@ import {
 import { families } from '../../records/names.js'
 import { type RecordOf, record } from '../../records/record.js'
 import { formatAddress } from '../../space/address/address-text.js'
+import type { Family } from '../../space/address/family.js'
 import type { AddressRange } from '../../space/address/range.js'
-import type { Family } from '../entities.js'
 
 /** The most ranges in one network. The hidden networks have no limit. */
 export const RANGES_MAX = 256

@@ -1,7 +1,7 @@
 // An import never starts serving, so it keeps a network's DHCP settings as custom fields, which a take-over reads.
 // Our exports write a scope in the same form.
 
-import type { CustomFields } from '../entities.js'
+import type { CustomFields } from '../../records/image.js'
 import type { DhcpScope } from './scope.js'
 
 const FIELD =

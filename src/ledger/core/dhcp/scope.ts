@@ -12,9 +12,8 @@ import {
   text,
   texts,
 } from '../../records/field.js'
+import type { Image } from '../../records/image.js'
 import { listOf, part, type RecordOf, record } from '../../records/record.js'
-import type { Image } from '../entities.js'
-import type { Equipment } from './served.js'
 
 /** The file for each kind of client, and the address of the server that has them. */
 const DhcpBoot = record({
@@ -136,3 +135,5 @@ export function dhcpOfImage(image: Image): DhcpScope | null {
     ...(image.dhcp_ping_check !== undefined && { pingCheck: image.dhcp_ping_check === true }),
   }
 }
+
+export type Equipment = 'gateway' | 'node' | 'router' | 'dns-server' | 'ntp-server' | 'boot-server'

@@ -7,6 +7,7 @@ import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'
 import type { Allocation, Network } from '../entities.js'
 import type { ClusterIdentity, LedgerRows } from '../ports.js'
 import { isDhcpLease, WITH_MAC_MAX } from './leases.js'
+import type { Equipment } from './scope.js'
 import { dhcpOf } from './scope.js'
 
 /** The innermost network with a scope that is this one or lies around it. */
@@ -39,8 +40,6 @@ export function scopesOf(space: AddressSpace): Network[] {
     if (network.dhcp !== undefined) scopes.push(network)
   return scopes
 }
-
-export type Equipment = 'gateway' | 'node' | 'router' | 'dns-server' | 'ntp-server' | 'boot-server'
 
 /** Every packet asks. Both keys are replaced when they change. */
 const known = new WeakMap<

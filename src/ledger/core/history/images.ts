@@ -1,6 +1,7 @@
 // History images (JSON snapshots with `/api/v1` field names), written by hand; other entities get theirs from their
 // field declarations. Stored history is kept for years, so fields may be added but never renamed.
 
+import type { Image } from '../../records/image.js'
 import { isoTime, isoTimeOrNull } from '../../records/iso-time.js'
 import { imageOf } from '../../records/record.js'
 import { formatAddress } from '../../space/address/address-text.js'
@@ -10,7 +11,6 @@ import { Details } from '../catalogue/details.js'
 import {
   type Allocation,
   AllocationDetails,
-  type Image,
   type Member,
   type NumberClaim,
   type NumberPool,

@@ -1,8 +1,11 @@
 // Finds the VRF that an ended allocation or reservation belongs to now. What has ended does not move with its network,
 // so its row may name a VRF that the network has left, or a network that a split or merge has replaced.
 import { isFailure } from '../../../lib/index.js'
-import type { Change, Family, Image, Network, Vrf } from '../../core/entities.js'
+import type { Network, Vrf } from '../../core/entities.js'
+import type { Change } from '../../core/history/change.js'
+import type { Image } from '../../records/image.js'
 import { parseCidr } from '../../space/address/cidr-text.js'
+import type { Family } from '../../space/address/family.js'
 import { addressBits } from '../../space/address/family.js'
 import { type Cidr, networkRange, rangeContains } from '../../space/address/range.js'
 import type { RelatedNetworks } from '../../space/networks/tree-queries.js'

@@ -1,7 +1,8 @@
 // In-memory count of each tag's uses. Updated whenever a change is written to history, and recounted when a node
 // starts.
-import type { Image } from '../../core/entities.js'
+
 import type { LoadedClaims } from '../../core/ports.js'
+import type { Image } from '../../records/image.js'
 import type { UndoList } from '../../space/undo-list.js'
 import type { EntityKind } from '../kinds.js'
 

@@ -1,15 +1,11 @@
 // Commands for users, tokens and keys.
 // The receiving node hashes or generates secrets, so applying a command needs no randomness.
 import { Narrowing } from '../../core/access/entities.js'
+import type { IdentityView } from '../../core/access/identities.js'
+import type { Permission, Principal } from '../../core/access/identity.js'
 import { ProviderIdentity } from '../../core/access/identity.js'
 import { secretField } from '../../core/sealed.js'
-import {
-  type AnyCommandOf,
-  byValue,
-  command,
-  type NeedByTarget,
-  since,
-} from '../../records/command.js'
+import { type AnyCommandOf, byValue, command, since } from '../../records/command.js'
 import { ACCESS_VERSION } from '../../records/command-versions.js'
 import {
   count,
@@ -36,6 +32,8 @@ export const SIGNING_KEYS_MAX = 16
 
 /** The most users in one `access.review`. */
 export const REVIEWED_USERS_MAX = 200
+
+type NeedByTarget<C> = (command: C, principal: Principal, identities: IdentityView) => Permission
 
 const ownOrAdmin = (isOwn: boolean) => (isOwn ? 'read' : 'admin')
 

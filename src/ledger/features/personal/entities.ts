@@ -1,7 +1,6 @@
 // Per-user items, private unless shared by a link. The `personal.tidy` command deletes those of deleted users.
 // The field type `count` is any non-negative integer, including ids.
 
-import { utf8Bytes } from '../../core/checks.js'
 import {
   always,
   count,
@@ -26,6 +25,7 @@ import {
   watchedTypes,
 } from '../../records/names.js'
 import { type RecordOf, record, type WithoutSecrets } from '../../records/record.js'
+import { utf8Bytes } from '../../records/utf8-bytes.js'
 
 /** A public link to one resource, read-only. */
 export const Share = record({

@@ -15,7 +15,6 @@ import type { Command } from '../../core/commands.js'
 import { answer, type Decision, done, invalid, type Refused, refuse } from '../../core/decision.js'
 import { checkDhcpOff, checkNoClients } from '../../core/dhcp/dhcp-guards.js'
 import {
-  type Family,
   Network,
   type PendingPoolDeletion,
   type PlacementStrategy,
@@ -25,6 +24,7 @@ import { changesNothing } from '../../core/no-change.js'
 import { COMMAND_ROWS_MAX } from '../../records/limits.js'
 import { imageOf } from '../../records/record.js'
 import { formatCidr, parseCidr } from '../../space/address/cidr-text.js'
+import type { Family } from '../../space/address/family.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { poolFigures } from '../../space/networks/usable-space.js'
 import { DEFAULT_VRF_ID, DEFAULT_VRF_NAME } from '../../space/networks/vrf-table.js'

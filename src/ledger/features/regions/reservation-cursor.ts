@@ -1,7 +1,7 @@
 // A forward cursor over reservations outside all networks, which reads them a page at a time.
 
-import type { Family } from '../../core/entities.js'
 import type { LedgerRows } from '../../core/ports.js'
+import type { Family } from '../../space/address/family.js'
 import { type AddressRange, networkRange } from '../../space/address/range.js'
 
 const PAGE_ROWS_MAX = 256

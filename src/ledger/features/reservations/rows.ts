@@ -1,7 +1,7 @@
 // The storage interface for reservations.
 
 import type { Reservation } from '../../core/claims/reservation.js'
-import type { Family } from '../../core/entities.js'
+import type { Family } from '../../space/address/family.js'
 import type { AddressRange } from '../../space/address/range.js'
 
 export interface ReservationRows {

@@ -1,7 +1,8 @@
 // Which changes a webhook of /api/v1 is sent. It is decided from the history record, so that it does not matter what
 // has become of the network or address since.
 import { isFailure } from '../../../lib/index.js'
-import type { Change, Image } from '../../core/entities.js'
+import type { Change } from '../../core/history/change.js'
+import type { Image } from '../../records/image.js'
 import { parseAddress } from '../../space/address/address-text.js'
 import { parseCidr } from '../../space/address/cidr-text.js'
 import { type Cidr, networkRange, rangesOverlap } from '../../space/address/range.js'

@@ -1,5 +1,5 @@
 // Addresses as text: strict parsing, and the one canonical spelling of each.
-import type { Family } from '../../core/entities.js'
+import type { Family } from './family.js'
 import { formatIpv4, parseIpv4 } from './ipv4-text.js'
 import { formatIpv6, parseIpv6 } from './ipv6-text.js'
 

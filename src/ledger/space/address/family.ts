@@ -1,5 +1,6 @@
 // The two address families: how wide an address is and which values it may have.
-import type { Family } from '../../core/entities.js'
+import type { NameOf } from '../../records/name-codes.js'
+import type { families } from '../../records/names.js'
 
 export const IPV4_BITS = 32
 export const IPV6_BITS = 128
@@ -16,3 +17,5 @@ export function addressBits(family: Family): number {
 export function highestAddressOf(family: Family): bigint {
   return family === 4 ? IPV4_LAST : IPV6_LAST
 }
+
+export type Family = NameOf<typeof families>

@@ -1,5 +1,5 @@
 // Arithmetic on ranges and networks. Addresses are plain integers; the caller tracks the family.
-import type { Family } from '../../core/entities.js'
+import type { Family } from './family.js'
 import { addressBits } from './family.js'
 
 /** Addresses first..last, inclusive; first <= last. */

@@ -1,6 +1,5 @@
 // Which free aligned block a pool hands out next, by its placement strategy.
 import type { PlacementStrategy } from '../../core/entities.js'
-import type { EndedClaim } from '../../core/ports.js'
 import type { FreeSpace } from './free-space.js'
 
 /**
@@ -29,3 +28,11 @@ export type MakeBlockChoice = (
   strategy: PlacementStrategy,
   ended: Iterable<EndedClaim>,
 ) => BlockChoice
+
+/** An ended claim that is not on hold, for `least_recently_released` pools. Ordered by (revision, id). */
+export type EndedClaim = {
+  readonly id: number
+  readonly revision: number
+  readonly first: bigint
+  readonly last: bigint
+}

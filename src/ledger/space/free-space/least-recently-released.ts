@@ -3,11 +3,10 @@
 // An address's "age" works like the timestamp of its last release: a greater age is "younger", that is, released more
 // recently. To "paint" a range is to set its age. The "exponent" of a block of 2^n addresses is n.
 import { assert } from '../../../lib/index.js'
-import type { EndedClaim } from '../../core/ports.js'
 import type { AddressRange } from '../address/range.js'
 import { splitWords } from '../address/words.js'
 import { bitLength, blockAround, largestAround, maximalBlocks } from './block-arithmetic.js'
-import type { BlockChoice } from './block-choice.js'
+import type { BlockChoice, EndedClaim } from './block-choice.js'
 import { type Interval, readKey } from './entry.js'
 import { allIntervals, freeParts } from './free-intervals.js'
 import type { FreeSpace } from './free-space.js'

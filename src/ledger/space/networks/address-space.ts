@@ -5,10 +5,11 @@
 // A node's `space` is its free addresses, and its `choice` is the placement strategy of its pool.
 
 import { assert } from '../../../lib/index.js'
-import type { Allocation, Family, Network } from '../../core/entities.js'
-import type { EndedClaim } from '../../core/ports.js'
+import type { Allocation, Network } from '../../core/entities.js'
+import type { Family } from '../address/family.js'
 import type { AddressRange, Cidr } from '../address/range.js'
 import { hostBits, rangeSize } from '../address/range.js'
+import type { EndedClaim } from '../free-space/block-choice.js'
 import { makeBlockChoice } from '../free-space/make-block-choice.js'
 import type { UndoList } from '../undo-list.js'
 import { claimGateway, isGatewayOnly, withdrawGateway } from './gateway.js'

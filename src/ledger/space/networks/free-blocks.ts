@@ -1,6 +1,6 @@
 // The CIDRs that are free for an inner network.
 
-import type { Family } from '../../core/entities.js'
+import type { Family } from '../address/family.js'
 import { addressBits } from '../address/family.js'
 import { type AddressRange, type Cidr, hostBits } from '../address/range.js'
 import { type NetworkNode, offeredSpace, withEdgesFree } from './network-node.js'

@@ -1,6 +1,6 @@
 // How networks nest: one tree for each VRF and family, by containment alone.
 
-import type { Family } from '../../core/entities.js'
+import type { Family } from '../address/family.js'
 import type { Cidr } from '../address/range.js'
 import { lastAddress } from '../address/range.js'
 import { indexAfter, indexFrom, type NetworkNode, nodeAt } from './network-node.js'

@@ -1,6 +1,7 @@
 // The hidden networks, one for each VRF and family, that hold the addresses and ranges outside every network. They are
 // in no tree, so their free space also covers the real networks: whoever takes from it checks the tree first.
-import type { Family, Network, OutsideNetwork } from '../../core/entities.js'
+import type { Network, OutsideNetwork } from '../../core/entities.js'
+import type { Family } from '../address/family.js'
 import type { UndoList } from '../undo-list.js'
 import { UndoableMap } from '../undoable-map.js'
 import { makeNode, type NetworkNode } from './network-node.js'

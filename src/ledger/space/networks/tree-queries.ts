@@ -1,7 +1,8 @@
 // Queries on the network tree: lookup by address or CIDR, and ordered traversal.
 
-import type { Family, Network } from '../../core/entities.js'
+import type { Network } from '../../core/entities.js'
 import type { Address } from '../address/address-text.js'
+import type { Family } from '../address/family.js'
 import { addressBits } from '../address/family.js'
 import { type Cidr, lastAddress } from '../address/range.js'
 import type { AddressSpace } from './address-space.js'

@@ -1,13 +1,13 @@
 // User preferences: one JSON document per user, updated by JSON Merge Patch (RFC 7396).
 import * as fc from 'fast-check'
 import t from 'tap'
-import { utf8Bytes } from '../../../../src/ledger/core/checks.js'
 import {
   type Json,
   type JsonObject,
   mergeJson,
 } from '../../../../src/ledger/features/personal/json.js'
 import { PREFERENCES_BYTES_MAX } from '../../../../src/ledger/index.js'
+import { utf8Bytes } from '../../../../src/ledger/records/utf8-bytes.js'
 import {
   ANNA,
   BEN,

@@ -2,8 +2,10 @@
 import fc from 'fast-check'
 import t from 'tap'
 import type { PlacementStrategy } from '../../../../src/ledger/core/entities.js'
-import type { EndedClaim } from '../../../../src/ledger/core/ports.js'
-import type { BlockChoice } from '../../../../src/ledger/space/free-space/block-choice.js'
+import type {
+  BlockChoice,
+  EndedClaim,
+} from '../../../../src/ledger/space/free-space/block-choice.js'
 import { FreeSpace } from '../../../../src/ledger/space/free-space/free-space.js'
 import { makeBlockChoice } from '../../../../src/ledger/space/free-space/make-block-choice.js'
 import { bruteForcePlacement } from './choice-model.js'

@@ -1,6 +1,6 @@
 // Brute-force reference for the placement strategies: examines every free aligned block of the requested size.
 import type { PlacementStrategy } from '../../../../src/ledger/core/entities.js'
-import type { EndedClaim } from '../../../../src/ledger/core/ports.js'
+import type { EndedClaim } from '../../../../src/ledger/space/free-space/block-choice.js'
 import type { FreeSpaceModel } from './model.js'
 
 /** Returns the start of the block that the strategy must choose. `ended` lists past releases, in any order. */

@@ -2,7 +2,7 @@
 // a plain array with one element per address.
 import t from 'tap'
 import type { PlacementStrategy } from '../../../../src/ledger/core/entities.js'
-import type { EndedClaim } from '../../../../src/ledger/core/ports.js'
+import type { EndedClaim } from '../../../../src/ledger/space/free-space/block-choice.js'
 import { FreeSpace } from '../../../../src/ledger/space/free-space/free-space.js'
 import { makeBlockChoice } from '../../../../src/ledger/space/free-space/make-block-choice.js'
 import { seededRandom } from './seeded-random.js'
