@@ -1,5 +1,6 @@
 // The HTTP API and the console's static files.
 export { isLoopback } from './access/loopback.js'
+export { watchEvent } from './history/events.js'
 export type {
   HttpOptions,
   IpamLimits,
@@ -10,4 +11,3 @@ export { defaultHttpOptions } from './options.js'
 export type { HttpDependencies, ListenDependencies, ReadinessCheck } from './ports.js'
 export type { HttpServer } from './server.js'
 export { createHttpServer } from './server.js'
-export { watchEvent } from './surfaces/core/history.js'

@@ -86,6 +86,7 @@ export {
   forecastOfNetwork,
   POINTS_MIN,
 } from './forecast.js'
+export { gatewayHostOf, gatewayNameSteps } from './gateway-names.js'
 export { type ImportMetadata, planImport, type StoredPlan } from './imports/store-plan.js'
 export { memberChangeBlockedReason } from './members/blockers.js'
 export { awaitRemoval, requireLiveQuorum, transferLeadership } from './members/checks.js'
@@ -98,6 +99,7 @@ export {
 } from './oidc-sign-in.js'
 export { defaultServiceOptions, type ServiceOptions } from './options.js'
 export { isOwnOf, requireManage } from './own-things.js'
+export { type IsOutdated, planAndRetry } from './plan-and-retry.js'
 export type {
   ClusterFacts,
   IdentityTools,
@@ -118,6 +120,7 @@ export {
   type ServiceRefusal,
   ServiceRefused,
 } from './refusals.js'
+export { requireVersion } from './require-version.js'
 export {
   matchesTerms,
   type Searchable,

@@ -3,6 +3,7 @@
 import type { WorkloadRefusal } from '../auth/index.js'
 import type { Outcome, Refusal, Result } from '../ledger/index.js'
 import type { WatchRefusal } from './changes/watch-hub.js'
+import type { GatewayNameRefusal } from './gateway-names.js'
 import type { ImportRefusal } from './imports/store-plan.js'
 import type { MemberRefusal } from './members/checks.js'
 import type { SightingRefusal } from './sightings/actions.js'
@@ -23,6 +24,7 @@ export class Refused extends Error {
 
 export type ServiceRefusal =
   | UndoRefusal
+  | GatewayNameRefusal
   | ImportRefusal
   | MemberRefusal
   | SightingRefusal

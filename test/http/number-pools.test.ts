@@ -1,6 +1,6 @@
 // `/api/v1/number-pools`: pools of VLAN ids, AS numbers, route targets and route distinguishers.
 import t from 'tap'
-import { watchEvent } from '../../src/http/surfaces/core/history.js'
+import { watchEvent } from '../../src/http/history/events.js'
 import { harnessStarter } from './harness.js'
 
 const start = harnessStarter()

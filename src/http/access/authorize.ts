@@ -3,10 +3,12 @@
 
 import {
   type Permission as LedgerPermission,
+  type Principal,
   permissionOfStep,
   type TransactionStep,
 } from '../../ledger/index.js'
 import { type Caller, callerOfToken, GatewayError, ServiceRefused } from '../../service/index.js'
+import { ApiError } from '../answer/api-error.js'
 import type { Call } from '../call.js'
 import type { Route } from '../route.js'
 import { isLocal, isOpenTo } from './client-address.js'
@@ -127,4 +129,21 @@ async function verifyOnLocalRoute(call: Call, route: Route): Promise<void> {
     if (!(error instanceof GatewayError)) throw error
     call.access.requireStillAuthorized()
   }
+}
+
+/** Only for authenticated routes, which always have a caller. */
+export function callerOf({ caller }: Call): Caller {
+  if (caller === null)
+    throw new Error('A route that requires a token was reached without a signed-in user.')
+  return caller
+}
+
+/** A permanent token may be IP-restricted, so it cannot be exchanged for an access token. @throws ApiError 403 */
+export function requireAccessToken(kind: Principal['kind']): void {
+  if (kind === 'access') return
+  throw new ApiError(
+    403,
+    'access-token-needed',
+    'A permanent token cannot do this: sign in with a name and a password.',
+  )
 }

@@ -83,3 +83,6 @@ export function recordResponseMetrics(call: Call, status: number): void {
 export function replayHeaders(replayedFrom: number | null): string[] {
   return replayedFrom === null ? [] : ['IPAM-Original-Revision', String(replayedFrom)]
 }
+
+/** Responses that contain a token must not be cached (RFC 6749, 5.1). */
+export const noStoreHeaders = ['Cache-Control', 'no-store']

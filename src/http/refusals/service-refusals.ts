@@ -1,7 +1,7 @@
 // HTTP status and message for each of the service's own refusals. A new code does not compile until it is listed.
 import type { ServiceRefusal } from '../../service/index.js'
 import { tokenError } from '../access/token-errors.js'
-import { ApiError } from '../answer/api-error.js'
+import { ApiError, invalidValueError } from '../answer/api-error.js'
 
 export type ServiceErrors<Refusal extends ServiceRefusal = ServiceRefusal> = {
   readonly [Code in Refusal['code']]: (refusal: Extract<Refusal, { code: Code }>) => ApiError
@@ -74,6 +74,9 @@ const serviceErrors: ServiceErrors = {
     ),
   'finding-changed': ({ ip }) =>
     new ApiError(412, 'revision-mismatch', `${ip} has changed meanwhile: read it again.`),
+  'no-gateway-to-name': ({ name }) => invalidValueError('gateway_name', name, 'it needs a gateway'),
+  'gateway-named': ({ name, ip, hostname }) =>
+    invalidValueError('gateway_name', name, `${ip} is already named ${hostname}`),
   'token-refused': ({ fault }) => tokenError(fault),
   'workload-refused': ({ why, isExpired }) =>
     isExpired

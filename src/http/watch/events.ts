@@ -7,9 +7,9 @@ import {
   WHOLE_REVISION,
 } from '../../service/index.js'
 import { HISTORY_DAMAGED_MESSAGE, invalidValueError } from '../answer/api-error.js'
+import { watchEvent } from '../history/events.js'
 import type { HttpMetrics } from '../metrics.js'
 import { serviceError } from '../refusals/service-refusals.js'
-import { watchEvent } from '../surfaces/core/history.js'
 
 export type WatchEvent = { readonly id: string; readonly action: string; readonly json: string }
 

@@ -12,14 +12,13 @@ import {
 } from '../../../ledger/index.js'
 import { isFailure, omitUndefined } from '../../../lib/index.js'
 import { requireZone, zonesSeenBy } from '../../../service/index.js'
-import { requirePermission } from '../../access/authorize.js'
+import { callerOf, requirePermission } from '../../access/authorize.js'
 import { ApiError, invalidValueError, quoted } from '../../answer/api-error.js'
 import { enumSchemaOf, noExtraFields, stringOrNull } from '../../answer/schema-parts.js'
 import { timestampField, type ViewFields, view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
 import { formatId, notFound } from '../../request/ids.js'
 import { poolNotFound } from '../../request/pool-names.js'
-import { callerOf } from '../office/answers.js'
 
 /** Whoever controls access controls the other APIs too, so `auth.core: open` opens none of these routes. */
 export const accessRoute = { tag: 'Access', signedIn: true } as const

@@ -2,12 +2,12 @@
 import { Type } from '@sinclair/typebox'
 import { type ProviderIdentity, roles } from '../../../ledger/index.js'
 import { expectResult } from '../../../service/index.js'
+import { userWriteAnswer } from '../../answer/etag-answers.js'
 import { enumSchemaOf, noExtraFields } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
 import { submit, submitOrReplay } from '../../commands/submit.js'
+import { Identity, User } from '../../resources/users.js'
 import { defineRoute, type Route } from '../../route.js'
-import { userWriteAnswer } from '../office/answers.js'
-import { Identity, User } from '../office/schemas.js'
 import { accessRoute, nameSchema, requireUser } from './access-scopes.js'
 
 const common = { ...accessRoute, permission: 'admin' } as const

@@ -13,11 +13,11 @@ import { invalidValueError } from '../../answer/api-error.js'
 import { listOf } from '../../answer/schema-parts.js'
 import { timestamp, timestampOrNull } from '../../answer/timestamps.js'
 import { withSignal } from '../../call-signal.js'
+import { WatchEvent, watchEvent } from '../../history/events.js'
 import { addressChangeFilter, vrfHistoryFilter } from '../../lists/address-changes.js'
 import { dateOrTimeSchema, parsePeriodEndMs, parsePeriodStartMs } from '../../request/dates.js'
 import { defineRoute, type Route } from '../../route.js'
 import { AddressTenure, presentHolder } from './address-tenure.js'
-import { WatchEvent, watchEvent } from './history.js'
 import { vrfName } from './schemas.js'
 
 const LIMIT = 50

@@ -5,8 +5,8 @@ import type { PastOccupant, Reads } from '../../../service/index.js'
 import { listOf, noExtraFields, stringOrNull } from '../../answer/schema-parts.js'
 import { timestampOrNull, wholeSeconds } from '../../answer/timestamps.js'
 import { allocatedRangeText, reservedRangeText } from '../../history/actions.js'
+import { WatchEvent } from '../../history/events.js'
 import { formatId } from '../../request/ids.js'
-import { WatchEvent } from './history.js'
 
 const nullableText = (description: string) => Type.String({ nullable: true, description })
 

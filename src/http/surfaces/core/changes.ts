@@ -2,8 +2,8 @@
 // readers may not use.
 import type { ChangeAction } from '../../../ledger/index.js'
 import { actionNames } from '../../history/actions.js'
+import { AuditLog, auditLogFilters, auditLogJson } from '../../history/audit-logs.js'
 import { defineRoute } from '../../route.js'
-import { AuditLog, auditLogFilters, auditLogJson } from '../office/audit-logs.js'
 
 const shownActions = (Object.keys(actionNames) as ChangeAction[]).filter(
   action => actionNames[action].event !== undefined,

@@ -1,8 +1,8 @@
 // GET /api/v1/custom-fields: the definitions, which whoever fills in a form needs, whatever their scope.
 import { Type } from '@sinclair/typebox'
 import { listOf } from '../../answer/schema-parts.js'
+import { CustomField, entityType } from '../../resources/custom-fields.js'
 import { defineRoute, type Route } from '../../route.js'
-import { CustomField, entityType } from '../office/catalogue-schemas.js'
 
 const listFields = defineRoute({
   method: 'GET',

@@ -9,11 +9,10 @@ import {
   type NetworkEffects,
   type TransactionStep,
 } from '../../../ledger/index.js'
-import type { Reads } from '../../../service/index.js'
+import { type Reads, requireVersion } from '../../../service/index.js'
 import { listOf, noExtraFields, stringOrNull } from '../../answer/schema-parts.js'
 import { view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
-import { requireVersion } from '../../commands/require-version.js'
 import { formatId } from '../../request/ids.js'
 import type { Answer } from '../../route.js'
 import { dryRunField } from './schemas.js'

@@ -1,19 +1,18 @@
 // Creates or changes a network together with its labels and its gateway's name, all or nothing.
 
 import type { Address, Command, Network, TransactionStep } from '../../../ledger/index.js'
-import { Refused } from '../../../service/index.js'
+import { gatewayHostOf, gatewayNameSteps, planAndRetry } from '../../../service/index.js'
 import { requireStepPermissions } from '../../access/authorize.js'
 import type { Call } from '../../call.js'
 import { isRepeated } from '../../commands/holder-fields.js'
 import { expectNetwork, submit, throwWithoutStep } from '../../commands/submit.js'
 import { requireAddress } from './allocation-command.js'
 import { forClusterVersion, networkUpdateCommand } from './network-command.js'
-import { gatewayHostOf, gatewayNameSteps } from './network-gateway.js'
 import { hasLabels, tagsWithLabels } from './network-labels.js'
 import type { NetworkPatch, NewNetwork } from './schemas.js'
 
-/** How often a patch is planned, if the network changes between reading and writing it. */
-const ATTEMPTS_MAX = 5
+/** How often a patch is planned again, if the network changes between reading and writing it. */
+const RETRIES_MAX = 4
 
 type Written = {
   readonly network: Network
@@ -32,7 +31,7 @@ export async function submitNewNetwork(
   return submitSteps(call, await newNetworkSteps(call, command, body), body)
 }
 
-/** @throws ApiError 400, GatewayError */
+/** @throws ApiError 400, ServiceRefused, GatewayError */
 export async function newNetworkSteps(
   call: Call,
   command: Command<'network.create'>,
@@ -55,18 +54,15 @@ export async function submitNetworkPatch(
   body: NetworkPatch,
 ): Promise<Written> {
   const needsNetwork = hasLabels(body) || body.gateway_name !== undefined
-  for (let attempt = 0; ; attempt++) {
-    const network = needsNetwork ? (await call.awaitLinearizableRead()).reads.network(id) : null
-    if (network === null)
-      return submitSteps(call, [networkUpdateCommand(id, ifRevision, body)], body)
-    try {
-      const steps = patchSteps(call, network, ifRevision ?? network.revision, body)
-      return await submitSteps(call, steps, body, attempt)
-    } catch (error) {
-      const isOutdated = error instanceof Refused && error.refusal.code === 'revision-mismatch'
-      if (!isOutdated || ifRevision !== null || attempt + 1 === ATTEMPTS_MAX) throw error
-    }
-  }
+  return planAndRetry({
+    retriesMax: ifRevision === null ? RETRIES_MAX : 0,
+    plan: async part => {
+      const network = needsNetwork ? (await call.awaitLinearizableRead()).reads.network(id) : null
+      if (network === null) return { steps: [networkUpdateCommand(id, ifRevision, body)], part: 0 }
+      return { steps: patchSteps(call, network, ifRevision ?? network.revision, body), part }
+    },
+    submit: ({ steps, part }) => submitSteps(call, steps, body, part),
+  })
 }
 
 function patchSteps(

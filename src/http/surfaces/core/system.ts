@@ -6,10 +6,10 @@ import { goDuration } from '../../answer/timestamps.js'
 import { view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
+import { AuditEntry, auditEntry } from '../../history/events.js'
 import { dateOrTimeSchema, parsePeriodStartMs } from '../../request/dates.js'
 import { defineRoute, type Route, type Starting } from '../../route.js'
 import { listChanges } from './changes.js'
-import { AuditEntry, auditEntry } from './history.js'
 
 const tag = 'System'
 

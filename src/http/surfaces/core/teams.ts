@@ -3,6 +3,7 @@ import { type Static, Type } from '@sinclair/typebox'
 import { GROUPS_MAX, type Team, USERS_MAX } from '../../../ledger/index.js'
 import { omitUndefined } from '../../../lib/index.js'
 import { expectResult } from '../../../service/index.js'
+import { answerWithEtag, conditionalGetAnswer } from '../../answer/etag-answers.js'
 import {
   description,
   listOf,
@@ -18,7 +19,6 @@ import { PAGE_LIMIT_MAX } from '../../options.js'
 import { formatId, notFound, parseId } from '../../request/ids.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
-import { answerWithEtag, conditionalGetAnswer } from '../office/answers.js'
 import { accessRoute, nameSchema, requireUser, usernameOf } from './access-scopes.js'
 
 const common = { ...accessRoute, permission: 'admin' } as const

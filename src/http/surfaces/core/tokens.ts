@@ -1,15 +1,19 @@
 // /api/v1/tokens: the permanent tokens of /api, with narrowing, and for members and service accounts too.
 import { type Static, Type } from '@sinclair/typebox'
 import { type ApiToken, SCOPES_OF_TOKEN_MAX } from '../../../ledger/index.js'
+import { callerOf, requireAccessToken } from '../../access/authorize.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import { listOf, noExtraFields } from '../../answer/schema-parts.js'
 import { type ViewFields, view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
+import {
+  makeToken,
+  NewPermanentToken,
+  revokeTokenInPath,
+  tokenDetails,
+  tokenId,
+} from '../../resources/tokens.js'
 import { defineRoute, type Route } from '../../route.js'
-import { callerOf } from '../office/answers.js'
-import { requireAccessToken } from '../office/auth.js'
-import { makeToken, revokeTokenInPath } from '../office/permanent-tokens.js'
-import { NewPermanentToken, tokenDetails, tokenId } from '../office/schemas.js'
 import {
   accessRoute,
   levelOrNull,

@@ -9,7 +9,7 @@ import {
   revision,
 } from '../../answer/schema-parts.js'
 import { ERROR_CLAUSE } from '../../request/validation.js'
-import { Block, BlockRelease, IpPool, NewBlock, NewIpPool } from '../pools/ip-schemas.js'
+import { Block, BlockRelease, IpPool, NewBlock, NewIpPool } from '../../resources/ip-pools.js'
 import { NewNumber, NewNumberPool, NumberClaim, NumberPool } from './number-schemas.js'
 import { NewRange, Range, RangePatch } from './range-view.js'
 import { Reservation, ReservationPatch, ReserveStep, UnreserveStep } from './reservation-view.js'

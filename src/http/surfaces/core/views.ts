@@ -16,7 +16,7 @@ import {
   type NetworkStatistics,
   type Vrf as VrfRow,
 } from '../../../ledger/index.js'
-import { factNames, type Reads } from '../../../service/index.js'
+import { factNames, gatewayHostOf, type Reads } from '../../../service/index.js'
 import { detailFields } from '../../answer/detail-fields.js'
 import { percentTenths } from '../../answer/percent.js'
 import {
@@ -31,7 +31,6 @@ import { nullableTimestampField, timestampField, type ViewFields, view } from '.
 import { customFieldsResponse } from '../../commands/address-facts.js'
 import { holdersField } from '../../commands/holder-fields.js'
 import { formatId, formatNumberId } from '../../request/ids.js'
-import { gatewayHostOf } from './network-gateway.js'
 import { labelOf } from './network-labels.js'
 
 const DUPLICATES_MAX = 10

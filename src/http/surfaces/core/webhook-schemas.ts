@@ -12,7 +12,7 @@ import { view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
 import { actionNames } from '../../history/actions.js'
 import { formatId } from '../../request/ids.js'
-import * as shared from '../ipam/webhook-schemas.js'
+import * as shared from '../../resources/webhooks.js'
 import { vrfName } from './schemas.js'
 
 /** The actions that /watch shows, by their names there, and their kinds; each with its name in the ledger. */

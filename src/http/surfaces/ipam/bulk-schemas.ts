@@ -11,9 +11,9 @@ import {
 import { enumSchemaOf, noExtraFields } from '../../answer/schema-parts.js'
 import { nullableTimestampField, timestampField, view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
+import { uuidOf } from '../../request/uuids.js'
 import { RESOURCE_ID_CHARS_MAX } from './resource-ids.js'
 import { anyTagMap } from './tag-map.js'
-import { uuidOf } from './uuids.js'
 
 const count = Type.Integer()
 

@@ -5,11 +5,11 @@ import { type Allocation, formatAddress, type HostFacts } from '../../../ledger/
 import { stringOrNull } from '../../answer/schema-parts.js'
 import { nullableTimestampField, timestampField, view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
+import { uuidOf } from '../../request/uuids.js'
 import { type Region, regionOf } from './lookup.js'
 import { octetsOf } from './region-view.js'
 import { id, octet } from './shared-schemas.js'
 import { responseTagMap, tagMapOf } from './tag-map.js'
-import { uuidOf } from './uuids.js'
 
 export const hostStatuses = ['Active', 'Reserved', 'Released']
 

@@ -14,6 +14,7 @@ import { invalidValueError } from '../../answer/api-error.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
+import { internalIdOf } from '../../request/uuids.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
 import { etag } from './answers.js'
 import { addComment, commentsAnswer } from './comments.js'
@@ -32,7 +33,6 @@ import {
 } from './region-schemas.js'
 import { octetsOf } from './region-view.js'
 import { regionTotals } from './totals.js'
-import { internalIdOf } from './uuids.js'
 
 export const HOSTS_TAG = 'Hosts'
 const tag = HOSTS_TAG

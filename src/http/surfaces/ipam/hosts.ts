@@ -20,6 +20,7 @@ import {
 } from '../../commands/submit.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { isSame } from '../../request/sent-back.js'
+import { internalIdOf, uuidOf } from '../../request/uuids.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
 import { answerWithEtag } from './answers.js'
 import { type HostInput, hostFacts, newHost } from './host-facts.js'
@@ -29,7 +30,6 @@ import { HOSTS_TAG, hostReadRoutes } from './hosts-read.js'
 import { findHostInAnyStatus, notFound, requireId } from './lookup.js'
 import { IPAM_PATH, ipamPaths } from './paths.js'
 import { tagListOf } from './tag-map.js'
-import { internalIdOf, uuidOf } from './uuids.js'
 
 const tag = HOSTS_TAG
 const itemPaths = ipamPaths('/hosts/:id')

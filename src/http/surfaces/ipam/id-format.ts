@@ -3,8 +3,8 @@
 import type { Call } from '../../call.js'
 import type { IdFormat } from '../../refusals/refusal-table.js'
 import { formatId } from '../../request/ids.js'
+import { uuidOf } from '../../request/uuids.js'
 import { regionOf } from './lookup.js'
-import { uuidOf } from './uuids.js'
 
 export function ipamIdFormat(call: Call): IdFormat {
   const { reads } = call.view

@@ -1,24 +1,11 @@
 // Rate limits for `/ipam`: one per minute overall, and one per hour for each operation. Responses report the limit
 // with the fewest requests remaining.
-import { callerKey, type LimitRule } from '../../limits/rule.js'
+
+import { type IpamLimit, ruleOf } from '../../limits/ipam-rules.js'
+import type { LimitRule } from '../../limits/rule.js'
 import type { LimitOptions } from '../../options.js'
 import type { Route } from '../../route.js'
 import { IPAM_PATH } from './paths.js'
-
-const periods = { minute: 60_000, hour: 3_600_000 } as const
-type Period = keyof typeof periods
-
-/** A rate limit as `GET /ipam/quotas/me` lists it. */
-export type IpamLimit = {
-  /** The limit's name, which also appears in metrics. */
-  readonly name: string
-  /** Requests allowed per period. */
-  readonly points: number
-  readonly period: Period
-  readonly routes: LimitRule['routes']
-  readonly exemptsConsole?: true
-}
-
 export function ipamLimits(options: LimitOptions): readonly LimitRule[] {
   return limitTable(options).map(ruleOf)
 }
@@ -45,32 +32,6 @@ export function limitTable({ ipam }: LimitOptions): readonly IpamLimit[] {
     perHour('ipam-bulk', ipam.bulkPerHour, onlyRoute('POST', '/bulk/tags')),
     { ...perHour('ipam-queries', ipam.queriesPerHour, isQuery), exemptsConsole: true },
   ]
-}
-
-/** The limit on new webhooks, for another API that creates them. */
-export function newWebhooksLimit(
-  name: string,
-  { ipam }: LimitOptions,
-  routes: LimitRule['routes'],
-): LimitRule {
-  return ruleOf({ name, points: ipam.webhooksPerHour, period: 'hour', routes })
-}
-
-function ruleOf({ name, points, period, routes, exemptsConsole }: IpamLimit): LimitRule {
-  return {
-    name,
-    points,
-    windowMs: periods[period],
-    key: callerKey,
-    routes,
-    exemptsConsole: exemptsConsole ?? false,
-    // A request over the limit gets a 429 instead of waiting for the next window.
-    refusesAtOnce: true,
-    refusal: retrySeconds => ({
-      message: 'Too many requests. Please try again later.',
-      fields: { retry_after: retrySeconds, limit: `${points} requests per ${period}` },
-    }),
-  }
 }
 
 function onlyRoute(method: Route['method'], path: string) {

@@ -13,7 +13,7 @@ import { foldCase } from '../../../lib/index.js'
 import { allocationAt } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
-import { internalIdOf, type UuidKind } from './uuids.js'
+import { internalIdOf, type UuidKind } from '../../request/uuids.js'
 
 /** A network that is a region; `region` holds its name, owner and status. */
 export type Region = Network & { readonly region: RegionFacet }

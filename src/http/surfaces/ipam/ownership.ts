@@ -1,20 +1,12 @@
 // Ownership checks and request parsing for resources that belong to one user.
 import { permits } from '../../../service/index.js'
-import { ApiError } from '../../answer/api-error.js'
+import { callerOf } from '../../access/authorize.js'
 import type { Call } from '../../call.js'
-import { internalIdOf, type UuidKind } from './uuids.js'
-
-/** Headers for responses that must not be cached. */
-export const noStoreHeaders = ['Cache-Control', 'no-store']
-
+import { internalIdOf, notFound, type ResourceName, type UuidKind } from '../../request/uuids.js'
 /** Only for authenticated routes, which always have a caller. */
-export function callerIdOf({ caller }: Call): number {
-  if (caller === null)
-    throw new Error('A route that requires a token was reached without a signed-in user.')
-  return caller.user.id
+export function callerIdOf(call: Call): number {
+  return callerOf(call).user.id
 }
-
-type ResourceName = 'Share' | 'Filter' | 'Notification' | 'Rule' | 'Webhook' | 'Job'
 
 /** Parses the id in the path. @throws ApiError 404 if it is not an id of this kind */
 export function requirePathId(call: Call, noun: ResourceName, text = call.param('id')): number {
@@ -36,10 +28,6 @@ export function requireOwn<Resource extends { readonly userId: number }>(
   if (resource !== null && user !== null)
     if (resource.userId === user.id || permits(user.role, 'admin')) return resource
   throw notFound(noun, call.param('id'))
-}
-
-export function notFound(noun: ResourceName, text: string): ApiError {
-  return new ApiError(404, 'personal-not-found', `${noun} not found: ${text.slice(0, 100)}.`)
 }
 
 const DEPTH_MAX = 32

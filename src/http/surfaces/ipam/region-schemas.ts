@@ -4,6 +4,7 @@ import type { Comment as CommentRow } from '../../../ledger/index.js'
 import { noExtraFields, stringOrNull } from '../../answer/schema-parts.js'
 import { timestampField, view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
+import { userIdText, uuidOf } from '../../request/uuids.js'
 import { pageOf } from './answers.js'
 import { pageQuery } from './pages.js'
 import { percentUsed, regionSchema, regionStatus } from './region-view.js'
@@ -19,7 +20,6 @@ import {
   textOrNone,
 } from './shared-schemas.js'
 import { tagMap } from './tag-map.js'
-import { userIdText, uuidOf } from './uuids.js'
 
 export const RegionPage = pageOf(regionSchema, 'IpamRegionPage')
 

@@ -13,10 +13,10 @@ import { percentTenths } from '../../answer/percent.js'
 import { enumSchemaOf, stringOrNull } from '../../answer/schema-parts.js'
 import { timestampField, view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
+import { uuidOf } from '../../request/uuids.js'
 import type { Region } from './lookup.js'
 import { id, octet } from './shared-schemas.js'
 import { responseTagMap, tagMapOf } from './tag-map.js'
-import { uuidOf } from './uuids.js'
 
 /** Maximum number of hosts in the region. */
 export function capacityOf(network: Network): number {

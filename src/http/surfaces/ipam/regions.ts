@@ -9,6 +9,7 @@ import { replayHeaders } from '../../answer/send.js'
 import type { Call } from '../../call.js'
 import { type CommandResult, expectNetwork, submit } from '../../commands/submit.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
+import { uuidOf } from '../../request/uuids.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
 import { answerWithEtag, etag } from './answers.js'
 import { addComment, commentsAnswer } from './comments.js'
@@ -30,7 +31,6 @@ import {
 import { findRegions } from './regions-list.js'
 import { type TagMap, tagListOf } from './tag-map.js'
 import { regionTotals } from './totals.js'
-import { uuidOf } from './uuids.js'
 
 const tag = 'Regions'
 const itemPaths = ipamPaths('/regions/:id')

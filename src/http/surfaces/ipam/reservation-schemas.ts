@@ -4,6 +4,7 @@ import { formatAddress, formatCidr, type Reservation as Row } from '../../../led
 import { noExtraFields, stringOrNull } from '../../answer/schema-parts.js'
 import { nullableTimestampField, timestampField, view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
+import { userIdText, uuidOf } from '../../request/uuids.js'
 import { pageOf } from './answers.js'
 import { hostInputFields, hostname } from './host-schemas.js'
 import { hostSchema } from './host-view.js'
@@ -12,7 +13,6 @@ import { regionInputFields } from './region-schemas.js'
 import { octetsOf, regionSchema } from './region-view.js'
 import { isRegionSized } from './reservation-lookup.js'
 import { between, id, lineOrNone, octet, reasonOrNone, regionName } from './shared-schemas.js'
-import { userIdText, uuidOf } from './uuids.js'
 
 export const EXPIRES_DAYS_MAX = 90
 

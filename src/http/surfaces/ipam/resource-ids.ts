@@ -5,9 +5,9 @@ import { type TSchema, Type } from '@sinclair/typebox'
 import { type Country, type ResourceType, resourceTypes } from '../../../ledger/index.js'
 import { enumSchemaOf } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
+import { internalIdOf, uuidOf } from '../../request/uuids.js'
 import { countryNamed, notFound } from './lookup.js'
 import { IPAM_PATH } from './paths.js'
-import { internalIdOf, uuidOf } from './uuids.js'
 
 export const RESOURCE_ID_CHARS_MAX = 100
 

@@ -9,11 +9,11 @@ import {
 import { enumSchemaOf, noExtraFields, timestampOptions } from '../../answer/schema-parts.js'
 import { nullableTimestampField, timestampField, view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
+import { uuidOf } from '../../request/uuids.js'
 import { ERROR_CLAUSE } from '../../request/validation.js'
 import { severity } from './notifications.js'
 import { publicResourceId, resourceId } from './resource-ids.js'
 import { between, nonBlankLine } from './shared-schemas.js'
-import { uuidOf } from './uuids.js'
 
 const NAME_CHARS_MAX = 100
 

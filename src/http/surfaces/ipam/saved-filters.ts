@@ -12,11 +12,11 @@ import { noExtraFields } from '../../answer/schema-parts.js'
 import { timestampField, type ViewFields, view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
 import { submit } from '../../commands/submit.js'
+import { internalIdOf, notFound, uuidOf } from '../../request/uuids.js'
 import { defineRoute, type Route } from '../../route.js'
-import { callerIdOf, isTooDeep, notFound } from './ownership.js'
+import { callerIdOf, isTooDeep } from './ownership.js'
 import { ipamPaths } from './paths.js'
 import { nonBlankLine } from './shared-schemas.js'
-import { internalIdOf, uuidOf } from './uuids.js'
 
 const tag = 'Preferences'
 const paths = ipamPaths('/preferences/filters')

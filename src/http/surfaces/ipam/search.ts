@@ -7,6 +7,7 @@ import { jsonWriter } from '../../answer/json-writer.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
 import type { Window } from '../../lists/stable-pagination.js'
+import { uuidOf } from '../../request/uuids.js'
 import { defineRoute, type Route } from '../../route.js'
 import { AnswerCache } from './answer-cache.js'
 import { sum } from './dashboard.js'
@@ -27,7 +28,6 @@ import { readSearch, type SearchQuery } from './search-query.js'
 import { regionHitAt, type SearchedRegions, searchRegions } from './search-regions.js'
 import * as schemas from './search-schemas.js'
 import { regionTotals } from './totals.js'
-import { uuidOf } from './uuids.js'
 
 const CACHE_TTL_MS = 5 * 60_000
 const searchCache = new AnswerCache<Results>(CACHE_TTL_MS)

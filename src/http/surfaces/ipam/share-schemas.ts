@@ -5,12 +5,12 @@ import { publicUrlOf } from '../../answer/public-url.js'
 import { description, noExtraFields, stringOrNull } from '../../answer/schema-parts.js'
 import { nullableTimestampField, timestampField, type ViewFields, view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
+import { uuidOf } from '../../request/uuids.js'
 import { optionalPaginationField } from './admin-lists.js'
 import { IPAM_PATH } from './paths.js'
 import { publicResourceId, resourceId, resourceType, responseResourceId } from './resource-ids.js'
 import { SharedData } from './shared-resource.js'
 import { between } from './shared-schemas.js'
-import { uuidOf } from './uuids.js'
 
 export const DAY_MS = 86_400_000
 export const DAYS_DEFAULT = 7

@@ -4,13 +4,16 @@ import { Type } from '@sinclair/typebox'
 import type { Webhook } from '../../../ledger/index.js'
 import { omitUndefined } from '../../../lib/index.js'
 import { expectResult } from '../../../service/index.js'
+import { noStoreHeaders } from '../../answer/send.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
 import { submit } from '../../commands/submit.js'
 import { newSealedSecret, requireUrl, secretOf } from '../../commands/webhook-commands.js'
+import { notFound } from '../../request/uuids.js'
+import { WebhookTestResult } from '../../resources/webhooks.js'
 import { defineRoute, type Route } from '../../route.js'
 import { listOwnOrAll, OwnOrAllQuery } from './admin-lists.js'
-import { noStoreHeaders, notFound, requireOwn, requirePathId } from './ownership.js'
+import { requireOwn, requirePathId } from './ownership.js'
 import { type PageRequest, pageQuery, readPage } from './pages.js'
 import { ipamPaths } from './paths.js'
 import * as schemas from './webhook-schemas.js'
@@ -142,12 +145,12 @@ const testWebhook = defineRoute({
   description:
     'This node immediately sends a signed `test` event with no data, even if the webhook is disabled. It is not retried or listed under deliveries.',
   permission: 'update',
-  answers: { 200: { description: 'The result.', schema: schemas.WebhookTestResult.schema } },
+  answers: { 200: { description: 'The result.', schema: WebhookTestResult.schema } },
   handle: async call => {
     await call.awaitLinearizableRead()
     const webhook = requireWebhook(call)
     const result = await withSignal(call, signal => call.app.testSender.webhook(webhook, signal))
-    return { status: 200, body: schemas.WebhookTestResult.toJson(result) }
+    return { status: 200, body: WebhookTestResult.toJson(result) }
   },
 })
 

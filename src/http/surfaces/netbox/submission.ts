@@ -1,16 +1,14 @@
-// Submits the commands of a write request as one log entry, so that it is applied all or nothing. The commands are
-// planned from what this node has read; if that was out of date, the ledger refuses them and they are planned again.
+// Submits the commands of a write request as one log entry, so that it is applied all or nothing.
 
 import {
   BULK_STEPS_MAX,
   type Command,
   commandVersionOf,
   type Outcome,
-  type Refusal,
   type Result,
   WHOLE_LISTS_VERSION,
 } from '../../../ledger/index.js'
-import { Refused } from '../../../service/index.js'
+import { type IsOutdated, planAndRetry, Refused } from '../../../service/index.js'
 import type { Call } from '../../call.js'
 import { replay, storedOutcome, submit } from '../../commands/submit.js'
 import { type Context, contextOf, isUpgraded } from './context.js'
@@ -19,7 +17,7 @@ import type { AnyKind } from './object-kind.js'
 import { refusalError } from './refusal-errors.js'
 
 /** How many times a request is planned again after a concurrent write. */
-const ATTEMPTS_MAX = 10
+const RETRIES_MAX = 10
 
 type Request = { readonly kind: AnyKind; readonly call: Call; readonly body: unknown }
 
@@ -39,41 +37,35 @@ export async function submitPlanned(
   plan: Planner,
   needsRead = true,
 ): Promise<Submitted> {
-  const { call, body } = request
-  for (let attempt = 0; ; attempt += 1) {
-    // Each log entry needs its own number ("part") under the request's idempotency key.
-    const part = attempt * BULK_STEPS_MAX
-    // Nothing but the read checks the caller of a request that is answered from the store.
-    if (needsRead || attempt > 0 || storedOutcome(call, body ?? null, part) !== null)
-      await call.awaitLinearizableRead()
-    const stored = storedOutcome(call, body ?? null, part)
-    const isOutdated = (refusal: Refusal) => showsOutdatedPlan(request, refusal, attempt)
-    const entries =
-      stored !== null && isSettled(stored, isOutdated)
-        ? [{ stored, itemIndexes: [] }]
-        : entriesOf(call, plan(contextOf(call), stored !== null), stored)
-    const submitted = await submitEntries(request, entries, part, isOutdated)
-    if (submitted !== null) return submitted
-  }
+  const { kind, call, body } = request
+  return planAndRetry({
+    retriesMax: RETRIES_MAX,
+    outdatedIf: kind.outdatedIf,
+    mayRace: () => isUpgraded(contextOf(call)),
+    plan: async (attempt, isOutdated) => {
+      // Each log entry needs its own number ("part") under the request's idempotency key.
+      const part = attempt * BULK_STEPS_MAX
+      // Nothing but the read checks the caller of a request that is answered from the store.
+      if (needsRead || attempt > 0 || storedOutcome(call, body ?? null, part) !== null)
+        await call.awaitLinearizableRead()
+      const stored = storedOutcome(call, body ?? null, part)
+      const entries =
+        stored !== null && isSettled(stored, isOutdated)
+          ? [{ stored, itemIndexes: [] }]
+          : entriesOf(call, plan(contextOf(call), stored !== null), stored)
+      return { entries, part }
+    },
+    submit: ({ entries, part }, isOutdated) => submitEntries(request, entries, part, isOutdated),
+  })
 }
 
 /**
  * Whether an earlier request with this Idempotency-Key has decided the attempt. It is then not planned again, since the
  * plan would meet the request's own effects: what it created exists, and what it deleted is missing.
  */
-function isSettled(stored: Outcome, isOutdated: (refusal: Refusal) => boolean): boolean {
+function isSettled(stored: Outcome, isOutdated: IsOutdated): boolean {
   if (stored.ok) return stored.result.type === 'transaction'
   return stored.refusal.code === 'idempotency-key-reused' || isOutdated(stored.refusal)
-}
-
-/** Whether the refusal may only say that something changed after it was read, and another attempt is left. */
-function showsOutdatedPlan({ kind, call }: Request, refusal: Refusal, attempt: number): boolean {
-  const { code } = refusal.code === 'step-refused' ? refusal.refusal : refusal
-  if (code === 'revision-mismatch' || code === kind.outdatedIf) return attempt < ATTEMPTS_MAX
-  // A run may have been made or opened meanwhile, or an address allocated where one was planned. Mostly these refusals
-  // are final, so they get only one more attempt.
-  const mayBeRace = code === 'address-taken' || code === 'allocation-ended'
-  return mayBeRace && attempt === 0 && isUpgraded(contextOf(call))
 }
 
 /** A log entry's command, or its outcome if that is known, with the index of the item that each of its steps is for. */
@@ -101,13 +93,13 @@ function separateEntry({ command, itemIndex }: ForItem<Command>): Entry {
   return { command, itemIndexes: [itemIndex] }
 }
 
-/** @returns null if the request is to be planned again @throws ApiError */
+/** @throws ApiError; Refused if the request is to be planned again */
 async function submitEntries(
   { kind, call, body }: Request,
   entries: readonly Entry[],
   firstPart: number,
-  isOutdated: (refusal: Refusal) => boolean,
-): Promise<Submitted | null> {
+  isOutdated: IsOutdated,
+): Promise<Submitted> {
   const results: Result[] = []
   let headers: readonly string[] = []
   for (const [index, entry] of entries.entries()) {
@@ -121,8 +113,7 @@ async function submitEntries(
       results.push(...(result.type === 'transaction' ? result.results : [result]))
       headers = submitted.headers
     } catch (error) {
-      if (!(error instanceof Refused)) throw error
-      if (isOutdated(error.refusal)) return null
+      if (!(error instanceof Refused) || isOutdated(error.refusal)) throw error
       throw refusalError(error, call.view.reads, {
         count: Array.isArray(body) ? body.length : 1,
         isList: Array.isArray(body),

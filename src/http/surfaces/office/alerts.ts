@@ -12,11 +12,11 @@ import { type AlertReads, allPages, visitInSlices } from '../../../service/index
 import { enumSchemaOf, noExtraFields } from '../../answer/schema-parts.js'
 import { nullableTimestampField, timestampField, view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
+import { pageFields, pageQueryParams, readPage } from '../../lists/numbered-pages.js'
 import type { Window } from '../../lists/stable-pagination.js'
 import { DAY_MS } from '../../request/dates.js'
 import { defineRoute, type Route } from '../../route.js'
 import { alertMessage } from './alerts-messages.js'
-import { pageFields, pageQueryParams, readPage } from './numbered-pages.js'
 
 const severity = enumSchemaOf(severities)
 

@@ -1,11 +1,12 @@
 // /api/auth/login, logout, refresh: issue, revoke and renew access tokens.
 
-import type { Principal } from '../../../ledger/index.js'
 import { issueToken, signIn } from '../../../service/index.js'
+import { callerOf, requireAccessToken } from '../../access/authorize.js'
 import { ApiError } from '../../answer/api-error.js'
+import { noStoreHeaders } from '../../answer/send.js'
 import { submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
-import { callerOf, currentUserRecord, messageAnswer, noStoreHeaders } from './answers.js'
+import { currentUserRecord, messageAnswer } from './answers.js'
 import { AccessToken, Credentials, ErrorBody, Message, SignedIn } from './schemas.js'
 
 export const AUTH_TAG = 'Sign-in'
@@ -84,15 +85,5 @@ const refresh = defineRoute({
     return { status: 200, body: AccessToken.toJson(token), headers: noStoreHeaders }
   },
 })
-
-/** A permanent token may be IP-restricted, so it cannot be exchanged for an access token. @throws ApiError 403 */
-export function requireAccessToken(kind: Principal['kind']): void {
-  if (kind === 'access') return
-  throw new ApiError(
-    403,
-    'access-token-needed',
-    'A permanent token cannot do this: sign in with a name and a password.',
-  )
-}
 
 export const authRoutes: readonly Route[] = [login, logout, refresh]

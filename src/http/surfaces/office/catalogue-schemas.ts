@@ -2,24 +2,18 @@
 // of that length, `enumSchemaOf` makes an enum, and `noExtraFields` rejects unknown fields. Each field of a `view` is [schema,
 // function that gets its value].
 import { Type } from '@sinclair/typebox'
-import {
-  type CustomField as CustomFieldRow,
-  FIELD_OPTIONS_MAX,
-  fieldEntities,
-  fieldTypes,
-  type SettingsWithoutSecrets,
-} from '../../../ledger/index.js'
+import type { SettingsWithoutSecrets } from '../../../ledger/index.js'
 import {
   description,
-  enumSchemaOf,
   NAME_CHARS_MAX,
   noExtraFields,
   singleLineOptions,
   stringOrNull,
   timestampOptions,
 } from '../../answer/schema-parts.js'
-import { view, timestampField as viewTime } from '../../answer/view.js'
+import { view } from '../../answer/view.js'
 import { ERROR_CLAUSE } from '../../request/validation.js'
+import { entityType, fieldOptions, fieldType, isRequired } from '../../resources/custom-fields.js'
 
 const HOST_CHARS_MAX = 253
 const EMAIL_CHARS_MAX = 254
@@ -66,34 +60,7 @@ export const TagChange = Type.Object(
   { title: 'TagChange', minProperties: 1, ...noExtraFields },
 )
 
-export const entityType = enumSchemaOf(fieldEntities, {
-  description: 'The object type it applies to.',
-})
 const fieldName = Type.String({ ...singleLineOptions(1, NAME_CHARS_MAX), examples: ['department'] })
-const fieldType = enumSchemaOf(fieldTypes, {
-  description: 'date: YYYY-MM-DD; select: one of field_options.',
-})
-const isRequired = Type.Boolean({
-  description: 'Required in future writes that set or remove a custom field.',
-})
-const fieldOptions = Type.Array(Type.String(singleLineOptions(1, NAME_CHARS_MAX)), {
-  minItems: 1,
-  maxItems: FIELD_OPTIONS_MAX,
-  nullable: true,
-  description: 'Unique options of a select field; null for other types.',
-})
-
-export const CustomField = view<CustomFieldRow>('CustomField', {
-  id: [Type.Integer(), field => field.id],
-  entity_type: [entityType, field => field.entityType],
-  field_name: [Type.String(), field => field.fieldName],
-  field_type: [fieldType, field => field.fieldType],
-  is_required: [isRequired, field => field.isRequired],
-  field_options: [fieldOptions, field => field.fieldOptions],
-  created_at: viewTime(field => field.createdMs),
-  updated_at: viewTime(field => field.updatedMs),
-})
-
 export const NewCustomField = Type.Object(
   {
     entity_type: entityType,

@@ -1,14 +1,16 @@
 // /api/custom-fields: definitions of fields that addresses and subnets may have.
 
 import { type Static, Type } from '@sinclair/typebox'
-import { type Command, type CustomField, fieldEntities } from '../../../ledger/index.js'
+import { type Command, fieldEntities } from '../../../ledger/index.js'
 import { omitUndefined } from '../../../lib/index.js'
 import { expectResult } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
+import { answerWithEtag, conditionalGetAnswer } from '../../answer/etag-answers.js'
 import { submit } from '../../commands/submit.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
+import { CustomField, entityType } from '../../resources/custom-fields.js'
 import { defineRoute, type Route } from '../../route.js'
-import { answerWithEtag, conditionalGetAnswer, idOf, messageAnswer } from './answers.js'
+import { idOf, messageAnswer } from './answers.js'
 import * as schemas from './catalogue-schemas.js'
 import { Message } from './schemas.js'
 
@@ -27,12 +29,12 @@ const listCustomFields = defineRoute({
   summary: 'List the custom fields that are defined',
   permission: 'read',
   reads: true,
-  query: Type.Object({ entity_type: Type.Optional(schemas.entityType) }),
+  query: Type.Object({ entity_type: Type.Optional(entityType) }),
   answers: {
     200: {
       description: 'All, or those of one entity type, oldest first.',
       schema: Type.Object(
-        { data: Type.Array(schemas.CustomField.schema) },
+        { data: Type.Array(CustomField.schema) },
         { title: 'CustomFields', additionalProperties: false },
       ),
     },
@@ -45,7 +47,7 @@ const listCustomFields = defineRoute({
       .customFields()
       .filter(isShown)
       .filter(({ entityType }) => wantedType === undefined || entityType === wantedType)
-    return { status: 200, body: JSON.stringify({ data: fields.map(schemas.CustomField.toObject) }) }
+    return { status: 200, body: JSON.stringify({ data: fields.map(CustomField.toObject) }) }
   },
 })
 
@@ -59,7 +61,7 @@ const createCustomField = defineRoute({
   permission: 'update',
   body: schemas.NewCustomField,
   example: { entity_type: 'ip', field_name: 'department', field_type: 'text' },
-  answers: { 201: { description: 'The field.', schema: schemas.CustomField.schema } },
+  answers: { 201: { description: 'The field.', schema: CustomField.schema } },
   handle: async (call, { body }) => {
     const command = {
       type: 'custom-field.create',
@@ -72,7 +74,7 @@ const createCustomField = defineRoute({
     const submitted = await submit(call, command, body)
     const { field } = expectResult(submitted.result, 'custom-field')
     submitted.headers.push('Location', `${PATH}/${field.id}`)
-    return answerWithEtag(submitted, field, schemas.CustomField.toObject(field), 201)
+    return answerWithEtag(submitted, field, CustomField.toObject(field), 201)
   },
 })
 
@@ -85,13 +87,13 @@ const readCustomField = defineRoute({
   permission: 'read',
   exampleId: '1',
   reads: true,
-  answers: { 200: { description: 'The field.', schema: schemas.CustomField.schema } },
+  answers: { 200: { description: 'The field.', schema: CustomField.schema } },
   handle: async call => {
     const id = idOf(call, notFound)
     await call.awaitRead()
     const field = call.view.reads.catalogue().customField(id)
     if (field === null || !isShown(field)) throw notFound(String(id))
-    return conditionalGetAnswer(call, field, schemas.CustomField.toObject(field))
+    return conditionalGetAnswer(call, field, CustomField.toObject(field))
   },
 })
 
@@ -107,13 +109,13 @@ const updateCustomField = defineRoute({
   conditional: true,
   body: schemas.CustomFieldChange,
   example: { field_name: 'team' },
-  answers: { 200: { description: 'The updated field.', schema: schemas.CustomField.schema } },
+  answers: { 200: { description: 'The updated field.', schema: CustomField.schema } },
   handle: async (call, { body }) => {
     const [id, ifRevision] = [idOf(call, notFound), ifMatchRevision(call)]
     const command = { type: 'custom-field.update', id, ifRevision, set: fieldsToSet(body) } as const
     const submitted = await submit(call, command, body)
     const { field } = expectResult(submitted.result, 'custom-field')
-    return answerWithEtag(submitted, field, schemas.CustomField.toObject(field))
+    return answerWithEtag(submitted, field, CustomField.toObject(field))
   },
 })
 

@@ -3,11 +3,11 @@
 
 import { Type } from '@sinclair/typebox'
 import type { Change, Image } from '../../../ledger/index.js'
-import { factNames, type Reads } from '../../../service/index.js'
+import { factNames } from '../../../service/index.js'
 import { wholeSeconds } from '../../answer/timestamps.js'
 import { timestampField, view } from '../../answer/view.js'
 import { actionNames } from '../../history/actions.js'
-import { changeId } from './change-id.js'
+import { changeId } from '../../history/change-id.js'
 
 /** Maps history field names to this API's. Unlisted fields are omitted. */
 const apiFieldNames: { readonly [field: string]: string } = {
@@ -60,13 +60,6 @@ export const HistoryEntry = view<Change>('IpHistoryEntry', {
   user_name: [Type.String(), ({ origin }) => origin.actor],
   created_at: timestampField(({ timeMs }) => timeMs),
 })
-
-/** The hidden network of the addresses outside every network is no subnet, so its id is left out. */
-export function withoutHiddenNetwork({ plan }: Reads, change: Change): Change {
-  const shown = (image: Image | null) =>
-    image && plan.isOutside(Number(image.network_id)) ? { ...image, network_id: null } : image
-  return { ...change, before: shown(change.before), after: shown(change.after) }
-}
 
 /** The fields of an image that this API exposes. */
 export function valuesOf({ entity }: Pick<Change, 'entity'>, image: Image | null): Values {

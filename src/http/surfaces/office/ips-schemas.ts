@@ -17,11 +17,11 @@ import {
   factInputSchemas,
   textFieldSchemas,
 } from '../../commands/address-facts.js'
+import { pageFields, pageQueryParams } from '../../lists/numbered-pages.js'
 import { tagsParameter } from '../../lists/tag-filter.js'
 import { expiryTimeSchema } from '../../request/dates.js'
 import { ADDRESS_CHARS_MAX } from './address-text.js'
 import { HistoryEntry } from './ips-history.js'
-import { pageFields, pageQueryParams } from './numbered-pages.js'
 
 const RESERVE_REASON_CHARS_MAX = 1000
 const RELEASE_REASON_CHARS_MAX = 500

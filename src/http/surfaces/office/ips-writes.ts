@@ -15,6 +15,7 @@ import {
 } from '../../../ledger/index.js'
 import { expectResult, Refused } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
+import { answerWithEtag } from '../../answer/etag-answers.js'
 import type { Call } from '../../call.js'
 import { readNewFacts } from '../../commands/address-facts.js'
 import {
@@ -34,7 +35,6 @@ import {
   presentUnreserved,
 } from './address-presenter.js'
 import { addressOf, canonicalAddress, canonicalOrNull } from './address-text.js'
-import { answerWithEtag } from './answers.js'
 import { IPS_PATH, SINGLE_IP_PATH, IPS_TAG as tag } from './ips.js'
 import * as schemas from './ips-schemas.js'
 import { addressNotInSubnetError, subnetToChange } from './subnet-lookup.js'

@@ -9,17 +9,14 @@ import {
   passwordProblemMessages,
   Refused,
 } from '../../../service/index.js'
+import { callerOf } from '../../access/authorize.js'
 import { invalidSecret } from '../../answer/api-error.js'
+import { conditionalGetAnswer, userWriteAnswer } from '../../answer/etag-answers.js'
+import { noStoreHeaders } from '../../answer/send.js'
 import { submit } from '../../commands/submit.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { defineRoute, type Route } from '../../route.js'
-import {
-  callerOf,
-  conditionalGetAnswer,
-  currentUserRecord,
-  noStoreHeaders,
-  userWriteAnswer,
-} from './answers.js'
+import { currentUserRecord } from './answers.js'
 import { AUTH_TAG as tag, tooManyLoginsResponse } from './auth.js'
 import { AccessToken, PasswordChange, PasswordChanged, Profile, ProfileChange } from './schemas.js'
 

@@ -17,9 +17,9 @@ import {
   location,
   vlanId,
 } from '../../commands/address-facts.js'
+import { pageFields, pageQueryParams } from '../../lists/numbered-pages.js'
 import { tagsParameter } from '../../lists/tag-filter.js'
 import { ADDRESS_CHARS_MAX } from './address-text.js'
-import { pageFields, pageQueryParams } from './numbered-pages.js'
 
 const CIDR_CHARS_MAX = 64
 const TEXT_CHARS_MAX = 200

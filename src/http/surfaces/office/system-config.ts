@@ -3,13 +3,13 @@
 import type { Static } from '@sinclair/typebox'
 import { type Command, checkMailHost, type SettingName } from '../../../ledger/index.js'
 import { expectResult } from '../../../service/index.js'
+import { answerWithEtag, conditionalGetAnswer } from '../../answer/etag-answers.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
 import { refuseBeforeLog } from '../../commands/refuse-before-log.js'
 import { submit } from '../../commands/submit.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { defineRoute, type Route } from '../../route.js'
-import { answerWithEtag, conditionalGetAnswer } from './answers.js'
 import {
   PASSWORD_MASK,
   SystemConfig,

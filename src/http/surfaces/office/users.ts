@@ -1,27 +1,22 @@
 // /api/users: user management. Admins only, except that users may read their own record.
 
 import { Type } from '@sinclair/typebox'
-import { type Command, rolePermissions, type User } from '../../../ledger/index.js'
+import { type Command, rolePermissions, type User as UserRow } from '../../../ledger/index.js'
 import {
   expectResult,
   type OfficeFunction,
   officePermissions,
   permits,
 } from '../../../service/index.js'
-import { requirePermission } from '../../access/authorize.js'
+import { callerOf, requirePermission } from '../../access/authorize.js'
 import { ApiError } from '../../answer/api-error.js'
+import { conditionalGetAnswer, userWriteAnswer } from '../../answer/etag-answers.js'
 import type { Call } from '../../call.js'
 import { submit } from '../../commands/submit.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
+import { User } from '../../resources/users.js'
 import { defineRoute, type Route } from '../../route.js'
-import {
-  callerOf,
-  conditionalGetAnswer,
-  findUser,
-  messageAnswer,
-  userIdOf,
-  userWriteAnswer,
-} from './answers.js'
+import { findUser, messageAnswer, userIdOf } from './answers.js'
 import { requireValidPassword } from './profile.js'
 import * as schemas from './schemas.js'
 
@@ -40,7 +35,7 @@ const listUsers = defineRoute({
     200: {
       description: 'All users.',
       schema: Type.Object(
-        { data: Type.Array(schemas.User.schema) },
+        { data: Type.Array(User.schema) },
         { title: 'Users', additionalProperties: false },
       ),
     },
@@ -48,7 +43,7 @@ const listUsers = defineRoute({
   handle: async call => {
     await call.awaitRead()
     const users = call.view.reads.identities().users()
-    return { status: 200, body: JSON.stringify({ data: users.map(schemas.User.toObject) }) }
+    return { status: 200, body: JSON.stringify({ data: users.map(User.toObject) }) }
   },
 })
 
@@ -65,7 +60,7 @@ const createUser = defineRoute({
     email: 'anna@example.com',
     password: 'correct horse battery staple',
   },
-  answers: { 201: { description: 'The user.', schema: schemas.User.schema } },
+  answers: { 201: { description: 'The user.', schema: User.schema } },
   handle: async (call, { body }) => {
     const { username, email, password, role = 'user', theme = 'light' } = body
     requireValidPassword('password', password, username)
@@ -76,7 +71,7 @@ const createUser = defineRoute({
       'Location',
       `/api/users/${expectResult(submitted.result, 'user').user.id}`,
     )
-    return userWriteAnswer(submitted, schemas.User, 201)
+    return userWriteAnswer(submitted, User, 201)
   },
 })
 
@@ -89,10 +84,10 @@ const readUser = defineRoute({
   permission: 'read',
   exampleId: '2',
   reads: true,
-  answers: { 200: { description: 'The user.', schema: schemas.User.schema } },
+  answers: { 200: { description: 'The user.', schema: User.schema } },
   handle: async call => {
     const user = await readAsAdminOrSelf(call)
-    return conditionalGetAnswer(call, user, schemas.User.toObject(user))
+    return conditionalGetAnswer(call, user, User.toObject(user))
   },
 })
 
@@ -108,7 +103,7 @@ const updateUser = defineRoute({
   conditional: true,
   body: schemas.UserChange,
   example: { email: 'anna.smith@example.com' },
-  answers: { 200: { description: 'The updated user.', schema: schemas.User.schema } },
+  answers: { 200: { description: 'The updated user.', schema: User.schema } },
   handle: async (call, { body }) => {
     const id = userIdOf(call)
     if (body.is_active === false) rejectOwnAccount(call, id)
@@ -134,7 +129,7 @@ const updateRole = defineRoute({
   conditional: true,
   body: schemas.RoleChange,
   example: { role: 'manager' },
-  answers: { 200: { description: 'The updated user.', schema: schemas.User.schema } },
+  answers: { 200: { description: 'The updated user.', schema: User.schema } },
   handle: (call, { body }) => {
     return submitUpdate(call, { id: userIdOf(call), set: body }, body)
   },
@@ -195,7 +190,7 @@ const readPermissions = defineRoute({
  * Reads the user whose id is in the path. Only admins may read other users.
  * @throws ApiError 404, or whatever `requirePermission` throws
  */
-async function readAsAdminOrSelf(call: Call): Promise<User> {
+async function readAsAdminOrSelf(call: Call): Promise<UserRow> {
   const id = userIdOf(call)
   if (id !== callerOf(call).user.id) await requirePermission(call, 'admin')
   await call.awaitRead()
@@ -207,7 +202,7 @@ type UserChange = { readonly id: number; readonly set: Command<'user.update'>['s
 async function submitUpdate(call: Call, { id, set }: UserChange, body: unknown) {
   const ifRevision = ifMatchRevision(call)
   const command = { type: 'user.update', id, ifRevision, set } as const
-  return userWriteAnswer(await submit(call, command, body), schemas.User)
+  return userWriteAnswer(await submit(call, command, body), User)
 }
 
 async function validateAndHash(call: Call, id: number, password: string): Promise<string> {

@@ -10,10 +10,10 @@ import { answerInnerList, pageParameters } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
 import { poolNameOf } from '../../request/pool-names.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
+import * as schemas from '../../resources/ip-pools.js'
 import { defineRoute, type Route } from '../../route.js'
 import { blockListSource, findIpPool, IP_POOLS_DOCS_TAG, IP_POOLS_PATH } from './ip-pool-lookup.js'
-import * as schemas from './ip-schemas.js'
-import { allocationsHead, presentReleased, Released } from './schemas.js'
+import { allocationsHead, BlockList, presentReleased, Released } from './schemas.js'
 
 const allocate = defineRoute({
   method: 'POST',
@@ -100,7 +100,7 @@ const list = defineRoute({
   scoped: true,
   reads: true,
   query: Type.Object(pageParameters(PAGE_LIMIT_MAX)),
-  answers: { 200: { description: 'Current allocations.', schema: schemas.BlockList } },
+  answers: { 200: { description: 'Current allocations.', schema: BlockList } },
   handle: async (call, { query }) => {
     await call.awaitRead()
     const network = findIpPool(call)

@@ -3,7 +3,7 @@ import type { Allocation, Network } from '../../../ledger/index.js'
 import type { Call } from '../../call.js'
 import type { InnerListSource } from '../../lists/lists.js'
 import { poolNameOf, poolNotFound } from '../../request/pool-names.js'
-import { Block } from './ip-schemas.js'
+import { Block } from '../../resources/ip-pools.js'
 
 export const IP_POOLS_PATH = '/api/v1/ip-pools'
 export const IP_POOLS_DOCS_TAG = 'IP pools'

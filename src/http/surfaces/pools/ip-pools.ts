@@ -9,9 +9,9 @@ import { answerInnerList, answerList, pageParameters } from '../../lists/lists.j
 import { PAGE_LIMIT_MAX } from '../../options.js'
 import { poolNameOf, poolNotFound, poolPath } from '../../request/pool-names.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
+import * as schemas from '../../resources/ip-pools.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
 import { blockListSource, findIpPool, IP_POOLS_DOCS_TAG, IP_POOLS_PATH } from './ip-pool-lookup.js'
-import * as schemas from './ip-schemas.js'
 import { poolResourceWithAllocations } from './pool-resource.js'
 import { poolDetailJsonHead } from './schemas.js'
 

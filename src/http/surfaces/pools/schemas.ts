@@ -1,6 +1,7 @@
 // Response schemas and helpers shared by IP pools and route target / route distinguisher pools.
 import { type TSchema, Type } from '@sinclair/typebox'
 import { errorFieldSchemas, noExtraFields } from '../../answer/schema-parts.js'
+import { Block } from '../../resources/ip-pools.js'
 
 export const ErrorBody = Type.Object(
   {
@@ -38,3 +39,5 @@ export function allocationsHead(poolName: string, total: number): string {
 
 export const presentReleased = (noun: 'Block' | 'Value', text: string): string =>
   JSON.stringify({ message: `${noun} '${text}' released successfully` })
+
+export const BlockList = allocationListSchema(Block.schema, 'BlockList')

@@ -1,12 +1,13 @@
 // Renders a change as an entry of the audit log of /api (the "office" API): who did what from where, with the old and
 // new values. An `Image` is an entity's fields as the history stores them.
 import { Type } from '@sinclair/typebox'
-import type { Change, Image } from '../../../ledger/index.js'
-import { mayBeUndone } from '../../../service/index.js'
-import { stringOrNull } from '../../answer/schema-parts.js'
-import { wholeSeconds } from '../../answer/timestamps.js'
-import { timestampField, view } from '../../answer/view.js'
-import { actionNames, officeEntityNames } from '../../history/actions.js'
+import type { Change, Image } from '../../ledger/index.js'
+import type { Reads } from '../../service/index.js'
+import { mayBeUndone } from '../../service/index.js'
+import { stringOrNull } from '../answer/schema-parts.js'
+import { wholeSeconds } from '../answer/timestamps.js'
+import { timestampField, view } from '../answer/view.js'
+import { actionNames, officeEntityNames } from './actions.js'
 import { auditActionNames, auditEntityNames } from './audit-logs-names.js'
 import { changeId } from './change-id.js'
 
@@ -86,4 +87,11 @@ function presentImage(image: Image | null) {
 /** Only real time fields, not text that looks like a time. */
 function isTime(field: string, value: string): boolean {
   return /(?:_at|_until|_login)$/.test(field) && TIME.test(value)
+}
+
+/** The hidden network of the addresses outside every network is no subnet, so its id is left out. */
+export function withoutHiddenNetwork({ plan }: Reads, change: Change): Change {
+  const shown = (image: Image | null) =>
+    image && plan.isOutside(Number(image.network_id)) ? { ...image, network_id: null } : image
+  return { ...change, before: shown(change.before), after: shown(change.after) }
 }

@@ -1,6 +1,6 @@
 // Maps the action and entity names in the audit log of /api (the "office" API) back to those stored in the history.
-import type { ChangeAction, EntityKind } from '../../../ledger/index.js'
-import { actionNames, officeEntityNames } from '../../history/actions.js'
+import type { ChangeAction, EntityKind } from '../../ledger/index.js'
+import { actionNames, officeEntityNames } from './actions.js'
 
 /** All action names that the audit log shows. `actions[name].office` is the one for a stored action. */
 export const auditActionNames: readonly string[] = [

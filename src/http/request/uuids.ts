@@ -1,9 +1,10 @@
 // Converts between the UUIDs of /ipam and the internal numeric ids (see src/lib/uuids.ts).
-import type { HistoryPosition } from '../../../ledger/index.js'
-import { deliveryUuid, idFromUuid, type UuidKind, uuidFromId } from '../../../lib/index.js'
-import type { Call } from '../../call.js'
+import type { HistoryPosition } from '../../ledger/index.js'
+import { deliveryUuid, idFromUuid, type UuidKind, uuidFromId } from '../../lib/index.js'
+import { ApiError } from '../answer/api-error.js'
+import type { Call } from '../call.js'
 
-export type { UuidKind } from '../../../lib/index.js'
+export type { UuidKind } from '../../lib/index.js'
 
 /** @param id 1 to 2^48 - 1 */
 export function uuidOf(call: Call, kind: UuidKind, id: number): string {
@@ -28,4 +29,10 @@ function idSpaceOf({ view }: Call): string {
 
 export function userIdText(userId: number | null): string | null {
   return userId === null ? null : `user_${userId}`
+}
+
+export type ResourceName = 'Share' | 'Filter' | 'Notification' | 'Rule' | 'Webhook' | 'Job'
+
+export function notFound(noun: ResourceName, text: string): ApiError {
+  return new ApiError(404, 'personal-not-found', `${noun} not found: ${text.slice(0, 100)}.`)
 }

@@ -15,8 +15,8 @@ import {
   type PoolFacet,
   type PoolFigures,
   strategies,
-} from '../../../ledger/index.js'
-import { assert } from '../../../lib/index.js'
+} from '../../ledger/index.js'
+import { assert } from '../../lib/index.js'
 import {
   allocatedToSchema,
   description,
@@ -29,11 +29,10 @@ import {
   stringOrNull,
   timestampOptions,
   ttlHours,
-} from '../../answer/schema-parts.js'
-import { timestamp as timeText } from '../../answer/timestamps.js'
-import { timestampField, view } from '../../answer/view.js'
-import { holderInput, holdersField } from '../../commands/holder-fields.js'
-import { allocationListSchema } from './schemas.js'
+} from '../answer/schema-parts.js'
+import { timestamp as timeText } from '../answer/timestamps.js'
+import { timestampField, view } from '../answer/view.js'
+import { holderInput, holdersField } from '../commands/holder-fields.js'
 
 /** Largest block whose addresses are listed individually. */
 export const ADDRESSES_LISTED_MAX = 1024
@@ -211,8 +210,6 @@ export const BlockRelease = Type.Object(
   { allocated_cidr: cidrText },
   { title: 'BlockRelease', ...noExtraFields },
 )
-
-export const BlockList = allocationListSchema(Block.schema, 'BlockList')
 
 export type NewIpPool = Static<typeof NewIpPool>
 export type NewBlock = Static<typeof NewBlock>

@@ -1,5 +1,6 @@
 // The version gate for what the gateway cannot see: a dry run, or a new field that becomes commands of older versions.
-import { GatewayError, type Reads } from '../../service/index.js'
+import { GatewayError } from '../gateway/index.js'
+import type { Reads } from '../store/index.js'
 
 /** @throws GatewayError version-gate while the cluster applies the rules of an earlier command version */
 export function requireVersion(reads: Reads, version: number): void {

@@ -2,15 +2,15 @@
 // as the history stores them; `n` is a change's index within its revision.
 
 import { Type } from '@sinclair/typebox'
-import type { Change, Image } from '../../../ledger/index.js'
-import { isForEveryone } from '../../../service/index.js'
-import { stringOrNull } from '../../answer/schema-parts.js'
-import { timestamp, wholeSeconds } from '../../answer/timestamps.js'
-import { view } from '../../answer/view.js'
-import { actionNames, allocatedRangeText, reservedRangeText } from '../../history/actions.js'
-import { dhcpDetails } from '../../history/dhcp-details.js'
-import { sightingDetails } from '../../history/sighting-details.js'
-import { formatId, formatNumberId } from '../../request/ids.js'
+import type { Change, Image } from '../../ledger/index.js'
+import { isForEveryone } from '../../service/index.js'
+import { stringOrNull } from '../answer/schema-parts.js'
+import { timestamp, wholeSeconds } from '../answer/timestamps.js'
+import { view } from '../answer/view.js'
+import { formatId, formatNumberId } from '../request/ids.js'
+import { actionNames, allocatedRangeText, reservedRangeText } from './actions.js'
+import { dhcpDetails } from './dhcp-details.js'
+import { sightingDetails } from './sighting-details.js'
 
 const timeFields: ReadonlySet<string> = new Set([
   'created_at',

@@ -7,11 +7,15 @@ import {
   type Network,
   type StepReference,
   type TransactionStep,
-} from '../../../ledger/index.js'
-import type { Reads } from '../../../service/index.js'
-import { invalidValueError } from '../../answer/api-error.js'
-import { requireVersion } from '../../commands/require-version.js'
-import { allocationCommand } from './allocation-command.js'
+} from '../ledger/index.js'
+import type { Reads } from '../store/index.js'
+import { ServiceRefused } from './refusals.js'
+import { requireVersion } from './require-version.js'
+
+export type GatewayNameRefusal = { readonly name: string } & (
+  | { readonly code: 'no-gateway-to-name' }
+  | { readonly code: 'gateway-named'; readonly ip: string; readonly hostname: string }
+)
 
 /** The allocation or hold of exactly this address. */
 function claimAt(reads: Reads, vrfId: number, address: Address): Allocation | null {
@@ -36,7 +40,7 @@ type Wanted = {
 
 /**
  * The steps that follow the network's own.
- * @param old the allocation at the gateway so far @throws ApiError 400, GatewayError
+ * @param old the allocation at the gateway so far @throws ServiceRefused, GatewayError
  */
 export function gatewayNameSteps(
   old: Allocation | null,
@@ -51,7 +55,7 @@ export function gatewayNameSteps(
   }
   const leaving = old === null || oldName === null ? [] : [unnamed(old)]
   if (name === null || (gateway === null && name === oldName)) return leaving
-  if (gateway === null) throw invalidValueError('gateway_name', name, 'it needs a gateway')
+  if (gateway === null) throw new ServiceRefused({ code: 'no-gateway-to-name', name })
   return [...leaving, ...arrivingSteps({ ...wanted, gateway, name }, reads)]
 }
 
@@ -64,15 +68,15 @@ function arrivingSteps(
   if (claim?.status === 'allocated') {
     if (claim.hostname === name) return []
     if (claim.hostname === null) return [renamed(claim, name)]
-    throw invalidValueError('gateway_name', name, `${ip} is already named ${claim.hostname}`)
+    throw new ServiceRefused({ code: 'gateway-named', name, ip, hostname: claim.hostname })
   }
   // Earlier rules would refuse the address as taken, by the gateway itself.
   requireVersion(reads, MODEL_VERSION)
   // A name that was taken away must not keep the next one out for the time of the hold.
   if (claim !== null && hasOnlyName(claim))
     return [{ type: 'allocation.restore', id: claim.id, ifRevision: null }, renamed(claim, name)]
-  const create = allocationCommand<never>({ ip, hostname: name }, '')
-  return [{ ...create, networkId, place: { ip } }]
+  const onlyName = { hostname: name, description: null, tags: [], ttlMs: null }
+  return [{ type: 'allocation.create', networkId, place: { ip }, ...onlyName }]
 }
 
 function renamed({ id }: Allocation, hostname: string | null): TransactionStep {

@@ -1,8 +1,8 @@
 // Pagination in /api: pages are numbered from 1, and responses include row and page totals.
 import { Type } from '@sinclair/typebox'
-import { noExtraFields } from '../../answer/schema-parts.js'
-import type { Call } from '../../call.js'
-import { type PagedList, pageCountOf } from '../../lists/stable-pagination.js'
+import { noExtraFields } from '../answer/schema-parts.js'
+import type { Call } from '../call.js'
+import { type PagedList, pageCountOf } from './stable-pagination.js'
 
 const SIZE_DEFAULT = 50
 const SIZE_MAX = 1000

@@ -1,0 +1,131 @@
+// Filters and reads a page of the audit log, for /api and /api/v1.
+import { type Static, Type } from '@sinclair/typebox'
+import { type ChangeAction, type Cidr, parseCidr } from '../../ledger/index.js'
+import { isFailure } from '../../lib/index.js'
+import { type ChangeQuery, changeSeenBy } from '../../service/index.js'
+import { invalidValueError } from '../answer/api-error.js'
+import { noExtraFields } from '../answer/schema-parts.js'
+import type { Call } from '../call.js'
+import { withSignal } from '../call-signal.js'
+import { vrfHistoryFilter } from '../lists/address-changes.js'
+import { pageFields, pageQueryParams, readPage } from '../lists/numbered-pages.js'
+import { dateOrTimeSchema, parsePeriodEndMs, parsePeriodStartMs } from '../request/dates.js'
+import { AuditEntry, withoutHiddenNetwork } from './audit-logs-entry.js'
+import {
+  actionsForAuditName,
+  auditActionNames,
+  auditEntityNames,
+  entitiesForAuditName,
+} from './audit-logs-names.js'
+import { changeId } from './change-id.js'
+
+const NAME_CHARS_MAX = 64
+
+export const auditLogFilters = Type.Object({
+  user_id: Type.Optional(Type.Integer({ minimum: 1, maximum: Number.MAX_SAFE_INTEGER })),
+  action: Type.Optional(
+    Type.String({
+      maxLength: NAME_CHARS_MAX,
+      description: `One of ${auditActionNames.join(', ')}; case is ignored.`,
+    }),
+  ),
+  entity_type: Type.Optional(
+    Type.String({
+      maxLength: NAME_CHARS_MAX,
+      description: `One of ${auditEntityNames.join(', ')}; ip includes reservations.`,
+    }),
+  ),
+  network: Type.Optional(
+    Type.String({
+      maxLength: 64,
+      description: 'Only changes to addresses in this CIDR. The network need not exist.',
+      examples: ['10.0.0.0/24'],
+    }),
+  ),
+  vrf: Type.Optional(
+    Type.String({
+      maxLength: NAME_CHARS_MAX,
+      description: 'The VRF of `network`; default: `default`.',
+    }),
+  ),
+  start_date: Type.Optional(dateOrTimeSchema),
+  end_date: Type.Optional(dateOrTimeSchema),
+  ...pageQueryParams,
+})
+
+export const AuditLog = Type.Object(
+  { data: Type.Array(AuditEntry.schema), ...pageFields },
+  { title: 'OfficeAuditLog', ...noExtraFields },
+)
+
+/** A part of the log: only these actions, and these fields in place of each entry's own. */
+type Excerpt = { readonly actions: readonly ChangeAction[]; readonly fields: object }
+
+/** @throws ApiError 400, 404 */
+export async function auditLogJson(
+  call: Call,
+  query: Static<typeof auditLogFilters>,
+  excerpt?: Excerpt,
+): Promise<string> {
+  const asked = changeQueryOf(query)
+  const actions =
+    excerpt?.actions.filter(action => asked.actions?.includes(action) ?? true) ?? asked.actions
+  await call.awaitRead()
+  const changeQuery = { ...asked, actions, ...vrfHistoryFilter(call, query.vrf) }
+  const { rows, ...paging } = await readPage(call, query, {
+    read: window =>
+      withSignal(call, signal => call.view.finder.changes({ ...changeQuery, ...window }, signal)),
+    keyOf: changeId,
+  })
+  // The role as it is now: the one in `caller` may be from before the node caught up.
+  const reader = call.caller && call.view.reads.identities().user(call.caller.user.id)
+  const data = rows.map(change => ({
+    ...AuditEntry.toObject(withoutHiddenNetwork(call.view.reads, changeSeenBy(reader, change))),
+    ...excerpt?.fields,
+  }))
+  return JSON.stringify({ data, ...paging }, bigintsAsNumbers)
+}
+
+/** @throws ApiError 400 */
+function changeQueryOf(query: Static<typeof auditLogFilters>): Omit<ChangeQuery, 'skip' | 'limit'> {
+  const { user_id = null, action, entity_type, network, start_date, end_date } = query
+  return {
+    userId: user_id,
+    actions:
+      action === undefined
+        ? null
+        : resolveNames('action', action, actionsForAuditName, auditActionNames),
+    entities:
+      entity_type === undefined
+        ? null
+        : resolveNames('entity_type', entity_type, entitiesForAuditName, auditEntityNames),
+    address: null,
+    ...(network === undefined ? {} : { within: requireCidr(network) }),
+    fromMs: start_date === undefined ? null : parsePeriodStartMs('start_date', start_date),
+    beforeMs: end_date === undefined ? null : parsePeriodEndMs('end_date', end_date),
+  }
+}
+
+/** @throws ApiError 400 */
+function requireCidr(text: string): Cidr {
+  const cidr = parseCidr(text)
+  if (isFailure(cidr)) throw invalidValueError('network', text, cidr.reason)
+  return cidr
+}
+
+/** Maps an action or entity name of this API to the internal names that it covers. @throws ApiError 400 */
+function resolveNames<Name>(
+  field: string,
+  name: string,
+  lookUp: (name: string) => readonly Name[],
+  validNames: readonly string[],
+): readonly Name[] {
+  const found = lookUp(name)
+  if (found.length === 0)
+    throw invalidValueError(field, name, `it must be one of ${validNames.join(', ')}`)
+  return found
+}
+
+function bigintsAsNumbers(_key: string, value: unknown): unknown {
+  return typeof value === 'bigint' ? Number(value) : value
+}
