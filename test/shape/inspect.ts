@@ -1,7 +1,15 @@
 // Checks source files against the architecture rules in rooms.ts. A "room" is a module (a folder), and its "door" is
 // its index.ts. A pure function over a map of files, so that it can be tested with deliberate violations.
 import { dirname, join, normalize } from 'node:path/posix'
-import { arrows, impureWords, ledgerFloors, linesMax, pureRooms, vocabulary } from './rooms.js'
+import {
+  aboveSurfaces,
+  arrows,
+  impureWords,
+  ledgerFloors,
+  linesMax,
+  pureRooms,
+  vocabulary,
+} from './rooms.js'
 
 /** Path from the project's root → text. */
 export type Sources = ReadonlyMap<string, string>
@@ -119,7 +127,7 @@ function checkImport(path: string, room: string, specifier: string): string[] {
   const target = targetOf(path, specifier)
   if (target.endsWith('.json')) return []
   const targetRoom = roomOf(target)
-  if (targetRoom === room) return []
+  if (targetRoom === room) return checkSurfaces(path, target)
   if (targetRoom === null) return [`${path}: imports ${specifier}, which is in no room`]
   // `arrows` maps each room to the rooms it may import.
   if (!(arrows[room] ?? []).includes(targetRoom)) {
@@ -129,6 +137,13 @@ function checkImport(path: string, room: string, specifier: string): string[] {
   return target === door || room === 'bin'
     ? []
     : [`${path}: imports ${target} instead of its room's door ${door}`]
+}
+
+/** No API imports another, not even a type, and not by way of the folders that they share. */
+function checkSurfaces(path: string, target: string): string[] {
+  const surface = /^src\/http\/surfaces\/[^/]+\//.exec(target)?.[0]
+  if (surface === undefined || path.startsWith(surface) || aboveSurfaces.test(path)) return []
+  return [`${path}: imports ${target}, which belongs to one API`]
 }
 
 function checkPurity(path: string, text: string): string[] {

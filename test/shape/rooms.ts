@@ -77,6 +77,9 @@ export const arrows: { readonly [room: string]: readonly string[] } = {
  */
 export const ledgerFloors: readonly string[] = ['records', 'space', 'core', 'features']
 
+/** The files that put the APIs of src/http/surfaces together, and alone may import from them. */
+export const aboveSurfaces = /^src\/http\/(server|malformed-request|operations\/surface)\.ts$/
+
 /** Modules that must be deterministic: no clock, no randomness, no async code and no packages. */
 export const pureRooms: readonly string[] = ['src/raft/core', 'src/ledger']
 

@@ -93,6 +93,16 @@ const violations: readonly { path: string; text: string; finding: RegExp }[] = [
     text: "import { commandTable } from '../../registry.js'",
     finding: /imports a value from above/,
   },
+  {
+    path: 'src/http/surfaces/core/planted.ts',
+    text: "import type { Tag } from '../office/catalogue-schemas.js'",
+    finding: /belongs to one API/,
+  },
+  {
+    path: 'src/http/resources/planted.ts',
+    text: "export { Tag } from '../surfaces/office/catalogue-schemas.js'",
+    finding: /belongs to one API/,
+  },
   { path: 'src/utils/planted.ts', text: '', finding: /belongs to no room/ },
   { path: 'src/lib/planted.ts', text: 'x\n'.repeat(500), finding: /longer than 400 lines/ },
   { path: 'src/lib/planted.ts', text: "export * from './assert.js'", finding: /export \*/ },

@@ -17,9 +17,8 @@ import type { Call } from '../../call.js'
 import { answerPage, pageParameters } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
 import { formatId, notFound } from '../../request/ids.js'
+import { alertFilters, alertMessage, matchesAlertFilters } from '../../resources/alerts.js'
 import { defineRoute, type Route } from '../../route.js'
-import { alertFilters, matchesAlertFilters } from '../office/alerts.js'
-import { alertMessage } from '../office/alerts-messages.js'
 import { vrfName } from './schemas.js'
 
 const AlertView = view<Alert, Call>('VrfAlert', {

@@ -1,13 +1,7 @@
 // GET /api/reports/alerts: utilization, expiry and conflict alerts of the default VRF.
 
 import { type Static, Type } from '@sinclair/typebox'
-import {
-  type Alert,
-  alertKinds,
-  DEFAULT_VRF_ID,
-  formatCidr,
-  severities,
-} from '../../../ledger/index.js'
+import { type Alert, alertKinds, DEFAULT_VRF_ID, formatCidr } from '../../../ledger/index.js'
 import { type AlertReads, allPages, visitInSlices } from '../../../service/index.js'
 import { enumSchemaOf, noExtraFields } from '../../answer/schema-parts.js'
 import { nullableTimestampField, timestampField, view } from '../../answer/view.js'
@@ -15,10 +9,13 @@ import type { Call } from '../../call.js'
 import { pageFields, pageQueryParams, readPage } from '../../lists/numbered-pages.js'
 import type { Window } from '../../lists/stable-pagination.js'
 import { DAY_MS } from '../../request/dates.js'
+import {
+  alertFilters,
+  alertMessage,
+  matchesAlertFilters,
+  severity,
+} from '../../resources/alerts.js'
 import { defineRoute, type Route } from '../../route.js'
-import { alertMessage } from './alerts-messages.js'
-
-const severity = enumSchemaOf(severities)
 
 /** Each field is [schema, function that gets its value from the alert]. */
 const AlertView = view<Alert, Call>('Alert', {
@@ -54,14 +51,6 @@ const AlertView = view<Alert, Call>('Alert', {
   created_at: timestampField(({ raisedMs }) => raisedMs),
 })
 
-export const alertFilters = {
-  status: Type.Optional(
-    Type.Unsafe<'open' | 'resolved' | 'all'>(
-      Type.String({ enum: ['open', 'resolved', 'all'], description: 'Default: open.' }),
-    ),
-  ),
-  severity: Type.Optional(severity),
-}
 const filters = Type.Object({ ...alertFilters, ...pageQueryParams })
 type Filters = Static<typeof filters>
 
@@ -142,14 +131,6 @@ function* matching(
     yield isMatch ? alert : null
     if (isMatch) yielded += 1
   }
-}
-
-export function matchesAlertFilters(
-  alert: Alert,
-  { status = 'open', severity: wantedSeverity }: Filters,
-): boolean {
-  if (wantedSeverity !== undefined && alert.severity !== wantedSeverity) return false
-  return status === 'all' || (status === 'open') === (alert.resolvedMs === null)
 }
 
 function cidrOf({ networkId }: Alert, { view }: Call): string | null {

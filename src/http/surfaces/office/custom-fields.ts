@@ -1,7 +1,11 @@
 // /api/custom-fields: definitions of fields that addresses and subnets may have.
 
 import { type Static, Type } from '@sinclair/typebox'
-import { type Command, fieldEntities } from '../../../ledger/index.js'
+import {
+  type Command,
+  type CustomField as CustomFieldRow,
+  fieldEntities,
+} from '../../../ledger/index.js'
 import { omitUndefined } from '../../../lib/index.js'
 import { expectResult } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
@@ -19,7 +23,7 @@ const PATH = '/api/custom-fields'
 const itemPaths: readonly [string] = [`${PATH}/:id`]
 
 /** Fields of VLANs, VRFs and the like are shown on NetBox's API only. */
-const isShown = ({ entityType }: CustomField) => fieldEntities.has(entityType)
+const isShown = ({ entityType }: CustomFieldRow) => fieldEntities.has(entityType)
 
 const listCustomFields = defineRoute({
   method: 'GET',

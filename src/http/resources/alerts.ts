@@ -1,7 +1,11 @@
-// Localized alert messages.
-import type { Alert } from '../../../ledger/index.js'
-import { timestamp } from '../../answer/timestamps.js'
-import type { Language } from '../../request/language.js'
+// Localized alert messages, and the filters of a list of alerts.
+
+import { type Static, type TObject, Type } from '@sinclair/typebox'
+import type { Alert } from '../../ledger/index.js'
+import { severities } from '../../ledger/index.js'
+import { enumSchemaOf } from '../answer/schema-parts.js'
+import { timestamp } from '../answer/timestamps.js'
+import type { Language } from '../request/language.js'
 
 /** `figure` is hundredths of a percent for a network or scope, a time for expiry, and a number of MACs for a conflict. */
 export function alertMessage(alert: Alert, language: Language): string {
@@ -47,4 +51,23 @@ export function alertMessage(alert: Alert, language: Language): string {
         ? `${subject}出现在${figure}个MAC地址下`
         : `${subject} is held under ${figure} MAC addresses.`
   }
+}
+
+export const severity = enumSchemaOf(severities)
+
+export const alertFilters = {
+  status: Type.Optional(
+    Type.Unsafe<'open' | 'resolved' | 'all'>(
+      Type.String({ enum: ['open', 'resolved', 'all'], description: 'Default: open.' }),
+    ),
+  ),
+  severity: Type.Optional(severity),
+}
+
+export function matchesAlertFilters(
+  alert: Alert,
+  { status = 'open', severity: wantedSeverity }: Static<TObject<typeof alertFilters>>,
+): boolean {
+  if (wantedSeverity !== undefined && alert.severity !== wantedSeverity) return false
+  return status === 'all' || (status === 'open') === (alert.resolvedMs === null)
 }
