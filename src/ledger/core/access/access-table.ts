@@ -11,6 +11,7 @@ import { Rights } from './rights.js'
 const CACHED_GRANTS_MAX = 200_000
 
 type Holder = Pick<Grant, 'userId' | 'teamId'>
+type Terms = Omit<Grant, 'id' | 'createdMs' | 'revision'>
 
 export class AccessTable {
   readonly #rows: Pick<GenericEntityRows, 'teams' | 'grants'>
@@ -21,6 +22,7 @@ export class AccessTable {
   readonly #teamsByMember = new Map<number | string, Set<Team>>()
   readonly #grants = new Map<number, Grant>()
   readonly #grantsByHolder = new Map<string, Set<Grant>>()
+  readonly #grantsByTerms = new Map<string, Grant>()
   /** By user, then by narrowing. */
   readonly #rights = new Map<number, Map<string, Rights>>()
   #cachedGrantCount = 0
@@ -86,6 +88,11 @@ export class AccessTable {
     return [...(this.#grantsByHolder.get(holderKey(holder)) ?? [])]
   }
 
+  /** The grant that allows the same to the same user or team. */
+  grantWith(terms: Terms): Grant | null {
+    return this.#grantsByTerms.get(termsKey(terms)) ?? null
+  }
+
   grantsOf(user: User): readonly Grant[] {
     const teams = this.teamsOf(user).map(({ id }) => ({ userId: null, teamId: id }))
     const holders = [{ userId: user.id, teamId: null }, ...teams]
@@ -100,6 +107,7 @@ export class AccessTable {
   /** The only change here that a transaction can make, and so the only one that can be rolled back. */
   deleteGrant(grant: Grant): void {
     this.#grants.delete(grant.id)
+    this.#grantsByTerms.delete(termsKey(grant))
     removeFrom(this.#grantsByHolder, holderKey(grant), grant)
     this.#forgetAllRights()
     this.#rows.grants.delete(grant.id)
@@ -155,6 +163,7 @@ export class AccessTable {
 
   #putGrant(grant: Grant): void {
     this.#grants.set(grant.id, grant)
+    this.#grantsByTerms.set(termsKey(grant), grant)
     valueAt(this.#grantsByHolder, holderKey(grant), new Set()).add(grant)
     this.#forgetAllRights()
   }
@@ -166,6 +175,11 @@ function membersOf({ userIds, groups }: Team): readonly (number | string)[] {
 
 function holderKey({ userId, teamId }: Holder): string {
   return userId === null ? `team ${teamId}` : `user ${userId}`
+}
+
+function termsKey(terms: Terms): string {
+  const { scope, level, ownOnly, addressesMax, prefixLengthMin } = terms
+  return [holderKey(terms), scopeKey(scope), level, ownOnly, addressesMax, prefixLengthMin].join()
 }
 
 function removeFrom<Key, Item>(index: Map<Key, Set<Item>>, key: Key, item: Item): void {

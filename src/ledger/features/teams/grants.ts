@@ -1,6 +1,6 @@
 // Creates and deletes grants. A grant is never edited, so its id always stands for the same rights.
 import { isFailure } from '../../../lib/index.js'
-import { Grant, type Scope, scopeKey } from '../../core/access/entities.js'
+import { Grant, type Scope } from '../../core/access/entities.js'
 import { cidrOfScope } from '../../core/access/places.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
@@ -19,8 +19,8 @@ export function createGrant(context: CommandContext, command: Command<'grant.cre
     checkHolder(context, terms) ?? checkScope(context, terms.scope) ?? checkLimits(terms)
   if (refused !== null) return refused
   // Revoking one of two equal grants would seem to do nothing.
-  const existing = access.grantsTo(terms).find(grant => allowsTheSame(grant, terms))
-  if (existing !== undefined) return refuse({ code: 'grant-exists', id: existing.id })
+  const existing = access.grantWith(terms)
+  if (existing !== null) return refuse({ code: 'grant-exists', id: existing.id })
   if (access.grantCount >= GRANTS_MAX) return refuse({ code: 'too-many-grants', max: GRANTS_MAX })
   const { timeMs: createdMs, revision } = context
   const grant = { id: context.rows.nextId('grant'), ...terms, createdMs, revision }
@@ -81,9 +81,4 @@ function checkLimits(terms: Terms): Refused | null {
   return Number.isInteger(length) && length >= 0 && length <= bits
     ? null
     : invalid('prefix_length_min', length, `must be a whole number from 0 to ${bits}`)
-}
-
-function allowsTheSame(a: Terms, b: Terms): boolean {
-  const names = ['level', 'ownOnly', 'addressesMax', 'prefixLengthMin'] as const
-  return names.every(name => a[name] === b[name]) && scopeKey(a.scope) === scopeKey(b.scope)
 }
