@@ -3,6 +3,7 @@
 // and the reason for each one that is left out or refused.
 
 import { parseAddress } from '../ledger/index.js'
+import { IMPORTED_TAG } from '../lib/index.js'
 import {
   asNetwork,
   type ParsedAddressCell,
@@ -246,7 +247,7 @@ class AddressLines {
       this.rows.refuse(row, 'address', ip, expiry.fault)
     else {
       const expiresMs = 'ms' in expiry ? expiry.ms : null
-      this.rows.lease(row, { ...item, expiresMs, tags: ['status=dhcp'] }, notes)
+      this.rows.lease(row, { ...item, expiresMs, tags: [IMPORTED_TAG] }, notes)
     }
   }
 

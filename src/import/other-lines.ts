@@ -2,7 +2,7 @@
 // accessed by column meaning; `RowEmitter` collects what is read from it.
 
 import { formatAddress, networkRange, parseCidr, usableRange } from '../ledger/index.js'
-import { isFailure, parseAsdot } from '../lib/index.js'
+import { IMPORTED_TAG, isFailure, parseAsdot } from '../lib/index.js'
 import {
   type ParsedAddressCell,
   rangeOf,
@@ -159,7 +159,7 @@ export function readRangeLine(line: TableRow, rows: RowEmitter): void {
     description: isDhcp && network !== null ? 'DHCP' : nameAndDescription(line),
     owner: line.textOrNull('owner'),
     location: line.textOrNull('location'),
-    tags: [...tagsOf(line), ...(isDhcp ? ['status=dhcp'] : [])],
+    tags: [...tagsOf(line), ...(isDhcp ? [IMPORTED_TAG] : [])],
     customFields: line.customFields,
   }
   if (range.kind === 'range') {

@@ -1,6 +1,8 @@
 // The common row model that every format is parsed into.
+
 import type { NumberKind, PlacementStrategy, ReservationDetails } from '../ledger/index.js'
 import type { HiddenPool } from '../lib/index.js'
+import { IMPORTED_TAG } from '../lib/index.js'
 import { Accounts } from './accounts.js'
 import type { Choices } from './choices.js'
 import { FileColumns } from './file-columns.js'
@@ -330,7 +332,7 @@ export class RowEmitter {
     const isExpired = fields.expiresMs !== null && fields.expiresMs <= nowMs
     if (!leases) this.leaveOut(row, 'address', fields.ip, LEASES_OFF_REASON)
     else if (isExpired) this.leaveOut(row, 'address', fields.ip, 'a lease that has expired')
-    else this.address(row, { tags: ['status=dhcp'], ...fields }, notes)
+    else this.address(row, { tags: [IMPORTED_TAG], ...fields }, notes)
   }
 
   range(row: number, fields: Pick<RangeItem, 'first' | 'last'> & Partial<RangeItem>): void {

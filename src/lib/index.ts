@@ -1,7 +1,6 @@
 // Small helpers shared by at least two modules.
 export { parseAsdot } from './asdot.js'
 export { AssertionError, assert, unreachable } from './assert.js'
-export { builtInFields, searchableValues } from './built-in-fields.js'
 export { CapExceeded, CappedProcess, type Caps, PIECE_BYTES } from './capped-process.js'
 export {
   type CertificateFault,
@@ -18,9 +17,21 @@ export { IMPORT_BYTES_MAX } from './import-size.js'
 export { lazy } from './lazy.js'
 export type { Log } from './log.js'
 export {
-  ASN_MAX,
   aggregateMarker,
-  HIDDEN_MARKER,
+  builtInDetails,
+  builtInFields,
+  fieldRoleOf,
+  hiddenMarker,
+  IMPORTED_TAG,
+  isMadeAsAggregate,
+  isMarkedHidden,
+  isMarkedRange,
+  rangeMarker,
+  rdIn,
+  searchableValues,
+} from './markers.js'
+export {
+  ASN_MAX,
   type HiddenPool,
   hiddenAsnPool,
   hiddenTargetPool,

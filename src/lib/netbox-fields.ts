@@ -40,12 +40,6 @@ export function storedFieldChanges(
   )
 }
 
-/** A custom field that marks networks created as aggregates; only those are deleted with their aggregate. */
-export const aggregateMarker = { made_as: 'aggregate' } as const
-
-/** The custom field that marks a hidden pool. Such a pool holds the numbers that are in no user-created pool. */
-export const HIDDEN_MARKER = 'unseen'
-
 export type HiddenPool = {
   readonly name: string
   readonly kind: 'vlan' | 'asn' | 'rt'

@@ -1,7 +1,9 @@
 // Undo and restore of DHCP scopes and leases, and the lists that leases stay out of.
+
 import t, { type Test } from 'tap'
 import { jobSubmitContext } from '../../src/effects/job-commands.js'
-import { type Command, dhcpOf, IMPORTED_TAG, NO_BOOT } from '../../src/ledger/index.js'
+import { type Command, dhcpOf, NO_BOOT } from '../../src/ledger/index.js'
+import { IMPORTED_TAG } from '../../src/lib/index.js'
 import { mayBeUndone } from '../../src/service/index.js'
 import { lease, setScope } from '../ledger/dhcp-scopes.js'
 import { range } from '../ledger/range-commands.js'

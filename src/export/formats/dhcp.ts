@@ -1,5 +1,5 @@
 // Exports addresses that have a MAC as static DHCP reservations.
-import { IMPORTED_TAG } from '../../ledger/index.js'
+import { IMPORTED_TAG } from '../../lib/index.js'
 import { addressesText, type Entry, publishedNameOf } from '../entry.js'
 import type { Format } from '../format.js'
 import { isDnsmasqName, isDnsName, withoutFinalDot } from '../host-names.js'

@@ -5,12 +5,11 @@ import {
   addressBits,
   checkHolder,
   HOLDERS_MAX,
-  IMPORTED_TAG,
   isLeaseHolder,
   isOldVlanLink,
   strategies,
 } from '../../ledger/index.js'
-import { isFailure, parseAsdot } from '../../lib/index.js'
+import { IMPORTED_TAG, isFailure, parseAsdot } from '../../lib/index.js'
 import { mayLackZero } from '../asn-cell.js'
 import { excerptOf } from '../fitting.js'
 import { addressFrom } from '../plan/merge-fields.js'

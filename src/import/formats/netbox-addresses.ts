@@ -7,7 +7,7 @@ import {
   lastAddress,
   parseAddress,
 } from '../../ledger/index.js'
-import { aggregateMarker, storedFieldsOf } from '../../lib/index.js'
+import { aggregateMarker, rangeMarker, storedFieldsOf } from '../../lib/index.js'
 import { readAddress } from '../address-cell.js'
 import { cidrOf } from '../cidr-cell.js'
 import { prefixContaining } from '../plan/networks.js'
@@ -134,7 +134,10 @@ class AddressSpace {
     const isInner = network && network.first < from.value && to.value < lastAddress(network)
     const item = { ...fields, first: from.ip, last: to.ip }
     if (isInner && from.value < to.value && to.value < next)
-      this.rows.range(row, { ...item, customFields: { ...item.customFields, ip_range: true } })
+      this.rows.range(row, {
+        ...item,
+        customFields: { ...item.customFields, ...rangeMarker(true) },
+      })
     else this.rows.add(row, { type: 'named-range', name: null, outside: true, ...item })
   }
 

@@ -8,7 +8,7 @@ import {
   parseCidr,
   usableRange,
 } from '../../ledger/index.js'
-import { isFailure } from '../../lib/index.js'
+import { IMPORTED_TAG, isFailure } from '../../lib/index.js'
 import { readAddress } from '../address-cell.js'
 import { cidrOf } from '../cidr-cell.js'
 import { excerptOf } from '../fitting.js'
@@ -156,7 +156,7 @@ export function addDynamicRange(
   rows.irrelevant(`${range.first} ${range.last}`)
   let from = whole.first
   const { family } = whole
-  const common = { description: 'DHCP', tags: ['status=dhcp'], ...fields }
+  const common = { description: 'DHCP', tags: [IMPORTED_TAG], ...fields }
   // An extra hole just past the end closes the last piece.
   for (const hole of [...holes, { first: whole.last + 1n, last: whole.last + 1n }]) {
     const last = hole.first - 1n < whole.last ? hole.first - 1n : whole.last

@@ -1,6 +1,7 @@
 // Plans a file's addresses, reservations and ranges: finds each one's network and detects duplicates. A network is
 // either `known` (it already exists) or `made` (this import creates it). Each row gets a verdict: `add`, `changeVerdict`,
 // `same` (nothing to do), `leftOut` or `refused`.
+
 import { isDeepStrictEqual } from 'node:util'
 import {
   type Address,
@@ -11,13 +12,13 @@ import {
   formatCidr,
   type HostCidr,
   holdersOf,
-  IMPORTED_TAG,
   isImportedLease,
   isSingleAddress,
   networkRange,
   rangeContains,
   usableRange,
 } from '../../ledger/index.js'
+import { IMPORTED_TAG } from '../../lib/index.js'
 import { excerptOf } from '../fitting.js'
 import { ROWS_MAX } from '../limits.js'
 import type { PackedRows } from '../packed-rows.js'

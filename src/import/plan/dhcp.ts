@@ -1,9 +1,9 @@
 // Plans what a DHCP server's files say about addresses and networks that an earlier import, or our server, has filled.
+
 import {
   type Allocation,
   dhcpOf,
   fieldsOfScope,
-  IMPORTED_TAG,
   isDhcpField,
   isDhcpLease,
   isImportedLease,
@@ -11,6 +11,7 @@ import {
   type Network,
   withoutDhcpFields,
 } from '../../ledger/index.js'
+import { IMPORTED_TAG } from '../../lib/index.js'
 import type { AddressItem, NetworkItem, RangeItem } from '../rows.js'
 import { claimStep } from './steps.js'
 import { addVerdict, refused, unchangedVerdict, type Verdict } from './verdict.js'

@@ -1,13 +1,14 @@
 // Plans named ranges. They occupy nothing, so only networks and other named ranges can be in their way.
+
 import {
   dhcpOf,
   formatCidr,
-  IMPORTED_TAG,
   networkRange,
   RANGES_MAX,
   rangeContains,
   rangeText,
 } from '../../ledger/index.js'
+import { IMPORTED_TAG } from '../../lib/index.js'
 import type { NamedRangeItem } from '../rows.js'
 import { addressFrom, compareRange } from './merge-fields.js'
 import type { EnclosingNetwork, NetworkPlanner } from './networks.js'

@@ -9,9 +9,10 @@ import {
   type VlanLink,
 } from '../../ledger/index.js'
 import {
-  HIDDEN_MARKER,
   type HiddenPool,
+  hiddenMarker,
   hiddenVlanPool,
+  isMarkedHidden,
   qualifiedPoolName,
   tagValue,
 } from '../../lib/index.js'
@@ -159,7 +160,7 @@ export class NumberPlan {
         ? pool === title
         : (details.customFields.slug ?? pool) === slug &&
           siteOf(details) === siteOf(item) &&
-          !details.customFields[HIDDEN_MARKER]
+          !isMarkedHidden(details.customFields)
     const isTaken =
       this.#newPoolNames.has(item.name) ||
       numberKinds.some(one => this.#state.numbers(one).some(({ pool }) => pool === item.name))
@@ -203,7 +204,7 @@ export class NumberPlan {
 }
 
 function hiddenPoolItem({ rangeStart: first, rangeEnd: last, ...pool }: HiddenPool): PoolItem {
-  return { ...poolBase, ...pool, first, last, customFields: { [HIDDEN_MARKER]: true } }
+  return { ...poolBase, ...pool, first, last, customFields: hiddenMarker }
 }
 
 function siteOf({ tags = [] }: { readonly tags?: Details['tags'] | undefined }): string | null {

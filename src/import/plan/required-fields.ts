@@ -1,7 +1,7 @@
 // Applies the ledger's rule for required custom fields to the preview: a row that sets none of the user's fields is
 // accepted with a warning, and any other is refused if one is missing.
 import { type CustomFields, isDhcpField, missingRequiredFields } from '../../ledger/index.js'
-import { builtInFields } from '../../lib/index.js'
+import { builtInFields, fieldRoleOf } from '../../lib/index.js'
 import type { PlanningState } from './types.js'
 import { refused, type Verdict } from './verdict.js'
 
@@ -15,9 +15,7 @@ export function withRequiredFields(
   if (written === null) return verdict
   const { entity, set = {} } = written
   const values = { ...old, ...set } as CustomFields
-  const isRange = entity === 'range' || (entity === 'ip' && values.ip_range === true)
-  const isAggregate = entity === 'subnet' && values.made_as === 'aggregate'
-  const role = !hasModelVersion ? entity : isRange ? 'range' : isAggregate ? 'aggregate' : entity
+  const role = hasModelVersion ? fieldRoleOf(entity, values) : entity
   const missing = missingRequiredFields(definitions, role, values)
   if (missing.length === 0) return verdict
   const lack = `the required ${missing.length === 1 ? 'field' : 'fields'} ${missing.join(', ')}`

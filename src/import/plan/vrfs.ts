@@ -1,4 +1,5 @@
 // Plans VRFs. No two have the same name or the same route distinguisher.
+import { rdIn } from '../../lib/index.js'
 import type { ItemRow, VrfItem } from '../rows.js'
 import { detailsOf } from './details.js'
 import type { PlannedRow, PlanningState } from './types.js'
@@ -22,7 +23,7 @@ export class VrfPlanner {
 
   plan(item: VrfItem): Verdict {
     if (item.name === '') return refused('it has no name')
-    const rd = item.customFields?.rd?.toString() ?? null
+    const rd = rdIn(item.customFields)
     const isOther = item.isKnownByRd && rd !== null && (this.state.rdOfVrf(item.name) ?? rd) !== rd
     if (isOther) this.#renamed.set(item.name, `${item.name} (${rd})`)
     const name = this.nameHere(item.name)

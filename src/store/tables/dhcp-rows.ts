@@ -1,5 +1,7 @@
 // The questions of DHCP about claims. In the SQL, status 0 is live, and the kinds are 0 address, 1 run, 2 block.
-import { type Allocation, type DhcpRows, holderKinds, IMPORTED_TAG } from '../../ledger/index.js'
+
+import { type Allocation, type DhcpRows, holderKinds } from '../../ledger/index.js'
+import { IMPORTED_TAG } from '../../lib/index.js'
 import type { Database, Statement } from '../open.js'
 import { ALLOCATION_COLUMNS, type AllocationRaw, allocationFromRaw } from './allocation-row.js'
 

@@ -1,15 +1,16 @@
 // Generators of DHCP scopes and leases. The clients are few, and share their MACs with ordinary allocations.
+
 import {
   type Allocation,
   DEFAULT_VRF_ID,
   DHCP_VERSION,
   dhcpOf,
   formatAddress,
-  IMPORTED_TAG,
   isDhcpLease,
   type Network,
   PROMISE_VERSION,
 } from '../../../src/ledger/index.js'
+import { IMPORTED_TAG } from '../../../src/lib/index.js'
 import type { Reads } from '../../../src/store/index.js'
 import { lease, setScope } from '../dhcp-scopes.js'
 import { HOUR_MS } from '../world.js'

@@ -1,14 +1,15 @@
 // Generators of the commands for imports. An import's steps meet whatever happened since they were planned.
+
 import {
   formatAddress,
   formatCidr,
-  IMPORTED_TAG,
   type Import,
   type ImportCommand,
   type ImportState,
   isDhcpLease,
   stepText,
 } from '../../../src/ledger/index.js'
+import { IMPORTED_TAG } from '../../../src/lib/index.js'
 import { addressGenerators } from './address-generators.js'
 import { facts, holdHours } from './attributes.js'
 import { importedStatic } from './dhcp-generators.js'

@@ -8,7 +8,7 @@ import {
   formatCidr,
   type Network,
 } from '../../../ledger/index.js'
-import { aggregateMarker, tagsAfter, tagValue } from '../../../lib/index.js'
+import { aggregateMarker, isMadeAsAggregate, tagsAfter, tagValue } from '../../../lib/index.js'
 import { newCustomFields } from '../../commands/address-facts.js'
 import { expectNetwork } from '../../commands/submit.js'
 import { mergeBuiltInFields } from './built-in-fields.js'
@@ -95,7 +95,7 @@ export const aggregateKind = defineKind({
   remove: (id, ifRevision, context) => {
     const network = findAggregate(id, context)
     if (network === null) throw notFound(NOUN)
-    const wasCreatedAsAggregate = network.subnet?.customFields.made_as === aggregateMarker.made_as
+    const wasCreatedAsAggregate = isMadeAsAggregate(network.subnet?.customFields)
     if (wasCreatedAsAggregate && context.reads.figures(id)?.allocated === 0n)
       return { type: 'network.delete', id, ifRevision }
     const tags = tagsAfter(network.tags, {}, { rir: null }) ?? []

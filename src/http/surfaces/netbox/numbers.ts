@@ -8,7 +8,12 @@ import {
   type NumberPool,
   type Result,
 } from '../../../ledger/index.js'
-import { HIDDEN_MARKER, type HiddenPool, type StoredFieldDefaults } from '../../../lib/index.js'
+import {
+  type HiddenPool,
+  hiddenMarker,
+  isMarkedHidden,
+  type StoredFieldDefaults,
+} from '../../../lib/index.js'
 import { allPages, expectResult } from '../../../service/index.js'
 import { type Context, isUpgraded } from './context.js'
 import { changedDetails, storedFieldValues, userDetails } from './details.js'
@@ -104,7 +109,7 @@ export function defineNumberKind(objects: NumberKindOptions): AnyKind {
       const { hiddenPool } = choice
       const step = allocateNumberCommand(input, hiddenPool.name, value, storedFields)
       if (existsOrIsPlanned(hiddenPool.name, context)) return step
-      const details = { customFields: { [HIDDEN_MARKER]: true } }
+      const details = { customFields: hiddenMarker }
       const pool = {
         type: 'number-pool.create',
         description: null,
@@ -209,7 +214,7 @@ export function poolsOf(kind: NumberKind, { reads }: Context): Generator<NumberP
 }
 
 export function isHiddenPool({ details }: NumberPool): boolean {
-  return details?.customFields[HIDDEN_MARKER] === true
+  return isMarkedHidden(details?.customFields)
 }
 
 /** The pools that a request already plans to create, so that a bulk request uses each name only once. */

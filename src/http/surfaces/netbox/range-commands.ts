@@ -11,7 +11,7 @@ import {
   type Network,
   type Refusal,
 } from '../../../ledger/index.js'
-import { tagsAfter } from '../../../lib/index.js'
+import { rangeMarker, tagsAfter } from '../../../lib/index.js'
 import { allocationsIn } from './address-walk.js'
 import { mergeBuiltInFields } from './built-in-fields.js'
 import type { AddressWithMask } from './cidr-fields.js'
@@ -55,7 +55,7 @@ export function createRangeCommand(input: Input, context: Context): Command {
   const ends = { first: start.value, last: end.value }
   const mayBeRun = network !== null && ends.first < ends.last
   if (mayBeRun && (!hasRanges || startsAsRun(network, ends, input, context))) {
-    const stored = { ...storedFieldsOf(input), ip_range: hasRanges }
+    const stored = { ...storedFieldsOf(input), ...rangeMarker(hasRanges) }
     return createClaimCommand(input, { networkId: network.id, place, mask }, tags, stored, context)
   }
   checkNoRunIn(network?.id ?? null, ends, null, context)

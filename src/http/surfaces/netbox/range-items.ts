@@ -1,5 +1,6 @@
 // What NetBox calls an IP range is stored in one of two ways, with ids from one sequence: as a range, which hands out
 // addresses, or as a run, which is one allocation of all its addresses until it is opened.
+
 import {
   type Address,
   type Allocation,
@@ -10,6 +11,7 @@ import {
   RANGES_MAX,
   type Range,
 } from '../../../ledger/index.js'
+import { isMarkedRange } from '../../../lib/index.js'
 import { allocationAt, visitInSlices } from '../../../service/index.js'
 import { claimsIn, networksOf } from './address-walk.js'
 import { maskOf, storedFieldsIn } from './claims.js'
@@ -69,7 +71,7 @@ export function whyClosed(range: IpRange, context: Context): string | null {
   if (isPopulated(range)) return because('it has mark_populated')
   if (reads.plan.rangesOf(networkId).length >= RANGES_MAX)
     return because(`its prefix has ${RANGES_MAX} open ranges, which is the limit`)
-  if (storedFieldsIn(range).ip_range === true) return null
+  if (isMarkedRange(storedFieldsIn(range))) return null
   return because(`they may be in use. If not, open it: POST /api/v1/allocations/alloc-${id}/open`)
 }
 

@@ -1,6 +1,6 @@
 // Validates custom field values against their definitions in the catalogue.
 
-import { builtInFields } from '../../../lib/index.js'
+import { builtInDetails, builtInFields, fieldRoleOf } from '../../../lib/index.js'
 import { DHCP_VERSION, MODEL_VERSION } from '../../records/command-versions.js'
 import type { CustomFieldChanges, CustomFields } from '../../records/image.js'
 import { checkLine, checkText } from '../checks.js'
@@ -19,12 +19,6 @@ const VALUE_CHARACTERS_MAX = 1000
 const FORBIDDEN_NAME = '__proto__'
 
 type Value = CustomFields[string]
-
-/** Where NetBox's API keeps the built-in fields of VRFs, pools, sites and the like. */
-const builtInDetails: ReadonlySet<string> = new Set([
-  ...['unseen', 'slug', 'rd', 'import_targets', 'export_targets', 'weight', 'is_private'],
-  ...['facility', 'time_zone', 'physical_address', 'shipping_address', 'latitude', 'longitude'],
-])
 
 /** An allocation may stand for a range or become one, and a network may stand for an aggregate. */
 const secondRoles: { readonly [entity: string]: FieldEntity } = {
@@ -101,7 +95,7 @@ export function checkCustomFields(
   )
   // A write that changes no field of the user's is accepted, whichever way it comes in.
   if (isCurrent && !changed.some(isUsers)) return null
-  const role = isCurrent ? roleOf(entityType, customFields) : entityType
+  const role = isCurrent ? fieldRoleOf(entityType, customFields) : entityType
   // The definitions are in id order, so all nodes report the same missing field.
   const [missing] = missingRequiredFields(all, role, customFields)
   return missing === undefined ? null : invalid(`custom_fields.${missing}`, '', 'is required')
@@ -124,18 +118,13 @@ export function missingRequiredFields(
     .filter(name => !Object.hasOwn(values, name))
 }
 
-function roleOf(entityType: FieldEntity | null, values: CustomFields): FieldEntity | null {
-  if (entityType === 'ip' && values.ip_range === true) return 'range'
-  return entityType === 'subnet' && values.made_as === 'aggregate' ? 'aggregate' : entityType
-}
-
 /** The definitions by field name. Where both roles of an entity define a name, that of its own role counts. */
 function definitionsOf(
   all: readonly CustomField[],
   entityType: FieldEntity | null,
   values: CustomFields,
 ): ReadonlyMap<string, CustomField> {
-  const roles = [secondRoles[entityType ?? ''], entityType, roleOf(entityType, values)]
+  const roles = [secondRoles[entityType ?? ''], entityType, fieldRoleOf(entityType, values)]
   const definitions = roles.flatMap(role => all.filter(field => field.entityType === role))
   return new Map(definitions.map(field => [field.fieldName, field]))
 }

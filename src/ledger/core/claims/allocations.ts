@@ -19,6 +19,7 @@ import { answer, type Decision, invalid, type Refused, refuse } from '../decisio
 import {
   checkLeaseEdit,
   checkMayUseMac,
+  editedTags,
   keepingPromises,
   promisesIn,
   usedUntilMs,
@@ -41,6 +42,7 @@ import {
 } from './allocation-details.js'
 import { claimExpiryMs, noteExpiryChange } from './expiry-shift.js'
 import { holdersOf, isShared } from './holder.js'
+import { checkMarking } from './marked-runs.js'
 import { recordAllocationChange } from './region-checks.js'
 import { checkMaySkipHold } from './skip-hold.js'
 
@@ -72,7 +74,7 @@ export function changeAllocation(
     hostname: set.hostname === undefined ? old.hostname : set.hostname,
     description: set.description === undefined ? old.description : set.description,
     owner: set.owner === undefined ? old.owner : set.owner,
-    tags: tagList.tags,
+    tags: editedTags(context, old, tagList.tags),
     details: changedDetails(old.details, parsed.facts),
     revision: context.revision,
   }
@@ -82,6 +84,7 @@ export function changeAllocation(
   const named =
     checkLeaseEdit(old, allocation) ??
     checkSharing(allocation) ??
+    checkMarking(context, networkOf(context, old), allocation, old) ??
     checkMayUseMac(context, networkOf(context, old), mac === old.details?.mac ? null : mac) ??
     (set.hostname === undefined ? allocation : withGivenName(context, old, allocation, set))
   if (isFailure(named)) return named

@@ -1,5 +1,7 @@
 // NetBox's API marks the runs that it makes as IP ranges, with the custom field `ip_range`. Such a run and a range never
 // overlap, whichever comes first. Any other run is an ordinary allocation, which a range may contain.
+import { isMarkedRange } from '../../../lib/index.js'
+import { PROMISE_VERSION } from '../../records/command-versions.js'
 import type { AddressRange } from '../../space/address/range.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import type { CommandContext } from '../command-context.js'
@@ -15,7 +17,7 @@ const CLAIMS_SCANNED_MAX = 4000
 type Run = Pick<Allocation, 'first' | 'last' | 'kind' | 'details'>
 
 function isMarkedRun({ kind, details }: Run): boolean {
-  return kind === 'run' && details?.customFields.ip_range === true
+  return kind === 'run' && isMarkedRange(details?.customFields)
 }
 
 /** For a new allocation. */
@@ -23,6 +25,18 @@ export function checkNoRangeAround(node: NetworkNode, run: Run): Refused | null 
   const [range] = isMarkedRun(run) ? (node.ranges?.overlapping(run, 1) ?? []) : []
   if (range === undefined) return null
   return rangeInTheWay(rangeText({ ...run, family: range.family }), range)
+}
+
+/** For an allocation that is edited, or restored and so has no `old`. */
+export function checkMarking(
+  { version }: CommandContext,
+  node: NetworkNode,
+  run: Run,
+  old?: Run,
+): Refused | null {
+  return version < PROMISE_VERSION || (old && isMarkedRun(old))
+    ? null
+    : checkNoRangeAround(node, run)
 }
 
 /** For the ends of a new or changed range. */

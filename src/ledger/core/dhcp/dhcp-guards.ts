@@ -1,5 +1,6 @@
 // What other rules must observe, so that no address goes to a second DHCP client while the first may still use it.
 
+import { IMPORTED_TAG } from '../../../lib/index.js'
 import { PROMISE_VERSION } from '../../records/command-versions.js'
 import { isoTime } from '../../records/iso-time.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
@@ -16,7 +17,7 @@ import type { Allocation, Network } from '../entities.js'
 import { claimText } from '../history/images.js'
 import type { ClusterIdentity } from '../ports.js'
 import { oncePerCommand, READS_MAX, readsSpent, spendReads } from '../read-budget.js'
-import { DHCP_HOLDER_PREFIX, IMPORTED_TAG, isDhcpLease, isInScope, withMacMax } from './leases.js'
+import { DHCP_HOLDER_PREFIX, isDhcpLease, isInScope, withMacMax } from './leases.js'
 import {
   type DhcpPromise,
   type PromiseWarning,
@@ -136,6 +137,17 @@ export function checkLeaseEdit(old: Allocation, { details }: Allocation): Refuse
   const reason = `cannot change while ${claimText(old)} is a DHCP lease; make it static first`
   if (details?.mac !== old.details?.mac) return invalid('mac_address', details?.mac, reason)
   return details?.shared ? invalid('shared', true, reason) : null
+}
+
+/** An edit does not mark a lease as imported, as a second client with its MAC would then get the address too. */
+export function editedTags(
+  { version }: CommandContext,
+  old: Allocation,
+  tags: readonly string[],
+): readonly string[] {
+  const mayHaveIt =
+    version < PROMISE_VERSION || !isDhcpLease(old) || old.tags.includes(IMPORTED_TAG)
+  return mayHaveIt ? tags : tags.filter(tag => tag !== IMPORTED_TAG)
 }
 
 /** A new MAC is an order to hand the address over. The former device learns of it only when it next asks. */

@@ -1,5 +1,6 @@
 // What a DHCP lease is, and which addresses are a client's own. The server and the rules both ask here.
 
+import { IMPORTED_TAG } from '../../../lib/index.js'
 import { PROMISE_VERSION } from '../../records/command-versions.js'
 import { rangeContains } from '../../space/address/range.js'
 import { holdersOf } from '../claims/holder.js'
@@ -9,8 +10,6 @@ import type { LedgerRows } from '../ports.js'
 import { dhcpOf } from './scope.js'
 
 export const DHCP_HOLDER_PREFIX = 'dhcp/'
-/** Imports mark scopes and leases so. A lease keeps it for as long as only its MAC is known. */
-export const IMPORTED_TAG = 'status=dhcp'
 /** The release reason of a lease that its client declined. */
 export const DECLINED = 'The DHCP client found the address in use.'
 /** A MAC that is on more addresses than this is a placeholder. DHCP sees only so many of them. */

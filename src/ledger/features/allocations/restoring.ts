@@ -12,6 +12,7 @@ import {
 import { restoredDetails, withNaming } from '../../core/claims/allocation-details.js'
 import { replaceAllocation } from '../../core/claims/allocations.js'
 import { checkHoldersFree } from '../../core/claims/holders.js'
+import { checkMarking } from '../../core/claims/marked-runs.js'
 import { namedRange } from '../../core/claims/range-places.js'
 import { checkMayAllocate } from '../../core/claims/region-checks.js'
 import { converting } from '../../core/claims/reservation-life.js'
@@ -61,6 +62,7 @@ export function restoreAllocation(
   const refused =
     checkMayAllocate(node) ??
     (isHeld ? null : checkPlace(context, node, found)) ??
+    checkMarking(context, node, found) ??
     checkHoldersFree(context, node.network.id, revived) ??
     checkMayUseMac(context, node, found.details?.mac)
   if (refused !== null) return refused

@@ -1,6 +1,6 @@
 // Gives, renews and ends DHCP leases, for the servers in the nodes. A renewal that changes only the expiry is quiet.
 
-import { isFailure } from '../../../lib/index.js'
+import { IMPORTED_TAG, isFailure } from '../../../lib/index.js'
 import { readAddress } from '../../core/checks.js'
 import {
   addressTaken,
@@ -27,7 +27,6 @@ import { holdThatYields } from '../../core/dhcp/held-addresses.js'
 import {
   claimsOfClient,
   DECLINED,
-  IMPORTED_TAG,
   isClientNamed,
   isDhcpLease,
   leaseHolder,

@@ -1,5 +1,5 @@
 // Switches DHCP on and off in a network, and takes over the scopes and leases that an import left there.
-import { assert, isFailure } from '../../../lib/index.js'
+import { assert, IMPORTED_TAG, isFailure } from '../../../lib/index.js'
 import { checkRevision } from '../../core/checks.js'
 import { endClaim, replaceAllocation } from '../../core/claims/allocations.js'
 import { holdersOf } from '../../core/claims/holder.js'
@@ -14,12 +14,7 @@ import {
   warnOfEquipment,
   warnOfReservations,
 } from '../../core/dhcp/dhcp-scope-warnings.js'
-import {
-  DHCP_HOLDER_PREFIX,
-  holderOfMac,
-  IMPORTED_TAG,
-  isDhcpLease,
-} from '../../core/dhcp/leases.js'
+import { DHCP_HOLDER_PREFIX, holderOfMac, isDhcpLease } from '../../core/dhcp/leases.js'
 import { type DhcpScope, dhcpOf } from '../../core/dhcp/scope.js'
 import type { Allocation, Network } from '../../core/entities.js'
 import { PROMISE_VERSION } from '../../records/command-versions.js'

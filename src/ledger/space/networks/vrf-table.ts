@@ -1,12 +1,11 @@
 // VRFs are kept in memory, since every network.create looks them up by id and name.
+import { rdIn } from '../../../lib/index.js'
 import type { Vrf } from '../../core/entities.js'
 import type { UndoList } from '../undo-list.js'
 import { UndoableMap } from '../undoable-map.js'
 
-/** A VRF's route distinguisher is its custom field `rd`. */
 export function rdOf({ details }: Pick<Vrf, 'details'>): string | null {
-  const rd = details?.customFields.rd
-  return rd === undefined ? null : String(rd)
+  return rdIn(details?.customFields)
 }
 
 export class VrfTable {
