@@ -36,7 +36,9 @@ export function setDhcp(context: CommandContext, command: Command<'dhcp.set'>): 
   if (isFailure(terms)) return terms
   const { rows } = context
   const { network } = node
-  const runs = command.takeOver ? rows.dhcp.imported(network.id, 'scopes', RANGES_MAX + 1) : []
+  const tagged = command.takeOver ? rows.dhcp.imported(network.id, 'scopes', RANGES_MAX + 1) : []
+  // An address that lost its MAC may still be promised. It could only be held, and no range has the id of a hold.
+  const runs = tagged.filter(run => promisesIn(context, run).length === 0)
   const refused = checkServable(node) ?? checkRanges(context, node, terms.rangeIds, runs)
   if (refused !== null) return refused
 

@@ -3,6 +3,7 @@
 import { releaseClaim } from '../../core/claims/allocations.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Refused } from '../../core/decision.js'
+import { promisesIn } from '../../core/dhcp/dhcp-guards.js'
 import { isImportedLease, isImportedScope } from '../../core/dhcp/leases.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { checkRangePlace, openClaim } from '../ranges/ranges.js'
@@ -23,7 +24,7 @@ export function makeRoomForLease(
       releaseClaim(context, claim, claim.details, 0)
     return decision.ok ? null : decision
   }
-  if (!isImportedScope(claim)) return null
+  if (!isImportedScope(claim) || promisesIn(context, claim).length > 0) return null
   const refused =
     refuseUngrantedStep(context, { type: 'range.open', ...target }) ??
     checkRangePlace(context, node, claim, null)
