@@ -1,8 +1,6 @@
 // The common row model that every format is parsed into.
-
 import type { NumberKind, PlacementStrategy, ReservationDetails } from '../ledger/index.js'
-import type { HiddenPool } from '../lib/index.js'
-import { IMPORTED_TAG } from '../lib/index.js'
+import { type HiddenPool, IMPORTED_TAG } from '../lib/index.js'
 import { Accounts } from './accounts.js'
 import type { Choices } from './choices.js'
 import { FileColumns } from './file-columns.js'

@@ -142,7 +142,7 @@ for (const username of ['manager', 'member'] as const) {
     make({ type: 'range.delete', id: around, ifRevision: null })
     make(restore(ids.run))
     const { status } = await call('POST', '/api/ipam/ip-addresses/', { address: '10.0.0.21/24' })
-    t.equal(status, 201, 'a marked run is opened, as whoever may allocate can do with any run')
+    t.equal(status, username === 'manager' ? 201 : 403, 'the mark gives no right to open the run')
     await finish()
   })
 }
