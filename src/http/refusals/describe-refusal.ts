@@ -17,7 +17,7 @@ type Known = {
 /** Values that a refusal has for its message, and that a client needs in order to word its own. */
 const PLAIN_FIELDS = new Set([
   ...['cidr', 'ip', 'vrf', 'name', 'pool', 'claim', 'hours', 'max', 'rd', 'value', 'holder'],
-  ...['country', 'hostname', 'username', 'fieldName', 'nodeId'],
+  ...['country', 'hostname', 'username', 'fieldName', 'nodeId', 'maxMib'],
 ])
 
 /**
