@@ -81,16 +81,19 @@ export async function submitOrReplay(
     command = await plan()
   } catch (error) {
     const stored = error instanceof ApiError && error.status === 404 && storedOutcome(call, body, 0)
-    if (stored) return replay(stored)
+    if (stored) return replay(call, stored)
     throw error
   }
   return submit(call, command, body)
 }
 
 /** Answers with a `storedOutcome`. Its two revisions are equal if nothing was written since. @throws Refused */
-export function replay(stored: Outcome): CommandResult {
+export function replay(call: Call, stored: Outcome): CommandResult {
   const { originalRevision } = stored
-  if (stored.ok) return { result: stored.result, headers: replayHeaders(originalRevision) }
+  if (stored.ok) {
+    call.access.warn(stored.warnings)
+    return { result: stored.result, headers: replayHeaders(originalRevision) }
+  }
   const isReused = stored.refusal.code === 'idempotency-key-reused'
   throw new Refused(stored.refusal, isReused ? null : originalRevision)
 }

@@ -223,7 +223,7 @@ async function act(call: Call, action: SightingAction, body: { hostname?: string
     })
   }
   const stored = storedOutcome(call, body, 0)
-  const run = async () => (stored ? replay(stored) : submit(call, plan(), body))
+  const run = async () => (stored ? replay(call, stored) : submit(call, plan(), body))
   const { result, headers } = await run().catch(throwWithoutStep)
   const last = expectResult(result, 'transaction').results.at(-1) ?? result
   const json =

@@ -107,7 +107,7 @@ async function submitEntries(
     try {
       const submitted =
         'stored' in entry
-          ? replay(entry.stored)
+          ? replay(call, entry.stored)
           : await submit(call, entry.command, body ?? null, firstPart + index)
       const { result } = submitted
       results.push(...(result.type === 'transaction' ? result.results : [result]))

@@ -164,7 +164,7 @@ async function release(
     if (!(commandOrError instanceof ApiError)) return await submit(call, commandOrError, body)
     // With nothing to release, this may be a retry of a release that succeeded.
     const stored = storedOutcome(call, body, 0)
-    return stored === null ? await submit(call, refusedRelease, body) : replay(stored)
+    return stored === null ? await submit(call, refusedRelease, body) : replay(call, stored)
   } catch (error) {
     if (!(error instanceof Refused && isRefusedRelease(error))) throw error
     throw commandOrError instanceof ApiError ? commandOrError : notAllocated(address)
