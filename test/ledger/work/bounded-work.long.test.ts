@@ -43,7 +43,7 @@ const capped: readonly (readonly [commands: RegExp, source: RegExp, limit: strin
     '65,536 under own_only',
   ],
   [
-    /^(team\.|user\.|(vrf|zone|number-pool)\.delete|transaction)/,
+    /^(grant\.|team\.|user\.|(vrf|zone|number-pool)\.delete|transaction)/,
     /^grants in/,
     '50,000 grants',
   ],

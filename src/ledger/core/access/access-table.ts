@@ -136,7 +136,7 @@ export class AccessTable {
     return rights
   }
 
-  /** Call whenever the user changes. */
+  /** Call when the user's role or groups change. */
   forgetRights(userId: number): void {
     this.#rights.delete(userId)
   }

@@ -38,7 +38,7 @@ export interface IdentityView {
   /** The user's own, and those of the user's teams. */
   grantsOf(userId: number): readonly Grant[]
   grant(id: number): Grant | null
-  /** None for a user who is deleted or inactive. The same object until the user, a team or a grant changes. */
+  /** None for a user who is deleted or inactive. The same object until the user's role or groups, a team or a grant changes. */
   rightsOf(userId: number, narrowing: Narrowing | null): Rights
   apiToken(id: number): ApiToken | null
   apiTokenByHash(hash: string): ApiToken | null
@@ -120,7 +120,8 @@ export class Identities implements IdentityView {
   deleteUser({ id, username }: User): void {
     for (const grant of this.access.grantsTo({ userId: id, teamId: null }))
       this.access.deleteGrant(grant)
-    this.#forgetDerived(id)
+    this.#forgetIdentity(id)
+    this.access.forgetRights(id)
     for (const token of this.apiTokensOf(id)) this.deleteApiToken(token)
     this.#users.delete(id)
     this.#userIdsByName.delete(nameKey(username))
@@ -262,15 +263,17 @@ export class Identities implements IdentityView {
     )
   }
 
-  /** Drops what follows from the user's present row. */
-  #forgetDerived(userId: number): void {
+  #forgetIdentity(userId: number): void {
     const identity = this.user(userId)?.identity
     if (identity) this.#userIdsByIdentity.delete(identityKey(identity))
-    this.access.forgetRights(userId)
   }
 
   #putUser(user: User): void {
-    this.#forgetDerived(user.id)
+    this.#forgetIdentity(user.id)
+    // Anyone can change a user's row, with a wrong password. That must not make the node read all its grants again.
+    const former = this.user(user.id)
+    if (former?.role !== user.role || JSON.stringify(former.groups) !== JSON.stringify(user.groups))
+      this.access.forgetRights(user.id)
     if (user.identity !== null) this.#userIdsByIdentity.set(identityKey(user.identity), user.id)
     this.#users.set(user.id, user)
     this.#userIdsByName.set(nameKey(user.username), user.id)
