@@ -149,6 +149,7 @@ t.test('teams and grants in the web console', { skip: noBrowser }, async t => {
         'overview',
         'pools',
         'history',
+        'dhcp',
         'import',
         'settings',
         'settings/tokens',
