@@ -12,9 +12,11 @@ type Operation = { readonly parameters?: readonly { readonly required?: boolean 
 
 /** What describes a node or its caller and not the data, what is no JSON, history, and the second path of `/ipam`. */
 const NO_LIST =
-  /^\/$|health|livez|readyz|metrics|version|backup|watch|audit|effects|session|cluster|^\/api\/v1\/ipam/
-/** What a list needs to be whole. */
+  /^\/$|health|livez|readyz|metrics|version|backup|watch|audit|changes|effects|session|cluster|^\/api\/v1\/ipam/
+/** What a list needs to be whole, or to leave out the writers' VRF. */
 const queries: { readonly [path: string]: string } = {
+  '/api/v1/addresses': '?vrf=default',
+  '/api/v1/addresses/export': '?vrf=default',
   '/api/v1/allocations': '?all=true',
   '/api/v1/export': '?format=json',
   '/api/ips': '?size=1000',
@@ -94,7 +96,7 @@ async function watchUntil(url: string, lastText: string): Promise<unknown[]> {
 }
 
 /** What says when an answer was made, or shows the latest changes. */
-const MOMENTARY = /generated_at$|recent_activities$|format=json revision$/
+const MOMENTARY = /generated_at$|recent_activities$|(format=json|holders) revision$/
 /** 1.0.0 gave the subnet 0 to a reservation that is in none, and rounded a small use down to none. */
 const CORRECTED = /subnet_id: 0 became null$|utilization_percentage: 0 became 0\.1$/
 

@@ -282,7 +282,8 @@ t.test('single sign-on', { skip, timeout: 600_000 }, async t => {
     t.match((await viaProvider('5', { groups: ['servers'] })).user, { role: 'admin' })
     await logged(/the last admin keeps the role/)
     t.match(await viaProvider('5', { groups: [] }), { reason: 'no-access', user: null })
-    t.equal((await userOf(boss.context)).role, 'admin')
+    t.equal(await userOf(boss.context), null, 'the session ends with the last group')
+    t.match((await viaProvider('5', { groups: ['servers'] })).user, { role: 'admin' })
   })
 
   for (const secret of [
