@@ -16,6 +16,8 @@ const ALLOCATIONS_BEFORE = 50
 /** Far more allocations than fit into that space. */
 const ALLOCATIONS_MAX = 20_000
 const IMPORT_ROWS = 3_000
+/** Large enough for the upload to be accepted. */
+const IMPORT_DISK_BYTES = 256 * 1024 * 1024
 
 t.test('a node with a full disk exits with a clear message and loses no write', async t => {
   const started = await startOnDisk(t, DISK_BYTES)
@@ -63,7 +65,7 @@ t.test('a node with a full disk exits with a clear message and loses no write', 
 })
 
 t.test('an import interrupted by a full disk resumes where it stopped', async t => {
-  const started = await startOnDisk(t, 2 * DISK_BYTES)
+  const started = await startOnDisk(t, IMPORT_DISK_BYTES)
   if (started === null) return
   const { daemon, url, disk } = started
   const names = Array.from({ length: IMPORT_ROWS }, (_, at) => `host-${at}`)
