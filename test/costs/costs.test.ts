@@ -1,0 +1,71 @@
+// An allocation, a lease and a DNS answer cost no more than test/fixtures/costs.json says. The figures are counts, so a
+// busy machine does not change them. RECORD=1 renews them; one that rose also needs WHY="the reason".
+import { execFile } from 'node:child_process'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { extname, join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { promisify } from 'node:util'
+import t from 'tap'
+import { projectRoot } from '../support/processes.js'
+import { type Figures, findRaises } from './figures.js'
+
+type Reason = { readonly why: string; readonly raised: readonly string[] }
+type Recorded = Figures & { readonly reasons: readonly Reason[] }
+
+const FIXTURE = join(projectRoot(), 'test/fixtures/costs.json')
+const EXTENSION = extname(import.meta.url)
+const PROGRAM = fileURLToPath(new URL(`./measure${EXTENSION}`, import.meta.url))
+/** Optimized code does not count its calls. */
+const NODE_FLAGS = ['--no-opt', '--no-maglev', ...(EXTENSION === '.ts' ? ['--import', 'tsx'] : [])]
+
+const readRecorded = (): Recorded => JSON.parse(readFileSync(FIXTURE, 'utf8'))
+
+async function measure(...planted: string[]): Promise<Figures> {
+  const env = { ...process.env, NODE_OPTIONS: undefined, NODE_V8_COVERAGE: undefined }
+  const args = [...NODE_FLAGS, PROGRAM, ...planted]
+  const { stdout } = await promisify(execFile)(process.execPath, args, { env, cwd: projectRoot() })
+  return JSON.parse(stdout)
+}
+
+/** Records nothing if a figure rose and no reason is given. */
+function record(measured: Figures, why: string | undefined): void {
+  const recorded = readRecorded()
+  const raised = findRaises(recorded, measured)
+  if (raised.length > 0 && !why) return
+  const reasons = [...recorded.reasons, ...(raised.length > 0 ? [{ why, raised }] : [])]
+  writeFileSync(FIXTURE, `${JSON.stringify({ ...measured, reasons }, null, 2)}\n`)
+}
+
+t.test('nothing costs more than was recorded', async t => {
+  const measured = await measure()
+  if (process.env.RECORD === '1') record(measured, process.env.WHY)
+  const recorded = readRecorded()
+  t.strictSame(Object.keys(measured.costs), Object.keys(recorded.costs), 'all are measured')
+  for (const [work, { statements, calls, bytes }] of Object.entries(measured.costs))
+    t.ok(calls > 0, `${work}: ${statements} statements, ${calls} calls, ${bytes} bytes`)
+  const advice = 'no figure rose; if one must, run this file with RECORD=1 WHY="the reason"'
+  t.strictSame(findRaises(recorded, measured), [], advice)
+})
+
+t.test('one more statement in an allocation is found', async t => {
+  const raises = findRaises(readRecorded(), await measure('statement')).join('\n')
+  t.match(raises, /^allocation: new statement: SELECT max\(id\) FROM claims$/m)
+  t.match(raises, /^allocation: statements rose from/m)
+})
+
+t.test('one more index is found, even an empty one', async t => {
+  const raises = findRaises(readRecorded(), await measure('index')).join('\n')
+  t.match(raises, /^new index: CREATE INDEX planted ON claims/m)
+})
+
+t.test('a count may be 3 % higher, and no more', async t => {
+  const figuresOf = (count: number): Figures => ({
+    indexes: [],
+    costs: { lease: { statements: count, calls: count, bytes: count, texts: {} } },
+  })
+  t.strictSame(findRaises(figuresOf(100), figuresOf(103)), [])
+  t.strictSame(
+    findRaises(figuresOf(100), figuresOf(104)),
+    ['statements', 'calls', 'bytes'].map(name => `lease: ${name} rose from 100 to 104`),
+  )
+})
