@@ -1,13 +1,15 @@
 // npm run bench: three nodes with real fsync against three etcd nodes on the same machine. They take turns of one
 // second, so that background load affects both alike. Results are medians of the turns.
-// Environment (defaults): BENCH_TURNS (9), BENCH_CLIENTS (1,16,64,256), BENCH_WARM_UP_SECONDS (15).
+// Environment (defaults): BENCH_TURNS (9), BENCH_CLIENTS (1,16,64,256), BENCH_WARM_UP_SECONDS (15),
+// BENCH_ROWS (allocate,blocks,reads,as-run), and for the row "as it is run" BENCH_HELD (100000).
 // IPAM_OLDER_PROGRAM=/path/to/dist/bin/ipam.js adds an older build, for a before and after comparison. Start each build
 // once beforehand: the first run of a build has no cache of compiled code, and stays several per cent slower.
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type Daemon, makeCluster } from '../support/processes.js'
-import { type Figures, measure } from './closed-loop.js'
+import { measureAsItIsRun } from './as-it-is-run.js'
+import { type Figures, formatFigures, measure, medians } from './closed-loop.js'
 import { type EtcdCluster, startEtcd } from './etcd-cluster.js'
 import { formatCurrentMemory } from './memory.js'
 import { requestBytes } from './raw-client.js'
@@ -24,6 +26,9 @@ const BLOCK_CLIENTS = [1, 64]
 /** Child prefixes per second with one client, as published in go-ipam's README for its storage backends. */
 const GO_IPAM_RATES = { Redis: 777, etcd: 258 } as const
 const CLIENTS = (process.env.BENCH_CLIENTS ?? '1,16,64,256').split(',').map(Number)
+const ALL_ROWS = ['allocate', 'blocks', 'reads', 'as-run']
+const ROWS = process.env.BENCH_ROWS?.split(',') ?? ALL_ROWS
+if (ROWS.some(row => !ALL_ROWS.includes(row))) throw new Error(`BENCH_ROWS takes ${ALL_ROWS}`)
 
 const directory = mkdtempSync(join(tmpdir(), 'ipam-bench-'))
 const daemons = await makeCluster({ directory: join(directory, 'ipam'), nodes: 3 })
@@ -34,14 +39,30 @@ const older = program
 const nodes = [...daemons, ...older]
 let etcd: EtcdCluster | null = null
 try {
-  for (const daemon of nodes) daemon.start()
-  await Promise.all(nodes.map(daemon => daemon.ready()))
-  etcd = await startEtcd(join(directory, 'etcd'))
-  await run()
+  if (ROWS.some(row => row !== 'as-run')) await startAndRun()
+  if (ROWS.includes('as-run'))
+    await measureAsItIsRun({
+      directory,
+      olderProgram: program,
+      heldCount: Number(process.env.BENCH_HELD ?? 100_000),
+      turns: TURNS,
+      turnSeconds: TURN_SECONDS,
+      warmUpSeconds: WARM_UP_SECONDS,
+    })
 } finally {
-  await Promise.all(nodes.map(daemon => daemon.end('SIGTERM')))
-  await etcd?.stop()
   rmSync(directory, { recursive: true })
+}
+
+async function startAndRun(): Promise<void> {
+  try {
+    for (const daemon of nodes) daemon.start()
+    await Promise.all(nodes.map(daemon => daemon.ready()))
+    etcd = await startEtcd(join(directory, 'etcd'))
+    await run()
+  } finally {
+    await Promise.all(nodes.map(daemon => daemon.end('SIGTERM')))
+    await etcd?.stop()
+  }
 }
 
 type Requests = (url: URL, client: number) => readonly Buffer[]
@@ -101,13 +122,16 @@ async function run(): Promise<void> {
   })
   // Warm up both sides first: servers run for months, so JIT-compiled code is what counts. Blocks need their own
   // warm-up: the first one makes V8 drop the code that it had compiled for addresses alone.
-  for (const contest of [writes, blocks])
+  for (const contest of ROWS.includes('blocks') ? [writes, blocks] : [writes])
     await measureAll(contest(WARM_UP_CLIENTS), WARM_UP_SECONDS)
+  const chosen = (row: string, all: Contest[]) => (ROWS.includes(row) ? all : [])
   const contests = [
     // Few clients first, so that a single client does not pay for the checkpoints that hundreds left behind.
-    ...[...CLIENTS.map(writes), ...BLOCK_CLIENTS.map(blocks)].sort((a, b) => a.clients - b.clients),
-    reads('linearizable', false),
-    reads('none', true),
+    ...[
+      ...chosen('allocate', CLIENTS.map(writes)),
+      ...chosen('blocks', BLOCK_CLIENTS.map(blocks)),
+    ].sort((a, b) => a.clients - b.clients),
+    ...chosen('reads', [reads('linearizable', false), reads('none', true)]),
   ]
   for (const contest of contests) {
     const turns: Turn[] = []
@@ -167,24 +191,12 @@ async function post(url: URL, path: string, body: object): Promise<{ id: string 
 
 function report(contestName: string, turns: readonly Turn[]): void {
   const ours = medians(turns.map(turn => turn.ours))
-  const text = ({ perSecond, p50Ms, p99Ms }: Figures) =>
-    `${Math.round(perSecond)}/s p50 ${p50Ms.toFixed(2)} p99 ${p99Ms.toFixed(2)} ms`
   const comparedWith = (side: 'theirs' | 'older') => {
     const other = medians(turns.flatMap(turn => turn[side] ?? []))
-    return `${text(other)} | ${(ours.perSecond / other.perSecond).toFixed(2)} x`
+    return `${formatFigures(other)} | ${(ours.perSecond / other.perSecond).toFixed(2)} x`
   }
-  print(`${contestName}: ${text(ours)} | ${etcd === null ? '-' : comparedWith('theirs')}`)
+  print(`${contestName}: ${formatFigures(ours)} | ${etcd === null ? '-' : comparedWith('theirs')}`)
   if (older.length > 0) print(`  older program: ${comparedWith('older')}`)
-}
-
-function medians(all: readonly Figures[]): Figures {
-  const medianOf = (name: keyof Figures) => median(all.map(one => one[name]))
-  return {
-    perSecond: medianOf('perSecond'),
-    p50Ms: medianOf('p50Ms'),
-    p99Ms: medianOf('p99Ms'),
-    count: medianOf('count'),
-  }
 }
 
 function reportBesideGoIpam(turns: readonly Turn[]): void {

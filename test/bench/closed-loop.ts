@@ -1,13 +1,16 @@
 // Measures throughput and latency with N clients, each sending its next request when the last one is answered.
 import { RawClient } from './raw-client.js'
+import { median } from './statistics.js'
+
+/** One client's requests: a list that is sent over and over, or a function that makes the next. */
+type Requests = readonly Buffer[] | (() => Buffer)
 
 export type Work = {
   /** Base addresses; clients are spread over them. */
   readonly urls: readonly URL[]
   readonly clients: number
   readonly seconds: number
-  /** One client's requests, made before the clock starts and sent in turn, over and over. */
-  readonly requests: (url: URL, client: number) => readonly Buffer[]
+  readonly requests: (url: URL, client: number) => Requests
   readonly expectedStatus: number
 }
 
@@ -21,7 +24,7 @@ export type Figures = {
 type Client = {
   readonly connection: RawClient
   readonly url: URL
-  readonly requests: readonly Buffer[]
+  readonly requests: Requests
 }
 
 /** @throws if a response's status is not `expectedStatus` */
@@ -43,6 +46,20 @@ export async function measure(work: Work): Promise<Figures> {
   }
 }
 
+export function medians(all: readonly Figures[]): Figures {
+  const medianOf = (name: keyof Figures) => median(all.map(one => one[name]))
+  return {
+    perSecond: medianOf('perSecond'),
+    p50Ms: medianOf('p50Ms'),
+    p99Ms: medianOf('p99Ms'),
+    count: medianOf('count'),
+  }
+}
+
+export function formatFigures({ perSecond, p50Ms, p99Ms }: Figures): string {
+  return `${Math.round(perSecond)}/s p50 ${p50Ms.toFixed(2)} p99 ${p99Ms.toFixed(2)} ms`
+}
+
 async function open(work: Work, client: number): Promise<Client> {
   const url = work.urls[client % work.urls.length] as URL
   const connection = await RawClient.open(url)
@@ -55,7 +72,12 @@ function run({ connection, url, requests }: Client, { work, end, latencies }: Ru
   return new Promise((resolve, reject) => {
     let sentCount = 0
     let sentAtMs = performance.now()
-    const send = () => connection.send(requests[sentCount++ % requests.length] as Buffer)
+    const send = () =>
+      connection.send(
+        typeof requests === 'function'
+          ? requests()
+          : (requests[sentCount++ % requests.length] as Buffer),
+      )
     connection.onAnswer = answer => {
       const now = performance.now()
       if (answer instanceof Error) {

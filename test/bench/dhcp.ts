@@ -1,6 +1,7 @@
 // npm run bench -- dhcp: perfdhcp, as a relay, asks the leader of three nodes and the primary of Kea's hot-standby
-// pair, in turns and at rising rates, in network namespaces.
-// Environment: DHCP_RATES, DHCP_SECONDS (3); DHCP_PROFILE=1 adds where the leader's time goes.
+// pair, in turns and at rising rates, in network namespaces. Neither probes an address before it offers it.
+// Environment: DHCP_RATES, DHCP_SECONDS (3), DHCP_WARM_UP_SECONDS (8);
+// DHCP_PROFILE=1 adds where the leader's time goes.
 import { mkdtempSync, rmSync } from 'node:fs'
 import { loadavg, tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -25,7 +26,10 @@ const SCOPE = { cidr: '10.64.0.0/12', first: '10.64.1.0', last: '10.79.255.254' 
 const DROPPED_MAX = 0.01
 /** After a server has fallen behind, so that its backlog does not count against the next run. */
 const REST_MS = 3000
-const WARM_UP = { rate: 2 * (RATES[0] as number), seconds: 8 }
+const WARM_UP = {
+  rate: 2 * (RATES[0] as number),
+  seconds: Number(process.env.DHCP_WARM_UP_SECONDS ?? 8),
+}
 
 type Server = { readonly name: string; readonly address: string; readonly pids: readonly number[] }
 type Figures = { readonly leases: number; readonly dropped: number; readonly micros: number }

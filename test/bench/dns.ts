@@ -1,4 +1,5 @@
-// npm run bench -- dns: dnsperf asks a follower of three nodes, and BIND with the same names, in turns.
+// npm run bench -- dns: dnsperf asks a follower of three nodes, and BIND with the same names, in turns. Three
+// cases: names that nobody has asked for, repeated names, and those while our zone gets 100 allocations a second.
 // Environment: DNS_NAMES (100000,1000000), DNS_SECONDS (4), DNS_ROUNDS (3); DNS_PROFILE=1 adds where the time goes.
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -13,6 +14,7 @@ import { freePorts } from '../support/processes.js'
 import { leaderAmong } from '../system/cluster-of-three.js'
 import { until } from '../system/until.js'
 import { fill } from './fill.js'
+import { whileAllocating } from './paced-allocations.js'
 import { processorSecondsOf } from './processor-time.js'
 import { report } from './profile-report.js'
 import { Profiler } from './profiler.js'
@@ -22,6 +24,8 @@ const SIZES = (process.env.DNS_NAMES ?? '100000,1000000').split(',').map(Number)
 const LOAD = `-l ${process.env.DNS_SECONDS ?? 4} -q 200`
 const ROUNDS = Number(process.env.DNS_ROUNDS ?? 3)
 const PROFILES = process.env.DNS_PROFILE === '1'
+const ONE_PASS = '-n 1 -q 200'
+const ALLOCATIONS_PER_SECOND = 100
 const WARM_UP_QUESTIONS = 30_000
 const FIRST_ADDRESS = 0x0a000001
 
@@ -41,15 +45,15 @@ try {
     const from = SIZES[n - 1] ?? 0
     const { url } = await leaderAmong(daemons)
     await fill(url, size - from, at => ({ network_id, hostname: `h${from + at}` }))
-    await compare(size)
+    await compare(from, size, network_id)
   }
 } finally {
   await Promise.all(daemons.map(daemon => daemon.end('SIGKILL')))
   rmSync(directory, { recursive: true, force: true })
 }
 
-async function compare(size: number): Promise<void> {
-  writeQuestions(questions, size)
+/** @param from the names from this number on are new */
+async function compare(from: number, size: number, networkId: string): Promise<void> {
   const leader = await leaderAmong(daemons)
   const follower = nodes.find(node => node.daemon !== leader) as DnsNode
   const bind = { host: '127.0.0.1', port: bindPort }
@@ -61,24 +65,27 @@ async function compare(size: number): Promise<void> {
         'the names are there',
         async () => (await ask(server, `h${size - 1}.corp.example`, 1000)).rcode === 'NOERROR',
       )
+    const pids = daemons.map(daemon => daemon.pid)
+    const ours = (load: string) => measure(follower, pids, load)
+    const theirs = (load: string) => measure(bind, [named.pid as number], load)
+    // The warm-up and each round have their own share of the new names.
+    const share = Math.floor((size - from) / (ROUNDS + 1))
+    writeQuestions(questions, share, from)
     // Until the code is compiled, however slow the machine is.
-    for (let count = 0; count < WARM_UP_QUESTIONS; )
-      count += (await dnsperf(follower, questions, LOAD)).sent
-    const [ours, theirs]: [Figures[], Figures[]] = [[], []]
-    for (let round = 0; round < ROUNDS; round++) {
-      ours.push(
-        await measure(
-          follower,
-          daemons.map(daemon => daemon.pid),
-        ),
-      )
-      theirs.push(await measure(bind, [named.pid as number]))
-    }
+    for (let count = 0; count < Math.min(size, WARM_UP_QUESTIONS); count += share)
+      await ours(ONE_PASS)
     print(`${size} names; processor time is of all three nodes`)
-    const [our, their] = [summarize('ipam', ours), summarize('BIND', theirs)]
-    const ratio = (a: number, b: number) => (a / b).toFixed(2)
-    print(
-      `  ${ratio(our.perSecond, their.perSecond)} of BIND's rate, ${ratio(our.micros, their.micros)} times its processor time`,
+    await contest('names asked once', async round => {
+      writeQuestions(questions, share, from + (round + 1) * share)
+      return [await ours(ONE_PASS), await theirs(ONE_PASS)]
+    })
+    writeQuestions(questions, size)
+    await ours(ONE_PASS)
+    await contest('repeated names', async () => [await ours(LOAD), await theirs(LOAD)])
+    const writes = { url: leader.url, networkId, perSecond: ALLOCATIONS_PER_SECOND }
+    await contest(
+      `with ${ALLOCATIONS_PER_SECOND} allocations a second; BIND's zone rests`,
+      async () => [await whileAllocating(writes, () => ours(LOAD)), await theirs(LOAD)],
     )
   } finally {
     named.kill('SIGKILL')
@@ -90,10 +97,35 @@ async function compare(size: number): Promise<void> {
   report([await profiler.stop()], answered)
 }
 
-async function measure(server: DnsAddress, pids: readonly number[]): Promise<Figures> {
+async function contest(
+  name: string,
+  runRound: (round: number) => Promise<[ours: Figures, theirs: Figures]>,
+): Promise<void> {
+  print(name)
+  const rounds: [Figures, Figures][] = []
+  for (let round = 0; round < ROUNDS; round++) rounds.push(await runRound(round))
+  const our = summarize(
+    'ipam',
+    rounds.map(([ours]) => ours),
+  )
+  const their = summarize(
+    'BIND',
+    rounds.map(([, theirs]) => theirs),
+  )
+  const ratio = (a: number, b: number) => (a / b).toFixed(2)
+  print(
+    `  ${ratio(our.perSecond, their.perSecond)} of BIND's rate, ${ratio(our.micros, their.micros)} times its processor time`,
+  )
+}
+
+async function measure(
+  server: DnsAddress,
+  pids: readonly number[],
+  load: string,
+): Promise<Figures> {
   const seconds = () => pids.reduce((sum, pid) => sum + processorSecondsOf(pid), 0)
   const before = seconds()
-  const { answered, perSecond, rcodes } = await dnsperf(server, questions, LOAD)
+  const { answered, perSecond, rcodes } = await dnsperf(server, questions, load)
   if (!/^NOERROR \d+ \(100.00%\)$/.test(rcodes)) throw new Error(`the answers were ${rcodes}`)
   return { perSecond, micros: ((seconds() - before) * 1e6) / answered }
 }

@@ -10,6 +10,7 @@ export async function fill(
   url: string,
   count: number,
   requestFieldsOf: (n: number) => object,
+  headers: Record<string, string> = {},
 ): Promise<void> {
   const begunMs = performance.now()
   let next = 0
@@ -23,6 +24,7 @@ export async function fill(
       const { status, body } = await call(url, '/api/v1/allocations/bulk', {
         method: 'POST',
         body: { steps },
+        headers,
       })
       if (status >= 300) throw new Error(`bulk: ${status} ${JSON.stringify(body)}`)
     }

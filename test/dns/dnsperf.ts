@@ -15,9 +15,9 @@ export type Load = {
 /** A prime, so that its multiples reach every name, in no order that a cache would like. */
 const STRIDE = 7919
 
-/** Writes a question for each of h0.corp.example, h1.corp.example and so on. */
-export function writeQuestions(file: string, count: number): void {
-  const line = (_: unknown, n: number) => `h${(n * STRIDE) % count}.corp.example A\n`
+/** Writes a question for each of h0.corp.example, h1.corp.example and so on, or from the number `first`. */
+export function writeQuestions(file: string, count: number, first = 0): void {
+  const line = (_: unknown, n: number) => `h${first + ((n * STRIDE) % count)}.corp.example A\n`
   writeFileSync(file, Array.from({ length: count }, line).join(''))
 }
 
