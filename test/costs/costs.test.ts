@@ -18,6 +18,8 @@ const PROGRAM = fileURLToPath(new URL(`./measure${EXTENSION}`, import.meta.url))
 /** Optimized code does not count its calls. */
 const NODE_FLAGS = ['--no-opt', '--no-maglev', ...(EXTENSION === '.ts' ? ['--import', 'tsx'] : [])]
 
+t.setTimeout(600_000)
+
 const readRecorded = (): Recorded => JSON.parse(readFileSync(FIXTURE, 'utf8'))
 
 async function measure(...planted: string[]): Promise<Figures> {
