@@ -33,7 +33,7 @@ export type DnsDependencies = { readonly log: Log; readonly registry: Registry }
 /** Not decoded yet, so that a question that is dropped costs little. */
 type Question = { readonly bytes: Buffer; readonly asker: Asker }
 
-const QUEUE = { timeoutMs: 1000, waitingMax: 10_000 }
+const QUEUE = { timeoutMs: 1000, waitingMax: 10_000, onlyReads: true }
 /** A secondary would take an old serial for the newest. */
 const NEVER_STALE = ['SOA', 'AXFR', 'IXFR']
 

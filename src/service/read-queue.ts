@@ -19,6 +19,8 @@ export type ReadQueueOptions = {
   readonly waitingMax: number
   /** After each read, so that more requests share the next. */
   readonly pauseMs?: number
+  /** The requests of a slice then share one lock of the state's file. Handling them must not submit anything. */
+  readonly onlyReads?: boolean
 }
 
 const SLICE_MS = 2
@@ -31,6 +33,7 @@ export class ReadQueue<Request> {
   readonly #access: Access
   readonly #waitingMax: number
   readonly #pauseMs: number
+  readonly #onlyReads: boolean
   readonly #handle: (request: Request, reading: Reading) => void
   /** Those that came since the last read was sent. */
   #unread: Request[] = []
@@ -53,6 +56,7 @@ export class ReadQueue<Request> {
     this.#access = service.as(NOBODY, options.timeoutMs)
     this.#waitingMax = options.waitingMax
     this.#pauseMs = options.pauseMs ?? 0
+    this.#onlyReads = options.onlyReads ?? false
     this.#handle = handle
     this.#ledUntilMs = service.startedMs
     let leads = service.raft.status().role === 'leader'
@@ -109,7 +113,9 @@ export class ReadQueue<Request> {
       // Asks nobody, but tells whether the state may be used now.
       const view = await this.#read(AS_IT_IS)
       if (this.#isClosed) return
-      this.#handleSlice(view)
+      const sharesLock = this.#onlyReads && view !== null && this.#waitingCount > 1
+      if (sharesLock) view.reads.together(() => this.#handleSlice(view))
+      else this.#handleSlice(view)
     }
   }
 

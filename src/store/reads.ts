@@ -307,6 +307,8 @@ export interface Reads
   readonly names: NameRows
   /** Live single addresses with either name key; at most one more than `PUBLISHERS_MAX`. */
   publishersNamed(key: string, otherKey: string | null): readonly Publisher[]
+  /** Runs reads under one file lock, instead of one for each statement. Nothing may be applied meanwhile. */
+  together(work: () => void): void
   cluster(): ClusterIdentity | null
   identities(): IdentityView
   /** Tag definitions, custom fields and settings. */

@@ -75,6 +75,7 @@ export class SqliteReads implements Reads {
   readonly zones: Reads['zones']
   readonly names: Reads['names']
   readonly publishersNamed: Reads['publishersNamed']
+  readonly together: Reads['together']
   readonly changeInScope: Reads['changeInScope']
   readonly #ledger: Ledger
   readonly #state: State
@@ -103,6 +104,8 @@ export class SqliteReads implements Reads {
     this.holderRows = dependencies.ledger.rows.holders
     this.zones = () => this.#ledger.zones()
     this.publishersNamed = publisherReader(db)
+    const inTransaction = db.transaction((work: () => void) => work())
+    this.together = work => (db.inTransaction ? work() : inTransaction(work))
     this.names = dependencies.ledger.rows.names
     this.#pages = new PageQueries(db)
     this.#claimPages = new ClaimPages(db, () => this.#ledger.hasPendingDeletions())

@@ -183,6 +183,7 @@ export class FakeGateway implements GatewayView {
       holderPage: (filter, page) => ledger.holderPage(filter, page),
       zones: () => ledger.zones(),
       publishersNamed: notFaked(),
+      together: work => work(),
       names: rows.names,
       vrf: id => ledger.vrf(id),
       vrfNamed: name => ledger.vrfNamed(name),

@@ -81,6 +81,8 @@ export class Transfers {
 
     const send: Send = reply => stream(encodeReply(query, reply))
     const read = async () => (await this.#access.read(AS_IT_IS)).reads
+    // A scan must not begin under the read lock that the questions of this slice share.
+    await Promise.resolve()
     return this.#turns.run(async () => {
       const isKnown =
         since !== null && this.#wholeFirst.allowsDifference(zone, asker.address, since)

@@ -55,6 +55,7 @@ function scopedReads(sight: Sight): Reads {
       recordCount: id => (sight.showsZone(id) ? whole.names.recordCount(id) : 0),
     }),
     publishersNamed: refuse,
+    together: refuse,
     hasPendingDeletions: refuse,
     nextDueMs: refuse,
     expiredCountAt: refuse,
