@@ -24,8 +24,12 @@ export async function listenUdp(
   const onSent = (error: Error | null): void => {
     if (error !== null) receiver.countDrop('send-failed')
   }
+  // Most questions come from a few resolvers, and reading an address costs more than comparing it.
+  let lastAllowed: string | null = null
   socket.on('message', (bytes, { address, port: sourcePort }) => {
-    if (!receiver.allows(address)) return receiver.countDrop('not-allowed')
+    if (address !== lastAllowed && !receiver.allows(address))
+      return receiver.countDrop('not-allowed')
+    lastAllowed = address
     const finish = (message: Buffer | null): void => {
       if (message === null) return
       try {

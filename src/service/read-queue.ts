@@ -24,6 +24,8 @@ export type ReadQueueOptions = {
 }
 
 const SLICE_MS = 2
+/** A read that has this many requests waits for no more. */
+const GATHERED_MAX = 256
 /** Between the reads of a node that is cut off, as some fail at once. */
 const RETRY_MS = 50
 /** The client of reads that serve no single request. */
@@ -92,6 +94,7 @@ export class ReadQueue<Request> {
     this.#isReading = true
     await nextTurn()
     while (!this.#isClosed && (this.#unread.length > 0 || this.isCutOff)) {
+      if (this.#unread.length > 1) await this.#gather()
       const requests = this.#unread.splice(0)
       const isFresh = (await this.#read(LINEARIZABLE)) !== null
       this.#cutOffSinceMs = isFresh ? null : (this.#cutOffSinceMs ?? this.#lastContactMs())
@@ -100,6 +103,15 @@ export class ReadQueue<Request> {
       if (pauseMs > 0) await sleep(pauseMs, undefined, { ref: false })
     }
     this.#isReading = false
+  }
+
+  /** A turn takes only 32 datagrams from a socket. While more keep coming, they may as well share the next read. */
+  async #gather(): Promise<void> {
+    const endMs = this.#nowMs() + SLICE_MS
+    for (let count = 0; count < this.#unread.length && this.#nowMs() < endMs; await nextTurn()) {
+      count = this.#unread.length
+      if (count >= GATHERED_MAX) return
+    }
   }
 
   #release(requests: Request[], isFresh: boolean): void {

@@ -1,11 +1,12 @@
 // Tests the shared read against a gateway whose reads the test ends, and a clock that it moves.
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import t, { type Test } from 'tap'
 import { GatewayError } from '../../src/gateway/index.js'
 import { type Deferred, deferred } from '../../src/lib/index.js'
 import { type Reading, ReadQueue, type Service } from '../../src/service/index.js'
 import { until } from '../system/until.js'
 
-function start(t: Test, onHandle = () => {}) {
+function start(t: Test, onHandle = () => {}, waitingMax = 3) {
   const node = { nowMs: 100_000, isDiverged: false, onStatus: (_: { leaderId: number }) => {} }
   const reads: Deferred<object>[] = []
   const read = async ({ level }: { level: string }) => {
@@ -26,7 +27,7 @@ function start(t: Test, onHandle = () => {}) {
     },
   }
   const handled = new Map<string, Reading>()
-  const options = { timeoutMs: 1000, waitingMax: 3 }
+  const options = { timeoutMs: 1000, waitingMax }
   const queue = new ReadQueue<string>(service as unknown as Service, options, (name, reading) => {
     handled.set(name, reading)
     onHandle()
@@ -85,3 +86,19 @@ t.test('slow requests leave turns of the event loop to others', async t => {
   await readingOf('c')
   t.strictSame(events.slice(0, 5), ['request', 'other', 'request', 'other', 'request'])
 })
+
+for (const [turnMs, shared] of [
+  [0, 256],
+  [1, 128],
+] as const)
+  t.test(`a read waits for requests that keep coming, but not long: ${turnMs} ms`, async t => {
+    const { node, queue, reads, handled, sent, readingOf } = start(t, () => {}, 10_000)
+    for (let count = 0; reads.length === 0 && count < 1000; node.nowMs += turnMs) {
+      const turn = nextTurn()
+      for (let n = 0; n < 32; n++) queue.add(String(count++))
+      await turn
+    }
+    ;(await sent(0)).resolve({})
+    await readingOf('0')
+    t.equal(handled.size, shared)
+  })
