@@ -2,6 +2,7 @@
 // question are copied from the asker's bytes, as the library loses dots within labels and bytes that are not UTF-8.
 import dnsPacket, { type Answer, type DecodedPacket, type OptAnswer } from 'dns-packet'
 import { BRIEF_TTL, soaNumbersOf, type Zone } from '../ledger/index.js'
+import { readPlainQuery } from './plain-query.js'
 
 export const rcodes = {
   NOERROR: 0,
@@ -15,16 +16,20 @@ export const rcodes = {
 } as const
 export type Rcode = keyof typeof rcodes
 
+type Edns = Pick<OptAnswer, 'udpPayloadSize' | 'flags'>
+
 export type Query = {
   readonly bytes: Buffer
-  /** null if it is unreadable. */
+  /** Of a plain question: all that a short answer depends on, except the id and the letters' case. */
+  readonly key: string | null
+  /** null if it is unreadable or plain. */
   readonly packet: DecodedPacket | null
   /** Where the question ends in `bytes`; the header's end if there is none to repeat. */
   readonly questionEnd: number
   /** In lower case, without a final dot. */
   readonly name: string
   readonly type: string
-  readonly edns: OptAnswer | null
+  readonly edns: Edns | null
   /** The answer, if the message alone decides it. */
   readonly fault: Rcode | null
 }
@@ -73,6 +78,11 @@ export function isQuestion(bytes: Buffer): boolean {
 
 /** @param bytes has passed `isQuestion` */
 export function readQuery(bytes: Buffer): Query {
+  return readPlainQuery(bytes) ?? readAnyQuery(bytes)
+}
+
+/** With the library. */
+export function readAnyQuery(bytes: Buffer): Query {
   const nameEnd = endOfName(bytes)
   const packet = nameEnd === null ? null : decode(bytes)
   const question = packet?.questions?.[0]
@@ -87,7 +97,7 @@ export function readQuery(bytes: Buffer): Query {
   const questionEnd = nameEnd === null || packet === null ? HEADER_BYTES : nameEnd + 4
   // Only ASCII has case here: `toLowerCase` alone would make a k of the Kelvin sign.
   const name = question?.name.replace(/[A-Z]+/g, letters => letters.toLowerCase()) ?? ''
-  return { bytes, packet, questionEnd, name, type: question?.type ?? '', edns, fault }
+  return { bytes, key: null, packet, questionEnd, name, type: question?.type ?? '', edns, fault }
 }
 
 /** null unless there is exactly one question, whose name ends and has no pointer. */
@@ -162,7 +172,7 @@ function encodeAfter(offset: number, record: object): Buffer {
   return bytes
 }
 
-function encodeOpt(asked: OptAnswer, { rcode, isStale }: Reply): Buffer {
+function encodeOpt(asked: Edns, { rcode, isStale }: Reply): Buffer {
   return encodeAfter(0, {
     type: 'OPT',
     name: '.',
