@@ -16,10 +16,11 @@ export function resolve(
 ): Reply {
   const names = new ZoneNames(reads, zone)
   const answers: ResourceRecord[] = []
-  const reply = (rcode: 'NOERROR' | 'NXDOMAIN', isNegative: boolean): Reply =>
-    isNegative && !names.isComplete
-      ? { rcode: 'SERVFAIL' }
-      : { rcode, zone, answers, isNegative, isStale }
+  const reply = (rcode: 'NOERROR' | 'NXDOMAIN', isNegative: boolean): Reply => {
+    if (names.isComplete)
+      return { rcode, zone, answers, isNegative, isStale, lookedAt: names.lookedAt }
+    return isNegative ? { rcode: 'SERVFAIL' } : { rcode, zone, answers, isStale }
+  }
   for (let name = asked; ; ) {
     let records = names.recordsAt(name)
     if (records.length === 0 && !names.hasBelow(name)) {

@@ -4,6 +4,7 @@ import { allowList } from '../ledger/index.js'
 import type { Log } from '../lib/index.js'
 import { addGauge, addTally } from '../observe/index.js'
 import { type Reading, ReadQueue, type Service } from '../service/index.js'
+import { AnswerCache } from './answer-cache.js'
 import { type Asker, type DropReason, dropReasons, type Receiver } from './asker.js'
 import { resolve } from './resolve.js'
 import { listenTcp } from './tcp.js'
@@ -13,9 +14,11 @@ import { Transfers, transferKinds } from './transfer/transfers.js'
 import { listenUdp } from './udp.js'
 import {
   encodeReply,
+  isNameError,
   isQuestion,
   MESSAGE_BYTES_MAX,
   type Query,
+  type Rcode,
   type Reply,
   rcodes,
   readQuery,
@@ -45,6 +48,7 @@ export class DnsServer implements Receiver {
   readonly #answered: (value: string) => void
   readonly #dropped: (value: string) => void
   readonly #transferred: (value: string) => void
+  readonly #cache = new AnswerCache()
   #transfers: Transfers | null = null
   #queue: ReadQueue<Question> | null = null
   #hasLoggedBug = false
@@ -126,7 +130,12 @@ export class DnsServer implements Receiver {
       this.#send(query, asker, { rcode: 'SERVFAIL' })
     }
     try {
-      const { view } = reading
+      const { view, cutOffMs } = reading
+      const known = view !== null && cutOffMs === null ? this.#cache.get(query, view) : null
+      if (known !== null) {
+        this.#finish(asker, known, isNameError(known) ? 'NXDOMAIN' : 'NOERROR')
+        return
+      }
       const signed =
         view && isSigned(query) ? this.#transfers?.authenticate(query, asker, view) : null
       asker = signed?.asker ?? asker
@@ -154,8 +163,14 @@ export class DnsServer implements Receiver {
 
   #send(query: Query, asker: Asker, reply: Reply): void {
     const bytesMax = asker.stream === null ? udpBytesMax(query) : MESSAGE_BYTES_MAX
-    asker.finish(encodeReply(query, reply, bytesMax - (asker.signatureBytes ?? 0)))
-    this.#answered(reply.rcode)
+    const message = encodeReply(query, reply, bytesMax - (asker.signatureBytes ?? 0))
+    this.#cache.put(query, reply, message)
+    this.#finish(asker, message, reply.rcode)
+  }
+
+  #finish(asker: Asker, message: Buffer, rcode: Rcode): void {
+    asker.finish(message)
+    this.#answered(rcode)
   }
 }
 

@@ -45,11 +45,13 @@ export type Reply = {
   /** Adds the zone's SOA as authority, which says that the name or type does not exist. */
   readonly isNegative?: boolean
   readonly isStale?: boolean
+  /** If present: no allocation bears on the answer, unless it publishes one of these names or one below them. */
+  readonly lookedAt?: readonly string[]
 }
 
 export const MESSAGE_BYTES_MAX = 65_535
-const HEADER_BYTES = 12
-const PLAIN_UDP_BYTES = 512
+export const HEADER_BYTES = 12
+export const PLAIN_UDP_BYTES = 512
 /** Fits any IPv6 path without fragments. */
 const EDNS_UDP_BYTES = 1232
 const LABEL_BYTES_MAX = 63
@@ -74,6 +76,10 @@ const { answer: recordCodec } = dnsPacket as unknown as {
 /** Answering a response could start an endless exchange. */
 export function isQuestion(bytes: Buffer): boolean {
   return bytes.length >= HEADER_BYTES && (bytes.readUInt16BE(2) & RESPONSE) === 0
+}
+
+export function isNameError(answer: Buffer): boolean {
+  return (answer.readUInt16BE(2) & 15) === rcodes.NXDOMAIN
 }
 
 /** @param bytes has passed `isQuestion` */

@@ -13,6 +13,8 @@ import { allocationAt, type Reads } from '../service/index.js'
 import { nsOf, type ResourceRecord, soaOf } from './wire.js'
 
 export class ZoneNames {
+  /** The names at or below which allocations were looked for. */
+  readonly lookedAt: string[] = []
   #candidateCount = 0
 
   constructor(
@@ -29,6 +31,7 @@ export class ZoneNames {
   recordsAt(name: string): ResourceRecord[] {
     const entered = [...this.reads.names.recordsNamed(keyOfName(name))]
     if (entered[0]?.type === 'CNAME') return entered
+    this.#note(name)
     const records: ResourceRecord[] = [...entered]
     if (name === this.zone.name) records.unshift(...nsOf(this.zone), soaOf(this.zone))
     for (const record of this.#published(this.#candidates(name)))
@@ -44,6 +47,7 @@ export class ZoneNames {
     const [key, suffix] = [keyOfName(name), `.${name}`]
     const [entered] = this.reads.names.recordsBelow(key)
     if (entered !== undefined) return true
+    this.#note(name)
     for (const record of this.#published(this.reads.names.claimsBelow(key)))
       if (record.name.endsWith(suffix)) return true
     const zones = this.reads.zones().all()
@@ -60,6 +64,10 @@ export class ZoneNames {
       ancestor = child
     }
     return `*.${ancestor}`
+  }
+
+  #note(name: string): void {
+    if (!this.lookedAt.includes(name)) this.lookedAt.push(name)
   }
 
   #candidates(name: string): readonly Publisher[] {

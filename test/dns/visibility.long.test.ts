@@ -1,4 +1,5 @@
 // A name is there when its allocation returns, and gone when its release returns, on every node and while leaders die.
+// Each client uses one name over and over, so every node has the answer of before in its cache.
 // Full size: DNS_NAMES=10000 DNS_KILLS=5 TAP_TIMEOUT=900 node --import tsx test/dns/visibility.long.test.ts
 import { randomUUID } from 'node:crypto'
 import { EventEmitter, once } from 'node:events'
@@ -7,7 +8,7 @@ import { leaderAmong } from '../system/cluster-of-three.js'
 import { type Allocation, type CallOptions, call } from '../system/http.js'
 import { until } from '../system/until.js'
 import { ask } from './ask.js'
-import { createCorpZone, type DnsNode, startDnsNodes } from './nodes.js'
+import { create, createCorpZone, type DnsNode, startDnsNodes } from './nodes.js'
 
 const NAMES = Number(process.env.DNS_NAMES ?? 200)
 const KILLS = Number(process.env.DNS_KILLS ?? 1)
@@ -16,6 +17,13 @@ const CLIENTS = 8
 t.test('every live node answers by the last write, or says that it may not', async t => {
   const nodes = await startDnsNodes(t, 3)
   const network_id = await createCorpZone(nodes[0].url)
+  const hostnames = Array.from({ length: CLIENTS }, (_, n) => `h${n}`)
+  for (const data of hostnames)
+    await create(nodes[0].url, 'zones/corp.example/records', {
+      name: `to-${data}`,
+      type: 'CNAME',
+      data,
+    })
   const live = new Set(nodes)
   const counts = { fresh: 0, stale: 0, servfail: 0, lost: 0 }
   const progress = new EventEmitter()
@@ -46,18 +54,25 @@ t.test('every live node answers by the last write, or says that it may not', asy
       }
       return false
     })
-  const client = async (): Promise<void> => {
+  /** The name and its alias at every node: at once, and again from the cache. */
+  const checkAll = async (hostname: string, ip: string | null): Promise<void> => {
+    const names = [hostname, `to-${hostname}`]
+    for (let time = 0; time < 2; time++)
+      await Promise.all(nodes.flatMap(node => names.map(name => check(node, name, ip))))
+  }
+  const client = async (hostname: string): Promise<void> => {
+    await checkAll(hostname, null)
     while (next < NAMES) {
-      const hostname = `h${next++}`
+      next += 1
       progress.emit('name')
       const { body } = await write('allocations', {
         method: 'POST',
         body: { network_id, hostname },
       })
       const { id, ip } = body as Allocation
-      await Promise.all(nodes.map(node => check(node, hostname, ip)))
+      await checkAll(hostname, ip)
       await write(`allocations/${id}/release`, { method: 'POST', body: {} })
-      await Promise.all(nodes.map(node => check(node, hostname, null)))
+      await checkAll(hostname, null)
     }
   }
   const killer = async (): Promise<void> => {
@@ -74,8 +89,8 @@ t.test('every live node answers by the last write, or says that it may not', asy
       await leader.ready()
     }
   }
-  await Promise.all([killer(), ...Array.from({ length: CLIENTS }, client)])
+  await Promise.all([killer(), ...hostnames.map(client)])
   t.comment(JSON.stringify(counts))
   t.strictSame(wrong.slice(0, 5), [], `${wrong.length} wrong answers`)
-  t.ok(counts.fresh >= 4 * NAMES)
+  t.ok(counts.fresh >= 16 * NAMES)
 })

@@ -67,7 +67,7 @@ export async function readDifference(
 }
 
 /** null unless the image is of a live single address that may be published. */
-function publisherOf(image: Image): Publisher | null {
+export function publisherOf(image: Image): Publisher | null {
   const address = parseAddress(String(image.ip))
   if (address === null || image.end_ip !== null || image.status !== 'allocated') return null
   if (image.unpublished === true) return null

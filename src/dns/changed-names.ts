@@ -1,0 +1,104 @@
+// When each name last changed, learnt from the history as questions come. So applying a command does nothing for it.
+import {
+  type Change,
+  DamagedHistoryError,
+  isReverseName,
+  recordsOf,
+  type Zone,
+  type ZoneView,
+} from '../ledger/index.js'
+import { type Reads, type View, WHOLE_REVISION } from '../service/index.js'
+import { publisherOf } from './transfer/difference.js'
+
+/** Names share slots by their hash, which bounds the memory. A clash only costs an answer that was still good. */
+const SLOTS = 1 << 17
+/** For one question. After more, every zone that changed counts as changed in all its names. */
+const CHANGES_MAX = 1000
+
+/** FNV-1a. */
+export function slotOf(name: string): number {
+  let hash = 0x811c9dc5
+  for (let at = 0; at < name.length; at++) hash = Math.imul(hash ^ name.charCodeAt(at), 0x01000193)
+  return (hash ^ (hash >>> 15)) & (SLOTS - 1)
+}
+
+/** Follows one load of the state. Its revisions may be later than the true ones, but never earlier. */
+export class ChangedNames {
+  readonly #slots = new Float64Array(SLOTS)
+  /** By id. */
+  #wholeZones = new Map<number, number>()
+  /** A snapshot, and loading again after a throw, make a new table. */
+  readonly #zones: ZoneView
+  #revision: number
+
+  constructor(view: View) {
+    this.#zones = view.reads.zones()
+    this.#revision = view.appliedIndex()
+  }
+
+  /** Up to which it knows the changes. */
+  get revision(): number {
+    return this.#revision
+  }
+
+  /** When an allocation last changed a name of this slot, or one below it. */
+  ofSlot(slot: number): number {
+    return this.#slots[slot] as number
+  }
+
+  /** When any name of the zone may last have changed. Changes of zones and records raise the floor. */
+  ofZone({ id, floor }: Zone): number {
+    return Math.max(floor, this.#wholeZones.get(id) ?? 0)
+  }
+
+  /** @returns false if this is another load of the state, about which it knows nothing */
+  catchUp(view: View): boolean {
+    const [reads, revision] = [view.reads, view.appliedIndex()]
+    if (reads.zones() !== this.#zones) return false
+    if (revision === this.#revision) return true
+    const since = this.#revision
+    const changes = changesSince(reads, since)
+    if (changes === null) this.#markZones(revision, zone => zone.changed > since)
+    // A PTR is found through the tree of networks.
+    else if (changes.some(({ entity }) => entity === 'network'))
+      this.#markZones(revision, zone => isReverseName(zone.name))
+    for (const change of changes ?? []) if (change.entity === 'allocation') this.#markNames(change)
+    this.#revision = revision
+    return true
+  }
+
+  #markZones(revision: number, hasChanged: (zone: Zone) => boolean): void {
+    const revisionOf = (zone: Zone) => (hasChanged(zone) ? revision : this.ofZone(zone))
+    this.#wholeZones = new Map(this.#zones.all().map(zone => [zone.id, revisionOf(zone)]))
+  }
+
+  #markNames({ before, after, revision }: Change): void {
+    for (const image of [before, after]) {
+      const publisher = image && publisherOf(image)
+      if (publisher === null) continue
+      for (const { name, zone, type } of recordsOf(publisher, this.#zones, () => false)) {
+        this.#slots[slotOf(name)] = revision
+        // The names above it may exist only through it. Those above a PTR, and the zone's own, always exist.
+        if (type === 'PTR') continue
+        for (let rest = parentOf(name); rest.length > zone.name.length; rest = parentOf(rest))
+          this.#slots[slotOf(rest)] = revision
+      }
+    }
+  }
+}
+
+function parentOf(name: string): string {
+  return name.slice(name.indexOf('.') + 1)
+}
+
+/** null if they are too many, or the history cannot tell. */
+function changesSince(reads: Reads, revision: number): readonly Change[] | null {
+  try {
+    if (revision + 1 < reads.oldestRevision()) return null
+    const changes = reads.changesAfter({ revision, n: WHOLE_REVISION }, CHANGES_MAX + 1)
+    return changes.length > CHANGES_MAX ? null : changes
+  } catch (error) {
+    if (error instanceof DamagedHistoryError) return null
+    throw error
+  }
+}
