@@ -1,7 +1,7 @@
 // The storage interface of the ledger (the state machine's rules), implemented on SQLite. A claim is a live or held
 // allocation; a session is one run of a node, and stores its requests' outcomes for retries. Writes go straight into
-// the open transaction, except for id sequences, the applied index, sessions and the newest changes, which `flush`
-// writes before the commit.
+// the open transaction, except for id sequences, the applied index, sessions, zone serials and the newest changes,
+// which `flush` writes before the commit.
 
 import type {
   Alert,
@@ -44,10 +44,12 @@ import { SessionRows } from './tables/session-rows.js'
 import { SqliteSightingRows } from './tables/sighting-rows.js'
 import { readState, type State, StateWriter } from './tables/state-row.js'
 import { SqliteWebhookRows } from './tables/webhook-rows.js'
+import { ZoneRows } from './tables/zone-rows.js'
 
 export class SqliteRows extends PlainTables implements LedgerRows {
   /** The values of the one-row state table: applied index, id sequences, counts and the cluster's identity. */
   readonly state: State
+  override readonly zones: ZoneRows
   readonly personal: SqlitePersonalRows
   readonly webhooks: SqliteWebhookRows
   readonly jobs: SqliteJobRows
@@ -80,6 +82,7 @@ export class SqliteRows extends PlainTables implements LedgerRows {
   constructor(db: Database) {
     super(db)
     this.state = readState(db)
+    this.zones = new ZoneRows(db)
     this.webhooks = new SqliteWebhookRows(db)
     this.jobs = new SqliteJobRows(db)
     this.imports = new SqliteImportRows(db)
@@ -101,13 +104,15 @@ export class SqliteRows extends PlainTables implements LedgerRows {
     this.#sessions = new SessionRows(db)
     this.#idempotency = new IdempotencyRows(db, this.state)
     this.#stateWriter = new StateWriter(db)
-    this.commandSavepoint = new Savepoint(db, 'command', this.state, this.#changes)
-    this.#stepsSavepoint = new Savepoint(db, 'steps', this.state, this.#changes)
+    const buffers = { state: this.state, changes: this.#changes, zones: this.zones }
+    this.commandSavepoint = new Savepoint(db, 'command', buffers)
+    this.#stepsSavepoint = new Savepoint(db, 'steps', buffers)
   }
 
   /** Ends a batch by writing the buffered state into the transaction. */
   flush(): void {
     this.#changes.flush()
+    this.zones.flush()
     this.#sessions.flush(this.state.appliedIndex)
     this.#stateWriter.write(this.state)
   }
@@ -292,6 +297,10 @@ export class SqliteRows extends PlainTables implements LedgerRows {
   /** Deletes ended numbers and reservations. @returns how many were deleted */
   forgetEndedNumbersAndReservations(beforeRevision: number, limit: number): number {
     return this.#past.forgetEndedNumbersAndReservations(beforeRevision, limit)
+  }
+
+  saveZoneChanged(id: number, revision: number): void {
+    this.zones.setWaiting(id, revision)
   }
 
   saveCluster(identity: ClusterIdentity): void {

@@ -289,6 +289,11 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
     return numbers.length + this.forgetReservations(beforeRevision, limit - numbers.length)
   }
 
+  saveZoneChanged(id: number, changed: number): void {
+    const zone = this.zones.byKey(id)
+    if (zone !== null) this.zones.save({ ...zone, changed })
+  }
+
   saveCluster(identity: ClusterIdentity): void {
     this.tables.cluster = identity
   }

@@ -191,6 +191,9 @@ export interface LedgerRows extends GenericEntityRows, CatalogueRows, Reservatio
   /** Deletes ended number claims and reservations, lowest revision first. Returns the count. */
   forgetEndedNumbersAndReservations(beforeRevision: number, limit: number): number
 
+  /** Sets only `changed` of a zone that exists, for much less than saving it costs. */
+  saveZoneChanged(id: number, revision: number): void
+
   saveCluster(identity: ClusterIdentity): void
 
   /** Runs in a savepoint. If `run` returns false, its writes are rolled back, including id sequences. */

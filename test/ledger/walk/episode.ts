@@ -112,6 +112,8 @@ export class Episode {
     const judgeStep = this.judge.watch(step)
     const judgeDiscovered = watchDiscovered(this.reads, step)
     const outcome = this.ledger.execute(decoded, { revision, timeMs })
+    // The judges read the table itself.
+    this.#rows.zones.flush()
     judgeStep()
     judgeDiscovered(outcome)
     if (preview !== null) checkPreview(this.ledger, preview, outcome)

@@ -29,8 +29,10 @@ export function advanceSerials(
   const old = before === null ? [] : recordsOf(before, zones, hasCname)
   const now = recordsOf(after, zones, hasCname)
   for (const { zone } of [...missingFrom(now, old), ...missingFrom(old, now)])
-    if (zones.byName(zone.name)?.changed !== context.revision)
-      saveZone(context, { ...zone, changed: context.revision })
+    if (zones.byName(zone.name)?.changed !== context.revision) {
+      context.rows.saveZoneChanged(zone.id, context.revision)
+      zones.put({ ...zone, changed: context.revision })
+    }
 }
 
 /** True for a renewal, without a look at any zone. */

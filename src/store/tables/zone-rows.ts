@@ -1,0 +1,68 @@
+// The zones. Each named allocation advances one or two serials, so those wait in memory and are written once a commit.
+import type { Zone } from '../../ledger/index.js'
+import type { Database, Statement } from '../open.js'
+import { RecordTable } from '../records/record-table.js'
+import { storedTables } from '../records/stored-tables.js'
+
+export class ZoneRows extends RecordTable<Zone> {
+  readonly #setChanged: Statement<[changed: number, id: number]>
+  /** Zone id → the `changed` that its row lacks. */
+  readonly #waiting = new Map<number, number>()
+  /** What each edit of `#waiting` since the last flush replaced. */
+  readonly #replaced: [id: number, changed: number | undefined][] = []
+
+  constructor(db: Database) {
+    super(db, storedTables.zones)
+    this.#setChanged = db.prepare('UPDATE zones SET changed = ? WHERE id = ?')
+  }
+
+  override byKey(id: number): Zone | null {
+    const zone = super.byKey(id)
+    return zone && this.#withSerial(zone)
+  }
+
+  override all(): Zone[] {
+    return super.all().map(zone => this.#withSerial(zone))
+  }
+
+  override save(zone: Zone): void {
+    this.setWaiting(zone.id, undefined)
+    super.save(zone)
+  }
+
+  override delete(id: number): void {
+    this.setWaiting(id, undefined)
+    super.delete(id)
+  }
+
+  /** @param changed undefined if the row is up to date */
+  setWaiting(id: number, changed: number | undefined): void {
+    this.#replaced.push([id, this.#waiting.get(id)])
+    this.#put(id, changed)
+  }
+
+  /** A place to which `rollBackTo` can return, until the next flush. */
+  get mark(): number {
+    return this.#replaced.length
+  }
+
+  rollBackTo(mark: number): void {
+    for (const [id, changed] of this.#replaced.splice(mark).reverse()) this.#put(id, changed)
+  }
+
+  /** Call before each commit. */
+  flush(): void {
+    for (const [id, changed] of this.#waiting) this.#setChanged.run(changed, id)
+    this.#waiting.clear()
+    this.#replaced.length = 0
+  }
+
+  #put(id: number, changed: number | undefined): void {
+    if (changed === undefined) this.#waiting.delete(id)
+    else this.#waiting.set(id, changed)
+  }
+
+  #withSerial(zone: Zone): Zone {
+    return { ...zone, changed: this.#waiting.get(zone.id) ?? zone.changed }
+  }
+}
