@@ -19,6 +19,7 @@ import { SqliteReads } from './sqlite-reads.js'
 import { clusterTimeMsOf } from './tables/state-row.js'
 import { Transaction } from './transaction.js'
 import type { OpenStoreOptions, StoreDependencies } from './types.js'
+import { WriteJournal } from './write-journal.js'
 
 export type LiveStateDependencies = StoreDependencies & {
   /** Called if the disk failed outside `apply`, or a worker died. */
@@ -51,14 +52,18 @@ export class LiveState {
     this.#db = db
     this.#options = options
     this.#dependencies = dependencies
-    this.#rows = new SqliteRows(db)
+    const journal = new WriteJournal(db)
+    this.#rows = new SqliteRows(db, journal)
     // Persisted with the first batch, so that changing the options later cannot alter the initial membership.
     this.#rows.state.membership ??= options.initialMembership
     this.#ledger = new Ledger(this.#rows)
     this.reads = new SqliteReads(db, { ledger: this.#ledger, state: this.#rows.state })
     this.#transaction = new Transaction(db, {
       clock,
-      beforeCommit: () => this.#rows.flush(),
+      beforeCommit: () => {
+        journal.end()
+        this.#rows.flush()
+      },
       onFailure,
     })
     // An in-memory database commits after every batch: that costs nothing, and all readers share its one connection.

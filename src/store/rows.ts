@@ -22,7 +22,7 @@ import type {
 } from '../ledger/index.js'
 import type { Database } from './open.js'
 import { PlainTables } from './records/record-table.js'
-import { Savepoint } from './savepoint.js'
+import { type RowGuard, Savepoint, sqlSavepoint } from './savepoint.js'
 import { SqliteAlertRows } from './tables/alert-rows.js'
 import { SqliteCatalogueRows } from './tables/catalogue-rows.js'
 import { ChangeRows } from './tables/change-rows.js'
@@ -79,7 +79,7 @@ export class SqliteRows extends PlainTables implements LedgerRows {
   readonly #stateWriter: StateWriter
   readonly #stepsSavepoint: Savepoint
 
-  constructor(db: Database) {
+  constructor(db: Database, commandGuard: RowGuard = sqlSavepoint(db, 'command')) {
     super(db)
     this.state = readState(db)
     this.zones = new ZoneRows(db)
@@ -105,8 +105,8 @@ export class SqliteRows extends PlainTables implements LedgerRows {
     this.#idempotency = new IdempotencyRows(db, this.state)
     this.#stateWriter = new StateWriter(db)
     const buffers = { state: this.state, changes: this.#changes, zones: this.zones }
-    this.commandSavepoint = new Savepoint(db, 'command', buffers)
-    this.#stepsSavepoint = new Savepoint(db, 'steps', buffers)
+    this.commandSavepoint = new Savepoint(commandGuard, buffers)
+    this.#stepsSavepoint = new Savepoint(sqlSavepoint(db, 'steps'), buffers)
   }
 
   /** Ends a batch by writing the buffered state into the transaction. */

@@ -1,16 +1,31 @@
 // An SQLite savepoint that also covers what stays in memory until the commit.
-import type { Database, Statement } from './open.js'
+import type { Database } from './open.js'
 import type { ChangeRows } from './tables/change-rows.js'
 import type { State } from './tables/state-row.js'
 import type { ZoneRows } from './tables/zone-rows.js'
 
 type Buffers = { readonly state: State; readonly changes: ChangeRows; readonly zones: ZoneRows }
 
+/** Keeps or takes back what was written to the database since `begin`. */
+export type RowGuard = { begin(): void; keep(): void; undo(): void }
+
+export function sqlSavepoint(db: Database, name: string): RowGuard {
+  const begin = db.prepare(`SAVEPOINT ${name}`)
+  const release = db.prepare(`RELEASE ${name}`)
+  const rollback = db.prepare(`ROLLBACK TO ${name}`)
+  return {
+    begin: () => begin.run(),
+    keep: () => release.run(),
+    undo: () => {
+      rollback.run()
+      release.run()
+    },
+  }
+}
+
 /** One use at a time, but savepoints of different names may nest. */
 export class Savepoint {
-  readonly #begin: Statement
-  readonly #release: Statement
-  readonly #rollback: Statement
+  readonly #rows: RowGuard
   readonly #state: State
   readonly #changes: ChangeRows
   readonly #zones: ZoneRows
@@ -18,10 +33,8 @@ export class Savepoint {
   #zonesMark = 0
   #undoChanges = () => {}
 
-  constructor(db: Database, name: string, { state, changes, zones }: Buffers) {
-    this.#begin = db.prepare(`SAVEPOINT ${name}`)
-    this.#release = db.prepare(`RELEASE ${name}`)
-    this.#rollback = db.prepare(`ROLLBACK TO ${name}`)
+  constructor(rows: RowGuard, { state, changes, zones }: Buffers) {
+    this.#rows = rows
     this.#state = state
     this.#changes = changes
     this.#zones = zones
@@ -32,17 +45,16 @@ export class Savepoint {
     this.#saved = { ...this.#state, sequences: { ...this.#state.sequences } }
     this.#undoChanges = this.#changes.mark()
     this.#zonesMark = this.#zones.mark
-    this.#begin.run()
+    this.#rows.begin()
   }
 
   keep(): void {
-    this.#release.run()
+    this.#rows.keep()
   }
 
   /** Also ends the savepoints that were begun inside this one. */
   undo(): void {
-    this.#rollback.run()
-    this.#release.run()
+    this.#rows.undo()
     Object.assign(this.#state, this.#saved)
     this.#undoChanges()
     this.#zones.rollBackTo(this.#zonesMark)

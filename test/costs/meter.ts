@@ -79,7 +79,7 @@ export class Meter {
           count(text)
           return Reflect.apply(method, statement, parameters)
         }
-        Object.defineProperty(statement, name, { value })
+        Object.defineProperty(statement, name, { value, writable: true })
       }
       return statement
     } as Database['prepare']
