@@ -197,7 +197,7 @@ export class LiveState {
           ? new MemoryPort(this.#db)
           : new WorkerPort({ statePath: this.#db.name, finderPath }),
       whileReading: (work, signal) => background?.whileReadingBriefly(work, signal) ?? work(),
-      appliedIndex: () => this.appliedIndex,
+      progress: () => ({ appliedIndex: this.appliedIndex, changeCount: this.#rows.changeCount() }),
       clock,
       log,
     })

@@ -21,6 +21,7 @@ import type {
 import type { ListingPage, ListingQuery } from '../listing-queries.js'
 import type { ChangeRow, Occupant } from '../reads.js'
 import { ScanError } from '../scan/scan-slots.js'
+import { BurstPause, type WriteProgress } from './burst-pause.js'
 import { QUERY_TIMEOUT_MS } from './finder-engine.js'
 import {
   type Answers,
@@ -44,7 +45,7 @@ export type StateFinderDependencies = {
   readonly port: FinderPort
   /** Runs work that reads the state, once all applied entries are visible to other connections. */
   readonly whileReading: <T>(work: () => Promise<T>, signal: AbortSignal) => Promise<T>
-  readonly appliedIndex: () => number
+  readonly progress: () => WriteProgress
   readonly clock: Clock
   readonly log: Log
 }
@@ -54,6 +55,7 @@ export class StateFinder implements Finder {
   readonly #closing = new AbortController()
   readonly #pendingQueries = new Set<Promise<unknown>>()
   readonly #deadlines = new Set<QueryDeadline>()
+  readonly #burstPause = new BurstPause()
   /** The running catch-up, shared by all waiting queries. */
   #catchingUp: Promise<void> | null = null
   /** Set while searches wait; resolved when the occupants have caught up. */
@@ -185,9 +187,10 @@ export class StateFinder implements Finder {
     return failure
   }
 
-  #recordCaughtUp(index: number): void {
+  #recordCaughtUp(progress: WriteProgress): void {
     if (this.#failure !== null) this.#dependencies.log.info({}, 'the search index works again')
-    this.#caughtUpIndex = index
+    this.#caughtUpIndex = progress.appliedIndex
+    this.#burstPause.noteIndexed(progress)
     this.#failure = null
     this.#pauseMs = CATCH_UP_INTERVAL_MS
   }
@@ -207,9 +210,8 @@ export class StateFinder implements Finder {
   }
 
   async #runCatchUp(): Promise<void> {
-    const { appliedIndex } = this.#dependencies
     for (;;) {
-      const index = appliedIndex()
+      const progress = this.#dependencies.progress()
       const reply = await this.#call(
         {
           question: null,
@@ -223,20 +225,22 @@ export class StateFinder implements Finder {
         this.#occupantsReady?.resolve()
         this.#occupantsReady = null
       }
-      if (reply.isCurrent) this.#recordCaughtUp(index)
+      if (reply.isCurrent) this.#recordCaughtUp(progress)
       // `isTidy`: the index has no cleanup left to do.
       if (reply.isCurrent && reply.isTidy) return
       await setImmediate()
     }
   }
 
-  /** Catches the index up once a second, starting a second from now; less often while that fails. */
+  /** Catches the index up once a second, starting a second from now; less often while that fails or writes burst. */
   startIndexing(): void {
     if (this.#cancelCatchUpTimer !== null || this.#closing.signal.aborted) return
-    const { clock, appliedIndex, log } = this.#dependencies
+    const { clock, progress, log } = this.#dependencies
     this.#cancelCatchUpTimer = clock.after(this.#pauseMs, async () => {
       try {
-        if (this.#failure !== null || appliedIndex() !== this.#caughtUpIndex) await this.#catchUp()
+        const now = progress()
+        const isDue = !this.#burstPause.shouldWait(now) && now.appliedIndex !== this.#caughtUpIndex
+        if (this.#failure !== null || isDue) await this.#catchUp()
       } catch (error) {
         this.#pauseMs = Math.min(2 * this.#pauseMs, RETRY_PAUSE_MS_MAX)
         if (!(error instanceof FinderFailedError) && !this.#closing.signal.aborted)

@@ -35,7 +35,7 @@ t.test('attempts become rare, and queries start none', async t => {
   const finder = new StateFinder({
     port: { call, close: async () => undefined },
     whileReading: work => work(),
-    appliedIndex: () => 1,
+    progress: () => ({ appliedIndex: 1, changeCount: 0 }),
     clock: clock.node(),
     log: { debug: noop, info: noop, warn: noop, error: noop },
   })

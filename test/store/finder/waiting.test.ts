@@ -33,7 +33,7 @@ function finderBeingBuilt() {
   const finder = new StateFinder({
     port,
     whileReading: work => work(),
-    appliedIndex: () => 1,
+    progress: () => ({ appliedIndex: 1, changeCount: 0 }),
     clock: nodeClock,
     log: { debug: noop, info: noop, warn: noop, error: noop },
   })
