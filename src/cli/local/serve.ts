@@ -15,6 +15,7 @@ import { checkCertificates } from './check-certificates.js'
 import { exposedSecretWarnings } from './exposed-secrets.js'
 import { explainStartFailure } from './start-failure.js'
 import { tellSystemd } from './tell-systemd.js'
+import { tuneHeapOnceBusy } from './tune-heap.js'
 
 type ServeOptions = {
   readonly config?: string
@@ -70,6 +71,7 @@ async function serve(
     )
   })
   printBanner(config, node, stdout)
+  tuneHeapOnceBusy()
   void node.ready.then(() => tellSystemd(environment, stderr))
   const reason = await Promise.race([stop.received, node.failed])
   if (reason instanceof Error) {
