@@ -13,9 +13,14 @@ const ENTRIES_MAX = 420
 t.setTimeout(600_000)
 
 /** @param throwsMax how often each chosen entry throws; after two it is refused */
-async function replay(t: Test, entries: readonly ApplyEntry[], batch: number, throwsMax: number) {
-  // On disk a transaction outlasts its batch.
-  const store = await openStore(t, temporaryDirectory(t))
+async function replay(
+  t: Test,
+  entries: readonly ApplyEntry[],
+  batch: number,
+  throwsMax: number,
+  directory = ':memory:',
+) {
+  const store = await openStore(t, directory)
   const throws = new Map<number, number>()
   const removeBug = plantBug(t, () => {
     const index = store.appliedIndex()
@@ -49,3 +54,9 @@ for (const number of goldenLogs)
     for (const batch of [7, 1000])
       t.strictSame(await replay(t, entries, batch, 2), single, `batches of ${batch}`)
   })
+
+t.test('so they do on disk, where a savepoint outlasts its batch', async t => {
+  const { entries } = readGoldenLog(9)
+  const onDisk = await replay(t, entries, 7, 2, temporaryDirectory(t))
+  t.strictSame(onDisk, await replay(t, entries, 1, 2))
+})
