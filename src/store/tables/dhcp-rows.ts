@@ -34,11 +34,11 @@ export class SqliteDhcpRows implements DhcpRows {
       'INDEXED BY claims_by_mac WHERE status = 0 AND network_id = ? AND mac = ? ORDER BY id LIMIT +?',
     )
     this.#anywhereWithMac = select(
-      'INDEXED BY claims_by_mac WHERE status = 0 AND mac = ? ORDER BY network_id, id LIMIT ?',
+      'INDEXED BY claims_by_mac WHERE status = 0 AND mac = ? ORDER BY network_id, id LIMIT +?',
     )
     this.#clientNamed = select(
       `INDEXED BY claims_by_client_name WHERE status = 0 AND name_key = ? AND mac IS NOT NULL
-         AND ${LEASE} IS NOT NULL AND ${IS_NAMED} IS NULL ORDER BY id LIMIT ?`,
+         AND ${LEASE} IS NOT NULL AND ${IS_NAMED} IS NULL ORDER BY id LIMIT +?`,
     )
     this.#withClients = select(
       `INDEXED BY claims_with_client WHERE network_id = ? AND (mac IS NOT NULL OR ${PROMISES} IS NOT NULL)
@@ -59,7 +59,7 @@ export class SqliteDhcpRows implements DhcpRows {
       )
       .pluck() as Statement<[number], number>
     const imported = (which: string) =>
-      select<[number, number]>(`${IMPORTED} AND ${which} ORDER BY first LIMIT ?`)
+      select<[number, number]>(`${IMPORTED} AND ${which} ORDER BY first LIMIT +?`)
     this.#imported = {
       scopes: imported('kind <> 2 AND mac IS NULL AND expires_ms IS NULL'),
       leases: imported('kind = 0 AND mac IS NOT NULL AND expires_ms IS NOT NULL'),
