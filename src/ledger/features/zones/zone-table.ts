@@ -9,7 +9,7 @@ import type { Zone } from './entities.js'
 
 export type ZoneView = Omit<ZoneTable, 'put' | 'delete'>
 
-/** `${vrfId} ${family}` → count of host bits → the other bits of the CIDR → name of the zone. */
+/** `${vrfId} ${family}` → count of host bits, ascending → the other bits of the CIDR → name of the zone. */
 type NetworkIndex = Map<string, Map<number, Map<bigint, string>>>
 
 export class ZoneTable {
@@ -63,9 +63,12 @@ export class ZoneTable {
   namesAround(address: Pick<Allocation, 'vrfId' | 'family' | 'first'>): readonly string[] {
     this.#networks ??= indexNetworks(this.all())
     const lengths = this.#networks.get(`${address.vrfId} ${address.family}`) ?? []
-    return [...lengths]
-      .sort(([a], [b]) => a - b)
-      .flatMap(([bits, byPrefix]) => byPrefix.get(address.first >> BigInt(bits)) ?? [])
+    const names: string[] = []
+    for (const [bits, byPrefix] of lengths) {
+      const name = byPrefix.get(address.first >> BigInt(bits))
+      if (name !== undefined) names.push(name)
+    }
+    return names
   }
 
   put(zone: Zone): void {
@@ -95,5 +98,7 @@ function indexNetworks(zones: readonly Zone[]): NetworkIndex {
       const lengths = valueAt(index, `${vrfId} ${cidr.family}`, new Map())
       valueAt(lengths, bits, new Map()).set(cidr.first >> BigInt(bits), name)
     }
+  for (const [key, lengths] of index)
+    index.set(key, new Map([...lengths].sort(([a], [b]) => a - b)))
   return index
 }
