@@ -61,7 +61,7 @@ export class Meter {
     const sample = connect(':memory:')
     const driver: Database = Object.getPrototypeOf(sample)
     sample.close()
-    const { prepare, exec } = driver
+    const { prepare, exec, transaction } = driver
     const count = (sql: string) => this.#runs.set(sql, (this.#runs.get(sql) ?? 0) + 1)
     const notice = (db: Database) => {
       if (!db.memory && !db.readonly) this.#db = db
@@ -70,6 +70,14 @@ export class Meter {
       count(oneLine(sql))
       return exec.call(this, sql)
     }
+    // The driver prepares these two statements itself.
+    driver.transaction = function (this: Database, work: (...parameters: unknown[]) => unknown) {
+      return transaction.call(this, (...parameters: unknown[]) => {
+        count('BEGIN')
+        count('COMMIT')
+        return work(...parameters)
+      })
+    } as Database['transaction']
     driver.prepare = function (this: Database, sql: string) {
       notice(this)
       const [statement, text] = [prepare.call(this, sql), oneLine(sql)]
