@@ -36,4 +36,4 @@ function record(): readonly ApplyEntry[] {
   return script.entries
 }
 
-await writeGoldenFixture(11, record, { isReleased: false })
+await writeGoldenFixture(11, record)

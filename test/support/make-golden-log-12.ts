@@ -1,0 +1,39 @@
+// Makes test/fixtures/golden-log-12.jsonl, a recorded Raft log that tests replay to detect changes in behaviour. It
+// covers command version 14. Each "chapter" function appends the commands for one topic to the script.
+
+import type { ApplyEntry } from '../../src/raft/index.js'
+import { access } from './golden-chapters/access.js'
+import { dhcp } from './golden-chapters/dhcp.js'
+import { holders } from './golden-chapters/holders.js'
+import { identities } from './golden-chapters/identities.js'
+import { imports } from './golden-chapters/imports.js'
+import { promises } from './golden-chapters/promises.js'
+import { outsideNetworks, ranges } from './golden-chapters/ranges.js'
+import { regions } from './golden-chapters/regions.js'
+import { shortImports } from './golden-chapters/short-imports.js'
+import { sightings } from './golden-chapters/sightings.js'
+import { zones } from './golden-chapters/zones.js'
+import { foundingCommand, writeGoldenFixture } from './golden-recorder.js'
+import { GoldenScript } from './golden-script.js'
+
+function record(): readonly ApplyEntry[] {
+  const script = new GoldenScript()
+  script.begin()
+  const users = identities(script)
+  access(script, users)
+  promises(script)
+  script.run({ ...foundingCommand, members: [] }, { version: 14 })
+  // Chapters of earlier logs, run again under this version's rules.
+  shortImports(script)
+  ranges(script)
+  outsideNetworks(script)
+  regions(script, users)
+  imports(script, users)
+  holders(script)
+  zones(script)
+  dhcp(script)
+  sightings(script)
+  return script.entries
+}
+
+await writeGoldenFixture(12, record, { isReleased: false })
