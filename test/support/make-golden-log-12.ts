@@ -22,7 +22,8 @@ function record(): readonly ApplyEntry[] {
   const users = identities(script)
   access(script, users)
   promises(script)
-  script.run({ ...foundingCommand, members: [] }, { version: 14 })
+  const upgrade = { ...foundingCommand, members: [] }
+  script.run(upgrade, { version: 14 })
   // Chapters of earlier logs, run again under this version's rules.
   shortImports(script)
   ranges(script)
