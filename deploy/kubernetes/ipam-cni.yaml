@@ -59,4 +59,10 @@ spec:
         - name: config
           hostPath: { path: /etc/ipam-cni, type: DirectoryOrCreate }
         - name: secret
-          secret: { secretName: ipam-cni }
+          projected:
+            sources:
+              - secret: { name: ipam-cni }
+              # By this, the plugin knows two nodes to be of one cluster.
+              - configMap:
+                  name: kube-root-ca.crt
+                  items: [{ key: ca.crt, path: kubernetes-ca.crt }]

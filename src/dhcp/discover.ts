@@ -75,7 +75,8 @@ function choose(parts: Parts, exchange: Exchange, tried: readonly number[]): num
   const { requested } = request
   const declined = declines.addressesOf(exchange)
   const [isProbing, isSure] = [probes.isWanted(exchange), !isUnsure(exchange)]
-  let whyNone: Reason = ranges.length === 0 ? 'no-range' : 'range-full'
+  const whyFull = exchange.reads.cluster()?.time?.keptMs ? 'full-after-outage' : 'range-full'
+  let whyNone: Reason = ranges.length === 0 ? 'no-range' : whyFull
   const isAllowed = (address: number): boolean =>
     !isEquipment(exchange, address) && !declined.includes(address)
   const isBarred = (address: number): boolean => {

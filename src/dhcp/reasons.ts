@@ -45,6 +45,11 @@ const table = {
     drop: 'no-address',
   },
   'range-full': { sentence: "The scope's ranges have no free address.", drop: 'no-address' },
+  'full-after-outage': {
+    sentence:
+      "The scope's ranges are full, and leases were extended by an outage of all nodes. If the clocks are right, ipam clock count ends those that ran out.",
+    drop: 'no-address',
+  },
   'all-in-use': {
     sentence: 'Devices answered at the free addresses that were probed.',
     drop: 'no-address',

@@ -25,12 +25,17 @@ const AGE_PRUNING_PAUSE_MS = 7 * 86_400_000
 /** Expiry times shifted per command, to keep each apply short. */
 const BATCH_ROWS_MAX = 250
 
+/** The ledger keeps a DHCP lease ten seconds longer than its client does, which covers downtime up to this. */
+const HARMLESS_DOWNTIME_MS = 2_000
+
 /** The leader's comparison of cluster time with the wall clocks. */
 type ClockReading = {
   /** The voters' clocks minus cluster time; null while unknown. */
   readonly differenceMs: number | null
   /** How long the whole cluster was down before this node became leader; 0 if it was not. */
   readonly standstillMs: number
+  /** Downtime that is too short for `standstillMs`. */
+  readonly briefStandstillMs: number
   /** This node became leader after a restart, without hearing from another leader. */
   readonly isStart: boolean
 }
@@ -48,6 +53,8 @@ export type ClockJobDependencies = {
   readonly timeMs: () => number
   /** True after a restore, until `ipam effects on`. Nothing expires meanwhile. */
   readonly effectsOff: () => boolean
+  /** Whether DHCP is served, under a command version that extends its leases by downtime. */
+  readonly keepsDhcpLeases: () => boolean
   /** How many leases, holds and reservations have expired by that time. */
   readonly expiredCountAt: (timeMs: number) => number
   readonly clock: {
@@ -110,7 +117,7 @@ export class ClockJob {
     const clockReading = reading()
     // A leader that has just started must apply its log before it knows whether there was downtime.
     if (clockReading === null) return true
-    if (clockReading.standstillMs === 0) return false
+    if (clockReading.standstillMs === 0) return this.#owesBriefDowntime(termState, clockReading)
     // If a member's version is too old for `clock.set`, the leader enforces the grace period after downtime locally.
     return clock.monotonicMs() - termState.sinceMs < DOWNTIME_GRACE_MS
   }
@@ -154,7 +161,27 @@ export class ClockJob {
     if (clusterTime.movingMs !== 0) await this.#shiftExpiries(termState)
     else if (clockReading.standstillMs > 0 && !termState.hasRecordedDowntime)
       await this.#recordDowntime(termState, clusterTime, clockReading.standstillMs)
-    else await this.#compare(termState, clusterTime, clockReading)
+    else if (this.#owesBriefDowntime(termState, clockReading))
+      await this.#recordBriefDowntime(termState, clusterTime, clockReading.briefStandstillMs)
+    else {
+      termState.hasRecordedDowntime = true
+      await this.#compare(termState, clusterTime, clockReading)
+    }
+  }
+
+  #owesBriefDowntime(termState: TermState, { briefStandstillMs }: ClockReading): boolean {
+    if (termState.hasRecordedDowntime || briefStandstillMs <= HARMLESS_DOWNTIME_MS) return false
+    return this.#dependencies.keepsDhcpLeases()
+  }
+
+  async #recordBriefDowntime(
+    termState: TermState,
+    { corrections }: ClusterTime,
+    byMs: number,
+  ): Promise<void> {
+    const command = { type: 'clock.set', how: 'standstill', byMs, corrections } as const
+    await submitJobCommand(this.#dependencies.gateway, { ...command, isBrief: true })
+    termState.hasRecordedDowntime = true
   }
 
   async #recordDowntime(
@@ -169,7 +196,14 @@ export class ClockJob {
       corrections,
     })
     termState.hasRecordedDowntime = true
-    const { expiredCountAt, timeMs, effectsOff, log } = this.#dependencies
+    const { expiredCountAt, time, timeMs, effectsOff, log } = this.#dependencies
+    if (time()?.keptMs) {
+      log.warn(
+        { standstillMs: Math.round(byMs) },
+        'DHCP leases keep the time that they had left when all nodes went off, as the clocks may be ahead (if the clocks are right and addresses run short: ipam clock count)',
+      )
+      await this.#shiftExpiries(termState)
+    }
     const expiredCount = expiredCountAt(timeMs())
     const downtimeText = `all nodes were off for ${roughDuration(byMs)}`
     const releaseTime = new Date(timeMs() + DOWNTIME_GRACE_MS).toISOString().replace(/\.\d+/, '')

@@ -26,7 +26,7 @@ import {
   webhookJobDefaults,
 } from '../effects/index.js'
 import { watchEvent } from '../http/index.js'
-import { type ClusterTime, mayActFor, UNCORRECTED_TIME } from '../ledger/index.js'
+import { type ClusterTime, mayActFor, OUTAGE_VERSION, UNCORRECTED_TIME } from '../ledger/index.js'
 import { CLOCK_STEP_MS, systemClock } from '../raft/index.js'
 import { watchForReset } from './admin-reset.js'
 import { mailerFactory, webhookTransportFactory } from './delivery-transports.js'
@@ -107,6 +107,9 @@ function startClockJob(opened: NodeResources, { gateway, driver }: RunningMember
       time: () => clusterTimeOf(opened),
       timeMs: () => driver.entryTimeMs(),
       effectsOff: () => effectsOff(opened),
+      keepsDhcpLeases: () =>
+        (store.reads.cluster()?.commandVersion ?? 1) >= OUTAGE_VERSION &&
+        store.reads.plan.scopes().length > 0,
       expiredCountAt: timeMs => store.reads.expiredCountAt(timeMs),
       clock: systemClock,
       log,

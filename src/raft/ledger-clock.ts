@@ -34,6 +34,8 @@ export type ClockReading = {
   readonly differenceMs: number | null
   /** Whole-cluster downtime before this node became leader; 0 if it was at most CLOCK_STEP_MS. */
   readonly standstillMs: number
+  /** Such downtime if it was at most CLOCK_STEP_MS; else 0. */
+  readonly briefStandstillMs: number
   /** This node became leader after a restart without hearing from another leader. */
   readonly isStart: boolean
 }
@@ -63,7 +65,7 @@ export class LedgerClock {
   #lastIndex: number
   /** The last entry was read from disk, so its age is unknown. */
   #isFromDisk = true
-  #leadership: { readonly isStart: boolean; readonly standstillMs: number } | null = null
+  #leadership: Omit<ClockReading, 'differenceMs'> | null = null
   /** When this node, as leader, began to wait for another voter's clock. */
   #tiedSinceMs: number | null = null
   #lastTickMs: number
@@ -185,7 +187,12 @@ export class LedgerClock {
     const standstillMs = isStart ? this.#downtimeMs() : 0
     this.#advance(standstillMs)
     this.#isFromDisk = false
-    this.#leadership = { isStart, standstillMs: standstillMs > CLOCK_STEP_MS ? standstillMs : 0 }
+    const briefStandstillMs = standstillMs > CLOCK_STEP_MS ? 0 : standstillMs
+    this.#leadership = {
+      isStart,
+      standstillMs: standstillMs - briefStandstillMs,
+      briefStandstillMs,
+    }
   }
 
   /**

@@ -117,6 +117,10 @@ export class SqliteRows extends PlainTables implements LedgerRows {
     this.#stateWriter.write(this.state)
   }
 
+  lastId(sequence: Sequence): number {
+    return this.state.sequences[sequence]
+  }
+
   nextId(sequence: Sequence): number {
     return ++this.state.sequences[sequence]
   }

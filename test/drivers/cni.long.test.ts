@@ -1,6 +1,6 @@
 // Tests the CNI plugin against three nodes, with a narrowed token, on good days and bad.
 import { once } from 'node:events'
-import { writeFileSync } from 'node:fs'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
@@ -176,6 +176,34 @@ t.test('a sticky pod has its address again on another node', async t => {
   const ipam = { sticky: true, node_file: fileWith('other', 'other') }
   t.same(await run('ADD', 'b', { ipam, pod }), first)
   t.same(await holders('pod/'), ['prod/db-0/eth0 10.3.0.1'])
+})
+
+t.test('clusters without a name never run two pods with one sticky address', async t => {
+  const { run } = await makeHost('twins', { cidr: '10.12.0.0/24' })
+  const on = (node: string, ca: string | null, more = {}) => {
+    const folder = `${node}-${ca}`
+    mkdirSync(join(directory, folder), { recursive: true })
+    if (ca !== null) fileWith(`${folder}/kubernetes-ca.crt`, ca)
+    const ipam = { sticky: true, node_file: fileWith(`${folder}/node`, node), ...more }
+    return { ipam, pod: 'K8S_POD_NAMESPACE=twins;K8S_POD_NAME=db-0' }
+  }
+  const refused = { exit: 1, output: { code: 11, msg: /10.12.0.1 on the node .*ipam.cluster/ } }
+  await post('allocations', { ip: '10.12.0.1', holder: 'pod/twins/db-0/eth0', tags: ['mine'] })
+  const first = await run('ADD', 'a', on('one', null))
+  t.same(addressesOf(first), ['10.12.0.1/24'], 'the address of an older installation')
+  t.match(await run('ADD', 'b', on('two', null)), refused)
+  t.same(await run('DEL', 'b', on('two', null)), DONE)
+  t.same(await run('ADD', 'c', on('one', 'east')), first, 'its machine has restarted')
+  t.same(await run('ADD', 'd', on('two', 'east')), first, 'its machine has died')
+  t.same(await run('DEL', 'c', on('one', 'east')), DONE)
+  t.match(await run('ADD', 'e', on('two', 'west')), refused, 'a node of the same name')
+  t.same(await run('DEL', 'd', on('two', 'east')), DONE)
+  const both = await Promise.all(['east', 'west'].map(ca => run('ADD', ca, on('one', ca))))
+  t.same(both.map(({ exit }) => exit).sort(), [0, 1], 'two start at once')
+  t.same(await run('ADD', 'f', on('three', null, { cluster: 'east', inherit: true })), first)
+  t.match(await run('ADD', 'g', on('one', 'west')), refused)
+  const { body } = await callAs(admin, url, '/api/v1/allocations?ip=10.12.0.1')
+  t.match(JSON.stringify(body), /"mine","cni-runs=three/)
 })
 
 t.test('pods of one name in several clusters have an address each', async t => {

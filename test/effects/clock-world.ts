@@ -102,9 +102,9 @@ export class ClockWorld {
   }
 
   /** Submits a command to the leader and returns its outcome. */
-  async submitToLeader(command: Command) {
+  async submitToLeader(command: Command, context: { readonly version?: number } = {}) {
     const leader = await this.cluster.leader()
-    return this.cluster.runUntilSettled(leader.submit(command))
+    return this.cluster.runUntilSettled(leader.submit(command, context))
   }
 
   async createLease(ttlMs: number | null, hostname = 'host'): Promise<Allocation> {
@@ -166,6 +166,7 @@ export class ClockWorld {
         onStatus: listener => driver.onStatus(listener),
         reading: () => driver.clockReading(),
         timeMs: () => driver.entryTimeMs(),
+        keepsDhcpLeases: () => store.reads.plan.scopes().length > 0,
         expiredCountAt: timeMs => store.reads.expiredCountAt(timeMs),
       },
     )

@@ -1,10 +1,11 @@
 // How long scopes are unsure after a restore or a recovery, on a real store.
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
-import { type Command, leaseMsOf, unsureUntilMs } from '../../src/ledger/index.js'
+import { COMMAND_VERSION, type Command, leaseMsOf, unsureUntilMs } from '../../src/ledger/index.js'
 import { resetStateForNewCluster } from '../../src/store/index.js'
-import { client, promise, serve, withMac } from '../ledger/dhcp-commands.js'
-import { GENESIS, HOUR_MS, network } from '../ledger/world.js'
+import { client, lease, promise, serve, withMac } from '../ledger/dhcp-commands.js'
+import { range } from '../ledger/range-commands.js'
+import { allocate, GENESIS, HOUR_MS, network, release, restore } from '../ledger/world.js'
 import { dataDirectoryAfter, STATE_FILE } from './damaged-state.js'
 import { EntryMaker, openStore, START_MS } from './support.js'
 
@@ -37,8 +38,17 @@ async function restored(t: Test, nowMs = RESTORE_MS) {
   const store = await openStore(t, directory)
   const { reads } = store
   const entries = new EntryMaker(index)
+  let answer = ''
+  store.onApplied(requests => {
+    for (const { outcome } of requests) answer = outcome.ok ? 'ok' : outcome.refusal.code
+  })
   return {
     reads,
+    /** Under the newest rules. @returns `ok`, or the refusal's code */
+    ask: (command: Command, timeMs = RESTORE_MS) => {
+      store.apply([{ ...entries.command(command, { timeMs, version: COMMAND_VERSION }), term: 2 }])
+      return answer
+    },
     apply: (command: Command, timeMs = RESTORE_MS) =>
       store.apply([{ ...entries.command(command, { timeMs }), term: 2 }]),
     /** For each scope, how much longer it is unsure. */
@@ -117,4 +127,42 @@ t.test('an operator resumes one scope or all, and history says so once', async t
     changes.filter(({ action }) => action === 'dhcp.resumed').map(({ after }) => after),
     [{ cidr: '10.0.1.0/24' }, { cidr: null }],
   )
+})
+
+t.test('no caller gets an address that a lost lease may have', async t => {
+  const { ask } = await restored(t)
+  ask(range(1, '10.0.1.100', '10.0.1.109'))
+  ask(serve(1, { leaseSeconds: 600, rangeIds: [3] }))
+  const named = (last: number) => allocate(1, { ip: `10.0.1.${last}` })
+  t.equal(ask({ ...named(109), force: true }), 'ok')
+  t.equal(ask(release(4)), 'ok')
+  const ip = '10.0.1.103'
+  const commands: Command[] = [
+    allocate(1, { rangeId: 3 }),
+    named(101),
+    allocate(0, { vrf: 'default', address: '10.0.1.102', outside: false }),
+    { type: 'reservation.add', networkId: 1, ip, uid: 'r', reason: 'printer', expiresMs: null },
+    { type: 'bulk', steps: [named(104)] },
+    restore(4),
+  ]
+  for (const command of commands) t.match(ask(command), /scope-unsure|step/, command.type)
+  t.equal(ask(allocate(1, { count: 1 })), 'ok', 'the rest of the network is open')
+  t.equal(ask(lease(7, '10.0.1.107')), 'ok', 'the DHCP server probes')
+  ask(resume(1))
+  for (const command of commands) t.equal(ask(command), 'ok', command.type)
+})
+
+t.test('the time counts from the start, and clocks that are ahead do not shorten it', async t => {
+  const { reads, ask, leftMs } = await restored(t)
+  const standstill = { type: 'clock.set', how: 'standstill' } as const
+  const startMs = RESTORE_MS + HOUR_MS
+  ask({ ...standstill, byMs: startMs - START_MS - 8, corrections: 0 }, startMs)
+  t.same(leftMs(startMs), [SHORT_MS, LONG_MS])
+  const laterMs = startMs + DAY_MS + 1000
+  ask({ ...standstill, byMs: DAY_MS, corrections: 1 }, laterMs)
+  t.same(leftMs(laterMs), [SHORT_MS - 1000, LONG_MS - 1000])
+  const claim = reads.allocation(1)
+  t.same(claim && reads.plan.promisesOf(claim, laterMs), [
+    { mac: client(1).mac, untilMs: laterMs + SHORT_MS - 1000 },
+  ])
 })

@@ -62,6 +62,8 @@ const ORIGIN = { actor: 'alice', clientAddress: '192.0.2.7', userAgent: 'test' }
 /** Optional overrides for an entry and the request in it. */
 export type EntryOverrides = {
   readonly timeMs?: number
+  /** Default: the lowest that the command needs. */
+  readonly version?: number
   readonly nodeId?: number
   /** The lowest sequence number that the sender still awaits a response for. Older outcomes are discarded. */
   readonly awaitedFrom?: number
@@ -94,7 +96,7 @@ export class EntryMaker {
     const sequence = ++this.#sequence
     const principal = overrides.userId === undefined ? null : signedIn(overrides.userId)
     const data = encodeRequest({
-      version: commandVersionOf(command, principal),
+      version: overrides.version ?? commandVersionOf(command, principal),
       session: { nodeId: overrides.nodeId ?? 1, start: this.start },
       sequence,
       awaitedFrom: overrides.awaitedFrom ?? Math.max(0, sequence - 100),

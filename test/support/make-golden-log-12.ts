@@ -7,6 +7,7 @@ import { dhcp } from './golden-chapters/dhcp.js'
 import { holders } from './golden-chapters/holders.js'
 import { identities } from './golden-chapters/identities.js'
 import { imports } from './golden-chapters/imports.js'
+import { outage } from './golden-chapters/outage.js'
 import { promises } from './golden-chapters/promises.js'
 import { outsideNetworks, ranges } from './golden-chapters/ranges.js'
 import { regions } from './golden-chapters/regions.js'
@@ -24,6 +25,7 @@ function record(): readonly ApplyEntry[] {
   promises(script)
   const upgrade = { ...foundingCommand, members: [] }
   script.run(upgrade, { version: 14 })
+  outage(script)
   // Chapters of earlier logs, run again under this version's rules.
   shortImports(script)
   ranges(script)

@@ -1,5 +1,6 @@
 // ExpiryRows in plain Maps: the part of MemoryRows that tracks which expiry times a clock correction has to shift.
 // The list `recent` holds those set since the last downtime, and `moving` those still to be shifted.
+
 import type {
   Allocation,
   Expiry,
@@ -8,6 +9,8 @@ import type {
   Reservation,
   Share,
 } from '../../src/ledger/index.js'
+import { isDhcpLease } from '../../src/ledger/index.js'
+import { IMPORTED_TAG } from '../../src/lib/index.js'
 
 const kinds: readonly Expiry['kind'][] = ['claim', 'reservation', 'api-token', 'share']
 
@@ -22,6 +25,7 @@ export class MemoryExpiryRows implements ExpiryRows {
   #lists: Readonly<Record<ExpiryList, Map<string, Expiry>>> = {
     recent: new Map(),
     moving: new Map(),
+    kept: new Map(),
   }
   readonly #rows: ExpirableRows
 
@@ -51,7 +55,12 @@ export class MemoryExpiryRows implements ExpiryRows {
     this.#lists[list].clear()
   }
 
-  queueClaimsAndReservations(which: 'all' | 'recent' | 'others'): void {
+  queueClaimsAndReservations(which: 'all' | 'recent' | 'others' | 'kept'): void {
+    if (which === 'kept') {
+      for (const lease of this.#leases().map(toExpiry('claim')))
+        if (this.has('kept', lease)) this.add('moving', lease)
+      return
+    }
     const hasDeadline = ({ status, expiresMs, heldUntilMs }: Allocation) =>
       status === 'allocated' ? expiresMs !== null : heldUntilMs !== null
     const expiring: Expiry[] = [
@@ -67,6 +76,22 @@ export class MemoryExpiryRows implements ExpiryRows {
       if (which !== 'others' || !isRecent(expiry)) this.add('moving', expiry)
   }
 
+  addLeases(list: ExpiryList, { afterMs, untilMs } = { afterMs: 0, untilMs: 0 }): void {
+    for (const { id, status, expiresMs, heldUntilMs, tags } of this.#leases()) {
+      const endMs = status === 'allocated' ? expiresMs : heldUntilMs
+      if (endMs !== null && (endMs <= afterMs || endMs > untilMs || tags.includes(IMPORTED_TAG)))
+        this.add(list, { kind: 'claim', id })
+    }
+  }
+
+  unqueueLeases(): void {
+    for (const { id } of this.#leases()) this.remove('moving', { kind: 'claim', id })
+  }
+
+  #leases(): Allocation[] {
+    return this.#rows.allocations().filter(isDhcpLease)
+  }
+
   queueShares({ beforeMs, afterMs }: Parameters<ExpiryRows['queueShares']>[0]): void {
     for (const { id, createdMs } of this.#rows.shares())
       if (createdMs < beforeMs || createdMs > afterMs) this.add('moving', { kind: 'share', id })
@@ -74,8 +99,8 @@ export class MemoryExpiryRows implements ExpiryRows {
 
   /** Returns a function that restores the current contents. */
   save(): () => void {
-    const { recent, moving } = this.#lists
-    const lists = { recent: new Map(recent), moving: new Map(moving) }
+    const { recent, moving, kept } = this.#lists
+    const lists = { recent: new Map(recent), moving: new Map(moving), kept: new Map(kept) }
     return () => {
       this.#lists = lists
     }

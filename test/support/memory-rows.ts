@@ -107,6 +107,10 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
     cluster: null,
   }
 
+  lastId(sequence: Sequence): number {
+    return this.tables.sequences.get(sequence) ?? 0
+  }
+
   nextId(sequence: Sequence): number {
     const id = (this.tables.sequences.get(sequence) ?? 0) + 1
     this.tables.sequences.set(sequence, id)

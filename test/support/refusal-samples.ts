@@ -189,6 +189,12 @@ export const refusalSamples: {
     range: '10.0.0.100-10.0.0.199',
     name: null,
   },
+  'scope-unsure': {
+    code: 'scope-unsure',
+    cidr: '10.0.0.0/24',
+    ip: '10.0.0.100',
+    until: '2026-01-01T12:00:00.000Z',
+  },
   'lease-in-the-way': {
     code: 'lease-in-the-way',
     cidr: '10.0.0.0/24',

@@ -75,7 +75,7 @@ export function allocateCommand(io: ProcessIo): Command {
     .option('--ip <address>', 'this address; with --network also a run such as 10.0.0.10-20')
     .option('--prefix-length <n>', 'an aligned block of this prefix length', wholeNumber)
   withHolderOption(command).option('--shared', 'further holders may join this address, by --ip')
-  command.option('--force', 'with --ip: the DHCP client for which the address is held is gone')
+  command.option('--force', 'with --ip: the DHCP client that may have the address is gone')
   withExpiryOptions(withHostOptions(command))
   type Flags = { shared?: true; force?: true }
   type Options = PlaceOptions & HostOptions & ExpiryOptions & HolderOptions & Flags

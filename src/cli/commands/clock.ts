@@ -8,7 +8,7 @@ import { show } from '../output.js'
 
 const HELP = `
   status  show the cluster time and what is waiting to be released
-  count   release now what expired while all nodes were off
+  count   release now what expired while all nodes were off, DHCP leases too
   keep    extend leases and reservations made before the outage by its length`
 
 export function clockCommand(io: ProcessIo): Command {
@@ -30,9 +30,14 @@ export function describeClock(clock: Api.Clock): string {
   const moving = clock.ends_moving
     ? ['Lease end times are being shifted to match; no lease expires until that is done.']
     : []
-  return [`It is ${clock.time}. ${describeSkew(clock)}`, ...moving, describeDowntime(clock)].join(
-    '\n',
-  )
+  const { dhcp_extended_seconds: seconds } = clock
+  const extended = seconds
+    ? [
+        `DHCP leases from before the outage were extended by ${roughDuration(seconds * 1000)}, as the clocks may be ahead. If that time has really passed and addresses run short: ipam clock count`,
+      ]
+    : []
+  const now = `It is ${clock.time}. ${describeSkew(clock)}`
+  return [now, ...moving, describeDowntime(clock), ...extended].join('\n')
 }
 
 function describeSkew({ clocks_ahead_seconds: ahead }: Api.Clock): string {

@@ -25,8 +25,9 @@ export class CniError extends Error {
 export function toCniError(error: Error): CniError {
   if (error instanceof CniError) return error
   // A conflict is a full network or a taken address, which ends when another container does.
+  // 412 says that another pod has just taken or left a sticky address.
   const mayPass =
     error instanceof UnreachableError ||
-    (error instanceof RefusedError && (error.status === 409 || error.status >= 500))
+    (error instanceof RefusedError && ([409, 412].includes(error.status) || error.status >= 500))
   return new CniError(mayPass ? 'later' : 'configuration', error.message)
 }

@@ -20,6 +20,7 @@ import {
   podPrefix,
   unnamed,
 } from './holder-names.js'
+import { beginUse, endUse, useTag } from './sticky-use.js'
 
 type Place = { readonly network: Api.Network; readonly range: Api.Range | null }
 
@@ -27,10 +28,12 @@ export async function add(calls: Calls, configuration: Configuration): Promise<o
   const { cniVersion, ipam } = configuration
   const name = holderName(ipam)
   const wanted = wantedAddresses(configuration)
-  const details = { holder: (await formerName(calls, ipam)) ?? name, hostname: podHostname() }
+  const holder = (await formerName(calls, ipam)) ?? name
+  const isContested = ipam.sticky === true && holder === holderName(unnamed(ipam))
+  const details = { holder, hostname: podHostname(), ...(isContested && { tags: [useTag(ipam)] }) }
   if (ipam.sticky && ipam.cluster == null)
     process.stderr.write(
-      `ipam-cni: warning: ${name} names no cluster, so a pod of that name in another cluster would get the same address: set ipam.cluster\n`,
+      `ipam-cni: warning: ${name} names no cluster, so it cannot start while a pod of that name runs in another cluster: set ipam.cluster\n`,
     )
   const places = await findPlaces(calls, ipam)
   const steps = places.map((place, position) => ({
@@ -38,6 +41,7 @@ export async function add(calls: Calls, configuration: Configuration): Promise<o
   }))
   const path = '/api/v1/transactions'
   const { results } = await calls.call({ method: 'POST', path, body: { steps } })
+  if (isContested) await beginUse(calls, ipam, results as readonly Api.Allocation[])
   const ips = places.map(({ network }, position) => {
     const { ip } = results[position] as Api.Allocation
     return {
@@ -96,7 +100,13 @@ function wantedAddresses({ ipam, runtimeConfig, args }: Configuration): (string 
 
 /** Looks up no network, so that a container can go after its network has. */
 export async function del(calls: Calls, { ipam }: Configuration): Promise<void> {
-  if (ipam.sticky) return
+  if (ipam.sticky) {
+    // No ADD succeeds without the pod's name.
+    const isPod = argument('K8S_POD_NAMESPACE') && argument('K8S_POD_NAME')
+    if (isPod && (ipam.cluster == null || ipam.inherit))
+      await endUse(calls, ipam, holderName(unnamed(ipam)))
+    return
+  }
   for (const name of new Set([ipam, unnamed(ipam)].map(holderName)))
     await calls.call({ method: 'POST', path: '/api/v1/holders/release', body: { name } })
 }

@@ -6,11 +6,15 @@ import { type Attachment, demand, type Options } from './configuration.js'
 
 const HOSTNAME_LENGTH_MAX = 255
 
-/** How the names of all this node's attachments start. */
-export function nodePrefix({ node_file, cluster }: Options): string {
+export function nodeName({ node_file }: Options): string {
   const node = node_file == null ? hostname() : readFileSync(node_file, 'utf8').trim()
   demand(/^[^\s/]+$/.test(node), `${node_file} must hold one name, without spaces or slashes`)
-  return `cni/${qualifier(cluster)}${node}/`
+  return node
+}
+
+/** How the names of all this node's attachments start. */
+export function nodePrefix(options: Options): string {
+  return `cni/${qualifier(options.cluster)}${nodeName(options)}/`
 }
 
 /** How the names of the cluster's sticky pods start. */

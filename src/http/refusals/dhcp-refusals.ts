@@ -13,6 +13,12 @@ export const dhcpRefusals = {
       `DHCP hands out the range ${range}; take it out of the network's DHCP settings first.`,
     chinese: '该地址范围正由DHCP使用',
   },
+  'scope-unsure': {
+    status: 409,
+    english: ({ cidr, ip, until }) =>
+      `A DHCP client may use ${ip} until ${until}, as a restore or recovery may have lost its lease. Take an address outside the DHCP ranges, or name one that you know to be unused, with force. If no lease was lost: ipam dhcp resume ${cidr}`,
+    chinese: '恢复时可能丢失了该地址的DHCP租约；请选择DHCP范围之外的地址，或执行 ipam dhcp resume',
+  },
   'lease-in-the-way': {
     status: 409,
     english: ({ cidr, ip, until }) =>

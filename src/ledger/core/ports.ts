@@ -6,7 +6,6 @@ import type { AlertRows } from '../features/alerts/rows.js'
 import type { CatalogueRows } from '../features/catalogue/rows.js'
 import type { ClusterTime } from '../features/clock/entities.js'
 import type { ExpiryRows } from '../features/clock/rows.js'
-import type { LostLeases } from '../features/dhcp/unsure.js'
 import type { RuleFailure, SetAsideRow } from '../features/failures/entities.js'
 import type { ImportRows } from '../features/imports/rows.js'
 import type { JobRows } from '../features/jobs/rows.js'
@@ -29,6 +28,7 @@ import type { Range } from './claims/range.js'
 import type { Reservation } from './claims/reservation.js'
 import type { DhcpRows } from './dhcp/leases.js'
 import type { UnrecordedAcks } from './dhcp/promises.js'
+import type { LostLeases } from './dhcp/unsure.js'
 import type {
   Allocation,
   Member,
@@ -122,6 +122,8 @@ export interface LedgerRows extends GenericEntityRows, CatalogueRows, Reservatio
 
   /** Ids start at 1 and are never reused. */
   nextId(sequence: Sequence): number
+  /** 0 before the first. */
+  lastId(sequence: Sequence): number
 
   allocation(id: number): Allocation | null
   insertAllocation(allocation: Allocation): void

@@ -39,5 +39,8 @@ export const SHORT_IMPORT_VERSION = 12
 /** The version that introduced promises to DHCP clients, warnings, and names that stay unpublished. */
 export const PROMISE_VERSION = 13
 
+/** From this version, DHCP clients keep their time through an outage, and an unsure scope's ranges are closed to callers. */
+export const OUTAGE_VERSION = 14
+
 /** From this version, every write of the NetBox API can be a step, and the limits below apply. */
 export const WHOLE_LISTS_VERSION = 9

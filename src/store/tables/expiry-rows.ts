@@ -1,6 +1,6 @@
-// When the cluster's clock is corrected, expiry times may have to be shifted with it. The table `ends` holds two lists
-// of things that expire: `recent`, whose expiry was set since the cluster's last downtime, and `moving`, whose expiry
-// still has to be shifted. Both are empty except for a while after a correction.
+// When the cluster's clock is corrected, expiry times may have to be shifted with it. The table `ends` holds lists
+// of things that expire: `recent`, whose expiry was set since the cluster's last downtime, `moving`, whose expiry
+// still has to be shifted, and `kept`, the DHCP leases that the downtime extended. All are empty except for a while after a correction.
 import {
   allocationStatuses,
   type Expiry,
@@ -8,11 +8,13 @@ import {
   type ExpiryRows,
   NameCodes,
 } from '../../ledger/index.js'
+import { IMPORTED_TAG } from '../../lib/index.js'
 import type { Database, Statement } from '../open.js'
+import { LEASE } from './dhcp-rows.js'
 
 export const EXPIRY_COLUMNS = 'list, kind, id'
 
-const lists = new NameCodes<ExpiryList>('list of ends', ['recent', 'moving'])
+const lists = new NameCodes<ExpiryList>('list of ends', ['recent', 'moving', 'kept'])
 const kinds = new NameCodes<Expiry['kind']>('kind of end', [
   'claim',
   'reservation',
@@ -32,11 +34,19 @@ const EXPIRING_RESERVATIONS = `SELECT ${MOVING}, ${RESERVATION}, id FROM reserva
   WHERE expires_ms IS NOT NULL`
 const IS_RECENT = (kind: number | undefined) =>
   `id IN (SELECT id FROM ends WHERE list = ${RECENT} AND kind = ${kind})`
+const IS_LEASE = `kind = ${CLAIM} AND (SELECT ${LEASE} FROM claims WHERE claims.id = ends.id) IS NOT NULL`
+const LEASE_ENDS = `SELECT id, tags, expires_ms AS end_ms FROM claims INDEXED BY claims_by_expiry
+  WHERE status = ${allocationStatuses.codeOf('allocated')} AND expires_ms IS NOT NULL AND ${LEASE} IS NOT NULL
+  UNION ALL SELECT id, tags, held_until_ms FROM claims INDEXED BY claims_by_hold
+  WHERE held_until_ms IS NOT NULL AND ${LEASE} IS NOT NULL`
 
-/** Which expiry times to put on the `moving` list: all of them, the `recent` ones, or all but those. */
+/** Which expiry times to put on the `moving` list: all of them, the `recent` ones, all but those, or `kept` leases. */
 const selectsToQueue = {
   all: [EXPIRING_CLAIMS, EXPIRING_RESERVATIONS],
   recent: [`SELECT ${MOVING}, kind, id FROM ends WHERE list = ${RECENT}`],
+  kept: [
+    `SELECT ${MOVING}, kind, id FROM ends WHERE list = ${lists.codeOf('kept')} AND ${IS_LEASE}`,
+  ],
   others: [
     `SELECT * FROM (${EXPIRING_CLAIMS}) WHERE NOT ${IS_RECENT(CLAIM)}`,
     `SELECT * FROM (${EXPIRING_RESERVATIONS}) WHERE NOT ${IS_RECENT(RESERVATION)}`,
@@ -84,6 +94,18 @@ export class SqliteExpiryRows implements ExpiryRows {
   queueClaimsAndReservations(selection: keyof typeof selectsToQueue): void {
     for (const select of selectsToQueue[selection])
       this.#db.prepare(`INSERT OR IGNORE INTO ends ${select}`).run()
+  }
+
+  addLeases(list: ExpiryList, { afterMs, untilMs } = { afterMs: 0, untilMs: 0 }): void {
+    const select = `SELECT ?, ${CLAIM}, id FROM (${LEASE_ENDS})
+      WHERE end_ms <= ? OR end_ms > ? OR instr(tags, '"${IMPORTED_TAG}"')`
+    this.#db
+      .prepare(`INSERT OR IGNORE INTO ends ${select}`)
+      .run(lists.codeOf(list), afterMs, untilMs)
+  }
+
+  unqueueLeases(): void {
+    this.#db.prepare(`DELETE FROM ends WHERE list = ${MOVING} AND ${IS_LEASE}`).run()
   }
 
   queueShares({ beforeMs, afterMs }: Parameters<ExpiryRows['queueShares']>[0]): void {

@@ -150,7 +150,7 @@ function orderedTime(time: ClusterTime): ClusterTime {
     setBackMs,
     movingMs,
   }
-  return { ...first, ...omitUndefined({ shiftedMs: time.shiftedMs }) }
+  return { ...first, ...omitUndefined({ shiftedMs: time.shiftedMs, keptMs: time.keptMs }) }
 }
 
 function orderedMember(member: Member): Member {

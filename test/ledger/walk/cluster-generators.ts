@@ -11,12 +11,15 @@ export const clusterGenerators = {
   'clock.set': draw => ({
     // A correction mostly follows downtime, as that is where the two meet.
     ...(draw.chance(draw.reads.cluster()?.time?.waitingMs ? 0.15 : 0.6)
-      ? { how: 'standstill', byMs: 2 * HOUR_MS }
+      ? { how: 'standstill', byMs: 2 * HOUR_MS, ...(draw.chance(0.2) && { isBrief: true }) }
       : { how: 'clocks', byMs: draw.oneOf(-40, -1, 1, 40) * HOUR_MS }),
     corrections: draw.rarely(99, draw.reads.cluster()?.time?.corrections ?? 0),
   }),
   'clock.move': draw => ({ rowsMax: draw.rowsMax() }),
-  'clock.settle': draw => ({ keep: draw.chance(0.5) }),
+  'clock.settle': draw => ({
+    keep: draw.chance(0.5),
+    ...(draw.chance(0.3) && { isConfirmed: true }),
+  }),
 
   'member.add': draw => ({
     nodeId: draw.integer(1, 5),

@@ -1,6 +1,7 @@
 // DHCP devices that remember what they were told. While its time runs, a device's address is neither free nor another's,
 // unless the device let go or an administrator ordered the hand-over. The judge never reads the ledger's promises.
-// Time is counted by the log's timestamps, which no correction of the clock moves. Any answer may be lost, so a device
+// Time is counted by the log's timestamps, which no correction of the clock moves. A standstill takes no time,
+// unless an administrator confirms it. Any answer may be lost, so a device
 // that is told something new may still go by what it was told before.
 import { ok } from 'node:assert'
 import {
@@ -14,6 +15,7 @@ import {
   type Ledger,
   type LedgerRows,
   leaseSecondsWithin,
+  OUTAGE_VERSION,
   type Outcome,
   ownAddress,
   type Result,
@@ -26,6 +28,8 @@ type Ack = {
   readonly mac: string
   readonly address: bigint
   untilMs: number
+  /** How much of `untilMs` is owed to standstills. */
+  standstillMs: number
   /** The allocation that keeps the address, as it was after the last step. */
   claim: Allocation
   /** The MACs to which an administrator has handed the address over. */
@@ -94,6 +98,7 @@ export class DeviceJudge {
     this.events = []
     if (!outcome.ok || outcome.originalRevision !== step.revision) return
     const { command, timeMs } = step
+    this.#countStandstill(step)
     this.#acks = this.#acks.filter(({ untilMs }) => untilMs > timeMs)
     this.#hear(command, outcome.result, timeMs)
     this.#acks = this.#acks.filter(ack => {
@@ -103,6 +108,22 @@ export class DeviceJudge {
       if (step.awaitsUpgrade && isStatic(ack)) return false
       throw new Error(`${command.type} ${harm}\n  ${textOf(ack)}`)
     })
+  }
+
+  #countStandstill({ command, version }: Step): void {
+    if (command.type === 'clock.settle' && command.isConfirmed && !command.keep)
+      for (const ack of this.#acks) {
+        ack.untilMs -= ack.standstillMs
+        ack.standstillMs = 0
+      }
+    if (command.type !== 'clock.set' || command.how !== 'standstill') return
+    // While downtime from before the upgrade waits, the old rules go on.
+    const isOld = !command.isBrief && this.ledger.cluster()?.time?.keptMs === undefined
+    if (version < OUTAGE_VERSION || isOld) return
+    for (const ack of this.#acks) {
+      ack.untilMs += command.byMs
+      ack.standstillMs += command.byMs
+    }
   }
 
   #hear(command: Command, result: Result, timeMs: number): void {
@@ -192,7 +213,16 @@ export class DeviceJudge {
 
 function ackOf(claim: Allocation, { key, mac }: Pick<Ack, 'key' | 'mac'>, untilMs: number): Ack {
   const kind = { isUnlogged: false, isLease: isDhcpLease(claim) }
-  return { key, mac, address: claim.first, untilMs, claim, heirs: new Set(), ...kind }
+  return {
+    key,
+    mac,
+    address: claim.first,
+    untilMs,
+    standstillMs: 0,
+    claim,
+    heirs: new Set(),
+    ...kind,
+  }
 }
 
 /** Also if it was a lease at first, or has become one. */

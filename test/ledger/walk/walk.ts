@@ -74,6 +74,9 @@ async function runEpisode(seed: number, newest: number, tally: Tally): Promise<F
     // Static devices are answered under any version, though not with a command.
     const isUnlogged = wish.command.type === 'dhcp.promise' && version < PROMISE_VERSION
     if (!isUnlogged && commandVersionOf(wish.command, wish.principal) > version) return
+    // The clocks are ahead after a restart, and the log's timestamps leap with them.
+    if (wish.command.type === 'clock.set' && wish.command.how === 'standstill')
+      timeMs += wish.command.byMs
     const place = { revision: steps.length + 1, timeMs, lastIds: episode.lastIds }
     const step = { ...wish, version, awaitsUpgrade, ...place }
     steps.push(step)

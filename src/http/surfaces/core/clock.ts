@@ -2,7 +2,7 @@
 // full outage. Also available on a standalone node.
 
 import { Type } from '@sinclair/typebox'
-import { graceEndMs, UNCORRECTED_TIME } from '../../../ledger/index.js'
+import { graceEndMs, OUTAGE_VERSION, UNCORRECTED_TIME } from '../../../ledger/index.js'
 import type { LeaderView } from '../../../service/index.js'
 import { timestamp, timestampOrNull } from '../../answer/timestamps.js'
 import { view } from '../../answer/view.js'
@@ -70,6 +70,15 @@ export const Clock = view<App, LeaderView | null>('Clock', {
     }),
     app => clockStateOf(app).movingMs !== 0,
   ],
+  dhcp_extended_seconds: [
+    Type.Optional(
+      Type.Integer({
+        description:
+          'DHCP leases from before a full outage were extended by this much, as the clocks may be wrong. Only while there are such leases.',
+      }),
+    ),
+    app => Math.round((clockStateOf(app).keptMs ?? 0) / 1000) || undefined,
+  ],
 })
 
 const readClock = defineRoute({
@@ -94,14 +103,14 @@ const settleClock = defineRoute({
   tag,
   summary: 'Release or extend leases that expired during a full outage',
   description:
-    'Without this request they are released an hour after startup, unless effects are off.',
+    'Without this request they are released an hour after startup, unless effects are off; DHCP leases keep the time that they had left at the outage.',
   permission: 'admin',
   body: Type.Object(
     {
       standstill: Type.String({
         enum: ['count', 'keep'],
         description:
-          'count: release them now. keep: extend all leases and reservations from before the outage by its duration.',
+          'count: release them now, DHCP leases too. keep: extend all leases and reservations from before the outage by its duration.',
       }),
     },
     { additionalProperties: false },
@@ -110,7 +119,9 @@ const settleClock = defineRoute({
   answers: { 200: { description: 'Done.', schema: Clock.schema } },
   handle: async (call, { body }) => {
     const keep = body.standstill === 'keep'
-    const { headers } = await submit(call, { type: 'clock.settle', keep }, body)
+    const version = call.app.service.nodeView.reads.cluster()?.commandVersion ?? 1
+    const confirmed = !keep && version >= OUTAGE_VERSION && { isConfirmed: true }
+    const { headers } = await submit(call, { type: 'clock.settle', keep, ...confirmed }, body)
     return { ...(await clockAnswer(call)), headers }
   },
 })

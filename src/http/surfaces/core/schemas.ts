@@ -140,7 +140,7 @@ const shared = Type.Optional(
 const force = Type.Optional(
   Type.Boolean({
     description:
-      'The device that DHCP gave the address to is gone, so the address is not kept for it. Needs the level manage.',
+      'The device that DHCP gave the address to is gone, so the address is not kept for it; in an unsure scope, no device has the address. Needs the level manage.',
   }),
 )
 

@@ -9,6 +9,7 @@ import type { CommandContext } from '../command-context.js'
 import { answer, type Decision, type Refused, refuse } from '../decision.js'
 import { checkMayUseMac, promisesIn, withExpiry, withPromises } from '../dhcp/dhcp-guards.js'
 import { checkMayEndHold, holdThatYields } from '../dhcp/held-addresses.js'
+import { checkNoLostLease } from '../dhcp/unsure-ranges.js'
 import type { Allocation } from '../entities.js'
 import { claimText } from '../history/images.js'
 import { displaceClients } from '../names/lease-names.js'
@@ -79,6 +80,7 @@ export function allocateAt(
   const overlap =
     checkNoRangeAround(node, { first, last, kind, details }) ??
     checkSharing({ kind, details }) ??
+    (command.force && named !== null ? null : checkNoLostLease(context, node, chosen)) ??
     checkMayEndHold(context, node, held) ??
     checkMayUseMac(context, node, details?.mac)
   if (overlap !== null) return overlap

@@ -1,6 +1,6 @@
 // What rules that read or change an expiry time must observe while the clock is being corrected.
 
-import type { Expiry } from '../../features/clock/entities.js'
+import type { ClusterTime, Expiry } from '../../features/clock/entities.js'
 import { TIME_MS_MAX } from '../../records/iso-time.js'
 import type { CommandContext } from '../command-context.js'
 import type { Allocation } from '../entities.js'
@@ -21,6 +21,7 @@ export function correctedExpiryMs({ rows, state }: CommandContext, claim: Alloca
  * Call whenever an expiry time changes. The new time is already correct, so while a shift is under way (`movingMs`),
  * the entity leaves the `moving` list of those still to be shifted. During the grace period after cluster downtime
  * (`waitingMs`), it joins the `recent` list of those whose expiry was set after the downtime.
+ * It always leaves the `kept` list.
  */
 export function noteExpiryChange(
   { rows, state }: CommandContext,
@@ -30,7 +31,26 @@ export function noteExpiryChange(
   const time = state.cluster?.time
   if (time === undefined || before === after) return
   if (time.movingMs !== 0) rows.ends.remove('moving', end)
+  if (time.keptMs) rows.ends.remove('kept', end)
   if (time.waitingMs === 0) return
   if (after === null) rows.ends.remove('recent', end)
   else rows.ends.add('recent', end)
+}
+
+/** Empties the `kept` list: what downtime gave its leases can no longer be taken back. */
+export function withoutKept({ rows }: CommandContext, time: ClusterTime): ClusterTime {
+  if (time.keptMs === undefined) return time
+  rows.ends.clear('kept')
+  const { keptMs: _, ...others } = time
+  return time.waitingMs === 0 ? others : { ...others, keptMs: 0 }
+}
+
+/** Call after leases were renewed or have expired: the list costs each of them a statement. */
+export function forgetKeptLeases(context: CommandContext): void {
+  const { rows, state } = context
+  const time = state.cluster?.time
+  if (state.cluster === null || time?.keptMs === undefined) return
+  if (rows.ends.list('kept', 1).length > 0) return
+  state.cluster = { ...state.cluster, time: withoutKept(context, time) }
+  rows.saveCluster(state.cluster)
 }

@@ -1,7 +1,7 @@
 // What other rules must observe, so that no address goes to a second DHCP client while the first may still use it.
 
 import { IMPORTED_TAG } from '../../../lib/index.js'
-import { PROMISE_VERSION } from '../../records/command-versions.js'
+import { OUTAGE_VERSION, PROMISE_VERSION } from '../../records/command-versions.js'
 import { isoTime } from '../../records/iso-time.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
@@ -87,7 +87,9 @@ export function unrecordedAcks(context: CommandContext): Pick<ClusterIdentity, '
     leaseSeconds: dhcpOf(network)?.leaseSeconds ?? 0,
   }))
   if (cluster === null || scopes.length === 0) return {}
-  return { unrecordedAcks: unrecordedAcksFrom(cluster, context.timeMs, scopes) }
+  const acks = unrecordedAcksFrom(cluster, context.timeMs, scopes)
+  if (context.version < OUTAGE_VERSION) return { unrecordedAcks: acks }
+  return { unrecordedAcks: { ...acks, lastId: context.rows.lastId('allocation') } }
 }
 
 /** Until when a client may use the address, if the allocation ends without its knowing; null if there is no client. */

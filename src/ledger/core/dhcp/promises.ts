@@ -16,6 +16,8 @@ export type DhcpPromise = { readonly mac: string; readonly untilMs: number }
 export type UnrecordedAcks = {
   readonly sinceMs: number
   readonly scopes: readonly (readonly [networkId: number, untilMs: number])[]
+  /** The last allocation at `sinceMs`: dates do not tell, if the clock was set back. From command version 14. */
+  readonly lastId?: number
 }
 
 export type PromiseWarning =
@@ -38,7 +40,7 @@ export type PromiseWarning =
 /** Docker and CNI record a container's MAC, but set its address themselves. */
 const CONTAINER_HOLDER = /^(docker|cni)\//
 /** A promise that lies further ahead was made by a clock that was wrong. */
-const PROMISE_MS_MAX = leaseMsOf({ leaseSeconds: DHCP_LEASE_SECONDS.max })
+export const PROMISE_MS_MAX = leaseMsOf({ leaseSeconds: DHCP_LEASE_SECONDS.max })
 
 /** Stored times leave out the corrections of the clock, so that these move all promises at once. */
 export function shiftedMsOf(cluster: ClusterIdentity | null): number {
@@ -104,7 +106,8 @@ function assumed(
   if (unrecorded === undefined || !mac || claim.kind !== 'address' || claim.status !== 'allocated')
     return []
   const shiftedMs = shiftedMsOf(cluster)
-  const knownMs = claim.details?.promisesAtMs ?? claim.allocatedMs - shiftedMs
+  const madeMs = claim.id <= (unrecorded.lastId ?? 0) ? -Infinity : claim.allocatedMs - shiftedMs
+  const knownMs = claim.details?.promisesAtMs ?? madeMs
   if (knownMs > unrecorded.sinceMs) return []
   if (holdersOf(claim).some(name => CONTAINER_HOLDER.test(name))) return []
   const [, untilMs] = unrecorded.scopes.find(([id]) => id === servingId) ?? []

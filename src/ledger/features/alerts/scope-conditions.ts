@@ -1,11 +1,11 @@
 // Works out which alerts a DHCP scope should have at a given time.
 
 import type { PromiseClock } from '../../core/dhcp/promises.js'
+import { unsureUntilMs } from '../../core/dhcp/unsure.js'
 import type { Network } from '../../core/entities.js'
 import type { ClusterIdentity } from '../../core/ports.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import { fillOfScope, type ScopeUse, useOfScope } from '../dhcp/fill.js'
-import { unsureUntilMs } from '../dhcp/unsure.js'
 import type { AlertCondition } from './alert-conditions.js'
 import type { Alert, AlertKind, AlertSeverity } from './entities.js'
 

@@ -7,16 +7,18 @@
 // the last correction, the last shift and the last shift backwards.
 
 import { checkRowsMax } from '../../core/checks.js'
+import { forgetKeptLeases, withoutKept } from '../../core/claims/expiry-shift.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, done, invalid } from '../../core/decision.js'
 import type { ClusterIdentity } from '../../core/ports.js'
-import { PROMISE_VERSION } from '../../records/command-versions.js'
+import { OUTAGE_VERSION, PROMISE_VERSION } from '../../records/command-versions.js'
 import { isoTime, TIME_MS_MAX } from '../../records/iso-time.js'
 import { COMMAND_ROWS_MAX } from '../../records/limits.js'
 import { replaceUser } from '../identity/users.js'
 import { SIGHTING_REFRESH_MS } from '../sightings/verdicts.js'
 import { type ClusterTime, UNCORRECTED_TIME } from './entities.js'
+import { extendForClients, givenSinceStart } from './kept-leases.js'
 import { shiftExpiry } from './shift-expiry.js'
 
 /** 2020-01-01. A clock showing an earlier time was never set. */
@@ -34,6 +36,13 @@ export function setClock(context: CommandContext, command: Command<'clock.set'>)
   const newMs = context.timeMs + (reason === 'clocks' ? byMs : 0)
   if (newMs < 0 || newMs > TIME_MS_MAX)
     return invalid('byMs', byMs, 'must lead to a time from 1970 to 9999')
+  if (reason === 'standstill' && byMs < 0 && context.version >= OUTAGE_VERSION)
+    return invalid('byMs', byMs, 'must not be negative for a standstill')
+  if (reason === 'standstill' && command.isBrief) {
+    const extended = extendForClients(context, cluster, time, byMs)
+    save(context, extended, { ...extended.time, corrections: corrections + 1 })
+    return done()
+  }
   const corrected = { ...time, corrections: corrections + 1, setMs: context.stampMs }
   // `standstill`: the whole cluster was down for `byMs`. `clocks`: cluster time is to be shifted by `byMs`.
   if (reason === 'standstill') recordDowntime(context, cluster, corrected, byMs)
@@ -50,14 +59,22 @@ function recordDowntime(
   byMs: number,
 ): void {
   context.rows.ends.clear('recent')
-  save(context, cluster, { ...time, waitingMs: time.waitingMs + byMs, standstillMs: byMs })
+  const waiting = { ...time, waitingMs: time.waitingMs + byMs, standstillMs: byMs }
+  const hasOldDowntime = time.waitingMs > 0 && time.keptMs === undefined
+  if (context.version < OUTAGE_VERSION || hasOldDowntime) save(context, cluster, waiting)
+  else {
+    const extended = extendForClients(context, cluster, waiting, byMs)
+    context.rows.ends.clear('kept')
+    context.rows.ends.addLeases('kept', givenSinceStart(context, byMs))
+    save(context, extended, { ...extended.time, keptMs: extended.time.movingMs })
+  }
   context.record('clock.stood-still', 'cluster', cluster.clusterId, null, {
     time: isoTime(context.timeMs),
     seconds: Math.round(byMs / 1000),
   })
 }
 
-/** The clocks were ahead at startup, so the downtime was overestimated. Only expiry times set since are shifted. */
+/** The clocks were ahead at startup, so the downtime was overestimated. Expiry times set or extended since are shifted. */
 function reduceDowntime(
   context: CommandContext,
   cluster: ClusterIdentity,
@@ -70,7 +87,14 @@ function reduceDowntime(
   const standstillMs = time.standstillMs + movingMs
   context.rows.ends.queueClaimsAndReservations('recent')
   if (waitingMs === 0) context.rows.ends.clear('recent')
-  setTime(context, cluster, { ...time, waitingMs, standstillMs, movingMs }, -backMs)
+  let reduced: ClusterTime = { ...time, waitingMs, standstillMs, movingMs }
+  if (time.keptMs !== undefined) {
+    context.rows.ends.addLeases('moving')
+    const keptMs = Math.max(0, time.keptMs + movingMs)
+    reduced = { ...shifted(context, reduced, movingMs), keptMs }
+    if (keptMs === 0) reduced = withoutKept(context, reduced)
+  }
+  setTime(context, cluster, reduced, -backMs)
 }
 
 /** Shifts all pending expiry times by the clock correction. */
@@ -86,7 +110,8 @@ function followClocks(
     if (tokensUntilMs !== null) context.rows.ends.add('moving', { kind: 'user', id })
   const setBackMs = byMs < 0 ? stampMs : time.setBackMs
   const moved = { ...shifted(context, time, byMs), movedMs: stampMs, setBackMs, movingMs: byMs }
-  setTime(context, cluster, moved, byMs)
+  // Clocks that go back were ahead, so the downtime was shorter than it seemed.
+  setTime(context, cluster, byMs < 0 ? withoutKept(context, moved) : moved, byMs)
 }
 
 function shifted({ version }: CommandContext, time: ClusterTime, byMs: number): ClusterTime {
@@ -167,27 +192,37 @@ export function shiftExpiryBatch(
   return answer({ type: 'slice', rows: ends.length, more })
 }
 
-/** Ends the grace period after downtime: overdue leases now expire or, with `keep`, are extended by the downtime. */
+/**
+ * Ends the grace period after downtime: overdue leases now expire or, with `keep`, are extended by the downtime.
+ * DHCP leases are extended already; an operator can take that back, also after the grace period.
+ */
 export function endDowntimeGrace(
   context: CommandContext,
-  { keep }: Command<'clock.settle'>,
+  { keep, isConfirmed }: Command<'clock.settle'>,
 ): Decision {
   const { rows, state, stampMs } = context
   const { cluster } = state
   const time = cluster?.time
-  if (cluster === null || time === undefined || time.waitingMs === 0) return done()
+  if (cluster === null || time === undefined) return done()
+  const backMs = isConfirmed && !keep ? (time.keptMs ?? 0) : 0
+  if (time.waitingMs === 0 && backMs === 0) return done()
   const choice = keep ? 'keep' : 'count'
   if (time.movingMs !== 0)
     return invalid('standstill', choice, 'leases are still moving with the time; try again')
   // `others` are the expiry times that are not on the `recent` list.
   if (keep) rows.ends.queueClaimsAndReservations('others')
+  const areClientsExtended = time.keptMs !== undefined
+  if (keep && areClientsExtended) rows.ends.unqueueLeases()
+  if (backMs > 0) rows.ends.queueClaimsAndReservations('kept')
   rows.ends.clear('recent')
-  const isMoving = keep && rows.ends.list('moving', 1).length > 0
-  const movingMs = isMoving ? time.waitingMs : 0
-  const kept = keep ? shifted(context, time, time.waitingMs) : time
-  save(context, cluster, { ...kept, waitingMs: 0, standstillMs: 0, movingMs, setMs: stampMs })
+  const byMs = keep ? time.waitingMs : -backMs
+  const movingMs = byMs !== 0 && rows.ends.list('moving', 1).length > 0 ? byMs : 0
+  const kept = keep && !areClientsExtended ? shifted(context, time, time.waitingMs) : time
+  const settled = { ...kept, waitingMs: 0, standstillMs: 0, movingMs, setMs: stampMs }
+  save(context, cluster, keep || isConfirmed ? withoutKept(context, settled) : settled)
+  forgetKeptLeases(context)
   context.record('clock.settled', 'cluster', cluster.clusterId, null, {
-    seconds: Math.round(time.waitingMs / 1000),
+    seconds: Math.round((time.waitingMs || backMs) / 1000),
     kept: keep,
   })
   return done()

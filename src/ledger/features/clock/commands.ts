@@ -1,7 +1,8 @@
 // Commands that correct cluster time, the replicated clock by which leases expire.
 // The leader proposes them; an operator may also request `clock.settle`.
-import { type AnyCommandOf, command } from '../../records/command.js'
-import { flag, number, oneOf } from '../../records/field.js'
+import { type AnyCommandOf, command, since } from '../../records/command.js'
+import { OUTAGE_VERSION } from '../../records/command-versions.js'
+import { flag, number, oneOf, optional } from '../../records/field.js'
 import { clockCorrectionReasons } from '../../records/names.js'
 
 export const clockCommands = {
@@ -14,11 +15,17 @@ export const clockCommands = {
     byMs: number,
     /** How many corrections the proposer has seen. The command is refused if the cluster's count differs. */
     corrections: number,
+    /** The standstill is too short for a grace period: it only extends what DHCP clients were told. */
+    isBrief: since(OUTAGE_VERSION, optional(flag)),
   }),
   /** Shifts up to `rowsMax` expiry times after a correction. */
   'clock.move': command(151, 7, 'cluster', { rowsMax: number }),
   /** Expires the leases that ran out during downtime. With `keep`, extends all older leases by the downtime instead. */
-  'clock.settle': command(152, 7, 'admin', { keep: flag }),
+  'clock.settle': command(152, 7, 'admin', {
+    keep: flag,
+    /** Without `keep`: an operator says that the downtime was real, so DHCP leases lose what it gave them. */
+    isConfirmed: since(OUTAGE_VERSION, optional(flag)),
+  }),
 }
 
 export type ClockCommand = AnyCommandOf<typeof clockCommands>

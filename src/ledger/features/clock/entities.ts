@@ -25,6 +25,11 @@ export type ClusterTime = {
   readonly movingMs: number
   /** The sum of the shifts that moved all expiry times, from command version 13. Promises to DHCP clients follow it. */
   readonly shiftedMs?: number
+  /**
+   * The downtime by which the DHCP leases on the `kept` list were extended; 0 if it was empty. Absent once the list is
+   * empty and nothing waits, and while downtime from before command version 14 waits.
+   */
+  readonly keptMs?: number
 }
 
 /** Minimum grace period for leases that ran out during downtime, as clocks may be wrong right after startup. */

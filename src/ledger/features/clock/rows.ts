@@ -2,8 +2,13 @@
 // They are empty except for a while after a correction.
 import type { Expiry } from './entities.js'
 
-/** `recent`: the expiry time was set since the whole cluster was last down. `moving`: it has yet to be shifted. */
-export type ExpiryList = 'recent' | 'moving'
+/**
+ * `recent`: the expiry time was set since the whole cluster was last down. `moving`: it has yet to be shifted.
+ * `kept`: a DHCP lease that was extended by the last downtime, and whose client has not been heard since.
+ */
+export type ExpiryList = 'recent' | 'moving' | 'kept'
+
+export type TimeSpan = { readonly afterMs: number; readonly untilMs: number }
 
 export interface ExpiryRows {
   /** Idempotent. */
@@ -15,8 +20,13 @@ export interface ExpiryRows {
   clear(list: ExpiryList): void
   /**
    * Adds expiring allocations ("claims") and reservations to `moving`: all, only the `recent` ones, or only the others.
+   * `kept` adds the DHCP leases on that list.
    */
-  queueClaimsAndReservations(which: 'all' | 'recent' | 'others'): void
+  queueClaimsAndReservations(which: 'all' | 'recent' | 'others' | 'kept'): void
+  /** Adds the live and held DHCP leases, except those that were not imported and end in the span. */
+  addLeases(list: ExpiryList, except?: TimeSpan): void
+  /** Takes all DHCP leases off `moving`. */
+  unqueueLeases(): void
   /** Adds share links created before `beforeMs` or after `afterMs` to `moving`. */
   queueShares(created: { readonly beforeMs: number; readonly afterMs: number }): void
 }

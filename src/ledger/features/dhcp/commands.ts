@@ -51,6 +51,13 @@ export const dhcpCommands = {
 export type DhcpRefusal =
   | { readonly code: 'dhcp-is-on'; readonly cidr: string }
   | ({ readonly code: 'range-is-served' } & NamedRange)
+  /** A lease that a restore or recovery lost may have `ip` until then. */
+  | {
+      readonly code: 'scope-unsure'
+      readonly cidr: string
+      readonly ip: string
+      readonly until: string
+    }
   /** A client may use `ip` until then, whether its lease is live or on hold. */
   | {
       readonly code: 'lease-in-the-way'

@@ -16,7 +16,11 @@ import {
   liveAllocation,
   replaceAllocation,
 } from '../../core/claims/allocations.js'
-import { correctedExpiryMs, noteExpiryChange } from '../../core/claims/expiry-shift.js'
+import {
+  correctedExpiryMs,
+  forgetKeptLeases,
+  noteExpiryChange,
+} from '../../core/claims/expiry-shift.js'
 import { checkMayAllocate } from '../../core/claims/region-checks.js'
 import { converting } from '../../core/claims/reservation-life.js'
 import type { CommandContext } from '../../core/command-context.js'
@@ -142,6 +146,7 @@ function renew(context: CommandContext, lease: Allocation, asked: Asked): Decisi
     context.rows.updateAllocation(allocation)
     const times = { before: lease.expiresMs, after: expiresMs }
     noteExpiryChange(context, { kind: 'claim', id: lease.id }, times)
+    forgetKeptLeases(context)
     return answer({ type: 'allocation', allocation })
   }
   freeHolder(context, asked)

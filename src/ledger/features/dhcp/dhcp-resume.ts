@@ -5,10 +5,10 @@ import type { Command } from '../../core/commands.js'
 import { type Decision, done, refuse } from '../../core/decision.js'
 import { DHCP_LEASE_SECONDS, leaseMsOf } from '../../core/dhcp/scope.js'
 import { scopesOf } from '../../core/dhcp/served.js'
+import { type LostLeases, unsureUntilMs } from '../../core/dhcp/unsure.js'
 import type { Network } from '../../core/entities.js'
 import { PROMISE_VERSION } from '../../records/command-versions.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
-import { type LostLeases, unsureUntilMs } from './unsure.js'
 
 const LEASE_MS_MAX = leaseMsOf({ leaseSeconds: DHCP_LEASE_SECONDS.max })
 

@@ -15,11 +15,13 @@ import {
 } from '../../core/claims/reservation-placement.js'
 import type { CommandContext } from '../../core/command-context.js'
 import { answer, type Decision, invalid, type Refused, refuse } from '../../core/decision.js'
+import { checkNoLostLease } from '../../core/dhcp/unsure-ranges.js'
 import type { Origin } from '../../core/entities.js'
 import { resolveVrfCidr } from '../../core/vrf-cidr.js'
 import { parseAddress } from '../../space/address/address-text.js'
 import { parseCidr } from '../../space/address/cidr-text.js'
 import { addressBits } from '../../space/address/family.js'
+import { networkRange } from '../../space/address/range.js'
 import { nodeAtAddress } from '../../space/networks/tree-queries.js'
 import type { CreateAllocationCommand } from '../allocations/commands.js'
 import { checkFacts } from '../reservations/reservations.js'
@@ -106,6 +108,8 @@ export function importReservation(context: CommandContext, step: ReserveStep): D
   const found = findReservationPlace(context, { allowOutsideNetworks: 'cidr' in step, ...site })
   context.actFor(importer)
   if (isFailure(found)) return found
+  const unsure = checkNoLostLease(context, found.node, networkRange(site.cidr))
+  if (unsure !== null) return unsure
   const reservation = reserve(
     context,
     { node: found.node, ...site },

@@ -16,6 +16,7 @@ import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, invalid, type Refused, refuse } from '../../core/decision.js'
 import { checkMayUseMac } from '../../core/dhcp/dhcp-guards.js'
+import { checkNoLostLease } from '../../core/dhcp/unsure-ranges.js'
 import type { Allocation } from '../../core/entities.js'
 import { decidePublication } from '../../core/names/published-names.js'
 import { formatAddress } from '../../space/address/address-text.js'
@@ -88,6 +89,7 @@ function toHost(context: CommandContext, source: Reservation, facts: HostFacts):
   const named = { hostname, details: newDetails(context, parsed.facts) }
   const publication =
     checkMayAllocate(node) ??
+    checkNoLostLease(context, node, place) ??
     checkMayUseMac(context, node, parsed.facts.mac) ??
     decidePublication(context, { ...place, ...named, vrfId, family, status: 'allocated' })
   if (isFailure(publication)) return publication

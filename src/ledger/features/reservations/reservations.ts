@@ -25,13 +25,14 @@ import {
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, invalid, type Refused, refuse } from '../../core/decision.js'
+import { checkNoLostLease } from '../../core/dhcp/unsure-ranges.js'
 import { changesNothing } from '../../core/no-change.js'
 import { isAdmin } from '../../core/ownership.js'
 import { resolveVrfCidr } from '../../core/vrf-cidr.js'
 import { TIME_MS_MAX } from '../../records/iso-time.js'
 import type { Address } from '../../space/address/address-text.js'
 import { addressBits } from '../../space/address/family.js'
-import { isSingleAddress } from '../../space/address/range.js'
+import { isSingleAddress, networkRange } from '../../space/address/range.js'
 import { nodeAtAddress } from '../../space/networks/tree-queries.js'
 import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'
 import type { ReservationChanges } from './commands.js'
@@ -153,6 +154,8 @@ function reserveAt(
 ): Decision {
   const found = findReservationPlace(context, site)
   if (isFailure(found)) return found
+  const unsure = checkNoLostLease(context, found.node, networkRange(site.cidr))
+  if (unsure !== null) return unsure
   const changed = changeReservationDetails(context, null, set)
   if (isFailure(changed)) return changed
   const facts = { uid, reason, expiresMs, ...changed }

@@ -1,12 +1,15 @@
 // Ends whatever is due, in batches: leases, then holds on released addresses, then reservations.
 
 import { checkRowsMax } from '../../core/checks.js'
-import { endAllocation, endHold } from '../../core/claims/allocations.js'
+import { endAllocation, endHold, replaceAllocation } from '../../core/claims/allocations.js'
 import { endOverdueBlock } from '../../core/claims/deletions.js'
+import { forgetKeptLeases } from '../../core/claims/expiry-shift.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision } from '../../core/decision.js'
+import { promisesIn } from '../../core/dhcp/dhcp-guards.js'
 import type { Allocation } from '../../core/entities.js'
+import { OUTAGE_VERSION } from '../../records/command-versions.js'
 import { COMMAND_ROWS_MAX } from '../../records/limits.js'
 import { PendingRows } from '../failures/pending-rows.js'
 import { expireReservation } from '../reservations/reservations.js'
@@ -27,10 +30,21 @@ export function decideExpire(context: CommandContext, command: Command<'expire'>
   const due = new PendingRows(rows, state.cluster).due(timeMs, rowsMax + 1)
   for (const { what, row } of due.slice(0, rowsMax)) {
     if (what === 'reservation') expireReservation(context, row)
-    else if (what === 'hold') endHold(context, row)
+    else if (what === 'hold') endDueHold(context, row)
     else endLease(context, row)
   }
+  forgetKeptLeases(context)
   return answer({ type: 'slice', rows: Math.min(due.length, rowsMax), more: due.length > rowsMax })
+}
+
+/** Downtime extends the promises of a static address, and not its hold. */
+function endDueHold(context: CommandContext, held: Allocation): void {
+  const [promise] = context.version < OUTAGE_VERSION ? [] : promisesIn(context, held)
+  if (promise === undefined) endHold(context, held)
+  else {
+    const after = { ...held, heldUntilMs: promise.untilMs, revision: context.revision }
+    replaceAllocation(context, 'allocation.updated', held, after)
+  }
 }
 
 /** A lease in a deleted pool is recorded as released at the time of the deletion, not as expired. */

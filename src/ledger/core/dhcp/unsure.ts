@@ -1,8 +1,8 @@
 // After a restore or a recovery the ledger may lack leases that clients still use. For one lease time, a scope is unsure.
 
-import type { PromiseClock } from '../../core/dhcp/promises.js'
-import { dhcpOf, leaseMsOf } from '../../core/dhcp/scope.js'
-import type { Network } from '../../core/entities.js'
+import type { Network } from '../entities.js'
+import type { PromiseClock } from './promises.js'
+import { dhcpOf, leaseMsOf } from './scope.js'
 
 export type LostLeases = {
   /** In the time of log entries, which follows elapsed time: no correction of the clock, nor `clock keep`, moves it. */
