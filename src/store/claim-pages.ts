@@ -33,7 +33,7 @@ export class ClaimPages {
       const prepare = (extraCondition: string) =>
         db
           .prepare<P, AllocationRaw>(
-            `SELECT ${ALLOCATION_COLUMNS} FROM claims ${where} ${extraCondition} ORDER BY ${order} LIMIT ?`,
+            `SELECT ${ALLOCATION_COLUMNS} FROM claims ${where} ${extraCondition} ORDER BY ${order} LIMIT +?`,
           )
           .raw() as Statement<P, AllocationRaw>
       return {

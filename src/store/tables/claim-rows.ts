@@ -1,5 +1,5 @@
 // Allocation rows: claims (live or on hold) in one table, ended ("past") ones in another. In the SQL, status 0 is live
-// and kind 2 is a block. A limit is `+?`, because SQLite compiles a statement with a bare `LIMIT ?` again for each run.
+// and kind 2 is a block.
 
 import {
   type Allocation,

@@ -37,7 +37,7 @@ export class SqliteNameRows implements NameRows {
       where => reader.select(`INDEXED BY dns_records_by_name WHERE ${where}`).all,
       ({ nameKey }) => nameKey,
     )
-    this.#page = reader.select('WHERE zone_id = ? AND id > ? ORDER BY id LIMIT ?')
+    this.#page = reader.select('WHERE zone_id = ? AND id > ? ORDER BY id LIMIT +?')
     this.recordCount = reader.prepareCount('WHERE zone_id = ?')
   }
 
