@@ -16,7 +16,7 @@ export const dhcpRefusals = {
   'scope-unsure': {
     status: 409,
     english: ({ cidr, ip, until }) =>
-      `A DHCP client may use ${ip} until ${until}, as a restore or recovery may have lost its lease. Take an address outside the DHCP ranges, or name one that you know to be unused, with force. If no lease was lost: ipam dhcp resume ${cidr}`,
+      `A DHCP client may use ${ip} until ${until}, as a restore or recovery may have lost its lease. Take an address outside the DHCP ranges, or name one that you know to be unused, with force. If no lease was lost, ipam dhcp resume ${cidr} ends the wait.`,
     chinese: '恢复时可能丢失了该地址的DHCP租约；请选择DHCP范围之外的地址，或执行 ipam dhcp resume',
   },
   'lease-in-the-way': {
