@@ -22,8 +22,8 @@ import {
   SEEN,
 } from './lopsided-state.js'
 
-/** The smaller is above the usual limits of a slice, so what these cap does not grow. */
-const SIZES = [1100, 11_000]
+/** The smaller stays above the usual limits of a slice, also after a round has ended some rows, so what these cap does not grow. */
+const SIZES = [1700, 17_000]
 const ROUNDS = 3
 /** The states drift apart a little, as their next free addresses differ. */
 const SLACK_ROWS = 200
