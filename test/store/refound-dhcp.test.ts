@@ -3,9 +3,17 @@ import { join } from 'node:path'
 import t, { type Test } from 'tap'
 import { COMMAND_VERSION, type Command, leaseMsOf, unsureUntilMs } from '../../src/ledger/index.js'
 import { resetStateForNewCluster } from '../../src/store/index.js'
-import { client, lease, promise, serve, withMac } from '../ledger/dhcp-commands.js'
-import { range } from '../ledger/range-commands.js'
-import { allocate, GENESIS, HOUR_MS, network, release, restore } from '../ledger/world.js'
+import { client, lease, promise, serve, stopServing, withMac } from '../ledger/dhcp-commands.js'
+import { anywhere, range } from '../ledger/range-commands.js'
+import {
+  allocate,
+  deleteNetwork,
+  GENESIS,
+  HOUR_MS,
+  network,
+  release,
+  restore,
+} from '../ledger/world.js'
 import { dataDirectoryAfter, STATE_FILE } from './damaged-state.js'
 import { EntryMaker, openStore, START_MS } from './support.js'
 
@@ -21,7 +29,7 @@ const REVIEW: Command = {
 const resume = (networkId: number | null): Command => ({ type: 'dhcp.resume', networkId })
 
 /** The backup has no command of version 13. Network 1 leases for ten minutes, and 2 for two hours. */
-async function restored(t: Test, nowMs = RESTORE_MS) {
+async function restored(t: Test, nowMs = RESTORE_MS, more: readonly Command[] = []) {
   const directory = await dataDirectoryAfter(t, [
     GENESIS,
     ...['10.0.1.0/24', '10.0.2.0/24', '10.0.3.0/24'].map(cidr => network(cidr)),
@@ -29,6 +37,7 @@ async function restored(t: Test, nowMs = RESTORE_MS) {
     serve(2, { leaseSeconds: 7200 }),
     withMac(1, '10.0.1.5'),
     withMac(2, '10.0.1.6'),
+    ...more,
   ])
   const member = { nodeId: 1, raftAddress: '', apiAddress: '', dataUuid: 'd-2' }
   const { index } = resetStateForNewCluster(join(directory, STATE_FILE), {
@@ -150,6 +159,53 @@ t.test('no caller gets an address that a lost lease may have', async t => {
   t.equal(ask(lease(7, '10.0.1.107')), 'ok', 'the DHCP server probes')
   ask(resume(1))
   for (const command of commands) t.equal(ask(command), 'ok', command.type)
+})
+
+/** Network 3 serves range 3, which spans both its halves, for ten minutes. */
+const SERVED = [
+  range(3, '10.0.3.100', '10.0.3.199'),
+  serve(3, { leaseSeconds: 600, rangeIds: [3] }),
+]
+const WITHOUT_RANGE: Command[] = [stopServing(3), { type: 'range.delete', id: 3, ifRevision: null }]
+const LAB: Command = { type: 'vrf.create', name: 'lab', description: null }
+const SPLIT: Command = { type: 'network.split', id: 3, ifRevision: null, prefixLength: 25 }
+
+t.test('the ranges of the restore stay closed, whatever becomes of their scope', async t => {
+  const move: Command[] = [LAB, { type: 'network.move', id: 3, vrf: 'lab', ifRevision: null }]
+  const fates: { readonly [name: string]: readonly Command[] } = {
+    'without the range': [serve(3, { leaseSeconds: 600 })],
+    off: [stopServing(3)],
+    'off, and all others resumed': [stopServing(3), resume(1), resume(2), REVIEW],
+    split: [...WITHOUT_RANGE, SPLIT],
+    merged: [
+      ...WITHOUT_RANGE,
+      stopServing(2),
+      { type: 'network.merge', id: 2, ifRevision: null, others: [3] },
+    ],
+    moved: [...WITHOUT_RANGE, ...move],
+    deleted: [...WITHOUT_RANGE, deleteNetwork(3)],
+    'made anew': [...WITHOUT_RANGE, deleteNetwork(3), network('10.0.3.0/24')],
+  }
+  for (const [name, commands] of Object.entries(fates)) {
+    const { ask } = await restored(t, RESTORE_MS, SERVED)
+    for (const command of commands) t.equal(ask(command), 'ok', `${name}: ${command.type}`)
+    const at = (ip: string) => anywhere(ip, name === 'moved' ? 'lab' : 'default')
+    t.equal(ask(at('10.0.3.99')), 'ok', `${name}: beside the range`)
+    t.equal(ask(at('10.0.3.150'), RESTORE_MS + SHORT_MS - 1), 'scope-unsure', name)
+    t.equal(ask(at('10.0.3.150'), RESTORE_MS + SHORT_MS), 'ok', `${name}: after a lease time`)
+  }
+})
+
+t.test('a network without a scope can be resumed, which opens only its own addresses', async t => {
+  const { reads, ask } = await restored(t, RESTORE_MS, SERVED)
+  for (const command of [...WITHOUT_RANGE, SPLIT, LAB]) t.equal(ask(command), 'ok', command.type)
+  t.equal(ask(anywhere('10.0.3.110', 'lab')), 'ok', 'another VRF is open')
+  t.equal(ask(anywhere('10.0.3.10')), 'ok')
+  ask(resume(reads.allocation(5)?.networkId ?? 0))
+  t.equal(ask(anywhere('10.0.3.110')), 'ok')
+  t.equal(ask(anywhere('10.0.3.150')), 'scope-unsure')
+  ask(resume(null))
+  t.equal(ask(anywhere('10.0.3.150')), 'ok')
 })
 
 t.test('the time counts from the start, and clocks that are ahead do not shorten it', async t => {

@@ -1,8 +1,10 @@
 // What a new cluster must allow for, since the lost one went on after this state: DHCP clients have addresses and DNS
 // secondaries have serials that the state knows nothing of.
 import {
+  bytesToAddress,
   type ClusterIdentity,
   dhcpOf,
+  type LostRange,
   serialFromClock,
   serialOffsetOf,
   unrecordedAcksFrom,
@@ -28,6 +30,26 @@ function readScopes(db: Database): { networkId: number; leaseSeconds: number }[]
     .map(network => ({ networkId: network.id, leaseSeconds: dhcpOf(network)?.leaseSeconds ?? 0 }))
 }
 
+/** @param earlier those of an earlier restore, whose scopes may be off by now */
+function readServedRanges(db: Database, earlier: readonly LostRange[]): LostRange[] {
+  type Row = { networkId: number; vrfId: number; first: Buffer; last: Buffer; dhcp: string }
+  const served = db
+    .prepare<[], Row>(
+      `SELECT networks.id AS networkId, ranges.vrf_id AS vrfId, ranges.first, ranges.last, dhcp
+       FROM networks, json_each(dhcp, '$.rangeIds') AS served JOIN ranges ON ranges.id = served.value
+       WHERE dhcp IS NOT NULL ORDER BY ranges.id`,
+    )
+    .all()
+    .map(row => ({
+      networkId: row.networkId,
+      vrfId: row.vrfId,
+      first: Number(bytesToAddress(row.first)),
+      last: Number(bytesToAddress(row.last)),
+      leaseSeconds: dhcpOf(row)?.leaseSeconds ?? 0,
+    }))
+  return [...new Map([...earlier, ...served].map(one => [JSON.stringify(one), one])).values()]
+}
+
 export function lostDhcpWork(
   db: Database,
   { cluster, stampMs, nowMs }: Loss,
@@ -36,10 +58,12 @@ export function lostDhcpWork(
   // What the first leader will stamp its entries with. A gap that it takes for a wrong clock is corrected later.
   const sinceMs = stampMs + downtimeMsOf(nowMs - addedMs - stampMs, { stampMs, setBackMs })
   const scopes = readScopes(db)
+  const ranges = readServedRanges(db, cluster.lostLeases?.ranges ?? [])
   const lostLeases = {
     sinceMs,
     resumed: [],
     scopes: scopes.map(({ networkId, leaseSeconds }) => [networkId, leaseSeconds] as const),
+    ...(ranges.length > 0 && { ranges }),
   }
   const unrecordedAcks = unrecordedAcksFrom(cluster, sinceMs + addedMs, scopes)
   return unrecordedAcks.scopes.length === 0 ? { lostLeases } : { lostLeases, unrecordedAcks }

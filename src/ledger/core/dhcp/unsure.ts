@@ -4,6 +4,15 @@ import type { Network } from '../entities.js'
 import type { PromiseClock } from './promises.js'
 import { dhcpOf, leaseMsOf } from './scope.js'
 
+/** IPv4 addresses that a scope served at the restore. Its clients keep them, whatever becomes of the scope. */
+export type LostRange = {
+  readonly networkId: number
+  readonly vrfId: number
+  readonly first: number
+  readonly last: number
+  readonly leaseSeconds: number
+}
+
 export type LostLeases = {
   /** In the time of log entries, which follows elapsed time: no correction of the clock, nor `clock keep`, moves it. */
   readonly sinceMs: number
@@ -11,6 +20,7 @@ export type LostLeases = {
   readonly resumed: readonly number[]
   /** The lease times at `sinceMs`, since lowering one does not shorten the leases that were lost. */
   readonly scopes?: readonly (readonly [networkId: number, leaseSeconds: number])[]
+  readonly ranges?: readonly LostRange[]
 }
 
 /** null if the scope is sure. One that was made after the restore is unsure too: the lost cluster may have had it. */
@@ -19,7 +29,13 @@ export function unsureUntilMs(network: Network, { cluster, nowMs }: PromiseClock
   const scope = lost && dhcpOf(network)
   if (!scope || lost.resumed.includes(network.id)) return null
   const [, thenSeconds = 0] = lost.scopes?.find(([id]) => id === network.id) ?? []
-  const leaseSeconds = Math.max(scope.leaseSeconds, thenSeconds)
-  const untilMs = lost.sinceMs + (cluster?.time?.addedMs ?? 0) + leaseMsOf({ leaseSeconds })
+  return lostUntilMs(Math.max(scope.leaseSeconds, thenSeconds), { cluster, nowMs })
+}
+
+/** When the last lost lease of this length ends; null if it has ended. */
+export function lostUntilMs(leaseSeconds: number, { cluster, nowMs }: PromiseClock): number | null {
+  if (cluster?.lostLeases === undefined) return null
+  const sinceMs = cluster.lostLeases.sinceMs + (cluster.time?.addedMs ?? 0)
+  const untilMs = sinceMs + leaseMsOf({ leaseSeconds })
   return untilMs > nowMs ? untilMs : null
 }

@@ -5,10 +5,12 @@ import type { Command } from '../../core/commands.js'
 import { type Decision, done, refuse } from '../../core/decision.js'
 import { DHCP_LEASE_SECONDS, leaseMsOf } from '../../core/dhcp/scope.js'
 import { scopesOf } from '../../core/dhcp/served.js'
-import { type LostLeases, unsureUntilMs } from '../../core/dhcp/unsure.js'
+import { type LostLeases, type LostRange, unsureUntilMs } from '../../core/dhcp/unsure.js'
+import { lostRanges, lostRangesOf } from '../../core/dhcp/unsure-ranges.js'
 import type { Network } from '../../core/entities.js'
 import { PROMISE_VERSION } from '../../records/command-versions.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
+import { networkRange } from '../../space/address/range.js'
 
 const LEASE_MS_MAX = leaseMsOf({ leaseSeconds: DHCP_LEASE_SECONDS.max })
 
@@ -20,8 +22,15 @@ export function resumeDhcp(context: CommandContext, command: Command<'dhcp.resum
   const { cluster } = state
   const lost = cluster?.lostLeases
   if (cluster === null || lost === undefined) return done()
-  if (network !== null && !isUnsure(context, network)) return done()
-  save(context, network && { ...lost, resumed: [...lost.resumed, network.id] })
+  if (network === null) save(context, null)
+  else {
+    const opened = lostRangesOf(context, network)
+    if (!isUnsure(context, network) && opened.length === 0) return done()
+    const ranges = lost.ranges?.flatMap(one =>
+      opened.includes(one) ? partsOutside(one, network) : one,
+    )
+    save(context, { ...lost, resumed: [...lost.resumed, network.id], ...(ranges && { ranges }) })
+  }
   forgetLostLeases(context)
   const cidr = network && formatCidr(network)
   context.record('dhcp.resumed', 'cluster', cluster.clusterId, null, { cidr })
@@ -35,14 +44,25 @@ export function forgetLostLeases(context: CommandContext): void {
   const scopes = scopesOf(context.space)
   const sure = scopes.filter(network => !isUnsure(context, network)).map(({ id }) => id)
   // Without a scope, the time goes on for those that the lost cluster may have had.
-  const isOver =
+  const areScopesSure =
     scopes.length === 0
       ? context.stampMs >= lost.sinceMs + LEASE_MS_MAX
       : sure.length === scopes.length
+  const isOver = areScopesSure && lostRanges(context).length === 0
   // The clock that the restore read may have been ahead.
   const sinceMs = Math.min(lost.sinceMs, context.stampMs)
   const resumed = [...new Set([...lost.resumed, ...sure])]
   save(context, isOver ? null : { ...lost, sinceMs, resumed })
+}
+
+/** After a split, a range may span several networks. */
+function partsOutside(lost: LostRange, network: Network): LostRange[] {
+  const { first, last } = networkRange(network)
+  const parts = [
+    { ...lost, last: Number(first) - 1 },
+    { ...lost, first: Number(last) + 1 },
+  ]
+  return parts.filter(part => part.first <= part.last)
 }
 
 function isUnsure(
