@@ -1,7 +1,7 @@
 // Recorded logs must always replay to the recorded results; a failure means that nodes of two releases would diverge.
 // The first line of a recording holds the expected results. Only its state hash may ever be updated, and only after a
 // schema change, because new columns and tables change the hash even when they are empty. To update it, run
-// `REWRITE=1 node --import tsx test/support/make-golden-log.ts`, and likewise make-golden-log-2.ts to -12.ts.
+// `REWRITE=1 node --import tsx test/support/make-golden-log.ts`, and likewise make-golden-log-2.ts to -13.ts.
 import t from 'tap'
 import { COMMAND_VERSION, commandVersionOf } from '../../src/ledger/index.js'
 import { decodeRequest, encodeRequest } from '../../src/store/index.js'

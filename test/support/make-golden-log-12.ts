@@ -39,4 +39,4 @@ function record(): readonly ApplyEntry[] {
   return script.entries
 }
 
-await writeGoldenFixture(12, record, { isReleased: false })
+await writeGoldenFixture(12, record)

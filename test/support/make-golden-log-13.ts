@@ -1,0 +1,31 @@
+// Makes test/fixtures/golden-log-13.jsonl, a recorded Raft log that tests replay to detect changes in behaviour. It
+// covers command version 15. Each "chapter" function appends the commands for one topic to the script.
+
+import type { ApplyEntry } from '../../src/raft/index.js'
+import { access } from './golden-chapters/access.js'
+import { dhcp } from './golden-chapters/dhcp.js'
+import { holders } from './golden-chapters/holders.js'
+import { identities } from './golden-chapters/identities.js'
+import { promises } from './golden-chapters/promises.js'
+import { sightings } from './golden-chapters/sightings.js'
+import { zones } from './golden-chapters/zones.js'
+import { foundingCommand, writeGoldenFixture } from './golden-recorder.js'
+import { GoldenScript } from './golden-script.js'
+
+function record(): readonly ApplyEntry[] {
+  const script = new GoldenScript()
+  script.begin()
+  const users = identities(script)
+  access(script, users)
+  promises(script)
+  const upgrade = { ...foundingCommand, members: [] }
+  script.run(upgrade, { version: 15 })
+  // Chapters of earlier logs, run again under this version's rules.
+  holders(script)
+  zones(script)
+  dhcp(script)
+  sightings(script)
+  return script.entries
+}
+
+await writeGoldenFixture(13, record, { isReleased: false })
