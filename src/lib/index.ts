@@ -14,6 +14,12 @@ export { type Failure, isFailure } from './failure.js'
 export { FastHistogram, type HistogramSeries } from './fast-histogram.js'
 export { foldCase } from './fold-case.js'
 export { IMPORT_BYTES_MAX } from './import-size.js'
+export {
+  decodeJoinToken,
+  encodeJoinToken,
+  JOIN_SECRET_BYTES,
+  type JoinToken,
+} from './join-token.js'
 export { lazy } from './lazy.js'
 export type { Log } from './log.js'
 export {
