@@ -7,6 +7,8 @@ import { dhcp } from './golden-chapters/dhcp.js'
 import { holders } from './golden-chapters/holders.js'
 import { identities } from './golden-chapters/identities.js'
 import { promises } from './golden-chapters/promises.js'
+import { outsideNetworks, ranges } from './golden-chapters/ranges.js'
+import { regions } from './golden-chapters/regions.js'
 import { sightings } from './golden-chapters/sightings.js'
 import { zones } from './golden-chapters/zones.js'
 import { foundingCommand, writeGoldenFixture } from './golden-recorder.js'
@@ -21,6 +23,9 @@ function record(): readonly ApplyEntry[] {
   const upgrade = { ...foundingCommand, members: [] }
   script.run(upgrade, { version: 15 })
   // Chapters of earlier logs, run again under this version's rules.
+  ranges(script)
+  outsideNetworks(script)
+  regions(script, users)
   holders(script)
   zones(script)
   dhcp(script)
