@@ -89,15 +89,23 @@ export class MemberFactsExchange {
       diskUsedBytes,
       diskTotalBytes,
       diskRoomBytes = null,
+      certificateEndMs = null,
     } = await this.#readLocalFacts()
-    const body = [clock.wallMs(), name, diskUsedBytes, diskTotalBytes, diskRoomBytes]
+    const body = [
+      clock.wallMs(),
+      name,
+      diskUsedBytes,
+      diskTotalBytes,
+      diskRoomBytes,
+      certificateEndMs,
+    ]
     raft.sendApplication(from, packr.pack([FACTS_RESPONSE, sessionStart, id, body]))
   }
 
   #onResponse(from: NodeId, id: number, body: unknown): void {
     const request = this.#requests.get(id)
     if (request === undefined || !request.awaitedNodes.delete(from) || !Array.isArray(body)) return
-    const [wallMs, name, used, total, room] = body as unknown[]
+    const [wallMs, name, used, total, room, certificateEndMs] = body as unknown[]
     if (!isCount(wallMs)) return
     // Assume the peer read its clock halfway through the round trip.
     const halfwayMs = (request.sentMs + this.#dependencies.clock.wallMs()) / 2
@@ -106,6 +114,7 @@ export class MemberFactsExchange {
       diskUsedBytes: isCount(used) ? used : null,
       diskTotalBytes: isCount(total) ? total : null,
       ...(isCount(room) && { diskRoomBytes: room }),
+      ...(isCount(certificateEndMs) && { certificateEndMs }),
       clockAheadMs: Math.round(wallMs - halfwayMs),
     })
     if (request.awaitedNodes.size === 0) request.result.resolve(request.facts)

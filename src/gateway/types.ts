@@ -97,6 +97,8 @@ export type MachineFacts = {
   readonly diskTotalBytes: number | null
   /** What the node may still write there, and yet copy its state. Earlier releases do not say. */
   readonly diskRoomBytes?: number
+  /** When the first of its certificates ends. Absent without TLS, and from earlier releases. */
+  readonly certificateEndMs?: number
 }
 
 /** `clockAheadMs` is the node's clock minus the requesting node's clock. */

@@ -90,6 +90,14 @@ export { gatewayHostOf, gatewayNameSteps } from './gateway-names.js'
 export { type ImportMetadata, planImport, type StoredPlan } from './imports/store-plan.js'
 export { memberChangeBlockedReason } from './members/blockers.js'
 export { awaitRemoval, requireLiveQuorum, transferLeadership } from './members/checks.js'
+export { examineMembers } from './members/examine.js'
+export {
+  type Attention,
+  attentionCodes,
+  type Health,
+  healthOf,
+  type MemberReport,
+} from './members/health.js'
 export {
   beginOidcSignIn,
   finishOidcSignIn,

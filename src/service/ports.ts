@@ -73,6 +73,8 @@ export type ClusterFacts = {
   readonly mode: 'cluster' | 'standalone'
   readonly nodeId: number
   readonly clusterId: number
+  /** Whether this node has the key of the cluster's CA, which a newcomer needs. */
+  readonly canInvite?: boolean
   /** Addresses of all known nodes, whether or not they are members. */
   addressBook(): readonly MemberAddress[]
   /** A node's software version; null if there has been no contact with it since this process started. */

@@ -2,13 +2,19 @@
 
 import { Type } from '@sinclair/typebox'
 import type { RuleFailure, SetAsideRow } from '../../../ledger/index.js'
-import type { ChangePosition, RaftStatusView } from '../../../service/index.js'
+import {
+  type Attention,
+  attentionCodes,
+  type ChangePosition,
+  examineMembers,
+  healthOf,
+  type RaftStatusView,
+} from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { timestampField, view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
 import { defineRoute, type Route } from '../../route.js'
 import { Clock, tryLeaderView } from './clock.js'
-import { collectMachineStats } from './machine-stats.js'
 import { MemberChange, presentMemberChange } from './member-change.js'
 import { type Cluster, memberIds, memberSchema, presentMembers } from './member-view.js'
 
@@ -51,6 +57,15 @@ const SetAside = view<SetAsideRow>(
   },
   { description: 'Cannot be ended by the leader because of a bug in a rule.' },
 )
+
+const AttentionItem = view<Attention>('Attention', {
+  code: [Type.String({ enum: [...attentionCodes] }), ({ code }) => code],
+  node_id: [
+    Type.Integer({ nullable: true, description: 'Null if it concerns the whole cluster.' }),
+    ({ nodeId }) => nodeId,
+  ],
+  message: [Type.String({ description: 'The cause and the cure.' }), ({ message }) => message],
+})
 
 const StateHash = view<{ readonly appliedIndex: number; readonly hash: string }>('StateHash', {
   applied_index: [Type.Integer(), ({ appliedIndex }) => appliedIndex],
@@ -121,6 +136,24 @@ const ClusterStatus = view<Status>('ClusterStatus', {
         .setAside()
         .map(row => SetAside.toObject(row)),
   ],
+  has_majority: [
+    Type.Boolean({ description: 'Most of the voters are reachable.' }),
+    ({ health }) => health.hasMajority,
+  ],
+  failures_tolerated: [
+    Type.Integer({ description: 'How many more voters may fail; 0 also without a majority.' }),
+    ({ health }) => health.failuresTolerated,
+  ],
+  attention: [
+    Type.Array(AttentionItem.schema, {
+      description: 'What an administrator should look at, the most serious first.',
+    }),
+    ({ health }) => health.attention.map(item => AttentionItem.toObject(item)),
+  ],
+  can_invite: [
+    Type.Boolean({ description: 'This node has `tls.ca_key`, which invitations need.' }),
+    ({ app }) => app.cluster.canInvite === true,
+  ],
 })
 
 /** @throws ApiError 404 */
@@ -143,12 +176,21 @@ const status = defineRoute({
     if (call.request.url?.startsWith(LEGACY_STATUS_PATH)) requireCluster(call)
     const { app } = call
     const raft = app.raft.status()
-    const [leader, machines] = await Promise.all([
+    const [leader, reports] = await Promise.all([
       tryLeaderView(call), // The cluster as the leader sees it, or null.
-      collectMachineStats(call, memberIds(app, raft)),
+      examineMembers(app.service, memberIds(app, raft)),
     ])
     const change = await presentMemberChange(call, leader)
-    return { status: 200, body: ClusterStatus.toJson({ app, raft, leader, machines, change }) }
+    const health = healthOf({
+      raft,
+      leader,
+      reports,
+      cluster: app.service.nodeView.reads.cluster(),
+      isRemoved: app.cluster.removed(),
+      wallMs: app.clock.wallMs(),
+    })
+    const body = ClusterStatus.toJson({ app, raft, leader, reports, health, change })
+    return { status: 200, body }
   },
 })
 

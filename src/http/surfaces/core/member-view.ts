@@ -1,23 +1,25 @@
 // A member's entry in the cluster status.
 
 import { Type } from '@sinclair/typebox'
-import type { LeaderView, RaftStatusView } from '../../../service/index.js'
+import type { Health, LeaderView, MemberReport, RaftStatusView } from '../../../service/index.js'
 import { memberChangeBlockedReason } from '../../../service/index.js'
+import { timestampOrNull } from '../../answer/timestamps.js'
 import { view } from '../../answer/view.js'
 import type { App } from '../../app.js'
-import { type Machines, machineFields } from './machine-stats.js'
 
 export type Cluster = {
   readonly app: App
   readonly raft: RaftStatusView
   /** null if the leader did not respond in time. */
   readonly leader: LeaderView | null
-  /** The clock offset and disk usage that each member reported. */
-  readonly machines: Machines
+  /** One for each member, including those joining or leaving. */
+  readonly reports: readonly MemberReport[]
+  readonly health: Health
 }
 
 /** Gathers a node's details from Raft, the address book, the leader and the node itself. */
-function nodeInfoOf({ app, raft, leader, machines }: Cluster, nodeId: number) {
+function nodeInfoOf({ app, raft, leader, health }: Cluster, report: MemberReport) {
+  const { nodeId } = report
   const { members = [], removed = [] } = app.service.nodeView.reads.cluster() ?? {}
   return {
     // Raft's status was read before waiting for the leader's view, so it may list a node that has been removed since.
@@ -29,8 +31,11 @@ function nodeInfoOf({ app, raft, leader, machines }: Cluster, nodeId: number) {
     member: members.find(member => member.nodeId === nodeId),
     address: app.cluster.addressBook().find(entry => entry.nodeId === nodeId),
     progress: leader?.progress.find(peer => peer.nodeId === nodeId),
-    program: app.cluster.softwareVersionOf(nodeId),
-    machine: machines.of(nodeId),
+    program: report.software,
+    report,
+    heardMs: nodeId === app.cluster.nodeId ? 0 : app.cluster.msSinceHeardFrom(nodeId),
+    isReachable: health.reachable.has(nodeId),
+    apiUrl: apiUrlOf(app, nodeId),
   }
 }
 
@@ -106,16 +111,58 @@ const Member = view<NodeInfo>('Member', {
         ? null
         : memberChangeBlockedReason(member, members, leader),
   ],
-  ...machineFields,
+  name: [
+    Type.String({
+      nullable: true,
+      description: 'Machine name. Like its clock and disk, null if the node has not responded.',
+    }),
+    ({ report }) => report.facts?.name ?? null,
+  ],
+  heard_ms: [
+    Type.Integer({
+      nullable: true,
+      description: 'Time since the queried node last heard from it.',
+    }),
+    ({ heardMs }) => (heardMs === null ? null : Math.round(heardMs)),
+  ],
+  clock_offset_ms: [
+    Type.Integer({ nullable: true, description: 'Clock offset from the median of all nodes.' }),
+    ({ report }) => report.clockOffsetMs,
+  ],
+  disk_used_bytes: [
+    Type.Integer({ nullable: true, description: 'Space used on its data disk.' }),
+    ({ report }) => report.facts?.diskUsedBytes ?? null,
+  ],
+  disk_total_bytes: [
+    Type.Integer({ nullable: true }),
+    ({ report }) => report.facts?.diskTotalBytes ?? null,
+  ],
+  reachable: [
+    Type.Boolean({ description: 'It answers the leader; without a leader, the queried node.' }),
+    ({ isReachable }) => isReachable,
+  ],
+  api_url: [
+    Type.String({ nullable: true, description: 'Null if its `api_addr` names no machine.' }),
+    ({ apiUrl }) => apiUrl,
+  ],
+  certificate_expires_at: [
+    Type.String({ nullable: true, description: 'When the first of its certificates ends.' }),
+    ({ report }) => timestampOrNull(report.facts?.certificateEndMs ?? null),
+  ],
 })
 
 export const memberSchema = Member.schema
 
 /** All members, including those joining or leaving. */
 export function presentMembers(cluster: Cluster): readonly object[] {
-  return memberIds(cluster.app, cluster.raft).map(nodeId =>
-    Member.toObject(nodeInfoOf(cluster, nodeId)),
-  )
+  return cluster.reports.map(report => Member.toObject(nodeInfoOf(cluster, report)))
+}
+
+/** Members are taken to speak TLS if this node does. */
+export function apiUrlOf({ cluster, options }: App, nodeId: number): string | null {
+  const address = cluster.addressBook().find(entry => entry.nodeId === nodeId)?.apiAddress ?? ''
+  if (address === '' || /^(0\.0\.0\.0|\[::\])?:/.test(address)) return null
+  return `${options.tls === null ? 'http' : 'https'}://${address}`
 }
 
 export function memberIds({ service }: App, { membership }: RaftStatusView): number[] {

@@ -1,0 +1,225 @@
+// Judges a cluster: which members answer, how many more may fail, and what an administrator should look at.
+import type { LeaderView, NodeFacts } from '../../gateway/index.js'
+import type { ClusterIdentity } from '../../ledger/index.js'
+import { roughDuration } from '../../lib/index.js'
+import type { ClusterFacts, RaftStatusView } from '../ports.js'
+import { isHeard, memberChangeBlockedReason } from './blockers.js'
+
+export const attentionCodes = [
+  'removed',
+  'no-leader',
+  'history-conflict',
+  'unreachable',
+  'lagging',
+  'change-held',
+  'mixed-versions',
+  'clock',
+  'disk',
+  'certificate',
+  'effects-off',
+  'rule-failed',
+] as const
+
+export type Attention = {
+  readonly code: (typeof attentionCodes)[number]
+  /** null if it concerns the whole cluster. */
+  readonly nodeId: number | null
+  /** Whole sentences, with the cause and the cure. */
+  readonly message: string
+}
+
+/** What the asked node has found out about one member. */
+export type MemberReport = {
+  readonly nodeId: number
+  /** Whether it answers the asked node. */
+  readonly answers: boolean
+  /** undefined if it did not tell them in time. */
+  readonly facts: NodeFacts | undefined
+  /** From the median of the members' clocks. */
+  readonly clockOffsetMs: number | null
+  readonly software: ReturnType<ClusterFacts['softwareVersionOf']>
+}
+
+export type Examination = {
+  readonly raft: RaftStatusView
+  /** null if no leader answered. */
+  readonly leader: LeaderView | null
+  readonly cluster: ClusterIdentity | null
+  readonly reports: readonly MemberReport[]
+  /** Whether the asked node is no longer a member. */
+  readonly isRemoved: boolean
+  /** The asked node's clock, by which certificates end. */
+  readonly wallMs: number
+}
+
+export type Health = {
+  readonly reachable: ReadonlySet<number>
+  readonly hasMajority: boolean
+  /** How many more voters may fail. */
+  readonly failuresTolerated: number
+  /** The most serious first. */
+  readonly attention: readonly Attention[]
+}
+
+const LAG_ENTRIES_MAX = 1_000
+/** The two limits for clocks are those of deploy/prometheus/alerts.yaml. */
+const NODE_CLOCK_OFFSET_MAX_MS = 1_000
+const CLUSTER_CLOCK_OFFSET_MAX_MS = 60_000
+const DISK_FULL_RATIO = 0.85
+/** With this much room even a nearly full disk will do. */
+const DISK_AMPLE_BYTES = 10e9
+const DISK_LITTLE_BYTES = 256e6
+const CERTIFICATE_WARNING_MS = 14 * 24 * 3_600_000
+
+export function healthOf(examination: Examination): Health {
+  const { raft, leader, reports, isRemoved } = examination
+  // What counts for a majority is who answers the leader.
+  const reachable = new Set(
+    reports
+      .filter(({ nodeId, answers }) =>
+        leader === null ? answers : nodeId === leader.leaderId || isHeard(leader, nodeId),
+      )
+      .map(({ nodeId }) => nodeId),
+  )
+  const { voters, votersOutgoing } = leader ?? raft.membership
+  const spareOf = (ids: readonly number[]) =>
+    ids.filter(id => reachable.has(id)).length - (Math.floor(ids.length / 2) + 1)
+  // A joint change needs a majority of the old voters, too.
+  const spare = Math.min(spareOf(voters), spareOf(votersOutgoing.length ? votersOutgoing : voters))
+  const hasMajority = spare >= 0 && !isRemoved
+  const attention = isRemoved
+    ? [ofCluster('removed', 'This node was removed from its cluster: ask a member.')]
+    : [
+        ...(leader === null ? [noLeader(hasMajority)] : []),
+        ...reports.flatMap(report => [
+          ...replicationTrouble(examination, report, reachable.has(report.nodeId)),
+          ...clockTrouble(report),
+          ...diskTrouble(report),
+          ...certificateTrouble(report, examination.wallMs),
+        ]),
+        ...mixedVersions(reports),
+        ...clusterClockTrouble(examination),
+        ...stateTrouble(examination),
+      ]
+  const rank = ({ code }: Attention) => attentionCodes.indexOf(code)
+  attention.sort((left, right) => rank(left) - rank(right))
+  return { reachable, hasMajority, failuresTolerated: hasMajority ? spare : 0, attention }
+}
+
+function ofCluster(code: Attention['code'], message: string): Attention {
+  return { code, nodeId: null, message }
+}
+
+function noLeader(hasMajority: boolean): Attention {
+  return ofCluster(
+    'no-leader',
+    hasMajority
+      ? 'No leader answers, so nothing can be changed. An election takes seconds; if this lasts, read the logs of the nodes.'
+      : 'This node reaches no majority of the voters, so nothing can be changed through it. Start the others or mend the network; if they are lost for good: ipam cluster recover',
+  )
+}
+
+/** At most one, as each hides those after it. */
+function replicationTrouble(
+  { raft, leader, cluster }: Examination,
+  { nodeId, answers }: MemberReport,
+  isReachable: boolean,
+): Attention[] {
+  const found = (code: Attention['code'], text: string) => [
+    { code, nodeId, message: `Node ${nodeId} ${text}` },
+  ]
+  const conflict = raft.conflicts?.get(nodeId)
+  if (conflict !== undefined) {
+    const cause =
+      conflict === 'forgot' ? 'its disk was put back' : 'it has entries that this cluster lacks'
+    return found('history-conflict', `takes no part, as ${cause}. Its log says what to do.`)
+  }
+  const members = cluster?.members ?? []
+  const member = members.find(one => one.nodeId === nodeId)
+  if (!isReachable && member?.leaving !== true)
+    return found(
+      'unreachable',
+      answers
+        ? 'runs, but does not answer the leader. Read its log, and check the Raft port both ways.'
+        : 'does not answer. Start it, or check its Raft port; if it is lost, replace it.',
+    )
+  if (leader === null) return []
+  const progress = leader.progress.find(peer => peer.nodeId === nodeId)
+  const lag = leader.lastIndex - (progress?.match ?? leader.lastIndex)
+  if (isReachable && (lag > LAG_ENTRIES_MAX || progress?.state === 'snapshot'))
+    return found('lagging', `is ${lag} entries behind. If that lasts, check its disk and network.`)
+  const reason = member === undefined ? null : memberChangeBlockedReason(member, members, leader)
+  if (reason === null) return []
+  return found('change-held', `cannot ${member?.leaving ? 'leave' : 'vote'} yet: ${reason}`)
+}
+
+function clockTrouble({ nodeId, clockOffsetMs: offsetMs }: MemberReport): Attention[] {
+  if (offsetMs === null || Math.abs(offsetMs) <= NODE_CLOCK_OFFSET_MAX_MS) return []
+  const message = `The clock of node ${nodeId} is ${roughDuration(offsetMs)} ${offsetMs > 0 ? 'ahead of' : 'behind'} the others. Give every node a time server.`
+  return [{ code: 'clock', nodeId, message }]
+}
+
+function diskTrouble({ nodeId, facts }: MemberReport): Attention[] {
+  if (facts?.diskUsedBytes == null || !facts.diskTotalBytes) return []
+  const ratio = facts.diskUsedBytes / facts.diskTotalBytes
+  const roomBytes = facts.diskRoomBytes ?? facts.diskTotalBytes - facts.diskUsedBytes
+  if (roomBytes >= (ratio > DISK_FULL_RATIO ? DISK_AMPLE_BYTES : DISK_LITTLE_BYTES)) return []
+  const message = `The disk of node ${nodeId} is ${Math.round(ratio * 100)} % full, with room for ${Math.round(roomBytes / 1e6)} MB. Make room: a full disk stops the node.`
+  return [{ code: 'disk', nodeId, message }]
+}
+
+function certificateTrouble({ nodeId, facts }: MemberReport, wallMs: number): Attention[] {
+  if (facts?.certificateEndMs === undefined) return []
+  const leftMs = facts.certificateEndMs - wallMs
+  if (leftMs >= CERTIFICATE_WARNING_MS) return []
+  const when =
+    leftMs > 0 ? `ends in ${roughDuration(leftMs)}` : `ended ${roughDuration(leftMs)} ago`
+  const message = `A certificate of node ${nodeId} ${when}. Replace its files; the node needs no restart.`
+  return [{ code: 'certificate', nodeId, message }]
+}
+
+function mixedVersions(reports: readonly MemberReport[]): Attention[] {
+  const nodesByVersion = new Map<string, number[]>()
+  for (const { nodeId, software } of reports) {
+    if (software === null) continue
+    const version = `${software.program || '?'} (commands ${software.commandVersion})`
+    nodesByVersion.set(version, [...(nodesByVersion.get(version) ?? []), nodeId])
+  }
+  if (nodesByVersion.size < 2) return []
+  const list = [...nodesByVersion].map(([version, ids]) => `${version} on ${ids.join(', ')}`)
+  const message = `The nodes run different versions: ${list.join('; ')}. Upgrade the older ones; new features wait for that.`
+  return [ofCluster('mixed-versions', message)]
+}
+
+function clusterClockTrouble({ leader, cluster }: Examination): Attention[] {
+  const aheadMs = leader?.clocksAheadMs ?? 0
+  const waitingMs = cluster?.time?.waitingMs ?? 0
+  const messages = [
+    Math.abs(aheadMs) > CLUSTER_CLOCK_OFFSET_MAX_MS &&
+      `The nodes' clocks are ${roughDuration(aheadMs)} ${aheadMs > 0 ? 'ahead of' : 'behind'} the cluster's time. Check their time server.`,
+    waitingMs > 0 &&
+      `All nodes were off for ${roughDuration(waitingMs)}, and what ended meanwhile is not released yet: ipam clock`,
+  ]
+  return messages.filter(text => text !== false).map(text => ofCluster('clock', text))
+}
+
+/** A command that once met a bug was refused, and needs no more care; what was set aside does. */
+function stateTrouble({ cluster }: Examination): Attention[] {
+  const found: Attention[] = []
+  if (cluster?.effects === 'off')
+    found.push(
+      ofCluster(
+        'effects-off',
+        'Effects are off: no lease ends, and no mail or webhook is sent. Once the data is right: ipam effects on',
+      ),
+    )
+  const rows = cluster?.setAside?.map(({ kind, id }) => `${kind} ${id}`) ?? []
+  if (rows.length > 0)
+    found.push(
+      ofCluster(
+        'rule-failed',
+        `Set aside, because a bug keeps them from ending: ${rows.join(', ')}. The leader's log has the details.`,
+      ),
+    )
+  return found
+}
