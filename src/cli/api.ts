@@ -6,12 +6,18 @@ type Lacking<Answer, Field extends keyof Answer> = Omit<Answer, Field> &
 
 export type MemberAnswer = Lacking<
   Api.Member,
-  'program' | 'command_version' | 'history_conflict' | 'held'
+  'program' | 'command_version' | 'history_conflict' | 'held' | 'reachable'
 >
 
 export type ClusterStatusAnswer = Lacking<
   Omit<Api.ClusterStatus, 'members'>,
-  'clock' | 'last_failure' | 'set_aside' | 'removed'
+  | 'clock'
+  | 'last_failure'
+  | 'set_aside'
+  | 'removed'
+  | 'has_majority'
+  | 'failures_tolerated'
+  | 'attention'
 > & { readonly members: readonly MemberAnswer[] }
 
 export type VersionAnswer = Lacking<Api.Version, 'commit'>

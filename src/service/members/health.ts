@@ -1,6 +1,6 @@
 // Judges a cluster: which members answer, how many more may fail, and what an administrator should look at.
 import type { LeaderView, NodeFacts } from '../../gateway/index.js'
-import type { ClusterIdentity } from '../../ledger/index.js'
+import type { ClusterIdentity, SetAsideRow } from '../../ledger/index.js'
 import { roughDuration } from '../../lib/index.js'
 import type { ClusterFacts, RaftStatusView } from '../ports.js'
 import { isHeard, memberChangeBlockedReason } from './blockers.js'
@@ -45,6 +45,7 @@ export type Examination = {
   /** null if no leader answered. */
   readonly leader: LeaderView | null
   readonly cluster: ClusterIdentity | null
+  readonly setAside: readonly SetAsideRow[]
   readonly reports: readonly MemberReport[]
   /** Whether the asked node is no longer a member. */
   readonly isRemoved: boolean
@@ -204,7 +205,7 @@ function clusterClockTrouble({ leader, cluster }: Examination): Attention[] {
 }
 
 /** A command that once met a bug was refused, and needs no more care; what was set aside does. */
-function stateTrouble({ cluster }: Examination): Attention[] {
+function stateTrouble({ cluster, setAside }: Examination): Attention[] {
   const found: Attention[] = []
   if (cluster?.effects === 'off')
     found.push(
@@ -213,7 +214,7 @@ function stateTrouble({ cluster }: Examination): Attention[] {
         'Effects are off: no lease ends, and no mail or webhook is sent. Once the data is right: ipam effects on',
       ),
     )
-  const rows = cluster?.setAside?.map(({ kind, id }) => `${kind} ${id}`) ?? []
+  const rows = setAside.map(({ kind, id }) => `${kind} ${id}`)
   if (rows.length > 0)
     found.push(
       ofCluster(

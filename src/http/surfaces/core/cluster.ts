@@ -186,6 +186,7 @@ const status = defineRoute({
       leader,
       reports,
       cluster: app.service.nodeView.reads.cluster(),
+      setAside: app.service.nodeView.reads.pendingRows().setAside(),
       isRemoved: app.cluster.removed(),
       wallMs: app.clock.wallMs(),
     })

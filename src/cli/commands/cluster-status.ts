@@ -1,0 +1,128 @@
+// ipam cluster status: the members, how many of them may fail, and what needs attention.
+import { Command } from 'commander'
+import { escapeControls } from '../../lib/index.js'
+import type { ClusterStatusAnswer, MemberAnswer } from '../api.js'
+import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
+import { CommandError, exitCodes } from '../errors.js'
+import { type Column, show } from '../output.js'
+import { table } from '../table.js'
+import { describeClock } from './clock.js'
+
+/** Same threshold as the Prometheus alert in deploy/prometheus/alerts.yaml. */
+const CLOCK_SKEW_SECONDS_MAX = 60
+
+const columns: readonly Column<MemberAnswer>[] = [
+  { title: 'NODE', value: member => member.node_id },
+  { title: 'ADDRESS', value: member => member.addr },
+  { title: 'ROLE', value: member => member.role },
+  // A match index of 0 means that the member has no log entries yet, so it lacks all of them.
+  { title: 'LAG', value: ({ match_index, lag }) => (match_index === 0 ? 'all' : lag) },
+  { title: 'PROGRAM', value: member => programOf(member), optional: true },
+  {
+    title: 'STATE',
+    value: member => stateOf(member),
+    text: true,
+    colour: member =>
+      isSilent(member) || member.held != null || member.history_conflict != null ? 'bad' : null,
+  },
+]
+
+export function statusCommand(io: ProcessIo): Command {
+  const command = withClientOptions(new Command('status'))
+    .description('the members, how many of them may fail, and what needs attention')
+    .option('--check', 'exit with 1 if anything needs attention')
+  return command.action(async ({ check }: { readonly check?: true }) => {
+    const { client, output } = contextOf(command, io)
+    const answer = await client.call({ method: 'GET', path: '/api/v1/cluster/status' })
+    const members = await table(columns, answer.members, output)
+    await show(output, answer, status => [describe(status), members, ...verdict(status)].join('\n'))
+    if (check) requireHealth(answer)
+  })
+}
+
+/** @throws CommandError */
+function requireHealth({ attention }: ClusterStatusAnswer): void {
+  if (attention === undefined)
+    throw new CommandError('this node is too old for --check: upgrade it', exitCodes.refused)
+  const codes = [...new Set(attention.map(({ code }) => code))].join(', ')
+  if (attention.length > 0)
+    throw new CommandError(
+      `the cluster needs attention: ${escapeControls(codes)}`,
+      exitCodes.refused,
+    )
+}
+
+/** Empty for an older node, which does not judge. */
+function verdict(status: ClusterStatusAnswer): string[] {
+  const { attention, removed } = status
+  if (attention === undefined) return []
+  const items = attention.map(({ message }) => `- ${escapeControls(message)}`)
+  return [
+    ...(removed ? [] : [describeTolerance(status)]),
+    ...(items.length === 0 ? ['Nothing needs attention.'] : ['Needs attention:', ...items]),
+  ]
+}
+
+function describeTolerance(status: ClusterStatusAnswer): string {
+  const { members, has_majority: hasMajority, failures_tolerated: spare = 0 } = status
+  const voters = members.filter(({ role }) => role !== 'learner')
+  const answering = voters.filter(({ reachable }) => reachable).length
+  const count = `${answering} of ${voters.length} voters ${answering === 1 ? 'answers' : 'answer'}`
+  if (!hasMajority) return `${count}: no majority.`
+  if (voters.length === 1) return 'One voter bears no failure; three bear one.'
+  if (voters.length === 2) return 'Two voters bear no failure; add a third.'
+  if (spare === 0) return `${count}: the cluster bears no further failure.`
+  return `${count}: the cluster bears ${spare} ${spare === 1 ? 'failure' : 'failures'}.`
+}
+
+function describe(status: ClusterStatusAnswer): string {
+  const leader = status.leader_id === null ? 'no leader' : `node ${status.leader_id} leads`
+  return [
+    `Cluster ${status.cluster_id}: ${leader}, term ${status.term}, commit index ${status.commit_index}.`,
+    `Asked node ${status.node_id} (${status.role}).`,
+    ...clockWarnings(status),
+    ...failureWarnings(status),
+  ].join('\n')
+}
+
+/** Empty unless the clocks are skewed or all nodes have been down. */
+function clockWarnings({ clock }: ClusterStatusAnswer): string[] {
+  if (clock === undefined) return []
+  const isSkewed = Math.abs(clock.clocks_ahead_seconds ?? 0) > CLOCK_SKEW_SECONDS_MAX
+  return isSkewed || clock.standstill_seconds > 0 ? [describeClock(clock)] : []
+}
+
+/** Empty unless a command has met a bug in the server. */
+function failureWarnings(status: ClusterStatusAnswer): string[] {
+  const { last_failure: failure, set_aside = [], attention } = status
+  if (!failure) return []
+  const rows = set_aside.map(({ kind, id }) => `${kind} ${id}`).join(', ')
+  return [
+    `Entry ${failure.revision} (${failure.command}) met a bug at ${failure.at} and was refused; the log has the details.`,
+    ...(rows === '' || attention !== undefined
+      ? []
+      : [`Set aside, because a bug keeps them from ending: ${rows}.`]),
+  ]
+}
+
+/** The member's release and command version, such as `1.2.0 (commands 2)`. */
+function programOf({ program, command_version }: MemberAnswer): string | null {
+  return command_version == null ? null : `${program || '?'} (commands ${command_version})`
+}
+
+/** `forgot`: the disk was rolled back to an older copy. `another-history`: it has entries that this cluster lacks. */
+const conflictLabels = { forgot: 'disk put back', 'another-history': 'another history' } as const
+
+/** An older node knows it only from a leader. */
+function isSilent({ reachable, active }: MemberAnswer): boolean {
+  return (reachable ?? active) === false
+}
+
+/** null for a healthy member. `held` is the reason why the member's promotion or removal has to wait. */
+function stateOf(member: MemberAnswer): string | null {
+  const { leaving, replaces, held, history_conflict: conflict } = member
+  const state = leaving ? 'leaving' : replaces !== null ? `replaces ${replaces}` : null
+  if (state === null && conflict != null) return conflictLabels[conflict]
+  if (state === null && isSilent(member)) return 'silent'
+  return held == null ? state : `${state ?? 'joins'} (held: ${held})`
+}
