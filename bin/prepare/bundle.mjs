@@ -46,7 +46,14 @@ const splitOffParts = {
 }
 
 /** Libraries that many nodes never use. Each is a part, as even code that never runs takes memory. */
-const LIBRARIES_APART = ['express', 'ldapts', 'nodemailer', 'openid-client']
+const LIBRARIES_APART = [
+  '@peculiar/x509',
+  'express',
+  'ldapts',
+  'nodemailer',
+  'openid-client',
+  'reflect-metadata',
+]
 const librariesApart = {
   name: 'libraries-apart',
   setup(build) {
@@ -68,7 +75,9 @@ function oneOf(names) {
 }
 
 function loadedAsPart({ path }) {
-  return { contents: `module.exports = loadPart(new URL('./${path}.cjs', importMetaUrl))` }
+  return {
+    contents: `module.exports = loadPart(new URL('./${basename(path)}.cjs', importMetaUrl))`,
+  }
 }
 
 const common = {
@@ -116,7 +125,7 @@ export async function bundle() {
   const builds = [
     launcher,
     { ...launcher, entryPoints: ['bin/ipam-cni.ts'], supported: parts.supported },
-    { ...parts, entryPoints: ['bin/commands.ts'], plugins: [splitOffParts] },
+    { ...parts, entryPoints: ['bin/commands.ts'], plugins: [splitOffParts, librariesApart] },
     {
       ...parts,
       entryPoints: { node: 'src/node/index.ts' },

@@ -2,6 +2,7 @@
 import { X509Certificate } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { createSecureContext } from 'node:tls'
+import { canSignWith, type KeyedCertificate } from '../lib/index.js'
 import { ConfigError } from './values.js'
 
 /** Paths of PEM files. `ca` verifies client certificates; null means that none is required. */
@@ -10,6 +11,9 @@ export type CertificatePaths = {
   readonly key: string
   readonly ca: string | null
 }
+
+/** Paths of the PEM files of the cluster's own CA. */
+export type AuthorityPaths = { readonly cert: string; readonly key: string }
 
 /** Contents of the PEM files. */
 export type Certificates = {
@@ -38,6 +42,22 @@ export function readCertificates(paths: CertificatePaths): Certificates {
     )
   }
   return { cert, key, ca, expiresMs: Date.parse(leaf.validTo) }
+}
+
+/**
+ * The key belongs to the first certificate in the file. Those after it are trusted too.
+ * @throws ConfigError that names the file and the cause
+ */
+export function readAuthority(paths: AuthorityPaths): KeyedCertificate {
+  const { cert, key } = readCertificates({ ...paths, ca: null })
+  if (!new X509Certificate(cert).ca) {
+    throw new ConfigError(
+      `${paths.cert} is not the certificate of a CA, which tls.ca_cert must be. A node's own certificate belongs in http.tls.cert or tls.peer_cert`,
+    )
+  }
+  if (!canSignWith(key))
+    throw new ConfigError(`the key in ${paths.key} must be RSA, or ECDSA with P-256 or P-384`)
+  return { cert, key }
 }
 
 /** @returns the PEM text @throws ConfigError */

@@ -1,6 +1,6 @@
 // Loads and validates options from the file, the environment and the command line.
-export type { CertificatePaths, Certificates } from './certificates.js'
-export { readCertificates } from './certificates.js'
+export type { AuthorityPaths, CertificatePaths, Certificates } from './certificates.js'
+export { readAuthority, readCertificates } from './certificates.js'
 export { formatEffectiveConfig } from './effective-config.js'
 export type { Config, ConfigSources, OptionValues } from './load.js'
 export { loadConfig, loadDataDirectory, readPort } from './load.js'

@@ -1,7 +1,7 @@
 // Merges file, environment and flags (later wins) into a validated Config. Errors name the option and its source.
 import { readFileSync } from 'node:fs'
 import { parse } from 'yaml'
-import type { CertificatePaths } from './certificates.js'
+import type { AuthorityPaths, CertificatePaths } from './certificates.js'
 import { closestWord } from './closest-word.js'
 import { type DhcpConfig, dhcpOf } from './dhcp-options.js'
 import { type DnsConfig, dnsOf } from './dns-options.js'
@@ -10,7 +10,7 @@ import { environmentName, type OptionKey, type OptionSpec, optionTable } from '.
 import { parseOption } from './parse-option.js'
 import { type Providers, providersOf } from './provider-options.js'
 import { readSecret } from './secret-file.js'
-import { httpTlsOf, peerTlsOf } from './tls-options.js'
+import { authorityOf, httpTlsOf, peerTlsOf } from './tls-options.js'
 import {
   ConfigError,
   type HostPort,
@@ -101,9 +101,11 @@ export type Config = {
   readonly historyRowsMax: number
   readonly idempotencyRetentionMs: number
   readonly idempotencyKeysMax: number
-  /** null if client connections are unencrypted. */
+  /** The CA with which the node makes its own certificate. It serves where `httpTls` or `peerTls` is null. */
+  readonly authority: AuthorityPaths | null
+  /** Without these and `authority`, client connections are unencrypted. */
   readonly httpTls: CertificatePaths | null
-  /** null if peer connections are unencrypted. */
+  /** Without these and `authority`, peer connections are unencrypted. */
   readonly peerTls: CertificatePaths | null
 }
 
@@ -304,6 +306,7 @@ function buildConfig(values: OptionValues, environment: ConfigSources['environme
     historyRowsMax: values['history.rows_max'] as number,
     idempotencyRetentionMs: values['idempotency.retention'] as number,
     idempotencyKeysMax: values['idempotency.keys_max'] as number,
+    authority: authorityOf(values),
     httpTls: httpTlsOf(values),
     peerTls: peerTlsOf(values),
   }

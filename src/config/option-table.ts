@@ -327,6 +327,18 @@ export const optionTable = [
   ...dhcpOptions,
   ...leaderOptions,
   {
+    key: 'tls.ca_cert',
+    type: 'text',
+    default: null,
+    help: "The cluster's own CA certificate (PEM). With it a node makes and renews its certificate, for clients unless http.tls.cert is set, and for the other nodes unless tls.peer_cert is",
+  },
+  {
+    key: 'tls.ca_key',
+    type: 'text',
+    default: null,
+    help: 'Its private key (PEM). Set both or neither',
+  },
+  {
     key: 'tls.peer_cert',
     type: 'text',
     default: null,

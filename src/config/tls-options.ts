@@ -1,8 +1,22 @@
 // Reads the files that the TLS options name, so that mistakes are reported before anything starts.
-import { type CertificatePaths, readCertificates } from './certificates.js'
+import {
+  type AuthorityPaths,
+  type CertificatePaths,
+  readAuthority,
+  readCertificates,
+} from './certificates.js'
 import type { OptionValues } from './load.js'
 import type { OptionKey } from './option-table.js'
 import { ConfigError } from './values.js'
+
+export function authorityOf(values: OptionValues): AuthorityPaths | null {
+  const [cert, key] = pathsOf(values, ['tls.ca_cert', 'tls.ca_key'])
+  if (!cert && !key) return null
+  if (!cert || !key)
+    throw new ConfigError('tls.ca_cert and tls.ca_key go together: set both or neither')
+  readAuthority({ cert, key })
+  return { cert, key }
+}
 
 export function peerTlsOf(values: OptionValues): CertificatePaths | null {
   const [cert, key, ca] = pathsOf(values, ['tls.peer_cert', 'tls.peer_key', 'tls.peer_ca'])

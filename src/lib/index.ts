@@ -1,6 +1,14 @@
 // Small helpers shared by at least two modules.
 export { parseAsdot } from './asdot.js'
 export { AssertionError, assert, unreachable } from './assert.js'
+export {
+  canSignWith,
+  fingerprintOf,
+  issueCertificate,
+  JOIN_SERVER_NAME,
+  type KeyedCertificate,
+  makeAuthority,
+} from './authority.js'
 export { CapExceeded, CappedProcess, type Caps, PIECE_BYTES } from './capped-process.js'
 export {
   type CertificateFault,

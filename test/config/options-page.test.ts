@@ -25,7 +25,7 @@ const sections: { readonly [title: string]: readonly string[] } = {
   'Node and cluster': ['', 'log'],
   'Sign-in': ['auth'],
   HTTP: ['http'],
-  'TLS between nodes': ['tls'],
+  TLS: ['tls'],
   'Rate limits': ['limits'],
   'History and retries': ['history', 'idempotency'],
   'Alerts and reports': ['alerts', 'notifications', 'reports'],

@@ -8,6 +8,7 @@ const MODE_OTHERS = 0o006
 const secrets = {
   secret_file: "the cluster's secret",
   'http.tls.key': 'the private key for clients',
+  'tls.ca_key': "the key of the cluster's CA",
   'tls.peer_key': 'the private key for the other nodes',
 } as const
 
