@@ -1,14 +1,12 @@
 // Tests typical administration tasks in the web console, in a real browser against a cluster of three real nodes.
 import { execFile } from 'node:child_process'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { promisify } from 'node:util'
 import t from 'tap'
-import { makeCluster } from '../support/processes.js'
+import { Daemon, freePorts, makeCluster } from '../support/processes.js'
 import { WebhookReceiver } from '../support/webhook-receiver.js'
-import {
-  killOnTeardown,
-  prepareJoiningNode,
-  temporaryDirectory,
-} from '../system/cluster-of-three.js'
+import { killOnTeardown, temporaryDirectory } from '../system/cluster-of-three.js'
 import { until } from '../system/until.js'
 import { BrowserFixture, noBrowser, PASSWORD } from './world.js'
 
@@ -32,18 +30,31 @@ t.test('administration tasks on a three-node cluster', { skip: noBrowser }, asyn
     allocate: { network_id: network.id, hostname: `host-${index + 1}`, location: 'old' },
   }))
   await fixture.post('api/v1/allocations/bulk', { steps })
-  // Node 4 runs with --join, and is not a member until the first test adds it.
-  const { daemon: joiner, peerAddress } = await prepareJoiningNode({ directory, daemons }, 4)
-  killOnTeardown(t, [joiner])
-  joiner.start()
   const page = await fixture.openAs(t, 'admin', 'cluster')
 
-  await t.test('a node is added, and becomes a voter once it has caught up', async () => {
+  await t.test('a node that is set up as the panel says becomes a voter', async () => {
     await page.getByRole('heading', { name: 'All nodes are up; one can fail.' }).waitFor()
     await page.getByRole('button', { name: 'Add a node' }).click()
-    await page.getByLabel('Peer address').fill(peerAddress)
+    // Another loopback address stands for another machine.
+    const [port] = await freePorts(1)
+    await page.getByLabel('Peer address').fill(`127.0.0.4:${port}`)
+    const shown = async (name: string): Promise<string> =>
+      String(await page.getByRole('figure', { name }).locator('pre').textContent())
+    const configFile = join(directory, 'cluster-4.yaml')
+    const copied = readFileSync(join(directory, 'cluster.yaml'), 'utf8')
+    writeFileSync(configFile, `${copied}${await shown('nodes')}\n`)
+    const [, , ...args] = (await shown('ipam serve')).replace('cluster.yaml', configFile).split(' ')
+    const joiner = new Daemon({
+      url: first.url.replace('127.0.0.1', '127.0.0.4'),
+      logFile: join(directory, 'node-4.log'),
+      args: [...args, '--data-dir', join(directory, 'node-4')],
+      environment,
+    })
+    killOnTeardown(t, [joiner])
+    joiner.start()
     await page.keyboard.press('Enter')
     await page.getByRole('row', { name: /Node 4.* Votes/ }).waitFor()
+    await joiner.ready()
   })
 
   await t.test('a node is removed, after the page shows the remaining voters', async t => {

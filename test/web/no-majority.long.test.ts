@@ -43,6 +43,18 @@ t.test('with two of three nodes dead', { skip: noBrowser }, async t => {
       .waitFor()
   })
 
+  await t.test('a sign-in says that there is no majority, and can be tried again', async t => {
+    const visitor = await world.open(t)
+    // Shortens the node's wait for a leader.
+    await visitor.setExtraHTTPHeaders({ 'Request-Timeout': '1' })
+    await visitor.goto(`${survivor.url}/ui/`)
+    await visitor.getByLabel('User name').fill('admin')
+    await visitor.getByLabel('Password').fill(PASSWORD)
+    await visitor.keyboard.press('Enter')
+    await visitor.getByText('Nobody can sign in now: no majority').waitFor()
+    t.ok(await visitor.getByRole('button', { name: 'Sign in' }).isEnabled())
+  })
+
   await t.test('a write says that it cannot be decided, and works once a node is back', async t => {
     await page.getByLabel('Host name').fill('patient')
     await page.keyboard.press('Enter')

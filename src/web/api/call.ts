@@ -2,7 +2,7 @@
 
 import { syncClock } from './clock'
 import { recordFirstRevision } from './first-revision'
-import { refusalOf } from './refusal'
+import { Refusal, refusalOf } from './refusal'
 import { makeStore } from './store'
 import { collectWarnings } from './warnings'
 
@@ -52,6 +52,8 @@ type Options = {
   readonly ifMatch?: number
   /** Do not retry on 502, 503 or 504. */
   readonly skipsRetry?: boolean
+  /** What to say, instead of retrying, once the node has waited in vain for a majority. */
+  readonly withoutMajority?: string
 }
 type Method = 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE'
 
@@ -102,7 +104,7 @@ async function fetchWithRetry(
   method: Method,
   path: string,
   body: object | undefined,
-  { signal, isSessionRequest = false, ifMatch, skipsRetry = false }: Options,
+  { signal, isSessionRequest = false, ifMatch, skipsRetry = false, withoutMajority }: Options,
 ): Promise<Response> {
   const headers: Record<string, string> = { Accept: 'application/json' }
   // The browser sets the Content-Type for FormData.
@@ -133,6 +135,8 @@ async function fetchWithRetry(
       // One attempt that may have been applied leaves the whole write in doubt.
       if (method !== 'GET' && failure.outcome !== 'known') outcome = 'unknown'
       const isUndecided = failure.reason === 'no-leader' || failure.reason === 'timeout'
+      if (response && isUndecided && withoutMajority)
+        throw new Refusal(response.status, withoutMajority, undefined)
       if (response && isUndecided && isHopeless)
         throw await refusalOf(response, { ...failure, outcome })
       isIndexing = failure.reason === 'search-not-ready'

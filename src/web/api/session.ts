@@ -1,6 +1,7 @@
 // The current user and their permissions, used to hide actions that would be refused.
 import { useQuery } from '@tanstack/react-query'
 import { useEffect, useRef } from 'react'
+import { t } from '../look/i18n'
 import { askForSignIn, call, pendingSignIn } from './call'
 import { queryClient } from './client'
 import type { Permission, Session } from './types'
@@ -57,7 +58,11 @@ export async function signIn(username: string, password: string): Promise<void> 
   const body = { username, password }
   queryClient.setQueryData(
     sessionKey,
-    await call<Session>('POST', 'api/v1/session', body, { isSessionRequest: true }),
+    await call<Session>('POST', 'api/v1/session', body, {
+      isSessionRequest: true,
+      // Who is not signed in cannot read the cluster's status, so no banner says it.
+      withoutMajority: t('signInNeedsMajority'),
+    }),
   )
   // Resumes the requests that are waiting for the user to sign in, if any.
   pendingSignIn.get()?.(true)

@@ -46,7 +46,10 @@ export function App(): ReactNode {
           <Page />
         </Frame>
       ) : (
-        <SignInPage />
+        <>
+          <ConnectionBanner />
+          <SignInPage />
+        </>
       )}
       <SignInDialog />
     </div>
