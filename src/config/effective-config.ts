@@ -20,7 +20,8 @@ export function formatEffectiveConfig(values: OptionValues): string {
   return stringify(document)
 }
 
-function printable(spec: OptionSpec, value: unknown): unknown {
+/** A value as the configuration file has it; null if it is not set. */
+export function printable(spec: OptionSpec, value: unknown): unknown {
   if (value === null || value === undefined) return null
   switch (spec.type) {
     case 'duration':

@@ -10,6 +10,7 @@ import { environmentName, type OptionKey, type OptionSpec, optionTable } from '.
 import { parseOption } from './parse-option.js'
 import { type Providers, providersOf } from './provider-options.js'
 import { readSecret } from './secret-file.js'
+import { type SharedOptions, sharedOptionsOf } from './shared-options.js'
 import { authorityOf, httpTlsOf, peerTlsOf } from './tls-options.js'
 import {
   ConfigError,
@@ -103,6 +104,8 @@ export type Config = {
   readonly idempotencyKeysMax: number
   /** The CA with which the node makes its own certificate. It serves where `httpTls` or `peerTls` is null. */
   readonly authority: AuthorityPaths | null
+  /** What a node that joins by invitation is given. */
+  readonly sharedOptions: SharedOptions
   /** Without these and `authority`, client connections are unencrypted. */
   readonly httpTls: CertificatePaths | null
   /** Without these and `authority`, peer connections are unencrypted. */
@@ -307,6 +310,7 @@ function buildConfig(values: OptionValues, environment: ConfigSources['environme
     idempotencyRetentionMs: values['idempotency.retention'] as number,
     idempotencyKeysMax: values['idempotency.keys_max'] as number,
     authority: authorityOf(values),
+    sharedOptions: sharedOptionsOf(values),
     httpTls: httpTlsOf(values),
     peerTls: peerTlsOf(values),
   }

@@ -10,6 +10,7 @@ export type { IdentityJobDependencies, IdentityJobOptions } from './identity-job
 export { IdentityJob, identityJobDefaults } from './identity-job.js'
 export type { ImportJobDependencies, ImportJobOptions } from './import-job.js'
 export { ImportJob, importJobDefaults } from './import-job.js'
+export { startInvitationJob } from './invitation-job.js'
 export { jobWakeups } from './job-wakeups.js'
 export type { LeaderJobsDependencies, LeaderJobsOptions } from './leader-jobs.js'
 export { LeaderJobs, leaderJobsDefaults } from './leader-jobs.js'

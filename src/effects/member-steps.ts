@@ -1,7 +1,7 @@
 // Picks the next step that moves the Raft configuration toward the address book, which holds the desired membership. It
 // relies on applied state, so a new leader continues where the old one stopped.
 import { type QuorumRisk, quorumRisk, quorumRiskOfRemoving } from '../gateway/index.js'
-import type { Member } from '../ledger/index.js'
+import { awaitsPartner, type Member } from '../ledger/index.js'
 
 /** A connected node, as it describes itself. */
 export type ConnectedNode = {
@@ -116,11 +116,11 @@ function addLearnerStep({ addressBook, voters, learners }: MembersView): MemberS
 
 /** Promotes a learner that has caught up. If it replaces a member, the same joint change removes that member. */
 function promotionStep(view: MembersView): MemberStep | null {
-  const { addressBook, voters, learners, active, ready, connected } = view
-  for (const { nodeId, leaving, dataUuid, replaces } of addressBook) {
-    if (leaving === true || !learners.includes(nodeId)) continue
-    const isConnected = connected.some(node => node.nodeId === nodeId && node.dataUuid === dataUuid)
-    if (!isConnected || !active.has(nodeId) || !ready.has(nodeId)) continue
+  const { addressBook, voters, learners, active } = view
+  const candidates = addressBook.filter(member => isReadyToVote(member, view))
+  for (const member of candidates) {
+    if (awaitsPartner(member, addressBook, voters)) continue
+    const { nodeId, replaces } = member
     const removedId = [...voters, ...learners].find(id => id === replaces)
     const newVoters = [...voters.filter(id => id !== removedId), nodeId]
     if (quorumRisk(newVoters, id => active.has(id)) !== null) continue
@@ -130,7 +130,28 @@ function promotionStep(view: MembersView): MemberStep | null {
     if (handOver !== null) return handOver
     return { type: 'change', changes: [promoted, { type: 'remove', nodeId: removedId }] }
   }
-  return null
+  return pairStep(
+    candidates.filter(member => awaitsPartner(member, addressBook, voters)),
+    view,
+  )
+}
+
+function isReadyToVote({ nodeId, leaving, dataUuid }: Member, view: MembersView): boolean {
+  const { learners, active, ready, connected } = view
+  if (leaving === true || !learners.includes(nodeId)) return false
+  const isConnected = connected.some(node => node.nodeId === nodeId && node.dataUuid === dataUuid)
+  return isConnected && active.has(nodeId) && ready.has(nodeId)
+}
+
+/** Goes from one voter to three in one joint change. @param waiting ready learners that must not vote alone */
+function pairStep(waiting: readonly Member[], { learners }: MembersView): MemberStep | null {
+  // A learner's replacement need not wait for a vote to take its place.
+  const replacedId = learners.find(id => waiting.some(({ replaces }) => replaces === id))
+  if (replacedId !== undefined)
+    return { type: 'change', changes: [{ type: 'remove', nodeId: replacedId }] }
+  if (waiting.length < 2) return null
+  const changes = waiting.slice(0, 2).map(({ nodeId }): MemberChange => ({ type: 'voter', nodeId }))
+  return { type: 'change', changes }
 }
 
 function removalStep(view: MembersView): MemberStep | null {

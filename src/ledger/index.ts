@@ -64,6 +64,16 @@ export * from './features/clock/commands.js'
 export * from './features/clock/entities.js'
 export * from './features/clock/rows.js'
 export * from './features/cluster/commands.js'
+export { checkJoining, type Joining } from './features/cluster/invitation-rules.js'
+export {
+  awaitsPartner,
+  hasExpired,
+  INVITATION_TTL_MS,
+  INVITATIONS_MAX,
+  type Invitation,
+  invitationId,
+  msUntilInvitationsEnd,
+} from './features/cluster/invitations.js'
 export * from './features/dhcp/commands.js'
 export { DHCP_LIST_MAX, readDhcpTerms } from './features/dhcp/dhcp-terms.js'
 export * from './features/dhcp/fill.js'

@@ -14,10 +14,8 @@ import {
   LeaderJobs,
   leaderJobsDefaults,
   MailJob,
-  MemberJob,
   mailJobDefaults,
   mayForgetByAge,
-  memberJobDefaults,
   RepairJob,
   RuleJob,
   repairJobDefaults,
@@ -35,6 +33,7 @@ import { addWebhookGauge, mailMetrics, webhookMetrics } from './node-metrics.js'
 import type { NodeResources, RunningMember } from './node-resources.js'
 import { SecretsToSeal } from './secret-to-seal.js'
 import { startAccessJob } from './start-access-job.js'
+import { startMemberJobs } from './start-member-jobs.js'
 import { startSightingJob } from './start-sighting-job.js'
 
 /** Old signing keys and failed logins are kept this much longer, as clocks and options may differ between nodes. */
@@ -68,8 +67,7 @@ export function startJobs(opened: NodeResources, member: RunningMember): Promise
   closing.add('deliveries of webhooks', () => webhookJob.close())
   closing.add('review of access', startAccessJob(opened, member))
   closing.add('sweep of sightings', startSightingJob(opened, member))
-  const memberJob = startMemberJob(opened, member)
-  closing.add('membership job', () => memberJob.close())
+  closing.add('membership jobs', startMemberJobs(opened, member))
   closing.add('removal watcher', watchRemoval(opened, member))
   return clockJob.firstCheck
 }
@@ -357,21 +355,6 @@ function startWatchForReset(
     gateway,
     identities: () => store.reads.identities(),
     hash: password => identity.hasher.hash(password),
-    clock: systemClock,
-    log,
-  })
-}
-
-function startMemberJob(
-  { state: { store }, joining, log }: NodeResources,
-  { gateway, driver }: RunningMember,
-): MemberJob {
-  return new MemberJob(memberJobDefaults, {
-    gateway,
-    raft: driver,
-    addressBook: () => store.reads.cluster()?.members ?? null,
-    connected: joining.connected,
-    onWake: jobWakeups(store, driver, listener => joining.bootstrap.onPeerUpdate(listener)),
     clock: systemClock,
     log,
   })

@@ -8,6 +8,7 @@ import { deferred, softwareVersion } from '../lib/index.js'
 import { createLogger, createRegistry } from '../observe/index.js'
 import { type BootstrapMember, type Log, systemClock, WsTransport } from '../raft/index.js'
 import { Service } from '../service/index.js'
+import { admissionOf } from './admission.js'
 import { NodeCertificates } from './certificate-files.js'
 import { CleanupStack } from './cleanup-stack.js'
 import {
@@ -219,6 +220,7 @@ function httpDependencies(
       },
       identity,
       dhcp: dhcpDesk,
+      ...admissionOf(config),
       clock: systemClock,
       log: opened.log,
     }),

@@ -98,6 +98,8 @@ export {
   healthOf,
   type MemberReport,
 } from './members/health.js'
+export { prepareInvitations } from './members/invitations.js'
+export { admit, type Welcome } from './members/joining.js'
 export {
   beginOidcSignIn,
   finishOidcSignIn,
@@ -109,6 +111,7 @@ export { defaultServiceOptions, type ServiceOptions } from './options.js'
 export { isOwnOf, requireManage } from './own-things.js'
 export { type IsOutdated, planAndRetry } from './plan-and-retry.js'
 export type {
+  Admission,
   ClusterFacts,
   IdentityTools,
   MemberAddress,

@@ -117,6 +117,23 @@ export type IdentityTools = {
   }
 }
 
+/** What a newcomer gets. It never enters a command or a log line. */
+export type Credentials = {
+  readonly secret: string
+  /** PEM, like `caKey`. */
+  readonly caCert: string
+  readonly caKey: string
+}
+
+/** What a node needs to let others join. */
+export type Admission = {
+  /** The options that members share, by key, as in the configuration file; null = the default. */
+  readonly options: { readonly [key: string]: unknown }
+  readCredentials(): Credentials
+  /** Connects, sends nothing, and expects that line. @returns why that failed, as a phrase; null if it came */
+  expectGreeting(address: string, line: string): Promise<string | null>
+}
+
 export type ServiceDependencies = {
   /** The cluster's time, milliseconds since 1970. */
   readonly timeMs: () => number
@@ -128,6 +145,8 @@ export type ServiceDependencies = {
   readonly identity: IdentityTools
   /** Absent where the service runs without a node. */
   readonly dhcp?: DhcpDesk
+  /** Absent without the CA's key. */
+  readonly admission?: Admission
   readonly clock: ServiceClock
   readonly log: Log
 }

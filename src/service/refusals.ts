@@ -6,6 +6,7 @@ import type { WatchRefusal } from './changes/watch-hub.js'
 import type { GatewayNameRefusal } from './gateway-names.js'
 import type { ImportRefusal } from './imports/store-plan.js'
 import type { MemberRefusal } from './members/checks.js'
+import type { JoinRefusal } from './members/joining.js'
 import type { SightingRefusal } from './sightings/actions.js'
 import type { SignInRefusal } from './sign-in.js'
 import type { UndoRefusal } from './undo/undo.js'
@@ -26,6 +27,7 @@ export type ServiceRefusal =
   | UndoRefusal
   | GatewayNameRefusal
   | ImportRefusal
+  | JoinRefusal
   | MemberRefusal
   | SightingRefusal
   | SignInRefusal

@@ -5,13 +5,16 @@ type Need = Permission | 'cluster'
 
 /** The first match counts. */
 const patterns: readonly (readonly [need: Need, types: RegExp])[] = [
-  ['cluster', /^(genesis|sweep|expire|prune|clock\.(set|move)|member\.(update|forget))$/],
+  [
+    'cluster',
+    /^(genesis|sweep|expire|prune|clock\.(set|move)|member\.(update|forget)|invitation\.(use|end))$/,
+  ],
   ['cluster', /^(login|provider|signing-key|secret|shares|deliveries|alerts?|row|allocations)\./],
   ['cluster', /^dhcp\.(lease|end|promise|give-up|wires)$|^sightings\.sweep$/],
   ['cluster', /\.(bootstrap|tidy|review|advance|stop)$/],
   [
     'admin',
-    /^(effects|clock|member|user|api-token|access-token|settings|country|team|grant|service-account)\./,
+    /^(effects|clock|member|invitation|user|api-token|access-token|settings|country|team|grant|service-account)\./,
   ],
   ['read', /^(share|preferences|filter|notification|rule)\./],
   ['release', /\.(release|drop|cancel|dismiss|retire)$|^holder\./],

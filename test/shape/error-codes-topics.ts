@@ -192,6 +192,11 @@ export const topics: readonly Topic[] = [
     words: {
       'too-many-members': 'Also if the cluster has [the most members](limits.md#cluster) it can.',
       'not-in-cluster-mode': 'This node runs alone.',
+      'no-ca-key': 'The node lacks `tls.ca_key`, so nobody can join through it by invitation.',
+      'person-needed': 'A service account cannot invite a node. Sign in as an admin.',
+      'join-version': "The new node's program is older or newer than the cluster's.",
+      'join-clock': "The new node's clock is more than a minute from the member's.",
+      'join-unreachable': "The member cannot connect to the new node's Raft port.",
       'not-electable':
         'Leadership cannot be handed over: the target is no voter or does not answer, or no other voter does.',
       'quorum-at-risk':

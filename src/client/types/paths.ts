@@ -56,6 +56,9 @@ export type Paths = {
   '/api/v1/changes': { GET: { query?: { readonly user_id?: number | undefined; readonly action?: string | undefined; readonly entity_type?: string | undefined; readonly network?: string | undefined; readonly vrf?: string | undefined; readonly start_date?: string | undefined; readonly end_date?: string | undefined; readonly page?: number | undefined; readonly size?: number | undefined; readonly level?: "linearizable" | "weak" | "none" | undefined; readonly freshness?: string | undefined; readonly min_revision?: number | undefined }; answer: Api.OfficeAuditLog } }
   '/api/v1/changes/{revision}/undo': { POST: { params: { revision: string | number }; body?: Api.Undo; answer: Api.TransactionResult } }
   '/api/v1/cluster/clock': { GET: { query?: { readonly level?: "linearizable" | "weak" | "none" | undefined; readonly freshness?: string | undefined; readonly min_revision?: number | undefined }; answer: Api.Clock }; POST: { body: { readonly standstill: "count" | "keep" }; answer: Api.Clock } }
+  '/api/v1/cluster/invitations': { POST: { body?: Api.NewInvitations; answer: Api.MadeInvitations }; GET: { query?: { readonly level?: "linearizable" | "weak" | "none" | undefined; readonly freshness?: string | undefined; readonly min_revision?: number | undefined }; answer: ReadonlyArray<Api.Invitation> } }
+  '/api/v1/cluster/invitations/{id}': { DELETE: { params: { id: string | number }; answer: undefined } }
+  '/api/v1/cluster/join': { POST: { body: Api.JoinRequest; answer: Api.Joined } }
   '/api/v1/cluster/keep': { POST: { body: Api.Kept; answer: undefined } }
   '/api/v1/cluster/nodes': { POST: { body: Api.NewMember; answer: undefined } }
   '/api/v1/cluster/nodes/{id}': { DELETE: { params: { id: string | number }; query?: { readonly force?: boolean | undefined }; answer: undefined } }

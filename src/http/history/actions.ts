@@ -94,6 +94,22 @@ export const actionNames: { readonly [Action in ChangeAction]: ActionNames } = {
     event: 'member_removed',
     details: image => `Removed node ${image.node_id}`,
   },
+  'invitation.created': {
+    office: 'CREATE_INVITATION',
+    event: 'invitation_created',
+    details: ({ invitation_id: id, replaces }) =>
+      `Made invitation ${id} for ${replaces === null ? 'a new node' : `a node that replaces node ${replaces}`}`,
+  },
+  'invitation.used': {
+    office: 'USE_INVITATION',
+    event: 'invitation_used',
+    details: image => `Node ${image.node_id} joined with invitation ${image.invitation_id}`,
+  },
+  'invitation.revoked': {
+    office: 'REVOKE_INVITATION',
+    event: 'invitation_revoked',
+    details: image => `Revoked invitation ${image.invitation_id}`,
+  },
   'vrf.created': {
     office: 'CREATE',
     event: 'vrf_created',

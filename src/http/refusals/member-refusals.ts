@@ -1,6 +1,8 @@
 // Status and messages for each refusal (rejected command) about cluster membership.
 import type { Refusals } from './refusal-table.js'
 
+const GET_ANOTHER = 'Get a new one with ipam cluster invite on a member.'
+
 export const memberRefusals = {
   'member-exists': {
     status: 409,
@@ -52,5 +54,38 @@ export const memberRefusals = {
         ? `A cluster has at most ${max} nodes.`
         : `${max} nodes have already been removed from this cluster, and their ids are kept; no more can be removed.`,
     chinese: '集群成员数量已达上限',
+  },
+  'invitation-not-found': {
+    status: 404,
+    english: ({ id }) => `There is no invitation ${id}; ipam cluster invitations lists them.`,
+    chinese: '邀请不存在',
+  },
+  'invitation-unknown': {
+    status: 403,
+    english: () =>
+      `The cluster does not know this invitation: it ended long ago, or the cluster was restored since. ${GET_ANOTHER}`,
+    chinese: '集群无法识别该邀请',
+  },
+  'invitation-expired': {
+    status: 410,
+    english: ({ id }) => `Invitation ${id} has expired: it lasts an hour. ${GET_ANOTHER}`,
+    chinese: '邀请已过期',
+  },
+  'invitation-revoked': {
+    status: 410,
+    english: ({ id }) => `Invitation ${id} was revoked. ${GET_ANOTHER}`,
+    chinese: '邀请已被撤销',
+  },
+  'invitation-used': {
+    status: 410,
+    english: ({ id, nodeId }) =>
+      `Invitation ${id} was already used, by node ${nodeId}, and each serves once. ${GET_ANOTHER}`,
+    chinese: '邀请已被使用',
+  },
+  'too-many-invitations': {
+    status: 409,
+    english: ({ max }) =>
+      `At most ${max} invitations can be open at once; use or revoke some, or wait until they expire.`,
+    chinese: '未使用的邀请数量已达上限',
   },
 } satisfies Refusals

@@ -1,4 +1,5 @@
 // HTTP status and message for each of the service's own refusals. A new code does not compile until it is listed.
+import { roughDuration } from '../../lib/index.js'
 import type { ServiceRefusal } from '../../service/index.js'
 import { tokenError } from '../access/token-errors.js'
 import { ApiError, invalidValueError } from '../answer/api-error.js'
@@ -34,6 +35,30 @@ const serviceErrors: ServiceErrors = {
     const message = `After ${timeoutMs / 1000} s node ${nodeId} ${state}; it may still happen. Check the status, or try again.`
     return new ApiError(503, 'timeout', message, { outcome: 'unknown' }, ['Retry-After', '1'])
   },
+  'no-ca-key': () =>
+    new ApiError(
+      409,
+      'no-ca-key',
+      "This node lacks the key of the cluster's CA (tls.ca_key), so it cannot let a node join by invitation. On a single node, run ipam cluster init first; to a cluster made by hand, add nodes with ipam cluster add.",
+    ),
+  'join-version': ({ isNewer, version, commandVersion, ownVersion, ownCommandVersion }) =>
+    new ApiError(
+      409,
+      'join-version',
+      `The new node's ipam (${version}, command version ${commandVersion}) is ${isNewer ? 'newer' : 'older'} than the cluster's (${ownVersion}, command version ${ownCommandVersion}). Install the cluster's version on it${isNewer ? ', or upgrade the cluster first' : ''}; then join again.`,
+    ),
+  'join-clock': ({ aheadMs, nodeId }) =>
+    new ApiError(
+      409,
+      'join-clock',
+      `The new node's clock is ${roughDuration(Math.abs(aheadMs))} ${aheadMs > 0 ? 'ahead of' : 'behind'} that of node ${nodeId}, and leases end by the clock. Set the one that is wrong (timedatectl set-ntp true); then join again.`,
+    ),
+  'join-unreachable': ({ address, nodeId, why }) =>
+    new ApiError(
+      409,
+      'join-unreachable',
+      `Node ${nodeId} cannot reach the new node at ${address}: ${why}. Open that port in the firewall, or give the --address at which the members reach it; then join again.`,
+    ),
   'history-pruned': ({ oldestRevision }) =>
     new ApiError(
       410,

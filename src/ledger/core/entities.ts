@@ -291,6 +291,8 @@ export type Member = {
   readonly forced?: true
   /** The id of the node it replaces. That node is removed in the same step that makes this one a voter. */
   readonly replaces?: number
+  /** It joined by an invitation. */
+  readonly invited?: true
   /** Absent unless it serves DHCP. */
   readonly dhcp?: MemberDhcp
 }

@@ -2,6 +2,7 @@
 // A "claim" is an allocation, live or on hold. A "run" is a range of consecutive addresses.
 
 import type { CatalogueRefusal } from '../features/catalogue/outcomes.js'
+import type { InvitationRefusal } from '../features/cluster/invitations.js'
 import type { DhcpRefusal } from '../features/dhcp/commands.js'
 import type { IdentityRefusal, IdentityResult } from '../features/identity/outcomes.js'
 import type { ImportRefusal } from '../features/imports/outcomes.js'
@@ -193,6 +194,7 @@ export type Refusal =
   /** The id is bound to a different data directory. */
   | { readonly code: 'member-other-data'; readonly nodeId: number }
   | { readonly code: 'last-member'; readonly nodeId: number }
+  | InvitationRefusal
   | {
       readonly code: 'too-many-members'
       readonly what: 'members' | 'removed'

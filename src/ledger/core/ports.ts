@@ -6,6 +6,7 @@ import type { AlertRows } from '../features/alerts/rows.js'
 import type { CatalogueRows } from '../features/catalogue/rows.js'
 import type { ClusterTime } from '../features/clock/entities.js'
 import type { ExpiryRows } from '../features/clock/rows.js'
+import type { Invitation } from '../features/cluster/invitations.js'
 import type { RuleFailure, SetAsideRow } from '../features/failures/entities.js'
 import type { ImportRows } from '../features/imports/rows.js'
 import type { JobRows } from '../features/jobs/rows.js'
@@ -72,6 +73,8 @@ export type ClusterIdentity = {
   readonly lostLeases?: LostLeases
   /** What new zones get as theirs. Set by a restore or a recovery. */
   readonly serialOffset?: number
+  /** Oldest first; absent while there are none. A restore or a recovery drops them. */
+  readonly invitations?: readonly Invitation[]
 }
 
 /** One run of a node's process, with the outcomes of its commands by sequence number, so that none is applied twice. */

@@ -7,7 +7,7 @@ import {
   quorumRisk,
   quorumRiskOfRemoving,
 } from '../../gateway/index.js'
-import type { Member } from '../../ledger/index.js'
+import { awaitsPartner, type Member } from '../../ledger/index.js'
 
 /** Whether the node has answered the leader recently. */
 export function isHeard({ progress }: LeaderView, nodeId: number): boolean {
@@ -32,7 +32,10 @@ export function memberChangeBlockedReason(
     return risk === null ? null : `without it ${describeRisk(risk)}`
   }
   if (!learners.includes(nodeId)) return null
-  if (!isActive(nodeId)) return 'it does not answer the leader: is it started with --join?'
+  if (!isActive(nodeId))
+    return `it does not answer the leader: is it started${member.invited ? '' : ' with --join'}?`
+  if (awaitsPartner(member, members, voters))
+    return 'two voters are weaker than one, so it votes once a third node is ready: ipam cluster invite'
   const risk = quorumRisk([...voters.filter(id => id !== replaces), nodeId], isActive)
   return risk === null ? null : `with it ${describeRisk(risk)}`
 }

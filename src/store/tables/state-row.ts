@@ -132,7 +132,7 @@ function clusterText(cluster: ClusterIdentity): string {
     ...(time === undefined ? {} : { time: orderedTime(time) }),
     // Each is built in one place, and so has one order of keys.
     ...omitUndefined({ lastFailure, setAside, unrecordedAcks, lostLeases }),
-    ...omitUndefined({ serialOffset: cluster.serialOffset }),
+    ...omitUndefined({ serialOffset: cluster.serialOffset, invitations: cluster.invitations }),
   })
 }
 
@@ -160,6 +160,6 @@ function orderedMember(member: Member): Member {
     raftAddress,
     apiAddress,
     dataUuid,
-    ...omitUndefined({ leaving, forced, replaces, dhcp }),
+    ...omitUndefined({ leaving, forced, replaces, dhcp, invited: member.invited }),
   }
 }

@@ -1,6 +1,12 @@
 // Generators of the commands for the cluster itself: its members, its clock, its users and their secrets.
 
-import { roles, SEALED_PREFIX, secretKinds } from '../../../src/ledger/index.js'
+import {
+  INVITATIONS_MAX,
+  invitationId,
+  roles,
+  SEALED_PREFIX,
+  secretKinds,
+} from '../../../src/ledger/index.js'
 import { HOUR_MS } from '../world.js'
 import { narrowing } from './access-generators.js'
 import type { Draw, Generators } from './draw.js'
@@ -35,6 +41,19 @@ export const clusterGenerators = {
   'member.remove': draw => ({ nodeId: nodeId(draw), ...draw.some({ forced: true }) }),
   'member.keep': draw => ({ nodeId: nodeId(draw) }),
   'member.forget': draw => ({ nodeId: nodeId(draw) }),
+
+  'invitation.create': draw => ({
+    hashes: draw.list(0, draw.rarely(INVITATIONS_MAX, 2), () => `${draw.integer(1, 9999)}-hash`),
+    replaces: draw.oneOf(null, null, nodeId(draw)),
+  }),
+  'invitation.use': draw => ({
+    hash: invitationHash(draw),
+    nonceHash: draw.rarely('another', 'nonce'),
+    raftAddress: raftAddress(draw),
+    apiAddress: 'n:8080',
+  }),
+  'invitation.revoke': draw => ({ id: invitationId({ hash: invitationHash(draw) }) }),
+  'invitation.end': () => ({}),
 
   'user.bootstrap': newUser,
   'user.create': draw => ({
@@ -115,6 +134,11 @@ export function secret(draw: Draw): string {
 
 function nodeId(draw: Draw): number {
   return draw.id((draw.reads.cluster()?.members ?? []).map(({ nodeId: id }) => ({ id })))
+}
+
+function invitationHash(draw: Draw): string {
+  const invitations = draw.reads.cluster()?.invitations ?? []
+  return draw.oneOf('unknown', ...invitations.slice(-4).map(({ hash }) => hash))
 }
 
 function raftAddress(draw: Draw): string {

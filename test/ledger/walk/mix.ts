@@ -43,7 +43,7 @@ const groups: readonly (readonly [maker: Move, members: RegExp, rateMin: number]
   ['clock.set', /^clock/, 0],
   ['rule.create', /^(rule|notification|personal|region\.create|hosts)/, 0],
   ['webhook.create', /^(webhook|deliveries|share|filter|preferences)/, 0],
-  ['user.create', /^(user|login|api-token|access-token|signing-key|identity|member)/, 0],
+  ['user.create', /^(user|login|api-token|access-token|signing-key|identity|member|invitation)/, 0],
   ['grant.create', /^(grant|team|provider|service-account|user\.(create|link))/, 0],
 ]
 /** What devices do, and all that may take their addresses from them. */

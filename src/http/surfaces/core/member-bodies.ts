@@ -1,5 +1,7 @@
 // Request bodies for cluster membership changes.
+import { isIP } from 'node:net'
 import { Type } from '@sinclair/typebox'
+import { invalidValueError } from '../../answer/api-error.js'
 import { noExtraFields } from '../../answer/schema-parts.js'
 
 const nodeId = { minimum: 1, maximum: Number.MAX_SAFE_INTEGER }
@@ -45,3 +47,15 @@ export const Transfer = Type.Object(
   },
   { title: 'Transfer', ...noExtraFields },
 )
+
+/** @throws ApiError 400 */
+export function checkAddress(field: string, text: string): void {
+  const colon = text.lastIndexOf(':')
+  const host = text.slice(0, colon)
+  const port = text.slice(colon + 1)
+  const isValidHost = host.startsWith('[')
+    ? host.endsWith(']') && isIP(host.slice(1, -1)) === 6
+    : /^[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?$/.test(host)
+  if (colon < 0 || !isValidHost || !/^[1-9]\d{0,4}$/.test(port) || Number(port) > 65_535)
+    throw invalidValueError(field, text, 'it must be host:port, with a port from 1 to 65535')
+}

@@ -2,7 +2,6 @@
 // carries out the change. A `guarded` route needs an admin token from non-loopback clients, even where sign-in is
 // otherwise off. A `direct` route submits no command.
 
-import { isIP } from 'node:net'
 import { Type } from '@sinclair/typebox'
 import type { AddMemberCommand } from '../../../ledger/index.js'
 import {
@@ -15,7 +14,7 @@ import { ApiError, invalidValueError } from '../../answer/api-error.js'
 import { submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
 import { requireCluster } from './cluster.js'
-import { KeepRequest, NewMember, Replacement, Transfer } from './member-bodies.js'
+import { checkAddress, KeepRequest, NewMember, Replacement, Transfer } from './member-bodies.js'
 import { ErrorBody } from './schemas.js'
 
 const tag = 'Cluster'
@@ -180,18 +179,6 @@ function nodeIdOf(text: string): number {
   if (!/^[1-9]\d{0,14}$/.test(text))
     throw invalidValueError('node id', text, 'it must be a whole number')
   return Number(text)
-}
-
-/** @throws ApiError 400 */
-function checkAddress(field: string, text: string): void {
-  const colon = text.lastIndexOf(':')
-  const host = text.slice(0, colon)
-  const port = text.slice(colon + 1)
-  const isValidHost = host.startsWith('[')
-    ? host.endsWith(']') && isIP(host.slice(1, -1)) === 6
-    : /^[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?$/.test(host)
-  if (colon < 0 || !isValidHost || !/^[1-9]\d{0,4}$/.test(port) || Number(port) > 65_535)
-    throw invalidValueError(field, text, 'it must be host:port, with a port from 1 to 65535')
 }
 
 export const memberRoutes: readonly Route[] = [

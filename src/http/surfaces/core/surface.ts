@@ -20,6 +20,8 @@ import { exportRoutes } from './exports.js'
 import { grantRoutes } from './grants.js'
 import { holderRoutes } from './holders.js'
 import { importRoutes } from './imports.js'
+import { invitationRoutes } from './invitations.js'
+import { joinRoutes } from './join.js'
 import { memberRoutes } from './members.js'
 import { networkReshapeRoutes } from './network-reshape.js'
 import { networkRoutes } from './networks.js'
@@ -84,6 +86,8 @@ export const coreSurface: Surface = {
     ...clusterRoutes,
     ...clockRoutes,
     ...memberRoutes,
+    ...invitationRoutes,
+    ...joinRoutes,
     ...vrfRoutes,
     ...zoneRoutes,
     ...zoneRecordRoutes,

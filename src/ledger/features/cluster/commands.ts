@@ -7,7 +7,7 @@ import {
   plain,
   since,
 } from '../../records/command.js'
-import { count, text } from '../../records/field.js'
+import { count, maybe, text, texts } from '../../records/field.js'
 import { changes } from '../../records/record.js'
 
 /** The most nodes that the address book may list. */
@@ -63,6 +63,18 @@ export const memberCommands = {
   'member.keep': command(20, 2, 'admin', { nodeId: count }),
   /** Proposed by the leader once a leaving node is out of the Raft configuration. Its id is never reused. */
   'member.forget': command(18, 1, 'cluster', { nodeId: count }),
+  /** One invitation for each hash of a secret. */
+  'invitation.create': command(276, 15, 'admin', { hashes: texts, replaces: maybe(count) }),
+  /** Adds the newcomer under the next id. The node that checked the secret proposes it. Idempotent for one nonce. */
+  'invitation.use': command(277, 15, 'cluster', {
+    hash: text,
+    nonceHash: text,
+    raftAddress: text,
+    apiAddress: text,
+  }),
+  'invitation.revoke': command(278, 15, 'admin', { id: text }),
+  /** Proposed by the leader: ends the invitations whose hour is over, and forgets old ones. */
+  'invitation.end': command(279, 15, 'cluster', {}),
 }
 
 export type MemberCommand = Extract<

@@ -3,6 +3,12 @@
 import type { Feature } from '../../core/feature.js'
 import { decideGenesis, switchEffects } from './cluster.js'
 import { memberCommands } from './commands.js'
+import {
+  createInvitations,
+  endInvitations,
+  revokeInvitation,
+  useInvitation,
+} from './invitation-rules.js'
 import { addMember, forgetMember, keepMember, removeMember, updateMember } from './members.js'
 
 export const cluster: Feature<typeof memberCommands> = {
@@ -16,5 +22,9 @@ export const cluster: Feature<typeof memberCommands> = {
     // Cancels a pending removal.
     'member.keep': [keepMember],
     'member.forget': [forgetMember],
+    'invitation.create': [createInvitations],
+    'invitation.use': [useInvitation],
+    'invitation.revoke': [revokeInvitation],
+    'invitation.end': [endInvitations],
   },
 }

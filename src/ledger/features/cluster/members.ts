@@ -1,19 +1,11 @@
-// The cluster's address book lists the intended members with their addresses and data directories.
-// The Raft configuration follows it.
+// The rules of the commands that edit the address book.
 
-import { assert } from '../../../lib/index.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { type Decision, done, invalid, type Refused, refuse } from '../../core/decision.js'
 import type { Member } from '../../core/entities.js'
-import { memberImage } from '../../core/history/images.js'
-import type { ChangeAction } from '../kinds.js'
-import {
-  type AddMemberCommand,
-  MEMBERS_MAX,
-  REMOVED_MEMBERS_MAX,
-  type RemoveMemberCommand,
-} from './commands.js'
+import { AddressBook, type MemberList } from './address-book.js'
+import { type AddMemberCommand, MEMBERS_MAX, type RemoveMemberCommand } from './commands.js'
 
 const ADDRESS_LENGTH_MAX = 300
 
@@ -21,30 +13,49 @@ const ADDRESS_LENGTH_MAX = 300
 export function addMember(context: CommandContext, command: AddMemberCommand): Decision {
   const { nodeId, raftAddress, apiAddress, replaces } = command
   const book = new AddressBook(context)
-  if (context.state.cluster === null)
+  const refused = checkAddition(book, command)
+  if (refused !== null) return refused
+  putNewMember(book, { nodeId, raftAddress, apiAddress, dataUuid: null }, replaces)
+  return done()
+}
+
+export function checkAddition(
+  book: MemberList,
+  command: Omit<AddMemberCommand, 'type'>,
+): Refused | null {
+  const { nodeId, replaces } = command
+  if (book.state.cluster === null)
     return invalid('node_id', nodeId, 'the cluster is not founded yet')
   // `inPlace`: the new member takes over the address of the one it replaces.
   const addressSharedWith = command.inPlace === true ? replaces : null
   const refused =
-    checkNewMember(book, nodeId) ?? checkAddresses(book, [nodeId, addressSharedWith], command)
-  if (refused !== null) return refused
-  const busy = book.checkNoChangeUnderWay()
-  if (busy !== null) return busy
-  const member: Member = { nodeId, raftAddress, apiAddress, dataUuid: null }
-  if (replaces === null) {
-    book.put(member, 'member.added')
-    return done()
-  }
-  const old = book.find(replaces)
-  if (old === null) return refuse({ code: 'member-not-found', nodeId: replaces })
-  const overLimit = book.checkRemovedLimit()
-  if (overLimit !== null) return overLimit
-  book.put({ ...member, replaces }, 'member.added')
-  book.put({ ...old, leaving: true }, 'member.leaving')
-  return done()
+    checkNewMember(book, nodeId) ??
+    checkAddresses(book, [nodeId, addressSharedWith], command) ??
+    book.checkNoChangeUnderWay()
+  if (refused !== null || replaces === null) return refused
+  if (book.find(replaces) === null) return refuse({ code: 'member-not-found', nodeId: replaces })
+  return book.checkRemovedLimit()
 }
 
-function checkNewMember(book: AddressBook, nodeId: number): Refused | null {
+/** Call `checkAddition` first. */
+export function putNewMember(book: AddressBook, member: Member, replaces: number | null): void {
+  const old = replaces === null ? null : book.find(replaces)
+  book.put(old === null ? member : { ...member, replaces: old.nodeId }, 'member.added')
+  if (old !== null) book.put({ ...old, leaving: true }, 'member.leaving')
+}
+
+/** Removes a member that never connected, even during another change: it has no vote. One that it was to replace stays. */
+export function cancelUnconnected(book: AddressBook, nodeId: number): void {
+  const existing = book.find(nodeId)
+  if (existing === null || existing.dataUuid !== null || existing.leaving === true) return
+  if (book.checkRemovedLimit() !== null) return
+  const { replaces, ...member } = existing
+  const replaced = replaces === undefined ? null : book.find(replaces)
+  if (replaced !== null) book.put(withoutRemoval(replaced), 'member.changed')
+  book.put({ ...member, leaving: true }, 'member.leaving')
+}
+
+function checkNewMember(book: MemberList, nodeId: number): Refused | null {
   if (!Number.isSafeInteger(nodeId) || nodeId < 1)
     return invalid('node_id', nodeId, 'it must be a whole number from 1')
   const existing = book.find(nodeId)
@@ -150,8 +161,8 @@ export function forgetMember(
 }
 
 /** @param allowed ids of the nodes that are allowed to have the same Raft address */
-function checkAddresses(
-  book: AddressBook,
+export function checkAddresses(
+  book: MemberList,
   allowed: readonly (number | null)[],
   { raftAddress, apiAddress = '' }: Partial<Pick<Member, 'raftAddress' | 'apiAddress'>>,
 ): Refused | null {
@@ -165,70 +176,4 @@ function checkAddresses(
   )
   if (holder === undefined) return null
   return refuse({ code: 'member-address-taken', raftAddress, nodeId: holder.nodeId })
-}
-
-/** Edits the address book, recording every change in history. */
-class AddressBook {
-  constructor(readonly context: CommandContext) {}
-
-  get members(): readonly Member[] {
-    return this.context.state.cluster?.members ?? []
-  }
-
-  get removed(): readonly number[] {
-    return this.context.state.cluster?.removed ?? []
-  }
-
-  find(nodeId: number): Member | null {
-    return this.members.find(member => member.nodeId === nodeId) ?? null
-  }
-
-  /** Refuses while another change is under way. */
-  checkNoChangeUnderWay(): Refused | null {
-    const leaving = this.members.find(member => member.leaving === true)
-    if (leaving === undefined) return null
-    return refuse({ code: 'member-change-under-way', nodeId: leaving.nodeId })
-  }
-
-  /** Ids of removed nodes are kept for ever, so their number is limited. */
-  checkRemovedLimit(): Refused | null {
-    if (this.removed.length < REMOVED_MEMBERS_MAX) return null
-    return refuse({ code: 'too-many-members', what: 'removed', max: REMOVED_MEMBERS_MAX })
-  }
-
-  put(member: Member, action: ChangeAction): void {
-    const before = this.find(member.nodeId)
-    this.record(action, before, member)
-    const others = this.members.filter(other => other.nodeId !== member.nodeId)
-    this.save([...others, member], this.context.state.cluster?.removed)
-  }
-
-  remove(member: Member): void {
-    this.record('member.removed', member, null)
-    const removed = [...this.removed, member.nodeId].sort((left, right) => left - right)
-    this.save(
-      this.members.filter(other => other.nodeId !== member.nodeId),
-      removed,
-    )
-  }
-
-  private save(members: readonly Member[], removed: readonly number[] | undefined): void {
-    const { rows, state } = this.context
-    const { cluster } = state
-    assert(cluster !== null, 'genesis comes before every change of members')
-    const sorted = [...members].sort((left, right) => left.nodeId - right.nodeId)
-    const saved = { ...cluster, members: sorted, ...(removed === undefined ? {} : { removed }) }
-    rows.saveCluster(saved)
-    state.cluster = saved
-  }
-
-  private record(action: ChangeAction, before: Member | null, after: Member | null): void {
-    this.context.record(
-      action,
-      'cluster',
-      this.context.state.cluster?.clusterId ?? 0,
-      before === null ? null : memberImage(before),
-      after === null ? null : memberImage(after),
-    )
-  }
 }

@@ -1,0 +1,55 @@
+// The options that the members of a cluster must share, as any of them may lead or answer. A newcomer is given them.
+import { printable } from './effective-config.js'
+import { leaderOptions } from './leader-options.js'
+import type { OptionValues } from './load.js'
+import { type OptionKey, type OptionSpec, optionTable } from './option-table.js'
+import { parseOption } from './parse-option.js'
+
+/** By key, as in the configuration file; null = the default. */
+export type SharedOptions = { readonly [Key in OptionKey]?: unknown }
+
+/** A key that ends with a dot stands for all below it. */
+const SHARED: readonly (OptionKey | `${string}.`)[] = [
+  'cluster_id',
+  'auth.',
+  'raft.heartbeat',
+  'raft.election',
+  'http.body_bytes_max',
+  'http.cors_origins',
+  'http.public_url',
+  'http.hosts',
+  'http.trusted_proxies',
+  'limits.',
+  ...leaderOptions.map(({ key }) => key),
+]
+/** A newcomer always requires sign-in, and the first admin exists by then. */
+const NOT_SHARED: readonly OptionKey[] = ['auth.core', 'auth.admin_password_file']
+/** Where the cluster has no value, a newcomer keeps its own. */
+const ONLY_IF_SET: readonly OptionKey[] = [
+  'auth.oidc.client_secret_file',
+  'auth.ldap.bind_password_file',
+  'auth.ldap.ca_file',
+  'http.hosts',
+  'http.trusted_proxies',
+]
+
+/** Files appear by path only: the newcomer needs its own copies. */
+export function sharedOptionsOf(values: OptionValues): SharedOptions {
+  const entries = optionTable
+    .filter(({ key }) => isShared(key))
+    .map(spec => [spec.key, unlessDefault(spec, values[spec.key])] as const)
+  return Object.fromEntries(
+    entries.filter(([key, value]) => value !== null || !ONLY_IF_SET.includes(key)),
+  )
+}
+
+function isShared(key: OptionKey): boolean {
+  const isListed = SHARED.some(each => (each.endsWith('.') ? key.startsWith(each) : key === each))
+  return isListed && !NOT_SHARED.includes(key)
+}
+
+function unlessDefault(spec: OptionSpec, value: unknown): unknown {
+  const written = printable(spec, value)
+  const byDefault = printable(spec, parseOption(spec, spec.default, spec.key))
+  return JSON.stringify(written) === JSON.stringify(byDefault) ? null : written
+}

@@ -1,0 +1,210 @@
+// The rules that make, use, revoke and end invitations.
+
+import { assert } from '../../../lib/index.js'
+import type { CommandContext } from '../../core/command-context.js'
+import type { Command } from '../../core/commands.js'
+import { type Decision, done, invalid, type Refused, refuse } from '../../core/decision.js'
+import type { ClusterIdentity } from '../../core/ports.js'
+import type { Image } from '../../records/image.js'
+import { isoTime } from '../../records/iso-time.js'
+import type { ChangeAction } from '../kinds.js'
+import { AddressBook, MemberList } from './address-book.js'
+import {
+  hasExpired,
+  INVITATION_TTL_MS,
+  INVITATIONS_MAX,
+  type Invitation,
+  invitationId,
+  isForgotten,
+} from './invitations.js'
+import {
+  cancelUnconnected,
+  checkAddition,
+  checkAddresses,
+  putNewMember,
+  updateMember,
+} from './members.js'
+
+/** A request to join that would be accepted. If the invitation has a `use`, the same newcomer is asking again. */
+export type Joining = {
+  readonly ok: true
+  readonly invitation: Invitation
+  readonly nodeId: number
+}
+
+export function createInvitations(
+  context: CommandContext,
+  { hashes, replaces }: Command<'invitation.create'>,
+): Decision {
+  const book = new AddressBook(context)
+  const count = hashes.length
+  if (context.state.cluster === null)
+    return invalid('count', count, 'the cluster is not founded yet')
+  if (count === 0) return invalid('count', count, 'it must be at least 1')
+  if (replaces !== null && count > 1)
+    return invalid('count', count, 'it must be 1, as one node replaces another')
+  if (replaces !== null && book.find(replaces) === null)
+    return refuse({ code: 'member-not-found', nodeId: replaces })
+  const existing = invitationsOf(context)
+  const { timeMs: createdMs, origin } = context
+  const made = hashes.map(
+    (hash): Invitation => ({
+      hash,
+      createdMs,
+      createdBy: origin.actor,
+      replaces,
+      use: null,
+      ended: null,
+    }),
+  )
+  const all = [...existing, ...made]
+  if (new Set(all.map(invitationId)).size < all.length)
+    return invalid('count', count, 'an id came up twice; try again')
+  const excess = Math.max(0, all.length - INVITATIONS_MAX)
+  const dropped = existing.filter(each => isSpent(each, book, createdMs)).slice(0, excess)
+  if (dropped.length < excess) return refuse({ code: 'too-many-invitations', max: INVITATIONS_MAX })
+  save(
+    context,
+    all.filter(each => !dropped.includes(each)),
+  )
+  for (const invitation of made) record(context, 'invitation.created', null, invitation)
+  return done()
+}
+
+/** Whether it can let nobody in any more, and leaves no member to cancel. */
+function isSpent(invitation: Invitation, book: MemberList, nowMs: number): boolean {
+  const { use, ended } = invitation
+  if (ended !== null) return true
+  return use === null ? hasExpired(invitation, nowMs) : book.find(use.nodeId)?.dataUuid !== null
+}
+
+/** What `invitation.use` would decide. Nodes ask first, so that strangers cannot fill the log. */
+export function checkJoining(
+  cluster: ClusterIdentity | null,
+  command: Command<'invitation.use'>,
+  nowMs: number,
+): Joining | Refused {
+  const invitation = cluster?.invitations?.find(({ hash }) => hash === command.hash)
+  if (invitation === undefined) return refuse({ code: 'invitation-unknown' })
+  const { use, replaces, ended } = invitation
+  const id = invitationId(invitation)
+  if (ended === 'revoked') return refuse({ code: 'invitation-revoked', id })
+  if (use !== null && use.nonceHash !== command.nonceHash)
+    return refuse({ code: 'invitation-used', id, nodeId: use.nodeId })
+  if (hasExpired(invitation, nowMs)) return refuse({ code: 'invitation-expired', id })
+  const book = new MemberList({ cluster })
+  if (use !== null) {
+    const { nodeId } = use
+    const member = book.find(nodeId)
+    // Until it has connected, the newcomer may correct its addresses.
+    const isElsewhere = member?.dataUuid !== null && member?.raftAddress !== command.raftAddress
+    if (member === null || member.leaving === true || isElsewhere)
+      return refuse({ code: 'invitation-used', id, nodeId })
+    const sharing = [nodeId, member.replaces ?? null]
+    return checkAddresses(book, sharing, command) ?? { ok: true, invitation, nodeId }
+  }
+  const nodeId = Math.max(0, ...book.members.map(member => member.nodeId), ...book.removed) + 1
+  const refused = checkAddition(book, { ...command, nodeId, replaces, inPlace: true })
+  return refused ?? { ok: true, invitation, nodeId }
+}
+
+export function useInvitation(
+  context: CommandContext,
+  command: Command<'invitation.use'>,
+): Decision {
+  const joining = checkJoining(context.state.cluster, command, context.timeMs)
+  if (!joining.ok) return joining
+  const { invitation, nodeId } = joining
+  const { nonceHash, raftAddress, apiAddress } = command
+  const book = new AddressBook(context)
+  if (invitation.use !== null) {
+    if (book.find(nodeId)?.dataUuid !== null) return done()
+    return updateMember(context, {
+      type: 'member.update',
+      nodeId,
+      set: { raftAddress, apiAddress },
+    })
+  }
+  change(context, 'invitation.used', invitation, { ...invitation, use: { nodeId, nonceHash } })
+  const member = { nodeId, raftAddress, apiAddress, dataUuid: null, invited: true } as const
+  putNewMember(book, member, invitation.replaces)
+  return done()
+}
+
+/** Idempotent. A member that it let in stays if it has connected. */
+export function revokeInvitation(
+  context: CommandContext,
+  { id }: Command<'invitation.revoke'>,
+): Decision {
+  const invitation = invitationsOf(context).find(each => invitationId(each) === id)
+  if (invitation === undefined) return refuse({ code: 'invitation-not-found', id })
+  if (invitation.ended !== null) return done()
+  change(context, 'invitation.revoked', invitation, { ...invitation, ended: 'revoked' })
+  if (invitation.use !== null) cancelUnconnected(new AddressBook(context), invitation.use.nodeId)
+  return done()
+}
+
+export function endInvitations(context: CommandContext): Decision {
+  const { timeMs } = context
+  const all = invitationsOf(context)
+  if (all.length === 0) return done()
+  const ending = all.filter(each => each.ended === null && hasExpired(each, timeMs))
+  for (const { use } of ending)
+    if (use !== null) cancelUnconnected(new AddressBook(context), use.nodeId)
+  const kept = all.filter(each => !isForgotten(each, timeMs))
+  save(
+    context,
+    kept.map(each => (ending.includes(each) ? { ...each, ended: 'expired' } : each)),
+  )
+  return done()
+}
+
+function invitationsOf({ state }: CommandContext): readonly Invitation[] {
+  return state.cluster?.invitations ?? []
+}
+
+function change(
+  context: CommandContext,
+  action: ChangeAction,
+  before: Invitation,
+  after: Invitation,
+): void {
+  save(
+    context,
+    invitationsOf(context).map(each => (each === before ? after : each)),
+  )
+  record(context, action, before, after)
+}
+
+function save({ rows, state }: CommandContext, invitations: readonly Invitation[]): void {
+  assert(state.cluster !== null, 'genesis comes before every invitation')
+  const { invitations: _, ...cluster } = state.cluster
+  state.cluster = invitations.length === 0 ? cluster : { ...cluster, invitations }
+  rows.saveCluster(state.cluster)
+}
+
+function record(
+  context: CommandContext,
+  action: ChangeAction,
+  before: Invitation | null,
+  after: Invitation,
+): void {
+  const clusterId = context.state.cluster?.clusterId ?? 0
+  context.record(
+    action,
+    'cluster',
+    clusterId,
+    before && invitationImage(before),
+    invitationImage(after),
+  )
+}
+
+function invitationImage(invitation: Invitation): Image {
+  return {
+    invitation_id: invitationId(invitation),
+    expires_at: isoTime(invitation.createdMs + INVITATION_TTL_MS),
+    replaces: invitation.replaces,
+    node_id: invitation.use?.nodeId ?? null,
+    ...(invitation.ended === 'revoked' ? { revoked: true } : {}),
+  }
+}

@@ -1,0 +1,50 @@
+// What the service needs from this machine to let others join: its files, and a connection to the newcomer.
+import { connect } from 'node:net'
+import { type Config, type HostPort, parseHostPort, readAuthority } from '../config/index.js'
+import type { Admission } from '../service/index.js'
+
+const GREETING_TIMEOUT_MS = 3_000
+const SOMETHING_ELSE = 'something else answers there'
+const failures: { readonly [code: string]: string } = {
+  ECONNREFUSED: 'the connection is refused',
+  ENOTFOUND: 'the name is unknown',
+  EAI_AGAIN: 'the name cannot be looked up',
+  EHOSTUNREACH: 'there is no route to it',
+  ENETUNREACH: 'there is no route to it',
+}
+
+/** Empty unless the node has peers and the CA's key. */
+export function admissionOf({ authority, secret, sharedOptions }: Config): {
+  admission?: Admission
+} {
+  if (authority === null || secret === null) return {}
+  const readCredentials = () => {
+    const { cert, key } = readAuthority(authority)
+    return { secret, caCert: cert, caKey: key }
+  }
+  return { admission: { options: sharedOptions, readCredentials, expectGreeting } }
+}
+
+function expectGreeting(address: string, line: string): Promise<string | null> {
+  const expected = `${line}\n`
+  return new Promise(resolve => {
+    const { host, port } = parseHostPort(address) as HostPort
+    const socket = connect({ host, port }).setEncoding('latin1')
+    const end = (why: string | null): void => {
+      clearTimeout(timer)
+      socket.destroy()
+      resolve(why)
+    }
+    const onTimeout = () => end(socket.connecting ? 'nothing answers' : SOMETHING_ELSE)
+    const timer = setTimeout(onTimeout, GREETING_TIMEOUT_MS)
+    let received = ''
+    socket.on('data', text => {
+      received += text
+      if (received.length >= expected.length) end(received === expected ? null : SOMETHING_ELSE)
+    })
+    socket.on('end', () => end(SOMETHING_ELSE))
+    socket.on('error', ({ code = 'the connection failed' }: NodeJS.ErrnoException) =>
+      end(failures[code] ?? code),
+    )
+  })
+}

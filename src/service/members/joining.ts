@@ -1,0 +1,146 @@
+// Lets the holder of an invitation join. All is checked before anything enters the log, so a refusal uses up nothing.
+import {
+  awaitsPartner,
+  COMMAND_VERSION,
+  type Command,
+  checkJoining,
+  invitationId,
+  type Joining,
+  type Member,
+} from '../../ledger/index.js'
+import { softwareVersion } from '../../lib/index.js'
+import type { Access } from '../access.js'
+import type { Admission, Credentials } from '../ports.js'
+import { Refused, resultOf, ServiceRefused } from '../refusals.js'
+import type { Service } from '../service.js'
+import { requireAdmission, sha256 } from './invitations.js'
+
+const CLOCKS_APART_MS_MAX = 60_000
+
+export type Newcomer = {
+  readonly secret: Buffer
+  /** Random, and stored by the newcomer before it asks. */
+  readonly nonce: string
+  readonly raftAddress: string
+  readonly apiAddress: string
+  readonly version: string
+  readonly commandVersion: number
+  /** By its own clock. */
+  readonly timeMs: number
+}
+
+export type Welcome = {
+  /** null in a dry run, unless this newcomer has joined before. */
+  readonly nodeId: number | null
+  /** Whether a data directory is bound to that id. No other can take its place. */
+  readonly hasConnected: boolean
+  readonly replaces: number | null
+  /** Whether it gets no vote until another node has joined. */
+  readonly staysLearner: boolean
+  /** Those that it must be able to reach. */
+  readonly others: readonly Member[]
+  readonly options: Admission['options']
+  /** null in a dry run. */
+  readonly credentials: Credentials | null
+}
+
+export type JoinRefusal =
+  | { readonly code: 'no-ca-key' }
+  | {
+      readonly code: 'join-version'
+      readonly isNewer: boolean
+      readonly version: string
+      readonly commandVersion: number
+      readonly ownVersion: string
+      readonly ownCommandVersion: number
+    }
+  | { readonly code: 'join-clock'; readonly aheadMs: number; readonly nodeId: number }
+  | {
+      readonly code: 'join-unreachable'
+      readonly address: string
+      readonly nodeId: number
+      readonly why: string
+    }
+
+/** A dry run also tries the newcomer's Raft port. @throws Refused, ServiceRefused, GatewayError */
+export async function admit(
+  access: Access,
+  newcomer: Newcomer,
+  { isDryRun }: { readonly isDryRun: boolean },
+): Promise<Welcome> {
+  const { service } = access
+  const { secret, nonce, raftAddress, apiAddress } = newcomer
+  const aheadMs = newcomer.timeMs - service.internal.clock.wallMs()
+  const hashes = { hash: sha256(secret), nonceHash: sha256(nonce) }
+  const command = { type: 'invitation.use', ...hashes, raftAddress, apiAddress } as const
+  // The invitation comes first: a stranger learns nothing, and makes this node connect nowhere.
+  const joining = await readJoining(access, command)
+  const admission = requireAdmission(service)
+  requireFit(service, newcomer, aheadMs)
+  if (isDryRun) {
+    await requireReachable(service, joining, command)
+    return { ...placeOf(service, joining), options: admission.options, credentials: null }
+  }
+  const credentials = admission.readCredentials()
+  resultOf(await access.submitUnchecked(command, invitationId(joining.invitation)))
+  // Another newcomer may have taken the id meanwhile.
+  const joined = await readJoining(access, command)
+  return { ...placeOf(service, joined), options: admission.options, credentials }
+}
+
+async function readJoining(access: Access, command: Command<'invitation.use'>): Promise<Joining> {
+  const { reads } = await access.read()
+  const joining = checkJoining(reads.cluster(), command, access.service.nowMs())
+  if (!joining.ok) throw new Refused(joining.refusal)
+  return joining
+}
+
+function requireFit({ cluster, nodeView }: Service, newcomer: Newcomer, aheadMs: number): void {
+  const { version, commandVersion } = newcomer
+  // During an upgrade, any program between the version in use and this node's will do.
+  const isOlder = commandVersion < (nodeView.reads.cluster()?.commandVersion ?? 1)
+  const isNewer = commandVersion > COMMAND_VERSION
+  const own = { ownVersion: softwareVersion, ownCommandVersion: COMMAND_VERSION }
+  if (isOlder || isNewer)
+    throw new ServiceRefused({ code: 'join-version', isNewer, version, commandVersion, ...own })
+  if (Math.abs(aheadMs) > CLOCKS_APART_MS_MAX)
+    throw new ServiceRefused({ code: 'join-clock', aheadMs, nodeId: cluster.nodeId })
+}
+
+/** The newcomer greets with the hash of its nonce, which tells it from whatever else may listen there. */
+async function requireReachable(
+  service: Service,
+  { nodeId }: Joining,
+  { raftAddress: address, nonceHash }: Command<'invitation.use'>,
+): Promise<void> {
+  // It passed this check before, and its node may have the port by now.
+  if (membersOf(service).some(each => each.nodeId === nodeId && each.raftAddress === address))
+    return
+  const why = await requireAdmission(service).expectGreeting(address, nonceHash)
+  if (why === null) return
+  throw new ServiceRefused({
+    code: 'join-unreachable',
+    address,
+    nodeId: service.cluster.nodeId,
+    why,
+  })
+}
+
+function placeOf(service: Service, { invitation: { use, replaces }, nodeId }: Joining) {
+  const members = membersOf(service)
+  const { voters } = service.raft.status().membership
+  const others = members.filter(
+    each =>
+      each.nodeId !== nodeId && each.nodeId !== replaces && each.dataUuid !== null && !each.leaving,
+  )
+  const self = { invited: true, ...(replaces === null ? {} : { replaces }) } as const
+  const hasPartner = others.some(other => !voters.includes(other.nodeId))
+  const staysLearner =
+    !voters.includes(nodeId) && !hasPartner && awaitsPartner(self, members, voters)
+  const hasConnected = members.some(each => each.nodeId === nodeId && each.dataUuid !== null)
+  return { nodeId: use?.nodeId ?? null, hasConnected, replaces, staysLearner, others }
+}
+
+function membersOf({ nodeView }: Service): readonly Member[] {
+  return nodeView.reads.cluster()?.members ?? []
+}
