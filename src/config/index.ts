@@ -1,10 +1,17 @@
 // Loads and validates options from the file, the environment and the command line.
 export type { AuthorityPaths, CertificatePaths, Certificates } from './certificates.js'
 export { readAuthority, readCertificates } from './certificates.js'
+export { editConfigText } from './edit-config.js'
 export { formatEffectiveConfig } from './effective-config.js'
 export type { Config, ConfigSources, OptionValues } from './load.js'
-export { loadConfig, loadDataDirectory, readPort } from './load.js'
+export { loadConfig, loadDataDirectory, loadGivenOptions, readPort } from './load.js'
 export type { OptionKey, OptionSpec } from './option-table.js'
 export { environmentName, optionTable } from './option-table.js'
 export type { HostPort, NodeSpec } from './values.js'
-export { ConfigError, formatHostPort, isLoopbackHost, parseHostPort } from './values.js'
+export {
+  ConfigError,
+  formatHostPort,
+  isLoopbackHost,
+  parseHostName,
+  parseHostPort,
+} from './values.js'

@@ -139,6 +139,15 @@ export function loadDataDirectory(sources: ConfigSources): string {
   return readValues(sources, specs).data_dir as string
 }
 
+/** The options that are set, without defaults. They need not be complete. @throws ConfigError */
+export function loadGivenOptions(sources: ConfigSources): Partial<OptionValues> {
+  const fromFile = sources.file === null ? {} : readFile(sources.file)
+  const isGiven = ({ key }: OptionSpec) =>
+    (sources.environment[environmentName(key)] ?? fromFile[key]) !== undefined
+  const values = Object.entries(readValues(sources, optionTable.filter(isGiven)))
+  return Object.fromEntries(values.filter(([, value]) => value !== null))
+}
+
 /** A flag overrides the environment, which overrides the file. */
 function readValues(sources: ConfigSources, specs: readonly OptionSpec[]): Record<string, unknown> {
   const fromFile = sources.file === null ? {} : readFile(sources.file)

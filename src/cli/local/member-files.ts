@@ -1,0 +1,190 @@
+// Writes what an administrator would write for a member: cluster.yaml, the secret and the CA.
+import { randomUUID } from 'node:crypto'
+import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs'
+import { chmod, link, mkdir, mkdtemp, open, rename, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { dirname, join, resolve } from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
+import {
+  ConfigError,
+  editConfigText,
+  environmentName,
+  formatHostPort,
+  type HostPort,
+  loadConfig,
+  loadGivenOptions,
+  type OptionKey,
+} from '../../config/index.js'
+import { makeAuthority } from '../../lib/index.js'
+import { CommandError, exitCodes } from '../index.js'
+import type { Machine } from './machine.js'
+
+export type MemberSettings = {
+  readonly nodeId: number
+  readonly clusterId: number
+  /** Further options, with values as in cluster.yaml; null removes one. */
+  readonly options: { readonly [Key in OptionKey]?: unknown }
+}
+
+export type MemberFiles = MemberSettings & {
+  readonly secret: string
+  readonly authority: { readonly cert: string; readonly key: string }
+}
+
+type Paths = { readonly secret: string; readonly cert: string; readonly key: string }
+
+const PRIVATE = 0o600
+const PUBLIC = 0o644
+
+/**
+ * Tries the configuration that the node would run with, on a throwaway secret and CA. Changes nothing.
+ * @throws CommandError if it is invalid, or a variable would override it
+ */
+export async function checkConfiguration(
+  machine: Machine,
+  { nodeId = 1, clusterId = 1, options = {} }: Partial<MemberSettings>,
+): Promise<void> {
+  const settings = { nodeId, clusterId, options }
+  const folder = await mkdtemp(join(tmpdir(), 'ipam-'))
+  const file = join(folder, 'cluster.yaml')
+  try {
+    refusePeerCertificates(machine)
+    await writeFile(file, configText(machine, settings, pathsOf(machine)))
+    refuseOverrides(machine, file, optionsOf(machine, settings, pathsOf(machine)))
+    const { cert, key } = await makeAuthority()
+    const flags = {
+      secret_file: join(folder, 'secret'),
+      'tls.ca_cert': join(folder, 'ca.pem'),
+      'tls.ca_key': join(folder, 'ca.key'),
+    }
+    await writeFile(flags.secret_file, randomUUID())
+    await writeFile(flags['tls.ca_cert'], cert)
+    await writeFile(flags['tls.ca_key'], key)
+    loadConfig({ file, environment: machine.environment, flags })
+  } catch (error) {
+    if (!(error instanceof ConfigError)) throw error
+    throw new CommandError(error.message.replaceAll(file, machine.configFile), exitCodes.usage)
+  } finally {
+    await rm(folder, { recursive: true, force: true })
+  }
+}
+
+/** cluster.yaml comes last: until it is written, the machine is what it was. @returns the path of the CA's certificate */
+export async function writeMemberFiles(machine: Machine, files: MemberFiles): Promise<string> {
+  const { directory, configFile, service } = machine
+  const paths = pathsOf(machine)
+  const text = configText(machine, files, paths)
+  if ((await mkdir(directory, { recursive: true })) !== undefined && service !== null)
+    await chmod(directory, 0o755)
+  const hidden = { mode: PRIVATE, ...service?.owner }
+  for (const [path, content, access] of [
+    [paths.secret, `${files.secret}\n`, hidden],
+    [paths.key, files.authority.key, hidden],
+    [paths.cert, files.authority.cert, { mode: PUBLIC }],
+  ] as const) {
+    // An old secret may be the only way to read a backup's sealed values.
+    if (existsSync(path) && readFileSync(path, 'utf8').trim() !== content.trim())
+      await link(path, `${path}.before-${Date.now()}`)
+    await replace(path, content, access)
+  }
+  if (!existsSync(configFile)) await replace(configFile, text, { mode: PUBLIC })
+  else await replace(realpathSync(configFile), text, statSync(configFile))
+  return paths.cert
+}
+
+/** Where the secret and the CA go. */
+export function pathsOf({ directory, given }: Machine): Paths {
+  const configured = (key: OptionKey, name: string) =>
+    resolve((given[key] as string | undefined) ?? join(directory, name))
+  // Beside certificates that are configured, a ca.pem is theirs, and clients depend on it.
+  const isTaken =
+    ['ca.pem', 'ca.key'].some(name => existsSync(join(directory, name))) &&
+    (given['http.tls.cert'] !== undefined ||
+      Object.values(given).includes(join(directory, 'ca.pem')))
+  const name = isTaken ? 'cluster-ca' : 'ca'
+  return {
+    secret: configured('secret_file', 'cluster.secret'),
+    cert: configured('tls.ca_cert', `${name}.pem`),
+    key: configured('tls.ca_key', `${name}.key`),
+  }
+}
+
+function optionsOf(
+  machine: Machine,
+  { nodeId, clusterId, options }: MemberSettings,
+  paths: Paths,
+): MemberSettings['options'] {
+  const { raftAddress, apiAddress, given } = machine
+  // Without the option, a node listens on the address in its line of `nodes`, and follows when that is edited.
+  const listening = (key: OptionKey, addresses: readonly HostPort[], own: string) => {
+    const texts = addresses.map(formatHostPort)
+    const isNeeded = given[key] !== undefined || texts.join() !== own
+    return isNeeded ? { [key]: texts } : {}
+  }
+  return {
+    ...options,
+    cluster_id: clusterId,
+    node: nodeId,
+    nodes: [{ node_id: nodeId, raft_addr: raftAddress, api_addr: apiAddress }],
+    // So a node that has lost its data waits, and does not found a second cluster.
+    join: true,
+    ...listening('listen', machine.listen, apiAddress),
+    ...listening('peer_listen', machine.peerListen, raftAddress),
+    data_dir: machine.dataDirectory,
+    secret_file: paths.secret,
+    'tls.ca_cert': paths.cert,
+    'tls.ca_key': paths.key,
+    'auth.core': 'required',
+  }
+}
+
+function configText(machine: Machine, settings: MemberSettings, paths: Paths): string {
+  const file = existsSync(machine.configFile) ? machine.configFile : null
+  return editConfigText(file, optionsOf(machine, settings, paths))
+}
+
+function refusePeerCertificates({ given, configFile }: Machine): void {
+  if (given['tls.peer_cert'] === undefined) return
+  throw new ConfigError(
+    `this node has a certificate of its own for the other nodes, which members with the cluster's CA would refuse. Remove tls.peer_cert, tls.peer_key and tls.peer_ca from ${configFile}`,
+  )
+}
+
+/** Variables win over cluster.yaml. */
+function refuseOverrides(machine: Machine, file: string, wanted: MemberSettings['options']): void {
+  const { environment, service } = machine
+  const written = loadGivenOptions({ file, environment: {}, flags: {} })
+  const inForce = loadGivenOptions({ file, environment, flags: {} })
+  for (const key of Object.keys(wanted) as OptionKey[]) {
+    if (isDeepStrictEqual(written[key], inForce[key])) continue
+    const name = environmentName(key)
+    if (resolve(environment[name] ?? '') === wanted[key]) continue
+    const origin = service?.origins[name] ?? 'the environment'
+    throw new ConfigError(
+      `${name}=${environment[name]} in ${origin} would override ${key}: ${JSON.stringify(wanted[key])}, which this node needs. Remove it there, and run this again`,
+    )
+  }
+}
+
+/** Durably, and never half written. */
+async function replace(
+  path: string,
+  content: string,
+  { mode, uid, gid }: { readonly mode: number; readonly uid?: number; readonly gid?: number },
+): Promise<void> {
+  const temporary = `${path}.new`
+  await rm(temporary, { force: true })
+  const file = await open(temporary, 'wx', PRIVATE)
+  try {
+    await file.writeFile(content)
+    if (uid !== undefined && gid !== undefined && process.getuid?.() === 0)
+      await file.chown(uid, gid)
+    await file.chmod(mode)
+    await file.sync()
+  } finally {
+    await file.close()
+  }
+  await rename(temporary, path)
+  const folder = await open(dirname(path))
+  await folder.sync().finally(() => folder.close())
+}
