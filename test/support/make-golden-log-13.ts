@@ -6,6 +6,7 @@ import { access } from './golden-chapters/access.js'
 import { dhcp } from './golden-chapters/dhcp.js'
 import { holders } from './golden-chapters/holders.js'
 import { identities } from './golden-chapters/identities.js'
+import { invitations } from './golden-chapters/invitations.js'
 import { promises } from './golden-chapters/promises.js'
 import { outsideNetworks, ranges } from './golden-chapters/ranges.js'
 import { regions } from './golden-chapters/regions.js'
@@ -30,6 +31,7 @@ function record(): readonly ApplyEntry[] {
   zones(script)
   dhcp(script)
   sightings(script)
+  invitations(script)
   return script.entries
 }
 
