@@ -24,6 +24,7 @@ import {
   type ReadinessCheck,
 } from '../../src/http/index.js'
 import {
+  type Admission,
   defaultServiceOptions,
   type RaftStatusView,
   Service,
@@ -81,6 +82,8 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
   hasher!: PasswordHasher
   /** Encrypts stored secrets. It has no cluster secret, unless a test replaces it before the start. */
   sealer = new Sealer(null, systemRandom)
+  /** Without it the node has no CA, and invites nobody. A test may set it before the start. */
+  admission: Admission | null = null
   /** Schedules the server's timers; a test may replace it. */
   setTimer = afterTimeout
   /** How many times a password was verified against a hash. */
@@ -155,6 +158,7 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
         timeMs: () => gateway.timeMs,
         gateway,
         store: gateway.store,
+        ...(this.admission === null ? {} : { admission: this.admission }),
         raft: {
           status: () => this.raftStatus,
           transferLeadership: target => this.leadershipTransfers.push(target),

@@ -67,11 +67,16 @@ export class IpamHarness {
 }
 
 /** Starts a server with four signed-in users: admin, manager, and reader and other (both with the role "user"). */
-export async function startIpam(t: Test, options: Partial<HttpOptions> = {}): Promise<IpamHarness> {
+export async function startIpam(
+  t: Test,
+  options: Partial<HttpOptions> = {},
+  admission: Harness['admission'] = null,
+): Promise<IpamHarness> {
   const gateway = await StoreGateway.open()
   t.teardown(() => gateway.store.close())
   const harness = new Harness(gateway)
   harness.sealer = new Sealer('a secret that all nodes of a test share', systemRandom)
+  harness.admission = admission
   const office = await startOffice(t, options, harness)
   await office.addUser('other', 'user')
   const tokens: { [name: string]: string } = {}

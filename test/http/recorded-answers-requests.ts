@@ -1,6 +1,8 @@
 // The requests of recorded-answers.long.test.ts, in an order in which they succeed: create and change, read, delete.
 import type { OpenApiDocument } from '../../src/http/operations/openapi.js'
 import { inventoryStubRoutes } from '../../src/http/surfaces/netbox/inventory-stubs.js'
+import { COMMAND_VERSION } from '../../src/ledger/index.js'
+import { decodeJoinToken } from '../../src/lib/index.js'
 import { apiExamples } from '../support/api-examples.js'
 import { netboxAvailable, netboxBodies } from './netbox-bodies.js'
 import { PASSWORD } from './office.js'
@@ -26,6 +28,8 @@ const idFields: { readonly [route: string]: string } = {
 }
 /** Their examples sign in as the examples' user, or end the caller's session. */
 const sessionRoutes = ['beginSession', 'login', 'changePassword']
+/** Asked together, by `askJoining`. */
+const joiningRoutes = ['createInvitations', 'listInvitations', 'joinCluster', 'revokeInvitation']
 
 export async function askEverything(world: World): Promise<void> {
   const ids: Ids = {}
@@ -41,6 +45,7 @@ export async function askEverything(world: World): Promise<void> {
     await world.ask(`DELETE /api/${list}/${first}/`)
   }
   await askDeletes(world, ids)
+  await askJoining(world)
   await askSessions(world)
 }
 
@@ -52,7 +57,7 @@ async function askExamples(world: World, ids: Ids): Promise<void> {
   const document: OpenApiDocument = (await world.send(null, 'GET /openapi.json')).json
   for (const { method, path, operation, body } of apiExamples(document)) {
     const route = operation.operationId
-    if (sessionRoutes.includes(route)) continue
+    if (sessionRoutes.includes(route) || joiningRoutes.includes(route)) continue
     const example = operation.parameters.find(parameter => parameter.in === 'path')?.example
     if (example !== undefined) ids[path.slice(0, path.indexOf('/{'))] ??= example
     if (route === 'adoptSighting') ids['/api/v1/networks/{id}/sightings'] = '10.0.0.240'
@@ -169,7 +174,7 @@ async function askReads(world: World, madeIds: Ids): Promise<void> {
     ipamPreviewNextRegion: '?country=India',
   }
   for (const { method, paths, id } of routes)
-    if (method === 'GET' || method === 'OPTIONS')
+    if ((method === 'GET' || method === 'OPTIONS') && !joiningRoutes.includes(id))
       await world.ask(`${method} ${withIds(paths[0], ids)}${queries[id] ?? ''}`)
 }
 
@@ -190,9 +195,36 @@ async function askDeletes(world: World, madeIds: Ids): Promise<void> {
   // Backwards, so that pools and subnets go before networks.
   for (const route of [...routes].reverse()) {
     const { method, paths, id } = route
+    if (joiningRoutes.includes(id)) continue
     if (method === 'DELETE' && id !== 'endSession' && !world.answers.has(nameOf(route)))
       await world.ask(`DELETE ${withIds(paths[0], ids)}`)
   }
+}
+
+async function askJoining(world: World): Promise<void> {
+  const { gateway } = world.ipam
+  // The leader's job: it ends the change that the examples began.
+  for (const { nodeId, leaving } of gateway.store.reads.cluster()?.members ?? [])
+    if (leaving) gateway.apply({ type: 'member.forget', nodeId })
+  const { json } = await world.ask('POST /api/v1/cluster/invitations', { count: 2 })
+  const token = decodeJoinToken(json.tokens[0])
+  if ('problem' in token) throw new Error(token.problem)
+  const newcomer = {
+    secret: token.secret.toString('base64url'),
+    nonce: 'the nonce of node 6',
+    addr: 'node6.example.com:5001',
+    api_addr: 'node6.example.com:8080',
+    version: '1.0.0',
+    command_version: COMMAND_VERSION,
+    time_ms: gateway.timeMs,
+  }
+  const line = 'POST /api/v1/cluster/join'
+  await world.ask(`${line} dry run`, { ...newcomer, dry_run: true })
+  await world.ask(line, newcomer)
+  await world.ask(`${line} used`, { ...newcomer, nonce: 'the nonce of another' })
+  await world.ask(`${line} unknown`, { ...newcomer, secret: 'A'.repeat(newcomer.secret.length) })
+  await world.ask(`DELETE /api/v1/cluster/invitations/${json.invitations[1].id}`)
+  await world.ask('GET /api/v1/cluster/invitations')
 }
 
 /** Last, as they end the caller's token. */

@@ -14,6 +14,7 @@ import { ipamSurface } from '../../src/http/surfaces/ipam/surface.js'
 import { netboxSurface } from '../../src/http/surfaces/netbox/surface.js'
 import { officeSurface } from '../../src/http/surfaces/office/surface.js'
 import { poolsSurface } from '../../src/http/surfaces/pools/surface.js'
+import type { Admission } from '../../src/service/index.js'
 import { type IpamHarness, startIpam } from './ipam.js'
 
 /** @param username null sends no token */
@@ -43,6 +44,23 @@ const patterns = routes
   .map(route => ({ route, pattern: new RegExp(`^${nameOf(route).replace(/:\w+/g, '[^/]+')}$`) }))
   .sort((a, b) => a.route.paths[0].split(':').length - b.route.paths[0].split(':').length)
 
+/** Fixed, as its fingerprint is in every invitation. Nobody has its key. */
+const CA_CERT = `-----BEGIN CERTIFICATE-----
+MIIBNDCB56ADAgECAhQv2AXFM4U8BA9u1C2Uvk2Uvdp39jAFBgMrZXAwDzENMAsG
+A1UEAwwEdGVzdDAgFw0yNjEyMjgwNDU3NDdaGA8yMTI2MTIwNDA0NTc0N1owDzEN
+MAsGA1UEAwwEdGVzdDAqMAUGAytlcAMhAOk6PFperQS+WAHD08ANIRaovCqbCpbx
+08Upj0o/3EfUo1MwUTAdBgNVHQ4EFgQUz/XrqFczTs2oFjoO8JmMVWsDWywwHwYD
+VR0jBBgwFoAUz/XrqFczTs2oFjoO8JmMVWsDWywwDwYDVR0TAQH/BAUwAwEB/zAF
+BgMrZXADQQAul0fuvG7RXCSWycTAV5z9zSgLJ/EWYm+ywvtSzQ0CtbLwNsbVrSql
+kIxu6RzOn/osrx4ZmiCj+27pYrDrAUsF
+-----END CERTIFICATE-----`
+
+const admission: Admission = {
+  options: { cluster_id: 100 },
+  readCredentials: () => ({ secret: 'the secret', caCert: CA_CERT, caKey: 'the key' }),
+  expectGreeting: async () => null,
+}
+
 let chance = { seed: '', draws: 0 }
 
 /** Replaces the system's generator in this process, since some routes call it directly. */
@@ -68,7 +86,7 @@ export class World {
   /** The users are admin, manager, reader and other, with the ids 1 to 4. */
   static async open(t: Test, caller: Caller): Promise<World> {
     chance = { seed: 'start', draws: 0 }
-    const world = new World(await startIpam(t, { auth: caller.auth }), caller)
+    const world = new World(await startIpam(t, { auth: caller.auth }, admission), caller)
     t.teardown(() => world.#agent.destroy())
     return world
   }
