@@ -8,7 +8,7 @@ import { formatId } from '../../src/http/request/ids.js'
 import { reasonClauses, reasonParts } from '../../src/http/surfaces/core/imports-reasons.js'
 import type { Refusal } from '../../src/ledger/index.js'
 import { notServedCodes } from '../../src/service/dhcp-serving.js'
-import type { Reads } from '../../src/service/index.js'
+import { attentionCodes, type Reads } from '../../src/service/index.js'
 import { statusesByCode, textsIn } from '../shape/error-codes-in-source.js'
 import { projectRoot } from '../support/processes.js'
 import { refusalSamples } from '../support/refusal-samples.js'
@@ -42,7 +42,7 @@ function failureOf(refusal: Refusal): Failure {
 
 /** The console sends no such request. `rate-limited` is worded by its status, with the time to wait. */
 const NOT_MET =
-  /^(no-console|method-not-allowed|unsupported-.+|address-not-allowed|access-token-needed|ip-.+|invalid-ip-format|rate-limited)$/
+  /^(no-console|method-not-allowed|unsupported-.+|address-not-allowed|access-token-needed|ip-.+|invalid-ip-format|join-.+|invitation-(unknown|expired|revoked|used)|person-needed|rate-limited)$/
 
 t.test('every code that the console can meet has a text in every language', async t => {
   const codes = [...statusesByCode(textsIn('src/http', '.ts')).keys()]
@@ -75,6 +75,19 @@ t.test('every reason of DHCP has a text in every language', async t => {
     const texts = textsOf(language)
     t.same(
       keys.filter(key => !(key in texts)),
+      [],
+      language,
+    )
+  }
+})
+
+t.test('whatever needs attention in a cluster has a text in every language', async t => {
+  // The page has its own words for these two.
+  const listed = attentionCodes.filter(code => code !== 'removed' && code !== 'rule-failed')
+  for (const language of translations) {
+    const texts = textsOf(language)
+    t.same(
+      listed.filter(code => !(`attention.${code}` in texts)),
       [],
       language,
     )

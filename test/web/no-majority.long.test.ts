@@ -25,6 +25,9 @@ t.test('with two of three nodes dead', { skip: noBrowser }, async t => {
     await page.getByRole('heading', { name: 'Nodes 2, 3 are down. No leader' }).waitFor()
     t.equal(await page.locator('.node-name i.ill').count(), 2)
     t.equal(await page.locator('.node-name i.well').count(), 1)
+    const attention = page.getByRole('list', { name: 'Needs attention' })
+    await attention.getByText('Node 3 does not answer').waitFor()
+    t.match(await attention.textContent(), 'ipam cluster recover')
   })
 
   await t.test('after a reload, each page shows the last known data as such', async t => {

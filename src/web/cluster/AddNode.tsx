@@ -1,7 +1,10 @@
-import type { ReactNode } from 'react'
+import { type ReactNode, useState } from 'react'
+import { useSession } from '../api/session'
 import { t } from '../look/i18n'
 import { Panel } from '../parts/Page'
+import { Snippet } from '../parts/Snippet'
 import { AddByHand } from './AddByHand'
+import { Invite } from './Invite'
 import { type Member, type Status, toleratedFailures, votersOf } from './status'
 
 type Props = {
@@ -12,21 +15,54 @@ type Props = {
 }
 
 /** Says what another node gains, and how it joins. */
-export function AddNode({ status, replaces, onClose }: Props): ReactNode {
+export function AddNode(props: Props): ReactNode {
+  const { replaces, onClose } = props
+  const isStandalone = useSession()?.mode === 'standalone'
   const title = replaces ? t('replaceNode', { node: replaces.node_id }) : t('addNode')
   return (
     <Panel title={title} onClose={onClose}>
-      <p className="quiet">
-        {replaces ? t('replacesNode', { node: replaces.node_id }) : gainOf(status, 1)}
-      </p>
-      <AddByHand status={status} replaces={replaces} onClose={onClose} />
+      {isStandalone ? <FirstStep /> : <NewMember {...props} />}
     </Panel>
   )
 }
 
+function FirstStep(): ReactNode {
+  return (
+    <>
+      <p>{t('initFirst')}</p>
+      <Snippet label="ipam cluster init" text="ipam cluster init" />
+      <p>{t('afterInit')}</p>
+      <p className="quiet">{t('initFlags')}</p>
+    </>
+  )
+}
+
+function NewMember({ status, replaces, onClose }: Props): ReactNode {
+  // The panel stays open while its machines join, and goes on describing the change that it began.
+  const [before] = useState(status)
+  const { can_invite: canInvite, members } = before
+  // Two voters are weaker than one.
+  const count = canInvite && !replaces && members.length === 1 ? 2 : 1
+  return (
+    <>
+      <p className="quiet">
+        {replaces ? t('replacesNode', { node: replaces.node_id }) : gainOf(before, count)}
+      </p>
+      {canInvite ? (
+        <Invite status={status} count={count} replaces={replaces} onClose={onClose} />
+      ) : (
+        <AddByHand status={status} replaces={replaces} onClose={onClose} />
+      )}
+    </>
+  )
+}
+
 function gainOf(status: Status, newcomers: number): string {
+  const joining = status.members.filter(
+    ({ role, replaces }) => role === 'learner' && replaces === null,
+  )
   const before = votersOf(status).length
-  const voters = before + newcomers
+  const voters = before + joining.length + newcomers
   const n = toleratedFailures(voters)
   return t(n > toleratedFailures(before) ? 'votersTolerate' : 'votersStillTolerate', { voters, n })
 }

@@ -11,13 +11,15 @@ import { navigate, type PageProps } from '../look/route'
 import { List } from '../parts/List'
 import { SummaryPage } from '../parts/Page'
 import { AddNode } from './AddNode'
+import { Attention } from './Attention'
 import { BackupDays } from './BackupDays'
 import { columnsFor } from './columns'
 import { MembershipProgress } from './MembershipProgress'
 import { NodePanel } from './NodePanel'
+import { OpenInvitations } from './OpenInvitations'
 import { PausedExpiry } from './PausedExpiry'
 import { RuleFailures } from './RuleFailures'
-import { healthHeadline, useStatus, worstProblemOf } from './status'
+import { healthHeadline, useStatus } from './status'
 
 export function ClusterPage({ subpath }: PageProps): ReactNode {
   const status = useStatus()
@@ -27,7 +29,7 @@ export function ClusterPage({ subpath }: PageProps): ReactNode {
   const close = (): void => navigate('cluster')
   const selected = status.members.find(({ node_id }) => String(node_id) === subpath)
   const panel =
-    subpath === 'add' && isAdmin && !isStandalone ? (
+    subpath === 'add' && isAdmin ? (
       <AddNode status={status} onClose={close} />
     ) : (
       selected && <NodePanel key={subpath} member={selected} status={status} onClose={close} />
@@ -35,18 +37,12 @@ export function ClusterPage({ subpath }: PageProps): ReactNode {
   // If this node was removed from the cluster (`status.removed`), the page links to the other members.
   const others = status.members.filter(({ node_id }) => node_id !== status.node_id)
   return (
-    <SummaryPage
-      title={t('cluster')}
-      headline={[healthHeadline(status), worstProblemOf(status)].filter(Boolean).join(' ')}
-      panel={panel}
-    >
+    <SummaryPage title={t('cluster')} headline={healthHeadline(status)} panel={panel}>
       {isAdmin && !status.removed && (
         <div className="bar">
-          {!isStandalone && (
-            <Button leftSection={<Icon name="plus" />} onClick={() => navigate('cluster/add')}>
-              {t('addNode')}
-            </Button>
-          )}
+          <Button leftSection={<Icon name="plus" />} onClick={() => navigate('cluster/add')}>
+            {t('addNode')}
+          </Button>
           <Button
             component="a"
             variant="default"
@@ -58,6 +54,7 @@ export function ClusterPage({ subpath }: PageProps): ReactNode {
           </Button>
         </div>
       )}
+      <Attention status={status} />
       <RuleFailures status={status} />
       <PausedExpiry />
       {isStandalone && <p className="quiet">{t('singleNodeAdvice')}</p>}
@@ -80,6 +77,7 @@ export function ClusterPage({ subpath }: PageProps): ReactNode {
         isSelected={member => member === selected}
       />
       <MembershipProgress status={status} />
+      <OpenInvitations status={status} />
       {!status.removed && <BackupDays />}
     </SummaryPage>
   )

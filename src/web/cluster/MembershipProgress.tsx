@@ -28,7 +28,7 @@ export function MembershipProgress({ status }: { readonly status: Status }): Rea
 function Joining({ member, status }: Props): ReactNode {
   const {
     node_id: node,
-    active: isActive,
+    reachable: isReachable,
     match_index: matchIndex,
     lag,
     held: waitReason,
@@ -36,14 +36,17 @@ function Joining({ member, status }: Props): ReactNode {
   } = member
   // The number of voters once this node has joined. A replacement does not add one.
   const voters = votersOf(status).length + (replaces === null ? 1 : 0)
-  const isReachable = isActive === true
   const isAdmin = useHasPermission('admin')
   const copyProgress = matchIndex === 0 ? t('waitingForData') : t('nEntriesToGo', { n: lag ?? 0 })
   return (
     <>
       <ol className="steps">
         <Step state={isReachable ? 'done' : 'now'} name={t('nodeJoins', { node })}>
-          {!isReachable && <span className="soon-word">{t('unreachableJoinHint')}</span>}
+          {!isReachable && (
+            <span className="soon-word">
+              {t(status.can_invite ? 'unreachableInviteeHint' : 'unreachableJoinHint')}
+            </span>
+          )}
         </Step>
         <Step state={isReachable ? 'now' : 'later'} name={t('copyingLog')}>
           {isReachable && copyProgress}

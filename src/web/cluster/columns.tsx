@@ -4,7 +4,7 @@ import { now } from '../api/clock'
 import { formatCount, formatRelativeTime, t, tenths } from '../look/i18n'
 import { Link } from '../look/Link'
 import type { Column } from '../parts/List'
-import { isClockOff, isDiskFull, isOutdated, type Member, type Status } from './status'
+import { hasTrouble, isOutdated, type Member, type Status } from './status'
 
 const MINUTE_MS = 60_000
 
@@ -36,7 +36,7 @@ export function columnsFor(status: Status): Column<Member>[] {
     hasValues('disk_used_bytes') && {
       title: t('disk'),
       cell: member => (
-        <span className={warningClass(isDiskFull(member))}>
+        <span className={warningClass(hasTrouble(status, member, 'disk'))}>
           {member.disk_used_bytes !== null &&
             t('diskUsage', {
               used: gigabytes(member.disk_used_bytes),
@@ -48,7 +48,7 @@ export function columnsFor(status: Status): Column<Member>[] {
     hasValues('clock_offset_ms') && {
       title: t('clock'),
       cell: member => (
-        <span className={warningClass(isClockOff(member))}>
+        <span className={warningClass(hasTrouble(status, member, 'clock'))}>
           {member.clock_offset_ms === null ? '–' : `${withSign(member.clock_offset_ms)} ms`}
         </span>
       ),
@@ -73,9 +73,9 @@ export function columnsFor(status: Status): Column<Member>[] {
 const roleLabels = { leader: 'leads', follower: 'votes', learner: 'joins' } as const
 
 function NodeName({ member }: { readonly member: Member }): ReactNode {
-  const { node_id: id, addr, active, role, name } = member
+  const { node_id: id, addr, reachable: isReachable, role, name } = member
   // CSS classes for the status dot: unreachable, joining or healthy.
-  const health = active === false ? 'ill' : role === 'learner' ? 'new' : 'well'
+  const health = !isReachable ? 'ill' : role === 'learner' ? 'new' : 'well'
   return (
     <>
       <span className="node-name">
@@ -84,7 +84,7 @@ function NodeName({ member }: { readonly member: Member }): ReactNode {
           <b>{t('nodeN', { node: id })}</b>
         </Link>
         {name && <span className="quiet">{name}</span>}
-        {active === false && <span className="wrong-word">{t('unreachable')}</span>}
+        {!isReachable && <span className="wrong-word">{t('unreachable')}</span>}
       </span>
       {addr && <span className="mono quiet node-address">{addr}</span>}
     </>

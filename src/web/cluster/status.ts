@@ -14,18 +14,8 @@ const CHANGING_POLL_MS = 700
 
 export const statusKey = ['cluster']
 
-const HEARD_WITHIN_MS = 3_000
-
-/** Only a leader reports who is `active`. Without one, it is who this node hears from. */
-export async function readStatus(signal: AbortSignal): Promise<Status> {
-  const status = await call<Status>('GET', 'api/v1/cluster/status', undefined, { signal })
-  if (status.leader_id !== null || status.removed) return status
-  const members = status.members.map(member => ({
-    ...member,
-    active: member.heard_ms !== null && member.heard_ms <= HEARD_WITHIN_MS,
-  }))
-  return { ...status, members }
-}
+export const readStatus = (signal: AbortSignal): Promise<Status> =>
+  call<Status>('GET', 'api/v1/cluster/status', undefined, { signal })
 
 /** undefined while loading. */
 export function useStatus(): Status | undefined {
@@ -50,8 +40,8 @@ export const votersOf = ({ members }: Status): readonly Member[] =>
 /** The page's headline: whether the cluster can tolerate another failure. */
 export function healthHeadline(status: Status): string {
   const voters = votersOf(status)
-  const unreachable = voters.filter(({ active }) => active === false)
-  const spareVoters = toleratedFailures(voters.length) - unreachable.length
+  const unreachable = voters.filter(({ reachable }) => !reachable)
+  const spareVoters = status.failures_tolerated
   if (status.removed) return t('nodeWasRemoved', { node: status.node_id })
   const names = unreachable.map(({ node_id }) => node_id).join(', ')
   const reachability =
@@ -63,14 +53,12 @@ export function healthHeadline(status: Status): string {
   return t('twoClauses', { first: reachability, second: tolerance })
 }
 
-const NODE_CLOCK_OFFSET_MAX_MS = 500
-const CLUSTER_CLOCK_OFFSET_MAX_SECONDS = 60
-const DISK_FULL_RATIO = 0.85
-
-export const isClockOff = ({ clock_offset_ms: offsetMs }: Member): boolean =>
-  Math.abs(offsetMs ?? 0) > NODE_CLOCK_OFFSET_MAX_MS
-export const isDiskFull = ({ disk_used_bytes: used, disk_total_bytes: total }: Member): boolean =>
-  used != null && total != null && used / total > DISK_FULL_RATIO
+/** Whether the node that was asked finds this wrong with the member. */
+export const hasTrouble = (
+  { attention }: Status,
+  { node_id: id }: Member,
+  code: Api.Attention['code'],
+): boolean => attention.some(item => item.code === code && item.node_id === id)
 
 /** Whether the node runs an older version than another member and needs an upgrade. */
 export function isOutdated({ program }: Member, { members }: Status): boolean {
@@ -78,20 +66,4 @@ export function isOutdated({ program }: Member, { members }: Status): boolean {
   return (
     program !== null && members.some(other => other.program && compare(other.program, program) > 0)
   )
-}
-
-/** The most serious problem other than unreachable nodes, if any. */
-export function worstProblemOf(status: Status): string | undefined {
-  const { members, clock } = status
-  const conflict = members.find(({ history_conflict }) => history_conflict !== null)
-  if (conflict) return t('nodeExcluded', { node: conflict.node_id })
-  if (clock && clock.standstill_seconds > 0) return t('expiryPaused', { n: clock.waiting })
-  if (clock && Math.abs(clock.clocks_ahead_seconds ?? 0) > CLUSTER_CLOCK_OFFSET_MAX_SECONDS)
-    return t('clocksWrong')
-  const full = members.find(isDiskFull)
-  if (full) return t('diskNearlyFull', { node: full.node_id })
-  const skewed = members.find(isClockOff)
-  if (skewed) return t('clockOff', { node: skewed.node_id })
-  const outdated = members.find(member => isOutdated(member, status))
-  return outdated && t('nodeOutdated', { node: outdated.node_id })
 }

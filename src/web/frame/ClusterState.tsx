@@ -24,7 +24,7 @@ export function ClusterState(): ReactNode {
   const isLeaderless = data?.leader_id === null
   useEffect(() => void switchReads(isLeaderless), [isLeaderless])
   if (!data) return null
-  const unreachableCount = data.members.filter(({ active }) => active === false).length
+  const unreachableCount = data.members.filter(({ reachable }) => !reachable).length
   const isHealthy = isReachable && unreachableCount === 0 && data.leader_id !== null
   return (
     <span className="cluster" role="status">
@@ -47,4 +47,4 @@ async function switchReads(isLeaderless: boolean): Promise<void> {
 }
 
 /** A standalone node has no cluster status, so this stands in for it. */
-const standaloneStatus = { leader_id: 1, members: [{ node_id: 1, active: true }] }
+const standaloneStatus = { leader_id: 1, members: [{ node_id: 1, reachable: true }] }

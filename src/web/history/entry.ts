@@ -118,6 +118,9 @@ const actionLabels: { readonly [action: string]: TextKey } = {
   ADD_MEMBER: 'didAddNode',
   UPDATE_MEMBER: 'didChangeNode',
   REMOVE_MEMBER: 'didRemoveNode',
+  CREATE_INVITATION: 'didCreate',
+  USE_INVITATION: 'didUse',
+  REVOKE_INVITATION: 'didRevoke',
   DELETE: 'didDelete',
   ALLOCATE: 'didAllocate',
   RELEASE: 'didRelease',
@@ -159,6 +162,7 @@ export function kindOf(entry: Entry): string {
   const { entity_type: type, action, old_values: before, new_values: after } = entry
   if (type === 'ip' && action !== 'ALLOCATE' && (before?.dhcp || after?.dhcp)) return t('kindLease')
   if (changesScope(entry) || resumesDhcp(entry)) return t('kindScope')
+  if (action.endsWith('_INVITATION')) return t('kindInvitation')
   // The log files reservations under their address, which reads well only after "reserved" and "allocated".
   if (after?.reserved_by !== undefined && action !== 'RESERVE' && action !== 'ALLOCATE')
     return t('kindReservation')
@@ -193,6 +197,7 @@ export function nameOf(entry: Entry): string {
     'subject',
     'message',
     'addr',
+    'invitation_id',
   ]
   for (const name of names) if (asText(values[name])) return asText(values[name])
   return asText(values.alert_message) || asText(values.description) || String(id)

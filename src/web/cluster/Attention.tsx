@@ -1,0 +1,22 @@
+// What the node finds wrong with the cluster, each with its cure.
+import type { ReactNode } from 'react'
+import { useHasPermission } from '../api/session'
+import { useSentences } from '../errors/useSentences'
+import { t } from '../look/i18n'
+import type { Status } from './status'
+
+export function Attention({ status }: { readonly status: Status }): ReactNode {
+  const word = useSentences()
+  const isAdmin = useHasPermission('admin')
+  // The headline, `RuleFailures` and, with its button, `PausedExpiry` say these.
+  const saidElsewhere = ['removed', 'rule-failed', ...(isAdmin ? ['effects-off'] : [])]
+  const items = status.attention.filter(({ code }) => !saidElsewhere.includes(code))
+  if (items.length === 0) return null
+  return (
+    <ul className="attention" aria-label={t('needsAttention')}>
+      {items.map(({ code, node_id: node, message }) => (
+        <li key={message}>{word(`attention.${code}`, { node }, message)}</li>
+      ))}
+    </ul>
+  )
+}
