@@ -2,7 +2,7 @@
 import { X509Certificate } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { createSecureContext } from 'node:tls'
-import { canSignWith, type KeyedCertificate } from '../lib/index.js'
+import { authorityFault, type KeyedCertificate } from '../lib/index.js'
 import { ConfigError } from './values.js'
 
 /** Paths of PEM files. `ca` verifies client certificates; null means that none is required. */
@@ -50,13 +50,9 @@ export function readCertificates(paths: CertificatePaths): Certificates {
  */
 export function readAuthority(paths: AuthorityPaths): KeyedCertificate {
   const { cert, key } = readCertificates({ ...paths, ca: null })
-  if (!new X509Certificate(cert).ca) {
-    throw new ConfigError(
-      `${paths.cert} is not the certificate of a CA, which tls.ca_cert must be. A node's own certificate belongs in http.tls.cert or tls.peer_cert`,
-    )
-  }
-  if (!canSignWith(key))
-    throw new ConfigError(`the key in ${paths.key} must be RSA, or ECDSA with P-256 or P-384`)
+  const fault = authorityFault({ cert, key })
+  if (fault?.kind === 'usage')
+    throw new ConfigError(`cannot use ${paths.cert} as tls.ca_cert: ${fault.reason}`)
   return { cert, key }
 }
 

@@ -11,7 +11,7 @@ import { parseOption } from './parse-option.js'
 import { type Providers, providersOf } from './provider-options.js'
 import { readSecret } from './secret-file.js'
 import { type SharedOptions, sharedOptionsOf } from './shared-options.js'
-import { authorityOf, httpTlsOf, peerTlsOf } from './tls-options.js'
+import { authorityOf, clientCaOf, httpTlsOf, peerTlsOf } from './tls-options.js'
 import {
   ConfigError,
   type HostPort,
@@ -64,6 +64,8 @@ export type Config = {
   readonly corsOrigins: readonly string[]
   /** Host names that clients use to reach the nodes. */
   readonly allowedHostNames: readonly string[]
+  /** Those of them that `http.hosts` lists. */
+  readonly listedHostNames: readonly string[]
   readonly listsHostNames: boolean
   /** Addresses and CIDRs. */
   readonly trustedProxies: readonly string[]
@@ -108,6 +110,8 @@ export type Config = {
   readonly sharedOptions: SharedOptions
   /** Without these and `authority`, client connections are unencrypted. */
   readonly httpTls: CertificatePaths | null
+  /** Path of the CA of which clients need a certificate; null if they need none. */
+  readonly clientCa: string | null
   /** Without these and `authority`, peer connections are unencrypted. */
   readonly peerTls: CertificatePaths | null
 }
@@ -292,6 +296,7 @@ function buildConfig(values: OptionValues, environment: ConfigSources['environme
     drainMs: (values['http.drain'] as number | null) ?? (peerListen.length > 0 ? DRAIN_MS : 0),
     corsOrigins: (values['http.cors_origins'] as readonly string[] | null) ?? [],
     allowedHostNames: hostNamesOf(values['http.hosts'] as readonly string[] | null, nodes, listen),
+    listedHostNames: (values['http.hosts'] as readonly string[] | null) ?? [],
     listsHostNames: values['http.hosts'] !== null,
     trustedProxies: (values['http.trusted_proxies'] as readonly string[] | null) ?? [],
     publicUrl: readPublicUrl(values['http.public_url'] as string | null),
@@ -321,6 +326,7 @@ function buildConfig(values: OptionValues, environment: ConfigSources['environme
     authority: authorityOf(values),
     sharedOptions: sharedOptionsOf(values),
     httpTls: httpTlsOf(values),
+    clientCa: clientCaOf(values),
     peerTls: peerTlsOf(values),
   }
 }

@@ -3,6 +3,7 @@ import {
   type AuthorityPaths,
   type CertificatePaths,
   readAuthority,
+  readCaFile,
   readCertificates,
 } from './certificates.js'
 import type { OptionValues } from './load.js'
@@ -31,9 +32,17 @@ export function peerTlsOf(values: OptionValues): CertificatePaths | null {
 
 export function httpTlsOf(values: OptionValues): CertificatePaths | null {
   const [cert, key, ca] = pathsOf(values, ['http.tls.cert', 'http.tls.key', 'http.tls.client_ca'])
-  if (!cert && !key && !ca) return null
+  // With the cluster's CA, the node's own certificate goes with `client_ca`.
+  if (!cert && !key && (!ca || values['tls.ca_cert'])) return null
   if (!cert || !key) throw new ConfigError('http.tls needs both cert and key')
   return validatePaths({ cert, key, ca: ca ?? null })
+}
+
+export function clientCaOf(values: OptionValues): string | null {
+  const [path] = pathsOf(values, ['http.tls.client_ca'])
+  if (!path) return null
+  readCaFile(path)
+  return path
 }
 
 function pathsOf(values: OptionValues, keys: readonly OptionKey[]): (string | null)[] {

@@ -3,6 +3,7 @@ export { isLoopback } from './access/loopback.js'
 export { watchEvent } from './history/events.js'
 export type {
   HttpOptions,
+  HttpTls,
   IpamLimits,
   LimitOptions,
   ListenAddress,

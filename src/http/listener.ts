@@ -4,8 +4,9 @@ import { createServer, type ServerOptions, type ServerResponse } from 'node:http
 import { createServer as createTlsServer } from 'node:https'
 import { type AddressInfo, Server as NetServer, type Socket } from 'node:net'
 import { constants, getPriority, setPriority } from 'node:os'
-import { Server as TlsServer } from 'node:tls'
+import { type TLSSocket, Server as TlsServer } from 'node:tls'
 import { type Call, RoutedRequest } from './call.js'
+import { JoiningName, refuseAllButJoining } from './joining-name.js'
 import { refuseUnparsed } from './malformed-request.js'
 import type { HttpMetrics } from './metrics.js'
 import type { HttpOptions, HttpTls, ListenAddress } from './options.js'
@@ -47,6 +48,7 @@ export class Listener {
   #acceptedCount = 0
   /** TLS connections that have not sent a request yet. */
   readonly #unusedTlsSockets = new Set<Socket>()
+  readonly #joiningName: JoiningName | null
 
   constructor(
     readonly options: HttpOptions,
@@ -54,6 +56,7 @@ export class Listener {
     /** Answers requests; may be replaced at any time. */
     public handler: Handler,
   ) {
+    this.#joiningName = joiningNameOf(options.tls)
     this.#servers = options.listen.map(() => this.#createServer())
   }
 
@@ -158,7 +161,11 @@ export class Listener {
     server.timeout = options.socketIdleTimeoutMs
     server.maxConnections = options.connectionsMax
     server.maxHeadersCount = options.headersMax
-    const handle: Handler = (request, response, prepare) => this.handler(request, response, prepare)
+    const handle: Handler = (request, response, prepare) => {
+      if (this.#joiningName?.forbids(request))
+        refuseAllButJoining(response, this.dependencies.nodeHeaders())
+      else this.handler(request, response, prepare)
+    }
     server.on('request', (request, response) => handle(request, response))
     server.on('upgrade', createUpgrader(server, handle))
     server.on('clientError', (error: NodeJS.ErrnoException, socket: Socket) =>
@@ -176,6 +183,12 @@ export class Listener {
       handshakeTimeout: this.options.headersTimeoutMs,
       requestCert: tls.ca !== null,
       rejectUnauthorized: tls.ca !== null,
+      ...this.#joiningName?.serverOptions,
+    })
+    server.prependListener('secureConnection', (socket: TLSSocket) => {
+      if (this.#joiningName?.admit(socket) !== false) return
+      server.emit('tlsClientError', new Error('no certificate of http.tls.client_ca'), socket)
+      socket.destroy()
     })
     server.on('secureConnection', (socket: Socket) => {
       this.#unusedTlsSockets.add(socket)
@@ -223,6 +236,15 @@ export class Listener {
 
 function secureContextOf({ cert, key, ca }: HttpTls) {
   return { cert, key, ...(ca === null ? {} : { ca }), minVersion: 'TLSv1.2' as const }
+}
+
+function joiningNameOf(tls: HttpTls | null): JoiningName | null {
+  const joining = tls?.joining
+  if (tls === null || joining === undefined) return null
+  // The same CA for clients under every name, because a session can be resumed under another.
+  return new JoiningName(() =>
+    secureContextOf({ cert: joining.cert, key: joining.key, ca: tls.ca }),
+  )
 }
 
 function listenOn(server: ApiServer, { host, port }: ListenAddress) {

@@ -1,5 +1,6 @@
 // HTTP server options and limits, filled in from the configuration.
 import { tmpdir } from 'node:os'
+import type { KeyedCertificate } from '../lib/index.js'
 import type { Allowance } from './limits/rule.js'
 import type { ReadAheadOptions } from './lists/read-ahead.js'
 
@@ -56,7 +57,13 @@ export type ReportOptions = {
 }
 
 /** PEM strings, reloaded by `renewCertificate`. If `ca` is set, clients must present a certificate signed by it. */
-export type HttpTls = { readonly cert: string; readonly key: string; readonly ca: string | null }
+export type HttpTls = {
+  readonly cert: string
+  readonly key: string
+  readonly ca: string | null
+  /** The certificate for the name that is reserved for joining, if the node has one of the cluster's CA. */
+  readonly joining?: KeyedCertificate
+}
 
 export type HttpOptions = {
   readonly listen: readonly ListenAddress[]

@@ -8,6 +8,7 @@ import {
   X509Certificate,
 } from 'node:crypto'
 import { isIP } from 'node:net'
+import { type CertificateFault, datesFault } from './certificate-fault.js'
 
 /** The TLS server name (SNI) that gets a node's own certificate and only joining. No host has it (RFC 6761). */
 export const JOIN_SERVER_NAME = 'join.ipam.invalid'
@@ -57,9 +58,30 @@ export function fingerprintOf(caPem: string): Buffer {
   return createHash('sha256').update(new X509Certificate(caPem).raw).digest()
 }
 
-/** Whether `issueCertificate` can sign with this kind of key. */
-export function canSignWith(keyPem: string): boolean {
-  return signingOf(keyPem) !== undefined
+/** Why the certificates that this CA signs would be refused, if they would. It signs with the first in `cert`. */
+export function authorityFault({ cert, key }: KeyedCertificate): CertificateFault | null {
+  const signer = new X509Certificate(cert)
+  if (!signer.ca) {
+    const reason =
+      "it is not the certificate of a CA; a node's certificate belongs in http.tls.cert or tls.peer_cert"
+    return { kind: 'usage', reason }
+  }
+  if (signingOf(key) === undefined)
+    return { kind: 'usage', reason: 'its key must be RSA, or ECDSA with P-256 or P-384' }
+  return datesFault(signer) ?? rootFault(cert)
+}
+
+function rootFault(pem: string): CertificateFault | null {
+  const blocks = pem.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? []
+  try {
+    if (blocks.map(block => new X509Certificate(block)).some(ca => ca.checkIssued(ca))) return null
+  } catch {
+    return { kind: 'usage', reason: 'one of its certificates is damaged' }
+  }
+  return {
+    kind: 'trust',
+    reason: 'it is an intermediate CA: append those above it, up to the root',
+  }
 }
 
 /**

@@ -71,7 +71,7 @@ function usageFault(
   return fault(`the key usage lacks digitalSignature, or a CA of the chain is not for ${purpose}`)
 }
 
-function datesFault({ validFrom, validTo }: X509Certificate): CertificateFault | null {
+export function datesFault({ validFrom, validTo }: X509Certificate): CertificateFault | null {
   const [from, to, now] = [new Date(validFrom), new Date(validTo), new Date()]
   if (to <= now) return { kind: 'dates', reason: `the certificate expired at ${to.toISOString()}` }
   if (from <= now) return null

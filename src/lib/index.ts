@@ -2,7 +2,7 @@
 export { parseAsdot } from './asdot.js'
 export { AssertionError, assert, unreachable } from './assert.js'
 export {
-  canSignWith,
+  authorityFault,
   fingerprintOf,
   issueCertificate,
   JOIN_SERVER_NAME,

@@ -1,16 +1,7 @@
 // Reloads certificates when their files change, since certbot and Kubernetes replace them while the node runs.
 import { statSync } from 'node:fs'
-import {
-  type CertificatePaths,
-  type Certificates,
-  type Config,
-  readCertificates,
-} from '../config/index.js'
-import {
-  type CertificateFault,
-  peerCertificateFault,
-  serverCertificateFault,
-} from '../lib/index.js'
+import { type CertificatePaths, type Certificates, readCertificates } from '../config/index.js'
+import type { CertificateFault } from '../lib/index.js'
 import type { Clock, Log } from '../raft/index.js'
 
 /** How often the files are checked. */
@@ -18,7 +9,7 @@ const POLL_MS = 10_000
 const WARN_BEFORE_EXPIRY_MS = 14 * 24 * 3_600_000
 
 type FilesClock = Pick<Clock, 'after' | 'wallMs'>
-type FindFault = (certificates: Certificates) => Promise<CertificateFault | null>
+export type FindFault = (certificates: Certificates) => Promise<CertificateFault | null>
 
 export class CertificateFiles {
   readonly #paths: CertificatePaths
@@ -63,6 +54,10 @@ export class CertificateFiles {
 
   get ca(): string | null {
     return this.#current.ca
+  }
+
+  get expiresMs(): number {
+    return this.#current.expiresMs
   }
 
   /** The listener is called after new certificates take effect. */
@@ -156,33 +151,4 @@ function fingerprintOf(path: string): string {
 
 function expiryText({ expiresMs }: Certificates): string {
   return new Date(expiresMs).toISOString()
-}
-
-/** All certificates that the configuration names. */
-export class NodeCertificates {
-  readonly http: CertificateFiles | null
-  readonly peers: CertificateFiles | null
-
-  /** @throws ConfigError when one cannot be used */
-  constructor(
-    { httpTls, peerTls, nodes, nodeId }: Pick<Config, 'httpTls' | 'peerTls' | 'nodes' | 'nodeId'>,
-    dependencies: { readonly clock: FilesClock; readonly log: Log },
-  ) {
-    const address = nodes.find(node => node.nodeId === nodeId)?.raftAddress ?? null
-    const findPeerFault: FindFault = certificates => peerCertificateFault(certificates, address)
-    this.http =
-      httpTls === null ? null : new CertificateFiles(httpTls, serverCertificateFault, dependencies)
-    this.peers =
-      peerTls === null ? null : new CertificateFiles(peerTls, findPeerFault, dependencies)
-  }
-
-  reload(): void {
-    void this.http?.reload()
-    void this.peers?.reload()
-  }
-
-  close(): void {
-    this.http?.close()
-    this.peers?.close()
-  }
 }

@@ -13,7 +13,7 @@ import {
   type Random,
   WsTransport,
 } from '../raft/index.js'
-import type { CertificateFiles } from './certificate-files.js'
+import type { LiveCertificates } from './node-certificates.js'
 import type { NodeLog } from './open-log-and-state.js'
 import { StandaloneTransport } from './standalone-transport.js'
 import type { ProgramVersion } from './versions.js'
@@ -42,7 +42,7 @@ export function createClusterConnection(
   config: Config,
   { directory, empty }: NodeLog,
   dependencies: { readonly clock: Clock; readonly random: Random; readonly log: Log },
-  certificates: CertificateFiles | null = null,
+  certificates: LiveCertificates | null = null,
 ): ClusterConnection {
   const self = ownNodeSpec(config)
   const { dataUuid, bootstrap: recordedBootstrap } = directory.identity
@@ -224,7 +224,7 @@ export function describeWait(bootstrap: ClusterBootstrap, isStateLoaded: boolean
 }
 
 /** Uses getters, so that new connections pick up reloaded certificates. */
-function currentTls(certificates: CertificateFiles): PeerTls {
+function currentTls(certificates: LiveCertificates): PeerTls {
   return {
     get cert() {
       return certificates.cert

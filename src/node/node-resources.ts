@@ -12,6 +12,7 @@ import type { ClusterConnection } from './cluster-connection.js'
 import type { NodeDhcpDesk } from './dhcp-desk.js'
 import type { DivergenceMonitor } from './divergence-monitor.js'
 import type { HistoryConflictHandler } from './history-conflict.js'
+import type { NodeCertificates } from './node-certificates.js'
 import type { NodeLog, NodeState } from './open-log-and-state.js'
 
 /** Provided by the code that starts the node. */
@@ -25,6 +26,7 @@ export type NodeEnvironment = {
 
 export type NodeResources = {
   readonly config: Config
+  readonly certificates: NodeCertificates
   readonly nodeEnvironment: NodeEnvironment
   readonly log: Log
   /** Collects cleanup steps, which run in reverse order on shutdown. */

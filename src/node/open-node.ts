@@ -9,7 +9,6 @@ import { createLogger, createRegistry } from '../observe/index.js'
 import { type BootstrapMember, type Log, systemClock, WsTransport } from '../raft/index.js'
 import { Service } from '../service/index.js'
 import { admissionOf } from './admission.js'
-import { NodeCertificates } from './certificate-files.js'
 import { CleanupStack } from './cleanup-stack.js'
 import {
   type ClusterConnection,
@@ -28,6 +27,7 @@ import {
   firstAdminPasswordReader,
 } from './identity.js'
 import { startJobs } from './jobs.js'
+import { openCertificates } from './node-certificates.js'
 import { ruleFailureCounter } from './node-metrics.js'
 import type { NodeEnvironment, NodeResources, RunningMember } from './node-resources.js'
 import { onceReady } from './once-ready.js'
@@ -63,9 +63,8 @@ export async function openNode(
   const fail = failure.resolve
   try {
     const nodeLog = await openLog(config, log, closing)
-    const certificates = new NodeCertificates(config, { clock: systemClock, log })
-    closing.add('certificates', () => certificates.close())
-    warnOfPlainHttp(config, log)
+    const certificates = await openCertificates(config, { clock: systemClock, log }, closing)
+    if (certificates.http === null) warnOfPlainHttp(config, log)
     const joining = createClusterConnection(
       config,
       nodeLog,
@@ -85,7 +84,7 @@ export async function openNode(
       registry,
       version: softwareVersion,
     })
-    certificates.http?.onChange(() => http.renewCertificate())
+    certificates.onChange(() => http.renewCertificate())
     const [address] = await http.listen()
     closing.add('waiting requests', () => http.close())
     const servers = await openServers(config, { log, registry }, closing)
@@ -99,9 +98,10 @@ export async function openNode(
     isStateLoaded = true
     // From now on, peer addresses come from the replicated member list. Closing unsubscribes from it.
     closing.add('address book', joining.useState(state.store))
+    closing.add('addresses of the certificate', certificates.useState(state.store))
     const failed = failure.promise
     const dhcp = servers.find(server => server instanceof DhcpServer) ?? null
-    const parts = { dhcp, nodeLog, joining, members, state, identity, http, registry }
+    const parts = { certificates, dhcp, nodeLog, joining, members, state, identity, http, registry }
     const opened = { config, nodeEnvironment, log, closing, ...parts, fail, failed }
     const httpAddress = { host: address?.address ?? '', port: address?.port ?? 0 }
     return { httpAddress, reload: () => certificates.reload(), ...(await run(opened, servers)) }
@@ -128,9 +128,9 @@ async function openServers(
 }
 
 /** Warns at startup if other machines can reach this node without TLS. */
-function warnOfPlainHttp({ httpTls, listen, publicUrl }: Config, log: Log): void {
+function warnOfPlainHttp({ listen, publicUrl }: Config, log: Log): void {
   const exposed = listen.filter(({ host }) => !isLoopbackHost(host)).map(formatHostPort)
-  if (httpTls !== null || exposed.length === 0 || publicUrl?.startsWith('https:')) return
+  if (exposed.length === 0 || publicUrl?.startsWith('https:')) return
   log.warn(
     { listen: exposed },
     'clients send passwords and tokens to this node unencrypted: set http.tls.cert and http.tls.key, or http.public_url to the https:// address of the proxy in front',
@@ -213,6 +213,7 @@ function httpDependencies(
         mode: modeOf(config),
         nodeId: config.nodeId,
         clusterId: config.clusterId,
+        canInvite: config.authority !== null,
         addressBook: () => store.reads.cluster()?.members ?? members,
         softwareVersionOf: nodeId => joining.peerVersions().get(nodeId) ?? null,
         msSinceHeardFrom: nodeId => msSinceLastContact(joining, nodeId),

@@ -1,6 +1,6 @@
 // Reports certificates that clients or the other nodes would refuse, before the node starts.
-import { type Config, readCertificates } from '../../config/index.js'
-import { peerCertificateFault, serverCertificateFault } from '../../lib/index.js'
+import { type Config, readAuthority, readCertificates } from '../../config/index.js'
+import { authorityFault, peerCertificateFault, serverCertificateFault } from '../../lib/index.js'
 import { CommandError, exitCodes } from '../index.js'
 
 /**
@@ -10,12 +10,17 @@ import { CommandError, exitCodes } from '../index.js'
  * @throws CommandError
  */
 export async function checkCertificates(
-  { httpTls, peerTls, nodes, nodeId, join }: Config,
+  { authority, httpTls, peerTls, nodes, nodeId, join }: Config,
   { isStrict, warn }: { readonly isStrict: boolean; readonly warn: (text: string) => void },
 ): Promise<void> {
   const report = (problem: string, isFatal: boolean) => {
     if (isStrict || isFatal) throw new CommandError(problem, exitCodes.usage)
     warn(`warning: ${problem}\n`)
+  }
+  if (authority !== null) {
+    const fault = authorityFault(readAuthority(authority))
+    if (fault !== null)
+      report(`certificates made with ${authority.cert} would be refused: ${fault.reason}`, false)
   }
   if (peerTls !== null) {
     const address = nodes.find(node => node.nodeId === nodeId)?.raftAddress ?? null

@@ -106,7 +106,8 @@ function printBanner(config: Config, node: IpamNode, stdout: (text: string) => v
   const address = formatHostPort(node.httpAddress)
   // A certificate covers the node's configured name, which need not be the address it listens on.
   const name = config.nodes.find(({ nodeId }) => nodeId === config.nodeId)?.apiAddress ?? address
-  const url = config.httpTls === null ? `http://${address}` : `https://${name}`
+  const url =
+    (config.httpTls ?? config.authority) === null ? `http://${address}` : `https://${name}`
   const firstCommand =
     config.coreAuthMode === 'open'
       ? `curl -s -X POST ${url}/api/v1/networks -H 'Content-Type: application/json' -d '{"cidr": "10.0.0.0/24"}'`
