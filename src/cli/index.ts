@@ -1,4 +1,5 @@
 // The CLI's exports for the entry point and the local commands.
 export type { ProcessIo } from './context.js'
 export { CommandError, exitCodes } from './errors.js'
+export { positiveNumber } from './parse.js'
 export { type CommandEntry, createProgram, runProgram } from './program.js'

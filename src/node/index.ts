@@ -1,4 +1,5 @@
 // This module's interface to the CLI.
+export { COMMAND_VERSION } from '../ledger/index.js'
 export type { BackupReport } from './check-backup.js'
 export { checkBackup } from './check-backup.js'
 export type { DirectoryReport } from './check-directory.js'

@@ -38,7 +38,7 @@ export const arrows: { readonly [room: string]: readonly string[] } = {
   'src/client': ['src/client/types', 'src/lib'],
   'src/drivers': ['src/client', 'src/lib'],
   'src/scan': ['src/client', 'src/ledger'],
-  'src/cli/local': ['src/cli', 'src/node', 'src/config', 'src/lib'],
+  'src/cli/local': ['src/cli', 'src/client', 'src/node', 'src/config', 'src/lib'],
   'src/cli': [
     'src/lib',
     'src/config',

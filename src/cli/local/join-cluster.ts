@@ -1,0 +1,162 @@
+// The steps of `ipam cluster join`. Whatever can be refused is tried before the invitation is used, and from then on
+// the same command can be run again.
+import { createInterface } from 'node:readline'
+import type { Api } from '../../client/index.js'
+import { decodeJoinToken, isFailure, type JoinToken } from '../../lib/index.js'
+import { COMMAND_VERSION, type DirectoryContents } from '../../node/index.js'
+import { CommandError, exitCodes, type ProcessIo } from '../index.js'
+import type { JoinOptions } from './join.js'
+import { askAdmission, type Newcomer, preview, rehearse } from './join-exchange.js'
+import { type JoinNonce, joinNonce } from './join-nonce.js'
+import { type Machine, machineOf } from './machine.js'
+import {
+  contentsOf,
+  moveDataAside,
+  requireFreePorts,
+  shellWord,
+  startNode,
+  whileStopped,
+} from './machine-node.js'
+import { checkConfiguration, type MemberSettings, writeMemberFiles } from './member-files.js'
+
+const INTERRUPTS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
+
+/** @param typed the token as given on the command line @throws CommandError */
+export async function joinCluster(
+  typed: string,
+  options: JoinOptions,
+  io: ProcessIo,
+): Promise<void> {
+  const token = await readToken(typed, io)
+  const machine = await machineOf(options, io.environment)
+  const nonce = joinNonce(machine, token)
+  const interruption = new AbortController()
+  const newcomer: Newcomer = {
+    token,
+    nonce: nonce.value,
+    raftAddress: machine.raftAddress,
+    apiAddress: machine.apiAddress,
+    commandVersion: COMMAND_VERSION,
+    timeoutMs: options.timeout * 1000,
+    signal: interruption.signal,
+    onProgress: message => io.stderr(`${message} …\n`),
+  }
+  const contents = await contentsOf(machine)
+  if (holdsWork(contents)) {
+    if (!nonce.isStored || !(await hasJoinedAs(contents.nodeId, newcomer)))
+      throw occupied(machine, contents)
+    io.stdout(`This machine has joined already, as node ${contents.nodeId}.\n`)
+    return startNode(machine, io)
+  }
+  // The service is stopped for the rehearsal too, as a member that has lost its data waits on the Raft port.
+  const joined = await whileStopped(machine, () =>
+    abortingOnInterrupt(interruption, () => becomeMember(machine, newcomer, nonce)),
+  )
+  io.stdout(describe(joined, machine))
+  await startNode(machine, io)
+  if (machine.service !== null) io.stdout('The node is running, and has caught up.\n')
+}
+
+async function readToken(typed: string, { stderr }: ProcessIo): Promise<JoinToken> {
+  let text = typed
+  if (typed === '' || typed === '-') {
+    text = ''
+    if (process.stdin.isTTY) stderr('Paste the line from ipam cluster invite: ')
+    const lines = createInterface({ input: process.stdin })
+    for await (const line of lines) {
+      text += line
+      if (process.stdin.isTTY) break
+    }
+    lines.close()
+  }
+  const token = decodeJoinToken(text)
+  if (isFailure(token)) throw new CommandError(token.problem, exitCodes.usage)
+  return token
+}
+
+type Work = Extract<DirectoryContents, { kind: 'single' | 'member' }>
+
+function holdsWork(contents: DirectoryContents): contents is Work {
+  return contents.kind === 'single' || contents.kind === 'member'
+}
+
+function hasJoinedAs(nodeId: number, newcomer: Newcomer): Promise<boolean> {
+  return preview({ ...newcomer, timeoutMs: 0 }).then(
+    answer => answer.node_id === nodeId,
+    error => (error instanceof CommandError ? false : Promise.reject(error)),
+  )
+}
+
+function occupied({ dataDirectory, service }: Machine, { kind, nodeId }: Work): CommandError {
+  const stop = service === null ? 'stop its node' : 'run `systemctl stop ipam`'
+  const empty = `${stop}, move what is in ${shellWord(dataDirectory)} elsewhere, and run this again`
+  return new CommandError(
+    kind === 'single'
+      ? `${dataDirectory} holds the data of a single node, which joining would lose. To keep it, run \`ipam cluster init\` here and invite the other machines. To join without it, ${empty}`
+      : `${dataDirectory} holds the data of node ${nodeId} of a cluster, and a member needs no invitation to come back. If it was removed or is to be replaced, ${empty}`,
+    exitCodes.refused,
+  )
+}
+
+/** `whileStopped` holds Ctrl-C off, but waiting for a cluster may take long. */
+async function abortingOnInterrupt<T>(
+  controller: AbortController,
+  work: () => Promise<T>,
+): Promise<T> {
+  const message = 'interrupted before this machine had joined: run the same command again to go on'
+  const abort = () => controller.abort(new CommandError(message, exitCodes.interrupted))
+  for (const signal of INTERRUPTS) process.on(signal, abort)
+  try {
+    return await work()
+  } finally {
+    for (const signal of INTERRUPTS) process.off(signal, abort)
+  }
+}
+
+async function becomeMember(
+  machine: Machine,
+  newcomer: Newcomer,
+  nonce: JoinNonce,
+): Promise<Api.Joined> {
+  // Somebody may have used the node until it stopped.
+  const contents = await contentsOf(machine)
+  if (holdsWork(contents)) throw occupied(machine, contents)
+  await requireFreePorts(machine)
+  const offer = await rehearse(newcomer, machine.peerListen)
+  // A node that an earlier run has started may have shown its directory to the cluster.
+  const isOwnData = contents.kind === 'untouched' && contents.nodeId === offer.node_id
+  if (offer.has_connected && !isOwnData)
+    throw new CommandError(
+      `this machine joined with that invitation as node ${offer.node_id}, but that node's data is not in ${machine.dataDirectory}. If it is lost, join with a new line from: ipam cluster invite --replace ${offer.node_id}`,
+      exitCodes.refused,
+    )
+  await checkConfiguration(machine, settingsOf(offer))
+  await nonce.store()
+  const joined = await askAdmission(newcomer, offer.members)
+  if (joined.credentials === null) throw new Error('the cluster answered without its secret')
+  const { secret, ca_cert: cert, ca_key: key } = joined.credentials
+  try {
+    if (contents.kind === 'untouched' && !isOwnData) await moveDataAside(machine)
+    await writeMemberFiles(machine, { ...settingsOf(joined), secret, authority: { cert, key } })
+  } catch (error) {
+    throw new CommandError(
+      `this machine was admitted as node ${joined.node_id}, but its files were not written (${(error as Error).message}): correct that, and run the same command again`,
+      exitCodes.unfinished,
+    )
+  }
+  return joined
+}
+
+/** A rehearsal has no id yet, and any will do to try the configuration. */
+function settingsOf({ node_id, options }: Api.Joined): MemberSettings {
+  return { nodeId: node_id ?? 1, clusterId: Number(options.cluster_id), options }
+}
+
+function describe({ node_id, replaces, stays_learner }: Api.Joined, machine: Machine): string {
+  const vote = stays_learner
+    ? 'It gets a copy of the data, but no vote until a third node has joined: two voters are weaker than one.'
+    : replaces === null
+      ? 'It gets its vote once it has caught up.'
+      : `It takes the place of node ${replaces} once it has caught up.`
+  return `This machine is node ${node_id} of the cluster, at https://${machine.apiAddress}.\n${vote}\n`
+}
