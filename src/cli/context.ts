@@ -1,10 +1,19 @@
 // Builds the context of a client command from the shared options.
 import { readFileSync } from 'node:fs'
-import { resolve } from 'node:path'
 import { type Command, Option } from 'commander'
-import { type Api, Client, type ClientOptions } from '../client/index.js'
+import type { Api, Client, ClientOptions } from '../client/index.js'
 import { escapeControls } from '../lib/index.js'
+import { CommandClient } from './command-client.js'
+import {
+  type Connection,
+  type ConnectionFlags,
+  connectionOf,
+  DEFAULT_SERVER,
+  splitServers,
+} from './connection.js'
 import { UsageError } from './errors.js'
+import { renewMembers } from './known-members.js'
+import type { LocalNode } from './local-node.js'
 import { type ColumnChoice, FORMATS, type Format, type Output } from './output.js'
 import { type Profile, pickProfile, readProfiles } from './profiles.js'
 import { paintFor } from './terminal.js'
@@ -22,33 +31,24 @@ export type ProcessIo = {
   readonly isTerminal: boolean
   /** Terminal width of stdout; null or absent if it is not a terminal. */
   readonly columns?: number | null
+  /** The member on this machine; `runProgram` looks for it. */
+  readonly localNode?: LocalNode | null
 }
 
-type ClientFlags = {
-  readonly server?: string[]
-  readonly token?: string
-  readonly tokenFile?: string
-  readonly profile?: string
-  readonly ca?: string
+type ClientFlags = ConnectionFlags & {
   readonly json?: boolean
   readonly output?: Format
   readonly sort?: string
   readonly columns?: string
 }
 
-export type Context = {
+export type Context = Omit<Connection, 'token' | 'tokenFile'> & {
   readonly client: Client
   readonly output: Output
-  readonly servers: readonly string[]
-  readonly ca: string | null
 }
 
-type Connection = Pick<Profile, 'servers' | 'ca'> & {
-  readonly token: string | null
-  readonly tokenFile?: string | null
-}
-
-const DEFAULT_SERVER = 'http://127.0.0.1:8080'
+/** The commands that only read, and whose tables are better old than missing. */
+const READING_COMMANDS = ['who', 'list', 'show', 'stats', 'search', 'history', 'leases']
 
 /** Options that take a value. The word after one of them is that value, not a command name. */
 export const VALUE_FLAGS: readonly string[] = [
@@ -70,7 +70,7 @@ export function withClientOptions(command: Command): Command {
     .optionsGroup(SHARED_GROUP)
     .option(
       '--server <url>',
-      `address of the cluster; several, repeated or with commas, are tried in order (IPAM_SERVER; default ${DEFAULT_SERVER})`,
+      `address of the cluster; several, repeated or with commas, are tried in order (IPAM_SERVER; default: this machine's node, or ${DEFAULT_SERVER})`,
       (value: string, previous: string[] = []) => [...previous, ...splitServers(value)],
     )
     .option('--token <token>', 'API token (IPAM_API_TOKEN)')
@@ -103,17 +103,27 @@ export function withColumnsOption(command: Command): Command {
  * @throws UsageError, CommandError
  */
 export function contextOf(command: Command, io: ProcessIo, profile?: Profile | null): Context {
-  const { environment, stdout, isTerminal } = io
+  const { environment, stdout, isTerminal, localNode = null } = io
   const flags = command.optsWithGlobals<ClientFlags>()
-  const connection = connectionOf(
-    flags,
-    environment,
-    profile === undefined ? profileFor(flags, io) : profile,
-  )
-  const { servers, ca } = connection
-  const client = clientOf(connection, warningPrinter(io))
+  const chosen = profile === undefined ? profileFor(flags, io) : profile
+  const connection = connectionOf(flags, { environment, profile: chosen, localNode })
+  const { token, tokenFile, ...where } = connection
   const columns = io.columns ?? null
   const format = flags.json === true ? 'json' : (flags.output ?? 'table')
+  const { candidates: servers, isOfProfile, isNamed } = connection
+  const ca = readCa(connection.ca)
+  // Whoever passes the profile looks after it.
+  const renews = profile === undefined && chosen !== null && isOfProfile && !isNamed
+  // A program would not see that the data is old.
+  const takesOldData = format === 'table' && READING_COMMANDS.includes(command.name())
+  const failover = !isNamed && servers.length > 1
+  const client = new CommandClient(
+    { servers, token, tokenFile, ca, caOptionName: '--ca', failover, ...warningPrinter(io) },
+    {
+      onAnswered: renews ? server => renewMembers(server, chosen, { environment, ca }) : null,
+      onOldData: takesOldData ? server => io.stderr(oldDataWarning(server)) : null,
+    },
+  )
   const output: Output = {
     format,
     write: stdout,
@@ -122,7 +132,7 @@ export function contextOf(command: Command, io: ProcessIo, profile?: Profile | n
     columns,
     paint: paintFor(isTerminal && columns !== null, environment),
   }
-  return { client, output, servers, ca }
+  return { client, output, ...where }
 }
 
 /** @throws UsageError */
@@ -135,12 +145,8 @@ function columnChoiceOf(command: Command, text: string, format: Format): ColumnC
   return { names, command: group + command.name() }
 }
 
-/** A client for exactly these servers, ignoring flags and environment variables. @throws UsageError */
-export function clientOf(
-  { servers, token, tokenFile = null, ca }: Connection,
-  more: Pick<ClientOptions, 'onWarning'> = {},
-): Client {
-  return new Client({ servers, token, tokenFile, ca: readCa(ca), caOptionName: '--ca', ...more })
+function oldDataWarning(server: string): string {
+  return `warning: the cluster has no leader. This is what ${server} last knew, and may be out of date; see ipam cluster status\n`
 }
 
 /** Each is printed once, though a command may preview its change before it makes it. */
@@ -161,36 +167,6 @@ function profileFor(flags: ClientFlags, { environment, stderr }: ProcessIo): Pro
   return pickProfile(readProfiles(environment, stderr), profileName)
 }
 
-/**
- * Flags override environment variables, which override the profile. A profile's token is only sent to its own servers.
- */
-function connectionOf(flags: ClientFlags, environment: Environment, profile: Profile | null) {
-  // A profile named by --profile overrides environment variables, too.
-  const { IPAM_SERVER, IPAM_API_TOKEN, IPAM_API_TOKEN_FILE, IPAM_CA } =
-    flags.profile === undefined ? environment : {}
-  const explicitServers = flags.server ?? splitServers(IPAM_SERVER ?? '')
-  const servers = explicitServers.length > 0 ? explicitServers.map(withScheme) : profile?.servers
-  const matchingProfile = servers !== undefined && coversServers(profile, servers) ? profile : null
-  if (flags.token !== undefined && flags.tokenFile !== undefined)
-    throw new UsageError('give --token or --token-file, not both')
-  const hasToken = flags.token !== undefined || Boolean(IPAM_API_TOKEN)
-  return {
-    tokenFile: flags.tokenFile ?? (hasToken ? null : IPAM_API_TOKEN_FILE || null),
-    servers: servers ?? [DEFAULT_SERVER],
-    token: flags.token ?? (IPAM_API_TOKEN || (matchingProfile?.token ?? null)),
-    ca: absolute(flags.ca ?? (IPAM_CA || (matchingProfile?.ca ?? null))),
-  }
-}
-
-/** The path may be saved in a profile, so it must work from any directory. */
-function absolute(path: string | null): string | null {
-  return path === null ? null : resolve(path)
-}
-
-function coversServers(profile: Profile | null, servers: readonly string[]): boolean {
-  return profile !== null && servers.every(server => profile.servers.includes(server))
-}
-
 /** @throws UsageError */
 export function readCa(file: string | null): string | null {
   if (file === null) return null
@@ -199,12 +175,4 @@ export function readCa(file: string | null): string | null {
   } catch (error) {
     throw new UsageError(`the certificates cannot be read: ${(error as Error).message}`)
   }
-}
-
-function splitServers(text: string): string[] {
-  return text.split(/[\s,]+/).filter(Boolean)
-}
-
-function withScheme(server: string): string {
-  return /^https?:\/\//.test(server) ? server : `http://${server}`
 }

@@ -12,6 +12,10 @@ export type Profile = {
   readonly user: string | null
   /** Path of the trusted CA certificates. */
   readonly ca: string | null
+  /** URLs of the cluster's members, the one that answered last first. Absent behind a balancer. */
+  readonly members?: readonly string[]
+  /** The cluster that they belong to. */
+  readonly cluster_uuid?: string
 }
 
 export type Profiles = {
@@ -73,8 +77,9 @@ export function pickProfile({ current, profiles }: Profiles, name: string | null
 }
 
 function validateProfiles(value: Profiles): Profiles {
-  for (const { servers, token } of Object.values(value.profiles)) {
-    if (!Array.isArray(servers) || typeof token !== 'string') throw new Error('not a profile')
+  for (const { servers, token, members = [] } of Object.values(value.profiles)) {
+    if (!Array.isArray(servers) || !Array.isArray(members) || typeof token !== 'string')
+      throw new Error('not a profile')
   }
   return { current: value.current ?? null, profiles: value.profiles }
 }

@@ -4,6 +4,7 @@ import { RefusedError, UnreachableError } from '../client/index.js'
 import { type ProcessIo, SHARED_GROUP, VALUE_FLAGS, withClientOptions } from './context.js'
 import { describeProgram } from './describe-program.js'
 import { CommandError, exitCodes, InterruptedError, UsageError } from './errors.js'
+import { findLocalNode } from './local-node.js'
 import { paintFor } from './terminal.js'
 
 /** A command whose module is loaded only when it is invoked. */
@@ -278,7 +279,8 @@ export async function runProgram(
 ): Promise<number> {
   try {
     const invoked = invokedEntries(program, args)
-    const root = await commandTree(program, invoked)
+    const localNode = await findLocalNode(io.environment)
+    const root = await commandTree({ ...program, io: { ...program.io, localNode } }, invoked)
     configure(root, io)
     await root.parseAsync(args, { from: 'user' })
     return exitCodes.done

@@ -1,7 +1,7 @@
 // The API's HTTP client. Tries the servers in order until one responds. Every write carries an Idempotency-Key, so it
 // can be retried on another server if the connection breaks.
 import { escapeControls } from '../lib/index.js'
-import { describeConnectionError, type HttpAnswer, send } from './request.js'
+import { describeConnectionError, type HttpAnswer, mayHaveArrived, send } from './request.js'
 import { readTokenFile } from './token-file.js'
 import type {
   Answer,
@@ -23,6 +23,11 @@ export type ClientOptions = {
   readonly token?: string | null
   /** A file that holds the token, in place of `token`. Read for each request, as Kubernetes replaces it. */
   readonly tokenFile?: string | null
+  /**
+   * For the members of one cluster: also goes on to the next after two seconds without a connection, or a 503 that
+   * changed nothing, and stays with the one that answered.
+   */
+  readonly failover?: boolean
   /** Timeout per attempt; default: 30 seconds. */
   readonly timeoutMs?: number
   /** Trusted CA certificates in PEM; default: the system's. */
@@ -69,6 +74,8 @@ export type Stream = {
 
 const PAGE_ROWS = 1000
 const TIMEOUT_MS = 30_000
+/** Enough for one lost packet. A machine that is switched off refuses nothing. */
+const CONNECT_TIMEOUT_MS = 2_000
 
 export class Client {
   readonly #options: ClientOptions
@@ -77,6 +84,11 @@ export class Client {
   constructor(options: ClientOptions) {
     this.#options = options
     this.#servers = [...options.servers]
+  }
+
+  /** The server that is asked first. */
+  get server(): string {
+    return this.#servers[0] ?? ''
   }
 
   /** A client for the same servers with a different token. */
@@ -162,23 +174,45 @@ export class Client {
   /** @param newSignal called for each server, so that one that hangs does not use up the time of the others */
   async #send(request: ApiRequest, newSignal: () => AbortSignal): Promise<HttpAnswer> {
     const { method } = request
-    const { ca = null, caOptionName } = this.#options
+    const { ca = null, caOptionName, failover = false } = this.#options
     const body = request.file ?? (request.body === undefined ? null : JSON.stringify(request.body))
     const failures: string[] = []
     let timedOut = false
     // Every attempt uses the same Idempotency-Key, as a server that did not respond may have applied the write.
     const headers = this.#headers(request)
-    for (const server of this.#servers) {
+    const servers = [...this.#servers]
+    let refusal: { readonly server: string; readonly error: RefusedError } | null = null
+    let doubted: string | null = null
+    for (const server of servers) {
       const signal = newSignal()
       if (signal.aborted) break
+      const hasNext = failover && server !== servers.at(-1)
+      const connectTimeoutMs = hasNext ? CONNECT_TIMEOUT_MS : undefined
       try {
-        return await send(urlOf(server, request), { method, headers, body, signal, ca })
+        const sent = { method, headers, body, signal, ca, connectTimeoutMs }
+        const response = await send(urlOf(server, request), sent)
+        if (response.status !== 503 || (!failover && doubted === null)) {
+          if (failover) this.#prefer(server)
+          return response
+        }
+        refusal = { server, error: refusedError(request, 503, await textOf(response)) }
+        const { outcome, reason } = Object(refusal.error.body)
+        // Any other node would take as long, or could hide that the write may yet be applied.
+        if (!failover || outcome !== 'known' || reason === 'timeout') break
       } catch (error) {
         failures.push(`${server}: ${describeConnectionError(error, server, caOptionName)}`)
         timedOut ||= signal.aborted
+        if (method !== 'GET' && mayHaveArrived(error)) doubted = server
       }
     }
-    throw new UnreachableError(`no server answered (${failures.join('; ')})`, timedOut)
+    if (refusal === null)
+      throw new UnreachableError(`no server answered (${failures.join('; ')})`, timedOut)
+    if (failover) this.#prefer(refusal.server)
+    throw doubted === null ? refusal.error : inDoubt(refusal.error, doubted)
+  }
+
+  #prefer(server: string): void {
+    this.#servers.push(...this.#servers.splice(0, this.#servers.indexOf(server)))
   }
 
   #headers(request: ApiRequest): Record<string, string> {
@@ -196,6 +230,12 @@ export class Client {
     if (request.ifMatch !== undefined) headers['if-match'] = `"${request.ifMatch}"`
     return headers
   }
+}
+
+/** The node that says "nothing was changed" does not know that another one got the write. */
+function inDoubt({ status, path, body }: RefusedError, server: string): RefusedError {
+  const message = `${server} was sent the change but did not answer, and no other node can take it now. Whether it was made is unknown (${status})`
+  return new RefusedError(status, message, path, { ...Object(body), outcome: 'unknown' })
 }
 
 /** An answer without an object for a body has them in a header. */

@@ -1,5 +1,5 @@
 // HTTP requests using node:http(s) instead of `fetch`, which would add about 50% to Node's startup time.
-import type { IncomingHttpHeaders, IncomingMessage, RequestOptions } from 'node:http'
+import type { ClientRequest, IncomingHttpHeaders, IncomingMessage, RequestOptions } from 'node:http'
 
 export type HttpRequest = {
   readonly method: string
@@ -8,6 +8,8 @@ export type HttpRequest = {
   readonly signal: AbortSignal
   /** Certificates in PEM that are trusted instead of those of the system. */
   readonly ca: string | null
+  /** How long a new connection may take, with its TLS handshake; default: as long as `signal` allows. */
+  readonly connectTimeoutMs?: number | undefined
 }
 
 export type HttpAnswer = {
@@ -50,6 +52,8 @@ async function sendOnce(url: URL, request: HttpRequest): Promise<HttpAnswer> {
   return new Promise((resolve, reject) => {
     const attempt = (isFirst: boolean) => {
       const outgoing = open(url, options)
+      if (request.connectTimeoutMs !== undefined)
+        limitConnecting(outgoing, request.connectTimeoutMs)
       outgoing.once('response', response =>
         resolve({ status: response.statusCode ?? 0, headers: response.headers, body: response }),
       )
@@ -62,6 +66,27 @@ async function sendOnce(url: URL, request: HttpRequest): Promise<HttpAnswer> {
     }
     attempt(true)
   })
+}
+
+function limitConnecting(outgoing: ClientRequest, timeoutMs: number): void {
+  outgoing.once('socket', socket => {
+    if (outgoing.reusedSocket) return
+    const giveUp = () =>
+      outgoing.destroy(
+        Object.assign(new Error('no connection'), { code: 'ETIMEDOUT', syscall: 'connect' }),
+      )
+    const timer = setTimeout(giveUp, timeoutMs)
+    socket.once(outgoing.protocol === 'https:' ? 'secureConnect' : 'connect', () =>
+      clearTimeout(timer),
+    )
+    outgoing.once('close', () => clearTimeout(timer))
+  })
+}
+
+/** Whether the server may have got the request, although it ended in this error. */
+export function mayHaveArrived(error: unknown): boolean {
+  const { code = '', name } = error as NodeJS.ErrnoException
+  return ['ECONNRESET', 'EPIPE'].includes(code) || name === 'AbortError' || name === 'TimeoutError'
 }
 
 /** A human-readable cause of a connection error. @param server the server's URL */

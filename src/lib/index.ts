@@ -44,6 +44,7 @@ export {
   rdIn,
   searchableValues,
 } from './markers.js'
+export { MEMBERS_FILE, memberUrl } from './member-url.js'
 export {
   ASN_MAX,
   type HiddenPool,

@@ -16,6 +16,7 @@ import { startDivergenceMonitor } from './divergence-monitor.js'
 import { proposeGenesis } from './genesis.js'
 import { createHistoryConflictHandler } from './history-conflict.js'
 import { machineFacts } from './machine-facts.js'
+import { keepMembersFile } from './members-file.js'
 import { addNodeGauges, raftMetrics } from './node-metrics.js'
 import type { NodeResources, RunningMember } from './node-resources.js'
 import { coreOptions, driverOptions, gatewayOptions } from './options.js'
@@ -60,6 +61,8 @@ export function startMember(opened: NodeResources): RunningMember {
   const dhcpDesk = createDhcpDesk(opened, driver, directory.identity.startCount)
   const member = { driver, gateway, comparison, conflicts, dhcpDesk, registry }
   addGauges(opened, member)
+  if (config.authority !== null)
+    closing.add('list of members', keepMembersFile(config.dataDirectory, store, log))
   driver.start()
   const { clusterId } = config
   // `genesis` is the first command in the log, which creates the cluster's identity.

@@ -25,7 +25,7 @@ export function dockerPluginCommand(io: ProcessIo): Command {
       throw new UsageError('the driver takes its token only from --token-file')
     if (!/^[\w.-]+$/.test(hostName) || /^localhost\b/.test(hostName))
       throw new UsageError(`"${hostName}" cannot tell this host from others: give a --host-name`)
-    const { servers, ca: caFile } = contextOf(command, io, null)
+    const { candidates: servers, ca: caFile } = contextOf(command, io, null)
     const cluster = { servers, tokenFile: tokenFile || null, caFile, caOptionName: '--ca' }
     const report = (line: string) => stderr(`${line}\n`)
     await startDockerPlugin({ ...cluster, socket, engineSocket, hostName }, report)

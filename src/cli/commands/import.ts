@@ -91,7 +91,7 @@ export function importCommand(io: ProcessIo): Command {
     const { fromNetbox: url, token = null } = options
     // With --from-netbox, --token is NetBox's token and must not be sent to the ipam server.
     if (url !== undefined) command.setOptionValue('token', undefined)
-    const { client, output, ca } = contextOf(command, io)
+    const { client, output, namedCa } = contextOf(command, io)
     // With --yes the rows are printed last, which is too late to refuse a column.
     if (output.choice !== null)
       chooseColumns(output.choice, [{} as never], isHumanReadable(output) ? columns : [])
@@ -104,7 +104,7 @@ export function importCommand(io: ProcessIo): Command {
     const source =
       url === undefined
         ? { name: basename(file ?? ''), bytes: await readImportFile(file ?? '') }
-        : await readNetBox({ url, token, ca: readCa(ca) }, text => showStatus(io, text))
+        : await readNetBox({ url, token, ca: readCa(namedCa) }, text => showStatus(io, text))
     const planned = await upload(client, source, options)
     const isPreview = options.dryRun === true
     const showsPlan = options.yes !== true || isPreview || planned.steps === 0

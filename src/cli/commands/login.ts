@@ -5,14 +5,15 @@ import { Command, Option } from 'commander'
 import type { Client } from '../../client/index.js'
 import { timeInDays } from '../cluster-time.js'
 import {
-  clientOf,
   contextOf,
   type Environment,
   type ProcessIo,
+  readCa,
   withClientOptions,
   withListOptions,
 } from '../context.js'
 import { UsageError } from '../errors.js'
+import { learnMembers } from '../known-members.js'
 import { type Column, show, showList } from '../output.js'
 import { wholeNumber } from '../parse.js'
 import { promptLine } from '../password.js'
@@ -52,24 +53,23 @@ export function loginCommand(io: ProcessIo): Command {
     const name = profile ?? environment.IPAM_PROFILE ?? DEFAULT_NAME
     const profiles = readProfiles(environment, stderr)
     const oldProfile = Object.hasOwn(profiles.profiles, name) ? pickProfile(profiles, name) : null
-    const { client, output, servers, ca } = contextOf(command, io, oldProfile)
+    const { client, output, servers, ca, isOfProfile } = contextOf(command, io, oldProfile)
     const given = command.optsWithGlobals<{ token?: string; tokenFile?: string }>()
     if (given.tokenFile !== undefined)
       throw new UsageError('a token file needs no login: set IPAM_API_TOKEN_FILE')
     const obtainToken = options.browser ? byBrowser : byPassword
+    const asked = client.withToken(given.token ?? null)
     const credentials =
       given.token === undefined
-        ? await obtainToken(client.withToken(null), { ...options, oldProfile, io })
-        : await verifyToken(client, given.token)
+        ? await obtainToken(asked, { ...options, oldProfile, io })
+        : await verifyToken(asked, given.token)
     // The request to revoke the old token authenticates with that token. If a new cluster now runs at this address, the
     // request then fails, instead of revoking an unrelated token with the same id.
-    if (
-      oldProfile !== null &&
-      oldProfile.token_id !== null &&
-      String(oldProfile.servers) === String(servers)
-    )
+    if (isOfProfile && oldProfile?.token_id != null)
       await revoke(client.withToken(oldProfile.token), oldProfile.token_id)
-    const newProfile = { servers, ca, ...credentials }
+    const asker = { token: credentials.token, ca: readCa(ca) }
+    const known = await learnMembers(asked.server, { servers }, asker)
+    const newProfile = { servers, ca, ...credentials, ...known }
     const path = writeProfiles(environment, {
       current: name,
       profiles: { ...profiles.profiles, [name]: newProfile },
@@ -133,11 +133,13 @@ export function logoutCommand(io: ProcessIo): Command {
     const profile = pickProfile(profiles, name)
     if (name === null || profile === null) throw new UsageError('nobody is signed in here')
     const { output } = contextOf(command, io, profile)
+    // Only the profile's own servers are told, whatever flags and variables name.
+    const { client } = contextOf(new Command(), { ...io, environment: {} }, profile)
     const { [name]: _removed, ...others } = profiles.profiles
     const current = profiles.current === name ? null : profiles.current
     writeProfiles(environment, { current, profiles: others })
     const { token_id: id } = profile
-    const isRevoked = id !== null && (await revoke(clientOf(profile), id))
+    const isRevoked = id !== null && (await revoke(client, id))
     const tokenNote = isRevoked
       ? ', and its token revoked'
       : '. Its token was not revoked: see ipam token list'

@@ -63,6 +63,7 @@ export type Paths = {
   '/api/v1/cluster/nodes': { POST: { body: Api.NewMember; answer: undefined } }
   '/api/v1/cluster/nodes/{id}': { DELETE: { params: { id: string | number }; query?: { readonly force?: boolean | undefined }; answer: undefined } }
   '/api/v1/cluster/replace': { POST: { body: Api.Replacement; answer: undefined } }
+  '/api/v1/cluster/servers': { GET: { answer: Api.ClusterServers } }
   '/api/v1/cluster/state-hash': { GET: { answer: Api.StateHash } }
   '/api/v1/cluster/status': { GET: { answer: Api.ClusterStatus } }
   '/api/v1/cluster/transfer': { POST: { body?: Api.Transfer; answer: undefined } }

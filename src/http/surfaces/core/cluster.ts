@@ -12,11 +12,12 @@ import {
 } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { timestampField, view } from '../../answer/view.js'
+import type { App } from '../../app.js'
 import type { Call } from '../../call.js'
 import { defineRoute, type Route } from '../../route.js'
 import { Clock, tryLeaderView } from './clock.js'
 import { MemberChange, presentMemberChange } from './member-change.js'
-import { type Cluster, memberIds, memberSchema, presentMembers } from './member-view.js'
+import { apiUrlOf, type Cluster, memberIds, memberSchema, presentMembers } from './member-view.js'
 
 const tag = 'Cluster'
 const LEGACY_STATUS_PATH = '/cluster/status'
@@ -195,6 +196,34 @@ const status = defineRoute({
   },
 })
 
+const ClusterServers = view<App>('ClusterServers', {
+  cluster_uuid: [Type.String(), app => app.service.nodeView.reads.cluster()?.clusterUuid ?? ''],
+  node_id: [Type.Integer({ description: 'The queried node.' }), app => app.cluster.nodeId],
+  servers: [
+    Type.Array(Type.Object({ node_id: Type.Integer(), url: Type.String() })),
+    app =>
+      app.cluster.addressBook().flatMap(({ nodeId }) => {
+        const url = apiUrlOf(app, nodeId)
+        const isGone = nodeId === app.cluster.nodeId && app.cluster.removed()
+        return url === null || isGone ? [] : [{ node_id: nodeId, url }]
+      }),
+  ],
+})
+
+const servers = defineRoute({
+  method: 'GET',
+  paths: ['/api/v1/cluster/servers'],
+  id: 'clusterServers',
+  tag,
+  summary: 'Where clients reach the members',
+  description: 'For a client that goes on when a node is dead. It needs no majority.',
+  permission: 'read',
+  scoped: true,
+  direct: true,
+  answers: { 200: { description: 'As this node knows them.', schema: ClusterServers.schema } },
+  handle: async ({ app }) => ({ status: 200, body: ClusterServers.toJson(app) }),
+})
+
 const stateHash = defineRoute({
   method: 'GET',
   paths: ['/api/v1/cluster/state-hash', '/cluster/state-hash'],
@@ -229,4 +258,4 @@ const stateHash = defineRoute({
   },
 })
 
-export const clusterRoutes: readonly Route[] = [status, stateHash]
+export const clusterRoutes: readonly Route[] = [status, servers, stateHash]

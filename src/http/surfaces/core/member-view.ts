@@ -1,6 +1,7 @@
 // A member's entry in the cluster status.
 
 import { Type } from '@sinclair/typebox'
+import { memberUrl } from '../../../lib/index.js'
 import type { Health, LeaderView, MemberReport, RaftStatusView } from '../../../service/index.js'
 import { memberChangeBlockedReason } from '../../../service/index.js'
 import { timestampOrNull } from '../../answer/timestamps.js'
@@ -161,8 +162,7 @@ export function presentMembers(cluster: Cluster): readonly object[] {
 /** Members are taken to speak TLS if this node does. */
 export function apiUrlOf({ cluster, options }: App, nodeId: number): string | null {
   const address = cluster.addressBook().find(entry => entry.nodeId === nodeId)?.apiAddress ?? ''
-  if (address === '' || /^(0\.0\.0\.0|\[::\])?:/.test(address)) return null
-  return `${options.tls === null ? 'http' : 'https'}://${address}`
+  return memberUrl(address, options.tls !== null)
 }
 
 export function memberIds({ service }: App, { membership }: RaftStatusView): number[] {

@@ -1,0 +1,10 @@
+// Where clients reach a member: the node says it, and the command line reads it.
+
+/** In the data directory: the members' URLs, one a line. */
+export const MEMBERS_FILE = '.members'
+
+/** @param apiAddress HOST:PORT @returns null if that names no machine, as 0.0.0.0 does */
+export function memberUrl(apiAddress: string, hasTls: boolean): string | null {
+  if (apiAddress === '' || /^(0\.0\.0\.0|\[::\])?:/.test(apiAddress)) return null
+  return `${hasTls ? 'https' : 'http'}://${apiAddress}`
+}
