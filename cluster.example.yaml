@@ -235,6 +235,8 @@ webhooks:
   concurrency: 32
   # Attempts an hour for one webhook; further events wait.
   per_hour: 1000
+  # Go on serving webhooks that were made without sign-in, though auth.core is required.
+  ownerless: false
 
 history:
   # How long history is kept: audit log, history of addresses, watch.

@@ -28,7 +28,7 @@ export async function mayGoOn(
   { yes, dryRun }: ConfirmOptions,
   preview: () => Promise<Preview>,
 ): Promise<boolean> {
-  if (!dryRun && (yes || !io.isTerminal || !process.stdin.isTTY)) return true
+  if (!dryRun && (yes || !canAsk(io))) return true
   const { answer, lines, isHarmless } = await preview().catch((error): Preview => {
     if (dryRun || !isUnknownParameter(error, 'dry_run')) throw error
     return { answer: {}, lines: ['This server is too old to show what would happen.'] }
@@ -40,9 +40,20 @@ export async function mayGoOn(
   }
   if (isHarmless) return true
   io.stderr(`${text}\n`)
+  await askToGoOn(io)
+  return true
+}
+
+/** @throws CommandError if the user says no */
+export async function askToGoOn(io: ProcessIo): Promise<void> {
+  if (!canAsk(io)) return
   const { promptLine } = await import('./password.js')
-  if (/^y(es)?$/i.test(await promptLine(io, 'Go on? yes or no', 'no'))) return true
+  if (/^y(es)?$/i.test(await promptLine(io, 'Go on? yes or no', 'no'))) return
   throw new CommandError('nothing was changed', exitCodes.refused)
+}
+
+function canAsk({ isTerminal }: ProcessIo): boolean {
+  return isTerminal && process.stdin.isTTY
 }
 
 /** `1 range`, `2 ranges`. */

@@ -4,9 +4,17 @@ export { readAuthority, readCertificates } from './certificates.js'
 export { editConfigText } from './edit-config.js'
 export { formatEffectiveConfig } from './effective-config.js'
 export type { Config, ConfigSources, OptionValues } from './load.js'
-export { loadConfig, loadDataDirectory, loadGivenOptions, readPort } from './load.js'
+export {
+  DEFAULT_PORT,
+  loadConfig,
+  loadDataDirectory,
+  loadGivenOptions,
+  readPort,
+  UnlistedNodeError,
+} from './load.js'
 export type { OptionKey, OptionSpec } from './option-table.js'
 export { environmentName, optionTable } from './option-table.js'
+export { readSecret } from './secret-file.js'
 export type { HostPort, NodeSpec } from './values.js'
 export {
   ConfigError,

@@ -86,6 +86,12 @@ export const leaderOptions = [
     help: 'Attempts an hour for one webhook; further events wait',
   },
   {
+    key: 'webhooks.ownerless',
+    type: 'flag',
+    default: false,
+    help: 'Go on serving webhooks that were made without sign-in, though auth.core is required',
+  },
+  {
     key: 'history.retention',
     type: 'duration',
     default: '365d',

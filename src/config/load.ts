@@ -99,6 +99,7 @@ export type Config = {
     readonly retryMs: number
     readonly concurrency: number
     readonly perHour: number
+    readonly servesOwnerless: boolean
   }
   readonly historyRetentionMs: number
   readonly historyRowsMax: number
@@ -121,18 +122,26 @@ export type ConfigSources = {
   readonly file: string | null
   readonly environment: { readonly [name: string]: string | undefined }
   readonly flags: { readonly [Key in OptionKey]?: unknown }
+  /** This node as its data directory records it, for a member that `nodes` lacks. */
+  readonly recordedNode?: NodeSpec
 }
+
+/** The options do not say where this node listens. Its data directory may. */
+export class UnlistedNodeError extends ConfigError {}
 
 /** Validated values by option key, before they become a Config; also what `--check` prints. */
 export type OptionValues = { readonly [Key in OptionKey]: unknown }
 
 /** Time for load balancers to notice that a node is stopping: five health checks with deploy/haproxy.cfg. */
 const DRAIN_MS = 500
-const DEFAULT_PORT = 8080
+export const DEFAULT_PORT = 8080
 
 /** @throws ConfigError with one full sentence. */
 export function loadConfig(sources: ConfigSources): { config: Config; values: OptionValues } {
-  const complete = readValues(sources, optionTable) as OptionValues
+  const read = readValues(sources, optionTable) as OptionValues
+  const { recordedNode } = sources
+  const listed = (read.nodes ?? []) as readonly NodeSpec[]
+  const complete = recordedNode ? { ...read, nodes: [...listed, recordedNode] } : read
   const config = buildConfig(complete, sources.environment)
   return { config, values: withDerivedValues(complete, config) }
 }
@@ -147,7 +156,9 @@ export function loadDataDirectory(sources: ConfigSources): string {
 export function loadGivenOptions(sources: ConfigSources): Partial<OptionValues> {
   const fromFile = sources.file === null ? {} : readFile(sources.file)
   const isGiven = ({ key }: OptionSpec) =>
-    (sources.environment[environmentName(key)] ?? fromFile[key]) !== undefined
+    (sources.flags[key as OptionKey] ??
+      sources.environment[environmentName(key)] ??
+      fromFile[key]) !== undefined
   const values = Object.entries(readValues(sources, optionTable.filter(isGiven)))
   return Object.fromEntries(values.filter(([, value]) => value !== null))
 }
@@ -240,8 +251,8 @@ function buildConfig(values: OptionValues, environment: ConfigSources['environme
   const self = nodes.find(node => node.nodeId === nodeId)
   if (nodes.length > 0 && self === undefined && values.join !== true) {
     const ids = nodes.map(node => node.nodeId).join(', ')
-    throw new ConfigError(
-      `node ${nodeId} is not among nodes (${ids}); say which one this is with --node`,
+    throw new UnlistedNodeError(
+      `node ${nodeId} is not among nodes (${ids}), and its data directory is not a member's; say which one this is with --node, or add its line to nodes`,
     )
   }
   const listen = (values.listen as readonly HostPort[] | null) ?? [
@@ -251,7 +262,7 @@ function buildConfig(values: OptionValues, environment: ConfigSources['environme
     (values.peer_listen as readonly HostPort[] | null) ??
     (self === undefined ? [] : [parseHostPort(self.raftAddress) as HostPort])
   if (values.join === true && peerListen.length === 0) {
-    throw new ConfigError(
+    throw new UnlistedNodeError(
       `to join, node ${nodeId} needs an address for the other nodes: its own line in nodes, or --peer-listen`,
     )
   }
@@ -339,6 +350,7 @@ function webhookOptions(values: OptionValues): Config['webhooks'] {
     retryMs: values['webhooks.retry_wait'] as number,
     concurrency: values['webhooks.concurrency'] as number,
     perHour: values['webhooks.per_hour'] as number,
+    servesOwnerless: values['webhooks.ownerless'] as boolean,
   }
 }
 

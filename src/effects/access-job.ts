@@ -10,15 +10,14 @@ import {
   REVOKED_TOKEN,
   type User,
   type Webhook,
+  type WebhookPolicy,
 } from '../ledger/index.js'
 import { submitJobCommand } from './job-commands.js'
 import { LeaderWork, type LeaderWorkDependencies } from './leader-work.js'
 import type { Sleep } from './repeating-task.js'
 
-export type AccessJobOptions = {
+export type AccessJobOptions = WebhookPolicy & {
   readonly providerTtlMs: number
-  /** Whether anybody may watch changes without a token. */
-  readonly isOpen: boolean
 }
 
 export type AccessJobDependencies = LeaderWorkDependencies & {
@@ -59,7 +58,7 @@ export class AccessJob {
       return
     }
     const { gateway, dependsOnProvider, entryTimeMs } = this.dependencies
-    const { providerTtlMs, isOpen } = this.options
+    const { providerTtlMs, ...policy } = this.options
     const reads = this.dependencies.reads()
     if ((reads.cluster()?.commandVersion ?? 1) < PROMISE_VERSION) return
     const [identities, timeMs] = [reads.identities(), entryTimeMs()]
@@ -71,7 +70,7 @@ export class AccessJob {
     const stoppedWebhookIds: number[] = []
     let nextEndMs = Number.POSITIVE_INFINITY
     for (const webhook of reads.webhooks.allWebhooks()) {
-      const loss = lossOfWebhook(identities, webhook, { timeMs, isOpen })
+      const loss = lossOfWebhook(identities, webhook, { ...policy, timeMs })
       if (loss === null)
         nextEndMs = Math.min(nextEndMs, identities.user(webhook.userId)?.tokensUntilMs ?? nextEndMs)
       // Nobody misses one that was switched off, and that of a deleted user is about to be deleted.

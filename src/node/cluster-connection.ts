@@ -46,8 +46,9 @@ export function createClusterConnection(
 ): ClusterConnection {
   const self = ownNodeSpec(config)
   const { dataUuid, bootstrap: recordedBootstrap } = directory.identity
-  // The configured initial members. A node that joins an existing cluster lists none.
-  const listed = config.join ? [] : config.nodes.length > 0 ? [...config.nodes] : [self]
+  // The configured initial members. A node that joins an existing cluster lists only its own line, if it has one.
+  const named = config.nodes.length > 0 ? config.nodes : [self]
+  const listed = config.join ? config.nodes.filter(node => node === self) : [...named]
   listed.sort((left, right) => left.nodeId - right.nodeId)
   const bootstrap = new ClusterBootstrap(
     { listed, join: config.join },
@@ -102,7 +103,7 @@ export function createClusterConnection(
     connected: () => {
       const { nodeId, raftAddress, apiAddress } = self
       // `named`: the addresses come from the `nodes` option and are not just listen addresses.
-      const thisNode = { nodeId, raftAddress, apiAddress, dataUuid, named: !config.join }
+      const thisNode = { nodeId, raftAddress, apiAddress, dataUuid, named: listed.includes(self) }
       return [thisNode, ...bootstrap.connectedPeers()]
     },
     peerVersions: () => {

@@ -4,14 +4,20 @@ import { mkdtemp, readdir, rename } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Member } from '../ledger/index.js'
 import { DirectoryInUseError, DirectoryLock, readIdentity } from '../raft/index.js'
-import { isUntouchedState, readOfflineState } from '../store/index.js'
+import { readOfflineState, readStateUsage } from '../store/index.js'
 
 export type DirectoryContents =
   | { readonly kind: 'empty' }
-  /** A node has run here, and nobody has used it. */
-  | { readonly kind: 'untouched'; readonly nodeId: number }
+  /** A node has run here, and nobody has used it. If it is not founded, it only waited for a cluster. */
+  | { readonly kind: 'untouched'; readonly nodeId: number; readonly isFounded: boolean }
   /** The only member of its cluster, with somebody's work. */
-  | { readonly kind: 'single'; readonly nodeId: number; readonly clusterId: number }
+  | {
+      readonly kind: 'single'
+      readonly nodeId: number
+      readonly clusterId: number
+      readonly own: Member
+      readonly ownerlessWebhookUrls: readonly string[]
+    }
   /** One of several members. `own` is its entry in the member list, if it has received that. */
   | { readonly kind: 'member'; readonly nodeId: number; readonly own: Member | null }
 
@@ -22,12 +28,15 @@ export async function readDirectoryContents(directory: string): Promise<Director
   const { nodeId, term } = identity
   const state = readOfflineState(directory)
   if (state?.cluster == null)
-    return term === 0 ? { kind: 'untouched', nodeId } : { kind: 'member', nodeId, own: null }
+    return term === 0
+      ? { kind: 'untouched', nodeId, isFounded: false }
+      : { kind: 'member', nodeId, own: null }
   const { members, clusterId } = state.cluster
   const own = members.find(member => member.nodeId === nodeId) ?? null
   if (own === null || members.length > 1) return { kind: 'member', nodeId, own }
-  if (isUntouchedState(state.databasePath)) return { kind: 'untouched', nodeId }
-  return { kind: 'single', nodeId, clusterId }
+  const { isUntouched, ownerlessWebhookUrls } = readStateUsage(state.databasePath)
+  if (isUntouched) return { kind: 'untouched', nodeId, isFounded: true }
+  return { kind: 'single', nodeId, clusterId, own, ownerlessWebhookUrls }
 }
 
 /** Whether a node runs on the directory. */

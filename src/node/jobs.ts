@@ -31,6 +31,7 @@ import { mailerFactory, webhookTransportFactory } from './delivery-transports.js
 import { firstAdminPasswordReader } from './identity.js'
 import { addWebhookGauge, mailMetrics, webhookMetrics } from './node-metrics.js'
 import type { NodeResources, RunningMember } from './node-resources.js'
+import { webhookPolicy } from './options.js'
 import { SecretsToSeal } from './secret-to-seal.js'
 import { startAccessJob } from './start-access-job.js'
 import { startMemberJobs } from './start-member-jobs.js'
@@ -332,7 +333,7 @@ function startWebhookJob(
       openSecret: sealed => identity.sealer.open(sealed, WEBHOOK_SECRET_PURPOSE),
       watchEvent,
       ...webhookAccess(() => store.reads, {
-        isOpen: config.coreAuthMode === 'open',
+        ...webhookPolicy(config),
         timeMs: () => driver.entryTimeMs(),
       }),
       openTransport: webhookTransportFactory(opened),

@@ -3,6 +3,7 @@
 import { type Config, formatHostPort } from '../config/index.js'
 import { type GatewayOptions, gatewayDefaults } from '../gateway/index.js'
 import { defaultHttpOptions, type HttpOptions, type LimitOptions } from '../http/index.js'
+import type { WebhookPolicy } from '../ledger/index.js'
 import type { RaftNodeOptions } from '../raft/core/index.js'
 import type { RaftDriverOptions } from '../raft/index.js'
 import { defaultServiceOptions, type ServiceOptions } from '../service/index.js'
@@ -69,6 +70,10 @@ export function serviceOptions(config: Config): ServiceOptions {
   }
 }
 
+export function webhookPolicy({ coreAuthMode, webhooks }: Config): WebhookPolicy {
+  return { isOpen: coreAuthMode === 'open', servesOwnerless: webhooks.servesOwnerless }
+}
+
 export function httpOptions(config: Config): HttpOptions {
   return {
     ...defaultHttpOptions,
@@ -77,6 +82,7 @@ export function httpOptions(config: Config): HttpOptions {
     dhcpInterfaces: config.dhcp.interfaces,
     auth: config.coreAuthMode,
     isOpenOnlyLocally: !config.isCoreAuthChosen,
+    servesOwnerlessWebhooks: config.webhooks.servesOwnerless,
     limits: limitOptions(config),
     corsOrigins: config.corsOrigins,
     allowedHostNames: config.allowedHostNames,

@@ -3,6 +3,7 @@ import { AccessJob, jobWakeups } from '../effects/index.js'
 import { systemClock } from '../raft/index.js'
 import { dependsOnProvider } from '../service/index.js'
 import type { NodeResources, RunningMember } from './node-resources.js'
+import { webhookPolicy } from './options.js'
 
 /** @returns a function that stops it */
 export function startAccessJob(
@@ -10,7 +11,7 @@ export function startAccessJob(
   { gateway, driver }: RunningMember,
 ): () => void {
   const job = new AccessJob(
-    { providerTtlMs: config.providers.rules.tokensTtlMs, isOpen: config.coreAuthMode === 'open' },
+    { providerTtlMs: config.providers.rules.tokensTtlMs, ...webhookPolicy(config) },
     {
       gateway,
       isLeader: () => driver.roleStatus().role === 'leader',

@@ -68,7 +68,7 @@ export {
   readOfflineState,
   resetStateForNewCluster,
 } from './refound/refound-state.js'
-export { isUntouchedState } from './refound/untouched-state.js'
+export { readStateUsage } from './refound/state-usage.js'
 export { ScanError } from './scan/scan-slots.js'
 export type { CountedSlice, Scans } from './scan/scans.js'
 export { assertDiskSpace, NoRoomError, systemDiskSpace } from './snapshot/no-room-error.js'

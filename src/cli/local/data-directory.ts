@@ -1,6 +1,6 @@
 // How the commands that work on a stopped node find its data directory: as `ipam serve` does.
 import type { Command } from 'commander'
-import { ConfigError, loadDataDirectory } from '../../config/index.js'
+import { ConfigError, loadDataDirectory, loadGivenOptions } from '../../config/index.js'
 import { CommandError, exitCodes, type ProcessIo } from '../index.js'
 
 export type DirectoryOptions = { readonly dataDir?: string; readonly config?: string }
@@ -24,5 +24,19 @@ export function dataDirectoryOf(
   } catch (error) {
     if (error instanceof ConfigError) throw new CommandError(error.message, exitCodes.usage)
     throw error
+  }
+}
+
+/** The id with which `ipam serve` would open the directory. @throws CommandError */
+export function configuredNodeId(
+  { config }: DirectoryOptions,
+  environment: ProcessIo['environment'],
+): number {
+  const file = config ?? environment.IPAM_CONFIG ?? null
+  try {
+    return (loadGivenOptions({ file, environment, flags: {} }).node as number | undefined) ?? 1
+  } catch (error) {
+    if (!(error instanceof ConfigError)) throw error
+    throw new CommandError(`${error.message}. Correct that, or give --node-id`, exitCodes.usage)
   }
 }

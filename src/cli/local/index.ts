@@ -25,5 +25,6 @@ export const localCommands: readonly CommandEntry[] = [
 /** Subcommands of `ipam cluster` that work on a local data directory. */
 export const localClusterCommands: readonly CommandEntry['load'][] = [
   async io => (await import('./join.js')).joinCommand(io),
+  async io => (await import('./init.js')).initCommand(io),
   async io => (await import('./recover.js')).recoverCommand(io),
 ]

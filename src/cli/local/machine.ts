@@ -4,6 +4,7 @@ import { dirname, join, resolve } from 'node:path'
 import type { Command } from 'commander'
 import {
   ConfigError,
+  DEFAULT_PORT,
   formatHostPort,
   type HostPort,
   loadGivenOptions,
@@ -45,7 +46,6 @@ export type Machine = {
   readonly configuredId: number | null
 }
 
-const DEFAULT_PORT = 8080
 const DEFAULT_RAFT_PORT = 5001
 
 export function withMachineOptions(command: Command): Command {

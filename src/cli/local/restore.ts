@@ -4,24 +4,32 @@ import { existsSync } from 'node:fs'
 import { Command } from 'commander'
 import type { RestoreResult } from '../../node/index.js'
 import { CommandError, exitCodes, type ProcessIo } from '../index.js'
-import { type DirectoryOptions, dataDirectoryOf, withDirectoryOptions } from './data-directory.js'
+import {
+  configuredNodeId,
+  type DirectoryOptions,
+  dataDirectoryOf,
+  withDirectoryOptions,
+} from './data-directory.js'
 import { nodeIdOf } from './node-id.js'
 import { unsureNote } from './unsure-note.js'
 
-type RestoreOptions = DirectoryOptions & { readonly nodeId: number; readonly json?: boolean }
+type RestoreOptions = DirectoryOptions & { readonly nodeId?: number; readonly json?: boolean }
 
 export function restoreCommand({ stdout, environment }: ProcessIo): Command {
   return withDirectoryOptions(new Command('restore'), 'the empty directory')
     .argument('<file>', 'the backup')
-    .option('--node-id <id>', 'the id of the member', nodeIdOf, 1)
+    .option('--node-id <id>', 'the id of the member (default: as for ipam serve)', nodeIdOf)
     .option('--json', 'print what was restored as JSON')
     .action(async (file: string, options: RestoreOptions) => {
       if (!existsSync(file)) throw new CommandError(`there is no file ${file}`, exitCodes.usage)
       const { restoreDirectory } = await import('../../node/index.js')
-      const { nodeId } = options
+      const nodeId = options.nodeId ?? configuredNodeId(options, environment)
       const directory = dataDirectoryOf(options, environment)
+      const configFile = options.config ?? environment.IPAM_CONFIG
       const restored = await restoreDirectory({ file, directory, nodeId })
-      stdout(`${options.json ? json(restored) : describe(restored, directory, nodeId)}\n`)
+      stdout(
+        `${options.json ? json(restored) : describe(restored, directory, nodeId, configFile)}\n`,
+      )
     })
 }
 
@@ -46,9 +54,11 @@ function describe(
   { header, report, clusterUuid, index, hasSecret, unsureScopeCount }: RestoreResult,
   dataDir: string,
   nodeId: number,
+  configFile: string | undefined,
 ): string {
   const { networks, allocations, liveClaims } = report.verified
   const clusterIdVariable = header.clusterId === 1 ? '' : `IPAM_CLUSTER_ID=${header.clusterId} `
+  const configFlag = configFile === undefined ? '' : ` --config ${configFile}`
   return [
     `restored: ${networks} networks, ${allocations} allocations, ${liveClaims} of them live; every byte and every rule verified`,
     `backup:   index ${header.index} of cluster ${header.clusterUuid}, taken ${new Date(header.timeMs).toISOString()}`,
@@ -58,8 +68,9 @@ function describe(
     ...report.notes.map(note => `note:     ${note}`),
     ...(hasSecret ? [] : [missingSecretNote(dataDir)]),
     '',
-    `start it: ${clusterIdVariable}ipam serve --node ${nodeId} --data-dir ${dataDir}`,
-    '          or with the cluster file of its node. Others start empty with --join, then: ipam cluster add ID HOST:PORT',
+    `start it: ${clusterIdVariable}ipam serve${configFlag} --node ${nodeId} --data-dir ${dataDir}`,
+    '          or as its service. To add others: ipam cluster invite, on a new machine after ipam cluster init',
+    '          By hand, they start empty with --join, then: ipam cluster add ID HOST:PORT',
   ].join('\n')
 }
 

@@ -5,7 +5,7 @@ import {
   ConfigError,
   formatEffectiveConfig,
   formatHostPort,
-  loadConfig,
+  type loadConfig,
   type OptionKey,
   readPort,
 } from '../../config/index.js'
@@ -13,6 +13,7 @@ import type { IpamNode } from '../../node/index.js'
 import { CommandError, exitCodes, type ProcessIo } from '../index.js'
 import { checkCertificates } from './check-certificates.js'
 import { exposedSecretWarnings } from './exposed-secrets.js'
+import { loadMemberConfig } from './member-config.js'
 import { explainStartFailure } from './start-failure.js'
 import { tellSystemd } from './tell-systemd.js'
 import { tuneHeapOnceBusy } from './tune-heap.js'
@@ -49,7 +50,7 @@ async function serve(
   { environment, stdout, stderr }: ProcessIo,
 ): Promise<void> {
   const file = options.config ?? environment.IPAM_CONFIG ?? null
-  const { config, values } = load(file, options, environment)
+  const { config, values } = await load(file, options, environment)
   for (const warning of exposedSecretWarnings(values)) stderr(warning)
   await checkCertificates(config, { isStrict: options.check === true, warn: stderr })
   if (options.check) {
@@ -82,11 +83,11 @@ async function serve(
   await node.close('stopping')
 }
 
-function load(
+async function load(
   file: string | null,
   options: ServeOptions,
   environment: ProcessIo['environment'],
-): ReturnType<typeof loadConfig> {
+): Promise<ReturnType<typeof loadConfig>> {
   const flags: { [Key in OptionKey]?: unknown } = {}
   if (options.node !== undefined) flags.node = options.node
   if (options.dataDir !== undefined) flags.data_dir = options.dataDir
@@ -95,7 +96,7 @@ function load(
   try {
     if (options.port !== undefined) flags.listen = `127.0.0.1:${readPort(options.port, '--port')}`
     if (options.listen !== undefined) flags.listen = options.listen
-    return loadConfig({ file, environment, flags })
+    return await loadMemberConfig({ file, environment, flags })
   } catch (error) {
     if (error instanceof ConfigError) throw new CommandError(error.message, exitCodes.usage)
     throw error
@@ -108,10 +109,11 @@ function printBanner(config: Config, node: IpamNode, stdout: (text: string) => v
   const name = config.nodes.find(({ nodeId }) => nodeId === config.nodeId)?.apiAddress ?? address
   const url =
     (config.httpTls ?? config.authority) === null ? `http://${address}` : `https://${name}`
+  const ca = config.httpTls === null && config.authority ? ` --ca ${config.authority.cert}` : ''
   const firstCommand =
     config.coreAuthMode === 'open'
       ? `curl -s -X POST ${url}/api/v1/networks -H 'Content-Type: application/json' -d '{"cidr": "10.0.0.0/24"}'`
-      : `ipam login --server ${url} --user admin`
+      : `ipam login --server ${url}${ca} --user admin`
   stdout(
     [
       `ipam: node ${config.nodeId} at ${url}, data in ${config.dataDirectory}`,

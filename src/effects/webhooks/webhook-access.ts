@@ -6,6 +6,7 @@ import {
   NO_OWNER,
   type Visible,
   type Webhook,
+  type WebhookPolicy,
 } from '../../ledger/index.js'
 import type { WebhookJobDependencies } from './webhook-job.js'
 
@@ -14,16 +15,15 @@ type AccessReads = {
   changeInScope(visible: Visible, change: Change): Change | null
 }
 
-/** @param isOpen whether anybody may watch changes on this node, without a token */
 export function webhookAccess(
   reads: () => AccessReads,
-  { isOpen, timeMs }: { readonly isOpen: boolean; readonly timeMs: () => number },
+  { timeMs, ...policy }: WebhookPolicy & { readonly timeMs: () => number },
 ): Pick<WebhookJobDependencies, 'mayReceive' | 'changeSeenBy'> {
   const rightsOf = ({ userId, narrowing }: Webhook) =>
     reads().identities().rightsOf(userId, narrowing)
   return {
     mayReceive: webhook =>
-      lossOfWebhook(reads().identities(), webhook, { isOpen, timeMs: timeMs() }) === null,
+      lossOfWebhook(reads().identities(), webhook, { ...policy, timeMs: timeMs() }) === null,
     changeSeenBy: (webhook, change) => {
       const visible = webhook.userId === NO_OWNER ? null : rightsOf(webhook).visible
       return visible === null ? change : reads().changeInScope(visible, change)

@@ -56,7 +56,8 @@ export const stateFields: ViewFields<WebhookWithoutSecret, Call> = {
 }
 
 function stoppedReasonOf(webhook: WebhookWithoutSecret, { app, view }: Call): Loss | null {
-  const now = { timeMs: app.nowMs(), isOpen: app.options.auth === 'open' }
+  const { auth, servesOwnerlessWebhooks: servesOwnerless } = app.options
+  const now = { timeMs: app.nowMs(), isOpen: auth === 'open', servesOwnerless }
   return lossOfWebhook(view.reads.identities(), webhook, now)
 }
 

@@ -13,7 +13,7 @@ import { describeNodeListDifferences } from './node-list-differences.js'
 import { sameMembers } from './same-members.js'
 
 export type BootstrapConfig = {
-  /** `nodes` of the configuration, ascending by id; a single node lists itself. Empty with `join`. */
+  /** `nodes` of the configuration, ascending by id; a single node lists itself. With `join`, at most its own line. */
   readonly listed: readonly ListedNode[]
   /** The node was started with --join, to be added to an existing cluster. */
   readonly join: boolean
@@ -70,12 +70,15 @@ export function decideBootstrap(
     return waiting(`this node has a log but no record of how its cluster began. ${rejoinRemedy}`)
   return (
     decideForExistingCluster(own, [...knownPeers.values()]) ??
-    (config.join ? waiting(JOIN_REASON) : decideForNewCluster(config.listed, own, knownPeers))
+    (config.join
+      ? waiting(joinReason(own.nodeId))
+      : decideForNewCluster(config.listed, own, knownPeers))
   )
 }
 
-const JOIN_REASON =
-  'this node was started with --join and waits to be added: on a member, ipam cluster add ID ADDRESS'
+function joinReason(nodeId: NodeId): string {
+  return `this node has no data and, with --join or join: true, waits to be added. If it is new and was not invited: on a member, ipam cluster add ${nodeId} ADDRESS. If it has lost its data: on a member, ipam cluster invite --replace ${nodeId}, or ipam restore if none is left`
+}
 
 /** Decides based on peers that already belong to a cluster. Returns null if there are none. */
 function decideForExistingCluster(

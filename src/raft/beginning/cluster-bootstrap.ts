@@ -65,7 +65,9 @@ export class ClusterBootstrap {
   /** This node's handshake identity, without the cluster and version fields. */
   localIdentity(): Omit<NodeIdentity, 'clusterId' | 'clusterUuid' | 'program' | 'commandVersion'> {
     const beginning = this.#ownData.beginning ?? this.#recording
-    return { ...this.#ownData, beginning, listed: this.#config.listed }
+    // A node that waits to be added must not look like one that would form a cluster.
+    const listed = this.#config.join && beginning === null ? [] : this.#config.listed
+    return { ...this.#ownData, beginning, listed }
   }
 
   /**
@@ -202,7 +204,7 @@ export class ClusterBootstrap {
   }
 }
 
-/** Whether the peer's address is in its own list. With --join it has no list and reports only its listen address. */
+/** Whether the peer's address is in its own list. Without a line in it, it reports only its listen address. */
 function listsOwnAddress(peer: NodeIdentity): boolean {
   return peer.listed.some(
     ({ nodeId, raftAddress }) => nodeId === peer.nodeId && raftAddress === peer.raftAddress,

@@ -4,16 +4,21 @@ import type { IdentityView } from '../../core/access/identities.js'
 import { type Loss, lossOf } from '../../core/access/standing.js'
 import { NO_OWNER, REVOKED_TOKEN, type WebhookWithoutSecret } from './entities.js'
 
-/**
- * @param isOpen whether anybody may watch changes without a token. Then a role asks for no more than that.
- * @returns why it is sent nothing, apart from being switched off
- */
+/** What a node's options allow. */
+export type WebhookPolicy = {
+  /** Anybody may watch changes without a token. Then a role asks for no more than that. */
+  readonly isOpen: boolean
+  /** Webhooks that were made without sign-in go on, though it is now required. */
+  readonly servesOwnerless?: boolean
+}
+
+/** @returns why it is sent nothing, apart from being switched off */
 export function lossOfWebhook(
   identities: IdentityView,
   { userId, narrowing, apiTokenId, filter }: WebhookWithoutSecret,
-  { timeMs, isOpen }: { readonly timeMs: number; readonly isOpen: boolean },
+  { timeMs, isOpen, servesOwnerless }: WebhookPolicy & { readonly timeMs: number },
 ): Loss | null {
-  if (userId === NO_OWNER) return filter === null || isOpen ? null : 'right-lost'
+  if (userId === NO_OWNER) return filter === null || isOpen || servesOwnerless ? null : 'right-lost'
   const rights = identities.rightsOf(userId, narrowing)
   // Those of /ipam have no filter, and their events are not scoped.
   const right = filter === null ? 'update' : isOpen && !rights.isConfined ? 'read' : 'manage'
