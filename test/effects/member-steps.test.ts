@@ -213,3 +213,30 @@ t.test(
     t.equal(stepForNode2({ raftAddress: '' }), null)
   },
 )
+
+t.test("a sole voter's invitees get their votes in a pair", async t => {
+  const invited = (nodeId: number, set: Partial<Member> = {}) =>
+    member(nodeId, { invited: true, ...set })
+  const step = (addressBook: Member[], ready: number[], voters = [1]) => {
+    const learners = addressBook.map(({ nodeId }) => nodeId).filter(id => !voters.includes(id))
+    return nextMemberStep(view({ addressBook, voters, learners, ready: new Set(ready) }))
+  }
+  const three = [member(1), invited(2), invited(3)]
+  t.equal(step([member(1), invited(2)], [2]), null, 'alone it waits')
+  t.equal(step(three, [2]), null, 'and while the second catches up')
+  t.strictSame(step(three, [2, 3]), change(['voter', 2], ['voter', 3]))
+  t.strictSame(step(three, [3], [1, 2]), change(['voter', 3]), 'beside two voters it does not')
+  t.strictSame(step([member(1), member(2)], [2]), change(['voter', 2]), 'nor one added by hand')
+  const leaving = member(1, { leaving: true })
+  t.strictSame(step([leaving, invited(2)], [2]), change(['voter', 2]), 'nor if the voter goes')
+  t.strictSame(
+    step([leaving, invited(2), invited(3, { replaces: 1 })], [2, 3]),
+    change(['voter', 3], ['remove', 1]),
+    "the voter's replacement takes its vote alone",
+  )
+  t.strictSame(
+    step([member(1), invited(2, { leaving: true }), invited(3, { replaces: 2 })], [3]),
+    change(['remove', 2]),
+    "a learner's replacement takes its place as a learner",
+  )
+})

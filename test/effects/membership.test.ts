@@ -25,15 +25,19 @@ const add = (nodeId: number, replaces: number | null = null): Command => ({
 })
 const remove = (nodeId: number): Command => ({ type: 'member.remove', nodeId })
 
-/** Three initial members and two spare nodes. Each node runs the membership job while it is leader. */
+/** Five nodes, of which `founders` are the initial members. Each node runs the membership job while it is leader. */
 class GrowingCluster {
   readonly cluster: GatewayCluster
   networkId = 0
   readonly acknowledged: string[] = []
   #hostCount = 0
 
-  constructor(seed: number) {
-    this.cluster = new GatewayCluster({ seed, nodeIds: [1, 2, 3], spareIds: [4, 5] })
+  constructor(
+    seed: number,
+    readonly founders: readonly number[] = [1, 2, 3],
+  ) {
+    const spareIds = [1, 2, 3, 4, 5].filter(id => !founders.includes(id))
+    this.cluster = new GatewayCluster({ seed, nodeIds: founders, spareIds })
   }
 
   async begin(): Promise<this> {
@@ -41,7 +45,7 @@ class GrowingCluster {
     await cluster.start()
     for (const node of cluster.nodes) this.startMemberJob(node)
     const leader = await cluster.leader()
-    const members = [1, 2, 3].map(nodeId => ({
+    const members = this.founders.map(nodeId => ({
       nodeId,
       raftAddress: `${nodeId}`,
       apiAddress: `${nodeId}`,
@@ -265,3 +269,35 @@ t.test(
     await world.settled([leader.nodeId, failing.nodeId].sort())
   },
 )
+
+/** Makes an invitation and uses it, for the node whose id comes next. */
+async function invite(world: GrowingCluster, nodeId: number): Promise<void> {
+  const { cluster } = world
+  const [hash, address] = [`${nodeId}-hash`, `${nodeId}`]
+  const create = { type: 'invitation.create', hashes: [hash], replaces: null } as const
+  await cluster.runUntilSettled((await cluster.leader()).submit(create))
+  const use = { hash, nonceHash: 'nonce', raftAddress: address, apiAddress: address }
+  await world.submitUntil({ type: 'invitation.use', ...use }, book => book.includes(nodeId))
+}
+
+for (let seed = 1; seed <= 3; seed++) {
+  t.test(`seed ${seed}: one voter becomes three by invitations, through a crash`, async t => {
+    const random = seededRandom(seed)
+    const world = await new GrowingCluster(seed, [1]).begin()
+    const { cluster } = world
+    await invite(world, 2)
+    await cluster.clock.run(10 * options.stableMs)
+    t.match(cluster.node(2).driver.status().membership, { voters: { length: 1 }, learners: [2] })
+    await invite(world, 3)
+    await cluster.clock.run(random() * 2 * options.stableMs)
+    await world.crashAndReturn(cluster.node(1), random() * 500)
+    await world.settled([1, 2, 3])
+    // Until they hear that the joint change is over, the invitees still need the founder's vote.
+    const { commit } = (await cluster.leader()).driver.status()
+    const hasHeard = (nodeId: number) => cluster.node(nodeId).driver.status().applied >= commit
+    await cluster.clock.runUntil(() => [2, 3].every(hasHeard), 1_000)
+    await cluster.node(1).crash()
+    await world.write(random())
+    t.equal(world.acknowledged.length, 1, 'the invitees go on without the founder')
+  })
+}

@@ -46,7 +46,7 @@ const file = 'IP address,Hostname\n10.{k}.3.{n},imported-{n}\n'
 
 const open = all(
   `service databaseHealth livez readyz version health officeHealth session beginSession endSession login
-  beginProviderSignIn finishProviderSignIn
+  beginProviderSignIn finishProviderSignIn joinCluster
   beginLogin openShare users_tokens_provision_create api_root core_root dcim_root extras_root ipam_root plugins_root
   tenancy_root virtualization_root status_retrieve schema_retrieve`,
   { kind: 'open' },
@@ -77,6 +77,7 @@ const closed: Classes = {
   ),
   ...all(
     `backup switchEffects stateHash settleClock addNode removeNode replaceNode keepNode transferLeadership
+    createInvitations listInvitations revokeInvitation
     ipamCreateCountry ipamUpdateCountry ipamDeleteCountry listUsers createUser readUser readUserPermissions
     updateUser updateUserRole deleteUser readSystemConfig updateSystemConfig testMail
     listTeams createTeam readTeam updateTeam deleteTeam listGrants createGrant readGrant deleteGrant

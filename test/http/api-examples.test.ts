@@ -6,6 +6,7 @@ import {
   ADMIN,
   apiExamples,
   LinkedParameters,
+  refusedExamples,
   startMemberStubs,
   startOneNodeCluster,
 } from '../support/api-examples.js'
@@ -44,7 +45,9 @@ t.test('each example of a request body works on a new system, from top to bottom
         : withTestAddresses(JSON.stringify(example.body ?? null))
     const response = await send(method.toUpperCase(), path, contentType, body)
     const text = await response.text()
-    if (response.ok) await linked.remember(operation, response, text)
+    const refusal = refusedExamples[operation.operationId]
+    if (refusal !== undefined) t.equal(JSON.parse(text).reason, refusal, operation.operationId)
+    else if (response.ok) await linked.remember(operation, response, text)
     else failed.push(`${method} ${path} ${body}: ${response.status} ${text}`)
   }
   t.comment(`${examples.length - failed.length} of ${examples.length} succeed`)

@@ -33,6 +33,11 @@ const notReplayed: Reasons = {
   reportSightings: 'a report is compared with what is known, so a retry has nothing new to write',
   releaseSighting:
     'it needs a day of silence: sightings.test.ts, which can set the clock, retries it',
+  ...named("it needs the cluster's own CA: invitations.test.ts retries it", [
+    'createInvitations',
+    'revokeInvitation',
+    'joinCluster',
+  ]),
   ...named('it only reads', [
     'validateSubnet',
     'checkIpConflicts',

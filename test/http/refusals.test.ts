@@ -201,6 +201,13 @@ const officeOnly: ReadonlySet<Refusal['code']> = new Set<Refusal['code']>([
   'custom-field-exists',
 ])
 
+/** Only joining returns these, with a status that other routes do not have. invitations.test.ts validates them. */
+const joiningOnly: ReadonlySet<Refusal['code']> = new Set<Refusal['code']>([
+  'invitation-expired',
+  'invitation-revoked',
+  'invitation-used',
+])
+
 t.test('every refusal has a status, a full sentence and a reason code', async t => {
   const harness = await start(t)
   // `openApiValidator` validates each response against the OpenAPI document; null turns that off.
@@ -208,7 +215,8 @@ t.test('every refusal has a status, a full sentence and a reason code', async t 
   for (const refusal of Object.values(refusalSamples)) {
     const message = refusalMessage(refusal, formatId)
     t.match(message, /^[A-Z1-9].*\.$/s, refusal.code)
-    harness.openApiValidator = officeOnly.has(refusal.code) ? null : openApiValidator
+    const isOfOtherRoutes = officeOnly.has(refusal.code) || joiningOnly.has(refusal.code)
+    harness.openApiValidator = isOfOtherRoutes ? null : openApiValidator
     harness.gateway.submit = async () => ({ revision: 9, originalRevision: 9, ok: false, refusal })
     const answer = await harness.call('PATCH', '/api/v1/allocations/alloc-1', { description: 'x' })
     t.equal(answer.status, refusalStatus(refusal, {}), refusal.code)

@@ -11,6 +11,7 @@ import { CELLS_MAX, READING_CAPS, ROWS_MAX } from '../../src/import/limits.js'
 import { HOLD_HOURS_MAX } from '../../src/ledger/core/checks.js'
 import * as catalogue from '../../src/ledger/features/catalogue/commands.js'
 import { MEMBERS_MAX, REMOVED_MEMBERS_MAX } from '../../src/ledger/features/cluster/commands.js'
+import { INVITATIONS_MAX } from '../../src/ledger/features/cluster/invitations.js'
 import * as identity from '../../src/ledger/features/identity/commands.js'
 import { IMPORTS_MAX } from '../../src/ledger/features/imports/commands.js'
 import * as jobs from '../../src/ledger/features/jobs/commands.js'
@@ -34,6 +35,7 @@ const { ipam, api, search, download } = http.limits
 const expected: readonly (readonly [row: string, ...numbers: number[]])[] = [
   ['members', MEMBERS_MAX],
   ['ids of removed members', REMOVED_MEMBERS_MAX],
+  ['invitations', INVITATIONS_MAX],
   ['VRFs', VRFS_MAX],
   ['allocations and reservations inside', COMMAND_ROWS_MAX],
   ['blocks inside', COMMAND_ROWS_MAX],

@@ -19,6 +19,12 @@ export type ApiExample = {
   readonly body: unknown
 }
 
+/** The examples that need more than a new system has, and the reason of their refusal there. */
+export const refusedExamples: { readonly [operationId: string]: string } = {
+  createInvitations: 'no-ca-key',
+  joinCluster: 'invitation-unknown',
+}
+
 /** One entry for each operation that takes a request body, grouped by OpenAPI tag. */
 export function apiExamples({ tags, paths }: OpenApiDocument): ApiExample[] {
   const all = Object.entries(paths).flatMap(([path, operations]) =>
@@ -82,7 +88,11 @@ export async function startOneNodeCluster(t: Test): Promise<Daemon> {
  */
 export async function startMemberStubs(t: Test): Promise<(body: string) => string> {
   const addresses = new Map<string, string>()
-  for (const name of ['node4.example.com:5004', 'node5.example.com:5005']) {
+  for (const name of [
+    'node4.example.com:5004',
+    'node4.example.com:8080',
+    'node5.example.com:5005',
+  ]) {
     const server = createServer(socket => socket.destroy())
     server.listen(0, '127.0.0.1')
     await once(server, 'listening')

@@ -6,6 +6,7 @@ import {
   ADMIN,
   type ApiExample,
   apiExamples,
+  refusedExamples,
   startMemberStubs,
   startOneNodeCluster,
 } from '../support/api-examples.js'
@@ -53,7 +54,8 @@ t.test('every example of the API page works unmodified', { skip: noBrowser }, as
         return (await response.json()).unread_count > 0
       })
     const response = await execute(page, example, withStubAddresses)
-    if (!/^2\d\d/.test(response)) failed.push(`${operationId}: ${response}`)
+    const expected = new RegExp(refusedExamples[operationId] ?? /^2\d\d/)
+    if (!expected.test(response)) failed.push(`${operationId}: ${response}`)
   }
   t.comment(`${executed - failed.length} of ${executed} succeed, of ${examples.length}`)
   t.ok(executed >= EXECUTED_MIN)

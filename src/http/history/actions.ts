@@ -4,6 +4,7 @@ import type { Change, ChangeAction, EntityKind, Image } from '../../ledger/index
 import { roughDuration } from '../../lib/index.js'
 import { wholeSeconds } from '../answer/timestamps.js'
 import { formatId } from '../request/ids.js'
+import { memberActionNames } from './member-actions.js'
 import { zoneActionNames } from './zone-actions.js'
 
 type ActionNames = {
@@ -74,42 +75,7 @@ export const actionNames: { readonly [Action in ChangeAction]: ActionNames } = {
         ? `Extended leases and reservations by the time that all nodes were off: ${downtimeOf(image)}`
         : `Confirmed the expiry of leases and reservations that ran out while all nodes were off for ${downtimeOf(image)}`,
   },
-  'member.added': {
-    office: 'ADD_MEMBER',
-    event: 'member_added',
-    details: image => `Added node ${image.node_id} at ${image.addr}`,
-  },
-  'member.changed': {
-    office: 'UPDATE_MEMBER',
-    event: 'member_changed',
-    details: image => `Node ${image.node_id} is at ${image.addr}`,
-  },
-  'member.leaving': {
-    office: 'UPDATE_MEMBER',
-    event: 'member_leaving',
-    details: image => `Node ${image.node_id} is marked for removal`,
-  },
-  'member.removed': {
-    office: 'REMOVE_MEMBER',
-    event: 'member_removed',
-    details: image => `Removed node ${image.node_id}`,
-  },
-  'invitation.created': {
-    office: 'CREATE_INVITATION',
-    event: 'invitation_created',
-    details: ({ invitation_id: id, replaces }) =>
-      `Made invitation ${id} for ${replaces === null ? 'a new node' : `a node that replaces node ${replaces}`}`,
-  },
-  'invitation.used': {
-    office: 'USE_INVITATION',
-    event: 'invitation_used',
-    details: image => `Node ${image.node_id} joined with invitation ${image.invitation_id}`,
-  },
-  'invitation.revoked': {
-    office: 'REVOKE_INVITATION',
-    event: 'invitation_revoked',
-    details: image => `Revoked invitation ${image.invitation_id}`,
-  },
+  ...memberActionNames,
   'vrf.created': {
     office: 'CREATE',
     event: 'vrf_created',

@@ -4,6 +4,7 @@ import {
   COMMAND_VERSION,
   type Command,
   checkJoining,
+  INVITATION_TTL_MS,
   invitationId,
   type Joining,
   type Member,
@@ -34,6 +35,8 @@ export type Welcome = {
   readonly nodeId: number | null
   /** Whether a data directory is bound to that id. No other can take its place. */
   readonly hasConnected: boolean
+  /** When the invitation ends, and with it the member if it has not connected. */
+  readonly expiresMs: number
   readonly replaces: number | null
   /** Whether it gets no vote until another node has joined. */
   readonly staysLearner: boolean
@@ -126,7 +129,7 @@ async function requireReachable(
   })
 }
 
-function placeOf(service: Service, { invitation: { use, replaces }, nodeId }: Joining) {
+function placeOf(service: Service, { invitation: { use, replaces, createdMs }, nodeId }: Joining) {
   const members = membersOf(service)
   const { voters } = service.raft.status().membership
   const others = members.filter(
@@ -138,7 +141,8 @@ function placeOf(service: Service, { invitation: { use, replaces }, nodeId }: Jo
   const staysLearner =
     !voters.includes(nodeId) && !hasPartner && awaitsPartner(self, members, voters)
   const hasConnected = members.some(each => each.nodeId === nodeId && each.dataUuid !== null)
-  return { nodeId: use?.nodeId ?? null, hasConnected, replaces, staysLearner, others }
+  const expiresMs = createdMs + INVITATION_TTL_MS
+  return { nodeId: use?.nodeId ?? null, hasConnected, expiresMs, replaces, staysLearner, others }
 }
 
 function membersOf({ nodeView }: Service): readonly Member[] {

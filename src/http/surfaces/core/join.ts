@@ -5,7 +5,7 @@ import { admit, Refused, type Welcome } from '../../../service/index.js'
 import { ApiError, invalidValueError } from '../../answer/api-error.js'
 import { noExtraFields } from '../../answer/schema-parts.js'
 import { noStoreHeaders } from '../../answer/send.js'
-import { view } from '../../answer/view.js'
+import { timestampField, view } from '../../answer/view.js'
 import { defineRoute, type Route } from '../../route.js'
 import { checkAddress, NewMember } from './member-bodies.js'
 import { ErrorBody } from './schemas.js'
@@ -63,6 +63,7 @@ const Joined = view<Welcome>('Joined', {
     }),
     ({ hasConnected }) => hasConnected,
   ],
+  expires_at: timestampField(({ expiresMs }) => expiresMs),
   replaces: [Type.Integer({ nullable: true }), ({ replaces }) => replaces],
   stays_learner: [
     Type.Boolean({ description: 'It gets no vote until a third node is ready.' }),
@@ -99,14 +100,14 @@ const join = defineRoute({
   tag: 'Cluster',
   summary: 'Join with an invitation',
   description:
-    "For `ipam cluster join`, which first verifies the node's certificate by the fingerprint in the token. A refusal leaves the invitation as it was.",
+    "For `ipam cluster join`, which first verifies the node's certificate by the fingerprint in the token. A refusal leaves the invitation as it was. A node that has not connected by `expires_at` is removed again.",
   permission: 'open',
   body: JoinRequest,
   example: {
     secret: 'q0dPZ2lS6nGm1u8yJ4c7Vw3xTfKb9eRaHs5LoNi2UjE',
     nonce: '9f2c4e7a1b8d3f60',
-    addr: 'node2.example.com:5001',
-    api_addr: 'node2.example.com:8080',
+    addr: 'node4.example.com:5004',
+    api_addr: 'node4.example.com:8080',
     version: '1.0.0',
     command_version: 15,
     time_ms: 1_800_000_000_000,

@@ -1,0 +1,42 @@
+// How the changes of members and invitations are named and described; a part of `actionNames`.
+import type { Image } from '../../ledger/index.js'
+
+export const memberActionNames = {
+  'member.added': {
+    office: 'ADD_MEMBER',
+    event: 'member_added',
+    details: (image: Image) => `Added node ${image.node_id} at ${image.addr}`,
+  },
+  'member.changed': {
+    office: 'UPDATE_MEMBER',
+    event: 'member_changed',
+    details: (image: Image) => `Node ${image.node_id} is at ${image.addr}`,
+  },
+  'member.leaving': {
+    office: 'UPDATE_MEMBER',
+    event: 'member_leaving',
+    details: (image: Image) => `Node ${image.node_id} is marked for removal`,
+  },
+  'member.removed': {
+    office: 'REMOVE_MEMBER',
+    event: 'member_removed',
+    details: (image: Image) => `Removed node ${image.node_id}`,
+  },
+  'invitation.created': {
+    office: 'CREATE_INVITATION',
+    event: 'invitation_created',
+    details: ({ invitation_id: id, replaces }: Image) =>
+      `Made invitation ${id} for ${replaces === null ? 'a new node' : `a node that replaces node ${replaces}`}`,
+  },
+  'invitation.used': {
+    office: 'USE_INVITATION',
+    event: 'invitation_used',
+    details: (image: Image) =>
+      `Let node ${image.node_id} join with invitation ${image.invitation_id}`,
+  },
+  'invitation.revoked': {
+    office: 'REVOKE_INVITATION',
+    event: 'invitation_revoked',
+    details: (image: Image) => `Revoked invitation ${image.invitation_id}`,
+  },
+}
