@@ -13,7 +13,7 @@ const failures: { readonly [code: string]: string } = {
   ENETUNREACH: 'there is no route to it',
 }
 
-/** Empty unless the node has peers and the CA's key. */
+/** Empty unless the node has the cluster's secret and the CA's key. */
 export function admissionOf({ authority, secret, sharedOptions }: Config): {
   admission?: Admission
 } {

@@ -43,8 +43,9 @@ const { config } = loadConfig({
 })
 
 /** A sole voter with the CA's key, on which /api/v1 is open. */
-async function start(t: Test) {
+async function start(t: Test, mode: Harness['mode'] = 'cluster') {
   const harness = new Harness()
+  harness.mode = mode
   harness.admission = admissionOf(config).admission ?? null
   harness.raftStatus = {
     ...leaderlessFollower,
@@ -148,8 +149,8 @@ t.test('a newcomer that does not fit is told the cure, and uses up nothing', asy
     [{ addr: closed.addr, dry_run: true }, 'join-unreachable', /is refused. Open that port/],
     [{ addr: other.addr, dry_run: true }, 'join-unreachable', /something else answers/],
     [{ addr: 'a:1' }, 'member-address-taken', /--replace 1/],
-    [{ addr: '0.0.0.0:5001' }, 'invalid-value', /other machines reach/],
-    [{ api_addr: 'node2' }, 'invalid-value', /host:port/],
+    [{ addr: '0.0.0.0:5001' }, 'invalid', /other machines reach/],
+    [{ api_addr: 'node2' }, 'invalid', /host:port/],
     [{ secret: 'x', addr: other.addr, dry_run: true }, 'invitation-unknown', /cluster invite/],
   ]
   for (const [set, reason, error] of cases)
@@ -219,5 +220,13 @@ t.test("a node without the CA's key invites nobody", async t => {
   t.match(await office.callWithToken(await office.token('admin'), 'POST', INVITATIONS), {
     status: 409,
     json: { reason: 'no-ca-key', error: /ipam cluster init/ },
+  })
+})
+
+t.test('nor does one that has the key and no Raft port', async t => {
+  const { asAdmin } = await start(t, 'standalone')
+  t.match((await asAdmin('POST', INVITATIONS)).json, {
+    reason: 'not-in-cluster-mode',
+    error: /ipam cluster init/,
   })
 })

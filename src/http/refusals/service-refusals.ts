@@ -41,6 +41,12 @@ const serviceErrors: ServiceErrors = {
       'no-ca-key',
       "This node lacks the key of the cluster's CA (tls.ca_key), so it cannot let a node join by invitation. On a single node, run ipam cluster init first; to a cluster made by hand, add nodes with ipam cluster add.",
     ),
+  'no-own-address': () =>
+    new ApiError(
+      404,
+      'not-in-cluster-mode',
+      'This node has no address for other nodes. On a single node, run ipam cluster init first; give a member its own line in nodes.',
+    ),
   'join-version': ({ isNewer, version, commandVersion, ownVersion, ownCommandVersion }) =>
     new ApiError(
       409,

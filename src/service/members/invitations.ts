@@ -10,7 +10,7 @@ import type { Service } from '../service.js'
 /** Enough to outlive failures, in a token that can still be pasted. */
 const ADDRESSES_MAX = 5
 
-/** @returns the command to submit, and the token of each of its hashes @throws ServiceRefused no-ca-key; as `read` */
+/** @returns the command to submit, and the token of each of its hashes @throws ServiceRefused; as `read` */
 export async function prepareInvitations(
   access: Access,
   { count, replaces }: { readonly count: number; readonly replaces: number | null },
@@ -18,8 +18,11 @@ export async function prepareInvitations(
   const { service } = access
   const { caCert } = requireAdmission(service).readCredentials()
   await access.read()
+  const addresses = addressesToAsk(service, replaces)
+  if (service.cluster.mode === 'standalone' || addresses.length === 0)
+    throw new ServiceRefused({ code: 'no-own-address' })
   const cluster = {
-    addresses: addressesToAsk(service, replaces),
+    addresses,
     caFingerprint: fingerprintOf(caCert),
   }
   const secrets = Array.from({ length: count }, () =>

@@ -49,6 +49,7 @@ export type Welcome = {
 
 export type JoinRefusal =
   | { readonly code: 'no-ca-key' }
+  | { readonly code: 'no-own-address' }
   | {
       readonly code: 'join-version'
       readonly isNewer: boolean

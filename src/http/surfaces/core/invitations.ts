@@ -78,7 +78,7 @@ const createInvitations = defineRoute({
   example: { count: 2 },
   answers: {
     201: { description: 'The tokens.', schema: MadeInvitations },
-    404: { description: 'No such member to replace.', schema: ErrorBody },
+    404: { description: 'No such member to replace, or this node runs alone.', schema: ErrorBody },
     409: { description: "This node lacks the CA's key, or too many are open.", schema: ErrorBody },
   },
   handle: async (call, { body }) => {
