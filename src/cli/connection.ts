@@ -1,4 +1,5 @@
 // Decides whom a command asks, with which token and CA: from flags, variables, the profile and this machine's node.
+import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import type { Environment } from './context.js'
 import { UsageError } from './errors.js'
@@ -112,6 +113,32 @@ function isLoopbackOf(server: string, { url }: LocalNode): boolean {
 export function isAmong(server: string, servers: readonly string[]): boolean {
   const plain = (url: string) => (URL.canParse(url) ? new URL(url).href : url).replace(/\/+$/, '')
   return servers.some(other => plain(other) === plain(server))
+}
+
+/** @throws UsageError */
+export function readCa(file: string | null): string | null {
+  if (file === null) return null
+  try {
+    return readFileSync(file, 'utf8')
+  } catch (error) {
+    throw new UsageError(`the certificates cannot be read: ${(error as Error).message}`)
+  }
+}
+
+/** What a server outside the cluster, such as NetBox, is verified with: only a named CA replaces the system's. */
+export async function caForOthers({
+  ca,
+  namedCa,
+}: Pick<Connection, 'ca' | 'namedCa'>): Promise<string | null> {
+  if (ca === null || namedCa !== null) return readCa(namedCa)
+  const tls: { rootCertificates: readonly string[]; getCACertificates?: () => string[] } =
+    await import('node:tls')
+  // Node has that function from 22.15 on.
+  const system = tls.getCACertificates?.() ?? [
+    ...tls.rootCertificates,
+    readCa(process.env.NODE_EXTRA_CA_CERTS || null) ?? '',
+  ]
+  return [...system, readCa(ca)].join('\n')
 }
 
 export function splitServers(text: string): string[] {

@@ -1,5 +1,4 @@
 // Builds the context of a client command from the shared options.
-import { readFileSync } from 'node:fs'
 import { type Command, Option } from 'commander'
 import type { Api, Client, ClientOptions } from '../client/index.js'
 import { escapeControls } from '../lib/index.js'
@@ -9,6 +8,7 @@ import {
   type ConnectionFlags,
   connectionOf,
   DEFAULT_SERVER,
+  readCa,
   splitServers,
 } from './connection.js'
 import { UsageError } from './errors.js'
@@ -165,14 +165,4 @@ function profileFor(flags: ClientFlags, { environment, stderr }: ProcessIo): Pro
   const hasToken = (flags.token ?? flags.tokenFile) !== undefined
   if (profileName === null && flags.server !== undefined && hasToken) return null
   return pickProfile(readProfiles(environment, stderr), profileName)
-}
-
-/** @throws UsageError */
-export function readCa(file: string | null): string | null {
-  if (file === null) return null
-  try {
-    return readFileSync(file, 'utf8')
-  } catch (error) {
-    throw new UsageError(`the certificates cannot be read: ${(error as Error).message}`)
-  }
 }

@@ -1,17 +1,21 @@
-// The host information a node reports to its peers: its host name and the usage of its data disk.
+// The host information a node reports to its peers: its host name, its data disk and its certificates.
 import { readdirSync, statSync } from 'node:fs'
 import { statfs } from 'node:fs/promises'
 import { hostname } from 'node:os'
 import { join } from 'node:path'
 import type { MachineFacts } from '../gateway/index.js'
 
-export async function machineFacts(directory: string): Promise<MachineFacts> {
+export async function machineFacts(
+  directory: string,
+  certificateEndMs: number | null,
+): Promise<MachineFacts> {
   const { blocks, bfree, bavail, bsize } = await statfs(directory)
   return {
     name: hostname(),
     diskUsedBytes: (blocks - bfree) * bsize,
     diskTotalBytes: blocks * bsize,
     diskRoomBytes: Math.max(0, bavail * bsize - stateBytes(directory)),
+    ...(certificateEndMs !== null && { certificateEndMs }),
   }
 }
 

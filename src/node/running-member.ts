@@ -131,7 +131,7 @@ function createGateway(opened: NodeResources, driver: RaftDriver): Gateway {
     log,
     // Called if the log shows a run of this node that its disk does not know of: the disk was rolled back.
     onForgottenStart: driver.onForgottenStart,
-    machine: () => machineFacts(config.dataDirectory),
+    machine: () => machineFacts(config.dataDirectory, opened.certificates.endMs()),
     versionLimit: () => versionLimitOf(opened, driver),
   })
 }

@@ -76,6 +76,7 @@ t.test('when /api/v1 requires a token, the role decides what is allowed', async 
     ['GET', '/api/v1/cluster/state-hash', undefined, 'admin'],
     ['POST', '/api/v1/effects', { enabled: true }, 'admin'],
     ['POST', '/api/v1/cluster/keep', { node_id: 9 }, 'admin'],
+    ['GET', '/api/v1/cluster/servers', undefined, 'admin manager reader'],
     ['GET', '/api/v1/cluster/clock', undefined, 'admin manager reader'],
     ['POST', '/api/v1/cluster/clock', { standstill: 'count' }, 'admin'],
   ] as const) {

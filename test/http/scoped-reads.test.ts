@@ -13,6 +13,7 @@ t.test('a route that does not say it is scoped is closed, and the refusal is log
     office.harness.logged.findLast(({ message }) => message === 'access refused'),
     { fields: { user: 'anna', url: '/api/v1/effects' } },
   )
+  t.equal((await anna('GET cluster/servers')).status, 200)
   t.equal((await anna('GET /api/auth/profile')).status, 200)
   const { paths } = (await anna('GET /openapi.json')).json
   t.equal(paths['/api/v1/networks'].get['x-scoped'], true)

@@ -6,7 +6,8 @@ import { Command, Option } from 'commander'
 import type { Answer, Client } from '../../client/index.js'
 import { IMPORT_BYTES_MAX } from '../../lib/index.js'
 import { chooseColumns } from '../columns.js'
-import { contextOf, type ProcessIo, readCa, withColumnsOption } from '../context.js'
+import { caForOthers } from '../connection.js'
+import { contextOf, type ProcessIo, withColumnsOption } from '../context.js'
 import { CommandError, exitCodes, UsageError } from '../errors.js'
 import { readNetBox } from '../netbox.js'
 import { type Column, isHumanReadable, type Output, showList } from '../output.js'
@@ -91,7 +92,7 @@ export function importCommand(io: ProcessIo): Command {
     const { fromNetbox: url, token = null } = options
     // With --from-netbox, --token is NetBox's token and must not be sent to the ipam server.
     if (url !== undefined) command.setOptionValue('token', undefined)
-    const { client, output, namedCa } = contextOf(command, io)
+    const { client, output, ...connection } = contextOf(command, io)
     // With --yes the rows are printed last, which is too late to refuse a column.
     if (output.choice !== null)
       chooseColumns(output.choice, [{} as never], isHumanReadable(output) ? columns : [])
@@ -104,7 +105,9 @@ export function importCommand(io: ProcessIo): Command {
     const source =
       url === undefined
         ? { name: basename(file ?? ''), bytes: await readImportFile(file ?? '') }
-        : await readNetBox({ url, token, ca: readCa(namedCa) }, text => showStatus(io, text))
+        : await readNetBox({ url, token, ca: await caForOthers(connection) }, text =>
+            showStatus(io, text),
+          )
     const planned = await upload(client, source, options)
     const isPreview = options.dryRun === true
     const showsPlan = options.yes !== true || isPreview || planned.steps === 0

@@ -4,11 +4,11 @@ import { hostname } from 'node:os'
 import { Command, Option } from 'commander'
 import type { Client } from '../../client/index.js'
 import { timeInDays } from '../cluster-time.js'
+import { readCa } from '../connection.js'
 import {
   contextOf,
   type Environment,
   type ProcessIo,
-  readCa,
   withClientOptions,
   withListOptions,
 } from '../context.js'

@@ -1,0 +1,86 @@
+// Which server a client asks next, and what it says of a write whose answer was lost.
+import { once } from 'node:events'
+import { createServer, type RequestListener } from 'node:http'
+import { type AddressInfo, createServer as createSilentServer, type Socket } from 'node:net'
+import t, { type Test } from 'tap'
+import { Client } from '../../src/client/index.js'
+
+const WRITE = { method: 'POST', path: '/api/v1/vrfs', body: { name: 'lab' } } as const
+
+async function serve(t: Test, listener: RequestListener) {
+  const keys: unknown[] = []
+  const server = createServer((request, response) => {
+    keys.push(request.headers['idempotency-key'])
+    listener(request, response)
+  })
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  t.teardown(() => server.close().closeAllConnections())
+  return { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, keys }
+}
+
+const accepts: RequestListener = (_, response) => response.end('{}')
+const dies: RequestListener = request => request.socket.destroy()
+const unavailable =
+  (reason: string, outcome: string): RequestListener =>
+  (_, response) =>
+    response.writeHead(503).end(JSON.stringify({ error: reason, reason, outcome }))
+
+t.test('a write goes on with the same key, and the next one begins where it ended', async t => {
+  const nodes = [
+    await serve(t, dies),
+    await serve(t, unavailable('removed', 'known')),
+    await serve(t, accepts),
+  ]
+  const client = new Client({ servers: nodes.map(({ url }) => url), failover: true })
+  await client.call(WRITE)
+  t.equal(new Set(nodes.flatMap(({ keys }) => keys)).size, 1)
+  await client.call(WRITE)
+  t.same(
+    nodes.map(({ keys }) => keys.length),
+    [1, 1, 2],
+  )
+})
+
+t.test('a 503 is final without failover, or if the write may yet be applied', async t => {
+  for (const [failover, outcome] of [
+    [false, 'known'],
+    [true, 'unknown'],
+  ] as const) {
+    const [first, second] = [
+      await serve(t, unavailable('stopping', outcome)),
+      await serve(t, accepts),
+    ]
+    const client = new Client({ servers: [first.url, second.url], failover })
+    t.match(await client.call(WRITE).catch(error => error), { status: 503, body: { outcome } })
+    t.same(second.keys, [])
+  }
+})
+
+t.test('after a lost answer, nobody is told that nothing was changed', async t => {
+  const [first, second] = [await serve(t, dies), await serve(t, unavailable('no-leader', 'known'))]
+  for (const failover of [true, false])
+    t.match(
+      await new Client({ servers: [first.url, second.url], failover })
+        .call(WRITE)
+        .catch(error => error),
+      {
+        message: /was sent the change but did not answer.*unknown/,
+        body: { outcome: 'unknown' },
+      },
+    )
+})
+
+t.test('a frozen node does not use up the time of a request', async t => {
+  const sockets: Socket[] = []
+  const frozen = createSilentServer(socket => sockets.push(socket))
+  await once(frozen.listen(0, '127.0.0.1'), 'listening')
+  t.teardown(() => {
+    frozen.close()
+    for (const socket of sockets) socket.destroy()
+  })
+  const { url } = await serve(t, accepts)
+  const servers = [`https://127.0.0.1:${(frozen.address() as AddressInfo).port}`, url]
+  const client = new Client({ servers, failover: true, timeoutMs: 3_600_000 })
+  await client.call(WRITE)
+  t.equal(client.server, url)
+})

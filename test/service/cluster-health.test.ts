@@ -1,0 +1,136 @@
+// How a cluster is judged: who answers, how many voters may fail, and what needs attention.
+import t from 'tap'
+import type { LeaderView } from '../../src/gateway/index.js'
+import type { ClusterIdentity } from '../../src/ledger/index.js'
+import type { Service } from '../../src/service/index.js'
+import { examineMembers } from '../../src/service/members/examine.js'
+import { type Examination, healthOf, type MemberReport } from '../../src/service/members/health.js'
+
+const DAY_MS = 24 * 3_600_000
+const NOW_MS = 1000 * DAY_MS
+const facts = { name: 'rack', diskUsedBytes: 5e9, diskTotalBytes: 20e9, clockAheadMs: 0 }
+const software = { program: '1.0.0', commandVersion: 15 }
+
+type Day = {
+  readonly voters?: readonly number[]
+  readonly learners?: readonly number[]
+  readonly dead?: readonly number[]
+  readonly leader?: Partial<LeaderView> | null
+  /** What is special about node 2. */
+  readonly report?: Partial<MemberReport>
+  readonly progress?: Partial<LeaderView['progress'][number]>
+  readonly cluster?: Partial<ClusterIdentity>
+  readonly more?: Partial<Examination>
+}
+
+/** Node 1 leads, and is asked. */
+function health(day: Day) {
+  const { voters = [1, 2, 3], learners = [], dead = [] } = day
+  const ids = [...voters, ...learners]
+  const membership = { voters, learners, votersOutgoing: [], learnersNext: [] }
+  const progress = ids.map(nodeId => ({
+    nodeId,
+    state: 'replicate' as const,
+    match: 5000,
+    active: !dead.includes(nodeId),
+    ...(nodeId === 2 && day.progress),
+  }))
+  const view = { ...membership, leaderId: 1, term: 1, lastIndex: 5000, progress, clocksAheadMs: 0 }
+  return healthOf({
+    raft: { membership } as unknown as Examination['raft'],
+    leader: day.leader === null ? null : { ...view, ...day.leader },
+    cluster: { clusterId: 1, clusterUuid: 'c', members: [], ...day.cluster },
+    setAside: [],
+    reports: ids.map(nodeId => ({
+      nodeId,
+      answers: !dead.includes(nodeId),
+      facts,
+      clockOffsetMs: 0,
+      software,
+      ...(nodeId === 2 && day.report),
+    })),
+    isRemoved: false,
+    wallMs: NOW_MS,
+    ...day.more,
+  })
+}
+
+t.test('the failures that a cluster bears count only voters that answer', async t => {
+  const rows: readonly (readonly [Day, boolean, number])[] = [
+    [{ voters: [1] }, true, 0],
+    [{ voters: [1, 2] }, true, 0],
+    [{ voters: [1, 2], learners: [3] }, true, 0],
+    [{}, true, 1],
+    [{ learners: [4], dead: [4] }, true, 1],
+    [{ dead: [3] }, true, 0],
+    [{ voters: [1, 2, 3, 4] }, true, 1],
+    [{ voters: [1, 2, 3, 4, 5], dead: [5] }, true, 1],
+    [{ leader: { votersOutgoing: [1] } }, true, 0],
+    [{ dead: [2, 3], leader: null }, false, 0],
+    [{ more: { isRemoved: true } }, false, 0],
+  ]
+  for (const [day, hasMajority, failuresTolerated] of rows)
+    t.has(health(day), { hasMajority, failuresTolerated }, JSON.stringify(day))
+})
+
+t.test('each trouble is named once, with its node and its cure', async t => {
+  const withFacts = (more: object): Day => ({ report: { facts: { ...facts, ...more } } })
+  const leaving = { nodeId: 2, leaving: true } as ClusterIdentity['members'][number]
+  const membership = { voters: [1, 2, 3], votersOutgoing: [] }
+  const raft = { membership, conflicts: new Map([[2, 'forgot']]) } as unknown as Examination['raft']
+  const rows: readonly (readonly [Day, ...RegExp[]])[] = [
+    [{}],
+    [{ dead: [2] }, /^unreachable 2 .*Start it/],
+    [{ progress: { active: false } }, /^unreachable 2 .*runs, but does not answer the leader/],
+    [{ leader: null }, /^no-leader null .*election/],
+    [{ leader: null, dead: [2, 3] }, /^no-leader .*recover/, /^unreachable 2/, /^unreachable 3/],
+    [{ dead: [2], more: { raft } }, /^history-conflict 2 .*put back/],
+    [{ progress: { match: 4990 } }],
+    [{ progress: { match: 100 } }, /^lagging 2 .*4900 entries/],
+    [{ dead: [3], cluster: { members: [leaving] } }, /^unreachable 3/, /^change-held 2 .*leave/],
+    [{ report: { software: { ...software, commandVersion: 14 } } }, /^mixed-versions .*14\) on 2/],
+    [{ report: { clockOffsetMs: 300 } }],
+    [{ report: { clockOffsetMs: -5000 } }, /^clock 2 .*5 s behind/],
+    [{ leader: { clocksAheadMs: 3 * DAY_MS } }, /^clock null .*3 d ahead/],
+    [withFacts({ diskUsedBytes: 19e9 }), /^disk 2 .*95 % full/],
+    [withFacts({ diskRoomBytes: 1e6 }), /^disk 2 .*room for 1 MB/],
+    [withFacts({ diskUsedBytes: 900e9, diskTotalBytes: 1000e9 })],
+    [withFacts({ certificateEndMs: NOW_MS + 30 * DAY_MS })],
+    [withFacts({ certificateEndMs: NOW_MS + 3 * DAY_MS }), /^certificate 2 .*ends in 3 d/],
+    [withFacts({ certificateEndMs: NOW_MS - 3 * DAY_MS }), /^certificate 2 .*ended 3 d ago/],
+    [{ cluster: { effects: 'off' } }, /^effects-off null .*ipam effects on/],
+    [{ more: { setAside: [{ kind: 'number', id: 7, revision: 1 }] } }, /^rule-failed .*number 7/],
+    [{ dead: [2], more: { isRemoved: true } }, /^removed null/],
+  ]
+  for (const [day, ...expected] of rows) {
+    const found = health(day).attention.map(one => `${one.code} ${one.nodeId} ${one.message}`)
+    t.equal(found.length, expected.length, JSON.stringify(day), { found })
+    t.match(found, expected)
+  }
+})
+
+t.test('a follower that was last heard at its ping is asked; one long silent is not', async t => {
+  const silentMs = new Map([
+    [2, 4_900],
+    [3, 4_900],
+    [4, 60_000],
+  ])
+  let asked: readonly number[] = []
+  const service = {
+    cluster: {
+      nodeId: 1,
+      msSinceHeardFrom: (nodeId: number) => silentMs.get(nodeId) ?? null,
+      softwareVersionOf: () => software,
+    },
+    memberFacts: async (nodeIds: readonly number[]) => {
+      asked = nodeIds
+      return new Map([1, 2].map(nodeId => [nodeId, facts]))
+    },
+  } as unknown as Service
+  const reports = await examineMembers(service, [1, 2, 3, 4, 5])
+  t.same(asked, [1, 2, 3])
+  t.same(
+    reports.map(({ answers }) => answers),
+    [true, true, false, false, false],
+  )
+})
