@@ -44,7 +44,7 @@ function health(day: Day) {
     reports: ids.map(nodeId => ({
       nodeId,
       answers: !dead.includes(nodeId),
-      facts,
+      facts: dead.includes(nodeId) ? undefined : facts,
       clockOffsetMs: 0,
       software,
       ...(nodeId === 2 && day.report),

@@ -7,8 +7,6 @@ const RESPONSE_TIMEOUT_MS = 500
 const MACHINE_QUERY_VERSION = 7
 /** Nobody waits for a member that has been silent for longer. Followers ping each other only every 5 s. */
 const ASKED_WITHIN_MS = 11_000
-/** A member that was heard this recently lives, though it was too busy to answer in time. */
-const JUST_HEARD_MS = 1_000
 
 export async function examineMembers(
   service: Service,
@@ -27,7 +25,8 @@ export async function examineMembers(
   const medianMs = clocks[Math.floor((clocks.length - 1) / 2)] ?? 0
   return nodeIds.map(nodeId => {
     const facts = factsById.get(nodeId)
-    const isHeard = silentMs(nodeId) <= (canBeAsked(nodeId) ? JUST_HEARD_MS : ASKED_WITHIN_MS)
+    // One that was heard meanwhile lives, though it was too busy to answer in time.
+    const isHeard = silentMs(nodeId) <= (canBeAsked(nodeId) ? RESPONSE_TIMEOUT_MS : ASKED_WITHIN_MS)
     return {
       nodeId,
       answers: facts !== undefined || isHeard,

@@ -123,7 +123,7 @@ function noLeader(hasMajority: boolean): Attention {
 /** At most one, as each hides those after it. */
 function replicationTrouble(
   { raft, leader, cluster }: Examination,
-  { nodeId, answers }: MemberReport,
+  { nodeId, facts }: MemberReport,
   isReachable: boolean,
 ): Attention[] {
   const found = (code: Attention['code'], text: string) => [
@@ -140,7 +140,7 @@ function replicationTrouble(
   if (!isReachable && member?.leaving !== true)
     return found(
       'unreachable',
-      answers
+      facts !== undefined
         ? 'runs, but does not answer the leader. Read its log, and check the Raft port both ways.'
         : 'does not answer. Start it, or check its Raft port; if it is lost, replace it.',
     )
