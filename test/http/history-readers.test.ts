@@ -68,6 +68,7 @@ t.test('the watch and the histories of addresses list only what everyone may rea
     effects: 'cluster',
     clock: 'cluster',
     member: 'cluster',
+    invitation: 'cluster',
     work: 'cluster',
     dhcp: 'cluster',
     pool: 'network',
