@@ -1,4 +1,5 @@
-# One file for the whole cluster, the same on every node: ipam serve --config cluster.yaml --node 1
+# ipam cluster init and ipam cluster join write this file. By hand, it is the same on every node:
+#   ipam serve --config cluster.yaml --node 1
 # Every option with its default. Flags of ipam serve win over variables (IPAM_RAFT_HEARTBEAT), and variables over this file.
 
 # Label of the cluster, shown by ipam cluster status.
@@ -251,6 +252,11 @@ idempotency:
   keys_max: 1000000
 
 # tls:
+#   # The cluster's own CA certificate (PEM). With it a node makes and renews its certificate, for clients unless
+#   # http.tls.cert is set, and for the other nodes unless tls.peer_cert is.
+#   ca_cert: /etc/ipam/ca.pem
+#   # Its private key (PEM). Set both or neither.
+#   ca_key: /etc/ipam/ca.key
 #   # PEM certificate for the link between nodes. Set all three tls.peer_* or none.
 #   peer_cert: /etc/ipam/peer.pem
 #   # Its private key (PEM).

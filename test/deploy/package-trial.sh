@@ -5,7 +5,7 @@ state() { systemctl show ipam --property="$1" --value; }
 apt_get() {
     apt-get -y -o Dir::Etc::SourceParts=/none -o Dir::Etc::SourceList=/none -o Dpkg::Use-Pty=0 "${@:2}" > /tmp/apt 2>&1
     echo "$1: $?"
-    grep -E '^(ipam:|  (console|password|then|runuser)|dpkg: )' /tmp/apt
+    grep -E '^(ipam:|  (console|password|then|or,|runuser)|dpkg: )' /tmp/apt
     cat /tmp/apt >&2
 }
 # This machine's other packages would rebuild their indexes after each step.
@@ -42,7 +42,15 @@ apt_get remove remove ipam
 echo "$(state ActiveState), left: $(ls -d /usr/bin/ipam* /usr/lib/ipam /etc/ipam/cluster.yaml 2>/dev/null | xargs)"
 apt_get 'install again' install /var/tmp/newer.deb
 ipam list --hostname first | grep -o '10\.0\.0\.1\b'
-rm /etc/ipam/backup.env
+
+# The node becomes a cluster, and the command line and the backups find it by themselves.
+echo IPAM_AUTH_CORE=open > /etc/ipam/node.env
+ipam cluster init --address 127.0.0.1 2>&1 | grep -o 'IPAM_AUTH_CORE=open in /etc/ipam/node.env'
+rm /etc/ipam/node.env
+ipam cluster init --address 127.0.0.1 >&2 && stat -c '%U %a' /etc/ipam/{cluster.secret,ca.key,ca.pem} | xargs
+env -u IPAM_SERVER HOME=/none ipam list --hostname first | grep -o '10\.0\.0\.1\b'
+systemctl start ipam-backup && echo 'a member is backed up'
+rm /etc/ipam/{backup.env,cluster.secret,ca.key,ca.pem}
 apt_get purge purge ipam
 echo "left: $(ls -d /etc/ipam /etc/systemd/system/*/ipam* /var/lib/ipam 2>/dev/null | xargs)"
 rm -r /var/lib/ipam /var/lib/ipam-backups

@@ -73,4 +73,12 @@ t.test('a node that lost its disk is replaced at its own address', async t => {
   await (daemons[1] as Daemon).end('SIGKILL')
   await allocate(replacement.url, { network_id: network.id })
   t.notMatch(logOf(replacement), 'dialed itself')
+  // From now on it needs neither a line in `nodes` nor those flags.
+  await replacement.end('SIGTERM')
+  const { args } = replacement.options
+  const plain = new Daemon({ ...replacement.options, args: args.slice(0, args.indexOf('--join')) })
+  killOnTeardown(t, [plain])
+  plain.start()
+  await plain.ready()
+  await allocate(plain.url, { network_id: network.id })
 })

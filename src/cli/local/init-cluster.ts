@@ -71,7 +71,9 @@ async function found(machine: Machine, settings: MemberSettings, io: ProcessIo):
       text([
         ...(aside === null
           ? []
-          : [`Nobody had used the node that was here. It is now in ${aside}`]),
+          : [
+              `Nobody had used the node that was here. It is now in ${aside}, and the password that it printed no longer works.`,
+            ]),
         `Founded a cluster, with this machine as node ${settings.nodeId} at https://${machine.apiAddress}`,
         generated
           ? `Sign in as admin with the password ${password}\n  It is shown only once and is not stored.`

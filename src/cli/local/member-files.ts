@@ -22,7 +22,7 @@ import type { Machine } from './machine.js'
 export type MemberSettings = {
   readonly nodeId: number
   readonly clusterId: number
-  /** Further options, with values as in cluster.yaml; null removes one. */
+  /** Further options, with values as in cluster.yaml; null stands for the default. */
   readonly options: { readonly [Key in OptionKey]?: unknown }
 }
 
@@ -82,9 +82,11 @@ export async function writeMemberFiles(machine: Machine, files: MemberFiles): Pr
     [paths.key, files.authority.key, hidden],
     [paths.cert, files.authority.cert, { mode: PUBLIC }],
   ] as const) {
+    const isSame = existsSync(path) && readFileSync(path, 'utf8').trim() === content.trim()
+    // A file that the node uses already may be read-only, or a link.
+    if (isSame && Object.values(machine.given).includes(path)) continue
     // An old secret may be the only way to read a backup's sealed values.
-    if (existsSync(path) && readFileSync(path, 'utf8').trim() !== content.trim())
-      await link(path, `${path}.before-${Date.now()}`)
+    if (existsSync(path) && !isSame) await link(path, `${path}.before-${Date.now()}`)
     await replace(path, content, access)
   }
   if (!existsSync(configFile)) await replace(configFile, text, { mode: PUBLIC })
@@ -140,7 +142,11 @@ function optionsOf(
 
 function configText(machine: Machine, settings: MemberSettings, paths: Paths): string {
   const file = existsSync(machine.configFile) ? machine.configFile : null
+  // The package's comments about a single node would no longer be true. They are not reworded in the package, as apt
+  // would then offer to replace every cluster.yaml that has been changed.
   return editConfigText(file, optionsOf(machine, settings, paths))
+    .replace(/^# A single node on 127\.0\.0\.1:8080,/, '# A member of a cluster,')
+    .replace(/\n# To serve other machines:\n# listen: .*\n# http: .*\n/, '')
 }
 
 function refusePeerCertificates({ given, configFile }: Machine): void {
