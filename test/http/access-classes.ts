@@ -93,7 +93,7 @@ const ownChange = (line: string, body?: object, keeps?: string): AccessClass => 
 })
 
 const own: Classes = {
-  ...all('readProfile readAccess listTokens users_tokens_retrieve logout', {
+  ...all('readProfile readAccess clusterServers listTokens users_tokens_retrieve logout', {
     kind: 'own',
     isChange: false,
   }),
