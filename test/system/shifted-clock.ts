@@ -7,7 +7,12 @@ import { Daemon } from '../support/processes.js'
  * affect. So patching Date has the same effect as a wrong clock, and needs no extra package or privileges.
  */
 export function withClockShifted(daemon: Daemon, byMs: number): Daemon {
-  return withDate(daemon, `const shiftMs = ${byMs}`)
+  return withNodeArgs(daemon, shiftedClockArgs(byMs))
+}
+
+/** The same for any process, as arguments of `node`. */
+export function shiftedClockArgs(byMs: number): string[] {
+  return dateArgs(`const shiftMs = ${byMs}`)
 }
 
 export type AdjustableClock = {
@@ -28,11 +33,11 @@ export function adjustableClock(file: string, byMs = 0): AdjustableClock {
     'look()',
     'setInterval(look, 50).unref()',
   ].join('\n')
-  return { shift, applyTo: daemon => withDate(daemon, script) }
+  return { shift, applyTo: daemon => withNodeArgs(daemon, dateArgs(script)) }
 }
 
 /** @param script JavaScript that declares the variable `shiftMs` */
-function withDate(daemon: Daemon, script: string): Daemon {
+function dateArgs(script: string): string[] {
   const date = [
     'const Real = Date',
     'globalThis.Date = class Date extends Real {',
@@ -45,5 +50,9 @@ function withDate(daemon: Daemon, script: string): Daemon {
     '}',
   ].join('\n')
   const module = `data:text/javascript,${encodeURIComponent(`${script}\n${date}`)}`
-  return new Daemon({ ...daemon.options, nodeArgs: ['--import', module] })
+  return ['--import', module]
+}
+
+function withNodeArgs(daemon: Daemon, nodeArgs: readonly string[]): Daemon {
+  return new Daemon({ ...daemon.options, nodeArgs })
 }
