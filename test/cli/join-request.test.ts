@@ -5,7 +5,12 @@ import { createServer } from 'node:https'
 import type { AddressInfo, Server } from 'node:net'
 import t, { type Test } from 'tap'
 import { type Newcomer, preview } from '../../src/cli/local/join-exchange.js'
-import { fingerprintOf, issueCertificate, JOIN_SERVER_NAME, makeAuthority } from '../../src/lib/index.js'
+import {
+  fingerprintOf,
+  issueCertificate,
+  JOIN_SERVER_NAME,
+  makeAuthority,
+} from '../../src/lib/index.js'
 
 const [ours, theirs] = [await makeAuthority(), await makeAuthority()]
 
@@ -54,7 +59,8 @@ t.test('a stranger at the address gets no request', async t => {
   for (const [who, server] of Object.entries(strangers)) {
     let requestCount = 0
     server.on('request', (_request, response) => response.end(String(++requestCount)))
-    const message = /another cluster or program answers.*was not sent: check where that address leads/
+    const message =
+      /another cluster or program answers.*was not sent: check where that address leads/
     await t.rejects(preview(newcomer(await listen(t, server))), { exitCode: 1, message }, who)
     t.equal(requestCount, 0, who)
   }

@@ -6,7 +6,11 @@ import { join } from 'node:path'
 import { decodeJoinToken, encodeJoinToken, isFailure, type JoinToken } from '../../src/lib/index.js'
 import { Daemon, ipamProgram } from '../support/processes.js'
 
-export type Ending = { readonly code: number | null; readonly stdout: string; readonly text: string }
+export type Ending = {
+  readonly code: number | null
+  readonly stdout: string
+  readonly text: string
+}
 export type Running = Promise<Ending> & { interrupt(): void }
 export type RunOptions = { readonly nodeArgs?: readonly string[]; readonly stdin?: string }
 

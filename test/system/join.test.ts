@@ -129,7 +129,9 @@ t.test('a refusal names its cause and cure, and uses up nothing', async t => {
       words: [token],
       nodeArgs: firewallArgs(first.raftPort),
       code: 1,
-      text: new RegExp(`cannot reach the Raft port of node 1, 127.0.0.1:${first.raftPort}.*firewall`),
+      text: new RegExp(
+        `cannot reach the Raft port of node 1, 127.0.0.1:${first.raftPort}.*firewall`,
+      ),
     },
     'its port is taken': {
       words: [token, '--port', String(first.port)],
@@ -242,7 +244,7 @@ t.test('node 1 with its disk wiped founds nothing, and is replaced on its machin
   })
   t.match(await joinFrom(first, [(await invite()).token]), {
     code: 1,
-    text: /belongs to node 1.*invite --replace 1/,
+    text: /belongs to node 1.*invite --replace ID/,
   })
   const line = await succeed('cluster', 'invite', '--replace', '1', ...asAdmin)
   tokens.push(line.trim().replace('ipam cluster join ', ''))

@@ -1,8 +1,9 @@
 // The steps of `ipam cluster join`. Whatever can be refused is tried before the invitation is used, and from then on
 // the same command can be run again.
+import { existsSync, readFileSync } from 'node:fs'
 import { createInterface } from 'node:readline'
 import type { Api } from '../../client/index.js'
-import { decodeJoinToken, isFailure, type JoinToken } from '../../lib/index.js'
+import { decodeJoinToken, fingerprintOf, isFailure, type JoinToken } from '../../lib/index.js'
 import { COMMAND_VERSION, type DirectoryContents } from '../../node/index.js'
 import { CommandError, exitCodes, type ProcessIo } from '../index.js'
 import type { JoinOptions } from './join.js'
@@ -41,11 +42,11 @@ export async function joinCluster(
     signal: interruption.signal,
     onProgress: message => io.stderr(`${message} …\n`),
   }
-  const contents = await contentsOf(machine)
-  if (holdsWork(contents)) {
-    if (!nonce.isStored || !(await hasJoinedAs(contents.nodeId, newcomer)))
-      throw occupied(machine, contents)
-    io.stdout(`This machine has joined already, as node ${contents.nodeId}.\n`)
+  const work = workIn(await contentsOf(machine), isOfCluster(machine, token))
+  if (work !== null) {
+    if (!nonce.isStored || !(await hasJoinedAs(work.nodeId, newcomer)))
+      throw occupied(machine, work, token)
+    io.stdout(`This machine has joined already, as node ${work.nodeId}.\n`)
     return startNode(machine, io)
   }
   // The service is stopped for the rehearsal too, as a member that has lost its data waits on the Raft port.
@@ -74,10 +75,12 @@ async function readToken(typed: string, { stderr }: ProcessIo): Promise<JoinToke
   return token
 }
 
-type Work = Extract<DirectoryContents, { kind: 'single' | 'member' }>
+type Work = Exclude<DirectoryContents, { kind: 'empty' }>
 
-function holdsWork(contents: DirectoryContents): contents is Work {
-  return contents.kind === 'single' || contents.kind === 'member'
+/** An unused node counts if it is the one that has invited. */
+function workIn(contents: DirectoryContents, isOwnCluster: boolean): Work | null {
+  if (contents.kind === 'empty') return null
+  return contents.kind !== 'untouched' || (contents.isFounded && isOwnCluster) ? contents : null
 }
 
 function hasJoinedAs(nodeId: number, newcomer: Newcomer): Promise<boolean> {
@@ -87,14 +90,28 @@ function hasJoinedAs(nodeId: number, newcomer: Newcomer): Promise<boolean> {
   )
 }
 
-function occupied({ dataDirectory, service }: Machine, { kind, nodeId }: Work): CommandError {
+/** Whether its configuration names the CA of the token. */
+function isOfCluster({ given }: Machine, { caFingerprint }: JoinToken): boolean {
+  const caFile = given['tls.ca_cert']
+  if (typeof caFile !== 'string' || !existsSync(caFile)) return false
+  return fingerprintOf(readFileSync(caFile, 'utf8')).equals(caFingerprint)
+}
+
+function occupied(machine: Machine, { kind, nodeId }: Work, token: JoinToken): CommandError {
+  const { dataDirectory, service } = machine
   const stop = service === null ? 'stop its node' : 'run `systemctl stop ipam`'
   const empty = `${stop}, move what is in ${shellWord(dataDirectory)} elsewhere, and run this again`
-  return new CommandError(
-    kind === 'single'
-      ? `${dataDirectory} holds the data of a single node, which joining would lose. To keep it, run \`ipam cluster init\` here and invite the other machines. To join without it, ${empty}`
-      : `${dataDirectory} holds the data of node ${nodeId} of a cluster, and a member needs no invitation to come back. If it was removed or is to be replaced, ${empty}`,
-    exitCodes.refused,
+  const refusal = (message: string) => new CommandError(message, exitCodes.refused)
+  if (isOfCluster(machine, token))
+    return refusal(
+      `this machine is node ${nodeId} of the cluster that made the invitation: run the line on the new machine. If node ${nodeId} was removed or is to be replaced here, ${empty}`,
+    )
+  if (kind === 'single')
+    return refusal(
+      `${dataDirectory} holds the data of a single node, which joining would lose. To keep it, run \`ipam cluster init\` here and invite the other machines. To join without it, ${empty}`,
+    )
+  return refusal(
+    `${dataDirectory} holds the data of node ${nodeId} of a cluster, which joining would lose. If that node is no longer needed, remove it from its cluster, ${empty}`,
   )
 }
 
@@ -120,7 +137,8 @@ async function becomeMember(
 ): Promise<Api.Joined> {
   // Somebody may have used the node until it stopped.
   const contents = await contentsOf(machine)
-  if (holdsWork(contents)) throw occupied(machine, contents)
+  const work = workIn(contents, isOfCluster(machine, newcomer.token))
+  if (work !== null) throw occupied(machine, work, newcomer.token)
   await requireFreePorts(machine)
   const offer = await rehearse(newcomer, machine.peerListen)
   // A node that an earlier run has started may have shown its directory to the cluster.

@@ -100,7 +100,7 @@ async function askUntilDecided(
     for (const address of addresses) {
       const outcome = await ask(newcomer, address, isDryRun)
       if (outcome.type === 'answered') return outcome.answer
-      if (outcome.type === 'refused') throw new CommandError(outcome.message, exitCodes.refused)
+      if (outcome.type === 'refused') throw refused(outcome)
       failures.push({ address, ...outcome })
     }
     const isNobodyThere = failures.every(({ type }) => type !== 'undecided')
@@ -130,6 +130,15 @@ function ask(newcomer: Newcomer, address: string, isDryRun: boolean): Promise<Jo
 }
 
 type Failure = { readonly address: string; readonly type: string; readonly message: string }
+
+/** A taken address is told in the words of `ipam cluster add`, which have no cure for a newcomer. */
+function refused({ reason, message }: Extract<JoinOutcome, { type: 'refused' }>): CommandError {
+  const cure =
+    reason === 'member-address-taken'
+      ? ' To take its place, join with a line from: ipam cluster invite --replace ID. Otherwise give another --address or --raft-port.'
+      : ''
+  return new CommandError(message + cure, exitCodes.refused)
+}
 
 function nobodyThere(failures: readonly Failure[]): CommandError {
   if (failures.some(({ type }) => type === 'stranger'))
