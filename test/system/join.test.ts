@@ -118,7 +118,7 @@ t.test('a refusal names its cause and cure, and uses up nothing', async t => {
       words: [token],
       nodeArgs: shiftedClockArgs(24 * HOUR_MS),
       code: 1,
-      text: /clock is (1 day|24 hours) ahead of that of node 1.*timedatectl/,
+      text: /clock is 24 h ahead of that of node 1.*timedatectl/,
     },
     'the way in is blocked': {
       words: [token, '--raft-port', String(firewalledPort)],

@@ -165,9 +165,9 @@ async function becomeMember(
   return joined
 }
 
-/** A rehearsal has no id yet, and any will do to try the configuration. */
+/** A rehearsal has no id yet, and any will do to try the configuration. An option that is null has its default. */
 function settingsOf({ node_id, options }: Api.Joined): MemberSettings {
-  return { nodeId: node_id ?? 1, clusterId: Number(options.cluster_id), options }
+  return { nodeId: node_id ?? 1, clusterId: Number(options.cluster_id ?? 1), options }
 }
 
 function describe({ node_id, replaces, stays_learner }: Api.Joined, machine: Machine): string {
