@@ -45,15 +45,9 @@ const splitOffParts = {
   },
 }
 
+const X509_LIBRARIES = ['@peculiar/x509', 'reflect-metadata']
 /** Libraries that many nodes never use. Each is a part, as even code that never runs takes memory. */
-const LIBRARIES_APART = [
-  '@peculiar/x509',
-  'express',
-  'ldapts',
-  'nodemailer',
-  'openid-client',
-  'reflect-metadata',
-]
+const LIBRARIES_APART = [...X509_LIBRARIES, 'express', 'ldapts', 'nodemailer', 'openid-client']
 const librariesApart = {
   name: 'libraries-apart',
   setup(build) {
@@ -133,7 +127,13 @@ export async function bundle() {
     },
     { ...parts, entryPoints: LIBRARIES_APART, plugins: [librariesApart] },
     { ...parts, entryPoints: { scan: 'src/scan/index.ts' } },
-    { ...modules, entryPoints: ['bin/cluster.ts', ...workerSources('src')], splitting: true },
+    {
+      ...modules,
+      entryPoints: ['bin/cluster.ts', ...workerSources('src')],
+      splitting: true,
+      // None of these makes a certificate, but esbuild writes a chunk for an import on demand even in unused code.
+      external: [...unbundledPackages, ...X509_LIBRARIES],
+    },
   ]
   // `esbuildPackage()` returns the package name under which esbuild is installed.
   const results = await Promise.all(builds.map(options => require(esbuildPackage()).build(options)))

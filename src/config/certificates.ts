@@ -32,6 +32,13 @@ export function readCertificates(paths: CertificatePaths): Certificates {
   const leaf = parseCertificate(cert, paths.cert)
   if (ca !== null) parseCertificate(ca, paths.ca as string)
   try {
+    createSecureContext({ cert })
+  } catch (error) {
+    throw new ConfigError(
+      `cannot use the certificates in ${paths.cert}: ${(error as Error).message}`,
+    )
+  }
+  try {
     createSecureContext({ cert, key, ...(ca === null ? {} : { ca }) })
   } catch (error) {
     const { message } = error as Error

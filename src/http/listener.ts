@@ -187,7 +187,7 @@ export class Listener {
     })
     server.prependListener('secureConnection', (socket: TLSSocket) => {
       if (this.#joiningName?.admit(socket) !== false) return
-      server.emit('tlsClientError', new Error('no certificate of http.tls.client_ca'), socket)
+      this.#logFailedHandshake(socket, 'no certificate of http.tls.client_ca')
       socket.destroy()
     })
     server.on('secureConnection', (socket: Socket) => {
@@ -195,13 +195,14 @@ export class Listener {
       socket.once('close', () => this.#unusedTlsSockets.delete(socket))
     })
     server.on('request', ({ socket }) => this.#unusedTlsSockets.delete(socket))
-    server.on('tlsClientError', (error: NodeJS.ErrnoException, socket: Socket) => {
-      this.dependencies.log.debug(
-        { client: socket.remoteAddress, reason: error.message },
-        'client failed the TLS handshake',
-      )
-    })
+    server.on('tlsClientError', (error: Error, socket: Socket) =>
+      this.#logFailedHandshake(socket, error.message),
+    )
     return server
+  }
+
+  #logFailedHandshake({ remoteAddress: client }: Socket, reason: string): void {
+    this.dependencies.log.debug({ client, reason }, 'client failed the TLS handshake')
   }
 
   #track(socket: Socket): void {

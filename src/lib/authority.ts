@@ -73,11 +73,7 @@ export function authorityFault({ cert, key }: KeyedCertificate): CertificateFaul
 
 function rootFault(pem: string): CertificateFault | null {
   const blocks = pem.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? []
-  try {
-    if (blocks.map(block => new X509Certificate(block)).some(ca => ca.checkIssued(ca))) return null
-  } catch {
-    return { kind: 'usage', reason: 'one of its certificates is damaged' }
-  }
+  if (blocks.map(block => new X509Certificate(block)).some(ca => ca.checkIssued(ca))) return null
   return {
     kind: 'trust',
     reason: 'it is an intermediate CA: append those above it, up to the root',

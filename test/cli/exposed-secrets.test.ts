@@ -32,9 +32,10 @@ t.test(
       [],
       'no warning before the first start, when there is no secret yet',
     )
-    const keys = { 'http.tls.key': path, 'tls.peer_key': path }
+    const keys = { 'http.tls.key': path, 'tls.ca_key': path, 'tls.peer_key': path }
     t.match(exposedSecretWarnings(keys), [
       /key for clients .*chmod 600/,
+      /key of the cluster's CA .*chmod 600/,
       /key for the other nodes .*chmod 600/,
     ])
   },

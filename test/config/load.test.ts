@@ -354,6 +354,12 @@ const refusals: readonly { name: string; text?: string; flags?: object; error: R
     text: 'raft: { election: 100ms }',
     error: /four times raft.heartbeat/,
   },
+  { name: 'a CA without its key', text: 'tls: { ca_cert: x }', error: /ca_key go together/ },
+  {
+    name: 'a CA for clients without TLS',
+    text: 'http: { tls: { client_ca: x } }',
+    error: /both cert and key/,
+  },
   { name: 'an incomplete TLS configuration', text: 'tls: { peer_cert: x }', error: /go together/ },
   {
     name: 'too short a login lifetime',

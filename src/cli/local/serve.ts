@@ -109,11 +109,12 @@ function printBanner(config: Config, node: IpamNode, stdout: (text: string) => v
   const name = config.nodes.find(({ nodeId }) => nodeId === config.nodeId)?.apiAddress ?? address
   const url =
     (config.httpTls ?? config.authority) === null ? `http://${address}` : `https://${name}`
-  const ca = config.httpTls === null && config.authority ? ` --ca ${config.authority.cert}` : ''
+  const ownCa = config.httpTls === null ? config.authority?.cert : undefined
+  const trust = (flag: string) => (ownCa === undefined ? '' : ` ${flag} ${ownCa}`)
   const firstCommand =
     config.coreAuthMode === 'open'
-      ? `curl -s -X POST ${url}/api/v1/networks -H 'Content-Type: application/json' -d '{"cidr": "10.0.0.0/24"}'`
-      : `ipam login --server ${url}${ca} --user admin`
+      ? `curl -s${trust('--cacert')} -X POST ${url}/api/v1/networks -H 'Content-Type: application/json' -d '{"cidr": "10.0.0.0/24"}'`
+      : `ipam login --server ${url}${trust('--ca')} --user admin`
   stdout(
     [
       `ipam: node ${config.nodeId} at ${url}, data in ${config.dataDirectory}`,
