@@ -1,6 +1,5 @@
 // The TLS server name that is reserved for joining. A newcomer knows only the cluster's own CA and has no certificate,
 // so this name gets the node's own certificate and needs none from the client. In return it serves nothing else.
-import type { ServerResponse } from 'node:http'
 import type { Socket } from 'node:net'
 import {
   createSecureContext,
@@ -11,7 +10,6 @@ import {
 import { JOIN_SERVER_NAME } from '../lib/index.js'
 import { ApiError } from './answer/api-error.js'
 import type { RoutedRequest } from './call.js'
-import { coreSurface } from './surfaces/core/surface.js'
 
 const JOIN_PATH = '/api/v1/cluster/join'
 
@@ -43,18 +41,9 @@ export class JoiningName {
   }
 }
 
-/** @param nodeHeaders the IPAM-* headers, as a flat name/value list */
-export function refuseAllButJoining(
-  response: ServerResponse,
-  nodeHeaders: readonly string[],
-): void {
-  const message = `The name ${JOIN_SERVER_NAME} serves only POST ${JOIN_PATH}; use the node's own name or address.`
-  const body = coreSurface.envelope(new ApiError(404, 'no-such-path', message), 'en')
-  response.writeHead(404, [
-    ...nodeHeaders,
-    ...['Content-Type', 'application/json; charset=utf-8'],
-    ...['Content-Length', String(Buffer.byteLength(body))],
-    ...['Connection', 'close'],
-  ])
-  response.end(body)
-}
+export const onlyJoining = (): ApiError =>
+  new ApiError(
+    404,
+    'no-such-path',
+    `The name ${JOIN_SERVER_NAME} serves only POST ${JOIN_PATH}; use the node's own name or address.`,
+  )

@@ -6,8 +6,8 @@ import { type AddressInfo, Server as NetServer, type Socket } from 'node:net'
 import { constants, getPriority, setPriority } from 'node:os'
 import { type TLSSocket, Server as TlsServer } from 'node:tls'
 import { type Call, RoutedRequest } from './call.js'
-import { JoiningName, refuseAllButJoining } from './joining-name.js'
-import { refuseUnparsed } from './malformed-request.js'
+import { JoiningName, onlyJoining } from './joining-name.js'
+import { refuseUnparsed, refuseUnrouted } from './malformed-request.js'
 import type { HttpMetrics } from './metrics.js'
 import type { HttpOptions, HttpTls, ListenAddress } from './options.js'
 import type { ListenDependencies } from './ports.js'
@@ -163,7 +163,7 @@ export class Listener {
     server.maxHeadersCount = options.headersMax
     const handle: Handler = (request, response, prepare) => {
       if (this.#joiningName?.forbids(request))
-        refuseAllButJoining(response, this.dependencies.nodeHeaders())
+        refuseUnrouted(onlyJoining(), response, this.dependencies.nodeHeaders())
       else this.handler(request, response, prepare)
     }
     server.on('request', (request, response) => handle(request, response))

@@ -1,4 +1,5 @@
-// Responds to requests that node:http could not parse. Their path is unknown, so the error format of /api/v1 is used.
+// Responds to requests that reach no API, as when node:http could not parse them. The error format of /api/v1 is used.
+import type { ServerResponse } from 'node:http'
 import type { Socket } from 'node:net'
 import { ApiError } from './answer/api-error.js'
 import { isSendingFile } from './request/upload-timeout.js'
@@ -45,4 +46,20 @@ export function refuseUnparsed(
     'Connection: close',
   )
   socket.end(`${head.join('\r\n')}\r\n\r\n${body}`)
+}
+
+/** Answers, and closes the connection. @param nodeHeaders as above */
+export function refuseUnrouted(
+  error: ApiError,
+  response: ServerResponse,
+  nodeHeaders: readonly string[],
+): void {
+  const body = coreSurface.envelope(error, 'en')
+  response.writeHead(error.status, [
+    ...nodeHeaders,
+    ...['Content-Type', 'application/json; charset=utf-8'],
+    ...['Content-Length', String(Buffer.byteLength(body))],
+    ...['Connection', 'close'],
+  ])
+  response.end(body)
 }
