@@ -4,22 +4,15 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
 import { softwareVersion } from '../../src/lib/index.js'
-import {
-  Daemon,
-  dataDirectoryOf,
-  freePorts,
-  ipamProgram,
-  projectRoot,
-} from '../support/processes.js'
+import { Daemon, dataDirectoryOf, freePorts, projectRoot } from '../support/processes.js'
 import { killOnTeardown, temporaryDirectory } from './cluster-of-three.js'
 import { bashBlocks, codeBlocks, plainBlocks } from './doc-code-blocks.js'
 import { createNetwork } from './http.js'
+import { DEFINE_IPAM, pasteLine } from './pasted-line.js'
 import { until } from './until.js'
 import { runBash } from './workflow.js'
 
 const SECRET_PATH = '/etc/ipam/cluster.secret'
-/** `ipam` is `node dist/bin/ipam.js` in a checkout. */
-const DEFINE_IPAM = `ipam() { "${process.execPath}" "${ipamProgram()}" "$@"; }`
 
 type BashResult = { readonly exitCode: number; readonly printed: string; readonly errors: string }
 
@@ -154,12 +147,54 @@ t.test('every HTTP example of the manual succeeds', async t => {
   t.match(readFileSync(join(directory, 'utilization.pdf')).subarray(0, 5).toString(), '%PDF-')
 })
 
+t.test('a cluster is started, checked and mended with the commands of the manual', async t => {
+  const directory = temporaryDirectory(t)
+  const linesWith = (text: string): string[] =>
+    (bashBlocks('docs/cluster.md').find(block => block.includes(text)) ?? '').trim().split('\n')
+  const start = linesWith('cluster init')
+  const bare = (line: string) => line.replace(/^node\d# | --address \S+| +# .*/g, '')
+  const [inReadme = ''] = codeBlocks('README.md', 'console')
+  t.same(inReadme.trim().split('\n').map(bare), start.map(bare), 'the README has the same')
+
+  const [init = '', login = '', invite = '', ...joins] = start
+  const { printed } = await pasteLine(t, init, join(directory, '1'))
+  const [, password] = /the password (\S+)/.exec(printed) ?? []
+  // As on a member's machine, where this file is /etc/ipam/cluster.yaml.
+  const variables = `HOME=${directory} IPAM_CONFIG=${directory}/1/cluster.yaml IPAM_PASSWORD=${password}`
+  const ipam = (line: string) => runBash(`${DEFINE_IPAM}; export ${variables}; ${line}`)
+  const tokensOf = async (line: string) => (await ipam(line)).printed.match(/ipamjoin\S+/g) ?? []
+  const joinAs = (node: number, line = '', token = '') =>
+    pasteLine(t, line.replace('TOKEN', token), join(directory, String(node)))
+  const [check = ''] = linesWith('status --check')
+  const expectVoters = async (ids: string): Promise<void> => {
+    const voters = 'jq -c \'[.members[] | select(.role != "learner") | .node_id]\''
+    await until(`${ids} vote`, async () => {
+      return (await ipam(`ipam cluster status -o json | ${voters}`)).printed === `${ids}\n`
+    })
+  }
+
+  t.match(await ipam(login), { exitCode: 0 }, login)
+  const tokens = await tokensOf(invite)
+  const second = await joinAs(2, joins[0], tokens[0])
+  await joinAs(3, joins[1], tokens[1])
+  await expectVoters('[1,2,3]')
+
+  await second.daemon.end('SIGKILL')
+  await until('the check names the lost node', async () => {
+    const status = await ipam(check)
+    return status.exitCode === 1 && status.printed.includes('Node 2 does not answer')
+  })
+  const [replace = '', rejoin] = linesWith('--replace')
+  await joinAs(4, rejoin, (await tokensOf(replace))[0])
+  await expectVoters('[1,3,4]')
+})
+
 t.test('the example configuration and the commands that the manual gives for it', async t => {
   const directory = temporaryDirectory(t)
   const secretFile = join(directory, 'cluster.secret')
   const example = readFileSync(join(projectRoot(), 'cluster.example.yaml'), 'utf8')
   writeFileSync(join(directory, 'cluster.yaml'), example.replaceAll(SECRET_PATH, secretFile))
-  const block = bashBlocks('docs/cluster.md').find(text => text.includes('--check')) ?? ''
+  const block = bashBlocks('docs/cluster.md').find(text => text.includes('head -c 32')) ?? ''
   const lines = block.replaceAll(SECRET_PATH, secretFile).split('\n')
   // If the manual lacks a line, the shell command `false` takes its place and fails the test.
   const makeSecret = lines.find(line => line.includes('head -c 32')) ?? 'false'
