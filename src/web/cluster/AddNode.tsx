@@ -4,6 +4,7 @@ import { t } from '../look/i18n'
 import { Panel } from '../parts/Page'
 import { Snippet } from '../parts/Snippet'
 import { AddByHand } from './AddByHand'
+import { FlagsHint } from './FlagsHint'
 import { Invite } from './Invite'
 import { type Member, type Status, toleratedFailures, votersOf } from './status'
 
@@ -32,7 +33,7 @@ function FirstStep(): ReactNode {
       <p>{t('initFirst')}</p>
       <Snippet label="ipam cluster init" text="ipam cluster init" />
       <p>{t('afterInit')}</p>
-      <p className="quiet">{t('initFlags')}</p>
+      <FlagsHint text={t('initFlags')} />
     </>
   )
 }

@@ -4,6 +4,7 @@ import { useSession } from '../api/session'
 import { t } from '../look/i18n'
 import { Form } from '../parts/Form'
 import { Snippet } from '../parts/Snippet'
+import { FlagsHint } from './FlagsHint'
 import { type Invitation, type Invited, invite, useInvitations } from './invitations'
 import type { Member, Status } from './status'
 
@@ -36,7 +37,7 @@ export function Invite({ status, count, replaces, onClose }: Props): ReactNode {
       {invited.map(({ id, token }) => (
         <JoinLine key={id} token={token} invitation={invitations.find(one => one.id === id)} />
       ))}
-      <p className="quiet">{t('joinLineFlags')}</p>
+      <FlagsHint text={t('joinLineFlags')} />
     </>
   )
 }

@@ -37,6 +37,7 @@ function Joining({ member, status }: Props): ReactNode {
   // The number of voters once this node has joined. A replacement does not add one.
   const voters = votersOf(status).length + (replaces === null ? 1 : 0)
   const isAdmin = useHasPermission('admin')
+  const onlyWaits = isReachable && lag === 0 && waitReason !== null
   const copyProgress = matchIndex === 0 ? t('waitingForData') : t('nEntriesToGo', { n: lag ?? 0 })
   return (
     <>
@@ -48,13 +49,13 @@ function Joining({ member, status }: Props): ReactNode {
             </span>
           )}
         </Step>
-        <Step state={isReachable ? 'now' : 'later'} name={t('copyingLog')}>
-          {isReachable && copyProgress}
+        <Step state={onlyWaits ? 'done' : isReachable ? 'now' : 'later'} name={t('copyingLog')}>
+          {isReachable && !onlyWaits && copyProgress}
         </Step>
-        <Step state="later" name={t('voting')}>
+        <Step state={onlyWaits ? 'now' : 'later'} name={t('voting')}>
           {replaces !== null
             ? t('andNodeRemoved', { node: replaces })
-            : t('votersCanFail', { voters, n: toleratedFailures(voters) })}
+            : !onlyWaits && t('votersCanFail', { voters, n: toleratedFailures(voters) })}
         </Step>
       </ol>
       {waitReason && isReachable && (
