@@ -1,8 +1,16 @@
 // The client of one command: it keeps the profile's members fresh, and shows old data where there is no other.
-import { type ApiRequest, Client, type ClientOptions, RefusedError } from '../client/index.js'
+import {
+  type ApiRequest,
+  Client,
+  type ClientOptions,
+  RefusedError,
+  UnreachableError,
+} from '../client/index.js'
 import { isUnknownParameter } from './api.js'
 
 export type Habits = {
+  /** What to do if no server answers. */
+  readonly advice: string | null
   /** Called once, after the first answer. */
   readonly onAnswered: ((server: string) => Promise<void>) | null
   /** If set, reads go on without a majority, after this was called once. */
@@ -24,9 +32,12 @@ export class CommandClient extends Client {
 
   override async callWithHeaders<Body = unknown>(request: ApiRequest) {
     const mayBeOld = this.#habits.onOldData !== null && request.method === 'GET'
-    const result = await (mayBeOld
-      ? this.#read<Body>(request)
-      : super.callWithHeaders<Body>(request))
+    const call = mayBeOld ? this.#read<Body>(request) : super.callWithHeaders<Body>(request)
+    const result = await call.catch(error => {
+      const { advice } = this.#habits
+      if (!(error instanceof UnreachableError) || advice === null) throw error
+      throw new UnreachableError(`${error.message}. ${advice}`, error.timedOut)
+    })
     if (!this.#hasAnswer) {
       this.#hasAnswer = true
       await this.#habits.onAnswered?.(this.server)
@@ -40,7 +51,7 @@ export class CommandClient extends Client {
         const impatient = { requestTimeoutSeconds: LEADER_WAIT_SECONDS, ...request }
         return await super.callWithHeaders<Body>(impatient)
       } catch (error) {
-        const reason = error instanceof RefusedError ? Object(error.body).reason : null
+        const reason = error instanceof RefusedError ? error.reason : null
         if (reason === 'timeout') return super.callWithHeaders<Body>(request)
         if (reason !== 'no-leader') throw error
       }

@@ -5,6 +5,7 @@ import type { Environment } from './context.js'
 import { UsageError } from './errors.js'
 import type { LocalNode } from './local-node.js'
 import type { Profile } from './profiles.js'
+import { loadSystemCertificates } from './system-certificates.js'
 
 export type ConnectionFlags = {
   readonly server?: string[]
@@ -131,14 +132,23 @@ export async function caForOthers({
   namedCa,
 }: Pick<Connection, 'ca' | 'namedCa'>): Promise<string | null> {
   if (ca === null || namedCa !== null) return readCa(namedCa)
-  const tls: { rootCertificates: readonly string[]; getCACertificates?: () => string[] } =
-    await import('node:tls')
-  // Node has that function from 22.15 on.
-  const system = tls.getCACertificates?.() ?? [
-    ...tls.rootCertificates,
-    readCa(process.env.NODE_EXTRA_CA_CERTS || null) ?? '',
-  ]
-  return [...system, readCa(ca)].join('\n')
+  return (await loadSystemCertificates())(readCa(ca) ?? '')
+}
+
+/**
+ * What the servers are verified with, in PEM; null = the system's CAs. Only root can read this machine's list of members,
+ * so any server on the members' port may be one.
+ * @throws UsageError
+ */
+export function trustedCa(
+  { ca, servers }: Pick<Connection, 'ca' | 'servers'>,
+  node: LocalNode | null,
+): string | null {
+  if (ca !== null || node?.ca == null) return readCa(ca)
+  const port = node.url.slice(node.url.lastIndexOf(':'))
+  const mayBeMember = (url: string) =>
+    url.startsWith('https:') && url.replace(/\/+$/, '').endsWith(port)
+  return servers.every(mayBeMember) ? node.besideSystem(readCa(node.ca) ?? '') : null
 }
 
 export function splitServers(text: string): string[] {

@@ -8,8 +8,8 @@ import {
   type ConnectionFlags,
   connectionOf,
   DEFAULT_SERVER,
-  readCa,
   splitServers,
+  trustedCa,
 } from './connection.js'
 import { UsageError } from './errors.js'
 import { renewMembers } from './known-members.js'
@@ -111,7 +111,7 @@ export function contextOf(command: Command, io: ProcessIo, profile?: Profile | n
   const columns = io.columns ?? null
   const format = flags.json === true ? 'json' : (flags.output ?? 'table')
   const { candidates: servers, isOfProfile, isNamed } = connection
-  const ca = readCa(connection.ca)
+  const ca = trustedCa(connection, localNode)
   // Whoever passes the profile looks after it.
   const renews = profile === undefined && chosen !== null && isOfProfile && !isNamed
   // A program would not see that the data is old.
@@ -120,6 +120,7 @@ export function contextOf(command: Command, io: ProcessIo, profile?: Profile | n
   const client = new CommandClient(
     { servers, token, tokenFile, ca, caOptionName: '--ca', failover, ...warningPrinter(io) },
     {
+      advice: renews && chosen.members !== undefined ? otherMemberAdvice(connection) : null,
       onAnswered: renews ? server => renewMembers(server, chosen, { environment, ca }) : null,
       onOldData: takesOldData ? server => io.stderr(oldDataWarning(server)) : null,
     },
@@ -143,6 +144,10 @@ function columnChoiceOf(command: Command, text: string, format: Format): ColumnC
   if (names.includes('')) throw new UsageError('--columns needs names, such as ip,hostname')
   const group = command.parent?.parent ? `${command.parent.name()} ` : ''
   return { names, command: group + command.name() }
+}
+
+function otherMemberAdvice({ ca }: Connection): string {
+  return `If the cluster has a member that this profile has not learned: ipam login --server ITS-URL${ca === null ? '' : ` --ca ${ca}`}`
 }
 
 function oldDataWarning(server: string): string {

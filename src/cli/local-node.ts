@@ -4,6 +4,7 @@ import { isAbsolute, join, resolve } from 'node:path'
 import type { NodeSpec } from '../config/index.js'
 import { MEMBERS_FILE } from '../lib/index.js'
 import type { Environment } from './context.js'
+import { loadSystemCertificates } from './system-certificates.js'
 
 export type LocalNode = {
   readonly url: string
@@ -11,6 +12,8 @@ export type LocalNode = {
   readonly ca: string | null
   /** As the node last knew them; empty for a user who cannot read its data. */
   readonly members: readonly string[]
+  /** Adds the system's CAs to one in PEM. */
+  readonly besideSystem: (ca: string) => string
 }
 
 const PACKAGE_CONFIG = '/etc/ipam/cluster.yaml'
@@ -33,6 +36,7 @@ export async function findLocalNode(environment: Environment): Promise<LocalNode
     return {
       url: `https://${address}`,
       ca: given['http.tls.cert'] == null ? resolve(ca) : null,
+      besideSystem: await loadSystemCertificates(),
       members: list.split('\n').filter(line => line.startsWith('https://')),
     }
   } catch (error) {

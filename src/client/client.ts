@@ -48,6 +48,8 @@ export class RefusedError extends Error {
     readonly path: string | null = null,
     /** The response's JSON, if it has any. */
     readonly body: unknown = undefined,
+    /** The error's code, such as `no-leader`, on every API. */
+    readonly reason: string | null = null,
   ) {
     super(message)
   }
@@ -125,7 +127,7 @@ export class Client {
     const timeoutMs = request.timeoutMs ?? this.#options.timeoutMs ?? TIMEOUT_MS
     const response = await this.#send(request, () => AbortSignal.timeout(timeoutMs))
     const text = await textOf(response)
-    if (response.status >= 300) throw refusedError(request, response.status, text)
+    if (response.status >= 300) throw refusedError(request, response, text)
     const revision = Number(response.headers['ipam-revision'] ?? 0)
     const answer = text === '' ? undefined : await parseLossless(text)
     const { onWarning } = this.#options
@@ -166,7 +168,7 @@ export class Client {
   /** Returns the response as a stream. @throws RefusedError, UnreachableError */
   async open(request: ApiRequest, signal: AbortSignal): Promise<Stream> {
     const response = await this.#send(request, () => signal)
-    if (response.status >= 300) throw refusedError(request, response.status, await textOf(response))
+    if (response.status >= 300) throw refusedError(request, response, await textOf(response))
     const header = (name: string) => response.headers[name]?.toString() ?? null
     return { header, body: chunksOf(response) }
   }
@@ -195,10 +197,11 @@ export class Client {
           if (failover) this.#prefer(server)
           return response
         }
-        refusal = { server, error: refusedError(request, 503, await textOf(response)) }
-        const { outcome, reason } = Object(refusal.error.body)
+        refusal = { server, error: refusedError(request, response, await textOf(response)) }
+        const { body: details, reason } = refusal.error
+        const isUnchanged = reason === 'no-leader' || Object(details).outcome === 'known'
         // Any other node would take as long, or could hide that the write may yet be applied.
-        if (!failover || outcome !== 'known' || reason === 'timeout') break
+        if (!failover || !isUnchanged || reason === 'timeout') break
       } catch (error) {
         failures.push(`${server}: ${describeConnectionError(error, server, caOptionName)}`)
         timedOut ||= signal.aborted
@@ -233,9 +236,9 @@ export class Client {
 }
 
 /** The node that says "nothing was changed" does not know that another one got the write. */
-function inDoubt({ status, path, body }: RefusedError, server: string): RefusedError {
+function inDoubt({ status, path, body, reason }: RefusedError, server: string): RefusedError {
   const message = `${server} was sent the change but did not answer, and no other node can take it now. Whether it was made is unknown (${status})`
-  return new RefusedError(status, message, path, { ...Object(body), outcome: 'unknown' })
+  return new RefusedError(status, message, path, { ...Object(body), outcome: 'unknown' }, reason)
 }
 
 /** An answer without an object for a body has them in a header. */
@@ -286,7 +289,11 @@ function urlOf(server: string, { path, params, query }: ApiRequest): URL {
   return url
 }
 
-function refusedError({ path }: ApiRequest, status: number, text: string): RefusedError {
+function refusedError(
+  { path }: ApiRequest,
+  { status, headers }: HttpAnswer,
+  text: string,
+): RefusedError {
   let message = text.trim()
   let body: unknown
   try {
@@ -295,7 +302,14 @@ function refusedError({ path }: ApiRequest, status: number, text: string): Refus
   } catch {
     // Not JSON, e.g. a proxy's error page.
   }
-  return new RefusedError(status, `${escapeControls(message) || 'refused'} (${status})`, path, body)
+  const reason = headers['ipam-reason'] ?? Object(body).reason
+  return new RefusedError(
+    status,
+    `${escapeControls(message) || 'refused'} (${status})`,
+    path,
+    body,
+    typeof reason === 'string' ? reason : null,
+  )
 }
 
 /** Each endpoint group has its own error envelope: {error}, {detail}, {message} or {error: {message}}. */

@@ -10,6 +10,7 @@ import {
   type ConnectionFlags,
   caForOthers,
   connectionOf,
+  trustedCa,
 } from '../../src/cli/connection.js'
 import { learnMembers } from '../../src/cli/known-members.js'
 import type { LocalNode } from '../../src/cli/local-node.js'
@@ -17,7 +18,12 @@ import type { Profile } from '../../src/cli/profiles.js'
 
 const [ONE, TWO, OTHER] = ['https://n1.test:8080', 'https://n2.test:8080', 'https://x.test:8080']
 const profile: Profile = { servers: [ONE], token: 't', token_id: null, user: null, ca: '/saved' }
-const node: LocalNode = { url: ONE, ca: '/local', members: [ONE, TWO] }
+const node: LocalNode = {
+  url: ONE,
+  ca: '/local',
+  members: [ONE, TWO],
+  besideSystem: ca => `system, ${ca}`,
+}
 
 t.test('token and CA go to the members, and to nobody else', async t => {
   const knowing = { ...profile, members: [TWO, ONE] }
@@ -49,6 +55,15 @@ t.test("for NetBox, a profile's CA adds to the system's, and --ca replaces them"
   t.equal(await caForOthers({ ca, namedCa: ca }), 'of the cluster')
   t.equal(await caForOthers({ ca: null, namedCa: null }), null)
 })
+
+t.test(
+  "a user who cannot read the list of members trusts this machine's CA on their port",
+  async t => {
+    const local = { ...node, members: [], ca: join(t.testdir({ 'ca.pem': 'own' }), 'ca.pem') }
+    t.equal(trustedCa({ ca: null, servers: [TWO] }, local), 'system, own')
+    t.equal(trustedCa({ ca: null, servers: ['https://ipam.test'] }, local), null)
+  },
+)
 
 t.test('members are learned from a node, but not through a balancer', async t => {
   let urls: readonly string[] = []

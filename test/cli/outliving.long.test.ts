@@ -92,7 +92,18 @@ t.test('commands outlive a node, and the status says what is wrong', async t => 
   await two.end('SIGKILL')
   const { out } = await statusWith(/no leader.*1 of 3 voters answers: no majority/s)
   t.match(out, /\n1 .* silent\n2 .* silent\n3 .* -\n/)
-  const [table, json] = await Promise.all([laptop('who 10.1.0.1'), laptop('who 10.1.0.1 --json')])
+  const [table, json, users] = await Promise.all([
+    laptop('who 10.1.0.1'),
+    laptop('who 10.1.0.1 --json'),
+    laptop('user list'),
+  ])
   t.match(table, { code: 0, out: /allocated as/, err: /^warning: .*may be out of date[^\n]*\n$/ })
+  t.match(users, { code: 0, out: /admin/, err: /may be out of date/ }, 'from /api too')
   t.match(json, { code: 1, err: /\(503\)/ }, 'a program never gets old data')
+
+  await three.end('SIGKILL')
+  t.match(await laptop('list'), {
+    code: 3,
+    err: /no server answered.*ipam login --server .*ca\.pem/,
+  })
 })

@@ -50,6 +50,7 @@ function health(day: Day) {
       ...(nodeId === 2 && day.report),
     })),
     isRemoved: false,
+    canInvite: true,
     wallMs: NOW_MS,
     ...day.more,
   })
@@ -80,7 +81,8 @@ t.test('each trouble is named once, with its node and its cure', async t => {
   const raft = { membership, conflicts: new Map([[2, 'forgot']]) } as unknown as Examination['raft']
   const rows: readonly (readonly [Day, ...RegExp[]])[] = [
     [{}],
-    [{ dead: [2] }, /^unreachable 2 .*Start it/],
+    [{ dead: [2] }, /^unreachable 2 .*Start it.*invite --replace 2$/],
+    [{ dead: [2], more: { canInvite: false } }, /ipam cluster replace 2 NEW-ID/],
     [{ progress: { active: false } }, /^unreachable 2 .*runs, but does not answer the leader/],
     [{ leader: null }, /^no-leader null .*election/],
     [{ leader: null, dead: [2, 3] }, /^no-leader .*recover/, /^unreachable 2/, /^unreachable 3/],

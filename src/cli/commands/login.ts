@@ -4,7 +4,7 @@ import { hostname } from 'node:os'
 import { Command, Option } from 'commander'
 import type { Client } from '../../client/index.js'
 import { timeInDays } from '../cluster-time.js'
-import { readCa } from '../connection.js'
+import { trustedCa } from '../connection.js'
 import {
   contextOf,
   type Environment,
@@ -67,7 +67,7 @@ export function loginCommand(io: ProcessIo): Command {
     // request then fails, instead of revoking an unrelated token with the same id.
     if (isOfProfile && oldProfile?.token_id != null)
       await revoke(client.withToken(oldProfile.token), oldProfile.token_id)
-    const asker = { token: credentials.token, ca: readCa(ca) }
+    const asker = { token: credentials.token, ca: trustedCa({ ca, servers }, io.localNode ?? null) }
     const known = await learnMembers(asked.server, { servers }, asker)
     const newProfile = { servers, ca, ...credentials, ...known }
     const path = writeProfiles(environment, {

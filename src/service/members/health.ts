@@ -49,6 +49,7 @@ export type Examination = {
   readonly reports: readonly MemberReport[]
   /** Whether the asked node is no longer a member. */
   readonly isRemoved: boolean
+  readonly canInvite: boolean
   /** The asked node's clock, by which certificates end. */
   readonly wallMs: number
 }
@@ -122,7 +123,7 @@ function noLeader(hasMajority: boolean): Attention {
 
 /** At most one, as each hides those after it. */
 function replicationTrouble(
-  { raft, leader, cluster }: Examination,
+  { raft, leader, cluster, canInvite }: Examination,
   { nodeId, facts }: MemberReport,
   isReachable: boolean,
 ): Attention[] {
@@ -137,12 +138,15 @@ function replicationTrouble(
   }
   const members = cluster?.members ?? []
   const member = members.find(one => one.nodeId === nodeId)
+  const replacement = canInvite
+    ? `ipam cluster invite --replace ${nodeId}`
+    : `ipam cluster replace ${nodeId} NEW-ID ADDRESS`
   if (!isReachable && member?.leaving !== true)
     return found(
       'unreachable',
       facts !== undefined
         ? 'runs, but does not answer the leader. Read its log, and check the Raft port both ways.'
-        : 'does not answer. Start it, or check its Raft port; if it is lost, replace it.',
+        : `does not answer. Start it, or check its Raft port${leader === null ? '.' : `; if it is lost: ${replacement}`}`,
     )
   if (leader === null) return []
   const progress = leader.progress.find(peer => peer.nodeId === nodeId)

@@ -189,6 +189,7 @@ const status = defineRoute({
       cluster: app.service.nodeView.reads.cluster(),
       setAside: app.service.nodeView.reads.pendingRows().setAside(),
       isRemoved: app.cluster.removed(),
+      canInvite: app.cluster.canInvite === true,
       wallMs: app.clock.wallMs(),
     })
     const body = ClusterStatus.toJson({ app, raft, leader, reports, health, change })
