@@ -5,7 +5,7 @@ import { createInterface } from 'node:readline'
 import type { Api } from '../../client/index.js'
 import { decodeJoinToken, fingerprintOf, isFailure, type JoinToken } from '../../lib/index.js'
 import { COMMAND_VERSION, type DirectoryContents } from '../../node/index.js'
-import { CommandError, exitCodes, type ProcessIo } from '../index.js'
+import { CommandError, exitCodes, localTime, type ProcessIo } from '../index.js'
 import type { JoinOptions } from './join.js'
 import { askAdmission, type Newcomer, preview, rehearse } from './join-exchange.js'
 import { type JoinNonce, joinNonce } from './join-nonce.js'
@@ -56,6 +56,8 @@ export async function joinCluster(
   io.stdout(describe(joined, machine))
   await startNode(machine, io)
   if (machine.service !== null) io.stdout('The node is running, and has caught up.\n')
+  else if (!joined.has_connected)
+    io.stdout(`Its place is cancelled unless it has started by ${localTime(joined.expires_at)}.\n`)
 }
 
 async function readToken(typed: string, { stderr }: ProcessIo): Promise<JoinToken> {
