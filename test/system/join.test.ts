@@ -3,6 +3,8 @@
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
+import { awaitVote } from '../../src/cli/local/join-exchange.js'
+import { joinNonce } from '../../src/cli/local/join-nonce.js'
 import { requestJoin } from '../../src/cli/local/join-request.js'
 import { type Api, Client } from '../../src/client/index.js'
 import { COMMAND_VERSION } from '../../src/ledger/index.js'
@@ -102,6 +104,22 @@ const untilMembers = (wanted: string) =>
     if (found !== wanted) throw new Error(found)
   })
 
+/** The wait with which `join` ends under systemd. */
+function voteOf({ directory, port, raftPort }: Machine, typed: string, timeoutMs = 120_000) {
+  const token = contentOf(typed)
+  const newcomer = {
+    token,
+    nonce: joinNonce({ directory, service: null }, token).value,
+    raftAddress: `127.0.0.1:${raftPort}`,
+    apiAddress: `127.0.0.1:${port}`,
+    commandVersion: COMMAND_VERSION,
+    timeoutMs,
+    signal: new AbortController().signal,
+    onProgress: () => {},
+  }
+  return awaitVote(newcomer, [])
+}
+
 t.test('a refusal names its cause and cure, and uses up nothing', async t => {
   const { token, id } = await invite()
   const revoked = await invite()
@@ -200,6 +218,7 @@ t.test('of two machines with one token, one joins, and waits for a third to vote
     itsOwn.withToken(apiToken).call({ method: 'GET', path: INVITATIONS }),
   )
   t.equal(await members(), '1 (2)')
+  t.notOk(await voteOf(second, token))
   t.match(await joinFrom(second, [token]), { code: 0, text: /joined already, as node 2/ })
   t.match(await joinFrom(second, [(await invite()).token]), {
     code: 1,
@@ -217,8 +236,29 @@ t.test('after Ctrl-C in the middle, the same command gets the same id', async t 
   t.match(await running, { code: 130, text: /run the same command again/ })
   t.same(readdirSync(third.directory), ['join.nonce'])
   t.match(await joinFrom(third, [], { stdin: `${token}\n` }), { code: 0, text: /is node 3 / })
+  await t.rejects(voteOf(third, token, 0), { exitCode: 4, message: /no vote yet.*cluster status/ })
   third.daemon.start()
+  t.ok(await voteOf(third, token))
   await untilMembers('1 2 3')
+})
+
+t.test("a single node's work is not given up for a cluster", async t => {
+  const single = newMachine('single')
+  const data = join(single.directory, 'data')
+  const url = `http://127.0.0.1:${single.port}`
+  const args = ['--data-dir', data, '--port', String(single.port)]
+  const daemon = new Daemon({ url, args, logFile: single.daemon.options.logFile })
+  daemons.push(daemon)
+  daemon.start()
+  await daemon.ready()
+  const client = new Client({ servers: [url] })
+  await client.call({ method: 'POST', path: '/api/v1/networks', body: { cidr: '10.0.0.0/24' } })
+  t.match(await joinFrom(single, [(await invite()).token]), {
+    code: 1,
+    text: /data of a single node, which joining would lose.*ipam cluster init/,
+  })
+  t.same(readdirSync(single.directory), ['data'])
+  await daemon.end('SIGKILL')
 })
 
 t.test('when the leader is killed in the middle, another member finishes', async t => {
@@ -244,7 +284,7 @@ t.test('node 1 with its disk wiped founds nothing, and is replaced on its machin
   })
   t.match(await joinFrom(first, [(await invite()).token]), {
     code: 1,
-    text: /belongs to node 1.*invite --replace ID/,
+    text: /belongs to node 1.*invite --replace 1/,
   })
   const line = await succeed('cluster', 'invite', '--replace', '1', ...asAdmin)
   tokens.push(line.trim().replace('ipam cluster join ', ''))
@@ -253,14 +293,19 @@ t.test('node 1 with its disk wiped founds nothing, and is replaced on its machin
     text: /is node 5 .*takes the place of node 1/s,
   })
   first.daemon.start()
-  await untilMembers('2 3 5')
+  t.ok(await voteOf(first, line))
+  t.equal(await members(), '2 3 5')
 })
 
 t.test('after its hour a token is refused, and a member that never came is cancelled', async t => {
   const [late, used] = [await invite(), await invite()]
   t.match(await joinFrom(fourth, [used.token]), { code: 0, text: /is node 6 / })
-  const shiftMs = HOUR_MS + 60_000
+  // A running cluster would follow its clocks only after a minute.
+  const running = [first, second, third].map(machine => machine.daemon)
+  await Promise.all(running.map(daemon => daemon.end('SIGKILL')))
+  const shiftMs = 2 * HOUR_MS
   clock.shift(shiftMs)
+  for (const daemon of running) daemon.start()
   await untilMembers('2 3 5')
   t.match(await joinFrom(fourth, [late.token], { nodeArgs: shiftedClockArgs(shiftMs) }), {
     code: 1,
@@ -282,7 +327,7 @@ t.test('neither secret, key nor token is in a log, the history or a backup', asy
   ]
   await succeed('backup', join(home, 'backup'), ...asAdmin)
   const history = await succeed('history', '--limit', '200', '--json', ...asAdmin)
-  t.match(history, /invitation\.used/)
+  t.match(history, /invitation_used/)
   await Promise.all(daemons.map(daemon => daemon.end('SIGKILL')))
   const files = [first, second, third].flatMap(({ directory, daemon }) => {
     const data = join(directory, 'data')

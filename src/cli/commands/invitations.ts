@@ -86,7 +86,7 @@ function revokeCommand(io: ProcessIo): Command {
 function explainOldServer(error: unknown): never {
   if (!isUnknownPath(error)) throw error
   throw new CommandError(
-    'this server is too old for invitations: upgrade its nodes, or use ipam cluster add',
+    'a node of this cluster is too old for invitations: upgrade every node (ipam cluster status shows their versions), or use ipam cluster add',
     exitCodes.refused,
   )
 }

@@ -7,7 +7,7 @@ import { decodeJoinToken, fingerprintOf, isFailure, type JoinToken } from '../..
 import { COMMAND_VERSION, type DirectoryContents } from '../../node/index.js'
 import { CommandError, exitCodes, localTime, type ProcessIo } from '../index.js'
 import type { JoinOptions } from './join.js'
-import { askAdmission, type Newcomer, preview, rehearse } from './join-exchange.js'
+import { askAdmission, awaitVote, type Newcomer, preview, rehearse } from './join-exchange.js'
 import { type JoinNonce, joinNonce } from './join-nonce.js'
 import { type Machine, machineOf } from './machine.js'
 import {
@@ -47,17 +47,28 @@ export async function joinCluster(
     if (!nonce.isStored || !(await hasJoinedAs(work.nodeId, newcomer)))
       throw occupied(machine, work, token)
     io.stdout(`This machine has joined already, as node ${work.nodeId}.\n`)
-    return startNode(machine, io)
+    return bringUp(machine, newcomer, [], io)
   }
   // The service is stopped for the rehearsal too, as a member that has lost its data waits on the Raft port.
   const joined = await whileStopped(machine, () =>
     abortingOnInterrupt(interruption, () => becomeMember(machine, newcomer, nonce)),
   )
   io.stdout(describe(joined, machine))
-  await startNode(machine, io)
-  if (machine.service !== null) io.stdout('The node is running, and has caught up.\n')
-  else if (!joined.has_connected)
+  await bringUp(machine, newcomer, joined.members, io)
+  if (machine.service === null && !joined.has_connected)
     io.stdout(`Its place is cancelled unless it has started by ${localTime(joined.expires_at)}.\n`)
+}
+
+async function bringUp(
+  machine: Machine,
+  newcomer: Newcomer,
+  members: Api.Joined['members'],
+  io: ProcessIo,
+): Promise<void> {
+  await startNode(machine, io)
+  if (machine.service === null) return
+  const hasVote = await awaitVote(newcomer, members)
+  io.stdout(`The node is running, ${hasVote ? 'has caught up, and votes' : 'and has caught up'}.\n`)
 }
 
 async function readToken(typed: string, { stderr }: ProcessIo): Promise<JoinToken> {

@@ -1,4 +1,4 @@
-// The two steps in which a newcomer asks a cluster to take it: a rehearsal that uses nothing up, then the admission.
+// What a newcomer asks of a cluster: a rehearsal that uses nothing up, its admission, and whether it votes by now.
 import { createHash } from 'node:crypto'
 import { once } from 'node:events'
 import { connect, createServer, type Socket } from 'node:net'
@@ -58,8 +58,34 @@ export function preview(newcomer: Newcomer): Promise<Api.Joined> {
 
 /** Uses the invitation. Asking again gives the same id. @throws CommandError */
 export function askAdmission(newcomer: Newcomer, members: readonly Member[]): Promise<Api.Joined> {
-  const addresses = new Set([...newcomer.token.addresses, ...members.map(one => one.api_addr)])
-  return askUntilDecided(newcomer, [...addresses], { isDryRun: false })
+  return askUntilDecided(newcomer, addressesOf(newcomer, members), { isDryRun: false })
+}
+
+/**
+ * For a newcomer whose node runs.
+ * @returns whether it votes; false if it must wait for a third node
+ * @throws CommandError
+ */
+export async function awaitVote(newcomer: Newcomer, members: readonly Member[]): Promise<boolean> {
+  const deadlineMs = performance.now() + newcomer.timeoutMs
+  do {
+    // Its own node too, as the only other may be the one that it replaces.
+    for (const address of new Set([newcomer.apiAddress, ...addressesOf(newcomer, members)])) {
+      const outcome = await ask(newcomer, address, true)
+      if (outcome.type !== 'answered') continue
+      if (outcome.answer.has_vote || outcome.answer.stays_learner) return outcome.answer.has_vote
+      break
+    }
+    await sleep(RETRY_MS)
+  } while (performance.now() < deadlineMs)
+  throw new CommandError(
+    'the node has joined and is running, but has no vote yet. The cluster goes on by itself; see what it waits for: ipam cluster status',
+    exitCodes.unfinished,
+  )
+}
+
+function addressesOf({ token }: Newcomer, members: readonly Member[]): string[] {
+  return [...new Set([...token.addresses, ...members.map(member => member.api_addr)])]
 }
 
 /** A member that is down is no obstacle, or a lost node could keep the cluster from growing. */
@@ -100,7 +126,7 @@ async function askUntilDecided(
     for (const address of addresses) {
       const outcome = await ask(newcomer, address, isDryRun)
       if (outcome.type === 'answered') return outcome.answer
-      if (outcome.type === 'refused') throw refused(outcome)
+      if (outcome.type === 'refused') throw new CommandError(outcome.message, exitCodes.refused)
       failures.push({ address, ...outcome })
     }
     const isNobodyThere = failures.every(({ type }) => type !== 'undecided')
@@ -130,15 +156,6 @@ function ask(newcomer: Newcomer, address: string, isDryRun: boolean): Promise<Jo
 }
 
 type Failure = { readonly address: string; readonly type: string; readonly message: string }
-
-/** A taken address is told in the words of `ipam cluster add`, which have no cure for a newcomer. */
-function refused({ reason, message }: Extract<JoinOutcome, { type: 'refused' }>): CommandError {
-  const cure =
-    reason === 'member-address-taken'
-      ? ' To take its place, join with a line from: ipam cluster invite --replace ID. Otherwise give another --address or --raft-port.'
-      : ''
-  return new CommandError(message + cure, exitCodes.refused)
-}
 
 function nobodyThere(failures: readonly Failure[]): CommandError {
   if (failures.some(({ type }) => type === 'stranger'))

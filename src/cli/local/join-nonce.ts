@@ -18,7 +18,10 @@ export type JoinNonce = {
 const SEED_BYTES = 32
 
 /** One stored seed gives each invitation its own nonce, so trying a second does not lose the first. */
-export function joinNonce({ directory, service }: Machine, token: JoinToken): JoinNonce {
+export function joinNonce(
+  { directory, service }: Pick<Machine, 'directory' | 'service'>,
+  token: JoinToken,
+): JoinNonce {
   const path = join(directory, 'join.nonce')
   const stored = Buffer.from(existsSync(path) ? readFileSync(path, 'utf8') : '', 'hex')
   const isStored = stored.length === SEED_BYTES

@@ -35,6 +35,8 @@ export type Welcome = {
   readonly nodeId: number | null
   /** Whether a data directory is bound to that id. No other can take its place. */
   readonly hasConnected: boolean
+  /** Whether its joining is complete: it votes, and the member that it replaces is gone. */
+  readonly hasVote: boolean
   /** When the invitation ends, and with it the member if it has not connected. */
   readonly expiresMs: number
   readonly replaces: number | null
@@ -132,7 +134,7 @@ async function requireReachable(
 
 function placeOf(service: Service, { invitation: { use, replaces, createdMs }, nodeId }: Joining) {
   const members = membersOf(service)
-  const { voters } = service.raft.status().membership
+  const { voters, votersOutgoing } = service.raft.status().membership
   const others = members.filter(
     each =>
       each.nodeId !== nodeId && each.nodeId !== replaces && each.dataUuid !== null && !each.leaving,
@@ -143,7 +145,9 @@ function placeOf(service: Service, { invitation: { use, replaces, createdMs }, n
     !voters.includes(nodeId) && !hasPartner && awaitsPartner(self, members, voters)
   const hasConnected = members.some(each => each.nodeId === nodeId && each.dataUuid !== null)
   const expiresMs = createdMs + INVITATION_TTL_MS
-  return { nodeId: use?.nodeId ?? null, hasConnected, expiresMs, replaces, staysLearner, others }
+  const isChanging = votersOutgoing.length > 0 || members.some(each => each.nodeId === replaces)
+  const progress = { hasConnected, hasVote: voters.includes(nodeId) && !isChanging, staysLearner }
+  return { nodeId: use?.nodeId ?? null, ...progress, expiresMs, replaces, others }
 }
 
 function membersOf({ nodeView }: Service): readonly Member[] {

@@ -63,6 +63,10 @@ const Joined = view<Welcome>('Joined', {
     }),
     ({ hasConnected }) => hasConnected,
   ],
+  has_vote: [
+    Type.Boolean({ description: 'It votes, and the node that it replaces is gone.' }),
+    ({ hasVote }) => hasVote,
+  ],
   expires_at: timestampField(({ expiresMs }) => expiresMs),
   replaces: [Type.Integer({ nullable: true }), ({ replaces }) => replaces],
   stays_learner: [
