@@ -163,6 +163,17 @@ t.test('a newcomer that does not fit is told the cure, and uses up nothing', asy
   t.equal((await joinWith(invitation)).json.node_id, 2)
 })
 
+t.test('the status says why an invitee has no vote', async t => {
+  const { harness, asAdmin, invite, joinWith } = await start(t)
+  await joinWith(await invite())
+  harness.gateway.view = { ...harness.gateway.view, voters: [1], learners: [2] }
+  harness.raftStatus = { ...harness.raftStatus, leaderId: 1 }
+  const held = async () => (await asAdmin('GET', '/api/v1/cluster/status')).json.members[1].held
+  t.match(await held(), /has not connected yet/)
+  harness.gateway.apply({ type: 'member.update', nodeId: 2, set: { dataUuid: 'd-2' } })
+  t.match(await held(), /once a third node is ready/)
+})
+
 t.test('of two machines with one token, one gets in', async t => {
   const { invite, joinWith } = await start(t)
   const invitation = await invite()

@@ -32,6 +32,9 @@ export function memberChangeBlockedReason(
     return risk === null ? null : `without it ${describeRisk(risk)}`
   }
   if (!learners.includes(nodeId)) return null
+  // The leader takes a new learner for active at first.
+  if (member.invited && member.dataUuid === null)
+    return 'it has not connected yet, and is removed unless it starts before its invitation ends'
   if (!isActive(nodeId))
     return `it does not answer the leader: is it started${member.invited ? '' : ' with --join'}?`
   if (awaitsPartner(member, members, voters))
