@@ -72,6 +72,7 @@ export {
   INVITATIONS_MAX,
   type Invitation,
   invitationId,
+  isRevoked,
   msUntilInvitationsEnd,
 } from './features/cluster/invitations.js'
 export * from './features/dhcp/commands.js'

@@ -172,6 +172,10 @@ t.test('the status says why an invitee has no vote', async t => {
   t.match(await held(), /has not connected yet/)
   harness.gateway.apply({ type: 'member.update', nodeId: 2, set: { dataUuid: 'd-2' } })
   t.match(await held(), /once a third node is ready/)
+  await joinWith(await invite(), { addr: '127.0.0.1:4' })
+  t.match(await held(), /once node 3 runs/)
+  harness.gateway.apply({ type: 'member.update', nodeId: 3, set: { dataUuid: 'd-3' } })
+  t.equal(await held(), null)
 })
 
 t.test('of two machines with one token, one gets in', async t => {
@@ -216,6 +220,37 @@ t.test("only an admin's own sign-in or token invites, also on an open node", asy
   t.has(robot, { status: 403, json: { reason: 'person-needed' } })
   t.equal(await statusAs(admin), 201)
   t.equal(await statusAs(await tokenOf({})), 201, 'as ipam login saves one')
+})
+
+t.test('an invitation does not outlive the right of its maker', async t => {
+  const { harness, office, asAdmin, joinWith } = await start(t)
+  const { gateway } = harness
+  const losses: { readonly [name: string]: (id: number, tokenId: string) => unknown } = {
+    demoted: id =>
+      gateway.apply({ type: 'user.update', id, ifRevision: null, set: { role: 'manager' } }),
+    disabled: id =>
+      gateway.apply({ type: 'user.update', id, ifRevision: null, set: { isActive: false } }),
+    deleted: id => gateway.apply({ type: 'user.delete', id, ifRevision: null }),
+    robbed: (_, tokenId) => asAdmin('DELETE', `/api/v1/tokens/${tokenId}`),
+  }
+  for (const [index, [name, lose]] of Object.entries(losses).entries()) {
+    const { id } = await office.addUser(name, 'admin')
+    const session = await office.token(name)
+    const { token, token_id } = await office.createPermanentToken(session)
+    const made = await office.callWithToken(
+      name === 'robbed' ? token : session,
+      'POST',
+      INVITATIONS,
+      { count: 2 },
+    )
+    const [used, open] = made.json.tokens.map(decodeJoinToken)
+    const addr = `127.0.0.1:${index + 4}`
+    t.equal((await joinWith(used, { addr })).status, 200, name)
+    await lose(id, token_id)
+    t.equal((await joinWith(used, { addr })).json.reason, 'invitation-revoked', name)
+    t.equal((await joinWith(open)).json.reason, 'invitation-revoked', name)
+    t.equal((await asAdmin('GET', INVITATIONS)).json.at(-1).state, 'revoked', name)
+  }
 })
 
 t.test('a retry with the same Idempotency-Key makes no more, and shows no token', async t => {

@@ -73,7 +73,8 @@ export const memberRefusals = {
   },
   'invitation-revoked': {
     status: 410,
-    english: ({ id }) => `Invitation ${id} was revoked. ${GET_ANOTHER}`,
+    english: ({ id }) =>
+      `Invitation ${id} was revoked, or so was the token that made it, or its maker is no longer an admin. ${GET_ANOTHER}`,
     chinese: '邀请已被撤销',
   },
   'invitation-used': {

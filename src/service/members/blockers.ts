@@ -37,8 +37,26 @@ export function memberChangeBlockedReason(
     return 'it has not connected yet, and is removed unless it starts before its invitation ends'
   if (!isActive(nodeId))
     return `it does not answer the leader: is it started${member.invited ? '' : ' with --join'}?`
-  if (awaitsPartner(member, members, voters))
-    return 'two voters are weaker than one, so it votes once a third node is ready: ipam cluster invite'
+  if (awaitsPartner(member, members, voters)) return missingPartner(member, members, view)
   const risk = quorumRisk([...voters.filter(id => id !== replaces), nodeId], isActive)
   return risk === null ? null : `with it ${describeRisk(risk)}`
+}
+
+/** null if a second learner is there, so that both vote once they have caught up. */
+function missingPartner(
+  member: Member,
+  members: readonly Member[],
+  view: LeaderView,
+): string | null {
+  const partners = members.filter(
+    ({ nodeId, leaving }) => nodeId !== member.nodeId && !leaving && !view.voters.includes(nodeId),
+  )
+  if (partners.some(({ nodeId, dataUuid }) => dataUuid !== null && isHeard(view, nodeId)))
+    return null
+  const [absent] = partners
+  const once =
+    absent === undefined
+      ? 'a third node is ready: ipam cluster invite'
+      : `node ${absent.nodeId} runs`
+  return `two voters are weaker than one, so it votes once ${once}`
 }

@@ -96,7 +96,8 @@ export async function admit(
 
 async function readJoining(access: Access, command: Command<'invitation.use'>): Promise<Joining> {
   const { reads } = await access.read()
-  const joining = checkJoining(reads.cluster(), command, access.service.nowMs())
+  const state = { cluster: reads.cluster(), identities: reads.identities() }
+  const joining = checkJoining(state, command, access.service.nowMs())
   if (!joining.ok) throw new Refused(joining.refusal)
   return joining
 }

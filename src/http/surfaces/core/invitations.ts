@@ -6,6 +6,7 @@ import {
   INVITATIONS_MAX,
   type Invitation,
   invitationId,
+  isRevoked,
 } from '../../../ledger/index.js'
 import { prepareInvitations } from '../../../service/index.js'
 import { callerOf } from '../../access/authorize.js'
@@ -41,11 +42,11 @@ const NewInvitations = Type.Object(
   { title: 'NewInvitations', ...noExtraFields },
 )
 
-const InvitationView = view<Invitation, { readonly nowMs: number }>('Invitation', {
+const InvitationView = view<Invitation, { readonly call: Call }>('Invitation', {
   id: [Type.String({ examples: ['inv_3fa9c1d2'] }), invitationId],
   state: [
     Type.String({ enum: ['open', 'used', 'expired', 'revoked'] }),
-    (invitation, { nowMs }) => stateOf(invitation, nowMs),
+    (invitation, { call }) => stateOf(invitation, call),
   ],
   created_at: timestampField(({ createdMs }) => createdMs),
   expires_at: timestampField(({ createdMs }) => createdMs + INVITATION_TTL_MS),
@@ -141,13 +142,13 @@ const revokeInvitation = defineRoute({
 })
 
 function present(call: Call, isWanted: (invitation: Invitation) => boolean) {
-  const nowMs = call.app.nowMs()
   const invitations = call.view.reads.cluster()?.invitations ?? []
-  return invitations.filter(isWanted).map(each => InvitationView.toObject(each, { nowMs }))
+  return invitations.filter(isWanted).map(each => InvitationView.toObject(each, { call }))
 }
 
-function stateOf(invitation: Invitation, nowMs: number): string {
-  if (invitation.ended === 'revoked') return 'revoked'
+function stateOf(invitation: Invitation, call: Call): string {
+  const nowMs = call.app.nowMs()
+  if (isRevoked(invitation, call.view.reads.identities(), nowMs)) return 'revoked'
   if (invitation.use !== null) return 'used'
   return hasExpired(invitation, nowMs) ? 'expired' : 'open'
 }

@@ -1,6 +1,7 @@
 // The rules that make, use, revoke and end invitations.
 
 import { assert } from '../../../lib/index.js'
+import type { IdentityView } from '../../core/access/identities.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { type Decision, done, invalid, type Refused, refuse } from '../../core/decision.js'
@@ -16,6 +17,7 @@ import {
   type Invitation,
   invitationId,
   isForgotten,
+  isRevoked,
 } from './invitations.js'
 import {
   cancelUnconnected,
@@ -46,12 +48,13 @@ export function createInvitations(
   if (replaces !== null && book.find(replaces) === null)
     return refuse({ code: 'member-not-found', nodeId: replaces })
   const existing = invitationsOf(context)
-  const { timeMs: createdMs, origin } = context
+  const { timeMs: createdMs, origin, creatorId: userId, callerTokenId: apiTokenId } = context
   const made = hashes.map(
     (hash): Invitation => ({
       hash,
       createdMs,
       createdBy: origin.actor,
+      ...(userId === null ? {} : { maker: { userId, apiTokenId } }),
       replaces,
       use: null,
       ended: null,
@@ -61,7 +64,7 @@ export function createInvitations(
   if (new Set(all.map(invitationId)).size < all.length)
     return invalid('count', count, 'an id came up twice; try again')
   const excess = Math.max(0, all.length - INVITATIONS_MAX)
-  const dropped = existing.filter(each => isSpent(each, book, createdMs)).slice(0, excess)
+  const dropped = existing.filter(each => isSpent(each, context)).slice(0, excess)
   if (dropped.length < excess) return refuse({ code: 'too-many-invitations', max: INVITATIONS_MAX })
   save(
     context,
@@ -72,23 +75,27 @@ export function createInvitations(
 }
 
 /** Whether it can let nobody in any more, and leaves no member to cancel. */
-function isSpent(invitation: Invitation, book: MemberList, nowMs: number): boolean {
+function isSpent(invitation: Invitation, { state, identities, timeMs }: CommandContext): boolean {
   const { use, ended } = invitation
   if (ended !== null) return true
-  return use === null ? hasExpired(invitation, nowMs) : book.find(use.nodeId)?.dataUuid !== null
+  if (use !== null) return new MemberList(state).find(use.nodeId)?.dataUuid !== null
+  return hasExpired(invitation, timeMs) || isRevoked(invitation, identities, timeMs)
 }
 
 /** What `invitation.use` would decide. Nodes ask first, so that strangers cannot fill the log. */
 export function checkJoining(
-  cluster: ClusterIdentity | null,
+  {
+    cluster,
+    identities,
+  }: { readonly cluster: ClusterIdentity | null; readonly identities: IdentityView },
   command: Command<'invitation.use'>,
   nowMs: number,
 ): Joining | Refused {
   const invitation = cluster?.invitations?.find(({ hash }) => hash === command.hash)
   if (invitation === undefined) return refuse({ code: 'invitation-unknown' })
-  const { use, replaces, ended } = invitation
+  const { use, replaces } = invitation
   const id = invitationId(invitation)
-  if (ended === 'revoked') return refuse({ code: 'invitation-revoked', id })
+  if (isRevoked(invitation, identities, nowMs)) return refuse({ code: 'invitation-revoked', id })
   if (use !== null && use.nonceHash !== command.nonceHash)
     return refuse({ code: 'invitation-used', id, nodeId: use.nodeId })
   if (hasExpired(invitation, nowMs)) return refuse({ code: 'invitation-expired', id })
@@ -112,7 +119,7 @@ export function useInvitation(
   context: CommandContext,
   command: Command<'invitation.use'>,
 ): Decision {
-  const joining = checkJoining(context.state.cluster, command, context.timeMs)
+  const joining = checkJoining(context.state, command, context.timeMs)
   if (!joining.ok) return joining
   const { invitation, nodeId } = joining
   const { nonceHash, raftAddress, apiAddress } = command

@@ -1,5 +1,7 @@
 // An invitation lets one machine join. The cluster's record keeps the hash of its secret; the secret is only in the token.
 
+import type { IdentityView } from '../../core/access/identities.js'
+import { lossOf } from '../../core/access/standing.js'
 import type { Member } from '../../core/entities.js'
 
 export const INVITATION_TTL_MS = 3_600_000
@@ -14,6 +16,8 @@ export type Invitation = {
   readonly hash: string
   readonly createdMs: number
   readonly createdBy: string
+  /** The signed-in user, and the permanent token if one was used. */
+  readonly maker?: { readonly userId: number; readonly apiTokenId: number | null }
   /** The member that the newcomer replaces. */
   readonly replaces: number | null
   /** Who used it. Only the holder of that nonce may repeat the request. */
@@ -37,6 +41,19 @@ export function invitationId({ hash }: Pick<Invitation, 'hash'>): string {
 
 export function hasExpired(invitation: Invitation, nowMs: number): boolean {
   return invitation.ended === 'expired' || ageMs(invitation, nowMs) >= INVITATION_TTL_MS
+}
+
+/** It works only while its maker could make it again: otherwise a former admin could still fetch the secret. */
+export function isRevoked(
+  { ended, maker }: Invitation,
+  identities: IdentityView,
+  timeMs: number,
+): boolean {
+  if (ended !== null || maker === undefined) return ended === 'revoked'
+  const { userId, apiTokenId } = maker
+  const isTokenGone = apiTokenId !== null && identities.apiToken(apiTokenId) === null
+  if (lossOf(identities.user(userId), { timeMs, isRevoked: isTokenGone }) !== null) return true
+  return !identities.rightsOf(userId, null).permits('admin')
 }
 
 export function isForgotten(invitation: Invitation, nowMs: number): boolean {
