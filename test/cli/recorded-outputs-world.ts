@@ -7,6 +7,7 @@ import { Sealer, systemRandom } from '../../src/auth/index.js'
 import { createProgram, type ProcessIo, runProgram } from '../../src/cli/index.js'
 import { localClusterCommands, localCommands } from '../../src/cli/local/index.js'
 import { ImportJob } from '../../src/effects/index.js'
+import { makeAuthority } from '../../src/lib/index.js'
 import { systemClock } from '../../src/raft/index.js'
 import { openDatabase } from '../../src/store/open.js'
 import { lease } from '../http/dhcp-leases.js'
@@ -17,7 +18,7 @@ import { compacted } from './recorded-outputs-compare.js'
 import type { Result } from './recorded-outputs-file.js'
 
 export type World = {
-  /** `DIR` in a word stands for the world's directory. */
+  /** `DIR` in a word stands for the world's directory, `INVITATION` for the id last printed. */
   readonly run: (words: readonly string[]) => Promise<Result & { readonly err: string }>
   readonly happen: (event: string) => Promise<void>
 }
@@ -26,6 +27,7 @@ const SHEET = 'network,ip,hostname\n10.50.0.0/24,10.50.0.5,old-1\nfd00:50::/64,f
 /** `ipam watch` runs until its output is closed, as by `head`. */
 const WATCHED_CHANGES = 6
 const SEARCH_ATTEMPTS_MAX = 10
+const INVITATION_IDS = /\binv_[\da-f]{8}\b/g
 const HOUR_MS = 3_600_000
 
 export async function startWorld(t: Test): Promise<World> {
@@ -35,6 +37,12 @@ export async function startWorld(t: Test): Promise<World> {
   const gateway = await StoreGateway.open(join(directory, 'state'))
   const harness = new Harness<StoreGateway>(gateway)
   harness.sealer = new Sealer('a secret for tests only', systemRandom)
+  const { cert: caCert, key: caKey } = await makeAuthority()
+  harness.admission = {
+    options: {},
+    readCredentials: () => ({ secret: 'a secret for tests only', caCert, caKey }),
+    expectGreeting: async () => null,
+  }
   const office = await startOffice(t, {}, harness)
   const imports = new ImportJob(
     { pollMs: 10 },
@@ -92,10 +100,14 @@ export async function startWorld(t: Test): Promise<World> {
       await scan([6, 7, 8, 9])
     },
   }
+  let invitation = ''
   return {
     run: async words => {
-      const args = words.map(word => word.replace('DIR', directory))
+      const args = words.map(word =>
+        word.replace('DIR', directory).replace('INVITATION', invitation),
+      )
       const { code, out, err } = await runLine(args, environment)
+      invitation = out.match(INVITATION_IDS)?.at(-1) ?? invitation
       return { code, out: compacted(masked(out.replaceAll(directory, 'DIR'))), err }
     },
     happen: async event => {
@@ -136,6 +148,8 @@ async function runLine(args: readonly string[], environment: ProcessIo['environm
 /** Replaces what chance decides. */
 function masked(text: string): string {
   return text
+    .replace(/ipamjoin1_[\w-]+/g, 'JOIN_TOKEN')
+    .replace(INVITATION_IDS, 'INVITATION')
     .replace(/ipam_\w{49}/g, 'TOKEN')
     .replace(/\bipam_\w{4}\b/g, 'HINT')
     .replace(/whsec_[\w+/=-]+/g, 'SECRET')

@@ -13,6 +13,8 @@ const NOT_RECORDED: Readonly<Record<string, string>> = {
   serve: 'runs until it is stopped, and prints a log',
   'docker-plugin': 'runs until it is stopped, and prints a log',
   scan: "probes this machine's networks",
+  'cluster init': 'sets a machine up, and prints only for people',
+  'cluster join': 'sets a machine up, and prints only for people',
   completion: 'prints a script for a shell',
 }
 
