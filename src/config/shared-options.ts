@@ -18,6 +18,8 @@ const SHARED: readonly (OptionKey | `${string}.`)[] = [
   'http.cors_origins',
   'http.public_url',
   'http.hosts',
+  // A member without it would let in the clients that the others refuse.
+  'http.tls.client_ca',
   'http.trusted_proxies',
   'limits.',
   ...leaderOptions.map(({ key }) => key),
@@ -30,6 +32,7 @@ const ONLY_IF_SET: readonly OptionKey[] = [
   'auth.ldap.bind_password_file',
   'auth.ldap.ca_file',
   'http.hosts',
+  'http.tls.client_ca',
   'http.trusted_proxies',
 ]
 

@@ -1,6 +1,8 @@
 // What a newcomer is given of a member's options.
+import { join } from 'node:path'
 import t from 'tap'
 import { type ConfigSources, loadConfig } from '../../src/config/index.js'
+import { makeAuthority } from '../../src/lib/index.js'
 
 const load = (flags: ConfigSources['flags']) => loadConfig({ file: null, environment: {}, flags })
 
@@ -36,4 +38,19 @@ t.test("a default overrides the newcomer's value, but not its own host names", a
   const { sharedOptions } = load({}).config
   t.equal(sharedOptions['history.retention'], null)
   t.notOk('http.hosts' in sharedOptions)
+})
+
+t.test('a newcomer asks for client certificates if the members do', async t => {
+  const { cert, key } = await makeAuthority()
+  const folder = t.testdir({ 'ca.pem': cert, 'ca.key': key, 'clients.pem': cert })
+  const own = { 'tls.ca_cert': join(folder, 'ca.pem'), 'tls.ca_key': join(folder, 'ca.key') }
+  const clients = join(folder, 'clients.pem')
+  const { sharedOptions } = load({ ...own, 'http.tls.client_ca': clients }).config
+  t.equal(sharedOptions['http.tls.client_ca'], clients)
+  t.notOk('http.tls.client_ca' in load(own).config.sharedOptions, 'else it keeps its own')
+  t.throws(
+    () => load({ ...own, 'http.tls.client_ca': join(folder, 'absent.pem') }),
+    /absent\.pem/,
+    'and is refused without the file',
+  )
 })
