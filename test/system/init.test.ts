@@ -1,8 +1,11 @@
 // Tests `ipam cluster init` with real processes: a new cluster, and a single node that keeps its data.
-import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { existsSync, readdirSync, readFileSync, rmSync, watch, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { text } from 'node:stream/consumers'
 import t, { type Test } from 'tap'
-import { Daemon, freePorts } from '../support/processes.js'
+import { Daemon, freePorts, ipamProgram } from '../support/processes.js'
 import { runPiped, Terminal } from '../support/terminal.js'
 import { WebhookReceiver } from '../support/webhook-receiver.js'
 import { killOnTeardown, temporaryDirectory } from './cluster-of-three.js'
@@ -49,8 +52,17 @@ t.test('init founds a cluster, once', async t => {
   t.notOk(existsSync(config))
   await single.end('SIGTERM')
 
-  const { code, out } = await ipam(init)
-  t.equal(code, 0)
+  const child = spawn(process.execPath, [ipamProgram(), ...init], { env: {} })
+  const ended = Promise.all([text(child.stdout), once(child, 'close')])
+  // The folder for the unused node is the first thing that it writes.
+  const watcher = watch(data, (_, name) => {
+    if (!name?.startsWith('.unused-node-')) return
+    watcher.close()
+    child.kill('SIGINT')
+  })
+  const [out, [code]] = await ended
+  watcher.close()
+  t.same([child.killed, code], [true, 0], 'Ctrl-C in the middle leaves nothing half done')
   t.match(out, /Nobody had used the node that was here/)
   t.match(out, `ipam serve --config ${config}`)
   const password = /with the password (\w+)/.exec(out)?.[1] ?? ''

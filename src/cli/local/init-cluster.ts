@@ -118,16 +118,18 @@ function changesForClients(machine: Machine, { ownerlessWebhookUrls }: SingleNod
   const trust = hasOwnCertificate
     ? 'The certificate of http.tls stays.'
     : `They must trust ${pathsOf(machine).cert}; http:// is no longer answered.`
-  const openChanges = [
-    '- Every request needs a token or a sign-in. Make tokens with: ipam token create',
-    ...ownerlessWebhookUrls.map(
-      url => `- This webhook was made without sign-in, and goes on: ${escapeControls(url)}`,
-    ),
-  ]
+  const signIn = '- Every request needs a token or a sign-in. Make tokens with: ipam token create'
+  const webhookFate =
+    wasOpen(machine) || machine.given['webhooks.ownerless'] === true
+      ? 'goes on'
+      : `gets nothing unless you set webhooks.ownerless in ${machine.configFile}`
   return [
     `The node in ${machine.dataDirectory} keeps all its data, users and tokens. For its clients:`,
     `- Its address becomes https://${machine.apiAddress}. ${trust}`,
-    ...(wasOpen(machine) ? openChanges : []),
+    ...(wasOpen(machine) ? [signIn] : []),
+    ...ownerlessWebhookUrls.map(
+      url => `- This webhook was made without sign-in, and ${webhookFate}: ${escapeControls(url)}`,
+    ),
   ]
 }
 
