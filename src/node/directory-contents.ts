@@ -8,7 +8,7 @@ import { readOfflineState, readStateUsage } from '../store/index.js'
 
 export type DirectoryContents =
   | { readonly kind: 'empty' }
-  /** A node has run here, and nobody has used it. If it is not founded, it only waited for a cluster. */
+  /** A node has run here, and nobody has used it. If it is not founded, it never had a cluster. */
   | { readonly kind: 'untouched'; readonly nodeId: number; readonly isFounded: boolean }
   /** The only member of its cluster, with somebody's work. */
   | {
@@ -25,12 +25,14 @@ export type DirectoryContents =
 export async function readDirectoryContents(directory: string): Promise<DirectoryContents> {
   const identity = existsSync(directory) ? await readIdentity(directory) : null
   if (identity === null) return { kind: 'empty' }
-  const { nodeId, term } = identity
+  const { nodeId, term, bootstrap, clusterUuid } = identity
   const state = readOfflineState(directory)
-  if (state?.cluster == null)
-    return term === 0
-      ? { kind: 'untouched', nodeId, isFounded: false }
-      : { kind: 'member', nodeId, own: null }
+  if (state?.cluster == null) {
+    // A founder that was killed before its first entry has voted only for itself.
+    const isAlone = bootstrap?.every(member => member.nodeId === nodeId) && clusterUuid === null
+    if (term === 0 || isAlone) return { kind: 'untouched', nodeId, isFounded: false }
+    return { kind: 'member', nodeId, own: null }
+  }
   const { members, clusterId } = state.cluster
   const own = members.find(member => member.nodeId === nodeId) ?? null
   if (own === null || members.length > 1) return { kind: 'member', nodeId, own }
