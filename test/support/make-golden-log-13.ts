@@ -31,7 +31,7 @@ function record(): readonly ApplyEntry[] {
   zones(script)
   dhcp(script)
   sightings(script)
-  invitations(script)
+  invitations(script, users)
   return script.entries
 }
 

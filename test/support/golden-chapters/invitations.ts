@@ -1,6 +1,7 @@
 // Part of the script for the golden log: machines join by invitation (command version 15).
 import { type Command, INVITATION_TTL_MS, INVITATIONS_MAX } from '../../../src/ledger/index.js'
 import type { GoldenScript } from '../golden-script.js'
+import type { ScriptUsers } from './identities.js'
 
 const DAY_MS = 24 * 3_600_000
 
@@ -33,11 +34,12 @@ const forget = (nodeId: number): Command => ({ type: 'member.forget', nodeId })
 const end: Command = { type: 'invitation.end' }
 
 /** Expects the members 1 to 3. Leaves open, used and revoked invitations, so that the state hash covers them. */
-export function invitations(script: GoldenScript): void {
+export function invitations(script: GoldenScript, users: ScriptUsers): void {
   script.run(end)
   joining(script)
   revoking(script)
   replacing(script)
+  demoting(script, users.manager)
   expiring(script)
   tooMany(script)
 }
@@ -81,6 +83,13 @@ function replacing(script: GoldenScript): void {
   script.expectRefusal('member-change-under-way', use(5, 7))
   script.run(connect(6))
   script.run(forget(2))
+}
+
+function demoting(script: GoldenScript, id: number): void {
+  script.run({ type: 'user.update', id, ifRevision: null, set: { role: 'admin' } })
+  script.run(create([8]), script.signedIn(id, 'admin'))
+  script.run({ type: 'user.update', id, ifRevision: null, set: { role: 'manager' } })
+  script.expectRefusal('invitation-revoked', use(8, 7))
 }
 
 function expiring(script: GoldenScript): void {
