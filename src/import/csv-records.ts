@@ -4,6 +4,8 @@ import { CELL_CHARACTERS_MAX, COLUMNS_MAX, ROWS_MAX } from './limits.js'
 import { SheetRows } from './sheet-rows.js'
 
 const QUOTE = 0x22
+const SPACE = 0x20
+const TAB = 0x09
 const LINE_FEED = 0x0a
 const CARRIAGE_RETURN = 0x0d
 const BYTE_ORDER_MARK = 0xfeff
@@ -23,12 +25,14 @@ export class CsvRecords {
   tooLongRow: number | null = null
   readonly #text: string
   readonly #separator: number
+  readonly #isTyped: boolean
   /** Where the next cell begins. */
   #at = 0
 
-  /** @param separator one character */
-  constructor(text: string, separator: string) {
+  /** @param separator one character @param isTyped a person may have written it, with blanks around quotes */
+  constructor(text: string, separator: string, { isTyped = false }: { isTyped?: boolean } = {}) {
     this.#text = text
+    this.#isTyped = isTyped
     this.#separator = separator.charCodeAt(0)
     this.#at = text.charCodeAt(0) === BYTE_ORDER_MARK ? 1 : 0
     // A row has at least one character. The pages that are not written take no memory.
@@ -58,7 +62,32 @@ export class CsvRecords {
   }
 
   #cell(): string {
-    return this.#text.charCodeAt(this.#at) === QUOTE ? this.#quoted() : this.#plain()
+    const first = this.#text.charCodeAt(this.#at)
+    if (first === QUOTE) return this.#quoted()
+    return (this.#isBlank(first) ? this.#quotedAfterBlanks() : null) ?? this.#plain()
+  }
+
+  #isBlank(code: number): boolean {
+    return (code === SPACE || code === TAB) && this.#isTyped && code !== this.#separator
+  }
+
+  /** Only a quote that ends its cell in the same line counts here, so that a ditto mark stays text. */
+  #quotedAfterBlanks(): string | null {
+    const text = this.#text
+    let open = this.#at
+    while (this.#isBlank(text.charCodeAt(open))) open++
+    if (text.charCodeAt(open) !== QUOTE) return null
+    const close = closingQuote(text, open)
+    if (close < 0) return null
+    const written = text.slice(open + 1, close)
+    const isTwoDittos =
+      written.trimStart().charCodeAt(0) === this.#separator && !/[\p{L}\p{N}]/u.test(written)
+    if (written.includes('\n') || isTwoDittos) return null
+    const start = this.#at
+    this.#at = close + 1
+    if (this.#plain().trim() === '') return written.replaceAll('""', '"')
+    this.#at = start
+    return null
   }
 
   #plain(): string {
@@ -79,20 +108,25 @@ export class CsvRecords {
   #quoted(): string {
     const text = this.#text
     const start = this.#at
-    const firstQuote = text.indexOf('"', start + 1)
-    let close = firstQuote
-    while (close >= 0 && text.charCodeAt(close + 1) === QUOTE) close = text.indexOf('"', close + 2)
+    const close = closingQuote(text, start)
     if (close < 0) {
       this.unclosedAt = start
       this.#at = text.length
       return ''
     }
     const written = text.slice(start + 1, close)
-    const inner = close === firstQuote ? written : written.replaceAll('""', '"')
+    const inner = written.includes('"') ? written.replaceAll('""', '"') : written
     this.#at = close + 1
     const rest = this.#plain()
-    if (rest === '') return inner
+    if (rest === '' || (this.#isTyped && rest.trim() === '')) return inner
     this.hasStrayQuote = true
     return `"${inner}"${rest}`
   }
+}
+
+/** @returns -1 if the quote at `open` is never closed */
+function closingQuote(text: string, open: number): number {
+  let close = text.indexOf('"', open + 1)
+  while (close >= 0 && text.charCodeAt(close + 1) === QUOTE) close = text.indexOf('"', close + 2)
+  return close
 }

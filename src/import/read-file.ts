@@ -106,6 +106,7 @@ function readText(text: string, rows: RowEmitter): string {
   const tableFormat = tableFormats.find(({ recognizes }) => recognizes(sheet.rows))
   if (tableFormat === undefined) readTables([sheet], rows)
   else tableFormat.read(sheet.rows, rows)
+  for (const { row, text } of sheet.swallowed) rows.unread(row, `inside a quoted cell: ${text}`)
   rows.accounts.checkSheets([sheet], !isMarkdown)
   const isColumnless = () =>
     sheet.rows.filter(({ cells }) => cells.length > 1).length < sheet.rows.length / 4

@@ -1,12 +1,14 @@
 // Parses delimited text into a sheet, choosing the delimiter that gives the most consistent column count.
 
 import { readAligned, readSpaced } from './aligned.js'
+import { isAddress } from './column-uses.js'
 import { CsvRecords } from './csv-records.js'
 import { isDrawn, readDrawn } from './drawn.js'
 import { COLUMNS_MAX, ROWS_MAX } from './limits.js'
 import { FileRefused, tooLarge } from './refusal.js'
 import type { Sheet, SheetRow } from './sheet.js'
 import { SheetRows } from './sheet-rows.js'
+import { type SwallowedLine, swallowedLines } from './swallowed-lines.js'
 
 const separators = [',', ';', '\t', '|'] as const
 /** Sample size for delimiter detection. */
@@ -16,9 +18,11 @@ const PREAMBLE = /^(?:"?sep=(.)"?\n|#TYPE [^\n]*\n)/i
 /** A quoted cell of a CSV file, in which bars are text. */
 const QUOTED = /[,;\t]"[^"]*"/g
 
+export type DelimitedSheet = Sheet & { readonly swallowed: Iterable<SwallowedLine> }
+
 /** @throws FileRefused */
-export function readDelimitedText(text: string): Sheet {
-  if (isDrawn(text)) return { name: null, rows: SheetRows.of(drawnRows(text)) }
+export function readDelimitedText(text: string): DelimitedSheet {
+  if (isDrawn(text)) return { name: null, rows: SheetRows.of(drawnRows(text)), swallowed: [] }
   const lastBlankLineEnd = /^\s*/.exec(text)?.[0].lastIndexOf('\n') ?? -1
   const preamble = PREAMBLE.exec(text.slice(lastBlankLineEnd + 1))
   // Leave an empty line in place of the preamble to preserve row numbers.
@@ -30,13 +34,14 @@ export function readDelimitedText(text: string): Sheet {
   // Without a delimiter, try columns that are aligned or separated by spaces.
   const spacedRows = separator === null ? (readAligned(body) ?? readSpaced(body)) : null
   const parsedRows = spacedRows === null ? split(body, separator ?? ',') : SheetRows.of(spacedRows)
-  return {
-    name: null,
-    rows:
-      droppedLines === 0
-        ? parsedRows
-        : parsedRows.map(one => ({ ...one, row: one.row + droppedLines })),
-  }
+  const rows =
+    droppedLines === 0
+      ? parsedRows
+      : parsedRows.map(one => ({ ...one, row: one.row + droppedLines }))
+  // Most files have a row for each line, and are spared another pass.
+  const mayHaveSwallowed =
+    separator !== null && rows.length < lineCount(body) + (body.endsWith('\n') ? 0 : 1)
+  return { name: null, rows, swallowed: mayHaveSwallowed ? swallowedLines(rows, separator) : [] }
 }
 
 function drawnRows(text: string): SheetRow[] {
@@ -55,9 +60,18 @@ function separatorOf(text: string): string | null {
       separator === '|' ? sample.replace(QUOTED, '') : sample,
       separator,
     )
-    if (score > bestScore) [best, bestScore] = [separator, score]
+    const winsTie =
+      best !== null &&
+      score === bestScore &&
+      addressCount(sample, separator) > addressCount(sample, best)
+    if (score > bestScore || winsTie) [best, bestScore] = [separator, score]
   }
   return best
+}
+
+/** The right separator leaves addresses alone in their cells. */
+function addressCount(sample: string, separator: string): number {
+  return sample.split('\n').flatMap(line => line.split(separator).filter(isAddress)).length
 }
 
 /** The number of rows that have the most common cell count, ignoring single-cell rows. */
@@ -81,7 +95,9 @@ function splitSample(sample: string, separator: string): SheetRows {
 }
 
 function split(text: string, separator: string): SheetRows {
-  const { rows, unclosedAt, tooLongRow, tooWideRow } = new CsvRecords(text, separator)
+  const { rows, unclosedAt, tooLongRow, tooWideRow } = new CsvRecords(text, separator, {
+    isTyped: true,
+  })
   if (unclosedAt !== null) {
     const line = lineCount(text.slice(0, unclosedAt)) + 1
     throw notReadable(`a quote that opens in line ${line} is never closed`)
