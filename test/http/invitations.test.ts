@@ -230,6 +230,11 @@ t.test('an invitation does not outlive the right of its maker', async t => {
       gateway.apply({ type: 'user.update', id, ifRevision: null, set: { role: 'manager' } }),
     disabled: id =>
       gateway.apply({ type: 'user.update', id, ifRevision: null, set: { isActive: false } }),
+    reinstated: id => {
+      gateway.timeMs += 1
+      for (const isActive of [false, true])
+        gateway.apply({ type: 'user.update', id, ifRevision: null, set: { isActive } })
+    },
     deleted: id => gateway.apply({ type: 'user.delete', id, ifRevision: null }),
     robbed: (_, tokenId) => asAdmin('DELETE', `/api/v1/tokens/${tokenId}`),
   }

@@ -74,7 +74,7 @@ export const memberRefusals = {
   'invitation-revoked': {
     status: 410,
     english: ({ id }) =>
-      `Invitation ${id} was revoked, or so was the token that made it, or its maker is no longer an admin. ${GET_ANOTHER}`,
+      `Invitation ${id} was revoked, or so was the token that made it, or its maker's account has changed. ${GET_ANOTHER}`,
     chinese: '邀请已被撤销',
   },
   'invitation-used': {

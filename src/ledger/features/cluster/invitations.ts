@@ -45,14 +45,18 @@ export function hasExpired(invitation: Invitation, nowMs: number): boolean {
 
 /** It works only while its maker could make it again: otherwise a former admin could still fetch the secret. */
 export function isRevoked(
-  { ended, maker }: Invitation,
+  { ended, maker, createdMs }: Invitation,
   identities: IdentityView,
   timeMs: number,
 ): boolean {
   if (ended !== null || maker === undefined) return ended === 'revoked'
   const { userId, apiTokenId } = maker
   const isTokenGone = apiTokenId !== null && identities.apiToken(apiTokenId) === null
-  if (lossOf(identities.user(userId), { timeMs, isRevoked: isTokenGone }) !== null) return true
+  const user = identities.user(userId)
+  // So an intruder's invitation stays dead when the account gets a new password, or is switched on again.
+  // A time in the future comes from a clock that was wrong, and is no change.
+  if (user !== null && user.updatedMs > createdMs && user.updatedMs <= timeMs) return true
+  if (lossOf(user, { timeMs, isRevoked: isTokenGone }) !== null) return true
   return !identities.rightsOf(userId, null).permits('admin')
 }
 
