@@ -12,7 +12,7 @@ import {
 } from '../../src/ledger/index.js'
 
 /** The command version of the last release. */
-const RELEASED_VERSION = 14
+const RELEASED_VERSION = 15
 const HEAD = `# type | code | since version | permission | level of a grant | a step since version
 #   field @version, where * says that some values need a later one, and [its values]
 `

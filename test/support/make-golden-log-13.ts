@@ -35,4 +35,4 @@ function record(): readonly ApplyEntry[] {
   return script.entries
 }
 
-await writeGoldenFixture(13, record, { isReleased: false })
+await writeGoldenFixture(13, record)
