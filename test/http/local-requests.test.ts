@@ -29,7 +29,11 @@ for (const trustedProxies of [[], ['127.0.0.1']])
         const row = JSON.stringify(headers)
         t.equal((await get('/api/v1/backup', headers)).status, 401, row)
         t.equal((await get('/api/v1/webhooks', headers)).status, 401, row)
-        t.equal((await get('/api/v1/networks', headers)).status, isOpenOnlyLocally ? 401 : 200, row)
+        const { status, json } = await get('/api/v1/networks', headers)
+        t.equal(status, isOpenOnlyLocally ? 401 : 200, row)
+        if (isOpenOnlyLocally)
+          t.match(JSON.stringify(json), /through a proxy.*auth\.core: open/, row)
+        t.notMatch(JSON.stringify((await get('/api/v1/backup', headers)).json), /auth\.core/, row)
         const session = { open: !isOpenOnlyLocally, local_only: false }
         t.has((await get('/api/v1/session', headers)).json, session, row)
       }

@@ -32,7 +32,7 @@ export function authorize(call: Call, route: Route): Promise<void> | null {
   if (bearer !== null) return authorizeToken(call, route, route.permission, bearer)
   const session = sessionTokenOf(call)
   if (session !== null) return continueSession(call, route, route.permission, session)
-  if (needsToken(call, route)) throw unauthorized(route.permission)
+  if (needsToken(call, route)) throw unauthorized(route.permission, isForProxy(call, route))
   requireKnownHost(call)
   return null
 }
@@ -98,6 +98,12 @@ function needsToken(call: Call, route: Route): boolean {
   if (call.surface.signIn === 'always' || !isOpenTo(call)) return true
   if (route.signedIn) return true
   return route.guarded === true && !isLocal(call)
+}
+
+/** Whether the request needs a token only because a proxy brought it from another machine. */
+function isForProxy(call: Call, route: Route): boolean {
+  const isOpenRoute = call.surface.signIn !== 'always' && !route.signedIn && !route.guarded
+  return isOpenRoute && call.app.options.auth === 'open' && !isOpenTo(call)
 }
 
 async function authorizeToken(

@@ -34,11 +34,14 @@ export function tokenError(code: TokenFault): ApiError {
   return new ApiError(code === 'address-not-allowed' ? 403 : 401, code, tokenErrors[code].english)
 }
 
-export function unauthorized(permission: Permission): ApiError {
+const PROXY_NOTE =
+  ' It came through a proxy, and this node is open only to its own machine. To let all clients in without a token, set auth.core: open.'
+
+export function unauthorized(permission: Permission, isForProxy = false): ApiError {
   return new ApiError(
     401,
     'unauthorized',
-    'Authentication required: this request needs a valid token (Authorization: Bearer …).',
+    `Authentication required: this request needs a valid token (Authorization: Bearer …).${isForProxy ? PROXY_NOTE : ''}`,
     { permission },
   )
 }
