@@ -59,6 +59,7 @@ export {
 } from './netbox-fields.js'
 export { omitUndefined } from './omit-undefined.js'
 export { orAborted } from './or-aborted.js'
+export { isMissingFile, pathExists } from './path-exists.js'
 export { escapeControls } from './plain-text.js'
 export { roughDuration } from './rough-duration.js'
 export {

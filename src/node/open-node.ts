@@ -60,7 +60,16 @@ export async function openNode(
   const log = createLogger({ level: config.logLevel, nodeId: config.nodeId })
   const closing = new CleanupStack()
   const failure = deferred<Error>()
-  const fail = failure.resolve
+  let hasFailed = false
+  const fail = (error: Error): void => {
+    hasFailed = true
+    failure.resolve(error)
+  }
+  nodeEnvironment.onUncaught?.(error => {
+    // After a failure, timers and sockets that still read the state throw too. That is no news.
+    if (!hasFailed) log.error({ err: error }, 'fatal error: nothing caught it')
+    fail(error)
+  })
   try {
     const nodeLog = await openLog(config, log, closing)
     const certificates = await openCertificates(config, { clock: systemClock, log }, closing)
@@ -88,7 +97,8 @@ export async function openNode(
     const [address] = await http.listen()
     closing.add('waiting requests', () => http.close())
     const servers = await openServers(config, { log, registry }, closing)
-    const members = await join(joining, closing, nodeEnvironment.abort)
+    const failed = failure.promise
+    const members = await unlessFailed(join(joining, closing, nodeEnvironment.abort), failed)
     const state = await openState(config, nodeLog, members, {
       log,
       closing,
@@ -99,7 +109,6 @@ export async function openNode(
     // From now on, peer addresses come from the replicated member list. Closing unsubscribes from it.
     closing.add('address book', joining.useState(state.store))
     closing.add('addresses of the certificate', certificates.useState(state.store))
-    const failed = failure.promise
     const dhcp = servers.find(server => server instanceof DhcpServer) ?? null
     const parts = { certificates, dhcp, nodeLog, joining, members, state, identity, http, registry }
     const opened = { config, nodeEnvironment, log, closing, ...parts, fail, failed }

@@ -1,9 +1,10 @@
 // A node without `secret_file` generates its own secret. It encrypts stored keys and passwords, so that backups never
 // hold them in plaintext.
+
 import { randomBytes } from 'node:crypto'
-import { existsSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { isMissingFile } from '../lib/index.js'
 import { OWN_SECRET_FILE, replaceFile } from '../raft/index.js'
 
 const SECRET_BYTES = 32
@@ -11,8 +12,13 @@ const SECRET_BYTES = 32
 /** The secret in that data directory; null when there is none. */
 export async function readOwnSecret(directory: string): Promise<string | null> {
   const path = join(directory, OWN_SECRET_FILE)
-  if (!existsSync(path)) return null
-  const secret = (await readFile(path, 'utf8')).trim()
+  let secret: string
+  try {
+    secret = (await readFile(path, 'utf8')).trim()
+  } catch (error) {
+    if (isMissingFile(error)) return null
+    throw error
+  }
   if (secret !== '') return secret
   throw new Error(
     `${path} is empty: put back the secret of this node, or delete the file to generate a new one. With a new secret, the mail password and webhook secrets, which the old one encrypted, must be set again.`,

@@ -21,8 +21,10 @@ import {
 import {
   installAsCurrentState,
   type OfflineState,
+  REVISIONS_SKIPPED,
   readMisplacedNotes,
   readOfflineState,
+  removeDatabase,
   resetStateForNewCluster,
   Store,
 } from '../store/index.js'
@@ -37,13 +39,21 @@ export type RecoveryResult = {
   readonly unsureScopeCount: number
 }
 
+type LogEnd = {
+  /** The last entry of the log, which the new state must hold. */
+  readonly appliedIndex: number
+  /** The highest term the node has seen. */
+  readonly highestTerm: number
+}
+
 const CACHE_BYTES = 16 << 20
 /** Entries per transaction. */
 const BATCH_ENTRIES = 256
 
 /**
  * Applies the whole log, including entries that may never have been committed. The identity file is first marked as
- * `recovering`, so that no daemon starts on a half-recovered directory. An interrupted recovery can be rerun.
+ * `recovering`, so that no daemon starts on a half-recovered directory. The old state and log are given up only after
+ * the new state was read back, so a recovery that failed or was interrupted can be rerun.
  * @throws a readable error
  */
 export async function recoverDirectory(path: string): Promise<RecoveryResult> {
@@ -59,16 +69,17 @@ export async function recoverDirectory(path: string): Promise<RecoveryResult> {
       clusterUuid,
       bootstrap: singleNodeBootstrap(nodeId, dataUuid),
     }
+    // This also syncs the directory, which an earlier run may have failed to do after it switched states.
+    await replaceIdentity(directory, { ...identity, recovering: { clusterUuid } })
     if (offlineState.cluster?.clusterUuid !== clusterUuid) {
-      await replaceIdentity(directory, { ...identity, recovering: { clusterUuid } })
-      const highestTerm = await applyWholeLog(directory, identity, offlineState)
-      await rewriteAsNewCluster(directory, newIdentity, highestTerm)
+      const logEnd = await applyWholeLog(directory, identity, offlineState)
+      await rewriteAsNewCluster(directory, newIdentity, logEnd)
     }
     const { applied, cluster, databasePath } = await requireState(directory)
+    const notes = readMisplacedNotes(databasePath)
     const { recovering: _, diverged: __, ...finalIdentity } = newIdentity
     // Starts a new, empty Raft log at the state's index, and writes the final identity file.
     await createLogForNewCluster(directory, { ...finalIdentity, installing: null }, applied)
-    const notes = readMisplacedNotes(databasePath)
     const unsureScopeCount = cluster?.lostLeases?.scopes?.length ?? 0
     return { nodeId, clusterUuid, index: applied.index, notes, unsureScopeCount }
   } finally {
@@ -107,15 +118,12 @@ async function requireState(directory: string): Promise<OfflineState> {
   return offlineState
 }
 
-/**
- * @returns the highest term the node has seen
- * @throws RefusalToVote, or an error describing the corruption found
- */
+/** @throws RefusalToVote, or an error describing the corruption found */
 async function applyWholeLog(
   directory: string,
   identity: DirectoryIdentity,
   offlineState: OfflineState,
-): Promise<number> {
+): Promise<LogEnd> {
   const { dataUuid } = identity
   const { membership, cluster } = offlineState
   if (membership === null) throw new Error(`${directory} holds a state that was never initialized.`)
@@ -134,10 +142,15 @@ async function applyWholeLog(
       // The entries that the state has not applied yet.
       const { entries } = logCompactedTo(loaded, applied)
       await apply(store, entries, membership)
+      // Throws if the last commit failed, which closing would not.
+      await store.checkpoint()
     } finally {
       await store.close()
     }
-    return Math.max(identity.term, loaded.hardState.term)
+    return {
+      appliedIndex: store.appliedIndex(),
+      highestTerm: Math.max(identity.term, loaded.hardState.term),
+    }
   } finally {
     await levelStore.close()
   }
@@ -163,10 +176,11 @@ async function apply(
 async function rewriteAsNewCluster(
   directory: string,
   { nodeId, dataUuid, clusterUuid }: DirectoryIdentity & { readonly clusterUuid: string },
-  highestTerm: number,
+  { appliedIndex, highestTerm }: LogEnd,
 ): Promise<void> {
   const { databasePath, cluster } = await requireState(directory)
   const copy = join(directory, 'recovering.db')
+  removeDatabase(copy)
   await copyFile(databasePath, copy, constants.COPYFILE_FICLONE)
   const members = cluster?.members ?? []
   const self = members.find(member => member.nodeId === nodeId)
@@ -185,5 +199,10 @@ async function rewriteAsNewCluster(
     effectsOff: false,
     termAbove: highestTerm,
   })
+  const copiedIndex = logStart.index - REVISIONS_SKIPPED
+  if (copiedIndex !== appliedIndex)
+    throw new Error(
+      `The copy of the state ends at entry ${copiedIndex}, and the log at ${appliedIndex}. Another program may have ${databasePath} open.`,
+    )
   await installAsCurrentState(directory, copy, logStart)
 }

@@ -1,16 +1,21 @@
 // Restores a backup into the data directory of a new cluster's first member.
+
 import { randomUUID } from 'node:crypto'
-import { existsSync } from 'node:fs'
-import { mkdir, readdir, rm } from 'node:fs/promises'
+import { mkdir, readdir, rm, unlink, writeFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import type { BackupHeader } from '../backup/index.js'
+import { pathExists } from '../lib/index.js'
 import {
   createLogForNewCluster,
   type DirectoryIdentity,
   DirectoryLock,
   freshIdentity,
+  identityFile,
   OWN_SECRET_FILE,
+  RESTORING_FILE,
+  readIdentity,
   type SnapshotMark,
+  syncDirectory,
 } from '../raft/index.js'
 import {
   type CheckReport,
@@ -44,35 +49,58 @@ type RestoredState = Pick<RestoreResult, 'header' | 'report' | 'clusterUuid'> & 
 }
 
 /** A directory with only these entries still counts as empty. */
-const IGNORED_NAMES = new Set(['lost+found', OWN_SECRET_FILE])
+const IGNORED_NAMES = new Set(['lost+found', 'lock', OWN_SECRET_FILE])
+/** What a restore writes. It deletes nothing else, such as a backup that somebody has put here since. */
+const OWN_NAME = /^(restoring(\.db(-\w+)?)?|(identity\.json|CURRENT)(\.new)?|state|raft)$/
 
 /**
  * Writes the identity file last, so that no daemon can start on a partial restore.
- * @throws a readable error, after deleting everything it wrote
+ * @throws a readable error, after deleting everything it wrote; what it cannot delete, the next restore does
  */
 export async function restoreDirectory(options: RestoreOptions): Promise<RestoreResult> {
-  const { file, nodeId } = options
   const directory = resolve(options.directory)
+  await mkdir(directory, { recursive: true, mode: 0o700 })
   await requireEmptyDirectory(directory)
   const lock = await DirectoryLock.take(directory)
+  let isCleared = false
   try {
-    const path = join(directory, 'restoring.db')
-    const { header, report, clusterUuid, identity, logPosition } = await restoreState(file, {
-      path,
-      nodeId,
+    // Again, as only the lock keeps a node from starting here.
+    await requireEmptyDirectory(directory)
+    return await restoreInto(directory, options).catch(async (error: unknown) => {
+      await clear(directory).then(
+        () => {
+          isCleared = true
+        },
+        () => {},
+      )
+      throw error
     })
-    // Make the state current, and start an empty Raft log at its index.
-    await installAsCurrentState(directory, path, logPosition)
-    await createLogForNewCluster(directory, identity, logPosition)
-    const unsureScopeCount = readOfflineState(directory)?.cluster?.lostLeases?.scopes?.length ?? 0
+  } finally {
     await lock.release()
-    const hasSecret = existsSync(join(directory, OWN_SECRET_FILE))
-    return { header, report, clusterUuid, index: logPosition.index, hasSecret, unsureScopeCount }
-  } catch (error) {
-    await lock.release()
-    await clear(directory)
-    throw error
+    if (isCleared) await rm(join(directory, 'lock'), { recursive: true }).catch(() => {})
   }
+}
+
+async function restoreInto(
+  directory: string,
+  { file, nodeId }: RestoreOptions,
+): Promise<RestoreResult> {
+  await clear(directory)
+  const marker = join(directory, RESTORING_FILE)
+  await writeFile(marker, '')
+  await syncDirectory(directory)
+  const path = join(directory, 'restoring.db')
+  const { header, report, clusterUuid, identity, logPosition } = await restoreState(file, {
+    path,
+    nodeId,
+  })
+  // Make the state current, and start an empty Raft log at its index.
+  await installAsCurrentState(directory, path, logPosition)
+  const unsureScopeCount = readOfflineState(directory)?.cluster?.lostLeases?.scopes?.length ?? 0
+  const hasSecret = pathExists(join(directory, OWN_SECRET_FILE))
+  await createLogForNewCluster(directory, identity, logPosition)
+  await unlink(marker)
+  return { header, report, clusterUuid, index: logPosition.index, hasSecret, unsureScopeCount }
 }
 
 /**
@@ -104,19 +132,31 @@ export async function restoreState(
   return { header, report, clusterUuid, identity, logPosition }
 }
 
+/** What an unfinished restore has left does not count. */
 async function requireEmptyDirectory(directory: string): Promise<void> {
-  await mkdir(directory, { recursive: true, mode: 0o700 })
-  const existingNames = (await readdir(directory)).filter(name => !IGNORED_NAMES.has(name))
-  if (existingNames.length === 0) return
+  const names = await listContents(directory)
+  if (names.length === 0 || (await isUnfinishedRestore(directory, names))) return
   throw new Error(
-    `${directory} is not empty (${existingNames.slice(0, 5).join(', ')}): a backup is restored into an empty directory. Name another, or move away what is there.`,
+    `${directory} is not empty (${names.slice(0, 5).join(', ')}): a backup is restored into an empty directory. Name another, or move away what is there.`,
   )
 }
 
-/** Everything here came from this command, as the directory was empty. */
+/** A node may have started on a restore that lacked only its last step. */
+async function isUnfinishedRestore(directory: string, names: readonly string[]): Promise<boolean> {
+  if (!names.includes(RESTORING_FILE) || !names.every(name => OWN_NAME.test(name))) return false
+  return !names.includes(identityFile) || (await readIdentity(directory))?.startCount === 0
+}
+
+/** No node starts once the identity is gone, and the marker says why. */
 async function clear(directory: string): Promise<void> {
-  const names = (await readdir(directory)).filter(name => !IGNORED_NAMES.has(name))
-  for (const name of names) await rm(join(directory, name), { recursive: true, force: true })
+  const rank = (name: string) => (name === identityFile ? 0 : name === RESTORING_FILE ? 2 : 1)
+  const names = (await listContents(directory)).filter(name => OWN_NAME.test(name))
+  for (const name of names.sort((left, right) => rank(left) - rank(right)))
+    await rm(join(directory, name), { recursive: true })
+}
+
+async function listContents(directory: string): Promise<string[]> {
+  return (await readdir(directory)).filter(name => !IGNORED_NAMES.has(name))
 }
 
 function damagedMessage({ findings }: CheckReport): string {

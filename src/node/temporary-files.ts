@@ -1,6 +1,7 @@
 // Keeps temporary files in the data directory: in a container with a read-only root, nothing else can be written.
 import { access, constants, mkdtemp, readdir, rm } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
+import { RESTORING_FILE } from '../raft/index.js'
 
 const CHECK_PREFIX = '.ipam-check-'
 /** The copies made by checks, and the files of SQLite and of long lists, which have a name only for a moment. */
@@ -17,7 +18,7 @@ export function keepSqliteFilesIn(dataDirectory: string): void {
 /** Removes what killed processes left. The caller must hold the directory's lock. */
 export async function removeLeftovers(dataDirectory: string): Promise<void> {
   for (const name of await readdir(dataDirectory)) {
-    if (LEFTOVER_PREFIXES.some(prefix => name.startsWith(prefix)))
+    if (name === RESTORING_FILE || LEFTOVER_PREFIXES.some(prefix => name.startsWith(prefix)))
       await rm(join(dataDirectory, name), { recursive: true, force: true })
   }
 }

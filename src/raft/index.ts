@@ -23,14 +23,17 @@ export type {
 export {
   DataDirectory,
   DataDirectoryError,
+  MOVING_FOLDER,
   OWN_SECRET_FILE,
+  RESTORING_FILE,
   readIdentity,
 } from './data-directory/data-directory.js'
 export { DirectoryInUseError, DirectoryLock } from './data-directory/directory-lock.js'
-export { replaceFile } from './data-directory/durable-file.js'
+export { replaceFile, syncDirectory } from './data-directory/durable-file.js'
 export { DurableLogStore } from './data-directory/durable-log-store.js'
 export { DurableSnapshotStore } from './data-directory/durable-snapshot-store.js'
 export type { BootstrapMember, DirectoryIdentity } from './data-directory/identity.js'
+export { identityFile } from './data-directory/identity.js'
 export {
   createLogForNewCluster,
   freshIdentity,
@@ -47,7 +50,7 @@ export { CLOCK_STEP_MS, downtimeMsOf } from './ledger-clock.js'
 export type { LogDamageCode } from './level-log-store/errors.js'
 export { LogDamagedError, LogStoreFailedError } from './level-log-store/errors.js'
 export type { LogReport } from './level-log-store/inspect.js'
-export { inspectLog } from './level-log-store/inspect.js'
+export { inspectLog, peekAtLog } from './level-log-store/inspect.js'
 export type { LevelLogStoreOptions, OpenedLog } from './level-log-store/level-log-store.js'
 export { LevelLogStore } from './level-log-store/level-log-store.js'
 export type { RaftMetrics } from './metrics.js'

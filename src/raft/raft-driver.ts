@@ -104,17 +104,30 @@ export class RaftDriver implements Raft {
     this.#announced = this.#role
     this.#history = this.#watchHistory(metrics)
     transport.handlers = {
-      onMessages: (from, messages) => {
+      onMessages: this.#failingOnThrow((from, messages) => {
         if (this.#history?.admits(from, messages) !== false) this.#loop.onMessages(from, messages)
-      },
-      onApplication: (from, frame) => {
+      }),
+      onApplication: this.#failingOnThrow((from, frame) => {
         if (!this.#loop.running || this.#history?.onFrame(from, frame)) return
         dependencies.onApplication?.(from, frame)
-      },
-      onPeer: (nodeId, state) => {
+      }),
+      onPeer: this.#failingOnThrow((nodeId, state) => {
         this.#history?.onPeer(nodeId, state)
         this.#loop.onPeer(nodeId, state)
-      },
+      }),
+    }
+  }
+
+  /** Handlers read the state machine, which throws once it has failed. That stops the loop, and stays off the link. */
+  #failingOnThrow<Value>(handle: (nodeId: NodeId, value: Value) => void): typeof handle {
+    return (nodeId, value) => {
+      try {
+        handle(nodeId, value)
+      } catch (error) {
+        this.#loop.guard(() => {
+          throw error
+        })
+      }
     }
   }
 

@@ -1,17 +1,19 @@
 // On-disk layout: `<directory>/CURRENT` points to `state/<index>-<term>`, which contains `state.db`. A snapshot is
 // installed in a new folder by replacing CURRENT. A database is never renamed over another, because a leftover
 // write-ahead log would bring back old rows.
+
 import {
   closeSync,
-  existsSync,
   fsyncSync,
   mkdirSync,
   openSync,
   readdirSync,
   readFileSync,
+  rmSync,
 } from 'node:fs'
 import { open, rename } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
+import { pathExists } from '../lib/index.js'
 
 const POINTER_FILE = 'CURRENT'
 const STATES_FOLDER = 'state'
@@ -24,7 +26,7 @@ const STATE_NAME = /^state\/\d+-\d+$/
 /** The database that CURRENT points to; null if there is no state yet. @throws if the directory is damaged */
 export function currentDatabasePath(directory: string): string | null {
   const pointer = join(directory, POINTER_FILE)
-  if (!existsSync(pointer)) {
+  if (!pathExists(pointer)) {
     const states = listStateFolders(directory)
     if (states.some(name => name !== FRESH_STATE)) {
       throw new Error(
@@ -38,7 +40,7 @@ export function currentDatabasePath(directory: string): string | null {
     throw new Error(`${pointer} is damaged: it should name state/<index>-<term>.`)
   }
   const path = join(directory, name, DATABASE_FILE)
-  if (!existsSync(path)) throw new Error(`${path} is missing, and ${pointer} names it.`)
+  if (!pathExists(path)) throw new Error(`${path} is missing, and ${pointer} names it.`)
   return path
 }
 
@@ -90,6 +92,12 @@ export function statePath(directory: string, name: string): string {
   return join(directory, STATES_FOLDER, name, DATABASE_FILE)
 }
 
+/** Deletes a database that nobody has open. Its side files go first: they would be taken for those of the next one. */
+export function removeDatabase(path: string): void {
+  for (const suffix of ['-journal', '-wal', '-shm', ''])
+    if (pathExists(path + suffix)) rmSync(path + suffix)
+}
+
 /** Fsyncs a file or directory. */
 export function syncPath(path: string): void {
   const handle = openSync(path, 'r')
@@ -112,6 +120,6 @@ export async function syncPathAsync(path: string): Promise<void> {
 
 function listStateFolders(directory: string): string[] {
   const folder = join(directory, STATES_FOLDER)
-  if (!existsSync(folder)) return []
+  if (!pathExists(folder)) return []
   return readdirSync(folder).map(name => `${STATES_FOLDER}/${name}`)
 }

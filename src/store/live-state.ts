@@ -5,6 +5,7 @@ import { Ledger } from '../ledger/index.js'
 import { type ApplyEntry, type SnapshotMark, type StateTime, systemClock } from '../raft/index.js'
 import { BackgroundTasks } from './background-tasks.js'
 import { applyEntries } from './batch.js'
+import { ConnectionGuard } from './connection-guard.js'
 import { MemoryPort } from './finder/memory-port.js'
 import { StateFinder } from './finder/state-finder.js'
 import { WorkerPort } from './finder/worker-port.js'
@@ -22,7 +23,7 @@ import type { OpenStoreOptions, StoreDependencies } from './types.js'
 import { WriteJournal } from './write-journal.js'
 
 export type LiveStateDependencies = StoreDependencies & {
-  /** Called if the disk failed outside `apply`, or a worker died. */
+  /** Called once, at the state's first failure. */
   readonly onBroken: (error: Error, state: LiveState) => void
 }
 
@@ -32,6 +33,7 @@ export class LiveState {
   readonly scans: Scans & { hashNow(): Promise<StateHash> | null }
   /** null for an in-memory state. */
   readonly background: BackgroundTasks | null
+  readonly guard: ConnectionGuard
   readonly #db: Database
   readonly #rows: SqliteRows
   readonly #ledger: Ledger
@@ -48,7 +50,8 @@ export class LiveState {
     dependencies: LiveStateDependencies,
   ) {
     const { log, clock = systemClock, onBroken } = dependencies
-    const onFailure = (error: Error) => onBroken(error, this)
+    const guard = new ConnectionGuard(db, error => onBroken(error, this))
+    this.guard = guard
     this.#db = db
     this.#options = options
     this.#dependencies = dependencies
@@ -64,7 +67,7 @@ export class LiveState {
         journal.end()
         this.#rows.flush()
       },
-      onFailure,
+      guard,
     })
     // An in-memory database commits after every batch: that costs nothing, and all readers share its one connection.
     this.#transaction.isEager = db.memory
@@ -75,7 +78,7 @@ export class LiveState {
           clock,
           transaction: this.#transaction,
           appliedIndex: () => this.#rows.state.appliedIndex,
-          onFailure,
+          onFailure: error => guard.fail(error),
         })
     this.scans = this.background?.scans ?? new MemoryScans(db)
   }
@@ -168,6 +171,7 @@ export class LiveState {
       else this.#transaction.commit()
       return result
     } catch (error) {
+      this.guard.fail(error as Error)
       this.#transaction.rollback()
       throw error
     }
@@ -225,7 +229,7 @@ export class LiveState {
       // It may hold a statement open.
       this.#loading?.return()
       await this.background?.close()
-      if (mode === 'rollback') this.#transaction.rollback()
+      if (mode === 'rollback' || this.guard.hasFailed) this.#transaction.rollback()
       else {
         this.#transaction.commit()
         if (this.background !== null) this.#db.pragma('wal_checkpoint(TRUNCATE)')

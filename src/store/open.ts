@@ -69,6 +69,11 @@ export function openSerializedDatabase(image: Uint8Array, cacheBytes: number): D
   return db
 }
 
+/** Moves the write-ahead log into the file, durably. @returns false if another connection kept it from finishing */
+export function emptyWal(db: Database): boolean {
+  return db.pragma('wal_checkpoint(TRUNCATE)', { simple: true }) === 0
+}
+
 function setPragmas(db: Database, { mode, cacheBytes }: OpenOptions): void {
   // A negative size is in KiB rather than pages.
   db.pragma(`cache_size = -${Math.max(1, Math.round(cacheBytes / 1024))}`)

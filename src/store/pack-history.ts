@@ -4,7 +4,7 @@ import { renameSync, rmSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import { syncPath } from './directory-layout.js'
-import { type Database, openDatabase } from './open.js'
+import { type Database, emptyWal, openDatabase } from './open.js'
 import { BLOCK_LINES, ChangePacker } from './tables/change-packer.js'
 import { readState } from './tables/state-row.js'
 import type { StoreDependencies } from './types.js'
@@ -28,7 +28,8 @@ export async function packHistory(db: Database, cacheBytes: number, log: Log): P
     if (changes < BLOCK_LINES) return db
     log.info({ changes, seconds: Math.ceil(changes / LINES_PER_SECOND) }, 'packing the history')
     await packSlices(db)
-    if (freeShareOf(db) < FREE_SHARE_MIN || !copyWithoutFreePages(db, copyPath, log)) return db
+    if (freeShareOf(db) < FREE_SHARE_MIN || !emptyWal(db)) return db
+    if (!copyWithoutFreePages(db, copyPath, log)) return db
   } catch (error) {
     db.close()
     throw error

@@ -1,8 +1,7 @@
 // The Raft state machine on SQLite. The ledger (the business rules) applies committed entries, and each SQLite
 // transaction holds one or more whole batches plus the applied index. Reads and scans use the same rows. A snapshot
 // replaces everything atomically.
-import { existsSync } from 'node:fs'
-import { assert } from '../lib/index.js'
+import { assert, pathExists } from '../lib/index.js'
 import {
   type ApplyEntry,
   type Index,
@@ -15,6 +14,7 @@ import {
   type StateTime,
   systemClock,
 } from '../raft/index.js'
+import { stateFailedError } from './connection-guard.js'
 import { finderFile } from './directory-layout.js'
 import { StoreFinder } from './finder/store-finder.js'
 import type { Finder } from './finder-queries.js'
@@ -24,7 +24,7 @@ import { IN_MEMORY, openState, openStateAt } from './open-state.js'
 import { packHistory } from './pack-history.js'
 import { PendingStateHash } from './pending-state-hash.js'
 import type { Reads } from './reads.js'
-import { type BatchResult, RuleFailures } from './rule-failures.js'
+import { RuleFailures } from './rule-failures.js'
 import type { Scans } from './scan/scans.js'
 import { FileSnapshots } from './snapshot/file-snapshots.js'
 import { MemorySnapshots } from './snapshot/memory-snapshots.js'
@@ -75,8 +75,10 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
   /** Loads the ledger in slices, so that timers and sockets keep running. @throws a readable error */
   static async open(options: OpenStoreOptions, dependencies: StoreDependencies): Promise<Store> {
     let store: Store | null = null
-    const onBroken = (error: Error, state: LiveState) =>
-      store === null ? dependencies.onFailure?.(error) : store.#fail(error, state)
+    // Until the store exists, a failure is thrown.
+    const onBroken = (error: Error, state: LiveState) => {
+      if (store !== null) store.#onBroken(error, state)
+    }
     const { log } = dependencies
     const db = await packHistory(await openState(options), options.cachePagesBytes, log)
     const live = await LiveState.open(db, options, { ...dependencies, onBroken })
@@ -138,7 +140,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     if (unapplied.length === 0) return undefined
     // Split the batch at the index that `hashAt` is waiting for, so the hash sees exactly that state.
     const splitAt = this.#wantedHash.splitPoint(unapplied)
-    const batch = this.#applyBatch(unapplied.slice(0, splitAt))
+    const batch = this.#live.apply(unapplied.slice(0, splitAt), this.#ruleFailures.refusedIndex)
     const { applied, thrown } = batch
     this.#ruleFailures.note(batch)
     if (batch.hasEndedImport) this.#indexAhead()
@@ -221,7 +223,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
       this.#live = next
       this.#retire(previous)
     } catch (error) {
-      this.#fail(error as Error, this.#live)
+      this.#live.guard.fail(error as Error)
       throw error
     }
     for (const listener of this.#listeners) listener([])
@@ -246,9 +248,9 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     await this.#live.close(this.#failure === null ? 'commit' : 'rollback')
   }
 
-  /** Handles a disk failure outside `apply`. Ignored for a replaced state, which nothing depends on. */
-  #fail(error: Error, state: LiveState): void {
-    if (this.#isClosed || this.#failure !== null || this.#retiring.has(state)) return
+  /** Ignored for a replaced state, which nothing depends on. */
+  #onBroken(error: Error, state: LiveState): void {
+    if (this.#failure !== null || this.#retiring.has(state)) return
     this.#failure = error
     this.#dependencies.log.error({ error: error.message }, 'the state on disk failed')
     this.#dependencies.onFailure?.(error)
@@ -267,7 +269,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
   }
 
   #openLive(db: Database): Promise<LiveState> {
-    const onBroken = (error: Error, state: LiveState) => this.#fail(error, state)
+    const onBroken = (error: Error, state: LiveState) => this.#onBroken(error, state)
     return LiveState.open(db, this.#options, { ...this.#dependencies, onBroken })
   }
 
@@ -288,9 +290,11 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
   #indexAhead(): void {
     const { directory } = this.#options
     if (directory === IN_MEMORY) return
-    if (this.#live.searchableRowCount < INDEX_AHEAD_ROWS && !existsSync(finderFile(directory)))
-      return
-    this.#finder.startIndexing().catch(error => {
+    const start = async (): Promise<void> => {
+      if (this.#live.searchableRowCount >= INDEX_AHEAD_ROWS || pathExists(finderFile(directory)))
+        await this.#finder.startIndexing()
+    }
+    start().catch(error => {
       if (!this.#isClosed) this.#dependencies.log.warn({ error: String(error) }, 'indexing failed')
     })
   }
@@ -310,7 +314,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     try {
       await this.#live.reload()
     } catch (error) {
-      this.#failure = error as Error
+      this.#live.guard.fail(error as Error)
       throw error
     } finally {
       this.#isLoading = false
@@ -320,20 +324,9 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     return this.apply(entries)
   }
 
-  #applyBatch(entries: readonly ApplyEntry[]): BatchResult {
-    try {
-      return this.#live.apply(entries, this.#ruleFailures.refusedIndex)
-    } catch (error) {
-      this.#failure = error as Error
-      throw error
-    }
-  }
-
   #assertUsable(): void {
     assert(!this.#isClosed, 'the store is open')
-    if (this.#failure === null) return
-    throw new Error(`The state of this node failed: ${this.#failure.message}`, {
-      cause: this.#failure,
-    })
+    if (this.#failure !== null) throw stateFailedError(this.#failure)
+    this.#live.guard.assertSound()
   }
 }

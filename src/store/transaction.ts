@@ -2,6 +2,7 @@
 // writes hot pages only once. It also saves storing most command outcomes: an outcome is kept for retries until the
 // node that sent the command confirms receipt, which usually happens before the commit.
 import type { Clock } from '../raft/index.js'
+import type { ConnectionGuard } from './connection-guard.js'
 import type { Database, Statement } from './open.js'
 
 /** A transaction commits after this long or this many entries, whichever comes first. */
@@ -12,8 +13,8 @@ export type TransactionDependencies = {
   readonly clock: Clock
   /** Flushes buffered writes. */
   readonly beforeCommit: () => void
-  /** Called if a timer-driven commit fails; the disk can no longer be trusted. */
-  readonly onFailure: (error: Error) => void
+  /** Is told of every failed commit, and refuses all further ones. */
+  readonly guard: ConnectionGuard
 }
 
 export class Transaction {
@@ -21,9 +22,7 @@ export class Transaction {
   readonly #dependencies: TransactionDependencies
   readonly #begin: Statement
   readonly #commit: Statement
-  readonly #rollback: Statement
   #entries = 0
-  #isOpen = false
   #cancelTimer: () => void = () => {}
   /** While true every batch is committed at once. */
   isEager = false
@@ -33,21 +32,22 @@ export class Transaction {
     this.#dependencies = dependencies
     this.#begin = db.prepare('BEGIN IMMEDIATE')
     this.#commit = db.prepare('COMMIT')
-    this.#rollback = db.prepare('ROLLBACK')
   }
 
   /** Makes sure that a transaction is open. */
   open(): void {
-    if (this.#isOpen) return
+    const { guard } = this.#dependencies
+    guard.assertSound()
+    if (guard.expectsTransaction) return
     this.#begin.run()
-    this.#isOpen = true
+    guard.expectsTransaction = true
     this.#entries = 0
     if (this.isEager) return
     this.#cancelTimer = this.#dependencies.clock.after(OPEN_MS_MAX, () => {
       try {
         this.commit()
-      } catch (error) {
-        this.#dependencies.onFailure(error as Error)
+      } catch {
+        // The guard has reported it.
       }
     })
   }
@@ -58,26 +58,35 @@ export class Transaction {
     if (this.isEager || this.#entries >= OPEN_ENTRIES_MAX) this.commit()
   }
 
-  /** Makes applied entries visible to other connections. @throws on disk failure, after rolling back */
+  /**
+   * Makes applied entries visible to other connections. The applied index is among the buffered writes, so it is stored
+   * only if the transaction that holds the entries' rows is still open.
+   * @throws if the state has failed, now or earlier
+   */
   commit(): void {
-    if (!this.#isOpen) return
+    const { guard, beforeCommit } = this.#dependencies
+    guard.assertSound()
+    if (!guard.expectsTransaction) return
     try {
-      this.#dependencies.beforeCommit()
+      beforeCommit()
       this.#commit.run()
     } catch (error) {
+      guard.fail(error as Error)
       this.rollback()
       throw error
     }
     this.#end()
   }
 
+  /** Only for a state that has failed or is closing: the ledger's memory is not rolled back. */
   rollback(): void {
     this.#end()
-    if (this.#db.inTransaction) this.#rollback.run()
+    // Not a prepared statement, which the guard would refuse.
+    if (this.#db.inTransaction) this.#db.exec('ROLLBACK')
   }
 
   #end(): void {
     this.#cancelTimer()
-    this.#isOpen = false
+    this.#dependencies.guard.expectsTransaction = false
   }
 }

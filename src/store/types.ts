@@ -40,7 +40,7 @@ export type StoreDependencies = {
   readonly log: Log
   /** Defaults to the system clock. */
   readonly clock?: Clock
-  /** Called if the disk fails outside `apply`. The store must not be used afterwards. */
+  /** Called once, at the first failure, whoever met it. From then on every use of the store throws. */
   readonly onFailure?: (error: Error) => void
   /** Called for each command that met a bug in a rule, even if it worked at the second try. */
   readonly onRuleFailure?: () => void

@@ -25,9 +25,8 @@ export class WriteJournal implements RowGuard {
     this.#begin = db.prepare('SAVEPOINT commands')
     this.#release = db.prepare('RELEASE commands')
     this.#rollback = db.prepare('ROLLBACK TO commands')
-    const driver: Database = Object.getPrototypeOf(db)
-    db.prepare = ((sql: string) =>
-      this.#watch(driver.prepare.call(db, sql) as Statement)) as Database['prepare']
+    const prepare = db.prepare.bind(db)
+    db.prepare = ((sql: string) => this.#watch(prepare(sql))) as Database['prepare']
   }
 
   /** Call inside a transaction, before each command. */

@@ -1,6 +1,6 @@
 // Restoring a backup creates the data directory of a new one-node cluster, all or nothing. The data is kept; the old
 // cluster's identity and members are not.
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { gunzipSync } from 'node:zlib'
@@ -8,7 +8,7 @@ import t, { type Test } from 'tap'
 import { writeBackup } from '../../src/backup/index.js'
 import { loadConfig, type OptionKey } from '../../src/config/index.js'
 import { checkBackup, checkDirectory, openNode, restoreDirectory } from '../../src/node/index.js'
-import { readIdentity } from '../../src/raft/index.js'
+import { DataDirectory, readIdentity } from '../../src/raft/index.js'
 import { REVISIONS_SKIPPED, readOfflineState } from '../../src/store/index.js'
 import { openDatabase } from '../../src/store/open.js'
 import {
@@ -207,3 +207,24 @@ t.test(
     )
   },
 )
+
+t.test('what a failed restore could not delete is no obstacle, but other files are', async t => {
+  const file = await makeBackup(t)
+  const directory = temporaryDirectory(t)
+  const restore = () => restoreDirectory({ file, directory, nodeId: 1 })
+  await restore()
+  writeFileSync(join(directory, 'restoring'), '')
+  cpSync(file, join(directory, 'backup.gz'))
+  await t.rejects(restore(), /is not empty/)
+  rmSync(join(directory, 'backup.gz'))
+  await t.resolves(restore(), 'after a failure in the last step')
+
+  writeFileSync(join(directory, 'restoring'), '')
+  await (await DataDirectory.open(directory, { nodeId: 1 })).close()
+  await t.rejects(restore(), /is not empty/, 'a node has started on it')
+
+  rmSync(join(directory, 'identity.json'))
+  await t.rejects(DataDirectory.open(directory, { nodeId: 1 }), /Run ipam restore again/)
+  await restore()
+  t.ok((await checkDirectory(directory)).ok)
+})

@@ -1,12 +1,13 @@
 // ipam backup: downloads a backup from a running node, verifying it on the fly, and then tries to restore it.
+
 import { createHash } from 'node:crypto'
-import { existsSync } from 'node:fs'
 import { type FileHandle, open, rename, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname } from 'node:path'
 import { Command } from 'commander'
 import { type BackupHeader, BackupReader } from '../../backup/index.js'
 import { type Stream, UnreachableError } from '../../client/index.js'
+import { pathExists } from '../../lib/index.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { CommandError, exitCodes } from '../errors.js'
 import { type RestoreVerdict, verdictOnFile, verdictOnStream } from '../local/index.js'
@@ -78,7 +79,7 @@ async function save(
   const download = await downloadTo(temporaryPath, request, io)
   const verdict = check ? await verdictOnFile(temporaryPath) : null
   // The file that is there may be the last good backup.
-  const file = verdict?.restorable === false && existsSync(path) ? `${path}.damaged` : path
+  const file = verdict?.restorable === false && pathExists(path) ? `${path}.damaged` : path
   await rename(temporaryPath, file)
   await syncDirectory(dirname(path))
   return { ...download, file, verdict }

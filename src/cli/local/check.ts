@@ -1,7 +1,8 @@
 // ipam check: verifies a stopped node's log and state, or a backup, and reports what was checked or exactly what is
 // wrong.
-import { existsSync } from 'node:fs'
+
 import { Command } from 'commander'
+import { pathExists } from '../../lib/index.js'
 import type { BackupReport, DirectoryReport } from '../../node/index.js'
 import { CommandError, exitCodes, type ProcessIo } from '../index.js'
 import { type DirectoryOptions, dataDirectoryOf, withDirectoryOptions } from './data-directory.js'
@@ -38,7 +39,7 @@ export function checkCommand({ stdout, environment }: ProcessIo): Command {
 }
 
 function requireExists(path: string, kind: string): void {
-  if (!existsSync(path)) throw new CommandError(`there is no ${kind} ${path}`, exitCodes.usage)
+  if (!pathExists(path)) throw new CommandError(`there is no ${kind} ${path}`, exitCodes.usage)
 }
 
 function describeDirectory({ findings, notes, log, state }: DirectoryReport): string {

@@ -1,9 +1,8 @@
 // Makes this machine the first member of a cluster with sign-in and TLS. A single node keeps its data.
-import { existsSync } from 'node:fs'
 import { mkdir } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { isLoopbackHost, parseHostPort, readAuthority, readSecret } from '../../config/index.js'
-import { escapeControls, makeAuthority } from '../../lib/index.js'
+import { escapeControls, makeAuthority, pathExists } from '../../lib/index.js'
 import {
   type DirectoryContents,
   firstAdminPasswordReader,
@@ -155,11 +154,11 @@ async function filesOf(
 ): Promise<MemberFiles> {
   const secretFile = (given.secret_file as string | undefined) ?? foundSecretFile
   const secret =
-    secretFile !== null && existsSync(secretFile)
+    secretFile !== null && pathExists(secretFile)
       ? readSecret(secretFile, true)
       : await readOrCreateOwnSecret(dataDirectory)
   const { 'tls.ca_cert': cert, 'tls.ca_key': key } = given
-  const isKept = typeof cert === 'string' && typeof key === 'string' && existsSync(key)
+  const isKept = typeof cert === 'string' && typeof key === 'string' && pathExists(key)
   const authority = isKept ? readAuthority({ cert, key }) : await makeAuthority()
   return { ...settings, secret: secret as string, authority }
 }
@@ -200,7 +199,7 @@ function nextSteps({ service, apiAddress, given }: Machine, caFile: string): str
 
 /** Whoever has run a plain `ipam serve` here may have meant that node. */
 function noteOtherData({ dataDirectory, directory, service }: Machine, io: ProcessIo): void {
-  if (service !== null || resolve(DEFAULT_DATA) === dataDirectory || !existsSync(DEFAULT_DATA))
+  if (service !== null || resolve(DEFAULT_DATA) === dataDirectory || !pathExists(DEFAULT_DATA))
     return
   io.stderr(
     `note: this cluster is empty, and does not use ./${DEFAULT_DATA}. To grow that node instead, run this with --data-dir ${DEFAULT_DATA} and another --dir than ${directory}\n`,

@@ -1,9 +1,15 @@
 // The steps of `ipam cluster join`. Whatever can be refused is tried before the invitation is used, and from then on
 // the same command can be run again.
-import { existsSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { createInterface } from 'node:readline'
 import type { Api } from '../../client/index.js'
-import { decodeJoinToken, fingerprintOf, isFailure, type JoinToken } from '../../lib/index.js'
+import {
+  decodeJoinToken,
+  fingerprintOf,
+  isFailure,
+  type JoinToken,
+  pathExists,
+} from '../../lib/index.js'
 import { COMMAND_VERSION, type DirectoryContents } from '../../node/index.js'
 import { CommandError, exitCodes, localTime, type ProcessIo } from '../index.js'
 import type { JoinOptions } from './join.js'
@@ -106,7 +112,7 @@ function hasJoinedAs(nodeId: number, newcomer: Newcomer): Promise<boolean> {
 /** Whether its configuration names the CA of the token. */
 function isOfCluster({ given }: Machine, { caFingerprint }: JoinToken): boolean {
   const caFile = given['tls.ca_cert']
-  if (typeof caFile !== 'string' || !existsSync(caFile)) return false
+  if (typeof caFile !== 'string' || !pathExists(caFile)) return false
   return fingerprintOf(readFileSync(caFile, 'utf8')).equals(caFingerprint)
 }
 

@@ -1,9 +1,11 @@
 // What tells this machine from another with the same invitation, so that an interrupted `join` can be run again.
+
 import { createHmac, randomBytes } from 'node:crypto'
-import { existsSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { chmod, mkdir, open } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { JoinToken } from '../../lib/index.js'
+import { pathExists } from '../../lib/index.js'
 import { CommandError, exitCodes } from '../index.js'
 import type { Machine } from './machine.js'
 
@@ -23,7 +25,7 @@ export function joinNonce(
   token: JoinToken,
 ): JoinNonce {
   const path = join(directory, 'join.nonce')
-  const stored = Buffer.from(existsSync(path) ? readFileSync(path, 'utf8') : '', 'hex')
+  const stored = Buffer.from(pathExists(path) ? readFileSync(path, 'utf8') : '', 'hex')
   const isStored = stored.length === SEED_BYTES
   const seed = isStored ? stored : randomBytes(SEED_BYTES)
   const store = async (): Promise<void> => {

@@ -1,9 +1,10 @@
 // Stops and starts this machine's node for `ipam cluster init` and `join`, and looks after its data directory.
-import { existsSync } from 'node:fs'
+
 import { lchown, readdir, stat } from 'node:fs/promises'
 import { createServer } from 'node:net'
 import { join } from 'node:path'
 import { formatHostPort } from '../../config/index.js'
+import { pathExists } from '../../lib/index.js'
 import type { DirectoryContents } from '../../node/index.js'
 import { CommandError, exitCodes, type ProcessIo } from '../index.js'
 import type { Machine } from './machine.js'
@@ -49,7 +50,7 @@ export async function whileStopped<T>(machine: Machine, work: () => Promise<T>):
 
 /** What root has written in the data directory must belong to the user who runs the node. */
 async function returnDataToOwner({ dataDirectory, service }: Machine): Promise<void> {
-  if (process.getuid?.() !== 0 || !existsSync(dataDirectory)) return
+  if (process.getuid?.() !== 0 || !pathExists(dataDirectory)) return
   const { uid, gid } = service?.owner ?? (await stat(dataDirectory))
   const give = async (folder: string): Promise<void> => {
     for (const entry of await readdir(folder, { withFileTypes: true })) {

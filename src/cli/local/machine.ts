@@ -1,5 +1,5 @@
 // The flags that `ipam cluster init` and `join` share, and what they mean on this machine: addresses and directories.
-import { existsSync } from 'node:fs'
+
 import { dirname, join, resolve } from 'node:path'
 import type { Command } from 'commander'
 import {
@@ -13,6 +13,7 @@ import {
   parseHostPort,
   readPort,
 } from '../../config/index.js'
+import { pathExists } from '../../lib/index.js'
 import { CommandError, exitCodes, type ProcessIo } from '../index.js'
 import { chooseAddress, systemNetwork } from './machine-address.js'
 import { findServiceUnit, type ServiceUnit } from './service-unit.js'
@@ -80,7 +81,7 @@ export async function machineOf(
     : (environment.IPAM_CONFIG ?? '/etc/ipam/cluster.yaml')
   const directory = dirname(configFile)
   try {
-    const file = existsSync(configFile) ? configFile : null
+    const file = pathExists(configFile) ? configFile : null
     const given = loadGivenOptions({ file, environment, flags: {} })
     const configured = given.data_dir as string | undefined
     const dataDirectory = resolve(options.dataDir ?? configured ?? join(directory, 'data'))

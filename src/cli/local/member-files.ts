@@ -1,6 +1,6 @@
 // Writes what an administrator would write for a member: cluster.yaml, the secret and the CA.
 import { randomUUID } from 'node:crypto'
-import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs'
+import { readFileSync, realpathSync, statSync } from 'node:fs'
 import { chmod, link, mkdir, mkdtemp, open, rename, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
@@ -15,7 +15,7 @@ import {
   loadGivenOptions,
   type OptionKey,
 } from '../../config/index.js'
-import { makeAuthority } from '../../lib/index.js'
+import { makeAuthority, pathExists } from '../../lib/index.js'
 import { CommandError, exitCodes } from '../index.js'
 import type { Machine } from './machine.js'
 
@@ -82,14 +82,14 @@ export async function writeMemberFiles(machine: Machine, files: MemberFiles): Pr
     [paths.key, files.authority.key, hidden],
     [paths.cert, files.authority.cert, { mode: PUBLIC }],
   ] as const) {
-    const isSame = existsSync(path) && readFileSync(path, 'utf8').trim() === content.trim()
+    const isSame = pathExists(path) && readFileSync(path, 'utf8').trim() === content.trim()
     // A file that the node uses already may be read-only, or a link.
     if (isSame && Object.values(machine.given).includes(path)) continue
     // An old secret may be the only way to read a backup's sealed values.
-    if (existsSync(path) && !isSame) await link(path, `${path}.before-${Date.now()}`)
+    if (pathExists(path) && !isSame) await link(path, `${path}.before-${Date.now()}`)
     await replace(path, content, access)
   }
-  if (!existsSync(configFile)) await replace(configFile, text, { mode: PUBLIC })
+  if (!pathExists(configFile)) await replace(configFile, text, { mode: PUBLIC })
   else await replace(realpathSync(configFile), text, statSync(configFile))
   return paths.cert
 }
@@ -100,7 +100,7 @@ export function pathsOf({ directory, given }: Machine): Paths {
     resolve((given[key] as string | undefined) ?? join(directory, name))
   // Beside certificates that are configured, a ca.pem is theirs, and clients depend on it.
   const isTaken =
-    ['ca.pem', 'ca.key'].some(name => existsSync(join(directory, name))) &&
+    ['ca.pem', 'ca.key'].some(name => pathExists(join(directory, name))) &&
     (given['http.tls.cert'] !== undefined ||
       Object.values(given).includes(join(directory, 'ca.pem')))
   const name = isTaken ? 'cluster-ca' : 'ca'
@@ -141,7 +141,7 @@ function optionsOf(
 }
 
 function configText(machine: Machine, settings: MemberSettings, paths: Paths): string {
-  const file = existsSync(machine.configFile) ? machine.configFile : null
+  const file = pathExists(machine.configFile) ? machine.configFile : null
   // The package's comments about a single node would no longer be true. They are not reworded in the package, as apt
   // would then offer to replace every cluster.yaml that has been changed.
   return editConfigText(file, optionsOf(machine, settings, paths))
@@ -172,7 +172,7 @@ function refuseOverrides(machine: Machine, file: string, wanted: MemberSettings[
   }
 }
 
-/** Durably, and never half written. */
+/** Durably, and only after the new content was read back. */
 async function replace(
   path: string,
   content: string,
@@ -190,6 +190,8 @@ async function replace(
   } finally {
     await file.close()
   }
+  if (readFileSync(temporary, 'utf8') !== content)
+    throw new Error(`${temporary} does not hold what was written to it`)
   await rename(temporary, path)
   const folder = await open(dirname(path))
   await folder.sync().finally(() => folder.close())

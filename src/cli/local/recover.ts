@@ -1,7 +1,8 @@
 // ipam cluster recover: turns a surviving node into a new cluster after quorum is lost. Without --yes, it only
 // shows what would happen.
-import { existsSync } from 'node:fs'
+
 import { Command } from 'commander'
+import { pathExists } from '../../lib/index.js'
 import type { RecoveryPlan } from '../../node/index.js'
 import { CommandError, exitCodes, type ProcessIo } from '../index.js'
 import { type DirectoryOptions, dataDirectoryOf, withDirectoryOptions } from './data-directory.js'
@@ -21,7 +22,7 @@ export function recoverCommand({ stdout, stderr, environment }: ProcessIo): Comm
     .option('--json', 'print the report as JSON')
     .action(async (options: RecoverOptions) => {
       const dataDir = dataDirectoryOf(options, environment)
-      if (!existsSync(dataDir))
+      if (!pathExists(dataDir))
         throw new CommandError(`there is no directory ${dataDir}`, exitCodes.usage)
       const { planRecovery, recoverDirectory } = await import('../../node/index.js')
       const plan = await planRecovery(dataDir)
@@ -29,8 +30,14 @@ export function recoverCommand({ stdout, stderr, environment }: ProcessIo): Comm
       if (options.dryRun) return
       if (!options.yes)
         throw new CommandError('nothing was changed; to go ahead, pass --yes', exitCodes.usage)
-      const { nodeId, clusterUuid, index, notes, unsureScopeCount } =
-        await recoverDirectory(dataDir)
+      const { nodeId, clusterUuid, index, notes, unsureScopeCount } = await recoverDirectory(
+        dataDir,
+      ).catch((error: Error) => {
+        throw new CommandError(
+          `the recovery did not finish (${error.message}). Nothing is lost: correct that, and run the same command again`,
+          exitCodes.refused,
+        )
+      })
       const text = `\nNode ${nodeId} is the only member of the new cluster ${clusterUuid}; its log begins at ${index}. Start it as usual; add others under new ids, with empty directories: ipam cluster add ID HOST:PORT`
       if (!options.json) stdout(`${text}\n`)
       const say = options.json ? stderr : stdout

@@ -1,7 +1,8 @@
 // ipam restore: restores a backup as the first member of a new cluster. Lease expiry and history pruning ("effects")
 // start switched off.
-import { existsSync } from 'node:fs'
+
 import { Command } from 'commander'
+import { pathExists } from '../../lib/index.js'
 import type { RestoreResult } from '../../node/index.js'
 import { CommandError, exitCodes, type ProcessIo } from '../index.js'
 import {
@@ -21,7 +22,7 @@ export function restoreCommand({ stdout, environment }: ProcessIo): Command {
     .option('--node-id <id>', 'the id of the member (default: as for ipam serve)', nodeIdOf)
     .option('--json', 'print what was restored as JSON')
     .action(async (file: string, options: RestoreOptions) => {
-      if (!existsSync(file)) throw new CommandError(`there is no file ${file}`, exitCodes.usage)
+      if (!pathExists(file)) throw new CommandError(`there is no file ${file}`, exitCodes.usage)
       const { restoreDirectory } = await import('../../node/index.js')
       const nodeId = options.nodeId ?? configuredNodeId(options, environment)
       const directory = dataDirectoryOf(options, environment)

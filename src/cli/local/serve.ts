@@ -31,6 +31,7 @@ type ServeOptions = {
 
 /** Under npm, Ctrl-C arrives twice: from the terminal and from npm. */
 const DUPLICATE_SIGNAL_MS = 1_000
+const STOP_MS_MAX = 15_000
 
 export function serveCommand(io: ProcessIo): Command {
   return new Command('serve')
@@ -61,7 +62,7 @@ async function serve(
   // Imported lazily: other commands start four times faster without this module.
   const { keepSqliteFilesIn, openNode } = await import('../../node/index.js')
   keepSqliteFilesIn(config.dataDirectory)
-  const nodeEnvironment = { abort: stop.signal, environment, print: stdout }
+  const nodeEnvironment = { abort: stop.signal, environment, print: stdout, onUncaught }
   let node: IpamNode | null = null
   // SIGHUP only reloads, so a closing terminal, which also sends it, does not stop the node.
   process.on('SIGHUP', () => node?.reload())
@@ -75,12 +76,23 @@ async function serve(
   tuneHeapOnceBusy()
   void node.ready.then(() => tellSystemd(environment, stderr))
   const reason = await Promise.race([stop.received, node.failed])
-  if (reason instanceof Error) {
-    await node.close('failed')
-    throw new CommandError(`this node has stopped: ${reason.message}`, exitCodes.refused)
+  if (reason instanceof Error) await node.close('failed')
+  else {
+    stderr(`${reason}: finishing requests in progress\n`)
+    await node.close('stopping')
   }
-  stderr(`${reason}: finishing requests in progress\n`)
-  await node.close('stopping')
+  // The disk may also fail while the node stops.
+  const failure = await Promise.race([node.failed, null])
+  if (failure !== null)
+    throw new CommandError(`this node has stopped: ${failure.message}`, exitCodes.refused)
+}
+
+/** Lets the node stop in order after an error that nothing caught. If that error keeps it from stopping, ends it. */
+function onUncaught(stopNode: (error: Error) => void): void {
+  process.on('uncaughtException', thrown => {
+    setTimeout(() => process.exit(exitCodes.refused), STOP_MS_MAX).unref()
+    stopNode(thrown instanceof Error ? thrown : new Error(String(thrown)))
+  })
 }
 
 async function load(

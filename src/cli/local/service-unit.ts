@@ -1,6 +1,8 @@
 // The systemd service that runs this machine's node: what it is started with, and stopping and starting it.
+
 import { spawn } from 'node:child_process'
-import { existsSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
+import { pathExists } from '../../lib/index.js'
 import { CommandError, exitCodes } from '../index.js'
 
 export type ServiceUnit = {
@@ -17,7 +19,7 @@ const JOURNAL_LINES = 8
 
 /** @returns null without systemd, or without the unit @throws CommandError if it cannot be managed */
 export async function findServiceUnit(): Promise<ServiceUnit | null> {
-  if (!existsSync('/run/systemd/system')) return null
+  if (!pathExists('/run/systemd/system')) return null
   const properties = '--property=LoadState,User,Environment,EnvironmentFiles'
   const shown = (await mustRun('systemctl', ['show', properties, UNIT])).split('\n')
   const values = (name: string) =>
@@ -45,7 +47,7 @@ export async function findServiceUnit(): Promise<ServiceUnit | null> {
   const words = (values('Environment')[0] ?? '').match(/"(?:[^"\\]|\\.)*"|\S+/g) ?? []
   take(parseVariables(words.map(unquoted).join('\n')), `${UNIT} (systemctl cat ipam)`)
   for (const file of values('EnvironmentFiles').map(line => line.replace(/ \(\S+\)$/, '')))
-    if (existsSync(file)) take(parseVariables(readFileSync(file, 'utf8')), file)
+    if (pathExists(file)) take(parseVariables(readFileSync(file, 'utf8')), file)
   const user = values('User')[0] || 'root'
   const idOf = async (flag: string) => Number(await mustRun('id', [flag, user]))
   return { environment, origins, owner: { uid: await idOf('-u'), gid: await idOf('-g') } }

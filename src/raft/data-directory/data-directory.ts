@@ -43,6 +43,11 @@ export class DataDirectoryError extends Error {
 /** Holds the cluster's secret if `secret_file` is not set. To restore a backup, put its secret here before starting. */
 export const OWN_SECRET_FILE = 'secret'
 
+/** Marks a directory as being restored, until its identity file is written. */
+export const RESTORING_FILE = 'restoring'
+/** Holds an unused node's files while `ipam cluster init` or `join` moves them aside, the identity file first. */
+export const MOVING_FOLDER = 'moving-aside'
+
 /** Files that an otherwise empty directory may hold. A `.new` file is left by an interrupted write. */
 const namesWithoutData = new Set([
   'lock',
@@ -192,8 +197,7 @@ export async function readIdentity(directory: string): Promise<DirectoryIdentity
     const names = await readdir(directory)
     const data = names.filter(name => !namesWithoutData.has(name) && !name.startsWith('.'))
     if (data.length === 0) return null
-    const detail = `it holds ${data.join(', ')} but no ${identityFile}, so there is no telling which node's votes these are. ${rejoinRemedy}`
-    throw new DataDirectoryError('identity-missing', directory, detail)
+    throw new DataDirectoryError('identity-missing', directory, describeMissingIdentity(data))
   }
   const identity = decodeIdentity(text)
   if (identity === null) {
@@ -205,6 +209,14 @@ export async function readIdentity(directory: string): Promise<DirectoryIdentity
     throw new DataDirectoryError('format-unknown', directory, detail)
   }
   return identity
+}
+
+function describeMissingIdentity(names: readonly string[]): string {
+  if (names.includes(RESTORING_FILE))
+    return 'a restore was begun in it and not finished. Run ipam restore again.'
+  if (names.includes(MOVING_FOLDER))
+    return 'ipam cluster init or join was begun in it and not finished. Run that command again.'
+  return `it holds ${names.join(', ')} but no ${identityFile}, so there is no telling which node's votes these are. ${rejoinRemedy}`
 }
 
 /** `dataUuid` identifies this directory. A `vote` of 0 means none. */

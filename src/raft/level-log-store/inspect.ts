@@ -1,13 +1,17 @@
-// Verifies the log of a stopped node without changing a byte of it, for `ipam check`.
-import { existsSync } from 'node:fs'
-import { copyFile, link, mkdtemp, readdir, rm } from 'node:fs/promises'
-import { basename, join } from 'node:path'
+// Verifies the log without changing a byte of it, for `ipam check` and other commands.
+
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { pathExists } from '../../lib/index.js'
 import type { HardState, Index, Term } from '../core/index.js'
 import type { LoadedLog } from '../ports.js'
 import { LogDamagedError } from './errors.js'
-import { openLogDatabase } from './level-database.js'
+import type { LogDatabase } from './level-database.js'
+import { readLogCopy } from './log-copy.js'
 import { readLogMetadata, walkLog } from './log-walk.js'
 import type { LogMetadata } from './metadata-codec.js'
+import { emptyLog, loadedLogOf, loadLog } from './stored-log.js'
 
 export type LogReport =
   /** No log was ever created here. An existing log without entries is 'sound' instead. */
@@ -36,58 +40,57 @@ export type LogReport =
   | { readonly state: 'damaged'; readonly damage: LogDamagedError }
 
 /**
- * Verifies the whole log as startup would. The caller must hold the data directory's lock.
- *
- * Opening LevelDB rewrites files during recovery, so this opens a temporary copy next to the log. The copy uses hard
- * links where possible, which is safe because LevelDB replaces data files rather than changing them in place.
+ * Verifies the whole log as startup would, in a temporary copy next to it. The caller must hold the data directory's
+ * lock.
  * @throws file system errors; corruption is returned in the report instead
  */
 export async function inspectLog(directory: string): Promise<LogReport> {
-  if (!existsSync(directory)) return { state: 'empty' }
+  if (!pathExists(directory)) return { state: 'empty' }
   const copy = await mkdtemp(`${directory}.check-`)
   try {
-    await linkFiles(directory, copy)
-    return await inspectCopy(directory, copy)
+    const { contents, droppedBytes } = await readLogCopy(
+      directory,
+      { copy, mayLink: true },
+      database => describeLog(directory, database),
+    )
+    return contents === null ? { state: 'empty' } : { state: 'sound', ...contents, droppedBytes }
   } catch (error) {
     if (!(error instanceof LogDamagedError)) throw error
-    const { code, index, detail } = error
-    const damage = new LogDamagedError(code, directory, index, detail, { cause: error.cause })
-    return { state: 'damaged', damage }
+    return { state: 'damaged', damage: error }
   } finally {
     await rm(copy, { recursive: true, force: true })
   }
 }
 
-async function linkFiles(directory: string, copy: string): Promise<void> {
-  for (const entry of await readdir(directory, { withFileTypes: true })) {
-    // LOCK is LevelDB's lock file, and LOG* are its diagnostic logs.
-    if (!entry.isFile() || entry.name === 'LOCK' || entry.name.startsWith('LOG')) continue
-    const from = join(directory, entry.name)
-    const to = join(copy, basename(entry.name))
-    await link(from, to).catch(() => copyFile(from, to))
+/** Loads a small log, which a running node may have open. @throws LogDamagedError, or an I/O error */
+export async function peekAtLog(directory: string): Promise<LoadedLog> {
+  const copy = await mkdtemp(join(tmpdir(), 'ipam-log-'))
+  try {
+    const load = (database: LogDatabase) => loadLog(directory, database)
+    const stored = pathExists(directory)
+      ? (await readLogCopy(directory, { copy, mayLink: false }, load)).contents
+      : null
+    return loadedLogOf(stored ?? emptyLog(''))
+  } finally {
+    await rm(copy, { recursive: true, force: true })
   }
 }
 
-async function inspectCopy(directory: string, copy: string): Promise<LogReport> {
-  const { database, droppedBytes } = await openLogDatabase(copy, { compression: false })
-  try {
-    const head = await readLogMetadata(directory, database)
-    if (head === null) return { state: 'empty' }
-    const counts = { entryCount: 0, groupCount: 0, dataBytes: 0, firstTerm: 0 }
-    const terms: { firstIndex: Index; term: Term }[] = []
-    for await (const { entries } of walkLog(directory, database, head)) {
-      if (counts.entryCount === 0) counts.firstTerm = entries[0]?.term ?? 0
-      counts.groupCount += 1
-      counts.entryCount += entries.length
-      for (const { index, term, data } of entries) {
-        counts.dataBytes += data.byteLength
-        if (terms.at(-1)?.term !== term) terms.push({ firstIndex: index, term })
-      }
+async function describeLog(directory: string, database: LogDatabase) {
+  const head = await readLogMetadata(directory, database)
+  if (head === null) return null
+  const counts = { entryCount: 0, groupCount: 0, dataBytes: 0, firstTerm: 0 }
+  const terms: { firstIndex: Index; term: Term }[] = []
+  for await (const { entries } of walkLog(directory, database, head)) {
+    if (counts.entryCount === 0) counts.firstTerm = entries[0]?.term ?? 0
+    counts.groupCount += 1
+    counts.entryCount += entries.length
+    for (const { index, term, data } of entries) {
+      counts.dataBytes += data.byteLength
+      if (terms.at(-1)?.term !== term) terms.push({ firstIndex: index, term })
     }
-    return { state: 'sound', ...counts, terms, ...describeHead(head), droppedBytes }
-  } finally {
-    await database.close()
   }
+  return { ...counts, terms, ...describeHead(head) }
 }
 
 /** The parts of the report that come from the head, the record with the log's metadata. */

@@ -1,11 +1,8 @@
 // Opens the log's LevelDB database and translates its errors. Knowledge of LevelDB's files and codes belongs here.
-import { mkdir, readdir, readFile } from 'node:fs/promises'
-import { dirname, join } from 'node:path'
 import { Level } from 'level'
 import { assert } from '../../lib/index.js'
 import type { Index } from '../core/index.js'
 import { DirectoryInUseError } from '../data-directory/directory-lock.js'
-import { syncDirectory } from '../data-directory/durable-file.js'
 import { getUint64, putUint64, viewOf } from '../entry-codec.js'
 import { LogDamagedError, LogStoreFailedError } from './errors.js'
 
@@ -36,31 +33,40 @@ export function groupFirstIndex(key: Uint8Array): Index | null {
   return key.byteLength === 9 && key[0] === groupSpace ? getUint64(viewOf(key), 1) : null
 }
 
+export type OpenOptions = {
+  /** The log's directory, or a copy of it. */
+  readonly folder: string
+  /** The files in it. */
+  readonly names: readonly string[]
+  readonly compression: boolean
+}
+
 /**
- * Opens the database in `directory`, creating it if needed.
- *
- * LevelDB's recovery may drop bytes and report that only in its LOG file. A torn last write after a power failure is
- * harmless; any other loss is caught by `walkLog` or `verifyLogAtStartup`.
- * @returns the database and the number of bytes dropped
+ * Opens a database, or creates one. A failed read can lose data here: see log-copy.ts.
+ * @param directory the log's, for messages
  * @throws DirectoryInUseError, LogDamagedError, LogStoreFailedError
  */
 export async function openLogDatabase(
   directory: string,
-  options: { readonly compression: boolean },
-): Promise<{ readonly database: LogDatabase; readonly droppedBytes: number }> {
-  const fresh = await prepareDirectory(directory)
-  const database: LogDatabase = new Level(directory, {
+  options: OpenOptions,
+): Promise<LogDatabase> {
+  const database: LogDatabase = new Level(options.folder, {
     keyEncoding: 'view',
     valueEncoding: 'view',
     compression: options.compression,
-    createIfMissing: fresh,
+    createIfMissing: !holdsDatabase(options.names),
   })
   try {
     await database.open()
   } catch (error) {
-    throw openError(directory, error)
+    throw openError(directory, options, error)
   }
-  return { database, droppedBytes: await readDroppedBytes(directory) }
+  return database
+}
+
+/** LevelDB's own check looks only at the file CURRENT, so it would start a new database if just that file were lost. */
+export function holdsDatabase(names: readonly string[]): boolean {
+  return names.some(name => name === 'CURRENT' || name.endsWith('.log') || name.endsWith('.ldb'))
 }
 
 export type Operation =
@@ -85,33 +91,25 @@ export function writeBatch(
   return (database as unknown as RawBatchWriter)._batch(operations, { sync })
 }
 
-/**
- * Creates the directory, and returns true if it holds no database yet. LevelDB's own check looks only at the file
- * CURRENT, so it would start a new database if just that file were lost.
- */
-async function prepareDirectory(directory: string): Promise<boolean> {
-  const firstCreated = await mkdir(directory, { recursive: true, mode: 0o700 })
-  if (firstCreated !== undefined) await syncDirectory(dirname(firstCreated))
-  const files = await readdir(directory)
-  return !files.some(file => file === 'CURRENT' || file.endsWith('.log') || file.endsWith('.ldb'))
-}
-
-async function readDroppedBytes(directory: string): Promise<number> {
-  const report = await readFile(join(directory, 'LOG'), 'utf8').catch(() => '')
-  let bytes = 0
-  for (const match of report.matchAll(/: dropping (\d+) bytes;/g)) bytes += Number(match[1])
-  return bytes
-}
-
-function openError(directory: string, error: unknown): Error {
+function openError(directory: string, { folder, names }: OpenOptions, error: unknown): Error {
   const cause = error instanceof Error && error.cause instanceof Error ? error.cause : error
-  const { code, message } = describe(cause)
+  const { code, message: text } = describe(cause)
   if (code === 'LEVEL_LOCKED') return new DirectoryInUseError(directory, { cause })
-  const filesMissing = /No such file|does not exist/.test(message)
-  if (code === 'LEVEL_CORRUPTION' || code === 'LEVEL_INVALID_ARGUMENT' || filesMissing) {
-    return corruptError(directory, cause)
-  }
-  return new LogStoreFailedError(`The Raft log in ${directory} cannot be opened: ${message}`, {
+  const message = text.replaceAll(folder, directory)
+  // LevelDB says the same of a file that it failed to look up as of one that is lost.
+  const missed = /does not exist/.test(text)
+    ? 'CURRENT'
+    : /missing files.*?(\d+\.ldb)/.exec(text)?.[1]
+  const isLookupFailure = missed !== undefined && names.includes(missed)
+  const isDamage =
+    code === 'LEVEL_CORRUPTION' ||
+    code === 'LEVEL_INVALID_ARGUMENT' ||
+    /No such file|does not exist/.test(text)
+  if (isDamage && !isLookupFailure) return corruptError(directory, message, cause)
+  const reason = isLookupFailure
+    ? `its file ${missed} is there, but could not be looked up`
+    : message
+  return new LogStoreFailedError(`The Raft log in ${directory} cannot be opened: ${reason}`, {
     cause,
   })
 }
@@ -120,14 +118,14 @@ function openError(directory: string, error: unknown): Error {
 export function readError(directory: string, error: unknown): Error {
   if (error instanceof LogDamagedError) return error
   const { code, message } = describe(error)
-  if (code === 'LEVEL_CORRUPTION') return corruptError(directory, error)
+  if (code === 'LEVEL_CORRUPTION') return corruptError(directory, message, error)
   return new LogStoreFailedError(`The Raft log in ${directory} cannot be read: ${message}`, {
     cause: error,
   })
 }
 
-function corruptError(directory: string, cause: unknown): LogDamagedError {
-  const detail = `LevelDB says "${describe(cause).message}".`
+function corruptError(directory: string, message: string, cause: unknown): LogDamagedError {
+  const detail = `LevelDB says "${message}".`
   return new LogDamagedError('database-corrupt', directory, null, detail, { cause })
 }
 

@@ -13,23 +13,17 @@ import {
   type LogDatabase,
   logMetadataKey,
   type Operation,
-  openLogDatabase,
   writeBatch,
 } from './level-database.js'
-import {
-  type GroupRef,
-  groupsBetween,
-  LogChainVerifier,
-  readLogMetadata,
-  walkLog,
-} from './log-walk.js'
+import { type GroupRef, groupsBetween, LogChainVerifier } from './log-walk.js'
 import {
   type CompactionMark,
   chainStart,
-  emptyLogMetadata,
   encodeLogMetadata,
   type LogMetadata,
 } from './metadata-codec.js'
+import { openLog } from './open-log.js'
+import { emptyLog, loadedLogOf, loadLog } from './stored-log.js'
 
 export type LevelLogStoreOptions = {
   /** The data directory's own UUID: a log that was copied here from another directory is refused. */
@@ -60,7 +54,7 @@ type Truncation = {
 export type OpenedLog = {
   readonly store: LevelLogStore
   readonly loaded: LoadedLog
-  /** Bytes that LevelDB dropped as it recovered; worth a warning when not 0 (see openLogDatabase). */
+  /** Bytes that LevelDB dropped as it recovered; worth a warning when not 0. */
   readonly droppedBytes: number
 }
 
@@ -100,43 +94,27 @@ export class LevelLogStore implements LogStore {
    * @throws DirectoryInUseError, LogDamagedError, LogStoreFailedError
    */
   static async open(directory: string, options: LevelLogStoreOptions): Promise<OpenedLog> {
-    const compression = options.compression ?? false
-    const { database, droppedBytes } = await openLogDatabase(directory, { compression })
+    const { dataUuid, compression = false } = options
+    const { database, contents, droppedBytes } = await openLog(
+      directory,
+      compression,
+      async copy => {
+        const stored = await loadLog(directory, copy)
+        if (stored === null || stored.head.dataUuid === dataUuid) return stored
+        const detail = `It belongs to the data directory ${stored.head.dataUuid}, and this one is ${dataUuid}.`
+        throw new LogDamagedError('foreign-log', directory, null, detail)
+      },
+    )
     try {
-      const head = await LevelLogStore.#loadHead(directory, database, options.dataUuid)
-      const refs: GroupRef[] = []
-      const entries: Entry[] = []
-      for await (const group of walkLog(directory, database, head)) {
-        refs.push(group.ref)
-        for (const entry of group.entries) entries.push(entry)
-      }
-      const state = { head, groups: new GroupIndex(refs) }
+      const stored = contents ?? emptyLog(dataUuid)
+      if (contents === null) await writeFirstHead(directory, database, stored.head)
+      const state = { head: stored.head, groups: new GroupIndex(stored.refs) }
       const store = new LevelLogStore(directory, database, state, options)
-      const { index, term, timeMs } = head.compacted
-      const loaded = { hardState: head.hardState, compacted: { index, term, timeMs }, entries }
-      return { store, loaded, droppedBytes }
+      return { store, loaded: loadedLogOf(stored), droppedBytes }
     } catch (error) {
       await database.close()
       throw error
     }
-  }
-
-  static async #loadHead(
-    directory: string,
-    database: LogDatabase,
-    dataUuid: string,
-  ): Promise<LogMetadata> {
-    const head = await readLogMetadata(directory, database)
-    if (head === null) {
-      const first = emptyLogMetadata(dataUuid)
-      await writeFirstHead(directory, database, first)
-      return first
-    }
-    if (head.dataUuid !== dataUuid) {
-      const detail = `It belongs to the data directory ${head.dataUuid}, and this one is ${dataUuid}.`
-      throw new LogDamagedError('foreign-log', directory, null, detail)
-    }
-    return head
   }
 
   append(batch: LogBatch): Promise<void> {
@@ -354,8 +332,11 @@ async function writeFirstHead(
     await database.put(logMetadataKey, encodeLogMetadata(head), { sync: true })
     await syncDirectory(directory)
   } catch (error) {
-    throw new LogStoreFailedError(`The Raft log in ${directory} cannot be created.`, {
-      cause: error,
-    })
+    throw new LogStoreFailedError(
+      `The Raft log in ${directory} cannot be created: ${(error as Error).message}`,
+      {
+        cause: error,
+      },
+    )
   }
 }

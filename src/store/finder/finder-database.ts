@@ -1,7 +1,8 @@
 // The search index's database file. It can be rebuilt from the state, so a corrupt one is simply deleted. An occupant
 // is anything that takes up addresses; a region is a 10.X.Y.0/24 network, whose live allocations are its hosts.
-import { closeSync, existsSync, openSync, rmSync } from 'node:fs'
-import { vlanMention } from '../../lib/index.js'
+import { closeSync, openSync } from 'node:fs'
+import { pathExists, vlanMention } from '../../lib/index.js'
+import { removeDatabase } from '../directory-layout.js'
 import { APPLICATION_ID, type Database, openDatabase } from '../open.js'
 import { nonAsciiPairs } from './full-text.js'
 
@@ -219,20 +220,14 @@ export function openFinderDatabase(path: string | null): Database {
   } catch {
     // Corrupt, or not our database. It can be rebuilt from the state.
   }
-  removeFinderFile(path)
+  removeDatabase(path)
   return createSchema(open(path))
-}
-
-export function removeFinderFile(path: string): void {
-  for (const suffix of ['', '-wal', '-shm', '-journal']) {
-    if (existsSync(path + suffix)) rmSync(path + suffix, { force: true })
-  }
 }
 
 /** This is the only connection, so it runs its own checkpoints. Large sorts may spill to disk. */
 function open(path: string): Database {
   // Hide hostnames from other local users. SQLite's side files inherit this file's mode.
-  if (path !== MEMORY && !existsSync(path)) closeSync(openSync(path, 'w', FILE_MODE))
+  if (path !== MEMORY && !pathExists(path)) closeSync(openSync(path, 'wx', FILE_MODE))
   const db = openDatabase(path, { mode: 'create', cacheBytes: CACHE_BYTES })
   db.pragma('temp_store = FILE')
   // `occupants.description` holds one field per line (owner, device type, location, description); this returns one of

@@ -2,6 +2,7 @@
 // caught up with the state database, the query runs. Both happen in one read transaction on that database.
 import type { Allocation } from '../../ledger/index.js'
 import { ChangeScope } from '../change-scope.js'
+import { removeDatabase } from '../directory-layout.js'
 import { FinderFailedError } from '../finder-failed-error.js'
 import type { AddressQuery, ChangeQuery, FinderResult, HostQuery } from '../finder-queries.js'
 import type { Database } from '../open.js'
@@ -9,7 +10,7 @@ import type { ChangeRow, Occupant } from '../reads.js'
 import { AddressSearch } from './address-search.js'
 import { ChangeSearch } from './change-search.js'
 import { DaySearch } from './day-search.js'
-import { openFinderDatabase, removeFinderFile } from './finder-database.js'
+import { openFinderDatabase } from './finder-database.js'
 import type { CancellationCheck } from './found-ids.js'
 import { HistoryReader } from './history-reader.js'
 import { HostSearch } from './host-search.js'
@@ -139,7 +140,7 @@ export class FinderEngine {
 
   #discardIndex(): void {
     this.close()
-    if (this.#path !== null) removeFinderFile(this.#path)
+    if (this.#path !== null) removeDatabase(this.#path)
   }
 
   #answer(

@@ -1,10 +1,10 @@
 // "Refounds" a cluster, for restore and recovery: turns a copy of a state into a new single-member cluster. The data is
 // kept; members, sessions and sign-ins are dropped.
-import { existsSync, rmSync } from 'node:fs'
+import { rmSync } from 'node:fs'
 import { mkdir, rename } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { type ClusterIdentity, type ClusterMember, clusterImage } from '../../ledger/index.js'
-import { assert } from '../../lib/index.js'
+import { assert, pathExists } from '../../lib/index.js'
 import type { Membership, SnapshotMark } from '../../raft/index.js'
 import { currentDatabasePath, setCurrentDatabase, statePath } from '../directory-layout.js'
 import { schemaOf } from '../migrations/index.js'
@@ -110,7 +110,7 @@ function membershipOf(nodeId: number): Membership {
   return { voters: [nodeId], votersOutgoing: [], learners: [], learnersNext: [], autoLeave: false }
 }
 
-/** Makes a refounded state the directory's current one, atomically and durably. */
+/** Makes a refounded state the directory's current one, atomically and durably, once it was read back in its place. */
 export async function installAsCurrentState(
   directory: string,
   databasePath: string,
@@ -120,8 +120,24 @@ export async function installAsCurrentState(
   rmSync(dirname(path), { recursive: true, force: true })
   await mkdir(dirname(path), { recursive: true, mode: 0o700 })
   await rename(databasePath, path)
+  readBack(path, mark)
   // Makes the directory's CURRENT file name the new state.
   await setCurrentDatabase(directory, path)
+}
+
+/** Reads every page. */
+function readBack(path: string, mark: SnapshotMark): void {
+  const db = openDatabase(path, { mode: 'write', cacheBytes: CACHE_BYTES })
+  try {
+    const verdict = db.pragma('quick_check(1)', { simple: true })
+    if (verdict !== 'ok')
+      throw new Error(`The new state in ${path} cannot be read back: ${verdict}`)
+    const { appliedIndex } = readState(db)
+    if (appliedIndex !== mark.index)
+      throw new Error(`The new state in ${path} ends at entry ${appliedIndex}, not ${mark.index}.`)
+  } finally {
+    db.close()
+  }
 }
 
 export type OfflineState = {
@@ -135,7 +151,7 @@ export type OfflineState = {
 
 /** Reads a stopped node's state without changing it; null if there is none. @throws a readable error */
 export function readOfflineState(directory: string): OfflineState | null {
-  const databasePath = existsSync(directory) ? currentDatabasePath(directory) : null
+  const databasePath = pathExists(directory) ? currentDatabasePath(directory) : null
   if (databasePath === null) return null
   const db = openDatabase(databasePath, { mode: 'read', cacheBytes: CACHE_BYTES })
   try {

@@ -1,5 +1,4 @@
 // Runs one checkpoint in the worker: fsyncs the write-ahead log, then copies it into the database file.
-import { existsSync } from 'node:fs'
 import { syncPath } from '../directory-layout.js'
 import type { Database } from '../open.js'
 import type { CheckpointReport } from './messages.js'
@@ -18,8 +17,7 @@ type CheckpointRow = { readonly busy: number; readonly log: number; readonly che
  */
 export function checkpoint(db: Database, reset: boolean): CheckpointReport {
   const durableIndex = db.prepare('SELECT applied_index FROM state').pluck().get() as number
-  const walPath = `${db.name}-wal`
-  if (existsSync(walPath)) syncPath(walPath)
+  syncPath(`${db.name}-wal`)
   const mode = reset ? 'RESTART' : 'PASSIVE'
   const [row] = db.pragma(`wal_checkpoint(${mode})`) as CheckpointRow[]
   // `busy` means that another connection was in the way, such as a commit in progress. The next

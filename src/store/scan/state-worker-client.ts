@@ -13,9 +13,9 @@ import type {
 type Answer = WorkerAnswers[keyof WorkerAnswers]
 
 export type StateWorkerDependencies = {
-  /** Commits the open SQLite transaction, so that other connections see all applied entries. */
+  /** Commits the open SQLite transaction, so that other connections see all applied entries. @throws on failure */
   readonly publish: () => void
-  /** Called once if the worker dies unexpectedly or `publish` fails. */
+  /** Called once if the worker dies unexpectedly. */
   readonly onFailure: (error: Error) => void
 }
 
@@ -42,7 +42,11 @@ export class StateWorker {
 
   /** @throws the request's error from the worker, or the reason why the worker is gone */
   call<R extends WorkerRequest>(request: R): Promise<WorkerAnswers[R['type']]> {
-    if (NEW_READS.has(request.type)) this.#publish()
+    try {
+      if (NEW_READS.has(request.type)) this.#dependencies.publish()
+    } catch (error) {
+      return Promise.reject(error)
+    }
     if (this.#failure !== null) return Promise.reject(this.#failure)
     this.#worker ??= this.#start()
     const call = this.#nextCall++
@@ -65,14 +69,6 @@ export class StateWorker {
     worker.on('error', error => this.#fail(error))
     worker.on('exit', code => this.#fail(new Error(`The state worker exited with code ${code}.`)))
     return worker
-  }
-
-  #publish(): void {
-    try {
-      this.#dependencies.publish()
-    } catch (error) {
-      this.#fail(error as Error)
-    }
   }
 
   #fail(error: Error): void {

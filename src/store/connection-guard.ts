@@ -1,0 +1,95 @@
+// The one place where a state fails. Requests read on the connection that writes, and after a disk error SQLite may
+// roll back the open transaction, even if the statement was a SELECT. The ledger's memory is then ahead of the rows, so
+// no statement may run again, whoever met the error and whatever they did with it.
+import type { Database, Statement } from './open.js'
+
+/** The errors after which SQLite may roll back: sqlite.org/lang_transaction.html, section 3. */
+const DISK_ERROR = /^SQLITE_(IOERR|FULL|NOMEM)/
+
+type Call = (...values: unknown[]) => unknown
+
+export class ConnectionGuard {
+  readonly #db: Database
+  readonly #onFailure: (error: Error) => void
+  #failure: Error | null = null
+  /** Whether applied entries wait in an open transaction. */
+  expectsTransaction = false
+
+  /** Covers the statements that are prepared from now on. @param onFailure called once, before the error is thrown */
+  constructor(db: Database, onFailure: (error: Error) => void) {
+    this.#db = db
+    this.#onFailure = onFailure
+    const driver: Database = Object.getPrototypeOf(db)
+    const prepare = this.#guarded(sql => driver.prepare.call(db, sql as string))
+    db.prepare = ((sql: string) => this.#watch(prepare(sql) as Statement)) as Database['prepare']
+  }
+
+  get hasFailed(): boolean {
+    return this.#failure !== null
+  }
+
+  /** Only the first failure counts. */
+  fail(error: Error): void {
+    if (this.#failure !== null) return
+    this.#failure = error
+    this.#onFailure(error)
+  }
+
+  /** Also notices a transaction that something other than a guarded statement has ended. @throws after a failure */
+  assertSound(): void {
+    if (this.#hasLostTransaction()) this.fail(new Error('SQLite rolled back the open transaction'))
+    this.#assertNotFailed()
+  }
+
+  #assertNotFailed(): void {
+    if (this.#failure !== null) throw stateFailedError(this.#failure)
+  }
+
+  #hasLostTransaction(): boolean {
+    return this.expectsTransaction && !this.#db.inTransaction
+  }
+
+  #watch(statement: Statement): Statement {
+    const iterate = this.#guarded(statement.iterate.bind(statement))
+    return Object.assign(statement, {
+      run: this.#guarded(statement.run.bind(statement)),
+      get: this.#guarded(statement.get.bind(statement)),
+      all: this.#guarded(statement.all.bind(statement)),
+      iterate: (...values: unknown[]) => this.#watchRows(iterate(...values) as Iterator<unknown>),
+    })
+  }
+
+  #watchRows(rows: Iterator<unknown>): IterableIterator<unknown> {
+    const next = this.#guarded(() => rows.next())
+    const end = () => rows.return?.() ?? { done: true as const, value: undefined }
+    return {
+      next: () => {
+        // A loop does not end an iterator that throws, and an open one would keep the connection from closing.
+        if (this.hasFailed) end()
+        return next() as IteratorResult<unknown>
+      },
+      return: end,
+      [Symbol.iterator]() {
+        return this
+      },
+    }
+  }
+
+  #guarded(call: Call): Call {
+    return (...values) => {
+      this.#assertNotFailed()
+      try {
+        return call(...values)
+      } catch (error) {
+        const { code = '' } = error as NodeJS.ErrnoException
+        if (DISK_ERROR.test(code) || this.#hasLostTransaction()) this.fail(error as Error)
+        throw error
+      }
+    }
+  }
+}
+
+/** What every use of a failed state throws. */
+export function stateFailedError(cause: Error): Error {
+  return new Error(`The state of this node failed: ${cause.message}`, { cause })
+}
