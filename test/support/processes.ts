@@ -155,6 +155,7 @@ export class Daemon {
 export type ClusterOptions = {
   readonly directory: string
   readonly nodes: number
+  readonly clusterId?: number
   readonly nodeArgs?: readonly string[]
   readonly environment?: { readonly [name: string]: string }
   /** The program to run instead of this checkout's build. */
@@ -165,7 +166,7 @@ export type ClusterOptions = {
 
 /** `nodes` daemons with one configuration file, not started yet. */
 export async function makeCluster(options: ClusterOptions): Promise<Daemon[]> {
-  const { directory, nodes } = options
+  const { directory, nodes, clusterId = 100 } = options
   mkdirSync(directory, { recursive: true })
   const ports = await freePorts(nodes * 2, options.ports)
   const secretFile = join(directory, 'secret')
@@ -182,7 +183,7 @@ export async function makeCluster(options: ClusterOptions): Promise<Daemon[]> {
   )
   writeFileSync(
     configFile,
-    ['cluster_id: 100', `secret_file: ${secretFile}`, 'nodes:', ...lines, ''].join('\n'),
+    [`cluster_id: ${clusterId}`, `secret_file: ${secretFile}`, 'nodes:', ...lines, ''].join('\n'),
   )
   return members.map(({ nodeId, api }) => {
     const dataDirectory = join(directory, `node-${nodeId}`)
