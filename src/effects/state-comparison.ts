@@ -1,8 +1,10 @@
 // Detects state divergence: the leader asks every node for its state hash at one index. A node that differs from the
-// majority is notified. If no majority agrees, the mismatch is only logged.
+// majority is notified. If no majority agrees, the mismatch is only logged. It does so periodically, and when a
+// node that has started asks for it.
 
 import { Packr } from 'msgpackr'
 import type { Log } from '../lib/index.js'
+import { FirstComparison, type FirstComparisonDependencies } from './first-comparison.js'
 
 export type StateComparisonOptions = {
   readonly nodeId: number
@@ -15,10 +17,11 @@ export type StateComparisonOptions = {
 
 export const stateComparisonDefaults = { answerMs: 180_000 } as const
 
-export type StateComparisonDependencies = {
+export type StateComparisonDependencies = FirstComparisonDependencies & {
   readonly raft: {
     status(): {
       readonly role: string
+      readonly leaderId: number
       readonly lastIndex: number
       readonly membership: {
         readonly voters: readonly number[]
@@ -29,7 +32,6 @@ export type StateComparisonDependencies = {
   }
   /** The state's hash at exactly this index, once applied; null if that index has already been passed. */
   readonly hashAt: (index: number) => Promise<string | null>
-  readonly clock: { after(delayMs: number, callback: () => void): () => void }
   readonly log: Pick<Log, 'info' | 'warn' | 'error'>
   readonly metrics: {
     compared(index: number): void
@@ -44,6 +46,10 @@ const packr = new Packr({ useRecords: false })
 const HASH_REQUEST = 10
 const HASH_RESPONSE = 11
 const VERDICT = 12
+/** A response for this index asks for a round. Older leaders ignore that in silence, unlike a new type of frame. */
+const ROUND_WANTED = 0
+/** A round that is older gives way to one that a node asks for: it may be waiting for that very node. */
+const ROUND_KEPT_MS = 20_000
 
 type Round = {
   readonly index: number
@@ -51,12 +57,18 @@ type Round = {
   readonly voters: readonly number[]
   /** Node id → `schema:hash`, or null if the node could not provide one. */
   readonly answers: Map<number, string | null>
+  /** The nodes that have had their verdict. */
+  readonly told: Set<number>
+  /** How many different hashes there were when a mismatch was last logged. */
+  loggedHashCount: number
+  readonly startedMs: number
   readonly cancelTimeout: () => void
 }
 
 export class StateComparison {
   readonly #options: StateComparisonOptions
   readonly #dependencies: StateComparisonDependencies
+  readonly #first: FirstComparison
   #round: Round | null = null
   #cancel: () => void
   #diverged = false
@@ -65,6 +77,14 @@ export class StateComparison {
     this.#options = options
     this.#dependencies = dependencies
     this.#cancel = this.#schedule()
+    const { raft } = dependencies
+    this.#first = new FirstComparison(dependencies, {
+      canAsk: () => {
+        const { leaderId, membership } = raft.status()
+        return leaderId !== 0 && membership.voters.length + membership.learners.length > 1
+      },
+      ask: () => this.#respond(raft.status().leaderId, ROUND_WANTED, null),
+    })
   }
 
   /** @returns false if the frame is for another module */
@@ -80,6 +100,7 @@ export class StateComparison {
   }
 
   close(): void {
+    this.#first.end()
     this.#cancel()
     this.#round?.cancelTimeout()
     this.#round = null
@@ -106,7 +127,16 @@ export class StateComparison {
     const { answerMs, everyMs } = this.#options
     // Lost requests and responses are not retried; the next round covers them.
     const cancelTimeout = clock.after(Math.min(answerMs, everyMs), () => this.#finishRound())
-    this.#round = { index, asked, voters, answers: new Map(), cancelTimeout }
+    this.#round = {
+      index,
+      asked,
+      voters,
+      answers: new Map(),
+      told: new Set(),
+      loggedHashCount: 0,
+      startedMs: clock.wallMs(),
+      cancelTimeout,
+    }
     const frame = packr.pack([HASH_REQUEST, index, null])
     for (const nodeId of asked)
       if (nodeId !== this.#options.nodeId) raft.sendApplication(nodeId, frame)
@@ -114,8 +144,8 @@ export class StateComparison {
   }
 
   async #answer(to: number, index: number): Promise<void> {
-    const { nodeId } = this.#options
-    const { hashAt, raft, log } = this.#dependencies
+    const { hashAt, log } = this.#dependencies
+    this.#first.onRound()
     let hash: string | null = null
     try {
       const stateHash = await hashAt(index)
@@ -123,15 +153,29 @@ export class StateComparison {
     } catch (error) {
       log.warn({ index, error: String(error) }, 'the state could not be hashed for a comparison')
     }
-    if (to === nodeId) this.#onAnswer(nodeId, index, hash)
-    else raft.sendApplication(to, packr.pack([HASH_RESPONSE, index, hash]))
+    this.#respond(to, index, hash)
+  }
+
+  #respond(to: number, index: number, hash: string | null): void {
+    if (to === this.#options.nodeId) this.#onAnswer(to, index, hash)
+    else this.#dependencies.raft.sendApplication(to, packr.pack([HASH_RESPONSE, index, hash]))
   }
 
   #onAnswer(from: number, index: number, hash: string | null): void {
     const round = this.#round
+    if (index === ROUND_WANTED) this.#onRoundWanted()
     if (round?.index !== index || !round.asked.includes(from)) return
     round.answers.set(from, hash)
     if (round.answers.size === round.asked.length) this.#finishRound()
+    // A majority's verdict is final, so it need not wait for a node that is down.
+    else if (majorityHashOf(groupsOf(round), round.voters) !== null) this.#judge(round)
+  }
+
+  #onRoundWanted(): void {
+    const nowMs = this.#dependencies.clock.wallMs()
+    if (this.#round !== null && Math.abs(nowMs - this.#round.startedMs) < ROUND_KEPT_MS) return
+    this.#finishRound()
+    this.#startRound()
   }
 
   #finishRound(): void {
@@ -139,20 +183,26 @@ export class StateComparison {
     if (round === null) return
     round.cancelTimeout()
     this.#round = null
-    const groups = new Map<string, number[]>()
-    for (const [nodeId, hash] of round.answers) {
-      if (hash !== null) groups.set(hash, [...(groups.get(hash) ?? []), nodeId])
-    }
-    const nodes = [...groups.values()]
-    if (nodes.flat().length < 2) return
-    const { index } = round
+    this.#judge(round)
+  }
+
+  #judge(round: Round): void {
+    const groups = groupsOf(round)
+    const nodes = [...groups.values()].flat()
+    if (nodes.length < 2) return
+    const { index, told } = round
     const diverged = divergedNodes(groups, round.voters)
-    if (hasMismatch(groups)) this.#logMismatch(index, groups, diverged)
-    const { raft } = this.#dependencies
+    if (hasMismatch(groups) && groups.size > round.loggedHashCount) {
+      round.loggedHashCount = groups.size
+      this.#logMismatch(index, groups, diverged)
+    }
+    const { nodeId: ownId } = this.#options
+    const untold = nodes.filter(nodeId => !told.has(nodeId))
+    for (const nodeId of untold) told.add(nodeId)
     const verdict = packr.pack([VERDICT, index, diverged])
-    for (const nodeId of nodes.flat())
-      if (nodeId !== this.#options.nodeId) raft.sendApplication(nodeId, verdict)
-    this.#onVerdict(this.#options.nodeId, index, diverged)
+    for (const nodeId of untold)
+      if (nodeId !== ownId) this.#dependencies.raft.sendApplication(nodeId, verdict)
+    if (untold.includes(ownId)) this.#onVerdict(ownId, index, diverged)
   }
 
   #logMismatch(
@@ -176,6 +226,7 @@ export class StateComparison {
   #onVerdict(from: number, index: number, diverged: readonly unknown[]): void {
     const { nodeId } = this.#options
     const { metrics, log, onDiverged } = this.#dependencies
+    this.#first.end()
     metrics.compared(index)
     if (!diverged.includes(nodeId) || this.#diverged) return
     this.#diverged = true
@@ -185,17 +236,33 @@ export class StateComparison {
   }
 }
 
+/** The nodes that have answered, by hash. */
+function groupsOf({ answers }: Round): Map<string, number[]> {
+  const groups = new Map<string, number[]>()
+  for (const [nodeId, hash] of answers) {
+    if (hash !== null) groups.set(hash, [...(groups.get(hash) ?? []), nodeId])
+  }
+  return groups
+}
+
+function majorityHashOf(
+  groups: ReadonlyMap<string, readonly number[]>,
+  voters: readonly number[],
+): string | null {
+  // A learner does not count: it may have copied its state from the very node that is wrong.
+  const majority = [...groups].find(
+    ([, group]) => group.filter(nodeId => voters.includes(nodeId)).length > voters.length / 2,
+  )
+  return majority?.[0] ?? null
+}
+
 /** Nodes whose state differs from that of a majority of the voters with the same schema. */
 function divergedNodes(
   groups: ReadonlyMap<string, readonly number[]>,
   voters: readonly number[],
 ): number[] {
-  // A learner does not count: it may have copied its state from the very node that is wrong.
-  const majority = [...groups].find(
-    ([, group]) => group.filter(nodeId => voters.includes(nodeId)).length > voters.length / 2,
-  )
-  if (majority === undefined) return []
-  const [majorityHash] = majority
+  const majorityHash = majorityHashOf(groups, voters)
+  if (majorityHash === null) return []
   const others = [...groups].filter(
     ([hash]) => hash !== majorityHash && schemaOf(hash) === schemaOf(majorityHash),
   )

@@ -90,6 +90,7 @@ export class MemberFactsExchange {
       diskTotalBytes,
       diskRoomBytes = null,
       certificateEndMs = null,
+      isStateDamaged = false,
     } = await this.#readLocalFacts()
     const body = [
       clock.wallMs(),
@@ -98,6 +99,7 @@ export class MemberFactsExchange {
       diskTotalBytes,
       diskRoomBytes,
       certificateEndMs,
+      isStateDamaged,
     ]
     raft.sendApplication(from, packr.pack([FACTS_RESPONSE, sessionStart, id, body]))
   }
@@ -105,7 +107,7 @@ export class MemberFactsExchange {
   #onResponse(from: NodeId, id: number, body: unknown): void {
     const request = this.#requests.get(id)
     if (request === undefined || !request.awaitedNodes.delete(from) || !Array.isArray(body)) return
-    const [wallMs, name, used, total, room, certificateEndMs] = body as unknown[]
+    const [wallMs, name, used, total, room, certificateEndMs, isStateDamaged] = body as unknown[]
     if (!isCount(wallMs)) return
     // Assume the peer read its clock halfway through the round trip.
     const halfwayMs = (request.sentMs + this.#dependencies.clock.wallMs()) / 2
@@ -115,6 +117,7 @@ export class MemberFactsExchange {
       diskTotalBytes: isCount(total) ? total : null,
       ...(isCount(room) && { diskRoomBytes: room }),
       ...(isCount(certificateEndMs) && { certificateEndMs }),
+      ...(isStateDamaged === true && { isStateDamaged }),
       clockAheadMs: Math.round(wallMs - halfwayMs),
     })
     if (request.awaitedNodes.size === 0) request.result.resolve(request.facts)

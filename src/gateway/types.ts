@@ -99,6 +99,8 @@ export type MachineFacts = {
   readonly diskRoomBytes?: number
   /** When the first of its certificates ends. Absent without TLS, and from earlier releases. */
   readonly certificateEndMs?: number
+  /** The node has checked its own state, and found damage. */
+  readonly isStateDamaged?: true
 }
 
 /** `clockAheadMs` is the node's clock minus the requesting node's clock. */

@@ -1,4 +1,4 @@
-// Sets up the periodic comparison of the nodes' state hashes. A node that differs from the majority transfers
+// Sets up the comparison of the nodes' state hashes. A node that differs from the majority transfers
 // leadership, stops serving, and records the divergence on disk.
 import type { Config } from '../config/index.js'
 import {
@@ -17,7 +17,7 @@ export type DivergenceMonitorDependencies = {
   readonly raft: RaftDriver
   readonly store: Pick<Store, 'hashAt'>
   readonly gateway: Pick<Gateway, 'setAvailability'>
-  readonly directory: Pick<DataDirectory, 'recordDiverged'>
+  readonly directory: Pick<DataDirectory, 'identity' | 'recordDiverged' | 'recordComparisonAsked'>
   readonly registry: ReturnType<typeof createRegistry>
   readonly log: Log
   /** Reports a fatal error. */
@@ -72,6 +72,15 @@ export function startDivergenceMonitor(
       raft,
       hashAt: index => store.hashAt(index),
       clock: systemClock,
+      lastAskedMs: directory.identity.comparisonAskedMs ?? null,
+      recordAsked: wallMs =>
+        directory.recordComparisonAsked(wallMs).then(
+          () => true,
+          error => {
+            fail(error)
+            return false
+          },
+        ),
       log,
       metrics: comparisonMetrics(registry),
       onDiverged: index => {

@@ -21,6 +21,7 @@ import { addNodeGauges, raftMetrics } from './node-metrics.js'
 import type { NodeResources, RunningMember } from './node-resources.js'
 import { coreOptions, driverOptions, gatewayOptions } from './options.js'
 import { addPeerMetrics } from './peer-metrics.js'
+import { type SelfCheck, startSelfCheck } from './self-check.js'
 import { versionLimit } from './versions.js'
 
 /**
@@ -53,7 +54,9 @@ export function startMember(opened: NodeResources): RunningMember {
     },
   })
   closing.add('raft', () => driver.stop())
-  const gateway = createGateway(opened, driver)
+  const selfCheck = startSelfCheck(directory, { log, fail })
+  closing.add('check of the state', () => selfCheck.close())
+  const gateway = createGateway(opened, driver, selfCheck)
   closing.add('gateway', () => gateway.close())
   const comparisonDependencies = { raft: driver, store, gateway, directory, registry, log, fail }
   const comparison = startDivergenceMonitor(config, comparisonDependencies)
@@ -121,7 +124,7 @@ function snapshotPorts({ joining: { transport }, state, nodeLog }: NodeResources
   }
 }
 
-function createGateway(opened: NodeResources, driver: RaftDriver): Gateway {
+function createGateway(opened: NodeResources, driver: RaftDriver, selfCheck: SelfCheck): Gateway {
   const { config, log, nodeLog } = opened
   const { store } = opened.state
   return new Gateway(gatewayOptions(config, nodeLog.directory.identity.startCount), {
@@ -131,7 +134,10 @@ function createGateway(opened: NodeResources, driver: RaftDriver): Gateway {
     log,
     // Called if the log shows a run of this node that its disk does not know of: the disk was rolled back.
     onForgottenStart: driver.onForgottenStart,
-    machine: () => machineFacts(config.dataDirectory, opened.certificates.endMs()),
+    machine: async () => ({
+      ...(await machineFacts(config.dataDirectory, opened.certificates.endMs())),
+      ...(selfCheck.isDamaged() && { isStateDamaged: true }),
+    }),
     versionLimit: () => versionLimitOf(opened, driver),
   })
 }

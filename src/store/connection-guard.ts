@@ -1,10 +1,7 @@
 // The one place where a state fails. Requests read on the connection that writes, and after a disk error SQLite may
 // roll back the open transaction, even if the statement was a SELECT. The ledger's memory is then ahead of the rows, so
 // no statement may run again, whoever met the error and whatever they did with it.
-import type { Database, Statement } from './open.js'
-
-/** The errors after which SQLite may roll back: sqlite.org/lang_transaction.html, section 3. */
-const DISK_ERROR = /^SQLITE_(IOERR|FULL|NOMEM)/
+import { type Database, isDiskError, type Statement } from './open.js'
 
 type Call = (...values: unknown[]) => unknown
 
@@ -81,8 +78,7 @@ export class ConnectionGuard {
       try {
         return call(...values)
       } catch (error) {
-        const { code = '' } = error as NodeJS.ErrnoException
-        if (DISK_ERROR.test(code) || this.#hasLostTransaction()) this.fail(error as Error)
+        if (isDiskError(error) || this.#hasLostTransaction()) this.fail(error as Error)
         throw error
       }
     }

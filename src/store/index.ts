@@ -1,6 +1,7 @@
 // The replicated state in SQLite, and its read APIs.
 
 export { rangeOfOccupant } from '../ledger/index.js'
+export { checkStateInProcess } from './check/check-in-process.js'
 export type { CheckReport } from './check/check-state.js'
 export { checkState, checkStateFile } from './check/check-state.js'
 export type { CheckArea, CheckFinding } from './check/findings.js'

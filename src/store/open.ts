@@ -69,6 +69,11 @@ export function openSerializedDatabase(image: Uint8Array, cacheBytes: number): D
   return db
 }
 
+/** A failed call or a lack of room or memory. After these SQLite may roll back: sqlite.org/lang_transaction.html. */
+export function isDiskError(error: unknown): boolean {
+  return /^SQLITE_(IOERR|FULL|NOMEM)/.test((error as NodeJS.ErrnoException).code ?? '')
+}
+
 /** Moves the write-ahead log into the file, durably. @returns false if another connection kept it from finishing */
 export function emptyWal(db: Database): boolean {
   return db.pragma('wal_checkpoint(TRUNCATE)', { simple: true }) === 0

@@ -7,9 +7,10 @@ import { openSerializedDatabase } from '../../src/store/open.js'
 import { allocate, GatewayCluster, type GatewayNode } from '../support/gateway-cluster.js'
 
 const EVERY_MS = 1000
+const MINUTE_MS = 60_000
 
 class ComparingCluster {
-  readonly cluster = new GatewayCluster({ seed: 7, nodeIds: [1, 2, 3] })
+  readonly cluster: GatewayCluster
   /** By node id: the log index at which the node was found to differ. */
   readonly diverged = new Map<number, number>()
   /** By node id: the log index of its latest comparison. */
@@ -17,8 +18,18 @@ class ComparingCluster {
   readonly #comparisons = new Map<number, StateComparison>()
   /** The schema version by node id; the default is 1. */
   readonly schemas = new Map<number, number>()
+  /** By node id: when it last asked for a comparison. It survives a restart. */
+  readonly #askedMs = new Map<number, number>()
   mismatches = 0
+  hashCount = 0
   networkId = 0
+
+  constructor(
+    readonly everyMs = EVERY_MS,
+    nodeIds = [1, 2, 3],
+  ) {
+    this.cluster = new GatewayCluster({ seed: 7, nodeIds })
+  }
 
   async begin(): Promise<this> {
     this.networkId = (await this.cluster.begin('10.0.0.0/16')).networkId
@@ -33,12 +44,17 @@ class ComparingCluster {
       {
         nodeId,
         schema: this.schemas.get(nodeId) ?? 1,
-        everyMs: EVERY_MS,
-        answerMs: EVERY_MS / 2,
+        everyMs: this.everyMs,
+        answerMs: this.everyMs / 2,
       },
       {
         raft: driver,
-        hashAt: index => node.store.hashAt(index),
+        hashAt: index => {
+          this.hashCount++
+          return node.store.hashAt(index)
+        },
+        lastAskedMs: this.#askedMs.get(nodeId) ?? null,
+        recordAsked: async wallMs => Boolean(this.#askedMs.set(nodeId, wallMs)),
         clock: process,
         log: record.log,
         metrics: {
@@ -64,8 +80,16 @@ class ComparingCluster {
     db.prepare("UPDATE claims SET hostname = 'other' WHERE id = 1").run()
     const image = db.serialize()
     db.close()
+    await this.restart(node, image)
+  }
+
+  async stop(node: GatewayNode, image = node.store.serialize()): Promise<void> {
     this.#comparisons.get(node.nodeId)?.close()
     await node.crash(image)
+  }
+
+  async restart(node: GatewayNode, image?: Uint8Array): Promise<void> {
+    await this.stop(node, image)
     await node.start()
     this.startComparison(node)
   }
@@ -117,6 +141,49 @@ for (const role of ['follower', 'leader'] as const) {
     },
   )
 }
+
+for (const role of ['follower', 'leader'] as const)
+  t.test(
+    `a former ${role} is compared within a minute of its start, though a node is down`,
+    async t => {
+      const fixture = await new ComparingCluster(60 * MINUTE_MS, [1, 2, 3, 4, 5]).begin()
+      const { cluster } = fixture
+      await fixture.write(10)
+      await cluster.waitUntilCaughtUp()
+      const leader = await cluster.leader()
+      const [follower, gone] = cluster.nodes.filter(node => node !== leader) as [
+        GatewayNode,
+        GatewayNode,
+      ]
+      const bad = role === 'leader' ? leader : follower
+      await fixture.stop(gone)
+      await fixture.corrupt(bad)
+      await cluster.clock.run(MINUTE_MS / 2)
+      t.same([...fixture.diverged.keys()], [bad.nodeId])
+      t.equal(fixture.hashCount, 4, 'one comparison served all that had started')
+
+      await gone.start()
+      fixture.startComparison(gone)
+      await cluster.clock.run(MINUTE_MS / 2)
+      t.ok(fixture.comparedAt.has(gone.nodeId), 'a round that still waits for it is no obstacle')
+    },
+  )
+
+t.test('a node in a restart loop causes one comparison in ten minutes', async t => {
+  const fixture = await new ComparingCluster(60 * MINUTE_MS).begin()
+  const { cluster } = fixture
+  await cluster.clock.run(MINUTE_MS / 2)
+  const looping = await cluster.leader()
+  const before = fixture.hashCount
+  for (let minute = 0; minute < 9; minute++) {
+    await fixture.restart(looping)
+    await cluster.clock.run(MINUTE_MS)
+  }
+  t.ok(fixture.hashCount - before <= 3, 'at most one hash on each node')
+  const afterLoop = fixture.hashCount
+  await cluster.clock.run(2 * MINUTE_MS)
+  t.equal(fixture.hashCount - afterLoop, 3, 'its last start is compared after the pause')
+})
 
 t.test('during an upgrade, states with different schemas are not a mismatch', async t => {
   const fixture = await new ComparingCluster().begin()
@@ -174,11 +241,14 @@ t.test('a learner that shares a wrong state does not count towards a majority', 
         { nodeId, schema: 1, everyMs: EVERY_MS, answerMs: EVERY_MS },
         {
           raft: {
-            status: () => ({ role: 'leader', lastIndex: 9, membership }),
+            status: () => ({ role: 'leader', leaderId: 1, lastIndex: 9, membership }),
             sendApplication: (to, frame) => nodes[to - 1]?.onFrame(nodeId, frame),
           },
           hashAt: async () => (nodeId % 2 === 0 ? 'wrong' : 'right'),
+          lastAskedMs: null,
+          recordAsked: async () => true,
           clock: {
+            wallMs: () => 0,
             after: (_, callback) => {
               timers.push(callback)
               return ignore

@@ -97,6 +97,7 @@ t.test('each trouble is named once, with its node and its cure', async t => {
     [withFacts({ diskUsedBytes: 19e9 }), /^disk 2 .*95 % full/],
     [withFacts({ diskRoomBytes: 1e6 }), /^disk 2 .*room for 1 MB/],
     [withFacts({ diskUsedBytes: 900e9, diskTotalBytes: 1000e9 })],
+    [withFacts({ isStateDamaged: true }), /^damaged 2 .*acknowledged writes may be missing/],
     [withFacts({ certificateEndMs: NOW_MS + 30 * DAY_MS })],
     [withFacts({ certificateEndMs: NOW_MS + 3 * DAY_MS }), /^certificate 2 .*ends in 3 d/],
     [withFacts({ certificateEndMs: NOW_MS - 3 * DAY_MS }), /^certificate 2 .*ended 3 d ago/],

@@ -160,6 +160,14 @@ export class DataDirectory {
     await this.#update(identity => ({ ...identity, diverged }))
   }
 
+  async recordComparisonAsked(comparisonAskedMs: number): Promise<void> {
+    await this.#update(identity => ({ ...identity, comparisonAskedMs }))
+  }
+
+  async recordStateSound(): Promise<void> {
+    await this.#update(identity => ({ ...identity, isStateSound: true }))
+  }
+
   #update(change: (identity: DirectoryIdentity) => DirectoryIdentity): Promise<void> {
     const result = this.#lastWrite.then(async () => {
       if (this.#failure !== null) throw this.#failure
@@ -230,6 +238,7 @@ function newIdentity(nodeId: NodeId): DirectoryIdentity {
     vote: 0,
     bootstrap: null,
     installing: null,
+    isStateSound: true,
   }
 }
 

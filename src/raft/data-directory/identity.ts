@@ -30,6 +30,10 @@ export type DirectoryIdentity = {
    * the data is intact but conflicts with the cluster's history (as after a disk rollback), and `why` is the message.
    */
   readonly diverged?: { readonly index: Index; readonly why?: string }
+  /** When this node last asked for a comparison of the states, by its wall clock. */
+  readonly comparisonAskedMs?: number
+  /** Absent in a directory of a release that could lose entries from the state, until a check has found it sound. */
+  readonly isStateSound?: true
   /** A recovery into a new cluster has begun; until it is finished, no daemon starts here. */
   readonly recovering?: { readonly clusterUuid: string }
 }

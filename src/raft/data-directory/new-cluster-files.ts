@@ -34,7 +34,7 @@ export function replaceIdentity(directory: string, identity: DirectoryIdentity):
   return replaceFile(join(directory, identityFile), encodeIdentity(identity))
 }
 
-/** The identity of a new cluster's only member. */
+/** The identity of a new cluster's only member, whose state was checked. */
 export function freshIdentity(
   nodeId: number,
   clusterUuid: string,
@@ -47,6 +47,7 @@ export function freshIdentity(
     startCount: 0,
     bootstrap: singleNodeBootstrap(nodeId, dataUuid),
     installing: null,
+    isStateSound: true,
   }
 }
 

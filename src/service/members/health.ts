@@ -9,6 +9,7 @@ export const attentionCodes = [
   'removed',
   'no-leader',
   'history-conflict',
+  'damaged',
   'unreachable',
   'lagging',
   'change-held',
@@ -95,6 +96,7 @@ export function healthOf(examination: Examination): Health {
         ...(leader === null ? [noLeader(hasMajority)] : []),
         ...reports.flatMap(report => [
           ...replicationTrouble(examination, report, reachable.has(report.nodeId)),
+          ...damageTrouble(report),
           ...clockTrouble(report),
           ...diskTrouble(report),
           ...certificateTrouble(report, examination.wallMs),
@@ -156,6 +158,12 @@ function replicationTrouble(
   const reason = member === undefined ? null : memberChangeBlockedReason(member, members, leader)
   if (reason === null) return []
   return found('change-held', `cannot ${member?.leaving ? 'leave' : 'vote'} yet: ${reason}`)
+}
+
+function damageTrouble({ nodeId, facts }: MemberReport): Attention[] {
+  if (!facts?.isStateDamaged) return []
+  const message = `The data of node ${nodeId} is damaged: acknowledged writes may be missing, and their addresses be handed out again. Its log has the findings; the cure is under "Is a node damaged?" in docs/upgrade.md.`
+  return [{ code: 'damaged', nodeId, message }]
 }
 
 function clockTrouble({ nodeId, clockOffsetMs: offsetMs }: MemberReport): Attention[] {

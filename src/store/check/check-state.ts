@@ -2,7 +2,7 @@
 import { defaultSettings, type Sequence, sequences } from '../../ledger/index.js'
 import { currentDatabasePath } from '../directory-layout.js'
 import { SCHEMA_VERSION, schemaOf } from '../migrations/index.js'
-import { type Database, openDatabase } from '../open.js'
+import { type Database, isDiskError, openDatabase } from '../open.js'
 import { hashState } from '../scan/state-hash.js'
 import { readSettings } from '../tables/catalogue-rows.js'
 import { changeNumberOf, revisionOf } from '../tables/change-encoding.js'
@@ -22,6 +22,8 @@ import { misplacedNotes } from './misplaced-notes.js'
 
 /** Small, to leave memory for other processes. The OS caches the file anyway. */
 const CACHE_BYTES = 16 << 20
+/** How the integrity check reports a read that failed: SQLITE_IOERR_READ, or SQLITE_IOERR_CORRUPTFS for EIO. */
+const UNREAD_PAGE = /error code=(266|8458)\b/
 
 export type CheckReport = {
   readonly ok: boolean
@@ -77,13 +79,14 @@ export function checkState(directory: string): CheckReport {
   return checkStateFile(path)
 }
 
-/** The same check for a state at any path. @throws a readable error if its schema is not the current one */
+/** The same check for a state at any path. @throws a readable error if the disk fails, or its schema is not the current one */
 export function checkStateFile(path: string): CheckReport {
   const findings = new Findings()
   let db: Database
   try {
     db = openDatabase(path, { mode: 'read', cacheBytes: CACHE_BYTES })
   } catch (error) {
+    throwIfDiskFailed(path, error)
     findings.add('file', `The file cannot be opened: ${(error as Error).message}.`)
     return unreadableReport(path, findings)
   }
@@ -105,12 +108,21 @@ function checkIntegrity(db: Database, findings: Findings): boolean {
   try {
     const lines = db.pragma('integrity_check') as { readonly integrity_check: string }[]
     for (const { integrity_check: line } of lines) {
+      if (UNREAD_PAGE.test(line))
+        throw Object.assign(new Error('disk I/O error'), { code: 'SQLITE_IOERR_READ' })
       if (line !== 'ok') findings.add('file', `SQLite's integrity check says: ${line}.`)
     }
   } catch (error) {
+    throwIfDiskFailed(db.name, error)
     findings.add('file', `The file cannot be read: ${(error as Error).message}.`)
   }
   return findings.list.length === 0
+}
+
+/** A call that failed says nothing about the data, and must not make anybody give it up. */
+function throwIfDiskFailed(path: string, error: unknown): void {
+  if (isDiskError(error))
+    throw new Error(`${path} could not be checked: ${(error as Error).message}`, { cause: error })
 }
 
 function checkContent(db: Database, findings: Findings): CheckReport {

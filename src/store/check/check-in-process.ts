@@ -1,0 +1,22 @@
+// Runs `ipam check` on the state of a running node. A process of its own can neither stall the node nor exhaust its memory.
+import { CappedProcess, type Caps } from '../../lib/index.js'
+import { currentDatabasePath } from '../directory-layout.js'
+import type { CheckReport } from './check-state.js'
+
+const WORKER_URL = new URL('./check-worker.js', import.meta.url)
+const CAPS: Caps = { memoryMb: 2048, timeMs: 3_600_000 }
+
+/** Sees what is committed, in one transaction. @throws CapExceeded, the signal's reason, or the error of a failed read */
+export async function checkStateInProcess(
+  directory: string,
+  signal: AbortSignal,
+): Promise<CheckReport> {
+  const path = currentDatabasePath(directory)
+  if (path === null) throw new Error(`${directory} holds no state.`)
+  const checker = new CappedProcess<string, CheckReport>(WORKER_URL, null, CAPS, signal)
+  try {
+    return await checker.ask(path)
+  } finally {
+    await checker.close()
+  }
+}
