@@ -19,7 +19,14 @@ t.test('a new directory gets an identity, and each start is counted', async t =>
   const first = await DataDirectory.open(path, { nodeId: 7 })
   const { dataUuid } = first.identity
   t.match(dataUuid, /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/)
-  const fresh = { clusterUuid: null, term: 0, vote: 0, bootstrap: null, installing: null }
+  const fresh = {
+    clusterUuid: null,
+    term: 0,
+    vote: 0,
+    bootstrap: null,
+    installing: null,
+    isStateSound: true,
+  }
   t.same(first.identity, { nodeId: 7, dataUuid, startCount: 1, ...fresh })
   await first.close()
   const second = await DataDirectory.open(path, { nodeId: 7 })

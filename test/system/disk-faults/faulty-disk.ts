@@ -1,6 +1,6 @@
 // A directory in which the Nth call of some kind fails, for processes that preload fail-call.c.
 import { execFileSync, spawnSync } from 'node:child_process'
-import { readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { constants } from 'node:os'
 import { join } from 'node:path'
 import { projectRoot } from '../../support/processes.js'
@@ -49,7 +49,8 @@ export class FaultyDisk {
       const place = [calls.indexOf(call), areas.indexOf(area), nth]
       words.set([...place, durations.indexOf(lasts), constants.errno[error]], 1)
     }
-    writeFileSync(orders, words)
+    // Not truncated, as a process may have it mapped.
+    writeFileSync(orders, words, { flag: existsSync(orders) ? 'r+' : 'w' })
     this.environment = {
       LD_PRELOAD: library,
       FAULTY_DIRECTORY: directory,

@@ -6,6 +6,8 @@ import { ipamProgram } from '../../support/processes.js'
 import { describeFault, Judge } from './judge.js'
 import { type ScenarioName, scenarios } from './scenarios.js'
 
+const SLOW_SECONDS = 45
+
 const { values } = parseArgs({
   options: {
     minutes: { type: 'string', default: '10' },
@@ -38,7 +40,11 @@ async function runTrials(): Promise<void> {
   ) {
     const seed = firstSeed + trialCount++
     const name = names[seed % names.length] as ScenarioName
+    const startedMs = performance.now()
     const verdict = await judge.runSeed(name, seed)
+    const seconds = Math.round((performance.now() - startedMs) / 1000)
+    if (seconds > SLOW_SECONDS)
+      console.log(`${seconds} s for '${name}', seed ${seed}: ${describeFault(verdict)}`)
     const call = verdict.failedCall === null ? 'not reached' : (verdict.fault?.call ?? '')
     byCall.set(call, (byCall.get(call) ?? 0) + 1)
     byScenario.set(name, (byScenario.get(name) ?? 0) + 1)

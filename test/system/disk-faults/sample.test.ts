@@ -1,0 +1,40 @@
+// A seeded sample of the disk's faults, and the kinds that once lost data. `npm run disk-faults` runs more.
+import t from 'tap'
+import { ipamProgram } from '../../support/processes.js'
+import { canFailCalls, type Fault } from './faulty-disk.js'
+import { describeFault, Judge } from './judge.js'
+import { type ScenarioName, scenarios } from './scenarios.js'
+
+const SEEDS_PER_SCENARIO = 2
+
+const known: readonly (readonly [ScenarioName, Fault])[] = [
+  ['work', { call: 'write', area: 'state', nth: 1, lasts: 'once', error: 'ENOSPC' }],
+  ['work', { call: 'write', area: 'state', nth: 70, lasts: 'once', error: 'ENOSPC' }],
+  ['recover', { call: 'write', area: 'state', nth: 60, lasts: 'from then on', error: 'ENOSPC' }],
+  ['restore', { call: 'open', area: 'state', nth: 9, lasts: 'from then on', error: 'EIO' }],
+  [
+    'init of an unused node',
+    { call: 'rename', area: 'other', nth: 3, lasts: 'once', error: 'EIO' },
+  ],
+  ['snapshot, sent', { call: 'write', area: 'state', nth: 1, lasts: 'from then on', error: 'EIO' }],
+]
+
+t.test(
+  'no acknowledged write is lost',
+  { skip: !canFailCalls && 'needs Linux and cc' },
+  async t => {
+    const judge = new Judge(ipamProgram())
+    t.teardown(() => judge.close())
+    for (const [scenario, fault] of known) {
+      const verdict = await judge.run(scenario, fault)
+      t.equal(verdict.wrong, null, `${scenario}: ${describeFault(verdict)}`)
+      t.not(verdict.failedCall, null, 'the fault was reached')
+    }
+    const names = Object.keys(scenarios) as ScenarioName[]
+    for (let seed = 0; seed < SEEDS_PER_SCENARIO * names.length; seed++) {
+      const scenario = names[seed % names.length] as ScenarioName
+      const verdict = await judge.runSeed(scenario, seed)
+      t.equal(verdict.wrong, null, `${scenario}, seed ${seed}: ${describeFault(verdict)}`)
+    }
+  },
+)
