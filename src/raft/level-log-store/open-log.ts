@@ -28,10 +28,10 @@ export async function openLog<Contents>(
   try {
     const firstCreated = await mkdir(directory, { recursive: true, mode: 0o700 })
     if (firstCreated !== undefined) await syncDirectory(dirname(firstCreated))
-    const names = await listFiles(directory)
-    const recovered = holdsDatabase(names)
+    const recovered = holdsDatabase(await listFiles(directory))
       ? await recover(directory, compression, read)
       : { contents: null, droppedBytes: 0 }
+    const names = await listFiles(directory)
     // Its only write-ahead file is now empty, so a failed read of that loses nothing.
     const database = await openLogDatabase(directory, { folder: directory, names, compression })
     database.once('closed', () => openDirectories.delete(path))

@@ -5,8 +5,9 @@ import { writeFileSync } from 'node:fs'
 import { checkBackup } from '../../../src/node/index.js'
 import { type Allocation, type Answer, type CallOptions, call } from '../http.js'
 
-export const NETWORK = { cidr: '10.0.0.0/16' }
+const NETWORK = { cidr: '10.0.0.0/16' }
 const WRITERS = 4
+const ANSWER_MS_MAX = 30_000
 
 export class Clients {
   /** Acknowledged allocations, by address. */
@@ -66,9 +67,11 @@ export class Clients {
   /** A backup that arrives whole must be sound and current. @returns whether it was written to `file` */
   async backUp(url: string, file: string): Promise<boolean> {
     const toldCount = this.told.size
-    const bytes = await fetch(`${url}/api/v1/backup`)
+    const bytes = await fetch(`${url}/api/v1/backup`, {
+      signal: AbortSignal.timeout(ANSWER_MS_MAX),
+    })
       .then(response => (response.ok ? response.arrayBuffer() : null))
-      .catch(() => null)
+      .catch(error => unlessSilent(error, 'backup'))
     if (bytes === null) return false
     writeFileSync(file, Buffer.from(bytes))
     const { state } = await checkBackup(file)
@@ -117,7 +120,13 @@ export class Clients {
 
 /** null if the connection broke. */
 function attempt(url: string, path: string, options: CallOptions = {}): Promise<Answer | null> {
-  return call(url, `/api/v1/${path}`, options).catch(() => null)
+  return call(url, `/api/v1/${path}`, options).catch(error => unlessSilent(error, path))
+}
+
+/** A node must answer or end. */
+function unlessSilent(error: Error, path: string): null {
+  assert.notEqual(error.name, 'TimeoutError', `${path} got no answer`)
+  return null
 }
 
 function post(url: string, path: string, body: object): Promise<Answer | null> {

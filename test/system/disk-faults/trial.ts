@@ -149,12 +149,17 @@ export class Trial {
 
   #run(args: readonly string[]): Promise<{ readonly isOk: boolean; readonly text: string }> {
     const env = { HOME: this.folder, ...this.disk.environment }
-    return new Promise(resolve =>
+    return new Promise((resolve, reject) =>
       execFile(
         process.execPath,
         [this.#program, ...args],
-        { env, cwd: this.folder, timeout: COMMAND_MS_MAX },
-        (error, out, err) => resolve({ isOk: error === null, text: `${out}${err}`.trim() }),
+        { env, cwd: this.folder, timeout: COMMAND_MS_MAX, killSignal: 'SIGKILL' },
+        (error, out, err) => {
+          const text = `${out}${err}`.trim()
+          if (error?.signal)
+            reject(new Error(`the command hung or crashed (${error.signal}): ${text}`))
+          else resolve({ isOk: error === null, text })
+        },
       ),
     )
   }
