@@ -69,7 +69,7 @@ export function openSerializedDatabase(image: Uint8Array, cacheBytes: number): D
   return db
 }
 
-/** A failed call or a lack of room or memory. After these SQLite may roll back: sqlite.org/lang_transaction.html. */
+/** A failed call or a lack of room or memory. After these SQLite may roll back. */
 export function isDiskError(error: unknown): boolean {
   return /^SQLITE_(IOERR|FULL|NOMEM)/.test((error as NodeJS.ErrnoException).code ?? '')
 }
