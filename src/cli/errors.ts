@@ -1,4 +1,5 @@
 // Command errors, each with a one-sentence message and an exit code.
+import { constants } from 'node:os'
 
 export const exitCodes = {
   done: 0,
@@ -34,4 +35,13 @@ export class UsageError extends CommandError {
   constructor(message: string) {
     super(message, exitCodes.usage)
   }
+}
+
+/** Node has no words for some errors of disks, such as ESTALE and EDQUOT, and gives only their number. */
+export function nameSystemErrors(message: string): string {
+  return message.replace(
+    /Unknown system error -(\d+)(?:: Unknown system error -\d+)?/g,
+    (text, number) =>
+      Object.entries(constants.errno).find(([, value]) => value === Number(number))?.[0] ?? text,
+  )
 }

@@ -3,7 +3,13 @@ import { Command, CommanderError, type Option } from 'commander'
 import { RefusedError, UnreachableError } from '../client/index.js'
 import { type ProcessIo, SHARED_GROUP, VALUE_FLAGS, withClientOptions } from './context.js'
 import { describeProgram } from './describe-program.js'
-import { CommandError, exitCodes, InterruptedError, UsageError } from './errors.js'
+import {
+  CommandError,
+  exitCodes,
+  InterruptedError,
+  nameSystemErrors,
+  UsageError,
+} from './errors.js'
 import { findLocalNode } from './local-node.js'
 import { paintFor } from './terminal.js'
 
@@ -347,7 +353,7 @@ function reportError(error: unknown, { stderr, isTerminal, environment }: Proces
     return error.exitCode === 0 ? exitCodes.done : exitCodes.usage
   if (error instanceof InterruptedError) return exitCodes.interrupted
   const { bad: inErrorColor } = paintFor(isTerminal, environment)
-  stderr(`${inErrorColor('error:')} ${(error as Error).message}\n`)
+  stderr(`${inErrorColor('error:')} ${nameSystemErrors((error as Error).message)}\n`)
   if (error instanceof CommandError) return error.exitCode
   if (error instanceof RefusedError && error.status === 401 && error.path !== '/api/auth/login')
     stderr('sign in with: ipam login\n')

@@ -32,6 +32,8 @@ export type StateComparisonDependencies = FirstComparisonDependencies & {
   }
   /** The state's hash at exactly this index, once applied; null if that index has already been passed. */
   readonly hashAt: (index: number) => Promise<string | null>
+  /** Whether this node has found damage in its own state. */
+  readonly isDamaged: () => boolean
   readonly log: Pick<Log, 'info' | 'warn' | 'error'>
   readonly metrics: {
     compared(index: number): void
@@ -144,12 +146,14 @@ export class StateComparison {
   }
 
   async #answer(to: number, index: number): Promise<void> {
-    const { hashAt, log } = this.#dependencies
+    const { hashAt, isDamaged, log } = this.#dependencies
     this.#first.onRound()
     let hash: string | null = null
     try {
       const stateHash = await hashAt(index)
-      hash = stateHash === null ? null : `${this.#options.schema}:${stateHash}`
+      // Snapshots spread damage. Such copies must not agree, or they could outvote the one sound node.
+      const mark = isDamaged() ? ` (damaged, node ${this.#options.nodeId})` : ''
+      hash = stateHash === null ? null : `${this.#options.schema}:${stateHash}${mark}`
     } catch (error) {
       log.warn({ index, error: String(error) }, 'the state could not be hashed for a comparison')
     }

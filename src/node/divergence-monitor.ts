@@ -12,12 +12,14 @@ import { addCounter, addGauge, type createRegistry } from '../observe/index.js'
 import { type DataDirectory, type Log, type RaftDriver, systemClock } from '../raft/index.js'
 import { SCHEMA_VERSION, type Store } from '../store/index.js'
 import { handOverLeadership } from './hand-over.js'
+import type { SelfCheck } from './self-check.js'
 
 export type DivergenceMonitorDependencies = {
   readonly raft: RaftDriver
   readonly store: Pick<Store, 'hashAt'>
   readonly gateway: Pick<Gateway, 'setAvailability'>
   readonly directory: Pick<DataDirectory, 'identity' | 'recordDiverged' | 'recordComparisonAsked'>
+  readonly selfCheck: Pick<SelfCheck, 'isDamaged'>
   readonly registry: ReturnType<typeof createRegistry>
   readonly log: Log
   /** Reports a fatal error. */
@@ -59,7 +61,7 @@ export function startDivergenceMonitor(
   config: Config,
   dependencies: DivergenceMonitorDependencies,
 ): DivergenceMonitor {
-  const { raft, store, gateway, directory, registry, log, fail } = dependencies
+  const { raft, store, gateway, directory, selfCheck, registry, log, fail } = dependencies
   let reason: string | null = null
   const comparison = new StateComparison(
     {
@@ -71,6 +73,7 @@ export function startDivergenceMonitor(
     {
       raft,
       hashAt: index => store.hashAt(index),
+      isDamaged: selfCheck.isDamaged,
       clock: systemClock,
       lastAskedMs: directory.identity.comparisonAskedMs ?? null,
       recordAsked: wallMs =>

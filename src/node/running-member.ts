@@ -58,7 +58,16 @@ export function startMember(opened: NodeResources): RunningMember {
   closing.add('check of the state', () => selfCheck.close())
   const gateway = createGateway(opened, driver, selfCheck)
   closing.add('gateway', () => gateway.close())
-  const comparisonDependencies = { raft: driver, store, gateway, directory, registry, log, fail }
+  const comparisonDependencies = {
+    raft: driver,
+    store,
+    gateway,
+    directory,
+    selfCheck,
+    registry,
+    log,
+    fail,
+  }
   const comparison = startDivergenceMonitor(config, comparisonDependencies)
   closing.add('comparison of states', () => comparison.close())
   const dhcpDesk = createDhcpDesk(opened, driver, directory.identity.startCount)

@@ -239,13 +239,17 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     if (this.#isClosed) return
     this.#isClosed = true
     this.#wantedHash.cancel()
-    await this.#finder.close()
-    if (this.#snapshots instanceof FileSnapshots) await this.#snapshots.close()
-    for (const [state, retired] of this.#retiring) {
-      await state.background?.close()
-      await retired
+    try {
+      await this.#finder.close()
+      if (this.#snapshots instanceof FileSnapshots) await this.#snapshots.close()
+      for (const [state, retired] of this.#retiring) {
+        await state.background?.close()
+        await retired
+      }
+    } finally {
+      // Its timers and worker would keep the process alive.
+      await this.#live.close(this.#failure === null ? 'commit' : 'rollback')
     }
-    await this.#live.close(this.#failure === null ? 'commit' : 'rollback')
   }
 
   /** Ignored for a replaced state, which nothing depends on. */

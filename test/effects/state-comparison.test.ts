@@ -20,6 +20,8 @@ class ComparingCluster {
   readonly schemas = new Map<number, number>()
   /** By node id: when it last asked for a comparison. It survives a restart. */
   readonly #askedMs = new Map<number, number>()
+  /** The nodes whose own check has found damage. */
+  readonly knownDamaged = new Set<number>()
   mismatches = 0
   hashCount = 0
   networkId = 0
@@ -53,6 +55,7 @@ class ComparingCluster {
           this.hashCount++
           return node.store.hashAt(index)
         },
+        isDamaged: () => this.knownDamaged.has(nodeId),
         lastAskedMs: this.#askedMs.get(nodeId) ?? null,
         recordAsked: async wallMs => Boolean(this.#askedMs.set(nodeId, wallMs)),
         clock: process,
@@ -185,6 +188,22 @@ t.test('a node in a restart loop causes one comparison in ten minutes', async t 
   t.equal(fixture.hashCount - afterLoop, 3, 'its last start is compared after the pause')
 })
 
+t.test(
+  'two copies of a state that is known to be damaged do not outvote the sound one',
+  async t => {
+    const fixture = await new ComparingCluster().begin()
+    const { cluster } = fixture
+    await fixture.write(10)
+    await cluster.waitUntilCaughtUp()
+    for (const node of cluster.nodes.slice(1)) {
+      fixture.knownDamaged.add(node.nodeId)
+      await fixture.corrupt(node)
+    }
+    await cluster.clock.runUntil(() => fixture.mismatches > 1)
+    t.notOk(fixture.diverged.has(1))
+  },
+)
+
 t.test('during an upgrade, states with different schemas are not a mismatch', async t => {
   const fixture = await new ComparingCluster().begin()
   const { cluster } = fixture
@@ -245,6 +264,7 @@ t.test('a learner that shares a wrong state does not count towards a majority', 
             sendApplication: (to, frame) => nodes[to - 1]?.onFrame(nodeId, frame),
           },
           hashAt: async () => (nodeId % 2 === 0 ? 'wrong' : 'right'),
+          isDamaged: () => false,
           lastAskedMs: null,
           recordAsked: async () => true,
           clock: {

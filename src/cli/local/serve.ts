@@ -31,6 +31,7 @@ type ServeOptions = {
 
 /** Under npm, Ctrl-C arrives twice: from the terminal and from npm. */
 const DUPLICATE_SIGNAL_MS = 1_000
+/** Longer than requests get to finish. */
 const STOP_MS_MAX = 15_000
 
 export function serveCommand(io: ProcessIo): Command {
@@ -67,11 +68,13 @@ async function serve(
   // SIGHUP only reloads, so a closing terminal, which also sends it, does not stop the node.
   process.on('SIGHUP', () => node?.reload())
   node = await openNode(config, nodeEnvironment).catch((error: unknown) => {
+    exitSoon()
     throw new CommandError(
       explainStartFailure(error as Error, config, environment),
       exitCodes.refused,
     )
   })
+  void node.failed.then(exitSoon)
   printBanner(config, node, stdout)
   tuneHeapOnceBusy()
   void node.ready.then(() => tellSystemd(environment, stderr))
@@ -87,10 +90,15 @@ async function serve(
     throw new CommandError(`this node has stopped: ${failure.message}`, exitCodes.refused)
 }
 
-/** Lets the node stop in order after an error that nothing caught. If that error keeps it from stopping, ends it. */
+/** A failure may keep a part from closing. The process must end all the same, or nothing would start it again. */
+function exitSoon(): void {
+  setTimeout(() => process.exit(exitCodes.refused), STOP_MS_MAX).unref()
+}
+
+/** Lets the node stop in order after an error that nothing caught. */
 function onUncaught(stopNode: (error: Error) => void): void {
   process.on('uncaughtException', thrown => {
-    setTimeout(() => process.exit(exitCodes.refused), STOP_MS_MAX).unref()
+    exitSoon()
     stopNode(thrown instanceof Error ? thrown : new Error(String(thrown)))
   })
 }

@@ -58,9 +58,12 @@ export class StateWorker {
 
   /** Closes the worker's connections and rejects pending calls. */
   async close(): Promise<void> {
-    if (this.#failure === null && this.#worker !== null) await this.call({ type: 'stop' })
-    this.#end(new Error('The state worker was stopped.'))
-    await this.#worker?.terminate()
+    try {
+      if (this.#failure === null && this.#worker !== null) await this.call({ type: 'stop' })
+    } finally {
+      this.#end(new Error('The state worker was stopped.'))
+      await this.#worker?.terminate()
+    }
   }
 
   #start(): Worker {

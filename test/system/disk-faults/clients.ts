@@ -7,6 +7,8 @@ import { type Allocation, type Answer, type CallOptions, call } from '../http.js
 
 const NETWORK = { cidr: '10.0.0.0/16' }
 const WRITERS = 4
+/** A follower that cannot catch up lets each read wait this long. */
+const SHORT_WAIT = { 'request-timeout': '1' }
 const ANSWER_MS_MAX = 30_000
 
 export class Clients {
@@ -51,7 +53,7 @@ export class Clients {
     const [first, last] = [told[0], told.at(-1)]
     if (first === undefined || last === undefined) return
     const expect = async (path: string, wanted: readonly Allocation[]) => {
-      const answer = await attempt(url, path)
+      const answer = await attempt(url, path, { headers: SHORT_WAIT })
       if (answer === null || answer.status >= 500) return
       const words = new Set(JSON.stringify(answer.body).match(/[\w.-]+/g))
       const lacking = wanted.filter(({ ip }) => !words.has(ip))

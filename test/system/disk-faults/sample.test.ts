@@ -16,6 +16,10 @@ const known: readonly (readonly [ScenarioName, Fault])[] = [
     'init of an unused node',
     { call: 'rename', area: 'other', nth: 3, lasts: 'once', error: 'EIO' },
   ],
+  [
+    'snapshot, received',
+    { call: 'rename', area: 'other', nth: 2, lasts: 'from then on', error: 'EIO' },
+  ],
   ['snapshot, sent', { call: 'write', area: 'state', nth: 1, lasts: 'from then on', error: 'EIO' }],
 ]
 

@@ -96,6 +96,7 @@ export class Trial {
       /^(error: .+|Node\.js v.+)$/m.exec(logOf(daemon)),
     )
     assert.match(last[0], /^error: /, 'the node ended with an uncaught exception')
+    assert.doesNotMatch(last[0], /Unknown system error/, 'the node did not name the cause')
   }
 
   /** Runs a command on the faulty disk. If it fails, it must succeed on a healthy one. @returns its output */
