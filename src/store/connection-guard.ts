@@ -34,16 +34,9 @@ export class ConnectionGuard {
 
   /** Also notices a transaction that something other than a guarded statement has ended. @throws after a failure */
   assertSound(): void {
-    if (this.#hasLostTransaction()) this.fail(new Error('SQLite rolled back the open transaction'))
-    this.#assertNotFailed()
-  }
-
-  #assertNotFailed(): void {
+    if (this.expectsTransaction && !this.#db.inTransaction)
+      this.fail(new Error('SQLite rolled back the open transaction'))
     if (this.#failure !== null) throw stateFailedError(this.#failure)
-  }
-
-  #hasLostTransaction(): boolean {
-    return this.expectsTransaction && !this.#db.inTransaction
   }
 
   #watch(statement: Statement): Statement {
@@ -74,11 +67,12 @@ export class ConnectionGuard {
 
   #guarded(call: Call): Call {
     return (...values) => {
-      this.#assertNotFailed()
+      if (this.#failure !== null) throw stateFailedError(this.#failure)
       try {
         return call(...values)
       } catch (error) {
-        if (isDiskError(error) || this.#hasLostTransaction()) this.fail(error as Error)
+        const isRolledBack = this.expectsTransaction && !this.#db.inTransaction
+        if (isDiskError(error) || isRolledBack) this.fail(error as Error)
         throw error
       }
     }
