@@ -1,9 +1,12 @@
 // Builds one workbook, in a child process. Its rows arrive in batches, and the file goes back in pieces.
+import { createRequire } from 'node:module'
 import { parentPort } from 'node:worker_threads'
-import workbooks from 'node-xlsx'
 import { PIECE_BYTES } from '../lib/index.js'
 import { addressesText, columnsOf, type Entry, type EntryKind } from './entry.js'
 import { type Cells, cellsOf, headerOf } from './formats/table.js'
+
+/** Not imported: it is installed beside the program for imports, and a bundled copy would add 400 KB to the package. */
+const workbooks: typeof import('node-xlsx') = createRequire(import.meta.url)('node-xlsx')
 
 /** First the entries; then the kinds, one for each sheet, until the answer is null instead of a piece of the file. */
 export type WorkbookQuestion =
