@@ -30,6 +30,7 @@ export class StateWorker {
   #worker: Worker | null = null
   #nextCall = 1
   #failure: Error | null = null
+  #isClosing = false
 
   constructor(options: WorkerOptions, dependencies: StateWorkerDependencies) {
     this.#options = options
@@ -58,6 +59,7 @@ export class StateWorker {
 
   /** Closes the worker's connections and rejects pending calls. */
   async close(): Promise<void> {
+    this.#isClosing = true
     try {
       if (this.#failure === null && this.#worker !== null) await this.call({ type: 'stop' })
     } finally {
@@ -77,7 +79,8 @@ export class StateWorker {
   #fail(error: Error): void {
     if (this.#failure !== null) return
     this.#end(error)
-    this.#dependencies.onFailure(error)
+    // A worker that was told to stop may exit before its last answer is handled.
+    if (!this.#isClosing) this.#dependencies.onFailure(error)
   }
 
   #onMessage(message: FromWorker): void {
