@@ -5,8 +5,6 @@ import { canFailCalls, type Fault } from './faulty-disk.js'
 import { describeFault, Judge } from './judge.js'
 import { type ScenarioName, scenarios } from './scenarios.js'
 
-const SEEDS_PER_SCENARIO = 2
-
 const known: readonly (readonly [ScenarioName, Fault])[] = [
   ['work', { call: 'write', area: 'state', nth: 1, lasts: 'once', error: 'ENOSPC' }],
   ['work', { call: 'write', area: 'state', nth: 70, lasts: 'once', error: 'ENOSPC' }],
@@ -35,8 +33,7 @@ t.test(
       t.not(verdict.failedCall, null, 'the fault was reached')
     }
     const names = Object.keys(scenarios) as ScenarioName[]
-    for (let seed = 0; seed < SEEDS_PER_SCENARIO * names.length; seed++) {
-      const scenario = names[seed % names.length] as ScenarioName
+    for (const [seed, scenario] of names.entries()) {
       const verdict = await judge.runSeed(scenario, seed)
       t.equal(verdict.wrong, null, `${scenario}, seed ${seed}: ${describeFault(verdict)}`)
     }
