@@ -24,7 +24,7 @@ const PAUSE_MS = 600_000
 export class FirstComparison {
   readonly #dependencies: FirstComparisonDependencies
   readonly #leader: ComparisonLeader
-  /** When the pause began; null while this node may ask. An older or busy leader ignores it, so it asks again. */
+  /** When the ten minutes began. Asking does not begin them: an older or busy leader may ignore the request. */
   #pausedAtMs: number | null
   #cancel: () => void = () => {}
   #isOver = false

@@ -1,6 +1,6 @@
 // Detects state divergence: the leader asks every node for its state hash at one index. A node that differs from the
-// majority is notified. If no majority agrees, the mismatch is only logged. It does so periodically, and when a
-// node that has started asks for it.
+// majority is notified. If no majority agrees, the mismatch is only logged. A round runs periodically, and after a
+// node's start.
 
 import { Packr } from 'msgpackr'
 import type { Log } from '../lib/index.js'
@@ -32,8 +32,8 @@ export type StateComparisonDependencies = FirstComparisonDependencies & {
   }
   /** The state's hash at exactly this index, once applied; null if that index has already been passed. */
   readonly hashAt: (index: number) => Promise<string | null>
-  /** Whether this node has found damage in its own state. */
-  readonly isDamaged: () => boolean
+  /** Whether this node's check of its own state found damage. Waits for a check that is running. */
+  readonly findsDamage: () => Promise<boolean>
   readonly log: Pick<Log, 'info' | 'warn' | 'error'>
   readonly metrics: {
     compared(index: number): void
@@ -48,9 +48,9 @@ const packr = new Packr({ useRecords: false })
 const HASH_REQUEST = 10
 const HASH_RESPONSE = 11
 const VERDICT = 12
-/** A response for this index asks for a round. Older leaders ignore that in silence, unlike a new type of frame. */
+/** A node asks for a round with a response for this index. Older leaders would warn about a new frame type. */
 const ROUND_WANTED = 0
-/** A round that is older gives way to one that a node asks for: it may be waiting for that very node. */
+/** After this long, a request replaces the running round, which may be waiting for the node that asks. */
 const ROUND_KEPT_MS = 20_000
 
 type Round = {
@@ -146,13 +146,13 @@ export class StateComparison {
   }
 
   async #answer(to: number, index: number): Promise<void> {
-    const { hashAt, isDamaged, log } = this.#dependencies
+    const { hashAt, findsDamage, log } = this.#dependencies
     this.#first.onRound()
     let hash: string | null = null
     try {
       const stateHash = await hashAt(index)
-      // Snapshots spread damage. Such copies must not agree, or they could outvote the one sound node.
-      const mark = isDamaged() ? ` (damaged, node ${this.#options.nodeId})` : ''
+      // Snapshots spread damage. The mark keeps two damaged copies from outvoting the sound node.
+      const mark = (await findsDamage()) ? ` (damaged, node ${this.#options.nodeId})` : ''
       hash = stateHash === null ? null : `${this.#options.schema}:${stateHash}${mark}`
     } catch (error) {
       log.warn({ index, error: String(error) }, 'the state could not be hashed for a comparison')
@@ -223,7 +223,7 @@ export class StateComparison {
       { index, hashes, diverged },
       diverged.length > 0
         ? 'states differ at the same index: nodes that differ from the majority stop serving; replace them (ipam cluster replace)'
-        : 'states differ at the same index, and no majority agrees: stop the nodes one by one, run ipam check on each, and replace those that fail it',
+        : 'states differ at the same index or are damaged, and no node was stopped: stop the nodes one by one, run ipam check on each, and replace those that fail it; if all do, see docs/upgrade.md',
     )
   }
 
@@ -268,7 +268,8 @@ function divergedNodes(
   const majorityHash = majorityHashOf(groups, voters)
   if (majorityHash === null) return []
   const others = [...groups].filter(
-    ([hash]) => hash !== majorityHash && schemaOf(hash) === schemaOf(majorityHash),
+    // A node that has the majority's state, and has marked it as damaged, must stay: only it reports the damage.
+    ([hash]) => !hash.startsWith(majorityHash) && schemaOf(hash) === schemaOf(majorityHash),
   )
   return others.flatMap(([, group]) => group)
 }

@@ -1,5 +1,4 @@
 // What a data directory holds, for the commands that make its node a member of a cluster.
-
 import { mkdir, mkdtemp, readdir, rename } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Member } from '../ledger/index.js'
@@ -40,6 +39,7 @@ const STAYING_NAMES = ['lock', 'lost+found', MOVING_FOLDER]
  * @throws a readable error if the directory is damaged or cannot be read
  */
 export async function readDirectoryContents(directory: string): Promise<DirectoryContents> {
+  // An earlier run has found it unused.
   if (isHalfMoved(directory)) return { kind: 'untouched', nodeId: 0, isFounded: false }
   const identity = pathExists(directory) ? await readIdentity(directory) : null
   if (identity === null) return { kind: 'empty' }

@@ -19,7 +19,7 @@ export type DivergenceMonitorDependencies = {
   readonly store: Pick<Store, 'hashAt'>
   readonly gateway: Pick<Gateway, 'setAvailability'>
   readonly directory: Pick<DataDirectory, 'identity' | 'recordDiverged' | 'recordComparisonAsked'>
-  readonly selfCheck: Pick<SelfCheck, 'isDamaged'>
+  readonly selfCheck: Pick<SelfCheck, 'findsDamage'>
   readonly registry: ReturnType<typeof createRegistry>
   readonly log: Log
   /** Reports a fatal error. */
@@ -73,7 +73,7 @@ export function startDivergenceMonitor(
     {
       raft,
       hashAt: index => store.hashAt(index),
-      isDamaged: selfCheck.isDamaged,
+      findsDamage: selfCheck.findsDamage,
       clock: systemClock,
       lastAskedMs: directory.identity.comparisonAskedMs ?? null,
       recordAsked: wallMs =>

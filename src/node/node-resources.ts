@@ -22,7 +22,7 @@ export type NodeEnvironment = {
   readonly environment: Readonly<Record<string, string | undefined>>
   /** Writes to standard output, for text that the operator must see but that must not be logged. */
   readonly print: (text: string) => void
-  /** Is given the function to call with an error that nothing caught, so that the node stops in order. */
+  /** Registers the node's handler for uncaught errors, which stops it in order. */
   readonly onUncaught?: (stopNode: (error: Error) => void) => void
 }
 

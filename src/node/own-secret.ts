@@ -1,6 +1,5 @@
 // A node without `secret_file` generates its own secret. It encrypts stored keys and passwords, so that backups never
 // hold them in plaintext.
-
 import { randomBytes } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'

@@ -1,5 +1,4 @@
 // Restores a backup into the data directory of a new cluster's first member.
-
 import { randomUUID } from 'node:crypto'
 import { mkdir, readdir, rm, unlink, writeFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'

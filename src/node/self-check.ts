@@ -5,6 +5,8 @@ import { checkStateInProcess } from '../store/index.js'
 
 export type SelfCheck = {
   isDamaged(): boolean
+  /** The same, once the check has ended. */
+  findsDamage(): Promise<boolean>
   close(): Promise<void>
 }
 
@@ -36,6 +38,7 @@ export function startSelfCheck(
   })
   return {
     isDamaged: () => isDamaged,
+    findsDamage: () => checked.then(() => isDamaged),
     close() {
       closing.abort()
       return checked

@@ -118,7 +118,7 @@ export class RaftDriver implements Raft {
     }
   }
 
-  /** Handlers read the state machine, which throws once it has failed. That stops the loop, and stays off the link. */
+  /** A failed state machine throws when a handler reads it. That must stop the loop, not crash the transport. */
   #failingOnThrow<Value>(handle: (nodeId: NodeId, value: Value) => void): typeof handle {
     return (nodeId, value) => {
       try {

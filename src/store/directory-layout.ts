@@ -1,7 +1,6 @@
 // On-disk layout: `<directory>/CURRENT` points to `state/<index>-<term>`, which contains `state.db`. A snapshot is
 // installed in a new folder by replacing CURRENT. A database is never renamed over another, because a leftover
 // write-ahead log would bring back old rows.
-
 import {
   closeSync,
   fsyncSync,

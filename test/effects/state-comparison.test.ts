@@ -55,7 +55,12 @@ class ComparingCluster {
           this.hashCount++
           return node.store.hashAt(index)
         },
-        isDamaged: () => this.knownDamaged.has(nodeId),
+        findsDamage: async () => {
+          if (!this.knownDamaged.has(nodeId)) return false
+          // The check ends after the hash.
+          await new Promise<void>(resolve => process.after(EVERY_MS / 4, resolve))
+          return true
+        },
         lastAskedMs: this.#askedMs.get(nodeId) ?? null,
         recordAsked: async wallMs => Boolean(this.#askedMs.set(nodeId, wallMs)),
         clock: process,
@@ -204,6 +209,16 @@ t.test(
   },
 )
 
+t.test(
+  'a node that reports damage is not stopped by members who have copied its state',
+  async t => {
+    const fixture = await new ComparingCluster().begin()
+    fixture.knownDamaged.add(1)
+    await fixture.cluster.clock.runUntil(() => fixture.mismatches > 1)
+    t.equal(fixture.diverged.size, 0)
+  },
+)
+
 t.test('during an upgrade, states with different schemas are not a mismatch', async t => {
   const fixture = await new ComparingCluster().begin()
   const { cluster } = fixture
@@ -264,7 +279,7 @@ t.test('a learner that shares a wrong state does not count towards a majority', 
             sendApplication: (to, frame) => nodes[to - 1]?.onFrame(nodeId, frame),
           },
           hashAt: async () => (nodeId % 2 === 0 ? 'wrong' : 'right'),
-          isDamaged: () => false,
+          findsDamage: async () => false,
           lastAskedMs: null,
           recordAsked: async () => true,
           clock: {

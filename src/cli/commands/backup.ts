@@ -1,5 +1,4 @@
 // ipam backup: downloads a backup from a running node, verifying it on the fly, and then tries to restore it.
-
 import { createHash } from 'node:crypto'
 import { type FileHandle, open, rename, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'

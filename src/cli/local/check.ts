@@ -1,6 +1,5 @@
 // ipam check: verifies a stopped node's log and state, or a backup, and reports what was checked or exactly what is
 // wrong.
-
 import { Command } from 'commander'
 import { pathExists } from '../../lib/index.js'
 import type { BackupReport, DirectoryReport } from '../../node/index.js'

@@ -1,11 +1,9 @@
 // What tells this machine from another with the same invitation, so that an interrupted `join` can be run again.
-
 import { createHmac, randomBytes } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { chmod, mkdir, open } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { JoinToken } from '../../lib/index.js'
-import { pathExists } from '../../lib/index.js'
+import { type JoinToken, pathExists } from '../../lib/index.js'
 import { CommandError, exitCodes } from '../index.js'
 import type { Machine } from './machine.js'
 

@@ -1,5 +1,4 @@
 // Stops and starts this machine's node for `ipam cluster init` and `join`, and looks after its data directory.
-
 import { lchown, readdir, stat } from 'node:fs/promises'
 import { createServer } from 'node:net'
 import { join } from 'node:path'

@@ -1,5 +1,4 @@
 // The flags that `ipam cluster init` and `join` share, and what they mean on this machine: addresses and directories.
-
 import { dirname, join, resolve } from 'node:path'
 import type { Command } from 'commander'
 import {

@@ -1,6 +1,5 @@
 // ipam cluster recover: turns a surviving node into a new cluster after quorum is lost. Without --yes, it only
 // shows what would happen.
-
 import { Command } from 'commander'
 import { pathExists } from '../../lib/index.js'
 import type { RecoveryPlan } from '../../node/index.js'

@@ -1,6 +1,5 @@
 // ipam restore: restores a backup as the first member of a new cluster. Lease expiry and history pruning ("effects")
 // start switched off.
-
 import { Command } from 'commander'
 import { pathExists } from '../../lib/index.js'
 import type { RestoreResult } from '../../node/index.js'

@@ -1,5 +1,4 @@
 // The systemd service that runs this machine's node: what it is started with, and stopping and starting it.
-
 import { spawn } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { pathExists } from '../../lib/index.js'

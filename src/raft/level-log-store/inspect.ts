@@ -1,5 +1,4 @@
 // Verifies the log without changing a byte of it, for `ipam check` and other commands.
-
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

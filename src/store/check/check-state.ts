@@ -121,7 +121,7 @@ function checkIntegrity(db: Database, findings: Findings): boolean {
 
 /** A call that failed says nothing about the data, and must not make anybody give it up. */
 function throwIfDiskFailed(path: string, error: unknown): void {
-  if (isDiskError(error))
+  if (isDiskError(error) || (error as NodeJS.ErrnoException).code === 'SQLITE_CANTOPEN')
     throw new Error(`${path} could not be checked: ${(error as Error).message}`, { cause: error })
 }
 
