@@ -1,5 +1,6 @@
 // HTTP requests using node:http(s) instead of `fetch`, which would add about 50% to Node's startup time.
 import type { ClientRequest, IncomingHttpHeaders, IncomingMessage, RequestOptions } from 'node:http'
+import { addressCheckFor } from '../lib/index.js'
 
 export type HttpRequest = {
   readonly method: string
@@ -47,7 +48,12 @@ async function sendOnce(url: URL, request: HttpRequest): Promise<HttpAnswer> {
   const { method, signal, ca, body } = request
   const headers: Record<string, string> = { ...request.headers }
   if (body !== null) headers['content-length'] = String(Buffer.byteLength(body))
-  const options: RequestOptions & { ca?: string } = { method, headers, signal }
+  const options: RequestOptions & { ca?: string } = {
+    method,
+    headers,
+    signal,
+    ...addressCheckFor(url.hostname),
+  }
   if (ca !== null) options.ca = ca
   return new Promise((resolve, reject) => {
     const attempt = (isFirst: boolean) => {

@@ -3,6 +3,7 @@
 import type { X509Certificate } from 'node:crypto'
 import { Duplex, PassThrough } from 'node:stream'
 import type { TLSSocket } from 'node:tls'
+import { addressCheckFor } from './server-address.js'
 
 /** Contents of PEM files. */
 type Pems = { readonly cert: string; readonly key: string; readonly ca: string | null }
@@ -88,8 +89,9 @@ function trustFault(verdicts: Verdicts | Error): CertificateFault | null {
 }
 
 async function nameFault(leaf: X509Certificate, address: string): Promise<CertificateFault | null> {
-  const { checkServerIdentity } = await import('node:tls')
+  const tls = await import('node:tls')
   const host = address.replace(/:\d+$/, '').replace(/^\[|\]$/g, '')
+  const { checkServerIdentity = tls.checkServerIdentity } = addressCheckFor(host)
   if (checkServerIdentity(host, leaf.toLegacyObject()) === undefined) return null
   return { kind: 'name', reason: `the certificate is not for ${host}, this node's raft_addr` }
 }

@@ -62,6 +62,7 @@ export { orAborted } from './or-aborted.js'
 export { isMissingFile, pathExists } from './path-exists.js'
 export { escapeControls } from './plain-text.js'
 export { roughDuration } from './rough-duration.js'
+export { addressCheckFor, checkAddressesByDefault } from './server-address.js'
 export {
   DEFAULT_STATUS,
   type EntryKey,

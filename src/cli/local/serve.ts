@@ -9,6 +9,7 @@ import {
   type OptionKey,
   readPort,
 } from '../../config/index.js'
+import { checkAddressesByDefault } from '../../lib/index.js'
 import type { IpamNode } from '../../node/index.js'
 import { CommandError, exitCodes, type ProcessIo } from '../index.js'
 import { checkCertificates } from './check-certificates.js'
@@ -63,6 +64,8 @@ async function serve(
   // Imported lazily: other commands start four times faster without this module.
   const { keepSqliteFilesIn, openNode } = await import('../../node/index.js')
   keepSqliteFilesIn(config.dataDirectory)
+  // For webhooks, mail, LDAP, OpenID Connect and the keys of workloads.
+  await checkAddressesByDefault()
   const nodeEnvironment = { abort: stop.signal, environment, print: stdout, onUncaught }
   let node: IpamNode | null = null
   // SIGHUP only reloads, so a closing terminal, which also sends it, does not stop the node.

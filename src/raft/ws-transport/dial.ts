@@ -1,5 +1,6 @@
 // Dials one peer once: TCP, TLS where configured, WebSocket, handshake, all within one deadline.
 import { WebSocket } from 'ws'
+import { addressCheckFor } from '../../lib/index.js'
 import type { PeerAddress } from '../ports.js'
 import { type Channel, DialerHandshake, type HandshakeStep } from './handshake.js'
 import type { NodeIdentity } from './identity.js'
@@ -67,8 +68,10 @@ export function dialPeer(
 
 function openSocket({ limits, tls }: LinkContext, target: DialTarget): WebSocket {
   const scheme = tls === null ? 'ws' : 'wss'
+  // The types of ws have a wrong signature for this option, which it passes on to Node.
+  const addressCheck: object = addressCheckFor(target.raftAddress.replace(/:\d+$/, ''))
   return new WebSocket(`${scheme}://${target.raftAddress}/`, {
-    ...(tls === null ? {} : secureContextOf(tls)),
+    ...(tls === null ? {} : { ...secureContextOf(tls), ...addressCheck }),
     perMessageDeflate: false,
     maxPayload: target.frameBytesMax,
     handshakeTimeout: limits.handshakeMs,
