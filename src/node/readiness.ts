@@ -47,7 +47,11 @@ export function readinessChecks(dependencies: ReadinessDependencies): ReadinessC
     {
       name: 'log',
       check() {
-        const behind = raft.status().leaderCommit - store.appliedIndex()
+        const { leaderCommit, leaderHeardMs } = raft.status()
+        // Until a leader is heard its commit index counts as 0, which every node has reached.
+        if (!caughtUp && leaderHeardMs === null)
+          return 'no leader has said yet how far the log goes'
+        const behind = leaderCommit - store.appliedIndex()
         if (behind <= 0) caughtUp = true
         if (caughtUp && behind <= LAG_ENTRIES_MAX) return null
         return store.appliedIndex() === 0

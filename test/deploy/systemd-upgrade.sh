@@ -72,6 +72,17 @@ echo "lost: $(cat /tmp/lost 2>/dev/null | wc -l)"
     echo 'every node has all that was written'
 [ -n "$older" ] && [ "$(programs)" != "$before" ] && [ "$(programs | wc -l)" = 1 ] && echo 'all run the new program'
 
+# A wrong secret cuts off each node that restarts, while a balancer keeps asking whether it is ready.
+secret=$(cat /etc/ipam/cluster.secret)
+head -c 32 /dev/urandom | base64 > /etc/ipam/cluster.secret
+while sleep 0.1; do curl -s -o /dev/null http://127.0.0.1:24103/readyz; done &
+balancer=$!
+IPAM_READY_SECONDS=6 ipam-rolling-restart node3 node2 node1
+echo "with a wrong secret: $?"
+kill $balancer
+write after-the-wrong-secret && echo 'the other two go on'
+echo "$secret" > /etc/ipam/cluster.secret
+
 systemctl stop ipam-3
 ipam-rolling-restart node1 node2 node3
 echo "with node3 down: $?"

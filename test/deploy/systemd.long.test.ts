@@ -48,6 +48,9 @@ t.test(
       'lost: 0',
       'every node has all that was written',
       ...(isUpgrade ? ['all run the new program'] : []),
+      'node3: restarting',
+      'with a wrong secret: 1',
+      'the other two go on',
       'with node3 down: 1',
       ...(isUpgrade ? ['the older program refuses the data'] : []),
     ]

@@ -36,3 +36,28 @@ t.test('a node without a copy of the state says so, rather than how far behind i
   appliedIndex = status.leaderCommit
   t.strictSame(failure(), [])
 })
+
+t.test('a node is ready only after it has heard a leader, however often it is asked', async t => {
+  const status = {
+    leaderId: 0,
+    leaderHeardMs: null as number | null,
+    leaderCommit: 0,
+    missing: null,
+    diskStalled: false,
+  }
+  let nowMs = 0
+  const checks = readinessChecks({
+    raft: { status: () => status } as never,
+    store: { appliedIndex: () => 40, reads: { changesBefore: () => [] } } as never,
+    clock: { monotonicMs: () => nowMs } as never,
+    unavailableReason: () => null,
+  })
+  const firstFailure = () => checks.flatMap(({ check }) => check() ?? [])[0]
+  for (nowMs of [0, 100, 9_000, 11_000]) t.equal(firstFailure(), 'no leader yet', `at ${nowMs} ms`)
+  Object.assign(status, { leaderId: 2, leaderHeardMs: 0, leaderCommit: 45 })
+  t.equal(firstFailure(), '5 entries behind the leader', 'it must catch up first')
+  status.leaderCommit = 40
+  t.equal(firstFailure(), undefined)
+  Object.assign(status, { leaderId: 0, leaderHeardMs: 2_000 })
+  t.equal(firstFailure(), undefined, 'an election does not take it out of the balancer')
+})
