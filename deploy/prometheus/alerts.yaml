@@ -14,6 +14,12 @@ groups:
         labels: { severity: page }
         annotations:
           summary: No node leads, so nothing can be written. /readyz of the nodes says why
+      - alert: IpamTwoClusters
+        expr: ipam_other_cluster_nodes{job="ipam"} > 0
+        for: 1m
+        labels: { severity: page }
+        annotations:
+          summary: "{{ $labels.instance }} meets a second cluster that can hand out the same addresses; ipam cluster status names it"
       # Health checks and scrapes are left out: a balancer sends so many that they would hide the clients' errors.
       - alert: IpamErrors
         expr: |

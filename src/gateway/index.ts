@@ -6,6 +6,7 @@ export { describeRisk, quorumRisk, quorumRiskOfRemoving } from './live-quorum.js
 export { PeerQuestions } from './peer-questions.js'
 export type {
   Availability,
+  ForeignNode,
   GatewayView,
   LeaderView,
   MachineFacts,

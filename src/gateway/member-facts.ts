@@ -1,8 +1,8 @@
 // Lets any node collect host information (name, disk usage, clock) from the others over the peer links.
 import { type Deferred, deferred } from '../lib/index.js'
 import type { Clock, NodeId, Raft } from '../raft/index.js'
-import { isCount, packr, unpackFrame } from './frame-fields.js'
-import type { MachineFacts, NodeFacts } from './types.js'
+import { FRAME_LIST_MAX, isCount, packr, unpackFrame } from './frame-fields.js'
+import { type ForeignNode, foreignKinds, type MachineFacts, type NodeFacts } from './types.js'
 
 type FactsByNode = ReadonlyMap<NodeId, NodeFacts>
 type PendingRequest = {
@@ -91,6 +91,8 @@ export class MemberFactsExchange {
       diskRoomBytes = null,
       certificateEndMs = null,
       isStateDamaged = false,
+      foreignNodes = null,
+      signIn = null,
     } = await this.#readLocalFacts()
     const body = [
       clock.wallMs(),
@@ -100,6 +102,8 @@ export class MemberFactsExchange {
       diskRoomBytes,
       certificateEndMs,
       isStateDamaged,
+      foreignNodes,
+      signIn,
     ]
     raft.sendApplication(from, packr.pack([FACTS_RESPONSE, sessionStart, id, body]))
   }
@@ -107,7 +111,17 @@ export class MemberFactsExchange {
   #onResponse(from: NodeId, id: number, body: unknown): void {
     const request = this.#requests.get(id)
     if (request === undefined || !request.awaitedNodes.delete(from) || !Array.isArray(body)) return
-    const [wallMs, name, used, total, room, certificateEndMs, isStateDamaged] = body as unknown[]
+    const [
+      wallMs,
+      name,
+      used,
+      total,
+      room,
+      certificateEndMs,
+      isStateDamaged,
+      foreignNodes,
+      signIn,
+    ] = body as unknown[]
     if (!isCount(wallMs)) return
     // Assume the peer read its clock halfway through the round trip.
     const halfwayMs = (request.sentMs + this.#dependencies.clock.wallMs()) / 2
@@ -118,6 +132,8 @@ export class MemberFactsExchange {
       ...(isCount(room) && { diskRoomBytes: room }),
       ...(isCount(certificateEndMs) && { certificateEndMs }),
       ...(isStateDamaged === true && { isStateDamaged }),
+      ...(isListOf(foreignNodes, isForeignNode) && { foreignNodes }),
+      ...(isListOf(signIn, isTextPair) && { signIn }),
       clockAheadMs: Math.round(wallMs - halfwayMs),
     })
     if (request.awaitedNodes.size === 0) request.result.resolve(request.facts)
@@ -131,4 +147,21 @@ export class MemberFactsExchange {
       return UNKNOWN_MACHINE
     }
   }
+}
+
+function isListOf<T>(value: unknown, isItem: (item: unknown) => item is T): value is T[] {
+  return Array.isArray(value) && value.length <= FRAME_LIST_MAX && value.every(isItem)
+}
+
+function isTextPair(value: unknown): value is [string, string] {
+  return Array.isArray(value) && value.length === 2 && value.every(part => typeof part === 'string')
+}
+
+function isForeignNode(value: unknown): value is ForeignNode {
+  const { nodeId, raftAddress, clusterUuid, kind } = (value ?? {}) as Record<string, unknown>
+  return (
+    isCount(nodeId) &&
+    isTextPair([raftAddress, clusterUuid]) &&
+    foreignKinds.some(known => known === kind)
+  )
 }

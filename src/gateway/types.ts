@@ -89,6 +89,19 @@ export type LeaderView = {
   readonly clocksAheadMs: number | null
 }
 
+/** A node that knows the cluster's secret, but belongs to another cluster. */
+export type ForeignNode = {
+  readonly nodeId: number
+  readonly raftAddress: string
+  readonly clusterUuid: string
+  /**
+   * `recovered`: its cluster was recovered from ours. `former`: ours was restored or recovered from its. `stopped`: it
+   * serves nothing, because of a recovery. `other`: most likely it was restored from a backup of ours.
+   */
+  readonly kind: (typeof foreignKinds)[number]
+}
+export const foreignKinds = ['recovered', 'former', 'stopped', 'other'] as const
+
 /** Information about a node's machine. Unknown fields are null. */
 export type MachineFacts = {
   readonly name: string | null
@@ -101,6 +114,10 @@ export type MachineFacts = {
   readonly certificateEndMs?: number
   /** The node has checked its own state, and found damage. */
   readonly isStateDamaged?: true
+  /** Those that it has met in the last seconds. Earlier releases do not say. */
+  readonly foreignNodes?: readonly ForeignNode[]
+  /** The options that decide who gets in, each with its value or a digest of it. Earlier releases do not say. */
+  readonly signIn?: readonly (readonly [key: string, value: string])[]
 }
 
 /** `clockAheadMs` is the node's clock minus the requesting node's clock. */

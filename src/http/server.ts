@@ -24,6 +24,8 @@ export type HttpServer = {
   listen(): Promise<readonly AddressInfo[]>
   /** To be called once, when the node has started. */
   serve(dependencies: HttpDependencies): void
+  /** In place of `serve`: requests are no longer held, but get a 503 with this reason. */
+  refuse(why: string): void
   /** Call after changing `options.tls`. */
   renewCertificate(): void
   /** Starts draining: `/readyz` fails, and each connection is closed after its next response. */
@@ -57,7 +59,7 @@ export function createHttpServer(
 
   async function close(): Promise<void> {
     await listener.stopAccepting()
-    waitingRoom.close()
+    waitingRoom.refuseAll('it is stopping')
     app?.service.watchHub.close()
     await listener.finish()
     unsubscribe()
@@ -75,6 +77,7 @@ export function createHttpServer(
       listener.handler = createDispatcher(startedApp, surfaces)
       waitingRoom.release(listener.handler)
     },
+    refuse: why => waitingRoom.refuseAll(why),
     renewCertificate: () => listener.renewCertificate(),
     drain() {
       listener.draining = true

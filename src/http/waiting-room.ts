@@ -31,6 +31,8 @@ export class WaitingRoom {
   readonly #cors
   readonly #fixedHeaders: readonly string[]
   readonly #startedMs: number
+  /** Why the node will never serve; null while requests may wait for it. */
+  #refusal: string | null = null
 
   constructor(
     readonly options: HttpOptions,
@@ -52,8 +54,8 @@ export class WaitingRoom {
       this.#answer(request, response, earlyAnswer(this.#starting()))
       return
     }
-    if (this.#held.size >= HELD_MAX) {
-      this.#refuse(request, response, startupWaitReason())
+    if (this.#refusal !== null || this.#held.size >= HELD_MAX) {
+      this.#refuse(request, response, this.#refusal ?? startupWaitReason())
       return
     }
     request.heldSinceMs = clock.monotonicMs()
@@ -75,7 +77,8 @@ export class WaitingRoom {
   #starting(): Starting {
     const { clock, node, version, startupWaitReason } = this.listenDependencies
     const uptimeMs = clock.monotonicMs() - this.#startedMs
-    return { why: startupWaitReason(), mode: node.mode, version, uptimeMs, timeMs: clock.wallMs() }
+    const why = this.#refusal ?? startupWaitReason()
+    return { why, mode: node.mode, version, uptimeMs, timeMs: clock.wallMs() }
   }
 
   /** Called once the node has started: serves the held requests in arrival order. */
@@ -84,10 +87,10 @@ export class WaitingRoom {
       handler(request, response, prepare)
   }
 
-  /** Called on shutdown: rejects all held requests. */
-  close(): void {
-    for (const { request, response } of this.#takeAll())
-      this.#refuse(request, response, 'it is stopping')
+  /** Rejects the held requests, and all that come later. */
+  refuseAll(why: string): void {
+    this.#refusal = why
+    for (const { request, response } of this.#takeAll()) this.#refuse(request, response, why)
   }
 
   #takeAll(): HeldRequest[] {

@@ -13,6 +13,7 @@ import {
   verifyLogAtStartup,
 } from '../raft/index.js'
 import { type CheckReport, checkState } from '../store/index.js'
+import { describeStop } from './recovery-stop.js'
 
 export type DirectoryReport = {
   readonly ok: boolean
@@ -35,7 +36,8 @@ export async function checkDirectory(directory: string): Promise<DirectoryReport
     const ok = log.state === 'sound' && state.ok && findings.length === 0
     // `diverged` marks a node that stopped because it disagreed with the cluster. With a `why`, its data is intact and
     // only conflicts with what it had told the others, so that is a note rather than a finding.
-    const reason = identity?.diverged?.why
+    const { diverged, stoppedBy } = identity ?? {}
+    const reason = diverged?.why ?? (stoppedBy && describeStop(stoppedBy, directory))
     return { ok, findings, notes: reason === undefined ? [] : [reason], log, state }
   } finally {
     await lock.release()

@@ -1,6 +1,7 @@
 // Connects to the peers and waits until the cluster is bootstrapped or this node is added to it.
 import { type Config, formatHostPort } from '../config/index.js'
 import type { ConnectedNode } from '../effects/index.js'
+import type { ForeignNode } from '../gateway/index.js'
 import { type ClusterIdentity, COMMAND_VERSION, type Member } from '../ledger/index.js'
 import { softwareVersion } from '../lib/index.js'
 import {
@@ -8,13 +9,16 @@ import {
   ClusterBootstrap,
   createPeerPolicy,
   type Log,
+  type NodeIdentity,
   type PeerAddress,
+  type PeerPolicy,
   type PeerTls,
   type Random,
   WsTransport,
 } from '../raft/index.js'
 import type { LiveCertificates } from './node-certificates.js'
 import type { NodeLog } from './open-log-and-state.js'
+import { asForeignNode, OtherClusters, type OwnCluster } from './other-clusters.js'
 import { StandaloneTransport } from './standalone-transport.js'
 import type { ProgramVersion } from './versions.js'
 
@@ -27,6 +31,13 @@ export type ClusterConnection = {
   peerVersions(): ReadonlyMap<number, ProgramVersion>
   /** Why this node is no longer a member; null if it knows of no removal. */
   removalReason(): string | null
+  readonly otherClusters: OtherClusters
+  /** Nodes of other clusters that this one has met lately. */
+  foreignNodes(): readonly ForeignNode[]
+  /** null until the cluster's first entry was applied here. */
+  ownCluster(): OwnCluster | null
+  /** Who answers now, at each address that a member may have; null where nobody does. */
+  askMembers(): readonly Promise<NodeIdentity | null>[]
   /** Takes peer addresses from the replicated state from now on. Returns an unsubscribe function. */
   useState(state: MembersState): () => void
 }
@@ -45,7 +56,7 @@ export function createClusterConnection(
   certificates: LiveCertificates | null = null,
 ): ClusterConnection {
   const self = ownNodeSpec(config)
-  const { dataUuid, bootstrap: recordedBootstrap } = directory.identity
+  const { dataUuid, bootstrap: recordedBootstrap, formerAddresses = [] } = directory.identity
   // The configured initial members. A node that joins an existing cluster lists only its own line, if it has one.
   const named = config.nodes.length > 0 ? config.nodes : [self]
   const listed = config.join ? config.nodes.filter(node => node === self) : [...named]
@@ -70,6 +81,8 @@ export function createClusterConnection(
     clusterUuid: () => cluster?.clusterUuid ?? directory.identity.clusterUuid,
     commandVersion: () => cluster?.commandVersion ?? 1,
   })
+  const otherClusters = new OtherClusters(dependencies.clock)
+  if (directory.identity.stoppedBy !== undefined) otherClusters.onStopped()
   const transport =
     config.peerListen.length === 0 || config.secret === null
       ? new StandaloneTransport()
@@ -80,18 +93,24 @@ export function createClusterConnection(
             secret: new TextEncoder().encode(config.secret),
             ...(certificates === null ? {} : { tls: currentTls(certificates) }),
           },
-          { policy, ...dependencies },
+          { policy: reportingTo(otherClusters, policy), ...dependencies },
         )
   certificates?.onChange(() => {
     if (transport instanceof WsTransport) transport.renewCertificates()
   })
-  const setPeers = (): void =>
-    transport.setPeers(
-      peerAddresses(bootstrap.peers(), cluster, config.nodes).filter(
-        // Skip a member that this node replaces at the same address, or this node would dial itself.
-        ({ raftAddress }) => raftAddress !== self.raftAddress,
-      ),
+  // The configuration of a restored node may still list the old cluster, whose ids its new members get.
+  const configured = config.nodes.filter(node => !formerAddresses.includes(node.raftAddress))
+  const peers = (): PeerAddress[] =>
+    peerAddresses(bootstrap.peers(), cluster, configured).filter(
+      // Skip a member that this node replaces at the same address, or this node would dial itself.
+      ({ nodeId, raftAddress }) => nodeId !== self.nodeId && raftAddress !== self.raftAddress,
     )
+  const setPeers = (): void => transport.setPeers(peers())
+  const ownCluster = (): OwnCluster | null => {
+    // After a crash, the state may lack even the first entry until the log is applied again.
+    const { clusterUuid, bootstrap: members } = directory.identity
+    return cluster ?? (clusterUuid === null ? null : { clusterUuid, members: members ?? [] })
+  }
   setPeers()
   bootstrap.onChange(() => {
     setPeers()
@@ -119,6 +138,15 @@ export function createClusterConnection(
       const refusal = bootstrap.refusal()
       return refusal?.code === 'removed' ? refusal.message : null
     },
+    otherClusters,
+    ownCluster,
+    foreignNodes() {
+      const own = ownCluster()
+      return own === null
+        ? []
+        : otherClusters.peers().flatMap(peer => asForeignNode(peer, own) ?? [])
+    },
+    askMembers: () => (transport instanceof WsTransport ? identifyAll(transport, peers()) : []),
     useState(state) {
       const refreshCluster = (): void => {
         const previous = cluster
@@ -132,6 +160,26 @@ export function createClusterConnection(
       return state.onApplied(refreshCluster)
     },
   }
+}
+
+function reportingTo(otherClusters: OtherClusters, policy: PeerPolicy): PeerPolicy {
+  return {
+    ...policy,
+    self: () => ({ ...policy.self(), activity: otherClusters.activity() }),
+    onRefused(peer, refusal, by) {
+      if (refusal.code === 'wrong-cluster') otherClusters.onMet(peer)
+      policy.onRefused(peer, refusal, by)
+    },
+  }
+}
+
+function identifyAll(
+  transport: WsTransport,
+  peers: readonly PeerAddress[],
+): Promise<NodeIdentity | null>[] {
+  return peers.flatMap(({ nodeId, raftAddress, otherAddresses = [] }) =>
+    [raftAddress, ...otherAddresses].map(each => transport.identify({ nodeId, raftAddress: each })),
+  )
 }
 
 /**

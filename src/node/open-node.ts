@@ -1,5 +1,6 @@
 // Opens every part of a node in order, connects them, and closes them in reverse.
 
+import { once } from 'node:events'
 import { type Config, formatHostPort, type HostPort, isLoopbackHost } from '../config/index.js'
 import { DhcpServer } from '../dhcp/index.js'
 import { DnsServer } from '../dns/index.js'
@@ -34,6 +35,7 @@ import { onceReady } from './once-ready.js'
 import { type NodeState, openLog, openState } from './open-log-and-state.js'
 import { httpOptions, serviceOptions } from './options.js'
 import { readinessChecks } from './readiness.js'
+import { checkForRecovery } from './recovery-stop.js'
 import { startMember } from './running-member.js'
 
 export type IpamNode = {
@@ -169,6 +171,8 @@ async function run(
   servers: readonly Server[],
 ): Promise<Omit<IpamNode, 'httpAddress' | 'reload'>> {
   const { config, log, closing, state, http, failed, nodeEnvironment } = opened
+  const stopReason = await unlessFailed(checkForRecovery(opened), failed)
+  if (stopReason !== null) return serveNothing(opened, stopReason)
   const member = startMember(opened)
   const clockChecked = startJobs(opened, member)
   let unavailable: string | null = null
@@ -202,6 +206,20 @@ async function run(
       await closing.run(log)
     },
   }
+}
+
+/**
+ * Stays up until it is told to stop, so that /readyz says why, and the recovered cluster sees that this node is on.
+ * @throws then
+ */
+async function serveNothing(
+  { log, http, failed, nodeEnvironment: { abort } }: NodeResources,
+  reason: string,
+): Promise<never> {
+  log.error({ reason }, 'this node serves nothing')
+  http.refuse(reason)
+  if (!abort.aborted) await Promise.race([once(abort, 'abort'), failed])
+  throw new Error(`this node has stopped: ${reason}`)
 }
 
 /** @param unavailable returns why this node should get no more requests, or null if it is available */

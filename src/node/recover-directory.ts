@@ -77,7 +77,7 @@ export async function recoverDirectory(path: string): Promise<RecoveryResult> {
     }
     const { applied, cluster, databasePath } = await requireState(directory)
     const notes = readMisplacedNotes(databasePath)
-    const { recovering: _, diverged: __, ...finalIdentity } = newIdentity
+    const { recovering: _, diverged: __, stoppedBy: ___, ...finalIdentity } = newIdentity
     // Starts a new, empty Raft log at the state's index, and writes the final identity file.
     await createLogForNewCluster(directory, { ...finalIdentity, installing: null }, applied)
     const unsureScopeCount = cluster?.lostLeases?.scopes?.length ?? 0

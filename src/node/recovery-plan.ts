@@ -1,8 +1,12 @@
 // A dry run of `ipam cluster recover`, which turns one node into a new cluster after quorum is lost. It reports what
 // this node holds, so that operators can compare the surviving nodes.
 import { resolve } from 'node:path'
+import { parseHostPort } from '../config/index.js'
+import { isPeerPortAnswering, type PeerAddress } from '../raft/index.js'
 import { checkDirectory } from './check-directory.js'
 import { loadRecoverableNode } from './recover-directory.js'
+
+const ANSWER_MS = 3_000
 
 export type RecoveryPlan = {
   readonly nodeId: number
@@ -53,4 +57,26 @@ export async function planRecovery(path: string): Promise<RecoveryPlan> {
     lastTerm: isLogAheadOfState ? (soundLog?.lastTerm ?? 0) : applied.term,
     unfinished,
   }
+}
+
+/**
+ * The other members that are not lost after all.
+ * @param configured `nodes` of the configuration, which has the new addresses of members that have moved
+ */
+export async function findAnsweringMembers(
+  path: string,
+  configured: readonly PeerAddress[],
+): Promise<PeerAddress[]> {
+  const { identity, offlineState } = await loadRecoverableNode(resolve(path))
+  const others = (offlineState.cluster?.members ?? []).filter(
+    ({ nodeId }) => nodeId !== identity.nodeId,
+  )
+  const moved = configured.filter(node =>
+    others.some(other => other.nodeId === node.nodeId && other.raftAddress !== node.raftAddress),
+  )
+  const answers = [...others, ...moved].map(async member => {
+    const address = parseHostPort(member.raftAddress)
+    return address !== null && (await isPeerPortAnswering(address, ANSWER_MS)) ? [member] : []
+  })
+  return (await Promise.all(answers)).flat()
 }

@@ -20,6 +20,7 @@ import {
   type CheckReport,
   installAsCurrentState,
   readOfflineState,
+  readStateFile,
   resetStateForNewCluster,
 } from '../store/index.js'
 import { checkExtracted } from './check-backup.js'
@@ -115,7 +116,10 @@ export async function restoreState(
   const report = checkExtracted(path)
   if (!report.ok) throw new Error(damagedMessage(report))
   const clusterUuid = randomUUID()
-  const identity = freshIdentity(nodeId, clusterUuid)
+  const formerAddresses = (readStateFile(path).cluster?.members ?? []).map(
+    member => member.raftAddress,
+  )
+  const identity = { ...freshIdentity(nodeId, clusterUuid), formerAddresses }
   const { dataUuid } = identity
   const logPosition = resetStateForNewCluster(path, {
     action: 'cluster.restored',

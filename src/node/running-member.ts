@@ -20,8 +20,11 @@ import { keepMembersFile } from './members-file.js'
 import { addNodeGauges, raftMetrics } from './node-metrics.js'
 import type { NodeResources, RunningMember } from './node-resources.js'
 import { coreOptions, driverOptions, gatewayOptions } from './options.js'
+import { addOtherClusterGauge } from './other-clusters.js'
 import { addPeerMetrics } from './peer-metrics.js'
+import { watchForRecovery } from './recovery-stop.js'
 import { type SelfCheck, startSelfCheck } from './self-check.js'
+import { signInFacts } from './sign-in-facts.js'
 import { versionLimit } from './versions.js'
 
 /**
@@ -76,6 +79,7 @@ export function startMember(opened: NodeResources): RunningMember {
   if (config.authority !== null)
     closing.add('list of members', keepMembersFile(config.dataDirectory, store, log))
   driver.start()
+  closing.add('watch for a recovery', watchForRecovery(opened, driver))
   const { clusterId } = config
   // `genesis` is the first command in the log, which creates the cluster's identity.
   const genesisDependencies = {
@@ -136,6 +140,7 @@ function snapshotPorts({ joining: { transport }, state, nodeLog }: NodeResources
 function createGateway(opened: NodeResources, driver: RaftDriver, selfCheck: SelfCheck): Gateway {
   const { config, log, nodeLog } = opened
   const { store } = opened.state
+  const signIn = signInFacts(config)
   return new Gateway(gatewayOptions(config, nodeLog.directory.identity.startCount), {
     raft: driver,
     store,
@@ -146,6 +151,8 @@ function createGateway(opened: NodeResources, driver: RaftDriver, selfCheck: Sel
     machine: async () => ({
       ...(await machineFacts(config.dataDirectory, opened.certificates.endMs())),
       ...(selfCheck.isDamaged() && { isStateDamaged: true }),
+      foreignNodes: opened.joining.foreignNodes(),
+      signIn,
     }),
     versionLimit: () => versionLimitOf(opened, driver),
   })
@@ -166,10 +173,11 @@ function versionLimitOf({ state, joining, members }: NodeResources, driver: Raft
 }
 
 function addGauges(
-  { state: { store }, joining: { transport } }: NodeResources,
+  { state: { store }, joining: { transport, foreignNodes } }: NodeResources,
   { driver, gateway, registry }: RunningMember,
 ): void {
   addNodeGauges(registry, { raft: driver, store, pendingCount: () => gateway.pendingCount() })
   const traffic = () => (transport instanceof WsTransport ? transport.traffic : [])
   addPeerMetrics(registry, { raft: driver, traffic, clock: systemClock })
+  addOtherClusterGauge(registry, foreignNodes)
 }

@@ -32,7 +32,11 @@ export { DirectoryInUseError, DirectoryLock } from './data-directory/directory-l
 export { replaceFile, syncDirectory } from './data-directory/durable-file.js'
 export { DurableLogStore } from './data-directory/durable-log-store.js'
 export { DurableSnapshotStore } from './data-directory/durable-snapshot-store.js'
-export type { BootstrapMember, DirectoryIdentity } from './data-directory/identity.js'
+export type {
+  BootstrapMember,
+  DirectoryIdentity,
+  RecoveredNode,
+} from './data-directory/identity.js'
 export { identityFile } from './data-directory/identity.js'
 export {
   createLogForNewCluster,
@@ -77,7 +81,10 @@ export type { RaftDriverDependencies } from './raft-driver.js'
 export { RaftDriver } from './raft-driver.js'
 export type { SnapshotPorts, SnapshotsUnderWay } from './snapshots/snapshot-traffic.js'
 export { systemClock } from './system-clock.js'
+export type { Activity, NodeIdentity } from './ws-transport/identity.js'
 export type { PeerTls } from './ws-transport/link-context.js'
+export type { PeerPolicy } from './ws-transport/peer-policy.js'
+export { isPeerPortAnswering } from './ws-transport/probe-port.js'
 export { WsSnapshotStreams } from './ws-transport/ws-streams.js'
 export type { PeerLinkTraffic, WsTransportOptions } from './ws-transport/ws-transport.js'
 export { WsTransport } from './ws-transport/ws-transport.js'

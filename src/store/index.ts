@@ -68,6 +68,7 @@ export {
   installAsCurrentState,
   REVISIONS_SKIPPED,
   readOfflineState,
+  readStateFile,
   resetStateForNewCluster,
 } from './refound/refound-state.js'
 export { readStateUsage } from './refound/state-usage.js'

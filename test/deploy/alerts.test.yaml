@@ -13,7 +13,14 @@ tests:
       - { series: 'peer_connected{job="ipam", instance="b", peer="1"}', values: "1x10 0x10" }
       - { series: 'raft_clock_skew_seconds{job="ipam", instance="b"}', values: "0.1x20" }
       - { series: 'ipam_clock_difference_seconds{job="ipam", instance="b"}', values: "0x10 -90x10" }
+      - { series: 'ipam_other_cluster_nodes{job="ipam", instance="b"}', values: "0x10 1x10" }
     alert_rule_test:
+      - { eval_time: 10m, alertname: IpamTwoClusters }
+      - eval_time: 13m
+        alertname: IpamTwoClusters
+        exp_alerts:
+          - exp_labels: { severity: page, job: ipam, instance: b }
+            exp_annotations: { summary: "b meets a second cluster that can hand out the same addresses; ipam cluster status names it" }
       - { eval_time: 9m, alertname: IpamNodeDown }
       - eval_time: 13m
         alertname: IpamNodeDown

@@ -14,6 +14,7 @@ import {
   ruleFailureCounter,
   webhookMetrics,
 } from '../../src/node/node-metrics.js'
+import { addOtherClusterGauge } from '../../src/node/other-clusters.js'
 import { addPeerMetrics, type PeerMetricsParts } from '../../src/node/peer-metrics.js'
 import { createRegistry } from '../../src/observe/index.js'
 import type { PeerLinkTraffic, RaftStatus } from '../../src/raft/index.js'
@@ -134,6 +135,7 @@ t.test('every metric in docs/metrics.md exists, and every metric has a help text
   addPeerMetrics(registry, { raft, traffic: () => [], clock: { monotonicMs: () => 0 } })
   new HttpMetrics(registry)
   comparisonMetrics(registry)
+  addOtherClusterGauge(registry, () => [])
   ruleFailureCounter(registry)
   mailMetrics(registry)
   webhookMetrics(registry)

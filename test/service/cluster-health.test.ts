@@ -137,3 +137,25 @@ t.test('a follower that was last heard at its ping is asked; one long silent is 
     [true, true, false, false, false],
   )
 })
+
+t.test('without a majority, the status says what to write if the nodes have moved', async t => {
+  const [first] = health({ dead: [2, 3], leader: null }).attention
+  t.match(first, { code: 'no-leader', message: /moved, list all members .* every cluster\.yaml/ })
+})
+
+t.test('members that disagree on sign-in need attention; an older one does not', async t => {
+  const attentionWith = (...modes: (string | null)[]) => {
+    const reports = modes.map((mode, at) => ({
+      nodeId: at + 1,
+      answers: true,
+      facts: { ...facts, ...(mode !== null && { signIn: [['auth.core', mode] as const] }) },
+      clockOffsetMs: 0,
+      software,
+    }))
+    return health({ more: { reports } }).attention
+  }
+  t.same(attentionWith('open', null, 'open'), [])
+  t.match(attentionWith('open', 'required', 'open'), [
+    { code: 'sign-in', message: 'auth.core (open on 1, 3; required on 2)' },
+  ])
+})

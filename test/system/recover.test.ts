@@ -53,11 +53,17 @@ t.test('the last node of three is recovered, and a new node joins it', async t =
   const [survivor, lost, returning] = plans as [StoppedNode, StoppedNode, StoppedNode]
   rmSync(lost.place, { recursive: true })
   const refused = await runIpam('cluster', 'recover', '--data-dir', survivor.place)
-  t.match(refused, { code: 2, text: /others: +nodes \d, \d are refused[\s\S]*pass --yes/ })
+  t.match(refused, {
+    code: 2,
+    text: /others: +nodes \d, \d are left out, and must stay off[\s\S]*pass --yes/,
+  })
   await checkInterruptedRecovery(survivor)
 
   const done = await runIpam('cluster', 'recover', '--data-dir', survivor.place, '--yes')
-  t.match(done, { code: 0, text: /is the only member of the new cluster/ })
+  t.match(done, {
+    code: 0,
+    text: /is the only member of the new cluster.*cluster add ID.*\nKeep the lost machines off/,
+  })
   const again = await runIpam('cluster', 'recover', '--data-dir', survivor.place, '--yes')
   t.match(again, {
     code: 1,

@@ -27,4 +27,5 @@ export const localClusterCommands: readonly CommandEntry['load'][] = [
   async io => (await import('./join.js')).joinCommand(io),
   async io => (await import('./init.js')).initCommand(io),
   async io => (await import('./recover.js')).recoverCommand(io),
+  async io => (await import('./resume.js')).resumeCommand(io),
 ]

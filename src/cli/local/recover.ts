@@ -1,7 +1,14 @@
 // ipam cluster recover: turns a surviving node into a new cluster after quorum is lost. Without --yes, it only
 // shows what would happen.
+import { join } from 'node:path'
 import { Command } from 'commander'
-import { pathExists } from '../../lib/index.js'
+import {
+  ConfigError,
+  loadGivenOptions,
+  type NodeSpec,
+  type OptionValues,
+} from '../../config/index.js'
+import { MEMBERS_FILE, pathExists } from '../../lib/index.js'
 import type { RecoveryPlan } from '../../node/index.js'
 import { CommandError, exitCodes, type ProcessIo } from '../index.js'
 import { type DirectoryOptions, dataDirectoryOf, withDirectoryOptions } from './data-directory.js'
@@ -9,15 +16,20 @@ import { unsureNote } from './unsure-note.js'
 
 type RecoverOptions = DirectoryOptions & {
   readonly yes?: boolean
+  readonly force?: boolean
   readonly dryRun?: boolean
   readonly json?: boolean
 }
+
+const KEEP_OFF =
+  'Keep the lost machines off, and take them out of the balancer. They stop themselves only if they reach this node when they start; otherwise they can hand out the same addresses.'
 
 export function recoverCommand({ stdout, stderr, environment }: ProcessIo): Command {
   return withDirectoryOptions(new Command('recover'), 'where its log and state are kept')
     .description('turn a stopped node into a new cluster when the majority is permanently lost')
     .option('--dry-run', 'only show what data this node has, to compare the surviving nodes')
     .option('--yes', 'recover; changes that only the other nodes had are lost')
+    .option('--force', 'recover although another member still answers')
     .option('--json', 'print the report as JSON')
     .action(async (options: RecoverOptions) => {
       const dataDir = dataDirectoryOf(options, environment)
@@ -27,6 +39,10 @@ export function recoverCommand({ stdout, stderr, environment }: ProcessIo): Comm
       const plan = await planRecovery(dataDir)
       stdout(`${options.json ? JSON.stringify(plan, null, 2) : describe(plan)}\n`)
       if (options.dryRun) return
+      const given = givenOptions(options, environment)
+      if (!options.force) await refuseIfAnswered(dataDir, (given.nodes ?? []) as NodeSpec[])
+      // A node writes that file only if it has the CA's key.
+      const canInvite = given['tls.ca_key'] !== undefined || pathExists(join(dataDir, MEMBERS_FILE))
       if (!options.yes)
         throw new CommandError('nothing was changed; to go ahead, pass --yes', exitCodes.usage)
       const { nodeId, clusterUuid, index, notes, unsureScopeCount } = await recoverDirectory(
@@ -37,12 +53,42 @@ export function recoverCommand({ stdout, stderr, environment }: ProcessIo): Comm
           exitCodes.refused,
         )
       })
-      const text = `\nNode ${nodeId} is the only member of the new cluster ${clusterUuid}; its log begins at ${index}. Start it as usual; add others under new ids, with empty directories: ipam cluster add ID HOST:PORT`
+      const text = `\nNode ${nodeId} is the only member of the new cluster ${clusterUuid}; its log begins at ${index}. Start it as usual; add others under new ids, with empty directories: ipam cluster ${canInvite ? 'invite --count 2' : 'add ID HOST:PORT'}`
       if (!options.json) stdout(`${text}\n`)
       const say = options.json ? stderr : stdout
+      say(`${KEEP_OFF}\n`)
       if (unsureScopeCount > 0) say(`DHCP: ${unsureNote(unsureScopeCount)}\n`)
       for (const note of notes) stderr(`note: ${note}\n`)
     })
+}
+
+/** Empty if the configuration is broken, which must not keep anybody from a recovery. */
+function givenOptions(
+  { config }: DirectoryOptions,
+  environment: ProcessIo['environment'],
+): Partial<OptionValues> {
+  try {
+    return loadGivenOptions({
+      file: config ?? environment.IPAM_CONFIG ?? null,
+      environment,
+      flags: {},
+    })
+  } catch (error) {
+    if (error instanceof ConfigError) return {}
+    throw error
+  }
+}
+
+/** @throws CommandError */
+async function refuseIfAnswered(dataDir: string, configured: readonly NodeSpec[]): Promise<void> {
+  const { findAnsweringMembers } = await import('../../node/index.js')
+  const members = await findAnsweringMembers(dataDir, configured)
+  if (members.length === 0) return
+  const names = members.map(({ nodeId, raftAddress }) => `node ${nodeId} at ${raftAddress}`)
+  throw new CommandError(
+    `${names.join(' and ')} still ${members.length === 1 ? 'answers' : 'answer'}, so nothing was changed: a recovery would make two clusters that hand out the same addresses. If a majority is left, start this node instead. Otherwise stop all other nodes first. To recover all the same, add --force`,
+    exitCodes.refused,
+  )
 }
 
 function describe(plan: RecoveryPlan): string {
@@ -61,6 +107,6 @@ function describe(plan: RecoveryPlan): string {
     'compare: of the nodes that are left, recover the one whose last entry has the highest term, then the highest number',
     `lost:    whatever the others acknowledged after entry ${lastIndex} without this node`,
     `kept:    all up to there; ${uncommittedNote}`,
-    `others:  ${others.length === 0 ? 'none' : `nodes ${others.join(', ')} are refused if they come back; their ids are not used again`}`,
+    `others:  ${others.length === 0 ? 'none' : `nodes ${others.join(', ')} are left out, and must stay off; their ids are not used again`}`,
   ].join('\n')
 }

@@ -117,6 +117,8 @@ export class ClusterBootstrap {
   onPeerRefused(peer: NodeIdentity, refusal: PeerRefusal, by: 'us' | 'them'): void {
     // The dialer expected a different node at this address, so the refusal says nothing about membership.
     if (refusal.code === 'wrong-node' && this.#knownPeers.get(peer.nodeId)?.refusal === null) return
+    // A restored cluster uses the old ids again. An old node that calls must not hide the member with its id.
+    if (refusal.code === 'wrong-cluster' && this.#ownData.beginning !== null) return
     this.#updatePeer({ peer, present: true, refusal: { ...refusal, by } })
   }
 

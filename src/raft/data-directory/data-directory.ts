@@ -13,6 +13,7 @@ import {
   decodeIdentity,
   encodeIdentity,
   identityFile,
+  type RecoveredNode,
 } from './identity.js'
 import { rejoinRemedy } from './remedy.js'
 
@@ -158,6 +159,10 @@ export class DataDirectory {
   async recordDiverged(index: Index, why?: string): Promise<void> {
     const diverged = why === undefined ? { index } : { index, why }
     await this.#update(identity => ({ ...identity, diverged }))
+  }
+
+  async recordStopped(stoppedBy: RecoveredNode): Promise<void> {
+    await this.#update(identity => ({ ...identity, stoppedBy }))
   }
 
   async recordComparisonAsked(comparisonAskedMs: number): Promise<void> {

@@ -10,6 +10,13 @@ export type BootstrapMember = {
   readonly dataUuid: string
 }
 
+/** A node of the cluster that `ipam cluster recover` has made out of this node's. */
+export type RecoveredNode = {
+  readonly clusterUuid: string
+  readonly nodeId: NodeId
+  readonly raftAddress: string
+}
+
 export type DirectoryIdentity = {
   readonly nodeId: NodeId
   /** Generated once per data directory; the membership binds it to the node id. */
@@ -36,6 +43,12 @@ export type DirectoryIdentity = {
   readonly isStateSound?: true
   /** A recovery into a new cluster has begun; until it is finished, no daemon starts here. */
   readonly recovering?: { readonly clusterUuid: string }
+  /** Told this node that the cluster was recovered without it. While this is set, the node serves nothing. */
+  readonly stoppedBy?: RecoveredNode
+  /** UUIDs of recovered clusters that no longer stop this node, as `ipam cluster resume` has called them a mistake. */
+  readonly ignoredRecoveries?: readonly string[]
+  /** After a restore: the Raft addresses of the backup's members, whose cluster may still run. */
+  readonly formerAddresses?: readonly string[]
 }
 
 export const identityFile = 'identity.json'

@@ -10,6 +10,10 @@ export type ListedNode = {
   readonly apiAddress: string
 }
 
+const ACTIVITIES = ['running', 'leaderless', 'stopped'] as const
+/** `stopped`: the node serves nothing, because its cluster was recovered without it. */
+export type Activity = (typeof ACTIVITIES)[number]
+
 export type NodeIdentity = {
   /** Label of the cluster (`cluster_id`). */
   readonly clusterId: number
@@ -30,6 +34,8 @@ export type NodeIdentity = {
   readonly commandVersion: number
   /** Its cluster's initial members, sorted by id; null before bootstrap. */
   readonly beginning: readonly BootstrapMember[] | null
+  /** At the time of the handshake. Earlier releases do not say. */
+  readonly activity?: Activity
 }
 
 const UUID = /^[0-9A-Za-z-]{1,64}$/
@@ -49,6 +55,7 @@ export function parseNodeIdentity(value: unknown): NodeIdentity | null {
   const listed = readList(value.listed, readListedNode)
   const beginning = value.beginning === null ? null : readList(value.beginning, readMember)
   if (listed === null || (beginning === null && value.beginning !== null)) return null
+  const activity = ACTIVITIES.find(known => known === value.activity)
   return {
     clusterId,
     clusterUuid,
@@ -61,6 +68,7 @@ export function parseNodeIdentity(value: unknown): NodeIdentity | null {
     commandVersion,
     listed,
     beginning,
+    ...(activity !== undefined && { activity }),
   }
 }
 

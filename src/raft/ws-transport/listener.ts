@@ -14,6 +14,8 @@ export type ListenAddress = { readonly host: string; readonly port: number }
 
 export type OnAuthenticated = (socket: WebSocket, peer: NodeIdentity, channel: Channel) => void
 
+/** The answer to plain HTTP. */
+export const PEER_PORT_TEXT = 'This is a peer port of ipam.\n'
 const HEADER_BYTES_MAX = 8 * 1024
 
 export class PeerListener {
@@ -96,7 +98,7 @@ export class PeerListener {
     })
     server.on('clientError', (_, socket) => socket.destroy())
     server.on('request', (_, response) => {
-      response.writeHead(426, { connection: 'close' }).end('This is a peer port of ipam.\n')
+      response.writeHead(426, { connection: 'close' }).end(PEER_PORT_TEXT)
     })
     server.on('upgrade', (request, socket, head) => {
       this.#upgrader.handleUpgrade(request, socket, head, ws =>

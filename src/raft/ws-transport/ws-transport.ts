@@ -9,7 +9,7 @@ import type { Channel } from './handshake.js'
 import type { NodeIdentity } from './identity.js'
 import { IncomingLink } from './incoming-link.js'
 import { LINK_LIMITS, type LinkLimits } from './limits.js'
-import type { LinkContext, PeerTls } from './link-context.js'
+import { closeGracefully, type LinkContext, type PeerTls } from './link-context.js'
 import { type ListenAddress, PeerListener } from './listener.js'
 import { MESSAGES_CHANNEL, OutgoingLink } from './outgoing-link.js'
 import type { PeerPolicy } from './peer-policy.js'
@@ -49,6 +49,9 @@ type Peer = { readonly link: OutgoingLink; isReportedConnected: boolean }
 
 /** One configured peer's traffic, for metrics. */
 export type PeerLinkTraffic = Readonly<PeerTraffic> & { readonly connected: boolean }
+
+/** Nothing is sent on it: the handshake is the question and the answer. */
+const IDENTITY_CHANNEL = 'identity'
 
 export class WsTransport implements Transport {
   /** Set before `start` to accept streams. If null, incoming streams are closed. */
@@ -206,6 +209,42 @@ export class WsTransport implements Transport {
         fail('the transport was closed')
       }
       this.#streamDials.add(abort)
+    })
+  }
+
+  /**
+   * Asks who is at a peer's address now.
+   * @returns the node there, also if it belongs to another cluster; null unless it has proved that it knows the secret
+   */
+  identify(address: PeerAddress): Promise<NodeIdentity | null> {
+    const { policy, limits } = this.#context
+    const target = {
+      ...address,
+      channel: IDENTITY_CHANNEL,
+      frameBytesMax: limits.handshakeBytesMax,
+    }
+    if (this.#state === 'closed') return Promise.resolve(null)
+    return new Promise(resolve => {
+      let cancel = (): void => {}
+      const end = (peer: NodeIdentity | null = null): void => {
+        this.#streamDials.delete(end)
+        cancel()
+        resolve(peer)
+      }
+      const context = { ...this.#context, policy: { ...policy, onRefused: end } }
+      try {
+        cancel = dialPeer(context, target, {
+          onOpen: (socket, peer) => {
+            void closeGracefully(socket, context)
+            end(peer)
+          },
+          onFailed: () => end(),
+        })
+        this.#streamDials.add(end)
+      } catch {
+        // The address is invalid, which the peer's link reports.
+        end()
+      }
     })
   }
 

@@ -1,5 +1,5 @@
 // Judges a cluster: which members answer, how many more may fail, and what an administrator should look at.
-import type { LeaderView, NodeFacts } from '../../gateway/index.js'
+import type { ForeignNode, LeaderView, NodeFacts } from '../../gateway/index.js'
 import type { ClusterIdentity, SetAsideRow } from '../../ledger/index.js'
 import { roughDuration } from '../../lib/index.js'
 import type { ClusterFacts, RaftStatusView } from '../ports.js'
@@ -7,12 +7,15 @@ import { isHeard, memberChangeBlockedReason } from './blockers.js'
 
 export const attentionCodes = [
   'removed',
+  'two-clusters',
   'no-leader',
   'history-conflict',
   'damaged',
+  'sign-in',
   'unreachable',
   'lagging',
   'change-held',
+  'former-member',
   'mixed-versions',
   'clock',
   'disk',
@@ -23,7 +26,7 @@ export const attentionCodes = [
 
 export type Attention = {
   readonly code: (typeof attentionCodes)[number]
-  /** null if it concerns the whole cluster. */
+  /** null if it concerns the whole cluster. For `two-clusters` and `former-member`, an id in the other cluster. */
   readonly nodeId: number | null
   /** Whole sentences, with the cause and the cure. */
   readonly message: string
@@ -101,6 +104,8 @@ export function healthOf(examination: Examination): Health {
           ...diskTrouble(report),
           ...certificateTrouble(report, examination.wallMs),
         ]),
+        ...foreignNodesOf(reports).map(foreignNodeTrouble),
+        ...signInTrouble(reports),
         ...mixedVersions(reports),
         ...clusterClockTrouble(examination),
         ...stateTrouble(examination),
@@ -119,13 +124,13 @@ function noLeader(hasMajority: boolean): Attention {
     'no-leader',
     hasMajority
       ? 'No leader answers, so nothing can be changed. An election takes seconds; if this lasts, read the logs of the nodes.'
-      : 'This node reaches no majority of the voters, so nothing can be changed through it. Start the others or mend the network; if they are lost for good: ipam cluster recover',
+      : 'This node reaches no majority of the voters, so nothing can be changed through it. Start the others or mend the network. If several have moved, list all members with their new addresses under `nodes` in every cluster.yaml, and restart them. If they are lost for good: ipam cluster recover',
   )
 }
 
 /** At most one, as each hides those after it. */
 function replicationTrouble(
-  { raft, leader, cluster, canInvite }: Examination,
+  { raft, leader, cluster, canInvite, reports }: Examination,
   { nodeId, facts }: MemberReport,
   isReachable: boolean,
 ): Attention[] {
@@ -143,6 +148,12 @@ function replicationTrouble(
   const replacement = canInvite
     ? `ipam cluster invite --replace ${nodeId}`
     : `ipam cluster replace ${nodeId} NEW-ID ADDRESS`
+  const isTakenOver = foreignNodesOf(reports).some(node => node.raftAddress === member?.raftAddress)
+  if (!isReachable && isTakenOver && member?.leaving !== true)
+    return found(
+      'unreachable',
+      `is missing: another cluster answers at its address.${leader === null ? '' : ` Once that is stopped: ${replacement}`}`,
+    )
   if (!isReachable && member?.leaving !== true)
     return found(
       'unreachable',
@@ -158,6 +169,51 @@ function replicationTrouble(
   const reason = member === undefined ? null : memberChangeBlockedReason(member, members, leader)
   if (reason === null) return []
   return found('change-held', `cannot ${member?.leaving ? 'leave' : 'vote'} yet: ${reason}`)
+}
+
+/** Each once, however many members have met it. */
+function foreignNodesOf(reports: readonly MemberReport[]): ForeignNode[] {
+  const met = reports.flatMap(({ facts }) => facts?.foreignNodes ?? [])
+  const byName = new Map(met.map(node => [`${node.clusterUuid} ${node.nodeId}`, node]))
+  return [...byName.values()].sort((left, right) => left.nodeId - right.nodeId)
+}
+
+function foreignNodeTrouble({ nodeId, raftAddress, clusterUuid, kind }: ForeignNode): Attention {
+  const node = `Node ${nodeId} at ${raftAddress}`
+  if (kind === 'stopped') {
+    const message = `${node} has come back, and serves nothing, as the cluster was recovered without it. Stop it, and take it out of the balancer. To use its machine again, move its data directory away and add it as a new node.`
+    return { code: 'former-member', nodeId, message }
+  }
+  const origin = {
+    recovered: 'which was recovered from this one',
+    former: 'from which this one was recovered or restored',
+    other: 'which knows the secret of this one, as after a restore',
+  }[kind]
+  const message = `${node} runs in another cluster (${clusterUuid}), ${origin}. Both can hand out the same addresses. Stop one of the two, and take it out of the balancer; see "Two clusters" in docs/recover.md.`
+  return { code: 'two-clusters', nodeId, message }
+}
+
+/** An option that a member's release lacks is no disagreement. */
+function signInTrouble(reports: readonly MemberReport[]): Attention[] {
+  const options = new Map<string, Map<string, number[]>>()
+  for (const { nodeId, facts } of reports)
+    for (const [key, value] of facts?.signIn ?? []) {
+      const nodesByValue = options.get(key) ?? new Map<string, number[]>()
+      options.set(key, nodesByValue.set(value, [...(nodesByValue.get(value) ?? []), nodeId]))
+    }
+  const differences = [...options]
+    .filter(([, nodesByValue]) => nodesByValue.size > 1)
+    .map(([key, nodesByValue]) => {
+      const groups = [...nodesByValue].map(([value, ids], position) => {
+        // Other values arrive as digests.
+        const shown = key === 'auth.core' ? value : position === 0 ? 'one value' : 'another'
+        return `${shown} on ${ids.join(', ')}`
+      })
+      return `${key} (${groups.join('; ')})`
+    })
+  if (differences.length === 0) return []
+  const message = `The nodes disagree on sign-in, so a client may get in at one and be refused at another: ${differences.join(', ')}. Give all the same options, and restart those that you change.`
+  return [ofCluster('sign-in', message)]
 }
 
 function damageTrouble({ nodeId, facts }: MemberReport): Attention[] {

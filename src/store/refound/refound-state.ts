@@ -152,7 +152,11 @@ export type OfflineState = {
 /** Reads a stopped node's state without changing it; null if there is none. @throws a readable error */
 export function readOfflineState(directory: string): OfflineState | null {
   const databasePath = pathExists(directory) ? currentDatabasePath(directory) : null
-  if (databasePath === null) return null
+  return databasePath === null ? null : readStateFile(databasePath)
+}
+
+/** @throws a readable error */
+export function readStateFile(databasePath: string): OfflineState {
   const db = openDatabase(databasePath, { mode: 'read', cacheBytes: CACHE_BYTES })
   try {
     // Throws if a newer release wrote the file.

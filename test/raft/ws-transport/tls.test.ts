@@ -1,6 +1,7 @@
 // Tests the peer link over mutual TLS: both sides need a certificate from the same authority.
 // `one.dialPeers(two)` makes node one dial node two. A node's `events` are its peers' connects and disconnects.
 import t from 'tap'
+import { isPeerPortAnswering } from '../../../src/raft/index.js'
 import { newAuthority } from '../../support/certificates.js'
 import { commits, heartbeat, isConnected, startNode, startPair, until } from './link-support.js'
 
@@ -33,6 +34,11 @@ t.test('another authority’s certificate is refused, even with the right secret
   t.same(one.events, [])
   t.same(two.events, [])
   t.same(new Set(one.accepted.map(peer => peer.nodeId)), new Set([3]))
+})
+
+t.test('a node with TLS is found running by one who has no certificate', async t => {
+  const one = await startNode(t, { nodeId: 1, tls: issue() })
+  t.ok(await isPeerPortAnswering({ host: '127.0.0.1', port: one.port() }, 60_000))
 })
 
 t.test('a node without TLS cannot connect to one with TLS', async t => {

@@ -1,0 +1,32 @@
+// ipam cluster resume: lets a node serve again that stopped because its cluster was recovered without it.
+import { statSync } from 'node:fs'
+import { Command } from 'commander'
+import { pathExists } from '../../lib/index.js'
+import { CommandError, exitCodes, type ProcessIo } from '../index.js'
+import { type DirectoryOptions, dataDirectoryOf, withDirectoryOptions } from './data-directory.js'
+
+export function resumeCommand({ stdout, environment }: ProcessIo): Command {
+  return withDirectoryOptions(new Command('resume'), 'where its log and state are kept')
+    .description('let a stopped node serve again, if recovering its cluster was a mistake')
+    .action(async (options: DirectoryOptions) => {
+      const dataDir = dataDirectoryOf(options, environment)
+      if (!pathExists(dataDir))
+        throw new CommandError(`there is no directory ${dataDir}`, exitCodes.usage)
+      const { liftStop } = await import('../../node/index.js')
+      becomeOwnerOf(dataDir)
+      const recovered = await liftStop(dataDir)
+      stdout(
+        recovered === null
+          ? 'No recovery has stopped this node, and nothing was changed.\n'
+          : `This node serves again from its next start. Do the same on the other nodes that were stopped.\nBefore you start them, stop the recovered cluster (node ${recovered.nodeId} at ${recovered.raftAddress}), and take it out of the balancer. What was written there since the recovery is missing here.\n`,
+      )
+    })
+}
+
+/** The service could not read the files that root writes. */
+function becomeOwnerOf(directory: string): void {
+  const { uid, gid } = statSync(directory)
+  if (process.getuid?.() !== 0 || uid === 0) return
+  process.setgid?.(gid)
+  process.setuid?.(uid)
+}
