@@ -85,7 +85,9 @@ t.test('the last node of three is recovered, and a new node joins it', async t =
   t.match((await call(daemon.url, '/api/v1/effects')).body, { enabled: true })
   returning.daemon.start()
   await until('the node that comes back is refused', () =>
-    /data of another cluster[^"]*stop the other, delete its data/.test(logOf(returning.daemon)),
+    /data of another cluster[^"]*choose which to keep and stop the other/.test(
+      logOf(returning.daemon),
+    ),
   )
   await returning.daemon.end('SIGTERM')
   const fresh = await newcomer(daemon, directory)
