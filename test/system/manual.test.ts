@@ -240,6 +240,8 @@ t.test("a cluster with TLS and HAProxy, set up with the manual's files and comma
   const makeCertificates = blockWith('docs/security.md', 'bash', 'openssl req')
   const setupResult = await runBash(`set -e; ${makeSecret}\n${makeCertificates}`, { directory })
   t.equal(setupResult.exitCode, 0, setupResult.errors)
+  const verify = 'openssl verify -x509_strict -CAfile ca.pem server.pem'
+  t.match(await runBash(verify, { directory }), { exitCode: 0 }, 'strict clients accept them')
 
   const password = 'only for this test 1'
   const daemons = ['1', '2', '3'].map(
