@@ -24,8 +24,8 @@ const SHARED: readonly (OptionKey | `${string}.`)[] = [
   'limits.',
   ...leaderOptions.map(({ key }) => key),
 ]
-/** A newcomer always requires sign-in, and the first admin exists by then. */
-const NOT_SHARED: readonly OptionKey[] = ['auth.core', 'auth.admin_password_file']
+/** The first admin exists before any node joins. */
+const NOT_SHARED: readonly OptionKey[] = ['auth.admin_password_file']
 /** Where the cluster has no value, a newcomer keeps its own. */
 const ONLY_IF_SET: readonly OptionKey[] = [
   'auth.oidc.client_secret_file',

@@ -71,9 +71,13 @@ export function authorityFault({ cert, key }: KeyedCertificate): CertificateFaul
   return datesFault(signer) ?? rootFault(cert)
 }
 
-function rootFault(pem: string): CertificateFault | null {
+export function certificatesIn(pem: string): X509Certificate[] {
   const blocks = pem.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? []
-  if (blocks.map(block => new X509Certificate(block)).some(ca => ca.checkIssued(ca))) return null
+  return blocks.map(block => new X509Certificate(block))
+}
+
+function rootFault(pem: string): CertificateFault | null {
+  if (certificatesIn(pem).some(ca => ca.checkIssued(ca))) return null
   return {
     kind: 'trust',
     reason: 'it is an intermediate CA: append those above it, up to the root',
@@ -97,6 +101,7 @@ export async function issueCertificate(
   const der = createPrivateKey(authority.key).export({ type: 'pkcs8', format: 'der' })
   const keys = await webcrypto.subtle.generateKey(P256, true, ['sign'])
   const { serverAuth, clientAuth } = x509.ExtendedKeyUsage
+  const names = hosts.map(value => ({ type: isIP(value) === 0 ? 'dns' : 'ip', value }) as const)
   const cert = await x509.X509CertificateGenerator.create({
     subject: [{ CN: [commonName] }],
     issuer: issuer.subjectName,
@@ -109,9 +114,7 @@ export async function issueCertificate(
       new x509.BasicConstraintsExtension(false, undefined, true),
       new x509.KeyUsagesExtension(x509.KeyUsageFlags.digitalSignature, true),
       new x509.ExtendedKeyUsageExtension([serverAuth, clientAuth]),
-      new x509.SubjectAlternativeNameExtension(
-        hosts.map(value => ({ type: isIP(value) === 0 ? 'dns' : 'ip', value })),
-      ),
+      ...(names.length === 0 ? [] : [new x509.SubjectAlternativeNameExtension(names)]),
       // Python 3.13 and later refuse a certificate without these two.
       await x509.SubjectKeyIdentifierExtension.create(keys.publicKey),
       ...(issuerKeyId === undefined ? [] : [new x509.AuthorityKeyIdentifierExtension(issuerKeyId)]),

@@ -97,7 +97,7 @@ async function nameFault(leaf: X509Certificate, address: string): Promise<Certif
 }
 
 /** @returns an Error if the handshake broke off */
-async function shakeHands({ cert, key, ca }: Pems): Promise<Verdicts | Error> {
+export async function shakeHands({ cert, key, ca }: Pems): Promise<Verdicts | Error> {
   const { connect, createServer } = await import('node:tls')
   const options = { cert, key, ca: ca ?? [], rejectUnauthorized: false }
   const [up, down] = [new PassThrough(), new PassThrough()]

@@ -76,6 +76,7 @@ export {
   tagValue,
 } from './tag-fields.js'
 export { timestamp } from './timestamp.js'
+export { issuedCertificateFault, unpermittedHosts } from './trial-certificate.js'
 export { deliveryUuid, idFromUuid, type UuidKind, uuidFromId } from './uuids.js'
 export { valueAt } from './value-at.js'
 export { programCommit, programRoot, softwareVersion } from './version.js'

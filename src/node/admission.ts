@@ -1,6 +1,13 @@
 // What the service needs from this machine to let others join: its files, and a connection to the newcomer.
 import { connect } from 'node:net'
-import { type Config, type HostPort, parseHostPort, readAuthority } from '../config/index.js'
+import {
+  type Config,
+  certifiedHostOf,
+  type HostPort,
+  parseHostPort,
+  readAuthority,
+} from '../config/index.js'
+import { unpermittedHosts } from '../lib/index.js'
 import type { Admission } from '../service/index.js'
 
 const GREETING_TIMEOUT_MS = 3_000
@@ -22,7 +29,9 @@ export function admissionOf({ authority, secret, sharedOptions }: Config): {
     const { cert, key } = readAuthority(authority)
     return { secret, caCert: cert, caKey: key }
   }
-  return { admission: { options: sharedOptions, readCredentials, expectGreeting } }
+  const mayCertify = async (address: string): Promise<boolean> =>
+    (await unpermittedHosts(readAuthority(authority), [certifiedHostOf(address)])).length === 0
+  return { admission: { options: sharedOptions, readCredentials, mayCertify, expectGreeting } }
 }
 
 function expectGreeting(address: string, line: string): Promise<string | null> {

@@ -1,13 +1,18 @@
 // Which certificate a node shows to whom: a configured one if there is one, otherwise its own.
-import type { CertificatePaths, Config } from '../config/index.js'
+import {
+  type CertificatePaths,
+  type Config,
+  type MemberAddresses,
+  ownCertificateFault,
+  ownHosts,
+} from '../config/index.js'
 import type { HttpTls } from '../http/index.js'
-import { authorityFault, peerCertificateFault, serverCertificateFault } from '../lib/index.js'
+import { peerCertificateFault, serverCertificateFault } from '../lib/index.js'
 import type { Clock, Log } from '../raft/index.js'
 import { CertificateFiles, type FindFault } from './certificate-files.js'
 import type { CleanupStack } from './cleanup-stack.js'
 import type { MembersState } from './cluster-connection.js'
 import { OwnCertificate } from './own-certificate.js'
-import { type MemberAddresses, ownHosts } from './own-hosts.js'
 
 /** PEM texts that change while the node runs. */
 export type LiveCertificates = Pick<CertificateFiles, 'cert' | 'key' | 'ca' | 'onChange'>
@@ -45,7 +50,7 @@ export async function openCertificates(
   const peers = peerTls && watch(peerTls, pems => peerCertificateFault(pems, address))
   const authority =
     config.authority &&
-    watch({ ...config.authority, ca: clientCa }, async pems => authorityFault(pems))
+    watch({ ...config.authority, ca: clientCa }, pems => ownCertificateFault(config, pems))
   let recorded: MemberAddresses | null = null
   const subject = { commonName: `ipam node ${nodeId}`, hosts: () => ownHosts(config, recorded) }
   const own = authority && (await OwnCertificate.open(authority, subject, dependencies))

@@ -1,6 +1,6 @@
 // The certificate that a node makes for itself with the cluster's CA. It lives in memory only, so a node that was off
 // for years starts with a valid one, and renewal needs no other node.
-import { issueCertificate, type KeyedCertificate } from '../lib/index.js'
+import { issueCertificate, type KeyedCertificate, unpermittedHosts } from '../lib/index.js'
 import type { Clock, Log } from '../raft/index.js'
 import type { CertificateFiles } from './certificate-files.js'
 
@@ -20,6 +20,8 @@ export type Subject = { readonly commonName: string; hosts(): readonly string[] 
 type Issued = KeyedCertificate & {
   readonly ca: string
   readonly hosts: readonly string[]
+  /** Those of `hosts` that the CA does not permit. With them, the certificate would be refused for all. */
+  readonly leftOut: readonly string[]
   readonly issuedMs: number
 }
 
@@ -107,7 +109,8 @@ export class OwnCertificate {
   async #renew(): Promise<void> {
     const { clock, log } = this.#dependencies
     this.#current = await issue(this.#authority, this.#subject, clock.wallMs())
-    log.info({ hosts: this.#current.hosts }, 'this node has made a new certificate')
+    const { hosts, leftOut } = this.#current
+    log.info({ hosts, leftOut }, 'this node has made a new certificate')
     for (const listener of this.#listeners) listener()
   }
 
@@ -119,14 +122,15 @@ export class OwnCertificate {
 
 async function issue({ cert, key }: Authority, subject: Subject, nowMs: number): Promise<Issued> {
   const hosts = subject.hosts()
+  const leftOut = await unpermittedHosts({ cert, key }, hosts)
   const issued = await issueCertificate(
     { cert, key },
     {
       commonName: subject.commonName,
-      hosts,
+      hosts: hosts.filter(host => !leftOut.includes(host)),
       notBefore: new Date(nowMs - BACKDATED_MS),
       notAfter: new Date(nowMs + VALID_MS),
     },
   )
-  return { ...issued, ca: cert, hosts, issuedMs: nowMs }
+  return { ...issued, ca: cert, hosts, leftOut, issuedMs: nowMs }
 }

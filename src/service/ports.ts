@@ -130,6 +130,8 @@ export type Admission = {
   /** The options that members share, by key, as in the configuration file; null = the default. */
   readonly options: { readonly [key: string]: unknown }
   readCredentials(): Credentials
+  /** Whether the CA's name constraints permit the host of that host:port. */
+  mayCertify(address: string): Promise<boolean>
   /** Connects, sends nothing, and expects that line. @returns why that failed, as a phrase; null if it came */
   expectGreeting(address: string, line: string): Promise<string | null>
 }

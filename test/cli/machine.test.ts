@@ -1,13 +1,15 @@
 // What `ipam cluster init` and `join` make of their flags, and what they refuse before they write anything.
+import { createSocket } from 'node:dgram'
+import { once } from 'node:events'
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { join } from 'node:path'
 import t from 'tap'
 import { type MachineOptions, machineOf } from '../../src/cli/local/machine.js'
 import { chooseAddress } from '../../src/cli/local/machine-address.js'
-import { requireFreePorts } from '../../src/cli/local/machine-node.js'
+import { requireFreePorts, requirePermittedPorts } from '../../src/cli/local/machine-ports.js'
 import { checkConfiguration, writeMemberFiles } from '../../src/cli/local/member-files.js'
-import { parseVariables } from '../../src/cli/local/service-unit.js'
+import { isKeptFromLowPorts, parseVariables } from '../../src/cli/local/service-unit.js'
 import { formatHostPort } from '../../src/config/index.js'
 import { projectRoot } from '../support/processes.js'
 
@@ -64,6 +66,59 @@ t.test('ports that cannot work are refused', async t => {
   const port = String((server.address() as { port: number }).port)
   const machine = await local(dir, { address: '127.0.0.1', port })
   await t.rejects(requireFreePorts(machine), /in use by another program.* --port/)
+})
+
+t.test('a DNS port that is in use is refused', async t => {
+  const socket = createSocket('udp4')
+  await once(socket.bind(0, '127.0.0.1'), 'listening')
+  t.teardown(() => socket.close())
+  const machine = await local(
+    t.testdir(),
+    {},
+    { IPAM_DNS_LISTEN: `127.0.0.1:${socket.address().port}` },
+  )
+  await t.rejects(
+    requireFreePorts({ ...machine, listen: [], peerListen: [] }),
+    /in use .* dns.listen/,
+  )
+})
+
+t.test('a low port is refused only for a service that may not have it', async t => {
+  const dir = t.testdir()
+  const service = { environment: {}, origins: {}, owner: { uid: 1, gid: 1 }, portMin: 1024 }
+  for (const [options, environment, error] of [
+    [{ port: '443' }, {}, /port 443.* --port.*low-ports.conf/s],
+    [{ raftPort: '1023' }, {}, /port 1023.* --raft-port/],
+    [{}, { IPAM_DNS_LISTEN: '127.0.0.1:53' }, /port 53.* dns.listen/],
+    [{}, { IPAM_DHCP_INTERFACES: 'eth0' }, /port 67.* dhcp.interfaces/],
+  ] as const) {
+    const machine = await local(dir, options, environment)
+    t.throws(() => requirePermittedPorts({ ...machine, service }), error)
+    requirePermittedPorts({ ...machine, service: { ...service, portMin: 0 } })
+    requirePermittedPorts(machine)
+  }
+  requirePermittedPorts({ ...(await local(dir, { port: '1024' })), service })
+})
+
+t.test('a unit is kept from low ports only if that is certain', async t => {
+  const right = 'cap_net_bind_service'
+  for (const [unit, uid, ambient, bounding, privateUsers, noNewPrivileges, isKept] of [
+    ['as shipped', 1, '', '', 'yes', 'yes', true],
+    ['with the drop-in', 1, right, right, 'no', 'yes', false],
+    ['in a user namespace', 1, right, right, 'yes', 'yes', true],
+    ['allowed but not given', 1, '', right, 'no', 'yes', true],
+    ['perhaps with setcap', 1, '', right, 'no', 'no', false],
+    ['as root', 0, '', right, 'no', 'yes', false],
+    ['as root without capabilities', 0, '', '', 'no', 'yes', true],
+  ] as const) {
+    const shown = [
+      `AmbientCapabilities=${ambient}`,
+      `CapabilityBoundingSet=${bounding}`,
+      `PrivateUsers=${privateUsers}`,
+      `NoNewPrivileges=${noNewPrivileges}`,
+    ]
+    t.equal(isKeptFromLowPorts(shown, uid), isKept, unit)
+  }
 })
 
 t.test('the configuration in force is checked, and nothing is written', async t => {

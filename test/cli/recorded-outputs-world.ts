@@ -41,6 +41,7 @@ export async function startWorld(t: Test): Promise<World> {
   harness.admission = {
     options: {},
     readCredentials: () => ({ secret: 'a secret for tests only', caCert, caKey }),
+    mayCertify: async () => true,
     expectGreeting: async () => null,
   }
   const office = await startOffice(t, {}, harness)

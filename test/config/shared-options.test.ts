@@ -11,6 +11,7 @@ t.test(
   async t => {
     const shared = {
       cluster_id: 7,
+      'auth.core': 'open',
       'auth.access_ttl': '90m',
       'auth.password_users': 'admin, ann',
       'http.body_bytes_max': '2MiB',
@@ -21,7 +22,6 @@ t.test(
     const own = {
       data_dir: '/srv/ipam',
       listen: '127.0.0.1:9',
-      'auth.core': 'open',
       'log.level': 'warn',
     }
     const { sharedOptions } = load({ ...shared, ...own }).config
@@ -37,6 +37,7 @@ t.test(
 t.test("a default overrides the newcomer's value, but not its own host names", async t => {
   const { sharedOptions } = load({}).config
   t.equal(sharedOptions['history.retention'], null)
+  t.equal(sharedOptions['auth.core'], null, 'open by default is not open by choice')
   t.notOk('http.hosts' in sharedOptions)
 })
 

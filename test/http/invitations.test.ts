@@ -93,7 +93,12 @@ t.test('a newcomer is checked by a dry run, and then gets its id and the credent
   const port = await raftPort(t, GREETING)
   const { addr } = port
   const checked = await joinWith(invitation, { addr, dry_run: true })
-  t.has(checked.json, { node_id: null, credentials: null, stays_learner: true })
+  t.has(checked.json, {
+    node_id: null,
+    expected_node_id: 2,
+    credentials: null,
+    stays_learner: true,
+  })
   t.strictSame(checked.json.members, [{ node_id: 1, addr: 'a:1', api_addr: 'a:2' }])
   t.has(checked.json.options, { 'history.retention': '30d', cluster_id: null })
   t.has((await asAdmin('GET', INVITATIONS)).json, [{ state: 'open', created_by: 'admin' }])

@@ -58,6 +58,7 @@ kIxu6RzOn/osrx4ZmiCj+27pYrDrAUsF
 const admission: Admission = {
   options: { cluster_id: 100 },
   readCredentials: () => ({ secret: 'the secret', caCert: CA_CERT, caKey: 'the key' }),
+  mayCertify: async () => true,
   expectGreeting: async () => null,
 }
 

@@ -8,6 +8,7 @@ import type { ClusterIdentity } from '../../src/ledger/index.js'
 import { JOIN_SERVER_NAME, makeAuthority, peerCertificateFault } from '../../src/lib/index.js'
 import { openCertificates } from '../../src/node/node-certificates.js'
 import { newAuthority, writeCertificates } from '../support/certificates.js'
+import { caLimits, companyAuthority } from '../support/company-authority.js'
 import { writeAuthority } from '../support/own-authority.js'
 import { SimClock } from '../support/sim-clock.js'
 import { until } from '../system/until.js'
@@ -58,7 +59,7 @@ t.test('one certificate serves peers and clients, from 30 days ago for a year', 
 t.test('it covers the names and addresses of this node, however they are written', async t => {
   const own = (host: string) => [{ node_id: 1, raft_addr: `${host}:1`, api_addr: `${host}:2` }]
   const rows: readonly [ConfigSources['flags'], covered: string[], others?: string[]][] = [
-    [{}, ['10.0.0.1', 'node1.example.com', JOIN_SERVER_NAME], ['node2.example.com', 'localhost']],
+    [{}, ['10.0.0.1', 'node1.example.com'], ['node2.example.com', 'localhost', JOIN_SERVER_NAME]],
     [{ 'http.hosts': 'ipam.example.com,192.0.2.7' }, ['ipam.example.com', '192.0.2.7']],
     [{ 'http.public_url': 'https://[2001:db8::5]:444/ipam' }, ['2001:db8::5']],
     [{ listen: '0.0.0.0:8080' }, ['localhost', '127.0.0.1', '::1'], ['0.0.0.0']],
@@ -145,4 +146,23 @@ t.test('configured certificates win, but not for joining', async t => {
     'http.tls.client_ca': companyFiles(directory).ca,
   }))
   t.same([own.http?.ca, own.peers?.ca], [company.ca, authority.cert], 'client_ca needs no cert')
+})
+
+t.test('it leaves out the hosts that the CA does not permit', async t => {
+  const limited = await companyAuthority({ root: caLimits.names })
+  const { certificates, leaf } = await open(t, directory => {
+    writeAuthority(directory, limited)
+    return { listen: '0.0.0.0:8080' }
+  })
+  const { peers } = certificates
+  t.equal(leaf().subjectAltName, 'DNS:node1.example.com, IP Address:127.0.0.1')
+  t.equal(peers && (await peerCertificateFault(peers, 'node1.example.com:5001')), null)
+})
+
+t.test("a new CA that does not permit the node's address is not taken", async t => {
+  const { certificates, directory, logged } = await open(t)
+  writeAuthority(directory, await companyAuthority({ root: caLimits.names }))
+  certificates.reload()
+  await until('the log says why', () => /stays in use.*do not permit 10.0.0.1/.test(logged.join()))
+  t.equal(certificates.peers?.ca, authority.cert)
 })

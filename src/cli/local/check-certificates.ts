@@ -1,6 +1,12 @@
 // Reports certificates that clients or the other nodes would refuse, before the node starts.
-import { type Config, readAuthority, readCertificates } from '../../config/index.js'
-import { authorityFault, peerCertificateFault, serverCertificateFault } from '../../lib/index.js'
+import {
+  type Config,
+  ownCertificateFault,
+  publicHosts,
+  readAuthority,
+  readCertificates,
+} from '../../config/index.js'
+import { peerCertificateFault, serverCertificateFault, unpermittedHosts } from '../../lib/index.js'
 import { CommandError, exitCodes } from '../index.js'
 
 /**
@@ -10,17 +16,24 @@ import { CommandError, exitCodes } from '../index.js'
  * @throws CommandError
  */
 export async function checkCertificates(
-  { authority, httpTls, peerTls, nodes, nodeId, join }: Config,
+  config: Config,
   { isStrict, warn }: { readonly isStrict: boolean; readonly warn: (text: string) => void },
 ): Promise<void> {
+  const { authority, httpTls, peerTls, nodes, nodeId, join } = config
   const report = (problem: string, isFatal: boolean) => {
     if (isStrict || isFatal) throw new CommandError(problem, exitCodes.usage)
     warn(`warning: ${problem}\n`)
   }
   if (authority !== null) {
-    const fault = authorityFault(readAuthority(authority))
+    const signer = readAuthority(authority)
+    const fault = await ownCertificateFault(config, signer)
     if (fault !== null)
       report(`certificates made with ${authority.cert} would be refused: ${fault.reason}`, false)
+    // Never a fault: that name usually leads to a proxy, which has a certificate of its own.
+    for (const host of httpTls === null ? await unpermittedHosts(signer, publicHosts(config)) : [])
+      warn(
+        `note: ${authority.cert} does not permit ${host}, the host of http.public_url, so this node's certificate is not for it\n`,
+      )
   }
   if (peerTls !== null) {
     const address = nodes.find(node => node.nodeId === nodeId)?.raftAddress ?? null

@@ -1,8 +1,21 @@
 // Makes this machine the first member of a cluster with sign-in and TLS. A single node keeps its data.
 import { mkdir } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
-import { isLoopbackHost, parseHostPort, readAuthority, readSecret } from '../../config/index.js'
-import { escapeControls, makeAuthority, pathExists } from '../../lib/index.js'
+import {
+  type Config,
+  ConfigError,
+  isLoopbackHost,
+  ownCertificateFault,
+  parseHostPort,
+  readAuthority,
+  readSecret,
+} from '../../config/index.js'
+import {
+  escapeControls,
+  type KeyedCertificate,
+  makeAuthority,
+  pathExists,
+} from '../../lib/index.js'
 import {
   type DirectoryContents,
   firstAdminPasswordReader,
@@ -16,12 +29,12 @@ import { type Machine, machineOf } from './machine.js'
 import {
   contentsOf,
   moveDataAside,
-  requireFreePorts,
   shellWord,
   startLine,
   startNode,
   whileStopped,
 } from './machine-node.js'
+import { requireFreePorts, requirePermittedPorts } from './machine-ports.js'
 import {
   checkConfiguration,
   type MemberFiles,
@@ -40,7 +53,8 @@ export async function initCluster(options: InitOptions, io: ProcessIo): Promise<
   const contents = await contentsOf(machine)
   refuseSecondCluster(machine, contents)
   const settings = settingsOf(machine, contents)
-  await checkConfiguration(machine, settings)
+  await requireFitAuthority(machine, await checkConfiguration(machine, settings))
+  requirePermittedPorts(machine)
   const caFile =
     contents.kind === 'single'
       ? await grow({ machine, settings, contents, isAgreed: options.yes === true }, io)
@@ -157,10 +171,30 @@ async function filesOf(
     secretFile !== null && pathExists(secretFile)
       ? readSecret(secretFile, true)
       : await readOrCreateOwnSecret(dataDirectory)
-  const { 'tls.ca_cert': cert, 'tls.ca_key': key } = given
-  const isKept = typeof cert === 'string' && typeof key === 'string' && pathExists(key)
-  const authority = isKept ? readAuthority({ cert, key }) : await makeAuthority()
+  const authority = keptAuthority(given) ?? (await makeAuthority())
   return { ...settings, secret: secret as string, authority }
+}
+
+/** The CA that is configured already, such as a company's. @throws CommandError */
+function keptAuthority(given: Machine['given']): KeyedCertificate | null {
+  const { 'tls.ca_cert': cert, 'tls.ca_key': key } = given
+  if (typeof cert !== 'string' || typeof key !== 'string' || !pathExists(key)) return null
+  try {
+    return readAuthority({ cert, key })
+  } catch (error) {
+    if (error instanceof ConfigError) throw new CommandError(error.message, exitCodes.usage)
+    throw error
+  }
+}
+
+async function requireFitAuthority(machine: Machine, config: Config): Promise<void> {
+  const authority = keptAuthority(machine.given)
+  const fault = authority && (await ownCertificateFault(config, authority))
+  if (fault === null) return
+  throw new CommandError(
+    `certificates made with ${pathsOf(machine).cert} would be refused: ${fault.reason}`,
+    exitCodes.usage,
+  )
 }
 
 /** Two clusters would hand out the same addresses. */

@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { createInterface } from 'node:readline'
 import type { Api } from '../../client/index.js'
+import { loadConfig } from '../../config/index.js'
 import {
   decodeJoinToken,
   fingerprintOf,
@@ -12,19 +13,15 @@ import {
 } from '../../lib/index.js'
 import { COMMAND_VERSION, type DirectoryContents } from '../../node/index.js'
 import { CommandError, exitCodes, localTime, type ProcessIo } from '../index.js'
+import { checkCertificates } from './check-certificates.js'
 import type { JoinOptions } from './join.js'
 import { askAdmission, awaitVote, type Newcomer, preview, rehearse } from './join-exchange.js'
 import { type JoinNonce, joinNonce } from './join-nonce.js'
+import { settingsOf, signInNotes } from './join-settings.js'
 import { type Machine, machineOf } from './machine.js'
-import {
-  contentsOf,
-  moveDataAside,
-  requireFreePorts,
-  shellWord,
-  startNode,
-  whileStopped,
-} from './machine-node.js'
-import { checkConfiguration, type MemberSettings, writeMemberFiles } from './member-files.js'
+import { contentsOf, moveDataAside, shellWord, startNode, whileStopped } from './machine-node.js'
+import { requireFreePorts, requirePermittedPorts } from './machine-ports.js'
+import { checkConfiguration, writeMemberFiles } from './member-files.js'
 
 const INTERRUPTS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 
@@ -55,11 +52,20 @@ export async function joinCluster(
     io.stdout(`This machine has joined already, as node ${work.nodeId}.\n`)
     return bringUp(machine, newcomer, [], io)
   }
+  requirePermittedPorts(machine)
   // The service is stopped for the rehearsal too, as a member that has lost its data waits on the Raft port.
   const joined = await whileStopped(machine, () =>
     abortingOnInterrupt(interruption, () => becomeMember(machine, newcomer, nonce)),
   )
   io.stdout(describe(joined, machine))
+  for (const note of signInNotes(joined, machine)) io.stdout(`${note}\n`)
+  // The member has checked the address. The rest needs the CA, which this machine has only now.
+  const { config } = loadConfig({
+    file: machine.configFile,
+    environment: machine.environment,
+    flags: {},
+  })
+  await checkCertificates(config, { isStrict: false, warn: io.stderr })
   await bringUp(machine, newcomer, joined.members, io)
   if (machine.service === null && !joined.has_connected)
     io.stdout(`Its place is cancelled unless it has started by ${localTime(joined.expires_at)}.\n`)
@@ -167,14 +173,17 @@ async function becomeMember(
       `this machine joined with that invitation as node ${offer.node_id}, but that node's data is not in ${machine.dataDirectory}. If it is lost, join with a new line from: ipam cluster invite --replace ${offer.node_id}`,
       exitCodes.refused,
     )
-  await checkConfiguration(machine, settingsOf(offer))
+  await checkConfiguration(machine, settingsOf(offer, machine))
   await nonce.store()
   const joined = await askAdmission(newcomer, offer.members)
   if (joined.credentials === null) throw new Error('the cluster answered without its secret')
   const { secret, ca_cert: cert, ca_key: key } = joined.credentials
+  const settings = settingsOf(joined, machine)
   try {
+    // Another newcomer may have taken the id of the rehearsal.
+    await checkConfiguration(machine, settings)
     if (contents.kind === 'untouched' && !isOwnData) await moveDataAside(machine)
-    await writeMemberFiles(machine, { ...settingsOf(joined), secret, authority: { cert, key } })
+    await writeMemberFiles(machine, { ...settings, secret, authority: { cert, key } })
   } catch (error) {
     throw new CommandError(
       `this machine was admitted as node ${joined.node_id}, but its files were not written (${(error as Error).message}): correct that, and run the same command again`,
@@ -182,11 +191,6 @@ async function becomeMember(
     )
   }
   return joined
-}
-
-/** A rehearsal has no id yet, and any will do to try the configuration. An option that is null has its default. */
-function settingsOf({ node_id, options }: Api.Joined): MemberSettings {
-  return { nodeId: node_id ?? 1, clusterId: Number(options.cluster_id ?? 1), options }
 }
 
 function describe({ node_id, replaces, stays_learner }: Api.Joined, machine: Machine): string {

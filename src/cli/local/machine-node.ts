@@ -1,8 +1,6 @@
 // Stops and starts this machine's node for `ipam cluster init` and `join`, and looks after its data directory.
 import { lchown, readdir, stat } from 'node:fs/promises'
-import { createServer } from 'node:net'
 import { join } from 'node:path'
-import { formatHostPort } from '../../config/index.js'
 import { pathExists } from '../../lib/index.js'
 import type { DirectoryContents } from '../../node/index.js'
 import { CommandError, exitCodes, type ProcessIo } from '../index.js'
@@ -66,28 +64,6 @@ async function returnDataToOwner({ dataDirectory, service }: Machine): Promise<v
 /** Call it while the node is stopped. @returns where the data is now */
 export async function moveDataAside({ dataDirectory }: Machine): Promise<string> {
   return (await import('../../node/index.js')).moveContentsAside(dataDirectory)
-}
-
-/** Call it while the node is stopped. @throws CommandError if the node could not listen */
-export async function requireFreePorts({ listen, peerListen }: Machine): Promise<void> {
-  const wanted = [
-    ...listen.map(address => ({ address, flag: '--port' })),
-    ...peerListen.map(address => ({ address, flag: '--raft-port' })),
-  ]
-  for (const { address, flag } of wanted) {
-    const error = await new Promise<NodeJS.ErrnoException | null>(resolve => {
-      const server = createServer(socket => socket.destroy()).once('error', resolve)
-      server.listen(address, () => server.close(() => resolve(null)))
-    })
-    if (error === null) continue
-    const place = formatHostPort(address)
-    throw new CommandError(
-      error.code === 'EADDRINUSE'
-        ? `${place} is in use by another program. Stop that, or choose another port with ${flag}`
-        : `this user cannot listen on ${place} (${error.code}). Choose another --address or ${flag}`,
-      exitCodes.refused,
-    )
-  }
 }
 
 /** After `whileStopped`: waits until the service is ready, or says how to start the node. @throws CommandError */

@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import {
+  type Config,
   ConfigError,
   editConfigText,
   environmentName,
@@ -38,12 +39,13 @@ const PUBLIC = 0o644
 
 /**
  * Tries the configuration that the node would run with, on a throwaway secret and CA. Changes nothing.
+ * @returns that configuration, whose secret and CA are gone
  * @throws CommandError if it is invalid, or a variable would override it
  */
 export async function checkConfiguration(
   machine: Machine,
   { nodeId = 1, clusterId = 1, options = {} }: Partial<MemberSettings>,
-): Promise<void> {
+): Promise<Config> {
   const settings = { nodeId, clusterId, options }
   const folder = await mkdtemp(join(tmpdir(), 'ipam-'))
   const file = join(folder, 'cluster.yaml')
@@ -60,7 +62,7 @@ export async function checkConfiguration(
     await writeFile(flags.secret_file, randomUUID())
     await writeFile(flags['tls.ca_cert'], cert)
     await writeFile(flags['tls.ca_key'], key)
-    loadConfig({ file, environment: machine.environment, flags })
+    return loadConfig({ file, environment: machine.environment, flags }).config
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error
     throw new CommandError(error.message.replaceAll(file, machine.configFile), exitCodes.usage)
@@ -136,7 +138,7 @@ function optionsOf(
     secret_file: paths.secret,
     'tls.ca_cert': paths.cert,
     'tls.ca_key': paths.key,
-    'auth.core': 'required',
+    'auth.core': 'auth.core' in options ? options['auth.core'] : 'required',
   }
 }
 

@@ -10,16 +10,21 @@ export type ServiceUnit = {
   /** Where each variable is set, for messages. */
   readonly origins: Readonly<Record<string, string>>
   readonly owner: { readonly uid: number; readonly gid: number }
+  /** The lowest port on which it may listen. */
+  readonly portMin: number
 }
 
 const UNIT = 'ipam.service'
 const COMMAND_MS_MAX = 120_000
 const JOURNAL_LINES = 8
+const UNPRIVILEGED_PORT_FILE = '/proc/sys/net/ipv4/ip_unprivileged_port_start'
+const UNPRIVILEGED_PORT_DEFAULT = 1024
 
 /** @returns null without systemd, or without the unit @throws CommandError if it cannot be managed */
 export async function findServiceUnit(): Promise<ServiceUnit | null> {
   if (!pathExists('/run/systemd/system')) return null
-  const properties = '--property=LoadState,User,Environment,EnvironmentFiles'
+  const properties =
+    '--property=LoadState,User,Environment,EnvironmentFiles,AmbientCapabilities,CapabilityBoundingSet,NoNewPrivileges,PrivateUsers'
   const shown = (await mustRun('systemctl', ['show', properties, UNIT])).split('\n')
   const values = (name: string) =>
     shown.filter(line => line.startsWith(`${name}=`)).map(line => line.slice(name.length + 1))
@@ -49,7 +54,26 @@ export async function findServiceUnit(): Promise<ServiceUnit | null> {
     if (pathExists(file)) take(parseVariables(readFileSync(file, 'utf8')), file)
   const user = values('User')[0] || 'root'
   const idOf = async (flag: string) => Number(await mustRun('id', [flag, user]))
-  return { environment, origins, owner: { uid: await idOf('-u'), gid: await idOf('-g') } }
+  const owner = { uid: await idOf('-u'), gid: await idOf('-g') }
+  const portMin = isKeptFromLowPorts(shown, owner.uid) ? readUnprivilegedPortMin() : 0
+  return { environment, origins, owner, portMin }
+}
+
+/** False in doubt, so that a unit of the user's own is not refused. @param shown lines of `systemctl show` */
+export function isKeptFromLowPorts(shown: readonly string[], uid: number): boolean {
+  const lacksCapability = (set: string): boolean =>
+    shown.some(line => line.startsWith(`${set}=`) && !line.includes('cap_net_bind_service'))
+  // A capability in a user namespace does not count on the machine's network.
+  if (shown.includes('PrivateUsers=yes') || lacksCapability('CapabilityBoundingSet')) return true
+  // Without NoNewPrivileges, the right may come from setcap or authbind.
+  return (
+    uid !== 0 && lacksCapability('AmbientCapabilities') && shown.includes('NoNewPrivileges=yes')
+  )
+}
+
+function readUnprivilegedPortMin(): number {
+  if (!pathExists(UNPRIVILEGED_PORT_FILE)) return UNPRIVILEGED_PORT_DEFAULT
+  return Number(readFileSync(UNPRIVILEGED_PORT_FILE, 'utf8'))
 }
 
 /** Reads the lines of an `EnvironmentFile`. */

@@ -33,6 +33,8 @@ export type Newcomer = {
 export type Welcome = {
   /** null in a dry run, unless this newcomer has joined before. */
   readonly nodeId: number | null
+  /** Its id, or the one that it would get now. */
+  readonly expectedNodeId: number
   /** Whether a data directory is bound to that id. No other can take its place. */
   readonly hasConnected: boolean
   /** Whether its joining is complete: it votes, and the member that it replaces is gone. */
@@ -83,6 +85,7 @@ export async function admit(
   const joining = await readJoining(access, command)
   const admission = requireAdmission(service)
   requireFit(service, newcomer, aheadMs)
+  await requireCertifiable(admission, raftAddress)
   if (isDryRun) {
     await requireReachable(service, joining, command)
     return { ...placeOf(service, joining), options: admission.options, credentials: null }
@@ -112,6 +115,14 @@ function requireFit({ cluster, nodeView }: Service, newcomer: Newcomer, aheadMs:
     throw new ServiceRefused({ code: 'join-version', isNewer, version, commandVersion, ...own })
   if (Math.abs(aheadMs) > CLOCKS_APART_MS_MAX)
     throw new ServiceRefused({ code: 'join-clock', aheadMs, nodeId: cluster.nodeId })
+}
+
+/** The newcomer cannot find that out, as it gets the CA only by using the invitation. */
+async function requireCertifiable(admission: Admission, raftAddress: string): Promise<void> {
+  if (await admission.mayCertify(raftAddress)) return
+  const reason =
+    "the name constraints of the cluster's CA do not permit that host. Join with an --address that they permit"
+  throw new Refused({ code: 'invalid', field: 'addr', value: raftAddress, reason })
 }
 
 /** The newcomer greets with the hash of its nonce, which tells it from whatever else may listen there. */
@@ -148,7 +159,14 @@ function placeOf(service: Service, { invitation: { use, replaces, createdMs }, n
   const expiresMs = createdMs + INVITATION_TTL_MS
   const isChanging = votersOutgoing.length > 0 || members.some(each => each.nodeId === replaces)
   const progress = { hasConnected, hasVote: voters.includes(nodeId) && !isChanging, staysLearner }
-  return { nodeId: use?.nodeId ?? null, ...progress, expiresMs, replaces, others }
+  return {
+    nodeId: use?.nodeId ?? null,
+    expectedNodeId: nodeId,
+    ...progress,
+    expiresMs,
+    replaces,
+    others,
+  }
 }
 
 function membersOf({ nodeView }: Service): readonly Member[] {

@@ -57,6 +57,13 @@ const Joined = view<Welcome>('Joined', {
     }),
     ({ nodeId }) => nodeId,
   ],
+  expected_node_id: [
+    Type.Integer({
+      description:
+        'In a dry run, the id that it gets unless another node joins first. Otherwise `node_id`.',
+    }),
+    ({ expectedNodeId }) => expectedNodeId,
+  ],
   has_connected: [
     Type.Boolean({
       description: 'That node has run, so only its data directory can go on under the id.',

@@ -2,8 +2,8 @@
 import { isIP } from 'node:net'
 import { hostname, networkInterfaces } from 'node:os'
 import { domainToASCII } from 'node:url'
-import { type Config, isLoopbackHost, parseHostPort } from '../config/index.js'
-import { JOIN_SERVER_NAME } from '../lib/index.js'
+import type { Config } from './load.js'
+import { isLoopbackHost, parseHostPort } from './values.js'
 
 export type HostOptions = Pick<
   Config,
@@ -19,19 +19,48 @@ export function ownHosts(options: HostOptions, recorded: MemberAddresses | null)
   const listed = options.nodes.find(node => node.nodeId === options.nodeId)
   const named = [listed, recorded]
     .flatMap(member => (member ? [member.apiAddress, member.raftAddress] : []))
-    .map(address => parseHostPort(address)?.host ?? '')
+    .map(certifiedHostOf)
   const bound = [...options.listen, ...options.peerListen].map(({ host }) => asCertified(host))
   const isEverywhere = bound.some(host => EVERY_ADDRESS.includes(host))
-  const hosts = [
+  return distinct([
     ...named,
     ...bound,
     ...options.listedHostNames,
-    options.publicUrl === null ? '' : new URL(options.publicUrl).hostname,
+    ...publicHosts(options),
     ...(isEverywhere || bound.some(isLoopbackHost) ? LOOPBACK : []),
     ...(isEverywhere && listed === undefined ? machineHosts() : []),
-    JOIN_SERVER_NAME,
-  ].map(asCertified)
-  return [...new Set(hosts)].filter(host => host !== '' && !EVERY_ADDRESS.includes(host))
+  ])
+}
+
+/** Those without which peers or clients would refuse the node. The others are a convenience. */
+export function requiredHosts({
+  nodes,
+  nodeId,
+  peerTls,
+  httpTls,
+  listedHostNames,
+}: Config): string[] {
+  const { raftAddress = '', apiAddress = '' } = nodes.find(node => node.nodeId === nodeId) ?? {}
+  return distinct([
+    ...(peerTls === null ? [certifiedHostOf(raftAddress)] : []),
+    ...(httpTls === null ? [certifiedHostOf(apiAddress), ...listedHostNames] : []),
+  ])
+}
+
+/** The host of `http.public_url`, if there is one. */
+export function publicHosts({ publicUrl }: HostOptions): string[] {
+  return publicUrl === null ? [] : distinct([new URL(publicUrl).hostname])
+}
+
+/** @param address host:port */
+export function certifiedHostOf(address: string): string {
+  return asCertified(parseHostPort(address)?.host ?? '')
+}
+
+function distinct(hosts: readonly string[]): string[] {
+  return [...new Set(hosts.map(asCertified))].filter(
+    host => host !== '' && !EVERY_ADDRESS.includes(host),
+  )
 }
 
 function machineHosts(): string[] {

@@ -1,0 +1,66 @@
+// What a newcomer takes from the cluster's answer, and what its administrator must know about its sign-in.
+import type { Api } from '../../client/index.js'
+import { environmentName, isLoopbackHost } from '../../config/index.js'
+import { CommandError, exitCodes } from '../index.js'
+import type { Machine } from './machine.js'
+import type { MemberSettings } from './member-files.js'
+
+/** An older member tells neither `expected_node_id` nor `auth.core`. */
+type Offer = Pick<Api.Joined, 'node_id' | 'options'> & { readonly expected_node_id?: number }
+
+/** An option that is null has its default. @throws CommandError if a variable sets an id that cannot be checked */
+export function settingsOf(offer: Offer, machine: Machine): MemberSettings {
+  const nodeId = offer.node_id ?? offer.expected_node_id
+  if (nodeId === undefined) refuseIdVariable(machine)
+  const options = { ...offer.options, 'auth.core': coreAuthOf(offer, machine) }
+  // Without an id, any will do to try the configuration.
+  return { nodeId: nodeId ?? 1, clusterId: Number(offer.options.cluster_id ?? 1), options }
+}
+
+/** Sentences for a node that is open, or that may not answer as the members do. */
+export function signInNotes(offer: Offer, machine: Machine): string[] {
+  const notes = coreAuthNotes(offer, machine)
+  const clientCa = 'http.tls.client_ca'
+  if (machine.given[clientCa] === undefined || clientCa in offer.options) return notes
+  return [
+    ...notes,
+    `Unlike the members, this node asks clients for a certificate: it has kept its ${clientCa}.`,
+  ]
+}
+
+function coreAuthNotes(offer: Offer, machine: Machine): string[] {
+  switch (offer.options['auth.core']) {
+    case 'required':
+      return []
+    case 'open':
+      return [
+        'Like the members, this node has auth.core: open. Everybody who reaches it can change every address without signing in.',
+      ]
+    case null:
+      return [
+        coreAuthOf(offer, machine) === null
+          ? 'Like the members, this node has no auth.core. Everybody on this machine can change every address without signing in.'
+          : 'The members have no auth.core, and so are open to their own machine. This node listens beyond loopback, and has auth.core: required. Give all of them the same value.',
+      ]
+    default:
+      return [
+        `This node has auth.core: required. The member that answered is too old to tell its own: if the members are open, change it in ${machine.configFile} and restart the node.`,
+      ]
+  }
+}
+
+/** Only a node on loopback may leave it unset. */
+function coreAuthOf({ options }: Offer, { listen }: Machine): unknown {
+  const theirs = options['auth.core']
+  if (theirs === null && listen.every(({ host }) => isLoopbackHost(host))) return null
+  return theirs ?? 'required'
+}
+
+function refuseIdVariable({ environment, service }: Machine): void {
+  const name = environmentName('node')
+  if (environment[name] === undefined) return
+  throw new CommandError(
+    `${name}=${environment[name]} in ${service?.origins[name] ?? 'the environment'} would override the id that the cluster gives this node. Remove it there, and run this again`,
+    exitCodes.usage,
+  )
+}
