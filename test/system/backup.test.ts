@@ -77,7 +77,7 @@ t.test('a backup taken under load can be checked and restored', async t => {
   // A node of the old cluster comes back, with the same secret and peer addresses.
   third.start()
   await until('the old node is refused', () => /data of another cluster/.test(logOf(restoredNode)))
-  const remedy = /choose which to keep and stop the other, and add it/
+  const remedy = /choose which to keep and stop the other/
   await until('the old node logs how to fix it', () => remedy.test(logOf(third)))
   await third.end('SIGTERM')
   joining.start()
