@@ -17,7 +17,7 @@ t.test('the certificate that the node would make is verified against its CA', as
   const limited = await companyAuthority({ intermediate: caLimits.names })
   const limitedAbove = await companyAuthority({ root: caLimits.names })
   const forServers = await companyAuthority({ intermediate: caLimits.servers })
-  const wrongRoot = { ...limited, cert: `${certificatesIn(limited.cert)[0]}${ca}` }
+  const wrongRoot = { ...limited, cert: `${certificatesIn(limited.cert)[0]}${issue().ca}` }
   const at = (host: string) => ({
     nodes: [{ node_id: 1, raft_addr: `${host}:1`, api_addr: `${host}:2` }],
   })
