@@ -200,7 +200,9 @@ function peerAddresses(
     const others = [...configured, ...listedOrDiscovered]
       .filter(other => other.nodeId === nodeId && other.raftAddress !== raftAddress)
       .map(other => other.raftAddress)
-    return { nodeId, raftAddress, otherAddresses: [...new Set(others)] }
+    const member = cluster?.members.find(each => each.nodeId === nodeId)
+    const isAwaited = member?.invited === true && member.dataUuid === null
+    return { nodeId, raftAddress, otherAddresses: [...new Set(others)], isAwaited }
   })
 }
 

@@ -38,6 +38,9 @@ import { readinessChecks } from './readiness.js'
 import { checkForRecovery } from './recovery-stop.js'
 import { startMember } from './running-member.js'
 
+/** By then the members have called a newcomer that they know. */
+const USUAL_WAIT_MS = 15_000
+
 export type IpamNode = {
   /** The first HTTP address, with the port that the system chose. */
   readonly httpAddress: HostPort
@@ -100,7 +103,7 @@ export async function openNode(
     closing.add('waiting requests', () => http.close())
     const servers = await openServers(config, { log, registry }, closing)
     const failed = failure.promise
-    const members = await unlessFailed(join(joining, closing, nodeEnvironment.abort), failed)
+    const members = await unlessFailed(join(joining, closing, nodeEnvironment.abort, log), failed)
     const state = await openState(config, nodeLog, members, {
       log,
       closing,
@@ -153,16 +156,22 @@ async function join(
   { transport, bootstrap }: ClusterConnection,
   closing: CleanupStack,
   abort: AbortSignal,
+  log: Log,
 ): Promise<readonly BootstrapMember[]> {
   // Messages are dropped until the Raft driver installs its own handlers.
   transport.handlers = { onMessages: () => {}, onApplication: () => {}, onPeer: () => {} }
   await transport.start()
   closing.add('peer link', () => transport.close())
   bootstrap.start()
+  const cancelWarning = systemClock.after(USUAL_WAIT_MS, () => {
+    const state = bootstrap.state()
+    if (state.type === 'waiting')
+      log.warn({ reason: state.reason }, 'waiting: this node is not a member')
+  })
   return unlessAborted(
     Promise.race([bootstrap.whenBootstrapped, rejectOnFinalRefusal(bootstrap)]),
     abort,
-  )
+  ).finally(cancelWarning)
 }
 
 /** Starts Raft and the leader's jobs, then serves HTTP requests once the cluster is initialized. */

@@ -49,6 +49,8 @@ export type PeerAddress = {
   readonly raftAddress: string
   /** Fallback addresses, tried in turn while the peer is unreachable. */
   readonly otherAddresses?: readonly string[]
+  /** It has joined by invitation and was not started yet, so its silence is no fault. */
+  readonly isAwaited?: boolean
 }
 
 export interface Transport {

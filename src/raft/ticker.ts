@@ -4,6 +4,9 @@ import type { Clock, Log } from './ports.js'
 
 /** Minimum timer delay, so that rounding errors do not cause extra wakeups. */
 const DELAY_MIN_MS = 1
+/** A node is still loading its other parts when the ticks begin, so a short stall is usual then. */
+const STARTING_MS = 5_000
+const STARTING_STALL_MS_MAX = 1_000
 
 /** A gap of more than `stallTicksMax` ticks between two clock readings counts as a stall of the process. */
 export type TickerOptions = { readonly tickMs: number; readonly stallTicksMax: number }
@@ -17,6 +20,7 @@ export type TickerDependencies = {
 export class Ticker {
   readonly #options: TickerOptions
   readonly #dependencies: TickerDependencies
+  #startedMs = 0
   #lastMs = 0
   #cancel: (() => void) | null = null
 
@@ -27,6 +31,7 @@ export class Ticker {
 
   start(): void {
     this.#lastMs = this.#dependencies.clock.monotonicMs()
+    this.#startedMs = this.#lastMs
     this.#arm(this.#options.tickMs)
   }
 
@@ -60,7 +65,8 @@ export class Ticker {
    */
   #wakeFromStall(stallMs: number): void {
     const { clock, log, metrics, onTicks } = this.#dependencies
-    log.warn({ stallMs: Math.round(stallMs) }, 'this process stalled')
+    const isUsual = this.#lastMs - this.#startedMs < STARTING_MS && stallMs < STARTING_STALL_MS_MAX
+    log[isUsual ? 'info' : 'warn']({ stallMs: Math.round(stallMs) }, 'this process stalled')
     metrics.loopStallSeconds?.(stallMs / 1000)
     clock.soon(() => {
       if (this.#cancel !== null) onTicks(this.#options.stallTicksMax)

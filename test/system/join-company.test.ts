@@ -59,3 +59,15 @@ t.test('so does join, and the newcomer is as open as the member', async t => {
   second.daemon.start()
   t.same(await untilOpen(second), [])
 })
+
+t.test('neither node has logged a warning', async t => {
+  const lines = [first, second].flatMap(({ daemon }) =>
+    readFileSync(daemon.options.logFile, 'utf8').split('\n'),
+  )
+  // A busy machine causes these at any time.
+  const ofLoad = /this process stalled|the log disk is not responding/
+  t.same(
+    lines.filter(line => /"level":"(warn|error)"/.test(line) && !ofLoad.test(line)),
+    [],
+  )
+})

@@ -191,9 +191,15 @@ export class ClusterBootstrap {
         )
         this.#begun.resolve(state.members)
         return
-      case 'waiting':
-        log.warn({ reason: state.reason }, 'waiting: this node is not a member')
+      case 'waiting': {
+        // Every newcomer begins like this, until a member calls.
+        const isUsual = this.#config.join && this.#ownData.logEmpty && this.#knownPeers.size === 0
+        log[isUsual ? 'info' : 'warn'](
+          { reason: state.reason },
+          'waiting: this node is not a member',
+        )
         return
+      }
       case 'gathering':
         if (state.problems.length === 0)
           log.info({ missing: state.missing }, 'waiting for the nodes of a new cluster')

@@ -92,9 +92,11 @@ export class PeerListener {
     server.on(tls === null ? 'connection' : 'secureConnection', (socket: Socket) =>
       this.#admit(socket),
     )
-    server.on('tlsClientError', error => {
+    server.on('tlsClientError', (error, socket: { readonly _parent?: Socket }) => {
       this.#context.counters.unauthenticatedClosed += 1
-      this.#context.refusals.tlsFailed(error.message)
+      // Whoever has sent nothing has only tried the port, as `ipam cluster join` does. A refused certificate gives the
+      // same error, and only the TCP socket counts the bytes of a handshake.
+      if (socket._parent?.bytesRead !== 0) this.#context.refusals.tlsFailed(error.message)
     })
     server.on('clientError', (_, socket) => socket.destroy())
     server.on('request', (_, response) => {

@@ -197,7 +197,7 @@ export class OutgoingLink {
     const retryMs = Math.max(limits.backoffMinMs, (ceilingMs / 2) * (1 + random()))
     this.#attempts += 1
     log.debug({ peer: this.address, reason, retryMs }, 'peer unreachable')
-    this.#warnIfUnreachable(reason)
+    if (this.#target.isAwaited !== true) this.#warnIfUnreachable(reason)
     this.#addressIndex += 1
     this.#cancelRetry = clock.after(retryMs, () => {
       this.#cancelRetry = null

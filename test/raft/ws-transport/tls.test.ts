@@ -1,5 +1,6 @@
 // Tests the peer link over mutual TLS: both sides need a certificate from the same authority.
 // `one.dialPeers(two)` makes node one dial node two. A node's `events` are its peers' connects and disconnects.
+import { createConnection } from 'node:net'
 import t from 'tap'
 import { isPeerPortAnswering } from '../../../src/raft/index.js'
 import { newAuthority } from '../../support/certificates.js'
@@ -70,4 +71,30 @@ t.test('a TLS connection that sends nothing is closed after the handshake timeou
 t.test('without TLS, nodes that share the secret connect', async t => {
   const [one, two] = await startPair(t)
   t.ok(isConnected(one, 2) && isConnected(two, 1))
+})
+
+t.test('trying the port without sending anything logs no warning', async t => {
+  const one = await startNode(t, { nodeId: 1, tls: issue() })
+  const socket = createConnection(one.port(), '127.0.0.1', () => socket.destroy())
+  await until(() => one.transport.counters.unauthenticatedClosed === 1)
+  t.same(
+    one.lines.filter(({ level }) => level === 'warn'),
+    [],
+  )
+})
+
+t.test('a peer that cannot be reached is warned of, unless it is still awaited', async t => {
+  const one = await startNode(t, { nodeId: 1, tls: issue(), limits: { unreachableMs: 0 } })
+  // The dial fails at once, so the first peer has failed before the second.
+  const raftAddress = 'no address'
+  one.transport.setPeers([
+    { nodeId: 2, raftAddress, isAwaited: true },
+    { nodeId: 3, raftAddress },
+  ])
+  const warned = () => one.lines.filter(({ message }) => message === 'peer cannot be reached')
+  await until(() => warned().length > 0)
+  t.same(
+    warned().map(({ fields }) => (fields as { peer: number }).peer),
+    [3],
+  )
 })
