@@ -132,7 +132,7 @@ export class UnlistedNodeError extends ConfigError {}
 /** Validated values by option key, before they become a Config; also what `--check` prints. */
 export type OptionValues = { readonly [Key in OptionKey]: unknown }
 
-/** Time for load balancers to notice that a node is stopping: five health checks with deploy/haproxy.cfg. */
+/** Time for load balancers to notice that a node is stopping: longer than deploy/haproxy.cfg waits between checks. */
 const DRAIN_MS = 500
 export const DEFAULT_PORT = 8080
 

@@ -345,3 +345,8 @@ t.test('neither secret, key nor token is in a log, the history or a backup', asy
     [],
   )
 })
+
+t.test('after a recovery, such a cluster is told to grow by invitation', async t => {
+  const flags = ['--data-dir', join(second.directory, 'data'), '--yes']
+  t.match(await succeed('cluster', 'recover', ...flags), /directories: ipam cluster invite/)
+})
