@@ -15,6 +15,7 @@ const NOT_RECORDED: Readonly<Record<string, string>> = {
   scan: "probes this machine's networks",
   'cluster init': 'sets a machine up, and prints only for people',
   'cluster join': 'sets a machine up, and prints only for people',
+  'cluster resume': 'prints only for people',
   completion: 'prints a script for a shell',
 }
 
