@@ -21,7 +21,7 @@ export async function openState(options: OpenStoreOptions): Promise<Database> {
 let cachedEmptyImage: Uint8Array | null = null
 
 /** Cached, because simulation tests open thousands of short-lived states and running the migrations would dominate. */
-function emptyImage(): Uint8Array {
+export function emptyImage(): Uint8Array {
   if (cachedEmptyImage !== null) return cachedEmptyImage
   const db = openDatabase(IN_MEMORY, { mode: 'create', cacheBytes: MIGRATION_CACHE_BYTES })
   migrate(db)

@@ -1,17 +1,13 @@
 // Ledger rows in SQLite, set up as the store does it, for tests that compare them with `MemoryRows`.
 import { readLedgerImage } from '../../src/store/ledger-image.js'
-import { migrate } from '../../src/store/migrations/index.js'
-import { openDatabase } from '../../src/store/open.js'
 import { SqliteRows } from '../../src/store/rows.js'
 import { parseChangeLine } from '../../src/store/tables/change-encoding.js'
 import { ChangeLines } from '../../src/store/tables/change-lines.js'
-
-const CACHE_BYTES = 1 << 20
+import { openEmptyDatabase } from '../support/empty-state.js'
 
 /** Opens a fresh in-memory database. `image()` flushes it and returns the state that a ledger loads at startup. */
 export function openSqliteRows() {
-  const db = openDatabase(':memory:', { mode: 'create', cacheBytes: CACHE_BYTES })
-  migrate(db)
+  const db = openEmptyDatabase()
   db.exec('BEGIN')
   const rows = new SqliteRows(db)
   const changes = () => {

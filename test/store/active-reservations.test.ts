@@ -1,15 +1,13 @@
 // Paging through active reservations, by id and by expiry time.
 import t from 'tap'
 import { ActiveReservations } from '../../src/store/active-reservations.js'
-import { migrate } from '../../src/store/migrations/index.js'
-import { openDatabase } from '../../src/store/open.js'
 import { SqliteRows } from '../../src/store/rows.js'
+import { openEmptyDatabase } from '../support/empty-state.js'
 import { reservationRow } from '../support/ledger-rows-reservations.js'
 import { ids } from '../support/ledger-rows-samples.js'
 
 t.test('each page continues after the previous one', async t => {
-  const db = openDatabase(':memory:', { mode: 'create', cacheBytes: 1 << 20 })
-  migrate(db)
+  const db = openEmptyDatabase()
   const rows = new SqliteRows(db)
   const expiryTimes = [50, null, 10, 30, 30]
   for (const [at, expiresMs] of expiryTimes.entries())

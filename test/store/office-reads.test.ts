@@ -4,9 +4,8 @@
 import t from 'tap'
 import { ClaimPages } from '../../src/store/claim-pages.js'
 import type { Occupant } from '../../src/store/index.js'
-import { migrate } from '../../src/store/migrations/index.js'
-import { openDatabase } from '../../src/store/open.js'
 import { SqliteRows } from '../../src/store/rows.js'
+import { openEmptyDatabase } from '../support/empty-state.js'
 import { allocationRow, detailsOf, releasedFields } from '../support/ledger-rows-samples.js'
 import { reserve, reviewAlerts, sampleCommands, updateMac } from './sample-commands.js'
 import { createAllocation, EntryMaker, openStore, releaseAllocation, START_MS } from './support.js'
@@ -163,9 +162,8 @@ t.test('alerts are listed for mailing until marked as sent', async t => {
 })
 
 function emptyDatabase(t: { teardown(close: () => void): void }) {
-  const db = openDatabase(':memory:', { mode: 'create', cacheBytes: 1 << 20 })
+  const db = openEmptyDatabase()
   t.teardown(() => db.close())
-  migrate(db)
   const rows = new SqliteRows(db)
   return { rows, pages: new ClaimPages(db, () => rows.deletions(1).length > 0) }
 }

@@ -4,35 +4,35 @@ import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node
 import { join } from 'node:path'
 import t from 'tap'
 import { openDatabase } from '../../src/store/open.js'
-import { EntryMaker, genesis, membership, openStore, temporaryDirectory } from './support.js'
+import { EntryMaker, genesis, membership, openStoreAsItIs, temporaryDirectory } from './support.js'
 
 const FILE = join('state', '0-0', 'state.db')
 
 t.test('a fresh directory gets state/0-0, named by CURRENT', async t => {
   const directory = temporaryDirectory(t)
-  const store = await openStore(t, directory)
+  const store = await openStoreAsItIs(t, directory)
   t.equal(readFileSync(join(directory, 'CURRENT'), 'utf8'), 'state/0-0\n')
   t.strictSame(store.applied, { index: 0, term: 0, timeMs: 0, membership })
 })
 
 t.test('an existing state keeps its membership, ignoring the initial one', async t => {
   const directory = temporaryDirectory(t)
-  const store = await openStore(t, directory)
+  const store = await openStoreAsItIs(t, directory)
   store.apply([new EntryMaker().command(genesis)])
   await store.close()
   const other = { ...membership, voters: [9] }
-  const again = await openStore(t, directory, { initialMembership: other })
+  const again = await openStoreAsItIs(t, directory, { initialMembership: other })
   t.strictSame(again.applied.membership, membership)
 })
 
 t.test('a state in a folder of another name is found by CURRENT', async t => {
   const directory = temporaryDirectory(t)
-  const store = await openStore(t, directory)
+  const store = await openStoreAsItIs(t, directory)
   store.apply([new EntryMaker().command(genesis)])
   await store.close()
   renameSync(join(directory, 'state', '0-0'), join(directory, 'state', '7-2'))
   writeFileSync(join(directory, 'CURRENT'), 'state/7-2\n')
-  t.equal((await openStore(t, directory)).appliedIndex(), 1)
+  t.equal((await openStoreAsItIs(t, directory)).appliedIndex(), 1)
 })
 
 const damages: readonly { what: string; do: (directory: string) => void; error: RegExp }[] = [
@@ -85,20 +85,20 @@ function alter(directory: string, sql: string): void {
 t.test('a damaged directory is refused', async t => {
   for (const damage of damages) {
     const directory = temporaryDirectory(t)
-    const store = await openStore(t, directory)
+    const store = await openStoreAsItIs(t, directory)
     store.apply([new EntryMaker().command(genesis)])
     await store.close()
     damage.do(directory)
-    await t.rejects(openStore(t, directory), damage.error, damage.what)
+    await t.rejects(openStoreAsItIs(t, directory), damage.error, damage.what)
   }
 })
 
 t.test('a first start interrupted before CURRENT was written starts over', async t => {
   const directory = temporaryDirectory(t)
-  const store = await openStore(t, directory)
+  const store = await openStoreAsItIs(t, directory)
   await store.close()
   rmSync(join(directory, 'CURRENT'))
-  const again = await openStore(t, directory)
+  const again = await openStoreAsItIs(t, directory)
   again.apply([new EntryMaker().command(genesis)])
   t.equal(again.appliedIndex(), 1)
 })

@@ -1,17 +1,15 @@
 // Reads of each user's shares, filters, notification rules and notifications. A crossing records that a rule has
 // already fired for a resource.
 import t, { type Test } from 'tap'
-import { migrate } from '../../src/store/migrations/index.js'
-import { openDatabase } from '../../src/store/open.js'
 import { SqlitePersonalReads } from '../../src/store/personal-reads.js'
 import { SqliteRows } from '../../src/store/rows.js'
+import { openEmptyDatabase } from '../support/empty-state.js'
 import { filterRow, notificationRow, ruleRow, shareRow } from '../support/ledger-rows-personal.js'
 import { ids } from '../support/ledger-rows-samples.js'
 import { attemptRow, jobRow, userRow } from '../support/ledger-rows-webhooks.js'
 
 function openRows(t: Test) {
-  const db = openDatabase(':memory:', { mode: 'create', cacheBytes: 1 << 20 })
-  migrate(db)
+  const db = openEmptyDatabase()
   t.teardown(() => db.close())
   return { rows: new SqliteRows(db), reads: new SqlitePersonalReads(db) }
 }

@@ -3,8 +3,7 @@
 import t from 'tap'
 import { Ledger } from '../../src/ledger/index.js'
 import { readLedgerImage } from '../../src/store/ledger-image.js'
-import { migrate } from '../../src/store/migrations/index.js'
-import { type Database, openDatabase } from '../../src/store/open.js'
+import type { Database } from '../../src/store/open.js'
 import { PageQueries } from '../../src/store/page-queries.js'
 import { SqliteRows } from '../../src/store/rows.js'
 import { hashState } from '../../src/store/scan/state-hash.js'
@@ -14,6 +13,7 @@ import { SqliteHolderRows } from '../../src/store/tables/holder-rows.js'
 import { SqliteNameRows } from '../../src/store/tables/name-rows.js'
 import { SqliteReservationRows } from '../../src/store/tables/reservation-rows.js'
 import { SqliteSightingRows } from '../../src/store/tables/sighting-rows.js'
+import { openEmptyDatabase } from '../support/empty-state.js'
 
 /** Acceptable plan steps. The allowed scans are small: one row, one row per node, or the first rows in key order. */
 const ALLOWED = [
@@ -63,8 +63,7 @@ function* plansOf(db: Database, statements: readonly string[]): Generator<[strin
 }
 
 t.test('query plans use indexes, and neither scan nor sort', async t => {
-  const db = openDatabase(':memory:', { mode: 'create', cacheBytes: 1 << 20 })
-  migrate(db)
+  const db = openEmptyDatabase()
   const prepared = recordStatements(db)
   const rows = new SqliteRows(db)
   new PageQueries(db)
@@ -82,8 +81,7 @@ t.test('query plans use indexes, and neither scan nor sort', async t => {
 })
 
 t.test('reservations outside any network are looked up by VRF, family and address', async t => {
-  const db = openDatabase(':memory:', { mode: 'create', cacheBytes: 1 << 20 })
-  migrate(db)
+  const db = openEmptyDatabase()
   const prepared = recordStatements(db)
   new SqliteReservationRows(db)
   const outside = prepared.filter(sql => sql.includes('network_id = 0'))
@@ -95,8 +93,7 @@ t.test('reservations outside any network are looked up by VRF, family and addres
 })
 
 t.test('holders are looked up by their whole name and place, however many share one', async t => {
-  const db = openDatabase(':memory:', { mode: 'create', cacheBytes: 1 << 20 })
-  migrate(db)
+  const db = openEmptyDatabase()
   const prepared = recordStatements(db)
   new SqliteHolderRows(db)
   const selects = prepared.filter(sql => sql.startsWith('SELECT'))
@@ -114,8 +111,7 @@ t.test('holders are looked up by their whole name and place, however many share 
 t.test(
   'sightings are found by address, time and MAC, and reservations only if discovered',
   async t => {
-    const db = openDatabase(':memory:', { mode: 'create', cacheBytes: 1 << 20 })
-    migrate(db)
+    const db = openEmptyDatabase()
     const prepared = recordStatements(db)
     new SqliteSightingRows(db)
     const details = [...plansOf(db, [...prepared])].map(([detail]) => detail).join('\n')
@@ -128,8 +124,7 @@ t.test(
 )
 
 t.test('DHCP finds a client by network and MAC, and counts leases by their holders', async t => {
-  const db = openDatabase(':memory:', { mode: 'create', cacheBytes: 1 << 20 })
-  migrate(db)
+  const db = openEmptyDatabase()
   const prepared = recordStatements(db)
   new SqliteDhcpRows(db)
   t.match(
@@ -150,8 +145,7 @@ t.test('DHCP finds a client by network and MAC, and counts leases by their holde
 })
 
 t.test('names are looked up by their key, however many share one', async t => {
-  const db = openDatabase(':memory:', { mode: 'create', cacheBytes: 1 << 20 })
-  migrate(db)
+  const db = openEmptyDatabase()
   const prepared = recordStatements(db)
   new SqliteNameRows(db)
   t.match(
@@ -171,8 +165,7 @@ t.test('names are looked up by their key, however many share one', async t => {
 t.test(
   'full reads go in key order; only the released allocations of a pool need sorting',
   async t => {
-    const db = openDatabase(':memory:', { mode: 'create', cacheBytes: 1 << 20 })
-    migrate(db)
+    const db = openEmptyDatabase()
     // What the ledger loads into memory at startup.
     const image = readLedgerImage(db)
     const prepared = recordStatements(db)

@@ -3,11 +3,10 @@
 import t from 'tap'
 import type { Reservation } from '../../src/ledger/index.js'
 import { occupantsOf, rangeOfOccupant } from '../../src/ledger/space/networks/occupants.js'
-import { migrate } from '../../src/store/migrations/index.js'
-import { openDatabase } from '../../src/store/open.js'
 import type { ReservationFilter } from '../../src/store/reads.js'
 import { ReservationPages } from '../../src/store/reservation-pages.js'
 import { SqliteRows } from '../../src/store/rows.js'
+import { openEmptyDatabase } from '../support/empty-state.js'
 import { reservationRow } from '../support/ledger-rows-reservations.js'
 import { allocationRow, networkRow, subnetFacet } from '../support/ledger-rows-samples.js'
 
@@ -15,9 +14,8 @@ const NET_10 = 0x0a000000n
 const ALL: ReservationFilter = { holderId: null, status: null, kind: null }
 
 function openRows(t: { teardown(close: () => void): void }) {
-  const db = openDatabase(':memory:', { mode: 'create', cacheBytes: 1 << 20 })
+  const db = openEmptyDatabase()
   t.teardown(() => db.close())
-  migrate(db)
   return { rows: new SqliteRows(db), pages: new ReservationPages(db) }
 }
 

@@ -1,16 +1,14 @@
 // Runs the shared test suite for the ledger's storage interface (LedgerRows) on the SQLite implementation.
 import t from 'tap'
 import { readLedgerImage } from '../../src/store/ledger-image.js'
-import { migrate } from '../../src/store/migrations/index.js'
-import { openDatabase } from '../../src/store/open.js'
 import { SqliteRows } from '../../src/store/rows.js'
 import { parseChangeLine } from '../../src/store/tables/change-encoding.js'
 import { ChangeLines } from '../../src/store/tables/change-lines.js'
+import { openEmptyDatabase } from '../support/empty-state.js'
 import { testLedgerRows } from '../support/ledger-rows-suite.js'
 
 testLedgerRows(t, () => {
-  const db = openDatabase(':memory:', { mode: 'create', cacheBytes: 1 << 20 })
-  migrate(db)
+  const db = openEmptyDatabase()
   db.exec('BEGIN')
   const rows = new SqliteRows(db)
   return {

@@ -18,6 +18,7 @@ import {
 } from '../../src/store/index.js'
 import type { Database } from '../../src/store/open.js'
 import { ChangeLines } from '../../src/store/tables/change-lines.js'
+import { copyEmptyStateTo } from '../support/empty-state.js'
 
 export const membership: Membership = {
   voters: [1, 2, 3],
@@ -37,7 +38,13 @@ export function temporaryDirectory(t: Test): string {
 }
 
 /** Opens a store that by default checkpoints only when the test asks it to. */
-export async function openStore(
+export const openStore: typeof openStoreAsItIs = (t, directory, ...settings) => {
+  copyEmptyStateTo(directory)
+  return openStoreAsItIs(t, directory, ...settings)
+}
+
+/** Like `openStore`, but in an empty directory the store creates and migrates its database itself. */
+export async function openStoreAsItIs(
   t: Test,
   directory: string,
   overrides: Partial<OpenStoreOptions> = {},
