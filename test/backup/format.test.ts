@@ -11,6 +11,7 @@ import {
   backupFileSize,
   writeBackup,
 } from '../../src/backup/index.js'
+import { runs } from '../support/depth.js'
 
 const MIB = 1 << 20
 
@@ -90,7 +91,7 @@ t.test('any single changed byte is detected', async t => {
       damaged.writeUInt8(damaged.readUInt8(at) ^ mask, at)
       damageOf(damaged)
     }),
-    { numRuns: 2000 },
+    runs(2000),
   )
   t.end()
 })
@@ -105,7 +106,7 @@ t.test('a truncated file is distinguished from a corrupt one', async t => {
         ? code === 'no-backup'
         : code === 'truncated' && message.includes(`${length}`)
     }),
-    { numRuns: 500 },
+    runs(500),
   )
   t.end()
 })

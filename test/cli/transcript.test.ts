@@ -1,11 +1,12 @@
 // Tests that the output of each command stays backward compatible, because scripts parse it. The transcript was
-// recorded with the first release; REWRITE=1 records it again.
+// recorded with the first release; `RECORD=all npm run record` takes in what was added, unless something broke.
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
 import { PASSWORD, startOffice } from '../http/office.js'
 import { ipam } from '../support/command-line.js'
 import { projectRoot } from '../support/processes.js'
+import { isRecordingRelease } from '../support/recording.js'
 
 const FILE = join(projectRoot(), 'test', 'cli', 'transcript.txt')
 
@@ -58,5 +59,5 @@ t.test('every command prints what it printed in the first release', async t => {
     else t.pass(command)
     replayed.push(actual)
   }
-  if (process.env.REWRITE === '1') writeFileSync(FILE, replayed.join(''))
+  if (isRecordingRelease && t.passing()) writeFileSync(FILE, replayed.join(''))
 })

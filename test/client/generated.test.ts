@@ -1,19 +1,26 @@
-// Tests that the client's generated files are current. `RECORD=1` writes them first.
+// Tests that the client's generated files are current. `npm run record` writes them first.
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
 import ts from 'typescript'
 import { startHarness } from '../http/harness.js'
 import { projectRoot } from '../support/processes.js'
+import { isRecording, RECORD_COMMAND } from '../support/recording.js'
 import { generateTypes } from './generate-types.js'
 
-const RECORD = 'RECORD=1 node --import tsx test/client/generated.test.ts'
-
 function checkGenerated(t: Test, path: string, source: string, lines: readonly string[]): void {
-  const expected = [`// Generated from ${source}. Do not edit; run: ${RECORD}`, ...lines, '']
+  const expected = [
+    `// Generated from ${source}. Do not edit; run: ${RECORD_COMMAND}`,
+    ...lines,
+    '',
+  ]
   const file = join(projectRoot(), path)
-  if (process.env.RECORD === '1') writeFileSync(file, expected.join('\n'))
-  t.strictSame(readFileSync(file, 'utf8').split('\n'), expected, `to update ${path}: ${RECORD}`)
+  if (isRecording) writeFileSync(file, expected.join('\n'))
+  t.strictSame(
+    readFileSync(file, 'utf8').split('\n'),
+    expected,
+    `to update ${path}: ${RECORD_COMMAND}`,
+  )
 }
 
 t.test('the types are those of the OpenAPI document', async t => {

@@ -1,8 +1,9 @@
-// Tests that the comments in cluster.example.yaml match the help texts of the option table. `RECORD=1` rewrites them.
+// Tests that the comments in cluster.example.yaml match the help texts of the option table. `npm run record` rewrites them.
 import { readFileSync, writeFileSync } from 'node:fs'
 import t from 'tap'
 import { parse } from 'yaml'
 import { type OptionSpec, optionTable } from '../../src/config/index.js'
+import { isRecording, RECORD_COMMAND } from '../support/recording.js'
 
 const EXAMPLE = 'cluster.example.yaml'
 const COLUMNS = 120
@@ -46,9 +47,8 @@ function wrapped(text: string, prefix: string): string[] {
 
 t.test("the example's comments match the option table", async t => {
   const expected = withComments(readFileSync(EXAMPLE, 'utf8'), optionTable)
-  if (process.env.RECORD === '1') writeFileSync(EXAMPLE, expected)
-  const record = 'RECORD=1 node --import tsx test/config/example.test.ts'
-  t.equal(readFileSync(EXAMPLE, 'utf8'), expected, `to update the example: ${record}`)
+  if (isRecording) writeFileSync(EXAMPLE, expected)
+  t.equal(readFileSync(EXAMPLE, 'utf8'), expected, `to update the example: ${RECORD_COMMAND}`)
 })
 
 t.test("the example's values are the defaults", async t => {

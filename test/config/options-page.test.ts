@@ -1,4 +1,4 @@
-// Generates docs/options.md from the option table, and tests that the page is current. `RECORD=1` rewrites it.
+// Generates docs/options.md from the option table, and tests that the page is current. `npm run record` rewrites it.
 import t from 'tap'
 import { serveCommand } from '../../src/cli/local/serve.js'
 import { environmentName, type OptionSpec, optionTable } from '../../src/config/index.js'
@@ -80,8 +80,7 @@ t.test('docs/options.md is current', async t => {
         .map(option => [namesOf(option), defaultOf(option), meaningOf(option)]),
     ),
   ])
-  const paths = { page: 'docs/options.md', test: 'test/config/options-page.test.ts' }
-  checkGeneratedPage(t, paths, [INTRODUCTION, ...tables])
+  checkGeneratedPage(t, 'docs/options.md', [INTRODUCTION, ...tables])
 })
 
 t.test('every option is in a section', async t => {

@@ -18,6 +18,7 @@ export type Figures = {
 }
 
 const GROWTH_MAX = 1.03
+const COUNTS = ['statements', 'calls', 'bytes'] as const
 
 /** @returns a sentence for each thing that costs more than was recorded */
 export function findRaises(recorded: Figures, measured: Figures): string[] {
@@ -30,12 +31,20 @@ export function findRaises(recorded: Figures, measured: Figures): string[] {
   ]
 }
 
+/** Keeps the lower of each count. Otherwise every recording would allow another 3 %. */
+export function withoutRises(recorded: Figures, measured: Figures): Figures {
+  const costs = Object.entries(measured.costs).map(([work, cost]) => {
+    const before = recorded.costs[work] ?? cost
+    const lower = COUNTS.map(name => [name, Math.min(cost[name], before[name])])
+    return [work, { ...cost, ...Object.fromEntries(lower) }]
+  })
+  return { ...measured, costs: Object.fromEntries(costs) }
+}
+
 function raisesOf(recorded: Cost | undefined, measured: Cost): string[] {
   if (recorded === undefined) return ['not recorded']
   const texts = Object.keys(measured.texts).filter(sql => !(sql in recorded.texts))
-  const counts = (['statements', 'calls', 'bytes'] as const).filter(
-    name => measured[name] > recorded[name] * GROWTH_MAX,
-  )
+  const counts = COUNTS.filter(name => measured[name] > recorded[name] * GROWTH_MAX)
   return [
     ...texts.map(sql => `new statement: ${sql}`),
     ...counts.map(name => `${name} rose from ${recorded[name]} to ${measured[name]}`),

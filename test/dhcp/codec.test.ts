@@ -1,6 +1,7 @@
 // What the DHCP codec accepts, and that no packet makes it or the responder throw.
 import t from 'tap'
 import { encodeReply, type Request, readRequest } from '../../src/dhcp/wire.js'
+import { cases, isDeep } from '../support/depth.js'
 import { seededRandom } from '../support/seeded-random.js'
 import { openDesk, US } from './desk.js'
 import { numberOf, option, packet, readReply } from './messages.js'
@@ -76,7 +77,7 @@ t.test('no packet throws, and every answer is sound', async t => {
       () => option(12, pick(['a', 'b', 'wpad'])),
     ])()
   const seen = new Set<string>()
-  for (let round = 0; round < Number(process.env.FUZZ_ROUNDS ?? 5000); round++) {
+  for (let round = 0; round < Number(process.env.FUZZ_ROUNDS ?? cases(5000)); round++) {
     const ip = `10.1.0.${95 + below(20)}`
     const bytes = packet({
       type: pick(['discover', 'request', 'request', 'decline', 'release', 'inform']),
@@ -94,6 +95,7 @@ t.test('no packet throws, and every answer is sound', async t => {
     if (answer && (readReply(answer.bytes).size < 300 || answer.bytes.length > 1472))
       t.fail(`${answer.bytes.length} bytes for ${bytes.toString('hex')}`)
   }
-  t.same([...seen].sort(), ['ack', 'damaged', 'nak', 'offer', 'silence'], `seed ${seed}`)
+  if (isDeep)
+    t.same([...seen].sort(), ['ack', 'damaged', 'nak', 'offer', 'silence'], `seed ${seed}`)
   t.notOk(desk.drops.includes('failed'), 'no rule of the ledger met a bug')
 })

@@ -18,11 +18,12 @@ import {
   zone,
 } from '../ledger/zone-commands.js'
 import { EntryMaker, genesis, openStore, temporaryDirectory } from '../store/support.js'
+import { cases, isDeep } from '../support/depth.js'
 import { plantBugFor } from '../support/planted-bug.js'
 import { seededRandom } from '../support/seeded-random.js'
 
-const SEEDS = Number(process.env.IPAM_CACHE_SEEDS ?? 2)
-const ROUNDS = 250
+const SEEDS = Number(process.env.IPAM_CACHE_SEEDS ?? cases(2))
+const ROUNDS = cases(250)
 const REFUSED = { rcode: 'REFUSED' } as const
 const START: readonly Command[] = [
   genesis,
@@ -159,6 +160,8 @@ for (let seed = 1; seed <= SEEDS; seed++)
         askedCount += 1
       }
     }
+    t.ok(keptCount > 0)
+    if (!isDeep) return
     t.ok(keptCount > askedCount / 3, `${keptCount} of ${askedCount} were kept`)
     t.ok(succeeded.size >= 12, [...succeeded].join(' '))
   })

@@ -7,6 +7,7 @@ import type { Receiver } from '../../src/dns/asker.js'
 import { listenTcp } from '../../src/dns/tcp.js'
 import { encodeReply, isQuestion, readQuery } from '../../src/dns/wire.js'
 import { allowList } from '../../src/ledger/space/address/allow-list.js'
+import { cases, isDeep } from '../support/depth.js'
 import { Daemon, freePorts, makeCluster } from '../support/processes.js'
 import { seededRandom } from '../support/seeded-random.js'
 import { killOnTeardown, logOf, temporaryDirectory } from '../system/cluster-of-three.js'
@@ -53,7 +54,7 @@ async function idsUntilClosed(socket: Socket): Promise<number[]> {
 t.test('a damaged packet gets a readable answer that is no longer than itself', async t => {
   const faults = new Set<string | null>()
   const wrong: string[] = []
-  for (const bytes of damagedPackets(1, 30_000)) {
+  for (const bytes of damagedPackets(1, cases(30_000))) {
     if (!isQuestion(bytes)) continue
     const query = readQuery(bytes)
     const reply = encodeReply(query, { rcode: query.fault ?? 'SERVFAIL' })
@@ -63,7 +64,7 @@ t.test('a damaged packet gets a readable answer that is no longer than itself', 
       wrong.push(bytes.toString('hex'))
   }
   t.strictSame(wrong, [])
-  t.strictSame([...faults].sort(), ['BADVERS', 'FORMERR', 'NOTIMP', 'REFUSED', null])
+  if (isDeep) t.strictSame([...faults].sort(), ['BADVERS', 'FORMERR', 'NOTIMP', 'REFUSED', null])
   t.not(readQuery(questionFor('\u212a.example')).name, 'k.example', 'only ASCII has case')
 })
 

@@ -3,6 +3,7 @@ import { encode } from 'dns-packet'
 import t from 'tap'
 import { answerSigner, errorSigner, signRequest, tsigErrorOf } from '../../src/dns/transfer/tsig.js'
 import { appendTsig, readTsig, type Signed, wireName } from '../../src/dns/transfer/tsig-record.js'
+import { cases, isDeep } from '../support/depth.js'
 import { seededRandom } from '../support/seeded-random.js'
 
 const KEY = { name: 'transfer.lab.example', secret: Buffer.alloc(32, 7) }
@@ -75,7 +76,7 @@ t.test('damaged messages never throw, and never verify with other content', asyn
   const below = (limit: number) => Math.floor(random() * limit)
   const verdicts = new Set<string | null>()
   let forged = 0
-  for (let round = 0; round < 20_000; round++) {
+  for (let round = 0; round < cases(20_000); round++) {
     const size = request.message.length
     const message = Buffer.from(request.message.subarray(0, below(8) ? size : below(size)))
     for (let left = 1 + below(3); left > 0; left--)
@@ -91,5 +92,5 @@ t.test('damaged messages never throw, and never verify with other content', asyn
     else if (!signed.unsigned.equals(QUERY)) forged += 1
   }
   t.equal(forged, 0)
-  t.same([...verdicts].sort(), ['BADKEY', 'BADSIG', 'damaged', null, 'verified'])
+  if (isDeep) t.same([...verdicts].sort(), ['BADKEY', 'BADSIG', 'damaged', null, 'verified'])
 })

@@ -3,6 +3,7 @@
 import t from 'tap'
 import { jobWakeups, MemberJob } from '../../src/effects/index.js'
 import type { Command } from '../../src/ledger/index.js'
+import { cases } from '../support/depth.js'
 import {
   allocate,
   allocationOf,
@@ -149,7 +150,7 @@ class GrowingCluster {
   }
 }
 
-for (let seed = 1; seed <= 6; seed++) {
+for (let seed = 1; seed <= cases(6); seed++) {
   t.test(
     `seed ${seed}: members come and go through crashes, and nothing acknowledged is lost`,
     async t => {
@@ -280,7 +281,7 @@ async function invite(world: GrowingCluster, nodeId: number): Promise<void> {
   await world.submitUntil({ type: 'invitation.use', ...use }, book => book.includes(nodeId))
 }
 
-for (let seed = 1; seed <= 3; seed++) {
+for (let seed = 1; seed <= cases(3); seed++) {
   t.test(`seed ${seed}: one voter becomes three by invitations, through a crash`, async t => {
     const random = seededRandom(seed)
     const world = await new GrowingCluster(seed, [1]).begin()

@@ -10,6 +10,7 @@ import {
   type ForwardFrame,
   splitIntoFrames,
 } from '../../src/gateway/forward-frame.js'
+import { runs } from '../support/depth.js'
 
 const count = fc.integer({ min: 0, max: Number.MAX_SAFE_INTEGER })
 /** `start` is the forwarding node's start count, which tells its runs apart. `sequence` numbers its commands. */
@@ -38,7 +39,7 @@ t.test('a frame survives encoding and decoding', async () => {
     fc.property(frame, frame => {
       assert.deepEqual(comparable(decodeForwardFrame(encodeForwardFrame(frame))), comparable(frame))
     }),
-    { numRuns: 200 },
+    runs(200),
   )
 })
 
@@ -49,7 +50,7 @@ t.test('arbitrary bytes decode to null or to a valid frame', async () => {
       // Random bytes may happen to be a valid frame, which must then survive a round trip.
       if (decoded !== null) assert.ok(decodeForwardFrame(encodeForwardFrame(decoded)) !== null)
     }),
-    { numRuns: 2_000 },
+    runs(2_000),
   )
 })
 
@@ -64,7 +65,7 @@ t.test('decoding a truncated or corrupted frame never throws', async t => {
       changed[place] = value
       decodeForwardFrame(changed)
     }),
-    { numRuns: 300 },
+    runs(300),
   )
 })
 
@@ -111,7 +112,7 @@ t.test(
           assert.ok(bytes <= FORWARD_BYTES_MAX || part.length === 1)
         }
       }),
-      { numRuns: 30 },
+      runs(30),
     )
   },
 )

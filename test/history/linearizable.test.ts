@@ -3,6 +3,7 @@
 // on the network `range`) and reject planted faults, and the search must agree with brute force.
 import fc from 'fast-check'
 import t from 'tap'
+import { cases, isDeep, runs } from '../support/depth.js'
 import { seededRandom } from '../support/seeded-random.js'
 import { isLinearizableByForce } from './brute-force.js'
 import { faultyHistories } from './faulty-histories.js'
@@ -15,13 +16,13 @@ const accepted = { faults: [], undecided: false }
 
 t.test('both checks accept correct histories, including unknown outcomes', async t => {
   let unknown = 0
-  for (let seed = 1; seed <= 20; seed++) {
+  for (let seed = 1; seed <= cases(20); seed++) {
     const history = makeValidHistory(150, seededRandom(seed))
     unknown += history.operations.filter(({ outcome }) => outcome === 'unknown').length
     t.same(checkLinearizable(history), accepted, `search, seed ${seed}`)
     t.same(checkRevisions(history), accepted, `revisions, seed ${seed}`)
   }
-  t.ok(unknown > 40, 'there were unknown outcomes')
+  if (isDeep) t.ok(unknown > 40, 'there were unknown outcomes')
 })
 
 t.test('both checks reject planted faults', async t => {
@@ -121,14 +122,14 @@ t.test('the search agrees with trying every order', async t => {
       verdicts[byForce ? 'yes' : 'no']++
       return checkLinearizable(history).faults.length === (byForce ? 0 : 1)
     }),
-    { numRuns: 4000 },
+    runs(4000),
   )
-  t.ok(verdicts.yes > 200 && verdicts.no > 200, JSON.stringify(verdicts))
+  if (isDeep) t.ok(verdicts.yes > 200 && verdicts.no > 200, JSON.stringify(verdicts))
 })
 
 t.test('the search agrees with brute force on correct histories with shifted times', async t => {
   const verdicts = { yes: 0, no: 0 }
-  for (let seed = 1; seed <= 800; seed++) {
+  for (let seed = 1; seed <= cases(800); seed++) {
     const random = seededRandom(seed)
     const { operations } = makeValidHistory(6, random, { overlap: 40, unanswered: 0.25 })
     const shifted = operations.map(operation =>
@@ -143,5 +144,5 @@ t.test('the search agrees with brute force on correct histories with shifted tim
       t.fail(`seed ${seed}: trying every order says ${byForce}`)
     }
   }
-  t.ok(verdicts.yes > 100 && verdicts.no > 100, JSON.stringify(verdicts))
+  if (isDeep) t.ok(verdicts.yes > 100 && verdicts.no > 100, JSON.stringify(verdicts))
 })

@@ -4,6 +4,7 @@ import fc from 'fast-check'
 import t from 'tap'
 import { jsonErrorPosition } from '../../src/http/request/json-position.js'
 import { canonicalJson } from '../../src/http/request/request-headers.js'
+import { cases, runs } from '../support/depth.js'
 import { harnessStarter } from './harness.js'
 
 const start = harnessStarter('10.0.0.0/24')
@@ -39,7 +40,7 @@ t.test('malformed JSON is 400 and names the position', async t => {
 })
 
 t.test('the position of an error is where the text stops being a prefix of JSON', async t => {
-  let runs = 0
+  let checked = 0
   const fragments = fc.array(
     fc.constantFrom(
       '{',
@@ -61,7 +62,7 @@ t.test('the position of an error is where the text stops being a prefix of JSON'
   )
   fc.assert(
     fc.property(fragments, parts => {
-      runs++
+      checked++
       const text = parts.join('')
       try {
         JSON.parse(text)
@@ -71,9 +72,9 @@ t.test('the position of an error is where the text stops being a prefix of JSON'
       }
       return jsonErrorPosition(text) === text.length
     }),
-    { numRuns: 2000 },
+    runs(2000),
   )
-  t.equal(runs, 2000)
+  t.equal(checked, cases(2000))
 })
 
 t.test('only uncompressed JSON in UTF-8 is accepted', async t => {
@@ -208,7 +209,7 @@ t.test('no body, path or query makes a 500', async t => {
       const answer = await harness.call(method, path, JSON.stringify(sent))
       return answer.status < 500 || answer.status === 501
     }),
-    { numRuns: 250 },
+    runs(250),
   )
   const parameter = fc.constantFrom(
     'limit',
@@ -237,7 +238,7 @@ t.test('no body, path or query makes a 500', async t => {
       const answer = await harness.call('GET', `/api/v1/${path}${suffix}?${search}`)
       return answer.status < 500
     }),
-    { numRuns: 250 },
+    runs(250),
   )
 })
 
@@ -247,6 +248,7 @@ t.test('canonical JSON does not depend on the order of keys', async t => {
       const reversed = Object.fromEntries(Object.entries(object).reverse())
       return canonicalJson(object) === canonicalJson(reversed)
     }),
+    runs(),
   )
   t.equal(
     canonicalJson({ b: [1, { d: null, c: 'x' }], a: undefined }),

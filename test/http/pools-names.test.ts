@@ -2,6 +2,7 @@
 import { connect } from 'node:net'
 import fc from 'fast-check'
 import t from 'tap'
+import { runs } from '../support/depth.js'
 import { type Harness, harnessStarter } from './harness.js'
 
 const start = harnessStarter()
@@ -61,7 +62,7 @@ t.test('any valid text of 1 to 100 code points works as a name', async t => {
       const returnedNames = await runLifecycle(harness, name, '10.0.0.0/24')
       return returnedNames.length === 4 && returnedNames.every(one => one === name)
     }),
-    { numRuns: 50 },
+    runs(50),
   )
 })
 

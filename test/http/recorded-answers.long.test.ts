@@ -1,11 +1,12 @@
 // Every route's answer to every kind of caller, compared with test/fixtures/recorded-answers.txt. After an intended
-// change, run it with RECORD=1 and read the fixture's diff. SHOW=<directory> writes the whole answers there, to compare
+// change, run `npm run record` and read the fixture's diff. SHOW=<directory> writes the whole answers there, to compare
 // those of two commits.
 import { createHash } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import t from 'tap'
+import { isRecording, RECORD_COMMAND } from '../support/recording.js'
 import { askEverything } from './recorded-answers-requests.js'
 import {
   type Caller,
@@ -91,7 +92,7 @@ t.test('every route answers every caller as recorded', { timeout: 0 }, async t =
   const notAsked = routes.map(nameOf).filter(name => !answers.has(name))
   t.same(notAsked, [], 'every route is asked')
 
-  if (process.env.RECORD === '1') {
+  if (isRecording) {
     const lines = [...answers].map(([name, replies]) =>
       lineOf(
         name,
@@ -111,5 +112,9 @@ t.test('every route answers every caller as recorded', { timeout: 0 }, async t =
         : [`${name} for ${caller}: was ${before}, is ${now}: ${reply.text}`]
     }),
   )
-  t.same(mismatches.slice(0, MISMATCHES_SHOWN), [], 'no answer differs')
+  t.same(
+    mismatches.slice(0, MISMATCHES_SHOWN),
+    [],
+    `no answer differs; if one should: ${RECORD_COMMAND}`,
+  )
 })

@@ -7,6 +7,7 @@ import t from 'tap'
 import type { RoutedRequest } from '../../src/http/call.js'
 import type { Endpoint } from '../../src/http/endpoint.js'
 import { FastRouteTable } from '../../src/http/fast-route-table.js'
+import { isDeep, runs } from '../support/depth.js'
 
 const routes = [
   ['GET', '/api/networks'],
@@ -64,9 +65,9 @@ t.test('a shortcut always agrees with the Router', async t => {
       shortcutHits += 1
       t.strictSame(byRouter(method, url), shortcut, `${method} ${url}`)
     }),
-    { numRuns: 5000 },
+    runs(5000),
   )
-  t.ok(shortcutHits > 100)
+  if (isDeep) t.ok(shortcutHits > 100)
 })
 
 t.test('common paths are found by the shortcut', async t => {

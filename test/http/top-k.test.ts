@@ -2,6 +2,7 @@
 import fc from 'fast-check'
 import t from 'tap'
 import { TopK } from '../../src/http/lists/top-k.js'
+import { runs } from '../support/depth.js'
 
 const items = fc.uniqueArray(fc.record({ id: fc.nat({ max: 200 }), timeMs: fc.nat({ max: 5 }) }), {
   selector: ({ id }) => id,
@@ -21,5 +22,6 @@ t.test('a page of the top k equals the same page of the sorted list', async t =>
       t.strictSame(best.take(skip), sorted.slice(skip, skip + limit))
       return best.count === all.length
     }),
+    runs(),
   )
 })

@@ -1,5 +1,5 @@
 // test/fixtures/command-table.txt has every command with its code, version, permission and fields, for whoever audits
-// them. RECORD=1 writes it again, but only if all that was released is unchanged.
+// them. `npm run record` writes it again, but only if all that was released is unchanged.
 import { readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import t from 'tap'
@@ -10,9 +10,8 @@ import {
   since,
   text,
 } from '../../src/ledger/index.js'
+import { isRecording, RECORD_COMMAND, RELEASED_VERSION } from '../support/recording.js'
 
-/** The command version of the last release. */
-const RELEASED_VERSION = 15
 const HEAD = `# type | code | since version | permission | level of a grant | a step since version
 #   field @version, where * says that some values need a later one, and [its values]
 `
@@ -64,8 +63,8 @@ t.test('the commands are as recorded', async t => {
   const table = tableOf(commandTable)
   const hint = 'released commands are unchanged: a new field needs since(COMMAND_VERSION, …)'
   const isSound = t.strictSame(releasedPart(table), releasedPart(recorded), hint)
-  if (isSound && process.env.RECORD === '1') writeFileSync(fixture, table)
-  else t.equal(table, recorded, 'after an intended change, run this with RECORD=1')
+  if (isSound && isRecording) writeFileSync(fixture, table)
+  else t.equal(table, recorded, `after an intended change: ${RECORD_COMMAND}`)
 })
 
 t.test('no two commands have one code', async t => {

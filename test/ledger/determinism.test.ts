@@ -2,6 +2,7 @@
 import fc from 'fast-check'
 import t from 'tap'
 import { Ledger, type LogEntryStamp, type Outcome, type Request } from '../../src/ledger/index.js'
+import { runs } from '../support/depth.js'
 import { MemoryRows } from '../support/memory-rows.js'
 import { History } from './history.js'
 import { histories } from './model-requests.js'
@@ -90,6 +91,6 @@ t.test('the same log gives the same answers, rows and history on every node', as
       t.strictSame(replay(log, 0), wanted, 'without restarts')
       t.strictSame(replay(log, reopenEvery), wanted, 'with repeated restarts')
     }),
-    { numRuns: 40 },
+    runs(40),
   )
 })

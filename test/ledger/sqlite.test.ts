@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import fc from 'fast-check'
 import t from 'tap'
 import { Ledger, type Request } from '../../src/ledger/index.js'
+import { isDeep, runs } from '../support/depth.js'
 import { History } from './history.js'
 import { histories } from './model-requests.js'
 import { openSqliteRows } from './open-sqlite-rows.js'
@@ -33,7 +34,7 @@ t.test('on SQLite the ledger gives the same results and history as in memory', a
       t.strictSame(sqlite.changes(), world.rows.changes())
       sqlite.close()
     }),
-    { numRuns: 40 },
+    runs(40),
   )
-  t.ok(entries > 500)
+  if (isDeep) t.ok(entries > 500)
 })

@@ -3,6 +3,7 @@ import fc from 'fast-check'
 import { Histogram, type Metric, Registry } from 'prom-client'
 import t from 'tap'
 import { FastHistogram } from '../../src/lib/index.js'
+import { runs } from '../support/depth.js'
 
 t.test('its output equals prom-client’s for any observations', async t => {
   const value = fc.double({ min: 0, max: 20, noNaN: true })
@@ -29,7 +30,7 @@ t.test('its output equals prom-client’s for any observations', async t => {
       }
       t.equal(await ours.metrics(), await theirs.metrics())
     }),
-    { numRuns: 50 },
+    runs(50),
   )
 })
 

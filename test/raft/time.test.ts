@@ -5,6 +5,7 @@ import t from 'tap'
 import { EntryClock } from '../../src/raft/entry-clock.js'
 import type { Membership } from '../../src/raft/index.js'
 import { Ticker } from '../../src/raft/ticker.js'
+import { runs } from '../support/depth.js'
 import { SIM_EPOCH_MS, SimClock } from '../support/sim-clock.js'
 
 function createTicker() {
@@ -180,6 +181,7 @@ t.test('if a majority of clocks is right, entry time lies within their range', a
       const offsetMs = entryClock.timeMs(members(voters)) - SIM_EPOCH_MS
       return offsetMs >= -1_000 && offsetMs <= 1_000
     }),
+    runs(),
   )
   t.pass('a minority of wrong clocks has no effect, even if it includes the node’s own')
 })

@@ -4,6 +4,7 @@ import t from 'tap'
 import { AppliedWaiters } from '../../src/raft/applied-waiters.js'
 import type { ApplyEntry } from '../../src/raft/index.js'
 import { PendingChanges } from '../../src/raft/pending-changes.js'
+import { runs } from '../support/depth.js'
 import { settle } from '../support/sim-clock.js'
 
 t.test('waiting for an index that is already applied resolves at once', async t => {
@@ -54,7 +55,7 @@ t.test('waiters wake exactly when their index is applied, or their deadline pass
       await settle()
       return actual.every((state, position) => state === model[position]?.expected)
     }),
-    { numRuns: 300 },
+    runs(300),
   )
   t.pass('for any order of waiting, applying and time')
 })

@@ -9,20 +9,27 @@ const { values, positionals } = parseArgs({
   options: {
     all: { type: 'boolean' },
     'without-quick': { type: 'boolean' },
+    'with-recordings': { type: 'boolean' },
+    // Runs only the tests that compare with a recording, which write it first.
+    record: { type: 'boolean' },
     // Prints the time that each file took.
     costs: { type: 'boolean' },
   },
   allowPositionals: true,
 })
 const files = chooseFiles(findTestFiles(), {
-  quick: !values['without-quick'],
+  quick: !values['without-quick'] && !values.record,
   long: values.all ?? false,
+  recordings: values.record ?? values['with-recordings'] ?? false,
   paths: positionals,
 })
 if (files.length === 0) {
   console.error(`no test file begins with ${positionals.join(' or ')}`)
   process.exit(2)
 }
+
+if (values.record) process.env.RECORD ||= '1'
+if (values.all) process.env.IPAM_TEST_DEPTH = 'full'
 
 // Exit explicitly on a signal, so that the 'exit' listeners run and kill the test processes.
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => process.exit(1))

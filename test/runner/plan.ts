@@ -6,12 +6,27 @@ const LONG = /^(acceptance|sim|system)\/|\.long$/
 /** These take longest, so each has its own process and starts first: otherwise one would run alone at the end. */
 const LONGEST =
   /^(sim\/|system\/(install|prepare|snapshot)|web\/(addresses|api-pages|console)\.long)/
+/** The tests that compare with a recording, a generated page or generated types. */
+export const RECORDINGS: readonly string[] = [
+  'cli/recorded-outputs.long',
+  'cli/transcript',
+  'client/generated',
+  'config/example',
+  'config/options-page',
+  'costs/costs.long',
+  'http/recorded-answers.long',
+  'ledger/command-table',
+  'shape/error-codes',
+  'store/golden-log.long',
+]
 const QUICK_FILES_PER_GROUP_MIN = 12
 
 /** Which tests to run: the quick ones, the long ones, or those under `paths`. */
 export type Choice = {
   readonly quick: boolean
   readonly long: boolean
+  /** Those of `RECORDINGS`, however long. */
+  readonly recordings?: boolean
   /** Path prefixes from the command line. They select long tests too. */
   readonly paths: readonly string[]
 }
@@ -30,11 +45,15 @@ export function findTestFiles(): string[] {
     .sort()
 }
 
-export function chooseFiles(files: readonly string[], { quick, long, paths }: Choice): string[] {
+export function chooseFiles(
+  files: readonly string[],
+  { quick, long, recordings, paths }: Choice,
+): string[] {
   const wanted = paths.map(nameOf)
   return files.filter(file => {
     const name = nameOf(file)
     if (wanted.length > 0) return wanted.some(part => name.startsWith(part))
+    if (recordings && RECORDINGS.includes(name)) return true
     return isLong(file) ? long : quick
   })
 }

@@ -1,7 +1,8 @@
 // The test runner: shared processes, uncaught errors, crashes, and the choice of files.
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
-import { chooseFiles, groupFiles } from './plan.js'
+import { chooseFiles, findTestFiles, groupFiles } from './plan.js'
 import { runProcess } from './test-process.js'
 
 /**
@@ -124,4 +125,12 @@ t.test('groups of quick files shrink, and hold each file once', async t => {
     groups.map(group => group.length),
     [25, 19, 14, 12, 12, 12, 6],
   )
+})
+
+t.test('npm run record runs every test that can write a recording, and no other', async t => {
+  const files = findTestFiles()
+  const canRecord = (file: string): boolean =>
+    /support\/(recording|generated-page)\.js/.test(readFileSync(file, 'utf8'))
+  const choice = { quick: false, long: false, recordings: true, paths: [] }
+  t.same(chooseFiles(files, choice), files.filter(canRecord))
 })

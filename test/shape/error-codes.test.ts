@@ -1,4 +1,4 @@
-// docs/errors.md has every error that the program gives, and the manual names no other. `RECORD=1` rewrites the page.
+// docs/errors.md has every error that the program gives, and the manual names no other. `npm run record` rewrites the page.
 import t from 'tap'
 import { checkGeneratedPage } from '../support/generated-page.js'
 import { refusalSamples } from '../support/refusal-samples.js'
@@ -19,8 +19,7 @@ t.test('each code of the program is in exactly one topic, and has a meaning', as
 })
 
 t.test('docs/errors.md is current', async t => {
-  const paths = { page: 'docs/errors.md', test: 'test/shape/error-codes.test.ts' }
-  checkGeneratedPage(t, paths, errorsPage(statuses))
+  checkGeneratedPage(t, 'docs/errors.md', errorsPage(statuses))
 })
 
 t.test('every error that the manual names is one that the program gives', async t => {

@@ -26,6 +26,7 @@ import {
 } from '../../src/store/codec/outcome-codec.js'
 import { pack, packWithFormat, unpack } from '../../src/store/codec/packed.js'
 import { decodeRequest, encodeRequest } from '../../src/store/index.js'
+import { runs } from '../support/depth.js'
 import { arbitraryOf } from '../support/record-arbitrary.js'
 
 const id = fc.nat()
@@ -346,7 +347,7 @@ t.test('every request round-trips', async t => {
     fc.property(request, value => {
       t.strictSame(toPlainJson(decodeRequest(encodeRequest(value))), toPlainJson(value))
     }),
-    { numRuns: 300 },
+    runs(300),
   )
 })
 
@@ -369,7 +370,7 @@ t.test('a corrupt request either decodes or throws a readable error', async t =>
         t.match((error as Error).message, /\.$/, 'the error message is a full sentence')
       }
     }),
-    { numRuns: 200 },
+    runs(200),
   )
 })
 
@@ -596,13 +597,13 @@ t.test('every outcome round-trips, bigints included, and re-encodes identically'
       t.strictSame(toPlainJson(back), toPlainJson(value))
       t.strictSame(encodeOutcome(back), bytes)
     }),
-    { numRuns: 200 },
+    runs(200),
   )
   fc.assert(
     fc.property(fc.array(fc.tuple(count, outcome), { maxLength: 5 }), list => {
       t.strictSame(toPlainJson(decodeOutcomes(encodeOutcomes(list))), toPlainJson(list))
     }),
-    { numRuns: 100 },
+    runs(100),
   )
 })
 

@@ -16,6 +16,7 @@ import {
 } from '../../src/ledger/index.js'
 import { decodeOutcome, encodeOutcome } from '../../src/store/codec/outcome-codec.js'
 import { decodeRequest, encodeRequest } from '../../src/store/index.js'
+import { runs } from '../support/depth.js'
 import { arbitraryOf } from '../support/record-arbitrary.js'
 
 const principalFields = {
@@ -69,7 +70,7 @@ for (const [type, description] of Object.entries(commandTable)) {
         t.strictSame(encodeRequest(decodeRequest(bytes)), bytes)
         t.ok(commandVersionOf(command) >= since)
       }),
-      { numRuns: 20 },
+      runs(20),
     )
   })
 }
@@ -91,7 +92,7 @@ for (const [type, [, name, { fields }]] of Object.entries(answers)) {
         t.strictSame(decodeOutcome(bytes), outcome(Object.fromEntries(publicEntries)))
         t.strictSame(encodeOutcome(decodeOutcome(bytes)), bytes)
       }),
-      { numRuns: 30 },
+      runs(30),
     )
   })
 }

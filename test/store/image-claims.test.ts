@@ -4,6 +4,7 @@ import type { LedgerState } from '../../src/ledger/core/command-context.js'
 import { type Allocation, Ledger, type LedgerImage, type Network } from '../../src/ledger/index.js'
 import { openSqliteRows } from '../ledger/open-sqlite-rows.js'
 import { spaceLines, spansText } from '../ledger/walk/memory.js'
+import { cases } from '../support/depth.js'
 import {
   allocationRow,
   networkRow,
@@ -48,7 +49,7 @@ function drawClaims(
   return claims
 }
 
-for (let seed = 1; seed <= 12; seed++)
+for (let seed = 1; seed <= cases(12); seed++)
   t.test(`runs load the same ledger as single claims, seed ${seed}`, async t => {
     const random = seededRandom(seed)
     const { rows, image, close } = openSqliteRows()

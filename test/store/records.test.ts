@@ -7,6 +7,7 @@ import { imageOf, kinds, type RecordDescription, snakeCase } from '../../src/led
 import { FieldReader } from '../../src/store/codec/field-reader.js'
 import { connect } from '../../src/store/open.js'
 import { RecordCodec } from '../../src/store/records/record-codec.js'
+import { runs } from '../support/depth.js'
 import { arbitraryOf } from '../support/record-arbitrary.js'
 import { openStore, temporaryDirectory } from './support.js'
 
@@ -34,7 +35,7 @@ for (const [table, description] of Object.entries(tables)) {
         const image = imageOf(description, value)
         t.strictSame(JSON.parse(JSON.stringify(image)), image, 'the history form is plain JSON')
       }),
-      { numRuns: 30 },
+      runs(30),
     )
   })
 
@@ -58,7 +59,7 @@ for (const [table, description] of Object.entries(tables)) {
           /it ends after/,
         )
       }),
-      { numRuns: 30 },
+      runs(30),
     )
   })
 }

@@ -3,21 +3,17 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Test } from 'tap'
 import { projectRoot } from './processes.js'
+import { isRecording, RECORD_COMMAND } from './recording.js'
 
 /**
- * Fails unless the page has the given blocks; `RECORD=1` writes them first.
- * @param paths from the project's root
+ * Fails unless the page has the given blocks; `npm run record` writes them first.
+ * @param page from the project's root
  */
-export function checkGeneratedPage(
-  t: Test,
-  paths: { readonly page: string; readonly test: string },
-  blocks: readonly string[],
-): void {
-  const record = `RECORD=1 node --import tsx ${paths.test}`
-  const expected = `${[`<!-- Generated. Do not edit; run: ${record} -->`, ...blocks].join('\n\n')}\n`
-  const file = join(projectRoot(), paths.page)
-  if (process.env.RECORD === '1') writeFileSync(file, expected)
-  t.equal(readFileSync(file, 'utf8'), expected, `to update ${paths.page}: ${record}`)
+export function checkGeneratedPage(t: Test, page: string, blocks: readonly string[]): void {
+  const expected = `${[`<!-- Generated. Do not edit; run: ${RECORD_COMMAND} -->`, ...blocks].join('\n\n')}\n`
+  const file = join(projectRoot(), page)
+  if (isRecording) writeFileSync(file, expected)
+  t.equal(readFileSync(file, 'utf8'), expected, `to update ${page}: ${RECORD_COMMAND}`)
 }
 
 export function markdownTable(

@@ -2,10 +2,12 @@
 // three nodes would append them, with retries, idempotency keys and restarts. Also writes the fixture: its entries
 // never change, and its expected result changes only with the schema.
 import { existsSync, writeFileSync } from 'node:fs'
+import { isDeepStrictEqual } from 'node:util'
 import { type Command, commandVersionOf } from '../../src/ledger/index.js'
 import type { ApplyEntry, Membership } from '../../src/raft/index.js'
-import { encodeRequest } from '../../src/store/index.js'
+import { encodeRequest, SCHEMA_VERSION } from '../../src/store/index.js'
 import { formatGoldenLog, goldenLogPath, readGoldenLog, replayGoldenLog } from './golden-log.js'
+import { RELEASED_SCHEMA } from './recording.js'
 import { seededRandom } from './seeded-random.js'
 
 export const START_MS = 1_800_000_000_000
@@ -107,8 +109,8 @@ export class GoldenRecorder {
 }
 
 /**
- * Writes fixture `number`. If it exists, REWRITE=1 is required, and only the expected result is recomputed. Until its
- * command version is released, RECORD=1 records the entries again.
+ * Writes fixture `number`. Once its command version is released, only its state hash is renewed, and only under a new
+ * schema: whatever else differs stays as recorded, and fails the test.
  */
 export async function writeGoldenFixture(
   number: number,
@@ -116,10 +118,11 @@ export async function writeGoldenFixture(
   { isReleased = true }: { readonly isReleased?: boolean } = {},
 ): Promise<void> {
   const path = goldenLogPath(number)
-  const keepsEntries = existsSync(path) && (isReleased || process.env.RECORD !== '1')
-  if (keepsEntries && process.env.REWRITE !== '1') throw new Error(`${path} is recorded already.`)
-  const entries = keepsEntries ? readGoldenLog(number).entries : record()
-  const { found, codes } = await replayGoldenLog(entries, 64)
-  writeFileSync(path, formatGoldenLog({ expected: found, entries }))
-  console.log(found, Object.fromEntries([...codes].sort()))
+  const released = isReleased && existsSync(path) ? readGoldenLog(number) : null
+  if (released !== null && SCHEMA_VERSION === RELEASED_SCHEMA) return
+  const entries = released?.entries ?? record()
+  const { found } = await replayGoldenLog(entries, 64)
+  const expected = { ...(released?.expected ?? found), stateHash: found.stateHash }
+  if (isDeepStrictEqual(found, expected))
+    writeFileSync(path, formatGoldenLog({ expected, entries }))
 }

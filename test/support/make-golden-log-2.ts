@@ -1,6 +1,5 @@
 // Generates test/fixtures/golden-log-2.jsonl, a fixed log that tests replay: seeded random commands (version 3) on
 // pools, numbers and transactions. It includes large deletions, which `sweep` commands finish between other writes.
-// Run: node --import tsx test/support/make-golden-log-2.ts
 import type { Command, TransactionStep } from '../../src/ledger/index.js'
 import { GoldenRecorder, writeGoldenFixture } from './golden-recorder.js'
 

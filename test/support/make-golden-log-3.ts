@@ -1,7 +1,6 @@
 // Makes test/fixtures/golden-log-3.jsonl, a recorded log that tests replay. It is recorded once, from deterministic
 // scripts ("chapters"): members (command versions 1 and 2); users, tags and settings (version 4); subnets, allocation
 // details, reservations and alerts (version 5).
-// Run: node --import tsx test/support/make-golden-log-3.ts
 import type { ApplyEntry } from '../../src/raft/index.js'
 import { alerts } from './golden-chapters/alerts.js'
 import { allocations } from './golden-chapters/allocations.js'

@@ -1,7 +1,6 @@
 // Records test/fixtures/golden-log-4.jsonl, a log that later versions must replay with the same result. It covers
 // command version 6: countries, regions, hosts, reserved CIDRs, webhooks, bulk tagging and per-user data. Each topic is
 // a "chapter": a function that adds a fixed sequence of commands.
-// Run: node --import tsx test/support/make-golden-log-4.ts
 import type { ApplyEntry } from '../../src/raft/index.js'
 import { identities } from './golden-chapters/identities.js'
 import { personal } from './golden-chapters/personal.js'

@@ -1,6 +1,5 @@
 // Records test/fixtures/golden-log-5.jsonl, a fixed log that tests replay. It covers clock corrections, encrypted
 // secrets, and the options that command version 7 added to older commands. Each "chapter" adds one topic's commands.
-// Run: node --import tsx test/support/make-golden-log-5.ts
 import type { ApplyEntry } from '../../src/raft/index.js'
 import { clock } from './golden-chapters/clock.js'
 import { identities } from './golden-chapters/identities.js'

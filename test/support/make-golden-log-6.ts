@@ -1,7 +1,7 @@
 // Makes test/fixtures/golden-log-6.jsonl, a recorded Raft log that tests replay to detect changes in behaviour. This
 // one covers the details (title, tags, custom fields) of VRFs, tags, numbers and number pools. Each "chapter" function
 // appends the commands for one topic to the script.
-// Command version 8 is released, so its entries are final. Run: node --import tsx test/support/make-golden-log-6.ts
+// Command version 8 is released, so its entries are final.
 import type { ApplyEntry } from '../../src/raft/index.js'
 import { details } from './golden-chapters/details.js'
 import { identities } from './golden-chapters/identities.js'

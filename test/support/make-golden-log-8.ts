@@ -1,7 +1,5 @@
 // Makes test/fixtures/golden-log-8.jsonl, a recorded Raft log that tests replay to detect changes in behaviour. It
 // covers command version 10. Each "chapter" function appends the commands for one topic to the script.
-// Its entries are final. After a change of the schema, renew its state hash:
-// REWRITE=1 node --import tsx test/support/make-golden-log-8.ts
 import type { ApplyEntry } from '../../src/raft/index.js'
 import { details } from './golden-chapters/details.js'
 import { identities } from './golden-chapters/identities.js'

@@ -2,6 +2,7 @@
 import fc from 'fast-check'
 import t from 'tap'
 import { parseAddress } from '../../src/ledger/index.js'
+import { runs } from '../support/depth.js'
 import { importWebModule } from './module.js'
 
 type CidrModule = { parseAddress(text: string): { version: 4 | 6; value: bigint } | undefined }
@@ -40,5 +41,5 @@ const groups = fc
 
 t.test('the console and the ledger read every text alike', async t => {
   const property = fc.property(fc.oneof(address, mistyped, groups), agrees)
-  t.doesNotThrow(() => fc.assert(property, { numRuns: 20_000 }))
+  t.doesNotThrow(() => fc.assert(property, runs(20_000)))
 })

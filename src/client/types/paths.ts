@@ -1,4 +1,4 @@
-// Generated from /openapi.json. Do not edit; run: RECORD=1 node --import tsx test/client/generated.test.ts
+// Generated from /openapi.json. Do not edit; run: npm run record
 import type * as Api from './schemas.js'
 export type Paths = {
   '/api/audit-logs': { GET: { query?: { readonly user_id?: number | undefined; readonly action?: string | undefined; readonly entity_type?: string | undefined; readonly network?: string | undefined; readonly vrf?: string | undefined; readonly start_date?: string | undefined; readonly end_date?: string | undefined; readonly page?: number | undefined; readonly size?: number | undefined; readonly level?: "linearizable" | "weak" | "none" | undefined; readonly freshness?: string | undefined; readonly min_revision?: number | undefined }; answer: Api.OfficeAuditLog } }

@@ -1,4 +1,4 @@
-// Generated from /openapi.json. Do not edit; run: RECORD=1 node --import tsx test/client/generated.test.ts
+// Generated from /openapi.json. Do not edit; run: npm run record
 export type Access = { readonly user: string; readonly role: "admin" | "manager" | "user" | "member"; readonly teams: ReadonlyArray<string>; readonly level: "view" | "allocate" | "manage" | null; readonly role_level: "view" | "allocate" | "manage" | null; readonly grants: ReadonlyArray<Grant> }
 export type AccessToken = { readonly access_token: string; readonly token_type: "bearer"; readonly expires_in: number }
 export type Activity = { readonly action: string; readonly ip_address: string; readonly user: string; readonly timestamp: string }

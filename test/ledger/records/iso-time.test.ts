@@ -2,6 +2,7 @@
 import fc from 'fast-check'
 import t from 'tap'
 import { isoTime, isoTimeOrNull, TIME_MS_MAX } from '../../../src/ledger/records/iso-time.js'
+import { runs } from '../../support/depth.js'
 
 t.test('times are written as ISO 8601 with milliseconds', async t => {
   const cases: [number, string][] = [
@@ -23,7 +24,7 @@ t.test('every time up to the year 9999 matches Date.toISOString', async () => {
     fc.property(fc.integer({ min: 0, max: TIME_MS_MAX }), timeMs => {
       return isoTime(timeMs) === new Date(timeMs).toISOString()
     }),
-    { numRuns: 5000 },
+    runs(5000),
   )
   for (let day = 0; day < 150_000; day += 1) {
     const timeMs = day * 86_400_000

@@ -1,6 +1,6 @@
-// Walks for two minutes from a new seed, and shows on the rules of command version 8 that the walk finds bugs.
+// Walks for two minutes from a new seed, and shows on the rules of earlier versions that the walk finds bugs.
 import t from 'tap'
-import { COMMAND_VERSION } from '../../../src/ledger/index.js'
+import { COMMAND_VERSION, PROMISE_VERSION } from '../../../src/ledger/index.js'
 import { walk } from './walk.js'
 
 const WALK_MS = 120_000
@@ -30,4 +30,18 @@ t.test('a bug of command version 8 is found, and shrunk to a few commands', asyn
   })
   t.equal(failures.length, 1)
   t.ok(failures.every(({ steps }) => steps.length <= 20))
+})
+
+t.test('before promises were logged, a static device could lose its address', async t => {
+  const { failures } = await walk({
+    seed: 1,
+    version: PROMISE_VERSION - 1,
+    isOver: ({ episodes }) => episodes >= 400,
+    keepsGoing: false,
+    print: line => t.comment(line),
+  })
+  const [failure] = failures
+  t.match(failure?.error.message, /freed an address that a device still uses/)
+  t.ok(failure?.steps.some(({ command }) => command.type === 'dhcp.promise'))
+  t.ok(Number(failure?.steps.length) <= 15)
 })

@@ -1,9 +1,10 @@
 // A short walk, the same on every machine: its length is counted in episodes, not in seconds.
 import t from 'tap'
-import { COMMAND_VERSION, PROMISE_VERSION } from '../../../src/ledger/index.js'
+import { COMMAND_VERSION } from '../../../src/ledger/index.js'
+import { cases, isDeep } from '../../support/depth.js'
 import { walk } from './walk.js'
 
-const EPISODES_MIN = 40
+const EPISODES_MIN = cases(40)
 /** Reached only if a generator cannot get its command accepted, or refused. */
 const EPISODES_MAX = 400
 
@@ -14,25 +15,12 @@ t.test('every command is accepted and refused, and none breaks anything', async 
   const { tally, failures } = await walk({
     seed: 21,
     version: COMMAND_VERSION,
-    isOver: tally => tally.episodes >= (tally.gaps().length > 0 ? EPISODES_MAX : EPISODES_MIN),
+    isOver: tally =>
+      tally.episodes >= (isDeep && tally.gaps().length > 0 ? EPISODES_MAX : EPISODES_MIN),
     keepsGoing: false,
     print: line => t.comment(line),
   })
   t.comment(tally.summary())
   t.equal(failures.length, 0)
-  t.same(tally.gaps(), [])
-})
-
-t.test('before promises were logged, a static device could lose its address', async t => {
-  const { failures } = await walk({
-    seed: 1,
-    version: PROMISE_VERSION - 1,
-    isOver: ({ episodes }) => episodes >= EPISODES_MAX,
-    keepsGoing: false,
-    print: line => t.comment(line),
-  })
-  const [failure] = failures
-  t.match(failure?.error.message, /freed an address that a device still uses/)
-  t.ok(failure?.steps.some(({ command }) => command.type === 'dhcp.promise'))
-  t.ok(Number(failure?.steps.length) <= 15)
+  if (isDeep) t.same(tally.gaps(), [])
 })

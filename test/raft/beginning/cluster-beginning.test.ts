@@ -5,6 +5,7 @@
 import fc from 'fast-check'
 import t from 'tap'
 import { ClusterBootstrap } from '../../../src/raft/beginning/cluster-bootstrap.js'
+import { isDeep, runs } from '../../support/depth.js'
 import {
   bootstrappedPeer,
   dataUuidOf,
@@ -279,7 +280,7 @@ t.test('in any order, one list is recorded and all become members when all can m
     const lists = recordedLists(group)
     return lists.length === 3 && new Set(lists).size === 1
   })
-  await fc.assert(property, { numRuns: 150 })
+  await fc.assert(property, runs(150))
   t.pass('150 histories')
 })
 
@@ -302,7 +303,7 @@ t.test(
       const staysOutside = group[wiped]?.recorded === null
       return staysOutside && recordedLists(group).every(list => list === majority)
     })
-    await fc.assert(property, { numRuns: 300 })
-    t.ok(majorities > 10, `${majorities} of the histories had a majority`)
+    await fc.assert(property, runs(300))
+    if (isDeep) t.ok(majorities > 10, `${majorities} of the histories had a majority`)
   },
 )

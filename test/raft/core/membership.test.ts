@@ -19,6 +19,7 @@ import {
   encodeMembershipChange,
 } from '../../../src/raft/core/membership-codec.js'
 import type { MemberChange, Membership } from '../../../src/raft/core/types.js'
+import { runs } from '../../support/depth.js'
 import { membershipOf } from './core-node.js'
 
 const changeArb: fc.Arbitrary<MemberChange> = fc.record({
@@ -49,6 +50,7 @@ t.test(
         const left = joint.ok ? leaveJoint(joint.membership) : joint
         return left.ok && JSON.stringify(left.membership) === JSON.stringify(direct.membership)
       }),
+      runs(),
     )
   },
 )
@@ -67,6 +69,7 @@ t.test(
           votersOutgoing.join() === membership.voters.join()
         )
       }),
+      runs(),
     )
   },
 )
@@ -79,6 +82,7 @@ t.test('a change never mutates the membership passed in', async () => {
       enterJoint(membership, true, changes)
       return JSON.stringify(membership) === before
     }),
+    runs(),
   )
 })
 
@@ -146,6 +150,7 @@ t.test('a change is the same after encoding and decoding', async () => {
         JSON.stringify([each.transition, each.changes, [...each.context]])
       return text(decoded) === text(change)
     }),
+    runs(),
   )
 })
 

@@ -8,6 +8,7 @@ import {
   majorityCommitted,
   majorityVote,
 } from '../../../src/raft/core/quorum.js'
+import { runs } from '../../support/depth.js'
 
 const votersArb = fc.uniqueArray(fc.integer({ min: 1, max: 7 }), { maxLength: 7 })
 const indexesArb = fc.array(fc.integer({ min: 0, max: 5 }), { minLength: 8, maxLength: 8 })
@@ -33,6 +34,7 @@ t.test('a majority has committed what more than half of it holds', async t => {
         voters.length === 0 ? Number.POSITIVE_INFINITY : slowCommitted(voters, matched)
       return majorityCommitted(voters, matched) === expected
     }),
+    runs(),
   )
   t.equal(
     majorityCommitted([], () => 0),
@@ -47,6 +49,7 @@ t.test('the commit index of a joint quorum is the lower of those of its two halv
       const halves = [voters, votersOutgoing].map(half => majorityCommitted(half, matched))
       return jointCommitted({ voters, votersOutgoing }, matched) === Math.min(...halves)
     }),
+    runs(),
   )
 })
 
@@ -62,6 +65,7 @@ t.test('a vote is decided when no further answer can change it, and not before',
       const expected = decided ? (isWon(true) ? 'won' : 'lost') : 'pending'
       return jointVote({ voters, votersOutgoing }, id => answers[id]) === expected
     }),
+    runs(),
   )
 })
 
@@ -73,5 +77,6 @@ t.test('two majorities of the same voters always meet', async () => {
       const others = majorityVote(voters, id => !(answers[id] ?? false))
       return voters.length === 0 || first !== 'won' || others !== 'won'
     }),
+    runs(),
   )
 })

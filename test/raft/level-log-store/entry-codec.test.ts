@@ -20,6 +20,7 @@ import {
   decodeLogMetadata,
   encodeLogMetadata,
 } from '../../../src/raft/level-log-store/metadata-codec.js'
+import { runs } from '../../support/depth.js'
 import { DATA_UUID, entries, entry } from './support.js'
 
 const safeInteger = fc.maxSafeNat()
@@ -48,7 +49,7 @@ t.test('entries survive a round trip, and have the predicted size', async () => 
       deepStrictEqual(encoded.byteLength, encodedBytes(written))
       deepStrictEqual(decodeEntries(encoded), written)
     }),
-    { numRuns: 200 },
+    runs(200),
   )
 })
 
@@ -80,7 +81,7 @@ t.test('arbitrary bytes decode to entries or throw an EntryFormatError', async (
         ok(error instanceof EntryFormatError, String(error))
       }
     }),
-    { numRuns: 300 },
+    runs(300),
   )
 })
 
@@ -143,7 +144,7 @@ t.test('splitting into groups keeps the entries in order and respects the limits
         ok(group.length === 1 || encodedBytes(group) <= bounds.bytesMax)
       }
     }),
-    { numRuns: 100 },
+    runs(100),
   )
 })
 

@@ -5,6 +5,7 @@ import t from 'tap'
 import type { Entry, HardState } from '../../../src/raft/core/index.js'
 import type { LevelLogStore } from '../../../src/raft/level-log-store/level-log-store.js'
 import type { LoadedLog } from '../../../src/raft/ports.js'
+import { runs } from '../../support/depth.js'
 import { entry, openLog, temporaryDirectory } from './support.js'
 
 /**
@@ -105,7 +106,6 @@ async function applyStep(step: Step, term: number, model: Model, store: LevelLog
 }
 
 t.test('any sequence of steps leaves the log that an array would hold', async t => {
-  const runs = { numRuns: 40 }
   // Size limits for a group: a run of entries stored under one key.
   const groupLimits = fc.constantFrom({ groupEntriesMax: 3 }, { groupBytesMax: 150 }, {})
   const property = fc.asyncProperty(
@@ -130,5 +130,5 @@ t.test('any sequence of steps leaves the log that an array would hold', async t 
       }
     },
   )
-  await fc.assert(property, runs)
+  await fc.assert(property, runs(40))
 })

@@ -18,6 +18,7 @@ import {
   peerRefusal,
 } from '../../../src/raft/ws-transport/peer-policy.js'
 import { deriveLinkKey } from '../../../src/raft/ws-transport/proof.js'
+import { runs } from '../../support/depth.js'
 import { identityOf, SECRET } from './link-support.js'
 
 /** A node's policy on peers: it returns a refusal, or null to accept. */
@@ -275,7 +276,7 @@ t.test('a handshake refuses arbitrary text, and never throws', async t => {
     fc.property(texts, text =>
       waitingHandshakes().every(handshake => handshake.receive(text).type === 'refused'),
     ),
-    { numRuns: 500 },
+    runs(500),
   )
   t.pass('500 texts')
 })

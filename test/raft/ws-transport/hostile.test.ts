@@ -4,6 +4,7 @@ import { connect, type Socket } from 'node:net'
 import fc from 'fast-check'
 import t, { type Test } from 'tap'
 import { WebSocket } from 'ws'
+import { runs } from '../../support/depth.js'
 import {
   HOST,
   heartbeat,
@@ -65,7 +66,7 @@ t.test('garbage on the port does not stop the node from serving peers', async t 
       socket.end(garbage)
       await closed(socket)
     }),
-    { numRuns: 150 },
+    runs(150),
   )
   t.same(node.accepted, [])
   await assertServesPeers(t, node)

@@ -13,6 +13,7 @@ import {
   encodeMessage,
   MalformedFrame,
 } from '../../../src/raft/ws-transport/message-codec.js'
+import { runs } from '../../support/depth.js'
 import { MESSAGES } from '../../support/transport-suite.js'
 
 /** The node ids at the two ends of the connection. */
@@ -146,7 +147,7 @@ for (const [kind, arbitrary] of Object.entries(GENERATORS))
           comparable(decoded[0]) === comparable(sortKeysLike(decoded[0], withoutBuffers(original)))
         )
       }),
-      { numRuns: 100 },
+      runs(100),
     )
     t.pass('100 messages')
   })
@@ -268,7 +269,7 @@ t.test('garbage is refused as malformed and nothing else is thrown', async t => 
       }
       return true
     }),
-    { numRuns: 3_000 },
+    runs(3_000),
   )
   t.pass('3,000 frames')
 })

@@ -9,6 +9,7 @@ import { type HostLimits, HostSearch } from '../../../src/store/finder/host-sear
 import { allocationOccupant } from '../../../src/store/finder/occupant.js'
 import { RegionBits } from '../../../src/store/finder/region-bits.js'
 import type { HostQuery, Store } from '../../../src/store/index.js'
+import { cases, isDeep } from '../../support/depth.js'
 import {
   createAllocation,
   createNetwork,
@@ -21,7 +22,7 @@ import {
 } from '../support.js'
 import { retryWhileBusy } from './retry-while-busy.js'
 
-const STEPS = 500
+const STEPS = cases(500)
 
 /** Returns an integer from 0 to `below` - 1. */
 type Random = (below: number) => number
@@ -293,7 +294,7 @@ t.test('host search reflects the regions that exist at query time', async t => {
     if (step % 50 === 49)
       hostCountMax = Math.max(hostCountMax, await checkQueries(t, store, random, 15))
   }
-  t.ok(hostCountMax > 20, 'there were hosts to find')
+  if (isDeep) t.ok(hostCountMax > 20, 'there were hosts to find')
 })
 
 t.test('allocations are hosts only while their network is a region', async t => {
@@ -378,7 +379,7 @@ for (const limits of lowLimits) {
     )
     // The search returns its own row ids; `ref` is the allocation's id.
     const allocationIdOf = db.prepare('SELECT ref FROM occupants WHERE id = ?').pluck()
-    for (let round = 0; round < 400; round++) {
+    for (let round = 0; round < cases(400); round++) {
       const query = randomQuery(random)
       const { ids, total, totalIsExact } = search.find(query, deletedNetworkIds, () => undefined)
       const wanted = expectedResult(visibleHosts, query)

@@ -7,12 +7,13 @@ import { type Command, type Outcome, parseAddress, parseCidr } from '../../../sr
 import { type ChangeQuery, type ChangeRow, Store } from '../../../src/store/index.js'
 import { subnet } from '../../ledger/office.js'
 import { allocate, deleteNetwork, expire, network, release, restore } from '../../ledger/world.js'
+import { cases, isDeep } from '../../support/depth.js'
 import { createVrf, move, repair } from '../../support/misplaced.js'
 import { EntryMaker, genesis, membership, neverAborted, START_MS, silentLog } from '../support.js'
 import { keyOfOccupant } from './model.js'
 import { retryWhileBusy } from './retry-while-busy.js'
 
-const RUNS = 20
+const RUNS = cases(20)
 const SEED = 1
 const ADDRESSES = 16
 const VRF_IDS = [1, 2]
@@ -203,5 +204,5 @@ t.test('an index that followed every step answers like one built afresh', async 
     ...['allocation.release', 'allocation.restore', 'allocations.repair', 'prune'],
     ...['allocation.moved in another VRF', 'allocation.restored in another VRF'],
   ]
-  for (const what of expected) t.ok(seen.has(what), `${what} happens`)
+  for (const what of isDeep ? expected : ['prune']) t.ok(seen.has(what), `${what} happens`)
 })

@@ -12,6 +12,7 @@ import {
   type Outcome,
   type Request,
 } from '../../../../src/ledger/index.js'
+import { runs } from '../../../support/depth.js'
 import { MemoryRows } from '../../../support/memory-rows.js'
 import { openSqliteRows } from '../../open-sqlite-rows.js'
 import { allocate, GENESIS, HOUR_MS, network, release, renew, World } from '../../world.js'
@@ -140,7 +141,7 @@ t.test('after a review the open alerts match the state', async t => {
       // `mails` counts the mails due, and `mailed` those sent.
       for (const { mails, mailed } of rows.alerts.all()) t.ok(mailed <= mails)
     }),
-    { numRuns: 150 },
+    runs(150),
   )
 })
 
@@ -171,7 +172,7 @@ t.test('a restarted node has the same alerts and allocation details', async t =>
       t.strictSame(again.allocations(), rows.allocations())
       t.strictSame(again.alerts.all(), rows.alerts.all())
     }),
-    { numRuns: 60 },
+    runs(60),
   )
 })
 
@@ -186,7 +187,7 @@ t.test('on SQLite the ledger gives the same results, history and rows', async t 
       for (const claim of rows.allocations()) t.strictSame(sqlite.rows.allocation(claim.id), claim)
       sqlite.close()
     }),
-    { numRuns: 20 },
+    runs(20),
   )
 })
 
@@ -202,6 +203,6 @@ t.test('each history record of an alert starts where the previous one ended', as
       }
       t.equal(last.size, rows.alerts.all().length)
     }),
-    { numRuns: 60 },
+    runs(60),
   )
 })

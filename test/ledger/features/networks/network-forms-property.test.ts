@@ -3,6 +3,7 @@
 import fc from 'fast-check'
 import t from 'tap'
 import { type Command, formatAddress, formatCidr } from '../../../../src/ledger/index.js'
+import { isDeep, runs } from '../../../support/depth.js'
 import { isLive, ModelSpace } from '../../model-space.js'
 import { subnet } from '../../office.js'
 import { allocate, network, World } from '../../world.js'
@@ -119,12 +120,13 @@ t.test('reshaping networks in use loses no allocation', t => {
         checkLedger(world)
       }
     }),
-    { numRuns: RUNS },
+    runs(RUNS),
   )
   const expected = [
     ...['network.resize', 'network.split', 'network.merge', 'network.move'],
     ...['left-outside', 'network-exists', 'network-in-the-way', 'network-not-found', 'invalid'],
   ]
-  for (const what of expected) t.ok((outcomeCounts.get(what) ?? 0) > 0, `${what} happens`)
+  if (isDeep)
+    for (const what of expected) t.ok((outcomeCounts.get(what) ?? 0) > 0, `${what} happens`)
   t.end()
 })

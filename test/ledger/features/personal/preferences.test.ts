@@ -8,6 +8,7 @@ import {
 } from '../../../../src/ledger/features/personal/json.js'
 import { PREFERENCES_BYTES_MAX } from '../../../../src/ledger/index.js'
 import { utf8Bytes } from '../../../../src/ledger/records/utf8-bytes.js'
+import { runs } from '../../../support/depth.js'
 import {
   ANNA,
   BEN,
@@ -165,7 +166,7 @@ t.test('mergeJson follows RFC 7396 for any target and patch', async t => {
       t.equal(JSON.stringify(mergeJson(result, patch)), JSON.stringify(result), 'idempotent')
       t.equal(JSON.stringify([target, patch]), before, 'the inputs are not mutated')
     }),
-    { numRuns: 300 },
+    runs(300),
   )
 })
 
@@ -174,5 +175,6 @@ t.test('utf8Bytes matches Buffer.byteLength', async t => {
     fc.property(fc.string({ unit: 'grapheme' }), text => {
       t.equal(utf8Bytes(text), Buffer.byteLength(text))
     }),
+    runs(),
   )
 })

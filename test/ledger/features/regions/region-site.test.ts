@@ -14,6 +14,7 @@ import {
 } from '../../../../src/ledger/index.js'
 import { AddressSpace } from '../../../../src/ledger/space/networks/address-space.js'
 import { UndoList } from '../../../../src/ledger/space/undo-list.js'
+import { runs } from '../../../support/depth.js'
 import { reserveCidr } from '../../office.js'
 import { stepsToNextRegion } from '../../region-steps.js'
 import { allocate, network, World } from '../../world.js'
@@ -76,7 +77,7 @@ t.test('the next region is the lowest empty site', async t => {
       for (const one of steps) world.run(one)
       return world.ledger.regions().nextRegion('ZZ')?.first === lowestFree(world)
     }),
-    { numRuns: 400 },
+    runs(400),
   )
   t.pass()
 })

@@ -9,6 +9,7 @@ import {
   type Network,
   parseCidr,
 } from '../../../../src/ledger/index.js'
+import { runs } from '../../../support/depth.js'
 import { hosts, region, retire, updateHost, updateRegion } from '../../regions-world.js'
 import { allocate, deleteNetwork, expire, HOUR_MS, network, release, World } from '../../world.js'
 
@@ -202,6 +203,6 @@ t.test('region statistics match a recount, also after a restart', async t => {
       expectSameAsRecount(t, world)
       return t.passing()
     }),
-    { numRuns: 60 },
+    runs(60),
   )
 })

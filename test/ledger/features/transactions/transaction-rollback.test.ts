@@ -8,6 +8,7 @@ import {
   type Ledger,
   type TransactionStep,
 } from '../../../../src/ledger/index.js'
+import { cases, isDeep } from '../../../support/depth.js'
 import { allocate, block, network, number, numberPool, pool, release, World } from '../../world.js'
 
 type Step = Command<TransactionStep['type']>
@@ -94,7 +95,7 @@ const transaction = (steps: readonly TransactionStep[]) => ({ type: 'transaction
 t.test('after a refused transaction, the ledger is as before and as if loaded anew', async t => {
   const rolledBack = new Set<string>()
   const faults: string[] = []
-  for (let seed = 1; seed <= 40; seed++) {
+  for (let seed = 1; seed <= cases(40); seed++) {
     const [world, draw] = [new World(), stepDrawer(seed)]
     for (let round = 0; round < 12; round++) {
       const before = memoryOf(world.ledger)
@@ -112,6 +113,7 @@ t.test('after a refused transaction, the ledger is as before and as if loaded an
     }
   }
   t.strictSame(faults, [])
+  if (!isDeep) return
   const newest = Object.entries(commandTable).filter(([, { stepSince }]) => stepSince === 9)
   t.strictSame(
     newest.filter(([type]) => !rolledBack.has(type)),

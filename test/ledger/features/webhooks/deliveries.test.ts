@@ -12,6 +12,7 @@ import {
   WEBHOOK_FAILURES_MAX,
   type Webhook,
 } from '../../../../src/ledger/index.js'
+import { runs } from '../../../support/depth.js'
 import { webhookRow } from '../../../support/ledger-rows-webhooks.js'
 import { worldOfUsers } from '../../users.js'
 import type { World } from '../../world.js'
@@ -334,7 +335,7 @@ t.test('with two leaders reporting, each event is delivered or given up exactly 
         checkEvents(t, world, eventCount)
       },
     ),
-    { numRuns: 100 },
+    runs(100),
   )
 })
 

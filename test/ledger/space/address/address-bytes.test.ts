@@ -6,6 +6,7 @@ import {
   addressToBytes,
   bytesToAddress,
 } from '../../../../src/ledger/space/address/address-bytes.js'
+import { runs } from '../../../support/depth.js'
 
 const ADDRESS_LAST = 2n ** 128n - 1n
 const addresses = fc.oneof(
@@ -33,7 +34,7 @@ t.test('a blob matches the address in hexadecimal, and converts back to it', asy
         bytesToAddress(Buffer.from(hex, 'hex')) === value
       )
     }),
-    { numRuns: 2000 },
+    runs(2000),
   )
 })
 
@@ -43,7 +44,7 @@ t.test('blobs sort in the same order as their addresses', async () => {
       const order = Buffer.compare(addressToBytes(a), addressToBytes(b))
       return order === (a < b ? -1 : a > b ? 1 : 0)
     }),
-    { numRuns: 1000 },
+    runs(1000),
   )
 })
 

@@ -5,6 +5,7 @@ import { IPv4, IPv6 } from 'ip-num'
 import t from 'tap'
 import { formatAddress, parseAddress } from '../../../../src/ledger/space/address/address-text.js'
 import { explainInvalidAddress } from '../../../../src/ledger/space/address/explain-address.js'
+import { runs } from '../../../support/depth.js'
 
 const ipv4Values = fc.bigInt({ min: 0n, max: 2n ** 32n - 1n })
 /** Values whose groups are often zero, so that every shape of `::` comes up. */
@@ -82,13 +83,13 @@ t.test('addresses are formatted in the canonical form of RFC 5952', async t => {
 
 t.test('IPv4 text is refused exactly when Node refuses it', async () => {
   const check = (text: string) => (parseAddress(text)?.family === 4) === isIPv4(text)
-  fc.assert(fc.property(fc.oneof(nearIpv4, fc.string(), fc.ipV4()), check), { numRuns: 5000 })
+  fc.assert(fc.property(fc.oneof(nearIpv4, fc.string(), fc.ipV4()), check), runs(5000))
 })
 
 t.test('IPv6 text is refused when Node refuses it, and whenever it has a zone id', async t => {
   const check = (text: string) =>
     (parseAddress(text)?.family === 6) === (isIPv6(text) && !text.includes('%'))
-  fc.assert(fc.property(fc.oneof(nearIpv6, fc.string(), fc.ipV6()), check), { numRuns: 20_000 })
+  fc.assert(fc.property(fc.oneof(nearIpv6, fc.string(), fc.ipV6()), check), runs(20_000))
   t.equal(parseAddress('fe80::1%eth0'), null)
   t.equal(parseAddress('fe80::%1'), null)
 })
@@ -99,12 +100,14 @@ t.test('values agree with ip-num in both directions', async () => {
       const text = formatAddress(4, value)
       return text === IPv4.fromNumber(value).toString() && parseAddress(text)?.value === value
     }),
+    runs(),
   )
   fc.assert(
     fc.property(fc.ipV6(), text => {
       const parsed = parseAddress(text)
       return parsed?.family === 6 && parsed.value === IPv6.fromString(text).value
     }),
+    runs(),
   )
 })
 
@@ -118,7 +121,7 @@ t.test('IPv6 text agrees with the URL serializer, and reads back', async () => {
         (mapped || `[${text}]` === new URL(`http://[${text}]/`).hostname)
       )
     }),
-    { numRuns: 2000 },
+    runs(2000),
   )
 })
 
@@ -157,6 +160,6 @@ t.test('a refused text is explained, an accepted one is not', async t => {
       const reason = explainInvalidAddress(text)
       return parseAddress(text) === null ? reason !== null && reason.length < 120 : reason === null
     }),
-    { numRuns: 5000 },
+    runs(5000),
   )
 })

@@ -5,6 +5,7 @@ import t from 'tap'
 import { formatAddress } from '../../../../src/ledger/space/address/address-text.js'
 import { formatCidr, parseCidr } from '../../../../src/ledger/space/address/cidr-text.js'
 import { lastAddress, networkSize } from '../../../../src/ledger/space/address/range.js'
+import { runs } from '../../../support/depth.js'
 
 t.test('host bits are cleared', async t => {
   const table: [string, string][] = [
@@ -60,7 +61,7 @@ t.test('IPv4 networks agree with ip-num', async () => {
         networkSize(network) === expected.getSize()
       )
     }),
-    { numRuns: 1000 },
+    runs(1000),
   )
 })
 
@@ -78,7 +79,7 @@ t.test('IPv6 networks agree with ip-num', async () => {
         networkSize(network) === expected.getSize()
       )
     }),
-    { numRuns: 500 },
+    runs(500),
   )
 })
 
@@ -95,6 +96,6 @@ t.test('canonical text reads back as the same network', async () => {
         again.prefixLength === network.prefixLength
       )
     }),
-    { numRuns: 1000 },
+    runs(1000),
   )
 })

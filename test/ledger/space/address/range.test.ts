@@ -14,6 +14,7 @@ import {
   rangesOverlap,
   usableRange,
 } from '../../../../src/ledger/space/address/range.js'
+import { runs } from '../../../support/depth.js'
 
 function network(text: string): Cidr {
   const parsed = parseCidr(text)
@@ -69,7 +70,7 @@ t.test('containment, overlap and size agree with counting addresses', async () =
         rangeSize(a) === BigInt(inA.size)
       )
     }),
-    { numRuns: 1000 },
+    runs(1000),
   )
 })
 
@@ -83,6 +84,6 @@ t.test('two networks are either nested or disjoint', async () => {
       networks,
       (a, b) => rangesOverlap(a, b) === (rangeContains(a, b) || rangeContains(b, a)),
     ),
-    { numRuns: 1000 },
+    runs(1000),
   )
 })

@@ -4,6 +4,7 @@ import fc from 'fast-check'
 import t from 'tap'
 import { splitWords } from '../../../../src/ledger/space/address/words.js'
 import { largestBlock } from '../../../../src/ledger/space/free-space/aligned-block.js'
+import { runs } from '../../../support/depth.js'
 import { slowLargestBlock } from './check-tree.js'
 
 function largestBlockLog2(first: bigint, last: bigint, width: number): number {
@@ -53,7 +54,7 @@ t.test('the result for any interval matches brute force', async t => {
         const [first, last] = a < b ? [a, b] : [b, a]
         return largestBlockLog2(first, last, 4) === slowLargestBlock(first, last)
       }),
-      { numRuns: 5000 },
+      runs(5000),
     ),
   )
 })

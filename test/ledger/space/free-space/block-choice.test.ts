@@ -8,6 +8,7 @@ import type {
 } from '../../../../src/ledger/space/free-space/block-choice.js'
 import { FreeSpace } from '../../../../src/ledger/space/free-space/free-space.js'
 import { makeBlockChoice } from '../../../../src/ledger/space/free-space/make-block-choice.js'
+import { runs } from '../../../support/depth.js'
 import { bruteForcePlacement } from './choice-model.js'
 import { FreeSpaceModel, type Range } from './model.js'
 
@@ -171,7 +172,7 @@ for (const strategy of STRATEGIES) {
                 if (difference !== null) throw new Error(difference)
               }
             }),
-            { numRuns: 50 },
+            runs(50),
           ),
         `${range.first}..${range.last}`,
       )

@@ -2,6 +2,7 @@
 import fc from 'fast-check'
 import t from 'tap'
 import { FreeSpace } from '../../../../src/ledger/space/free-space/free-space.js'
+import { runs } from '../../../support/depth.js'
 import { checkTree } from './check-tree.js'
 import { FreeSpaceModel, type Range } from './model.js'
 import { openWithTree } from './open-with-tree.js'
@@ -132,7 +133,7 @@ t.test('any sequence of takes and releases matches the model', async t => {
               return agree(space, model, step, place ?? range)
             })
           }),
-          { numRuns: 60 },
+          runs(60),
         ),
       `${range.first}..${range.last}`,
     )
@@ -166,7 +167,7 @@ t.test('a bulk build equals taking one by one', async t => {
               same(built.intervals(range.first, 1000), space.intervals(range.first, 1000))
             )
           }),
-          { numRuns: 60 },
+          runs(60),
         ),
       `${range.first}..${range.last}`,
     )
@@ -199,7 +200,7 @@ t.test('undoing takes and releases in reverse order gives the same free space ba
         for (const step of undo.reverse()) step()
         return same(space.intervals(range.first, 1000), kept)
       }),
-      { numRuns: 200 },
+      runs(200),
     ),
   )
 })

@@ -2,6 +2,7 @@
 import fc from 'fast-check'
 import t from 'tap'
 import { TakenNumbers } from '../../../../src/ledger/space/numbers/taken-numbers.js'
+import { runs } from '../../../support/depth.js'
 
 const LAST = 4_294_967_295
 /** Numbers near the boundaries of groups of each size, so that ranges start and end on both sides of them. */
@@ -37,7 +38,7 @@ t.test('the count for any range matches brute force', async t => {
         }
       },
     ),
-    { numRuns: 400 },
+    runs(400),
   )
   const taken = new TakenNumbers()
   // The holder is the id of the pool that handed out the number.

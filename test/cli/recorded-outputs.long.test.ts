@@ -1,10 +1,11 @@
 // Tests that programs still read what they read: replays test/fixtures/recorded-outputs.txt with `-o json` and with
-// `-o csv`, and allows only additions. RECORD=1 records the lines that have no result yet; RECORD=all takes in the
-// additions too. Neither overwrites a result that this build breaks.
+// `-o csv`, and allows only additions. `npm run record` records the lines that have no result yet; with RECORD=all it
+// takes in the additions too. Neither overwrites a result that this build breaks.
 import type { Command } from 'commander'
 import t from 'tap'
 import { createProgram, type ProcessIo } from '../../src/cli/index.js'
 import { localClusterCommands, localCommands } from '../../src/cli/local/index.js'
+import { isRecording, isRecordingRelease } from '../support/recording.js'
 import { breaks } from './recorded-outputs-compare.js'
 import { readSteps, writeSteps } from './recorded-outputs-file.js'
 import { startWorld } from './recorded-outputs-world.js'
@@ -21,7 +22,6 @@ const NOT_RECORDED: Readonly<Record<string, string>> = {
 
 t.setTimeout(300_000)
 
-const { RECORD } = process.env
 const steps = readSteps()
 const commands = await loadCommands()
 
@@ -64,11 +64,12 @@ for (const format of ['json', 'csv'] as const)
       if (!hasFormats && format === 'csv') continue
       const recorded = results.get(format)
       const faults = recorded === undefined ? ['not recorded'] : breaks(recorded, actual)
-      const isToRecord = recorded === undefined ? RECORD : RECORD === 'all' && faults.length === 0
+      const isToRecord =
+        recorded === undefined ? isRecording : isRecordingRelease && faults.length === 0
       if (isToRecord) results.set(format, actual)
       else t.same(faults, [], line, { stderr: actual.err })
     }
-    if (RECORD) writeSteps(steps)
+    if (isRecording) writeSteps(steps)
   })
 
 t.test('every command has a recorded line that succeeds, or a reason to have none', async t => {

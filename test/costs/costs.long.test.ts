@@ -1,5 +1,5 @@
 // An allocation, a lease and a DNS answer cost no more than test/fixtures/costs.json says. The figures are counts, so a
-// busy machine does not change them. RECORD=1 renews them; one that rose also needs WHY="the reason".
+// busy machine does not change them. `npm run record` renews them; one that rose also needs WHY="the reason".
 import { execFile } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { extname, join } from 'node:path'
@@ -7,7 +7,8 @@ import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import t from 'tap'
 import { projectRoot } from '../support/processes.js'
-import { type Figures, findRaises } from './figures.js'
+import { isRecording, RECORD_COMMAND } from '../support/recording.js'
+import { type Figures, findRaises, withoutRises } from './figures.js'
 
 type Reason = { readonly why: string; readonly raised: readonly string[] }
 type Recorded = Figures & { readonly reasons: readonly Reason[] }
@@ -35,17 +36,18 @@ function record(measured: Figures, why: string | undefined): void {
   const raised = findRaises(recorded, measured)
   if (raised.length > 0 && !why) return
   const reasons = [...recorded.reasons, ...(raised.length > 0 ? [{ why, raised }] : [])]
-  writeFileSync(FIXTURE, `${JSON.stringify({ ...measured, reasons }, null, 2)}\n`)
+  const figures = raised.length > 0 ? measured : withoutRises(recorded, measured)
+  writeFileSync(FIXTURE, `${JSON.stringify({ ...figures, reasons }, null, 2)}\n`)
 }
 
 t.test('nothing costs more than was recorded', async t => {
   const measured = await measure()
-  if (process.env.RECORD === '1') record(measured, process.env.WHY)
+  if (isRecording) record(measured, process.env.WHY)
   const recorded = readRecorded()
   t.strictSame(Object.keys(measured.costs), Object.keys(recorded.costs), 'all are measured')
   for (const [work, { statements, calls, bytes }] of Object.entries(measured.costs))
     t.ok(calls > 0, `${work}: ${statements} statements, ${calls} calls, ${bytes} bytes`)
-  const advice = 'no figure rose; if one must, run this file with RECORD=1 WHY="the reason"'
+  const advice = `no figure rose; if one must: WHY="the reason" ${RECORD_COMMAND}`
   t.strictSame(findRaises(recorded, measured), [], advice)
 })
 
@@ -66,6 +68,8 @@ t.test('a count may be 3 % higher, and no more', async t => {
     costs: { lease: { statements: count, calls: count, bytes: count, texts: {} } },
   })
   t.strictSame(findRaises(figuresOf(100), figuresOf(103)), [])
+  t.strictSame(withoutRises(figuresOf(100), figuresOf(103)), figuresOf(100), 'it is not recorded')
+  t.strictSame(withoutRises(figuresOf(100), figuresOf(90)), figuresOf(90), 'a gain is')
   t.strictSame(
     findRaises(figuresOf(100), figuresOf(104)),
     ['statements', 'calls', 'bytes'].map(name => `lease: ${name} rose from 100 to 104`),

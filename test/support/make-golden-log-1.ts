@@ -1,6 +1,5 @@
 // Generates test/fixtures/golden-log-1.jsonl, a recorded log that later versions must replay with the same results. It
 // is generated only once, from a fixed seed, and has every command that predates pools.
-// Run: node --import tsx test/support/make-golden-log.ts
 import type { Command } from '../../src/ledger/index.js'
 import { GoldenRecorder, writeGoldenFixture } from './golden-recorder.js'
 

@@ -1,12 +1,15 @@
 // Recorded logs must always replay to the recorded results; a failure means that nodes of two releases would diverge.
 // The first line of a recording holds the expected results. Only its state hash may ever be updated, and only after a
-// schema change, because new columns and tables change the hash even when they are empty. To update it, run
-// `REWRITE=1 node --import tsx test/support/make-golden-log.ts`, and likewise make-golden-log-2.ts to -13.ts.
+// schema change, because new columns and tables change the hash even when they are empty. `npm run record` does that.
 import t from 'tap'
 import { COMMAND_VERSION, commandVersionOf } from '../../src/ledger/index.js'
 import { decodeRequest, encodeRequest } from '../../src/store/index.js'
 import { goldenLogs, readGoldenLog, replayGoldenLog } from '../support/golden-log.js'
+import { isRecording } from '../support/recording.js'
 import { neverAborted, openStore, temporaryDirectory } from './support.js'
+
+if (isRecording)
+  for (const number of goldenLogs) await import(`../support/make-golden-log-${number}.js`)
 
 for (const number of goldenLogs) {
   const { expected, entries } = readGoldenLog(number)

@@ -1,0 +1,11 @@
+// `npm run record` runs the tests that compare with a recording, and has them write it first.
+const { RECORD } = process.env
+
+export const isRecording: boolean = RECORD === '1' || RECORD === 'all'
+/** `RECORD=all`, at a release: what the command line has gained becomes a promise too. */
+export const isRecordingRelease: boolean = RECORD === 'all'
+export const RECORD_COMMAND = 'npm run record'
+
+/** Those of the last release. What it recorded under them is never written again. */
+export const RELEASED_VERSION = 15
+export const RELEASED_SCHEMA = 15
