@@ -21,7 +21,7 @@ import type { Allocation, Outcome } from '../../src/ledger/index.js'
 import { systemClock } from '../../src/raft/index.js'
 import { defaultServiceOptions, Service } from '../../src/service/index.js'
 import { leaderlessFollower } from '../http/harness.js'
-import { FakeGateway } from '../support/fake-gateway.js'
+import { StoreGateway } from '../support/store-gateway.js'
 
 type Job = {
   readonly port: number
@@ -130,8 +130,8 @@ async function bareServer(): Promise<number> {
 }
 
 async function ourServer(): Promise<{ port: number }> {
-  const fake = new FakeGateway()
-  fake.apply({
+  const gateway = await StoreGateway.open()
+  gateway.apply({
     type: 'network.create',
     vrf: 'default',
     place: { cidr: '10.0.0.0/8' },
@@ -139,7 +139,7 @@ async function ourServer(): Promise<{ port: number }> {
     tags: [],
     holdHours: 0,
   })
-  const outcome: Outcome = fake.apply({
+  const outcome: Outcome = gateway.apply({
     type: 'allocation.create',
     networkId: 1,
     place: { count: 1 },
@@ -148,7 +148,9 @@ async function ourServer(): Promise<{ port: number }> {
     tags: [],
     ttlMs: null,
   })
-  const allocation: Allocation | null = fake.rows.allocation(1)
+  const allocation: Allocation | null = gateway.store.reads.allocation(1)
+  // SQLite is not to be measured.
+  gateway.store.reads.allocation = () => allocation
   const settled = Promise.resolve(outcome)
   const revision = Promise.resolve(outcome.revision)
   const noop = () => undefined
@@ -165,7 +167,7 @@ async function ourServer(): Promise<{ port: number }> {
       log: { debug: noop, info: noop, warn: noop, error: noop },
       clock: {
         monotonicMs: () => performance.now(),
-        wallMs: () => fake.timeMs,
+        wallMs: () => gateway.timeMs,
         after: (delayMs, callback) => {
           const timer = setTimeout(callback, delayMs)
           return () => clearTimeout(timer)
@@ -177,14 +179,14 @@ async function ourServer(): Promise<{ port: number }> {
   )
   server.serve({
     service: new Service(defaultServiceOptions, {
-      timeMs: () => fake.timeMs,
+      timeMs: () => gateway.timeMs,
       gateway: {
         submit: () => settled,
         read: () => revision,
-        leaderView: () => Promise.resolve(fake.view),
-        memberFacts: () => fake.memberFacts(),
+        leaderView: () => Promise.resolve(gateway.view),
+        memberFacts: () => gateway.memberFacts(),
       },
-      store: { ...fake.store, reads: { ...fake.store.reads, allocation: () => allocation } },
+      store: gateway.store,
       raft: { status: () => leaderlessFollower, transferLeadership: noop, onStatus: () => noop },
       cluster: {
         mode: 'standalone',

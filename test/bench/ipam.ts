@@ -177,7 +177,7 @@ function makeHosts(gateway: StoreGateway, regionId: number, from: number, count:
 
 /** Times a query. A write before each request invalidates the response cache. @returns the median in ms */
 async function timeQuery(
-  { harness }: OfficeHarness<StoreGateway>,
+  { harness }: OfficeHarness,
   [name, path]: readonly [string, string],
   headers: { readonly authorization: string },
   plainMs: number | null,

@@ -32,7 +32,7 @@ function completeRemoval(harness: Harness, nodeId: number): void {
 /** Runs `callback` shortly after the node's status is first requested, which is detected by its call to `chainHead`. */
 function afterFirstStatusRead({ gateway }: Harness, callback: () => void): void {
   const { reads } = gateway.store
-  const { chainHead } = reads
+  const chainHead = reads.chainHead.bind(reads)
   const hookedChainHead = (): ReturnType<typeof chainHead> => {
     Object.assign(reads, { chainHead })
     setTimeout(callback, 50)
@@ -62,7 +62,7 @@ t.test('without a leader, the request is retried with the same idempotency key',
     gateway.failure = null
   }, 800)
   const watch = setInterval(() => {
-    if (gateway.ledger.cluster()?.members[2]?.leaving !== true) return
+    if (gateway.store.reads.cluster()?.members[2]?.leaving !== true) return
     clearInterval(watch)
     completeRemoval(harness, 3)
   }, 20)
@@ -142,7 +142,7 @@ t.test(
       code: 4,
       err: /not done after 0.5 s \(node 3 is still leaving\); it continues/,
     })
-    t.equal(harness.gateway.ledger.cluster()?.members[2]?.leaving, true)
+    t.equal(harness.gateway.store.reads.cluster()?.members[2]?.leaving, true)
     t.match(await runCluster(harness.url, 'remove', '3', '--no-wait'), {
       code: 0,
       out: /under way/,
@@ -199,7 +199,7 @@ t.test('a removed node that Raft still lists is shown as leaving', async t => {
   const harness = await startThreeMembers(t)
   await runCluster(harness.url, 'remove', '3', '--force', '--no-wait')
   harness.gateway.apply({ type: 'member.forget', nodeId: 3 })
-  t.equal(harness.gateway.ledger.cluster()?.members.length, 2)
+  t.equal(harness.gateway.store.reads.cluster()?.members.length, 2)
   const { json } = await harness.call('GET', '/api/v1/cluster/status')
   t.match(json.members, [{ leaving: false }, { leaving: false }, { node_id: 3, leaving: true }])
 })

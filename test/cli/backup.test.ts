@@ -14,8 +14,9 @@ import { openDatabase } from '../../src/store/open.js'
 import { Harness } from '../http/harness.js'
 import { dataDirectoryAfter, STATE_FILE } from '../store/damaged-state.js'
 import { genesis } from '../store/support.js'
-import { fakeSnapshot } from '../support/fake-gateway.js'
+import { fakeSnapshot } from '../support/fake-snapshot.js'
 import { misplacing } from '../support/misplaced.js'
+import { openGateway } from '../support/store-gateway.js'
 
 /** A state of several chunks, as the server sends it, after these commands and that SQL. */
 async function stateAfter(t: Test, commands: readonly Command[], sql = ''): Promise<Buffer> {
@@ -28,13 +29,13 @@ async function stateAfter(t: Test, commands: readonly Command[], sql = ''): Prom
 
 async function setUp(t: Test, ownState?: Buffer) {
   const state = ownState ?? (await stateAfter(t, []))
-  const harness = await new Harness().start()
+  const harness = await new Harness(await openGateway(t)).start()
   const directory = mkdtempSync(join(tmpdir(), 'ipam-backup-'))
   t.teardown(async () => {
     await harness.server.close()
     rmSync(directory, { recursive: true })
   })
-  harness.gateway.takeSnapshot = index => fakeSnapshot(index, state)
+  harness.gateway.store.take = async index => fakeSnapshot(index, state)
   return { harness, state, directory, file: join(directory, 'today.backup') }
 }
 
@@ -167,7 +168,7 @@ t.test('an existing file is not overwritten', async t => {
 
 t.test('an interrupted download leaves no file behind', async t => {
   const { harness, state, file, directory } = await setUp(t)
-  harness.gateway.takeSnapshot = index => {
+  harness.gateway.store.take = async index => {
     const copy = fakeSnapshot(index, state)
     const read = (offset: number, count: number) =>
       offset === 0 ? copy.read(offset, count) : Promise.reject(new Error('the disk is gone'))

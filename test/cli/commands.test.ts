@@ -3,6 +3,7 @@ import t from 'tap'
 import { Harness, startHarness } from '../http/harness.js'
 import { ipam } from '../support/command-line.js'
 import { freePorts } from '../support/processes.js'
+import { openGateway } from '../support/store-gateway.js'
 
 const [closedPort] = await freePorts(1)
 
@@ -94,7 +95,7 @@ t.test('with several servers, the first that responds is used', async t => {
 })
 
 t.test('members are added, replaced and removed, with progress messages', async t => {
-  const harness = new Harness()
+  const harness = new Harness(await openGateway(t))
   const { membership } = harness.raftStatus
   // Fakes both the node's Raft status and the leader's view of the members (`gateway.view`).
   const setVoters = (...ids: number[]) => {

@@ -35,7 +35,7 @@ export async function startWorld(t: Test): Promise<World> {
   mkdirSync(join(directory, 'state'))
   writeFileSync(join(directory, 'plan.csv'), SHEET)
   const gateway = await StoreGateway.open(join(directory, 'state'))
-  const harness = new Harness<StoreGateway>(gateway)
+  const harness = new Harness(gateway)
   harness.sealer = new Sealer('a secret for tests only', systemRandom)
   const { cert: caCert, key: caKey } = await makeAuthority()
   harness.admission = {

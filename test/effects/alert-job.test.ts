@@ -6,6 +6,7 @@ import t from 'tap'
 import { GatewayError } from '../../src/gateway/index.js'
 import { type Command, REVIEW_SUBJECTS_MAX } from '../../src/ledger/index.js'
 import { allocate, deleteNetwork, network, release, renew } from '../ledger/world.js'
+import { openGateway } from '../support/store-gateway.js'
 import {
   ALERT_JOB_INTERVAL_MS,
   AlertingWorld,
@@ -25,7 +26,7 @@ function reviews(world: AlertingWorld): readonly Command<'alerts.review'>[] {
 }
 
 t.test('a cluster in which nothing is wrong writes nothing to its log', async t => {
-  const world = new AlertingWorld()
+  const world = new AlertingWorld(await openGateway(t))
   world.startAlertJob(t)
   const id = world.createFilledNetwork('10.0.0.0/24', 100)
   world.apply(allocate(id, { count: 1 }, { ttlMs: 3 * DAY_MS }))
@@ -35,7 +36,7 @@ t.test('a cluster in which nothing is wrong writes nothing to its log', async t 
 })
 
 t.test('only the leader notices a network that fills up, soon after it is elected', async t => {
-  const world = new AlertingWorld()
+  const world = new AlertingWorld(await openGateway(t))
   world.isLeader = false
   world.startAlertJob(t)
   const id = world.createFilledNetwork('10.0.0.0/24', 230)
@@ -54,7 +55,7 @@ t.test('only the leader notices a network that fills up, soon after it is electe
 })
 
 t.test('an alert is updated when its severity changes, until it is resolved', async t => {
-  const world = new AlertingWorld()
+  const world = new AlertingWorld(await openGateway(t))
   world.startAlertJob(t)
   const id = world.createFilledNetwork('10.0.0.0/24', 210)
   await world.run(ALERT_JOB_INTERVAL_MS)
@@ -81,7 +82,7 @@ t.test(
   'a full point-to-point link raises no alert, and alerts raised by older rules are resolved',
   async t => {
     // Version 6 of the ledger's rules still raised alerts for these links.
-    const world = new AlertingWorld(6)
+    const world = new AlertingWorld(await openGateway(t, 6))
     world.startAlertJob(t)
     world.createFilledNetwork('10.0.0.0/30', 2)
     world.createFilledNetwork('2001:db8::/127', 2)
@@ -99,11 +100,11 @@ t.test(
 )
 
 t.test('the alert of a network that was deleted is resolved', async t => {
-  const world = new AlertingWorld()
+  const world = new AlertingWorld(await openGateway(t))
   world.startAlertJob(t)
   const id = world.createFilledNetwork('10.0.0.0/24', 240)
   await world.run(ALERT_JOB_INTERVAL_MS)
-  for (const row of world.rows.allocations()) world.apply(release(row.id))
+  for (const row of world.gateway.allocations()) world.apply(release(row.id))
   world.apply(deleteNetwork(id))
   await world.run(ALERT_JOB_INTERVAL_MS)
   t.match(world.alerts(), [{ resolvedMs: Number }])
@@ -112,7 +113,7 @@ t.test('the alert of a network that was deleted is resolved', async t => {
 t.test(
   'an expiring long lease alerts at two severities, and renewing resolves the alert',
   async t => {
-    const world = new AlertingWorld()
+    const world = new AlertingWorld(await openGateway(t))
     world.startAlertJob(t)
     const networkId = world.apply(network('10.0.0.0/24'))
     const id = world.apply(allocate(networkId, { count: 1 }, { ttlMs: 10 * DAY_MS }))
@@ -133,7 +134,7 @@ t.test(
 )
 
 t.test('an address with two MACs is a conflict until one of them is confirmed', async t => {
-  const world = new AlertingWorld()
+  const world = new AlertingWorld(await openGateway(t))
   world.startAlertJob(t)
   const networkId = world.apply(network('10.0.0.0/24'))
   const id = world.apply({ ...allocate(networkId), facts: { mac: '02:00:00:00:00:01' } })
@@ -152,7 +153,7 @@ t.test('an address with two MACs is a conflict until one of them is confirmed', 
 t.test(
   'expiring leases are not reread in every review, but one that changes later is found',
   async t => {
-    const world = new AlertingWorld()
+    const world = new AlertingWorld(await openGateway(t))
     world.startAlertJob(t)
     const networkId = world.apply(network('10.0.0.0/22'))
     for (let at = 0; at < 500; at++)
@@ -171,7 +172,7 @@ t.test(
 )
 
 t.test('no review has more subjects than the ledger accepts', async t => {
-  const world = new AlertingWorld()
+  const world = new AlertingWorld(await openGateway(t))
   world.startAlertJob(t)
   const networkId = world.apply(network('10.0.0.0/16'))
   const count = REVIEW_SUBJECTS_MAX + 50
@@ -189,7 +190,7 @@ t.test('no review has more subjects than the ledger accepts', async t => {
 })
 
 t.test('a deposed leader stops proposing reviews, and the next leader does the rest', async t => {
-  const world = new AlertingWorld()
+  const world = new AlertingWorld(await openGateway(t))
   world.startAlertJob(t)
   const networkId = world.apply(network('10.0.0.0/16'))
   for (let at = 0; at < 2 * REVIEW_SUBJECTS_MAX; at++)
@@ -210,7 +211,7 @@ t.test('a deposed leader stops proposing reviews, and the next leader does the r
 })
 
 t.test('with effects switched off nothing is reviewed', async t => {
-  const world = new AlertingWorld()
+  const world = new AlertingWorld(await openGateway(t))
   world.effectsOff = true
   world.startAlertJob(t)
   world.createFilledNetwork('10.0.0.0/24', 250)
@@ -222,7 +223,7 @@ t.test('with effects switched off nothing is reviewed', async t => {
 })
 
 t.test('a missing leader is not logged; any other failure is', async t => {
-  const world = new AlertingWorld()
+  const world = new AlertingWorld(await openGateway(t))
   world.startAlertJob(t)
   world.createFilledNetwork('10.0.0.0/24', 250)
   world.gateway.failure = new GatewayError('no-leader', 'known', 'no leader')
@@ -237,14 +238,14 @@ t.test('a missing leader is not logged; any other failure is', async t => {
 })
 
 t.test('alerts resolved long ago are deleted, within a day', async t => {
-  const world = new AlertingWorld()
+  const world = new AlertingWorld(await openGateway(t))
   world.startAlertJob(t)
   const networkId = world.apply(network('10.0.0.0/16'))
   for (let at = 0; at < 250; at++)
     world.apply(allocate(networkId, { count: 1 }, { ttlMs: 8 * DAY_MS }))
   world.skipTime(2 * DAY_MS)
   await world.run(ALERT_JOB_INTERVAL_MS)
-  for (const { id } of world.rows.allocations()) world.apply(release(id))
+  for (const { id } of world.gateway.allocations()) world.apply(release(id))
   await world.run(ALERT_JOB_INTERVAL_MS)
   t.equal(world.alerts({ open: true }).length, 0)
   t.equal(world.alerts().length, 250)
@@ -262,7 +263,7 @@ t.test('alerts resolved long ago are deleted, within a day', async t => {
 })
 
 t.test('a short lease that is renewed again and again never raises an alert', async t => {
-  const world = new AlertingWorld()
+  const world = new AlertingWorld(await openGateway(t))
   world.startAlertJob(t)
   const networkId = world.apply(network('10.0.0.0/24'))
   const id = world.apply(allocate(networkId, { count: 1 }, { ttlMs: DAY_MS }))

@@ -1,10 +1,11 @@
-// Test harness for alerts: an in-memory ledger, one node that can be leader or follower, and virtual time.
+// Test harness for alerts: a real store, one node that can be leader or follower, and virtual time.
 import type { Test } from 'tap'
-import { AlertJob, type AlertReads, alertJobDefaults } from '../../src/effects/index.js'
-import type { Alert, Allocation, Command, Network } from '../../src/ledger/index.js'
+import { AlertJob, alertJobDefaults } from '../../src/effects/index.js'
+import type { Alert, Command } from '../../src/ledger/index.js'
+import type { Reads } from '../../src/store/index.js'
 import { allocate, network } from '../ledger/world.js'
-import { FakeGateway } from '../support/fake-gateway.js'
 import { SimClock } from '../support/sim-clock.js'
+import type { StoreGateway } from '../support/store-gateway.js'
 
 export const SECOND_MS = 1000
 export const HOUR_MS = 3_600_000
@@ -13,10 +14,8 @@ export const DAY_MS = 24 * HOUR_MS
 export const ALERT_JOB_INTERVAL_MS = 60 * SECOND_MS
 
 export type Logged = { readonly level: string; readonly fields: object; readonly message: string }
-type Page = { readonly afterId: number; readonly limit: number }
 
 export class AlertingWorld {
-  readonly gateway: FakeGateway
   readonly clock = new SimClock()
   readonly logged: Logged[] = []
   isLeader = true
@@ -27,14 +26,18 @@ export class AlertingWorld {
   #startMs: number
   readonly #listeners = new Set<() => void>()
 
-  /** @param version the version of the ledger's rules to apply, until a command of a newer version arrives */
-  constructor(version?: number) {
-    this.gateway = new FakeGateway(version)
-    this.#startMs = this.gateway.timeMs
+  constructor(readonly gateway: StoreGateway) {
+    this.#startMs = gateway.timeMs
+    const readPage = this.reads.expiringLeasePage.bind(this.reads)
+    this.reads.expiringLeasePage = (untilMs, after, limit) => {
+      const page = readPage(untilMs, after, limit)
+      this.leaseRowsRead += page.length
+      return page
+    }
   }
 
-  get rows() {
-    return this.gateway.rows
+  get reads(): Reads {
+    return this.gateway.store.reads
   }
 
   /** Starts the alert job, which runs until the test ends. */
@@ -45,7 +48,7 @@ export class AlertingWorld {
         gateway: this.gateway,
         isLeader: () => this.isLeader,
         effectsOff: () => this.effectsOff,
-        reads: { ...this.reads(), alertCount: filter => this.alerts(filter).length },
+        reads: this.reads,
         entryTimeMs: () => this.timeMs(),
         onWake: this.onWake,
         clock: this.clock.node(),
@@ -129,71 +132,10 @@ export class AlertingWorld {
 
   /** All alerts, or with `open` only the unresolved ones. */
   alerts({ open }: { readonly open: boolean } = { open: false }): readonly Alert[] {
-    return this.rows.alerts.all().filter(({ resolvedMs }) => !open || resolvedMs === null)
-  }
-
-  /** The alerts for which fewer mails were sent (`mailed`) than are due (`mails`). */
-  alertsToMail(limit: number): readonly Alert[] {
-    return this.rows.alerts
-      .all()
-      .filter(({ mailed, mails }) => mailed < mails)
-      .slice(0, limit)
+    return this.reads.rows.alerts.all().filter(({ resolvedMs }) => !open || resolvedMs === null)
   }
 
   get proposedCommands(): readonly Command[] {
     return this.gateway.submitsAsked.map(({ command }) => command)
   }
-
-  reads(): AlertReads {
-    const { rows, gateway } = this
-    const { ledger } = gateway
-    const live = () => rows.allocations().filter(({ status }) => status === 'allocated')
-    return {
-      cluster: () => ledger.cluster(),
-      plan: ledger.plan,
-      vrfs: () => ledger.vrfs(),
-      network: id => ledger.network(id),
-      figures: id => ledger.statistics(id),
-      networksInTreeOrder: vrfId => rows.image().networks.filter(row => row.vrfId === vrfId),
-      utilization: id => this.#utilization(ledger.network(id)),
-      allocation: id => rows.allocation(id),
-      openAlertPage: page => pageOf(this.alerts({ open: true }), page),
-      revisionTimeMs: revision =>
-        rows.changes().find(change => change.revision === revision)?.timeMs ?? null,
-      expiringLeasePage: (untilMs, after, limit) => {
-        const page = leasesExpiringBy(live(), untilMs)
-          .filter(row => after === null || byExpiry(row, { ...row, ...after }) > 0)
-          .slice(0, limit)
-        this.leaseRowsRead += page.length
-        return page
-      },
-      // An allocation with former MAC addresses has a MAC conflict.
-      conflictPage: page =>
-        pageOf(
-          live().filter(({ details }) => (details?.formerMacs.length ?? 0) > 0),
-          page,
-        ),
-    }
-  }
-
-  /** In hundredths of a percent. */
-  #utilization(network: Network | null): number {
-    const statistics = network && this.gateway.ledger.statistics(network.id)
-    if (statistics === null || statistics.total === 0n) return 0
-    return Math.round(Number((statistics.allocated * 1_000_000n) / statistics.total) / 100)
-  }
-}
-
-function leasesExpiringBy(rows: readonly Allocation[], untilMs: number): readonly Allocation[] {
-  return rows
-    .filter(({ expiresMs }) => expiresMs !== null && expiresMs <= untilMs)
-    .sort((left, right) => byExpiry(left, right))
-}
-
-function byExpiry(left: Allocation, right: Allocation): number {
-  return (left.expiresMs ?? 0) - (right.expiresMs ?? 0) || left.id - right.id
-}
-
-function pageOf<Row extends { readonly id: number }>(rows: readonly Row[], page: Page): Row[] {
-  return rows.filter(({ id }) => id > page.afterId).slice(0, page.limit)
 }

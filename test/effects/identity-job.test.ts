@@ -4,8 +4,8 @@ import t, { type Test } from 'tap'
 import { IdentityJob, identityJobDefaults } from '../../src/effects/index.js'
 import { GatewayError } from '../../src/gateway/index.js'
 import { type Command, commandVersionOf } from '../../src/ledger/index.js'
-import { FakeGateway } from '../support/fake-gateway.js'
 import { SimClock, settle } from '../support/sim-clock.js'
+import { openGateway, type StoreGateway } from '../support/store-gateway.js'
 
 const SECOND_MS = 1000
 const HOUR_MS = 3_600_000
@@ -52,7 +52,7 @@ class Node {
 
   constructor(
     t: Test,
-    readonly gateway: FakeGateway,
+    readonly gateway: StoreGateway,
     readonly nodeId = 1,
   ) {
     const log = (level: string) => (fields: object, message: string) =>
@@ -118,13 +118,13 @@ class Node {
   }
 }
 
-function submittedTypes(gateway: FakeGateway): readonly Command['type'][] {
+function submittedTypes(gateway: StoreGateway): readonly Command['type'][] {
   return gateway.submitsAsked.map(({ command }) => command.type)
 }
 
 /** A leader of a cluster that has its key and its admin. */
 async function bootstrappedLeader(t: Test): Promise<Node> {
-  const node = new Node(t, new FakeGateway())
+  const node = new Node(t, await openGateway(t))
   node.passwordSource = { password: 'correct horse' }
   await node.lead()
   node.gateway.submitsAsked.length = 0
@@ -135,7 +135,7 @@ async function bootstrappedLeader(t: Test): Promise<Node> {
 t.test(
   'a new leader makes the first key and the first admin at once, and then nothing',
   async t => {
-    const gateway = new FakeGateway()
+    const gateway = await openGateway(t)
     const node = new Node(t, gateway)
     await node.clock.run(3 * CHECK_MS)
     t.strictSame(submittedTypes(gateway), [], 'a follower proposes nothing')
@@ -158,7 +158,7 @@ t.test(
 )
 
 t.test('a generated password is printed once, and never logged', async t => {
-  const node = new Node(t, new FakeGateway())
+  const node = new Node(t, await openGateway(t))
   await node.lead()
   await node.clock.run(10 * CHECK_MS)
   t.equal(node.printed.length, 1)
@@ -175,7 +175,7 @@ t.test('a configured password is not printed', async t => {
 })
 
 t.test('a world-readable password file causes a warning', async t => {
-  const node = new Node(t, new FakeGateway())
+  const node = new Node(t, await openGateway(t))
   node.passwordSource = { password: 'correct horse', warning: 'The file is open to every user.' }
   await node.lead()
   t.match(node.logged[0], { level: 'warn', message: 'The file is open to every user.' })
@@ -184,7 +184,7 @@ t.test('a world-readable password file causes a warning', async t => {
 t.test(
   'of two successive leaders, only the one that created the admin prints the password',
   async t => {
-    const gateway = new FakeGateway()
+    const gateway = await openGateway(t)
     const [first, second] = [new Node(t, gateway, 1), new Node(t, gateway, 2)]
     // The second argument says whether it is known if the command took effect.
     gateway.failure = new GatewayError('timeout', 'unknown', 'no outcome in time')
@@ -208,7 +208,7 @@ t.test(
 t.test(
   'if the outcome is lost, the node finds its admin in the state and prints the password, even as a follower',
   async t => {
-    const gateway = new FakeGateway()
+    const gateway = await openGateway(t)
     const node = new Node(t, gateway)
     const submit = gateway.submit.bind(gateway)
     gateway.submit = async (command, context) => {
@@ -228,7 +228,7 @@ t.test(
 )
 
 t.test('a lost proposal is retried with the same hash', async t => {
-  const gateway = new FakeGateway()
+  const gateway = await openGateway(t)
   const node = new Node(t, gateway)
   const submit = gateway.submit.bind(gateway)
   let lost = 0
@@ -247,7 +247,7 @@ t.test(
   'while members run an older version, or there is no leader, the job waits without logging',
   async t => {
     for (const code of ['version-gate', 'no-leader', 'not-understood'] as const) {
-      const node = new Node(t, new FakeGateway())
+      const node = new Node(t, await openGateway(t))
       node.gateway.failure = new GatewayError(code, 'known', 'not now')
       await node.lead()
       await node.clock.run(3 * CHECK_MS)
@@ -260,7 +260,7 @@ t.test(
 )
 
 t.test('the leader of a cluster that is not initialized yet checks again soon', async t => {
-  const node = new Node(t, new FakeGateway())
+  const node = new Node(t, await openGateway(t))
   node.isFounded = false
   await node.lead()
   await node.clock.run(SECOND_MS)
@@ -271,7 +271,7 @@ t.test('the leader of a cluster that is not initialized yet checks again soon', 
 })
 
 t.test('an unusable password is logged once, and the key is still created', async t => {
-  const node = new Node(t, new FakeGateway())
+  const node = new Node(t, await openGateway(t))
   node.passwordSource = { error: 'The file /x cannot be read (ENOENT).' }
   await node.lead()
   await node.clock.run(5 * CHECK_MS)
@@ -399,7 +399,7 @@ t.test('many expired records are deleted in batches, one per check', async t => 
 })
 
 t.test('a plaintext mail password is sealed, once', async t => {
-  const gateway = new FakeGateway()
+  const gateway = await openGateway(t)
   gateway.apply({ type: 'settings.update', ifRevision: null, set: { smtpPassword: PLAINTEXT } })
   const node = new Node(t, gateway)
   await node.lead()

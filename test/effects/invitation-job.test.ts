@@ -2,16 +2,16 @@
 import t from 'tap'
 import { startInvitationJob } from '../../src/effects/index.js'
 import { INVITATION_TTL_MS } from '../../src/ledger/index.js'
-import { FakeGateway } from '../support/fake-gateway.js'
 import { SimClock } from '../support/sim-clock.js'
+import { openGateway } from '../support/store-gateway.js'
 
 t.test('an invitee that never connects is cancelled when its hour is over', async t => {
-  const [gateway, clock] = [new FakeGateway(), new SimClock()]
+  const [gateway, clock] = [await openGateway(t), new SimClock()]
   const startMs = gateway.timeMs
   const job = startInvitationJob({
     gateway,
     isLeader: () => true,
-    invitations: () => gateway.ledger.cluster()?.invitations ?? [],
+    invitations: () => gateway.store.reads.cluster()?.invitations ?? [],
     entryTimeMs: () => (gateway.timeMs = startMs + clock.nowMs),
     onWake: listener => gateway.store.onApplied(listener),
     clock: clock.node(),
@@ -24,8 +24,8 @@ t.test('an invitee that never connects is cancelled when its hour is over', asyn
   await clock.run(INVITATION_TTL_MS - 1)
   t.equal(gateway.submitsAsked.length, 0)
   await clock.run(1)
-  t.has(gateway.ledger.cluster()?.members[1], { nodeId: 2, leaving: true })
+  t.has(gateway.store.reads.cluster()?.members[1], { nodeId: 2, leaving: true })
   await clock.run(100 * INVITATION_TTL_MS)
-  t.equal(gateway.ledger.cluster()?.invitations, undefined)
+  t.equal(gateway.store.reads.cluster()?.invitations, undefined)
   t.equal(gateway.submitsAsked.length, 2, 'one command ends it, and one forgets it')
 })

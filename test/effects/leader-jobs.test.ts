@@ -3,8 +3,8 @@
 import t, { type Test } from 'tap'
 import { LeaderJobs, leaderJobsDefaults } from '../../src/effects/index.js'
 import type { Command, Outcome, TagJob } from '../../src/ledger/index.js'
-import { FakeGateway } from '../support/fake-gateway.js'
 import { SimClock } from '../support/sim-clock.js'
+import { openGateway, type StoreGateway } from '../support/store-gateway.js'
 
 const SECOND_MS = 1000
 const HOUR_MS = 3_600_000
@@ -12,7 +12,6 @@ const DAY_MS = 24 * HOUR_MS
 const SLICE_ROWS = 250
 
 class Leader {
-  readonly gateway = new FakeGateway()
   readonly clock = new SimClock()
   readonly warnings: string[] = []
   isLeader = true
@@ -26,11 +25,16 @@ class Leader {
   readonly tidyChecks: object[] = []
   /** Stubs the outcome of a command; null passes the command on to the ledger. */
   answer: (command: Command) => Outcome | null = () => null
-  #startMs = this.gateway.timeMs
+  #startMs: number
 
-  constructor(t: Test, limits: { historyRows?: number; idempotencyKeys?: number } = {}) {
+  constructor(
+    t: Test,
+    readonly gateway: StoreGateway,
+    limits: { historyRows?: number; idempotencyKeys?: number } = {},
+  ) {
     const { historyRows = 10_000, idempotencyKeys = 10_000 } = limits
-    const { gateway, clock } = this
+    const { clock } = this
+    this.#startMs = gateway.timeMs
     const submit = gateway.submit.bind(gateway)
     gateway.submit = async (command, context) => {
       const answer = this.answer(command)
@@ -49,8 +53,8 @@ class Leader {
         isLeader: () => this.isLeader,
         effectsOff: () => this.effectsOff,
         nextDueMs: () => this.dueMs,
-        hasPendingDeletions: () => gateway.ledger.hasPendingDeletions(),
-        firstRow: job => gateway.ledger.pendingRows().first(job, this.entryTimeMs()),
+        hasPendingDeletions: () => gateway.store.reads.hasPendingDeletions(),
+        firstRow: job => gateway.store.reads.pendingRows().first(job, this.entryTimeMs()),
         openJobs: () => this.jobs,
         hasDataToTidy: before => {
           this.tidyChecks.push(before)
@@ -93,7 +97,7 @@ class Leader {
 
   /** Writes `count` history entries, optionally each with an idempotency key. */
   write(count: number, withKeys = false): void {
-    const existing = this.gateway.rows.changeCount()
+    const existing = this.gateway.store.reads.retentionStats().changes.count
     for (let at = existing; at < existing + count; at += 1) {
       const idempotency = withKeys ? { scopeHash: `key-${at}`, requestHash: 'r' } : null
       const origin = { actor: 'test', clientAddress: null, userAgent: null }
@@ -130,7 +134,7 @@ class Leader {
 }
 
 t.test('a cluster with nothing due proposes nothing', async t => {
-  const leader = new Leader(t)
+  const leader = new Leader(t, await openGateway(t))
   leader.write(5, true)
   leader.dueMs = leader.entryTimeMs() + HOUR_MS
   await leader.run(5 * 60 * SECOND_MS)
@@ -138,7 +142,7 @@ t.test('a cluster with nothing due proposes nothing', async t => {
 })
 
 t.test('a lease that is due by cluster time is expired, by the leader only', async t => {
-  const leader = new Leader(t)
+  const leader = new Leader(t, await openGateway(t))
   leader.dueMs = leader.entryTimeMs() + 3 * SECOND_MS
   leader.isLeader = false
   await leader.run(5 * SECOND_MS)
@@ -149,10 +153,10 @@ t.test('a lease that is due by cluster time is expired, by the leader only', asy
 })
 
 t.test('the numbers of a deleted pool are swept in slices, even with effects off', async t => {
-  const leader = new Leader(t)
+  const leader = new Leader(t, await openGateway(t))
   leader.effectsOff = true
   leader.deleteNumberPool(1500)
-  t.equal(leader.gateway.ledger.hasPendingDeletions(), true)
+  t.equal(leader.gateway.store.reads.hasPendingDeletions(), true)
   leader.isLeader = false
   await leader.run(leaderJobsDefaults.sweepEveryMs)
   t.strictSame(leader.proposed, [], 'by the leader only')
@@ -160,20 +164,20 @@ t.test('the numbers of a deleted pool are swept in slices, even with effects off
   await leader.run(leaderJobsDefaults.sweepEveryMs)
   const sweep = { type: 'sweep', rowsMax: SLICE_ROWS } as const
   t.strictSame(leader.proposed, [sweep, sweep, sweep], 'the delete command left 600 numbers')
-  t.equal(leader.gateway.ledger.hasPendingDeletions(), false)
+  t.equal(leader.gateway.store.reads.hasPendingDeletions(), false)
   await leader.run(10 * leaderJobsDefaults.sweepEveryMs)
   t.equal(leader.proposed.length, 3)
 })
 
 t.test('deleting a small pool leaves nothing to sweep', async t => {
-  const leader = new Leader(t)
+  const leader = new Leader(t, await openGateway(t))
   leader.deleteNumberPool(20)
   await leader.run(10 * leaderJobsDefaults.sweepEveryMs)
   t.strictSame(leader.proposed, [])
 })
 
 t.test('history is pruned in slices once it is well past its age limit', async t => {
-  const leader = new Leader(t)
+  const leader = new Leader(t, await openGateway(t))
   leader.write(600)
   leader.skipTime(30 * DAY_MS)
   leader.write(5)
@@ -185,18 +189,19 @@ t.test('history is pruned in slices once it is well past its age limit', async t
   // Creating the cluster wrote two more history entries, and each slice adds one about itself.
   t.strictSame(
     leader.proposed.map(({ type }) => type),
-    ['prune', 'prune', 'prune'],
+    ['prune', 'prune', 'prune', 'prune'],
   )
+  t.match(leader.proposed[3], { past: Object }, 'the last deletes what had ended by then')
   t.match(leader.proposed[0], { changesMax: 9900, idempotencyBeforeMs: 0, rowsMax: SLICE_ROWS })
-  t.equal(leader.gateway.rows.changeCount(), 5 + 3)
+  t.equal(leader.gateway.store.reads.retentionStats().changes.count, 5 + 3)
   await leader.run(5 * 60 * SECOND_MS)
-  t.equal(leader.proposed.length, 3)
+  t.equal(leader.proposed.length, 4)
 })
 
 t.test(
   'released allocations are deleted once their history is gone, and not searched for again',
   async t => {
-    const leader = new Leader(t)
+    const leader = new Leader(t, await openGateway(t))
     const { gateway } = leader
     const facts = { description: null, tags: [] }
     const place = { cidr: '10.0.0.0/16' }
@@ -210,7 +215,7 @@ t.test(
     t.strictSame(leader.proposed, [], 'history still refers to them')
     gateway.pruneAll()
     await leader.run(leaderJobsDefaults.pruneEveryMs)
-    t.equal(gateway.rows.allocations().length, 0)
+    t.equal(gateway.allocations().length, 0)
     const { length } = leader.proposed
     await leader.run(10 * leaderJobsDefaults.pruneEveryMs)
     t.equal(leader.proposed.length, length)
@@ -218,43 +223,48 @@ t.test(
 )
 
 t.test('history above its limit is pruned to a little below it', async t => {
-  const leader = new Leader(t, { historyRows: 1000 })
+  const leader = new Leader(t, await openGateway(t), { historyRows: 1000 })
   leader.write(998)
   await leader.run(60 * SECOND_MS)
-  t.equal(leader.gateway.rows.changeCount(), 1000)
+  t.equal(leader.gateway.store.reads.retentionStats().changes.count, 1000)
   t.strictSame(leader.proposed, [], 'exactly at the limit')
   leader.write(1)
   await leader.run(60 * SECOND_MS)
-  t.equal(leader.proposed.length, 1)
+  t.equal(leader.proposed.length, 2)
+  t.match(leader.proposed[1], { past: Object }, 'the second deletes what had ended by then')
   t.equal(
-    leader.gateway.rows.changeCount(),
+    leader.gateway.store.reads.retentionStats().changes.count,
     991,
     '1 % below the limit, plus the entry about pruning',
   )
   leader.write(9)
   await leader.run(60 * SECOND_MS)
-  t.equal(leader.proposed.length, 1, 'there is headroom for further writes')
+  t.equal(leader.proposed.length, 2, 'there is headroom for further writes')
 })
 
 t.test('idempotency keys are pruned by count and by age; history stays', async t => {
-  const leader = new Leader(t, { idempotencyKeys: 1000 })
+  const leader = new Leader(t, await openGateway(t), { idempotencyKeys: 1000 })
   leader.write(1600, true)
   await leader.run(60 * SECOND_MS)
-  t.equal(leader.gateway.rows.idempotencyCount(), 990)
+  t.equal(leader.gateway.store.reads.retentionStats().idempotency.count, 990)
   t.equal(leader.proposed.length, 3, '610 keys in slices')
-  t.equal(leader.gateway.rows.changeCount(), 1602)
+  t.equal(leader.gateway.store.reads.retentionStats().changes.count, 1602)
 
   leader.skipTime(DAY_MS)
   await leader.run(60 * SECOND_MS)
-  t.equal(leader.gateway.rows.idempotencyCount(), 990, 'not pruned right at the age limit')
+  t.equal(
+    leader.gateway.store.reads.retentionStats().idempotency.count,
+    990,
+    'not pruned right at the age limit',
+  )
   leader.skipTime(15 * 60 * SECOND_MS)
   await leader.run(60 * SECOND_MS)
-  t.equal(leader.gateway.rows.idempotencyCount(), 0)
-  t.equal(leader.gateway.rows.changeCount(), 1602)
+  t.equal(leader.gateway.store.reads.retentionStats().idempotency.count, 0)
+  t.equal(leader.gateway.store.reads.retentionStats().changes.count, 1602)
 })
 
 t.test('a deposed leader stops after the current slice', async t => {
-  const leader = new Leader(t, { historyRows: 1000 })
+  const leader = new Leader(t, await openGateway(t), { historyRows: 1000 })
   leader.write(3000)
   const submit = leader.gateway.submit.bind(leader.gateway)
   leader.gateway.submit = async (command, context) => {
@@ -266,11 +276,14 @@ t.test('a deposed leader stops after the current slice', async t => {
   t.equal(leader.proposed.length, 2)
   leader.isLeader = true
   await leader.run(60 * SECOND_MS)
-  t.ok(leader.gateway.rows.changeCount() <= 1000, 'the next leader finishes the pruning')
+  t.ok(
+    leader.gateway.store.reads.retentionStats().changes.count <= 1000,
+    'the next leader finishes the pruning',
+  )
 })
 
 t.test('a job that fails is retried at its next interval', async t => {
-  const leader = new Leader(t, { historyRows: 1000 })
+  const leader = new Leader(t, await openGateway(t), { historyRows: 1000 })
   leader.write(1200)
   leader.gateway.failure = new Error('no leader')
   await leader.run(leaderJobsDefaults.pruneEveryMs)
@@ -278,12 +291,12 @@ t.test('a job that fails is retried at its next interval', async t => {
   t.match(leader.warnings[0], /will retry/)
   leader.gateway.failure = null
   await leader.run(leaderJobsDefaults.pruneEveryMs)
-  t.equal(leader.gateway.rows.changeCount(), 991)
+  t.equal(leader.gateway.store.reads.retentionStats().changes.count, 991)
   t.equal(leader.warnings.length, 1)
 })
 
 t.test('with effects off, only idempotency keys are pruned and nothing expires', async t => {
-  const leader = new Leader(t, { historyRows: 100, idempotencyKeys: 100 })
+  const leader = new Leader(t, await openGateway(t), { historyRows: 100, idempotencyKeys: 100 })
   leader.effectsOff = true
   leader.dueMs = leader.entryTimeMs()
   leader.write(200, true)
@@ -320,7 +333,7 @@ function addTagJob(leader: Leader, id: number, items: number): void {
 }
 
 t.test('tag jobs advance in slices, round-robin', async t => {
-  const leader = new Leader(t)
+  const leader = new Leader(t, await openGateway(t))
   leader.isLeader = false
   addTagJob(leader, 1, 250)
   addTagJob(leader, 2, 120)
@@ -347,7 +360,7 @@ t.test('tag jobs advance in slices, round-robin', async t => {
 t.test(
   'old notifications, shares, deliveries and jobs are deleted in slices, every hour',
   async t => {
-    const leader = new Leader(t)
+    const leader = new Leader(t, await openGateway(t))
     let more = 3
     leader.answer = ({ type }) =>
       type !== 'personal.tidy'

@@ -9,6 +9,7 @@ import {
 } from '../../src/effects/index.js'
 import { GatewayError } from '../../src/gateway/index.js'
 import { settle } from '../support/sim-clock.js'
+import { openGateway, type StoreGateway } from '../support/store-gateway.js'
 import { AlertingWorld, HOUR_MS, SECOND_MS } from './alerting-world.js'
 
 const MINUTE_MS = 60 * SECOND_MS
@@ -33,8 +34,8 @@ class MailWorld extends AlertingWorld {
   closedMailers = 0
   readonly job: MailJob
 
-  constructor(t: Test, everyMs: number = mailJobDefaults.everyMs) {
-    super()
+  constructor(t: Test, gateway: StoreGateway, everyMs: number = mailJobDefaults.everyMs) {
+    super(gateway)
     this.setAlertEmail('noc@example.com')
     this.job = new MailJob(
       { ...mailJobDefaults, everyMs, locale: 'en' },
@@ -46,9 +47,9 @@ class MailWorld extends AlertingWorld {
         // Fake decryption. 'of another secret' stands for a password that this node cannot decrypt.
         openPassword: sealed => (sealed.startsWith('of another') ? null : `clear ${sealed}`),
         clusterUuid: () => 'c-1',
-        alertsToMail: limit => this.alertsToMail(limit),
-        alert: id => this.rows.alerts.byKey(id),
-        vrfName: id => this.gateway.ledger.vrf(id)?.name ?? null,
+        alertsToMail: limit => this.reads.alertsToMail(limit),
+        alert: id => this.reads.alert(id),
+        vrfName: id => this.gateway.store.reads.vrf(id)?.name ?? null,
         openMailer: target => {
           this.targets.push(target)
           return {
@@ -73,7 +74,7 @@ class MailWorld extends AlertingWorld {
   /** Raises `count` alerts by creating that many /24 networks with 210 addresses allocated. */
   raise(count: number): void {
     const networkIds = Array.from({ length: count }, (_, at) =>
-      this.createFilledNetwork(`10.${this.rows.image().networks.length}.${at}.0/24`, 210),
+      this.createFilledNetwork(`10.${this.reads.rows.networks.all().length}.${at}.0/24`, 210),
     )
     this.apply({ type: 'alerts.review', networkIds, allocationIds: [], forgetBeforeMs: 0 })
   }
@@ -103,7 +104,7 @@ function alertIdOf({ messageId }: Mail): number {
 }
 
 t.test('every alert is mailed once, oldest first, and then the job is idle', async t => {
-  const world = new MailWorld(t)
+  const world = new MailWorld(t, await openGateway(t))
   world.raise(5)
   await world.run(SETTLED_MS)
   t.strictSame(world.sentAlertIds, [1, 2, 3, 4, 5])
@@ -121,7 +122,7 @@ t.test('every alert is mailed once, oldest first, and then the job is idle', asy
 })
 
 t.test('the password is decrypted for the server; if it cannot be, mail waits', async t => {
-  const world = new MailWorld(t)
+  const world = new MailWorld(t, await openGateway(t))
   const setPassword = (smtpPassword: string) =>
     world.apply({
       type: 'settings.update',
@@ -146,7 +147,7 @@ t.test('the password is decrypted for the server; if it cannot be, mail waits', 
 t.test(
   'an alert whose severity rose while it waited is mailed once, with the new severity',
   async t => {
-    const world = new MailWorld(t)
+    const world = new MailWorld(t, await openGateway(t))
     world.raise(1)
     // Allocates 40 more addresses in network 1, which makes its alert critical.
     world.allocateAddresses(1, 40)
@@ -161,7 +162,7 @@ t.test(
 t.test(
   'a follower sends nothing; a new leader first lets its predecessor record what it sent',
   async t => {
-    const world = new MailWorld(t)
+    const world = new MailWorld(t, await openGateway(t))
     world.term = null
     world.raise(3)
     await world.run(10 * MINUTE_MS)
@@ -178,7 +179,7 @@ t.test(
 )
 
 t.test('with effects off, or nobody to mail to, mails wait', async t => {
-  const world = new MailWorld(t)
+  const world = new MailWorld(t, await openGateway(t))
   world.raise(2)
   // As after a restore, until `ipam effects on`.
   world.effectsOff = true
@@ -194,7 +195,7 @@ t.test('with effects off, or nobody to mail to, mails wait', async t => {
 })
 
 t.test('a failing server is retried with backoff, and logged once', async t => {
-  const world = new MailWorld(t)
+  const world = new MailWorld(t, await openGateway(t))
   world.raise(3)
   world.answer = () => down
   await world.run(2 * HOUR_MS)
@@ -226,7 +227,7 @@ t.test('a failing server is retried with backoff, and logged once', async t => {
 })
 
 t.test('when the mail settings change, the new server is tried at once', async t => {
-  const world = new MailWorld(t)
+  const world = new MailWorld(t, await openGateway(t))
   world.raise(1)
   world.answer = () => down
   await world.run(HOUR_MS)
@@ -254,7 +255,7 @@ t.test('when the mail settings change, the new server is tried at once', async t
 })
 
 t.test('a permanently rejected mail does not block the others', async t => {
-  const world = new MailWorld(t)
+  const world = new MailWorld(t, await openGateway(t))
   world.raise(4)
   world.answer = id => (id === 2 ? refused : null)
   await world.run(SETTLED_MS)
@@ -278,7 +279,7 @@ t.test('a permanently rejected mail does not block the others', async t => {
 })
 
 t.test('a server that rejects every mail is not flooded, and every mail gets its turn', async t => {
-  const world = new MailWorld(t, 20 * SECOND_MS)
+  const world = new MailWorld(t, await openGateway(t), 20 * SECOND_MS)
   world.raise(30)
   world.answer = () => refused
   await world.run(MINUTE_MS)
@@ -293,7 +294,7 @@ t.test('a server that rejects every mail is not flooded, and every mail gets its
 })
 
 t.test('a sent mail is recorded before anything else, even by a deposed leader', async t => {
-  const world = new MailWorld(t)
+  const world = new MailWorld(t, await openGateway(t))
   world.raise(3)
   let acceptMail = (): void => {}
   world.answer = () =>
@@ -317,7 +318,7 @@ t.test('a sent mail is recorded before anything else, even by a deposed leader',
 })
 
 t.test('losing and regaining leadership during one mail makes the job start over', async t => {
-  const world = new MailWorld(t)
+  const world = new MailWorld(t, await openGateway(t))
   world.raise(2)
   let acceptMail = (): void => {}
   world.answer = () =>
@@ -333,7 +334,7 @@ t.test('losing and regaining leadership during one mail makes the job start over
 })
 
 t.test('a stopping node lets the mail in flight finish, and records it', async t => {
-  const world = new MailWorld(t)
+  const world = new MailWorld(t, await openGateway(t))
   world.raise(3)
   let acceptMail = (): void => {}
   world.answer = () =>
@@ -352,7 +353,7 @@ t.test('a stopping node lets the mail in flight finish, and records it', async t
 })
 
 t.test('a stopping node waits no longer than stopMs for the mail in flight', async t => {
-  const world = new MailWorld(t)
+  const world = new MailWorld(t, await openGateway(t))
   world.raise(1)
   world.answer = () => new Promise(() => {})
   await world.run(SETTLED_MS)
@@ -363,13 +364,13 @@ t.test('a stopping node waits no longer than stopMs for the mail in flight', asy
 })
 
 t.test('the mail of an alert that is deleted during sending is not recorded', async t => {
-  const world = new MailWorld(t)
+  const world = new MailWorld(t, await openGateway(t))
   world.raise(2)
   world.answer = id => {
-    const [first] = world.alerts()
-    if (id === 1 && first !== undefined) {
-      world.rows.alerts.save({ ...first, resolvedMs: 1 })
-      world.rows.forgetAlerts(2, 1)
+    if (id === 1) {
+      world.apply({ type: 'allocation.release', id: 1, ifRevision: null })
+      const forgetBeforeMs = world.timeMs() + 1
+      world.apply({ type: 'alerts.review', networkIds: [1], allocationIds: [], forgetBeforeMs })
     }
     return null
   }

@@ -4,11 +4,12 @@ import { type Command, type DhcpScope, PROMISE_VERSION } from '../../src/ledger/
 import { lease, serve, stopServing } from '../ledger/dhcp-commands.js'
 import { range } from '../ledger/range-commands.js'
 import { allocate, network, release } from '../ledger/world.js'
+import { openGateway } from '../support/store-gateway.js'
 import { ALERT_JOB_INTERVAL_MS, AlertingWorld } from './alerting-world.js'
 
 /** The range has 40 addresses, from 10.0.0.100. */
-function served(t: Test, scope: Partial<DhcpScope> = {}, version = PROMISE_VERSION) {
-  const world = new AlertingWorld(version)
+async function served(t: Test, scope: Partial<DhcpScope> = {}, version = PROMISE_VERSION) {
+  const world = new AlertingWorld(await openGateway(t, version))
   world.apply(network('10.0.0.0/24'))
   world.apply(range(1, '10.0.0.100', '10.0.0.139'))
   world.apply(serve(1, { rangeIds: [1], ...scope }))
@@ -31,7 +32,7 @@ function served(t: Test, scope: Partial<DhcpScope> = {}, version = PROMISE_VERSI
 
 for (const effectsOff of [false, true])
   t.test(`the alert follows the scope, with effects ${effectsOff ? 'off' : 'on'}`, async t => {
-    const { world, fillTo, open } = served(t)
+    const { world, fillTo, open } = await served(t)
     world.effectsOff = effectsOff
     world.setAlertEmail('noc@example.com')
     for (const [taken, severity] of [
@@ -54,7 +55,7 @@ for (const effectsOff of [false, true])
   })
 
 t.test("a scope is full if only a server's address is left, until DHCP is off", async t => {
-  const { world, fillTo, open } = served(t, { dnsServers: ['10.0.0.139', '10.0.0.100'] })
+  const { world, fillTo, open } = await served(t, { dnsServers: ['10.0.0.139', '10.0.0.100'] })
   fillTo(38)
   t.same(await open(), ['scope-full high'])
   world.apply(lease(1, '10.0.0.138'))
@@ -64,8 +65,8 @@ t.test("a scope is full if only a server's address is left, until DHCP is off", 
 })
 
 t.test('there is an alert while a node finds that every address answers', async t => {
-  const { world, open } = served(t)
-  const nodeId = world.gateway.ledger.cluster()?.members[0]?.nodeId ?? 0
+  const { world, open } = await served(t)
+  const nodeId = world.gateway.store.reads.cluster()?.members[0]?.nodeId ?? 0
   const report = (allAnswer: number[]): Command => ({
     ...{ type: 'dhcp.wires', nodeId, addresses: ['10.0.0.2'], wires: ['10.0.0.2/24'] },
     ...{ relays: [], canProbe: true, allAnswer },
@@ -77,7 +78,7 @@ t.test('there is an alert while a node finds that every address answers', async 
 })
 
 t.test('none is raised while a node may run 1.1', async t => {
-  const { world, fillTo, open } = served(t, {}, PROMISE_VERSION - 1)
+  const { world, fillTo, open } = await served(t, {}, PROMISE_VERSION - 1)
   fillTo(40)
   t.same(await open(), [])
   t.same(world.proposedCommands, [])

@@ -121,7 +121,7 @@ export class AccessWorld {
   readonly #counts = { blue: 100, red: 100 }
   #adminToken = ''
 
-  private constructor(readonly office: OfficeHarness<StoreGateway>) {}
+  private constructor(readonly office: OfficeHarness) {}
 
   /** A side that is not built has ids which stand for nothing. */
   static async open(t: Test, built: readonly Side[]): Promise<AccessWorld> {

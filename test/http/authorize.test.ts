@@ -120,7 +120,7 @@ t.test('a node that has not applied a deactivation yet still refuses the user', 
         t.equal(status, 401, `${auth}, ${kind}: ${method} ${path}`)
         gateway.apply({ type: 'user.update', id: 2, ifRevision: null, set: { isActive: true } })
       }
-    t.equal(gateway.rows.image().networks.length, 0, 'nothing was changed')
+    t.equal(gateway.store.reads.rows.networks.all().length, 0, 'nothing was changed')
   }
 })
 

@@ -5,7 +5,7 @@ import { connect } from 'node:net'
 import t from 'tap'
 import { BackupReader } from '../../src/backup/index.js'
 import { NoRoomError } from '../../src/store/index.js'
-import { fakeSnapshot } from '../support/fake-gateway.js'
+import { fakeSnapshot } from '../support/fake-snapshot.js'
 import { harnessStarter } from './harness.js'
 
 /** Five MiB plus a partial chunk. */
@@ -17,7 +17,7 @@ t.test('a backup contains at least every write acknowledged before it', async t 
   const harness = await start(t)
   let released = 0
   // `takeSnapshot` supplies the snapshot that a backup is read from; `fakeSnapshot` makes a fake one at the given log index.
-  harness.gateway.takeSnapshot = index => ({
+  harness.gateway.store.take = async index => ({
     ...fakeSnapshot(index + 5, STATE),
     release: () => released++,
   })
@@ -42,7 +42,7 @@ t.test('only one backup runs at a time, and a client that disconnects frees the 
   const released = new Promise<void>(resolve => {
     release = resolve
   })
-  harness.gateway.takeSnapshot = index => {
+  harness.gateway.store.take = async index => {
     const copy = fakeSnapshot(index, STATE)
     const read = (offset: number, bytes: number) => {
       reads++
@@ -73,7 +73,7 @@ t.test('a client that reads nothing is disconnected', async t => {
     release = resolve
   })
   // More than the buffers of both sockets hold.
-  harness.gateway.takeSnapshot = index => ({
+  harness.gateway.store.take = async index => ({
     ...fakeSnapshot(index, Buffer.alloc(32 << 20)),
     release,
   })
@@ -88,18 +88,18 @@ t.test('a client that reads nothing is disconnected', async t => {
 
 t.test('a failure gives an error response, or aborts the download if it has begun', async t => {
   const harness = await start(t)
-  harness.gateway.takeSnapshot = () =>
+  harness.gateway.store.take = async () =>
     Promise.reject(new NoRoomError('There is no room for a copy.'))
   t.match(await harness.call('GET', '/api/v1/backup'), {
     status: 507,
     json: { reason: 'no-room', error: /no room for a copy\. Ask another node/ },
   })
-  harness.gateway.takeSnapshot = index => {
+  harness.gateway.store.take = async index => {
     const read = () => Promise.reject(new Error('the disk is gone'))
     return { ...fakeSnapshot(index, STATE), read }
   }
   await t.rejects(fetch(`${harness.url}/api/v1/backup`).then(response => response.arrayBuffer()))
-  harness.gateway.takeSnapshot = index => fakeSnapshot(index, STATE)
+  harness.gateway.store.take = async index => fakeSnapshot(index, STATE)
   const head = await fetch(`${harness.url}/api/v1/backup`, { method: 'HEAD' })
   t.match(head, { status: 200 })
   t.ok(Number(head.headers.get('content-length')) > STATE.length)

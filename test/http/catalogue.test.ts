@@ -194,7 +194,7 @@ t.test(
     await office.callWithToken(admin, 'PUT', '/api/system/config', { smtp_port: 25 })
     const { text } = await office.harness.call('GET', '/api/v1/audit')
     t.notMatch(text, /tag|production|department|smtp/)
-    const actions = office.harness.gateway.rows.changes().map(({ action }) => action)
+    const actions = office.harness.gateway.changes().map(({ action }) => action)
     t.strictSame(actions.slice(-3), ['tag.created', 'custom-field.created', 'settings.updated'])
   },
 )

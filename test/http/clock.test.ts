@@ -11,7 +11,7 @@ const CLOCK_PATH = '/api/v1/cluster/clock'
 /** All nodes were off for ten hours, and one of two leases ended meanwhile. */
 async function afterStandstill(t: Test, mode: 'cluster' | 'standalone' = 'cluster') {
   const gateway = await StoreGateway.open()
-  const harness = new Harness<StoreGateway>(gateway)
+  const harness = new Harness(gateway)
   harness.mode = mode
   await harness.start()
   t.teardown(() => harness.server.close())
@@ -24,7 +24,7 @@ async function afterStandstill(t: Test, mode: 'cluster' | 'standalone' = 'cluste
   return { harness, gateway, clockCommand }
 }
 
-const expiry = async (harness: Harness<StoreGateway>, id: string) =>
+const expiry = async (harness: Harness, id: string) =>
   (await harness.call('GET', `/api/v1/allocations/${id}`)).json.expires_at
 
 t.test('leases that expired in a standstill are reported, and released by "count"', async t => {

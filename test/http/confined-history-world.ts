@@ -11,7 +11,7 @@ export const OWN = '10.1.2.0/24'
 export async function startWorld(t: Test) {
   const gateway = await StoreGateway.open()
   t.teardown(() => gateway.store.close())
-  const office = await startOffice(t, { auth: 'required' }, new Harness<StoreGateway>(gateway))
+  const office = await startOffice(t, { auth: 'required' }, new Harness(gateway))
   await office.addUser('anna', 'member')
   const as = (token: string) => (method: string, path: string, body?: unknown) =>
     office.callWithToken(token, method, `/api/v1${path}`, body)

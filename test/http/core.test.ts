@@ -1,6 +1,7 @@
 // The main `/api/v1` endpoints (the "core" API): networks, allocations, VRFs, the audit log and cluster status.
 import t from 'tap'
 import { HOLD_HOURS_MAX } from '../../src/ledger/index.js'
+import { openGateway } from '../support/store-gateway.js'
 import { Harness, harnessStarter } from './harness.js'
 
 const start = harnessStarter()
@@ -280,7 +281,7 @@ t.test('the audit log returns up to `limit` entries, 100 by default', async t =>
 })
 
 t.test('cluster status shows this node, the members and the leader', async t => {
-  const harness = new Harness()
+  const harness = new Harness(await openGateway(t))
   harness.raftStatus = {
     ...harness.raftStatus,
     role: 'leader',
@@ -330,7 +331,7 @@ t.test('every Raft role has a name in the status', async t => {
     ['candidate', 'candidate', 'StateCandidate'],
     ['pre-candidate', 'candidate', 'StatePreCandidate'],
   ] as const) {
-    const harness = new Harness()
+    const harness = new Harness(await openGateway(t))
     harness.raftStatus = { ...harness.raftStatus, role }
     await harness.start()
     const { json } = await harness.call('GET', '/api/v1/cluster/status')
@@ -340,7 +341,7 @@ t.test('every Raft role has a name in the status', async t => {
 })
 
 t.test("the status shows each member's machine, and a wrong clock stands out", async t => {
-  const harness = new Harness()
+  const harness = new Harness(await openGateway(t))
   harness.raftStatus = {
     ...harness.raftStatus,
     membership: { voters: [1, 2, 3], votersOutgoing: [], learners: [], learnersNext: [] },
@@ -368,7 +369,7 @@ t.test("the status shows each member's machine, and a wrong clock stands out", a
 })
 
 t.test('a node that runs alone is a cluster of one', async t => {
-  const harness = new Harness()
+  const harness = new Harness(await openGateway(t))
   harness.mode = 'standalone'
   harness.raftStatus = {
     ...harness.raftStatus,
@@ -385,7 +386,7 @@ t.test('a node that runs alone is a cluster of one', async t => {
 })
 
 t.test('in standalone mode the other cluster endpoints return 404', async t => {
-  const harness = new Harness()
+  const harness = new Harness(await openGateway(t))
   harness.mode = 'standalone'
   await harness.start()
   t.teardown(() => harness.server.close())

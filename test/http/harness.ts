@@ -1,4 +1,4 @@
-// Test harness: a real HTTP server on a free loopback port, backed by a fake gateway (the layer between HTTP and Raft),
+// Test harness: a real HTTP server on a free loopback port, backed by a real store without Raft,
 // and a client that returns responses as text and JSON.
 
 import type { AddressInfo } from 'node:net'
@@ -15,7 +15,6 @@ import {
   VerifiedTokens,
 } from '../../src/auth/index.js'
 import { Decisions } from '../../src/dhcp/decisions.js'
-import type { GatewayView } from '../../src/gateway/index.js'
 import {
   createHttpServer,
   defaultHttpOptions,
@@ -30,7 +29,7 @@ import {
   Service,
   type ServiceOptions,
 } from '../../src/service/index.js'
-import { FakeGateway } from '../support/fake-gateway.js'
+import { openGateway, type StoreGateway } from '../support/store-gateway.js'
 import { OpenApiValidator } from './openapi-validator.js'
 
 export type Reply = {
@@ -50,12 +49,7 @@ const cheapParameters = { memoryKib: 8, passes: 1, lanes: 1 }
 /** Rate limits are off by default, since most tests would exceed them. */
 const noLimits = { ...defaultHttpOptions.limits, enabled: false }
 
-/** The gateway behind a server under test. */
-export type TestGateway = GatewayView &
-  Pick<FakeGateway, 'apply' | 'failure' | 'store' | 'submitsAsked' | 'timeMs'>
-
-export class Harness<Gateway extends TestGateway = FakeGateway> {
-  readonly gateway: Gateway
+export class Harness {
   /** Readiness checks that a test may add. */
   readonly readinessChecks: ReadinessCheck[] = []
   /** The test deliveries requested so far: a webhook's URL, or 'mail'. */
@@ -106,9 +100,7 @@ export class Harness<Gateway extends TestGateway = FakeGateway> {
   }
   #onStatus: (status: { leaderId: number }) => void = () => undefined
 
-  constructor(...[gateway]: Gateway extends FakeGateway ? [FakeGateway?] : [Gateway]) {
-    this.gateway = (gateway ?? new FakeGateway()) as Gateway
-  }
+  constructor(readonly gateway: StoreGateway) {}
 
   async start(options: Partial<HttpOptions & ServiceOptions> = {}): Promise<this> {
     await this.listen(options)
@@ -272,7 +264,7 @@ export async function startHarness(
   options: Partial<HttpOptions & ServiceOptions> = {},
   cidr?: string,
 ): Promise<Harness> {
-  const harness = await new Harness().start(options)
+  const harness = await new Harness(await openGateway(t)).start(options)
   t.teardown(() => harness.server.close())
   if (cidr !== undefined) await harness.call('POST', '/api/v1/networks', { cidr })
   return harness

@@ -16,6 +16,7 @@ import {
   makeAuthority,
 } from '../../src/lib/index.js'
 import { admissionOf } from '../../src/node/admission.js'
+import { openGateway } from '../support/store-gateway.js'
 import { Harness, leaderlessFollower } from './harness.js'
 import { startOffice } from './office.js'
 
@@ -44,7 +45,7 @@ const { config } = loadConfig({
 
 /** A sole voter with the CA's key, on which /api/v1 is open. */
 async function start(t: Test, mode: Harness['mode'] = 'cluster') {
-  const harness = new Harness()
+  const harness = new Harness(await openGateway(t))
   harness.mode = mode
   harness.admission = admissionOf(config).admission ?? null
   harness.raftStatus = {

@@ -13,7 +13,7 @@ export class IpamHarness {
 
   constructor(
     /** The underlying harness for the `/api` endpoints, which holds the server and its users. */
-    readonly office: OfficeHarness<StoreGateway>,
+    readonly office: OfficeHarness,
     tokens: { readonly [name: string]: string },
   ) {
     this.tokens = tokens

@@ -2,10 +2,11 @@
 // conflicts.
 
 import t from 'tap'
-import { addressOrders, FinderBusyError } from '../../src/store/index.js'
+import { addressOrders } from '../../src/store/index.js'
 import { StoreGateway } from '../support/store-gateway.js'
 import { Harness } from './harness.js'
 import { type OfficeHarness, startOffice, statusAndCode } from './office.js'
+import { makeFinderBusy } from './store-faults.js'
 
 const PATH = '/api/ips'
 const NOW = '2024-01-15T10:30:00Z'
@@ -114,7 +115,8 @@ t.test('without a subnet only addresses in use are listed; with one, every addre
     ['?subnet_id=1&page=9', []],
     [
       '?subnet_id=1&sort=hostname&order=desc&size=6',
-      ['2 conflict 1', ...taken.toReversed().filter(row => row !== taken[1]), free[0]],
+      // A missing hostname sorts after all others, so first in this direction.
+      [...taken.toReversed().filter(row => row !== taken[1]), '2 conflict 1', free[0]],
     ],
     ['?subnet_id=1&sort=hostname&size=3&page=3', [free[1], free[2], free[3]]],
     ['?search=WEB', [taken[1]]],
@@ -193,11 +195,17 @@ t.test('search is limited to the fields that the query names', async t => {
 t.test('a total that hits the counting limit is flagged as a minimum', async t => {
   const office = await startWithAddresses(t)
   const reader = await office.token('reader')
-  office.harness.gateway.finder.countedMax = 2
+  // As if the index stopped counting at 2, not at 10,000.
+  const { finder } = office.harness.gateway.store
+  const search = finder.addresses.bind(finder)
+  finder.addresses = async (query, signal) => ({
+    ...(await search(query, signal)),
+    total: 2,
+    totalIsExact: false,
+  })
   const { json } = await office.callWithToken(reader, 'GET', `${PATH}?size=1`)
   t.match(json, { pagination: { total: 2, pages: 2 }, total_is_minimum: true })
-  // The search index is still being built, and is 40 % done.
-  office.harness.gateway.finder.failure = new FinderBusyError(40)
+  makeFinderBusy(office.harness)
   const busy = await office.callWithToken(reader, 'GET', PATH, undefined, {
     'accept-language': 'zh',
   })

@@ -2,7 +2,7 @@
 import { request } from 'node:http'
 import t from 'tap'
 import { COMMAND_VERSION } from '../../src/ledger/index.js'
-import { FakeGateway } from '../support/fake-gateway.js'
+import { openGateway, type StoreGateway } from '../support/store-gateway.js'
 import { Harness } from './harness.js'
 import { startOffice } from './office.js'
 
@@ -68,14 +68,14 @@ const origin = { actor: 'system', clientAddress: null, userAgent: null }
 
 /** What may happen to a cluster after its founding. */
 const events = {
-  upgrade: (gateway: FakeGateway) =>
+  upgrade: (gateway: StoreGateway) =>
     gateway.apply(
       { type: 'genesis', clusterId: 100, clusterUuid: 'c-1', members: [] },
       { origin, idempotency: null, timeoutMs: 0, version: COMMAND_VERSION },
     ),
-  editVrf: (gateway: FakeGateway) =>
+  editVrf: (gateway: StoreGateway) =>
     gateway.apply({ type: 'vrf.update', id: 1, ifRevision: null, set: { description: 'ours' } }),
-  prune: (gateway: FakeGateway) => gateway.pruneAll(),
+  prune: (gateway: StoreGateway) => gateway.pruneAll(),
 }
 
 t.test('only a cluster from before the check accepts any name, whatever came later', async t => {
@@ -88,7 +88,7 @@ t.test('only a cluster from before the check accepts any name, whatever came lat
       ['upgrade', 'prune', 'editVrf'],
       ['editVrf', 'prune', 'upgrade'],
     ] as const) {
-      const { harness } = await startOffice(t, {}, new Harness(new FakeGateway(foundedWith)))
+      const { harness } = await startOffice(t, {}, new Harness(await openGateway(t, foundedWith)))
       const row = `founded with version ${foundedWith}, ${order.join(', ')}`
       t.equal((await getWithHost(harness, NAME, '/metrics')).status, status, row)
       for (const event of order) {
@@ -103,7 +103,7 @@ t.test('only a cluster from before the check accepts any name, whatever came lat
 
 t.test('an older cluster checks the name for web pages, and once http.hosts is set', async t => {
   const older = async (options: object) =>
-    (await startOffice(t, options, new Harness(new FakeGateway(1)))).harness
+    (await startOffice(t, options, new Harness(await openGateway(t, 1)))).harness
   const fromPage = await getWithHost(await older({}), NAME, undefined, { origin: `http://${NAME}` })
   t.match(fromPage, { status: 403, text: /unknown-host/ })
   const listed = await older({ listsHostNames: true, allowedHostNames: ['other.example.com'] })

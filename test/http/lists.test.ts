@@ -4,15 +4,21 @@ import t, { type Test } from 'tap'
 import type { HttpOptions } from '../../src/http/index.js'
 import { ScanError } from '../../src/store/index.js'
 import { type Harness, startHarness } from './harness.js'
+import { beforeEachSlice } from './store-faults.js'
 
-const ALLOCATION_COUNT = 450
+/** Three slices of a scan. */
+const ALLOCATION_COUNT = 1050
 
 type Identified = { readonly id: string }
 
-async function start(t: Test, options: Partial<HttpOptions> = {}): Promise<Harness> {
+async function start(
+  t: Test,
+  options: Partial<HttpOptions> = {},
+  rows = ALLOCATION_COUNT,
+): Promise<Harness> {
   const harness = await startHarness(t, options)
   await harness.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/16' })
-  for (let count = 0; count < ALLOCATION_COUNT; count++)
+  for (let count = 0; count < rows; count++)
     harness.gateway.apply({
       type: 'allocation.create',
       networkId: 1,
@@ -54,7 +60,8 @@ t.test('an empty list is an empty array', async t => {
 })
 
 t.test('following the links returns every row once and keeps the filter', async t => {
-  const harness = await start(t)
+  const rows = 450
+  const harness = await start(t, {}, rows)
   const seen: string[] = []
   let path: string | null = '/api/v1/allocations?network_id=net-1&limit=100'
   const sizes: number[] = []
@@ -69,9 +76,9 @@ t.test('following the links returns every row once and keeps the filter', async 
         : (/^<(\/api\/v1\/allocations\?network_id=net-1&[^>]+)>; rel="next"$/.exec(link)?.[1] ?? '')
   }
   t.same(sizes, [100, 100, 100, 100, 50])
-  t.equal(new Set(seen).size, ALLOCATION_COUNT)
-  const exact = await harness.call('GET', `/api/v1/allocations?limit=${ALLOCATION_COUNT}`)
-  t.equal(exact.json.length, ALLOCATION_COUNT)
+  t.equal(new Set(seen).size, rows)
+  const exact = await harness.call('GET', `/api/v1/allocations?limit=${rows}`)
+  t.equal(exact.json.length, rows)
   t.equal(exact.headers.get('link'), null)
 })
 
@@ -79,12 +86,12 @@ t.test('a scan that fails midway aborts the response; one that fails at once is 
   const harness = await start(t)
   let slices = 0
   // A scan reads in batches (slices), and awaits this hook before each.
-  harness.gateway.beforeSlice = async () => {
+  beforeEachSlice(harness, async () => {
     if (++slices === 3) throw new Error('disk broken')
-  }
+  })
   await t.rejects(harness.call('GET', '/api/v1/allocations'))
   t.match(harness.logged.at(-1), { level: 'error', message: 'request failed' })
-  harness.gateway.beforeSlice = () => Promise.reject(new Error('disk broken'))
+  beforeEachSlice(harness, () => Promise.reject(new Error('disk broken')))
   t.equal((await harness.call('GET', '/api/v1/allocations')).status, 500)
 })
 
@@ -96,7 +103,7 @@ t.test(
     const released = new Promise<void>(resolve => {
       release = resolve
     })
-    harness.gateway.beforeSlice = () => released
+    beforeEachSlice(harness, () => released)
     const controller = new AbortController()
     const first = fetch(`${harness.url}/api/v1/allocations`, { signal: controller.signal }).catch(
       () => null,
@@ -120,7 +127,7 @@ t.test(
     controller.abort()
     await first
     release()
-    harness.gateway.beforeSlice = () => Promise.resolve()
+    beforeEachSlice(harness, () => Promise.resolve())
     let last = await harness.call('GET', '/api/v1/allocations')
     while (last.status === 503) last = await harness.call('GET', '/api/v1/allocations')
     t.equal(last.json.length, ALLOCATION_COUNT)
@@ -132,7 +139,7 @@ t.test('a stream goes no faster than its client reads', async t => {
   let slices = 0
   // An endless list: only backpressure from the client can stop the scan.
   harness.gateway.store.scans.allocations = async function* (_filter, signal) {
-    const page = harness.gateway.rows.allocations().slice(0, 100)
+    const page = harness.gateway.allocations().slice(0, 100)
     while (!signal.aborted) {
       slices++
       yield page

@@ -1,5 +1,6 @@
 // What counts as local: a request from this machine that no proxy has passed on.
 import t from 'tap'
+import { openGateway } from '../support/store-gateway.js'
 import { Harness } from './harness.js'
 
 const proxied = [
@@ -17,7 +18,10 @@ const proxied = [
 for (const trustedProxies of [[], ['127.0.0.1']])
   for (const isOpenOnlyLocally of [false, true])
     t.test(`trusted: [${trustedProxies}], open only locally: ${isOpenOnlyLocally}`, async t => {
-      const harness = await new Harness().start({ trustedProxies, isOpenOnlyLocally })
+      const harness = await new Harness(await openGateway(t)).start({
+        trustedProxies,
+        isOpenOnlyLocally,
+      })
       t.teardown(() => harness.server.close())
       const get = (path: string, headers = {}) => harness.call('GET', path, undefined, headers)
       t.equal((await get('/api/v1/networks')).status, 200)

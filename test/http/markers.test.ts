@@ -28,7 +28,7 @@ const lists = [
 async function start(t: Test, username: 'manager' | 'member') {
   const directory = mkdtempSync(join(tmpdir(), 'ipam-markers-'))
   const gateway = await StoreGateway.open(directory)
-  const office = await startOffice(t, { auth: 'required' }, new Harness<StoreGateway>(gateway))
+  const office = await startOffice(t, { auth: 'required' }, new Harness(gateway))
   t.teardown(() => rmSync(directory, { recursive: true }))
   await office.addUser('member', 'member')
   const make = (command: Command): number => {

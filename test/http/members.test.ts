@@ -67,7 +67,7 @@ t.test('a removal that times out is a 503 with unknown outcome, and continues', 
   const harness = await start(t)
   const slow = await harness.call('DELETE', `${NODES}/3`, undefined, { 'request-timeout': '0.1' })
   t.match(slow, { status: 503, json: { reason: 'timeout', outcome: 'unknown' } })
-  t.equal(harness.gateway.ledger.cluster()?.members[2]?.leaving, true)
+  t.equal(harness.gateway.store.reads.cluster()?.members[2]?.leaving, true)
 })
 
 t.test('a removal that would leave no live majority is refused, unless forced', async t => {
@@ -93,7 +93,7 @@ t.test('a removal that would leave no live majority is refused, unless forced', 
     json: { reason: 'quorum-at-risk' },
   })
   const removal = harness.call('DELETE', `${NODES}/2`)
-  while (harness.gateway.ledger.cluster()?.members[1]?.leaving !== true)
+  while (harness.gateway.store.reads.cluster()?.members[1]?.leaving !== true)
     await new Promise(resolve => setTimeout(resolve, 5))
   harness.gateway.apply({ type: 'member.forget', nodeId: 2 })
   t.equal((await removal).status, 204, 'a dead node that is not a voter can be removed')

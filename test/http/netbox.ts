@@ -9,7 +9,7 @@ import { OpenApiValidator } from './openapi-validator.js'
 
 export class NetBoxHarness {
   constructor(
-    readonly office: OfficeHarness<StoreGateway>,
+    readonly office: OfficeHarness,
     readonly token: string,
   ) {}
 

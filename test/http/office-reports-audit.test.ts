@@ -1,8 +1,8 @@
 // The audit log and alerts in the `/api` endpoints (the "office" API). `addSampleData` creates the sample data.
 import t from 'tap'
-import { FinderBusyError } from '../../src/store/index.js'
 import { type OfficeHarness, PASSWORD, startOffice, statusAndCode } from './office.js'
 import { addSampleData, apply, DAY_MS } from './office-reports-samples.js'
+import { makeFinderBusy } from './store-faults.js'
 
 const LOGS = '/api/audit-logs'
 const ALERTS = '/api/reports/alerts'
@@ -110,7 +110,7 @@ t.test('only managers and admins read the audit log; wrong filters are refused',
     t.equal(statusAndCode(answer), '422 INVALID_REQUEST', query)
     t.match(answer.json.error.details, { field, reason }, query)
   }
-  office.harness.gateway.finder.failure = new FinderBusyError(40)
+  makeFinderBusy(office.harness)
   t.equal(
     (await office.callWithToken(manager, 'GET', LOGS)).status,
     503,

@@ -2,9 +2,9 @@
 // data.
 import t from 'tap'
 import { defaultHttpOptions } from '../../src/http/index.js'
-import { FinderBusyError } from '../../src/store/index.js'
 import { type OfficeHarness, startOffice, statusAndCode } from './office.js'
 import { addSampleData, apply } from './office-reports-samples.js'
+import { makeFinderBusy } from './store-faults.js'
 
 const DASHBOARD = '/api/reports/dashboard'
 const UTILIZATION = '/api/reports/utilization'
@@ -296,7 +296,7 @@ t.test('an invalid parameter is refused and named, in both languages', async t =
 
 t.test('while the search index is rebuilt, only what needs it answers 503', async t => {
   const office: OfficeHarness = await startOffice(t)
-  office.harness.gateway.finder.failure = new FinderBusyError(40)
+  makeFinderBusy(office.harness)
   const reader = await office.token('reader')
   for (const format of ['json', 'csv', 'pdf']) {
     const answer = await office.callWithToken(reader, 'GET', `${UTILIZATION}?format=${format}`)

@@ -6,14 +6,14 @@ import { makeSigningKey, systemRandom } from '../../src/auth/index.js'
 import type { HttpOptions } from '../../src/http/index.js'
 import type { Role, User } from '../../src/ledger/index.js'
 import type { ServiceOptions } from '../../src/service/index.js'
-import type { FakeGateway } from '../support/fake-gateway.js'
-import { Harness, type Reply, type TestGateway } from './harness.js'
+import { openGateway, type StoreGateway } from '../support/store-gateway.js'
+import { Harness, type Reply } from './harness.js'
 
 export const PASSWORD = 'correct horse battery'
 
 /** Wraps the HTTP harness with helpers to add users, sign in and send authenticated requests. */
-export class OfficeHarness<Gateway extends TestGateway = FakeGateway> {
-  constructor(readonly harness: Harness<Gateway>) {}
+export class OfficeHarness {
+  constructor(readonly harness: Harness) {}
 
   get identities() {
     return this.harness.gateway.store.reads.identities()
@@ -72,21 +72,12 @@ export class OfficeHarness<Gateway extends TestGateway = FakeGateway> {
 }
 
 /** Starts a server with the users admin, manager and reader (role "user"), each with `PASSWORD`. */
-export function startOffice(
-  t: Test,
-  options?: Partial<HttpOptions & ServiceOptions>,
-  harness?: Harness,
-): Promise<OfficeHarness>
-export function startOffice<Gateway extends TestGateway>(
-  t: Test,
-  options: Partial<HttpOptions & ServiceOptions>,
-  harness: Harness<Gateway>,
-): Promise<OfficeHarness<Gateway>>
 export async function startOffice(
   t: Test,
   options: Partial<HttpOptions & ServiceOptions> = {},
-  harness = new Harness(),
+  harness?: Harness,
 ): Promise<OfficeHarness> {
+  harness ??= new Harness(await openGateway(t))
   const office = new OfficeHarness(await harness.start(options))
   t.teardown(() => office.harness.server.close())
   rotateKey(office.harness)
@@ -97,7 +88,7 @@ export async function startOffice(
 }
 
 /** Installs a new key for signing access tokens. Tokens signed with earlier keys stop working at once. */
-export function rotateKey({ gateway }: { readonly gateway: TestGateway }): void {
+export function rotateKey({ gateway }: { readonly gateway: StoreGateway }): void {
   const key = makeSigningKey(systemRandom)
   gateway.apply({ type: 'signing-key.rotate', ...key, keepMs: 0, onlyFirst: false })
 }

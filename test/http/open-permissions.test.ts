@@ -1,11 +1,11 @@
 // With `auth.core: open`, a signed-in caller may do what an anonymous one may, under every command version.
 import t from 'tap'
-import { FakeGateway } from '../support/fake-gateway.js'
+import { openGateway } from '../support/store-gateway.js'
 import { Harness } from './harness.js'
 import { startOffice } from './office.js'
 
 t.test('a reader may write before, while and after the cluster reaches version 9', async t => {
-  const gateway = new FakeGateway(8)
+  const gateway = await openGateway(t, 8)
   const office = await startOffice(t, {}, new Harness(gateway))
   const reader = await office.token('reader')
   const permissionsNamedFor = async (cidr: string) => {

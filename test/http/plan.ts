@@ -6,7 +6,7 @@ import { Harness } from './harness.js'
 /** @param version the command version at which the cluster starts */
 export async function startPlan(t: Test, version?: number) {
   const gateway = await StoreGateway.open(':memory:', version)
-  const harness = await new Harness<StoreGateway>(gateway).start()
+  const harness = await new Harness(gateway).start()
   t.teardown(async () => {
     await harness.server.close()
     await gateway.store.close()

@@ -1,12 +1,13 @@
 // Long lists of a pool's allocations are streamed in full, with the right total even while others write.
-// A list is read from the store in slices; the fake gateway calls `beforeSlice` before each one.
+// A list is read from the store in slices of 500 rows.
 import t, { type Test } from 'tap'
 import type { HttpOptions } from '../../src/http/index.js'
 import { type Harness, startHarness } from './harness.js'
+import { beforeEachSlice } from './store-faults.js'
 
 const IP_POOL = '/api/v1/ip-pools/p'
 const RT_POOL = '/api/v1/rtrd-pools/rt'
-const MANY = 450
+const MANY = 1050
 
 async function start(t: Test, options: Partial<HttpOptions> = {}): Promise<Harness> {
   const harness = await startHarness(t, options)
@@ -51,7 +52,7 @@ t.test('lists and details of large pools are complete and in order', async t => 
 
 t.test('total_allocations is the number of items, even while others write', async t => {
   const harness = await start(t)
-  harness.gateway.beforeSlice = async () => {
+  beforeEachSlice(harness, async () => {
     allocateBlockAndNumber(harness)
     harness.gateway.apply({
       type: 'number.release',
@@ -59,7 +60,7 @@ t.test('total_allocations is the number of items, even while others write', asyn
       value: '65000:7',
       ifRevision: null,
     })
-  }
+  })
   for (let round = 0; round < 5; round++)
     for (const path of [IP_POOL, RT_POOL]) {
       const { json } = await harness.call('GET', `${path}/allocations`)
@@ -85,11 +86,11 @@ t.test('every page has the overall total and links to the next', async t => {
 t.test('a list that fails midway is aborted', async t => {
   const harness = await start(t)
   let slices = 0
-  harness.gateway.beforeSlice = async () => {
+  beforeEachSlice(harness, async () => {
     if (++slices === 3) throw new Error('disk broken')
-  }
+  })
   await t.rejects(harness.call('GET', `${IP_POOL}/allocations`))
-  harness.gateway.beforeSlice = () => Promise.reject(new Error('disk broken'))
+  beforeEachSlice(harness, () => Promise.reject(new Error('disk broken')))
   t.match(await harness.call('GET', IP_POOL), { status: 500, json: { detail: /request id/ } })
 })
 
@@ -107,20 +108,23 @@ t.test('a list that has become empty is still valid JSON', async t => {
 
 t.test('long lists of pools are streamed, and a pool deleted meanwhile is left out', async t => {
   const harness = await startHarness(t)
-  for (let index = 0; index < 250; index++)
+  for (let index = 0; index < 1050; index++)
     harness.gateway.apply({
       type: 'pool.create',
       name: `p${index}`,
-      cidr: `10.0.${index}.0/24`,
+      cidr: `10.${index >> 8}.${index & 255}.0/24`,
       description: null,
       strategy: 'first',
     })
-  t.same(idsOf((await harness.call('GET', '/api/v1/ip-pools')).json), upTo(250))
+  t.same(idsOf((await harness.call('GET', '/api/v1/ip-pools')).json), upTo(1050))
   let slices = 0
-  harness.gateway.beforeSlice = async () => {
+  beforeEachSlice(harness, async () => {
     if (++slices === 2)
-      harness.gateway.apply({ type: 'pool.delete', name: 'p249', ifRevision: null })
-  }
-  t.same(idsOf((await harness.call('GET', '/api/v1/ip-pools')).json), upTo(249))
+      harness.gateway.apply({ type: 'pool.delete', name: 'p999', ifRevision: null })
+  })
+  t.same(
+    idsOf((await harness.call('GET', '/api/v1/ip-pools')).json),
+    upTo(1050).filter(id => id !== 1000),
+  )
   t.equal((await harness.call('GET', '/api/v1/ip-pools?limit=7')).json.length, 7)
 })

@@ -35,7 +35,7 @@ t.test('a profile is read, and updated with If-Match', async t => {
   t.match((await office.callWithToken(token, 'PUT', PROFILE, { theme: 'light' })).json, {
     email: 'new@example.com',
   })
-  const [change] = office.harness.gateway.rows.changes().slice(-1)
+  const [change] = office.harness.gateway.changes().slice(-1)
   t.match(change?.origin, { actor: 'reader', userId: 3 })
 })
 

@@ -1,6 +1,7 @@
 // Connection handling: slow and idle clients, too many connections, HTTP/2 upgrade offers, and shutdown.
 import { connect, type Socket } from 'node:net'
 import t from 'tap'
+import { openGateway } from '../support/store-gateway.js'
 import { Harness, startHarness } from './harness.js'
 
 /** A raw connection and what came back on it. */
@@ -85,7 +86,7 @@ t.test('connections beyond the limit are dropped, and the others are served', as
 })
 
 t.test('a thousand stalled connections do not block other clients', async t => {
-  const harness = await new Harness().start()
+  const harness = await new Harness(await openGateway(t)).start()
   const silent: Socket[] = []
   for (let batch = 0; batch < 10; batch++) {
     const opened = Array.from({ length: 100 }, () => connect(harness.port, '127.0.0.1'))
@@ -133,7 +134,7 @@ t.test('pipelined requests are answered in order', async t => {
 t.test(
   'closing finishes running requests, refuses new ones, and waits for no idle client',
   async t => {
-    const harness = await new Harness().start()
+    const harness = await new Harness(await openGateway(t)).start()
     let finishRead: () => void = () => undefined
     const pendingRead = new Promise<number>(resolve => {
       finishRead = () => resolve(1)
@@ -181,7 +182,7 @@ t.test(
 )
 
 t.test('a client that is connected when the server closes still gets a response', async t => {
-  const harness = await new Harness().start()
+  const harness = await new Harness(await openGateway(t)).start()
   const request = 'GET /api/v1/networks HTTP/1.1\r\nHost: x\r\n\r\n'
   const sockets = Array.from({ length: 50 }, () => connect(harness.port, '127.0.0.1'))
   const connections = sockets.map(socket => new RawConnection(socket))
@@ -194,7 +195,7 @@ t.test('a client that is connected when the server closes still gets a response'
 })
 
 t.test('closing does not wait for ever', async t => {
-  const harness = await new Harness().start({ closeTimeoutMs: 50 })
+  const harness = await new Harness(await openGateway(t)).start({ closeTimeoutMs: 50 })
   const stuck = await RawConnection.open(harness.port)
   const readStarted = new Promise<void>(resolve => {
     harness.gateway.read = () => {
@@ -211,10 +212,15 @@ t.test('closing does not wait for ever', async t => {
 
 t.test('an address in use is an error, and several addresses are all served', async t => {
   const harness = await startHarness(t)
-  await t.rejects(new Harness().start({ listen: [{ host: '127.0.0.1', port: harness.port }] }), {
-    code: 'EADDRINUSE',
-  })
-  const onTwoAddresses = await new Harness().start({
+  await t.rejects(
+    new Harness(await openGateway(t)).start({
+      listen: [{ host: '127.0.0.1', port: harness.port }],
+    }),
+    {
+      code: 'EADDRINUSE',
+    },
+  )
+  const onTwoAddresses = await new Harness(await openGateway(t)).start({
     listen: [
       { host: '127.0.0.1', port: 0 },
       { host: '127.0.0.2', port: 0 },

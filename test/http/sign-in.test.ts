@@ -1,6 +1,7 @@
 // Signing in and out under `/api/auth`: the responses, lockouts, and that failures reveal nothing to a guesser.
 import t from 'tap'
 import { argon2Defaults, nativeArgon2, TooBusyError } from '../../src/auth/index.js'
+import { openGateway } from '../support/store-gateway.js'
 import { Harness } from './harness.js'
 import { OfficeHarness, PASSWORD, rotateKey, startOffice, statusAndCode } from './office.js'
 
@@ -148,7 +149,7 @@ t.test('an admin unlocks a user by setting is_active', async t => {
 })
 
 t.test('a login waits until a signing key and a user exist', async t => {
-  const office = new OfficeHarness(await new Harness().start())
+  const office = new OfficeHarness(await new Harness(await openGateway(t)).start())
   t.teardown(() => office.harness.server.close())
   const shortTimeout = { 'request-timeout': '0.2' }
   const answer = await office.login('admin', PASSWORD, shortTimeout)

@@ -5,7 +5,7 @@ import { readdirSync } from 'node:fs'
 import { connect } from 'node:net'
 import t, { type Test } from 'tap'
 import { readAhead } from '../../src/http/lists/read-ahead.js'
-import { fakeSnapshot } from '../support/fake-gateway.js'
+import { fakeSnapshot } from '../support/fake-snapshot.js'
 import { type Harness, startHarness } from './harness.js'
 
 const STALL_MS = 1_500
@@ -32,10 +32,10 @@ async function withLongAnswers(t: Test): Promise<Harness> {
       ttlMs: null,
     })
   harness.gateway.store.scans.allocations = async function* (_filter, signal) {
-    const page = harness.gateway.rows.allocations()
+    const page = harness.gateway.allocations()
     for (let sent = 0; sent < BYTES && !signal.aborted; sent += ROWS * ROW_BYTES) yield page
   }
-  harness.gateway.takeSnapshot = index => fakeSnapshot(index, randomBytes(BYTES))
+  harness.gateway.store.take = async index => fakeSnapshot(index, randomBytes(BYTES))
   return harness
 }
 

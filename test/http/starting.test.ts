@@ -2,10 +2,11 @@
 import { request } from 'node:http'
 import t, { type Test } from 'tap'
 import { WebSocket } from 'ws'
+import { openGateway } from '../support/store-gateway.js'
 import { Harness } from './harness.js'
 
 async function starting(t: Test): Promise<Harness> {
-  const harness = await new Harness().listen()
+  const harness = await new Harness(await openGateway(t)).listen()
   t.teardown(() => harness.server.close())
   return harness
 }

@@ -2,6 +2,9 @@
 // `office` is a test server with the users admin, manager and reader; `office.as(token, ...)` sends a request to it.
 import t from 'tap'
 import { Sealer, SMTP_PASSWORD_PURPOSE, systemRandom } from '../../src/auth/index.js'
+import { openSerializedDatabase } from '../../src/store/open.js'
+import { readSessions } from '../../src/store/tables/session-rows.js'
+import { openGateway } from '../support/store-gateway.js'
 import { Harness } from './harness.js'
 import { startOffice, statusAndCode } from './office.js'
 
@@ -62,7 +65,7 @@ t.test(
     const { json } = await office.callWithToken(admin, 'GET', PATH)
     t.match(json, { smtp_user: 'ipam', smtp_password: '********' })
     t.strictSame((await office.callWithToken(admin, 'PUT', PATH, json)).json, json)
-    const settings = () => office.harness.gateway.ledger.catalogue().settings()
+    const settings = () => office.harness.gateway.store.reads.catalogue().settings()
     t.equal(settings().smtpPassword, 'hunter2')
     const cleared = await office.callWithToken(admin, 'PUT', PATH, { smtp_password: null })
     t.equal(cleared.json.smtp_password, null)
@@ -73,12 +76,12 @@ t.test(
 t.test(
   'with a cluster secret no command holds the password in plaintext, however long it is',
   async t => {
-    const harness = new Harness()
+    const harness = new Harness(await openGateway(t))
     harness.sealer = new Sealer('a secret for tests only', systemRandom)
     const office = await startOffice(t, {}, harness)
     const { gateway, sealer } = office.harness
     const admin = await office.token('admin')
-    const settings = () => gateway.ledger.catalogue().settings()
+    const settings = () => gateway.store.reads.catalogue().settings()
     for (const password of ['hunter2', '\u{1f511}'.repeat(512), 'sealed.1.no.thing']) {
       const update = { smtp_password: password }
       const changed = await office.callWithToken(admin, 'PUT', PATH, update, {
@@ -168,13 +171,18 @@ t.test('the password appears in no log, history, response or stored outcome', as
   texts.push(
     (await office.callWithToken(admin, 'PUT', PATH, { smtp_password: 'hunter2-three' })).text,
   )
-  const { rows } = office.harness.gateway
-  const outcomes = rows.image().sessions.map(session => [...session.outcomes])
+  const { gateway } = office.harness
+  const state = openSerializedDatabase(gateway.store.serialize(), 1 << 20)
+  t.teardown(() => void state.close())
+  const outcomes = readSessions(state).map(session => [...session.outcomes])
   const logged = JSON.stringify(office.harness.logged, (_, value) =>
     value instanceof Error ? `${value.stack}` : value,
   )
   t.ok(office.harness.logged.some(({ level }) => level === 'error'))
-  t.notMatch([...texts, JSON.stringify([rows.changes(), outcomes]), logged].join('\n'), 'hunter2')
+  t.notMatch(
+    [...texts, JSON.stringify([gateway.changes(), outcomes]), logged].join('\n'),
+    'hunter2',
+  )
 })
 
 t.test('an admin can send a test mail, and gets the error if it fails', async t => {

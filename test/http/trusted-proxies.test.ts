@@ -1,6 +1,7 @@
 // Finding the client's address from X-Forwarded-For, which is believed only from trusted proxies.
 import t from 'tap'
 import { TrustedProxies } from '../../src/http/access/trusted-proxies.js'
+import { openGateway } from '../support/store-gateway.js'
 import { Harness } from './harness.js'
 import { PASSWORD, startOffice } from './office.js'
 
@@ -63,7 +64,7 @@ t.test('a forwarded IPv4-mapped address is recorded as plain IPv4', async t => {
 })
 
 t.test('a request forwarded by a proxy on this machine does not count as local', async t => {
-  const harness = await new Harness().start({ trustedProxies: ['127.0.0.1'] })
+  const harness = await new Harness(await openGateway(t)).start({ trustedProxies: ['127.0.0.1'] })
   t.teardown(() => harness.server.close())
   const path = '/api/v1/cluster/nodes/2'
   const answer = await harness.call('DELETE', path, undefined, {

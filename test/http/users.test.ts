@@ -247,7 +247,7 @@ t.test('passwords, tokens and hashes never appear in logs, history or responses'
     new_password: 'third one!',
   })
   await office.login('admin')
-  const changes = office.harness.gateway.rows.changes()
+  const changes = office.harness.gateway.changes()
   t.ok(office.harness.logged.some(({ level }) => level === 'error'))
   const allOutput = [
     ...texts,

@@ -3,6 +3,7 @@
 import { connect } from 'node:net'
 import t, { type Test } from 'tap'
 import { WebSocket } from 'ws'
+import { openGateway } from '../support/store-gateway.js'
 import { Harness, harnessStarter } from './harness.js'
 
 type Event = { readonly id: string; readonly event: string; readonly data: Record<string, unknown> }
@@ -207,7 +208,7 @@ t.test('a pruned position is a 410 that names the oldest revision kept', async t
     })
   const stream = await Stream.open(t, harness, '?from=6')
   allocate(harness, 1)
-  t.match(await stream.take(1), [{ id: '6.0' }])
+  t.match(await stream.take(1), [{ id: '7.0' }], 'revision 6 is the pruning')
 })
 
 t.test('a watcher that keeps up is not disturbed by pruning', async t => {
@@ -217,7 +218,7 @@ t.test('a watcher that keeps up is not disturbed by pruning', async t => {
   t.equal((await stream.take(2)).length, 2)
   harness.gateway.pruneAll()
   allocate(harness, 1)
-  t.match(await stream.take(1), [{ id: '5.0' }])
+  t.match(await stream.take(1), [{ id: '6.0' }], 'revision 5 is the pruning')
 })
 
 t.test('an invalid position is a 400', async t => {
@@ -272,7 +273,7 @@ t.test('a client that stops reading is dropped, others are not held up', async t
 })
 
 t.test('closing the server ends streams with an explicit event or close code', async t => {
-  const harness = await new Harness().start()
+  const harness = await new Harness(await openGateway(t)).start()
   const stream = await Stream.open(t, harness)
   const socket = new WebSocket(`${harness.url.replace('http', 'ws')}/api/v1/watch`)
   await new Promise(resolve => socket.once('open', resolve))
@@ -380,7 +381,7 @@ t.test('HEAD of every stream is answered', async t => {
 })
 
 t.test('an unresponsive WebSocket client does not delay a shutdown', async t => {
-  const harness = await new Harness().start()
+  const harness = await new Harness(await openGateway(t)).start()
   const socket = connect(harness.port, '127.0.0.1')
   t.teardown(() => socket.destroy())
   const key = Buffer.alloc(16).toString('base64')

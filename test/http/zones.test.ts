@@ -34,7 +34,7 @@ t.test('a zone has defaults, and is changed and deleted under If-Match', async t
 
 t.test("a key's secret is sealed, and is in no answer", async t => {
   const gateway = await StoreGateway.open()
-  const harness = new Harness<StoreGateway>(gateway)
+  const harness = new Harness(gateway)
   harness.sealer = new Sealer('a secret for tests only', systemRandom)
   const office = await startOffice(t, {}, harness)
   t.teardown(() => gateway.store.close())

@@ -6,16 +6,16 @@ import { join } from 'node:path'
 import t, { type Test } from 'tap'
 import { GatewayError } from '../../src/gateway/index.js'
 import { RESET_FILE, watchForReset } from '../../src/node/admin-reset.js'
-import { FakeGateway } from '../support/fake-gateway.js'
 import { SimClock } from '../support/sim-clock.js'
+import { openGateway } from '../support/store-gateway.js'
 
 /** How often the node checks for the file. */
 const POLL_MS = 2_000
 
-function startWatching(t: Test) {
+async function startWatching(t: Test) {
   const directory = mkdtempSync(join(tmpdir(), 'ipam-node-'))
   t.teardown(() => rmSync(directory, { recursive: true, force: true }))
-  const gateway = new FakeGateway()
+  const gateway = await openGateway(t)
   const clock = new SimClock()
   const logged: { fields: object; message: string }[] = []
   const log = (fields: object, message: string) => void logged.push({ fields, message })
@@ -41,13 +41,13 @@ const bootstrap = {
 } as const
 
 t.test('without the file nothing is read, submitted or logged', async t => {
-  const { gateway, clock, logged } = startWatching(t)
+  const { gateway, clock, logged } = await startWatching(t)
   await clock.run(10 * POLL_MS)
   t.strictSame([gateway.submitsAsked, gateway.readsAsked, logged], [[], [], []])
 })
 
 t.test('the new password is set once, the file is gone, and old logins end', async t => {
-  const { gateway, clock, logged, path, writeResetFile, admin } = startWatching(t)
+  const { gateway, clock, logged, path, writeResetFile, admin } = await startWatching(t)
   gateway.apply(bootstrap)
   gateway.apply({ type: 'user.create', ...otherUser, role: 'admin' })
   gateway.apply({ type: 'user.update', id: 1, ifRevision: null, set: { isActive: false } })
@@ -67,7 +67,7 @@ t.test('the new password is set once, the file is gone, and old logins end', asy
 const otherUser = { username: 'berta', email: 'b@b', theme: 'light', passwordHash: 'x' } as const
 
 t.test('a file that is still empty is left for the next check', async t => {
-  const { gateway, clock, path, writeResetFile, admin } = startWatching(t)
+  const { gateway, clock, path, writeResetFile, admin } = await startWatching(t)
   gateway.apply(bootstrap)
   writeResetFile('')
   await clock.run(2 * POLL_MS)
@@ -78,7 +78,7 @@ t.test('a file that is still empty is left for the next check', async t => {
 })
 
 t.test('a deleted admin is recreated', async t => {
-  const { gateway, clock, writeResetFile, admin } = startWatching(t)
+  const { gateway, clock, writeResetFile, admin } = await startWatching(t)
   gateway.apply(bootstrap)
   gateway.apply({ type: 'user.create', ...otherUser, role: 'admin' })
   gateway.apply({ type: 'user.delete', id: 1, ifRevision: null })
@@ -88,7 +88,7 @@ t.test('a deleted admin is recreated', async t => {
 })
 
 t.test('an invalid password is refused with the reason, and the file is still deleted', async t => {
-  const { gateway, clock, logged, path, writeResetFile } = startWatching(t)
+  const { gateway, clock, logged, path, writeResetFile } = await startWatching(t)
   gateway.apply(bootstrap)
   writeResetFile('short')
   await clock.run(POLL_MS)
@@ -99,7 +99,7 @@ t.test('an invalid password is refused with the reason, and the file is still de
 })
 
 t.test('a reset that fails without a leader is not applied later', async t => {
-  const { gateway, clock, logged, writeResetFile, admin } = startWatching(t)
+  const { gateway, clock, logged, writeResetFile, admin } = await startWatching(t)
   gateway.apply(bootstrap)
   gateway.failure = new GatewayError('no-leader', 'known', 'no leader')
   writeResetFile('correct horse')

@@ -1,10 +1,10 @@
 // The `genesis` command initializes a cluster. The leader proposes it again to raise the cluster's command version once
 // all members are upgraded.
-import t from 'tap'
+import t, { type Test } from 'tap'
 import type { SubmitContext } from '../../src/gateway/index.js'
 import { COMMAND_VERSION, type Command } from '../../src/ledger/index.js'
 import { proposeGenesis } from '../../src/node/genesis.js'
-import { FakeGateway } from '../support/fake-gateway.js'
+import { openGateway } from '../support/store-gateway.js'
 
 const noop = () => {}
 
@@ -13,22 +13,24 @@ const noop = () => {}
  * @param limit the highest command version that all members support
  * @param clusterVersion the cluster's current command version; null if it is not initialized
  */
-function startLeader(limit: number, clusterVersion: number | null) {
+async function startLeader(t: Test, limit: number, clusterVersion: number | null) {
   const submitted: { command: Command; context: SubmitContext }[] = []
   const timers: (() => void)[] = []
   const state = { limit, version: clusterVersion, role: 'leader', hasFailed: false }
-  const { store } = new FakeGateway()
+  const { store } = await openGateway(t)
   const cluster = () => {
     if (state.hasFailed) throw new Error('The state of this node failed')
     if (state.version === null) return null
     return { clusterId: 1, clusterUuid: 'c-1', members: [], commandVersion: state.version }
   }
+  store.reads.cluster = cluster
+  store.hasFailed = () => state.hasFailed
   const stop = proposeGenesis({
     clusterId: 1,
     members: () => [{ nodeId: 1, raftAddress: 'a:1', apiAddress: 'a:2', dataUuid: 'd-1' }],
     versionLimit: () => state.limit,
     raft: { status: () => ({ role: state.role }), onStatus: () => noop } as never,
-    store: { ...store, reads: { ...store.reads, cluster }, hasFailed: () => state.hasFailed },
+    store,
     gateway: {
       submit: async (command, context) => {
         submitted.push({ command, context })
@@ -53,14 +55,14 @@ function startLeader(limit: number, clusterVersion: number | null) {
 }
 
 t.test('a new cluster starts at the command version that all its members support', async t => {
-  const { submitted, stop } = startLeader(COMMAND_VERSION, null)
+  const { submitted, stop } = await startLeader(t, COMMAND_VERSION, null)
   t.match(submitted, [{ command: { type: 'genesis', members: [{ nodeId: 1 }] } }])
   t.equal(submitted[0]?.context.version, COMMAND_VERSION)
   stop()
 })
 
 t.test('a cluster moves to the new command version once its last member is upgraded', async t => {
-  const { state, submitted, runCheck } = startLeader(6, 6)
+  const { state, submitted, runCheck } = await startLeader(t, 6, 6)
   await runCheck()
   t.equal(submitted.length, 0, 'one member still runs the old program')
   state.role = 'follower'
@@ -76,7 +78,7 @@ t.test('a cluster moves to the new command version once its last member is upgra
 })
 
 t.test('the periodic check does not crash a node whose state has failed', async t => {
-  const { state, submitted, runCheck } = startLeader(6, 6)
+  const { state, submitted, runCheck } = await startLeader(t, 6, 6)
   state.limit = COMMAND_VERSION
   state.hasFailed = true
   await t.resolves(runCheck())

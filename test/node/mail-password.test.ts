@@ -2,11 +2,11 @@
 // before command version 7, so that an upgrade does not break mail. `required` always needs TLS, `offered` never does.
 import t from 'tap'
 import { passwordNeedsTls } from '../../src/node/mail-password.js'
-import { FakeGateway } from '../support/fake-gateway.js'
+import { openGateway } from '../support/store-gateway.js'
 
 t.test('an upgrade keeps mail working, and a new password requires TLS', async t => {
   // A cluster at command version 6.
-  const gateway = new FakeGateway(6)
+  const gateway = await openGateway(t, 6)
   const setPassword = () =>
     gateway.apply({ type: 'settings.update', set: { smtpPassword: 'x' }, ifRevision: null })
   const needsTls = (mailTls: 'auto' | 'offered' | 'required' = 'auto') =>

@@ -19,8 +19,8 @@ import { addPeerMetrics, type PeerMetricsParts } from '../../src/node/peer-metri
 import { createRegistry } from '../../src/observe/index.js'
 import type { PeerLinkTraffic, RaftStatus } from '../../src/raft/index.js'
 import { silentLog } from '../store/support.js'
-import { FakeGateway } from '../support/fake-gateway.js'
 import { allocate, GatewayCluster } from '../support/gateway-cluster.js'
+import { openGateway } from '../support/store-gateway.js'
 
 type PeerProgress = RaftStatus['progress'][number]
 
@@ -128,7 +128,7 @@ t.test('the Raft driver reports snapshot progress on both sender and receiver', 
 
 t.test('every metric in docs/metrics.md exists, and every metric has a help text', async t => {
   const registry = createRegistry()
-  const { store } = new FakeGateway()
+  const { store } = await openGateway(t)
   raftMetrics(registry)
   const raft = {} as Parameters<typeof addNodeGauges>[1]['raft'] & PeerMetricsParts['raft']
   addNodeGauges(registry, { raft, store, pendingCount: () => 0 })

@@ -9,7 +9,7 @@ import { StoreGateway } from './store-gateway.js'
 /** @param gateway existing state to start from; default: empty */
 export async function startImportServer(t: Test, gateway?: StoreGateway) {
   const storeGateway = gateway ?? (await StoreGateway.open())
-  const harness = await new Harness<StoreGateway>(storeGateway).start()
+  const harness = await new Harness(storeGateway).start()
   const job = new ImportJob(
     { pollMs: 10 },
     {

@@ -315,12 +315,6 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
     restoreEnds()
   }
 
-  /** The time of the oldest idempotency record; null if there is none. */
-  oldestKeyMs(): number | null {
-    const times = [...this.tables.idempotency.values()].map(record => record.timeMs)
-    return times.length === 0 ? null : Math.min(...times)
-  }
-
   /** The data that a ledger would load if it started now. */
   image(): LedgerImage {
     const { cluster, sessions, claims, liveNumbers } = this.tables

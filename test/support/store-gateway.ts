@@ -1,19 +1,22 @@
-// A gateway that applies commands straight to the real SQLite store, without Raft or a log. It is for API tests that
-// need more queries than FakeGateway supports. The test controls the time.
-import type {
-  GatewayView,
-  LeaderView,
-  NodeFacts,
-  ReadContext,
-  SubmitContext,
+// A gateway that applies commands straight to the real SQLite store, without Raft or a log. The test controls the time.
+import type { Test } from 'tap'
+import {
+  GatewayError,
+  type GatewayView,
+  type LeaderView,
+  type NodeFacts,
+  type ReadContext,
+  type SubmitContext,
 } from '../../src/gateway/index.js'
 import {
+  type Allocation,
+  COMMAND_ROWS_MAX,
   COMMAND_VERSION,
   type Command,
   commandVersionOf,
   type Outcome,
 } from '../../src/ledger/index.js'
-import { encodeRequest, Store, type StoreView } from '../../src/store/index.js'
+import { type ChangeRow, encodeRequest, Store, type StoreView } from '../../src/store/index.js'
 
 const START_MS = Date.UTC(2025, 10, 12, 10, 0, 0)
 const SYSTEM_ORIGIN = { actor: 'system', clientAddress: null, userAgent: null }
@@ -24,23 +27,43 @@ const membership = {
   learnersNext: [],
   autoLeave: false,
 }
+const ALL = Number.MAX_SAFE_INTEGER
 const quiet = () => {}
 
 export class StoreGateway implements GatewayView {
-  /** The timestamp that the next command gets. */
-  timeMs = START_MS
   /** Thrown by every submit and read while set. */
   failure: Error | null = null
   /** Awaited before each command that a request submits. */
   beforeSubmit: () => Promise<void> = () => Promise.resolve()
   /** What requests submitted, newest last. */
   readonly submitsAsked: { readonly command: Command; readonly context: SubmitContext }[] = []
+  /** What `memberFacts` returns: each member's report about itself. */
+  facts: ReadonlyMap<number, NodeFacts> = new Map()
+  /** What the leader knows of the members. */
+  view: LeaderView = {
+    leaderId: 1,
+    term: 1,
+    lastIndex: 1,
+    voters: [1, 2, 3],
+    votersOutgoing: [],
+    learners: [],
+    progress: [1, 2, 3].map(nodeId => ({ nodeId, state: 'replicate', match: 1, active: true })),
+    clocksAheadMs: 0,
+  }
+  /** Commands that are committed but not yet applied here. The next write or consistent read applies them. */
+  readonly unapplied: Command[] = []
+  /** Milliseconds since this node last heard from a leader. */
+  msSinceLeaderContact = 0
+  /** The context of every read, newest last. */
+  readonly readsAsked: ReadContext[] = []
   #sequence: number
   #lastOutcome: Outcome | null = null
 
   private constructor(
-    readonly store: StoreView & Pick<Store, 'apply' | 'close'>,
+    readonly store: StoreView & Pick<Store, 'apply' | 'close' | 'serialize'>,
     version: number,
+    /** The timestamp that the next command gets. */
+    public timeMs: number,
   ) {
     // Sequence numbers must not repeat when an existing state is reopened.
     this.#sequence = store.appliedIndex()
@@ -61,13 +84,19 @@ export class StoreGateway implements GatewayView {
   /**
    * @param directory empty, or holding the state of an earlier run; default: in memory
    * @param version the command version at which a new cluster starts
+   * @param timeMs when it starts
    */
-  static async open(directory = ':memory:', version = COMMAND_VERSION): Promise<StoreGateway> {
+  static async open(
+    directory = ':memory:',
+    version = COMMAND_VERSION,
+    timeMs = START_MS,
+  ): Promise<StoreGateway> {
     const options = { directory, cachePagesBytes: 4 << 20 }
     const log = { debug: quiet, info: quiet, warn: quiet, error: quiet }
     return new StoreGateway(
       await Store.open({ ...options, initialMembership: membership }, { log }),
       version,
+      timeMs,
     )
   }
 
@@ -75,23 +104,30 @@ export class StoreGateway implements GatewayView {
     this.submitsAsked.push({ command, context })
     if (this.failure !== null) throw this.failure
     await this.beforeSubmit()
+    this.#catchUp()
     return this.apply(command, context)
   }
 
-  async read(_context: ReadContext): Promise<number> {
+  async read(context: ReadContext): Promise<number> {
+    this.readsAsked.push(context)
     if (this.failure !== null) throw this.failure
+    if (context.level !== 'none') this.#catchUp()
+    else if (this.msSinceLeaderContact > (context.freshnessMs ?? Number.POSITIVE_INFINITY))
+      throw new GatewayError('too-stale', 'known', 'this node last heard from a leader long ago')
     return this.store.appliedIndex()
   }
 
   async leaderView(): Promise<LeaderView> {
-    const progress = [{ nodeId: 1, state: 'replicate', match: 1, active: true }] as const
-    const { voters, votersOutgoing, learners } = membership
-    const lists = { voters, votersOutgoing, learners }
-    return { leaderId: 1, term: 1, lastIndex: 1, ...lists, progress, clocksAheadMs: 0 }
+    if (this.failure !== null) throw this.failure
+    return this.view
   }
 
   async memberFacts(): Promise<ReadonlyMap<number, NodeFacts>> {
-    return new Map()
+    return this.facts
+  }
+
+  #catchUp(): void {
+    for (const command of this.unapplied.splice(0)) this.apply(command)
   }
 
   /** Applies the command as the next log entry. */
@@ -115,4 +151,39 @@ export class StoreGateway implements GatewayView {
     if (this.#lastOutcome === null) throw new Error('the store returned no outcome')
     return this.#lastOutcome
   }
+
+  /** Drops all history so far, as the retention job eventually would. Only the entry about the pruning is left. */
+  pruneAll(): void {
+    do {
+      const outcome = this.apply({
+        type: 'prune',
+        changesBeforeMs: ALL,
+        changesMax: null,
+        idempotencyBeforeMs: 0,
+        idempotencyMax: null,
+        rowsMax: COMMAND_ROWS_MAX,
+      })
+      if (!outcome.ok) throw new Error(JSON.stringify(outcome.refusal))
+    } while (this.store.reads.retentionStats().changes.count > 1)
+  }
+
+  /** All allocations, ended ones too. */
+  allocations(): readonly Allocation[] {
+    return this.store.reads.allocationPage(
+      { networkId: null, ended: true },
+      { afterId: 0, limit: ALL },
+    )
+  }
+
+  /** The whole history, oldest first. */
+  changes(): readonly ChangeRow[] {
+    return this.store.reads.changesAfter({ revision: 0, n: 0 }, ALL)
+  }
+}
+
+/** A cluster in memory, founded on 15 January 2024 at 10:30 UTC. Its store is closed when the test ends. */
+export async function openGateway(t: Test, version = COMMAND_VERSION): Promise<StoreGateway> {
+  const gateway = await StoreGateway.open(':memory:', version, Date.UTC(2024, 0, 15, 10, 30, 0))
+  t.teardown(() => gateway.store.close())
+  return gateway
 }

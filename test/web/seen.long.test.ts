@@ -20,7 +20,7 @@ t.test('sightings in the console', { skip: noBrowser }, async t => {
   const gateway = await StoreGateway.open()
   t.teardown(() => gateway.store.close())
   gateway.timeMs = Date.now() - 48 * HOUR_MS
-  const harness = await new Harness<StoreGateway>(gateway).start({ auth: 'required' })
+  const harness = await new Harness(gateway).start({ auth: 'required' })
   harness.raftStatus = { ...harness.raftStatus, role: 'leader', leaderId: 1 }
   rotateKey(harness)
   const passwordHash = await harness.hasher.hash(PASSWORD)

@@ -19,7 +19,7 @@ t.test('warnings and held addresses in the console', { skip: noBrowser }, async 
   const gateway = await StoreGateway.open()
   t.teardown(() => gateway.store.close())
   gateway.timeMs = Date.now()
-  const harness = await new Harness<StoreGateway>(gateway).start({ auth: 'required' })
+  const harness = await new Harness(gateway).start({ auth: 'required' })
   harness.raftStatus = { ...harness.raftStatus, role: 'leader', leaderId: 1 }
   rotateKey(harness)
   const passwordHash = await harness.hasher.hash(PASSWORD)
