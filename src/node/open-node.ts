@@ -219,7 +219,7 @@ async function run(
 
 /**
  * Stays up until it is told to stop, so that /readyz says why, and the recovered cluster sees that this node is on.
- * @throws then
+ * @throws when it is told to stop
  */
 async function serveNothing(
   { log, http, failed, nodeEnvironment: { abort } }: NodeResources,

@@ -32,7 +32,7 @@ export class OtherClusters {
     const name = `${peer.clusterUuid} ${peer.nodeId}`
     this.#met.delete(name)
     if (this.peers().length < NODES_MAX) this.#met.set(name, { peer, atMs })
-    if (this.#hasLeader) this.#ranBesideAtMs = atMs
+    if (this.#hasLeader && peer.activity !== 'stopped') this.#ranBesideAtMs = atMs
   }
 
   onLeader(hasLeader: boolean): void {

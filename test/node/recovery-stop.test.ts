@@ -75,6 +75,14 @@ t.test('a silent member delays a start briefly, but is awaited before a stop', a
   t.match(await beforeStop.verdict, { nodeId: 3 })
 })
 
+t.test('calls from a stopped node do not make a leaderless cluster count as running', async t => {
+  const others = new OtherClusters({ monotonicMs: () => 0 })
+  others.onLeader(true)
+  others.onMet(member('stopped'))
+  others.onLeader(false)
+  t.equal(others.activity(), 'leaderless')
+})
+
 t.test('a cluster recovered from its founder does not take the old one for newer', async t => {
   const once = { clusterUuid: 'new', idSpace: 'old', removed: [2, 3], members: withDisks(1, 4, 5) }
   const twice = { ...once, clusterUuid: 'newer', removed: [2, 3, 4, 5], members: withDisks(1, 6) }

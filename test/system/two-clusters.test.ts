@@ -82,7 +82,10 @@ t.test('lost nodes that come back after a recovery serve nothing, until it is li
   await kill(three)
   const onlyInOld = await allocate(one.url, request)
   await kill(one, two)
-  t.match(await offline('recover', three, '--yes'), { code: 0 })
+  t.match(await offline('recover', three, '--yes', '--config', 'missing.yaml'), {
+    code: 0,
+    text: /warning: .*missing\.yaml.*recorded addresses/,
+  })
 
   // Node 2 is back before the recovered node, and learns of it only while it waits for a leader.
   two.start()
@@ -96,7 +99,7 @@ t.test('lost nodes that come back after a recovery serve nothing, until it is li
   const refusal = await fetch(`${one.url}/api/v1/allocations`, { method: 'POST' })
   t.match([refusal.status, await refusal.text()], [503, STOP])
   await t.rejects(resolver.resolve4('a.example.com'), { code: 'ESERVFAIL' })
-  await named(three, 'former-member', [1, 2])
+  t.match(await named(three, 'former-member', [1, 2]), [{ message: /Keep its data.*resume/ }])
   t.match(await textOf(three, '/metrics'), /^ipam_other_cluster_nodes 0$/m)
   t.match(await offline('resume', one), { code: 1, text: /in use/ })
 

@@ -39,7 +39,7 @@ export function recoverCommand({ stdout, stderr, environment }: ProcessIo): Comm
       const plan = await planRecovery(dataDir)
       stdout(`${options.json ? JSON.stringify(plan, null, 2) : describe(plan)}\n`)
       if (options.dryRun) return
-      const given = givenOptions(options, environment)
+      const given = givenOptions(options, { environment, stderr })
       if (!options.force) await refuseIfAnswered(dataDir, (given.nodes ?? []) as NodeSpec[])
       // A node writes that file only if it has the CA's key.
       const canInvite = given['tls.ca_key'] !== undefined || pathExists(join(dataDir, MEMBERS_FILE))
@@ -65,7 +65,7 @@ export function recoverCommand({ stdout, stderr, environment }: ProcessIo): Comm
 /** Empty if the configuration is broken, which must not keep anybody from a recovery. */
 function givenOptions(
   { config }: DirectoryOptions,
-  environment: ProcessIo['environment'],
+  { environment, stderr }: Pick<ProcessIo, 'environment' | 'stderr'>,
 ): Partial<OptionValues> {
   try {
     return loadGivenOptions({
@@ -74,8 +74,9 @@ function givenOptions(
       flags: {},
     })
   } catch (error) {
-    if (error instanceof ConfigError) return {}
-    throw error
+    if (!(error instanceof ConfigError)) throw error
+    stderr(`warning: ${error.message}. Members are asked only at their recorded addresses\n`)
+    return {}
   }
 }
 

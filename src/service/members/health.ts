@@ -181,7 +181,7 @@ function foreignNodesOf(reports: readonly MemberReport[]): ForeignNode[] {
 function foreignNodeTrouble({ nodeId, raftAddress, clusterUuid, kind }: ForeignNode): Attention {
   const node = `Node ${nodeId} at ${raftAddress}`
   if (kind === 'stopped') {
-    const message = `${node} has come back, and serves nothing, as the cluster was recovered without it. Stop it, and take it out of the balancer. To use its machine again, move its data directory away and add it as a new node.`
+    const message = `${node} has come back, and serves nothing, as the cluster was recovered without it. Stop it, and take it out of the balancer. Keep its data directory: it may have writes that this cluster lacks. If the recovery was a mistake, see ipam cluster resume in docs/recover.md.`
     return { code: 'former-member', nodeId, message }
   }
   const origin = {
