@@ -5,8 +5,7 @@ import { Client } from '../dhcp/clients.js'
 import { type LabNode, needsLab, openLab, SERVING } from '../dhcp/lab.js'
 import { createScope, smallNetwork } from '../dhcp/scopes.js'
 import { create } from '../dns/nodes.js'
-import { dataDirectoryOf } from '../support/processes.js'
-import { runIpam } from '../system/run-ipam.js'
+import { dataDirectoryOf, ipamProgram } from '../support/processes.js'
 import { accessibilityViolations } from './axe.js'
 import { keyboardAccessProblems } from './keyboard-access.js'
 import { BrowserFixture, noBrowser, PASSWORD } from './world.js'
@@ -119,8 +118,12 @@ t.test('the DHCP page', { skip: noBrowser || needsLab('busybox').skip }, async t
 
   await t.test('after a recovery the scopes are unsure, until they are resumed', async t => {
     for (const node of [first, second]) await node.daemon.end('SIGTERM')
-    const directory = dataDirectoryOf(daemon)
-    t.has(await runIpam('cluster', 'recover', '--data-dir', directory, '--yes'), { code: 0 })
+    // On the node's own host, because it calls the other members at their addresses in the lab.
+    const recover = ['cluster', 'recover', '--data-dir', dataDirectoryOf(daemon), '--yes']
+    t.match(
+      await first.host.run([process.execPath, ipamProgram(), ...recover]),
+      'Node 1 is the only member of the new cluster',
+    )
     daemon.start()
     await daemon.ready()
     await visit('overview')
