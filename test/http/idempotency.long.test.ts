@@ -32,7 +32,7 @@ const notReplayed: Reasons = {
   ipam_ip_ranges_available_ips_create: 'it is always refused: a range has all its addresses',
   reportSightings: 'a report is compared with what is known, so a retry has nothing new to write',
   releaseSighting:
-    'it needs a day of silence: sightings.test.ts, which can set the clock, retries it',
+    'it needs a day of silence: sightings.long.test.ts, which can set the clock, retries it',
   ...named("it needs the cluster's own CA: invitations.test.ts retries it", [
     'createInvitations',
     'revokeInvitation',

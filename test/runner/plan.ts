@@ -19,7 +19,7 @@ export const RECORDINGS: readonly string[] = [
   'shape/error-codes',
   'store/golden-log.long',
 ]
-const QUICK_FILES_PER_GROUP_MIN = 12
+const QUICK_FILES_PER_GROUP_MIN = 30
 
 /** Which tests to run: the quick ones, the long ones, or those under `paths`. */
 export type Choice = {

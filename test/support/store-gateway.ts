@@ -17,6 +17,7 @@ import {
   type Outcome,
 } from '../../src/ledger/index.js'
 import { type ChangeRow, encodeRequest, Store, type StoreView } from '../../src/store/index.js'
+import { copyEmptyStateTo } from './empty-state.js'
 
 const START_MS = Date.UTC(2025, 10, 12, 10, 0, 0)
 const SYSTEM_ORIGIN = { actor: 'system', clientAddress: null, userAgent: null }
@@ -91,6 +92,7 @@ export class StoreGateway implements GatewayView {
     version = COMMAND_VERSION,
     timeMs = START_MS,
   ): Promise<StoreGateway> {
+    copyEmptyStateTo(directory)
     const options = { directory, cachePagesBytes: 4 << 20 }
     const log = { debug: quiet, info: quiet, warn: quiet, error: quiet }
     return new StoreGateway(

@@ -16,7 +16,7 @@ import { BrowserFixture, noBrowser } from './world.js'
 /** Run at least this many examples, even if the time is up. */
 const EXECUTED_MIN = 4
 const TIMEOUT_MS = 120_000
-/** The time budget; API_PAGE_SECONDS=3000 covers all examples. test/http/api-examples.test.ts always runs them all. */
+/** The time budget; API_PAGE_SECONDS=3000 covers all examples. test/http/api-examples.long.test.ts always runs them all. */
 const SECONDS_MAX = Number(process.env.API_PAGE_SECONDS ?? 60)
 t.setTimeout(SECONDS_MAX * 1000 + 600_000)
 

@@ -167,7 +167,9 @@ t.test('a host name is resolved, and only its allowed addresses are used', async
   const { url } = await serve(t, (_, response) => response.end())
   const urlWithName = url.replace('127.0.0.1', 'localhost')
   t.match(await sender(t, { deny: ['::1'] })(urlWithName), { statusCode: 200 })
-  t.match(await sender(t)('http://no-such-name.invalid/'), { statusCode: null, error: /resolve/ })
+  // The label is too long for a DNS query, so the lookup fails without leaving this machine.
+  const unknown = `http://${'x'.repeat(64)}.invalid/`
+  t.match(await sender(t)(unknown), { statusCode: null, error: /resolve/ })
 })
 
 t.test('an aborted post throws, even if it was aborted before it began', async t => {

@@ -118,12 +118,12 @@ t.test('files are chosen by length or by path, and long ones start first', async
 })
 
 t.test('groups of quick files shrink, and hold each file once', async t => {
-  const files = Array.from({ length: 100 }, (_, at) => `dist/test/ledger/${at}.test.js`)
+  const files = Array.from({ length: 200 }, (_, at) => `dist/test/ledger/${at}.test.js`)
   const groups = groupFiles(files, 2)
   t.same(groups.flat(), files)
   t.same(
     groups.map(group => group.length),
-    [25, 19, 14, 12, 12, 12, 6],
+    [50, 38, 30, 30, 30, 22],
   )
 })
 
