@@ -113,11 +113,11 @@ t.test('an HTTP/2 upgrade offer is ignored and the request served, body included
   )
   await new Promise(resolve => setImmediate(resolve))
   connection.socket.write(body.slice(9))
-  await connection.until(/"revision":2\}$/)
+  await connection.until(/"revision":2.*\}$/)
   t.match(connection.answer, /^HTTP\/1\.1 201 /)
   connection.answer = ''
   connection.socket.write(get('/api/v1/networks/net-1'))
-  await connection.until(/"revision":2\}$/)
+  await connection.until(/"revision":2.*\}$/)
   t.match(connection.answer, /^HTTP\/1\.1 200 /, 'the connection goes on as usual')
   connection.socket.destroy()
 })
