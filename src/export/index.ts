@@ -1,5 +1,5 @@
 // Writes the data in the formats of other programs.
-export { type Entry, type EntryKind, entryKinds } from './entry.js'
+export { type Entry, type EntryKind, entryKinds, fieldsByEntryKind } from './entry.js'
 export type { ExportContext, Format } from './format.js'
 export { BYTE_ORDER_MARK, csvText, escapeFormula } from './formats/table.js'
 export { reverseZoneOf } from './formats/zone.js'

@@ -10,6 +10,7 @@ import { excerptOf } from './fitting.js'
 import { METADATA_BYTES_MAX } from './limits.js'
 import type { ParsedRow } from './rows.js'
 import { type Sheet, textOf } from './sheet.js'
+import { firstAtOrAfter } from './sorted.js'
 
 export type UnreadLine = {
   /** null if the reader does not know it. */
@@ -19,6 +20,12 @@ export type UnreadLine = {
 }
 /** `lines` are the first of the `count` places that went into no row. */
 export type Unread = { readonly count: number; readonly lines: readonly UnreadLine[] }
+
+type ReadTable = {
+  readonly firstRow: number
+  readonly lastRow: number
+  readonly titles: readonly string[]
+}
 
 const LINES_MAX = 100
 const SERVERS_MAX = 20
@@ -40,8 +47,9 @@ const NOT_MISSED =
   /usable|nutzbar|broadcast|host ?(?:min|max|range)|(?:first|last) host|firmware|version/i
 
 export class Accounts {
-  /** The DNS servers and the like that went into no row. */
-  readonly servers = new Set<string>()
+  readonly #servers = new Set<string>()
+  /** By sheet, the tables that were read, from the top. */
+  readonly #tables = new Map<string | null, ReadTable[]>()
   readonly #addresses = new AddressSet()
   readonly #networks = new Set<string>()
   /** A CIDR may have become a range with the same ends. */
@@ -53,6 +61,11 @@ export class Accounts {
   #bytes = 0
   /** Most addresses are in the same network as the one before. */
   #lastNetwork = ''
+
+  /** The DNS servers and the like that went into no row. */
+  get servers(): string[] {
+    return [...this.#servers].filter(ip => !this.#addresses.has(ip))
+  }
 
   get unread(): Unread {
     // A reader reports its lines before the frame does.
@@ -101,6 +114,10 @@ export class Accounts {
       for (const inner of Object.values(value)) this.know(inner)
   }
 
+  noteTable(sheet: string | null, table: ReadTable): void {
+    if (!this.#tables.get(sheet)?.push(table)) this.#tables.set(sheet, [table])
+  }
+
   settle(sheet: string | null, row: number): void {
     this.#settled.set(sheet, (this.#settled.get(sheet) ?? new Set<number>()).add(row))
   }
@@ -129,9 +146,28 @@ export class Accounts {
       for (const { row, cells } of rows) {
         if (cells.every(cell => typeof cell !== 'string' || this.#isAllRead(cell))) continue
         const line = cells.map(textOf).filter(Boolean).join(' | ')
+        const sheet = sheets.length > 1 ? name : null
         if (!hasComments || !/^(?:#|\/\/)/.test(line))
-          this.#checkLine(sheets.length > 1 ? name : null, row, line, () => '')
+          this.#checkLine(
+            sheet,
+            row,
+            this.#unreadCells(sheet, row, cells.map(textOf)) ?? line,
+            () => '',
+          )
       }
+  }
+
+  /** Of a row that was imported, only the cells that were not. @returns null for any other row */
+  #unreadCells(sheet: string | null, row: number, texts: readonly string[]): string | null {
+    const tables = this.#tables.get(sheet) ?? []
+    const table = tables[firstAtOrAfter(tables, row, ({ lastRow }) => lastRow)]
+    const hasRead = (text: string): boolean =>
+      [...addressesIn(text)].some(({ ip }) => this.#addresses.has(ip))
+    if (table === undefined || row < table.firstRow || !texts.some(hasRead)) return null
+    const named = texts.flatMap((text, at) =>
+      this.#isAllRead(text) ? [] : `the cell ${table.titles[at] || at + 1}: ${text}`,
+    )
+    return named.join(' | ')
   }
 
   #checkLine(sheet: string | null, row: number, line: string, above: () => string): void {
@@ -154,13 +190,13 @@ export class Accounts {
 
   /** @returns false if the note has no room for it */
   #noteServer(ip: string): boolean {
-    if (this.servers.size < SERVERS_MAX) this.servers.add(ip)
-    return this.servers.has(ip)
+    if (this.#servers.size < SERVERS_MAX) this.#servers.add(ip)
+    return this.#servers.has(ip)
   }
 
   #isAllRead(text: string): boolean {
     for (const mention of addressesIn(text))
-      if (!this.#isRead(mention) && !this.servers.has(mention.ip)) return false
+      if (!this.#isRead(mention) && !this.#servers.has(mention.ip)) return false
     return true
   }
 

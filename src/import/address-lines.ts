@@ -2,26 +2,32 @@
 // A `TableRow` is one input row, with its cells looked up by meaning. `RowEmitter` collects the output: the items to import,
 // and the reason for each one that is left out or refused.
 
-import { parseAddress } from '../ledger/index.js'
 import { IMPORTED_TAG } from '../lib/index.js'
 import {
   asNetwork,
   type ParsedAddressCell,
   rangeOf,
   readAddress,
-  readAddresses,
   readMask,
 } from './address-cell.js'
 import { type AddressColumn, addressColumnsOf } from './address-columns.js'
-import { cidrOf, contains } from './cidr-cell.js'
+import { type AddressCell, addressItemOf, asReservation, isWire, lengthOf } from './address-item.js'
+import type { CellAccounts } from './cell-accounts.js'
+import { contains } from './cidr-cell.js'
 import type { Column } from './column-uses.js'
 import { type DayOrder, readDateCell } from './date-cell.js'
+import { DhcpRuns } from './dhcp-runs.js'
 import { Enumeration } from './enumeration.js'
 import { excerptOf, joinTexts } from './fitting.js'
 import type { ColumnMeaning } from './header-words.js'
-import { readMac } from './mac-cell.js'
-import { addNetwork, descriptionOf, nameAndDescription, networkOf, tagsOf } from './other-lines.js'
-import type { AddressItem, Fields, RowEmitter } from './rows.js'
+import { NamedSubnets } from './named-subnets.js'
+import { networkByEnds } from './network-ends.js'
+import { addNetwork, networkOf, readNetworkLine } from './network-lines.js'
+import { textOfItem } from './plan/verdict.js'
+import { type Remarked, readRemarkedAddresses } from './remarks.js'
+import type { RowEmitter } from './row-emitter.js'
+import type { AddressItem } from './rows.js'
+import { asRange, type RangeItem, type ReservationItem } from './rows.js'
 import { textOf } from './sheet.js'
 import type { SheetRows } from './sheet-rows.js'
 import { isShortAddress, readShortAddress } from './short-address.js'
@@ -53,6 +59,7 @@ type TableContext = {
   /** The network named in the sheet's name, used only to complete abbreviated addresses such as `.5`. */
   readonly sheetNetwork: string | null
   readonly dayOrder: DayOrder | null
+  readonly cells: CellAccounts
 }
 
 /** Reads each address column of each row. A heading between the rows may name the network of those below it. */
@@ -66,32 +73,45 @@ export function readAddressLines(
     column => new AddressLines(column, lines, context, rows),
   )
   const [main] = readers as [AddressLines]
+  const { listsLeases } = main.columns
+  const namesSubnets = !listsLeases && (main.columns.has('network') || main.columns.has('mask'))
+  const [runs, subnets] = [new DhcpRuns(), new NamedSubnets()]
   for (const source of lines) {
     const heading = headingIn(source, main.columns)
     if (heading !== null) {
       main.startNetwork(readTitles([heading], rows))
       continue
     }
-    const seen: string[] = []
-    for (const reader of readers) {
-      const line = new TableRow(reader.columns, source)
-      const text = line.text('address')
-      if (text === '' || seen.includes(text)) continue
-      seen.push(text)
-      reader.read(line)
-    }
-    if (seen.length > 0) continue
     const line = new TableRow(main.columns, source)
-    if (hostDetails.some(meaning => line.text(meaning) !== ''))
-      rows.leaveOut(line.row, 'address', '', 'the row has no address')
+    const given = context.cells.check(source, () => {
+      if (!readEach(readers, line) && isFirstOfNetwork(line, subnets)) readNetworkLine(line, rows)
+    })
+    if (namesSubnets) subnets.note(line, given)
+    for (const row of given) if (listsLeases || !runs.take(row)) rows.emit(row)
   }
-  for (const reader of readers) reader.addRuns()
+  for (const row of runs.finish()) rows.emit(row)
+  subnets.finish(rows)
 }
 
-type AddressCell = Extract<ParsedAddressCell, { kind: 'address' }>
+/** @returns false if the row has no address */
+function readEach(readers: readonly AddressLines[], mainLine: TableRow): boolean {
+  const seen: string[] = []
+  for (const reader of readers) {
+    const line = reader === readers[0] ? mainLine : new TableRow(reader.columns, mainLine.source)
+    const text = line.text('address')
+    if (text === '' || seen.includes(text)) continue
+    seen.push(text)
+    reader.read(line)
+  }
+  return seen.length > 0
+}
 
-/** Consecutive addresses marked as DHCP addresses, which are merged into one range. */
-type Run = { row: number; first: string; last: string; item: AddressItem }
+/** Whether a row without an address describes its subnet, and not a host that has yet to get one. */
+function isFirstOfNetwork(line: TableRow, subnets: NamedSubnets): boolean {
+  const cidr = networkOf(line)
+  const isHost = line.text('hostname') + line.text('mac') + line.text('device') !== ''
+  return cidr !== null && !isHost && !subnets.has(line, cidr)
+}
 
 /** Reads one address column. */
 class AddressLines {
@@ -104,11 +124,6 @@ class AddressLines {
   readonly #label: string | null
   readonly #hasHostDetails: boolean
   readonly #isLeaseTable: boolean
-  /** The network column mostly repeats the row before, and parsing it is slow. */
-  #lastNetwork: { text: string; cidr: string | null } = { text: '', cidr: null }
-  readonly #runs: Run[] = []
-  /** The addresses that any row names as its gateway, after the VRF. */
-  readonly #gateways = new Set<string>()
   /** Made when the first row with only an address is met. */
   #enumeration: Enumeration | null = null
 
@@ -122,11 +137,7 @@ class AddressLines {
     this.#network = isMain ? context.network : null
     this.#label = label
     this.#hasHostDetails = hostDetails.some(meaning => columns.has(meaning))
-    this.#isLeaseTable = columns.has('clientId') && columns.has('expires')
-    for (const source of columns.has('gateway') ? lines : []) {
-      const line = new TableRow(columns, source)
-      this.#gateways.add(`${line.vrf} ${line.text('gateway')}`)
-    }
+    this.#isLeaseTable = columns.listsLeases
   }
 
   startNetwork(cidr: string | null): void {
@@ -144,7 +155,7 @@ class AddressLines {
 
   #parse(line: TableRow): ParsedAddressCell[] {
     const cell = line.cell('address')
-    if (!isShortAddress(line.text('address'))) return readAddresses(cell)
+    if (!isShortAddress(line.text('address'))) return readRemarkedAddresses(cell)
     const hasOwnNetwork = line.text('network') !== ''
     const network = hasOwnNetwork
       ? networkOf(line)
@@ -152,25 +163,10 @@ class AddressLines {
     return [readShortAddress(cell, network) ?? []].flat()
   }
 
-  /** Emits the runs of DHCP addresses, joined wherever in the table their rows stand. */
-  addRuns(): void {
-    const keyed = this.#runs.map(run => ({ run, value: parseAddress(run.first)?.value ?? 0n }))
-    keyed.sort(
-      (one, other) =>
-        (one.run.item.vrf ?? '').localeCompare(other.run.item.vrf ?? '') ||
-        Number(one.value - other.value),
-    )
-    const joined: Run[] = []
-    for (const { run } of keyed) append(joined, run)
-    for (const { row, first, last, item } of joined) {
-      const { vrf, description, owner, tags, prefixLength, customFields } = item
-      const fields = { vrf, description, owner, tags, prefixLength, customFields }
-      if (first === last) this.rows.add(row, item)
-      else this.rows.range(row, { ...fields, first, last })
-    }
-  }
-
-  #addParsed(line: TableRow, parsed: Exclude<ParsedAddressCell, { kind: 'unclear' }>): void {
+  #addParsed(
+    line: TableRow,
+    parsed: Exclude<ParsedAddressCell, { kind: 'unclear' }> & Remarked,
+  ): void {
     const { row } = line
     if (parsed.kind === 'network') {
       addNetwork(line, parsed, this.rows)
@@ -181,26 +177,41 @@ class AddressLines {
       const length = parsed.prefixLength ?? this.#prefixLengthFor(line, parsed.ip)
       const isNetwork = this.columns.has('mask') && length !== null
       const network = isNetwork ? asNetwork(parsed.ip, length) : null
-      if (network?.kind === 'network') this.#addParsed(line, network)
+      if (network?.kind === 'network') this.#addParsed(line, { ...parsed, ...network })
       else this.#addAddress(line, length === null ? parsed : { ...parsed, prefixLength: length })
       return
     }
     const { first, last } = parsed
-    if (statusIn(line) === 'free') {
-      this.rows.leaveOut(row, 'range', `${first}-${last}`, 'the file marks it as free')
-      return
-    }
     const prefixLength = parsed.prefixLength ?? this.#prefixLengthFor(line, first)
-    const description = joinTexts(nameAndDescription(line), this.#label)
-    const { vrf, customFields } = line
-    const fields = {
-      vrf,
-      description,
-      owner: line.textOrNull('owner'),
-      tags: tagsOf(line),
-      customFields,
+    // Under a title, a range over the whole network is a range all the same.
+    const network =
+      this.#network === null || prefixLength !== lengthOf(this.#network)
+        ? networkByEnds(line, {
+            ...parsed,
+            prefixLength: line.text('mask') === '' ? parsed.prefixLength : prefixLength,
+          })
+        : null
+    if (statusIn(line) === 'free')
+      this.rows.leaveOut(row, 'range', `${first}-${last}`, 'the file marks it as free')
+    else if (network !== null) this.#addParsed(line, { ...parsed, ...network })
+    else {
+      const { item, notes } = addressItemOf(
+        line,
+        {
+          ...parsed,
+          kind: 'address',
+          ip: first,
+          prefixLength,
+        },
+        this.#label,
+      )
+      const description = joinTexts(item.hostname, item.description)
+      this.#addWithExpiry(
+        line,
+        asRange({ ...item, hostname: null, mac: null, description }, last),
+        notes,
+      )
     }
-    this.rows.range(row, { ...fields, first, last, prefixLength })
   }
 
   #addAddress(line: TableRow, address: AddressCell): void {
@@ -210,25 +221,27 @@ class AddressLines {
       return
     }
     const status = this.#isLeaseTable ? null : statusIn(line)
-    const freeReason = this.#isLeaseTable ? null : this.#whyFree(line, status, prefixLength)
+    const freeReason =
+      this.#isLeaseTable || (address.remark && status === null)
+        ? null
+        : this.#whyFree(line, status, prefixLength)
     if (freeReason !== null) {
       this.rows.leaveOut(line.row, 'address', ip, freeReason)
       return
     }
-    const { item, notes } = this.#buildItem(line, address)
+    const { item, notes } = addressItemOf(line, address, this.#label)
     const isUnnamed =
       item.hostname === null ||
       (status === 'reserved' && statusFromHostname(item.hostname) !== null)
     const isBareAddress = isUnnamed && item.mac === null && !item.isGateway
-    if (status === 'dhcp' && isBareAddress) {
-      append(this.#runs, { row: line.row, first: ip, last: ip, item })
-      return
-    }
-    if (this.#isLeaseTable) this.rows.add(line.row, item, notes)
-    else if (status === 'reserved' && isBareAddress) {
-      const { vrf, description } = item
-      this.rows.add(line.row, { type: 'reservation', vrf, ip, prefixLength, description }, notes)
-    } else this.#addWithExpiry(line, item, notes)
+    if (this.#isLeaseTable || (status === 'dhcp' && isBareAddress))
+      this.rows.add(line.row, item, notes)
+    else
+      this.#addWithExpiry(
+        line,
+        status === 'reserved' && isBareAddress ? asReservation(item) : item,
+        notes,
+      )
   }
 
   #addLease(line: TableRow, address: AddressCell): void {
@@ -240,7 +253,7 @@ class AddressLines {
       this.rows.leaveOut(row, 'address', ip, reason)
       return
     }
-    const { item, notes } = this.#buildItem(line, address)
+    const { item, notes } = addressItemOf(line, address, this.#label)
     const expiry = readDateCell(line.cell('expires'), this.context.dayOrder)
     // An unreadable expiry matters only if the user chose to import leases.
     if ('fault' in expiry && this.rows.choices.leases)
@@ -252,8 +265,14 @@ class AddressLines {
   }
 
   /** Adds the address with its expiry date, if any. */
-  #addWithExpiry(line: TableRow, item: AddressItem, notes: readonly string[]): void {
-    const cell = line.cell('expires')
+  #addWithExpiry(
+    line: TableRow,
+    item: AddressItem | RangeItem | ReservationItem,
+    notes: readonly string[],
+  ): void {
+    // With an expiry, a DHCP range would count as a lease.
+    const cell =
+      item.type === 'range' && item.tags.includes(IMPORTED_TAG) ? null : line.cell('expires')
     const expiry = textOf(cell) === '' ? { ms: null } : readDateCell(cell, this.context.dayOrder)
     if ('fault' in expiry)
       this.rows.add(line.row, item, [
@@ -261,51 +280,9 @@ class AddressLines {
         `${expiry.fault}; it is imported without an expiry date`,
       ])
     else if (expiry.ms !== null && expiry.ms <= this.rows.choices.nowMs)
-      this.rows.leaveOut(line.row, 'address', item.ip, 'it has already expired')
+      this.rows.leaveOut(line.row, item.type, textOfItem(item), 'it has already expired')
     else
       this.rows.add(line.row, expiry.ms === null ? item : { ...item, expiresMs: expiry.ms }, notes)
-  }
-
-  #buildItem(line: TableRow, { ip, prefixLength, note: addressNote }: AddressCell) {
-    const { mac, note } = readMac(line.text('mac') || line.text('clientId'))
-    const { vlan } = line
-    const device = line.textOrNull('device')
-    // Without a host name, the device name is used instead.
-    const isNamed = this.columns.has('hostname') && line.text('hostname') !== ''
-    const customFields: Fields = {
-      ...line.customFields,
-      ...(device === null || !isNamed ? {} : { device }),
-      ...customFieldOf(line, 'interface'),
-      ...customFieldOf(line, 'port'),
-    }
-    const item: AddressItem = {
-      type: 'address',
-      vrf: line.vrf,
-      ip,
-      prefixLength,
-      hasOwnMask: line.text('address').includes('/'),
-      // Import it even if it is in no known network.
-      knownOnly: false,
-      vlanId: vlan.id,
-      expiresMs: null,
-      isGateway: this.#gateways.has(`${line.vrf} ${ip}`) || isGateway(line),
-      // Scanners repeat the address when they find no name.
-      hostname: line.text('hostname') === ip ? device : (line.textOrNull('hostname') ?? device),
-      mac,
-      description: joinTexts(descriptionOf(line), this.#label),
-      owner: line.textOrNull('owner'),
-      deviceType: line.textOrNull('deviceType'),
-      location: line.textOrNull('location'),
-      tags: this.#isLeaseTable ? [] : tagsOf(line).filter(tag => !tag.startsWith('section=')),
-      customFields,
-    }
-    const mask = line.text('mask')
-    const maskNote =
-      mask === '' || prefixLength !== null
-        ? undefined
-        : `'${excerptOf(mask)}' is not a mask or prefix length`
-    const notes = [addressNote, note, maskNote, vlan.note]
-    return { item, notes: notes.filter(text => text !== undefined) }
   }
 
   /** @returns why the row counts as a free address, or null if it does not */
@@ -322,26 +299,16 @@ class AddressLines {
     return null
   }
 
-  /** The prefix length from the mask column, the network column or the title, if the address is in that network. */
+  /** The prefix length from the network column, the mask column or the title, if the address is in that network. */
   #prefixLengthFor(line: TableRow, ip: string): number | null {
-    const mask = line.text('mask')
-    if (mask !== '') return readMask(mask, ip)
-    const text = line.text('network')
-    if (text === '' && this.#network === null) return null
-    if (text !== this.#lastNetwork.text) this.#lastNetwork = { text, cidr: cidrOf(text) }
-    const network = [this.#lastNetwork.cidr, this.#network].find(
-      cidr => cidr !== null && contains(cidr, ip),
-    )
-    return network ? Number(network.split('/')[1]) : null
+    const [named, mask] = [networkOf(line), line.text('mask')]
+    const subnet = named !== null && contains(named, ip) ? named : null
+    const length = mask === '' || isWire(subnet) ? null : readMask(mask, ip)
+    if (length !== null || subnet !== null) return length ?? lengthOf(subnet)
+    return mask === '' && this.#network !== null && contains(this.#network, ip)
+      ? lengthOf(this.#network)
+      : null
   }
-}
-
-/** Adds a run, or extends the last one by it. */
-function append(runs: Run[], run: Run): void {
-  const previous = runs.at(-1)
-  if (previous?.item.vrf === run.item.vrf && follows(previous.last, run.first))
-    previous.last = run.last
-  else runs.push(run)
 }
 
 /** The status column or, if that is empty, a status written in place of all the host's details. */
@@ -358,10 +325,6 @@ function statusIn(line: TableRow): Status | null {
   return status
 }
 
-function isGateway(line: TableRow): boolean {
-  return line.saysYes('gateway') || line.saysYes('isGateway') || line.status === 'gateway'
-}
-
 /** DHCP servers mark reservations in either the expiry or the status column. */
 function isReserved(line: TableRow): boolean {
   return /reserv/i.test(`${line.text('expires')} ${line.text('status')}`)
@@ -375,19 +338,4 @@ function withRangeEnd(parsed: ParsedAddressCell[], line: TableRow): ParsedAddres
   return last === null || first?.kind !== 'address' || parsed.length > 1
     ? parsed
     : [rangeOf(first.ip, last, first.prefixLength)]
-}
-
-function customFieldOf(line: TableRow, meaning: ColumnMeaning): Fields {
-  const text = line.text(meaning)
-  return text === '' ? {} : { [meaning]: text }
-}
-
-function follows(before: string, ip: string): boolean {
-  const [previous, next] = [parseAddress(before), parseAddress(ip)]
-  return (
-    previous !== null &&
-    next !== null &&
-    previous.family === next.family &&
-    next.value === previous.value + 1n
-  )
 }

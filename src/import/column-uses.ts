@@ -6,6 +6,7 @@ import { asNetwork, readAddresses, readMask } from './address-cell.js'
 import type { ColumnUse } from './choices.js'
 import {
   addressLabelOf,
+  hintOf,
   isAboutOtherHost,
   isAboutOtherNetwork,
   macLabelOf,
@@ -15,6 +16,7 @@ import { samplerOf } from './row-sample.js'
 import { type Cell, type SheetRow, textOf } from './sheet.js'
 import type { SheetRows } from './sheet-rows.js'
 import { isShortAddress } from './short-address.js'
+import { readVlan } from './vlan-cell.js'
 
 /** `use` is null for an unrecognized column, which is skipped. `isGuessed`: only its cells gave it a use. */
 export type Column = {
@@ -43,6 +45,8 @@ const RANGE_HEADER = /range|bereich|plage/i
 const NETWORK_NAME_HEADER = /^(?:subnet|network|netz)/i
 const NAME_HEADER = /(?:host|device|node|system|machine|server)(?: ?name| ?id)?$/i
 const SECRET_HEADER = /pass|pwd|secret|key|token|community/i
+const FLAG = /^(?:yes|no|true|false|ja|nein|[xyn✓✔])$/i
+const VM_HEADER = /^(?:vm|virtualmachine)/
 const DNS_HEADER = /dns|fqdn|hostname/
 
 export function useOf(title: string, chosen: ColumnMappings): ColumnUse | null {
@@ -80,11 +84,16 @@ export function columnsOf(
   guess(guessMask)
   guess(guessNetwork)
   for (const column of undecided) column.use = correctedUse(column, columns)
+  guess(guessFromHint)
   for (const column of undecided) column.use ??= useFromLabel(column, columns)
   dropRepeatedUses(columns, guessed)
   guess(guessMac)
   guess(guessAddress)
   guess((column, all) => guessText(column, all, hasHeaders))
+  for (const column of undecided) {
+    column.use = useBesideOthers(column, columns)
+    if (column.use === 'vlan' && isBareNumber(column.title)) guessed.add(column)
+  }
   return columns.map(one => ({ use: one.use, title: one.title, isGuessed: guessed.has(one) }))
 }
 
@@ -123,7 +132,8 @@ function correctedUse(column: Candidate, all: readonly Candidate[]): ColumnUse |
       if (/cidr|prefix/i.test(title) && mostly(values, text => /^\d{1,3}$/.test(text)))
         return 'mask'
       if (values.some(looksLikeAddress)) return use
-      if (hasOther('network')) return hasOther('address') ? null : 'hostname'
+      if (hasOther('address')) return null
+      if (hasOther('network')) return 'hostname'
       // It only names what an unknown column beside it holds.
       return !hasOther('address', 'first') && all.some(isUnknownList) ? 'description' : use
     case 'interface':
@@ -131,6 +141,9 @@ function correctedUse(column: Candidate, all: readonly Candidate[]): ColumnUse |
     case 'mask':
       return mostly(values, isNetwork) ? 'network' : use
     case 'hostname':
+      // A count of name servers, or whether there is a record.
+      if (/^dns$/i.test(title) && mostly(values, text => FLAG.test(text) || /^\d+$/.test(text)))
+        return null
       if (!mostly(values, isAddress)) return use
       return hasOther('address', 'network', 'first') || isAboutOtherHost(title) ? null : 'address'
     case 'address':
@@ -141,6 +154,12 @@ function correctedUse(column: Candidate, all: readonly Candidate[]): ColumnUse |
         : null
     case 'first':
     case 'last':
+      if (
+        /usable|host|ipaddress|adresse/.test(normalizeHeader(title)) &&
+        !/start|end/i.test(title) &&
+        hasOther('address', 'network')
+      )
+        return null
       return values.some(text => looksLikeAddress(text) || isShortAddress(text)) ||
         !hasOther('address', 'network')
         ? use
@@ -152,9 +171,45 @@ function correctedUse(column: Candidate, all: readonly Candidate[]): ColumnUse |
     case 'status':
       // A count of used or free addresses.
       return mostly(values, text => /^[\d.,]+ ?%?$/.test(text)) && hasOther('network') ? null : use
+    case 'location': {
+      // NetBox says in another column what a prefix's scope is.
+      const types = all.find(one => normalizeHeader(one.title) === 'scopetype')?.values ?? []
+      return /^scope/i.test(title) && types.length > 0 && types.every(type => /\bsite$/i.test(type))
+        ? 'site'
+        : use
+    }
     default:
       return use
   }
+}
+
+const isBareNumber = (title: string): boolean => normalizeHeader(title) === 'number'
+
+/** Drops the uses that depend on what the table turned out to list. */
+function useBesideOthers({ use, title }: Candidate, all: readonly Candidate[]): ColumnUse | null {
+  const hasAddresses = withUse(all, 'address', 'network', 'first') !== undefined
+  // phpIPAM lists VLANs under "Number". Beside addresses, it counts the rows.
+  if (use === 'vlan' && isBareNumber(title) && hasAddresses) return null
+  // In a list of switch ports, the name is not the VLAN's.
+  const isOfDevice = NAME_HEADER.test(title) || withUse(all, 'port', 'interface', 'mac')
+  return use === 'hostname' && !hasAddresses && withUse(all, 'vlan') && isOfDevice ? null : use
+}
+
+function guessFromHint(
+  { title, values }: Candidate,
+  all: readonly Candidate[],
+): ColumnMeaning | null {
+  if (/^pool$/i.test(title) && values.every(text => /^(?:true|false)$/i.test(text)))
+    return 'allUsable'
+  const hint = hintOf(title)
+  const hasSubject =
+    all.some(one => isHostAddressHeader(one.title)) || withUse(all, 'address', 'network', 'first')
+  if (hint === null || !hasSubject) return null
+  const rivals = all.filter(one => one.use === hint && !isBareNumber(one.title))
+  if (rivals.some(one => mostly(one.values, isIpv6) === mostly(values, isIpv6))) return null
+  const fits = (text: string): boolean =>
+    hint === 'vlan' ? readVlan(text).id !== null : readAddresses(text)[0]?.kind === 'address'
+  return mostly(values, fits) ? hint : null
 }
 
 /** Recognizes "iLO IP" and "iLO MAC". An extra column whose addresses repeat is about a shared device; skip it. */
@@ -196,24 +251,45 @@ function hasMatchingAddressColumn(macTitle: string, all: readonly Candidate[]): 
  * These may repeat: address columns, the MAC columns that go with them, and in a list of networks its IPv6 and guessed ones.
  */
 function dropRepeatedUses(columns: readonly Candidate[], guessed: ReadonlySet<Candidate>): void {
-  // Priority: has values, then mapped by the user, then a DNS name over other names.
-  const rank = ({ use, title, values, isChosen }: Candidate) =>
-    (values.length > 0 ? 4 : 0) +
-    (isChosen ? 2 : 0) +
-    (use === 'hostname' && DNS_HEADER.test(normalizeHeader(title)) ? 1 : 0)
-  const taken = new Set<ColumnUse>()
   const isNetworkList = !columns.some(({ use }) => use === 'address' || use === 'first')
+  // Priority: has values, then mapped by the user, then what its header and cells suggest.
+  const rank = (column: Candidate): number =>
+    (column.values.length > 0 ? 100 : 0) +
+    (column.isChosen ? 50 : 0) +
+    (column.use === 'hostname' ? rankAsName(column, isNetworkList) : 0) -
+    (isBareNumber(column.title) ? 1 : 0)
+  const taken = new Set<ColumnUse>()
+  swapHostAndGuest(columns)
   const hasDevice = columns.some(({ use }) => use === 'device')
   for (const column of columns.toSorted((one, other) => rank(other) - rank(one))) {
     const { use, title, values } = column
     if (use === null || use === 'field' || use === 'none') continue
     if (use === 'network' && isNetworkList && values.length > 0 && values.every(isIpv6)) continue
     if (use === 'network' && isNetworkList && guessed.has(column)) continue
+    if (use === 'gateway' && values.length > 0 && values.every(isIpv6)) continue
     if (use === 'mac' && hasMatchingAddressColumn(title, columns)) continue
     if (taken.has(use) && !(use === 'address' && values.length > 0))
       column.use = use === 'hostname' && !hasDevice && !taken.has('device') ? 'device' : null
     if (column.use !== null) taken.add(column.use)
   }
+}
+
+/** A host is best named by DNS, and then as a virtual machine. A network is not named by DNS. */
+function rankAsName({ title, values }: Candidate, isNetworkList: boolean): number {
+  const header = normalizeHeader(title)
+  if (DNS_HEADER.test(header)) return isNetworkList ? -1 : isRepetitive(values) ? 2 : 4
+  return VM_HEADER.test(header) ? 3 : isRepetitive(values) ? 0 : 1
+}
+
+/** Beside "VM", "Host" is the machine that it runs on. */
+function swapHostAndGuest(columns: readonly Candidate[]): void {
+  const find = (header: RegExp): Candidate | undefined =>
+    columns.find(
+      one => !one.isChosen && one.values.length > 0 && header.test(normalizeHeader(one.title)),
+    )
+  const [host, guest] = [find(/^(?:host|server)$/), find(VM_HEADER)]
+  if (host?.use === 'hostname' && guest?.use === 'device')
+    [host.use, guest.use] = ['device', 'hostname']
 }
 
 function guessMask({ values }: Candidate, all: readonly Candidate[]): ColumnMeaning | null {

@@ -1,5 +1,6 @@
 // The columns of all tables in a file: how each is interpreted, and each row's cells for the preview.
 import type { ColumnUse } from './choices.js'
+import { NameList } from './name-list.js'
 import { type SheetRow, textOf } from './sheet.js'
 
 /** `use` is what the column is imported as. It is skipped if that is 'none', or null (no matching field was found). */
@@ -7,10 +8,16 @@ export type FileColumn = { readonly title: string; use: ColumnUse | null }
 
 /** Maximum number of columns in the preview. Skipped columns beyond it are still named in `leftOut`. */
 const SHOWN_MAX = 40
+const PLACES_MAX = 5
 const SHOWN_CHARACTERS_MAX = 200
+
+/** A column that its table does not use, though another table may use one of that title. `place` names the table. */
+type Unused = { readonly title: string; readonly place: string; readonly hasCells: () => boolean }
 
 export class FileColumns {
   readonly all: FileColumn[] = []
+  readonly partlyLeftOut = new NameList('Columns with cells that are left out, as their rows say')
+  readonly #unused: Unused[] = []
   readonly #indexByTitle = new Map<string, number>()
 
   /** @returns its index in `all` */
@@ -29,8 +36,21 @@ export class FileColumns {
     return this.all.slice(0, SHOWN_MAX)
   }
 
-  get leftOut(): readonly string[] {
-    return this.all.filter(({ use }) => use === null || use === 'none').map(({ title }) => title)
+  noteUnused(column: Unused): void {
+    this.#unused.push(column)
+  }
+
+  leftOut(): string[] {
+    const titles = new Set(
+      this.all.filter(({ use }) => use === null || use === 'none').map(({ title }) => title),
+    )
+    const places = new Map<string, string[]>()
+    for (const { title, place, hasCells } of this.#unused) {
+      const known = places.get(title) ?? []
+      if (!titles.has(title) && known.length <= PLACES_MAX && hasCells())
+        places.set(title, [...known, known.length < PLACES_MAX ? place : '…'])
+    }
+    return [...titles, ...[...places].map(([title, list]) => `${title} (${list.join(', ')})`)]
   }
 }
 

@@ -1,5 +1,5 @@
 // Cleans and truncates imported text to fit the stored fields, noting what was changed.
-import type { Fields, Item } from './rows.js'
+import type { Fields, Item, Labelled } from './rows.js'
 
 export const NAME_MOVED = 'so it goes into the description'
 
@@ -8,7 +8,7 @@ const DESCRIPTION_MAX = 4096
 const OWNER_MAX = 100
 const LOCATION_MAX = 200
 const DEVICE_TYPE_MAX = 50
-export const TAGS_MAX = 64
+const TAGS_MAX = 64
 const TAG_MAX = 100
 export const FIELDS_MAX = 50
 
@@ -35,7 +35,7 @@ type TextFields = {
   readonly deviceType?: string | null
   readonly tags?: readonly string[]
   readonly customFields?: Fields
-}
+} & Labelled
 
 type Cleaner = (text: string | null) => string | null
 
@@ -70,7 +70,8 @@ export function fitToStoredFields<
     fitted.location = truncate('location', line(input.location), LOCATION_MAX, notes)
   if (input.deviceType !== undefined)
     fitted.deviceType = truncate('device type', line(input.deviceType), DEVICE_TYPE_MAX, notes)
-  if (input.tags !== undefined) fitted.tags = fitTags(input.tags, line)
+  if (input.tags !== undefined) fitted.tags = fitTags(input.tags, line, notes)
+  if (input.labels !== undefined) fitted.labels = fitLabels(input.labels, notes)
   if (input.customFields !== undefined)
     fitted.customFields = fitFields(input.customFields, isExact, notes)
   if (typeof input.vrf === 'string') fitted.vrf = truncate('VRF', line(input.vrf), NAME_MAX, notes)
@@ -89,10 +90,33 @@ export function fitToStoredFields<
   return { item: { ...item, ...fitted }, notes }
 }
 
-function fitTags(tags: readonly string[], clean: Cleaner): string[] {
+function fitTags(tags: readonly string[], clean: Cleaner, notes: string[]): string[] {
   if (tags.length === 0) return []
-  const cleaned = tags.map(tag => cutAt(clean(tag) ?? '', TAG_MAX)).filter(tag => tag !== '')
-  return [...new Set(cleaned)].slice(0, TAGS_MAX)
+  const cleaned = tags.flatMap(tag => truncate('tag', clean(tag), TAG_MAX, notes) || [])
+  const kept = storableTags(cleaned)
+  const lost = cleaned.filter(tag => !kept.includes(tag))
+  if (lost.length > 0) notes.push(`it does not get the tags ${excerptOf(lost.join(', '))}`)
+  return kept
+}
+
+export function keyOfTag(tag: string): string {
+  return tag.split('=', 1)[0] ?? ''
+}
+
+/** Of several tags with one key, the first counts. */
+export function storableTags(tags: readonly string[]): string[] {
+  const byKey = new Map<string, string>()
+  for (const tag of tags) if (!byKey.has(keyOfTag(tag))) byKey.set(keyOfTag(tag), tag)
+  byKey.delete('')
+  return [...byKey.values()].slice(0, TAGS_MAX)
+}
+
+function fitLabels(labels: object, notes: string[]): { [key: string]: string } {
+  const entries = Object.entries(labels).map(([key, name]) => [
+    key,
+    truncate(key, cleanLine(name), TAG_MAX - `${key}=`.length, notes),
+  ])
+  return Object.fromEntries(entries.filter(([, name]) => name !== null))
 }
 
 function fitFields(fields: Fields, isExact: boolean, notes: string[]): Fields {

@@ -13,6 +13,8 @@ const otherHostWords = setOf(
 const otherNetworkWords = setOf(
   'parent supernet aggregate summary peer remote source destination route routes allowed old previous former alt',
 )
+/** Words for a gateway or VLAN beside the network's own. */
+const furtherWords = setOf('new backup secondary vpn voice native tagged outer count size')
 const HEADER_CHARACTERS_MAX = 60
 
 /** @returns '' for a plain header such as "IPv6 address"; null if the header does not mention an IP address */
@@ -49,4 +51,12 @@ function wordsOf(header: string): string[] {
     .toLowerCase()
     .replace(/\b(ip|mac)([1235789])/g, '$1 $2')
   return spaced.match(/[\p{L}\d]+/gu) ?? []
+}
+
+/** What an unknown header is about, if it has that word and none that makes it another one: "lan_vlan", "IPv6 GW". */
+export function hintOf(header: string): 'gateway' | 'vlan' | null {
+  const words = wordsOf(header)
+  if (words.some(word => otherNetworkWords.has(word) || furtherWords.has(word))) return null
+  if (words.includes('vlan')) return 'vlan'
+  return words.includes('gateway') || words.includes('gw') ? 'gateway' : null
 }

@@ -34,14 +34,18 @@ export type ColumnMeaning =
   | 'asn'
   // A VLAN domain or group.
   | 'domain'
+  | 'site'
+  | 'tenant'
+  // The network's first and last address are handed out too.
+  | 'allUsable'
 
 /** The normalized headers for each meaning, separated by spaces. */
 const words: { readonly [Name in ColumnMeaning]: string } = {
   address:
     'ip ips ipaddress ipaddresses ipaddr ipadresse ipadressen ipadress ipadres ipnummer adresse address addr ipv4 ipv4address ipv4adresse ipv6 ipv6address ipv6adresse hostip hostaddress clientipaddress ipadressedesclients adresseip adressesip adressip direccionip direcciónip direcciónesip direccion dirección indirizzoip indirizzo endereçoip enderecoip ip地址 地址 ipv4addr iprange ipranges ipbereich addressrange adressbereich plageip lastoctet 4thoctet octet letztesoktett oktett dernieroctet ansiblehost',
   first:
-    'startaddress rangestart dhcpstart dhcprange dhcppool dhcpbereich start startip startipaddress startrange firstip firstaddress from von anfang beginn erste ersteip début inicio inizio desde 起始地址 起始ip 开始地址',
-  last: 'endaddress rangeend dhcpend end endip endipaddress endrange lastip lastaddress to bis ende letzte letzteip fin final fine hasta 结束地址 结束ip',
+    'startaddress rangestart dhcpstart dhcprange dhcppool dhcpbereich start startip startipaddress startrange firstip firstipaddress firstaddress firsthost firstusable firstusableip firstusableaddress firstusablehost hostmin ersteadresse from von anfang beginn erste ersteip début inicio inizio desde 起始地址 起始ip 开始地址',
+  last: 'endaddress rangeend dhcpend end endip endipaddress endrange lastip lastipaddress lastaddress lasthost lastusable lastusableip lastusableaddress lastusablehost hostmax letzteadresse to bis ende letzte letzteip fin final fine hasta 结束地址 结束ip',
   network:
     'subnet subnets net network networks prefix aggregate cidr netz netzwerk netzwerke subnetz netblock scopeid subnetnetwork netzadresse networkaddress netzwerkadresse subnetaddress ipnetwork ipsubnet ipprefix ipv4subnet ipv6subnet ipv4prefix ipv6prefix cidrblock subnetcidr networkcidr ipcidrrange addressprefix réseau reseau sousréseau sousreseau red subred rete sottorete rede subrede netwerk 子网 网段 网络 网络地址 前缀',
   mask: 'mask netmask subnetmask subnetzmaske netzmaske netzwerkmaske maske prefixlength prefixlen masque masqueréseau masquedesousréseau máscara mascara maschera subnetmasker 子网掩码 掩码',
@@ -54,17 +58,17 @@ const words: { readonly [Name in ColumnMeaning]: string } = {
   comment:
     'comment comments notes note bemerkung bemerkungen notiz notizen kommentar kommentare anmerkung hinweis remark remarks info infos information commentaire commentaires remarque comentario comentarios notas nota commento opmerking 备注 注释',
   owner:
-    'owner wer assignedto assignee user username contact responsible responsibleperson verantwortlich verantwortlicher ansprechpartner besitzer eigentümer zuständig benutzer tenant customer kunde department abteilung team propriétaire proprietaire responsable utilisateur client usuario propietario cliente responsabile utente proprietario eigenaar 负责人 使用人 用户 所有者 联系人 部门',
+    'owner wer assignedto allocatedto usedby assignee user username contact responsible responsibleperson verantwortlich verantwortlicher ansprechpartner besitzer eigentümer zuständig benutzer customer kunde department abteilung team propriétaire proprietaire responsable utilisateur client usuario propietario cliente responsabile utente proprietario eigenaar 负责人 使用人 用户 所有者 联系人 部门',
   status:
     'status state ipstate ipaddressstate tag addressstate typ belegt zustand statut état etat estado stato staat inuse used free available frei libre 状态 使用状态',
   role: 'role rolle',
   vlan: 'vlan vlanid vid vlannumber vlannr vlannummer vlantag number 虚拟局域网 vlan号',
   vlanName: 'vlanname vlanbezeichnung nomduvlan vlan名称',
   gateway:
-    'gateway gateways gatewayip gatewayaddress router routers defaultgateway defaultgw gw standardgateway passerelle passerellepardéfaut puertadeenlace puertaenlace 网关 默认网关',
+    'gateway gateways gatewayip gatewayaddress gatewayadresse gatewayipaddress router routers defaultgateway defaultgw gw standardgateway passerelle passerellepardéfaut puertadeenlace puertaenlace 网关 默认网关',
   isGateway: 'isgateway',
   location:
-    'location site standort ort rack room raum scope scopename gebäude gebaeude building floor etage stockwerk datacenter datacentre rechenzentrum emplacement lieu salle bâtiment ubicación ubicacion sitio edificio sala posizione sede locatie 位置 地点 机房 机柜',
+    'location locationname standort ort rack room raum scope scopename gebäude gebaeude building floor etage stockwerk datacenter datacentre rechenzentrum emplacement lieu salle bâtiment ubicación ubicacion sitio edificio sala posizione sede locatie 位置 地点 机房 机柜',
   vrf: 'vrf namespace networkview view vrfname',
   deviceType:
     'devicetype type model gerätetyp geraetetyp modell hardware typedappareil modèle modelo tipo 设备类型 类型 型号',
@@ -78,6 +82,9 @@ const words: { readonly [Name in ColumnMeaning]: string } = {
   rd: 'rd routedistinguisher',
   asn: 'asn asnumber asnummer autonomoussystem',
   domain: 'domain vlandomain group vlangroup',
+  site: 'site sitename siteslug 站点',
+  tenant: 'tenant tenantname tenantslug mandant locataire inquilino 租户',
+  allUsable: 'ispool isapool allusable',
 }
 
 const meanings: ReadonlyMap<string, ColumnMeaning> = new Map(

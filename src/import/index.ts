@@ -20,6 +20,7 @@ export {
   type RowResult,
   results,
 } from './plan/types.js'
+export { NOT_GRANTED } from './plan/verdict.js'
 export { readInProcess } from './read-in-process.js'
 export { FileRefused } from './refusal.js'
 export { encodings } from './text.js'

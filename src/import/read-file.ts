@@ -9,7 +9,8 @@ import { readOwnText } from './formats/ipam-export-text.js'
 import { notePartialList } from './formats/json.js'
 import { notRead, refuseOtherKind } from './formats/other-kinds.js'
 import { FileRefused } from './refusal.js'
-import { type ParsedRow, RowEmitter } from './rows.js'
+import { RowEmitter } from './row-emitter.js'
+import type { ParsedRow } from './rows.js'
 import { readDelimitedText } from './separated.js'
 import { readTables } from './tables.js'
 import { decode, type Encoding, type Text } from './text.js'
@@ -73,11 +74,19 @@ export function readFile(
 /** @throws FileRefused when nothing was found */
 function buildMetadata(kind: string, encoding: Encoding | null, rows: RowEmitter): FileMetadata {
   const { columns, notes, accounts } = rows
-  if (columns.leftOut.length > 0 && rows.count > 0)
-    notes.push(`Columns that are left out: ${columns.leftOut.join(', ')}.`)
+  const leftOut = columns.leftOut()
+  if (leftOut.length > 0 && rows.count > 0)
+    notes.push(`Columns that are left out: ${leftOut.join(', ')}.`)
   requireRows(rows)
-  if (accounts.servers.size > 0)
-    notes.push(`Servers named in settings are not imported: ${[...accounts.servers].join(', ')}.`)
+  for (const list of [
+    columns.partlyLeftOut,
+    rows.unreadTitles,
+    rows.unreadKeys,
+    rows.unknownStatuses,
+  ])
+    notes.push(...list.notes)
+  if (accounts.servers.length > 0)
+    notes.push(`Servers named in settings are not imported: ${accounts.servers.join(', ')}.`)
   return { kind, encoding, notes, columns: columns.shown, unread: accounts.unread }
 }
 

@@ -1,12 +1,6 @@
 // The common row model that every format is parsed into.
 import type { NumberKind, PlacementStrategy, ReservationDetails } from '../ledger/index.js'
-import { type HiddenPool, IMPORTED_TAG } from '../lib/index.js'
-import { Accounts } from './accounts.js'
-import type { Choices } from './choices.js'
-import { FileColumns } from './file-columns.js'
-import { excerptOf, fitToStoredFields } from './fitting.js'
-import { OTHER_ROWS_MAX, ROWS_MAX } from './limits.js'
-import { tooLarge } from './refusal.js'
+import type { HiddenPool } from '../lib/index.js'
 
 export const rowTypes = [
   'vrf',
@@ -22,13 +16,18 @@ export const rowTypes = [
 export type RowType = (typeof rowTypes)[number]
 export type Fields = { readonly [name: string]: string | number | boolean }
 
+/** As a table names them. The planner finds their tags. */
+export type Labelled = { readonly labels?: { readonly tenant?: string; readonly site?: string } }
+/** What a host's row says about its network. */
+export type OnNetwork = { readonly gateway?: string; readonly vlanId?: number | null }
+
 /** Optional details of a VRF, number or number pool. */
 export type ItemDetails = {
   /** Display name. */
   readonly title?: string | null
   readonly tags?: readonly string[]
   readonly customFields?: Fields
-}
+} & Labelled
 /** Only a single address that is `shared` has more than one holder. The list is never empty. */
 export type Held = { readonly holders?: readonly string[]; readonly shared?: true }
 /** An entry of the tag catalogue, such as `tenant=acme` with the title "Acme, Inc.". */
@@ -51,7 +50,7 @@ export type VlanReference = {
   readonly pool: string | null
   /** null: any. */
   readonly name: string | null
-  /** The slugs of the sites that it may be at, with null for none. Absent: any. */
+  /** The sites that it may be at, with null for none. Absent: any. */
   readonly sites?: readonly (string | null)[]
 }
 /** A null `vrf` means the default VRF. */
@@ -69,7 +68,8 @@ export type NetworkItem = {
   readonly holdHours?: number | null
   readonly tags: readonly string[]
   readonly customFields: Fields
-} & Held
+} & Held &
+  Labelled
 export type AddressItem = {
   readonly type: 'address'
   readonly vrf: string | null
@@ -78,10 +78,12 @@ export type AddressItem = {
   readonly prefixLength: number | null
   /** The file gave the prefix length on the address itself. If it differs from the network's, it is kept. */
   readonly hasOwnMask?: boolean
+  /** The prefix length is that of a reverse zone, which may cover only a part of a network. */
+  readonly hasZoneMask?: true
   /** The file marks this address as its network's gateway. */
   readonly isGateway: boolean
-  /** It is an allocation even if it is the gateway too. */
-  readonly isHost?: true
+  /** Whether it is an allocation if it is the gateway too. By default, it is if it has any detail. */
+  readonly isHost?: boolean
   readonly unpublished?: true
   readonly natInside?: { readonly vrf: string | null; readonly ip: string }
   /** A zone's names for it. The planner makes one the host name, and records of the others. */
@@ -102,7 +104,9 @@ export type AddressItem = {
   readonly location: string | null
   readonly tags: readonly string[]
   readonly customFields: Fields
-} & Held
+} & Held &
+  Labelled &
+  OnNetwork
 export type RangeItem = {
   readonly type: 'range'
   readonly vrf: string | null
@@ -111,7 +115,8 @@ export type RangeItem = {
 } & Omit<
   AddressItem,
   'type' | 'vrf' | 'ip' | 'isGateway' | 'isHost' | 'outside' | 'knownOnly' | 'vlanId'
->
+> &
+  OnNetwork
 /** Unlike a `RangeItem`, it occupies nothing. */
 export type NamedRangeItem = {
   readonly type: 'named-range'
@@ -120,7 +125,8 @@ export type NamedRangeItem = {
   RangeItem,
   'vrf' | 'first' | 'last' | 'prefixLength' | 'description' | 'tags' | 'customFields'
 > &
-  Pick<AddressItem, 'outside'>
+  Pick<AddressItem, 'outside'> &
+  OnNetwork
 /** A CIDR allocated as a whole from `network`; it may contain other networks. */
 export type BlockItem = {
   readonly type: 'block'
@@ -146,12 +152,14 @@ export type ReservationItem = {
   /** Defaults to the importing user. */
   readonly holder?: string | null
   readonly details?: ReservationDetails
-}
+} & Labelled &
+  OnNetwork &
+  Pick<AddressItem, 'hasOwnMask'>
 /** Unlike a reserved address, it needs no network. */
 export type ReservedCidrItem = {
   readonly type: 'reserved-cidr'
   readonly cidr: string
-} & Omit<ReservationItem, 'type' | 'ip' | 'prefixLength'>
+} & Pick<ReservationItem, 'vrf' | 'description' | 'expiresMs' | 'holder' | 'details'>
 /**
  * A number pool. Route targets and distinguishers also have an `administrator` (the part before the colon) and a
  * `format` (the RFC 4364 type: 0, 1 or 2).
@@ -279,122 +287,8 @@ export const emptyRange = {
   customFields: {},
 } as const
 
-const NOTES_MAX = 100
-/** The reason given for skipping a lease when lease import is off. */
-const LEASES_OFF_REASON = 'a DHCP lease; leases are imported only on request'
-
-/** Emits the rows of one file. Values from every format are cleaned and truncated here to fit the stored fields. */
-export class RowEmitter {
-  count = 0
-  /** Counts the items other than single addresses. They are limited separately. */
-  #otherCount = 0
-  /** Notes about the file as a whole. */
-  readonly notes: string[] = []
-  readonly columns = new FileColumns()
-  readonly accounts = new Accounts()
-  sheet: string | null = null
-  /** Set for our own formats, whose texts are not tidied. */
-  isExact = false
-  /** Returns a row's original cells for the preview; set by the table reader. */
-  cellsOf: (row: number) => readonly string[] | null = () => null
-
-  /** @param choices the user's import options @param take called with each row */
-  constructor(
-    readonly choices: Choices,
-    readonly take: (row: ParsedRow) => void,
-  ) {}
-
-  network(
-    row: number,
-    fields: Pick<NetworkItem, 'cidr'> & Partial<NetworkItem>,
-    notes?: readonly string[],
-  ): void {
-    this.add(row, { ...emptyNetwork, ...fields }, notes)
-  }
-
-  address(
-    row: number,
-    fields: Pick<AddressItem, 'ip'> & Partial<AddressItem>,
-    notes?: readonly string[],
-  ): void {
-    this.add(row, { ...emptyAddress, ...fields }, notes)
-  }
-
-  /** Adds a DHCP lease. A null `expiresMs` means it never expires. */
-  lease(
-    row: number,
-    fields: Pick<AddressItem, 'ip' | 'expiresMs'> & Partial<AddressItem>,
-    notes?: readonly string[],
-  ): void {
-    const { leases, nowMs } = this.choices
-    const isExpired = fields.expiresMs !== null && fields.expiresMs <= nowMs
-    if (!leases) this.leaveOut(row, 'address', fields.ip, LEASES_OFF_REASON)
-    else if (isExpired) this.leaveOut(row, 'address', fields.ip, 'a lease that has expired')
-    else this.address(row, { tags: [IMPORTED_TAG], ...fields }, notes)
-  }
-
-  range(row: number, fields: Pick<RangeItem, 'first' | 'last'> & Partial<RangeItem>): void {
-    this.add(row, { ...emptyRange, ...fields })
-  }
-
-  add(row: number, item: Item, notes: readonly string[] = []): void {
-    const fit = fitToStoredFields(item, this.isExact)
-    this.#push({
-      row,
-      sheet: this.sheet,
-      item: fit.item,
-      notes: [...notes, ...fit.notes],
-      cells: null,
-    })
-  }
-
-  leaveOut(row: number, type: RowType, value: string, reason: string): void {
-    this.#push({ row, sheet: this.sheet, result: 'left-out', type, value, reason, cells: null })
-  }
-
-  refuse(row: number, type: RowType, value: string, reason: string): void {
-    this.#push({ row, sheet: this.sheet, result: 'refused', type, value, reason, cells: null })
-  }
-
-  skip(
-    row: number,
-    type: RowType,
-    value: string,
-    { result, reason }: Pick<SkippedRow, 'result' | 'reason'>,
-  ): void {
-    this.#push({ row, sheet: this.sheet, result, type, value, reason, cells: null })
-  }
-
-  /** Adds a note, unless there are already NOTES_MAX. Use it for notes that a file can cause many times. */
-  note(text: string): void {
-    if (this.notes.length < NOTES_MAX) this.notes.push(text)
-  }
-
-  /** Notes that a configuration file includes another file. @param row null if unknown */
-  noteInclude(row: number | null, file: string): void {
-    const where = row === null ? '' : `Row ${row}: `
-    this.note(`${where}${excerptOf(file)} is an included file; import it separately.`)
-    this.unread(row, `include ${file}`)
-  }
-
-  /** Reports a statement that was not understood and may hide inventory. @param row null if unknown */
-  unread(row: number | null, text: string): void {
-    this.accounts.report({ row, sheet: this.sheet, text })
-    if (row !== null) this.irrelevant(row)
-  }
-
-  /** Keeps addresses that are in no row from being reported: those of a line, or those of a text wherever they stand. */
-  irrelevant(what: number | string): void {
-    if (typeof what === 'number') this.accounts.settle(this.sheet, what)
-    else this.accounts.know(what)
-  }
-
-  #push(row: ParsedRow): void {
-    if (++this.count > ROWS_MAX) throw tooLarge(`has more than ${ROWS_MAX} entries`)
-    if ('item' in row && !('ip' in row.item) && ++this.#otherCount > OTHER_ROWS_MAX)
-      throw tooLarge(`has more than ${OTHER_ROWS_MAX} networks, ranges and numbers`)
-    row.cells = this.cellsOf(row.row)
-    this.accounts.enter(row, this.columns.all)
-    this.take(row)
-  }
+/** The range that begins at the address, with its details. */
+export function asRange(item: AddressItem, last: string): RangeItem {
+  const { ip, isGateway: _isGateway, knownOnly: _knownOnly, ...details } = item
+  return { ...details, type: 'range', first: ip, last }
 }

@@ -50,11 +50,22 @@ export function statusFromHostname(text: string): 'free' | 'reserved' | null {
 }
 
 /** The status of a cell in the column with this header. Under a header such as "Free", yes means free and no used. */
-export function statusInColumn(header: string, text: string): Status | null {
+export function statusInColumn(header: string, cell: string): Status | null {
+  const text = statusOf(cell) === null ? undecorated(cell) : cell
   const status = statusOf(text)
   if (!yesNoWords.has(normalizeWord(text)) || statusOf(header.replace('?', '')) !== 'free')
     return status
   return status === 'free' ? 'used' : 'free'
+}
+
+/** Without symbols around the word, and without what was there before: `⚪ Free`, `Free (was till-2)`. */
+function undecorated(text: string): string {
+  const word = text.replace(/[(,–-] ?(?:was|formerly|previously|ex|war|ehemals|früher)\b.*/i, '')
+  const bare = /^[^\p{L}\d?]{0,9}(\p{L}[\p{L} -]{0,30}?)[^\p{L}\d?]{0,9}$/u.exec(word)?.[1] ?? text
+  // "❌ Available" may mean the opposite.
+  const isDenied =
+    /[❌✗✘✖🚫⛔~]/u.test(word) && statusOf(bare) === 'free' && !yesNoWords.has(normalizeWord(bare))
+  return isDenied ? text : bare
 }
 
 /** @returns null for an unrecognized word */

@@ -1,7 +1,8 @@
 // One table row, with cells accessed by column meaning.
 import type { Column } from './column-uses.js'
+import { keyOfTag } from './fitting.js'
 import { type ColumnMeaning, normalizeHeader } from './header-words.js'
-import type { Fields } from './rows.js'
+import type { Fields, Labelled } from './rows.js'
 import { type Cell, type SheetRow, textOf } from './sheet.js'
 import { type Status, statusInColumn } from './status-words.js'
 import { readVlan, type Vlan } from './vlan-cell.js'
@@ -25,6 +26,9 @@ const mergeableMeanings: ReadonlySet<ColumnMeaning> = new Set([
   'vrf',
   'location',
   'section',
+  'gateway',
+  'site',
+  'tenant',
 ])
 
 /** @returns null for the default VRF */
@@ -40,6 +44,9 @@ export class Columns {
   readonly fields: readonly (readonly [title: string, at: number])[]
   /** phpIPAM exports HTML-escape their text, list only used addresses, and mostly leave the status empty. */
   readonly isPhpipam: boolean
+  readonly listsLeases: boolean
+  /** One for each family at most. */
+  readonly gateways: readonly number[]
 
   constructor(columns: readonly Column[]) {
     this.all = columns
@@ -50,6 +57,8 @@ export class Columns {
     const isPhpipamStatus = ({ use, title }: Column) =>
       use === 'status' && phpipamHeaders.has(normalizeHeader(title))
     this.isPhpipam = this.has('section') || columns.some(isPhpipamStatus)
+    this.listsLeases = this.has('clientId') && this.has('expires')
+    this.gateways = columns.flatMap(({ use }, at) => (use === 'gateway' ? at : []))
   }
 
   has(meaning: ColumnMeaning): boolean {
@@ -78,8 +87,7 @@ export class TableRow {
     this.row = source.row
   }
 
-  cell(meaning: ColumnMeaning): Cell {
-    const at = this.columns.at(meaning)
+  cell(meaning: ColumnMeaning, at: number = this.columns.at(meaning)): Cell {
     // `source.above` has the values of merged cells that start in an earlier row.
     const cell = this.source.cells[at] ?? null
     return cell === null && mergeableMeanings.has(meaning)
@@ -129,6 +137,21 @@ export class TableRow {
 
   get vlan(): Vlan {
     return readVlan(this.text('vlan'))
+  }
+
+  /** As in an import from a running NetBox, the site stands in for a missing location. */
+  get location(): string | null {
+    return this.textOrNull('location') ?? this.textOrNull('site')
+  }
+
+  /** A tag with the same key counts more. */
+  get labels(): Labelled {
+    const keys = (['tenant', 'site'] as const).filter(
+      key => this.text(key) !== '' && !this.tags.some(tag => keyOfTag(tag) === key),
+    )
+    return keys.length === 0
+      ? {}
+      : { labels: Object.fromEntries(keys.map(key => [key, this.text(key)])) }
   }
 
   get tags(): string[] {

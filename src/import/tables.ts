@@ -1,26 +1,24 @@
 // Reads generic tables, inferring from the columns what each one lists. A `SheetTable` is one table of a sheet; its `titles`
 // are the rows above its header row (`head`). `RowEmitter` collects the result, and carries the user's choices.
 import { readAddressLines } from './address-lines.js'
+import { CellAccounts } from './cell-accounts.js'
 import type { CellCorrection } from './choices.js'
 import { type Column, isAddress } from './column-uses.js'
 import { inferDayOrder } from './date-cell.js'
 import { shownCells } from './file-columns.js'
 import { excerptOf } from './fitting.js'
 import type { ColumnMeaning } from './header-words.js'
-import {
-  readAsnLine,
-  readNetworkLine,
-  readRangeLine,
-  readVlanLine,
-  readVrfLine,
-} from './other-lines.js'
-import type { RowEmitter } from './rows.js'
-import { type Sheet, textOf } from './sheet.js'
+import { readNetworkLine } from './network-lines.js'
+import { readAsnLine, readVlanLine, readVrfLine } from './other-lines.js'
+import { rangeReader } from './range-lines.js'
+import type { RowEmitter } from './row-emitter.js'
+import { type Sheet, type SheetRow, textOf } from './sheet.js'
 import type { SheetRows } from './sheet-rows.js'
 import { type SheetTable, splitIntoTables } from './sheet-tables.js'
+import { isShortAddress } from './short-address.js'
 import { Columns, TableRow } from './table-row.js'
 import { networkInSheetName, readTitles } from './titles.js'
-import { isSite, isVlanGroup } from './vlan-columns.js'
+import { isVlanGroup } from './vlan-columns.js'
 
 type TableKind = {
   readonly is: 'range' | 'address' | 'network' | 'vlan' | 'vrf' | 'asn'
@@ -28,7 +26,7 @@ type TableKind = {
   readonly keeps: ReadonlySet<string>
 }
 
-const commonColumns = 'description comment owner vrf tags status role hostname field'
+const commonColumns = 'description comment owner vrf tags status role hostname field site tenant'
 const tableKind = (is: TableKind['is'], keeps: string): TableKind => ({
   is,
   keeps: new Set(keeps.split(' ')),
@@ -51,15 +49,20 @@ const tableKinds: readonly (readonly [ColumnMeaning, TableKind])[] = [
   ],
   [
     'network',
-    tableKind('network', `network mask gateway vlan vlanName location section ${commonColumns}`),
+    tableKind(
+      'network',
+      `network mask allUsable gateway vlan vlanName location section ${commonColumns}`,
+    ),
   ],
-  ['vlan', tableKind('vlan', 'vlan vlanName domain hostname description comment owner')],
-  ['rd', tableKind('vrf', 'rd vrf hostname description comment')],
-  ['asn', tableKind('asn', 'asn hostname description comment owner')],
+  [
+    'vlan',
+    tableKind('vlan', 'vlan vlanName domain hostname description comment owner site tenant'),
+  ],
+  ['rd', tableKind('vrf', 'rd vrf hostname description comment tenant')],
+  ['asn', tableKind('asn', 'asn hostname description comment owner tenant')],
 ]
 
 const lineReaders = {
-  range: readRangeLine,
   network: readNetworkLine,
   vlan: readVlanLine,
   vrf: readVrfLine,
@@ -71,8 +74,13 @@ export function readTables(sheets: readonly Sheet[], rows: RowEmitter): void {
     rows.sheet = sheets.length > 1 ? sheet.name : null
     const blocks = splitIntoTables(sheet, rows.choices.columns)
     const corrections = rows.choices.cells.filter(cell => cell.sheet === rows.sheet)
-    const importedBlocks = blocks.filter(block => readBlock(block, sheet.name, corrections, rows))
-    if (importedBlocks.length === 0 && blocks.length > 0)
+    const unread = blocks.filter(block => !readBlock(block, sheet.name, corrections, rows))
+    if (unread.length < blocks.length)
+      for (const block of unread)
+        rows.note(
+          `The table at ${placeOf(block, rows)} has no column of addresses, networks, VLANs or AS numbers and is left out.`,
+        )
+    else if (blocks.length > 0)
       rows.notes.push(
         `${sheet.name === null ? 'The table' : `Sheet '${sheet.name}'`} has no column of addresses, networks, VLANs or AS numbers and is left out.`,
       )
@@ -91,21 +99,14 @@ function readBlock(
   // A table of facts about a network has only titles.
   if (block.columns.length === 0) return readTitles(titles, rows) !== null
   if (kind === undefined) {
-    // The names would be lost unnoticed if another table has their addresses.
-    if (block.columns.some(({ use }) => use === 'hostname'))
-      for (const { row, cells } of block.rows.filter(line => line.cells.some(isAddress))) {
-        rows.unread(row, cells.map(textOf).filter(Boolean).join(' | '))
-      }
+    reportRows(block, rows)
     return false
   }
+  const used = usedColumns(block, kind, rows)
   // For each column, its index among all columns of the file; -1 if it has no header.
-  const fileColumnIndexes = block.columns.map(({ title, use }) => {
-    const placesVlan =
-      (kind.is === 'network' && use === 'domain' && isVlanGroup(title)) ||
-      (kind.is === 'vlan' && use === 'location' && isSite(title))
-    const isKept = use !== null && (use === 'none' || kind.keeps.has(use) || placesVlan)
-    return title === '' ? -1 : rows.columns.add(title, isKept ? use : null)
-  })
+  const fileColumnIndexes = used.map(({ title, use }) =>
+    title === '' ? -1 : rows.columns.add(title, use),
+  )
   const guessed = block.columns.filter(
     ({ use, isGuessed }) => isGuessed && kind.keeps.has(use ?? ''),
   )
@@ -120,18 +121,65 @@ function readBlock(
     return source === undefined ? null : shownCells(source, fileColumnIndexes)
   }
   const network = readTitles(titles, rows)
+  const cells = new CellAccounts(
+    used,
+    kind.is === 'vlan' || kind.is === 'asn' ? 'number' : kind.is,
+    rows,
+  )
+  const [firstRow, lastRow] = [lines.get(0)?.row ?? 0, lines.get(lines.length - 1)?.row ?? 0]
+  if (lastRow > 0)
+    rows.accounts.noteTable(rows.sheet, {
+      firstRow,
+      lastRow,
+      titles: used.map(({ title }) => title),
+    })
   if (kind.is === 'address') {
     const expiryColumn = block.columns.findIndex(({ use }) => use === 'expires')
     const dayOrder =
       rows.choices.dayOrder ?? (expiryColumn < 0 ? null : inferDayOrder(lines.column(expiryColumn)))
     const sheetNetwork = networkInSheetName(sheetName ?? '')
-    readAddressLines(block.columns, lines, { network, sheetNetwork, dayOrder }, rows)
+    readAddressLines(block.columns, lines, { network, sheetNetwork, dayOrder, cells }, rows)
   } else {
     const views = kind.is === 'network' ? networkViews(block.columns) : [new Columns(block.columns)]
-    for (const line of lines.filter(({ role }) => role !== 'prose'))
-      for (const columns of views) lineReaders[kind.is](new TableRow(columns, line), rows)
+    const read = kind.is === 'range' ? rangeReader(new Columns(used), lines) : lineReaders[kind.is]
+    for (const line of lines.filter(({ role }) => role !== 'prose')) {
+      const given = cells.check(line, () => {
+        for (const columns of views) read(new TableRow(columns, line), rows)
+      })
+      for (const row of given) rows.emit(row)
+    }
   }
   return true
+}
+
+/** The table's columns, without the uses that its kind has no field for. */
+function usedColumns(block: SheetTable, kind: TableKind, rows: RowEmitter): Column[] {
+  return block.columns.map((column, at) => {
+    const { title, use } = column
+    const placesVlan = kind.is === 'network' && use === 'domain' && isVlanGroup(title)
+    if (title === '' || use === 'none' || kind.keeps.has(use ?? '') || placesVlan) return column
+    const hasCells = (): boolean => block.rows.some(({ cells }) => textOf(cells[at]) !== '')
+    rows.columns.noteUnused({ title, place: placeOf(block, rows), hasCells })
+    return { ...column, use: null }
+  })
+}
+
+/** Reports the rows of a table that is not read which the search for addresses would miss. */
+function reportRows({ columns, titles, rows: lines }: SheetTable, rows: RowEmitter): void {
+  const hasOctets = ({ cells }: SheetRow): boolean =>
+    cells.map(textOf).some(text => text.includes('.') && isShortAddress(text))
+  // The names would be lost unnoticed if another table has their addresses.
+  const hasNames = columns.some(({ use }) => use === 'hostname')
+  rows.cellsOf = () => null
+  if (lines.some(hasOctets)) readTitles(titles, rows)
+  for (const line of lines)
+    if (hasOctets(line) || (hasNames && line.cells.some(isAddress)))
+      rows.unread(line.row, line.cells.map(textOf).filter(Boolean).join(' | '))
+}
+
+function placeOf({ head, titles, rows: lines }: SheetTable, { sheet }: RowEmitter): string {
+  const row = (head ?? lines.get(0) ?? titles[0])?.row
+  return [sheet && excerptOf(sheet), row && `row ${row}`].filter(Boolean).join(' ')
 }
 
 /** A dual-stack table has one network column per family; each is read with the row's other columns. */

@@ -1,9 +1,10 @@
 // Extracts the network, gateway and VLAN from the title rows above a table.
 import { readAddress } from './address-cell.js'
+import { addressesIn } from './address-finder.js'
 import { cidrOf, contains } from './cidr-cell.js'
 import { isAddress } from './column-uses.js'
 import { meaningOf } from './header-words.js'
-import type { RowEmitter } from './rows.js'
+import type { RowEmitter } from './row-emitter.js'
 import { type SheetRow, textOf } from './sheet.js'
 import { isShortAddress } from './short-address.js'
 import type { Columns } from './table-row.js'
@@ -49,17 +50,35 @@ export function readTitles(titles: readonly SheetRow[], rows: RowEmitter): strin
   const own = innermostOf(named.map(({ cidr }) => cidr))
   const findAll = (pattern: RegExp) => texts.flatMap(({ text }) => pattern.exec(text)?.[1] ?? [])
   const [gateways, vlans] = [findAll(GATEWAY), new Set(findAll(VLAN))]
+  const kept: unknown[] = []
   for (const [n, { row, text, at, cidr }] of named.entries()) {
     const above = cidr === own ? texts.slice((named[n - 1]?.at ?? -1) + 1, at) : []
     const vlan = VLAN.exec(text)?.[1] ?? (cidr === own && vlans.size === 1 ? [...vlans].join() : '')
-    rows.network(row, {
+    const isHost = (ip: string): boolean =>
+      contains(cidr, readAddress(ip) ?? '') && !cidr.startsWith(`${ip}/`)
+    const network = {
       cidr,
       description: descriptionIn(text, above)?.slice(0, DESCRIPTION_MAX) ?? null,
-      gateway: readAddress(gateways.find(ip => contains(cidr, readAddress(ip) ?? '')) ?? ''),
+      gateway: readAddress(gateways.find(isHost) ?? ''),
       vlanId: readVlan(vlan).id,
-    })
+    }
+    rows.network(row, network)
+    kept.push(network.description, network.vlanId && `vlan ${network.vlanId}`)
   }
+  noteUnreadFacts(titles, kept.join('\n').toLowerCase(), rows)
   return own
+}
+
+/** Names the labels of facts such as "Location, Lund" that no network got. Addresses are reported elsewhere. */
+function noteUnreadFacts(titles: readonly SheetRow[], kept: string, rows: RowEmitter): void {
+  for (const { cells } of titles) {
+    const [label = '', ...values] = cells.map(textOf).filter(Boolean)
+    const isLost = (text: string): boolean =>
+      !kept.includes(tidy(text).toLowerCase()) &&
+      meaningOf(text) === null &&
+      [...addressesIn(tidy(text))].length === 0
+    if (values.some(isLost)) rows.unreadTitles.add(label.replace(/:$/, ''))
+  }
 }
 
 /** The network that lies in all others of its family. Of a dual-stack pair, it is the IPv4 one. */

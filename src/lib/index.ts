@@ -71,6 +71,7 @@ export {
   networkStatuses,
   type ReferenceKey,
   referencePaths,
+  slugOf,
   statusOf,
   tagsAfter,
   tagValue,

@@ -1,5 +1,6 @@
 // Tenant, site, role and status are stored as tags, such as `tenant=acme`. Every API that shows them as fields, and
 // the import, maps them here.
+import { foldCase } from './fold-case.js'
 
 /** Maps a tag key to the API path of the objects it refers to. */
 export const referencePaths = {
@@ -89,4 +90,12 @@ function changedTags(
 
 export function isPlain(tag: string): boolean {
   return entryKeyOf(tag) === null
+}
+
+/** Slugifies like NetBox and its clients: lowercase letters, digits, `-` and `_`. */
+export function slugOf(text: string): string {
+  const slug = foldCase(text)
+    .replaceAll(/[^\p{L}\p{N}_]+/gu, '-')
+    .replaceAll(/^-+|-+$/g, '')
+  return slug === '' ? '-' : slug
 }

@@ -22,8 +22,8 @@ const examples: readonly Example[] = [
       'rtr,10.0.0.1,255.255.255.128,10.0.0.1,8.8.8.8,Main St 1',
     ].join('\n'),
     [
-      'address 10.0.0.5 hostname=srv1 prefixLength=25',
-      'address 10.0.0.1 hostname=rtr isGateway=true prefixLength=25',
+      'address 10.0.0.5 gateway=10.0.0.1 hostname=srv1 prefixLength=25',
+      'address 10.0.0.1 gateway=10.0.0.1 hostname=rtr prefixLength=25',
     ],
   ],
   [
@@ -40,8 +40,8 @@ const examples: readonly Example[] = [
     'names under "Network"',
     'Network,CIDR,Site\nLAN,10.0.0.0/24,HQ\nDMZ,10.0.1.0/24,HQ',
     [
-      'network 10.0.0.0/24 description=LAN location=HQ',
-      'network 10.0.1.0/24 description=DMZ location=HQ',
+      'network 10.0.0.0/24 description=LAN labels=site:HQ location=HQ',
+      'network 10.0.1.0/24 description=DMZ labels=site:HQ location=HQ',
     ],
   ],
   [
@@ -220,7 +220,7 @@ const examples: readonly Example[] = [
     [
       'address 10.3.0.11 description=Management IP hostname=esx01 mac=00:11:22:33:44:55',
       'address 10.3.1.11 description=iLO IP hostname=esx01',
-      'address 10.3.1.12 description=iLO IP hostname=esx02',
+      "address 10.3.1.12 description=iLO IP hostname=esx02 (its MAC '00:11:22:33:44:56' is left out)",
     ],
   ],
   [
@@ -233,7 +233,7 @@ const examples: readonly Example[] = [
     [
       'address 10.0.0.5 description=New IP hostname=a mac=00:11:22:33:44:55',
       'address 10.1.0.5 description=iLO IP hostname=a mac=00:11:22:33:44:66',
-      'address 10.1.0.6 description=iLO IP hostname=b',
+      "address 10.1.0.6 description=iLO IP hostname=b (its MAC '00:11:22:33:44:57' is left out)",
     ],
   ],
   [

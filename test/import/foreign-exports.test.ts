@@ -25,7 +25,7 @@ const cases: readonly Case[] = [
     rows: [
       {
         ...{ ip: '10.20.30.5', vrf: null, prefixLength: 24, hostname: 'web.example.com' },
-        ...{ owner: 'Shop', tags: ['role=VIP'], customFields: { device: 'web-1' } },
+        ...{ labels: { tenant: 'Shop' }, tags: ['role=VIP'], customFields: { device: 'web-1' } },
       },
       { vrf: 'Guest', description: 'Lobby\nOne\ntwo', tags: ['x', 'status=dhcp'] },
     ],
@@ -40,7 +40,12 @@ const cases: readonly Case[] = [
     ],
     rows: [
       { first: '10.20.30.100', last: '10.20.30.150', tags: ['voice', 'role=DHCP'] },
-      { vrf: 'Guest', last: '2001:db8:1::20', tags: ['status=reserved'], owner: 'Shop' },
+      {
+        vrf: 'Guest',
+        last: '2001:db8:1::20',
+        tags: ['status=reserved'],
+        labels: { tenant: 'Shop' },
+      },
     ],
   },
   {
@@ -56,8 +61,7 @@ const cases: readonly Case[] = [
         value: '30',
         name: 'web',
         description: 'For the web',
-        owner: 'Shop',
-        tags: ['site=berlin'],
+        labels: { tenant: 'Shop', site: 'Berlin' },
       },
       { kind: 'vlan', value: '31', name: 'db', pool: 'Campus' },
     ],
@@ -69,7 +73,9 @@ const cases: readonly Case[] = [
       `Name,RD,Tenant,Description,ID,Unique,Import Targets,${NETBOX_LAST_HEADERS}`,
       `Guest,65000:1,,Visitors,1,True,65000:1,${NETBOX_TIMESTAMPS}`,
     ],
-    rows: [{ type: 'vrf', name: 'Guest', description: 'Visitors\nRD 65000:1' }],
+    rows: [
+      { type: 'vrf', name: 'Guest', description: 'Visitors', customFields: { rd: '65000:1' } },
+    ],
     notes: /Import Targets/,
   },
   {
@@ -86,7 +92,7 @@ const cases: readonly Case[] = [
       `ASN,RIR,Role,Site Count,Sites,Description,Tenant,ID,ASDOT,${NETBOX_LAST_HEADERS}`,
       `65001,RFC 6996,,2,"Berlin, Köln",Campus,Shop,1,65001,${NETBOX_TIMESTAMPS}`,
     ],
-    rows: [{ kind: 'asn', value: '65001', description: 'Campus', owner: 'Shop' }],
+    rows: [{ kind: 'asn', value: '65001', description: 'Campus', labels: { tenant: 'Shop' } }],
   },
   {
     name: 'phpIPAM: addresses, where an empty state means "used"',

@@ -318,7 +318,7 @@ const examples: readonly Example[] = [
       'ntp=10.9.9.9',
     ].join('\n'),
     [
-      'address 10.0.0.5 hostname=web1 tags=group=web,group=db',
+      'address 10.0.0.5 hostname=web1 tags=group=web db',
       'address 10.0.0.6 tags=group=web',
       'left-out mail.example.org: it is a name, and names are not looked up',
     ],

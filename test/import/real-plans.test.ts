@@ -26,7 +26,7 @@ const examples: readonly Example[] = [
   [
     'a gateway that only other rows name',
     'Host,IP,Gateway\nfw,10.4.0.1,\npc,10.4.0.9,10.4.0.1\n',
-    ['address 10.4.0.1 hostname=fw isGateway=true', 'address 10.4.0.9 hostname=pc'],
+    ['address 10.4.0.1 hostname=fw', 'address 10.4.0.9 gateway=10.4.0.1 hostname=pc'],
   ],
   [
     'a list of gateways',

@@ -214,7 +214,7 @@ t.test('of two columns with the same meaning, the first with values is used', t 
     parseImportFile(Buffer.from(text)).rows.map(
       row => 'item' in row && 'owner' in row.item && row.item.owner,
     )
-  t.same(owners('IP,Owner,Tenant\n10.0.0.1,,Shop\n10.0.0.2,,Shop'), ['Shop', 'Shop'])
-  t.same(owners('IP,Owner,Tenant\n10.0.0.1,Ann,Shop\n10.0.0.2,Ben,'), ['Ann', 'Ben'])
+  t.same(owners('IP,Owner,Customer\n10.0.0.1,,Shop\n10.0.0.2,,Shop'), ['Shop', 'Shop'])
+  t.same(owners('IP,Owner,Customer\n10.0.0.1,Ann,Shop\n10.0.0.2,Ben,'), ['Ann', 'Ben'])
   t.end()
 })

@@ -5,7 +5,7 @@ import { parseImportFile } from './read.js'
 
 export type Example = readonly [name: string, file: string, rows: readonly string[]]
 
-const unlistedFields = new Set(['type', 'ip', 'cidr', 'first', 'last', 'hasOwnMask'])
+const unlistedFields = new Set(['type', 'ip', 'cidr', 'first', 'last', 'hasOwnMask', 'hasZoneMask'])
 
 export function summarizeRows(file: string | Buffer, choices: Partial<Choices> = {}): string[] {
   const bytes = typeof file === 'string' ? Buffer.from(file) : file

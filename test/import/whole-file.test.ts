@@ -5,7 +5,7 @@ import { noChoices } from '../../src/import/choices.js'
 import { makePlan, type PlanningState, type PlanOptions } from '../../src/import/index.js'
 import { PackedRows, RowPacker } from '../../src/import/packed-rows.js'
 import { readFile } from '../../src/import/read-file.js'
-import { RowEmitter } from '../../src/import/rows.js'
+import { RowEmitter } from '../../src/import/row-emitter.js'
 import { ImportState } from '../../src/service/imports/import-state.js'
 import type { View } from '../../src/service/view.js'
 import { StoreGateway } from '../support/store-gateway.js'
@@ -47,9 +47,11 @@ t.test('a row without a mask gets the network and VLAN that later rows name', as
   t.same({ networks, notes }, { networks: ['10.8.0.0/23 vlan 20'], notes: [] })
 })
 
-t.test('the row of a gateway promises no description', async t => {
-  const { rows } = plan('Host,IP,Gateway\ncore switch,10.8.0.1/24,10.8.0.1')
-  t.equal(rows.at(-1)?.reason, 'it becomes the gateway of 10.8.0.0/24, not a host')
+t.test('the row of a gateway gets the description that it promises', async t => {
+  t.match(plan('Host,IP,Gateway\ncore switch,10.8.0.1/24,10.8.0.1').rows.at(-1), {
+    reason: /so it goes into the description/,
+    step: { command: { description: 'core switch', atGateway: true } },
+  })
 })
 
 t.test('a guessed network is marked in its row and in a note', async t => {

@@ -12,7 +12,7 @@ export const arrows: { readonly [room: string]: readonly string[] } = {
   'src/effects': ['src/gateway', 'src/ledger', 'src/lib'],
   'src/auth': ['src/ledger', 'src/lib'],
   'src/reports': ['src/lib'],
-  'src/import': ['src/ledger', 'src/lib'],
+  'src/import': ['src/export', 'src/ledger', 'src/lib'],
   'src/export': ['src/ledger', 'src/lib'],
   'src/service': [
     'src/gateway',

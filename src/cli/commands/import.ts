@@ -225,7 +225,7 @@ function showUnread(
   { summary: { unread = 0 }, unread_lines: lines }: Import,
 ): void {
   if (unread === 0) return
-  output.write('Not imported, though these lines may hold addresses:\n')
+  output.write('Not imported, though these lines or cells may hold addresses:\n')
   for (const { row, sheet, text } of lines) {
     const place = [sheet, row === null ? null : `line ${row}`].filter(Boolean).join(', ')
     output.write(`  ${place === '' ? '' : `${place}: `}${text}\n`)

@@ -3,7 +3,7 @@
 // explicitly, with a colour and a description.
 
 import { type Details, TAGS_MAX, type Tag } from '../../ledger/index.js'
-import { type EntryKey, entryKeyOf, foldCase } from '../../lib/index.js'
+import { type EntryKey, entryKeyOf, slugOf } from '../../lib/index.js'
 import type { Reads } from '../../service/index.js'
 
 type Context = { readonly reads: Reads }
@@ -100,14 +100,6 @@ function namesOf(tag: string, title: string | null): Pick<CatalogueEntry, 'tag' 
 
 export function isSlug(text: string): boolean {
   return /^[-\w]+$/.test(text)
-}
-
-/** Slugifies like NetBox and its clients: lowercase letters, digits, `-` and `_`. */
-export function slugOf(text: string): string {
-  const slug = foldCase(text)
-    .replaceAll(/[^\p{L}\p{N}_]+/gu, '-')
-    .replaceAll(/^-+|-+$/g, '')
-  return slug === '' ? '-' : slug
 }
 
 /** A 30-bit FNV-1a hash, so that the id is stable across nodes and restarts. */

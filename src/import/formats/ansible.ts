@@ -1,10 +1,12 @@
-// An Ansible inventory in INI form. A host's groups become tags.
+// An Ansible inventory in INI form. A host's groups become a tag.
 import { readAddress } from '../address-cell.js'
 import { excerptOf } from '../fitting.js'
+import type { RowEmitter } from '../row-emitter.js'
 import { firstLines, numberedLines, type TextFormat } from './format.js'
 
 const GROUP = /^\[([a-z_][\w-]*)(:vars|:children)?\]$/i
 const ADDRESS_VARIABLE = /\sansible_(?:ssh_)?host=["']?([^\s"']+)/
+const OTHER_VARIABLE = /(?:^|\s)(?!ansible_(?:ssh_)?host=)(\w+) ?=/g
 
 type Host = { readonly row: number; address: string; readonly groups: Set<string> }
 
@@ -18,9 +20,10 @@ export const ansibleInventory: TextFormat = {
     )
   },
   read(text, rows) {
-    for (const [name, { row, address, groups }] of hostsIn(text)) {
+    for (const [name, { row, address, groups }] of hostsIn(text, rows)) {
       const ip = readAddress(address.replace(/^([\d.]+):\d+$/, '$1'))
-      const tags = [...groups].map(group => `group=${group}`)
+      // A tag's key has only one value.
+      const tags = groups.size === 0 ? [] : [`group=${[...groups].join(' ')}`]
       if (ip !== null) rows.address(row, { ip, hostname: name === address ? null : name, tags })
       else if (/^\d+\.\d+\./.test(address))
         rows.refuse(row, 'address', excerptOf(address), 'it is not an address')
@@ -36,11 +39,15 @@ export const ansibleInventory: TextFormat = {
 }
 
 /** A host may be listed in several groups, with its address in only one of them. */
-function hostsIn(text: string): Map<string, Host> {
+function hostsIn(text: string, rows: RowEmitter): Map<string, Host> {
   const hosts = new Map<string, Host>()
   let section: RegExpExecArray | null = null
   for (const [row, line] of numberedLines(text)) {
     section = GROUP.exec(line) ?? section
+    for (const [, key = ''] of /^[#;]/.test(line)
+      ? []
+      : line.replace(/"[^"]*"|'[^']*'/g, '').matchAll(OTHER_VARIABLE))
+      rows.unreadKeys.add(key)
     // Skip comments, headings, empty lines, and the contents of `:vars` and `:children` sections.
     if (/^(?:[#;[]|$)/.test(line) || section?.[2] !== undefined) continue
     const [name = ''] = line.split(/\s/, 1)

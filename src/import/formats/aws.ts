@@ -1,8 +1,8 @@
 // Reads the JSON output of `aws ec2 describe-subnets`, `describe-vpcs` and `get-ipam-resource-cidrs`.
-import type { RowEmitter } from '../rows.js'
+import type { RowEmitter } from '../row-emitter.js'
 import type { TextFormat } from './format.js'
 import { json } from './json.js'
-import { objectsIn, parseJson, stringsIn } from './json-values.js'
+import { objectsIn, otherKeys, parseJson, stringsIn } from './json-values.js'
 import { addNetwork, reserveForCloud } from './scopes.js'
 
 type Tag = { readonly Key?: string; readonly Value?: string }
@@ -11,6 +11,8 @@ type Resource = { readonly [name: string]: unknown }
 const SUBNETS = 'Subnets'
 const VPCS = 'Vpcs'
 const CIDRS = 'IpamResourceCidrs'
+const READ_KEYS =
+  /^(?:CidrBlock|(?:Ipv6)?CidrBlockAssociationSet|Tags|SubnetId|VpcId|AvailabilityZone|Resource(?:Cidr|Tags|Name|Id|Region|Type))$/
 
 export const awsSubnets: TextFormat = {
   kind: 'aws',
@@ -36,6 +38,7 @@ function readSubnet(
     rows.refuse(row, 'network', '', 'it has no CIDR')
     return
   }
+  for (const key of otherKeys(subnet, READ_KEYS)) rows.unreadKeys.add(key)
   const awsTags = (subnet.Tags ?? subnet.ResourceTags ?? []) as Tag[]
   const name = awsTags.find(({ Key }) => Key === 'Name')?.Value ?? subnet.ResourceName ?? null
   const id = subnet.SubnetId ?? subnet.ResourceId

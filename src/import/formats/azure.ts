@@ -2,18 +2,22 @@
 
 import { networkRange, parseCidr } from '../../ledger/index.js'
 import { isFailure } from '../../lib/index.js'
-import type { NetworkItem, RowEmitter } from '../rows.js'
+import type { RowEmitter } from '../row-emitter.js'
+import type { NetworkItem } from '../rows.js'
 import type { TextFormat } from './format.js'
 import { json } from './json.js'
 import {
   isObject,
   type JsonObject,
   objectsIn,
+  otherKeys,
   parseJson,
   stringIn,
   stringsIn,
 } from './json-values.js'
 import { addNetwork, reserveForCloud } from './scopes.js'
+
+const READ_KEYS = /^(?:id|name|location|tags|properties|subnets|addressSpace|addressPrefix(?:es)?)$/
 
 export const azureNetworks: TextFormat = {
   kind: 'azure',
@@ -58,6 +62,7 @@ function readResource(
   const tags = Object.entries(objectsIn(resource.tags)[0] ?? {}).map(
     ([key, value]) => `${key}=${value}`,
   )
+  for (const key of otherKeys(resource, READ_KEYS)) rows.unreadKeys.add(key)
   const id = stringIn(resource.id)
   const fields = {
     ...common,

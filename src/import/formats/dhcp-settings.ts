@@ -2,7 +2,8 @@
 import { DHCP_LEASE_SECONDS, DHCP_LIST_MAX, leaseHolder, parseAddress } from '../../ledger/index.js'
 import { cidrOf } from '../cidr-cell.js'
 import { excerptOf } from '../fitting.js'
-import type { AddressItem, Fields, Held, RowEmitter } from '../rows.js'
+import type { RowEmitter } from '../row-emitter.js'
+import type { AddressItem, Fields, Held } from '../rows.js'
 
 /** `name` is the server's own word, or an option's code. */
 export type Setting = { readonly name: string; readonly values: readonly string[] }

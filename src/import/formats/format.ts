@@ -1,6 +1,6 @@
 // Interfaces for detecting and reading formats other than plain tables. `read` adds what it finds to `rows`.
 
-import type { RowEmitter } from '../rows.js'
+import type { RowEmitter } from '../row-emitter.js'
 import { isEmptyRow, type SheetRow } from '../sheet.js'
 import type { SheetRows } from '../sheet-rows.js'
 

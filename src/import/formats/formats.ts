@@ -27,8 +27,8 @@ import { yaml } from './yaml.js'
 import { zoneFile } from './zone-file.js'
 
 export const textFormats: readonly TextFormat[] = [
-  ownJson,
   netboxApi,
+  ownJson,
   nmapXml,
   windowsDhcp,
   keaConfig,

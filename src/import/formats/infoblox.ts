@@ -2,19 +2,19 @@
 import { readAddress } from '../address-cell.js'
 import { cidrOf } from '../cidr-cell.js'
 import { readMac } from '../mac-cell.js'
-import type { RowEmitter } from '../rows.js'
+import type { RowEmitter } from '../row-emitter.js'
 import { type SheetRow, textOf } from '../sheet.js'
 import { vrfOf } from '../table-row.js'
 import { readVlan } from '../vlan-cell.js'
 import { isTotal, normalizeWord } from '../words.js'
 import { findHeaderRow, type TableFormat } from './format.js'
+import { ReadFields } from './read-fields.js'
 import { addDynamicRange, endsOfPool, holesOf } from './scopes.js'
 import { addressOfReverseName } from './zone-file.js'
 
-type Fields = ReadonlyMap<string, string>
 /** A host is spread over a host record and a row for each of its addresses. Both are indexed by `keyOf`. */
 type Hosts = { readonly listed: Set<string>; readonly macs: Map<string, string | null> }
-type Reader = (fields: Fields, row: number, rows: RowEmitter, hosts: Hosts) => void
+type Reader = (fields: ReadFields, row: number, rows: RowEmitter, hosts: Hosts) => void
 
 /** Columns that name the servers which a network uses. */
 const SETTING = /servers?$|members?$|^option-/
@@ -27,18 +27,18 @@ export const infoblox: TableFormat = {
   read(lines, rows) {
     const firstHeaderRow = findHeaderRow(lines, isHeaderRow)?.row ?? 0
     const columnsByKind = new Map<string, string[]>()
+    const titles = new Map<string, string>()
     const unknownKindCounts = new Map<string, number>()
     const hosts: Hosts = { listed: new Set(), macs: new Map() }
-    const entries: { row: number; fields: Fields; read: Reader }[] = []
+    const entries: { row: number; fields: ReadFields; read: Reader }[] = []
     for (const { row, cells } of lines) {
       if (row < firstHeaderRow) continue
       const [word = '', ...texts] = cells.map(textOf)
       const kind = normalizeWord(word).replace(/^header[_ ]/, 'header-')
       if (kind.startsWith('header-')) {
-        columnsByKind.set(
-          kind.slice('header-'.length),
-          texts.map(text => normalizeWord(text).replace(/\*$/, '').replaceAll(' ', '_')),
-        )
+        const names = texts.map(text => normalizeWord(text).replace(/\*$/, '').replaceAll(' ', '_'))
+        columnsByKind.set(kind.slice('header-'.length), names)
+        for (const [at, name] of names.entries()) titles.set(name, texts[at] ?? name)
         continue
       }
       const read = Object.hasOwn(readers, kind) ? readers[kind] : undefined
@@ -48,7 +48,7 @@ export const infoblox: TableFormat = {
         continue
       }
       const fields = fieldsOf(columnsByKind.get(kind) ?? [], texts)
-      for (const [name, text] of fields) if (SETTING.test(name)) rows.irrelevant(text)
+      for (const [name, text] of fields.all) if (SETTING.test(name)) rows.irrelevant(text)
       const isDeleted = /^d$/i.test(fields.get('import-action') ?? '')
       entries.push({ row, fields, read: isDeleted ? deleted : read })
       if (isDeleted) continue
@@ -56,32 +56,37 @@ export const infoblox: TableFormat = {
         for (const ip of addressesOf(fields)) hosts.listed.add(keyOf(fields, ip))
       if (read === hostAddress) hosts.macs.set(keyOf(fields, fields.get('address')), macOf(fields))
     }
-    for (const { row, fields, read } of entries) read(fields, row, rows, hosts)
+    for (const { row, fields, read } of entries) {
+      read(fields, row, rows, hosts)
+      for (const name of read === deleted ? [] : fields.takeUnread())
+        rows.unreadKeys.add(titles.get(name) ?? name)
+    }
     for (const [kind, count] of unknownKindCounts)
       rows.notes.push(`Rows of kind ${kind} are left out: ${count}.`)
   },
 }
 
 /** A `_new_` column, such as `_new_address`, holds the updated value and overrides the plain one. */
-function fieldsOf(names: readonly string[], texts: readonly string[]): Fields {
+function fieldsOf(names: readonly string[], texts: readonly string[]): ReadFields {
   const fields = new Map<string, string>()
-  for (const [at, name] of names.entries()) fields.set(name, texts[at] ?? '')
+  for (const [at, text] of texts.entries())
+    if (text !== '') fields.set(names[at] || `column ${at + 2}`, text)
   for (const [name, text] of [...fields]) {
-    if (name.startsWith('_new_') && text !== '') fields.set(name.slice('_new_'.length), text)
+    if (name.startsWith('_new_')) fields.set(name.slice('_new_'.length), text).delete(name)
   }
-  return fields
+  return new ReadFields(fields)
 }
 
-function addressOrNameOf(fields: Fields): string {
+function addressOrNameOf(fields: ReadFields): string {
   return fields.get('address') || fields.get('ip_address') || fields.get('fqdn') || ''
 }
 
 /** Infoblox calls a VRF a "network view". */
-const vrfFromView = (fields: Fields) => vrfOf(fields.get('network_view') ?? '')
+const vrfFromView = (fields: ReadFields) => vrfOf(fields.get('network_view') ?? '')
 
-const macOf = (fields: Fields) => readMac(fields.get('mac_address') ?? '').mac
-const keyOf = (fields: Fields, ip = '') => `${vrfFromView(fields)} ${readAddress(ip) ?? ip}`
-const addressesOf = (fields: Fields) =>
+const macOf = (fields: ReadFields) => fields.parse('mac_address', text => readMac(text).mac)
+const keyOf = (fields: ReadFields, ip = '') => `${vrfFromView(fields)} ${readAddress(ip) ?? ip}`
+const addressesOf = (fields: ReadFields) =>
   `${fields.get('addresses') ?? ''},${fields.get('ipv6_addresses') ?? ''}`
     .split(/[,;\s]+/)
     .filter(Boolean)
@@ -103,33 +108,44 @@ const network =
     if (cidr === null)
       return rows.refuse(row, 'network', `${address}/${mask}`, 'it is not a network')
     const site = fields.get('ea-site') || null
-    rows.network(row, {
-      vrf: vrfFromView(fields),
-      cidr,
-      description: fields.get('comment') || null,
-      gateway: readAddress(fields.get('routers')?.split(/[,;]/)[0] ?? ''),
-      vlanId: readVlan(fields.get('vlans')?.split('/').at(-1) ?? '').id,
-      location: site,
-      tags: status === null ? [] : [`status=${status}`],
-    })
+    const gateway = fields.parse('routers', text => readAddress(text.split(/[,; ]/)[0] ?? ''))
+    const vlan = readVlan(fields.get('vlans')?.split('/').at(-1) ?? '')
+    rows.network(
+      row,
+      {
+        vrf: vrfFromView(fields),
+        cidr,
+        description: fields.get('comment') || null,
+        gateway,
+        vlanId: vlan.id,
+        location: site,
+        tags: status === null ? [] : [`status=${status}`],
+      },
+      vlan.note ? [vlan.note] : [],
+    )
   }
 
-const hostRecord: Reader = (fields, row, rows, { macs }) => {
-  const aliases = fields.get('aliases') ?? ''
-  const comment = fields.get('comment') ?? ''
-  const description = [comment, aliases && `also ${aliases}`].filter(Boolean).join('\n') || null
-  for (const text of addressesOf(fields)) {
-    const ip = readAddress(text)
-    const common = {
-      vrf: vrfFromView(fields),
-      hostname: fields.get('fqdn') || null,
-      mac: macs.get(keyOf(fields, text)) ?? macOf(fields),
-      description,
+const host =
+  (nameField: string, addresses: (fields: ReadFields) => string[]): Reader =>
+  (fields, row, rows, { macs }) => {
+    const aliases = fields.get('aliases') ?? ''
+    const comment = fields.get('comment') ?? ''
+    const description = [comment, aliases && `also ${aliases}`].filter(Boolean).join('\n') || null
+    for (const text of addresses(fields)) {
+      const ip = readAddress(text)
+      const common = {
+        vrf: vrfFromView(fields),
+        hostname: fields.get(nameField) || null,
+        mac: macs.get(keyOf(fields, text)) ?? macOf(fields),
+        description,
+      }
+      if (ip === null) rows.refuse(row, 'address', text, 'it is not an address')
+      else rows.address(row, { ip, ...common })
     }
-    if (ip === null) rows.refuse(row, 'address', text, 'it is not an address')
-    else rows.address(row, { ip, ...common })
   }
-}
+
+const hostRecord = host('fqdn', addressesOf)
+const loneHostAddress = host('parent', fields => [fields.get('address') ?? ''])
 
 const fixedAddress: Reader = (fields, row, rows) => {
   const text = fields.get('ip_address') ?? ''
@@ -164,14 +180,14 @@ const dnsRecord: Reader = (fields, row, rows) => {
   const ip =
     readAddress(fields.get('address') ?? '') ?? addressOfReverseName(fields.get('fqdn') ?? '')
   const hostname = fields.get('dname') || fields.get('fqdn') || null
-  if (ip !== null) rows.address(row, { ip, hostname, knownOnly: true })
+  if (ip === null) rows.leaveOut(row, 'address', addressOrNameOf(fields), 'it is not an address')
+  else rows.address(row, { ip, hostname, knownOnly: true })
 }
 
-/** If a host record lists the address, that record's row has this one's MAC. */
+/** If a host record lists the address, that record's row has this one's MAC and its parent's name. */
 const hostAddress: Reader = (fields, row, rows, hosts) => {
-  const [addresses = '', fqdn = ''] = [fields.get('address'), fields.get('parent')]
-  if (!hosts.listed.has(keyOf(fields, addresses)))
-    hostRecord(new Map(fields).set('addresses', addresses).set('fqdn', fqdn), row, rows, hosts)
+  if (hosts.listed.has(keyOf(fields, fields.get('address')))) fields.get('parent')
+  else loneHostAddress(fields, row, rows, hosts)
 }
 
 const readers: { readonly [kind: string]: Reader } = {

@@ -4,9 +4,10 @@ import { isUtf8 } from 'node:buffer'
 import { CsvRecords } from '../csv-records.js'
 import { ROWS_MAX } from '../limits.js'
 import { tooLarge } from '../refusal.js'
-import type { RowEmitter } from '../rows.js'
+import type { RowEmitter } from '../row-emitter.js'
 import { commentsOf } from './formats.js'
 import { ownJson, ownTable } from './ipam-export.js'
+import { netboxApi } from './netbox.js'
 
 const CSV_HEADER = /^entry,(?:\w+,)*(?:vrf|pool)[\w,]*\r?\n/
 const START_BYTES = 1000
@@ -18,7 +19,7 @@ const START_BYTES = 1000
 export function readOwnText(bytes: Buffer, rows: RowEmitter, release: () => void): boolean {
   const decoder = new TextDecoder()
   const start = decoder.decode(bytes.subarray(0, START_BYTES))
-  const isJson = ownJson.recognizes(start)
+  const isJson = ownJson.recognizes(start) && !netboxApi.recognizes(start)
   if (!isJson && !CSV_HEADER.test(start)) return false
   if ((rows.choices.encoding ?? 'utf-8') !== 'utf-8' || !isUtf8(bytes)) return false
   const text = decoder.decode(bytes)

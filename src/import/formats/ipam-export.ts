@@ -1,6 +1,7 @@
 // Reads the output of `ipam export` (CSV, XLSX or JSON). Every field round-trips.
 // `lines` are the rows of the input, and `rows` collects what is parsed from them.
 
+import { entryKinds, fieldsByEntryKind } from '../../export/index.js'
 import {
   addressBits,
   checkHolder,
@@ -13,7 +14,8 @@ import { IMPORTED_TAG, isFailure, parseAsdot } from '../../lib/index.js'
 import { mayLackZero } from '../asn-cell.js'
 import { excerptOf } from '../fitting.js'
 import { addressFrom } from '../plan/merge-fields.js'
-import { type Held, type Item, type RowEmitter, type RowType, rowTypes } from '../rows.js'
+import type { RowEmitter } from '../row-emitter.js'
+import { type Held, type Item, type RowType, rowTypes } from '../rows.js'
 import type { Cell, Sheet } from '../sheet.js'
 import type { SheetRows } from '../sheet-rows.js'
 import type { TableFormat, TextFormat } from './format.js'
@@ -30,12 +32,16 @@ import {
   numberIn,
   throwInvalid,
 } from './ipam-export-values.js'
-import { parseJson } from './json-values.js'
+import { json, readLists } from './json.js'
+import { isFilled, isObject, objectsIn, otherKeys, parseJson } from './json-values.js'
 
 /** How far to search for the header. People edit exports: they add titles, move columns and capitalize headers. */
 const TITLE_ROWS_MAX = 20
-const ENTRY_KIND =
-  /^(vrf|network|address|range|named-range|block|region|reservation|pool|number|zone|record)$/
+const AS_WRITTEN = /^\s*\{\s*"revision"\s*:\s*\d+\s*,\s*"entries"\s*:/
+const JSON_ENTRY = new RegExp(`"entry"\\s*:\\s*"(?:${entryKinds.join('|')})"`)
+const knownFields: ReadonlyMap<unknown, ReadonlySet<string>> = new Map(
+  entryKinds.map(kind => [kind, new Set(['entry', ...fieldsByEntryKind[kind]])]),
+)
 const NOT_SERVED = 'An import does not switch DHCP on: use ipam dhcp set NETWORK --take-over.'
 
 export function isOwnTable(lines: SheetRows): boolean {
@@ -48,7 +54,7 @@ function headerIndex(lines: SheetRows): number {
     if (!names.includes('vrf') && !names.includes('pool')) return false
     if (at === 0 && cells[0] === 'entry') return true
     // A hand-made table may also have an "Entry" column, with row numbers, so check the value below the header.
-    return ENTRY_KIND.test(normalizedName(lines.get(at + 1)?.cells[names.indexOf('entry')]))
+    return knownFields.has(normalizedName(lines.get(at + 1)?.cells[names.indexOf('entry')]))
   })
 }
 
@@ -80,24 +86,39 @@ function readLines(
   // Spaces belong to a value, unless the header shows that the whole table is padded.
   const isPadded = header.some(cell => rawText(cell)?.startsWith(' '))
   const valueIn = isPadded ? (cell?: Cell) => textOf(cell)?.trim() || null : textOf
-  for (const { row, cells } of lines.slice(headerAt + 1))
-    readEntry(row, field => valueIn(cells[columns.get(field) ?? -1]), rows)
+  const names = header.map(normalizedName)
+  for (const { row, cells } of lines.slice(headerAt + 1)) {
+    const filled: string[] = []
+    for (let at = 0; at < cells.length; at++)
+      if (valueIn(cells[at]) !== null) filled.push(names[at] || `column ${at + 1}`)
+    readEntry(row, field => valueIn(cells[columns.get(field) ?? -1]), filled, rows)
+  }
 }
 
 export const ownJson: TextFormat = {
   kind: 'ipam',
-  recognizes: text => /^\s*\{\s*"revision"\s*:\s*\d+\s*,\s*"entries"\s*:/.test(text),
+  // Its keys may be in any order, and `jq` may have taken the entries out of their object.
+  recognizes: text => AS_WRITTEN.test(text) || (json.recognizes(text) && JSON_ENTRY.test(text)),
   read(text, rows) {
-    const { entries } = parseJson(text) as {
-      readonly entries: readonly { [field: string]: unknown }[]
-    }
+    const document = parseJson(text)
+    const isWrapped = isObject(document) && Array.isArray(document.entries)
+    const entries = objectsIn(isWrapped ? document.entries : document)
+    if (!AS_WRITTEN.test(text) && !entries.some(({ entry }) => knownFields.has(entry)))
+      return readLists(document, rows)
+    for (const key of isWrapped ? otherKeys(document, /^(?:revision|entries)$/) : [])
+      rows.unreadKeys.add(key)
     for (const [at, entry] of entries.entries()) {
       const get = (field: string) => {
         const value = entry[field]
         if (value === undefined || value === null) return null
         return typeof value === 'object' ? JSON.stringify(value) : String(value)
       }
-      readEntry(at + 1, get, rows)
+      readEntry(
+        at + 1,
+        get,
+        Object.keys(entry).filter(key => isFilled(entry[key])),
+        rows,
+      )
     }
   },
 }
@@ -114,9 +135,19 @@ function unescaped(cell: Cell | undefined): string | null {
   return text !== null && /^'+[=+\-@\t\r]/.test(text) ? text.slice(1) : text
 }
 
-function readEntry(row: number, get: FieldGetter, rows: RowEmitter): void {
+/** @param filled the fields that have a value */
+function readEntry(
+  row: number,
+  get: FieldGetter,
+  filled: readonly string[],
+  rows: RowEmitter,
+): void {
   const entry = normalizedName(get('entry'))
+  if (entry === '' && filled.length > 0)
+    rows.leaveOut(row, 'address', '', 'the row does not say what kind of entry it is')
   if (entry === '') return
+  for (const field of filled)
+    if (knownFields.get(entry)?.has(field) === false) rows.unreadKeys.add(`${entry}.${field}`)
   rows.isExact = true
   if (get('dhcp_settings') !== null && !rows.notes.includes(NOT_SERVED)) rows.note(NOT_SERVED)
   try {

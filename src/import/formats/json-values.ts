@@ -50,3 +50,12 @@ export function stringsIn(value: unknown): string[] {
 export function stringIn(value: unknown): string | null {
   return typeof value === 'string' && value !== '' ? value : null
 }
+
+export function isFilled(value: unknown): boolean {
+  return typeof value === 'object' ? Object.keys(value ?? {}).length > 0 : (value ?? '') !== ''
+}
+
+/** The keys that have a value, apart from those that a reader knows. */
+export function otherKeys(object: JsonObject, known: RegExp): string[] {
+  return Object.keys(object).filter(key => !known.test(key) && isFilled(object[key]))
+}

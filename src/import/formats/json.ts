@@ -2,15 +2,18 @@
 
 import { type ColumnMeaning, keyMeanings, meaningOf } from '../header-words.js'
 import { COLUMNS_MAX, SHEETS_MAX } from '../limits.js'
+import type { NameList } from '../name-list.js'
 import { FileRefused, tooLarge } from '../refusal.js'
-import type { RowEmitter } from '../rows.js'
+import type { RowEmitter } from '../row-emitter.js'
 import type { Cell, Sheet } from '../sheet.js'
 import { SheetRows } from '../sheet-rows.js'
 import { readTables } from '../tables.js'
 import type { TextFormat } from './format.js'
-import { isObject, type JsonObject, parseJson } from './json-values.js'
+import { isFilled, isObject, type JsonObject, parseJson } from './json-values.js'
 
 const DEPTH_MAX = 16
+const PAGING = /^(?:count|next|previous)$/
+const VRF_KEY = /^vrf(?:[_-]?name)?$/i
 const STARTS_AS_ADDRESS = /^(?:\d{1,3}(?:\.\d{1,3}){3}|[0-9a-f]{4}:[0-9a-f]{0,4}:)/i
 
 /** YAML in one line, which has no quotes around its keys: `[{address: 10.0.0.5}]`. */
@@ -36,44 +39,81 @@ export const json: TextFormat = {
   read: (text, rows) => readLists(parseJson(text), rows),
 }
 
-/** The objects of all lists with the same key, wherever they are nested. */
-type Lists = Map<string, JsonObject[]>
+/** What a document has. */
+type Found = {
+  /** The objects of all lists with the same key, wherever they are nested, and the keys under which those stand. */
+  readonly lists: Map<string, { readonly objects: JsonObject[]; readonly parents: Set<string> }>
+  readonly unreadKeys: NameList
+}
+/** `path` has the keys that lead to a value. `vrf` is the one that the objects around it name. */
+type Place = { readonly path: readonly string[]; readonly depth: number; readonly vrf: JsonObject }
 
 /** @throws FileRefused */
 export function readLists(document: unknown, rows: RowEmitter): void {
-  const lists: Lists = new Map()
-  collect('', document, 0, lists)
+  const found: Found = { lists: new Map(), unreadKeys: rows.unreadKeys }
+  const { lists } = found
+  collect(document, { path: [], depth: 0, vrf: {} }, found)
   if (lists.size === 0)
     throw new FileRefused('file-unknown', 'The file has no list of addresses, networks or VLANs.')
   if (lists.size > SHEETS_MAX) throw tooLarge(`has more than ${SHEETS_MAX} lists`)
+  // Keys that tell lists apart, such as the names of sites, are lost when those become one table.
+  for (const { parents } of lists.values())
+    for (const parent of parents.size > 1 ? parents : [])
+      if (parent !== '') rows.unreadKeys.add(parent)
   readTables(
-    [...lists].map(([name, objects]) => sheetOf(name || null, objects)),
+    [...lists].map(([name, { objects }]) => sheetOf(name || null, objects)),
     rows,
   )
 }
 
-/** Adds every list of records in `value` to `lists`. `key` is the name that `value` has in its parent. */
-function collect(key: string, value: unknown, depth: number, lists: Lists): void {
+/** Finds every list of records in `value`, and the keys that lead to none. @returns whether it has any */
+function collect(value: unknown, place: Place, found: Found): boolean {
+  const key = place.path.at(-1) ?? ''
   // Ansible's `vars` name the servers that a group uses, not its members.
-  if (typeof value !== 'object' || value === null || depth > DEPTH_MAX || key === 'vars') return
+  if (typeof value !== 'object' || value === null || place.depth > DEPTH_MAX || key === 'vars')
+    return false
   const records = [...recordsIn(value), ...plainAddressesIn(key, value)]
-  if (records.length === 0) {
-    for (const [name, inner] of Object.entries(value))
-      collect(Array.isArray(value) ? key : name, inner, depth + 1, lists)
-    return
-  }
-  const list = lists.get(key) ?? []
-  lists.set(key, list)
+  if (records.length === 0) return collectBelow(value, place, found)
+  const list = found.lists.get(key) ?? { objects: [], parents: new Set() }
+  found.lists.set(key, list)
+  list.parents.add(place.path.slice(0, -1).join('.'))
   for (const record of records) {
+    const vrf = vrfIn(record) ?? place.vrf
     // A network may contain a list of its hosts, which becomes a table of its own. Other nested values stay cells.
     const nested = Object.keys(record).filter(name => recordsIn(record[name]).length > 0)
-    for (const name of nested) collect(name, record[name], depth + 1, lists)
-    list.push(
+    for (const name of nested)
+      collect(record[name], { path: [...place.path, name], depth: place.depth + 1, vrf }, found)
+    const cells =
       nested.length === 0
         ? record
-        : { ...record, ...Object.fromEntries(nested.map(name => [name, null])) },
-    )
+        : Object.fromEntries(Object.entries(record).filter(([name]) => !nested.includes(name)))
+    list.objects.push(isFilled(vrf) ? { ...cells, ...vrf } : cells)
   }
+  return true
+}
+
+function collectBelow(value: object, { path, depth, vrf: outer }: Place, found: Found): boolean {
+  const own = isObject(value) ? vrfIn(value) : null
+  const pathTo = (name: string): readonly string[] =>
+    Array.isArray(value) ? path : [...path, name]
+  const entries = Object.entries(value)
+  const unread = entries.filter(
+    ([name, inner]) =>
+      !collect(inner, { path: pathTo(name), depth: depth + 1, vrf: own ?? outer }, found),
+  )
+  if (unread.length === entries.length) return false
+  for (const [name, inner] of unread)
+    if (isFilled(inner) && !Object.hasOwn(own ?? {}, name) && !PAGING.test(name))
+      found.unreadKeys.add(pathTo(name).join('.') || `[${name}]`)
+  return true
+}
+
+/** The object's VRF, under its key. */
+function vrfIn(object: JsonObject): JsonObject | null {
+  const key = Object.keys(object).find(name => VRF_KEY.test(name))
+  const name = key === undefined ? null : object[key]
+  const isName = isFilled(name) && (typeof name !== 'object' || (isObject(name) && 'name' in name))
+  return key !== undefined && isName ? { [key]: name } : null
 }
 
 /** Accepts `[{ip}]` and `{web1: {ip}}`. @returns an empty list for anything else */

@@ -2,7 +2,7 @@
 import { readAddress } from '../address-cell.js'
 import { excerptOf } from '../fitting.js'
 import { readMac } from '../mac-cell.js'
-import type { RowEmitter } from '../rows.js'
+import type { RowEmitter } from '../row-emitter.js'
 import { DhcpSettings, type Setting } from './dhcp-settings.js'
 import type { TextFormat } from './format.js'
 import { readLists } from './json.js'

@@ -11,7 +11,8 @@ import { aggregateMarker, rangeMarker, storedFieldsOf } from '../../lib/index.js
 import { readAddress } from '../address-cell.js'
 import { cidrOf } from '../cidr-cell.js'
 import { prefixContaining } from '../plan/networks.js'
-import type { Held, RowEmitter } from '../rows.js'
+import type { RowEmitter } from '../row-emitter.js'
+import type { Held } from '../rows.js'
 import { firstAtOrAfter } from '../sorted.js'
 import type { NetboxNumbers } from './netbox-numbers.js'
 import {

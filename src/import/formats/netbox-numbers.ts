@@ -6,7 +6,8 @@ import {
   qualifiedPoolName,
   VID_MAX,
 } from '../../lib/index.js'
-import type { NumberItem, RowEmitter, VlanReference } from '../rows.js'
+import type { RowEmitter } from '../row-emitter.js'
+import type { NumberItem, VlanReference } from '../rows.js'
 import {
   commonFieldsOf,
   identityOf,

@@ -1,6 +1,6 @@
 // NetBox API data as collected by `ipam import --from-netbox`: one list per endpoint, with empty values omitted.
 import { referencePaths, storedFieldsOf } from '../../lib/index.js'
-import type { RowEmitter } from '../rows.js'
+import type { RowEmitter } from '../row-emitter.js'
 import type { TextFormat } from './format.js'
 import { parseJson } from './json-values.js'
 import { addressSpaceReaders } from './netbox-addresses.js'

@@ -2,7 +2,7 @@
 import { readAddress } from '../address-cell.js'
 import { type DayOrder, inferDayOrder, readDateCell } from '../date-cell.js'
 import { readMac } from '../mac-cell.js'
-import type { RowEmitter } from '../rows.js'
+import type { RowEmitter } from '../row-emitter.js'
 import type { TextFormat } from './format.js'
 
 const IP = '(\\d{1,3}(?:\\.\\d{1,3}){3})'

@@ -17,12 +17,12 @@ export const nipap: TableFormat = {
   read(lines, rows) {
     const firstDataRow = findHeaderRow(lines, isDataRow)?.row ?? 0
     for (const { row, cells } of lines) {
-      const [vrf, prefix = '', typeText = '', node, order, customer, description] =
+      const [vrf, prefix = '', typeText = '', node, order, customer, description, ...others] =
         cells.map(textOf)
       const type = normalizeWord(typeText)
       const cidr = cidrOf(prefix)
       if (cidr === null || !types.has(type)) {
-        if (prefix !== '' && row > firstDataRow)
+        if (types.has(type) || (prefix !== '' && row > firstDataRow))
           rows.refuse(row, 'network', prefix, 'it is not a prefix of a known type')
         continue
       }
@@ -32,6 +32,9 @@ export const nipap: TableFormat = {
       }
       const common = { vrf: vrf || null, description: description || null, customFields }
       const ip = readAddress(prefix.split('/')[0] ?? '')
+      if (node && type !== 'host') rows.unreadKeys.add('column 4')
+      for (const [at, text] of others.entries())
+        if (text !== '') rows.unreadKeys.add(`column ${cells.length - others.length + at + 1}`)
       if (type === 'host' && ip !== null)
         rows.address(row, { ...common, ip, hostname: node || null, owner: customer || null })
       else

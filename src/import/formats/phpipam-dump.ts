@@ -2,8 +2,11 @@
 // A `Record` is one table row, and its `row` is its line number in the dump.
 import { formatAddress } from '../../ledger/index.js'
 import { cidrOf } from '../cidr-cell.js'
-import type { RowEmitter } from '../rows.js'
+import { NameList } from '../name-list.js'
+import type { RowEmitter } from '../row-emitter.js'
+import type { Fields } from '../rows.js'
 import { statusOf } from '../status-words.js'
+import { readVlan } from '../vlan-cell.js'
 import type { TextFormat } from './format.js'
 import { type Record, tablesOf } from './sql.js'
 
@@ -24,6 +27,9 @@ const builtInStates: { readonly [id: string]: string } = {
   3: 'reserved',
   4: 'dhcp',
 }
+
+/** Columns that only link rows. */
+const INTERNAL = /^(?:id|masterSubnetId)$/
 
 export const phpipamDump: TextFormat = {
   kind: 'phpipam-dump',
@@ -47,9 +53,11 @@ export const phpipamDump: TextFormat = {
         type: 'vrf',
         name: vrf.get('name') ?? '',
         description: vrf.get('description'),
+        customFields: filled({ rd: vrf.get('rd') }),
       })
     const vrfOf = (subnet?: Record) =>
       lookups.vrfs.get(subnet?.get('vrfId') ?? '')?.get('name') ?? null
+    const unusedVlans = new Set<Record | undefined>(lookups.vlans.values())
     for (const subnet of subnets.values()) {
       const description = subnet.get('description')
       const cidr = cidrOf(
@@ -60,12 +68,14 @@ export const phpipamDump: TextFormat = {
         continue
       }
       const section = lookups.sections.get(subnet.get('sectionId') ?? '')?.get('name')
-      const vlan = lookups.vlans.get(subnet.get('vlanId') ?? '')?.get('number')
+      const vlan = lookups.vlans.get(subnet.get('vlanId') ?? '')
+      unusedVlans.delete(vlan)
       rows.network(subnet.row, {
         vrf: vrfOf(subnet),
         cidr,
         description,
-        vlanId: vlan === undefined ? null : Number(vlan),
+        vlanId: vlan?.fields.parse('number', text => readVlan(text).id) ?? null,
+        customFields: filled({ vlan_name: vlan?.get('name') }),
         location: locations.get(subnet.get('location') ?? '')?.get('name') ?? null,
         tags: section ? [`section=${section}`] : [],
       })
@@ -77,8 +87,32 @@ export const phpipamDump: TextFormat = {
       const state = address.get('state') ?? '2'
       const statusText = states.get(state)?.get('type') ?? builtInStates[state] ?? 'used'
       readAddressRecord(address, { vrf: vrfOf(subnet), word: statusText, devices, subnet }, rows)
+      noteUnread('ipaddresses', [address], rows)
     }
+    noteUnusedVlans(unusedVlans, rows)
+    for (const [table, records] of tables)
+      if (table !== 'ipaddresses' && table !== 'ipTags') noteUnread(table, records, rows)
   },
+}
+
+function noteUnusedVlans(vlans: Iterable<Record | undefined>, rows: RowEmitter): void {
+  const list = new NameList('VLANs that are left out, as no network has them')
+  for (const vlan of vlans) list.add(`${vlan?.get('number')} ${vlan?.get('name') ?? ''}`)
+  rows.notes.push(...list.notes)
+}
+
+/** phpIPAM writes 0 for what is not set. */
+function noteUnread(table: string, records: readonly Record[], rows: RowEmitter): void {
+  for (const { fields } of records)
+    for (const name of fields.takeUnread())
+      if (!INTERNAL.test(name) && fields.all.get(name) !== '0')
+        rows.unreadKeys.add(`${table}.${name}`)
+}
+
+function filled(values: { readonly [name: string]: string | null | undefined }): Fields {
+  return Object.fromEntries(
+    Object.entries(values).flatMap(([name, text]) => (text ? [[name, text]] : [])),
+  )
 }
 
 type AddressContext = {
@@ -115,7 +149,7 @@ function readAddressRecord(
     description,
     owner: address.get('owner'),
     tags: status === 'used' ? [] : [`status=${status ?? statusText}`],
-    customFields: device ? { device } : {},
+    customFields: filled({ device, port: address.get('port') }),
   })
 }
 

@@ -12,7 +12,8 @@ import { IMPORTED_TAG, isFailure } from '../../lib/index.js'
 import { readAddress } from '../address-cell.js'
 import { cidrOf } from '../cidr-cell.js'
 import { excerptOf } from '../fitting.js'
-import type { Fields, NetworkItem, RangeItem, RowEmitter } from '../rows.js'
+import type { RowEmitter } from '../row-emitter.js'
+import type { Fields, NetworkItem, RangeItem } from '../rows.js'
 
 /** A range's first and last address as written in the file, not yet validated. */
 export type RawRange = { readonly row: number; readonly first: string; readonly last: string }

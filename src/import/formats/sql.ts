@@ -1,11 +1,12 @@
 // Extracts the rows of selected tables from mysqldump output.
-import type { RowEmitter } from '../rows.js'
+import type { RowEmitter } from '../row-emitter.js'
+import { ReadFields } from './read-fields.js'
 
 /** One table row; `row` is its line number in the dump. */
 export class Record {
   constructor(
     readonly row: number,
-    readonly fields: ReadonlyMap<string, string>,
+    readonly fields: ReadFields,
   ) {}
 
   /** @returns null if the value is NULL or empty */
@@ -56,7 +57,13 @@ export function tablesOf(
         const row = lineAt(from + offset)
         if (texts?.length !== names.length)
           rows.unread(row, `${table}: ${body.slice(offset, offset + 100)}`)
-        else records.push(new Record(row, new Map(names.map((name, n) => [name, texts[n] ?? '']))))
+        else
+          records.push(
+            new Record(
+              row,
+              new ReadFields(new Map(names.map((name, n) => [name, texts[n] ?? '']))),
+            ),
+          )
       }
     }
   }

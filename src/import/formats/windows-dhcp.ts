@@ -2,7 +2,7 @@
 import { readAddress } from '../address-cell.js'
 import { readDateCell } from '../date-cell.js'
 import { readMac } from '../mac-cell.js'
-import type { RowEmitter } from '../rows.js'
+import type { RowEmitter } from '../row-emitter.js'
 import type { TextFormat } from './format.js'
 import { addScope, type RawRange } from './scopes.js'
 import { type Element, parseXml } from './xml.js'

@@ -2,7 +2,7 @@
 import { formatAddress } from '../../ledger/index.js'
 import { readAddress } from '../address-cell.js'
 import { excerptOf } from '../fitting.js'
-import type { RowEmitter } from '../rows.js'
+import type { RowEmitter } from '../row-emitter.js'
 import type { TextFormat } from './format.js'
 import { addRecord, RECORD_TYPE, zoneOf } from './zone-records.js'
 import { qualifiedName, statementsOf } from './zone-statements.js'
@@ -43,7 +43,8 @@ export function addNames(
     const [hostname = null, ...others] = names
     const description = others.length === 0 ? null : `also ${others.join(', ')}`
     const knownOnly = prefixLength === null || /^(?:127\.|::1$)/.test(ip)
-    if (zone === null) rows.address(row, { ip, hostname, description, prefixLength, knownOnly })
+    const mask = prefixLength !== null && ({ prefixLength, hasZoneMask: true } as const)
+    if (zone === null) rows.address(row, { ip, hostname, description, knownOnly, ...mask })
     else rows.address(row, { ip, knownOnly, dns: { zone, names } })
   }
 }

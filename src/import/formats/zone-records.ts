@@ -1,7 +1,8 @@
 // The zone of a zone file and its records, for a zone that exists here or is asked for.
 import { isUtf8 } from 'node:buffer'
 import { dnsNameOf } from '../../ledger/index.js'
-import type { RowEmitter, ZoneItem } from '../rows.js'
+import type { RowEmitter } from '../row-emitter.js'
+import type { ZoneItem } from '../rows.js'
 import { qualifiedName, type Statement } from './zone-statements.js'
 
 export const RECORD_TYPE = /^(?:CNAME|MX|SRV|TXT)$/

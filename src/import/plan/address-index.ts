@@ -32,6 +32,12 @@ export class AddressIndex {
     return at
   }
 
+  has(vrf: string, { family, value }: Address): boolean {
+    const start = Number(value & PAGE_MASK) * INDEXES
+    const page = this.#spaceOf(vrf, family).pages.get(value >> PAGE_BITS) ?? []
+    return (page[firstAtOrAfter(page, start, entry => entry)] ?? Infinity) < start + INDEXES
+  }
+
   /** The indexed addresses in the range, in ascending order. */
   within(vrf: string, family: Family, { first, last }: AddressRange): bigint[] {
     const space = this.#spaceOf(vrf, family)

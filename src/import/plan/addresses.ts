@@ -24,6 +24,7 @@ import { ROWS_MAX } from '../limits.js'
 import type { PackedRows } from '../packed-rows.js'
 import { tooLarge } from '../refusal.js'
 import type { AddressItem, ItemRow, RangeItem, ReservationItem } from '../rows.js'
+import { emptyAddress } from '../rows.js'
 import { AddressIndex, ascending } from './address-index.js'
 import { forFixedAddress, isScopeItem, leaseVerdict } from './dhcp.js'
 import { type HolderPlanner, withStoredHolders } from './holders.js'
@@ -35,7 +36,7 @@ import {
 } from './implied-networks.js'
 import { addressFrom, compareAddress } from './merge-fields.js'
 import { NamedRangePlanner } from './named-ranges.js'
-import type { EnclosingNetwork, NetworkPlanner, NewNetwork } from './networks.js'
+import type { EnclosingNetwork, NetworkPlanner } from './networks.js'
 import {
   checkAgainstAllocations,
   holderWords,
@@ -46,7 +47,7 @@ import {
 import type { PrefixPlanner } from './prefixes.js'
 import { PlannedRanges, splitAroundHoles } from './ranges.js'
 import { withRequiredFields } from './required-fields.js'
-import { claimStep, networkStep, reserveStep } from './steps.js'
+import { claimStep, reserveStep } from './steps.js'
 import type { Holder, MergeMode, PlannedRow, PlanningState, Step } from './types.js'
 import {
   addVerdict,
@@ -88,8 +89,6 @@ export class AddressPlanner {
 
   /** Yields its rows one by one, as a range may be cut into very many pieces. @throws FileRefused */
   *plan(at: number, wanted: ItemRow, vrf: string, item: Item): Generator<PlannedRow> {
-    const made = this.implied.made.get(at)
-    if (made !== undefined) yield this.#networkRow(wanted, made.network, made.isGuess)
     const first = firstAddressOf(item)
     const network = this.networks.at(vrf, first)
     if (network === null && !this.implied.staysOutside(vrf, item, first))
@@ -99,6 +98,21 @@ export class AddressPlanner {
     else if (item.type !== 'range')
       yield plannedRow(wanted, this.#planSingle(at, wanted, vrf, item, first, network))
     else if (network !== null) yield* this.#planRange(wanted, vrf, item, network)
+  }
+
+  /** Whether it could be handed out, after the rows planned so far. */
+  isFree(vrf: string, address: Address): boolean {
+    const { family, value } = address
+    const range = { first: value, last: value }
+    const network = this.#index.has(vrf, address) ? null : this.networks.at(vrf, address)
+    return (
+      network !== null &&
+      whyNotUsable(address, network.cidr) === null &&
+      this.networks.gatewayOf(network) !== value &&
+      (this.#ranges.get(`${vrf} ${family}`)?.rowAt(range) ?? null) === null &&
+      this.prefixes.blockAt(vrf, network.cidr, range) === null &&
+      this.networks.holderAt(vrf, family, range, network) === undefined
+    )
   }
 
   #planSingle(
@@ -111,8 +125,6 @@ export class AddressPlanner {
   ): Verdict {
     const unusable = network && whyNotUsable(address, network.cidr)
     if (unusable !== null) return refused(unusable)
-    if (network !== null && item.type === 'address' && item.vlanId !== null)
-      this.implied.addVlan(vrf, network, item.vlanId)
     const seenAt = this.#index.add(vrf, address, at)
     if (seenAt !== at) return verdictForDuplicate(this.rows.at(seenAt) as ItemRow, wanted)
     if (item.type !== 'address') return this.#planAddress(vrf, item, address, network)
@@ -156,17 +168,6 @@ export class AddressPlanner {
     return refused(`its network ${formatCidr(cidr)} cannot be made: ${conflict?.reason}`)
   }
 
-  #networkRow({ row, sheet }: ItemRow, made: NewNetwork, isGuess: boolean): PlannedRow {
-    const guess = isGuess ? '; its size is a guess' : ''
-    const verdict = addVerdict(
-      networkStep(made),
-      `for addresses that lie in no network yet${guess}`,
-    )
-    const { result, reason, step } = withRequiredFields(this.state, verdict)
-    const rowFields = { row, sheet, type: 'network', value: made.command.cidr } as const
-    return { ...rowFields, result, reason, step, changes: [], cells: null }
-  }
-
   #planAddress(
     vrf: string,
     item: AddressItem | ReservationItem,
@@ -175,17 +176,18 @@ export class AddressPlanner {
   ): Verdict {
     const range = { first: address.value, last: address.value }
     const holder = this.networks.holderAt(vrf, address.family, range, network)
-    const atGateway = network !== null && gatewayOf(network) === address.value
-    const isHost =
-      item.type === 'address' && (item.isHost ?? item.shared) && this.state.hasModelVersion
-    const isAllocatedGateway = atGateway && holder?.kind === 'allocation'
-    if (item.type === 'address' && network !== null && !isHost && !isAllocatedGateway) {
-      const asGateway = this.#planGateway(vrf, item, address, network)
-      if (asGateway !== null) return asGateway
+    const atGateway = network !== null && this.networks.gatewayOf(network) === address.value
+    // A gateway cannot be reserved.
+    if (atGateway && item.type === 'reservation')
+      return this.#planAddress(vrf, asAddress(item), address, network)
+    if (atGateway && item.type === 'address' && holder?.kind !== 'allocation') {
+      if (!isHostAtGateway(item)) return unchangedVerdict(gatewayReason(network))
+      if (!this.state.hasModelVersion)
+        return leftOut(`${gatewayReason(network)}; it needs every node upgraded`)
     }
     const blockRow = network && this.prefixes.blockAt(vrf, network.cidr, range)
     if (blockRow !== null) return refused(`it lies in the block of row ${blockRow}`)
-    if (holder === undefined || (isHost && holder.kind === 'gateway')) {
+    if (holder === undefined || holder.kind === 'gateway') {
       if (item.type === 'reservation') return this.#add(reserveStep(vrf, item))
       if (network === null)
         return this.#add(
@@ -209,38 +211,6 @@ export class AddressPlanner {
 
   #add(step: Step, reason: string | null = null): Verdict {
     return withRequiredFields(this.state, addVerdict(step, reason))
-  }
-
-  /** A gateway gets no allocation, whether the file or the network marks it as one. @returns null for other hosts */
-  #planGateway(
-    vrf: string,
-    item: AddressItem,
-    address: Address,
-    network: EnclosingNetwork,
-  ): Verdict | null {
-    const isMarked = item.isGateway && this.implied.isGateway(vrf, network, address)
-    const cidr = () => formatCidr(network.cidr)
-    if ('known' in network) {
-      const { id, subnet } = network.known
-      if (subnet?.gateway === address.value)
-        return unchangedVerdict(`it is the gateway of ${cidr()}`)
-      if (!isMarked || (subnet?.gateway ?? null) !== null) return null
-      const set = { gateway: item.ip }
-      const command = { type: 'subnet.update', id, ifRevision: null, set } as const
-      return changeVerdict({ phase: 'address', command }, [
-        { field: `gateway of ${cidr()}`, from: null, to: item.ip },
-      ])
-    }
-    const { made } = network
-    const { subnet, description } = made.command
-    if (subnet.gateway !== item.ip && (!isMarked || subnet.gateway !== null)) return null
-    const gatewayNote = item.hostname === null ? null : `gateway ${item.hostname}`
-    made.command = {
-      ...made.command,
-      description: [description, gatewayNote].filter(Boolean).join('\n') || null,
-      subnet: { ...subnet, gateway: item.ip },
-    }
-    return unchangedVerdict(`it becomes the gateway of ${cidr()}, not a host`)
   }
 
   /** Splits the range around addresses that have their own rows. @returns one row per piece */
@@ -291,7 +261,7 @@ export class AddressPlanner {
     const sorted = this.#index.within(vrf, network.cidr.family, range)
     this.#holeCount += sorted.length
     if (this.#holeCount > ROWS_MAX) throw tooLarge('has too many ranges that overlap')
-    const value = gatewayOf(network)
+    const value = this.networks.gatewayOf(network)
     if (value === null) return sorted
     return sorted.includes(value) ? sorted : [...sorted, value].sort(ascending)
   }
@@ -329,10 +299,34 @@ function withMask(item: AddressItem, network: Cidr): AddressItem {
   return { ...item, customFields: { mask_length: prefixLength, ...customFields } }
 }
 
-function gatewayOf(network: EnclosingNetwork): bigint | null {
-  if ('known' in network) return network.known.subnet?.gateway ?? null
-  const { gateway } = network.made.command.subnet
-  return gateway === null ? null : addressFrom(gateway).value
+/** A gateway is allocated too if there is anything to keep about it. It is never a lease. */
+function isHostAtGateway(item: AddressItem): boolean {
+  const { hostname, mac, description, owner, deviceType, location, expiresMs, tags, customFields } =
+    item
+  const details = [
+    hostname,
+    mac,
+    description,
+    owner,
+    deviceType,
+    location,
+    expiresMs,
+    ...tags,
+    ...Object.keys(customFields),
+  ]
+  const isLease = tags.includes(IMPORTED_TAG) && expiresMs !== null
+  return item.isHost ?? item.shared ?? (!isLease && details.some(value => value !== null))
+}
+
+function asAddress({ ip, description, expiresMs = null, details }: ReservationItem): AddressItem {
+  return { ...emptyAddress, ...details, ip, description, expiresMs }
+}
+
+function gatewayReason(network: EnclosingNetwork): string {
+  const cidr = formatCidr(network.cidr)
+  return 'made' in network
+    ? `it becomes the gateway of ${cidr}, not a host`
+    : `it is the gateway of ${cidr}`
 }
 
 function verdictForExisting(
@@ -367,7 +361,7 @@ function nameIn(item: ItemRow['item']): string {
   return hostname ?? description?.split('\n')[0] ?? 'nameless'
 }
 
-/** The verdict for an address that is a gateway, is reserved, or is on hold after its release. */
+/** The verdict for an address that is reserved, or is on hold after its release. */
 function verdictForUnavailable(
   kind: Exclude<Holder['kind'], 'allocation'>,
   { type }: Item,

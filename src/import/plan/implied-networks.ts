@@ -1,13 +1,15 @@
-// What a file's addresses say about their networks: masks, VLANs and gateways. It is decided from all rows, so that
-// their order changes nothing.
+// The networks that a file's addresses need, or name by their masks. They are decided from all rows, so that their order
+// changes nothing.
 import {
   type Address,
   addressBits,
   type Cidr,
+  dhcpOf,
+  formatAddress,
   formatCidr,
   isSingleAddress,
   networkRange,
-  usableRange,
+  rangeContains,
 } from '../../ledger/index.js'
 import { OTHER_ROWS_MAX } from '../limits.js'
 import type { PackedRows } from '../packed-rows.js'
@@ -16,15 +18,20 @@ import type { AddressItem, NamedRangeItem, RangeItem, ReservationItem } from '..
 import { addressFrom } from './merge-fields.js'
 import {
   type EnclosingNetwork,
+  isContainerSized,
+  mayBeGateway,
   type NetworkPlanner,
   type NewNetwork,
   prefixContaining,
 } from './networks.js'
 import { checkAgainstAllocations } from './overlaps.js'
 import type { PlanOptions } from './types.js'
+import { NOT_GRANTED } from './verdict.js'
 import type { VrfPlanner } from './vrfs.js'
 
 export type PlacedItem = AddressItem | RangeItem | NamedRangeItem | ReservationItem
+export const placedTypes = ['address', 'reservation', 'range', 'named-range'] as const
+type Made = { readonly network: NewNetwork; readonly isGuess: boolean; readonly reason: string }
 /** `at` is the index of the first row that needs the network. */
 type Need = { readonly at: number; readonly vrf: string } & ReturnType<typeof networkFor>
 
@@ -34,12 +41,13 @@ const NAMED_IN_NOTE_MAX = 5
 
 export class ImpliedNetworks {
   /** By the index of the first row that needs it. */
-  readonly made = new Map<number, { readonly network: NewNetwork; readonly isGuess: boolean }>()
+  readonly made = new Map<number, Made>()
+  /** Likewise, the subnets whose addresses stay in the network around them. */
+  readonly notMade = new Map<number, { readonly cidr: string; readonly reason: string }>()
   /** How many addresses were left out as they lie in no network. */
   leftOutCount = 0
-  /** These two are by VRF and CIDR. Of several gateways, the lowest counts. */
-  readonly #gateways = new Map<string, bigint>()
-  readonly #vlans = new Map<string, { network: EnclosingNetwork; ids: Set<number> }>()
+  /** Whether any row names a gateway or a VLAN. */
+  hasFacts = false
 
   constructor(
     readonly networks: NetworkPlanner,
@@ -49,24 +57,14 @@ export class ImpliedNetworks {
 
   /** Plans the networks that the file's masks give, and then guesses for what is left. @throws FileRefused */
   *plan(rows: PackedRows): Generator<null> {
-    let { needs, gateways } = yield* this.#survey(rows)
+    let needs = yield* this.#survey(rows)
     const stated = needs.filter(need => !need.isGuess && !isSingleAddress(need.cidr))
     for (const need of stated) yield this.#make(need)
-    if (stated.length > 0 && stated.length < needs.length) ({ needs } = yield* this.#survey(rows))
-    for (const need of needs.sort(
-      (one, other) => one.cidr.prefixLength - other.cidr.prefixLength,
-    )) {
+    if (stated.length > 0 && stated.length < needs.length) needs = yield* this.#survey(rows)
+    for (const need of needs) {
       const { family, first: value, prefixLength } = need.cidr
       const around = this.networks.at(need.vrf, { family, value })
       yield around !== null && around.cidr.prefixLength <= prefixLength ? null : this.#make(need)
-    }
-    for (const { vrf, address } of gateways) {
-      const network = this.networks.at(vrf, address)
-      yield null
-      if (network === null || address.value < usableRange(network.cidr).first) continue
-      const key = keyOf(vrf, network)
-      if (address.value <= (this.#gateways.get(key) ?? address.value))
-        this.#gateways.set(key, address.value)
     }
   }
 
@@ -81,70 +79,111 @@ export class ImpliedNetworks {
     return holder?.kind === 'allocation'
   }
 
-  isGateway(vrf: string, network: EnclosingNetwork, { value }: Address): boolean {
-    return this.#gateways.get(keyOf(vrf, network)) === value
-  }
-
-  addVlan(vrf: string, network: EnclosingNetwork, id: number): void {
-    const key = keyOf(vrf, network)
-    this.#vlans.set(key, { network, ids: (this.#vlans.get(key)?.ids ?? new Set<number>()).add(id) })
-  }
-
-  /** After the last row: gives each new network the VLAN on which its addresses agree. @returns notes on the file */
+  /** After the last row. @returns notes on the file */
   finish(): string[] {
-    const disputed: Cidr[] = []
-    for (const { network, ids } of this.#vlans.values()) {
-      const [vlanId = null] = ids
-      const { subnet } = 'made' in network ? network.made.command : network.known
-      if (ids.size === 1 && 'made' in network && subnet?.vlanId === null) {
-        const { command } = network.made
-        network.made.command = { ...command, subnet: { ...command.subnet, vlanId } }
-      } else if (ids.size > 1 || subnet?.vlanId !== vlanId) disputed.push(network.cidr)
-    }
     const guessed = [...this.made.values()].filter(one => one.isGuess).map(one => one.network.cidr)
     return [
       guessed.length > 0 &&
         `Networks that are guessed, as the file gives no mask for them: ${listOf(guessed)}. If they are wrong, create the right ones first, or import the addresses without a network (--outside).`,
       this.leftOutCount > 0 &&
         `Addresses that are left out, as they lie in no known network: ${this.leftOutCount}. Create their networks first, or import them without a network (--outside).`,
-      disputed.length > 0 &&
-        `The VLANs of the addresses in ${listOf(disputed)} are left out, as they differ from each other or from the network's.`,
     ].filter(note => note !== false)
   }
 
-  /** Finds the networks needed by rows that lie in none so far, and the addresses that are marked as gateways. */
-  *#survey(rows: PackedRows) {
+  /** Finds the networks needed by rows that lie in none so far, or in a larger one. The largest come first. */
+  *#survey(rows: PackedRows): Generator<null, Need[]> {
     const needs = new Map<string, Need>()
-    const gateways: { readonly vrf: string; readonly address: Address }[] = []
     /** Spares the neighbours of a row their look-up. */
     let coveredKey = ''
-    for (const [at, row] of rows.ofType('address', 'reservation', 'range', 'named-range')) {
+    for (const [at, row] of rows.ofType(...placedTypes)) {
       yield null
       const item = row.item as PlacedItem
       const [vrf, address] = [this.vrfs.nameHere(item.vrf), firstAddressOf(item)]
-      if (item.type === 'address' && item.isGateway) gateways.push({ vrf, address })
+      this.hasFacts ||= Boolean(
+        item.gateway ?? item.vlanId ?? ('isGateway' in item && item.isGateway),
+      )
       if (item.type === 'address' && item.knownOnly) continue
       const { cidr, isGuess } = networkFor(item, address)
       const key = `${vrf} ${cidr.family} ${cidr.first}/${cidr.prefixLength} ${isGuess}`
       if (key === coveredKey || needs.has(key)) continue
       const around = this.networks.at(vrf, address)
-      if (around !== null && around.cidr.prefixLength <= cidr.prefixLength) coveredKey = key
-      if (around !== null || this.staysOutside(vrf, item, address)) continue
+      const length = around?.cidr.prefixLength ?? Number.POSITIVE_INFINITY
+      if (length === cidr.prefixLength || (isGuess && length < cidr.prefixLength)) coveredKey = key
+      const isNeeded =
+        around === null
+          ? !this.staysOutside(vrf, item, address)
+          : !isGuess && this.#namesSubnet(item, cidr, around)
+      if (!isNeeded) continue
       if (needs.set(key, { at, vrf, cidr, isGuess }).size > OTHER_ROWS_MAX)
         throw tooLarge(`needs more than ${OTHER_ROWS_MAX} networks`)
     }
-    return { needs: [...needs.values()], gateways }
+    return [...needs.values()].sort((one, other) => one.cidr.prefixLength - other.cidr.prefixLength)
+  }
+
+  /** Whether the item's mask names a network inside the one that it would otherwise join. */
+  #namesSubnet(item: PlacedItem, cidr: Cidr, around: EnclosingNetwork): boolean {
+    if (cidr.prefixLength <= around.cidr.prefixLength || isSingleAddress(cidr)) return false
+    if ('outside' in item || 'hasZoneMask' in item) return false
+    if ('customFields' in item && 'mask_length' in item.customFields) return false
+    if (!('hasOwnMask' in item && item.hasOwnMask) || isContainerSized(around.cidr)) return true
+    // On a wire that exists, `10.0.0.5/28` is how that one host is set up.
+    return (
+      'made' in around ||
+      (around.known.subnet?.gateway ?? around.known.subnet?.vlanId ?? null) === null
+    )
   }
 
   #make({ at, vrf, cidr, isGuess }: Need): null {
-    if (checkAgainstAllocations(this.networks.state, vrf, cidr)?.result === 'refused') return null
-    const subnet = { gateway: null, vlanId: null, location: null, customFields: {} }
+    const around = this.networks.enclosing(vrf, cidr)
+    const outer = around && this.networks.gatewayOf(around)
+    // The ledger moves a gateway into the new network, if that names it too.
+    const isInside =
+      outer !== null && rangeContains(networkRange(cidr), { first: outer, last: outer })
+    const gateway = isInside ? formatAddress(cidr.family, outer) : null
+    const { state } = this.networks
+    const conflict = checkAgainstAllocations(state, vrf, cidr)
+    const obstacle =
+      conflict?.result === 'refused'
+        ? conflict.reason
+        : around &&
+          (state.mayManage(vrf, cidr) ? whyNotDivided(around, cidr, gateway) : NOT_GRANTED)
+    if (obstacle !== null) {
+      if (around !== null) this.notMade.set(at, { cidr: formatCidr(cidr), reason: obstacle })
+      return null
+    }
+    const subnet = { gateway, vlanId: null, location: null, customFields: {} }
     const fields = { vrf, cidr: formatCidr(cidr), description: null, tags: [], subnet }
     const network = { cidr, command: { type: 'subnet.create', ...fields } as const }
     this.networks.add(vrf, network)
-    this.made.set(at, { network, isGuess })
+    this.made.set(at, { network, isGuess, reason: reasonFor(isGuess, around, gateway) })
     return null
   }
+}
+
+/** A wrong mask in a sheet must not take a living network apart. @param gateway that of `around`, if it lies in `cidr` */
+function whyNotDivided(
+  around: EnclosingNetwork,
+  cidr: Cidr,
+  gateway: string | null,
+): string | null {
+  const name = formatCidr(around.cidr)
+  if ('known' in around && dhcpOf(around.known) !== null)
+    return `DHCP serves ${name}, in which it lies`
+  if (gateway === null) return null
+  const mayMove =
+    ('made' in around || isContainerSized(around.cidr)) && mayBeGateway(addressFrom(gateway), cidr)
+  return mayMove ? null : `it would take the gateway of ${name}`
+}
+
+function reasonFor(
+  isGuess: boolean,
+  around: EnclosingNetwork | null,
+  gateway: string | null,
+): string {
+  if (around === null)
+    return `for addresses that lie in no network yet${isGuess ? '; its size is a guess' : ''}`
+  const name = formatCidr(around.cidr)
+  return `the file names it inside ${name}${gateway === null ? '' : `; it takes the gateway of ${name}`}`
 }
 
 export function firstAddressOf(item: PlacedItem): Address {
@@ -162,9 +201,7 @@ export function networkFor(item: PlacedItem, first: Address) {
   return { cidr, isGuess: cidr.prefixLength !== stated }
 }
 
-const keyOf = (vrf: string, { cidr }: EnclosingNetwork) => `${vrf} ${formatCidr(cidr)}`
-
-function listOf(cidrs: Cidr[]): string {
+export function listOf(cidrs: Cidr[]): string {
   cidrs.sort((one, other) => Number(one.first - other.first))
   const named = cidrs.slice(0, NAMED_IN_NOTE_MAX).map(formatCidr).join(', ')
   return cidrs.length > NAMED_IN_NOTE_MAX ? `${named} … (${cidrs.length})` : named

@@ -2,7 +2,7 @@
 // default) sets only empty fields, `overwrite` sets all that differ, and `keep` sets none.
 import type { Allocation, Command, CustomFields, Network, Range } from '../../ledger/index.js'
 import { formatAddress, isShared, parseAddress } from '../../ledger/index.js'
-import { FIELDS_MAX, TAGS_MAX } from '../fitting.js'
+import { FIELDS_MAX, keyOfTag, storableTags } from '../fitting.js'
 import type { AddressItem, NamedRangeItem, NetworkItem } from '../rows.js'
 import type { FieldChange, MergeMode } from './types.js'
 
@@ -33,10 +33,21 @@ export class Comparison {
     else this.kept.push(`${name} is ${oneLine(stored)} here and ${oneLine(imported)} in the file`)
   }
 
+  /** A key has only one value, so another one replaces it or is left out. */
   tags(stored: readonly string[], imported: readonly string[]): void {
-    const added = imported.filter(tag => !stored.includes(tag))
-    if (added.length === 0 || this.mergeMode === 'keep') return
-    this.set.tags = [...stored, ...added]
+    if (this.mergeMode === 'keep') return
+    const [tags, added]: [string[], string[]] = [[...stored], []]
+    for (const tag of imported.filter(one => !stored.includes(one))) {
+      const at = stored.findIndex(one => keyOfTag(one) === keyOfTag(tag))
+      const old = stored[at]
+      if (old === undefined) added.push(tag)
+      else if (this.#shouldWrite(false)) {
+        this.set.tags = tags.fill(tag, at, at + 1)
+        this.#recordChange('tags', old, tag)
+      } else this.kept.push(`a tag is ${oneLine(old)} here and ${oneLine(tag)} in the file`)
+    }
+    if (added.length === 0) return
+    this.set.tags = [...tags, ...added]
     this.#recordChange('tags', null, added.join(', '))
   }
 
@@ -96,7 +107,7 @@ export function joinNetworks(earlier: NetworkItem, later: NetworkItem): NetworkI
   return {
     ...((earlier.vlanId ?? later.vlanId) === later.vlanId ? later : withoutVlan),
     ...Object.fromEntries(Object.entries(earlier).filter(([, value]) => value !== null)),
-    tags: [...new Set([...earlier.tags, ...later.tags])].slice(0, TAGS_MAX),
+    tags: storableTags([...earlier.tags, ...later.tags]),
     customFields: Object.fromEntries(
       Object.entries({ ...later.customFields, ...earlier.customFields }).slice(0, FIELDS_MAX),
     ),
@@ -108,6 +119,7 @@ export function differingFields(joined: NetworkItem, row: NetworkItem): string[]
   const fields = ['gateway', 'vlanId', 'location', 'description'] as const
   return [
     ...fields.filter(name => row[name] !== null && row[name] !== joined[name]),
+    ...row.tags.filter(tag => !joined.tags.includes(tag)).map(keyOfTag),
     ...Object.keys(row.customFields).filter(
       name => row.customFields[name] !== joined.customFields[name],
     ),

@@ -11,13 +11,14 @@ import {
   isLinkLocalGateway,
   type Network,
   type NetworkStep,
-  networkRange,
   parseCidr,
+  usableRange,
 } from '../../ledger/index.js'
 import { isFailure } from '../../lib/index.js'
 import { OTHER_ROWS_MAX } from '../limits.js'
 import { tooLarge } from '../refusal.js'
 import { firstAtOrAfter } from '../sorted.js'
+import { addressFrom } from './merge-fields.js'
 import type { Holder, PlanningState } from './types.js'
 
 /** A network the import will create. A later row may still add a gateway to its command. */
@@ -30,6 +31,8 @@ export type EnclosingNetwork =
   | { readonly cidr: HostCidr; readonly known: Network }
   | { readonly cidr: HostCidr; readonly made: NewNetwork }
 
+const WIRE_PREFIX_LENGTH_MIN = { 4: 20, 6: 64 } as const
+
 export class NetworkPlanner {
   /** By VRF, then by CIDR. */
   readonly #newNetworks = new Map<string, Map<string, NewNetwork>>()
@@ -41,6 +44,8 @@ export class NetworkPlanner {
   #count = 0
   /** The ids of existing networks whose first and last address this import makes usable. */
   readonly madeAllUsable = new Set<number>()
+  /** The gateways that this import gives to existing networks, by their ids. */
+  readonly newGateways = new Map<number, bigint>()
 
   /** @param state what exists before the import */
   constructor(readonly state: PlanningState) {}
@@ -96,13 +101,24 @@ export class NetworkPlanner {
   }
 
   /** The most specific network around a CIDR, new or existing. */
-  around(vrf: string, { family, first: value, prefixLength }: Cidr): Cidr | undefined {
+  enclosing(vrf: string, { family, first: value, prefixLength }: Cidr): EnclosingNetwork | null {
+    const inner = this.at(vrf, { family, value })
+    if (inner === null || inner.cidr.prefixLength < prefixLength) return inner
     for (let length = prefixLength - 1; length >= 0; length--) {
-      const outer = prefixContaining({ family, value }, length)
-      const text = formatCidr(outer)
-      if (this.findPlanned(vrf, text) ?? this.state.network(vrf, text)) return outer
+      const text = formatCidr(prefixContaining({ family, value }, length))
+      const [made, known] = [this.findPlanned(vrf, text), this.state.network(vrf, text)]
+      if (made !== null) return { cidr: made.cidr, made }
+      if (known !== null) return { cidr: this.hostCidrOf(known), known }
     }
-    return undefined
+    return null
+  }
+
+  /** As it will be after the import. */
+  gatewayOf(network: EnclosingNetwork): bigint | null {
+    if ('known' in network)
+      return this.newGateways.get(network.known.id) ?? network.known.subnet?.gateway ?? null
+    const { gateway } = network.made.command.subnet
+    return gateway === null ? null : addressFrom(gateway).value
   }
 
   hostCidrOf(known: Network): HostCidr {
@@ -136,8 +152,16 @@ export function prefixContaining({ family, value }: Address, prefixLength: numbe
   return { family, first: (value >> bits) << bits, prefixLength }
 }
 
-export function mayBeGateway({ family, value }: Address, cidr: Cidr): boolean {
-  const { first, last } = networkRange(cidr)
+/** Whether it is so large that it more likely holds other networks than the hosts of one wire. */
+export function isContainerSized({
+  family,
+  prefixLength,
+}: Pick<Cidr, 'family' | 'prefixLength'>): boolean {
+  return prefixLength < WIRE_PREFIX_LENGTH_MIN[family]
+}
+
+export function mayBeGateway({ family, value }: Address, cidr: HostCidr): boolean {
+  const { first, last } = usableRange(cidr)
   return (
     (family === cidr.family && first <= value && value <= last) || isLinkLocalGateway(cidr, value)
   )

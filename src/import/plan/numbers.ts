@@ -19,6 +19,7 @@ import {
 import type { ItemRow, NetworkItem, NumberItem, PoolItem } from '../rows.js'
 import { detailsOf } from './details.js'
 import { type HolderPlanner, withStoredHolders } from './holders.js'
+import type { Labels } from './labels.js'
 import type { NumberPoolView, PlannedRow, PlanningState } from './types.js'
 import { addVerdict, plannedRow, refused, unchangedVerdict, type Verdict } from './verdict.js'
 
@@ -48,6 +49,7 @@ export class NumberPlan {
   constructor(
     state: PlanningState,
     readonly holders: HolderPlanner,
+    readonly labels: Labels,
   ) {
     this.#state = state
   }
@@ -148,7 +150,8 @@ export class NumberPlan {
       : this.#newVlans.get(`${number} ${pool}`)
     if (found === undefined || (wanted.name ?? found.name) !== found.name) return {}
     const site = siteOf(found)
-    return wanted.sites?.includes(site) === false ? {} : { vlan: { pool, number } }
+    const isThere = (name: string | null): boolean => this.labels.isSameSite(name, site)
+    return wanted.sites?.some(isThere) === false ? {} : { vlan: { pool, number } }
   }
 
   /** The group under the name of its pool, or else under a name that no pool has. */

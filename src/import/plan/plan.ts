@@ -1,14 +1,17 @@
 // Compares a file's rows with the current state and decides what an import would do for each. Writes nothing.
 
-import { DEFAULT_VRF_NAME, holdersOf } from '../../ledger/index.js'
+import { DEFAULT_VRF_NAME, holdersOf, type Network } from '../../ledger/index.js'
 import type { PackedRows } from '../packed-rows.js'
-import { emptyNetwork, type Item, type ItemRow, type NetworkItem } from '../rows.js'
+import { emptyAddress, emptyNetwork, type Item, type ItemRow, type NetworkItem } from '../rows.js'
 import { AddressPlanner } from './addresses.js'
 import { withoutServedSettings } from './dhcp.js'
 import { HolderPlanner, withStoredHolders } from './holders.js'
 import { ImpliedNetworks, type PlacedItem } from './implied-networks.js'
+import { Labels } from './labels.js'
+import { Mentions } from './mentions.js'
 import { addressFrom, compareNetwork, differingFields, joinNetworks } from './merge-fields.js'
 import { withNat } from './nat.js'
+import { NetworkFacts } from './network-facts.js'
 import { cidrFrom, mayBeGateway, NetworkPlanner } from './networks.js'
 import { NumberPlan } from './numbers.js'
 import { checkAgainstAllocations } from './overlaps.js'
@@ -21,7 +24,9 @@ import {
   addVerdict,
   changeVerdict,
   leftOut,
+  NOT_GRANTED,
   plannedRow,
+  refused,
   unchangedVerdict,
   type Verdict,
 } from './verdict.js'
@@ -55,6 +60,7 @@ export function* makePlan(
 ): Generator<PlannedRow | null> {
   const planner = new Planner(rows, state, options)
   const plannedEarly = new Map<number, readonly PlannedRow[]>()
+  yield* planner.vrfs.list(rows)
   for (const type of earlyTypes) {
     if (type === 'network') yield* planner.joinNetworkRows()
     for (const [at, row] of rows.ofType(type)) {
@@ -63,7 +69,7 @@ export function* makePlan(
       yield null
     }
   }
-  yield* planner.implied.plan(rows)
+  yield* planner.planImplied()
   // Indexing the addresses first is only needed if the file has ranges.
   const [range] = rows.ofType('range')
   for (const [at, row] of range === undefined ? [] : rows.ofType('address', 'reservation')) {
@@ -76,12 +82,20 @@ export function* makePlan(
     // A row without an item already has its result: the parser refused or skipped it.
     if (!('item' in row)) yield { changes: [], step: null, ...row }
     else if (!earlyTypes.includes(row.item.type)) yield* planner.plan(at, row)
+    if ('item' in row) planner.noteMentions(row.item)
   }
-  notes.push(...planner.implied.finish())
+  notes.push(...(yield* planner.finish()))
 }
 
 function* inTurn(...lists: Iterable<PlannedRow>[]): Generator<PlannedRow> {
   for (const list of lists) yield* list
+}
+
+function networkRow({ row, sheet }: ItemRow, cidr: string, verdict: Verdict): PlannedRow {
+  return plannedRow(
+    { row, sheet, item: { ...emptyNetwork, cidr }, notes: [], cells: null },
+    verdict,
+  )
 }
 
 class Planner {
@@ -90,6 +104,11 @@ class Planner {
   readonly #networks: NetworkPlanner
   readonly #prefixes: PrefixPlanner
   readonly implied: ImpliedNetworks
+  readonly #facts: NetworkFacts
+  /** For `NetworkFacts.updates`, under the same index. */
+  readonly #updates = new Map<number, { readonly cidr: string; readonly verdict: Verdict }>()
+  readonly #labels: Labels
+  readonly #mentions = new Mentions((vrf, address) => this.addresses.isFree(vrf, address))
   readonly addresses: AddressPlanner
   /** VRF and CIDR → what all rows with that network say together. */
   readonly #joined = new Map<string, NetworkItem>()
@@ -109,11 +128,13 @@ class Planner {
     this.#tags = new TagPlanner(state)
     this.vrfs = new VrfPlanner(state, options.vrf)
     this.#holders = new HolderPlanner(state)
-    this.#numbers = new NumberPlan(state, this.#holders)
+    this.#labels = new Labels(state, this.#tags)
+    this.#numbers = new NumberPlan(state, this.#holders, this.#labels)
     this.#networks = new NetworkPlanner(state)
     this.#zones = new ZonePlanner(this.#networks, options.existing)
     this.#prefixes = new PrefixPlanner(state, this.#networks)
     this.implied = new ImpliedNetworks(this.#networks, this.vrfs, options)
+    this.#facts = new NetworkFacts(this.#networks, this.vrfs, this.#joined)
     this.addresses = new AddressPlanner(
       rows,
       this.#prefixes,
@@ -128,7 +149,7 @@ class Planner {
    * @returns the planned row, preceded by rows for anything that must be created first
    */
   plan(at: number, parsedRow: ItemRow): Iterable<PlannedRow> {
-    const { item } = parsedRow
+    const item = this.#labels.tagged(parsedRow.item, parsedRow)
     if (item.type === 'tag') return [plannedRow(parsedRow, this.#tags.plan(item))]
     if (item.type === 'vrf') return [plannedRow(parsedRow, this.vrfs.plan(item))]
     if (item.type === 'pool') return [plannedRow(parsedRow, this.#numbers.pool(item))]
@@ -136,6 +157,8 @@ class Planner {
     if (item.type === 'record')
       return [plannedRow(parsedRow, this.#zones.record(parsedRow.row, item))]
     const vrf = this.vrfs.nameHere(item.vrf)
+    const fault = this.vrfs.faults.get(vrf)
+    if (fault !== undefined) return [plannedRow(parsedRow, refused(fault))]
     // Whoever has a grant only on a zone does not see its VRF, and needs none for its records.
     const needsNoVrf =
       item.type === 'zone' ? this.#zones.keepsVrf(item) : 'dns' in item && !this.options.outside
@@ -147,6 +170,7 @@ class Planner {
     ]
     switch (item.type) {
       case 'network':
+        if (item.gateway !== null) this.#facts.noteGateway({ at, vrf, ip: item.gateway })
         return withPrerequisites(this.#network(vrf, item, parsedRow.row))
       case 'ip-pool':
         return withPrerequisites(this.#prefixes.pool(parsedRow.row, vrf, item))
@@ -160,9 +184,66 @@ class Planner {
         return withPrerequisites(this.#prefixes.reservation(vrf, item))
       case 'zone':
         return withPrerequisites(this.#zones.zone(parsedRow.row, vrf, item, this.#zoneNetworks))
-      default:
-        return inTurn(prerequisites, this.#placed(at, parsedRow, vrf, item))
+      default: {
+        const lost = this.#facts.notesOn(vrf, item)
+        const row =
+          lost.length === 0 ? parsedRow : { ...parsedRow, notes: [...parsedRow.notes, ...lost] }
+        return inTurn(prerequisites, this.#impliedRows(at, row), this.#placed(at, row, vrf, item))
+      }
     }
+  }
+
+  /** Plans what the rows of hosts say about networks. */
+  *planImplied(): Generator<null> {
+    yield* this.implied.plan(this.rows)
+    if (this.implied.hasFacts) yield* this.#facts.plan(this.rows)
+    for (const [at, item] of this.#facts.updates) {
+      const known = this.state.network(item.vrf, item.cidr)
+      if (known === null) continue
+      const verdict = this.state.mayManage(item.vrf, known)
+        ? this.#update(known, item, null)
+        : leftOut(NOT_GRANTED)
+      this.#updates.set(at, { cidr: item.cidr, verdict })
+      yield null
+    }
+  }
+
+  noteMentions(item: Item): void {
+    if ('vrf' in item) this.#mentions.add(this.vrfs.nameHere(item.vrf), item)
+  }
+
+  /** Allocates the routers that did not become a gateway and have no row. @returns the notes on the file */
+  *finish(): Generator<PlannedRow | null, string[]> {
+    for (const { at, vrf, ip } of this.#facts.named.values()) {
+      yield null
+      if (this.vrfs.faults.has(vrf) || !this.addresses.isFree(vrf, addressFrom(ip))) continue
+      const { row, sheet } = this.rows.at(at)
+      const item = { ...emptyAddress, ip, description: 'Gateway' }
+      const notes = ['the file names it as a gateway, so it is in use']
+      yield* this.addresses.plan(at, { row, sheet, item, notes, cells: null }, vrf, item)
+    }
+    yield* this.#labels.newRows
+    const mentions = yield* this.#mentions.finish()
+    return [...this.vrfs.notes, ...this.implied.finish(), ...this.#facts.notes, ...mentions]
+  }
+
+  /** The networks that this row is the first to make or change. */
+  #impliedRows(at: number, place: ItemRow): PlannedRow[] {
+    const [made, notMade, update] = [
+      this.implied.made.get(at),
+      this.implied.notMade.get(at),
+      this.#updates.get(at),
+    ]
+    const rows: PlannedRow[] = []
+    if (made !== undefined) {
+      const verdict = addVerdict(networkStep(made.network), made.reason)
+      rows.push(
+        networkRow(place, made.network.command.cidr, withRequiredFields(this.state, verdict)),
+      )
+    }
+    if (notMade !== undefined) rows.push(networkRow(place, notMade.cidr, leftOut(notMade.reason)))
+    if (update !== undefined) rows.push(networkRow(place, update.cidr, update.verdict))
+    return rows
   }
 
   #placed(at: number, row: ItemRow, vrf: string, item: PlacedItem): Iterable<PlannedRow> {
@@ -181,8 +262,9 @@ class Planner {
   }
 
   *joinNetworkRows(): Generator<null> {
+    yield* this.vrfs.learnRds(this.rows)
     for (const [, row] of this.rows.ofType('network')) {
-      const item = row.item as NetworkItem
+      const item = this.#labels.tagged(row.item as NetworkItem, row)
       const key = `${this.vrfs.nameHere(item.vrf)} ${item.cidr}`
       const earlier = this.#joined.get(key)
       this.#joined.set(key, earlier === undefined ? item : joinNetworks(earlier, item))
@@ -211,20 +293,20 @@ class Planner {
         : leftOut(`${reason}; the rows differ in ${lost}; the first one counts`)
     }
     this.#firstRowOfNetwork.set(key, row)
-    const usable = item.allUsable && { allUsable: true }
+    const known = this.state.network(vrf, text)
+    const usable = (item.allUsable ?? known?.allUsable) && { allUsable: true }
     const cidr = { ...cidrFrom(text), ...usable }
     const link = this.#numbers.linkOf(item)
     const isGatewayValid = item.gateway === null || mayBeGateway(addressFrom(item.gateway), cidr)
     const lacksVlan = item.vlan?.pool && vlanId !== null && link.vlan === undefined
     const note =
       [
-        !isGatewayValid && `the gateway ${item.gateway} lies outside and is left out`,
+        !isGatewayValid && `the gateway ${item.gateway} is not usable in it and is left out`,
         lacksVlan && `it gets the number ${vlanId}, but not that VLAN of ${item.vlan?.pool}`,
       ]
         .filter(Boolean)
         .join('; ') || null
     const gateway = isGatewayValid ? item.gateway : null
-    const known = this.state.network(vrf, text)
     if (known === null) {
       const conflict = checkAgainstAllocations(this.state, vrf, cidr)
       if (conflict !== null) return conflict
@@ -246,32 +328,42 @@ class Planner {
         },
       }
       const added = withRequiredFields(this.state, addVerdict(networkStep(made), note))
-      const parent = holder ? this.#networks.around(vrf, cidr) : undefined
+      const parent = holder ? this.#networks.enclosing(vrf, cidr)?.cidr : undefined
       const verdict = this.#holders.inNetwork(added, row, item, vrf, parent)
       if (verdict.step !== null) this.#networks.add(vrf, made)
       return verdict
     }
+    return this.#update(known, { ...item, gateway }, note)
+  }
+
+  #update(known: Network, item: NetworkItem, note: string | null): Verdict {
+    const link = this.#numbers.linkOf(item)
     const { existing: mergeMode } = this.options
     // `kept` describes the fields that differ from the file but are not overwritten.
     const vlanPools = { stored: this.state.vlanPoolOf(known), imported: link.vlan?.pool ?? null }
-    const unserved = withoutServedSettings({ ...item, gateway }, known)
+    const unserved = withoutServedSettings(item, known)
     const difference = compareNetwork(known, unserved.item, mergeMode, vlanPools)
     const [changes, kept] = [difference.changes, [...difference.kept, ...unserved.kept]]
+    const notes = note === null ? [] : [note]
     if (difference.set !== null) {
       const { vlanPool, ...set } = difference.set
       const target = { id: known.id, ifRevision: null }
       const command = { type: 'subnet.update', ...target, set, ...(vlanPool && link) } as const
-      const change = changeVerdict({ phase: 'network', command }, changes, kept)
+      const change = changeVerdict({ phase: 'network', command }, changes, [...kept, ...notes])
       const verdict = withRequiredFields(
         this.state,
         withStoredHolders(change, item, holdersOf(known)),
         known.subnet?.customFields,
       )
       if (set.allUsable && verdict.step !== null) this.#networks.madeAllUsable.add(known.id)
+      if (set.gateway && verdict.step !== null)
+        this.#networks.newGateways.set(known.id, addressFrom(set.gateway).value)
       return verdict
     }
     const verdict =
-      kept.length === 0 ? unchangedVerdict(note) : leftOut(`it already exists: ${kept.join('; ')}`)
+      kept.length === 0
+        ? unchangedVerdict(note)
+        : leftOut(`it already exists: ${[...kept, ...notes].join('; ')}`)
     return withStoredHolders(verdict, item, holdersOf(known))
   }
 }

@@ -79,6 +79,8 @@ export interface PlanningState {
   readonly hasAccessVersion: boolean
   readonly hasZoneVersion: boolean
   readonly hasDhcpVersion: boolean
+  /** Whether the caller may change only what a grant allows. */
+  readonly needsGrants: boolean
   readonly customFields: readonly CustomField[]
   /** Those that the caller sees. */
   zones(): readonly Zone[]
@@ -88,10 +90,13 @@ export interface PlanningState {
   vrfIdOf(name: string): number | null
   hasVrf(name: string): boolean
   rdOfVrf(name: string): string | null
-  /** Its name. */
-  vrfWithRd(rd: string): string | null
+  vrfNames(): readonly string[]
   /** The names in the tag catalogue. */
   tagNames(): readonly string[]
+  /** Those of the catalogue, and then those that are in use. */
+  knownTags(): readonly { readonly tag: string; readonly title: string | null }[]
+  /** Whether the caller may create or change that network. */
+  mayManage(vrf: string, cidr: Cidr): boolean
   hasIpPool(name: string): boolean
   /** Whether exactly that CIDR is reserved. */
   hasExactReservation(vrf: string, cidr: Cidr): boolean

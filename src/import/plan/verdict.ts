@@ -10,6 +10,8 @@ export type Verdict = {
   readonly changes?: readonly FieldChange[]
 }
 
+export const NOT_GRANTED = 'no grant of yours allows it'
+
 export const addVerdict = (step: Step, reason: string | null = null): Verdict => ({
   result: 'add',
   reason,
@@ -44,7 +46,7 @@ export function plannedRow(
   { row, sheet, item, notes, cells }: ItemRow,
   verdict: Verdict,
 ): PlannedRow {
-  // A row that writes nothing, such as a gateway's, puts no name into a description.
+  // A row that writes nothing puts no name into a description.
   const shown = verdict.result === 'same' ? notes.filter(note => !note.endsWith(NAME_MOVED)) : notes
   const reason = [verdict.reason, ...shown].filter(Boolean).join('; ') || null
   const { result, step, changes = [] } = verdict

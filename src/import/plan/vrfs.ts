@@ -1,49 +1,115 @@
 // Plans VRFs. No two have the same name or the same route distinguisher.
 import { rdIn } from '../../lib/index.js'
+import type { PackedRows } from '../packed-rows.js'
 import type { ItemRow, VrfItem } from '../rows.js'
 import { detailsOf } from './details.js'
 import type { PlannedRow, PlanningState } from './types.js'
-import { addVerdict, plannedRow, refused, unchangedVerdict, type Verdict } from './verdict.js'
+import {
+  addVerdict,
+  leftOut,
+  plannedRow,
+  refused,
+  unchangedVerdict,
+  type Verdict,
+} from './verdict.js'
+import { VrfNames } from './vrf-names.js'
+
+const NOTES_MAX = 20
 
 export class VrfPlanner {
+  /** On the file as a whole. */
+  readonly notes: string[] = []
+  readonly #names: VrfNames
   readonly #newNames = new Set<string>()
-  /** Route distinguisher → the new VRF that has it. */
-  readonly #newRds = new Map<string, string>()
-  /** The file's name → the name here, where another VRF has the former. */
-  readonly #renamed = new Map<string, string>()
+  /** The VRFs that have rows of their own. These are different ones, however alike their names are. */
+  readonly #listed = new Set<string>()
+  /** The file's name → the name here. */
+  readonly #namesHere = new Map<string, string>()
+  /** The file's name → why it means no single VRF. */
+  readonly faults = new Map<string, string>()
 
   constructor(
     readonly state: PlanningState,
     readonly defaultName: string,
-  ) {}
+  ) {
+    this.#names = new VrfNames(state)
+  }
+
+  *list(rows: PackedRows): Generator<null> {
+    for (const [, { item }] of rows.ofType('vrf')) {
+      this.#listed.add((item as VrfItem).name)
+      yield null
+    }
+  }
+
+  /** `plant (65000:7)` says what `65000:7` means, also in the rows above it. */
+  *learnRds(rows: PackedRows): Generator<null> {
+    for (const [, { item }] of rows.ofType('network')) {
+      if (item.type === 'network' && item.vrf?.endsWith(')')) this.nameHere(item.vrf)
+      yield null
+    }
+  }
 
   nameHere(name: string | null): string {
-    return name === null ? this.defaultName : (this.#renamed.get(name) ?? name)
+    const text = name ?? this.defaultName
+    return this.#namesHere.get(text) ?? this.#choose(text, this.#names.resolve(text))
   }
 
   plan(item: VrfItem): Verdict {
     if (item.name === '') return refused('it has no name')
     const rd = rdIn(item.customFields)
     const isOther = item.isKnownByRd && rd !== null && (this.state.rdOfVrf(item.name) ?? rd) !== rd
-    if (isOther) this.#renamed.set(item.name, `${item.name} (${rd})`)
-    const name = this.nameHere(item.name)
+    if (isOther) this.#namesHere.set(item.name, `${item.name} (${rd})`)
+    const name =
+      this.#namesHere.get(item.name) ?? this.#choose(item.name, this.#alike(item.name, rd))
     const note = isOther ? `it is ${name} here, as ${item.name} has another rd` : null
+    const fault = this.faults.get(name)
+    if (fault !== undefined) return refused(fault)
+    const storedRd = this.#names.rds.get(name)
+    if (storedRd !== undefined && rd !== null && rd !== storedRd)
+      return leftOut(`it already exists: rd is ${storedRd ?? 'empty'} here and ${rd} in the file`)
     if (this.state.hasVrf(name)) return unchangedVerdict(note)
     if (this.#newNames.has(name)) return unchangedVerdict('the file has it twice')
-    const holder = rd === null ? null : (this.#newRds.get(rd) ?? this.state.vrfWithRd(rd))
+    const holder = rd === null ? null : this.#names.withRd(rd)
     if (holder !== null) return refused(`the VRF ${holder} has its rd ${rd}`)
-    this.#newNames.add(name)
-    if (rd !== null) this.#newRds.set(rd, name)
-    const { description } = item
-    const command = { type: 'vrf.create', name, description, ...detailsOf(item) } as const
-    return addVerdict({ phase: 'vrf', command }, note)
+    this.#names.add(name, rd)
+    return this.#create({ ...item, name }, note)
   }
 
   /** A row for the VRF, if it must be created. */
   missing({ row, sheet }: ItemRow, name: string): PlannedRow[] {
     if (this.#newNames.has(name) || this.state.hasVrf(name)) return []
-    const item: VrfItem = { type: 'vrf', name, description: null }
-    const verdict = { ...this.plan(item), reason: 'there is no VRF of that name yet' }
+    const rd = this.#names.rds.get(name)
+    const item: VrfItem = { type: 'vrf', name, description: null, customFields: rd ? { rd } : {} }
+    const verdict = this.#create(item, 'there is no VRF of that name yet')
     return [plannedRow({ row, sheet, item, notes: [], cells: null }, verdict)]
+  }
+
+  #create(item: VrfItem, reason: string | null): Verdict {
+    const { name, description } = item
+    this.#newNames.add(name)
+    const command = { type: 'vrf.create', name, description, ...detailsOf(item) } as const
+    return addVerdict({ phase: 'vrf', command }, reason)
+  }
+
+  /** The existing VRFs that a VRF's own row may mean. Each is matched once, so that two of the file never become one. */
+  #alike(name: string, rd: string | null): string[] {
+    if (this.state.hasVrf(name)) return []
+    const alike = this.#names
+      .alike(name)
+      .filter(
+        one => !this.#listed.has(one) && (rd === null || (this.#names.rds.get(one) ?? rd) === rd),
+      )
+    for (const one of alike) this.#listed.add(one)
+    return alike
+  }
+
+  #choose(text: string, [name = text, other]: readonly string[]): string {
+    if (other !== undefined) this.faults.set(text, `the VRF ${text} may be ${name} or ${other}`)
+    else if (name !== text && this.notes.length < NOTES_MAX)
+      this.notes.push(`'${text}' is read as the VRF ${name}.`)
+    const chosen = other === undefined ? name : text
+    this.#namesHere.set(text, chosen)
+    return chosen
   }
 }

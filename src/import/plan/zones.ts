@@ -206,7 +206,7 @@ export class ZonePlanner {
       ? stored?.hostname
       : dns.names.find(name => dnsNameOf(name) !== null && !isRecord(name.toLowerCase()))
     if (hostname && mayBeAllocated)
-      for (const planned of planAddress({ ...item, hostname })) {
+      for (const planned of planAddress({ ...item, hostname, isHost: false })) {
         if (planned.step !== null) published = publishedBy({ ...stored, hostname })
         yield planned
       }

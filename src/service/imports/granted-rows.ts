@@ -1,6 +1,6 @@
 // Refuses in the preview what lies outside the caller's grants, instead of promising it. The ledger still checks
 // each step, with the grant's limits.
-import type { PlannedRow } from '../../import/index.js'
+import { NOT_GRANTED, type PlannedRow } from '../../import/index.js'
 import {
   networkRange,
   parseAddress,
@@ -10,8 +10,6 @@ import {
 } from '../../ledger/index.js'
 import { isFailure } from '../../lib/index.js'
 import type { View } from '../view.js'
-
-const NOT_GRANTED = 'no grant of yours allows it'
 
 export function* grantedRows(
   plan: Iterable<PlannedRow | null>,

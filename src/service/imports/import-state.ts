@@ -28,7 +28,7 @@ import {
   ZONE_VERSION,
   type Zone,
 } from '../../ledger/index.js'
-import { isFailure } from '../../lib/index.js'
+import { entryKeyOf, isFailure } from '../../lib/index.js'
 import { type Occupant, rangeOfOccupant } from '../../store/index.js'
 import { occupantPages } from '../addresses.js'
 import { allPages } from '../all-pages.js'
@@ -38,12 +38,12 @@ import { zoneNetworksSeenBy, zonesSeenBy } from '../zones.js'
 /** Does not cache `view.reads`, as a snapshot may replace the state between event loop turns. */
 export class ImportState implements PlanningState {
   readonly #poolsByKind = new Map<NumberKind, readonly NumberPoolView[]>()
-  #vrfsByRd: ReadonlyMap<string | null, string> | null = null
 
   readonly hasModelVersion: boolean
   readonly hasAccessVersion: boolean
   readonly hasZoneVersion: boolean
   readonly hasDhcpVersion: boolean
+  readonly needsGrants: boolean
   readonly customFields: readonly CustomField[]
 
   constructor(
@@ -55,6 +55,7 @@ export class ImportState implements PlanningState {
     this.hasAccessVersion = version >= ACCESS_VERSION
     this.hasZoneVersion = version >= ZONE_VERSION
     this.hasDhcpVersion = version >= DHCP_VERSION
+    this.needsGrants = rights !== null && !rights.permits('update')
     this.customFields = view.reads.catalogue().customFields()
   }
 
@@ -83,9 +84,18 @@ export class ImportState implements PlanningState {
     return vrf && rdOf(vrf)
   }
 
-  vrfWithRd(rd: string): string | null {
-    this.#vrfsByRd ??= new Map(this.view.reads.vrfs().map(vrf => [rdOf(vrf), vrf.name]))
-    return this.#vrfsByRd.get(rd) ?? null
+  vrfNames(): readonly string[] {
+    return this.view.reads.vrfs().map(({ name }) => name)
+  }
+
+  knownTags(): ReturnType<PlanningState['knownTags']> {
+    const { reads } = this.view
+    const tags = reads
+      .catalogue()
+      .tags()
+      .map(({ name, details }) => ({ tag: name, title: details?.title ?? null }))
+    for (const tag of reads.tagUses().names()) if (entryKeyOf(tag)) tags.push({ tag, title: null })
+    return tags
   }
 
   tagNames(): readonly string[] {
@@ -93,6 +103,13 @@ export class ImportState implements PlanningState {
       .catalogue()
       .tags()
       .map(({ name }) => name)
+  }
+
+  mayManage(vrf: string, cidr: Cidr): boolean {
+    const [{ rights }, vrfId] = [this, this.vrfIdOf(vrf)]
+    if (rights === null || !this.needsGrants) return true
+    const span = { family: cidr.family, ...networkRange(cidr) }
+    return vrfId !== null && rights.allows('manage', { vrfId, span })
   }
 
   hasIpPool(name: string): boolean {

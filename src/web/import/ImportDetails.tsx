@@ -102,7 +102,10 @@ function headlineOf({
   const total = results.reduce((sum, result) => sum + summary[result], 0)
   switch (state) {
     case 'planned':
-      return steps === 0 ? t('nothingNew') : t('rowsWillChange', { n: steps, all: total })
+      if (steps > 0) return t('rowsWillChange', { n: steps, all: total })
+      return summary.same === total && !summary.unread
+        ? t('nothingNew')
+        : t('nothingWillChange', { refused: summary.refused, skipped: summary['left-out'] })
     case 'applying':
       return t('isImporting')
     case 'undoing':

@@ -26,6 +26,8 @@ const targetFields = [
   'owner',
   'status',
   'location',
+  'site',
+  'tenant',
   'vlan',
   'gateway',
   'vrf',

@@ -19,6 +19,32 @@ export const reasonClauses: { readonly [code: string]: string } = {
   'row-differs': '{field} is {stored} here and {imported} in the file',
   'row-no-address': 'the row has no address',
   'row-no-network': 'the row has no network',
+  'row-no-number': 'the row has no number',
+  'row-no-name': 'the row has no name',
+  'row-no-kind': 'the row does not say what kind of entry it is',
+  'row-cell-left-out': "its {column} '{text}' is left out",
+  'row-tags-left-out': 'it does not get the tags {tags}',
+  'row-two-masks': 'the mask {mask} contradicts /{length} and is left out',
+  'row-not-in-subnet': 'it is not in its subnet {cidr}',
+  'row-open-end': 'the + after {ip} names no end, so the addresses above it stay free',
+  'row-subnet': 'the file names it inside {cidr}',
+  'row-takes-gateway': 'it takes the gateway of {cidr}',
+  'row-would-take-gateway': 'it would take the gateway of {cidr}',
+  'row-in-served': 'DHCP serves {cidr}, in which it lies',
+  'row-gateway-unused': '{ip} does not become the gateway of its network',
+  'row-vlan-unused': '{vlan} does not become the VLAN of its network',
+  'row-gateway-unusable': 'the gateway {ip} is not usable in it and is left out',
+  'row-router': 'the file names it as a gateway, so it is in use',
+  'row-vrf-ambiguous': 'the VRF {text} may be {one} or {other}',
+  'row-read-as-vrf': "'{text}' is read as the VRF {name}.",
+  'row-mentioned': 'Addresses that stay free, as the file only mentions them: {addresses}.',
+  'row-cells-left-out': 'Columns with cells that are left out, as their rows say: {names}.',
+  'row-titles-left-out': 'Rows above a table with cells that are left out: {names}.',
+  'row-fields-left-out': 'Fields that are left out: {names}.',
+  'row-vlans-left-out': 'VLANs that are left out, as no network has them: {names}.',
+  'row-table-left-out':
+    'The table at {place} has no column of addresses, networks, VLANs or AS numbers and is left out.',
+  'row-statuses-unknown': 'Statuses that were not understood, and count as in use: {names}.',
   'row-free': 'the file marks it as free',
   'row-only-address': 'the row has only an address, so it counts as free',
   'row-expired': 'it has already expired',
@@ -143,7 +169,7 @@ export const reasonClauses: { readonly [code: string]: string } = {
 
 const patterns = Object.entries(reasonClauses).map(([code, clause]) => {
   // A field's length is limited, so that no cell makes the match slow.
-  const source = clause.replace(/[.?()]/g, '\\$&').replace(/\{(\w+)\}/g, '(?<$1>.{0,250}?)')
+  const source = clause.replace(/[.?()+]/g, '\\$&').replace(/\{(\w+)\}/g, '(?<$1>.{0,250}?)')
   return { code, pattern: new RegExp(`^${source}${clause.endsWith(':') ? '(?= )' : '$'}`) }
 })
 

@@ -4,6 +4,7 @@ import type { Network } from '../../../ledger/index.js'
 import {
   DEFAULT_STATUS,
   networkStatuses,
+  slugOf,
   statusOf,
   tagsAfter,
   tagValue,
@@ -11,7 +12,7 @@ import {
 import type { Reads } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import { NAME_CHARS_MAX, noExtraFields } from '../../answer/schema-parts.js'
-import { entriesOf, entryNamed, slugOf } from '../../commands/catalogue-entries.js'
+import { entriesOf, entryNamed } from '../../commands/catalogue-entries.js'
 import { defineRoute } from '../../route.js'
 
 const labelKeys = ['tenant', 'site', 'role', 'status'] as const

@@ -3,6 +3,7 @@
 
 import type { Command, DetailChanges, Result, TagUsesView } from '../../../ledger/index.js'
 import type { EntryKey, StoredFieldDefaults } from '../../../lib/index.js'
+import { slugOf } from '../../../lib/index.js'
 import { expectResult } from '../../../service/index.js'
 import {
   type CatalogueEntry,
@@ -10,7 +11,6 @@ import {
   entryOf,
   entryWithId,
   isSlug,
-  slugOf,
 } from '../../commands/catalogue-entries.js'
 import type { Context } from './context.js'
 import { changedDetails, storedFieldFilters, storedFieldValues, userDetails } from './details.js'

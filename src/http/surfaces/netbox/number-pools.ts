@@ -2,9 +2,9 @@
 // name, or the custom field `slug` where the two differ: names are unique, but slugs only within a site.
 
 import type { NumberKind, NumberPool, Result } from '../../../ledger/index.js'
-import { qualifiedPoolName, storedFieldsOf, tagValue } from '../../../lib/index.js'
+import { qualifiedPoolName, slugOf, storedFieldsOf, tagValue } from '../../../lib/index.js'
 import { expectResult } from '../../../service/index.js'
-import { isSlug, slugOf } from '../../commands/catalogue-entries.js'
+import { isSlug } from '../../commands/catalogue-entries.js'
 import type { Context } from './context.js'
 import { changedDetails, userDetails } from './details.js'
 import { notFound, WrongFields } from './errors.js'

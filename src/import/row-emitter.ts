@@ -1,0 +1,157 @@
+// Takes the rows and notes of one file from its reader.
+import { IMPORTED_TAG } from '../lib/index.js'
+import { Accounts } from './accounts.js'
+import type { Choices } from './choices.js'
+import { FileColumns } from './file-columns.js'
+import { excerptOf, fitToStoredFields } from './fitting.js'
+import { OTHER_ROWS_MAX, ROWS_MAX } from './limits.js'
+import { NameList } from './name-list.js'
+import { tooLarge } from './refusal.js'
+import {
+  type AddressItem,
+  emptyAddress,
+  emptyNetwork,
+  emptyRange,
+  type Item,
+  type NetworkItem,
+  type ParsedRow,
+  type RangeItem,
+  type RowType,
+  type SkippedRow,
+} from './rows.js'
+
+const NOTES_MAX = 100
+/** The reason given for skipping a lease when lease import is off. */
+const LEASES_OFF_REASON = 'a DHCP lease; leases are imported only on request'
+
+/** Emits the rows of one file. Values from every format are cleaned and truncated here to fit the stored fields. */
+export class RowEmitter {
+  count = 0
+  /** Counts the items other than single addresses. They are limited separately. */
+  #otherCount = 0
+  /** Notes about the file as a whole. */
+  readonly notes: string[] = []
+  readonly columns = new FileColumns()
+  readonly accounts = new Accounts()
+  /** Of formats other than plain tables: the keys and columns that have a value and are not read. */
+  readonly unreadKeys = new NameList('Fields that are left out')
+  readonly unknownStatuses = new NameList('Statuses that were not understood, and count as in use')
+  readonly unreadTitles = new NameList('Rows above a table with cells that are left out')
+  #collected: ParsedRow[] | null = null
+  sheet: string | null = null
+  /** Set for our own formats, whose texts are not tidied. */
+  isExact = false
+  /** Returns a row's original cells for the preview; set by the table reader. */
+  cellsOf: (row: number) => readonly string[] | null = () => null
+
+  /** @param choices the user's import options @param take called with each row */
+  constructor(
+    readonly choices: Choices,
+    readonly take: (row: ParsedRow) => void,
+  ) {}
+
+  network(
+    row: number,
+    fields: Pick<NetworkItem, 'cidr'> & Partial<NetworkItem>,
+    notes?: readonly string[],
+  ): void {
+    this.add(row, { ...emptyNetwork, ...fields }, notes)
+  }
+
+  address(
+    row: number,
+    fields: Pick<AddressItem, 'ip'> & Partial<AddressItem>,
+    notes?: readonly string[],
+  ): void {
+    this.add(row, { ...emptyAddress, ...fields }, notes)
+  }
+
+  /** Adds a DHCP lease. A null `expiresMs` means it never expires. */
+  lease(
+    row: number,
+    fields: Pick<AddressItem, 'ip' | 'expiresMs'> & Partial<AddressItem>,
+    notes?: readonly string[],
+  ): void {
+    const { leases, nowMs } = this.choices
+    const isExpired = fields.expiresMs !== null && fields.expiresMs <= nowMs
+    if (!leases) this.leaveOut(row, 'address', fields.ip, LEASES_OFF_REASON)
+    else if (isExpired) this.leaveOut(row, 'address', fields.ip, 'a lease that has expired')
+    else this.address(row, { tags: [IMPORTED_TAG], ...fields }, notes)
+  }
+
+  range(row: number, fields: Pick<RangeItem, 'first' | 'last'> & Partial<RangeItem>): void {
+    this.add(row, { ...emptyRange, ...fields })
+  }
+
+  add(row: number, item: Item, notes: readonly string[] = []): void {
+    this.emit({ row, sheet: this.sheet, item, notes, cells: null })
+  }
+
+  leaveOut(row: number, type: RowType, value: string, reason: string): void {
+    this.emit({ row, sheet: this.sheet, result: 'left-out', type, value, reason, cells: null })
+  }
+
+  refuse(row: number, type: RowType, value: string, reason: string): void {
+    this.emit({ row, sheet: this.sheet, result: 'refused', type, value, reason, cells: null })
+  }
+
+  skip(
+    row: number,
+    type: RowType,
+    value: string,
+    { result, reason }: Pick<SkippedRow, 'result' | 'reason'>,
+  ): void {
+    this.emit({ row, sheet: this.sheet, result, type, value, reason, cells: null })
+  }
+
+  /** Adds a note, unless there are already NOTES_MAX. Use it for notes that a file can cause many times. */
+  note(text: string): void {
+    if (this.notes.length < NOTES_MAX) this.notes.push(text)
+  }
+
+  /** Notes that a configuration file includes another file. @param row null if unknown */
+  noteInclude(row: number | null, file: string): void {
+    const where = row === null ? '' : `Row ${row}: `
+    this.note(`${where}${excerptOf(file)} is an included file; import it separately.`)
+    this.unread(row, `include ${file}`)
+  }
+
+  /** Reports a statement that was not understood and may hide inventory. @param row null if unknown */
+  unread(row: number | null, text: string): void {
+    this.accounts.report({ row, sheet: this.sheet, text })
+    if (row !== null) this.irrelevant(row)
+  }
+
+  /** Keeps addresses that are in no row from being reported: those of a line, or those of a text wherever they stand. */
+  irrelevant(what: number | string): void {
+    if (typeof what === 'number') this.accounts.settle(this.sheet, what)
+    else this.accounts.know(what)
+  }
+
+  /** @returns the rows that `read` gives, which are not emitted yet */
+  collect(read: () => void): ParsedRow[] {
+    const collected: ParsedRow[] = []
+    this.#collected = collected
+    read()
+    this.#collected = null
+    return collected
+  }
+
+  emit(row: ParsedRow): void {
+    if (this.#collected !== null) this.#collected.push(row)
+    else if (!('item' in row)) this.#push(row)
+    else {
+      const { item, notes } = fitToStoredFields(row.item, this.isExact)
+      this.#push({ ...row, item, notes: [...row.notes, ...notes] })
+    }
+  }
+
+  #push(row: ParsedRow): void {
+    if (++this.count > ROWS_MAX) throw tooLarge(`has more than ${ROWS_MAX} entries`)
+    if ('item' in row && !('ip' in row.item) && ++this.#otherCount > OTHER_ROWS_MAX)
+      throw tooLarge(`has more than ${OTHER_ROWS_MAX} networks, ranges and numbers`)
+    row.cells = this.cellsOf(row.row)
+    this.accounts.enter(row, this.columns.all)
+    this.take(row)
+  }
+}

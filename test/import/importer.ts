@@ -1,0 +1,90 @@
+// Imports files into a real store without a process for each, and shows the result as a user would see it.
+import type { Test } from 'tap'
+import { makePlan, type PlannedRow, type PlanOptions, PlanParts } from '../../src/import/index.js'
+import { PackedRows, RowPacker } from '../../src/import/packed-rows.js'
+import type { Command } from '../../src/ledger/index.js'
+import { ImportState } from '../../src/service/imports/import-state.js'
+import type { View } from '../../src/service/view.js'
+import { Harness } from '../http/harness.js'
+import { StoreGateway } from '../support/store-gateway.js'
+import { parseImportFile } from './read.js'
+
+/** `notes` has the unread lines too. */
+export type Preview = { readonly rows: readonly PlannedRow[]; readonly notes: readonly string[] }
+export type Entry = { readonly [field: string]: unknown }
+
+export class Importer {
+  #count = 0
+
+  private constructor(readonly harness: Harness) {}
+
+  static async start(t: Test): Promise<Importer> {
+    const harness = await new Harness(await StoreGateway.open()).start()
+    t.teardown(() => harness.server.close())
+    return new Importer(harness)
+  }
+
+  preview(file: string | Buffer, options: Partial<PlanOptions> = {}): Preview {
+    const parsed = parseImportFile(Buffer.from(file))
+    const packer = new RowPacker()
+    for (const row of parsed.rows) packer.add(row)
+    const state = new ImportState({ reads: this.harness.gateway.store.reads } as View)
+    const notes = [...parsed.notes]
+    const plan = makePlan(
+      new PackedRows(packer.finish()),
+      state,
+      { vrf: 'default', existing: 'fill', ...options },
+      notes,
+    )
+    const rows = [...plan].filter(row => row !== null)
+    return {
+      rows,
+      notes: [...notes, ...parsed.unread.lines.map(({ row, text }) => `unread ${row}: ${text}`)],
+    }
+  }
+
+  import(file: string | Buffer, options: Partial<PlanOptions> = {}): Preview {
+    const preview = this.preview(file, options)
+    const parts = new PlanParts(
+      preview.rows.length,
+      this.harness.gateway.store.reads.cluster()?.commandVersion ?? 1,
+    )
+    Array.from(parts.fill(preview.rows))
+    const [uid, partCount, stepCount] = [this.#uid(++this.#count), parts.count, parts.stepCount]
+    this.#run({
+      type: 'import.create',
+      uid,
+      name: null,
+      about: '{}',
+      partCount,
+      stepCount,
+      ...parts.part(0),
+    })
+    for (let part = 1; part < partCount; part++)
+      this.#run({ type: 'import.fill', uid, part, ...parts.part(part) })
+    this.#run({ type: 'import.apply', uid })
+    return preview
+  }
+
+  /** @param back 0 for the last import */
+  undo(back = 0): void {
+    this.#run({ type: 'import.undo', uid: this.#uid(this.#count - back) })
+  }
+
+  async entries(query = ''): Promise<Entry[]> {
+    return (await this.harness.call('GET', `/api/v1/export?format=json${query}`)).json.entries
+  }
+
+  #uid(count: number): string {
+    return String(count).padStart(12, '0')
+  }
+
+  /** Applies the command, and then does the leader's job. */
+  #run(command: Command): void {
+    const { gateway } = this.harness
+    const outcome = gateway.apply(command)
+    if (!outcome.ok) throw new Error(JSON.stringify(outcome.refusal))
+    for (const { uid, part, step } of gateway.store.reads.imports.running(1))
+      this.#run({ type: 'import.advance', uid, part, step })
+  }
+}
