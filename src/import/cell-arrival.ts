@@ -38,7 +38,7 @@ const tests: { readonly [Use in ColumnUse]?: Test } = {
   network: (text, item, line) =>
     networkOf(line) !== null ||
     (item.type === 'network'
-      ? line.text('first') + line.text('address') === ''
+      ? line.text('first') + line.text('address') === '' || item.cidr?.split('/')[0] === text
       : // Windows names a scope by its address alone.
         cidrOf(`${item.ip ?? item.first}/${item.prefixLength ?? 24}`)?.split('/')[0] === text),
   mask: (text, item) =>

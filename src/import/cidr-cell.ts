@@ -13,8 +13,12 @@ export function cidrOf(text: string): string | null {
   return cidr === null || isFailure(cidr) ? null : formatCidr(cidr)
 }
 
+/** Most rows ask about the same network as the one before. */
+let parsed = { network: '', cidr: parseCidr('') }
+
 export function contains(network: string, ip: string): boolean {
-  const [cidr, address] = [parseCidr(network), parseAddress(ip)]
+  if (parsed.network !== network) parsed = { network, cidr: parseCidr(network) }
+  const [cidr, address] = [parsed.cidr, parseAddress(ip)]
   if (isFailure(cidr) || address?.family !== cidr.family) return false
   const { first, last } = networkRange(cidr)
   return first <= address.value && address.value <= last

@@ -45,6 +45,7 @@ const RANGE_HEADER = /range|bereich|plage/i
 const NETWORK_NAME_HEADER = /^(?:subnet|network|netz)/i
 const NAME_HEADER = /(?:host|device|node|system|machine|server)(?: ?name| ?id)?$/i
 const SECRET_HEADER = /pass|pwd|secret|key|token|community/i
+const USABLE_END = /usable|host|^(?:first|last)ipaddress|adresse$/
 const FLAG = /^(?:yes|no|true|false|ja|nein|[xyn✓✔])$/i
 const VM_HEADER = /^(?:vm|virtualmachine)/
 const DNS_HEADER = /dns|fqdn|hostname/
@@ -154,11 +155,8 @@ function correctedUse(column: Candidate, all: readonly Candidate[]): ColumnUse |
         : null
     case 'first':
     case 'last':
-      if (
-        /usable|host|ipaddress|adresse/.test(normalizeHeader(title)) &&
-        !/start|end/i.test(title) &&
-        hasOther('address', 'network')
-      )
+      // These ends only repeat a network that the row gives whole.
+      if (USABLE_END.test(normalizeHeader(title)) && (hasOther('address') || givesNetworks(all)))
         return null
       return values.some(text => looksLikeAddress(text) || isShortAddress(text)) ||
         !hasOther('address', 'network')
@@ -181,6 +179,13 @@ function correctedUse(column: Candidate, all: readonly Candidate[]): ColumnUse |
     default:
       return use
   }
+}
+
+function givesNetworks(all: readonly Candidate[]): boolean {
+  const hasMasks = all.some(({ use, values }) => use === 'mask' || mostly(values, isMask))
+  return all.some(
+    ({ use, values }) => use === 'network' && values.some(hasMasks ? looksLikeAddress : isNetwork),
+  )
 }
 
 const isBareNumber = (title: string): boolean => normalizeHeader(title) === 'number'

@@ -36,7 +36,9 @@ export function networkByEnds(
   const text = formatCidr(cidr)
   // "First usable" may begin after the gateway, while "Start" then begins a DHCP range.
   const gateway = /first|usable|erste/i.test(title) ? gatewayOf(line, text).ip : null
-  if (!spans(cidr, range, gateway)) return null
+  const saysUsable = /usable/i.test(title)
+  const isInside = stated !== null && numberOf(range.last) <= networkRange(cidr).last
+  if (!spans(cidr, range, gateway) && !(saysUsable && isInside)) return null
   const isInUse =
     /dhcp|pool/i.test(title) ||
     line.status === 'dhcp' ||
@@ -47,7 +49,7 @@ export function networkByEnds(
   // NetBox writes the ends of a range with their masks.
   if (line.text('first').includes('/') && /start.address/i.test(title)) return null
   const isPlain = addressBits(cidr.family) - cidr.prefixLength >= PLAIN_HOST_BITS_MIN
-  if (stated === null && !isPlain && !isAmongNetworks) return null
+  if (stated === null && !isPlain && !saysUsable && !isAmongNetworks) return null
   return {
     kind: 'network',
     cidr: text,

@@ -29,7 +29,8 @@ const namesColumn = ({ notes }: Preview, title: string): boolean =>
 
 /** A row that is skipped is shown with its cells and the reason. */
 const isSkipped = ({ rows }: Preview, row: number): boolean => {
-  const own = rows.filter(one => one.row === row)
+  // A router that the row only names gets a row of its own.
+  const own = rows.filter(one => one.row === row && !one.reason?.includes('names it as a gateway'))
   const subjects = own.some(({ type }) => type !== 'network' && type !== 'vrf')
     ? own.filter(({ type }) => type !== 'network')
     : own

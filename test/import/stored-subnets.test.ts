@@ -183,6 +183,21 @@ testOutcomes(t, [
     told: ['add 10.1.1.0/24: 10.1.1.0-10.1.1.255 is read as the network 10.1.1.0/24'],
   },
   {
+    name: 'usable ends beside an address without a mask',
+    file: 'Network Address,First Usable,Last Usable,Broadcast\n10.1.1.0,10.1.1.1,10.1.1.30,10.1.1.31',
+    stored: ['network 10.1.1.0/27'],
+    told: [
+      'add 10.1.1.0/27: 10.1.1.1-10.1.1.30 is read as the network 10.1.1.0/27',
+      'Columns that are left out: Broadcast.',
+    ],
+  },
+  {
+    name: 'a range that nearly fills its network says so',
+    file: 'Subnet,Start IP,End IP\n10.1.1.0/24,10.1.1.10,10.1.1.254',
+    stored: ['network 10.1.1.0/24', 'range 10.1.1.10 in 10.1.1.0/24 last_address=10.1.1.254'],
+    told: ['add 10.1.1.10-10.1.1.254: it counts as in use, so 10.1.1.0/24 is nearly full'],
+  },
+  {
     name: 'round ranges are no networks',
     file: 'Name,From,To\ntills,10.1.1.16,10.1.1.31\nscales,10.1.1.32,10.1.1.63',
     stored: [

@@ -64,8 +64,20 @@ t.test('a file is imported in the web console', { skip: noBrowser }, async t => 
     await other.getByLabel('File', { exact: true }).setInputFiles({
       ...{ name: 'dhcpd.conf', mimeType: 'text/plain', buffer: Buffer.from(text) },
     })
-    await other.getByText('1 line was not imported').waitFor()
+    await other.getByText('1 line or cell was not imported').waitFor()
     await other.getByText('2 novel 10.92.0.9;').waitFor()
+  })
+
+  await t.test('the heading counts refused rows, and a column can be a site', async t => {
+    const text = 'IP,Hostname,Campus,Old IP\n10.91.0.9,alt,Lund,10.93.0.9\n10.91.0.300,b,,'
+    const other = await world.openAs(t, 'admin', 'import')
+    await other
+      .getByLabel('File', { exact: true })
+      .setInputFiles({ name: 'again.csv', mimeType: 'text/csv', buffer: Buffer.from(text) })
+    await other.getByRole('heading', { name: /^Nothing will change. Refused rows: 1/ }).waitFor()
+    await other.getByText('the cell Old IP: 10.93.0.9').waitFor()
+    await other.getByLabel('Field for Campus').selectOption('Site')
+    await other.getByText('site=lund').first().waitFor()
   })
 
   await t.test('columns can be mapped on a phone too', async t => {

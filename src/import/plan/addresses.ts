@@ -45,7 +45,7 @@ import {
   rangeText,
 } from './overlaps.js'
 import type { PrefixPlanner } from './prefixes.js'
-import { PlannedRanges, splitAroundHoles } from './ranges.js'
+import { nearlyFills, PlannedRanges, splitAroundHoles } from './ranges.js'
 import { withRequiredFields } from './required-fields.js'
 import { claimStep, reserveStep } from './steps.js'
 import type { Holder, MergeMode, PlannedRow, PlanningState, Step } from './types.js'
@@ -181,6 +181,8 @@ export class AddressPlanner {
     if (atGateway && item.type === 'reservation')
       return this.#planAddress(vrf, asAddress(item), address, network)
     if (atGateway && item.type === 'address' && holder?.kind !== 'allocation') {
+      if (item.tags.includes(IMPORTED_TAG) && item.expiresMs !== null)
+        return leftOut(`a DHCP lease; ${gatewayReason(network)}`)
       if (!isHostAtGateway(item)) return unchangedVerdict(gatewayReason(network))
       if (!this.state.hasModelVersion)
         return leftOut(`${gatewayReason(network)}; it needs every node upgraded`)
@@ -235,6 +237,9 @@ export class AddressPlanner {
     const isWhole =
       pieces.length === 1 && pieces[0]?.first === value && pieces[0].last === range.last
     const note = isWhole ? [] : ['without addresses that have rows of their own']
+    // A table may have meant the addresses that can be used.
+    if (wanted.cells !== null && !isScopeItem(item) && nearlyFills(range, network.cidr))
+      note.push(`it counts as in use, so ${formatCidr(network.cidr)} is nearly full`)
     for (const piece of pieces) {
       const [first, last] = [formatAddress(family, piece.first), formatAddress(family, piece.last)]
       const part = { ...item, first, last }
@@ -299,7 +304,7 @@ function withMask(item: AddressItem, network: Cidr): AddressItem {
   return { ...item, customFields: { mask_length: prefixLength, ...customFields } }
 }
 
-/** A gateway is allocated too if there is anything to keep about it. It is never a lease. */
+/** A gateway is allocated too if there is anything to keep about it. */
 function isHostAtGateway(item: AddressItem): boolean {
   const { hostname, mac, description, owner, deviceType, location, expiresMs, tags, customFields } =
     item
@@ -314,8 +319,7 @@ function isHostAtGateway(item: AddressItem): boolean {
     ...tags,
     ...Object.keys(customFields),
   ]
-  const isLease = tags.includes(IMPORTED_TAG) && expiresMs !== null
-  return item.isHost ?? item.shared ?? (!isLease && details.some(value => value !== null))
+  return item.isHost ?? item.shared ?? details.some(value => value !== null)
 }
 
 function asAddress({ ip, description, expiresMs = null, details }: ReservationItem): AddressItem {

@@ -170,8 +170,7 @@ function whyNotDivided(
   if ('known' in around && dhcpOf(around.known) !== null)
     return `DHCP serves ${name}, in which it lies`
   if (gateway === null) return null
-  const mayMove =
-    ('made' in around || isContainerSized(around.cidr)) && mayBeGateway(addressFrom(gateway), cidr)
+  const mayMove = 'made' in around && mayBeGateway(addressFrom(gateway), cidr)
   return mayMove ? null : `it would take the gateway of ${name}`
 }
 

@@ -150,6 +150,12 @@ class Planner {
    */
   plan(at: number, parsedRow: ItemRow): Iterable<PlannedRow> {
     const item = this.#labels.tagged(parsedRow.item, parsedRow)
+    const planned = this.#planItem(at, parsedRow, item)
+    const { newRows } = this.#labels
+    return newRows.length === 0 ? planned : inTurn(newRows.splice(0), planned)
+  }
+
+  #planItem(at: number, parsedRow: ItemRow, item: Item): Iterable<PlannedRow> {
     if (item.type === 'tag') return [plannedRow(parsedRow, this.#tags.plan(item))]
     if (item.type === 'vrf') return [plannedRow(parsedRow, this.vrfs.plan(item))]
     if (item.type === 'pool') return [plannedRow(parsedRow, this.#numbers.pool(item))]
@@ -222,7 +228,6 @@ class Planner {
       const notes = ['the file names it as a gateway, so it is in use']
       yield* this.addresses.plan(at, { row, sheet, item, notes, cells: null }, vrf, item)
     }
-    yield* this.#labels.newRows
     const mentions = yield* this.#mentions.finish()
     return [...this.vrfs.notes, ...this.implied.finish(), ...this.#facts.notes, ...mentions]
   }

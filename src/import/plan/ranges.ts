@@ -1,5 +1,5 @@
 // The address ranges in an imported file: detects overlaps, and splits ranges around addresses that have their own row.
-import type { AddressRange } from '../../ledger/index.js'
+import { type AddressRange, type HostCidr, usableRange } from '../../ledger/index.js'
 import { firstAtOrAfter } from '../sorted.js'
 
 /** `row` is the number of the file's row that gives the range. */
@@ -42,4 +42,9 @@ export function splitAroundHoles(
   }
   if (from <= last) pieces.push({ first: from, last })
   return pieces
+}
+
+export function nearlyFills(range: AddressRange, network: HostCidr): boolean {
+  const { first, last } = usableRange(network)
+  return 10n * (range.last - range.first) >= 9n * (last - first)
 }

@@ -45,6 +45,7 @@ export const reasonClauses: { readonly [code: string]: string } = {
   'row-table-left-out':
     'The table at {place} has no column of addresses, networks, VLANs or AS numbers and is left out.',
   'row-statuses-unknown': 'Statuses that were not understood, and count as in use: {names}.',
+  'row-fills': 'it counts as in use, so {cidr} is nearly full',
   'row-free': 'the file marks it as free',
   'row-only-address': 'the row has only an address, so it counts as free',
   'row-expired': 'it has already expired',
