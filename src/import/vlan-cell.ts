@@ -11,7 +11,8 @@ export type Vlan = {
 const VLAN_MAX = 4094
 const NONE: Vlan = { id: null, name: null }
 
-export function readVlan(text: string): Vlan {
+export function readVlan(cell: string): Vlan {
+  const text = cell.replace(/[０-９]/g, digit => digit.normalize('NFKC'))
   if (text === '' || text === '0') return NONE
   const nameFirst = /^(.*)\((\d+)\)$/.exec(text)
   const idFirst = /^(?:vlan)?[\s:#–-]*(\d+)(?:[.,]0+)?(?: ?[-–—:] ?(.+)| ?\((.+)\))?$/i.exec(

@@ -109,7 +109,7 @@ testOutcomes(t, [
   },
   {
     name: 'common headers',
-    file: 'CIDR,Allocated to,LAN GW,site_name,lan_vlan\n10.1.1.0/24,Ida,10.1.1.1,lund,12',
+    file: 'CIDR,Allocated to,LAN GW,site_name,lan_vlan\n10.1.1.0/24,Ida,10.1.1.1,lund,１２',
     stored: [
       'network 10.1.1.0/24 gateway=10.1.1.1 vlan=12 location=lund tags=[owner=Ida,site=lund]',
     ],
