@@ -133,4 +133,4 @@ groups:
         for: 5m
         labels: { severity: ticket }
         annotations:
-          summary: "Every probed address of the DHCP scope {{ $labels.network }} answers; look for proxy ARP or a firewall that answers pings"
+          summary: "Every probed address of the DHCP scope {{ $labels.network }} answers; look for proxy ARP or a firewall that answers pings, or use ipam dhcp set --no-ping-check"

@@ -1,20 +1,24 @@
 // DISCOVER: which address a client is offered.
-import { type Allocation, DECLINED, isDhcpLease } from '../ledger/index.js'
+import { type Allocation, equipmentOf, isDhcpLease } from '../ledger/index.js'
 import type { Commands } from './commands.js'
 import type { Declines } from './declines.js'
+import { isInDoubt, isOnlyHint, isUnsure } from './doubts.js'
 import type { Endings } from './endings.js'
 import {
+  claimAt,
   type Exchange,
-  endedAt,
+  equipmentAt,
   grant,
-  isEquipment,
+  isFormerAddress,
   isHeldForClient,
+  leaseAt,
   ownOf,
   type Verdict,
 } from './exchange.js'
 import { isFree, isInRange, type Offers, seenWith } from './offers.js'
-import { isUnsure, type Probes } from './probes.js'
+import type { Probes } from './probes.js'
 import type { Reason } from './reasons.js'
+import type { Spares } from './spares.js'
 
 /** What a responder remembers and can do. */
 export type Parts = {
@@ -23,6 +27,7 @@ export type Parts = {
   readonly probes: Probes
   readonly declines: Declines
   readonly endings: Endings
+  readonly spares: Spares
 }
 
 const PROBES_PER_DISCOVER = 3
@@ -34,24 +39,28 @@ export async function answerDiscover(parts: Parts, first: Exchange): Promise<Ver
   const tried: number[] = []
   for (let round = 0; exchange !== null; round++) {
     const own = ownOf(exchange)
-    if (own !== null && !mustGo(parts, exchange, own)) return offerOwn(exchange, own)
-    if (own !== null) {
+    if (own !== null && mustGo(parts, exchange, own)) {
       if (round > 0 || exchange.arrival.mayHaveWaited)
         return { reason: round > 0 ? 'busy' : 'late' }
       await parts.endings.endLease(exchange, own, parts.declines.hasDeclined(exchange, own))
-    } else {
-      if (passed !== null && isFree(exchange, passed.address))
+    } else if (own !== null && !isOnlyHint(exchange, own)) return offerOwn(exchange, own)
+    else {
+      if (
+        passed !== null &&
+        (isFree(exchange, passed.address) || isKeptFor(parts, exchange, passed.address))
+      )
         return offerNew(parts, exchange, passed.address, passed.reason)
       if (tried.length === PROBES_PER_DISCOVER) return { reason: 'all-in-use' }
-      const choice = choose(parts, exchange, tried)
+      const choice = chooseKnown(parts, exchange, own, tried) ?? chooseFree(parts, exchange, tried)
       if (typeof choice !== 'number') return choice
       tried.push(choice)
       // So that those who ask meanwhile choose another.
       parts.offers.put(exchange, exchange.client.key, choice, exchange.nowMs)
       const checked = parts.probes.check(exchange, choice)
       const isUnsureNow = isUnsure(exchange)
+      const mustBeProbed = isUnsureNow && !isKeptFor(parts, exchange, choice)
       const result = typeof checked === 'string' ? checked : await checked
-      if (isUnsureNow && result === 'impossible') return { reason: 'unsure' }
+      if (mustBeProbed && result === 'impossible') return { reason: 'unsure' }
       if (isUnsureNow && result === 'busy') return { reason: 'probes-busy' }
       const reason = result === 'clear' ? 'probed' : 'unprobed'
       passed = result === 'in-use' ? null : { address: choice, reason }
@@ -62,35 +71,98 @@ export async function answerDiscover(parts: Parts, first: Exchange): Promise<Ver
   return { reason: 'no-scope' }
 }
 
-/** A lease whose DECLINE has not ended it, or whose address has become a server's. A static address is always served. */
+/** A lease whose DECLINE has not ended it, or whose address has become a router's. A static address is always served. */
 function mustGo({ declines }: Parts, exchange: Exchange, own: Allocation): boolean {
   if (!isDhcpLease(own)) return false
-  return isEquipment(exchange, Number(own.first)) || declines.hasDeclined(exchange, own)
+  return (
+    equipmentAt(exchange, Number(own.first)) === 'barred' || declines.hasDeclined(exchange, own)
+  )
+}
+
+/** Whether the address is kept for this client alone, which gets it even where no probe is possible. */
+export function isKeptFor({ spares }: Parts, exchange: Exchange, address: number): boolean {
+  if (isFree(exchange, address)) return spares.of(exchange) === address
+  return (
+    leaseAt(exchange, address) !== null ||
+    isHeldForClient(exchange, address) ||
+    seenWith(exchange, exchange.client.mac).includes(address)
+  )
+}
+
+/** Whether the ledger shows this client as the one that has a server's address, or had it last. */
+export function isLastHolder(exchange: Exchange, address: number): boolean {
+  if (claimAt(exchange, address) === null) return isFormerAddress(exchange, address)
+  return leaseAt(exchange, address) !== null || isHeldForClient(exchange, address)
+}
+
+/**
+ * Looks among the addresses that the client has had.
+ * @returns one that is to be probed, the offer of one that need not be, or null
+ */
+function chooseKnown(
+  parts: Parts,
+  exchange: Exchange,
+  hint: Allocation | null,
+  tried: readonly number[],
+): number | Verdict | null {
+  const { offers, probes, declines, spares } = parts
+  const { request, client, network, reads, nowMs } = exchange
+  const seen = seenWith(exchange, client.mac)
+  const servers = equipmentOf(network, reads.cluster()).keys()
+  // It may have a lost lease of the address that it asks for, or that it was just refused after a restart.
+  const lost = !isUnsure(exchange)
+    ? []
+    : probes.canProbe
+      ? [request.requested, offers.standing(exchange, client.key, nowMs)]
+      : [spares.of(exchange)]
+  const isAllowed = (address: number): boolean => {
+    if (!isInRange(exchange, address) || tried.includes(address)) return false
+    const what = equipmentAt(exchange, address)
+    if (what === 'barred' || declines.addressesOf(exchange).includes(address)) return false
+    if (what === 'server' && !isLastHolder(exchange, address)) return false
+    if (!isFree(exchange, address)) return isKeptFor(parts, exchange, address)
+    return (
+      what === 'server' ||
+      (lost.includes(address) && (!probes.canProbe || offers.isOpen(address, client.key, nowMs)))
+    )
+  }
+  for (const address of [
+    ...servers,
+    request.requested,
+    ...lost,
+    Number(hint?.first ?? 0),
+    ...seen,
+  ]) {
+    if (!isAllowed(address)) continue
+    if (!isFree(exchange, address) && !isInDoubt(exchange, address))
+      return offerNew(parts, exchange, address, 'former-address')
+    // An older answer may have been this client's own.
+    if (!probes.isJustFound(exchange, address)) return address
+  }
+  return null
+}
+
+function whyFull({ reads, ranges }: Exchange): Reason {
+  if (ranges.length === 0) return 'no-range'
+  if (reads.cluster()?.effects === 'off') return 'full-without-effects'
+  return reads.cluster()?.time?.keptMs ? 'full-after-outage' : 'range-full'
 }
 
 /** @returns an address that is to be probed, or the verdict if none is */
-function choose(parts: Parts, exchange: Exchange, tried: readonly number[]): number | Verdict {
+function chooseFree(parts: Parts, exchange: Exchange, tried: readonly number[]): number | Verdict {
   const { offers, probes, declines } = parts
-  const { request, client, ranges, nowMs } = exchange
+  const { request, client, nowMs } = exchange
   const { requested } = request
   const declined = declines.addressesOf(exchange)
   const [isProbing, isSure] = [probes.isWanted(exchange), !isUnsure(exchange)]
-  const whyFull = exchange.reads.cluster()?.time?.keptMs ? 'full-after-outage' : 'range-full'
-  let whyNone: Reason = ranges.length === 0 ? 'no-range' : whyFull
-  const isAllowed = (address: number): boolean =>
-    !isEquipment(exchange, address) && !declined.includes(address)
+  let whyNone = whyFull(exchange)
   const isBarred = (address: number): boolean => {
     if (isProbing && (tried.includes(address) || probes.isInUse(exchange, address)))
       whyNone = 'all-in-use'
     else if (declined.includes(address)) whyNone = 'all-declined'
-    else return isEquipment(exchange, address)
+    else return equipmentAt(exchange, address) !== null
     return true
   }
-  const seen = seenWith(exchange, client.mac).filter(isAllowed)
-  const isHeld = isInRange(exchange, requested) && isHeldForClient(exchange, requested)
-  const kept =
-    isHeld && isAllowed(requested) ? requested : (seen.find(one => one === requested) ?? seen[0])
-  if (kept !== undefined) return offerNew(parts, exchange, kept, 'former-address')
   const wish = {
     key: client.key,
     requested,
@@ -107,12 +179,6 @@ function choose(parts: Parts, exchange: Exchange, tried: readonly number[]): num
   // In an unsure scope, the ledger does not know who had it last.
   const isFormer = isSure && isFormerAddress(exchange, address)
   return isFormer ? offerNew(parts, exchange, address, 'former-address') : address
-}
-
-/** Whether this client was the last to have the free address. */
-export function isFormerAddress(exchange: Exchange, address: number): boolean {
-  const details = endedAt(exchange, address)?.details
-  return details?.mac === exchange.client.mac && details.releaseReason !== DECLINED
 }
 
 function offerOwn(exchange: Exchange, own: Allocation): Verdict {

@@ -1,18 +1,25 @@
 // A DHCP message in the network that it is for, what the ledger knows about it there, and the verdicts that it can get.
 import {
   type Allocation,
+  DECLINED,
   DEFAULT_VRF_ID,
   type DhcpScope,
   dhcpOf,
   equipmentOf,
   fqdnOf,
+  HINT_VERSION,
+  holderOfMac,
+  holdersOf,
   isDhcpLease,
+  isServer,
   lastAddress,
+  leaseHolder,
   leaseSecondsWithin,
   type Network,
   ownAddress,
   PROMISE_VERSION,
 } from '../ledger/index.js'
+import { IMPORTED_TAG } from '../lib/index.js'
 import type { Reads } from '../service/index.js'
 import type { Arrival } from './limits.js'
 import type { Supply } from './offers.js'
@@ -62,12 +69,48 @@ export function isInNetwork({ network }: Exchange, address: number): boolean {
   return address !== 0 && network.first <= address && address <= lastAddress(network)
 }
 
-export function isEquipment(exchange: Exchange, address: number): boolean {
+/** A `server` may be a client, and only that client gets its address. Nobody gets one that is `barred`. */
+export function equipmentAt(exchange: Exchange, address: number): 'barred' | 'server' | null {
   const { network, reads, request, arrival } = exchange
-  if (address === arrival.local) return true
-  if (request.giaddr !== 0 && (address === request.giaddr || address === arrival.source))
+  const isRelay = request.giaddr !== 0 && (address === request.giaddr || address === arrival.source)
+  if (isRelay || address === arrival.local) return 'barred'
+  const what = equipmentOf(network, reads.cluster()).get(address)
+  if (what === undefined) return null
+  // The rules of the versions in between refuse it.
+  return isServer(what) && (!hasPromises(exchange) || knowsHints(exchange)) ? 'server' : 'barred'
+}
+
+/** A restored node is alone, so it need not wait until the version is raised. */
+export function knowsHints({ reads }: Exchange): boolean {
+  const cluster = reads.cluster()
+  return (cluster?.commandVersion ?? 1) >= HINT_VERSION || cluster?.lostLeases?.backup !== undefined
+}
+
+/** Whether the client's key is only its MAC. */
+export function hasPlainKey({ client }: Exchange): boolean {
+  return leaseHolder(client.key) === holderOfMac(client.mac)
+}
+
+/** For an ended claim with the client's MAC, which several clients may have. */
+function wasClients({ client, scope }: Exchange, claim: Allocation): boolean {
+  if (
+    !isDhcpLease(claim) ||
+    scope.ignoreClientId ||
+    claim.details?.isPxe ||
+    claim.tags.includes(IMPORTED_TAG)
+  )
     return true
-  return equipmentOf(network, reads.cluster()).has(address)
+  return holdersOf(claim).includes(leaseHolder(client.key))
+}
+
+/** Whether this client was the last to have the address. */
+export function isFormerAddress(exchange: Exchange, address: number): boolean {
+  const ended = endedAt(exchange, address)
+  return (
+    ended?.details?.mac === exchange.client.mac &&
+    ended.details.releaseReason !== DECLINED &&
+    wasClients(exchange, ended)
+  )
 }
 
 export function hasPromises({ reads }: Exchange): boolean {
@@ -98,7 +141,7 @@ export function endedAt({ reads }: Exchange, address: number): Allocation | null
 /** Whether the address is held because of this client, and of no other. */
 export function isHeldForClient(exchange: Exchange, address: number): boolean {
   const claim = hasPromises(exchange) ? claimAt(exchange, address) : null
-  if (claim === null || claim.status === 'allocated') return false
+  if (claim === null || claim.status === 'allocated' || !wasClients(exchange, claim)) return false
   const promises = exchange.reads.plan.promisesOf(claim, exchange.nowMs)
   return promises.length > 0 && promises.every(({ mac }) => mac === exchange.client.mac)
 }

@@ -36,15 +36,10 @@ export class Offers {
   /** The standing offer, else the requested address, else a new choice. null if nothing is free. */
   choose(supply: Supply, wish: Wish, nowMs: number): number | null {
     const { key, requested, isBarred, declined, salt } = wish
-    const isOpen = (address: number): boolean => {
-      const offer = this.#byAddress.get(address)
-      return offer?.address !== address || offer.key === key || offer.endMs <= nowMs
-    }
     // Addresses that were set by hand come in blocks.
     const isGood = (address: number): boolean =>
-      isOpen(address) && !declined.some(other => Math.abs(other - address) === 1)
-    const standing = this.#byClient.get(`${supply.network.id} ${key}`)
-    for (const address of [standing && standing.endMs > nowMs ? standing.address : 0, requested])
+      this.isOpen(address, key, nowMs) && !declined.some(other => Math.abs(other - address) === 1)
+    for (const address of [this.standing(supply, key, nowMs), requested])
       if (isInRange(supply, address) && isGood(address) && isFree(supply, address))
         if (!isBarred(address)) return address
     let first: number | null = null
@@ -57,6 +52,18 @@ export class Offers {
       if (++count === CANDIDATES_MAX) break
     }
     return first
+  }
+
+  /** Whether it is on offer to no other client. */
+  isOpen(address: number, key: string, nowMs: number): boolean {
+    const offer = this.#byAddress.get(address)
+    return offer?.address !== address || offer.key === key || offer.endMs <= nowMs
+  }
+
+  /** 0 if the client has no offer. */
+  standing({ network }: Supply, key: string, nowMs: number): number {
+    const offer = this.#byClient.get(`${network.id} ${key}`)
+    return offer !== undefined && offer.endMs > nowMs ? offer.address : 0
   }
 
   /** Ends the client's earlier offer in that network. */

@@ -3,10 +3,13 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { formatIpv4 } from '../ledger/index.js'
 import type { Log } from '../lib/index.js'
 import { type Neighbour, pingEach, readNeighbourTable } from '../scan/index.js'
+import { Hearing } from './hearing.js'
 
 export type Echo = {
   /** It answered this probe: the ping, or on the node's own wire the ARP request. */
   readonly isAnswered: boolean
+  /** It answered the ping. */
+  readonly isPinged: boolean
   /** From the neighbour table, where it may be old. */
   readonly mac: string | null
   readonly routerMac: string | null
@@ -14,6 +17,10 @@ export type Echo = {
 
 export interface Prober {
   readonly canProbe: boolean
+  /** It cannot probe only because its pings get no answers. */
+  readonly isDeaf?: boolean
+  /** A client has this address, and may answer a test ping. */
+  noteClient?(address: number): void
   /**
    * Takes about half a second, and never rejects.
    * @param router its MAC is wanted too
@@ -26,6 +33,7 @@ export interface Prober {
 type Heard = {
   readonly answered: ReadonlySet<string>
   readonly table: ReadonlyMap<string, Neighbour>
+  readonly countsSilence: boolean
 }
 type Batch = { readonly ips: Set<string>; readonly heard: Promise<Heard | null> }
 
@@ -33,11 +41,11 @@ type Batch = { readonly ips: Set<string>; readonly heard: Promise<Heard | null> 
 const SPACING_MS = 250
 const RUN_MS_MAX = 3000
 const RETRY_MS = 30_000
-const LOOPBACK = '127.0.0.1'
 
 export class PingProber implements Prober {
   /** null until the first run has ended. */
   #works: boolean | null = null
+  readonly #hearing = new Hearing()
   #gathering: Batch | null = null
   #startedMs = -Infinity
   #retry: NodeJS.Timeout | undefined
@@ -46,12 +54,20 @@ export class PingProber implements Prober {
   readonly #aborts = new Set<() => void>()
 
   constructor(private readonly log: Pick<Log, 'warn'>) {
-    void this.#run([LOOPBACK])
+    void this.#run([])
   }
 
   /** Until the first run has ended it is assumed, so that the first clients are probed too. */
   get canProbe(): boolean {
-    return this.#works !== false
+    return this.#works !== false && !this.#hearing.isDeaf
+  }
+
+  get isDeaf(): boolean {
+    return this.#works !== false && this.#hearing.isDeaf
+  }
+
+  noteClient(address: number): void {
+    this.#hearing.noteClient(formatIpv4(address))
   }
 
   async probe(address: number, router: number | null): Promise<Echo | null> {
@@ -61,9 +77,13 @@ export class PingProber implements Prober {
     const heard = await this.#gathering.heard
     if (heard === null) return null
     const neighbour = heard.table.get(ip)
+    const isPinged = heard.answered.has(ip)
+    // The table counts whole seconds.
+    const isAnswered = isPinged || neighbour?.confirmedSeconds === 0
+    if (!isAnswered && !heard.countsSilence) return null
     return {
-      // The table counts whole seconds.
-      isAnswered: heard.answered.has(ip) || neighbour?.confirmedSeconds === 0,
+      isAnswered,
+      isPinged,
       mac: neighbour?.mac ?? null,
       routerMac: heard.table.get(routerIp ?? '')?.mac ?? null,
     }
@@ -92,19 +112,34 @@ export class PingProber implements Prober {
     const deadline = setTimeout(abort, RUN_MS_MAX)
     this.#aborts.add(abort)
     try {
-      const answered = await pingEach(ips, run.signal)
+      const answered = await pingEach(
+        [...new Set([...ips, ...this.#hearing.witnesses])],
+        run.signal,
+      )
       const table = new Map((await readNeighbourTable(run.signal)).map(row => [row.ip, row]))
       this.#works = true
-      return { answered, table }
+      return { answered, table, countsSilence: this.#hear(answered) }
     } catch (error) {
       // A run that took too long tells of load, not of a missing program.
       if (!run.signal.aborted) this.#fail(error as Error)
-      else if (this.#works === false) this.#retryLater()
+      else if (!this.canProbe) this.#retryLater()
       return null
     } finally {
       clearTimeout(deadline)
       this.#aborts.delete(abort)
     }
+  }
+
+  #hear(answered: ReadonlySet<string>): boolean {
+    const wasDeaf = this.#hearing.isDeaf
+    const countsSilence = this.#hearing.noteRun(answered, performance.now())
+    if (this.#hearing.isDeaf && !wasDeaf)
+      this.log.warn(
+        { reason: 'no ping is answered, not even that of 127.0.0.1' },
+        'DHCP cannot probe addresses: a firewall drops its pings, or fping lacks CAP_NET_RAW',
+      )
+    if (!countsSilence) this.#retryLater()
+    return countsSilence
   }
 
   #fail({ message }: Error): void {
@@ -119,6 +154,6 @@ export class PingProber implements Prober {
 
   #retryLater(): void {
     clearTimeout(this.#retry)
-    if (!this.#isClosed) this.#retry = setTimeout(() => this.#run([LOOPBACK]), RETRY_MS).unref()
+    if (!this.#isClosed) this.#retry = setTimeout(() => this.#run([]), RETRY_MS).unref()
   }
 }

@@ -1,11 +1,12 @@
 // When an address is probed, what the answer means, and for how long that is believed.
 import type { Registry } from 'prom-client'
-import { unsureUntilMs } from '../ledger/index.js'
 import { addCounter } from '../observe/index.js'
 import type { Commands } from './commands.js'
-import { type Exchange, endedAt } from './exchange.js'
+import { isInDoubt, isUnsure } from './doubts.js'
+import { type Exchange, endedAt, hasPlainKey } from './exchange.js'
 import { isFree } from './offers.js'
 import type { Echo, Prober } from './prober.js'
+import { Proxies } from './proxies.js'
 import { RecentMap } from './recent-map.js'
 
 type Dependencies = {
@@ -16,10 +17,15 @@ type Dependencies = {
 }
 
 type Finding = { readonly untilMs: number } & (
-  | { readonly type: 'in-use'; readonly mac: string | null }
-  /** For the client with that MAC. */
-  | { readonly type: 'clear'; readonly mac: string }
-  | { readonly type: 'taken'; readonly mac?: never }
+  | {
+      readonly type: 'in-use'
+      readonly mac: string | null
+      readonly isPinged: boolean
+      readonly sinceMs: number
+    }
+  /** For that client. `isClients`: it answered there itself. */
+  | { readonly type: 'clear'; readonly client: string; readonly isClients: boolean }
+  | { readonly type: 'taken' }
 )
 /** `in-use` also stands for an address that is in doubt, or was taken meanwhile. */
 export type ProbeResult = 'clear' | 'in-use' | 'impossible' | 'busy'
@@ -41,6 +47,7 @@ export class Probes {
   readonly #findings = new RecentMap<number, Finding>()
   /** The answers since the last silent address, in each network. */
   readonly #streaks = new Map<number, { count: number; isAll: boolean; untilMs: number }>()
+  readonly #proxies = new Proxies()
   readonly #unprobed = new Map<number, number>()
   readonly #counter: { inc(): void } | undefined
   #waitingCount = 0
@@ -50,6 +57,10 @@ export class Probes {
     const { registry } = dependencies
     const help = 'DHCP offers that should have been probed, and were not'
     this.#counter = registry && addCounter(registry, 'ipam_dhcp_unprobed_offers_total', help)
+  }
+
+  get canProbe(): boolean {
+    return this.dependencies.prober.canProbe
   }
 
   /** The networks in which every address answers. */
@@ -77,23 +88,51 @@ export class Probes {
   }
 
   /** Whether a device that is not known to be this client was found at the address. */
-  isInUse({ client, nowMs }: Exchange, address: number): boolean {
-    const found = this.#findings.get(address)
-    return found?.type === 'in-use' && found.untilMs > nowMs && found.mac !== client.mac
+  isInUse(exchange: Exchange, address: number): boolean {
+    return this.#stranger(exchange, address) !== null
   }
 
   /** Whether that device is known by its MAC. Behind a relay it is not. */
   hasOtherMac(exchange: Exchange, address: number): boolean {
-    return this.isInUse(exchange, address) && this.#findings.get(address)?.mac !== null
+    return Boolean(this.#stranger(exchange, address)?.mac)
+  }
+
+  /** Whether it was found so recently that another probe would tell nothing new. */
+  isJustFound(exchange: Exchange, address: number): boolean {
+    return (this.#stranger(exchange, address)?.sinceMs ?? 0) > exchange.nowMs - DOUBT_MS
+  }
+
+  /** Whether the client itself answered the last probe. */
+  foundClient(exchange: Exchange, address: number): boolean {
+    const found = this.#findings.get(address)
+    return found?.type === 'clear' && found.isClients && found.client === nameOf(exchange)
+  }
+
+  /** The address stays in use for others, but is probed again for a client that had it. */
+  probeAgain(exchange: Exchange, address: number): void {
+    const found = this.#stranger(exchange, address)
+    if (found !== null) this.#findings.set(address, { ...found, sinceMs: 0 })
+  }
+
+  #stranger(exchange: Exchange, address: number): Extract<Finding, { type: 'in-use' }> | null {
+    const found = this.#findings.get(address)
+    if (found?.type !== 'in-use' || found.untilMs <= exchange.nowMs) return null
+    const isProxy = !found.isPinged && this.#proxies.has(exchange, found.mac)
+    return isProxy || found.mac === exchange.client.mac ? null : found
   }
 
   /** The client takes another node's offer. What this node had found before stands. */
   noteChosen(exchange: Exchange, address: number): void {
-    if (!this.isInUse(exchange, address)) this.noteTaken(exchange, address)
+    if (!this.isInUse(exchange, address)) this.#noteTaken(exchange, address)
+  }
+
+  noteAcknowledged(exchange: Exchange, address: number): void {
+    this.dependencies.prober.noteClient?.(address)
+    this.#noteTaken(exchange, address)
   }
 
   /** The client has the address, so an answer there is no longer a stranger's. */
-  noteTaken({ nowMs }: Exchange, address: number): void {
+  #noteTaken({ nowMs }: Exchange, address: number): void {
     if (this.#findings.get(address) === undefined && this.#waitingCount === 0) return
     this.#findings.set(address, { type: 'taken', untilMs: nowMs + TAKEN_MS })
   }
@@ -103,28 +142,33 @@ export class Probes {
     if (streak !== undefined && streak.count >= ALL_ANSWER.countIfNoneLeft) streak.isAll = true
   }
 
-  /** For a free address. Only if it gives a promise has the ledger moved on. */
+  /** For an address that is free or in doubt. Only if it gives a promise has the ledger moved on. */
   check(exchange: Exchange, address: number): ProbeResult | Promise<ProbeResult> {
-    const { client, nowMs } = exchange
+    const { nowMs } = exchange
     const found = this.#findings.get(address)
-    if (found?.type === 'clear' && found.untilMs > nowMs && found.mac === client.mac) return 'clear'
-    if (!this.dependencies.prober.canProbe) return 'impossible'
+    if (found?.type === 'clear' && found.untilMs > nowMs && found.client === nameOf(exchange))
+      return 'clear'
+    // A deaf node goes on trying, as any answer proves that it hears.
+    if (!this.canProbe && !this.dependencies.prober.isDeaf) return 'impossible'
     const isFull = this.#waitingCount >= WAITING_MAX
     if (isFull) this.#floodEndMs = nowMs + FLOOD_MS
     const isFlood = nowMs < this.#floodEndMs && this.#floodEndMs <= nowMs + FLOOD_MS
-    return isFull || (isFlood && !isUnsure(exchange)) ? 'busy' : this.#probe(exchange, address)
+    if (!isFull && (!isFlood || isUnsure(exchange))) return this.#probe(exchange, address)
+    return this.canProbe ? 'busy' : 'impossible'
   }
 
   async #probe(before: Exchange, address: number): Promise<ProbeResult> {
     const { prober, commands } = this.dependencies
     const gateway = before.network.subnet?.gateway ?? null
-    const router = gateway === null || before.request.giaddr !== 0 ? null : Number(gateway)
+    const router = gateway === null ? null : Number(gateway)
     this.#waitingCount++
     const echo = await prober.probe(address, router).finally(() => this.#waitingCount--)
     if (echo === null) return prober.canProbe ? 'busy' : 'impossible'
     const exchange = commands.look(before)
-    if (exchange === null || !isFree(exchange, address)) return 'in-use'
-    const finding = findingOf(exchange, address, echo)
+    if (exchange === null || !(isFree(exchange, address) || isInDoubt(exchange, address)))
+      return 'in-use'
+    this.#proxies.note(exchange, address, echo)
+    const finding = findingOf(exchange, address, echo, this.#proxies.has(exchange, echo.mac))
     // This node may not have applied the lease yet that another has given meanwhile.
     const latest = this.#findings.get(address)
     if (finding.type === 'in-use' && latest?.type === 'taken' && latest.untilMs > before.nowMs)
@@ -144,18 +188,52 @@ export class Probes {
   }
 }
 
-export function isUnsure({ network, reads, nowMs }: Exchange): boolean {
-  return unsureUntilMs(network, { cluster: reads.cluster(), nowMs }) !== null
+/** @param isProxy its MAC answers ARP for all addresses */
+function findingOf(exchange: Exchange, address: number, echo: Echo, isProxy: boolean): Finding {
+  const { client, nowMs } = exchange
+  const { isAnswered, isPinged, mac, routerMac } = echo
+  const isSure = !isUnsure(exchange)
+  const clear = {
+    type: 'clear',
+    client: nameOf(exchange),
+    isClients: false,
+    untilMs: nowMs + CLEAR_MS,
+  } as const
+  const inUse = {
+    type: 'in-use',
+    mac,
+    isPinged,
+    sinceMs: nowMs,
+    untilMs: nowMs + IN_USE_MS,
+  } as const
+  if (mac === client.mac)
+    return isAnswered && !isSure && maySpeakForOthers(exchange, address)
+      ? { ...inUse, mac: null }
+      : { ...clear, isClients: isAnswered }
+  if (mac !== null && (mac === routerMac ? isSure || !isPinged : isProxy && !isPinged)) return clear
+  if (isAnswered) return inUse
+  // The table remembers a device that has left, and also one that drops pings and was not asked again.
+  if (mac === null || (isSure && hasReleased(exchange, address, mac))) return clear
+  return { ...inUse, untilMs: nowMs + DOUBT_MS }
 }
 
-function findingOf(exchange: Exchange, address: number, echo: Echo): Finding {
-  const { client, nowMs } = exchange
-  const { isAnswered, mac, routerMac } = echo
-  const clear = { type: 'clear', mac: client.mac, untilMs: nowMs + CLEAR_MS } as const
-  if (mac !== null && (mac === client.mac || mac === routerMac)) return clear
-  if (isAnswered) return { type: 'in-use', mac, untilMs: nowMs + IN_USE_MS }
-  if (mac === null) return clear
-  // The table remembers a device that has left, and also one that drops pings and was not asked again.
-  const hasLeft = !isUnsure(exchange) && endedAt(exchange, address)?.details?.mac === mac
-  return hasLeft ? clear : { type: 'in-use', mac, untilMs: nowMs + DOUBT_MS }
+/** A lease that merely ran out may have been set by hand since. */
+function hasReleased(exchange: Exchange, address: number, mac: string): boolean {
+  const ended = endedAt(exchange, address)
+  return (
+    ended?.details?.mac === mac &&
+    ended.status === 'released' &&
+    (ended.expiresMs ?? Infinity) <= Number(ended.releasedMs)
+  )
 }
+
+/** Whether an answer with the client's MAC may be that of another device, as behind a repeater. */
+function maySpeakForOthers(exchange: Exchange, address: number): boolean {
+  const { reads, network, client, request } = exchange
+  const { lease, withMac } = reads.plan.claimsOfClient(network, client)
+  if (withMac.some(({ id, details }) => id !== lease?.id && !details?.isPxe)) return true
+  const namesOtherMac = /^01.{12}$/.test(client.key)
+  return !hasPlainKey(exchange) && (namesOtherMac || request.requested !== address)
+}
+
+const nameOf = ({ client }: Exchange): string => `${client.mac} ${client.key}`

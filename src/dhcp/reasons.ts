@@ -15,6 +15,7 @@ const table = {
   free: { sentence: 'The address was free.' },
   probed: { sentence: 'The address was free, and no other device answered a probe of it.' },
   unprobed: { sentence: 'The address was free, but could not be probed.' },
+  'still-used': { sentence: 'The client uses the address, whatever the backup or a scan said.' },
   informed: { sentence: 'The client asked only for settings.' },
   // NAKs
   'wrong-network': { sentence: 'The address is not in the network from which the client asks.' },
@@ -50,8 +51,14 @@ const table = {
       "The scope's ranges are full, and leases were extended by an outage of all nodes. If the clocks are right, ipam clock count ends those that ran out.",
     drop: 'no-address',
   },
+  'full-without-effects': {
+    sentence:
+      "The scope's ranges are full, and effects are off, as after a restore. No lease ends until ipam effects on; ipam clock count then ends those that ran out in an outage.",
+    drop: 'no-address',
+  },
   'all-in-use': {
-    sentence: 'Devices answered at the free addresses that were probed.',
+    sentence:
+      'Devices answered at the free addresses that were probed. If a router or firewall answers for them, use ipam dhcp set --no-ping-check, and after a restore ipam dhcp resume.',
     drop: 'no-address',
   },
   'all-declined': {

@@ -1,14 +1,17 @@
 // REQUEST: whether a client may have the address that it asks for. An ACK goes out only when the log has it.
 import { type Allocation, type Command, formatIpv4, isDhcpLease } from '../ledger/index.js'
-import { isFormerAddress, type Parts } from './discover.js'
+import { isKeptFor, isLastHolder, type Parts } from './discover.js'
+import { isInDoubt, isOnlyHint, isUnsure, mayStillRun } from './doubts.js'
 import {
   claimAt,
   type Exchange,
   endedAt,
+  equipmentAt,
   grant,
+  hasPlainKey,
   hasPromises,
-  isEquipment,
-  isHeldForClient,
+  isFormerAddress,
+  knowsHints,
   leaseAt,
   nak,
   ownOf,
@@ -16,10 +19,10 @@ import {
   servingAt,
   type Verdict,
 } from './exchange.js'
-import { isFree, isInRange, seenWith } from './offers.js'
-import { isUnsure } from './probes.js'
+import { isFree, isInRange } from './offers.js'
+import type { ProbeResult } from './probes.js'
 import type { Reason } from './reasons.js'
-import { hostnameOf } from './settings.js'
+import { hostnameOf, isPxeClient } from './settings.js'
 
 export function answerRequest(parts: Parts, exchange: Exchange): Verdict | Promise<Verdict> {
   const { request, arrival, client, nowMs } = exchange
@@ -35,27 +38,56 @@ export function answerRequest(parts: Parts, exchange: Exchange): Verdict | Promi
   return { reason: 'other-server' }
 }
 
+/** @param probed the result of the probe, once it is made */
 function decide(
   parts: Parts,
   exchange: Exchange,
   address: number,
-  isChecked = false,
+  probed: ProbeResult | null = null,
 ): Verdict | Promise<Verdict> {
-  const { reads, network, client } = exchange
+  const { reads, network } = exchange
   if (servingAt(reads, address)?.id !== network.id) return nak('wrong-network')
-  const own = ownOf(exchange)
+  const recorded = ownOf(exchange)
+  const own = isOnlyHint(exchange, recorded) ? null : recorded
   if (own !== null && Number(own.first) !== address) return nak('has-another')
   if (own !== null && !isDhcpLease(own)) return promise(parts, exchange, own)
   if (!isInRange(exchange, address)) return refuseOutside(exchange, address)
-  if (isEquipment(exchange, address)) return nak('equipment')
-  if (own !== null) return lease(parts, exchange, address, 'own-lease')
-  if (isFree(exchange, address))
-    return isChecked || !needsProbe(parts, exchange, address)
-      ? lease(parts, exchange, address, 'free')
-      : probeFirst(parts, exchange, address)
-  return isHeldForClient(exchange, address) || seenWith(exchange, client.mac).includes(address)
-    ? lease(parts, exchange, address, 'former-address')
-    : nak('taken')
+  if (equipmentAt(exchange, address) === 'barred') return nak('equipment')
+  return own === null
+    ? decideUnleased(parts, exchange, address, probed)
+    : lease(parts, exchange, address, 'own-lease')
+}
+
+/** For an address of a range that is not the client's lease, or only by a hint. */
+function decideUnleased(
+  parts: Parts,
+  exchange: Exchange,
+  address: number,
+  probed: ProbeResult | null,
+): Verdict | Promise<Verdict> {
+  const { ciaddr, serverId } = exchange.request
+  const isRenewing = ciaddr === address
+  const isSelecting = !isRenewing && serverId !== 0
+  const [isOpen, isSure] = [isFree(exchange, address), !isUnsure(exchange)]
+  const isKept = isKeptFor(parts, exchange, address)
+  const isDoubted = !isOpen && isInDoubt(exchange, address)
+  const isOthersServer =
+    equipmentAt(exchange, address) === 'server' && !isLastHolder(exchange, address)
+  if (isOthersServer && (isSure || isSelecting)) return nak('equipment')
+  const isOthers = !isOpen && !isKept
+  if (isOthers && !(isDoubted && (isRenewing || (!isSure && !isSelecting)))) return nak('taken')
+  const reason = isOthers ? 'still-used' : isOpen ? 'free' : 'former-address'
+  // A client that renews has the address already, and would answer the probe itself.
+  if (isRenewing || !(isDoubted || (isOpen && needsProbe(parts, exchange, address))))
+    return lease(parts, exchange, address, reason)
+  if (probed === null) return probeFirst(parts, exchange, address)
+  if (!isSure && probed === 'busy') return { reason: 'probes-busy' }
+  if (probed === 'impossible' && (isOthers || isOthersServer)) return nak('taken')
+  if (probed === 'impossible' && !isSure && isSelecting && !isKept) return { reason: 'unsure' }
+  // The client of the hint may only be asleep.
+  if (isOthers && mayStillRun(exchange, address) && !parts.probes.foundClient(exchange, address))
+    return nak('taken')
+  return lease(parts, exchange, address, reason)
 }
 
 /** Of an address that the ledger does not know for any client, nothing is said: it may be another server's to give. */
@@ -63,6 +95,7 @@ function refuseOutside(exchange: Exchange, address: number): Verdict {
   const { reads, client, nowMs } = exchange
   if (leaseAt(exchange, address) !== null) return nak('left-range')
   const claim = claimAt(exchange, address)
+  if (isOnlyHint(exchange, claim)) return { reason: 'not-ours' }
   const promises = claim === null ? [] : reads.plan.promisesOf(claim, nowMs)
   if (promises.some(({ mac }) => mac === client.mac)) return nak('static-ended')
   if (promises.length > 0 || (claim?.details?.mac && !claim.details.shared))
@@ -75,9 +108,10 @@ function refuseOutside(exchange: Exchange, address: number): Verdict {
     : { reason: 'not-ours' }
 }
 
-/** A client that renews has the address already, and would answer the probe itself. */
+/** For a free address. A server may have been given its address by hand since its last lease. */
 function needsProbe({ probes }: Parts, exchange: Exchange, address: number): boolean {
-  if (exchange.request.ciaddr === address || !probes.isWanted(exchange)) return false
+  if (equipmentAt(exchange, address) === 'server') return true
+  if (!probes.isWanted(exchange)) return false
   return (
     probes.isInUse(exchange, address) || isUnsure(exchange) || !isFormerAddress(exchange, address)
   )
@@ -85,21 +119,24 @@ function needsProbe({ probes }: Parts, exchange: Exchange, address: number): boo
 
 /** All nodes decide the REQUEST of a client that restarts, so each looks for itself. */
 async function probeFirst(parts: Parts, before: Exchange, address: number): Promise<Verdict> {
-  const { probes, commands } = parts
+  const { probes, commands, offers } = parts
   const isSelecting = before.request.serverId !== 0
   const wasInUse = probes.isInUse(before, address)
   if (wasInUse && isSelecting) return nak('in-use')
   const result = await probes.check(before, address)
   const exchange = commands.look(before)
   if (exchange === null) return { reason: 'no-scope' }
-  if (!isFree(exchange, address)) return decide(parts, exchange, address, true)
-  const isSure = !isUnsure(exchange)
-  if (isSelecting && !isSure && result === 'impossible') return { reason: 'unsure' }
-  if (isSelecting && !isSure && result === 'busy') return { reason: 'probes-busy' }
+  const isUndecided = isFree(exchange, address) || isInDoubt(exchange, address)
+  if (!isUndecided || (result !== 'in-use' && !probes.isInUse(exchange, address)))
+    return decide(parts, exchange, address, result)
+  if (isSelecting || probes.hasOtherMac(exchange, address)) return nak('in-use')
   // Behind a relay an answer has no MAC, and may be that of the restarting client itself.
-  const isStranger = isSelecting || (wasInUse && isSure) || probes.hasOtherMac(exchange, address)
-  if (isStranger && (result === 'in-use' || probes.isInUse(exchange, address))) return nak('in-use')
-  return decide(parts, exchange, address, true)
+  if (!isUnsure(exchange) && equipmentAt(exchange, address) === null)
+    return wasInUse ? nak('in-use') : decide(parts, exchange, address, result)
+  // Here another device is likely. If it was the client, it lets go now, and its DISCOVER finds the address silent.
+  probes.probeAgain(exchange, address)
+  offers.put(exchange, exchange.client.key, address, exchange.nowMs)
+  return nak('in-use')
 }
 
 function promise(parts: Parts, exchange: Exchange, own: Allocation): Verdict | Promise<Verdict> {
@@ -110,7 +147,7 @@ function promise(parts: Parts, exchange: Exchange, own: Allocation): Verdict | P
   return acknowledge(parts, exchange, command, { reason: 'static', secondsMax: seconds })
 }
 
-function lease(
+async function lease(
   parts: Parts,
   exchange: Exchange,
   address: number,
@@ -118,8 +155,21 @@ function lease(
 ): Promise<Verdict> {
   const { request, network, client, scope } = exchange
   const asked = { networkId: network.id, ip: formatIpv4(address), hostname: hostnameOf(request) }
-  const command = { type: 'dhcp.lease', ...asked, ...client } as const
-  return acknowledge(parts, exchange, command, { reason, secondsMax: scope.leaseSeconds })
+  const isHinted = reason !== 'own-lease' && isUnsure(exchange)
+  const isOwn =
+    reason === 'still-used' ||
+    equipmentAt(exchange, address) === 'server' ||
+    (isHinted && request.ciaddr === address)
+  const isPxe = isPxeClient(request) && hasPlainKey(exchange)
+  const facts = knowsHints(exchange) && { ...(isOwn && { isOwn }), ...(isPxe && { isPxe }) }
+  const command = { type: 'dhcp.lease', ...asked, ...client, ...facts } as const
+  const hints = isHinted && { own: ownOf(exchange), there: claimAt(exchange, address) }
+  const verdict = await acknowledge(parts, exchange, command, {
+    reason,
+    secondsMax: scope.leaseSeconds,
+  })
+  if (hints && verdict.reply?.type === 'ack') parts.spares.pass(exchange, address, hints)
+  return verdict
 }
 
 async function acknowledge(
@@ -136,6 +186,6 @@ async function acknowledge(
   const after = commands.look(exchange)
   if (after === null) return { reason: 'no-scope' }
   const own = outcome.result.allocation
-  probes.noteTaken(after, Number(own.first))
+  probes.noteAcknowledged(after, Number(own.first))
   return grant(after, { type: 'ack', address: Number(own.first), own, ...terms })
 }

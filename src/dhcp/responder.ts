@@ -15,6 +15,7 @@ import { Probes } from './probes.js'
 import { reasons } from './reasons.js'
 import { answerRequest } from './requests.js'
 import { settingsFor } from './settings.js'
+import { Spares } from './spares.js'
 import {
   BROADCAST,
   CLIENT_PORT,
@@ -56,7 +57,14 @@ export class Responder {
     const probes = new Probes({ prober, commands, now, registry })
     const endings = new Endings({ commands, declines, log })
     this.#prober = prober
-    this.#parts = { commands, declines, probes, endings, offers: new Offers() }
+    this.#parts = {
+      commands,
+      declines,
+      probes,
+      endings,
+      offers: new Offers(),
+      spares: new Spares(),
+    }
   }
 
   get canProbe(): boolean {

@@ -102,12 +102,15 @@ function encodeFqdn(asked: number, name: string): Buffer {
 }
 
 function bootOf({ options }: Request, { boot }: DhcpScope): NonNullable<Reply['boot']> | null {
-  if (!boot || !options.get(codes.vendorClass)?.toString('latin1').startsWith('PXEClient'))
-    return null
+  if (!boot || !isPxeClient({ options })) return null
   const architecture = options.get(codes.architecture)
   const firmware =
     firmwares[architecture && architecture.length > 1 ? architecture.readUInt16BE() : 0]
   const isIpxe = options.get(codes.userClass)?.toString('latin1') === 'iPXE'
   const file = (isIpxe ? boot.ipxe : null) ?? (firmware && boot[firmware])
   return file ? { server: boot.server ? parseIpv4(boot.server) : 0, file } : null
+}
+
+export function isPxeClient({ options }: Pick<Request, 'options'>): boolean {
+  return options.get(codes.vendorClass)?.toString('latin1').startsWith('PXEClient') === true
 }

@@ -80,7 +80,7 @@ const english: Translation = {
     'scope-unsure': ({ subject }) =>
       `the DHCP scope ${subject} may have lost leases, so new clients get only probed addresses`,
     'scope-all-answer': ({ subject }) =>
-      `every probed address of the DHCP scope ${subject} answers`,
+      `every probed address of the DHCP scope ${subject} answers (if a router does that: ipam dhcp set --no-ping-check)`,
     'webhook-stopped': ({ figure }) =>
       `${figure === 1 ? 'a webhook has' : `${figure} webhooks have`} stopped for lack of access`,
   },
@@ -118,7 +118,8 @@ const chinese: Translation = {
       `DHCP 作用域 ${subject} ${severity === 'critical' ? '的地址已用尽' : `的使用率已达 ${percent(figure)}`}`,
     'scope-unsure': ({ subject }) =>
       `DHCP 作用域 ${subject} 可能丢失了租约，新客户端只能获得经过探测的地址`,
-    'scope-all-answer': ({ subject }) => `DHCP 作用域 ${subject} 中所有被探测的地址都有应答`,
+    'scope-all-answer': ({ subject }) =>
+      `DHCP 作用域 ${subject} 中所有被探测的地址都有应答（若是路由器代答：ipam dhcp set --no-ping-check）`,
     'webhook-stopped': ({ figure }) => `${figure} 个 Webhook 因失去访问权限而停止`,
   },
   resolvedNote: '该告警现已解除。',

@@ -169,7 +169,8 @@ export class Ledger {
    */
   statistics(networkId: number): NetworkStatistics | null {
     const node = this.state.space.nodeOfClaims(networkId)
-    return node === null ? null : statisticsOf(node, this.rows)
+    const [next] = this.plan.offered(networkId, 0n, 1)
+    return node === null ? null : statisticsOf(node, this.rows, next?.first ?? null)
   }
 
   /** The most specific network that contains the address. */

@@ -8,9 +8,12 @@ import { replayFor } from './core/access/replays.js'
 import type { Range } from './core/claims/range.js'
 import { CommandContext } from './core/command-context.js'
 import type { Command, IdempotencyKey } from './core/commands.js'
+import { servedIn } from './core/dhcp/dhcp-scope-warnings.js'
 import { type ClientClaims, claimsOfClient, type DhcpClient } from './core/dhcp/leases.js'
+import { gapsIn, momentOf, openStretches, passedOver, without } from './core/dhcp/passed-over.js'
 import { type DhcpPromise, promisesOf } from './core/dhcp/promises.js'
 import { scopesOf, servingNode, staticsInside } from './core/dhcp/served.js'
+import { closedRangesOf } from './core/dhcp/unsure-ranges.js'
 import type { Allocation, Network, NumberClaim } from './core/entities.js'
 import type { Outcome, Refusal } from './core/outcomes.js'
 import type { NetworkEffects } from './features/networks/network-effects.js'
@@ -25,6 +28,7 @@ import type { Address } from './space/address/address-text.js'
 import type { AddressRange, Cidr } from './space/address/range.js'
 import { type AddressUse, useOfAddress } from './space/networks/address-use.js'
 import { freeBlocksOf } from './space/networks/free-blocks.js'
+import type { NetworkNode } from './space/networks/network-node.js'
 import { type Occupant, type OccupantRange, occupantsOf } from './space/networks/occupants.js'
 import { countHeld } from './space/networks/outside-networks.js'
 import { countFreeUsable, countOffered, offeredHostRanges } from './space/networks/usable-space.js'
@@ -70,7 +74,34 @@ export class PlanView extends RangeView {
   /** Up to `limit` stretches of the addresses that "next free" takes from, in address order. */
   offered(networkId: number, from: bigint, limit: number): readonly AddressRange[] {
     const node = this.state().space.node(networkId)
-    return node === null ? [] : offeredHostRanges(node, from, limit)
+    if (node === null) return []
+    const passed = this.#passedOver(node)
+    if (passed.length === 0) return offeredHostRanges(node, from, limit)
+    const stretches: AddressRange[] = []
+    for (const stretch of openStretches(node, passed, from))
+      if (stretches.push(stretch) >= limit) break
+    return stretches
+  }
+
+  /** Likewise for a range. Valid until the next command. */
+  offeredInRange(id: number): Iterable<AddressRange> {
+    const place = this.state().space.ranges.get(id)
+    if (place === null) return []
+    return without(
+      from => this.freeInRange(id, from),
+      this.#passedOver(place.node),
+      place.range.first,
+    )
+  }
+
+  /** Where the network may have lost leases, so that callers get no address. */
+  closedRanges(networkId: number, nowMs: number): readonly AddressRange[] {
+    const node = this.state().space.node(networkId)
+    return node === null ? [] : closedRangesOf(momentOf(this.state(), nowMs), node.network)
+  }
+
+  #passedOver(node: NetworkNode): readonly AddressRange[] {
+    return passedOver(momentOf(this.state(), this.rows.lastTimeMs()), node)
   }
 
   /** The first `limit` of the largest CIDRs that hold nothing. For an empty network, that is its own. */
@@ -136,6 +167,14 @@ export class PlanView extends RangeView {
 
   dhcpLeaseCount(networkId: number): number {
     return this.rows.dhcp.leaseCount(networkId)
+  }
+
+  /** Of those, how many lie in none of the scope's ranges. */
+  leasesOutsideRanges(networkId: number): number {
+    const state = this.state()
+    const node = state.space.node(networkId)
+    const gaps = node === null ? [] : gapsIn(node.range, servedIn({ state }, node).ranges)
+    return gaps.reduce((sum, gap) => sum + this.rows.dhcp.leaseCountIn(networkId, gap), 0)
   }
 
   /**

@@ -42,7 +42,7 @@ import { SqliteRegionRows } from './tables/region-rows.js'
 import { SqliteReservationRows } from './tables/reservation-rows.js'
 import { SessionRows } from './tables/session-rows.js'
 import { SqliteSightingRows } from './tables/sighting-rows.js'
-import { readState, type State, StateWriter } from './tables/state-row.js'
+import { clusterTimeMsOf, readState, type State, StateWriter } from './tables/state-row.js'
 import { SqliteWebhookRows } from './tables/webhook-rows.js'
 import { ZoneRows } from './tables/zone-rows.js'
 
@@ -115,6 +115,10 @@ export class SqliteRows extends PlainTables implements LedgerRows {
     this.zones.flush()
     this.#sessions.flush(this.state.appliedIndex)
     this.#stateWriter.write(this.state)
+  }
+
+  lastTimeMs(): number {
+    return clusterTimeMsOf(this.state)
   }
 
   lastId(sequence: Sequence): number {

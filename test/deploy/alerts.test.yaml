@@ -193,5 +193,5 @@ tests:
         alertname: IpamScopeAllAnswer
         exp_alerts:
           - exp_labels: { severity: ticket, job: ipam, network: 10.0.0.0/24 }
-            exp_annotations: { summary: "Every probed address of the DHCP scope 10.0.0.0/24 answers; look for proxy ARP or a firewall that answers pings" }
+            exp_annotations: { summary: "Every probed address of the DHCP scope 10.0.0.0/24 answers; look for proxy ARP or a firewall that answers pings, or use ipam dhcp set --no-ping-check" }
       - { eval_time: 50m, alertname: IpamScopeAllAnswer }

@@ -10,6 +10,8 @@ export class FakeProber implements Prober {
   readonly devices = new Map<string, string | null>()
   /** MACs that the neighbour table remembers, of devices that do not answer. */
   readonly remembered = new Map<string, string>()
+  /** MACs that answer only ARP. */
+  readonly dropsPings = new Set<string | null>()
   readonly probed: string[] = []
   /** Awaited during each probe. */
   meanwhile: () => Promise<unknown> = () => Promise.resolve()
@@ -19,7 +21,13 @@ export class FakeProber implements Prober {
     this.probed.push(ip)
     await this.meanwhile()
     const mac = this.devices.get(ip) ?? this.remembered.get(ip) ?? null
-    return { isAnswered: this.devices.has(ip), mac, routerMac: ROUTER_MAC }
+    const isAnswered = this.devices.has(ip)
+    return {
+      isAnswered,
+      isPinged: isAnswered && !this.dropsPings.has(mac),
+      mac,
+      routerMac: ROUTER_MAC,
+    }
   }
 
   close(): void {}

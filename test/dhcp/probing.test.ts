@@ -1,6 +1,7 @@
 // Which addresses are probed before they are given, and what an answer means.
 import t from 'tap'
 import { deferred } from '../../src/lib/index.js'
+import { expire } from '../ledger/world.js'
 import { openDesk } from './desk.js'
 import { ROUTER_MAC } from './fake-prober.js'
 
@@ -132,7 +133,10 @@ t.test(
     desk.prober.devices.set(A, null).set(B, macOf(3))
     t.not(await desk.offer(1, { requested: A }), A)
     t.equal(desk.reason(), 'probed')
-    t.has(await desk.ask({ type: 'request', client: 2, requested: A }), { type: 'ack' })
+    t.has(await desk.ask({ type: 'request', client: 2, requested: A }), { type: 'nak' })
+    desk.prober.devices.delete(A)
+    t.equal(await desk.offer(2), A, 'the answer was its own, so it gets the address back')
+    t.has(await desk.take(A, 2), { type: 'ack' })
     t.has(await desk.ask({ type: 'request', client: 4, requested: B }), { type: 'nak' })
     t.equal(await desk.offer(3, { requested: B }), B)
     desk.prober.canProbe = false
@@ -142,5 +146,41 @@ t.test(
     t.has(await desk.ask({ type: 'request', client: 7, requested: '10.1.0.162' }), { type: 'ack' })
     desk.gateway.timeMs += 2 * HOUR_MS
     t.ok(await desk.offer(5))
+  },
+)
+
+t.test('a MAC that answers only ARP for one address after another is a proxy', async t => {
+  const desk = await openDesk(t)
+  for (const ip of RANGE) desk.prober.devices.set(ip, STRANGER)
+  desk.prober.dropsPings.add(STRANGER)
+  t.same([await desk.offer(1, { requested: A }), await desk.offer(1)], [undefined, undefined])
+  t.ok(await desk.offer(1))
+  t.equal(await desk.offer(2, { requested: A }), A, 'what it answered before no longer counts')
+  desk.prober.dropsPings.clear()
+  t.equal(await desk.offer(3), undefined, 'an answer to the ping does')
+})
+
+t.test('the neighbour entry of a lease that ran out counts until it is asked again', async t => {
+  const desk = await openDesk(t)
+  await desk.take(A)
+  desk.gateway.timeMs += 2 * HOUR_MS
+  desk.apply(expire())
+  desk.prober.remembered.set(A, macOf(1))
+  t.not(await desk.offer(2, { requested: A }), A)
+  desk.prober.remembered.clear()
+  desk.gateway.timeMs += 10_000
+  t.equal(await desk.offer(3, { requested: A }), A)
+})
+
+t.test(
+  "a server's last holder does not get the address if another machine answers there",
+  async t => {
+    const desk = await openDesk(t, { pingCheck: false })
+    await desk.take(A)
+    await desk.ask({ type: 'release', ciaddr: A })
+    desk.setScope({ dnsServers: [A] })
+    desk.prober.devices.set(A, null)
+    t.has(await desk.ask({ type: 'request', requested: A }), { type: 'nak' })
+    t.not(await desk.offer(1, { requested: A }), A)
   },
 )

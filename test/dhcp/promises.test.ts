@@ -75,18 +75,18 @@ t.test('in a range, an address that is held for a client goes only to that clien
   t.has(await desk.take(A, 2), { type: 'ack' })
 })
 
-t.test('the node, the relay and the servers are never leased, nor renewed', async t => {
+t.test('the node, the relay and the routers are never leased, nor renewed', async t => {
   const desk = await openDesk(t)
   const rangeIds = [desk.addRange(1, '10.1.0.10', '10.1.0.13')]
   desk.setScope({ rangeIds })
-  const [giaddr, server, free] = ['10.1.0.10', '10.1.0.12', '10.1.0.13']
-  await desk.take(server)
-  desk.setScope({ rangeIds, dnsServers: [server] })
-  t.has(await desk.ask({ type: 'request', ciaddr: server }), { type: 'nak' })
+  const [giaddr, router, free] = ['10.1.0.10', '10.1.0.12', '10.1.0.13']
+  await desk.take(router)
+  desk.setScope({ rangeIds, routes: [{ cidr: '10.8.0.0/16', via: router }] })
+  t.has(await desk.ask({ type: 'request', ciaddr: router }), { type: 'nak' })
   t.equal(await desk.offer(1, { giaddr }), free)
   await desk.take(free)
   t.same([await desk.offer(2, { giaddr }), desk.reason()], [undefined, 'range-full'])
-  for (const requested of [giaddr, US, server])
+  for (const requested of [giaddr, US, router])
     t.has(await desk.ask({ type: 'request', client: 2, giaddr, requested }), { type: 'nak' })
   desk.allocate(US, { mac: '02:00:00:00:00:03' })
   t.has(await desk.take(US, 3), { type: 'ack' }, 'a static address is always served')

@@ -251,7 +251,30 @@ export class ModelClaims {
       ...(this.now.userId !== null && { creatorId: this.now.userId }),
     }
     this.space.allocations.push(allocation)
+    const ip = textOf(allocation)
+    for (const [node, addresses] of this.space.wires)
+      if (addresses.includes(ip)) this.warnings.push({ code: 'address-of-node', ip, node })
+    this.warnOfSharedMac(allocation)
     return allocation
+  }
+
+  private warnOfSharedMac(claim: Allocation): void {
+    const mac = claim.details?.mac
+    const leases = this.space.allocations.filter(
+      one =>
+        isLive(one) &&
+        one.details?.dhcp &&
+        one.details.mac === mac &&
+        !one.details.isPxe &&
+        Number(one.expiresMs) > this.now.timeMs,
+    )
+    if (mac && !claim.details?.dhcp && leases.length > 1)
+      this.warnings.push({
+        code: 'mac-is-shared',
+        ip: textOf(claim),
+        mac,
+        leases: leases.map(textOf).join(', '),
+      })
   }
 
   nextBlockId(): number {
@@ -324,6 +347,7 @@ export class ModelClaims {
     const former = promised(this.now, found).find(({ mac }) => mac !== said.mac)
     if (former && said.mac && said.mac !== found.details?.mac)
       this.warnings.push(warningOf('address-handed-over', textOf(found), former))
+    if (after.details?.mac !== found.details?.mac) this.warnOfSharedMac(after)
     return this.put(edited(this.now, found, after))
   }
 

@@ -1,6 +1,12 @@
 // DHCP leases. Part of the slow reference model that the ledger is compared with. The tests send valid scopes, keys and
 // MACs, no names, and only addresses of the scope's network.
-import { type Allocation, type Command, dhcpOf, type Network } from '../../src/ledger/index.js'
+import {
+  type Allocation,
+  type Command,
+  dhcpOf,
+  formatCidr,
+  type Network,
+} from '../../src/ledger/index.js'
 import type { ModelClaims } from './model-claims.js'
 import { noDetails } from './model-details.js'
 import { edited } from './model-edits.js'
@@ -21,11 +27,26 @@ export function served(
   const pingCheck = scope.pingCheck ?? dhcpOf(old)?.pingCheck ?? true
   const network = edited(claims.now, old, { ...old, dhcp: JSON.stringify({ ...scope, pingCheck }) })
   claims.space.replaceNetwork(network)
-  for (const ip of nodeAddresses) {
-    const { value } = claims.own(network, ip)
-    if (serves(claims, network, value) && !serves(claims, old, value))
-      claims.warnings.push({ code: 'range-has-equipment', ip, what: 'node' })
-  }
+  const { length: count } = claims.space.allocations.filter(
+    one =>
+      isLive(one) &&
+      one.details?.dhcp &&
+      serves(claims, old, one.first) &&
+      !serves(claims, network, one.first),
+  )
+  if (count > 0)
+    claims.warnings.push({ code: 'leases-left-ranges', cidr: formatCidr(network), count })
+  const equipmentIn = (one: Network): string[] =>
+    [...new Set([...nodeAddresses, ...(dhcpOf(one)?.dnsServers ?? [])])].filter(ip =>
+      serves(claims, one, claims.own(network, ip).value),
+    )
+  for (const ip of equipmentIn(network).sort())
+    if (!equipmentIn(old).includes(ip))
+      claims.warnings.push({
+        code: 'range-has-equipment',
+        ip,
+        what: nodeAddresses.includes(ip) ? 'node' : 'dns-server',
+      })
   return network
 }
 
@@ -41,26 +62,36 @@ export function leased(
   nodeAddresses: readonly string[],
 ): Allocation {
   const { now } = claims
-  const { ip, key, mac } = command
+  const { ip, key, mac, isOwn, isPxe } = command
   const network = claims.findNetwork(command.networkId)
   const { leaseSeconds = 0 } = dhcpOf(network) ?? {}
   const isServed = (address: bigint) => serves(claims, network, address)
   const { value, cell } = claims.own(network, ip)
   if (!isServed(value))
     refuse({ code: 'invalid', field: 'ip', value: ip, reason: 'lies in no range that DHCP serves' })
-  if (nodeAddresses.includes(ip))
+  const own = leaseOf(claims, network.id, key, mac)
+  const isOthersServer = dhcpOf(network)?.dnsServers.includes(ip) && !isOwn && own?.first !== value
+  if (nodeAddresses.includes(ip) || isOthersServer)
     refuse({ code: 'invalid', field: 'ip', value: ip, reason: 'belongs to a server or router' })
   const name = `dhcp/${key}`
   const ttlMs = keptMsOf(leaseSeconds)
-  const own = leaseOf(claims, network.id, key)
   if (own?.first === value) {
-    const updated = edited(now, own, { ...own, details: own.details && { ...own.details, mac } })
+    const { isPxe: _, ...kept } = own.details ?? noDetails(null)
+    const marked = { ...own, details: { ...kept, ...(isPxe && { isPxe }) } }
+    const updated = edited(now, marked, {
+      ...marked,
+      holders: [name],
+      details: { ...marked.details, mac },
+    })
     const expiresMs = Math.max(now.timeMs + ttlMs, Number(own.expiresMs) + 1)
     return claims.put({ ...updated, expiresMs })
   }
   if (own && isServed(own.first) && !nodeAddresses.includes(textOf(own)))
     refuse({ code: 'holder-differs', name, value: textOf(own) })
-  const found = cell.reservation?.discovered && seen.get(value)?.mac === mac && cell.reservation
+  const found =
+    cell.reservation?.discovered &&
+    (seen.get(value)?.mac ?? (isOwn && mac)) === mac &&
+    cell.reservation
   const hold = yielding(now, network, cell, { mac })
   if (!isFree(cell) && !found && !hold) refuse(takenAt(now, network, cell, ip))
   if (own) claims.end(own, 'released')
@@ -68,7 +99,10 @@ export function leased(
   if (hold) claims.put({ ...hold, heldUntilMs: null, revision: now.revision })
   const place = { ...single(value), kind: 'address', prefixLength: null } as const
   const nothing = { hostname: null, description: null, owner: null, tags: [] }
-  const client = { details: { ...noDetails(null), mac, dhcp: true }, holders: [name] }
+  const client = {
+    details: { ...noDetails(null), mac, dhcp: true, ...(isPxe && { isPxe }) },
+    holders: [name],
+  }
   const lease = claims.claim(network, place, {
     ...nothing,
     ...client,
@@ -79,9 +113,16 @@ export function leased(
   return lease
 }
 
-function leaseOf({ space }: ModelClaims, networkId: number, key: string): Allocation | undefined {
-  return space.allocations.find(
-    one => isLive(one) && one.networkId === networkId && one.holders?.includes(`dhcp/${key}`),
+function leaseOf(
+  { space }: ModelClaims,
+  networkId: number,
+  key: string,
+  mac: string,
+): Allocation | undefined {
+  const live = space.allocations.filter(one => isLive(one) && one.networkId === networkId)
+  return (
+    live.find(one => one.holders?.includes(`dhcp/${key}`)) ??
+    live.find(({ details }) => details?.isPxe && details.mac === mac)
   )
 }
 
@@ -96,7 +137,7 @@ export function acknowledged(claims: ModelClaims, command: Command<'dhcp.promise
   const earlier = promised(now, claim)
   const ends = earlier.filter(one => one.mac === mac).map(({ untilMs }) => untilMs + 1)
   const promise = { mac, untilMs: Math.max(now.timeMs + keptMsOf(seconds), ...ends) }
-  const lease = leaseOf(claims, claim.networkId, key)
+  const lease = leaseOf(claims, claim.networkId, key, mac)
   if (lease) claims.end(lease, 'released')
   return claims.put(promising(now, claim, [promise, ...earlier.filter(one => one.mac !== mac)]))
 }

@@ -7,15 +7,7 @@ import {
   lastAddress,
   type Network,
 } from '../../src/ledger/index.js'
-import {
-  contains,
-  isFree,
-  isInside,
-  isLive,
-  isOffered,
-  type ModelSpace,
-  rangeOf,
-} from './model-space.js'
+import { contains, isFree, isInside, isLive, type ModelSpace, rangeOf } from './model-space.js'
 
 /** @throws naming the first query whose result differs from the model's. */
 export function checkQueries(ledger: Ledger, space: ModelSpace): void {
@@ -53,8 +45,11 @@ function checkNetwork(ledger: Ledger, space: ModelSpace, network: Network): void
     same(listed(ledger.ownAddresses(id, BigInt(skip), limit)), page(own), `own ${asked}`)
     same(listed(ledger.freeAddresses(id, BigInt(skip), limit)), page(free), `free ${asked}`)
   }
-  const offered = cells.filter(isOffered).map(({ address }) => address)
-  same(listed(ledger.plan.offered(id, 0n, 1000)), offered, `what network ${id} offers`)
+  same(
+    listed(ledger.plan.offered(id, 0n, 1000)),
+    space.offered(network),
+    `what network ${id} offers`,
+  )
   const live = space.claims(id, rangeOf(network)).filter(isLive)
   for (const kind of ['address', 'run'] as const) {
     const ofKind = live.filter(claim => claim.kind === kind)

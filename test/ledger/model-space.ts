@@ -4,7 +4,9 @@ import {
   type AddressRange,
   type Allocation,
   type Cidr,
+  dhcpOf,
   type Family,
+  formatAddress,
   isSingleAddress,
   lastAddress,
   type Network,
@@ -64,6 +66,8 @@ function outerFirst(a: Cidr, b: Cidr): number {
 }
 
 export class ModelSpace {
+  /** By node id, the addresses of its DHCP interfaces. */
+  readonly wires = new Map<number, readonly string[]>()
   networks: Network[] = []
   allocations: Allocation[] = []
   reservations: Reservation[] = []
@@ -209,9 +213,12 @@ export class ModelSpace {
   }
 
   offered(network: Network): bigint[] {
-    return this.cells(network)
+    const scope = dhcpOf(network)
+    const passed = scope === null ? [] : [...this.wires.values(), scope.dnsServers].flat()
+    const all = this.cells(network)
       .filter(cell => cell.usable && isOffered(cell))
-      .map(cell => cell.address)
+      .map(({ address }) => address)
+    return scope === null ? all : all.filter(address => !passed.includes(formatAddress(4, address)))
   }
 
   /** Free addresses that a block may use. In a pool these include the network's first and last address. */
@@ -249,7 +256,7 @@ export class ModelSpace {
         cell => cell.reservation !== null || (cell.claim !== null && isHeld(cell.claim)),
       ),
       available: count(isFree),
-      firstAvailable: cells.find(isOffered)?.address ?? null,
+      firstAvailable: this.offered(network)[0] ?? null,
       lastAllocated: highest < 0n ? null : highest,
     }
   }

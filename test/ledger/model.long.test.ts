@@ -272,7 +272,10 @@ function compareLeases(steps: readonly (readonly [number, number, number])[]): v
       b === 9 ? { type: 'sightings.forget', networkId: 1 } : { type: 'sightings.sweep' },
       allocate(1),
       { type: 'dhcp.end', id, expiresMs: Number(expiresMs) - Number(b === 0), declined: b > 5 },
-      setScope(1, [[1], [2], [1, 2]][a % 3] ?? [], { leaseSeconds: b > 5 ? 600 : 3600 }),
+      setScope(1, [[1], [2], [1, 2]][a % 3] ?? [], {
+        leaseSeconds: b > 5 ? 600 : 3600,
+        dnsServers: b % 2 ? [ip] : [],
+      }),
       allocate(1, { ip }, { ttlMs: 600_000 }),
       release(id),
       restore(id),
@@ -285,13 +288,16 @@ function compareLeases(steps: readonly (readonly [number, number, number])[]): v
         ? expire()
         : { type: 'allocation.update', id, ifRevision: null, set: { mac: asked.mac } },
       { type: 'dhcp.wires', nodeId: 1, addresses: [ip], ...noWires },
+      { ...asked, isOwn: true },
+      { ...asked, isPxe: true },
+      { ...asked, key: `ff0${b % 3}` },
     ]
     send(moves[move] ?? (b === 9 ? { ...asked, mac: '02:00:00:00:00:09' } : asked))
   }
 }
 
 t.test('whatever DHCP clients ask and scans see, it answers as the model, too', async () => {
-  const steps = fc.array(fc.tuple(fc.nat(28), fc.nat(83), fc.nat(9)), { minLength: 60 })
+  const steps = fc.array(fc.tuple(fc.nat(31), fc.nat(83), fc.nat(9)), { minLength: 60 })
   fc.assert(fc.property(steps, compareLeases), { numRuns: RUNS_OF_LEASES, ...BUDGET })
 })
 

@@ -52,13 +52,11 @@ export class Model {
   private readonly answers = new Map<string, Outcome>()
   /** By node id: its latest process start, and the lowest sequence number that still awaits a response. */
   private readonly sessions = new Map<number, { start: number; awaitedFrom: number }>()
-  /** By node id, the addresses of its DHCP interfaces. */
-  private readonly wires = new Map<number, readonly string[]>()
   /** The idempotency keys seen so far. */
   private readonly keys = new Map<string, { requestHash: string; outcome: Outcome }>()
 
   private get nodeAddresses(): string[] {
-    return [...this.wires.values()].flat()
+    return [...this.space.wires.values()].flat()
   }
 
   get space(): ModelSpace {
@@ -230,7 +228,7 @@ export class Model {
       case 'dhcp.give-up':
         return { type: 'allocation', allocation: withdrawn(claims, command) }
       case 'dhcp.wires':
-        this.wires.set(command.nodeId, command.addresses)
+        this.space.wires.set(command.nodeId, command.addresses)
         return { type: 'none' }
       case 'dhcp.end':
         return { type: 'allocation', allocation: givenUp(claims, command) }

@@ -137,6 +137,7 @@ t.test('DHCP finds a client by network and MAC, and counts leases by their holde
       'claims_by_promise (network_id=?',
       'claims_leased (network_id=?)',
       'holders_by_place (place_id=? AND name>? AND name<?)',
+      'claims_leased (network_id=? AND first>? AND first<?)',
       'claims_imported (network_id=?)',
       'claims_imported (network_id=?)',
     ],

@@ -49,6 +49,8 @@ export function memoryDhcpRows(
       live(id)
         .flatMap(holdersOf)
         .filter(name => name.startsWith(DHCP_HOLDER_PREFIX)).length,
+    leaseCountIn: (id, { first, last }) =>
+      live(id).filter(one => isDhcpLease(one) && first <= one.first && one.first <= last).length,
     imported: (id, what, limit) =>
       claimsOf(id)
         .filter(what === 'scopes' ? isImportedScope : isImportedLease)

@@ -107,6 +107,11 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
     cluster: null,
   }
 
+  /** It matters only after a restore, which these rows never see. */
+  lastTimeMs(): number {
+    return 0
+  }
+
   lastId(sequence: Sequence): number {
     return this.tables.sequences.get(sequence) ?? 0
   }

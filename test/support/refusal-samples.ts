@@ -201,6 +201,12 @@ export const refusalSamples: {
     ip: '10.0.0.100',
     until: '2026-01-01T12:00:00.000Z',
   },
+  'mac-has-leases': {
+    code: 'mac-has-leases',
+    ip: '10.0.0.100',
+    mac: '52:54:00:00:00:01',
+    leases: '10.0.0.101, 10.0.0.102',
+  },
   'lease-in-the-way': {
     code: 'lease-in-the-way',
     cidr: '10.0.0.0/24',

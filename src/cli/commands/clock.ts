@@ -5,6 +5,7 @@ import type { Api } from '../../client/index.js'
 import { roughDuration } from '../../lib/index.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { show } from '../output.js'
+import { EFFECTS_OFF } from './dhcp-text.js'
 
 const HELP = `
   status  show the cluster time and what is waiting to be released
@@ -37,7 +38,13 @@ export function describeClock(clock: Api.Clock): string {
       ]
     : []
   const now = `It is ${clock.time}. ${describeSkew(clock)}`
-  return [now, ...moving, describeDowntime(clock), ...extended].join('\n')
+  return [
+    now,
+    ...moving,
+    ...(clock.effects_off && clock.standstill_seconds === 0 ? [] : [describeDowntime(clock)]),
+    ...extended,
+    ...(clock.effects_off ? [EFFECTS_OFF] : []),
+  ].join('\n')
 }
 
 function describeSkew({ clocks_ahead_seconds: ahead }: Api.Clock): string {

@@ -29,11 +29,17 @@ export function listCommand(io: ProcessIo): Command {
   })
 }
 
-function stateOf({ served, fill, unsure_until: until }: Api.DhcpScope): string {
+function stateOf({
+  served,
+  fill,
+  leases_outside_ranges: outside,
+  unsure_until: until,
+}: Api.DhcpScope): string {
   const words = [
     !served && 'not served',
     fill !== 'ok' && fill.replace('-', ' '),
     until && 'unsure',
+    outside > 0 && `${outside} outside the ranges`,
   ]
   return words.filter(Boolean).join(', ') || 'ok'
 }

@@ -22,7 +22,7 @@ export function withSettings(command: Command): Command {
   return command
     .option(
       '--range <ranges>',
-      'names, ids, or such as 10.0.0.100-199, which is made if new',
+      'names, ids, or such as 10.0.0.100-199, which is made if new, or widens the range in it',
       ranges,
     )
     .option('--lease-time <time>', 'such as 30m, 12h (the default) or 7d', seconds)

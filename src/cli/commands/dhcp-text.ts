@@ -2,6 +2,9 @@
 import type { Api } from '../../client/index.js'
 import { localTime } from '../times.js'
 
+export const EFFECTS_OFF =
+  'Effects are off, as after a restore, so no lease ends until: ipam effects on'
+
 export function servedByText({ served_by: servers }: Api.DhcpScope): string {
   return (servers ?? [])
     .map(({ node_id: id, address, via }) =>
@@ -15,8 +18,10 @@ export function probingText({ probing, served_by, unprobed_offers: count }: Api.
   const words = {
     on: unable.length === 0 ? 'on' : `on, but not possible on node ${unable.join(', ')}`,
     off: 'off',
-    impossible: 'not possible: install fping, and under systemd the drop-in low-ports.conf',
-    'all-answer': 'of no use: every address answers, as with proxy ARP',
+    impossible:
+      'not possible: install fping, and under systemd the drop-in low-ports.conf, and let its pings through the firewall',
+    'all-answer':
+      'of no use: every address answers, as with proxy ARP; --no-ping-check switches it off',
   }[probing]
   return count > 0 ? `${words}; unprobed offers of this node: ${count}` : (words ?? '')
 }
@@ -30,6 +35,9 @@ export function notesOf(scope: Api.DhcpScope): string[] {
     reason && `It is not served. ${reason}`,
     fill === 'full' && 'Its ranges are full: a new client gets no address.',
     fill === 'nearly-full' && `Its ranges are nearly full: ${free} left.`,
+    scope.leases_outside_ranges > 0 &&
+      `Leases outside its ranges, which are not renewed: ${scope.leases_outside_ranges}.`,
+    scope.effects_off && EFFECTS_OFF,
     until &&
       `It is unsure until ${localTime(until)}, as a restore or recovery may have lost leases: ${meanwhile}. To end that now: ipam dhcp resume ${cidr}`,
   ].filter(note => typeof note === 'string')

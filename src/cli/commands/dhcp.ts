@@ -1,11 +1,15 @@
 // ipam dhcp: a network's DHCP scope and its leases.
 import { Command } from 'commander'
-import { type Api, type Client, RefusedError } from '../../client/index.js'
-import { type ConfirmOptions, counted, mayGoOn, withConfirmOptions } from '../confirm.js'
+import type { Api, Client } from '../../client/index.js'
+import {
+  type ConfirmOptions,
+  counted,
+  mayGoOn,
+  type Preview,
+  withConfirmOptions,
+} from '../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
 import {
-  findRange,
-  findRanges,
   rangeText,
   readNetwork,
   resolveAllocationId,
@@ -13,8 +17,15 @@ import {
   type Scope,
 } from '../names.js'
 import { type Column, formatCell, formatFields, show, showList } from '../output.js'
-import { addressSpan } from '../parse.js'
 import { listCommand } from './dhcp-list.js'
+import {
+  previewRanges,
+  scopeOf,
+  servedRanges,
+  wantedRanges,
+  withLeaseQuestion,
+  withRanges,
+} from './dhcp-ranges.js'
 import {
   changedSettings,
   leaseTimeText,
@@ -61,9 +72,12 @@ function newCommand(name: string, description: string): Command {
 
 function setCommand(io: ProcessIo): Command {
   const command = withSettings(newCommand('set', 'switch DHCP on for a network, or change it'))
-  return command.action(async (name: string, options: Scope & SettingOptions) => {
+  withLeaseQuestion(command)
+  return command.action(async (name: string, options: Scope & SettingOptions & ConfirmOptions) => {
     const { client, output } = contextOf(command, io)
-    const scope = await setScope(client, await resolveNetworkId(client, name, options.vrf), options)
+    const id = await resolveNetworkId(client, name, options.vrf)
+    if (!(await mayGoOn({ io, output }, options, () => previewScope(client, id, options)))) return
+    const scope = await setScope(client, id, options)
     const text = await describe(client, scope)
     await show(output, scope, () => text)
   })
@@ -80,42 +94,29 @@ async function setScope(client: Client, id: string, flags: SettingOptions): Prom
   // First, as it opens the ranges that --range may name.
   if (flags.takeOver) scope = await put({ take_over: true })
   if (flags.range === undefined) return flags.takeOver && scope !== null ? scope : put({})
-  const made: string[] = []
-  try {
-    const ranges: string[] = []
-    for (const name of flags.range) ranges.push(await findOrMakeRange(client, id, name, made))
-    return await put({ ranges })
-  } catch (error) {
-    if (error instanceof RefusedError)
-      for (const id of made)
-        await client.call({ method: 'DELETE', path: '/api/v1/ranges/{id}', params: { id } })
-    throw error
-  }
+  const wanted = await wantedRanges(client, id, flags.range, await servedRanges(client, scope))
+  return withRanges(client, id, wanted, ranges => put({ ranges }))
 }
 
-/** @param made gets the id of a new range @returns its id */
-async function findOrMakeRange(client: Client, network: string, name: string, made: string[]) {
-  try {
-    return (await findRange(client, name, { network })).id
-  } catch (error) {
-    const { first, last } = addressSpan(name)
-    const isMissing = error instanceof RefusedError && error.status === 404
-    if (!isMissing || last === undefined || !/^[\d.]+$/.test(first)) throw error
-    const body = { network_id: network, first, last }
-    const { id } = await client.call({ method: 'POST', path: '/api/v1/ranges', body })
-    made.push(id)
-    return id
-  }
+async function previewScope(
+  client: Client,
+  id: string,
+  { range: names }: SettingOptions,
+): Promise<Preview> {
+  const before = await servedRanges(client, await scopeOf(client, id))
+  const after =
+    names === undefined || before.length === 0
+      ? before
+      : await wantedRanges(client, id, names, before)
+  return previewRanges(client, id, { before, after })
 }
 
 async function describe(client: Client, scope: Api.DhcpScope): Promise<string> {
-  const { network_id: network, cidr, routes, options, boot, size, free } = scope
-  const ranges = (await findRanges(client, { network })).filter(({ id }) =>
-    scope.ranges.includes(id),
-  )
+  const { cidr, routes, options, boot, size, free } = scope
+  const ranges = await servedRanges(client, scope)
   const fields = Object.entries({
     ranges: ranges.map(rangeText).join(', ') || 'none: only static addresses are served',
-    leases: `${scope.lease_count}; ${free} of ${size} addresses are free`,
+    leases: `${scope.lease_count - (scope.leases_outside_ranges ?? 0)}; ${free} of ${size} addresses are free`,
     'lease time': leaseTimeText(scope.lease_time),
     dns: scope.dns_servers.join(),
     domain: scope.domain,

@@ -15,6 +15,7 @@ import { type Column, show, showList } from '../output.js'
 import { addressSpan, textOrNull } from '../parse.js'
 import { addressesOf } from './allocation.js'
 import { type DetailOptions, detailsOf, requireChange, withDetailOptions } from './details.js'
+import { previewRangeEdit, withLeaseQuestion } from './dhcp-ranges.js'
 import { describeFields } from './network-text.js'
 
 const PATH = '/api/v1/ranges'
@@ -94,14 +95,19 @@ function editCommand(io: ProcessIo): Command {
     .option('--first <address>')
     .option('--last <address>')
     .option('--name <name>')
-  withDetailOptions(command)
+  withLeaseQuestion(withDetailOptions(command))
   return command.action(
-    async (name: string, options: Options & Pick<Api.RangePatch, 'first' | 'last'>) => {
+    async (
+      name: string,
+      options: Options & ConfirmOptions & Pick<Api.RangePatch, 'first' | 'last'>,
+    ) => {
       const { client, output } = contextOf(command, io)
       const { first, last } = options
       const details = await detailsOf(client, 'ip', options)
       const body = requireChange({ first, last, name: textOrNull(options.name), ...details })
-      const { id } = await findRange(client, name, options)
+      const old = await findRange(client, name, options)
+      const [{ id }, edited] = [old, { ...old, first: first ?? old.first, last: last ?? old.last }]
+      if (!(await mayGoOn({ io, output }, options, () => previewRangeEdit(client, edited)))) return
       const answer = await client.call({
         method: 'PATCH',
         path: `${PATH}/{id}`,

@@ -16,8 +16,15 @@ export const dhcpRefusals = {
   'scope-unsure': {
     status: 409,
     english: ({ cidr, ip, until }) =>
-      `A DHCP client may use ${ip} until ${until}, as a restore or recovery may have lost its lease. Take an address outside the DHCP ranges, or name one that you know to be unused, with force. If no lease was lost, ipam dhcp resume ${cidr} ends the wait.`,
+      `A DHCP client may use ${ip} until ${until}, as a restore or recovery may have lost its lease. Take an address outside the DHCP ranges, today's and the backup's, or name one that you know to be unused, with force. If no lease was lost, ipam dhcp resume ${cidr} ends the wait.`,
     chinese: '恢复时可能丢失了该地址的DHCP租约；请选择DHCP范围之外的地址，或执行 ipam dhcp resume',
+  },
+  'mac-has-leases': {
+    status: 409,
+    english: ({ ip, mac, leases }) =>
+      `Other DHCP clients have the MAC ${mac}, at ${leases}, and would get ${ip} too. If they are the same device, release those leases first.`,
+    chinese: '该MAC地址还有其他DHCP租约',
+    fields: ({ mac, leases }) => ({ mac, leases }),
   },
   'lease-in-the-way': {
     status: 409,

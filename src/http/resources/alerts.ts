@@ -36,8 +36,8 @@ export function alertMessage(alert: Alert, language: Language): string {
         : `The DHCP scope ${subject} may have lost leases in a restore or recovery. New clients get only probed addresses, for one lease time or until: ipam dhcp resume`
     case 'scope-all-answer':
       return language === 'zh'
-        ? `DHCP作用域${subject}中所有被探测的地址都有应答，探测无法判断哪些地址空闲`
-        : `Every probed address of the DHCP scope ${subject} answers, so probing cannot tell which are free.`
+        ? `DHCP作用域${subject}中所有被探测的地址都有应答，探测无法判断哪些地址空闲。若是路由器或防火墙代为应答：ipam dhcp set ${subject} --no-ping-check`
+        : `Every probed address of the DHCP scope ${subject} answers, so probing cannot tell which are free. If a router or firewall answers for them: ipam dhcp set ${subject} --no-ping-check`
     case 'webhook-stopped':
       return language === 'zh'
         ? `因令牌被吊销或创建者失去权限而停止：${subject}`

@@ -1,5 +1,5 @@
 // Sentences for the warnings about DHCP scopes.
-import type { Equipment, ScopeWarning } from '../../ledger/index.js'
+import { type Equipment, isServer, type ScopeWarning } from '../../ledger/index.js'
 import type { Sentences } from './sentences.js'
 
 const equipment: { readonly [What in Equipment]: string } = {
@@ -13,5 +13,11 @@ const equipment: { readonly [What in Equipment]: string } = {
 
 export const scopeWarnings: Sentences<ScopeWarning> = {
   'range-has-equipment': ({ ip, what }) =>
-    `${ip} is in a DHCP range, but it is ${equipment[what]}, so it is never leased.`,
+    `${ip} is in a DHCP range, but it is ${equipment[what]}, so ${isServer(what) ? 'only the client that has it, or had it last, can lease it' : 'it is never leased'}.`,
+  'leases-left-ranges': ({ cidr, count }) =>
+    `${count === 1 ? '1 lease is' : `${count} leases are`} now outside the DHCP ranges of ${cidr}. Such a client must change its address at its next renewal, unless a range takes it in again.`,
+  'address-of-node': ({ ip, node }) =>
+    `${ip} is an address of node ${node} of this cluster. Give it to no other machine.`,
+  'mac-is-shared': ({ ip, mac, leases }) =>
+    `Several DHCP clients have the MAC ${mac}, at ${leases}. All of them will get ${ip}.`,
 }

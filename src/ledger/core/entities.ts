@@ -179,6 +179,10 @@ export const AllocationDetails = record({
   isNamed: optional(flag),
   /** Its host name is not in DNS, as whoever gave it may not publish that name; absent unless true. */
   unpublished: optional(flag),
+  /** The revision at which its client first renewed this lease after a restore: see `isHint`. */
+  confirmedAt: optional(notInHistory(number)),
+  /** This lease was last asked for by firmware that boots from the network; absent unless true. */
+  isPxe: optional(notInHistory(flag)),
 })
 export type AllocationDetails = RecordOf<typeof AllocationDetails>
 

@@ -127,6 +127,8 @@ export interface LedgerRows extends GenericEntityRows, CatalogueRows, Reservatio
   nextId(sequence: Sequence): number
   /** 0 before the first. */
   lastId(sequence: Sequence): number
+  /** Cluster time at the last entry, for reads. Rules have their own. */
+  lastTimeMs(): number
 
   allocation(id: number): Allocation | null
   insertAllocation(allocation: Allocation): void

@@ -39,7 +39,7 @@ function isGranted({ step, value }: PlannedRow, rights: Rights, { reads }: View)
 }
 
 /** @param text a CIDR, an address, or `first-last` */
-function spanOf(text: string): Span | null {
+export function spanOf(text: string): Span | null {
   if (text.includes('/')) {
     const cidr = parseCidr(text)
     return isFailure(cidr) ? null : { family: cidr.family, ...networkRange(cidr) }

@@ -18,6 +18,7 @@ import { visitInSlices } from '../time-slicer.js'
 import { requireDiskRoom } from './disk-room.js'
 import { grantedRows } from './granted-rows.js'
 import { ImportState } from './import-state.js'
+import { withoutUnsureRows } from './unsure-rows.js'
 
 /** Maximum number of parts in flight. */
 const PARTS_IN_FLIGHT_MAX = 4
@@ -75,7 +76,12 @@ export async function planImport(
   const notes = [...fileInfo.notes]
   const { view, rights } = access
   const parts = new PlanParts(rows.roughCount, view.reads.cluster()?.commandVersion ?? 1)
-  const planned = makePlan(rows, new ImportState(view, rights), options, notes)
+  const state = new ImportState(view, rights)
+  const planned = withoutUnsureRows(
+    makePlan(rows, state, options, notes),
+    state,
+    access.service.nowMs(),
+  )
   const plan =
     rights === null || rights.permits('update') ? planned : grantedRows(planned, rights, view)
   await visitInSlices(access, parts.fill(plan), () => {})

@@ -52,7 +52,8 @@ function readServedRanges(db: Database, earlier: readonly LostRange[]): LostRang
 
 export function lostDhcpWork(
   db: Database,
-  { cluster, stampMs, nowMs }: Loss,
+  { cluster, index, stampMs, nowMs }: Loss,
+  lastAllocationId: number,
 ): Pick<ClusterIdentity, 'lostLeases' | 'unrecordedAcks'> {
   const { addedMs = 0, setBackMs = null } = cluster.time ?? {}
   // What the first leader will stamp its entries with. A gap that it takes for a wrong clock is corrected later.
@@ -64,6 +65,7 @@ export function lostDhcpWork(
     resumed: [],
     scopes: scopes.map(({ networkId, leaseSeconds }) => [networkId, leaseSeconds] as const),
     ...(ranges.length > 0 && { ranges }),
+    backup: { revision: index, lastId: lastAllocationId },
   }
   const unrecordedAcks = unrecordedAcksFrom(cluster, sinceMs + addedMs, scopes)
   return unrecordedAcks.scopes.length === 0 ? { lostLeases } : { lostLeases, unrecordedAcks }

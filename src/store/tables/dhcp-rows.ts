@@ -1,6 +1,12 @@
 // The questions of DHCP about claims. In the SQL, status 0 is live, and the kinds are 0 address, 1 run, 2 block.
 
-import { type Allocation, type DhcpRows, holderKinds } from '../../ledger/index.js'
+import {
+  type AddressRange,
+  type Allocation,
+  addressToBytes,
+  type DhcpRows,
+  holderKinds,
+} from '../../ledger/index.js'
 import { IMPORTED_TAG } from '../../lib/index.js'
 import type { Database, Statement } from '../open.js'
 import { ALLOCATION_COLUMNS, type AllocationRaw, allocationFromRaw } from './allocation-row.js'
@@ -25,6 +31,7 @@ export class SqliteDhcpRows implements DhcpRows {
   readonly #lastPromised: Select<[number]>
   readonly #firstLease: Select<[number]>
   readonly #leaseCount: Statement<[number], number>
+  readonly #leaseCountIn: Statement<[number, Uint8Array, Uint8Array], number>
   readonly #imported: Record<'scopes' | 'leases', Select<[number, number]>>
 
   constructor(db: Database) {
@@ -58,6 +65,12 @@ export class SqliteDhcpRows implements DhcpRows {
          WHERE place_id = ? AND name > 'dhcp/' AND name < 'dhcp0' AND kind = ${holderKinds.codeOf('allocation')}`,
       )
       .pluck() as Statement<[number], number>
+    this.#leaseCountIn = db
+      .prepare(
+        `SELECT count(*) FROM claims INDEXED BY claims_leased
+         WHERE network_id = ? AND first BETWEEN ? AND ? AND ${LEASE} IS NOT NULL AND status = 0`,
+      )
+      .pluck() as Statement<[number, Uint8Array, Uint8Array], number>
     const imported = (which: string) =>
       select<[number, number]>(`${IMPORTED} AND ${which} ORDER BY first LIMIT +?`)
     this.#imported = {
@@ -94,6 +107,10 @@ export class SqliteDhcpRows implements DhcpRows {
 
   leaseCount(networkId: number): number {
     return this.#leaseCount.get(networkId) ?? 0
+  }
+
+  leaseCountIn(networkId: number, { first, last }: AddressRange): number {
+    return this.#leaseCountIn.get(networkId, addressToBytes(first), addressToBytes(last)) ?? 0
   }
 
   imported(networkId: number, what: 'scopes' | 'leases', limit: number): Allocation[] {

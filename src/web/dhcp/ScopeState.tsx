@@ -9,8 +9,14 @@ import { resume, type Scope } from './scopes'
 
 type Props = { readonly scope: Scope }
 
-export const usageOf = ({ lease_count: n, size }: Scope): string =>
-  size === 0 ? t('dhcpStaticOnly') : t('dhcpLeased', { n, size })
+export function usageOf({
+  lease_count: all,
+  leases_outside_ranges: outside = 0,
+  size,
+}: Scope): string {
+  const inside = size === 0 ? t('dhcpStaticOnly') : t('dhcpLeased', { n: all - outside, size })
+  return outside === 0 ? inside : `${inside} · ${t('dhcpLeasedOutside', { n: outside })}`
+}
 
 export const fillClasses = { ok: '', 'nearly-full': 'soon-word', full: 'wrong-word' } as const
 
@@ -66,6 +72,7 @@ export function Unsure({ scope }: Props): ReactNode {
       <p>
         {t('dhcpUnsure', { when: formatRelativeTime(until) })}{' '}
         {t(probing === 'impossible' ? 'dhcpUnsureWait' : 'dhcpUnsureProbed')}
+        {scope.effects_off && ` ${t('dhcpEffectsOff')}`}
       </p>
       {mayResume && (
         <AskFirst

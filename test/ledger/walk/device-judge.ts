@@ -37,6 +37,8 @@ type Ack = {
   /** It left no trace in the log, as with static addresses before command version 13. */
   readonly isUnlogged: boolean
   readonly isLease: boolean
+  /** Firmware asked, and leaves the address to the system that it boots. */
+  readonly isPxe?: boolean | undefined
 }
 
 export class DeviceJudge {
@@ -141,7 +143,10 @@ export class DeviceJudge {
         const network = this.reads.network(command.networkId)
         const scope = network && dhcpOf(network)
         ok(scope, 'a lease was granted without a scope')
-        this.#acknowledge(ackOf(claim, command, timeMs + scope.leaseSeconds * 1000))
+        this.#acknowledge({
+          ...ackOf(claim, command, timeMs + scope.leaseSeconds * 1000),
+          isPxe: command.isPxe,
+        })
         return
       }
       case 'dhcp.promise':
@@ -171,7 +176,10 @@ export class DeviceJudge {
     }
     const last = this.#acks.findLast(({ claim }) => claim.id === told.claim.id)
     const isRenewal = last?.mac === told.mac && last.isLease && told.isLease
-    ok(!isRenewal || ignoresKeys || last.key === told.key, 'a lease went to another key')
+    ok(
+      !isRenewal || ignoresKeys || last.isPxe || last.key === told.key,
+      'a lease went to another key',
+    )
     this.#acks.push(told)
   }
 

@@ -6,6 +6,7 @@ import {
   DHCP_VERSION,
   dhcpOf,
   formatAddress,
+  HINT_VERSION,
   isDhcpLease,
   type Network,
   PROMISE_VERSION,
@@ -29,7 +30,7 @@ export const dhcpGenerators = {
     const settings = {
       leaseSeconds: draw.rarely(1, draw.oneOf(120, 3600, 12 * 3600, 7 * 86_400)),
       ...draw.some({
-        dnsServers: [draw.rarely('dns', '10.1.0.2')],
+        dnsServers: [draw.rarely('dns', hasHints(draw) ? draw.ipIn(network) : '10.1.0.2')],
         domain: 'corp.example',
         routes: [{ cidr: '10.9.0.0/16', via: draw.ipIn(network) }],
         options: [{ code: draw.rarely(51, 224), hex: '01ff' }],
@@ -51,7 +52,8 @@ export const dhcpGenerators = {
     const client = (draw.chance(0.7) && Number(known?.details?.mac?.at(-1))) || draw.integer(1, 5)
     const ip = formatAddress(known?.family ?? network.family, value)
     const asked = lease(known?.networkId ?? network.id, ip, client, hostname(draw, null))
-    return draw.chance(0.15) ? { ...asked, key: `ff0${client}` } : asked
+    if (draw.chance(0.15)) return { ...asked, key: `ff0${client}` }
+    return { ...asked, ...(hasHints(draw) && draw.some({ isOwn: true, isPxe: true })) }
   },
   'dhcp.end': draw => {
     const known = draw.existing(draw.rarely(draw.allocations(), leases(draw)))
@@ -98,6 +100,10 @@ export const dhcpGenerators = {
 
 export function hasPromises(reads: Pick<Reads, 'cluster'>): boolean {
   return (reads.cluster()?.commandVersion ?? 1) >= PROMISE_VERSION
+}
+
+function hasHints({ reads }: Draw): boolean {
+  return (reads.cluster()?.commandVersion ?? 1) >= HINT_VERSION
 }
 
 export function force(draw: Draw, rate: number): { force?: true } {

@@ -3,11 +3,14 @@ import { deepStrictEqual, ok } from 'node:assert'
 import {
   type AddressRange,
   type Command,
+  dhcpOf,
   gatewayOf,
+  HINT_VERSION,
   type Ledger,
   type Network,
   networkRange,
   type Outcome,
+  parseIpv4,
   type Range,
   type Result,
   rangeContains,
@@ -58,18 +61,31 @@ function checkRange({ plan }: Ledger, range: Range, freeInNetwork: readonly Addr
   )
 }
 
+/** The addresses that the network's scope names, and those of the nodes. */
+function equipmentOf(ledger: Ledger, { id }: Network): AddressRange[] {
+  const scope = dhcpOf(ledger.plan.servingNetwork(id) ?? {})
+  const { commandVersion = 1, members = [] } = ledger.cluster() ?? {}
+  if (scope === null || commandVersion < HINT_VERSION) return []
+  const named = [
+    ...scope.dnsServers,
+    ...scope.routes.map(({ via }) => via),
+    ...members.flatMap(({ dhcp }) => dhcp?.addresses ?? []),
+  ]
+  return named.map(ip => BigInt(parseIpv4(ip))).map(first => ({ first, last: first }))
+}
+
 function checkOffers(
-  { plan }: Ledger,
+  ledger: Ledger,
   network: Network,
   withheld: readonly AddressRange[],
   free: readonly AddressRange[],
 ): void {
-  const { id } = network
+  const [{ plan }, { id }] = [ledger, network]
   const offered = without(free, withheld)
   const figures = plan.fullness(id)
   deepStrictEqual(
     [spansText(plan.offered(id, 0n, ALL)), figures?.offered, figures?.free],
-    [spansText(offered), sizeOf(offered), sizeOf(free)],
+    [spansText(without(offered, equipmentOf(ledger, network))), sizeOf(offered), sizeOf(free)],
     `the free addresses of network ${id}`,
   )
   const blocks = plan.freeBlocks(id, ALL).map(networkRange)

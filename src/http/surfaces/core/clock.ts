@@ -79,6 +79,12 @@ export const Clock = view<App, LeaderView | null>('Clock', {
     ),
     app => Math.round((clockStateOf(app).keptMs ?? 0) / 1000) || undefined,
   ],
+  effects_off: [
+    Type.Optional(
+      Type.Boolean({ description: 'true while effects are off and no lease ends, else omitted.' }),
+    ),
+    app => app.service.nodeView.reads.cluster()?.effects === 'off' || undefined,
+  ],
 })
 
 const readClock = defineRoute({

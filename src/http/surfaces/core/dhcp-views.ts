@@ -169,6 +169,17 @@ export const DhcpScope = view<Scope, Context>('DhcpScope', {
     (_, { serving }) => timestampOrNull(serving.unsureUntilMs),
   ],
   fill: [oneOf(['ok', 'nearly-full', 'full'], 'Of its ranges.'), (_, { use }) => fillOfScope(use)],
+  leases_outside_ranges: [
+    figure('Those of lease_count that lie in none of its ranges, and are not renewed.'),
+    (_, { call, network }) => call.view.reads.plan.leasesOutsideRanges(network.id),
+  ],
+  effects_off: [
+    Type.Boolean({
+      readOnly: true,
+      description: 'While effects are off, as after a restore, no lease ends.',
+    }),
+    (_, { call }) => call.view.reads.cluster()?.effects === 'off',
+  ],
 })
 
 /** What `DhcpScope` needs beside the scope. */

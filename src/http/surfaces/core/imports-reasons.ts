@@ -46,6 +46,8 @@ export const reasonClauses: { readonly [code: string]: string } = {
     'The table at {place} has no column of addresses, networks, VLANs or AS numbers and is left out.',
   'row-statuses-unknown': 'Statuses that were not understood, and count as in use: {names}.',
   'row-fills': 'it counts as in use, so {cidr} is nearly full',
+  'row-unsure':
+    'a lease that a restore lost may have it, so wait a lease time or run ipam dhcp resume {cidr}',
   'row-free': 'the file marks it as free',
   'row-only-address': 'the row has only an address, so it counts as free',
   'row-expired': 'it has already expired',

@@ -119,7 +119,7 @@ function listAddressesInRange(range: IpRange, limit: number, context: Context) {
   const { reads } = context
   const network = reads.network(range.networkId) as Network
   if (whyNoneIn(range, context) !== null || isInReservedRegion(network, context)) return []
-  const free = isRun(range) ? [range] : reads.plan.freeInRange(range.id)
+  const free = isRun(range) ? [range] : reads.plan.offeredInRange(range.id)
   return addressesIn(free, { family: range.family, prefixLength: maskOf(range, context) }, limit)
 }
 

@@ -9,6 +9,8 @@ import type { CommandContext } from '../command-context.js'
 import { answer, type Decision, type Refused, refuse } from '../decision.js'
 import { checkMayUseMac, promisesIn, withExpiry, withPromises } from '../dhcp/dhcp-guards.js'
 import { checkMayEndHold, holdThatYields } from '../dhcp/held-addresses.js'
+import { warnOfNodeAddress } from '../dhcp/node-addresses.js'
+import { warnOfSharedMac } from '../dhcp/shared-macs.js'
 import { checkNoLostLease } from '../dhcp/unsure-ranges.js'
 import type { Allocation } from '../entities.js'
 import { claimText } from '../history/images.js'
@@ -218,5 +220,8 @@ export function claimChosenAddresses(
   )
   recordAllocationChange(context, 'allocation.created', null, allocation)
   if (facts.hostname !== null) displaceClients(context, [allocation])
+  if (facts.details?.dhcp) return allocation
+  warnOfNodeAddress(context, allocation)
+  if (facts.details?.mac) warnOfSharedMac(context, allocation)
   return allocation
 }

@@ -29,6 +29,7 @@ import {
   withPromises,
 } from '../dhcp/dhcp-guards.js'
 import { isClientNamed, isDhcpLease } from '../dhcp/leases.js'
+import { checkMayBeStatic, warnOfSharedMac } from '../dhcp/shared-macs.js'
 import type { Allocation } from '../entities.js'
 import { displaceClients, withNameIfFree } from '../names/lease-names.js'
 import { decidePublication } from '../names/published-names.js'
@@ -91,6 +92,7 @@ export function changeAllocation(
   const after = hasNewMac ? keepingPromises(context, old, named) : named
   const decision = saveIfChanged(context, 'allocation.updated', old, after)
   if (hasNewMac || set.hostname !== undefined) displaceClients(context, [after])
+  if (hasNewMac) warnOfSharedMac(context, after)
   return decision
 }
 
@@ -120,7 +122,7 @@ export function renewAllocation(
   const { ttlMs } = command
   const existing = liveAllocation(context, command)
   if (isFailure(existing)) return existing
-  const refused = checkTtl(ttlMs, context.timeMs)
+  const refused = checkTtl(ttlMs, context.timeMs) ?? checkMayBeStatic(context, existing)
   if (refused !== null) return refused
   return saveIfChanged(context, 'allocation.renewed', existing, {
     ...withExpiry(context, existing, ttlMs === null ? null : context.timeMs + ttlMs),

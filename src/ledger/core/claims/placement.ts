@@ -5,11 +5,14 @@ import type { CreateAllocationCommand } from '../../features/allocations/command
 import { formatCidr } from '../../space/address/cidr-text.js'
 import { addressBits } from '../../space/address/family.js'
 import {
+  type AddressRange,
   type Cidr,
   hostBits,
   isSingleAddress,
   networkRange,
   rangeContains,
+  rangeSize,
+  rangesOverlap,
 } from '../../space/address/range.js'
 import { type NetworkNode, offeredSpace } from '../../space/networks/network-node.js'
 import {
@@ -20,6 +23,7 @@ import {
 import { checkPrefixLength, readAddress } from '../checks.js'
 import type { CommandContext } from '../command-context.js'
 import { invalid, type Refused, refuse } from '../decision.js'
+import { equipmentIn, openStretches, passedOver, without } from '../dhcp/passed-over.js'
 import type { Allocation } from '../entities.js'
 import {
   addressTaken,
@@ -90,18 +94,52 @@ export function chooseAddresses(
 ): ChosenAddresses | Refused {
   if ('ip' in place) return chooseAddress(context, node, place.ip)
   if ('address' in place) return chooseAddress(context, node, place.address)
-  if ('rangeId' in place) return chooseInRange(context, place.rangeId)
-  if (node.network.isOutside)
+  if (node.network.isOutside && !('rangeId' in place))
     return invalid('ip', '', 'must be given: outside every network there is no next free address')
   if ('first' in place) return chooseRange(context, node, place)
-  if ('count' in place) return chooseRun(node, place.count)
-  return chooseBlock(node, place.prefixLength)
+  const chosen = chooseNext(context, node, place, passedOver(context, node))
+  if (context.state.cluster?.lostLeases === undefined || !isFailure(chosen)) return chosen
+  // If only closed ranges have room, the refusal of an address there tells how to open them.
+  return chooseNext(context, node, place, equipmentIn(context, node))
 }
 
-function chooseInRange(context: CommandContext, id: number): ChosenAddresses | Refused {
+type NextPlace =
+  | { readonly rangeId: number }
+  | { readonly count: number }
+  | { readonly prefixLength: number }
+
+function chooseNext(
+  context: CommandContext,
+  node: NetworkNode,
+  place: NextPlace,
+  passed: readonly AddressRange[],
+): ChosenAddresses | Refused {
+  if ('rangeId' in place) return chooseInRange(context, place.rangeId, passed)
+  const lowest =
+    'count' in place ? chooseRun(node, place.count) : chooseBlock(node, place.prefixLength)
+  if (passed.length === 0 || isFailure(lowest) || !passed.some(one => rangesOverlap(one, lowest)))
+    return lowest
+  // A pool's strategy chooses its blocks.
+  if (lowest.kind === 'block' && node.choice !== null) return lowest
+  const size = rangeSize(lowest)
+  const step = lowest.kind === 'block' ? size : 1n
+  let free = 0n
+  for (const stretch of openStretches(node, passed)) {
+    const first = ((stretch.first + step - 1n) / step) * step
+    if (first + size - 1n <= stretch.last) return { ...lowest, first, last: first + size - 1n }
+    free += rangeSize(stretch)
+  }
+  return noSpace(node, 'count' in place ? String(size) : `/${place.prefixLength}`, free)
+}
+
+function chooseInRange(
+  context: CommandContext,
+  id: number,
+  passed: readonly AddressRange[],
+): ChosenAddresses | Refused {
   const place = context.space.ranges.get(id)
   if (place === null) return refuse({ code: 'range-not-found', id })
-  const [free] = freeInRange(context, place)
+  const [free] = without(from => freeInRange(context, place, from), passed, place.range.first)
   if (free === undefined) return refuse({ code: 'range-full', ...namedRange(place.range) })
   return { first: free.first, last: free.first, kind: 'address', prefixLength: null }
 }

@@ -120,7 +120,7 @@ export function withExpiry(
       : keepingPromises(context, claim, { ...claim, expiresMs: askedMs })
   const expiresMs = askedMs && Math.max(askedMs, usedUntilMs(context, claim) ?? askedMs)
   if (claim.details?.dhcp !== true) return { ...claim, expiresMs }
-  const { dhcp: _, isNamed: __, ...details } = claim.details
+  const { dhcp: _, isNamed: __, confirmedAt: _at, isPxe: _pxe, ...details } = claim.details
   const tags = claim.tags.filter(tag => tag !== IMPORTED_TAG)
   const made = { ...withoutClient(claim), tags, details, expiresMs }
   const promises = promisesIn(context, claim)

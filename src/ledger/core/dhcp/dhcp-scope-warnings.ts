@@ -1,34 +1,67 @@
 // What may surprise somebody who has DHCP serve a range or a network.
 
-import { PROMISE_VERSION } from '../../records/command-versions.js'
+import { HINT_VERSION, PROMISE_VERSION } from '../../records/command-versions.js'
+import { formatCidr } from '../../space/address/cidr-text.js'
 import { formatIpv4 } from '../../space/address/ipv4-text.js'
+import type { AddressRange } from '../../space/address/range.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { warnIfNotServed } from '../claims/reservation-details.js'
 import type { CommandContext } from '../command-context.js'
-import { dhcpOf } from './scope.js'
+import { READS_MAX, readsSpent, spendReads } from '../read-budget.js'
+import { gapsIn } from './passed-over.js'
+import { dhcpOf, type Equipment } from './scope.js'
 import { equipmentOf } from './served.js'
 
 const RESERVATIONS_READ_MAX = 1000
 const RESERVATIONS_NAMED_MAX = 5
 
-/** The addresses of servers and routers that lie in the network's served ranges, with what they are. */
-export function equipmentInRanges({ space, state }: CommandContext, { network }: NetworkNode) {
-  const ranges = (dhcpOf(network)?.rangeIds ?? []).flatMap(id => space.ranges.get(id)?.range ?? [])
-  if (ranges.length === 0) return []
-  const isServed = (ip: number) => ranges.some(({ first, last }) => first <= ip && ip <= last)
-  return [...equipmentOf(network, state.cluster)].filter(([ip]) => isServed(ip))
+/** A scope's ranges, and the addresses of servers and routers in them. */
+type Served = {
+  readonly ranges: readonly AddressRange[]
+  readonly equipment: ReadonlyMap<number, Equipment>
 }
 
-/** Call it after the change. @param before `equipmentInRanges` before it: nobody is told of those again */
-export function warnOfEquipment(
+export function servedIn(
+  { state: { space, cluster } }: Pick<CommandContext, 'state'>,
+  { network }: NetworkNode,
+): Served {
+  const ranges = (dhcpOf(network)?.rangeIds ?? []).flatMap(id => space.ranges.get(id)?.range ?? [])
+  const isServed = (ip: number) => ranges.some(({ first, last }) => first <= ip && ip <= last)
+  const all = ranges.length === 0 ? [] : [...equipmentOf(network, cluster)]
+  return { ranges, equipment: new Map(all.filter(([ip]) => isServed(ip))) }
+}
+
+/** Call it after the change. Nobody is told again of what was so before it. */
+export function warnOfScopeChange(
   context: CommandContext,
   node: NetworkNode,
-  before: ReturnType<typeof equipmentInRanges>,
+  before: Served,
 ): void {
   if (context.version < PROMISE_VERSION) return
-  const known = new Map(before)
-  for (const [ip, what] of equipmentInRanges(context, node).sort(([a], [b]) => a - b))
-    if (!known.has(ip)) context.warn({ code: 'range-has-equipment', ip: formatIpv4(ip), what })
+  const { ranges, equipment } = servedIn(context, node)
+  if (context.version >= HINT_VERSION)
+    warnOfLeasesIn(
+      context,
+      node,
+      before.ranges.filter(old => !ranges.includes(old)).flatMap(old => gapsIn(old, ranges)),
+    )
+  for (const [ip, what] of [...equipment].sort(([a], [b]) => a - b))
+    if (!before.equipment.has(ip))
+      context.warn({ code: 'range-has-equipment', ip: formatIpv4(ip), what })
+}
+
+function warnOfLeasesIn(
+  context: CommandContext,
+  { network }: NetworkNode,
+  givenUp: readonly AddressRange[],
+): void {
+  if (readsSpent(context, 'leases') > READS_MAX) return
+  const count = givenUp.reduce(
+    (sum, part) => sum + context.rows.dhcp.leaseCountIn(network.id, part),
+    0,
+  )
+  spendReads(context, 'leases', count)
+  if (count > 0) context.warn({ code: 'leases-left-ranges', cidr: formatCidr(network), count })
 }
 
 /** For a network whose scope is new: a reservation with a MAC looks like a static address, and is none. */

@@ -2,7 +2,7 @@
 
 import { IMPORTED_TAG } from '../../../lib/index.js'
 import { PROMISE_VERSION } from '../../records/command-versions.js'
-import { rangeContains } from '../../space/address/range.js'
+import { type AddressRange, rangeContains } from '../../space/address/range.js'
 import { holdersOf } from '../claims/holder.js'
 import type { Range } from '../claims/range.js'
 import type { Allocation, Network } from '../entities.js'
@@ -35,6 +35,8 @@ export interface DhcpRows {
   lastPromised(networkId: number): Allocation | null
   /** How many of the network's allocations have the holder of a client. */
   leaseCount(networkId: number): number
+  /** How many of the network's live leases lie in the range. */
+  leaseCountIn(networkId: number, range: AddressRange): number
   /** Those for which `isImportedScope` or `isImportedLease` is true, in address order. */
   imported(networkId: number, what: 'scopes' | 'leases', limit: number): Allocation[]
 }
@@ -100,9 +102,10 @@ export function claimsOfClient(
   const [row] = rows.holders.named(leaseHolder(key), 'allocation', network.id)
   const held = row && (withMac.find(({ id }) => id === row.id) ?? rows.allocation(row.id))
   if (held && isDhcpLease(held)) return { lease: held, withMac }
-  // Two keys with one MAC are two clients, unless the scope says otherwise or the lease's key was a guess.
+  // Two keys with one MAC are two clients, unless the scope says otherwise, or the lease's key was a guess or the firmware's.
   const isOwn = (lease: Allocation) =>
     dhcpOf(network)?.ignoreClientId ||
+    lease.details?.isPxe ||
     (lease.tags.includes(IMPORTED_TAG) && holdersOf(lease).includes(holderOfMac(mac)))
   return { lease: withMac.find(claim => isDhcpLease(claim) && isOwn(claim)) ?? null, withMac }
 }

@@ -47,7 +47,17 @@ export const DHCP_LEASE_SECONDS = { min: 120, max: 7 * 86_400 }
 
 export type ScopeWarning =
   /** `ip` lies in a served range, and is a server's or router's. */
-  { readonly code: 'range-has-equipment'; readonly ip: string; readonly what: Equipment }
+  | { readonly code: 'range-has-equipment'; readonly ip: string; readonly what: Equipment }
+  /** So many leases were in the ranges of `cidr`, and no longer are. */
+  | { readonly code: 'leases-left-ranges'; readonly cidr: string; readonly count: number }
+  | { readonly code: 'address-of-node'; readonly ip: string; readonly node: number }
+  /** Several clients have `mac` and these `leases`, and will all get `ip`. */
+  | {
+      readonly code: 'mac-is-shared'
+      readonly ip: string
+      readonly mac: string
+      readonly leases: string
+    }
 
 export const DEFAULT_DHCP_SCOPE: DhcpScope = {
   rangeIds: [],

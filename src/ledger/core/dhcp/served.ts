@@ -1,4 +1,4 @@
-// Which scope serves a network, and which addresses of it must never be leased.
+// Which scope serves a network, and which addresses of it are not for just any client.
 import { parseIpv4 } from '../../space/address/ipv4-text.js'
 import type { AddressSpace } from '../../space/networks/address-space.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
@@ -72,4 +72,9 @@ export function equipmentOf(
   if (gateway !== null) found.set(Number(gateway), 'gateway')
   known.set(network, { members, found })
   return found
+}
+
+/** Unlike a node or router, such a server may be a client of the scope. */
+export function isServer(what: Equipment | undefined): boolean {
+  return what === 'dns-server' || what === 'ntp-server' || what === 'boot-server'
 }

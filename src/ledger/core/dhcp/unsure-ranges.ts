@@ -12,35 +12,45 @@ import type { Network } from '../entities.js'
 import { dhcpOf } from './scope.js'
 import { type LostRange, lostUntilMs, unsureUntilMs } from './unsure.js'
 
+export type Moment = Pick<CommandContext, 'state' | 'timeMs' | 'version'>
+
 export function checkNoLostLease(
   context: CommandContext,
   node: NetworkNode | null,
   wanted: AddressRange,
 ): Refused | null {
-  const { cluster } = context.state
-  if (cluster?.lostLeases === undefined || node === null || context.version < OUTAGE_VERSION)
-    return null
-  const { network } = node
-  const clock = { cluster, nowMs: context.timeMs }
-  const check = (range: AddressRange | undefined, untilMs: number | null): Refused | null => {
-    const common = range && intersectRanges(range, wanted)
-    if (!common || untilMs === null) return null
-    const [ip, cidr] = [formatAddress(4, common.first), formatCidr(network)]
-    return refuse({ code: 'scope-unsure', cidr, ip, until: isoTime(untilMs) })
-  }
-  for (const id of dhcpOf(network)?.rangeIds ?? []) {
-    const refused = check(context.space.ranges.get(id)?.range, unsureUntilMs(network, clock))
-    if (refused !== null) return refused
-  }
-  for (const lost of lostRangesOf(context, network)) {
-    const refused = check(addressesOf(lost), lostUntilMs(lost.leaseSeconds, clock))
-    if (refused !== null) return refused
+  if (context.state.cluster?.lostLeases === undefined || node === null) return null
+  for (const closed of closedRangesOf(context, node.network)) {
+    const common = intersectRanges(closed, wanted)
+    if (common === null) continue
+    const [ip, cidr] = [formatAddress(4, common.first), formatCidr(node.network)]
+    return refuse({ code: 'scope-unsure', cidr, ip, until: isoTime(closed.untilMs) })
   }
   return null
 }
 
+/** Those that its unsure scope serves, and then those that were served at the restore. */
+export function closedRangesOf(
+  moment: Moment,
+  network: Network,
+): (AddressRange & { readonly untilMs: number })[] {
+  const { cluster, space } = moment.state
+  if (cluster?.lostLeases === undefined || moment.version < OUTAGE_VERSION) return []
+  const clock = { cluster, nowMs: moment.timeMs }
+  const closed = (range: AddressRange | undefined, untilMs: number | null) =>
+    range === undefined || untilMs === null ? [] : { first: range.first, last: range.last, untilMs }
+  return [
+    ...(dhcpOf(network)?.rangeIds ?? []).flatMap(id =>
+      closed(space.ranges.get(id)?.range, unsureUntilMs(network, clock)),
+    ),
+    ...lostRangesOf(moment, network).flatMap(lost =>
+      closed(addressesOf(lost), lostUntilMs(lost.leaseSeconds, clock)),
+    ),
+  ]
+}
+
 /** The ranges of the restore in which a lost lease may still run. */
-export function lostRanges({ state: { cluster }, timeMs, version }: CommandContext): LostRange[] {
+export function lostRanges({ state: { cluster }, timeMs, version }: Moment): LostRange[] {
   if (version < OUTAGE_VERSION) return []
   return (cluster?.lostLeases?.ranges ?? []).filter(
     ({ leaseSeconds }) => lostUntilMs(leaseSeconds, { cluster, nowMs: timeMs }) !== null,
@@ -48,7 +58,7 @@ export function lostRanges({ state: { cluster }, timeMs, version }: CommandConte
 }
 
 /** Found by address, as the network may have been split, merged or made anew; and by id, as it may have moved. */
-export function lostRangesOf(context: CommandContext, network: Network): LostRange[] {
+export function lostRangesOf(context: Moment, network: Network): LostRange[] {
   if (network.family !== 4) return []
   const extent = networkRange(network)
   return lostRanges(context).filter(

@@ -21,6 +21,8 @@ export type LostLeases = {
   /** The lease times at `sinceMs`, since lowering one does not shorten the leases that were lost. */
   readonly scopes?: readonly (readonly [networkId: number, leaseSeconds: number])[]
   readonly ranges?: readonly LostRange[]
+  /** The last revision and allocation that the restore brought back. Absent after one by an earlier release. */
+  readonly backup?: { readonly revision: number; readonly lastId: number }
 }
 
 /** null if the scope is sure. One that was made after the restore is unsure too: the lost cluster may have had it. */

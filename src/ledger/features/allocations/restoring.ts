@@ -21,6 +21,7 @@ import type { Command } from '../../core/commands.js'
 import { answer, type Decision, type Refused, refuse } from '../../core/decision.js'
 import { checkMayUseMac, withExpiry } from '../../core/dhcp/dhcp-guards.js'
 import { DECLINED, isClientNamed, isDhcpLease } from '../../core/dhcp/leases.js'
+import { checkMayBeStatic } from '../../core/dhcp/shared-macs.js'
 import { checkNoLostLease } from '../../core/dhcp/unsure-ranges.js'
 import type { Allocation } from '../../core/entities.js'
 import { displaceClients, withNameIfFree } from '../../core/names/lease-names.js'
@@ -64,6 +65,7 @@ export function restoreAllocation(
     checkMayAllocate(node) ??
     (isHeld ? null : checkPlace(context, node, found)) ??
     checkNoLostLease(context, node, found) ??
+    (command.ttlMs === undefined ? null : checkMayBeStatic(context, found)) ??
     checkMarking(context, node, found) ??
     checkHoldersFree(context, node.network.id, revived) ??
     checkMayUseMac(context, node, found.details?.mac)

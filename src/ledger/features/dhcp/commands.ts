@@ -1,7 +1,7 @@
 // Commands and refusals of DHCP.
 
 import { DhcpScope } from '../../core/dhcp/scope.js'
-import { command } from '../../records/command.js'
+import { command, since } from '../../records/command.js'
 import { count, flag, maybe, number, numbers, optional, text, texts } from '../../records/field.js'
 import { part } from '../../records/record.js'
 import type { NamedRange } from '../ranges/outcomes.js'
@@ -28,6 +28,10 @@ export const dhcpCommands = {
     key: text,
     mac: text,
     hostname: maybe(text),
+    /** The client uses the address, or had it last. A hint or a scan gives way to it, and it may be a server's. */
+    isOwn: since(16, optional(flag)),
+    /** Firmware asks, with no identifier of its own. The lease goes on to the first one that its MAC sends. */
+    isPxe: since(16, optional(flag)),
   }),
   /** The client gives its lease up. Refused if the lease no longer has that expiry. */
   'dhcp.end': command(255, 11, 'cluster', { id: count, expiresMs: number, declined: flag }),
@@ -51,6 +55,13 @@ export const dhcpCommands = {
 export type DhcpRefusal =
   | { readonly code: 'dhcp-is-on'; readonly cidr: string }
   | ({ readonly code: 'range-is-served' } & NamedRange)
+  /** Other clients with that MAC have these `leases`, and would get `ip` too. */
+  | {
+      readonly code: 'mac-has-leases'
+      readonly ip: string
+      readonly mac: string
+      readonly leases: string
+    }
   /** A lease that a restore or recovery lost may have `ip` until then. */
   | {
       readonly code: 'scope-unsure'

@@ -2,11 +2,6 @@
 
 import { IMPORTED_TAG, isFailure } from '../../../lib/index.js'
 import { readAddress } from '../../core/checks.js'
-import {
-  addressTaken,
-  checkAddressInNetwork,
-  discoveredAt,
-} from '../../core/claims/address-holders.js'
 import { claimChosenAddresses } from '../../core/claims/allocation-creation.js'
 import { newDetails, releasedDetails, withNaming } from '../../core/claims/allocation-details.js'
 import {
@@ -27,7 +22,6 @@ import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, invalid, refuse } from '../../core/decision.js'
 import { isServed, promisesIn, withoutClient } from '../../core/dhcp/dhcp-guards.js'
-import { holdThatYields } from '../../core/dhcp/held-addresses.js'
 import {
   claimsOfClient,
   DECLINED,
@@ -37,15 +31,14 @@ import {
   withMacMax,
 } from '../../core/dhcp/leases.js'
 import { dhcpOf, leaseMsOf } from '../../core/dhcp/scope.js'
-import { equipmentOf } from '../../core/dhcp/served.js'
 import type { Allocation } from '../../core/entities.js'
 import { claimText } from '../../core/history/images.js'
 import { labelOf, takeName } from '../../core/names/lease-names.js'
 import { isUnpublished } from '../../core/names/published.js'
 import { changesNothing } from '../../core/no-change.js'
-import { PROMISE_VERSION } from '../../records/command-versions.js'
 import { parseMac } from '../../space/address/mac-text.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
+import { endHint, isBarred, isHintNow, whatYields } from './lease-obstacles.js'
 import { forgetUnrecordedAcks } from './promise-rules.js'
 
 const DECLINED_HOLD_MS = 3_600_000
@@ -66,9 +59,6 @@ export function giveLease(context: CommandContext, command: Command<'dhcp.lease'
   const scope = dhcpOf(network)
   if (scope === null || address.family !== 4 || !isServed(context, network, value))
     return invalid('ip', ip, 'lies in no range that DHCP serves')
-  const equipment = equipmentOf(network, context.state.cluster)
-  if (context.version >= PROMISE_VERSION && equipment.has(Number(value)))
-    return invalid('ip', ip, 'belongs to a server or router')
   const { lease, withMac } = claimsOfClient(
     context.rows,
     network,
@@ -76,21 +66,27 @@ export function giveLease(context: CommandContext, command: Command<'dhcp.lease'
     withMacMax(context.version),
   )
   const asked = { ...command, mac, holder: leaseHolder(key), ttlMs: leaseMsOf(scope) }
-  if (lease?.first === value) return renew(context, lease, asked)
-  const mustMove = context.version >= PROMISE_VERSION && equipment.has(Number(lease?.first))
-  if (lease !== null && isServed(context, network, lease.first) && !mustMove)
+  if (isBarred(context, network, value, command.isOwn || lease?.first === value))
+    return invalid('ip', ip, 'belongs to a server or router')
+  const isHint = lease !== null && isHintNow(context, network, lease)
+  if (lease?.first === value) return renew(context, marked(context, lease, asked, isHint), asked)
+  if (
+    lease !== null &&
+    !isHint &&
+    isServed(context, network, lease.first) &&
+    !isBarred(context, network, lease.first, true)
+  )
     return refuse({ code: 'holder-differs', name: asked.holder, value: claimText(lease) })
-  const discovered = discoveredAt(context, node, value)
-  const wasSeenThere =
-    discovered !== null && context.rows.sightings.at(network.vrfId, address)?.mac === mac
-  const held = holdThatYields(context, node, value, { mac })
-  if (held === null && !wasSeenThere && !node.space.isFree(value, value))
-    return checkAddressInNetwork(context, network, address) ?? addressTaken(context, node, value)
+  const yielding = whatYields(context, node, address, asked)
+  if (isFailure(yielding)) return yielding
+  const { held, hint, discovered } = yielding
   if (withMac.length >= LEASES_PER_MAC_MAX)
     return invalid('mac', mac, `has ${LEASES_PER_MAC_MAX} addresses in this network`)
   const refused = checkMayAllocate(node)
   if (refused !== null) return refused
-  if (lease !== null) endAllocation(context, lease, 'released')
+  if (isHint) endHint(context, lease)
+  else if (lease !== null) endAllocation(context, lease, 'released')
+  if (hint !== null) endHint(context, hint)
   // The client may miss the answer, and keep what it was told before.
   const ttlMs = Math.max(
     asked.ttlMs,
@@ -116,7 +112,11 @@ function create(
   freeHolder(context, asked)
   const place = { first, last: first, kind: 'address', prefixLength: null } as const
   const { vrfId, family } = node.network
-  const details = { ...newDetails(context, { mac }), dhcp: true }
+  const details = {
+    ...newDetails(context, { mac }),
+    dhcp: true,
+    ...(asked.isPxe && { isPxe: true }),
+  }
   const lease = {
     ...place,
     id: 0,
@@ -129,6 +129,21 @@ function create(
   const hostname = takeName(context, { ...lease, hostname: labelOf(asked.hostname) }, false)
   const facts = { hostname, description: null, owner: null, tags: [], details, ttlMs, holder }
   return claimChosenAddresses(context, node, place, facts)
+}
+
+/** With what a renewal notes quietly: that it is no longer a hint, and whether firmware has it. */
+function marked(
+  { revision }: CommandContext,
+  lease: Allocation,
+  { isPxe }: Asked,
+  isHint: boolean,
+): Allocation {
+  if (lease.details === null || !(isHint || isPxe || lease.details.isPxe)) return lease
+  const { isPxe: _, ...details } = lease.details
+  return {
+    ...lease,
+    details: { ...details, ...(isHint && { confirmedAt: revision }), ...(isPxe && { isPxe }) },
+  }
 }
 
 function renew(context: CommandContext, lease: Allocation, asked: Asked): Decision {

@@ -10,9 +10,9 @@ import type { Command } from '../../core/commands.js'
 import { answer, type Decision, invalid, type Refused, refuse } from '../../core/decision.js'
 import { promisesIn } from '../../core/dhcp/dhcp-guards.js'
 import {
-  equipmentInRanges,
-  warnOfEquipment,
+  servedIn,
   warnOfReservations,
+  warnOfScopeChange,
 } from '../../core/dhcp/dhcp-scope-warnings.js'
 import { DHCP_HOLDER_PREFIX, holderOfMac, isDhcpLease } from '../../core/dhcp/leases.js'
 import { type DhcpScope, dhcpOf } from '../../core/dhcp/scope.js'
@@ -43,7 +43,7 @@ export function setDhcp(context: CommandContext, command: Command<'dhcp.set'>): 
   if (refused !== null) return refused
 
   forgetLostLeases(context)
-  const equipment = equipmentInRanges(context, node)
+  const served = servedIn(context, node)
   for (const run of runs) openClaim(context, node, run)
   const ranges = command.takeOver ? (node.ranges?.overlapping(node.range) ?? []) : []
   const imported = ranges.filter(({ tags }) => tags.includes(IMPORTED_TAG)).map(({ id }) => id)
@@ -51,7 +51,7 @@ export function setDhcp(context: CommandContext, command: Command<'dhcp.set'>): 
   const { pingCheck: _, ...earlier } = terms
   const scope = { ...earlier, rangeIds, ...laterFields(context, network, terms) }
   const saved = saveNetwork(context, network, { dhcp: JSON.stringify(scope) })
-  warnOfEquipment(context, node, equipment)
+  warnOfScopeChange(context, node, served)
   if (network.dhcp === undefined) warnOfReservations(context, node)
   if (!command.takeOver) return saved
   const leases = rows.dhcp.imported(network.id, 'leases', LEASES_TAKEN_OVER_MAX + 1)

@@ -31,7 +31,7 @@ export class RangeView {
     return { size: rangeSize(range), used: rangeSize(range) - free, free }
   }
 
-  /** In address order. The first address is the one that the range hands out next. Valid until the next command. */
+  /** In address order. Valid until the next command. */
   freeInRange(id: number, from?: bigint): Iterable<AddressRange> {
     const place = this.state().space.ranges.get(id)
     return place === null ? [] : freeInRange({ rows: this.rows }, place, from)

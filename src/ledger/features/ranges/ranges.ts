@@ -13,7 +13,7 @@ import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, done, invalid, type Refused, refuse } from '../../core/decision.js'
 import { checkNotServed } from '../../core/dhcp/dhcp-guards.js'
-import { equipmentInRanges, warnOfEquipment } from '../../core/dhcp/dhcp-scope-warnings.js'
+import { servedIn, warnOfScopeChange } from '../../core/dhcp/dhcp-scope-warnings.js'
 import type { Allocation } from '../../core/entities.js'
 import { claimText } from '../../core/history/images.js'
 import { changesNothing } from '../../core/no-change.js'
@@ -72,9 +72,9 @@ export function updateRange(context: CommandContext, command: Command<'range.upd
   if (isFailure(details)) return details
   const after = { ...old, ...ends, ...details, updatedMs: context.timeMs }
   const isSame = changesNothing(context, old, after)
-  const equipment = equipmentInRanges(context, node)
+  const served = servedIn(context, node)
   const range = isSame ? old : saveRange(context, 'range.updated', node, old, after)
-  warnOfEquipment(context, node, equipment)
+  warnOfScopeChange(context, node, served)
   return answer({ type: 'range', range })
 }
 

@@ -10,11 +10,11 @@ import { checkMayAllocate } from '../../core/claims/region-checks.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, invalid, type Refused, refuse } from '../../core/decision.js'
+import { openStretches, passedOver } from '../../core/dhcp/passed-over.js'
 import type { Allocation } from '../../core/entities.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { nodeAndDescendants } from '../../space/networks/region-figures.js'
 import { regionOf } from '../../space/networks/region-table.js'
-import { countOffered, offeredHostRanges } from '../../space/networks/usable-space.js'
 import { HOSTS_OF_BATCH_MAX } from './commands.js'
 import { findRegion } from './regions.js'
 
@@ -39,9 +39,9 @@ export function createHosts(context: CommandContext, command: Command<'hosts.cre
   if (isFailure(names)) return names
   const refused = checkMayAllocate(node) ?? checkNamesFree(context, node, names, null)
   if (refused !== null) return refused
-  const addresses = lowestFree(node, names.length)
+  const addresses = lowestFree(context, node, names.length)
   if (addresses.length < names.length) {
-    const [wanted, free] = [String(names.length), String(countOffered(node))]
+    const [wanted, free] = [String(names.length), String(addresses.length)]
     return refuse({ code: 'no-space', networkId: node.network.id, wanted, free })
   }
   const { owner = null } = parsed.facts
@@ -146,9 +146,10 @@ function readNames(hostnames: readonly string[]): readonly string[] | Refused {
 }
 
 /** The network's lowest free addresses, at most `count` of them. */
-function lowestFree(node: NetworkNode, count: number): bigint[] {
+function lowestFree(context: CommandContext, node: NetworkNode, count: number): bigint[] {
   const addresses: bigint[] = []
-  for (const { first, last } of offeredHostRanges(node, node.range.first, count)) {
+  for (const { first, last } of openStretches(node, passedOver(context, node))) {
+    if (addresses.length === count) break
     for (let address = first; address <= last && addresses.length < count; address += 1n)
       addresses.push(address)
   }

@@ -1,5 +1,7 @@
 // In-memory queries on regions (10.X.Y.0/24 networks) and countries (ranges of X values).
 
+import type { LedgerState } from '../../core/command-context.js'
+import { momentOf, openStretches, passedOver } from '../../core/dhcp/passed-over.js'
 import type { Network } from '../../core/entities.js'
 import type { LedgerRows } from '../../core/ports.js'
 import type { Address } from '../../space/address/address-text.js'
@@ -12,7 +14,6 @@ import {
   regionFiguresOf,
   regionTotalsOf,
 } from '../../space/networks/region-figures.js'
-import { firstFreeHostAddress } from '../../space/networks/usable-space.js'
 import type { CountryTable } from './country-table.js'
 import type { Country } from './entities.js'
 import { nextRegion } from './region-queries.js'
@@ -22,7 +23,7 @@ export class RegionView {
   private readonly table: CountryTable
 
   constructor(
-    state: { readonly space: AddressSpace; readonly countries: CountryTable },
+    private readonly state: LedgerState,
     private readonly rows: LedgerRows,
   ) {
     this.space = state.space
@@ -75,7 +76,10 @@ export class RegionView {
   nextHost(regionId: number): Address | null {
     const node = this.space.node(regionId)
     if (node?.network.region?.status !== 'Active') return null
-    const value = firstFreeHostAddress(node)
-    return value === null ? null : { family: node.network.family, value }
+    const [free] = openStretches(
+      node,
+      passedOver(momentOf(this.state, this.rows.lastTimeMs()), node),
+    )
+    return free === undefined ? null : { family: node.network.family, value: free.first }
   }
 }

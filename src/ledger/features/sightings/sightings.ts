@@ -7,6 +7,8 @@ import { endReservationAsCancelled, reserve } from '../../core/claims/reservatio
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, invalid, type Refused, refuse } from '../../core/decision.js'
+import { checkNoLostLease } from '../../core/dhcp/unsure-ranges.js'
+import { HINT_VERSION } from '../../records/command-versions.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import { parseCidr } from '../../space/address/cidr-text.js'
 import { addressBits } from '../../space/address/family.js'
@@ -123,6 +125,12 @@ function recordOne(context: CommandContext, node: NetworkNode, seen: Seen): bool
   const times = { firstSeenMs: old?.firstSeenMs ?? timeMs, seenMs: timeMs }
   rows.sightings.save({ vrfId, family, address, mac, source: seen.source, ...times })
   if (!wouldReserve(use, seen)) return false
+  // It is most likely a client whose lease was lost. Nobody gets that address unprobed meanwhile.
+  if (
+    context.version >= HINT_VERSION &&
+    checkNoLostLease(context, node, { first: address, last: address }) !== null
+  )
+    return false
   const hex = (value: number, digits: number) => value.toString(16).padStart(digits, '0')
   // Every node must make the same UUID, so it is the place of the change in history.
   const uid = `${hex(changesMade, 8)}-0000-4000-8000-${hex(revision, 12)}`

@@ -3,12 +3,12 @@ import type { NetworkStatistics } from '../../core/entities.js'
 import type { LedgerRows } from '../../core/ports.js'
 import { figuresOf } from './network-figures.js'
 import { gatewayOf, type NetworkNode } from './network-node.js'
-import { firstFreeHostAddress } from './usable-space.js'
 
 /** O(log n), plus one database read for `lastAllocated`. */
 export function statisticsOf(
   node: NetworkNode,
   rows: Pick<LedgerRows, 'highestClaim'>,
+  firstAvailable: bigint | null,
 ): NetworkStatistics {
   const networkId = node.network.id
   const highestClaimed = rows.highestClaim(networkId)?.last ?? null
@@ -18,7 +18,7 @@ export function statisticsOf(
   return {
     networkId,
     ...figuresOf(node),
-    firstAvailable: node.network.isOutside ? null : firstFreeHostAddress(node),
+    firstAvailable,
     lastAllocated: isGatewayHighest ? gateway : highestClaimed,
   }
 }

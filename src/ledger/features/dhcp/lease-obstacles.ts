@@ -1,0 +1,85 @@
+// What stands in the way of a new lease, and what of that gives way.
+
+import {
+  addressTaken,
+  checkAddressInNetwork,
+  discoveredAt,
+} from '../../core/claims/address-holders.js'
+import { releasedDetails } from '../../core/claims/allocation-details.js'
+import { endClaim, endHold } from '../../core/claims/allocations.js'
+import type { Reservation } from '../../core/claims/reservation.js'
+import type { CommandContext } from '../../core/command-context.js'
+import type { Command } from '../../core/commands.js'
+import type { Refused } from '../../core/decision.js'
+import { holdThatYields } from '../../core/dhcp/held-addresses.js'
+import { isHint } from '../../core/dhcp/hints.js'
+import { equipmentOf, isServer } from '../../core/dhcp/served.js'
+import { unsureUntilMs } from '../../core/dhcp/unsure.js'
+import type { Allocation, Network } from '../../core/entities.js'
+import { HINT_VERSION, PROMISE_VERSION } from '../../records/command-versions.js'
+import type { Address } from '../../space/address/address-text.js'
+import type { NetworkNode } from '../../space/networks/network-node.js'
+
+const OUTDATED = 'The lease was from before the restore, and is out of date.'
+
+/** `held` is held for this client. */
+type Yielding = {
+  readonly held: Allocation | null
+  readonly hint: Allocation | null
+  readonly discovered: Reservation | null
+}
+
+/** @param isOwn the client has the address, or had it last */
+export function isBarred(
+  { state, version }: CommandContext,
+  network: Network,
+  address: bigint,
+  isOwn: boolean,
+): boolean {
+  const what = equipmentOf(network, state.cluster).get(Number(address))
+  if (what === undefined || version < PROMISE_VERSION) return false
+  return !(version >= HINT_VERSION && isOwn && isServer(what))
+}
+
+export function isHintNow(
+  { state: { cluster }, timeMs, version }: CommandContext,
+  network: Network,
+  claim: Allocation,
+): boolean {
+  return version >= HINT_VERSION && isHint(claim, network, { cluster, nowMs: timeMs })
+}
+
+/** Changes nothing. */
+export function whatYields(
+  context: CommandContext,
+  node: NetworkNode,
+  address: Address,
+  { mac, isOwn = false }: Pick<Command<'dhcp.lease'>, 'mac' | 'isOwn'>,
+): Yielding | Refused {
+  const [{ rows, state, timeMs: nowMs }, { network }, { value }] = [context, node, address]
+  if (node.space.isFree(value, value)) return { held: null, hint: null, discovered: null }
+  const discovered = discoveredAt(context, node, value)
+  const held = holdThatYields(context, node, value, { mac })
+  const yielding = { held, discovered, hint: null }
+  if (held !== null) return yielding
+  if (discovered !== null) {
+    const seenMac = rows.sightings.at(network.vrfId, address)?.mac ?? null
+    const provesNothing =
+      seenMac === null || unsureUntilMs(network, { cluster: state.cluster, nowMs }) !== null
+    if (seenMac === mac || (isOwn && provesNothing)) return yielding
+  }
+  const [hint] = isOwn ? rows.claimsIn(network.id, value, value, 1) : []
+  if (hint !== undefined && isHintNow(context, network, hint)) return { ...yielding, hint }
+  return checkAddressInNetwork(context, network, address) ?? addressTaken(context, node, value)
+}
+
+/** It leaves no hold: in an unsure scope, a free address is probed. */
+export function endHint(context: CommandContext, hint: Allocation): void {
+  const ended = {
+    details: releasedDetails(hint.details, OUTDATED),
+    expiresMs: context.expiryCutoffMs,
+  }
+  if (hint.status === 'allocated')
+    endClaim(context, hint, { ...hint, ...ended, status: 'released' })
+  else endHold(context, hint)
+}

@@ -1,0 +1,16 @@
+// Runs the judge of restores. RESTORE_SECONDS=300 goes on with further seeds for that long.
+import t from 'tap'
+import { cases, isDeep } from '../../support/depth.js'
+import { type Counts, judgeRestore } from './judge.js'
+
+t.test('a restore harms no device that answers', { timeout: 0 }, async t => {
+  const endMs = performance.now() + 1000 * Number(process.env.RESTORE_SECONDS ?? 0)
+  const counts: Counts = {}
+  let seed = 0
+  while (seed < cases(80) || performance.now() < endMs) await judgeRestore(++seed, counts)
+  t.ok(counts["a renewal of another's lease"], `${seed} seeds: ${JSON.stringify(counts)}`)
+  for (const event of isDeep
+    ? ['scan', 'undo', 'import', 'range', 'a network boot', 'a shared MAC']
+    : [])
+    t.ok(counts[event], event)
+})

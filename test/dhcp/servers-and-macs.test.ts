@@ -1,0 +1,87 @@
+// Clients that are the scope's servers, that share a MAC, or that boot from the network.
+import t, { type Test } from 'tap'
+import { NO_BOOT } from '../../src/ledger/index.js'
+import { withMac } from '../ledger/dhcp-commands.js'
+import { allocate, expire, network, renew } from '../ledger/world.js'
+import { ip, LEASE_MS, Site } from './restore/site.js'
+
+const A = ip(100)
+
+async function open(t: Test): Promise<Site> {
+  const site = await Site.open({ size: 10 })
+  t.teardown(() => site.close())
+  return site
+}
+
+for (const setting of [
+  { dnsServers: [A] },
+  { ntpServers: [A] },
+  { boot: { ...NO_BOOT, server: A } },
+])
+  t.test(
+    `the holder of ${Object.keys(setting)} keeps its address, and nobody else gets it`,
+    async t => {
+      const site = await open(t)
+      const [server, other] = [site.addDevice(), site.addDevice()]
+      await server.join(A)
+      t.ok(site.setScope(setting).ok)
+      t.equal(await server.renew(), 'ack')
+      site.gateway.timeMs += 2 * LEASE_MS
+      site.apply(expire())
+      other.remembered = A
+      t.same([await other.renew(), site.reason], ['nak', 'equipment'])
+      t.not(await other.join(A), A)
+      t.equal(await server.join(), A, 'after its lease has run out')
+    },
+  )
+
+t.test('in an unsure scope, whoever renews a server keeps it', async t => {
+  const site = await open(t)
+  const [server, backup] = [site.addDevice(), site.backUp()]
+  await server.join(A)
+  await site.restore(backup)
+  site.setScope({ dnsServers: [A] })
+  t.equal(await server.renew(), 'ack')
+})
+
+t.test("next free passes over nodes and servers, and a node's address warns anywhere", async t => {
+  const site = await open(t)
+  const wires = { wires: [], relays: [], canProbe: true, allAnswer: [] }
+  site.apply({
+    type: 'dhcp.wires',
+    nodeId: 1,
+    addresses: [ip(2), ip(5), ip(9), '10.2.0.1'],
+    ...wires,
+  })
+  site.setScope({ dnsServers: [ip(3), A] })
+  const places = [{ count: 2 }, { count: 1 }, { prefixLength: 30 }, { rangeId: 1 }]
+  for (const place of places) site.apply(allocate(1, place))
+  t.same(
+    site.gateway.allocations().map(({ first }) => Number(first % 256n)),
+    [6, 4, 12, 101],
+  )
+  site.apply(network('10.2.0.0/24'))
+  for (const command of [allocate(1, { ip: ip(2) }), allocate(2)])
+    t.match(site.apply(command), { warnings: [{ code: 'address-of-node', node: 1 }] })
+})
+
+t.test('devices behind a repeater do not get one static address in silence', async t => {
+  const site = await open(t)
+  for (const n of [0, 1, 2]) await site.addDevice(1, [255, n]).join(ip(100 + n))
+  t.match(site.apply(renew(2, null)), {
+    refusal: { code: 'mac-has-leases', leases: `${ip(101)}, ${ip(102)}` },
+  })
+  t.match(site.apply(withMac(1, ip(20))), { warnings: [{ code: 'mac-is-shared' }] })
+})
+
+t.test('the lease of a network boot goes on to the first identifier only', async t => {
+  const site = await open(t)
+  const machine = site.addDevice(1, [255, 1])
+  machine.isBooting = true
+  await machine.join(A)
+  machine.isBooting = false
+  t.equal(await machine.join(), A)
+  t.not(await site.addDevice(1, [255, 2]).join(A), A)
+  await site.addDevice(2).join(ip(109))
+  t.not(await site.addDevice(2, [255, 3]).join(ip(109)), ip(109), 'no other lease does')
+})

@@ -1,0 +1,40 @@
+// Makes test/fixtures/golden-log-14.jsonl, a recorded Raft log that tests replay to detect changes in behaviour. It
+// covers command version 16. Each "chapter" function appends the commands for one topic to the script.
+
+import type { ApplyEntry } from '../../src/raft/index.js'
+import { access } from './golden-chapters/access.js'
+import { clientsKept } from './golden-chapters/clients-kept.js'
+import { dhcp } from './golden-chapters/dhcp.js'
+import { holders } from './golden-chapters/holders.js'
+import { identities } from './golden-chapters/identities.js'
+import { invitations } from './golden-chapters/invitations.js'
+import { promises } from './golden-chapters/promises.js'
+import { outsideNetworks, ranges } from './golden-chapters/ranges.js'
+import { regions } from './golden-chapters/regions.js'
+import { sightings } from './golden-chapters/sightings.js'
+import { zones } from './golden-chapters/zones.js'
+import { foundingCommand, writeGoldenFixture } from './golden-recorder.js'
+import { GoldenScript } from './golden-script.js'
+
+function record(): readonly ApplyEntry[] {
+  const script = new GoldenScript()
+  script.begin()
+  const users = identities(script)
+  access(script, users)
+  promises(script)
+  const upgrade = { ...foundingCommand, members: [] }
+  script.run(upgrade, { version: 16 })
+  // Chapters of earlier logs, run again under this version's rules.
+  ranges(script)
+  outsideNetworks(script)
+  regions(script, users)
+  holders(script)
+  zones(script)
+  dhcp(script)
+  sightings(script)
+  invitations(script, users)
+  clientsKept(script)
+  return script.entries
+}
+
+await writeGoldenFixture(14, record, { isReleased: false })
