@@ -6,6 +6,12 @@ export function isUnsure({ network, reads, nowMs }: Exchange): boolean {
   return unsureUntilMs(network, { cluster: reads.cluster(), nowMs }) !== null
 }
 
+/** For an unsure scope. */
+export function sinceRestoreMs({ reads, nowMs }: Exchange): number {
+  const cluster = reads.cluster()
+  return Math.max(0, nowMs - (cluster?.lostLeases?.sinceMs ?? 0) - (cluster?.time?.addedMs ?? 0))
+}
+
 export function isOnlyHint({ network, reads, nowMs }: Exchange, claim: Allocation | null): boolean {
   return claim !== null && isHint(claim, network, { cluster: reads.cluster(), nowMs })
 }

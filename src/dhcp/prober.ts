@@ -12,6 +12,8 @@ export type Echo = {
   readonly isPinged: boolean
   /** From the neighbour table, where it may be old. */
   readonly mac: string | null
+  /** How long ago that MAC last answered; 0 without one. */
+  readonly macAgeMs: number
   readonly routerMac: string | null
 }
 
@@ -85,6 +87,7 @@ export class PingProber implements Prober {
       isAnswered,
       isPinged,
       mac: neighbour?.mac ?? null,
+      macAgeMs: 1000 * (neighbour?.confirmedSeconds ?? 0),
       routerMac: heard.table.get(routerIp ?? '')?.mac ?? null,
     }
   }

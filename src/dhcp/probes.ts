@@ -1,11 +1,12 @@
-// When an address is probed, what the answer means, and for how long that is believed.
+// When an address is probed, and what is remembered of it.
 import type { Registry } from 'prom-client'
 import { addCounter } from '../observe/index.js'
 import type { Commands } from './commands.js'
 import { isInDoubt, isUnsure } from './doubts.js'
-import { type Exchange, endedAt, hasPlainKey } from './exchange.js'
+import type { Exchange } from './exchange.js'
+import { DOUBT_MS, type Finding, findingOf, IN_USE_MS, isMisdirected, nameOf } from './findings.js'
 import { isFree } from './offers.js'
-import type { Echo, Prober } from './prober.js'
+import type { Prober } from './prober.js'
 import { Proxies } from './proxies.js'
 import { RecentMap } from './recent-map.js'
 
@@ -16,25 +17,9 @@ type Dependencies = {
   readonly registry: Registry | undefined
 }
 
-type Finding = { readonly untilMs: number } & (
-  | {
-      readonly type: 'in-use'
-      readonly mac: string | null
-      readonly isPinged: boolean
-      readonly sinceMs: number
-    }
-  /** For that client. `isClients`: it answered there itself. */
-  | { readonly type: 'clear'; readonly client: string; readonly isClients: boolean }
-  | { readonly type: 'taken' }
-)
 /** `in-use` also stands for an address that is in doubt, or was taken meanwhile. */
 export type ProbeResult = 'clear' | 'in-use' | 'impossible' | 'busy'
 
-const IN_USE_MS = 3_600_000
-/** By then the kernel has asked a neighbour that it only remembered: it waits 5 s, and asks 3 times. */
-const DOUBT_MS = 10_000
-/** Outlasts the way from an offer to its REQUEST. */
-const CLEAR_MS = 30_000
 /** By then this node has applied a lease that another has given. */
 const TAKEN_MS = 3000
 /** More packets that wait for a probe are a flood, and only unsure scopes probe for a while. */
@@ -167,6 +152,7 @@ export class Probes {
     const exchange = commands.look(before)
     if (exchange === null || !(isFree(exchange, address) || isInDoubt(exchange, address)))
       return 'in-use'
+    if (isMisdirected(exchange, echo) && this.#awaitsKernel(exchange, address)) return 'busy'
     this.#proxies.note(exchange, address, echo)
     const finding = findingOf(exchange, address, echo, this.#proxies.has(exchange, echo.mac))
     // This node may not have applied the lease yet that another has given meanwhile.
@@ -180,6 +166,14 @@ export class Probes {
     return finding.type === 'clear' ? 'clear' : 'in-use'
   }
 
+  /** The client asks again meanwhile. An entry that is still old afterwards was set by hand. */
+  #awaitsKernel({ nowMs }: Exchange, address: number): boolean {
+    const found = this.#findings.get(address)
+    if (found?.type === 'asking') return found.untilMs > nowMs
+    this.#findings.set(address, { type: 'asking', untilMs: nowMs + DOUBT_MS })
+    return true
+  }
+
   #countAnswer({ network, nowMs }: Exchange): void {
     const streak = this.#streaks.get(network.id)
     const count = (streak && streak.untilMs > nowMs ? streak.count : 0) + 1
@@ -187,53 +181,3 @@ export class Probes {
     this.#streaks.set(network.id, { count, isAll, untilMs: nowMs + IN_USE_MS })
   }
 }
-
-/** @param isProxy its MAC answers ARP for all addresses */
-function findingOf(exchange: Exchange, address: number, echo: Echo, isProxy: boolean): Finding {
-  const { client, nowMs } = exchange
-  const { isAnswered, isPinged, mac, routerMac } = echo
-  const isSure = !isUnsure(exchange)
-  const clear = {
-    type: 'clear',
-    client: nameOf(exchange),
-    isClients: false,
-    untilMs: nowMs + CLEAR_MS,
-  } as const
-  const inUse = {
-    type: 'in-use',
-    mac,
-    isPinged,
-    sinceMs: nowMs,
-    untilMs: nowMs + IN_USE_MS,
-  } as const
-  if (mac === client.mac)
-    return isAnswered && !isSure && maySpeakForOthers(exchange, address)
-      ? { ...inUse, mac: null }
-      : { ...clear, isClients: isAnswered }
-  if (mac !== null && (mac === routerMac ? isSure || !isPinged : isProxy && !isPinged)) return clear
-  if (isAnswered) return inUse
-  // The table remembers a device that has left, and also one that drops pings and was not asked again.
-  if (mac === null || (isSure && hasReleased(exchange, address, mac))) return clear
-  return { ...inUse, untilMs: nowMs + DOUBT_MS }
-}
-
-/** A lease that merely ran out may have been set by hand since. */
-function hasReleased(exchange: Exchange, address: number, mac: string): boolean {
-  const ended = endedAt(exchange, address)
-  return (
-    ended?.details?.mac === mac &&
-    ended.status === 'released' &&
-    (ended.expiresMs ?? Infinity) <= Number(ended.releasedMs)
-  )
-}
-
-/** Whether an answer with the client's MAC may be that of another device, as behind a repeater. */
-function maySpeakForOthers(exchange: Exchange, address: number): boolean {
-  const { reads, network, client, request } = exchange
-  const { lease, withMac } = reads.plan.claimsOfClient(network, client)
-  if (withMac.some(({ id, details }) => id !== lease?.id && !details?.isPxe)) return true
-  const namesOtherMac = /^01.{12}$/.test(client.key)
-  return !hasPlainKey(exchange) && (namesOtherMac || request.requested !== address)
-}
-
-const nameOf = ({ client }: Exchange): string => `${client.mac} ${client.key}`

@@ -71,7 +71,8 @@ const table = {
     drop: 'no-address',
   },
   'probes-busy': {
-    sentence: 'The ledger may have lost leases, and too many clients wait for a probe.',
+    sentence:
+      'The ledger may have lost leases, and the probe has no result yet. The client will ask again.',
     drop: 'overloaded',
   },
   expiring: { sentence: "The client's static address is about to expire.", drop: 'no-address' },

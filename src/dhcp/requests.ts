@@ -48,7 +48,10 @@ function decide(
   const { reads, network } = exchange
   if (servingAt(reads, address)?.id !== network.id) return nak('wrong-network')
   const recorded = ownOf(exchange)
-  const own = isOnlyHint(exchange, recorded) ? null : recorded
+  // A system that renews another address does not need what its firmware has leased.
+  const isLeftOver =
+    recorded?.details?.isPxe && exchange.request.ciaddr !== 0 && Number(recorded.first) !== address
+  const own = isLeftOver || isOnlyHint(exchange, recorded) ? null : recorded
   if (own !== null && Number(own.first) !== address) return nak('has-another')
   if (own !== null && !isDhcpLease(own)) return promise(parts, exchange, own)
   if (!isInRange(exchange, address)) return refuseOutside(exchange, address)

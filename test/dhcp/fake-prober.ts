@@ -26,6 +26,7 @@ export class FakeProber implements Prober {
       isAnswered,
       isPinged: isAnswered && !this.dropsPings.has(mac),
       mac,
+      macAgeMs: 0,
       routerMac: ROUTER_MAC,
     }
   }

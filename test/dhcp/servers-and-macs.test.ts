@@ -2,7 +2,7 @@
 import t, { type Test } from 'tap'
 import { NO_BOOT } from '../../src/ledger/index.js'
 import { withMac } from '../ledger/dhcp-commands.js'
-import { allocate, expire, network, renew } from '../ledger/world.js'
+import { allocate, expire, network, release, renew } from '../ledger/world.js'
 import { ip, LEASE_MS, Site } from './restore/site.js'
 
 const A = ip(100)
@@ -84,4 +84,15 @@ t.test('the lease of a network boot goes on to the first identifier only', async
   t.not(await site.addDevice(1, [255, 2]).join(A), A)
   await site.addDevice(2).join(ip(109))
   t.not(await site.addDevice(2, [255, 3]).join(ip(109)), ip(109), 'no other lease does')
+})
+
+t.test('a lease that firmware has left over does not stop the renewal of its system', async t => {
+  const site = await open(t)
+  const machine = site.addDevice(1, [255, 1])
+  for (const isBooting of [false, true, false]) {
+    machine.isBooting = isBooting
+    await machine.join(A)
+  }
+  t.ok(site.apply(release(2)).ok)
+  t.same([await machine.renew(), machine.address], ['ack', A])
 })

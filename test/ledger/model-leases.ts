@@ -86,7 +86,7 @@ export function leased(
     const expiresMs = Math.max(now.timeMs + ttlMs, Number(own.expiresMs) + 1)
     return claims.put({ ...updated, expiresMs })
   }
-  if (own && isServed(own.first) && !nodeAddresses.includes(textOf(own)))
+  if (own && !own.details?.isPxe && isServed(own.first) && !nodeAddresses.includes(textOf(own)))
     refuse({ code: 'holder-differs', name, value: textOf(own) })
   const found =
     cell.reservation?.discovered &&

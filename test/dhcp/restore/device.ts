@@ -3,6 +3,7 @@ import { type Message, option } from '../messages.js'
 import type { Reply, Site } from './site.js'
 
 const DISCOVERS_MAX = 4
+const RETRY_MS = 4000
 
 export class Device {
   /** The address that it had last, which it may ask for again. */
@@ -26,7 +27,8 @@ export class Device {
     this.switchOff()
     for (let count = 0; count < DISCOVERS_MAX && this.address === null; count++) {
       const offer = await this.#send({ type: 'discover', ...(requested && { requested }) })
-      if (offer !== null) await this.#request({ requested: offer.ip, server: this.site.server })
+      if (offer === null) this.site.gateway.timeMs += RETRY_MS
+      else await this.#request({ requested: offer.ip, server: this.site.server })
     }
     return this.address
   }

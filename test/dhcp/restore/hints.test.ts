@@ -8,8 +8,11 @@ import { ip, LEASE_MS, Site } from './site.js'
 const [A, B] = [ip(100), ip(101)]
 
 /** In the backup, `gone` has A and `moved` has B. Since then `gone` has left, and `moved` has taken A. */
-async function restored(t: Test, { isRelayed = false, size = 4, ageMs = 60_000 } = {}) {
-  const site = await Site.open({ size, isRelayed })
+async function restored(
+  t: Test,
+  { isRelayed = false, keepsNeighbours = false, size = 4, ageMs = 60_000 } = {},
+) {
+  const site = await Site.open({ size, isRelayed, keepsNeighbours })
   t.teardown(() => site.close())
   const [gone, moved, fresh] = [site.addDevice(), site.addDevice(), site.addDevice()]
   await gone.join(A)
@@ -99,4 +102,12 @@ t.test('while effects are off, why, show and clock name the cure', async t => {
       /no lease ends until: ipam effects on/,
       line,
     )
+})
+
+t.test("an old neighbour entry with the client's MAC proves nothing", async t => {
+  for (const isUsed of [true, false]) {
+    const { gone, moved } = await restored(t, { keepsNeighbours: true, ageMs: LEASE_MS })
+    if (!isUsed) moved.switchOff()
+    t.match(await gone.join(), isUsed ? /\.10[23]$/ : A)
+  }
 })

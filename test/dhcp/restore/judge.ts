@@ -22,7 +22,11 @@ export type Counts = { [event: string]: number }
 
 /** @throws the first harm */
 export async function judgeRestore(seed: number, counts: Counts): Promise<void> {
-  const site = await Site.open({ size: SIZE, isRelayed: seed % 2 === 0 })
+  const site = await Site.open({
+    size: SIZE,
+    isRelayed: seed % 3 === 0,
+    keepsNeighbours: seed % 3 === 1,
+  })
   try {
     await new Judge(site, seededRandom(seed), counts).run()
   } catch (cause) {

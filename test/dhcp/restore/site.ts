@@ -17,10 +17,25 @@ import { Device } from './device.js'
 export const LEASE_MS = 3_600_000
 export const ip = (last: number): string => `10.1.0.${last}`
 export const FIRST = 100
+const ASKING_MS = 8000
 
 export type Reply = { readonly type: string; readonly ip: string; readonly forMs: number }
-type Backup = { readonly state: Uint8Array; readonly timeMs: number }
-type Layout = { readonly size: number; readonly isRelayed?: boolean }
+/** Old entries of the node's neighbour table, by address. */
+type Neighbours = ReadonlyMap<
+  string,
+  { readonly number: number; readonly seenMs: number; askedMs?: number }
+>
+type Backup = {
+  readonly state: Uint8Array
+  readonly timeMs: number
+  readonly neighbours: Neighbours
+}
+/** `keepsNeighbours`: at a restore, the node's table still has the devices of the backup. */
+type Layout = {
+  readonly size: number
+  readonly isRelayed?: boolean
+  readonly keepsNeighbours?: boolean
+}
 
 export class Site {
   readonly devices: Device[] = []
@@ -28,6 +43,7 @@ export class Site {
   /** Of the last decision. */
   reason = ''
   canProbe = true
+  #neighbours: Neighbours = new Map()
   #responder = this.#newResponder()
   readonly #folder = mkdtempSync(join(tmpdir(), 'ipam-site-'))
 
@@ -76,11 +92,14 @@ export class Site {
 
   backUp(): Backup {
     this.trace.push('backup')
-    return { state: this.gateway.store.serialize(), timeMs: this.nowMs }
+    const neighbours = new Map(
+      this.devices.map(({ address, number }) => [address ?? '', { number, seenMs: this.nowMs }]),
+    )
+    return { state: this.gateway.store.serialize(), timeMs: this.nowMs, neighbours }
   }
 
   async restore(
-    { state, timeMs }: Backup,
+    { state, timeMs, neighbours }: Backup,
     action: 'cluster.restored' | 'cluster.recovered' = 'cluster.restored',
   ): Promise<void> {
     const [{ nowMs }, directory] = [this, mkdtempSync(join(this.#folder, 'data-'))]
@@ -102,6 +121,7 @@ export class Site {
     this.gateway = await StoreGateway.open(directory)
     this.gateway.timeMs = nowMs
     this.#responder = this.#newResponder()
+    if (this.layout.keepsNeighbours) this.#neighbours = neighbours
     this.trace.push(action)
     // As the first leader does.
     const corrections = this.gateway.store.reads.cluster()?.time?.corrections ?? 0
@@ -140,8 +160,27 @@ export class Site {
 
   #echoAt(address: number): Echo {
     const [user] = this.usersOf(textOf(address))
+    const old = this.#neighbours.get(textOf(address))
+    if (old !== undefined) old.askedMs ??= this.nowMs
+    // The ping goes to the MAC of the entry, until the kernel has asked again.
+    if (old !== undefined && this.nowMs < Number(old.askedMs) + ASKING_MS) {
+      const isPinged = user?.number === old.number
+      return {
+        isAnswered: isPinged,
+        isPinged,
+        mac: client(old.number).mac,
+        macAgeMs: this.nowMs - old.seenMs,
+        routerMac: null,
+      }
+    }
     const mac = user && !this.layout.isRelayed ? client(user.number).mac : null
-    return { isAnswered: user !== undefined, isPinged: user !== undefined, mac, routerMac: null }
+    return {
+      isAnswered: user !== undefined,
+      isPinged: user !== undefined,
+      mac,
+      macAgeMs: 0,
+      routerMac: null,
+    }
   }
 
   #newResponder(): Responder {

@@ -73,6 +73,7 @@ export function giveLease(context: CommandContext, command: Command<'dhcp.lease'
   if (
     lease !== null &&
     !isHint &&
+    !lease.details?.isPxe &&
     isServed(context, network, lease.first) &&
     !isBarred(context, network, lease.first, true)
   )
