@@ -1,8 +1,9 @@
 // Clients that are the scope's servers, that share a MAC, or that boot from the network.
 import t, { type Test } from 'tap'
 import { NO_BOOT } from '../../src/ledger/index.js'
-import { withMac } from '../ledger/dhcp-commands.js'
+import { lease, withMac } from '../ledger/dhcp-commands.js'
 import { allocate, expire, network, release, renew } from '../ledger/world.js'
+import { openDesk } from './desk.js'
 import { ip, LEASE_MS, Site } from './restore/site.js'
 
 const A = ip(100)
@@ -96,3 +97,19 @@ t.test('a lease that firmware has left over does not stop the renewal of its sys
   t.ok(site.apply(release(2)).ok)
   t.same([await machine.renew(), machine.address], ['ack', A])
 })
+
+t.test(
+  'a server keeps its lease during an upgrade from command version 12, and after it',
+  async t => {
+    const desk = await openDesk(t, {}, 12)
+    await desk.take(A)
+    desk.setScope({ dnsServers: [A] })
+    const renewal = async (): Promise<unknown[]> => [
+      (await desk.ask({ type: 'request', ciaddr: A }))?.type,
+      desk.gateway.store.reads.cluster()?.commandVersion,
+    ]
+    t.same(await renewal(), ['ack', 12])
+    desk.apply(lease(2, ip(101), { isPxe: true }))
+    t.same(await renewal(), ['ack', 16])
+  },
+)
