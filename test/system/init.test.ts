@@ -91,7 +91,7 @@ t.test('init founds a cluster, once', async t => {
 })
 
 t.test('a single node keeps its data, its password and its webhook', async t => {
-  const { single, member, ipam, init, signIn, home, dir, data, config } = await machine(t)
+  const { single, member, ipam, init, signIn, home, dir, data, config, logFile } = await machine(t)
   const receiver = await new WebhookReceiver().open()
   t.teardown(() => receiver.close())
   single.start()
@@ -100,6 +100,10 @@ t.test('a single node keeps its data, its password and its webhook', async t => 
   const body = { url: `${receiver.url}/hook` }
   const hook = await call(single.url, '/api/v1/webhooks', { method: 'POST', body })
   receiver.secrets.set('/hook', (hook.body as { secret_key: string }).secret_key)
+  // A node is ready while it still hashes the password.
+  await until('admin exists', () =>
+    readFileSync(logFile, 'utf8').includes('the first admin was created'),
+  )
   await single.end('SIGTERM')
 
   const terminal = new Terminal(init, { environment: { HOME: home } })

@@ -164,10 +164,7 @@ t.test('DHCP in the console', { skip: noBrowser }, async t => {
     await visit(`networks/${old.id}?dhcp`)
     t.ok(await page.getByLabel('Take over the imported scope').isChecked())
     await button(page, 'Switch on').click()
-    await page
-      .locator('.panel')
-      .getByText(/^1 of \d+ leased/)
-      .waitFor()
+    await page.locator('.panel').getByText('0 of 10 leased · 1 outside the ranges').waitFor()
     await page.locator('.cell.lease[aria-label^="10.0.1.20 "]').waitFor()
   })
 
