@@ -1,7 +1,7 @@
 // npm test: the quick test files. npm run test:all: all of them. `npm test -- ledger` runs one folder.
 import { availableParallelism } from 'node:os'
 import { parseArgs } from 'node:util'
-import { chooseFiles, findTestFiles, groupFiles } from './plan.js'
+import { chooseFiles, findTestFiles, planRounds } from './plan.js'
 import { Report } from './report.js'
 import { runProcess } from './test-process.js'
 
@@ -37,9 +37,8 @@ for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => 
 const report = new Report(process.stdout, files.length)
 // Tests wait for timers, disks and other processes, the long ones most, so there are more workers than processors.
 const workerCount = availableParallelism() + (values.all ? 2 : 1)
-const waiting = groupFiles(files, workerCount)
 
-async function work(): Promise<void> {
+async function work(waiting: string[][]): Promise<void> {
   for (let group = waiting.shift(); group; group = waiting.shift()) {
     const fault = await runProcess(group, {
       onResult: result => report.result(result),
@@ -50,6 +49,7 @@ async function work(): Promise<void> {
   }
 }
 
-await Promise.all(Array.from({ length: workerCount }, work))
+for (const groups of planRounds(files, workerCount))
+  await Promise.all(Array.from({ length: workerCount }, () => work(groups)))
 report.end({ costs: values.costs ?? false })
 process.exitCode = report.ok ? 0 : 1

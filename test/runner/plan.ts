@@ -6,6 +6,11 @@ const LONG = /^(acceptance|sim|system)\/|\.long$/
 /** These take longest, so each has its own process and starts first: otherwise one would run alone at the end. */
 const LONGEST =
   /^(sim\/|system\/(install|prepare|snapshot)|web\/(addresses|api-pages|console)\.long)/
+/**
+ * These flood three nodes and expect no election. Beside other tests, the leader waits longer for a processor than the
+ * election timeout allows.
+ */
+const ALONE = ['dhcp/crowd.long', 'dns/flood.long']
 /** The tests that compare with a recording, a generated page or generated types. */
 export const RECORDINGS: readonly string[] = [
   'cli/recorded-outputs.long',
@@ -56,6 +61,13 @@ export function chooseFiles(
     if (recordings && RECORDINGS.includes(name)) return true
     return isLong(file) ? long : quick
   })
+}
+
+/** The groups of one round run side by side. A round begins when the one before it has ended. */
+export function planRounds(files: readonly string[], workerCount: number): string[][][] {
+  const alone = files.filter(file => ALONE.includes(nameOf(file)))
+  const others = files.filter(file => !alone.includes(file))
+  return [...alone.map(file => [[file]]), groupFiles(others, workerCount)]
 }
 
 /** One list of files for each process, in the order in which to start them. */

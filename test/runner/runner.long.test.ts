@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
-import { chooseFiles, findTestFiles, groupFiles } from './plan.js'
+import { chooseFiles, findTestFiles, groupFiles, planRounds } from './plan.js'
 import { runProcess } from './test-process.js'
 
 /**
@@ -125,6 +125,16 @@ t.test('groups of quick files shrink, and hold each file once', async t => {
     groups.map(group => group.length),
     [50, 38, 30, 30, 30, 22],
   )
+})
+
+t.test('each flood has the machine to itself, and every file runs once', async t => {
+  const files = findTestFiles()
+  const rounds = planRounds(files, 4)
+  t.same(rounds.slice(0, -1), [
+    [['dist/test/dhcp/crowd.long.test.js']],
+    [['dist/test/dns/flood.long.test.js']],
+  ])
+  t.same(rounds.flat(2).sort(), files)
 })
 
 t.test('npm run record runs every test that can write a recording, and no other', async t => {
