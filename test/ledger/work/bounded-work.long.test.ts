@@ -149,3 +149,15 @@ t.test('no command reads more on a larger state, unless it changes more', async 
     'each exception is needed, which also shows that rows are counted',
   )
 })
+
+t.test('one more address of a MAC reads only a few of its others', async t => {
+  const state = CountedLedger.of(await lopsidedState(300))
+  t.teardown(() => state.db.close())
+  const command = { ...allocate(CROWDED, { count: 1 }), facts: { mac: MAC } }
+  const { reads } = measure(state, command, ADMIN)
+  const byMac = [...reads].filter(([source]) => source.includes('claims_by_mac'))
+  t.same(
+    byMac.map(([, rows]) => rows),
+    [16],
+  )
+})

@@ -11,20 +11,26 @@ import { dhcpOf } from './scope.js'
 import { servingNode } from './served.js'
 
 const NAMED_MAX = 10
+/**
+ * A host may have thousands of addresses on one MAC, and each new one asks for the warning. The oldest are enough, as a
+ * MAC with a static address gets no new leases.
+ */
+const WARNING_READS_MAX = 16
 
 /** For a claim that gets an expiry of its own, by which a lease becomes static. */
 export function checkMayBeStatic(context: CommandContext, claim: Allocation): Refused | null {
   if (!isDhcpLease(claim)) return null
   const rows = readsSpent(context, 'leases')
   if (rows > READS_MAX) return refuse({ code: 'too-many-rows', rows, rowsMax: READS_MAX })
-  const others = otherLeases(context, claim)
+  const others = otherLeases(context, claim, WITH_MAC_MAX)
   return others.length === 0 ? null : refuse({ code: 'mac-has-leases', ...factsOf(claim, others) })
 }
 
 /** For a static address that has got its MAC. A single lease is that of the device, which moves to it. */
 export function warnOfSharedMac(context: CommandContext, claim: Allocation): void {
   if (!claim.details?.mac || isDhcpLease(claim) || claim.kind !== 'address') return
-  const others = readsSpent(context, 'leases') > READS_MAX ? [] : otherLeases(context, claim)
+  if (readsSpent(context, 'leases') > READS_MAX) return
+  const others = otherLeases(context, claim, WARNING_READS_MAX)
   if (others.length > 1) context.warn({ code: 'mac-is-shared', ...factsOf(claim, others) })
 }
 
@@ -32,6 +38,7 @@ export function warnOfSharedMac(context: CommandContext, claim: Allocation): voi
 function otherLeases(
   context: CommandContext,
   { id, networkId, details }: Allocation,
+  readsMax: number,
 ): Allocation[] {
   const network = servingNode(context.space.node(networkId))?.network
   if (
@@ -43,7 +50,7 @@ function otherLeases(
     return []
   // A caller with a grant on an inner network may not see the leases around it.
   if (network.id !== networkId && context.rights !== null) return []
-  const claims = context.rows.dhcp.withMac(network.id, details.mac, WITH_MAC_MAX)
+  const claims = context.rows.dhcp.withMac(network.id, details.mac, readsMax)
   spendReads(context, 'leases', claims.length)
   return claims.filter(
     one =>
