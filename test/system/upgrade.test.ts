@@ -3,6 +3,7 @@
 import { execFileSync } from 'node:child_process'
 import { copyFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import t, { type Test } from 'tap'
 import { currentDatabasePath } from '../../src/store/directory-layout.js'
 import { openDatabase } from '../../src/store/open.js'
@@ -85,7 +86,15 @@ function withTestOptions({ options }: Daemon): Daemon {
   return new Daemon({ ...options, environment: { ...options.environment, ...environment } })
 }
 
+/** Reports of the last 30 days are compared before and after the upgrade, so both must fall on one day in UTC. */
+async function waitIfMidnightIsNear(): Promise<void> {
+  const [dayMs, neededMs] = [86_400_000, 600_000]
+  const leftMs = dayMs - (Date.now() % dayMs)
+  if (leftMs < neededMs) await sleep(leftMs)
+}
+
 t.test('three nodes are upgraded one by one while clients write', { skip }, async t => {
+  await waitIfMidnightIsNear()
   const directory = temporaryDirectory(t)
   // A fake wall clock: `applyTo` gives it to a daemon, and `shift` sets its offset from the real time.
   const clock = adjustableClock(join(directory, 'clock'))
