@@ -1,8 +1,8 @@
 // Clients that are the scope's servers, that share a MAC, or that boot from the network.
 import t, { type Test } from 'tap'
-import { NO_BOOT } from '../../src/ledger/index.js'
-import { lease, withMac } from '../ledger/dhcp-commands.js'
-import { allocate, expire, network, release, renew } from '../ledger/world.js'
+import { type Command, NO_BOOT } from '../../src/ledger/index.js'
+import { client, lease, withMac } from '../ledger/dhcp-commands.js'
+import { allocate, expire, network, release, renew, restore } from '../ledger/world.js'
 import { openDesk } from './desk.js'
 import { ip, LEASE_MS, Site } from './restore/site.js'
 
@@ -66,13 +66,30 @@ t.test("next free passes over nodes and servers, and a node's address warns anyw
     t.match(site.apply(command), { warnings: [{ code: 'address-of-node', node: 1 }] })
 })
 
-t.test('devices behind a repeater do not get one static address in silence', async t => {
+t.test('devices behind a repeater do not get one static address', async t => {
   const site = await open(t)
   for (const n of [0, 1, 2]) await site.addDevice(1, [255, n]).join(ip(100 + n))
   t.match(site.apply(renew(2, null)), {
     refusal: { code: 'mac-has-leases', leases: `${ip(101)}, ${ip(102)}` },
   })
-  t.match(site.apply(withMac(1, ip(20))), { warnings: [{ code: 'mac-is-shared' }] })
+})
+
+t.test('a shared MAC gets a static address only once a single lease is left', async t => {
+  const site = await open(t)
+  const { mac } = client(1)
+  const [former, plain, firstLease] = [2, 3, 4]
+  for (const command of [withMac(1, ip(20)), release(former), allocate(1, { ip: ip(21) })])
+    t.ok(site.apply(command).ok)
+  for (const n of [0, 1]) await site.addDevice(1, [255, n]).join(ip(100 + n))
+  const ways: Command[] = [
+    withMac(1, ip(22)),
+    { type: 'allocation.update', id: plain, ifRevision: null, set: { mac } },
+    restore(former),
+  ]
+  for (const way of ways)
+    t.match(site.apply(way), { refusal: { code: 'mac-has-leases' } }, way.type)
+  site.apply(release(firstLease))
+  for (const way of ways) t.ok(site.apply(way).ok, way.type)
 })
 
 t.test('the lease of a network boot goes on to the first identifier only', async t => {

@@ -254,11 +254,11 @@ export class ModelClaims {
     const ip = textOf(allocation)
     for (const [node, addresses] of this.space.wires)
       if (addresses.includes(ip)) this.warnings.push({ code: 'address-of-node', ip, node })
-    this.warnOfSharedMac(allocation)
     return allocation
   }
 
-  private warnOfSharedMac(claim: Allocation): void {
+  /** @param goBack undoes what the command has done so far */
+  checkMacNotShared(claim: Allocation, goBack = () => {}): void {
     const mac = claim.details?.mac
     const leases = this.space.allocations.filter(
       one =>
@@ -268,13 +268,14 @@ export class ModelClaims {
         !one.details.isPxe &&
         Number(one.expiresMs) > this.now.timeMs,
     )
-    if (mac && !claim.details?.dhcp && leases.length > 1)
-      this.warnings.push({
-        code: 'mac-is-shared',
-        ip: textOf(claim),
-        mac,
-        leases: leases.map(textOf).join(', '),
-      })
+    if (!mac || claim.details?.dhcp || leases.length < 2) return
+    goBack()
+    refuse({
+      code: 'mac-has-leases',
+      ip: textOf(claim),
+      mac,
+      leases: leases.map(textOf).join(', '),
+    })
   }
 
   nextBlockId(): number {
@@ -347,7 +348,7 @@ export class ModelClaims {
     const former = promised(this.now, found).find(({ mac }) => mac !== said.mac)
     if (former && said.mac && said.mac !== found.details?.mac)
       this.warnings.push(warningOf('address-handed-over', textOf(found), former))
-    if (after.details?.mac !== found.details?.mac) this.warnOfSharedMac(after)
+    if (after.details?.mac !== found.details?.mac) this.checkMacNotShared(after)
     return this.put(edited(this.now, found, after))
   }
 

@@ -31,6 +31,7 @@ export function allocated(claims: ModelClaims, command: CreateAllocationCommand)
   const asked = 'ip' in command.place ? claims.own(network, command.place.ip).cell : null
   const hold = asked && yielding(now, network, asked, { mac, force: command.force })
   const kept = hold ? promised(now, hold).filter(promise => promise.mac === mac) : []
+  const goBack = claims.save()
   if (hold) claims.put({ ...hold, heldUntilMs: null, revision: now.revision })
   const place = choose(claims, network, command.place)
   const [cell] = space.cells(network, single(place.first))
@@ -41,6 +42,7 @@ export function allocated(claims: ModelClaims, command: CreateAllocationCommand)
   const facts = { hostname, description, owner: said?.owner ?? null, tags, ttlMs, details }
   const held = command.holder === undefined ? {} : { holders: [command.holder] }
   const made = claims.claim(stored(claims, network), place, { ...facts, ...held })
+  claims.checkMacNotShared(made, goBack)
   const allocation = kept.length === 0 ? made : claims.put(promising(now, made, kept))
   if (converted !== undefined) {
     const end = { status: 'converted', allocationId: allocation.id } as const

@@ -48,6 +48,7 @@ export function restored(claims: ModelClaims, command: Command<'allocation.resto
     checkPool(space, network, found)
   }
   checkNamesApart([...space.claims(network.id, rangeOf(network)).filter(isLive), found])
+  claims.checkMacNotShared(found)
   const end = { allocationId: id, endedMs: now.timeMs, revision: now.revision }
   for (const { reservation } of space.cells(network, single(found.first)))
     if (reservation?.discovered)

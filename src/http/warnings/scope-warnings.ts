@@ -18,6 +18,4 @@ export const scopeWarnings: Sentences<ScopeWarning> = {
     `${count === 1 ? '1 lease is' : `${count} leases are`} now outside the DHCP ranges of ${cidr}. Such a client must change its address at its next renewal, unless a range takes it in again.`,
   'address-of-node': ({ ip, node }) =>
     `${ip} is an address of node ${node} of this cluster. Give it to no other machine.`,
-  'mac-is-shared': ({ ip, mac, leases }) =>
-    `Several DHCP clients have the MAC ${mac}, at ${leases}. All of them will get ${ip}.`,
 }

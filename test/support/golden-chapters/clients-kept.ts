@@ -26,7 +26,7 @@ export function clientsKept(script: GoldenScript): void {
   script.expectRefusal('address-taken', lease(3, ip(103), { networkId, key: 'ff02' }))
   script.run(lease(3, ip(104), { networkId, key: 'ff02' }))
   script.expectRefusal('mac-has-leases', renew(booted, null))
-  script.run(withMac(3, ip(20), { networkId }))
+  script.expectRefusal('mac-has-leases', withMac(3, ip(20), { networkId }))
 
   const sightings = [{ ip: ip(105), mac: null, source: 'ping' }] as const
   script.run({ type: 'sightings.record', vrf: 'default', sightings, scanned: [] })

@@ -10,7 +10,7 @@ import { answer, type Decision, type Refused, refuse } from '../decision.js'
 import { checkMayUseMac, promisesIn, withExpiry, withPromises } from '../dhcp/dhcp-guards.js'
 import { checkMayEndHold, holdThatYields } from '../dhcp/held-addresses.js'
 import { warnOfNodeAddress } from '../dhcp/node-addresses.js'
-import { warnOfSharedMac } from '../dhcp/shared-macs.js'
+import { checkMacNotShared } from '../dhcp/shared-macs.js'
 import { checkNoLostLease } from '../dhcp/unsure-ranges.js'
 import type { Allocation } from '../entities.js'
 import { claimText } from '../history/images.js'
@@ -84,7 +84,8 @@ export function allocateAt(
     checkSharing({ kind, details }) ??
     (command.force && named !== null ? null : checkNoLostLease(context, node, chosen)) ??
     checkMayEndHold(context, node, held) ??
-    checkMayUseMac(context, node, details?.mac)
+    checkMayUseMac(context, node, details?.mac) ??
+    (mac ? checkMacNotShared(context, node.network.id, chosen, mac) : null)
   if (overlap !== null) return overlap
   const publication =
     hostname !== null && parsed?.facts.unpublished
@@ -222,6 +223,5 @@ export function claimChosenAddresses(
   if (facts.hostname !== null) displaceClients(context, [allocation])
   if (facts.details?.dhcp) return allocation
   warnOfNodeAddress(context, allocation)
-  if (facts.details?.mac) warnOfSharedMac(context, allocation)
   return allocation
 }

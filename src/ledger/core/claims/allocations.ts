@@ -29,7 +29,7 @@ import {
   withPromises,
 } from '../dhcp/dhcp-guards.js'
 import { isClientNamed, isDhcpLease } from '../dhcp/leases.js'
-import { checkMayBeStatic, warnOfSharedMac } from '../dhcp/shared-macs.js'
+import { checkMacNotShared, checkMayBeStatic } from '../dhcp/shared-macs.js'
 import type { Allocation } from '../entities.js'
 import { displaceClients, withNameIfFree } from '../names/lease-names.js'
 import { decidePublication } from '../names/published-names.js'
@@ -87,12 +87,12 @@ export function changeAllocation(
     checkSharing(allocation) ??
     checkMarking(context, networkOf(context, old), allocation, old) ??
     checkMayUseMac(context, networkOf(context, old), mac === old.details?.mac ? null : mac) ??
+    (hasNewMac && mac ? checkMacNotShared(context, old.networkId, old, mac) : null) ??
     (set.hostname === undefined ? allocation : withGivenName(context, old, allocation, set))
   if (isFailure(named)) return named
   const after = hasNewMac ? keepingPromises(context, old, named) : named
   const decision = saveIfChanged(context, 'allocation.updated', old, after)
   if (hasNewMac || set.hostname !== undefined) displaceClients(context, [after])
-  if (hasNewMac) warnOfSharedMac(context, after)
   return decision
 }
 

@@ -51,13 +51,6 @@ export type ScopeWarning =
   /** So many leases were in the ranges of `cidr`, and no longer are. */
   | { readonly code: 'leases-left-ranges'; readonly cidr: string; readonly count: number }
   | { readonly code: 'address-of-node'; readonly ip: string; readonly node: number }
-  /** Several clients have `mac` and these `leases`, and will all get `ip`. */
-  | {
-      readonly code: 'mac-is-shared'
-      readonly ip: string
-      readonly mac: string
-      readonly leases: string
-    }
 
 export const DEFAULT_DHCP_SCOPE: DhcpScope = {
   rangeIds: [],

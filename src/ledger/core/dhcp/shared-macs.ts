@@ -1,6 +1,7 @@
 // Devices behind a repeater have one MAC and several leases. A static address for that MAC would go to them all.
 
 import { HINT_VERSION } from '../../records/command-versions.js'
+import { formatAddress } from '../../space/address/address-text.js'
 import type { CommandContext } from '../command-context.js'
 import { type Refused, refuse } from '../decision.js'
 import type { Allocation } from '../entities.js'
@@ -11,64 +12,56 @@ import { dhcpOf } from './scope.js'
 import { servingNode } from './served.js'
 
 const NAMED_MAX = 10
-/**
- * A host may have thousands of addresses on one MAC, and each new one asks for the warning. The oldest are enough, as a
- * MAC with a static address gets no new leases.
- */
-const WARNING_READS_MAX = 16
+/** A MAC with a static address gets no new leases, so its oldest claims are enough. It may have thousands. */
+const OLDEST_MAX = 16
+
+type Place = Pick<Allocation, 'kind' | 'first'>
 
 /** For a claim that gets an expiry of its own, by which a lease becomes static. */
 export function checkMayBeStatic(context: CommandContext, claim: Allocation): Refused | null {
   if (!isDhcpLease(claim)) return null
   const rows = readsSpent(context, 'leases')
   if (rows > READS_MAX) return refuse({ code: 'too-many-rows', rows, rowsMax: READS_MAX })
-  const others = otherLeases(context, claim, WITH_MAC_MAX)
-  return others.length === 0 ? null : refuse({ code: 'mac-has-leases', ...factsOf(claim, others) })
+  const mac = claim.details?.mac ?? ''
+  const others = runningLeases(context, claim.networkId, mac, WITH_MAC_MAX).filter(
+    ({ id }) => id !== claim.id,
+  )
+  return others.length === 0 ? null : macHasLeases(claim, mac, others)
 }
 
-/** For a static address that has got its MAC. A single lease is that of the device, which moves to it. */
-export function warnOfSharedMac(context: CommandContext, claim: Allocation): void {
-  if (!claim.details?.mac || isDhcpLease(claim) || claim.kind !== 'address') return
-  if (readsSpent(context, 'leases') > READS_MAX) return
-  const others = otherLeases(context, claim, WARNING_READS_MAX)
-  if (others.length > 1) context.warn({ code: 'mac-is-shared', ...factsOf(claim, others) })
-}
-
-/** The running ones with its MAC. What a machine's firmware has leased is no other device's. */
-function otherLeases(
+/** For a static address that gets this MAC. A single lease is that of the device, which moves to it. */
+export function checkMacNotShared(
   context: CommandContext,
-  { id, networkId, details }: Allocation,
+  networkId: number,
+  place: Place,
+  mac: string,
+): Refused | null {
+  if (place.kind !== 'address') return null
+  const leases = runningLeases(context, networkId, mac, OLDEST_MAX)
+  return leases.length > 1 ? macHasLeases(place, mac, leases) : null
+}
+
+/** What a machine's firmware has leased is no other device's. */
+function runningLeases(
+  context: CommandContext,
+  networkId: number,
+  mac: string,
   readsMax: number,
 ): Allocation[] {
   const network = servingNode(context.space.node(networkId))?.network
-  if (
-    context.version < HINT_VERSION ||
-    !details?.mac ||
-    !network ||
-    dhcpOf(network)?.ignoreClientId
-  )
-    return []
+  if (context.version < HINT_VERSION || !network || dhcpOf(network)?.ignoreClientId) return []
   // A caller with a grant on an inner network may not see the leases around it.
   if (network.id !== networkId && context.rights !== null) return []
-  const claims = context.rows.dhcp.withMac(network.id, details.mac, readsMax)
+  const claims = context.rows.dhcp.withMac(network.id, mac, readsMax)
   spendReads(context, 'leases', claims.length)
   return claims.filter(
     one =>
-      one.id !== id &&
-      isDhcpLease(one) &&
-      !one.details?.isPxe &&
-      Number(one.expiresMs) > context.expiryCutoffMs,
+      isDhcpLease(one) && !one.details?.isPxe && Number(one.expiresMs) > context.expiryCutoffMs,
   )
 }
 
-function factsOf(
-  claim: Allocation,
-  others: readonly Allocation[],
-): Record<'ip' | 'mac' | 'leases', string> {
+function macHasLeases({ first }: Place, mac: string, others: readonly Allocation[]): Refused {
   const named = others.slice(0, NAMED_MAX).map(claimText).join(', ')
-  return {
-    ip: claimText(claim),
-    mac: claim.details?.mac ?? '',
-    leases: others.length > NAMED_MAX ? `${named} …` : named,
-  }
+  const leases = others.length > NAMED_MAX ? `${named} …` : named
+  return refuse({ code: 'mac-has-leases', ip: formatAddress(4, first), mac, leases })
 }

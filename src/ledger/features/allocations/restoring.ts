@@ -21,7 +21,7 @@ import type { Command } from '../../core/commands.js'
 import { answer, type Decision, type Refused, refuse } from '../../core/decision.js'
 import { checkMayUseMac, withExpiry } from '../../core/dhcp/dhcp-guards.js'
 import { DECLINED, isClientNamed, isDhcpLease } from '../../core/dhcp/leases.js'
-import { checkMayBeStatic } from '../../core/dhcp/shared-macs.js'
+import { checkMacNotShared, checkMayBeStatic } from '../../core/dhcp/shared-macs.js'
 import { checkNoLostLease } from '../../core/dhcp/unsure-ranges.js'
 import type { Allocation } from '../../core/entities.js'
 import { displaceClients, withNameIfFree } from '../../core/names/lease-names.js'
@@ -61,6 +61,7 @@ export function restoreAllocation(
   const revived = command.ttlMs === undefined ? ended : withExpiry(context, ended, expiry.expiresMs)
   // A hold ends with its network, although the row says so only later.
   const isHeld = found.heldUntilMs !== null && node.network.id === found.networkId
+  const staticMac = revived.details?.dhcp ? null : revived.details?.mac
   const refused =
     checkMayAllocate(node) ??
     (isHeld ? null : checkPlace(context, node, found)) ??
@@ -68,7 +69,8 @@ export function restoreAllocation(
     (command.ttlMs === undefined ? null : checkMayBeStatic(context, found)) ??
     checkMarking(context, node, found) ??
     checkHoldersFree(context, node.network.id, revived) ??
-    checkMayUseMac(context, node, found.details?.mac)
+    checkMayUseMac(context, node, found.details?.mac) ??
+    (staticMac ? checkMacNotShared(context, node.network.id, found, staticMac) : null)
   if (refused !== null) return refused
   const publication = decidePublication(context, {
     ...found,

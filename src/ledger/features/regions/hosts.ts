@@ -11,6 +11,7 @@ import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, invalid, type Refused, refuse } from '../../core/decision.js'
 import { openStretches, passedOver } from '../../core/dhcp/passed-over.js'
+import { checkMacNotShared } from '../../core/dhcp/shared-macs.js'
 import type { Allocation } from '../../core/entities.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { nodeAndDescendants } from '../../space/networks/region-figures.js'
@@ -44,7 +45,10 @@ export function createHosts(context: CommandContext, command: Command<'hosts.cre
     const [wanted, free] = [String(names.length), String(addresses.length)]
     return refuse({ code: 'no-space', networkId: node.network.id, wanted, free })
   }
-  const { owner = null } = parsed.facts
+  const { owner = null, mac } = parsed.facts
+  const lowest = { kind: 'address', first: addresses[0] as bigint } as const
+  const shared = mac ? checkMacNotShared(context, node.network.id, lowest, mac) : null
+  if (shared !== null) return shared
   const facts = { description, owner, tags: tagList.tags, ttlMs: null }
   const allocations = addresses.map((first, index) => {
     const place = { first, last: first, kind: 'address', prefixLength: null } as const
