@@ -1,4 +1,5 @@
-// An address that a scan has reserved goes only to who names it, or to the DHCP client that was seen there.
+// An address that a scan has reserved goes only to who names it, or to the DHCP client that was seen there. If the
+// scan saw no MAC, that is the client which uses the address already.
 import { ok } from 'node:assert'
 import {
   type Command,
@@ -22,10 +23,12 @@ export function watchDiscovered(reads: Reads, step: Step): (outcome: Outcome) =>
   if (!steps.some(chooses)) return () => {}
   const macAt = ({ vrfId, family, first: value }: Reservation) =>
     reads.plan.sightings.at(vrfId, { family, value })?.mac
+  const isClients = (one: Reservation) =>
+    command.type === 'dhcp.lease' && (macAt(one) ? macAt(one) === command.mac : command.isOwn)
   const standing = reads
     .activeReservations({ afterId: 0, limit: ALL })
     .filter(({ discovered }) => discovered)
-    .filter(one => command.type !== 'dhcp.lease' || macAt(one) !== command.mac)
+    .filter(one => !isClients(one))
   return outcome => {
     if (!outcome.ok || outcome.originalRevision !== revision) return
     const given = allocationsOf(outcome.result).filter((_, at) => chooses(steps[at] ?? command))
