@@ -25,7 +25,7 @@ t.test('no fault violates an invariant', async t => {
     print: line => lines.push(line),
   })
   for (const line of lines) t.comment(line)
-  t.equal(failedSeed, null)
+  t.ok(failedSeed === null, 'no seed fails', { found: lines.join('\n') })
   t.ok((totals.checks.acknowledged ?? 0) > seeds, 'the faults leave room for writes to succeed')
   t.ok((totals.events.elections ?? 0) > seeds, 'the faults cause elections')
   t.ok(

@@ -9,15 +9,16 @@ t.setTimeout(10 * WALK_MS)
 
 t.test('no command breaks anything', async t => {
   const endMs = performance.now() + WALK_MS
+  const lines: string[] = []
   const { tally, failures } = await walk({
     seed: Math.floor(Math.random() * 1e9),
     version: COMMAND_VERSION,
     isOver: () => performance.now() >= endMs,
     keepsGoing: false,
-    print: line => t.comment(line),
+    print: line => lines.push(line),
   })
   t.comment(tally.summary())
-  t.equal(failures.length, 0)
+  t.ok(failures.length === 0, 'nothing is found', { found: lines.join('\n') })
 })
 
 t.test('a bug of command version 8 is found, and shrunk to a few commands', async t => {

@@ -12,15 +12,16 @@ const EPISODES_MAX = 400
 t.setTimeout(600_000)
 
 t.test('every command is accepted and refused, and none breaks anything', async t => {
+  const lines: string[] = []
   const { tally, failures } = await walk({
     seed: 21,
     version: COMMAND_VERSION,
     isOver: tally =>
       tally.episodes >= (isDeep && tally.gaps().length > 0 ? EPISODES_MAX : EPISODES_MIN),
     keepsGoing: false,
-    print: line => t.comment(line),
+    print: line => lines.push(line),
   })
   t.comment(tally.summary())
-  t.equal(failures.length, 0)
+  t.ok(failures.length === 0, 'nothing is found', { found: lines.join('\n') })
   if (isDeep) t.same(tally.gaps(), [])
 })
