@@ -45,6 +45,8 @@ export class DeviceJudge {
   /** What the last step did to addresses that devices use. */
   events: string[] = []
   #acks: Ack[] = []
+  /** By allocation. An earlier answer may outlast it, if the lease time was lowered. */
+  readonly #lastAcks = new Map<number, Ack>()
 
   constructor(
     private readonly ledger: Ledger,
@@ -174,13 +176,17 @@ export class DeviceJudge {
       const mayShare = ack.mac === told.mac || ack.heirs.has(told.mac)
       ok(mayShare, `two devices were given one address\n  ${textOf(ack)}, and ${told.mac}`)
     }
-    const last = this.#acks.findLast(({ claim }) => claim.id === told.claim.id)
+    const { id } = told.claim
+    const last = this.#acks.some(({ claim }) => claim.id === id)
+      ? this.#lastAcks.get(id)
+      : undefined
     const isRenewal = last?.mac === told.mac && last.isLease && told.isLease
     ok(
       !isRenewal || ignoresKeys || last.isPxe || last.key === told.key,
       'a lease went to another key',
     )
     this.#acks.push(told)
+    this.#lastAcks.set(id, told)
   }
 
   #forget({ first }: Allocation, event: string, isOver: (ack: Ack) => boolean): void {

@@ -143,9 +143,7 @@ export class ScopeJudge {
 /** A name that somebody gives wins over a DHCP client's choice, wherever that client is. */
 function dropsClientsName({ before, after }: Change): boolean {
   if (!before?.dhcp || before.is_named || !before.hostname || after === null) return false
-  const { hostname: _, ...kept } = before
-  const { hostname, ...left } = after
-  return !hostname && isDeepStrictEqual(kept, left)
+  return isDeepStrictEqual(after, { ...before, hostname: null, revision: after.revision })
 }
 
 function spotOfNetwork(image: Image): Spot {
