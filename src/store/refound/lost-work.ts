@@ -1,10 +1,12 @@
 // What a new cluster must allow for, since the lost one went on after this state: DHCP clients have addresses and DNS
 // secondaries have serials that the state knows nothing of.
 import {
+  type AckingScope,
   bytesToAddress,
   type ClusterIdentity,
   dhcpOf,
   type LostRange,
+  networkRange,
   serialFromClock,
   serialOffsetOf,
   unrecordedAcksFrom,
@@ -21,13 +23,17 @@ export type Loss = {
   readonly nowMs: number
 }
 
-function readScopes(db: Database): { networkId: number; leaseSeconds: number }[] {
+function readScopes(db: Database): AckingScope[] {
   return db
-    .prepare<[], { id: number; dhcp: string }>(
-      'SELECT id, dhcp FROM networks WHERE dhcp IS NOT NULL ORDER BY id',
+    .prepare<[], { id: number; dhcp: string; first: Buffer; prefixLength: number }>(
+      'SELECT id, dhcp, first, prefix_length AS prefixLength FROM networks WHERE dhcp IS NOT NULL ORDER BY id',
     )
     .all()
-    .map(network => ({ networkId: network.id, leaseSeconds: dhcpOf(network)?.leaseSeconds ?? 0 }))
+    .map(network => ({
+      networkId: network.id,
+      ...networkRange({ ...network, family: 4, first: bytesToAddress(network.first) }),
+      leaseSeconds: dhcpOf(network)?.leaseSeconds ?? 0,
+    }))
 }
 
 /** @param earlier those of an earlier restore, whose scopes may be off by now */

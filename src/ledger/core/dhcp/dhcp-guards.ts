@@ -1,9 +1,10 @@
 // What other rules must observe, so that no address goes to a second DHCP client while the first may still use it.
 
 import { IMPORTED_TAG } from '../../../lib/index.js'
-import { OUTAGE_VERSION, PROMISE_VERSION } from '../../records/command-versions.js'
+import { HINT_VERSION, OUTAGE_VERSION, PROMISE_VERSION } from '../../records/command-versions.js'
 import { isoTime } from '../../records/iso-time.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
+import { networkRange } from '../../space/address/range.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'
 import { type Guarded, knownPlaceOf, refuseTouches } from '../access/touch.js'
@@ -19,6 +20,7 @@ import type { ClusterIdentity } from '../ports.js'
 import { oncePerCommand, READS_MAX, readsSpent, spendReads } from '../read-budget.js'
 import { DHCP_HOLDER_PREFIX, isDhcpLease, isInScope, withMacMax } from './leases.js'
 import {
+  assumedUntilMs,
   type DhcpPromise,
   type PromiseWarning,
   promisesOf,
@@ -84,10 +86,13 @@ export function unrecordedAcks(context: CommandContext): Pick<ClusterIdentity, '
   const { cluster } = context.state
   const scopes = scopesOf(context.space).map(network => ({
     networkId: network.id,
+    ...networkRange(network),
     leaseSeconds: dhcpOf(network)?.leaseSeconds ?? 0,
   }))
   if (cluster === null || scopes.length === 0) return {}
-  const acks = unrecordedAcksFrom(cluster, context.timeMs, scopes)
+  const withSpans = unrecordedAcksFrom(cluster, context.timeMs, scopes)
+  const { spans: _, ...earlier } = withSpans
+  const acks = context.version < HINT_VERSION ? earlier : withSpans
   if (context.version < OUTAGE_VERSION) return { unrecordedAcks: acks }
   return { unrecordedAcks: { ...acks, lastId: context.rows.lastId('allocation') } }
 }
@@ -242,7 +247,8 @@ function firstPromised(context: CommandContext, node: NetworkNode): [Allocation 
   // Promises that are only assumed are in no index. A network with more addresses than are read then cannot move,
   // and cannot be deleted either: only live addresses have such promises.
   const servingId = servingNode(node)?.network.id
-  const isAssumed = context.state.cluster?.unrecordedAcks?.scopes.some(([id]) => id === servingId)
+  const isAssumed =
+    assumedUntilMs(context.state.cluster, { ...network, ...node.range }, servingId) !== null
   const clients = dhcp.withClients(network.id, isAssumed ? READS_MAX : CLIENTS_MAX)
   const last = clients.length < CLIENTS_MAX ? null : dhcp.lastPromised(network.id)
   for (const claim of last === null ? clients : [...clients, last]) {

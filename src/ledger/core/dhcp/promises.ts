@@ -1,6 +1,8 @@
 // A promise is what a DHCP client was told: that it may use an address until some time. A lease's promise is its expiry.
 // A static address keeps one for each MAC that was acknowledged, so that it stays taken however its allocation ends.
 
+import { HINT_VERSION } from '../../records/command-versions.js'
+import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'
 import { holdersOf } from '../claims/holder.js'
 import type { Allocation } from '../entities.js'
 import type { ClusterIdentity } from '../ports.js'
@@ -18,6 +20,12 @@ export type UnrecordedAcks = {
   readonly scopes: readonly (readonly [networkId: number, untilMs: number])[]
   /** The last allocation at `sinceMs`: dates do not tell, if the clock was set back. From command version 14. */
   readonly lastId?: number
+  /** Where the scopes lay: clients keep their addresses, whatever becomes of the network. Read from command version 16. */
+  readonly spans?: readonly (readonly [networkId: number, first: number, last: number])[]
+}
+
+export type AckingScope = Pick<Allocation, 'networkId' | 'first' | 'last'> & {
+  readonly leaseSeconds: number
 }
 
 export type PromiseWarning =
@@ -50,14 +58,39 @@ export function shiftedMsOf(cluster: ClusterIdentity | null): number {
 export function unrecordedAcksFrom(
   cluster: ClusterIdentity,
   nowMs: number,
-  scopes: readonly { readonly networkId: number; readonly leaseSeconds: number }[],
+  scopes: readonly AckingScope[],
 ): UnrecordedAcks {
   const sinceMs = nowMs - shiftedMsOf(cluster)
   const earlier = (cluster.unrecordedAcks?.scopes ?? []).filter(([, untilMs]) => untilMs > sinceMs)
   const ends = new Map(earlier)
+  const spans = [
+    ...(cluster.unrecordedAcks?.spans ?? []).filter(([id]) => ends.has(id)),
+    ...scopes.map(
+      ({ networkId, first, last }) => [networkId, Number(first), Number(last)] as const,
+    ),
+  ]
   for (const scope of scopes)
     ends.set(scope.networkId, Math.max(sinceMs + leaseMsOf(scope), ends.get(scope.networkId) ?? 0))
-  return { sinceMs, scopes: [...ends].sort(([a], [b]) => a - b) }
+  return { sinceMs, scopes: [...ends].sort(([a], [b]) => a - b), spans }
+}
+
+/** The stored time until which static addresses in this place count as promised; null if they do not. */
+export function assumedUntilMs(
+  cluster: ClusterIdentity | null,
+  place: Pick<Allocation, 'vrfId' | 'family' | 'first' | 'last'>,
+  servingId: number | undefined,
+): number | null {
+  if (cluster?.unrecordedAcks === undefined) return null
+  const { scopes, spans = [] } = cluster.unrecordedAcks
+  const ids = new Set([servingId])
+  const isServable = place.family === 4 && place.vrfId === DEFAULT_VRF_ID
+  const [from, to] = [Number(place.first), Number(place.last)]
+  if (isServable && (cluster.commandVersion ?? 1) >= HINT_VERSION)
+    for (const [id, first, last] of spans) if (first <= to && from <= last) ids.add(id)
+  let latestMs: number | null = null
+  for (const [id, untilMs] of scopes)
+    if (ids.has(id)) latestMs = Math.max(untilMs, latestMs ?? untilMs)
+  return latestMs
 }
 
 /** The cluster, and its time. */
@@ -110,7 +143,7 @@ function assumed(
   const knownMs = claim.details?.promisesAtMs ?? madeMs
   if (knownMs > unrecorded.sinceMs) return []
   if (holdersOf(claim).some(name => CONTAINER_HOLDER.test(name))) return []
-  const [, untilMs] = unrecorded.scopes.find(([id]) => id === servingId) ?? []
-  if (untilMs === undefined) return []
+  const untilMs = assumedUntilMs(cluster, claim, servingId)
+  if (untilMs === null) return []
   return [{ mac, untilMs: Math.min(untilMs, (claim.expiresMs ?? Infinity) - shiftedMs) }]
 }

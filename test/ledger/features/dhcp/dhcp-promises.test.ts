@@ -242,6 +242,31 @@ t.test('that holds also if the command that raises the version lowers the lease 
   t.equal(world.allocation(release(2)).heldUntilMs, DAY_ENDS_MS)
 })
 
+const rearrangements: Record<string, Command[]> = {
+  'DHCP moves outward': [stopServing(1), network('10.0.0.0/16'), serve(2)],
+  'DHCP moves inward': [network('10.0.0.192/28'), serve(2)],
+  'DHCP ends around an inner network': [network('10.0.0.192/28'), stopServing(1)],
+  'the network is split': [
+    stopServing(1),
+    { type: 'network.split', id: 1, ifRevision: null, prefixLength: 25 },
+  ],
+}
+for (const [what, commands] of Object.entries(rearrangements))
+  t.test(`an assumed promise stays when ${what}`, async t => {
+    const rearranged = (version: number): World => {
+      const world = served(t, { version: 12, ip: '10.0.0.200' })
+      world.apply(world.request(GENESIS, { version }))
+      for (const command of commands) world.result(command)
+      return world
+    }
+    t.equal(rearranged(COMMAND_VERSION).allocation(release(2)).heldUntilMs, DAY_ENDS_MS)
+    t.equal(
+      rearranged(15).allocation(release(2)).heldUntilMs,
+      null,
+      'an older log replays as it ran',
+    )
+  })
+
 t.test('a reservation with a MAC warns where DHCP serves', async t => {
   const world = served(t)
   const reserve = (ip: string): Command => ({
