@@ -222,3 +222,10 @@ t.test('the time counts from the start, and clocks that are ahead do not shorten
     { mac: client(1).mac, untilMs: laterMs + SHORT_MS - 1000 },
   ])
 })
+
+t.test('a static address is held although its scope is off and its network split', async t => {
+  const statics = [withMac(3, '10.0.3.200', { networkId: 3 }), serve(3, { leaseSeconds: 600 })]
+  const { reads, ask } = await restored(t, RESTORE_MS, statics)
+  for (const command of [stopServing(3), SPLIT, release(3)]) t.equal(ask(command), 'ok')
+  t.equal(reads.allocation(3)?.heldUntilMs, RESTORE_MS + SHORT_MS)
+})
