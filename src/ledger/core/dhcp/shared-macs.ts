@@ -7,6 +7,7 @@ import { type Refused, refuse } from '../decision.js'
 import type { Allocation } from '../entities.js'
 import { claimText } from '../history/images.js'
 import { READS_MAX, readsSpent, spendReads } from '../read-budget.js'
+import { checkMayUseMac } from './dhcp-guards.js'
 import { isDhcpLease, WITH_MAC_MAX } from './leases.js'
 import { dhcpOf } from './scope.js'
 import { servingNode } from './served.js'
@@ -26,10 +27,16 @@ export function checkMayBeStatic(context: CommandContext, claim: Allocation): Re
   const others = runningLeases(context, claim.networkId, mac, WITH_MAC_MAX).filter(
     ({ id }) => id !== claim.id,
   )
-  return others.length === 0 ? null : macHasLeases(claim, mac, others)
+  const node = context.space.node(claim.networkId)
+  if (node === null || others.length === 0) return null
+  // The caller may have no grant where the other leases are.
+  return checkMayUseMac(context, node, mac) ?? macHasLeases(claim, mac, others)
 }
 
-/** For a static address that gets this MAC. A single lease is that of the device, which moves to it. */
+/**
+ * For a static address that gets this MAC. A single lease is that of the device, which moves to it.
+ * Call `checkMayUseMac` first, as the refusal names the leases.
+ */
 export function checkMacNotShared(
   context: CommandContext,
   networkId: number,
@@ -50,8 +57,6 @@ function runningLeases(
 ): Allocation[] {
   const network = servingNode(context.space.node(networkId))?.network
   if (context.version < HINT_VERSION || !network || dhcpOf(network)?.ignoreClientId) return []
-  // A caller with a grant on an inner network may not see the leases around it.
-  if (network.id !== networkId && context.rights !== null) return []
   const claims = context.rows.dhcp.withMac(network.id, mac, readsMax)
   spendReads(context, 'leases', claims.length)
   return claims.filter(

@@ -5,6 +5,7 @@ import { client, lease, promise, serve, stopServing, withMac } from '../../dhcp-
 import { letGo } from '../../holder-commands.js'
 import { mirrorToSqlite } from '../../mirror-to-sqlite.js'
 import { range } from '../../range-commands.js'
+import { move, vrf } from '../../reshaping.js'
 import {
   allocate,
   deleteNetwork,
@@ -266,6 +267,20 @@ for (const [what, commands] of Object.entries(rearrangements))
       'an older log replays as it ran',
     )
   })
+
+t.test('an assumed promise outlasts a merge, and bars a move until it is over', async t => {
+  const world = served(t, { version: 12 })
+  world.apply(world.request(GENESIS, { version: COMMAND_VERSION }))
+  for (const command of [stopServing(1), vrf('lab'), network('10.0.1.0/24')]) world.result(command)
+  world.result({ type: 'network.merge', id: 2, ifRevision: null, others: [1] })
+  const moving = move(Number(world.rows.allocation(2)?.networkId), 'lab')
+  t.equal(world.refusal(moving).code, 'lease-in-the-way')
+  t.equal(world.allocation(release(2)).heldUntilMs, DAY_ENDS_MS)
+  world.timeMs = DAY_ENDS_MS
+  world.result(expire())
+  t.equal(heldUntilMs(world), null)
+  t.ok(world.run(moving).ok)
+})
 
 t.test('a reservation with a MAC warns where DHCP serves', async t => {
   const world = served(t)
