@@ -16,7 +16,7 @@ data:
       - { node_id: 1, raft_addr: "ipam-0.ipam-nodes:5001", api_addr: "ipam-0.ipam-nodes:8080" }
       - { node_id: 2, raft_addr: "ipam-1.ipam-nodes:5001", api_addr: "ipam-1.ipam-nodes:8080" }
       - { node_id: 3, raft_addr: "ipam-2.ipam-nodes:5001", api_addr: "ipam-2.ipam-nodes:8080" }
-  # Arguments for each pod. A pod that loses its volume must rejoin under a new id: docs/deploy.md
+  # Arguments for each pod. A pod that loses its volume must rejoin under a new id: docs/operate/deploy.md
   ipam-0: --node 1
   ipam-1: --node 2
   ipam-2: --node 3

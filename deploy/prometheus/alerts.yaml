@@ -38,12 +38,12 @@ groups:
         expr: increase(ipam_state_hash_mismatches_total{job="ipam"}[1h]) > 0 or ipam_history_conflicts_total{job="ipam"} > 0
         labels: { severity: page }
         annotations:
-          summary: "{{ $labels.instance }} found a node with another state or history; the log names it, and docs/cluster.md what to do"
+          summary: "{{ $labels.instance }} found a node with another state or history; the log names it, and docs/operate/cluster.md what to do"
       - alert: IpamRuleFailed
         expr: increase(ipam_ledger_failures_total{job="ipam"}[1h]) > 0 or ipam_ledger_rows_set_aside{job="ipam"} > 0
         labels: { severity: ticket }
         annotations:
-          summary: "A command met a bug on {{ $labels.instance }}; the log has the stack, and docs/cluster.md says what follows"
+          summary: "A command met a bug on {{ $labels.instance }}; the log has the stack, and docs/operate/cluster.md says what follows"
       - alert: IpamSearchIndexFailed
         expr: ipam_search_index_failed{job="ipam"} == 1
         for: 5m

@@ -1,5 +1,5 @@
 // Every option of a node: key, type, default, help. The YAML file, the IPAM_* variables, cluster.example.yaml
-// and docs/options.md are derived from this table.
+// and docs/reference/options.md are derived from this table.
 import { dhcpOptions } from './dhcp-options.js'
 import { dnsOptions } from './dns-options.js'
 import { leaderOptions } from './leader-options.js'
@@ -30,7 +30,7 @@ export type OptionSpec = {
   readonly oneOf?: readonly string[]
   readonly min?: number
   readonly max?: number
-  /** The description shown in cluster.example.yaml and docs/options.md. */
+  /** The description shown in cluster.example.yaml and docs/reference/options.md. */
   readonly help: string
 }
 

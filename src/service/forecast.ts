@@ -1,4 +1,4 @@
-// Forecasts exhaustion by extrapolating past usage. See docs/forecast.md.
+// Forecasts exhaustion by extrapolating past usage. See docs/use/planning.md.
 import { linearRegression } from 'simple-statistics'
 import type { Access } from './access.js'
 

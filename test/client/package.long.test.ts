@@ -13,7 +13,7 @@ const project = mkdtempSync(join(tmpdir(), 'ipam-client-'))
 const installed = join(project, 'node_modules', 'ipam')
 t.teardown(() => rmSync(project, { recursive: true, force: true }))
 
-const manual = readFileSync(join(root, 'docs', 'client.md'), 'utf8')
+const manual = readFileSync(join(root, 'docs/integrate/client.md'), 'utf8')
 const [, example = '', printed] = /```ts\n(.*?)```\n\n```text\n(.*?)```/s.exec(manual) ?? []
 
 /** @returns what the program printed @throws if it fails */

@@ -1,4 +1,4 @@
-// Generates docs/options.md from the option table, and tests that the page is current. `npm run record` rewrites it.
+// Generates docs/reference/options.md from the option table, and tests that the page is current. `npm run record` rewrites it.
 import t from 'tap'
 import { serveCommand } from '../../src/cli/local/serve.js'
 import { environmentName, type OptionSpec, optionTable } from '../../src/config/index.js'
@@ -18,7 +18,7 @@ log:
 IPAM_LOG_LEVEL=debug ipam serve
 \`\`\`
 
-Under each key stand its variable and, if it has one, its flag of \`ipam serve\`. [Configuration](configuration.md) says which of them wins, and how values are written.`
+Under each key stand its variable and, if it has one, its flag of \`ipam serve\`. [Configuration](../start/install.md#configuration) says which of them wins, and how values are written.`
 
 /** Title → the first parts of its options' keys; '' stands for keys without a dot. */
 const sections: { readonly [title: string]: readonly string[] } = {
@@ -70,7 +70,7 @@ function withCodeMarks(text: string): string {
   return text.replace(code, found => found.replace(/^(.*?)(\.?)$/, '`$1`$2'))
 }
 
-t.test('docs/options.md is current', async t => {
+t.test('docs/reference/options.md is current', async t => {
   const tables = Object.entries(sections).flatMap(([title, groups]) => [
     `## ${title}`,
     markdownTable(
@@ -80,7 +80,7 @@ t.test('docs/options.md is current', async t => {
         .map(option => [namesOf(option), defaultOf(option), meaningOf(option)]),
     ),
   ])
-  checkGeneratedPage(t, 'docs/options.md', [INTRODUCTION, ...tables])
+  checkGeneratedPage(t, 'docs/reference/options.md', [INTRODUCTION, ...tables])
 })
 
 t.test('every option is in a section', async t => {

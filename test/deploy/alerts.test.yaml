@@ -83,14 +83,14 @@ tests:
         exp_alerts:
           - exp_labels: { severity: ticket, job: ipam, instance: a }
             exp_annotations:
-              summary: "A command met a bug on a; the log has the stack, and docs/cluster.md says what follows"
+              summary: "A command met a bug on a; the log has the stack, and docs/operate/cluster.md says what follows"
       - { eval_time: 9m, alertname: IpamStatesDiffer }
       - eval_time: 12m
         alertname: IpamStatesDiffer
         exp_alerts:
           - exp_labels: { severity: page, job: ipam, instance: a }
             exp_annotations:
-              summary: "a found a node with another state or history; the log names it, and docs/cluster.md what to do"
+              summary: "a found a node with another state or history; the log names it, and docs/operate/cluster.md what to do"
       - eval_time: 6m
         alertname: IpamNodeBehind
         exp_alerts:

@@ -1,4 +1,4 @@
-// Runs "Load balancer" of docs/deploy.md as written, after `init` and `join`: with host names, and TLS on both sides.
+// Runs "Load balancer" of docs/operate/deploy.md as written, after `init` and `join`: with host names, and TLS on both sides.
 import { spawnSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -48,7 +48,7 @@ const skip =
   (spawnSync('unshare', [...APART, 'true']).status !== 0 && 'no mount namespace can be made')
 
 const blockWith = (page: string, text: string): string =>
-  bashBlocks(`docs/${page}`).find(block => block.includes(text)) ?? 'false'
+  bashBlocks(`docs/operate/${page}`).find(block => block.includes(text)) ?? 'false'
 
 t.test('the balancers of the manual, after init and join', { skip }, async t => {
   const machines = await openNamedMachines(t)
@@ -102,7 +102,7 @@ t.test('the balancers of the manual, after init and join', { skip }, async t => 
     })
 })
 
-/** Runs the lines of docs/cluster.md. @returns what is /etc/ipam for node 1, and a token of admin */
+/** Runs the lines of docs/operate/cluster.md. @returns what is /etc/ipam for node 1, and a token of admin */
 async function formCluster(machines: NamedMachines) {
   const [init, login, invite, ...joins] = blockWith('cluster.md', 'cluster init')
     .replaceAll(/ +#.*/g, '')

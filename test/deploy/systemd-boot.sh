@@ -20,7 +20,7 @@ if [ -n "${IPAM_PACKAGES-}" ]; then
     # policy-rc.d is how images for containers forbid packages to start services.
     rm -f "$root"/usr/{,local/}bin/node{,js} "$root/usr/sbin/policy-rc.d"
 else
-    # Install as docs/deploy.md describes it for npm.
+    # Install as docs/operate/deploy.md describes it for npm.
     printf '#!/bin/sh\nexec node /opt/ipam/dist/bin/ipam.js "$@"\n' > "$root/usr/local/bin/ipam"
     chmod +x "$root/usr/local/bin/ipam"
     install "$project/deploy/ipam-backup" "$project/deploy/ipam-rolling-restart" "$root/usr/local/bin/"

@@ -1,4 +1,4 @@
-// Follows docs/workloads.md with the tokens of a real Kubernetes API server.
+// Follows docs/operate/workloads.md with the tokens of a real Kubernetes API server.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

@@ -1,4 +1,4 @@
-// Runs the examples of docs/dns-forwarding.md, unchanged, with the real resolvers and three nodes. All run on the loopback
+// Runs the examples of docs/use/dns.md, unchanged, with the real resolvers and three nodes. All run on the loopback
 // interface of a network namespace, which has the page's addresses and no way out.
 import { execFile, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
@@ -11,7 +11,7 @@ import { temporaryDirectory } from '../system/cluster-of-three.js'
 import { until } from '../system/until.js'
 import { environmentWithoutTestHooks } from '../system/workflow.js'
 
-const page = readFileSync(join(projectRoot(), 'docs', 'dns-forwarding.md'), 'utf8')
+const page = readFileSync(join(projectRoot(), 'docs/use/dns.md'), 'utf8')
 const NODES = ['10.0.0.11', '10.0.0.12', '10.0.0.13']
 /** Stands in for the root and every other server, and refuses all questions. */
 const UPSTREAM = '10.0.0.2'

@@ -1,4 +1,4 @@
-// Runs Debian's BIND, Knot and NSD as secondaries on loopback, configured as docs/dns-secondaries.md says.
+// Runs Debian's BIND, Knot and NSD as secondaries on loopback, configured as docs/use/dns.md says.
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'

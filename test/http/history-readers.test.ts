@@ -1,4 +1,4 @@
-// What each role may see and do, as docs/security.md says it: history shows no more than a thing's own routes.
+// What each role may see and do, as docs/operate/security.md says it: history shows no more than a thing's own routes.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
@@ -10,7 +10,7 @@ import { StoreGateway } from '../support/store-gateway.js'
 import { Harness } from './harness.js'
 import { startOffice } from './office.js'
 
-const page = readFileSync(join(projectRoot(), 'docs/security.md'), 'utf8')
+const page = readFileSync(join(projectRoot(), 'docs/operate/security.md'), 'utf8')
 
 async function start(t: Test, auth: 'open' | 'required' = 'required') {
   const gateway = await StoreGateway.open()

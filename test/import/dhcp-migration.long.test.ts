@@ -1,4 +1,4 @@
-// Follows docs/dhcp-migration.md with real servers and clients.
+// Follows docs/use/moving.md with real servers and clients.
 import { execFile } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'

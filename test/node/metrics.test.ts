@@ -1,4 +1,4 @@
-// Node metrics: per-peer series appear and disappear with the peer, and every metric in docs/metrics.md exists.
+// Node metrics: per-peer series appear and disappear with the peer, and every metric in docs/operate/monitoring.md exists.
 import { readFileSync } from 'node:fs'
 import t from 'tap'
 import { DhcpServer } from '../../src/dhcp/index.js'
@@ -126,29 +126,32 @@ t.test('the Raft driver reports snapshot progress on both sender and receiver', 
   await cluster.waitUntilCaughtUp()
 })
 
-t.test('every metric in docs/metrics.md exists, and every metric has a help text', async t => {
-  const registry = createRegistry()
-  const { store } = await openGateway(t)
-  raftMetrics(registry)
-  const raft = {} as Parameters<typeof addNodeGauges>[1]['raft'] & PeerMetricsParts['raft']
-  addNodeGauges(registry, { raft, store, pendingCount: () => 0 })
-  addPeerMetrics(registry, { raft, traffic: () => [], clock: { monotonicMs: () => 0 } })
-  new HttpMetrics(registry)
-  comparisonMetrics(registry)
-  addOtherClusterGauge(registry, () => [])
-  ruleFailureCounter(registry)
-  mailMetrics(registry)
-  webhookMetrics(registry)
-  addWebhookGauge(registry, () => 0)
-  new DhcpServer({ interfaces: [], relays: [] }, { log: silentLog, registry })
-  new Probes({ registry } as ConstructorParameters<typeof Probes>[0])
-  new DnsServer({ listen: [], allow: [], staleForMs: 0 }, { log: silentLog, registry })
-  const metrics = registry.getMetricsAsArray()
-  const names = metrics.map(({ name }) => name)
-  for (const { name, help } of metrics) t.match(help, /\w+ \w+/, name)
-  const page = readFileSync('docs/metrics.md', 'utf8')
-  const rows = page.split('\n').filter(line => line.startsWith('| `'))
-  const documented = rows.flatMap(row => [...(row.split(' | ')[0] ?? '').matchAll(/`(\w+)`/g)])
-  t.ok(documented.length > 10)
-  for (const [, name = ''] of documented) t.ok(names.includes(name), name)
-})
+t.test(
+  'every metric in docs/operate/monitoring.md exists, and every metric has a help text',
+  async t => {
+    const registry = createRegistry()
+    const { store } = await openGateway(t)
+    raftMetrics(registry)
+    const raft = {} as Parameters<typeof addNodeGauges>[1]['raft'] & PeerMetricsParts['raft']
+    addNodeGauges(registry, { raft, store, pendingCount: () => 0 })
+    addPeerMetrics(registry, { raft, traffic: () => [], clock: { monotonicMs: () => 0 } })
+    new HttpMetrics(registry)
+    comparisonMetrics(registry)
+    addOtherClusterGauge(registry, () => [])
+    ruleFailureCounter(registry)
+    mailMetrics(registry)
+    webhookMetrics(registry)
+    addWebhookGauge(registry, () => 0)
+    new DhcpServer({ interfaces: [], relays: [] }, { log: silentLog, registry })
+    new Probes({ registry } as ConstructorParameters<typeof Probes>[0])
+    new DnsServer({ listen: [], allow: [], staleForMs: 0 }, { log: silentLog, registry })
+    const metrics = registry.getMetricsAsArray()
+    const names = metrics.map(({ name }) => name)
+    for (const { name, help } of metrics) t.match(help, /\w+ \w+/, name)
+    const page = readFileSync('docs/operate/monitoring.md', 'utf8')
+    const rows = page.split('\n').filter(line => line.startsWith('| `'))
+    const documented = rows.flatMap(row => [...(row.split(' | ')[0] ?? '').matchAll(/`(\w+)`/g)])
+    t.ok(documented.length > 10)
+    for (const [, name = ''] of documented) t.ok(names.includes(name), name)
+  },
+)

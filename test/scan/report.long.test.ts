@@ -1,5 +1,5 @@
 // `ipam scan` from an empty plan to reserved addresses, in network namespaces.
-// With SCAN_FULL=1 it is the measurement of docs/performance.md: a /18 with 5,000 devices.
+// With SCAN_FULL=1 it is the measurement of docs/reference/performance.md: a /18 with 5,000 devices.
 import { setTimeout as sleep } from 'node:timers/promises'
 import t from 'tap'
 import { needsLab, openLab } from '../dhcp/lab.js'

@@ -46,15 +46,15 @@ t.test('links and file names in the documents are valid', async t => {
   t.same(missingSources(pages, texts), [])
 })
 
-t.test('each dependency is listed in docs/dependencies.md', async t => {
-  const page = pages.get('docs/dependencies.md') ?? ''
+t.test('each dependency is listed in docs/design/dependencies.md', async t => {
+  const page = pages.get('docs/design/dependencies.md') ?? ''
   for (const path of ['package.json', 'src/web/package.json']) {
     const { dependencies, devDependencies } = JSON.parse(texts.get(path) ?? '{}')
     const names = Object.keys({ ...dependencies, ...devDependencies })
     const missing = names.filter(
       name => !name.startsWith('@types/') && !page.includes(`\`${name}\``),
     )
-    t.same(missing, [], `packages of ${path} that docs/dependencies.md lacks`)
+    t.same(missing, [], `packages of ${path} that docs/design/dependencies.md lacks`)
   }
 })
 

@@ -1,4 +1,4 @@
-// Writes the text of docs/errors.md. Messages, bodies and the codes of each API come from the program's own functions.
+// Writes the text of docs/reference/errors.md. Messages, bodies and the codes of each API come from the program's own functions.
 import { ApiError } from '../../src/http/answer/api-error.js'
 import { refusalFields, refusalMessage, refusalStatus } from '../../src/http/refusals/refusals.js'
 import { formatId } from '../../src/http/request/ids.js'
@@ -43,7 +43,7 @@ export function errorsPage(statuses: Statuses): string[] {
     ...officeSection(statuses),
     ...ipamSection(statuses),
     '## The NetBox API',
-    'As in NetBox, errors have no code: the body is `{"detail": "…"}`, or messages by field, with one entry for each item of a list. 401 becomes 403. pynetbox reads any 409 on a POST as "no space left", so 409 is kept for that and for deleting what is in use, and most other conflicts are 400. [What differs](netbox.md#what-differs) lists what NetBox accepts and this server refuses.',
+    'As in NetBox, errors have no code: the body is `{"detail": "…"}`, or messages by field, with one entry for each item of a list. 401 becomes 403. pynetbox reads any 409 on a POST as "no space left", so 409 is kept for that and for deleting what is in use, and most other conflicts are 400. [What differs](../integrate/netbox.md#what-differs) lists what NetBox accepts and this server refuses.',
   ]
 }
 

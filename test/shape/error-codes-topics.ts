@@ -1,4 +1,4 @@
-// The sections of docs/errors.md. A refusal explains itself by its sample's message; this file holds the words for all
+// The sections of docs/reference/errors.md. A refusal explains itself by its sample's message; this file holds the words for all
 // other codes, and advice where a refusal's message is not enough.
 
 import { allocationRefusals } from '../../src/http/refusals/allocation-refusals.js'
@@ -26,7 +26,7 @@ export type Topic = {
   readonly words?: { readonly [code: string]: string }
 }
 
-const REPLACE = 'Ask another node, and [replace](cluster.md#a-node-is-lost) this one.'
+const REPLACE = 'Ask another node, and [replace](../operate/cluster.md#a-node-is-lost) this one.'
 
 export const topics: readonly Topic[] = [
   {
@@ -175,11 +175,11 @@ export const topics: readonly Topic[] = [
       'import-under-way': 'This node is reading other files. Retry in a moment.',
       'file-empty': 'The file to import is empty.',
       'file-unknown':
-        'The file is in no [known format](import.md#files), or has nothing to import.',
+        'The file is in no [known format](../use/import.md#files), or has nothing to import.',
       'file-not-readable': 'The file is damaged or was cut off.',
       'file-encrypted': 'The workbook has a password. Save it without one.',
       'file-too-large':
-        'With 422: the file to import is over a [limit](import.md#limits); send it in parts. With 413: a workbook or PDF takes too much memory to write, or a cell is too long for a workbook; ask for CSV, or for fewer rows.',
+        'With 422: the file to import is over a [limit](../use/import.md#limits); send it in parts. With 413: a workbook or PDF takes too much memory to write, or a cell is too long for a workbook; ask for CSV, or for fewer rows.',
       'file-too-slow': 'As `file-too-large`, but it takes [too long](limits.md#files).',
       'backup-under-way': 'This node is already sending a backup. Wait, or ask another node.',
       'no-room':
@@ -206,7 +206,7 @@ export const topics: readonly Topic[] = [
   {
     title: 'The cluster cannot answer',
     introduction:
-      'With `"outcome": "known"`, nothing was changed. With `"unknown"`, the write may have happened, or may still: retry with the same [`Idempotency-Key`](http-api.md#retry-a-write). `Retry-After` says when.',
+      'With `"outcome": "known"`, nothing was changed. With `"unknown"`, the write may have happened, or may still: retry with the same [`Idempotency-Key`](../integrate/http-api.md#retry-a-write). `Retry-After` says when.',
     words: {
       'no-leader': 'There was no leader in time. Retry; if it lasts, see whether a majority runs.',
       timeout: 'There was no outcome within `Request-Timeout`. Retry.',
@@ -216,7 +216,7 @@ export const topics: readonly Topic[] = [
       'search-not-ready': 'This node is building its search index. Retry.',
       'stale-request': '',
       'not-understood':
-        "The leader's release is too old for this write. Finish the [upgrade](upgrade.md).",
+        "The leader's release is too old for this write. Finish the [upgrade](../operate/upgrade.md).",
       'version-gate':
         "Another member's release is too old for this write, or is not known because that member is down. Finish the upgrade, or start the member.",
       'not-in-service': 'The node has not finished starting; the message says why. Ask another.',
@@ -225,7 +225,7 @@ export const topics: readonly Topic[] = [
       removed: 'The node was removed from its cluster. Ask another.',
       'disk-stalled': "The node's disk does not answer. Ask another node.",
       'too-stale': "The node's state is older than `freshness` allows. Ask another node.",
-      diverged: `The node [took itself out](cluster.md#a-node-takes-itself-out), for example because its state differs from the majority's. ${REPLACE}`,
+      diverged: `The node [took itself out](../operate/cluster.md#a-node-takes-itself-out), for example because its state differs from the majority's. ${REPLACE}`,
       'history-damaged': `A row of the node's history cannot be read. ${REPLACE}`,
     },
   },
@@ -233,7 +233,7 @@ export const topics: readonly Topic[] = [
     title: 'Bugs',
     words: {
       'internal-error':
-        "A [rule failed](cluster.md#a-command-meets-a-bug), and the nodes go on. The answer is not kept under the `Idempotency-Key`. Please report it, with the node's log.",
+        "A [rule failed](../operate/cluster.md#a-command-meets-a-bug), and the nodes go on. The answer is not kept under the `Idempotency-Key`. Please report it, with the node's log.",
       'recently-failed':
         'Your last request of this kind met such a bug, so this node refuses the kind from you for a minute. Wait, or do it another way.',
       internal: "Any other bug. Please report it; the node's log has it under the request id.",

@@ -1,4 +1,4 @@
-// docs/errors.md has every error that the program gives, and the manual names no other. `npm run record` rewrites the page.
+// docs/reference/errors.md has every error that the program gives, and the manual names no other. `npm run record` rewrites the page.
 import t from 'tap'
 import { checkGeneratedPage } from '../support/generated-page.js'
 import { refusalSamples } from '../support/refusal-samples.js'
@@ -18,8 +18,8 @@ t.test('each code of the program is in exactly one topic, and has a meaning', as
   t.same(withoutMeaning, [], advice)
 })
 
-t.test('docs/errors.md is current', async t => {
-  checkGeneratedPage(t, 'docs/errors.md', errorsPage(statuses))
+t.test('docs/reference/errors.md is current', async t => {
+  checkGeneratedPage(t, 'docs/reference/errors.md', errorsPage(statuses))
 })
 
 t.test('every error that the manual names is one that the program gives', async t => {

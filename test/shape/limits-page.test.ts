@@ -1,4 +1,4 @@
-// Tests that the numbers in docs/limits.md match the constants in the code.
+// Tests that the numbers in docs/reference/limits.md match the constants in the code.
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -89,7 +89,7 @@ const expected: readonly (readonly [row: string, ...numbers: number[]])[] = [
 ]
 
 t.test('the documented limits match the code', async t => {
-  const page = readFileSync(join(projectRoot(), 'docs/limits.md'), 'utf8')
+  const page = readFileSync(join(projectRoot(), 'docs/reference/limits.md'), 'utf8')
   const rows = page.split('\n').filter(line => line.startsWith('| '))
   for (const [rowStart, ...numbers] of expected) {
     const row = rows.find(line => line.startsWith(`| ${rowStart}`)) ?? ''

@@ -1,4 +1,4 @@
-// One sample of each refusal. Their messages are tested, and are the examples in docs/errors.md.
+// One sample of each refusal. Their messages are tested, and are the examples in docs/reference/errors.md.
 import type { Refusal } from '../../src/ledger/index.js'
 
 const holder = { kind: 'hold', id: 7, hostname: 'web', until: '2024-01-15T10:30:00.250Z' } as const

@@ -18,7 +18,7 @@ type BashResult = { readonly exitCode: number; readonly printed: string; readonl
 
 t.test('the manual names every command of the program, and no other', async t => {
   const usage =
-    plainBlocks('docs/command-line.md').find(block => block.startsWith('ipam serve')) ?? ''
+    plainBlocks('docs/use/command-line.md').find(block => block.startsWith('ipam serve')) ?? ''
   const documented = [...usage.matchAll(/\bipam ([a-z]+)/g)].map(([, command]) => command)
   const { printed } = await runBash(`${DEFINE_IPAM}; ipam --help`)
   const [, list = ''] = /^Commands:\n((?: {2}.*\n)+)/m.exec(printed) ?? []
@@ -125,7 +125,10 @@ t.test('every HTTP example of the manual succeeds', async t => {
   killOnTeardown(t, [daemon])
   daemon.start()
   await daemon.ready()
-  const script = [...bashBlocks('docs/http-api.md'), ...bashBlocks('docs/webhooks.md')]
+  const script = [
+    ...bashBlocks('docs/integrate/http-api.md'),
+    ...bashBlocks('docs/integrate/webhooks.md'),
+  ]
     .join('\n')
     .replaceAll('https://example.com/ipam-events', `${url}/nobody`)
     .replaceAll('http://localhost:8080', url)
@@ -150,7 +153,9 @@ t.test('every HTTP example of the manual succeeds', async t => {
 t.test('a cluster is started, checked and mended with the commands of the manual', async t => {
   const directory = temporaryDirectory(t)
   const linesWith = (text: string): string[] =>
-    (bashBlocks('docs/cluster.md').find(block => block.includes(text)) ?? '').trim().split('\n')
+    (bashBlocks('docs/operate/cluster.md').find(block => block.includes(text)) ?? '')
+      .trim()
+      .split('\n')
   const start = linesWith('cluster init')
   const bare = (line: string) => line.replace(/^node\d# | --address \S+| +# .*/g, '')
   const [inReadme = ''] = codeBlocks('README.md', 'console')
@@ -194,7 +199,8 @@ t.test('the example configuration and the commands that the manual gives for it'
   const secretFile = join(directory, 'cluster.secret')
   const example = readFileSync(join(projectRoot(), 'cluster.example.yaml'), 'utf8')
   writeFileSync(join(directory, 'cluster.yaml'), example.replaceAll(SECRET_PATH, secretFile))
-  const block = bashBlocks('docs/cluster.md').find(text => text.includes('head -c 32')) ?? ''
+  const block =
+    bashBlocks('docs/operate/cluster.md').find(text => text.includes('head -c 32')) ?? ''
   const lines = block.replaceAll(SECRET_PATH, secretFile).split('\n')
   // If the manual lacks a line, the shell command `false` takes its place and fails the test.
   const makeSecret = lines.find(line => line.includes('head -c 32')) ?? 'false'
@@ -235,9 +241,9 @@ t.test("a cluster with TLS and HAProxy, set up with the manual's files and comma
     localize(codeBlocks(page, language).find(block => block.includes(text)) ?? 'false')
 
   const configFile = join(directory, 'cluster.yaml')
-  writeFileSync(configFile, blockWith('docs/cluster.md', 'yaml', 'nodes:'))
-  const [, makeSecret] = blockWith('docs/cluster.md', 'bash', 'head -c 32').split('\n')
-  const makeCertificates = blockWith('docs/security.md', 'bash', 'openssl req')
+  writeFileSync(configFile, blockWith('docs/operate/cluster.md', 'yaml', 'nodes:'))
+  const [, makeSecret] = blockWith('docs/operate/cluster.md', 'bash', 'head -c 32').split('\n')
+  const makeCertificates = blockWith('docs/operate/security.md', 'bash', 'openssl req')
   const setupResult = await runBash(`set -e; ${makeSecret}\n${makeCertificates}`, { directory })
   t.equal(setupResult.exitCode, 0, setupResult.errors)
   const verify = 'openssl verify -x509_strict -CAfile ca.pem server.pem'
@@ -256,7 +262,7 @@ t.test("a cluster with TLS and HAProxy, set up with the manual's files and comma
   killOnTeardown(t, daemons)
   for (const daemon of daemons) daemon.start()
 
-  const balancerScript = blockWith('docs/deploy.md', 'bash', 'IPAM_FRONT=')
+  const balancerScript = blockWith('docs/operate/deploy.md', 'bash', 'IPAM_FRONT=')
   const hasHaproxy = spawnSync('haproxy', ['-v']).status === 0
   if (hasHaproxy) {
     const makeProxyCertificate =

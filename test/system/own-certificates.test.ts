@@ -105,7 +105,9 @@ t.test("a cluster that has only its CA's files", { skip }, async t => {
   await t.test('takes a new secret and CA by the manual', { skip: without('openssl') }, async t => {
     const fresh = join(directory, 'fresh')
     mkdirSync(fresh)
-    const block = bashBlocks('docs/security.md').find(text => text.includes('> cluster.secret'))
+    const block = bashBlocks('docs/operate/security.md').find(text =>
+      text.includes('> cluster.secret'),
+    )
     t.match(await runBash(`set -e\n${block ?? 'false'}`, { directory: fresh }), { exitCode: 0 })
     await stop()
     copyFileSync(ca.cert, join(fresh, 'old.pem'))

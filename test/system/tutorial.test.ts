@@ -16,7 +16,7 @@ t.test('the tutorial gives the answers it shows', async t => {
   const port = await firstOfThreeFreePorts()
   const localize = (text: string): string =>
     text.replace(/:(808[1-3])\b/g, (_, shown) => `:${port + Number(shown) - TUTORIAL_PORT}`)
-  const [start, setup, ...steps] = examples('docs/tutorial.md')
+  const [start, setup, ...steps] = examples('docs/start/tutorial.md')
   if (!start || !setup) throw new Error('The tutorial has no commands.')
 
   const [, ...npmArguments] = start.commands.trim().split(' ')

@@ -181,7 +181,7 @@ function foreignNodesOf(reports: readonly MemberReport[]): ForeignNode[] {
 function foreignNodeTrouble({ nodeId, raftAddress, clusterUuid, kind }: ForeignNode): Attention {
   const node = `Node ${nodeId} at ${raftAddress}`
   if (kind === 'stopped') {
-    const message = `${node} has come back, and serves nothing, as the cluster was recovered without it. Stop it, and take it out of the balancer. Keep its data directory: it may have writes that this cluster lacks. If the recovery was a mistake, see ipam cluster resume in docs/recover.md.`
+    const message = `${node} has come back, and serves nothing, as the cluster was recovered without it. Stop it, and take it out of the balancer. Keep its data directory: it may have writes that this cluster lacks. If the recovery was a mistake, see ipam cluster resume in docs/operate/recover.md.`
     return { code: 'former-member', nodeId, message }
   }
   const origin = {
@@ -189,7 +189,7 @@ function foreignNodeTrouble({ nodeId, raftAddress, clusterUuid, kind }: ForeignN
     former: 'from which this one was recovered or restored',
     other: 'which knows the secret of this one, as after a restore',
   }[kind]
-  const message = `${node} runs in another cluster (${clusterUuid}), ${origin}. Both can hand out the same addresses. Stop one of the two, and take it out of the balancer; see "Two clusters" in docs/recover.md.`
+  const message = `${node} runs in another cluster (${clusterUuid}), ${origin}. Both can hand out the same addresses. Stop one of the two, and take it out of the balancer; see "Two clusters" in docs/operate/recover.md.`
   return { code: 'two-clusters', nodeId, message }
 }
 
@@ -218,7 +218,7 @@ function signInTrouble(reports: readonly MemberReport[]): Attention[] {
 
 function damageTrouble({ nodeId, facts }: MemberReport): Attention[] {
   if (!facts?.isStateDamaged) return []
-  const message = `The data of node ${nodeId} is damaged: acknowledged writes may be missing, and their addresses be handed out again. Its log has the findings; the cure is under "Is a node damaged?" in docs/upgrade.md.`
+  const message = `The data of node ${nodeId} is damaged: acknowledged writes may be missing, and their addresses be handed out again. Its log has the findings; the cure is under "Is a node damaged?" in docs/operate/upgrade.md.`
   return [{ code: 'damaged', nodeId, message }]
 }
 

@@ -1,4 +1,4 @@
-// Runs the signature-checking examples of docs/webhooks.md against a real signature. A language that is not installed
+// Runs the signature-checking examples of docs/integrate/webhooks.md against a real signature. A language that is not installed
 // is skipped.
 import { execFile, execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
@@ -81,7 +81,7 @@ for (const language of languages) {
   t.test(`the ${name} example tells a genuine event from a forged one`, { skip }, async t => {
     const directory = mkdtempSync(join(tmpdir(), 'ipam-signature-'))
     t.teardown(() => rmSync(directory, { recursive: true }))
-    const [example = ''] = codeBlocks('docs/webhooks.md', name)
+    const [example = ''] = codeBlocks('docs/integrate/webhooks.md', name)
     writeFileSync(join(directory, file), example)
     writeFileSync(join(directory, caller.file), caller.text)
     const verdict = async (

@@ -30,7 +30,7 @@ const SLACK_ROWS = 200
 const READS_PER_WRITE = 8
 const GRANTS = 'grants in memory'
 
-/** What may grow, up to a limit in docs/limits.md. */
+/** What may grow, up to a limit in docs/reference/limits.md. */
 const capped: readonly (readonly [commands: RegExp, source: RegExp, limit: string])[] = [
   [
     /^(network\.(move|resize|split|merge)|transaction)$/,

@@ -1,6 +1,6 @@
 // `npm run pictures` saves console screenshots to dist/pictures, with 5,000 networks and 1,000,000 allocations.
 // --measure reports load and search times instead. --only=phone-dark selects screenshots by a part of their name.
-// --readme renews docs/console.png instead.
+// --readme renews docs/use/console.png instead.
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Browser, chromium } from 'playwright-core'

@@ -44,7 +44,7 @@ export async function takeReadmePicture(
     const page = await browser.newPage({ viewport, locale: 'en-GB', baseURL: url })
     for (const network of plan) await createNetwork(page.request, network)
     await open(page, { browser, url, nowMs: Date.now() }, '')
-    await page.screenshot({ path: join(projectRoot(), 'docs', 'console.png') })
+    await page.screenshot({ path: join(projectRoot(), 'docs/use/console.png') })
   } finally {
     await Promise.all(daemons.map(daemon => daemon.end('SIGKILL')))
     rmSync(directory, { recursive: true, force: true })
