@@ -1,4 +1,5 @@
 # Severity page: clients are being refused, or one more failure would cause an outage. Severity ticket: fix within days.
+# `runbook` is the section of the manual that says what to do.
 groups:
   - name: ipam
     rules:
@@ -8,18 +9,21 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "{{ $labels.instance }} does not answer; the cluster goes on while most of its nodes do"
+          runbook: docs/operate/troubleshooting.md#a-node-is-unreachable-or-behind
       - alert: IpamNoLeader
         expr: sum by (job) (raft_leader{job="ipam"}) != 1
         for: 1m
         labels: { severity: page }
         annotations:
           summary: No node leads, so nothing can be written. /readyz of the nodes says why
+          runbook: docs/operate/troubleshooting.md#no-leader
       - alert: IpamTwoClusters
         expr: ipam_other_cluster_nodes{job="ipam"} > 0
         for: 1m
         labels: { severity: page }
         annotations:
           summary: "{{ $labels.instance }} meets a second cluster that can hand out the same addresses; ipam cluster status names it"
+          runbook: docs/operate/troubleshooting.md#other-alerts
       # Health checks and scrapes are left out: a balancer sends so many that they would hide the clients' errors.
       - alert: IpamErrors
         expr: |
@@ -29,61 +33,72 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "{{ $value | humanizePercentage }} of the clients' requests end in a 5xx"
+          runbook: docs/operate/troubleshooting.md#requests-get-503
       - alert: IpamDiskStalled
         expr: raft_disk_stalled{job="ipam"} == 1
         labels: { severity: page }
         annotations:
           summary: The disk of {{ $labels.instance }} hangs; it has handed leadership over
+          runbook: docs/operate/troubleshooting.md#a-disk-is-full-or-fails
       - alert: IpamStatesDiffer
         expr: increase(ipam_state_hash_mismatches_total{job="ipam"}[1h]) > 0 or ipam_history_conflicts_total{job="ipam"} > 0
         labels: { severity: page }
         annotations:
-          summary: "{{ $labels.instance }} found a node with another state or history; the log names it, and docs/operate/cluster.md what to do"
+          summary: "{{ $labels.instance }} found a node with another state or history; the log names it"
+          runbook: docs/operate/troubleshooting.md#a-node-takes-itself-out
       - alert: IpamRuleFailed
         expr: increase(ipam_ledger_failures_total{job="ipam"}[1h]) > 0 or ipam_ledger_rows_set_aside{job="ipam"} > 0
         labels: { severity: ticket }
         annotations:
-          summary: "A command met a bug on {{ $labels.instance }}; the log has the stack, and docs/operate/cluster.md says what follows"
+          summary: "A command met a bug on {{ $labels.instance }}; the log has the stack"
+          runbook: docs/operate/troubleshooting.md#a-command-meets-a-bug
       - alert: IpamSearchIndexFailed
         expr: ipam_search_index_failed{job="ipam"} == 1
         for: 5m
         labels: { severity: ticket }
         annotations:
           summary: The search index of {{ $labels.instance }} has failed; /readyz says why
+          runbook: docs/operate/troubleshooting.md#search-fails
       - alert: IpamNodeBehind
         expr: raft_peer_lag_entries{job="ipam"} > 10000
         for: 5m
         labels: { severity: ticket }
         annotations:
           summary: Node {{ $labels.peer }} is {{ $value }} entries behind and does not catch up
+          runbook: docs/operate/troubleshooting.md#a-node-is-unreachable-or-behind
       - alert: IpamPeerUnreachable
         expr: peer_connected{job="ipam"} == 0
         for: 5m
         labels: { severity: ticket }
         annotations:
           summary: "{{ $labels.instance }} does not reach node {{ $labels.peer }}"
+          runbook: docs/operate/troubleshooting.md#a-node-is-unreachable-or-behind
       - alert: IpamDiskSlow
         expr: histogram_quantile(0.99, sum by (job, instance, le) (rate(raft_log_write_seconds_bucket{job="ipam"}[5m]))) > 0.25
         for: 10m
         labels: { severity: ticket }
         annotations:
           summary: One of 100 writes to the log of {{ $labels.instance }} takes {{ $value | humanizeDuration }}
+          runbook: docs/operate/troubleshooting.md#a-disk-is-full-or-fails
       - alert: IpamManyElections
         expr: increase(raft_elections_total{job="ipam"}[10m]) > 3
         labels: { severity: ticket }
         annotations:
           summary: The leader changes again and again; look at network, disks and processors
+          runbook: docs/operate/troubleshooting.md#the-leader-keeps-changing
       - alert: IpamSnapshotsFail
         expr: increase(raft_snapshots_failed_total{job="ipam"}[10m]) > 5
         labels: { severity: ticket }
         annotations:
           summary: "{{ $labels.instance }} cannot bring its state to another node; the log says why"
+          runbook: docs/operate/troubleshooting.md#a-node-is-unreachable-or-behind
       - alert: IpamClocksDiffer
         expr: abs(ipam_clock_difference_seconds{job="ipam"}) > 60 or raft_clock_skew_seconds{job="ipam"} > 1
         for: 5m
         labels: { severity: ticket }
         annotations:
           summary: Clocks of the nodes are wrong; do all of them have a time server?
+          runbook: docs/operate/troubleshooting.md#other-alerts
       # A restart resets this metric on the node, so look back through Prometheus's history.
       - alert: IpamNoBackup
         expr: time() - max by (job) (max_over_time(http_backup_sent_timestamp_seconds{job="ipam"}[2d])) > 26 * 3600
@@ -91,24 +106,28 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: No backup was taken for more than a day
+          runbook: docs/operate/troubleshooting.md#other-alerts
       - alert: IpamEffectsOff
         expr: ipam_effects_off{job="ipam"} == 1
         for: 1d
         labels: { severity: ticket }
         annotations:
           summary: No lease has ended since the restore; `ipam effects on` when you have looked
+          runbook: docs/operate/troubleshooting.md#other-alerts
       - alert: IpamMailsWait
         expr: ipam_mails_waiting{job="ipam"} > 0
         for: 30m
         labels: { severity: ticket }
         annotations:
           summary: The mail server does not accept alert mails; the leader's log says why
+          runbook: docs/operate/troubleshooting.md#other-alerts
       - alert: IpamDnsCutOff
         expr: ipam_dns_cut_off{job="ipam"} == 1
         for: 5m
         labels: { severity: ticket }
         annotations:
           summary: This node reaches no majority, so its DNS answers are stale or SERVFAIL
+          runbook: docs/operate/troubleshooting.md#a-node-is-unreachable-or-behind
       # Every node has the figures of every scope. One that is cut off has old ones, so all must agree.
       - alert: IpamScopeFull
         expr: max by (job, network) (ipam_dhcp_scope_free{job="ipam"}) == 0 and max by (job, network) (ipam_dhcp_scope_size{job="ipam"}) > 0
@@ -116,21 +135,25 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "The DHCP scope {{ $labels.network }} has no free address, so new clients get none"
+          runbook: docs/operate/troubleshooting.md#a-client-gets-no-address
       - alert: IpamScopeNearlyFull
         expr: min by (job, network) (ipam_dhcp_scope_nearly_full{job="ipam"}) == 1
         for: 15m
         labels: { severity: ticket }
         annotations:
           summary: "The DHCP scope {{ $labels.network }} is nearly full; add a range or shorten the lease time"
+          runbook: docs/operate/troubleshooting.md#a-client-gets-no-address
       - alert: IpamScopeUnsure
         expr: min by (job, network) (ipam_dhcp_scope_unsure{job="ipam"}) == 1
         for: 2m
         labels: { severity: ticket }
         annotations:
           summary: "The DHCP scope {{ $labels.network }} may have lost leases, so new clients get only probed addresses; see `ipam dhcp show`"
+          runbook: docs/operate/troubleshooting.md#a-client-gets-no-address
       - alert: IpamScopeAllAnswer
         expr: min by (job, network) (ipam_dhcp_scope_all_answer{job="ipam"}) == 1
         for: 5m
         labels: { severity: ticket }
         annotations:
           summary: "Every probed address of the DHCP scope {{ $labels.network }} answers; look for proxy ARP or a firewall that answers pings, or use ipam dhcp set --no-ping-check"
+          runbook: docs/operate/troubleshooting.md#a-client-gets-no-address

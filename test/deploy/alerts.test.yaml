@@ -20,31 +20,41 @@ tests:
         alertname: IpamTwoClusters
         exp_alerts:
           - exp_labels: { severity: page, job: ipam, instance: b }
-            exp_annotations: { summary: "b meets a second cluster that can hand out the same addresses; ipam cluster status names it" }
+            exp_annotations:
+              summary: "b meets a second cluster that can hand out the same addresses; ipam cluster status names it"
+              runbook: docs/operate/troubleshooting.md#other-alerts
       - { eval_time: 9m, alertname: IpamNodeDown }
       - eval_time: 13m
         alertname: IpamNodeDown
         exp_alerts:
           - exp_labels: { severity: page, job: ipam, instance: a }
-            exp_annotations: { summary: "a does not answer; the cluster goes on while most of its nodes do" }
+            exp_annotations:
+              summary: "a does not answer; the cluster goes on while most of its nodes do"
+              runbook: docs/operate/troubleshooting.md#a-node-is-unreachable-or-behind
       - { eval_time: 20m, alertname: IpamNoLeader }
       - eval_time: 11m
         alertname: IpamDiskStalled
         exp_alerts:
           - exp_labels: { severity: page, job: ipam, instance: b }
-            exp_annotations: { summary: "The disk of b hangs; it has handed leadership over" }
+            exp_annotations:
+              summary: "The disk of b hangs; it has handed leadership over"
+              runbook: docs/operate/troubleshooting.md#a-disk-is-full-or-fails
       - { eval_time: 13m, alertname: IpamPeerUnreachable }
       - eval_time: 17m
         alertname: IpamPeerUnreachable
         exp_alerts:
           - exp_labels: { severity: ticket, job: ipam, instance: b, peer: 1 }
-            exp_annotations: { summary: b does not reach node 1 }
+            exp_annotations:
+              summary: b does not reach node 1
+              runbook: docs/operate/troubleshooting.md#a-node-is-unreachable-or-behind
       - { eval_time: 10m, alertname: IpamClocksDiffer }
       - eval_time: 17m
         alertname: IpamClocksDiffer
         exp_alerts:
           - exp_labels: { severity: ticket, job: ipam, instance: b }
-            exp_annotations: { summary: "Clocks of the nodes are wrong; do all of them have a time server?" }
+            exp_annotations:
+              summary: "Clocks of the nodes are wrong; do all of them have a time server?"
+              runbook: docs/operate/troubleshooting.md#other-alerts
 
   - interval: 1m
     input_series:
@@ -66,51 +76,67 @@ tests:
         alertname: IpamNoLeader
         exp_alerts:
           - exp_labels: { severity: page, job: ipam }
-            exp_annotations: { summary: "No node leads, so nothing can be written. /readyz of the nodes says why" }
+            exp_annotations:
+              summary: "No node leads, so nothing can be written. /readyz of the nodes says why"
+              runbook: docs/operate/troubleshooting.md#no-leader
       - eval_time: 15m
         alertname: IpamErrors
         exp_alerts:
           - exp_labels: { severity: page, job: ipam }
-            exp_annotations: { summary: "2% of the clients' requests end in a 5xx" }
+            exp_annotations:
+              summary: "2% of the clients' requests end in a 5xx"
+              runbook: docs/operate/troubleshooting.md#requests-get-503
       - eval_time: 6m
         alertname: IpamSearchIndexFailed
         exp_alerts:
           - exp_labels: { severity: ticket, job: ipam, instance: a }
-            exp_annotations: { summary: "The search index of a has failed; /readyz says why" }
+            exp_annotations:
+              summary: "The search index of a has failed; /readyz says why"
+              runbook: docs/operate/troubleshooting.md#search-fails
       - { eval_time: 9m, alertname: IpamRuleFailed }
       - eval_time: 12m
         alertname: IpamRuleFailed
         exp_alerts:
           - exp_labels: { severity: ticket, job: ipam, instance: a }
             exp_annotations:
-              summary: "A command met a bug on a; the log has the stack, and docs/operate/cluster.md says what follows"
+              summary: "A command met a bug on a; the log has the stack"
+              runbook: docs/operate/troubleshooting.md#a-command-meets-a-bug
       - { eval_time: 9m, alertname: IpamStatesDiffer }
       - eval_time: 12m
         alertname: IpamStatesDiffer
         exp_alerts:
           - exp_labels: { severity: page, job: ipam, instance: a }
             exp_annotations:
-              summary: "a found a node with another state or history; the log names it, and docs/operate/cluster.md what to do"
+              summary: "a found a node with another state or history; the log names it"
+              runbook: docs/operate/troubleshooting.md#a-node-takes-itself-out
       - eval_time: 6m
         alertname: IpamNodeBehind
         exp_alerts:
           - exp_labels: { severity: ticket, job: ipam, instance: a, peer: 2 }
-            exp_annotations: { summary: Node 2 is 20000 entries behind and does not catch up }
+            exp_annotations:
+              summary: Node 2 is 20000 entries behind and does not catch up
+              runbook: docs/operate/troubleshooting.md#a-node-is-unreachable-or-behind
       - eval_time: 15m
         alertname: IpamManyElections
         exp_alerts:
           - exp_labels: { severity: ticket, job: ipam, instance: a }
-            exp_annotations: { summary: "The leader changes again and again; look at network, disks and processors" }
+            exp_annotations:
+              summary: "The leader changes again and again; look at network, disks and processors"
+              runbook: docs/operate/troubleshooting.md#the-leader-keeps-changing
       - eval_time: 15m
         alertname: IpamSnapshotsFail
         exp_alerts:
           - exp_labels: { severity: ticket, job: ipam, instance: a }
-            exp_annotations: { summary: a cannot bring its state to another node; the log says why }
+            exp_annotations:
+              summary: a cannot bring its state to another node; the log says why
+              runbook: docs/operate/troubleshooting.md#a-node-is-unreachable-or-behind
       - eval_time: 15m
         alertname: IpamDiskSlow
         exp_alerts:
           - exp_labels: { severity: ticket, job: ipam, instance: a }
-            exp_annotations: { summary: One of 100 writes to the log of a takes 475ms }
+            exp_annotations:
+              summary: One of 100 writes to the log of a takes 475ms
+              runbook: docs/operate/troubleshooting.md#a-disk-is-full-or-fails
 
   # One backup after 10 hours, by a node that then restarts. Test time starts at 0.
   - interval: 10m
@@ -123,7 +149,9 @@ tests:
         alertname: IpamNoBackup
         exp_alerts:
           - exp_labels: { severity: ticket, job: ipam }
-            exp_annotations: { summary: No backup was taken for more than a day }
+            exp_annotations:
+              summary: No backup was taken for more than a day
+              runbook: docs/operate/troubleshooting.md#other-alerts
 
   - interval: 1m
     input_series:
@@ -135,13 +163,17 @@ tests:
         alertname: IpamEffectsOff
         exp_alerts:
           - exp_labels: { severity: ticket, job: ipam, instance: a }
-            exp_annotations: { summary: "No lease has ended since the restore; `ipam effects on` when you have looked" }
+            exp_annotations:
+              summary: "No lease has ended since the restore; `ipam effects on` when you have looked"
+              runbook: docs/operate/troubleshooting.md#other-alerts
       - { eval_time: 2h, alertname: IpamMailsWait }
       - eval_time: 3h
         alertname: IpamMailsWait
         exp_alerts:
           - exp_labels: { severity: ticket, job: ipam, instance: a }
-            exp_annotations: { summary: The mail server does not accept alert mails; the leader's log says why }
+            exp_annotations:
+              summary: The mail server does not accept alert mails; the leader's log says why
+              runbook: docs/operate/troubleshooting.md#other-alerts
 
   - name: DNS is cut off for a moment, then for long
     interval: 1m
@@ -153,7 +185,9 @@ tests:
         alertname: IpamDnsCutOff
         exp_alerts:
           - exp_labels: { severity: ticket, job: ipam, instance: a }
-            exp_annotations: { summary: "This node reaches no majority, so its DNS answers are stale or SERVFAIL" }
+            exp_annotations:
+              summary: "This node reaches no majority, so its DNS answers are stale or SERVFAIL"
+              runbook: docs/operate/troubleshooting.md#a-node-is-unreachable-or-behind
 
   - name: a scope gets into trouble and out of it; another has no ranges
     interval: 1m
@@ -172,26 +206,34 @@ tests:
         alertname: IpamScopeFull
         exp_alerts:
           - exp_labels: { severity: page, job: ipam, network: 10.0.0.0/24 }
-            exp_annotations: { summary: "The DHCP scope 10.0.0.0/24 has no free address, so new clients get none" }
+            exp_annotations:
+              summary: "The DHCP scope 10.0.0.0/24 has no free address, so new clients get none"
+              runbook: docs/operate/troubleshooting.md#a-client-gets-no-address
       - { eval_time: 50m, alertname: IpamScopeFull }
       - { eval_time: 11m, alertname: IpamScopeNearlyFull }
       - eval_time: 35m
         alertname: IpamScopeNearlyFull
         exp_alerts:
           - exp_labels: { severity: ticket, job: ipam, network: 10.0.0.0/24 }
-            exp_annotations: { summary: "The DHCP scope 10.0.0.0/24 is nearly full; add a range or shorten the lease time" }
+            exp_annotations:
+              summary: "The DHCP scope 10.0.0.0/24 is nearly full; add a range or shorten the lease time"
+              runbook: docs/operate/troubleshooting.md#a-client-gets-no-address
       - { eval_time: 50m, alertname: IpamScopeNearlyFull }
       - { eval_time: 11m, alertname: IpamScopeUnsure }
       - eval_time: 35m
         alertname: IpamScopeUnsure
         exp_alerts:
           - exp_labels: { severity: ticket, job: ipam, network: 10.0.0.0/24 }
-            exp_annotations: { summary: "The DHCP scope 10.0.0.0/24 may have lost leases, so new clients get only probed addresses; see `ipam dhcp show`" }
+            exp_annotations:
+              summary: "The DHCP scope 10.0.0.0/24 may have lost leases, so new clients get only probed addresses; see `ipam dhcp show`"
+              runbook: docs/operate/troubleshooting.md#a-client-gets-no-address
       - { eval_time: 50m, alertname: IpamScopeUnsure }
       - { eval_time: 11m, alertname: IpamScopeAllAnswer }
       - eval_time: 35m
         alertname: IpamScopeAllAnswer
         exp_alerts:
           - exp_labels: { severity: ticket, job: ipam, network: 10.0.0.0/24 }
-            exp_annotations: { summary: "Every probed address of the DHCP scope 10.0.0.0/24 answers; look for proxy ARP or a firewall that answers pings, or use ipam dhcp set --no-ping-check" }
+            exp_annotations:
+              summary: "Every probed address of the DHCP scope 10.0.0.0/24 answers; look for proxy ARP or a firewall that answers pings, or use ipam dhcp set --no-ping-check"
+              runbook: docs/operate/troubleshooting.md#a-client-gets-no-address
       - { eval_time: 50m, alertname: IpamScopeAllAnswer }

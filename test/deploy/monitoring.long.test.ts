@@ -61,7 +61,10 @@ t.test('health checks and scrapes neither hide errors nor count as errors', { sk
   const at = { eval_time: '15m', alertname: 'IpamErrors' }
   const alert = {
     exp_labels: { severity: 'page', job: 'ipam' },
-    exp_annotations: { summary: "100% of the clients' requests end in a 5xx" },
+    exp_annotations: {
+      summary: "100% of the clients' requests end in a 5xx",
+      runbook: 'docs/operate/troubleshooting.md#requests-get-503',
+    },
   }
   const requestQueries = dashboardQueries.filter(query => query.includes('http_request'))
   const probesAlone = [

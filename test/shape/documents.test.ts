@@ -2,6 +2,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import t from 'tap'
+import { parse } from 'yaml'
 import { projectRoot } from '../support/processes.js'
 import { deadLinks, foreignMentions, missingPages, missingSources } from './documents.js'
 
@@ -46,6 +47,14 @@ t.test('links and file names in the documents are valid', async t => {
   t.same(missingSources(pages, texts), [])
 })
 
+t.test('each alert names its section of the troubleshooting page', async t => {
+  const { groups } = parse(texts.get('deploy/prometheus/alerts.yaml') ?? '') as {
+    groups: { rules: { alert: string; annotations: { runbook?: string } }[] }[]
+  }
+  for (const { alert, annotations } of groups.flatMap(group => group.rules))
+    t.match(annotations.runbook ?? '', /^docs\/operate\/troubleshooting\.md#[\w-]+$/, alert)
+})
+
 t.test('each dependency is listed in docs/design/dependencies.md', async t => {
   const page = pages.get('docs/design/dependencies.md') ?? ''
   for (const path of ['package.json', 'src/web/package.json']) {
@@ -78,6 +87,11 @@ t.test('the checks detect deliberate mistakes', async t => {
   )
   const comment = new Map([['src/a.ts', 'see docs/gone.md']])
   t.same(missingPages(comment), ['src/a.ts names docs/gone.md, which is not there'])
+  const anchors = new Map([
+    ['a.yaml', 'see docs/x.md, docs/x.md#port-53 and docs/x.md#gone.'],
+    ['docs/x.md', '## Port 53'],
+  ])
+  t.same(missingPages(anchors), ['a.yaml: docs/x.md has no heading #gone'])
   const readme = new Map([['src/README.md', 'see `a.ts` and `lib/b.ts`']])
   const sources = new Map([['src/lib/b.ts', '']])
   t.same(missingSources(readme, sources), ['src/README.md names a.ts, which is not there'])

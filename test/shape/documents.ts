@@ -54,12 +54,16 @@ export function deadLinks(pages: Texts, exists: (path: string) => boolean): stri
   return findings
 }
 
-/** Finds references, in any text, to pages under docs/ that do not exist. */
+/** Finds references, in any text, to pages under docs/ or headings of theirs that do not exist. */
 export function missingPages(texts: Texts): string[] {
   const findings: string[] = []
   for (const [path, text] of texts) {
-    for (const [page] of text.matchAll(/\bdocs\/[\w./-]+\.md\b/g))
-      if (!texts.has(page)) findings.push(`${path} names ${page}, which is not there`)
+    for (const [, name = '', anchor] of text.matchAll(/\b(docs\/[\w./-]+\.md)\b(?:#([\w-]+))?/g)) {
+      const page = texts.get(name)
+      if (page === undefined) findings.push(`${path} names ${name}, which is not there`)
+      else if (anchor !== undefined && !anchorsOf(page).has(anchor))
+        findings.push(`${path}: ${name} has no heading #${anchor}`)
+    }
   }
   return findings
 }
