@@ -14,7 +14,7 @@ data_dir: ./ipam-data
 # File with the secret that all nodes share, at least 16 characters; needed with more than one node.
 secret_file: /etc/ipam/cluster.secret
 
-# Initial members: node_id, raft_addr, api_addr. Read only when the cluster first forms.
+# Initial nodes: node_id, raft_addr, api_addr. Read only when the cluster first forms.
 nodes:
   - { node_id: 1, raft_addr: "node1.example.com:5001", api_addr: "node1.example.com:8080" }
   - { node_id: 2, raft_addr: "node2.example.com:5001", api_addr: "node2.example.com:8080" }
@@ -74,7 +74,7 @@ auth:
   #   client_auth: auto
   #   # Name of the provider on the sign-in page. Default: the host name of the issuer.
   #   label: Example staff
-  #   # Scopes to ask for, separated by spaces.
+  #   # OAuth scopes to ask for, separated by spaces.
   #   scopes: openid profile email
   #   # Claim from which a new user is named.
   #   username_claim: preferred_username

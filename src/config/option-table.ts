@@ -65,7 +65,7 @@ export const optionTable = [
     key: 'nodes',
     type: 'nodes',
     default: null,
-    help: 'Initial members: node_id, raft_addr, api_addr. Read only when the cluster first forms',
+    help: 'Initial nodes: node_id, raft_addr, api_addr. Read only when the cluster first forms',
   },
   {
     key: 'listen',

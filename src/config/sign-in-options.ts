@@ -142,7 +142,7 @@ export const signInOptions = [
     key: 'auth.oidc.scopes',
     type: 'text',
     default: 'openid profile email',
-    help: 'Scopes to ask for, separated by spaces',
+    help: 'OAuth scopes to ask for, separated by spaces',
   },
   {
     key: 'auth.oidc.username_claim',

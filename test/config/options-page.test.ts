@@ -66,7 +66,7 @@ function meaningOf(option: OptionSpec): string {
 /** Help texts are plain. This marks URLs, paths, flags, keys and `*` as code. */
 function withCodeMarks(text: string): string {
   const code =
-    /https:[\w./]+|(?<![\w/])\/[\w/]+|--\w+|\b[a-z.]+_[a-z_]*\*?|\b[A-Z]+_\w+|\b(?:auth|http)\.[a-z.]*[a-z]|\*/g
+    /\b[a-z]+:\/\/\S*[\w/]|(?<![\w/])\/[\w/]+|--\w+|\b[a-z.]+_[a-z_]*\*?|\b[A-Z]+_\w+|\b(?:auth|http)\.[a-z.]*[a-z]|\*/g
   return text.replace(code, found => found.replace(/^(.*?)(\.?)$/, '`$1`$2'))
 }
 
@@ -81,6 +81,22 @@ t.test('docs/reference/options.md is current', async t => {
     ),
   ])
   checkGeneratedPage(t, 'docs/reference/options.md', [INTRODUCTION, ...tables])
+})
+
+t.test('a URL is marked as a whole, whatever its scheme', async t => {
+  for (const url of ['ldaps://HOST', 'http://my-host:8080/a_b?c=d', 'https://example.com/'])
+    t.equal(withCodeMarks(`${url}, or (${url}).`), `\`${url}\`, or (\`${url}\`).`)
+})
+
+t.test('no code mark begins or ends inside a word', async t => {
+  const words = options.flatMap(({ help, unset = '' }) =>
+    withCodeMarks(`${help} ${unset}`).split(' '),
+  )
+  const markedAsAWhole = /^\(?`[^`]+`[).,:;]*$/
+  t.same(
+    words.filter(word => word.includes('`') && !markedAsAWhole.test(word)),
+    [],
+  )
 })
 
 t.test('every option is in a section', async t => {
