@@ -1,5 +1,5 @@
 // Calls every /ipam endpoint of a real daemon, anonymously and as each role, at both /ipam and /api/v1/ipam. Checks the
-// status and the fields given in the specification, and that no secret ends up in the daemon's log.
+// status and the fields listed in ipam-endpoints.ts, and that no secret ends up in the daemon's log.
 import { readFileSync } from 'node:fs'
 import t from 'tap'
 import { until } from '../system/until.js'
@@ -57,11 +57,7 @@ t.test('every /ipam endpoint, as every role', async t => {
     )
     const fields = endpoint.fields.split(' ').filter(field => field !== '')
     const missing = fields.filter(field => valueAt(lastBody, field) === undefined)
-    t.same(
-      missing,
-      [],
-      `${name} has the documented fields: ${JSON.stringify(lastBody).slice(0, 300)}`,
-    )
+    t.same(missing, [], `${name} has the listed fields: ${JSON.stringify(lastBody).slice(0, 300)}`)
     t.comment(`${name.padEnd(80)} ${statuses.join('  ')}  ${fields.length}`)
   }
   // Guards against endpoints being dropped from the table.
@@ -82,7 +78,7 @@ function secretsOf(body: unknown): string[] {
     .filter(value => typeof value === 'string')
 }
 
-/** An error response must have the envelope given in the specification. */
+/** An error response must have the envelope that all errors of /ipam share. */
 function hasValidErrorBody(status: number, body: unknown): boolean {
   if (status < 400) return true
   if (typeof body !== 'object' || body === null) return false

@@ -1,5 +1,5 @@
-// Tests sign-in, users and health under /api (the "office" API) against its specification: response fields, permissions
-// by role, and signing in with its two example clients.
+// Tests sign-in, users and health under /api (the "office" API): response fields, permissions by role, and signing in
+// with the two example clients of test/fixtures/document-004-clients.md.
 import { execFile } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -134,7 +134,7 @@ function ask(
     : office.callWithToken(token, method, path, body)
 }
 
-/** The permission matrix of the specification; the columns are admin, manager and user. */
+/** What each role may do; the columns are admin, manager and user. */
 const documentedPermissions = {
   view_ips: [true, true, true],
   allocate_ips: [true, true, false],
@@ -156,7 +156,7 @@ t.test('the permissions endpoint returns the documented matrix', async t => {
   }
 })
 
-/** The specification's example clients, as Markdown code blocks. */
+/** The example clients, as Markdown code blocks. */
 const clientsMarkdown = readFileSync(
   join(projectRoot(), 'test/fixtures/document-004-clients.md'),
   'utf8',

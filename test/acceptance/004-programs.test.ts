@@ -1,4 +1,4 @@
-// Runs the two example clients from the specification of /api (the "office" API) with the real axios and requests
+// Runs the two example clients of /api (test/fixtures/document-004-clients.md) with the real axios and requests
 // libraries, against each of three nodes and against HAProxy in front of them. Only base URL and password are replaced.
 import { execFile, spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'

@@ -1,5 +1,5 @@
 // Calls every endpoint under /api (the "office" API) of a real daemon, anonymously and as each role. Checks the status
-// and the fields given in the specification, and that no secret ends up in the daemon's log.
+// and the fields listed in office-endpoints.ts, and that no secret ends up in the daemon's log.
 import { readFileSync } from 'node:fs'
 import t from 'tap'
 import { type OfficeEndpoint, officeEndpoints } from './office-endpoints.js'
@@ -35,7 +35,7 @@ t.test('every /api endpoint, as every role', async t => {
     )
     const fields = endpoint.fields.split(' ').filter(field => field !== '')
     const missing = fields.filter(field => valueAt(lastBody, field) === undefined)
-    t.same(missing, [], `${name} has the documented fields`)
+    t.same(missing, [], `${name} has the listed fields`)
     t.comment(`${name.padEnd(44)} ${statuses.join('  ')}  ${fields.length}`)
   }
   t.ok(officeEndpoints.length + 1 >= 40, `${officeEndpoints.length} endpoints and the login`)
