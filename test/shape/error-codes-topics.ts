@@ -179,7 +179,7 @@ export const topics: readonly Topic[] = [
       'file-not-readable': 'The file is damaged or was cut off.',
       'file-encrypted': 'The workbook has a password. Save it without one.',
       'file-too-large':
-        'With 422: the file to import is over a [limit](../use/import.md#limits); send it in parts. With 413: a workbook or PDF takes too much memory to write, or a cell is too long for a workbook; ask for CSV, or for fewer rows.',
+        'With 422: the file to import is over a [limit](limits.md#files); send it in parts. With 413: a workbook or PDF takes too much memory to write, or a cell is too long for a workbook; ask for CSV, or for fewer rows.',
       'file-too-slow': 'As `file-too-large`, but it takes [too long](limits.md#files).',
       'backup-under-way': 'This node is already sending a backup. Wait, or ask another node.',
       'no-room':
@@ -225,7 +225,7 @@ export const topics: readonly Topic[] = [
       removed: 'The node was removed from its cluster. Ask another.',
       'disk-stalled': "The node's disk does not answer. Ask another node.",
       'too-stale': "The node's state is older than `freshness` allows. Ask another node.",
-      diverged: `The node [took itself out](../operate/cluster.md#a-node-takes-itself-out), for example because its state differs from the majority's. ${REPLACE}`,
+      diverged: `The node [took itself out](../operate/troubleshooting.md#a-node-takes-itself-out), for example because its state differs from the majority's. ${REPLACE}`,
       'history-damaged': `A row of the node's history cannot be read. ${REPLACE}`,
     },
   },
@@ -233,7 +233,7 @@ export const topics: readonly Topic[] = [
     title: 'Bugs',
     words: {
       'internal-error':
-        "A [rule failed](../operate/cluster.md#a-command-meets-a-bug), and the nodes go on. The answer is not kept under the `Idempotency-Key`. Please report it, with the node's log.",
+        "A [rule failed](../operate/troubleshooting.md#a-command-meets-a-bug), and the nodes go on. The answer is not kept under the `Idempotency-Key`. Please report it, with the node's log.",
       'recently-failed':
         'Your last request of this kind met such a bug, so this node refuses the kind from you for a minute. Wait, or do it another way.',
       internal: "Any other bug. Please report it; the node's log has it under the request id.",

@@ -33,8 +33,8 @@ const { ipam, api, search, download } = http.limits
 
 /** The start of a table row, and the numbers that it must contain, in order. */
 const expected: readonly (readonly [row: string, ...numbers: number[]])[] = [
-  ['members', MEMBERS_MAX],
-  ['ids of removed members', REMOVED_MEMBERS_MAX],
+  ['nodes', MEMBERS_MAX],
+  ['ids of removed nodes', REMOVED_MEMBERS_MAX],
   ['invitations', INVITATIONS_MAX],
   ['VRFs', VRFS_MAX],
   ['allocations and reservations inside', COMMAND_ROWS_MAX],

@@ -8,11 +8,6 @@ export function bashBlocks(page: string): string[] {
   return codeBlocks(page, 'bash')
 }
 
-/** The contents of a page's code blocks that have no language, in order. */
-export function plainBlocks(page: string): string[] {
-  return codeBlocks(page, '')
-}
-
 /** The contents of a page's code blocks in this language, in order. */
 export function codeBlocks(page: string, language: string): string[] {
   return allBlocks(page)

@@ -6,7 +6,7 @@ import t, { type Test } from 'tap'
 import { softwareVersion } from '../../src/lib/index.js'
 import { Daemon, dataDirectoryOf, freePorts, projectRoot } from '../support/processes.js'
 import { killOnTeardown, temporaryDirectory } from './cluster-of-three.js'
-import { bashBlocks, codeBlocks, plainBlocks } from './doc-code-blocks.js'
+import { bashBlocks, codeBlocks } from './doc-code-blocks.js'
 import { createNetwork } from './http.js'
 import { DEFINE_IPAM, pasteLine } from './pasted-line.js'
 import { until } from './until.js'
@@ -17,9 +17,9 @@ const SECRET_PATH = '/etc/ipam/cluster.secret'
 type BashResult = { readonly exitCode: number; readonly printed: string; readonly errors: string }
 
 t.test('the manual names every command of the program, and no other', async t => {
-  const usage =
-    plainBlocks('docs/use/command-line.md').find(block => block.startsWith('ipam serve')) ?? ''
-  const documented = [...usage.matchAll(/\bipam ([a-z]+)/g)].map(([, command]) => command)
+  const page = readFileSync(join(projectRoot(), 'docs/use/command-line.md'), 'utf8')
+  const table = page.split('\n\n').find(part => part.startsWith('| for | commands')) ?? ''
+  const documented = [...table.matchAll(/`([a-z]+)[a-z-]*`/g)].map(([, command]) => command)
   const { printed } = await runBash(`${DEFINE_IPAM}; ipam --help`)
   const [, list = ''] = /^Commands:\n((?: {2}.*\n)+)/m.exec(printed) ?? []
   const known = [...list.matchAll(/^ {2}([a-z]+)/gm)].map(([, command]) => command)

@@ -1,16 +1,15 @@
-// Runs the commands of the tutorial and the README as written, and compares what they print with the answers shown.
+// Runs the commands of the tutorial, the README and the planning page as written, and compares what they print with the answers shown.
 import { join } from 'node:path'
-import t from 'tap'
+import t, { type Test } from 'tap'
 import { Daemon, freePorts, projectRoot } from '../support/processes.js'
 import { killOnTeardown, temporaryDirectory } from './cluster-of-three.js'
-import { type Example, examples } from './doc-code-blocks.js'
+import { examples } from './doc-code-blocks.js'
 import { isPortInUse, NpmProgram } from './npm-program.js'
+import { DEFINE_IPAM } from './pasted-line.js'
 import { until } from './until.js'
 import { runBash } from './workflow.js'
 
 const TUTORIAL_PORT = 8081
-/** How long `ipam watch` may take to print the lines shown. */
-const WATCH_SECONDS_MAX = 120
 
 t.test('the tutorial gives the answers it shows', async t => {
   const port = await firstOfThreeFreePorts()
@@ -25,7 +24,7 @@ t.test('the tutorial gives the answers it shows', async t => {
   t.match(withoutChance(cluster.printed), withoutChance(localize(start.answer)), start.commands)
 
   for (const step of steps) {
-    const commands = endingLikeCtrlC(step).replace('LEADER_PID', leaderPid(cluster.printed))
+    const commands = step.commands.replace('LEADER_PID', leaderPid(cluster.printed))
     const { printed } = await runBash(`exec 2>&1\n${localize(setup.commands)}${commands}`, {
       directory: projectRoot(),
     })
@@ -35,7 +34,10 @@ t.test('the tutorial gives the answers it shows', async t => {
   await cluster.interrupt()
 })
 
-t.test("the README's examples give the answers it shows", async t => {
+for (const page of ['README.md', 'docs/use/planning.md'])
+  t.test(`the examples of ${page} give the answers it shows`, t => checkExamples(t, page))
+
+async function checkExamples(t: Test, page: string): Promise<void> {
   const directory = temporaryDirectory(t)
   const [port] = await freePorts(1)
   const url = `http://127.0.0.1:${port}`
@@ -47,39 +49,26 @@ t.test("the README's examples give the answers it shows", async t => {
   killOnTeardown(t, [daemon])
   daemon.start()
   await daemon.ready()
-  const answered = examples('README.md').filter(({ answer }) => answer !== '')
+  const answered = examples(page).filter(({ answer }) => answer !== '')
   t.ok(answered.length > 0, 'it shows answers')
   for (const { commands, answer } of answered) {
-    const script = `export IPAM_SERVER=${url}\n${commands.replaceAll('http://localhost:8080', url)}`
+    const script = `${DEFINE_IPAM}; export IPAM_SERVER=${url}\n${commands.replaceAll('http://localhost:8080', url)}`
     const { printed } = await runBash(script, { directory: projectRoot() })
     // The README wraps long lines of JSON, and indents the rest.
     const unbroken = (text: string): string => withoutChance(text).replaceAll('\n ', '')
     t.equal(unbroken(printed), unbroken(answer), commands)
   }
-})
+}
 
 /** Removes what differs from run to run: warnings, times, revisions, process ids, the password and the leader. */
 function withoutChance(text: string): string {
   return text
     .replace(/^\{"level":"warn".*\n/gm, '')
-    .replace(/\d{4}-\d\d-\d\dT[\d:]{8}Z/g, 'TIME')
-    .replace(/(^TIME +|"revision":|process )\d+/gm, '$1N')
+    .replace(/\d{4}-\d\d-\d\d[T ][\d:]{8}(Z| \S+)/g, 'TIME')
+    .replace(/("revision":|process )\d+|^\d+(?= +TIME)/gm, '$1N')
     .replace(/password \S+/, 'password')
     .replace(/node \d leads/, 'a node leads')
     .replace(/ +/g, ' ')
-}
-
-/** A watch never ends by itself: this interrupts it once it has printed as many lines as its answer has. */
-function endingLikeCtrlC({ commands, answer }: Example): string {
-  if (!commands.startsWith('ipam watch')) return commands
-  const lineCount = answer.split('\n').length - 1
-  return [
-    // Job control gives the pipeline a process group. Without a terminal, grep would hold its lines back.
-    'set -m; grep() { command grep --line-buffered "$@"; }',
-    `coproc { ${commands} }`,
-    `timeout --foreground ${WATCH_SECONDS_MAX} head -n ${lineCount} <&"$COPROC"`,
-    'exec 2>/dev/null; kill -INT -- "-$COPROC_PID"',
-  ].join('\n')
 }
 
 /** The process id of the node that `npm run cluster` announced last as the leader. */
