@@ -20,6 +20,12 @@ export function readinessChecks(dependencies: ReadinessDependencies): ReadinessC
   const { raft, store, clock, unavailableReason } = dependencies
   /** When a leader (possibly this node) was last known. Initially the startup time. */
   let leaderKnownAtMs = clock.monotonicMs()
+  // A leader hears no leader, and nobody may have asked for a long time when it steps down.
+  let leads = raft.status().role === 'leader'
+  raft.onStatus(({ role }) => {
+    if (leads) leaderKnownAtMs = clock.monotonicMs()
+    leads = role === 'leader'
+  })
   /** Whether this node has caught up with the leader's commit index at least once since startup. */
   let caughtUp = false
   return [

@@ -24,7 +24,7 @@ t.test('a node without a copy of the state says so, rather than how far behind i
   const status = { leaderId: 1, leaderHeardMs: 5, leaderCommit: 1_000_002_715, diskStalled: false }
   let appliedIndex = 0
   const checks = readinessChecks({
-    raft: { status: () => status } as never,
+    raft: { status: () => status, onStatus: () => undefined } as never,
     store: { appliedIndex: () => appliedIndex, reads: { changesBefore: () => [] } } as never,
     clock: { monotonicMs: () => 0 } as never,
     unavailableReason: () => null,
@@ -47,7 +47,7 @@ t.test('a node is ready only after it has heard a leader, however often it is as
   }
   let nowMs = 0
   const checks = readinessChecks({
-    raft: { status: () => status } as never,
+    raft: { status: () => status, onStatus: () => undefined } as never,
     store: { appliedIndex: () => 40, reads: { changesBefore: () => [] } } as never,
     clock: { monotonicMs: () => nowMs } as never,
     unavailableReason: () => null,
@@ -60,4 +60,28 @@ t.test('a node is ready only after it has heard a leader, however often it is as
   t.equal(firstFailure(), undefined)
   Object.assign(status, { leaderId: 0, leaderHeardMs: 2_000 })
   t.equal(firstFailure(), undefined, 'an election does not take it out of the balancer')
+})
+
+t.test('a former leader counts from when it stepped down, not from the last check', async t => {
+  const status = { role: 'leader', leaderId: 1, leaderHeardMs: 0, leaderCommit: 0, missing: null }
+  const listeners: ((status: object) => void)[] = []
+  let nowMs = 0
+  const checks = readinessChecks({
+    raft: { status: () => status, onStatus: listeners.push.bind(listeners) } as never,
+    store: { appliedIndex: () => 40, reads: { changesBefore: () => [] } } as never,
+    clock: { monotonicMs: () => nowMs } as never,
+    unavailableReason: () => null,
+  })
+  const failures = () => checks.flatMap(({ check }) => check() ?? [])
+  const become = (role: string) => {
+    Object.assign(status, { role, leaderId: 0, leaderHeardMs: null })
+    for (const listener of listeners) listener(status)
+  }
+  t.same(failures(), [])
+  nowMs = 3_600_000
+  become('follower')
+  t.same(failures(), [], 'an election does not take it out of the balancer')
+  nowMs += 12_000
+  become('pre-candidate')
+  t.same(failures(), ['no leader for 12 s'])
 })
