@@ -93,6 +93,7 @@ export class MemberFactsExchange {
       isStateDamaged = false,
       foreignNodes = null,
       signIn = null,
+      hasDiverged = false,
     } = await this.#readLocalFacts()
     const body = [
       clock.wallMs(),
@@ -104,6 +105,7 @@ export class MemberFactsExchange {
       isStateDamaged,
       foreignNodes,
       signIn,
+      hasDiverged,
     ]
     raft.sendApplication(from, packr.pack([FACTS_RESPONSE, sessionStart, id, body]))
   }
@@ -121,6 +123,7 @@ export class MemberFactsExchange {
       isStateDamaged,
       foreignNodes,
       signIn,
+      hasDiverged,
     ] = body as unknown[]
     if (!isCount(wallMs)) return
     // Assume the peer read its clock halfway through the round trip.
@@ -134,6 +137,7 @@ export class MemberFactsExchange {
       ...(isStateDamaged === true && { isStateDamaged }),
       ...(isListOf(foreignNodes, isForeignNode) && { foreignNodes }),
       ...(isListOf(signIn, isTextPair) && { signIn }),
+      ...(hasDiverged === true && { hasDiverged }),
       clockAheadMs: Math.round(wallMs - halfwayMs),
     })
     if (request.awaitedNodes.size === 0) request.result.resolve(request.facts)

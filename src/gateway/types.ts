@@ -114,6 +114,8 @@ export type MachineFacts = {
   readonly certificateEndMs?: number
   /** The node has checked its own state, and found damage. */
   readonly isStateDamaged?: true
+  /** Its state differs from the majority's, so it serves nothing. Earlier releases do not say. */
+  readonly hasDiverged?: true
   /** Those that it has met in the last seconds. Earlier releases do not say. */
   readonly foreignNodes?: readonly ForeignNode[]
   /** The options that decide who gets in, each with its value or a digest of it. Earlier releases do not say. */

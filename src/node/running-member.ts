@@ -151,11 +151,18 @@ function createGateway(opened: NodeResources, driver: RaftDriver, selfCheck: Sel
     machine: async () => ({
       ...(await machineFacts(config.dataDirectory, opened.certificates.endMs())),
       ...(selfCheck.isDamaged() && { isStateDamaged: true }),
+      ...(hasStateDiverged(opened) && { hasDiverged: true }),
       foreignNodes: opened.joining.foreignNodes(),
       signIn,
     }),
     versionLimit: () => versionLimitOf(opened, driver),
   })
+}
+
+/** A mark with a `why` is a conflict of histories, which Raft reports. */
+function hasStateDiverged({ nodeLog }: NodeResources): boolean {
+  const { diverged } = nodeLog.directory.identity
+  return diverged !== undefined && diverged.why === undefined
 }
 
 /** Highest command version that every member is known to support. */

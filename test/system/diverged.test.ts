@@ -62,6 +62,11 @@ t.test(
       t.equal((await call(url, '/readyz')).status, 200)
       await allocate(url, { network_id: network.id })
     }
+    const status = await until('the status needs attention', async () => {
+      const answer = await runIpam('cluster', 'status', '--check', '--server', leader.url)
+      return answer.text.includes('serves nothing') && answer
+    })
+    t.match(status, { code: 1, text: /Node \d serves nothing.*state differs.*Replace it/ })
     await divergedNode.end('SIGTERM')
     divergedNode.start()
     t.equal(await divergedNode.exited(), 1)

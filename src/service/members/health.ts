@@ -217,6 +217,10 @@ function signInTrouble(reports: readonly MemberReport[]): Attention[] {
 }
 
 function damageTrouble({ nodeId, facts }: MemberReport): Attention[] {
+  if (facts?.hasDiverged) {
+    const message = `Node ${nodeId} serves nothing and cannot lead, as its state differs from the majority's. Replace it: see docs/operate/troubleshooting.md#a-node-takes-itself-out`
+    return [{ code: 'damaged', nodeId, message }]
+  }
   if (!facts?.isStateDamaged) return []
   const message = `The data of node ${nodeId} is damaged: acknowledged writes may be missing, and their addresses be handed out again. Its log has the findings; the cure is under "Is a node damaged?" in docs/operate/upgrade.md.`
   return [{ code: 'damaged', nodeId, message }]
