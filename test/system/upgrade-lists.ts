@@ -49,6 +49,15 @@ export async function readLists(site: Site, paths: readonly string[]): Promise<L
   return lists
 }
 
+/** The paths of the lists without rows, whose comparison shows little. */
+export function emptyLists(lists: Lists): string[] {
+  return Object.keys(lists).filter(path => {
+    const answer = lists[path]
+    const arrays = [answer, ...Object.values(answer ?? {})].filter(Array.isArray)
+    return arrays.length > 0 && arrays.every(rows => rows.length === 0)
+  })
+}
+
 /** The answer, without the node's own address in its links. */
 async function read<T>({ url, token }: Site, path: string): Promise<T> {
   // 503 while the node builds its search index.

@@ -16,8 +16,10 @@ import { runIpam } from './run-ipam.js'
 import { adjustableClock } from './shifted-clock.js'
 import { signIn } from './signed-in.js'
 import { until } from './until.js'
+import { differencesAfterRestore, fillFeatures } from './upgrade-features.js'
 import {
   differences,
+  emptyLists,
   type History,
   historyDifferences,
   type Lists,
@@ -42,6 +44,8 @@ const HOUR_MS = 3_600_000
 const YEAR_MS = 365 * 24 * HOUR_MS
 const TOLERANCE_MS = 10 * 60_000
 const CLIENTS = 6
+/** Before the first node is replaced, and after each. */
+const WRITES_PER_STAGE = 500
 const ADMIN = { username: 'admin', password: 'a password for tests' }
 /** The writers have a VRF of their own, which the totals of `/api` and `/ipam` do not count. */
 const WRITERS_PREFIX = '172.'
@@ -140,7 +144,8 @@ t.test('three nodes are upgraded one by one while clients write', { skip }, asyn
     restored.start()
     await restored.ready()
     const there = { url: restored.url, token: site.token }
-    t.same(differences(older.lists, await readLists(there, older.paths)), [], 'the same lists')
+    const lists = await readLists(there, older.paths)
+    t.same(differencesAfterRestore(older.lists, lists), [], 'the same lists')
     t.same(historyDifferences(older.history, await readHistory(there, LAST_OLD_CIDR)), [])
     await write(there, '/api/v1/effects', { enabled: true })
     await checkImports(t, there, older)
@@ -163,6 +168,7 @@ async function prepareOlder(site: Site): Promise<Older> {
   const { id } = await write(site, '/api/v1/networks', network)
   const lease = await allocate(url, { network_id: id, ttl_hours: 5 })
   const paths = await listPathsOf(url)
+  if (paths.includes('/api/v1/zones')) paths.push(...(await fillFeatures(site)))
   const imports = paths.includes('/api/v1/imports') ? await prepareImports(site) : null
   if (imports) paths.push(...Object.values(imports).map(each => `/api/v1/imports/${each}/rows`))
   await createNetwork(url, LAST_OLD_CIDR)
@@ -187,11 +193,13 @@ async function upgradeUnderWriters(
   const urls = daemons.map(({ url }) => url)
   const writers = startWriters({ urls, networkId, clients: CLIENTS })
   t.teardown(() => writers.stop())
+  await writers.waitForMore(WRITES_PER_STAGE)
   for (const [at, daemon] of daemons.entries()) {
     await daemon.end('SIGTERM')
     upgraded[at]?.start()
     await upgraded[at]?.ready()
     t.match((await call(urls[0] as string, '/api/v1/cluster/status')).status, 200)
+    await writers.waitForMore(WRITES_PER_STAGE)
     if (at > 0 || !imports) continue
     mixedImport = await previewImport(site.url, `${WRITERS_PREFIX}32.0`, 'writers')
     t.match(await runImport(site, mixedImport, 'apply'), { state: 'applied' })
@@ -204,6 +212,8 @@ async function upgradeUnderWriters(
   )
   const acknowledged = reports.flatMap(({ allocations }) => allocations)
   t.comment(`${acknowledged.length} writes were acknowledged during the upgrade`)
+  const retries = reports.reduce((sum, report) => sum + report.retries, 0)
+  t.comment(`${retries} requests were repeated on another node`)
   await checkNothingLost(t, urls, acknowledged)
   return mixedImport
 }
@@ -231,6 +241,7 @@ async function checkSameLists(
     t.same(historyDifferences(first, history), [], 'is that of the first node')
   }
   t.comment(`${older.paths.length} lists and ${older.history.audit.length} changes were compared`)
+  t.comment(`empty lists: ${emptyLists(older.lists).join(' ')}`)
 }
 
 /** What the older version applied is undone, and what it previewed is applied and undone. */

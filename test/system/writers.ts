@@ -6,8 +6,11 @@ import {
   type ClientReport,
 } from './allocating-client.js'
 import { listAllocations, stateHashes } from './cluster-queries.js'
+import { until } from './until.js'
 
 export type Writers = {
+  /** Waits until so many further writes are acknowledged. */
+  waitForMore(writes: number): Promise<void>
   /** Waits for the requests in flight. @returns one report per client */
   stop(): Promise<readonly ClientReport[]>
 }
@@ -19,10 +22,21 @@ export function startWriters(options: {
 }): Writers {
   const { urls, networkId, clients } = options
   const controller = new AbortController()
+  let acknowledged = 0
+  const onAllocated = () => acknowledged++
   const running = Array.from({ length: clients }, (_, position) =>
-    allocateUntil(controller.signal, { urls, first: position % urls.length, networkId }),
+    allocateUntil(controller.signal, {
+      urls,
+      first: position % urls.length,
+      networkId,
+      onAllocated,
+    }),
   )
   return {
+    async waitForMore(writes) {
+      const goal = acknowledged + writes
+      await until(`${writes} more writes are acknowledged`, async () => acknowledged >= goal)
+    },
     stop() {
       controller.abort()
       return Promise.all(running)

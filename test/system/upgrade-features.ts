@@ -1,0 +1,92 @@
+// Fills a cluster of release 1.1 or later with what 1.0 lacks: zones, DHCP, teams, holders and the like.
+import { createScope } from '../dhcp/scopes.js'
+import { differences, type Lists, withoutRows } from './upgrade-lists.js'
+import { type Site, write } from './upgrade-plan.js'
+
+const CIDR = '192.168.5.0/24'
+const ZONE = '/api/v1/zones/lab.example'
+
+/** @returns the paths that show what was added */
+export async function fillFeatures(site: Site): Promise<string[]> {
+  const id = await createScope(
+    site.url,
+    { cidr: CIDR, gateway: '192.168.5.1', first: '192.168.5.100', last: '192.168.5.199' },
+    { lease_time: 7200, dns_servers: ['192.168.5.53'], domain: 'lab.example' },
+  )
+  await addZone(site)
+  await addHolders(site, id)
+  await addAccess(site)
+  await addNetBoxObjects(site)
+  const sighting = { ip: '192.168.5.240', mac_address: '52:54:00:05:00:02', source: 'neighbor' }
+  await write(site, '/api/v1/sightings', { sightings: [sighting], scanned: [CIDR] })
+  await addSubscriptions(site)
+  const ofNetwork = ['dhcp', 'sightings', 'address-list', 'address-counts', 'free-blocks']
+  return [
+    ...ofNetwork.map(list => `/api/v1/networks/${id}/${list}`),
+    `${ZONE}/records`,
+    `${ZONE}/names`,
+    ...netBoxLists.map(list => `/api/${list}/`),
+    `/api/ipam/ip-addresses/?parent=${CIDR}`,
+  ]
+}
+
+const CHANGED_BY_RESTORE =
+  /zones \d+ serial:|ranges \d+ next_ip:|dhcp.* unsure\w*:|alerts pagination total:/
+
+/** Leaves out what a restore must change: serials rise, and the DHCP scope is unsure, with an alert and a closed range. */
+export function differencesAfterRestore(before: Lists, after: Lists): string[] {
+  const lists = Object.entries(after).map(([path, list]) => [
+    path,
+    path.endsWith('/alerts') ? withoutRows(list, CIDR) : list,
+  ])
+  return differences(before, Object.fromEntries(lists)).filter(
+    each => !CHANGED_BY_RESTORE.test(each),
+  )
+}
+
+async function addZone(site: Site): Promise<void> {
+  await write(site, '/api/v1/zones', { name: 'lab.example', networks: [CIDR] })
+  await write(site, `${ZONE}/records`, { name: 'www', type: 'CNAME', data: 'printer' })
+  await write(site, `${ZONE}/records`, { name: 'note', type: 'TXT', data: 'third floor' })
+}
+
+/** Of a static address, a shared one, a number and a network. */
+async function addHolders(site: Site, network_id: string): Promise<void> {
+  const printer = { hostname: 'printer', mac_address: '52:54:00:05:00:01', holder: 'lab/printer' }
+  await write(site, '/api/v1/allocations', { network_id, ...printer })
+  const shared = { network_id, ip: '192.168.5.10', shared: true }
+  for (const holder of ['lab/a', 'lab/b'])
+    await write(site, '/api/v1/allocations', { ...shared, holder })
+  await write(site, '/api/v1/number-pools/vlans/allocate', { name: 'lab', holder: 'lab/vlan' })
+  const { id: parent } = await write(site, '/api/v1/networks', { cidr: '192.168.6.0/24' })
+  await write(site, '/api/v1/networks', { parent, prefix_length: 26, holder: 'lab/network' })
+}
+
+async function addAccess(site: Site): Promise<void> {
+  const scope = { vrf: 'default', cidr: CIDR }
+  await write(site, '/api/v1/service-accounts', { name: 'pipeline' })
+  await write(site, '/api/v1/teams', { name: 'lab', users: ['anna'], groups: ['lab-admins'] })
+  await write(site, '/api/v1/grants', { team: 'lab', scope, level: 'allocate', addresses_max: 20 })
+  const zone = { zone: 'lab.example' }
+  await write(site, '/api/v1/grants', { user: 'pipeline', scope: zone, level: 'manage' })
+}
+
+/** Nothing in the test matches them, so nothing is sent. */
+async function addSubscriptions(site: Site): Promise<void> {
+  // By name, as a node's own URL is cut out of its lists before they are compared.
+  const url = `http://localhost:${new URL(site.url).port}/hook`
+  await write(site, '/api/v1/webhooks', { url, cidr: '198.51.100.0/24' })
+  await write(site, '/ipam/webhooks', { webhook_url: url, events: ['region.created'] })
+  const conditions = { utilization_threshold: 90, resource_type: 'region' }
+  await write(site, '/ipam/notifications/rules', { rule_name: 'Nearly full', conditions })
+}
+
+const netBoxCatalogues = ['tenancy/tenants', 'dcim/sites', 'ipam/roles', 'ipam/rirs']
+const netBoxLists = [...netBoxCatalogues, 'ipam/ip-ranges', 'ipam/vlans', 'ipam/route-targets']
+
+async function addNetBoxObjects(site: Site): Promise<void> {
+  for (const list of netBoxCatalogues)
+    await write(site, `/api/${list}/`, { name: 'Lab', slug: 'lab' })
+  // Outside every network.
+  await write(site, '/api/ipam/ip-addresses/', { address: '192.0.2.7/24' })
+}
