@@ -122,7 +122,7 @@ t.test('teams and grants in the web console', { skip: noBrowser }, async t => {
     await button(page, 'Create').click()
     await page.getByRole('link', { name: 'Tokens of pipeline' }).click()
     await button(page, 'New token').click()
-    await page.getByLabel('Scope').selectOption({ label: 'VRF default' })
+    await page.getByLabel('Part of the plan').selectOption({ label: 'VRF default' })
     await page.getByLabel('Only within').fill('10.2.0.0/16')
     await page.keyboard.press('Enter')
     await page.getByRole('cell', { name: 'Allocate: 10.2.0.0/16' }).waitFor()

@@ -72,7 +72,10 @@ t.test('the DHCP page', { skip: noBrowser || needsLab('busybox').skip }, async t
     await row(page, '10.9.0.0/24')
       .getByText(/Not served\. No node has .* no relay there/)
       .waitFor()
-    t.equal(await headline(page).textContent(), 'One DHCP scope is full. One scope is not served.')
+    t.equal(
+      await headline(page).textContent(),
+      'One DHCP scope is full. One DHCP scope is not served.',
+    )
     t.match(
       await page.locator('tbody tr').first().textContent(),
       /^10\.1\.0\.0\/24Full1 of 1 leased/,

@@ -137,7 +137,7 @@ t.test('DNS in the console', { skip: noBrowser }, async t => {
     await world.post('api/v1/zones', { name: 'other.example' })
     await world.post('api/v1/grants', { user: 'ben', level: 'manage', scope: { vrf: 'default' } })
     await visit('settings/grants/new?user=anna')
-    await page.getByLabel('Scope').selectOption({ label: 'Zone lab.example' })
+    await page.getByLabel('Part of the plan').selectOption({ label: 'Zone lab.example' })
     await button(page, 'Grant').click()
     await page.getByText('anna has access to Zone lab.example.').waitFor()
 

@@ -49,3 +49,12 @@ t.test('no text is missing in any language', async t => {
     }
   }
 })
+
+t.test('in English a scope is always a DHCP scope, and a member is the role', async t => {
+  const keysWith = (word: RegExp): string[] =>
+    Object.entries(textsOf('en.json'))
+      .filter(([, text]) => formsOf(text).some(form => word.test(form.replace(/\{\w+\}/g, ''))))
+      .map(([key]) => key)
+  t.strictSame(keysWith(/(?<!DHCP )\bscopes?\b/i), [])
+  t.strictSame(keysWith(/\bmembers?\b/i), ['roleMember'])
+})

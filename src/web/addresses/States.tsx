@@ -10,7 +10,7 @@ export const stateNames: { readonly [state in AddressState]: TextKey } = {
   lease: 'dhcpLease',
   conflict: 'conflict',
   reserved: 'reserved',
-  block: 'block',
+  block: 'runOrBlock',
   held: 'held',
   gateway: 'gateway',
   edge: 'notUsable',

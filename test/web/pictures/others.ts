@@ -94,6 +94,8 @@ const screenshotsFor = ({
   { name: 'cluster-add', path: 'cluster/add' },
   { name: 'users', path: 'settings/users' },
   { name: 'user', path: 'settings/users/3' },
+  { name: 'grant-new', path: 'settings/grants/new' },
+  { name: 'dhcp', path: 'dhcp' },
   { name: 'tokens', path: 'settings/tokens' },
   {
     name: 'token-new',
