@@ -222,7 +222,7 @@ export class StateComparison {
     log.error(
       { index, hashes, diverged },
       diverged.length > 0
-        ? 'states differ at the same index: nodes that differ from the majority stop serving; replace them (ipam cluster replace)'
+        ? 'states differ at the same index: nodes that differ from the majority stop serving; replace them (docs/operate/cluster.md#a-node-is-lost)'
         : 'states differ at the same index or are damaged, and no node was stopped: stop the nodes one by one, run ipam check on each, and replace those that fail it; if all do, see docs/operate/upgrade.md',
     )
   }
@@ -235,7 +235,10 @@ export class StateComparison {
     if (!diverged.includes(nodeId) || this.#diverged) return
     this.#diverged = true
     if (from !== nodeId) metrics.mismatch()
-    log.error({ index }, `${divergedReason(index)}; replace this node: ipam cluster replace`)
+    log.error(
+      { index },
+      `${divergedReason(index)}; replace this node: see docs/operate/cluster.md#a-node-is-lost`,
+    )
     onDiverged(index)
   }
 }

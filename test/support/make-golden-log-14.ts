@@ -37,4 +37,4 @@ function record(): readonly ApplyEntry[] {
   return script.entries
 }
 
-await writeGoldenFixture(14, record, { isReleased: false })
+await writeGoldenFixture(14, record)
