@@ -160,7 +160,8 @@ export class Listener {
     const server = tls === null ? createServer(http) : this.#createTlsServer(http, tls)
     server.timeout = options.socketIdleTimeoutMs
     server.maxConnections = options.connectionsMax
-    server.maxHeadersCount = options.headersMax
+    // One more, so that the dispatcher sees that there are too many: Node 24 drops all beyond this count.
+    server.maxHeadersCount = options.headersMax + 1
     const handle: Handler = (request, response, prepare) => {
       if (this.#joiningName?.forbids(request))
         refuseUnrouted(onlyJoining(), response, this.dependencies.nodeHeaders())

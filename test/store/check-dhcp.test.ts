@@ -1,13 +1,16 @@
 // `ipam check`, backup and restore with DHCP scopes and leases.
-import Database from 'better-sqlite3'
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import t from 'tap'
 import { COMMAND_VERSION } from '../../src/ledger/index.js'
+import { openDatabase } from '../../src/store/open.js'
 import { lease, setScope } from '../ledger/dhcp-scopes.js'
 import { range } from '../ledger/range-commands.js'
 import { checkEnd } from '../ledger/walk/end-checks.js'
 import { Episode } from '../ledger/walk/episode.js'
 import { GENESIS, network, START_MS } from '../ledger/world.js'
 import { checkDatabaseBytes } from '../sim/watch/state-check.js'
+import { temporaryDirectory } from '../system/cluster-of-three.js'
 
 /** A lease that was renewed twice. */
 async function served(): Promise<Episode> {
@@ -42,7 +45,10 @@ t.test('damage is found', async t => {
   t.teardown(() => episode.close())
   const image = episode.finish()
   for (const [sql, finding] of Object.entries(damages)) {
-    const db = new Database(Buffer.from(image)).exec(sql)
+    const path = join(temporaryDirectory(t), 'state.db')
+    writeFileSync(path, image)
+    const db = openDatabase(path, { mode: 'write', cacheBytes: 1 << 20 })
+    db.exec(`PRAGMA journal_mode = DELETE; ${sql}`)
     t.match(checkDatabaseBytes(db.serialize()).join('\n'), finding, sql)
     db.close()
   }
