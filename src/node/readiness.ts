@@ -20,7 +20,7 @@ export function readinessChecks(dependencies: ReadinessDependencies): ReadinessC
   const { raft, store, clock, unavailableReason } = dependencies
   /** When a leader (possibly this node) was last known. Initially the startup time. */
   let leaderKnownAtMs = clock.monotonicMs()
-  // A leader hears no leader, and nobody may have asked for a long time when it steps down.
+  // A former leader's wait starts when it steps down, not at the last request to /readyz.
   let leads = raft.status().role === 'leader'
   raft.onStatus(({ role }) => {
     if (leads) leaderKnownAtMs = clock.monotonicMs()

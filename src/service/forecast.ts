@@ -1,4 +1,4 @@
-// Forecasts exhaustion by extrapolating past usage. See docs/use/planning.md.
+// Forecasts exhaustion by extrapolating past usage. See docs/design/search.md#forecast.
 import { linearRegression } from 'simple-statistics'
 import type { Access } from './access.js'
 
