@@ -2,8 +2,7 @@
 // Times out slow and idle clients; shutdown lets in-flight requests finish.
 import { createServer, type ServerOptions, type ServerResponse } from 'node:http'
 import { createServer as createTlsServer } from 'node:https'
-import { type AddressInfo, Server as NetServer, type Socket } from 'node:net'
-import { constants, getPriority, setPriority } from 'node:os'
+import type { AddressInfo, Socket } from 'node:net'
 import { type TLSSocket, Server as TlsServer } from 'node:tls'
 import { type Call, RoutedRequest } from './call.js'
 import { JoiningName, onlyJoining } from './joining-name.js'
@@ -11,6 +10,7 @@ import { refuseUnparsed, refuseUnrouted } from './malformed-request.js'
 import type { HttpMetrics } from './metrics.js'
 import type { HttpOptions, HttpTls, ListenAddress } from './options.js'
 import type { ListenDependencies } from './ports.js'
+import { stopListening } from './stop-listening.js'
 import { type ApiServer, createUpgrader } from './upgrade.js'
 
 /** How often to check for slow connections. */
@@ -19,11 +19,6 @@ const CONNECTION_CHECK_MS = 1000
 const SWEEP_MS = 50
 /** During shutdown: how long a connection has to send its first request. */
 const FIRST_REQUEST_GRACE_MS = 500
-/** During shutdown: an event loop turn shorter than this counts as quiet. See `#closeBetweenConnections`. */
-const QUIET_TURN_MS = 0.5
-/** How long to wait for a quiet turn before closing anyway, which may reset some connections. */
-const QUIET_WAIT_MAX_MS = 3000
-const RETRY_PAUSE_MS = 1
 
 /** Answers a request. `prepare` may add to the call before it is routed. */
 export type Handler = (
@@ -44,8 +39,8 @@ export class Listener {
   readonly #sockets = new Set<Socket>()
   readonly #servers: readonly ApiServer[]
   #closing: readonly Promise<void>[] = []
-  /** Connections accepted since the start. */
-  #acceptedCount = 0
+  /** When a connection last opened or closed. */
+  #lastChangeMs = 0
   /** TLS connections that have not sent a request yet. */
   readonly #unusedTlsSockets = new Set<Socket>()
   readonly #joiningName: JoiningName | null
@@ -79,10 +74,14 @@ export class Listener {
   /** Stops accepting connections. Requests that arrive while this runs are queued, and served when it is done. */
   async stopAccepting(): Promise<void> {
     this.draining = true
+    const { clock } = this.dependencies
     const { handler } = this
     const held: Parameters<Handler>[] = []
     this.handler = (...args) => held.push(args)
-    await this.#closeBetweenConnections()
+    this.#closing = this.#servers.map(server => new Promise(done => server.once('close', done)))
+    await stopListening(this.#servers, { clock, lastChangeMs: () => this.#lastChangeMs })
+    // Ends the idle connections, and the timer that checks for slow ones.
+    for (const server of this.#servers) server.close()
     this.handler = handler
     for (const args of held) handler(...args)
   }
@@ -110,34 +109,6 @@ export class Listener {
     cancelTimeout()
     cancelDestroyUnused()
     stopSweeping()
-  }
-
-  /**
-   * Closes the listening sockets right after the accept queue was seen empty, as connections still queued get reset.
-   * Node accepts one connection per event loop turn, so a short turn without a new one means the queue is empty.
-   */
-  #closeBetweenConnections(): Promise<void> {
-    const { clock } = this.dependencies
-    const deadlineMs = clock.monotonicMs() + QUIET_WAIT_MAX_MS
-    const resetPriority = raisePriority()
-    return new Promise(resolve => {
-      const attempt = () => {
-        const turnStartMs = clock.monotonicMs()
-        const acceptedBefore = this.#acceptedCount
-        setImmediate(() => {
-          const nowMs = clock.monotonicMs()
-          const isQuietTurn = nowMs - turnStartMs < QUIET_TURN_MS
-          if ((isQuietTurn && acceptedBefore === this.#acceptedCount) || nowMs >= deadlineMs) {
-            this.#closing = this.#servers.map(closeServer)
-            resetPriority()
-            resolve()
-          } else if (isQuietTurn) attempt()
-          // A process that has just slept is less likely to be preempted.
-          else clock.after(RETRY_PAUSE_MS, attempt)
-        })
-      }
-      setImmediate(attempt)
-    })
   }
 
   #createServer(): ApiServer {
@@ -208,11 +179,13 @@ export class Listener {
 
   #track(socket: Socket): void {
     if (this.#sockets.has(socket)) return
-    const { connections } = this.dependencies.metrics
-    this.#acceptedCount++
+    const { clock, metrics } = this.dependencies
+    const { connections } = metrics
+    this.#lastChangeMs = clock.monotonicMs()
     this.#sockets.add(socket)
     connections.set(this.#sockets.size)
     socket.once('close', () => {
+      this.#lastChangeMs = clock.monotonicMs()
       this.#sockets.delete(socket)
       connections.set(this.#sockets.size)
     })
@@ -256,25 +229,5 @@ function listenOn(server: ApiServer, { host, port }: ListenAddress) {
       server.off('error', reject)
       resolve(server.address() as AddressInfo)
     })
-  })
-}
-
-/** Raises the process priority to avoid preemption, if permitted (root). @returns a function that restores it */
-function raisePriority(): () => void {
-  const before = getPriority()
-  try {
-    setPriority(constants.priority.PRIORITY_HIGHEST)
-  } catch {
-    return () => undefined
-  }
-  return () => setPriority(before)
-}
-
-function closeServer(server: ApiServer): Promise<void> {
-  return new Promise(resolve => {
-    // Close the listening socket first: http.Server.close() ends idle connections before doing so, and clients that
-    // connect in between are reset. An error only means that the server never listened.
-    NetServer.prototype.close.call(server, () => resolve())
-    server.close()
   })
 }
