@@ -1,12 +1,12 @@
-// Closes the listening sockets at a moment when no client is connecting. The kernel resets every connection that it
-// has begun and we have not accepted, and Node cannot tell it to begin no more. So a reset can only be made rare.
+// Closes the listening sockets when no client is connecting. On close, the kernel resets connections that are not
+// accepted yet. Node cannot block new ones first, so this makes resets rare, not impossible.
 import { Server } from 'node:net'
 import { constants, getPriority, setPriority } from 'node:os'
 import type { ServiceClock } from '../service/index.js'
 
 /** A lull is this long without a connection that opens or closes. */
 const LULL_MS = 50
-/** Requests are held meanwhile, and many independent clients never leave a lull. */
+/** Short, because requests are held meanwhile and a lull may never come. */
 const LULL_WAIT_MAX_MS = 300
 /** An event loop turn is quiet if it is shorter than this, and no connection opens or closes in it. */
 const QUIET_TURN_MS = 0.05
@@ -28,7 +28,7 @@ export type Traffic = {
 export async function stopListening(servers: readonly Server[], traffic: Traffic): Promise<void> {
   await waitForLull(traffic)
   const resetPriority = raisePriority()
-  // The first call compiles the code, which takes longer than running it.
+  // Warm up on a dummy, so that compiling this code does not delay the real close.
   closeSockets([new Server()])
   await closeAfterQuietTurn(servers, traffic)
   resetPriority()
