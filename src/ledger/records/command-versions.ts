@@ -1,7 +1,7 @@
 // The command versions. A node can apply a command only if its release supports that version.
 
 /** Incremented whenever an older release would not apply some command the same way as this one. */
-export const COMMAND_VERSION = 16
+export const COMMAND_VERSION = 17
 
 /** The version that introduced requests with a principal (an authenticated caller). */
 export const PRINCIPAL_VERSION = 4
@@ -47,6 +47,9 @@ export const INVITATION_VERSION = 15
 
 /** From this version, a backup's leases are hints, a scope's servers keep theirs, and "next free" passes over both. */
 export const HINT_VERSION = 16
+
+/** From this version, an import edits every kind of entry, and brings holds, regions and the definitions of fields. */
+export const IMPORT_EDIT_VERSION = 17
 
 /** From this version, every write of the NetBox API can be a step, and the limits below apply. */
 export const WHOLE_LISTS_VERSION = 9

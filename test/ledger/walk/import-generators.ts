@@ -51,12 +51,22 @@ const stepGenerators: {
   ) => DistributedFields<Extract<ImportCommand, { type: Type }>>
 } = {
   'tag.create': officeGenerators['tag.create'],
+  'tag.update': officeGenerators['tag.update'],
+  'custom-field.create': officeGenerators['custom-field.create'],
+  'custom-field.update': officeGenerators['custom-field.update'],
   'vrf.create': addressGenerators['vrf.create'],
+  'vrf.update': addressGenerators['vrf.update'],
+  'pool.update': addressGenerators['pool.update'],
+  'region.update': addressGenerators['region.update'],
+  'reservation.update': rangeGenerators['reservation.update'],
+  'number-pool.update': numberGenerators['number-pool.update'],
+  'number.update': numberGenerators['number.update'],
   'subnet.create': draw => {
     const { name, strategy, description } = addressGenerators['pool.create'](draw)
     const extras = {
       holdHours: holdHours(draw),
       pool: { name, strategy, description },
+      region: { name, owner: null, status: draw.oneOf('Active', 'Reserved') } as const,
       ...vlanLink(draw),
     }
     return { ...addressGenerators['subnet.create'](draw), ...draw.some(extras, 0.3) }
@@ -70,7 +80,13 @@ const stepGenerators: {
   'zone.create': zoneGenerators['zone.create'],
   'zone.update': zoneGenerators['zone.update'],
   'record.create': zoneGenerators['record.create'],
-  'allocation.update': addressGenerators['allocation.update'],
+  'allocation.update': draw => {
+    const natInside = { vrf: 'default', ip: draw.ip() }
+    return {
+      ...addressGenerators['allocation.update'](draw),
+      ...draw.some({ expiresMs: draw.expiresMs(), correctsMac: true, natInside } as const, 0.25),
+    }
+  },
   'number-pool.create': numberGenerators['number-pool.create'],
   'number.allocate': numberGenerators['number.allocate'],
   'allocation.create': draw => {
@@ -121,8 +137,10 @@ function vlanLink(draw: Draw) {
 
 function claimFields(draw: Draw) {
   const expiresMs = draw.expiresMs() ?? draw.nowMs
+  if (draw.chance(0.2)) return { vrf: draw.vrf(), expiresMs, isHold: true } as const
   return {
     vrf: draw.vrf(),
+    ...draw.some({ inReservedRegion: true } as const, 0.1),
     ...draw.some({
       hostname: hostname(draw, draw.name()),
       tags: draw.tags(),

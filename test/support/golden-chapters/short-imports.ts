@@ -42,17 +42,17 @@ export function shortImports(script: GoldenScript): void {
   }
 }
 
-function create(script: GoldenScript, uid: string, steps: readonly string[]): void {
+export function create(script: GoldenScript, uid: string, steps: readonly string[]): void {
   const header = { uid, name: null, about: '{}', partCount: 1, stepCount: steps.length }
   script.run({ type: 'import.create', ...header, rows: '', steps: `[${steps.join(',')}]` })
 }
 
-function undo(script: GoldenScript, uid: string): void {
+export function undo(script: GoldenScript, uid: string): void {
   script.run({ type: 'import.undo', uid })
   finish(script, uid, 'undone')
 }
 
-function finish(script: GoldenScript, uid: string, state: 'applied' | 'undone'): void {
+export function finish(script: GoldenScript, uid: string, state: 'applied' | 'undone'): void {
   for (let at = script.import(uid); at !== null && at.state !== state; at = script.import(uid))
     script.run({ type: 'import.advance', uid, part: at.part, step: at.step })
 }

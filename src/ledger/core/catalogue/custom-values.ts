@@ -1,7 +1,7 @@
 // Validates custom field values against their definitions in the catalogue.
 
 import { builtInDetails, builtInFields, fieldRoleOf } from '../../../lib/index.js'
-import { DHCP_VERSION, MODEL_VERSION } from '../../records/command-versions.js'
+import { MODEL_VERSION } from '../../records/command-versions.js'
 import type { CustomFieldChanges, CustomFields } from '../../records/image.js'
 import { checkLine, checkText } from '../checks.js'
 import type { CommandContext } from '../command-context.js'
@@ -87,9 +87,8 @@ export function checkCustomFields(
     if (refused !== null) return refused
   }
   const isCurrent = context.version >= MODEL_VERSION
-  const isImports = (name: string) => context.version >= DHCP_VERSION && isDhcpField(name)
   const isUsers = (name: string) =>
-    definitions.has(name) || (isUserField(entityType, name) && !isImports(name))
+    definitions.has(name) || (isUserField(entityType, name) && !isDhcpField(name, context.version))
   const changed = Object.keys({ ...old, ...customFields }).filter(
     name => old[name] !== customFields[name],
   )

@@ -53,6 +53,7 @@ export function allocateAt(
   context: CommandContext,
   request: CreateAllocationCommand,
   choose: typeof chooseAddresses,
+  mayBeInReservedRegion = false,
 ): Decision {
   const { ttlMs, holder } = request
   const node = chooseNetwork(context, request)
@@ -61,7 +62,8 @@ export function allocateAt(
   if (again !== null) return again
   const reserved = reservationNamedBy(context, node, request.place)
   const command = withReservedDetails(request, reserved?.details ?? null)
-  const refused = checkTtl(ttlMs, context.timeMs) ?? checkMayAllocate(node)
+  const refused =
+    checkTtl(ttlMs, context.timeMs) ?? (mayBeInReservedRegion ? null : checkMayAllocate(node))
   if (refused !== null) return refused
   const tagList = readTags(command.tags)
   if (isFailure(tagList)) return tagList

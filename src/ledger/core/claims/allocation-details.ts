@@ -35,7 +35,7 @@ const hostRules: { readonly [Fact in keyof HostFacts]: HostRule } = {
 }
 const hostFacts = Object.keys(hostRules) as readonly (keyof HostFacts)[]
 
-const NO_HOST: HostFacts = {
+export const NO_HOST: HostFacts = {
   osType: null,
   application: null,
   costCenter: null,

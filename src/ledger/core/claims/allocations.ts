@@ -60,23 +60,25 @@ export function updateAllocation(
   return isFailure(existing) ? existing : changeAllocation(context, existing, command.set)
 }
 
-/** @param old must be live */
+/** @param old must be live @param correctsMac the MAC that is replaced does not count as a conflict */
 export function changeAllocation(
   context: CommandContext,
   old: Allocation,
   set: UpdateAllocationCommand['set'],
+  correctsMac = false,
 ): Decision {
   const tagList = readTags(set.tags ?? old.tags)
   if (isFailure(tagList)) return tagList
   const parsed = readFacts(context, set, old.details?.customFields ?? {})
   if (isFailure(parsed)) return parsed
+  const details = changedDetails(old.details, parsed.facts)
   const allocation: Allocation = {
     ...old,
     hostname: set.hostname === undefined ? old.hostname : set.hostname,
     description: set.description === undefined ? old.description : set.description,
     owner: set.owner === undefined ? old.owner : set.owner,
     tags: editedTags(context, old, tagList.tags),
-    details: changedDetails(old.details, parsed.facts),
+    details: correctsMac && details ? { ...details, formerMacs: [] } : details,
     revision: context.revision,
   }
   const { mac } = parsed.facts

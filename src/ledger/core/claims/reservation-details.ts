@@ -12,7 +12,7 @@ import { readFacts } from './allocation-details.js'
 import type { Reservation, ReservationDetails } from './reservation.js'
 import { reservationText } from './reservation-text.js'
 
-const NO_DETAILS: ReservationDetails = {
+export const NO_RESERVATION_DETAILS: ReservationDetails = {
   hostname: null,
   mac: null,
   owner: null,
@@ -29,7 +29,7 @@ export function changeReservationDetails(
   old: ReservationDetails | null,
   set: ReservationChanges = {},
 ): { readonly details: ReservationDetails | null } | Refused {
-  const before = old ?? NO_DETAILS
+  const before = old ?? NO_RESERVATION_DETAILS
   const { hostname = before.hostname, description = before.description, tags, ...others } = set
   const tagList = readTags(tags ?? before.tags)
   if (isFailure(tagList)) return tagList
@@ -41,7 +41,9 @@ export function changeReservationDetails(
     customFields = before.customFields,
   } = parsed.facts
   const details = { hostname, mac, owner, description, tags: tagList.tags, customFields }
-  return { details: changesNothing({ version: 10 }, NO_DETAILS, details) ? null : details }
+  return {
+    details: changesNothing({ version: 10 }, NO_RESERVATION_DETAILS, details) ? null : details,
+  }
 }
 
 /** In Kea and Windows a reservation with a MAC is what DHCP serves. Here that is an allocation. */

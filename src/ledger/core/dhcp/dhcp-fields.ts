@@ -1,13 +1,19 @@
 // An import never starts serving, so it keeps a network's DHCP settings as custom fields, which a take-over reads.
 // Our exports write a scope in the same form.
 
+import {
+  COMMAND_VERSION,
+  DHCP_VERSION,
+  IMPORT_EDIT_VERSION,
+} from '../../records/command-versions.js'
 import type { CustomFields } from '../../records/image.js'
 import type { DhcpScope } from './scope.js'
 
 const FIELD =
-  /^dhcp_(?:lease_time|dns_servers|domain|ntp_servers|search|routes|option_\d+|ignore_client_id|boot_(?:server|ipxe|bios|uefi|arm64))$/
+  /^dhcp_(?:lease_time|dns_servers|domain|ntp_servers|search|routes|option_\d+|ignore_client_id|ping_check|boot_(?:server|ipxe|bios|uefi|arm64))$/
 
-export const isDhcpField = (name: string): boolean => FIELD.test(name)
+export const isDhcpField = (name: string, version = COMMAND_VERSION): boolean =>
+  FIELD.test(name) && version >= (name === 'dhcp_ping_check' ? IMPORT_EDIT_VERSION : DHCP_VERSION)
 
 /** Whether `leaseHolder` can give that name. */
 export const isLeaseHolder = (name: string): boolean =>
@@ -31,9 +37,11 @@ export function fieldsOfScope(scope: DhcpScope): CustomFields {
     ...Object.entries(scope.boot ?? {}).map(([name, value]) => [`boot_${name}`, value] as const),
   ]
   const isSet = (name: string, value: unknown) => Boolean(value) || name.startsWith('option_')
-  return Object.fromEntries(
-    fields.flatMap(([name, value]) => (isSet(name, value) ? [[`dhcp_${name}`, value ?? '']] : [])),
+  const set = fields.flatMap(([name, value]) =>
+    isSet(name, value) ? [[`dhcp_${name}`, value ?? '']] : [],
   )
+  // A new scope checks unless it is told not to.
+  return { ...Object.fromEntries(set), ...(!scope.pingCheck && { dhcp_ping_check: false }) }
 }
 
 /** Users may have edited the fields, so the result is yet to be validated. */
@@ -58,6 +66,7 @@ export function scopeOfFields(fields: CustomFields): Partial<DhcpScope> {
       .filter(([name]) => /^dhcp_option_\d+$/.test(name))
       .map(([name, hex]) => ({ code: Number(name.split('_')[2]), hex: String(hex) })),
     ignoreClientId: text('ignore_client_id') === 'true',
+    ...(text('ping_check') === 'false' && { pingCheck: false }),
     boot: Object.values(boot).some(Boolean) ? boot : null,
   }
 }

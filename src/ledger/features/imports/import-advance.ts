@@ -21,6 +21,7 @@ const BATCH_CHANGES = 500
 /** These refusals mean that someone else has created the entity in the meantime. */
 const alreadyExists: ReadonlySet<Refusal['code']> = new Set([
   'tag-exists',
+  'custom-field-exists',
   'vrf-exists',
   'network-exists',
   'subnet-exists',

@@ -4,9 +4,11 @@
 import { isFailure, type Writable } from '../../../lib/index.js'
 import { sees } from '../../core/access/touch.js'
 import { placeOf } from '../../core/access/touch-targets.js'
-import { allocateAt, createAllocation } from '../../core/claims/allocation-creation.js'
+import { addressReservedRefusal } from '../../core/claims/address-holders.js'
+import { allocateAt } from '../../core/claims/allocation-creation.js'
+import { endClaim } from '../../core/claims/allocations.js'
 import { nodeForAddress } from '../../core/claims/outside.js'
-import { chooseNamedBlock } from '../../core/claims/placement.js'
+import { chooseAddresses, chooseNamedBlock } from '../../core/claims/placement.js'
 import { changeReservationDetails } from '../../core/claims/reservation-details.js'
 import { reserve } from '../../core/claims/reservation-life.js'
 import {
@@ -44,31 +46,59 @@ export function importClaim(context: CommandContext, planned: ClaimStep): Decisi
       ? toCreateCommand(context, step, 0, { vrf: step.vrf, address: ip, outside: true })
       : toCreateCommand(context, step, node.network.id, place)
   const { holders } = step
+  const create = (request: CreateAllocationCommand) => take(context, step, request, chooseAddresses)
   const refused =
     checkNotExpired(command, ip) ??
     (step.isLease && node ? makeRoomForLease(context, node, value) : null)
-  if (refused !== null || holders === undefined)
-    return refused ?? createAllocation(context, command)
+  if (refused !== null || holders === undefined) return refused ?? create(command)
   const around =
     node ?? nodeForAddress(context, { vrf: step.vrf, outside: true }, { family, value })
   if (isFailure(around)) return around
-  return createHeld(context, around, { ...command, holders }, held =>
-    createAllocation(context, held),
-  )
+  return createHeld(context, around, { ...command, holders }, create)
+}
+
+function take(
+  context: CommandContext,
+  { isHold, inReservedRegion }: ClaimStep | BlockStep,
+  command: CreateAllocationCommand,
+  choose: typeof chooseAddresses,
+): Decision {
+  if (!isHold) return allocateAt(context, command, choose, inReservedRegion)
+  if (command.ttlMs === null) return invalid('expires_at', null, 'is needed for a hold')
+  // A hold must not use up the importer's own reservation, as an allocation does.
+  const chooseFree: typeof choose = (...where) => {
+    const chosen = choose(...where)
+    if (isFailure(chosen) || !chosen.reservation) return chosen
+    return addressReservedRefusal(chosen.reservation, chosen.first)
+  }
+  const made = allocateAt(context, command, chooseFree, inReservedRegion)
+  if (!made.ok || made.result.type !== 'allocation') return made
+  const { allocation } = made.result
+  const held = { ...allocation, status: 'released', heldUntilMs: allocation.expiresMs } as const
+  return answer({
+    type: 'allocation',
+    allocation: endClaim(context, allocation, { ...held, expiresMs: null }),
+  })
 }
 
 /** An address names its inside address by id, in the custom field `nat_inside`. */
 function withInsideId(context: CommandContext, step: ClaimStep): ClaimStep {
-  if (step.natInside === undefined) return step
-  const { vrf, ip } = step.natInside
+  const id = step.natInside && insideIdOf(context, step.natInside)
+  if (!id) return step
+  const customFields = { ...step.facts?.customFields, nat_inside: id }
+  return { ...step, facts: { ...step.facts, customFields } }
+}
+
+export function insideIdOf(
+  context: CommandContext,
+  { vrf, ip }: NonNullable<ClaimStep['natInside']>,
+): number | null {
   const address = parseAddress(ip)
   const node = address && nodeForAddress(context, { vrf, outside: true }, address)
-  if (address === null || node === null || isFailure(node)) return step
+  if (address === null || node === null || isFailure(node)) return null
   const [inside] = context.rows.claimsIn(node.network.id, address.value, address.value, 1)
-  if (inside?.status !== 'allocated' || inside.kind !== 'address') return step
-  if (!sees(context, placeOf(context, inside))) return step
-  const customFields = { ...step.facts?.customFields, nat_inside: inside.id }
-  return { ...step, facts: { ...step.facts, customFields } }
+  if (inside?.status !== 'allocated' || inside.kind !== 'address') return null
+  return sees(context, placeOf(context, inside)) ? inside.id : null
 }
 
 export function importBlock(context: CommandContext, step: BlockStep): Decision {
@@ -83,7 +113,7 @@ export function importBlock(context: CommandContext, step: BlockStep): Decision 
   return (
     checkNotExpired(command, step.cidr) ??
     createHeld(context, exact, { ...command, holders: step.holders ?? [] }, held =>
-      allocateAt(context, held, () => chooseNamedBlock(exact, cidr)),
+      take(context, step, held, () => chooseNamedBlock(exact, cidr)),
     )
   )
 }

@@ -2,39 +2,32 @@
 
 import { isFailure } from '../../../lib/index.js'
 import { sees } from '../../core/access/touch.js'
-import { updateAllocation } from '../../core/claims/allocations.js'
-import { isShared } from '../../core/claims/holder.js'
 import type { CommandContext } from '../../core/command-context.js'
-import type { Command } from '../../core/commands.js'
 import { type Decision, invalid } from '../../core/decision.js'
-import { isClientNamed } from '../../core/dhcp/leases.js'
-import type { Allocation, Network } from '../../core/entities.js'
-import { isUnpublished } from '../../core/names/published.js'
 import type { Result } from '../../core/outcomes.js'
-import { MODEL_VERSION, PROMISE_VERSION } from '../../records/command-versions.js'
-import type { CustomFieldChanges, CustomFields } from '../../records/image.js'
-import { formatAddress } from '../../space/address/address-text.js'
-import { parseCidr } from '../../space/address/cidr-text.js'
-import type { UpdateAllocationCommand } from '../allocations/commands.js'
+import { IMPORT_EDIT_VERSION } from '../../records/command-versions.js'
+import { DEFAULT_VRF_NAME } from '../../space/networks/vrf-table.js'
+import { createCustomField } from '../catalogue/custom-fields.js'
 import { createTag } from '../catalogue/tag-catalogue.js'
-import { createSubnet, updateSubnet } from '../networks/subnets.js'
-import { vlanOf } from '../networks/vlan-links.js'
+import { createSubnet } from '../networks/subnets.js'
 import { createVrf } from '../networks/vrfs.js'
 import { createNumberPool } from '../numbers/number-pools.js'
 import { allocateNumber } from '../numbers/numbers.js'
 import { createPool } from '../pools/pools.js'
-import { createRange, updateRange } from '../ranges/ranges.js'
+import { createRange } from '../ranges/ranges.js'
+import { createRegion } from '../regions/regions.js'
 import { createRecord } from '../zones/dns-records.js'
-import { formatSecondary } from '../zones/entities.js'
-import { createZone, updateZone } from '../zones/zones.js'
+import { createZone } from '../zones/zones.js'
 import { refuseUngrantedStep } from './grants.js'
 import { importBlock, importClaim, importReservation } from './import-claims.js'
 import { overDiscovered } from './import-discovered.js'
+import { applyEdit } from './import-edits.js'
 import { checkNetworkHolder } from './import-holders.js'
+import { undoCommandFor } from './previous-values.js'
 import {
   type ImportCommand,
   importStepVersion,
-  type UndoCommand,
+  type NetworkStep,
   type UndoRecord,
   type VlanLink,
 } from './steps.js'
@@ -51,22 +44,48 @@ export function runImportStep(
   const ungranted = refuseUngrantedStep(context, command)
   if (ungranted !== null) return { decision: ungranted, undoRecord: null }
   const undoCommand = undoCommandFor(context, command)
-  if (undoCommand !== null && command.type === 'subnet.create' && command.pool !== undefined) {
-    const reason = `was created after the preview, and did not get the pool ${command.pool.name}`
+  const isNetwork = command.type === 'subnet.create'
+  const facet = isNetwork && (command.pool ?? command.region)
+  if (undoCommand !== null && facet) {
+    const what = `${command.pool ? 'pool' : 'region'} ${facet.name}`
+    const reason = `was created after the preview, and did not get the ${what}`
     return { decision: invalid('cidr', command.cidr, reason), undoRecord: null }
   }
+  const { changesMade } = context
   const decision = applyCommand(context, command)
   if (!decision.ok) return { decision, undoRecord: null }
   if (undoCommand !== null) {
-    const isChanged = revisionOf(decision.result) === revision
-    return { decision, undoRecord: isChanged ? { revision, back: undoCommand } : null }
+    const isChanged =
+      context.version >= IMPORT_EDIT_VERSION
+        ? context.changesMade > changesMade
+        : revisionOf(decision.result) === revision
+    const isFacet = command.type === 'pool.update' || command.type === 'region.update'
+    const record = { revision, back: undoCommand, ...(isFacet && { ifStill: command.set }) }
+    return { decision, undoRecord: isChanged ? record : null }
   }
   const undoRecord = undoRecordOfCreate(decision.result, revision)
-  if (command.type !== 'subnet.create' || command.pool === undefined)
-    return { decision, undoRecord }
-  // If the pool name has been taken since the preview, the network is kept without a pool and the row reports why.
-  const pool = { type: 'pool.create', cidr: command.cidr, ...command.pool } as const
-  return { decision: refuseUngrantedStep(context, pool) ?? createPool(context, pool), undoRecord }
+  if (!isNetwork) return { decision, undoRecord }
+  // If a name has been taken since the preview, the network is kept without its pool or region, and the row reports why.
+  const refusal = [addPool(context, command), addRegion(context, command)].find(isFailure)
+  return { decision: refusal ?? decision, undoRecord }
+}
+
+function addPool(context: CommandContext, { cidr, pool }: NetworkStep): Decision | null {
+  if (pool === undefined) return null
+  const command = { type: 'pool.create', cidr, ...pool } as const
+  return refuseUngrantedStep(context, command) ?? createPool(context, command)
+}
+
+function addRegion(context: CommandContext, { vrf, cidr, region }: NetworkStep): Decision | null {
+  if (region === undefined) return null
+  if (vrf !== DEFAULT_VRF_NAME) return invalid('vrf', vrf, 'has no regions')
+  const facts = { name: region.name, owner: region.owner, description: null, tags: [] }
+  const command = { type: 'region.create', place: { cidr }, region: facts } as const
+  const made = refuseUngrantedStep(context, command) ?? createRegion(context, command)
+  if (!made.ok || made.result.type !== 'network') return made
+  // A new region is active, and is its creator's unless it names an owner.
+  const { id } = made.result.network
+  return applyEdit(context, { type: 'region.update', id, ifRevision: null, set: region })
 }
 
 function withVlanClaim(context: CommandContext, step: ImportCommand): ImportCommand {
@@ -96,22 +115,16 @@ function applyCommand(context: CommandContext, command: ImportCommand): Decision
         checkNetworkHolder(context, command) ??
         createSubnet(context, command, command.holdHours, command.holder)
       )
-    case 'subnet.update':
-      return updateSubnet(context, command)
+    case 'custom-field.create':
+      return createCustomField(context, command)
     case 'range.create':
       return createRange(context, command)
-    case 'range.update':
-      return updateRange(context, command)
-    case 'allocation.update':
-      return updateAllocation(context, command)
     case 'number-pool.create':
       return createNumberPool(context, command)
     case 'number.allocate':
       return allocateNumber(context, command)
     case 'zone.create':
       return createZone(context, command)
-    case 'zone.update':
-      return updateZone(context, command)
     case 'record.create':
       return createRecord(context, command)
     case 'allocation.create':
@@ -121,11 +134,7 @@ function applyCommand(context: CommandContext, command: ImportCommand): Decision
     case 'reservation.add':
       return overDiscovered(context, command, importReservation)
     default:
-      return invalid(
-        'steps',
-        String((command as { type?: unknown }).type),
-        'is no step of an import',
-      )
+      return applyEdit(context, command)
   }
 }
 
@@ -146,7 +155,13 @@ function undoRecordOfCreate(result: Result, revision: number): UndoRecord | null
     case 'network':
       return { revision, made: 'network', id: result.network.id }
     case 'allocation':
-      return { revision, made: 'allocation', id: result.allocation.id }
+      return {
+        revision,
+        made: result.allocation.heldUntilMs === null ? 'allocation' : 'hold',
+        id: result.allocation.id,
+      }
+    case 'custom-field':
+      return { revision, made: 'custom-field', id: result.field.id }
     case 'range':
       return { revision, made: 'range', id: result.range.id }
     case 'zone':
@@ -161,126 +176,5 @@ function undoRecordOfCreate(result: Result, revision: number): UndoRecord | null
       return { revision, made: 'number', poolId: result.pool.id, value: result.number.value }
     default:
       return null
-  }
-}
-
-/** The command that would restore the entity's current state; null if the step creates a new one. */
-function undoCommandFor(context: CommandContext, command: ImportCommand): UndoCommand | null {
-  if (command.type === 'allocation.update') {
-    const before = context.rows.allocation(command.id)
-    return before === null
-      ? null
-      : { ...command, set: previousAllocation(context, before, command.set) }
-  }
-  if (command.type === 'zone.update') {
-    const before = context.state.zones.byName(command.name)
-    if (before === null) return null
-    const { networks, ttl, ns, contact } = before
-    const secondaries = before.secondaries.map(formatSecondary)
-    return { ...command, set: pick({ networks, ttl, ns, contact, secondaries }, command.set) }
-  }
-  if (command.type === 'range.update') {
-    const before = context.space.ranges.get(command.id)?.range
-    if (before === undefined) return null
-    const { name, description, tags, customFields } = before
-    const fields = previousCustomFields(customFields, command.set.customFields)
-    return { ...command, set: { ...pick({ name, description, tags }, command.set), ...fields } }
-  }
-  if (command.type === 'subnet.update') {
-    const before = context.space.node(command.id)?.network
-    if (before === undefined) return null
-    const { type, id, ifRevision } = command
-    return { type, id, ifRevision, set: previousNetwork(context, before, command.set) }
-  }
-  if (command.type !== 'subnet.create') return null
-  // On an existing network, `subnet.create` only sets fields such as the gateway, so its undo is an update.
-  const vrf = context.vrfs.named(command.vrf)
-  const cidr = parseCidr(command.cidr)
-  if (vrf === null || isFailure(cidr)) return null
-  const { exact } = context.space.locate(vrf.id, cidr)
-  if (exact === null) return null
-  const { gateway, vlanId, location, customFields } = command.subnet
-  const { description, tags, allUsable } = command
-  const set = {
-    description,
-    tags,
-    gateway,
-    vlanId,
-    location,
-    customFields,
-    ...(allUsable !== undefined && { allUsable }),
-  }
-  const { id } = exact.network
-  return {
-    type: 'subnet.update',
-    id,
-    ifRevision: null,
-    set: previousNetwork(context, exact.network, set),
-  }
-}
-
-function previousAllocation(
-  { version }: CommandContext,
-  before: Allocation,
-  set: UpdateAllocationCommand['set'],
-): UpdateAllocationCommand['set'] {
-  const { hostname, description, tags, owner, details } = before
-  const { mac = null, deviceType = null, location = null, customFields = {} } = details ?? {}
-  const previous = {
-    hostname,
-    description,
-    tags,
-    owner,
-    mac,
-    deviceType,
-    location,
-    shared: isShared(before),
-  }
-  const naming = set.hostname !== undefined && {
-    ...(isUnpublished(before) && { unpublished: true }),
-    ...(version >= PROMISE_VERSION && isClientNamed(before) && { isNamed: false }),
-  }
-  return {
-    ...pick(previous, set),
-    ...naming,
-    ...previousCustomFields(customFields, set.customFields),
-  }
-}
-
-function previousNetwork(
-  context: CommandContext,
-  before: Network,
-  set: Command<'subnet.update'>['set'],
-): Command<'subnet.update'>['set'] {
-  const { description, tags, holdHours, subnet, family, allUsable } = before
-  const { vlanId = null, location = null, customFields = {} } = subnet ?? {}
-  const gatewayValue = subnet?.gateway ?? null
-  const gateway = gatewayValue === null ? null : formatAddress(family, gatewayValue)
-  const previous = { description, tags, holdHours, gateway, vlanId, location, allUsable }
-  // Another number ends the link, so the number returns with its VLAN.
-  const link =
-    context.version >= MODEL_VERSION && ('vlanId' in set || 'vlanClaimId' in set)
-      ? { vlanId, vlanClaimId: vlanOf(context, subnet)?.claim.id ?? null }
-      : {}
-  const fields = previousCustomFields(customFields, set.customFields)
-  return { ...pick(previous, set), ...link, ...fields }
-}
-
-/** Picks the fields that are named in `set`. */
-function pick<Facts extends object>(facts: Facts, set: object): Partial<Facts> {
-  const named = Object.entries(facts).filter(([name]) => name in set)
-  return Object.fromEntries(named) as Partial<Facts>
-}
-
-function previousCustomFields(
-  before: CustomFields,
-  set: CustomFieldChanges | undefined,
-): { readonly customFields?: CustomFieldChanges } {
-  if (set === undefined) return {}
-  const names = Object.keys(set)
-  return {
-    customFields: Object.fromEntries(
-      names.map(name => [name, Object.hasOwn(before, name) ? (before[name] ?? null) : null]),
-    ),
   }
 }

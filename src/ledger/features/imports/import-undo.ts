@@ -1,29 +1,32 @@
 // Undoes one import step, unless the entity was modified since.
 
 import { checkRevision } from '../../core/checks.js'
-import { releaseClaim, updateAllocation } from '../../core/claims/allocations.js'
+import { endHold, releaseClaim } from '../../core/claims/allocations.js'
 import { endReservationAsCancelled } from '../../core/claims/reservation-life.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { type Decision, refuse } from '../../core/decision.js'
 import type { Refusal } from '../../core/outcomes.js'
 import { formatNumber } from '../../space/numbers/number-format.js'
+import { deleteCustomField } from '../catalogue/custom-fields.js'
 import { deleteTag } from '../catalogue/tag-catalogue.js'
 import { deleteNetwork } from '../networks/networks.js'
-import { updateSubnet } from '../networks/subnets.js'
 import { deleteVrf } from '../networks/vrfs.js'
 import { endNumberClaim } from '../numbers/number-claims.js'
 import { deleteNumberPool } from '../numbers/number-pools.js'
-import { deleteRange, updateRange } from '../ranges/ranges.js'
+import { deleteRange } from '../ranges/ranges.js'
 import { deleteRecord } from '../zones/dns-records.js'
-import { deleteZone, updateZone } from '../zones/zones.js'
+import { deleteZone } from '../zones/zones.js'
 import { refuseUngrantedStep } from './grants.js'
+import { applyEdit } from './import-edits.js'
+import { undoCommandFor } from './previous-values.js'
 import type { RowUndoRecord } from './steps.js'
 
 /** These refusals mean that the entity is already gone, which counts as success. */
 const gone: ReadonlySet<Refusal['code']> = new Set([
   'allocation-not-found',
   'allocation-ended',
+  'custom-field-not-found',
   'network-not-found',
   'pool-not-found',
   'range-not-found',
@@ -60,7 +63,7 @@ function commandLike(context: CommandContext, undoRecord: RowUndoRecord): Comman
   if (made === 'zone') return { type: 'zone.delete', name: '', ifRevision }
   if (made === 'record') return recordDeletion(context, undoRecord.id)
   const target = { id: undoRecord.id, ifRevision }
-  if (made === 'allocation') return { type: 'allocation.release', ...target }
+  if (made === 'allocation' || made === 'hold') return { type: 'allocation.release', ...target }
   if (made === 'reservation') return { type: 'reservation.cancel', reason: null, ...target }
   return { type: `${made}.delete`, ...target }
 }
@@ -72,15 +75,7 @@ function commandLike(context: CommandContext, undoRecord: RowUndoRecord): Comman
 function decideUndo(context: CommandContext, undoRecord: RowUndoRecord): Decision | null {
   const { rows, numbers } = context
   const { revision: ifRevision } = undoRecord
-  if ('back' in undoRecord) {
-    const { back } = undoRecord
-    if (back.type === 'zone.update')
-      return context.state.zones.byName(back.name) && updateZone(context, { ...back, ifRevision })
-    if (back.type === 'range.update') return updateRange(context, { ...back, ifRevision })
-    return back.type === 'allocation.update'
-      ? updateAllocation(context, { ...back, ifRevision })
-      : updateSubnet(context, { ...back, ifRevision })
-  }
+  if ('back' in undoRecord) return revert(context, undoRecord)
   if (undoRecord.made === 'number') return releaseNumber(context, undoRecord)
   const { id } = undoRecord
   switch (undoRecord.made) {
@@ -94,6 +89,15 @@ function decideUndo(context: CommandContext, undoRecord: RowUndoRecord): Decisio
         checkRevision(ifRevision, found.revision) ?? releaseClaim(context, found, found.details, 0)
       )
     }
+    case 'hold': {
+      const found = rows.allocation(id)
+      if (found === null || found.heldUntilMs === null) return null
+      const refused = checkRevision(ifRevision, found.revision)
+      if (refused === null) endHold(context, found)
+      return refused
+    }
+    case 'custom-field':
+      return deleteCustomField(context, { type: 'custom-field.delete', id, ifRevision })
     case 'reservation': {
       const found = rows.reservation(id)
       if (found === null || found.status !== 'active') return null
@@ -126,6 +130,20 @@ function decideUndo(context: CommandContext, undoRecord: RowUndoRecord): Decisio
     case 'vrf':
       return deleteVrf(context, { type: 'vrf.delete', id, ifRevision })
   }
+}
+
+function revert(
+  context: CommandContext,
+  { back, revision, ifStill }: Extract<RowUndoRecord, { back: unknown }>,
+): Decision | null {
+  const current: { readonly [name: string]: unknown } | undefined = undoCommandFor(
+    context,
+    back,
+  )?.set
+  if (current === undefined) return null
+  const isAsLeft =
+    ifStill && Object.entries(ifStill).every(([name, value]) => current[name] === value)
+  return applyEdit(context, { ...back, ifRevision: isAsLeft ? null : revision })
 }
 
 /** null if the record is gone. It is never edited, so it has no revision to compare. */

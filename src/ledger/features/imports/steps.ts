@@ -2,10 +2,12 @@
 
 import type { Command } from '../../core/commands.js'
 import type { Refusal } from '../../core/outcomes.js'
+import type { RegionFacet } from '../../core/region-facts.js'
 import {
   ACCESS_VERSION,
   DHCP_VERSION,
   HOLDER_VERSION,
+  IMPORT_EDIT_VERSION,
   MODEL_VERSION,
   PROMISE_VERSION,
   ZONE_VERSION,
@@ -31,7 +33,18 @@ export type ClaimStep = Pick<CreateAllocationCommand, 'type' | 'place' | 'facts'
   readonly isLease?: true
   /** The inside address of a NAT mapping, which an earlier step may have made. If it is not there, there is none. */
   readonly natInside?: { readonly vrf: string; readonly ip: string }
+  /** It is released at once, and stays on hold until `expiresMs`. */
+  readonly isHold?: true
+  /** It lies in a region that the same import has made with the status Reserved. */
+  readonly inReservedRegion?: true
 }
+export type ClaimEditStep = UpdateAllocationCommand &
+  Pick<ClaimStep, 'natInside'> & {
+    /** null: never. Absent: unchanged. */
+    readonly expiresMs?: number | null
+    /** The new MAC is a correction, so the old one is not kept as a conflict. */
+    readonly correctsMac?: true
+  }
 /** Allocates a block at an exact CIDR, to reproduce one exported from another cluster. */
 export type BlockStep = Omit<ClaimStep, 'type' | 'place'> & {
   readonly type: 'block.place'
@@ -54,19 +67,35 @@ export type NetworkStep = Command<'subnet.create'> &
     readonly holdHours?: number
     readonly holder?: string
     readonly pool?: Pick<Command<'pool.create'>, 'name' | 'strategy' | 'description'>
+    readonly region?: Pick<RegionFacet, 'name' | 'owner' | 'status'>
   }
+/** The edits that came with `IMPORT_EDIT_VERSION`. */
+const laterEdits = [
+  'tag.update',
+  'custom-field.update',
+  'vrf.update',
+  'pool.update',
+  'region.update',
+  'reservation.update',
+  'number-pool.update',
+  'number.update',
+] as const
+export const editTypes = ['subnet.update', 'range.update', 'zone.update', ...laterEdits] as const
+/** Changes something that exists. Another such step undoes it. */
+export type EditStep =
+  | ClaimEditStep
+  | (Command<'subnet.update'> & VlanLink)
+  | Command<'range.update' | 'zone.update' | (typeof laterEdits)[number]>
 export type ImportCommand =
   | Command<'tag.create'>
   | Command<'vrf.create'>
   | NetworkStep
-  | (Command<'subnet.update'> & VlanLink)
+  | EditStep
+  | Command<'custom-field.create'>
   | Command<'range.create'>
-  | Command<'range.update'>
-  | UpdateAllocationCommand
   | Command<'number-pool.create'>
   | Command<'number.allocate'>
   | Command<'zone.create'>
-  | Command<'zone.update'>
   | Command<'record.create'>
   | ClaimStep
   | BlockStep
@@ -74,6 +103,7 @@ export type ImportCommand =
 
 /** The command version that the step needs beyond that of imports; 1 if it needs none. */
 export function importStepVersion(step: ImportCommand): number {
+  if (needsEditVersion(step)) return IMPORT_EDIT_VERSION
   if (step.type === 'allocation.create' && step.facts?.unpublished) return PROMISE_VERSION
   if (step.type === 'zone.create' || step.type === 'zone.update' || step.type === 'record.create')
     return ZONE_VERSION
@@ -82,6 +112,20 @@ export function importStepVersion(step: ImportCommand): number {
     return ACCESS_VERSION
   if (needsHolderVersion(step)) return HOLDER_VERSION
   return needsModelVersion(step) ? MODEL_VERSION : 1
+}
+
+function needsEditVersion(step: ImportCommand): boolean {
+  switch (step.type) {
+    case 'allocation.create':
+    case 'block.place':
+      return (step.isHold ?? step.inReservedRegion) !== undefined
+    case 'allocation.update':
+      return (step.natInside ?? step.correctsMac ?? step.expiresMs) !== undefined
+    case 'subnet.create':
+      return step.region !== undefined
+    default:
+      return step.type === 'custom-field.create' || laterEdits.some(type => type === step.type)
+  }
 }
 
 function needsHolderVersion(step: ImportCommand): boolean {
@@ -132,19 +176,17 @@ export type CreatedEntityKind =
   | 'range'
   | 'zone'
   | 'record'
-export type UndoCommand =
-  | Command<'zone.update'>
-  | Command<'subnet.update'>
-  | Command<'range.update'>
-  | UpdateAllocationCommand
+  | 'custom-field'
+  | 'hold'
 /**
  * How to undo one row: delete the entity that it `made`, or run the `back` command. It applies only while the entity is
- * still at `revision`.
+ * still at `revision`. A pool or region shares its revision with its network, which another row may edit, so it must
+ * still have the values `ifStill` instead.
  */
 export type UndoRecord = { readonly revision: number } & (
   | { readonly made: CreatedEntityKind; readonly id: number }
   | { readonly made: 'number'; readonly poolId: number; readonly value: number }
-  | { readonly back: UndoCommand }
+  | { readonly back: EditStep; readonly ifStill?: object }
 )
 export type RowUndoRecord = { readonly row: number } & UndoRecord
 /** Rows that did not go as planned. `type` is the step's type. */

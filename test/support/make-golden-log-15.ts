@@ -1,0 +1,44 @@
+// Makes test/fixtures/golden-log-15.jsonl, a recorded Raft log that tests replay to detect changes in behaviour. It
+// covers command version 17. Each "chapter" function appends the commands for one topic to the script.
+
+import type { ApplyEntry } from '../../src/raft/index.js'
+import { access } from './golden-chapters/access.js'
+import { clientsKept } from './golden-chapters/clients-kept.js'
+import { dhcp } from './golden-chapters/dhcp.js'
+import { holders } from './golden-chapters/holders.js'
+import { identities } from './golden-chapters/identities.js'
+import { importEdits } from './golden-chapters/import-edits.js'
+import { invitations } from './golden-chapters/invitations.js'
+import { promises } from './golden-chapters/promises.js'
+import { outsideNetworks, ranges } from './golden-chapters/ranges.js'
+import { regions } from './golden-chapters/regions.js'
+import { shortImports } from './golden-chapters/short-imports.js'
+import { sightings } from './golden-chapters/sightings.js'
+import { zones } from './golden-chapters/zones.js'
+import { foundingCommand, writeGoldenFixture } from './golden-recorder.js'
+import { GoldenScript } from './golden-script.js'
+
+function record(): readonly ApplyEntry[] {
+  const script = new GoldenScript()
+  script.begin()
+  const users = identities(script)
+  access(script, users)
+  promises(script)
+  const upgrade = { ...foundingCommand, members: [] }
+  script.run(upgrade, { version: 17 })
+  // Chapters of earlier logs, run again under this version's rules.
+  ranges(script)
+  outsideNetworks(script)
+  regions(script, users)
+  holders(script)
+  zones(script)
+  dhcp(script)
+  sightings(script)
+  invitations(script, users)
+  clientsKept(script)
+  shortImports(script)
+  importEdits(script)
+  return script.entries
+}
+
+await writeGoldenFixture(15, record, { isReleased: false })
