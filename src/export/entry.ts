@@ -14,7 +14,17 @@ const allocationFields = [
   'tags',
   'custom_fields',
   'holders',
+  'host_details',
 ] as const
+
+/** The keys of `host_details`, and the names under which they are stored. */
+export const hostDetailNames = {
+  os_type: 'osType',
+  application: 'application',
+  cost_center: 'costCenter',
+  purpose: 'purpose',
+  notes: 'notes',
+} as const
 
 /** The fields of each kind of entry. */
 export const fieldsByEntryKind = {
@@ -48,6 +58,8 @@ export const fieldsByEntryKind = {
     'shared',
     'dhcp',
     'unpublished',
+    /** As in `10.0.0.5`, or `10.0.0.5@office` if it is in another VRF. */
+    'nat_inside',
   ],
   /** A run: one allocation of several addresses. */
   range: [...range, ...allocationFields],
@@ -91,10 +103,17 @@ export const fieldsByEntryKind = {
   zone: ['vrf', 'zone', 'networks', 'ttl', 'ns', 'contact', 'secondaries', 'tsig_key'],
   /** `name` is the full name. */
   record: ['vrf', 'zone', 'name', 'type', 'data'],
+  /** An address, run or block that was released, and is not handed out before `expires_at`. */
+  hold: [...range, 'block', 'expires_at', 'outside'],
+  /** Of the catalogue, such as `tenant=acme` with the title "Acme, Inc.". */
+  tag: ['name', 'color', 'description', ...details],
+  /** The definition of a custom field. */
+  field: ['applies_to', 'name', 'type', 'required', 'options', ...details],
 } as const
 
 export type EntryKind = keyof typeof fieldsByEntryKind
-export type EntryField = (typeof fieldsByEntryKind)[EntryKind][number]
+export type EntryField<Kind extends EntryKind = EntryKind> =
+  (typeof fieldsByEntryKind)[Kind][number]
 export const entryKinds = Object.keys(fieldsByEntryKind) as readonly EntryKind[]
 
 type Value = string | number | true | readonly string[] | { readonly [name: string]: unknown }
@@ -153,6 +172,12 @@ const columnOrder: readonly EntryField[] = [
   'dhcp',
   'dhcp_settings',
   'unpublished',
+  'nat_inside',
+  'host_details',
+  'color',
+  'applies_to',
+  'required',
+  'options',
 ]
 
 /** The host name, for a file from which DNS is answered; null if there is none or it is unpublished. */

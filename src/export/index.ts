@@ -1,5 +1,31 @@
 // Writes the data in the formats of other programs.
-export { type Entry, type EntryKind, entryKinds, fieldsByEntryKind } from './entry.js'
+export {
+  claimEntry,
+  fieldEntry,
+  holdEntry,
+  ipPoolEntry,
+  type NatInside,
+  natInsideId,
+  natText,
+  networkEntry,
+  numberEntry,
+  poolEntry,
+  rangeEntry,
+  recordEntry,
+  regionEntry,
+  reservationEntry,
+  tagEntry,
+  vrfEntry,
+  zoneEntry,
+} from './converters.js'
+export {
+  type Entry,
+  type EntryField,
+  type EntryKind,
+  entryKinds,
+  fieldsByEntryKind,
+  hostDetailNames,
+} from './entry.js'
 export type { ExportContext, Format } from './format.js'
 export { BYTE_ORDER_MARK, csvText, escapeFormula } from './formats/table.js'
 export { reverseZoneOf } from './formats/zone.js'

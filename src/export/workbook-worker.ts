@@ -32,6 +32,9 @@ const sheetNames: { readonly [Kind in EntryKind]: string } = {
   number: 'Numbers',
   zone: 'Zones',
   record: 'Records',
+  hold: 'Holds',
+  tag: 'Tags',
+  field: 'Custom fields',
 }
 
 const rowsByKind = new Map<EntryKind, Cells[]>()

@@ -3,7 +3,7 @@ import type { ParsedAddressCell } from './address-cell.js'
 import { contains } from './cidr-cell.js'
 import { excerptOf, joinTexts } from './fitting.js'
 import type { ColumnMeaning } from './header-words.js'
-import { descriptionOf, tagsOf } from './line-details.js'
+import { activeMark, descriptionOf, tagsOf } from './line-details.js'
 import { readMac } from './mac-cell.js'
 import { networkFactsOf, networkOf } from './network-lines.js'
 import { isContainerSized } from './plan/networks.js'
@@ -56,6 +56,7 @@ export function addressItemOf(
     tags: line.columns.listsLeases ? [] : tagsOf(line).filter(tag => !tag.startsWith('section=')),
     customFields,
     ...line.labels,
+    ...(!line.columns.listsLeases && activeMark(line)),
     ...networkFactsOf(line, ip, prefixLength),
   }
   const mask = line.text('mask')

@@ -53,7 +53,7 @@ export function fitToStoredFields<
   let description = lines(input.description ?? null)
   if (typeof input.hostname === 'string') {
     const hostname = input.hostname.trim()
-    if (hostname.length <= HOSTNAME_MAX && HOSTNAME.test(hostname)) fitted.hostname = hostname
+    if (isHostname(hostname)) fitted.hostname = hostname
     else {
       fitted.hostname = null
       if (hostname !== '') {
@@ -88,6 +88,10 @@ export function fitToStoredFields<
     return { item: { ...item, ...fitted, details }, notes: [...notes, ...host.notes] }
   }
   return { item: { ...item, ...fitted }, notes }
+}
+
+export function isHostname(text: string): boolean {
+  return text.length <= HOSTNAME_MAX && HOSTNAME.test(text)
 }
 
 function fitTags(tags: readonly string[], clean: Cleaner, notes: string[]): string[] {

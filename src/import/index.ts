@@ -23,4 +23,5 @@ export {
 export { NOT_GRANTED } from './plan/verdict.js'
 export { readInProcess } from './read-in-process.js'
 export { FileRefused } from './refusal.js'
+export { rowTypes } from './rows.js'
 export { encodings } from './text.js'

@@ -1,5 +1,7 @@
 // The details that rows of every kind of table have.
+
 import { joinTexts } from './fitting.js'
+import type { Compared } from './rows.js'
 import type { Status } from './status-words.js'
 import type { TableRow } from './table-row.js'
 
@@ -23,6 +25,11 @@ export function tagsOf(line: TableRow): string[] {
     ...(role === null ? [] : [`role=${role}`]),
     ...(section === null ? [] : [`section=${section}`]),
   ]
+}
+
+/** Not for a scanner's "up" or a column "In use?", which say nothing against a status such as deprecated. */
+export function activeMark(line: TableRow): Compared {
+  return /^a[ckt]ti[vf][aeo]?$/i.test(line.text('status')) ? { isActive: true } : {}
 }
 
 export function nameAndDescription(line: TableRow): string | null {

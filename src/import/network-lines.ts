@@ -8,7 +8,7 @@ import {
 } from './address-cell.js'
 import { cidrOf } from './cidr-cell.js'
 import { excerptOf, joinTexts } from './fitting.js'
-import { nameAndDescription, tagsOf } from './line-details.js'
+import { activeMark, nameAndDescription, tagsOf } from './line-details.js'
 import { type Remarked, readRemarkedAddresses } from './remarks.js'
 import type { RowEmitter } from './row-emitter.js'
 import type { OnNetwork } from './rows.js'
@@ -92,6 +92,7 @@ export function addNetwork(
     location: line.location,
     ...line.labels,
     ...(line.saysYes('allUsable') && { allUsable: true as const }),
+    ...activeMark(line),
     tags: [...tagsOf(line), ...(owner === null ? [] : [`owner=${owner}`])],
     customFields: { ...line.customFields, ...(vlanName === null ? {} : { vlan_name: vlanName }) },
   }

@@ -1,5 +1,12 @@
 // The common row model that every format is parsed into.
-import type { NumberKind, PlacementStrategy, ReservationDetails } from '../ledger/index.js'
+import type { Entry, EntryKind } from '../export/index.js'
+import type {
+  CustomField,
+  NumberKind,
+  PlacementStrategy,
+  RegionStatus,
+  ReservationDetails,
+} from '../ledger/index.js'
 import type { HiddenPool } from '../lib/index.js'
 
 export const rowTypes = [
@@ -12,9 +19,26 @@ export const rowTypes = [
   'tag',
   'zone',
   'record',
+  'hold',
+  'field',
 ] as const
 export type RowType = (typeof rowTypes)[number]
 export type Fields = { readonly [name: string]: string | number | boolean }
+
+/** A row of our own export, where an empty cell says that the field is empty. */
+export type OwnRow = {
+  readonly kind: EntryKind
+  /** One bit for each field of that kind, set if the row has its column or key. */
+  readonly given: number
+  /** The fields that the item lacks or has in another form, as the row has them. */
+  readonly written: Omit<Entry, 'entry'>
+}
+/** What matters only if the row's thing exists. */
+export type Compared = {
+  readonly own?: OwnRow
+  /** The file gives the status "active", which is stored as the lack of a status tag. */
+  readonly isActive?: true
+}
 
 /** As a table names them. The planner finds their tags. */
 export type Labelled = { readonly labels?: { readonly tenant?: string; readonly site?: string } }
@@ -27,7 +51,8 @@ export type ItemDetails = {
   readonly title?: string | null
   readonly tags?: readonly string[]
   readonly customFields?: Fields
-} & Labelled
+} & Labelled &
+  Compared
 /** Only a single address that is `shared` has more than one holder. The list is never empty. */
 export type Held = { readonly holders?: readonly string[]; readonly shared?: true }
 /** An entry of the tag catalogue, such as `tenant=acme` with the title "Acme, Inc.". */
@@ -37,6 +62,8 @@ export type TagItem = {
   readonly color: string | null
   readonly description: string | null
 } & ItemDetails
+export type FieldItem = { readonly type: 'field' } & ItemDetails &
+  Pick<CustomField, 'entityType' | 'fieldName' | 'fieldType' | 'isRequired' | 'fieldOptions'>
 export type VrfItem = {
   /** A VRF of its name that has another `rd` is another VRF. */
   readonly isKnownByRd?: true
@@ -69,6 +96,7 @@ export type NetworkItem = {
   readonly tags: readonly string[]
   readonly customFields: Fields
 } & Held &
+  Compared &
   Labelled
 export type AddressItem = {
   readonly type: 'address'
@@ -85,7 +113,17 @@ export type AddressItem = {
   /** Whether it is an allocation if it is the gateway too. By default, it is if it has any detail. */
   readonly isHost?: boolean
   readonly unpublished?: true
-  readonly natInside?: { readonly vrf: string | null; readonly ip: string }
+  /** The planner adds `id` if that address exists, or `isMissing` if it will not. */
+  readonly natInside?: {
+    readonly vrf: string | null
+    readonly ip: string
+    readonly id?: number
+    readonly isMissing?: true
+  }
+  /** By the keys of `hostDetailNames`. */
+  readonly hostDetails?: Fields
+  /** It is not in use, but on hold until `expiresMs`. */
+  readonly isHold?: true
   /** A zone's names for it. The planner makes one the host name, and records of the others. */
   readonly dns?: { readonly zone: string; readonly names: readonly string[] }
   /** No network is created for it. */
@@ -105,6 +143,7 @@ export type AddressItem = {
   readonly tags: readonly string[]
   readonly customFields: Fields
 } & Held &
+  Compared &
   Labelled &
   OnNetwork
 export type RangeItem = {
@@ -126,6 +165,7 @@ export type NamedRangeItem = {
   'vrf' | 'first' | 'last' | 'prefixLength' | 'description' | 'tags' | 'customFields'
 > &
   Pick<AddressItem, 'outside'> &
+  Compared &
   OnNetwork
 /** A CIDR allocated as a whole from `network`; it may contain other networks. */
 export type BlockItem = {
@@ -140,7 +180,15 @@ export type IpPoolItem = {
   readonly name: string
   readonly strategy: PlacementStrategy
   readonly description: string | null
-}
+} & Compared
+export type RegionItem = {
+  readonly type: 'region'
+  readonly vrf: string | null
+  readonly network: string
+  readonly name: string
+  readonly owner: string | null
+  readonly status: RegionStatus
+} & Compared
 export type ReservationItem = {
   readonly type: 'reservation'
   readonly vrf: string | null
@@ -153,13 +201,14 @@ export type ReservationItem = {
   readonly holder?: string | null
   readonly details?: ReservationDetails
 } & Labelled &
+  Compared &
   OnNetwork &
   Pick<AddressItem, 'hasOwnMask'>
 /** Unlike a reserved address, it needs no network. */
 export type ReservedCidrItem = {
   readonly type: 'reserved-cidr'
   readonly cidr: string
-} & Pick<ReservationItem, 'vrf' | 'description' | 'expiresMs' | 'holder' | 'details'>
+} & Pick<ReservationItem, 'vrf' | 'description' | 'expiresMs' | 'holder' | 'details' | 'own'>
 /**
  * A number pool. Route targets and distinguishers also have an `administrator` (the part before the colon) and a
  * `format` (the RFC 4364 type: 0, 1 or 2).
@@ -202,7 +251,7 @@ export type ZoneItem = {
   readonly secondaries: readonly string[]
   /** Only the key's name: no file has its secret. */
   readonly tsigKey: string | null
-}
+} & Compared
 export type RecordItem = {
   readonly type: 'record'
   readonly zone: string
@@ -211,10 +260,12 @@ export type RecordItem = {
   readonly isAbsolute?: true
   readonly recordType: string
   readonly data: string
-}
+} & Compared
 /** Something that a row asks to import. */
 export type Item =
   | TagItem
+  | FieldItem
+  | RegionItem
   | VrfItem
   | NetworkItem
   | AddressItem

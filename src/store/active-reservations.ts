@@ -48,18 +48,20 @@ type CidrLocation = {
   readonly network: Network | null
 }
 
-/** Whether exactly this CIDR is reserved. `reservationsOutside` finds reservations that lie in no network. */
-export function hasExactReservation(
+/** The reservation of exactly this CIDR. `reservationsOutside` finds reservations that lie in no network. */
+export function exactReservation(
   rows: LedgerRows,
   { vrfId, cidr, network }: CidrLocation,
-): boolean {
+): Reservation | null {
   const { family, first, prefixLength } = cidr
   // At most two reservations cover an address: an enclosing CIDR and the address itself.
   const found =
     network === null
       ? rows.reservationsOutside({ vrfId, family, first, last: first }, 2)
       : rows.reservationsIn(network.id, first, first, 2)
-  return found.some(
-    reservation => reservation.first === first && reservation.prefixLength === prefixLength,
+  return (
+    found.find(
+      reservation => reservation.first === first && reservation.prefixLength === prefixLength,
+    ) ?? null
   )
 }

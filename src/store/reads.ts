@@ -176,7 +176,7 @@ export interface AddressReads {
   occupants(networkId: number, first: bigint, last: bigint, limit: number): readonly Occupant[]
   reservation(id: number): Reservation | null
   /** Whether exactly this CIDR is reserved, inside a network or not. */
-  hasExactReservation(vrfId: number, cidr: Cidr): boolean
+  exactReservation(vrfId: number, cidr: Cidr): Reservation | null
   /** Live claims, but no DHCP leases, that expire by `untilMs`, in (expiresMs, id) order. `after` is an exclusive cursor. */
   expiringLeasePage(
     untilMs: number,

@@ -26,7 +26,7 @@ import type {
   TagUsesView,
   Vrf,
 } from '../ledger/index.js'
-import { ActiveReservations, hasExactReservation } from './active-reservations.js'
+import { ActiveReservations, exactReservation } from './active-reservations.js'
 import { AlertPages } from './alert-pages.js'
 import { ClaimPages } from './claim-pages.js'
 import { DueReads } from './due-reads.js'
@@ -225,9 +225,9 @@ export class SqliteReads implements Reads {
     return this.plan.occupants(networkId, { first, last, limit })
   }
 
-  hasExactReservation(vrfId: number, cidr: Cidr): boolean {
+  exactReservation(vrfId: number, cidr: Cidr): Reservation | null {
     const network = this.networkAt(vrfId, { family: cidr.family, value: cidr.first })
-    return hasExactReservation(this.#ledger.rows, { vrfId, cidr, network })
+    return exactReservation(this.#ledger.rows, { vrfId, cidr, network })
   }
 
   reservation(id: number): Reservation | null {

@@ -236,49 +236,75 @@ const anyCommand: fc.Arbitrary<Command> = fc.oneof(
   }),
 )
 
+const definitions: readonly Command[] = [
+  { type: 'tag.create', name: 'lab', color: '#00aa00', description: null },
+  {
+    type: 'custom-field.create',
+    entityType: 'ip',
+    fieldName: 'rack',
+    fieldType: 'text',
+    isRequired: true,
+    fieldOptions: null,
+  },
+]
+
+function holdAnAddress({ gateway }: Server): void {
+  const details = { vrf: 'default', description: null, tags: [] }
+  gateway.apply({
+    type: 'network.create',
+    ...details,
+    place: { cidr: '192.0.2.0/24' },
+    holdHours: 1,
+  })
+  const place = { vrf: 'default', address: '192.0.2.1', outside: false }
+  gateway.apply({
+    type: 'allocation.create',
+    networkId: 0,
+    place,
+    hostname: null,
+    description: null,
+    tags: [],
+    ttlMs: null,
+  })
+  gateway.apply({
+    type: 'allocation.release',
+    id: gateway.allocations().at(-1)?.id ?? 0,
+    ifRevision: null,
+  })
+}
+
 type Row = { readonly row: number; readonly value: string }
 
-t.test(
-  'after random commands, everything round-trips except regions, which are reported as left out',
-  async t => {
-    // EXPORT_LIVES sets the number of random command sequences.
-    const histories = fc.sample(fc.array(anyCommand, { minLength: 60, maxLength: 60 }), {
-      ...{ numRuns: Number(process.env.EXPORT_LIVES ?? 5), seed: 24 },
-    })
-    const seen = new Set<string>()
-    for (const [at, commands] of histories.entries()) {
-      const first = await startImportServer(t)
-      for (const command of commands) await first.gateway.submit(command, jobSubmitContext)
-      const entries = await entriesIn(first)
-      for (const { entry, kind } of entries) seen.add(kind === 'ip' ? 'ip-pool' : entry)
-      const netbox = { vrfs: new Set<string>(), taken: new Set<string>() }
-      for (const format of Object.keys(netboxForms)) {
-        const text = Buffer.from(await exportAs(first, format)).toString()
-        t.same(netboxImportErrors(format, text, netbox), [], `history ${at}: ${format}`)
-      }
-      const second = await startImportServer(t)
-      const { id } = await importFile(t, second, await exportAs(first, 'json'))
-      const leftOut: Row[] = (await second.ask('GET', `/${id}/rows?result=left-out`)).json
-      const regions = entries.flatMap(({ entry }, row) => (entry === 'region' ? [row + 1] : []))
-      t.same(
-        leftOut.map(({ row }) => row),
-        regions,
-        `history ${at}`,
-      )
-      const expected = entries.filter(({ entry }) => entry !== 'region')
-      t.same(await entriesIn(second), expected, `history ${at}: ${entries.length} entries`)
-      const again = await importFile(t, second, await exportAs(first, 'json'))
-      t.match(again.summary, { add: 0, change: 0, refused: 0, same: expected.length })
-      await second.ask('POST', `/${id}/undo`)
-      // `kept` counts the entities that the undo had to leave in place.
-      t.match(await second.finished(id), { state: 'undone', kept: 0 })
-      t.same(
-        await entriesIn(second),
-        [{ entry: 'vrf', vrf: 'default' }],
-        'the import can be undone',
-      )
+t.test('after random commands, everything round-trips', async t => {
+  // EXPORT_LIVES sets the number of random command sequences.
+  const histories = fc.sample(fc.array(anyCommand, { minLength: 60, maxLength: 60 }), {
+    ...{ numRuns: Number(process.env.EXPORT_LIVES ?? 5), seed: 24 },
+  })
+  const seen = new Set<string>()
+  for (const [at, commands] of histories.entries()) {
+    const first = await startImportServer(t)
+    for (const command of [...commands, ...definitions])
+      await first.gateway.submit(command, jobSubmitContext)
+    holdAnAddress(first)
+    const entries = await entriesIn(first)
+    for (const { entry, kind } of entries) seen.add(kind === 'ip' ? 'ip-pool' : entry)
+    const netbox = { vrfs: new Set<string>(), taken: new Set<string>() }
+    for (const format of Object.keys(netboxForms)) {
+      const text = Buffer.from(await exportAs(first, format)).toString()
+      t.same(netboxImportErrors(format, text, netbox), [], `history ${at}: ${format}`)
     }
-    const missing = [...entryKinds, 'ip-pool'].filter(kind => !seen.has(kind))
-    t.same(missing, [], 'every kind of entry was covered')
-  },
-)
+    const second = await startImportServer(t)
+    const { id } = await importFile(t, second, await exportAs(first, 'json'))
+    const leftOut: Row[] = (await second.ask('GET', `/${id}/rows?result=left-out`)).json
+    t.same(leftOut, [], `history ${at}`)
+    t.same(await entriesIn(second), entries, `history ${at}: ${entries.length} entries`)
+    const again = await importFile(t, second, await exportAs(first, 'json'))
+    t.match(again.summary, { add: 0, change: 0, refused: 0, same: entries.length })
+    await second.ask('POST', `/${id}/undo`)
+    // `kept` counts the entities that the undo had to leave in place.
+    t.match(await second.finished(id), { state: 'undone', kept: 0 })
+    t.same(await entriesIn(second), [{ entry: 'vrf', vrf: 'default' }], 'the import can be undone')
+  }
+  const missing = [...entryKinds, 'ip-pool'].filter(kind => !seen.has(kind))
+  t.same(missing, [], 'every kind of entry was covered')
+})

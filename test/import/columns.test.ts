@@ -96,7 +96,7 @@ const examples: readonly Example[] = [
       '"10.0.0.0","255.255.255.0","Office","Active","10.0.0.100","10.0.0.200","8.00:00:00"',
     ].join('\n'),
     [
-      'network 10.0.0.0/24 description=Office',
+      'network 10.0.0.0/24 description=Office isActive=true',
       'range 10.0.0.100-10.0.0.200 description=Office prefixLength=24',
     ],
   ],

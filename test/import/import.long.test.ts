@@ -77,7 +77,7 @@ t.test('a preview writes nothing, and an import is applied only once', async t =
   const withMoreFields = (await ask('POST', '', 'IP,MAC,Hostname\n10.0.0.1,00005e005301,new-name'))
     .json
   t.match((await ask('GET', `/${withMoreFields.id}/rows`)).json, [
-    { result: 'change', reason: /mac: 00:00:5e:00:53:01; hostname is gw here and new-name/ },
+    { result: 'left-out', reason: /hostname is gw here and new-name .* nothing is filled in$/ },
   ])
 })
 

@@ -18,8 +18,8 @@ export class Importer {
 
   private constructor(readonly harness: Harness) {}
 
-  static async start(t: Test): Promise<Importer> {
-    const harness = await new Harness(await StoreGateway.open()).start()
+  static async start(t: Test, version?: number): Promise<Importer> {
+    const harness = await new Harness(await StoreGateway.open(undefined, version)).start()
     t.teardown(() => harness.server.close())
     return new Importer(harness)
   }

@@ -117,9 +117,10 @@ t.test('a zone that had a key arrives without its secondaries, and says so', asy
   t.notMatch(`${file}`, set.tsigSecret)
   t.match((await imported(t, source, file)).rows[0], { result: 'same', reason: null })
   const target = await startImportServer(t)
-  for (const result of ['add', 'same']) {
+  for (const result of ['add', 'left-out']) {
     const { rows } = await imported(t, target, file, '?existing=overwrite')
-    t.match(rows[0], { result, reason: /its key xfer/, reason_parts: [{ code: 'row-no-secret' }] })
+    t.match(rows[0], { result, reason: /its key xfer/ })
+    t.match(JSON.stringify(rows[0]), '"code":"row-no-secret"')
     t.strictSame((await entriesIn(target))[1], lab)
   }
 })

@@ -109,8 +109,18 @@ const MOMENTARY = /generated_at$|recent_activities$|(format=json|holders) revisi
 /** 1.0.0 gave the subnet 0 to a reservation that is in none, and rounded a small use down to none. */
 const CORRECTED = /subnet_id: 0 became null$|utilization_percentage: 0 became 0\.1$/
 
+/** Releases up to 1.2.0 stored these, and did not export them. */
+const LATER_ENTRIES: readonly unknown[] = ['hold', 'tag', 'field']
+
+function withoutLaterEntries(before: unknown, after: unknown): unknown {
+  const isLater = (row: unknown) => isObject(row) && LATER_ENTRIES.includes(row.entry)
+  const isOlder = Array.isArray(before) && !before.some(isLater)
+  return isOlder && Array.isArray(after) ? after.filter(row => !isLater(row)) : after
+}
+
 /** Where `after` lacks or changes something of `before`. It may have more fields, but not more rows. */
-export function differences(before: unknown, after: unknown, path = ''): string[] {
+export function differences(before: unknown, later: unknown, path = ''): string[] {
+  const after = path.endsWith('format=json entries') ? withoutLaterEntries(before, later) : later
   if (MOMENTARY.test(path) || before === after) return []
   if (Array.isArray(before) && Array.isArray(after) && before.length !== after.length)
     return [`${path}: ${before.length} rows became ${after.length}`]

@@ -9,7 +9,7 @@ import { commentsOf } from './formats.js'
 import { ownJson, ownTable } from './ipam-export.js'
 import { netboxApi } from './netbox.js'
 
-const CSV_HEADER = /^entry,(?:\w+,)*(?:vrf|pool)[\w,]*\r?\n/
+const CSV_HEADER = /^entry,(?:\w+,)*(?:vrf|pool|color|applies_to)[\w,]*\r?\n/
 const START_BYTES = 1000
 
 /**

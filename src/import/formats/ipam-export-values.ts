@@ -1,5 +1,5 @@
 // Reads single values of our own export.
-import { type NumberKind, numberKinds } from '../../ledger/index.js'
+import { type NumberKind, numberKinds, parseMac } from '../../ledger/index.js'
 import { readAddress } from '../address-cell.js'
 import { cidrOf } from '../cidr-cell.js'
 import { readDateCell } from '../date-cell.js'
@@ -40,10 +40,29 @@ export function flagIn(get: FieldGetter, field: string): boolean {
 }
 
 export function kindIn(get: FieldGetter): NumberKind {
-  const text = get('kind')
+  return choiceIn(get('kind'), numberKinds.names, 'a kind of number')
+}
+
+export function choiceIn<Name extends string>(
+  text: string | null,
+  names: readonly Name[],
+  what?: string,
+): Name {
+  const wanted = text?.trim().toLowerCase()
   return (
-    numberKinds.names.find(kind => kind === text) ?? throwInvalid(text ?? '', 'a kind of number')
+    names.find(name => name.toLowerCase() === wanted) ??
+    throwInvalid(text ?? '', what ?? `one of ${names.join(', ')}`)
   )
+}
+
+export function macIn(get: FieldGetter): string | null {
+  const text = get('mac')?.trim()
+  return text ? (parseMac(text) ?? throwInvalid(text, 'a MAC address')) : null
+}
+
+/** As they are stored: `a=` is `a`. */
+export function tagListIn(get: FieldGetter): readonly string[] {
+  return listIn(get('tags'), 'tags').map(tag => tag.replace(/^([^=]*)=$/, '$1'))
 }
 
 export function listIn(text: string | null, what: string): readonly string[] {

@@ -1,37 +1,17 @@
 // Reads the output of `ipam export` (CSV, XLSX or JSON). Every field round-trips.
 // `lines` are the rows of the input, and `rows` collects what is parsed from them.
 
-import { entryKinds, fieldsByEntryKind } from '../../export/index.js'
-import {
-  addressBits,
-  checkHolder,
-  HOLDERS_MAX,
-  isLeaseHolder,
-  isOldVlanLink,
-  strategies,
-} from '../../ledger/index.js'
-import { IMPORTED_TAG, isFailure, parseAsdot } from '../../lib/index.js'
+import { type EntryKind, entryKinds, fieldsByEntryKind } from '../../export/index.js'
+import { parseAsdot } from '../../lib/index.js'
 import { mayLackZero } from '../asn-cell.js'
-import { excerptOf } from '../fitting.js'
-import { addressFrom } from '../plan/merge-fields.js'
+import { givenBits } from '../own-row.js'
 import type { RowEmitter } from '../row-emitter.js'
-import { type Held, type Item, type RowType, rowTypes } from '../rows.js'
+import { type RowType, rowTypes } from '../rows.js'
 import type { Cell, Sheet } from '../sheet.js'
 import type { SheetRows } from '../sheet-rows.js'
 import type { TableFormat, TextFormat } from './format.js'
-import {
-  addressIn,
-  cidrIn,
-  expiryIn,
-  type FieldGetter,
-  fieldsIn,
-  flagIn,
-  InvalidValue,
-  kindIn,
-  listIn,
-  numberIn,
-  throwInvalid,
-} from './ipam-export-values.js'
+import { hasNatId, itemOf, writtenOf } from './ipam-export-items.js'
+import { type FieldGetter, InvalidValue } from './ipam-export-values.js'
 import { json, readLists } from './json.js'
 import { isFilled, isObject, objectsIn, otherKeys, parseJson } from './json-values.js'
 
@@ -42,6 +22,9 @@ const JSON_ENTRY = new RegExp(`"entry"\\s*:\\s*"(?:${entryKinds.join('|')})"`)
 const knownFields: ReadonlyMap<unknown, ReadonlySet<string>> = new Map(
   entryKinds.map(kind => [kind, new Set(['entry', ...fieldsByEntryKind[kind]])]),
 )
+/** A table of ours has one of these. */
+const TELLING_COLUMNS: ReadonlySet<string> = new Set(['vrf', 'pool', 'color', 'applies_to'])
+const NAT_ID = 'the file names its inside address by an id, which is left out'
 const NOT_SERVED = 'An import does not switch DHCP on: use ipam dhcp set NETWORK --take-over.'
 
 export function isOwnTable(lines: SheetRows): boolean {
@@ -51,7 +34,7 @@ export function isOwnTable(lines: SheetRows): boolean {
 function headerIndex(lines: SheetRows): number {
   return lines.slice(0, TITLE_ROWS_MAX + 1).findIndex(({ cells }, at) => {
     const names = cells.map(normalizedName)
-    if (!names.includes('vrf') && !names.includes('pool')) return false
+    if (!names.some(name => TELLING_COLUMNS.has(name))) return false
     if (at === 0 && cells[0] === 'entry') return true
     // A hand-made table may also have an "Entry" column, with row numbers, so check the value below the header.
     return knownFields.has(normalizedName(lines.get(at + 1)?.cells[names.indexOf('entry')]))
@@ -87,11 +70,13 @@ function readLines(
   const isPadded = header.some(cell => rawText(cell)?.startsWith(' '))
   const valueIn = isPadded ? (cell?: Cell) => textOf(cell)?.trim() || null : textOf
   const names = header.map(normalizedName)
+  const has = (field: string) => columns.has(field)
   for (const { row, cells } of lines.slice(headerAt + 1)) {
     const filled: string[] = []
     for (let at = 0; at < cells.length; at++)
       if (valueIn(cells[at]) !== null) filled.push(names[at] || `column ${at + 1}`)
-    readEntry(row, field => valueIn(cells[columns.get(field) ?? -1]), filled, rows)
+    const get = (field: string) => valueIn(cells[columns.get(field) ?? -1])
+    readEntry(row, { get, has, filled }, rows)
   }
 }
 
@@ -110,15 +95,11 @@ export const ownJson: TextFormat = {
     for (const [at, entry] of entries.entries()) {
       const get = (field: string) => {
         const value = entry[field]
-        if (value === undefined || value === null) return null
+        if (value === undefined || value === null || value === '') return null
         return typeof value === 'object' ? JSON.stringify(value) : String(value)
       }
-      readEntry(
-        at + 1,
-        get,
-        Object.keys(entry).filter(key => isFilled(entry[key])),
-        rows,
-      )
+      const filled = Object.keys(entry).filter(key => isFilled(entry[key]))
+      readEntry(at + 1, { get, has: field => field in entry, filled }, rows)
     }
   },
 }
@@ -135,34 +116,49 @@ function unescaped(cell: Cell | undefined): string | null {
   return text !== null && /^'+[=+\-@\t\r]/.test(text) ? text.slice(1) : text
 }
 
-/** @param filled the fields that have a value */
-function readEntry(
-  row: number,
-  get: FieldGetter,
-  filled: readonly string[],
-  rows: RowEmitter,
-): void {
+type Line = {
+  readonly get: FieldGetter
+  /** Whether it has that column or key, even if that is empty. */
+  readonly has: (field: string) => boolean
+  /** The fields that have a value. */
+  readonly filled: readonly string[]
+}
+
+function readEntry(row: number, { get, has, filled }: Line, rows: RowEmitter): void {
   const entry = normalizedName(get('entry'))
   if (entry === '' && filled.length > 0)
     rows.leaveOut(row, 'address', '', 'the row does not say what kind of entry it is')
   if (entry === '') return
+  const known = knownFields.get(entry)
   for (const field of filled)
-    if (knownFields.get(entry)?.has(field) === false) rows.unreadKeys.add(`${entry}.${field}`)
+    if (known?.has(field) === false) rows.unreadKeys.add(`${entry}.${field}`)
   rows.isExact = true
   if (get('dhcp_settings') !== null && !rows.notes.includes(NOT_SERVED)) rows.note(NOT_SERVED)
   try {
-    const item = itemOf(entry, get('kind') === 'asn' ? withPlainAsns(get) : get)
+    const ofKind: FieldGetter = field => (known?.has(field) ? get(field) : null)
+    const item = itemOf(entry, get('kind') === 'asn' ? withPlainAsns(ofKind) : ofKind)
+    const kind = entry as EntryKind
+    const own = { kind, given: givenBits(kind, has), written: writtenOf(item, ofKind) }
     const expiryMs = 'expiresMs' in item ? (item.expiresMs ?? null) : null
-    if (isFailure(item)) rows.leaveOut(row, item.type, item.value, item.reason)
-    else if (expiryMs !== null && expiryMs <= rows.choices.nowMs)
-      rows.leaveOut(row, typeOf(entry), get('address') ?? '', 'it has already expired')
-    else rows.add(row, item)
+    if (expiryMs !== null && expiryMs <= rows.choices.nowMs)
+      rows.leaveOut(
+        row,
+        typeOf(entry),
+        get('address') ?? get('block') ?? '',
+        'it has already expired',
+      )
+    else
+      rows.add(
+        row,
+        Object.assign(item, { own }),
+        kind === 'address' && hasNatId(get) ? [NAT_ID] : [],
+      )
   } catch (error) {
     if (!(error instanceof InvalidValue)) throw error
     rows.refuse(
       row,
       typeOf(entry),
-      get('address') ?? get('network') ?? get('zone') ?? entry,
+      get('address') ?? get('network') ?? get('zone') ?? get('name') ?? entry,
       error.message,
     )
   }
@@ -181,199 +177,6 @@ function withPlainAsns(get: FieldGetter): FieldGetter {
 
 function typeOf(entry: string): RowType {
   if (entry === 'named-range') return 'range'
+  if (entry === 'region') return 'network'
   return rowTypes.find(type => type === entry) ?? 'address'
-}
-
-/** An entry that an import cannot create, and therefore skips. */
-type SkippedEntry = {
-  readonly ok: false
-  readonly type: RowType
-  readonly value: string
-  readonly reason: string
-}
-
-/** @throws InvalidValue */
-function itemOf(entry: string, get: FieldGetter): Item | SkippedEntry {
-  const [vrf, description] = [get('vrf'), get('description')]
-  const common = () => ({
-    vrf,
-    description,
-    // Leases, scopes and their settings arrive as from any other server: ready for a take-over, and not served.
-    tags: tagsIn(get),
-    customFields: { ...fieldsIn(get('custom_fields')), ...fieldsIn(get('dhcp_settings')) },
-  })
-  switch (entry) {
-    case 'vrf':
-      return { type: 'vrf', name: vrf ?? '', description, ...detailsIn(get) }
-    case 'network': {
-      const [gateway, pool, vlanId] = [get('gateway'), get('vlan_pool'), numberIn(get, 'vlan')]
-      const { vlan, ...customFields } = common().customFields
-      return {
-        ...{ type: 'network', ...common(), cidr: cidrIn(get), location: get('location') },
-        ...(isOldVlanLink(vlan, vlanId) && { customFields }),
-        ...(pool !== null && { vlan: { pool, name: null } }),
-        ...(flagIn(get, 'all_usable') && { allUsable: true }),
-        gateway: gateway === null ? null : addressIn(gateway),
-        vlanId,
-        holdHours: numberIn(get, 'hold_hours'),
-        ...holdersIn(get),
-      }
-    }
-    case 'address':
-      return {
-        type: 'address',
-        ip: addressIn(get('address')),
-        isGateway: false,
-        isHost: true,
-        knownOnly: false, // Import it even if it lies in no known network.
-        vlanId: null,
-        ...common(),
-        ...allocationFieldsIn(get),
-        ...(hasGuessedKey(get) ? {} : holdersIn(get, flagIn(get, 'shared'))),
-        ...(flagIn(get, 'unpublished') && { unpublished: true }),
-        ...(flagIn(get, 'outside') && { outside: true }),
-      }
-    case 'named-range':
-      return {
-        ...{ type: 'named-range', ...common(), name: get('name') },
-        ...{ first: addressIn(get('address')), last: addressIn(get('last_address')) },
-        prefixLength: allocationFieldsIn(get).prefixLength,
-        ...(flagIn(get, 'outside') && { outside: true }),
-      }
-    case 'range': {
-      const [first, last] = [addressIn(get('address')), addressIn(get('last_address'))]
-      return {
-        type: 'range',
-        ...common(),
-        ...allocationFieldsIn(get),
-        ...holdersIn(get),
-        first,
-        last,
-      }
-    }
-    case 'block':
-      return {
-        type: 'block',
-        ...common(),
-        ...allocationFieldsIn(get),
-        ...holdersIn(get),
-        network: cidrIn(get),
-        cidr: cidrIn(get, 'block'),
-      }
-    case 'region':
-      return {
-        ok: false,
-        type: 'network',
-        value: cidrIn(get),
-        reason: 'regions cannot be imported',
-      }
-    case 'reservation':
-      return reservationIn(get)
-    case 'pool':
-      if (get('kind') === 'ip') return ipPoolIn(get)
-      return {
-        ...{ type: 'pool', kind: kindIn(get), name: get('pool') ?? '', description },
-        ...{ administrator: get('administrator'), format: numberIn(get, 'format') },
-        ...{ first: numberIn(get, 'number') ?? 0, last: numberIn(get, 'last_number') ?? 0 },
-        ...detailsIn(get),
-      }
-    case 'number':
-      return {
-        ...{ type: 'number', kind: kindIn(get), pool: get('pool'), value: get('number') ?? '' },
-        ...{ name: get('name'), description, owner: get('owner') },
-        ...holdersIn(get),
-        ...detailsIn(get),
-      }
-    case 'zone': {
-      const list = (field: string) => listIn(get(field), field)
-      return {
-        ...{ type: 'zone', zone: get('zone') ?? '', vrf, networks: list('networks') },
-        ...{ ttl: numberIn(get, 'ttl'), ns: list('ns'), contact: get('contact') },
-        ...{ secondaries: list('secondaries'), tsigKey: get('tsig_key') },
-      }
-    }
-    case 'record':
-      return {
-        ...{ type: 'record', zone: get('zone') ?? '', fullName: get('name') ?? '' },
-        ...{ recordType: get('type')?.toUpperCase() ?? '', data: get('data') ?? '' },
-      }
-    default:
-      throw new InvalidValue(`'${excerptOf(entry)}' is not a known kind of entry`)
-  }
-}
-
-function tagsIn(get: FieldGetter): readonly string[] {
-  const tags = listIn(get('tags'), 'tags')
-  if (!flagIn(get, 'dhcp')) return tags
-  return [...tags.filter(tag => !tag.startsWith('status=')), IMPORTED_TAG]
-}
-
-/** A lease that is still tagged knows only its MAC, from which a take-over makes its holder again. */
-function hasGuessedKey(get: FieldGetter): boolean {
-  return flagIn(get, 'dhcp') && listIn(get('tags'), 'tags').includes(IMPORTED_TAG)
-}
-
-function detailsIn(get: FieldGetter) {
-  const [tags, customFields] = [listIn(get('tags'), 'tags'), fieldsIn(get('custom_fields'))]
-  return { title: get('title'), tags, customFields }
-}
-
-function allocationFieldsIn(get: FieldGetter) {
-  const network = get('network')
-  return {
-    hostname: get('hostname'),
-    mac: get('mac'),
-    owner: get('owner'),
-    deviceType: get('device_type'),
-    location: get('location'),
-    expiresMs: expiryIn(get),
-    prefixLength: network === null ? null : Number(cidrIn(get).split('/')[1]),
-  }
-}
-
-function holdersIn(get: FieldGetter, isShared = false): Held {
-  const holders = [...new Set(listIn(get('holders'), 'holders'))]
-  const isAddress = normalizedName(get('entry')) === 'address'
-  const invalid = holders.find(
-    name => checkHolder(name) !== null && !(isAddress && isLeaseHolder(name)),
-  )
-  if (invalid !== undefined) throwInvalid(invalid, 'a valid name of a holder')
-  if (holders.length > (isShared ? HOLDERS_MAX : 1))
-    throw new InvalidValue(`only a shared address has several holders, and at most ${HOLDERS_MAX}`)
-  return { ...(holders.length > 0 && { holders }), ...(isShared && { shared: true }) }
-}
-
-function reservationIn(get: FieldGetter): Item {
-  const { prefixLength, expiresMs, owner: holder, hostname, mac } = allocationFieldsIn(get)
-  const { tags, customFields } = detailsIn(get)
-  const texts = { hostname, mac, owner: get('host_owner'), description: get('host_description') }
-  const hasDetails =
-    Object.values(texts).some(text => text !== null) ||
-    tags.length + Object.keys(customFields).length > 0
-  const common = {
-    ...{ vrf: get('vrf'), description: get('description'), expiresMs, holder },
-    ...(hasDetails && { details: { ...texts, tags, customFields } }),
-  }
-  const ip = addressIn(get('address'))
-  const last = addressIn(get('last_address') ?? ip)
-  if (last === ip && prefixLength !== null)
-    return { type: 'reservation', ...common, ip, prefixLength }
-  return { type: 'reserved-cidr', ...common, cidr: cidrBetween(ip, last) }
-}
-
-function cidrBetween(first: string, last: string): string {
-  const [from, to] = [addressFrom(first), addressFrom(last)]
-  const size = to.value - from.value + 1n
-  const bits = size.toString(2).length - 1
-  const isCidr =
-    from.family === to.family && size === 1n << BigInt(bits) && from.value % size === 0n
-  if (!isCidr) return throwInvalid(`${first}-${last}`, 'a CIDR; write range instead of reservation')
-  return `${first}/${addressBits(from.family) - bits}`
-}
-
-function ipPoolIn(get: FieldGetter): Item {
-  const text = get('strategy') ?? 'first'
-  const strategy = strategies.names.find(name => name === text) ?? throwInvalid(text, 'a strategy')
-  const [vrf, name, description] = [get('vrf'), get('pool') ?? '', get('description')]
-  return { type: 'ip-pool', vrf, network: cidrIn(get), name, strategy, description }
 }

@@ -58,6 +58,7 @@ export function commonFieldsOf(object: NetboxObject, stored: StoredFieldDefaults
   const given = Object.entries(values).filter(([, value]) => value !== null)
   return {
     description,
+    ...(status?.value === 'active' && { isActive: true as const }),
     tags: tagsAfter([], input, { role: role?.slug, rir: rir?.slug, 'ip-role': role?.value }) ?? [],
     // Lists and references to objects become JSON text.
     customFields: Object.fromEntries(

@@ -32,10 +32,12 @@ export class AddressIndex {
     return at
   }
 
-  has(vrf: string, { family, value }: Address): boolean {
+  /** @returns the index of the first row with this address */
+  find(vrf: string, { family, value }: Address): number | null {
     const start = Number(value & PAGE_MASK) * INDEXES
     const page = this.#spaceOf(vrf, family).pages.get(value >> PAGE_BITS) ?? []
-    return (page[firstAtOrAfter(page, start, entry => entry)] ?? Infinity) < start + INDEXES
+    const at = (page[firstAtOrAfter(page, start, entry => entry)] ?? Infinity) - start
+    return at < INDEXES ? at : null
   }
 
   /** The indexed addresses in the range, in ascending order. */

@@ -6,12 +6,13 @@ import { isDeepStrictEqual } from 'node:util'
 import {
   type Address,
   type AddressRange,
-  type Allocation,
+  addressBits,
   type Cidr,
   formatAddress,
   formatCidr,
   type HostCidr,
   holdersOf,
+  isDhcpLease,
   isImportedLease,
   isSingleAddress,
   networkRange,
@@ -19,7 +20,7 @@ import {
   usableRange,
 } from '../../ledger/index.js'
 import { IMPORTED_TAG } from '../../lib/index.js'
-import { excerptOf } from '../fitting.js'
+import { addressFrom } from '../address-from.js'
 import { ROWS_MAX } from '../limits.js'
 import type { PackedRows } from '../packed-rows.js'
 import { tooLarge } from '../refusal.js'
@@ -27,36 +28,38 @@ import type { AddressItem, ItemRow, RangeItem, ReservationItem } from '../rows.j
 import { emptyAddress } from '../rows.js'
 import { AddressIndex, ascending } from './address-index.js'
 import { forFixedAddress, isScopeItem, leaseVerdict } from './dhcp.js'
-import { type HolderPlanner, withStoredHolders } from './holders.js'
+import { verdictForDuplicate } from './duplicates.js'
+import {
+  allocationVerdict,
+  hasEnds,
+  overlapVerdict,
+  reservationVerdict,
+  type Site,
+} from './existing.js'
+import type { HolderPlanner } from './holders.js'
 import {
   firstAddressOf,
   type ImpliedNetworks,
   type PlacedItem as Item,
   networkFor,
 } from './implied-networks.js'
-import { addressFrom, compareAddress } from './merge-fields.js'
+import type { Merger } from './merger.js'
 import { NamedRangePlanner } from './named-ranges.js'
-import type { EnclosingNetwork, NetworkPlanner } from './networks.js'
-import {
-  checkAgainstAllocations,
-  holderWords,
-  nameOf,
-  overlapVerdict,
-  rangeText,
-} from './overlaps.js'
+import { type EnclosingNetwork, type NetworkPlanner, prefixContaining } from './networks.js'
+import { checkAgainstAllocations, holderWords, nameOf, rangeText } from './overlaps.js'
 import type { PrefixPlanner } from './prefixes.js'
 import { nearlyFills, PlannedRanges, splitAroundHoles } from './ranges.js'
 import { withRequiredFields } from './required-fields.js'
-import { claimStep, reserveStep } from './steps.js'
-import type { Holder, MergeMode, PlannedRow, PlanningState, Step } from './types.js'
+import { claimStep, missingInside, reserveStep, type Where } from './steps.js'
+import type { Holder, PlannedRow, PlanningState } from './types.js'
 import {
   addVerdict,
-  changeVerdict,
   leftOut,
   plannedRow,
   refused,
   unchangedVerdict,
   type Verdict,
+  withNote,
 } from './verdict.js'
 
 /** In this file, `wanted` is a parsed row that asks for something to be imported, and `at` is its index. */
@@ -66,6 +69,8 @@ export class AddressPlanner {
   /** The addresses cut out of ranges so far. Only ranges that overlap can have more than the file has rows. */
   #holeCount = 0
   readonly #namedRanges: NamedRangePlanner
+  /** By the index of its row, 1 for an address that the import allocates. */
+  readonly #allocated: Uint8Array
   readonly state: PlanningState
   readonly networks: NetworkPlanner
 
@@ -74,11 +79,12 @@ export class AddressPlanner {
     readonly prefixes: PrefixPlanner,
     readonly implied: ImpliedNetworks,
     readonly holders: HolderPlanner,
-    readonly mergeMode: MergeMode,
+    readonly merger: Merger,
   ) {
+    this.#allocated = new Uint8Array(rows.roughCount)
     this.state = prefixes.state
     this.networks = prefixes.networks
-    this.#namedRanges = new NamedRangePlanner(this.networks, mergeMode)
+    this.#namedRanges = new NamedRangePlanner(this.networks, merger)
   }
 
   /** Notes an address before any range is planned, so that a range leaves it out even if the range comes first. */
@@ -95,16 +101,24 @@ export class AddressPlanner {
       yield plannedRow(wanted, this.#withoutNetwork(vrf, item, first))
     else if (item.type === 'named-range')
       yield plannedRow(wanted, this.#namedRanges.plan(wanted.row, vrf, item, network))
-    else if (item.type !== 'range')
-      yield plannedRow(wanted, this.#planSingle(at, wanted, vrf, item, first, network))
-    else if (network !== null) yield* this.#planRange(wanted, vrf, item, network)
+    else if (item.type !== 'range') {
+      const verdict = this.#planSingle(at, wanted, vrf, item, first, network)
+      if (verdict.result === 'add' && item.type === 'address' && !item.isHold)
+        this.#allocated[at] = 1
+      yield plannedRow(wanted, verdict)
+    } else if (network !== null) yield* this.#planRange(wanted, vrf, item, network)
+  }
+
+  /** Whether one of the rows planned so far allocates it. */
+  willAllocate(vrf: string, address: Address): boolean {
+    return this.#allocated[this.#index.find(vrf, address) ?? -1] === 1
   }
 
   /** Whether it could be handed out, after the rows planned so far. */
   isFree(vrf: string, address: Address): boolean {
     const { family, value } = address
     const range = { first: value, last: value }
-    const network = this.#index.has(vrf, address) ? null : this.networks.at(vrf, address)
+    const network = this.#index.find(vrf, address) !== null ? null : this.networks.at(vrf, address)
     return (
       network !== null &&
       whyNotUsable(address, network.cidr) === null &&
@@ -151,10 +165,12 @@ export class AddressPlanner {
     if (network === null || !('known' in network) || !isScopeItem(item)) return null
     const [named] = this.state.ranges(network.known, range)
     const [holder] = this.state.holders(network.known, range, 1)
-    if (named?.tags.includes(IMPORTED_TAG) && rangeContains(named, range)) return unchangedVerdict()
-    if (holder?.kind !== 'allocation' || !isImportedLease(holder.allocation)) return null
+    if (item.own && holder && hasEnds(holder, range)) return null
     const [first, last] = 'ip' in item ? [item.ip, item.ip] : [item.first, item.last]
     const asRange = { ...item, type: 'named-range', name: null, first, last } as const
+    if (named?.tags.includes(IMPORTED_TAG) && rangeContains(named, range))
+      return this.#namedRanges.existing(vrf, asRange, network, named)
+    if (holder?.kind !== 'allocation' || !isImportedLease(holder.allocation)) return null
     return this.#namedRanges.plan(row, vrf, asRange, network)
   }
 
@@ -189,30 +205,58 @@ export class AddressPlanner {
     }
     const blockRow = network && this.prefixes.blockAt(vrf, network.cidr, range)
     if (blockRow !== null) return refused(`it lies in the block of row ${blockRow}`)
+    const site = { vrf, network: network?.cidr }
+    if (item.type === 'reservation') return this.#planReservation(site, item, address, holder)
     if (holder === undefined || holder.kind === 'gateway') {
-      if (item.type === 'reservation') return this.#add(reserveStep(vrf, item))
-      if (network === null)
-        return this.#add(
-          claimStep(vrf, item, { outside: true }),
-          'it is kept outside every network',
-        )
-      return this.#add(claimStep(vrf, withMask(item, network.cidr), atGateway ? { atGateway } : {}))
+      if (network === null) return this.#add(site, item, { outside: true })
+      return this.#add(site, withMask(item, network.cidr), atGateway ? { atGateway } : {})
     }
-    if (holder.kind !== 'allocation') return verdictForUnavailable(holder.kind, item)
+    if (item.isHold)
+      return overlapVerdict(this.merger, site, holder, { ...address, ...range }, item)
+    if (holder.kind !== 'allocation') return refused(`it is ${holderWords[holder.kind]}`)
     const { allocation } = holder
-    if (item.type === 'reservation')
-      return leftOut(`it is in use here ${nameOf(allocation)}`.trim())
-    const asLease = this.state.hasDhcpVersion ? leaseVerdict(vrf, item, allocation) : null
+    const isEdit =
+      item.own &&
+      !item.own.written.dhcp &&
+      this.merger.mode === 'overwrite' &&
+      hasEnds(holder, range)
+    const asLease =
+      this.state.hasDhcpVersion && !isEdit ? leaseVerdict(vrf, item, allocation) : null
     if (asLease !== null) return withRequiredFields(this.state, asLease)
     if (allocation.first !== allocation.last) return refused(`it lies in ${rangeText(allocation)}`)
-    const details = forFixedAddress(item, allocation)
-    const merged = verdictForExisting(allocation, details, this.mergeMode)
-    const verdict = withStoredHolders(merged, details, holdersOf(allocation))
-    return withRequiredFields(this.state, verdict, allocation.details?.customFields)
+    const details = isDhcpLease(allocation) ? item : forFixedAddress(item, allocation)
+    return allocationVerdict(this.merger, site, allocation, details)
   }
 
-  #add(step: Step, reason: string | null = null): Verdict {
-    return withRequiredFields(this.state, addVerdict(step, reason))
+  #planReservation(
+    site: Site,
+    item: ReservationItem,
+    address: Address,
+    holder: Holder | undefined,
+  ): Verdict {
+    if (holder?.kind === 'allocation')
+      return leftOut(`it is in use here ${nameOf(holder.allocation)}`.trim())
+    if (holder?.kind === 'hold') return refused(`it is ${holderWords.hold}`)
+    if (holder?.kind === 'reservation') {
+      const known = this.state.reservation(
+        site.vrf,
+        prefixContaining(address, addressBits(address.family)),
+      )
+      if (known !== null) return reservationVerdict(this.merger, site, known, item)
+      // It lies in a reserved CIDR, whose holder may reserve single addresses too.
+      if (item.own === undefined) return leftOut(`it is ${holderWords.reservation}`)
+    }
+    return withRequiredFields(this.state, addVerdict(reserveStep(site.vrf, item)))
+  }
+
+  #add(site: Site, item: AddressItem | RangeItem, where: Where = {}): Verdict {
+    const step = claimStep(site.vrf, item, { ...where, ...this.prefixes.regionMark(site) })
+    const added = addVerdict(step, where.outside && 'it is kept outside every network')
+    const missing = missingInside(item)
+    return withRequiredFields(
+      this.state,
+      withNote(added, missing && `${missing}, so it has no NAT`),
+    )
   }
 
   /** Splits the range around addresses that have their own rows. @returns one row per piece */
@@ -228,9 +272,13 @@ export class AddressPlanner {
     if (fault !== null) return yield plannedRow(wanted, refused(fault))
     // An existing run may have the gateway inside it.
     const holder = this.networks.holderAt(vrf, family, range, network)
-    const existing = holder && overlapVerdict(holder, family, range, {})
-    if (holder && existing?.result === 'same')
-      return yield plannedRow(wanted, overlapVerdict(holder, family, range, item))
+    if (holder?.kind === (item.isHold ? 'hold' : 'allocation') && hasEnds(holder, range)) {
+      const site = { vrf, network: network.cidr }
+      return yield plannedRow(
+        wanted,
+        overlapVerdict(this.merger, site, holder, { family, ...range }, item),
+      )
+    }
     const pieces = splitAroundHoles(range, this.#holes(vrf, range, network))
     if (pieces.length === 0)
       yield plannedRow(wanted, unchangedVerdict('all of its addresses have rows of their own'))
@@ -288,9 +336,10 @@ export class AddressPlanner {
     const asScope = this.#planUsedScope(row, vrf, item, range, network)
     if (asScope !== null) return asScope
     const holder = this.networks.holderAt(vrf, first.family, range, network)
+    const site = { vrf, network: network.cidr }
     return holder === undefined
-      ? this.holders.inNetwork(this.#add(claimStep(vrf, item)), row, item, vrf, network.cidr)
-      : overlapVerdict(holder, first.family, range, item)
+      ? this.holders.inNetwork(this.#add(site, item), row, item, vrf, network.cidr)
+      : overlapVerdict(this.merger, site, holder, { ...first, ...range }, item)
   }
 }
 
@@ -331,48 +380,6 @@ function gatewayReason(network: EnclosingNetwork): string {
   return 'made' in network
     ? `it becomes the gateway of ${cidr}, not a host`
     : `it is the gateway of ${cidr}`
-}
-
-function verdictForExisting(
-  allocation: Allocation,
-  item: AddressItem,
-  mergeMode: MergeMode,
-): Verdict {
-  // `kept` describes the differences that the merge mode leaves unchanged.
-  const { set, changes, kept } = compareAddress(allocation, item, mergeMode)
-  if (set !== null) {
-    const command = { type: 'allocation.update', id: allocation.id, ifRevision: null, set } as const
-    return changeVerdict({ phase: 'address', command }, changes, kept)
-  }
-  return kept.length === 0 ? unchangedVerdict() : leftOut(`it already exists: ${kept.join('; ')}`)
-}
-
-/** An exact duplicate counts as unchanged, as does a further holder of a shared address; a conflicting one is refused. */
-function verdictForDuplicate(seen: ItemRow, { row, item }: ItemRow): Verdict {
-  if (isDeepStrictEqual(seen.item, item)) return unchangedVerdict(`row ${seen.row} says the same`)
-  const [name] = item.type === 'address' && item.holders?.length === 1 ? item.holders : []
-  if (name && seen.item.type === 'address' && seen.item.shared && seen.item.holders?.includes(name))
-    return unchangedVerdict(`it is the holder ${excerptOf(name)} of the address in row ${seen.row}`)
-  const names = [nameIn(seen.item), nameIn(item)]
-  return refused(
-    `rows ${seen.row} and ${row} both have it, as ${names[0]} and as ${names[1]}; the first one counts`,
-  )
-}
-
-function nameIn(item: ItemRow['item']): string {
-  const hostname = 'hostname' in item ? item.hostname : null
-  const description = 'description' in item ? item.description : null
-  return hostname ?? description?.split('\n')[0] ?? 'nameless'
-}
-
-/** The verdict for an address that is reserved, or is on hold after its release. */
-function verdictForUnavailable(
-  kind: Exclude<Holder['kind'], 'allocation'>,
-  { type }: Item,
-): Verdict {
-  return kind === 'reservation' && type === 'reservation'
-    ? unchangedVerdict()
-    : refused(`it is ${holderWords[kind]}`)
 }
 
 function whyNotUsable(address: Address, cidr: HostCidr): string | null {

@@ -3,30 +3,25 @@
 import {
   type Allocation,
   dhcpOf,
-  fieldsOfScope,
   isDhcpField,
-  isDhcpLease,
   isImportedLease,
   isImportedScope,
   type Network,
   withoutDhcpFields,
 } from '../../ledger/index.js'
 import { IMPORTED_TAG } from '../../lib/index.js'
-import type { AddressItem, NetworkItem, RangeItem } from '../rows.js'
+import type { AddressItem, Compared, Fields, NetworkItem, RangeItem } from '../rows.js'
 import { claimStep } from './steps.js'
-import { addVerdict, refused, unchangedVerdict, type Verdict } from './verdict.js'
+import { addVerdict, type Verdict } from './verdict.js'
 
 /** Whether the row stands for addresses that a server hands out, and not for one client's. */
 export function isScopeItem({ tags, mac, expiresMs }: AddressItem | RangeItem): boolean {
   return tags.includes(IMPORTED_TAG) && mac === null && expiresMs === null
 }
 
-/** For a row whose address is in `stored`. @returns null unless the row is a lease, and meets a scope or a lease */
+/** For a row whose address is in `stored`. @returns null unless the row is a lease, and meets an imported scope or lease */
 export function leaseVerdict(vrf: string, item: AddressItem, stored: Allocation): Verdict | null {
   if (!item.tags.includes(IMPORTED_TAG) || isScopeItem(item)) return null
-  const isSameClient = (stored.details?.mac ?? null) === item.mac
-  if (isDhcpLease(stored))
-    return isSameClient ? unchangedVerdict() : refused('it is leased to another client here')
   const step = claimStep(vrf, item, { isLease: true })
   if (isImportedScope(stored)) return addVerdict(step)
   const isLater = (item.expiresMs ?? Infinity) > (stored.expiresMs ?? Infinity)
@@ -38,22 +33,38 @@ export function leaseVerdict(vrf: string, item: AddressItem, stored: Allocation)
 /** Kea writes a lease for a fixed address too. That may fill in a name or a MAC, but does not mark it as a lease. */
 export function forFixedAddress(item: AddressItem, stored: Allocation): AddressItem {
   const isLease = item.expiresMs !== null || stored.tags.includes('status=reserved')
-  if (!isLease || !item.tags.includes(IMPORTED_TAG) || stored.tags.includes(IMPORTED_TAG))
+  if (
+    item.own ||
+    !isLease ||
+    !item.tags.includes(IMPORTED_TAG) ||
+    stored.tags.includes(IMPORTED_TAG)
+  )
     return item
   const { holders: _, ...details } = item
-  return { ...details, tags: item.tags.filter(tag => tag !== IMPORTED_TAG) }
+  return { ...details, expiresMs: null, tags: item.tags.filter(tag => tag !== IMPORTED_TAG) }
 }
 
-/** A file changes nothing about a scope that is served. `kept` says so, if they differ. */
-export function withoutServedSettings(
+/** Sets the settings of a served scope apart from the network's custom fields. */
+export function withServedSettings(
   item: NetworkItem,
   known: Network,
-): { readonly item: NetworkItem; readonly kept: readonly string[] } {
-  const scope = dhcpOf(known)
-  if (scope === null) return { item, kept: [] }
-  const served = fieldsOfScope(scope)
-  const kept = Object.entries(item.customFields)
-    .filter(([name, value]) => isDhcpField(name) && String(served[name]) !== String(value))
-    .map(([name, value]) => `${name} is ${served[name] ?? 'empty'} here and ${value} in the file`)
-  return { item: { ...item, customFields: withoutDhcpFields(item.customFields) }, kept }
+): NetworkItem & { readonly dhcpSettings?: Fields } {
+  if (dhcpOf(known) === null) return item
+  const settings = Object.entries(item.customFields).filter(([name]) => isDhcpField(name))
+  const customFields = withoutDhcpFields(item.customFields)
+  return { ...item, customFields, dhcpSettings: Object.fromEntries(settings) }
+}
+
+/** A lease or scope is stored with a tag until it is taken over, and as served afterwards. This gives the row that form. */
+export function inStoredForm<Of extends Compared & { readonly tags: readonly string[] }>(
+  item: Of,
+  isServed: boolean,
+  storedTags: readonly string[],
+): Of {
+  const { own, tags } = item
+  if (own === undefined)
+    return isServed ? { ...item, tags: tags.filter(tag => tag !== IMPORTED_TAG) } : item
+  if (isServed || !storedTags.includes(IMPORTED_TAG)) return item
+  const { dhcp: _, tags: __, holders: ___, ...written } = own.written
+  return { ...item, own: { ...own, written } }
 }

@@ -3,7 +3,7 @@ import { type Cidr, formatCidr } from '../../ledger/index.js'
 import { excerptOf } from '../fitting.js'
 import type { Held, Item } from '../rows.js'
 import type { HolderPlace, PlanningState } from './types.js'
-import { leftOut, refused, type Verdict } from './verdict.js'
+import { refused, type Verdict } from './verdict.js'
 
 export class HolderPlanner {
   /** Place and name → the row that gives the name something there. */
@@ -40,18 +40,9 @@ export class HolderPlanner {
   }
 }
 
-/** For a row whose thing exists, with the holders `stored`. @returns its verdict, if they include the row's */
-export function withStoredHolders(
-  verdict: Verdict,
-  { holders = [] }: Held,
-  stored: readonly string[],
-): Verdict {
-  const missing = holders.find(name => !stored.includes(name))
-  if (missing === undefined || verdict.result === 'refused') return verdict
+/** For a row whose thing exists, with the holders `stored`. @returns a refusal if it is somebody else's */
+export function heldByOther({ holders }: Held, stored: readonly string[]): Verdict | null {
   const [other] = stored
-  if (other !== undefined && !holders.some(name => stored.includes(name)))
-    return refused(`it is held by ${excerptOf(other)} here`)
-  const note = `it does not get the holder ${excerptOf(missing)}`
-  if (verdict.result === 'same') return leftOut(`it already exists: ${note}`)
-  return { ...verdict, reason: `${verdict.reason}; ${note}` }
+  if (other === undefined || holders?.some(name => stored.includes(name)) !== false) return null
+  return refused(`it is held by ${excerptOf(other)} here`)
 }

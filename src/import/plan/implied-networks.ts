@@ -11,11 +11,11 @@ import {
   networkRange,
   rangeContains,
 } from '../../ledger/index.js'
+import { addressFrom } from '../address-from.js'
 import { OTHER_ROWS_MAX } from '../limits.js'
 import type { PackedRows } from '../packed-rows.js'
 import { tooLarge } from '../refusal.js'
 import type { AddressItem, NamedRangeItem, RangeItem, ReservationItem } from '../rows.js'
-import { addressFrom } from './merge-fields.js'
 import {
   type EnclosingNetwork,
   isContainerSized,

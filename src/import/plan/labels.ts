@@ -1,7 +1,7 @@
 // Turns the tenant and site that a table names into tags. A known one is found by its slug or name.
 import { slugOf } from '../../lib/index.js'
 import type { Item, Place } from '../rows.js'
-import type { TagPlanner } from './tags.js'
+import type { CataloguePlanner } from './catalogue.js'
 import type { PlannedRow, PlanningState } from './types.js'
 import { plannedRow } from './verdict.js'
 
@@ -14,7 +14,7 @@ export class Labels {
 
   constructor(
     readonly state: PlanningState,
-    readonly catalogue: TagPlanner,
+    readonly catalogue: CataloguePlanner,
   ) {}
 
   /** The item with its labels among its tags. */
@@ -46,7 +46,7 @@ export class Labels {
     let tag = `${key}=${name}`
     if (tag !== slug && /=\w[-\w]*$/.test(slug) && !this.state.needsGrants) {
       const item = { type: 'tag', name: slug, title: name, color: null, description: null } as const
-      const verdict = this.catalogue.plan(item)
+      const verdict = this.catalogue.tag(item)
       if (verdict.step !== null) {
         this.newRows.push(plannedRow({ row, sheet, item, notes: [], cells: null }, verdict))
         tag = slug

@@ -1,28 +1,24 @@
 // Plans named ranges. They occupy nothing, so only networks and other named ranges can be in their way.
 
+import { type Entry, rangeEntry } from '../../export/index.js'
 import {
   dhcpOf,
   formatCidr,
   networkRange,
   RANGES_MAX,
+  type Range,
   rangeContains,
   rangeText,
 } from '../../ledger/index.js'
-import { IMPORTED_TAG } from '../../lib/index.js'
+import { addressFrom } from '../address-from.js'
 import type { NamedRangeItem } from '../rows.js'
-import { addressFrom, compareRange } from './merge-fields.js'
+import { inStoredForm } from './dhcp.js'
+import { entryFields } from './entry-fields.js'
+import type { Merger } from './merger.js'
 import type { EnclosingNetwork, NetworkPlanner } from './networks.js'
 import { PlannedRanges } from './ranges.js'
 import { withRequiredFields } from './required-fields.js'
-import type { MergeMode } from './types.js'
-import {
-  addVerdict,
-  changeVerdict,
-  leftOut,
-  refused,
-  unchangedVerdict,
-  type Verdict,
-} from './verdict.js'
+import { addVerdict, refused, type Verdict } from './verdict.js'
 
 export class NamedRangePlanner {
   /** By VRF and family. */
@@ -32,8 +28,34 @@ export class NamedRangePlanner {
 
   constructor(
     readonly networks: NetworkPlanner,
-    readonly mergeMode: MergeMode,
+    readonly merger: Merger,
   ) {}
+
+  /** @param known has the item's ends, or is a scope of which the item is a part */
+  existing(
+    vrf: string,
+    row: NamedRangeItem,
+    network: EnclosingNetwork | null,
+    known: Range,
+  ): Verdict {
+    const { merger } = this
+    const scope = network !== null && 'known' in network ? dhcpOf(network.known) : null
+    const dhcp = scope?.rangeIds.includes(known.id) || undefined
+    const entry: Entry = {
+      ...rangeEntry(vrf, network ? formatCidr(network.cidr) : undefined, known),
+      dhcp,
+    }
+    const [table, item] = [entryFields['named-range'], inStoredForm(row, dhcp === true, known.tags)]
+    if (entry.address !== item.first || entry.last_address !== item.last)
+      return merger.verdict(table, entry, item)
+    const target = { type: 'range.update', id: known.id, ifRevision: null } as const
+    const verdict =
+      merger.repeated(table, `range ${known.id}`, item) ??
+      merger.verdict(table, entry, item, {
+        step: set => ({ phase: 'address', command: { ...target, set } }),
+      })
+    return withRequiredFields(merger.state, verdict, known.customFields)
+  }
 
   /** @param network contains the first address; null outside every network */
   plan(row: number, vrf: string, item: NamedRangeItem, network: EnclosingNetwork | null): Verdict {
@@ -44,21 +66,8 @@ export class NamedRangePlanner {
     const range = { first: from.value, last: to.value }
     const around = state.holdingNetwork(vrf, from)
     const [known] = around === null ? [] : state.ranges(around, range)
-    if (known?.first === range.first && known.last === range.last) {
-      const isServed = around !== null && dhcpOf(around)?.rangeIds.includes(known.id)
-      const tags = item.tags.filter(tag => !isServed || tag !== IMPORTED_TAG)
-      const { set, changes, kept } = compareRange(known, { ...item, tags }, this.mergeMode)
-      if (set === null)
-        return kept.length === 0
-          ? unchangedVerdict()
-          : leftOut(`it already exists: ${kept.join('; ')}`)
-      const command = { type: 'range.update', id: known.id, ifRevision: null, set } as const
-      return withRequiredFields(
-        state,
-        changeVerdict({ phase: 'address', command }, changes, kept),
-        known.customFields,
-      )
-    }
+    if (known?.first === range.first && known.last === range.last)
+      return this.existing(vrf, item, network, known)
     if (known !== undefined) return refused(`some of it is in the range ${rangeText(known)}`)
     const whole = network?.cidr ?? { family: from.family, first: 0n, prefixLength: 0 }
     if (!rangeContains(networkRange(whole), range))

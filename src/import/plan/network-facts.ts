@@ -1,12 +1,12 @@
 // Gives networks the gateway and VLAN that the rows of their hosts name. It is decided from all rows, so that their
 // order changes nothing.
 import { type Address, type Cidr, formatCidr, isLinkLocalGateway } from '../../ledger/index.js'
+import { addressFrom } from '../address-from.js'
 import { OTHER_ROWS_MAX } from '../limits.js'
 import type { PackedRows } from '../packed-rows.js'
 import { tooLarge } from '../refusal.js'
 import { emptyNetwork, type NetworkItem } from '../rows.js'
 import { firstAddressOf, listOf, type PlacedItem, placedTypes } from './implied-networks.js'
-import { addressFrom } from './merge-fields.js'
 import {
   type EnclosingNetwork,
   isContainerSized,

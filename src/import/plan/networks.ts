@@ -15,10 +15,10 @@ import {
   usableRange,
 } from '../../ledger/index.js'
 import { isFailure } from '../../lib/index.js'
+import { addressFrom } from '../address-from.js'
 import { OTHER_ROWS_MAX } from '../limits.js'
 import { tooLarge } from '../refusal.js'
 import { firstAtOrAfter } from '../sorted.js'
-import { addressFrom } from './merge-fields.js'
 import type { Holder, PlanningState } from './types.js'
 
 /** A network the import will create. A later row may still add a gateway to its command. */
@@ -42,10 +42,10 @@ export class NetworkPlanner {
   /** New networks sorted by first address, per VRF and family; built on the first range lookup. */
   readonly #sorted = new Map<string, NewNetwork[]>()
   #count = 0
-  /** The ids of existing networks whose first and last address this import makes usable. */
-  readonly madeAllUsable = new Set<number>()
+  /** By their ids, the existing networks whose `allUsable` this import changes. */
+  readonly newAllUsable = new Map<number, boolean>()
   /** The gateways that this import gives to existing networks, by their ids. */
-  readonly newGateways = new Map<number, bigint>()
+  readonly newGateways = new Map<number, bigint | null>()
 
   /** @param state what exists before the import */
   constructor(readonly state: PlanningState) {}
@@ -115,14 +115,17 @@ export class NetworkPlanner {
 
   /** As it will be after the import. */
   gatewayOf(network: EnclosingNetwork): bigint | null {
-    if ('known' in network)
-      return this.newGateways.get(network.known.id) ?? network.known.subnet?.gateway ?? null
+    if ('known' in network) {
+      const { id, subnet } = network.known
+      return (this.newGateways.has(id) ? this.newGateways.get(id) : subnet?.gateway) ?? null
+    }
     const { gateway } = network.made.command.subnet
     return gateway === null ? null : addressFrom(gateway).value
   }
 
   hostCidrOf(known: Network): HostCidr {
-    return this.madeAllUsable.has(known.id) ? { ...known, allUsable: true } : known
+    const allUsable = this.newAllUsable.get(known.id)
+    return allUsable === undefined ? known : { ...known, allUsable }
   }
 
   /**

@@ -1,9 +1,11 @@
-// Plans the import of a file's numbers and number pools. Each row gets a verdict: `add`, `same` (it already exists) or
-// `refused`.
+// Plans the import of a file's numbers and number pools.
+
+import { numberEntry, poolEntry } from '../../export/index.js'
 import {
   type Details,
   holdersOf,
   isReservedNumber,
+  type NumberClaim,
   type NumberKind,
   type RouteFormat,
   type VlanLink,
@@ -18,8 +20,10 @@ import {
 } from '../../lib/index.js'
 import type { ItemRow, NetworkItem, NumberItem, PoolItem } from '../rows.js'
 import { detailsOf } from './details.js'
-import { type HolderPlanner, withStoredHolders } from './holders.js'
+import { entryFields } from './entry-fields.js'
+import { type HolderPlanner, heldByOther } from './holders.js'
 import type { Labels } from './labels.js'
+import type { Merger } from './merger.js'
 import type { NumberPoolView, PlannedRow, PlanningState } from './types.js'
 import { addVerdict, plannedRow, refused, unchangedVerdict, type Verdict } from './verdict.js'
 
@@ -47,18 +51,26 @@ export class NumberPlan {
   readonly #groupNames = new Map<string, string>()
 
   constructor(
-    state: PlanningState,
+    readonly merger: Merger,
     readonly holders: HolderPlanner,
     readonly labels: Labels,
   ) {
-    this.#state = state
+    this.#state = merger.state
   }
 
   pool(wanted: PoolItem): Verdict {
     const item = wanted.slug === undefined ? wanted : this.#asGroup(wanted, wanted.slug)
-    if (this.#newPoolNames.has(item.name)) return unchangedVerdict('the file has it twice')
-    const known = this.#state.numbers(item.kind).some(({ pool }) => pool === item.name)
-    if (known) return unchangedVerdict()
+    const repeated = this.merger.repeated(entryFields.pool, `pool ${item.name}`, item)
+    if (repeated !== null) return repeated
+    const known = this.#poolNamed(item.name)?.stored
+    if (known !== undefined) {
+      const target = { type: 'number-pool.update', name: known.name, ifRevision: null } as const
+      return this.merger.verdict(entryFields.pool, poolEntry(known), item, {
+        step:
+          known.kind === item.kind ? set => ({ phase: 'vrf', command: { ...target, set } }) : null,
+      })
+    }
+    if (item.name === '') return refused('it has no name')
     this.#newPoolNames.add(item.name)
     const { name, description, kind, administrator, first, last } = item
     const command = {
@@ -89,11 +101,10 @@ export class NumberPlan {
     this.#firstRowByNumber.set(key, fileRow.row)
     const number = Number(value.slice(value.lastIndexOf(':') + 1))
     const pool = this.#poolOf(item, number)
-    if (pool?.isAllocated(number)) {
-      const claim = item.holders && pool.claim(number)
-      const verdict = unchangedVerdict(`pool ${pool.pool} has given it out`)
-      return [plannedRow(fileRow, withStoredHolders(verdict, item, claim ? holdersOf(claim) : []))]
-    }
+    if (pool?.stored.format != null && pool.text(number) !== value)
+      return [plannedRow(fileRow, refused(`no pool covers the number ${value}`))]
+    const claim = pool?.isAllocated(number) ? pool.claim(number) : null
+    if (pool && claim) return [plannedRow(fileRow, this.#existing(pool, claim, item))]
     if (isReservedNumber({ kind }, number))
       return [plannedRow(fileRow, refused('it is a reserved AS number, which nobody may use'))]
     // A value must be unique across all pools of its kind.
@@ -126,7 +137,7 @@ export class NumberPlan {
     if (kind === 'vlan' && !this.#newVlans.has(`${number} ${name}`))
       this.#newVlans.set(`${number} ${name}`, item)
     if (pool !== undefined || this.#newPoolNames.has(name)) return [row]
-    if (defaultPool === undefined || this.#state.numbers(kind).some(({ pool }) => pool === name))
+    if (defaultPool === undefined || this.#poolNamed(name) !== undefined)
       return [plannedRow(fileRow, refused(`no pool covers the number ${value}`))]
     // VLAN ids are unique per layer-2 domain, which a pool stores as its `administrator`. So each VLAN group gets its
     // own domain.
@@ -136,6 +147,26 @@ export class NumberPlan {
     const poolRow = { ...fileRow, item: newPool, notes: [], cells: null }
     const reason = 'there is no pool for these numbers yet'
     return [plannedRow(poolRow, { ...poolVerdict, reason }), row]
+  }
+
+  #existing(view: NumberPoolView, claim: NumberClaim, item: NumberItem): Verdict {
+    const target = { pool: view.pool, value: view.text(claim.value), ifRevision: null }
+    const verdict =
+      heldByOther(item, holdersOf(claim)) ??
+      this.merger.repeated(entryFields.number, `number ${claim.id}`, item) ??
+      this.merger.verdict(entryFields.number, numberEntry(view.stored, claim), item, {
+        step: set => ({ phase: 'number', command: { type: 'number.update', ...target, set } }),
+      })
+    return verdict.result === 'same'
+      ? unchangedVerdict(`pool ${view.pool} has given it out`)
+      : verdict
+  }
+
+  /** A name is unique among the pools of all kinds. */
+  #poolNamed(name: string): NumberPoolView | undefined {
+    return numberKinds.flatMap(kind =>
+      this.#state.numbers(kind).filter(({ pool }) => pool === name),
+    )[0]
   }
 
   /** The VLAN that the row names, if it is there or this import creates it. Call it after all numbers are planned. */
@@ -164,9 +195,7 @@ export class NumberPlan {
         : (details.customFields.slug ?? pool) === slug &&
           siteOf(details) === siteOf(item) &&
           !isMarkedHidden(details.customFields)
-    const isTaken =
-      this.#newPoolNames.has(item.name) ||
-      numberKinds.some(one => this.#state.numbers(one).some(({ pool }) => pool === item.name))
+    const isTaken = this.#newPoolNames.has(item.name) || this.#poolNamed(item.name) !== undefined
     const name =
       this.#state.numbers(kind).find(isIt)?.pool ??
       (isTaken ? qualifiedPoolName(item.name, siteOf(item), kind) : item.name)

@@ -1,20 +1,15 @@
 // Detects and describes conflicts with addresses that are already taken.
 import {
-  type AddressRange,
   type Allocation,
   type Cidr,
   rangeText as endsText,
-  type Family,
   formatAddress,
   type HostCidr,
-  holdersOf,
   networkRange,
   rangeContains,
   usableRange,
 } from '../../ledger/index.js'
-import type { Held } from '../rows.js'
-import { withStoredHolders } from './holders.js'
-import type { Holder, PlanningState } from './types.js'
+import type { PlanningState } from './types.js'
 import { refused, unchangedVerdict, type Verdict } from './verdict.js'
 
 /**
@@ -56,23 +51,6 @@ export const holderWords = {
   reservation: 'reserved already',
   hold: 'kept back for a while after its release',
 } as const
-
-/** For a range or block that overlaps `holder`: unchanged if it matches an allocation exactly, otherwise refused. */
-export function overlapVerdict(
-  holder: Holder,
-  family: Family,
-  range: AddressRange,
-  item: Held,
-): Verdict {
-  if (holder.kind !== 'allocation')
-    return refused(
-      `${formatAddress(family, holder.range.first)} in it is ${holderWords[holder.kind]}`,
-    )
-  const { allocation } = holder
-  return allocation.first === range.first && allocation.last === range.last
-    ? withStoredHolders(unchangedVerdict(), item, holdersOf(allocation))
-    : refused(`${rangeText(allocation)} is already in it`)
-}
 
 /** The host name as a phrase for messages: `as web-1`, or '' if there is none. */
 export function nameOf({ hostname }: Allocation): string {

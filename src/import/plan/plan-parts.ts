@@ -39,8 +39,8 @@ export class PlanParts {
   #pendingRows: ShownRow[] = []
   #rowCount = 0
   readonly #steps: { readonly [Phase in Step['phase']]: StepParts }
-  /** Network steps, indexed by their `rank` (execution order). Serialized last, as later rows may still modify them. */
-  readonly #networks: { readonly row: number; readonly step: Step }[][] = []
+  /** Steps of tags and networks, indexed by their `rank` (execution order). Serialized last, as later rows may still modify them. */
+  readonly #ranked: { readonly row: number; readonly step: Step }[][] = []
   #stepParts: readonly Uint8Array[] = []
 
   /** @param clusterVersion every node must be able to read the parts */
@@ -50,7 +50,14 @@ export class PlanParts {
   ) {
     const parts = () =>
       new StepParts(Math.max(PART_STEPS, rowsExpected / PARTS_TARGET), clusterVersion)
-    this.#steps = { vrf: parts(), network: parts(), address: parts(), number: parts() }
+    this.#steps = {
+      tag: parts(),
+      vrf: parts(),
+      network: parts(),
+      address: parts(),
+      number: parts(),
+      field: parts(),
+    }
   }
 
   /**
@@ -63,12 +70,12 @@ export class PlanParts {
       yield
     }
     if (this.#pendingRows.length > 0) this.#packRows()
-    for (const { row, step } of this.#networks.flat()) {
-      this.#steps.network.add({ row, command: step.command })
+    for (const { row, step } of this.#ranked.flat()) {
+      this.#steps[step.phase].add({ row, command: step.command })
       yield
     }
-    const { vrf, network, address, number } = this.#steps
-    this.#stepParts = [vrf, number, network, address].flatMap(parts => parts.finish())
+    const { tag, vrf, network, address, number, field } = this.#steps
+    this.#stepParts = [tag, vrf, number, network, address, field].flatMap(parts => parts.finish())
     if (this.count > IMPORT_PARTS_MAX) throw tooLarge('has too much text')
     const hash = createHash('sha256')
     for (const part of [...this.#rows, ...this.#stepParts]) {
@@ -104,13 +111,13 @@ export class PlanParts {
   #addStep(row: number, step: Step): void {
     this.stepCount++
     this.version = Math.max(this.version, importStepVersion(step.command))
-    if (step.phase !== 'network') {
+    if (step.phase !== 'network' && step.phase !== 'tag') {
       this.#steps[step.phase].add({ row, command: step.command })
       return
     }
     const { rank = 0 } = step
-    this.#networks[rank] ??= []
-    this.#networks[rank].push({ row, step })
+    this.#ranked[rank] ??= []
+    this.#ranked[rank].push({ row, step })
   }
 
   #packRows(): void {

@@ -1,33 +1,32 @@
 // Compares a file's rows with the current state and decides what an import would do for each. Writes nothing.
 
-import { DEFAULT_VRF_NAME, holdersOf, type Network } from '../../ledger/index.js'
+import { DEFAULT_VRF_NAME } from '../../ledger/index.js'
+import { addressFrom } from '../address-from.js'
 import type { PackedRows } from '../packed-rows.js'
 import { emptyAddress, emptyNetwork, type Item, type ItemRow, type NetworkItem } from '../rows.js'
 import { AddressPlanner } from './addresses.js'
-import { withoutServedSettings } from './dhcp.js'
-import { HolderPlanner, withStoredHolders } from './holders.js'
+import { CataloguePlanner } from './catalogue.js'
+import { HolderPlanner } from './holders.js'
 import { ImpliedNetworks, type PlacedItem } from './implied-networks.js'
 import { Labels } from './labels.js'
 import { Mentions } from './mentions.js'
-import { addressFrom, compareNetwork, differingFields, joinNetworks } from './merge-fields.js'
-import { withNat } from './nat.js'
+import { Merger } from './merger.js'
+import { NatPlanner } from './nat.js'
 import { NetworkFacts } from './network-facts.js'
-import { cidrFrom, mayBeGateway, NetworkPlanner } from './networks.js'
+import { NetworkRows } from './network-rows.js'
+import { cidrFrom, NetworkPlanner } from './networks.js'
 import { NumberPlan } from './numbers.js'
-import { checkAgainstAllocations } from './overlaps.js'
 import { PrefixPlanner } from './prefixes.js'
 import { withRequiredFields } from './required-fields.js'
 import { networkStep } from './steps.js'
-import { TagPlanner } from './tags.js'
 import type { PlannedRow, PlanningState, PlanOptions } from './types.js'
 import {
   addVerdict,
-  changeVerdict,
   leftOut,
+  NEEDS_UPGRADE,
   NOT_GRANTED,
   plannedRow,
   refused,
-  unchangedVerdict,
   type Verdict,
 } from './verdict.js'
 import { VrfPlanner } from './vrfs.js'
@@ -43,6 +42,7 @@ const earlyTypes: readonly Item['type'][] = [
   'number',
   'network',
   'ip-pool',
+  'region',
   'block',
   'zone',
 ]
@@ -83,7 +83,10 @@ export function* makePlan(
     if (!('item' in row)) yield { changes: [], step: null, ...row }
     else if (!earlyTypes.includes(row.item.type)) yield* planner.plan(at, row)
     if ('item' in row) planner.noteMentions(row.item)
+    // A row that waits yields nothing.
+    if ('item' in row && 'natInside' in row.item) yield null
   }
+  yield* planner.planWaiting()
   notes.push(...(yield* planner.finish()))
 }
 
@@ -99,7 +102,7 @@ function networkRow({ row, sheet }: ItemRow, cidr: string, verdict: Verdict): Pl
 }
 
 class Planner {
-  readonly #tags: TagPlanner
+  readonly #catalogue: CataloguePlanner
   readonly vrfs: VrfPlanner
   readonly #networks: NetworkPlanner
   readonly #prefixes: PrefixPlanner
@@ -110,10 +113,8 @@ class Planner {
   readonly #labels: Labels
   readonly #mentions = new Mentions((vrf, address) => this.addresses.isFree(vrf, address))
   readonly addresses: AddressPlanner
-  /** VRF and CIDR → what all rows with that network say together. */
-  readonly #joined = new Map<string, NetworkItem>()
-  /** VRF and CIDR → the first row with that network. */
-  readonly #firstRowOfNetwork = new Map<string, number>()
+  readonly #networkRows: NetworkRows
+  readonly #nat: NatPlanner
   readonly #numbers: NumberPlan
   readonly #holders: HolderPlanner
   readonly #zones: ZonePlanner
@@ -125,23 +126,20 @@ class Planner {
     readonly state: PlanningState,
     readonly options: PlanOptions,
   ) {
-    this.#tags = new TagPlanner(state)
-    this.vrfs = new VrfPlanner(state, options.vrf)
+    const merger = new Merger(state, options.existing)
+    this.#catalogue = new CataloguePlanner(merger)
+    this.vrfs = new VrfPlanner(state, merger, options.vrf)
     this.#holders = new HolderPlanner(state)
-    this.#labels = new Labels(state, this.#tags)
-    this.#numbers = new NumberPlan(state, this.#holders, this.#labels)
+    this.#labels = new Labels(state, this.#catalogue)
+    this.#numbers = new NumberPlan(merger, this.#holders, this.#labels)
     this.#networks = new NetworkPlanner(state)
-    this.#zones = new ZonePlanner(this.#networks, options.existing)
-    this.#prefixes = new PrefixPlanner(state, this.#networks)
+    this.#zones = new ZonePlanner(this.#networks, merger)
+    this.#networkRows = new NetworkRows(this.#networks, this.#numbers, this.#holders, merger)
+    this.#prefixes = new PrefixPlanner(state, this.#networks, merger)
     this.implied = new ImpliedNetworks(this.#networks, this.vrfs, options)
-    this.#facts = new NetworkFacts(this.#networks, this.vrfs, this.#joined)
-    this.addresses = new AddressPlanner(
-      rows,
-      this.#prefixes,
-      this.implied,
-      this.#holders,
-      options.existing,
-    )
+    this.#facts = new NetworkFacts(this.#networks, this.vrfs, this.#networkRows.joined)
+    this.addresses = new AddressPlanner(rows, this.#prefixes, this.implied, this.#holders, merger)
+    this.#nat = new NatPlanner(this.addresses, this.vrfs)
   }
 
   /**
@@ -156,7 +154,10 @@ class Planner {
   }
 
   #planItem(at: number, parsedRow: ItemRow, item: Item): Iterable<PlannedRow> {
-    if (item.type === 'tag') return [plannedRow(parsedRow, this.#tags.plan(item))]
+    if (item.type === 'tag') return [plannedRow(parsedRow, this.#catalogue.tag(item))]
+    if (item.type === 'field') return [plannedRow(parsedRow, this.#catalogue.field(item))]
+    if ('isHold' in item && !this.state.hasEditVersion)
+      return [...this.#impliedRows(at, parsedRow), plannedRow(parsedRow, leftOut(NEEDS_UPGRADE))]
     if (item.type === 'vrf') return [plannedRow(parsedRow, this.vrfs.plan(item))]
     if (item.type === 'pool') return [plannedRow(parsedRow, this.#numbers.pool(item))]
     if (item.type === 'number') return this.#numbers.number(parsedRow, item)
@@ -169,7 +170,8 @@ class Planner {
     const needsNoVrf =
       item.type === 'zone' ? this.#zones.keepsVrf(item) : 'dns' in item && !this.options.outside
     const prerequisites = needsNoVrf ? [] : this.vrfs.missing(parsedRow, vrf)
-    if ('network' in item) prerequisites.push(...this.#missingNetwork(parsedRow, vrf, item.network))
+    if ('network' in item)
+      prerequisites.push(...this.#networkRows.missing(parsedRow, vrf, item.network))
     const withPrerequisites = (verdict: Verdict) => [
       ...prerequisites,
       plannedRow(parsedRow, verdict),
@@ -177,9 +179,11 @@ class Planner {
     switch (item.type) {
       case 'network':
         if (item.gateway !== null) this.#facts.noteGateway({ at, vrf, ip: item.gateway })
-        return withPrerequisites(this.#network(vrf, item, parsedRow.row))
+        return withPrerequisites(this.#networkRows.plan(vrf, item, parsedRow.row))
       case 'ip-pool':
         return withPrerequisites(this.#prefixes.pool(parsedRow.row, vrf, item))
+      case 'region':
+        return withPrerequisites(this.#prefixes.region(vrf, item))
       case 'block': {
         const verdict = this.#prefixes.block(parsedRow.row, vrf, item)
         return withPrerequisites(
@@ -207,10 +211,19 @@ class Planner {
       const known = this.state.network(item.vrf, item.cidr)
       if (known === null) continue
       const verdict = this.state.mayManage(item.vrf, known)
-        ? this.#update(known, item, null)
+        ? this.#networkRows.update(item.vrf, known, item)
         : leftOut(NOT_GRANTED)
       this.#updates.set(at, { cidr: item.cidr, verdict })
       yield null
+    }
+  }
+
+  /** Plans the rows that had to wait for their inside address. */
+  *planWaiting(): Generator<PlannedRow> {
+    for (const at of this.#nat.resume()) {
+      const row = this.rows.at(at) as ItemRow
+      const item = row.item as PlacedItem
+      yield* this.#placed(at, row, this.vrfs.nameHere(item.vrf), item)
     }
   }
 
@@ -252,8 +265,10 @@ class Planner {
   }
 
   #placed(at: number, row: ItemRow, vrf: string, item: PlacedItem): Iterable<PlannedRow> {
-    if (item.type !== 'address' || item.dns === undefined)
-      return this.addresses.plan(at, row, vrf, withNat(item, this.#networks, this.vrfs))
+    if (item.type !== 'address' || item.dns === undefined) {
+      const ready = item.type === 'address' ? this.#nat.resolve(at, vrf, item) : item
+      return ready === null ? [] : this.addresses.plan(at, row, vrf, ready)
+    }
     const address = addressFrom(item.ip)
     const isInPlan =
       this.#networks.at(vrf, address) !== null || this.implied.staysOutside(vrf, item, address)
@@ -270,105 +285,8 @@ class Planner {
     yield* this.vrfs.learnRds(this.rows)
     for (const [, row] of this.rows.ofType('network')) {
       const item = this.#labels.tagged(row.item as NetworkItem, row)
-      const key = `${this.vrfs.nameHere(item.vrf)} ${item.cidr}`
-      const earlier = this.#joined.get(key)
-      this.#joined.set(key, earlier === undefined ? item : joinNetworks(earlier, item))
+      this.#networkRows.join(this.vrfs.nameHere(item.vrf), item)
       yield null
     }
-  }
-
-  #missingNetwork({ row, sheet }: ItemRow, vrf: string, cidr: string): PlannedRow[] {
-    if (this.#firstRowOfNetwork.has(`${vrf} ${cidr}`) || this.state.network(vrf, cidr) !== null)
-      return []
-    const item = { ...emptyNetwork, vrf, cidr }
-    const parsedRow = { row, sheet, item, notes: ['the file has no row for it'], cells: null }
-    return [plannedRow(parsedRow, this.#network(vrf, item, row))]
-  }
-
-  #network(vrf: string, own: NetworkItem, row: number): Verdict {
-    const key = `${vrf} ${own.cidr}`
-    const item = this.#joined.get(key) ?? own
-    const { cidr: text, description, vlanId, location, tags, customFields } = item
-    const firstRow = this.#firstRowOfNetwork.get(key)
-    if (firstRow !== undefined) {
-      const lost = differingFields(item, own).join(', ')
-      const reason = `row ${firstRow} has it already`
-      return lost === ''
-        ? unchangedVerdict(reason)
-        : leftOut(`${reason}; the rows differ in ${lost}; the first one counts`)
-    }
-    this.#firstRowOfNetwork.set(key, row)
-    const known = this.state.network(vrf, text)
-    const usable = (item.allUsable ?? known?.allUsable) && { allUsable: true }
-    const cidr = { ...cidrFrom(text), ...usable }
-    const link = this.#numbers.linkOf(item)
-    const isGatewayValid = item.gateway === null || mayBeGateway(addressFrom(item.gateway), cidr)
-    const lacksVlan = item.vlan?.pool && vlanId !== null && link.vlan === undefined
-    const note =
-      [
-        !isGatewayValid && `the gateway ${item.gateway} is not usable in it and is left out`,
-        lacksVlan && `it gets the number ${vlanId}, but not that VLAN of ${item.vlan?.pool}`,
-      ]
-        .filter(Boolean)
-        .join('; ') || null
-    const gateway = isGatewayValid ? item.gateway : null
-    if (known === null) {
-      const conflict = checkAgainstAllocations(this.state, vrf, cidr)
-      if (conflict !== null) return conflict
-      const subnet = { gateway, vlanId, location, customFields }
-      const holder = item.holders?.[0]
-      const made = {
-        cidr,
-        command: {
-          type: 'subnet.create' as const,
-          vrf,
-          cidr: text,
-          description,
-          tags,
-          subnet,
-          ...usable,
-          ...link,
-          ...(holder && { holder }),
-          ...(item.holdHours ? { holdHours: item.holdHours } : {}),
-        },
-      }
-      const added = withRequiredFields(this.state, addVerdict(networkStep(made), note))
-      const parent = holder ? this.#networks.enclosing(vrf, cidr)?.cidr : undefined
-      const verdict = this.#holders.inNetwork(added, row, item, vrf, parent)
-      if (verdict.step !== null) this.#networks.add(vrf, made)
-      return verdict
-    }
-    return this.#update(known, { ...item, gateway }, note)
-  }
-
-  #update(known: Network, item: NetworkItem, note: string | null): Verdict {
-    const link = this.#numbers.linkOf(item)
-    const { existing: mergeMode } = this.options
-    // `kept` describes the fields that differ from the file but are not overwritten.
-    const vlanPools = { stored: this.state.vlanPoolOf(known), imported: link.vlan?.pool ?? null }
-    const unserved = withoutServedSettings(item, known)
-    const difference = compareNetwork(known, unserved.item, mergeMode, vlanPools)
-    const [changes, kept] = [difference.changes, [...difference.kept, ...unserved.kept]]
-    const notes = note === null ? [] : [note]
-    if (difference.set !== null) {
-      const { vlanPool, ...set } = difference.set
-      const target = { id: known.id, ifRevision: null }
-      const command = { type: 'subnet.update', ...target, set, ...(vlanPool && link) } as const
-      const change = changeVerdict({ phase: 'network', command }, changes, [...kept, ...notes])
-      const verdict = withRequiredFields(
-        this.state,
-        withStoredHolders(change, item, holdersOf(known)),
-        known.subnet?.customFields,
-      )
-      if (set.allUsable && verdict.step !== null) this.#networks.madeAllUsable.add(known.id)
-      if (set.gateway && verdict.step !== null)
-        this.#networks.newGateways.set(known.id, addressFrom(set.gateway).value)
-      return verdict
-    }
-    const verdict =
-      kept.length === 0
-        ? unchangedVerdict(note)
-        : leftOut(`it already exists: ${[...kept, ...notes].join('; ')}`)
-    return withStoredHolders(verdict, item, holdersOf(known))
   }
 }

@@ -1,38 +1,65 @@
-// Plans entries found only in our own exports: address pools, allocated blocks and reserved CIDRs.
+// Plans entries found only in our own exports: address pools, regions, allocated blocks and reserved CIDRs.
+
+import { ipPoolEntry, regionEntry } from '../../export/index.js'
 import {
   type AddressRange,
   type Cidr,
   DEFAULT_VRF_NAME,
   formatCidr,
+  isRegionCidr,
   networkRange,
   rangeContains,
   usableRange,
 } from '../../ledger/index.js'
-import type { BlockItem, IpPoolItem, ReservedCidrItem } from '../rows.js'
+import type { BlockItem, IpPoolItem, RegionItem, ReservedCidrItem } from '../rows.js'
+import { entryFields } from './entry-fields.js'
+import { overlapVerdict, reservationVerdict, type Site } from './existing.js'
+import type { Merger } from './merger.js'
 import { cidrFrom, type NetworkPlanner } from './networks.js'
-import { overlapVerdict } from './overlaps.js'
 import { PlannedRanges } from './ranges.js'
 import { withRequiredFields } from './required-fields.js'
-import { blockStep, reserveStep } from './steps.js'
+import { blockStep, reserveStep, type Where } from './steps.js'
 import type { PlanningState } from './types.js'
-import { addVerdict, leftOut, refused, unchangedVerdict, type Verdict } from './verdict.js'
+import {
+  addVerdict,
+  leftOut,
+  NEEDS_UPGRADE,
+  NOT_GRANTED,
+  refused,
+  type Verdict,
+} from './verdict.js'
 
 export class PrefixPlanner {
   /** The blocks planned so far, by VRF and network. */
   readonly #blocks = new Map<string, PlannedRanges>()
   /** Pool name → row number. */
   readonly #pools = new Map<string, number>()
+  /** The first three octets of the new regions whose status is Reserved. */
+  readonly #reservedRegions = new Set<bigint>()
 
   constructor(
     /** What exists before the import. */
     readonly state: PlanningState,
     /** Finds the networks that the import creates (`findPlanned`) and those that already exist (`known`). */
     readonly networks: NetworkPlanner,
+    readonly merger: Merger,
   ) {}
 
   /** An address pool is created, and undone, in the same step as its network, so this row has no step of its own. */
-  pool(row: number, vrf: string, { name, network, strategy, description }: IpPoolItem): Verdict {
-    if (this.state.network(vrf, network)?.pool?.name === name) return unchangedVerdict()
+  pool(row: number, vrf: string, item: IpPoolItem): Verdict {
+    const { name, network, strategy, description } = item
+    const known = this.state.network(vrf, network)
+    if (known?.pool) {
+      const table = entryFields['ip-pool']
+      const target = { type: 'pool.update', name: known.pool.name, ifRevision: null } as const
+      return (
+        this.merger.repeated(table, `ip-pool ${known.id}`, item) ??
+        // Before any edit of its network, whose undo compares the revision that they share.
+        this.merger.verdict(table, ipPoolEntry(vrf, known) ?? {}, item, {
+          step: set => ({ phase: 'vrf', command: { ...target, set } }),
+        })
+      )
+    }
     if (vrf !== DEFAULT_VRF_NAME) return refused('pools of addresses lie in the default VRF')
     if (this.state.hasIpPool(name)) return refused(`another network has a pool named ${name}`)
     const otherRow = this.#pools.get(name)
@@ -47,6 +74,39 @@ export class PrefixPlanner {
     return { result: 'add', reason: `its pool ${name}`, step: null }
   }
 
+  /** Like a pool, it comes with its network. */
+  region(vrf: string, item: RegionItem): Verdict {
+    const { network, name, owner, status } = item
+    const repeated = this.merger.repeated(entryFields.region, `region ${vrf} ${network}`, item)
+    if (repeated !== null) return repeated
+    const known = this.state.network(vrf, network)
+    if (known?.region) {
+      const target = { type: 'region.update', id: known.id, ifRevision: null } as const
+      return this.merger.verdict(entryFields.region, regionEntry(vrf, known) ?? {}, item, {
+        step: set => ({ phase: 'vrf', command: { ...target, set } }),
+      })
+    }
+    if (vrf !== DEFAULT_VRF_NAME || !isRegionCidr(cidrFrom(network)))
+      return refused('a region is a 10.X.Y.0/24 in the default VRF')
+    if (name === '') return refused('it has no name')
+    if (this.state.needsGrants) return refused(NOT_GRANTED)
+    if (!this.state.hasEditVersion) return leftOut(NEEDS_UPGRADE)
+    const made = this.networks.findPlanned(vrf, network)
+    if (made === null) return leftOut('an import makes a region only together with its network')
+    made.command = { ...made.command, region: { name, owner, status } }
+    if (status === 'Reserved') this.#reservedRegions.add(made.cidr.first >> 8n)
+    return { result: 'add', reason: `its region ${name}`, step: null }
+  }
+
+  /** Lets a new region that is reserved have the hosts that it had before. */
+  regionMark({ vrf, network }: Site): Where {
+    const mayBeIn =
+      this.#reservedRegions.size > 0 && vrf === DEFAULT_VRF_NAME && network?.family === 4
+    return mayBeIn && this.#reservedRegions.has(network.first >> 8n)
+      ? { inReservedRegion: true }
+      : {}
+  }
+
   /** New networks inside the block do not conflict, as they are created after it. */
   block(row: number, vrf: string, item: BlockItem): Verdict {
     const [cidr, parent] = [cidrFrom(item.cidr), cidrFrom(item.network)]
@@ -56,7 +116,9 @@ export class PrefixPlanner {
     const known = this.state.network(vrf, item.network)
     // A holder is whatever already occupies an address in the range.
     const [holder] = known === null ? [] : this.state.holders(known, range, 1)
-    if (holder !== undefined) return overlapVerdict(holder, cidr.family, range, item)
+    const site = { vrf, network: parent }
+    if (holder !== undefined)
+      return overlapVerdict(this.merger, site, holder, { ...cidr, ...range }, item)
     const made = this.networks.findPlanned(vrf, item.network)
     const pool = known?.pool ?? made?.command.pool
     const hosts = known === null ? (made?.cidr ?? parent) : this.networks.hostCidrOf(known)
@@ -70,7 +132,10 @@ export class PrefixPlanner {
     const overlappingRow = blocks.take({ row, ...range })
     if (overlappingRow !== null)
       return refused(`some of it is in the block of row ${overlappingRow}`)
-    return withRequiredFields(this.state, addVerdict(blockStep(vrf, item, parent)))
+    return withRequiredFields(
+      this.state,
+      addVerdict(blockStep(vrf, item, parent, this.regionMark(site))),
+    )
   }
 
   /** @returns the row of a new block in this network that overlaps the range, or null */
@@ -82,9 +147,11 @@ export class PrefixPlanner {
   /** A reserved CIDR needs no enclosing network, and may contain addresses that are already reserved. */
   reservation(vrf: string, item: ReservedCidrItem): Verdict {
     const cidr = cidrFrom(item.cidr)
-    if (this.state.hasExactReservation(vrf, cidr)) return unchangedVerdict()
     const range = networkRange(cidr)
     const enclosing = this.networks.at(vrf, { family: cidr.family, value: cidr.first })
+    const known = this.state.reservation(vrf, cidr)
+    if (known !== null)
+      return reservationVerdict(this.merger, { vrf, network: enclosing?.cidr }, known, item)
     if (enclosing !== null && enclosing.cidr.prefixLength >= cidr.prefixLength)
       return refused(`the network ${formatCidr(enclosing.cidr)} is in it`)
     const holder = this.networks.holderAt(vrf, cidr.family, range, enclosing)

@@ -3,7 +3,7 @@
 import { type CustomFields, isDhcpField, missingRequiredFields } from '../../ledger/index.js'
 import { builtInFields, fieldRoleOf } from '../../lib/index.js'
 import type { PlanningState } from './types.js'
-import { refused, type Verdict } from './verdict.js'
+import { refused, type Verdict, withNote } from './verdict.js'
 
 /** The verdict with its warning, or a refusal. @param old the fields of what the step changes */
 export function withRequiredFields(
@@ -14,7 +14,8 @@ export function withRequiredFields(
   const written = definitions.length === 0 ? null : fieldsWrittenBy(verdict)
   if (written === null) return verdict
   const { entity, set = {} } = written
-  const values = { ...old, ...set } as CustomFields
+  const remaining = Object.entries({ ...old, ...set }).filter(([, value]) => value !== null)
+  const values = Object.fromEntries(remaining) as CustomFields
   const role = hasModelVersion ? fieldRoleOf(entity, values) : entity
   const missing = missingRequiredFields(definitions, role, values)
   if (missing.length === 0) return verdict
@@ -24,10 +25,7 @@ export function withRequiredFields(
     definitions.some(one => one.fieldName === name && one.entityType === role)
   const isChecked = hasModelVersion ? Object.keys(set).some(isUsers) : written.set !== undefined
   if (isChecked) return refused(`it lacks ${lack}`)
-  return {
-    ...verdict,
-    reason: [verdict.reason, `it is imported without ${lack}`].filter(Boolean).join('; '),
-  }
+  return withNote(verdict, `it is imported without ${lack}`)
 }
 
 function fieldsWrittenBy({ step }: Verdict) {
@@ -39,7 +37,7 @@ function fieldsWrittenBy({ step }: Verdict) {
       return { entity: 'subnet', set: command.set.customFields } as const
     case 'allocation.create':
     case 'block.place':
-      return { entity: 'ip', set: command.facts?.customFields } as const
+      return command.isHold ? null : ({ entity: 'ip', set: command.facts?.customFields } as const)
     case 'allocation.update':
       return { entity: 'ip', set: command.set.customFields } as const
     case 'reservation.add':

@@ -1,7 +1,9 @@
 // Builds the step that imports a row: a command, plus the `phase` and `rank` by which steps are sorted. Fields that the
 // file does not set are omitted.
+
 import { randomUUID } from 'node:crypto'
-import type { Cidr, ClaimStep, ImportCommand } from '../../ledger/index.js'
+import { hostDetailNames } from '../../export/index.js'
+import type { Cidr, ClaimStep, HostFacts, ImportCommand } from '../../ledger/index.js'
 import type {
   AddressItem,
   BlockItem,
@@ -11,6 +13,8 @@ import type {
 } from '../rows.js'
 import type { NewNetwork } from './networks.js'
 import type { Step } from './types.js'
+
+export type Where = Pick<ClaimStep, 'outside' | 'atGateway' | 'isLease' | 'inReservedRegion'>
 
 export function networkStep(network: NewNetwork): Step {
   return {
@@ -25,21 +29,18 @@ export function networkStep(network: NewNetwork): Step {
 }
 
 /** Ranked after its parent network and before the networks inside it. */
-export function blockStep(vrf: string, item: BlockItem, parent: Cidr): Step {
+export function blockStep(vrf: string, item: BlockItem, parent: Cidr, where: Where): Step {
   const { network, cidr } = item
-  const command = withAllocationFields({ type: 'block.place', vrf, network, cidr }, item)
+  const command = withAllocationFields({ type: 'block.place', vrf, network, cidr, ...where }, item)
   return { phase: 'network', rank: 2 * parent.prefixLength + 1, command }
 }
 
 /** The step that allocates an address or a range. */
-export function claimStep(
-  vrf: string,
-  item: AddressItem | RangeItem,
-  where: Pick<ClaimStep, 'outside' | 'atGateway' | 'isLease'> = {},
-): Step {
+export function claimStep(vrf: string, item: AddressItem | RangeItem, where: Where = {}): Step {
   const place = item.type === 'range' ? { first: item.first, last: item.last } : { ip: item.ip }
   const inside = item.type === 'address' && item.natInside
-  const nat = inside && { natInside: { ...inside, vrf: inside.vrf ?? vrf } }
+  const isMade = inside && inside.id === undefined && !inside.isMissing
+  const nat = isMade && { natInside: { vrf: inside.vrf ?? vrf, ip: inside.ip } }
   return {
     phase: 'address',
     command: withAllocationFields(
@@ -64,11 +65,17 @@ function withAllocationFields(
   item: AddressItem | RangeItem | BlockItem,
 ): ImportCommand {
   const { description, tags, owner, mac, deviceType, location, hostname, expiresMs } = item
-  const { holders = null, shared = null } = item
+  const { holders = null, shared = null, isHold = null, hostDetails, natInside } = item
+  const host = hostDetails === undefined ? null : hostFactsOf(hostDetails)
   const unpublished = (item.type === 'address' && item.unpublished) || null
-  const customFields = unlessEmpty(item.customFields)
+  const customFields = natInside?.id
+    ? { ...item.customFields, nat_inside: natInside.id }
+    : unlessEmpty(item.customFields)
   const facts = unlessEmpty(
-    assignNonNull({}, { owner, mac, deviceType, location, customFields, shared, unpublished }),
+    assignNonNull(
+      {},
+      { owner, mac, deviceType, location, customFields, shared, unpublished, host },
+    ),
   )
   return assignNonNull(command, {
     description,
@@ -77,7 +84,17 @@ function withAllocationFields(
     tags: unlessEmpty(tags),
     facts,
     holders,
+    isHold,
   })
+}
+
+export function hostFactsOf(details: { readonly [key: string]: unknown }): Partial<HostFacts> {
+  const named = Object.entries(hostDetailNames).filter(([key]) => key in details)
+  return Object.fromEntries(named.map(([key, name]) => [name, details[key]]))
+}
+
+export function missingInside({ natInside }: Pick<AddressItem, 'natInside'>): string | null {
+  return natInside?.isMissing ? `its inside address ${natInside.ip} is missing` : null
 }
 
 function unlessEmpty(value: object): object | null {

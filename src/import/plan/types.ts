@@ -1,4 +1,6 @@
 // Types of an import plan, and the view of the state it is computed against.
+
+import type { NatInside } from '../../export/index.js'
 import type {
   Address,
   AddressRange,
@@ -12,7 +14,12 @@ import type {
   Network,
   NumberClaim,
   NumberKind,
+  NumberPool,
   Range,
+  Reservation,
+  Tag,
+  Vlan,
+  Vrf,
   Zone,
 } from '../../ledger/index.js'
 import type { Place, RowType } from '../rows.js'
@@ -23,8 +30,8 @@ export type RowResult = (typeof results)[number]
 
 export type Step = {
   /** Phases run in this order, as later ones depend on earlier ones. */
-  readonly phase: 'vrf' | 'number' | 'network' | 'address'
-  /** Order within the network phase, lowest first; default 0. */
+  readonly phase: 'tag' | 'vrf' | 'number' | 'network' | 'address' | 'field'
+  /** Order within the phases of tags and networks, lowest first; default 0. */
   readonly rank?: number
   readonly command: ImportCommand
 }
@@ -33,6 +40,7 @@ export type FieldChange = {
   readonly field: string
   /** null: it was empty. */
   readonly from: string | null
+  /** '' if it is cleared. */
   readonly to: string
 }
 
@@ -52,7 +60,8 @@ export type PlannedRow = Place & {
 /** What occupies an address or part of a range. */
 export type Holder =
   | { readonly kind: 'allocation'; readonly allocation: Allocation }
-  | { readonly kind: 'gateway' | 'reservation' | 'hold'; readonly range: AddressRange }
+  | { readonly kind: 'hold'; readonly range: Allocation }
+  | { readonly kind: 'gateway' | 'reservation'; readonly range: AddressRange }
 
 /** Where a holder's name is unique: among a network's allocations, among its children, or in a number pool. */
 export type HolderPlace =
@@ -62,6 +71,7 @@ export type HolderPlace =
 /** A pool that hands out numbers. */
 export type NumberPoolView = {
   readonly pool: string
+  readonly stored: NumberPool
   readonly details: Details | null
   readonly first: number
   readonly last: number
@@ -79,6 +89,7 @@ export interface PlanningState {
   readonly hasAccessVersion: boolean
   readonly hasZoneVersion: boolean
   readonly hasDhcpVersion: boolean
+  readonly hasEditVersion: boolean
   /** Whether the caller may change only what a grant allows. */
   readonly needsGrants: boolean
   readonly customFields: readonly CustomField[]
@@ -87,19 +98,23 @@ export interface PlanningState {
   /** Likewise. */
   zoneNetworks(zone: Zone): readonly string[]
   names(): Pick<NameRows, 'recordsNamed' | 'recordsBelow' | 'recordCount'>
+  vrf(name: string): Vrf | null
   vrfIdOf(name: string): number | null
   hasVrf(name: string): boolean
   rdOfVrf(name: string): string | null
   vrfNames(): readonly string[]
-  /** The names in the tag catalogue. */
-  tagNames(): readonly string[]
+  /** The tag catalogue. */
+  tags(): readonly Tag[]
   /** Those of the catalogue, and then those that are in use. */
   knownTags(): readonly { readonly tag: string; readonly title: string | null }[]
   /** Whether the caller may create or change that network. */
   mayManage(vrf: string, cidr: Cidr): boolean
   hasIpPool(name: string): boolean
-  /** Whether exactly that CIDR is reserved. */
-  hasExactReservation(vrf: string, cidr: Cidr): boolean
+  /** The reservation of exactly that CIDR, unless a scan made it. */
+  reservation(vrf: string, cidr: Cidr): Reservation | null
+  /** Only its holder and admins may. */
+  mayEdit(reservation: Reservation): boolean
+  natInsideOf(allocation: Allocation): NatInside | null
   /** The network with exactly that CIDR. */
   network(vrf: string, cidr: string): Network | null
   /** The most specific network containing the address. */
@@ -110,8 +125,8 @@ export interface PlanningState {
   holdingNetwork(vrf: string, address: Address): Network | null
   /** The network's own named ranges that overlap `within`, in address order. */
   ranges(network: Network, within: AddressRange): readonly Range[]
-  /** The pool of the VLAN that somebody gave the network. */
-  vlanPoolOf(network: Network): string | null
+  /** The VLAN that somebody gave the network. */
+  vlanOf(network: Network): Vlan | null
   /** Up to `limit` holders of addresses in the range, in order, excluding child networks. */
   holders(network: Network, range: AddressRange, limit: number): readonly Holder[]
   /** Whether the name holds something there. */

@@ -11,6 +11,7 @@ export type Verdict = {
 }
 
 export const NOT_GRANTED = 'no grant of yours allows it'
+export const NEEDS_UPGRADE = 'it needs every node upgraded'
 
 export const addVerdict = (step: Step, reason: string | null = null): Verdict => ({
   result: 'add',
@@ -37,8 +38,13 @@ export const unchangedVerdict = (reason: string | null = null): Verdict => ({
 export const leftOut = (reason: string): Verdict => ({ result: 'left-out', reason, step: null })
 export const refused = (reason: string): Verdict => ({ result: 'refused', reason, step: null })
 
+export function withNote(verdict: Verdict, note: string | null): Verdict {
+  if (note === null) return verdict
+  return { ...verdict, reason: verdict.reason === null ? note : `${verdict.reason}; ${note}` }
+}
+
 function changeText({ field, from, to }: FieldChange): string {
-  return from === null ? `${field}: ${to}` : `${field}: ${to} instead of ${from}`
+  return from === null ? `${field}: ${to}` : `${field}: ${to || 'empty'} instead of ${from}`
 }
 
 /** The parser's notes are appended to the verdict's reason. */
@@ -47,16 +53,22 @@ export function plannedRow(
   verdict: Verdict,
 ): PlannedRow {
   // A row that writes nothing puts no name into a description.
-  const shown = verdict.result === 'same' ? notes.filter(note => !note.endsWith(NAME_MOVED)) : notes
+  const movesNoName = verdict.result === 'same' || (item.own && verdict.result !== 'add')
+  const shown = movesNoName ? notes.filter(note => !note.endsWith(NAME_MOVED)) : notes
   const reason = [verdict.reason, ...shown].filter(Boolean).join('; ') || null
   const { result, step, changes = [] } = verdict
-  const [type, value] = [rowTypeOf[item.type], textOfItem(item)]
+  const [type, value] = [
+    'isHold' in item ? 'hold' : rowTypeOf[item.type],
+    textOfItem(item),
+  ] as const
   return { row, sheet, type, value, result, reason, changes, cells, step }
 }
 
 /** The type shown to the user for each type of parsed item. `pool` is a number pool. */
 const rowTypeOf: { readonly [Type in LocatedItem['item']['type']]: RowType } = {
   tag: 'tag',
+  field: 'field',
+  region: 'network',
   vrf: 'vrf',
   network: 'network',
   'ip-pool': 'network',
@@ -78,6 +90,9 @@ export function textOfItem(item: LocatedItem['item']): string {
     case 'vrf':
     case 'pool':
       return item.name
+    case 'field':
+      return `${item.fieldName} (${item.entityType})`
+    case 'region':
     case 'ip-pool':
       return item.network
     case 'network':

@@ -1,17 +1,14 @@
 // Plans VRFs. No two have the same name or the same route distinguisher.
+
+import { vrfEntry } from '../../export/index.js'
 import { rdIn } from '../../lib/index.js'
 import type { PackedRows } from '../packed-rows.js'
 import type { ItemRow, VrfItem } from '../rows.js'
 import { detailsOf } from './details.js'
+import { entryFields } from './entry-fields.js'
+import type { Merger } from './merger.js'
 import type { PlannedRow, PlanningState } from './types.js'
-import {
-  addVerdict,
-  leftOut,
-  plannedRow,
-  refused,
-  unchangedVerdict,
-  type Verdict,
-} from './verdict.js'
+import { addVerdict, plannedRow, refused, type Verdict, withNote } from './verdict.js'
 import { VrfNames } from './vrf-names.js'
 
 const NOTES_MAX = 20
@@ -30,6 +27,7 @@ export class VrfPlanner {
 
   constructor(
     readonly state: PlanningState,
+    readonly merger: Merger,
     readonly defaultName: string,
   ) {
     this.#names = new VrfNames(state)
@@ -65,13 +63,22 @@ export class VrfPlanner {
     const note = isOther ? `it is ${name} here, as ${item.name} has another rd` : null
     const fault = this.faults.get(name)
     if (fault !== undefined) return refused(fault)
-    const storedRd = this.#names.rds.get(name)
-    if (storedRd !== undefined && rd !== null && rd !== storedRd)
-      return leftOut(`it already exists: rd is ${storedRd ?? 'empty'} here and ${rd} in the file`)
-    if (this.state.hasVrf(name)) return unchangedVerdict(note)
-    if (this.#newNames.has(name)) return unchangedVerdict('the file has it twice')
-    const holder = rd === null ? null : this.#names.withRd(rd)
+    const repeated = this.merger.repeated(entryFields.vrf, `vrf ${name}`, item)
+    if (repeated !== null) return repeated
+    const storedRd = this.#names.rds.get(name) ?? null
+    const holder = rd === null || rd === storedRd ? null : this.#names.withRd(rd)
     if (holder !== null) return refused(`the VRF ${holder} has its rd ${rd}`)
+    const known = this.state.vrf(name)
+    if (known !== null) {
+      // In another program's file, another rd may mean another VRF.
+      const mayChange = item.own !== undefined || rd === null || rd === storedRd
+      const target = { type: 'vrf.update', id: known.id, ifRevision: null } as const
+      const verdict = this.merger.verdict(entryFields.vrf, vrfEntry(known), item, {
+        step: mayChange ? set => ({ phase: 'vrf', command: { ...target, set } }) : null,
+      })
+      if (verdict.changes?.some(({ field }) => field === 'rd')) this.#names.add(name, rd)
+      return withNote(verdict, note)
+    }
     this.#names.add(name, rd)
     return this.#create({ ...item, name }, note)
   }

@@ -1,4 +1,6 @@
 // Plans DNS zones and their records, with the ledger's own checks, so that the preview says what will happen.
+
+import { zoneEntry } from '../../export/index.js'
 import {
   type Command,
   changedZone,
@@ -22,15 +24,16 @@ import {
   zoneNameOf,
 } from '../../ledger/index.js'
 import { isFailure } from '../../lib/index.js'
+import { addressFrom } from '../address-from.js'
 import { excerptOf } from '../fitting.js'
 import type { PackedRows } from '../packed-rows.js'
 import type { AddressItem, ItemRow, RecordItem, ZoneItem } from '../rows.js'
-import { addressFrom, Comparison } from './merge-fields.js'
+import { entryFields } from './entry-fields.js'
+import type { Merger } from './merger.js'
 import type { NetworkPlanner } from './networks.js'
-import type { MergeMode, PlannedRow, PlanningState } from './types.js'
+import type { PlannedRow, PlanningState, Step } from './types.js'
 import {
   addVerdict,
-  changeVerdict,
   leftOut,
   plannedRow,
   refused,
@@ -39,7 +42,6 @@ import {
 } from './verdict.js'
 
 type ZoneChanges = Command<'zone.update'>['set']
-const lists = ['networks', 'ns', 'secondaries'] as const
 
 export class ZonePlanner {
   /** As they will be after the rows so far. */
@@ -55,7 +57,7 @@ export class ZonePlanner {
 
   constructor(
     readonly networks: NetworkPlanner,
-    readonly mergeMode: MergeMode,
+    readonly merger: Merger,
   ) {
     this.state = networks.state
     this.#zones = ZoneTable.of(this.state.zones())
@@ -89,7 +91,6 @@ export class ZonePlanner {
     const known = zones.byName(zoneNameOf(item.zone) ?? '')
     const firstRow = this.#zoneRows.get(known?.name ?? '')
     if (firstRow !== undefined) return leftOut(`row ${firstRow} has it already`)
-    if (known !== null && item.networks === null) return unchangedVerdict()
     if (!this.state.hasZoneVersion) return refused('it needs every node upgraded')
     const context = {
       state: { zones },
@@ -102,7 +103,7 @@ export class ZonePlanner {
     const lacksKey = tsigKey !== null && !known?.tsigKey
     const set: ZoneChanges = {
       ...(!this.keepsVrf(item) && { vrf }),
-      networks: item.networks ?? ownNetworks,
+      networks: item.networks ?? known?.networks ?? ownNetworks,
       ...(ttl !== null && { ttl }),
       ...(ns.length > 0 && { ns }),
       ...(contact !== null && { contact }),
@@ -117,29 +118,31 @@ export class ZonePlanner {
     if (known !== null && known.vrfId !== wanted.vrfId)
       return refused('a zone of that name is in another VRF here')
     this.#zoneRows.set(name, row)
-    if (known !== null) return this.#existing(known, wanted, note)
+    if (known !== null) return this.#existing(known, wanted, item, note)
     this.#put({ ...wanted, id: -this.#zoneRows.size })
     return addVerdict({ phase: 'vrf', command: { type: 'zone.create', name, set } }, note)
   }
 
-  #existing(known: Zone, wanted: Zone, note: string | null): Verdict {
-    const comparison = new Comparison(this.mergeMode)
-    const [here, there] = [listsOf(known), listsOf(wanted)]
-    comparison.value('ttl', known.ttl, wanted.ttl)
-    comparison.value('contact', known.contact, wanted.contact)
-    for (const list of lists)
-      comparison.value(list, here[list].join(', '), there[list].join(', ') || null)
-    const { set: changed, changes, kept } = comparison.end<ZoneChanges>()
-    const notes = note === null ? kept : [...kept, note]
-    if (changed === null)
-      return kept.length === 0
-        ? unchangedVerdict(note)
-        : leftOut(`it already exists: ${notes.join('; ')}`)
-    const set = { ...changed }
-    for (const list of lists) if (list in set) set[list] = there[list]
-    this.#put({ ...known, networks: set.networks ?? known.networks })
-    const command = { type: 'zone.update', name: known.name, ifRevision: null, set } as const
-    return changeVerdict({ phase: 'vrf', command }, changes, notes)
+  /** @param wanted has the item's values as they would be stored @param keyNote if the zone lacks the item's key */
+  #existing(known: Zone, wanted: Zone, row: ZoneItem, keyNote: string | null): Verdict {
+    const item = {
+      ...row,
+      networks: row.networks && wanted.networks,
+      ns: row.ns.length === 0 ? [] : wanted.ns,
+      contact: row.contact && wanted.contact,
+      secondaries: keyNote ? row.secondaries : wanted.secondaries.map(formatSecondary),
+    }
+    const step = (set: ZoneChanges): Step => {
+      this.#put({ ...known, networks: set.networks ?? known.networks })
+      return {
+        phase: 'vrf',
+        command: { type: 'zone.update', name: known.name, ifRevision: null, set },
+      }
+    }
+    return this.merger.verdict(entryFields.zone, zoneEntry(undefined, known), item, {
+      step: row.networks === null ? null : step,
+      obstacles: { secondaries: keyNote, tsig_key: keyNote },
+    })
   }
 
   record(row: number, item: RecordItem): Verdict {
@@ -161,7 +164,13 @@ export class ZonePlanner {
     const added = this.#added.get(record.name) ?? new Map<string, number>()
     if (added.has(text)) return unchangedVerdict(`row ${added.get(text)} has it already`)
     const others = [...this.#stored(zone, record.name), ...added.keys()]
-    if (others.includes(text)) return unchangedVerdict()
+    if (others.includes(text)) {
+      const named = item.own?.written.vrf
+      const isZones = (name: string) => this.state.vrfIdOf(name) === zone.vrfId
+      const vrf =
+        named === undefined || isZones(String(named)) ? named : this.state.vrfNames().find(isZones)
+      return this.merger.verdict(entryFields.record, { vrf }, item)
+    }
     if (others.some(other => recordType === 'CNAME' || other.startsWith('CNAME ')))
       return refused('a name with a CNAME can have no other record')
     const count = this.#counts.get(zone.name) ?? this.state.names().recordCount(zone.id)
@@ -232,10 +241,6 @@ export class ZonePlanner {
     if (!this.#newVrfIds.has(name)) this.#newVrfIds.set(name, -1 - this.#newVrfIds.size)
     return this.state.vrfIdOf(name) ?? (this.#newVrfIds.get(name) as number)
   }
-}
-
-function listsOf({ networks, ns, secondaries }: Zone) {
-  return { networks, ns, secondaries: secondaries.map(formatSecondary) }
 }
 
 function refusedFor(refusal: Refusal): Verdict {

@@ -1,6 +1,21 @@
 // Scans the state in time slices and yields export entries, one per row of the exported file.
 
-import type { Entry, EntryKind } from '../../export/index.js'
+import {
+  claimEntry,
+  type Entry,
+  type EntryKind,
+  fieldEntry,
+  holdEntry,
+  ipPoolEntry,
+  networkEntry,
+  numberEntry,
+  poolEntry,
+  rangeEntry,
+  regionEntry,
+  reservationEntry,
+  tagEntry,
+  vrfEntry,
+} from '../../export/index.js'
 import {
   type AddressRange,
   type Cidr,
@@ -21,24 +36,14 @@ import type { Access } from '../access.js'
 import { occupantPages } from '../addresses.js'
 import { allPages } from '../all-pages.js'
 import { TimeSlicer } from '../time-slicer.js'
-import {
-  claimEntry,
-  ipPoolEntry,
-  networkEntry,
-  numberEntry,
-  poolEntry,
-  rangeEntry,
-  regionEntry,
-  reservationEntry,
-  vrfEntry,
-} from './converters.js'
+import { natInsideOf } from './nat.js'
 import { publishedEntries, zoneEntries } from './zones.js'
 
 export type ExportFilter = {
   readonly network: (network: Network, vrf: Vrf) => boolean
   /** Filters whatever takes up an address: allocations, holds, reservations and gateways. */
   readonly occupant: (occupant: Occupant) => boolean
-  /** Filters VRFs, named ranges, pools and numbers. */
+  /** Filters VRFs, named ranges, pools, numbers, zones and definitions. */
   readonly other: (entry: Entry) => boolean
 }
 
@@ -102,9 +107,17 @@ function* allEntries(
   if (kinds.has('reservation') && pool === null) yield* reservations(reads, vrfs, selection)
   if (cidr === null && selection.vrf === null) yield* numbers(reads, selection)
   if (!isPartial || selection.servedZone !== null) yield* zoneEntries(reads, selection)
+  if (!isPartial && selection.vrf === null) yield* definitions(reads, selection)
 }
 
-const allocationKinds: readonly EntryKind[] = ['address', 'range', 'block']
+function* definitions(reads: Reads, { kinds, filter }: ExportSelection): Generator<Entry | null> {
+  const tags = kinds.has('tag') ? reads.catalogue().tags() : []
+  const fields = kinds.has('field') ? reads.catalogue().customFields() : []
+  for (const entry of [...tags.map(tagEntry), ...fields.map(fieldEntry)])
+    yield filter.other(entry) ? entry : null
+}
+
+const allocationKinds: readonly EntryKind[] = ['address', 'range', 'block', 'hold']
 const networkKinds: readonly EntryKind[] = [
   'network',
   'region',
@@ -126,10 +139,10 @@ function* networks(
     const isWithin = cidr === null || contains(cidr, network)
     if (isWithin && !network.isOutside && filter.network(network, vrf))
       yield* [networkEntry, regionEntry, ipPoolEntry]
-        .map(entryOf => entryOf(vrf, network, reads.plan.vlanOf(network)))
+        .map(entryOf => entryOf(vrf.name, network, reads.plan.vlanOf(network)))
         .filter(entry => entry !== null && kinds.has(entry.entry))
     const within = networkRange(isWithin ? network : cidr)
-    const own = selection.handsOutAddresses ? networkEntry(vrf, network, null) : null
+    const own = selection.handsOutAddresses ? networkEntry(vrf.name, network, null) : null
     const carried = own && { gateway: own.gateway, dhcp_settings: own.dhcp_settings }
     for (const contents of [namedRanges, allocations])
       for (const entry of contents(reads, vrf, network, within, selection))
@@ -148,12 +161,12 @@ function* namedRanges(
   const networkCidr = cidrTextOf(network)
   for (const range of reads.plan.rangesOf(network.id, within)) {
     const dhcp = dhcpOf(network)?.rangeIds.includes(range.id) || undefined
-    const entry = { ...rangeEntry(vrf, networkCidr, range), dhcp }
+    const entry = { ...rangeEntry(vrf.name, networkCidr, range), dhcp }
     if (!rangeContains(within, range) || !filter.other(entry)) yield null
     else if (!handsOutAddresses || network.isOutside || network.family !== 4) yield entry
     else
       for (const stretch of dynamicStretches(reads, network, range))
-        yield stretch && { ...rangeEntry(vrf, networkCidr, { ...range, ...stretch }), dhcp }
+        yield stretch && { ...rangeEntry(vrf.name, networkCidr, { ...range, ...stretch }), dhcp }
   }
 }
 
@@ -198,16 +211,20 @@ function* allocations(
   { kinds, filter, servedZone }: ExportSelection,
 ): Generator<Entry | null, void, void> {
   if (!allocationKinds.some(kind => kinds.has(kind))) return
-  if (!network.isOutside && !reads.figures(network.id)?.allocated) return
+  const figures = network.isOutside ? null : reads.figures(network.id)
+  if (!network.isOutside && !figures?.allocated && !figures?.reserved) return
   const networkCidr = cidrTextOf(network)
   for (const page of occupantPages(reads, network.id, range, OCCUPANTS_PER_READ)) {
     yield null
     for (const occupant of page) {
+      if (occupant.kind === 'hold' && kinds.has('hold') && filter.occupant(occupant))
+        yield holdEntry(vrf.name, networkCidr, occupant.allocation)
       if (occupant.kind !== 'allocation' || !filter.occupant(occupant)) continue
-      const entry = claimEntry(vrf, networkCidr, occupant.allocation)
+      const { allocation } = occupant
+      const entry = claimEntry(vrf.name, networkCidr, allocation, natInsideOf(reads, allocation))
       if (!kinds.has(entry.entry)) continue
       if (servedZone === null) yield entry
-      else yield* publishedEntries(reads, servedZone, occupant.allocation)
+      else yield* publishedEntries(reads, servedZone, allocation)
     }
   }
 }
@@ -224,7 +241,9 @@ function* reservations(
     const isWithin = cidr === null || contains(cidr, reservation)
     const isPlanned = isWithin && !reservation.discovered
     const matches = isPlanned && filter.occupant({ kind: 'reservation', reservation })
-    yield vrf !== undefined && matches ? reservationEntry(reads, vrf, reservation) : null
+    const network = reservation.networkId === null ? null : reads.network(reservation.networkId)
+    const networkCidr = network === null ? undefined : formatCidr(network)
+    yield vrf !== undefined && matches ? reservationEntry(vrf, networkCidr, reservation) : null
   }
 }
 

@@ -25,7 +25,7 @@ export function* grantedRows(
 function isGranted({ step, value }: PlannedRow, rights: Rights, { reads }: View): boolean {
   if (step === null) return true
   const { command } = step
-  if (/^(tag|vrf|number-pool|zone)\./.test(command.type)) return false
+  if (/^(tag|custom-field|region|vrf|number-pool|zone)\./.test(command.type)) return false
   if (command.type === 'record.create') {
     const zone = reads.zones().byName(command.zone)
     return zone !== null && rights.allows('manage', { zoneId: zone.id })

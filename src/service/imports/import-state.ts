@@ -1,10 +1,12 @@
 // The state as the import planner reads it.
 
+import type { NatInside } from '../../export/index.js'
 import type { Holder, HolderPlace, NumberPoolView, PlanningState } from '../../import/index.js'
 import {
   ACCESS_VERSION,
   type Address,
   type AddressRange,
+  type Allocation,
   addressBits,
   type Cidr,
   type CustomField,
@@ -13,6 +15,7 @@ import {
   type Family,
   formatNumber,
   type HolderEntry,
+  IMPORT_EDIT_VERSION,
   MODEL_VERSION,
   type NameRows,
   type Network,
@@ -22,9 +25,13 @@ import {
   networkRange,
   parseCidr,
   type Range,
+  type Reservation,
   type Rights,
   rangesOverlap,
   rdOf,
+  type Tag,
+  type Vlan,
+  type Vrf,
   ZONE_VERSION,
   type Zone,
 } from '../../ledger/index.js'
@@ -32,6 +39,7 @@ import { entryKeyOf, isFailure } from '../../lib/index.js'
 import { type Occupant, rangeOfOccupant } from '../../store/index.js'
 import { occupantPages } from '../addresses.js'
 import { allPages } from '../all-pages.js'
+import { natInsideOf } from '../exports/nat.js'
 import type { View } from '../view.js'
 import { zoneNetworksSeenBy, zonesSeenBy } from '../zones.js'
 
@@ -43,6 +51,7 @@ export class ImportState implements PlanningState {
   readonly hasAccessVersion: boolean
   readonly hasZoneVersion: boolean
   readonly hasDhcpVersion: boolean
+  readonly hasEditVersion: boolean
   readonly needsGrants: boolean
   readonly customFields: readonly CustomField[]
 
@@ -55,6 +64,7 @@ export class ImportState implements PlanningState {
     this.hasAccessVersion = version >= ACCESS_VERSION
     this.hasZoneVersion = version >= ZONE_VERSION
     this.hasDhcpVersion = version >= DHCP_VERSION
+    this.hasEditVersion = version >= IMPORT_EDIT_VERSION
     this.needsGrants = rights !== null && !rights.permits('update')
     this.customFields = view.reads.catalogue().customFields()
   }
@@ -69,6 +79,10 @@ export class ImportState implements PlanningState {
 
   names(): NameRows {
     return this.view.reads.names
+  }
+
+  vrf(name: string): Vrf | null {
+    return this.view.reads.vrfNamed(name)
   }
 
   vrfIdOf(name: string): number | null {
@@ -98,11 +112,8 @@ export class ImportState implements PlanningState {
     return tags
   }
 
-  tagNames(): readonly string[] {
-    return this.view.reads
-      .catalogue()
-      .tags()
-      .map(({ name }) => name)
+  tags(): readonly Tag[] {
+    return this.view.reads.catalogue().tags()
   }
 
   mayManage(vrf: string, cidr: Cidr): boolean {
@@ -116,10 +127,19 @@ export class ImportState implements PlanningState {
     return this.view.reads.pool(name) !== null
   }
 
-  hasExactReservation(vrf: string, cidr: Cidr): boolean {
-    const { reads } = this.view
-    const storedVrf = reads.vrfNamed(vrf)
-    return storedVrf !== null && reads.hasExactReservation(storedVrf.id, cidr)
+  reservation(vrf: string, cidr: Cidr): Reservation | null {
+    const vrfId = this.vrfIdOf(vrf)
+    const found = vrfId === null ? null : this.view.reads.exactReservation(vrfId, cidr)
+    return found?.discovered ? null : found
+  }
+
+  mayEdit({ holderId }: Reservation): boolean {
+    const { rights } = this
+    return rights === null || rights.userId === holderId || rights.permits('admin')
+  }
+
+  natInsideOf(allocation: Allocation): NatInside | null {
+    return natInsideOf(this.view.reads, allocation)
   }
 
   /** The network with exactly this CIDR; null if there is none or the text is not a CIDR. */
@@ -165,8 +185,8 @@ export class ImportState implements PlanningState {
     return this.view.reads.plan.rangesOf(id, within)
   }
 
-  vlanPoolOf(network: Network): string | null {
-    return this.view.reads.plan.vlanOf(network)?.pool.name ?? null
+  vlanOf(network: Network): Vlan | null {
+    return this.view.reads.plan.vlanOf(network)
   }
 
   /** What occupies the range: allocations, holds, reservations and the gateway. What scans reserved gives way. */
@@ -218,6 +238,7 @@ function isDiscovered(occupant: Occupant): boolean {
 }
 
 function holderOf(occupant: Occupant): Holder {
+  if (occupant.kind === 'hold') return { kind: 'hold', range: occupant.allocation }
   return occupant.kind === 'allocation'
     ? { kind: 'allocation', allocation: occupant.allocation }
     : { kind: occupant.kind, range: rangeOfOccupant(occupant) }
@@ -230,7 +251,7 @@ class NumberPoolSnapshot implements NumberPoolView {
   readonly first: number
   readonly last: number
   readonly #taken = new Set<number>()
-  readonly #pool: NumberPool
+  readonly stored: NumberPool
 
   constructor(
     readonly view: View,
@@ -238,7 +259,7 @@ class NumberPoolSnapshot implements NumberPoolView {
   ) {
     const { reads } = view
     const { id, name, rangeStart, rangeEnd } = pool
-    this.#pool = pool
+    this.stored = pool
     this.pool = name
     this.details = pool.details
     this.first = rangeStart
@@ -251,10 +272,10 @@ class NumberPoolSnapshot implements NumberPoolView {
   }
 
   claim(value: number): NumberClaim | null {
-    return this.view.reads.numberAt(this.#pool.id, value)
+    return this.view.reads.numberAt(this.stored.id, value)
   }
 
   text(value: number): string {
-    return formatNumber(this.#pool, value)
+    return formatNumber(this.stored, value)
   }
 }

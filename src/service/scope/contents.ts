@@ -62,13 +62,12 @@ export function scopedContents(sight: Sight): AddressReads {
     freeAddresses: ifShown(sight, whole.freeAddresses.bind(whole), []),
     freeRanges: ifShown(sight, whole.freeRanges.bind(whole), []),
     occupants: (id, first, last, limit) => plan.occupants(id, { first, last, limit }),
-    hasExactReservation: (vrfId, cidr) => {
+    exactReservation: (vrfId, cidr) => {
       const network = whole.networkAt(vrfId, { family: cidr.family, value: cidr.first })
       const place = { ...networkRange(cidr), family: cidr.family, vrfId }
-      return (
-        sight.showsContent({ ...place, networkId: network?.id ?? null }) &&
-        whole.hasExactReservation(vrfId, cidr)
-      )
+      return sight.showsContent({ ...place, networkId: network?.id ?? null })
+        ? whole.exactReservation(vrfId, cidr)
+        : null
     },
     expiringLeasePage: byExpiry((...page) => inScope().expiringLeasePage(...page)),
     expiringReservations: byExpiry((...page) => inScope().expiringReservations(...page)),

@@ -153,7 +153,7 @@ function isReservationGoneOrReplaced({ reads }: View, { entity, id, after }: Net
   if (current === null) return true
   return current.status === 'active'
     ? Object.keys(reservationChanges(after, imageOf(Reservation, current))).length > 0
-    : reads.hasExactReservation(current.vrfId, current)
+    : reads.exactReservation(current.vrfId, current) !== null
 }
 
 /** Collapses the changes to one per entity, latest first. */

@@ -31,11 +31,12 @@ export function filterPredicate(state: AddressState | undefined, filter: string)
   }
 }
 
-/** Converts the filter to export parameters; null for free and held addresses and the gateway, which exports omit, and for leases, which they cannot single out. */
+/** Converts the filter to export parameters; null for free addresses and the gateway, which exports omit, and for leases, which they cannot single out. */
 export function exportFilterOf(state: AddressState | undefined, filter: string) {
-  if (state === 'free' || state === 'held' || state === 'gateway' || state === 'lease') return null
+  if (state === 'free' || state === 'gateway' || state === 'lease') return null
   const params = { q: filter.trim(), entries: 'address,range,block,reservation' }
   if (state === undefined) return params.q === '' ? {} : params
+  if (state === 'held') return { ...params, entries: 'hold' }
   if (state !== 'soon') return { ...params, state: state === 'used' ? 'used,conflict' : state }
   // Round to the minute, so the link does not change on every render.
   const end = new Date(Math.ceil((now() + SOON_MS) / MINUTE_MS) * MINUTE_MS)

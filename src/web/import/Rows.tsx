@@ -184,8 +184,9 @@ function Cells({ row, cells, columns, onCorrect }: CellsProps): ReactNode {
         )
   const changeOf = ({ title, use }: Column) =>
     row.changes.find(({ field }) => field === use || (use === 'field' && field === title))
-  // If no column shows the change, the reason goes under the faulty column or else the first mapped one.
-  const isShownInline = row.changes.length > 0 && columns.some(column => changeOf(column))
+  // Unless the columns show all that the reason says, it goes under the faulty column or else the first mapped one.
+  const isShownInline =
+    new Set(columns.flatMap(column => changeOf(column) ?? [])).size === row.reason_parts.length
   return columns.map((column, index) => {
     const { title, use } = column
     const text = cells[index] ?? ''
@@ -249,14 +250,22 @@ function CellEditor({ title, text, onCorrect }: CellEditorProps): ReactNode {
   )
 }
 
+/** For the rows whose value does not tell what they are. */
+const kindLabels: { readonly [type: string]: Parameters<typeof t>[0] } = {
+  zone: 'kindZone',
+  record: 'kindRecord',
+  tag: 'kindTag',
+  field: 'kindField',
+  hold: 'held',
+}
+
 /** Shows an entry that did not come from a table row. */
 function PlainCells({ row, span }: { readonly row: Row; readonly span: number }): ReactNode {
+  const kind = kindLabels[row.type]
   return (
     <>
       <td>
-        {(row.type === 'zone' || row.type === 'record') && (
-          <span className="quiet">{t(row.type === 'zone' ? 'kindZone' : 'kindRecord')} </span>
-        )}
+        {kind && <span className="quiet">{t(kind)} </span>}
         <span className="mono">{row.value}</span>
       </td>
       <td colSpan={span} className={row.result === 'refused' ? 'wrong-word' : 'quiet'}>

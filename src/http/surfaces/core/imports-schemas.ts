@@ -1,6 +1,13 @@
 // Request and response schemas for imports.
 import { Type } from '@sinclair/typebox'
-import { dayOrders, encodings, meaningNames, mergeModes, results } from '../../../import/index.js'
+import {
+  dayOrders,
+  encodings,
+  meaningNames,
+  mergeModes,
+  results,
+  rowTypes,
+} from '../../../import/index.js'
 import { importStates } from '../../../ledger/index.js'
 import { noExtraFields, singleLineOptions } from '../../answer/schema-parts.js'
 import { FILTERS_KEYWORD } from '../../request/validation.js'
@@ -10,7 +17,7 @@ const optionalText = Type.String({ nullable: true })
 const result = Type.String({
   enum: [...results],
   description:
-    'add: new entry; change: updates an existing entry; same: nothing to do; left-out: skipped as not relevant; refused: cannot be imported.',
+    'add: new entry; change: updates an existing entry; same: nothing differs; left-out: not relevant, or a difference that is not applied; refused: cannot be imported.',
 })
 const columnMeaning = Type.String({
   enum: [...meaningNames, 'field', 'none'],
@@ -32,7 +39,7 @@ const importOptions = {
     Type.String({
       enum: [...mergeModes],
       description:
-        "How to treat existing entries that differ. fill (default): fill in empty fields only; overwrite: use the file's values; keep: change nothing.",
+        "How to treat existing entries that differ. fill (default): fill in empty fields only; overwrite: use the file's values, and clear the fields that our own export leaves empty; keep: change nothing.",
     }),
   ),
   day_order: Type.Optional(
@@ -93,7 +100,11 @@ export const ImportChoices = Type.Object(
   { ...noExtraFields, [FILTERS_KEYWORD]: true },
 )
 
-const FieldChange = Type.Object({ field: Type.String(), from: optionalText, to: Type.String() })
+const FieldChange = Type.Object({
+  field: Type.String(),
+  from: optionalText,
+  to: Type.String({ description: 'Empty if the field is cleared.' }),
+})
 
 const reasonParts = Type.Array(
   Type.Object({
@@ -112,7 +123,7 @@ export const ImportRow = Type.Object({
   sheet: optionalText,
   result,
   type: Type.String({
-    enum: ['vrf', 'network', 'address', 'range', 'reservation', 'number', 'tag', 'zone', 'record'],
+    enum: [...rowTypes],
   }),
   value: Type.String({ examples: ['10.0.0.5'] }),
   reason: optionalText,

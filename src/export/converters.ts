@@ -1,15 +1,18 @@
-// Converts stored entities to export entries, one per row of the exported file.
+// Converts stored entities to export entries, one per row of the exported file. An import compares its rows with them.
 
-import type { Entry } from '../../export/index.js'
 import {
   type Allocation,
+  type CustomField,
   type CustomFields,
   type Details,
+  type DnsRecord,
   dhcpOf,
   fieldsOfScope,
   formatAddress,
   formatCidr,
   formatNumber,
+  formatSecondary,
+  type HostFacts,
   holdersOf,
   isDhcpLease,
   isOldVlanLink,
@@ -22,12 +25,14 @@ import {
   type Range,
   type Reservation,
   type SubnetFacet,
+  type Tag,
   type Vlan,
   type Vrf,
   withoutDhcpFields,
-} from '../../ledger/index.js'
-import { timestamp } from '../../lib/index.js'
-import type { Reads } from '../../store/index.js'
+  type Zone,
+} from '../ledger/index.js'
+import { timestamp } from '../lib/index.js'
+import { type Entry, hostDetailNames } from './entry.js'
 
 // The most frequent entries are object literals without spreads, for speed: an export may have a million of them.
 
@@ -35,13 +40,13 @@ export function vrfEntry({ name, description, details }: Vrf): Entry {
   return { entry: 'vrf', vrf: name, description: nonEmpty(description), ...detailsOf(details) }
 }
 
-export function networkEntry(vrf: Vrf, network: Network, vlan: Vlan | null): Entry {
+export function networkEntry(vrf: string, network: Network, vlan: Vlan | null): Entry {
   const { description, tags, holdHours, subnet, family } = network
   const gateway = subnet?.gateway ?? null
   const [scope, fields] = [dhcpOf(network), subnet ? portableFields(subnet, vlan) : {}]
   return {
     entry: 'network',
-    vrf: vrf.name,
+    vrf,
     network: formatCidr(network),
     gateway: gateway === null ? undefined : formatAddress(family, gateway),
     vlan: nonEmpty(subnet?.vlanId),
@@ -64,10 +69,10 @@ function portableFields(subnet: SubnetFacet, vlan: Vlan | null): CustomFields {
 }
 
 /** @param network the network's CIDR; undefined outside every network */
-export function rangeEntry(vrf: Vrf, network: string | undefined, range: Range): Entry {
+export function rangeEntry(vrf: string, network: string | undefined, range: Range): Entry {
   return {
     entry: 'named-range',
-    vrf: vrf.name,
+    vrf,
     network,
     address: formatAddress(range.family, range.first),
     last_address: formatAddress(range.family, range.last),
@@ -80,19 +85,19 @@ export function rangeEntry(vrf: Vrf, network: string | undefined, range: Range):
 }
 
 /** @returns null if the network is not a region */
-export function regionEntry(vrf: Vrf, network: Network): Entry | null {
+export function regionEntry(vrf: string, network: Network): Entry | null {
   const { region } = network
   if (region === null) return null
   const { name, owner, status } = region
-  const networkFields = { vrf: vrf.name, network: formatCidr(network) }
+  const networkFields = { vrf, network: formatCidr(network) }
   return { entry: 'region', ...networkFields, name, owner: nonEmpty(owner), status }
 }
 
 /** @returns null if the network has no pool */
-export function ipPoolEntry(vrf: Vrf, network: Network): Entry | null {
+export function ipPoolEntry(vrf: string, network: Network): Entry | null {
   if (network.pool === null) return null
   const { name: pool, strategy, description } = network.pool
-  const networkFields = { vrf: vrf.name, network: formatCidr(network) }
+  const networkFields = { vrf, network: formatCidr(network) }
   return {
     entry: 'pool',
     kind: 'ip',
@@ -103,15 +108,23 @@ export function ipPoolEntry(vrf: Vrf, network: Network): Entry | null {
   }
 }
 
-/** The entry for an allocated address, range or block. @param network as for `rangeEntry` */
-export function claimEntry(vrf: Vrf, network: string | undefined, allocation: Allocation): Entry {
+/**
+ * The entry for an allocated address, range or block.
+ * @param network as for `rangeEntry` @param inside the address that its `natInsideId` names
+ */
+export function claimEntry(
+  vrf: string,
+  network: string | undefined,
+  allocation: Allocation,
+  inside: NatInside | null = null,
+): Entry {
   const { family, first, last, prefixLength, details, expiresMs } = allocation
   const address = formatAddress(family, first)
   const isBlock = prefixLength !== null
   const isSingle = first === last
   return {
     entry: isBlock ? 'block' : isSingle ? 'address' : 'range',
-    vrf: vrf.name,
+    vrf,
     network,
     address: isBlock ? undefined : address,
     last_address: isBlock || isSingle ? undefined : formatAddress(family, last),
@@ -124,22 +137,58 @@ export function claimEntry(vrf: Vrf, network: string | undefined, allocation: Al
     expires_at: expiresMs === null ? undefined : timestamp(expiresMs),
     description: nonEmpty(allocation.description),
     tags: nonEmpty(allocation.tags),
-    custom_fields: nonEmpty(details?.customFields),
+    custom_fields: nonEmpty(
+      natInsideId(allocation) === null ? details?.customFields : withoutNat(details?.customFields),
+    ),
     outside: network === undefined || undefined,
     holders: nonEmpty(holdersOf(allocation)),
     shared: isShared(allocation) || undefined,
     dhcp: isDhcpLease(allocation) || undefined,
     unpublished: details?.unpublished || undefined,
+    nat_inside: inside === null ? undefined : natText(vrf, inside),
+    host_details: details?.host ? hostDetailsOf(details.host) : undefined,
   }
 }
 
-export function reservationEntry(reads: Reads, vrf: string, reservation: Reservation): Entry {
-  const { family, first, holder, reason, expiresMs, networkId, details } = reservation
-  const network = networkId === null ? null : reads.network(networkId)
+export type NatInside = { readonly vrf: string; readonly ip: string }
+
+/** The id means nothing in another cluster, so it is never exported. */
+export function natInsideId({ kind, details }: Allocation): number | null {
+  const id = details?.customFields.nat_inside
+  return kind === 'address' && typeof id === 'number' ? id : null
+}
+
+/** @param vrf that of the outside address */
+export function natText(vrf: string, inside: NatInside): string {
+  return inside.vrf === vrf ? inside.ip : `${inside.ip}@${inside.vrf}`
+}
+
+function withoutNat({ nat_inside: _, ...others }: CustomFields = {}): CustomFields {
+  return others
+}
+
+function hostDetailsOf(host: HostFacts): CustomFields {
+  const details = Object.entries(hostDetailNames).map(([key, name]) => [key, host[name]])
+  return Object.fromEntries(details.filter(([, text]) => text !== null))
+}
+
+/** Says nothing of who had it, which is history. */
+export function holdEntry(vrf: string, network: string | undefined, held: Allocation): Entry {
+  const { address, last_address, block, outside } = claimEntry(vrf, network, held)
+  const place = { vrf, network, address, last_address, block }
+  return { entry: 'hold', ...place, expires_at: timestamp(held.heldUntilMs ?? 0), outside }
+}
+
+export function reservationEntry(
+  vrf: string,
+  network: string | undefined,
+  reservation: Reservation,
+): Entry {
+  const { family, first, holder, reason, expiresMs, details } = reservation
   return {
     entry: 'reservation',
     vrf,
-    network: network === null ? undefined : formatCidr(network),
+    network,
     address: formatAddress(family, first),
     last_address: isSingleAddress(reservation)
       ? undefined
@@ -183,6 +232,49 @@ export function numberEntry(pool: NumberPool, allocatedNumber: NumberClaim): Ent
     description: nonEmpty(description),
     ...detailsOf(details),
     holders: nonEmpty(holdersOf(allocatedNumber)),
+  }
+}
+
+export function zoneEntry(vrf: string | undefined, zone: Zone): Entry {
+  const { name, networks, ttl, ns, contact, secondaries, tsigKey } = zone
+  return {
+    ...{ entry: 'zone', vrf, zone: name },
+    ...(networks.length > 0 && { networks }),
+    ...{ ttl, ns, contact },
+    ...(secondaries.length > 0 && { secondaries: secondaries.map(formatSecondary) }),
+    tsig_key: tsigKey ?? undefined,
+  }
+}
+
+export function recordEntry(
+  vrf: string | undefined,
+  zone: Zone,
+  { name, type, data }: DnsRecord,
+): Entry {
+  // A target without any dot would be read as relative to the zone.
+  const dot = /^(?:CNAME|MX|SRV)$/.test(type) && !data.includes('.') ? '.' : ''
+  return { entry: 'record', vrf, zone: zone.name, name, type, data: data + dot }
+}
+
+export function tagEntry({ name, color, description, details }: Tag): Entry {
+  return {
+    entry: 'tag',
+    name,
+    color: nonEmpty(color),
+    description: nonEmpty(description),
+    ...detailsOf(details),
+  }
+}
+
+export function fieldEntry(field: CustomField): Entry {
+  return {
+    entry: 'field',
+    applies_to: field.entityType,
+    name: field.fieldName,
+    type: field.fieldType,
+    required: field.isRequired || undefined,
+    options: nonEmpty(field.fieldOptions),
+    ...detailsOf(field.details),
   }
 }
 

@@ -1,0 +1,149 @@
+// Compares an imported item with the entry of what exists, field by field. The merge mode decides what is written: `fill`
+// sets only empty fields, `overwrite` sets all that differ, and `keep` sets none. What is not written is named.
+import { isDeepStrictEqual } from 'node:util'
+import type { Entry, EntryField } from '../../export/index.js'
+import { IMPORTED_TAG, timestamp } from '../../lib/index.js'
+import { keyOfTag } from '../fitting.js'
+import { gives } from '../own-row.js'
+import type { Compared, Fields } from '../rows.js'
+import type { FieldRule } from './entry-fields.js'
+import type { FieldChange, MergeMode } from './types.js'
+
+/** undefined is empty. */
+type Value = Entry[EntryField] | boolean
+/** A field that is being compared. `obstacle` says why it cannot change. */
+type Subject = {
+  readonly rule: FieldRule
+  readonly obstacle: string | null
+  readonly isWhole: boolean
+}
+
+export class Comparison {
+  readonly set: { [name: string]: unknown } = {}
+  readonly changes: FieldChange[] = []
+  /** The differences that stay, as in `hostname is a here and b in the file`, each before its reason if it has one. */
+  readonly kept: string[] = []
+  /** The names of the fields in `kept`. */
+  readonly keptFields: string[] = []
+  /** Whether the row seems to be about another thing. Undefined until a field tells. */
+  isOther: boolean | undefined
+
+  constructor(
+    readonly item: Compared,
+    readonly mode: MergeMode,
+  ) {}
+
+  field(field: EntryField, rule: FieldRule, here: Value, obstacle: string | null): void {
+    const there = valueIn(this.item, field, rule)
+    const isGiven = gives(this.item, field)
+    const subject = { rule, obstacle, isWhole: isGiven && !rule.isDerived }
+    if (here === there) this.isOther ??= rule.identifies && here !== undefined ? false : undefined
+    else if (rule.form === 'tags') this.#tags(subject, here as string[], there as string[])
+    else if (rule.form === 'fields') this.#fields(subject, here as Fields, there as Fields)
+    else if (rule.form === 'holders') this.#holders(subject, here as string[], there as string[])
+    // Without its column, an item of our own has only a default.
+    else if (there === undefined ? subject.isWhole : isGiven || !this.item.own)
+      this.#value(subject, rule.label ?? field, here, there)
+  }
+
+  #value(subject: Subject, name: string, here: Value, there: Value): void {
+    const { rule } = subject
+    if (isDeepStrictEqual(here, there)) return
+    if (rule.isDerived && String(here ?? false) === there) return
+    if (rule.identifies && here !== undefined && there !== undefined)
+      this.isOther ??= !isSameName(String(here), String(there))
+    const obstacle =
+      subject.obstacle ?? (rule.isNeeded && there === undefined ? 'it cannot be empty' : null)
+    if (!this.#decide({ ...subject, obstacle }, name, here, there)) return
+    const value = rule.form === 'time' ? Reflect.get(this.item, rule.from ?? '') : there
+    this.#write(subject, value ?? rule.empty ?? null)
+  }
+
+  /** A key has only one value, so another one replaces it or is left out. */
+  #tags(subject: Subject, here: readonly string[] = [], there: readonly string[] = []): void {
+    const { length: changesBefore } = this.changes
+    const wanted = new Map(there.map(tag => [keyOfTag(tag), tag]))
+    const tags: string[] = []
+    for (const old of here) {
+      const [key, other] = [keyOfTag(old), wanted.get(keyOfTag(old))]
+      const isDenied = this.item.isActive && key === 'status' && old !== IMPORTED_TAG
+      const differs = other === undefined ? subject.isWhole || isDenied : other !== old
+      const tag = differs && this.#decide(subject, 'tags', old, other, key) ? other : old
+      if (tag !== undefined) tags.push(tag)
+      wanted.delete(key)
+    }
+    const added = [...wanted.values()]
+    if (added.length > 0 && this.#decide(subject, 'tags', undefined, added)) tags.push(...added)
+    if (this.changes.length > changesBefore)
+      this.#write(subject, subject.isWhole && this.mode === 'overwrite' ? there : tags)
+  }
+
+  #fields(subject: Subject, here: Fields = {}, there: Fields = {}): void {
+    const patch = new Map<string, Value | null>()
+    for (const name of Object.keys(subject.isWhole ? { ...here, ...there } : there)) {
+      const [old, value] = [here, there].map(one =>
+        Object.hasOwn(one, name) ? one[name] : undefined,
+      )
+      // The cells of other people's tables have no types.
+      const isSame =
+        old === value || (!this.item.own && old !== undefined && `${old}` === `${value}`)
+      if (!isSame && this.#decide(subject, name, old, value)) patch.set(name, value ?? null)
+    }
+    if (patch.size > 0) this.#write(subject, Object.fromEntries(patch))
+  }
+
+  #holders(subject: Subject, here: readonly string[] = [], there?: readonly string[]): void {
+    const missing = there?.find(name => !here.includes(name))
+    if (missing !== undefined) {
+      this.kept.push(`it does not get the holder ${oneLine(missing)}`)
+      this.keptFields.push('holders')
+    } else if (subject.isWhole && here.some(name => !there?.includes(name)))
+      this.#decide(subject, 'holders', here, there)
+  }
+
+  /** Records one difference. @returns whether it is written */
+  #decide(
+    { rule, obstacle }: Subject,
+    field: string,
+    here: Value,
+    there: Value,
+    key = field,
+  ): boolean {
+    const isFilled = this.mode === 'fill' && here === undefined && !rule.isNeverFilled
+    const [from, to] = [oneLine(here), oneLine(there)]
+    if (obstacle === null && (isFilled || this.mode === 'overwrite')) {
+      this.changes.push({ field, from, to: to ?? '' })
+      return true
+    }
+    const name = rule.form === 'tags' ? 'a tag' : field
+    if (this.kept.at(-1) === obstacle) this.kept.pop()
+    this.kept.push(`${name} is ${from ?? 'empty'} here and ${to ?? 'empty'} in the file`)
+    if (obstacle !== null) this.kept.push(obstacle)
+    this.keptFields.push(key)
+    return false
+  }
+
+  #write({ rule }: Subject, value: unknown): void {
+    if ('to' in rule) this.set[rule.to] = value
+  }
+}
+
+/** The item's value of the field, as an entry would have it. */
+export function valueIn(item: Compared, field: EntryField, rule: FieldRule): Entry[EntryField] {
+  const value = item.own?.written[field] ?? Reflect.get(item, rule.from ?? '') ?? ''
+  if (value === '' || value === rule.empty) return undefined
+  if (typeof value !== 'object') return rule.form === 'time' ? timestamp(value) : value
+  return Object.keys(value).length === 0 ? undefined : value
+}
+
+/** `web-1` is `WEB-1.example.com`. */
+function isSameName(...names: [string, string]): boolean {
+  const [one = '', other = ''] = names.map(name => name.toLowerCase().replace(/\.?$/, '.'))
+  return one.startsWith(other) || other.startsWith(one)
+}
+
+function oneLine(value: Value): string | null {
+  if (value === undefined) return null
+  const text = (Array.isArray(value) ? value.join(', ') : String(value)).replace(/\s+/g, ' ')
+  return text.length > 60 ? `${text.slice(0, 60)}…` : text
+}

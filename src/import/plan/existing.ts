@@ -1,0 +1,164 @@
+// Plans the rows of addresses, runs, blocks, holds and reservations that meet one that exists.
+import { claimEntry, holdEntry, natText, reservationEntry } from '../../export/index.js'
+import {
+  type AddressRange,
+  type Allocation,
+  type Cidr,
+  type ClaimEditStep,
+  type Family,
+  formatAddress,
+  formatCidr,
+  holdersOf,
+  isDhcpLease,
+  type Reservation,
+} from '../../ledger/index.js'
+import { IMPORTED_TAG } from '../../lib/index.js'
+import type {
+  AddressItem,
+  BlockItem,
+  RangeItem,
+  ReservationItem,
+  ReservedCidrItem,
+} from '../rows.js'
+import { inStoredForm } from './dhcp.js'
+import { CANNOT_CHANGE, type ClaimChanges, entryFields, SERVED } from './entry-fields.js'
+import { heldByOther } from './holders.js'
+import type { Merger, Obstacles } from './merger.js'
+import { holderWords, nameOf, rangeText } from './overlaps.js'
+import { withRequiredFields } from './required-fields.js'
+import { hostFactsOf, missingInside } from './steps.js'
+import type { Holder, Step } from './types.js'
+import { leftOut, NEEDS_UPGRADE, refused, type Verdict } from './verdict.js'
+
+type ClaimItem = AddressItem | RangeItem | BlockItem
+/** `network` is the one that it will lie in after the import. */
+export type Site = { readonly vrf: string; readonly network: Cidr | undefined }
+
+export function hasEnds(holder: Holder, { first, last }: AddressRange): boolean {
+  const range = holder.kind === 'allocation' ? holder.allocation : holder.range
+  return range.first === first && range.last === last
+}
+
+/** For a range, block or hold that overlaps `holder`. */
+export function overlapVerdict(
+  merger: Merger,
+  site: Site,
+  holder: Holder,
+  range: AddressRange & { readonly family: Family },
+  item: ClaimItem,
+): Verdict {
+  if (item.isHold) {
+    if (holder.kind === 'allocation')
+      return leftOut(`it is in use here ${nameOf(holder.allocation)}`.trim())
+    if (holder.kind !== 'hold' || !hasEnds(holder, range))
+      return leftOut(`it is ${holderWords[holder.kind]}`)
+    return merger.verdict(
+      entryFields.hold,
+      holdEntry(site.vrf, networkText(site), holder.range),
+      item,
+    )
+  }
+  if (holder.kind !== 'allocation')
+    return refused(
+      `${formatAddress(range.family, holder.range.first)} in it is ${holderWords[holder.kind]}`,
+    )
+  const { allocation } = holder
+  if (!hasEnds(holder, range)) return refused(`${rangeText(allocation)} is already in it`)
+  return (
+    merger.repeated(entryFields.range, `claim ${allocation.id}`, item) ??
+    allocationVerdict(merger, site, allocation, item)
+  )
+}
+
+export function allocationVerdict(
+  merger: Merger,
+  site: Site,
+  stored: Allocation,
+  row: ClaimItem,
+): Verdict {
+  const [{ state }, { vrf }, isLease] = [merger, site, isDhcpLease(stored)]
+  const isLeaseRow = row.tags.includes(IMPORTED_TAG)
+  if (isLease && isLeaseRow && (row.mac ?? stored.details?.mac) !== stored.details?.mac)
+    return refused('it is leased to another client here')
+  const item = inStoredForm(row, isLease, stored.tags)
+  const other = isLease ? null : heldByOther(item, holdersOf(stored))
+  if (other !== null) return other
+  const entry = claimEntry(vrf, networkText(site), stored, state.natInsideOf(stored))
+  // A name that is filled in comes with its own say on DNS.
+  const isNamedNow = !stored.hostname && item.hostname !== null && state.hasEditVersion
+  const here = isNamedNow ? { ...entry, unpublished: item.unpublished } : entry
+  const inside =
+    item.natInside && natText(vrf, { ...item.natInside, vrf: item.natInside.vrf ?? vrf })
+  // Another server's lease says nothing about ours, nor a lease about an address that has become static since.
+  const isOutdated = item.own ? item.own.written.dhcp && !isLease : isLease && isLeaseRow
+  const verdict = merger.verdict(
+    entryFields.address,
+    here,
+    { ...item, natText: inside },
+    {
+      obstacles: obstaclesOf(stored, item, state.hasEditVersion),
+      step: isOutdated ? null : set => editStep(stored, item, set, state.hasEditVersion),
+    },
+  )
+  return withRequiredFields(state, verdict, stored.details?.customFields)
+}
+
+function obstaclesOf(stored: Allocation, item: ClaimItem, hasEditVersion: boolean): Obstacles {
+  const ofLease = isDhcpLease(stored) && SERVED
+  return {
+    // An older node would publish it.
+    hostname: !hasEditVersion && item.unpublished && NEEDS_UPGRADE,
+    mac: ofLease,
+    // An older file of leases must not cut one short.
+    expires_at: ofLease || (!item.own && item.tags.includes(IMPORTED_TAG) && CANNOT_CHANGE),
+    shared: ofLease || (holdersOf(stored).length > 1 && 'it has several holders'),
+    unpublished: !stored.hostname && 'it has no host name',
+    nat_inside: missingInside(item),
+  }
+}
+
+function editStep(
+  stored: Allocation,
+  item: ClaimItem,
+  changes: ClaimChanges,
+  hasEditVersion: boolean,
+): Step {
+  const { expiresMs, natText: nat, hostDetails, ...set } = changes
+  const { id = null, vrf = null, ip = '' } = item.natInside ?? {}
+  if (nat !== undefined) set.customFields = { ...set.customFields, nat_inside: id }
+  if (hostDetails !== undefined) set.host = hostFactsOf(hostDetails)
+  // The ledger decides on publishing only when it is given the name.
+  if (set.unpublished !== undefined && set.hostname === undefined) set.hostname = stored.hostname
+  const staysUnpublished = item.unpublished || (item.own && stored.details?.unpublished)
+  if (set.hostname && staysUnpublished) set.unpublished ??= true
+  const command: ClaimEditStep = {
+    ...{ type: 'allocation.update', id: stored.id, ifRevision: null, set },
+    ...(expiresMs !== undefined && { expiresMs }),
+    ...(nat && id === null && vrf !== null && { natInside: { vrf, ip } }),
+    ...(set.mac && item.own && hasEditVersion && { correctsMac: true }),
+  }
+  return { phase: 'address', command }
+}
+
+export function reservationVerdict(
+  merger: Merger,
+  site: Site,
+  stored: Reservation,
+  row: ReservationItem | ReservedCidrItem,
+): Verdict {
+  const item = { ...row, reason: row.description, description: null, ...row.details }
+  const target = { type: 'reservation.update', id: stored.id, ifRevision: null } as const
+  const entry = reservationEntry(site.vrf, networkText(site), stored)
+  const verdict =
+    ('cidr' in row && merger.repeated(entryFields.reservation, `reservation ${stored.id}`, item)) ||
+    merger.verdict(entryFields.reservation, entry, item, {
+      step: set => ({ phase: 'address', command: { ...target, set } }),
+    })
+  return verdict.step === null || merger.state.mayEdit(stored)
+    ? verdict
+    : leftOut(`only ${stored.holder} or an admin may change it`)
+}
+
+function networkText({ network }: Site): string | undefined {
+  return network && formatCidr(network)
+}

@@ -1,0 +1,109 @@
+// Gives the verdict on a row whose thing exists already, or is in an earlier row.
+import type { Entry, EntryField, EntryKind } from '../../export/index.js'
+import { IMPORT_EDIT_VERSION, importStepVersion } from '../../ledger/index.js'
+import type { Compared } from '../rows.js'
+import { Comparison, valueIn } from './comparison.js'
+import type { FieldRule, FieldTable } from './entry-fields.js'
+import type { MergeMode, PlanningState, Step } from './types.js'
+import { changeVerdict, leftOut, NEEDS_UPGRADE, unchangedVerdict, type Verdict } from './verdict.js'
+
+type Values = Omit<Entry, 'entry'>
+/** Why fields cannot change in this row, although they usually can. */
+export type Obstacles = { readonly [Field in EntryField]?: string | false | null | undefined }
+export type MergeTerms<Set> = {
+  /** Without it, nothing is changed. */
+  readonly step?: ((set: Set) => Step) | null
+  readonly obstacles?: Obstacles
+  /** What else of the row is left out. */
+  readonly lost?: readonly string[]
+}
+
+export class Merger {
+  /** By type and key. */
+  readonly #firstItems = new Map<string, Compared>()
+
+  constructor(
+    readonly state: PlanningState,
+    readonly mode: MergeMode,
+  ) {}
+
+  verdict<Kind extends EntryKind, Of extends Compared, Set>(
+    table: FieldTable<Kind, Of, Set>,
+    stored: Values,
+    item: NoInfer<Of>,
+    { step: stepOf, obstacles = {}, lost = [] }: MergeTerms<NoInfer<Set>> = {},
+  ): Verdict {
+    const { hasEditVersion } = this.state
+    const isBadName = item.own?.written.hostname !== undefined
+    const obstacleOf = (field: EntryField, rule: FieldRule): string | null => {
+      if (obstacles[field]) return obstacles[field]
+      if ('fixed' in rule) return rule.fixed
+      if (field === 'hostname' && isBadName) return 'that is no valid host name'
+      // In other files, the time may be that of a lease, or of a warranty.
+      if (field === 'expires_at' && !item.own && stored.expires_at === undefined)
+        return 'only our own export gives an expiry to what has none'
+      return rule.isLater && !hasEditVersion ? NEEDS_UPGRADE : null
+    }
+    const compared = (mode: MergeMode) => compare(table, stored, item, mode, obstacleOf)
+    const { set, changes, kept, isOther } = compared(stepOf ? this.mode : 'keep')
+    if (!stepOf || changes.length === 0) return unapplied([...kept, ...lost])
+    const step = stepOf(set as Set)
+    const obstacle =
+      (isOther &&
+        this.mode === 'fill' &&
+        'the row may mean another one, so nothing is filled in') ||
+      (!hasEditVersion && importStepVersion(step.command) >= IMPORT_EDIT_VERSION && NEEDS_UPGRADE)
+    return obstacle
+      ? unapplied([...new Set([...compared('keep').kept, ...lost, obstacle])])
+      : changeVerdict(step, changes, [...kept, ...lost])
+  }
+
+  /** A thing gets only one step, so that it can be undone. @returns null for the first row with that key */
+  repeated<Kind extends EntryKind, Of extends Compared, Set>(
+    table: FieldTable<Kind, Of, Set>,
+    key: string,
+    item: NoInfer<Of>,
+  ): Verdict | null {
+    const first = this.#firstItems.get(key)
+    if (first !== undefined) return repeatVerdict(table, first, item, 'the file has it twice')
+    this.#firstItems.set(key, item)
+    return null
+  }
+}
+
+type AnyTable = { readonly rules: object }
+
+/** For a further row of one thing. */
+export function repeatVerdict(
+  table: AnyTable,
+  first: Compared,
+  item: Compared,
+  reason: string,
+): Verdict {
+  const values = rulesOf(table).map(([field, rule]) => [field, valueIn(first, field, rule)])
+  const { keptFields } = compare(table, Object.fromEntries(values), item, 'keep', () => null)
+  return keptFields.length === 0
+    ? unchangedVerdict(reason)
+    : leftOut(`${reason}; the rows differ in ${keptFields.join(', ')}; the first one counts`)
+}
+
+function compare(
+  table: AnyTable,
+  stored: Values,
+  item: Compared,
+  mode: MergeMode,
+  obstacleOf: (field: EntryField, rule: FieldRule) => string | null,
+): Comparison {
+  const comparison = new Comparison(item, mode)
+  for (const [field, rule] of rulesOf(table))
+    comparison.field(field, rule, stored[field], obstacleOf(field, rule))
+  return comparison
+}
+
+function rulesOf({ rules }: AnyTable): [EntryField, FieldRule][] {
+  return Object.entries(rules).filter(([, rule]) => rule !== 'key') as [EntryField, FieldRule][]
+}
+
+function unapplied(kept: readonly string[]): Verdict {
+  return kept.length === 0 ? unchangedVerdict() : leftOut(`it already exists: ${kept.join('; ')}`)
+}

@@ -1,0 +1,166 @@
+// Plans the rows of networks. Several rows of one network count as one.
+
+import { networkEntry } from '../../export/index.js'
+import {
+  type HostCidr,
+  holdersOf,
+  type Network,
+  type NetworkStep,
+  type VlanLink,
+} from '../../ledger/index.js'
+import { addressFrom } from '../address-from.js'
+import { FIELDS_MAX, storableTags } from '../fitting.js'
+import { gives } from '../own-row.js'
+import { emptyNetwork, type ItemRow, type NetworkItem } from '../rows.js'
+import { withServedSettings } from './dhcp.js'
+import { entryFields } from './entry-fields.js'
+import { type HolderPlanner, heldByOther } from './holders.js'
+import { type Merger, repeatVerdict } from './merger.js'
+import { cidrFrom, mayBeGateway, type NetworkPlanner } from './networks.js'
+import type { NumberPlan } from './numbers.js'
+import { checkAgainstAllocations } from './overlaps.js'
+import { withRequiredFields } from './required-fields.js'
+import { networkStep } from './steps.js'
+import type { PlannedRow, PlanningState } from './types.js'
+import { addVerdict, plannedRow, type Verdict } from './verdict.js'
+
+export class NetworkRows {
+  /** VRF and CIDR → what all rows with that network say together. */
+  readonly joined = new Map<string, NetworkItem>()
+  /** VRF and CIDR → the first row with that network. */
+  readonly #firstRowOfNetwork = new Map<string, number>()
+  readonly state: PlanningState
+
+  constructor(
+    readonly networks: NetworkPlanner,
+    readonly numbers: NumberPlan,
+    readonly holders: HolderPlanner,
+    readonly merger: Merger,
+  ) {
+    this.state = merger.state
+  }
+
+  /** Call it for every row before any is planned. */
+  join(vrf: string, item: NetworkItem): void {
+    const earlier = this.joined.get(`${vrf} ${item.cidr}`)
+    this.joined.set(
+      `${vrf} ${item.cidr}`,
+      earlier === undefined ? item : joinNetworks(earlier, item),
+    )
+  }
+
+  /** A row for the network, if it must be created. */
+  missing({ row, sheet }: ItemRow, vrf: string, cidr: string): PlannedRow[] {
+    if (this.#firstRowOfNetwork.has(`${vrf} ${cidr}`) || this.state.network(vrf, cidr) !== null)
+      return []
+    const item = { ...emptyNetwork, vrf, cidr }
+    const parsedRow = { row, sheet, item, notes: ['the file has no row for it'], cells: null }
+    return [plannedRow(parsedRow, this.plan(vrf, item, row))]
+  }
+
+  plan(vrf: string, own: NetworkItem, row: number): Verdict {
+    const key = `${vrf} ${own.cidr}`
+    const item = this.joined.get(key) ?? own
+    const { cidr: text, description, vlanId, location, tags, customFields } = item
+    const firstRow = this.#firstRowOfNetwork.get(key)
+    if (firstRow !== undefined)
+      return repeatVerdict(entryFields.network, item, own, `row ${firstRow} has it already`)
+    this.#firstRowOfNetwork.set(key, row)
+    const known = this.state.network(vrf, text)
+    if (known !== null) return this.update(vrf, known, item)
+    const usable = item.allUsable && { allUsable: true }
+    const cidr = { ...cidrFrom(text), ...usable }
+    const conflict = checkAgainstAllocations(this.state, vrf, cidr)
+    if (conflict !== null) return conflict
+    const link = this.numbers.linkOf(item)
+    const gatewayNote = unusableGateway(item, cidr)
+    const note = [gatewayNote, missingVlan(item, link)].filter(Boolean).join('; ') || null
+    const subnet = { gateway: gatewayNote ? null : item.gateway, vlanId, location, customFields }
+    const holder = item.holders?.[0]
+    const command: NetworkStep = {
+      ...{ type: 'subnet.create', vrf, cidr: text, description, tags, subnet },
+      ...usable,
+      ...link,
+      ...(holder && { holder }),
+      ...(item.holdHours ? { holdHours: item.holdHours } : {}),
+    }
+    const made = { cidr, command }
+    const added = withRequiredFields(this.state, addVerdict(networkStep(made), note))
+    const parent = holder ? this.networks.enclosing(vrf, cidr)?.cidr : undefined
+    const verdict = this.holders.inNetwork(added, row, item, vrf, parent)
+    if (verdict.step !== null) this.networks.add(vrf, made)
+    return verdict
+  }
+
+  update(vrf: string, known: Network, item: NetworkItem): Verdict {
+    const merged = heldByOther(item, holdersOf(known)) ?? this.#merge(vrf, known, item)
+    const verdict = withRequiredFields(this.state, merged, known.subnet?.customFields)
+    const command = verdict.step?.command
+    const { allUsable, gateway } = command?.type === 'subnet.update' ? command.set : {}
+    if (allUsable !== undefined) this.networks.newAllUsable.set(known.id, allUsable)
+    if (gateway !== undefined)
+      this.networks.newGateways.set(known.id, gateway === null ? null : addressFrom(gateway).value)
+    return verdict
+  }
+
+  #merge(vrf: string, known: Network, item: NetworkItem): Verdict {
+    const storedId = known.subnet?.vlanId ?? null
+    const vlanId = item.vlanId ?? (item.own && !gives(item, 'vlan') ? storedId : null)
+    const link = this.numbers.linkOf({ ...item, vlanId })
+    const entry = networkEntry(vrf, known, this.state.vlanOf(known))
+    const vlanPool = link.vlan?.pool ?? (item.own && item.vlan?.pool) ?? null
+    // The VLAN comes only with its number.
+    const getsNumber = (storedId ?? vlanId) === vlanId || this.merger.mode === 'overwrite'
+    const lost = getsNumber && missingVlan(item, link)
+    const target = { type: 'subnet.update', id: known.id, ifRevision: null } as const
+    return this.merger.verdict(
+      entryFields.network,
+      entry,
+      { ...withServedSettings(item, known), vlanPool },
+      {
+        obstacles: {
+          gateway: unusableGateway(item, {
+            ...known,
+            allUsable: item.allUsable ?? known.allUsable,
+          }),
+          vlan_pool:
+            vlanPool !== null &&
+            !(link.vlan && getsNumber) &&
+            'that pool has no VLAN with its number',
+        },
+        lost: lost ? [lost] : [],
+        step: ({ vlanPool: pool, ...set }) => ({
+          phase: 'network',
+          command: {
+            ...target,
+            set: pool === null ? { ...set, vlanClaimId: null } : set,
+            ...((pool || set.vlanId) && link),
+          },
+        }),
+      },
+    )
+  }
+}
+
+function unusableGateway({ gateway }: NetworkItem, cidr: HostCidr): string | null {
+  if (gateway === null || mayBeGateway(addressFrom(gateway), cidr)) return null
+  return `the gateway ${gateway} is not usable in it and is left out`
+}
+
+function missingVlan({ vlan, vlanId }: NetworkItem, link: VlanLink): string | null {
+  if (!vlan?.pool || vlanId === null || link.vlan !== undefined) return null
+  return `it gets the number ${vlanId}, but not that VLAN of ${vlan.pool}`
+}
+
+/** Two rows of one network: the later one fills what the earlier one leaves empty. */
+function joinNetworks(earlier: NetworkItem, later: NetworkItem): NetworkItem {
+  const { vlan: _vlan, ...withoutVlan } = later
+  return {
+    ...((earlier.vlanId ?? later.vlanId) === later.vlanId ? later : withoutVlan),
+    ...Object.fromEntries(Object.entries(earlier).filter(([, value]) => value !== null)),
+    tags: storableTags([...earlier.tags, ...later.tags]),
+    customFields: Object.fromEntries(
+      Object.entries({ ...later.customFields, ...earlier.customFields }).slice(0, FIELDS_MAX),
+    ),
+  }
+}

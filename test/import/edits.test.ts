@@ -1,0 +1,161 @@
+// Tests rows that meet something that exists: what is applied, what is named, and what an undo brings back.
+import t, { type Test } from 'tap'
+import { type Entry, Importer, type Preview } from './importer.js'
+
+const overwrite = { existing: 'overwrite' } as const
+const vrf = 'default'
+const network = '10.51.0.0/24'
+const fileOf = (...entries: Entry[]): string => JSON.stringify({ revision: 1, entries })
+const host = (last: number, fields: Entry = {}): Entry => ({
+  entry: 'address',
+  vrf,
+  network,
+  address: `10.51.0.${last}`,
+  ...fields,
+})
+const said = ({ rows }: Preview): string[] =>
+  rows.map(({ result, reason }) => `${result}: ${reason ?? ''}`)
+
+async function having(t: Test, ...entries: Entry[]): Promise<Importer> {
+  const importer = await Importer.start(t)
+  importer.import(fileOf(...entries))
+  return importer
+}
+
+function planOf(text: string, year: number): Entry[] {
+  const [description, expires_at] = [text, `${year}-01-01T00:00:00Z`]
+  const details = { title: text, tags: [text], custom_fields: { [text]: year } }
+  return [
+    { entry: 'vrf', vrf, description, ...details },
+    { entry: 'network', vrf, network, hold_hours: year % 10 },
+    { entry: 'region', vrf, network, name: text, status: 'Active' },
+    { entry: 'pool', kind: 'ip', pool: 'blocks', vrf, network, strategy: 'first', description },
+    host(5, {
+      hostname: text,
+      expires_at,
+      mac: `02:00:00:00:00:${year % 100}`,
+      host_details: { notes: text },
+    }),
+    host(20, { entry: 'range', last_address: '10.51.0.29', description }),
+    { entry: 'block', vrf, network, block: '10.51.0.64/28', owner: text },
+    host(9, { entry: 'reservation', owner: 'system', expires_at, description, host_owner: text }),
+    { entry: 'pool', pool: 'depot', kind: 'vlan', number: 10, last_number: 19, description },
+    { entry: 'number', pool: 'depot', kind: 'vlan', number: '10', name: text, ...details },
+    { entry: 'tag', name: 'tenant=birch', ...details },
+    { entry: 'field', applies_to: 'ip', name: 'shelf', type: 'select', options: [text] },
+  ]
+}
+
+t.test('every kind of entry is edited in one file, and undone', async t => {
+  const [before, after] = [planOf('old', 2091), planOf('new', 2092)]
+  const importer = await having(t, ...before)
+  const resultsOf = ({ rows }: Preview) => [...new Set(rows.map(({ result }) => result))]
+  const conflicts = () => importer.entries('&state=conflict')
+  t.same(resultsOf(importer.preview(fileOf(...before), overwrite)), ['same'])
+  t.same(resultsOf(importer.preview(fileOf(...after), { existing: 'keep' })), ['left-out'])
+  t.same(resultsOf(importer.import(fileOf(...after), overwrite)), ['change'])
+  t.strictSame([await importer.entries(), await conflicts()], [after, []])
+  importer.undo()
+  t.strictSame([await importer.entries(), await conflicts()], [before, []])
+})
+
+t.test('an empty cell clears only in our own export, and only on request', async t => {
+  const importer = await having(t, host(5, { owner: 'Ann', description: 'Scale', tags: ['loan'] }))
+  const file = 'entry,vrf,address,owner\naddress,default,10.51.0.5,\n'
+  t.same(said(importer.import('IP,Owner,Tags,Description\n10.51.0.5,,,Scale', overwrite)), [
+    'same: ',
+  ])
+  t.same(said(importer.import(file)), [
+    'left-out: it already exists: owner is Ann here and empty in the file',
+  ])
+  t.match(importer.import(file, overwrite).rows, [
+    { reason: 'owner: empty instead of Ann', changes: [{ field: 'owner', from: 'Ann', to: '' }] },
+  ])
+  t.strictSame(await importer.entries('&entries=address'), [
+    host(5, { description: 'Scale', tags: ['loan'] }),
+  ])
+})
+
+t.test('another device fills in nothing', async t => {
+  const importer = await having(
+    t,
+    host(5, { hostname: 'upper-1' }),
+    host(6, { mac: '02:00:00:00:00:06' }),
+  )
+  const resultOf = (row: string) =>
+    importer.preview(`IP,Hostname,MAC,Owner\n${row}`).rows[0]?.result
+  t.equal(resultOf('10.51.0.5,upper-10,02:00:00:00:00:01,Bob'), 'left-out')
+  t.equal(resultOf('10.51.0.6,other-host,02:00:00:00:00:01,Bob'), 'left-out')
+  t.equal(resultOf('10.51.0.5,UPPER-1.example.com,02:00:00:00:00:01,Bob'), 'change')
+  t.equal(resultOf('10.51.0.6,other-host,02:00:00:00:00:06,Bob'), 'change')
+})
+
+t.test('what cannot be applied is named', async t => {
+  const pool = { entry: 'pool', pool: 'depot', kind: 'vlan', number: 10, last_number: 19 }
+  const importer = await having(t, pool, host(5, { hostname: 'scale' }))
+  const check = (file: string, reason: RegExp) =>
+    t.match(importer.preview(file, overwrite).rows.at(-1), { result: 'left-out', reason })
+  check(
+    fileOf({ ...pool, last_number: 99 }),
+    /last_number is 19 here and 99 .* cannot change that$/,
+  )
+  check(fileOf(pool, { ...pool, description: 'x' }), /the rows differ in description/)
+  check(fileOf(host(5, { hostname: 'the scale', description: null })), /no valid host name$/)
+  check(fileOf(host(5, { nat_inside: '10.51.0.99' })), /10.51.0.99 is missing$/)
+  check('IP,Hostname,Expires\n10.51.0.5,scale,2091-01-01', /only our own export gives an expiry/)
+})
+
+t.test('a status replaces another, and "active" removes it', async t => {
+  const importer = await Importer.start(t)
+  for (const [status, tag] of [
+    ['deprecated', 'status=deprecated'],
+    ['reserved', 'status=reserved'],
+    ['up', 'status=reserved'],
+    ['Active'],
+  ]) {
+    importer.import(`IP,Hostname,Status\n10.55.0.5/24,scale,${status}`, overwrite)
+    t.same((await importer.entries('&entries=address'))[0]?.tags, tag && [tag], `${status}`)
+  }
+})
+
+t.test('an undo brings back no expiry that has passed', async t => {
+  const importer = await having(t, host(5, { expires_at: '2091-01-01T00:00:00Z' }))
+  importer.import(fileOf(host(5, { expires_at: null })), overwrite)
+  importer.harness.gateway.timeMs = Date.UTC(2092, 0)
+  importer.undo()
+  t.strictSame(await importer.entries('&entries=address'), [host(5)])
+  t.equal(
+    importer.harness.gateway.store.reads.imports.newest().filter(one => one.kept === 1).length,
+    1,
+  )
+})
+
+t.test('NAT goes by address, in whatever order, and never by an old id', async t => {
+  const chain = [
+    host(1, { nat_inside: '10.51.0.2' }),
+    host(2, { nat_inside: '10.51.0.2@a@b' }),
+    host(2, { vrf: 'a@b' }),
+  ]
+  const importer = await having(t, ...chain)
+  t.strictSame(await importer.entries('&entries=address'), chain)
+  t.match(said(importer.import(fileOf(host(3, { custom_fields: { nat_inside: 1 } })))), [
+    /^add: .* by an id/,
+  ])
+  t.strictSame(await importer.entries('&network=10.51.0.3/32'), [host(3)])
+  const circle = [host(4, { nat_inside: '10.51.0.5' }), host(5, { nat_inside: '10.51.0.4' })]
+  t.match(said(importer.import(fileOf(...circle))), [/is missing, so it has no NAT/, 'add: '])
+  importer.import(fileOf(...circle))
+  t.strictSame(await importer.entries('&network=10.51.0.4/31'), circle)
+})
+
+t.test('a cluster that is being upgraded applies what it can, and names the rest', async t => {
+  const importer = await Importer.start(t, 16)
+  const hold = host(40, { entry: 'hold', expires_at: '2091-01-01T00:00:00Z' })
+  importer.import(fileOf(...planOf('old', 2091)))
+  const { rows } = importer.import(fileOf(...planOf('new', 2092), hold), overwrite)
+  const changed = rows.filter(({ result }) => result === 'change').map(({ value }) => value)
+  t.same(changed, [network, '10.51.0.5', '10.51.0.20-10.51.0.29', '10.51.0.64/28'])
+  for (const { result, reason } of rows)
+    if (result !== 'change') t.match(reason, /needs every node upgraded$/)
+  t.match(await importer.entries('&entries=address'), [{ hostname: 'new', expires_at: /^2091/ }])
+})
