@@ -54,7 +54,7 @@ export class Merger {
         'the row may mean another one, so nothing is filled in') ||
       (!hasEditVersion && importStepVersion(step.command) >= IMPORT_EDIT_VERSION && NEEDS_UPGRADE)
     return obstacle
-      ? unapplied([...new Set([...compared('keep').kept, ...lost, obstacle])])
+      ? unapplied([...compared('keep').kept.filter(one => one !== obstacle), ...lost, obstacle])
       : changeVerdict(step, changes, [...kept, ...lost])
   }
 
