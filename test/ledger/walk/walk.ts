@@ -50,7 +50,9 @@ export async function walk(options: WalkOptions): Promise<{ tally: Tally; failur
   const tally = new Tally()
   const failures = new Map<string, Failure>()
   for (let { seed } = options; !isOver(tally) && (keepsGoing || failures.size === 0); seed++) {
-    const failure = await runEpisode(seed, version, tally)
+    const failure = await runEpisode(seed, version, tally, episode =>
+      checkEnd(episode, seed % FILE_EVERY_EPISODES === 0),
+    )
     tally.episodes += 1
     if (failure === null || failures.has(kindOf(failure))) continue
     const smallest = await shrink(failure)
@@ -62,7 +64,25 @@ export async function walk(options: WalkOptions): Promise<{ tally: Tally; failur
   return { tally, failures: [...failures.values()] }
 }
 
-async function runEpisode(seed: number, newest: number, tally: Tally): Promise<Failure | null> {
+/** The database that an episode leaves, as the bytes of a file, and the timestamp of its last command. */
+export type EndState = { readonly bytes: Uint8Array; readonly timeMs: number }
+
+/** For tests that need varied states. @throws if the episode fails */
+export async function endStateOf(seed: number, version: number): Promise<EndState> {
+  let state: EndState | undefined
+  const failure = await runEpisode(seed, version, new Tally(), async (episode, timeMs) => {
+    state = { bytes: episode.finish(), timeMs }
+  })
+  if (state === undefined) throw failure?.error
+  return state
+}
+
+async function runEpisode(
+  seed: number,
+  newest: number,
+  tally: Tally,
+  end: (episode: Episode, timeMs: number) => Promise<void>,
+): Promise<Failure | null> {
   const random = seededRandom(seed)
   const episode = await Episode.open()
   const steps: Step[] = []
@@ -138,7 +158,7 @@ async function runEpisode(seed: number, newest: number, tally: Tally): Promise<F
         take(mix.wishFor(draw, drawCommand(draw, type), 0.85))
       }
     }
-    await checkEnd(episode, seed % FILE_EVERY_EPISODES === 0)
+    await end(episode, timeMs)
     return null
   } catch (error) {
     return { error: error as Error, steps, outcomes }

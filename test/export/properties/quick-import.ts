@@ -1,0 +1,83 @@
+// Plans, applies and undoes imports as a node does, but reads the file in this process, which is much quicker.
+import { noChoices } from '../../../src/import/choices.js'
+import {
+  makePlan,
+  type PlannedRow,
+  type PlanOptions,
+  PlanParts,
+} from '../../../src/import/index.js'
+import { PackedRows, RowPacker } from '../../../src/import/packed-rows.js'
+import { COMMAND_VERSION } from '../../../src/ledger/index.js'
+import { ImportState } from '../../../src/service/imports/import-state.js'
+import type { View } from '../../../src/service/view.js'
+import { parseImportFile } from '../../import/read.js'
+import type { TestNode } from './test-node.js'
+
+export type Row = Pick<PlannedRow, 'row' | 'type' | 'value' | 'result' | 'reason'>
+/** `rows` have the results of applying, which may differ from the preview. */
+export type Applied = { readonly uid: string; readonly rows: readonly Row[] }
+
+export function preview(
+  node: TestNode,
+  file: Buffer,
+  existing: PlanOptions['existing'],
+): PlannedRow[] {
+  const { nowMs } = node
+  const packer = new RowPacker()
+  for (const row of parseImportFile(file, { ...noChoices, nowMs }).rows) packer.add(row)
+  const state = new ImportState({ reads: node.gateway.store.reads } as View)
+  const plan = makePlan(new PackedRows(packer.finish()), state, { vrf: 'default', existing }, [])
+  return [...plan].filter(row => row !== null)
+}
+
+export function apply(node: TestNode, rows: readonly PlannedRow[]): Applied {
+  const parts = new PlanParts(rows.length, COMMAND_VERSION)
+  Array.from(parts.fill(rows))
+  const uid = String(node.gateway.store.appliedIndex()).padStart(12, '0')
+  const counts = { partCount: parts.count, stepCount: parts.stepCount }
+  node.runAsUser({
+    type: 'import.create',
+    uid,
+    name: null,
+    about: '{}',
+    ...counts,
+    ...parts.part(0),
+  })
+  for (let part = 1; part < parts.count; part++)
+    node.runAsUser({ type: 'import.fill', uid, part, ...parts.part(part) })
+  node.runAsUser({ type: 'import.apply', uid })
+  finishImports(node)
+  return { uid, rows: rowsAfterwards(node, uid, rows) }
+}
+
+function rowsAfterwards(node: TestNode, uid: string, planned: readonly Row[]): Row[] {
+  const rows = [...planned]
+  for (const text of node.gateway.store.reads.imports.partExceptions(uid)) {
+    const { refused = [], same = [] } = JSON.parse(text)
+    for (const [at] of same) rows[at] = { ...(planned[at] as Row), result: 'same' }
+    for (const [at, , refusal] of refused)
+      rows[at] = { ...(planned[at] as Row), result: 'refused', reason: JSON.stringify(refusal) }
+  }
+  return rows
+}
+
+export function undo(node: TestNode, { uid }: Applied): void {
+  node.runAsUser({ type: 'import.undo', uid })
+  finishImports(node)
+}
+
+/** Does the leader's job. */
+export function finishImports(node: TestNode): void {
+  for (const { uid, part, step } of node.gateway.store.reads.imports.running(1)) {
+    node.run({ type: 'import.advance', uid, part, step })
+    finishImports(node)
+  }
+}
+
+export function isNamed({ result, reason }: Row): boolean {
+  return (result === 'left-out' || result === 'refused') && Boolean(reason)
+}
+
+export function rowText({ type, value, result, reason }: Row): string {
+  return `${type} ${value} is ${result}${reason ? ` (${reason})` : ''}`
+}
