@@ -44,6 +44,7 @@ export function withNote(verdict: Verdict, note: string | null): Verdict {
 }
 
 function changeText({ field, from, to }: FieldChange): string {
+  if (field === 'tags' && to === '') return `the tag ${from} is removed`
   return from === null ? `${field}: ${to}` : `${field}: ${to || 'empty'} instead of ${from}`
 }
 

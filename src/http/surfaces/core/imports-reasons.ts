@@ -183,6 +183,7 @@ export const reasonClauses: { readonly [code: string]: string } = {
   'row-not-yours': 'only {name} or an admin may change it',
   'row-no-such-vlan': 'that pool has no VLAN with its number',
   'row-region-alone': 'an import makes a region only together with its network',
+  'row-tag-removed': 'the tag {tag} is removed',
   'row-clears': '{field}: empty instead of {stored}',
   'row-replaces': '{field}: {imported} instead of {stored}',
 }
