@@ -11,11 +11,24 @@ export async function walkedNode(seed: number): Promise<TestNode> {
   const node = await TestNode.withState(await endStateOf(seed, COMMAND_VERSION))
   try {
     bringToRest(node)
+    await endSetAsideRows(node)
     await topUp(node, seededRandom(seed))
     return node
   } catch (cause) {
     await node.close()
     throw new Error(`seed ${seed} gives no state`, { cause })
+  }
+}
+
+/** These are overdue, but `expire` skips them, so they are ended by hand. */
+async function endSetAsideRows(node: TestNode): Promise<void> {
+  for (const { kind, id } of node.gateway.store.reads.pendingRows().setAside()) {
+    if (kind === 'reservation') await node.call('DELETE', `/api/v1/reservations/reservation-${id}`)
+    if (kind === 'allocation')
+      await node.call('POST', `/api/v1/allocations/alloc-${id}/release`, {
+        hold: false,
+        force: true,
+      })
   }
 }
 
@@ -33,5 +46,6 @@ function bringToRest(node: TestNode): void {
     gateway.apply({ type: 'dhcp.wires', nodeId, ...noWires })
   // Times are exported to the second, so nothing may end later in the current one.
   gateway.timeMs += 999 - (node.nowMs % 1000)
+  gateway.apply({ type: 'sweep', rowsMax: 1000 })
   gateway.apply(expire())
 }

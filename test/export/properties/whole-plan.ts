@@ -48,6 +48,12 @@ async function takeOver(node: TestNode, cidr: string, fail: Fail): Promise<void>
 async function makeDocumentedChanges(node: TestNode): Promise<void> {
   for (const { id, discovered } of await itemsOf(node, '/api/v1/reservations'))
     if (discovered) await node.call('DELETE', `/api/v1/reservations/${id}`)
+  // Setting the current MAC again forgets the former ones.
+  for (const { id, mac_address, former_mac_addresses } of await itemsOf(
+    node,
+    '/api/v1/allocations',
+  ))
+    if (former_mac_addresses) await node.call('PATCH', `/api/v1/allocations/${id}`, { mac_address })
   for (const { name, tsig_key } of await itemsOf(node, '/api/v1/zones'))
     if (tsig_key)
       await node.call('PATCH', `/api/v1/zones/${encodeURIComponent(name)}`, { secondaries: [] })
