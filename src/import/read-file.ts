@@ -57,7 +57,7 @@ export function readFile(
   const workbookKind = workbookKindOf(bytes)
   if (workbookKind !== null) {
     const sheets = readWorkbook(bytes)
-    const isIpamExport = sheets.length > 0 && sheets.every(sheet => isOwnTable(sheet.rows))
+    const isIpamExport = sheets.some(sheet => isOwnTable(sheet.rows))
     if (isIpamExport) readOwnTables(sheets, rows)
     else readTables(sheets, rows)
     rows.accounts.checkSheets(sheets, false)

@@ -116,6 +116,13 @@ export class PlanView extends RangeView {
     return nodes.filter(node => countHeld(node) > 0).map(node => node.network)
   }
 
+  /** Also those that have nothing but addresses on hold, or nothing at all. */
+  allOutsideNetworks(vrfId: number): readonly Network[] {
+    return this.state()
+      .space.outside.ofVrf(vrfId)
+      .map(node => node.network)
+  }
+
   /** Also true of a hidden network that holds nothing any more, which history and ended allocations still name. */
   isOutside(networkId: number): boolean {
     return this.state().space.outside.node(networkId) !== null

@@ -1,4 +1,6 @@
 // Tests rows that meet something that exists: what is applied, what is named, and what an undo brings back.
+
+import xlsx from 'node-xlsx'
 import t, { type Test } from 'tap'
 import { type Entry, Importer, type Preview } from './importer.js'
 
@@ -158,4 +160,38 @@ t.test('a cluster that is being upgraded applies what it can, and names the rest
   for (const { result, reason } of rows)
     if (result !== 'change') t.match(reason, /needs every node upgraded$/)
   t.match(await importer.entries('&entries=address'), [{ hostname: 'new', expires_at: /^2091/ }])
+})
+
+t.test('a run or block stays whole around the gateway', async t => {
+  const run = host(4, { entry: 'range', last_address: '10.51.0.7' })
+  for (const entry of [run, { entry: 'block', vrf, network, block: '10.51.0.4/30' }]) {
+    const plan = [
+      { entry: 'vrf', vrf },
+      { entry: 'network', vrf, network, gateway: '10.51.0.5' },
+      entry,
+    ]
+    const importer = await having(t, ...plan)
+    t.strictSame(await importer.entries(), plan)
+    importer.undo()
+    t.strictSame(await importer.entries(), plan.slice(0, 1))
+  }
+})
+
+t.test('a workbook stays ours with a sheet of notes, a typed day and fewer columns', async t => {
+  const importer = await having(t, host(5))
+  const day = { t: 'n', v: 69_765, z: 'yyyy-mm-dd' }
+  const file = xlsx.build([
+    { name: 'Notes', data: [['Ask Ann']], options: {} },
+    {
+      name: 'Addresses',
+      data: [
+        ['entry', 'address', 'expires_at'],
+        ['address', '10.51.0.5', day],
+      ],
+      options: {},
+    },
+  ])
+  const preview = importer.preview(file, overwrite)
+  t.same(said(preview), ['change: expires: 2091-01-03T00:00:00Z'], 'the end of 2 January')
+  t.same(preview.notes, ["Sheet 'Notes' is no part of the export and is left out."])
 })

@@ -78,21 +78,18 @@ export function itemOf(entry: string, get: FieldGetter): Item {
     case 'named-range':
       return {
         ...{ type: 'named-range', ...common(), name: get('name') },
-        ...{ first: addressIn(get('address')), last: addressIn(get('last_address')) },
+        ...endsIn(get),
         prefixLength: allocationFieldsIn(get).prefixLength,
         ...(flagIn(get, 'outside') && { outside: true }),
       }
-    case 'range': {
-      const [first, last] = [addressIn(get('address')), addressIn(get('last_address'))]
+    case 'range':
       return {
         type: 'range',
         ...common(),
         ...allocationFieldsIn(get),
         ...holdersIn(get),
-        first,
-        last,
+        ...endsIn(get),
       }
-    }
     case 'block':
       return {
         type: 'block',
@@ -175,6 +172,13 @@ function natIn(get: FieldGetter): Partial<Pick<AddressItem, 'natInside' | 'custo
   return { ...nat, customFields }
 }
 
+function endsIn(get: FieldGetter): { readonly first: string; readonly last: string } {
+  const [first, last] = [addressIn(get('address')), addressIn(get('last_address'))]
+  const [from, to] = [addressFrom(first), addressFrom(last)]
+  if (from.family === to.family && from.value <= to.value) return { first, last }
+  throw new InvalidValue(`${last} does not come after ${first}`)
+}
+
 function hostDetailsIn(get: FieldGetter): Pick<AddressItem, 'hostDetails'> {
   if (get('host_details') === null) return {}
   const keys = Object.keys(hostDetailNames)
@@ -189,6 +193,8 @@ function holdIn(get: FieldGetter): Item {
   if (get('block') !== null && (get('address') ?? get('last_address')) !== null)
     throw new InvalidValue('a hold has either a block or addresses')
   const shape = get('block') !== null ? 'block' : get('last_address') !== null ? 'range' : 'address'
+  if (shape !== 'address' && flagIn(get, 'outside'))
+    throw new InvalidValue('only a single address can be on hold outside every network')
   return { ...(itemOf(shape, get) as AddressItem), isHold: true }
 }
 

@@ -4,6 +4,7 @@
 import { type EntryKind, entryKinds, fieldsByEntryKind } from '../../export/index.js'
 import { parseAsdot } from '../../lib/index.js'
 import { mayLackZero } from '../asn-cell.js'
+import { excerptOf } from '../fitting.js'
 import { givenBits } from '../own-row.js'
 import type { RowEmitter } from '../row-emitter.js'
 import { type RowType, rowTypes } from '../rows.js'
@@ -22,8 +23,7 @@ const JSON_ENTRY = new RegExp(`"entry"\\s*:\\s*"(?:${entryKinds.join('|')})"`)
 const knownFields: ReadonlyMap<unknown, ReadonlySet<string>> = new Map(
   entryKinds.map(kind => [kind, new Set(['entry', ...fieldsByEntryKind[kind]])]),
 )
-/** A table of ours has one of these. */
-const TELLING_COLUMNS: ReadonlySet<string> = new Set(['vrf', 'pool', 'color', 'applies_to'])
+const allColumns: ReadonlySet<string> = new Set(Object.values(fieldsByEntryKind).flat())
 const NAT_ID = 'the file names its inside address by an id, which is left out'
 const NOT_SERVED = 'An import does not switch DHCP on: use ipam dhcp set NETWORK --take-over.'
 
@@ -34,8 +34,11 @@ export function isOwnTable(lines: SheetRows): boolean {
 function headerIndex(lines: SheetRows): number {
   return lines.slice(0, TITLE_ROWS_MAX + 1).findIndex(({ cells }, at) => {
     const names = cells.map(normalizedName)
-    if (!names.some(name => TELLING_COLUMNS.has(name))) return false
-    if (at === 0 && cells[0] === 'entry') return true
+    const isTelling = names.some(name => /^(?:vrf|pool|color|applies_to)$/.test(name))
+    // Any column may have been removed.
+    if (!isTelling && 2 * names.filter(name => allColumns.has(name)).length < names.length)
+      return false
+    if (isTelling && at === 0 && cells[0] === 'entry') return true
     // A hand-made table may also have an "Entry" column, with row numbers, so check the value below the header.
     return knownFields.has(normalizedName(lines.get(at + 1)?.cells[names.indexOf('entry')]))
   })
@@ -48,7 +51,9 @@ function normalizedName(cell: Cell | undefined): string {
 export function readOwnTables(sheets: readonly Sheet[], rows: RowEmitter): void {
   for (const sheet of sheets) {
     rows.sheet = sheets.length > 1 ? sheet.name : null
-    readLines(sheet.rows, rows, rawText)
+    if (isOwnTable(sheet.rows)) readLines(sheet.rows, rows, rawText)
+    else
+      rows.note(`Sheet '${excerptOf(sheet.name ?? '')}' is no part of the export and is left out.`)
   }
 }
 
@@ -107,7 +112,8 @@ export const ownJson: TextFormat = {
 /** The raw text, without placeholder detection: a description may really be "none". */
 function rawText(cell: Cell | undefined): string | null {
   if (cell === null || cell === undefined || cell === '') return null
-  return cell instanceof Date ? cell.toISOString() : String(cell)
+  // A day without a time means its end, as when it is typed into a CSV file.
+  return cell instanceof Date ? cell.toISOString().replace('T00:00:00.000Z', '') : String(cell)
 }
 
 /** Removes the apostrophe that the CSV export adds to escape formulas. */

@@ -25,7 +25,6 @@ import { ROWS_MAX } from '../limits.js'
 import type { PackedRows } from '../packed-rows.js'
 import { tooLarge } from '../refusal.js'
 import type { AddressItem, ItemRow, RangeItem, ReservationItem } from '../rows.js'
-import { emptyAddress } from '../rows.js'
 import { AddressIndex, ascending } from './address-index.js'
 import { forFixedAddress, isScopeItem, leaseVerdict } from './dhcp.js'
 import { verdictForDuplicate } from './duplicates.js'
@@ -36,6 +35,7 @@ import {
   reservationVerdict,
   type Site,
 } from './existing.js'
+import { asAddress, gatewayReason, isHostAtGateway } from './gateway-rows.js'
 import type { HolderPlanner } from './holders.js'
 import {
   firstAddressOf,
@@ -279,7 +279,7 @@ export class AddressPlanner {
         overlapVerdict(this.merger, site, holder, { family, ...range }, item),
       )
     }
-    const pieces = splitAroundHoles(range, this.#holes(vrf, range, network))
+    const pieces = splitAroundHoles(range, this.#holes(vrf, item, range, network))
     if (pieces.length === 0)
       yield plannedRow(wanted, unchangedVerdict('all of its addresses have rows of their own'))
     const isWhole =
@@ -310,12 +310,18 @@ export class AddressPlanner {
   }
 
   /** The addresses that the range must leave out: those with their own rows, and the gateway. */
-  #holes(vrf: string, range: AddressRange, network: EnclosingNetwork): readonly bigint[] {
+  #holes(
+    vrf: string,
+    item: RangeItem,
+    range: AddressRange,
+    network: EnclosingNetwork,
+  ): readonly bigint[] {
     const sorted = this.#index.within(vrf, network.cidr.family, range)
     this.#holeCount += sorted.length
     if (this.#holeCount > ROWS_MAX) throw tooLarge('has too many ranges that overlap')
     const value = this.networks.gatewayOf(network)
-    if (value === null) return sorted
+    if (value === null || (item.own && this.prefixes.gatewayMark(network, range).overGateway))
+      return sorted
     return sorted.includes(value) ? sorted : [...sorted, value].sort(ascending)
   }
 
@@ -337,8 +343,9 @@ export class AddressPlanner {
     if (asScope !== null) return asScope
     const holder = this.networks.holderAt(vrf, first.family, range, network)
     const site = { vrf, network: network.cidr }
+    const where = this.prefixes.gatewayMark(network, range)
     return holder === undefined
-      ? this.holders.inNetwork(this.#add(site, item), row, item, vrf, network.cidr)
+      ? this.holders.inNetwork(this.#add(site, item, where), row, item, vrf, network.cidr)
       : overlapVerdict(this.merger, site, holder, { ...first, ...range }, item)
   }
 }
@@ -351,35 +358,6 @@ function withMask(item: AddressItem, network: Cidr): AddressItem {
   const { hasOwnMask, prefixLength, customFields } = item
   if (!hasOwnMask || prefixLength === null || prefixLength === network.prefixLength) return item
   return { ...item, customFields: { mask_length: prefixLength, ...customFields } }
-}
-
-/** A gateway is allocated too if there is anything to keep about it. */
-function isHostAtGateway(item: AddressItem): boolean {
-  const { hostname, mac, description, owner, deviceType, location, expiresMs, tags, customFields } =
-    item
-  const details = [
-    hostname,
-    mac,
-    description,
-    owner,
-    deviceType,
-    location,
-    expiresMs,
-    ...tags,
-    ...Object.keys(customFields),
-  ]
-  return item.isHost ?? item.shared ?? details.some(value => value !== null)
-}
-
-function asAddress({ ip, description, expiresMs = null, details }: ReservationItem): AddressItem {
-  return { ...emptyAddress, ...details, ip, description, expiresMs }
-}
-
-function gatewayReason(network: EnclosingNetwork): string {
-  const cidr = formatCidr(network.cidr)
-  return 'made' in network
-    ? `it becomes the gateway of ${cidr}, not a host`
-    : `it is the gateway of ${cidr}`
 }
 
 function whyNotUsable(address: Address, cidr: HostCidr): string | null {

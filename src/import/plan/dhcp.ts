@@ -65,6 +65,6 @@ export function inStoredForm<Of extends Compared & { readonly tags: readonly str
   if (own === undefined)
     return isServed ? { ...item, tags: tags.filter(tag => tag !== IMPORTED_TAG) } : item
   if (isServed || !storedTags.includes(IMPORTED_TAG)) return item
-  const { dhcp: _, tags: __, holders: ___, ...written } = own.written
+  const { tags: _, holders: __, ...written } = own.written
   return { ...item, own: { ...own, written } }
 }

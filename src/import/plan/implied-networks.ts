@@ -71,12 +71,17 @@ export class ImpliedNetworks {
   /** Whether the item is imported without a network, if none contains it. */
   staysOutside(vrf: string, item: PlacedItem, { family, value }: Address): boolean {
     if ('outside' in item) return true
+    if (item.type === 'named-range') {
+      const { state } = this.networks
+      const around = state.holdingNetwork(vrf, { family, value })
+      return around !== null && state.ranges(around, { first: value, last: value }).length > 0
+    }
     if (item.type !== 'address') return false
     const isLone = item.prefixLength === addressBits(family) && this.networks.state.hasModelVersion
     if (isLone || (item.prefixLength === null && this.options.outside)) return true
     // It is there already.
     const holder = this.networks.holderAt(vrf, family, { first: value, last: value }, null)
-    return holder?.kind === 'allocation'
+    return holder?.kind === 'allocation' || holder?.kind === 'hold'
   }
 
   /** After the last row. @returns notes on the file */

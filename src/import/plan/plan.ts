@@ -178,7 +178,8 @@ class Planner {
     ]
     switch (item.type) {
       case 'network':
-        if (item.gateway !== null) this.#facts.noteGateway({ at, vrf, ip: item.gateway })
+        if (item.gateway !== null && !item.own)
+          this.#facts.noteGateway({ at, vrf, ip: item.gateway })
         return withPrerequisites(this.#networkRows.plan(vrf, item, parsedRow.row))
       case 'ip-pool':
         return withPrerequisites(this.#prefixes.pool(parsedRow.row, vrf, item))

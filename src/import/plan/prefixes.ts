@@ -15,7 +15,7 @@ import type { BlockItem, IpPoolItem, RegionItem, ReservedCidrItem } from '../row
 import { entryFields } from './entry-fields.js'
 import { overlapVerdict, reservationVerdict, type Site } from './existing.js'
 import type { Merger } from './merger.js'
-import { cidrFrom, type NetworkPlanner } from './networks.js'
+import { cidrFrom, type EnclosingNetwork, type NetworkPlanner } from './networks.js'
 import { PlannedRanges } from './ranges.js'
 import { withRequiredFields } from './required-fields.js'
 import { blockStep, reserveStep, type Where } from './steps.js'
@@ -107,6 +107,13 @@ export class PrefixPlanner {
       : {}
   }
 
+  /** Keeps a run or block of our own export whole, although the gateway of its new network lies in it. */
+  gatewayMark(network: EnclosingNetwork, { first, last }: AddressRange): Where {
+    const gateway =
+      'made' in network && this.state.hasEditVersion ? this.networks.gatewayOf(network) : null
+    return gateway !== null && first <= gateway && gateway <= last ? { overGateway: true } : {}
+  }
+
   /** New networks inside the block do not conflict, as they are created after it. */
   block(row: number, vrf: string, item: BlockItem): Verdict {
     const [cidr, parent] = [cidrFrom(item.cidr), cidrFrom(item.network)]
@@ -132,10 +139,11 @@ export class PrefixPlanner {
     const overlappingRow = blocks.take({ row, ...range })
     if (overlappingRow !== null)
       return refused(`some of it is in the block of row ${overlappingRow}`)
-    return withRequiredFields(
-      this.state,
-      addVerdict(blockStep(vrf, item, parent, this.regionMark(site))),
-    )
+    const where = {
+      ...this.regionMark(site),
+      ...(made && this.gatewayMark({ cidr: parent, made }, range)),
+    }
+    return withRequiredFields(this.state, addVerdict(blockStep(vrf, item, parent, where)))
   }
 
   /** @returns the row of a new block in this network that overlaps the range, or null */

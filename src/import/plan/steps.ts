@@ -14,7 +14,10 @@ import type {
 import type { NewNetwork } from './networks.js'
 import type { Step } from './types.js'
 
-export type Where = Pick<ClaimStep, 'outside' | 'atGateway' | 'isLease' | 'inReservedRegion'>
+export type Where = Pick<
+  ClaimStep,
+  'outside' | 'atGateway' | 'isLease' | 'inReservedRegion' | 'overGateway'
+>
 
 export function networkStep(network: NewNetwork): Step {
   return {

@@ -121,7 +121,7 @@ export interface PlanningState {
   networkAt(vrf: string, address: Address): Network | null
   /** A network that overlaps the range without containing it. */
   networkIn(vrf: string, family: Family, range: AddressRange): Network | null
-  /** As `networkAt`, but outside every network it is the hidden one, if that holds anything. */
+  /** As `networkAt`, but outside every network it is the hidden one, if there is one. */
   holdingNetwork(vrf: string, address: Address): Network | null
   /** The network's own named ranges that overlap `within`, in address order. */
   ranges(network: Network, within: AddressRange): readonly Range[]

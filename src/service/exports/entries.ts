@@ -196,7 +196,7 @@ function* dynamicStretches(
 
 function* withHiddenNetworks(reads: Reads, vrf: Vrf): Generator<Network, void, void> {
   yield* reads.networksInTreeOrder(vrf.id)
-  yield* reads.plan.outsideNetworks(vrf.id)
+  yield* reads.plan.allOutsideNetworks(vrf.id)
 }
 
 function cidrTextOf(network: Network): string | undefined {
@@ -211,8 +211,6 @@ function* allocations(
   { kinds, filter, servedZone }: ExportSelection,
 ): Generator<Entry | null, void, void> {
   if (!allocationKinds.some(kind => kinds.has(kind))) return
-  const figures = network.isOutside ? null : reads.figures(network.id)
-  if (!network.isOutside && !figures?.allocated && !figures?.reserved) return
   const networkCidr = cidrTextOf(network)
   for (const page of occupantPages(reads, network.id, range, OCCUPANTS_PER_READ)) {
     yield null

@@ -176,7 +176,7 @@ export class ImportState implements PlanningState {
     if (storedVrf === null) return null
     return (
       reads.networkAt(storedVrf.id, address) ??
-      reads.plan.outsideNetworks(storedVrf.id).find(({ family }) => family === address.family) ??
+      reads.plan.allOutsideNetworks(storedVrf.id).find(({ family }) => family === address.family) ??
       null
     )
   }

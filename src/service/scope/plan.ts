@@ -56,6 +56,10 @@ export function scopedPlan(sight: Sight): PlanReads {
       plan
         .outsideNetworks(vrfId)
         .filter(network => sight.showsNetwork(network) || holdsVisible(sight, network)),
+    allOutsideNetworks: vrfId =>
+      plan
+        .allOutsideNetworks(vrfId)
+        .filter(network => sight.showsNetwork(network) || holdsVisible(sight, network)),
     // Asked only about the network of something visible.
     isOutside: id => plan.isOutside(id),
     vlanOf: network => {

@@ -45,11 +45,15 @@ export function portable(value: Json, names: Names): Json {
   const keys = Object.keys(value)
     .filter(key => isCarried(value, key))
     .sort()
-  const fields = keys.map(key => [key, portableField(key, value[key], names)])
+  const fields = keys.map(key => [key, portableField(key, value, names)])
   return Object.fromEntries(fields.filter(([, field]) => !isUnset(field)))
 }
 
-function portableField(key: string, value: Json, names: Names): Json {
+function portableField(key: string, object: Fields, names: Names): Json {
+  const value = object[key]
+  // Beside a VLAN number, this is the id by which earlier releases linked the VLAN.
+  if (key === 'custom_fields' && object.vlan_id && Number.isInteger(value?.vlan))
+    return portable({ ...value, vlan: null }, names)
   if (key === 'nat_inside' && typeof value === 'number') return names.get(`alloc-${value}`)
   if (key === 'duplicate_mac') return [...value].sort()
   return portable(value, names)

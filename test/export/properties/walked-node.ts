@@ -1,4 +1,6 @@
 // The state that a seed stands for: the end of an episode of the walk, brought to rest and topped up.
+
+import { isHostname } from '../../../src/import/fitting.js'
 import { COMMAND_VERSION } from '../../../src/ledger/index.js'
 import { endStateOf } from '../../ledger/walk/walk.js'
 import { expire } from '../../ledger/world.js'
@@ -12,6 +14,7 @@ export async function walkedNode(seed: number): Promise<TestNode> {
   try {
     bringToRest(node)
     await endSetAsideRows(node)
+    clearImpossibleNames(node)
     await topUp(node, seededRandom(seed))
     return node
   } catch (cause) {
@@ -25,11 +28,20 @@ async function endSetAsideRows(node: TestNode): Promise<void> {
   for (const { kind, id } of node.gateway.store.reads.pendingRows().setAside()) {
     if (kind === 'reservation') await node.call('DELETE', `/api/v1/reservations/reservation-${id}`)
     if (kind === 'allocation')
-      await node.call('POST', `/api/v1/allocations/alloc-${id}/release`, {
-        hold: false,
-        force: true,
-      })
+      await node.call('POST', `/api/v1/allocations/alloc-${id}/release`, { force: true })
   }
+}
+
+/** The walk gives the ledger host names that every API refuses, and so does an import. */
+function clearImpossibleNames(node: TestNode): void {
+  const { gateway } = node
+  const cleared = { ifRevision: null, set: { hostname: null } }
+  for (const { id, hostname } of gateway.allocations())
+    if (hostname && !isHostname(hostname))
+      gateway.apply({ type: 'allocation.update', id, ...cleared })
+  for (const { id, details } of gateway.store.reads.activeReservations({ afterId: 0, limit: 1000 }))
+    if (details?.hostname && !isHostname(details.hostname))
+      node.runAsUser({ type: 'reservation.update', id, ...cleared })
 }
 
 function bringToRest(node: TestNode): void {

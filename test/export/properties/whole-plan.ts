@@ -25,8 +25,9 @@ export async function checkWholePlan(source: TestNode, fail: Fail): Promise<Answ
         `${rowText(row)}: ${entry}`,
       )
     }
+    // A take-over also takes what is only tagged so far, so the source gets one too.
     for (const { cidr } of await itemsOf(source, '/api/v1/dhcp/scopes'))
-      await takeOver(copy, cidr, fail)
+      for (const node of [copy, source]) await takeOver(node, cidr, fail)
     await makeDocumentedChanges(source)
     const expected = await answersOf(source)
     compare(expected, await answersOf(copy), fail)

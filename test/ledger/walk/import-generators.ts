@@ -140,7 +140,7 @@ function claimFields(draw: Draw) {
   if (draw.chance(0.2)) return { vrf: draw.vrf(), expiresMs, isHold: true } as const
   return {
     vrf: draw.vrf(),
-    ...draw.some({ inReservedRegion: true } as const, 0.1),
+    ...draw.some({ inReservedRegion: true, overGateway: true } as const),
     ...draw.some({
       hostname: hostname(draw, draw.name()),
       tags: draw.tags(),

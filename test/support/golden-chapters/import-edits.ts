@@ -31,6 +31,11 @@ const additions: readonly ImportCommand[] = [
     isHold: true,
     expiresMs,
   },
+  {
+    ...subnet('10.92.0.0/24'),
+    subnet: { gateway: '10.92.0.5', vlanId: null, location: null, customFields: {} },
+  },
+  host('', { place: { first: '10.92.0.2', last: '10.92.0.9' }, overGateway: true }),
   { type: 'custom-field.create', fieldName: 'aisle', ...field },
 ]
 

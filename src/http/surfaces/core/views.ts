@@ -318,10 +318,7 @@ export function duplicatesOf(allocation: AllocationRow, reads: Reads): string[] 
   return others.length === 0 ? undefined : others.slice(0, DUPLICATES_MAX)
 }
 
-/**
- * Returns undefined, which omits the field, if the allocation has no details and either has no owner or is a pool's
- * block (it has a `blockId`). Such blocks show their owner under `/ip-pools` only.
- */
-function ownerOf({ details, owner, blockId }: AllocationRow): string | null | undefined {
-  return details === null && (owner === null || blockId !== null) ? undefined : owner
+/** Returns undefined, which omits the field, if the allocation has neither details nor an owner. */
+function ownerOf({ details, owner }: AllocationRow): string | null | undefined {
+  return details === null && owner === null ? undefined : owner
 }

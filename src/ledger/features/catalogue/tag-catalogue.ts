@@ -9,6 +9,7 @@ import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, done, invalid, type Refused, refuse } from '../../core/decision.js'
 import { changesNothing } from '../../core/no-change.js'
+import { IMPORT_EDIT_VERSION } from '../../records/command-versions.js'
 import { imageOf } from '../../records/record.js'
 import { TAGS_MAX } from './commands.js'
 
@@ -70,7 +71,9 @@ export function deleteTag(context: CommandContext, command: Command<'tag.delete'
   const { id, ifRevision } = command
   const old = context.catalogue.tag(id)
   if (old === null) return refuse({ code: 'tag-not-found', id })
-  const refused = checkRevision(ifRevision, old.revision) ?? checkUnused(context, old)
+  const isOwnTag = context.version >= IMPORT_EDIT_VERSION && old.details?.tags.includes(old.name)
+  const refused =
+    checkRevision(ifRevision, old.revision) ?? checkUnused(context, old, isOwnTag ? 1 : 0)
   if (refused !== null) return refused
   context.catalogue.deleteTag(old)
   context.record('tag.deleted', 'tag', id, imageOf(Tag, old), null)
@@ -78,8 +81,12 @@ export function deleteTag(context: CommandContext, command: Command<'tag.delete'
 }
 
 /** A titled tag represents something such as a tenant, so it cannot be renamed or deleted while in use. */
-function checkUnused({ tagUses }: CommandContext, { id, name, details }: Tag): Refused | null {
-  const uses = (details?.title ?? null) === null ? 0 : tagUses.count(name)
+function checkUnused(
+  { tagUses }: CommandContext,
+  { id, name, details }: Tag,
+  ownUses = 0,
+): Refused | null {
+  const uses = (details?.title ?? null) === null ? 0 : tagUses.count(name) - ownUses
   return uses === 0 ? null : refuse({ code: 'tag-in-use', name, id, uses })
 }
 

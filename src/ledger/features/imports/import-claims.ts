@@ -8,7 +8,11 @@ import { addressReservedRefusal } from '../../core/claims/address-holders.js'
 import { allocateAt } from '../../core/claims/allocation-creation.js'
 import { endClaim } from '../../core/claims/allocations.js'
 import { nodeForAddress } from '../../core/claims/outside.js'
-import { chooseAddresses, chooseNamedBlock } from '../../core/claims/placement.js'
+import {
+  type ChosenAddresses,
+  chooseAddresses,
+  chooseNamedBlock,
+} from '../../core/claims/placement.js'
 import { changeReservationDetails } from '../../core/claims/reservation-details.js'
 import { reserve } from '../../core/claims/reservation-life.js'
 import {
@@ -23,10 +27,13 @@ import { resolveVrfCidr } from '../../core/vrf-cidr.js'
 import { parseAddress } from '../../space/address/address-text.js'
 import { parseCidr } from '../../space/address/cidr-text.js'
 import { addressBits } from '../../space/address/family.js'
-import { networkRange } from '../../space/address/range.js'
+import { networkRange, rangeContains, usableRange } from '../../space/address/range.js'
+import { gatewayOnlyIn } from '../../space/networks/gateway.js'
+import type { NetworkNode } from '../../space/networks/network-node.js'
 import { nodeAtAddress } from '../../space/networks/tree-queries.js'
 import type { CreateAllocationCommand } from '../allocations/commands.js'
 import { checkFacts } from '../reservations/reservations.js'
+import { spanOf } from './import-discovered.js'
 import { createHeld } from './import-holders.js'
 import { makeRoomForLease } from './import-leases.js'
 import type { BlockStep, ClaimStep, ReserveStep } from './steps.js'
@@ -59,10 +66,14 @@ export function importClaim(context: CommandContext, planned: ClaimStep): Decisi
 
 function take(
   context: CommandContext,
-  { isHold, inReservedRegion }: ClaimStep | BlockStep,
+  step: ClaimStep | BlockStep,
   command: CreateAllocationCommand,
-  choose: typeof chooseAddresses,
+  chooseAsUsual: typeof chooseAddresses,
 ): Decision {
+  const { isHold, inReservedRegion } = step
+  const choose: typeof chooseAsUsual = (_, node, place) =>
+    (step.overGateway && chooseOverGateway(node, step, place)) ??
+    chooseAsUsual(context, node, place)
   if (!isHold) return allocateAt(context, command, choose, inReservedRegion)
   if (command.ttlMs === null) return invalid('expires_at', null, 'is needed for a hold')
   // A hold must not use up the importer's own reservation, as an allocation does.
@@ -79,6 +90,26 @@ function take(
     type: 'allocation',
     allocation: endClaim(context, allocation, { ...held, expiresMs: null }),
   })
+}
+
+/** @returns null unless the gateway is all that is in the way of the run or block */
+function chooseOverGateway(
+  node: NetworkNode,
+  step: ClaimStep | BlockStep,
+  place: CreateAllocationCommand['place'],
+): ChosenAddresses | null {
+  const span = spanOf(step)
+  const gateway = span?.family === node.network.family ? gatewayOnlyIn(node, span) : null
+  if (span === null || gateway === null) return null
+  const { first, last } = span
+  const prefixLength = 'prefixLength' in place ? place.prefixLength : null
+  const fits =
+    prefixLength === null
+      ? first < last && rangeContains(usableRange(node.network), span)
+      : rangeContains(node.range, span)
+  const isFree = (from: bigint, to: bigint) => from > to || node.space.isFree(from, to)
+  if (!fits || !isFree(first, gateway - 1n) || !isFree(gateway + 1n, last)) return null
+  return { first, last, kind: prefixLength === null ? 'run' : 'block', prefixLength }
 }
 
 /** An address names its inside address by id, in the custom field `nat_inside`. */

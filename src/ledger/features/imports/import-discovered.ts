@@ -41,7 +41,7 @@ function discoveredUnder({ vrfs, space, rows }: CommandContext, step: Step): Res
 }
 
 /** null also for a single allocation, which converts its reservation. */
-function spanOf(step: Step): Span | null {
+export function spanOf(step: Step): Span | null {
   if (step.type === 'allocation.create')
     return 'first' in step.place ? between(step.place.first, step.place.last) : null
   if ('ip' in step) return between(step.ip)

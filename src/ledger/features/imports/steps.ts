@@ -37,6 +37,8 @@ export type ClaimStep = Pick<CreateAllocationCommand, 'type' | 'place' | 'facts'
   readonly isHold?: true
   /** It lies in a region that the same import has made with the status Reserved. */
   readonly inReservedRegion?: true
+  /** The run or block has its network's gateway in it, as when that was set later. */
+  readonly overGateway?: true
 }
 export type ClaimEditStep = UpdateAllocationCommand &
   Pick<ClaimStep, 'natInside'> & {
@@ -118,7 +120,7 @@ function needsEditVersion(step: ImportCommand): boolean {
   switch (step.type) {
     case 'allocation.create':
     case 'block.place':
-      return (step.isHold ?? step.inReservedRegion) !== undefined
+      return (step.isHold ?? step.inReservedRegion ?? step.overGateway) !== undefined
     case 'allocation.update':
       return (step.natInside ?? step.correctsMac ?? step.expiresMs) !== undefined
     case 'subnet.create':

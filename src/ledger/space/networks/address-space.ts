@@ -12,7 +12,7 @@ import { hostBits, rangeSize } from '../address/range.js'
 import type { EndedClaim } from '../free-space/block-choice.js'
 import { makeBlockChoice } from '../free-space/make-block-choice.js'
 import type { UndoList } from '../undo-list.js'
-import { claimGateway, isGatewayOnly, withdrawGateway } from './gateway.js'
+import { claimGateway, gatewayOnlyIn, withdrawGateway } from './gateway.js'
 import { NetworkForest, type NetworkTreePosition } from './network-forest.js'
 import {
   childrenIn,
@@ -247,7 +247,7 @@ export class AddressSpace {
   /** Takes addresses for a new live claim. They must be free, or be the gateway's alone. */
   claim(node: NetworkNode, claim: LiveClaim): void {
     const { first, last } = claim
-    if (first === last && isGatewayOnly(node, first)) withdrawGateway(node, this.undo)
+    if (gatewayOnlyIn(node, claim) !== null) withdrawGateway(node, this.undo)
     node.space.take(first, last)
     const size = usableWithin(node, claim)
     updateCounters(node, claim, size, 1)

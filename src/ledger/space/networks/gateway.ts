@@ -1,4 +1,6 @@
 // A network's gateway (router) address is marked as taken and counts as allocated, unless an allocation already has it.
+
+import type { AddressRange } from '../address/range.js'
 import type { UndoList } from '../undo-list.js'
 import { gatewayOf, type NetworkNode } from './network-node.js'
 
@@ -14,6 +16,12 @@ export function claimGateway(node: NetworkNode, undo: UndoList): void {
 /** Whether the address is the gateway's, and no allocation has it. */
 export function isGatewayOnly(node: NetworkNode, address: bigint): boolean {
   return node.gatewayCountsAsAllocated && gatewayOf(node.network) === address
+}
+
+/** The gateway, if it lies in the range and no allocation has it. */
+export function gatewayOnlyIn(node: NetworkNode, { first, last }: AddressRange): bigint | null {
+  const gateway = node.gatewayCountsAsAllocated ? gatewayOf(node.network) : null
+  return gateway !== null && first <= gateway && gateway <= last ? gateway : null
 }
 
 /** Frees the gateway's address if the gateway holds it. */
