@@ -195,3 +195,17 @@ t.test('a workbook stays ours with a sheet of notes, a typed day and fewer colum
   t.same(said(preview), ['change: expires: 2091-01-03T00:00:00Z'], 'the end of 2 January')
   t.same(preview.notes, ["Sheet 'Notes' is no part of the export and is left out."])
 })
+
+t.test('an undo brings back a value that is older than its definition', async t => {
+  const before = host(5, { custom_fields: { shelf: 'top' } })
+  const importer = await having(t, before, {
+    entry: 'field',
+    applies_to: 'ip',
+    name: 'shelf',
+    type: 'number',
+  })
+  importer.import(fileOf(host(5, { custom_fields: { shelf: 3 } })), overwrite)
+  t.match(await importer.entries('&entries=address'), [{ custom_fields: { shelf: 3 } }])
+  importer.undo()
+  t.strictSame(await importer.entries('&entries=address'), [before])
+})

@@ -4,6 +4,7 @@ import { networkEntry } from '../../export/index.js'
 import {
   type HostCidr,
   holdersOf,
+  isOldVlanLink,
   type Network,
   type NetworkStep,
   type VlanLink,
@@ -112,6 +113,8 @@ export class NetworkRows {
     // The VLAN comes only with its number.
     const getsNumber = (storedId ?? vlanId) === vlanId || this.merger.mode === 'overwrite'
     const lost = getsNumber && missingVlan(item, link)
+    // Without its number, the id that an earlier release left would look like a user's field.
+    const hasOldLink = item.own && isOldVlanLink(known.subnet?.customFields.vlan, storedId)
     const target = { type: 'subnet.update', id: known.id, ifRevision: null } as const
     return this.merger.verdict(
       entryFields.network,
@@ -133,7 +136,12 @@ export class NetworkRows {
           phase: 'network',
           command: {
             ...target,
-            set: pool === null ? { ...set, vlanClaimId: null } : set,
+            set: {
+              ...set,
+              ...(pool === null && { vlanClaimId: null }),
+              ...(hasOldLink &&
+                'vlanId' in set && { customFields: { vlan: null, ...set.customFields } }),
+            },
             ...((pool || set.vlanId) && link),
           },
         }),

@@ -63,6 +63,8 @@ export class CommandContext {
   private changeCount = 0
   /** Whether a refusal rolls back what was written, as in a step of a transaction. */
   isAtomic = false
+  /** Custom fields are getting their former values back, which may be older than their definitions. */
+  isReverting = false
   /** Cache of earlier entries: revision → allocation id → its last Change in that entry. */
   private readonly changesByRevision = new Map<number, ReadonlyMap<number, Change>>()
   /** Cache of `networkChangesOf`, by revision. */

@@ -74,6 +74,9 @@ export async function answersOf(node: TestNode): Promise<Answers> {
       const isServed = served.includes(item.cidr ?? item.prefix ?? item.network)
       found.push([base, name, isServed ? withoutImportedSettings(item) : item])
       for (const below of lists[base] ?? []) {
+        // That strategy chooses by history.
+        if (below.includes('next') && Object.values(item).includes('least_recently_released'))
+          continue
         const path = below.replace(/{(\w+)}/, (_, field) => encodeURIComponent(item[field]))
         const { status, json } = await node.call('GET', `${base}/${path}`)
         found.push([`${base}/${below}`, name, status === 200 ? json : status])

@@ -7,6 +7,9 @@ import { TestNode } from './test-node.js'
 
 /** @returns the answers that were compared */
 export async function checkWholePlan(source: TestNode, fail: Fail): Promise<Answers> {
+  const scopes = await itemsOf(source, '/api/v1/dhcp/scopes')
+  // A take-over also takes what is only tagged so far, so the source gets one too.
+  for (const { cidr } of scopes) await takeOver(source, cidr, fail)
   const file = await source.exportAs('json')
   const copy = await TestNode.empty(source.nowMs)
   try {
@@ -25,9 +28,7 @@ export async function checkWholePlan(source: TestNode, fail: Fail): Promise<Answ
         `${rowText(row)}: ${entry}`,
       )
     }
-    // A take-over also takes what is only tagged so far, so the source gets one too.
-    for (const { cidr } of await itemsOf(source, '/api/v1/dhcp/scopes'))
-      for (const node of [copy, source]) await takeOver(node, cidr, fail)
+    for (const { cidr } of scopes) await takeOver(copy, cidr, fail)
     await makeDocumentedChanges(source)
     const expected = await answersOf(source)
     compare(expected, await answersOf(copy), fail)

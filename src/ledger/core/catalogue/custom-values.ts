@@ -77,7 +77,7 @@ export function checkCustomFields(
   const entries = Object.entries(customFields)
   if (entries.length > FIELDS_MAX)
     return invalid('custom_fields', entries.length, `must be at most ${FIELDS_MAX}`)
-  const all = context.catalogue.customFields()
+  const all = context.isReverting ? [] : context.catalogue.customFields()
   const definitions = definitionsOf(all, entityType, customFields)
   for (const [name, value] of entries) {
     if (Object.hasOwn(old, name) && old[name] === value) continue

@@ -7,6 +7,7 @@ import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { type Decision, refuse } from '../../core/decision.js'
 import type { Refusal } from '../../core/outcomes.js'
+import { IMPORT_EDIT_VERSION } from '../../records/command-versions.js'
 import { formatNumber } from '../../space/numbers/number-format.js'
 import { deleteCustomField } from '../catalogue/custom-fields.js'
 import { deleteTag } from '../catalogue/tag-catalogue.js'
@@ -143,7 +144,12 @@ function revert(
   if (current === undefined) return null
   const isAsLeft =
     ifStill && Object.entries(ifStill).every(([name, value]) => current[name] === value)
-  return applyEdit(context, { ...back, ifRevision: isAsLeft ? null : revision })
+  context.isReverting = context.version >= IMPORT_EDIT_VERSION
+  try {
+    return applyEdit(context, { ...back, ifRevision: isAsLeft ? null : revision })
+  } finally {
+    context.isReverting = false
+  }
 }
 
 /** null if the record is gone. It is never edited, so it has no revision to compare. */
