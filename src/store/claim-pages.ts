@@ -24,6 +24,7 @@ export class ClaimPages {
   readonly #expiring: Selects<[number, number, number, number]>
   readonly #conflicts: Selects<[number, number]>
   readonly #withMac: Selects<[number, string, number]>
+  readonly #macPage: Selects<[string, number, number, number]>
   readonly #lastEnded: Statement<[number, Uint8Array], AllocationRaw>
   readonly #natOutside: Selects<[number, number]>
 
@@ -54,6 +55,10 @@ export class ClaimPages {
       'INDEXED BY claims_by_mac WHERE status = 0 AND network_id = ? AND mac = ?',
       'id',
     )
+    this.#macPage = select(
+      'INDEXED BY claims_by_mac WHERE status = 0 AND mac = ? AND (network_id, id) > (?, ?)',
+      'network_id, id',
+    )
     this.#lastEnded = db
       .prepare(
         `SELECT ${ALLOCATION_COLUMNS} FROM past_allocations INDEXED BY past_clients_by_address
@@ -78,6 +83,11 @@ export class ClaimPages {
 
   withMac(networkId: number, mac: string, limit: number): Allocation[] {
     return this.#choose(this.#withMac).all(networkId, mac, limit).map(allocationFromRaw)
+  }
+
+  macPage(mac: string, after: Allocation | null, limit: number): Allocation[] {
+    const { networkId, id } = after ?? { networkId: 0, id: 0 }
+    return this.#choose(this.#macPage).all(mac, networkId, id, limit).map(allocationFromRaw)
   }
 
   lastEndedAt(networkId: number, address: bigint): Allocation | null {

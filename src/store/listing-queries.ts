@@ -25,6 +25,8 @@ export type ListingFilter = {
   readonly states: readonly ListingState[]
   /** Matches any of these tags; `key` also matches `key=value`. */
   readonly tags: readonly string[]
+  /** The whole host name, in any case. */
+  readonly hostname?: string | null
   /** A part of the owner, in any case. */
   readonly owner: string | null
   /** A custom field with this whole value, in any case; with any value if that is null. */

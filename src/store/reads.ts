@@ -190,6 +190,8 @@ export interface AddressReads {
   activeReservations(page: PageRequest): readonly Reservation[]
   /** Live claims that have had more than one MAC address, in id order. */
   conflictPage(page: PageRequest): readonly Allocation[]
+  /** Live claims with this MAC address in any network, by network id and then by id. */
+  macPage(mac: string, after: Allocation | null, limit: number): readonly Allocation[]
   /** The network's live claims with this MAC address, in id order. */
   allocationsWithMac(networkId: number, mac: string, limit: number): readonly Allocation[]
   /** Of the network's allocations that had the address and a MAC, and are no longer held, the one that ended last. */

@@ -75,6 +75,8 @@ export class SqliteReads implements Reads {
   readonly zones: Reads['zones']
   readonly names: Reads['names']
   readonly publishersNamed: Reads['publishersNamed']
+  readonly macPage: Reads['macPage']
+  readonly allocationsWithMac: Reads['allocationsWithMac']
   readonly together: Reads['together']
   readonly changeInScope: Reads['changeInScope']
   readonly #ledger: Ledger
@@ -109,6 +111,8 @@ export class SqliteReads implements Reads {
     this.names = dependencies.ledger.rows.names
     this.#pages = new PageQueries(db)
     this.#claimPages = new ClaimPages(db, () => this.#ledger.hasPendingDeletions())
+    this.macPage = (mac, after, limit) => this.#claimPages.macPage(mac, after, limit)
+    this.allocationsWithMac = (id, mac, limit) => this.#claimPages.withMac(id, mac, limit)
     this.#activeReservations = new ActiveReservations(db)
     this.#alertPages = new AlertPages(db)
     this.#deleted = deletedPoolsReader(db)
@@ -272,10 +276,6 @@ export class SqliteReads implements Reads {
 
   conflictPage(page: PageRequest): readonly Allocation[] {
     return this.#claimPages.inConflict(page)
-  }
-
-  allocationsWithMac(networkId: number, mac: string, limit: number): readonly Allocation[] {
-    return this.#claimPages.withMac(networkId, mac, limit)
   }
 
   lastEndedAt(networkId: number, address: bigint): Allocation | null {

@@ -118,7 +118,7 @@ t.test('bad input gets a 400 that names the field and its value', async t => {
     [POOLS, { ...asn, pool_type: 'asn' }, 'pool_type', 'kind'],
     [`${POOLS}/office/allocate`, { value: '103' }, 'value', '103'],
     [`${POOLS}/office/allocate`, { value: '0100' }, 'value', '0100'],
-    [`${POOLS}/office/allocate`, { value: 100 }, 'value', '100'],
+    [`${POOLS}/office/allocate`, { value: 100.5 }, 'value', '100.5'],
     [`${POOLS}/office/release`, {}, 'value', ''],
   ] as const) {
     const answer = await harness.call('POST', path, body)

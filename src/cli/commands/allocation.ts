@@ -183,6 +183,8 @@ type ListOptions = {
   readonly ip?: string
   readonly all?: boolean
   readonly hostname?: string
+  readonly exactHostname?: string
+  readonly mac?: string
   readonly tag?: string
   readonly status?: string
   readonly conflict?: boolean
@@ -198,6 +200,8 @@ export function listCommand(io: ProcessIo): Command {
       'only allocations that contain this address, including runs and blocks',
     )
     .option('--hostname <text>', 'only with this text in their host name')
+    .option('--exact-hostname <name>', 'only with this whole host name, in any case')
+    .option('--mac <address>', 'only with this MAC address, in any spelling')
     .option('--tag <tag>', 'only with this tag')
     .addOption(
       new Option(
@@ -230,7 +234,11 @@ async function findAllocations(client: Client, options: ListOptions): Promise<Ap
   const { network, vrf, ip, status } = options
   const id = network && (await resolveNetworkId(client, network, vrf))
   const wantsEnded = status !== undefined && status !== 'allocated'
+  const host = { hostname: options.exactHostname, mac_address: options.mac }
+  if ((host.hostname ?? host.mac_address) !== undefined && (options.all || wantsEnded))
+    throw new UsageError('--exact-hostname and --mac find only current allocations')
   const query = {
+    ...host,
     network_id: id,
     all: (options.all ?? wantsEnded) || undefined,
     ip,
@@ -241,7 +249,7 @@ async function findAllocations(client: Client, options: ListOptions): Promise<Ap
   const rows =
     conflict || expiresBefore
       ? await client
-          .fetchAllPages(PATH, { conflict, expires_before: expiresBefore })
+          .fetchAllPages(PATH, { ...host, conflict, expires_before: expiresBefore })
           .then(all => all.filter(row => !id || row.network_id === id))
       : await client.call({ method: 'GET', path: PATH, query })
   // This request fails if the network does not exist, which would otherwise look like an empty list.

@@ -83,9 +83,13 @@ const numberFamily: NumberFamily = {
     ...shared.itemColumns.slice(1),
   ],
   allocation: command => {
+    command.option('--value <number>', 'this number, instead of the lowest free one')
     command.option('--name <text>', 'a name for the number, such as the VLAN name')
     // Commander passes the options second to last, before the command itself.
-    return args => ({ name: (args.at(-2) as { name?: string }).name })
+    return args => {
+      const { name, value } = args.at(-2) as { name?: string; value?: string }
+      return { name, value }
+    }
   },
   creation: command => {
     command.addArgument(new Argument('<type>').choices(['vlan', 'asn']))

@@ -48,12 +48,12 @@ function rangeLimit(kind: string, body: NewNumberPool, field: 'range_start' | 'r
 }
 
 /** `1.10` becomes `65546`, and `1.10:7` becomes `65546:7`. Anything else is left for the ledger to judge. */
-export function plainValue(value: string): string {
-  return value.replace(/^[^:]+/, first => String(parseAsdot(first) ?? first))
+export function plainValue(value: string | number): string {
+  return String(value).replace(/^[^:]+/, first => String(parseAsdot(first) ?? first))
 }
 
 type NewNumber = {
-  readonly value?: string | null
+  readonly value?: string | number | null
   readonly description?: string | null
   readonly allocated_to?: string | null
   readonly name?: string | null

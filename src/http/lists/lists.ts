@@ -59,7 +59,7 @@ type PagingQuery = { readonly limit?: number; readonly cursor?: string }
 /** @param items sorted by id */
 export function inMemoryList<T extends { readonly id: number }>(
   items: readonly T[],
-  render: (item: T) => string,
+  render: PageSource<T>['render'],
 ): ListSource<T> {
   return {
     page: ({ afterId, limit }) => {

@@ -73,6 +73,8 @@ export function scopedContents(sight: Sight): AddressReads {
     expiringReservations: byExpiry((...page) => inScope().expiringReservations(...page)),
     activeReservations: page => byId(inScope().activeReservations, page),
     conflictPage: page => byId(inScope().conflictPage, page),
+    macPage: (mac, after, count) =>
+      fillPage<Allocation>(sight, count, (last, limit) => whole.macPage(mac, last ?? after, limit)),
     allocationsWithMac: (id, mac, limit) =>
       whole.network(id)?.isOutside
         ? withMac(id)(mac).slice(0, limit)

@@ -18,6 +18,7 @@ export function listingChecks(filter: ListingFilter, deletedNetworks: readonly n
     states.length > 0 &&
       listCheck('state IN', states.includes('used') ? [...states, 'lease'] : states),
     deletedNetworks.length > 0 && listCheck('network_id NOT IN', deletedNetworks),
+    ...nameBounds(filter),
     owner !== null && contains('owner', foldCase(owner)),
     tags.length > 0 && anyOf(tagTokens.map(token => contains('tags', token))),
     field !== null && contains('fields', fieldToken(field.name, field.value)),
@@ -53,6 +54,11 @@ function wordCheck(word: string): Sql {
   if (digits === null) return anyOf([contains('text', word), ...begins])
   const isInMac = sql('instr(mac, ?) = 1 OR substr(mac, ?) = ?', digits, -digits.length, digits)
   return anyOf([contains('text', word), isInMac, ...begins])
+}
+
+/** The bound that the index by host name can use, if there is one. */
+export function nameBounds({ hostname }: ListingFilter): Sql[] {
+  return hostname ? [sql('hostname = ?', foldCase(hostname))] : []
 }
 
 /** Bounds that the index by address can use: the lower one, then the upper. */

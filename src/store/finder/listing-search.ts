@@ -4,7 +4,7 @@ import type { ListingOrder, ListingPage, ListingPlace, ListingQuery } from '../l
 import type { Database } from '../open.js'
 import { joinSql, type Sql, sql } from './conditions.js'
 import type { CancellationCheck } from './found-ids.js'
-import { listingChecks, startBounds } from './listing-checks.js'
+import { listingChecks, nameBounds, startBounds } from './listing-checks.js'
 import { KINDS } from './listing-row.js'
 import { extentOf, type ListingExtent } from './listing-scope.js'
 import type { Reference } from './other-vrf-index.js'
@@ -73,15 +73,18 @@ export class ListingSearch {
 
   /** @returns null if that would take too long */
   #alongIndex(query: Search, checks: readonly Sql[], wanted: number): ListingPlace[] | null {
-    const { order, extent } = query
+    const { order, extent, hostname } = query
+    // The index by host name has the rows of one name in address order.
+    if (hostname && order !== 'ip') return null
     if (extent !== null && extent.rowCount < SMALL_SCOPE_ROWS) return null
     const check = allOf(checks)
     const places: ListingPlace[] = []
     let readCount = 0
     for (const { bounds, keys } of stretchesOf(query)) {
-      const where = allOf(keys[0] === 'first' ? [...bounds, ...networkBounds(query)] : bounds)
+      const ofNetwork = keys[0] === 'first' ? networkBounds(query) : []
+      const where = allOf([...nameBounds(query), ...bounds, ...ofNetwork])
       const text = `SELECT ${check.text}, ${placeColumns(order)}
-        FROM listing INDEXED BY listing_by_${COLUMNS[order]}
+        FROM listing INDEXED BY listing_by_${COLUMNS[hostname ? 'hostname' : order]}
         WHERE ${where.text} ORDER BY ${orderBy(keys, query)}`
       const statement = this.#db.prepare(text).raw()
       for (const row of statement.iterate(...check.values, ...where.values)) {
@@ -119,7 +122,11 @@ function networkBounds({ within, after, descending, extent }: Search): Sql[] {
   return startsAtCursor ? bounds.toSpliced(descending ? 1 : 0, 1) : bounds
 }
 
-function matchingRows({ within, extent }: Search, checks: readonly Sql[]): Sql {
+function matchingRows({ within, extent, hostname }: Search, checks: readonly Sql[]): Sql {
+  if (hostname) {
+    const { text, values } = allOf([GOES_ON, ...checks])
+    return sql(`FROM listing INDEXED BY listing_by_hostname WHERE ${text}`, ...values)
+  }
   const ofScope =
     extent !== null && extent.rowCount <= SCOPE_ROWS_MAX ? [sql(`id IN (${extent.ids})`)] : []
   const where = allOf([GOES_ON, ...checks, ...(within === null ? ofScope : startBounds(within))])

@@ -8,7 +8,7 @@ import type { Answer } from '../../route.js'
 import { Allocation } from './views.js'
 
 /** `ExpiryListQuery` has the parameters of a list sorted by expiry: `expires_before`, `limit` and `cursor`. */
-type Query = ExpiryListQuery & {
+export type AllocationsQuery = ExpiryListQuery & {
   readonly sort?: string
   readonly conflict?: boolean
   readonly network_id?: string
@@ -18,7 +18,7 @@ type Query = ExpiryListQuery & {
 }
 
 /** @throws ApiError 400 for parameters that cannot be combined */
-export function listExpiringOrConflicting(call: Call, query: Query): Answer {
+export function listExpiringOrConflicting(call: Call, query: AllocationsQuery): Answer {
   const selector = query.conflict === true ? 'conflict' : 'sort'
   for (const field of ['network_id', 'all', 'ip', 'vrf'] as const)
     if (query[field] !== undefined)

@@ -24,6 +24,7 @@ import {
 } from './allocation-command.js'
 import { listExpiringOrConflicting } from './allocation-selections.js'
 import { bulkCommand, presentBulk } from './allocation-steps.js'
+import { hostParameters, listOfHost } from './allocations-of-host.js'
 import { allocationsAt } from './lookups.js'
 import { etagWith, notModified } from './networks.js'
 import { releaseRevision } from './release-revision.js'
@@ -216,17 +217,22 @@ const listAllocations = defineRoute({
       }),
     ),
     vrf: Type.Optional(
-      Type.String({ ...schemas.vrfName, description: 'The VRF to look up the address in.' }),
+      Type.String({
+        ...schemas.vrfName,
+        description: 'The VRF to look up the address, host name or MAC in.',
+      }),
     ),
     conflict: Type.Optional(
       Type.Boolean({ description: 'true: only those that were seen with several MAC addresses.' }),
     ),
+    ...hostParameters,
     ...expiryListParameters,
     ...pageParameters(PAGE_LIMIT_MAX),
   }),
   answers: { 200: { description: 'Allocations.', schema: listOf(views.Allocation.schema) } },
   handle: async (call, { query }) => {
     await call.awaitRead()
+    if ((query.hostname ?? query.mac_address) !== undefined) return listOfHost(call, query)
     if (query.sort !== undefined || query.expires_before !== undefined || query.conflict === true)
       return listExpiringOrConflicting(call, query)
     const networkId = query.network_id === undefined ? null : parseId('Network', query.network_id)
@@ -241,7 +247,11 @@ const listAllocations = defineRoute({
       return { status: 200, body: `[${matching.map(render).join(',')}]` }
     }
     if (query.vrf !== undefined)
-      throw invalidValueError('vrf', query.vrf, 'it can only be used with ip')
+      throw invalidValueError(
+        'vrf',
+        query.vrf,
+        'it can only be used with ip, hostname or mac_address',
+      )
     if (query.network_id !== undefined && networkId === null) return { status: 200, body: '[]' }
     const filter = { networkId, ended: query.all ?? false }
     const { reads, scans } = call.view

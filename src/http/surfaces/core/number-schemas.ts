@@ -154,9 +154,17 @@ export const NumberPoolPatch = Type.Object(
   { title: 'NumberPoolPatch', ...noExtraFields },
 )
 
+const valueOptions = {
+  description: 'A VLAN id or AS number may also be a JSON number.',
+  [ERROR_CLAUSE]: `it must be a whole number from 0 to ${rangeNumber.maximum}, or a string like "65000:1000"`,
+}
+export const numberValue = Type.Union([poolNumberSchema, rangeNumber], valueOptions)
+
 export const NewNumber = Type.Object(
   {
-    value: Type.Optional({ ...poolNumberSchema, nullable: true }),
+    value: Type.Optional(
+      Type.Union([{ ...poolNumberSchema, nullable: true }, rangeNumber], valueOptions),
+    ),
     description: Type.Optional(description),
     allocated_to: Type.Optional(allocatedToSchema),
     // A single line of 1 to 100 characters.
@@ -173,7 +181,7 @@ export const NewNumber = Type.Object(
 const { holder: _holder, ...numberChanges } = NewNumber.properties
 
 export const NumberUpdate = Type.Object(
-  { ...numberChanges, value: poolNumberSchema, revision: Type.Optional(revision) },
+  { ...numberChanges, value: numberValue, revision: Type.Optional(revision) },
   {
     title: 'NumberUpdate',
     description: '`value` names the number. Omitted fields are unchanged.',
@@ -182,6 +190,6 @@ export const NumberUpdate = Type.Object(
 )
 
 export const NumberRelease = Type.Object(
-  { value: poolNumberSchema, revision: Type.Optional(revision) },
+  { value: numberValue, revision: Type.Optional(revision) },
   { title: 'NumberRelease', ...noExtraFields },
 )

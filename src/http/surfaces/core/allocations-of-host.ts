@@ -1,0 +1,135 @@
+// The list of allocations with exactly one host name or MAC address.
+import { setImmediate } from 'node:timers/promises'
+import { Type } from '@sinclair/typebox'
+import { type Allocation, isDhcpLease, parseMac } from '../../../ledger/index.js'
+import { foldCase } from '../../../lib/index.js'
+import type { ListingPlace, ListingQuery } from '../../../service/index.js'
+import { invalidValueError } from '../../answer/api-error.js'
+import type { Call } from '../../call.js'
+import { withSignal } from '../../call-signal.js'
+import { answerByExpiry } from '../../lists/expiry-lists.js'
+import { answerList, inMemoryList } from '../../lists/lists.js'
+import { parseId } from '../../request/ids.js'
+import type { Answer } from '../../route.js'
+import type { AllocationsQuery } from './allocation-selections.js'
+import { allocationsAt, vrfsNamed } from './lookups.js'
+import * as views from './views.js'
+
+const BATCH_ROWS = 500
+
+export const hostParameters = {
+  hostname: Type.Optional(
+    Type.String({
+      minLength: 1,
+      maxLength: 255,
+      description: 'Only current ones with exactly this host name, in any case.',
+    }),
+  ),
+  mac_address: Type.Optional(
+    Type.String({
+      maxLength: 64,
+      description: 'Only current ones with this MAC address, in any spelling.',
+    }),
+  ),
+}
+
+type Query = AllocationsQuery & { readonly hostname?: string; readonly mac_address?: string }
+/** Rows are read again when they are sent, so that a very common name takes little memory. */
+type Match = Pick<Allocation, 'id' | 'expiresMs'>
+type Batches = AsyncGenerator<readonly Allocation[], void, void>
+
+/** @param query has a host name, a MAC address or both @throws ApiError 400, 404 */
+export async function listOfHost(call: Call, query: Query): Promise<Answer | null> {
+  if (query.all === true)
+    throw invalidValueError('all', 'true', 'it cannot be combined with hostname or mac_address')
+  const mac = query.mac_address === undefined ? null : requireMac(query.mac_address)
+  const isWanted = await matcherOf(call, query, mac)
+  const matches: Match[] = []
+  for await (const rows of mac === null ? named(call, query.hostname ?? '') : withMac(call, mac))
+    for (const { id, expiresMs } of rows.filter(isWanted)) matches.push({ id, expiresMs })
+  matches.sort((a, b) => a.id - b.id)
+  const { reads } = call.view
+  const current = ({ id }: Match): Allocation[] => {
+    const row = reads.allocation(id)
+    return row !== null && isWanted(row) ? [row] : []
+  }
+  const toJson = (row: Allocation) => views.Allocation.toJson(row, reads)
+  if (isByExpiry(query)) return answerByExpiry(call, query, expiryPages(matches, current), toJson)
+  return answerList(
+    call,
+    query,
+    inMemoryList(matches, match => current(match).map(toJson)[0] ?? null),
+  )
+}
+
+const isByExpiry = (query: Query): boolean => (query.sort ?? query.expires_before) !== undefined
+
+function requireMac(text: string): string {
+  const mac = parseMac(text)
+  if (mac !== null) return mac
+  throw invalidValueError(
+    'mac_address',
+    text,
+    'it must be a MAC address, such as 00:11:22:33:44:55',
+  )
+}
+
+async function matcherOf(
+  call: Call,
+  query: Query,
+  mac: string | null,
+): Promise<(row: Allocation) => boolean> {
+  const { hostname, network_id: network, vrf, ip } = query
+  const vrfId = vrf === undefined ? null : vrfsNamed(call, vrf)[0]?.id
+  const atAddress = ip === undefined ? null : await allocationsAt(call, ip, vrf)
+  return row =>
+    row.status === 'allocated' &&
+    (hostname === undefined || foldCase(row.hostname ?? '') === foldCase(hostname)) &&
+    (mac === null || row.details?.mac === mac) &&
+    (network === undefined || row.networkId === parseId('Network', network)) &&
+    (vrfId === null || row.vrfId === vrfId) &&
+    (atAddress === null || atAddress.some(({ id }) => id === row.id)) &&
+    (query.conflict !== true || (row.details?.formerMacs.length ?? 0) > 0) &&
+    !(isByExpiry(query) && isDhcpLease(row))
+}
+
+/** Asks the finder, since the state's index of names lacks those that are not published in DNS. */
+async function* named(call: Call, hostname: string): Batches {
+  const unset = { vlanId: null, vrfId: null, within: null, owner: null, field: null }
+  const filter = { ...unset, text: '', states: [], tags: [], hostname }
+  let after: ListingPlace | null = null
+  do {
+    const query: ListingQuery = {
+      ...filter,
+      order: 'ip',
+      descending: false,
+      after,
+      limit: BATCH_ROWS,
+    }
+    const { rows, next } = await withSignal(call, signal => call.view.finder.listing(query, signal))
+    yield rows.flatMap(row => (row.kind === 'allocation' ? [row.allocation] : []))
+    after = next
+  } while (after !== null)
+}
+
+async function* withMac({ view: { reads } }: Call, mac: string): Batches {
+  for (let after: Allocation | null = null; ; await setImmediate()) {
+    const rows = reads.macPage(mac, after, BATCH_ROWS)
+    yield rows
+    if (rows.length < BATCH_ROWS) return
+    after = rows.at(-1) ?? null
+  }
+}
+
+/** Pages by expiry and then by id. @param current gives no row for what has stopped matching */
+function expiryPages(matches: readonly Match[], current: (match: Match) => Allocation[]) {
+  const compare = (a: Match, b: Match) => (a.expiresMs ?? 0) - (b.expiresMs ?? 0) || a.id - b.id
+  return (untilMs: number, after: Match | null, limit: number): Allocation[] => {
+    const due = matches.filter(({ expiresMs }) => expiresMs !== null && expiresMs <= untilMs)
+    const page: Allocation[] = []
+    for (const match of due.sort(compare))
+      if (page.length < limit && (after === null || compare(match, after) > 0))
+        page.push(...current(match))
+    return page
+  }
+}
