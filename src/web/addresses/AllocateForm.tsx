@@ -11,9 +11,10 @@ import type { Network } from '../networks/tree'
 import { CustomFields } from '../parts/CustomFields'
 import { changedValues } from '../parts/customValues'
 import { AddressHistory } from './AddressHistory'
-import { type AllocationFields, allocate } from './actions'
+import { type AllocationFields, allocate, allocateBoth } from './actions'
 import { timeIn } from './durations'
 import { chosenHours, ExpiryField } from './ExpiryField'
+import { OtherFamilyField } from './OtherFamilyField'
 import { reserve } from './reservations'
 import type { TakenIndex } from './taken'
 
@@ -39,21 +40,21 @@ export function AllocateForm({ network, address, taken, onClose }: Props): React
   const [isExpanded, setExpanded] = useState(false)
   const [holder, setHolder] = useState('')
   const [shared, setShared] = useState(false)
+  const [otherNetworkId, setOtherNetworkId] = useState('')
   const mayForce = useMay('manage', network)
   const send = async (force?: true): Promise<void> => {
     const element = form.current as HTMLFormElement
     const holding = { ...(holder.trim() && { holder: holder.trim() }), ...(shared && { shared }) }
-    await allocate(target, {
-      ...detailsOf(element),
-      ...holding,
-      ttl_hours: chosenHours(element),
-      force,
-    })
+    const fields = { ...detailsOf(element), ...holding, ttl_hours: chosenHours(element), force }
+    await (otherNetworkId ? allocateBoth(target, otherNetworkId, fields) : allocate(target, fields))
     onClose()
   }
-  const { refusal: error, isBusy, submit, run } = useSubmit(() => send())
+  const { refusal, isBusy, submit, run } = useSubmit(() => send())
+  const [error, otherError] = refusal?.step === 1 ? [undefined, refusal] : [refusal, undefined]
   const isGateway = taken.at(address)?.state === 'gateway'
-  const isHolderError = error?.field === 'holder'
+  // In a request with steps, fields are named like "steps[0].reserve.tags".
+  const errorField = error?.field?.replace(/^steps\[0\]\.\w+\./, '')
+  const isHolderError = errorField === 'holder'
   // Any other 409 means that the address was taken in the meantime.
   const fallbackAddress =
     error?.status === 409 && !isGateway && !isHolderError && !error.isHeldForClient
@@ -68,8 +69,6 @@ export function AllocateForm({ network, address, taken, onClose }: Props): React
     ])
     onClose()
   }
-  // A reservation is a step of a bulk request, whose fields are named "steps[0].reserve.tags".
-  const errorField = error?.field?.replace(/^steps\[0\]\.reserve\./, '')
   const isExtraFieldError = extraFields.some(({ name: field }) => field === errorField)
   return (
     <form ref={form} className="give-out" onSubmit={submit}>
@@ -90,6 +89,12 @@ export function AllocateForm({ network, address, taken, onClose }: Props): React
       />
       {isExpanded && (
         <>
+          <OtherFamilyField
+            network={network}
+            value={otherNetworkId}
+            onChange={setOtherNetworkId}
+            error={otherError?.message}
+          />
           {extraFields.map(({ name: field, label }) => (
             <TextInput
               key={field}
@@ -128,7 +133,7 @@ export function AllocateForm({ network, address, taken, onClose }: Props): React
         {isExpanded ? (
           <Button
             variant="default"
-            disabled={isBusy || isGateway || holder !== '' || shared}
+            disabled={isBusy || isGateway || holder !== '' || shared || otherNetworkId !== ''}
             onClick={() => void run(reserveAddress)}
           >
             {t('reserve')}

@@ -46,6 +46,31 @@ export async function allocate(target: Target, fields: AllocationFields): Promis
   await refresh(allocation.network_id)
 }
 
+/** Allocates the target and the next free address of another network, both or neither. @throws Refusal */
+export async function allocateBoth(
+  target: Target,
+  otherNetworkId: string,
+  { force, ...fields }: AllocationFields,
+): Promise<void> {
+  const steps = [
+    { allocate: { ...target, ...fields, force } },
+    { allocate: { network_id: otherNetworkId, ...fields } },
+  ]
+  type Both = { readonly results: readonly [Allocation, Allocation] }
+  const { results } = await call<Both>('POST', 'api/v1/transactions', { steps })
+  const [{ ip }, { ip: other }] = results
+  const isCopied = await copy(`${ip} ${other}`)
+  const message = t('bothAllocated', { ip, other })
+  const sentences = [message, isCopied && t('copied'), ...results.map(sameMacWarning)]
+  const undo = async (): Promise<void> => {
+    const undoSteps = results.map(({ id }) => ({ release: { id, hold: false } as const }))
+    await applyBulk(target.network_id, undoSteps)
+    await refresh(otherNetworkId)
+  }
+  showNotice(sentences.filter(Boolean).join(' '), fields.holder ? undefined : undo)
+  await Promise.all([target.network_id, otherNetworkId].map(refresh))
+}
+
 const sameMacWarning = ({ duplicate_mac: others }: Pick<Allocation, 'duplicate_mac'>) =>
   others && t('sameMacAs', { addresses: others.join(', ') })
 

@@ -13,6 +13,8 @@ export class Refusal extends Error {
     readonly outcome?: string,
     /** Whether the address is held because a DHCP client may still use it. */
     readonly isHeldForClient = false,
+    /** The refused step of a transaction, counted from 0. */
+    readonly step?: number,
   ) {
     super(message)
   }
@@ -41,7 +43,8 @@ export async function refusalOf({ status, headers }: Response, body: unknown): P
       : typeof english === 'string'
         ? await inUsersLanguage({ code, fields: { ...fields, field }, english })
         : t('strangeAnswer', { status: String(status) })
-  const shownAt = field ?? (code.includes('holder') ? 'holder' : undefined)
+  const shownAt =
+    field ?? (String(fields.step_reason ?? code).includes('holder') ? 'holder' : undefined)
   const holder = fields.holder as Fields | null | undefined
   const isHeldForClient = holder?.kind === 'hold' && holder.mac_address !== undefined
   return new Refusal(
@@ -50,6 +53,7 @@ export async function refusalOf({ status, headers }: Response, body: unknown): P
     shownAt as string | undefined,
     fields.outcome as string,
     isHeldForClient,
+    fields.step as number | undefined,
   )
 }
 
