@@ -5,6 +5,8 @@ import { refuseUngranted } from './core/access/command-scopes.js'
 import type { Principal } from './core/access/identity.js'
 import { actAs } from './core/access/principal.js'
 import { replayFor } from './core/access/replays.js'
+import { NetworkSearch } from './core/choice/network-search.js'
+import type { NetworkFilter } from './core/choice/terms.js'
 import type { Range } from './core/claims/range.js'
 import { CommandContext } from './core/command-context.js'
 import type { Command, IdempotencyKey } from './core/commands.js'
@@ -108,6 +110,14 @@ export class PlanView extends RangeView {
   freeBlocks(networkId: number, limit: number, from = 0n): readonly Cidr[] {
     const node = this.state().space.node(networkId)
     return node === null ? [] : freeBlocksOf(node, from, limit)
+  }
+
+  /** In no fixed order. There are none if the filter names something that does not exist. */
+  networksMatching(filter: NetworkFilter): readonly Network[] {
+    const search = NetworkSearch.of(this.#context(null), filter)
+    if (isFailure(search)) return []
+    const nodes = search.candidates(Number.POSITIVE_INFINITY) ?? []
+    return nodes.filter(node => search.matches(node)).map(node => node.network)
   }
 
   /** The VRF's hidden networks that hold an address or a range, IPv4 first. */

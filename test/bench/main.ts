@@ -13,6 +13,7 @@ const benchmarks = new Map<string, () => Promise<unknown>>([
   ['finder', () => import('./finder.js')],
   ['flatness', () => import('./flatness.js')],
   ['free-space', () => import('./free-space.js')],
+  ['choice', () => import('./choice.js')],
   ['grants', () => import('./grants.js')],
   ['holders', () => import('./holders.js')],
   ['http', () => import('./http.js')],

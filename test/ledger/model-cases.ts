@@ -174,6 +174,11 @@ export const EXPECTED = [
   'an edge allocated',
   'all_usable must stay on',
   'details carried over',
+  'no-network-matches',
+  'networks-full',
+  'allocation.create passed over a full network',
+  'network.create passed over a full network',
+  'a holder found among several networks',
   'a VLAN named',
   'a VLAN number skipped',
 ]

@@ -20,7 +20,11 @@ export const MEMBER_ID = 1
 export function isForMember(command: Command): boolean {
   if (command.type === 'bulk') return command.steps.every(isForMember)
   if (command.type === 'allocation.create')
-    return !command.holder && ('count' in command.place || 'prefixLength' in command.place)
+    return (
+      !command.holder &&
+      !command.among &&
+      ('count' in command.place || 'prefixLength' in command.place)
+    )
   return command.type === 'allocation.release' || command.type === 'allocation.renew'
 }
 

@@ -1,8 +1,11 @@
 // Which network and which addresses an allocation gets. Part of the slow reference model that the ledger is compared with.
+
+import { isDeepStrictEqual } from 'node:util'
 import {
   asNetwork,
   type CreateAllocationCommand,
   formatAddress,
+  formatCidr,
   isSingleAddress,
   type Network,
   parseAddress,
@@ -47,6 +50,11 @@ export function allocated(claims: ModelClaims, command: CreateAllocationCommand)
   if (converted !== undefined) {
     const end = { status: 'converted', allocationId: allocation.id } as const
     claims.putReservation({ ...converted, ...end, endedMs: now.timeMs, revision: now.revision })
+  }
+  for (const status of ['container', 'deprecated', 'reserved'] as const) {
+    const warning = { code: `network-is-${status}`, cidr: formatCidr(network) } as const
+    const isNew = !claims.warnings.some(one => isDeepStrictEqual(one, warning))
+    if (isNew && network.tags.includes(`status=${status}`)) claims.warnings.push(warning)
   }
   if (converted?.details) note('details carried over')
   if (cell?.gateway) note('the gateway allocated')

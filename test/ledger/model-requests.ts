@@ -1,5 +1,6 @@
 // Random commands for the model tests, confined to 64 IPv4 and 16 IPv6 addresses so that they often collide. Values are
 // drawn blindly, then "aimed": rewritten to refer to entities that exist.
+
 import fc from 'fast-check'
 import {
   type Address,
@@ -17,6 +18,7 @@ import {
   type Range,
   type Reservation,
 } from '../../src/ledger/index.js'
+import { choiceCommands } from './model-choice-requests.js'
 import { aimedAtOffice, atHolder, subnetCommands } from './model-office-requests.js'
 import { aimedAtPool, numberCommands, poolCommands, transactions } from './model-pool-requests.js'
 import { aimedAtRange, rangeCommands } from './model-range-requests.js'
@@ -260,6 +262,12 @@ const stepOf = (command: fc.Arbitrary<Command>): fc.Arbitrary<Step> =>
 const LENGTH = { minLength: 1, maxLength: 80, size: 'max' } as const
 
 export const histories: fc.Arbitrary<Step[]> = fc.array(stepOf(commands), LENGTH)
+export const historiesOfChoices: fc.Arbitrary<Step[]> = fc.array(
+  stepOf(
+    fc.oneof({ weight: 4, arbitrary: choiceCommands }, networks, commands, commandsAboutShapes),
+  ),
+  LENGTH,
+)
 export const historiesOfRegions: fc.Arbitrary<Step[]> = fc.array(
   stepOf(commandsAboutRegions),
   LENGTH,
@@ -303,6 +311,7 @@ export function aimed<Aimed extends Command>(command: Aimed, targets: Targets): 
   const { networks, allocations } = targets
   const aim = (pick: number, among: readonly { readonly id: number }[]) =>
     among[pick % among.length]?.id ?? pick
+  if ('among' in command) return command
   switch (command.type) {
     case 'network.create': {
       if ('cidr' in command.place) {

@@ -33,6 +33,7 @@ import { checkQueries, same } from './model-queries.js'
 import { checkRegions } from './model-region-queries.js'
 import {
   histories,
+  historiesOfChoices,
   historiesOfRanges,
   historiesOfRegions,
   historiesOfShapes,
@@ -239,6 +240,10 @@ t.test(
   },
 )
 
+t.test('whichever networks it may choose from, it answers as the model, too', async () => {
+  fc.assert(fc.property(historiesOfChoices, compare), { numRuns: RUNS_OF_RANGES, ...BUDGET })
+})
+
 /** Each step is a kind of move and two numbers to choose by. Allocations 1 and 2 are ranges. */
 function compareLeases(steps: readonly (readonly [number, number, number])[]): void {
   const comparison = new Comparison()
@@ -382,6 +387,7 @@ t.test('all that can come of it came of it', async t => {
     fc.assert(fc.property(historiesOfRegions, compare), { numRuns: RUNS_OF_REGIONS / 4 })
     fc.assert(fc.property(historiesOfShapes, compare), { numRuns: RUNS_OF_SHAPES / 4 })
     fc.assert(fc.property(historiesOfRanges, compare), { numRuns: RUNS_OF_RANGES / 4 })
+    fc.assert(fc.property(historiesOfChoices, compare), { numRuns: RUNS_OF_RANGES / 4 })
   }
   for (const what of EXPECTED) t.ok((seen.get(what) ?? 0) > 0, `${what} happened`)
 })

@@ -2,6 +2,7 @@
 // Tests compare the two over random command sequences.
 
 import type { Command, Outcome, Refusal, Request, Result } from '../../src/ledger/index.js'
+import { chosen } from './model-choice.js'
 import { ModelClaims } from './model-claims.js'
 import { ModelConversions } from './model-conversions.js'
 import { ModelCountries } from './model-countries.js'
@@ -133,6 +134,8 @@ export class Model {
 
   private decide(command: Command): Result {
     const { claims } = this
+    if ('among' in command && command.among)
+      return chosen(claims, command, command.among, plain => this.decide(plain))
     if (this.users.isMember(this.now.userId)) this.grants.check(command)
     switch (command.type) {
       case 'genesis':

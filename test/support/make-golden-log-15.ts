@@ -3,6 +3,7 @@
 
 import type { ApplyEntry } from '../../src/raft/index.js'
 import { access } from './golden-chapters/access.js'
+import { choices } from './golden-chapters/choices.js'
 import { clientsKept } from './golden-chapters/clients-kept.js'
 import { dhcp } from './golden-chapters/dhcp.js'
 import { holders } from './golden-chapters/holders.js'
@@ -38,6 +39,7 @@ function record(): readonly ApplyEntry[] {
   clientsKept(script)
   shortImports(script)
   importEdits(script)
+  choices(script)
   return script.entries
 }
 

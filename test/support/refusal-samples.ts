@@ -215,6 +215,9 @@ export const refusalSamples: {
   },
   'dns-name-taken': { code: 'dns-name-taken', name: 'www.corp.example' },
   'too-many-holders': { code: 'too-many-holders', ip: '10.0.0.5', max: 64 },
+  'no-network-matches': { code: 'no-network-matches', passedOver: 0 },
+  'networks-full': { code: 'networks-full', networks: 3, wanted: '1' },
+  'too-many-networks': { code: 'too-many-networks', max: 1024 },
   'range-full': { code: 'range-full', rangeId: 7, range: '10.0.0.20-10.0.0.49', name: 'printers' },
   'run-is-open': {
     code: 'run-is-open',

@@ -62,6 +62,29 @@ export const allocationRefusals = {
     chinese: '网段中没有可用的IP地址',
     fields: ({ wanted, free }) => ({ wanted, free }),
   },
+  'no-network-matches': {
+    status: 409,
+    english: ({ passedOver }) =>
+      passedOver === 0
+        ? 'No network in which you may allocate matches the request.'
+        : `Only networks that are reserved, deprecated or containers match the request (${passedOver}); name one of them to use it.`,
+    chinese: '没有符合条件的可用网段',
+    fields: ({ passedOver }) => ({ passed_over: passedOver }),
+  },
+  'networks-full': {
+    status: 409,
+    english: ({ networks, wanted }) =>
+      `${networks === 1 ? 'The only matching network has no' : `None of the ${networks} matching networks has`} free space for ${wanted}.`,
+    chinese: '符合条件的网段均已无可用空间',
+    fields: ({ networks, wanted }) => ({ networks, wanted }),
+  },
+  'too-many-networks': {
+    status: 400,
+    english: ({ max }) =>
+      `More than ${max} networks would have to be examined; narrow the filter by site, role, tag, VLAN or parent.`,
+    chinese: '需要检查的网段过多，请缩小筛选范围',
+    fields: ({ max }) => ({ max }),
+  },
   'address-taken': {
     status: 409,
     english: ({ ip, holder }, spell) => `Address ${ip} is taken: ${holderText(holder, spell)}.`,

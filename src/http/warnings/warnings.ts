@@ -1,9 +1,11 @@
 // The sentence for each warning, and how an answer carries them. A warning without a sentence does not compile.
+
 import { Type } from '@sinclair/typebox'
 import { snakeCase, type Warning } from '../../ledger/index.js'
 import { noExtraFields } from '../answer/schema-parts.js'
 import { wholeSeconds } from '../answer/timestamps.js'
 import type { Answer } from '../route.js'
+import { allocationWarnings } from './allocation-warnings.js'
 import { nameWarnings } from './name-warnings.js'
 import { promiseWarnings } from './promise-warnings.js'
 import { scopeWarnings } from './scope-warnings.js'
@@ -11,7 +13,12 @@ import type { Sentences } from './sentences.js'
 
 export const WARNINGS_HEADER = 'IPAM-Warnings'
 
-const sentences: Sentences<Warning> = { ...promiseWarnings, ...scopeWarnings, ...nameWarnings }
+const sentences: Sentences<Warning> = {
+  ...promiseWarnings,
+  ...scopeWarnings,
+  ...nameWarnings,
+  ...allocationWarnings,
+}
 
 export const warningsSchema = Type.Array(
   Type.Object(

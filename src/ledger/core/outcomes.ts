@@ -16,6 +16,7 @@ import type { ReservationRefusal, ReservationResult } from '../features/reservat
 import type { SightingsResult } from '../features/sightings/commands.js'
 import type { ZoneRefusal } from '../features/zones/entities.js'
 import type { GrantRefusal } from './access/grant-refusals.js'
+import type { ChoiceRefusal } from './choice/terms.js'
 import type { HolderRefusal, HoldersResult } from './claims/holder.js'
 import type {
   Allocation,
@@ -37,6 +38,7 @@ export type Refusal =
   | ImportRefusal
   | ReshapeRefusal
   | RangeRefusal
+  | ChoiceRefusal
   | HolderRefusal
   | ZoneRefusal
   | DhcpRefusal

@@ -5,7 +5,7 @@ import type { CommandContext } from './command-context.js'
 /** For each purpose. More would stall the log. */
 export const READS_MAX = 65_536
 
-type Purpose = 'contents' | 'creators' | 'macs' | 'history' | 'leases'
+type Purpose = 'contents' | 'creators' | 'macs' | 'history' | 'leases' | 'networks'
 type Budget = Record<Purpose, number> & { readonly answers: Map<string, unknown> }
 
 const budgets = new WeakMap<CommandContext, Budget>()
@@ -33,7 +33,15 @@ export function oncePerCommand<Answer>(
 function budgetOf(context: CommandContext): Budget {
   let budget = budgets.get(context)
   if (budget === undefined) {
-    budget = { contents: 0, creators: 0, macs: 0, history: 0, leases: 0, answers: new Map() }
+    budget = {
+      contents: 0,
+      creators: 0,
+      macs: 0,
+      history: 0,
+      leases: 0,
+      networks: 0,
+      answers: new Map(),
+    }
     budgets.set(context, budget)
   }
   return budget

@@ -51,5 +51,8 @@ export const HINT_VERSION = 16
 /** From this version, an import edits every kind of entry, and brings holds, regions and the definitions of fields. */
 export const IMPORT_EDIT_VERSION = 17
 
+/** From this version, the ledger can choose the network, and warns of an allocation's network and missing fields. */
+export const CHOICE_VERSION = 17
+
 /** From this version, every write of the NetBox API can be a step, and the limits below apply. */
 export const WHOLE_LISTS_VERSION = 9

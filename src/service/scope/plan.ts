@@ -52,6 +52,7 @@ export function scopedPlan(sight: Sight): PlanReads {
     fullness: ifShown(sight, plan.fullness.bind(plan), null),
     offered: ifShown(sight, plan.offered.bind(plan), []),
     freeBlocks: ifShown(sight, plan.freeBlocks.bind(plan), []),
+    networksMatching: filter => shown(plan.networksMatching(filter)),
     outsideNetworks: vrfId =>
       plan
         .outsideNetworks(vrfId)

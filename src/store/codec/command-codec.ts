@@ -9,12 +9,14 @@ import {
   commandTable,
   isStepType,
   maybe,
+  NetworkChoice,
   type PruneScanRange,
   type ReleaseAllocationCommand,
   type TransactionStep,
   text,
 } from '../../ledger/index.js'
 import { unreachable } from '../../lib/index.js'
+import { RecordCodec } from '../records/record-codec.js'
 import { packFacts, readFacts, updatePacker } from './allocation-facts.js'
 import {
   type DescribedCommand,
@@ -59,6 +61,8 @@ const placeCodes = {
 /** Encodes the fields that an update sets, in two parts: hostname, description and tags; then the facts. */
 const allocationUpdate = updatePacker(maybe(text))
 
+const networkChoice = new RecordCodec(NetworkChoice)
+
 export function encodeCommand(command: Command): unknown[] {
   const { code } = commandTable[command.type]
   if (isDescribedCommand(command)) return [code, ...packDescribed(command)]
@@ -94,6 +98,14 @@ export function encodeCommand(command: Command): unknown[] {
       const { networkId, place, hostname, description, tags, ttlMs, facts, holder } = command
       const fields = [networkId, ...encodePlace(place), hostname, description, tags, ttlMs]
       const first = command.force ? CREATE_FORCED : code
+      if (command.among !== undefined)
+        return [
+          first,
+          ...fields,
+          facts ? packFacts(facts) : null,
+          holder ?? null,
+          ...networkChoice.pack(command.among),
+        ]
       if (holder !== undefined) return [first, ...fields, facts ? packFacts(facts) : null, holder]
       return [first, ...fields, ...(facts === undefined ? [] : [packFacts(facts)])]
     }
@@ -235,11 +247,15 @@ function readCreateAllocation(fields: FieldReader): CreateAllocationCommand {
     ttlMs: fields.numberOrNull(),
   }
   if (!fields.hasMore()) return command
-  if (fields.skipNull()) return { ...command, holder: fields.text() }
+  const facts = fields.skipNull() ? null : { facts: readFacts(fields) }
+  if (facts !== null && !fields.hasMore()) return { ...command, ...facts }
+  const holder = fields.textOrNull()
+  if (holder !== null && !fields.hasMore()) return { ...command, ...facts, holder }
   return {
     ...command,
-    facts: readFacts(fields),
-    ...(fields.hasMore() && { holder: fields.text() }),
+    ...facts,
+    ...(holder !== null && { holder }),
+    among: networkChoice.read(fields),
   }
 }
 

@@ -1,4 +1,5 @@
 // Generators of the commands that decide who has an address.
+
 import {
   type Cidr,
   type CreateAllocationCommand,
@@ -24,6 +25,7 @@ import {
   subnetFacts,
   tooManyIds,
 } from './attributes.js'
+import { among } from './choices.js'
 import { force, forDhcp } from './dhcp-generators.js'
 import { type Draw, FIRST_PAGE, type Generators } from './draw.js'
 import { heldPlace, holder, shared } from './holder-generators.js'
@@ -58,6 +60,7 @@ export const addressGenerators = {
       holdHours: holdHours(draw),
       ...newer,
       ...held,
+      ...among(draw, parent, place),
     }
   },
   'network.update': draw => ({
@@ -103,7 +106,7 @@ export const addressGenerators = {
 
   'allocation.create': draw => {
     const network = draw.network()
-    return {
+    const command = {
       ...(newerPlace(draw) ?? { networkId: network.id, place: placeIn(draw, network) }),
       hostname: hostname(draw, draw.text()),
       ...labels(draw),
@@ -114,6 +117,7 @@ export const addressGenerators = {
       ...heldPlace(draw),
       ...forDhcp(draw),
     }
+    return { ...command, ...among(draw, network, command.place) }
   },
   'allocation.update': draw => ({
     ...draw.target(draw.liveAllocations()),

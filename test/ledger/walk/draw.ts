@@ -144,7 +144,7 @@ export class Draw {
   }
 
   tag(): string {
-    return this.rarely('=', this.oneOf('red', 'site=a', 'site=b'))
+    return this.rarely('=', this.oneOf('red', 'site=a', 'site=b', 'status=deprecated'))
   }
 
   tags(): string[] {

@@ -29,6 +29,7 @@ import type { Database } from '../../../src/store/open.js'
 import { IN_MEMORY, openState } from '../../../src/store/open-state.js'
 import { SqliteRows } from '../../../src/store/rows.js'
 import { SqliteReads } from '../../../src/store/sqlite-reads.js'
+import { checkNetworkIndex } from './choices.js'
 import { DeviceJudge } from './device-judge.js'
 import { hasPromises } from './dhcp-generators.js'
 import { watchDiscovered } from './discovered-check.js'
@@ -150,6 +151,7 @@ export class Episode {
     )
     if (difference !== null) throw new Error(`memory differs from the rows: ${difference}`)
     checkPlan(this.ledger, this.reads)
+    checkNetworkIndex(this.ledger)
     checkHoldings(this.ledger, this.reads)
   }
 

@@ -9,6 +9,8 @@ const reshaping = ['network.resize', 'network.split', 'network.merge', 'network.
 const typesByEvent: Readonly<Record<string, readonly string[]>> = {
   'range.moved': ['network.create', 'region.create', ...reshaping],
   'range-in-the-way': ['network.create', 'pool.create', 'network.resize', 'network.split'],
+  'no-network-matches': ['allocation.create', 'network.create'],
+  'networks-full': ['allocation.create', 'network.create'],
   'range-full': ['allocation.create'],
   'run-is-open': ['allocation.restore'],
   'vlan-in-use': ['number.release', 'number-pool.delete'],

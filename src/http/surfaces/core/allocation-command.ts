@@ -16,6 +16,7 @@ import { ttlMs } from '../../answer/timestamps.js'
 import { readFacts, readNewFacts } from '../../commands/address-facts.js'
 import { holderOf } from '../../commands/holder-fields.js'
 import { requireId, requireIdOrStepRef } from '../../request/ids.js'
+import { choiceOf } from './network-filter.js'
 import type { AllocationPatch, NewAllocation } from './schemas.js'
 
 const FORCED = { force: true } as const
@@ -35,10 +36,18 @@ export function allocationCommand<Ref extends StepReference>(
   const { network_id: id } = body
   if (body.force && (body.ip === undefined || body.end_ip !== undefined))
     throw invalidValueError(`${prefix}force`, true, 'it is for one address, named by ip')
+  const among = choiceOf(body.network_ids, body.network_filter, prefix, 'network_ids')
+  if (among !== null) {
+    const clause = `it cannot be combined with ${among.filter ? 'network_filter' : 'network_ids'}`
+    refuseFields(body, ['network_id', 'range_id', 'vrf', 'ip', 'end_ip'], prefix, clause)
+  }
   return {
     type: 'allocation.create' as const,
     networkId: id === undefined ? 0 : requireIdOrStepRef<Ref>('Network', id),
-    place: id === undefined ? placeWithoutNetwork(body, prefix) : placeOf(body, prefix),
+    place:
+      id === undefined && among === null
+        ? placeWithoutNetwork(body, prefix)
+        : placeOf(body, prefix),
     // Treat an empty hostname as none: shell scripts send one for an unset variable.
     hostname: body.hostname || null,
     description: body.description ?? null,
@@ -47,6 +56,7 @@ export function allocationCommand<Ref extends StepReference>(
     // Omitted when empty, so that older nodes understand the command.
     ...(Object.keys(facts).length === 0 ? {} : { facts }),
     ...holderOf(body),
+    ...(among && { among }),
     ...(body.force ? FORCED : {}),
   }
 }
@@ -117,9 +127,14 @@ function placeWithoutNetwork<Ref>(
   }
   if (ip === undefined) {
     const field = `${prefix}network_id`
-    throw new ApiError(400, 'invalid', `${field} is required, unless range_id or ip is given.`, {
-      field,
-    })
+    throw new ApiError(
+      400,
+      'invalid',
+      `${field} is required, unless network_ids, network_filter, range_id or ip is given.`,
+      {
+        field,
+      },
+    )
   }
   refuseFields(body, ['end_ip', 'count', 'prefix_length'], prefix, 'it needs network_id')
   const { family, value } = requireAddress(`${prefix}ip`, ip)
@@ -127,7 +142,7 @@ function placeWithoutNetwork<Ref>(
 }
 
 /** A `count` of 1 asks for nothing special. @throws ApiError 400 for the first of the fields that is given */
-function refuseFields<Body extends object>(
+export function refuseFields<Body extends object>(
   body: Body,
   fields: readonly (keyof Body & string)[],
   prefix: string,

@@ -13,6 +13,8 @@ import { invalidValueError } from '../../answer/api-error.js'
 import { newCustomFields } from '../../commands/address-facts.js'
 import { holderOf } from '../../commands/holder-fields.js'
 import { requireId, requireIdOrStepRef } from '../../request/ids.js'
+import { refuseFields } from './allocation-command.js'
+import { choiceOf } from './network-filter.js'
 import type { NetworkPatch, NewNetwork } from './schemas.js'
 
 /** In a transaction, `cidr` and `parent` may refer to an earlier step. Elsewhere `Ref` is `never`. */
@@ -30,6 +32,11 @@ export function networkCommand<Ref extends StepReference>(
   const customFields = newCustomFields(body.custom_fields)
   const hasSubnet = gateway || vlanId || location || Object.keys(customFields).length > 0
   const subnet = { gateway: gateway || null, vlanId, location: location || null, customFields }
+  const among = choiceOf(body.parents, body.network_filter, prefix, 'parents')
+  if (among !== null) {
+    const clause = `it cannot be combined with ${among.filter ? 'network_filter' : 'parents'}`
+    refuseFields(body, ['cidr', 'parent', 'vrf', 'gateway_name'], prefix, clause)
+  }
   return {
     type: 'network.create' as const,
     vrf: body.vrf ?? DEFAULT_VRF_NAME,
@@ -42,6 +49,7 @@ export function networkCommand<Ref extends StepReference>(
     ...(vlan ? { vlanClaimId: requireId('Number', vlan) } : {}),
     ...(body.all_usable ? { allUsable: true } : {}),
     ...holderOf(body),
+    ...(among && { among }),
   }
 }
 
@@ -76,7 +84,7 @@ function placeAt<Ref>(cidr: string | Ref, body: NewNetworkInput<Ref>, prefix: st
 
 function placeInParent<Ref>(body: NewNetworkInput<Ref>, prefix: string) {
   const { parent, prefix_length: prefixLength } = body
-  if (parent === undefined)
+  if ((parent ?? body.parents ?? body.network_filter) === undefined)
     throw invalidValueError(
       `${prefix}cidr`,
       null,
@@ -90,7 +98,10 @@ function placeInParent<Ref>(body: NewNetworkInput<Ref>, prefix: string) {
     )
   if (body.vrf !== undefined)
     throw invalidValueError(`${prefix}vrf`, body.vrf, 'it is taken from the parent')
-  return { parentId: requireIdOrStepRef('Network', parent), prefixLength }
+  return {
+    parentId: parent === undefined ? 0 : requireIdOrStepRef('Network', parent),
+    prefixLength,
+  }
 }
 
 type NetworkUpdate = Extract<Command, { type: 'network.update' | 'subnet.update' }>

@@ -1,17 +1,9 @@
-// A network's tenant, site, role and status on /api/v1: shown, set, filtered by and listed.
+// A network's tenant, site, role and status on /api/v1: shown, set and listed.
 import { Type } from '@sinclair/typebox'
-import type { Network } from '../../../ledger/index.js'
-import {
-  DEFAULT_STATUS,
-  networkStatuses,
-  slugOf,
-  statusOf,
-  tagsAfter,
-  tagValue,
-} from '../../../lib/index.js'
+import { DEFAULT_STATUS, networkStatuses, slugOf, tagsAfter, tagValue } from '../../../lib/index.js'
 import type { Reads } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
-import { NAME_CHARS_MAX, noExtraFields } from '../../answer/schema-parts.js'
+import { noExtraFields } from '../../answer/schema-parts.js'
 import { entriesOf, entryNamed } from '../../commands/catalogue-entries.js'
 import { defineRoute } from '../../route.js'
 
@@ -61,7 +53,7 @@ export function tagsWithLabels(
 }
 
 /** What follows the `=` of the tag: that of the known entry with this slug or name, or else the text. */
-function storedValue(key: LabelKey, text: string, reads: Reads): string {
+export function storedValue(key: LabelKey, text: string, reads: Reads): string {
   if (key === 'status') return checkedStatus(text)
   const entries = [...entriesOf(key, { reads }, [text])]
   const known =
@@ -71,27 +63,13 @@ function storedValue(key: LabelKey, text: string, reads: Reads): string {
 }
 
 /** @throws ApiError 400 */
-function checkedStatus(text: string): string {
+export function checkedStatus(text: string, prefix = ''): string {
   if (networkStatuses.some(status => status === text)) return text
-  throw invalidValueError('status', text, `it must be one of ${networkStatuses.join(', ')}`)
-}
-
-const filter = Type.Optional(
-  Type.String({ minLength: 1, maxLength: NAME_CHARS_MAX, description: 'Only those with this.' }),
-)
-export const labelFilters = { tenant: filter, site: filter, role: filter, status: filter }
-
-/** @returns null if the query has no such filter @throws ApiError 400 */
-export function labelMatcher(query: Labels, reads: Reads): ((network: Network) => boolean) | null {
-  const tests = labelKeys.flatMap(key => {
-    const text = query[key]
-    if (!text) return []
-    const value = storedValue(key, text, reads)
-    const wanted = labelOf([`${key}=${value}`], key, reads)
-    return ({ tags }: Network) =>
-      key === 'status' ? statusOf(tags) === value : labelOf(tags, key, reads) === wanted
-  })
-  return tests.length === 0 ? null : network => tests.every(test => test(network))
+  throw invalidValueError(
+    `${prefix}status`,
+    text,
+    `it must be one of ${networkStatuses.join(', ')}`,
+  )
 }
 
 const choices = Type.Array(

@@ -1,15 +1,13 @@
-// /api/v1/networks: list, create, read, update, delete and statistics.
+// /api/v1/networks: create, read, update, delete and statistics.
 
 import { createHash } from 'node:crypto'
 import { Type } from '@sinclair/typebox'
-import { COMMAND_ROWS_MAX, DEFAULT_VRF_NAME, type Network } from '../../../ledger/index.js'
-import { gatewayHostOf, Refused, visitInSlices } from '../../../service/index.js'
+import { COMMAND_ROWS_MAX, type Network } from '../../../ledger/index.js'
+import { gatewayHostOf, Refused } from '../../../service/index.js'
 import { listOf } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
 import { REPEATED } from '../../commands/holder-fields.js'
 import { submit } from '../../commands/submit.js'
-import { answerList, type ListSource, pageParameters } from '../../lists/lists.js'
-import { PAGE_LIMIT_MAX } from '../../options.js'
 import { formatId, notFound, requireId } from '../../request/ids.js'
 import {
   ifMatchRevision,
@@ -19,96 +17,19 @@ import {
 } from '../../request/request-headers.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
 import { listFreeBlocks } from './free-space.js'
-import {
-  findNetwork,
-  findRealNetwork,
-  networkJson,
-  networksWithCidr,
-  vrfsNamed,
-} from './lookups.js'
+import { findNetwork, findRealNetwork, networkJson, vrfsNamed } from './lookups.js'
 import { networkAddresses } from './network-addresses.js'
 import { networkCommand } from './network-command.js'
 import { answerDryRun, dryRunAnswerNote, dryRunQuery } from './network-dry-run.js'
 import { networkForecast } from './network-forecast.js'
-import { labelFilters, labelMatcher, listLabels, tagsWithLabels } from './network-labels.js'
+import { listLabels, tagsWithLabels } from './network-labels.js'
+import { listNetworks } from './network-list.js'
 import { networkTree } from './network-tree.js'
 import { newNetworkSteps, submitNetworkPatch, submitNewNetwork } from './network-writes.js'
 import * as schemas from './schemas.js'
 import * as views from './views.js'
 
 const tag = 'Networks'
-
-const listNetworks = defineRoute({
-  method: 'GET',
-  paths: ['/api/v1/networks'],
-  id: 'listNetworks',
-  tag,
-  summary: 'List networks',
-  permission: 'read',
-  scoped: true,
-  reads: true,
-  query: Type.Object({
-    vrf: Type.Optional(schemas.vrfName),
-    cidr: Type.Optional(
-      Type.String({
-        maxLength: 64,
-        description: 'Only networks with this CIDR, in all VRFs or the one named.',
-      }),
-    ),
-    ...labelFilters,
-    ...pageParameters(PAGE_LIMIT_MAX),
-  }),
-  answers: { 200: { description: 'Networks.', schema: listOf(views.Network.schema) } },
-  handle: async (call, { query }) => {
-    await call.awaitRead()
-    const { reads, scans } = call.view
-    const render = (network: Network) =>
-      views.Network.toJson(network, { reads: call.view.reads, isListed: true })
-    const isWanted = labelMatcher(query, reads)
-    if (query.cidr !== undefined) {
-      const matches = await networksWithCidr(call, query.cidr, query.vrf)
-      return {
-        status: 200,
-        body: `[${matches
-          .filter(isWanted ?? Boolean)
-          .map(render)
-          .join(',')}]`,
-      }
-    }
-    const name = query.vrf ?? DEFAULT_VRF_NAME
-    const vrf = reads.vrfNamed(name)
-    // A caller from whom the default VRF is hidden did not ask for it by name.
-    if (vrf === null)
-      return query.vrf === undefined ? { status: 200, body: '[]' } : notFound('VRF', name)
-    const all: NetworkSource = {
-      page: page => reads.networkPage(vrf.id, page),
-      scan: signal => scans.networks(vrf.id, signal),
-    }
-    const source = isWanted === null ? all : await matchingNetworks(call, vrf.id, isWanted)
-    return answerList(call, query, { ...source, idOf: network => network.id, render })
-  },
-})
-
-type NetworkSource = Pick<ListSource<Network>, 'page' | 'scan'>
-
-async function matchingNetworks(
-  call: Call,
-  vrfId: number,
-  isWanted: (network: Network) => boolean,
-): Promise<NetworkSource> {
-  const found: Network[] = []
-  await visitInSlices(call.access, call.view.reads.networksInTreeOrder(vrfId), network => {
-    if (isWanted(network)) found.push(network)
-  })
-  found.sort((a, b) => a.id - b.id)
-  return {
-    page: ({ afterId, limit }) => found.filter(({ id }) => id > afterId).slice(0, limit),
-    async *scan() {
-      for (let start = 0; start < found.length; start += PAGE_LIMIT_MAX)
-        yield found.slice(start, start + PAGE_LIMIT_MAX)
-    },
-  }
-}
 
 const listOutside = defineRoute({
   method: 'GET',

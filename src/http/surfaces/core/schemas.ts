@@ -20,6 +20,7 @@ import {
 import { customFields, factInputSchemas, location, vlanId } from '../../commands/address-facts.js'
 import { holderInput } from '../../commands/holder-fields.js'
 import { ERROR_CLAUSE } from '../../request/validation.js'
+import { NetworkFilterBody, networkIds } from './network-filter.js'
 import { Reservation, ReserveStep, UnreserveStep } from './reservation-view.js'
 import { Allocation } from './views.js'
 
@@ -114,6 +115,8 @@ export const NewNetworkStep = Type.Object({
   tags: Type.Optional(tags),
   hold_hours: Type.Optional(holdHours),
   ...subnetFields,
+  parents: Type.Optional(networkIds),
+  network_filter: Type.Optional(NetworkFilterBody),
 })
 
 export const NewNetwork = Type.Object(
@@ -185,6 +188,8 @@ export const NewAllocation = Type.Object(
     ...holderInput,
     shared,
     force,
+    network_ids: Type.Optional(networkIds),
+    network_filter: Type.Optional(NetworkFilterBody),
   },
   { title: 'NewAllocation', ...noExtraFields },
 )

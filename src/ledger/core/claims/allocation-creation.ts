@@ -5,8 +5,10 @@ import type { CreateAllocationCommand } from '../../features/allocations/command
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { readTags } from '../catalogue/tags.js'
 import { checkTtl } from '../checks.js'
+import { inFirstWithRoom } from '../choice/first-with-room.js'
+import type { NetworkChoice } from '../choice/terms.js'
 import type { CommandContext } from '../command-context.js'
-import { answer, type Decision, type Refused, refuse } from '../decision.js'
+import { answer, type Decision, invalid, type Refused, refuse } from '../decision.js'
 import { checkMayUseMac, promisesIn, withExpiry, withPromises } from '../dhcp/dhcp-guards.js'
 import { checkMayEndHold, holdThatYields } from '../dhcp/held-addresses.js'
 import { warnOfNodeAddress } from '../dhcp/node-addresses.js'
@@ -17,6 +19,7 @@ import { claimText } from '../history/images.js'
 import { displaceClients } from '../names/lease-names.js'
 import { decidePublication } from '../names/published-names.js'
 import { newDetails, readFacts, withNaming } from './allocation-details.js'
+import { warnOfAllocation } from './allocation-warnings.js'
 import { checkSharing, endHold, replaceAllocation, saveIfChanged } from './allocations.js'
 import { noteExpiryChange } from './expiry-shift.js'
 import { HOLDERS_MAX, holdersOf, isShared } from './holder.js'
@@ -45,7 +48,29 @@ export function createAllocation(
   context: CommandContext,
   command: CreateAllocationCommand,
 ): Decision {
-  return allocateAt(context, command, chooseAddresses)
+  if (command.among === undefined) return allocateAt(context, command, chooseAddresses)
+  const chosen = withChosenNetwork(context, command, command.among)
+  return isFailure(chosen) ? chosen : allocateAt(context, chosen, chooseAddresses)
+}
+
+function withChosenNetwork(
+  context: CommandContext,
+  { among: _, ...command }: CreateAllocationCommand,
+  among: NetworkChoice,
+): CreateAllocationCommand | Refused {
+  const { place, holder } = command
+  if (!('count' in place || 'prefixLength' in place))
+    return invalid('network_id', '', 'is needed for anything but the next free addresses')
+  return inFirstWithRoom(context, among, {
+    kind: 'allocation',
+    holder,
+    wanted: 'count' in place ? String(place.count) : `/${place.prefixLength}`,
+    hasRoom: node => {
+      const chosen = chooseAddresses(context, node, place)
+      return !isFailure(chosen) && (checkNoLostLease(context, node, chosen) ?? true)
+    },
+    naming: ({ network }) => ({ ...command, networkId: network.id }),
+  })
 }
 
 /** @param choose picks the addresses after all other checks pass */
@@ -110,6 +135,8 @@ export function allocateAt(
           claimChosenAddresses(context, storedNode(context, node), chosen, facts),
         )
       : claimHeldAddress(context, node, held, facts)
+  if (node.network.tags.length > 0 || context.catalogue.customFieldsById.size > 0)
+    warnOfAllocation(context, node.network, allocation)
   return answer({ type: 'allocation', allocation })
 }
 

@@ -1,14 +1,21 @@
 // Commands for allocations.
+
 import type { AllocationFacts } from '../../core/allocation-facts.js'
 import { allocationFacts, factFields } from '../../core/allocation-facts.js'
+import { NetworkChoice } from '../../core/choice/terms.js'
 import { byValue, command, PLAIN, packedByHand, plain, since } from '../../records/command.js'
-import { HOLDER_VERSION, MODEL_VERSION, PROMISE_VERSION } from '../../records/command-versions.js'
+import {
+  CHOICE_VERSION,
+  HOLDER_VERSION,
+  MODEL_VERSION,
+  PROMISE_VERSION,
+} from '../../records/command-versions.js'
 import { ids, maybe, number, optional, text, texts } from '../../records/field.js'
-import { changes, type ValueOf } from '../../records/record.js'
+import { changes, part, type ValueOf } from '../../records/record.js'
 
 export type CreateAllocationCommand = {
   readonly type: 'allocation.create'
-  /** 0 if `place` tells the network. */
+  /** 0 if `place` or `among` tells the network. */
   readonly networkId: number
   readonly place: /** The lowest `count` consecutive free addresses. */
     | { readonly count: number }
@@ -32,6 +39,8 @@ export type CreateAllocationCommand = {
   readonly holder?: string
   /** The device for which the named address is held is gone. */
   readonly force?: true
+  /** The first of these that has room. Only with a `count` or a `prefixLength`. */
+  readonly among?: NetworkChoice
 }
 
 /** Changing `mac` records the old one in `formerMacs`; setting the current MAC again clears that list. */
@@ -74,6 +83,7 @@ export const allocationCommands = {
     facts: since(5, allocationFacts),
     holder: since(HOLDER_VERSION, PLAIN),
     force: since(PROMISE_VERSION, PLAIN),
+    among: since(CHOICE_VERSION, part(NetworkChoice)),
   }).asStep(3),
   'allocation.update': packedByHand<UpdateAllocationCommand>(8, 1, 'update', {
     ...plain('id', 'ifRevision'),

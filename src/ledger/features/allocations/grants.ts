@@ -28,6 +28,8 @@ import type { CreateAllocationCommand } from './commands.js'
 import { networkToRestoreIn } from './restoring.js'
 
 export function ofNewAllocation(context: Guarded, command: CreateAllocationCommand): Touches {
+  // The rule checks the network that it chooses.
+  if (command.among !== undefined) return []
   const { networkId: id, place, facts } = command
   const taken = (found: Located) => [
     taking(context, found, place, command.holder),

@@ -32,6 +32,8 @@ export class Catalogue implements CatalogueView {
   readonly #tags: Map<number, Tag>
   readonly #tagIds: Map<string, number>
   readonly #customFields: Map<number, CustomField>
+  /** Every allocation asks for its size, which costs no call. */
+  readonly customFieldsById: ReadonlyMap<number, CustomField>
   #settings: Settings | null = null
 
   constructor(
@@ -42,6 +44,7 @@ export class Catalogue implements CatalogueView {
     this.#tags = new UndoableMap(undo)
     this.#tagIds = new UndoableMap(undo)
     this.#customFields = new UndoableMap(undo)
+    this.customFieldsById = this.#customFields
   }
 
   load({ tags, customFields, settings }: StoredCatalogue): void {

@@ -4,8 +4,10 @@
 
 import { removableFields } from '../../core/allocation-facts.js'
 import { createDetailsField, detailChanges } from '../../core/catalogue/details.js'
+import { NetworkChoice } from '../../core/choice/terms.js'
 import { byValue, command, since } from '../../records/command.js'
 import {
+  CHOICE_VERSION,
   HOLDER_VERSION,
   LINK_LOCAL_VERSION,
   MODEL_VERSION,
@@ -74,6 +76,8 @@ export const networkCommands = {
     subnet: since(MODEL_VERSION, optional(part(SubnetFacts))),
     /** Only for a next free child. */
     holder: since(HOLDER_VERSION, optional(text)),
+    /** In place of `parentId`: the first of these that has room. */
+    among: since(CHOICE_VERSION, optional(part(NetworkChoice))),
   }).asStep(3),
   'network.update': command(5, 1, 'update', {
     ...target,

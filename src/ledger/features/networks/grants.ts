@@ -33,6 +33,8 @@ import { commonSupernet, subtreeOf } from './network-reshaping.js'
 import { vlanOf, vlanWithId } from './vlan-links.js'
 
 export function ofNewNetwork(context: Guarded, command: Command<'network.create'>): Touches {
+  // The rule checks the network that it chooses.
+  if (command.among !== undefined) return []
   const { vrf, place, holder } = command
   const link = vlanLink(context, command.vlanClaimId)
   if ('cidr' in place)

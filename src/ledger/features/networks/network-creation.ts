@@ -1,7 +1,9 @@
 // Creates a network with all its fields, at a given CIDR or in the lowest free block of another.
+
 import { isFailure } from '../../../lib/index.js'
 import { readTags } from '../../core/catalogue/tags.js'
 import { checkHoldHours, checkPrefixLength } from '../../core/checks.js'
+import { inFirstWithRoom } from '../../core/choice/first-with-room.js'
 import { heldBy } from '../../core/claims/holder.js'
 import { checkHolder, heldNetwork } from '../../core/claims/holders.js'
 import type { CommandContext } from '../../core/command-context.js'
@@ -24,8 +26,10 @@ export function createNetwork(
 
 export function prepareCreation(
   context: CommandContext,
-  command: Command<'network.create'>,
+  request: Command<'network.create'>,
 ): Prepared | Refused {
+  const command = withChosenParent(context, request)
+  if (isFailure(command)) return command
   const { description, holdHours, place, allUsable = false } = command
   const again = checkHolder(command.holder) ?? prepareAgain(context, command)
   if (again !== null) return again
@@ -55,6 +59,22 @@ export function prepareCreation(
       effectsOf(context, [], [{ ...plan, target: plannedNetwork(context, plan, facts) }]),
     write: () => answer({ type: 'network', network: makeNetwork(context, plan, facts) }),
   }
+}
+
+function withChosenParent(
+  context: CommandContext,
+  { among, ...command }: Command<'network.create'>,
+): Command<'network.create'> | Refused {
+  const { place, holder } = command
+  if (among === undefined) return command
+  if ('cidr' in place) return invalid('cidr', place.cidr, 'leaves no parent to choose')
+  return inFirstWithRoom(context, among, {
+    kind: 'network',
+    holder,
+    wanted: `/${place.prefixLength}`,
+    hasRoom: ({ network }) => !isFailure(firstFreeSite(context, network.id, place.prefixLength)),
+    naming: ({ network }) => ({ ...command, place: { ...place, parentId: network.id } }),
+  })
 }
 
 /** null if a new network is to be made. */

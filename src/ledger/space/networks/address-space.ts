@@ -14,6 +14,7 @@ import { makeBlockChoice } from '../free-space/make-block-choice.js'
 import type { UndoList } from '../undo-list.js'
 import { claimGateway, gatewayOnlyIn, withdrawGateway } from './gateway.js'
 import { NetworkForest, type NetworkTreePosition } from './network-forest.js'
+import { NetworkIndex } from './network-index.js'
 import {
   childrenIn,
   countOwnUsable,
@@ -49,6 +50,7 @@ export class AddressSpace {
   /** Networks that are regions. */
   readonly regions = new RegionTable()
   readonly vlans = new VlanUsers()
+  readonly index = new NetworkIndex()
   readonly ranges: RangeTable
   readonly outside: OutsideNetworks
 
@@ -196,9 +198,11 @@ export class AddressSpace {
       if (to.allUsable !== node.network.allUsable) switchEdges(node, to, edgesInBlocks)
       this.regions.delete(node)
       this.vlans.delete(node)
+      this.index.delete(node)
       node.network = to
       this.regions.put(node)
       this.vlans.put(node)
+      this.index.put(node)
     }
     change(network)
     this.undo.push(() => change(old))
@@ -337,6 +341,7 @@ export class AddressSpace {
     if (pool !== null) this.pools.set(pool.name, node)
     this.regions.put(node)
     this.vlans.put(node)
+    this.index.put(node)
   }
 
   private unregister(node: NetworkNode): void {
@@ -345,6 +350,7 @@ export class AddressSpace {
     if (pool !== null) this.pools.delete(pool.name)
     this.regions.delete(node)
     this.vlans.delete(node)
+    this.index.delete(node)
     const remaining = this.networkCount(vrfId) - 1
     if (remaining > 0) this.countByVrf.set(vrfId, remaining)
     else this.countByVrf.delete(vrfId)

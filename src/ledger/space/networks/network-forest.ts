@@ -95,6 +95,6 @@ export class NetworkForest {
   }
 }
 
-function rootKey(vrfId: number, family: Family): number {
+export function rootKey(vrfId: number, family: Family): number {
   return 2 * vrfId + (family === 4 ? 0 : 1)
 }

@@ -108,3 +108,20 @@ function nodeAfter(space: AddressSpace, network: Network): NetworkNode | null {
   }
   return null
 }
+
+/** The networks that are the CIDR or lie in it, in tree order. */
+export function* nodesWithin(
+  space: AddressSpace,
+  vrfId: number,
+  cidr: Cidr,
+): Generator<NetworkNode> {
+  const siblings = space.locate(vrfId, cidr).parent?.children ?? space.roots(vrfId, cidr.family)
+  const end = indexAfter(siblings, lastAddress(cidr))
+  for (let at = indexFrom(siblings, cidr.first); at < end; at++)
+    yield* withInner(siblings[at] as NetworkNode)
+}
+
+function* withInner(node: NetworkNode): Generator<NetworkNode> {
+  yield node
+  for (const child of node.children) yield* withInner(child)
+}

@@ -1,0 +1,121 @@
+// Chooses the network for a command that offers several. Writes nothing.
+import { isFailure, statusOf } from '../../../lib/index.js'
+import { type NetworkNode, offeredSpace } from '../../space/networks/network-node.js'
+import { refuseUngranted } from '../access/command-scopes.js'
+import { knownPlaceOf } from '../access/touch.js'
+import type { HolderRow } from '../claims/holder.js'
+import { checkMayAllocate } from '../claims/region-checks.js'
+import type { CommandContext } from '../command-context.js'
+import type { Command } from '../commands.js'
+import { type Refused, refuse } from '../decision.js'
+import { READS_MAX, readsSpent, spendReads } from '../read-budget.js'
+import { type Offer, offerOf, TOO_MANY } from './offer.js'
+import { NETWORKS_EXAMINED_MAX, type NetworkChoice } from './terms.js'
+
+export type Wish<Plain extends Command> = {
+  readonly kind: 'allocation' | 'network'
+  readonly holder: string | undefined
+  /** For a refusal: `1` or `/28`. */
+  readonly wanted: string
+  /** A refusal if it has room that cannot be had now. */
+  hasRoom(node: NetworkNode): boolean | Refused
+  /** The command as it would be with that one network. */
+  naming(node: NetworkNode): Plain
+}
+
+/** Most holders have one thing in each family, so few rows are read at first. */
+const HOLDING_PAGES = [4, 32, NETWORKS_EXAMINED_MAX]
+
+/** @returns the command for the chosen network, checked against the caller's grants */
+export function inFirstWithRoom<Plain extends Command>(
+  context: CommandContext,
+  choice: NetworkChoice,
+  wish: Wish<Plain>,
+): Plain | Refused {
+  const rows = readsSpent(context, 'networks')
+  if (rows > READS_MAX) return refuse({ code: 'too-many-rows', rows, rowsMax: READS_MAX })
+  const level = wish.kind === 'network' ? 'manage' : 'allocate'
+  const offer = offerOf(context, choice, level)
+  if (isFailure(offer)) return offer
+  const { examined, test, order } = offer
+  spendReads(context, 'networks', examined?.length ?? NETWORKS_EXAMINED_MAX)
+  const isGranted = ({ network }: NetworkNode) =>
+    context.rights?.allows(level, knownPlaceOf(network)) ?? true
+  const home = homeOfHolder(context, offer, wish, isGranted)
+  if (home !== null) return refuseUngranted(context, wish.naming(home)) ?? wish.naming(home)
+  if (examined === null) return TOO_MANY
+
+  const isOffered = (node: NetworkNode) => test.matches(node) && isGranted(node)
+  // An inner network may have its parent's first and last address, which do not count as free.
+  const notFull = examined.filter(
+    node => wish.kind === 'network' || offeredSpace(node).freeCount > 0n,
+  )
+  let obstacle: Refused | null = null
+  for (const node of notFull.sort(order)) {
+    const room = isOffered(node) && isOpen(node, wish.kind) && wish.hasRoom(node)
+    if (room === false) continue
+    const command = wish.naming(node)
+    const refused = refuseUngranted(context, command) ?? (room === true ? null : room)
+    if (refused === null) return command
+    obstacle ??= refused
+  }
+  if (obstacle !== null) return obstacle
+  const offered = examined.filter(isOffered)
+  const networks = offered.filter(node => isOpen(node, wish.kind)).length
+  return networks === 0
+    ? refuse({ code: 'no-network-matches', passedOver: offered.length })
+    : refuse({ code: 'networks-full', networks, wanted: wish.wanted })
+}
+
+function isOpen(node: NetworkNode, kind: Wish<Command>['kind']): boolean {
+  const status = statusOf(node.network.tags)
+  if (status === 'reserved' || status === 'deprecated' || checkMayAllocate(node) !== null)
+    return false
+  return status !== 'container' || kind === 'network'
+}
+
+/** The offered network in which the holder has something already, whatever its status is now. */
+function homeOfHolder(
+  context: CommandContext,
+  { examined, test, order }: Offer,
+  { holder, kind }: Wish<Command>,
+  isGranted: (node: NetworkNode) => boolean,
+): NetworkNode | null {
+  if (holder === undefined) return null
+  const outwards = (nodes: readonly NetworkNode[]) => [
+    ...new Set(nodes.flatMap(({ parent }) => parent ?? [])),
+  ]
+  const places = holdingsOf(context, holder, kind, examined ?? []).flatMap(
+    row => context.space.node(row.placeId) ?? [],
+  )
+  // An inner network that was made since may have adopted it.
+  for (
+    let nodes = kind === 'network' ? outwards(places) : places;
+    nodes.length > 0;
+    nodes = outwards(nodes)
+  ) {
+    const [home] = nodes
+      .filter(node => test.matchesInAnyStatus(node) && isGranted(node))
+      .sort(order)
+    if (home !== undefined) return home
+  }
+  return null
+}
+
+/** A name such as `gateway` may hold an address in every network. It is then looked up only in those that are examined. */
+function holdingsOf(
+  context: CommandContext,
+  name: string,
+  kind: HolderRow['kind'],
+  examined: readonly NetworkNode[],
+): readonly HolderRow[] {
+  const { holders } = context.rows
+  if (kind === 'network') return holders.named(name, kind, null)
+  for (const limit of HOLDING_PAGES) {
+    const page = holders.page({ name, kind, placeId: 0, id: 0 }, null, limit)
+    const own = page.filter(row => row.name === name && row.kind === kind)
+    spendReads(context, 'networks', own.length)
+    if (own.length < limit) return own
+  }
+  return examined.flatMap(({ network }) => holders.named(name, kind, network.id))
+}

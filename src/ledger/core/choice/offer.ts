@@ -1,0 +1,69 @@
+// The networks that a command offers, by a list or by a filter, in one form.
+import { isFailure } from '../../../lib/index.js'
+import type { Cidr } from '../../space/address/range.js'
+import type { NetworkNode } from '../../space/networks/network-node.js'
+import type { Level } from '../access/entities.js'
+import { cidrOfScope } from '../access/places.js'
+import type { CommandContext } from '../command-context.js'
+import { type Refused, refuse } from '../decision.js'
+import { oncePerCommand } from '../read-budget.js'
+import { NetworkSearch } from './network-search.js'
+import { NETWORKS_EXAMINED_MAX, type NetworkChoice } from './terms.js'
+
+export type Offer = {
+  /** In no fixed order; null if they are too many. */
+  readonly examined: readonly NetworkNode[] | null
+  readonly test: Pick<NetworkSearch, 'matches' | 'matchesInAnyStatus'>
+  readonly order: (a: NetworkNode, b: NetworkNode) => number
+}
+
+export const TOO_MANY = refuse({ code: 'too-many-networks', max: NETWORKS_EXAMINED_MAX })
+
+export function offerOf(
+  context: CommandContext,
+  { ids, filter }: NetworkChoice,
+  level: Level,
+): Offer | Refused {
+  if (filter === null) return listed(context, ids)
+  const search = NetworkSearch.of(context, filter)
+  if (isFailure(search)) return search
+  const examined = search.candidates(
+    NETWORKS_EXAMINED_MAX,
+    grantedCidrs(context, search.place.vrfId, level),
+  )
+  return { examined, test: search, order: byAddress }
+}
+
+function listed({ space, rights }: CommandContext, ids: readonly number[]): Offer | Refused {
+  if (ids.length > NETWORKS_EXAMINED_MAX) return TOO_MANY
+  const ranks = new Map<NetworkNode, number>()
+  for (const id of new Set(ids)) {
+    const node = space.node(id)
+    if (node !== null) ranks.set(node, ranks.size)
+    // A hidden network is passed over, and must look like one that is missing.
+    else if (!rights?.visible) return refuse({ code: 'network-not-found', id })
+  }
+  const matches = (node: NetworkNode) => ranks.has(node)
+  const order: Offer['order'] = (a, b) => (ranks.get(a) ?? 0) - (ranks.get(b) ?? 0)
+  return { examined: [...ranks.keys()], test: { matches, matchesInAnyStatus: matches }, order }
+}
+
+/** So that other teams' networks do not make a filter too wide. @returns null for the whole VRF */
+function grantedCidrs(
+  context: CommandContext,
+  vrfId: number,
+  level: Level,
+): readonly Cidr[] | null {
+  const { rights } = context
+  if (rights === null || rights.allows(level, { vrfId })) return null
+  return oncePerCommand(context, `${level} in VRF ${vrfId}`, () =>
+    rights
+      .allowances(level)
+      .flatMap(({ scope }) => (scope?.id === vrfId && cidrOfScope(scope)) || []),
+  )
+}
+
+function byAddress({ network: a }: NetworkNode, { network: b }: NetworkNode): number {
+  if (a.family !== b.family) return a.family - b.family
+  return a.first === b.first ? a.prefixLength - b.prefixLength : a.first < b.first ? -1 : 1
+}

@@ -1,0 +1,43 @@
+// What a command gives in place of one network, and what it may be told.
+import { maybe, number, numbers, oneOf, text, texts } from '../../records/field.js'
+import { families } from '../../records/names.js'
+import { part, type RecordOf, record } from '../../records/record.js'
+
+/** Every node waits while one command examines them. */
+export const NETWORKS_EXAMINED_MAX = 1024
+
+/** A network must meet every condition that is not null or empty. */
+export const NetworkFilter = record({
+  /** null: that of `parentId`, or else the default VRF. */
+  vrf: maybe(text),
+  cidr: maybe(text),
+  /** It lies inside this network, at any depth. */
+  parentId: maybe(number),
+  /** Likewise, but this need not be a network. */
+  parentCidr: maybe(text),
+  family: maybe(oneOf(families)),
+  vlanId: maybe(number),
+  /** Any of them. `key` also matches `key=value`. */
+  tags: texts,
+  /** Each a slug or a name. */
+  tenant: maybe(text),
+  site: maybe(text),
+  role: maybe(text),
+  status: maybe(text),
+})
+export type NetworkFilter = RecordOf<typeof NetworkFilter>
+
+export const ANY_NETWORK: NetworkFilter = {
+  ...{ vrf: null, cidr: null, parentId: null, parentCidr: null, family: null, vlanId: null },
+  ...{ tags: [], tenant: null, site: null, role: null, status: null },
+}
+
+/** Those that match `filter`, by address. Without one, those of `ids`, in that order. */
+export const NetworkChoice = record({ ids: numbers, filter: maybe(part(NetworkFilter)) })
+export type NetworkChoice = RecordOf<typeof NetworkChoice>
+
+/** The counts are of networks in which the caller may allocate. */
+export type ChoiceRefusal =
+  | { readonly code: 'no-network-matches'; readonly passedOver: number }
+  | { readonly code: 'networks-full'; readonly networks: number; readonly wanted: string }
+  | { readonly code: 'too-many-networks'; readonly max: number }

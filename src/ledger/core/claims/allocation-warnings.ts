@@ -1,0 +1,40 @@
+// Warns of an allocation that is allowed, but probably not what the plan intends.
+import { fieldRoleOf, statusOf } from '../../../lib/index.js'
+import { CHOICE_VERSION } from '../../records/command-versions.js'
+import { formatCidr } from '../../space/address/cidr-text.js'
+import { missingRequiredFields } from '../catalogue/custom-values.js'
+import type { CommandContext } from '../command-context.js'
+import type { Allocation, Network } from '../entities.js'
+import { oncePerCommand } from '../read-budget.js'
+
+export type AllocationWarning =
+  | { readonly code: 'network-is-container'; readonly cidr: string }
+  | { readonly code: 'network-is-deprecated'; readonly cidr: string }
+  | { readonly code: 'network-is-reserved'; readonly cidr: string }
+  /** `names` are separated by commas. */
+  | { readonly code: 'required-fields-missing'; readonly names: string }
+
+export function warnOfAllocation(
+  context: CommandContext,
+  network: Network,
+  { details }: Allocation,
+): void {
+  if (context.version < CHOICE_VERSION) return
+  const status = statusOf(network.tags)
+  if (status === 'container' || status === 'deprecated' || status === 'reserved')
+    warnOnce(context, { code: `network-is-${status}`, cidr: formatCidr(network) })
+  if (context.catalogue.customFieldCount === 0) return
+  const values = details?.customFields ?? {}
+  const missing = missingRequiredFields(
+    context.catalogue.customFields(),
+    fieldRoleOf('ip', values),
+    values,
+  )
+  if (missing.length > 0)
+    warnOnce(context, { code: 'required-fields-missing', names: missing.join(', ') })
+}
+
+/** The steps of one transaction would otherwise crowd out other warnings. */
+function warnOnce(context: CommandContext, warning: AllocationWarning): void {
+  oncePerCommand(context, JSON.stringify(warning), () => context.warn(warning))
+}

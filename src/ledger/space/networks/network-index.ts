@@ -1,0 +1,63 @@
+// Finds the networks of a VRF and family by tag, by VLAN number, and by any combination of tenant, site and role.
+import { tagValue } from '../../../lib/index.js'
+import type { Network } from '../../core/entities.js'
+import type { Family } from '../address/family.js'
+import { rootKey } from './network-forest.js'
+import type { NetworkNode } from './network-node.js'
+import { composed, type LabelKey, labelForm, labelKeys } from './tag-forms.js'
+
+/** A tag, and the part before its `=`, are their own terms. No tag begins with `=`, as the other terms do. */
+export const vlanTerm = (vlanId: number): string => `=${vlanId}`
+/** The term of several labels is theirs joined, in the order of `labelKeys`. */
+export const labelTerm = (key: LabelKey, value: string): string => `=${key}=${labelForm(value)}`
+
+export class NetworkIndex {
+  /** A term that only one network has gets no set, as every network may have a tag of its own. */
+  readonly #trees = new Map<number, Map<string, NetworkNode | Set<NetworkNode>>>()
+
+  /** In no fixed order. */
+  with(vrfId: number, family: Family, term: string): ReadonlySet<NetworkNode> {
+    const found = this.#trees.get(rootKey(vrfId, family))?.get(term)
+    return found instanceof Set ? found : new Set(found && [found])
+  }
+
+  put(node: NetworkNode): void {
+    const key = rootKey(node.network.vrfId, node.network.family)
+    const byTerm = this.#trees.get(key) ?? new Map<string, NetworkNode | Set<NetworkNode>>()
+    for (const term of termsOf(node.network)) {
+      const found = byTerm.get(term)
+      if (found instanceof Set) found.add(node)
+      else byTerm.set(term, found === undefined ? node : new Set([found, node]))
+    }
+    if (byTerm.size > 0) this.#trees.set(key, byTerm)
+  }
+
+  delete(node: NetworkNode): void {
+    const key = rootKey(node.network.vrfId, node.network.family)
+    const byTerm = this.#trees.get(key)
+    for (const term of termsOf(node.network)) {
+      const found = byTerm?.get(term)
+      if (found instanceof Set) found.delete(node)
+      if (found instanceof Set ? found.size === 0 : found === node) byTerm?.delete(term)
+    }
+    if (byTerm?.size === 0) this.#trees.delete(key)
+  }
+}
+
+function termsOf({ tags, subnet }: Network): string[] {
+  const terms: string[] = []
+  for (const key of labelKeys) {
+    const value = tagValue(tags, key)
+    const term = value === null ? null : labelTerm(key, value)
+    if (term !== null) terms.push(term, ...terms.map(others => others + term))
+  }
+  for (const tag of tags) terms.push(...tagTerms(tag))
+  if (subnet?.vlanId) terms.push(vlanTerm(subnet.vlanId))
+  return terms
+}
+
+export function tagTerms(tag: string): readonly string[] {
+  const whole = composed(tag)
+  const end = whole.indexOf('=')
+  return end < 0 ? [whole] : [whole, whole.slice(0, end)]
+}

@@ -1,0 +1,87 @@
+// Chooses the network by trying the plain command in each. Part of the slow reference model.
+import {
+  type Command,
+  DEFAULT_VRF_ID,
+  type Network,
+  type NetworkChoice,
+  type Result,
+} from '../../src/ledger/index.js'
+import { statusOf } from '../../src/lib/index.js'
+import { note } from './model-cases.js'
+import type { ModelClaims } from './model-claims.js'
+import { checkMayAllocate } from './model-hosts.js'
+import { Refused, refuse } from './model-refused.js'
+import { isInside, isLive, type ModelSpace } from './model-space.js'
+import { offeredBy } from './slow-choice.js'
+
+type Choosing = Command<'allocation.create' | 'network.create'>
+const NO_ROOM = ['no-space', 'larger-than-network', 'network-exists', 'invalid']
+
+export function chosen(
+  claims: ModelClaims,
+  { among: _, ...command }: Choosing,
+  choice: NetworkChoice,
+  decide: (plain: Command) => Result,
+): Result {
+  const [{ space }, { place, type, holder }] = [claims, command]
+  const decideIn = ({ id }: Network) =>
+    decide({
+      ...command,
+      ...(type === 'network.create' ? { place: { ...place, parentId: id } } : { networkId: id }),
+    } as Command)
+  for (const id of choice.ids) claims.findNetwork(id)
+  const home = holder === undefined ? undefined : homeOf(space, choice, holder)
+  if (home !== undefined) {
+    note('a holder found among several networks')
+    return decideIn(home)
+  }
+  const offered = offeredBy(choice, space.networks, DEFAULT_VRF_ID)
+  const statuses = type === 'network.create' ? ['active', 'container'] : ['active']
+  const open = offered
+    .filter(({ tags }) => statuses.includes(statusOf(tags)))
+    .filter(one => unless(['region-reserved'], () => checkMayAllocate(space, one)) !== null)
+  for (const network of open) {
+    const result = unless(NO_ROOM, () => decideIn(network))
+    if (result === null) continue
+    if (network !== open[0]) note(`${type} passed over a full network`)
+    return result
+  }
+  if (open.length === 0) return refuse({ code: 'no-network-matches', passedOver: offered.length })
+  const wanted =
+    'prefixLength' in place ? `/${place.prefixLength}` : String('count' in place && place.count)
+  return refuse({ code: 'networks-full', networks: open.length, wanted })
+}
+
+/** The offered network that is nearest around an allocation of the holder. */
+function homeOf(
+  space: ModelSpace,
+  { ids, filter }: NetworkChoice,
+  holder: string,
+): Network | undefined {
+  const homes = space.allocations
+    .filter(one => isLive(one) && one.holders?.includes(holder))
+    .flatMap(({ networkId }) => space.network(networkId) ?? [])
+  const depthOf = (network: Network) =>
+    space.networks.filter(outer => isInside(network, outer)).length
+  return offeredBy(
+    { ids, filter: filter && { ...filter, status: null } },
+    space.networks,
+    DEFAULT_VRF_ID,
+  )
+    .flatMap(network =>
+      homes
+        .filter(home => home === network || isInside(home, network))
+        .map(home => ({ network, distance: depthOf(home) - depthOf(network) })),
+    )
+    .sort((a, b) => a.distance - b.distance)[0]?.network
+}
+
+/** @returns null if it is refused with one of the codes */
+function unless<Value>(codes: readonly string[], run: () => Value): Value | null {
+  try {
+    return run()
+  } catch (error) {
+    if (error instanceof Refused && codes.includes(error.refusal.code)) return null
+    throw error
+  }
+}

@@ -1,0 +1,62 @@
+// Lists and filters in place of one network, and the check of the index that serves them.
+import { deepStrictEqual } from 'node:assert'
+import {
+  ANY_NETWORK,
+  CHOICE_VERSION,
+  formatCidr,
+  type Ledger,
+  type Network,
+  type NetworkChoice,
+  type NetworkFilter,
+} from '../../../src/ledger/index.js'
+import { offeredBy } from '../slow-choice.js'
+import type { Draw } from './draw.js'
+
+/** Now and then, for a place that leaves a choice. @param network is often among those offered */
+export function among(
+  draw: Draw,
+  network: Pick<Network, 'id' | 'family' | 'first' | 'prefixLength'>,
+  place: object,
+): { among?: NetworkChoice } {
+  const isOpen = 'count' in place || 'prefixLength' in place
+  if (
+    (draw.reads.cluster()?.commandVersion ?? 1) < CHOICE_VERSION ||
+    !draw.chance(isOpen ? 0.25 : 0.005)
+  )
+    return {}
+  if (draw.chance(0.4)) return { among: { ids: [draw.network().id, network.id], filter: null } }
+  const conditions = {
+    ...{
+      vrf: draw.vrf(),
+      family: network.family,
+      cidr: formatCidr(network),
+      site: 'a',
+      tags: [draw.tag()],
+      status: 'active',
+    },
+    ...draw.oneOf({ parentId: network.id }, { parentCidr: draw.cidr() }),
+  }
+  return { among: { ids: [], filter: { ...ANY_NETWORK, ...draw.some(conditions, 0.15) } } }
+}
+
+/** @throws unless the index finds what a look at every network finds */
+export function checkNetworkIndex(ledger: Ledger): void {
+  const idsOf = (networks: readonly Network[]) => networks.map(({ id }) => id).sort()
+  for (const { id, name: vrf } of ledger.vrfs()) {
+    const all = [...ledger.networksInTreeOrder(id)]
+    const conditions: Partial<NetworkFilter>[] = [
+      ...[{ site: 'a' }, { tags: ['red', 'site'] }, { status: 'deprecated' }],
+      ...all.flatMap(({ subnet }) => (subnet?.vlanId ? { vlanId: subnet.vlanId } : [])),
+      ...all.slice(0, 1).map(({ id: parentId }) => ({ parentId })),
+    ]
+    for (const condition of conditions) {
+      const filter = { ...ANY_NETWORK, vrf, ...condition }
+      const expected = offeredBy({ ids: [], filter }, all, id)
+      deepStrictEqual(
+        idsOf(ledger.plan.networksMatching(filter)),
+        idsOf(expected),
+        `the networks with ${Object.keys(condition)}`,
+      )
+    }
+  }
+}
