@@ -135,7 +135,7 @@ export function allocateAt(
           claimChosenAddresses(context, storedNode(context, node), chosen, facts),
         )
       : claimHeldAddress(context, node, held, facts)
-  if (node.network.tags.length > 0 || context.catalogue.customFieldsById.size > 0)
+  if (context.space.index.withStatus.has(node) || context.catalogue.customFieldsById.size > 0)
     warnOfAllocation(context, node.network, allocation)
   return answer({ type: 'allocation', allocation })
 }

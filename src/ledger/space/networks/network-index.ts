@@ -14,6 +14,8 @@ export const labelTerm = (key: LabelKey, value: string): string => `=${key}=${la
 export class NetworkIndex {
   /** A term that only one network has gets no set, as every network may have a tag of its own. */
   readonly #trees = new Map<number, Map<string, NetworkNode | Set<NetworkNode>>>()
+  /** Those that have a status tag. Every allocation asks. */
+  readonly withStatus = new Set<NetworkNode>()
 
   /** In no fixed order. */
   with(vrfId: number, family: Family, term: string): ReadonlySet<NetworkNode> {
@@ -22,6 +24,7 @@ export class NetworkIndex {
   }
 
   put(node: NetworkNode): void {
+    if (tagValue(node.network.tags, 'status') !== null) this.withStatus.add(node)
     const key = rootKey(node.network.vrfId, node.network.family)
     const byTerm = this.#trees.get(key) ?? new Map<string, NetworkNode | Set<NetworkNode>>()
     for (const term of termsOf(node.network)) {
@@ -33,6 +36,7 @@ export class NetworkIndex {
   }
 
   delete(node: NetworkNode): void {
+    this.withStatus.delete(node)
     const key = rootKey(node.network.vrfId, node.network.family)
     const byTerm = this.#trees.get(key)
     for (const term of termsOf(node.network)) {
