@@ -255,7 +255,17 @@ const LONG_INTEGER = /[:[,]\s*-?\d{16}/
 async function parseLossless(text: string): Promise<unknown> {
   if (!LONG_INTEGER.test(text)) return JSON.parse(text)
   const { parse } = await import('lossless-json')
-  return parse(text, undefined, { parseNumber: exactNumber })
+  return parse(text, withoutExactTexts, { parseNumber: exactNumber })
+}
+
+/** `size_exact` is for parsers that round `size`. Beside a bigint it would only repeat it, and move columns of CSV. */
+function withoutExactTexts(_key: string, value: unknown): unknown {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value
+  const fields = value as { [name: string]: unknown }
+  for (const [name, count] of Object.entries(fields))
+    if (typeof count === 'bigint' && fields[`${name}_exact`] === String(count))
+      delete fields[`${name}_exact`]
+  return fields
 }
 
 function exactNumber(text: string): number | bigint {

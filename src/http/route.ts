@@ -3,6 +3,7 @@ import type { Static, TObject, TProperties, TSchema } from '@sinclair/typebox'
 import type { Permission as LedgerPermission } from '../ledger/index.js'
 import type { UuidKind } from '../lib/index.js'
 import type { Call } from './call.js'
+import type { AnswerHeader, RequestHeader } from './header-table.js'
 import type { QueryParser } from './request/query.js'
 import type { Shown } from './request/sent-back.js'
 
@@ -108,6 +109,10 @@ type RouteMetadata = {
   readonly reader?: Reader
   /** Accepts If-Match. */
   readonly conditional?: boolean
+  /** Request headers that it reads, beside those that follow by rule (operations/header-rules.ts). */
+  readonly takes?: readonly RequestHeader[]
+  /** Likewise, headers that a success may have. */
+  readonly sends?: readonly AnswerHeader[]
   /** Example value of the path's last parameter; also used for longer paths that start with this one. */
   readonly exampleId?: Example<string>
   /** OpenAPI links: operationId → its parameters, as expressions over this route's response. */

@@ -1,11 +1,13 @@
 // Turns the OpenAPI document into TypeScript, with one line for each schema and each path. openapi-typescript writes
 // tens of thousands of lines for the same document, mostly the error answers of each operation.
+
+import { EXACT_SUFFIX, LARGE_COUNT } from '../../src/http/answer/large-counts.js'
 import type { OpenApiDocument, OpenApiOperation } from '../../src/http/operations/openapi.js'
 
 type Schema = {
   readonly $ref?: string
   readonly type?: string | readonly string[]
-  readonly description?: string
+  readonly [LARGE_COUNT]?: true
   readonly const?: unknown
   readonly enum?: readonly unknown[]
   readonly anyOf?: readonly Schema[]
@@ -18,8 +20,15 @@ type Schema = {
 
 /** Left out: NetBox's API, which has clients of its own, and the pages and probes. */
 const TYPED_PATHS = /^\/(api\/|ipam\/|version$)/
-/** How the document describes an integer that the client may return as a bigint. */
-const EXACT_COUNT = 'above 2^53'
+/** Their counts were released as `number`. A wider type would break programs that compute with them. */
+const COUNTS_AS_NUMBERS = [
+  'NetworkInTree',
+  'Pagination',
+  'SearchResult',
+  'Subnet',
+  'SubnetDetail',
+  'SubnetUtilization',
+]
 
 /** @returns the lines of src/client/types/schemas.ts and src/client/types/paths.ts */
 export function generateTypes(document: OpenApiDocument): { schemas: string[]; paths: string[] } {
@@ -36,7 +45,7 @@ export function generateTypes(document: OpenApiDocument): { schemas: string[]; p
   const names = new Set(paths.flatMap(referencesIn))
   const schemas: string[] = []
   for (const name of names) {
-    const type = typeOf(document.components.schemas[name] as Schema)
+    const type = asReleased(name, typeOf(document.components.schemas[name] as Schema))
     for (const reference of referencesIn(type)) names.add(reference)
     schemas.push(`export type ${name} = ${type.replaceAll(/\bApi\./g, '')}`)
   }
@@ -44,6 +53,12 @@ export function generateTypes(document: OpenApiDocument): { schemas: string[]; p
     schemas: schemas.sort(),
     paths: ["import type * as Api from './schemas.js'", 'export type Paths = {', ...paths, '}'],
   }
+}
+
+/** Keeps the released types where the document now says it otherwise. */
+function asReleased(name: string, type: string): string {
+  if (name === 'MemberChange') return `${type} | null`
+  return COUNTS_AS_NUMBERS.includes(name) ? type.replaceAll(' | bigint', '') : type
 }
 
 function referencesIn(type: string): string[] {
@@ -84,12 +99,16 @@ function typeOf(schema: Schema): string {
 function namedType(type: string, schema: Schema): string {
   if (type === 'object') return objectType(schema)
   if (type === 'array') return `ReadonlyArray<${typeOf(schema.items ?? {})}>`
-  if (type !== 'integer') return type
-  return schema.description?.includes(EXACT_COUNT) ? 'number | bigint' : 'number'
+  if (type === 'number' && schema[LARGE_COUNT]) return 'number | bigint'
+  return type === 'integer' ? 'number' : type
 }
 
 function objectType(schema: Schema): string {
-  const fields = Object.entries(schema.properties ?? {}).map(([name, property]) => {
+  const properties = Object.entries(schema.properties ?? {})
+  // The client drops these, as its counts are exact.
+  const texts = properties.flatMap(([name, one]) => (one[LARGE_COUNT] ? name + EXACT_SUFFIX : []))
+  const kept = properties.filter(([name]) => !texts.includes(name))
+  const fields = kept.map(([name, property]) => {
     const key = /^[a-z_]\w*$/i.test(name) ? name : JSON.stringify(name)
     return schema.required?.includes(name)
       ? `readonly ${key}: ${typeOf(property)}`

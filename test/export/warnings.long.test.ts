@@ -8,6 +8,7 @@ import { parse } from 'csv-parse/sync'
 import fc from 'fast-check'
 import t, { type Test } from 'tap'
 import { type Entry, type FormatName, formats, Warnings } from '../../src/export/index.js'
+import { numberFormats } from '../http/openapi-validator.js'
 import { ipam } from '../support/command-line.js'
 import { startImportServer } from '../support/import-server.js'
 import { netboxForms, netboxImportErrors } from './netbox-form.js'
@@ -251,7 +252,7 @@ t.test('the API and the command line give the warnings', async t => {
 
   const { paths } = (await harness.call('GET', '/openapi.json')).json
   const { schema } = paths['/api/v1/export'].get.responses[200].content['application/json']
-  const isValid = new Ajv({ strict: false }).compile(schema)
+  const isValid = new Ajv({ strict: false, formats: numberFormats }).compile(schema)
   for (const format of ['json', 'kea'])
     t.ok(isValid(JSON.parse(await text(`format=${format}`))), `${format} matches its schema`)
 })

@@ -1,6 +1,6 @@
 // Sends the request examples of the OpenAPI document in order; each must succeed. The browser version of this test is
 // test/web/docs.long.test.ts.
-import t from 'tap'
+import t, { type Test } from 'tap'
 import type { OpenApiDocument } from '../../src/http/operations/openapi.js'
 import {
   ADMIN,
@@ -12,11 +12,19 @@ import {
 } from '../support/api-examples.js'
 import { until } from '../system/until.js'
 
-t.test('each example of a request body works on a new system, from top to bottom', async t => {
+for (const [path, examplesMin] of [
+  ['/openapi.json', 70],
+  ['/openapi/v1.json', 50],
+] as const)
+  t.test(`each example of ${path} works on a new system, from top to bottom`, t =>
+    sendExamples(t, path, examplesMin),
+  )
+
+async function sendExamples(t: Test, documentPath: string, examplesMin: number): Promise<void> {
   const { url } = await startOneNodeCluster(t)
   // Starts stubs for the nodes that the examples add, and gives a function that puts their addresses into a body.
   const withTestAddresses = await startMemberStubs(t)
-  const document = (await (await fetch(`${url}/openapi.json`)).json()) as OpenApiDocument
+  const document = (await (await fetch(url + documentPath)).json()) as OpenApiDocument
   const linked = new LinkedParameters()
   let cookie = ''
   const send = async (method: string, path: string, contentType: string, body: string) => {
@@ -28,6 +36,13 @@ t.test('each example of a request body works on a new system, from top to bottom
   }
   const signIn = await send('POST', '/api/v1/session', 'application/json', JSON.stringify(ADMIN))
   t.equal(signIn.status, 200)
+
+  // As the introduction says, users are made in another API.
+  if (!('/api/users' in document.paths)) {
+    const whole = (await (await fetch(`${url}/openapi.json`)).json()) as OpenApiDocument
+    const user = apiExamples(whole).find(({ path }) => path === '/api/users')
+    await send('POST', '/api/users', 'application/json', JSON.stringify(user?.body))
+  }
 
   const examples = apiExamples(document)
   const failed: string[] = []
@@ -51,6 +66,6 @@ t.test('each example of a request body works on a new system, from top to bottom
     else failed.push(`${method} ${path} ${body}: ${response.status} ${text}`)
   }
   t.comment(`${examples.length - failed.length} of ${examples.length} succeed`)
-  t.ok(examples.length > 70)
+  t.ok(examples.length > examplesMin)
   t.same(failed, [])
-})
+}

@@ -249,7 +249,14 @@ export class Harness {
     // Use the path as it was sent, with `.` and `..` segments resolved.
     const sent = url.pathname + url.search
     const mismatch =
-      this.openApiValidator?.findMismatch(method, sent, response.status, type, text) ?? null
+      this.openApiValidator?.findMismatch(method, sent, response.status, type, text) ??
+      this.openApiValidator?.findHeaderMismatch(
+        method,
+        sent,
+        response.status,
+        response.headers.keys(),
+      ) ??
+      null
     if (mismatch !== null) throw new Error(mismatch)
     return { status: response.status, headers: response.headers, text, json: parseJsonOrNull(text) }
   }

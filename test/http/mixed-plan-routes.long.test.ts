@@ -1,10 +1,18 @@
 // Reads every route on a plan that has everything. The harness checks each answer against the OpenAPI document.
 import t from 'tap'
+import { singleDocuments } from '../../src/http/operations/documents.js'
 import { startMixedPlan } from './mixed-plan.js'
 import { routes } from './recorded-answers-world.js'
 
 /** A stream never ends, and the documents have such CIDRs as examples. */
-const notRead = ['/api/v1/watch', '/api/v1/backup', '/openapi.json', '/redoc', '/api/schema/']
+const notRead = [
+  '/api/v1/watch',
+  '/api/v1/backup',
+  '/openapi.json',
+  '/redoc',
+  '/api/schema/',
+  ...singleDocuments.map(({ url }) => url),
+]
 const HIDDEN_CIDR = /(?:0\.0\.0\.0|::)\\?\/0\b/
 /** The sizes of the hidden networks, which are in any total that counts them. */
 const HIDDEN_SIZE = /\b42949\d{5}\b|\b3402823669\d+|3\.4028\d+e\+38/

@@ -6,6 +6,7 @@ import { goDuration, timestamp } from '../../src/http/answer/timestamps.js'
 import { isLoopback } from '../../src/http/index.js'
 import type { Json, OpenApiDocument } from '../../src/http/operations/openapi.js'
 import { harnessStarter } from './harness.js'
+import { numberFormats } from './openapi-validator.js'
 
 const start = harnessStarter()
 
@@ -119,7 +120,7 @@ t.test(
     t.match(document.openapi, /^3\.1\./)
     t.match(document.info, { title: 'IPAM', version: '1.0.0' })
     const ids = new Set<string>()
-    const ajv = new Ajv2020({ strict: false })
+    const ajv = new Ajv2020({ strict: false, formats: numberFormats })
     ajv.addSchema({ ...document, $id: 'api' })
     for (const [path, operations] of Object.entries(document.paths))
       for (const [method, operation] of Object.entries(operations)) {
@@ -151,8 +152,8 @@ t.test(
     const references = JSON.stringify(document).match(/"\$ref":"[^"]+"/g) ?? []
     t.ok(references.length > 50)
     for (const reference of new Set(references)) {
-      const name = /#\/components\/schemas\/(\w+)"/.exec(reference)?.[1] ?? ''
-      t.ok(name in document.components.schemas, reference)
+      const [, kind, name = ''] = /#\/components\/(\w+)\/([\w-]+)"/.exec(reference) ?? []
+      t.ok(name in document.components[kind as keyof OpenApiDocument['components']], reference)
     }
     for (const [name, schema] of Object.entries(document.components.schemas)) {
       t.ok(ajv.compile({ $ref: `api#/components/schemas/${name}` }), name)

@@ -182,7 +182,7 @@ async function askDeletes(world: World, madeIds: Ids): Promise<void> {
   const ids: Ids = {
     ...madeIds,
     '/ipam/shares': String(madeIds.share),
-    '/api/v1/reservations': 'reservation-1',
+    '/api/v1/reservations': 'reservation-2',
     '/api/v1/zones/:name/records': 'record-1',
     // Not a member: without Raft, a member would never leave.
     '/api/v1/cluster/nodes': 9,

@@ -16,6 +16,7 @@ import { officeSurface } from '../../src/http/surfaces/office/surface.js'
 import { poolsSurface } from '../../src/http/surfaces/pools/surface.js'
 import type { Admission } from '../../src/service/index.js'
 import { type IpamHarness, startIpam } from './ipam.js'
+import { OpenApiValidator } from './openapi-validator.js'
 
 /** @param username null sends no token */
 export type Caller = { readonly username: string | null; readonly auth: HttpOptions['auth'] }
@@ -112,7 +113,7 @@ export class World {
 
   /** Sends a request without noting the answer. A body that is a string is sent as CSV. */
   async send(username: string | null, line: string, body?: unknown): Promise<Reply> {
-    const [method, path] = line.split(' ')
+    const [method = '', path = ''] = line.split(' ')
     // Seeded anew, so that one more draw in one route does not change the answers of the others.
     chance = { seed: `${line} ${JSON.stringify(body)} ${username === 'other'}`, draws: 0 }
     const content = typeof body === 'string' ? body : (JSON.stringify(body) ?? '')
@@ -124,10 +125,20 @@ export class World {
       ...(body === undefined ? {} : { 'content-type': type }),
       ...(username === null ? {} : { authorization: `Bearer ${this.ipam.tokens[username]}` }),
     }
-    const { port } = this.ipam.office.harness
+    const { port, url, openApiValidator } = this.ipam.office.harness
     const sent = request({ host: '127.0.0.1', port, method, path, headers, agent: this.#agent })
     const [response] = await once(sent.end(content), 'response')
-    return readReply(response)
+    const reply = await readReply(response)
+    for (const validator of [openApiValidator, await OpenApiValidator.at(`${url}/api/schema/`)]) {
+      const mismatch = validator?.findHeaderMismatch(
+        method,
+        path,
+        reply.status,
+        Object.keys(reply.headers),
+      )
+      if (mismatch) throw new Error(mismatch)
+    }
+    return reply
   }
 }
 

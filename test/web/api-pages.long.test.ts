@@ -32,7 +32,7 @@ t.test('every example of the API page works unmodified', { skip: noBrowser }, as
   const document = (await (
     await request.get(`${daemon.url}/openapi.json`)
   ).json()) as OpenApiDocument
-  await page.goto(`${daemon.url}/docs`)
+  await page.goto(`${daemon.url}/docs?api=all`)
 
   const examples = apiExamples(document)
   const failed: string[] = []
@@ -60,6 +60,24 @@ t.test('every example of the API page works unmodified', { skip: noBrowser }, as
   t.comment(`${executed - failed.length} of ${executed} succeed, of ${examples.length}`)
   t.ok(executed >= EXECUTED_MIN)
   t.same(failed, [])
+})
+
+t.test('the page opens on /api/v1, and links to the other APIs', { skip: noBrowser }, async t => {
+  const daemon = await startOneNodeCluster(t)
+  const page = await (await BrowserFixture.attachTo(t, daemon)).open(t)
+  page.setDefaultTimeout(TIMEOUT_MS)
+  const group = (name: string): Locator => page.locator(`.opblock-tag[data-tag="${name}"]`)
+  await page.goto(`${daemon.url}/docs`)
+  await group('History').waitFor()
+  for (const [label, name] of [
+    ['/api:', 'Subnets'],
+    ['/ipam:', 'Regions'],
+    ['NetBox', 'Prefixes'],
+  ] as const) {
+    t.equal(await group(name).count(), 0, name)
+    await page.getByRole('navigation', { name: 'APIs' }).getByText(label).click()
+    await group(name).waitFor()
+  }
 })
 
 /** Executes one example. @returns the response's status and body, as the page shows them */

@@ -1,6 +1,7 @@
 // CORS: which other origins may call this server from a browser. Cookies are never allowed; a cross-origin page sends a
 // token like any other client.
 import type { Call } from '../call.js'
+import { answerHeaders } from '../header-table.js'
 
 const ANY = '*'
 const PREFLIGHT_SECONDS = '3600'
@@ -20,25 +21,7 @@ const ALLOWED_HEADERS = [
   'Cache-Control',
   'X-Requested-With',
 ].join(', ')
-const EXPOSED_HEADERS = [
-  'Allow',
-  'Content-Disposition',
-  'ETag',
-  'IPAM-Leader',
-  'IPAM-Node',
-  'IPAM-Revision',
-  'IPAM-Reason',
-  'Link',
-  'Location',
-  'Retry-After',
-  'WWW-Authenticate',
-  'X-RateLimit-Limit',
-  'X-RateLimit-Remaining',
-  'X-RateLimit-Reset',
-  'X-Request-Id',
-  'X-Total-Count',
-  'X-Total-Is-Minimum',
-].join(', ')
+const EXPOSED_HEADERS = ['Allow', ...Object.keys(answerHeaders)].join(', ')
 
 /** @returns null if no cross-origin requests are allowed */
 export function corsOf(origins: readonly string[]): Cors | null {

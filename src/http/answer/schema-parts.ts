@@ -129,7 +129,3 @@ export const enumSchemaOf = <Name extends string>(
   list: NameCodes<Name>,
   notes: { readonly description?: string } = {},
 ) => Type.Unsafe<Name>(Type.String({ enum: [...list.names], ...notes }))
-
-/** The client's generated types allow a bigint where a description says this. */
-export const EXACT_COUNT = 'Exact, even above 2^53.'
-export const exactCount = Type.Integer({ description: EXACT_COUNT })

@@ -2,6 +2,7 @@
 import { type TObject, type TSchema, Type } from '@sinclair/typebox'
 import { lazy } from '../../lib/index.js'
 import { jsonWriter } from './json-writer.js'
+import { addExactTexts, largeCountNames, withExactSchemas } from './large-counts.js'
 import {
   noExtraFields,
   timestampOptions as timePattern,
@@ -11,6 +12,8 @@ import { timestamp, timestampOrNull } from './timestamps.js'
 
 /** @param context extra data the value depends on @returns undefined to omit the field */
 type FieldGetter<Source, Context> = (source: Source, context: Context) => unknown
+
+type Renderer<Source, Context> = (source: Source, context: Context) => { [name: string]: unknown }
 
 export type ViewFields<Source, Context = undefined> = {
   readonly [name: string]: readonly [schema: TSchema, value: FieldGetter<Source, Context>]
@@ -37,13 +40,20 @@ export function view<Source, Context = undefined>(
   fields: ViewFields<Source, Context>,
   notes: { readonly description?: string; readonly nullable?: true; readonly readOnly?: true } = {},
 ): View<Source, Context> {
-  const fieldEntries = Object.entries(fields)
-  const schema = Type.Object(
-    Object.fromEntries(fieldEntries.map(([name, [schema]]) => [name, schema])),
-    { ...(title === null ? {} : { title }), ...notes, ...noExtraFields },
+  const properties = Object.fromEntries(
+    Object.entries(fields).map(([name, [schema]]) => [name, schema]),
   )
+  const schema = Type.Object(withExactSchemas(properties), {
+    ...(title === null ? {} : { title }),
+    ...notes,
+    ...noExtraFields,
+  })
   const renderer = lazy(() => compileRenderer(fields))
-  const render: FieldGetter<Source, Context> = (source, context) => renderer()(source, context)
+  const counts = largeCountNames(properties)
+  const render: Renderer<Source, Context> =
+    counts.length === 0
+      ? (source, context) => renderer()(source, context)
+      : (source, context) => addExactTexts(renderer()(source, context), counts)
   const toObject = render as View<Source, Context>['toObject']
   const stringify = jsonWriter(schema)
   return { schema, toObject, toJson: (...args) => stringify(toObject(...args)) }
@@ -52,7 +62,7 @@ export function view<Source, Context = undefined>(
 /** Generates a function that returns an object literal. Looping over the fields would take 25% longer per list item. */
 function compileRenderer<Source, Context>(
   fields: ViewFields<Source, Context>,
-): FieldGetter<Source, Context> {
+): Renderer<Source, Context> {
   const getters = Object.values(fields).map(([, value]) => value)
   const lines = Object.keys(fields).map(
     (name, index) => `${JSON.stringify(name)}: value${index}(source, context)`,

@@ -101,7 +101,7 @@ export function replay(call: Call, stored: Outcome): CommandResult {
 /** If-Match may list several revisions. After a mismatch, returns the current revision if it is one of them. */
 function alternativeRevision(call: Call, outcome: Outcome): number | null {
   if (outcome.ok || outcome.refusal.code !== 'revision-mismatch') return null
-  if (call.header('if-match') === undefined) return null
+  if (call.request.headers['if-match'] === undefined) return null
   const { actual } = outcome.refusal
   return revisionsOf(ifMatchTags(call) ?? []).includes(actual) ? actual : null
 }

@@ -4,7 +4,7 @@ import { invalidValueError } from '../answer/api-error.js'
 import type { Call } from '../call.js'
 import { dateOrTimeSchema, parsePeriodStartMs } from '../request/dates.js'
 import type { Answer } from '../route.js'
-import { nextUrl } from './lists.js'
+import { nextPageHeaders } from './lists.js'
 
 type ExpiryCursor = { readonly expiresMs: number; readonly id: number }
 type Expiring = { readonly id: number; readonly expiresMs: number | null }
@@ -49,9 +49,8 @@ export function answerByExpiry<Item extends Expiring>(
   const items = readPage(untilMs, cursor === undefined ? null : parseCursor(cursor), limit + 1)
   const pageItems = items.slice(0, limit)
   const last = pageItems.at(-1)
-  const next =
-    items.length > limit && last !== undefined ? nextUrl(call, cursorOf(last), limit) : null
-  const headers = next === null ? [] : ['Link', `<${next}>; rel="next"`]
+  const headers =
+    items.length > limit && last !== undefined ? nextPageHeaders(call, cursorOf(last), limit) : []
   return { status: 200, body: `[${pageItems.map(render).join(',')}]`, headers }
 }
 

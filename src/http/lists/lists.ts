@@ -145,7 +145,7 @@ function pageAnswer<T>(
   const last = pageItems.at(-1)
   const headers = [...extraHeaders]
   if (items.length > limit && last !== undefined)
-    headers.push('Link', `<${nextUrl(call, writeCursor(source.idOf(last)), limit)}>; rel="next"`)
+    headers.push(...nextPageHeaders(call, writeCursor(source.idOf(last)), limit))
   return { status: 200, body: wrap(commaSeparatedJson(pageItems, source)), headers }
 }
 
@@ -167,11 +167,12 @@ export function pathAndParameters({ request }: Call): [string, URLSearchParams] 
   return [path, new URLSearchParams(query.join('?'))]
 }
 
-export function nextUrl(call: Call, cursor: string, limit: number): string {
+/** The next page as a URL, and as the bare cursor that a generated client passes on. */
+export function nextPageHeaders(call: Call, cursor: string, limit: number): string[] {
   const [path, parameters] = pathAndParameters(call)
   parameters.set('limit', String(limit))
   parameters.set('cursor', cursor)
-  return `${path}?${parameters}`
+  return ['Link', `<${path}?${parameters}>; rel="next"`, 'IPAM-Next-Cursor', cursor]
 }
 
 /** The items as comma-separated JSON, without the brackets. */

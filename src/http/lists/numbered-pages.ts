@@ -1,5 +1,6 @@
 // Pagination in /api: pages are numbered from 1, and responses include row and page totals.
 import { Type } from '@sinclair/typebox'
+import { addExactTexts, largeCount, withExactSchemas } from '../answer/large-counts.js'
 import { noExtraFields } from '../answer/schema-parts.js'
 import type { Call } from '../call.js'
 import { type PagedList, pageCountOf } from './stable-pagination.js'
@@ -25,12 +26,12 @@ export type PageRequest = { readonly page?: number; readonly size?: number }
 /** Pagination fields of a list response. */
 export const pageFields = {
   pagination: Type.Object(
-    {
+    withExactSchemas({
       page: Type.Integer(),
       size: Type.Integer(),
-      total: Type.Integer(),
-      pages: Type.Integer(),
-    },
+      total: largeCount(),
+      pages: largeCount(),
+    }),
     { title: 'Pagination', ...noExtraFields },
   ),
   total_is_minimum: Type.Optional(
@@ -55,7 +56,7 @@ export async function readPage<Row>(
   const pages = pageCountOf((BigInt(total) + BigInt(size) - 1n) / BigInt(size), page, hasMore)
   return {
     rows,
-    pagination: { page, size, total, pages },
+    pagination: addExactTexts({ page, size, total, pages }),
     ...(totalIsExact ? {} : { total_is_minimum: true }),
   }
 }

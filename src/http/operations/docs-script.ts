@@ -1,8 +1,33 @@
 // The script that starts Swagger UI. It follows OpenAPI links, so a value from a response (such as a new id) is
 // prefilled in the endpoints that need it next.
+import { documentChoices } from './documents.js'
 
-/** @param documentUrl URL of the OpenAPI document */
-export const docsScript = (documentUrl: string) => `'use strict'
+function choiceLines(publicPath: string): string {
+  const quoted = JSON.stringify
+  return documentChoices
+    .map(
+      ({ name, label, url }) =>
+        `  { name: ${quoted(name)}, label: ${quoted(label)}, url: ${quoted(publicPath + url)} },`,
+    )
+    .join('\n')
+}
+
+/** @param publicPath the prefix under which a proxy serves this node */
+export const docsScript = (publicPath: string): string => `'use strict'
+
+const choices = [
+${choiceLines(publicPath)}
+]
+const asked = new URLSearchParams(location.search).get('api')
+const chosen = choices.find(({ name }) => name === asked) ?? choices[0]
+
+for (const choice of choices) {
+  const link = document.createElement('a')
+  link.href = '?api=' + choice.name
+  link.textContent = choice.label
+  if (choice === chosen) link.setAttribute('aria-current', 'page')
+  document.getElementById('apis').append(link)
+}
 
 const followLinks = {
   statePlugins: {
@@ -31,7 +56,7 @@ function placeOf(paths, id) {
 }
 
 SwaggerUIBundle({
-  url: ${JSON.stringify(documentUrl)},
+  url: chosen.url,
   dom_id: '#swagger-ui',
   deepLinking: true,
   docExpansion: 'none',

@@ -1,4 +1,4 @@
-// /openapi.json, /docs (Swagger UI) and /redoc (a plain reference page); they load nothing from other servers.
+// The OpenAPI documents, /docs (Swagger UI) and /redoc (a plain reference page); they load nothing from other servers.
 import { readFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
@@ -11,7 +11,8 @@ import { uuidOf } from '../request/uuids.js'
 import { defineRoute, type Route } from '../route.js'
 import type { Surface } from '../surface.js'
 import { docsScript } from './docs-script.js'
-import { apiIntroduction, groups } from './groups.js'
+import { type ApiDocument, singleDocuments, surfacesOf, wholeDocument } from './documents.js'
+import { groups } from './groups.js'
 import { type OpenApiDocument, openApiDocument } from './openapi.js'
 import { referencePage } from './reference-page.js'
 
@@ -38,8 +39,15 @@ const swaggerPage = `<!doctype html>
 <title>IPAM API</title>
 <link rel="stylesheet" href="/docs/swagger-ui.css">
 <link rel="icon" type="image/png" href="/docs/favicon-32x32.png">
+<style>
+body { margin: 0 }
+#apis { display: flex; flex-wrap: wrap; gap: 0 24px; box-sizing: border-box; max-width: 1460px; margin: auto; padding: 8px 20px 0; font: 15px sans-serif }
+#apis a { padding: 10px 0; color: #1a5fb4 }
+#apis a[aria-current] { border-bottom: 3px solid; color: #3b4151; font-weight: bold; text-decoration: none }
+</style>
 </head>
 <body>
+<nav id="apis" aria-label="APIs"></nav>
 <div id="swagger-ui"></div>
 <script src="/docs/swagger-ui-bundle.js"></script>
 <script src="/docs/initializer.js"></script>
@@ -52,11 +60,16 @@ export function documentationRoutes(
   version: string,
   options: Pick<HttpOptions, 'auth' | 'publicUrl'>,
 ): Route[] {
-  let cached: OpenApiDocument | null = null
-  const documentFor = (call: Call) => {
-    const info = { title: 'IPAM', version, description: apiIntroduction, groups }
-    cached ??= openApiDocument(surfaces, info, options, (kind, id) => uuidOf(call, kind, id))
-    return cached
+  const built = new Map<ApiDocument, OpenApiDocument>()
+  const documentFor = (call: Call, api = wholeDocument): OpenApiDocument => {
+    const info = { title: 'IPAM', version, description: api.description, groups }
+    const document =
+      built.get(api) ??
+      openApiDocument(surfacesOf(api, surfaces), info, options, (kind, id) =>
+        uuidOf(call, kind, id),
+      )
+    built.set(api, document)
+    return document
   }
   return [
     documentRoute(
@@ -65,6 +78,15 @@ export function documentationRoutes(
       'The OpenAPI 3.1 document',
       'application/json',
       call => JSON.stringify(documentFor(call)),
+    ),
+    ...singleDocuments.map(api =>
+      documentRoute(
+        api.url,
+        `openApi_${api.name}`,
+        `The document of ${api.basePath} alone`,
+        'application/json',
+        call => JSON.stringify(documentFor(call, api)),
+      ),
     ),
     documentRoute('/docs', 'docs', 'Swagger UI', HTML, () => swaggerPage),
     documentRoute('/redoc', 'redoc', 'Reference on one page', HTML, call =>
@@ -108,8 +130,7 @@ const assetRoute = defineRoute({
   handle: async call => {
     const file = call.param('file')
     const type = Object.hasOwn(assets, file) ? assets[file] : undefined
-    if (file === 'initializer.js')
-      sendPage(call, docsScript(`${call.app.publicPath}/openapi.json`), SCRIPT)
+    if (file === 'initializer.js') sendPage(call, docsScript(call.app.publicPath), SCRIPT)
     else if (type === undefined)
       throw new ApiError(404, 'no-such-path', `There is no file ${file.slice(0, 100)} in /docs.`)
     else sendPage(call, await readFile(join(swaggerFolder, file)), type)

@@ -1,19 +1,27 @@
-// The documentation's endpoint groups in reading order, and an introduction to the server's APIs ("surfaces").
+// The documentation's endpoint groups in reading order.
+
+import type { Route } from '../route.js'
 import type { OpenApiTag, Surface } from '../surface.js'
 
 export const groups: readonly string[] = [
   'Networks',
   'Allocations',
+  'Reservations',
+  'Search',
   'Holders',
   'Ranges',
   'VRFs',
+  'VLANs',
   'DNS',
   'DHCP',
   'Transactions',
+  'History',
   'Imports',
   'Exports',
   'Watch',
-  'Webhooks for changes',
+  'Webhooks',
+  'Alerts',
+  'Custom field definitions',
   'IP pools',
   'Number pools',
   'RT/RD pools',
@@ -26,23 +34,25 @@ export const groups: readonly string[] = [
   'Countries',
   'Regions',
   'Hosts',
-  'Reservations',
-  'Search',
+  'Region and host reservations',
+  'Region and host search',
   'Statistics',
   'Bulk operations',
   'Shares',
   'Preferences',
   'Notification rules',
   'Notifications',
-  'Webhooks',
+  'Region and host webhooks',
   'Quotas',
   // Late, as its examples use up ids that those above count on.
   'Discovery',
   'System configuration',
   'System',
+  'Backup',
   'Cluster',
   'Users',
-  'Access',
+  'Teams and grants',
+  'Tokens',
   'Permanent tokens',
   'Sign-in',
   'Operations',
@@ -50,22 +60,14 @@ export const groups: readonly string[] = [
   'Health',
 ]
 
-export const apiIntroduction = `Hands out IP addresses and prefixes, replicated by Raft.
-
-For new programs choose \`/api/v1\`: networks, addresses, pools, and the cluster itself.
-
-\`/api\` has office networks, reports, users and settings; its messages are English or Chinese.
-
-\`/ipam\` has countries, regions 10.X.Y.0/24 and their hosts.
-
-All three show the same data. Sign in to the console (\`/ui/\`) first; then the examples work from top to bottom on a new system.
-
-Every answer carries IPAM-Revision (the log index at which it was decided), IPAM-Node and IPAM-Leader.`
-
 const BASE_PATH = /^\/(?:api\/v1|api|ipam)(?=\/)/
 
+export function basePathOf({ paths: [path] }: Route): string | undefined {
+  return BASE_PATH.exec(path)?.[0]
+}
+
 /**
- * Describes each group by its base path, plus the description that its API gives it.
+ * Describes each group that has routes by its base path, if there are several, plus the description that its API gives it.
  * @param order group names in reading order; any other groups follow in the order of their routes
  */
 export function describeGroups(
@@ -75,8 +77,11 @@ export function describeGroups(
   const notes = surfaces.flatMap(surface => surface.tags)
   const routes = surfaces.flatMap(surface => surface.routes)
   const tags = routes.map(({ tag }) => tag)
-  return [...new Set([...order, ...tags])].map(name => {
-    const [prefix] = BASE_PATH.exec(routes.find(({ tag }) => tag === name)?.paths[0] ?? '') ?? []
+  const hasSeveralApis = new Set(routes.map(basePathOf)).size > 1
+  return [...new Set([...order, ...tags])].flatMap(name => {
+    const first = routes.find(({ tag }) => tag === name)
+    if (first === undefined) return []
+    const prefix = hasSeveralApis ? basePathOf(first) : undefined
     const text = notes.find(note => note.name === name)?.description
     const basePath = prefix === undefined ? [] : [`\`${prefix}\``]
     return { name, description: [...basePath, ...(text === undefined ? [] : [text])].join('. ') }

@@ -1,15 +1,21 @@
 // The OpenAPI 3.1 document, built from the same route tables and schemas that requests are validated against.
-import type { TSchema } from '@sinclair/typebox'
 import { publicPathOf } from '../answer/public-path.js'
 import { querySchemaOf } from '../endpoint.js'
+import { type AnswerHeader, answerHeaders, type Header, requestHeaders } from '../header-table.js'
 import type { HttpOptions } from '../options.js'
-import { ERROR_CLAUSE, FILTERS_KEYWORD } from '../request/validation.js'
 import type { AnswerNote, Example, MakeUuid, Route } from '../route.js'
 import type { OpenApiTag, Surface } from '../surface.js'
 import { warningsSchema } from '../warnings/warnings.js'
 import { describeGroups } from './groups.js'
+import {
+  answerHeadersOf,
+  errorHeadersOf,
+  requestHeadersOf,
+  supportsIfNoneMatch,
+} from './header-rules.js'
+import { type Json, type Schemas, schemaOrReference } from './published-schema.js'
 
-export type Json = { [key: string]: unknown }
+export type { Json }
 
 export type OpenApiParameter = {
   name: string
@@ -21,7 +27,10 @@ export type OpenApiParameter = {
 }
 
 export type OpenApiResponse = {
+  /** An error is described once for each API; see `resolveResponse`. */
+  $ref?: string
   description: string
+  headers?: { [name: string]: Json }
   content?: { [type: string]: Json }
   links?: { [name: string]: { operationId: string; parameters: { [name: string]: string } } }
 }
@@ -46,7 +55,12 @@ export type OpenApiDocument = {
   servers: { url: string }[]
   tags: OpenApiTag[]
   paths: { [path: string]: { [method: string]: OpenApiOperation } }
-  components: { schemas: { [name: string]: Json }; securitySchemes: { [name: string]: Json } }
+  components: {
+    schemas: Schemas
+    headers: { [name: string]: Header }
+    responses: { [name: string]: OpenApiResponse }
+    securitySchemes: { [name: string]: Json }
+  }
 }
 
 const bearer = {
@@ -84,9 +98,8 @@ export function openApiDocument(
     servers: [{ url: publicPathOf(publicUrl) || '/' }],
     tags: describeGroups(surfaces, groups),
     paths: {},
-    components: { schemas: {}, securitySchemes: { bearer } },
+    components: { schemas: {}, headers: {}, responses: {}, securitySchemes: { bearer } },
   }
-  const schemas = document.components.schemas
   const examples = new Examples(surfaces, uuid)
   const allRoutes = surfaces.flatMap(surface => surface.routes.map(route => ({ surface, route })))
   // Shorter paths first: collections, then their items, then actions on an item.
@@ -95,7 +108,7 @@ export function openApiDocument(
     const path = route.paths[0].replace(/:(\w+)/g, '{$1}')
     const operations = document.paths[path] ?? {}
     operations[route.method.toLowerCase()] = {
-      ...operationOf(route, surface, schemas, examples),
+      ...operationOf(route, surface, document.components, examples),
       security: securityOf(route, surface, auth),
     }
     document.paths[path] = operations
@@ -103,7 +116,7 @@ export function openApiDocument(
   return document
 }
 
-type Schemas = { [name: string]: Json }
+type Components = OpenApiDocument['components']
 
 function depthOf({ paths: [path] }: Route): number {
   return path.split('/').length
@@ -144,9 +157,10 @@ function securityOf(route: Route, surface: Surface, auth: HttpOptions['auth']) {
 function operationOf(
   route: Route,
   surface: Surface,
-  schemas: Schemas,
+  components: Components,
   examples: Examples,
 ): Omit<OpenApiOperation, 'security'> {
+  const { schemas } = components
   const responses: { [status: string]: OpenApiResponse } = {}
   for (const [status, note] of Object.entries(route.answers))
     responses[status] = {
@@ -154,23 +168,47 @@ function operationOf(
       ...(status.startsWith('2') ? linksOf(route) : {}),
     }
   if (surface.givesWarnings && route.method !== 'GET') addWarnings(responses, schemas)
-  const error = {
-    description: 'An error.',
-    content: { 'application/json': { schema: schemaOrReference(surface.errorSchema, schemas) } },
-  }
-  for (const status of errorStatuses(route, surface)) responses[status] ??= error
   if (supportsIfNoneMatch(route))
     responses['304'] = { description: 'Unchanged since the ETag in If-None-Match.' }
+  for (const [status, response] of Object.entries(responses))
+    response.headers = headerReferences(answerHeadersOf(route, surface, Number(status)), components)
+  const error = errorReference(surface, components)
+  for (const status of errorStatuses(route, surface)) responses[status] ??= error
   return {
     operationId: route.id,
     tags: [route.tag],
     summary: route.summary,
     ...(route.description === undefined ? {} : { description: route.description }),
     ...(route.scoped ? { 'x-scoped': true } : {}),
-    parameters: parametersOf(route, schemas, examples),
+    parameters: parametersOf(route, surface, schemas, examples),
     ...requestBodyOf(route, schemas, examples),
     responses,
   }
+}
+
+function headerReferences(names: readonly AnswerHeader[], { headers }: Components): Schemas {
+  for (const name of names) headers[name] = answerHeaders[name]
+  return Object.fromEntries(names.map(name => [name, { $ref: `#/components/headers/${name}` }]))
+}
+
+function errorReference(surface: Surface, components: Components): OpenApiResponse {
+  const name = `${surface.name}Failure`
+  const description = 'An error.'
+  const schema = schemaOrReference(surface.errorSchema, components.schemas)
+  components.responses[name] ??= {
+    description,
+    headers: headerReferences(errorHeadersOf(surface), components),
+    content: { 'application/json': { schema } },
+  }
+  return { $ref: `#/components/responses/${name}`, description }
+}
+
+/** The response itself, or the one that it refers to. */
+export function resolveResponse(
+  { components }: OpenApiDocument,
+  response: OpenApiResponse,
+): OpenApiResponse {
+  return components.responses[response.$ref?.split('/').at(-1) ?? ''] ?? response
 }
 
 /** Any write may warn, so no view declares the field itself. */
@@ -220,13 +258,6 @@ function responseOf(note: AnswerNote, schemas: Schemas): OpenApiResponse {
   return Object.keys(content).length === 0 ? { description } : { description, content }
 }
 
-/** True for a GET of a single entity with an ETag. */
-function supportsIfNoneMatch(route: Route): boolean {
-  if (route.method !== 'GET' || route.reads !== true) return false
-  // A route can override the default with `tagged` (as in ETag).
-  return route.tagged ?? route.paths[0].endsWith('/:id')
-}
-
 function errorStatuses(route: Route, { statusOverrides, limits }: Surface): number[] {
   // The redirects of a sign-in can be refused; probes and documentation cannot.
   if (route.permission === 'open' && route.body === null)
@@ -239,7 +270,12 @@ function errorStatuses(route: Route, { statusOverrides, limits }: Surface): numb
   return [400, invalid, 401, 403, 404, ...writeStatuses, ...conditional, ...limited, 500, 503]
 }
 
-function parametersOf(route: Route, schemas: Schemas, examples: Examples): OpenApiParameter[] {
+function parametersOf(
+  route: Route,
+  surface: Surface,
+  schemas: Schemas,
+  examples: Examples,
+): OpenApiParameter[] {
   const parameters: OpenApiParameter[] = []
   const [path] = route.paths
   for (const { 0: text, 1: name = '', index } of path.matchAll(/:(\w+)/g)) {
@@ -251,63 +287,7 @@ function parametersOf(route: Route, schemas: Schemas, examples: Examples): OpenA
     const required = (query?.required as string[] | undefined)?.includes(name) ?? false
     parameters.push({ name, in: 'query', required, schema: schemaOrReference(schema, schemas) })
   }
-  const header = (name: string, description: string, schema: Json = { type: 'string' }) =>
-    parameters.push({ name, in: 'header', required: false, description, schema })
-  if (route.permission === 'open') return parameters
-  header('Request-Timeout', 'Seconds to wait for an outcome; default 10.', {
-    type: 'number',
-    minimum: 0.1,
-    maximum: 300,
-  })
-  if (route.method !== 'GET')
-    header('Idempotency-Key', 'Makes a retry safe: the same key gets the same answer.', {
-      type: 'string',
-      minLength: 1,
-      maxLength: 255,
-    })
-  if (route.conditional) header('If-Match', 'Only if the entity still has this ETag.')
-  if (supportsIfNoneMatch(route))
-    header('If-None-Match', 'Only if the entity no longer has this ETag.')
+  for (const name of requestHeadersOf(route, surface))
+    parameters.push({ name, in: 'header', required: false, ...requestHeaders[name] })
   return parameters
-}
-
-/** A schema as JSON Schema 2020-12: `nullable` becomes a type, titled schemas become components. */
-function schemaOrReference(schema: TSchema, schemas: Schemas): Json {
-  const title = schema.title
-  if (title === undefined) return toJsonSchema(schema, schemas)
-  if (!(title in schemas)) {
-    // The placeholder stops the recursion if the schema refers to itself.
-    schemas[title] = {}
-    schemas[title] = toJsonSchema(schema, schemas)
-  }
-  return { $ref: `#/components/schemas/${title}` }
-}
-
-function toJsonSchema(schema: TSchema, schemas: Schemas): Json {
-  const json: Json = {}
-  for (const [key, value] of Object.entries(schema)) {
-    // These keywords are not standard JSON Schema.
-    if (key === 'nullable' || key === ERROR_CLAUSE || key === FILTERS_KEYWORD) continue
-    if (key === 'properties')
-      json[key] = Object.fromEntries(
-        Object.entries(value as { [name: string]: TSchema }).map(([name, property]) => [
-          name,
-          schemaOrReference(property, schemas),
-        ]),
-      )
-    else if (
-      key === 'items' ||
-      key === 'propertyNames' ||
-      (key === 'additionalProperties' && typeof value === 'object')
-    )
-      json[key] = schemaOrReference(value as TSchema, schemas)
-    else if (key === 'anyOf')
-      json[key] = (value as TSchema[]).map(choice => schemaOrReference(choice, schemas))
-    else json[key] = value
-  }
-  if (schema.nullable === true) {
-    json.type = [schema.type, 'null']
-    if (Array.isArray(json.enum)) json.enum = [...json.enum, null]
-  }
-  return json
 }

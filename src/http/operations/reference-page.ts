@@ -1,6 +1,12 @@
 // The OpenAPI document as one HTML page, without a script: for reading, searching and printing.
 import { escapeHtml } from '../answer/html.js'
-import type { Json, OpenApiDocument, OpenApiOperation, OpenApiParameter } from './openapi.js'
+import {
+  type Json,
+  type OpenApiDocument,
+  type OpenApiOperation,
+  type OpenApiParameter,
+  resolveResponse,
+} from './openapi.js'
 
 const style = `
 body { font: 16px/1.5 system-ui, sans-serif; margin: 0 auto; max-width: 60rem; padding: 1rem; color: #222 }
@@ -36,7 +42,7 @@ export function referencePage(document: OpenApiDocument): string {
 ${String(document.info.description).split('\n\n').map(paragraph).join('')}
 <p>Machine-readable: <a href="/openapi.json">openapi.json</a>. To try it out: <a href="/docs">docs</a>.</p>
 <nav>${groups.map(({ tag, operations: groupOperations }) => `<h3>${escapeHtml(tag)}</h3><ul>${groupOperations.map(contentsLine).join('')}</ul>`).join('')}</nav>
-${groups.map(({ tag, note, operations: groupOperations }) => `<h2>${escapeHtml(tag)}</h2>${note === '' ? '' : `<pre>${escapeHtml(note)}</pre>`}${groupOperations.map(operationSection).join('')}`).join('\n')}
+${groups.map(({ tag, note, operations: groupOperations }) => `<h2>${escapeHtml(tag)}</h2>${note === '' ? '' : `<pre>${escapeHtml(note)}</pre>`}${groupOperations.map(one => operationSection(one, document)).join('')}`).join('\n')}
 <h2>Schemas</h2>
 ${Object.entries(document.components.schemas).map(schemaSection).join('\n')}
 </body>
@@ -56,10 +62,13 @@ function contentsLine({ path, method, operation }: OperationAtPath): string {
   return `<li><a href="#${operation.operationId}"><code>${method.toUpperCase()} ${escapeHtml(path)}</code></a> ${escapeHtml(operation.summary)}</li>`
 }
 
-function operationSection({ path, method, operation }: OperationAtPath): string {
+function operationSection(
+  { path, method, operation }: OperationAtPath,
+  document: OpenApiDocument,
+): string {
   const body = operation.requestBody?.content['application/json']
   const responses = Object.entries(operation.responses).map(([status, response]) => {
-    const content = Object.entries(response.content ?? {})
+    const content = Object.entries(resolveResponse(document, response).content ?? {})
     const shapes = content.map(([type, { schema }]) => `${type}: ${schemaSummary(schema as Json)}`)
     return `<tr><td>${status}</td><td>${escapeHtml(response.description)}</td><td>${shapes.join('<br>')}</td></tr>`
   })

@@ -60,7 +60,7 @@ export function idempotencyOf(call: Call, scope: string, body: unknown): Idempot
   return {
     scopeHash: sha256(`${scope}\n${call.request.method}\n${path}\n${key}`),
     requestHash: sha256(
-      `${canonicalJson(withoutSecrets(call, body))}\n${call.header('if-match') ?? ''}`,
+      `${canonicalJson(withoutSecrets(call, body))}\n${call.request.headers['if-match'] ?? ''}`,
     ),
   }
 }
@@ -138,9 +138,9 @@ export function revisionsOf(tags: readonly string[]): number[] {
 
 /** Whether the client already has the entity as of that revision (weak comparison, RFC 9110, 13.1.2). */
 export function isNotModified(call: Call, revision: number | string): boolean {
-  const text = call.request.headers['if-none-match']
   const { method } = call.request
-  if (text === undefined || (method !== 'GET' && method !== 'HEAD')) return false
+  const text = method === 'GET' || method === 'HEAD' ? call.header('if-none-match') : undefined
+  if (text === undefined) return false
   if (text.trim() === '*') return true
   return text.split(',').some(tag => tag.trim().replace(/^W\//, '') === `"${revision}"`)
 }

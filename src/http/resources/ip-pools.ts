@@ -17,12 +17,11 @@ import {
   strategies,
 } from '../../ledger/index.js'
 import { assert } from '../../lib/index.js'
+import { largeCount } from '../answer/large-counts.js'
 import {
   allocatedToSchema,
   description,
-  EXACT_COUNT,
   enumSchemaOf,
-  exactCount,
   noExtraFields,
   poolName,
   prefixLength,
@@ -63,16 +62,13 @@ export const IpPool = view<Network, PoolFigures>(
     cidr: [Type.String({ examples: ['10.100.0.0/24'] }), formatCidr],
     network_address: [Type.String(), ({ family, first }) => formatAddress(family, first)],
     broadcast_address: [nullForIpv6, broadcastAddress],
-    total_addresses: [exactCount, (_, { total }) => total],
+    total_addresses: [largeCount(), (_, { total }) => total],
     usable_addresses: [
-      Type.Integer({ description: `All addresses, including the first and last. ${EXACT_COUNT}` }),
+      largeCount('All addresses, including the first and last.'),
       (_, { total }) => total,
     ],
-    allocated_count: [
-      Type.Integer({ description: `Addresses, not blocks. ${EXACT_COUNT}` }),
-      (_, { allocated }) => allocated,
-    ],
-    available_count: [exactCount, (_, { available }) => available],
+    allocated_count: [largeCount('Addresses, not blocks.'), (_, { allocated }) => allocated],
+    available_count: [largeCount(), (_, { available }) => available],
     created_at: timestampField(network => facetOf(network).createdMs),
     strategy: [Type.Optional(strategy), strategyIfNotFirst],
   },
@@ -109,7 +105,7 @@ export const Block = view<Allocation, Network>(
       ),
       block => (isSmallEnoughToList(block) ? undefined : true),
     ],
-    block_size: [exactCount, sizeOf],
+    block_size: [largeCount(), sizeOf],
     pool_name: [Type.String(), (_, network) => facetOf(network).name],
     pool_type: [ipPoolType, ({ family }) => `ipv${family}`],
     pool_cidr: [Type.String(), (_, network) => formatCidr(network)],

@@ -21,7 +21,7 @@ import { formatId, notFound } from '../../request/ids.js'
 import { poolNotFound } from '../../request/pool-names.js'
 
 /** Whoever controls access controls the other APIs too, so `auth.core: open` opens none of these routes. */
-export const accessRoute = { tag: 'Access', signedIn: true } as const
+export const accessRoute = { tag: 'Teams and grants', signedIn: true } as const
 
 export const nameSchema = Type.String({ minLength: 1, maxLength: 256 })
 export const levelSchema = enumSchemaOf(levels)

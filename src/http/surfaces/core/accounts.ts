@@ -25,6 +25,8 @@ const createServiceAccount = defineRoute({
     { title: 'NewServiceAccount', ...noExtraFields },
   ),
   example: { name: 'pipeline' },
+  tag: 'Tokens',
+  sends: ['ETag'],
   answers: { 201: { description: 'The user.', schema: User.schema } },
   handle: async (call, { body }) => {
     const { name: username, role = 'member' } = body
@@ -46,6 +48,7 @@ const linkUser = defineRoute({
   exampleId: 'anna',
   body: Identity,
   example: { issuer: 'https://login.example.com', subject: '248289761001' },
+  sends: ['ETag'],
   answers: { 200: { description: 'The user.', schema: User.schema } },
   handle: async (call, { body }) => userWriteAnswer(await link(call, body), User),
 })

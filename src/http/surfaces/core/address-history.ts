@@ -35,7 +35,7 @@ const addressHistory = defineRoute({
   method: 'GET',
   paths: ['/api/v1/addresses/:ip/history'],
   id: 'addressHistory',
-  tag: 'Allocations',
+  tag: 'History',
   summary: 'Read the history of an address, newest first',
   description:
     'The allocations, blocks, reservations and gateways that used it, each with its history. With `at`: who had it then, and the changes up to then.',

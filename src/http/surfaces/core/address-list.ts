@@ -13,7 +13,8 @@ import {
   visitInSlices,
 } from '../../../service/index.js'
 import { jsonWriter } from '../../answer/json-writer.js'
-import { EXACT_COUNT, noExtraFields } from '../../answer/schema-parts.js'
+import { addExactTexts, largeCount, withExactSchemas } from '../../answer/large-counts.js'
+import { noExtraFields } from '../../answer/schema-parts.js'
 import { defineRoute, type Route } from '../../route.js'
 import { findNetwork } from './lookups.js'
 import { requireAddressIn } from './network-addresses.js'
@@ -99,11 +100,11 @@ const listAddresses = defineRoute({
   },
 })
 
-const count = Type.Optional(Type.Integer({ description: EXACT_COUNT }))
+const count = Type.Optional(largeCount())
 const AddressCounts = Type.Object(
   {
     counts: Type.Object(
-      {
+      withExactSchemas({
         free: count,
         used: count,
         soon: count,
@@ -113,7 +114,7 @@ const AddressCounts = Type.Object(
         block: count,
         held: count,
         gateway: count,
-      },
+      }),
       {
         description: `Addresses in each state; only free if there are over ${COUNTED_MAX} entries.`,
         ...noExtraFields,
@@ -157,7 +158,7 @@ const countAddresses = defineRoute({
     const free = reads.plan.fullness(network.id)?.free ?? 0n
     const [offered] = reads.plan.offered(network.id, network.first, 1)
     const body = writeCounts({
-      counts: { ...(isTooMany() ? {} : Object.fromEntries(sums)), free },
+      counts: addExactTexts({ ...(isTooMany() ? {} : Object.fromEntries(sums)), free }),
       next_ip: offered === undefined ? null : formatAddress(network.family, offered.first),
     })
     return { status: 200, body }

@@ -15,7 +15,7 @@ import { invalidValueError } from '../../answer/api-error.js'
 import { noExtraFields } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
-import { nextUrl, streamResponse } from '../../lists/lists.js'
+import { nextPageHeaders, streamResponse } from '../../lists/lists.js'
 import { requestedTags, splitCommaList, tagsParameter } from '../../lists/tag-filter.js'
 import { notFound } from '../../request/ids.js'
 import { ERROR_CLAUSE } from '../../request/validation.js'
@@ -77,7 +77,7 @@ const listAddresses = defineRoute({
   method: 'GET',
   paths: ['/api/v1/addresses'],
   id: 'listAddresses',
-  tag: 'Allocations',
+  tag: 'Search',
   summary: 'List addresses across networks',
   description:
     'Allocations, holds and reservations of every VRF, also those outside every network. The header `Link` leads to the next page.',
@@ -102,7 +102,7 @@ const listAddresses = defineRoute({
     const headers: string[] = []
     if (next !== null) {
       const nextCursor = Buffer.from(JSON.stringify([sort, ...next])).toString('base64url')
-      headers.push('Link', `<${nextUrl(call, nextCursor, limit)}>; rel="next"`)
+      headers.push(...nextPageHeaders(call, nextCursor, limit))
     }
     const addresses = rows.map(row => presentListed(reads, row))
     return { status: 200, body: JSON.stringify({ total: total ?? undefined, addresses }), headers }
@@ -126,6 +126,7 @@ const exportAddresses = defineRoute({
       4000,
     ),
   }),
+  sends: ['Content-Disposition'],
   answers: { 200: { description: 'The file.', type: 'text/csv' } },
   handle: async (call, { query }) => {
     await call.awaitRead()

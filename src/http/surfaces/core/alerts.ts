@@ -53,7 +53,7 @@ const listAlerts = defineRoute({
   method: 'GET',
   paths: ['/api/v1/alerts'],
   id: 'listVrfAlerts',
-  tag: 'Networks',
+  tag: 'Alerts',
   summary: 'List the alerts of all VRFs, latest first, a page at a time',
   permission: 'read',
   scoped: true,

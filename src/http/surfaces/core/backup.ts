@@ -14,7 +14,7 @@ const backup = defineRoute({
   method: 'GET',
   paths: ['/api/v1/backup'],
   id: 'backup',
-  tag: 'System',
+  tag: 'Backup',
   summary: 'Download a full backup',
   description:
     "A line of JSON (index, term, cluster, time, SHA-256), then an SQLite database, then checksums. By default it includes every write acknowledged before the request; level=none uses this node's local state. One backup at a time per node.",
@@ -23,6 +23,7 @@ const backup = defineRoute({
   guarded: true,
   reads: true,
   query: Type.Object({}),
+  sends: ['Content-Disposition'],
   answers: {
     200: { description: 'A backup, for `ipam restore`.', type: 'application/octet-stream' },
     429: { description: 'This node is sending a backup already.', schema: ErrorBody },

@@ -15,7 +15,7 @@ import { submit } from '../../commands/submit.js'
 import { tokenExpiry } from '../../commands/token-expiry.js'
 import { defineRoute, type Route } from '../../route.js'
 
-const tag = 'Access'
+const tag = 'Tokens'
 const DAY_MS = 86_400_000
 /** Hexadecimal digits of the hash that only the code has. */
 const CODE_CHARS = 10

@@ -26,7 +26,7 @@ const listChangeable = defineRoute({
   method: 'GET',
   paths: ['/api/v1/access/changeable'],
   id: 'listChangeable',
-  tag: 'Access',
+  tag: 'Teams and grants',
   summary: 'Say which of these rows the caller may change',
   description:
     'By role or by a grant, `own_only` considered. What is unknown or hidden is left out.',

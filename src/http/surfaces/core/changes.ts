@@ -13,7 +13,7 @@ export const listChanges = defineRoute({
   method: 'GET',
   paths: ['/api/v1/changes'],
   id: 'listChanges',
-  tag: 'System',
+  tag: 'History',
   summary: 'Search the changes that /api/v1/watch shows, latest first',
   description:
     'Filters and entries are those of /api/audit-logs. `ip_address` and `user_agent` are always null.',

@@ -8,7 +8,7 @@ const listFields = defineRoute({
   method: 'GET',
   paths: ['/api/v1/custom-fields'],
   id: 'listFieldDefinitions',
-  tag: 'Networks',
+  tag: 'Custom field definitions',
   summary: 'List the custom fields that are defined for addresses (the default) or networks',
   permission: 'read',
   scoped: true,

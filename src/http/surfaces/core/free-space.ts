@@ -9,10 +9,11 @@ import {
   networkRange,
   rangeSize,
 } from '../../../ledger/index.js'
-import { exactCount, listOf } from '../../answer/schema-parts.js'
+import { largeCount } from '../../answer/large-counts.js'
+import { listOf } from '../../answer/schema-parts.js'
 import { view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
-import { nextUrl } from '../../lists/lists.js'
+import { nextPageHeaders } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
 import { notFound, requireId } from '../../request/ids.js'
 import { type Answer, defineRoute } from '../../route.js'
@@ -31,13 +32,13 @@ const query = Type.Object({
 
 const FreeBlock = view<Cidr>('FreeBlock', {
   cidr: [networkCidr, formatCidr],
-  size: [exactCount, cidr => rangeSize(networkRange(cidr))],
+  size: [largeCount(), cidr => rangeSize(networkRange(cidr))],
 })
 
 const FreeAddresses = view<AddressRange, Family>('FreeAddresses', {
   first: [Type.String(), ({ first }, family) => formatAddress(family, first)],
   last: [Type.String(), ({ last }, family) => formatAddress(family, last)],
-  size: [exactCount, rangeSize],
+  size: [largeCount(), rangeSize],
 })
 
 export const listFreeBlocks = defineRoute({
@@ -92,7 +93,7 @@ function answerFrom<Item extends { readonly first: bigint }>(
   const headers: string[] = []
   for (const item of read(BigInt(`0x${cursor}`), limit + 1)) {
     if (rendered.length === limit) {
-      headers.push('Link', `<${nextUrl(call, item.first.toString(16), limit)}>; rel="next"`)
+      headers.push(...nextPageHeaders(call, item.first.toString(16), limit))
       break
     }
     rendered.push(render(item))

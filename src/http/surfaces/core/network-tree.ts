@@ -8,6 +8,7 @@ import {
   type Reads,
   visitInSlices,
 } from '../../../service/index.js'
+import { largeCount } from '../../answer/large-counts.js'
 import { listOf, stringOrNull } from '../../answer/schema-parts.js'
 import { sendCompressed } from '../../answer/send-compressed.js'
 import { view } from '../../answer/view.js'
@@ -47,14 +48,14 @@ const NetworkInTree = view<Network, TreeContext>('NetworkInTree', {
     ({ holdHours }) => holdHours || undefined,
   ],
   used: [
-    Type.Integer({ description: 'Allocated addresses, excluding child networks.' }),
+    largeCount('Allocated addresses, excluding child networks.'),
     (_, { figures }) => figures.allocated,
   ],
   reserved: [
-    Type.Integer({ description: 'Reserved, or on hold after a release.' }),
+    largeCount('Reserved, or on hold after a release.'),
     (_, { figures }) => figures.reserved,
   ],
-  free: [Type.Integer(), (_, { figures }) => figures.available],
+  free: [largeCount(), (_, { figures }) => figures.available],
   strip: [
     Type.String({
       description:

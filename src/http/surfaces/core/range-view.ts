@@ -9,9 +9,9 @@ import {
 } from '../../../ledger/index.js'
 import type { Reads } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
+import { largeCount } from '../../answer/large-counts.js'
 import {
   description,
-  EXACT_COUNT,
   idSchema,
   noExtraFields,
   singleLineOptions,
@@ -26,8 +26,7 @@ import { networkId, networkVrf, outsideField, vrfNameOf } from './views.js'
 
 const NAME_CHARS_MAX = 253
 
-const figure = (meaning: string) =>
-  Type.Integer({ readOnly: true, description: `${meaning} ${EXACT_COUNT}` })
+const figure = (meaning: string) => largeCount(meaning, { readOnly: true })
 
 export const Range = view<Row, Reads>('Range', {
   id: [idSchema('range-7'), ({ id }) => formatId.other('range', id)],

@@ -48,6 +48,7 @@ const openRun = defineRoute({
   permission: 'allocate',
   scoped: true,
   conditional: true,
+  sends: ['Location'],
   answers: { 200: theRange },
   handle: async call => {
     const id = requireId('Allocation', call.param('id'))
@@ -152,6 +153,7 @@ const updateRange = defineRoute({
   conditional: true,
   body: RangePatch,
   example: { last: '10.0.0.59' },
+  sends: ['Location'],
   answers: { 200: theRange },
   handle: async (call, { body }) => {
     const command = rangeUpdateCommand(call.param('id'), ifMatchRevision(call), body)

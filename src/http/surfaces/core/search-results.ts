@@ -3,6 +3,7 @@ import { Type } from '@sinclair/typebox'
 import { formatCidr, type Network, type Vrf } from '../../../ledger/index.js'
 import type { Occupant } from '../../../service/index.js'
 import { jsonWriter } from '../../answer/json-writer.js'
+import { largeCount, withExactSchemas } from '../../answer/large-counts.js'
 import { idSchema, noExtraFields, stringOrNull } from '../../answer/schema-parts.js'
 import { formatId } from '../../request/ids.js'
 import { Range } from './range-view.js'
@@ -20,14 +21,14 @@ const FoundVlan = Type.Object(
 )
 
 export const SearchResult = Type.Object(
-  {
+  withExactSchemas({
     kind: Type.String({ enum: [...resultKinds] }),
     network_id: textOrNull('null for a VLAN, and for a reservation outside every network.'),
     cidr: textOrNull("The network's CIDR; null outside every network."),
     vrf: textOrNull('Name of its address space; null for a VLAN.'),
     description: textOrNull("The network's description, or the VLAN's."),
     location: textOrNull("The network's location."),
-    free: Type.Optional(Type.Integer({ description: 'Free addresses; networks only.' })),
+    free: Type.Optional(largeCount('Free addresses; networks only.')),
     ip: Type.Optional(Type.String({ description: 'For addresses only, used or free.' })),
     taken: Type.Optional(
       Type.Union([TakenAddress, Type.Null()], { description: 'What uses it; null if free.' }),
@@ -35,7 +36,7 @@ export const SearchResult = Type.Object(
     reservation: Type.Optional(Reservation.schema),
     range: Type.Optional(Range.schema),
     vlan: Type.Optional(FoundVlan),
-  },
+  }),
   { title: 'SearchResult', ...noExtraFields },
 )
 export const writeResult = jsonWriter(SearchResult)

@@ -14,9 +14,10 @@ import {
   searchTerms,
   visitInSlices,
 } from '../../../service/index.js'
+import { addExactTexts } from '../../answer/large-counts.js'
 import { listOf } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
-import { nextUrl } from '../../lists/lists.js'
+import { nextPageHeaders } from '../../lists/lists.js'
 import { formatNumberId, requireId } from '../../request/ids.js'
 import { ERROR_CLAUSE } from '../../request/validation.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
@@ -41,7 +42,7 @@ const search = defineRoute({
   method: 'GET',
   paths: ['/api/v1/search'],
   id: 'search',
-  tag: 'Networks',
+  tag: 'Search',
   summary: 'Find addresses, ranges and networks',
   description:
     'Every word must match, in any order, part of an address, name, MAC, description, custom field, CIDR, VRF or tag. Addresses and MACs may be pasted in any notation; `vlan 10` finds what is in that VLAN. An exact address match comes first, even if free; then other addresses, including those that start with the text; then the other kinds. If there are too many, addresses get half the limit. The header `X-Total-Count` counts all results, `X-Total-Is-Minimum: true` says that there may be more, and `Link` leads to the next page.',
@@ -72,6 +73,7 @@ const search = defineRoute({
       }),
     ),
   }),
+  sends: ['X-Total-Count', 'X-Total-Is-Minimum'],
   answers: { 200: { description: 'Best match first.', schema: listOf(SearchResult) } },
   handle: async (call, { query }) => {
     await call.awaitRead()
@@ -112,7 +114,7 @@ function answerPage(call: Call, found: Found, { addressesSent, othersSent, limit
   if (!found.addresses.totalIsExact) headers.push('X-Total-Is-Minimum', 'true')
   if (addressesLeft.length + othersLeft.length > limit) {
     const cursor = `${addressesSent + addresses.length}-${othersSent + others.length}`
-    headers.push('Link', `<${nextUrl(call, cursor, limit)}>; rel="next"`)
+    headers.push(...nextPageHeaders(call, cursor, limit))
   }
   const rows = [...addresses, ...others].map(write => write())
   return { status: 200, body: `[${rows.join(',')}]`, headers }
@@ -126,7 +128,11 @@ async function findNetworks(call: Call, terms: SearchTerms): Promise<Result[]> {
     if (!matches(network, vrf)) return
     found.push(() => {
       const free = reads.figures(network.id)?.available ?? 0n
-      return writeResult({ kind: 'network', ...networkFields(network, vrf), free })
+      return writeResult({
+        kind: 'network',
+        ...networkFields(network, vrf),
+        ...addExactTexts({ free }),
+      })
     })
   })
   return found

@@ -68,7 +68,7 @@ const audit = defineRoute({
   method: 'GET',
   paths: ['/api/v1/audit'],
   id: 'audit',
-  tag,
+  tag: 'History',
   summary: 'The latest changes, newest first',
   permission: 'read',
   scoped: true,

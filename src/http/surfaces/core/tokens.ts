@@ -25,7 +25,7 @@ import {
   usernameOf,
 } from './access-scopes.js'
 
-const common = { ...accessRoute, permission: 'read', scoped: true } as const
+const common = { ...accessRoute, tag: 'Tokens', permission: 'read', scoped: true } as const
 const PATH = '/api/v1/tokens'
 
 const NewToken = Type.Object(

@@ -13,7 +13,7 @@ const undo = defineRoute({
   method: 'POST',
   paths: ['/api/v1/changes/:revision/undo'],
   id: 'undoChanges',
-  tag: 'Transactions',
+  tag: 'History',
   summary: "Undo one request's changes",
   description:
     "Undoes the revision's allocations, ranges, reservations, numbers and edits, or its resize, move or split of a network, all or nothing. 409 `changed-since` if any has changed since, `not-undoable` for other kinds of change. The token needs each step's permission: release, allocate or update.",

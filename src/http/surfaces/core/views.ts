@@ -18,15 +18,9 @@ import {
 } from '../../../ledger/index.js'
 import { factNames, gatewayHostOf, type Reads } from '../../../service/index.js'
 import { detailFields } from '../../answer/detail-fields.js'
+import { largeCount } from '../../answer/large-counts.js'
 import { percentTenths } from '../../answer/percent.js'
-import {
-  EXACT_COUNT,
-  enumSchemaOf,
-  exactCount,
-  idSchema,
-  noExtraFields,
-  stringOrNull,
-} from '../../answer/schema-parts.js'
+import { enumSchemaOf, idSchema, noExtraFields, stringOrNull } from '../../answer/schema-parts.js'
 import { nullableTimestampField, timestampField, type ViewFields, view } from '../../answer/view.js'
 import { customFieldsResponse } from '../../commands/address-facts.js'
 import { holdersField } from '../../commands/holder-fields.js'
@@ -74,10 +68,10 @@ export const outsideField = [
 const Fullness = view<FullnessFigures & { readonly offered: bigint }>(
   'Fullness',
   {
-    size: [exactCount, ({ size }) => size],
-    used: [exactCount, ({ used }) => used],
-    free: [exactCount, ({ free }) => free],
-    free_outside_ranges: [exactCount, ({ offered }) => offered],
+    size: [largeCount(), ({ size }) => size],
+    used: [largeCount(), ({ used }) => used],
+    free: [largeCount(), ({ free }) => free],
+    free_outside_ranges: [largeCount(), ({ offered }) => offered],
     percent: [Type.Number(), ({ used, size }) => percentTenths(used, size)],
   },
   {
@@ -188,16 +182,13 @@ type StatsContext = NetworkStatistics & { readonly reads: Reads }
 
 export const NetworkStats = view<NetworkRow, StatsContext>('NetworkStats', {
   network_id: [networkId, ({ id }) => formatId.network(id)],
-  total_ips: [
-    Type.Integer({ description: `Usable addresses, excluding child networks. ${EXACT_COUNT}` }),
-    (_, { total }) => total,
-  ],
-  allocated_ips: [exactCount, (_, { allocated }) => allocated],
+  total_ips: [largeCount('Usable addresses, excluding child networks.'), (_, { total }) => total],
+  allocated_ips: [largeCount(), (_, { allocated }) => allocated],
   reserved_ips: [
-    Type.Integer({ description: `Reserved, or on hold after a release. ${EXACT_COUNT}` }),
+    largeCount('Reserved, or on hold after a release.'),
     (_, { reserved }) => reserved,
   ],
-  available_ips: [exactCount, (_, { available }) => available],
+  available_ips: [largeCount(), (_, { available }) => available],
   utilization_percent: [
     Type.Number(),
     (_, { allocated, total }) => percentTenths(allocated, total),

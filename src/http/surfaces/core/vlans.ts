@@ -5,7 +5,6 @@ import { allPages, type Reads, visitInSlices } from '../../../service/index.js'
 import { noExtraFields } from '../../answer/schema-parts.js'
 import { sendCompressed } from '../../answer/send-compressed.js'
 import { defineRoute } from '../../route.js'
-import { NUMBER_POOLS_DOCS_TAG } from './number-pools.js'
 import { NumberClaim, presentVlanNetwork, VlanNetworks } from './number-schemas.js'
 
 const Vlans = Type.Object(
@@ -23,7 +22,7 @@ export const listVlans = defineRoute({
   method: 'GET',
   paths: ['/api/v1/vlans'],
   id: 'listVlans',
-  tag: NUMBER_POOLS_DOCS_TAG,
+  tag: 'VLANs',
   summary: 'List the VLANs of all pools, with their networks',
   permission: 'read',
   scoped: true,

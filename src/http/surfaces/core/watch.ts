@@ -38,6 +38,7 @@ const watchRoute: Route = defineRoute({
   scoped: true,
   reads: true,
   query: WatchQuery,
+  takes: ['Last-Event-ID'],
   answers: {
     200: { description: 'A stream of WatchEvent.', type: 'text/event-stream' },
     410: {

@@ -28,7 +28,7 @@ import { WebhookTestResult } from '../../resources/webhooks.js'
 import { defineRoute, type Route } from '../../route.js'
 import * as schemas from './webhook-schemas.js'
 
-const common = { tag: 'Webhooks for changes', guarded: true, scoped: true } as const
+const common = { tag: 'Webhooks', guarded: true, scoped: true } as const
 const PATH = '/api/v1/webhooks'
 const pageQuery = Type.Object(pageParameters(PAGE_LIMIT_MAX))
 

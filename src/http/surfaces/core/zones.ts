@@ -47,6 +47,7 @@ const createZone = defineRoute({
   permission: 'update',
   body: NewZone,
   example: { name: 'lab.example', networks: ['192.168.1.0/24'] },
+  sends: ['ETag'],
   answers: { 201: { description: 'The new zone.', schema: CreatedZone } },
   handle: async (call, { body }) => {
     const { name, reverse, ...settings } = body

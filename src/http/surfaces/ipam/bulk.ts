@@ -32,6 +32,7 @@ const bulkTags = defineRoute({
     operation: 'add' as const,
     tags: { environment: 'production' },
   }),
+  sends: ['Location'],
   answers: {
     200: { description: 'It is done.', schema: schemas.BulkTagged },
     202: { description: 'Running as a background job.', schema: schemas.BulkQueued },

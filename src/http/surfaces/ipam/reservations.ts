@@ -18,7 +18,7 @@ import { convertedAnswer, requireEnclosingRegion, targetOf } from './reservation
 import { callerOf, findReservation, findReservationInAnyStatus } from './reservation-lookup.js'
 import * as schemas from './reservation-schemas.js'
 
-const tag = 'Reservations'
+const tag = 'Region and host reservations'
 const itemPaths = ipamPaths('/reservations/:id')
 const DAY_MS = 86_400_000
 
@@ -41,6 +41,7 @@ const createReservation = defineRoute({
     expires_in_days: 30,
   },
   links: { ipamConvertReservation: { id: '$response.body#/reservation_id' } },
+  sends: ['ETag'],
   answers: { 201: { description: 'The reservation.', schema: schemas.Reservation.schema } },
   handle: async (call, { body }) => {
     const { reason, expires_in_days: days } = body
@@ -124,6 +125,7 @@ const readReservation = defineRoute({
   reads: true,
   // Leaves If-None-Match and 304 out of the API documentation.
   tagged: false,
+  sends: ['ETag'],
   answers: { 200: { description: 'The reservation.', schema: schemas.Reservation.schema } },
   handle: async call => {
     await call.awaitRead()

@@ -53,7 +53,7 @@ const search = defineRoute({
   method: 'GET',
   paths: ipamPaths('/search'),
   id: 'ipamSearch',
-  tag: 'Search',
+  tag: 'Region and host search',
   summary: 'Search regions and hosts',
   description:
     'All filters must match. Exact matches come first, then prefix, then substring matches; within each, regions before hosts, by address. Cached for five minutes or until the next write.',

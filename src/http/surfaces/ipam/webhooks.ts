@@ -18,7 +18,7 @@ import { type PageRequest, pageQuery, readPage } from './pages.js'
 import { ipamPaths } from './paths.js'
 import * as schemas from './webhook-schemas.js'
 
-const tag = 'Webhooks'
+const tag = 'Region and host webhooks'
 const paths = ipamPaths('/webhooks')
 const itemPaths = ipamPaths('/webhooks/:id')
 

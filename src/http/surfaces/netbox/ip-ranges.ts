@@ -1,8 +1,8 @@
 // /api/ipam/ip-ranges/: consecutive addresses, from which single ones are handed out.
 
-import { Type } from '@sinclair/typebox'
 import { formatAddress, lastAddress } from '../../../ledger/index.js'
 import { searchableValues, statusOf } from '../../../lib/index.js'
+import { largeCount } from '../../answer/large-counts.js'
 import { expectAllocation } from '../../commands/submit.js'
 import {
   addressWithMaskField,
@@ -36,7 +36,7 @@ const fields = {
   family: familyField,
   start_address: addressWithMaskField,
   end_address: addressWithMaskField,
-  size: readOnlyField(Type.Integer()),
+  size: readOnlyField(largeCount()),
   vrf: vrfField,
   tenant: referenceField('tenant'),
   status: choice(['active', 'reserved', 'deprecated']),

@@ -51,6 +51,7 @@ const allocateIp = defineRoute({
   permission: 'allocate',
   body: schemas.NewIp,
   example: { subnet_id: 5, hostname: 'server01', mac_address: '00:11:22:33:44:55' },
+  sends: ['Location'],
   answers: { 200: { description: 'What was allocated.', ...changedSchema } },
   handle: async (call, { body }) => {
     const ip = canonicalOrNull('ip_address', body.ip_address)

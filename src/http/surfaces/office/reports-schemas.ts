@@ -3,6 +3,7 @@
 import { Type } from '@sinclair/typebox'
 import { formatCidr } from '../../../ledger/index.js'
 import type { ChangeRow } from '../../../service/index.js'
+import { largeCount } from '../../answer/large-counts.js'
 import { percentHundredths } from '../../answer/percent.js'
 import {
   noExtraFields,
@@ -48,8 +49,8 @@ export const SubnetUtilization = view<RankedSubnet>('SubnetUtilization', {
   subnet_id: [Type.Integer(), subnet => subnet.network.id],
   network: [network, subnet => formatCidr(subnet.network)],
   utilization: [percent, subnet => subnet.percent],
-  total_ips: [count, ({ figures }) => figures.total],
-  allocated_ips: [count, ({ figures }) => figures.allocated],
+  total_ips: [largeCount(), ({ figures }) => figures.total],
+  allocated_ips: [largeCount(), ({ figures }) => figures.allocated],
 })
 
 export const Activity = view<ChangeRow>('Activity', {
@@ -77,10 +78,10 @@ export const Dashboard = Type.Object(
 export const SubnetDetail = view<DetailRow>('SubnetDetail', {
   subnet_id: [Type.Integer(), row => row.network.id],
   network: [network, row => formatCidr(row.network)],
-  total_ips: [count, ({ figures }) => figures.total],
-  allocated_ips: [count, ({ figures }) => figures.allocated],
-  reserved_ips: [count, ({ figures }) => figures.reserved],
-  available_ips: [count, ({ figures }) => figures.available],
+  total_ips: [largeCount(), ({ figures }) => figures.total],
+  allocated_ips: [largeCount(), ({ figures }) => figures.allocated],
+  reserved_ips: [largeCount(), ({ figures }) => figures.reserved],
+  available_ips: [largeCount(), ({ figures }) => figures.available],
   utilization_rate: [percent, ({ figures }) => percentHundredths(figures.allocated, figures.total)],
   allocated_in_period: [count, ({ periodCounts }) => periodCounts.allocated],
   released_in_period: [count, ({ periodCounts }) => periodCounts.released],

@@ -3,6 +3,7 @@
 import type { Network } from '../../../ledger/index.js'
 import type { NetworkCounts, TimeSlicer } from '../../../service/index.js'
 import { jsonWriter } from '../../answer/json-writer.js'
+import { EXACT_SUFFIX } from '../../answer/large-counts.js'
 import { percentHundredths } from '../../answer/percent.js'
 import type { Call } from '../../call.js'
 import { formatEpochDay } from '../../request/dates.js'
@@ -104,11 +105,14 @@ export async function* utilizationJson(report: Utilization): AsyncGenerator<stri
   yield `${opening}],"summary":${summary},"allocation_trends":[${trends.join(',')}]}`
 }
 
-export const utilizationColumns = Object.keys(SubnetDetail.schema.properties)
+export const utilizationColumns = Object.keys(SubnetDetail.schema.properties).filter(
+  name => !name.endsWith(EXACT_SUFFIX),
+)
 
 /** In the order of `utilizationColumns`. */
 export function detailCells(row: DetailRow): (string | number | bigint)[] {
-  return Object.values(SubnetDetail.toObject(row)) as (string | number | bigint)[]
+  const detail = SubnetDetail.toObject(row)
+  return utilizationColumns.map(name => detail[name] as string | number | bigint)
 }
 
 function summaryOf({ sums, activity, params }: Utilization) {

@@ -8,6 +8,7 @@ import {
   type Network,
   type NetworkStatistics,
 } from '../../../ledger/index.js'
+import { largeCount } from '../../answer/large-counts.js'
 import { percentHundredths } from '../../answer/percent.js'
 import { description, noExtraFields, stringOrNull, tags } from '../../answer/schema-parts.js'
 import { timestampField, view } from '../../answer/view.js'
@@ -47,18 +48,15 @@ export const Subnet = view<Network, NetworkStatistics>('Subnet', {
   vlan_id: [Type.Integer({ nullable: true }), ({ subnet }) => subnet?.vlanId ?? null],
   location: [stringOrNull, ({ subnet }) => subnet?.location ?? null],
   total_ips: [
-    Type.Integer({ description: 'Exact number of usable addresses, excluding child subnets.' }),
+    largeCount('Exact number of usable addresses, excluding child subnets.'),
     (_, { total }) => total,
   ],
-  allocated_ips: [
-    Type.Integer({ description: 'Includes the gateway.' }),
-    (_, { allocated }) => allocated,
-  ],
+  allocated_ips: [largeCount('Includes the gateway.'), (_, { allocated }) => allocated],
   reserved_ips: [
-    Type.Integer({ description: 'Reserved, or on hold after a release.' }),
+    largeCount('Reserved, or on hold after a release.'),
     (_, { reserved }) => reserved,
   ],
-  available_ips: [Type.Integer(), (_, { available }) => available],
+  available_ips: [largeCount(), (_, { available }) => available],
   utilization: [
     Type.Number({ description: 'allocated_ips / total_ips in percent.' }),
     (_, { allocated, total }) => percentHundredths(allocated, total),

@@ -26,6 +26,7 @@ const allocate = defineRoute({
   scoped: true,
   body: schemas.NewBlock,
   example: { prefix_length: 30, allocated_to: 'router-1' },
+  sends: ['ETag'],
   answers: {
     200: {
       description: 'The block. With a holder: the one that it already has.',

@@ -33,6 +33,7 @@ const allocate = defineRoute({
   body: schemas.NewRtrdValue,
   bodyOptional: true,
   example: { allocated_to: 'Customer A' },
+  sends: ['ETag'],
   answers: {
     200: {
       description: 'The value. With a holder: the one that it already has.',
