@@ -31,6 +31,17 @@ export async function resolveNetworkId(
   )
 }
 
+/** In the order given. An empty name is left for the server to refuse. @throws RefusedError */
+export async function resolveNetworkIds(
+  client: Client,
+  names: readonly string[],
+  vrf?: string,
+): Promise<string[]> {
+  const ids: string[] = []
+  for (const name of names) ids.push(name && (await resolveNetworkId(client, name, vrf)))
+  return ids
+}
+
 /** @returns the options with a network id replaced by that network's CIDR and VRF */
 export async function resolveNetworkOption<Options extends Scope>(
   client: Client,

@@ -30,3 +30,36 @@ export function addressSpan(text: string): { readonly first: string; readonly la
   if (first === undefined || end === undefined) return { first: text }
   return { first, last: /[.:]/.test(end) ? end : first.replace(/[^.:]*$/, end) }
 }
+
+/** For a filter: a script's unset variable must not match everything. */
+export function nonEmpty(text: string): string {
+  if (text.trim() === '') throw new InvalidArgumentError('A value is needed.')
+  return text
+}
+
+/** For an option that may be repeated. */
+export function gathered(text: string, previous: readonly string[] = []): string[] {
+  return [...new Set([...previous, text])]
+}
+
+/** For a comma-separated list that may be repeated. */
+export function gatheredList(text: string, previous: readonly string[] = []): string[] {
+  return [...previous, ...commaSeparated(text)]
+}
+
+/** Like `gatheredList`, as the text that a filter by tags takes. */
+export function tagFilter(text: string, previous?: string): string {
+  const tags = nonEmpty(commaSeparated(text).join(','))
+  return previous === undefined ? tags : `${previous},${tags}`
+}
+
+export type Family = 4 | 6
+
+export function addressFamily(text: string): Family {
+  if (text !== '4' && text !== '6') throw new InvalidArgumentError('4 or 6 is needed.')
+  return text === '4' ? 4 : 6
+}
+
+export function addressFamilies(text: string, previous: readonly Family[] = []): Family[] {
+  return [...new Set([...previous, ...text.split(',').map(part => addressFamily(part.trim()))])]
+}

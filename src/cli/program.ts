@@ -36,7 +36,7 @@ const networkCommands: readonly CommandEntry[] = [
   {
     name: 'allocate',
     description: 'allocate the next free address, a run of them, a block, or a certain address',
-    load: async io => (await import('./commands/allocation.js')).allocateCommand(io),
+    load: async io => (await import('./commands/allocate.js')).allocateCommand(io),
   },
   {
     name: 'edit',

@@ -23,6 +23,7 @@ t.test('addresses are listed by their whole name or MAC', async t => {
     )
   }
   t.match(await cli('list --mac aa'), { code: 1, err: /must be a MAC address/ })
+  t.has(await cli('list --exact-hostname='), { code: 2 })
   for (const ended of ['--all', '--status released'])
     t.has(await cli(`list --exact-hostname sw-2 ${ended}`), { code: 2 })
 })

@@ -44,6 +44,7 @@ t.test('a host gets both addresses or neither', { skip: noBrowser }, async t => 
   await button('Allocate 10.2.0.10 instead').click()
   await page.getByText('10.2.0.10 and 2001:db8:2::1 allocated.').waitFor()
   t.same(await addresses(), ['10.2.0.10', '2001:db8:2::1'])
+  await page.locator('.warnings').getByText('2001:db8:2::/64 is deprecated').waitFor()
 
   const undone = page.waitForResponse(/allocations\/bulk/)
   await page.getByRole('button', { name: 'Undo' }).last().click()

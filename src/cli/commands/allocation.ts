@@ -1,28 +1,15 @@
-// ipam allocate, release, list: the everyday allocation commands.
+// ipam release and list, and how commands describe an allocation.
 
 import { Command, Option } from 'commander'
 import type { Api, Client } from '../../client/index.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
 import { UsageError } from '../errors.js'
-import {
-  findRange,
-  readNetwork,
-  resolveAllocationId,
-  resolveNetworkId,
-  type Scope,
-} from '../names.js'
+import { readNetwork, resolveAllocationId, resolveNetworkId, type Scope } from '../names.js'
 import { type Column, show, showList } from '../output.js'
-import { addressSpan, wholeNumber } from '../parse.js'
+import { nonEmpty, wholeNumber } from '../parse.js'
 import { localTime } from '../times.js'
-import {
-  type ExpiryOptions,
-  type HostOptions,
-  hostDetailsOf,
-  ttlHoursOf,
-  withExpiryOptions,
-  withHostOptions,
-} from './details.js'
-import { type HolderOptions, letGo, take, withHolderOption } from './holder.js'
+import type { ExpiryOptions } from './details.js'
+import { type HolderOptions, letGo } from './holder.js'
 
 const PATH = '/api/v1/allocations'
 
@@ -51,69 +38,6 @@ const columns: readonly Column<Api.Allocation>[] = [
 export function addressesOf(row: Api.Allocation | Api.Reservation): string {
   if ('cidr' in row) return row.cidr ?? row.ip
   return row.end_ip === null ? row.ip : `${row.ip}-${row.end_ip}`
-}
-
-type PlaceOptions = Scope & {
-  readonly range?: string
-  readonly ip?: string
-  readonly count?: number
-  readonly prefixLength?: number
-}
-
-export function allocateCommand(io: ProcessIo): Command {
-  const command = withClientOptions(new Command('allocate'))
-    .option('-n, --network <id>', 'network to take from: its id or its CIDR')
-    .addOption(
-      new Option('--range <name>', 'range to take from: its name or its id').conflicts([
-        'ip',
-        'count',
-        'prefixLength',
-      ]),
-    )
-    .option('--vrf <name>', 'VRF to look up the CIDR, range or address in')
-    .option('-k, --count <n>', 'number of consecutive addresses', wholeNumber)
-    .option('--ip <address>', 'this address; with --network also a run such as 10.0.0.10-20')
-    .option('--prefix-length <n>', 'an aligned block of this prefix length', wholeNumber)
-  withHolderOption(command).option('--shared', 'further holders may join this address, by --ip')
-  command.option('--force', 'with --ip: the DHCP client that may have the address is gone')
-  withExpiryOptions(withHostOptions(command))
-  type Flags = { shared?: true; force?: true }
-  type Options = PlaceOptions & HostOptions & ExpiryOptions & HolderOptions & Flags
-  return command.action(async (options: Options) => {
-    const { client, output } = contextOf(command, io)
-    const body = {
-      ...(await placeOf(client, options)),
-      ...(await hostDetailsOf(client, options)),
-      ttl_hours: await ttlHoursOf(client, options),
-      holder: options.holder,
-      shared: options.shared,
-      force: options.force,
-    }
-    const answer = await take<Api.Allocation>(client, { path: PATH, body }, io)
-    await show(
-      output,
-      answer,
-      row =>
-        `${addressesOf(row)} allocated as ${row.id}${untilText(row, options)}.${fqdnText(row)}`,
-    )
-    await warnOfDuplicateMac(client, answer, io)
-  })
-}
-
-/** @throws UsageError, RefusedError */
-async function placeOf(client: Client, options: PlaceOptions): Promise<Api.NewAllocation> {
-  const { network, vrf, range, ip, count, prefixLength } = options
-  if (range !== undefined) return { range_id: (await findRange(client, range, options)).id }
-  const span = ip === undefined ? null : addressSpan(ip)
-  const place = { ip: span?.first, end_ip: span?.last, count, prefix_length: prefixLength }
-  if (network !== undefined)
-    return { ...place, network_id: await resolveNetworkId(client, network, vrf) }
-  if (span === null)
-    throw new UsageError(
-      "required option '-n, --network <id>' not specified\n(--range or --ip will do too)",
-    )
-  if (span.last !== undefined) throw new UsageError(`the run ${ip} needs --network`)
-  return { ...place, vrf }
 }
 
 export function fqdnText({ fqdn }: Api.Allocation): string {
@@ -200,8 +124,8 @@ export function listCommand(io: ProcessIo): Command {
       'only allocations that contain this address, including runs and blocks',
     )
     .option('--hostname <text>', 'only with this text in their host name')
-    .option('--exact-hostname <name>', 'only with this whole host name, in any case')
-    .option('--mac <address>', 'only with this MAC address, in any spelling')
+    .option('--exact-hostname <name>', 'only with this whole host name, in any case', nonEmpty)
+    .option('--mac <address>', 'only with this MAC address, in any spelling', nonEmpty)
     .option('--tag <tag>', 'only with this tag')
     .addOption(
       new Option(

@@ -52,6 +52,7 @@ autoload -U +X bashcompinit && bashcompinit
 const optionNames: { readonly [option: string]: string } = {
   '--network': 'networks',
   '--parent': 'networks',
+  '--parent-within': 'networks',
   '--vrf': 'vrfs',
   '--range': 'ranges',
   '--vlan': 'vlans',
@@ -93,10 +94,11 @@ function completionTableOf(program: Command): CompletionTable {
     const children = command.commands.map(child => child.name()).filter(name => name[0] !== '_')
     const choices = command.registeredArguments.flatMap(({ argChoices }) => argChoices ?? [])
     commands.set(path, { words: [...children, ...choices], names, flags: [...flags, '--help'] })
-    for (const { long, short, required, argChoices = [] } of command.options) {
+    for (const { long, short, flags: usage, required, argChoices = [] } of command.options) {
       // In commander, `required` means that the option takes a value.
       if (!required) continue
-      const completions = { words: argChoices, names: optionNames[long ?? ''] ?? null, flags: [] }
+      const kind = usage.endsWith('<number>') ? null : optionNames[long ?? '']
+      const completions = { words: argChoices, names: kind ?? null, flags: [] }
       for (const flag of [long, short]) {
         if (flag === undefined) continue
         const key = `${flag} ${completions.names} ${argChoices}`

@@ -5,7 +5,7 @@ import { type Api, type Client, RefusedError } from '../../client/index.js'
 import { isUnknownPath } from '../api.js'
 import { clusterNowMs } from '../cluster-time.js'
 import { UsageError } from '../errors.js'
-import { commaSeparated, positiveNumber, textOrNull } from '../parse.js'
+import { gatheredList, positiveNumber, textOrNull } from '../parse.js'
 import { time } from '../times.js'
 
 const HOUR_MS = 3_600_000
@@ -28,7 +28,7 @@ export type ExpiryOptions = { readonly ttlHours?: number; readonly until?: Date 
 export function withDetailOptions(command: Command): Command {
   return command
     .option('-d, --description <text>')
-    .option('-t, --tags <a,b>', 'comma-separated', commaSeparated)
+    .option('-t, --tags <a,b>', 'comma-separated', gatheredList)
     .option('-f, --field <name=value>', 'a custom field; repeat it for several', addField)
 }
 

@@ -3,6 +3,7 @@ import { Command, Option } from 'commander'
 import type { Api, Client } from '../../client/index.js'
 import { contextOf, type ProcessIo, withListOptions } from '../context.js'
 import { type Column, isHumanReadable, showList } from '../output.js'
+import { addressFamily, type Family, nonEmpty, tagFilter, wholeNumber } from '../parse.js'
 import { NETWORKS_PATH } from './network-argument.js'
 import { LABELS, type LabelOptions } from './network-fields.js'
 import { percentText } from './network-text.js'
@@ -10,7 +11,15 @@ import { percentText } from './network-text.js'
 const NEARLY_FULL_PERCENT = 90
 
 type Row = Api.Network & { readonly depth?: number }
-type Options = LabelOptions & { vrf?: string; cidr?: string; allVrfs?: boolean }
+type Options = LabelOptions & {
+  vrf?: string
+  cidr?: string
+  allVrfs?: boolean
+  tags?: string
+  vlan?: number
+  parent?: string
+  family?: Family
+}
 
 /** The indent is blank, and in a pipe new columns come late, so that scripts find the first fields where they were. */
 const columnsOf = ({
@@ -42,14 +51,19 @@ export function listCommand(io: ProcessIo): Command {
     .option('--vrf <name>', 'address space (default: default)')
     .addOption(new Option('-A, --all-vrfs', 'of every VRF').conflicts(['vrf', 'cidr']))
     .option('--cidr <cidr>', 'only with this CIDR, in all VRFs unless one is named')
+    .option('-t, --tags <a,b>', 'only with any of these tags', tagFilter)
+    .option('--vlan <number>', 'only in this VLAN', wholeNumber)
+    .option('--parent <id|cidr>', 'only inside this, at any depth', nonEmpty)
+    .option('--family <4|6>', 'only of this family', addressFamily)
   for (const label of LABELS) command.option(`--${label} <name>`, `only with this ${label}`)
   return command.action(async (options: Options) => {
     const { client, output } = contextOf(command, io)
-    const { vrf, cidr, allVrfs, tenant, site, role, status } = options
+    const { vrf, cidr, allVrfs, tenant, site, role, status, tags, vlan, parent, family } = options
+    const filter = { cidr, tenant, site, role, status, tags, vlan_id: vlan, parent, family }
     const vrfs = allVrfs ? await vrfNames(client) : [vrf]
     const answer: Api.Network[] = []
     for (const name of vrfs) {
-      const query = { vrf: name, cidr, tenant, site, role, status }
+      const query = { vrf: name, ...filter }
       answer.push(...(await client.call({ method: 'GET', path: NETWORKS_PATH, query })))
     }
     const columns = columnsOf({
@@ -60,7 +74,8 @@ export function listCommand(io: ProcessIo): Command {
     const tree = isTree ? await inTreeOrder(client, answer) : answer
     const rows = isTree && output.sort === null ? withDepths(tree) : tree
     await showList(output, { answer, rows, columns, emptyText: 'No networks found.' })
-    if (!isTree || output.columns === null || (vrf ?? cidr ?? allVrfs) !== undefined) return
+    if (!isTree || output.columns === null || (vrf ?? cidr ?? parent ?? allVrfs) !== undefined)
+      return
     if ((await vrfNames(client)).length > 1)
       io.stderr(`${output.paint.faint('This is VRF default; --all-vrfs shows the others too.')}\n`)
   })

@@ -6,7 +6,6 @@ import { type ConfirmOptions, counted, mayGoOn, withConfirmOptions } from '../co
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { readNetwork, resolveNetworkId } from '../names.js'
 import { isHumanReadable, show } from '../output.js'
-import { wholeNumber } from '../parse.js'
 import { requireChange } from './details.js'
 import { type HolderOptions, take, withHolderOption } from './holder.js'
 import { NETWORKS_PATH, withNetworkArgument } from './network-argument.js'
@@ -17,6 +16,7 @@ import {
   withNetworkOptions,
 } from './network-fields.js'
 import { listCommand } from './network-list.js'
+import { type ParentOptions, parentFieldsOf, withParentOptions } from './network-parents.js'
 import { reshapeCommands } from './network-reshape.js'
 import { describeFields, previewOf } from './network-text.js'
 
@@ -35,24 +35,15 @@ function addCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('add'))
     .description('add a network: a CIDR, or the next free child of a parent')
     .argument('[cidr]', 'such as 10.0.0.0/16 or 2001:db8::/48')
-    .option('--vrf <name>', "address space (default: default); with --parent, the parent's VRF")
-    .option('--parent <id|cidr>', 'take the next free child of this network …')
-    .option('--prefix-length <n>', '… of this prefix length', wholeNumber)
-  withConfirmOptions(withNetworkOptions(withHolderOption(command)))
-  type Options = NetworkOptions &
-    HolderOptions &
-    ConfirmOptions & { parent?: string; vrf?: string; prefixLength?: number }
+  withConfirmOptions(withNetworkOptions(withHolderOption(withParentOptions(command))))
+  type Options = NetworkOptions & HolderOptions & ConfirmOptions & ParentOptions
   return command.action(async (cidr: string | undefined, options: Options) => {
     const { client, output } = contextOf(command, io)
-    const { parent, vrf } = options
-    const isParentCidr = parent?.includes('/') === true
     const body = {
       cidr,
-      parent: parent && (await resolveNetworkId(client, parent, vrf)),
+      ...(await parentFieldsOf(client, options)),
       prefix_length: options.prefixLength,
       holder: options.holder,
-      // If the parent is given as a CIDR, --vrf only says where to look it up. The child gets its parent's VRF.
-      vrf: isParentCidr ? undefined : vrf,
       ...(await networkFieldsOf(client, options)),
     }
     const request = { method: 'POST', path: NETWORKS_PATH, body } as const

@@ -1,0 +1,84 @@
+// ipam allocate: one allocation, or one of each family in a transaction.
+import { Command } from 'commander'
+import { type Api, type Client, RefusedError } from '../../client/index.js'
+import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
+import { CommandError, exitCodes, UsageError } from '../errors.js'
+import { show } from '../output.js'
+import { guardRepeats } from '../repeated-options.js'
+import { type PlaceOptions, placesOf, withPlaceOptions } from './allocate-places.js'
+import { addressesOf, fqdnText, untilText, warnOfDuplicateMac } from './allocation.js'
+import {
+  type ExpiryOptions,
+  type HostOptions,
+  hostDetailsOf,
+  ttlHoursOf,
+  withExpiryOptions,
+  withHostOptions,
+} from './details.js'
+import { type HolderOptions, take, withHolderOption } from './holder.js'
+
+const REPEATABLE = ['--network', '--ip', '--family', '--network-tags', '--tags', '--field']
+
+type Flags = { readonly shared?: true; readonly force?: true }
+type Options = PlaceOptions & HostOptions & ExpiryOptions & HolderOptions & Flags
+
+export function allocateCommand(io: ProcessIo): Command {
+  const command = withPlaceOptions(withClientOptions(new Command('allocate')))
+  withHolderOption(command).option('--shared', 'further holders may join this address, by --ip')
+  command.option('--force', 'with --ip: the DHCP client that may have the address is gone')
+  guardRepeats(withExpiryOptions(withHostOptions(command)), REPEATABLE, io)
+  return command.action(async (options: Options) => {
+    const { client, output } = contextOf(command, io)
+    const bodies = await bodiesOf(client, options)
+    const answer =
+      bodies.length > 1
+        ? await takeBoth(client, bodies, io)
+        : await take<Api.Allocation>(
+            client,
+            { path: '/api/v1/allocations', body: { ...bodies[0] } },
+            io,
+          )
+    const rows = [answer].flat()
+    const lineOf = (row: Api.Allocation): string =>
+      `${addressesOf(row)} allocated as ${row.id}${untilText(row, options)}.${fqdnText(row)}`
+    await show(output, answer, () => rows.map(lineOf).join('\n'))
+    for (const row of rows) await warnOfDuplicateMac(client, row, io)
+  })
+}
+
+/** @throws UsageError, RefusedError */
+async function bodiesOf(client: Client, options: Options): Promise<Api.NewAllocation[]> {
+  const { field = [], holder, shared, force, ip } = options
+  const lastValues = new Map(field)
+  for (const [name, text] of field)
+    if (lastValues.get(name) !== text)
+      throw new UsageError(`--field ${name} may be given only once`)
+  const places = await placesOf(client, options)
+  const details = {
+    ...(await hostDetailsOf(client, options)),
+    ttl_hours: await ttlHoursOf(client, options),
+    holder,
+    shared,
+  }
+  // --force goes with the address that is named. If none is, the server says that it needs one.
+  return places.map(place => ({ ...place, ...details, force: ip && !place.ip ? undefined : force }))
+}
+
+/** @param bodies for IPv4, then for IPv6 @throws CommandError, RefusedError */
+async function takeBoth(
+  client: Client,
+  bodies: readonly Api.NewAllocation[],
+  { stderr }: ProcessIo,
+): Promise<Api.Allocation[]> {
+  const body = { steps: bodies.map(allocate => ({ allocate })) }
+  const request = { method: 'POST', path: '/api/v1/transactions', body } as const
+  try {
+    const { answer, status } = await client.callWithHeaders<{ results: Api.Allocation[] }>(request)
+    if (status === 200) stderr(`${bodies[0]?.holder} had them already.\n`)
+    return answer.results
+  } catch (error) {
+    if (!(error instanceof RefusedError) || !/^Step \d/.test(error.message)) throw error
+    const family = Object(error.body).step === 0 ? 'IPv4' : 'IPv6'
+    throw new CommandError(error.message.replace(/^Step \d/, family), exitCodes.refused)
+  }
+}
