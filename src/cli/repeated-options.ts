@@ -1,14 +1,13 @@
 // Commander keeps only the last value of a repeated option. This makes sure that none is lost without a word.
 import type { Command } from 'commander'
-import { type ProcessIo, SHARED_GROUP } from './context.js'
-import { UsageError } from './errors.js'
+import type { ProcessIo } from './context.js'
 
 /**
- * Refuses a second value for each option that the command has by now. The options of every command only warn, since an
- * alias may set them for the command line to override.
+ * Warns of a second value for each option that the command has by now. It is not refused, since an alias or script may
+ * set a value for its caller to override.
  * @param repeatable the long flags of the options that gather their values
  */
-export function guardRepeats(
+export function warnOfRepeats(
   command: Command,
   repeatable: readonly string[],
   { stderr }: ProcessIo,
@@ -19,8 +18,6 @@ export function guardRepeats(
     const values = new Set<string | undefined>()
     command.on(`option:${option.name()}`, (value?: string) => {
       if (values.add(value).size === 1) return
-      if (option.helpGroupHeading !== SHARED_GROUP)
-        throw new UsageError(`${long} may be given only once`)
       stderr(`warning: ${long} is given more than once; the last one counts\n`)
     })
   }

@@ -44,10 +44,6 @@ t.test('a host gets both families or neither', async t => {
 t.test('no option of allocate is dropped without a word', async t => {
   const { cli, values } = await start(t, ['192.0.2.0/24', '2001:db8::/64'])
   for (const options of [
-    '-H a -H b',
-    '-k 1 --count 2',
-    '--range a --range b',
-    '-f a=1 -f a=2',
     '--ip 192.0.2.1 --ip 192.0.2.2',
     '--ip 192.0.2.1 --ip 2001:db8::1',
     '-n net-4 --ip 192.0.2.1',
@@ -58,7 +54,12 @@ t.test('no option of allocate is dropped without a word', async t => {
     t.has(await cli(`allocate -n net-5 ${options}`), { code: 2 }, options)
   t.same(await values('list'), [])
   t.same(await values('allocate -n net-5 -H a -H a -t x,y -t z,x', 'tags'), [['x', 'y', 'z']])
-  t.match(await cli('allocate -n net-5 -o csv -o json'), { code: 0, err: /^warning: --output/ })
+  for (const options of ['-H a -H b', '-k 1 --count 2', '-f a=1 -f a=2', '-o csv -o json'])
+    t.match(
+      await cli(`allocate -n net-5 ${options}`),
+      { code: 0, err: /^warning: .* the last one counts/ },
+      options,
+    )
 })
 
 const PLAN = [

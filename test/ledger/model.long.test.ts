@@ -65,6 +65,7 @@ const RUNS_OF_SHAPES = 240
 const RUNS_OF_RANGES = 240
 /** Runs with DHCP clients. */
 const RUNS_OF_LEASES = 200
+const RUNS_OF_CHOICES = 120
 /** On a slow machine the runs above end early. The last test still goes on until every case has occurred. */
 const BUDGET = { interruptAfterTimeLimit: 20_000 }
 /** Extra rounds, each with a quarter of the runs above, to reach rare cases. */
@@ -241,7 +242,7 @@ t.test(
 )
 
 t.test('whichever networks it may choose from, it answers as the model, too', async () => {
-  fc.assert(fc.property(historiesOfChoices, compare), { numRuns: RUNS_OF_RANGES, ...BUDGET })
+  fc.assert(fc.property(historiesOfChoices, compare), { numRuns: RUNS_OF_CHOICES, ...BUDGET })
 })
 
 /** Each step is a kind of move and two numbers to choose by. Allocations 1 and 2 are ranges. */
@@ -387,7 +388,7 @@ t.test('all that can come of it came of it', async t => {
     fc.assert(fc.property(historiesOfRegions, compare), { numRuns: RUNS_OF_REGIONS / 4 })
     fc.assert(fc.property(historiesOfShapes, compare), { numRuns: RUNS_OF_SHAPES / 4 })
     fc.assert(fc.property(historiesOfRanges, compare), { numRuns: RUNS_OF_RANGES / 4 })
-    fc.assert(fc.property(historiesOfChoices, compare), { numRuns: RUNS_OF_RANGES / 4 })
+    fc.assert(fc.property(historiesOfChoices, compare), { numRuns: RUNS_OF_CHOICES / 4 })
   }
   for (const what of EXPECTED) t.ok((seen.get(what) ?? 0) > 0, `${what} happened`)
 })

@@ -2,9 +2,9 @@
 import { Command } from 'commander'
 import { type Api, type Client, RefusedError } from '../../client/index.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
-import { CommandError, exitCodes, UsageError } from '../errors.js'
+import { CommandError, exitCodes } from '../errors.js'
 import { show } from '../output.js'
-import { guardRepeats } from '../repeated-options.js'
+import { warnOfRepeats } from '../repeated-options.js'
 import { type PlaceOptions, placesOf, withPlaceOptions } from './allocate-places.js'
 import { addressesOf, fqdnText, untilText, warnOfDuplicateMac } from './allocation.js'
 import {
@@ -26,10 +26,10 @@ export function allocateCommand(io: ProcessIo): Command {
   const command = withPlaceOptions(withClientOptions(new Command('allocate')))
   withHolderOption(command).option('--shared', 'further holders may join this address, by --ip')
   command.option('--force', 'with --ip: the DHCP client that may have the address is gone')
-  guardRepeats(withExpiryOptions(withHostOptions(command)), REPEATABLE, io)
+  warnOfRepeats(withExpiryOptions(withHostOptions(command)), REPEATABLE, io)
   return command.action(async (options: Options) => {
     const { client, output } = contextOf(command, io)
-    const bodies = await bodiesOf(client, options)
+    const bodies = await bodiesOf(client, options, io)
     const answer =
       bodies.length > 1
         ? await takeBoth(client, bodies, io)
@@ -47,12 +47,16 @@ export function allocateCommand(io: ProcessIo): Command {
 }
 
 /** @throws UsageError, RefusedError */
-async function bodiesOf(client: Client, options: Options): Promise<Api.NewAllocation[]> {
+async function bodiesOf(
+  client: Client,
+  options: Options,
+  { stderr }: ProcessIo,
+): Promise<Api.NewAllocation[]> {
   const { field = [], holder, shared, force, ip } = options
   const lastValues = new Map(field)
   for (const [name, text] of field)
     if (lastValues.get(name) !== text)
-      throw new UsageError(`--field ${name} may be given only once`)
+      stderr(`warning: --field ${name} is given more than once; the last one counts\n`)
   const places = await placesOf(client, options)
   const details = {
     ...(await hostDetailsOf(client, options)),

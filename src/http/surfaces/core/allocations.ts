@@ -40,7 +40,7 @@ const createAllocation = defineRoute({
   tag,
   summary: 'Allocate',
   description:
-    'Allocates the lowest free address, `count` consecutive ones, the address `ip`, the range `ip` to `end_ip`, or the lowest free block of `prefix_length`. With `range_id`, the lowest free address of that range. With `ip` alone, the network is found.',
+    'Allocates the lowest free address, `count` consecutive ones, the address `ip`, the range `ip` to `end_ip`, or the lowest free block of `prefix_length`. With `range_id`, the lowest free address of that range. With `ip` alone, the network is found. With `network_ids` or `network_filter`, the first network that has room is taken.',
   permission: 'allocate',
   scoped: true,
   body: schemas.NewAllocation,

@@ -1,16 +1,10 @@
 // Transaction step schemas: the bodies of the standalone endpoints, extended with references to earlier steps.
 import { type Static, type TProperties, type TSchema, Type } from '@sinclair/typebox'
 import { BULK_STEPS_MAX } from '../../../ledger/index.js'
-import {
-  idSchema,
-  noExtraFields,
-  poolName,
-  poolNumberSchema,
-  revision,
-} from '../../answer/schema-parts.js'
+import { idSchema, noExtraFields, poolName, revision } from '../../answer/schema-parts.js'
 import { ERROR_CLAUSE } from '../../request/validation.js'
 import { Block, BlockRelease, IpPool, NewBlock, NewIpPool } from '../../resources/ip-pools.js'
-import { NewNumber, NewNumberPool, NumberClaim, NumberPool } from './number-schemas.js'
+import { NewNumber, NewNumberPool, NumberClaim, NumberPool, numberValue } from './number-schemas.js'
 import { NewRange, Range, RangePatch } from './range-view.js'
 import { Reservation, ReservationPatch, ReserveStep, UnreserveStep } from './reservation-view.js'
 import {
@@ -106,7 +100,7 @@ const steps = {
   }),
   release_number: step('ReleaseNumberStep', {
     pool: poolName,
-    value: poolNumberSchema,
+    value: numberValue,
     revision: Type.Optional(revision),
   }),
 }
