@@ -10,7 +10,7 @@ const SAFE_MAX = BigInt(Number.MAX_SAFE_INTEGER)
 
 export function largeCount(meaning = '', notes: { readonly readOnly?: true } = {}): TInteger {
   const description = `${meaning} A whole number, up to 2^128.`.trim()
-  return Type.Integer({ ...notes, minimum: 0, description, [LARGE_COUNT]: true })
+  return Type.Integer({ ...notes, minimum: 0, description, examples: [254], [LARGE_COUNT]: true })
 }
 
 export function isLargeCount(schema: TSchema): boolean {

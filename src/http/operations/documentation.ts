@@ -44,6 +44,9 @@ body { margin: 0 }
 #apis { display: flex; flex-wrap: wrap; gap: 0 24px; box-sizing: border-box; max-width: 1460px; margin: auto; padding: 8px 20px 0; font: 15px sans-serif }
 #apis a { padding: 10px 0; color: #1a5fb4 }
 #apis a[aria-current] { border-bottom: 3px solid; color: #3b4151; font-weight: bold; text-decoration: none }
+/* A closed group hides its reference tables, and only the first error shows the headers that all errors have. */
+.opblock-tag[data-is-open="false"] table,
+.response[data-code="400"] ~ .response .headers-wrapper { display: none }
 </style>
 </head>
 <body>
