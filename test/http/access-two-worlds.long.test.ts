@@ -310,6 +310,8 @@ const counters: readonly (readonly [RegExp, string])[] = [
   [/("(?:\w+_)?(?:id|revision|serial)(?<!vlan_id)":)"?\d[\d.:-]*"?/g, '$1#'],
   [/(\/api\/[a-z/-]+\/)\d+/g, '$1#'],
   [/\b(id:?|revision|found at|hostmaster\.localhost\.) \d[\d.:-]*/gi, '$1 #'],
+  // Only if it repeats the cursor in `Link`.
+  [/(cursor=([\w.-]+)[&>].*?"ipam-next-cursor",")\2"/g, '$1#"'],
   [/\b(cursor|after|start|\w+_id|revision)=[\w%.-]+/g, '$1=#'],
   [/(?<="next":")[\w-]+/g, '#'],
   [/(?<="dhcp_ranges":\[[^\]]*)\d+/g, '#'],

@@ -156,7 +156,10 @@ t.test('the first page of a huge subnet is as quick as any, and counts are exact
     gateway: '2001:db8::1',
   })
   const page = await office.callWithToken(manager, 'GET', `${PATH}?subnet_id=1&size=2`)
-  t.match(page.text, '"total":18446744073709551615,"pages":9223372036854775808}')
+  t.match(
+    page.text,
+    '"total":18446744073709551615,"pages":9223372036854775808,"total_exact":"18446744073709551615","pages_exact":"9223372036854775808"}',
+  )
   t.match(page.json.data, [
     { ip_address: '2001:db8::1', status: 'allocated', is_gateway: true, id: null },
     { ip_address: '2001:db8::2', status: 'available' },

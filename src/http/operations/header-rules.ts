@@ -29,7 +29,8 @@ export function answerHeadersOf(route: Route, surface: Surface, status: number):
   const isWrite = route.method !== 'GET'
   return [
     ...when(status === 304 || (schema !== undefined && sendsEtag(route, surface)), 'ETag'),
-    ...when([201, 302, 303].includes(status), 'Location'),
+    // A holder that asks again gets 200, with the same headers.
+    ...when(201 in route.answers || status === 302 || status === 303, 'Location'),
     ...when(route.query?.properties.cursor !== undefined, 'Link', 'IPAM-Next-Cursor'),
     ...when(files !== undefined, 'Content-Disposition'),
     ...(route.sends ?? []),

@@ -90,6 +90,7 @@ const endSession = defineRoute({
   tag,
   summary: 'Sign out',
   permission: 'open',
+  takes: ['Idempotency-Key'],
   answers: { 204: { description: 'Deletes the cookie; all nodes refuse its token from now on.' } },
   handle: async call => {
     const caller = await sessionCaller(call)
