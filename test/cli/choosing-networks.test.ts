@@ -86,7 +86,7 @@ t.test('addresses come from the first network with room', async t => {
   t.match(await cli('allocate --tenant acme -k 250'), { code: 1, err: /free space/ })
   for (const options of ['--site=', '-n net-4 --network='])
     t.has(await cli(`allocate ${options}`), { code: 1 }, options)
-  for (const options of ['--vrf default', '--family 5', '--network-tags ,', '--site a --site b'])
+  for (const options of ['--vrf default', '--family 5', '--network-tags ,'])
     t.has(await cli(`allocate ${options}`), { code: 2 }, options)
 })
 

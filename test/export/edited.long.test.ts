@@ -14,7 +14,14 @@ import type { TestNode } from './properties/test-node.js'
 type Case = { readonly kind: string; readonly field: string; readonly fate: Fate }
 
 const SEED_COUNT = 2
-const fates: readonly Fate[] = ['applied', 'named', 'named late', 'no change', 'failed']
+const fates: readonly Fate[] = [
+  'applied',
+  'named',
+  'named late',
+  'no change',
+  'network stays',
+  'failed',
+]
 
 t.test('an edit of one field is applied or named, and can be undone', async t => {
   const cases: Case[] = []
@@ -26,7 +33,7 @@ t.test('an edit of one field is applied or named, and can be undone', async t =>
       if (!isDeepStrictEqual(state[keyOf(edit.entry)], edit.entry)) continue
       const fate = await judgeEdit(node, state, edit, fail)
       cases.push({ kind: edit.entry.entry, field: edit.field, fate })
-      if (fate === 'failed') state = await stateOf(node)
+      if (fate === 'failed' || fate === 'network stays') state = await stateOf(node)
     }
   })
   const counts = fates.map(fate => `${cases.filter(one => one.fate === fate).length} ${fate}`)

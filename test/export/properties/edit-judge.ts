@@ -9,8 +9,11 @@ import { apply, isNamed, preview, type Row, rowText, undo } from './quick-import
 import type { Fail } from './run.js'
 import type { Fields, TestNode } from './test-node.js'
 
-/** `named late`: only after applying. `no change`: the edited row says what is there already. */
-export type Fate = 'applied' | 'named' | 'named late' | 'no change' | 'failed'
+/**
+ * `named late`: only after applying. `no change`: the edited row says what is there already. `network stays`: it made a
+ * network that adopted something older, which the undo cannot delete and says so.
+ */
+export type Fate = 'applied' | 'named' | 'named late' | 'no change' | 'network stays' | 'failed'
 /** The exported entries, by `keyOf`. */
 export type State = Readonly<Record<string, Fields>>
 type Trial = {
@@ -18,6 +21,7 @@ type Trial = {
   readonly rows: readonly Row[]
   readonly after: State
   readonly undone: State
+  readonly kept?: readonly string[]
 }
 type Fault = readonly [kind: string, difference?: Difference]
 
@@ -55,15 +59,15 @@ async function tryEdit(node: TestNode, before: State, edit: Edit): Promise<Trial
     return { planned, rows: planned, after: before, undone: before }
   const applied = apply(node, planned)
   const after = await stateOf(node)
-  undo(node, applied)
+  const kept = undo(node, applied)
   node.runAsUser({ type: 'import.delete', uid: applied.uid })
-  return { planned, rows: applied.rows, after, undone: await stateOf(node) }
+  return { planned, rows: applied.rows, after, kept, undone: await stateOf(node) }
 }
 
 function verdictOf(
   before: State,
   asTyped: Edit,
-  { planned, rows, after, undone }: Trial,
+  { planned, rows, after, undone, kept }: Trial,
 ): Fate | Fault {
   const edit = asStored(asTyped)
   const { entry, field, typed } = edit
@@ -71,9 +75,13 @@ function verdictOf(
   const changes = differences(before, after)
   const stray = changes.find(change => !follows(change, edit, meant))
   if (stray) return ['something else changed', stray]
-  const [left] = differences(before, undone)
+  const isAdoption = ({ path: [, name], from, to }: Difference) =>
+    name === 'network' || name === 'outside' || (from === undefined && to.entry === 'network')
+  const isKept = kept?.includes('network-in-use') === true
+  const left = differences(before, undone).find(one => !(isKept && isAdoption(one)))
   if (left) return ['the undo left a difference', left]
   if (typed === undefined && changes[0]) return ['a removed column changed it', changes[0]]
+  if (isKept) return 'network stays'
   if (planned.some(isNamed)) return 'named'
   if (rows.some(isNamed)) return 'named late'
 

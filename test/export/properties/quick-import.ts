@@ -1,4 +1,5 @@
 // Plans, applies and undoes imports as a node does, but reads the file in this process, which is much quicker.
+
 import { noChoices } from '../../../src/import/choices.js'
 import {
   makePlan,
@@ -7,6 +8,7 @@ import {
   PlanParts,
 } from '../../../src/import/index.js'
 import { PackedRows, RowPacker } from '../../../src/import/packed-rows.js'
+import type { ImportExceptions } from '../../../src/ledger/index.js'
 import { COMMAND_VERSION } from '../../../src/ledger/index.js'
 import { ImportState } from '../../../src/service/imports/import-state.js'
 import type { View } from '../../../src/service/view.js'
@@ -61,9 +63,14 @@ function rowsAfterwards(node: TestNode, uid: string, planned: readonly Row[]): R
   return rows
 }
 
-export function undo(node: TestNode, { uid }: Applied): void {
+/** @returns why rows stay, as the undo tells its caller */
+export function undo(node: TestNode, { uid }: Applied): string[] {
   node.runAsUser({ type: 'import.undo', uid })
   finishImports(node)
+  const parts: ImportExceptions[] = node.gateway.store.reads.imports
+    .partExceptions(uid)
+    .map(text => JSON.parse(text))
+  return parts.flatMap(({ kept = [] }) => kept.map(([, { code }]) => code))
 }
 
 /** Does the leader's job. */
