@@ -160,6 +160,16 @@ t.test('every example gets its documented response', async t => {
     t.comment(`${endpoint.padEnd(44)} ${status.padEnd(6)} ${fields.padStart(15)}  ${note}`)
 })
 
+/** The one addition to the specification: each count from 2^53 on is repeated as text, after the documented fields. */
+function withExactTexts(documented: unknown): unknown {
+  if (Array.isArray(documented)) return documented.map(withExactTexts)
+  const fields = Object.entries(documented as object)
+  const texts = fields
+    .filter(([, value]) => /^#\d+$/.test(value) && BigInt(value.slice(1)) >= 2n ** 53n)
+    .map(([name, value]) => [`${name}_exact`, value.slice(1)])
+  return Object.fromEntries([...fields, ...texts])
+}
+
 /** @param sinceMs the earliest time that timestamps may show @returns the number of values compared */
 function checkAnswer(
   t: Test,
@@ -177,7 +187,7 @@ function checkAnswer(
   }
   const actual = parseWithExactIntegers(answer.body)
   const comparison = compareFields(
-    parseWithExactIntegers(expectedJson),
+    withExactTexts(parseWithExactIntegers(expectedJson)),
     actual,
     step.others ?? {},
     sinceMs,
