@@ -23,6 +23,8 @@ const fates: readonly Fate[] = [
   'failed',
 ]
 
+t.setTimeout(0)
+
 t.test('an edit of one field is applied or named, and can be undone', async t => {
   const cases: Case[] = []
   await runSeeds(t, SEED_COUNT, async (node, seed, fail) => {

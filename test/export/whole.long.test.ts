@@ -6,6 +6,8 @@ import { checkWholePlan } from './properties/whole-plan.js'
 
 const SEED_COUNT = 4
 
+t.setTimeout(0)
+
 t.test('our JSON brings the plan back whole, and an undo takes it away', async t => {
   const filled = new Set<string>()
   const counts = { states: 0, entries: 0, answers: 0 }

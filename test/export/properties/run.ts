@@ -1,6 +1,6 @@
 // Runs a property over seeds, and keeps the first failure of each kind.
 // EXPORT_SEED is the first seed. With EXPORT_SECONDS, the run lasts that long instead of a fixed number of seeds.
-import tap, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { TestNode } from './test-node.js'
 import { walkedNode } from './walked-node.js'
 
@@ -15,7 +15,7 @@ const SPARE_MS = 300_000
 export async function runSeeds(t: Test, seedCount: number, property: Property): Promise<void> {
   const durationMs = Number(seconds ?? 0) * 1000
   const endMs = performance.now() + durationMs
-  for (const test of [tap, t]) test.setTimeout(durationMs + SPARE_MS)
+  t.setTimeout(durationMs + SPARE_MS)
   const failures = new Map<string, { first: string; count: number }>()
   let seed = firstSeed
   const fail: Fail = (kind, details) => {
