@@ -209,3 +209,35 @@ t.test('an undo brings back a value that is older than its definition', async t 
   importer.undo()
   t.strictSame(await importer.entries('&entries=address'), [before])
 })
+
+t.test('an undo does not end a hold that its network adopted', async t => {
+  const hold = host(5, { entry: 'hold', expires_at: '2091-01-01T00:00:00Z' })
+  const importer = await having(t, hold)
+  importer.import(fileOf({ entry: 'network', vrf, network: '10.51.0.0/28' }))
+  importer.undo()
+  t.strictSame(await importer.entries('&entries=hold'), [{ ...hold, network: '10.51.0.0/28' }])
+})
+
+t.test("an old export cuts short neither a holder's time nor another host's", async t => {
+  const [sooner, later] = ['2091-01-01T00:00:00Z', '2092-01-01T00:00:00Z']
+  const plan = (expires_at: string, hostname: string) => [
+    host(5, { expires_at, holders: ['vm'] }),
+    host(6, { expires_at, hostname }),
+    host(7, { expires_at }),
+  ]
+  const importer = await having(t, ...plan(later, 'new'))
+  t.match(said(importer.import(fileOf(...plan(sooner, 'old')), overwrite)), [
+    /ipam renew$/,
+    /ipam renew$/,
+  ])
+  t.same(
+    (await importer.entries('&entries=address')).map(one => one.expires_at),
+    [later, later, sooner],
+  )
+})
+
+t.test('a gateway of our own export that is not applied is not left free', async t => {
+  const importer = await having(t, { entry: 'network', vrf, network, gateway: '10.51.0.1' })
+  importer.import(fileOf({ entry: 'network', vrf, network, gateway: '10.51.0.2' }))
+  t.strictSame(await importer.entries('&entries=address'), [host(2, { description: 'Gateway' })])
+})

@@ -84,7 +84,7 @@ export function allocationVerdict(
   const other = isLease ? null : heldByOther(item, holdersOf(stored))
   if (other !== null) return other
   const entry = claimEntry(vrf, networkText(site), stored, state.natInsideOf(stored))
-  // A name that is filled in comes with its own say on DNS.
+  // A name that is filled in brings its `unpublished` flag along.
   const isNamedNow = !stored.hostname && item.hostname !== null && state.hasEditVersion
   const here = isNamedNow ? { ...entry, unpublished: item.unpublished } : entry
   const inside =
@@ -110,11 +110,23 @@ function obstaclesOf(stored: Allocation, item: ClaimItem, hasEditVersion: boolea
     hostname: !hasEditVersion && item.unpublished && NEEDS_UPGRADE,
     mac: ofLease,
     // An older file of leases must not cut one short.
-    expires_at: ofLease || (!item.own && item.tags.includes(IMPORTED_TAG) && CANNOT_CHANGE),
+    expires_at:
+      ofLease ||
+      (!item.own && item.tags.includes(IMPORTED_TAG) && CANNOT_CHANGE) ||
+      (cutsShort(stored, item) &&
+        'the file may be out of date, so shorten the expiry with ipam renew'),
     shared: ofLease || (holdersOf(stored).length > 1 && 'it has several holders'),
     unpublished: !stored.hostname && 'it has no host name',
     nat_inside: missingInside(item),
   }
+}
+
+/** Since the export, a holder may have renewed it, or another host may have got the address. */
+function cutsShort(stored: Allocation, { expiresMs, hostname }: ClaimItem): boolean {
+  const isSooner = expiresMs !== null && expiresMs < (stored.expiresMs ?? Infinity)
+  return (
+    isSooner && (holdersOf(stored).length > 0 || (hostname ?? stored.hostname) !== stored.hostname)
+  )
 }
 
 function editStep(

@@ -178,7 +178,8 @@ class Planner {
     ]
     switch (item.type) {
       case 'network':
-        if (item.gateway !== null && !item.own)
+        // A gateway that is not applied may still be a router, unless it is a user's edit.
+        if (item.gateway !== null && !(item.own && this.options.existing === 'overwrite'))
           this.#facts.noteGateway({ at, vrf, ip: item.gateway })
         return withPrerequisites(this.#networkRows.plan(vrf, item, parsedRow.row))
       case 'ip-pool':

@@ -176,6 +176,7 @@ export const reasonClauses: { readonly [code: string]: string } = {
   'row-bad-hostname': 'that is no valid host name',
   'row-other-thing': 'the row may mean another one, so nothing is filled in',
   'row-never-expires': 'only our own export gives an expiry to what has none',
+  'row-cuts-short': 'the file may be out of date, so shorten the expiry with ipam renew',
   'row-several-holders': 'it has several holders',
   'row-no-hostname': 'it has no host name',
   'row-inside-missing': 'its inside address {address} is missing',

@@ -110,7 +110,11 @@ function holdingsOf(
   examined: readonly NetworkNode[],
 ): readonly HolderRow[] {
   const { holders } = context.rows
-  if (kind === 'network') return holders.named(name, kind, null)
+  if (kind === 'network') {
+    const all = holders.named(name, kind, null)
+    spendReads(context, 'networks', all.length)
+    return all
+  }
   for (const limit of HOLDING_PAGES) {
     const page = holders.page({ name, kind, placeId: 0, id: 0 }, null, limit)
     const own = page.filter(row => row.name === name && row.kind === kind)

@@ -1,6 +1,7 @@
 // Undoes one import step, unless the entity was modified since.
 
 import { checkRevision } from '../../core/checks.js'
+import { addressTaken } from '../../core/claims/address-holders.js'
 import { endHold, releaseClaim } from '../../core/claims/allocations.js'
 import { endReservationAsCancelled } from '../../core/claims/reservation-life.js'
 import type { CommandContext } from '../../core/command-context.js'
@@ -125,12 +126,23 @@ function decideUndo(context: CommandContext, undoRecord: RowUndoRecord): Decisio
     case 'range':
       return deleteRange(context, { type: 'range.delete', id, ifRevision })
     case 'network':
-      return deleteNetwork(context, { type: 'network.delete', id, ifRevision })
+      return (
+        checkNoHold(context, id) ??
+        deleteNetwork(context, { type: 'network.delete', id, ifRevision })
+      )
     case 'tag':
       return deleteTag(context, { type: 'tag.delete', id, ifRevision })
     case 'vrf':
       return deleteVrf(context, { type: 'vrf.delete', id, ifRevision })
   }
+}
+
+/** Deleting a network ends its holds, which may be older than the import. */
+function checkNoHold(context: CommandContext, id: number): Decision | null {
+  const node = context.version < IMPORT_EDIT_VERSION ? null : context.space.node(id)
+  if (node === null || node.liveClaims > 0) return null
+  const [held] = context.rows.claimsIn(id, node.range.first, node.range.last, 1)
+  return held === undefined ? null : addressTaken(context, node, held.first)
 }
 
 function revert(
