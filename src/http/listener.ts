@@ -5,6 +5,7 @@ import { createServer as createTlsServer } from 'node:https'
 import type { AddressInfo, Socket } from 'node:net'
 import { type TLSSocket, Server as TlsServer } from 'node:tls'
 import { type Call, RoutedRequest } from './call.js'
+import { Connections } from './connections.js'
 import { JoiningName, onlyJoining } from './joining-name.js'
 import { refuseUnparsed, refuseUnrouted } from './malformed-request.js'
 import type { HttpMetrics } from './metrics.js'
@@ -17,8 +18,6 @@ import { type ApiServer, createUpgrader } from './upgrade.js'
 const CONNECTION_CHECK_MS = 1000
 /** During shutdown: how often to close connections that have become idle. */
 const SWEEP_MS = 50
-/** During shutdown: how long a connection has to send its first request. */
-const FIRST_REQUEST_GRACE_MS = 500
 
 /** Answers a request. `prepare` may add to the call before it is routed. */
 export type Handler = (
@@ -36,13 +35,9 @@ export type ListenerDependencies = Pick<ListenDependencies, 'log' | 'clock'> & {
 export class Listener {
   /** Shutting down: no new connections, and each response closes its connection. */
   draining = false
-  readonly #sockets = new Set<Socket>()
+  readonly #connections: Connections
   readonly #servers: readonly ApiServer[]
   #closing: readonly Promise<void>[] = []
-  /** When a connection last opened or closed. */
-  #lastChangeMs = 0
-  /** TLS connections that have not sent a request yet. */
-  readonly #unusedTlsSockets = new Set<Socket>()
   readonly #joiningName: JoiningName | null
 
   constructor(
@@ -51,6 +46,7 @@ export class Listener {
     /** Answers requests; may be replaced at any time. */
     public handler: Handler,
   ) {
+    this.#connections = new Connections(dependencies.clock, dependencies.metrics.connections)
     this.#joiningName = joiningNameOf(options.tls)
     this.#servers = options.listen.map(() => this.#createServer())
   }
@@ -79,9 +75,8 @@ export class Listener {
     const held: Parameters<Handler>[] = []
     this.handler = (...args) => held.push(args)
     this.#closing = this.#servers.map(server => new Promise(done => server.once('close', done)))
-    await stopListening(this.#servers, { clock, lastChangeMs: () => this.#lastChangeMs })
-    // Ends the idle connections, and the timer that checks for slow ones.
-    for (const server of this.#servers) server.close()
+    const lastChangeMs = () => this.#connections.lastChangeMs
+    await stopListening(this.#servers, { clock, lastChangeMs })
     this.handler = handler
     for (const args of held) handler(...args)
   }
@@ -90,25 +85,16 @@ export class Listener {
   async finish(): Promise<void> {
     const { clock, log } = this.dependencies
     const { closeTimeoutMs } = this.options
-    const destroyUnused = () => {
-      // Node counts connections that have sent no request yet as busy, so it would not close them.
-      for (const socket of this.#sockets) if (socket.bytesRead === 0) socket.destroy()
-      for (const socket of this.#unusedTlsSockets) socket.destroy()
-    }
-    // setImmediate lets pending input be read first.
-    const cancelDestroyUnused = clock.after(FIRST_REQUEST_GRACE_MS, () =>
-      setImmediate(destroyUnused),
-    )
     const stopSweeping = this.#sweepIdle()
     const cancelTimeout = clock.after(closeTimeoutMs, () => {
       log.warn({ waitedMs: closeTimeoutMs }, 'requests still running were aborted')
-      // Includes upgraded sockets, which Node's server no longer tracks.
-      for (const socket of this.#sockets) socket.destroy()
+      this.#connections.destroyAll()
     })
     await Promise.all(this.#closing)
     cancelTimeout()
-    cancelDestroyUnused()
     stopSweeping()
+    // Ends Node's timer that checks for slow connections. Any earlier, it would also cut off responses.
+    for (const server of this.#servers) server.close()
   }
 
   #createServer(): ApiServer {
@@ -144,7 +130,7 @@ export class Listener {
       refuseUnparsed(error, socket, this.dependencies.nodeHeaders()),
     )
     server.on('drop', () => this.dependencies.metrics.connectionsDropped.inc())
-    server.on('connection', (socket: Socket) => this.#track(socket))
+    server.on('connection', (socket: Socket) => this.#connections.add(socket))
     return server
   }
 
@@ -162,11 +148,7 @@ export class Listener {
       this.#logFailedHandshake(socket, 'no certificate of http.tls.client_ca')
       socket.destroy()
     })
-    server.on('secureConnection', (socket: Socket) => {
-      this.#unusedTlsSockets.add(socket)
-      socket.once('close', () => this.#unusedTlsSockets.delete(socket))
-    })
-    server.on('request', ({ socket }) => this.#unusedTlsSockets.delete(socket))
+    server.on('secureConnection', (socket: TLSSocket) => this.#connections.addSecured(socket))
     server.on('tlsClientError', (error: Error, socket: Socket) =>
       this.#logFailedHandshake(socket, error.message),
     )
@@ -177,31 +159,22 @@ export class Listener {
     this.dependencies.log.debug({ client, reason }, 'client failed the TLS handshake')
   }
 
-  #track(socket: Socket): void {
-    if (this.#sockets.has(socket)) return
-    const { clock, metrics } = this.dependencies
-    const { connections } = metrics
-    this.#lastChangeMs = clock.monotonicMs()
-    this.#sockets.add(socket)
-    connections.set(this.#sockets.size)
-    socket.once('close', () => {
-      this.#lastChangeMs = clock.monotonicMs()
-      this.#sockets.delete(socket)
-      connections.set(this.#sockets.size)
-    })
-  }
-
-  /** Closes connections as they become idle. @returns a function that stops this */
+  /**
+   * Closes connections as they become idle. Each sweep waits for setImmediate, so that pending input is read first.
+   * @returns a function that stops this
+   */
   #sweepIdle(): () => void {
     let cancel: () => void = () => undefined
     let isStopped = false
     const sweep = () => {
       if (isStopped) return
-      for (const server of this.#servers) server.closeIdleConnections()
-      // setImmediate lets pending input be read first, so a connection with an unread request is not closed as idle.
+      this.#connections.destroyUnused()
+      // Node takes a connection for idle once its response has ended, even if that has not been sent yet.
+      if (!this.#connections.isSending())
+        for (const server of this.#servers) server.closeIdleConnections()
       cancel = this.dependencies.clock.after(SWEEP_MS, () => setImmediate(sweep))
     }
-    sweep()
+    setImmediate(sweep)
     return () => {
       isStopped = true
       cancel()

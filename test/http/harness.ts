@@ -80,6 +80,8 @@ export class Harness {
   admission: Admission | null = null
   /** Schedules the server's timers; a test may replace it. */
   setTimer = afterTimeout
+  /** Added to the server's monotonic time, so that a test need not wait. */
+  skippedMs = 0
   /** How many times a password was verified against a hash. */
   passwordVerifications = 0
   /** Validates every response of `call` against the OpenAPI document. */
@@ -94,7 +96,7 @@ export class Harness {
     error: this.#logAt('error'),
   }
   readonly #clock = {
-    monotonicMs: () => performance.now(),
+    monotonicMs: () => performance.now() + this.skippedMs,
     wallMs: () => this.gateway.timeMs,
     after: (delayMs: number, callback: () => void) => this.setTimer(delayMs, callback),
   }

@@ -148,6 +148,8 @@ t.test(
     const silent = await RawConnection.open(harness.port)
     while (!(await harness.registry.metrics()).match(/http_connections [3-9]/))
       await new Promise(resolve => setImmediate(resolve))
+    // A new connection gets five seconds for its first request.
+    harness.skippedMs = 5000
     const closed = harness.server.close()
     await Promise.all([idle.ended, silent.ended])
     const lateSocket = connect(harness.port, '127.0.0.1')
