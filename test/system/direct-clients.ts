@@ -22,7 +22,7 @@ export type ClientStats = {
   readonly answers: number
   /** Responses with an error status, and the node that sent each. */
   readonly refusals: readonly string[]
-  /** The number of failed connections, by error code. */
+  /** The number of failed connections, by error code and how far the request had come. */
   readonly connectionFailures: { readonly [code: string]: number }
   /** For each kind of request, the longest wait for a response in ms, including retries on other nodes. */
   readonly longestWaitsMs: { readonly [request: string]: number }
@@ -108,7 +108,7 @@ export class DirectClients {
     this.#pauses[request] = Math.max(tookMs, this.#pauses[request] ?? 0)
   }
 
-  /** @returns the response, or the error code if the connection failed */
+  /** @returns the response, or how the connection failed */
   #send(
     url: string,
     { method, path, body }: RepeatedRequest,
@@ -116,14 +116,14 @@ export class DirectClients {
   ): Promise<Answer | string> {
     const headers = { ...this.#headers, ...(method === 'GET' ? {} : { 'idempotency-key': key }) }
     return new Promise(resolve => {
-      // Failures on a reused connection are counted separately: a client may send on it before it sees the close, and
-      // should then retry (RFC 9112, 9.3.1).
+      let stage = 'while connecting'
       const fail = ({ code, message }: NodeJS.ErrnoException) =>
-        resolve((code ?? message) + (outgoing.reusedSocket ? ' on a kept connection' : ''))
+        resolve(`${code ?? message} ${stage}`)
       const outgoing = protocolOf(url).request(
         `${url}${path}`,
         { method, headers, agent },
         response => {
+          stage = `within the response to ${method} ${path}`
           let text = ''
           response.setEncoding('utf8')
           response.on('data', piece => {
@@ -133,6 +133,19 @@ export class DirectClients {
           response.on('error', fail)
         },
       )
+      outgoing.once('socket', socket => {
+        // Counted separately: a client may send on a reused connection before it sees the close, and should then retry
+        // (RFC 9112, 9.3.1).
+        if (outgoing.reusedSocket) stage = 'on a kept connection'
+        else {
+          socket.once('connect', () => {
+            stage = 'after connecting'
+          })
+          socket.once('secureConnect', () => {
+            stage = 'after the TLS handshake'
+          })
+        }
+      })
       outgoing.on('error', fail)
       outgoing.end(body === undefined ? undefined : JSON.stringify(body))
     })

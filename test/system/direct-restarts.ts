@@ -65,7 +65,7 @@ function tlsEnvironment(t: Test): { readonly [name: string]: string } {
   return { IPAM_HTTP_TLS_CERT: cert, IPAM_HTTP_TLS_KEY: key }
 }
 
-/** `connectionFailures` counts failed connections by error code. */
+/** `connectionFailures` counts failed connections by error code and stage. */
 const describe = ({ answers, connectionFailures }: ClientStats) =>
   `${answers} answers, connections ${JSON.stringify(connectionFailures)}`
 
@@ -95,7 +95,7 @@ export async function restartAll(t: Test, scheme: Scheme): Promise<void> {
       t.same(stats.refusals, [], 'no response has an error status')
       // The node was down, or had just closed a keep-alive connection that the client reused.
       const isHarmless = (code: string) =>
-        code === 'ECONNREFUSED' || code.endsWith('kept connection')
+        code.startsWith('ECONNREFUSED') || code.endsWith('kept connection')
       t.same(
         Object.keys(stats.connectionFailures).filter(code => !isHarmless(code)),
         [],
