@@ -16,7 +16,8 @@ const sources = join(projectRoot(), 'test/fixtures/go-client')
 const COMPILE_IN_PYTHON = 'import re, sys; print(len([re.compile(one) for one in sys.argv[1:]]))'
 /** Go then needs no C compiler. */
 const env = { ...process.env, CGO_ENABLED: '0' }
-const timeout = 180_000
+/** With an empty cache, Go first compiles its standard library, which takes minutes beside other tests. */
+const timeout = 900_000
 
 function lacks(program: string): string | false {
   return spawnSync(program, ['--help']).error !== undefined && `${program} is not installed`
