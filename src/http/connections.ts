@@ -5,8 +5,8 @@ import type { Gauge } from 'prom-client'
 import type { ServiceClock } from '../service/index.js'
 
 /**
- * During shutdown: how long after it opened a connection may still begin its first request. Long enough for a lost
- * packet or a client that stalls, because clients do not retry on a new connection as they do on a kept one.
+ * During shutdown: how long a new connection has to start its first request. Generous, because clients retry when a
+ * reused connection is closed, but not when a new one is.
  */
 const FIRST_REQUEST_GRACE_MS = 5000
 
@@ -23,7 +23,7 @@ export class Connections {
     readonly gauge: Gauge,
   ) {}
 
-  /** A socket comes again after an upgrade offer that we ignore. */
+  /** May be called twice for one socket: ignoring an upgrade offer hands it to the server again. */
   add(socket: Socket): void {
     if (this.#accepted.has(socket)) return
     this.lastChangeMs = this.clock.monotonicMs()

@@ -169,7 +169,7 @@ export class Listener {
     const sweep = () => {
       if (isStopped) return
       this.#connections.destroyUnused()
-      // Node takes a connection for idle once its response has ended, even if that has not been sent yet.
+      // Node treats a connection as idle once its response has ended, even if some of it is still unsent.
       if (!this.#connections.isSending())
         for (const server of this.#servers) server.closeIdleConnections()
       cancel = this.dependencies.clock.after(SWEEP_MS, () => setImmediate(sweep))
