@@ -1,6 +1,6 @@
 // The last decisions of this node, for an operator who asks why a client got nothing.
 import { formatIpv4 } from '../ledger/index.js'
-import type { DecisionQuestion, DhcpDecision } from '../service/index.js'
+import { type DecisionQuestion, type DhcpDecision, matcherOf } from '../service/index.js'
 import type { DropReason } from './limits.js'
 import type { Request } from './wire.js'
 
@@ -15,13 +15,12 @@ export class Decisions {
   }
 
   /** Newest first. */
-  select({ mac, networkIds, limit }: DecisionQuestion): DhcpDecision[] {
-    const networks = networkIds && new Set<number | null>(networkIds)
+  select(question: DecisionQuestion): DhcpDecision[] {
+    const [matches, { limit }] = [matcherOf(question), question]
     const found: DhcpDecision[] = []
     for (let age = 1; age <= this.#ring.length && found.length < limit; age++) {
       const decision = this.#ring[(this.#count - age) % DECISIONS_MAX] as DhcpDecision
-      if ((mac === null || decision.mac === mac) && (networks?.has(decision.networkId) ?? true))
-        found.push(decision)
+      if (matches(decision)) found.push(decision)
     }
     return found
   }

@@ -40,6 +40,10 @@ function decisionsOf(server: DhcpServer | null, question: DecisionQuestion): Dhc
 }
 
 function isQuestion(question: Partial<DecisionQuestion> | null): boolean {
-  const { networkIds, limit } = question ?? {}
-  return Number.isSafeInteger(limit) && (networkIds === null || Array.isArray(networkIds))
+  const { networkIds, limit, macs = [] } = question ?? {}
+  return (
+    Number.isSafeInteger(limit) &&
+    (networkIds === null || Array.isArray(networkIds)) &&
+    Array.isArray(macs)
+  )
 }

@@ -74,7 +74,11 @@ export {
   type DhcpDesk,
   type GatheredDecisions,
   gatherDecisions,
+  matcherOf,
+  NO_MAC,
+  plainHostname,
 } from './dhcp-decisions.js'
+export { ifOnWire } from './dhcp-packets.js'
 export { notServedCodes, type Serving, scopeIdAt, servingOf } from './dhcp-serving.js'
 export { type ExportFilter, type ExportSelection, scanExportEntries } from './exports/entries.js'
 export { factNames } from './fact-names.js'

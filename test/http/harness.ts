@@ -59,6 +59,8 @@ export class Harness {
   readonly logged: Logged[] = []
   /** Of node 1. Node 2 does not answer. */
   readonly dhcpDecisions = new Decisions()
+  /** What the other nodes answer about their decisions, by node id. */
+  readonly dhcpPeers = new Map<number, Pick<Decisions, 'select'>>()
   readonly registry = new Registry()
   /** The target node of each requested leadership transfer. */
   readonly leadershipTransfers: number[] = []
@@ -165,7 +167,13 @@ export class Harness {
           wires: () => gateway.store.reads.cluster()?.members[0]?.dhcp ?? null,
           isLinked: () => true,
           unprobedOffers: () => 0,
-          ask: async (_, question) => new Map([[1, this.dhcpDecisions.select(question)]]),
+          ask: async (_, question) =>
+            new Map(
+              [[1, this.dhcpDecisions] as const, ...this.dhcpPeers].map(([id, node]) => [
+                id,
+                node.select(question),
+              ]),
+            ),
         },
         cluster: {
           mode: this.mode,

@@ -1,7 +1,13 @@
 // GET /api/v1/dhcp/decisions: what the nodes did with the packets of DHCP clients, and why.
 import { Type } from '@sinclair/typebox'
 import { formatCidr, parseMac } from '../../../ledger/index.js'
-import { GatewayError, type GatheredDecisions, gatherDecisions } from '../../../service/index.js'
+import {
+  GatewayError,
+  type GatheredDecisions,
+  gatherDecisions,
+  NO_MAC,
+  plainHostname,
+} from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import { idSchema, listOf, stringOrNull } from '../../answer/schema-parts.js'
 import { timestampField, view } from '../../answer/view.js'
@@ -18,7 +24,10 @@ const text = (description: string) => ({ ...stringOrNull, description })
 const Decision = view<GatheredDecisions['decisions'][number], Call>('DhcpDecision', {
   time: timestampField(({ timeMs }) => timeMs),
   node_id: [Type.Integer(), ({ nodeId }) => nodeId],
-  mac: [Type.String(), ({ mac }) => mac],
+  mac: [
+    Type.String({ description: `${NO_MAC} if the packet has none that can be read.` }),
+    ({ mac }) => mac,
+  ],
   relay: [text("null on the node's own wire."), ({ relay }) => relay],
   network_id: [
     text('The network whose scope it fell to; null if there was none.'),
@@ -32,13 +41,27 @@ const Decision = view<GatheredDecisions['decisions'][number], Call>('DhcpDecisio
     },
   ],
   message: [
-    Type.String({ enum: ['discover', 'request', 'decline', 'release', 'inform'] }),
+    Type.String({
+      enum: ['discover', 'request', 'decline', 'release', 'inform', 'bootp', 'unknown'],
+    }),
     ({ message }) => message,
   ],
   answer: [text('offer, ack or nak; null is silence.'), ({ answer }) => answer],
   ip: [text('The address that was asked for or given.'), ({ ip }) => ip],
   reason: [Type.String({ description: 'A code, such as range-full.' }), ({ reason }) => reason],
   sentence: [Type.String({ description: 'The reason in words.' }), ({ sentence }) => sentence],
+  hostname: [
+    text('The first label of the name that the client sent, or else of the one recorded for it.'),
+    ({ hostname }) => hostname,
+  ],
+  node_ids: [
+    { ...listOf(Type.Integer()), description: 'All nodes that heard the packet.' },
+    ({ nodeIds }) => nodeIds,
+  ],
+  option: [
+    Type.Integer({ nullable: true, description: 'The option that is malformed.' }),
+    ({ option }) => option ?? null,
+  ],
 })
 
 const Decisions = view<GatheredDecisions, Call>('DhcpDecisions', {
@@ -49,6 +72,12 @@ const Decisions = view<GatheredDecisions, Call>('DhcpDecisions', {
   unreachable_nodes: [
     { ...listOf(Type.Integer()), description: 'Their decisions are missing.' },
     ({ unreachableNodeIds }) => unreachableNodeIds,
+  ],
+  only_own_networks: [
+    Type.Boolean({
+      description: 'The caller is a member or has a narrowed token, whether or not that hid any.',
+    }),
+    ({ isConfined }) => isConfined,
   ],
 })
 
@@ -67,6 +96,27 @@ export const listDhcpDecisions = defineRoute({
     mac: Type.Optional(Type.String({ maxLength: 64, description: 'In any notation.' })),
     network_id: Type.Optional(idSchema('net-7')),
     limit: Type.Optional(Type.Integer({ minimum: 1, maximum: LIMIT_MAX, default: LIMIT })),
+    hostname: Type.Optional(
+      Type.String({
+        minLength: 1,
+        maxLength: 255,
+        description: 'Its first label counts, in any case.',
+      }),
+    ),
+    failures: Type.Optional(
+      Type.Boolean({
+        description:
+          'Only packets that got a NAK, or that wanted an answer and got none from any node.',
+      }),
+    ),
+    per: Type.Optional(
+      Type.String({
+        enum: ['node', 'packet'],
+        default: 'node',
+        description:
+          'packet gives one row for each: that of the node that answered, or else the most telling.',
+      }),
+    ),
   }),
   answers: { 200: { description: 'Newest first.', schema: Decisions.schema } },
   handle: async (call, { query }) => {
@@ -75,7 +125,14 @@ export const listDhcpDecisions = defineRoute({
       throw invalidValueError('mac', query.mac, 'it must be a MAC address like aa:bb:cc:dd:ee:ff')
     await awaitAnyRead(call)
     const networkIds = query.network_id === undefined ? null : [networkIdOf(call, query.network_id)]
-    const question = { mac, networkIds, limit: query.limit ?? LIMIT }
+    const question = {
+      mac,
+      networkIds,
+      limit: query.limit ?? LIMIT,
+      hostname: query.hostname === undefined ? null : plainHostname(query.hostname.trim()),
+      onlyFailures: query.failures ?? false,
+      per: query.per === 'packet' ? 'packet' : 'node',
+    } as const
     return {
       status: 200,
       body: Decisions.toJson(await gatherDecisions(call.access, question), call),
