@@ -3,6 +3,7 @@ import { formatAddress, formatCidr, type Refusal, reservationText } from '../../
 import type { Reads } from '../../service/index.js'
 import type { ErrorFields } from '../answer/api-error.js'
 import { timestamp } from '../answer/timestamps.js'
+import { withStanding } from './claim-obstacle.js'
 import type { ExtraEntityKind, IdFormat } from './refusal-table.js'
 import { refusalFields, refusalMessage } from './refusals.js'
 
@@ -26,11 +27,12 @@ const PLAIN_FIELDS = new Set([
  * may be something else with the same id.
  */
 export function describeRefusal(
-  refusal: Refusal,
+  stored: Refusal,
   spell: IdFormat,
   reads: Reads,
   revision = Number.POSITIVE_INFINITY,
 ): { readonly message: string; readonly fields: ErrorFields } {
+  const refusal = completed(stored, reads)
   const cause = refusal.code === 'step-refused' ? refusal.refusal : refusal
   const isHidden = cause.code === 'network-not-found' && reads.network(cause.id)?.isOutside === true
   // What was not found has no name, even if something of another kind has its id.
@@ -61,6 +63,15 @@ export function describeRefusal(
     message: `${message} That id only stands for what lies outside every network of VRF ${names.vrf}; create a network around those addresses first.`,
     fields: { ...fields, outside: true },
   }
+}
+
+/** Adds what only the state can tell. */
+function completed(refusal: Refusal, reads: Reads): Refusal {
+  if (refusal.code === 'step-refused')
+    return { ...refusal, refusal: completed(refusal.refusal, reads) }
+  if (refusal.code !== 'claim-in-the-way') return refusal
+  const isSame = knownAllocation(reads, refusal.allocationId)?.name === refusal.claim
+  return isSame ? withStanding(refusal, reads) : refusal
 }
 
 /** Says why the reservation in the way was made, if it was discovered. */

@@ -2,6 +2,7 @@
 // `spell` formats an id the way the requested API writes it, such as `net-12` or `12`. A `holder` is the allocation,
 // hold, reservation or gateway that occupies an address.
 import type { Refusal } from '../../ledger/index.js'
+import { obstacleOf, obstacleText } from './claim-obstacle.js'
 import { countWithNoun, holderFields, holderText, type Refusals } from './refusal-table.js'
 
 export const networkRefusals = {
@@ -80,10 +81,15 @@ export const networkRefusals = {
   },
   'claim-in-the-way': {
     status: 409,
-    english: ({ cidr, allocationId, claim }, spell) =>
-      `${cidr} is not possible: allocation ${spell.allocation(allocationId)} (${claim}) would lie across its edge, over something else in it, or where it cannot be used.`,
+    english: (refusal, spell) => {
+      const allocation = `allocation ${spell.allocation(refusal.allocationId)} (${refusal.claim})`
+      return `${refusal.cidr} is not possible: ${obstacleText(obstacleOf(refusal), allocation)}.`
+    },
     chinese: '已有的分配与该网段冲突',
-    fields: ({ allocationId }, spell) => ({ allocation_id: spell.allocation(allocationId) }),
+    fields: (refusal, spell) => ({
+      allocation_id: spell.allocation(refusal.allocationId),
+      ...obstacleOf(refusal),
+    }),
   },
   // `facet` is the role that pins the network in place: pool or region.
   'network-fixed': {

@@ -47,7 +47,7 @@ export function wordError(failure: Failure, texts: ErrorTexts, locale: string): 
     contents: contentsText(fields, texts, locale),
     why: whyText(sentence, texts),
   }
-  const variant = fields.outcome ?? (fields.holder as Fields | undefined)?.kind
+  const variant = fields.outcome ?? fields.obstacle ?? (fields.holder as Fields | undefined)?.kind
   return fill(texts[`${key}.${variant}`] ?? texts[key ?? ''], values) ?? sentence
 }
 
