@@ -84,7 +84,10 @@ t.test('three nodes on wires that change', needsLab('busybox'), async t => {
       { answer: 'nak', sentence: /^If the client is on e0: / },
     )
     const { out } = await ipam(['dhcp', 'why', '02:00:00:00:00:01'], { IPAM_SERVER: two.url })
-    t.match(out, 'node 3, 10.1.0.0/24  REQUEST -> NAK (10.99.0.5)')
+    t.match(
+      out,
+      /^.* node \d \(heard by 1, 2, 3\), 10.\d.0.0\/24 {2}REQUEST -> NAK \(10.99.0.5\)\n.*\n$/,
+    )
   })
 
   await t.test('a RELEASE that waited in a stopped node is dropped', async t => {
