@@ -1,55 +1,71 @@
 // The last decisions of this node, for an operator who asks why a client got nothing.
 import { formatIpv4 } from '../ledger/index.js'
-import { type DecisionQuestion, type DhcpDecision, matcherOf } from '../service/index.js'
-import type { DropReason } from './limits.js'
-import type { Request } from './wire.js'
+import {
+  type DecisionQuestion,
+  type DhcpDecision,
+  matcherOf,
+  plainHostname,
+} from '../service/index.js'
+import { hostnameOf } from './settings.js'
+import type { Heard } from './wire.js'
 
 const DECISIONS_MAX = 10_000
+const UNSERVED_MAX = 5000
 
 export class Decisions {
   readonly #ring: DhcpDecision[] = []
   #count = 0
+  /** By reason, oldest first. */
+  readonly #unserved = new Map<string, DhcpDecision[]>()
+  #unservedCount = 0
 
   add(decision: DhcpDecision): void {
     this.#ring[this.#count++ % DECISIONS_MAX] = decision
   }
 
+  /** For a packet that no scope has dealt with. The commonest reason makes room, so a flood pushes out only its like. */
+  addUnserved(decision: DhcpDecision): void {
+    const alike = this.#unserved.get(decision.reason) ?? []
+    this.#unserved.set(decision.reason, alike)
+    alike.push(decision)
+    if (this.#unservedCount < UNSERVED_MAX) this.#unservedCount++
+    else [...this.#unserved.values()].reduce((a, b) => (a.length < b.length ? b : a)).shift()
+  }
+
+  /** For an answer that was decided, but did not go out. */
+  replace(decided: DhcpDecision, instead: DhcpDecision): void {
+    for (let age = 1; age <= this.#ring.length; age++) {
+      const index = (this.#count - age) % DECISIONS_MAX
+      if (this.#ring[index] !== decided) continue
+      this.#ring[index] = instead
+      return
+    }
+    this.add(instead)
+  }
+
   /** Newest first. */
   select(question: DecisionQuestion): DhcpDecision[] {
-    const [matches, { limit }] = [matcherOf(question), question]
-    const found: DhcpDecision[] = []
-    for (let age = 1; age <= this.#ring.length && found.length < limit; age++) {
-      const decision = this.#ring[(this.#count - age) % DECISIONS_MAX] as DhcpDecision
-      if (matches(decision)) found.push(decision)
-    }
-    return found
+    const matches = matcherOf(question)
+    const oldest = this.#count % DECISIONS_MAX
+    const served = this.#ring.slice(oldest).concat(this.#ring.slice(0, oldest))
+    return [served, ...this.#unserved.values()]
+      .flatMap(decisions => decisions.filter(matches).reverse().slice(0, question.limit))
+      .sort((a, b) => b.timeMs - a.timeMs)
+      .slice(0, question.limit)
   }
 }
 
-const sentences: { readonly [Reason in DropReason]?: string } = {
-  'unknown-relay':
-    "The relay is not trusted: dhcp.relays must have its address in the client's network, and the one that it sends from.",
-  'wrong-source': 'It was sent straight to this node, but not from the address that it names.',
-  'too-often': 'The client sends too often, and is ignored for some seconds.',
-  overloaded: 'Too many packets were waiting in this node.',
-  'no-majority': 'This node cannot reach a majority of the cluster, so it answers nobody.',
-  'send-failed': 'The answer could not be sent.',
-}
-
-/** For a packet that the responder did not decide, or whose answer was lost. */
-export function silenceOf(
-  { mac, giaddr, type, ciaddr, requested }: Request,
-  reason: DropReason,
-  place: Pick<DhcpDecision, 'timeMs' | 'networkId'>,
-): DhcpDecision {
+/** What a decision says of its packet. @param recordedName counts if the client sends no name */
+export function factsOf(
+  heard: Heard,
+  recordedName: string | null = null,
+): Pick<DhcpDecision, 'mac' | 'relay' | 'message' | 'hostname' | 'packetId'> {
+  const name = hostnameOf(heard) ?? recordedName
   return {
-    ...place,
-    mac,
-    relay: giaddr === 0 ? null : formatIpv4(giaddr),
-    message: type,
-    answer: null,
-    ip: ciaddr || requested ? formatIpv4(ciaddr || requested) : null,
-    reason,
-    sentence: sentences[reason] ?? "It could not be handled. The node's log says more.",
+    mac: heard.mac,
+    relay: heard.giaddr === 0 ? null : formatIpv4(heard.giaddr),
+    message: heard.type,
+    hostname: (name && plainHostname(name)) || null,
+    packetId: heard.packetId,
   }
 }

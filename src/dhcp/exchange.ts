@@ -37,7 +37,12 @@ export type Exchange = Supply & {
 }
 
 /** No reply is silence. */
-export type Verdict = { readonly reason: Reason; readonly reply?: Omit<Reply, 'serverId'> }
+export type Verdict = {
+  readonly reason: Reason
+  readonly reply?: Omit<Reply, 'serverId'>
+  /** That of the client's own address. */
+  readonly hostname?: string | null
+}
 
 /** null if no scope serves the place from which the client asks. */
 export function exchangeOf(
@@ -176,5 +181,5 @@ export function grant(
     zones.namesAround({ vrfId: DEFAULT_VRF_ID, family: 4, first: BigInt(address) }).length > 0
   const fqdn = hasZone ? ((own && fqdnOf(own, zones)) ?? '') : null
   const settings = settingsFor(exchange.request, exchange, { seconds, fqdn })
-  return { reason, reply: { type, yiaddr: address, ...settings } }
+  return { reason, reply: { type, yiaddr: address, ...settings }, hostname: own?.hostname ?? null }
 }

@@ -49,7 +49,7 @@ export class Limits {
     request: Request,
     { source, isBroadcast }: Pick<Arrival, 'source' | 'isBroadcast'>,
     nowMs: number,
-  ): DropReason | null {
+  ): 'unknown-relay' | 'wrong-source' | 'too-often' | null {
     const { giaddr, ciaddr } = request
     if (giaddr !== 0) {
       if (![source, giaddr].every(address => this.#isRelay(formatIpv4(address))))

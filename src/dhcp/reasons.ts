@@ -84,6 +84,48 @@ const table = {
     drop: 'no-majority',
   },
   failed: { sentence: "The message met a bug: see the node's log.", drop: 'failed' },
+  // Silence that the responder has no part in
+  'unknown-relay': {
+    sentence:
+      "The relay is not trusted: dhcp.relays must have its address in the client's network, and the one that it sends from.",
+    drop: 'unknown-relay',
+  },
+  'wrong-source': {
+    sentence: 'It was sent straight to this node, but not from the address that it names.',
+    drop: 'wrong-source',
+  },
+  'too-often': {
+    sentence: 'The client sends too often, and is ignored for some seconds.',
+    drop: 'too-often',
+  },
+  starting: {
+    sentence: 'The node was still starting, or waiting for its cluster.',
+    drop: 'no-majority',
+  },
+  'not-in-service': {
+    sentence:
+      'The node is out of service: it is stopping, was removed, waits to be added, or has diverged.',
+    drop: 'no-majority',
+  },
+  'no-interface': {
+    sentence: 'No interface of dhcp.interfaces is up with an IPv4 address on this node.',
+  },
+  'send-failed': { sentence: 'The answer could not be sent.', drop: 'send-failed' },
+  // Packets that cannot be read. For most, wire.ts has a sentence with the numbers.
+  'too-short': { sentence: 'The packet is cut short.', drop: 'damaged' },
+  'too-long': { sentence: 'The packet does not fit an Ethernet frame.', drop: 'damaged' },
+  'not-a-request': {
+    sentence: "The packet is no request: it is a server's reply, or not DHCP at all.",
+    drop: 'damaged',
+  },
+  'other-hardware': { sentence: 'Only Ethernet clients are served.', drop: 'damaged' },
+  bootp: {
+    sentence:
+      'The packet has no DHCP message type (option 53), so it is BOOTP, which is not served.',
+    drop: 'damaged',
+  },
+  'unknown-message': { sentence: 'The message type is not served.', drop: 'damaged' },
+  'bad-option': { sentence: 'An option is malformed.', drop: 'damaged' },
 } as const
 
 export type Reason = keyof typeof table

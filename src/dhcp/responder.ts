@@ -4,6 +4,7 @@ import { formatIpv4 } from '../ledger/index.js'
 import type { Log } from '../lib/index.js'
 import type { DhcpDecision } from '../service/index.js'
 import { type CommandDependencies, Commands } from './commands.js'
+import { factsOf } from './decisions.js'
 import { Declines } from './declines.js'
 import { answerDiscover, type Parts } from './discover.js'
 import { Endings } from './endings.js'
@@ -88,7 +89,7 @@ export class Responder {
   /** Call it right after a linearizable read. @returns null for silence */
   async handle(request: Request, arrival: Arrival): Promise<Answer | null> {
     const exchange = this.#parts.commands.look({ request, arrival })
-    const { reason, reply }: Verdict = exchange
+    const { reason, reply, hostname }: Verdict = exchange
       ? await this.#answer(exchange)
       : { reason: 'no-scope' }
     const { sentence, drop } = reasons[reason]
@@ -96,10 +97,8 @@ export class Responder {
     const address = reply?.yiaddr ?? addressIn(request)
     const decision = {
       timeMs: this.dependencies.now(),
-      mac: request.mac,
-      relay: request.giaddr === 0 ? null : formatIpv4(request.giaddr),
+      ...factsOf(request, hostname),
       networkId: exchange?.network.id ?? null,
-      message: request.type,
       answer: reply?.type ?? null,
       ip: address === 0 ? null : formatIpv4(address),
       reason,

@@ -4,17 +4,25 @@ import type { Registry } from 'prom-client'
 import { formatIpv4, type MemberDhcp, parseIpv4 } from '../ledger/index.js'
 import type { Log } from '../lib/index.js'
 import { addTally } from '../observe/index.js'
-import { type DhcpDecision, NOBODY, ReadQueue, type Service, scopeIdAt } from '../service/index.js'
+import {
+  type DhcpDecision,
+  ifOnWire,
+  NOBODY,
+  ReadQueue,
+  type Service,
+  scopeIdAt,
+} from '../service/index.js'
 import { AckReports } from './ack-reports.js'
-import { Decisions, silenceOf } from './decisions.js'
+import { Decisions } from './decisions.js'
 import { type Arrival, type DropReason, dropReasons, Limits } from './limits.js'
 import { type Port, Ports } from './ports.js'
 import { PingProber } from './prober.js'
-import { RecentMap } from './recent-map.js'
+import { reasons } from './reasons.js'
 import { type Answer, Responder } from './responder.js'
+import { type Cause, SilenceBudget, silenceOf } from './silences.js'
 import { deviceOf, isOnWire } from './sockets.js'
 import { STALL_MS, StallWatch } from './stall-watch.js'
-import { messageTypes, type Request, readRequest } from './wire.js'
+import { type Heard, messageTypes, type Request, readHeard, readRequest } from './wire.js'
 
 export type DhcpOptions = {
   readonly interfaces: readonly string[]
@@ -22,8 +30,8 @@ export type DhcpOptions = {
 }
 export type DhcpDependencies = { readonly log: Log; readonly registry: Registry }
 
-type Packet = {
-  readonly request: Request
+type Packet<Content = Request> = {
+  readonly request: Content
   readonly source: number
   readonly isBroadcast: boolean
   /** Those by which it may have come. */
@@ -37,6 +45,7 @@ type Turn = {
   readonly port: Port
   dropped: DropReason | null
   sent: Answer['type'] | null
+  noted: DhcpDecision | null
 }
 
 /** No client notices the pause. It makes batches of the reads, and so of the commands. */
@@ -47,8 +56,19 @@ const WAIT_MS_MAX = 4000
 const COMMAND_TIMEOUT_MS = 4000
 /** Answers that wait for a congested interface. */
 const UNSENT_MAX = 1000
-/** A client that the limits refuse is noted only so often, or it would push out everybody else's decisions. */
-const NOTE_REFUSAL_EVERY_MS = 10_000
+
+const CUT_OFF: Cause = {
+  reason: 'no-majority',
+  sentence: 'This node cannot reach a majority of the cluster, so it answers nobody.',
+}
+const CROWDED: Cause = {
+  reason: 'overloaded',
+  sentence: 'Too many packets were waiting in this node.',
+}
+const unsent = (why: string): Cause => ({
+  reason: 'send-failed',
+  sentence: `The answer could not be sent: ${why}.`,
+})
 
 export class DhcpServer {
   readonly decisions = new Decisions()
@@ -60,7 +80,7 @@ export class DhcpServer {
   readonly #drop: (reason: DropReason) => void
   readonly #ports: Ports
   readonly #turns = new WeakMap<Arrival, Turn>()
-  readonly #refusalNotedMs = new RecentMap<string, number>()
+  readonly #budget = new SilenceBudget()
   #stalls: StallWatch | null = null
   #service: Service | null = null
   #responder: Responder | null = null
@@ -98,15 +118,18 @@ export class DhcpServer {
         const turn = this.#turns.get(arrival)
         if (turn) turn.dropped = reason
       },
-      decided: (decision, arrival) => this.#note(decision, this.#turns.get(arrival)),
+      decided: (decision, arrival) => {
+        const turn = this.#turns.get(arrival)
+        if (turn) this.#noteTurn(turn, decision)
+      },
     })
     this.#service = service
     this.#responder = responder
     this.#acks = new AckReports({ ...node, onBug: error => this.#onBug(error) })
     this.#queue = new ReadQueue(service, QUEUE, (packet, { view, cutOffMs }) => {
-      if (view === null || cutOffMs !== null) this.#refuse(packet, 'no-majority')
-      else if (performance.now() - packet.arrivedMs > WAIT_MS_MAX)
-        this.#refuse(packet, 'overloaded')
+      if (view === null) this.#refuse(packet, { reason: 'not-in-service' })
+      else if (cutOffMs !== null) this.#refuse(packet, CUT_OFF)
+      else if (performance.now() - packet.arrivedMs > WAIT_MS_MAX) this.#refuse(packet, CROWDED)
       else void this.#answer(responder, packet)
     })
   }
@@ -144,25 +167,35 @@ export class DhcpServer {
 
   /** @param port null for the socket of broadcasts */
   #hear(socket: Socket, port: Port | null): void {
-    socket.on('error', this.#onSent)
+    socket.on('error', () => this.#drop('send-failed'))
     socket.on('message', (bytes, { address }) => {
+      const source = parseIpv4(address)
       try {
-        this.#receive(bytes, parseIpv4(address), port)
+        this.#receive(bytes, source, port)
       } catch (error) {
         this.#onBug(error)
-        this.#drop('failed')
+        this.#refuse(this.#packetOf(readHeard(bytes), source, port), { reason: 'failed' })
       }
     })
   }
 
   #receive(bytes: Buffer, source: number, port: Port | null): void {
     const request = readRequest(bytes)
-    if (request === null) {
-      this.#drop('damaged')
-      return
+    if ('flaw' in request) this.#refuse(this.#packetOf(request, source, port), request.flaw)
+    else {
+      const packet = this.#packetOf(request, source, port)
+      const cause = this.#admit(packet)
+      if (cause !== null) this.#refuse(packet, cause)
     }
+  }
+
+  #packetOf<Content extends Heard>(
+    request: Content,
+    source: number,
+    port: Port | null,
+  ): Packet<Content> {
     const arrivedMs = performance.now()
-    const packet = {
+    return {
       request,
       source,
       isBroadcast: port === null,
@@ -170,20 +203,26 @@ export class DhcpServer {
       arrivedMs,
       mayHaveWaited: this.#stalls?.mayHaveWaited(arrivedMs) ?? false,
     }
+  }
+
+  /** @returns null if it is in the queue */
+  #admit(packet: Packet): Cause | null {
+    const { request, source, arrivedMs } = packet
     // With no interface to serve, a broadcast came by one that is not ours.
-    if (packet.ports.length === 0) return
+    if (packet.ports.length === 0) return { reason: 'no-interface' }
     const reason = this.#limits.refuse(request, packet, arrivedMs)
     if (reason === 'unknown-relay') this.#warnOfRelay(request, source)
-    if (reason !== null) this.#refuse(packet, reason)
-    else {
-      this.#count(request.type)
-      if (!this.#queue?.add(packet))
-        this.#refuse(packet, this.#queue ? 'overloaded' : 'no-majority')
-    }
+    if (reason !== null) return { reason }
+    this.#count(request.type)
+    if (this.#queue === null) return { reason: 'starting' }
+    return this.#queue.add(packet) ? null : CROWDED
   }
 
   /** A client hears only the answer on its own wire, and the server that it names is there. A relay would hear them all. */
-  #portsOfBroadcast({ giaddr, serverId }: Request, source: number): readonly Port[] {
+  #portsOfBroadcast(
+    { giaddr, serverId = 0 }: Heard & { readonly serverId?: number },
+    source: number,
+  ): readonly Port[] {
     const { open } = this.#ports
     const hint = giaddr === 0 ? serverId : source
     const near = hint === 0 ? undefined : open.find(port => isOnWire(port, hint))
@@ -193,7 +232,9 @@ export class DhcpServer {
 
   /** Counts the packet once, for however many interfaces it is handled. */
   async #answer(responder: Responder, packet: Packet): Promise<void> {
-    const turns = packet.ports.map((port): Turn => ({ packet, port, dropped: null, sent: null }))
+    const turns = packet.ports.map(
+      (port): Turn => ({ packet, port, dropped: null, sent: null, noted: null }),
+    )
     await Promise.all(turns.map(turn => this.#take(responder, turn)))
     const sent = turns.flatMap(({ sent }) => sent ?? [])
     // The other wires refuse an address that is right on one.
@@ -213,58 +254,77 @@ export class DhcpServer {
     try {
       const answer = await responder.handle(request, arrival)
       if (answer === null) return
-      if (!this.#ports.has(socket) || socket.getSendQueueCount() >= UNSENT_MAX)
-        return this.#fail(turn, 'send-failed')
-      socket.send(answer.bytes, answer.port, formatIpv4(answer.address), this.#onSent)
+      if (!this.#ports.has(socket)) return this.#fail(turn, unsent(`${name} is gone`))
+      if (socket.getSendQueueCount() >= UNSENT_MAX)
+        return this.#fail(turn, unsent(`${name} is congested`))
+      const to = formatIpv4(answer.address)
+      socket.send(answer.bytes, answer.port, to, (error: NodeJS.ErrnoException | null) => {
+        if (error === null) return
+        this.#drop('send-failed')
+        this.#noteLoss(
+          turn,
+          unsent(`the system said ${error.code} for ${to}. Check its routes and firewall`),
+        )
+      })
       turn.sent = answer.type
       if (answer.type === 'ack' && answer.yiaddr !== 0) this.#acks?.note(answer.yiaddr, request.mac)
     } catch (error) {
       this.#onBug(error)
-      this.#fail(turn, 'failed')
+      this.#fail(turn, { reason: 'failed' })
     }
   }
 
-  #fail(turn: Turn, reason: DropReason): void {
-    turn.dropped = reason
-    this.#noteSilence(turn.packet, turn.port, reason)
+  #fail(turn: Turn, cause: Cause): void {
+    turn.dropped = reasons[cause.reason].drop ?? null
+    this.#noteLoss(turn, cause)
+  }
+
+  #noteLoss(turn: Turn, cause: Cause): void {
+    this.#noteTurn(turn, this.#silenceOf(turn.packet, turn.port, cause))
+  }
+
+  /** A turn has one decision, the last: an ACK that was not sent must not look like an answer. */
+  #noteTurn(turn: Turn, decided: DhcpDecision): void {
+    const decision = this.#announce(decided, turn.packet, turn.port)
+    if (turn.noted !== null) this.decisions.replace(turn.noted, decision)
+    else if (decision.reason === 'no-scope' || decision.reason === 'damaged')
+      this.decisions.addUnserved(decision)
+    else this.decisions.add(decision)
+    turn.noted = decision
   }
 
   /** For a packet that does not reach the responder. */
-  #refuse(packet: Packet, reason: DropReason): void {
-    this.#drop(reason)
-    const name = `${packet.request.mac} ${reason}`
-    const notedMs = this.#refusalNotedMs.get(name) ?? -Infinity
-    if (packet.arrivedMs - notedMs < NOTE_REFUSAL_EVERY_MS) return
-    this.#refusalNotedMs.set(name, packet.arrivedMs)
-    for (const port of packet.ports) this.#noteSilence(packet, port, reason)
+  #refuse(packet: Packet<Heard>, cause: Cause): void {
+    const { drop } = reasons[cause.reason]
+    if (drop !== undefined) this.#drop(drop)
+    if (!this.#budget.take(packet.request, cause, packet.arrivedMs)) return
+    for (const port of packet.ports.length > 0 ? packet.ports : [null])
+      this.decisions.addUnserved(this.#announce(this.#silenceOf(packet, port, cause), packet, port))
   }
 
   /** Never throws, as it also notes what a bug has caused. */
-  #noteSilence(packet: Packet, port: Port, reason: DropReason): void {
+  #silenceOf(packet: Packet<Heard>, port: Port | null, cause: Cause): DhcpDecision {
     const { request, source, isBroadcast } = packet
     const { giaddr, link, ciaddr } = request
-    const address = giaddr !== 0 ? link || giaddr : isBroadcast ? port.address : ciaddr || source
+    const address = giaddr !== 0 ? link || giaddr : isBroadcast ? port?.address : ciaddr || source
+    const service = this.#service
     try {
-      const networkId = this.#service && scopeIdAt(this.#service, address)
-      const timeMs = this.#service?.nowMs() ?? Date.now()
-      this.#note(silenceOf(request, reason, { timeMs, networkId }), { packet, port })
+      const networkId = service && address !== undefined ? scopeIdAt(service, address) : null
+      return silenceOf(request, cause, { timeMs: service?.nowMs() ?? Date.now(), networkId })
     } catch (error) {
       this.#onBug(error)
+      return silenceOf(request, cause, { timeMs: Date.now(), networkId: null })
     }
   }
 
-  #note(decided: DhcpDecision, turn?: Pick<Turn, 'packet' | 'port'>): void {
-    const doubt =
-      turn !== undefined && turn.packet.ports.length > 1
-        ? `If the client is on ${turn.port.name}: `
-        : ''
-    const decision = doubt === '' ? decided : { ...decided, sentence: doubt + decided.sentence }
-    this.decisions.add(decision)
+  /** Logs the decision. @returns it with its wire, if that is in doubt */
+  #announce(decided: DhcpDecision, { ports }: Packet<Heard>, port: Port | null): DhcpDecision {
+    const decision =
+      port !== null && ports.length > 1
+        ? { ...decided, sentence: ifOnWire(port.name, decided.sentence) }
+        : decided
     this.#log.debug(decision, 'a DHCP packet was decided')
-  }
-
-  readonly #onSent = (error: Error | null): void => {
-    if (error !== null) this.#drop('send-failed')
+    return decision
   }
 
   /** Once only, as anybody can claim to be a relay. */

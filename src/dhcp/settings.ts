@@ -57,7 +57,7 @@ export function settingsFor(
 }
 
 /** The first label of the name that the client gives itself, or enough of it for the ledger to check. */
-export function hostnameOf({ options }: Request): string | null {
+export function hostnameOf({ options }: Pick<Request, 'options'>): string | null {
   const fqdn = options.get(codes.fqdn)
   let name = fqdn?.subarray(FQDN_HEAD_BYTES)
   if ((fqdn?.[0] ?? 0) & fqdnFlags.encoded) name = name?.subarray(1, 1 + (name[0] ?? 0))

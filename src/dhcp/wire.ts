@@ -1,4 +1,6 @@
 // Reads and writes DHCPv4 messages (RFC 2131, section 2). Addresses are numbers, and 0 is none.
+import { NO_MAC } from '../service/index.js'
+import type { Cause } from './silences.js'
 
 export const [SERVER_PORT, CLIENT_PORT] = [67, 68]
 export const BROADCAST = 0xffffffff
@@ -43,21 +45,32 @@ export const messageTypes = [...Object.values(requestTypes), ...Object.keys(repl
 
 export type Option = readonly [code: number, value: Buffer]
 
-export type Request = {
-  readonly type: (typeof requestTypes)[keyof typeof requestTypes]
-  readonly bytes: Buffer
+type RequestType = (typeof requestTypes)[keyof typeof requestTypes]
+
+/** What can be read of any packet. */
+export type Heard = {
+  readonly type: RequestType | 'bootp' | 'unknown'
+  /** Its `xid` and `secs`, which no relay changes. */
+  readonly packetId: number
   readonly ciaddr: number
   readonly giaddr: number
   /** As in `aa:bb:cc:dd:ee:ff`. */
   readonly mac: string
-  /** Option 61 in hex. */
-  readonly clientId: string | null
   readonly requested: number
-  readonly serverId: number
   /** The client's network, if option 82 names it (RFC 3527). */
   readonly link: number
   readonly options: ReadonlyMap<number, Buffer>
 }
+
+export type Request = Heard & {
+  readonly type: RequestType
+  readonly bytes: Buffer
+  /** Option 61 in hex. */
+  readonly clientId: string | null
+  readonly serverId: number
+}
+
+export type Unreadable = Heard & { readonly flaw: Cause }
 
 export type Reply = {
   readonly type: keyof typeof replyTypes
@@ -69,6 +82,9 @@ export type Reply = {
 }
 
 const at = {
+  operation: 0,
+  hardwareType: 1,
+  hardwareLength: 2,
   xid: 4,
   flags: 10,
   ciaddr: 12,
@@ -81,8 +97,9 @@ const at = {
   cookie: 236,
   options: 240,
 } as const
+const [REQUEST, ETHERNET, MAC_BYTES] = [1, 1, 6]
 /** Operation, hardware type and length of its addresses. */
-const [ETHERNET_REQUEST, ETHERNET_REPLY] = [0x010106, 0x020106]
+const ETHERNET_REPLY = 0x020106
 const COOKIE = 0x63825363
 const BROADCAST_FLAG = 0x8000
 const [PAD, END] = [0, 255]
@@ -92,62 +109,120 @@ const IP_AND_UDP_BYTES = 28
 /** Relays may drop less (RFC 1542); every client takes `usual`; `max` fills an Ethernet frame. */
 const sizes = { min: 300, usual: 548, max: 1472 }
 const FIXED_LENGTHS = [
-  [codes.requested, 4],
-  [codes.overload, 1],
-  [codes.type, 1],
-  [codes.serverId, 4],
-  [codes.sizeMax, 2],
+  [codes.requested, 4, 'requested address'],
+  [codes.overload, 1, 'overload'],
+  [codes.type, 1, 'message type'],
+  [codes.serverId, 4, 'server identifier'],
+  [codes.sizeMax, 2, 'maximum message size'],
 ] as const
 
-/** null unless it is an undamaged request of an Ethernet client. */
-export function readRequest(bytes: Buffer): Request | null {
-  if (bytes.length < at.options || bytes.length > sizes.max) return null
-  if (bytes.readUIntBE(0, 3) !== ETHERNET_REQUEST || bytes.readUInt32BE(at.cookie) !== COOKIE)
-    return null
-  const options = readOptions(bytes)
-  if (options === null) return null
-  const type = requestTypes[options.get(codes.type)?.[0] as keyof typeof requestTypes]
-  const link = readLink(options.get(codes.relayAgent))
-  if (type === undefined || link === null) return null
+/** Unreadable unless it is an undamaged request of an Ethernet client. */
+export function readRequest(bytes: Buffer): Request | Unreadable {
+  const options = new Map<number, Buffer>()
+  const flaw = flawOfHead(bytes) ?? readOptions(bytes, options) ?? flawOfOptions(options)
+  if (flaw !== null) {
+    const heard = readHeard(bytes, options)
+    return { ...heard, type: flaw.reason === 'bootp' ? 'bootp' : heard.type, flaw }
+  }
   const clientId = options.get(codes.clientId)
-  return {
-    type,
+  return Object.assign(readHeard(bytes, options), {
+    type: typeOf(options) as RequestType,
     bytes,
-    ciaddr: bytes.readUInt32BE(at.ciaddr),
-    giaddr: bytes.readUInt32BE(at.giaddr),
-    mac: bytes.toString('hex', at.chaddr, at.chaddr + 6).replace(/..\B/g, '$&:'),
     // Some devices send nothing, or only a type. That tells none from another.
     clientId: clientId !== undefined && clientId.length > 1 ? clientId.toString('hex') : null,
-    requested: options.get(codes.requested)?.readUInt32BE() ?? 0,
     serverId: options.get(codes.serverId)?.readUInt32BE() ?? 0,
-    link,
+  })
+}
+
+/** It takes any bytes. */
+export function readHeard(bytes: Buffer, options: Heard['options'] = new Map()): Heard {
+  const hasHead = bytes.length >= at.chaddr + MAC_BYTES
+  const hasMac =
+    hasHead && (bytes[at.hardwareType] === ETHERNET || bytes[at.hardwareLength] === MAC_BYTES)
+  const requested = options.get(codes.requested)
+  return {
+    type: typeOf(options) ?? 'unknown',
+    packetId: hasHead ? bytes.readUIntBE(at.xid, at.flags - at.xid) : 0,
+    ciaddr: hasHead ? bytes.readUInt32BE(at.ciaddr) : 0,
+    giaddr: hasHead ? bytes.readUInt32BE(at.giaddr) : 0,
+    mac: hasMac
+      ? bytes.toString('hex', at.chaddr, at.chaddr + MAC_BYTES).replace(/..\B/g, '$&:')
+      : NO_MAC,
+    requested: requested?.length === 4 ? requested.readUInt32BE() : 0,
+    link: readLink(options.get(codes.relayAgent)) ?? 0,
     options,
   }
 }
 
-function readOptions(bytes: Buffer): Map<number, Buffer> | null {
-  const options = new Map<number, Buffer>()
-  const readField = (start: number, end: number): boolean => {
+function typeOf(options: Heard['options']): RequestType | undefined {
+  return requestTypes[options.get(codes.type)?.[0] as keyof typeof requestTypes]
+}
+
+function flawOfHead(bytes: Buffer): Cause | null {
+  const { length } = bytes
+  // BOOTP needs nothing after the fixed fields.
+  if (length < at.cookie) {
+    const sentence = `The packet is cut short: it has ${length} bytes, and DHCP needs over ${at.options}.`
+    return { reason: 'too-short', sentence }
+  }
+  if (length > sizes.max) {
+    const sentence = `The packet has ${length} bytes, but only ${sizes.max} fit an Ethernet frame.`
+    return { reason: 'too-long', sentence }
+  }
+  if (bytes[at.operation] !== REQUEST) return { reason: 'not-a-request' }
+  const [type, size] = [bytes[at.hardwareType], bytes[at.hardwareLength]]
+  if (type !== ETHERNET || size !== MAC_BYTES) {
+    const sentence = `The client has hardware type ${type} with an address of ${size} bytes. Only Ethernet is served: type 1, with 6 bytes.`
+    return { reason: 'other-hardware', sentence }
+  }
+  if (length >= at.options && bytes.readUInt32BE(at.cookie) === COOKIE) return null
+  const sentence = 'The packet lacks the magic cookie of DHCP, so it is BOOTP, which is not served.'
+  return { reason: 'bootp', sentence }
+}
+
+/** Fills `options` as far as they can be read. */
+function readOptions(bytes: Buffer, options: Map<number, Buffer>): Cause | null {
+  const readField = (start: number, end: number, name: string): Cause | null => {
     for (let next = start; next < end && bytes[next] !== END; ) {
       const code = bytes[next++] as number
       if (code === PAD) continue
       const valueEnd = next + 1 + (bytes[next] ?? 0)
-      if (valueEnd > end) return false
+      if (valueEnd > end) return badOption(code, `runs past the end of the ${name}`)
       const [earlier, value] = [options.get(code), bytes.subarray(next + 1, valueEnd)]
       // The parts of a repeated option are one value (RFC 3396).
       options.set(code, earlier === undefined ? value : Buffer.concat([earlier, value]))
       next = valueEnd
     }
-    return true
+    return null
   }
-  if (!readField(at.options, bytes.length)) return null
+  const flaw = readField(at.options, bytes.length, 'packet')
   const overload = options.get(codes.overload)?.[0] ?? 0
-  if (overload & 1 && !readField(at.file, at.cookie)) return null
-  if (overload & 2 && !readField(at.sname, at.file)) return null
-  const isSound = FIXED_LENGTHS.every(
-    ([code, length]) => (options.get(code)?.length ?? length) === length,
+  return (
+    flaw ??
+    (overload & 1 ? readField(at.file, at.cookie, 'field file') : null) ??
+    (overload & 2 ? readField(at.sname, at.file, 'field sname') : null)
   )
-  return isSound ? options : null
+}
+
+function flawOfOptions(options: Heard['options']): Cause | null {
+  for (const [code, wanted, name] of FIXED_LENGTHS) {
+    const length = options.get(code)?.length ?? wanted
+    if (length !== wanted)
+      return badOption(code, `(${name}) has a length of ${length}, but must have ${wanted}`)
+  }
+  const type = options.get(codes.type)?.[0]
+  if (type === undefined) return { reason: 'bootp' }
+  if (typeOf(options) === undefined) {
+    const sentence = `Option 53 has the message type ${type}. Only DISCOVER, REQUEST, DECLINE, RELEASE and INFORM are served.`
+    return { reason: 'unknown-message', sentence }
+  }
+  if (readLink(options.get(codes.relayAgent)) !== null) return null
+  return badOption(codes.relayAgent, '(relay agent information) has a sub-option of a wrong length')
+}
+
+function badOption(option: number, what: string): Cause {
+  const sentence = `The packet is malformed: option ${option} ${what}.`
+  return { reason: 'bad-option', sentence, option }
 }
 
 /** null if the sub-options are damaged. */

@@ -82,7 +82,7 @@ export type DhcpDesk = {
 
 const ANSWER_TIMEOUT_MS = 1500
 /** How many decisions a node is asked for: at first, and if those do not make enough rows. */
-const DEPTH = { perRow: 4, min: 200, max: 10_000 }
+const DEPTH = { perRow: 4, min: 200, max: 15_000 }
 
 /** The decisions that the actor may see: one without a network only if nothing is hidden. Call `read` first. */
 export async function gatherDecisions(

@@ -1,6 +1,7 @@
 // What the DHCP codec accepts, and that no packet makes it or the responder throw.
 import t from 'tap'
-import { encodeReply, type Request, readRequest } from '../../src/dhcp/wire.js'
+import { reasons } from '../../src/dhcp/reasons.js'
+import { encodeReply, type Request, readRequest, type Unreadable } from '../../src/dhcp/wire.js'
 import { cases, isDeep } from '../support/depth.js'
 import { seededRandom } from '../support/seeded-random.js'
 import { openDesk, US } from './desk.js'
@@ -12,28 +13,35 @@ function changed(bytes: Buffer, at: number, ...values: number[]): Buffer {
   return bytes
 }
 
-t.test('a damaged packet is not read', async t => {
-  const damaged = {
-    empty: Buffer.alloc(0),
-    'cut in the header': discover().subarray(0, 239),
-    'more than a frame': Buffer.concat([discover(), Buffer.alloc(1300)]),
-    'a reply': changed(discover(), 0, 2),
-    'not Ethernet': changed(discover(), 1, 32),
-    'another length of address': changed(discover(), 2, 16),
-    'no cookie': changed(discover(), 236, 0),
-    BOOTP: changed(discover(), 240, 255),
-    'an OFFER': changed(discover(), 242, 2),
-    'two types': discover(53, 1, 3),
-    'a code without a length': discover(12).subarray(0, -1),
-    'a value beyond the end': discover(12, 9, 65),
-    'a short address': discover(50, 3, 10, 1, 0),
-    'a long server': discover(54, 5, 10, 1, 0, 1, 1),
-    'a short size': discover(57, 1, 5),
-    'a sub-option beyond option 82': discover(82, 3, 1, 2, 0),
-    'a short link': discover(82, 3, 5, 1, 10),
-    'a value beyond the file field': changed(discover(52, 1, 1), 234, 12, 1),
+t.test('a damaged packet is not read, and its flaw is named', async t => {
+  const damaged: [Buffer, string, string][] = [
+    [Buffer.alloc(0), 'too-short', 'it has 0 bytes'],
+    [discover().subarray(0, 235), 'too-short', 'it has 235 bytes'],
+    [discover().subarray(0, 239), 'bootp', 'magic cookie'],
+    [Buffer.concat([discover(), Buffer.alloc(1300)]), 'too-long', 'has 1544 bytes'],
+    [changed(discover(), 0, 2), 'not-a-request', "a server's reply"],
+    [changed(discover(), 1, 32), 'other-hardware', 'hardware type 32'],
+    [changed(discover(), 2, 16), 'other-hardware', 'of 16 bytes'],
+    [changed(discover(), 236, 0), 'bootp', 'magic cookie'],
+    [changed(discover(), 240, 255), 'bootp', 'option 53'],
+    [changed(discover(), 242, 2), 'unknown-message', 'message type 2.'],
+    [discover(53, 1, 3), 'bad-option', 'option 53 (message type) has a length of 2'],
+    [discover(12).subarray(0, -1), 'bad-option', 'option 12 runs past the end of the packet'],
+    [discover(12, 9, 65), 'bad-option', 'option 12 runs past the end of the packet'],
+    [discover(50, 0), 'bad-option', 'option 50 (requested address) has a length of 0'],
+    [discover(50, 3, 10, 1, 0), 'bad-option', 'option 50'],
+    [discover(54, 5, 10, 1, 0, 1, 1), 'bad-option', 'option 54'],
+    [discover(57, 1, 5), 'bad-option', 'option 57'],
+    [discover(82, 3, 1, 2, 0), 'bad-option', 'option 82'],
+    [discover(82, 3, 5, 1, 10), 'bad-option', 'option 82'],
+    [changed(discover(52, 1, 1), 234, 12, 1), 'bad-option', 'end of the field file'],
+  ]
+  for (const [bytes, reason, words] of damaged) {
+    const { flaw, mac } = readRequest(bytes) as Unreadable
+    t.equal(flaw.reason, reason, words)
+    t.match(flaw.sentence ?? reasons[flaw.reason].sentence, words)
+    t.equal(mac, bytes.length === 0 ? '00:00:00:00:00:00' : '02:00:00:00:00:01')
   }
-  for (const [what, bytes] of Object.entries(damaged)) t.equal(readRequest(bytes), null, what)
 })
 
 t.test('pads are skipped, parts are joined, and nothing after the end is read', async t => {
@@ -87,7 +95,8 @@ t.test('no packet throws, and every answer is sound', async t => {
       raw: Array.from({ length: below(5) }, someOptions).flat(),
     })
     for (let count = below(3); count > 0; count--) bytes[below(bytes.length)] = below(256)
-    const request = readRequest(random() < 0.1 ? bytes.subarray(0, below(bytes.length)) : bytes)
+    const read = readRequest(random() < 0.1 ? bytes.subarray(0, below(bytes.length)) : bytes)
+    const request = 'flaw' in read ? null : read
     desk.gateway.timeMs += 2000
     const arrival = { local: numberOf(US), source: 0, isBroadcast: random() < 0.7 }
     const answer = request && (await desk.responder.handle(request, arrival))

@@ -110,7 +110,7 @@ function responderOf(node: GatewayNode): Responder {
 
 function requestOf({ type, mac, wanted, own, server }: Message): Request {
   return {
-    ...{ type, mac, clientId: null, giaddr: 0, link: 0 },
+    ...{ type, mac, clientId: null, packetId: 0, giaddr: 0, link: 0 },
     ...{ bytes: Buffer.alloc(OPTIONS_AT), options: new Map() },
     ciaddr: own === undefined ? 0 : parseIpv4(own),
     requested: wanted === undefined ? 0 : parseIpv4(wanted),
