@@ -36,7 +36,12 @@ t.test('from one node to three in the console', { skip: noBrowser }, async whole
     await pasteLine(whole, second, join(directory, '2'))
     await page.getByText('Used by node 2.').waitFor()
     t.same(await lines.allTextContents(), [third])
-    await page.getByText('Waiting: two voters are weaker than one').waitFor()
+    await page.getByText('once a third node has joined with the open invitation').waitFor()
+    t.equal(
+      await page.getByRole('heading', { level: 1 }).textContent(),
+      '2 nodes, of which one is still joining; no redundancy.',
+    )
+    t.notMatch(await page.locator('main').textContent(), 'ipam cluster invite')
     await pasteLine(whole, third, join(directory, '3'))
     await page.getByRole('heading', { name: 'All nodes are up; one can fail.' }).waitFor()
     await openInvitations.first().waitFor({ state: 'detached' })

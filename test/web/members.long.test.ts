@@ -52,9 +52,22 @@ t.test('cluster membership in the web console', { skip: noBrowser }, async t => 
     t.same(await memberIds(), [1, 2, 4])
   })
 
-  await t.test('removing a node needed for quorum takes force and typing its name', async t => {
+  await t.test('a dead node has no vote and no lag, and is offered for replacement', async t => {
     await joiner.end('SIGKILL')
+    await world.post('api/v1/networks', { cidr: '10.89.0.0/24' })
     await row(4, 'unreachable').waitFor()
+    const [, role, lag, heard] = await row(4).getByRole('cell').allTextContents()
+    t.strictSame([role, lag], ['Cannot vote', '–'])
+    t.match(heard, /^\d+ secs?\.? ago$/)
+    await page.getByRole('button', { name: 'Add a node' }).click()
+    const choices = page.locator('.panel .buttons button')
+    await choices.first().waitFor()
+    t.strictSame(await choices.allTextContents(), ['Replace node 4', 'Add a node anyway'])
+    await choices.first().click()
+    await page.getByText('It replaces node 4 as soon as it has caught up.').waitFor()
+  })
+
+  await t.test('removing a node needed for quorum takes force and typing its name', async t => {
     await page.getByRole('link', { name: 'Node 2' }).click()
     await page.getByRole('button', { name: 'Remove node' }).click()
     await page.getByRole('alert').getByText('no majority').waitFor()

@@ -1,3 +1,4 @@
+import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { useSession } from '../api/session'
 import { t } from '../look/i18n'
@@ -6,7 +7,7 @@ import { Snippet } from '../parts/Snippet'
 import { AddByHand } from './AddByHand'
 import { FlagsHint } from './FlagsHint'
 import { Invite } from './Invite'
-import { type Member, type Status, toleratedFailures, votersOf } from './status'
+import { lostVotersOf, type Member, type Status, toleratedFailures, votersOf } from './status'
 
 type Props = {
   readonly status: Status
@@ -15,15 +16,48 @@ type Props = {
   readonly onClose: () => void
 }
 
-/** Says what another node gains, and how it joins. */
+/** Says what another node gains, and how it joins. If a voter is lost, first offers to replace it. */
 export function AddNode(props: Props): ReactNode {
-  const { replaces, onClose } = props
+  const { status, onClose } = props
   const isStandalone = useSession()?.mode === 'standalone'
+  // Read once, so that a node that fails meanwhile does not take away the lines being pasted.
+  const [lost] = useState(() => (props.replaces ? [] : lostVotersOf(status)))
+  const [choice, setChoice] = useState<Choice>()
+  const replaces = props.replaces ?? choice?.replaces
   const title = replaces ? t('replaceNode', { node: replaces.node_id }) : t('addNode')
   return (
-    <Panel title={title} onClose={onClose}>
-      {isStandalone ? <FirstStep /> : <NewMember {...props} />}
+    // A new panel takes the focus, which the chosen button loses.
+    <Panel key={String(choice !== undefined)} title={title} onClose={onClose}>
+      {isStandalone ? (
+        <FirstStep />
+      ) : lost.length > 0 && !choice ? (
+        <ReplaceFirst lost={lost} onChoose={setChoice} />
+      ) : (
+        <NewMember {...props} replaces={replaces} />
+      )}
     </Panel>
+  )
+}
+
+type Choice = Pick<Props, 'replaces'>
+type ChoiceProps = { readonly lost: readonly Member[]; readonly onChoose: (choice: Choice) => void }
+
+function ReplaceFirst({ lost, onChoose }: ChoiceProps): ReactNode {
+  const names = lost.map(({ node_id: id }) => id).join(', ')
+  return (
+    <>
+      <p>{t('replaceFirst', { n: lost.length, names })}</p>
+      <div className="buttons">
+        {lost.map(member => (
+          <Button key={member.node_id} onClick={() => onChoose({ replaces: member })}>
+            {t('replaceNode', { node: member.node_id })}
+          </Button>
+        ))}
+        <Button variant="default" onClick={() => onChoose({})}>
+          {t('addNodeAnyway')}
+        </Button>
+      </div>
+    </>
   )
 }
 

@@ -8,8 +8,13 @@ import type { Status } from './status'
 export function Attention({ status }: { readonly status: Status }): ReactNode {
   const word = useSentences()
   const isAdmin = useHasPermission('admin')
-  // The headline, `RuleFailures` and, with its button, `PausedExpiry` say these.
-  const saidElsewhere = ['removed', 'rule-failed', ...(isAdmin ? ['effects-off'] : [])]
+  // The headline, `RuleFailures`, `MembershipProgress` and, with its button, `PausedExpiry` say these.
+  const saidElsewhere = [
+    'removed',
+    'rule-failed',
+    'change-held',
+    ...(isAdmin ? ['effects-off'] : []),
+  ]
   const items = status.attention.filter(({ code }) => !saidElsewhere.includes(code))
   if (items.length === 0) return null
   return (

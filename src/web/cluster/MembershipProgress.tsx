@@ -5,6 +5,7 @@ import { t } from '../look/i18n'
 import { ActionButton } from '../parts/ActionButton'
 import { cancelRemoval, removeMember } from './membership'
 import { isJoiningOrLeaving, type Member, type Status, toleratedFailures, votersOf } from './status'
+import { useWaitText } from './useWaitText'
 
 type Props = { readonly member: Member; readonly status: Status }
 
@@ -37,6 +38,7 @@ function Joining({ member, status }: Props): ReactNode {
   // The number of voters once this node has joined. A replacement does not add one.
   const voters = votersOf(status).length + (replaces === null ? 1 : 0)
   const isAdmin = useHasPermission('admin')
+  const waitText = useWaitText(status)
   const onlyWaits = isReachable && lag === 0 && waitReason !== null
   const copyProgress = matchIndex === 0 ? t('waitingForData') : t('nEntriesToGo', { n: lag ?? 0 })
   return (
@@ -58,9 +60,7 @@ function Joining({ member, status }: Props): ReactNode {
             : !onlyWaits && t('votersCanFail', { voters, n: toleratedFailures(voters) })}
         </Step>
       </ol>
-      {waitReason && isReachable && (
-        <p className="soon-word">{t('waitingReason', { why: waitReason })}</p>
-      )}
+      {waitReason && isReachable && <p className="soon-word">{waitText(waitReason)}</p>}
       {isAdmin && (
         <ActionButton work={() => removeMember(node)}>{t('stopAdding', { node })}</ActionButton>
       )}

@@ -1,12 +1,9 @@
 // The columns of the cluster page's node table.
 import type { ReactNode } from 'react'
-import { now } from '../api/clock'
-import { formatCount, formatRelativeTime, t, tenths } from '../look/i18n'
+import { formatAge, formatCount, t, tenths } from '../look/i18n'
 import { Link } from '../look/Link'
 import type { Column } from '../parts/List'
 import { hasTrouble, isOutdated, type Member, type Status } from './status'
-
-const MINUTE_MS = 60_000
 
 /** The CSS class that highlights a cell in amber. */
 const warningClass = (isWarning: boolean): string => (isWarning ? 'soon-word' : '')
@@ -16,22 +13,14 @@ export function columnsFor(status: Status): Column<Member>[] {
   const hasValues = (field: keyof Member): boolean => members.some(member => member[field] !== null)
   const columns: (Column<Member> | false)[] = [
     { title: t('node'), cell: member => <NodeName member={member} /> },
-    {
-      title: t('role'),
-      cell: ({ role }) => (role === 'leader' ? <b>{t(roleLabels[role])}</b> : t(roleLabels[role])),
-    },
+    { title: t('role'), cell: roleOf },
     {
       title: t('replicationLag'),
       cell: member => <ReplicationLag member={member} last={status.last_index} />,
     },
     hasValues('heard_ms') && {
       title: t('lastHeard'),
-      cell: ({ heard_ms: ms }) =>
-        ms === null
-          ? '–'
-          : ms < MINUTE_MS
-            ? t('msAgo', { n: ms })
-            : formatRelativeTime(new Date(now() - ms).toISOString()),
+      cell: ({ heard_ms: ms }) => (ms === null ? '–' : formatAge(ms)),
     },
     hasValues('disk_used_bytes') && {
       title: t('disk'),
@@ -69,8 +58,11 @@ export function columnsFor(status: Status): Column<Member>[] {
   return columns.filter(column => column !== false)
 }
 
-/** The translation key for each role. */
-const roleLabels = { leader: 'leads', follower: 'votes', learner: 'joins' } as const
+function roleOf({ role, reachable: isReachable }: Member): ReactNode {
+  if (role === 'learner') return t('joins')
+  if (!isReachable) return <span className="quiet">{t('cannotVote')}</span>
+  return role === 'leader' ? <b>{t('leads')}</b> : t('votes')
+}
 
 function NodeName({ member }: { readonly member: Member }): ReactNode {
   const { node_id: id, addr, reachable: isReachable, role, name } = member
@@ -98,8 +90,9 @@ function ReplicationLag({
   readonly member: Member
   readonly last: number
 }): ReactNode {
-  const { lag, match_index: matchIndex, role } = member
-  if (lag === null) return <span className="quiet">–</span>
+  const { lag, match_index: matchIndex, role, reachable: isReachable } = member
+  // A new leader counts the whole log for a node that it has never heard.
+  if (lag === null || !isReachable) return <span className="quiet">–</span>
   if (matchIndex === 0 && role === 'learner') return t('waitingForData')
   if (lag === 0) return <span className="quiet">{t('none')}</span>
   return (

@@ -37,6 +37,13 @@ export const toleratedFailures = (voters: number): number => Math.floor((voters 
 export const votersOf = ({ members }: Status): readonly Member[] =>
   members.filter(({ role }) => role !== 'learner')
 
+/** The voters that do not answer, and that are neither leaving nor being replaced. */
+export const lostVotersOf = (status: Status): readonly Member[] =>
+  votersOf(status).filter(
+    ({ node_id: id, reachable, leaving }) =>
+      !reachable && !leaving && !status.members.some(({ replaces }) => replaces === id),
+  )
+
 /** The page's headline: whether the cluster can tolerate another failure. */
 export function healthHeadline(status: Status): string {
   const voters = votersOf(status)
@@ -44,11 +51,16 @@ export function healthHeadline(status: Status): string {
   const spareVoters = status.failures_tolerated
   if (status.removed) return t('nodeWasRemoved', { node: status.node_id })
   const names = unreachable.map(({ node_id }) => node_id).join(', ')
+  const all = status.members.length
   const reachability =
-    unreachable.length === 0 ? t('allNodesUp') : t('nodesDown', { n: unreachable.length, names })
+    unreachable.length > 0
+      ? t('nodesDown', { n: unreachable.length, names })
+      : all > voters.length
+        ? t('nodesJoining', { all, n: all - voters.length })
+        : t('allNodesUp')
   if (status.leader_id === null)
     return unreachable.length === 0 ? t('noLeader') : `${reachability}. ${t('noLeader')}`
-  if (voters.length === 1) return t('singleNode')
+  if (all === 1) return t('singleNode')
   const tolerance = spareVoters > 0 ? t('nCanFail', { n: spareVoters }) : t('noRedundancy')
   return t('twoClauses', { first: reachability, second: tolerance })
 }

@@ -101,6 +101,7 @@ const units = [
 ] as const
 /** Beyond this many days, show the date instead of a relative time. */
 const RELATIVE_DAYS_MAX = 14
+const RELATIVE_SECONDS_MAX = 60
 
 /** A relative time or a short date: "in 5 hr.", "21 Feb". */
 export function formatRelativeTime(time: string): string {
@@ -113,6 +114,15 @@ export function formatRelativeTime(time: string): string {
   const amount = Math.round(offsetMs / unitMs)
   // Zero seconds reads "now"; zero minutes would read "this minute".
   return format.format(amount, amount === 0 ? 'second' : unit)
+}
+
+/** How long ago something was, down to the second: "32 sec ago", "5 min ago". */
+export function formatAge(ageMs: number): string {
+  const seconds = Math.round(ageMs / SECOND_MS)
+  if (seconds >= RELATIVE_SECONDS_MAX)
+    return formatRelativeTime(new Date(now() - ageMs).toISOString())
+  const format = new Intl.RelativeTimeFormat(locale(), { style: 'short', numeric: 'auto' })
+  return format.format(-seconds, 'second')
 }
 
 function formatDay(date: Date): string {
