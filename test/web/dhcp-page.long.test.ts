@@ -45,14 +45,23 @@ t.test('the DHCP page', { skip: noBrowser || needsLab('busybox').skip }, async t
   await lucky.bound()
   await lucky.stop()
 
-  await t.test('a full scope leads Overview, the tree and the list of scopes', async t => {
+  await t.test('an unserved and a full scope lead Overview, the tree and the list', async t => {
     await visit('overview')
-    t.equal((await headline(page).textContent())?.trim(), 'One DHCP scope is full.')
-    t.match(await page.locator('#scopes li').allTextContents(), [/^10\.1\.0\.0\/24.*Full$/])
+    const troubles = 'One DHCP scope is not served. One DHCP scope is full.'
+    await page
+      .locator('#scopes')
+      .getByText('No node has a working DHCP interface in 10.9.0.0/24')
+      .waitFor()
+    t.equal((await headline(page).textContent())?.slice(0, troubles.length), troubles)
+    t.strictSame(await page.locator('#scopes li').allTextContents(), [
+      '10.9.0.0/24',
+      '10.1.0.0/24Full',
+    ])
     t.strictSame(await accessibilityViolations(page), [])
     await visit('')
     t.equal(await mark(page, '10.1.0.0/24').textContent(), 'DHCP full')
     t.equal(await mark(page, '10.3.0.0/24').textContent(), 'DHCP')
+    t.equal(await mark(page, '10.9.0.0/24').textContent(), 'DHCP not served')
     t.equal(await mark(page, '10.0.0.0/8').count(), 0)
     t.strictSame(await accessibilityViolations(page), [])
     await page
@@ -62,7 +71,7 @@ t.test('the DHCP page', { skip: noBrowser || needsLab('busybox').skip }, async t
       .click()
     t.equal(
       await mark(page, '10.0.0.0/8').textContent(),
-      'DHCP full',
+      'DHCP not served',
       'also when it is folded away',
     )
 
@@ -72,14 +81,11 @@ t.test('the DHCP page', { skip: noBrowser || needsLab('busybox').skip }, async t
     await row(page, '10.9.0.0/24')
       .getByText(/Not served\. No node has .* no relay there/)
       .waitFor()
-    t.equal(
-      await headline(page).textContent(),
-      'One DHCP scope is full. One DHCP scope is not served.',
-    )
-    t.match(
-      await page.locator('tbody tr').first().textContent(),
+    t.equal(await headline(page).textContent(), troubles)
+    t.match(await page.locator('tbody tr').allTextContents(), [
+      /^10\.9\.0\.0\/24/,
       /^10\.1\.0\.0\/24Full1 of 1 leased/,
-    )
+    ])
     t.strictSame(await accessibilityViolations(page), [])
     t.strictSame(await keyboardAccessProblems(page), [])
   })

@@ -2,6 +2,7 @@
 
 import { useQuery } from '@tanstack/react-query'
 import { call } from '../api/call'
+import { useHasPermission } from '../api/session'
 import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 
@@ -17,13 +18,16 @@ export const statusKey = ['cluster']
 export const readStatus = (signal: AbortSignal): Promise<Status> =>
   call<Status>('GET', 'api/v1/cluster/status', undefined, { signal })
 
-/** undefined while loading. */
+/** undefined while loading, and for a member, who may not read it. */
 export function useStatus(): Status | undefined {
-  return useQuery({
+  const mayRead = useHasPermission('read')
+  const { data } = useQuery({
     queryKey: statusKey,
+    enabled: mayRead,
     queryFn: ({ signal }) => readStatus(signal),
     refetchInterval: ({ state }) => (isChanging(state.data) ? CHANGING_POLL_MS : IDLE_POLL_MS),
-  }).data
+  })
+  return mayRead ? data : undefined
 }
 
 export const isJoiningOrLeaving = ({ role, leaving }: Member): boolean =>

@@ -1,4 +1,4 @@
-// All scopes, the fullest first, and why a client got what it got.
+// All scopes, the unserved and the fullest first, and why a client got what it got.
 import './dhcp.css'
 import type { ReactNode } from 'react'
 import { AskFirst } from '../addresses/AskFirst'
@@ -11,9 +11,9 @@ import { useNetworkTree } from '../networks/tree-query'
 import { type Column, List } from '../parts/List'
 import { SummaryPage } from '../parts/Page'
 import { useTruncated } from '../parts/useTruncated'
-import { Probing, Room, Serving, Unsure, usageOf } from './ScopeState'
+import { NotServed, OutageReason, Probing, Room, Serving, Unsure, usageOf } from './ScopeState'
 import { panelOf, resume, type Scope, useFreshScopes } from './scopes'
-import { scopeTroubles } from './troubles'
+import { outagesOf, scopeTroubles } from './troubles'
 import { Why } from './Why'
 
 const SHOWN_MAX = 100
@@ -40,11 +40,7 @@ export function DhcpPage({ subpath }: PageProps): ReactNode {
 
 function headlineOf(scopes: readonly Scope[]): string {
   if (scopes.length === 0) return t('dhcpNoScopes')
-  const unservedCount = scopes.filter(({ served }) => !served).length
-  const sentences = [
-    ...scopeTroubles(scopes).map(({ text, n }) => t(text, { n }).replace(/[[\]]/g, '')),
-    ...(unservedCount > 0 ? [t('scopesNotServed', { n: unservedCount })] : []),
-  ]
+  const sentences = scopeTroubles(scopes).map(({ text, n }) => t(text, { n }).replace(/[[\]]/g, ''))
   return sentences.join(' ') || t('scopesAreWell', { n: scopes.length })
 }
 
@@ -64,7 +60,11 @@ function ResumeAll({ scopes }: { readonly scopes: readonly Scope[] }): ReactNode
 }
 
 function Scopes({ scopes }: { readonly scopes: readonly Scope[] }): ReactNode {
-  const [shown, showAllButton] = useTruncated(scopes, SHOWN_MAX)
+  const outages = outagesOf(scopes)
+  // The reason that most share stands once, above the list that they lead.
+  const shared = outages.find(outage => outage.length > 1)
+  const inOrder = [...outages.flat(), ...scopes.filter(({ served }) => served)]
+  const [shown, showAllButton] = useTruncated(inOrder, SHOWN_MAX)
   const networks = useNetworkTree()?.byId
   if (scopes.length === 0) return <p className="dhcp-note">{t('dhcpHowToStart')}</p>
   const columns: Column<Scope>[] = [
@@ -85,7 +85,7 @@ function Scopes({ scopes }: { readonly scopes: readonly Scope[] }): ReactNode {
       cellClass: 'sentence',
       cell: scope => (
         <>
-          <Serving scope={scope} />
+          {shared?.includes(scope) ? <NotServed /> : <Serving scope={scope} />}
           <Unsure scope={scope} />
         </>
       ),
@@ -95,6 +95,11 @@ function Scopes({ scopes }: { readonly scopes: readonly Scope[] }): ReactNode {
   return (
     <>
       <ResumeAll scopes={scopes} />
+      {shared && (
+        <p className="dhcp-outage dhcp-note">
+          <NotServed /> <OutageReason outage={shared} />
+        </p>
+      )}
       <List
         label={t('dhcpScopes')}
         className="dhcp-list"

@@ -73,7 +73,7 @@ function ScopeFacts(props: Omit<Props, 'onClose'> & { readonly scope: Scope }): 
   const boot = Object.values(scope.boot ?? {}).filter(Boolean)
   return (
     <>
-      <p className={scope.served ? '' : 'dhcp-warning'}>
+      <p className={scope.served ? '' : 'dhcp-outage'}>
         <Serving scope={scope} />
       </p>
       <Unsure scope={scope} />

@@ -2,25 +2,31 @@ import type { ReactNode } from 'react'
 import { t } from '../look/i18n'
 import { Link } from '../look/Link'
 import type { Network } from '../networks/tree'
-import { depthIn, panelOf, useScopes } from './scopes'
+import { depthIn, panelOf, type Scope, useScopes } from './scopes'
 
 const marks = {
   ok: { className: '', text: 'dhcp' },
   'nearly-full': { className: 'soon', text: 'dhcpMarkNearlyFull' },
   full: { className: 'wrong', text: 'dhcpMarkFull' },
+  unserved: { className: 'wrong', text: 'dhcpMarkNotServed' },
 } as const
+
+const stateOf = ({ served, fill }: Scope): keyof typeof marks => (served ? fill : 'unserved')
 
 type Props = { readonly network: Network; readonly isFolded: boolean }
 
-/** Marks a row of the tree that has a scope. A folded row also stands for the fullest scope that it hides. */
+/** Marks a row of the tree that has a scope. A folded row also stands for the worst scope that it hides. */
 export function ScopeMark({ network, isFolded }: Props): ReactNode {
-  const scope = useScopes()?.find(
+  const scopes = useScopes()?.filter(
     each =>
       each.network_id === network.id ||
-      (isFolded && each.fill !== 'ok' && (depthIn(each, network) ?? 0) < 0),
+      (isFolded && stateOf(each) !== 'ok' && (depthIn(each, network) ?? 0) < 0),
   )
+  const scope = scopes?.find(({ served }) => !served) ?? scopes?.[0]
   if (!scope) return null
-  const { className, text } = marks[scope.fill]
+  const { className, text } = marks[stateOf(scope)]
+  // Where room is short the mark takes two lines, and no more.
+  const [firstWord, ...rest] = t(text).split(' ')
   // The tree is one tab stop; the network's page has the same link.
   return (
     <Link
@@ -29,7 +35,13 @@ export function ScopeMark({ network, isFolded }: Props): ReactNode {
       title={scope.cidr}
       tabIndex={-1}
     >
-      {t(text)}
+      {firstWord}
+      {rest.length > 0 && (
+        <>
+          {' '}
+          <span>{rest.join(' ')}</span>
+        </>
+      )}
     </Link>
   )
 }

@@ -6,6 +6,7 @@ import { useMayManageAll } from '../api/rights'
 import { useSentences } from '../errors/useSentences'
 import { formatRelativeTime, type TextKey, t } from '../look/i18n'
 import { resume, type Scope } from './scopes'
+import type { Outage } from './troubles'
 
 type Props = { readonly scope: Scope }
 
@@ -29,14 +30,25 @@ export function Room({ scope: { fill, free, size } }: Props): ReactNode {
   )
 }
 
+export function NotServed(): ReactNode {
+  return <b className="wrong-word">{t('dhcpNotServed')}</b>
+}
+
+export function OutageReason({ outage }: { readonly outage: Outage }): ReactNode {
+  const word = useSentences()
+  const [scope] = outage
+  // The node's sentence for this one names a single network.
+  if (outage.length > 1 && scope.not_served_code === 'no-wire-or-relay')
+    return t('dhcpNoWireOrRelay')
+  return word(`not-served.${scope.not_served_code}`, scope, scope.not_served_reason ?? '')
+}
+
 /** Who answers its clients, or why nobody does. */
 export function Serving({ scope }: Props): ReactNode {
-  const word = useSentences()
   if (!scope.served)
     return (
       <span>
-        <b className="soon-word">{t('dhcpNotServed')}</b>{' '}
-        {word(`not-served.${scope.not_served_code}`, scope, scope.not_served_reason ?? '')}
+        <NotServed /> <OutageReason outage={[scope]} />
       </span>
     )
   const nodesBy = (way: 'wire' | 'relay', text: TextKey): string => {

@@ -9,6 +9,7 @@ import {
   useRef,
   useState,
 } from 'react'
+import { useFreshScopes } from '../dhcp/scopes'
 import { t } from '../look/i18n'
 import { navigate, useQueryParam } from '../look/route'
 import { useScreen } from '../look/screen'
@@ -114,7 +115,11 @@ export function NetworkTree({ forest, isCompact = false }: Props): ReactNode {
     event.preventDefault()
   }
   const shownColumns = isNarrow ? chosenColumns.filter(name => name === 'free') : chosenColumns
-  const widths = useMemo(() => addressWidths(forest), [forest])
+  const scopes = useFreshScopes()
+  const widths = useMemo(
+    () => addressWidths(forest, new Set(scopes?.map(({ network_id: id }) => id))),
+    [forest, scopes],
+  )
   const gridTemplate = isPhone ? '1fr auto' : templateOf(shownColumns, isCompact, widths)
   const hasCollapsed = collapsed.size > 0
   return (

@@ -104,14 +104,13 @@ function NetworkCells(props: Props & { readonly row: Row & { kind: 'network' } }
   const { network, depth, children } = branch
   const mayChange = useMayManageAll(network)
   const indent = depth * (isPhone ? INDENT.phone : INDENT.wide)
-  const markedName = (
-    <>
-      <span className="cut" title={network.name}>
-        {network.name}
-      </span>
-      <ScopeMark network={network} isFolded={children.length > 0 && !isOpen} />
-    </>
+  const name = (
+    <span className={isPhone ? 'cut quiet small' : 'cut'} title={network.name}>
+      {network.name}
+    </span>
   )
+  // The mark stands apart from the name, which needs all of its room.
+  const mark = <ScopeMark network={network} isFolded={children.length > 0 && !isOpen} />
   return (
     <>
       <span className="tree-name" style={{ paddingLeft: indent }}>
@@ -141,11 +140,19 @@ function NetworkCells(props: Props & { readonly row: Row & { kind: 'network' } }
           >
             {network.cidr}
           </Link>
-          {isPhone && <span className="marked quiet small">{markedName}</span>}
+          {isPhone && name}
         </span>
+        {!isPhone && mark}
       </span>
-      {!isPhone && <span className="marked">{markedName}</span>}
-      <Fullness branch={branch} />
+      {!isPhone && name}
+      {isPhone ? (
+        <span className="marked">
+          <Fullness branch={branch} />
+          {mark}
+        </span>
+      ) : (
+        <Fullness branch={branch} />
+      )}
       {!isPhone &&
         columns.map(name => (
           <span key={name} className={columnSpecs[name].isNumber ? 'right num' : 'cut'}>

@@ -33,14 +33,20 @@ export function rememberColumns(chosen: readonly Column[]): void {
 const CHARACTER_WIDTH = 8
 export const LEVEL_WIDTH = 18
 const CONTROLS_WIDTH = 48
+/** In px: the DHCP mark after a CIDR, on two lines. */
+const MARK_WIDTH = 76
 
 type Widths = { readonly cidr: number; readonly gateway: number }
 
-/** What the longest CIDR and gateway need, as an address that is cut looks like its neighbours. */
-export function addressWidths({ byId }: NetworkTreeData): Widths {
+/**
+ * What the longest CIDR and gateway need, as an address that is cut looks like its neighbours.
+ * @param marked the ids of the networks with a DHCP mark
+ */
+export function addressWidths({ byId }: NetworkTreeData, marked: ReadonlySet<string>): Widths {
   let [cidr, gateway] = [0, 0]
   for (const { network, depth } of byId.values()) {
-    cidr = Math.max(cidr, depth * LEVEL_WIDTH + network.cidr.length * CHARACTER_WIDTH)
+    const mark = marked.has(network.id) ? MARK_WIDTH : 0
+    cidr = Math.max(cidr, depth * LEVEL_WIDTH + network.cidr.length * CHARACTER_WIDTH + mark)
     gateway = Math.max(gateway, (network.gateway?.length ?? 0) * CHARACTER_WIDTH)
   }
   return { cidr: cidr + CONTROLS_WIDTH, gateway }

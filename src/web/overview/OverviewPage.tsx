@@ -4,6 +4,7 @@ import './overview.css'
 import { lazy, type ReactNode, Suspense } from 'react'
 import { useReadsAll } from '../api/session'
 import type { Allocation } from '../api/types'
+import { useStatus } from '../cluster/status'
 import { useFreshScopes } from '../dhcp/scopes'
 import { isTroubled, scopeTroubles } from '../dhcp/troubles'
 import { t } from '../look/i18n'
@@ -11,6 +12,7 @@ import { Loading } from '../look/Loading'
 import { useNetworkTree } from '../networks/tree-query'
 import { useUnreadNotifications } from '../places/notices'
 import { useSeenCounts } from '../seen/sightings'
+import { ClusterTroubles } from './ClusterTroubles'
 import { Conflicts } from './Conflicts'
 import { LeasesEnding, ReservationsEnding, type Reserved } from './EndingNext'
 import { countOf, useConflicts, useExpiringSoon, useNearlyFullNetworks } from './figures'
@@ -29,12 +31,23 @@ export function OverviewPage(): ReactNode {
   const reservations = useExpiringSoon<Reserved>('reservations')
   const unsettled = useSeenCounts()?.filter(counts => unsettledIn(counts) > 0)
   const hasNetworks = useNetworkTree()?.byId.size !== 0
-  // Wait for all responses, so the summary does not change while it is being read.
+  const status = useStatus()
+  // Wait for all responses but the status, which a sick cluster gives late or never, so the summary does not change while it is being read.
   if (!scopes || !nearlyFullNetworks || !conflicts || !leases || !reservations || !unsettled)
     return <Loading />
+  const attention = status?.attention ?? []
+  const ofScopes = scopeTroubles(scopes).map(trouble => ({ sectionId: 'scopes', ...trouble }))
+  const ofCluster = {
+    sectionId: 'cluster',
+    n: attention.length,
+    text: 'clusterNeedsAttention',
+  } as const
+  const clusterList = status && attention.length > 0 && <ClusterTroubles status={status} />
+  // Only clients that get no answer at all are more urgent than the cluster.
+  const hasOutage = scopes.some(({ served }) => !served)
   // The parts of the summary sentence. `text` is a translation key.
   const counts = [
-    ...scopeTroubles(scopes).map(trouble => ({ sectionId: 'scopes', ...trouble })),
+    ...(hasOutage ? [...ofScopes, ofCluster] : [ofCluster, ...ofScopes]),
     { sectionId: 'full', n: nearlyFullNetworks.length, text: 'networksNearlyFull' },
     { sectionId: 'leases', n: countOf(leases), text: 'leasesExpireSoon' },
     { sectionId: 'conflicts', n: countOf(conflicts), text: 'addressesInConflict' },
@@ -53,9 +66,13 @@ export function OverviewPage(): ReactNode {
       />
       <Notifications />
       <div className="columns">
-        {[scopes, conflicts.rows, nearlyFullNetworks, unsettled].some(list => list.length > 0) && (
+        {[attention, scopes, conflicts.rows, nearlyFullNetworks, unsettled].some(
+          list => list.length > 0,
+        ) && (
           <div>
+            {!hasOutage && clusterList}
             {scopes.length > 0 && <TroubledScopes scopes={scopes} />}
+            {hasOutage && clusterList}
             {conflicts.rows.length > 0 && <Conflicts found={conflicts} />}
             {unsettled.length > 0 && <SeenByScans networks={unsettled} />}
             {nearlyFullNetworks.length > 0 && <NearlyFull filling={nearlyFullNetworks} />}

@@ -1,20 +1,42 @@
 import type { ReactNode } from 'react'
-import { Probing, Room, Unsure } from '../dhcp/ScopeState'
+import { NotServed, OutageReason, Probing, Room, Unsure } from '../dhcp/ScopeState'
 import { panelOf, type Scope } from '../dhcp/scopes'
+import { outagesOf } from '../dhcp/troubles'
 import { t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { useNetworkTree } from '../networks/tree-query'
 import { useTruncated } from '../parts/useTruncated'
 
 const SHOWN_MAX = 12
+/** Fewer, so that one outage does not push the other troubles off the screen. */
+const UNSERVED_SHOWN_MAX = 6
 
-/** The scopes whose next client may get no address. */
-export function TroubledScopes({ scopes }: { readonly scopes: readonly Scope[] }): ReactNode {
-  const [shown, showAllButton] = useTruncated(scopes, SHOWN_MAX)
-  const networks = useNetworkTree()?.byId
+type Props = { readonly scopes: readonly Scope[] }
+
+/** The scopes whose next client may get no address. Those that nobody serves come first, under their reason. */
+export function TroubledScopes({ scopes }: Props): ReactNode {
+  const served = scopes.filter(scope => scope.served)
   return (
     <section id="scopes">
       <h2>{t('dhcp')}</h2>
+      {outagesOf(scopes).map(outage => (
+        <div key={outage[0].not_served_code} className="outage">
+          <p className="dhcp-outage">
+            <NotServed /> <OutageReason outage={outage} />
+          </p>
+          <ScopeLines scopes={outage} max={UNSERVED_SHOWN_MAX} />
+        </div>
+      ))}
+      {served.length > 0 && <ScopeLines scopes={served} max={SHOWN_MAX} />}
+    </section>
+  )
+}
+
+function ScopeLines({ scopes, max }: Props & { readonly max: number }): ReactNode {
+  const [shown, showAllButton] = useTruncated(scopes, max)
+  const networks = useNetworkTree()?.byId
+  return (
+    <>
       <ul>
         {shown.map(scope => (
           <li key={scope.network_id}>
@@ -22,7 +44,7 @@ export function TroubledScopes({ scopes }: { readonly scopes: readonly Scope[] }
               {scope.cidr}
             </Link>
             <span className="cut grow">{networks?.get(scope.network_id)?.network.name}</span>
-            <Room scope={scope} />
+            {(scope.served || scope.fill !== 'ok') && <Room scope={scope} />}
             {scope.probing === 'all-answer' && (
               <p>
                 {t('dhcpProbing')}: <Probing scope={scope} />
@@ -33,6 +55,6 @@ export function TroubledScopes({ scopes }: { readonly scopes: readonly Scope[] }
         ))}
       </ul>
       {showAllButton}
-    </section>
+    </>
   )
 }

@@ -24,7 +24,7 @@ export function Troubles({ troubles, emptyText }: Props): ReactNode {
       {troubles.map(({ sectionId, n, text }) => {
         const [before, linkText, after] = t(text, { n }).split(/[[\]]/)
         return (
-          <span key={sectionId}>
+          <span key={text}>
             {before}
             <button
               type="button"

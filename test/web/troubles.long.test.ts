@@ -1,0 +1,122 @@
+// Tests how Overview, the tree and the grid of a single node show troubles, in a real browser.
+import type { Page } from 'playwright-core'
+import t from 'tap'
+import { accessibilityViolations } from './axe.js'
+import { BrowserFixture, noBrowser, PASSWORD } from './world.js'
+
+const STATUS = '**/api/v1/cluster/status'
+const NAME = 'Hamburg warehouse'
+const WIDTHS = [1280, 800, 390]
+
+const headline = (page: Page) => page.getByRole('heading', { level: 1 })
+
+t.test('troubles of a single node', { skip: noBrowser }, async t => {
+  const world = await BrowserFixture.start(t)
+  await world.post('api/v1/networks', { cidr: '10.0.0.0/8', description: 'Company' })
+  const ids: unknown[] = []
+  for (let n = 100; n < 108; n++) {
+    const { id } = await world.post('api/v1/networks', {
+      cidr: `10.2.${n}.0/24`,
+      description: NAME,
+    })
+    const span = { first: `10.2.${n}.100`, last: `10.2.${n}.199` }
+    const range = await world.post('api/v1/ranges', { network_id: id, name: 'Laptops', ...span })
+    await world.put(`api/v1/networks/${id}/dhcp`, { ranges: [range.id] })
+    ids.push(id)
+  }
+  const page = await world.open(t)
+  await page.clock.install()
+  await world.signIn(page.context(), 'admin')
+  const visit = (path: string) => page.goto(`${world.daemon.url}/ui/${path}`)
+
+  await t.test('scopes that are unserved for one reason give it once', async t => {
+    for (const path of ['overview', 'dhcp']) {
+      await visit(path)
+      await page.getByText('No node serves DHCP.').first().waitFor()
+      t.equal(await page.getByText('No node serves DHCP.').count(), 1, path)
+      t.match(await headline(page).textContent(), /^8 DHCP scopes are not served\./)
+    }
+  })
+
+  await t.test('the mark cuts no name, and follows the scope without an event', async t => {
+    await visit('')
+    const marks = page.locator('.scope-mark')
+    await marks.first().waitFor()
+    for (const width of WIDTHS) {
+      await page.setViewportSize({ width, height: 800 })
+      await page
+        .locator('.marked')
+        .first()
+        .waitFor({ state: width < 720 ? 'visible' : 'detached' })
+      const isCut = await page
+        .getByText(NAME)
+        .first()
+        .evaluate(name => name.scrollWidth > name.clientWidth)
+      t.equal(isCut, false, `at ${width}`)
+    }
+    t.equal(await marks.first().textContent(), 'DHCP not served')
+    const scopes = (await world.get('api/v1/dhcp/scopes')) as object[]
+    const json = scopes.map(scope => ({ ...scope, served: true }))
+    await page.route('**/api/v1/dhcp/scopes', route => route.fulfill({ json }))
+    await page.clock.fastForward(15_000)
+    await marks.getByText('not served').first().waitFor({ state: 'detached' })
+    t.equal(await marks.first().textContent(), 'DHCP')
+    await page.unrouteAll()
+  })
+
+  await t.test('the sign of a scan covers no digit in a range', async t => {
+    const ip = '10.2.100.188'
+    await world.post('api/v1/allocations', { network_id: ids[0], ip, hostname: 'laptop' })
+    await world.post('api/v1/sightings', { sightings: [{ ip, source: 'neighbor' }] })
+    for (const width of WIDTHS) {
+      await page.setViewportSize({ width, height: 800 })
+      await visit(`networks/${ids[0]}?view=grid`)
+      await page.locator('.cell').first().waitFor()
+      await page.locator('.grid-scroll').evaluate(grid => grid.scrollTo(0, grid.scrollHeight * 0.6))
+      const gap = await page.locator('.cell.ranged .seen-mark').evaluate(sign => {
+        const digits = sign.ownerDocument.createRange()
+        digits.selectNode(sign.previousSibling)
+        return sign.getBoundingClientRect().left - digits.getBoundingClientRect().right
+      })
+      t.ok(gap >= 0, `${gap} px at ${width}`)
+    }
+    await page.setViewportSize({ width: 1280, height: 800 })
+  })
+
+  await t.test('what needs attention in the cluster is on Overview', async t => {
+    const status = (await world.get('api/v1/cluster/status')) as object
+    const attention = [{ code: 'disk', node_id: 1, message: 'The disk of node 1 is 97 % full.' }]
+    await page.route(STATUS, route => route.fulfill({ json: { ...status, attention } }))
+    await visit('overview')
+    await page.locator('#cluster').getByText('The disk of node 1 is 97 % full.').waitFor()
+    t.equal(
+      (await headline(page).textContent())?.trim(),
+      '8 DHCP scopes are not served. One thing in the cluster needs attention.',
+    )
+    t.strictSame(await accessibilityViolations(page), [])
+    await page.locator('#cluster').getByRole('link', { name: 'Node 1' }).click()
+    await page.getByRole('list', { name: 'Needs attention' }).getByText('97 % full').waitFor()
+    await page.unrouteAll()
+  })
+
+  await t.test('Overview does without a status that fails or never comes', async t => {
+    for (const fails of [true, false]) {
+      await page.route(STATUS, route => fails && route.fulfill({ status: 500, json: {} }))
+      await visit('overview')
+      t.equal((await headline(page).textContent())?.trim(), '8 DHCP scopes are not served.')
+      await page.unrouteAll()
+    }
+  })
+
+  await t.test("a member's Overview does not ask for the status", async t => {
+    const anna = { username: 'anna', email: 'anna@example.com', role: 'member' }
+    await world.post('api/users', { ...anna, password: PASSWORD })
+    const scope = { vrf: 'default', cidr: '10.2.100.0/24' }
+    await world.post('api/v1/grants', { user: 'anna', level: 'view', scope })
+    const member = await world.open(t)
+    member.on('request', request => request.url().includes('/cluster/') && t.fail(request.url()))
+    await world.signIn(member.context(), 'anna')
+    await member.goto(`${world.daemon.url}/ui/overview`)
+    t.equal((await headline(member).textContent())?.trim(), 'One DHCP scope is not served.')
+  })
+})
