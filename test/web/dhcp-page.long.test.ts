@@ -41,7 +41,7 @@ t.test('the DHCP page', { skip: noBrowser || needsLab('busybox').skip }, async t
   await createScope(url, smallNetwork(3))
   await createScope(url, smallNetwork(9), { ping_check: false })
   const office = await createScope(url, { ...smallNetwork(1), last: '10.1.0.100' })
-  const lucky = (await Client.plug(lab, 'a', LUCKY)).udhcpc()
+  const lucky = (await Client.plug(lab, 'a', LUCKY)).udhcpc('-x hostname:laptop-1')
   await lucky.bound()
   await lucky.stop()
 
@@ -110,10 +110,25 @@ t.test('the DHCP page', { skip: noBrowser || needsLab('busybox').skip }, async t
     t.match(await row(page, LATE).first().textContent(), 'DISCOVER → no answer')
     t.equal(await row(page, LUCKY).count(), 0)
 
+    t.match(await row(page, LATE).first().textContent(), /\d also heard by \d, \d$/)
+
     const german = await world.open(t, { locale: 'de-DE' })
     await german.goto(page.url())
     await row(german, LATE).getByText('keine freie Adresse').first().waitFor()
     t.strictSame(await accessibilityViolations(german), [])
+  })
+
+  await t.test('a client is found by its name, and failures are listed alone', async t => {
+    await visit('dhcp/why?mac=Laptop-1.example.com')
+    await row(page, 'REQUEST → ACK').waitFor()
+    t.match(await row(page, 'REQUEST').allTextContents(), [`${LUCKY}laptop-1`])
+    t.equal(await row(page, 'no answer').count(), 0, 'the nodes that kept silent have no lines')
+    t.equal(await row(page, LATE).count(), 0)
+    await page.getByLabel('Only failures').check()
+    await page.getByText('No failure is known.').waitFor()
+    await page.getByLabel('MAC or host name').fill('')
+    await row(page, LATE).first().waitFor()
+    t.equal(await row(page, LUCKY).count(), 0)
   })
 
   await t.test("an address leads to its client's decisions; a dead node is named", async t => {

@@ -108,7 +108,20 @@ t.test('troubles of a single node', { skip: noBrowser }, async t => {
     }
   })
 
-  await t.test("a member's Overview does not ask for the status", async t => {
+  await t.test('Why? shows a packet that has neither a MAC nor a type', async t => {
+    const decision = {
+      ...{ time: new Date().toISOString(), node_id: 1, node_ids: [1], mac: '00:00:00:00:00:00' },
+      ...{ message: 'unknown', answer: null, reason: 'new-code', sentence: 'It is too short.' },
+    }
+    const json = { decisions: [decision], unreachable_nodes: [] }
+    await page.route('**/dhcp/decisions?*', route => route.fulfill({ json }))
+    await visit('dhcp/why')
+    await page.getByText('It is too short.').waitFor()
+    t.match(await page.locator('tbody tr').textContent(), '–Unreadable → no answer')
+    await page.unrouteAll()
+  })
+
+  await t.test('a member learns nothing of the cluster, and is told what Why? hides', async t => {
     const anna = { username: 'anna', email: 'anna@example.com', role: 'member' }
     await world.post('api/users', { ...anna, password: PASSWORD })
     const scope = { vrf: 'default', cidr: '10.2.100.0/24' }
@@ -118,5 +131,8 @@ t.test('troubles of a single node', { skip: noBrowser }, async t => {
     await world.signIn(member.context(), 'anna')
     await member.goto(`${world.daemon.url}/ui/overview`)
     t.equal((await headline(member).textContent())?.trim(), 'One DHCP scope is not served.')
+    await member.goto(`${world.daemon.url}/ui/dhcp/why?mac=02:00:00:00:00:0b`)
+    await member.getByText('You see only the decisions in your networks.').waitFor()
+    t.notMatch(await member.locator('main').textContent(), 'cable')
   })
 })

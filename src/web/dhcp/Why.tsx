@@ -1,5 +1,5 @@
 // What the nodes did with the packets of one client, or of all, and why.
-import { TextInput } from '@mantine/core'
+import { Checkbox, TextInput } from '@mantine/core'
 import type { ReactNode } from 'react'
 import { useSentences, type Wording } from '../errors/useSentences'
 import { exactTime, formatTimeOrDay, t } from '../look/i18n'
@@ -8,13 +8,17 @@ import { Loading } from '../look/Loading'
 import { useQueryParam } from '../look/route'
 import { SelectField } from '../parts/Form'
 import { type Column, List } from '../parts/List'
-import { macIn } from './mac'
+import { hostnameIn, macIn } from './mac'
 import { DECISIONS_MAX, type Decision, type Scope, useDecisions } from './scopes'
+
+/** What the API gives for a packet that has no readable MAC. */
+const NO_MAC = '00:00:00:00:00:00'
 
 export function Why({ scopes }: { readonly scopes: readonly Scope[] }): ReactNode {
   const [typed, setTyped] = useQueryParam('mac')
   const [networkId, setNetworkId] = useQueryParam('network')
-  const mac = macIn(typed)
+  const [failures, setFailures] = useQueryParam('failures')
+  const [mac, hostname] = [macIn(typed), hostnameIn(typed)]
   const networks = new Map(
     scopes
       .map(({ network_id: id, cidr }): [string, string] => [id, cidr])
@@ -26,7 +30,7 @@ export function Why({ scopes }: { readonly scopes: readonly Scope[] }): ReactNod
     <>
       <div className="bar">
         <TextInput
-          label={t('mac')}
+          label={t('dhcpMacOrName')}
           placeholder="aa:bb:cc:dd:ee:ff"
           classNames={{ input: 'mono' }}
           value={typed}
@@ -41,23 +45,46 @@ export function Why({ scopes }: { readonly scopes: readonly Scope[] }): ReactNod
           value={networkId}
           onChange={setNetworkId}
         />
+        <Checkbox
+          className="dhcp-failures"
+          label={t('dhcpOnlyFailures')}
+          checked={failures !== ''}
+          onChange={event => setFailures(event.currentTarget.checked ? 'true' : '')}
+        />
       </div>
-      {mac === null && typed.trim() !== '' ? (
+      {mac === null && hostname === null && typed.trim() !== '' ? (
         <p className="dhcp-note">{t('dhcpNotAMac')}</p>
       ) : (
-        <DecisionList mac={mac} networkId={networkId} />
+        <DecisionList
+          mac={mac}
+          hostname={hostname}
+          networkId={networkId}
+          onlyFailures={failures !== ''}
+        />
       )}
     </>
   )
 }
 
-type ListProps = { readonly mac: string | null; readonly networkId: string }
+type Question = {
+  readonly mac: string | null
+  readonly hostname: string | null
+  readonly networkId: string
+  readonly onlyFailures: boolean
+}
 
-function DecisionList({ mac, networkId }: ListProps): ReactNode {
-  const found = useDecisions({ ...(mac && { mac }), ...(networkId && { network_id: networkId }) })
+function DecisionList(question: Question): ReactNode {
+  const { mac, hostname, networkId, onlyFailures } = question
+  const found = useDecisions({
+    per: 'packet',
+    ...(mac && { mac }),
+    ...(hostname && { hostname }),
+    ...(networkId && { network_id: networkId }),
+    ...(onlyFailures && { failures: 'true' }),
+  })
   const word = useSentences()
   if (!found) return <Loading />
-  const { decisions, unreachable_nodes: nodes } = found
+  const { decisions, unreachable_nodes: nodes, only_own_networks: isConfined } = found
   return (
     <>
       {nodes.length > 0 && (
@@ -66,7 +93,7 @@ function DecisionList({ mac, networkId }: ListProps): ReactNode {
         </p>
       )}
       {decisions.length === 0 ? (
-        <p className="dhcp-note">{mac ? t('dhcpNeverHeard', { mac }) : t('dhcpNoDecisions')}</p>
+        <p className="dhcp-note">{emptyText(question, isConfined)}</p>
       ) : (
         <List
           label={t('dhcpDecisions')}
@@ -76,6 +103,7 @@ function DecisionList({ mac, networkId }: ListProps): ReactNode {
           keyOf={decision => decisions.indexOf(decision)}
         />
       )}
+      {isConfined && <p className="dhcp-note quiet">{t('dhcpOnlyOwnNetworks')}</p>}
       {decisions.length === DECISIONS_MAX && (
         <p className="dhcp-note">{t('dhcpNewestOnly', { n: DECISIONS_MAX })}</p>
       )}
@@ -83,10 +111,19 @@ function DecisionList({ mac, networkId }: ListProps): ReactNode {
   )
 }
 
+function emptyText({ mac, hostname, onlyFailures }: Question, isConfined: boolean): string {
+  const client = mac ?? hostname
+  if (onlyFailures) return t('dhcpNoFailures')
+  if (client === null) return t('dhcpNoDecisions')
+  // The nodes may well have heard it, so its cable is not to blame.
+  if (isConfined) return t('dhcpNotInYourNetworks', { client })
+  return mac ? t('dhcpNeverHeard', { mac }) : t('dhcpNameNeverHeard', { name: client })
+}
+
 /** A node with several wires cannot tell on which one a broadcast came, and says so only in its sentence. */
-function reasonOf({ reason: code, sentence }: Decision, word: Wording): string {
+function reasonOf({ reason: code, sentence, option }: Decision, word: Wording): string {
   const [, wire, english = sentence] = /^If the client is on (\S+): (.*)/.exec(sentence) ?? []
-  const reason = word(`decision.${code}`, {}, english)
+  const reason = word(`decision.${code}`, { option }, english)
   return wire ? t('dhcpIfOnWire', { wire, reason }) : reason
 }
 
@@ -101,16 +138,30 @@ const columnsFor = (word: Wording): Column<Decision>[] => [
     ),
   },
   {
-    title: t('mac'),
-    cellClass: 'mono unbroken',
-    cell: ({ mac }) => <Link to={`dhcp/why?mac=${mac}`}>{mac}</Link>,
+    title: t('dhcpClient'),
+    cell: ({ mac, hostname }) => (
+      <>
+        {mac === NO_MAC ? (
+          '–'
+        ) : (
+          <Link to={`dhcp/why?mac=${mac}`} className="mono dhcp-mac">
+            {mac}
+          </Link>
+        )}
+        {hostname && (
+          <div className="dhcp-hostname">
+            <bdi>{hostname}</bdi>
+          </div>
+        )}
+      </>
+    ),
   },
   {
     title: t('dhcpExchange'),
     cellClass: 'unbroken',
     cell: ({ message, answer, reason }) => (
       <>
-        {message.toUpperCase()}
+        {message === 'unknown' ? t('dhcpUnreadable') : message.toUpperCase()}
         {/* A client expects no answer to these two. */}
         {message !== 'release' && message !== 'decline' && (
           <span
@@ -150,5 +201,18 @@ const columnsFor = (word: Wording): Column<Decision>[] => [
       </>
     ),
   },
-  { title: t('node'), cellClass: 'right num', cell: ({ node_id: id }) => id },
+  {
+    title: t('node'),
+    cellClass: 'right num unbroken',
+    cell: ({ node_id: id, node_ids: all }) => (
+      <>
+        {id}{' '}
+        {all.length > 1 && (
+          <span className="quiet small dhcp-others">
+            {t('dhcpAlsoHeardBy', { nodes: all.filter(other => other !== id).join(', ') })}
+          </span>
+        )}
+      </>
+    ),
+  },
 ]
