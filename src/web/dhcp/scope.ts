@@ -2,7 +2,7 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useEffect } from 'react'
 import { refresh } from '../addresses/actions'
-import { call } from '../api/call'
+import { call, hasNoMajority } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Allocation, Api } from '../api/types'
 import { t } from '../look/i18n'
@@ -11,7 +11,7 @@ import type { Network } from '../networks/tree'
 import { networkTreeKey } from '../networks/tree-query'
 import { useNetworkDetails } from '../networks/useCustomValues'
 import { useData } from '../parts/useData'
-import type { Scope } from './scopes'
+import { SCOPES_POLL_MS, type Scope, stopped } from './scopes'
 
 const REREAD_MS = 30_000
 export const IMPORTED_TAG = 'status=dhcp'
@@ -33,8 +33,11 @@ export function useScope({ id }: Network): Scope | null | undefined {
       call<Scope>('GET', `api/v1/networks/${id}/dhcp`, undefined, { signal }),
     enabled: details?.dhcp === true,
     placeholderData: keepPreviousData,
+    // Who serves it changes without an event.
+    refetchInterval: SCOPES_POLL_MS,
   })
-  return details && (details.dhcp ? data : null)
+  const scope = hasNoMajority.use() ? data && stopped(data) : data
+  return details && (details.dhcp ? scope : null)
 }
 
 /** A renewal sends no event, so the expiries are read again now and then, and for the lease that is opened. */

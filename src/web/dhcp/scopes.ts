@@ -1,7 +1,7 @@
 // All scopes that the user may see, and what the nodes decided about clients.
 import { useQuery } from '@tanstack/react-query'
-import { useEffect } from 'react'
-import { call } from '../api/call'
+import { useEffect, useMemo } from 'react'
+import { call, hasNoMajority } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Api } from '../api/types'
 import { t } from '../look/i18n'
@@ -16,13 +16,27 @@ export type Decision = Decisions['decisions'][number]
 
 /** Read again with the tree, whose pace suits leases that come and go. */
 const scopesKey = ['networks', 'dhcp-scopes']
-const SCOPES_POLL_MS = 15_000
+export const SCOPES_POLL_MS = 15_000
 const DECISIONS_POLL_MS = 5_000
 export const DECISIONS_MAX = 100
 
+export const NO_MAJORITY = 'no-majority'
+
+/** A scope without a majority. What was read before the loss would go on saying that it is served. */
+export const stopped = (scope: Scope): Scope => ({
+  ...scope,
+  served: false,
+  served_by: [],
+  not_served_code: NO_MAJORITY,
+  not_served_reason: t('dhcpHasStopped'),
+})
+
 /** The fullest first; undefined while loading. */
-export const useScopes = (): readonly Scope[] | undefined =>
-  useWholeList<Scope>(scopesKey, 'api/v1/dhcp/scopes')
+export function useScopes(): readonly Scope[] | undefined {
+  const scopes = useWholeList<Scope>(scopesKey, 'api/v1/dhcp/scopes')
+  const hasStopped = hasNoMajority.use()
+  return useMemo(() => (hasStopped ? scopes?.map(stopped) : scopes), [scopes, hasStopped])
+}
 
 /** For pages that stay open: whether a scope is served, unsure or probed changes without an event. */
 export function useFreshScopes(): readonly Scope[] | undefined {

@@ -4,6 +4,7 @@ import { connectionProblem, hasNoMajority } from '../api/call'
 import { queryClient } from '../api/client'
 import { useHasPermission, useSession } from '../api/session'
 import { readStatus, statusKey } from '../cluster/status'
+import { useHasStopped } from '../dhcp/useHasStopped'
 import { t } from '../look/i18n'
 
 const POLL_MS = 5_000
@@ -11,7 +12,8 @@ const POLL_MS = 5_000
 /** Shows the node count and whether any node is unreachable. */
 export function ClusterState(): ReactNode {
   const isReachable = connectionProblem.use() === null
-  const mode = useSession()?.mode
+  const session = useSession()
+  const mode = session?.mode
   const mayRead = useHasPermission('read')
   const status = useQuery({
     queryKey: statusKey,
@@ -21,7 +23,10 @@ export function ClusterState(): ReactNode {
     staleTime: POLL_MS,
   })
   const data = mode === 'standalone' ? standaloneStatus : status.data
-  const isLeaderless = data?.leader_id === null
+  const hasStopped = useHasStopped(
+    mode === 'cluster' && !mayRead && Boolean(session?.grants.length),
+  )
+  const isLeaderless = data?.leader_id === null || hasStopped
   useEffect(() => void switchReads(isLeaderless), [isLeaderless])
   if (!data) return null
   const unreachableCount = data.members.filter(({ reachable }) => !reachable).length

@@ -1,5 +1,7 @@
 import type { ReactNode } from 'react'
 import { connectionProblem, hasNoMajority } from '../api/call'
+import { useSession } from '../api/session'
+import { useScopes } from '../dhcp/scopes'
 import { t } from '../look/i18n'
 import { RetryButton, useUnshownFailure } from '../look/Loading'
 
@@ -7,6 +9,7 @@ import { RetryButton, useUnshownFailure } from '../look/Loading'
 export function ConnectionBanner(): ReactNode {
   const problem = connectionProblem.use()
   const isStale = hasNoMajority.use()
+  const session = useSession()
   const failure = useUnshownFailure()
   if (!problem && !isStale && !failure) return null
   return (
@@ -14,7 +17,9 @@ export function ConnectionBanner(): ReactNode {
       {problem === 'silent' ? (
         t('nodeNotResponding')
       ) : isStale ? (
-        t('lastKnownData')
+        <>
+          {t('lastKnownData')} {(session?.user || session?.open) && <DhcpHasStopped />}
+        </>
       ) : problem ? (
         t('clusterUnavailable')
       ) : (
@@ -24,4 +29,8 @@ export function ConnectionBanner(): ReactNode {
       )}
     </p>
   )
+}
+
+function DhcpHasStopped(): ReactNode {
+  return useScopes()?.length ? <b>{t('dhcpHasStopped')}</b> : null
 }

@@ -1,0 +1,18 @@
+import { useQuery } from '@tanstack/react-query'
+import { call } from '../api/call'
+import { NO_MAJORITY, type Scope } from './scopes'
+
+const POLL_MS = 5_000
+
+/** Whether DHCP has stopped for lack of a majority. For a member, who may not read the cluster's status, only a scope tells. */
+export function useHasStopped(isAsked: boolean): boolean {
+  const { data } = useQuery({
+    // Read again with the tree, so that a first scope starts the polling.
+    queryKey: ['networks', 'dhcp-stopped'],
+    queryFn: ({ signal }) =>
+      call<Scope[]>('GET', 'api/v1/dhcp/scopes?level=none', undefined, { signal }),
+    enabled: isAsked,
+    refetchInterval: ({ state }) => state.data?.length !== 0 && POLL_MS,
+  })
+  return isAsked && data?.[0]?.not_served_code === NO_MAJORITY
+}
