@@ -213,6 +213,9 @@ state:
 alerts:
   # How often the leader looks for full networks, ending leases and MAC conflicts.
   review_every: 1m
+  # How long a trouble of the cluster, or a DHCP scope that nobody serves, must last to raise an alert. Make it longer
+  # than a planned restart.
+  after: 2m
   # Language of alert mails: en or zh.
   locale: en
   # Whether the mail password needs TLS. required: always. offered: no, but a warning is logged. auto: always, unless

@@ -128,6 +128,22 @@ groups:
         annotations:
           summary: This node reaches no majority, so its DNS answers are stale or SERVFAIL
           runbook: docs/operate/troubleshooting.md#a-node-is-unreachable-or-behind
+      # The cluster cannot mail this itself: an alert of its own needs the majority too.
+      - alert: IpamDhcpStopped
+        expr: count by (job) (ipam_dhcp_scope_size{job="ipam"}) > 0 and sum by (job) (raft_leader{job="ipam"}) == 0
+        for: 1m
+        labels: { severity: page }
+        annotations:
+          summary: DHCP has stopped, as no node has a majority. Clients keep their addresses until their leases end
+          runbook: docs/operate/troubleshooting.md#no-leader
+      # As the leader sees it: a node that is cut off finds no scope served.
+      - alert: IpamScopeNotServed
+        expr: max by (job, network) (ipam_dhcp_scope_served{job="ipam"} and on (job, instance) raft_leader{job="ipam"} == 1) == 0
+        for: 2m
+        labels: { severity: page }
+        annotations:
+          summary: "No node serves the DHCP scope {{ $labels.network }}; `ipam dhcp show` says why"
+          runbook: docs/operate/troubleshooting.md#a-client-gets-no-address
       # Every node has the figures of every scope. One that is cut off has old ones, so all must agree.
       - alert: IpamScopeFull
         expr: max by (job, network) (ipam_dhcp_scope_free{job="ipam"}) == 0 and max by (job, network) (ipam_dhcp_scope_size{job="ipam"}) > 0

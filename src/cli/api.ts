@@ -17,6 +17,7 @@ export type ClusterStatusAnswer = Lacking<
   | 'removed'
   | 'has_majority'
   | 'failures_tolerated'
+  | 'last_backup'
   | 'attention'
 > & { readonly members: readonly MemberAnswer[] }
 

@@ -20,6 +20,14 @@ export const leaderOptions = [
     help: 'How often the leader looks for full networks, ending leases and MAC conflicts',
   },
   {
+    key: 'alerts.after',
+    type: 'duration',
+    default: '2m',
+    min: 1000,
+    max: DAY_MS,
+    help: 'How long a trouble of the cluster, or a DHCP scope that nobody serves, must last to raise an alert. Make it longer than a planned restart',
+  },
+  {
     key: 'alerts.locale',
     type: 'text',
     default: 'en',

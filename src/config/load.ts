@@ -87,6 +87,7 @@ export type Config = {
   /** How often the nodes compare their states. */
   readonly compareEveryMs: number
   readonly reviewAlertsEveryMs: number
+  readonly alertsAfterMs: number
   /** Whether TLS is required before the SMTP password is sent. */
   readonly mailTls: 'auto' | 'offered' | 'required'
   readonly alertsLocale: 'en' | 'zh'
@@ -326,6 +327,7 @@ function buildConfig(values: OptionValues, environment: ConfigSources['environme
     queriesPerHour: values['limits.queries_per_hour'] as number,
     compareEveryMs: values['state.compare_every'] as number,
     reviewAlertsEveryMs: values['alerts.review_every'] as number,
+    alertsAfterMs: values['alerts.after'] as number,
     alertsLocale: values['alerts.locale'] as Config['alertsLocale'],
     mailTls: values['alerts.smtp_tls'] as Config['mailTls'],
     reviewRulesEveryMs: values['notifications.review_every'] as number,

@@ -2,6 +2,7 @@
 // Nothing waits for it to stop: whatever acts for a person asks `lossOf` itself.
 import type { GatewayView } from '../gateway/index.js'
 import {
+  type Alert,
   type IdentityView,
   lossOfWebhook,
   NOWHERE,
@@ -27,7 +28,7 @@ export type AccessJobDependencies = LeaderWorkDependencies & {
     cluster(): { readonly commandVersion?: number } | null
     identities(): IdentityView
     readonly webhooks: { allWebhooks(): readonly Webhook[] }
-    alertCount(filter: { readonly open: boolean; readonly vrfId: number }): number
+    openAlertsOf(networkId: number): readonly Alert[]
   }
   readonly dependsOnProvider: (user: User) => boolean
   readonly entryTimeMs: () => number
@@ -78,7 +79,7 @@ export class AccessJob {
         stoppedWebhookIds.push(webhook.id)
     }
     const stopped = stoppedWebhookIds.join()
-    const isRaised = reads.alertCount({ open: true, vrfId: NOWHERE }) > 0
+    const isRaised = reads.openAlertsOf(NOWHERE).some(({ kind }) => kind === 'webhook-stopped')
     const isCurrent = isRaised ? stopped !== '' && stopped === this.#reported : stopped === ''
     if (linkedUserIds.length > 0 || !isCurrent) {
       const found = { linkedUserIds, providerTtlMs, stoppedWebhookIds }

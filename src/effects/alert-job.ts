@@ -41,8 +41,8 @@ const DAY_MS = 24 * HOUR_MS
 const RETENTION_MS = 90 * DAY_MS
 /** Maximum number of resolved alerts that one review deletes. */
 const DELETE_BATCH_MAX = 100
-/** A scope's network may have five alerts, where the command's limit allows for two of each subject. */
-const SCOPES_BATCH_MAX = (REVIEW_SUBJECTS_MAX * 2) / 5
+/** A scope's network may have six alerts, where the command's limit allows for two of each subject. */
+const SCOPES_BATCH_MAX = Math.floor((REVIEW_SUBJECTS_MAX * 2) / 6)
 /**
  * A review normally checks only leases that have come close to expiry since the last one. Once an hour it checks all
  * expiring leases, to catch those that were shortened.

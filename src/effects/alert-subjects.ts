@@ -12,6 +12,7 @@ import {
   isScopeAlert,
   type Network,
   type NetworkUse,
+  NOWHERE,
   networkConditions,
   PROMISE_VERSION,
   type ScopePlan,
@@ -125,7 +126,7 @@ function* outdatedSubjects(
   openAlerts: OpenAlerts,
 ): Generator<AlertSubject | null, void> {
   for (const alert of pagesOf(page => reads.openAlertPage(page))) {
-    if (isScopeAlert(alert) || alert.kind === 'webhook-stopped') continue
+    if (isScopeAlert(alert) || alert.networkId === NOWHERE) continue
     openAlerts.add(alert)
     const condition = currentConditions(reads, alert, nowMs).find(({ kind }) => kind === alert.kind)
     yield condition !== undefined && isAlertCurrent(alert, condition) ? null : subjectOf(alert)

@@ -25,6 +25,7 @@ export { RepairJob, repairJobDefaults } from './repair-job.js'
 export type { Retention, StoredRows } from './retention.js'
 export type { RuleReads } from './rule-crossings.js'
 export { RuleJob, type RuleJobDependencies, type RuleJobOptions } from './rule-job.js'
+export { ServingJob } from './serving-job.js'
 export { SightingJob } from './sighting-job.js'
 export {
   divergedReason,
@@ -33,6 +34,7 @@ export {
   stateComparisonDefaults,
 } from './state-comparison.js'
 export { TestDeliveries, type WebhookTestResult } from './test-deliveries.js'
+export { type TroubleFindings, TroubleJob } from './trouble-job.js'
 export { TargetPolicy } from './webhooks/target-policy.js'
 export { webhookAccess } from './webhooks/webhook-access.js'
 export type { WebhookJobDependencies, WebhookJobOptions } from './webhooks/webhook-job.js'

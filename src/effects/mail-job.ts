@@ -40,6 +40,8 @@ export type MailJobDependencies = RepeatingTaskDependencies & {
   readonly alertsToMail: (limit: number) => readonly Alert[]
   /** Reads from local state; null if the alert was deleted. */
   readonly alert: (id: number) => Alert | null
+  /** The open alerts about DHCP scopes that nobody serves. */
+  readonly unservedScopes: () => readonly Alert[]
   /** null if the VRF was deleted. */
   readonly vrfName: (id: number) => string | null
   readonly openMailer: (server: MailServer) => Mailer
@@ -156,12 +158,14 @@ export class MailJob {
   #compose(alert: Alert, { settings }: MailRoute): Mail {
     const { clusterUuid, vrfName, entryTimeMs } = this.#dependencies
     const { locale } = this.#options
+    const unserved = alert.kind === 'scope-unserved' ? this.#dependencies.unservedScopes() : []
     return composeMail(alert, {
       settings,
       locale,
       clusterUuid: clusterUuid(),
       vrfName: vrfName(alert.vrfId) ?? `vrf-${alert.vrfId}`,
       nowMs: entryTimeMs(),
+      alsoUnserved: unserved.filter(({ id }) => id !== alert.id).map(({ subject }) => subject),
     })
   }
 

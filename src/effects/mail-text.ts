@@ -32,6 +32,8 @@ export type MailContext = {
   readonly locale: MailLocale
   /** The cluster's current time, as this node's own clock may be hours off. */
   readonly nowMs: number
+  /** For `scope-unserved`: the CIDRs of the other such scopes, most of which get no mail of their own. */
+  readonly alsoUnserved?: readonly string[]
 }
 
 /**
@@ -45,9 +47,13 @@ type Translation = {
     Record<'severity' | 'kind' | 'subject' | 'raised' | 'resolved' | 'cluster', string>
   >
   readonly sentences: Readonly<Record<AlertKind, (alert: Alert) => string>>
+  readonly unservedAdvice: string
+  readonly alsoUnserved: string
   readonly resolvedNote: string
   readonly closing: string
 }
+
+const SCOPES_LISTED_MAX = 50
 
 const english: Translation = {
   severities: { low: 'Low', medium: 'Medium', high: 'High', critical: 'Critical' },
@@ -60,6 +66,8 @@ const english: Translation = {
     'scope-unsure': 'DHCP scope unsure',
     'scope-all-answer': 'DHCP probing',
     'webhook-stopped': 'webhook stopped',
+    'scope-unserved': 'DHCP scope not served',
+    cluster: 'cluster',
   },
   labels: {
     severity: 'Severity',
@@ -83,7 +91,11 @@ const english: Translation = {
       `every probed address of the DHCP scope ${subject} answers (if a router does that: ipam dhcp set --no-ping-check)`,
     'webhook-stopped': ({ figure }) =>
       `${figure === 1 ? 'a webhook has' : `${figure} webhooks have`} stopped for lack of access`,
+    'scope-unserved': ({ subject }) => `no node serves the DHCP scope ${subject}`,
+    cluster: ({ trouble }) => firstClause(trouble?.message ?? ''),
   },
+  unservedAdvice: 'Its clients get no address. For the reason: ipam dhcp show',
+  alsoUnserved: 'Also not served',
   resolvedNote: 'It has been resolved since.',
   closing: 'All open alerts: GET /api/v1/alerts',
 }
@@ -99,6 +111,8 @@ const chinese: Translation = {
     'scope-unsure': 'DHCP 作用域状态不确定',
     'scope-all-answer': 'DHCP 探测',
     'webhook-stopped': 'Webhook 已停止',
+    'scope-unserved': 'DHCP 作用域无节点服务',
+    cluster: '集群',
   },
   labels: {
     severity: '级别',
@@ -121,7 +135,11 @@ const chinese: Translation = {
     'scope-all-answer': ({ subject }) =>
       `DHCP 作用域 ${subject} 中所有被探测的地址都有应答（若是路由器代答：ipam dhcp set --no-ping-check）`,
     'webhook-stopped': ({ figure }) => `${figure} 个 Webhook 因失去访问权限而停止`,
+    'scope-unserved': ({ subject }) => `没有节点为 DHCP 作用域 ${subject} 提供服务`,
+    cluster: ({ trouble }) => `集群需要处理：${firstClause(trouble?.message ?? '')}`,
   },
+  unservedAdvice: '其客户端无法获得地址。查看原因：ipam dhcp show',
+  alsoUnserved: '同样无节点服务的作用域',
   resolvedNote: '该告警现已解除。',
   closing: '查看全部未解除的告警：GET /api/v1/alerts',
 }
@@ -134,12 +152,13 @@ export function composeMail(alert: Alert, context: MailContext): Mail {
   const { id, kind, severity, mails: mailNumber } = alert
   const { severities, sentences } = translations[locale]
   const inVrf = [DEFAULT_VRF_ID, NOWHERE].includes(alert.vrfId) ? '' : ` (VRF ${vrfName})`
+  const others = context.alsoUnserved?.length ? ` (+${context.alsoUnserved.length})` : ''
   return {
     from: senderOf(settings),
     to: settings.alertEmail,
     messageId: `<alert-${id}-${mailNumber}.${clusterUuid}@ipam>`,
     dateMs: nowMs,
-    subject: `[IPAM] ${severities[severity]}: ${sentences[kind](alert)}${inVrf}`,
+    subject: `[IPAM] ${severities[severity]}: ${sentences[kind](alert)}${inVrf}${others}`,
     text: bodyText(alert, context),
     headers: {
       'X-IPAM-Alert': `${id}; kind=${kind}; severity=${severity}; mail=${mailNumber}`,
@@ -152,8 +171,9 @@ export function composeMail(alert: Alert, context: MailContext): Mail {
 export const senderOf = ({ smtpFrom, alertEmail }: MailSettings): string =>
   smtpFrom ?? `ipam@${domainOf(alertEmail)}`
 
-function bodyText(alert: Alert, { clusterUuid, vrfName, locale }: MailContext): string {
-  const { labels, severities, kinds, sentences, resolvedNote, closing } = translations[locale]
+function bodyText(alert: Alert, context: MailContext): string {
+  const { clusterUuid, vrfName, locale } = context
+  const { labels, severities, kinds, resolvedNote, closing } = translations[locale]
   const { kind, severity, subject, raisedMs, resolvedMs } = alert
   const rows = [
     [labels.severity, severities[severity]],
@@ -165,7 +185,7 @@ function bodyText(alert: Alert, { clusterUuid, vrfName, locale }: MailContext): 
     [labels.cluster, clusterUuid],
   ]
   return [
-    sentences[kind](alert),
+    ...openingLines(alert, context),
     ...(resolvedMs === null ? [] : [resolvedNote]),
     '',
     ...rows.map(([label, value]) => `${label}: ${value}`),
@@ -173,6 +193,25 @@ function bodyText(alert: Alert, { clusterUuid, vrfName, locale }: MailContext): 
     closing,
     '',
   ].join('\n')
+}
+
+function openingLines(alert: Alert, { locale, alsoUnserved = [] }: MailContext): string[] {
+  const { kind, subject, trouble } = alert
+  const words = translations[locale]
+  if (trouble !== null) return [trouble.message]
+  if (kind !== 'scope-unserved') return [words.sentences[kind](alert)]
+  const listed = alsoUnserved.slice(0, SCOPES_LISTED_MAX).join(', ')
+  const rest = alsoUnserved.length > SCOPES_LISTED_MAX ? ', …' : ''
+  return [
+    words.sentences[kind](alert),
+    `${words.unservedAdvice} ${subject}`,
+    ...(listed === '' ? [] : [`${words.alsoUnserved}: ${listed}${rest}`]),
+  ]
+}
+
+/** A trouble's message begins with what is wrong. */
+function firstClause(message: string): string {
+  return message.split(/[.:](?: |$)/, 1)[0] ?? message
 }
 
 function domainOf(address: string): string {

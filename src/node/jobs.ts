@@ -273,6 +273,11 @@ function startMailJob(
       clusterUuid: () => store.reads.cluster()?.clusterUuid ?? '',
       alertsToMail: limit => store.reads.alertsToMail(limit),
       alert: id => store.reads.alert(id),
+      unservedScopes: () =>
+        store.reads.plan
+          .scopes()
+          .flatMap(({ id }) => store.reads.openAlertsOf(id))
+          .filter(({ kind }) => kind === 'scope-unserved'),
       vrfName: id => store.reads.vrf(id)?.name ?? null,
       openMailer: mailerFactory(opened),
       entryTimeMs: () => driver.entryTimeMs(),

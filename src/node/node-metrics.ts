@@ -220,6 +220,16 @@ export function addNodeGauges(
     'Leases, holds, reservations and numbers that cannot be ended because of a bug in a rule',
     () => store.reads.pendingRows().setAside().length,
   )
+  for (const [which, description] of [
+    ['made', 'that a node sent whole'],
+    ['checked', 'that passed a trial restore'],
+  ] as const)
+    addGauge(
+      registry,
+      `ipam_backup_${which}_timestamp_seconds`,
+      `The time of the newest backup ${description}; 0 if none is known`,
+      () => (store.reads.cluster()?.lastBackup?.[which]?.timeMs ?? 0) / 1000,
+    )
   addGauge(
     registry,
     'ipam_search_index_failed',

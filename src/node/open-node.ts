@@ -37,6 +37,8 @@ import { httpOptions, serviceOptions } from './options.js'
 import { readinessChecks } from './readiness.js'
 import { checkForRecovery } from './recovery-stop.js'
 import { startMember } from './running-member.js'
+import { addServedGauge } from './scope-metrics.js'
+import { startHealthJobs } from './start-health-jobs.js'
 
 /** By then the members have called a newcomer that they know. */
 const USUAL_WAIT_MS = 15_000
@@ -197,6 +199,8 @@ async function run(
     closing.add('DNS or DHCP', () => server.close())
   }
   closing.add('report of DHCP interfaces', startDhcpReport(dependencies.service, opened.dhcp, log))
+  closing.add('alerts about health', startHealthJobs(opened, member, dependencies.service))
+  addServedGauge(member.registry, dependencies.service)
   const ready = deferred<void>()
   closing.add('readiness', onceReady(dependencies.checks, systemClock, ready.resolve))
   // Added last, and so closed first, so that requests finish before the parts they use are closed.

@@ -8,6 +8,7 @@ import {
   useOfScope,
 } from '../ledger/index.js'
 import { addLabelledGauge, type createRegistry } from '../observe/index.js'
+import { isScopeServed, type Service } from '../service/index.js'
 import type { StoreView } from '../store/index.js'
 
 export function addScopeGauges(
@@ -41,5 +42,19 @@ export function addScopeGauges(
   )
   add('ipam_dhcp_scope_all_answer', '1 while every address that a node probes answers', one =>
     doAllAnswer(one, store.reads.cluster()),
+  )
+}
+
+/** Unlike the others it depends on whom this node reaches, so the nodes may disagree. */
+export function addServedGauge(
+  registry: ReturnType<typeof createRegistry>,
+  service: Service,
+): void {
+  const help = '1 while a client of the scope could get an answer, as this node sees it'
+  addLabelledGauge(registry, { name: 'ipam_dhcp_scope_served', help, labels: ['network'] }, () =>
+    service.nodeView.reads.plan.scopes().map(one => ({
+      labels: { network: formatCidr(one) },
+      value: Number(isScopeServed(service, one)),
+    })),
   )
 }

@@ -27,6 +27,7 @@ export const notServedCodes = [
   'no-wire-or-relay',
   'nodes-unreachable',
   'upgrading',
+  'no-majority',
 ] as const
 type NotServedCode = (typeof notServedCodes)[number]
 
@@ -40,16 +41,24 @@ export type Serving = {
   readonly unsureUntilMs: number | null
 }
 
+/** A leader that stops hands over in less, and no client notices. */
+const HAND_OVER_MS = 500
+
+type Asker = Pick<Access, 'service' | 'sight'>
 type Reported = MemberDhcp & { readonly nodeId: number }
 
 /** @param network has a scope, and the actor may see it */
-export function servingOf(access: Access, network: Network): Serving {
+export function servingOf(access: Asker, network: Network): Serving {
   const { service } = access
   const cluster = service.nodeView.reads.cluster()
   const reports = reportsOf(service)
   const placed = reports.flatMap(report => serverOf(access, network, report) ?? [])
+  // Only a majority keeps a leader, and no node answers a client without one.
+  const { leaderId, leaderHeardMs } = service.raft.status()
+  const hasLeader = leaderId !== 0 || (leaderHeardMs ?? Number.POSITIVE_INFINITY) < HAND_OVER_MS
   // What a member reported outlasts it.
-  const servers = placed.filter(({ nodeId }) => service.internal.dhcp?.isLinked(nodeId) ?? true)
+  const isUp = ({ nodeId }: ScopeServer) => service.internal.dhcp?.isLinked(nodeId) ?? true
+  const servers = hasLeader ? placed.filter(isUp) : []
   const unsureMs = unsureUntilMs(network, { cluster, nowMs: service.nowMs() })
   const probing = (): Serving['probing'] => {
     if (!dhcpOf(network)?.pingCheck && unsureMs === null) return 'off'
@@ -58,6 +67,11 @@ export function servingOf(access: Access, network: Network): Serving {
   }
   const whyNot = (): Serving['notServed'] => {
     const because = (code: NotServedCode, sentence: string) => ({ code, sentence })
+    if (!hasLeader)
+      return because(
+        'no-majority',
+        'This node reaches no majority of the cluster, so DHCP has stopped.',
+      )
     if (placed.length > 0) {
       const nodeIds = placed.map(({ nodeId }) => nodeId).join(' and node ')
       return because('nodes-unreachable', `Node ${nodeIds} would serve it, but cannot be reached.`)
@@ -91,6 +105,11 @@ export function servingOf(access: Access, network: Network): Serving {
   }
 }
 
+/** Whether a client could get an answer, as this node sees it. */
+export function isScopeServed(service: Service, network: Network): boolean {
+  return servingOf({ service, sight: null }, network).servers.length > 0
+}
+
 /** The network whose scope serves that IPv4 address, by this node's state; null if there is none, or no state. */
 export function scopeIdAt(service: Service, address: number): number | null {
   const { store } = service.internal
@@ -107,7 +126,7 @@ function reportsOf({ nodeView, cluster, internal }: Service): Reported[] {
   })
 }
 
-function serverOf(access: Access, network: Network, report: Reported): ScopeServer | null {
+function serverOf(access: Asker, network: Network, report: Reported): ScopeServer | null {
   const { service, sight } = access
   const { nodeId, canProbe } = report
   const addresses = report.wires.map(wire => wire.replace(/\/.*/, ''))

@@ -79,7 +79,13 @@ export {
   plainHostname,
 } from './dhcp-decisions.js'
 export { ifOnWire } from './dhcp-packets.js'
-export { notServedCodes, type Serving, scopeIdAt, servingOf } from './dhcp-serving.js'
+export {
+  isScopeServed,
+  notServedCodes,
+  type Serving,
+  scopeIdAt,
+  servingOf,
+} from './dhcp-serving.js'
 export { type ExportFilter, type ExportSelection, scanExportEntries } from './exports/entries.js'
 export { factNames } from './fact-names.js'
 export {
@@ -94,10 +100,11 @@ export { gatewayHostOf, gatewayNameSteps } from './gateway-names.js'
 export { type ImportMetadata, planImport, type StoredPlan } from './imports/store-plan.js'
 export { memberChangeBlockedReason } from './members/blockers.js'
 export { awaitRemoval, requireLiveQuorum, transferLeadership } from './members/checks.js'
-export { examineMembers } from './members/examine.js'
+export { examineCluster, tryLeaderView } from './members/examine.js'
 export {
   type Attention,
   attentionCodes,
+  attentionSeverities,
   type Health,
   healthOf,
   type MemberReport,

@@ -1,9 +1,10 @@
-// Indexed queries that page through alerts and count them.
+// The part of `Reads` that pages through alerts and counts them, by indexed queries.
 import type { Alert } from '../ledger/index.js'
 import type { Database } from './open.js'
 import type { PageRequest } from './reads.js'
 import { type PreparedSelect, RecordTable } from './records/record-table.js'
 import { storedTables } from './records/stored-tables.js'
+import { OPEN_ABOUT_NETWORK } from './tables/alert-rows.js'
 
 const PAGE_ROWS = 128
 
@@ -11,6 +12,7 @@ export class AlertPages {
   readonly #newest: PreparedSelect<[number, number], Alert>
   readonly #newestOpen: PreparedSelect<[number, number], Alert>
   readonly #open: PreparedSelect<[number, number], Alert>
+  readonly #openOfNetwork: PreparedSelect<[number], Alert>
   readonly #toMail: PreparedSelect<[number], Alert>
   readonly #openCount: () => number
   readonly #resolvedCount: () => number
@@ -23,6 +25,7 @@ export class AlertPages {
     this.#newest = alerts.select('WHERE id < ? ORDER BY id DESC LIMIT +?')
     this.#newestOpen = alerts.select(`${open} AND id < ? ORDER BY id DESC LIMIT +?`)
     this.#open = alerts.select(`${open} AND id > ? ORDER BY id LIMIT +?`)
+    this.#openOfNetwork = alerts.select(OPEN_ABOUT_NETWORK)
     // `mails` counts the mails due and `mailed` those sent.
     // Here and below, always-true bounds like `id > 0` make SQLite use an index search instead of a scan.
     this.#toMail = alerts.select(
@@ -36,30 +39,34 @@ export class AlertPages {
   }
 
   /** Returns ids below `afterId`; 0 starts from the newest. */
-  newestFirst({ open }: { readonly open: boolean }, { afterId, limit }: PageRequest): Alert[] {
+  alertPage({ open }: { readonly open: boolean }, { afterId, limit }: PageRequest): Alert[] {
     const select = open ? this.#newestOpen : this.#newest
     return select.all(afterId === 0 ? Number.MAX_SAFE_INTEGER : afterId, limit)
   }
 
   /** Newest first. Each page shows the state when it is read. */
-  *all(filter: { readonly open: boolean }): Generator<Alert> {
+  *alerts(filter: { readonly open: boolean }): Generator<Alert> {
     for (let afterId: number | undefined = 0; afterId !== undefined; ) {
-      const page = this.newestFirst(filter, { afterId, limit: PAGE_ROWS })
+      const page = this.alertPage(filter, { afterId, limit: PAGE_ROWS })
       yield* page
       afterId = page[PAGE_ROWS - 1]?.id
     }
   }
 
-  open({ afterId, limit }: PageRequest): Alert[] {
+  openAlertPage({ afterId, limit }: PageRequest): Alert[] {
     return this.#open.all(afterId, limit)
   }
 
-  toMail(limit: number): Alert[] {
+  openAlertsOf(networkId: number): Alert[] {
+    return this.#openOfNetwork.all(networkId)
+  }
+
+  alertsToMail(limit: number): Alert[] {
     return this.#toMail.all(limit)
   }
 
   /** Scans an index, at about 50 ns per alert. */
-  count({ open, vrfId }: { readonly open: boolean; readonly vrfId?: number }): number {
+  alertCount({ open, vrfId }: { readonly open: boolean; readonly vrfId?: number }): number {
     if (vrfId !== undefined) return open ? this.#openCountOfVrf(vrfId) : this.#countOfVrf(vrfId)
     const openCount = this.#openCount()
     return open ? openCount : openCount + this.#resolvedCount()

@@ -246,6 +246,8 @@ export interface AlertReads {
   alertCount(filter: { readonly open: boolean; readonly vrfId?: number }): number
   /** In id order. */
   openAlertPage(page: PageRequest): readonly Alert[]
+  /** About the network itself, or with `NOWHERE` about no network. In id order. */
+  openAlertsOf(networkId: number): readonly Alert[]
   /** Alerts with an unsent email, in id order. */
   alertsToMail(limit: number): readonly Alert[]
 }

@@ -61,7 +61,7 @@ import {
 import type { State } from './tables/state-row.js'
 import { SqliteWebhookReads } from './webhook-reads.js'
 
-export class SqliteReads implements Reads {
+export class SqliteReads extends AlertPages implements Reads {
   readonly rows: PlainReads
   readonly plan: PlanView
   readonly personal: SqlitePersonalReads
@@ -84,7 +84,6 @@ export class SqliteReads implements Reads {
   readonly #pages: PageQueries
   readonly #claimPages: ClaimPages
   readonly #activeReservations: ActiveReservations
-  readonly #alertPages: AlertPages
   readonly #deleted: () => DeletedPools
   readonly #history: HistoryReads
   readonly #due: DueReads
@@ -92,6 +91,7 @@ export class SqliteReads implements Reads {
   #epoch = 0
 
   constructor(db: Database, dependencies: { readonly ledger: Ledger; readonly state: State }) {
+    super(db)
     this.#ledger = dependencies.ledger
     this.plan = dependencies.ledger.plan
     this.rows = new PlainTables(db)
@@ -114,7 +114,6 @@ export class SqliteReads implements Reads {
     this.macPage = (mac, after, limit) => this.#claimPages.macPage(mac, after, limit)
     this.allocationsWithMac = (id, mac, limit) => this.#claimPages.withMac(id, mac, limit)
     this.#activeReservations = new ActiveReservations(db)
-    this.#alertPages = new AlertPages(db)
     this.#deleted = deletedPoolsReader(db)
     this.#history = new HistoryReads(db, dependencies.state)
     this.changeInScope = (visible, change) => this.#history.scope.seenIn(visible, change)
@@ -240,26 +239,6 @@ export class SqliteReads implements Reads {
 
   alert(id: number): Alert | null {
     return this.#ledger.rows.alerts.byKey(id)
-  }
-
-  alertPage(filter: { readonly open: boolean }, page: PageRequest): readonly Alert[] {
-    return this.#alertPages.newestFirst(filter, page)
-  }
-
-  alerts(filter: { readonly open: boolean }): Iterable<Alert> {
-    return this.#alertPages.all(filter)
-  }
-
-  alertCount(filter: { readonly open: boolean; readonly vrfId?: number }): number {
-    return this.#alertPages.count(filter)
-  }
-
-  openAlertPage(page: PageRequest): readonly Alert[] {
-    return this.#alertPages.open(page)
-  }
-
-  alertsToMail(limit: number): readonly Alert[] {
-    return this.#alertPages.toMail(limit)
   }
 
   expiringLeasePage(...page: Parameters<Reads['expiringLeasePage']>): readonly Allocation[] {

@@ -237,3 +237,37 @@ tests:
               summary: "Every probed address of the DHCP scope 10.0.0.0/24 answers; look for proxy ARP or a firewall that answers pings, or use ipam dhcp set --no-ping-check"
               runbook: docs/operate/troubleshooting.md#a-client-gets-no-address
       - { eval_time: 50m, alertname: IpamScopeAllAnswer }
+
+  # Node b is cut off, and finds nothing served. From minute 10 the leader agrees, and from minute 20 there is none.
+  - interval: 1m
+    input_series:
+      - { series: 'raft_leader{job="ipam", instance="a"}', values: "1x20 0x10" }
+      - { series: 'raft_leader{job="ipam", instance="b"}', values: "0x30" }
+      - { series: 'ipam_dhcp_scope_size{job="ipam", instance="a", network="10.0.0.0/24"}', values: "40x30" }
+      - { series: 'ipam_dhcp_scope_served{job="ipam", instance="a", network="10.0.0.0/24"}', values: "1x10 0x20" }
+      - { series: 'ipam_dhcp_scope_served{job="ipam", instance="b", network="10.0.0.0/24"}', values: "0x30" }
+    alert_rule_test:
+      - { eval_time: 10m, alertname: IpamScopeNotServed }
+      - eval_time: 15m
+        alertname: IpamScopeNotServed
+        exp_alerts:
+          - exp_labels: { severity: page, job: ipam, network: 10.0.0.0/24 }
+            exp_annotations:
+              summary: "No node serves the DHCP scope 10.0.0.0/24; `ipam dhcp show` says why"
+              runbook: docs/operate/troubleshooting.md#a-client-gets-no-address
+      - { eval_time: 15m, alertname: IpamDhcpStopped }
+      - { eval_time: 25m, alertname: IpamScopeNotServed }
+      - eval_time: 25m
+        alertname: IpamDhcpStopped
+        exp_alerts:
+          - exp_labels: { severity: page, job: ipam }
+            exp_annotations:
+              summary: DHCP has stopped, as no node has a majority. Clients keep their addresses until their leases end
+              runbook: docs/operate/troubleshooting.md#no-leader
+
+  # Without a scope, DHCP cannot stop.
+  - interval: 1m
+    input_series:
+      - { series: 'raft_leader{job="ipam", instance="a"}', values: "0x10" }
+    alert_rule_test:
+      - { eval_time: 10m, alertname: IpamDhcpStopped }

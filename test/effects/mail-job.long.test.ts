@@ -49,6 +49,7 @@ class MailWorld extends AlertingWorld {
         clusterUuid: () => 'c-1',
         alertsToMail: limit => this.reads.alertsToMail(limit),
         alert: id => this.reads.alert(id),
+        unservedScopes: () => [],
         vrfName: id => this.gateway.store.reads.vrf(id)?.name ?? null,
         openMailer: target => {
           this.targets.push(target)

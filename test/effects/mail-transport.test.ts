@@ -21,7 +21,7 @@ const neverAborted = new AbortController().signal
 const alert: Alert = {
   ...{ id: 17, kind: 'utilization', severity: 'high', networkId: 3, allocationId: null },
   ...{ subject: '10.0.0.0/24', figure: 9230, raisedMs: RAISED_MS, resolvedMs: null },
-  ...{ mails: 2, mailed: 0, revision: 9, vrfId: 1 },
+  ...{ mails: 2, mailed: 0, revision: 9, vrfId: 1, trouble: null },
 }
 const context: MailContext = {
   settings: { smtpFrom: null, alertEmail: 'noc@example.com' },

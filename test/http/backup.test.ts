@@ -22,15 +22,16 @@ t.test('a backup contains at least every write acknowledged before it', async t 
     release: () => released++,
   })
   for (const level of ['linearizable', 'none'] as const) {
+    const index = harness.gateway.store.appliedIndex() + 5
     const response = await fetch(`${harness.url}/api/v1/backup?level=${level}`)
     t.match(response, { status: 200 })
     const file = Buffer.from(await response.arrayBuffer())
     t.equal(response.headers.get('content-length'), String(file.length))
-    t.equal(response.headers.get('ipam-revision'), '6')
+    t.equal(response.headers.get('ipam-revision'), String(index))
     t.match(harness.gateway.readsAsked.at(-1), { level })
     const reader = new BackupReader()
     t.ok(Buffer.from(reader.push(file)).subarray(0, STATE.length).equals(STATE))
-    t.match(reader.end(), { index: 6, term: 3, clusterUuid: 'c-1', clusterId: 100, nodeId: 1 })
+    t.match(reader.end(), { index, term: 3, clusterUuid: 'c-1', clusterId: 100, nodeId: 1 })
   }
   t.equal(released, 2)
 })

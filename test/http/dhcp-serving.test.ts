@@ -2,6 +2,7 @@
 import t, { type Test } from 'tap'
 import type { MemberDhcp } from '../../src/ledger/index.js'
 import { lease } from './dhcp-leases.js'
+import { leaderlessFollower } from './harness.js'
 import { listed, startScoped } from './scoped.js'
 
 const DHCP = 'networks/net-3/dhcp'
@@ -49,6 +50,22 @@ t.test('a scope is served only from its wire or through a relay in it', async t 
   report({ wires: elsewhere, relays: ['10.1.2.1/32'] })
   t.has((await anna(`GET ${DHCP}`)).json.served_by, [{ node_id: 1, address: null }])
 })
+
+t.test(
+  'without a majority no scope is served, but a hand-over of leadership does not count',
+  async t => {
+    const { report, read, office } = await start(t)
+    report({ wires: ['10.1.2.9/24'] })
+    office.harness.raftStatus = { ...leaderlessFollower, leaderHeardMs: 20 }
+    t.has(await read(), { served: true })
+    for (const leaderHeardMs of [1000, null]) {
+      office.harness.raftStatus = { ...leaderlessFollower, leaderHeardMs }
+      const scope = await read()
+      t.has(scope, { served: false, not_served_code: 'no-majority' })
+      t.strictSame(scope.served_by, [])
+    }
+  },
+)
 
 t.test('an inner network cannot take a served range or a part of it', async t => {
   const { admin, make, gateway, range } = await start(t)

@@ -55,7 +55,14 @@ t.test('validate accepts exactly the subnets that POST creates', async t => {
   run({ type: 'custom-field.create', ...field, isRequired: true, fieldOptions: null })
   for (const custom_fields of [{}, { other: 1 }, { rack: 1 }, { rack: 'r' }])
     await compare({ network: '10.8.0.0/24', custom_fields })
-  for (const reason of [/can be made/, /exists/, /would enclose/, /its edge/, /reserv/, /required/])
+  for (const reason of [
+    /can be made/,
+    /exists/,
+    /would enclose/,
+    /partly inside/,
+    /reserv/,
+    /required/,
+  ])
     t.match([...seen].join('\n'), reason)
 })
 

@@ -16,6 +16,7 @@ import {
 } from '../../src/node/node-metrics.js'
 import { addOtherClusterGauge } from '../../src/node/other-clusters.js'
 import { addPeerMetrics, type PeerMetricsParts } from '../../src/node/peer-metrics.js'
+import { addServedGauge } from '../../src/node/scope-metrics.js'
 import { createRegistry } from '../../src/observe/index.js'
 import type { PeerLinkTraffic, RaftStatus } from '../../src/raft/index.js'
 import { silentLog } from '../store/support.js'
@@ -134,6 +135,7 @@ t.test(
     raftMetrics(registry)
     const raft = {} as Parameters<typeof addNodeGauges>[1]['raft'] & PeerMetricsParts['raft']
     addNodeGauges(registry, { raft, store, pendingCount: () => 0 })
+    addServedGauge(registry, {} as Parameters<typeof addServedGauge>[1])
     addPeerMetrics(registry, { raft, traffic: () => [], clock: { monotonicMs: () => 0 } })
     new HttpMetrics(registry)
     comparisonMetrics(registry)

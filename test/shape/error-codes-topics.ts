@@ -182,6 +182,7 @@ export const topics: readonly Topic[] = [
         'With 422: the file to import is over a [limit](limits.md#files); send it in parts. With 413: a workbook or PDF takes too much memory to write, or a cell is too long for a workbook; ask for CSV, or for fewer rows.',
       'file-too-slow': 'As `file-too-large`, but it takes [too long](limits.md#files).',
       'backup-under-way': 'This node is already sending a backup. Wait, or ask another node.',
+      'other-cluster': 'The backup that was reported as checked is of another cluster.',
       'no-room':
         'This node has too little disk space for a backup. Free some, or ask another node.',
     },

@@ -23,6 +23,7 @@ export type ApiExample = {
 export const refusedExamples: { readonly [operationId: string]: string } = {
   createInvitations: 'no-ca-key',
   joinCluster: 'invitation-unknown',
+  noteCheckedBackup: 'other-cluster',
 }
 
 /** One entry for each operation that takes a request body, grouped by OpenAPI tag. */

@@ -20,6 +20,7 @@ export function alertRow(overrides: Partial<Alert> & { id: number }): Alert {
     mailed: 0,
     revision: 7,
     vrfId: 1,
+    trouble: null,
     ...overrides,
   }
 }
@@ -53,6 +54,24 @@ export function testAlertRows(withRows: WithRows): void {
     t.strictSame(rows.openAlertsAbout({ networkId: 2 }), [])
     t.strictSame(ids(rows.openAlertsAbout({ allocationId: 1 })), [2, 3])
     t.strictSame(rows.openAlertsAbout({ allocationId: 2 }), [])
+  })
+
+  withRows('several troubles of the cluster can be open at once', (t, { rows }) => {
+    const alerts = [
+      { code: 'disk', nodeId: 1 },
+      { code: 'disk', nodeId: 2 },
+      { code: 'clock', nodeId: 2 },
+      { code: 'clock', nodeId: null },
+    ].map((key, at) =>
+      alertRow({
+        id: at + 1,
+        kind: 'cluster',
+        networkId: 0,
+        trouble: { ...key, message: 'Look.' },
+      }),
+    )
+    for (const alert of alerts) rows.alerts.save(alert)
+    t.strictSame(rows.openAlertsAbout({ networkId: 0 }), alerts)
   })
 
   withRows('a resolved alert is no longer open, and another may follow', (t, { rows }) => {

@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os'
 import { dirname } from 'node:path'
 import { Command } from 'commander'
 import { type BackupHeader, BackupReader } from '../../backup/index.js'
-import { type Stream, UnreachableError } from '../../client/index.js'
-import { pathExists } from '../../lib/index.js'
+import { type Client, RefusedError, type Stream, UnreachableError } from '../../client/index.js'
+import { escapeControls, pathExists } from '../../lib/index.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { CommandError, exitCodes } from '../errors.js'
 import { type RestoreVerdict, verdictOnFile, verdictOnStream } from '../local/index.js'
@@ -20,6 +20,8 @@ type BackupOptions = { readonly force?: boolean; readonly check: boolean; readon
 
 /** Minimum interval between progress updates. */
 const PROGRESS_MS = 500
+/** An election takes less. */
+const REPORT_WAIT_SECONDS = 3
 
 export function backupCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('backup'))
@@ -38,10 +40,11 @@ export function backupCommand(io: ProcessIo): Command {
         { method: 'GET', path: '/api/v1/backup', query: { level: options.level } },
         new AbortController().signal,
       )
-    if (file === '-') return sendToStdout(await request(), options, io)
+    if (file === '-') return sendToStdout(await request(), options, io, client)
     const saved = await save(file, options, request, io)
     await show(output, asJson(saved), () => describe(saved))
     conclude(saved.verdict, `${saved.file} was kept, but`, io)
+    if (saved.verdict?.restorable) await reportChecked(client, saved.header, io)
   })
 }
 
@@ -49,20 +52,48 @@ async function sendToStdout(
   response: Stream,
   { check }: BackupOptions,
   io: ProcessIo,
+  client: Client,
 ): Promise<void> {
   if (!check) {
     await receive(response, io, io.writeBytes)
     return
   }
   const space = { bytes: sizeOf(response), directory: io.environment.TMPDIR || tmpdir() }
-  const verdict = await verdictOnStream(space, copy =>
-    receive(response, io, async bytes => {
+  let download: Download | undefined
+  const verdict = await verdictOnStream(space, async copy => {
+    download = await receive(response, io, async bytes => {
       await io.writeBytes(bytes)
       await copy(bytes)
-    }),
-  )
+    })
+  })
   for (const line of describeSuccess(verdict)) io.stderr(`${line}\n`)
   conclude(verdict, 'the backup was written, but', io)
+  if (verdict.restorable && download) await reportChecked(client, download.header, io)
+}
+
+/** For the cluster's status. The backup is good whether or not the cluster hears of it. */
+async function reportChecked(client: Client, header: BackupHeader, io: ProcessIo): Promise<void> {
+  const { clusterUuid, index, timeMs, nodeId } = header
+  try {
+    await client.call({
+      method: 'POST',
+      path: '/api/v1/backup/checked',
+      body: {
+        cluster_uuid: clusterUuid,
+        index,
+        taken_at: new Date(timeMs).toISOString(),
+        node_id: nodeId,
+      },
+      requestTimeoutSeconds: REPORT_WAIT_SECONDS,
+    })
+  } catch (error) {
+    if (!(error instanceof RefusedError || error instanceof UnreachableError)) throw error
+    // An older server keeps no note of backups.
+    if (error instanceof RefusedError && error.status === 404) return
+    io.stderr(
+      `warning: the cluster's status will not show this backup as checked: ${escapeControls(error.message)}\n`,
+    )
+  }
 }
 
 /** Writes a temporary file and renames it once it is complete, verified, synced and judged. */

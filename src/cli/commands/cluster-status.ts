@@ -6,6 +6,7 @@ import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { CommandError, exitCodes } from '../errors.js'
 import { type Column, show } from '../output.js'
 import { table } from '../table.js'
+import { localTime } from '../times.js'
 import { describeClock } from './clock.js'
 
 /** Same threshold as the Prometheus alert in deploy/prometheus/alerts.yaml. */
@@ -15,8 +16,7 @@ const columns: readonly Column<MemberAnswer>[] = [
   { title: 'NODE', value: member => member.node_id },
   { title: 'ADDRESS', value: member => member.addr },
   { title: 'ROLE', value: member => member.role },
-  // A match index of 0 means that the member has no log entries yet, so it lacks all of them.
-  { title: 'LAG', value: ({ match_index, lag }) => (match_index === 0 ? 'all' : lag) },
+  { title: 'LAG', value: member => lagOf(member) },
   { title: 'PROGRAM', value: member => programOf(member), optional: true },
   {
     title: 'STATE',
@@ -58,8 +58,19 @@ function verdict(status: ClusterStatusAnswer): string[] {
   if (attention === undefined) return []
   const items = attention.map(({ message }) => `- ${escapeControls(message)}`)
   return [
-    ...(removed ? [] : [describeTolerance(status)]),
+    ...(removed ? [] : [describeTolerance(status), ...describeBackup(status)]),
     ...(items.length === 0 ? ['Nothing needs attention.'] : ['Needs attention:', ...items]),
+  ]
+}
+
+/** Empty for an older node, which keeps no note of backups. */
+function describeBackup({ last_backup: backup }: ClusterStatusAnswer): string[] {
+  if (backup === undefined) return []
+  if (backup === null) return ['No backup is known. Make one with: ipam backup FILE']
+  const { made_at: made, checked_at: checked } = backup
+  const earlier = checked === null ? '' : `; the last that was is of ${localTime(checked)}`
+  return [
+    `Last backup: ${localTime(made)}, ${checked === made ? 'checked' : `not checked${earlier}`}.`,
   ]
 }
 
@@ -103,6 +114,12 @@ function failureWarnings(status: ClusterStatusAnswer): string[] {
       ? []
       : [`Set aside, because a bug keeps them from ending: ${rows}.`]),
   ]
+}
+
+/** A match index of 0 means that the member lacks all entries, or else that this leader has never heard from it. */
+function lagOf(member: MemberAnswer): string | number | null {
+  if (member.match_index !== 0) return member.lag
+  return isSilent(member) ? null : 'all'
 }
 
 /** The member's release and command version, such as `1.2.0 (commands 2)`. */

@@ -38,6 +38,12 @@ export function alertMessage(alert: Alert, language: Language): string {
       return language === 'zh'
         ? `DHCP作用域${subject}中所有被探测的地址都有应答，探测无法判断哪些地址空闲。若是路由器或防火墙代为应答：ipam dhcp set ${subject} --no-ping-check`
         : `Every probed address of the DHCP scope ${subject} answers, so probing cannot tell which are free. If a router or firewall answers for them: ipam dhcp set ${subject} --no-ping-check`
+    case 'scope-unserved':
+      return language === 'zh'
+        ? `没有节点为DHCP作用域${subject}提供服务，其客户端无法获得地址。查看原因：ipam dhcp show ${subject}`
+        : `No node serves the DHCP scope ${subject}, so its clients get no address. For the reason: ipam dhcp show ${subject}`
+    case 'cluster':
+      return alert.trouble?.message ?? ''
     case 'webhook-stopped':
       return language === 'zh'
         ? `因令牌被吊销或创建者失去权限而停止：${subject}`

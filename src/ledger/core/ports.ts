@@ -75,6 +75,15 @@ export type ClusterIdentity = {
   readonly serialOffset?: number
   /** Oldest first; absent while there are none. A restore or a recovery drops them. */
   readonly invitations?: readonly Invitation[]
+  /** The newest that was sent whole, and that passed a trial restore. A restore or a recovery drops it. */
+  readonly lastBackup?: { readonly made: BackupMark; readonly checked: BackupMark | null }
+}
+
+/** The last entry that a backup contains, and the node that sent it. */
+export type BackupMark = {
+  readonly index: number
+  readonly timeMs: number
+  readonly nodeId: number
 }
 
 /** One run of a node's process, with the outcomes of its commands by sequence number, so that none is applied twice. */

@@ -84,6 +84,8 @@ export const alertKinds = new NameCodes('kind of alert', [
   'scope-unsure',
   'scope-all-answer',
   'webhook-stopped',
+  'scope-unserved',
+  'cluster',
 ])
 
 export const severities = new NameCodes('severity of an alert', [

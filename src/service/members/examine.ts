@@ -1,12 +1,52 @@
-// Asks the members about their machines, for the cluster's status.
+// Asks the leader and the members, for the cluster's status and its alerts.
+import type { LeaderView } from '../../gateway/index.js'
+import type { RaftStatusView } from '../ports.js'
 import type { Service } from '../service.js'
-import type { MemberReport } from './health.js'
+import type { Examination, MemberReport } from './health.js'
 
+/** Short, so that the status comes quickly even if the leader or a member hangs. */
 const RESPONSE_TIMEOUT_MS = 500
 /** The first command version (a node's protocol level) that supports this query. */
 const MACHINE_QUERY_VERSION = 7
 /** Nobody waits for a member that has been silent for longer. Followers ping each other only every 5 s. */
 const ASKED_WITHIN_MS = 11_000
+
+export async function examineCluster(service: Service): Promise<Examination> {
+  const raft = service.raft.status()
+  const [leader, reports] = await Promise.all([
+    tryLeaderView(service),
+    examineMembers(service, memberIds(service, raft)),
+  ])
+  const { reads } = service.nodeView
+  return {
+    raft,
+    leader,
+    reports,
+    cluster: reads.cluster(),
+    setAside: reads.pendingRows().setAside(),
+    isRemoved: service.cluster.removed(),
+    canInvite: service.cluster.canInvite === true,
+    wallMs: service.internal.clock.wallMs(),
+  }
+}
+
+/** The cluster as the leader sees it; null if none answers. */
+export async function tryLeaderView(service: Service): Promise<LeaderView | null> {
+  if (service.raft.status().leaderId === 0) return null
+  try {
+    return await service.leaderView(RESPONSE_TIMEOUT_MS)
+  } catch {
+    return null
+  }
+}
+
+/** Of Raft's configuration and of the address book, so also of those that are joining or leaving. Ascending. */
+function memberIds({ nodeView }: Service, { membership }: RaftStatusView): number[] {
+  const { voters, votersOutgoing, learners, learnersNext } = membership
+  const registered = (nodeView.reads.cluster()?.members ?? []).map(({ nodeId }) => nodeId)
+  const ids = new Set([...voters, ...votersOutgoing, ...learners, ...learnersNext, ...registered])
+  return [...ids].sort((left, right) => left - right)
+}
 
 export async function examineMembers(
   service: Service,

@@ -1,6 +1,6 @@
 // Judges a cluster: which members answer, how many more may fail, and what an administrator should look at.
 import type { ForeignNode, LeaderView, NodeFacts } from '../../gateway/index.js'
-import type { ClusterIdentity, SetAsideRow } from '../../ledger/index.js'
+import type { AlertSeverity, ClusterIdentity, SetAsideRow } from '../../ledger/index.js'
 import { roughDuration } from '../../lib/index.js'
 import type { ClusterFacts, RaftStatusView } from '../ports.js'
 import { isHeard, memberChangeBlockedReason } from './blockers.js'
@@ -30,6 +30,26 @@ export type Attention = {
   readonly nodeId: number | null
   /** Whole sentences, with the cause and the cure. */
   readonly message: string
+}
+
+/** Of the alert that an item raises if it lasts. Critical: an address may be handed out twice, or a write be lost. */
+export const attentionSeverities: Readonly<Record<Attention['code'], AlertSeverity>> = {
+  removed: 'high',
+  'two-clusters': 'critical',
+  'no-leader': 'critical',
+  'history-conflict': 'critical',
+  damaged: 'critical',
+  'sign-in': 'high',
+  unreachable: 'high',
+  lagging: 'high',
+  'change-held': 'medium',
+  'former-member': 'high',
+  'mixed-versions': 'medium',
+  clock: 'medium',
+  disk: 'high',
+  certificate: 'high',
+  'effects-off': 'medium',
+  'rule-failed': 'high',
 }
 
 /** What the asked node has found out about one member. */

@@ -24,6 +24,7 @@ export function scopedChanges(sight: Sight): ChangeReads {
     },
     alertCount: refuse,
     openAlertPage: refuse,
+    openAlertsOf: refuse,
     alertsToMail: refuse,
     // These two belong to their makers, not to a place: see `isOwnOf`.
     imports: sight.whole.imports,

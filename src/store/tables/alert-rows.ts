@@ -5,6 +5,9 @@ import type { Database, Statement } from '../open.js'
 import { type PreparedSelect, RecordReader } from '../records/record-table.js'
 import { storedTables } from '../records/stored-tables.js'
 
+export const OPEN_ABOUT_NETWORK = `INDEXED BY alerts_by_network
+  WHERE network_id = ? AND resolved_ms IS NULL AND allocation_id IS NULL ORDER BY id`
+
 export class SqliteAlertRows implements AlertRows {
   readonly #aboutNetwork: PreparedSelect<[number], Alert>
   readonly #aboutAllocation: PreparedSelect<[number], Alert>
@@ -12,10 +15,7 @@ export class SqliteAlertRows implements AlertRows {
 
   constructor(db: Database) {
     const alerts = new RecordReader(db, storedTables.alerts)
-    this.#aboutNetwork = alerts.select(
-      `INDEXED BY alerts_by_network
-       WHERE network_id = ? AND resolved_ms IS NULL AND allocation_id IS NULL ORDER BY id`,
-    )
+    this.#aboutNetwork = alerts.select(OPEN_ABOUT_NETWORK)
     this.#aboutAllocation = alerts.select(
       `INDEXED BY alerts_by_allocation
        WHERE allocation_id = ? AND resolved_ms IS NULL ORDER BY id`,

@@ -133,6 +133,7 @@ function clusterText(cluster: ClusterIdentity): string {
     // Each is built in one place, and so has one order of keys.
     ...omitUndefined({ lastFailure, setAside, unrecordedAcks, lostLeases }),
     ...omitUndefined({ serialOffset: cluster.serialOffset, invitations: cluster.invitations }),
+    ...omitUndefined({ lastBackup: cluster.lastBackup }),
   })
 }
 

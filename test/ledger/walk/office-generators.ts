@@ -46,6 +46,27 @@ export const officeGenerators = {
     allocationIds: draw.allocations().map(({ id }) => id),
     forgetBeforeMs: draw.beforeMs(),
   }),
+  'alerts.troubles': draw => ({
+    troubles: draw.list(0, 3, () => ({
+      code: draw.rarely('No Code', draw.oneOf('unreachable', 'disk', 'effects-off')),
+      nodeId: draw.oneOf(null, 1, 2),
+      message: draw.oneOf('It does not answer.', 'Its disk is full.'),
+      severity: draw.oneOf('high', 'critical'),
+    })),
+  }),
+  'alerts.serving': draw => ({
+    unservedIds: draw.rarely(
+      tooManyIds(),
+      draw.list(0, 3, () => draw.id(draw.networks())),
+    ),
+    servedIds: draw.list(0, 2, () => draw.id(draw.networks())),
+  }),
+  'backup.note': draw => ({
+    index: draw.rarely(Number.MAX_SAFE_INTEGER, draw.integer(0, 20)),
+    timeMs: draw.beforeMs(),
+    nodeId: draw.integer(1, 3),
+    isChecked: draw.chance(0.5),
+  }),
   'alert.mailed': draw => ({
     id: draw.id(draw.reads.rows.alerts.all()),
     number: draw.integer(1, 2),

@@ -50,6 +50,7 @@ export function startOfficeJobs({
     clusterUuid: () => store.reads.cluster()?.clusterUuid ?? '',
     alertsToMail: limit => store.reads.alertsToMail(limit),
     alert: id => store.reads.alert(id),
+    unservedScopes: () => [],
     vrfName: id => store.reads.vrf(id)?.name ?? null,
     openMailer: () => ({ send: () => Promise.resolve(), close: () => {} }),
     random: world.random,

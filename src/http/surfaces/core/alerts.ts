@@ -1,4 +1,4 @@
-// GET /api/v1/alerts: the alerts of every VRF.
+// GET /api/v1/alerts: the alerts of every VRF, and those of the cluster.
 import { Type } from '@sinclair/typebox'
 import {
   type Alert,
@@ -27,18 +27,21 @@ const AlertView = view<Alert, Call>('VrfAlert', {
   severity: [enumSchemaOf(severities), ({ severity }) => severity],
   message: [Type.String(), alert => alertMessage(alert, 'en')],
   vrf: [
-    Type.String({ description: 'Its id, if the VRF was deleted. Empty for `webhook-stopped`.' }),
+    Type.String({
+      description: 'Its id, if the VRF was deleted. Empty for `webhook-stopped` and `cluster`.',
+    }),
     ({ vrfId }, { view }) =>
       vrfId === NOWHERE ? '' : (view.reads.vrf(vrfId)?.name ?? formatId.vrf(vrfId)),
   ],
   subject: [
     Type.String({
-      description: "The network's CIDR, the allocation's addresses, or the webhooks' ids.",
+      description:
+        "The network's CIDR, the allocation's addresses, the webhooks' ids, `node 2` or `cluster`.",
     }),
     ({ subject }) => subject,
   ],
   network_id: [
-    Type.String({ description: 'Empty for `webhook-stopped`.' }),
+    Type.String({ description: 'Empty for `webhook-stopped` and `cluster`.' }),
     ({ networkId }) => (networkId === NOWHERE ? '' : formatId.network(networkId)),
   ],
   allocation_id: [
@@ -47,6 +50,14 @@ const AlertView = view<Alert, Call>('VrfAlert', {
   ],
   raised_at: timestampField(({ raisedMs }) => raisedMs),
   resolved_at: nullableTimestampField(({ resolvedMs }) => resolvedMs),
+  code: [
+    { ...stringOrNull, description: "For `cluster`: the item's code in the cluster's status." },
+    ({ trouble }) => trouble?.code ?? null,
+  ],
+  node_id: [
+    Type.Integer({ nullable: true, description: 'For `cluster`, if it concerns one node.' }),
+    ({ trouble }) => trouble?.nodeId ?? null,
+  ],
 })
 
 const listAlerts = defineRoute({

@@ -8,6 +8,7 @@ import { writeWithBackpressure } from '../../answer/backpressure.js'
 import { commonHeaders, recordResponseMetrics } from '../../answer/send.js'
 import type { Call } from '../../call.js'
 import { defineRoute, type Route } from '../../route.js'
+import { noteCheckedBackup, noteSentBackup } from './backup-notes.js'
 import { ErrorBody } from './schemas.js'
 
 const backup = defineRoute({
@@ -74,7 +75,7 @@ async function sendSnapshot(call: Call): Promise<void> {
       stateBytes: bytes,
       stateSha256: sha256,
     }
-    await stream(call, backupFileSize(header), writeBackup(header, snapshot))
+    await stream(call, header, writeBackup(header, snapshot))
   } finally {
     snapshot.release()
   }
@@ -91,9 +92,16 @@ async function takeSnapshot({ app, access }: Call) {
 }
 
 /** Streams with backpressure. A failure cuts the response short. */
-async function stream(call: Call, bytes: number, chunks: AsyncIterable<Uint8Array>): Promise<void> {
+async function stream(
+  call: Call,
+  header: Parameters<typeof writeBackup>[0],
+  chunks: AsyncIterable<Uint8Array>,
+): Promise<void> {
   const { app, response } = call
   if (response.destroyed) return
+  const { index, timeMs, nodeId } = header
+  const bytes = backupFileSize(header)
+  let bytesLeft = bytes
   const headers = commonHeaders(call)
   headers.push('Content-Type', 'application/octet-stream', 'Content-Length', String(bytes))
   headers.push('Content-Disposition', 'attachment; filename="ipam.backup"')
@@ -101,6 +109,9 @@ async function stream(call: Call, bytes: number, chunks: AsyncIterable<Uint8Arra
   for await (const chunk of chunks) {
     // HEAD is answered as GET, without the body.
     if (response.destroyed || call.request.method === 'HEAD') break
+    bytesLeft -= chunk.length
+    // Before the checksums at the end, so that whoever has the whole file finds it in the status.
+    if (bytesLeft === 0) await noteSentBackup(call, { index, timeMs, nodeId })
     await writeWithBackpressure(call, chunk)
   }
   if (response.destroyed) {
@@ -112,4 +123,4 @@ async function stream(call: Call, bytes: number, chunks: AsyncIterable<Uint8Arra
   recordResponseMetrics(call, 200)
 }
 
-export const backupRoutes: readonly Route[] = [backup]
+export const backupRoutes: readonly Route[] = [backup, noteCheckedBackup]

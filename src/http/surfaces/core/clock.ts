@@ -3,7 +3,7 @@
 
 import { Type } from '@sinclair/typebox'
 import { graceEndMs, OUTAGE_VERSION, UNCORRECTED_TIME } from '../../../ledger/index.js'
-import type { LeaderView } from '../../../service/index.js'
+import { type LeaderView, tryLeaderView } from '../../../service/index.js'
 import { timestamp, timestampOrNull } from '../../answer/timestamps.js'
 import { view } from '../../answer/view.js'
 import type { App } from '../../app.js'
@@ -12,8 +12,6 @@ import { submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
 
 const tag = 'Cluster'
-/** Short, so that status requests return quickly even if the leader is unresponsive. */
-const LEADER_TIMEOUT_MS = 500
 
 /**
  * `waitingMs`: how long the whole cluster was down, while the leases that expired then await release; otherwise 0.
@@ -133,18 +131,7 @@ const settleClock = defineRoute({
 })
 
 async function clockAnswer(call: Call) {
-  return { status: 200, body: Clock.toJson(call.app, await tryLeaderView(call)) }
-}
-
-/** Asks the leader for its view of the cluster. @returns null if there is no leader or it does not respond in time */
-export async function tryLeaderView(call: Call): Promise<LeaderView | null> {
-  const { service, raft } = call.app
-  if (raft.status().leaderId === 0) return null
-  try {
-    return await service.leaderView(LEADER_TIMEOUT_MS)
-  } catch {
-    return null
-  }
+  return { status: 200, body: Clock.toJson(call.app, await tryLeaderView(call.app.service)) }
 }
 
 export const clockRoutes: readonly Route[] = [readClock, settleClock]

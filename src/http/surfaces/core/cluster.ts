@@ -6,7 +6,7 @@ import {
   type Attention,
   attentionCodes,
   type ChangePosition,
-  examineMembers,
+  examineCluster,
   healthOf,
   type RaftStatusView,
 } from '../../../service/index.js'
@@ -15,9 +15,10 @@ import { timestampField, view } from '../../answer/view.js'
 import type { App } from '../../app.js'
 import type { Call } from '../../call.js'
 import { defineRoute, type Route } from '../../route.js'
-import { Clock, tryLeaderView } from './clock.js'
+import { LastBackup } from './backup-notes.js'
+import { Clock } from './clock.js'
 import { MemberChange, presentMemberChange } from './member-change.js'
-import { apiUrlOf, type Cluster, memberIds, memberSchema, presentMembers } from './member-view.js'
+import { apiUrlOf, type Cluster, memberSchema, presentMembers } from './member-view.js'
 
 const tag = 'Cluster'
 const LEGACY_STATUS_PATH = '/cluster/status'
@@ -155,6 +156,13 @@ const ClusterStatus = view<Status>('ClusterStatus', {
     Type.Boolean({ description: 'This node has `tls.ca_key`, which invitations need.' }),
     ({ app }) => app.cluster.canInvite === true,
   ],
+  last_backup: [
+    LastBackup.schema,
+    ({ app }) => {
+      const backups = app.service.nodeView.reads.cluster()?.lastBackup
+      return backups === undefined ? null : LastBackup.toObject(backups)
+    },
+  ],
 })
 
 /** @throws ApiError 404 */
@@ -176,22 +184,10 @@ const status = defineRoute({
     // A standalone node returns 404 on the legacy path, as older clients expect.
     if (call.request.url?.startsWith(LEGACY_STATUS_PATH)) requireCluster(call)
     const { app } = call
-    const raft = app.raft.status()
-    const [leader, reports] = await Promise.all([
-      tryLeaderView(call), // The cluster as the leader sees it, or null.
-      examineMembers(app.service, memberIds(app, raft)),
-    ])
+    const examination = await examineCluster(app.service)
+    const { raft, leader, reports } = examination
     const change = await presentMemberChange(call, leader)
-    const health = healthOf({
-      raft,
-      leader,
-      reports,
-      cluster: app.service.nodeView.reads.cluster(),
-      setAside: app.service.nodeView.reads.pendingRows().setAside(),
-      isRemoved: app.cluster.removed(),
-      canInvite: app.cluster.canInvite === true,
-      wallMs: app.clock.wallMs(),
-    })
+    const health = healthOf(examination)
     const body = ClusterStatus.toJson({ app, raft, leader, reports, health, change })
     return { status: 200, body }
   },

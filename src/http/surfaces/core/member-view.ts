@@ -165,21 +165,6 @@ export function apiUrlOf({ cluster, options }: App, nodeId: number): string | nu
   return memberUrl(address, options.tls !== null)
 }
 
-export function memberIds({ service }: App, { membership }: RaftStatusView): number[] {
-  const { voters, votersOutgoing, learners, learnersNext } = membership
-  const registeredIds = (service.nodeView.reads.cluster()?.members ?? []).map(
-    ({ nodeId }) => nodeId,
-  )
-  const ids = new Set([
-    ...voters,
-    ...votersOutgoing,
-    ...learners,
-    ...learnersNext,
-    ...registeredIds,
-  ])
-  return [...ids].sort((left, right) => left - right)
-}
-
 function roleOf({ nodeId, raft }: NodeInfo): 'leader' | 'follower' | 'learner' {
   if (nodeId === raft.leaderId) return 'leader'
   const { voters, votersOutgoing, learners, learnersNext } = raft.membership

@@ -146,10 +146,12 @@ function valueOfAlert({ kind, figure }: Alert, { app }: Call): number {
     case 'scope-full':
     case 'scope-unsure':
     case 'scope-all-answer':
+    case 'scope-unserved':
       return figure / 100
     case 'expiry':
       return Math.max(0, Math.round(((figure - app.nowMs()) / DAY_MS) * 10) / 10)
     case 'webhook-stopped':
+    case 'cluster':
     case 'conflict':
       return figure
   }

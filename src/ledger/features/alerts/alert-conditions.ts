@@ -22,7 +22,8 @@ import { scopeConditions } from './scope-conditions.js'
 export type AlertCondition = Pick<
   Alert,
   'kind' | 'severity' | 'networkId' | 'vrfId' | 'allocationId' | 'subject' | 'figure'
->
+> &
+  Partial<Pick<Alert, 'trouble'>>
 
 const DAY_MS = 86_400_000
 /** Leases up to this length raise no expiry alert. */

@@ -70,18 +70,25 @@ export function reconcile(
     if (alert === undefined) raiseAlert(context, condition)
     else if (!isAlertCurrent(alert, condition)) updateAlert(context, alert, condition)
   }
-  for (const alert of open) {
-    if (conditions.some(({ kind }) => kind === alert.kind)) continue
-    save(context, 'alert.resolved', alert, { ...alert, resolvedMs: context.timeMs })
-  }
+  for (const alert of open)
+    if (!conditions.some(({ kind }) => kind === alert.kind)) resolveAlert(context, alert)
 }
 
-function raiseAlert(context: CommandContext, condition: AlertCondition): void {
+export function resolveAlert(context: CommandContext, alert: Alert): void {
+  save(context, 'alert.resolved', alert, { ...alert, resolvedMs: context.timeMs })
+}
+
+export function raiseAlert(
+  context: CommandContext,
+  condition: AlertCondition,
+  { isMailed = true } = {},
+): void {
   const { rows, timeMs, revision } = context
-  const mails = hasMailRecipient(context) ? 1 : 0
+  const mails = isMailed && hasMailRecipient(context) ? 1 : 0
   const id = rows.nextId('alert')
   save(context, 'alert.raised', null, {
     id,
+    trouble: null,
     ...condition,
     raisedMs: timeMs,
     resolvedMs: null,
@@ -91,7 +98,11 @@ function raiseAlert(context: CommandContext, condition: AlertCondition): void {
   })
 }
 
-function updateAlert(context: CommandContext, alert: Alert, condition: AlertCondition): void {
+export function updateAlert(
+  context: CommandContext,
+  alert: Alert,
+  condition: AlertCondition,
+): void {
   const escalates = isWorse(condition.severity, alert.severity)
   const mails = alert.mails + (escalates && hasMailRecipient(context) ? 1 : 0)
   save(context, 'alert.changed', alert, { ...alert, ...condition, mails })

@@ -1,10 +1,16 @@
-// Alert commands, proposed by the leader. A command only lists what to check; the state machine decides which alerts to
-// raise.
+// Alert commands, proposed by the leader. A review only lists what to check, and the state machine decides which alerts
+// to raise. What the state cannot tell, such as who answers, the leader reports.
 import { type AnyCommandOf, command } from '../../records/command.js'
-import { count, number, numbers } from '../../records/field.js'
+import { count, number, numbers, oneOf } from '../../records/field.js'
+import { severities } from '../../records/names.js'
+import { listOf, record } from '../../records/record.js'
+import { troubleFields } from './entities.js'
 
 /** The most networks and allocations, combined, in one review. */
 export const REVIEW_SUBJECTS_MAX = 400
+
+export const TROUBLES_MAX = 200
+export const TROUBLE_MESSAGE_LENGTH_MAX = 2000
 
 export const alertCommands = {
   /**
@@ -18,6 +24,12 @@ export const alertCommands = {
   }),
   /** Records that the mail server accepted mail number `number` about alert `id`. Idempotent. */
   'alert.mailed': command(81, 5, 'cluster', { id: count, number: count }),
+  /** All troubles of the cluster that call for an alert. The alerts of any others are resolved. */
+  'alerts.troubles': command(280, 17, 'cluster', {
+    troubles: listOf(record({ ...troubleFields, severity: oneOf(severities) })),
+  }),
+  /** The networks whose DHCP scope no node serves, and those that are served again. */
+  'alerts.serving': command(281, 17, 'cluster', { unservedIds: numbers, servedIds: numbers }),
 }
 
 export type AlertCommand = AnyCommandOf<typeof alertCommands>

@@ -1,19 +1,35 @@
 // Alerts: a network is filling up or has no free address, a lease is about to expire, an address has several MACs, a
-// DHCP scope may turn clients away, or webhooks have stopped.
+// DHCP scope may turn clients away, webhooks have stopped, or the cluster needs attention.
 
 import { count, historyAs, maybe, number, oneOf, text, time } from '../../records/field.js'
 import type { NameOf } from '../../records/name-codes.js'
 import { alertKinds, severities } from '../../records/names.js'
-import { type RecordOf, record } from '../../records/record.js'
+import { part, type RecordOf, record } from '../../records/record.js'
 import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'
 
 export type AlertKind = NameOf<typeof alertKinds>
 export type AlertSeverity = NameOf<typeof severities>
 
-/** The `networkId` and `vrfId` of the alert about stopped webhooks. */
+/** The `networkId` and `vrfId` of the alerts about the cluster and about stopped webhooks. */
 export const NOWHERE = 0
 
-/** There is at most one open alert of a kind about a network, or about an allocation. */
+/** An item of the cluster's status. Its `code` is text, so that a new one needs no new command version. */
+export const troubleFields = {
+  code: text,
+  /** null if it concerns the whole cluster. */
+  nodeId: maybe(count),
+  /** The cause and the cure, in English. */
+  message: text,
+}
+export const Trouble = record(troubleFields)
+export type Trouble = RecordOf<typeof Trouble>
+
+/** The same for as long as a trouble lasts, whatever its message says. */
+export function troubleKey({ code, nodeId }: Pick<Trouble, 'code' | 'nodeId'>): string {
+  return `${code} ${nodeId}`
+}
+
+/** There is at most one open alert of a kind about a network, an allocation, or a trouble of the cluster. */
 export const Alert = record({
   id: count,
   kind: oneOf(alertKinds),
@@ -38,5 +54,7 @@ export const Alert = record({
   revision: count,
   /** Left out of history for the default VRF, to match older history. */
   vrfId: historyAs('vrf_id', count, id => (id === DEFAULT_VRF_ID ? undefined : id)),
+  /** null unless the kind is `cluster`. */
+  trouble: maybe(part(Trouble)),
 })
 export type Alert = RecordOf<typeof Alert>

@@ -39,7 +39,17 @@ export function scopeConditions(
     ['scope-unsure', unsureUntilMs(network, clock) === null ? null : 'high'],
     ['scope-all-answer', doAllAnswer(network, clock.cluster) ? 'high' : null],
   ]
-  return severities.flatMap(([kind, severity]) => (severity ? [{ kind, severity, ...about }] : []))
+  return [
+    ...severities.flatMap(([kind, severity]) => (severity ? [{ kind, severity, ...about }] : [])),
+    // The state cannot tell who answers, so this one stays until the leader reports that the scope is served.
+    ...(open.some(({ kind }) => kind === 'scope-unserved') ? [unservedCondition(network)] : []),
+  ]
+}
+
+export function unservedCondition(network: Network): AlertCondition {
+  const { id: networkId, vrfId } = network
+  const about = { networkId, vrfId, allocationId: null, subject: formatCidr(network), figure: 0 }
+  return { kind: 'scope-unserved', severity: 'critical', ...about }
 }
 
 function fillSeverity(use: ScopeUse, open: Alert | null): AlertSeverity | null {

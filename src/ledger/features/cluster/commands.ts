@@ -7,7 +7,7 @@ import {
   plain,
   since,
 } from '../../records/command.js'
-import { count, maybe, text, texts } from '../../records/field.js'
+import { count, flag, maybe, number, text, texts } from '../../records/field.js'
 import { changes } from '../../records/record.js'
 
 /** The most nodes that the address book may list. */
@@ -75,6 +75,13 @@ export const memberCommands = {
   'invitation.revoke': command(278, 15, 'admin', { id: text }),
   /** Proposed by the leader: ends the invitations whose hour is over, and forgets old ones. */
   'invitation.end': command(279, 15, 'cluster', {}),
+  /** A node has sent a backup of the state at that index and time, or a client has found that it would restore. */
+  'backup.note': command(282, 17, 'admin', {
+    index: count,
+    timeMs: number,
+    nodeId: count,
+    isChecked: flag,
+  }),
 }
 
 export type MemberCommand = Extract<

@@ -9,6 +9,7 @@ import {
   revokeInvitation,
   useInvitation,
 } from './invitation-rules.js'
+import { noteBackup } from './last-backup.js'
 import { addMember, forgetMember, keepMember, removeMember, updateMember } from './members.js'
 
 export const cluster: Feature<typeof memberCommands> = {
@@ -26,5 +27,6 @@ export const cluster: Feature<typeof memberCommands> = {
     'invitation.use': [useInvitation],
     'invitation.revoke': [revokeInvitation],
     'invitation.end': [endInvitations],
+    'backup.note': [noteBackup],
   },
 }

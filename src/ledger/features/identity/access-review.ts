@@ -34,7 +34,10 @@ function startProviderTime(context: CommandContext, id: number, tokensUntilMs: n
 
 /** One alert names them all, so that a person who leaves causes one mail. A further webhook raises it anew. */
 function alertOfWebhooks(context: CommandContext, ids: readonly number[]): void {
-  const openAlerts = () => context.rows.openAlertsAbout({ networkId: NOWHERE })
+  const openAlerts = () =>
+    context.rows
+      .openAlertsAbout({ networkId: NOWHERE })
+      .filter(({ kind }) => kind === 'webhook-stopped')
   const names = ids.map(id => `webhook-${id}`)
   const named = new Set(openAlerts().flatMap(({ subject }) => subject.split(', ')))
   if (ids.length === 0 || names.some(name => !named.has(name))) reconcile(context, openAlerts(), [])

@@ -128,6 +128,7 @@ t.test('a network that fills up raises an alert', async t => {
       allocationId: null,
       subject: '10.0.0.0/22',
       figure: 8073,
+      trouble: null,
       raisedMs: START_MS,
       resolvedMs: null,
       mails: 0,

@@ -1,0 +1,59 @@
+// Connects the jobs that raise alerts about the cluster and about unserved DHCP scopes to a running member.
+import { jobWakeups, ServingJob, type TroubleFindings, TroubleJob } from '../effects/index.js'
+import { NOWHERE } from '../ledger/index.js'
+import { systemClock } from '../raft/index.js'
+import {
+  attentionSeverities,
+  examineCluster,
+  healthOf,
+  isScopeServed,
+  type Service,
+} from '../service/index.js'
+import type { NodeResources, RunningMember } from './node-resources.js'
+
+/** They also run while effects are off, as after a restore. @returns a function that stops them */
+export function startHealthJobs(
+  { config, state: { store }, log }: NodeResources,
+  { gateway, driver }: RunningMember,
+  service: Service,
+): () => void {
+  const afterMs = config.alertsAfterMs
+  const common = {
+    gateway,
+    isLeader: () => driver.roleStatus().role === 'leader',
+    onWake: jobWakeups(store, driver),
+    clock: systemClock,
+    log,
+  }
+  const troubles = new TroubleJob(
+    { afterMs },
+    {
+      ...common,
+      examine: () => findTroubles(service),
+      openAlerts: () => store.reads.openAlertsOf(NOWHERE),
+    },
+  )
+  const serving = new ServingJob(
+    { everyMs: Math.min(config.reviewAlertsEveryMs, afterMs / 2), afterMs },
+    {
+      ...common,
+      scopes: () => store.reads.plan.scopes(),
+      isServed: network => isScopeServed(service, network),
+      openAlerts: networkId => store.reads.openAlertsOf(networkId),
+    },
+  )
+  return () => {
+    troubles.close()
+    serving.close()
+  }
+}
+
+async function findTroubles(service: Service): Promise<TroubleFindings | null> {
+  const examination = await examineCluster(service)
+  if (examination.leader === null) return null
+  const { attention } = healthOf(examination)
+  return {
+    troubles: attention.map(item => ({ ...item, severity: attentionSeverities[item.code] })),
+    isComplete: examination.reports.every(({ facts }) => facts !== undefined),
+  }
+}
