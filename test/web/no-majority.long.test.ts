@@ -1,4 +1,5 @@
 // Tests the console on the last of three real nodes.
+import { readFileSync } from 'node:fs'
 import t from 'tap'
 import { makeCluster } from '../support/processes.js'
 import { killOnTeardown, temporaryDirectory } from '../system/cluster-of-three.js'
@@ -17,6 +18,21 @@ t.test('with two of three nodes dead', { skip: noBrowser }, async t => {
   await world.post('api/v1/allocations', { network_id: id, ip: '10.89.0.8', hostname: 'known' })
   const page = await world.openAs(t, 'admin', 'cluster')
   await page.getByRole('link', { name: 'Node 3' }).waitFor()
+  await world.put(`api/v1/networks/${id}/dhcp`, { ranges: [] })
+  const anna = { username: 'anna', email: 'anna@example.com', role: 'member' }
+  await world.post('api/users', { ...anna, password: PASSWORD })
+  const scope = { vrf: 'default', cidr: '10.89.0.0/24' }
+  await world.post('api/v1/grants', { user: 'anna', level: 'view', scope })
+  const member = await world.openAs(t, 'anna', 'overview')
+  await member.getByText('No node serves DHCP.').waitFor()
+  // These nodes have no DHCP interface, so the tab is given a scope that is served, whenever it asks.
+  const scopePath = `api/v1/networks/${id}/dhcp`
+  const served = { served: true, served_by: [{ node_id: 3, via: 'relay' }] }
+  const json = { ...((await world.get(scopePath)) as object), ...served }
+  const tab = await world.openAs(t, 'admin')
+  await tab.route(`**/${scopePath}*`, route => route.fulfill({ json }))
+  await tab.goto(`${survivor.url}/ui/networks/${id}?dhcp`)
+  await tab.getByText('Served through a relay by node 3.').waitFor()
   await Promise.all(others.map(daemon => daemon.end('SIGKILL')))
   const banner = page.getByText('You see the last data that this node knows')
 
@@ -28,6 +44,30 @@ t.test('with two of three nodes dead', { skip: noBrowser }, async t => {
     const attention = page.getByRole('list', { name: 'Needs attention' })
     await attention.getByText('Node 3 does not answer').waitFor()
     t.match(await attention.textContent(), 'ipam cluster recover')
+  })
+
+  await t.test('DHCP has stopped, on a tab that was open and for a member too', async t => {
+    for (const each of [tab, member]) {
+      await each.getByRole('alert').getByText('DHCP has stopped').waitFor()
+      await each.locator('main').getByText('Not served. This node reaches no majority').waitFor()
+      t.notMatch(await each.locator('main').textContent(), 'Served')
+    }
+    await member.reload()
+    await member.getByRole('alert').getByText('DHCP has stopped').waitFor()
+    await member.getByRole('heading', { name: 'One DHCP scope is not served.' }).waitFor()
+    await tab.goto(`${survivor.url}/ui/overview`)
+    await tab.locator('#cluster').getByText('Node 3 does not answer').waitFor()
+    await tab.close()
+  })
+
+  await t.test("a backup fails with its reason, and this node's state is offered", async t => {
+    await page.getByRole('button', { name: 'Download a backup' }).click()
+    await page.getByText('No backup was saved. No majority of the nodes answers.').waitFor()
+    const [file] = await Promise.all([
+      page.waitForEvent('download'),
+      page.getByRole('button', { name: 'Download this node’s state' }).click(),
+    ])
+    t.ok(readFileSync(await file.path()).includes('SQLite format 3'))
   })
 
   await t.test('after a reload, each page shows the last known data as such', async t => {
@@ -64,6 +104,7 @@ t.test('with two of three nodes dead', { skip: noBrowser }, async t => {
     await page.getByText('The cluster cannot decide this now').waitFor()
     others[0]?.start()
     await banner.waitFor({ state: 'detached' })
+    await member.getByText('DHCP has stopped').first().waitFor({ state: 'detached' })
     await page.getByLabel('Host name').press('Enter')
     await page.getByText('10.89.0.7').and(page.locator('.notice *')).first().waitFor()
     t.match(await world.get('api/v1/allocations'), [{ hostname: 'known' }, { hostname: 'patient' }])

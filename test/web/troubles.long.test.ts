@@ -1,10 +1,15 @@
-// Tests how Overview, the tree and the grid of a single node show troubles, in a real browser.
+// Tests how the console of a single node shows troubles and backups, in a real browser.
+import { once } from 'node:events'
+import { readFileSync } from 'node:fs'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
 import type { Page } from 'playwright-core'
 import t from 'tap'
 import { accessibilityViolations } from './axe.js'
 import { BrowserFixture, noBrowser, PASSWORD } from './world.js'
 
 const STATUS = '**/api/v1/cluster/status'
+const BACKUP = '**/api/v1/backup'
 const NAME = 'Hamburg warehouse'
 const WIDTHS = [1280, 800, 390]
 
@@ -106,6 +111,65 @@ t.test('troubles of a single node', { skip: noBrowser }, async t => {
       t.equal((await headline(page).textContent())?.trim(), '8 DHCP scopes are not served.')
       await page.unrouteAll()
     }
+  })
+
+  const backups = page.getByRole('region', { name: 'Backups' })
+  const askForBackup = () => page.getByRole('button', { name: 'Download a backup' }).click()
+
+  await t.test('a failed download says why, and saves nothing', async t => {
+    const onDownload = () => t.fail('a file was saved')
+    page.on('download', onDownload)
+    await visit('cluster')
+    await backups.getByText('No backup is known.').waitFor()
+    await backups.getByText('systemctl enable --now ipam-backup.timer').waitFor()
+    for (const [status, reason, expected] of [
+      [429, 'backup-under-way', 'This node is already sending one.'],
+      [507, 'no-room', 'The disk is full.'],
+      [200, undefined, 'an answer that the console cannot read'],
+    ] as const) {
+      const json = reason ? { reason, error: 'The disk is full.' } : {}
+      await page.route(BACKUP, route => route.fulfill({ status, json }), { times: 1 })
+      await askForBackup()
+      await backups.getByRole('alert').getByText(expected).waitFor()
+    }
+    const halfway = createServer((_, response) => {
+      response.writeHead(200, { 'Content-Type': 'application/octet-stream', 'Content-Length': 4e6 })
+      response.write(Buffer.alloc(2e6))
+    }).listen(0, '127.0.0.1')
+    t.teardown(() => halfway.close())
+    await once(halfway, 'listening')
+    const url = `http://127.0.0.1:${(halfway.address() as AddressInfo).port}/`
+    await page.route(BACKUP, route => route.continue({ url }), { times: 1 })
+    await askForBackup()
+    await backups.getByText('2 MB received.').waitFor()
+    halfway.closeAllConnections()
+    await backups.getByText('No backup was saved. The connection to the node broke.').waitFor()
+    page.off('download', onDownload)
+  })
+
+  await t.test('a download is the last backup, and a checked one is named', async t => {
+    const [file] = await Promise.all([page.waitForEvent('download'), askForBackup()])
+    t.match(file.suggestedFilename(), /^ipam-[\d-]{10}\.backup$/)
+    t.ok(readFileSync(await file.path()).includes('SQLite format 3'))
+    await backups.getByText(/^Last backup: .*, from node 1\. It was not checked;/).waitFor()
+    t.strictSame(await accessibilityViolations(page), [])
+    const status = (await world.get('api/v1/cluster/status')) as object
+    const hoursAgo = (hours: number) => new Date(Date.now() - hours * 3_600_000).toISOString()
+    const madeAt = hoursAgo(5)
+    for (const [checkedAt, expected] of [
+      [madeAt, /^Last backup: 5 hrs?\.? ago, from node 1\. It passed a trial restore\.$/],
+      [hoursAgo(72), /It was not checked\. Last one that passed a trial restore: 3 days ago\.$/],
+    ] as const) {
+      const json = {
+        ...status,
+        last_backup: { made_at: madeAt, node_id: 1, checked_at: checkedAt },
+      }
+      await page.route(STATUS, route => route.fulfill({ json }))
+      await visit('cluster')
+      await backups.getByText(expected).waitFor()
+      t.equal(await backups.getByText('systemctl').count(), 0)
+    }
+    await page.unrouteAll()
   })
 
   await t.test('Why? shows a packet that has neither a MAC nor a type', async t => {

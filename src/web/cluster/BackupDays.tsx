@@ -15,7 +15,7 @@ export function BackupDays(): ReactNode {
   const days = settings.backup_retention_days
   if (!isEditing)
     return (
-      <p className="quiet backup-days">
+      <p className="quiet">
         {t('backupsKept', { n: days })}{' '}
         <button type="button" className="word-button" onClick={() => setEditing(true)}>
           {t('edit')}

@@ -2,7 +2,6 @@
 import './cluster.css'
 import { Button } from '@mantine/core'
 import type { ReactNode } from 'react'
-import { apiUrl } from '../api/call'
 import { useHasPermission, useSession } from '../api/session'
 import { Icon } from '../look/Icon'
 import { t } from '../look/i18n'
@@ -12,7 +11,7 @@ import { List } from '../parts/List'
 import { SummaryPage } from '../parts/Page'
 import { AddNode } from './AddNode'
 import { Attention } from './Attention'
-import { BackupDays } from './BackupDays'
+import { Backups } from './Backups'
 import { columnsFor } from './columns'
 import { MembershipProgress } from './MembershipProgress'
 import { NodePanel } from './NodePanel'
@@ -43,15 +42,6 @@ export function ClusterPage({ subpath }: PageProps): ReactNode {
           <Button leftSection={<Icon name="plus" />} onClick={() => navigate('cluster/add')}>
             {t('addNode')}
           </Button>
-          <Button
-            component="a"
-            variant="default"
-            href={apiUrl('api/v1/backup').href}
-            download={`ipam-${new Date().toISOString().slice(0, 10)}.backup`}
-            leftSection={<Icon name="download" />}
-          >
-            {t('downloadBackup')}
-          </Button>
         </div>
       )}
       <Attention status={status} />
@@ -78,7 +68,7 @@ export function ClusterPage({ subpath }: PageProps): ReactNode {
       />
       <MembershipProgress status={status} />
       <OpenInvitations status={status} />
-      {!status.removed && <BackupDays />}
+      {!status.removed && <Backups status={status} />}
     </SummaryPage>
   )
 }
