@@ -35,7 +35,8 @@ async function setUp(t: Test, ownState?: Buffer) {
     await harness.server.close()
     rmSync(directory, { recursive: true })
   })
-  harness.gateway.store.take = async index => fakeSnapshot(index, state)
+  // Always the same entry, though the note of each backup moves the log on.
+  harness.gateway.store.take = async () => fakeSnapshot(1, state)
   return { harness, state, directory, file: join(directory, 'today.backup') }
 }
 
@@ -118,6 +119,16 @@ t.test('a backup that would not restore is kept, and is an error', async t => {
       t.same([code, err], [0, ''])
     }
   }
+})
+
+t.test('the cluster hears of a backup that was checked, and of no other', async t => {
+  const { harness, file } = await setUp(t)
+  const checked = () => harness.gateway.store.reads.cluster()?.lastBackup?.checked
+  await ipam(harness, ['backup', file, '--no-check'])
+  t.equal(checked(), null)
+  t.match(await ipam(harness, ['cluster', 'status']), { out: /Last backup: .*, not checked\./ })
+  await ipam(harness, ['backup', file, '--force'])
+  t.match(checked(), { index: 1, nodeId: 1 })
 })
 
 t.test('a misplaced allocation is named, and the backup restores', async t => {
