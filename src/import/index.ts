@@ -6,11 +6,16 @@ export type { FileColumn } from './file-columns.js'
 export { meaningNames } from './header-words.js'
 export { makePlan } from './plan/plan.js'
 export { type Counts, PART_ROWS, PlanParts } from './plan/plan-parts.js'
+export {
+  type PlanNeed,
+  type RehearsedPlan,
+  rehearsedPlan,
+  type WordedRefusal,
+} from './plan/rehearsed-plan.js'
 export { type ShownRow, unpackRows } from './plan/shown-rows.js'
 export {
   type FieldChange,
   type Holder,
-  type HolderPlace,
   type MergeMode,
   mergeModes,
   type NumberPoolView,
@@ -20,7 +25,6 @@ export {
   type RowResult,
   results,
 } from './plan/types.js'
-export { NOT_GRANTED } from './plan/verdict.js'
 export { readInProcess } from './read-in-process.js'
 export { FileRefused } from './refusal.js'
 export { rowTypes } from './rows.js'

@@ -88,7 +88,7 @@ export * from './features/identity/outcomes.js'
 export * from './features/imports/commands.js'
 export * from './features/imports/entities.js'
 export * from './features/imports/outcomes.js'
-export { stepText } from './features/imports/part-text.js'
+export { parseSteps, stepText } from './features/imports/part-text.js'
 export * from './features/imports/rows.js'
 export * from './features/imports/steps.js'
 export * from './features/jobs/commands.js'
@@ -146,6 +146,7 @@ export * from './features/zones/transferred.js'
 export * from './features/zones/zone-table.js'
 export { changedZone, ZONE_LIST_LIMITS } from './features/zones/zone-terms.js'
 export { newZone, readNewZoneName } from './features/zones/zones.js'
+export * from './import-rehearsal.js'
 export * from './ledger.js'
 export * from './plan-view.js'
 export * from './records/command.js'
@@ -187,6 +188,5 @@ export type { Nesting, RelatedNetworks } from './space/networks/tree-queries.js'
 export { DEFAULT_VRF_ID, DEFAULT_VRF_NAME, rdOf } from './space/networks/vrf-table.js'
 export {
   formatNumber,
-  isReserved as isReservedNumber,
   parseNumber,
 } from './space/numbers/number-format.js'

@@ -15,7 +15,6 @@ import { type ClientClaims, claimsOfClient, type DhcpClient } from './core/dhcp/
 import { gapsIn, momentOf, openStretches, passedOver, without } from './core/dhcp/passed-over.js'
 import { type DhcpPromise, promisesOf } from './core/dhcp/promises.js'
 import { scopesOf, servingNode, staticsInside } from './core/dhcp/served.js'
-import { closedRangesOf } from './core/dhcp/unsure-ranges.js'
 import type { Allocation, Network, NumberClaim } from './core/entities.js'
 import type { Outcome, Refusal } from './core/outcomes.js'
 import type { NetworkEffects } from './features/networks/network-effects.js'
@@ -94,12 +93,6 @@ export class PlanView extends RangeView {
       this.#passedOver(place.node),
       place.range.first,
     )
-  }
-
-  /** Where the network may have lost leases, so that callers get no address. */
-  closedRanges(networkId: number, nowMs: number): readonly AddressRange[] {
-    const node = this.state().space.node(networkId)
-    return node === null ? [] : closedRangesOf(momentOf(this.state(), nowMs), node.network)
   }
 
   #passedOver(node: NetworkNode): readonly AddressRange[] {

@@ -5,16 +5,18 @@ import { hostname } from 'node:os'
 import { join } from 'node:path'
 import type { MachineFacts } from '../gateway/index.js'
 
+/** @param reservedBytes of the free space, what is promised to work under way */
 export async function machineFacts(
   directory: string,
   certificateEndMs: number | null,
+  reservedBytes = 0,
 ): Promise<MachineFacts> {
   const { blocks, bfree, bavail, bsize } = await statfs(directory)
   return {
     name: hostname(),
     diskUsedBytes: (blocks - bfree) * bsize,
     diskTotalBytes: blocks * bsize,
-    diskRoomBytes: Math.max(0, bavail * bsize - stateBytes(directory)),
+    diskRoomBytes: Math.max(0, bavail * bsize - stateBytes(directory) - reservedBytes),
     ...(certificateEndMs !== null && { certificateEndMs }),
   }
 }

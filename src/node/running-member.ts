@@ -149,7 +149,11 @@ function createGateway(opened: NodeResources, driver: RaftDriver, selfCheck: Sel
     // Called if the log shows a run of this node that its disk does not know of: the disk was rolled back.
     onForgottenStart: driver.onForgottenStart,
     machine: async () => ({
-      ...(await machineFacts(config.dataDirectory, opened.certificates.endMs())),
+      ...(await machineFacts(
+        config.dataDirectory,
+        opened.certificates.endMs(),
+        store.rehearsalBytes,
+      )),
       ...(selfCheck.isDamaged() && { isStateDamaged: true }),
       ...(hasStateDiverged(opened) && { hasDiverged: true }),
       foreignNodes: opened.joining.foreignNodes(),

@@ -94,6 +94,11 @@ export class Access {
     return this.#currentScope()?.sight ?? null
   }
 
+  /** The name that history gives the caller. */
+  get actor(): string {
+    return this.caller?.user.username ?? ANONYMOUS
+  }
+
   /** The namespace of the actor's idempotency keys. Uses the id, as names may be reused; `#` avoids clashes with names. */
   get idempotencyScope(): string {
     if (this.caller === null) return ANONYMOUS
@@ -254,7 +259,7 @@ export class Access {
   }
 
   /** Who made the request and from where, for the history. */
-  #origin(actor = this.caller?.user.username ?? ANONYMOUS): Origin {
+  #origin(actor = this.actor): Origin {
     const { address, userAgent } = this.client
     return {
       actor,

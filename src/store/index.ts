@@ -72,6 +72,7 @@ export {
   resetStateForNewCluster,
 } from './refound/refound-state.js'
 export { readStateUsage } from './refound/state-usage.js'
+export type { Rehearsal } from './rehearsal/rehearsals.js'
 export { ScanError } from './scan/scan-slots.js'
 export type { CountedSlice, Scans } from './scan/scans.js'
 export { assertDiskSpace, NoRoomError, systemDiskSpace } from './snapshot/no-room-error.js'

@@ -1,6 +1,7 @@
 // The Raft state machine on SQLite. The ledger (the business rules) applies committed entries, and each SQLite
 // transaction holds one or more whole batches plus the applied index. Reads and scans use the same rows. A snapshot
 // replaces everything atomically.
+import type { RehearsalTerms } from '../ledger/index.js'
 import { assert, pathExists } from '../lib/index.js'
 import {
   type ApplyEntry,
@@ -24,6 +25,12 @@ import { IN_MEMORY, openState, openStateAt } from './open-state.js'
 import { packHistory } from './pack-history.js'
 import { PendingStateHash } from './pending-state-hash.js'
 import type { Reads } from './reads.js'
+import {
+  FileRehearsals,
+  type Rehearsal,
+  type RehearsalRoom,
+  rehearseInMemory,
+} from './rehearsal/rehearsals.js'
 import { RuleFailures } from './rule-failures.js'
 import type { Scans } from './scan/scans.js'
 import { FileSnapshots } from './snapshot/file-snapshots.js'
@@ -41,6 +48,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
   readonly #options: OpenStoreOptions
   readonly #dependencies: StoreDependencies
   readonly #snapshots: FileSnapshots | MemorySnapshots
+  readonly #rehearsals = new FileRehearsals((work, signal) => this.#whileReading(work, signal))
   readonly #listeners = new Set<AppliedListener>()
   readonly #finder: StoreFinder
   /** The current state: its SQLite connection, its ledger and, unless it is in memory, its `background` worker. */
@@ -208,6 +216,21 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     return this.#snapshots.take(leastIndex)
   }
 
+  async rehearse(
+    terms: RehearsalTerms,
+    room: RehearsalRoom,
+    signal: AbortSignal,
+  ): Promise<Rehearsal> {
+    this.#assertUsable()
+    if (this.#options.directory === IN_MEMORY) return rehearseInMemory(this.serialize(), terms)
+    return this.#rehearsals.start(terms, room, signal)
+  }
+
+  /** What rehearsals under way may yet take of the disk. */
+  get rehearsalBytes(): number {
+    return this.#rehearsals.reservedBytes
+  }
+
   async receive(header: SnapshotHeader): Promise<SnapshotSink> {
     this.#assertUsable()
     return this.#snapshots.receive(header)
@@ -240,6 +263,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     this.#isClosed = true
     this.#wantedHash.cancel()
     try {
+      await this.#rehearsals.close()
       await this.#finder.close()
       if (this.#snapshots instanceof FileSnapshots) await this.#snapshots.close()
       for (const [state, retired] of this.#retiring) {

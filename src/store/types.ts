@@ -1,8 +1,9 @@
 // The store as other modules see it, and its options.
-import type { Outcome } from '../ledger/index.js'
+import type { Outcome, RehearsalTerms } from '../ledger/index.js'
 import type { Clock, Log, Membership, SnapshotSource } from '../raft/index.js'
 import type { Finder } from './finder-queries.js'
 import type { Reads } from './reads.js'
+import type { Rehearsal, RehearsalRoom } from './rehearsal/rehearsals.js'
 import type { Scans } from './scan/scans.js'
 import type { InstallStep } from './snapshot/file-snapshots.js'
 import type { DiskSpace } from './snapshot/no-room-error.js'
@@ -79,4 +80,9 @@ export interface StoreView {
    * @throws NoRoomError or an I/O error; the state itself is unaffected
    */
   take(leastIndex: number): Promise<SnapshotSource>
+  /**
+   * Copies the state as it is now, for the steps of an import to be tried on. The caller closes the result.
+   * @throws NoRoomError, the signal's reason, or an I/O error; the state itself is unaffected
+   */
+  rehearse(terms: RehearsalTerms, room: RehearsalRoom, signal: AbortSignal): Promise<Rehearsal>
 }

@@ -46,7 +46,7 @@ t.test('an edit of one field is applied or named, and can be undone', async t =>
 async function checkUnedited(node: TestNode, fail: Fail): Promise<void> {
   const { length } = await node.entries()
   for (const format of fileFormats) {
-    const rows = preview(node, await node.exportAs(format), 'overwrite')
+    const { rows } = preview(node, await node.exportAs(format), 'overwrite')
     if (rows.length !== length)
       fail('rows and entries differ in number', `${format}, ${rows.length} for ${length}`)
     for (const row of rows.filter(({ result }) => result !== 'same'))

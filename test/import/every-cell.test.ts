@@ -99,7 +99,9 @@ t.test('in generated tables, and nothing that they show in use stays free', asyn
     if (table.existing !== null) importer.import(`Subnet\n${table.existing}`)
     const preview = importer.import(file)
     const entries = await importer.entries()
-    const again = importer.preview(file).rows.filter(({ step }) => step !== null)
+    const again = importer
+      .preview(file)
+      .rows.filter(({ result }) => result === 'add' || result === 'change')
     importer.undo()
     if (table.existing !== null) await deleteNetworks(importer)
     for (const [at, row] of table.rows.entries())
@@ -179,7 +181,8 @@ t.test('in the samples, whichever cell is changed', { skip: samplesFolder === nu
       const preview = importer.preview(file)
       const told = JSON.stringify([
         preview.notes,
-        preview.rows.map(({ value, reason, step }) => [value, reason, step]),
+        preview.rows.map(({ value, reason }) => [value, reason]),
+        Array.from({ length: preview.parts.count }, (_, part) => preview.parts.stepsOf(part)),
       ])
       return !(
         told.includes(MARK) ||

@@ -1,16 +1,13 @@
 // Imports files into a real store without a process for each, and shows the result as a user would see it.
 import type { Test } from 'tap'
-import { makePlan, type PlannedRow, type PlanOptions, PlanParts } from '../../src/import/index.js'
-import { PackedRows, RowPacker } from '../../src/import/packed-rows.js'
+import type { PlanOptions } from '../../src/import/index.js'
 import type { Command } from '../../src/ledger/index.js'
-import { ImportState } from '../../src/service/imports/import-state.js'
-import type { View } from '../../src/service/view.js'
 import { Harness } from '../http/harness.js'
 import { StoreGateway } from '../support/store-gateway.js'
 import { parseImportFile } from './read.js'
+import { type Preview, previewOn } from './rehearsed.js'
 
-/** `notes` has the unread lines too. */
-export type Preview = { readonly rows: readonly PlannedRow[]; readonly notes: readonly string[] }
+export type { Preview }
 export type Entry = { readonly [field: string]: unknown }
 
 export class Importer {
@@ -25,31 +22,12 @@ export class Importer {
   }
 
   preview(file: string | Buffer, options: Partial<PlanOptions> = {}): Preview {
-    const parsed = parseImportFile(Buffer.from(file))
-    const packer = new RowPacker()
-    for (const row of parsed.rows) packer.add(row)
-    const state = new ImportState({ reads: this.harness.gateway.store.reads } as View)
-    const notes = [...parsed.notes]
-    const plan = makePlan(
-      new PackedRows(packer.finish()),
-      state,
-      { vrf: 'default', existing: 'fill', ...options },
-      notes,
-    )
-    const rows = [...plan].filter(row => row !== null)
-    return {
-      rows,
-      notes: [...notes, ...parsed.unread.lines.map(({ row, text }) => `unread ${row}: ${text}`)],
-    }
+    return previewOn(this.harness.gateway.store, parseImportFile(Buffer.from(file)), options)
   }
 
   import(file: string | Buffer, options: Partial<PlanOptions> = {}): Preview {
     const preview = this.preview(file, options)
-    const parts = new PlanParts(
-      preview.rows.length,
-      this.harness.gateway.store.reads.cluster()?.commandVersion ?? 1,
-    )
-    Array.from(parts.fill(preview.rows))
+    const { parts } = preview
     const [uid, partCount, stepCount] = [this.#uid(++this.#count), parts.count, parts.stepCount]
     this.#run({
       type: 'import.create',

@@ -24,7 +24,10 @@ export type Obstacle =
   | { readonly obstacle: 'across-edge' | 'block' | 'held-block' | 'in-block' | 'occupied-block' }
 
 /** Call it only while the refusal's id still stands for that allocation. */
-export function withStanding(refusal: ClaimInTheWay, reads: Reads): ClaimInTheWay & Standing {
+export function withStanding(
+  refusal: ClaimInTheWay,
+  reads: Pick<Reads, 'allocation' | 'network'>,
+): ClaimInTheWay & Standing {
   const allocation = reads.allocation(refusal.allocationId)
   if (allocation === null) return refusal
   const home = reads.network(allocation.networkId)

@@ -7,6 +7,11 @@ import { withStanding } from './claim-obstacle.js'
 import type { ExtraEntityKind, IdFormat } from './refusal-table.js'
 import { refusalFields, refusalMessage } from './refusals.js'
 
+type NameReads = Pick<
+  Reads,
+  'vrf' | 'network' | 'allocation' | 'reservation' | 'identities' | 'plan'
+>
+
 /** What an id stands for. The name is repeated in the error's field `field`. */
 type Known = {
   readonly field: string
@@ -29,7 +34,7 @@ const PLAIN_FIELDS = new Set([
 export function describeRefusal(
   stored: Refusal,
   spell: IdFormat,
-  reads: Reads,
+  reads: NameReads,
   revision = Number.POSITIVE_INFINITY,
 ): { readonly message: string; readonly fields: ErrorFields } {
   const refusal = completed(stored, reads)
@@ -66,7 +71,7 @@ export function describeRefusal(
 }
 
 /** Adds what only the state can tell. */
-function completed(refusal: Refusal, reads: Reads): Refusal {
+function completed(refusal: Refusal, reads: NameReads): Refusal {
   if (refusal.code === 'step-refused')
     return { ...refusal, refusal: completed(refusal.refusal, reads) }
   if (refusal.code !== 'claim-in-the-way') return refusal
@@ -75,7 +80,7 @@ function completed(refusal: Refusal, reads: Reads): Refusal {
 }
 
 /** Says why the reservation in the way was made, if it was discovered. */
-function seenText(refusal: Refusal, reads: Reads): string {
+function seenText(refusal: Refusal, reads: NameReads): string {
   const holder = 'holder' in refusal && typeof refusal.holder === 'object' ? refusal.holder : null
   const named = 'reservationId' in refusal ? refusal.reservationId : null
   const id = holder?.kind === 'reservation' ? holder.id : named
@@ -94,19 +99,19 @@ function plainFields(refusal: Refusal): ErrorFields {
   )
 }
 
-function knownVrf(reads: Reads, id: number): Known | null {
+function knownVrf(reads: NameReads, id: number): Known | null {
   const vrf = reads.vrf(id)
   return vrf && { field: 'vrf', name: vrf.name, vrfId: id, revision: vrf.revision }
 }
 
-function knownNetwork(reads: Reads, id: number): Known | null {
+function knownNetwork(reads: NameReads, id: number): Known | null {
   const network = reads.network(id)
   if (network === null) return null
   const name = network.isOutside ? 'outside any network' : formatCidr(network)
   return { ...network, field: network.isOutside ? 'place' : 'network', name }
 }
 
-function knownAllocation(reads: Reads, id: number): Known | null {
+function knownAllocation(reads: NameReads, id: number): Known | null {
   const allocation = reads.allocation(id)
   if (allocation === null) return null
   const { family, first, last, prefixLength } = allocation
@@ -115,7 +120,7 @@ function knownAllocation(reads: Reads, id: number): Known | null {
   return { ...allocation, field: 'allocation', name }
 }
 
-function knownOther(reads: Reads, noun: ExtraEntityKind, id: number): Known | null {
+function knownOther(reads: NameReads, noun: ExtraEntityKind, id: number): Known | null {
   const user = noun === 'user' ? reads.identities().user(id) : null
   if (user !== null) return { field: 'username', name: user.username, revision: user.revision }
   const reservation = noun === 'reservation' ? reads.reservation(id) : null

@@ -10,11 +10,9 @@ import {
   type Cidr,
   formatAddress,
   formatCidr,
-  type HostCidr,
   holdersOf,
   isDhcpLease,
   isImportedLease,
-  isSingleAddress,
   networkRange,
   rangeContains,
   usableRange,
@@ -46,7 +44,7 @@ import {
 import type { Merger } from './merger.js'
 import { NamedRangePlanner } from './named-ranges.js'
 import { type EnclosingNetwork, type NetworkPlanner, prefixContaining } from './networks.js'
-import { checkAgainstAllocations, holderWords, nameOf, rangeText } from './overlaps.js'
+import { holderWords, nameOf, rangeText } from './overlaps.js'
 import type { PrefixPlanner } from './prefixes.js'
 import { nearlyFills, PlannedRanges, splitAroundHoles } from './ranges.js'
 import { withRequiredFields } from './required-fields.js'
@@ -121,7 +119,7 @@ export class AddressPlanner {
     const network = this.#index.find(vrf, address) !== null ? null : this.networks.at(vrf, address)
     return (
       network !== null &&
-      whyNotUsable(address, network.cidr) === null &&
+      rangeContains(usableRange(network.cidr), range) &&
       this.networks.gatewayOf(network) !== value &&
       (this.#ranges.get(`${vrf} ${family}`)?.rowAt(range) ?? null) === null &&
       this.prefixes.blockAt(vrf, network.cidr, range) === null &&
@@ -137,8 +135,6 @@ export class AddressPlanner {
     address: Address,
     network: EnclosingNetwork | null,
   ): Verdict {
-    const unusable = network && whyNotUsable(address, network.cidr)
-    if (unusable !== null) return refused(unusable)
     const seenAt = this.#index.add(vrf, address, at)
     if (seenAt !== at) return verdictForDuplicate(this.rows.at(seenAt) as ItemRow, wanted)
     if (item.type !== 'address') return this.#planAddress(vrf, item, address, network)
@@ -179,9 +175,10 @@ export class AddressPlanner {
       this.implied.leftOutCount++
       return leftOut('it is not in any known network')
     }
-    const { cidr } = networkFor(item, first)
-    const conflict = checkAgainstAllocations(this.state, vrf, cidr)
-    return refused(`its network ${formatCidr(cidr)} cannot be made: ${conflict?.reason}`)
+    return (
+      this.networks.verdictWithout(vrf, formatCidr(networkFor(item, first).cidr)) ??
+      refused('it is not in any known network')
+    )
   }
 
   #planAddress(
@@ -301,8 +298,6 @@ export class AddressPlanner {
     const cidr = formatCidr(network.cidr)
     if (!rangeContains(networkRange(network.cidr), range))
       return `it leaves ${cidr}, in which it begins`
-    if (!rangeContains(usableRange(network.cidr), range))
-      return `it has the first or last address of ${cidr}, which no host can use`
     const blockRow = this.prefixes.blockAt(vrf, network.cidr, range)
     if (blockRow !== null) return `some of it is in the block of row ${blockRow}`
     const inside = this.networks.inside(vrf, network.cidr, range)
@@ -358,11 +353,4 @@ function withMask(item: AddressItem, network: Cidr): AddressItem {
   const { hasOwnMask, prefixLength, customFields } = item
   if (!hasOwnMask || prefixLength === null || prefixLength === network.prefixLength) return item
   return { ...item, customFields: { mask_length: prefixLength, ...customFields } }
-}
-
-function whyNotUsable(address: Address, cidr: HostCidr): string | null {
-  const { first, last } = usableRange(cidr)
-  if (isSingleAddress(cidr) || (first <= address.value && address.value <= last)) return null
-  const what = address.family === 4 && address.value > last ? 'broadcast' : 'network'
-  return `it is the ${what} address of ${formatCidr(cidr)} and cannot be used by a host`
 }

@@ -161,14 +161,12 @@ export function reservationVerdict(
   const item = { ...row, reason: row.description, description: null, ...row.details }
   const target = { type: 'reservation.update', id: stored.id, ifRevision: null } as const
   const entry = reservationEntry(site.vrf, networkText(site), stored)
-  const verdict =
+  return (
     ('cidr' in row && merger.repeated(entryFields.reservation, `reservation ${stored.id}`, item)) ||
     merger.verdict(entryFields.reservation, entry, item, {
       step: set => ({ phase: 'address', command: { ...target, set } }),
     })
-  return verdict.step === null || merger.state.mayEdit(stored)
-    ? verdict
-    : leftOut(`only ${stored.holder} or an admin may change it`)
+  )
 }
 
 function networkText({ network }: Site): string | undefined {

@@ -2,14 +2,16 @@
 import { type Cidr, formatCidr } from '../../ledger/index.js'
 import { excerptOf } from '../fitting.js'
 import type { Held, Item } from '../rows.js'
-import type { HolderPlace, PlanningState } from './types.js'
 import { refused, type Verdict } from './verdict.js'
+
+/** Where a holder's name is unique: among a network's allocations, among its children, or in a number pool. */
+type HolderPlace =
+  | { readonly kind: 'allocation' | 'network'; readonly vrf: string; readonly cidr: string }
+  | { readonly pool: string }
 
 export class HolderPlanner {
   /** Place and name → the row that gives the name something there. */
   readonly #rows = new Map<string, number>()
-
-  constructor(readonly state: PlanningState) {}
 
   /** As `added`. @param network undefined outside every network, where only the ledger checks */
   inNetwork(
@@ -24,16 +26,14 @@ export class HolderPlanner {
     return this.added(verdict, row, item, { kind, vrf, cidr: formatCidr(network) })
   }
 
-  /** For a row that adds something. @returns its verdict, or a refusal if one of its holders is taken */
+  /** For a row that adds something. @returns its verdict, or a refusal if an earlier row has one of its holders */
   added(verdict: Verdict, row: number, { holders }: Held, place: HolderPlace): Verdict {
     if (holders === undefined || verdict.result !== 'add') return verdict
-    const where = 'pool' in place ? place.pool : place.cidr
     const keyOf = (name: string) => JSON.stringify([place, name])
     for (const name of holders) {
-      const [shown, earlier] = [excerptOf(name), this.#rows.get(keyOf(name))]
-      if (earlier !== undefined) return refused(`row ${earlier} has its holder ${shown} too`)
-      if (this.state.hasHolder(name, place))
-        return refused(`its holder ${shown} holds something else in ${where}`)
+      const earlier = this.#rows.get(keyOf(name))
+      if (earlier !== undefined)
+        return refused(`row ${earlier} has its holder ${excerptOf(name)} too`)
     }
     for (const name of holders) this.#rows.set(keyOf(name), row)
     return verdict

@@ -24,9 +24,7 @@ import {
   type NewNetwork,
   prefixContaining,
 } from './networks.js'
-import { checkAgainstAllocations } from './overlaps.js'
 import type { PlanOptions } from './types.js'
-import { NOT_GRANTED } from './verdict.js'
 import type { VrfPlanner } from './vrfs.js'
 
 export type PlacedItem = AddressItem | RangeItem | NamedRangeItem | ReservationItem
@@ -145,13 +143,9 @@ export class ImpliedNetworks {
     const isInside =
       outer !== null && rangeContains(networkRange(cidr), { first: outer, last: outer })
     const gateway = isInside ? formatAddress(cidr.family, outer) : null
-    const { state } = this.networks
-    const conflict = checkAgainstAllocations(state, vrf, cidr)
     const obstacle =
-      conflict?.result === 'refused'
-        ? conflict.reason
-        : around &&
-          (state.mayManage(vrf, cidr) ? whyNotDivided(around, cidr, gateway) : NOT_GRANTED)
+      this.networks.refused.whyNotMade(vrf, formatCidr(cidr)) ??
+      (around && whyNotDivided(around, cidr, gateway))
     if (obstacle !== null) {
       if (around !== null) this.notMade.set(at, { cidr: formatCidr(cidr), reason: obstacle })
       return null

@@ -19,11 +19,11 @@ import { type HolderPlanner, heldByOther } from './holders.js'
 import { type Merger, repeatVerdict } from './merger.js'
 import { cidrFrom, mayBeGateway, type NetworkPlanner } from './networks.js'
 import type { NumberPlan } from './numbers.js'
-import { checkAgainstAllocations } from './overlaps.js'
+import { isAllocatedAsBlock } from './overlaps.js'
 import { withRequiredFields } from './required-fields.js'
 import { networkStep } from './steps.js'
 import type { PlannedRow, PlanningState } from './types.js'
-import { addVerdict, plannedRow, type Verdict } from './verdict.js'
+import { addVerdict, plannedRow, refused, unchangedVerdict, type Verdict } from './verdict.js'
 
 export class NetworkRows {
   /** VRF and CIDR → what all rows with that network say together. */
@@ -71,8 +71,10 @@ export class NetworkRows {
     if (known !== null) return this.update(vrf, known, item)
     const usable = item.allUsable && { allUsable: true }
     const cidr = { ...cidrFrom(text), ...usable }
-    const conflict = checkAgainstAllocations(this.state, vrf, cidr)
-    if (conflict !== null) return conflict
+    if (isAllocatedAsBlock(this.state, vrf, cidr))
+      return unchangedVerdict('it is already allocated as a block')
+    const whyNot = this.networks.refused.whyNotMade(vrf, text)
+    if (whyNot !== null) return refused(whyNot)
     const link = this.numbers.linkOf(item)
     const gatewayNote = unusableGateway(item, cidr)
     const note = [gatewayNote, missingVlan(item, link)].filter(Boolean).join('; ') || null
@@ -94,6 +96,8 @@ export class NetworkRows {
   }
 
   update(vrf: string, known: Network, item: NetworkItem): Verdict {
+    const whyNot = this.networks.refused.whyNotEdited(known.id)
+    if (whyNot !== null) return refused(whyNot)
     const merged = heldByOther(item, holdersOf(known)) ?? this.#merge(vrf, known, item)
     const verdict = withRequiredFields(this.state, merged, known.subnet?.customFields)
     const command = verdict.step?.command

@@ -19,7 +19,9 @@ import { addressFrom } from '../address-from.js'
 import { OTHER_ROWS_MAX } from '../limits.js'
 import { tooLarge } from '../refusal.js'
 import { firstAtOrAfter } from '../sorted.js'
+import type { RefusedNetworks } from './refused-networks.js'
 import type { Holder, PlanningState } from './types.js'
+import { refused, type Verdict } from './verdict.js'
 
 /** A network the import will create. A later row may still add a gateway to its command. */
 export type NewNetwork = {
@@ -48,7 +50,10 @@ export class NetworkPlanner {
   readonly newGateways = new Map<number, bigint | null>()
 
   /** @param state what exists before the import */
-  constructor(readonly state: PlanningState) {}
+  constructor(
+    readonly state: PlanningState,
+    readonly refused: RefusedNetworks,
+  ) {}
 
   /** @throws FileRefused */
   add(vrf: string, made: NewNetwork): void {
@@ -67,6 +72,12 @@ export class NetworkPlanner {
   /** The network with this CIDR that the import creates, or null. */
   findPlanned(vrf: string, cidr: string): NewNetwork | null {
     return this.#newNetworks.get(vrf)?.get(cidr) ?? null
+  }
+
+  /** For a row that needs a network which the ledger has refused; else null. */
+  verdictWithout(vrf: string, cidr: string): Verdict | null {
+    const whyNot = this.refused.whyNotMade(vrf, cidr)
+    return whyNot === null ? null : refused(`its network ${cidr} cannot be made: ${whyNot}`)
   }
 
   /** Finds a new network nested in `outer` that starts within the range. */

@@ -8,11 +8,12 @@ import {
   type ImportStep,
   importStepVersion,
   PART_CHARACTERS_MAX,
+  parseSteps,
   stepText,
 } from '../../ledger/index.js'
 import { ROWS_CHARACTERS_MAX } from '../limits.js'
 import { tooLarge } from '../refusal.js'
-import { packRows, type ShownRow } from './shown-rows.js'
+import { packRows, type ShownRow, unpackRows } from './shown-rows.js'
 import { type PlannedRow, results, type Step } from './types.js'
 
 /** Preview rows per part. */
@@ -28,20 +29,26 @@ const FAST_COMPRESSION = { level: 1 }
 /** For each part, the number of rows with each result, in the order of `results`. */
 export type Counts = readonly (readonly number[])[]
 
+/** What a row says instead, if its step would be refused or change nothing. */
+export type Correction = Pick<ShownRow, 'result' | 'reason'>
+
 export class PlanParts {
   readonly counts: number[][] = []
   stepCount = 0
-  /** Equal for equal plans. Set by `fill`. */
+  /** Equal for equal plans. Set by `seal`. */
   digest = ''
   /** The highest command version that a step needs. Set by `fill`. */
   version = 1
+  /** How many parts, from the first on, it takes to make and change all networks. Set by `fill`. */
+  partsWithNetworks = 0
   readonly #rows: string[] = []
   #pendingRows: ShownRow[] = []
   #rowCount = 0
   readonly #steps: { readonly [Phase in Step['phase']]: StepParts }
   /** Steps of tags and networks, indexed by their `rank` (execution order). Serialized last, as later rows may still modify them. */
   readonly #ranked: { readonly row: number; readonly step: Step }[][] = []
-  #stepParts: readonly Uint8Array[] = []
+  #stepParts: Uint8Array[] = []
+  #stepBytes = 0
 
   /** @param clusterVersion every node must be able to read the parts */
   constructor(
@@ -69,14 +76,44 @@ export class PlanParts {
       if (row !== null) this.#add(row)
       yield
     }
-    if (this.#pendingRows.length > 0) this.#packRows()
+    if (this.#pendingRows.length > 0) this.#packPendingRows()
     for (const { row, step } of this.#ranked.flat()) {
       this.#steps[step.phase].add({ row, command: step.command })
       yield
     }
     const { tag, vrf, network, address, number, field } = this.#steps
-    this.#stepParts = [tag, vrf, number, network, address, field].flatMap(parts => parts.finish())
+    const early = [tag, vrf, number, network].flatMap(parts => parts.finish())
+    this.partsWithNetworks = early.length
+    this.#stepParts = [...early, ...address.finish(), ...field.finish()]
+    this.#stepBytes = Object.values(this.#steps).reduce(
+      (sum, { bytesInAll }) => sum + bytesInAll,
+      0,
+    )
     if (this.count > IMPORT_PARTS_MAX) throw tooLarge('has too much text')
+  }
+
+  /**
+   * Takes steps out of a part, and gives their rows other verdicts.
+   * @param corrections by the index of the row @throws FileRefused
+   */
+  *correct(part: number, corrections: ReadonlyMap<number, Correction>): Generator<void> {
+    const kept = this.stepsOf(part).filter(({ row }) => !corrections.has(row))
+    const text = `[${kept.map(step => stepText(step, this.clusterVersion)).join()}]`
+    this.#stepBytes += Buffer.byteLength(text) - Buffer.byteLength(this.part(part).steps)
+    this.#stepParts[part] = new Uint8Array(deflateRawSync(text, FAST_COMPRESSION))
+    this.stepCount -= corrections.size
+    for (const at of new Set([...corrections.keys()].map(row => Math.floor(row / PART_ROWS)))) {
+      const rows = unpackRows(this.#rows[at] as string).map((row, index) => {
+        const correction = corrections.get(at * PART_ROWS + index)
+        return correction === undefined ? row : { ...row, ...correction, changes: [] }
+      })
+      this.#packRows(at, rows)
+      yield
+    }
+  }
+
+  /** After the last correction. */
+  *seal(): Generator<void> {
     const hash = createHash('sha256')
     for (const part of [...this.#rows, ...this.#stepParts]) {
       hash.update(part)
@@ -91,8 +128,15 @@ export class PlanParts {
 
   /** The size of all parts as they are stored. */
   get bytes(): number {
-    const steps = Object.values(this.#steps).reduce((sum, { bytesInAll }) => sum + bytesInAll, 0)
-    return this.#rows.reduce((sum, rows) => sum + rows.length, steps)
+    return this.#rows.reduce((sum, rows) => sum + rows.length, this.#stepBytes)
+  }
+
+  get partsWithSteps(): number {
+    return this.#stepParts.length
+  }
+
+  stepsOf(part: number): readonly ImportStep[] {
+    return parseSteps(this.part(part).steps, this.clusterVersion)
   }
 
   part(at: number): { readonly rows: string; readonly steps: string } {
@@ -105,7 +149,7 @@ export class PlanParts {
     if (step !== null) this.#addStep(this.#rowCount, step)
     this.#rowCount++
     const shown = { row, sheet, type, value, result, reason, changes, cells }
-    if (this.#pendingRows.push(shown) === PART_ROWS) this.#packRows()
+    if (this.#pendingRows.push(shown) === PART_ROWS) this.#packPendingRows()
   }
 
   #addStep(row: number, step: Step): void {
@@ -120,10 +164,13 @@ export class PlanParts {
     this.#ranked[rank].push({ row, step })
   }
 
-  #packRows(): void {
-    const rows = this.#pendingRows
+  #packPendingRows(): void {
+    this.#packRows(this.#rows.length, this.#pendingRows)
     this.#pendingRows = []
-    this.counts.push(results.map(result => rows.filter(row => row.result === result).length))
+  }
+
+  #packRows(at: number, rows: readonly ShownRow[]): void {
+    this.counts[at] = results.map(result => rows.filter(row => row.result === result).length)
     let packed = packRows(rows, this.clusterVersion)
     // If the part is too large, drop the original cells: the preview works without them.
     if (packed.length > PART_CHARACTERS_MAX)
@@ -132,7 +179,7 @@ export class PlanParts {
         this.clusterVersion,
       )
     if (packed.length > PART_CHARACTERS_MAX) throw tooLarge('has too much text')
-    this.#rows.push(packed)
+    this.#rows[at] = packed
   }
 }
 

@@ -17,18 +17,11 @@ import { NetworkRows } from './network-rows.js'
 import { cidrFrom, NetworkPlanner } from './networks.js'
 import { NumberPlan } from './numbers.js'
 import { PrefixPlanner } from './prefixes.js'
+import { RefusedNetworks } from './refused-networks.js'
 import { withRequiredFields } from './required-fields.js'
 import { networkStep } from './steps.js'
 import type { PlannedRow, PlanningState, PlanOptions } from './types.js'
-import {
-  addVerdict,
-  leftOut,
-  NEEDS_UPGRADE,
-  NOT_GRANTED,
-  plannedRow,
-  refused,
-  type Verdict,
-} from './verdict.js'
+import { addVerdict, leftOut, NEEDS_UPGRADE, plannedRow, refused, type Verdict } from './verdict.js'
 import { VrfPlanner } from './vrfs.js'
 import { ZonePlanner } from './zones.js'
 
@@ -57,8 +50,9 @@ export function* makePlan(
   state: PlanningState,
   options: PlanOptions = defaultOptions,
   notes: string[] = [],
+  refusedNetworks = new RefusedNetworks(),
 ): Generator<PlannedRow | null> {
-  const planner = new Planner(rows, state, options)
+  const planner = new Planner(rows, state, options, refusedNetworks)
   const plannedEarly = new Map<number, readonly PlannedRow[]>()
   yield* planner.vrfs.list(rows)
   for (const type of earlyTypes) {
@@ -125,14 +119,15 @@ class Planner {
     readonly rows: PackedRows,
     readonly state: PlanningState,
     readonly options: PlanOptions,
+    refusedNetworks: RefusedNetworks,
   ) {
     const merger = new Merger(state, options.existing)
     this.#catalogue = new CataloguePlanner(merger)
     this.vrfs = new VrfPlanner(state, merger, options.vrf)
-    this.#holders = new HolderPlanner(state)
+    this.#holders = new HolderPlanner()
     this.#labels = new Labels(state, this.#catalogue)
     this.#numbers = new NumberPlan(merger, this.#holders, this.#labels)
-    this.#networks = new NetworkPlanner(state)
+    this.#networks = new NetworkPlanner(state, refusedNetworks)
     this.#zones = new ZonePlanner(this.#networks, merger)
     this.#networkRows = new NetworkRows(this.#networks, this.#numbers, this.#holders, merger)
     this.#prefixes = new PrefixPlanner(state, this.#networks, merger)
@@ -212,9 +207,10 @@ class Planner {
     for (const [at, item] of this.#facts.updates) {
       const known = this.state.network(item.vrf, item.cidr)
       if (known === null) continue
-      const verdict = this.state.mayManage(item.vrf, known)
-        ? this.#networkRows.update(item.vrf, known, item)
-        : leftOut(NOT_GRANTED)
+      // No row asks for this change, so its refusal is no error.
+      const whyNot = this.#networks.refused.whyNotEdited(known.id)
+      const verdict =
+        whyNot === null ? this.#networkRows.update(item.vrf, known, item) : leftOut(whyNot)
       this.#updates.set(at, { cidr: item.cidr, verdict })
       yield null
     }

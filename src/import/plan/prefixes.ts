@@ -6,10 +6,8 @@ import {
   type Cidr,
   DEFAULT_VRF_NAME,
   formatCidr,
-  isRegionCidr,
   networkRange,
   rangeContains,
-  usableRange,
 } from '../../ledger/index.js'
 import type { BlockItem, IpPoolItem, RegionItem, ReservedCidrItem } from '../rows.js'
 import { entryFields } from './entry-fields.js'
@@ -20,14 +18,7 @@ import { PlannedRanges } from './ranges.js'
 import { withRequiredFields } from './required-fields.js'
 import { blockStep, reserveStep, type Where } from './steps.js'
 import type { PlanningState } from './types.js'
-import {
-  addVerdict,
-  leftOut,
-  NEEDS_UPGRADE,
-  NOT_GRANTED,
-  refused,
-  type Verdict,
-} from './verdict.js'
+import { addVerdict, leftOut, NEEDS_UPGRADE, refused, type Verdict } from './verdict.js'
 
 export class PrefixPlanner {
   /** The blocks planned so far, by VRF and network. */
@@ -61,7 +52,8 @@ export class PrefixPlanner {
       )
     }
     if (vrf !== DEFAULT_VRF_NAME) return refused('pools of addresses lie in the default VRF')
-    if (this.state.hasIpPool(name)) return refused(`another network has a pool named ${name}`)
+    const whyNot = this.#refusalOf('pool', vrf, network)
+    if (whyNot !== null) return whyNot
     const otherRow = this.#pools.get(name)
     if (otherRow !== undefined) return refused(`row ${otherRow} has a pool of the same name`)
     const newNetwork = this.networks.findPlanned(vrf, network)
@@ -86,16 +78,20 @@ export class PrefixPlanner {
         step: set => ({ phase: 'vrf', command: { ...target, set } }),
       })
     }
-    if (vrf !== DEFAULT_VRF_NAME || !isRegionCidr(cidrFrom(network)))
-      return refused('a region is a 10.X.Y.0/24 in the default VRF')
     if (name === '') return refused('it has no name')
-    if (this.state.needsGrants) return refused(NOT_GRANTED)
+    const whyNot = this.#refusalOf('region', vrf, network)
+    if (whyNot !== null) return whyNot
     if (!this.state.hasEditVersion) return leftOut(NEEDS_UPGRADE)
     const made = this.networks.findPlanned(vrf, network)
     if (made === null) return leftOut('an import makes a region only together with its network')
     made.command = { ...made.command, region: { name, owner, status } }
     if (status === 'Reserved') this.#reservedRegions.add(made.cidr.first >> 8n)
     return { result: 'add', reason: `its region ${name}`, step: null }
+  }
+
+  #refusalOf(facet: 'pool' | 'region', vrf: string, network: string): Verdict | null {
+    const whyNot = this.networks.refused.whyNotMade(vrf, network, facet)
+    return whyNot === null ? this.networks.verdictWithout(vrf, network) : refused(whyNot)
   }
 
   /** Lets a new region that is reserved have the hosts that it had before. */
@@ -127,12 +123,6 @@ export class PrefixPlanner {
     if (holder !== undefined)
       return overlapVerdict(this.merger, site, holder, { ...cidr, ...range }, item)
     const made = this.networks.findPlanned(vrf, item.network)
-    const pool = known?.pool ?? made?.command.pool
-    const hosts = known === null ? (made?.cidr ?? parent) : this.networks.hostCidrOf(known)
-    if (pool === undefined && !rangeContains(usableRange(hosts), range))
-      return refused(
-        `it has the first or last address of ${item.network}, which only a pool gives out`,
-      )
     const key = `${vrf} ${item.network}`
     const blocks = this.#blocks.get(key) ?? new PlannedRanges()
     this.#blocks.set(key, blocks)
@@ -155,16 +145,10 @@ export class PrefixPlanner {
   /** A reserved CIDR needs no enclosing network, and may contain addresses that are already reserved. */
   reservation(vrf: string, item: ReservedCidrItem): Verdict {
     const cidr = cidrFrom(item.cidr)
-    const range = networkRange(cidr)
     const enclosing = this.networks.at(vrf, { family: cidr.family, value: cidr.first })
     const known = this.state.reservation(vrf, cidr)
     if (known !== null)
       return reservationVerdict(this.merger, { vrf, network: enclosing?.cidr }, known, item)
-    if (enclosing !== null && enclosing.cidr.prefixLength >= cidr.prefixLength)
-      return refused(`the network ${formatCidr(enclosing.cidr)} is in it`)
-    const holder = this.networks.holderAt(vrf, cidr.family, range, enclosing)
-    if (holder === undefined || holder.kind === 'reservation')
-      return withRequiredFields(this.state, addVerdict(reserveStep(vrf, item)))
-    return refused('some of it is in use here')
+    return withRequiredFields(this.state, addVerdict(reserveStep(vrf, item)))
   }
 }

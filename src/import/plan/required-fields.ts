@@ -1,13 +1,12 @@
-// Applies the ledger's rule for required custom fields to the preview: a row that sets none of the user's fields is
-// accepted with a warning, and any other is refused if one is missing.
-import { type CustomFields, isDhcpField, missingRequiredFields } from '../../ledger/index.js'
-import { builtInFields, fieldRoleOf } from '../../lib/index.js'
+// Tells a row which required custom fields it lacks. Whether it is refused for that, the ledger says in the rehearsal.
+import { type CustomFields, missingRequiredFields } from '../../ledger/index.js'
+import { fieldRoleOf } from '../../lib/index.js'
 import type { PlanningState } from './types.js'
-import { refused, type Verdict, withNote } from './verdict.js'
+import { type Verdict, withNote } from './verdict.js'
 
-/** The verdict with its warning, or a refusal. @param old the fields of what the step changes */
+/** The verdict with its warning. @param old the fields of what the step changes */
 export function withRequiredFields(
-  { customFields: definitions, hasModelVersion, hasDhcpVersion }: PlanningState,
+  { customFields: definitions, hasModelVersion }: PlanningState,
   verdict: Verdict,
   old: CustomFields = {},
 ): Verdict {
@@ -20,11 +19,6 @@ export function withRequiredFields(
   const missing = missingRequiredFields(definitions, role, values)
   if (missing.length === 0) return verdict
   const lack = `the required ${missing.length === 1 ? 'field' : 'fields'} ${missing.join(', ')}`
-  const isUsers = (name: string) =>
-    !(builtInFields.has(name) || (hasDhcpVersion && isDhcpField(name))) ||
-    definitions.some(one => one.fieldName === name && one.entityType === role)
-  const isChecked = hasModelVersion ? Object.keys(set).some(isUsers) : written.set !== undefined
-  if (isChecked) return refused(`it lacks ${lack}`)
   return withNote(verdict, `it is imported without ${lack}`)
 }
 

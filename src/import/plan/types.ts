@@ -8,7 +8,6 @@ import type {
   Cidr,
   CustomField,
   Details,
-  Family,
   ImportCommand,
   NameRows,
   Network,
@@ -63,11 +62,6 @@ export type Holder =
   | { readonly kind: 'hold'; readonly range: Allocation }
   | { readonly kind: 'gateway' | 'reservation'; readonly range: AddressRange }
 
-/** Where a holder's name is unique: among a network's allocations, among its children, or in a number pool. */
-export type HolderPlace =
-  | { readonly kind: 'allocation' | 'network'; readonly vrf: string; readonly cidr: string }
-  | { readonly pool: string }
-
 /** A pool that hands out numbers. */
 export type NumberPoolView = {
   readonly pool: string
@@ -97,7 +91,7 @@ export interface PlanningState {
   zones(): readonly Zone[]
   /** Likewise. */
   zoneNetworks(zone: Zone): readonly string[]
-  names(): Pick<NameRows, 'recordsNamed' | 'recordsBelow' | 'recordCount'>
+  names(): Pick<NameRows, 'recordsNamed' | 'recordsBelow'>
   vrf(name: string): Vrf | null
   vrfIdOf(name: string): number | null
   hasVrf(name: string): boolean
@@ -107,20 +101,13 @@ export interface PlanningState {
   tags(): readonly Tag[]
   /** Those of the catalogue, and then those that are in use. */
   knownTags(): readonly { readonly tag: string; readonly title: string | null }[]
-  /** Whether the caller may create or change that network. */
-  mayManage(vrf: string, cidr: Cidr): boolean
-  hasIpPool(name: string): boolean
   /** The reservation of exactly that CIDR, unless a scan made it. */
   reservation(vrf: string, cidr: Cidr): Reservation | null
-  /** Only its holder and admins may. */
-  mayEdit(reservation: Reservation): boolean
   natInsideOf(allocation: Allocation): NatInside | null
   /** The network with exactly that CIDR. */
   network(vrf: string, cidr: string): Network | null
   /** The most specific network containing the address. */
   networkAt(vrf: string, address: Address): Network | null
-  /** A network that overlaps the range without containing it. */
-  networkIn(vrf: string, family: Family, range: AddressRange): Network | null
   /** As `networkAt`, but outside every network it is the hidden one, if there is one. */
   holdingNetwork(vrf: string, address: Address): Network | null
   /** The network's own named ranges that overlap `within`, in address order. */
@@ -129,8 +116,6 @@ export interface PlanningState {
   vlanOf(network: Network): Vlan | null
   /** Up to `limit` holders of addresses in the range, in order, excluding child networks. */
   holders(network: Network, range: AddressRange, limit: number): readonly Holder[]
-  /** Whether the name holds something there. */
-  hasHolder(name: string, place: HolderPlace): boolean
   /** The number pools of that kind. */
   numbers(kind: NumberKind): readonly NumberPoolView[]
 }

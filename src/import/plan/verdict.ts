@@ -10,7 +10,6 @@ export type Verdict = {
   readonly changes?: readonly FieldChange[]
 }
 
-export const NOT_GRANTED = 'no grant of yours allows it'
 export const NEEDS_UPGRADE = 'it needs every node upgraded'
 
 export const addVerdict = (step: Step, reason: string | null = null): Verdict => ({

@@ -10,7 +10,6 @@ import {
   keyOfName,
   newZone,
   type Publisher,
-  RECORDS_OF_ZONE_MAX,
   type Refusal,
   readNewZoneName,
   readRecord,
@@ -50,7 +49,6 @@ export class ZonePlanner {
   readonly #zoneRows = new Map<string, number>()
   /** Name → type and data → the row that adds it. */
   readonly #added = new Map<string, Map<string, number>>()
-  readonly #counts = new Map<string, number>()
   /** Stand-ins for the ids of the VRFs that the import creates. */
   readonly #newVrfIds = new Map<string, number>()
   readonly state: PlanningState
@@ -171,11 +169,6 @@ export class ZonePlanner {
         named === undefined || isZones(String(named)) ? named : this.state.vrfNames().find(isZones)
       return this.merger.verdict(entryFields.record, { vrf }, item)
     }
-    if (others.some(other => recordType === 'CNAME' || other.startsWith('CNAME ')))
-      return refused('a name with a CNAME can have no other record')
-    const count = this.#counts.get(zone.name) ?? this.state.names().recordCount(zone.id)
-    if (count >= RECORDS_OF_ZONE_MAX) return refused(`its zone has ${count} records already`)
-    this.#counts.set(zone.name, count + 1)
     this.#added.set(record.name, added.set(text, row))
     return addVerdict({ phase: 'address', command })
   }

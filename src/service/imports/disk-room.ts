@@ -1,5 +1,5 @@
 // Refuses an upload for which some member lacks the disk space. A full disk ends a node, and every member stores it.
-import { GatewayError } from '../../gateway/index.js'
+import { GatewayError, type NodeFacts } from '../../gateway/index.js'
 import { importBytesOf, isBeingUploaded } from '../../ledger/index.js'
 import { systemDiskSpace } from '../../store/index.js'
 import { ServiceRefused } from '../refusals.js'
@@ -9,23 +9,36 @@ import type { Service } from '../service.js'
 const COPIES = 4
 const ANSWER_TIMEOUT_MS = 2_000
 
-/**
- * Counts what the other uploads, through any node, have yet to store.
- * @param bytes what this upload has yet to store @throws ServiceRefused no-room-for-import
- */
+/** @param bytes what this upload has yet to store @throws ServiceRefused no-room-for-import */
 export async function requireDiskRoom(service: Service, uid: string, bytes: number): Promise<void> {
+  const needed = bytesNeeded(service, uid, bytes)
+  const members = await service.memberFacts(await activeIds(service), ANSWER_TIMEOUT_MS)
+  for (const [nodeId, facts] of members)
+    if (roomOf(facts) < needed) throw new ServiceRefused({ code: 'no-room-for-import', nodeId })
+}
+
+/** What an upload of that size leaves of this node's disk, for its rehearsal. It may be negative. */
+export async function roomToRehearse(service: Service, bytes: number): Promise<number> {
+  const { nodeId } = service.cluster
+  const facts = (await service.memberFacts([nodeId], ANSWER_TIMEOUT_MS)).get(nodeId)
+  return roomOf(facts) - bytesNeeded(service, null, bytes)
+}
+
+/** Counts what the other uploads, through any node, have yet to store. */
+function bytesNeeded(service: Service, uid: string | null, bytes: number): number {
   const announced = service.nodeView.reads.imports
     .newest()
     .filter(other => other.uid !== uid && isBeingUploaded(other, service.nowMs()))
     .reduce((sum, other) => sum + importBytesOf(other) * (1 - other.filled / other.partCount), 0)
-  const needed = COPIES * (bytes + announced) + systemDiskSpace.spareBytes
-  const members = await service.memberFacts(await activeIds(service), ANSWER_TIMEOUT_MS)
-  for (const [nodeId, facts] of members) {
-    const { diskRoomBytes, diskTotalBytes: total, diskUsedBytes: used } = facts
-    const room = diskRoomBytes ?? (total === null || used === null ? null : total - used)
-    if (room !== null && room < needed)
-      throw new ServiceRefused({ code: 'no-room-for-import', nodeId })
-  }
+  return COPIES * (bytes + announced) + systemDiskSpace.spareBytes
+}
+
+/** Infinite if it is not known. */
+function roomOf(facts: NodeFacts | undefined): number {
+  const { diskRoomBytes, diskTotalBytes: total = null, diskUsedBytes: used = null } = facts ?? {}
+  return (
+    diskRoomBytes ?? (total === null || used === null ? Number.POSITIVE_INFINITY : total - used)
+  )
 }
 
 /** Imports must work while a member is down, so only those that the leader hears are waited for. */

@@ -1,20 +1,17 @@
 // The state as the import planner reads it.
 
 import type { NatInside } from '../../export/index.js'
-import type { Holder, HolderPlace, NumberPoolView, PlanningState } from '../../import/index.js'
+import type { Holder, NumberPoolView, PlanningState } from '../../import/index.js'
 import {
   ACCESS_VERSION,
   type Address,
   type AddressRange,
   type Allocation,
-  addressBits,
   type Cidr,
   type CustomField,
   type Details,
   DHCP_VERSION,
-  type Family,
   formatNumber,
-  type HolderEntry,
   IMPORT_EDIT_VERSION,
   MODEL_VERSION,
   type NameRows,
@@ -22,12 +19,10 @@ import {
   type NumberClaim,
   type NumberKind,
   type NumberPool,
-  networkRange,
   parseCidr,
   type Range,
   type Reservation,
   type Rights,
-  rangesOverlap,
   rdOf,
   type Tag,
   type Vlan,
@@ -116,26 +111,10 @@ export class ImportState implements PlanningState {
     return this.view.reads.catalogue().tags()
   }
 
-  mayManage(vrf: string, cidr: Cidr): boolean {
-    const [{ rights }, vrfId] = [this, this.vrfIdOf(vrf)]
-    if (rights === null || !this.needsGrants) return true
-    const span = { family: cidr.family, ...networkRange(cidr) }
-    return vrfId !== null && rights.allows('manage', { vrfId, span })
-  }
-
-  hasIpPool(name: string): boolean {
-    return this.view.reads.pool(name) !== null
-  }
-
   reservation(vrf: string, cidr: Cidr): Reservation | null {
     const vrfId = this.vrfIdOf(vrf)
     const found = vrfId === null ? null : this.view.reads.exactReservation(vrfId, cidr)
     return found?.discovered ? null : found
-  }
-
-  mayEdit({ holderId }: Reservation): boolean {
-    const { rights } = this
-    return rights === null || rights.userId === holderId || rights.permits('admin')
   }
 
   natInsideOf(allocation: Allocation): NatInside | null {
@@ -156,18 +135,6 @@ export class ImportState implements PlanningState {
     const { reads } = this.view
     const storedVrf = reads.vrfNamed(vrf)
     return storedVrf === null ? null : reads.networkAt(storedVrf.id, address)
-  }
-
-  networkIn(vrf: string, family: Family, range: AddressRange): Network | null {
-    const { reads } = this.view
-    const vrfId = reads.vrfNamed(vrf)?.id
-    if (vrfId === undefined) return null
-    // Searches only the smallest CIDR around the range.
-    const bits = range.first === range.last ? 0 : (range.first ^ range.last).toString(2).length
-    const first = (range.first >> BigInt(bits)) << BigInt(bits)
-    const around = { family, first, prefixLength: addressBits(family) - bits }
-    const { inside } = reads.surroundings(vrfId, around, Number.POSITIVE_INFINITY)
-    return inside.find(network => rangesOverlap(networkRange(network), range)) ?? null
   }
 
   holdingNetwork(vrf: string, address: Address): Network | null {
@@ -200,24 +167,6 @@ export class ImportState implements PlanningState {
       if (holders.length >= limit) break
     }
     return holders.slice(0, limit)
-  }
-
-  hasHolder(name: string, place: HolderPlace): boolean {
-    const { reads } = this.view
-    const found =
-      'pool' in place ? reads.numberPool(place.pool) : this.network(place.vrf, place.cidr)
-    if (found === null) return false
-    const isThere = ({ kind, id }: HolderEntry): boolean => {
-      if ('pool' in place || kind !== place.kind) return 'pool' in place
-      const network = kind === 'network' ? reads.network(id) : null
-      return (
-        network === null ||
-        reads.surroundings(network.vrfId, network, 0).containing.at(-1)?.id === found.id
-      )
-    }
-    const within = 'pool' in place ? { poolId: found.id } : { networkId: found.id }
-    const filter = { name, ...within, isShown: isThere }
-    return reads.holderPage(filter, { after: null, limit: 1 }).length > 0
   }
 
   /** The number pools of this kind, as they were at the first call. */

@@ -2,23 +2,20 @@
 import { randomBytes } from 'node:crypto'
 import { setTimeout as wait } from 'node:timers/promises'
 import { GatewayError } from '../../gateway/index.js'
-import {
-  type Counts,
-  type FileColumn,
-  makePlan,
-  type PlanOptions,
+import type {
+  Counts,
+  FileColumn,
+  PlanOptions,
   PlanParts,
-  type readInProcess,
-  type Unread,
+  readInProcess,
+  Unread,
+  WordedRefusal,
 } from '../../import/index.js'
-import type { IdempotencyKey, Import, ImportsCommand } from '../../ledger/index.js'
+import type { IdempotencyKey, Import, ImportsCommand, Surprise } from '../../ledger/index.js'
 import type { Access } from '../access.js'
 import { Refused, replayedFrom, ServiceRefused } from '../refusals.js'
-import { visitInSlices } from '../time-slicer.js'
 import { requireDiskRoom } from './disk-room.js'
-import { grantedRows } from './granted-rows.js'
-import { ImportState } from './import-state.js'
-import { withoutUnsureRows } from './unsure-rows.js'
+import { PLAN_VERSION, planAndRehearse } from './rehearse.js'
 
 /** Maximum number of parts in flight. */
 const PARTS_IN_FLIGHT_MAX = 4
@@ -26,8 +23,13 @@ const PARTS_IN_FLIGHT_MAX = 4
 const DISK_CHECK_BYTES = 16 << 20
 const RETRIES_MAX = 5
 const RETRY_PAUSE_MS = 500
-/** The command version of a plan whose steps need no later one. All nodes must apply it identically. */
-const PLAN_VERSION = 8
+
+const notRehearsedNotes = {
+  'no-room':
+    'This preview was not rehearsed, as the node has no room for a copy of its data. Applying may refuse rows that it shows as added or changed.',
+  failed:
+    "This preview was not rehearsed, and the node's log says why. Applying may refuse rows that it shows as added or changed.",
+} as const
 
 /** File metadata stored with an import. */
 export type ImportMetadata = {
@@ -39,6 +41,8 @@ export type ImportMetadata = {
   readonly unread?: Unread
   /** For each part, how many rows were planned with each result, in the order of `results`. */
   readonly counts: Counts
+  /** Absent in an import of an earlier release, which rehearsed none. */
+  readonly isRehearsed?: boolean
   /** Only if it was uploaded with an Idempotency-Key: the hashes of the key and of the plan. */
   readonly upload?: { readonly key: string; readonly plan: string }
 }
@@ -52,6 +56,8 @@ type Uploader = {
   readonly access: Access
   /** A node that is shutting down does not try a command again. */
   readonly isClosing: () => boolean
+  /** Words a refusal for the uploader, without what she may not see. */
+  readonly word: (refused: Extract<Surprise, { result: 'refused' }>) => WordedRefusal
 }
 type Upload = {
   /** The file name. */
@@ -72,24 +78,12 @@ export async function planImport(
   { name, file: { rows, ...fileInfo }, options }: Upload,
   key: IdempotencyKey | null,
 ): Promise<StoredPlan> {
-  const { access } = uploader
-  const notes = [...fileInfo.notes]
-  const { view, rights } = access
-  const parts = new PlanParts(rows.roughCount, view.reads.cluster()?.commandVersion ?? 1)
-  const state = new ImportState(view, rights)
-  const planned = withoutUnsureRows(
-    makePlan(rows, state, options, notes),
-    state,
-    access.service.nowMs(),
-  )
-  const plan =
-    rights === null || rights.permits('update') ? planned : grantedRows(planned, rights, view)
-  await visitInSlices(access, parts.fill(plan), () => {})
-  return storePlan(
-    uploader,
-    { name, about: { ...fileInfo, notes, counts: parts.counts }, parts },
-    key,
-  )
+  const planned = await planAndRehearse(uploader.access, { rows, options, word: uploader.word })
+  const { parts, whyNotRehearsed } = planned
+  const warning = whyNotRehearsed === null ? [] : [notRehearsedNotes[whyNotRehearsed]]
+  const notes = [...warning, ...fileInfo.notes, ...planned.notes]
+  const about = { ...fileInfo, notes, counts: parts.counts, isRehearsed: whyNotRehearsed === null }
+  return storePlan(uploader, { name, about, parts }, key)
 }
 
 /** The ledger decides whether the key is new. If it is not, the result is the import of the earlier try. */

@@ -47,7 +47,6 @@ export function scopedPlan(sight: Sight): PlanReads {
     rangeFullness: id => rangeIfShown(plan.range(id)) && plan.rangeFullness(id),
     freeInRange: (id, from) => (rangeIfShown(plan.range(id)) ? plan.freeInRange(id, from) : []),
     offeredInRange: id => (rangeIfShown(plan.range(id)) ? plan.offeredInRange(id) : []),
-    closedRanges: ifShown(sight, plan.closedRanges.bind(plan), []),
     leasesOutsideRanges: ifShown(sight, plan.leasesOutsideRanges.bind(plan), 0),
     fullness: ifShown(sight, plan.fullness.bind(plan), null),
     offered: ifShown(sight, plan.offered.bind(plan), []),

@@ -54,10 +54,10 @@ async function tryEdit(node: TestNode, before: State, edit: Edit): Promise<Trial
   const { entry, field, typed, format, hasAllRows } = edit
   const entries = { ...(hasAllRows && before), [keyOf(entry)]: { ...entry, [field]: typed } }
   const file = fileOf(format, Object.values(entries), typed === undefined ? field : undefined)
-  const planned = preview(node, file, 'overwrite')
-  if (planned.every(({ step }) => step === null))
-    return { planned, rows: planned, after: before, undone: before }
-  const applied = apply(node, planned)
+  const plan = preview(node, file, 'overwrite')
+  const planned = plan.rows
+  if (plan.parts.stepCount === 0) return { planned, rows: planned, after: before, undone: before }
+  const applied = apply(node, plan)
   const after = await stateOf(node)
   const kept = undo(node, applied)
   node.runAsUser({ type: 'import.delete', uid: applied.uid })

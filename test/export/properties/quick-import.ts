@@ -1,40 +1,23 @@
 // Plans, applies and undoes imports as a node does, but reads the file in this process, which is much quicker.
 
 import { noChoices } from '../../../src/import/choices.js'
-import {
-  makePlan,
-  type PlannedRow,
-  type PlanOptions,
-  PlanParts,
-} from '../../../src/import/index.js'
-import { PackedRows, RowPacker } from '../../../src/import/packed-rows.js'
+import type { PlannedRow, PlanOptions } from '../../../src/import/index.js'
 import type { ImportExceptions } from '../../../src/ledger/index.js'
-import { COMMAND_VERSION } from '../../../src/ledger/index.js'
-import { ImportState } from '../../../src/service/imports/import-state.js'
-import type { View } from '../../../src/service/view.js'
 import { parseImportFile } from '../../import/read.js'
+import { type Preview, previewOn } from '../../import/rehearsed.js'
 import type { TestNode } from './test-node.js'
 
 export type Row = Pick<PlannedRow, 'row' | 'type' | 'value' | 'result' | 'reason'>
 /** `rows` have the results of applying, which may differ from the preview. */
 export type Applied = { readonly uid: string; readonly rows: readonly Row[] }
 
-export function preview(
-  node: TestNode,
-  file: Buffer,
-  existing: PlanOptions['existing'],
-): PlannedRow[] {
-  const { nowMs } = node
-  const packer = new RowPacker()
-  for (const row of parseImportFile(file, { ...noChoices, nowMs }).rows) packer.add(row)
-  const state = new ImportState({ reads: node.gateway.store.reads } as View)
-  const plan = makePlan(new PackedRows(packer.finish()), state, { vrf: 'default', existing }, [])
-  return [...plan].filter(row => row !== null)
+export function preview(node: TestNode, file: Buffer, existing: PlanOptions['existing']): Preview {
+  const { nowMs, user } = node
+  const parsed = parseImportFile(file, { ...noChoices, nowMs })
+  return previewOn(node.gateway.store, parsed, { existing }, { user, timeMs: nowMs })
 }
 
-export function apply(node: TestNode, rows: readonly PlannedRow[]): Applied {
-  const parts = new PlanParts(rows.length, COMMAND_VERSION)
-  Array.from(parts.fill(rows))
+export function apply(node: TestNode, { rows, parts }: Preview): Applied {
   const uid = String(node.gateway.store.appliedIndex()).padStart(12, '0')
   const counts = { partCount: parts.count, stepCount: parts.stepCount }
   node.runAsUser({

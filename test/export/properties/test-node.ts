@@ -92,6 +92,12 @@ export class TestNode {
   }
 
   /** With the rights of the user who is signed in. */
+  /** Whom `runAsUser` acts for. */
+  get user(): { readonly actor: string; readonly userId: number | null } {
+    const { origin, principal } = this.#context ?? {}
+    return { actor: origin?.actor ?? 'system', userId: principal?.userId ?? null }
+  }
+
   runAsUser(command: Command): void {
     this.run(command, this.#context)
   }

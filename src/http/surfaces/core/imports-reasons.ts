@@ -167,6 +167,8 @@ export const reasonClauses: { readonly [code: string]: string } = {
     'no file has the secret of its key {name}, so set the key and the secondaries again',
   'row-records-left-out':
     'CNAME, MX, SRV and TXT records that are left out: {n}. Create their zone first, or import it too (--zones).',
+  'row-not-rehearsed':
+    'This preview was not rehearsed, as the node has no room for a copy of its data. Applying may refuse rows that it shows as added or changed.',
   'row-not-granted': 'no grant of yours allows it',
   'row-fixed': 'an import cannot change that',
   'row-served': 'an import changes nothing that DHCP serves',

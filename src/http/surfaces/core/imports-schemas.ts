@@ -182,4 +182,8 @@ export const Import = Type.Object({
   actor: Type.String({ description: 'Who planned, applied or undid it.' }),
   created_at: Type.String(),
   ended_at: Type.String({ nullable: true, description: 'When it was applied or undone.' }),
+  rehearsed: Type.Boolean({
+    description:
+      'Whether the preview was tried on a copy of the data. If not, applying may refuse more rows.',
+  }),
 })

@@ -6,8 +6,9 @@ import {
   results,
   type ShownRow,
   unpackRows,
+  type WordedRefusal,
 } from '../../../import/index.js'
-import type { Import, ImportExceptions, Refusal } from '../../../ledger/index.js'
+import type { Import, ImportExceptions, PlannedThings, Refusal } from '../../../ledger/index.js'
 import type { Access, ImportMetadata, Reads } from '../../../service/index.js'
 import { timestamp } from '../../answer/timestamps.js'
 import { describeRefusal } from '../../refusals/describe-refusal.js'
@@ -69,6 +70,7 @@ export class ImportView {
       actor,
       created_at: timestamp(createdMs),
       ended_at: endedMs === null ? null : timestamp(endedMs),
+      rehearsed: this.about.isRehearsed ?? false,
     }
   }
 
@@ -150,11 +152,29 @@ function whyNotUndone(access: Access, refusal: Refusal): Reason {
 }
 
 function refusalReason(access: Access, refusal: Refusal): Reason {
-  const { message, fields } = describeRefusal(
-    access.refusalAsSeen(refusal),
-    formatId,
-    access.view.reads,
-  )
-  const text = message.replace(/\.$/, '')
-  return { reason: text, reason_parts: [{ code: refusal.code, fields, text }] }
+  const part = wordRefusal(access, refusal)
+  return { reason: part.text, reason_parts: [part] }
+}
+
+/** @param planned in a preview, what the refusal names and is not there yet */
+export function wordRefusal(
+  access: Pick<Access, 'refusalAsSeen' | 'view'>,
+  refusal: Refusal,
+  planned?: PlannedThings,
+): WordedRefusal {
+  const { reads } = access.view
+  const among = <Thing extends { readonly id: number }>(
+    things: readonly Thing[] = [],
+    id: number,
+  ) => things.find(thing => thing.id === id)
+  const seen = access.refusalAsSeen(refusal)
+  const { message, fields } = describeRefusal(seen, formatId, {
+    vrf: id => among(planned?.vrfs, id) ?? reads.vrf(id),
+    network: id => among(planned?.networks, id) ?? reads.network(id),
+    allocation: id => among(planned?.allocations, id) ?? reads.allocation(id),
+    reservation: id => reads.reservation(id),
+    identities: () => reads.identities(),
+    plan: reads.plan,
+  })
+  return { code: seen.code, fields, text: message.replace(/\.$/, '') }
 }

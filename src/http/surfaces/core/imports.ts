@@ -26,7 +26,7 @@ import { PAGE_LIMIT_MAX } from '../../options.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
 import { Import, ImportQuery, ImportRow } from './imports-schemas.js'
 import { idempotencyOfUpload, readUpload } from './imports-upload.js'
-import { ImportView, type NumberedRow } from './imports-view.js'
+import { ImportView, type NumberedRow, wordRefusal } from './imports-view.js'
 import { ErrorBody } from './schemas.js'
 
 const tag = 'Imports'
@@ -214,7 +214,12 @@ async function planUpload(call: Call, query: Static<typeof ImportQuery>): Promis
     .map(zone => zone.name)
   const file = await readInProcess(bytes, { ...choices, zonesHere }, whenClientGone(call))
   await call.awaitRead()
-  const uploader = { access: call.access, isClosing: () => call.app.draining }
+  const { access } = call
+  const uploader: Parameters<typeof planImport>[0] = {
+    access,
+    isClosing: () => call.app.draining,
+    word: ({ refusal, planned }) => wordRefusal(access, refusal, planned),
+  }
   return planImport(uploader, { name, file, options }, key)
 }
 

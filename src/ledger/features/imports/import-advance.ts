@@ -14,7 +14,7 @@ import { type Import, type ImportPart, partId } from './entities.js'
 import { runImportStep } from './import-steps.js'
 import { undoImportStep } from './import-undo.js'
 import { parseSteps, parseUndoRecords, undoRecordsText } from './part-text.js'
-import type { ImportExceptions, ImportStep, RowUndoRecord } from './steps.js'
+import type { ImportExceptions, ImportStep, RowUndoRecord, UndoRecord } from './steps.js'
 
 /** A batch stops early after this many changes, since creating a network also moves its contents. */
 const BATCH_CHANGES = 500
@@ -80,6 +80,11 @@ function mayImport(context: CommandContext, rights: Rights, { apiTokenId }: Impo
   return lossOf(identities.user(rights.userId), { timeMs, isRevoked, needs }) === null
 }
 
+/** Whether a step found its work done, by what `runImportStep` returned. */
+export function isDoneAlready(decision: Decision, undoRecord: UndoRecord | null): boolean {
+  return undoRecord === null && (decision.ok || alreadyExists.has(decision.refusal.code))
+}
+
 function apply(context: CommandContext, current: Import, part: ImportPart): Import {
   const steps = parseSteps(part.steps, context.version)
   const undoRecords = parseUndoRecords(part.done)
@@ -92,8 +97,7 @@ function apply(context: CommandContext, current: Import, part: ImportPart): Impo
     const { row, command } = steps[next] as ImportStep
     const { decision, undoRecord } = runImportStep(context, command)
     if (undoRecord !== null) undoRecords.push({ row, ...undoRecord })
-    const exists = decision.ok || alreadyExists.has(decision.refusal.code)
-    if (undoRecord === null && exists) same.push([row, command.type])
+    if (isDoneAlready(decision, undoRecord)) same.push([row, command.type])
     else if (!decision.ok) refused.push([row, command.type, decision.refusal])
   }
   const isFinished = next >= steps.length

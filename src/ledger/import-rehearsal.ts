@@ -1,0 +1,144 @@
+// Runs the steps of an import on a state that nobody else uses, to tell what applying them would do. It goes through
+// the same `runImportStep` as `import.advance`, so a preview needs no copy of any rule.
+
+import type { Narrowing } from './core/access/entities.js'
+import { CommandContext, type LedgerState } from './core/command-context.js'
+import type { Allocation, Network, Vrf } from './core/entities.js'
+import type { Refusal } from './core/outcomes.js'
+import type { LedgerImage, LedgerRows } from './core/ports.js'
+import { isDoneAlready } from './features/imports/import-advance.js'
+import { runImportStep } from './features/imports/import-steps.js'
+import { parseSteps } from './features/imports/part-text.js'
+import type { ImportCommand, UndoRecord } from './features/imports/steps.js'
+import { loadState } from './ledger-memory.js'
+import { commandTable } from './registry.js'
+
+/** Who would apply the import, and when. */
+export type RehearsalTerms = {
+  readonly actor: string
+  /** null for an anonymous caller. */
+  readonly userId: number | null
+  readonly narrowing: Narrowing | null
+  /** The command version that the steps need. */
+  readonly version: number
+  /** Cluster time. */
+  readonly timeMs: number
+}
+
+/** What a refusal names by id, and only the import itself makes. */
+export type PlannedThings = {
+  readonly vrfs: readonly Vrf[]
+  readonly networks: readonly Network[]
+  readonly allocations: readonly Allocation[]
+}
+
+/** A step that would not do what its row says. */
+export type Surprise = { readonly row: number } & (
+  | { readonly result: 'same' }
+  | {
+      readonly result: 'refused'
+      readonly refusal: Refusal
+      readonly planned: PlannedThings
+      /** Set if its network is made, and only this is refused. */
+      readonly facet?: 'pool' | 'region'
+    }
+)
+
+export class ImportRehearsal {
+  /** The last ids of the real state. */
+  readonly #lastIds: { readonly [Kind in 'vrf' | 'network' | 'allocation']: number }
+
+  private constructor(
+    private readonly rows: LedgerRows,
+    private readonly state: LedgerState,
+    private readonly terms: RehearsalTerms,
+    private revision: number,
+  ) {
+    const [vrf, network, allocation] = [
+      rows.lastId('vrf'),
+      rows.lastId('network'),
+      rows.lastId('allocation'),
+    ]
+    this.#lastIds = { vrf, network, allocation }
+  }
+
+  /** @param revision of the last entry that the rows contain */
+  static open(
+    rows: LedgerRows,
+    image: LedgerImage,
+    terms: RehearsalTerms,
+    revision: number,
+  ): ImportRehearsal {
+    const loading = loadState(rows, image)
+    for (;;) {
+      const { done, value } = loading.next()
+      if (done) return new ImportRehearsal(rows, value, terms, revision)
+    }
+  }
+
+  /** @param steps one part's, as they are stored @throws whatever a bug or the disk causes */
+  run(steps: string): Surprise[] {
+    const context = this.#nextContext()
+    const surprises: Surprise[] = []
+    for (const { row, command } of parseSteps(steps, context.version)) {
+      const { decision, undoRecord } = runImportStep(context, command)
+      if (isDoneAlready(decision, undoRecord)) surprises.push({ row, result: 'same' })
+      else if (!decision.ok) {
+        const { refusal } = decision
+        const facet = this.#refusedFacet(command, undoRecord)
+        const planned = this.#plannedIn(refusal)
+        surprises.push({ row, result: 'refused', refusal, planned, ...(facet && { facet }) })
+      }
+    }
+    return surprises
+  }
+
+  #nextContext(): CommandContext {
+    const { rows, state } = this
+    const { actor, userId, narrowing, timeMs } = this.terms
+    const version = Math.max(this.terms.version, state.cluster?.commandVersion ?? 1)
+    const origin = {
+      actor,
+      clientAddress: null,
+      userAgent: null,
+      ...(userId !== null && { userId }),
+    }
+    this.revision += 1
+    const context = new CommandContext(
+      rows,
+      state,
+      this.revision,
+      timeMs,
+      origin,
+      version,
+      commandTable,
+    )
+    const rights = userId === null ? null : state.identities.rightsOf(userId, narrowing)
+    if (rights?.permits('update') === false) context.rights = rights
+    return context
+  }
+
+  #refusedFacet(command: ImportCommand, made: UndoRecord | null): 'pool' | 'region' | null {
+    if (command.type !== 'subnet.create' || made === null || !('id' in made)) return null
+    return command.pool && !this.state.space.node(made.id)?.network.pool ? 'pool' : 'region'
+  }
+
+  /** Which kind of thing an id stands for depends on the refusal, so each kind is tried. */
+  #plannedIn(refusal: Refusal): PlannedThings {
+    const ids = idsIn(refusal)
+    const find = <Thing>(lastId: number, byId: (id: number) => Thing | null | undefined) =>
+      ids.flatMap(id => (id > lastId ? (byId(id) ?? []) : []))
+    const { vrf, network, allocation } = this.#lastIds
+    const networks = find(network, id => this.state.space.nodeOfClaims(id)?.network)
+    const allocations = find(allocation, id => this.rows.allocation(id))
+    ids.push(...[...networks, ...allocations].map(({ vrfId }) => vrfId))
+    return { networks, allocations, vrfs: find(vrf, id => this.state.vrfs.get(id)) }
+  }
+}
+
+function idsIn(value: object): number[] {
+  return Object.entries(value).flatMap(([name, field]) => {
+    if (typeof field === 'object' && field !== null) return idsIn(field)
+    return typeof field === 'number' && /^id$|Id$/.test(name) ? [field] : []
+  })
+}

@@ -1,0 +1,96 @@
+// Plans an import for its uploader, and has the store rehearse it. The plan's own logic is in `rehearsedPlan`.
+import {
+  type PlanNeed,
+  type PlanParts,
+  type RehearsedPlan,
+  rehearsedPlan,
+} from '../../import/index.js'
+import type { Surprise } from '../../ledger/index.js'
+import { NoRoomError, type Rehearsal } from '../../store/index.js'
+import type { Access } from '../access.js'
+import { visitInSlices } from '../time-slicer.js'
+import { roomToRehearse } from './disk-room.js'
+import { ImportState } from './import-state.js'
+
+/** The command version of a plan whose steps need no later one. All nodes must apply it identically. */
+export const PLAN_VERSION = 8
+/** About what a step adds to the copy, with its indexes. */
+const BYTES_PER_STEP = 1000
+
+type Request = Pick<Parameters<typeof rehearsedPlan>[0], 'rows' | 'options' | 'word'>
+/** null if it was rehearsed. */
+export type WhyNotRehearsed = 'no-room' | 'failed' | null
+
+/** A plan that cannot be rehearsed is still a plan. @throws FileRefused, or the reason why the client is gone */
+export async function planAndRehearse(
+  access: Access,
+  request: Request,
+): Promise<RehearsedPlan & { readonly whyNotRehearsed: WhyNotRehearsed }> {
+  const planning = rehearsedPlan({
+    ...request,
+    version: access.view.reads.cluster()?.commandVersion ?? 1,
+    state: () => new ImportState(access.view, access.rights),
+  })
+  const stage = new Stage(access)
+  try {
+    let step = planning.next(null)
+    function* untilNeed(): Generator<void> {
+      for (; step.value === null; step = planning.next(null)) yield
+    }
+    for (;;) {
+      await visitInSlices(access, untilNeed(), () => {})
+      if (step.done) return { ...step.value, whyNotRehearsed: stage.whyNot }
+      step = planning.next(await stage.meet(step.value as NonNullable<PlanNeed>))
+    }
+  } finally {
+    await stage.close()
+  }
+}
+
+/** The rehearsal under way, if any. */
+class Stage {
+  whyNot: WhyNotRehearsed = null
+  #rehearsal: Rehearsal | null = null
+  readonly #gone = new AbortController()
+  readonly #unsubscribe: () => void
+
+  constructor(private readonly access: Access) {
+    this.#unsubscribe = access.client.onGone(reason => this.#gone.abort(reason))
+  }
+
+  /** @returns null from the first failure on */
+  async meet(need: NonNullable<PlanNeed>): Promise<readonly Surprise[] | null> {
+    if (this.whyNot !== null) return null
+    try {
+      if (need.type === 'run') return (await this.#rehearsal?.run(need.steps)) ?? null
+      await this.#rehearsal?.close()
+      this.#rehearsal = await this.#begin(need.parts)
+    } catch (error) {
+      this.#gone.signal.throwIfAborted()
+      this.whyNot = error instanceof NoRoomError ? 'no-room' : 'failed'
+      this.access.service.internal.log.warn({ err: error }, 'an import could not be rehearsed')
+    }
+    return null
+  }
+
+  async close(): Promise<void> {
+    this.#unsubscribe()
+    await this.#rehearsal?.close()
+  }
+
+  async #begin(parts: PlanParts): Promise<Rehearsal> {
+    const { service, caller, rights } = this.access
+    const room = {
+      bytesMax: await roomToRehearse(service, parts.bytes),
+      growthBytes: parts.stepCount * BYTES_PER_STEP + parts.bytes,
+    }
+    const terms = {
+      actor: this.access.actor,
+      userId: caller?.user.id ?? null,
+      narrowing: rights?.narrowing ?? null,
+      version: Math.max(PLAN_VERSION, parts.version),
+      timeMs: service.nowMs(),
+    }
+    return service.internal.store.rehearse(terms, room, this.#gone.signal)
+  }
+}

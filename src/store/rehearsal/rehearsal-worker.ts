@@ -1,0 +1,31 @@
+// A worker that copies the state, reports that, and then answers each part of an import with its surprises.
+import { parentPort, workerData } from 'node:worker_threads'
+import { assert } from '../../lib/index.js'
+import type { RehearsalJob, RehearsalReport } from './rehearsals.js'
+import { copyOfState, ScratchState } from './scratch-state.js'
+
+assert(parentPort !== null, 'the rehearsal worker is a worker thread')
+const port = parentPort
+const { statePath, bytesMax, terms } = workerData as RehearsalJob
+
+function report(work: () => RehearsalReport): void {
+  try {
+    port.postMessage(work())
+  } catch (error) {
+    const { message, stack = message } = error as Error
+    port.postMessage({ error: { message, stack } } satisfies RehearsalReport)
+  }
+}
+
+report(() => {
+  const db = copyOfState(statePath, bytesMax)
+  // Loaded after the report, which lets the state's write-ahead log be reset again.
+  let scratch: ScratchState | null = null
+  port.on('message', (steps: string) =>
+    report(() => {
+      scratch ??= new ScratchState(db, terms)
+      return { surprises: scratch.run(steps) }
+    }),
+  )
+  return { surprises: [] }
+})

@@ -1,0 +1,117 @@
+// Starts rehearsals of imports: each in a worker of its own, so that the node goes on answering, and all its memory
+// comes back afterwards.
+import { once } from 'node:events'
+import { statSync } from 'node:fs'
+import { setImmediate } from 'node:timers/promises'
+import type { Worker } from 'node:worker_threads'
+import type { RehearsalTerms, Surprise } from '../../ledger/index.js'
+import { openSerializedDatabase } from '../open.js'
+import { asNoRoomError, NoRoomError } from '../snapshot/no-room-error.js'
+import { startWorker } from '../worker-thread.js'
+import { ScratchState } from './scratch-state.js'
+
+export type Rehearsal = {
+  /** One part after another. @throws NoRoomError, the signal's reason, or what a bug in a rule causes */
+  run(steps: string): Promise<readonly Surprise[]>
+  /** The copy is gone once this has settled. */
+  close(): Promise<void>
+}
+
+export type RehearsalRoom = {
+  /** What the copy may take of the disk. */
+  readonly bytesMax: number
+  /** About how much the steps add to it. */
+  readonly growthBytes: number
+}
+
+export type RehearsalJob = {
+  readonly statePath: string
+  readonly bytesMax: number
+  readonly terms: RehearsalTerms
+}
+export type RehearsalReport =
+  | { readonly surprises: readonly Surprise[] }
+  | { readonly error: { readonly message: string; readonly stack: string } }
+
+/** Runs work on the current state file, holding off WAL resets meanwhile. */
+type WhileReading = <T>(work: (statePath: string) => Promise<T>, signal: AbortSignal) => Promise<T>
+
+const MEMORY_CACHE_BYTES = 1 << 20
+
+export class FileRehearsals {
+  /** Each with the bytes that it is expected to take. */
+  readonly #workers = new Map<Worker, number>()
+
+  constructor(private readonly whileReading: WhileReading) {}
+
+  /** What those under way may yet take of the disk. */
+  get reservedBytes(): number {
+    return [...this.#workers.values()].reduce((sum, bytes) => sum + bytes, 0)
+  }
+
+  /** @throws as `Rehearsal.run` */
+  async start(terms: RehearsalTerms, room: RehearsalRoom, signal: AbortSignal): Promise<Rehearsal> {
+    const { bytesMax, growthBytes } = room
+    if (bytesMax <= 0) throw new NoRoomError('There is no room for a copy of the state.')
+    return this.whileReading(async statePath => {
+      const expectedBytes = Math.min(bytesMax, statSync(statePath).size + growthBytes)
+      const job: RehearsalJob = { statePath, bytesMax, terms }
+      const worker = startWorker(new URL('./rehearsal-worker.js', import.meta.url), job)
+      this.#workers.set(worker, expectedBytes)
+      const rehearsal = this.#rehearsalIn(worker, signal)
+      await rehearsal.copied.catch(async error => {
+        await rehearsal.close()
+        throw error
+      })
+      return rehearsal
+    }, signal)
+  }
+
+  async close(): Promise<void> {
+    await Promise.all([...this.#workers.keys()].map(worker => worker.terminate()))
+  }
+
+  #rehearsalIn(
+    worker: Worker,
+    signal: AbortSignal,
+  ): Rehearsal & { readonly copied: Promise<unknown> } {
+    const ended = new AbortController()
+    const end = (reason: unknown) => ended.abort(reason)
+    const onAbort = () => end(signal.reason)
+    signal.addEventListener('abort', onAbort)
+    if (signal.aborted) onAbort()
+    worker.on('error', end)
+    worker.on('exit', () => end(new Error('The rehearsal worker has ended.')))
+    const nextReport = async (): Promise<readonly Surprise[]> => {
+      const [report] = (await once(worker, 'message', { signal: ended.signal }).catch(() => {
+        throw ended.signal.reason
+      })) as [RehearsalReport]
+      if ('surprises' in report) return report.surprises
+      throw asNoRoomError(Object.assign(new Error(), report.error), 'the rehearsal')
+    }
+    return {
+      copied: nextReport(),
+      run: steps => {
+        worker.postMessage(steps)
+        return nextReport()
+      },
+      close: async () => {
+        signal.removeEventListener('abort', onAbort)
+        await worker.terminate()
+        this.#workers.delete(worker)
+      },
+    }
+  }
+}
+
+/** For a state in memory, as in tests. @param image its serialized database */
+export function rehearseInMemory(image: Uint8Array, terms: RehearsalTerms): Rehearsal {
+  const scratch = new ScratchState(openSerializedDatabase(image, MEMORY_CACHE_BYTES), terms)
+  return {
+    run: async steps => {
+      await setImmediate()
+      return scratch.run(steps)
+    },
+    close: async () => scratch.close(),
+  }
+}
