@@ -75,6 +75,8 @@ export class Harness {
   url = ''
   port = 0
   server!: HttpServer
+  /** What the server serves. */
+  service!: Service
   hasher!: PasswordHasher
   /** Encrypts stored secrets. It has no cluster secret, unless a test replaces it before the start. */
   sealer = new Sealer(null, systemRandom)
@@ -149,55 +151,56 @@ export class Harness {
   /** Finishes the start, so that requests are served. */
   async serve(): Promise<this> {
     const { gateway, hasher } = this
+    this.service = new Service(this.#serviceOptions, {
+      timeMs: () => gateway.timeMs,
+      gateway,
+      store: gateway.store,
+      ...(this.admission === null ? {} : { admission: this.admission }),
+      raft: {
+        status: () => this.raftStatus,
+        transferLeadership: target => this.leadershipTransfers.push(target),
+        onStatus: listener => {
+          this.#onStatus = listener
+          return () => undefined
+        },
+      },
+      dhcp: {
+        wires: () => gateway.store.reads.cluster()?.members[0]?.dhcp ?? null,
+        isLinked: () => true,
+        unprobedOffers: () => 0,
+        ask: async (_, question) =>
+          new Map(
+            [[1, this.dhcpDecisions] as const, ...this.dhcpPeers].map(([id, node]) => [
+              id,
+              node.select(question),
+            ]),
+          ),
+      },
+      cluster: {
+        mode: this.mode,
+        nodeId: 1,
+        clusterId: 100,
+        softwareVersionOf: nodeId => this.softwareVersions.get(nodeId) ?? null,
+        // Milliseconds since a peer was last heard from.
+        msSinceHeardFrom: () => 61,
+        removed: () => this.removed,
+        addressBook: () => [
+          { nodeId: 1, raftAddress: 'n1.example.com:5001', apiAddress: 'n1.example.com:8080' },
+          { nodeId: 2, raftAddress: 'n2.example.com:5002', apiAddress: 'n2.example.com:8080' },
+        ],
+      },
+      identity: {
+        verified: new VerifiedTokens(),
+        keys: new KeyRing(this.sealer, systemRandom),
+        sealer: this.sealer,
+        hasher,
+        random: systemRandom,
+      },
+      clock: this.#clock,
+      log: this.#log,
+    })
     this.server.serve({
-      service: new Service(this.#serviceOptions, {
-        timeMs: () => gateway.timeMs,
-        gateway,
-        store: gateway.store,
-        ...(this.admission === null ? {} : { admission: this.admission }),
-        raft: {
-          status: () => this.raftStatus,
-          transferLeadership: target => this.leadershipTransfers.push(target),
-          onStatus: listener => {
-            this.#onStatus = listener
-            return () => undefined
-          },
-        },
-        dhcp: {
-          wires: () => gateway.store.reads.cluster()?.members[0]?.dhcp ?? null,
-          isLinked: () => true,
-          unprobedOffers: () => 0,
-          ask: async (_, question) =>
-            new Map(
-              [[1, this.dhcpDecisions] as const, ...this.dhcpPeers].map(([id, node]) => [
-                id,
-                node.select(question),
-              ]),
-            ),
-        },
-        cluster: {
-          mode: this.mode,
-          nodeId: 1,
-          clusterId: 100,
-          softwareVersionOf: nodeId => this.softwareVersions.get(nodeId) ?? null,
-          // Milliseconds since a peer was last heard from.
-          msSinceHeardFrom: () => 61,
-          removed: () => this.removed,
-          addressBook: () => [
-            { nodeId: 1, raftAddress: 'n1.example.com:5001', apiAddress: 'n1.example.com:8080' },
-            { nodeId: 2, raftAddress: 'n2.example.com:5002', apiAddress: 'n2.example.com:8080' },
-          ],
-        },
-        identity: {
-          verified: new VerifiedTokens(),
-          keys: new KeyRing(this.sealer, systemRandom),
-          sealer: this.sealer,
-          hasher,
-          random: systemRandom,
-        },
-        clock: this.#clock,
-        log: this.#log,
-      }),
+      service: this.service,
       checks: this.readinessChecks,
       testSender: {
         webhook: async ({ url }) => {

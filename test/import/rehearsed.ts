@@ -49,7 +49,9 @@ export function previewOn(
       scratch?.close()
       const version = Math.max(PLAN_VERSION, need.parts.version)
       const terms = { ...user, narrowing: null, version, timeMs }
-      scratch = new ScratchState(openSerializedDatabase(store.serialize(), 1 << 20), terms)
+      // The header of a state on disk asks for a write-ahead log, which a database in memory cannot have.
+      const image = Buffer.from(store.serialize()).fill(1, 18, 20)
+      scratch = new ScratchState(openSerializedDatabase(image, 1 << 20), terms)
     }
     step = planning.next(need?.type === 'run' ? (scratch?.run(need.steps) ?? null) : null)
   }

@@ -1,5 +1,6 @@
 // Runs a property over seeds, and keeps the first failure of each kind.
 // EXPORT_SEED is the first seed. With EXPORT_SECONDS, the run lasts that long instead of a fixed number of seeds.
+// Other properties name their own variables.
 import type { Test } from 'tap'
 import type { TestNode } from './test-node.js'
 import { walkedNode } from './walked-node.js'
@@ -8,18 +9,27 @@ import { walkedNode } from './walked-node.js'
 export type Fail = (kind: string, details: string) => void
 type Property = (node: TestNode, seed: number, fail: Fail) => Promise<void>
 
-const firstSeed = Number(process.env.EXPORT_SEED ?? 1)
-const seconds = process.env.EXPORT_SECONDS
 const SPARE_MS = 300_000
 
-export async function runSeeds(t: Test, seedCount: number, property: Property): Promise<void> {
+/** @param defaultSeed the first one, unless the variable names it */
+export async function runSeeds(
+  t: Test,
+  seedCount: number,
+  property: Property,
+  { prefix = 'EXPORT', defaultSeed = 1 } = {},
+): Promise<void> {
+  const firstSeed = Number(process.env[`${prefix}_SEED`] ?? defaultSeed)
+  const seconds = process.env[`${prefix}_SECONDS`]
   const durationMs = Number(seconds ?? 0) * 1000
   const endMs = performance.now() + durationMs
   t.setTimeout(durationMs + SPARE_MS)
   const failures = new Map<string, { first: string; count: number }>()
   let seed = firstSeed
   const fail: Fail = (kind, details) => {
-    const { first = `seed ${seed}: ${details}`, count = 0 } = failures.get(kind) ?? {}
+    const {
+      first = `${prefix}_SEED=${seed} ${prefix}_SECONDS=0 replays it: ${details}`,
+      count = 0,
+    } = failures.get(kind) ?? {}
     failures.set(kind, { first, count: count + 1 })
   }
   do {

@@ -1,0 +1,148 @@
+// Judges a preview by what applying it did: by the import's own rows, and by an admin's exports before and after.
+import { isDeepStrictEqual } from 'node:util'
+import type { EntryKind } from '../../src/export/index.js'
+import { results } from '../../src/import/index.js'
+import { isDerived, keyOf } from '../export/properties/field-rules.js'
+import type { Fail } from '../export/properties/run.js'
+import type { Fields } from '../export/properties/test-node.js'
+import { type Row, rowText, type Shown } from './preview-desk.js'
+import { contains, isAbout, spanOf, spanOfEntry } from './preview-places.js'
+
+export type States = { readonly before: readonly Fields[]; readonly after: readonly Fields[] }
+/** An entry that is new, gone or different. */
+type Effect = { readonly from: Fields | undefined; readonly to: Fields | undefined }
+/** An entry's values by their paths. */
+type Leaves = ReadonlyMap<string, unknown>
+
+export function judgeRows(preview: Shown, applied: Shown, fail: Fail): void {
+  for (const [name, { about, rows }] of Object.entries({ preview, outcome: applied }))
+    for (const result of results) {
+      const count = rows.filter(row => row.result === result).length
+      if (about.summary[result] !== count)
+        fail(
+          `the summary of the ${name} is wrong`,
+          `${about.summary[result]} ${result} for ${count}`,
+        )
+    }
+  if (preview.about.rehearsed === false) fail('it was not rehearsed', preview.about.notes[0])
+  if (applied.about.state !== 'applied') fail(`the import is ${applied.about.state}`, '')
+  if (applied.rows.length !== preview.rows.length) fail('the number of rows changes', '')
+  for (const [at, row] of preview.rows.entries()) {
+    const outcome = applied.rows[at] ?? row
+    const details = `${rowText(row)}, but then ${rowText(outcome)}`
+    if (outcome.result !== row.result)
+      fail(
+        `${row.type}: ${row.result} becomes ${outcome.result} (${outcome.reason_parts[0]?.code})`,
+        details,
+      )
+    else if (outcome.reason !== row.reason) fail(`${row.type}: the reason changes`, details)
+  }
+}
+
+/**
+ * A refused row loses its step, and so stays refused whether the ledger would refuse it or not. Only a plan that was not
+ * rehearsed can tell.
+ */
+export function judgeRefusals(preview: Shown, bare: Shown, applied: Shown, fail: Fail): void {
+  const differs = ({ result }: Row, at: number) => result !== applied.rows[at]?.result
+  // After a refused network the file is planned anew, with other rows.
+  if (bare.rows.some((row, at) => row.type === 'network' && differs(row, at))) return
+  for (const row of preview.rows.filter(differs))
+    fail(`${row.type}: ${row.result}, but not without a rehearsal`, rowText(row))
+}
+
+export function judgeState({ rows }: Shown, states: States, fail: Fail): void {
+  const effects = effectsOf(states)
+  const unclaimed = new Set(effects)
+  for (const row of rows.filter(({ result }) => result === 'add')) {
+    const own = [...unclaimed].filter(({ to }) => to !== undefined && isAbout(row, to))
+    const effect = own.find(({ from }) => from === undefined) ?? own.find(replacesLease)
+    if (effect === undefined) fail(`${row.type}: what is added is not there`, rowText(row))
+    else unclaimed.delete(effect)
+  }
+  for (const row of rows.filter(({ result }) => result === 'change')) {
+    const own = effects.filter(({ from, to }) => from && to && isAbout(row, to))
+    const shown = own.filter(effect => row.changes.every(change => shows(effect, change)))
+    if (shown.length === 0)
+      fail(`${row.type}: what is changed is not so`, `${rowText(row)}: ${JSON.stringify(own)}`)
+    for (const effect of shown) unclaimed.delete(effect)
+  }
+  for (const row of rows.filter(({ result }) => result === 'same'))
+    if (!isThere(row, states, rows) && !repeatsRow(row))
+      fail(`${row.type}: what is the same is not there`, rowText(row))
+  const writing = rows.filter(({ result }) => result === 'add' || result === 'change')
+  for (const effect of unclaimed) {
+    if (writing.some(row => entails(row, effect))) continue
+    const entry = (effect.to ?? effect.from) as Fields
+    const about = rows.filter(row => isAbout(row, entry)).map(rowText)
+    const what = effect.from ? (effect.to ? 'changes' : 'goes') : 'appears'
+    fail(
+      `${entry.entry}: it ${what}, and no row says so`,
+      `${JSON.stringify(effect)} ${about.join('; ')}`,
+    )
+  }
+}
+
+function effectsOf({ before, after }: States): Effect[] {
+  const [old, now] = [before, after].map(
+    entries => new Map(entries.map(entry => [keyOf(entry), withoutDerived(entry)])),
+  ) as [Map<string, Fields>, Map<string, Fields>]
+  return [...new Set([...old.keys(), ...now.keys()])]
+    .map(key => ({ from: old.get(key), to: now.get(key) }))
+    .filter(({ from, to }) => !isDeepStrictEqual(from, to))
+}
+
+/** A new network takes in what lies there, which is no change of those things. */
+function withoutDerived(entry: Fields): Fields {
+  const isKept = (field: string) => !isDerived(entry.entry as EntryKind, field)
+  return Object.fromEntries(Object.entries(entry).filter(([field]) => isKept(field)))
+}
+
+function replacesLease({ from }: Effect): boolean {
+  return from?.tags?.includes('status=dhcp') ?? false
+}
+
+/** A row names fields in words of its own and shortens values, so the value is looked for in all that changed. */
+function shows({ from = {}, to = {} }: Effect, change: Row['changes'][number]): boolean {
+  const [old, now] = [leavesOf(from), leavesOf(to)]
+  const differing = (one: Leaves, other: Leaves) =>
+    [...one].filter(([path, value]) => !isDeepStrictEqual(other.get(path), value))
+  if (change.to === '') return differing(old, now).length > 0
+  const texts = differing(now, old).map(([, value]) =>
+    [value].flat().join(', ').replace(/\s+/g, ' '),
+  )
+  const wanted = change.to.replace(/…$/, '').split(', ')
+  return wanted.every(part => texts.some(text => text.includes(part.trim())))
+}
+
+function leavesOf(entry: Fields, prefix = ''): Leaves {
+  return new Map(
+    Object.entries(entry).flatMap(([name, value]): [string, unknown][] =>
+      typeof value === 'object' && !Array.isArray(value)
+        ? [...leavesOf(value, `${name}.`)]
+        : [[prefix + name, value]],
+    ),
+  )
+}
+
+function isThere(row: Row, { after }: States, rows: readonly Row[]): boolean {
+  if (after.some(entry => isAbout(row, entry) || entry.gateway === row.value)) return true
+  // A range may have nothing left but addresses with rows of their own.
+  return (
+    row.type === 'range' &&
+    rows.some(other => other !== row && contains(spanOf(row.value), spanOf(other.value)))
+  )
+}
+
+/** Such a row is `same` even if the first one is refused. It promises nothing of its own. */
+function repeatsRow({ reason }: Row): boolean {
+  return /^row \d+ (?:has it already|says the same)/.test(reason ?? '')
+}
+
+/** What the manual says that a row does beside its own entry. */
+function entails(row: Row, { from, to }: Effect): boolean {
+  const entry = (to ?? from) as Fields
+  // The first lease opens the run of its scope as a range.
+  const isScope = entry.tags?.includes('status=dhcp') && /range$/.test(entry.entry)
+  return isScope && row.type === 'address' && contains(spanOfEntry(entry), spanOf(row.value))
+}
