@@ -102,15 +102,24 @@ export class IdentityJob {
     this.#needsRecheck = false
     this.#cancelTimer()
     const warning = 'a sign-in maintenance job failed; will retry'
-    await runLoggingErrors(() => this.#runDueTasks(), this.#dependencies.log, warning)
+    const { raft, state, log } = this.#dependencies
+    let isBootstrapping = false
+    // Both may read the state, which throws once the disk has failed.
+    await runLoggingErrors(() => this.#runDueTasks(), log, warning)
+    await runLoggingErrors(
+      async () => {
+        isBootstrapping = !this.#closed && raft.isLeader() && state() === null
+      },
+      log,
+      warning,
+    )
     this.#busy = false
-    if (!this.#closed) this.#cancelTimer = this.#schedule()
+    if (!this.#closed) this.#cancelTimer = this.#schedule(isBootstrapping)
   }
 
-  #schedule(): () => void {
-    const { raft, state, clock } = this.#dependencies
+  #schedule(isBootstrapping: boolean): () => void {
+    const { clock } = this.#dependencies
     const { everyMs, bootstrapPollMs } = this.#options
-    const isBootstrapping = raft.isLeader() && state() === null
     const delayMs = this.#needsRecheck ? 0 : isBootstrapping ? bootstrapPollMs : everyMs
     return clock.after(delayMs, () => void this.#poll())
   }
