@@ -22,6 +22,7 @@ const benchmarks = new Map<string, () => Promise<unknown>>([
   ['membership', () => import('./membership.js')],
   ['office', () => import('./office.js')],
   ['postgres', () => import('./postgres.js')],
+  ['preview', () => import('./preview.js')],
   ['profile', () => import('./profile.js')],
   ['restart', () => import('./restart.js')],
   ['start', () => import('./start.js')],

@@ -85,23 +85,24 @@ t.test('holders come back from every format, once, and an undo removes them', as
 t.test('a clash is a refused row with its reason, and changes nothing', async t => {
   const server = await startImportServer(t)
   await imported(t, server, fileOf(plan))
-  const taken = 'holds something else in'
+  const clash = (name: string, value: string) =>
+    `The holder ${name} clashes with ${value}, which has the same holder or belongs to another user`
   const cases: [Entry, string, string][] = [
-    [host(50, ['fw-2']), 'refused', `its holder fw-2 ${taken} 10.0.1.0/24`],
+    [host(50, ['fw-2']), 'refused', clash('fw-2', '10.0.1.1')],
     [
       { entry: 'block', ...site, block: '10.0.9.0/28', holders: ['link'] },
       'refused',
-      `its holder link ${taken} 10.0.0.0/16`,
+      clash('link', '10.0.8.0/28'),
     ],
     [
       { entry: 'network', vrf, network: '10.0.2.0/24', holders: ['prod/lan'] },
       'refused',
-      `its holder prod/lan ${taken} 10.0.0.0/16`,
+      clash('prod/lan', '10.0.1.0/24'),
     ],
     [
       { entry: 'number', ...vlans, number: '31', holders: ['prod/lan'] },
       'refused',
-      `its holder prod/lan ${taken} west`,
+      'The holder prod/lan has 30 already; release that before asking for another',
     ],
     [host(10, ['other']), 'refused', 'it is held by =1+1 here'],
     [{ entry: 'network', ...lan, holders: ['other'] }, 'refused', 'it is held by prod/lan here'],

@@ -54,7 +54,7 @@ t.test('a preview writes nothing, and an import is applied only once', async t =
   ])
   const refused = (await ask('GET', `/${json.id}/rows?result=refused`)).json
   t.match(refused, [
-    { reason: /broadcast address of 10.0.0.0\/24/ },
+    { reason: /10.0.0.0\/24\): it is the broadcast address/ },
     { reason: /rows 3 and 9 both have it, as gw and as other/ },
   ])
   t.equal(changeCount(gateway), before, 'the preview changed nothing')
@@ -213,7 +213,7 @@ t.test('a network that would cut through an allocated range is refused in the pr
   const block = taken.find((one: { allocated_cidr: string | null }) => one.allocated_cidr !== null)
   const { json } = await ask('POST', '', `Netz\n10.3.0.0/24\n${block.allocated_cidr}\n10.3.9.0/24`)
   t.match((await ask('GET', `/${json.id}/rows`)).json, [
-    { result: 'refused', reason: /cut through 10\.3\.0\.1-10\.3\.1\.44 as rack/ },
+    { result: 'refused', reason: /10\.3\.0\.1-10\.3\.1\.44\) would lie partly inside/ },
     { result: 'same', reason: /as a block/ },
     { result: 'add' },
   ])

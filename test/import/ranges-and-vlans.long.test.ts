@@ -162,14 +162,14 @@ t.test('the preview refuses what the ledger would', async t => {
     outside: true,
   })
   const cases: readonly (readonly [Entry, RegExp])[] = [
-    [{ entry: 'network', network: '10.0.0.32/27' }, /cut through the range 10.0.0.20-10.0.0.49/],
-    [{ entry: 'network', network: '198.51.100.0/24' }, /cut through the range 198.51.100.200-/],
+    [{ entry: 'network', network: '10.0.0.32/27' }, /range 10.0.0.20-10.0.0.49 .* in the way/],
+    [{ entry: 'network', network: '198.51.100.0/24' }, /range 198.51.100.200-.* in the way/],
     [{ entry: 'address', address: '198.51.100.7' }, /198.51.100.0\/24 cannot be made/],
-    [{ entry: 'network', network: '192.0.2.0/24' }, /first or last address is in use: 192.0.2.0/],
+    [{ entry: 'network', network: '192.0.2.0/24' }, /192.0.2.0 would be its network address/],
     [{ entry: 'address', address: '10.0.1.255' }, /broadcast/],
-    [range('10.0.0.40', '10.0.0.60'), /in the range 10.0.0.20-10.0.0.49/],
-    [range('10.0.1.200', '10.0.2.9'), /leaves 10.0.1.0\/24/],
-    [range('9.255.255.0', '10.0.0.5'), /reaches into the network 10.0.0.0\/24/],
+    [range('10.0.0.40', '10.0.0.60'), /range 10.0.0.20-10.0.0.49 .* in the way/],
+    [range('10.0.1.200', '10.0.2.9'), /is not in 10.0.1.0\/24/],
+    [range('9.255.255.0', '10.0.0.5'), /10.0.0.0\/24\) is in the way/],
     [range('10.0.1.9', '10.0.1.2'), /does not come after/],
     [{ entry: 'network', network: '10.7.0.0/24', all_usable: 'maybe' }, /true or false/],
   ]
@@ -297,7 +297,7 @@ t.test('the preview applies required custom fields as the import does', async t 
   ])
   const results = [
     { result: 'add', reason: 'it is imported without the required field rack' },
-    { result: 'refused', reason: 'it lacks the required field rack' },
+    { result: 'refused', reason: /custom_fields.rack: is required/ },
     { result: 'add', reason: null },
   ]
   t.match(

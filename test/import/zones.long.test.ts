@@ -150,7 +150,7 @@ t.test('the preview refuses what the ledger would', async t => {
     [record('a.', 'A', '::1'), /must be an IPv4 address/],
     [record('a.', 'NS', 'b'), /not kept here/],
     [record('', 'CNAME', 'b'), /must not be the zone itself/],
-    [record('www.', 'TXT', 'b'), /a name with a CNAME/],
+    [record('www.', 'TXT', 'b'), /a CNAME must be its only one/],
   ]
   const { rows } = await imported(t, server, fileOf(cases.map(([entry]) => entry)))
   t.match(
@@ -255,7 +255,10 @@ t.test('a confined caller exports and imports only the zones of their grants', a
   const rows = await run(token, fileOf([record('new.', 'TXT', 'x'), hidden]))
   t.match(rows, [{ result: 'add' }, { result: 'refused', reason: 'there is no zone red.example' }])
   const refusals = (await run(token, fileOf([red, hidden]))).filter(({ type }) => type !== 'vrf')
-  t.match(refusals, Array(2).fill({ result: 'refused', reason: 'no grant of yours allows it' }))
+  t.match(refusals, [
+    { result: 'refused', reason: /needs the permission ipam:update/ },
+    { result: 'refused', reason: 'Zone red.example not found' },
+  ])
   const fromFile = await run(token, '$ORIGIN lab.example.\nb CNAME web\nb2 A 192.0.2.1\n')
   t.strictSame(
     fromFile.map(({ result }) => result),
