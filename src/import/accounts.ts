@@ -94,7 +94,7 @@ export class Accounts {
     if (item.type !== 'block' && 'prefixLength' in item && item.prefixLength !== null)
       this.#knowNetworkOf('ip' in item ? item.ip : item.first, item.prefixLength)
     for (const value of Object.values(item)) if (value && value !== ip) this.know(value)
-    this.know(notes)
+    for (const { fields } of notes) this.know(fields)
     for (const [at, cell] of cells?.entries() ?? []) {
       const { use, title } = columns[at] as FileColumn
       if (use === 'none' || (use === null && NOT_MISSED.test(title))) this.know(cell)

@@ -2,13 +2,15 @@
 
 import {
   addressBits,
-  explainInvalidAddress,
+  addressFaultOf,
+  addressFaults,
   formatAddress,
   formatCidr,
   parseAddress,
   parseCidr,
 } from '../ledger/index.js'
-import { isFailure } from '../lib/index.js'
+import { fillTemplate, isFailure } from '../lib/index.js'
+import { type Clause, clause, type Sentence, uncoded } from './clauses/clause.js'
 import { excerptOf } from './fitting.js'
 import { type Cell, textOf } from './sheet.js'
 import { statusOf } from './status-words.js'
@@ -19,9 +21,9 @@ export type ParsedAddressCell =
       readonly kind: 'address'
       readonly ip: string
       readonly prefixLength: number | null
-      readonly note?: string
+      readonly note?: Sentence
     }
-  | { readonly kind: 'network'; readonly cidr: string; readonly note?: string }
+  | { readonly kind: 'network'; readonly cidr: string; readonly note?: Sentence }
   | {
       readonly kind: 'range'
       readonly first: string
@@ -33,13 +35,15 @@ export type ParsedAddressCell =
 export type UnusableCell = {
   readonly kind: 'unclear'
   readonly result: 'left-out' | 'refused'
-  readonly reason: string
+  readonly reason: Sentence
 }
 
 const ADDRESSES_PER_CELL_MAX = 256
-const MANGLED_REASON =
-  'the spreadsheet program changed this cell; format the column as text and type the address again'
-const FORMULA_REASON = 'the cell has a formula without a result; put the address itself there'
+const MANGLED_REASON = [clause('row-cell-changed'), clause('row-format-as-text')]
+const FORMULA_REASON = [
+  uncoded('the cell has a formula without a result'),
+  uncoded('put the address itself there'),
+]
 /** `10.0.0.10-20`, `10.0.0.10 – 10.0.0.20`, `10.0.0.10 bis .20` */
 const RANGE =
   /^([0-9a-f.:]+)(\/\d{1,3})?\s*(?:-|–|—|\.\.\.?|…|\s(?:bis|to|até|à|a)\s)\s*([0-9a-f.:]+)(\/\d{1,3})?$/i
@@ -66,11 +70,12 @@ export function readAddresses(cell: Cell | undefined): ParsedAddressCell[] {
     return [{ kind: 'address', ip: cell, prefixLength: null }]
   const text = tidy(textOf(cell))
   if (text === '') return []
-  if (isTotal(text)) return [{ kind: 'unclear', result: 'left-out', reason: 'a row of totals' }]
-  if (text.startsWith('=')) return [refusedCell(FORMULA_REASON)]
+  if (isTotal(text))
+    return [{ kind: 'unclear', result: 'left-out', reason: [clause('row-totals')] }]
+  if (text.startsWith('=')) return [refusedCell(...FORMULA_REASON)]
   if (typeof cell === 'number' || /^\d{4,12}$/.test(text))
-    return [refusedCell(numericCellReason(Number(text)))]
-  if (cell instanceof Date || MANGLED.test(text)) return [refusedCell(MANGLED_REASON)]
+    return [refusedCell(...numericCellReason(Number(text)))]
+  if (cell instanceof Date || MANGLED.test(text)) return [refusedCell(...MANGLED_REASON)]
   if (text.includes(',') && WITH_COMMAS.test(text)) return [readWithCommas(text)]
   const whole = readOne(text)
   if (whole.kind !== 'unclear') return [whole]
@@ -89,7 +94,7 @@ function readWithCommas(text: string): ParsedAddressCell {
   const dotted = text.replaceAll(',', '.')
   const parsed = readOne(dotted)
   if (parsed.kind !== 'address' && parsed.kind !== 'network') return parsed
-  return { ...parsed, note: `${text} is read as ${dotted}` }
+  return { ...parsed, note: [clause('row-read-as', { text, value: dotted })] }
 }
 
 function readOne(text: string): ParsedAddressCell {
@@ -103,7 +108,8 @@ function readOne(text: string): ParsedAddressCell {
   if (ip === null || more.length > 0) return notAnAddress(text)
   if (mask === undefined) return { kind: 'address', ip, prefixLength: null }
   const prefixLength = readMask(mask, ip)
-  if (prefixLength === null) return refusedCell(`'/${excerptOf(mask)}' is not a prefix length`)
+  if (prefixLength === null)
+    return refusedCell(uncoded(`'/${excerptOf(mask)}' is not a prefix length`))
   return asNetwork(ip, prefixLength) ?? { kind: 'address', ip, prefixLength }
 }
 
@@ -167,10 +173,9 @@ export function rangeOf(
   const to = parseAddress(last)
   if (from === null || to === null || from.family !== to.family)
     return refusedCell(
-      `${excerptOf(first)} and ${excerptOf(last)} are not in the same address family`,
+      uncoded(`${excerptOf(first)} and ${excerptOf(last)} are not in the same address family`),
     )
-  if (to.value < from.value)
-    return refusedCell(`the range ends (${last}) before it starts (${first})`)
+  if (to.value < from.value) return refusedCell(clause('row-backwards', { last, first }))
   if (to.value === from.value) return { kind: 'address', ip: first, prefixLength }
   return { kind: 'range', first, last, prefixLength }
 }
@@ -188,32 +193,47 @@ function rangeEndOf(first: string, text: string): string | null {
 function readWildcard(octets: string, text: string): ParsedAddressCell {
   const ip = readAddress(`${octets}.0`)
   if (ip === null) return notAnAddress(text)
-  return { kind: 'network', cidr: `${ip}/24`, note: `${text} is read as the network ${ip}/24` }
+  return {
+    kind: 'network',
+    cidr: `${ip}/24`,
+    note: [clause('row-read-as-network', { text, cidr: `${ip}/24` })],
+  }
 }
 
 /** Refuses what was probably meant as an address; other text, such as a heading, is left out. */
 function notAnAddress(text: string): ParsedAddressCell {
   const bare = text.split('/')[0] ?? ''
-  if (/^\d+(\.\d+){3}$/.test(bare) || /^[0-9a-f]*:[0-9a-f:]*$/i.test(bare)) {
-    const why = explainInvalidAddress(bare) ?? `'${excerptOf(text)}' is not an address`
-    return refusedCell(/leading zero/.test(why) ? `${why}, which some programs read as octal` : why)
-  }
+  if (/^\d+(\.\d+){3}$/.test(bare) || /^[0-9a-f]*:[0-9a-f:]*$/i.test(bare))
+    return refusedCell(faultOf(bare) ?? clause('row-not-address', { text: excerptOf(text) }))
   const hasAddress = HAS_ADDRESS.test(text)
-  const reason = `'${excerptOf(text)}' is not an address${hasAddress ? ', although it contains one' : ''}`
+  const reason = [
+    clause(hasAddress ? 'row-contains-address' : 'row-not-address', { text: excerptOf(text) }),
+  ]
   // "DHCP (10.0.0.100+)" says that the host has no fixed address.
   const isRemark = text.startsWith('#') || statusOf(text.split(/[ (:]/, 1)[0] ?? '') === 'dhcp'
   const isMistyped = !isRemark && (hasAddress || NEARLY_ADDRESS.test(text))
   return { kind: 'unclear', result: isMistyped ? 'refused' : 'left-out', reason }
 }
 
-/** A number from 2^24 (1.0.0.0) up to 2^32 may be an IPv4 address written as an integer. */
-function numericCellReason(value: number): string {
-  if (!Number.isInteger(value) || value < 2 ** 24 || value >= 2 ** 32) return MANGLED_REASON
-  const dotted = formatAddress(4, BigInt(value))
-  return `${value} may stand for ${dotted}; write it with dots if that is meant`
+function faultOf(address: string): Clause | null {
+  const fault = addressFaultOf(address)
+  if (fault === null) return null
+  if (fault.code === 'octet-above') return clause('row-octet-above', fault.fields)
+  const why = fillTemplate(addressFaults[fault.code], fault.fields)
+  return uncoded(fault.code === 'leading-zero' ? `${why}, which some programs read as octal` : why)
 }
 
-export function refusedCell(reason: string): UnusableCell {
+/** A number from 2^24 (1.0.0.0) up to 2^32 may be an IPv4 address written as an integer. */
+function numericCellReason(value: number): Sentence {
+  if (!Number.isInteger(value) || value < 2 ** 24 || value >= 2 ** 32) return MANGLED_REASON
+  const dotted = formatAddress(4, BigInt(value))
+  return [
+    uncoded(`${value} may stand for ${dotted}`),
+    uncoded('write it with dots if that is meant'),
+  ]
+}
+
+export function refusedCell(...reason: Sentence): UnusableCell {
   return { kind: 'unclear', result: 'refused', reason }
 }
 

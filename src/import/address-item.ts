@@ -1,6 +1,7 @@
 // Makes an address or a reservation with everything that its row says about it.
 import type { ParsedAddressCell } from './address-cell.js'
 import { contains } from './cidr-cell.js'
+import { type Clause, clause } from './clauses/clause.js'
 import { excerptOf, joinTexts } from './fitting.js'
 import type { ColumnMeaning } from './header-words.js'
 import { activeMark, descriptionOf, tagsOf } from './line-details.js'
@@ -18,7 +19,7 @@ export function addressItemOf(
   line: TableRow,
   { ip, prefixLength, note: addressNote, remark }: AddressCell,
   label: string | null,
-): { readonly item: AddressItem; readonly notes: string[] } {
+): { readonly item: AddressItem; readonly notes: Clause[] } {
   const { mac, note } = readMac(line.text('mac') || line.text('clientId'))
   const { vlan } = line
   const device = line.textOrNull('device')
@@ -63,15 +64,15 @@ export function addressItemOf(
   const maskNote =
     mask === '' || prefixLength !== null
       ? undefined
-      : `'${excerptOf(mask)}' is not a mask or prefix length`
+      : clause('row-not-mask', { text: excerptOf(mask) })
   const notes = [
     addressNote,
     note,
     maskNote,
     vlan.note,
-    isOutside ? `it is not in its subnet ${subnet}` : undefined,
+    isOutside ? clause('row-not-in-subnet', { cidr: subnet }) : undefined,
   ]
-  return { item, notes: notes.filter(text => text !== undefined) }
+  return { item, notes: notes.flatMap(one => one ?? []) }
 }
 
 export const lengthOf = (cidr: string | null): number => Number(cidr?.split('/')[1])

@@ -14,6 +14,7 @@ import { type AddressColumn, addressColumnsOf } from './address-columns.js'
 import { type AddressCell, addressItemOf, asReservation, isWire, lengthOf } from './address-item.js'
 import type { CellAccounts } from './cell-accounts.js'
 import { contains } from './cidr-cell.js'
+import { type Clause, clause, uncoded } from './clauses/clause.js'
 import type { Column } from './column-uses.js'
 import { type DayOrder, readDateCell } from './date-cell.js'
 import { DhcpRuns } from './dhcp-runs.js'
@@ -49,8 +50,7 @@ const hostDetails: readonly ColumnMeaning[] = [
   'clientId',
 ]
 
-const IN_USE_NOTE =
-  'Rows that have only an address count as in use, because the list does not go through their whole network.'
+const IN_USE_NOTE = clause('row-bare-in-use')
 
 /** Table-wide context. */
 type TableContext = {
@@ -192,7 +192,7 @@ class AddressLines {
           })
         : null
     if (statusIn(line) === 'free')
-      this.rows.leaveOut(row, 'range', `${first}-${last}`, 'the file marks it as free')
+      this.rows.leaveOut(row, 'range', `${first}-${last}`, clause('row-free'))
     else if (network !== null) this.#addParsed(line, { ...parsed, ...network })
     else {
       const { item, notes } = addressItemOf(
@@ -248,8 +248,9 @@ class AddressLines {
     const { ip } = address
     const { row } = line
     if (line.status === 'declined') {
-      const reason =
-        'the DHCP server does not hand it out: another machine answered at that address'
+      const reason = uncoded(
+        'the DHCP server does not hand it out: another machine answered at that address',
+      )
       this.rows.leaveOut(row, 'address', ip, reason)
       return
     }
@@ -268,34 +269,31 @@ class AddressLines {
   #addWithExpiry(
     line: TableRow,
     item: AddressItem | RangeItem | ReservationItem,
-    notes: readonly string[],
+    notes: readonly Clause[],
   ): void {
     // With an expiry, a DHCP range would count as a lease.
     const cell =
       item.type === 'range' && item.tags.includes(IMPORTED_TAG) ? null : line.cell('expires')
     const expiry = textOf(cell) === '' ? { ms: null } : readDateCell(cell, this.context.dayOrder)
     if ('fault' in expiry)
-      this.rows.add(line.row, item, [
-        ...notes,
-        `${expiry.fault}; it is imported without an expiry date`,
-      ])
+      this.rows.add(line.row, item, [...notes, expiry.fault, clause('row-no-expiry')])
     else if (expiry.ms !== null && expiry.ms <= this.rows.choices.nowMs)
-      this.rows.leaveOut(line.row, item.type, textOfItem(item), 'it has already expired')
+      this.rows.leaveOut(line.row, item.type, textOfItem(item), clause('row-expired'))
     else
       this.rows.add(line.row, expiry.ms === null ? item : { ...item, expiresMs: expiry.ms }, notes)
   }
 
   /** @returns why the row counts as a free address, or null if it does not */
-  #whyFree(line: TableRow, status: Status | null, prefixLength: number | null): string | null {
-    if (status === 'free') return 'the file marks it as free'
+  #whyFree(line: TableRow, status: Status | null, prefixLength: number | null): Clause | null {
+    if (status === 'free') return clause('row-free')
     if (status !== null || !this.#hasHostDetails || line.text('status') !== '') return null
     if (this.columns.isPhpipam) return null
     const isUsed = line.saysYes('gateway') || hostDetails.some(meaning => line.text(meaning) !== '')
     if (isUsed) return null
     this.#enumeration ??= new Enumeration(this.lines, this.columns.at('address'))
     if (this.#enumeration.covers(line.text('address'), prefixLength))
-      return 'the row has only an address, so it counts as free'
-    if (!this.rows.notes.includes(IN_USE_NOTE)) this.rows.note(IN_USE_NOTE)
+      return clause('row-only-address')
+    this.rows.noteOnce(IN_USE_NOTE)
     return null
   }
 

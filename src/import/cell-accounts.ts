@@ -2,6 +2,7 @@
 // need do nothing for that, as their result is compared with the cells afterwards.
 import { readMask } from './address-cell.js'
 import { hasArrived, prefixLengthOf } from './cell-arrival.js'
+import { type Clause, clause } from './clauses/clause.js'
 import type { Column } from './column-uses.js'
 import { excerptOf } from './fitting.js'
 import type { RowEmitter } from './row-emitter.js'
@@ -9,8 +10,12 @@ import type { ItemRow, ParsedRow, RowType } from './rows.js'
 import { type SheetRow, textOf } from './sheet.js'
 import { Columns, TableRow, unescaped } from './table-row.js'
 
-/** What a row must have for each type of table. */
-const subjects: { readonly [Type in RowType]?: string } = { vrf: 'name', range: 'address' }
+/** What a row must have for each type of table; otherwise an address. */
+const lacks: { readonly [Type in RowType]?: Clause } = {
+  vrf: clause('row-no-name'),
+  network: clause('row-no-network'),
+  number: clause('row-no-number'),
+}
 
 export class CellAccounts {
   readonly #columns: Columns
@@ -31,7 +36,7 @@ export class CellAccounts {
     // A row that is skipped as a whole is shown with its cells and the reason.
     if (first === undefined && given.length > 0) return given
     const line = new TableRow(this.#columns, source)
-    const notes: string[] = []
+    const notes: Clause[] = []
     for (const [at, { use, title }] of this.#columns.all.entries()) {
       const written = use === null || use === 'none' ? '' : textOf(source.cells[at])
       if (use === null || written === '') continue
@@ -40,7 +45,7 @@ export class CellAccounts {
       if (given.some(row => hasArrived(use, text, row, line))) continue
       notes.push(
         (use === 'mask' && contradiction(text, first)) ||
-          `its ${excerptOf(title)} '${excerptOf(text)}' is left out`,
+          clause('row-cell-left-out', { column: excerptOf(title), text: excerptOf(text) }),
       )
       this.rows.columns.partlyLeftOut.add(title)
     }
@@ -57,14 +62,14 @@ export class CellAccounts {
   }
 
   #withoutSubject({ row }: SheetRow): ParsedRow[] {
-    const reason = `the row has no ${subjects[this.type] ?? this.type}`
+    const reason = lacks[this.type] ?? clause('row-no-address')
     return this.rows.collect(() => this.rows.leaveOut(row, this.type, '', reason))
   }
 }
 
-function contradiction(mask: string, { item }: ItemRow): string | null {
+function contradiction(mask: string, { item }: ItemRow): Clause | null {
   const length = prefixLengthOf(item)
   return length === null || (readMask(mask, '') ?? readMask(mask, ':')) === null
     ? null
-    : `the mask ${mask} contradicts /${length} and is left out`
+    : clause('row-two-masks', { mask, length })
 }

@@ -91,7 +91,7 @@ export function hasArrived(use: ColumnUse, text: string, row: ParsedRow, line: T
   const values = item.type === 'reservation' ? { ...item.details, ...item } : item
   return (
     (tests[use] ?? hasText)(text, values as Values, line) ||
-    notes.some(note => note.includes(`'${excerptOf(text)}'`))
+    notes.some(({ fields }) => fields.text === excerptOf(text))
   )
 }
 

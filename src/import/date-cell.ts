@@ -1,4 +1,6 @@
 // Parses dates and times as written by people, spreadsheets and DHCP servers.
+
+import { type Clause, clause } from './clauses/clause.js'
 import { type Cell, textOf } from './sheet.js'
 import { normalizeWord } from './words.js'
 
@@ -10,7 +12,7 @@ export type DayOrder = (typeof dayOrders)[number]
  * A parsed time, or the reason (`fault`) why the cell is not one. `ms` is null for "never".
  * A date without a time means the end of that day; a time without a zone is UTC.
  */
-export type ParsedDate = { readonly ms: number | null } | { readonly fault: string }
+export type ParsedDate = { readonly ms: number | null } | { readonly fault: Clause }
 
 const DAY_MS = 86_400_000
 const NEVER =
@@ -32,7 +34,7 @@ export function readDateCell(cell: Cell | undefined, order: DayOrder | null): Pa
   // Chinese and Japanese dates, such as 2026年4月5日.
   const text = textOf(cell).replace(/年|月/g, '-').replace(/日/g, '')
   if (NEVER.test(normalizeWord(text))) return { ms: null }
-  const fault = { fault: `'${text.slice(0, 60)}' is not a date` }
+  const fault = { fault: clause('row-not-date', { text: text.slice(0, 60) }) }
   const withMonthName = DATE_WITH_MONTH_NAME.exec(text)
   if (withMonthName !== null) {
     const month = monthOf(withMonthName[2] ?? withMonthName[3] ?? '')
@@ -45,11 +47,11 @@ export function readDateCell(cell: Cell | undefined, order: DayOrder | null): Pa
   }
   const match = NUMERIC_DATE.exec(text)
   if (match === null) return fault
-  if (!hasValidTime(match)) return { fault: `'${text.slice(0, 60)}' has an invalid time of day` }
+  if (!hasValidTime(match)) return { fault: clause('row-bad-time', { text: text.slice(0, 60) }) }
   const day = dayOf(match, order)
   if (day === null)
     return {
-      fault: `'${text}' is ambiguous: say whether the day or the month comes first`,
+      fault: clause('row-ambiguous-date', { text }),
     }
   return momentOf(day, timeOf(match)) ?? fault
 }

@@ -16,7 +16,7 @@ type Unused = { readonly title: string; readonly place: string; readonly hasCell
 
 export class FileColumns {
   readonly all: FileColumn[] = []
-  readonly partlyLeftOut = new NameList('Columns with cells that are left out, as their rows say')
+  readonly partlyLeftOut = new NameList('row-cells-left-out')
   readonly #unused: Unused[] = []
   readonly #indexByTitle = new Map<string, number>()
 

@@ -1,7 +1,7 @@
 // Cleans and truncates imported text to fit the stored fields, noting what was changed.
-import type { Fields, Item, Labelled } from './rows.js'
 
-export const NAME_MOVED = 'so it goes into the description'
+import { type Clause, clause, uncoded } from './clauses/clause.js'
+import type { Fields, Item, Labelled } from './rows.js'
 
 const HOSTNAME_MAX = 255
 const DESCRIPTION_MAX = 4096
@@ -45,8 +45,8 @@ type Cleaner = (text: string | null) => string | null
  */
 export function fitToStoredFields<
   ItemType extends Pick<Item, 'type'> & { readonly details?: TextFields },
->(item: ItemType, isExact = false): { readonly item: ItemType; readonly notes: string[] } {
-  const notes: string[] = []
+>(item: ItemType, isExact = false): { readonly item: ItemType; readonly notes: Clause[] } {
+  const notes: Clause[] = []
   const input = item as TextFields
   const [line, lines] = isExact ? [storableLine, storableLines] : [cleanLine, cleanMultiline]
   const fitted: { -readonly [Name in keyof TextFields]: TextFields[Name] } = {}
@@ -58,7 +58,7 @@ export function fitToStoredFields<
       fitted.hostname = null
       if (hostname !== '') {
         description = joinTexts(hostname, description)
-        notes.push(`'${excerptOf(hostname)}' is not a valid host name, ${NAME_MOVED}`)
+        notes.push(clause('row-not-hostname', { text: excerptOf(hostname) }))
       }
     }
   }
@@ -94,12 +94,12 @@ export function isHostname(text: string): boolean {
   return text.length <= HOSTNAME_MAX && HOSTNAME.test(text)
 }
 
-function fitTags(tags: readonly string[], clean: Cleaner, notes: string[]): string[] {
+function fitTags(tags: readonly string[], clean: Cleaner, notes: Clause[]): string[] {
   if (tags.length === 0) return []
   const cleaned = tags.flatMap(tag => truncate('tag', clean(tag), TAG_MAX, notes) || [])
   const kept = storableTags(cleaned)
   const lost = cleaned.filter(tag => !kept.includes(tag))
-  if (lost.length > 0) notes.push(`it does not get the tags ${excerptOf(lost.join(', '))}`)
+  if (lost.length > 0) notes.push(clause('row-tags-left-out', { tags: excerptOf(lost.join(', ')) }))
   return kept
 }
 
@@ -115,7 +115,7 @@ export function storableTags(tags: readonly string[]): string[] {
   return [...byKey.values()].slice(0, TAGS_MAX)
 }
 
-function fitLabels(labels: object, notes: string[]): { [key: string]: string } {
+function fitLabels(labels: object, notes: Clause[]): { [key: string]: string } {
   const entries = Object.entries(labels).map(([key, name]) => [
     key,
     truncate(key, cleanLine(name), TAG_MAX - `${key}=`.length, notes),
@@ -123,10 +123,11 @@ function fitLabels(labels: object, notes: string[]): { [key: string]: string } {
   return Object.fromEntries(entries.filter(([, name]) => name !== null))
 }
 
-function fitFields(fields: Fields, isExact: boolean, notes: string[]): Fields {
+function fitFields(fields: Fields, isExact: boolean, notes: Clause[]): Fields {
   const entries = Object.entries(fields)
   if (entries.length === 0) return fields
-  if (entries.length > FIELDS_MAX) notes.push(`custom fields beyond ${FIELDS_MAX} are left out`)
+  if (entries.length > FIELDS_MAX)
+    notes.push(uncoded(`custom fields beyond ${FIELDS_MAX} are left out`))
   const fitted = entries.slice(0, FIELDS_MAX).map(([name, value]) => {
     const shortName = cutAt((isExact ? storableLine : cleanLine)(name) || 'field', FIELD_NAME_MAX)
     if (typeof value !== 'string') return [shortName, value] as const
@@ -151,10 +152,10 @@ export function excerptOf(text: string): string {
   return plain.length > 60 ? `${plain.slice(0, 60)}…` : plain
 }
 
-function truncate(what: string, text: string | null, max: number, notes: string[]): string | null {
+function truncate(what: string, text: string | null, max: number, notes: Clause[]): string | null {
   if (text === null) return null
   const cut = cutAt(text, max)
-  if (cut !== text) notes.push(`the ${what} is cut at ${max} characters`)
+  if (cut !== text) notes.push(uncoded(`the ${what} is cut at ${max} characters`))
   return cut
 }
 

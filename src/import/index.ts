@@ -1,6 +1,8 @@
 // Reads files of other programs, and plans what an import would change.
 export type { Unread } from './accounts.js'
 export { type CellCorrection, type Choices, type ColumnUse, noChoices } from './choices.js'
+export { type Clause, clause, english, type Sentence, uncoded } from './clauses/clause.js'
+export { type Spans, sentenceFrom, spansOf } from './clauses/spans.js'
 export { type DayOrder, dayOrders } from './date-cell.js'
 export type { FileColumn } from './file-columns.js'
 export { meaningNames } from './header-words.js'
@@ -10,9 +12,8 @@ export {
   type PlanNeed,
   type RehearsedPlan,
   rehearsedPlan,
-  type WordedRefusal,
 } from './plan/rehearsed-plan.js'
-export { type ShownRow, unpackRows } from './plan/shown-rows.js'
+export { type Reason, reasonOf, type ShownRow, unpackRows } from './plan/shown-rows.js'
 export {
   type FieldChange,
   type Holder,

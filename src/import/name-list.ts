@@ -1,4 +1,6 @@
 // Names that one note lists, each once. A file may have any number of them, so only the first are kept.
+
+import { type CodeWith, clause, type Sentence } from './clauses/clause.js'
 import { excerptOf } from './fitting.js'
 
 const NAMES_MAX = 100
@@ -7,7 +9,7 @@ export class NameList {
   readonly #names = new Set<string>()
   #hasMore = false
 
-  constructor(readonly heading: string) {}
+  constructor(readonly code: CodeWith<'names'>) {}
 
   add(name: string): void {
     if (this.#names.size < NAMES_MAX) this.#names.add(name)
@@ -15,8 +17,10 @@ export class NameList {
   }
 
   /** One note, or none. */
-  get notes(): string[] {
+  get notes(): Sentence[] {
     const names = [...this.#names].map(excerptOf).join(', ')
-    return names === '' ? [] : [`${this.heading}: ${names}${this.#hasMore ? ' …' : ''}.`]
+    return names === ''
+      ? []
+      : [[clause(this.code, { names: this.#hasMore ? `${names} …` : names })]]
   }
 }

@@ -10,6 +10,7 @@ import {
 } from '../ledger/index.js'
 import { isFailure } from '../lib/index.js'
 import type { ParsedAddressCell } from './address-cell.js'
+import { clause } from './clauses/clause.js'
 import { gatewayOf, type NetworkCell, networkOf } from './network-lines.js'
 import type { TableRow } from './table-row.js'
 
@@ -53,7 +54,7 @@ export function networkByEnds(
   return {
     kind: 'network',
     cidr: text,
-    note: `${range.first}-${range.last} is read as the network ${text}`,
+    note: [clause('row-read-as-network', { text: `${range.first}-${range.last}`, cidr: text })],
   }
 }
 

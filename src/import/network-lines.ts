@@ -7,6 +7,7 @@ import {
   type UnusableCell,
 } from './address-cell.js'
 import { cidrOf } from './cidr-cell.js'
+import { clause, type Sentence, uncoded } from './clauses/clause.js'
 import { excerptOf, joinTexts } from './fitting.js'
 import { activeMark, nameAndDescription, tagsOf } from './line-details.js'
 import { type Remarked, readRemarkedAddresses } from './remarks.js'
@@ -22,9 +23,9 @@ export function readNetworkLine(line: TableRow, rows: RowEmitter): void {
   const text = line.text('network')
   // A VLAN without a network is reported, unless it is just the IPv6 column that is empty.
   if (text === '' && line.text('vlan') !== '' && !/v6/i.test(line.columns.titleOf('network')))
-    rows.leaveOut(row, 'network', '', 'the row has no network')
+    rows.leaveOut(row, 'network', '', clause('row-no-network'))
   else if (text.endsWith('(folder)'))
-    rows.leaveOut(row, 'network', text, 'a folder has no addresses')
+    rows.leaveOut(row, 'network', text, uncoded('a folder has no addresses'))
   else
     for (const network of networksOf(line)) {
       if (network.kind === 'network') addNetwork(line, network, rows)
@@ -40,15 +41,17 @@ function networksOf(line: TableRow): (NetworkCell | UnusableCell)[] {
   return readRemarkedAddresses(line.cell('network')).map(parsed => {
     if (parsed.kind === 'network' || parsed.kind === 'unclear') return parsed
     if (parsed.kind === 'range')
-      return refusedCell('it is a range; write the network with its prefix length')
+      return refusedCell(
+        uncoded('it is a range'),
+        uncoded('write the network with its prefix length'),
+      )
     const { ip } = parsed
-    if (parsed.prefixLength === null && mask === '')
-      return refusedCell('the prefix length or mask is missing')
+    if (parsed.prefixLength === null && mask === '') return refusedCell(clause('row-no-mask'))
     const cidr = cidrOf(`${ip}/${parsed.prefixLength ?? readMask(mask, ip)}`)
-    if (cidr === null) return refusedCell(`'${excerptOf(mask)}' is not a mask or prefix length`)
+    if (cidr === null) return refusedCell(clause('row-not-mask', { text: excerptOf(mask) }))
     const note = cidr.startsWith(`${ip}/`)
       ? parsed.note
-      : `${ip} is a host address; its network ${cidr} is used`
+      : [clause('row-host-as-network', { ip }), clause('row-network-used', { cidr })]
     return { ...parsed, kind: 'network', cidr, ...(note === undefined ? {} : { note }) }
   })
 }
@@ -99,7 +102,7 @@ export function addNetwork(
   rows.network(
     line.row,
     fields,
-    [note, vlan.note, gateway.note].filter(text => text !== undefined),
+    [note, vlan.note, gateway.note].flatMap(one => one ?? []),
   )
 }
 
@@ -112,14 +115,14 @@ export function networkFactsOf(line: TableRow, ip: string, prefixLength: number 
 export function gatewayOf(
   line: TableRow,
   cidr: string,
-): { readonly ip: string | null; readonly note?: string } {
+): { readonly ip: string | null; readonly note?: Sentence } {
   const [ip, text] = [findGateway(line, cidr), line.text('gateway')]
   if (ip !== null || /^(?:yes|no|)$/i.test(text)) return { ip }
   // The gateway of a dual-stack row is usually only the IPv4 one.
   if (cidr.includes(':') !== text.includes(':')) return { ip }
   return {
     ip,
-    note: `the gateway '${excerptOf(text)}' is not an address in ${cidr}; it is left out`,
+    note: [clause('row-bad-gateway', { text: excerptOf(text), cidr }), clause('row-left-out')],
   }
 }
 

@@ -1,6 +1,7 @@
 // Reads the rows of tables that list VLANs, AS numbers or VRFs.
 import { parseAsdot } from '../lib/index.js'
 import { mayLackZero } from './asn-cell.js'
+import { clause, type Sentence, uncoded } from './clauses/clause.js'
 import { excerptOf } from './fitting.js'
 import { descriptionOf } from './line-details.js'
 import type { RowEmitter } from './row-emitter.js'
@@ -12,11 +13,11 @@ export function readVlanLine(line: TableRow, rows: RowEmitter): void {
   const text = line.text('vlan')
   if (text === '') return
   if (isTotal(text)) {
-    rows.leaveOut(row, 'number', text, 'a row of totals')
+    rows.leaveOut(row, 'number', text, clause('row-totals'))
     return
   }
   if (vlan.id === null) {
-    rows.refuse(row, 'number', text, vlan.note ?? 'it is not a VLAN')
+    rows.refuse(row, 'number', text, vlan.note ?? uncoded('it is not a VLAN'))
     return
   }
   const name = line.textOrNull('hostname') ?? line.textOrNull('vlanName') ?? vlan.name
@@ -41,13 +42,17 @@ export function readAsnLine(line: TableRow, rows: RowEmitter): void {
   if (text === '') return
   const [, high = '0', low = ''] = ASN.exec(text) ?? []
   const number = Number(high) === 0 ? Number(low) : parseAsdot(`${Number(high)}.${Number(low)}`)
-  const refuse = (reason: string) => rows.refuse(line.row, 'number', excerptOf(text), reason)
+  const refuse = (...reason: Sentence) =>
+    rows.refuse(line.row, 'number', excerptOf(text), ...reason)
   if (number === null || number < 1 || number > ASN_MAX) {
-    refuse(`it is not a number from 1 to ${ASN_MAX}`)
+    refuse(uncoded(`it is not a number from 1 to ${ASN_MAX}`))
     return
   }
   if (mayLackZero(text) && typeof line.cell('asn') === 'number') {
-    refuse(`the spreadsheet stores ${text} and ${text}0 alike; write AS before the number`)
+    refuse(
+      uncoded(`the spreadsheet stores ${text} and ${text}0 alike`),
+      uncoded('write AS before the number'),
+    )
     return
   }
   const item = {
@@ -59,8 +64,11 @@ export function readAsnLine(line: TableRow, rows: RowEmitter): void {
     owner: line.textOrNull('owner'),
     ...line.labels,
   } as const
-  const note = `${text} is read as ${number}; check that no spreadsheet has shortened ${text}0`
-  rows.add(line.row, item, mayLackZero(text) ? [note] : [])
+  const note = [
+    clause('row-read-as', { text, value: number }),
+    uncoded(`check that no spreadsheet has shortened ${text}0`),
+  ]
+  rows.add(line.row, item, mayLackZero(text) ? note : [])
 }
 
 export function readVrfLine(line: TableRow, rows: RowEmitter): void {

@@ -8,6 +8,7 @@ import {
   readMask,
   refusedCell,
 } from './address-cell.js'
+import { clause, uncoded } from './clauses/clause.js'
 import { excerptOf } from './fitting.js'
 import { nameAndDescription, tagsOf } from './line-details.js'
 import { areNetworks, networkByEnds } from './network-ends.js'
@@ -66,8 +67,7 @@ function readRangeLine(line: TableRow, rows: RowEmitter, isAmongNetworks: boolea
   })
   const text = excerptOf([line.text('first'), line.text('last')].filter(Boolean).join('-'))
   if (range.kind === 'unclear') rows.skip(row, 'range', text, range)
-  else if (line.status === 'free' && !isDhcp)
-    rows.leaveOut(row, 'range', text, 'the file marks it as free')
+  else if (line.status === 'free' && !isDhcp) rows.leaveOut(row, 'range', text, clause('row-free'))
   else if (range.kind === 'range')
     rows.range(row, {
       ...facts(range.first, range.prefixLength),
@@ -91,12 +91,13 @@ function listsNetworks({ columns }: TableRow): boolean {
 function rangeIn(line: TableRow, network: string | null): ParsedAddressCell {
   const [first = '', mask = line.text('mask')] = line.text('first').split('/')
   const [last = ''] = (line.text('last') || first).split('/')
-  if (isTotal(first)) return { kind: 'unclear', result: 'left-out', reason: 'a row of totals' }
+  if (isTotal(first)) return { kind: 'unclear', result: 'left-out', reason: [clause('row-totals')] }
   const [from, to] = [readAddress(first), readAddress(last)]
   if (from !== null && to !== null) return rangeOf(from, to, readMask(mask, from))
   const text = line.text('last') === '' ? first : `${first}-${last}`
   const [abbreviated, ...others] = [readShortAddress(text, network) ?? readAddresses(text)].flat()
-  if (others.length > 0) return refusedCell('the cell has several ranges; give each its own row')
+  if (others.length > 0)
+    return refusedCell(uncoded('the cell has several ranges'), uncoded('give each its own row'))
   // A remark such as "static only" is no mistake.
   const isRemark = abbreviated?.kind === 'unclear' && network !== null && !/\d/.test(text)
   if (abbreviated?.kind === 'range')
@@ -104,5 +105,5 @@ function rangeIn(line: TableRow, network: string | null): ParsedAddressCell {
       ...abbreviated,
       prefixLength: abbreviated.prefixLength ?? readMask(mask, abbreviated.first),
     }
-  return isRemark ? abbreviated : refusedCell('one of its ends is not an address')
+  return isRemark ? abbreviated : refusedCell(clause('row-bad-end'))
 }

@@ -1,6 +1,7 @@
 // Detects a file's format and parses it into rows.
 import type { Unread } from './accounts.js'
 import type { Choices } from './choices.js'
+import { clause, english, type Sentence } from './clauses/clause.js'
 import type { FileColumn } from './file-columns.js'
 import { unsupportedFileTypes, workbookKindOf } from './file-signatures.js'
 import { commentsOf, tableFormats, textFormats } from './formats/formats.js'
@@ -26,7 +27,7 @@ export type FileMetadata = {
   /** null for a workbook. */
   readonly encoding: Encoding | null
   /** Notes about the file as a whole. */
-  readonly notes: readonly string[]
+  readonly notes: readonly Sentence[]
   /** Empty if the file has no tables. */
   readonly columns: readonly FileColumn[]
   /** What went into no row. */
@@ -76,7 +77,7 @@ function buildMetadata(kind: string, encoding: Encoding | null, rows: RowEmitter
   const { columns, notes, accounts } = rows
   const leftOut = columns.leftOut()
   if (leftOut.length > 0 && rows.count > 0)
-    notes.push(`Columns that are left out: ${leftOut.join(', ')}.`)
+    notes.push([clause('row-columns-left-out', { names: leftOut.join(', ') })])
   requireRows(rows)
   for (const list of [
     columns.partlyLeftOut,
@@ -86,7 +87,7 @@ function buildMetadata(kind: string, encoding: Encoding | null, rows: RowEmitter
   ])
     notes.push(...list.notes)
   if (accounts.servers.length > 0)
-    notes.push(`Servers named in settings are not imported: ${accounts.servers.join(', ')}.`)
+    notes.push([clause('row-servers', { addresses: accounts.servers.join(', ') })])
   return { kind, encoding, notes, columns: columns.shown, unread: accounts.unread }
 }
 
@@ -95,7 +96,8 @@ function requireRows({ count, notes, accounts }: RowEmitter): void {
   if (count > 0) return
   const [first] = accounts.unread.lines
   const unread = first === undefined ? [] : [`The first line that was not read: ${first.text}`]
-  const why = [...notes.slice(-1), ...unread].join(' ') || 'There are only headers in it.'
+  const why =
+    [...notes.slice(-1).map(english), ...unread].join(' ') || 'There are only headers in it.'
   throw new FileRefused('file-unknown', `Nothing in the file can be imported. ${why}`)
 }
 
@@ -129,6 +131,5 @@ function noteGuessedEncoding({ text, encoding, guessed }: Text, rows: RowEmitter
   const sample = guessed
     ? /[^;,\t|"\n]{0,20}[^\p{ASCII}][^;,\t|"\n]{0,20}/u.exec(text)?.[0].trim()
     : undefined
-  if (sample !== undefined)
-    rows.notes.push(`Read as ${encoding}: is '${sample}' right? If not, choose another encoding.`)
+  if (sample !== undefined) rows.notes.push([clause('row-encoding', { encoding, sample })])
 }

@@ -3,6 +3,7 @@
 import { parentPort, workerData } from 'node:worker_threads'
 import { PIECE_BYTES } from '../lib/index.js'
 import type { Choices } from './choices.js'
+import { english } from './clauses/clause.js'
 import { METADATA_BYTES_MAX } from './limits.js'
 import { type RowBatch, RowPacker } from './packed-rows.js'
 import { type FileMetadata, readFile } from './read-file.js'
@@ -34,7 +35,8 @@ function* read(): Generator<ReadAnswer> {
   const packer = new RowPacker(otherCharactersMax)
   try {
     const metadata = readFile(file, choices, packer.add, () => releaseBytes(file))
-    if (Buffer.byteLength(JSON.stringify(metadata)) > METADATA_BYTES_MAX)
+    const stored = { ...metadata, notes: metadata.notes.map(english) }
+    if (Buffer.byteLength(JSON.stringify(stored)) > METADATA_BYTES_MAX)
       throw tooLarge('has too much text in its headers')
     yield* inPieces(packer.finish())
     yield { type: 'done', metadata }

@@ -1,6 +1,7 @@
 // Reads addresses that have a remark behind them: `10.0.0.3 (eth0)`, `10.0.0.4 - spare`, `10.0.0.50+`.
 import { type ParsedAddressCell, readAddresses } from './address-cell.js'
 import { addressesIn } from './address-finder.js'
+import { clause } from './clauses/clause.js'
 import { type Cell, textOf } from './sheet.js'
 
 export type Remarked = { readonly remark?: string }
@@ -17,7 +18,7 @@ export function readRemarkedAddresses(cell: Cell): (ParsedAddressCell & Remarked
   if (last?.kind === 'address' && OPEN_END.test(text))
     return plain.with(-1, {
       ...last,
-      note: `the + after ${last.ip} names no end, so the addresses above it stay free`,
+      note: [clause('row-open-end', { ip: last.ip })],
     })
   if (last?.kind !== 'unclear' || text.length > CELL_CHARACTERS_MAX) return plain
   const parts = text.normalize('NFKC').replace(/\s+/g, ' ').split(AFTER_REMARK).flatMap(readPart)

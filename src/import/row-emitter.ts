@@ -2,6 +2,7 @@
 import { IMPORTED_TAG } from '../lib/index.js'
 import { Accounts } from './accounts.js'
 import type { Choices } from './choices.js'
+import { type Clause, clause, type Sentence, uncoded } from './clauses/clause.js'
 import { FileColumns } from './file-columns.js'
 import { excerptOf, fitToStoredFields } from './fitting.js'
 import { OTHER_ROWS_MAX, ROWS_MAX } from './limits.js'
@@ -22,7 +23,7 @@ import {
 
 const NOTES_MAX = 100
 /** The reason given for skipping a lease when lease import is off. */
-const LEASES_OFF_REASON = 'a DHCP lease; leases are imported only on request'
+const LEASES_OFF_REASON = [clause('row-lease'), clause('row-leases-off')]
 
 /** Emits the rows of one file. Values from every format are cleaned and truncated here to fit the stored fields. */
 export class RowEmitter {
@@ -30,13 +31,13 @@ export class RowEmitter {
   /** Counts the items other than single addresses. They are limited separately. */
   #otherCount = 0
   /** Notes about the file as a whole. */
-  readonly notes: string[] = []
+  readonly notes: Sentence[] = []
   readonly columns = new FileColumns()
   readonly accounts = new Accounts()
   /** Of formats other than plain tables: the keys and columns that have a value and are not read. */
-  readonly unreadKeys = new NameList('Fields that are left out')
-  readonly unknownStatuses = new NameList('Statuses that were not understood, and count as in use')
-  readonly unreadTitles = new NameList('Rows above a table with cells that are left out')
+  readonly unreadKeys = new NameList('row-fields-left-out')
+  readonly unknownStatuses = new NameList('row-statuses-unknown')
+  readonly unreadTitles = new NameList('row-titles-left-out')
   #collected: ParsedRow[] | null = null
   sheet: string | null = null
   /** Set for our own formats, whose texts are not tidied. */
@@ -53,7 +54,7 @@ export class RowEmitter {
   network(
     row: number,
     fields: Pick<NetworkItem, 'cidr'> & Partial<NetworkItem>,
-    notes?: readonly string[],
+    notes?: readonly Clause[],
   ): void {
     this.add(row, { ...emptyNetwork, ...fields }, notes)
   }
@@ -61,7 +62,7 @@ export class RowEmitter {
   address(
     row: number,
     fields: Pick<AddressItem, 'ip'> & Partial<AddressItem>,
-    notes?: readonly string[],
+    notes?: readonly Clause[],
   ): void {
     this.add(row, { ...emptyAddress, ...fields }, notes)
   }
@@ -70,12 +71,12 @@ export class RowEmitter {
   lease(
     row: number,
     fields: Pick<AddressItem, 'ip' | 'expiresMs'> & Partial<AddressItem>,
-    notes?: readonly string[],
+    notes?: readonly Clause[],
   ): void {
     const { leases, nowMs } = this.choices
     const isExpired = fields.expiresMs !== null && fields.expiresMs <= nowMs
-    if (!leases) this.leaveOut(row, 'address', fields.ip, LEASES_OFF_REASON)
-    else if (isExpired) this.leaveOut(row, 'address', fields.ip, 'a lease that has expired')
+    if (!leases) this.leaveOut(row, 'address', fields.ip, ...LEASES_OFF_REASON)
+    else if (isExpired) this.leaveOut(row, 'address', fields.ip, clause('row-lease-expired'))
     else this.address(row, { tags: [IMPORTED_TAG], ...fields }, notes)
   }
 
@@ -83,15 +84,15 @@ export class RowEmitter {
     this.add(row, { ...emptyRange, ...fields })
   }
 
-  add(row: number, item: Item, notes: readonly string[] = []): void {
+  add(row: number, item: Item, notes: readonly Clause[] = []): void {
     this.emit({ row, sheet: this.sheet, item, notes, cells: null })
   }
 
-  leaveOut(row: number, type: RowType, value: string, reason: string): void {
+  leaveOut(row: number, type: RowType, value: string, ...reason: Sentence): void {
     this.emit({ row, sheet: this.sheet, result: 'left-out', type, value, reason, cells: null })
   }
 
-  refuse(row: number, type: RowType, value: string, reason: string): void {
+  refuse(row: number, type: RowType, value: string, ...reason: Sentence): void {
     this.emit({ row, sheet: this.sheet, result: 'refused', type, value, reason, cells: null })
   }
 
@@ -105,14 +106,22 @@ export class RowEmitter {
   }
 
   /** Adds a note, unless there are already NOTES_MAX. Use it for notes that a file can cause many times. */
-  note(text: string): void {
-    if (this.notes.length < NOTES_MAX) this.notes.push(text)
+  note(...note: Sentence): void {
+    if (this.notes.length < NOTES_MAX) this.notes.push(note)
+  }
+
+  /** As `note`, unless the file has that note already. */
+  noteOnce(note: Clause): void {
+    if (!this.notes.some(([first]) => first?.text === note.text)) this.note(note)
   }
 
   /** Notes that a configuration file includes another file. @param row null if unknown */
   noteInclude(row: number | null, file: string): void {
     const where = row === null ? '' : `Row ${row}: `
-    this.note(`${where}${excerptOf(file)} is an included file; import it separately.`)
+    this.note(
+      uncoded(`${where}${excerptOf(file)} is an included file`),
+      uncoded('import it separately.'),
+    )
     this.unread(row, `include ${file}`)
   }
 

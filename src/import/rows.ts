@@ -8,6 +8,7 @@ import type {
   ReservationDetails,
 } from '../ledger/index.js'
 import type { HiddenPool } from '../lib/index.js'
+import type { Clause, Sentence } from './clauses/clause.js'
 
 export const rowTypes = [
   'vrf',
@@ -283,13 +284,13 @@ export type Item =
 /** `row` is 1-based, as shown in a spreadsheet or editor. */
 export type Place = { readonly row: number; readonly sheet: string | null }
 /** A row that asks for an item to be imported, with the parser's notes on it. */
-export type LocatedItem = Place & { readonly item: Item; readonly notes: readonly string[] }
+export type LocatedItem = Place & { readonly item: Item; readonly notes: readonly Clause[] }
 /** A row that is not imported: `left-out` if that is harmless, `refused` if it is an error. */
 export type SkippedRow = Place & {
   readonly result: 'left-out' | 'refused'
   readonly type: RowType
   readonly value: string
-  readonly reason: string
+  readonly reason: Sentence
 }
 /** The row's original cells; null if it is not from a table. */
 type OriginalCells = { cells: readonly string[] | null }

@@ -1,6 +1,7 @@
 // Expands a short address, which has only the last octets (`.2`, `2`, `10-20`), using the address of its network.
 import { type ParsedAddressCell, rangeOf, readAddress, refusedCell } from './address-cell.js'
 import { contains } from './cidr-cell.js'
+import { clause, uncoded } from './clauses/clause.js'
 import type { Cell } from './sheet.js'
 import { textOf } from './sheet.js'
 
@@ -15,19 +16,18 @@ export function isShortAddress(text: string): boolean {
 
 /** @param network a CIDR, or null if the file names none @returns null if the cell is not a short address */
 export function readShortAddress(cell: Cell, network: string | null): ParsedAddressCell | null {
-  const [text, from, to] = SHORT.exec(textOf(cell)) ?? []
+  const [text = '', from, to] = SHORT.exec(textOf(cell)) ?? []
   if (from === undefined) return null
   if (network === null || network.includes(':'))
-    return refusedCell(
-      `'${text}' is only the end of an address, and no IPv4 network is named for it`,
-    )
+    return refusedCell(clause('row-address-end', { text }))
   const [first, last] = [complete(from, network), complete(to ?? from, network)]
   if (first === 'ambiguous' || last === 'ambiguous')
     return refusedCell(
-      `'${text}' fits more than one address in ${network}; write the whole address`,
+      uncoded(`'${text}' fits more than one address in ${network}`),
+      uncoded('write the whole address'),
     )
   if (first === null || last === null)
-    return refusedCell(`'${text}' is not an address in ${network}`)
+    return refusedCell(clause('row-not-address-in', { text, cidr: network }))
   return rangeOf(first, last, Number(network.split('/')[1]))
 }
 

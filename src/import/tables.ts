@@ -3,6 +3,7 @@
 import { readAddressLines } from './address-lines.js'
 import { CellAccounts } from './cell-accounts.js'
 import type { CellCorrection } from './choices.js'
+import { clause, uncoded } from './clauses/clause.js'
 import { type Column, isAddress } from './column-uses.js'
 import { inferDayOrder } from './date-cell.js'
 import { shownCells } from './file-columns.js'
@@ -77,13 +78,15 @@ export function readTables(sheets: readonly Sheet[], rows: RowEmitter): void {
     const unread = blocks.filter(block => !readBlock(block, sheet.name, corrections, rows))
     if (unread.length < blocks.length)
       for (const block of unread)
-        rows.note(
-          `The table at ${placeOf(block, rows)} has no column of addresses, networks, VLANs or AS numbers and is left out.`,
-        )
+        rows.note(clause('row-table-left-out', { place: placeOf(block, rows) }))
     else if (blocks.length > 0)
-      rows.notes.push(
-        `${sheet.name === null ? 'The table' : `Sheet '${sheet.name}'`} has no column of addresses, networks, VLANs or AS numbers and is left out.`,
-      )
+      rows.notes.push([
+        sheet.name === null
+          ? uncoded(
+              'The table has no column of addresses, networks, VLANs or AS numbers and is left out.',
+            )
+          : clause('row-sheet-left-out', { name: sheet.name }),
+      ])
   }
 }
 
@@ -112,9 +115,11 @@ function readBlock(
   )
   const note =
     head === null
-      ? 'There is no header row, so the columns were guessed from their contents.'
-      : `Columns that were guessed from their contents: ${guessed.map(({ title }) => excerptOf(title)).join(', ')}.`
-  if ((head === null || guessed.length > 0) && !rows.notes.includes(note)) rows.note(note)
+      ? clause('row-no-header')
+      : clause('row-columns-guessed', {
+          columns: guessed.map(({ title }) => excerptOf(title)).join(', '),
+        })
+  if (head === null || guessed.length > 0) rows.noteOnce(note)
   const lines = corrections.length === 0 ? block.rows : corrected(block, corrections)
   rows.cellsOf = row => {
     const source = lines.numbered(row)

@@ -1,11 +1,13 @@
 // VLANs as people and other programs write them: `30`, `30.0`, `VLAN 30`, `web (30)`, `30 - web`.
+
+import { type Clause, clause } from './clauses/clause.js'
 import { excerptOf } from './fitting.js'
 
 export type Vlan = {
   readonly id: number | null
   readonly name: string | null
   /** Why a non-empty cell yielded no VLAN. */
-  readonly note?: string
+  readonly note?: Clause
 }
 
 const VLAN_MAX = 4094
@@ -20,6 +22,6 @@ export function readVlan(cell: string): Vlan {
   )
   const id = Number(nameFirst?.[2] ?? idFirst?.[1] ?? Number.NaN)
   if (!(id >= 1 && id <= VLAN_MAX))
-    return { ...NONE, note: `VLAN '${excerptOf(text)}' is not a number from 1 to ${VLAN_MAX}` }
+    return { ...NONE, note: clause('row-not-vlan', { text: excerptOf(text), max: VLAN_MAX }) }
   return { id, name: nameFirst?.[1]?.trim() || idFirst?.[2] || idFirst?.[3] || null }
 }

@@ -171,7 +171,11 @@ export * from './space/address/address-bytes.js'
 export * from './space/address/address-text.js'
 export { allowList } from './space/address/allow-list.js'
 export * from './space/address/cidr-text.js'
-export { explainInvalidAddress } from './space/address/explain-address.js'
+export {
+  addressFaultOf,
+  addressFaults,
+  explainInvalidAddress,
+} from './space/address/explain-address.js'
 export * from './space/address/family.js'
 export * from './space/address/ipv4-text.js'
 export { isLinkLocal, isLinkLocalGateway } from './space/address/link-local.js'

@@ -76,6 +76,7 @@ export {
   tagsAfter,
   tagValue,
 } from './tag-fields.js'
+export { fillTemplate, type Placeholders } from './template.js'
 export { timestamp } from './timestamp.js'
 export { issuedCertificateFault, unpermittedHosts } from './trial-certificate.js'
 export { deliveryUuid, idFromUuid, type UuidKind, uuidFromId } from './uuids.js'

@@ -1,14 +1,16 @@
 // AS numbers in asdot notation, which a spreadsheet takes for fractions.
+
 import workbooks from 'node-xlsx'
 import t from 'tap'
+import { english } from '../../src/import/clauses/clause.js'
 import { parseImportFile } from './read.js'
 
 /** Each row's number with its notes, or why it is refused. */
 function read(file: Buffer): string[] {
   return parseImportFile(file).rows.map(row =>
     'item' in row && row.item.type === 'number'
-      ? [row.item.value, ...row.notes].join(': ')
-      : `refused: ${'reason' in row && row.reason}`,
+      ? [row.item.value, english(row.notes)].filter(Boolean).join(': ')
+      : `refused: ${'reason' in row && english(row.reason)}`,
   )
 }
 

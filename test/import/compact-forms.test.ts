@@ -1,11 +1,13 @@
 // Tests the compact forms in which a preview holds its rows, each against the plain form that it stands for.
+
 import { parse } from 'csv-parse/sync'
 import t from 'tap'
 import { AddressSet } from '../../src/import/address-set.js'
+import { clause, uncoded } from '../../src/import/clauses/clause.js'
 import { CsvRecords } from '../../src/import/csv-records.js'
 import { PackedRows, RowPacker } from '../../src/import/packed-rows.js'
 import { AddressIndex } from '../../src/import/plan/address-index.js'
-import { packRows, type ShownRow, unpackRows } from '../../src/import/plan/shown-rows.js'
+import { packRows, reasonOf, type ShownRow, unpackRows } from '../../src/import/plan/shown-rows.js'
 import { releaseBytes } from '../../src/import/release-bytes.js'
 import { emptyAddress, emptyNetwork, type Item, type ParsedRow } from '../../src/import/rows.js'
 import { readDelimitedText } from '../../src/import/separated.js'
@@ -72,12 +74,17 @@ t.test('packed rows of every shape come back as they were', async t => {
     { type: 'reservation', vrf: null, ip: '10.0.0.1', prefixLength: null, description: null },
     { type: 'vrf', name: 'red', description: null, tags: [] },
   ]
+  const clauses = [
+    clause('row-not-vlan', { text: 'x', max: 9 }),
+    clause('row-free'),
+    uncoded('rare'),
+  ]
   const rows = Array.from({ length: 600 }, (_, row): ParsedRow => {
     const place = { row, sheet: row % 5 === 0 ? 'Büro' : null, cells: row % 4 ? ['', 'x'] : null }
     const item = items[row % (items.length + 1)]
     return item === undefined
-      ? { ...place, result: 'refused', type: 'address', value: 'x', reason: 'no address' }
-      : { ...place, item, notes: row % 3 === 0 ? ['a note'] : [] }
+      ? { ...place, result: 'refused', type: 'address', value: 'x', reason: clauses }
+      : { ...place, item, notes: row % 3 === 0 ? clauses : [] }
   })
   const packer = new RowPacker()
   for (const row of rows) packer.add(row)
@@ -89,14 +96,21 @@ t.test('packed rows of every shape come back as they were', async t => {
 t.test('shown rows are the same in both stored forms, and smaller in the new one', async t => {
   const plain = Array.from({ length: 500 }, (_, n): ShownRow => {
     const [row, value] = [n + 2, `10.0.${n >> 8}.${n & 255}`]
-    const verdict = { result: 'add', reason: null, changes: [] } as const
+    const verdict = { result: 'add', reason: null, clauses: [], changes: [] } as const
     return { row, sheet: null, type: 'address', value, ...verdict, cells: [`host-${n}`, value] }
   })
   const first = plain[0] as ShownRow
   const varied: ShownRow[] = [
     { ...first, row: 9, sheet: 'Büro', type: 'network', value: '10.0.0.0/24', cells: null },
     { ...first, result: 'change', changes: [{ field: 'mac', from: null, to: 'a' }], cells: [] },
-    { ...first, result: 'left-out', value: '', reason: 'no address', cells: ['a', '', '1'] },
+    {
+      ...first,
+      result: 'left-out',
+      value: '',
+      ...reasonOf([uncoded('no address')]),
+      cells: ['a', '', '1'],
+    },
+    { ...first, ...reasonOf([clause('row-exists'), clause('row-name'), uncoded('a; b')]) },
     first,
   ]
   for (const rows of [plain, varied, []])

@@ -1,6 +1,7 @@
 // Tests importing the exports of NetBox 4.6 and phpIPAM 1.8: what is imported, and which columns are reported as
 // skipped.
 import t from 'tap'
+import { english } from '../../src/import/clauses/clause.js'
 import { parseImportFile } from './read.js'
 
 const NETBOX_LAST_HEADERS = 'Created,Last updated'
@@ -164,7 +165,9 @@ const cases: readonly Case[] = [
 t.test('exports are imported, and skipped columns are reported', async t => {
   for (const { name, lines, rows, notes } of cases) {
     const reading = parseImportFile(Buffer.from(lines.join('\r\n')))
-    const items = reading.rows.map(row => ('item' in row ? row.item : row))
+    const items = reading.rows.map(row =>
+      'item' in row ? row.item : { ...row, reason: english(row.reason) },
+    )
     t.equal(items.length, rows.length, name)
     t.match(items, rows, name)
     if (notes !== undefined) t.match(reading.notes.join('\n'), notes, `${name}: what is left out`)

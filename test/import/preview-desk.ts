@@ -75,10 +75,10 @@ export class Desk {
       .filter(({ id }) => access.rights?.allows('manage', { zoneId: id }) ?? true)
       .map(zone => zone.name)
     const choices = { ...noChoices, leases, zones, zonesHere, nowMs: this.node.nowMs }
-    const { rows, ...metadata } = parseImportFile(bytes, choices)
+    const { rows, noteClauses, ...metadata } = parseImportFile(bytes, choices)
     const packer = new RowPacker()
     for (const row of rows) packer.add(row)
-    const file = { ...metadata, rows: new PackedRows(packer.finish()) }
+    const file = { ...metadata, notes: noteClauses, rows: new PackedRows(packer.finish()) }
     const ledgerCodes: string[] = []
     const { uid } = await planImport(
       {

@@ -1,8 +1,10 @@
 // Tests reading import files: encodings, separators, workbooks, address notations, and files that must be refused.
+
 import { deflateRawSync } from 'node:zlib'
 import workbooks from 'node-xlsx'
 import t from 'tap'
 import { noChoices } from '../../src/import/choices.js'
+import { english } from '../../src/import/clauses/clause.js'
 import { READING_CAPS } from '../../src/import/limits.js'
 import { readInProcess } from '../../src/import/read-in-process.js'
 import type { ParsedRow } from '../../src/import/rows.js'
@@ -11,7 +13,7 @@ import { parseImportFile } from './read.js'
 
 /** Summarizes a row in one line, which starts with its row number. */
 function summarize(row: ParsedRow): string {
-  if (!('item' in row)) return `${row.row} ${row.result} ${row.value}: ${row.reason}`
+  if (!('item' in row)) return `${row.row} ${row.result} ${row.value}: ${english(row.reason)}`
   const { item } = row
   const value =
     item.type === 'range'

@@ -1,6 +1,7 @@
 // Plans and rehearses an import as a node does, but at once and in this thread.
 import { wordRefusal } from '../../src/http/surfaces/core/imports-view.js'
 import {
+  english,
   type PlanOptions,
   type PlanParts,
   rehearsedPlan,
@@ -60,7 +61,7 @@ export function previewOn(
   const unread = parsed.unread.lines.map(({ row, text }) => `unread ${row}: ${text}`)
   return {
     rows: parts.counts.flatMap((_, at) => unpackRows(parts.part(at).rows)),
-    notes: [...parsed.notes, ...notes, ...unread],
+    notes: [...parsed.notes, ...notes.map(english), ...unread],
     parts,
   }
 }

@@ -1,7 +1,9 @@
 // The expected import results for sample files from other programs. The files are optional and not in the repository.
+
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
+import { english } from '../../src/import/clauses/clause.js'
 import type { ParsedRow } from '../../src/import/rows.js'
 import { projectRoot } from '../support/processes.js'
 
@@ -100,7 +102,7 @@ export function countRowsByType(rows: readonly ParsedRow[]): Record<string, numb
 }
 
 export const skipReasonsOf = (rows: readonly ParsedRow[]) =>
-  rows.flatMap(row => ('item' in row ? [] : [row.reason]))
+  rows.flatMap(row => ('item' in row ? [] : [english(row.reason)]))
 
 export function isAsExpected(
   { kind, rows }: { readonly kind: string; readonly rows: readonly ParsedRow[] },

@@ -1,7 +1,9 @@
 // Tests import variants: tables that are not CSV, encodings, date notations, leases and title rows.
+
 import workbooks from 'node-xlsx'
 import t from 'tap'
 import { type Choices, noChoices } from '../../src/import/choices.js'
+import { english } from '../../src/import/clauses/clause.js'
 import type { Item } from '../../src/import/rows.js'
 import { type ParsedFile, parseImportFile } from './read.js'
 
@@ -18,7 +20,9 @@ function itemsOf({ rows }: ParsedFile): object[] {
     Object.fromEntries(
       Object.entries(item).filter(([name, value]) => name !== 'type' && isSet(value)),
     )
-  return rows.map(row => ('item' in row ? setFieldsOf(row.item) : { [row.result]: row.reason }))
+  return rows.map(row =>
+    'item' in row ? setFieldsOf(row.item) : { [row.result]: english(row.reason) },
+  )
 }
 
 const host = { ip: '10.0.0.1', hostname: 'srv1' }
@@ -139,7 +143,7 @@ t.test('dates in every notation', t => {
   for (const [text, expiry] of cases) {
     const [row] = read(`IP;Name;Valid until\n10.0.0.1;srv1;${text}`).rows
     if (row === undefined || !('item' in row) || row.item.type !== 'address') t.fail(text)
-    else if (expiry instanceof RegExp) t.match(row.notes, [expiry], text)
+    else if (expiry instanceof RegExp) t.match(english(row.notes), expiry, text)
     else t.equal(row.item.expiresMs, expiry, text)
   }
   const column = 'IP;Name;Valid until\n10.0.0.1;srv1;5/4/2030\n10.0.0.2;srv2;5/31/2030'

@@ -1,5 +1,7 @@
 // A file's rows as short lines of text, so that a test can compare every value.
+
 import { type Choices, noChoices } from '../../src/import/choices.js'
+import { english } from '../../src/import/clauses/clause.js'
 import type { ParsedRow } from '../../src/import/rows.js'
 import { parseImportFile } from './read.js'
 
@@ -14,7 +16,7 @@ export function summarizeRows(file: string | Buffer, choices: Partial<Choices> =
 
 /** The item's type, its address, CIDR or range, its non-empty fields in alphabetical order, then the row's notes. */
 function lineOf(row: ParsedRow): string {
-  if (!('item' in row)) return `${row.result} ${row.value}: ${row.reason}`
+  if (!('item' in row)) return `${row.result} ${row.value}: ${english(row.reason)}`
   const { item } = row
   const value =
     'ip' in item
@@ -28,7 +30,7 @@ function lineOf(row: ParsedRow): string {
     .filter(([name]) => !unlistedFields.has(name))
     .map(([name, field]) => `${name}=${textOf(field)}`)
     .filter(field => !field.endsWith('='))
-  const notes = row.notes.map(note => `(${note})`)
+  const notes = row.notes.length === 0 ? [] : [`(${english(row.notes)})`]
   return [item.type, value, ...fields.sort(), ...notes].filter(Boolean).join(' ')
 }
 

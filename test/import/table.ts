@@ -1,8 +1,10 @@
 // Prints a Markdown table of how many rows of each file an import into an empty cluster would accept, leave out and
 // refuse, and why.
 // Usage: node dist/test/import/table.js [FILE...]. Without arguments, all sample files are used.
+
 import { readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
+import { english } from '../../src/import/clauses/clause.js'
 import { makePlan, type PlannedRow, type PlanningState } from '../../src/import/index.js'
 import { PackedRows, RowPacker } from '../../src/import/packed-rows.js'
 import { FileRefused } from '../../src/import/refusal.js'
@@ -79,8 +81,8 @@ function planOf({ rows }: ParsedFile): readonly PlannedRow[] {
 function causesOf(rows: readonly PlannedRow[]): string {
   const causes = new Map<string, PlannedRow>()
   for (const row of rows)
-    if (['left-out', 'refused'].includes(row.result) && !causes.has(row.reason ?? ''))
-      causes.set(row.reason ?? '', row)
+    if (['left-out', 'refused'].includes(row.result) && !causes.has(english(row.reason)))
+      causes.set(english(row.reason), row)
   return [...causes].map(([reason, { row, value }]) => `row ${row} ${value}: ${reason}`).join('; ')
 }
 

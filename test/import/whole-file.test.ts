@@ -1,7 +1,9 @@
 // Tests that the networks of an import are decided from all rows, whatever their order.
+
 import fc from 'fast-check'
 import t from 'tap'
 import { noChoices } from '../../src/import/choices.js'
+import { english, type Sentence } from '../../src/import/clauses/clause.js'
 import { makePlan, type PlanningState, type PlanOptions } from '../../src/import/index.js'
 import { PackedRows, RowPacker } from '../../src/import/packed-rows.js'
 import { readFile } from '../../src/import/read-file.js'
@@ -18,16 +20,16 @@ function plan(source: string | ((rows: RowEmitter) => void), options: Partial<Pl
   const packer = new RowPacker()
   if (typeof source === 'string') readFile(Buffer.from(source), noChoices, packer.add)
   else source(new RowEmitter(noChoices, packer.add))
-  const notes: string[] = []
+  const notes: Sentence[] = []
   const packed = new PackedRows(packer.finish())
   const rows = [
     ...makePlan(packed, empty, { vrf: 'default', existing: 'fill', ...options }, notes),
-  ].filter(row => row !== null)
+  ].flatMap(row => (row === null ? [] : { ...row, reason: english(row.reason) }))
   const networks = rows.flatMap(({ step, reason }) => {
     if (step?.command.type !== 'subnet.create') return []
     const { cidr, subnet } = step.command
     const vlan = subnet.vlanId && `vlan ${subnet.vlanId}`
-    const isGuess = reason?.includes('its size is a guess')
+    const isGuess = reason.includes('its size is a guess')
     return [[cidr, vlan, subnet.gateway, isGuess && 'guess'].filter(Boolean).join(' ')]
   })
   const addresses = rows
@@ -36,7 +38,7 @@ function plan(source: string | ((rows: RowEmitter) => void), options: Partial<Pl
       const isOutside = step !== null && 'outside' in step.command
       return `${value} ${result}${isOutside ? ' outside' : ''}`
     })
-  return { networks: networks.sort(), addresses: addresses.sort(), notes, rows }
+  return { networks: networks.sort(), addresses: addresses.sort(), notes: notes.map(english), rows }
 }
 
 t.test('a row without a mask gets the network and VLAN that later rows name', async t => {

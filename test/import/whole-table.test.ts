@@ -66,7 +66,7 @@ const tables: readonly Table[] = [
     ['10.9.10.5,a,10.0,25.0', '10.9.20.5,b,20.5,wide'],
     [
       'address 10.9.10.5 hostname=a prefixLength=25 vlanId=10',
-      "address 10.9.20.5 hostname=b ('wide' is not a mask or prefix length) (VLAN '20.5' is not a number from 1 to 4094)",
+      "address 10.9.20.5 hostname=b ('wide' is not a mask or prefix length; VLAN '20.5' is not a number from 1 to 4094)",
     ],
   ],
   [

@@ -5,7 +5,7 @@ import t from 'tap'
 import { reasons } from '../../src/dhcp/reasons.js'
 import { describeRefusal } from '../../src/http/refusals/describe-refusal.js'
 import { formatId } from '../../src/http/request/ids.js'
-import { reasonClauses, reasonParts } from '../../src/http/surfaces/core/imports-reasons.js'
+import { templates } from '../../src/import/clauses/templates.js'
 import type { Refusal } from '../../src/ledger/index.js'
 import { notServedCodes } from '../../src/service/dhcp-serving.js'
 import { attentionCodes, type Reads } from '../../src/service/index.js'
@@ -116,14 +116,27 @@ t.test('the reason for an invalid value is translated, or else kept', async t =>
   t.equal(worded(invalid('it is odd'), 'de'), '0 ist ungültig: it is odd.')
 })
 
-t.test('every clause of an import that has a code is found by it, and translated', async t => {
-  for (const [code, clause] of Object.entries(reasonClauses)) {
-    const [part] = reasonParts(
-      `${clause.replace(/\{\w+\}/g, '7')}${clause.endsWith(':') ? ' x' : ''}`,
+t.test('every clause of an import is translated, with none but its own fields', async t => {
+  for (const [code, template] of Object.entries(templates)) {
+    const names = template.match(/(?<=\{)\w+(?=\})/g) ?? []
+    const fields = Object.fromEntries(names.map(name => [name, '7']))
+    const failure = { code, fields, english: 'English' }
+    t.same(
+      translations.filter(language => worded(failure, language) === 'English'),
+      [],
+      code,
     )
-    const failure = { code: String(part?.code), fields: part?.fields ?? {}, english: 'English' }
-    const untranslated = translations.filter(language => worded(failure, language) === 'English')
-    t.same([part?.code, untranslated], [code, []], code)
+  }
+})
+
+t.test('no translation is of a clause that imports do not have', async t => {
+  for (const language of ['en', ...translations]) {
+    const codes = Object.keys(textsOf(language)).filter(key => key.startsWith('row-'))
+    t.same(
+      codes.filter(code => !(code in templates)),
+      [],
+      language,
+    )
   }
 })
 

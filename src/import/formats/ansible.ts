@@ -1,5 +1,6 @@
 // An Ansible inventory in INI form. A host's groups become a tag.
 import { readAddress } from '../address-cell.js'
+import { clause } from '../clauses/clause.js'
 import { excerptOf } from '../fitting.js'
 import type { RowEmitter } from '../row-emitter.js'
 import { firstLines, numberedLines, type TextFormat } from './format.js'
@@ -26,14 +27,8 @@ export const ansibleInventory: TextFormat = {
       const tags = groups.size === 0 ? [] : [`group=${[...groups].join(' ')}`]
       if (ip !== null) rows.address(row, { ip, hostname: name === address ? null : name, tags })
       else if (/^\d+\.\d+\./.test(address))
-        rows.refuse(row, 'address', excerptOf(address), 'it is not an address')
-      else
-        rows.leaveOut(
-          row,
-          'address',
-          excerptOf(address),
-          'it is a name, and names are not looked up',
-        )
+        rows.refuse(row, 'address', excerptOf(address), clause('row-bad-address'))
+      else rows.leaveOut(row, 'address', excerptOf(address), clause('row-name'))
     }
   },
 }

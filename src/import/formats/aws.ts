@@ -1,4 +1,6 @@
 // Reads the JSON output of `aws ec2 describe-subnets`, `describe-vpcs` and `get-ipam-resource-cidrs`.
+
+import { uncoded } from '../clauses/clause.js'
 import type { RowEmitter } from '../row-emitter.js'
 import type { TextFormat } from './format.js'
 import { json } from './json.js'
@@ -35,7 +37,7 @@ function readSubnet(
 ): void {
   const cidrs = cidrsOf(subnet)
   if (cidrs.length === 0) {
-    rows.refuse(row, 'network', '', 'it has no CIDR')
+    rows.refuse(row, 'network', '', uncoded('it has no CIDR'))
     return
   }
   for (const key of otherKeys(subnet, READ_KEYS)) rows.unreadKeys.add(key)

@@ -2,6 +2,7 @@
 
 import { networkRange, parseCidr } from '../../ledger/index.js'
 import { isFailure } from '../../lib/index.js'
+import { uncoded } from '../clauses/clause.js'
 import type { RowEmitter } from '../row-emitter.js'
 import type { NetworkItem } from '../rows.js'
 import type { TextFormat } from './format.js'
@@ -39,7 +40,8 @@ export const azureNetworks: TextFormat = {
       for (const resource of [vnet, ...resourcesIn(vnet.subnets)])
         readResource(index + 1, resource, common, rows)
     }
-    if (hasOverlap) rows.notes.push('Some virtual networks overlap, so each gets its own VRF.')
+    if (hasOverlap)
+      rows.notes.push([uncoded('Some virtual networks overlap, so each gets its own VRF.')])
   },
 }
 

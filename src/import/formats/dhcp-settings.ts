@@ -1,6 +1,7 @@
 // What DHCP servers tell their clients, as the custom fields from which a take-over makes a scope.
 import { DHCP_LEASE_SECONDS, DHCP_LIST_MAX, leaseHolder, parseAddress } from '../../ledger/index.js'
 import { cidrOf } from '../cidr-cell.js'
+import { uncoded } from '../clauses/clause.js'
 import { excerptOf } from '../fitting.js'
 import type { RowEmitter } from '../row-emitter.js'
 import type { AddressItem, Fields, Held } from '../rows.js'
@@ -62,7 +63,7 @@ export class DhcpSettings {
   finish(): void {
     const names = [...this.#leftOut]
     const shown = names.slice(0, NAMES_MAX).join(', ') + (names.length > NAMES_MAX ? ' …' : '')
-    if (shown !== '') this.rows.note(`DHCP settings that are not taken over: ${shown}.`)
+    if (shown !== '') this.rows.note(uncoded(`DHCP settings that are not taken over: ${shown}.`))
   }
 }
 

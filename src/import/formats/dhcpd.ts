@@ -3,6 +3,7 @@ import { formatCidr, networkRange, parseAddress, parseCidr } from '../../ledger/
 import { isFailure } from '../../lib/index.js'
 import { readAddress } from '../address-cell.js'
 import { cidrOf, contains } from '../cidr-cell.js'
+import { clause, uncoded } from '../clauses/clause.js'
 import { readMac } from '../mac-cell.js'
 import { FileRefused } from '../refusal.js'
 import type { RowEmitter } from '../row-emitter.js'
@@ -77,7 +78,7 @@ export const dhcpdLeases: TextFormat = {
 function readLease(ip: string, lease: Statement, rows: RowEmitter): void {
   const state = find(lease, 'binding')?.words[2] ?? 'active'
   if (state !== 'active') {
-    rows.leaveOut(lease.row, 'address', ip, `a DHCP lease that is ${state}`)
+    rows.leaveOut(lease.row, 'address', ip, uncoded(`a DHCP lease that is ${state}`))
     return
   }
   const facts = {
@@ -145,7 +146,7 @@ function routerIn(statements: readonly Statement[], rows: RowEmitter): string | 
   const option = statements.findLast(({ words }) => /^option routers /i.test(words.join(' ')))
   const ip = readAddress(option?.words[2] ?? '')
   if (option !== undefined && ip === null)
-    rows.note(`Row ${option.row}: router ${option.words[2]} is a name and is left out.`)
+    rows.note(uncoded(`Row ${option.row}: router ${option.words[2]} is a name and is left out.`))
   return ip
 }
 
@@ -164,7 +165,12 @@ function rangeOf(row: number, [first = '', second]: string[], scope: Scope | nul
 function readPrefixes({ row, words }: Statement, rows: RowEmitter): void {
   const [low, high] = [parseAddress(words[1] ?? ''), parseCidr(words[2] ?? '')]
   if (low?.family !== 6 || isFailure(high) || high.first < low.value) {
-    rows.refuse(row, 'network', words.slice(1).join('-'), 'its start and end do not form a range')
+    rows.refuse(
+      row,
+      'network',
+      words.slice(1).join('-'),
+      uncoded('its start and end do not form a range'),
+    )
     return
   }
   rows.irrelevant(words.join(' '))
@@ -193,13 +199,12 @@ function readHost(host: Statement, rows: RowEmitter): void {
     )
   const [addresses, prefixes] = [valuesOf(/^fixed-address6?$/), valuesOf(/^fixed-prefix6$/)]
   if (addresses.length + prefixes.length === 0)
-    rows.leaveOut(host.row, 'address', name ?? '', 'it has no fixed address')
+    rows.leaveOut(host.row, 'address', name ?? '', clause('row-no-fixed-address'))
   for (const prefix of prefixes)
     addNetwork(host.row, prefix, { description: name, tags: ['status=reserved'] }, rows)
   for (const text of addresses) {
     const ip = readAddress(text)
-    if (ip === null)
-      rows.leaveOut(host.row, 'address', text, 'it is a name, and names are not looked up')
+    if (ip === null) rows.leaveOut(host.row, 'address', text, clause('row-name'))
     else rows.address(host.row, { ip, hostname: name, mac, tags: ['status=reserved'] })
   }
 }

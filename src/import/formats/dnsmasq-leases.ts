@@ -1,5 +1,6 @@
 // dnsmasq's lease file: expiry, MAC (or IAID for IPv6), address, name and client id.
 import { readAddress } from '../address-cell.js'
+import { uncoded } from '../clauses/clause.js'
 import { excerptOf } from '../fitting.js'
 import { readMac } from '../mac-cell.js'
 import { heldBy } from './dhcp-settings.js'
@@ -19,7 +20,8 @@ export const dnsmasqLeases: TextFormat = {
       const [, seconds, hardware = '', address = '', name = '*', id = ''] = LEASE.exec(line) ?? []
       const ip = readAddress(address)
       const facts = { mac: readMac(hardware).mac, expiresMs: Number(seconds) * 1000 || null }
-      if (ip === null) rows.refuse(row, 'address', excerptOf(line), 'the line is not a lease')
+      if (ip === null)
+        rows.refuse(row, 'address', excerptOf(line), uncoded('the line is not a lease'))
       else
         rows.lease(row, {
           ip,

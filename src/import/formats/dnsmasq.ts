@@ -1,6 +1,7 @@
 // dnsmasq's configuration, and its dhcp-hostsdir files, which hold the values of dhcp-host options.
 import { readAddress, readMask } from '../address-cell.js'
 import { cidrOf, contains } from '../cidr-cell.js'
+import { clause, uncoded } from '../clauses/clause.js'
 import { excerptOf } from '../fitting.js'
 import { readMac } from '../mac-cell.js'
 import type { RowEmitter } from '../row-emitter.js'
@@ -125,7 +126,12 @@ function readRange(
     values.findIndex(value => /^[\d.]{7}|^[0-9a-f]{0,4}:[0-9a-f]{0,4}(?::|$)/i.test(value)),
   )
   if (values.some(value => value.startsWith('constructor:'))) {
-    rows.leaveOut(row, 'range', first, 'its prefix comes from an interface, and is not in the file')
+    rows.leaveOut(
+      row,
+      'range',
+      first,
+      uncoded('its prefix comes from an interface, and is not in the file'),
+    )
     return
   }
   const isIpv6 = first.includes(':')
@@ -142,7 +148,8 @@ function readRange(
   const [last = ''] = others
   if (!/^(?:static|proxy|ra-\w+|slaac|off-link)$/.test(last) && (!isIpv6 || last.includes(':')))
     addDynamicRange({ row, first, last }, rows)
-  else if (cidr === null) rows.leaveOut(row, 'range', first, 'it has neither an end nor a mask')
+  else if (cidr === null)
+    rows.leaveOut(row, 'range', first, uncoded('it has neither an end nor a mask'))
 }
 
 function readHost(row: number, values: readonly string[], rows: RowEmitter): void {
@@ -150,10 +157,10 @@ function readHost(row: number, values: readonly string[], rows: RowEmitter): voi
   const { mac } = readMac(values.find(value => MAC.test(value)) ?? '')
   const addresses = values.filter(value => NUMERIC.test(value) && !SETTING.test(value))
   if (addresses.length === 0)
-    rows.leaveOut(row, 'address', excerptOf(hostname ?? mac ?? ''), 'it has no fixed address')
+    rows.leaveOut(row, 'address', excerptOf(hostname ?? mac ?? ''), clause('row-no-fixed-address'))
   for (const ip of addresses) {
     if (ip.startsWith('[::'))
-      rows.leaveOut(row, 'address', excerptOf(ip), 'its prefix is not in the file')
+      rows.leaveOut(row, 'address', excerptOf(ip), uncoded('its prefix is not in the file'))
     else addReservation({ row, ip, mac, hostname, description: null }, rows)
   }
 }

@@ -1,6 +1,7 @@
 // /etc/hosts: an address, blanks, then names.
 import { readAddress, readAddresses } from '../address-cell.js'
 import { cidrOf } from '../cidr-cell.js'
+import { clause, uncoded } from '../clauses/clause.js'
 import { excerptOf } from '../fitting.js'
 import { meaningOf } from '../header-words.js'
 import { statusFromHostname } from '../status-words.js'
@@ -56,15 +57,15 @@ export const hosts: TextFormat = {
         // An `unclear` result says why, and whether to refuse the row or leave it out.
         if (parsed?.kind === 'unclear') rows.skip(row, 'address', excerptOf(address), parsed)
         else if (parsed !== undefined)
-          rows.refuse(row, 'address', excerptOf(address), 'it is not a single address')
+          rows.refuse(row, 'address', excerptOf(address), uncoded('it is not a single address'))
         continue
       }
       if (statusFromHostname(names.join(' ')) === 'free' && comment === '') {
-        rows.leaveOut(row, 'address', ip, 'the file marks it as free')
+        rows.leaveOut(row, 'address', ip, clause('row-free'))
         continue
       }
       if (LOCAL_ADDRESS.test(ip)) {
-        rows.leaveOut(row, 'address', ip, 'it is a loopback, link-local or other special address')
+        rows.leaveOut(row, 'address', ip, clause('row-special'))
         continue
       }
       const [hostname = null, ...aliases] = names

@@ -1,6 +1,7 @@
 // Infoblox NIOS CSV, which mixes object types: a `header-NAME` row defines the columns of the `NAME` rows.
 import { readAddress } from '../address-cell.js'
 import { cidrOf } from '../cidr-cell.js'
+import { clause, uncoded } from '../clauses/clause.js'
 import { readMac } from '../mac-cell.js'
 import type { RowEmitter } from '../row-emitter.js'
 import { type SheetRow, textOf } from '../sheet.js'
@@ -62,7 +63,7 @@ export const infoblox: TableFormat = {
         rows.unreadKeys.add(titles.get(name) ?? name)
     }
     for (const [kind, count] of unknownKindCounts)
-      rows.notes.push(`Rows of kind ${kind} are left out: ${count}.`)
+      rows.notes.push([uncoded(`Rows of kind ${kind} are left out: ${count}.`)])
   },
 }
 
@@ -96,7 +97,8 @@ const deleted: Reader = (fields, row, rows) =>
     row,
     'address',
     addressOrNameOf(fields),
-    'the file says to delete it; an import never does',
+    uncoded('the file says to delete it'),
+    uncoded('an import never does'),
   )
 
 const network =
@@ -106,7 +108,7 @@ const network =
     const mask = fields.get('netmask') || fields.get('cidr') || ''
     const cidr = cidrOf(address.includes('/') ? address : `${address}/${mask}`)
     if (cidr === null)
-      return rows.refuse(row, 'network', `${address}/${mask}`, 'it is not a network')
+      return rows.refuse(row, 'network', `${address}/${mask}`, clause('row-bad-network'))
     const site = fields.get('ea-site') || null
     const gateway = fields.parse('routers', text => readAddress(text.split(/[,; ]/)[0] ?? ''))
     const vlan = readVlan(fields.get('vlans')?.split('/').at(-1) ?? '')
@@ -139,7 +141,7 @@ const host =
         mac: macs.get(keyOf(fields, text)) ?? macOf(fields),
         description,
       }
-      if (ip === null) rows.refuse(row, 'address', text, 'it is not an address')
+      if (ip === null) rows.refuse(row, 'address', text, clause('row-bad-address'))
       else rows.address(row, { ip, ...common })
     }
   }
@@ -150,7 +152,7 @@ const loneHostAddress = host('parent', fields => [fields.get('address') ?? ''])
 const fixedAddress: Reader = (fields, row, rows) => {
   const text = fields.get('ip_address') ?? ''
   const ip = readAddress(text)
-  if (ip === null) return rows.refuse(row, 'address', text, 'it is not an address')
+  if (ip === null) return rows.refuse(row, 'address', text, clause('row-bad-address'))
   const mac = macOf(fields)
   const common = { vrf: vrfFromView(fields), ip, description: fields.get('comment') || null }
   const isReservation = mac === null && /^reserved$/i.test(fields.get('match_option') ?? '')
@@ -180,7 +182,7 @@ const dnsRecord: Reader = (fields, row, rows) => {
   const ip =
     readAddress(fields.get('address') ?? '') ?? addressOfReverseName(fields.get('fqdn') ?? '')
   const hostname = fields.get('dname') || fields.get('fqdn') || null
-  if (ip === null) rows.leaveOut(row, 'address', addressOrNameOf(fields), 'it is not an address')
+  if (ip === null) rows.leaveOut(row, 'address', addressOrNameOf(fields), clause('row-bad-address'))
   else rows.address(row, { ip, hostname, knownOnly: true })
 }
 

@@ -14,6 +14,7 @@ import {
 } from '../../ledger/index.js'
 import { IMPORTED_TAG, type Writable } from '../../lib/index.js'
 import { addressFrom } from '../address-from.js'
+import { clause, uncoded } from '../clauses/clause.js'
 import { excerptOf, isHostname } from '../fitting.js'
 import type { AddressItem, Held, Item, OwnRow } from '../rows.js'
 import {
@@ -31,6 +32,7 @@ import {
   numberIn,
   tagListIn,
   throwInvalid,
+  throwQuoting,
 } from './ipam-export-values.js'
 
 /** @throws InvalidValue */
@@ -153,7 +155,7 @@ export function itemOf(entry: string, get: FieldGetter): Item {
         ...{ recordType: get('type')?.toUpperCase() ?? '', data: get('data') ?? '' },
       }
     default:
-      throw new InvalidValue(`'${excerptOf(entry)}' is not a known kind of entry`)
+      throw new InvalidValue(uncoded(`'${excerptOf(entry)}' is not a known kind of entry`))
   }
 }
 
@@ -176,7 +178,7 @@ function endsIn(get: FieldGetter): { readonly first: string; readonly last: stri
   const [first, last] = [addressIn(get('address')), addressIn(get('last_address'))]
   const [from, to] = [addressFrom(first), addressFrom(last)]
   if (from.family === to.family && from.value <= to.value) return { first, last }
-  throw new InvalidValue(`${last} does not come after ${first}`)
+  throw new InvalidValue(uncoded(`${last} does not come after ${first}`))
 }
 
 function hostDetailsIn(get: FieldGetter): Pick<AddressItem, 'hostDetails'> {
@@ -189,12 +191,12 @@ function hostDetailsIn(get: FieldGetter): Pick<AddressItem, 'hostDetails'> {
 }
 
 function holdIn(get: FieldGetter): Item {
-  if (get('expires_at') === null) throw new InvalidValue('a hold needs expires_at')
+  if (get('expires_at') === null) throw new InvalidValue(uncoded('a hold needs expires_at'))
   if (get('block') !== null && (get('address') ?? get('last_address')) !== null)
-    throw new InvalidValue('a hold has either a block or addresses')
+    throw new InvalidValue(uncoded('a hold has either a block or addresses'))
   const shape = get('block') !== null ? 'block' : get('last_address') !== null ? 'range' : 'address'
   if (shape !== 'address' && flagIn(get, 'outside'))
-    throw new InvalidValue('only a single address can be on hold outside every network')
+    throw new InvalidValue(uncoded('only a single address can be on hold outside every network'))
   return { ...(itemOf(shape, get) as AddressItem), isHold: true }
 }
 
@@ -254,9 +256,9 @@ function holdersIn(get: FieldGetter, isAddress = false): Held {
   const invalid = holders.find(
     name => checkHolder(name) !== null && !(isAddress && isLeaseHolder(name)),
   )
-  if (invalid !== undefined) throwInvalid(invalid, 'a valid name of a holder')
+  if (invalid !== undefined) throwQuoting('row-not-holder', invalid)
   if (holders.length > (isShared ? HOLDERS_MAX : 1))
-    throw new InvalidValue(`only a shared address has several holders, and at most ${HOLDERS_MAX}`)
+    throw new InvalidValue(clause('row-too-many-holders', { max: HOLDERS_MAX }))
   return { ...(holders.length > 0 && { holders }), ...(isShared && { shared: true }) }
 }
 

@@ -2,6 +2,7 @@
 import { type NumberKind, numberKinds, parseMac } from '../../ledger/index.js'
 import { readAddress } from '../address-cell.js'
 import { cidrOf } from '../cidr-cell.js'
+import { type CodeWith, clause, english, type Sentence, uncoded } from '../clauses/clause.js'
 import { readDateCell } from '../date-cell.js'
 import { excerptOf } from '../fitting.js'
 import type { Fields } from '../rows.js'
@@ -10,7 +11,14 @@ import type { Fields } from '../rows.js'
 export type FieldGetter = (field: string) => string | null
 
 /** An invalid value, which means the file was edited after the export. */
-export class InvalidValue extends Error {}
+export class InvalidValue extends Error {
+  readonly reason: Sentence
+
+  constructor(...reason: Sentence) {
+    super(english(reason))
+    this.reason = reason
+  }
+}
 
 export function cidrIn(get: FieldGetter, field = 'network'): string {
   const text = get(field) ?? ''
@@ -18,7 +26,7 @@ export function cidrIn(get: FieldGetter, field = 'network'): string {
 }
 
 export function addressIn(text: string | null): string {
-  return readAddress(text ?? '') ?? throwInvalid(text ?? '', 'an address')
+  return readAddress(text ?? '') ?? throwQuoting('row-not-address', text ?? '')
 }
 
 export function expiryIn(get: FieldGetter): number | null {
@@ -57,7 +65,7 @@ export function choiceIn<Name extends string>(
 
 export function macIn(get: FieldGetter): string | null {
   const text = get('mac')?.trim()
-  return text ? (parseMac(text) ?? throwInvalid(text, 'a MAC address')) : null
+  return text ? (parseMac(text) ?? throwQuoting('row-not-mac', text)) : null
 }
 
 /** As they are stored: `a=` is `a`. */
@@ -87,6 +95,10 @@ function jsonIn(text: string): unknown {
   }
 }
 
+export function throwQuoting(code: CodeWith<'text'>, text: string): never {
+  throw new InvalidValue(clause(code, { text: excerptOf(text) }))
+}
+
 export function throwInvalid(text: string, expected: string): never {
-  throw new InvalidValue(`'${excerptOf(text)}' is not ${expected}`)
+  throw new InvalidValue(uncoded(`'${excerptOf(text)}' is not ${expected}`))
 }

@@ -4,6 +4,7 @@
 import { type EntryKind, entryKinds, fieldsByEntryKind } from '../../export/index.js'
 import { parseAsdot } from '../../lib/index.js'
 import { mayLackZero } from '../asn-cell.js'
+import { clause, uncoded } from '../clauses/clause.js'
 import { excerptOf } from '../fitting.js'
 import { givenBits } from '../own-row.js'
 import type { RowEmitter } from '../row-emitter.js'
@@ -24,8 +25,10 @@ const knownFields: ReadonlyMap<unknown, ReadonlySet<string>> = new Map(
   entryKinds.map(kind => [kind, new Set(['entry', ...fieldsByEntryKind[kind]])]),
 )
 const allColumns: ReadonlySet<string> = new Set(Object.values(fieldsByEntryKind).flat())
-const NAT_ID = 'the file names its inside address by an id, which is left out'
-const NOT_SERVED = 'An import does not switch DHCP on: use ipam dhcp set NETWORK --take-over.'
+const NAT_ID = clause('row-nat-id')
+const NOT_SERVED = uncoded(
+  'An import does not switch DHCP on: use ipam dhcp set NETWORK --take-over.',
+)
 
 export function isOwnTable(lines: SheetRows): boolean {
   return headerIndex(lines) >= 0
@@ -53,7 +56,9 @@ export function readOwnTables(sheets: readonly Sheet[], rows: RowEmitter): void 
     rows.sheet = sheets.length > 1 ? sheet.name : null
     if (isOwnTable(sheet.rows)) readLines(sheet.rows, rows, rawText)
     else
-      rows.note(`Sheet '${excerptOf(sheet.name ?? '')}' is no part of the export and is left out.`)
+      rows.note(
+        uncoded(`Sheet '${excerptOf(sheet.name ?? '')}' is no part of the export and is left out.`),
+      )
   }
 }
 
@@ -132,14 +137,13 @@ type Line = {
 
 function readEntry(row: number, { get, has, filled }: Line, rows: RowEmitter): void {
   const entry = normalizedName(get('entry'))
-  if (entry === '' && filled.length > 0)
-    rows.leaveOut(row, 'address', '', 'the row does not say what kind of entry it is')
+  if (entry === '' && filled.length > 0) rows.leaveOut(row, 'address', '', clause('row-no-kind'))
   if (entry === '') return
   const known = knownFields.get(entry)
   for (const field of filled)
     if (known?.has(field) === false) rows.unreadKeys.add(`${entry}.${field}`)
   rows.isExact = true
-  if (get('dhcp_settings') !== null && !rows.notes.includes(NOT_SERVED)) rows.note(NOT_SERVED)
+  if (get('dhcp_settings') !== null) rows.noteOnce(NOT_SERVED)
   try {
     const ofKind: FieldGetter = field => (known?.has(field) ? get(field) : null)
     const item = itemOf(entry, get('kind') === 'asn' ? withPlainAsns(ofKind) : ofKind)
@@ -147,12 +151,7 @@ function readEntry(row: number, { get, has, filled }: Line, rows: RowEmitter): v
     const own = { kind, given: givenBits(kind, has), written: writtenOf(item, ofKind) }
     const expiryMs = 'expiresMs' in item ? (item.expiresMs ?? null) : null
     if (expiryMs !== null && expiryMs <= rows.choices.nowMs)
-      rows.leaveOut(
-        row,
-        typeOf(entry),
-        get('address') ?? get('block') ?? '',
-        'it has already expired',
-      )
+      rows.leaveOut(row, typeOf(entry), get('address') ?? get('block') ?? '', clause('row-expired'))
     else
       rows.add(
         row,
@@ -165,7 +164,7 @@ function readEntry(row: number, { get, has, filled }: Line, rows: RowEmitter): v
       row,
       typeOf(entry),
       get('address') ?? get('network') ?? get('zone') ?? get('name') ?? entry,
-      error.message,
+      ...error.reason,
     )
   }
 }
@@ -176,7 +175,10 @@ function withPlainAsns(get: FieldGetter): FieldGetter {
     const text = get(field)
     if (text === null || !field.endsWith('number')) return text
     if (mayLackZero(text))
-      throw new InvalidValue(`${text} may be a shortened ${text}0; write it as a plain number`)
+      throw new InvalidValue(
+        uncoded(`${text} may be a shortened ${text}0`),
+        uncoded('write it as a plain number'),
+      )
     return String(parseAsdot(text) ?? text)
   }
 }

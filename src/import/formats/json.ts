@@ -1,5 +1,6 @@
 // Generic JSON, as any API might return: each list of objects is read as a table.
 
+import { clause } from '../clauses/clause.js'
 import { type ColumnMeaning, keyMeanings, meaningOf } from '../header-words.js'
 import { COLUMNS_MAX, SHEETS_MAX } from '../limits.js'
 import type { NameList } from '../name-list.js'
@@ -24,11 +25,8 @@ const NEXT_PAGE =
 
 /** Only the last pointer counts, as a file may have several pages. */
 export function notePartialList(text: string, rows: RowEmitter): void {
-  const [, key, value] = [...text.matchAll(NEXT_PAGE)].at(-1) ?? []
-  if (value?.length === 1)
-    rows.notes.push(
-      `The file is only one page of a longer list, as its '${key}' shows: import the other pages too.`,
-    )
+  const [, key = '', value] = [...text.matchAll(NEXT_PAGE)].at(-1) ?? []
+  if (value?.length === 1) rows.notes.push([clause('row-one-page', { key })])
 }
 
 export const json: TextFormat = {

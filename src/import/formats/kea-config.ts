@@ -1,5 +1,6 @@
 // Kea's configuration for DHCPv4 and DHCPv6, as a file, an included part of one, or the response to `config-get`.
 import { readAddress } from '../address-cell.js'
+import { clause, uncoded } from '../clauses/clause.js'
 import { excerptOf } from '../fitting.js'
 import { readMac } from '../mac-cell.js'
 import type { RowEmitter } from '../row-emitter.js'
@@ -54,7 +55,7 @@ export const keaConfig: TextFormat = {
     settings.finish()
     if (rows.count > 0 || rows.notes.length > 0) return
     if (!SERVER.test(text)) readLists(document, rows)
-    else rows.notes.push('The configuration has no subnets.')
+    else rows.notes.push([uncoded('The configuration has no subnets.')])
   },
 }
 
@@ -124,7 +125,9 @@ class KeaReader {
     const ip = readAddress(router ?? '')
     if (router !== null && ip === null)
       this.rows.note(
-        `The router of ${excerptOf(subnet)}, '${excerptOf(router)}', is not an address and is left out.`,
+        uncoded(
+          `The router of ${excerptOf(subnet)}, '${excerptOf(router)}', is not an address and is left out.`,
+        ),
       )
     return ip
   }
@@ -142,7 +145,7 @@ class KeaReader {
       for (const prefix of prefixes)
         addNetwork(row, prefix, { description: hostname, tags: ['status=reserved'] }, this.rows)
       if (addresses.length + prefixes.length === 0)
-        this.rows.leaveOut(row, 'address', hostname ?? mac ?? '', 'it has no fixed address')
+        this.rows.leaveOut(row, 'address', hostname ?? mac ?? '', clause('row-no-fixed-address'))
       return addresses.map(ip => ({ row, ip, mac, hostname, description: commentOf(host) }))
     })
   }

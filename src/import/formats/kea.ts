@@ -1,5 +1,6 @@
 // Kea's lease file. Every row is a lease, and the last row for an address wins.
 import { readAddress } from '../address-cell.js'
+import { clause, uncoded } from '../clauses/clause.js'
 import { normalizeHeader } from '../header-words.js'
 import { readMac } from '../mac-cell.js'
 import { type SheetRow, textOf } from '../sheet.js'
@@ -38,11 +39,11 @@ export const keaLeases: TableFormat = {
         field('validlifetime') === INFINITE_LIFETIME ? null : Number(field('expire')) * 1000
       const facts = { expiresMs, hostname: field('hostname').replace(/\.$/, '') || null }
       const { mac } = readMac(field('hwaddr'))
-      if (ip === null) rows.refuse(row, 'address', text, 'it is not an address')
+      if (ip === null) rows.refuse(row, 'address', text, clause('row-bad-address'))
       else if (field('validlifetime') === '0')
-        rows.leaveOut(row, 'address', ip, 'its lease was released')
+        rows.leaveOut(row, 'address', ip, uncoded('its lease was released'))
       else if (!IN_USE.test(normalizeWord(field('state'))))
-        rows.leaveOut(row, 'address', ip, 'it was declined, or its lease has expired')
+        rows.leaveOut(row, 'address', ip, uncoded('it was declined, or its lease has expired'))
       else if (DELEGATED_TYPE.test(field('leasetype')))
         addDelegatedPrefix(row, `${ip}/${field('prefixlen')}`, facts, rows)
       else rows.lease(row, { ip, ...facts, mac, ...heldBy(field('clientid'), { mac, expiresMs }) })

@@ -2,6 +2,7 @@
 import { isUtf8 } from 'node:buffer'
 import { readAddress, readAddresses } from '../address-cell.js'
 import { cidrOf } from '../cidr-cell.js'
+import { clause, uncoded } from '../clauses/clause.js'
 import { excerptOf } from '../fitting.js'
 import { readMac } from '../mac-cell.js'
 import type { RowEmitter } from '../row-emitter.js'
@@ -125,7 +126,7 @@ function unescaped(text: string): string {
 
 function isEnabled({ row, values }: Entry, rows: RowEmitter): boolean {
   if (values.get('disabled') !== 'yes') return true
-  rows.leaveOut(row, 'address', excerptOf(values.get('address') ?? ''), 'it is disabled')
+  rows.leaveOut(row, 'address', excerptOf(values.get('address') ?? ''), uncoded('it is disabled'))
   return false
 }
 
@@ -141,11 +142,11 @@ function readInterface(
       row,
       'address',
       excerptOf(text),
-      'its prefix comes from a pool, and is not in the file',
+      uncoded('its prefix comes from a pool, and is not in the file'),
     )
   else if (parsed?.kind === 'network') rows.network(row, { cidr: parsed.cidr })
   else if (parsed?.kind !== 'address')
-    rows.refuse(row, 'address', excerptOf(text), 'it is not an address')
+    rows.refuse(row, 'address', excerptOf(text), clause('row-bad-address'))
   else {
     const { ip, prefixLength } = parsed
     const cidr = cidrOf(`${ip}/${prefixLength}`)
@@ -166,7 +167,7 @@ function readLease({ row, values }: Entry, names: Names, rows: RowEmitter): void
   const ip = values.get('address') ?? ''
   const { mac } = readMac(values.get('mac-address') ?? '')
   // The address may be the name of a pool.
-  if (!/^\d+\./.test(ip)) rows.leaveOut(row, 'address', mac ?? '', 'it has no fixed address')
+  if (!/^\d+\./.test(ip)) rows.leaveOut(row, 'address', mac ?? '', clause('row-no-fixed-address'))
   else
     addReservation(
       { row, ip, mac, hostname: names.get(ip) ?? null, description: values.get('comment') ?? null },

@@ -1,5 +1,6 @@
 // ARP and neighbor tables: `arp -a` on Linux, macOS and Windows, `arp -n`, `ip neigh`, and Cisco's `show ip arp`.
 import { readAddress } from '../address-cell.js'
+import { uncoded } from '../clauses/clause.js'
 import { excerptOf } from '../fitting.js'
 import { readMac } from '../mac-cell.js'
 import { firstLines, numberedLines, type TextFormat } from './format.js'
@@ -33,12 +34,13 @@ export const neighborTable: TextFormat = {
       const ip = readAddress(entry?.ip ?? '')
       const { mac } = readMac(entry?.mac ?? '')
       if (ip === null)
-        rows.refuse(row, 'address', excerptOf(line), 'the line is not a neighbor entry')
-      else if (mac === null) rows.leaveOut(row, 'address', ip, 'no host answered at this address')
+        rows.refuse(row, 'address', excerptOf(line), uncoded('the line is not a neighbor entry'))
+      else if (mac === null)
+        rows.leaveOut(row, 'address', ip, uncoded('no host answered at this address'))
       else if (MULTICAST_MAC.test(mac))
-        rows.leaveOut(row, 'address', ip, 'it is a broadcast or multicast address')
+        rows.leaveOut(row, 'address', ip, uncoded('it is a broadcast or multicast address'))
       else if (/^(?:fe80:|169\.254\.)/.test(ip))
-        rows.leaveOut(row, 'address', ip, 'it is a link-local address')
+        rows.leaveOut(row, 'address', ip, uncoded('it is a link-local address'))
       else
         rows.address(row, { ip, mac, hostname: entry?.name === '?' ? null : (entry?.name ?? null) })
     }

@@ -10,6 +10,7 @@ import {
 import { aggregateMarker, rangeMarker, storedFieldsOf } from '../../lib/index.js'
 import { readAddress } from '../address-cell.js'
 import { cidrOf } from '../cidr-cell.js'
+import { clause } from '../clauses/clause.js'
 import { prefixContaining } from '../plan/networks.js'
 import type { RowEmitter } from '../row-emitter.js'
 import type { Held } from '../rows.js'
@@ -91,7 +92,8 @@ class AddressSpace {
       vrf[field]?.map(one => one.name).join(' '),
     ])
     const stored = { ...vrf, ...Object.fromEntries(targets) }
-    const notes = name === (vrf.name ?? '') ? [] : [`another VRF has the name ${vrf.name}`]
+    const notes =
+      name === (vrf.name ?? '') ? [] : [clause('row-vrf-name-taken', { name: `${vrf.name}` })]
     this.rows.add(
       row,
       { type: 'vrf', name, isKnownByRd: true, ...commonFieldsOf(stored, storedFieldsOf.vrf) },
@@ -103,7 +105,7 @@ class AddressSpace {
   prefix(row: number, prefix: NetboxObject): void {
     const [vrf, cidr] = [this.#vrfOf(prefix), cidrOf(prefix.prefix ?? '')]
     if (cidr === null) {
-      this.rows.refuse(row, 'network', prefix.prefix ?? '', 'it is not a network')
+      this.rows.refuse(row, 'network', prefix.prefix ?? '', clause('row-bad-network'))
       return
     }
     const isOnlyAggregate = prefix.rir && !this.#prefixes.has(`${vrf} ${cidr}`)
@@ -121,12 +123,7 @@ class AddressSpace {
   range(row: number, range: NetboxObject): void {
     const [from, to] = [addressIn(range.start_address), addressIn(range.end_address)]
     if (from === null || to === null) {
-      this.rows.refuse(
-        row,
-        'range',
-        String(range.start_address),
-        'one of its ends is not an address',
-      )
+      this.rows.refuse(row, 'range', String(range.start_address), clause('row-bad-end'))
       return
     }
     const { network, ...fields } = this.#placed(range, from)
@@ -146,7 +143,7 @@ class AddressSpace {
     const { dns_name: hostname = null, assigned_object: assigned, nat_inside: nat } = object
     const address = addressIn(object.address)
     if (address === null) {
-      this.rows.refuse(row, 'address', object.address ?? '', 'it is not an address')
+      this.rows.refuse(row, 'address', object.address ?? '', clause('row-bad-address'))
       return
     }
     const device = (assigned?.device ?? assigned?.virtual_machine)?.name
@@ -168,7 +165,7 @@ class AddressSpace {
         ...this.#held.get(object),
         ...(inside && insideIp && { natInside: { vrf: this.#vrfOf(inside), ip: insideIp } }),
       },
-      nat && !insideIp ? [`its inside address ${nat.address} is missing, so it has no NAT`] : [],
+      nat && !insideIp ? [clause('row-no-nat', { address: `${nat.address}` })] : [],
     )
   }
 

@@ -6,6 +6,7 @@ import {
   qualifiedPoolName,
   VID_MAX,
 } from '../../lib/index.js'
+import { clause } from '../clauses/clause.js'
 import type { RowEmitter } from '../row-emitter.js'
 import type { NumberItem, VlanReference } from '../rows.js'
 import {
@@ -97,9 +98,9 @@ export class NetboxNumbers {
       last,
     }
     const notes = [
-      ...(ranges.length > 1 ? [`its ranges become one, ${first}-${last}`] : []),
+      ...(ranges.length > 1 ? [clause('row-ranges-joined', { range: `${first}-${last}` })] : []),
       ...(pool.scope && !siteOf(pool)
-        ? [`its scope ${pool.scope.name} is no site and is left out`]
+        ? [clause('row-scope-left-out', { name: `${pool.scope.name}` })]
         : []),
     ]
     const labels = { name, title: pool.name ?? null, slug: pool.slug ?? name }
@@ -117,7 +118,7 @@ export class NetboxNumbers {
   #target(row: number, { name: value = '', ...target }: NetboxObject): void {
     const hiddenPool = hiddenTargetPool(value)
     if (hiddenPool !== null) this.#number(row, target, { kind: 'rt', value, hiddenPool })
-    else this.rows.refuse(row, 'number', value, 'it is not like 65000:100 or 192.0.2.1:100')
+    else this.rows.refuse(row, 'number', value, clause('row-not-target'))
   }
 
   #number(

@@ -1,5 +1,6 @@
 // NetBox API data as collected by `ipam import --from-netbox`: one list per endpoint, with empty values omitted.
 import { referencePaths, storedFieldsOf } from '../../lib/index.js'
+import { clause } from '../clauses/clause.js'
 import type { RowEmitter } from '../row-emitter.js'
 import type { TextFormat } from './format.js'
 import { parseJson } from './json-values.js'
@@ -44,9 +45,8 @@ export const netboxApi: TextFormat = {
       for (const object of objects) read(object, ++row)
     }
     const counts = Object.entries(notKept).map(([endpoint, count]) => `${count} ${endpoint}`)
-    if (counts.length > 0) rows.note(`NetBox also has what is not kept here: ${counts.join(', ')}.`)
-    if (forbidden.length > 0)
-      rows.note(`The token may not read ${forbidden.join(', ')}, so these may be incomplete.`)
+    if (counts.length > 0) rows.note(clause('row-not-kept', { list: counts.join(', ') }))
+    if (forbidden.length > 0) rows.note(clause('row-not-readable', { list: forbidden.join(', ') }))
   },
 }
 

@@ -2,6 +2,7 @@
 // and description.
 import { readAddress } from '../address-cell.js'
 import { cidrOf } from '../cidr-cell.js'
+import { uncoded } from '../clauses/clause.js'
 import { type SheetRow, textOf } from '../sheet.js'
 import { normalizeWord } from '../words.js'
 import { findHeaderRow, type TableFormat } from './format.js'
@@ -23,7 +24,7 @@ export const nipap: TableFormat = {
       const cidr = cidrOf(prefix)
       if (cidr === null || !types.has(type)) {
         if (types.has(type) || (prefix !== '' && row > firstDataRow))
-          rows.refuse(row, 'network', prefix, 'it is not a prefix of a known type')
+          rows.refuse(row, 'network', prefix, uncoded('it is not a prefix of a known type'))
         continue
       }
       const customFields = {

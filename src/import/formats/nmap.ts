@@ -1,10 +1,11 @@
 // nmap scan results; imports the hosts that responded.
 import { readAddress } from '../address-cell.js'
+import { uncoded } from '../clauses/clause.js'
 import { readMac } from '../mac-cell.js'
 import { numberedLines, type TextFormat } from './format.js'
 import { parseXml } from './xml.js'
 
-const HOST_DOWN = 'it did not answer, which says nothing about who has the address'
+const HOST_DOWN = uncoded('it did not answer, which says nothing about who has the address')
 
 export const nmapXml: TextFormat = {
   kind: 'nmap',

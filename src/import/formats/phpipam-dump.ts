@@ -2,6 +2,7 @@
 // A `Record` is one table row, and its `row` is its line number in the dump.
 import { formatAddress } from '../../ledger/index.js'
 import { cidrOf } from '../cidr-cell.js'
+import { uncoded } from '../clauses/clause.js'
 import { NameList } from '../name-list.js'
 import type { RowEmitter } from '../row-emitter.js'
 import type { Fields } from '../rows.js'
@@ -64,7 +65,12 @@ export const phpipamDump: TextFormat = {
         `${formatDecimalAddress(subnet.get('subnet'))}/${subnet.get('mask') ?? ''}`,
       )
       if (subnet.get('isFolder') === '1' || cidr === null) {
-        rows.leaveOut(subnet.row, 'network', description ?? '', 'a folder has no addresses')
+        rows.leaveOut(
+          subnet.row,
+          'network',
+          description ?? '',
+          uncoded('a folder has no addresses'),
+        )
         continue
       }
       const section = lookups.sections.get(subnet.get('sectionId') ?? '')?.get('name')
@@ -96,7 +102,7 @@ export const phpipamDump: TextFormat = {
 }
 
 function noteUnusedVlans(vlans: Iterable<Record | undefined>, rows: RowEmitter): void {
-  const list = new NameList('VLANs that are left out, as no network has them')
+  const list = new NameList('row-vlans-left-out')
   for (const vlan of vlans) list.add(`${vlan?.get('number')} ${vlan?.get('name') ?? ''}`)
   rows.notes.push(...list.notes)
 }

@@ -11,6 +11,7 @@ import {
 import { IMPORTED_TAG, isFailure } from '../../lib/index.js'
 import { readAddress } from '../address-cell.js'
 import { cidrOf } from '../cidr-cell.js'
+import { clause, uncoded } from '../clauses/clause.js'
 import { excerptOf } from '../fitting.js'
 import type { RowEmitter } from '../row-emitter.js'
 import type { Fields, NetworkItem, RangeItem } from '../rows.js'
@@ -46,7 +47,7 @@ export function addScope(scope: Scope, rows: RowEmitter): void {
   const { row, name, comment, gateway, customFields = {} } = scope
   const cidr = cidrOf(`${scope.address}/${scope.mask}`)
   if (cidr === null) {
-    rows.refuse(row, 'network', `${scope.address}/${scope.mask}`, 'it is not a network')
+    rows.refuse(row, 'network', `${scope.address}/${scope.mask}`, clause('row-bad-network'))
     return
   }
   rows.network(row, {
@@ -78,7 +79,7 @@ export function addNetwork(
   rows: RowEmitter,
 ): void {
   const cidr = cidrOf(text)
-  if (cidr === null) rows.refuse(row, 'network', excerptOf(text), 'it is not a network')
+  if (cidr === null) rows.refuse(row, 'network', excerptOf(text), clause('row-bad-network'))
   else rows.network(row, { ...fields, cidr })
 }
 
@@ -108,7 +109,7 @@ export function addDelegatedPrefix(
 ): void {
   const cidr = cidrOf(text)
   const description = [DELEGATION, hostname].filter(Boolean).join('\n')
-  if (cidr === null) rows.refuse(row, 'network', excerptOf(text), 'it is not a network')
+  if (cidr === null) rows.refuse(row, 'network', excerptOf(text), clause('row-bad-network'))
   // `lease` leaves the row out, and says why.
   else if (!rows.choices.leases || (expiresMs ?? Infinity) <= rows.choices.nowMs)
     rows.lease(row, { ip: cidr, expiresMs })
@@ -117,7 +118,7 @@ export function addDelegatedPrefix(
 
 export function addReservation({ row, ip, ...facts }: Reservation, rows: RowEmitter): void {
   const address = readAddress(ip)
-  if (address === null) rows.refuse(row, 'address', ip, 'it is not an address')
+  if (address === null) rows.refuse(row, 'address', ip, clause('row-bad-address'))
   else rows.address(row, { ip: address, ...facts, tags: ['status=reserved'] })
 }
 
@@ -150,7 +151,7 @@ export function addDynamicRange(
       range.row,
       'range',
       `${range.first}-${range.last}`,
-      'its start and end do not form a range',
+      uncoded('its start and end do not form a range'),
     )
     return
   }

@@ -1,5 +1,6 @@
 // The XML written by PowerShell's Export-DhcpServer.
 import { readAddress } from '../address-cell.js'
+import { uncoded } from '../clauses/clause.js'
 import { readDateCell } from '../date-cell.js'
 import { readMac } from '../mac-cell.js'
 import type { RowEmitter } from '../row-emitter.js'
@@ -52,7 +53,7 @@ function readLease(lease: Element, rows: RowEmitter): void {
   if (ip === null || /reserv/i.test(state)) return
   const end = readDateCell(lease.textOf('LeaseExpiryTime'), 'month-first')
   if (/declined|expired/i.test(state))
-    rows.leaveOut(lease.row, 'address', ip, `a lease that is ${state.toLowerCase()}`)
+    rows.leaveOut(lease.row, 'address', ip, uncoded(`a lease that is ${state.toLowerCase()}`))
   else
     rows.lease(lease.row, {
       ip,

@@ -1,6 +1,7 @@
 // DNS zone files (RFC 1035, 5), read for the host names of addresses, and for the records of our zones.
 import { formatAddress } from '../../ledger/index.js'
 import { readAddress } from '../address-cell.js'
+import { clause, uncoded } from '../clauses/clause.js'
 import { excerptOf } from '../fitting.js'
 import type { RowEmitter } from '../row-emitter.js'
 import type { TextFormat } from './format.js'
@@ -12,8 +13,9 @@ const ZONE_HEADER = /^\$(?:ORIGIN|TTL|GENERATE|INCLUDE)\s|^\S*\s[^;\n]*\bSOA\b/m
 /** An address or PTR record. Needed to detect an included part of a zone, which has no SOA record. */
 const RECORD = /^\S*[ \t]+(?:\d\w*[ \t]+)?IN[ \t]+(?:A|AAAA|PTR)[ \t]/im
 const REVERSE_NAME = /^(.*)\.(in-addr|ip6)\.arpa\.?$/i
-const NO_ORIGIN =
-  "The zone does not say its own name. Add it as the first line, such as '$ORIGIN example.com.', or '$ORIGIN 2.0.192.in-addr.arpa.' for 192.0.2.0/24, and import the file again."
+const NO_ORIGIN = uncoded(
+  "The zone does not say its own name. Add it as the first line, such as '$ORIGIN example.com.', or '$ORIGIN 2.0.192.in-addr.arpa.' for 192.0.2.0/24, and import the file again.",
+)
 
 /** @property prefixLength that of the network which a reverse zone names */
 export type NameRecord = { row: number; ip: string; name: string; prefixLength?: number | null }
@@ -76,7 +78,7 @@ function* records(
     else if (type === 'SOA' && origin !== null) zone = owner
     else if (type === 'A' || type === 'AAAA') {
       const ip = readAddress(value)
-      if (ip === null) rows.refuse(row, 'address', excerptOf(value), 'it is not an address')
+      if (ip === null) rows.refuse(row, 'address', excerptOf(value), clause('row-bad-address'))
       else yield { row, ip, name: owner }
     } else if (type === 'PTR') {
       const [ip, name] = [addressOfReverseName(owner), qualifiedName(value, origin)]
@@ -92,11 +94,8 @@ function* records(
       for (let line = row; line <= lastRow; line++) rows.irrelevant(line)
     if (origin === null) lacksOrigin ||= type === 'SOA' || rows.choices.zones
   }
-  if (otherCount > 0)
-    rows.notes.push(
-      `CNAME, MX, SRV and TXT records that are left out: ${otherCount}. Create their zone first, or import it too (--zones).`,
-    )
-  if (lacksOrigin && wantedZone === null) rows.notes.push(NO_ORIGIN)
+  if (otherCount > 0) rows.notes.push([clause('row-records-left-out', { n: otherCount })])
+  if (lacksOrigin && wantedZone === null) rows.notes.push([NO_ORIGIN])
 }
 
 /** The length of the network that a reverse zone is named for, or null. */

@@ -1,6 +1,7 @@
 // The zone of a zone file and its records, for a zone that exists here or is asked for.
 import { isUtf8 } from 'node:buffer'
 import { dnsNameOf } from '../../ledger/index.js'
+import { clause } from '../clauses/clause.js'
 import type { RowEmitter } from '../row-emitter.js'
 import type { ZoneItem } from '../rows.js'
 import { qualifiedName, type Statement } from './zone-statements.js'
@@ -62,8 +63,7 @@ export function addRecord(statement: Statement, zone: string, rows: RowEmitter):
     recordType: type,
   } as const
   const value = `${owner} ${type}`.slice(0, 300)
-  if (!RECORD_TYPE.test(type))
-    rows.leaveOut(row, 'record', value, 'records of this type are not kept here')
+  if (!RECORD_TYPE.test(type)) rows.leaveOut(row, 'record', value, clause('row-record-type'))
   else if (type !== 'TXT') {
     const target = words.slice(-1).map(name => `${qualifiedName(name, origin)}.`)
     rows.add(row, { ...item, data: [...words.slice(0, -1), ...target].join(' ') })
@@ -73,8 +73,8 @@ export function addRecord(statement: Statement, zone: string, rows: RowEmitter):
     // The server cuts a text after each 255 bytes.
     const isRecut = strings.slice(0, -1).some(({ length }) => length !== 255)
     const isOpen = words.some(word => !/^(?:"(?:\\.|[^"\\])*"|(?:\\.|[^"])*)$/.test(word))
-    if (isOpen || !isUtf8(bytes)) rows.refuse(row, 'record', value, 'its text cannot be read')
-    else rows.add(row, { ...item, data: `${bytes}` }, isRecut ? ['its strings are joined'] : [])
+    if (isOpen || !isUtf8(bytes)) rows.refuse(row, 'record', value, clause('row-record-text'))
+    else rows.add(row, { ...item, data: `${bytes}` }, isRecut ? [clause('row-strings-joined')] : [])
   }
 }
 

@@ -19,6 +19,7 @@ import {
 } from '../../ledger/index.js'
 import { IMPORTED_TAG } from '../../lib/index.js'
 import { addressFrom } from '../address-from.js'
+import { type Clause, clause, uncoded } from '../clauses/clause.js'
 import { ROWS_MAX } from '../limits.js'
 import type { PackedRows } from '../packed-rows.js'
 import { tooLarge } from '../refusal.js'
@@ -44,7 +45,7 @@ import {
 import type { Merger } from './merger.js'
 import { NamedRangePlanner } from './named-ranges.js'
 import { type EnclosingNetwork, type NetworkPlanner, prefixContaining } from './networks.js'
-import { holderWords, nameOf, rangeText } from './overlaps.js'
+import { inUse, rangeText, takenAs } from './overlaps.js'
 import type { PrefixPlanner } from './prefixes.js'
 import { nearlyFills, PlannedRanges, splitAroundHoles } from './ranges.js'
 import { withRequiredFields } from './required-fields.js'
@@ -173,11 +174,11 @@ export class AddressPlanner {
   #withoutNetwork(vrf: string, item: Item, first: Address): Verdict {
     if (item.type === 'address' && item.knownOnly) {
       this.implied.leftOutCount++
-      return leftOut('it is not in any known network')
+      return leftOut(clause('row-unknown-network'))
     }
     return (
       this.networks.verdictWithout(vrf, formatCidr(networkFor(item, first).cidr)) ??
-      refused('it is not in any known network')
+      refused(clause('row-unknown-network'))
     )
   }
 
@@ -195,13 +196,13 @@ export class AddressPlanner {
       return this.#planAddress(vrf, asAddress(item), address, network)
     if (atGateway && item.type === 'address' && holder?.kind !== 'allocation') {
       if (item.tags.includes(IMPORTED_TAG) && item.expiresMs !== null)
-        return leftOut(`a DHCP lease; ${gatewayReason(network)}`)
+        return leftOut(clause('row-lease'), gatewayReason(network))
       if (!isHostAtGateway(item)) return unchangedVerdict(gatewayReason(network))
       if (!this.state.hasModelVersion)
-        return leftOut(`${gatewayReason(network)}; it needs every node upgraded`)
+        return leftOut(gatewayReason(network), clause('row-needs-upgrade'))
     }
     const blockRow = network && this.prefixes.blockAt(vrf, network.cidr, range)
-    if (blockRow !== null) return refused(`it lies in the block of row ${blockRow}`)
+    if (blockRow !== null) return refused(clause('row-in-block-of-row', { row: blockRow }))
     const site = { vrf, network: network?.cidr }
     if (item.type === 'reservation') return this.#planReservation(site, item, address, holder)
     if (holder === undefined || holder.kind === 'gateway') {
@@ -210,7 +211,7 @@ export class AddressPlanner {
     }
     if (item.isHold)
       return overlapVerdict(this.merger, site, holder, { ...address, ...range }, item)
-    if (holder.kind !== 'allocation') return refused(`it is ${holderWords[holder.kind]}`)
+    if (holder.kind !== 'allocation') return refused(takenAs[holder.kind])
     const { allocation } = holder
     const isEdit =
       item.own &&
@@ -220,7 +221,8 @@ export class AddressPlanner {
     const asLease =
       this.state.hasDhcpVersion && !isEdit ? leaseVerdict(vrf, item, allocation) : null
     if (asLease !== null) return withRequiredFields(this.state, asLease)
-    if (allocation.first !== allocation.last) return refused(`it lies in ${rangeText(allocation)}`)
+    if (allocation.first !== allocation.last)
+      return refused(clause('row-lies-in', { range: rangeText(allocation) }))
     const details = isDhcpLease(allocation) ? item : forFixedAddress(item, allocation)
     return allocationVerdict(this.merger, site, allocation, details)
   }
@@ -231,9 +233,8 @@ export class AddressPlanner {
     address: Address,
     holder: Holder | undefined,
   ): Verdict {
-    if (holder?.kind === 'allocation')
-      return leftOut(`it is in use here ${nameOf(holder.allocation)}`.trim())
-    if (holder?.kind === 'hold') return refused(`it is ${holderWords.hold}`)
+    if (holder?.kind === 'allocation') return leftOut(inUse(holder.allocation))
+    if (holder?.kind === 'hold') return refused(takenAs.hold)
     if (holder?.kind === 'reservation') {
       const known = this.state.reservation(
         site.vrf,
@@ -241,19 +242,15 @@ export class AddressPlanner {
       )
       if (known !== null) return reservationVerdict(this.merger, site, known, item)
       // It lies in a reserved CIDR, whose holder may reserve single addresses too.
-      if (item.own === undefined) return leftOut(`it is ${holderWords.reservation}`)
+      if (item.own === undefined) return leftOut(takenAs.reservation)
     }
     return withRequiredFields(this.state, addVerdict(reserveStep(site.vrf, item)))
   }
 
   #add(site: Site, item: AddressItem | RangeItem, where: Where = {}): Verdict {
     const step = claimStep(site.vrf, item, { ...where, ...this.prefixes.regionMark(site) })
-    const added = addVerdict(step, where.outside && 'it is kept outside every network')
-    const missing = missingInside(item)
-    return withRequiredFields(
-      this.state,
-      withNote(added, missing && `${missing}, so it has no NAT`),
-    )
+    const added = where.outside ? addVerdict(step, clause('row-outside')) : addVerdict(step)
+    return withRequiredFields(this.state, withNote(added, missingInside(item, 'row-no-nat')))
   }
 
   /** Splits the range around addresses that have their own rows. @returns one row per piece */
@@ -278,13 +275,16 @@ export class AddressPlanner {
     }
     const pieces = splitAroundHoles(range, this.#holes(vrf, item, range, network))
     if (pieces.length === 0)
-      yield plannedRow(wanted, unchangedVerdict('all of its addresses have rows of their own'))
+      yield plannedRow(
+        wanted,
+        unchangedVerdict(uncoded('all of its addresses have rows of their own')),
+      )
     const isWhole =
       pieces.length === 1 && pieces[0]?.first === value && pieces[0].last === range.last
-    const note = isWhole ? [] : ['without addresses that have rows of their own']
+    const note = isWhole ? [] : [uncoded('without addresses that have rows of their own')]
     // A table may have meant the addresses that can be used.
     if (wanted.cells !== null && !isScopeItem(item) && nearlyFills(range, network.cidr))
-      note.push(`it counts as in use, so ${formatCidr(network.cidr)} is nearly full`)
+      note.push(clause('row-fills', { cidr: formatCidr(network.cidr) }))
     for (const piece of pieces) {
       const [first, last] = [formatAddress(family, piece.first), formatAddress(family, piece.last)]
       const part = { ...item, first, last }
@@ -294,14 +294,13 @@ export class AddressPlanner {
   }
 
   /** @returns why the range does not fit in the network, or null if it does */
-  #whyRangeDoesNotFit(vrf: string, range: AddressRange, network: EnclosingNetwork): string | null {
+  #whyRangeDoesNotFit(vrf: string, range: AddressRange, network: EnclosingNetwork): Clause | null {
     const cidr = formatCidr(network.cidr)
-    if (!rangeContains(networkRange(network.cidr), range))
-      return `it leaves ${cidr}, in which it begins`
+    if (!rangeContains(networkRange(network.cidr), range)) return clause('row-leaves', { cidr })
     const blockRow = this.prefixes.blockAt(vrf, network.cidr, range)
-    if (blockRow !== null) return `some of it is in the block of row ${blockRow}`
+    if (blockRow !== null) return uncoded(`some of it is in the block of row ${blockRow}`)
     const inside = this.networks.inside(vrf, network.cidr, range)
-    return inside === null ? null : `the network ${formatCidr(inside.cidr)} is in it`
+    return inside === null ? null : clause('row-holds-network', { cidr: formatCidr(inside.cidr) })
   }
 
   /** The addresses that the range must leave out: those with their own rows, and the gateway. */
@@ -332,8 +331,7 @@ export class AddressPlanner {
     const ranges = this.#ranges.get(key) ?? new PlannedRanges()
     this.#ranges.set(key, ranges)
     const overlappingRow = ranges.take({ ...range, row })
-    if (overlappingRow !== null)
-      return refused(`some of it is in the range of row ${overlappingRow}`)
+    if (overlappingRow !== null) return refused(clause('row-overlaps-row', { row: overlappingRow }))
     const asScope = this.#planUsedScope(row, vrf, item, range, network)
     if (asScope !== null) return asScope
     const holder = this.networks.holderAt(vrf, first.family, range, network)

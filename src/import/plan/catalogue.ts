@@ -1,6 +1,7 @@
 // Plans the definitions of custom fields, and the entries that give tags, tenants, sites and the like their names.
 import { fieldEntry, tagEntry } from '../../export/index.js'
 import { TAGS_MAX, type Tag } from '../../ledger/index.js'
+import { clause, uncoded } from '../clauses/clause.js'
 import type { FieldItem, TagItem } from '../rows.js'
 import { detailsOf } from './details.js'
 import { entryFields } from './entry-fields.js'
@@ -15,7 +16,7 @@ export class CataloguePlanner {
 
   tag(item: TagItem): Verdict {
     const [{ merger }, { name, color, description, tags = [] }] = [this, item]
-    if (name === '') return refused('it has no name')
+    if (name === '') return refused(uncoded('it has no name'))
     const repeated = merger.repeated(entryFields.tag, `tag ${name}`, item)
     if (repeated !== null) return repeated
     this.#tags ??= new Map(merger.state.tags().map(tag => [tag.name, tag]))
@@ -28,7 +29,7 @@ export class CataloguePlanner {
         }),
       })
     if (!merger.state.hasAccessVersion) return leftOut(NEEDS_UPGRADE)
-    if (this.#tags.size >= TAGS_MAX) return leftOut(`there are ${TAGS_MAX} tags already`)
+    if (this.#tags.size >= TAGS_MAX) return leftOut(clause('row-too-many-tags', { n: TAGS_MAX }))
     this.#tags.set(name, null)
     const command = { type: 'tag.create', name, color, description, ...detailsOf(item) } as const
     // An undo cannot delete a tag that is in use, and a site may have a tenant, which may have plain tags.
@@ -42,7 +43,7 @@ export class CataloguePlanner {
       this,
       item,
     ]
-    if (fieldName === '') return refused('it has no name')
+    if (fieldName === '') return refused(uncoded('it has no name'))
     const repeated = merger.repeated(entryFields.field, `field ${entityType} ${fieldName}`, item)
     if (repeated !== null) return repeated
     const known = merger.state.customFields.find(

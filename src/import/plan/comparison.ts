@@ -3,6 +3,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Entry, EntryField } from '../../export/index.js'
 import { IMPORTED_TAG, timestamp } from '../../lib/index.js'
+import { type Clause, clause } from '../clauses/clause.js'
 import { keyOfTag } from '../fitting.js'
 import { gives } from '../own-row.js'
 import type { Compared, Fields } from '../rows.js'
@@ -14,7 +15,7 @@ type Value = Entry[EntryField] | boolean
 /** A field that is being compared. `obstacle` says why it cannot change. */
 type Subject = {
   readonly rule: FieldRule
-  readonly obstacle: string | null
+  readonly obstacle: Clause | null
   readonly isWhole: boolean
 }
 
@@ -22,7 +23,7 @@ export class Comparison {
   readonly set: { [name: string]: unknown } = {}
   readonly changes: FieldChange[] = []
   /** The differences that stay, as in `hostname is a here and b in the file`, each before its reason if it has one. */
-  readonly kept: string[] = []
+  readonly kept: Clause[] = []
   /** The names of the fields in `kept`. */
   readonly keptFields: string[] = []
   /** Whether the row seems to be about another thing. Undefined until a field tells. */
@@ -33,7 +34,7 @@ export class Comparison {
     readonly mode: MergeMode,
   ) {}
 
-  field(field: EntryField, rule: FieldRule, here: Value, obstacle: string | null): void {
+  field(field: EntryField, rule: FieldRule, here: Value, obstacle: Clause | null): void {
     const there = valueIn(this.item, field, rule)
     const isGiven = gives(this.item, field)
     const subject = { rule, obstacle, isWhole: isGiven && !rule.isDerived }
@@ -53,7 +54,7 @@ export class Comparison {
     if (rule.identifies && here !== undefined && there !== undefined)
       this.isOther ??= !isSameName(String(here), String(there))
     const obstacle =
-      subject.obstacle ?? (rule.isNeeded && there === undefined ? 'it cannot be empty' : null)
+      subject.obstacle ?? (rule.isNeeded && there === undefined ? clause('row-needed') : null)
     if (!this.#decide({ ...subject, obstacle }, name, here, there)) return
     const value = rule.form === 'time' ? Reflect.get(this.item, rule.from ?? '') : there
     this.#write(subject, value ?? rule.empty ?? null)
@@ -95,7 +96,7 @@ export class Comparison {
   #holders(subject: Subject, here: readonly string[] = [], there?: readonly string[]): void {
     const missing = there?.find(name => !here.includes(name))
     if (missing !== undefined) {
-      this.kept.push(`it does not get the holder ${oneLine(missing)}`)
+      this.kept.push(clause('row-holder-left-out', { name: oneLine(missing) ?? '' }))
       this.keptFields.push('holders')
     } else if (subject.isWhole && here.some(name => !there?.includes(name)))
       this.#decide(subject, 'holders', here, there)
@@ -116,8 +117,8 @@ export class Comparison {
       return true
     }
     const name = rule.form === 'tags' ? 'a tag' : field
-    if (this.kept.at(-1) === obstacle) this.kept.pop()
-    this.kept.push(`${name} is ${from ?? 'empty'} here and ${to ?? 'empty'} in the file`)
+    if (isDeepStrictEqual(this.kept.at(-1), obstacle)) this.kept.pop()
+    this.kept.push(difference(name, from, to))
     if (obstacle !== null) this.kept.push(obstacle)
     this.keptFields.push(key)
     return false
@@ -134,6 +135,13 @@ export function valueIn(item: Compared, field: EntryField, rule: FieldRule): Ent
   if (value === '' || value === rule.empty) return undefined
   if (typeof value !== 'object') return rule.form === 'time' ? timestamp(value) : value
   return Object.keys(value).length === 0 ? undefined : value
+}
+
+/** null is empty. */
+function difference(field: string, stored: string | null, imported: string | null): Clause {
+  if (stored === null) return clause('row-empty-here', { field, imported: imported ?? 'empty' })
+  if (imported === null) return clause('row-empty-in-file', { field, stored })
+  return clause('row-differs', { field, stored, imported })
 }
 
 /** `web-1` is `WEB-1.example.com`. */

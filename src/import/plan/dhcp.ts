@@ -10,6 +10,7 @@ import {
   withoutDhcpFields,
 } from '../../ledger/index.js'
 import { IMPORTED_TAG } from '../../lib/index.js'
+import { uncoded } from '../clauses/clause.js'
 import type { AddressItem, Compared, Fields, NetworkItem, RangeItem } from '../rows.js'
 import { claimStep } from './steps.js'
 import { addVerdict, type Verdict } from './verdict.js'
@@ -26,7 +27,7 @@ export function leaseVerdict(vrf: string, item: AddressItem, stored: Allocation)
   if (isImportedScope(stored)) return addVerdict(step)
   const isLater = (item.expiresMs ?? Infinity) > (stored.expiresMs ?? Infinity)
   return isImportedLease(stored) && isLater
-    ? addVerdict(step, 'it replaces the lease of an earlier import')
+    ? addVerdict(step, uncoded('it replaces the lease of an earlier import'))
     : null
 }
 

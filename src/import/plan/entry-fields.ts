@@ -2,6 +2,7 @@
 // A field of the export that is missing here does not compile.
 import type { EntryField, EntryKind } from '../../export/index.js'
 import type { Command, ReservationDetails, UpdateAllocationCommand } from '../../ledger/index.js'
+import { type Clause, clause } from '../clauses/clause.js'
 import type {
   AddressItem,
   Compared,
@@ -39,7 +40,7 @@ export type FieldRule<From = string, To = string> = {
   readonly identifies?: true
   /** A change needs `IMPORT_EDIT_VERSION`, while the other fields of its step do not. */
   readonly isLater?: true
-} & ({ readonly to: To } | { readonly fixed: string })
+} & ({ readonly to: To } | { readonly fixed: Clause })
 
 /** `key`: the row was matched by it, so another value means another thing. */
 export type FieldTable<Kind extends EntryKind, Of extends Compared, Set> = {
@@ -47,13 +48,13 @@ export type FieldTable<Kind extends EntryKind, Of extends Compared, Set> = {
 }
 type SetOf<Type extends Command['type']> = Command<Type> extends { set: infer Set } ? Set : never
 
-export const CANNOT_CHANGE = 'an import cannot change that'
-export const SERVED = 'an import changes nothing that DHCP serves'
+export const CANNOT_CHANGE = clause('row-fixed')
+export const SERVED = clause('row-served')
 
 const edit = <Key extends string>(key: Key) => ({ from: key, to: key })
 const fixed = <Key extends string>(from: Key) => ({ from, fixed: CANNOT_CHANGE })
-const derived = { fixed: 'that follows from where it lies', isDerived: true } as const
-const unused = { fixed: 'this kind of pool has no such field' }
+const derived = { fixed: clause('row-derived'), isDerived: true } as const
+const unused = { fixed: clause('row-no-such-field') }
 const description = edit('description')
 const tags = { ...edit('tags'), form: 'tags' } as const
 const custom_fields = { ...edit('customFields'), form: 'fields' } as const

@@ -13,6 +13,7 @@ import {
   type Reservation,
 } from '../../ledger/index.js'
 import { IMPORTED_TAG } from '../../lib/index.js'
+import { clause, uncoded } from '../clauses/clause.js'
 import type {
   AddressItem,
   BlockItem,
@@ -24,7 +25,7 @@ import { inStoredForm } from './dhcp.js'
 import { CANNOT_CHANGE, type ClaimChanges, entryFields, SERVED } from './entry-fields.js'
 import { heldByOther } from './holders.js'
 import type { Merger, Obstacles } from './merger.js'
-import { holderWords, nameOf, rangeText } from './overlaps.js'
+import { inUse, rangeText, takenAs } from './overlaps.js'
 import { withRequiredFields } from './required-fields.js'
 import { hostFactsOf, missingInside } from './steps.js'
 import type { Holder, Step } from './types.js'
@@ -48,10 +49,8 @@ export function overlapVerdict(
   item: ClaimItem,
 ): Verdict {
   if (item.isHold) {
-    if (holder.kind === 'allocation')
-      return leftOut(`it is in use here ${nameOf(holder.allocation)}`.trim())
-    if (holder.kind !== 'hold' || !hasEnds(holder, range))
-      return leftOut(`it is ${holderWords[holder.kind]}`)
+    if (holder.kind === 'allocation') return leftOut(inUse(holder.allocation))
+    if (holder.kind !== 'hold' || !hasEnds(holder, range)) return leftOut(takenAs[holder.kind])
     return merger.verdict(
       entryFields.hold,
       holdEntry(site.vrf, networkText(site), holder.range),
@@ -60,10 +59,10 @@ export function overlapVerdict(
   }
   if (holder.kind !== 'allocation')
     return refused(
-      `${formatAddress(range.family, holder.range.first)} in it is ${holderWords[holder.kind]}`,
+      uncoded(`${formatAddress(range.family, holder.range.first)} in ${takenAs[holder.kind].text}`),
     )
   const { allocation } = holder
-  if (!hasEnds(holder, range)) return refused(`${rangeText(allocation)} is already in it`)
+  if (!hasEnds(holder, range)) return refused(uncoded(`${rangeText(allocation)} is already in it`))
   return (
     merger.repeated(entryFields.range, `claim ${allocation.id}`, item) ??
     allocationVerdict(merger, site, allocation, item)
@@ -79,7 +78,7 @@ export function allocationVerdict(
   const [{ state }, { vrf }, isLease] = [merger, site, isDhcpLease(stored)]
   const isLeaseRow = row.tags.includes(IMPORTED_TAG)
   if (isLease && isLeaseRow && (row.mac ?? stored.details?.mac) !== stored.details?.mac)
-    return refused('it is leased to another client here')
+    return refused(uncoded('it is leased to another client here'))
   const item = inStoredForm(row, isLease, stored.tags)
   const other = isLease ? null : heldByOther(item, holdersOf(stored))
   if (other !== null) return other
@@ -113,11 +112,10 @@ function obstaclesOf(stored: Allocation, item: ClaimItem, hasEditVersion: boolea
     expires_at:
       ofLease ||
       (!item.own && item.tags.includes(IMPORTED_TAG) && CANNOT_CHANGE) ||
-      (cutsShort(stored, item) &&
-        'the file may be out of date, so shorten the expiry with ipam renew'),
-    shared: ofLease || (holdersOf(stored).length > 1 && 'it has several holders'),
-    unpublished: !stored.hostname && 'it has no host name',
-    nat_inside: missingInside(item),
+      (cutsShort(stored, item) && clause('row-cuts-short')),
+    shared: ofLease || (holdersOf(stored).length > 1 && clause('row-several-holders')),
+    unpublished: !stored.hostname && clause('row-no-hostname'),
+    nat_inside: missingInside(item, 'row-inside-missing'),
   }
 }
 

@@ -1,5 +1,6 @@
 // The rows whose address is the gateway of its network.
 import { formatCidr } from '../../ledger/index.js'
+import { type Clause, clause } from '../clauses/clause.js'
 import { type AddressItem, emptyAddress, type ReservationItem } from '../rows.js'
 import type { EnclosingNetwork } from './networks.js'
 
@@ -30,9 +31,9 @@ export function asAddress({
   return { ...emptyAddress, ...details, ip, description, expiresMs }
 }
 
-export function gatewayReason(network: EnclosingNetwork): string {
+export function gatewayReason(network: EnclosingNetwork): Clause {
   const cidr = formatCidr(network.cidr)
   return 'made' in network
-    ? `it becomes the gateway of ${cidr}, not a host`
-    : `it is the gateway of ${cidr}`
+    ? clause('row-becomes-gateway', { cidr })
+    : clause('row-gateway', { cidr })
 }

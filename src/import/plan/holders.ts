@@ -1,5 +1,6 @@
 // Plans the holders of a file's rows. A name holds one thing in a network or pool, and what exists keeps its own.
 import { type Cidr, formatCidr } from '../../ledger/index.js'
+import { clause } from '../clauses/clause.js'
 import { excerptOf } from '../fitting.js'
 import type { Held, Item } from '../rows.js'
 import { refused, type Verdict } from './verdict.js'
@@ -33,7 +34,7 @@ export class HolderPlanner {
     for (const name of holders) {
       const earlier = this.#rows.get(keyOf(name))
       if (earlier !== undefined)
-        return refused(`row ${earlier} has its holder ${excerptOf(name)} too`)
+        return refused(clause('row-holder-in-row', { row: earlier, name: excerptOf(name) }))
     }
     for (const name of holders) this.#rows.set(keyOf(name), row)
     return verdict
@@ -44,5 +45,5 @@ export class HolderPlanner {
 export function heldByOther({ holders }: Held, stored: readonly string[]): Verdict | null {
   const [other] = stored
   if (other === undefined || holders?.some(name => stored.includes(name)) !== false) return null
-  return refused(`it is held by ${excerptOf(other)} here`)
+  return refused(clause('row-held-by', { name: excerptOf(other) }))
 }

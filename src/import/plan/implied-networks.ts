@@ -12,6 +12,7 @@ import {
   rangeContains,
 } from '../../ledger/index.js'
 import { addressFrom } from '../address-from.js'
+import { type Clause, clause, type Sentence } from '../clauses/clause.js'
 import { OTHER_ROWS_MAX } from '../limits.js'
 import type { PackedRows } from '../packed-rows.js'
 import { tooLarge } from '../refusal.js'
@@ -29,7 +30,7 @@ import type { VrfPlanner } from './vrfs.js'
 
 export type PlacedItem = AddressItem | RangeItem | NamedRangeItem | ReservationItem
 export const placedTypes = ['address', 'reservation', 'range', 'named-range'] as const
-type Made = { readonly network: NewNetwork; readonly isGuess: boolean; readonly reason: string }
+type Made = { readonly network: NewNetwork; readonly isGuess: boolean; readonly reason: Sentence }
 /** `at` is the index of the first row that needs the network. */
 type Need = { readonly at: number; readonly vrf: string } & ReturnType<typeof networkFor>
 
@@ -41,7 +42,7 @@ export class ImpliedNetworks {
   /** By the index of the first row that needs it. */
   readonly made = new Map<number, Made>()
   /** Likewise, the subnets whose addresses stay in the network around them. */
-  readonly notMade = new Map<number, { readonly cidr: string; readonly reason: string }>()
+  readonly notMade = new Map<number, { readonly cidr: string; readonly reason: Clause }>()
   /** How many addresses were left out as they lie in no network. */
   leftOutCount = 0
   /** Whether any row names a gateway or a VLAN. */
@@ -83,13 +84,11 @@ export class ImpliedNetworks {
   }
 
   /** After the last row. @returns notes on the file */
-  finish(): string[] {
+  finish(): Clause[] {
     const guessed = [...this.made.values()].filter(one => one.isGuess).map(one => one.network.cidr)
     return [
-      guessed.length > 0 &&
-        `Networks that are guessed, as the file gives no mask for them: ${listOf(guessed)}. If they are wrong, create the right ones first, or import the addresses without a network (--outside).`,
-      this.leftOutCount > 0 &&
-        `Addresses that are left out, as they lie in no known network: ${this.leftOutCount}. Create their networks first, or import them without a network (--outside).`,
+      guessed.length > 0 && clause('row-networks-guessed', { cidrs: listOf(guessed) }),
+      this.leftOutCount > 0 && clause('row-no-known-network', { n: this.leftOutCount }),
     ].filter(note => note !== false)
   }
 
@@ -164,24 +163,27 @@ function whyNotDivided(
   around: EnclosingNetwork,
   cidr: Cidr,
   gateway: string | null,
-): string | null {
+): Clause | null {
   const name = formatCidr(around.cidr)
   if ('known' in around && dhcpOf(around.known) !== null)
-    return `DHCP serves ${name}, in which it lies`
+    return clause('row-in-served', { cidr: name })
   if (gateway === null) return null
   const mayMove = 'made' in around && mayBeGateway(addressFrom(gateway), cidr)
-  return mayMove ? null : `it would take the gateway of ${name}`
+  return mayMove ? null : clause('row-would-take-gateway', { cidr: name })
 }
 
 function reasonFor(
   isGuess: boolean,
   around: EnclosingNetwork | null,
   gateway: string | null,
-): string {
+): Sentence {
   if (around === null)
-    return `for addresses that lie in no network yet${isGuess ? '; its size is a guess' : ''}`
-  const name = formatCidr(around.cidr)
-  return `the file names it inside ${name}${gateway === null ? '' : `; it takes the gateway of ${name}`}`
+    return [clause('row-new-network'), ...(isGuess ? [clause('row-size-guessed')] : [])]
+  const cidr = formatCidr(around.cidr)
+  return [
+    clause('row-subnet', { cidr }),
+    ...(gateway === null ? [] : [clause('row-takes-gateway', { cidr })]),
+  ]
 }
 
 export function firstAddressOf(item: PlacedItem): Address {

@@ -1,6 +1,7 @@
 // Finds the addresses that stand only in texts, such as a description, and so stay free.
 import { type Address, isDhcpField, parseAddress } from '../../ledger/index.js'
 import { addressesIn } from '../address-finder.js'
+import { type Clause, clause } from '../clauses/clause.js'
 import { OTHER_ROWS_MAX } from '../limits.js'
 import type { AddressItem, Item } from '../rows.js'
 
@@ -26,7 +27,7 @@ export class Mentions {
   }
 
   /** After the last row. @returns notes on the file */
-  *finish(): Generator<null, string[]> {
+  *finish(): Generator<null, Clause[]> {
     const ips: string[] = []
     for (const { vrf, ip, address } of this.#free.values()) {
       if (this.isFree(vrf, address)) ips.push(ip)
@@ -34,11 +35,9 @@ export class Mentions {
     }
     const named = ips.slice(0, NAMED_MAX)
     if (ips.length > NAMED_MAX) named.push(`${named.pop()} … (${ips.length})`)
-    const notes: string[] = []
+    const notes: Clause[] = []
     while (named.length > 0)
-      notes.push(
-        `Addresses that stay free, as the file only mentions them: ${named.splice(0, PER_NOTE).join(', ')}.`,
-      )
+      notes.push(clause('row-mentioned', { addresses: named.splice(0, PER_NOTE).join(', ') }))
     return notes
   }
 }

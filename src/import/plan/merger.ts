@@ -1,6 +1,7 @@
 // Gives the verdict on a row whose thing exists already, or is in an earlier row.
 import type { Entry, EntryField, EntryKind } from '../../export/index.js'
 import { IMPORT_EDIT_VERSION, importStepVersion } from '../../ledger/index.js'
+import { type Clause, clause } from '../clauses/clause.js'
 import type { Compared } from '../rows.js'
 import { Comparison, valueIn } from './comparison.js'
 import type { FieldRule, FieldTable } from './entry-fields.js'
@@ -9,13 +10,13 @@ import { changeVerdict, leftOut, NEEDS_UPGRADE, unchangedVerdict, type Verdict }
 
 type Values = Omit<Entry, 'entry'>
 /** Why fields cannot change in this row, although they usually can. */
-export type Obstacles = { readonly [Field in EntryField]?: string | false | null | undefined }
+export type Obstacles = { readonly [Field in EntryField]?: Clause | false | null | undefined }
 export type MergeTerms<Set> = {
   /** Without it, nothing is changed. */
   readonly step?: ((set: Set) => Step) | null
   readonly obstacles?: Obstacles
   /** What else of the row is left out. */
-  readonly lost?: readonly string[]
+  readonly lost?: readonly Clause[]
 }
 
 export class Merger {
@@ -35,13 +36,13 @@ export class Merger {
   ): Verdict {
     const { hasEditVersion } = this.state
     const isBadName = item.own?.written.hostname !== undefined
-    const obstacleOf = (field: EntryField, rule: FieldRule): string | null => {
+    const obstacleOf = (field: EntryField, rule: FieldRule): Clause | null => {
       if (obstacles[field]) return obstacles[field]
       if ('fixed' in rule) return rule.fixed
-      if (field === 'hostname' && isBadName) return 'that is no valid host name'
+      if (field === 'hostname' && isBadName) return clause('row-bad-hostname')
       // In other files, the time may be that of a lease, or of a warranty.
       if (field === 'expires_at' && !item.own && stored.expires_at === undefined)
-        return 'only our own export gives an expiry to what has none'
+        return clause('row-never-expires')
       return rule.isLater && !hasEditVersion ? NEEDS_UPGRADE : null
     }
     const compared = (mode: MergeMode) => compare(table, stored, item, mode, obstacleOf)
@@ -49,9 +50,7 @@ export class Merger {
     if (!stepOf || changes.length === 0) return unapplied([...kept, ...lost])
     const step = stepOf(set as Set)
     const obstacle =
-      (isOther &&
-        this.mode === 'fill' &&
-        'the row may mean another one, so nothing is filled in') ||
+      (isOther && this.mode === 'fill' && clause('row-other-thing')) ||
       (!hasEditVersion && importStepVersion(step.command) >= IMPORT_EDIT_VERSION && NEEDS_UPGRADE)
     return obstacle
       ? unapplied([...compared('keep').kept.filter(one => one !== obstacle), ...lost, obstacle])
@@ -65,7 +64,7 @@ export class Merger {
     item: NoInfer<Of>,
   ): Verdict | null {
     const first = this.#firstItems.get(key)
-    if (first !== undefined) return repeatVerdict(table, first, item, 'the file has it twice')
+    if (first !== undefined) return repeatVerdict(table, first, item, clause('row-twice'))
     this.#firstItems.set(key, item)
     return null
   }
@@ -78,13 +77,17 @@ export function repeatVerdict(
   table: AnyTable,
   first: Compared,
   item: Compared,
-  reason: string,
+  reason: Clause,
 ): Verdict {
   const values = rulesOf(table).map(([field, rule]) => [field, valueIn(first, field, rule)])
   const { keptFields } = compare(table, Object.fromEntries(values), item, 'keep', () => null)
   return keptFields.length === 0
     ? unchangedVerdict(reason)
-    : leftOut(`${reason}; the rows differ in ${keptFields.join(', ')}; the first one counts`)
+    : leftOut(
+        reason,
+        clause('row-rows-differ-in', { fields: keptFields.join(', ') }),
+        clause('row-first-counts'),
+      )
 }
 
 function compare(
@@ -92,7 +95,7 @@ function compare(
   stored: Values,
   item: Compared,
   mode: MergeMode,
-  obstacleOf: (field: EntryField, rule: FieldRule) => string | null,
+  obstacleOf: (field: EntryField, rule: FieldRule) => Clause | null,
 ): Comparison {
   const comparison = new Comparison(item, mode)
   for (const [field, rule] of rulesOf(table))
@@ -104,6 +107,6 @@ function rulesOf({ rules }: AnyTable): [EntryField, FieldRule][] {
   return Object.entries(rules).filter(([, rule]) => rule !== 'key') as [EntryField, FieldRule][]
 }
 
-function unapplied(kept: readonly string[]): Verdict {
-  return kept.length === 0 ? unchangedVerdict() : leftOut(`it already exists: ${kept.join('; ')}`)
+function unapplied(kept: readonly Clause[]): Verdict {
+  return kept.length === 0 ? unchangedVerdict() : leftOut(clause('row-exists'), ...kept)
 }

@@ -3,6 +3,7 @@
 import { type Entry, rangeEntry } from '../../export/index.js'
 import { dhcpOf, formatCidr, type Range } from '../../ledger/index.js'
 import { addressFrom } from '../address-from.js'
+import { clause, uncoded } from '../clauses/clause.js'
 import type { NamedRangeItem } from '../rows.js'
 import { inStoredForm } from './dhcp.js'
 import { entryFields } from './entry-fields.js'
@@ -52,7 +53,7 @@ export class NamedRangePlanner {
     const { state } = this.networks
     const [from, to] = [addressFrom(item.first), addressFrom(item.last)]
     if (from.family !== to.family || to.value < from.value)
-      return refused(`${item.last} does not come after ${item.first}`)
+      return refused(uncoded(`${item.last} does not come after ${item.first}`))
     const range = { first: from.value, last: to.value }
     const around = state.holdingNetwork(vrf, from)
     const [known] = around === null ? [] : state.ranges(around, range)
@@ -61,7 +62,7 @@ export class NamedRangePlanner {
     const planned = this.#planned.get(`${vrf} ${from.family}`) ?? new PlannedRanges()
     this.#planned.set(`${vrf} ${from.family}`, planned)
     const otherRow = planned.take({ ...range, row })
-    if (otherRow !== null) return refused(`some of it is in the range of row ${otherRow}`)
+    if (otherRow !== null) return refused(clause('row-overlaps-row', { row: otherRow }))
     const { first, last, name, description, tags, customFields } = item
     const place = { networkId: null, vrf, outside: network === null, first, last }
     const details = { name, description, tags, customFields }

@@ -2,6 +2,7 @@
 // order changes nothing.
 import { type Address, type Cidr, formatCidr, isLinkLocalGateway } from '../../ledger/index.js'
 import { addressFrom } from '../address-from.js'
+import { type Clause, clause } from '../clauses/clause.js'
 import { OTHER_ROWS_MAX } from '../limits.js'
 import type { PackedRows } from '../packed-rows.js'
 import { tooLarge } from '../refusal.js'
@@ -69,30 +70,28 @@ export class NetworkFacts {
   }
 
   /** Names the row's gateway and VLAN if its network does not get them. */
-  notesOn(vrf: string, item: PlacedItem): string[] {
+  notesOn(vrf: string, item: PlacedItem): Clause[] {
     const gateway = item.gateway ?? (item.type === 'address' && item.isGateway ? item.ip : null)
     if (gateway === null && !item.vlanId) return []
     const network = this.networks.at(vrf, firstAddressOf(item))
-    const notes: string[] = []
+    const notes: Clause[] = []
     if (
       gateway !== null &&
       (network && this.networks.gatewayOf(network)) !== addressFrom(gateway).value
     )
-      notes.push(`${gateway} does not become the gateway of its network`)
+      notes.push(clause('row-gateway-unused', { ip: gateway }))
     if (
       item.vlanId &&
       (network === null || (!isAbout(item, network.cidr) && vlanOf(network) !== item.vlanId))
     )
-      notes.push(`${item.vlanId} does not become the VLAN of its network`)
+      notes.push(clause('row-vlan-unused', { vlan: item.vlanId }))
     return notes
   }
 
   /** On the file as a whole. */
-  get notes(): string[] {
+  get notes(): Clause[] {
     if (this.#disputedVlans.length === 0) return []
-    return [
-      `The VLANs of the addresses in ${listOf(this.#disputedVlans)} are left out, as they differ from each other or from the network's.`,
-    ]
+    return [clause('row-vlans-differ', { cidrs: listOf(this.#disputedVlans) })]
   }
 
   #decide(facts: Facts): null {

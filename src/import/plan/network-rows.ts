@@ -10,6 +10,7 @@ import {
   type VlanLink,
 } from '../../ledger/index.js'
 import { addressFrom } from '../address-from.js'
+import { type Clause, clause, uncoded } from '../clauses/clause.js'
 import { FIELDS_MAX, storableTags } from '../fitting.js'
 import { gives } from '../own-row.js'
 import { emptyNetwork, type ItemRow, type NetworkItem } from '../rows.js'
@@ -55,7 +56,7 @@ export class NetworkRows {
     if (this.#firstRowOfNetwork.has(`${vrf} ${cidr}`) || this.state.network(vrf, cidr) !== null)
       return []
     const item = { ...emptyNetwork, vrf, cidr }
-    const parsedRow = { row, sheet, item, notes: ['the file has no row for it'], cells: null }
+    const parsedRow = { row, sheet, item, notes: [clause('row-no-row')], cells: null }
     return [plannedRow(parsedRow, this.plan(vrf, item, row))]
   }
 
@@ -65,19 +66,24 @@ export class NetworkRows {
     const { cidr: text, description, vlanId, location, tags, customFields } = item
     const firstRow = this.#firstRowOfNetwork.get(key)
     if (firstRow !== undefined)
-      return repeatVerdict(entryFields.network, item, own, `row ${firstRow} has it already`)
+      return repeatVerdict(
+        entryFields.network,
+        item,
+        own,
+        clause('row-row-has-it', { row: firstRow }),
+      )
     this.#firstRowOfNetwork.set(key, row)
     const known = this.state.network(vrf, text)
     if (known !== null) return this.update(vrf, known, item)
     const usable = item.allUsable && { allUsable: true }
     const cidr = { ...cidrFrom(text), ...usable }
     if (isAllocatedAsBlock(this.state, vrf, cidr))
-      return unchangedVerdict('it is already allocated as a block')
+      return unchangedVerdict(uncoded('it is already allocated as a block'))
     const whyNot = this.networks.refused.whyNotMade(vrf, text)
     if (whyNot !== null) return refused(whyNot)
     const link = this.numbers.linkOf(item)
     const gatewayNote = unusableGateway(item, cidr)
-    const note = [gatewayNote, missingVlan(item, link)].filter(Boolean).join('; ') || null
+    const notes = [gatewayNote, missingVlan(item, link)].filter(note => note !== null)
     const subnet = { gateway: gatewayNote ? null : item.gateway, vlanId, location, customFields }
     const holder = item.holders?.[0]
     const command: NetworkStep = {
@@ -88,7 +94,7 @@ export class NetworkRows {
       ...(item.holdHours ? { holdHours: item.holdHours } : {}),
     }
     const made = { cidr, command }
-    const added = withRequiredFields(this.state, addVerdict(networkStep(made), note))
+    const added = withRequiredFields(this.state, addVerdict(networkStep(made), ...notes))
     const parent = holder ? this.networks.enclosing(vrf, cidr)?.cidr : undefined
     const verdict = this.holders.inNetwork(added, row, item, vrf, parent)
     if (verdict.step !== null) this.networks.add(vrf, made)
@@ -130,10 +136,7 @@ export class NetworkRows {
             ...known,
             allUsable: item.allUsable ?? known.allUsable,
           }),
-          vlan_pool:
-            vlanPool !== null &&
-            !(link.vlan && getsNumber) &&
-            'that pool has no VLAN with its number',
+          vlan_pool: vlanPool !== null && !(link.vlan && getsNumber) && clause('row-no-such-vlan'),
         },
         lost: lost ? [lost] : [],
         step: ({ vlanPool: pool, ...set }) => ({
@@ -154,14 +157,14 @@ export class NetworkRows {
   }
 }
 
-function unusableGateway({ gateway }: NetworkItem, cidr: HostCidr): string | null {
+function unusableGateway({ gateway }: NetworkItem, cidr: HostCidr): Clause | null {
   if (gateway === null || mayBeGateway(addressFrom(gateway), cidr)) return null
-  return `the gateway ${gateway} is not usable in it and is left out`
+  return clause('row-gateway-unusable', { ip: gateway })
 }
 
-function missingVlan({ vlan, vlanId }: NetworkItem, link: VlanLink): string | null {
+function missingVlan({ vlan, vlanId }: NetworkItem, link: VlanLink): Clause | null {
   if (!vlan?.pool || vlanId === null || link.vlan !== undefined) return null
-  return `it gets the number ${vlanId}, but not that VLAN of ${vlan.pool}`
+  return uncoded(`it gets the number ${vlanId}, but not that VLAN of ${vlan.pool}`)
 }
 
 /** Two rows of one network: the later one fills what the earlier one leaves empty. */

@@ -16,6 +16,7 @@ import {
 } from '../../ledger/index.js'
 import { isFailure } from '../../lib/index.js'
 import { addressFrom } from '../address-from.js'
+import { clause } from '../clauses/clause.js'
 import { OTHER_ROWS_MAX } from '../limits.js'
 import { tooLarge } from '../refusal.js'
 import { firstAtOrAfter } from '../sorted.js'
@@ -77,7 +78,7 @@ export class NetworkPlanner {
   /** For a row that needs a network which the ledger has refused; else null. */
   verdictWithout(vrf: string, cidr: string): Verdict | null {
     const whyNot = this.refused.whyNotMade(vrf, cidr)
-    return whyNot === null ? null : refused(`its network ${cidr} cannot be made: ${whyNot}`)
+    return whyNot === null ? null : refused(clause('row-network-impossible', { cidr }), whyNot)
   }
 
   /** Finds a new network nested in `outer` that starts within the range. */

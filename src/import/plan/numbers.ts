@@ -17,6 +17,7 @@ import {
   qualifiedPoolName,
   tagValue,
 } from '../../lib/index.js'
+import { clause, uncoded } from '../clauses/clause.js'
 import type { ItemRow, NetworkItem, NumberItem, PoolItem } from '../rows.js'
 import { detailsOf } from './details.js'
 import { entryFields } from './entry-fields.js'
@@ -69,7 +70,7 @@ export class NumberPlan {
           known.kind === item.kind ? set => ({ phase: 'vrf', command: { ...target, set } }) : null,
       })
     }
-    if (item.name === '') return refused('it has no name')
+    if (item.name === '') return refused(uncoded('it has no name'))
     this.#newPoolNames.add(item.name)
     const { name, description, kind, administrator, first, last } = item
     const command = {
@@ -96,12 +97,12 @@ export class NumberPlan {
     const key = isPerPool ? `${kind} ${value} ${item.pool}` : `${kind} ${value}`
     const earlierRow = this.#firstRowByNumber.get(key)
     if (earlierRow !== undefined)
-      return [plannedRow(fileRow, refused(`row ${earlierRow} has the same number`))]
+      return [plannedRow(fileRow, refused(uncoded(`row ${earlierRow} has the same number`)))]
     this.#firstRowByNumber.set(key, fileRow.row)
     const number = Number(value.slice(value.lastIndexOf(':') + 1))
     const pool = this.#poolOf(item, number)
     if (pool?.stored.format != null && pool.text(number) !== value)
-      return [plannedRow(fileRow, refused(`no pool covers the number ${value}`))]
+      return [plannedRow(fileRow, refused(uncoded(`no pool covers the number ${value}`)))]
     const claim = pool?.isAllocated(number) ? pool.claim(number) : null
     if (pool && claim) return [plannedRow(fileRow, this.#existing(pool, claim, item))]
     // A value must be unique across all pools of its kind.
@@ -109,7 +110,7 @@ export class NumberPlan {
       one.isAllocated(number) && one.text(number) === value
     const otherPool = this.#state.numbers(kind).find(hasAllocatedIt)
     if (otherPool !== undefined && !isPerPool)
-      return [plannedRow(fileRow, refused(`pool ${otherPool.pool} has given it out`))]
+      return [plannedRow(fileRow, refused(clause('row-given-out', { pool: otherPool.pool })))]
     const defaultPool = item.hiddenPool ? hiddenPoolItem(item.hiddenPool) : defaultPools[kind]
     const name = item.pool ?? pool?.pool ?? defaultPool?.name ?? ''
     const holder = item.holders?.[0]
@@ -135,14 +136,14 @@ export class NumberPlan {
       this.#newVlans.set(`${number} ${name}`, item)
     if (pool !== undefined || this.#newPoolNames.has(name)) return [row]
     if (defaultPool === undefined || this.#poolNamed(name) !== undefined)
-      return [plannedRow(fileRow, refused(`no pool covers the number ${value}`))]
+      return [plannedRow(fileRow, refused(uncoded(`no pool covers the number ${value}`)))]
     // VLAN ids are unique per layer-2 domain, which a pool stores as its `administrator`. So each VLAN group gets its
     // own domain.
     const isGroup = isPerPool && name !== defaultPool.name
     const newPool = { ...defaultPool, name, ...(isGroup && { administrator: name }) }
     const poolVerdict = this.pool(newPool)
     const poolRow = { ...fileRow, item: newPool, notes: [], cells: null }
-    const reason = 'there is no pool for these numbers yet'
+    const reason = [clause('row-new-pool')]
     return [plannedRow(poolRow, { ...poolVerdict, reason }), row]
   }
 
@@ -155,7 +156,7 @@ export class NumberPlan {
         step: set => ({ phase: 'number', command: { type: 'number.update', ...target, set } }),
       })
     return verdict.result === 'same'
-      ? unchangedVerdict(`pool ${view.pool} has given it out`)
+      ? unchangedVerdict(clause('row-given-out', { pool: view.pool }))
       : verdict
   }
 

@@ -1,5 +1,6 @@
 // Describes the addresses that are already taken.
 import { type Allocation, type Cidr, formatAddress } from '../../ledger/index.js'
+import { type Clause, clause } from '../clauses/clause.js'
 import type { PlanningState } from './types.js'
 
 /** Then a row of that CIDR means the block, and no new network. */
@@ -12,21 +13,21 @@ export function isAllocatedAsBlock(state: PlanningState, vrf: string, cidr: Cidr
   return holder.allocation.first === first && holder.allocation.prefixLength === prefixLength
 }
 
-/** How messages describe an address that is occupied by something other than an allocation. */
-export const holderWords = {
-  gateway: 'the gateway of its network',
-  reservation: 'reserved already',
-  hold: 'kept back for a while after its release',
+/** For an address that is occupied by something other than an allocation. */
+export const takenAs = {
+  gateway: clause('row-own-gateway'),
+  reservation: clause('row-reserved'),
+  hold: clause('row-held'),
 } as const
 
-/** The host name as a phrase for messages: `as web-1`, or '' if there is none. */
-export function nameOf({ hostname }: Allocation): string {
-  return hostname === null ? '' : `as ${hostname}`
+export function inUse({ hostname }: Allocation): Clause {
+  return hostname === null ? clause('row-in-use') : clause('row-in-use-as', { name: hostname })
 }
 
 /** `10.0.0.5-10.0.0.9 as web-1` */
 export function rangeText(allocation: Allocation): string {
-  const { family, first, last } = allocation
+  const { family, first, last, hostname } = allocation
   const [from, to] = [formatAddress(family, first), formatAddress(family, last)]
-  return `${first === last ? from : `${from}-${to}`} ${nameOf(allocation)}`.trim()
+  const ends = first === last ? from : `${from}-${to}`
+  return hostname === null ? ends : `${ends} as ${hostname}`
 }

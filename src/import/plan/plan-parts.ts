@@ -13,7 +13,7 @@ import {
 } from '../../ledger/index.js'
 import { ROWS_CHARACTERS_MAX } from '../limits.js'
 import { tooLarge } from '../refusal.js'
-import { packRows, type ShownRow, unpackRows } from './shown-rows.js'
+import { packRows, reasonOf, type ShownRow, unpackRows } from './shown-rows.js'
 import { type PlannedRow, results, type Step } from './types.js'
 
 /** Preview rows per part. */
@@ -30,7 +30,7 @@ const FAST_COMPRESSION = { level: 1 }
 export type Counts = readonly (readonly number[])[]
 
 /** What a row says instead, if its step would be refused or change nothing. */
-export type Correction = Pick<ShownRow, 'result' | 'reason'>
+export type Correction = Pick<PlannedRow, 'result' | 'reason'>
 
 export class PlanParts {
   readonly counts: number[][] = []
@@ -105,7 +105,8 @@ export class PlanParts {
     for (const at of new Set([...corrections.keys()].map(row => Math.floor(row / PART_ROWS)))) {
       const rows = unpackRows(this.#rows[at] as string).map((row, index) => {
         const correction = corrections.get(at * PART_ROWS + index)
-        return correction === undefined ? row : { ...row, ...correction, changes: [] }
+        if (correction === undefined) return row
+        return { ...row, result: correction.result, ...reasonOf(correction.reason), changes: [] }
       })
       this.#packRows(at, rows)
       yield
@@ -145,10 +146,12 @@ export class PlanParts {
     return { rows: this.#rows[at] ?? '', steps }
   }
 
-  #add({ row, sheet, type, value, result, reason, changes, cells, step }: PlannedRow): void {
+  #add(planned: PlannedRow): void {
+    const { row, sheet, type, value, result, changes, cells, step } = planned
+    const { reason, clauses } = reasonOf(planned.reason)
     if (step !== null) this.#addStep(this.#rowCount, step)
     this.#rowCount++
-    const shown = { row, sheet, type, value, result, reason, changes, cells }
+    const shown = { row, sheet, type, value, result, reason, clauses, changes, cells }
     if (this.#pendingRows.push(shown) === PART_ROWS) this.#packPendingRows()
   }
 
@@ -176,6 +179,12 @@ export class PlanParts {
     if (packed.length > PART_CHARACTERS_MAX)
       packed = packRows(
         rows.map(row => ({ ...row, cells: null })),
+        this.clusterVersion,
+      )
+    // It also works in English alone.
+    if (packed.length > PART_CHARACTERS_MAX)
+      packed = packRows(
+        rows.map(row => ({ ...row, cells: null, clauses: [] })),
         this.clusterVersion,
       )
     if (packed.length > PART_CHARACTERS_MAX) throw tooLarge('has too much text')

@@ -2,6 +2,7 @@
 
 import { DEFAULT_VRF_NAME } from '../../ledger/index.js'
 import { addressFrom } from '../address-from.js'
+import { type Clause, clause, type Sentence } from '../clauses/clause.js'
 import type { PackedRows } from '../packed-rows.js'
 import { emptyAddress, emptyNetwork, type Item, type ItemRow, type NetworkItem } from '../rows.js'
 import { AddressPlanner } from './addresses.js'
@@ -49,7 +50,7 @@ export function* makePlan(
   rows: PackedRows,
   state: PlanningState,
   options: PlanOptions = defaultOptions,
-  notes: string[] = [],
+  notes: Sentence[] = [],
   refusedNetworks = new RefusedNetworks(),
 ): Generator<PlannedRow | null> {
   const planner = new Planner(rows, state, options, refusedNetworks)
@@ -81,7 +82,7 @@ export function* makePlan(
     if ('item' in row && 'natInside' in row.item) yield null
   }
   yield* planner.planWaiting()
-  notes.push(...(yield* planner.finish()))
+  for (const note of yield* planner.finish()) notes.push([note])
 }
 
 function* inTurn(...lists: Iterable<PlannedRow>[]): Generator<PlannedRow> {
@@ -230,13 +231,13 @@ class Planner {
   }
 
   /** Allocates the routers that did not become a gateway and have no row. @returns the notes on the file */
-  *finish(): Generator<PlannedRow | null, string[]> {
+  *finish(): Generator<PlannedRow | null, Clause[]> {
     for (const { at, vrf, ip } of this.#facts.named.values()) {
       yield null
       if (this.vrfs.faults.has(vrf) || !this.addresses.isFree(vrf, addressFrom(ip))) continue
       const { row, sheet } = this.rows.at(at)
       const item = { ...emptyAddress, ip, description: 'Gateway' }
-      const notes = ['the file names it as a gateway, so it is in use']
+      const notes = [clause('row-router')]
       yield* this.addresses.plan(at, { row, sheet, item, notes, cells: null }, vrf, item)
     }
     const mentions = yield* this.#mentions.finish()
@@ -252,7 +253,7 @@ class Planner {
     ]
     const rows: PlannedRow[] = []
     if (made !== undefined) {
-      const verdict = addVerdict(networkStep(made.network), made.reason)
+      const verdict = addVerdict(networkStep(made.network), ...made.reason)
       rows.push(
         networkRow(place, made.network.command.cidr, withRequiredFields(this.state, verdict)),
       )

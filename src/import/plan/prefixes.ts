@@ -9,6 +9,7 @@ import {
   networkRange,
   rangeContains,
 } from '../../ledger/index.js'
+import { clause, uncoded } from '../clauses/clause.js'
 import type { BlockItem, IpPoolItem, RegionItem, ReservedCidrItem } from '../rows.js'
 import { entryFields } from './entry-fields.js'
 import { overlapVerdict, reservationVerdict, type Site } from './existing.js'
@@ -51,19 +52,24 @@ export class PrefixPlanner {
         })
       )
     }
-    if (vrf !== DEFAULT_VRF_NAME) return refused('pools of addresses lie in the default VRF')
+    if (vrf !== DEFAULT_VRF_NAME)
+      return refused(uncoded('pools of addresses lie in the default VRF'))
     const whyNot = this.#refusalOf('pool', vrf, network)
     if (whyNot !== null) return whyNot
     const otherRow = this.#pools.get(name)
-    if (otherRow !== undefined) return refused(`row ${otherRow} has a pool of the same name`)
+    if (otherRow !== undefined)
+      return refused(uncoded(`row ${otherRow} has a pool of the same name`))
     const newNetwork = this.networks.findPlanned(vrf, network)
     if (newNetwork === null)
-      return leftOut(`the network already exists; ipam pool create gives it the pool ${name}`)
+      return leftOut(
+        uncoded('the network already exists'),
+        uncoded(`ipam pool create gives it the pool ${name}`),
+      )
     if (newNetwork.command.pool !== undefined)
-      return refused(`it has the pool ${newNetwork.command.pool.name}`)
+      return refused(uncoded(`it has the pool ${newNetwork.command.pool.name}`))
     this.#pools.set(name, row)
     newNetwork.command = { ...newNetwork.command, pool: { name, strategy, description } }
-    return { result: 'add', reason: `its pool ${name}`, step: null }
+    return { result: 'add', reason: [uncoded(`its pool ${name}`)], step: null }
   }
 
   /** Like a pool, it comes with its network. */
@@ -78,15 +84,15 @@ export class PrefixPlanner {
         step: set => ({ phase: 'vrf', command: { ...target, set } }),
       })
     }
-    if (name === '') return refused('it has no name')
+    if (name === '') return refused(uncoded('it has no name'))
     const whyNot = this.#refusalOf('region', vrf, network)
     if (whyNot !== null) return whyNot
     if (!this.state.hasEditVersion) return leftOut(NEEDS_UPGRADE)
     const made = this.networks.findPlanned(vrf, network)
-    if (made === null) return leftOut('an import makes a region only together with its network')
+    if (made === null) return leftOut(clause('row-region-alone'))
     made.command = { ...made.command, region: { name, owner, status } }
     if (status === 'Reserved') this.#reservedRegions.add(made.cidr.first >> 8n)
-    return { result: 'add', reason: `its region ${name}`, step: null }
+    return { result: 'add', reason: [uncoded(`its region ${name}`)], step: null }
   }
 
   #refusalOf(facet: 'pool' | 'region', vrf: string, network: string): Verdict | null {
@@ -115,7 +121,7 @@ export class PrefixPlanner {
     const [cidr, parent] = [cidrFrom(item.cidr), cidrFrom(item.network)]
     const range = networkRange(cidr)
     if (cidr.family !== parent.family || !rangeContains(networkRange(parent), range))
-      return refused(`it does not lie in ${item.network}`)
+      return refused(uncoded(`it does not lie in ${item.network}`))
     const known = this.state.network(vrf, item.network)
     // A holder is whatever already occupies an address in the range.
     const [holder] = known === null ? [] : this.state.holders(known, range, 1)
@@ -128,7 +134,7 @@ export class PrefixPlanner {
     this.#blocks.set(key, blocks)
     const overlappingRow = blocks.take({ row, ...range })
     if (overlappingRow !== null)
-      return refused(`some of it is in the block of row ${overlappingRow}`)
+      return refused(uncoded(`some of it is in the block of row ${overlappingRow}`))
     const where = {
       ...this.regionMark(site),
       ...(made && this.gatewayMark({ cidr: parent, made }, range)),

@@ -1,17 +1,11 @@
 // Makes a plan whose verdicts are those of the ledger: it plans, has the steps rehearsed, and corrects the rows.
 import type { ImportCommand, Surprise } from '../../ledger/index.js'
+import type { Clause, Sentence } from '../clauses/clause.js'
 import type { PackedRows } from '../packed-rows.js'
 import { makePlan } from './plan.js'
 import { type Correction, PlanParts } from './plan-parts.js'
 import { RefusedNetworks } from './refused-networks.js'
 import type { PlanningState, PlanOptions } from './types.js'
-
-/** A ledger's refusal in words, as one of a row's `reason_parts`. */
-export type WordedRefusal = {
-  readonly code: string
-  readonly fields: object
-  readonly text: string
-}
 
 export type PlanRequest = {
   readonly rows: PackedRows
@@ -20,7 +14,7 @@ export type PlanRequest = {
   readonly version: number
   /** A fresh view for each try. */
   readonly state: () => PlanningState
-  readonly word: (surprise: Extract<Surprise, { result: 'refused' }>) => WordedRefusal
+  readonly word: (surprise: Extract<Surprise, { result: 'refused' }>) => Clause
 }
 
 /** What the plan asks of its driver. null is only a chance to let other work run. */
@@ -33,7 +27,7 @@ export type PlanNeed =
 
 export type RehearsedPlan = {
   readonly parts: PlanParts
-  readonly notes: readonly string[]
+  readonly notes: readonly Sentence[]
 }
 
 /** Each try but the first follows a refused network, and may meet another that takes its place. */
@@ -51,7 +45,7 @@ export function* rehearsedPlan(
   const { rows, options, version } = request
   const refused = new RefusedNetworks()
   for (let tries = 1; ; tries++) {
-    const notes: string[] = []
+    const notes: Sentence[] = []
     const parts = new PlanParts(rows.roughCount, version)
     for (const _ of parts.fill(makePlan(rows, request.state(), options, notes, refused))) yield null
     const isStale = yield* rehearse(request, parts, tries < TRIES_MAX ? refused : null)
@@ -78,10 +72,10 @@ function* rehearse(
     const corrections = new Map<number, Correction>()
     for (const surprise of surprises) {
       const { row, result } = surprise
-      if (result === 'same') corrections.set(row, { result, reason: null })
+      if (result === 'same') corrections.set(row, { result, reason: [] })
       else {
-        const reason = word(surprise).text
-        corrections.set(row, { result, reason })
+        const reason = word(surprise)
+        corrections.set(row, { result, reason: [reason] })
         if (refused?.add(commands.get(row) as ImportCommand, surprise.facet, reason)) isStale = true
       }
     }

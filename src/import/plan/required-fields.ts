@@ -1,6 +1,7 @@
 // Tells a row which required custom fields it lacks. Whether it is refused for that, the ledger says in the rehearsal.
 import { type CustomFields, missingRequiredFields } from '../../ledger/index.js'
 import { fieldRoleOf } from '../../lib/index.js'
+import { uncoded } from '../clauses/clause.js'
 import type { PlanningState } from './types.js'
 import { type Verdict, withNote } from './verdict.js'
 
@@ -19,7 +20,7 @@ export function withRequiredFields(
   const missing = missingRequiredFields(definitions, role, values)
   if (missing.length === 0) return verdict
   const lack = `the required ${missing.length === 1 ? 'field' : 'fields'} ${missing.join(', ')}`
-  return withNote(verdict, `it is imported without ${lack}`)
+  return withNote(verdict, uncoded(`it is imported without ${lack}`))
 }
 
 function fieldsWrittenBy({ step }: Verdict) {

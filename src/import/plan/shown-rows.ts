@@ -1,10 +1,16 @@
 // The stored form of a part of a preview's rows: JSON, deflated, in base64. What has once been stored is read for ever.
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import { SHORT_IMPORT_VERSION } from '../../ledger/index.js'
+import { english, NO_REASON, type Sentence } from '../clauses/clause.js'
+import { type Spans, sentenceFrom, spansOf } from '../clauses/spans.js'
 import type { PlannedRow } from './types.js'
 
+/** One sentence, in English and in clauses. */
+export type Reason = { readonly reason: string | null; readonly clauses: Sentence }
 /** A row as the preview shows it. */
-export type ShownRow = Omit<PlannedRow, 'step'>
+export type ShownRow = Omit<PlannedRow, 'step' | 'reason'> & Reason
+/** Releases up to 1.2 neither write nor read `spans`. */
+type StoredRow = Omit<ShownRow, 'clauses'> & { readonly spans?: Spans }
 
 /** What most rows say. A part leaves out a field in which all of its rows say this. */
 const usual = { sheet: null, type: 'address', result: 'add', reason: null, changes: [] } as const
@@ -20,18 +26,41 @@ type Columns = {
   readonly widths: readonly (number | null)[]
   /** By column, then by row. */
   readonly cells: readonly (readonly string[])[]
+  /** Of each row's reason. Absent if no row has any. */
+  readonly spans?: readonly Spans[]
 } & { readonly [Field in UsualField]?: readonly ShownRow[Field][] }
+
+const noReason: Reason = { reason: null, clauses: NO_REASON }
+
+export function reasonOf(clauses: Sentence): Reason {
+  return clauses.length === 0 ? noReason : { reason: english(clauses), clauses }
+}
 
 /** @param version the cluster's command version */
 export function packRows(rows: readonly ShownRow[], version: number): string {
-  const json = JSON.stringify(version >= SHORT_IMPORT_VERSION ? columnsOf(rows) : rows)
+  const json = JSON.stringify(
+    version >= SHORT_IMPORT_VERSION ? columnsOf(rows) : rows.map(storedRowOf),
+  )
   return deflateRawSync(json, { level: 1 }).toString('base64')
 }
 
 export function unpackRows(packed: string): ShownRow[] {
   const json = inflateRawSync(Buffer.from(packed, 'base64')).toString()
-  const stored: Columns | ShownRow[] = JSON.parse(json)
-  return Array.isArray(stored) ? stored : rowsOf(stored)
+  const stored: Columns | StoredRow[] = JSON.parse(json)
+  return Array.isArray(stored) ? stored.map(shownRowOf) : rowsOf(stored)
+}
+
+function storedRowOf({ clauses, ...row }: ShownRow): StoredRow {
+  const spans = spansOf(clauses)
+  return spans === null ? row : { ...row, spans }
+}
+
+function shownRowOf({ spans, ...row }: StoredRow): ShownRow {
+  return { ...row, clauses: clausesOf(row.reason, spans) }
+}
+
+function clausesOf(reason: string | null, spans: Spans | undefined): Sentence {
+  return reason === null ? NO_REASON : sentenceFrom(reason, spans)
 }
 
 function columnsOf(rows: readonly ShownRow[]): Columns {
@@ -44,12 +73,14 @@ function columnsOf(rows: readonly ShownRow[]): Columns {
       ),
     )
     .map(field => [field, rows.map(row => row[field])])
+  const spans = rows.map(({ clauses }) => spansOf(clauses))
   return {
     rowGaps: rows.map(({ row }, at) => row - (rows[at - 1]?.row ?? 0)),
     values: rows.map(({ value, cells }) => (cells?.includes(value) ? cells.indexOf(value) : value)),
     widths,
     cells: Array.from({ length: width }, (_, at) => rows.map(({ cells }) => cells?.[at] ?? '')),
     ...Object.fromEntries(unusual),
+    ...(spans.some(one => one !== null) && { spans }),
   }
 }
 
@@ -60,13 +91,15 @@ function rowsOf(columns: Columns): ShownRow[] {
     const cells =
       width === null ? null : columns.cells.slice(0, width).map(texts => texts[at] as string)
     row += columns.rowGaps[at] as number
+    const reason = columns.reason?.[at] ?? usual.reason
     return {
       row,
       sheet: columns.sheet?.[at] ?? usual.sheet,
       type: columns.type?.[at] ?? usual.type,
       value: typeof value === 'string' ? value : (cells?.[value] as string),
       result: columns.result?.[at] ?? usual.result,
-      reason: columns.reason?.[at] ?? usual.reason,
+      reason,
+      clauses: clausesOf(reason, columns.spans?.[at]),
       changes: columns.changes?.[at] ?? usual.changes,
       cells,
     }

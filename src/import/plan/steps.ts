@@ -4,6 +4,7 @@
 import { randomUUID } from 'node:crypto'
 import { hostDetailNames } from '../../export/index.js'
 import type { Cidr, ClaimStep, HostFacts, ImportCommand } from '../../ledger/index.js'
+import { type Clause, type CodeWith, clause } from '../clauses/clause.js'
 import type {
   AddressItem,
   BlockItem,
@@ -96,8 +97,11 @@ export function hostFactsOf(details: { readonly [key: string]: unknown }): Parti
   return Object.fromEntries(named.map(([key, name]) => [name, details[key]]))
 }
 
-export function missingInside({ natInside }: Pick<AddressItem, 'natInside'>): string | null {
-  return natInside?.isMissing ? `its inside address ${natInside.ip} is missing` : null
+export function missingInside(
+  { natInside }: Pick<AddressItem, 'natInside'>,
+  code: CodeWith<'address'>,
+): Clause | null {
+  return natInside?.isMissing ? clause(code, { address: natInside.ip }) : null
 }
 
 function unlessEmpty(value: object): object | null {

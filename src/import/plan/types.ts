@@ -21,6 +21,7 @@ import type {
   Vrf,
   Zone,
 } from '../../ledger/index.js'
+import type { Sentence } from '../clauses/clause.js'
 import type { Place, RowType } from '../rows.js'
 
 /** What an import does with a row. `left-out`: skipped, which is not an error. `refused`: invalid or conflicting. */
@@ -48,7 +49,7 @@ export type PlannedRow = Place & {
   readonly type: RowType
   readonly value: string
   readonly result: RowResult
-  readonly reason: string | null
+  readonly reason: Sentence
   readonly changes: readonly FieldChange[]
   /** The original cells in column order; null if the row is not from a table. */
   readonly cells: readonly string[] | null

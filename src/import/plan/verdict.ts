@@ -1,18 +1,20 @@
 // The verdict on one row of an import file: its result, the reason, and the step to run.
-import { excerptOf, NAME_MOVED } from '../fitting.js'
+
+import { type Clause, clause, isClause, type Sentence, uncoded } from '../clauses/clause.js'
+import { excerptOf } from '../fitting.js'
 import type { ItemRow, LocatedItem, RowType } from '../rows.js'
 import type { FieldChange, PlannedRow, RowResult, Step } from './types.js'
 
 export type Verdict = {
   readonly result: RowResult
-  readonly reason: string | null
+  readonly reason: Sentence
   readonly step: Step | null
   readonly changes?: readonly FieldChange[]
 }
 
-export const NEEDS_UPGRADE = 'it needs every node upgraded'
+export const NEEDS_UPGRADE = clause('row-needs-upgrade')
 
-export const addVerdict = (step: Step, reason: string | null = null): Verdict => ({
+export const addVerdict = (step: Step, ...reason: Sentence): Verdict => ({
   result: 'add',
   reason,
   step,
@@ -20,31 +22,38 @@ export const addVerdict = (step: Step, reason: string | null = null): Verdict =>
 export const changeVerdict = (
   step: Step,
   changes: readonly FieldChange[],
-  notes: readonly string[] = [],
+  notes: readonly Clause[] = [],
 ): Verdict => ({
   result: 'change',
-  reason: [...changes.map(changeText), ...notes].join('; '),
+  reason: [...changes.map(changeClause), ...notes],
   step,
   changes,
 })
 /** The row matches what already exists. */
-export const unchangedVerdict = (reason: string | null = null): Verdict => ({
+export const unchangedVerdict = (...reason: Sentence): Verdict => ({
   result: 'same',
   reason,
   step: null,
 })
 /** The row is skipped, which is not an error. */
-export const leftOut = (reason: string): Verdict => ({ result: 'left-out', reason, step: null })
-export const refused = (reason: string): Verdict => ({ result: 'refused', reason, step: null })
+export const leftOut = (...reason: Sentence): Verdict => ({
+  result: 'left-out',
+  reason,
+  step: null,
+})
+export const refused = (...reason: Sentence): Verdict => ({ result: 'refused', reason, step: null })
 
-export function withNote(verdict: Verdict, note: string | null): Verdict {
+export function withNote(verdict: Verdict, note: Clause | null): Verdict {
   if (note === null) return verdict
-  return { ...verdict, reason: verdict.reason === null ? note : `${verdict.reason}; ${note}` }
+  return { ...verdict, reason: [...verdict.reason, note] }
 }
 
-function changeText({ field, from, to }: FieldChange): string {
-  if (field === 'tags' && to === '') return `the tag ${from} is removed`
-  return from === null ? `${field}: ${to}` : `${field}: ${to || 'empty'} instead of ${from}`
+function changeClause({ field, from, to }: FieldChange): Clause {
+  if (field === 'tags' && to === '') return clause('row-tag-removed', { tag: `${from}` })
+  if (from === null) return uncoded(`${field}: ${to}`)
+  return to === ''
+    ? clause('row-clears', { field, stored: from })
+    : clause('row-replaces', { field, imported: to, stored: from })
 }
 
 /** The parser's notes are appended to the verdict's reason. */
@@ -54,8 +63,8 @@ export function plannedRow(
 ): PlannedRow {
   // A row that writes nothing puts no name into a description.
   const movesNoName = verdict.result === 'same' || (item.own && verdict.result !== 'add')
-  const shown = movesNoName ? notes.filter(note => !note.endsWith(NAME_MOVED)) : notes
-  const reason = [verdict.reason, ...shown].filter(Boolean).join('; ') || null
+  const shown = movesNoName ? notes.filter(note => !isClause(note, 'row-not-hostname')) : notes
+  const reason = shown.length === 0 ? verdict.reason : [...verdict.reason, ...shown]
   const { result, step, changes = [] } = verdict
   const [type, value] = [
     'isHold' in item ? 'hold' : rowTypeOf[item.type],

@@ -2,6 +2,7 @@
 
 import { vrfEntry } from '../../export/index.js'
 import { rdIn } from '../../lib/index.js'
+import { type Clause, clause, uncoded } from '../clauses/clause.js'
 import type { PackedRows } from '../packed-rows.js'
 import type { ItemRow, VrfItem } from '../rows.js'
 import { detailsOf } from './details.js'
@@ -15,7 +16,7 @@ const NOTES_MAX = 20
 
 export class VrfPlanner {
   /** On the file as a whole. */
-  readonly notes: string[] = []
+  readonly notes: Clause[] = []
   readonly #names: VrfNames
   readonly #newNames = new Set<string>()
   /** The VRFs that have rows of their own. These are different ones, however alike their names are. */
@@ -23,7 +24,7 @@ export class VrfPlanner {
   /** The file's name → the name here. */
   readonly #namesHere = new Map<string, string>()
   /** The file's name → why it means no single VRF. */
-  readonly faults = new Map<string, string>()
+  readonly faults = new Map<string, Clause>()
 
   constructor(
     readonly state: PlanningState,
@@ -54,20 +55,20 @@ export class VrfPlanner {
   }
 
   plan(item: VrfItem): Verdict {
-    if (item.name === '') return refused('it has no name')
+    if (item.name === '') return refused(uncoded('it has no name'))
     const rd = rdIn(item.customFields)
     const isOther = item.isKnownByRd && rd !== null && (this.state.rdOfVrf(item.name) ?? rd) !== rd
     if (isOther) this.#namesHere.set(item.name, `${item.name} (${rd})`)
     const name =
       this.#namesHere.get(item.name) ?? this.#choose(item.name, this.#alike(item.name, rd))
-    const note = isOther ? `it is ${name} here, as ${item.name} has another rd` : null
+    const note = isOther ? clause('row-vrf-renamed', { name, other: item.name }) : null
     const fault = this.faults.get(name)
     if (fault !== undefined) return refused(fault)
     const repeated = this.merger.repeated(entryFields.vrf, `vrf ${name}`, item)
     if (repeated !== null) return repeated
     const storedRd = this.#names.rds.get(name) ?? null
     const holder = rd === null || rd === storedRd ? null : this.#names.withRd(rd)
-    if (holder !== null) return refused(`the VRF ${holder} has its rd ${rd}`)
+    if (holder !== null) return refused(clause('row-rd-taken', { name: holder, rd: `${rd}` }))
     const known = this.state.vrf(name)
     if (known !== null) {
       // In another program's file, another rd may mean another VRF.
@@ -88,15 +89,15 @@ export class VrfPlanner {
     if (this.#newNames.has(name) || this.state.hasVrf(name)) return []
     const rd = this.#names.rds.get(name)
     const item: VrfItem = { type: 'vrf', name, description: null, customFields: rd ? { rd } : {} }
-    const verdict = this.#create(item, 'there is no VRF of that name yet')
+    const verdict = this.#create(item, clause('row-new-vrf'))
     return [plannedRow({ row, sheet, item, notes: [], cells: null }, verdict)]
   }
 
-  #create(item: VrfItem, reason: string | null): Verdict {
+  #create(item: VrfItem, reason: Clause | null): Verdict {
     const { name, description } = item
     this.#newNames.add(name)
     const command = { type: 'vrf.create', name, description, ...detailsOf(item) } as const
-    return addVerdict({ phase: 'vrf', command }, reason)
+    return withNote(addVerdict({ phase: 'vrf', command }), reason)
   }
 
   /** The existing VRFs that a VRF's own row may mean. Each is matched once, so that two of the file never become one. */
@@ -112,9 +113,10 @@ export class VrfPlanner {
   }
 
   #choose(text: string, [name = text, other]: readonly string[]): string {
-    if (other !== undefined) this.faults.set(text, `the VRF ${text} may be ${name} or ${other}`)
+    if (other !== undefined)
+      this.faults.set(text, clause('row-vrf-ambiguous', { text, one: name, other }))
     else if (name !== text && this.notes.length < NOTES_MAX)
-      this.notes.push(`'${text}' is read as the VRF ${name}.`)
+      this.notes.push(clause('row-read-as-vrf', { text, name }))
     const chosen = other === undefined ? name : text
     this.#namesHere.set(text, chosen)
     return chosen

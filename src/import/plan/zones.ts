@@ -24,6 +24,7 @@ import {
 } from '../../ledger/index.js'
 import { isFailure } from '../../lib/index.js'
 import { addressFrom } from '../address-from.js'
+import { type Clause, clause, uncoded } from '../clauses/clause.js'
 import { excerptOf } from '../fitting.js'
 import type { PackedRows } from '../packed-rows.js'
 import type { AddressItem, ItemRow, RecordItem, ZoneItem } from '../rows.js'
@@ -38,6 +39,7 @@ import {
   refused,
   unchangedVerdict,
   type Verdict,
+  withNote,
 } from './verdict.js'
 
 type ZoneChanges = Command<'zone.update'>['set']
@@ -88,8 +90,8 @@ export class ZonePlanner {
     )
     const known = zones.byName(zoneNameOf(item.zone) ?? '')
     const firstRow = this.#zoneRows.get(known?.name ?? '')
-    if (firstRow !== undefined) return leftOut(`row ${firstRow} has it already`)
-    if (!this.state.hasZoneVersion) return refused('it needs every node upgraded')
+    if (firstRow !== undefined) return leftOut(clause('row-row-has-it', { row: firstRow }))
+    if (!this.state.hasZoneVersion) return refused(clause('row-needs-upgrade'))
     const context = {
       state: { zones },
       rows: { names: this.state.names() },
@@ -108,21 +110,18 @@ export class ZonePlanner {
       // Without the key, they could transfer the zone unsigned.
       secondaries: lacksKey ? [] : item.secondaries,
     }
-    const note = lacksKey
-      ? `no file has the secret of its key ${excerptOf(tsigKey)}, so set the key and the secondaries again`
-      : null
+    const note = lacksKey ? clause('row-no-secret', { name: excerptOf(tsigKey) }) : null
     const wanted = changedZone(context, known ?? newZone(name, 0, 0), set)
     if (isFailure(wanted)) return refusedFor(wanted.refusal)
-    if (known !== null && known.vrfId !== wanted.vrfId)
-      return refused('a zone of that name is in another VRF here')
+    if (known !== null && known.vrfId !== wanted.vrfId) return refused(clause('row-zone-other-vrf'))
     this.#zoneRows.set(name, row)
     if (known !== null) return this.#existing(known, wanted, item, note)
     this.#put({ ...wanted, id: -this.#zoneRows.size })
-    return addVerdict({ phase: 'vrf', command: { type: 'zone.create', name, set } }, note)
+    return withNote(addVerdict({ phase: 'vrf', command: { type: 'zone.create', name, set } }), note)
   }
 
   /** @param wanted has the item's values as they would be stored @param keyNote if the zone lacks the item's key */
-  #existing(known: Zone, wanted: Zone, row: ZoneItem, keyNote: string | null): Verdict {
+  #existing(known: Zone, wanted: Zone, row: ZoneItem, keyNote: Clause | null): Verdict {
     const item = {
       ...row,
       networks: row.networks && wanted.networks,
@@ -145,9 +144,9 @@ export class ZonePlanner {
 
   record(row: number, item: RecordItem): Verdict {
     const zone = this.#zones.byName(zoneNameOf(item.zone) ?? '')
-    if (zone === null) return refused(`there is no zone ${excerptOf(item.zone)}`)
+    if (zone === null) return refused(clause('row-no-zone', { name: excerptOf(item.zone) }))
     const recordType = recordTypes.names.find(type => type === item.recordType)
-    if (recordType === undefined) return refused('records of this type are not kept here')
+    if (recordType === undefined) return refused(clause('row-record-type'))
     const name = item.isAbsolute ? `${item.fullName}.` : item.fullName
     const command = {
       type: 'record.create',
@@ -160,7 +159,8 @@ export class ZonePlanner {
     if (isFailure(record)) return refusedFor(record.refusal)
     const text = `${recordType} ${record.data}`
     const added = this.#added.get(record.name) ?? new Map<string, number>()
-    if (added.has(text)) return unchangedVerdict(`row ${added.get(text)} has it already`)
+    const firstRow = added.get(text)
+    if (firstRow !== undefined) return unchangedVerdict(clause('row-row-has-it', { row: firstRow }))
     const others = [...this.#stored(zone, record.name), ...added.keys()]
     if (others.includes(text)) {
       const named = item.own?.written.vrf
@@ -238,8 +238,10 @@ export class ZonePlanner {
 
 function refusedFor(refusal: Refusal): Verdict {
   if (refusal.code === 'invalid')
-    return refused(`its ${refusal.field} '${excerptOf(`${refusal.value}`)}' ${refusal.reason}`)
+    return refused(
+      uncoded(`its ${refusal.field} '${excerptOf(`${refusal.value}`)}' ${refusal.reason}`),
+    )
   if (refusal.code === 'zone-network-taken')
-    return refused(`the zone ${refusal.name} has its network ${refusal.cidr}`)
-  return refused(`there are ${ZONES_MAX} zones already`)
+    return refused(clause('row-zone-network-taken', { name: refusal.name, cidr: refusal.cidr }))
+  return refused(clause('row-too-many-zones', { n: ZONES_MAX }))
 }

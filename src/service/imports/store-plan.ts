@@ -2,16 +2,27 @@
 import { randomBytes } from 'node:crypto'
 import { setTimeout as wait } from 'node:timers/promises'
 import { GatewayError } from '../../gateway/index.js'
-import type {
-  Counts,
-  FileColumn,
-  PlanOptions,
-  PlanParts,
-  readInProcess,
-  Unread,
-  WordedRefusal,
+import {
+  type Clause,
+  type Counts,
+  clause,
+  english,
+  type FileColumn,
+  type PlanOptions,
+  type PlanParts,
+  type readInProcess,
+  type Spans,
+  spansOf,
+  type Unread,
+  uncoded,
 } from '../../import/index.js'
-import type { IdempotencyKey, Import, ImportsCommand, Surprise } from '../../ledger/index.js'
+import {
+  ABOUT_BYTES_MAX,
+  type IdempotencyKey,
+  type Import,
+  type ImportsCommand,
+  type Surprise,
+} from '../../ledger/index.js'
 import type { Access } from '../access.js'
 import { Refused, replayedFrom, ServiceRefused } from '../refusals.js'
 import { requireDiskRoom } from './disk-room.js'
@@ -25,10 +36,10 @@ const RETRIES_MAX = 5
 const RETRY_PAUSE_MS = 500
 
 const notRehearsedNotes = {
-  'no-room':
-    'This preview was not rehearsed, as the node has no room for a copy of its data. Applying may refuse rows that it shows as added or changed.',
-  failed:
+  'no-room': clause('row-not-rehearsed'),
+  failed: uncoded(
     "This preview was not rehearsed, and the node's log says why. Applying may refuse rows that it shows as added or changed.",
+  ),
 } as const
 
 /** File metadata stored with an import. */
@@ -36,6 +47,8 @@ export type ImportMetadata = {
   readonly kind: string
   readonly encoding: string | null
   readonly notes: readonly string[]
+  /** For each note. Absent in an import of an earlier release, or if there was no room. */
+  readonly noteSpans?: readonly Spans[]
   readonly columns: readonly FileColumn[]
   /** Absent in an import of an earlier release. */
   readonly unread?: Unread
@@ -57,7 +70,7 @@ type Uploader = {
   /** A node that is shutting down does not try a command again. */
   readonly isClosing: () => boolean
   /** Words a refusal for the uploader, without what she may not see. */
-  readonly word: (refused: Extract<Surprise, { result: 'refused' }>) => WordedRefusal
+  readonly word: (refused: Extract<Surprise, { result: 'refused' }>) => Clause
 }
 type Upload = {
   /** The file name. */
@@ -80,9 +93,15 @@ export async function planImport(
 ): Promise<StoredPlan> {
   const planned = await planAndRehearse(uploader.access, { rows, options, word: uploader.word })
   const { parts, whyNotRehearsed } = planned
-  const warning = whyNotRehearsed === null ? [] : [notRehearsedNotes[whyNotRehearsed]]
+  const warning = whyNotRehearsed === null ? [] : [[notRehearsedNotes[whyNotRehearsed]]]
   const notes = [...warning, ...fileInfo.notes, ...planned.notes]
-  const about = { ...fileInfo, notes, counts: parts.counts, isRehearsed: whyNotRehearsed === null }
+  const about = {
+    ...fileInfo,
+    notes: notes.map(english),
+    noteSpans: notes.map(spansOf),
+    counts: parts.counts,
+    isRehearsed: whyNotRehearsed === null,
+  }
   return storePlan(uploader, { name, about, parts }, key)
 }
 
@@ -124,11 +143,18 @@ function createCommand({ name, about, parts }: Plan) {
     type: 'import.create',
     uid: randomBytes(6).toString('hex'),
     name,
-    about: JSON.stringify({ bytes: parts.bytes, ...about }),
+    about: aboutText(about, parts.bytes),
     partCount: parts.count,
     stepCount: parts.stepCount,
     ...parts.part(0),
   } as const
+}
+
+/** A file with very many notes keeps them in English alone, rather than be refused. */
+function aboutText(about: ImportMetadata, bytes: number): string {
+  const text = JSON.stringify({ bytes, ...about })
+  if (Buffer.byteLength(text) <= ABOUT_BYTES_MAX) return text
+  return JSON.stringify({ bytes, ...about, noteSpans: undefined })
 }
 
 function uploadOf({ about }: Import): ImportMetadata['upload'] {

@@ -1,13 +1,13 @@
 // Plans, applies and undoes imports as a node does, but reads the file in this process, which is much quicker.
 
 import { noChoices } from '../../../src/import/choices.js'
-import type { PlannedRow, PlanOptions } from '../../../src/import/index.js'
+import type { PlanOptions, ShownRow } from '../../../src/import/index.js'
 import type { ImportExceptions } from '../../../src/ledger/index.js'
 import { parseImportFile } from '../../import/read.js'
 import { type Preview, previewOn } from '../../import/rehearsed.js'
 import type { TestNode } from './test-node.js'
 
-export type Row = Pick<PlannedRow, 'row' | 'type' | 'value' | 'result' | 'reason'>
+export type Row = Pick<ShownRow, 'row' | 'type' | 'value' | 'result' | 'reason'>
 /** `rows` have the results of applying, which may differ from the preview. */
 export type Applied = { readonly uid: string; readonly rows: readonly Row[] }
 

@@ -1,22 +1,27 @@
 // Presents a stored import: its planned rows and their actual outcomes. Rows are stored in parts of `PART_ROWS` each.
 
 import {
+  type Clause,
+  clause,
   PART_ROWS,
+  type Reason,
   type RowResult,
+  reasonOf,
   results,
   type ShownRow,
+  sentenceFrom,
   unpackRows,
-  type WordedRefusal,
 } from '../../../import/index.js'
 import type { Import, ImportExceptions, PlannedThings, Refusal } from '../../../ledger/index.js'
 import type { Access, ImportMetadata, Reads } from '../../../service/index.js'
 import { timestamp } from '../../answer/timestamps.js'
 import { describeRefusal } from '../../refusals/describe-refusal.js'
 import { formatId } from '../../request/ids.js'
-import { type ReasonPart, reasonParts } from './imports-reasons.js'
 
-type Reason = { readonly reason: string | null; readonly reason_parts: ReasonPart[] }
-export type NumberedRow = { readonly id: number; readonly row: ShownRow & Reason }
+export type NumberedRow = {
+  readonly id: number
+  readonly row: Omit<ShownRow, 'clauses'> & { readonly reason_parts: ShownRow['clauses'] }
+}
 /** The outcome of a row that did not go as planned. */
 type RowOutcome = {
   readonly result: RowResult
@@ -50,7 +55,7 @@ export class ImportView {
 
   present() {
     const { uid: id, name, state, stepCount, taken, made, kept, actor } = this.stored
-    const { kind, encoding, notes, columns, unread } = this.about
+    const { kind, encoding, notes, noteSpans, columns, unread } = this.about
     const { createdMs, endedMs } = this.stored
     return {
       id,
@@ -58,7 +63,7 @@ export class ImportView {
       kind,
       encoding,
       notes: [...notes],
-      note_parts: notes.map(reasonParts),
+      note_parts: notes.map((note, at) => [...sentenceFrom(note, noteSpans?.[at])]),
       columns: [...columns],
       state,
       summary: { ...this.#summary(), ...(unread?.count ? { unread: unread.count } : {}) },
@@ -86,11 +91,9 @@ export class ImportView {
         const id = part * PART_ROWS + index + 1
         const outcome = this.#outcomes.get(id - 1)
         const actual = outcome?.result ?? planned.result
-        if (id > afterId && (result === null || actual === result))
-          yield {
-            id,
-            row: { ...planned, result: actual, ...(outcome?.why ?? reasonOf(planned.reason)) },
-          }
+        if (id <= afterId || (result !== null && actual !== result)) continue
+        const { reason, clauses } = outcome?.why ?? planned
+        yield { id, row: { ...planned, result: actual, reason, reason_parts: clauses } }
       }
     }
   }
@@ -110,11 +113,11 @@ export class ImportView {
     for (const [row, type, refusal] of refused)
       this.#outcomes.set(row, {
         result: 'refused',
-        why: refusalReason(this.access, refusal),
+        why: reasonOf([wordRefusal(this.access, refusal)]),
         planned: plannedAs(type),
       })
     for (const [row, type] of same) {
-      const why = reasonOf('someone else had already made this change')
+      const why = reasonOf([clause('row-done-by-other')])
       this.#outcomes.set(row, { result: 'same', why, planned: plannedAs(type) })
     }
     for (const [row, refusal] of kept)
@@ -138,22 +141,12 @@ export class ImportView {
   }
 }
 
-function reasonOf(reason: string | null): Reason {
-  return { reason, reason_parts: reasonParts(reason) }
-}
-
 function whyNotUndone(access: Access, refusal: Refusal): Reason {
-  const { reason, reason_parts: parts } =
+  const why =
     refusal.code === 'revision-mismatch'
-      ? reasonOf('somebody has changed it since')
-      : refusalReason(access, refusal)
-  const stays = { code: 'row-stays', fields: {}, text: 'it stays:' }
-  return { reason: `${stays.text} ${reason}`, reason_parts: [stays, ...parts] }
-}
-
-function refusalReason(access: Access, refusal: Refusal): Reason {
-  const part = wordRefusal(access, refusal)
-  return { reason: part.text, reason_parts: [part] }
+      ? clause('row-changed-since')
+      : wordRefusal(access, refusal)
+  return reasonOf([clause('row-stays'), why])
 }
 
 /** @param planned in a preview, what the refusal names and is not there yet */
@@ -161,7 +154,7 @@ export function wordRefusal(
   access: Pick<Access, 'refusalAsSeen' | 'view'>,
   refusal: Refusal,
   planned?: PlannedThings,
-): WordedRefusal {
+): Clause {
   const { reads } = access.view
   const among = <Thing extends { readonly id: number }>(
     things: readonly Thing[] = [],

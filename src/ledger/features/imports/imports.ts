@@ -8,13 +8,18 @@ import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { type Decision, done, invalid, type Refused, refuse } from '../../core/decision.js'
 import { isAdmin, isShownToToken, tokenOf, tokenOfRun } from '../../core/ownership.js'
-import { IMPORT_PARTS_MAX, IMPORTS_MAX, importBytesOf, PART_CHARACTERS_MAX } from './commands.js'
+import {
+  ABOUT_BYTES_MAX,
+  IMPORT_PARTS_MAX,
+  IMPORTS_MAX,
+  importBytesOf,
+  PART_CHARACTERS_MAX,
+} from './commands.js'
 import { type Import, type ImportState, partId } from './entities.js'
 import { importsToDrop } from './import-budget.js'
 import { noExceptions } from './steps.js'
 
 /** `about` is JSON that describes the import for display. */
-const ABOUT_BYTES_MAX = 64 * 1024
 
 export function createImport(context: CommandContext, command: Command<'import.create'>): Decision {
   const { rows, origin, timeMs: createdMs, revision } = context

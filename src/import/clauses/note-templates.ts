@@ -1,0 +1,36 @@
+// The notes on a file as a whole. Each is a full sentence.
+
+export const noteTemplates = {
+  'row-read-as-vrf': "'{text}' is read as the VRF {name}.",
+  'row-mentioned': 'Addresses that stay free, as the file only mentions them: {addresses}.',
+  'row-cells-left-out': 'Columns with cells that are left out, as their rows say: {names}.',
+  'row-titles-left-out': 'Rows above a table with cells that are left out: {names}.',
+  'row-fields-left-out': 'Fields that are left out: {names}.',
+  'row-vlans-left-out': 'VLANs that are left out, as no network has them: {names}.',
+  'row-table-left-out':
+    'The table at {place} has no column of addresses, networks, VLANs or AS numbers and is left out.',
+  'row-statuses-unknown': 'Statuses that were not understood, and count as in use: {names}.',
+  'row-no-header': 'There is no header row, so the columns were guessed from their contents.',
+  'row-columns-left-out': 'Columns that are left out: {names}.',
+  'row-sheet-left-out':
+    "Sheet '{name}' has no column of addresses, networks, VLANs or AS numbers and is left out.",
+  'row-encoding': "Read as {encoding}: is '{sample}' right? If not, choose another encoding.",
+  'row-servers': 'Servers named in settings are not imported: {addresses}.',
+  'row-one-page':
+    "The file is only one page of a longer list, as its '{key}' shows: import the other pages too.",
+  'row-networks-guessed':
+    'Networks that are guessed, as the file gives no mask for them: {cidrs}. If they are wrong, create the right ones first, or import the addresses without a network (--outside).',
+  'row-no-known-network':
+    'Addresses that are left out, as they lie in no known network: {n}. Create their networks first, or import them without a network (--outside).',
+  'row-vlans-differ':
+    "The VLANs of the addresses in {cidrs} are left out, as they differ from each other or from the network's.",
+  'row-columns-guessed': 'Columns that were guessed from their contents: {columns}.',
+  'row-bare-in-use':
+    'Rows that have only an address count as in use, because the list does not go through their whole network.',
+  'row-not-kept': 'NetBox also has what is not kept here: {list}.',
+  'row-not-readable': 'The token may not read {list}, so these may be incomplete.',
+  'row-records-left-out':
+    'CNAME, MX, SRV and TXT records that are left out: {n}. Create their zone first, or import it too (--zones).',
+  'row-not-rehearsed':
+    'This preview was not rehearsed, as the node has no room for a copy of its data. Applying may refuse rows that it shows as added or changed.',
+} as const

@@ -1,0 +1,6 @@
+// The English of every clause, by its code. Codes and field names are part of the API; `src/web/errors` translates them.
+import { noteTemplates } from './note-templates.js'
+import { planTemplates } from './plan-templates.js'
+import { readerTemplates } from './reader-templates.js'
+
+export const templates = { ...readerTemplates, ...planTemplates, ...noteTemplates } as const
