@@ -127,6 +127,11 @@ function leavesOf(entry: Fields, prefix = ''): Leaves {
 
 function isThere(row: Row, { after }: States, rows: readonly Row[]): boolean {
   if (after.some(entry => isAbout(row, entry) || entry.gateway === row.value)) return true
+  const span = spanOf(row.value)
+  const isBlock = ({ block }: Fields) =>
+    block && contains(span, spanOf(block)) && contains(spanOf(block), span)
+  // Other programs list a block as a network.
+  if (row.type === 'network' && after.some(isBlock)) return true
   // A range may have nothing left but addresses with rows of their own.
   return (
     row.type === 'range' &&
