@@ -6,7 +6,6 @@ import { noChoices } from '../../src/import/choices.js'
 import type { PlannedRow, PlanOptions } from '../../src/import/index.js'
 import { PackedRows, RowPacker } from '../../src/import/packed-rows.js'
 import type { Narrowing, Role } from '../../src/ledger/index.js'
-import { assert } from '../../src/lib/index.js'
 import { type Access, callerOfToken, planImport, zonesSeenBy } from '../../src/service/index.js'
 import { currentDatabasePath } from '../../src/store/directory-layout.js'
 import { copyOfState, ScratchState } from '../../src/store/rehearsal/scratch-state.js'
@@ -138,7 +137,8 @@ export class Desk {
 /** On the copy that a worker would make, which lacks some tables. */
 function rehearseInThisThread({ gateway, directory }: TestNode): void {
   const statePath = directory && currentDatabasePath(directory)
-  assert(statePath !== null, 'a walked state is on disk')
+  // A state in memory needs no worker.
+  if (statePath === null) return
   gateway.store.rehearse = async (terms, { bytesMax }) => {
     // This commits, as the store does before another connection reads.
     gateway.store.serialize()

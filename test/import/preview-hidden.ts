@@ -9,7 +9,7 @@ import { Chance } from './preview-chance.js'
 import { type Desk, type Row, rowText, type Shown, type Upload } from './preview-desk.js'
 import { fileMakers } from './preview-files.js'
 import { overlaps, spanOf } from './preview-places.js'
-import { occupantsOf, rewritten, SECRET_MARK, secretNamesakes } from './preview-secrets.js'
+import { occupantsOf, rewritten, secretNamesakes, secretsIn } from './preview-secrets.js'
 
 export type Tally = {
   readonly previewCount: number
@@ -113,7 +113,10 @@ function checkNames(seen: Seen, other: Seen, known: string, fail: Fail): void {
   const textsOf = ({ preview: { about, rows } }: Seen): string[] =>
     [about.notes, about.note_parts, ...rows].map(part => JSON.stringify(part))
   const texts = textsOf(seen)
-  for (const text of texts.filter(one => SECRET_MARK.test(one))) fail('a hidden name appears', text)
+  // An undo may leave some secrets of an earlier pair, in a place that this caller sees.
+  const told = new Set(secretsIn(known))
+  for (const text of texts)
+    if (secretsIn(text).some(secret => !told.has(secret))) fail('a hidden name appears', text)
   const cidrsOf = ({ entries }: Seen) =>
     new Set<string>(entries.flatMap(({ network }) => network ?? []))
   const elsewhere = cidrsOf(other)

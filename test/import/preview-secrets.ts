@@ -3,7 +3,7 @@ import { keyOf } from '../export/properties/field-rules.js'
 import type { Fields } from '../export/properties/test-node.js'
 import type { Row } from './preview-desk.js'
 
-export const SECRET_MARK = /hush|02:5e:c7/i
+const SECRET = /hush(?:[-/]\d+)?|02:5e:c7[:\da-f]*/gi
 
 const textFields: Fields = {
   vrf: ['description'],
@@ -46,6 +46,10 @@ export const secretNamesakes: readonly (readonly Fields[])[] = [
     { entry: 'pool', kind: 'ip', pool: `hush-${at}`, network },
   ]),
 ]
+
+export function secretsIn(text: string): string[] {
+  return text.match(SECRET) ?? []
+}
 
 export function rewritten(entries: readonly Fields[], shown: readonly Fields[]): Fields[] {
   const shownKeys = new Set(shown.map(keyOf))
