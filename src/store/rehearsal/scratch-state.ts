@@ -63,6 +63,8 @@ export class ScratchState {
   /** @param db a copy, which it changes and finally closes */
   constructor(db: Database, terms: RehearsalTerms) {
     this.#db = db
+    // Never committed: commits would take a fifth of the time.
+    db.exec('BEGIN')
     const rows = new RowsWithoutHistory(db)
     this.#rehearsal = ImportRehearsal.open(
       rows,
@@ -74,7 +76,7 @@ export class ScratchState {
 
   /** After a throw, it can only be closed. */
   run(steps: string): Surprise[] {
-    return this.#db.transaction(() => this.#rehearsal.run(steps))()
+    return this.#rehearsal.run(steps)
   }
 
   close(): void {
