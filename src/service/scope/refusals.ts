@@ -56,6 +56,8 @@ export function refusalSeenBy(sight: Sight, refusal: Refusal, isPast = true): Re
     case 'network-in-use':
     case 'network-fixed':
       return hidesNetwork(refusal.id, false) ? noNetwork(refusal.id) : refusal
+    case 'region-reserved':
+      return hidesNetwork(refusal.id, false) ? { ...refusal, name: SOMEBODY } : refusal
     case 'number-taken': {
       const claim = whole.number(Number(/^number (\d+) /.exec(refusal.holder)?.[1] ?? 0))
       const isHidden = claim === null ? isPast : !sight.showsPool(claim.poolId)
