@@ -192,5 +192,6 @@ export type { Nesting, RelatedNetworks } from './space/networks/tree-queries.js'
 export { DEFAULT_VRF_ID, DEFAULT_VRF_NAME, rdOf } from './space/networks/vrf-table.js'
 export {
   formatNumber,
+  isReserved as isReservedNumber,
   parseNumber,
 } from './space/numbers/number-format.js'

@@ -58,6 +58,15 @@ t.test('if the ledger refuses a network, its rows are planned without it', async
   ])
 })
 
+t.test('a row that repeats a refused one is refused too', async t => {
+  const { ask, rowsOf } = await serverOnDisk(t)
+  const { json } = await ask('POST', '', `${FILE}10.1.0.255,10.1.0.0/24\n10.1.0.1,10.1.0.0/24\n`)
+  const [first, repeat, other] = (await rowsOf(json.id)).slice(-3)
+  t.has(repeat, { result: 'refused', reason: first.reason })
+  t.has(first.reason_parts, [{ code: 'address-not-usable' }])
+  t.has(other, { result: 'same' })
+})
+
 t.test('without room for the copy, the preview says that it was not rehearsed', async t => {
   const { ask, gateway } = await serverOnDisk(t)
   // The upload itself fits, beside the 64 MiB that are kept free.

@@ -4,6 +4,7 @@ import { numberEntry, poolEntry } from '../../export/index.js'
 import {
   type Details,
   holdersOf,
+  isReservedNumber,
   type NumberClaim,
   type NumberKind,
   type RouteFormat,
@@ -105,6 +106,11 @@ export class NumberPlan {
       return [plannedRow(fileRow, refused(uncoded(`no pool covers the number ${value}`)))]
     const claim = pool?.isAllocated(number) ? pool.claim(number) : null
     if (pool && claim) return [plannedRow(fileRow, this.#existing(pool, claim, item))]
+    // Not left to the ledger, as the row would still make a pool.
+    if (isReservedNumber({ kind }, number))
+      return [
+        plannedRow(fileRow, refused(uncoded('it is a reserved AS number, which nobody may use'))),
+      ]
     // A value must be unique across all pools of its kind.
     const hasAllocatedIt = (one: NumberPoolView) =>
       one.isAllocated(number) && one.text(number) === value

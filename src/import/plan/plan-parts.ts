@@ -13,6 +13,7 @@ import {
 } from '../../ledger/index.js'
 import { ROWS_CHARACTERS_MAX } from '../limits.js'
 import { tooLarge } from '../refusal.js'
+import { Repeats } from './repeats.js'
 import { packRows, reasonOf, type ShownRow, unpackRows } from './shown-rows.js'
 import { type PlannedRow, results, type Step } from './types.js'
 
@@ -49,6 +50,7 @@ export class PlanParts {
   readonly #ranked: { readonly row: number; readonly step: Step }[][] = []
   #stepParts: Uint8Array[] = []
   #stepBytes = 0
+  readonly #repeats = new Repeats()
 
   /** @param clusterVersion every node must be able to read the parts */
   constructor(
@@ -102,6 +104,10 @@ export class PlanParts {
     this.#stepBytes += Buffer.byteLength(text) - Buffer.byteLength(this.part(part).steps)
     this.#stepParts[part] = new Uint8Array(deflateRawSync(text, FAST_COMPRESSION))
     this.stepCount -= corrections.size
+    yield* this.#correctRows(corrections)
+  }
+
+  *#correctRows(corrections: ReadonlyMap<number, Correction>): Generator<void> {
     for (const at of new Set([...corrections.keys()].map(row => Math.floor(row / PART_ROWS)))) {
       const rows = unpackRows(this.#rows[at] as string).map((row, index) => {
         const correction = corrections.get(at * PART_ROWS + index)
@@ -113,8 +119,23 @@ export class PlanParts {
     }
   }
 
-  /** After the last correction. */
+  /** Gives the repeats of each refused row its refusal. */
+  *#correctRepeats(): Generator<void> {
+    if (this.#repeats.isEmpty) return
+    const corrections = new Map<number, Correction>()
+    for (const [at, packed] of this.#rows.entries()) {
+      if (this.counts[at]?.[results.indexOf('refused')] === 0) continue
+      for (const row of unpackRows(packed))
+        for (const index of row.result === 'refused' ? this.#repeats.of(row) : [])
+          corrections.set(index, { result: 'refused', reason: row.clauses })
+      yield
+    }
+    yield* this.#correctRows(corrections)
+  }
+
+  /** After the last correction. @throws FileRefused */
   *seal(): Generator<void> {
+    yield* this.#correctRepeats()
     const hash = createHash('sha256')
     for (const part of [...this.#rows, ...this.#stepParts]) {
       hash.update(part)
@@ -150,6 +171,7 @@ export class PlanParts {
     const { row, sheet, type, value, result, changes, cells, step } = planned
     const { reason, clauses } = reasonOf(planned.reason)
     if (step !== null) this.#addStep(this.#rowCount, step)
+    if (result === 'same') this.#repeats.noteIfRepeat(this.#rowCount, planned, planned.reason)
     this.#rowCount++
     const shown = { row, sheet, type, value, result, reason, clauses, changes, cells }
     if (this.#pendingRows.push(shown) === PART_ROWS) this.#packPendingRows()
