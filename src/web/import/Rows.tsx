@@ -185,7 +185,10 @@ function Cells({ row, cells, columns, onCorrect }: CellsProps): ReactNode {
   const changeOf = ({ title, use }: Column) =>
     row.changes.find(({ field }) => field === use || (use === 'field' && field === title))
   // Unless the columns show all that the reason says, it goes under the faulty column or else the first mapped one.
+  // An import of an earlier release has all its clauses in one part.
+  const mayHaveMore = row.reason_parts.length === 1 && row.reason?.includes('; ')
   const isShownInline =
+    !mayHaveMore &&
     new Set(columns.flatMap(column => changeOf(column) ?? [])).size === row.reason_parts.length
   return columns.map((column, index) => {
     const { title, use } = column
