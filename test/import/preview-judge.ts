@@ -68,7 +68,7 @@ export function judgeState({ rows }: Shown, states: States, fail: Fail): void {
     for (const effect of shown) unclaimed.delete(effect)
   }
   for (const row of rows.filter(({ result }) => result === 'same'))
-    if (!isThere(row, states, rows) && !repeatsRow(row))
+    if (!isThere(row, states, rows))
       fail(`${row.type}: what is the same is not there`, rowText(row))
   const writing = rows.filter(({ result }) => result === 'add' || result === 'change')
   for (const effect of unclaimed) {
@@ -137,11 +137,6 @@ function isThere(row: Row, { after }: States, rows: readonly Row[]): boolean {
     row.type === 'range' &&
     rows.some(other => other !== row && contains(spanOf(row.value), spanOf(other.value)))
   )
-}
-
-/** Such a row is `same` even if the first one is refused. It promises nothing of its own. */
-function repeatsRow({ reason }: Row): boolean {
-  return /^row \d+ (?:has it already|says the same)/.test(reason ?? '')
 }
 
 /** What the manual says that a row does beside its own entry. */
