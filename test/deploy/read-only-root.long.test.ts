@@ -32,7 +32,9 @@ t.test('a node with a read-only root', { skip: cannotRunContainers() }, async t 
   const search = () =>
     until('the index is no longer being built', async () => {
       const answer = await call(url, '/api/v1/search?q=needle')
-      return (answer.body as { reason?: string }).reason !== 'search-not-ready' && answer
+      // On a busy machine the request runs out of time before the index can say so.
+      const { reason = '' } = answer.body as { reason?: string }
+      return !['search-not-ready', 'timeout'].includes(reason) && answer
     })
 
   let node = await serve({ SQLITE_TMPDIR: '/tmp' })

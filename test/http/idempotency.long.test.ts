@@ -38,6 +38,8 @@ const notReplayed: Reasons = {
     'revokeInvitation',
     'joinCluster',
   ]),
+  noteCheckedBackup:
+    'it needs a backup of this cluster, and a second report changes nothing: see cluster-alerts.test.ts',
   ...named('it only reads', [
     'validateSubnet',
     'checkIpConflicts',

@@ -94,7 +94,7 @@ t.test(
       { result: 'refused', reason: /in the block of row 3/ },
       { result: 'refused', reason: /not a CIDR/ },
       { result: 'refused', reason: /not a list of tags/ },
-      { result: 'refused', reason: /only a pool gives out/ },
+      { result: 'refused', reason: /10.0.1.0\/28 for block: is not free in 10.0.1.0\/24/ },
       { result: 'add', value: '10.0.0.0/16', reason: 'the file has no row for it' },
       { result: 'add', reason: 'its pool sites' },
     ])

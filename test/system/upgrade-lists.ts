@@ -1,4 +1,5 @@
 // Reads every list of a node, and says where a later reading differs from an earlier one.
+import { english } from '../../src/import/index.js'
 import { call } from './http.js'
 import { callAs } from './signed-in.js'
 import { until } from './until.js'
@@ -118,10 +119,17 @@ function withoutLaterEntries(before: unknown, after: unknown): unknown {
   return isOlder && Array.isArray(after) ? after.filter(row => !isLater(row)) : after
 }
 
+/** Releases up to 1.2.0 stored an import's sentences without their codes, so each is now one part. */
+function isSameSentence(before: unknown, after: unknown): boolean {
+  if (!Array.isArray(before) || !Array.isArray(after) || after.length !== 1) return false
+  return after[0].code === null && after[0].text === english(before)
+}
+
 /** Where `after` lacks or changes something of `before`. It may have more fields, but not more rows. */
 export function differences(before: unknown, later: unknown, path = ''): string[] {
   const after = path.endsWith('format=json entries') ? withoutLaterEntries(before, later) : later
   if (MOMENTARY.test(path) || before === after) return []
+  if (/ (reason_parts|note_parts \d+)$/.test(path) && isSameSentence(before, after)) return []
   if (Array.isArray(before) && Array.isArray(after) && before.length !== after.length)
     return [`${path}: ${before.length} rows became ${after.length}`]
   if (isObject(before) && isObject(after))
