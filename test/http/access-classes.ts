@@ -76,7 +76,7 @@ const closed: Classes = {
     { kind: 'closed', role: 'manager' },
   ),
   ...all(
-    `backup switchEffects stateHash settleClock addNode removeNode replaceNode keepNode transferLeadership
+    `backup noteCheckedBackup switchEffects stateHash settleClock addNode removeNode replaceNode keepNode transferLeadership
     createInvitations listInvitations revokeInvitation
     ipamCreateCountry ipamUpdateCountry ipamDeleteCountry listUsers createUser readUser readUserPermissions
     updateUser updateUserRole deleteUser readSystemConfig updateSystemConfig testMail
