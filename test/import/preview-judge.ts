@@ -47,7 +47,14 @@ export function judgeRefusals(preview: Shown, bare: Shown, applied: Shown, fail:
   const differs = ({ result }: Row, at: number) => result !== applied.rows[at]?.result
   // After a refused network the file is planned anew, with other rows.
   if (bare.rows.some((row, at) => row.type === 'network' && differs(row, at))) return
-  for (const row of preview.rows.filter(differs))
+  // A repeat has no step, so only a rehearsal gives it the refusal of the row that it repeats.
+  const repeatsRefused = ({ type, value, result }: Row, at: number) =>
+    result === 'refused' &&
+    bare.rows[at]?.result === 'same' &&
+    applied.rows
+      .slice(0, at)
+      .some(first => first.result === 'refused' && first.type === type && first.value === value)
+  for (const row of preview.rows.filter((one, at) => differs(one, at) && !repeatsRefused(one, at)))
     fail(`${row.type}: ${row.result}, but not without a rehearsal`, rowText(row))
 }
 
