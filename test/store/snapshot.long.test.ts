@@ -24,6 +24,7 @@ import {
   genesis,
   neverAborted,
   openStore,
+  silentLog,
   temporaryDirectory,
 } from './support.js'
 
@@ -107,6 +108,29 @@ t.test('after an install, reads use the new state; a running scan ends on the ol
   )
   const again = await openStore(t, directory)
   t.same(again.applied, mark)
+})
+
+t.test('a store that closes just after an install deletes the old state', async t => {
+  const entries = sampleEntries(60)
+  const ahead = await openStore(t, temporaryDirectory(t))
+  ahead.apply(entries)
+  const filter = { networkId: null, ended: true }
+  // Both the install and the store close the old state. An open scan makes the install come second.
+  for (const isScanning of [false, true]) {
+    const directory = temporaryDirectory(t)
+    const warnings: unknown[] = []
+    const log = { ...silentLog, warn: (details: unknown) => void warnings.push(details) }
+    const behind = await openStore(t, directory, {}, { log })
+    behind.apply(entries.slice(0, 20))
+    await behind.checkpoint()
+    if (isScanning)
+      await behind.scans.allocations(filter, neverAborted)[Symbol.asyncIterator]().next()
+    const { mark } = await transfer(await ahead.take(60), behind)
+    await behind.install(mark)
+    await behind.close()
+    t.same(warnings, [])
+    t.same(readdirSync(join(directory, 'state')), [`${mark.index}-${mark.term}`])
+  }
 })
 
 t.test('a recent snapshot is reused, and an older one is replaced', async t => {

@@ -31,6 +31,7 @@ export class StateWorker {
   #nextCall = 1
   #failure: Error | null = null
   #isClosing = false
+  #closed: Promise<void> | null = null
 
   constructor(options: WorkerOptions, dependencies: StateWorkerDependencies) {
     this.#options = options
@@ -57,8 +58,16 @@ export class StateWorker {
     return answer.promise as Promise<WorkerAnswers[R['type']]>
   }
 
-  /** Closes the worker's connections and rejects pending calls. */
-  async close(): Promise<void> {
+  /**
+   * Closes the worker's connections and rejects pending calls. Later callers wait for the first, because the worker
+   * answers only one `stop`.
+   */
+  close(): Promise<void> {
+    this.#closed ??= this.#close()
+    return this.#closed
+  }
+
+  async #close(): Promise<void> {
     this.#isClosing = true
     try {
       if (this.#failure === null && this.#worker !== null) await this.call({ type: 'stop' })
