@@ -4,22 +4,25 @@ import t, { type Test } from 'tap'
 import { TargetPolicy } from '../../../src/effects/webhooks/target-policy.js'
 import { openWebhookTransport } from '../../../src/effects/webhooks/webhook-transport.js'
 
-const TIMEOUT_MS = 1_500
+/** Longer than a test may run, so an attempt that only the timeout would end fails its test. */
+const TIMEOUT_MS = 3_600_000
+/** More than the buffers of a loopback connection hold. A flood that was cut off has sent less. */
+const BUFFERED_BYTES_MAX = 32 << 20
 const neverAborted = new AbortController().signal
 
 /**
  * Posts once to a raw TCP server, which calls `respond` when the request arrives. The returned `closed` resolves when
- * the connection has closed.
+ * the connection has closed, with the number of bytes that the server has sent.
  */
 async function post(t: Test, respond: (socket: Socket) => void) {
   const sockets = new Set<Socket>()
-  let onClosed = (): void => {}
-  const closed = new Promise<void>(resolve => {
+  let onClosed = (_sentBytes: number): void => {}
+  const closed = new Promise<number>(resolve => {
     onClosed = resolve
   })
   const server = createServer(socket => {
     sockets.add(socket)
-    socket.on('error', () => {}).on('close', onClosed)
+    socket.on('error', () => {}).on('close', () => onClosed(socket.bytesWritten))
     socket.once('data', () => respond(socket))
   })
   await new Promise<void>(ready => server.listen(0, '127.0.0.1', ready))
@@ -93,18 +96,16 @@ t.test('an endless stream without a final response is cut off at once', async t 
     ['103 Early Hints', floods('HTTP/1.1 103 Early Hints\r\nLink: <a>\r\n\r\n')],
     ['empty lines', floods('\r\n')],
   ] as const) {
-    const startMs = performance.now()
     const { answer, closed } = await post(t, flood)
     const error = 'more was sent than an answer may be long'
     t.strictSame(answer, { statusCode: null, error }, name)
-    await closed
-    t.ok(performance.now() - startMs < TIMEOUT_MS / 2, name)
+    t.ok((await closed) < BUFFERED_BYTES_MAX, name)
   }
 })
 
 t.test('only the beginning of an endless response is read', async t => {
   const head = 'HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n'
-  const startMs = performance.now()
-  t.match(await post(t, floods('1\r\nx\r\n', head)), { answer: { statusCode: 200, error: null } })
-  t.ok(performance.now() - startMs < TIMEOUT_MS / 2)
+  const { answer, closed } = await post(t, floods('1\r\nx\r\n', head))
+  t.strictSame(answer, { statusCode: 200, error: null })
+  t.ok((await closed) < BUFFERED_BYTES_MAX)
 })
