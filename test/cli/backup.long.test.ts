@@ -122,13 +122,22 @@ t.test('a backup that would not restore is kept, and is an error', async t => {
 })
 
 t.test('the cluster hears of a backup that was checked, and of no other', async t => {
-  const { harness, file } = await setUp(t)
+  const { harness, state, file } = await setUp(t)
+  const first = fakeSnapshot(1, state)
+  const mark = { ...first.header.mark, timeMs: first.header.mark.timeMs - 60_000 }
+  harness.gateway.store.take = async () => ({ ...first, header: { ...first.header, mark } })
   const checked = () => harness.gateway.store.reads.cluster()?.lastBackup?.checked
   await ipam(harness, ['backup', file, '--no-check'])
   t.equal(checked(), null)
   t.match(await ipam(harness, ['cluster', 'status']), { out: /Last backup: .*, not checked\./ })
   await ipam(harness, ['backup', file, '--force'])
   t.match(checked(), { index: 1, nodeId: 1 })
+  t.match(await ipam(harness, ['cluster', 'status']), { out: /Last backup: [^,]*, checked\./ })
+  harness.gateway.store.take = async () => fakeSnapshot(2, state)
+  await ipam(harness, ['backup', file, '--force', '--no-check'])
+  t.match(await ipam(harness, ['cluster', 'status']), {
+    out: /Last backup: .*, not checked\. Last checked backup: \d{4}-/,
+  })
 })
 
 t.test('a misplaced allocation is named, and the backup restores', async t => {

@@ -68,7 +68,7 @@ function describeBackup({ last_backup: backup }: ClusterStatusAnswer): string[] 
   if (backup === undefined) return []
   if (backup === null) return ['No backup is known. Make one with: ipam backup FILE']
   const { made_at: made, checked_at: checked } = backup
-  const earlier = checked === null ? '' : `; the last that was is of ${localTime(checked)}`
+  const earlier = checked === null ? '' : `. Last checked backup: ${localTime(checked)}`
   return [
     `Last backup: ${localTime(made)}, ${checked === made ? 'checked' : `not checked${earlier}`}.`,
   ]
