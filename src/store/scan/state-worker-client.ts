@@ -30,7 +30,6 @@ export class StateWorker {
   #worker: Worker | null = null
   #nextCall = 1
   #failure: Error | null = null
-  #isClosing = false
   #closed: Promise<void> | null = null
 
   constructor(options: WorkerOptions, dependencies: StateWorkerDependencies) {
@@ -68,7 +67,6 @@ export class StateWorker {
   }
 
   async #close(): Promise<void> {
-    this.#isClosing = true
     try {
       if (this.#failure === null && this.#worker !== null) await this.call({ type: 'stop' })
     } finally {
@@ -89,7 +87,7 @@ export class StateWorker {
     if (this.#failure !== null) return
     this.#end(error)
     // A worker that was told to stop may exit before its last answer is handled.
-    if (!this.#isClosing) this.#dependencies.onFailure(error)
+    if (this.#closed === null) this.#dependencies.onFailure(error)
   }
 
   #onMessage(message: FromWorker): void {

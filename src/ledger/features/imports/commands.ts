@@ -8,6 +8,7 @@ export const IMPORT_PARTS_MAX = 10_000
 export const PART_STEPS_MAX = 250
 /** The length limit for a part's `rows` and, separately, for its `steps`. */
 export const PART_CHARACTERS_MAX = 512 * 1024
+/** `about` is JSON that describes the import for display. */
 export const ABOUT_BYTES_MAX = 64 * 1024
 /** The most imports that a cluster keeps. At the limit, the oldest one not in progress is deleted. */
 export const IMPORTS_MAX = 50

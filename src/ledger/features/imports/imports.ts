@@ -19,8 +19,6 @@ import { type Import, type ImportState, partId } from './entities.js'
 import { importsToDrop } from './import-budget.js'
 import { noExceptions } from './steps.js'
 
-/** `about` is JSON that describes the import for display. */
-
 export function createImport(context: CommandContext, command: Command<'import.create'>): Decision {
   const { rows, origin, timeMs: createdMs, revision } = context
   const { uid, name, about, partCount, stepCount } = command
