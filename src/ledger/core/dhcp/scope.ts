@@ -76,6 +76,11 @@ export function dhcpOf(network: { readonly dhcp?: string }): DhcpScope | null {
   return scope
 }
 
+/** Whether it has a scope, and that is not switched off. */
+export function isDhcpOn(network: { readonly dhcp?: string }): boolean {
+  return dhcpOf(network) !== null
+}
+
 /** The ledger keeps a lease 2 % and 10 s longer than the client is told, since the cluster's time may run 1 % fast. */
 const MARGIN = { msPerSecond: 1020, ms: 10_000 }
 
