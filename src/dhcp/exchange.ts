@@ -78,11 +78,17 @@ export function isInNetwork({ network }: Exchange, address: number): boolean {
 export function equipmentAt(exchange: Exchange, address: number): 'barred' | 'server' | null {
   const { network, reads, request, arrival } = exchange
   const isRelay = request.giaddr !== 0 && (address === request.giaddr || address === arrival.source)
-  if (isRelay || address === arrival.local) return 'barred'
+  if (isRelay || address === arrival.local || isEndOfWire(arrival, address)) return 'barred'
   const what = equipmentOf(network, reads.cluster()).get(address)
   if (what === undefined) return null
   // The rules of the versions in between refuse it.
   return isServer(what) && (!hasPromises(exchange) || knowsHints(exchange)) ? 'server' : 'barred'
+}
+
+/** In a network that has outgrown the interface's mask, the system still takes these two addresses for broadcasts. */
+function isEndOfWire({ local, mask = 0 }: Arrival, address: number): boolean {
+  const hostBits = ~mask
+  return hostBits > 1 && [local & mask, local | hostBits].includes(address | 0)
 }
 
 /** A restored node is alone, so it need not wait until the version is raised. */

@@ -44,6 +44,8 @@ export type Answer = {
   readonly yiaddr: number
   readonly address: number
   readonly port: number
+  /** A copy goes to everybody on the wire, as the system may have no route to `address`. */
+  readonly isAlsoBroadcast?: boolean
 }
 
 const NO_PROBER: Prober = { canProbe: false, probe: async () => null, close: () => {} }
@@ -139,12 +141,19 @@ function addressIn({ type, ciaddr, requested, serverId }: Request): number {
   return type === 'request' && serverId === 0 ? ciaddr || requested : requested || ciaddr
 }
 
-function destinationOf(exchange: Exchange, type: Reply['type']): Pick<Answer, 'address' | 'port'> {
+function destinationOf(
+  exchange: Exchange,
+  type: Reply['type'],
+): Pick<Answer, 'address' | 'port' | 'isAlsoBroadcast'> {
   const { request, arrival } = exchange
   if (request.giaddr !== 0 && request.type !== 'inform')
     return { address: request.giaddr, port: SERVER_PORT }
   // Nobody may have us send to an address elsewhere.
   const isReachable =
     isInNetwork(exchange, request.ciaddr) && !(type === 'nak' && arrival.isBroadcast)
-  return { address: isReachable ? request.ciaddr : BROADCAST, port: CLIENT_PORT }
+  if (!isReachable) return { address: BROADCAST, port: CLIENT_PORT }
+  // In a network that has outgrown the interface's mask, the system sends to a router what is for a neighbour.
+  const isBeyondMask = ((arrival.local ^ request.ciaddr) & (arrival.mask ?? 0)) !== 0
+  const isAlsoBroadcast = isBeyondMask && isInNetwork(exchange, arrival.local)
+  return { address: request.ciaddr, port: CLIENT_PORT, isAlsoBroadcast }
 }

@@ -22,7 +22,14 @@ import { type Answer, Responder } from './responder.js'
 import { type Cause, SilenceBudget, silenceOf } from './silences.js'
 import { deviceOf, isOnWire } from './sockets.js'
 import { STALL_MS, StallWatch } from './stall-watch.js'
-import { type Heard, messageTypes, type Request, readHeard, readRequest } from './wire.js'
+import {
+  BROADCAST,
+  type Heard,
+  messageTypes,
+  type Request,
+  readHeard,
+  readRequest,
+} from './wire.js'
 
 export type DhcpOptions = {
   readonly interfaces: readonly string[]
@@ -257,6 +264,7 @@ export class DhcpServer {
       if (!this.#ports.has(socket)) return this.#fail(turn, unsent(`${name} is gone`))
       if (socket.getSendQueueCount() >= UNSENT_MAX)
         return this.#fail(turn, unsent(`${name} is congested`))
+      if (answer.isAlsoBroadcast) socket.send(answer.bytes, answer.port, formatIpv4(BROADCAST))
       const to = formatIpv4(answer.address)
       socket.send(answer.bytes, answer.port, to, (error: NodeJS.ErrnoException | null) => {
         if (error === null) return
