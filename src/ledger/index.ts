@@ -9,7 +9,7 @@ export * from './core/access/places.js'
 export { refusePrincipal } from './core/access/principal.js'
 export { type Allowance, highestLevel, Rights, type Visible } from './core/access/rights.js'
 export * from './core/access/standing.js'
-export { rightsOfPrincipal } from './core/access/token-limits.js'
+export { isSignedInAdmin, rightsOfPrincipal } from './core/access/token-limits.js'
 export * from './core/allocation-facts.js'
 export { missingRequiredFields } from './core/catalogue/custom-values.js'
 export * from './core/catalogue/details.js'
@@ -96,7 +96,14 @@ export * from './features/jobs/entities.js'
 export * from './features/jobs/outcomes.js'
 export * from './features/jobs/rows.js'
 export * from './features/kinds.js'
+export {
+  type CarriedKind,
+  type CarryObstacle,
+  carryObstacles,
+} from './features/networks/carry/followers.js'
 export * from './features/networks/commands.js'
+export type { Impact } from './features/networks/impact/impact.js'
+export { SHOWN_MAX } from './features/networks/impact/some.js'
 export type { NetworkEffects } from './features/networks/network-effects.js'
 export * from './features/networks/outcomes.js'
 export * from './features/networks/reshape-commands.js'

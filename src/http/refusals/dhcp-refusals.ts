@@ -1,11 +1,22 @@
 // Status and messages for each refusal (rejected command) about DHCP.
 import type { Refusals } from './refusal-table.js'
 
+const scopeObstacles = {
+  exists: (cidr: string) => `${cidr} has a DHCP scope; remove that first: ipam dhcp off ${cidr}`,
+  shrinks: (cidr: string) =>
+    `DHCP serves ${cidr}, so it can only grow. Switch the scope off first, which keeps its settings: ipam dhcp disable ${cidr}`,
+  'two-scopes': (cidr: string) =>
+    `${cidr} has a DHCP scope too, and a network has only one; remove it first: ipam dhcp off ${cidr}`,
+  enclosed: (cidr: string) =>
+    `DHCP serves ${cidr}, which would lie inside the larger network, whose clients could then no longer reach it.`,
+}
+
 export const dhcpRefusals = {
   'dhcp-is-on': {
     status: 409,
-    english: ({ cidr }) => `DHCP serves ${cidr}; switch that off first.`,
+    english: ({ cidr, obstacle }) => scopeObstacles[obstacle ?? 'exists'](cidr),
     chinese: '该网段已启用DHCP',
+    fields: ({ obstacle }) => (obstacle === undefined ? {} : { obstacle }),
   },
   'range-is-served': {
     status: 409,

@@ -5,6 +5,12 @@ import type { Refusal } from '../../ledger/index.js'
 import { obstacleOf, obstacleText } from './claim-obstacle.js'
 import { countWithNoun, holderFields, holderText, type Refusals } from './refusal-table.js'
 
+const carryObstacles = {
+  'other-networks': 'a zone lies in one VRF, and it has networks that do not move',
+  taken: 'another zone has the new CIDR, or answers for its reverse names',
+  limit: 'there would be too many zones, or too many networks in this one',
+}
+
 export const networkRefusals = {
   'vrf-not-found': {
     status: 404,
@@ -62,7 +68,7 @@ export const networkRefusals = {
   'network-in-use': {
     status: 409,
     english: (refusal, spell) =>
-      `Network ${spell.network(refusal.id)} has ${usageText(refusal)}; ${refusal.ranges ? 'remove' : 'release'} them first.${discoveredText(refusal)}`,
+      `Network ${spell.network(refusal.id)} has ${usageText(refusal)}; ${refusal.ranges ? 'remove' : 'release'} them first${parentText(refusal)}.${discoveredText(refusal)}`,
     chinese: '网段中仍有已分配或保留的IP地址',
     fields: ({ code: _code, id: _id, ...counts }) => counts,
   },
@@ -115,6 +121,26 @@ export const networkRefusals = {
     chinese: '更改后该地址将不属于任何网段',
     fields: ({ what, holder }, spell) => ({ address: what, holder: holderFields(holder, spell) }),
   },
+  'served-by-other': {
+    status: 409,
+    english: ({ cidr, ip }) =>
+      `${cidr} would take in ${ip}, a client or node of the DHCP scope around it, which would then be in the wrong network.`,
+    chinese: '扩大后的网段会包含外层DHCP作用域的客户端或节点',
+    fields: ({ ip }) => ({ address: ip }),
+  },
+  'carry-not-permitted': {
+    status: 403,
+    english: ({ what }) =>
+      `Only ${what === 'zones' ? 'a manager or admin' : 'a signed-in admin'} can carry ${what}. Ask one, or change the network without them.`,
+    chinese: '没有权限让DNS区域或授权跟随该网段',
+    fields: ({ what }) => ({ what }),
+  },
+  'cannot-carry': {
+    status: 409,
+    english: ({ name, obstacle }) => `The zone ${name} cannot follow: ${carryObstacles[obstacle]}.`,
+    chinese: '该DNS区域无法跟随该网段',
+    fields: ({ name, obstacle }) => ({ zone: name, obstacle }),
+  },
   'larger-than-network': {
     status: 409,
     english: ({ wanted, size }) => `${wanted} is more than the network could ever hold (${size}).`,
@@ -122,6 +148,11 @@ export const networkRefusals = {
     fields: ({ wanted, size }) => ({ wanted, size }),
   },
 } satisfies Refusals
+
+function parentText({ parent }: { readonly parent?: string }): string {
+  if (parent === undefined) return ''
+  return `, or give them to ${parent}: ipam network delete --to-parent, or to_parent=true under /api/v1`
+}
 
 function discoveredText({ discovered }: { readonly discovered?: number }): string {
   if (discovered === undefined) return ''

@@ -8,6 +8,7 @@ import type { Answer } from '../route.js'
 import { allocationWarnings } from './allocation-warnings.js'
 import { nameWarnings } from './name-warnings.js'
 import { promiseWarnings } from './promise-warnings.js'
+import { reshapeWarnings } from './reshape-warnings.js'
 import { scopeWarnings } from './scope-warnings.js'
 import type { Sentences } from './sentences.js'
 
@@ -18,6 +19,7 @@ const sentences: Sentences<Warning> = {
   ...scopeWarnings,
   ...nameWarnings,
   ...allocationWarnings,
+  ...reshapeWarnings,
 }
 
 export const warningsSchema = Type.Array(

@@ -16,6 +16,7 @@ import type { NumberSpaces } from '../space/numbers/number-spaces.js'
 import type { UndoList } from '../space/undo-list.js'
 import type { Holdings } from './access/holdings.js'
 import type { Identities } from './access/identities.js'
+import type { Principal } from './access/identity.js'
 import type { Rights } from './access/rights.js'
 import type { DeletionTable } from './claims/deletion-table.js'
 import { indexHolders } from './claims/holder-index.js'
@@ -71,6 +72,8 @@ export class CommandContext {
   private readonly networkChanges = new Map<number, readonly Change[]>()
   /** The log entry's own timestamp: `timeMs` without the offset from clock corrections. It never decreases. */
   readonly stampMs: number
+  /** null for the nodes' own commands, and for anonymous callers. */
+  principal: Principal | null = null
   /** null if the caller's role allows every command that a grant could, or if there is no caller. */
   rights: Rights | null = null
   /** Set only if the caller's token is narrowed. */

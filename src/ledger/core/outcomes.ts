@@ -74,6 +74,8 @@ export type Refusal =
       readonly ranges?: number
       /** How many of the reservations were discovered. */
       readonly discovered?: number
+      /** The network around it, if that could take them. */
+      readonly parent?: string
     }
   /** The network already has subnet settings (gateway, VLAN, location). */
   | { readonly code: 'subnet-exists'; readonly id: number; readonly cidr: string }

@@ -1,12 +1,18 @@
 // A warning goes with a command that succeeds but may surprise. Like a refusal it is plain data, the same on every node
 // and stored for retries; src/http/warnings has the sentences.
 
+import type { ReshapeWarning } from '../features/networks/outcomes.js'
 import type { AllocationWarning } from './claims/allocation-warnings.js'
 import type { PromiseWarning } from './dhcp/promises.js'
 import type { ScopeWarning } from './dhcp/scope.js'
 import type { NameWarning } from './names/published.js'
 
-export type Warning = PromiseWarning | ScopeWarning | NameWarning | AllocationWarning
+export type Warning =
+  | PromiseWarning
+  | ScopeWarning
+  | NameWarning
+  | AllocationWarning
+  | ReshapeWarning
 
 /** Of one command. Later ones are dropped. */
 export const WARNINGS_MAX = 20

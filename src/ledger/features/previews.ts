@@ -8,6 +8,7 @@ import type { Refused } from '../core/decision.js'
 import type { Cidr } from '../space/address/range.js'
 import type { NetworkNode } from '../space/networks/network-node.js'
 import { prepareCreation } from './networks/network-creation.js'
+import { prepareDeletion } from './networks/network-deletion.js'
 import type { Prepared } from './networks/network-effects.js'
 import {
   prepareMerge,
@@ -15,7 +16,6 @@ import {
   prepareResize,
   prepareSplit,
 } from './networks/network-reshaping.js'
-import { prepareDeletion } from './networks/networks.js'
 import { checkBlockLength } from './pools/blocks.js'
 
 export type NetworkCommand =

@@ -54,5 +54,8 @@ export const IMPORT_EDIT_VERSION = 17
 /** From this version, the ledger can choose the network, and warns of an allocation's network and missing fields. */
 export const CHOICE_VERSION = 17
 
+/** From this version, a served network can grow, zones and grants can follow it, and a deleted one's addresses can stay. */
+export const CARRY_VERSION = 17
+
 /** From this version, every write of the NetBox API can be a step, and the limits below apply. */
 export const WHOLE_LISTS_VERSION = 9

@@ -156,3 +156,6 @@ export const secretKinds = new NameCodes('kind of secret', [
   'smtp-password',
   'tsig',
 ])
+
+/** What can follow a reshaped network. */
+export const carriedKinds = new NameCodes('thing to carry', ['zones', 'grants'])

@@ -1,4 +1,5 @@
 // Undoes a resize, move or split by the opposite command, which takes the networks' contents back with it.
+
 import {
   CHANGES_PER_REVISION,
   type Image,
@@ -11,6 +12,7 @@ import { isFailure } from '../../lib/index.js'
 import type { Reads } from '../../store/index.js'
 import { ServiceRefused } from '../refusals.js'
 import { changedFields, undoNetworkEdit } from './edits.js'
+import { undoGrant } from './grants.js'
 import type { NetChange } from './steps.js'
 
 type Opposite = Extract<
@@ -32,7 +34,14 @@ export function undoReshaping(
   const deleted = networks.find(({ before, after }) => before !== null && after === null)
   if (deleted !== undefined) throw notUndoable(whyNotRestored(deleted, networks))
   const reshaped = networks.filter(change => differs(change, 'cidr') || differs(change, 'vrf_id'))
-  if (reshaped.length === 0) return { steps: [], rest: changes }
+  if (reshaped.length === 0) {
+    const created = networks.find(({ before }) => before === null)?.after
+    if (created && changes.some(hasOnlyMoved))
+      throw notUndoable(
+        `${created.cidr} was created around addresses; delete it instead, and give them to its parent`,
+      )
+    return { steps: [], rest: changes }
+  }
   const parts = networks.filter(
     ({ before, after }) => before === null && reshaped.some(whole => contains(whole.before, after)),
   )
@@ -52,8 +61,11 @@ export function undoReshaping(
       : undoResizeAndMove(reads, change, reshaped)
   })
   const isUndone = (change: NetChange) =>
-    moved.has(change) || (change.entity === 'network' && ids.has(change.id))
-  return { steps, rest: changes.filter(change => !isUndone(change)) }
+    moved.has(change) ||
+    change.entity === 'grant' ||
+    (change.entity === 'network' && ids.has(change.id))
+  const grants = changes.filter(({ entity }) => entity === 'grant').map(undoGrant)
+  return { steps: [...grants, ...steps], rest: changes.filter(change => !isUndone(change)) }
 }
 
 function whyNotRestored({ before }: NetChange, networks: readonly NetChange[]): string {

@@ -2,6 +2,7 @@
 import {
   type Change,
   imageOf,
+  isSignedInAdmin,
   PROMISE_VERSION,
   permissionOfStep,
   Reservation,
@@ -30,6 +31,8 @@ const CHANGED_SINCE: ReadonlySet<string> = new Set([
   'range-not-found',
   'zone-not-found',
   'record-not-found',
+  'grant-not-found',
+  'grant-exists',
 ])
 
 export type UndoRefusal =
@@ -52,6 +55,13 @@ export async function undoRevision<Answer>(
   const { store } = access.service.internal
   const changes = changesOf(store, revision, access.rights)
   const steps = stepsFor(access, store, changes)
+  // Also where anybody may undo, only an admin changes grants.
+  const principal = access.caller && { ...access.caller.principal, permission: 'read' as const }
+  if (
+    changes.some(({ entity }) => entity === 'grant') &&
+    !isSignedInAdmin(store.reads.identities(), principal)
+  )
+    throw new Refused({ code: 'carry-not-permitted', what: 'grants' })
   // Refuses early what the ledger would refuse. Only the ledger knows what a grant allows.
   if (!access.isOpen && !access.rights?.isConfined)
     for (const permission of new Set(steps.map(permissionOfStep))) await access.require(permission)

@@ -57,6 +57,8 @@ const referringFields: {
 } = {
   'network.create': 'place',
   'network.update': null,
+  'grant.create': null,
+  'grant.delete': null,
   'subnet.update': 'id',
   'allocation.create': 'networkId',
   'allocation.update': null,

@@ -1,4 +1,5 @@
 // `dry_run`: answers what a command would do to networks, and submits nothing.
+
 import { Type } from '@sinclair/typebox'
 import {
   type Command,
@@ -15,6 +16,7 @@ import { view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
 import { formatId } from '../../request/ids.js'
 import type { Answer } from '../../route.js'
+import { impactFields } from './network-impact.js'
 import { dryRunField } from './schemas.js'
 import { networkCidr, networkVrf, vrfNameOf } from './views.js'
 
@@ -50,6 +52,7 @@ export const DryRun = view<NetworkEffects, Reads>('DryRun', {
     ),
     ({ adopted }) => adopted,
   ],
+  ...impactFields,
 })
 
 export const dryRunAnswerNote = { description: 'With dry_run.', schema: DryRun.schema }

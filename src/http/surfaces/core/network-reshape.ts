@@ -1,8 +1,18 @@
 // /api/v1/networks/{id}/resize, split, merge and move: reshapes a network in use while keeping its allocations.
 
 import { type TObject, type TProperties, Type } from '@sinclair/typebox'
-import { type ReshapeCommand, SPLIT_PARTS_MAX } from '../../../ledger/index.js'
-import { listOf, noExtraFields, singleLineOptions } from '../../answer/schema-parts.js'
+import {
+  type CarriedKind,
+  carriedKinds,
+  type ReshapeCommand,
+  SPLIT_PARTS_MAX,
+} from '../../../ledger/index.js'
+import {
+  enumSchemaOf,
+  listOf,
+  noExtraFields,
+  singleLineOptions,
+} from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
 import { expectNetwork, submit } from '../../commands/submit.js'
 import { requireId } from '../../request/ids.js'
@@ -19,13 +29,27 @@ const refusalNote =
 
 type TargetNetwork = { readonly id: number; readonly ifRevision: number | null }
 
-type Input = { readonly [Part in 'query' | 'body']: { readonly dry_run?: boolean } }
+type Input = {
+  readonly query: { readonly dry_run?: boolean }
+  readonly body: { readonly dry_run?: boolean; readonly carry?: readonly CarriedKind[] }
+}
+
+const commonFields = {
+  ...dryRunField,
+  carry: Type.Optional(
+    Type.Array(enumSchemaOf(carriedKinds), {
+      maxItems: carriedKinds.names.length,
+      description:
+        'Zones and grants that name the old CIDR follow the network, and missing reverse zones are made. Grants need an admin. If one cannot follow, nothing changes.',
+    }),
+  ),
+}
 
 function bodySchema<Fields extends TProperties>(
   title: string,
   fields: Fields,
-): TObject<Fields & typeof dryRunField> {
-  return Type.Object({ ...fields, ...dryRunField }, { title, ...noExtraFields })
+): TObject<Fields & typeof commonFields> {
+  return Type.Object({ ...fields, ...commonFields }, { title, ...noExtraFields })
 }
 
 const updatedNetwork = {
@@ -141,7 +165,8 @@ async function submitReshape(
   { query, body }: Input,
   commandOf: (target: TargetNetwork) => ReshapeCommand,
 ): Promise<Answer> {
-  const command = commandOf(await targetOf(call))
+  const { carry = [] } = body
+  const command = { ...commandOf(await targetOf(call)), ...(carry.length > 0 && { carry }) }
   if (query.dry_run || body.dry_run) return answerDryRun(call, command)
   const { result, headers } = await submit(call, command, body)
   if (result.type === 'transaction') {

@@ -142,18 +142,27 @@ const deleteNetwork = defineRoute({
   paths: ['/api/v1/networks/:id'],
   id: 'deleteNetwork',
   tag,
-  summary: 'Delete a network that has no active allocations, reservations or ranges',
+  summary: 'Delete a network that is empty, or give what it has to its parent',
   permission: 'update',
   scoped: true,
   conditional: true,
-  query: dryRunQuery,
+  query: Type.Object({
+    ...dryRunQuery.properties,
+    to_parent: Type.Optional(
+      Type.Boolean({
+        description: 'Its addresses, reservations, ranges and gateway go to the network around it.',
+      }),
+    ),
+  }),
   answers: {
     200: dryRunAnswerNote,
     204: { description: 'It is deleted; networks inside it stay.' },
   },
   handle: async (call, { query }) => {
     const id = requireId('Network', call.param('id'))
-    const command = { type: 'network.delete', id, ifRevision: await ifMatchNetwork(call) } as const
+    const target = { id, ifRevision: await ifMatchNetwork(call) }
+    const handOver = query.to_parent && { toParent: true }
+    const command = { type: 'network.delete', ...target, ...handOver } as const
     if (query.dry_run) return answerDryRun(call, command)
     const { headers } = await submit(call, command, null)
     return { status: 204, body: null, headers }

@@ -3,7 +3,7 @@
 import { valueAt } from '../../../lib/index.js'
 import type { GenericEntityRows } from '../../features/kinds.js'
 import type { UndoList } from '../../space/undo-list.js'
-import { type Grant, type Narrowing, scopeKey, type Team } from './entities.js'
+import { type Grant, type Narrowing, type Scope, scopeKey, type Team } from './entities.js'
 import type { User } from './identity.js'
 import { Rights } from './rights.js'
 
@@ -22,6 +22,7 @@ export class AccessTable {
   readonly #teamsByMember = new Map<number | string, Set<Team>>()
   readonly #grants = new Map<number, Grant>()
   readonly #grantsByHolder = new Map<string, Set<Grant>>()
+  readonly #grantsByScope = new Map<string, Set<Grant>>()
   readonly #grantsByTerms = new Map<string, Grant>()
   /** By user, then by narrowing. */
   readonly #rights = new Map<number, Map<string, Rights>>()
@@ -88,6 +89,11 @@ export class AccessTable {
     return [...(this.#grantsByHolder.get(holderKey(holder)) ?? [])]
   }
 
+  /** Those that name this very scope, in id order. */
+  grantsOn(scope: Scope): readonly Grant[] {
+    return inIdOrder(this.#grantsByScope.get(scopeKey(scope)) ?? [])
+  }
+
   /** The grant that allows the same to the same user or team. */
   grantWith(terms: Terms): Grant | null {
     return this.#grantsByTerms.get(termsKey(terms)) ?? null
@@ -99,17 +105,15 @@ export class AccessTable {
     return inIdOrder(holders.flatMap(holder => this.grantsTo(holder)))
   }
 
+  /** A transaction can change grants but no teams, so only grants can be rolled back. */
   addGrant(grant: Grant): void {
     this.#putGrant(grant)
     this.#rows.grants.save(grant)
+    this.#undo.push(() => this.#dropGrant(grant))
   }
 
-  /** The only change here that a transaction can make, and so the only one that can be rolled back. */
   deleteGrant(grant: Grant): void {
-    this.#grants.delete(grant.id)
-    this.#grantsByTerms.delete(termsKey(grant))
-    removeFrom(this.#grantsByHolder, holderKey(grant), grant)
-    this.#forgetAllRights()
+    this.#dropGrant(grant)
     this.#rows.grants.delete(grant.id)
     this.#undo.push(() => this.#putGrant(grant))
   }
@@ -165,6 +169,15 @@ export class AccessTable {
     this.#grants.set(grant.id, grant)
     this.#grantsByTerms.set(termsKey(grant), grant)
     valueAt(this.#grantsByHolder, holderKey(grant), new Set()).add(grant)
+    valueAt(this.#grantsByScope, scopeKey(grant.scope), new Set()).add(grant)
+    this.#forgetAllRights()
+  }
+
+  #dropGrant(grant: Grant): void {
+    this.#grants.delete(grant.id)
+    this.#grantsByTerms.delete(termsKey(grant))
+    removeFrom(this.#grantsByHolder, holderKey(grant), grant)
+    removeFrom(this.#grantsByScope, scopeKey(grant.scope), grant)
     this.#forgetAllRights()
   }
 }

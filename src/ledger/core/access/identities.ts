@@ -173,6 +173,13 @@ export class Identities implements IdentityView {
     return id === undefined ? null : this.apiToken(id)
   }
 
+  /** Those that are narrowed and have not expired, in id order. */
+  narrowedTokens(timeMs: number): readonly ApiToken[] {
+    return [...this.#apiTokens.values()]
+      .filter(({ narrowing, expiresMs }) => narrowing !== null && !isPast(expiresMs, timeMs))
+      .sort((a, b) => a.id - b.id)
+  }
+
   apiTokensOf(userId: number): readonly ApiToken[] {
     const ids = [...(this.#apiTokenIdsByUser.get(userId) ?? [])].sort((a, b) => a - b)
     return ids.map(id => this.#apiTokens.get(id)).filter(token => token !== undefined)

@@ -38,6 +38,7 @@ export function refusePrincipal(
 
 /** Tells the rules which grants and which token the caller depends on. Entries of older versions keep their check. */
 export function actAs(context: CommandContext, principal: Principal | null): void {
+  context.principal = principal
   if (principal?.kind === 'api' && context.version >= PROMISE_VERSION)
     context.callerTokenId = principal.apiTokenId
   if (principal === null || principal.permission === 'open' || context.version < ACCESS_VERSION)

@@ -16,6 +16,12 @@ export function rightsOfPrincipal(identities: IdentityView, principal: Principal
   return identities.rightsOf(userId, narrowingOf(identities, principal))
 }
 
+/** What reading and changing grants needs, also on a route that is open to all. */
+export function isSignedInAdmin(identities: IdentityView, principal: Principal | null): boolean {
+  if (principal === null) return false
+  return rightsOfPrincipal(identities, { ...principal, permission: 'read' }).permits('admin')
+}
+
 function narrowingOf(identities: IdentityView, principal: Principal): Narrowing | null {
   if (principal.kind !== 'api') return null
   return identities.apiToken(principal.apiTokenId)?.narrowing ?? null

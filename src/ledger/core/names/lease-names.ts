@@ -1,5 +1,7 @@
 // The names that DHCP clients choose. Such a name follows its device, and yields to any that a person or program gave.
+
 import { valueAt } from '../../../lib/index.js'
+import type { ZoneView } from '../../features/zones/zone-table.js'
 import { PROMISE_VERSION } from '../../records/command-versions.js'
 import { CHANGES_PER_REVISION } from '../../records/limits.js'
 import { withNaming } from '../claims/allocation-details.js'
@@ -70,28 +72,44 @@ function isSameDevice(wish: Wish, other: Allocation): boolean {
 /** Call it when these allocations have begun to publish their names. */
 export function displaceClients(context: CommandContext, claims: readonly Allocation[]): void {
   const { zones } = context.state
-  if (zones.isEmpty) return
+  if (!zones.isEmpty) dropNames(context, clientsDisplacedBy(context, claims, zones))
+}
+
+/** Takes the full name from the leases whose clients chose it. */
+export function displaceClientsAt(context: CommandContext, name: string): void {
+  dropNames(context, clientsNamed(context, name, context.state.zones))
+}
+
+/** The leases that must give their names up to these allocations. */
+export function* clientsDisplacedBy(
+  context: CommandContext,
+  claims: readonly Allocation[],
+  zones: ZoneView,
+): Generator<Allocation> {
   const byName = new Map<string, Allocation[]>()
   for (const claim of claims) {
     const name = isClientNamed(claim) ? null : fqdnOf(claim, zones)
     if (name !== null) valueAt(byName, name, []).push(claim)
   }
   for (const [name, owners] of byName)
-    displaceClientsAt(context, name, lease => owners.every(owner => areTwins(owner, lease)))
+    for (const lease of clientsNamed(context, name, zones))
+      if (!owners.every(owner => areTwins(owner, lease))) yield lease
 }
 
-/** Takes the full name from the leases whose clients chose it. */
-export function displaceClientsAt(
-  context: CommandContext,
-  name: string,
-  mayStay: (lease: Allocation) => boolean = () => false,
-): void {
-  if (context.version < PROMISE_VERSION) return
+function clientsNamed(context: CommandContext, name: string, zones: ZoneView): Allocation[] {
+  const leases: Allocation[] = []
+  if (context.version < PROMISE_VERSION) return leases
   for (const key of keysOf(name))
-    for (const lease of context.rows.dhcp.clientNamed(key, NAMESAKES_MAX)) {
-      if (context.changesMade >= CHANGES_MAX) return
-      if (fqdnOf(lease, context.state.zones) === name && !mayStay(lease)) dropName(context, lease)
-    }
+    for (const lease of context.rows.dhcp.clientNamed(key, NAMESAKES_MAX))
+      if (fqdnOf(lease, zones) === name) leases.push(lease)
+  return leases
+}
+
+function dropNames(context: CommandContext, leases: Iterable<Allocation>): void {
+  for (const lease of leases) {
+    if (context.changesMade >= CHANGES_MAX) return
+    dropName(context, lease)
+  }
 }
 
 function dropName(context: CommandContext, lease: Allocation): void {

@@ -63,6 +63,15 @@ export function recordsOf(
   return records
 }
 
+export function missingFrom(
+  others: readonly PublishedRecord[],
+  records: readonly PublishedRecord[],
+): PublishedRecord[] {
+  return records.filter(
+    ({ name, data }) => !others.some(other => other.name === name && other.data === data),
+  )
+}
+
 /** The allocation's name in one of our forward zones; null if it has none there. */
 export function fqdnOf(allocation: Publisher, zones: ZoneView): string | null {
   const name = fullNameOf(allocation, zones)

@@ -3,7 +3,7 @@
 import type { Zone } from '../../features/zones/entities.js'
 import type { CommandContext } from '../command-context.js'
 import type { Allocation } from '../entities.js'
-import { isUnpublished, type PublishedRecord, recordsOf } from './published.js'
+import { isUnpublished, missingFrom, recordsOf } from './published.js'
 
 export function saveZone({ rows, state }: CommandContext, zone: Zone): void {
   rows.zones.save(zone)
@@ -43,11 +43,5 @@ function publishesTheSame(a: Allocation, b: Allocation): boolean {
     a.vrfId === b.vrfId &&
     a.first === b.first &&
     isUnpublished(a) === isUnpublished(b)
-  )
-}
-
-function missingFrom(others: readonly PublishedRecord[], records: readonly PublishedRecord[]) {
-  return records.filter(
-    ({ name, data }) => !others.some(other => other.name === name && other.data === data),
   )
 }

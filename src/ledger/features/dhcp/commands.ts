@@ -4,6 +4,7 @@ import { DhcpScope } from '../../core/dhcp/scope.js'
 import { command, since } from '../../records/command.js'
 import { count, flag, maybe, number, numbers, optional, text, texts } from '../../records/field.js'
 import { part } from '../../records/record.js'
+import type { ScopeObstacle } from '../networks/outcomes.js'
 import type { NamedRange } from '../ranges/outcomes.js'
 
 const ifRevision = optional(maybe(number))
@@ -53,7 +54,7 @@ export const dhcpCommands = {
 }
 
 export type DhcpRefusal =
-  | { readonly code: 'dhcp-is-on'; readonly cidr: string }
+  | { readonly code: 'dhcp-is-on'; readonly cidr: string; readonly obstacle?: ScopeObstacle }
   | ({ readonly code: 'range-is-served' } & NamedRange)
   /** Other clients with that MAC have these `leases`, and would get `ip` too. */
   | {

@@ -7,6 +7,7 @@ import { createDetailsField, detailChanges } from '../../core/catalogue/details.
 import { NetworkChoice } from '../../core/choice/terms.js'
 import { byValue, command, since } from '../../records/command.js'
 import {
+  CARRY_VERSION,
   CHOICE_VERSION,
   HOLDER_VERSION,
   LINK_LOCAL_VERSION,
@@ -83,7 +84,11 @@ export const networkCommands = {
     ...target,
     set: changes({ description: maybe(text), tags: texts, holdHours: number }),
   }).asStep(7),
-  'network.delete': command(6, 1, 'update', target).asStep(9),
+  'network.delete': command(6, 1, 'update', {
+    ...target,
+    /** What is in it goes to the network around it. */
+    toParent: since(CARRY_VERSION, optional(flag)),
+  }).asStep(9),
   /**
    * Creates a network with a subnet facet.
    * If the network exists without one, adds the facet and overwrites its description and tags.

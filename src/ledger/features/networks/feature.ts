@@ -3,6 +3,7 @@
 import type { Feature } from '../../core/feature.js'
 import { networkCommands } from './commands.js'
 import {
+  ofDeletion,
   ofMerge,
   ofMove,
   ofNetworkEdit,
@@ -12,8 +13,9 @@ import {
   ofWholeNetwork,
 } from './grants.js'
 import { createNetwork } from './network-creation.js'
+import { deleteOrHandOver } from './network-deletion.js'
 import { mergeNetworks, moveNetwork, resizeNetwork, splitNetwork } from './network-reshaping.js'
-import { deleteNetwork, updateNetwork } from './networks.js'
+import { updateNetwork } from './networks.js'
 import { reshapeCommands } from './reshape-commands.js'
 import { createSubnet, updateSubnet } from './subnets.js'
 import { createVrf, deleteVrf, updateVrf } from './vrfs.js'
@@ -26,7 +28,7 @@ export const networks: Feature<typeof networkCommands & typeof reshapeCommands> 
     'vrf.delete': [deleteVrf],
     'network.create': [createNetwork, 'manage', ofNewNetwork],
     'network.update': [updateNetwork, 'manage', ofNetworkEdit],
-    'network.delete': [deleteNetwork, 'manage', ofWholeNetwork],
+    'network.delete': [deleteOrHandOver, 'manage', ofDeletion],
     'subnet.create': [createSubnet, 'manage', ofSubnetOrPool],
     'subnet.update': [updateSubnet, 'manage', ofNetworkEdit],
     'network.resize': [resizeNetwork, 'manage', ofResize],

@@ -1,4 +1,5 @@
 // What the commands for networks touch.
+
 import { isFailure } from '../../../lib/index.js'
 import { placeOfNetwork } from '../../core/access/places.js'
 import {
@@ -29,6 +30,7 @@ import { formatCidr, parseCidr } from '../../space/address/cidr-text.js'
 import { type Cidr, networkRange, rangeContains, rangeSize } from '../../space/address/range.js'
 import { gatewayOf, type NetworkNode } from '../../space/networks/network-node.js'
 import { DEFAULT_VRF_NAME } from '../../space/networks/vrf-table.js'
+import { seenParentOf } from './network-deletion.js'
 import { commonSupernet, subtreeOf } from './network-reshaping.js'
 import { vlanOf, vlanWithId } from './vlan-links.js'
 
@@ -79,7 +81,13 @@ export function ofNetworkEdit(
   ])
 }
 
-/** For a deletion or a split. */
+export function ofDeletion(context: Guarded, command: Command<'network.delete'>): Touches {
+  return using(seenNetwork(context, command.id), node => {
+    const parent = command.toParent ? seenParentOf(context, node) : null
+    return [withContents(context, [node]), ...(parent === null ? [] : [ofNetwork(parent)])]
+  })
+}
+
 export function ofWholeNetwork(context: Guarded, { id }: { readonly id: number }): Touches {
   return using(seenNetwork(context, id), node => [withContents(context, [node])])
 }

@@ -1,4 +1,5 @@
 // What a command does to networks, worked out before anything is written, so that a dry run can show it.
+
 import { isFailure } from '../../../lib/index.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Decision, Refused } from '../../core/decision.js'
@@ -7,6 +8,7 @@ import type { Warning } from '../../core/warnings.js'
 import { networkRange, rangeContains } from '../../space/address/range.js'
 import { relatedNetworksOf } from '../../space/networks/tree-queries.js'
 import type { Adoption } from './adoption.js'
+import type { Impact } from './impact/impact.js'
 
 export type NetworkEffects = {
   /** Their ids are 0. */
@@ -21,6 +23,8 @@ export type NetworkEffects = {
     readonly ranges: number
     readonly networks: number
   }
+  /** Absent unless networks are reshaped. */
+  readonly impact?: Impact
   /** Absent if there are none. */
   readonly warnings?: readonly Warning[]
 }

@@ -8,7 +8,7 @@ import { answer, type Decision, invalid, type Refused, refuse } from '../../core
 import type { Network } from '../../core/entities.js'
 import { formatCidr, parseCidr } from '../../space/address/cidr-text.js'
 import { addressBits } from '../../space/address/family.js'
-import { type Cidr, networkRange, rangeContains } from '../../space/address/range.js'
+import { type Cidr, cidrContains, networkRange, rangeContains } from '../../space/address/range.js'
 import { gatewayOf, type NetworkNode } from '../../space/networks/network-node.js'
 import { relatedNetworksOf } from '../../space/networks/tree-queries.js'
 import { effectsOf, type Prepared, written } from './network-effects.js'
@@ -46,10 +46,16 @@ export function prepareResize(
   const { network } = node
   const cidr = parseCidr(command.cidr)
   if (isFailure(cidr)) return invalid('cidr', command.cidr, cidr.reason)
-  if (cidr.family !== network.family || !(contains(cidr, network) || contains(network, cidr)))
+  if (!cidrContains(cidr, network) && !cidrContains(network, cidr))
     return invalid('cidr', command.cidr, `must contain ${formatCidr(network)}, or lie in it`)
   if (cidr.prefixLength === network.prefixLength) return unchanged(context, network)
-  return prepareReshaping(context, [node], [{ ...network, ...cidr }], firstNetworkResult)
+  return prepareReshaping(
+    context,
+    [node],
+    [{ ...network, ...cidr }],
+    command.carry ?? [],
+    firstNetworkResult,
+  )
 }
 
 export function prepareSplit(
@@ -80,7 +86,7 @@ export function prepareSplit(
     // The first part keeps the network's id and holder; 0 marks a new network.
     return { ...(index === 0 ? network : { ...unheld, id: 0 }), ...cidr, subnet: facet }
   })
-  return prepareReshaping(context, [node], targets, networks => {
+  return prepareReshaping(context, [node], targets, command.carry ?? [], networks => {
     const results = networks.map(part => ({ type: 'network', network: part }) as const)
     return answer({ type: 'transaction', results })
   })
@@ -121,7 +127,13 @@ export function prepareMerge(
     nodes.find(source => (source.network.subnet?.gateway ?? null) === gateway)?.network.subnet ??
     null
   const merged = { ...network, ...cidr, subnet: facet && { ...facet, gateway } }
-  return prepareReshaping(context, inTreeOrder(nodes), [merged], firstNetworkResult)
+  return prepareReshaping(
+    context,
+    inTreeOrder(nodes),
+    [merged],
+    command.carry ?? [],
+    firstNetworkResult,
+  )
 }
 
 export function prepareMove(
@@ -140,7 +152,7 @@ export function prepareMove(
   if (obstacle !== undefined) return overlappingNetworkRefusal(network, obstacle)
   const tree = subtreeOf(node)
   const targets = tree.map(source => ({ ...source.network, vrfId: vrf.id }))
-  return prepareReshaping(context, tree, targets, firstNetworkResult)
+  return prepareReshaping(context, tree, targets, command.carry ?? [], firstNetworkResult)
 }
 
 function firstNetworkResult(networks: readonly Network[]): Decision {
@@ -179,10 +191,6 @@ export function commonSupernet(a: Cidr, b: Cidr): Cidr {
   }
   while (maskedStart(a) !== maskedStart(b)) prefixLength--
   return { family, first: maskedStart(a), prefixLength }
-}
-
-function contains(outer: Cidr, inner: Cidr): boolean {
-  return rangeContains(networkRange(outer), networkRange(inner))
 }
 
 function containsAddress(cidr: Cidr, address: bigint): boolean {

@@ -133,10 +133,10 @@ export function deleteNetwork(
   context: CommandContext,
   command: Command<'network.delete'>,
 ): Decision {
-  return written(prepareDeletion(context, command))
+  return written(prepareEmptyDeletion(context, command))
 }
 
-export function prepareDeletion(
+export function prepareEmptyDeletion(
   context: CommandContext,
   command: Command<'network.delete'>,
 ): Prepared | Refused {

@@ -1,5 +1,7 @@
-// Refusals for resizing, splitting, merging or moving a network. `holder` is what occupies the address in question.
+// Refusals and warnings for resizing, splitting, merging or moving a network. `holder` is what occupies the address in question.
+
 import type { ClaimHolder } from '../../core/outcomes.js'
+import type { CarriedKind, CarryObstacle } from './carry/followers.js'
 
 export type ReshapeRefusal =
   /** The range of a pool or region cannot change. */
@@ -23,3 +25,29 @@ export type ReshapeRefusal =
       readonly what: string
       readonly holder: ClaimHolder
     }
+  /** A served network would grow over `ip`, a client or node of the scope around it. */
+  | { readonly code: 'served-by-other'; readonly cidr: string; readonly ip: string }
+  | { readonly code: 'carry-not-permitted'; readonly what: CarriedKind }
+  /** `name` is the zone's. */
+  | {
+      readonly code: 'cannot-carry'
+      readonly name: string
+      readonly obstacle: Exclude<CarryObstacle, 'not-permitted'>
+    }
+
+/** The network with the scope would shrink, be merged with a second one, or come to lie inside one. */
+export type ScopeObstacle = 'shrinks' | 'two-scopes' | 'enclosed'
+
+/** `cidr` is the network's new one. `names` lists the first few that the caller may see, and may be empty. */
+type Listed = { readonly cidr: string; readonly count: number; readonly names: string }
+
+export type ReshapeWarning =
+  | ({ readonly code: 'zones-stay-behind'; readonly obstacle: CarryObstacle | null } & Listed)
+  | ({ readonly code: 'grants-stay-behind' } & Listed)
+  | ({ readonly code: 'grants-stay-wider' } & Listed)
+  | ({ readonly code: 'grants-widened' } & Listed)
+  | { readonly code: 'tokens-stay-behind'; readonly cidr: string; readonly count: number }
+  | { readonly code: 'names-vanish'; readonly count: number; readonly name: string }
+  | { readonly code: 'clients-learn-mask'; readonly cidr: string; readonly mask: string }
+  | { readonly code: 'broadcast-option-stays'; readonly cidr: string }
+  | { readonly code: 'gateway-goes-to-parent'; readonly cidr: string; readonly ip: string }

@@ -23,6 +23,7 @@ import {
 } from '../../space/address/range.js'
 import { gatewayOf, type NetworkNode } from '../../space/networks/network-node.js'
 import type { Adoption, NetworkContents } from './adoption.js'
+import type { Carry } from './carry/carry.js'
 
 /** A network's desired state; `id` is 0 for a new one. */
 export type TargetNetwork = Network
@@ -33,6 +34,33 @@ export type TargetPlan = {
   readonly claims: Allocation[]
   readonly reservations: Reservation[]
   readonly ranges: Range[]
+}
+
+/** All that a command will do, once it has passed its checks. */
+export type Reshaping = {
+  /** Largest first, as are the plans. */
+  readonly sources: readonly NetworkNode[]
+  readonly plans: readonly TargetPlan[]
+  readonly carry: Carry
+  /** The claims whose names are not published in their new VRF. */
+  readonly unpublishedIds: ReadonlySet<number>
+}
+
+export function leavesVrf({ sources, plans }: Reshaping): boolean {
+  return sources[0]?.network.vrfId !== plans[0]?.target.vrfId
+}
+
+/** The source or target that contains all the others. */
+export function areaOf({ sources, plans }: Reshaping): Network {
+  const [{ network }, { target }] = [sources[0] as NetworkNode, plans[0] as TargetPlan]
+  return target.prefixLength < network.prefixLength ? target : network
+}
+
+/** As they are in their new VRF, without those that are not published there. */
+export function movedClaims({ plans, unpublishedIds }: Reshaping): Allocation[] {
+  return plans.flatMap(({ target: { vrfId }, claims }) =>
+    claims.filter(({ id }) => !unpublishedIds.has(id)).map(claim => ({ ...claim, vrfId })),
+  )
 }
 
 /** Assigns each claim, reservation and range to a target, preferring its current network. @returns a refusal, or null */

@@ -4,70 +4,108 @@
 import { isFailure } from '../../../lib/index.js'
 import { spanOf } from '../../core/access/touch.js'
 import { holderOf, reservationHolderOf } from '../../core/claims/address-holders.js'
-import { withNaming } from '../../core/claims/allocation-details.js'
 import { checkNoClash } from '../../core/claims/holders.js'
 import { rangeInTheWay } from '../../core/claims/range-places.js'
-import { recordAllocationChange } from '../../core/claims/region-checks.js'
 import type { Reservation } from '../../core/claims/reservation.js'
-import { replaceReservation } from '../../core/claims/reservation-life.js'
 import { reservationsAt } from '../../core/claims/reservation-placement.js'
 import { reservationText } from '../../core/claims/reservation-text.js'
 import type { CommandContext } from '../../core/command-context.js'
 import { type Decision, invalid, type Refused, refuse } from '../../core/decision.js'
-import { checkDhcpOff, checkNoClients } from '../../core/dhcp/dhcp-guards.js'
-import { type Allocation, Network } from '../../core/entities.js'
+import type { Allocation, Network } from '../../core/entities.js'
 import { claimText } from '../../core/history/images.js'
-import { displaceClients } from '../../core/names/lease-names.js'
 import type { NameUse } from '../../core/names/name-rule.js'
-import { isUnpublished } from '../../core/names/published.js'
 import { decidePublication } from '../../core/names/published-names.js'
 import { READS_MAX, readsSpent, spendReads } from '../../core/read-budget.js'
-import { PROMISE_VERSION } from '../../records/command-versions.js'
+import { CARRY_VERSION, PROMISE_VERSION } from '../../records/command-versions.js'
 import { CHANGES_PER_REVISION, COMMAND_ROWS_MAX } from '../../records/limits.js'
-import { imageOf } from '../../records/record.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import { networkRange, rangeContains } from '../../space/address/range.js'
 import { gatewayOf, type NetworkNode } from '../../space/networks/network-node.js'
-import { type Adoption, adopt, type NetworkContents, planAdoption } from './adoption.js'
+import { type Adoption, type NetworkContents, planAdoption } from './adoption.js'
+import { carryChangeCount, planCarry, shiftsOf, warnOfCarry } from './carry/carry.js'
+import type { CarriedKind } from './carry/followers.js'
 import { checkChildrenMayRegroup } from './holder-clashes.js'
+import { impactOf } from './impact/impact.js'
+import { nameChanges } from './impact/names.js'
 import { effectsOf, type Prepared } from './network-effects.js'
 import { enclosingBlockStateOf } from './networks.js'
 import {
   checkBlocksEmpty,
   distribute,
+  leavesVrf,
   mustMove,
+  type Reshaping,
   type TargetNetwork,
   type TargetPlan,
 } from './reshape-contents.js'
+import { placeScope, warnOfNewMask } from './reshape-scopes.js'
+import { writeReshaping } from './reshape-writes.js'
 
 /**
  * @param sources the networks to replace; each is deleted unless a target has its id
- * @param targets largest first
+ * @param wanted the targets, largest first
+ * @param asked what is to follow; null if nothing can, as for a network that is deleted
  * @param answerWith gets the resulting networks, in the order of the targets
  */
 export function prepareReshaping(
   context: CommandContext,
   sources: readonly NetworkNode[],
-  targets: readonly TargetNetwork[],
+  wanted: readonly TargetNetwork[],
+  asked: readonly CarriedKind[] | null,
   answerWith: (networks: readonly Network[]) => Decision,
 ): Prepared | Refused {
-  const poolOrRegion = sources.find(
-    ({ network }) => network.pool !== null || network.region !== null,
-  )
-  if (poolOrRegion !== undefined) return networkFixed(poolOrRegion.network)
-  const leavesVrf = sources[0]?.network.vrfId !== targets[0]?.vrfId
-  for (const source of sources) {
-    const served = leavesVrf ? checkNoClients(context, source) : checkDhcpOff(source)
-    if (served !== null) return served
+  const before = sources.map(({ network }) => network)
+  // A region that only takes the addresses of a deleted network keeps its CIDR.
+  const heirId = asked === null ? wanted[0]?.id : null
+  const fixed = before.find(({ id, pool, region }) => pool !== null || (region && id !== heirId))
+  if (fixed !== undefined) return networkFixed(fixed)
+  const targets = placeScope(context, sources, wanted)
+  if (isFailure(targets)) return targets
+  const plans = planTargets(context, sources, targets)
+  if (isFailure(plans)) return plans
+  const unpublishedIds = decideNames(context, plans)
+  if (isFailure(unpublishedIds)) return unpublishedIds
+  const carry = planCarry(context, asked === null ? [] : shiftsOf(before, targets), asked ?? [])
+  if (isFailure(carry)) return carry
+  const changeCount = changeCountOf(sources, plans) + carryChangeCount(carry)
+  const refused = checkRoomInHistory(context, changeCount)
+  if (refused !== null) return refused
+  const reshaping = { sources, plans, carry, unpublishedIds }
+  if (context.version >= CARRY_VERSION) warnOfReshaping(context, reshaping)
+  return {
+    effects: () => ({ ...effectsOf(context, before, plans), impact: impactOf(context, reshaping) }),
+    write: () => answerWith(writeReshaping(context, reshaping)),
   }
+}
+
+function warnOfReshaping(context: CommandContext, reshaping: Reshaping): void {
+  const { sources, plans, carry } = reshaping
+  const [before, after] = [sources.map(node => node.network), plans.map(plan => plan.target)]
+  warnOfNewMask(context, before, after)
+  const takesInOthers = () =>
+    sources.length > plans.length ||
+    Object.values(effectsOf(context, before, plans).adopted).some(count => count > 0)
+  warnOfCarry(context, carry, carry.grants.follows && takesInOthers())
+  if (!leavesVrf(reshaping)) return
+  const { count, first } = nameChanges(context, reshaping).vanish
+  if (first[0] !== undefined) context.warn({ code: 'names-vanish', count, name: first[0].name })
+}
+
+/** Gives each target its contents. */
+function planTargets(
+  context: CommandContext,
+  sources: readonly NetworkNode[],
+  targets: readonly TargetNetwork[],
+): readonly TargetPlan[] | Refused {
+  const isMove = sources[0]?.network.vrfId !== targets[0]?.vrfId
   // Counted twice: the checks below would take seconds for a tree that is far too large.
   const obstacle =
     checkRoomInHistory(context, targets.length) ??
     checkNoNetworkBetween(sources, targets) ??
     checkLinkLocal(sources, targets)
   if (obstacle !== null) return obstacle
-  const content = (leavesVrf && checkSightings(context, sources)) || contentOf(context, sources)
+  const content = (isMove && checkSightings(context, sources)) || contentOf(context, sources)
   if (isFailure(content)) return content
   const plans: TargetPlan[] = []
   const vrfIds = new Set(sources.map(({ network }) => network.vrfId))
@@ -78,7 +116,7 @@ export function prepareReshaping(
     if (taken !== null) return taken
     plans.push({ target, adoption, claims: [], reservations: [], ranges: [] })
   }
-  const unpublishedIds =
+  return (
     distribute(
       sources,
       content,
@@ -87,23 +125,8 @@ export function prepareReshaping(
     ) ??
     checkBlocksEmpty(context, plans) ??
     checkHolders(context, sources, plans) ??
-    decideNames(context, plans)
-  if (isFailure(unpublishedIds)) return unpublishedIds
-  const refused = checkRoomInHistory(context, changeCountOf(sources, plans))
-  if (refused !== null) return refused
-  return {
-    effects: () =>
-      effectsOf(
-        context,
-        sources.map(({ network }) => network),
-        plans,
-      ),
-    write: () => {
-      const networks = applyPlans(context, sources, plans, unpublishedIds)
-      if (leavesVrf) displaceClients(context, movedClaims(plans, unpublishedIds))
-      return answerWith(networks)
-    },
-  }
+    plans
+  )
 }
 
 /** Refuses if a name would be twice among the live claims of a network, or among its children. */
@@ -125,7 +148,7 @@ function checkRoomInHistory({ version }: CommandContext, rows: number): Refused 
   return refuse({ code: 'too-many-rows', rows, rowsMax: CHANGES_PER_REVISION })
 }
 
-/** How many changes `applyPlans` will record. */
+/** How many changes the networks and their contents make. */
 function changeCountOf(sources: readonly NetworkNode[], plans: readonly TargetPlan[]): number {
   const keptIds = new Set(plans.map(({ target }) => target.id))
   let count = sources.filter(({ network }) => !keptIds.has(network.id)).length
@@ -257,59 +280,6 @@ export function overlappingNetworkRefusal(target: Network, network: Network): Re
   return refuse({ code: 'network-in-the-way', cidr: formatCidr(target), ...obstacle })
 }
 
-function applyPlans(
-  context: CommandContext,
-  sources: readonly NetworkNode[],
-  plans: readonly TargetPlan[],
-  unpublishedIds: ReadonlySet<number>,
-): readonly Network[] {
-  const { rows, space } = context
-  const before = new Map(sources.map(({ network }) => [network.id, network]))
-  const enclosures = sources.map(node => enclosingBlockStateOf(context, node))
-  // Remove the most specific first, so each returns its range to its parent.
-  for (const [index, node] of [...sources.entries()].reverse())
-    space.removeNetwork(node, enclosures[index] ?? 'none')
-  carrySightings(context, sources, plans)
-  const keptIds = new Set(plans.map(({ target }) => target.id))
-  for (const network of before.values()) {
-    if (keptIds.has(network.id)) continue
-    rows.networks.delete(network.id)
-    context.state.holdings.networkDeleted(network)
-    context.record('network.deleted', 'network', network.id, imageOf(Network, network), null)
-  }
-  return plans.map(plan => {
-    const old = before.get(plan.target.id) ?? null
-    const { timeMs, revision } = context
-    const network = {
-      ...plan.target,
-      ...(old === null ? { id: rows.nextId('network'), createdMs: timeMs } : {}),
-      updatedMs: timeMs,
-      revision,
-    }
-    rows.networks.save(network)
-    const [action, image] =
-      old === null
-        ? (['network.created', null] as const)
-        : (['network.updated', imageOf(Network, old)] as const)
-    context.record(action, 'network', network.id, image, imageOf(Network, network))
-    adopt(context, network, plan.adoption, plan)
-    moveContents(context, network, plan, unpublishedIds)
-    return network
-  })
-}
-
-/** Scans count anew, since the old ones may not have covered what the networks are now. */
-function carrySightings(
-  { rows }: CommandContext,
-  sources: readonly NetworkNode[],
-  plans: readonly TargetPlan[],
-): void {
-  for (const { network } of sources) rows.scans.delete(network.id)
-  const [{ target }] = plans as [TargetPlan]
-  const from = sources[0]?.network.vrfId ?? target.vrfId
-  if (from !== target.vrfId) rows.sightings.move(spanOf(target), { from, to: target.vrfId })
-}
-
 /** In another VRF, host names fall into other zones. @returns the ids of the claims that are not published there */
 function decideNames(context: CommandContext, plans: readonly TargetPlan[]): Set<number> | Refused {
   const [ids, uses] = [new Set<number>(), new Map<string, NameUse>()]
@@ -322,37 +292,6 @@ function decideNames(context: CommandContext, plans: readonly TargetPlan[]): Set
       if (publication.unpublished) ids.add(claim.id)
     }
   return ids
-}
-
-/** As they are in their new VRF. */
-function movedClaims(plans: readonly TargetPlan[], exceptIds: ReadonlySet<number>): Allocation[] {
-  return plans.flatMap(({ target: { vrfId }, claims }) =>
-    claims.filter(({ id }) => !exceptIds.has(id)).map(claim => ({ ...claim, vrfId })),
-  )
-}
-
-/** Updates the claims and reservations that changed network or VRF. */
-function moveContents(
-  context: CommandContext,
-  network: Network,
-  plan: TargetPlan,
-  unpublishedIds: ReadonlySet<number>,
-): void {
-  const { revision } = context
-  const location = { networkId: network.id, vrfId: network.vrfId, revision }
-  const savedPlan = { ...plan, target: network }
-  for (const claim of plan.claims) {
-    if (!mustMove(savedPlan, claim)) continue
-    const after = withNaming(
-      { ...claim, ...location },
-      { unpublished: unpublishedIds.has(claim.id) || isUnpublished(claim) },
-    )
-    context.rows.updateAllocation(after)
-    recordAllocationChange(context, 'allocation.moved', claim, after)
-  }
-  for (const reservation of plan.reservations)
-    if (mustMove(savedPlan, reservation))
-      replaceReservation(context, 'reservation.moved', reservation, { ...reservation, ...location })
 }
 
 function contains(outer: Network, inner: Network): boolean {

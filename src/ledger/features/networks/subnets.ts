@@ -120,7 +120,7 @@ export function updateSubnet(context: CommandContext, command: Command<'subnet.u
     checkHoldHours(holdHours) ??
     checkFacts(context, otherFields)
   if (refused !== null) return refused
-  const old = network.subnet ?? newFacet(context, NO_FACTS, null)
+  const old = facetOf(context, network)
   const custom =
     customFields === undefined
       ? { fields: old.customFields }
@@ -277,4 +277,9 @@ function checkVlan(vlanId: number | null): Refused | null {
   return Number.isInteger(vlanId) && vlanId >= 1 && vlanId <= VLAN_ID_MAX
     ? null
     : invalid('vlan_id', vlanId, `must be a whole number from 1 to ${VLAN_ID_MAX}`)
+}
+
+/** The network's own, or else an empty one. */
+export function facetOf(context: CommandContext, network: Network): SubnetFacet {
+  return network.subnet ?? newFacet(context, NO_FACTS, null)
 }

@@ -20,6 +20,7 @@ export const accessCommands = {
   'team.update': command(231, 11, 'admin', { ...target, set: changes(teamFields) }),
   /** Also deletes the team's grants. */
   'team.delete': command(232, 11, 'admin', target),
-  'grant.create': command(233, 11, 'admin', grantTerms),
-  'grant.delete': command(234, 11, 'admin', { id: count }),
+  /** These two are steps so that an undo can take back grants that followed a network. */
+  'grant.create': command(233, 11, 'admin', grantTerms).asStep(17),
+  'grant.delete': command(234, 11, 'admin', { id: count }).asStep(17),
 }

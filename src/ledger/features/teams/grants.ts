@@ -22,11 +22,15 @@ export function createGrant(context: CommandContext, command: Command<'grant.cre
   const existing = access.grantWith(terms)
   if (existing !== null) return refuse({ code: 'grant-exists', id: existing.id })
   if (access.grantCount >= GRANTS_MAX) return refuse({ code: 'too-many-grants', max: GRANTS_MAX })
+  return answer({ type: 'grant', grant: addGrant(context, terms) })
+}
+
+export function addGrant(context: CommandContext, terms: Terms): Grant {
   const { timeMs: createdMs, revision } = context
   const grant = { id: context.rows.nextId('grant'), ...terms, createdMs, revision }
-  access.addGrant(grant)
+  context.identities.access.addGrant(grant)
   context.record('grant.created', 'grant', grant.id, null, imageOf(Grant, grant))
-  return answer({ type: 'grant', grant })
+  return grant
 }
 
 export function deleteGrant(context: CommandContext, { id }: Command<'grant.delete'>): Decision {

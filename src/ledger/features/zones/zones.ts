@@ -21,13 +21,13 @@ export function createZone(context: CommandContext, command: Command<'zone.creat
   if (isFailure(name)) return name
   if (context.state.zones.all().length >= ZONES_MAX)
     return refuse({ code: 'too-many-zones', max: ZONES_MAX })
-  const serialOffset = context.state.cluster?.serialOffset
-  const fresh = {
-    ...newZone(name, context.timeMs, context.revision),
-    ...omitUndefined({ serialOffset }),
-  }
-  const zone = withChanges(context, fresh, command.set)
-  return isFailure(zone) ? zone : save(context, null, { ...zone, id: context.rows.nextId('zone') })
+  const zone = withChanges(context, freshZone(context, name), command.set)
+  return isFailure(zone) ? zone : answerWith(storeZone(context, null, zone))
+}
+
+export function freshZone({ state, timeMs, revision }: CommandContext, name: string): Zone {
+  const serialOffset = state.cluster?.serialOffset
+  return { ...newZone(name, timeMs, revision), ...omitUndefined({ serialOffset }) }
 }
 
 /** With the defaults, and no id yet. */
@@ -45,9 +45,7 @@ export function updateZone(context: CommandContext, command: Command<'zone.updat
   const zone =
     checkRevision(command.ifRevision, old.revision) ?? withChanges(context, old, command.set)
   if (isFailure(zone)) return zone
-  if (changesNothing(context, old, zone)) return answerWith(old)
-  const { timeMs: updatedMs, revision } = context
-  return save(context, old, { ...zone, changed: revision, floor: revision, updatedMs, revision })
+  return answerWith(changesNothing(context, old, zone) ? old : storeZone(context, old, zone))
 }
 
 function withChanges(
@@ -114,12 +112,16 @@ export function readNewZoneName({ rows, state }: ZoneContext, text: string): str
   return name
 }
 
-function save(context: CommandContext, old: Zone | null, zone: Zone): Decision {
+/** Saves a new or changed zone, and records it. */
+export function storeZone(context: CommandContext, old: Zone | null, fields: Zone): Zone {
+  const { timeMs: updatedMs, revision } = context
+  const id = old?.id ?? context.rows.nextId('zone')
+  const zone = { ...fields, id, changed: revision, floor: revision, updatedMs, revision }
   saveZone(context, zone)
   restartSerials(context, context.state.zones.all())
   const action = old === null ? 'zone.created' : 'zone.updated'
   context.record(action, 'zone', zone.id, old && imageOf(Zone, old), imageOf(Zone, zone))
-  return answerWith(zone)
+  return zone
 }
 
 function answerWith({ tsig: _, ...zone }: Zone): Decision {

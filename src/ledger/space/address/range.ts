@@ -62,3 +62,8 @@ export function usableRange(network: HostCidr): AddressRange {
     return { first: network.first, last }
   return { first: network.first + 1n, last: network.family === 4 ? last - 1n : last }
 }
+
+/** A CIDR contains itself. */
+export function cidrContains(outer: Cidr, inner: Cidr): boolean {
+  return outer.family === inner.family && rangeContains(networkRange(outer), networkRange(inner))
+}

@@ -1,0 +1,36 @@
+// Sentences for the warnings about a resize, split, merge or move.
+import type { CarryObstacle, ReshapeWarning } from '../../ledger/index.js'
+import { countWithNoun } from '../refusals/refusal-table.js'
+import type { Sentences } from './sentences.js'
+
+const obstacles: { readonly [Obstacle in CarryObstacle]: string } = {
+  'not-permitted': 'A manager or admin can change zones.',
+  'other-networks': 'A zone lies in one VRF, so it can follow only if all its networks move.',
+  taken: 'Another zone has the new CIDR or its reverse names.',
+  limit: 'There would be too many zones, or too many networks in one.',
+}
+
+function listed({ count, names }: { count: number; names: string }, noun: string): string {
+  return `${countWithNoun(count, noun)}${names === '' ? '' : ` (${names})`}`
+}
+
+export const reshapeWarnings: Sentences<ReshapeWarning> = {
+  'zones-stay-behind': warning =>
+    `DNS does not follow ${warning.cidr}: ${listed(warning, 'zone')} would have to be changed or added. ${warning.obstacle === null ? 'Carry the zones, or edit them afterwards.' : obstacles[warning.obstacle]}`,
+  'grants-stay-behind': warning =>
+    `${warning.cidr} is no longer covered by ${listed(warning, 'grant')}. An admin can carry the grants, or grant it again afterwards.`,
+  'grants-stay-wider': warning =>
+    `The space that ${warning.cidr} gives up is still covered by ${listed(warning, 'grant')}. An admin can carry the grants, or replace them afterwards.`,
+  'grants-widened': warning =>
+    `All of ${warning.cidr} is now covered by ${listed(warning, 'grant')}, also what belonged to other networks.`,
+  'tokens-stay-behind': ({ cidr, count }) =>
+    `${cidr} is no longer within the scope of ${countWithNoun(count, 'narrowed token')}. A token is never widened, so make a new one.`,
+  'names-vanish': ({ count, name }) =>
+    `DNS loses ${countWithNoun(count, 'record')}, such as ${name}.`,
+  'clients-learn-mask': ({ cidr, mask }) =>
+    `The DHCP clients of ${cidr} learn the new mask ${mask} at their next renewal. Give it to the router and other fixed hosts before you widen the range.`,
+  'broadcast-option-stays': ({ cidr }) =>
+    `The DHCP scope of ${cidr} sets option 28, the broadcast address, which does not follow the new mask. Change or remove it.`,
+  'gateway-goes-to-parent': ({ cidr, ip }) =>
+    `${ip} becomes the gateway of ${cidr}, so that it is not handed out.`,
+}

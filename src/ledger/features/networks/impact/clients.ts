@@ -1,0 +1,39 @@
+// The DHCP clients whose mask is no longer that of their network after a resize, split or merge.
+import type { CommandContext } from '../../../core/command-context.js'
+import { promisesIn } from '../../../core/dhcp/dhcp-guards.js'
+import { servingNode } from '../../../core/dhcp/served.js'
+import { claimText } from '../../../core/history/images.js'
+import { READS_MAX } from '../../../core/read-budget.js'
+import type { NetworkNode } from '../../../space/networks/network-node.js'
+import { claimsWithin } from '../claims-within.js'
+import type { Reshaping } from '../reshape-contents.js'
+import { type Some, someOf } from './some.js'
+
+export type AffectedClient = {
+  readonly ip: string
+  readonly mac: string
+  readonly hostname: string | null
+}
+
+export function affectedClients(
+  context: CommandContext,
+  { sources, plans }: Reshaping,
+): Some<AffectedClient> & { readonly isComplete: boolean } {
+  const own = new Set(sources)
+  const length = plans[0]?.target.prefixLength
+  // A client has the mask of the scope that serves it. Where that was deleted, it was its own network's.
+  const getsNewMask = (node: NetworkNode | null) => {
+    const masking = servingNode(node) ?? node
+    return masking !== null && own.has(masking) && masking.network.prefixLength !== length
+  }
+  const scoped = sources.find(({ network }) => network.dhcp !== undefined)
+  const isServedInside = (node: NetworkNode) =>
+    node.liveClaims > 0 && !own.has(node) && getsNewMask(node)
+  const inner = scoped ? claimsWithin(context, scoped.network, READS_MAX, isServedInside) : []
+  const clients = [...plans.flatMap(({ claims }) => claims), ...inner].flatMap(claim => {
+    if (claim.status !== 'allocated' || !getsNewMask(context.space.node(claim.networkId))) return []
+    const [promise] = promisesIn(context, claim)
+    return promise ? { ip: claimText(claim), mac: promise.mac, hostname: claim.hostname } : []
+  })
+  return { ...someOf(clients), isComplete: inner.length < READS_MAX }
+}

@@ -1,0 +1,62 @@
+// Deletes a network that is empty, or gives what it has to the network around it.
+import { isFailure } from '../../../lib/index.js'
+import { placeOfNetwork } from '../../core/access/places.js'
+import { sees } from '../../core/access/touch.js'
+import type { CommandContext } from '../../core/command-context.js'
+import type { Command } from '../../core/commands.js'
+import { type Decision, done, invalid, type Refused, refuse } from '../../core/decision.js'
+import { CARRY_VERSION } from '../../records/command-versions.js'
+import { formatAddress } from '../../space/address/address-text.js'
+import { formatCidr } from '../../space/address/cidr-text.js'
+import { gatewayOf, type NetworkNode } from '../../space/networks/network-node.js'
+import { type Prepared, written } from './network-effects.js'
+import { prepareEmptyDeletion } from './networks.js'
+import { prepareReshaping } from './reshape-networks.js'
+import { facetOf } from './subnets.js'
+
+export function deleteOrHandOver(
+  context: CommandContext,
+  command: Command<'network.delete'>,
+): Decision {
+  return written(prepareDeletion(context, command))
+}
+
+export function prepareDeletion(
+  context: CommandContext,
+  command: Command<'network.delete'>,
+): Prepared | Refused {
+  const prepared = prepareEmptyDeletion(context, command)
+  const node = context.space.node(command.id)
+  if (!isFailure(prepared) || node === null || context.version < CARRY_VERSION) return prepared
+  const { refusal } = prepared
+  if (refusal.code !== 'network-in-use' && refusal.code !== 'lease-in-the-way') return prepared
+  const parent = seenParentOf(context, node)
+  if (command.toParent)
+    return parent === null
+      ? invalid('to_parent', true, `needs a network around ${formatCidr(node.network)}`)
+      : prepareHandOver(context, node, parent)
+  const { pool, region } = node.network
+  if (refusal.code !== 'network-in-use' || parent?.network.pool !== null || (pool ?? region))
+    return prepared
+  return refuse({ ...refusal, parent: formatCidr(parent.network) })
+}
+
+export function seenParentOf(context: CommandContext, { parent }: NetworkNode): NetworkNode | null {
+  return parent !== null && sees(context, placeOfNetwork(parent.network)) ? parent : null
+}
+
+/** The gateway goes along, or the router's address would be the next free one. */
+function prepareHandOver(
+  context: CommandContext,
+  node: NetworkNode,
+  parent: NetworkNode,
+): Prepared | Refused {
+  const { network } = parent
+  const gateway = (network.subnet?.gateway ?? null) === null ? gatewayOf(node.network) : null
+  const subnet = gateway === null ? network.subnet : { ...facetOf(context, network), gateway }
+  if (gateway !== null) {
+    const ip = formatAddress(network.family, gateway)
+    context.warn({ code: 'gateway-goes-to-parent', cidr: formatCidr(network), ip })
+  }
+  return prepareReshaping(context, [parent, node], [{ ...network, subnet }], null, done)
+}

@@ -1,0 +1,102 @@
+import { spanOf } from '../../core/access/touch.js'
+import { withNaming } from '../../core/claims/allocation-details.js'
+import { recordAllocationChange } from '../../core/claims/region-checks.js'
+import { replaceReservation } from '../../core/claims/reservation-life.js'
+import type { CommandContext } from '../../core/command-context.js'
+import { Network } from '../../core/entities.js'
+import { displaceClients } from '../../core/names/lease-names.js'
+import { isUnpublished } from '../../core/names/published.js'
+import { imageOf } from '../../records/record.js'
+import type { NetworkNode } from '../../space/networks/network-node.js'
+import { adopt } from './adoption.js'
+import { writeCarry } from './carry/carry.js'
+import { enclosingBlockStateOf } from './networks.js'
+import {
+  leavesVrf,
+  movedClaims,
+  mustMove,
+  type Reshaping,
+  type TargetPlan,
+} from './reshape-contents.js'
+
+export function writeReshaping(context: CommandContext, reshaping: Reshaping): readonly Network[] {
+  const networks = applyPlans(context, reshaping)
+  writeCarry(context, reshaping.carry)
+  if (leavesVrf(reshaping)) displaceClients(context, movedClaims(reshaping))
+  return networks
+}
+
+function applyPlans(
+  context: CommandContext,
+  { sources, plans, unpublishedIds }: Reshaping,
+): readonly Network[] {
+  const { rows, space } = context
+  const before = new Map(sources.map(({ network }) => [network.id, network]))
+  const enclosures = sources.map(node => enclosingBlockStateOf(context, node))
+  // Remove the most specific first, so each returns its range to its parent.
+  for (const [index, node] of [...sources.entries()].reverse())
+    space.removeNetwork(node, enclosures[index] ?? 'none')
+  carrySightings(context, sources, plans)
+  const keptIds = new Set(plans.map(({ target }) => target.id))
+  for (const network of before.values()) {
+    if (keptIds.has(network.id)) continue
+    rows.networks.delete(network.id)
+    context.state.holdings.networkDeleted(network)
+    context.record('network.deleted', 'network', network.id, imageOf(Network, network), null)
+  }
+  return plans.map(plan => {
+    const old = before.get(plan.target.id) ?? null
+    const { timeMs, revision } = context
+    const network = {
+      ...plan.target,
+      ...(old === null ? { id: rows.nextId('network'), createdMs: timeMs } : {}),
+      updatedMs: timeMs,
+      revision,
+    }
+    rows.networks.save(network)
+    const [action, image] =
+      old === null
+        ? (['network.created', null] as const)
+        : (['network.updated', imageOf(Network, old)] as const)
+    context.record(action, 'network', network.id, image, imageOf(Network, network))
+    adopt(context, network, plan.adoption, plan)
+    moveContents(context, network, plan, unpublishedIds)
+    return network
+  })
+}
+
+/** Scans count anew, since the old ones may not have covered what the networks are now. */
+function carrySightings(
+  { rows }: CommandContext,
+  sources: readonly NetworkNode[],
+  plans: readonly TargetPlan[],
+): void {
+  for (const { network } of sources) rows.scans.delete(network.id)
+  const [{ target }] = plans as [TargetPlan]
+  const from = sources[0]?.network.vrfId ?? target.vrfId
+  if (from !== target.vrfId) rows.sightings.move(spanOf(target), { from, to: target.vrfId })
+}
+
+/** Updates the claims and reservations that changed network or VRF. */
+function moveContents(
+  context: CommandContext,
+  network: Network,
+  plan: TargetPlan,
+  unpublishedIds: ReadonlySet<number>,
+): void {
+  const { revision } = context
+  const location = { networkId: network.id, vrfId: network.vrfId, revision }
+  const savedPlan = { ...plan, target: network }
+  for (const claim of plan.claims) {
+    if (!mustMove(savedPlan, claim)) continue
+    const after = withNaming(
+      { ...claim, ...location },
+      { unpublished: unpublishedIds.has(claim.id) || isUnpublished(claim) },
+    )
+    context.rows.updateAllocation(after)
+    recordAllocationChange(context, 'allocation.moved', claim, after)
+  }
+  for (const reservation of plan.reservations)
+    if (mustMove(savedPlan, reservation))
+      replaceReservation(context, 'reservation.moved', reservation, { ...reservation, ...location })
+}
