@@ -1,5 +1,8 @@
 // Argument parsers for commander; their errors state what was expected.
 import { InvalidArgumentError } from 'commander'
+import { commaSeparated, parseSeconds } from '../lib/index.js'
+
+export { commaSeparated }
 
 export function wholeNumber(text: string): number {
   if (!/^\d+$/.test(text)) throw new InvalidArgumentError('A whole number is needed.')
@@ -12,11 +15,12 @@ export function positiveNumber(text: string): number {
   return value
 }
 
-export function commaSeparated(text: string): string[] {
-  return text
-    .split(',')
-    .map(word => word.trim())
-    .filter(Boolean)
+export function seconds(text: string): number {
+  return parseSeconds(text, refuseArgument)
+}
+
+export function refuseArgument(sentence: string): never {
+  throw new InvalidArgumentError(sentence)
 }
 
 /** An option's value as a field of a request, in which null removes what was there. */

@@ -79,7 +79,7 @@ export {
   msUntilInvitationsEnd,
 } from './features/cluster/invitations.js'
 export * from './features/dhcp/commands.js'
-export { DHCP_LIST_MAX, readDhcpTerms } from './features/dhcp/dhcp-terms.js'
+export { readDhcpTerms } from './features/dhcp/dhcp-terms.js'
 export * from './features/dhcp/fill.js'
 export * from './features/failures/entities.js'
 export type { PendingRows, RowJob } from './features/failures/pending-rows.js'

@@ -15,6 +15,7 @@ export {
   peerCertificateFault,
   serverCertificateFault,
 } from './certificate-fault.js'
+export { commaSeparated } from './comma-separated.js'
 export type { Deferred } from './deferred.js'
 export { deferred } from './deferred.js'
 export { type ExportFormat, exportFormats } from './export-formats.js'
@@ -62,6 +63,22 @@ export { orAborted } from './or-aborted.js'
 export { isMissingFile, pathExists } from './path-exists.js'
 export { escapeControls } from './plain-text.js'
 export { roughDuration } from './rough-duration.js'
+export {
+  DHCP_LEASE_SECONDS,
+  DHCP_LIST_MAX,
+  leaseTimeText,
+  NO_BOOT,
+  parseSeconds,
+} from './scope-settings/forms.js'
+export type { SettingChecks, SettingShape } from './scope-settings/setting.js'
+export {
+  isAsIfAbsent,
+  type ScopeSetting,
+  type ScopeValues,
+  scopeFrom,
+  scopeSettings,
+  settingIn,
+} from './scope-settings/table.js'
 export { addressCheckFor, checkAddressesByDefault } from './server-address.js'
 export {
   DEFAULT_STATUS,

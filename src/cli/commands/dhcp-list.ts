@@ -1,9 +1,9 @@
 // ipam dhcp list: all scopes, the fullest first.
 import { Command } from 'commander'
 import type { Api } from '../../client/index.js'
+import { leaseTimeText } from '../../lib/index.js'
 import { contextOf, type ProcessIo, withListOptions } from '../context.js'
 import { type Column, showList } from '../output.js'
-import { leaseTimeText } from './dhcp-settings.js'
 import { servedByText } from './dhcp-text.js'
 
 const columns: readonly Column<Api.DhcpScope>[] = [

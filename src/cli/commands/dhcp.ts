@@ -28,14 +28,13 @@ import {
 } from './dhcp-ranges.js'
 import {
   changedSettings,
-  leaseTimeText,
   type SettingOptions,
+  settingLines,
   withSettings,
 } from './dhcp-settings.js'
 import { notesOf, probingText, servedByText } from './dhcp-text.js'
 import { whyCommand } from './dhcp-why.js'
 import { withNetworkArgument } from './network-argument.js'
-import { fieldsText } from './network-text.js'
 
 const path = '/api/v1/networks/{id}/dhcp'
 
@@ -112,20 +111,12 @@ async function previewScope(
 }
 
 async function describe(client: Client, scope: Api.DhcpScope): Promise<string> {
-  const { cidr, routes, options, boot, size, free } = scope
+  const { cidr, size, free } = scope
   const ranges = await servedRanges(client, scope)
   const fields = Object.entries({
     ranges: ranges.map(rangeText).join(', ') || 'none: only static addresses are served',
     leases: `${scope.lease_count - (scope.leases_outside_ranges ?? 0)}; ${free} of ${size} addresses are free`,
-    'lease time': leaseTimeText(scope.lease_time),
-    dns: scope.dns_servers.join(),
-    domain: scope.domain,
-    search: scope.search.join(),
-    ntp: scope.ntp_servers.join(),
-    routes: routes.map(({ cidr, via }) => `${cidr}=${via}`).join(),
-    options: options.map(({ code, hex }) => `${code}=${hex}`).join(),
-    'client id': scope.ignore_client_id && 'ignored',
-    boot: fieldsText(Object.fromEntries(Object.entries(boot ?? {}).filter(([, file]) => file))),
+    ...settingLines(scope),
     probing: probingText(scope),
     'served by': servedByText(scope),
   }).filter(([, value]) => value)

@@ -19,9 +19,8 @@ import { counted } from '../confirm.js'
 import { type Context, contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { CommandError, exitCodes, UsageError } from '../errors.js'
 import { formatCell, show, showList } from '../output.js'
-import { commaSeparated, positiveNumber } from '../parse.js'
+import { commaSeparated, positiveNumber, seconds } from '../parse.js'
 import { promptLine } from '../password.js'
-import { seconds } from './dhcp-settings.js'
 import { NETWORKS_PATH } from './network-argument.js'
 
 type Flags = {

@@ -1,6 +1,7 @@
 // Undoes changes of DHCP scopes, and says which changes of leases are not undone: history does not know a lease's expiry,
 // and its client goes on using the address whatever is undone here.
 import { dhcpOfImage, type Image, type TransactionStep } from '../../ledger/index.js'
+import { scopeFrom, settingIn } from '../../lib/index.js'
 import { changedFields, undoNetworkEdit } from './edits.js'
 import type { NetChange, UndoStep } from './steps.js'
 
@@ -23,8 +24,10 @@ export function undoScopeAndEdit(change: NetChange): readonly UndoStep[] | strin
   if (!changedFields(before, after).some(isOfScope))
     return edits.map(command => ({ command, frees: false }))
   const old = before && dhcpOfImage(before)
-  // An older scope did not probe. Left unsaid, that would stay as it is now.
-  const scope = old && after?.dhcp_ping_check ? { pingCheck: false, ...old } : old
+  const now = after && dhcpOfImage(after)
+  // An added setting that the old scope lacked would stay as it is now, if it were left unsaid.
+  const scope =
+    old && scopeFrom(one => (now?.[one.key] === undefined ? old[one.key] : settingIn(old, one)))
   const target = { networkId, ifRevision }
   const step: TransactionStep =
     scope === null

@@ -7,7 +7,7 @@ import {
   type Network,
   readDhcpTerms,
 } from '../../ledger/index.js'
-import { isFailure } from '../../lib/index.js'
+import { isFailure, scopeSettings } from '../../lib/index.js'
 import { readAll } from '../ledger-image.js'
 import type { Database } from '../open.js'
 import { storedTables } from '../records/stored-tables.js'
@@ -16,7 +16,9 @@ import { type ColumnRule, invalidJsonSql } from './column-rule.js'
 import type { Findings } from './findings.js'
 
 const isNoList = (field: string) => `json_type(dhcp, '$.${field}') IS NOT 'array'`
-const LISTS = ['rangeIds', 'dnsServers', 'ntpServers', 'search', 'routes', 'options']
+const LISTS = scopeSettings.flatMap(({ key, initial, added }) =>
+  Array.isArray(initial) && !added ? key : [],
+)
 
 /** What decoding relies on. */
 export const dhcpColumns: readonly ColumnRule[] = [

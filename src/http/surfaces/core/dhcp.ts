@@ -8,9 +8,10 @@ import {
   isDhcpLease,
   lastAddress,
   type Network,
-  PROMISE_VERSION,
+  type DhcpScope as Scope,
   scopeOfFields,
 } from '../../../ledger/index.js'
+import { isAsIfAbsent, scopeFrom } from '../../../lib/index.js'
 import { occupantPages, visitInSlices } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { listOf } from '../../answer/schema-parts.js'
@@ -21,7 +22,8 @@ import { PAGE_LIMIT_MAX } from '../../options.js'
 import { requireId } from '../../request/ids.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
 import { listDhcpDecisions } from './dhcp-decisions.js'
-import { DhcpScope, DhcpSettings, givenSettings, scopeContext } from './dhcp-views.js'
+import { DhcpSettings, givenSettings } from './dhcp-settings.js'
+import { DhcpScope, scopeContext } from './dhcp-views.js'
 import { findRealNetwork } from './lookups.js'
 import { ifMatchNetwork } from './networks.js'
 import * as views from './views.js'
@@ -42,15 +44,12 @@ const setDhcpScope = defineRoute({
   scoped: true,
   conditional: true,
   body: DhcpSettings,
-  example: { lease_time: 3600, dns_servers: ['10.0.0.53'], domain: 'lab.example' },
+  example: { lease_time: 3600, dns_servers: ['10.0.0.53'], domain: 'lab.example' } as DhcpSettings,
   answers: { 200: theScope },
   handle: async (call, { body }) => {
     const { networkId, ifRevision } = await target(call)
     const kept = body.take_over ? await settingsToTakeOver(call) : {}
-    const scope = { ...DEFAULT_DHCP_SCOPE, ...kept, ...givenSettings(body) }
-    // Until all nodes are upgraded nothing is probed, and a scope that is sent back must not be refused for saying so.
-    const isMixed = (call.view.reads.cluster()?.commandVersion ?? 1) < PROMISE_VERSION
-    if (isMixed && scope.pingCheck === false) delete scope.pingCheck
+    const scope = scopeToSend(call, { ...DEFAULT_DHCP_SCOPE, ...kept, ...givenSettings(body) })
     const command = {
       type: 'dhcp.set',
       networkId,
@@ -153,6 +152,15 @@ async function target(call: Call) {
     networkId: requireId('Network', call.param('id')),
     ifRevision: await ifMatchNetwork(call),
   }
+}
+
+/** Until all nodes know a setting, a scope that is sent back as it was shown must not be refused for naming it. */
+function scopeToSend(call: Call, scope: Scope): Scope {
+  const version = call.view.reads.cluster()?.commandVersion ?? 1
+  return scopeFrom(setting => {
+    const isTooNew = version < (setting.added?.version ?? 0)
+    return isTooNew && isAsIfAbsent(setting, scope[setting.key]) ? undefined : scope[setting.key]
+  })
 }
 
 /** A take-over that is repeated keeps what the first has set. */

@@ -1,8 +1,16 @@
 // A scope is what DHCP serves in one IPv4 network. The network stores it as JSON, and history shows it field by field.
 
-import { since } from '../../records/command.js'
-import { PROMISE_VERSION } from '../../records/command-versions.js'
 import {
+  assert,
+  type ScopeSetting,
+  type ScopeValues,
+  type SettingShape,
+  scopeFrom,
+  scopeSettings,
+} from '../../../lib/index.js'
+import { since } from '../../records/command.js'
+import {
+  type Field,
   flag,
   historyFields,
   maybe,
@@ -13,37 +21,31 @@ import {
   texts,
 } from '../../records/field.js'
 import type { Image } from '../../records/image.js'
-import { listOf, part, type RecordOf, record } from '../../records/record.js'
+import { listOf, part, type RecordDescription } from '../../records/record.js'
 
-/** The file for each kind of client, and the address of the server that has them. */
-const DhcpBoot = record({
-  server: maybe(text),
-  ipxe: maybe(text),
-  bios: maybe(text),
-  uefi: maybe(text),
-  arm64: maybe(text),
-})
-export type DhcpBoot = RecordOf<typeof DhcpBoot>
+export { DHCP_LEASE_SECONDS, DHCP_LIST_MAX, NO_BOOT } from '../../../lib/index.js'
 
-export const DhcpScope = record({
-  /** Empty if only static addresses are served. */
-  rangeIds: numbers,
-  leaseSeconds: number,
-  dnsServers: texts,
-  domain: maybe(text),
-  ntpServers: texts,
-  search: texts,
-  routes: listOf(record({ cidr: text, via: text })),
-  options: listOf(record({ code: number, hex: text })),
-  /** For cloned machines: the key of a client is its MAC, whatever option 61 says. */
-  ignoreClientId: flag,
-  boot: maybe(part(DhcpBoot)),
-  /** An address is probed before it is first offered. Absent in scopes from before command version 13, which do not. */
-  pingCheck: since(PROMISE_VERSION, optional(flag)),
-})
-export type DhcpScope = RecordOf<typeof DhcpScope>
+export type DhcpScope = ScopeValues
+export const DhcpScope: RecordDescription<DhcpScope> = {
+  fields: scopeSettings.map(({ key, shape, added }) => {
+    const field = fieldOf(shape)
+    if (added === undefined) return [key, field]
+    assert(!field.isNullable, `${key} cannot be null, which the log takes for an omitted setting`)
+    return [key, since(added.version, optional(field))]
+  }),
+}
 
-export const DHCP_LEASE_SECONDS = { min: 120, max: 7 * 86_400 }
+function fieldOf(shape: SettingShape): Field<unknown> {
+  if (typeof shape === 'string')
+    return { flag, integer: number, range: number, word: text, hex: text }[shape]
+  if ('maybe' in shape) return maybe(fieldOf(shape.maybe))
+  if ('parts' in shape)
+    return part({ fields: Object.entries(shape.parts).map(([name, of]) => [name, fieldOf(of)]) })
+  const item = fieldOf(shape.list)
+  if (item.form === 'part' && item.of !== null) return listOf(item.of)
+  assert(item === text || item === number, 'a list has texts, numbers or items with parts')
+  return item === text ? texts : numbers
+}
 
 export type ScopeWarning =
   /** `ip` lies in a served range, and is a server's or router's. */
@@ -52,19 +54,8 @@ export type ScopeWarning =
   | { readonly code: 'leases-left-ranges'; readonly cidr: string; readonly count: number }
   | { readonly code: 'address-of-node'; readonly ip: string; readonly node: number }
 
-export const DEFAULT_DHCP_SCOPE: DhcpScope = {
-  rangeIds: [],
-  leaseSeconds: 12 * 3600,
-  dnsServers: [],
-  domain: null,
-  ntpServers: [],
-  search: [],
-  routes: [],
-  options: [],
-  ignoreClientId: false,
-  boot: null,
-}
-export const NO_BOOT: DhcpBoot = { server: null, ipxe: null, bios: null, uefi: null, arm64: null }
+/** Without the added settings, which keep their values when they are omitted. */
+export const DEFAULT_DHCP_SCOPE = scopeFrom(({ initial, added }) => (added ? undefined : initial))
 
 /** Every packet asks. A network is replaced when it changes. */
 const parsed = new WeakMap<object, DhcpScope>()
@@ -104,44 +95,31 @@ export function routeBytesOf(routes: DhcpScope['routes'], gateway: string | null
   })
 }
 
-const shown = (read: (scope: DhcpScope) => unknown) => (json: string | undefined) =>
-  json === undefined ? undefined : read(JSON.parse(json))
+const shown =
+  ({ key, history }: ScopeSetting) =>
+  (json: string | undefined) => {
+    const value = json === undefined ? undefined : JSON.parse(json)[key]
+    return value === undefined || history === undefined ? value : history.write(value)
+  }
 
 /** The field of a network. One without a scope has none of these names in history. */
-export const dhcpFacet = historyFields(text, {
-  dhcp_ranges: shown(scope => scope.rangeIds.map(String)),
-  dhcp_lease_time: shown(scope => scope.leaseSeconds),
-  dhcp_dns_servers: shown(scope => scope.dnsServers),
-  dhcp_domain: shown(scope => scope.domain),
-  dhcp_ntp_servers: shown(scope => scope.ntpServers),
-  dhcp_search: shown(scope => scope.search),
-  dhcp_routes: shown(scope => scope.routes.map(({ cidr, via }) => `${cidr} ${via}`)),
-  dhcp_options: shown(scope => scope.options.map(({ code, hex }) => `${code} ${hex}`)),
-  dhcp_ignore_client_id: shown(scope => scope.ignoreClientId),
-  dhcp_ping_check: shown(scope => scope.pingCheck),
-  dhcp_boot: shown(
-    ({ boot }) => boot && Object.fromEntries(Object.entries(boot).filter(([, value]) => value)),
+export const dhcpFacet = historyFields(
+  text,
+  Object.fromEntries(
+    scopeSettings
+      // History is hashed, and has always had this one last.
+      .toSorted((a, b) => Number(a.key === 'boot') - Number(b.key === 'boot'))
+      .map(setting => [`dhcp_${setting.name}`, shown(setting)]),
   ),
-})
+)
 
 /** The scope in a network's image in history; null if it had none. */
 export function dhcpOfImage(image: Image): DhcpScope | null {
   if (image.dhcp_lease_time === undefined) return null
-  const list = (name: string) => image[name] as readonly string[]
-  const pairs = (name: string) => list(name).map(pair => pair.split(' ') as [string, string])
-  return {
-    rangeIds: list('dhcp_ranges').map(Number),
-    leaseSeconds: Number(image.dhcp_lease_time),
-    dnsServers: list('dhcp_dns_servers'),
-    domain: image.dhcp_domain as string | null,
-    ntpServers: list('dhcp_ntp_servers'),
-    search: list('dhcp_search'),
-    routes: pairs('dhcp_routes').map(([cidr, via]) => ({ cidr, via })),
-    options: pairs('dhcp_options').map(([code, hex]) => ({ code: Number(code), hex })),
-    ignoreClientId: image.dhcp_ignore_client_id === true,
-    boot: image.dhcp_boot ? { ...NO_BOOT, ...(image.dhcp_boot as object) } : null,
-    ...(image.dhcp_ping_check !== undefined && { pingCheck: image.dhcp_ping_check === true }),
-  }
+  return scopeFrom(({ name, history }) => {
+    const value = image[`dhcp_${name}`]
+    return value === undefined || history === undefined ? value : history.read(value)
+  })
 }
 
 export type Equipment = 'gateway' | 'node' | 'router' | 'dns-server' | 'ntp-server' | 'boot-server'

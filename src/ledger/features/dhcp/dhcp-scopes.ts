@@ -15,16 +15,15 @@ import {
   warnOfScopeChange,
 } from '../../core/dhcp/dhcp-scope-warnings.js'
 import { DHCP_HOLDER_PREFIX, holderOfMac, isDhcpLease } from '../../core/dhcp/leases.js'
-import { type DhcpScope, dhcpOf } from '../../core/dhcp/scope.js'
-import type { Allocation, Network } from '../../core/entities.js'
-import { PROMISE_VERSION } from '../../records/command-versions.js'
+import { dhcpOf } from '../../core/dhcp/scope.js'
+import type { Allocation } from '../../core/entities.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'
 import { saveNetwork } from '../networks/networks.js'
 import { checkRangePlace, openClaim } from '../ranges/ranges.js'
 import { forgetLostLeases } from './dhcp-resume.js'
-import { readDhcpTerms } from './dhcp-terms.js'
+import { readDhcpTerms, scopeAfter } from './dhcp-terms.js'
 
 /** With two changes for each at most, and those of the ranges, they fit into one transaction. */
 const LEASES_TAKEN_OVER_MAX = 500
@@ -48,8 +47,7 @@ export function setDhcp(context: CommandContext, command: Command<'dhcp.set'>): 
   const ranges = command.takeOver ? (node.ranges?.overlapping(node.range) ?? []) : []
   const imported = ranges.filter(({ tags }) => tags.includes(IMPORTED_TAG)).map(({ id }) => id)
   const rangeIds = [...new Set([...terms.rangeIds, ...imported])]
-  const { pingCheck: _, ...earlier } = terms
-  const scope = { ...earlier, rangeIds, ...laterFields(context, network, terms) }
+  const scope = scopeAfter(dhcpOf(network), { ...terms, rangeIds }, context.version)
   const saved = saveNetwork(context, network, { dhcp: JSON.stringify(scope) })
   warnOfScopeChange(context, node, served)
   if (network.dhcp === undefined) warnOfReservations(context, node)
@@ -58,20 +56,6 @@ export function setDhcp(context: CommandContext, command: Command<'dhcp.set'>): 
   const more = leases.splice(LEASES_TAKEN_OVER_MAX).length > 0
   for (const lease of leases) takeOverLease(context, lease)
   return more ? answer({ type: 'slice', rows: leases.length, more }) : saved
-}
-
-/** Programs written for 1.1 send all the fields that they know, so a later one keeps its value when it is omitted. */
-function laterFields(
-  { version }: CommandContext,
-  network: Network,
-  asked: DhcpScope,
-): Partial<DhcpScope> {
-  if (version < PROMISE_VERSION) return {}
-  const old = dhcpOf(network)
-  const pingCheck = asked.pingCheck ?? (old === null ? true : old.pingCheck)
-  // An older scope that is sent back as it was shown does not change.
-  const isAsBefore = old !== null && old.pingCheck === undefined && !pingCheck
-  return isAsBefore ? {} : { pingCheck: pingCheck === true }
 }
 
 export function switchDhcpOff(context: CommandContext, command: Command<'dhcp.off'>): Decision {

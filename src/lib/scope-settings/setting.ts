@@ -1,0 +1,62 @@
+// What is declared of one setting of a DHCP scope. The ledger, the API and the command line each derive their part.
+
+/** Gives the field in the log and the schema in the API. A `range` is a number in the first, and `range-7` in the other. */
+export type SettingShape =
+  | 'flag'
+  | 'integer'
+  | 'word'
+  | 'hex'
+  | 'range'
+  | { readonly list: SettingShape }
+  | { readonly maybe: SettingShape }
+  | { readonly parts: { readonly [name: string]: SettingShape } }
+
+/** The ledger's parsers. Each gives the canonical text, or notes a refusal of `field`. */
+export type SettingChecks = {
+  address(field: string, text: string): string
+  dnsName(field: string, text: string): string
+  cidr(field: string, text: string): string
+  refuse(field: string, value: unknown, reason: string): string
+}
+
+export type SettingFlag = {
+  /** As in the help. One without a value also gets its `--no-` form. */
+  readonly usage: string
+  readonly help: string
+  /** The part of the setting that it sets, if not the whole. */
+  readonly part?: string
+  /** Gives the API's form. Without it the text is sent, or null if that is empty. */
+  readonly parse?: (text: string, refuse: (sentence: string) => never) => unknown
+}
+
+export type Setting<Value> = {
+  /** In the API; with `dhcp_` before it, in history. */
+  readonly name: string
+  readonly description: string
+  readonly shape: SettingShape
+  /** Of a new scope. */
+  readonly initial: Value
+  /**
+   * For a setting that is newer than scopes: its command version, and what holds for a scope that lacks it. Older
+   * programs send all the settings that they know, so this one keeps its value when it is omitted.
+   */
+  readonly added?: { readonly version: number; readonly absent: Value }
+  /** @returns the canonical form, which is stored */
+  check?(value: Value, field: string, checks: SettingChecks): Value
+  /** Without it, history has the value itself. */
+  readonly history?: { write(value: Value): unknown; read(shown: unknown): Value }
+  /** Its custom fields in exports and imports, named without `dhcp_`. */
+  readonly fields: {
+    /** A regular expression for their names, if they are not just `name`. */
+    readonly names?: string
+    /** The command version from which the names are ours, if that is later than the setting's. */
+    readonly since?: number
+    write(value: Value, name: string): { readonly [name: string]: string | number | boolean }
+    /** @returns undefined to leave it to the default */
+    read(texts: { readonly [name: string]: string }, name: string): Value | undefined
+  } | null
+  /** Of `ipam dhcp set`. */
+  readonly flags: readonly SettingFlag[]
+  /** Its line in `ipam dhcp show`, which is left out if the text is empty. */
+  readonly line?: { readonly label: string; text(value: Value): string }
+}

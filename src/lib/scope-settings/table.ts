@@ -1,0 +1,122 @@
+// The settings of a DHCP scope. They are not in the ledger, because the command line starts without loading that.
+import {
+  bootFiles,
+  leaseTime,
+  oneOrNone,
+  onOrOff,
+  ranges,
+  rawOptions,
+  routes,
+  several,
+} from './forms.js'
+import type { Setting } from './setting.js'
+
+/** The keys and their order are those of the log and of the stored JSON: add new ones at the end. */
+const table = {
+  rangeIds: {
+    name: 'ranges',
+    description: 'Leases come from these; with none, only static addresses.',
+    ...ranges,
+  },
+  leaseSeconds: {
+    name: 'lease_time',
+    description: 'Seconds, from 2 minutes to 7 days; default 12 hours.',
+    ...leaseTime(12 * 3600, {
+      usage: '--lease-time <time>',
+      help: 'such as 30m, 12h (the default) or 7d',
+    }),
+  },
+  dnsServers: {
+    name: 'dns_servers',
+    description: 'Option 6.',
+    ...several('address', { usage: '--dns <addresses>', help: 'DNS servers' }),
+  },
+  domain: {
+    name: 'domain',
+    description: 'Option 15.',
+    ...oneOrNone('dnsName', { usage: '--domain <name>', help: "the clients' domain" }),
+  },
+  ntpServers: {
+    name: 'ntp_servers',
+    description: 'Option 42.',
+    ...several('address', { usage: '--ntp <addresses>', help: 'time servers' }),
+  },
+  search: {
+    name: 'search',
+    description: 'Option 119.',
+    ...several('dnsName', { usage: '--search <names>', help: 'domains to search' }),
+  },
+  routes: {
+    name: 'routes',
+    description: 'Option 121.',
+    ...routes({ usage: '--routes <routes>', help: 'such as 10.8.0.0/16=10.0.0.2' }),
+  },
+  options: {
+    name: 'options',
+    description: 'Any other option.',
+    ...rawOptions({ usage: '--options <options>', help: 'others, as CODE=HEX: 26=05dc' }),
+  },
+  ignoreClientId: {
+    name: 'ignore_client_id',
+    description: 'Tell clients apart by their MAC alone.',
+    ...onOrOff(false, {
+      usage: '--ignore-client-id',
+      help: 'tell clients apart by their MAC alone',
+    }),
+    line: { label: 'client id', text: isIgnored => (isIgnored ? 'ignored' : '') },
+  },
+  boot: {
+    name: 'boot',
+    description: "The TFTP server's address, and the file for each kind of client.",
+    ...bootFiles({
+      server: 'the TFTP server for network boot',
+      bios: 'the file for BIOS clients',
+      uefi: 'the file for x86-64 UEFI clients',
+      arm64: 'the file for ARM64 UEFI clients',
+      ipxe: 'the file or URL for clients that run iPXE',
+    }),
+  },
+  pingCheck: {
+    name: 'ping_check',
+    description:
+      'Probe an address before it is first offered. On for a new scope; keeps its value when omitted.',
+    added: { version: 13, absent: false },
+    ...onOrOff(
+      true,
+      {
+        usage: '--ping-check',
+        help: 'probe an address before it is first offered; on for a new scope',
+      },
+      { since: 17 },
+    ),
+  },
+} satisfies Record<string, Setting<unknown>>
+
+type Table = typeof table
+type Key = keyof Table
+type AddedKey = { [K in Key]: Table[K] extends { added: object } ? K : never }[Key]
+
+export type ScopeValues = { readonly [K in Exclude<Key, AddedKey>]: Table[K]['initial'] } & {
+  readonly [K in AddedKey]?: Table[K]['initial']
+}
+export type ScopeSetting = Setting<unknown> & { readonly key: Key }
+
+export const scopeSettings: readonly ScopeSetting[] = Object.entries(table).map(
+  ([key, setting]) => ({ ...setting, key: key as Key }),
+)
+
+/** In the stored order. @param read gives undefined for a setting to leave out */
+export function scopeFrom(read: (setting: ScopeSetting) => unknown): ScopeValues {
+  const entries = scopeSettings.map(setting => [setting.key, read(setting)])
+  return Object.fromEntries(entries.filter(([, value]) => value !== undefined))
+}
+
+/** What holds, also in a scope that is older than the setting. */
+export function settingIn(scope: ScopeValues, { key, added }: ScopeSetting): unknown {
+  return scope[key] === undefined ? added?.absent : scope[key]
+}
+
+/** Whether the value says no more than a scope that lacks the setting. */
+export function isAsIfAbsent({ added }: ScopeSetting, value: unknown): boolean {
+  return added !== undefined && JSON.stringify(value) === JSON.stringify(added.absent)
+}
