@@ -11,6 +11,7 @@ import {
   holderOfMac,
   holdersOf,
   isDhcpLease,
+  isDhcpOn,
   isServer,
   lastAddress,
   leaseHolder,
@@ -50,17 +51,21 @@ export function exchangeOf(
   arrival: Arrival,
   { reads, nowMs }: Pick<Exchange, 'reads' | 'nowMs'>,
 ): Exchange | null {
-  const { giaddr, link, ciaddr, mac, clientId } = request
-  // Only a relay is trusted to name another network.
-  const place = giaddr !== 0 ? link || giaddr : arrival.isBroadcast ? arrival.local : ciaddr
-  const network = servingAt(reads, place)
+  const { mac, clientId } = request
+  const network = servingAt(reads, placeOf(request, arrival))
   const scope = network && dhcpOf(network)
-  if (network === null || scope === null) return null
+  if (network === null || scope === null || !isDhcpOn(network)) return null
   const ranges = scope.rangeIds.flatMap(id => reads.plan.range(id) ?? [])
   const key = clientId === null || scope.ignoreClientId ? `01${mac.replaceAll(':', '')}` : clientId
   return { reads, network, ranges, request, arrival, scope, client: { key, mac }, nowMs }
 }
 
+/** An address in the network from which the client asks. Only a relay is trusted to name another network. */
+export function placeOf({ giaddr, link, ciaddr }: Request, arrival: Arrival): number {
+  return giaddr !== 0 ? link || giaddr : arrival.isBroadcast ? arrival.local : ciaddr
+}
+
+/** Its scope may be switched off. */
 export function servingAt(reads: Reads, address: number): Network | null {
   const network = networkAt(reads, address)
   return network === null || network.dhcp ? network : reads.plan.servingNetwork(network.id)

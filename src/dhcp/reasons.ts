@@ -41,6 +41,10 @@ const table = {
     sentence: 'The network from which the client asks has no scope.',
     drop: 'no-scope',
   },
+  'scope-off': {
+    sentence: 'The scope of the network from which the client asks is switched off.',
+    drop: 'no-scope',
+  },
   'no-range': {
     sentence: 'The scope has no range, and the client no static address.',
     drop: 'no-address',

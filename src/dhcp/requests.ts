@@ -183,11 +183,11 @@ async function acknowledge(
 ): Promise<Verdict> {
   const outcome = await commands.submit(exchange, command)
   if (typeof outcome === 'string') return { reason: outcome }
-  if (!outcome.ok) return nak('refused')
-  if (outcome.result.type !== 'allocation') return { reason: 'failed' }
-  // The lease time may have been changed meanwhile, before the command or after it.
+  // The scope may have changed meanwhile. If it was switched off, a NAK would take from the client what it was promised.
   const after = commands.look(exchange)
   if (after === null) return { reason: 'no-scope' }
+  if (!outcome.ok) return nak('refused')
+  if (outcome.result.type !== 'allocation') return { reason: 'failed' }
   const own = outcome.result.allocation
   probes.noteAcknowledged(after, Number(own.first))
   return grant(after, { type: 'ack', address: Number(own.first), own, ...terms })

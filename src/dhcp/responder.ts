@@ -1,6 +1,6 @@
 // Decides what each DHCP message gets, and what it writes to the log. It has no socket and no clock of its own.
 import type { Registry } from 'prom-client'
-import { formatIpv4 } from '../ledger/index.js'
+import { formatIpv4, isDhcpOn, type Network } from '../ledger/index.js'
 import type { Log } from '../lib/index.js'
 import type { DhcpDecision } from '../service/index.js'
 import { type CommandDependencies, Commands } from './commands.js'
@@ -8,7 +8,7 @@ import { factsOf } from './decisions.js'
 import { Declines } from './declines.js'
 import { answerDiscover, type Parts } from './discover.js'
 import { Endings } from './endings.js'
-import { type Exchange, isInNetwork, type Verdict } from './exchange.js'
+import { type Exchange, isInNetwork, placeOf, servingAt, type Verdict } from './exchange.js'
 import type { Arrival, DropReason } from './limits.js'
 import { Offers } from './offers.js'
 import type { Prober } from './prober.js'
@@ -91,16 +91,18 @@ export class Responder {
   /** Call it right after a linearizable read. @returns null for silence */
   async handle(request: Request, arrival: Arrival): Promise<Answer | null> {
     const exchange = this.#parts.commands.look({ request, arrival })
-    const { reason, reply, hostname }: Verdict = exchange
-      ? await this.#answer(exchange)
-      : { reason: 'no-scope' }
+    const verdict: Verdict = exchange ? await this.#answer(exchange) : { reason: 'no-scope' }
+    const { reply, hostname } = verdict
+    const off =
+      verdict.reason === 'no-scope' ? this.#switchedOffAt(placeOf(request, arrival)) : null
+    const reason = off === null ? verdict.reason : 'scope-off'
     const { sentence, drop } = reasons[reason]
     if (drop !== undefined) this.dependencies.drop(drop, arrival)
     const address = reply?.yiaddr ?? addressIn(request)
     const decision = {
       timeMs: this.dependencies.now(),
       ...factsOf(request, hostname),
-      networkId: exchange?.network.id ?? null,
+      networkId: exchange?.network.id ?? off?.id ?? null,
       answer: reply?.type ?? null,
       ip: address === 0 ? null : formatIpv4(address),
       reason,
@@ -114,6 +116,11 @@ export class Responder {
       yiaddr: reply.yiaddr ?? 0,
       ...destinationOf(exchange, reply.type),
     }
+  }
+
+  #switchedOffAt(address: number): Network | null {
+    const network = servingAt(this.dependencies.access.view.reads, address)
+    return network === null || isDhcpOn(network) ? null : network
   }
 
   #answer(exchange: Exchange): Verdict | Promise<Verdict> {

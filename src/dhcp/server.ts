@@ -295,7 +295,7 @@ export class DhcpServer {
   #noteTurn(turn: Turn, decided: DhcpDecision): void {
     const decision = this.#announce(decided, turn.packet, turn.port)
     if (turn.noted !== null) this.decisions.replace(turn.noted, decision)
-    else if (decision.reason === 'no-scope' || decision.reason === 'damaged')
+    else if (['no-scope', 'scope-off', 'damaged'].includes(decision.reason))
       this.decisions.addUnserved(decision)
     else this.decisions.add(decision)
     turn.noted = decision

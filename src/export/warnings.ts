@@ -16,6 +16,7 @@ const messages = {
   'no-address': () => 'this name server has no address in its zone, so BIND will not load the file',
   'boot-file': (file: string) => `the boot file ${file} is left out, as a subnet has only one`,
   nested: (outer: string) => `it lies inside ${outer}, which Kea may choose for its clients`,
+  'scope-off': () => 'the pool is left out, as its DHCP scope is switched off',
 }
 
 export type WarningCode = keyof typeof messages

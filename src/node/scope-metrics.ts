@@ -3,6 +3,7 @@ import {
   doAllAnswer,
   fillOfScope,
   formatCidr,
+  isDhcpOn,
   type Network,
   unsureUntilMs,
   useOfScope,
@@ -32,7 +33,7 @@ export function addScopeGauges(
   add(
     'ipam_dhcp_scope_nearly_full',
     '1 while the scope is nearly full or full',
-    one => fillOfScope(use(one)) !== 'ok',
+    one => isDhcpOn(one) && fillOfScope(use(one)) !== 'ok',
   )
   add(
     'ipam_dhcp_scope_unsure',
@@ -40,8 +41,10 @@ export function addScopeGauges(
     one =>
       unsureUntilMs(one, { cluster: store.reads.cluster(), nowMs: store.appliedTimeMs() }) !== null,
   )
-  add('ipam_dhcp_scope_all_answer', '1 while every address that a node probes answers', one =>
-    doAllAnswer(one, store.reads.cluster()),
+  add(
+    'ipam_dhcp_scope_all_answer',
+    '1 while every address that a node probes answers',
+    one => isDhcpOn(one) && doAllAnswer(one, store.reads.cluster()),
   )
 }
 
@@ -52,9 +55,12 @@ export function addServedGauge(
 ): void {
   const help = '1 while a client of the scope could get an answer, as this node sees it'
   addLabelledGauge(registry, { name: 'ipam_dhcp_scope_served', help, labels: ['network'] }, () =>
-    service.nodeView.reads.plan.scopes().map(one => ({
-      labels: { network: formatCidr(one) },
-      value: Number(isScopeServed(service, one)),
-    })),
+    service.nodeView.reads.plan
+      .scopes()
+      .filter(isDhcpOn)
+      .map(one => ({
+        labels: { network: formatCidr(one) },
+        value: Number(isScopeServed(service, one)),
+      })),
   )
 }

@@ -1,6 +1,6 @@
 // Connects the jobs that raise alerts about the cluster and about unserved DHCP scopes to a running member.
 import { jobWakeups, ServingJob, type TroubleFindings, TroubleJob } from '../effects/index.js'
-import { NOWHERE } from '../ledger/index.js'
+import { isDhcpOn, NOWHERE } from '../ledger/index.js'
 import { systemClock } from '../raft/index.js'
 import {
   attentionSeverities,
@@ -37,7 +37,7 @@ export function startHealthJobs(
     { everyMs: Math.min(config.reviewAlertsEveryMs, afterMs / 2), afterMs },
     {
       ...common,
-      scopes: () => store.reads.plan.scopes(),
+      scopes: () => store.reads.plan.scopes().filter(isDhcpOn),
       isServed: network => isScopeServed(service, network),
       openAlerts: networkId => store.reads.openAlertsOf(networkId),
     },

@@ -81,7 +81,8 @@ function mostTelling(decisions: readonly NodeDecision[]): NodeDecision | undefin
 
 /** These say less of the client than of one node, or of a wire that the client is not on. The least telling is first. */
 const LESSER_REASONS = [
-  ...['no-interface', 'no-scope', 'wrong-network', 'other-server', 'nothing-to-end', 'late'],
+  ...['no-interface', 'no-scope', 'wrong-network', 'scope-off'],
+  ...['other-server', 'nothing-to-end', 'late'],
   ...['starting', 'not-in-service', 'unknown-relay', 'too-often', 'overloaded', 'no-majority'],
   'busy',
 ]

@@ -3,6 +3,7 @@ import {
   DEFAULT_VRF_ID,
   dhcpOf,
   formatCidr,
+  isDhcpOn,
   lastAddress,
   type MemberDhcp,
   type Network,
@@ -28,6 +29,7 @@ export const notServedCodes = [
   'nodes-unreachable',
   'upgrading',
   'no-majority',
+  'switched-off',
 ] as const
 type NotServedCode = (typeof notServedCodes)[number]
 
@@ -58,7 +60,7 @@ export function servingOf(access: Asker, network: Network): Serving {
   const hasLeader = leaderId !== 0 || (leaderHeardMs ?? Number.POSITIVE_INFINITY) < HAND_OVER_MS
   // What a member reported outlasts it.
   const isUp = ({ nodeId }: ScopeServer) => service.internal.dhcp?.isLinked(nodeId) ?? true
-  const servers = hasLeader ? placed.filter(isUp) : []
+  const servers = hasLeader && isDhcpOn(network) ? placed.filter(isUp) : []
   const unsureMs = unsureUntilMs(network, { cluster, nowMs: service.nowMs() })
   const probing = (): Serving['probing'] => {
     if (!dhcpOf(network)?.pingCheck && unsureMs === null) return 'off'
@@ -67,6 +69,8 @@ export function servingOf(access: Asker, network: Network): Serving {
   }
   const whyNot = (): Serving['notServed'] => {
     const because = (code: NotServedCode, sentence: string) => ({ code, sentence })
+    if (!isDhcpOn(network))
+      return because('switched-off', 'The scope is switched off, and keeps its settings.')
     if (!hasLeader)
       return because(
         'no-majority',

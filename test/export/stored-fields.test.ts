@@ -149,6 +149,7 @@ t.test('every setting of a scope comes back from dhcp_settings', async t => {
     ignoreClientId: true,
     boot: { server: '10.0.0.9', ipxe: 'a', bios: 'b', uefi: 'c', arm64: 'd' },
     pingCheck: false,
+    enabled: false,
   }
   // The ranges are marked in their own entries.
   const scope = { rangeIds: [], ...settings }

@@ -1,6 +1,9 @@
 // DHCP scopes and leases over HTTP, on every surface.
 import t, { type Test } from 'tap'
+import { commandVersionOf } from '../../src/ledger/index.js'
+import { StoreGateway } from '../support/store-gateway.js'
 import { lease } from './dhcp-leases.js'
+import { Harness } from './harness.js'
 import { inDefault, listed, startScoped } from './scoped.js'
 
 const DHCP = 'networks/net-3/dhcp'
@@ -40,6 +43,54 @@ t.test('a scope has defaults, and is replaced and deleted under If-Match', async
     'Switched DHCP off for 10.1.2.0/24',
     'Switched DHCP on for 10.1.2.0/24',
   ])
+})
+
+t.test('a scope that is switched off keeps its settings, its ranges and its leases', async t => {
+  const { admin, scope, settings, take } = await start(t)
+  take(100)
+  const disable = () => admin(`PATCH ${DHCP}`, { enabled: false }, { 'idempotency-key': 'off' })
+  const off = { ...settings, enabled: false, served: false, not_served_code: 'switched-off' }
+  t.has((await disable()).json, { ...off, lease_count: 1 })
+  t.has((await admin(`PUT ${DHCP}`, settings)).json, off, 'an older program does not switch it on')
+  t.equal((await admin(`DELETE ranges/${settings.ranges[0]}`)).status, 409)
+  const stale = { 'if-match': scope.headers.get('etag') }
+  t.equal((await admin(`PATCH ${DHCP}`, { enabled: true }, stale)).status, 412)
+  for (const wrong of [{ take_over: true }, { enabled: 'maybe' }, { lease_time: 1 }])
+    t.equal((await admin(`PATCH ${DHCP}`, wrong)).status, 400)
+  const { Dhcp4: kea } = (await admin('GET export?format=kea&vrf=default')).json
+  t.match(kea['user-context'].warnings.join(), /10.1.2.199: .* switched off/)
+  t.match(JSON.stringify(kea.subnet4), '10.1.2.0/24')
+  t.notMatch(JSON.stringify(kea.subnet4), '10.1.2.199')
+  const changes = [{ enabled: true }, { domain: 'lab.example' }]
+  await Promise.all(changes.map(change => admin(`PATCH ${DHCP}`, change)))
+  t.has((await admin(`GET ${DHCP}`)).json, Object.assign({}, settings, ...changes))
+  t.strictSame((await listed(admin, 'audit?limit=3', 'details')).sort(), [
+    'Changed the DHCP settings of 10.1.2.0/24',
+    'Switched DHCP off for 10.1.2.0/24 and kept its settings',
+    'Switched DHCP on for 10.1.2.0/24',
+  ])
+  await admin(`DELETE ${DHCP}`)
+  t.equal((await admin(`PATCH ${DHCP}`, { enabled: true })).status, 404)
+  t.equal((await disable()).status, 200, 'a repeated request gets its answer')
+})
+
+t.test('switching a scope off needs all nodes upgraded, but sending it back does not', async t => {
+  const gateway = await StoreGateway.open(':memory:', 16)
+  t.teardown(() => gateway.store.close())
+  const harness = await new Harness(gateway).start()
+  t.teardown(() => harness.server.close())
+  await harness.call('POST', '/api/v1/networks', { cidr: '10.0.0.0/24' })
+  const send = (method: string, body: object) =>
+    harness.call(method, '/api/v1/networks/net-1/dhcp', body)
+  const neededVersion = () =>
+    Math.max(...gateway.submitsAsked.splice(0).map(({ command }) => commandVersionOf(command)))
+  const { json: shown } = await send('PUT', {})
+  for (const method of ['PUT', 'PATCH']) {
+    t.has((await send(method, shown)).json, { enabled: true, revision: shown.revision })
+    t.equal(neededVersion(), 13)
+  }
+  await send('PATCH', { enabled: false })
+  t.equal(neededVersion(), 17)
 })
 
 t.test('a wrong setting is refused by the name that it has in the request', async t => {

@@ -43,6 +43,7 @@ async function start(t: Test, commands: readonly Command[]) {
   return { harness, store, apply, undo, expiry, isOffered }
 }
 
+const disabled = setScope(1, [1], { enabled: false })
 const imported = allocate(1, { first: '10.0.0.50', last: '10.0.0.59' }, { tags: [IMPORTED_TAG] })
 const undone: Record<string, readonly [before: Command[], change: Command]> = {
   'a new scope': [[], everything],
@@ -52,6 +53,10 @@ const undone: Record<string, readonly [before: Command[], change: Command]> = {
     { ...everything, scope: { ...everything.scope, pingCheck: false } },
   ],
   'switching off a scope that does not probe': [[setScope(1, [1], { pingCheck: false })], off],
+  'disabling, with leases': [[everything, lease(1, IP, 1)], disabled],
+  enabling: [[disabled], setScope(1, [1], { enabled: true })],
+  'an edit of a disabled scope': [[disabled], everything],
+  'deleting a disabled scope': [[disabled], off],
   'switching off, with leases': [[everything, lease(1, IP, 1)], off],
   'a scope with another edit': [[], { type: 'transaction', steps: [describe, everything] }],
   'a take-over of a scope': [[imported], { ...everything, takeOver: true }],

@@ -25,7 +25,9 @@ export function served(
 ): Network {
   const old = claims.findNetwork(networkId)
   const pingCheck = scope.pingCheck ?? dhcpOf(old)?.pingCheck ?? true
-  const network = edited(claims.now, old, { ...old, dhcp: JSON.stringify({ ...scope, pingCheck }) })
+  const { enabled = dhcpOf(old)?.enabled ?? true, ...settings } = scope
+  const dhcp = JSON.stringify({ ...settings, pingCheck, ...(!enabled && { enabled }) })
+  const network = edited(claims.now, old, { ...old, dhcp })
   claims.space.replaceNetwork(network)
   const { length: count } = claims.space.allocations.filter(
     one =>
@@ -64,10 +66,10 @@ export function leased(
   const { now } = claims
   const { ip, key, mac, isOwn, isPxe } = command
   const network = claims.findNetwork(command.networkId)
-  const { leaseSeconds = 0 } = dhcpOf(network) ?? {}
+  const { leaseSeconds = 0, enabled = true } = dhcpOf(network) ?? {}
   const isServed = (address: bigint) => serves(claims, network, address)
   const { value, cell } = claims.own(network, ip)
-  if (!isServed(value))
+  if (!enabled || !isServed(value))
     refuse({ code: 'invalid', field: 'ip', value: ip, reason: 'lies in no range that DHCP serves' })
   const own = leaseOf(claims, network.id, key, mac)
   const isOthersServer = dhcpOf(network)?.dnsServers.includes(ip) && !isOwn && own?.first !== value
@@ -130,7 +132,8 @@ export function acknowledged(claims: ModelClaims, command: Command<'dhcp.promise
   const { now } = claims
   const { id, key, mac, seconds } = command
   const claim = claims.findLive({ id, ifRevision: null })
-  if (claim.details?.dhcp || claim.details?.mac !== mac) {
+  const isOff = dhcpOf(claims.findHome(claim.networkId))?.enabled === false
+  if (isOff || claim.details?.dhcp || claim.details?.mac !== mac) {
     const reason = `is no static address that DHCP serves to ${mac}`
     refuse({ code: 'invalid', field: 'ip', value: textOf(claim), reason })
   }

@@ -281,6 +281,7 @@ function compareLeases(steps: readonly (readonly [number, number, number])[]): v
       setScope(1, [[1], [2], [1, 2]][a % 3] ?? [], {
         leaseSeconds: b > 5 ? 600 : 3600,
         dnsServers: b % 2 ? [ip] : [],
+        ...(a % 5 > 0 && { enabled: a % 5 > 1 }),
       }),
       allocate(1, { ip }, { ttlMs: 600_000 }),
       release(id),

@@ -15,6 +15,7 @@ import { outsideNetworks, ranges } from './golden-chapters/ranges.js'
 import { regions } from './golden-chapters/regions.js'
 import { shortImports } from './golden-chapters/short-imports.js'
 import { sightings } from './golden-chapters/sightings.js'
+import { switchedOff } from './golden-chapters/switched-off.js'
 import { troubles } from './golden-chapters/troubles.js'
 import { zones } from './golden-chapters/zones.js'
 import { foundingCommand, writeGoldenFixture } from './golden-recorder.js'
@@ -41,6 +42,7 @@ function record(): readonly ApplyEntry[] {
   shortImports(script)
   importEdits(script)
   choices(script)
+  switchedOff(script)
   troubles(script)
   return script.entries
 }

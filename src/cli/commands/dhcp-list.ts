@@ -20,7 +20,7 @@ const columns: readonly Column<Api.DhcpScope>[] = [
 
 export function listCommand(io: ProcessIo): Command {
   const command = withListOptions(new Command('list')).description(
-    'list the networks that have DHCP on, the fullest first',
+    'list the networks that have a DHCP scope, the fullest first',
   )
   return command.action(async () => {
     const { client, output } = contextOf(command, io)
@@ -30,14 +30,15 @@ export function listCommand(io: ProcessIo): Command {
 }
 
 function stateOf({
+  enabled,
   served,
   fill,
   leases_outside_ranges: outside,
   unsure_until: until,
 }: Api.DhcpScope): string {
   const words = [
-    !served && 'not served',
-    fill !== 'ok' && fill.replace('-', ' '),
+    enabled === false ? 'off' : !served && 'not served',
+    enabled !== false && fill !== 'ok' && fill.replace('-', ' '),
     until && 'unsure',
     outside > 0 && `${outside} outside the ranges`,
   ]

@@ -31,10 +31,16 @@ export function notesOf(scope: Api.DhcpScope): string[] {
   const { cidr, not_served_reason: reason, unsure_until: until, fill, free, probing } = scope
   const meanwhile =
     probing === 'on' ? 'new clients get only probed addresses' : 'new clients may have to wait'
+  const service =
+    scope.enabled === false
+      ? [`Its settings are kept. To switch it on: ipam dhcp enable ${cidr}`]
+      : [
+          reason && `It is not served. ${reason}`,
+          fill === 'full' && 'Its ranges are full: a new client gets no address.',
+          fill === 'nearly-full' && `Its ranges are nearly full: ${free} left.`,
+        ]
   return [
-    reason && `It is not served. ${reason}`,
-    fill === 'full' && 'Its ranges are full: a new client gets no address.',
-    fill === 'nearly-full' && `Its ranges are nearly full: ${free} left.`,
+    ...service,
     scope.leases_outside_ranges > 0 &&
       `Leases outside its ranges, which are not renewed: ${scope.leases_outside_ranges}.`,
     scope.effects_off && EFFECTS_OFF,

@@ -9,6 +9,7 @@ import {
   withConfirmOptions,
 } from '../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
+import { CommandError, exitCodes } from '../errors.js'
 import {
   rangeText,
   readNetwork,
@@ -54,6 +55,8 @@ export function dhcpCommand(io: ProcessIo): Command {
     setCommand,
     showCommand,
     listCommand,
+    disableCommand,
+    enableCommand,
     offCommand,
     leasesCommand,
     staticCommand,
@@ -120,7 +123,10 @@ async function describe(client: Client, scope: Api.DhcpScope): Promise<string> {
     probing: probingText(scope),
     'served by': servedByText(scope),
   }).filter(([, value]) => value)
-  const lines = [`DHCP is on for ${cidr}.`, formatFields(Object.fromEntries(fields))]
+  const lines = [
+    `DHCP is ${scope.enabled === false ? 'off' : 'on'} for ${cidr}.`,
+    formatFields(Object.fromEntries(fields)),
+  ]
   return [...lines, ...notesOf(scope)].join('\n')
 }
 
@@ -135,8 +141,51 @@ function showCommand(io: ProcessIo): Command {
   })
 }
 
+function disableCommand(io: ProcessIo): Command {
+  const command = withConfirmOptions(
+    newCommand('disable', 'switch DHCP off for a network, and keep its settings'),
+  )
+  return command.action(async (name: string, options: Scope & ConfirmOptions) => {
+    const { client, output } = contextOf(command, io)
+    const params = { id: await resolveNetworkId(client, name, options.vrf) }
+    const effect = ({ cidr, lease_count: count }: Api.DhcpScope) =>
+      `off for ${cidr}; ${counted(count, 'lease')} will run out.`
+    const preview = async () => {
+      const scope = await client.call({ method: 'GET', path, params })
+      return { answer: { disabled: scope }, lines: [`This would switch DHCP ${effect(scope)}`] }
+    }
+    if (!(await mayGoOn({ io, output }, options, preview))) return
+    const scope = await client.call({ method: 'PATCH', path, params, body: { enabled: false } })
+    await show(output, scope, () => [`DHCP is ${effect(scope)}`, ...notesOf(scope)].join('\n'))
+  })
+}
+
+function enableCommand(io: ProcessIo): Command {
+  const command = newCommand('enable', 'switch DHCP on again, with the settings that were kept')
+  return command.action(async (name: string, { vrf }: Scope) => {
+    const { client, output } = contextOf(command, io)
+    const network = await readNetwork(client, await resolveNetworkId(client, name, vrf))
+    const { id, cidr } = network
+    if (!network.dhcp)
+      throw new CommandError(
+        `${cidr} has no DHCP settings. Make them with: ipam dhcp set ${cidr}`,
+        exitCodes.refused,
+      )
+    const scope = await client.call({
+      method: 'PATCH',
+      path,
+      params: { id },
+      body: { enabled: true },
+    })
+    const text = await describe(client, scope)
+    await show(output, scope, () => text)
+  })
+}
+
 function offCommand(io: ProcessIo): Command {
-  const command = withConfirmOptions(newCommand('off', 'switch DHCP off for a network'))
+  const command = withConfirmOptions(
+    newCommand('off', 'switch DHCP off for a network, and delete its settings'),
+  )
   return command.action(async (name: string, options: Scope & ConfirmOptions) => {
     const { client, output } = contextOf(command, io)
     const params = { id: await resolveNetworkId(client, name, options.vrf) }

@@ -56,7 +56,7 @@ class KeaWriter implements Writer {
     const isNetwork = entry.entry === 'network'
     if (!isPool && !(isNetwork ? hasScope || entry.gateway : isStatic(entry))) return ''
     const subject = isNetwork ? String(entry.network) : addressesText(entry)
-    const obstacle = obstacleOf(entry, subject)
+    const obstacle = isPool && isSwitchedOff(entry) ? 'scope-off' : obstacleOf(entry, subject)
     if (obstacle !== null) {
       this.warnings.add(obstacle, subject)
       return ''
@@ -129,6 +129,11 @@ function settingsOf({ network, gateway, dhcp_settings: fields = {} }: Entry, war
     'boot-file-name': file,
     'option-data': data.length === 0 ? undefined : data,
   }
+}
+
+/** Kea has no such switch. The subnet stays, or one around it would get its clients. */
+function isSwitchedOff({ dhcp_settings: fields = {} }: Entry): boolean {
+  return scopeOfFields(fields as CustomFields).enabled === false
 }
 
 /** Why Kea has no subnet for the entry; null if it has one. */

@@ -29,6 +29,8 @@ export function dhcpDetails({ action, before, after }: Change): string | null {
 function scopeDetails(before: Image, after: Image): string | null {
   const [old, scope] = [dhcpOfImage(before), dhcpOfImage(after)]
   if (JSON.stringify(old) === JSON.stringify(scope)) return null
-  if (old !== null && scope !== null) return `Changed the DHCP settings of ${after.cidr}`
-  return `Switched DHCP ${scope === null ? 'off' : 'on'} for ${after.cidr}`
+  const [wasOn, isOn] = [old, scope].map(one => one !== null && one.enabled !== false)
+  if (wasOn === isOn) return `${scope ? 'Changed' : 'Deleted'} the DHCP settings of ${after.cidr}`
+  if (isOn) return `Switched DHCP on for ${after.cidr}`
+  return `Switched DHCP off for ${after.cidr}${scope ? ' and kept its settings' : ''}`
 }

@@ -128,7 +128,7 @@ export const Network = record({
   ),
   creatorId,
   holders,
-  /** Absent unless DHCP serves the network. Read it with `dhcpOf`. */
+  /** Absent unless the network has a DHCP scope, on or off. Read it with `dhcpOf`. */
   dhcp: optional(dhcpFacet),
 })
 export type Network = RecordOf<typeof Network> & {

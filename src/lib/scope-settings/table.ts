@@ -90,6 +90,18 @@ const table = {
       { since: 17 },
     ),
   },
+  enabled: {
+    name: 'enabled',
+    description:
+      'A scope that is switched off answers nobody, and keeps its settings and leases. On for a new scope; keeps its value when omitted.',
+    added: { version: 17, absent: true },
+    ...onOrOff(
+      true,
+      { usage: '--enabled', help: 'answer clients; on for a new scope' },
+      // Users may well have a custom field of their own that is named dhcp_enabled.
+      { names: 'scope_enabled' },
+    ),
+  },
 } satisfies Record<string, Setting<unknown>>
 
 type Table = typeof table

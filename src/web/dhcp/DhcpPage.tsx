@@ -39,9 +39,14 @@ export function DhcpPage({ subpath }: PageProps): ReactNode {
 }
 
 function headlineOf(scopes: readonly Scope[]): string {
-  if (scopes.length === 0) return t('dhcpNoScopes')
+  const n = scopes.filter(({ enabled }) => enabled).length
+  if (n === 0) return t('dhcpNoScopes')
   const sentences = scopeTroubles(scopes).map(({ text, n }) => t(text, { n }).replace(/[[\]]/g, ''))
-  return sentences.join(' ') || t('scopesAreWell', { n: scopes.length })
+  if (n === scopes.length) return sentences.join(' ') || t('scopesAreWell', { n })
+  const off = t('scopesOff', { n: scopes.length - n })
+  return (sentences.length > 0 ? [...sentences, off] : [off, t('otherScopesAreWell', { n })]).join(
+    ' ',
+  )
 }
 
 function ResumeAll({ scopes }: { readonly scopes: readonly Scope[] }): ReactNode {
@@ -63,7 +68,11 @@ function Scopes({ scopes }: { readonly scopes: readonly Scope[] }): ReactNode {
   const outages = outagesOf(scopes)
   // The reason that most share stands once, above the list that they lead.
   const shared = outages.find(outage => outage.length > 1)
-  const inOrder = [...outages.flat(), ...scopes.filter(({ served }) => served)]
+  const inOrder = [
+    ...outages.flat(),
+    ...scopes.filter(({ served }) => served),
+    ...scopes.filter(({ enabled }) => !enabled),
+  ]
   const [shown, showAllButton] = useTruncated(inOrder, SHOWN_MAX)
   const networks = useNetworkTree()?.byId
   if (scopes.length === 0) return <p className="dhcp-note">{t('dhcpHowToStart')}</p>

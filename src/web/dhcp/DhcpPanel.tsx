@@ -12,7 +12,14 @@ import { Link } from '../look/Link'
 import type { Network } from '../networks/tree'
 import { ScopeForm } from './ScopeForm'
 import { fillClasses, Probing, Room, Serving, Unsure, usageOf } from './ScopeState'
-import { formatLeaseTime, optionLines, routeLines, switchOff, useScope } from './scope'
+import {
+  deleteScope,
+  formatLeaseTime,
+  optionLines,
+  routeLines,
+  switchScope,
+  useScope,
+} from './scope'
 import type { Scope } from './scopes'
 import './dhcp.css'
 
@@ -21,8 +28,8 @@ export function DhcpLink({ network }: { readonly network: Network }): ReactNode 
   if (!scope && !mayEdit) return null
   return (
     <Link to={`networks/${network.id}${withViewParams('?dhcp')}`} className="other-view">
-      DHCP{' '}
-      {scope && (
+      DHCP {scope?.enabled === false && <span className="quiet">{t('dhcpOff')}</span>}
+      {scope?.enabled && (
         <span className={`dhcp-usage ${fillClasses[scope.fill] || 'quiet'}`}>{usageOf(scope)}</span>
       )}
     </Link>
@@ -57,9 +64,14 @@ export function DhcpPanel({ network, ranges, onClose }: Props): ReactNode {
             {t('edit')}
           </Button>
           <AskFirst
-            label={t('dhcpSwitchOff')}
-            question={t('dhcpAskOff', { cidr: network.cidr })}
-            work={() => switchOff(network).then(onClose)}
+            label={t(scope.enabled ? 'dhcpSwitchOff' : 'dhcpSwitchOn')}
+            question={t(scope.enabled ? 'dhcpAskOff' : 'dhcpOtherServer', { cidr: network.cidr })}
+            work={() => switchScope(network, !scope.enabled)}
+          />
+          <AskFirst
+            label={t('delete')}
+            question={t('dhcpAskDelete', { cidr: network.cidr })}
+            work={() => deleteScope(network).then(onClose)}
           />
         </div>
       )}
@@ -73,7 +85,7 @@ function ScopeFacts(props: Omit<Props, 'onClose'> & { readonly scope: Scope }): 
   const boot = Object.values(scope.boot ?? {}).filter(Boolean)
   return (
     <>
-      <p className={scope.served ? '' : 'dhcp-outage'}>
+      <p className={scope.served ? '' : scope.enabled ? 'dhcp-outage' : 'dhcp-warning'}>
         <Serving scope={scope} />
       </p>
       <Unsure scope={scope} />

@@ -3,15 +3,18 @@ import { t } from '../look/i18n'
 import { Link } from '../look/Link'
 import type { Network } from '../networks/tree'
 import { depthIn, panelOf, type Scope, useScopes } from './scopes'
+import { isUnserved } from './troubles'
 
 const marks = {
   ok: { className: '', text: 'dhcp' },
   'nearly-full': { className: 'soon', text: 'dhcpMarkNearlyFull' },
   full: { className: 'wrong', text: 'dhcpMarkFull' },
   unserved: { className: 'wrong', text: 'dhcpMarkNotServed' },
+  off: { className: '', text: 'dhcpMarkOff' },
 } as const
 
-const stateOf = ({ served, fill }: Scope): keyof typeof marks => (served ? fill : 'unserved')
+const stateOf = ({ enabled, served, fill }: Scope): keyof typeof marks =>
+  served ? fill : enabled ? 'unserved' : 'off'
 
 type Props = { readonly network: Network; readonly isFolded: boolean }
 
@@ -20,9 +23,9 @@ export function ScopeMark({ network, isFolded }: Props): ReactNode {
   const scopes = useScopes()?.filter(
     each =>
       each.network_id === network.id ||
-      (isFolded && stateOf(each) !== 'ok' && (depthIn(each, network) ?? 0) < 0),
+      (isFolded && each.enabled && stateOf(each) !== 'ok' && (depthIn(each, network) ?? 0) < 0),
   )
-  const scope = scopes?.find(({ served }) => !served) ?? scopes?.[0]
+  const scope = scopes?.find(isUnserved) ?? scopes?.find(({ enabled }) => enabled) ?? scopes?.[0]
   if (!scope) return null
   const { className, text } = marks[stateOf(scope)]
   // Where room is short the mark takes two lines, and no more.

@@ -21,10 +21,10 @@ export function usageOf({
 
 export const fillClasses = { ok: '', 'nearly-full': 'soon-word', full: 'wrong-word' } as const
 
-export function Room({ scope: { fill, free, size } }: Props): ReactNode {
+export function Room({ scope: { enabled, fill, free, size } }: Props): ReactNode {
   if (size === 0) return null
   return (
-    <span className={`num ${fillClasses[fill]}`}>
+    <span className={`num ${enabled ? fillClasses[fill] : ''}`}>
       {fill === 'full' ? t('dhcpFull') : t('nLeft', { n: free })}
     </span>
   )
@@ -45,6 +45,7 @@ export function OutageReason({ outage }: { readonly outage: Outage }): ReactNode
 
 /** Who answers its clients, or why nobody does. */
 export function Serving({ scope }: Props): ReactNode {
+  if (!scope.enabled) return t('dhcpSwitchedOff')
   if (!scope.served)
     return (
       <span>

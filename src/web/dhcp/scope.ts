@@ -23,7 +23,7 @@ export const isDeclined = (values: Readonly<Record<string, unknown>> | null | un
 export const canHaveScope = ({ version, vrf }: Network): boolean =>
   version === 4 && vrf === 'default'
 
-/** null if DHCP is off; undefined while loading. */
+/** null if it has none; undefined while loading. */
 export function useScope({ id }: Network): Scope | null | undefined {
   const details = useNetworkDetails(id)
   const { data } = useQuery({
@@ -69,11 +69,16 @@ export async function saveScope(
   before: Scope | null,
 ): Promise<void> {
   const options = before ? { ifMatch: before.revision } : {}
-  await call('PUT', `api/v1/networks/${network.id}/dhcp`, body, options)
-  await announce(network, t(before ? 'dhcpSaved' : 'dhcpIsOn', { cidr: network.cidr }))
+  const { enabled } = await call<Scope>('PUT', `api/v1/networks/${network.id}/dhcp`, body, options)
+  await announce(network, t(before || !enabled ? 'dhcpSaved' : 'dhcpIsOn', { cidr: network.cidr }))
 }
 
-export async function switchOff(network: Network): Promise<void> {
+export async function switchScope(network: Network, enabled: boolean): Promise<void> {
+  await call('PATCH', `api/v1/networks/${network.id}/dhcp`, { enabled })
+  await announce(network, t(enabled ? 'dhcpIsOn' : 'dhcpIsOff', { cidr: network.cidr }))
+}
+
+export async function deleteScope(network: Network): Promise<void> {
   await call('DELETE', `api/v1/networks/${network.id}/dhcp`)
   await announce(network, t('dhcpIsOff', { cidr: network.cidr }))
 }

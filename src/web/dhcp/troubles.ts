@@ -1,13 +1,16 @@
 import type { TextKey } from '../look/i18n'
 import type { Scope } from './scopes'
 
+/** A scope that is switched off is not meant to be served. */
+export const isUnserved = ({ enabled, served }: Scope): boolean => enabled && !served
+
 /** What the node raises alerts for, the worst first. */
 const kinds: readonly (readonly [text: TextKey, applies: (scope: Scope) => boolean])[] = [
-  ['scopesNotServed', ({ served }) => !served],
-  ['scopesFull', ({ fill }) => fill === 'full'],
-  ['scopesNearlyFull', ({ fill }) => fill === 'nearly-full'],
+  ['scopesNotServed', isUnserved],
+  ['scopesFull', ({ enabled, fill }) => enabled && fill === 'full'],
+  ['scopesNearlyFull', ({ enabled, fill }) => enabled && fill === 'nearly-full'],
   ['scopesUnsure', scope => scope.unsure_until !== null],
-  ['scopesAllAnswer', ({ probing }) => probing === 'all-answer'],
+  ['scopesAllAnswer', ({ enabled, probing }) => enabled && probing === 'all-answer'],
 ]
 
 export const isTroubled = (scope: Scope): boolean => kinds.some(([, applies]) => applies(scope))
@@ -25,7 +28,7 @@ export type Outage = readonly [Scope, ...Scope[]]
 /** The largest first. */
 export function outagesOf(scopes: readonly Scope[]): Outage[] {
   const byCode = new Map<string | null, [Scope, ...Scope[]]>()
-  for (const scope of scopes.filter(({ served }) => !served)) {
+  for (const scope of scopes.filter(isUnserved)) {
     const others = byCode.get(scope.not_served_code)
     if (others) others.push(scope)
     else byCode.set(scope.not_served_code, [scope])

@@ -14,5 +14,5 @@ export function useHasStopped(isAsked: boolean): boolean {
     enabled: isAsked,
     refetchInterval: ({ state }) => state.data?.length !== 0 && POLL_MS,
   })
-  return isAsked && data?.[0]?.not_served_code === NO_MAJORITY
+  return isAsked && (data ?? []).some(scope => scope.not_served_code === NO_MAJORITY)
 }

@@ -32,5 +32,5 @@ export function ConnectionBanner(): ReactNode {
 }
 
 function DhcpHasStopped(): ReactNode {
-  return useScopes()?.length ? <b>{t('dhcpHasStopped')}</b> : null
+  return useScopes()?.some(({ enabled }) => enabled) ? <b>{t('dhcpHasStopped')}</b> : null
 }

@@ -51,6 +51,7 @@ const fieldLabels: { readonly [field: string]: TextKey } = {
   dhcp_routes: 'dhcpRoutes',
   dhcp_options: 'dhcpOptions',
   dhcp_ping_check: 'dhcpProbing',
+  dhcp_enabled: 'dhcpEnabled',
   dhcp_boot: 'dhcpBoot',
   dhcp_ignore_client_id: 'dhcpByMac',
 }

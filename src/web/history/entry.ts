@@ -67,8 +67,9 @@ const changesScope = (entry: Entry): boolean =>
 const resumesDhcp = ({ entity_type: type, new_values: after }: Entry): boolean =>
   type === 'cluster' && after?.network !== undefined
 
-/** Whether these are the values of a lease, or of a network with a scope. */
-const isDhcp = (values: Values): boolean => Boolean(values.dhcp ?? values.dhcp_lease_time)
+/** Whether these are the values of a lease, or of a network whose scope is switched on. */
+const isDhcp = (values: Values): boolean =>
+  Boolean(values.dhcp ?? values.dhcp_lease_time) && values.dhcp_enabled !== false
 
 export const hasNetworkEntry = ({ entries }: EntryGroup, action: 'CREATE' | 'DELETE'): boolean =>
   entries.some(entry => entry.entity_type === 'subnet' && entry.action === action)
@@ -152,6 +153,7 @@ export function actionLabelOf(group: EntryGroup): string {
     if (group.first.entity_type === 'ip') return t(after.dhcp ? 'didTakeOver' : 'didMakeStatic')
     return t(isDhcp(after) ? 'didSwitchOn' : 'didSwitchOff')
   }
+  if (before?.dhcp_lease_time && after && !after.dhcp_lease_time) return t('didDelete')
   if (!isReshaping(group.first)) return t(actionLabels[action] ?? 'didChange')
   if (hasNetworkEntry(group, 'DELETE')) return t('didMerge')
   if (hasNetworkEntry(group, 'CREATE')) return t('didSplit')
@@ -268,8 +270,17 @@ export function differencesOf({ old_values: before, new_values: after }: Entry):
   return [...names]
     .filter(name => !hiddenFields.has(name) && !INTERNAL_ID.test(name))
     .filter(name => name !== 'vrf_id' || (before && after))
-    .map(name => ({ field: name, before: display(before?.[name]), after: display(after?.[name]) }))
+    .map(name => ({
+      field: name,
+      before: display(valueIn(before, name)),
+      after: display(valueIn(after, name)),
+    }))
     .filter(difference => difference.before !== difference.after)
+}
+
+/** History has `dhcp_enabled` only while a scope is switched off. */
+function valueIn(values: Values | null, name: string): unknown {
+  return name === 'dhcp_enabled' && values?.dhcp_lease_time ? isDhcp(values) : values?.[name]
 }
 
 function display(value: unknown): string {

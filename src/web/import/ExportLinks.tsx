@@ -32,6 +32,7 @@ const textByCode = {
   unusable: 'exportUnusable',
   'link-local': 'exportLinkLocal',
   'no-address': 'exportNoAddress',
+  'scope-off': 'exportScopeOff',
   'boot-file': 'exportBootFile',
   nested: 'exportNested',
 } as const

@@ -37,6 +37,7 @@ function verbOf({ action }: AuditEntry): TextKey {
 const sentenceWords: readonly (readonly [RegExp, ...TextKey[]])[] = [
   [/^Switched DHCP on /, 'didSwitchOn', 'kindScope'],
   [/^Switched DHCP off /, 'didSwitchOff', 'kindScope'],
+  [/^Deleted the DHCP /, 'didDelete', 'kindScope'],
   [/^Changed the DHCP /, 'didChange', 'kindScope'],
   [/^Leased /, 'didLease'],
   [/^Reserved \S+ for an unknown device/, 'didDiscover'],

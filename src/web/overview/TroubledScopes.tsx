@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { NotServed, OutageReason, Probing, Room, Unsure } from '../dhcp/ScopeState'
 import { panelOf, type Scope } from '../dhcp/scopes'
-import { outagesOf } from '../dhcp/troubles'
+import { isUnserved, outagesOf } from '../dhcp/troubles'
 import { t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { useNetworkTree } from '../networks/tree-query'
@@ -15,7 +15,7 @@ type Props = { readonly scopes: readonly Scope[] }
 
 /** The scopes whose next client may get no address. Those that nobody serves come first, under their reason. */
 export function TroubledScopes({ scopes }: Props): ReactNode {
-  const served = scopes.filter(scope => scope.served)
+  const others = scopes.filter(scope => !isUnserved(scope))
   return (
     <section id="scopes">
       <h2>{t('dhcp')}</h2>
@@ -27,7 +27,7 @@ export function TroubledScopes({ scopes }: Props): ReactNode {
           <ScopeLines scopes={outage} max={UNSERVED_SHOWN_MAX} />
         </div>
       ))}
-      {served.length > 0 && <ScopeLines scopes={served} max={SHOWN_MAX} />}
+      {others.length > 0 && <ScopeLines scopes={others} max={SHOWN_MAX} />}
     </section>
   )
 }

@@ -282,4 +282,5 @@ async function addScope({ send, pick }: Client, node: TestNode): Promise<void> {
   }
   if (id !== undefined)
     node.gateway.apply({ type: 'dhcp.lease', networkId: Number(id.split('-')[1]), ...lease })
+  await send(`/api/v1/networks/${id}/dhcp`, { ...settings, enabled: pick(true, false) }, 'PUT')
 }

@@ -171,6 +171,8 @@ export class DeviceJudge {
 
   #acknowledge(told: Ack): void {
     const network = this.reads.network(told.claim.networkId)
+    const serving = this.reads.plan.servingNetwork(told.claim.networkId)
+    ok(serving && dhcpOf(serving)?.enabled !== false, 'a scope that is switched off answered')
     const ignoresKeys = network && dhcpOf(network)?.ignoreClientId
     for (const ack of this.#acks.filter(({ address }) => address === told.address)) {
       const mayShare = ack.mac === told.mac || ack.heirs.has(told.mac)

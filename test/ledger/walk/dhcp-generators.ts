@@ -37,6 +37,7 @@ export const dhcpGenerators = {
         ignoreClientId: true,
       }),
       ...(hasPromises(draw.reads) && draw.some({ pingCheck: draw.chance(0.5) })),
+      ...(hasSwitch(draw) && draw.chance(0.6) && { enabled: draw.chance(0.8) }),
     }
     return { ...setScope(network.id, rangeIds, settings), takeOver: draw.chance(0.4) }
   },
@@ -100,6 +101,10 @@ export const dhcpGenerators = {
 
 export function hasPromises(reads: Pick<Reads, 'cluster'>): boolean {
   return (reads.cluster()?.commandVersion ?? 1) >= PROMISE_VERSION
+}
+
+function hasSwitch({ reads }: Draw): boolean {
+  return (reads.cluster()?.commandVersion ?? 1) >= 17
 }
 
 function hasHints({ reads }: Draw): boolean {

@@ -60,6 +60,8 @@ export const DhcpSettings = Type.Partial(
 )
 export type DhcpSettings = Static<typeof DhcpSettings> & ByName
 
+export const DhcpChanges = Type.Omit(DhcpSettings, ['take_over'], { title: 'DhcpChanges' })
+
 /** Only the settings that the body has. @throws ApiError 404 */
 export function givenSettings(body: DhcpSettings): Partial<DhcpScope> {
   const rangeOf = (id: string) => requireId('Range', id)

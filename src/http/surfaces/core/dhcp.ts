@@ -12,17 +12,17 @@ import {
   scopeOfFields,
 } from '../../../ledger/index.js'
 import { isAsIfAbsent, scopeFrom } from '../../../lib/index.js'
-import { occupantPages, visitInSlices } from '../../../service/index.js'
+import { occupantPages, planAndRetry, visitInSlices } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { listOf } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
-import { expectNetwork, submit } from '../../commands/submit.js'
+import { expectNetwork, replay, storedOutcome, submit } from '../../commands/submit.js'
 import { answerPage, pageParameters, pageRequestOf } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
 import { requireId } from '../../request/ids.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
 import { listDhcpDecisions } from './dhcp-decisions.js'
-import { DhcpSettings, givenSettings } from './dhcp-settings.js'
+import { DhcpChanges, DhcpSettings, givenSettings } from './dhcp-settings.js'
 import { DhcpScope, scopeContext } from './dhcp-views.js'
 import { findRealNetwork } from './lookups.js'
 import { ifMatchNetwork } from './networks.js'
@@ -30,6 +30,8 @@ import * as views from './views.js'
 
 const tag = 'DHCP'
 const PATH = '/api/v1/networks/:id/dhcp'
+/** Each follows a change of the network by somebody else. */
+const RETRIES_MAX = 5
 const theScope = { description: 'The scope.', schema: DhcpScope.schema }
 
 const setDhcpScope = defineRoute({
@@ -39,7 +41,7 @@ const setDhcpScope = defineRoute({
   tag,
   summary: 'Switch DHCP on for a network, or replace its settings',
   description:
-    "Omitted fields but ping_check get their defaults; with take_over, the scope's values, or else the imported ones.",
+    "Omitted fields get their defaults, unless they say otherwise; with take_over, the scope's values, or else the imported ones.",
   permission: 'update',
   scoped: true,
   conditional: true,
@@ -60,6 +62,38 @@ const setDhcpScope = defineRoute({
     // Each slice takes over some more of the imported leases.
     for (let part = 1; result.type === 'slice'; part++)
       ({ result, headers } = await submit(call, command, body, part))
+    return scopeAnswer(call, expectNetwork(result), headers)
+  },
+})
+
+const updateDhcpScope = defineRoute({
+  method: 'PATCH',
+  paths: [PATH],
+  id: 'updateDhcpScope',
+  tag,
+  summary: 'Change some settings of a DHCP scope, or switch it off or on',
+  description: 'Omitted fields keep their values. A list, and boot, is replaced as a whole.',
+  permission: 'update',
+  scoped: true,
+  conditional: true,
+  body: DhcpChanges,
+  example: { enabled: false },
+  answers: { 200: theScope },
+  handle: async (call, { body }) => {
+    const { networkId, ifRevision } = await target(call)
+    const { result, headers } = await planAndRetry({
+      retriesMax: ifRevision === null ? RETRIES_MAX : 0,
+      plan: part => call.awaitLinearizableRead().then(() => part),
+      submit: async part => {
+        // A repeated request gets its answer even if the scope is gone by now.
+        const stored = storedOutcome(call, body, part)
+        if (stored !== null) return replay(call, stored)
+        const network = findRealNetwork(call)
+        const scope = scopeToSend(call, { ...requireScope(network), ...givenSettings(body) })
+        const command = { type: 'dhcp.set', networkId, scope, takeOver: false } as const
+        return submit(call, { ...command, ifRevision: ifRevision ?? network.revision }, body, part)
+      },
+    })
     return scopeAnswer(call, expectNetwork(result), headers)
   },
 })
@@ -85,7 +119,7 @@ const deleteDhcpScope = defineRoute({
   paths: [PATH],
   id: 'deleteDhcpScope',
   tag,
-  summary: 'Switch DHCP off for a network',
+  summary: 'Switch DHCP off for a network, and delete its settings',
   permission: 'update',
   scoped: true,
   conditional: true,
@@ -189,16 +223,23 @@ async function leasesOf(call: Call, network: Network, first: bigint, limit: numb
 }
 
 /** @throws ApiError 404 */
-function scopeAnswer(call: Call, network: Network, headers: string[]): Answer {
+function requireScope(network: Network): Scope {
   const scope = dhcpOf(network)
   if (scope === null)
     throw new ApiError(404, 'dhcp-is-off', `DHCP is off for ${formatCidr(network)}.`)
+  return scope
+}
+
+/** @throws ApiError 404 */
+function scopeAnswer(call: Call, network: Network, headers: string[]): Answer {
+  const scope = requireScope(network)
   headers.push('ETag', `"${network.revision}"`)
   return { status: 200, body: DhcpScope.toJson(scope, scopeContext(call, network)), headers }
 }
 
 export const dhcpRoutes: readonly Route[] = [
   setDhcpScope,
+  updateDhcpScope,
   readDhcpScope,
   deleteDhcpScope,
   listDhcpLeases,

@@ -69,7 +69,8 @@ export function dhcpOf(network: { readonly dhcp?: string }): DhcpScope | null {
 
 /** Whether it has a scope, and that is not switched off. */
 export function isDhcpOn(network: { readonly dhcp?: string }): boolean {
-  return dhcpOf(network) !== null
+  const scope = dhcpOf(network)
+  return scope !== null && scope.enabled !== false
 }
 
 /** The ledger keeps a lease 2 % and 10 s longer than the client is told, since the cluster's time may run 1 % fast. */

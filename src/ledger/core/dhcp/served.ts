@@ -10,7 +10,10 @@ import { isDhcpLease, WITH_MAC_MAX } from './leases.js'
 import type { Equipment } from './scope.js'
 import { dhcpOf } from './scope.js'
 
-/** The innermost network with a scope that is this one or lies around it. */
+/**
+ * The innermost network with a scope that is this one or lies around it. A scope that is switched off counts, or
+ * the one around it would answer its clients, with another mask and router.
+ */
 export function servingNode(node: NetworkNode | null): NetworkNode | null {
   let serving = node
   while (serving !== null && serving.network.dhcp === undefined) serving = serving.parent

@@ -3,6 +3,7 @@
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { type Decision, done, invalid, refuse } from '../../core/decision.js'
+import { isDhcpOn } from '../../core/dhcp/scope.js'
 import { raiseAlert, reconcile, resolveAlert, updateAlert } from './alerts.js'
 import { REVIEW_SUBJECTS_MAX, TROUBLE_MESSAGE_LENGTH_MAX, TROUBLES_MAX } from './commands.js'
 import { type Alert, NOWHERE, troubleKey } from './entities.js'
@@ -56,7 +57,7 @@ export function recordServing(
   for (const networkId of unservedIds) {
     if (openOf(networkId).length > 0) continue
     const network = context.space.node(networkId)?.network
-    if (network?.dhcp === undefined) continue
+    if (network === undefined || !isDhcpOn(network)) continue
     raiseAlert(context, unservedCondition(network), { isMailed })
     isMailed = false
   }

@@ -1,6 +1,7 @@
 // Works out which alerts a DHCP scope should have at a given time.
 
 import type { PromiseClock } from '../../core/dhcp/promises.js'
+import { isDhcpOn } from '../../core/dhcp/scope.js'
 import { unsureUntilMs } from '../../core/dhcp/unsure.js'
 import type { Network } from '../../core/entities.js'
 import type { ClusterIdentity } from '../../core/ports.js'
@@ -39,11 +40,13 @@ export function scopeConditions(
     ['scope-unsure', unsureUntilMs(network, clock) === null ? null : 'high'],
     ['scope-all-answer', doAllAnswer(network, clock.cluster) ? 'high' : null],
   ]
-  return [
+  const conditions = [
     ...severities.flatMap(([kind, severity]) => (severity ? [{ kind, severity, ...about }] : [])),
     // The state cannot tell who answers, so this one stays until the leader reports that the scope is served.
     ...(open.some(({ kind }) => kind === 'scope-unserved') ? [unservedCondition(network)] : []),
   ]
+  // An unsure scope's ranges are closed to callers even while it is switched off.
+  return isDhcpOn(network) ? conditions : conditions.filter(({ kind }) => kind === 'scope-unsure')
 }
 
 export function unservedCondition(network: Network): AlertCondition {

@@ -30,7 +30,7 @@ import {
   leaseHolder,
   withMacMax,
 } from '../../core/dhcp/leases.js'
-import { dhcpOf, leaseMsOf } from '../../core/dhcp/scope.js'
+import { dhcpOf, isDhcpOn, leaseMsOf } from '../../core/dhcp/scope.js'
 import type { Allocation } from '../../core/entities.js'
 import { claimText } from '../../core/history/images.js'
 import { labelOf, takeName } from '../../core/names/lease-names.js'
@@ -57,7 +57,12 @@ export function giveLease(context: CommandContext, command: Command<'dhcp.lease'
   const { network } = node
   const { value } = address
   const scope = dhcpOf(network)
-  if (scope === null || address.family !== 4 || !isServed(context, network, value))
+  if (
+    scope === null ||
+    !isDhcpOn(network) ||
+    address.family !== 4 ||
+    !isServed(context, network, value)
+  )
     return invalid('ip', ip, 'lies in no range that DHCP serves')
   const { lease, withMac } = claimsOfClient(
     context.rows,

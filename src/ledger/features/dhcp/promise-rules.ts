@@ -12,7 +12,7 @@ import { answer, type Decision, invalid, refuse } from '../../core/decision.js'
 import { promisesIn, withPromises } from '../../core/dhcp/dhcp-guards.js'
 import { networkHoldEndMs } from '../../core/dhcp/held-addresses.js'
 import { claimsOfClient, isDhcpLease } from '../../core/dhcp/leases.js'
-import { DHCP_LEASE_SECONDS, leaseMsOf } from '../../core/dhcp/scope.js'
+import { DHCP_LEASE_SECONDS, isDhcpOn, leaseMsOf } from '../../core/dhcp/scope.js'
 import { servingNode } from '../../core/dhcp/served.js'
 import { claimText } from '../../core/history/images.js'
 import { parseMac } from '../../space/address/mac-text.js'
@@ -27,7 +27,8 @@ export function promiseAddress(
   const mac = parseMac(command.mac)
   const serving = servingNode(context.space.node(claim.networkId))
   const isStatic = claim.kind === 'address' && !isDhcpLease(claim)
-  if (mac === null || serving === null || !isStatic || claim.details?.mac !== mac)
+  const isServed = serving !== null && isDhcpOn(serving.network)
+  if (mac === null || !isServed || !isStatic || claim.details?.mac !== mac)
     return invalid(
       'ip',
       claimText(claim),
