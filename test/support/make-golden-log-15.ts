@@ -6,6 +6,7 @@ import { access } from './golden-chapters/access.js'
 import { choices } from './golden-chapters/choices.js'
 import { clientsKept } from './golden-chapters/clients-kept.js'
 import { dhcp } from './golden-chapters/dhcp.js'
+import { growth } from './golden-chapters/growth.js'
 import { holders } from './golden-chapters/holders.js'
 import { identities } from './golden-chapters/identities.js'
 import { importEdits } from './golden-chapters/import-edits.js'
@@ -43,6 +44,7 @@ function record(): readonly ApplyEntry[] {
   importEdits(script)
   choices(script)
   switchedOff(script)
+  growth(script, users)
   troubles(script)
   return script.entries
 }

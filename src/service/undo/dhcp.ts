@@ -1,7 +1,17 @@
 // Undoes changes of DHCP scopes, and says which changes of leases are not undone: history does not know a lease's expiry,
 // and its client goes on using the address whatever is undone here.
-import { dhcpOfImage, type Image, type TransactionStep } from '../../ledger/index.js'
-import { scopeFrom, settingIn } from '../../lib/index.js'
+
+import {
+  cidrContains,
+  dhcpOf,
+  dhcpOfImage,
+  type Image,
+  isDhcpOn,
+  parseCidr,
+  type TransactionStep,
+} from '../../ledger/index.js'
+import { isFailure, scopeFrom, settingIn } from '../../lib/index.js'
+import type { Reads } from '../../store/index.js'
 import { changedFields, undoNetworkEdit } from './edits.js'
 import type { NetChange, UndoStep } from './steps.js'
 
@@ -36,6 +46,29 @@ export function undoScopeAndEdit(change: NetChange): readonly UndoStep[] | strin
   // The scope goes first, as it keeps its ranges from being deleted. It changes the revision.
   const rest = edits.map(edit => ({ command: { ...edit, ifRevision: null }, frees: false }))
   return [{ command: step, frees: true }, ...rest]
+}
+
+/**
+ * A served network cannot shrink, as its relay might end up outside. An undo only returns to a CIDR that was served,
+ * so it switches the scope off for that one step, unless that would leave an inner network's clients behind.
+ */
+export function aroundShrinking(reads: Reads, step: TransactionStep): readonly TransactionStep[] {
+  if (step.type !== 'network.resize') return [step]
+  const { id: networkId, ifRevision } = step
+  const [network, cidr] = [reads.network(networkId), parseCidr(step.cidr)]
+  const scope = network && isDhcpOn(network) && dhcpOf(network)
+  if (!scope || isFailure(cidr) || cidrContains(cidr, network)) return [step]
+  const { inside } = reads.surroundings(network.vrfId, network, Number.POSITIVE_INFINITY)
+  if (inside.some(inner => !cidrContains(cidr, inner))) return [step]
+  const switched = (enabled: boolean) =>
+    ({
+      type: 'dhcp.set',
+      networkId,
+      ifRevision,
+      scope: { ...scope, enabled },
+      takeOver: false,
+    }) as const
+  return [switched(false), step, switched(true)]
 }
 
 function isOfScope(field: string): boolean {

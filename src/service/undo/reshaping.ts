@@ -11,6 +11,7 @@ import {
 import { isFailure } from '../../lib/index.js'
 import type { Reads } from '../../store/index.js'
 import { ServiceRefused } from '../refusals.js'
+import { aroundShrinking } from './dhcp.js'
 import { changedFields, undoNetworkEdit } from './edits.js'
 import { undoGrant } from './grants.js'
 import type { NetChange } from './steps.js'
@@ -121,7 +122,9 @@ function undoResizeAndMove(
   // The network is edited while it is large, so that both gateways fit, and moved while it is small.
   if (!contains(after, { ...after, cidr })) steps.reverse()
   // Only the first step checks the revision, as that step changes it.
-  return steps.map((step, index) => (index === 0 ? step : { ...step, ifRevision: null }))
+  return steps
+    .flatMap(step => aroundShrinking(reads, step))
+    .map((step, index) => (index === 0 ? step : { ...step, ifRevision: null }))
 }
 
 /** Whatever came since, into the network or into the space that it left, is not the undo's to take along. */
@@ -151,7 +154,7 @@ function hasNewContents(reads: Reads, { id, revision, after }: NetChange): boole
 }
 
 function hasOnlyMoved({ entity, before, after }: NetChange): boolean {
-  if (entity === 'network' || before === null || after === null) return false
+  if (entity === 'network' || entity === 'zone' || before === null || after === null) return false
   return changedFields(before, after).every(field => PLACE_FIELDS.has(field))
 }
 
