@@ -2,7 +2,9 @@
 import t from 'tap'
 import { type Command, formatCidr } from '../../src/ledger/index.js'
 import { client, lease, serve, withMac } from './dhcp-commands.js'
+import { Caller, cidrScope, grant, MIA, ROOT, worldOfMembers } from './granted.js'
 import { region, retire } from './regions-world.js'
+import { resize } from './reshaping.js'
 import { allocate, deleteNetwork, HOUR_MS, release, World } from './world.js'
 
 const anywhere = { vrf: 'default', outside: true }
@@ -55,4 +57,18 @@ t.test('a held lease that returns during a clock correction keeps its time', asy
   world.result({ type: 'clock.set', how: 'clocks', byMs: HOUR_MS, corrections: 0 })
   const fixed = world.allocation(withMac(1, '10.0.0.10'))
   t.equal(world.allocation(release(fixed.id)).heldUntilMs, Number(expiresMs) + HOUR_MS)
+})
+
+t.test('a dry run names a token that gains only a part of the new space', async t => {
+  const world = worldOfMembers()
+  const { id } = world.network('10.0.0.0/24')
+  world.result(grant(MIA, 'manage', '10.0.0.0/24'))
+  new Caller(world, MIA, { scopes: [cidrScope('10.0.1.0/24')], level: 'manage' })
+  const epoch = world.ledger.identities().user(ROOT)?.epoch ?? 0
+  const admin = { kind: 'access', tokenId: 't', epoch, userId: ROOT, permission: 'read' } as const
+  const growth = { ...resize(id, '10.0.0.0/23'), carry: ['grants'] } as const
+  const token = { token: 'ipam_1', from: null, to: 'manage', networks: ['10.0.1.0/24'] }
+  t.has(world.ledger.plan.preview(growth, admin, world.timeMs), {
+    impact: { access: { gain: { count: 2, first: [{ user: 'mia', token: null }, token] } } },
+  })
 })

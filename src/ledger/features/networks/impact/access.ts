@@ -9,7 +9,7 @@ import { isSignedInAdmin } from '../../../core/access/token-limits.js'
 import type { CommandContext } from '../../../core/command-context.js'
 import { carried } from '../carry/carry.js'
 import { areaOf, type Reshaping } from '../reshape-contents.js'
-import { type Piece, piecesOf } from './pieces.js'
+import { type Piece, piecesOf, piecesOfScopes } from './pieces.js'
 import { SHOWN_MAX, type Some, someOf } from './some.js'
 
 /** Look-ups of one person's rights at one piece, and the grants that they pass. */
@@ -39,6 +39,7 @@ export function accessChanges(
   const pieces = piecesOf(context, reshaping)
   const nearby = grantsNear(context, reshaping)
   const scopes = new Map(carried(reshaping.carry.grants).map(one => [one.before, one.scope]))
+  const followed = (grant: Grant) => ({ ...grant, scope: scopes.get(grant) ?? grant.scope })
   const found = { gain: [] as AccessChange[], lose: [] as AccessChange[] }
   // The members of a team mostly have the same rights.
   const known = new Map<string, Differences>()
@@ -49,13 +50,20 @@ export function accessChanges(
     const narrowing = token?.narrowing ?? null
     const terms = narrowing && [narrowing.level, ...narrowing.scopes.map(scopeKey)]
     const key = [user.role, terms, ...grants.map(({ id }) => id)].join()
-    const rightsBy = (all: readonly Grant[]) => new Rights(user.id, user.role, all, narrowing)
-    const followed = (grant: Grant) => ({ ...grant, scope: scopes.get(grant) ?? grant.scope })
-    const differences =
-      known.get(key) ??
-      compare(context, pieces, [rightsBy(grants), rightsBy(grants.map(followed))], budget)
-    known.set(key, differences)
-    budget.checks -= grants.length
+    let differences = known.get(key)
+    if (differences === undefined) {
+      const rightsBy = (all: readonly Grant[]) => {
+        budget.checks -= all.length
+        return new Rights(user.id, user.role, all, narrowing)
+      }
+      const before = rightsBy(grants)
+      const follows = grants.some(grant => scopes.has(grant))
+      const after = follows ? rightsBy(grants.map(followed)) : before
+      const own = follows && narrowing ? piecesOfScopes(reshaping, narrowing.scopes) : []
+      differences = compare(context, [...pieces, ...own], [before, after], budget)
+      known.set(key, differences)
+    }
+    budget.checks -= 1 + grants.length
     const who = { user: user.username, token: token && (token.description || token.hint) }
     if (differences.gain !== null) found.gain.push({ ...who, ...differences.gain })
     if (differences.lose !== null) found.lose.push({ ...who, ...differences.lose })

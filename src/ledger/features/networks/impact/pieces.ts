@@ -1,5 +1,12 @@
 // Cuts a reshaped area into pieces, each of which counts at one place before the command and at one after it.
-import { type Place, placeOfNetwork, type Span } from '../../../core/access/places.js'
+import type { Scope } from '../../../core/access/entities.js'
+import {
+  type Place,
+  placeCovers,
+  placeOfNetwork,
+  placeOfScope,
+  type Span,
+} from '../../../core/access/places.js'
 import { spanOf } from '../../../core/access/touch.js'
 import type { CommandContext } from '../../../core/command-context.js'
 import type { Allocation, Network } from '../../../core/entities.js'
@@ -36,6 +43,16 @@ export function piecesOf(context: CommandContext, reshaping: Reshaping): Piece[]
     .filter(node => !sources.includes(node))
     .map(({ network, liveClaims }) => pieceOf(network, network, liveClaims))
   return [...own, ...others, ...gainedPieces(context, reshaping, main)]
+}
+
+/** A token that is narrowed to a part of the new CIDR gets that part when its user's grant follows, network or not. */
+export function piecesOfScopes({ plans }: Reshaping, scopes: readonly Scope[]): Piece[] {
+  const whole = placeOfNetwork((plans[0] as TargetPlan).target)
+  return scopes.flatMap(scope => {
+    const place = placeOfScope(scope)
+    if (scope.cidr === null || !placeCovers(whole, place)) return []
+    return { cidr: scope.cidr, before: place, after: place, allocations: 0 }
+  })
 }
 
 function pieceOf(from: Network, to: Network, allocations: number): Piece {
