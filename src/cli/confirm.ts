@@ -46,13 +46,16 @@ export async function mayGoOn(
 
 /** @throws CommandError if the user says no */
 export async function askToGoOn(io: ProcessIo): Promise<void> {
-  if (!canAsk(io)) return
-  const { promptLine } = await import('./password.js')
-  if (/^y(es)?$/i.test(await promptLine(io, 'Go on? yes or no', 'no'))) return
+  if (!canAsk(io) || (await saysYes(io, 'Go on?'))) return
   throw new CommandError('nothing was changed', exitCodes.refused)
 }
 
-function canAsk({ isTerminal }: ProcessIo): boolean {
+export async function saysYes(io: ProcessIo, question: string): Promise<boolean> {
+  const { promptLine } = await import('./password.js')
+  return /^y(es)?$/i.test(await promptLine(io, `${question} yes or no`, 'no'))
+}
+
+export function canAsk({ isTerminal }: ProcessIo): boolean {
   return isTerminal && process.stdin.isTTY
 }
 

@@ -1,18 +1,21 @@
 // ipam network resize, split, merge, move, delete: each shows its dry run and asks first.
 import { Command } from 'commander'
-import type { Api } from '../../client/index.js'
-import { type ConfirmOptions, mayGoOn, withConfirmOptions } from '../confirm.js'
+import type { Api, ApiRequest, Client } from '../../client/index.js'
+import { isUnknownParameter } from '../api.js'
+import { type ConfirmOptions, canAsk, mayGoOn, withConfirmOptions } from '../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
+import { CommandError, exitCodes } from '../errors.js'
 import { readNetwork, resolveNetworkId } from '../names.js'
 import { show } from '../output.js'
 import { wholeNumber } from '../parse.js'
 import { withNetworkArgument } from './network-argument.js'
+import { askWhatFollows, withCarryOption } from './network-carry.js'
+import type { CarryKind } from './network-impact.js'
 import { previewOf } from './network-text.js'
 
 export function reshapeCommands(io: ProcessIo): Command[] {
-  return [resizeCommand, splitCommand, mergeCommand, moveCommand, deleteCommand].map(make =>
-    make(io),
-  )
+  const reshaping = [resizeCommand, splitCommand, mergeCommand, moveCommand]
+  return [...reshaping.map(make => withCarryOption(make(io))), deleteCommand(io)]
 }
 
 function newCommand(name: string, description: string): Command {
@@ -20,16 +23,59 @@ function newCommand(name: string, description: string): Command {
   return withConfirmOptions(withNetworkArgument(command))
 }
 
-/** Finds the network that the command names. `isAgreed` shows a dry run on it and asks. */
+type Options = ConfirmOptions & { readonly vrf?: string; readonly carry?: readonly CarryKind[] }
+type Reshaping = ApiRequest & { readonly body: object }
+
+/** Finds the network that the command names. */
 async function begin(command: Command, io: ProcessIo, name: string) {
   const { client, output } = contextOf(command, io)
-  const options = command.opts<ConfirmOptions & { vrf?: string }>()
+  const options = command.opts<Options>()
   const id = await resolveNetworkId(client, name, options.vrf)
+  /** Shows the dry run, and asks. */
   const isAgreed = (dryRun: () => Promise<Api.DryRun>) =>
     mayGoOn({ io, output }, options, async () =>
-      previewOf(await dryRun(), await readNetwork(client, id)),
+      previewOf(await dryRun().catch(explainRefusal), await readNetwork(client, id)),
     )
-  return { client, output, params: { id }, isAgreed }
+  /** Settles what follows, and then asks. @returns the request that was agreed to; null after a dry run */
+  const agreeOn = async <Request extends Reshaping>(plain: Request): Promise<Request | null> => {
+    const carry = await chooseCarry(command, io, plain)
+    // An older server refuses the field, even if it is empty.
+    const request = carry.length === 0 ? plain : { ...plain, body: { ...plain.body, carry } }
+    return (await isAgreed(() => dryRunOf(client, request))) ? request : null
+  }
+  return { client, output, params: { id }, isAgreed, agreeOn }
+}
+
+async function dryRunOf(client: Client, request: Reshaping): Promise<Api.DryRun> {
+  return (await client.callWithHeaders<Api.DryRun>({ ...request, query: { dry_run: true } })).answer
+}
+
+async function chooseCarry(
+  command: Command,
+  io: ProcessIo,
+  request: Reshaping,
+): Promise<readonly CarryKind[]> {
+  const { carry, yes, dryRun } = command.opts<Options>()
+  if (carry || yes || dryRun || !canAsk(io)) return carry ?? []
+  // This dry run warns of what stays behind, which the answers may make untrue.
+  const { client: silentClient } = contextOf(command, { ...io, stderr: () => {} })
+  try {
+    return await askWhatFollows(io, await dryRunOf(silentClient, request))
+  } catch (error) {
+    if (isUnknownParameter(error, 'dry_run')) return []
+    throw error
+  }
+}
+
+/** The server speaks of its fields; the user needs the flags. */
+function explainRefusal(error: unknown): never {
+  for (const [field, flag] of Object.entries({ carry: '--carry', to_parent: '--to-parent' }))
+    if (isUnknownParameter(error, field))
+      throw new CommandError(
+        `this server is too old for ${flag}; nothing was changed`,
+        exitCodes.refused,
+      )
+  throw error
 }
 
 function resizeCommand(io: ProcessIo): Command {
@@ -38,13 +84,13 @@ function resizeCommand(io: ProcessIo): Command {
     'make a network larger or smaller; its addresses stay',
   ).argument('<cidr>', 'new CIDR, containing the old one or inside it, such as 10.0.0.0/23')
   return command.action(async (name: string, cidr: string) => {
-    const { client, output, params, isAgreed } = await begin(command, io, name)
+    const { client, output, params, agreeOn } = await begin(command, io, name)
     const path = '/api/v1/networks/{id}/resize'
-    const request = { method: 'POST', path, params, body: { cidr } } as const
-    if (!(await isAgreed(() => client.dryRun(request)))) return
+    const request = await agreeOn({ method: 'POST', path, params, body: { cidr } } as const)
+    if (request === null) return
     await show(
       output,
-      await client.call(request),
+      await client.call(request).catch(explainRefusal),
       network => `Network ${name} is ${network.cidr} now.`,
     )
   })
@@ -56,11 +102,16 @@ function splitCommand(io: ProcessIo): Command {
     'split a network into equal parts; its addresses stay',
   ).argument('<prefix-length>', 'prefix length of each part', wholeNumber)
   return command.action(async (name: string, prefixLength: number) => {
-    const { client, output, params, isAgreed } = await begin(command, io, name)
+    const { client, output, params, agreeOn } = await begin(command, io, name)
     const path = '/api/v1/networks/{id}/split'
-    const request = { method: 'POST', path, params, body: { prefix_length: prefixLength } } as const
-    if (!(await isAgreed(() => client.dryRun(request)))) return
-    const answer = await client.call(request)
+    const request = await agreeOn({
+      method: 'POST',
+      path,
+      params,
+      body: { prefix_length: prefixLength },
+    } as const)
+    if (request === null) return
+    const answer = await client.call(request).catch(explainRefusal)
     await show(output, answer, parts => `Split into ${parts.map(({ cidr }) => cidr).join(', ')}.`)
   })
 }
@@ -71,14 +122,14 @@ function mergeCommand(io: ProcessIo): Command {
     'such as net-2 or 10.0.1.0/24',
   )
   return command.action(async (name: string, others: string[], { vrf }: { vrf?: string }) => {
-    const { client, output, params, isAgreed } = await begin(command, io, name)
+    const { client, output, params, agreeOn } = await begin(command, io, name)
     const path = '/api/v1/networks/{id}/merge'
     const ids = await Promise.all(others.map(other => resolveNetworkId(client, other, vrf)))
-    const request = { method: 'POST', path, params, body: { with: ids } } as const
-    if (!(await isAgreed(() => client.dryRun(request)))) return
+    const request = await agreeOn({ method: 'POST', path, params, body: { with: ids } } as const)
+    if (request === null) return
     await show(
       output,
-      await client.call(request),
+      await client.call(request).catch(explainRefusal),
       network => `Merged into ${network.cidr} (${network.id}).`,
     )
   })
@@ -90,22 +141,26 @@ function moveCommand(io: ProcessIo): Command {
     'move a network to another VRF, with everything in it',
   ).argument('<to>', 'name of the VRF')
   return command.action(async (name: string, to: string) => {
-    const { client, output, params, isAgreed } = await begin(command, io, name)
+    const { client, output, params, agreeOn } = await begin(command, io, name)
     const path = '/api/v1/networks/{id}/move'
-    const request = { method: 'POST', path, params, body: { vrf: to } } as const
-    if (!(await isAgreed(() => client.dryRun(request)))) return
-    const answer = await client.call(request)
+    const request = await agreeOn({ method: 'POST', path, params, body: { vrf: to } } as const)
+    if (request === null) return
+    const answer = await client.call(request).catch(explainRefusal)
     await show(output, answer, network => `Network ${network.cidr} is in VRF ${network.vrf} now.`)
   })
 }
 
 function deleteCommand(io: ProcessIo): Command {
-  const command = newCommand('delete', 'delete a network that has no live allocations')
-  return command.action(async (name: string) => {
+  const command = newCommand('delete', 'delete a network that has no live allocations').option(
+    '--to-parent',
+    'give its allocations, reservations and ranges to the network around it',
+  )
+  return command.action(async (name: string, { toParent }: { toParent?: true }) => {
     const { client, output, params, isAgreed } = await begin(command, io, name)
-    const request = { method: 'DELETE', path: '/api/v1/networks/{id}', params } as const
+    const query = toParent ? { to_parent: true } : {}
+    const request = { method: 'DELETE', path: '/api/v1/networks/{id}', params, query } as const
     if (!(await isAgreed(() => client.dryRun(request)))) return
-    await client.call(request)
+    await client.call(request).catch(explainRefusal)
     await show(output, { deleted: params.id }, () => `Network ${name} deleted.`)
   })
 }

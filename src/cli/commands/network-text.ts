@@ -2,6 +2,7 @@
 import type { Api } from '../../client/index.js'
 import { counted, type Preview } from '../confirm.js'
 import { formatFields } from '../output.js'
+import { impactLines } from './network-impact.js'
 
 /** Rounded, but never to 0% or 100% unless that is exact. */
 export function percentText({ percent, used, free }: Api.Fullness): string {
@@ -45,21 +46,34 @@ export function previewOf(dryRun: Api.DryRun, before: Api.Network | null): Previ
     const more = networks.length - lines.length
     return more === 0 ? lines : [...lines, `  ${verb}  ${more} more`]
   }
-  const { allocations, reservations, ranges, networks } = dryRun.adopted
-  const adopted = Object.entries({
-    allocation: allocations,
-    reservation: reservations,
-    range: ranges,
-    'inner network': networks,
-  }).flatMap(([noun, count]) => (count === 0 ? [] : counted(count, noun)))
+  const { allocations, reservations, ranges } = dryRun.adopted
   const lines = [
     'This would:',
     ...linesOf('delete', dryRun.deleted),
     ...linesOf('change', dryRun.changed),
     ...linesOf('create', dryRun.created),
-    ...(adopted.length === 0 ? [] : [`  adopt   ${adopted.join(', ')}`]),
+    ...contentsLines(dryRun.adopted, list => `  adopt   ${list}`),
+    ...contentsLines(
+      dryRun.handed_over ?? {},
+      list => `  hand    ${list} to the network that stays`,
+    ),
+    ...impactLines(dryRun),
     ...(dryRun.deleted.length === 0 ? [] : ['It cannot be undone.']),
   ]
   const isHarmless = before === null && allocations + reservations + ranges === 0
   return { answer: dryRun, lines, isHarmless }
+}
+
+/** One line, or none if all counts are 0. */
+function contentsLines(
+  counts: Partial<Api.DryRun['adopted']>,
+  lineOf: (list: string) => string,
+): string[] {
+  const parts = Object.entries({
+    allocation: counts.allocations,
+    reservation: counts.reservations,
+    range: counts.ranges,
+    'inner network': counts.networks,
+  }).flatMap(([noun, count]) => (count ? counted(count, noun) : []))
+  return parts.length === 0 ? [] : [lineOf(parts.join(', '))]
 }
