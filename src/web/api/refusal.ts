@@ -15,6 +15,8 @@ export class Refusal extends Error {
     readonly isHeldForClient = false,
     /** The refused step of a transaction, counted from 0. */
     readonly step?: number,
+    /** All that the node said beside its sentence. */
+    readonly fields: Fields = {},
   ) {
     super(message)
   }
@@ -54,6 +56,7 @@ export async function refusalOf({ status, headers }: Response, body: unknown): P
     fields.outcome as string,
     isHeldForClient,
     fields.step as number | undefined,
+    fields,
   )
 }
 

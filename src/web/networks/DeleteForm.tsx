@@ -1,10 +1,11 @@
-import { TextInput } from '@mantine/core'
+import { Checkbox, TextInput } from '@mantine/core'
 import { type ReactNode, useEffect, useState } from 'react'
 import { FormButtons, useSubmit } from '../look/Form'
 import { t } from '../look/i18n'
 import { navigate } from '../look/route'
-import { deleteNetwork } from './actions'
-import { Effects, shortList } from './Effects'
+import { deleteNetwork, deletionPath } from './actions'
+import { Effects } from './Effects'
+import { shortList } from './short-list'
 import type { Network } from './tree'
 import { useNetworkTree } from './tree-query'
 import { useDryRun } from './useDryRun'
@@ -15,20 +16,26 @@ type Props = { readonly network: Network; readonly onClose: () => void }
 export function DeleteForm({ network, onClose }: Props): ReactNode {
   const { id, cidr } = network
   const [typed, setTyped] = useState('')
-  const { effects, confirms } = useDryRun()
+  // The CIDR of the network that can take the contents. It outlasts the refusal that named it.
+  const [parent, setParent] = useState<string>()
+  const [toParent, setToParent] = useState(false)
+  const { effects, confirms, show, forget, hasChanged } = useDryRun()
   const inner =
     useNetworkTree()
       ?.byId.get(id)
       ?.children.map(child => child.network.cidr) ?? []
   const { refusal, isBusy, submit, run } = useSubmit(async () => {
-    await deleteNetwork(network)
+    if (!(await confirms('DELETE', deletionPath(network, toParent)))) return
+    await deleteNetwork(network, toParent)
     navigate('')
   })
-  // biome-ignore lint/correctness/useExhaustiveDependencies: once, when the form opens
-  useEffect(
-    () => void run(async () => void (await confirms('DELETE', `api/v1/networks/${id}`))),
-    [],
-  )
+  // biome-ignore lint/correctness/useExhaustiveDependencies: when the form opens, and when the choice changes
+  useEffect(() => {
+    forget()
+    void run(() => show('DELETE', deletionPath(network, toParent)))
+  }, [toParent])
+  const offered = refusal?.fields.parent
+  if (typeof offered === 'string' && offered !== parent) setParent(offered)
   return (
     <form className="new-network" onSubmit={submit}>
       {effects && <Effects effects={effects} />}
@@ -38,6 +45,13 @@ export function DeleteForm({ network, onClose }: Props): ReactNode {
           {refusal.message}
         </p>
       )}
+      {parent && (
+        <Checkbox
+          label={t('giveToParent', { cidr: parent })}
+          checked={toParent}
+          onChange={() => isBusy || setToParent(!toParent)}
+        />
+      )}
       <TextInput
         label={t('typeToDelete', { cidr })}
         value={typed}
@@ -45,6 +59,7 @@ export function DeleteForm({ network, onClose }: Props): ReactNode {
         autoFocus
         autoComplete="off"
       />
+      {hasChanged && <p role="alert">{t('effectsChanged')}</p>}
       <FormButtons
         action={t('delete')}
         isBusy={isBusy || typed.trim() !== cidr}

@@ -64,11 +64,7 @@ function Forms({ network, onClose }: Props): ReactNode {
         onToggle={event => setTask(event.currentTarget.open ? 'reshape' : 'edit')}
       >
         <summary>{t('resizeSplitMergeMove')}</summary>
-        {details?.dhcp ? (
-          <p className="new-network">{t('dhcpNoReshaping', { cidr: network.cidr })}</p>
-        ) : (
-          <ReshapeForm network={network} onClose={onClose} />
-        )}
+        <ReshapeForm network={network} onClose={onClose} />
       </details>
     </>
   )

@@ -2,16 +2,16 @@ import type { ReactNode } from 'react'
 import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { WarningText } from '../look/Warnings'
+import { Impact } from './Impact'
+import { shortList } from './short-list'
 import type { Network } from './tree'
 
-const NAMED_MAX = 8
 const adoptedKinds = ['allocations', 'reservations', 'ranges', 'networks'] as const
 
-/** "a, b and 5 more" */
-export function shortList(items: readonly string[]): string {
-  const list = items.slice(0, NAMED_MAX).join(', ')
-  return items.length > NAMED_MAX ? t('listAndMore', { list, n: items.length - NAMED_MAX }) : list
-}
+const contentsText = (counts: Partial<Api.DryRun['adopted']> = {}): string =>
+  adoptedKinds
+    .flatMap(kind => (counts[kind] ? t(`adopted_${kind}`, { n: counts[kind] }) : []))
+    .join(', ')
 
 type Props = {
   readonly effects: Api.DryRun
@@ -25,9 +25,7 @@ export function Effects({ effects, network }: Props): ReactNode {
   const target = changed.find(({ id }) => id === network?.id)
   const cidrs = (list: typeof created): string => shortList(list.map(({ cidr }) => cidr))
   const names = deleted.map(({ cidr, description: name }) => (name ? `${cidr} (${name})` : cidr))
-  const taken = adoptedKinds
-    .filter(kind => adopted[kind] > 0)
-    .map(kind => t(`adopted_${kind}`, { n: adopted[kind] }))
+  const [taken, handed] = [contentsText(adopted), contentsText(effects.handed_over)]
   return (
     <div className="effects" role="alert">
       {network && target && (
@@ -38,10 +36,12 @@ export function Effects({ effects, network }: Props): ReactNode {
         </p>
       )}
       {created.length > 0 && <p>{t('willBeCreated', { list: cidrs(created) })}</p>}
-      {taken.length > 0 && <p>{t('willAdopt', { list: taken.join(', ') })}</p>}
+      {taken && <p>{t('willAdopt', { list: taken })}</p>}
       {names.length > 0 && (
         <p className="wrong-word">{t('willBeDeleted', { list: shortList(names) })}</p>
       )}
+      {handed && <p>{t('willHandOver', { list: handed })}</p>}
+      <Impact effects={effects} />
       {effects.warnings?.map(warning => (
         <p key={warning.message} className="soon-word">
           <WarningText warning={warning} />

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { useSession } from '../api/session'
 import { t } from '../look/i18n'
 import { useCreationScopes } from './choices'
 import { NewNetworkForm } from './NewNetworkForm'
@@ -6,10 +7,13 @@ import { NewNetworkForm } from './NewNetworkForm'
 /** The empty state, which prompts the user to create a network or, without permission, to ask someone who may. */
 export function FirstNetwork(): ReactNode {
   const mayCreate = useCreationScopes().length > 0
+  // There may be networks that are hidden from her.
+  const lacksAccess = useSession()?.confined && !mayCreate
+  const advice = lacksAccess ? 'askAdminForAccess' : 'askManagerToCreate'
   return (
     <section className="first">
-      <h2>{t('noNetworks')}</h2>
-      <p className="quiet">{t(mayCreate ? 'startWithLargest' : 'askManagerToCreate')}</p>
+      <h2>{t(lacksAccess ? 'noNetworkAccess' : 'noNetworks')}</h2>
+      <p className="quiet">{t(mayCreate ? 'startWithLargest' : advice)}</p>
       {mayCreate && <NewNetworkForm onDone={() => {}} />}
     </section>
   )

@@ -1,12 +1,13 @@
 // Resizes, splits or merges a network that is in use, or moves it to another VRF.
 
 import { TextInput } from '@mantine/core'
-import { type ReactNode, useState } from 'react'
+import { type ReactNode, useRef, useState } from 'react'
 import { may } from '../api/rights'
 import { useSession } from '../api/session'
 import { FormButtons, textOf, useSubmit } from '../look/Form'
 import { t } from '../look/i18n'
 import { type ReshapeAction, reshapeNetwork } from './actions'
+import { CarryChoices, type CarryKind, followingKinds } from './CarryChoices'
 import { useVrfs } from './choices'
 import { Effects } from './Effects'
 import type { Network, NetworkTreeData, TreeNode } from './tree'
@@ -21,16 +22,23 @@ type Props = { readonly network: Network; readonly onClose: () => void }
 export function ReshapeForm({ network, onClose }: Props): ReactNode {
   const [action, setAction] = useState<ReshapeAction>('resize')
   const dryRun = useDryRun()
-  const { refusal, isBusy, submit } = useSubmit(async data => {
-    const body = bodyOf(action, textOf(data, 'into'))
-    const effects = await dryRun.confirms('POST', `api/v1/networks/${network.id}/${action}`, body)
+  const form = useRef<HTMLFormElement>(null)
+  const path = `api/v1/networks/${network.id}/${action}`
+  const carry = dryRun.effects?.carry
+  const bodyWith = (kinds: readonly CarryKind[]): object => ({
+    ...bodyOf(action, textOf(new FormData(form.current ?? undefined), 'into')),
+    ...(kinds.length > 0 && { carry: kinds }),
+  })
+  const { refusal, isBusy, submit, run } = useSubmit(async () => {
+    const body = bodyWith(followingKinds(carry))
+    const effects = await dryRun.confirms('POST', path, body)
     if (!effects) return
     await reshapeNetwork(network, action, body, effects)
     onClose()
   })
   const choices = useChoices(network)
   return (
-    <form className="new-network" onSubmit={submit} onChange={dryRun.forget}>
+    <form ref={form} className="new-network" onSubmit={submit} onChange={dryRun.forget}>
       <select
         aria-label={t('resizeSplitMergeMove')}
         value={action}
@@ -67,8 +75,15 @@ export function ReshapeForm({ network, onClose }: Props): ReactNode {
           ))}
         </select>
       )}
+      {carry && (
+        <CarryChoices
+          carry={carry}
+          onChoose={kinds => void run(() => dryRun.show('POST', path, bodyWith(kinds)))}
+        />
+      )}
       {refusal && <p className="wrong-word">{refusal.message}</p>}
       {dryRun.effects && <Effects effects={dryRun.effects} network={network} />}
+      {dryRun.hasChanged && <p role="alert">{t('effectsChanged')}</p>}
       <FormButtons
         action={t(dryRun.effects ? `${action}Now` : 'showEffects')}
         isBusy={isBusy}

@@ -38,10 +38,13 @@ export async function changeNetwork(
   await report(t('addressUpdated', { ip: cidr }), () => patch(previous))
 }
 
+export const deletionPath = ({ id }: Network, toParent: boolean): string =>
+  `api/v1/networks/${id}${toParent ? '?to_parent=true' : ''}`
+
 /** Cannot be undone, because the network's details are deleted with it. */
-export async function deleteNetwork({ id, cidr }: Network): Promise<void> {
-  await call('DELETE', `api/v1/networks/${id}`)
-  await report(t('networkDeleted', { cidr }))
+export async function deleteNetwork(network: Network, toParent: boolean): Promise<void> {
+  await call('DELETE', deletionPath(network, toParent))
+  await report(t('networkDeleted', { cidr: network.cidr }))
 }
 
 export type ReshapeAction = 'resize' | 'split' | 'merge' | 'move'
@@ -58,8 +61,12 @@ export async function reshapeNetwork(
   const { cidr: target, vrf, revision } = parts[0] as Api.Network
   const other = deleted[0]?.cidr ?? ''
   const isUndoable = deleted.length === 0 && !Object.values(adopted).some(Boolean)
+  // Zones, grants and the user's own rights may have changed too.
+  const refreshAll = (): void => void queryClient.invalidateQueries()
+  const undo = () => call('POST', `api/v1/changes/${revision}/undo`, {}).then(refreshAll)
+  refreshAll()
   await report(
     t(`${action}Done`, { cidr, target, vrf, other, n: parts.length }),
-    isUndoable ? () => call('POST', `api/v1/changes/${revision}/undo`, {}) : undefined,
+    isUndoable ? undo : undefined,
   )
 }

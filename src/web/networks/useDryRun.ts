@@ -1,32 +1,61 @@
 // Lets a form show what its request would do, and send it only when it is submitted again.
-import { useState } from 'react'
+import { useRef, useState } from 'react'
 import { call } from '../api/call'
 import type { Api } from '../api/types'
+
+type Method = 'POST' | 'DELETE'
+type Preview = { readonly request: string; readonly effects: Api.DryRun }
 
 type DryRunState = {
   /** What the user is being asked about. */
   readonly effects: Api.DryRun | undefined
   /** @returns the effects if they are those shown, or need no question and have no warning; otherwise it shows them @throws Refusal */
   readonly confirms: (
-    method: 'POST' | 'DELETE',
+    method: Method,
     path: string,
     body?: object,
     needsAsking?: (effects: Api.DryRun) => boolean,
   ) => Promise<Api.DryRun | undefined>
+  /** Shows what another request would do, in place of what is shown. @throws Refusal */
+  readonly show: (method: Method, path: string, body?: object) => Promise<void>
+  /** Whether a submission was held back because the effects were no longer those shown. */
+  readonly hasChanged: boolean
   readonly forget: () => void
 }
 
 export function useDryRun(): DryRunState {
-  const [effects, setEffects] = useState<Api.DryRun>()
+  const [shown, setShown] = useState<Preview>()
+  const [hasChanged, setChanged] = useState(false)
+  const editCount = useRef(0)
+  const ask = async (method: Method, path: string, body?: object) => {
+    const editsBefore = editCount.current
+    const url = `${path}${path.includes('?') ? '&' : '?'}dry_run=true`
+    const effects = await call<Api.DryRun>(method, url, body)
+    const preview = { request: JSON.stringify([path, body]), effects }
+    const display = (): void => {
+      // A late answer is about what the form no longer says.
+      if (editCount.current !== editsBefore) return
+      setChanged(preview.request === shown?.request)
+      setShown(preview)
+    }
+    return { preview, display }
+  }
   return {
-    effects,
-    forget: () => setEffects(undefined),
+    effects: shown?.effects,
+    hasChanged,
+    forget: () => {
+      editCount.current++
+      setChanged(false)
+      setShown(undefined)
+    },
+    show: async (method, path, body) => (await ask(method, path, body)).display(),
     // It runs on the second submission too: the plan may have changed while the question was open.
     confirms: async (method, path, body, needsAsking = () => true) => {
-      const now = await call<Api.DryRun>(method, `${path}?dry_run=true`, body)
-      const isHarmless = !needsAsking(now) && now.warnings === undefined
-      if (isHarmless || JSON.stringify(now) === JSON.stringify(effects)) return now
-      setEffects(now)
+      const { preview, display } = await ask(method, path, body)
+      const { effects } = preview
+      const isHarmless = !needsAsking(effects) && effects.warnings === undefined
+      if (isHarmless || JSON.stringify(preview) === JSON.stringify(shown)) return effects
+      display()
       return undefined
     },
   }

@@ -2,7 +2,7 @@
 import '../parts/parts.css'
 import './overview.css'
 import { lazy, type ReactNode, Suspense } from 'react'
-import { useReadsAll } from '../api/session'
+import { useReadsAll, useSession } from '../api/session'
 import type { Allocation } from '../api/types'
 import { useStatus } from '../cluster/status'
 import { useFreshScopes } from '../dhcp/scopes'
@@ -31,6 +31,7 @@ export function OverviewPage(): ReactNode {
   const reservations = useExpiringSoon<Reserved>('reservations')
   const unsettled = useSeenCounts()?.filter(counts => unsettledIn(counts) > 0)
   const hasNetworks = useNetworkTree()?.byId.size !== 0
+  const noNetworks = useSession()?.confined ? 'noNetworkAccess' : 'noNetworks'
   const status = useStatus()
   // Wait for all responses but the status, which a sick cluster gives late or never, so the summary does not change while it is being read.
   if (!scopes || !nearlyFullNetworks || !conflicts || !leases || !reservations || !unsettled)
@@ -62,7 +63,7 @@ export function OverviewPage(): ReactNode {
       <title>{`${t('overview')} · ipam`}</title>
       <Troubles
         troubles={counts.filter(({ n }) => n !== 0)}
-        emptyText={hasNetworks ? 'allHaveRoom' : 'noNetworks'}
+        emptyText={hasNetworks ? 'allHaveRoom' : noNetworks}
       />
       <Notifications />
       <div className="columns">
