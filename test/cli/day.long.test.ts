@@ -139,3 +139,55 @@ t.test('what deletes or reshapes asks on a terminal, and only there', async t =>
   t.match(await split.ended(), { code: 0, out: /^Split into 10.1.2.0\/24, 10.1.3.0\/24/ })
   t.match(await run('network delete net-1'), { code: 1, err: /10.1.2.0\/24/ })
 })
+
+t.test('zones and grants follow as answered, and the preview is that of the answers', async t => {
+  await cli('network add 10.7.0.0/16')
+  await cli('network add 10.7.0.0/24')
+  await cli('allocate --ip 10.7.1.5 -H vault')
+  await post('/api/v1/zones', { name: 'office.example', networks: ['10.7.0.0/24'], reverse: true })
+  await post('/api/users', {
+    username: 'anna',
+    role: 'member',
+    email: 'anna@example.com',
+    password: PASSWORD,
+  })
+  const scope = { vrf: 'default', cidr: '10.7.0.0/24' }
+  await post('/api/v1/grants', { user: 'anna', level: 'view', scope })
+  const resize = 'network resize 10.7.0.0/24 10.7.0.0/23'
+  for (const [flags, expected] of [
+    ['--dry-run', /leave .* zones.*\n {2}leave .* grant/],
+    ['--carry zones --dry-run', /carry .* zones.*\n {2}leave .* grant/],
+    ['--carry --dry-run', /carry {3}\d zones.*\n {2}carry {3}1 grant/],
+    ['--carry zones,grants --dry-run', /carry {3}\d zones.*\n {2}carry {3}1 grant/],
+    ['--carry zones --carry grants --dry-run', /carry {3}\d zones.*\n {2}carry {3}1 grant/],
+  ] as const)
+    t.match(await cli(`${resize} ${flags}`), expected, flags)
+  t.match(await run('network merge net-1 --carry net-2 net-3'), {
+    code: 2,
+    err: /put --carry last/,
+  })
+
+  const asked = async (grants: string, goOn: string) => {
+    const terminal = new Terminal(resize.split(' '), { environment })
+    await terminal.answer('Shall the zones follow?', 'y\r')
+    await terminal.answer('Shall the grants follow?', `${grants}\r`)
+    await terminal.answer('Go on?', `${goOn}\r`)
+    return (await terminal.ended()).out
+  }
+  const declined = await asked('', 'n')
+  t.match(declined, /publish .*vault.office.example.*take {4}access from anna/s)
+  t.equal(declined.match(/warning: .*grant/g)?.length, 1)
+  const agreed = await asked('y', 'y')
+  t.match(agreed, /give {4}access to anna: none -> view.*with 1 allocation.*Go on/s)
+  t.notMatch(agreed, /warning: .*stay|access from/)
+  t.match(await json('grant list'), [{ scope: { cidr: '10.7.0.0/23' } }])
+})
+
+t.test('a deleted network gives its addresses to the parent', async t => {
+  t.match(await run('network delete 10.7.0.0/23'), { code: 1, err: /--to-parent/ })
+  t.match(await answered('network delete 10.7.0.0/23 --to-parent', 'y'), {
+    code: 0,
+    out: /hand {4}1 allocation/,
+  })
+  t.match(await json('who 10.7.1.5'), { holder: { hostname: 'vault' } })
+})

@@ -134,11 +134,10 @@ t.test('DHCP in the console', { skip: noBrowser }, async t => {
     t.has(await world.get(`api/v1/allocations/${renewed?.id}`), kept)
   })
 
-  await t.test('the network says why it cannot be reshaped', async t => {
+  await t.test('a served network can be resized', async () => {
     await button(page, 'Edit 10.0.0.0/24').click()
-    await page.getByText('Resize, split, merge, move').click()
-    await page.getByText('Switch DHCP off to resize').waitFor()
-    t.equal(await page.getByLabel('Resize to').count(), 0)
+    await page.locator('.refit summary').click()
+    await page.getByLabel('Resize to').waitFor()
   })
 
   await t.test('a member and a reader see it all, and no button', async t => {

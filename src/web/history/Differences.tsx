@@ -35,6 +35,8 @@ const fieldLabels: { readonly [field: string]: TextKey } = {
   all_usable: 'historyAllUsable',
   username: 'userName',
   networks: 'networks',
+  scope_cidr: 'network',
+  level: 'level',
   ttl: 'dnsTtl',
   ns: 'dnsNameServers',
   contact: 'dnsContact',

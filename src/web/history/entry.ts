@@ -9,7 +9,7 @@ export type Entry = Api.OfficeAuditEntry
 /** The entries of one user action, which may span several requests. Consecutive sign-ins are grouped too. */
 export type EntryGroup = {
   readonly revision: number
-  /** What the group is named after: the network that is reshaped or whose DHCP changes, else `entries[0]`. */
+  /** What the group is named after: the network that is reshaped, deleted or whose DHCP changes, else `entries[0]`. */
   readonly first: Entry
   readonly entries: readonly Entry[]
 }
@@ -51,7 +51,11 @@ export function groupEntries(entries: readonly Entry[]): EntryGroup[] {
   }
   return groups.map(group => ({
     ...group,
-    first: group.entries.find(isReshaping) ?? group.entries.find(changesScope) ?? group.first,
+    first:
+      group.entries.find(isReshaping) ??
+      group.entries.find(changesScope) ??
+      group.entries.find(deletesNetwork) ??
+      group.first,
   }))
 }
 
@@ -63,6 +67,9 @@ export function isReshaping({ entity_type: type, old_values: before, new_values:
 
 const changesScope = (entry: Entry): boolean =>
   entry.action === 'UPDATE' && differencesOf(entry).some(({ field }) => field.startsWith('dhcp_'))
+
+const deletesNetwork = ({ entity_type: type, action }: Entry): boolean =>
+  type === 'subnet' && action === 'DELETE'
 
 const resumesDhcp = ({ entity_type: type, new_values: after }: Entry): boolean =>
   type === 'cluster' && after?.network !== undefined
@@ -94,6 +101,7 @@ export const kinds = {
   record: 'kindRecord',
   user: 'kindUser',
   token: 'kindToken',
+  grant: 'kindGrant',
   tag: 'kindTag',
   custom_field: 'kindField',
   webhook: 'kindWebhook',
@@ -200,6 +208,7 @@ export function nameOf(entry: Entry): string {
     'message',
     'addr',
     'invitation_id',
+    'scope_cidr',
   ]
   for (const name of names) if (asText(values[name])) return asText(values[name])
   return asText(values.alert_message) || asText(values.description) || String(id)

@@ -1,0 +1,148 @@
+// A served /24 with zones and a team becomes a /23 in a real browser, on a real node with a real client in a lab.
+import type { Page } from 'playwright-core'
+import t from 'tap'
+import { Client } from '../dhcp/clients.js'
+import { needsLab, openLab, SERVING } from '../dhcp/lab.js'
+import { createScope, smallNetwork } from '../dhcp/scopes.js'
+import { accessibilityViolations } from './axe.js'
+import { BrowserFixture, noBrowser, PASSWORD } from './world.js'
+
+const [SMALL, LARGE] = ['10.1.0.0/24', '10.1.0.0/23']
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
+const row = (page: Page, text: string) => page.getByRole('row').filter({ hasText: text })
+
+async function preview(page: Page, cidr: string): Promise<void> {
+  await page.getByRole('button', { name: /^Edit 10/ }).click()
+  await page.locator('.refit summary').click()
+  await page.getByLabel('Resize to').fill(cidr)
+  await button(page, 'Preview').click()
+}
+
+/** The box is ticked once its preview has come. */
+async function tick(page: Page, name: RegExp): Promise<void> {
+  await page.getByRole('checkbox', { name }).click()
+  await page.getByRole('checkbox', { name, checked: true }).waitFor()
+}
+
+t.setTimeout(600_000)
+
+t.test('a living network grows', { skip: noBrowser || needsLab('busybox').skip }, async t => {
+  const lab = await openLab(t)
+  const [{ url, daemon }] = await lab.startNodes({ ...SERVING, IPAM_ADMIN_PASSWORD: PASSWORD }, 1)
+  const world = await BrowserFixture.attachTo(t, daemon)
+  const site = await world.post('api/v1/networks', { cidr: '10.1.0.0/16', description: 'Site' })
+  const id = await createScope(url, smallNetwork(1), { ping_check: false })
+  await world.post('api/v1/zones', { name: 'office.example', networks: [SMALL], reverse: true })
+  for (const [username, role] of Object.entries({ anna: 'member', mark: 'manager' }))
+    await world.post('api/users', {
+      username,
+      role,
+      email: `${username}@example.com`,
+      password: PASSWORD,
+    })
+  const member = await world.openAs(t, 'anna')
+  await member.getByRole('heading', { name: 'You have access to no network.' }).waitFor()
+  await world.post('api/v1/teams', { name: 'office', users: ['anna'] })
+  const scope = { vrf: 'default', cidr: SMALL }
+  await world.post('api/v1/grants', { team: 'office', level: 'allocate', scope })
+  const laptop = (await Client.plug(lab, 'a')).udhcpc('-x hostname:laptop')
+  await laptop.bound()
+  await laptop.stop()
+
+  const page = await world.openAs(t, 'admin', `networks/${id}`)
+  const visit = (path: string) => page.goto(`${url}/ui/${path}`)
+  const effects = page.locator('.effects')
+  const carryBoth = async (): Promise<void> => {
+    await tick(page, /DNS zones along/)
+    await tick(page, /grant along/)
+  }
+  const resize = async (): Promise<void> => {
+    await button(page, 'Resize').click()
+    await button(page, `Edit ${LARGE}`).waitFor()
+  }
+  const state = async () => ({
+    zones: ((await world.get('api/v1/zones')) as { name: string; networks: string[] }[]).map(
+      ({ name, networks }) => `${name} ${networks}`,
+    ),
+    grants: ((await world.get('api/v1/grants')) as { scope: object }[]).map(grant => grant.scope),
+  })
+  const before = await state()
+
+  await t.test('a manager is told why the grant cannot follow', async t => {
+    const manager = await world.openAs(t, 'mark', `networks/${id}`)
+    await preview(manager, LARGE)
+    await manager.getByText('Your role does not allow this.').waitFor()
+    t.ok(await manager.getByLabel('Take the grant along').isDisabled())
+  })
+
+  await t.test('the preview follows the boxes, and the notice undoes it all', async t => {
+    await preview(page, LARGE)
+    t.match(await effects.textContent(), /loses access\.anna.*one DHCP client changes\.laptop/)
+    await carryBoth()
+    t.notMatch(await effects.textContent(), 'loses access')
+    t.equal(await page.locator('.reaches-others').count(), 0, 'she gains only free space')
+    await resize()
+    await button(page, 'Undo').click()
+    await button(page, `Edit ${SMALL}`).waitFor()
+    t.strictSame(await state(), before)
+  })
+
+  await t.test('History undoes it too', async t => {
+    await preview(page, LARGE)
+    await carryBoth()
+    await resize()
+    await visit('history')
+    await page
+      .getByRole('link', { name: `resized network ${SMALL}` })
+      .first()
+      .click()
+    await page.locator('.deeds').getByText(`grant ${LARGE}`).waitFor()
+    await button(page, 'Undo').click()
+    await row(page, `resized network ${LARGE}`).nth(1).waitFor()
+    t.strictSame(await state(), before)
+  })
+
+  await t.test("access to another's address is never given unseen", async t => {
+    await visit(`networks/${id}`)
+    await preview(page, LARGE)
+    await carryBoth()
+    await world.post('api/v1/allocations', {
+      network_id: site.id,
+      ip: '10.1.1.5',
+      hostname: 'vault',
+    })
+    await button(page, 'Resize').click()
+    await page.getByText('The preview has changed meanwhile.').waitFor()
+    t.strictSame(await state(), before)
+    t.match(await page.locator('.reaches-others').textContent(), /anna.*one address in use/)
+    t.match(await effects.textContent(), 'vault.office.example')
+    t.strictSame(await accessibilityViolations(page), [])
+    await resize()
+  })
+
+  await t.test('every page shows the larger network, to the member too', async () => {
+    for (const path of ['', 'dhcp', 'dns', 'settings/grants']) {
+      await visit(path)
+      await page.getByText(LARGE).first().waitFor()
+    }
+    await member.reload()
+    await member.getByText(LARGE).first().waitFor()
+  })
+
+  await t.test('a network made by mistake gives its address to the parent', async t => {
+    const host = await world.post('api/v1/allocations', { network_id: site.id, ip: '10.1.9.5' })
+    const inner = await world.post('api/v1/networks', { cidr: '10.1.9.0/24' })
+    await visit(`networks/${inner.id}`)
+    await button(page, 'Edit 10.1.9.0/24').click()
+    await button(page, 'Delete').click()
+    await tick(page, /Give its contents to 10.1.0.0\/16/)
+    await effects.getByText('The network that stays gets one address.').waitFor()
+    await page.getByLabel('to confirm deletion').fill('10.1.9.0/24')
+    await button(page, 'Delete').click()
+    await page.getByText('10.1.9.0/24 deleted.').waitFor()
+    t.has(await world.get(`api/v1/allocations/${host.id}`), { network_id: site.id })
+    await visit('history')
+    await row(page, 'deleted network 10.1.9.0/24').waitFor()
+  })
+})
