@@ -179,7 +179,7 @@ t.test('zones and grants follow as answered, and the preview is that of the answ
   t.equal(declined.match(/warning: .*grant/g)?.length, 1)
   const agreed = await asked('y', 'y')
   t.match(agreed, /give {4}access to anna: none -> view.*with 1 allocation.*Go on/s)
-  t.notMatch(agreed, /warning: .*stay|access from/)
+  t.notMatch(agreed, /does not follow|no longer covered|access from/)
   t.match(await json('grant list'), [{ scope: { cidr: '10.7.0.0/23' } }])
 })
 

@@ -15,8 +15,8 @@ const NAMED_MAX = 3
 const obstacles = {
   'not-permitted': 'you may not change them',
   'other-networks': 'a zone lies in one VRF, and has networks that stay',
-  taken: 'another is in the way',
-  limit: 'a limit would be exceeded',
+  taken: 'another zone has the new CIDR or its reverse names',
+  limit: 'there would be too many zones, or networks in one',
 } as const
 
 export function impactLines({ carry, names, access, clients, complete }: Api.DryRun): string[] {
