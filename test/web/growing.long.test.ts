@@ -3,7 +3,6 @@ import type { Page } from 'playwright-core'
 import t from 'tap'
 import { Client } from '../dhcp/clients.js'
 import { needsLab, openLab, SERVING } from '../dhcp/lab.js'
-import { createScope, smallNetwork } from '../dhcp/scopes.js'
 import { accessibilityViolations } from './axe.js'
 import { BrowserFixture, noBrowser, PASSWORD } from './world.js'
 
@@ -29,10 +28,14 @@ t.setTimeout(600_000)
 
 t.test('a living network grows', { skip: noBrowser || needsLab('busybox').skip }, async t => {
   const lab = await openLab(t)
-  const [{ url, daemon }] = await lab.startNodes({ ...SERVING, IPAM_ADMIN_PASSWORD: PASSWORD }, 1)
+  const environment = { ...SERVING, IPAM_ADMIN_PASSWORD: PASSWORD, IPAM_AUTH_CORE: 'required' }
+  const [{ url, daemon }] = await lab.startNodes(environment, 1)
   const world = await BrowserFixture.attachTo(t, daemon)
   const site = await world.post('api/v1/networks', { cidr: '10.1.0.0/16', description: 'Site' })
-  const id = await createScope(url, smallNetwork(1), { ping_check: false })
+  const { id } = await world.post('api/v1/networks', { cidr: SMALL, gateway: '10.1.0.1' })
+  const span = { first: '10.1.0.100', last: '10.1.0.199' }
+  const range = await world.post('api/v1/ranges', { network_id: id, name: 'clients', ...span })
+  await world.put(`api/v1/networks/${id}/dhcp`, { ranges: [range.id], ping_check: false })
   await world.post('api/v1/zones', { name: 'office.example', networks: [SMALL], reverse: true })
   for (const [username, role] of Object.entries({ anna: 'member', mark: 'manager' }))
     await world.post('api/users', {
@@ -41,8 +44,6 @@ t.test('a living network grows', { skip: noBrowser || needsLab('busybox').skip }
       email: `${username}@example.com`,
       password: PASSWORD,
     })
-  const member = await world.openAs(t, 'anna')
-  await member.getByRole('heading', { name: 'You have access to no network.' }).waitFor()
   await world.post('api/v1/teams', { name: 'office', users: ['anna'] })
   const scope = { vrf: 'default', cidr: SMALL }
   await world.post('api/v1/grants', { team: 'office', level: 'allocate', scope })
@@ -76,6 +77,17 @@ t.test('a living network grows', { skip: noBrowser || needsLab('busybox').skip }
     t.ok(await manager.getByLabel('Take the grant along').isDisabled())
   })
 
+  await t.test('a member whose grant stays behind reads that she has no access', async t => {
+    await preview(page, LARGE)
+    await resize()
+    const member = await world.openAs(t, 'anna')
+    await member.getByRole('heading', { name: 'You have access to no network.' }).waitFor()
+    const { revision } = (await world.get(`api/v1/networks/${id}`)) as { revision: number }
+    await world.post(`api/v1/changes/${revision}/undo`, {})
+    await page.reload()
+    await button(page, `Edit ${SMALL}`).waitFor()
+  })
+
   await t.test('the preview follows the boxes, and the notice undoes it all', async t => {
     await preview(page, LARGE)
     t.match(await effects.textContent(), /loses access\.anna.*one DHCP client changes\.laptop/)
@@ -99,7 +111,7 @@ t.test('a living network grows', { skip: noBrowser || needsLab('busybox').skip }
       .click()
     await page.locator('.deeds').getByText(`grant ${LARGE}`).waitFor()
     await button(page, 'Undo').click()
-    await row(page, `resized network ${LARGE}`).nth(1).waitFor()
+    await row(page, `resized network ${LARGE}`).nth(2).waitFor()
     t.strictSame(await state(), before)
   })
 
@@ -121,12 +133,12 @@ t.test('a living network grows', { skip: noBrowser || needsLab('busybox').skip }
     await resize()
   })
 
-  await t.test('every page shows the larger network, to the member too', async () => {
+  await t.test('every page shows the larger network, to the member too', async t => {
     for (const path of ['', 'dhcp', 'dns', 'settings/grants']) {
       await visit(path)
       await page.getByText(LARGE).first().waitFor()
     }
-    await member.reload()
+    const member = await world.openAs(t, 'anna')
     await member.getByText(LARGE).first().waitFor()
   })
 
