@@ -63,9 +63,9 @@ t.test('a living network grows', { skip: noBrowser || needsLab('busybox').skip }
     await button(page, `Edit ${LARGE}`).waitFor()
   }
   const state = async () => ({
-    zones: ((await world.get('api/v1/zones')) as { name: string; networks: string[] }[]).map(
-      ({ name, networks }) => `${name} ${networks}`,
-    ),
+    zones: (
+      (await world.get('api/v1/zones')) as { zones: { name: string; networks: string[] }[] }
+    ).zones.map(({ name, networks }) => `${name} ${networks}`),
     grants: ((await world.get('api/v1/grants')) as { scope: object }[]).map(grant => grant.scope),
   })
   const before = await state()

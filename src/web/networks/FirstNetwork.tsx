@@ -6,14 +6,17 @@ import { NewNetworkForm } from './NewNetworkForm'
 
 /** The empty state, which prompts the user to create a network or, without permission, to ask someone who may. */
 export function FirstNetwork(): ReactNode {
+  const session = useSession()
   const mayCreate = useCreationScopes().length > 0
   // There may be networks that are hidden from her.
-  const lacksAccess = useSession()?.confined && !mayCreate
-  const advice = lacksAccess ? 'askAdminForAccess' : 'askManagerToCreate'
+  const lacksAccess = session?.confined && !mayCreate
+  const advice = lacksAccess ? 'askForGrant' : 'askManagerToCreate'
   return (
     <section className="first">
       <h2>{t(lacksAccess ? 'noNetworkAccess' : 'noNetworks')}</h2>
-      <p className="quiet">{t(mayCreate ? 'startWithLargest' : advice)}</p>
+      <p className="quiet">
+        {t(mayCreate ? 'startWithLargest' : advice, { name: session?.user?.username ?? '' })}
+      </p>
       {mayCreate && <NewNetworkForm onDone={() => {}} />}
     </section>
   )
