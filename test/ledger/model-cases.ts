@@ -170,6 +170,7 @@ export const EXPECTED = [
   'an address from a range',
   'an address outside networks',
   'an outside address adopted',
+  'addresses given to the parent',
   'the gateway allocated',
   'an edge allocated',
   'all_usable must stay on',

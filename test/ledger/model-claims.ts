@@ -39,10 +39,22 @@ type Ttl = number | null
 
 const HOUR_MS = 3_600_000
 
-export function checkUnused(id: number, allocations: number, reservations: number, ranges: number) {
+export function checkUnused(
+  id: number,
+  allocations: number,
+  reservations: number,
+  ranges: number,
+  heir?: Network,
+) {
   if (allocations + reservations + ranges === 0) return
   const more = { ...(reservations > 0 && { reservations }), ...(ranges > 0 && { ranges }) }
-  refuse({ code: 'network-in-use', id, allocations, ...more })
+  refuse({
+    code: 'network-in-use',
+    id,
+    allocations,
+    ...more,
+    ...(heir && { parent: formatCidr(heir) }),
+  })
 }
 
 export class ModelClaims {
@@ -211,15 +223,6 @@ export class ModelClaims {
     const network = edited(this.now, old, { ...old, ...command.set })
     this.space.replaceNetwork(network)
     return network
-  }
-
-  deleteNetwork(command: Of<'network.delete'>): Result {
-    const network = this.findNetwork(command.id)
-    const live = this.space.claims(network.id, rangeOf(network)).filter(isLive)
-    const reserved = this.space.reserved(network.id)
-    checkUnused(network.id, live.length, reserved.length, this.space.rangesIn(network).length)
-    this.space.networks = this.space.networks.filter(other => other !== network)
-    return { type: 'none' }
   }
 
   /** Creates an allocation at a place that has already been chosen. */

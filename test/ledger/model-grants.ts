@@ -9,9 +9,11 @@ import {
   type Grant,
   type Network,
   type Result,
+  type Warning,
 } from '../../src/ledger/index.js'
 import { type Now, refuse } from './model-refused.js'
 import { isHeld, isLive, type ModelSpace, rangeOf } from './model-space.js'
+import type { ModelUsers } from './model-users.js'
 import { endsOf, isWithin } from './walk/scope-judge.js'
 
 export const MEMBER_ID = 1
@@ -34,6 +36,7 @@ export class ModelGrants {
   constructor(
     private readonly space: ModelSpace,
     private readonly now: Now,
+    private readonly users: ModelUsers,
   ) {}
 
   create({ type: _, ...terms }: Command<'grant.create'>): Result {
@@ -43,6 +46,19 @@ export class ModelGrants {
     const grant = { id: this.grants.length + 1, ...terms, createdMs, revision }
     this.grants.push(grant)
     return { type: 'grant', grant }
+  }
+
+  /** Of the grants that name a place which a network has left. The model carries none; the walk judges that. */
+  warningsOf(left: readonly Network[], target: Network): Warning[] {
+    const count = this.grants.filter(({ scope }) =>
+      left.some(one => one.vrfId === scope.id && formatCidr(one) === scope.cidr),
+    ).length
+    if (count === 0) return []
+    const shrinks = left.some(({ prefixLength }) => prefixLength < target.prefixLength)
+    const member = this.users.users.find(({ id }) => id === MEMBER_ID)
+    const maySee = this.users.isAdmin(this.now.userId) || this.now.userId === MEMBER_ID
+    const facts = { cidr: formatCidr(target), count, names: (maySee && member?.username) || '' }
+    return [{ code: shrinks ? 'grants-stay-wider' : 'grants-stay-behind', ...facts }]
   }
 
   /** Refuses a command or step of the member that no grant allows. */

@@ -209,6 +209,7 @@ const commandsAboutShapes: fc.Arbitrary<Command> = fc.oneof(
   { weight: 2, arbitrary: networks },
   { weight: 1, arbitrary: networks.map(command => ({ ...command, vrf: 'red' })) },
   { weight: 1, arbitrary: networkIds.map(id => deleteNetwork(id)) },
+  { weight: 2, arbitrary: networkIds.map(id => ({ ...deleteNetwork(id), toParent: true })) },
   { weight: 1, arbitrary: holds },
   { weight: 6, arbitrary: allocations },
   { weight: 4, arbitrary: blocks },

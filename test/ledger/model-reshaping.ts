@@ -19,7 +19,9 @@ import {
   usableRange,
 } from '../../src/ledger/index.js'
 import { type Adopted, adopt, adoptedAt, fitsIn } from './model-adoption.js'
-import type { ModelClaims } from './model-claims.js'
+import { note } from './model-cases.js'
+import { checkUnused, type ModelClaims } from './model-claims.js'
+import type { ModelGrants } from './model-grants.js'
 import {
   claimHolder,
   gatewayHolder,
@@ -49,7 +51,10 @@ const outerFirst = (networks: readonly Network[]) =>
   [...networks].sort((a, b) => a.prefixLength - b.prefixLength)
 
 export class ModelReshaping {
-  constructor(private readonly claims: ModelClaims) {}
+  constructor(
+    private readonly claims: ModelClaims,
+    private readonly grants: ModelGrants,
+  ) {}
 
   resize(command: Command<'network.resize'>): Result {
     const network = this.find(command)
@@ -121,16 +126,50 @@ export class ModelReshaping {
     return this.replace(sources, targets)[0] as Result
   }
 
+  delete({ id, toParent }: Command<'network.delete'>): Result {
+    const { space } = this.claims
+    const network = this.claims.findNetwork(id)
+    const [parent] = this.around(network, [])
+    const live = space.claims(id, rangeOf(network)).filter(isLive)
+    const counts = [live.length, space.reserved(id).length, space.rangesIn(network).length] as const
+    if (toParent && counts.some(count => count > 0)) return this.handOver(network, parent)
+    const isFixed = parent?.pool || network.pool || network.region
+    checkUnused(id, ...counts, isFixed ? undefined : parent)
+    space.networks = space.networks.filter(other => other !== network)
+    return { type: 'none' }
+  }
+
+  /** A parent without a gateway takes the network's, and none of its other attributes. */
+  private handOver(network: Network, parent: Network | undefined): Result {
+    if (parent === undefined)
+      invalid('to_parent', 'true', `needs a network around ${formatCidr(network)}`)
+    const gateway = gatewayOf(parent) === null ? gatewayOf(network) : null
+    const none = { vlanId: null, vlanClaimId: null, location: null, customFields: {} }
+    const facet = parent.subnet ?? { ...none, createdBy: this.claims.now.userId }
+    const subnet = gateway === null ? parent.subnet : { ...facet, gateway }
+    this.replace([parent, network], [{ ...parent, subnet }], parent)
+    if (gateway !== null) {
+      const ip = formatAddress(parent.family, gateway)
+      this.claims.warnings.push({ code: 'gateway-goes-to-parent', cidr: formatCidr(parent), ip })
+    }
+    note('addresses given to the parent')
+    return { type: 'none' }
+  }
+
   private find({ id, ifRevision }: Aimed): Network {
     const network = this.claims.findNetwork(id)
     if (ifRevision === null || ifRevision === network.revision) return network
     return refuse({ code: 'revision-mismatch', expected: ifRevision, actual: network.revision })
   }
 
-  /** @returns one result for each target */
-  private replace(sources: readonly Network[], targets: readonly Network[]): Result[] {
+  /** @param heir only takes what a deleted network had, so it may be a region @returns one result for each target */
+  private replace(
+    sources: readonly Network[],
+    targets: readonly Network[],
+    heir?: Network,
+  ): Result[] {
     const { space, now } = this.claims
-    this.checkSources(sources, targets)
+    this.checkSources(sources, targets, heir)
     const adoptions = targets.map(target =>
       targets.some(outer => isInside(target, outer)) ? NOTHING : this.adoption(sources, target),
     )
@@ -145,6 +184,13 @@ export class ModelReshaping {
       const made = target.id === NEW && { id: this.claims.nextNetworkId(), createdMs: now.timeMs }
       return { ...target, ...made, updatedMs: now.timeMs, revision: now.revision }
     })
+    if (heir === undefined && targets.every(({ id }) => id !== NEW)) {
+      const [main] = targets as [Network]
+      const left = sources.filter(
+        one => one.vrfId !== main.vrfId || one.prefixLength !== main.prefixLength,
+      )
+      this.claims.warnings.push(...this.grants.warningsOf(left, main))
+    }
     this.noteHeirs(sources, networks)
     const others = space.networks.filter(network => !sources.includes(network))
     space.networks = [...others, ...networks].sort((a, b) => a.id - b.id)
@@ -156,9 +202,13 @@ export class ModelReshaping {
   }
 
   /** Pools and regions keep their place, and no source may grow beyond a network around it. */
-  private checkSources(sources: readonly Network[], targets: readonly Network[]): void {
+  private checkSources(
+    sources: readonly Network[],
+    targets: readonly Network[],
+    heir?: Network,
+  ): void {
     for (const source of sources) {
-      if (source.pool === null && source.region === null) continue
+      if (source.pool === null && (source.region === null || source === heir)) continue
       const facet = source.pool === null ? 'region' : 'pool'
       refuse({ code: 'network-fixed', id: source.id, cidr: formatCidr(source), facet })
     }

@@ -35,7 +35,6 @@ export class Model {
   /** The command being applied: its log index, time and caller. Shared with all parts of the model. */
   private readonly now: Now = { revision: 0, timeMs: 0, actor: '', userId: null, isAdmin: false }
   private readonly claims = new ModelClaims(this.now)
-  private readonly reshaping = new ModelReshaping(this.claims)
   readonly pools = new ModelPools(this.claims, this.now)
   readonly numbers = new ModelNumbers(this.claims.space, this.now)
   private readonly subnets = new ModelSubnets(this.claims, this.numbers, this.now)
@@ -43,7 +42,8 @@ export class Model {
   readonly reservations = new ModelReservations(this.claims, this.now)
   private readonly sightings = new ModelSightings(this.claims, this.reservations)
   readonly users = new ModelUsers(this.now)
-  private readonly grants = new ModelGrants(this.claims.space, this.now)
+  private readonly grants = new ModelGrants(this.claims.space, this.now, this.users)
+  private readonly reshaping = new ModelReshaping(this.claims, this.grants)
   readonly countries = new ModelCountries(this.now)
   readonly hosts = new ModelHosts(this.claims, this.now)
   readonly regions = new ModelRegions(this.claims, this, this.now)
@@ -155,7 +155,7 @@ export class Model {
       case 'network.update':
         return { type: 'network', network: claims.updateNetwork(command) }
       case 'network.delete':
-        return claims.deleteNetwork(command)
+        return this.reshaping.delete(command)
       case 'allocation.create':
         return allocated(claims, command)
       case 'holder.release':
