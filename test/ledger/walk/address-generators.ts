@@ -29,6 +29,7 @@ import { among } from './choices.js'
 import { force, forDhcp } from './dhcp-generators.js'
 import { type Draw, FIRST_PAGE, type Generators } from './draw.js'
 import { heldPlace, holder, shared } from './holder-generators.js'
+import { canCarry, carry } from './reshape-stories.js'
 import { hostname } from './zone-generators.js'
 
 export const addressGenerators = {
@@ -67,15 +68,28 @@ export const addressGenerators = {
     ...draw.target(draw.networks()),
     set: draw.some({ ...labels(draw), holdHours: holdHours(draw) }),
   }),
-  'network.delete': draw => draw.target(draw.networks()),
+  'network.delete': draw => ({
+    ...draw.target(draw.networks()),
+    ...(canCarry(draw) && draw.some({ toParent: true })),
+  }),
   'network.resize': draw => {
     const network = draw.network()
-    return { id: network.id, ifRevision: draw.ifRevision(), cidr: formatCidr(draw.near(network)) }
+    return {
+      id: network.id,
+      ifRevision: draw.ifRevision(),
+      cidr: formatCidr(draw.near(network)),
+      ...carry(draw),
+    }
   },
   'network.split': draw => {
     const { id, prefixLength } = draw.network()
     const addedBits = draw.rarely(0, draw.oneOf(1, 1, 1, 2))
-    return { id, ifRevision: draw.ifRevision(), prefixLength: prefixLength + addedBits }
+    return {
+      id,
+      ifRevision: draw.ifRevision(),
+      prefixLength: prefixLength + addedBits,
+      ...carry(draw),
+    }
   },
   'network.merge': draw => {
     const { id } = draw.network()
@@ -84,9 +98,9 @@ export const addressGenerators = {
     const at = tree.findIndex(network => network.id === id)
     const neighbours = tree.filter((_, index) => index !== at && Math.abs(index - at) <= 2)
     const others = draw.list(1, draw.oneOf(1, 3), () => draw.id(neighbours))
-    return { id, ifRevision: draw.ifRevision(), others }
+    return { id, ifRevision: draw.ifRevision(), others, ...carry(draw) }
   },
-  'network.move': draw => ({ ...draw.target(draw.networks()), vrf: draw.anyVrf() }),
+  'network.move': draw => ({ ...draw.target(draw.networks()), vrf: draw.anyVrf(), ...carry(draw) }),
   'subnet.create': draw => {
     const cidr = draw.cidr()
     const subnet = subnetFacts(draw, cidrOrAny(draw, cidr))

@@ -17,17 +17,12 @@ export function administration(draw: Draw): Command | null {
   if (grants.length > GRANTS_MAX || (grants.length > 0 && draw.chance(isImporting ? 0.15 : 0.01)))
     return { type: 'grant.delete', id: draw.id(grants) }
   const userId = draw.id(draw.users())
-  if (draw.chance(0.02)) {
-    const narrowing = { scopes: draw.list(1, 2, () => scope(draw)), level: level(draw) }
-    const facts = {
-      description: null,
-      hash: draw.uid(),
-      hint: 'ipam_1',
-      addresses: [],
-      ttlMs: null,
-    }
-    return { type: 'api-token.create', userId, ...facts, narrowing }
-  }
+  if (draw.chance(0.02))
+    return narrowedToken(
+      draw,
+      userId,
+      draw.list(1, 2, () => scope(draw)),
+    )
   if (!draw.chance(grants.length < 6 ? 0.4 : 0.05)) return null
   const where = scope(draw)
   const isLimited = (rate: number) => /vrf|cidr/.test(where.kind) && draw.chance(rate)
@@ -41,6 +36,12 @@ export function administration(draw: Draw): Command | null {
     addressesMax: isLimited(0.25) ? draw.integer(1, 8) : null,
     prefixLengthMin: isLimited(0.15) ? draw.oneOf(28, 30) : null,
   }
+}
+
+export function narrowedToken(draw: Draw, userId: number, scopes: readonly Scope[]): Command {
+  const narrowing = { scopes, level: level(draw) }
+  const facts = { description: null, hash: draw.uid(), hint: 'ipam_1', addresses: [], ttlMs: null }
+  return { type: 'api-token.create', userId, ...facts, narrowing }
 }
 
 export function confinedCaller(draw: Draw): Pick<Wish, 'origin' | 'principal'> | null {

@@ -326,7 +326,7 @@ export class Draw {
 }
 
 /** The CIDR of that length, or of the nearest possible one, that contains the first address. */
-function cidrAt({ family, first }: Cidr, length: number): Cidr {
+export function cidrAt({ family, first }: Cidr, length: number): Cidr {
   const prefixLength = Math.max(0, length)
   const hostBits = BigInt(addressBits(family) - prefixLength)
   return { family, first: (first >> hostBits) << hostBits, prefixLength }

@@ -35,6 +35,7 @@ import { hasPromises } from './dhcp-generators.js'
 import { watchDiscovered } from './discovered-check.js'
 import { HolderJudge } from './holder-checks.js'
 import { checkHoldings } from './holdings-check.js'
+import { ImpactJudge } from './impact-judge.js'
 import { differenceOf, loadLedger, spaceLines, toJson } from './memory.js'
 import type { Wish } from './mix.js'
 import { NameJudge } from './name-judge.js'
@@ -62,6 +63,7 @@ export class Episode {
   readonly judge: ScopeJudge
   readonly names: NameJudge
   readonly devices: DeviceJudge
+  readonly impact = new ImpactJudge(this)
   readonly #holders: HolderJudge
   readonly #db: Database
   readonly #rows: SqliteRows
@@ -112,6 +114,8 @@ export class Episode {
     if (written) throw new Error(`the preview of ${wish.command.type} changed: ${written}`)
     const judgeStep = this.judge.watch(step)
     const judgeDiscovered = watchDiscovered(this.reads, step)
+    const impact = preview !== null && 'impact' in preview.said ? preview.said.impact : undefined
+    const judgeImpact = this.impact.watch(step, impact)
     const outcome = this.ledger.execute(decoded, { revision, timeMs })
     // The judges read the table itself.
     this.#rows.zones.flush()
@@ -123,6 +127,7 @@ export class Episode {
     this.#holders.check(step, outcome)
     this.devices.check(step, outcome)
     this.names.check(step, outcome)
+    judgeImpact(outcome)
     const stored = decodeOutcome(encodeOutcome(outcome))
     deepStrictEqual(stored, outcome, `the codec changes the outcome of ${wish.command.type}`)
     if (outcome.ok) return outcome

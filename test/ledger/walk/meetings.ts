@@ -5,6 +5,8 @@ import type { Step } from './episode.js'
 
 const CHANGES_MAX = 12
 const reshaping = ['network.resize', 'network.split', 'network.merge', 'network.move']
+const growing = ['network.resize', 'network.merge']
+const carrying = [...growing, 'network.move']
 
 const typesByEvent: Readonly<Record<string, readonly string[]>> = {
   'range.moved': ['network.create', 'region.create', ...reshaping],
@@ -91,6 +93,23 @@ const typesByEvent: Readonly<Record<string, readonly string[]>> = {
   'range.created': ['dhcp.set'],
   'range-is-served': ['range.delete'],
   'dhcp-is-on': reshaping,
+  'a dry run judged': [...reshaping, 'network.delete'],
+  'names appear': carrying,
+  'names vanish': ['network.move'],
+  'somebody gains': reshaping,
+  'somebody loses': [...carrying, 'network.delete'],
+  'a token loses': ['network.resize'],
+  'clients get a new mask': growing,
+  'a served network grew': growing,
+  'zones follow': carrying,
+  'a reverse zone made': ['network.resize'],
+  'grants follow': carrying,
+  'addresses handed over': ['network.merge', 'network.delete'],
+  'a served growth undone': ['transaction'],
+  'carried zones went back': ['transaction'],
+  'carried grants went back': ['transaction'],
+  'carry-not-permitted': carrying,
+  'cannot-carry': ['network.move'],
   'a range rolled back': ['transaction'],
   'all_usable rolled back': ['transaction'],
 }

@@ -8,15 +8,18 @@ import {
   refuseCommand,
   reshapeCommands,
   UNCORRECTED_TIME,
+  type User,
 } from '../../../src/ledger/index.js'
-import type { View } from '../../../src/service/index.js'
+import { ServiceRefused, type View } from '../../../src/service/index.js'
 import { reservationLocator } from '../../../src/service/undo/reads.js'
+import { undoReshaping } from '../../../src/service/undo/reshaping.js'
 import { type NetChange, undoStepsOf } from '../../../src/service/undo/steps.js'
 import { namer } from '../../../src/service/undo/zones.js'
 import { deviceStory, type Scene } from './device-stories.js'
 import { hasPromises, served, statics } from './dhcp-generators.js'
 import type { Draw } from './draw.js'
 import { commandTypes, drawCommand } from './generators.js'
+import { canCarry, reshapeStory } from './reshape-stories.js'
 
 export type Wish = Pick<Request, 'command' | 'origin' | 'principal' | 'idempotency'>
 type Move = Command['type'] | 'undo'
@@ -60,6 +63,7 @@ export class Mix {
   /** Beyond this, few networks are made: among many, two commands rarely meet. */
   readonly #networksMax: number
   readonly #storyRate: number
+  readonly #reshapeRate: number
   /** What comes before anything else is drawn. */
   readonly #opening: Scene[] = ['user.bootstrap', 'vrf.create', 'network.create']
 
@@ -101,6 +105,7 @@ export class Mix {
     if (hasZones) this.#opening.push('zone.create', 'zone.create')
     if (hasDevices) this.#opening.push('network.create', 'range.create', 'dhcp.set')
     this.#storyRate = hasDevices ? draw.oneOf(0, 0.03, 0.08) : 0
+    this.#reshapeRate = types === commandTypes ? draw.oneOf(0, 0, 0, 0.01, 0.2) : 0
     this.#signedInRate = otherRate === 0 ? 0 : 0.85
     this.#networksMax = draw.oneOf(3, 4, 6, 9)
   }
@@ -110,19 +115,28 @@ export class Mix {
     const mayTell = this.#storyRate > 0 && this.#opening.length === 0
     if (mayTell && draw.chance(this.#storyRate) && draw.reads.plan.scopes().length > 0)
       this.#opening.push(...deviceStory(draw))
+    if (this.#opening.length === 0 && canCarry(draw) && draw.chance(this.#reshapeRate))
+      this.#opening.push(...reshapeStory(draw), ...draw.list(0, 1, () => undoOfLastChange))
     const command = draw.sensible(() => {
       const move = this.#opening.shift() ?? jobOf(draw, hasTimePassed) ?? this.#move(draw)
       if (typeof move === 'function') return move(draw)
       return move === 'undo' ? undoOfRecentChange(draw) : drawCommand(draw, move)
     })
-    return this.wishFor(draw, command)
+    // Only an admin who is signed in can carry grants, or see who else is affected.
+    const admin = draw.users().find(({ role }) => role === 'admin')
+    const isAdmins = 'carry' in command && draw.chance(0.8)
+    return { ...this.wishFor(draw, command), ...(isAdmins && callerOf(draw, command, admin)) }
   }
 
   /** Adds the caller, and now and then an idempotency key. */
   wishFor(draw: Draw, command: Command, signedInRate = this.#signedInRate): Wish {
     // Few keys, so that some requests get an earlier answer and others are refused for reusing a key.
     const key = { scopeHash: `key-${draw.integer(1, 4)}`, requestHash: command.type }
-    const caller = callerOf(draw, command, draw.chance(signedInRate))
+    const caller = callerOf(
+      draw,
+      command,
+      draw.chance(signedInRate) ? draw.pick(draw.users()) : undefined,
+    )
     return { command, ...caller, idempotency: draw.chance(RARE) ? key : null }
   }
 
@@ -154,9 +168,8 @@ function jobOf(draw: Draw, hasTimePassed: boolean): Move | null {
 function callerOf(
   draw: Draw,
   command: Command,
-  isSignedIn: boolean,
+  user: User | undefined,
 ): Pick<Wish, 'origin' | 'principal'> {
-  const user = isSignedIn ? draw.pick(draw.users()) : undefined
   const origin = { actor: user?.username ?? 'anonymous', clientAddress: null, userAgent: null }
   if (user === undefined) return { origin, principal: null }
   const apiToken = draw.chance(RARE) ? draw.pick(draw.reads.rows.apiTokens.all()) : undefined
@@ -167,13 +180,17 @@ function callerOf(
   const principal = { ...token, userId: user.id, permission } as const
   // Most commands should reach their rule, also those that this user, or any user, may not issue.
   const isRefused = refuseCommand(draw.reads.identities(), principal, command) !== null
-  return isRefused && draw.chance(0.8) ? callerOf(draw, command, false) : { origin, principal }
+  return isRefused && draw.chance(0.8) ? callerOf(draw, command, undefined) : { origin, principal }
+}
+
+function undoOfLastChange(draw: Draw): Command {
+  return undoOfRecentChange(draw, 1)
 }
 
 /** The steps that the product plans for the undo of a revision, leaving out what cannot be undone. */
-function undoOfRecentChange(draw: Draw): Command {
+function undoOfRecentChange(draw: Draw, amongLast = UNDONE_CHANGES_MAX): Command {
   const recent = draw.reads.changesBefore(null, UNDONE_CHANGES_MAX)
-  const revision = draw.pick(recent)?.revision
+  const revision = draw.pick(recent.slice(0, amongLast))?.revision
   const changes = new Map<string, NetChange>()
   // Newest first, so an entity's earlier change only moves `before` back.
   for (const change of recent.filter(one => one.revision === revision)) {
@@ -187,10 +204,20 @@ function undoOfRecentChange(draw: Draw): Command {
   }
   const rules = { isFresh: draw.chance(0.5), hasNameRules: hasPromises(draw.reads) }
   const context = { userId: null, nowMs: draw.nowMs, ...rules, ...lookups }
-  const steps = [...changes.values()]
+  const { steps: opposites, rest } = oppositesOf(draw, [...changes.values()])
+  const steps = rest
     .map(change => undoStepsOf(change, context))
     .flatMap(planned => (typeof planned === 'string' ? [] : planned))
     .sort((a, b) => Number(b.frees) - Number(a.frees))
-  if (steps.length === 0) draw.miss()
-  return { type: 'transaction', steps: steps.map(({ command }) => command) }
+  if (steps.length + opposites.length === 0) draw.miss()
+  return { type: 'transaction', steps: [...steps.map(({ command }) => command), ...opposites] }
+}
+
+function oppositesOf(draw: Draw, changes: readonly NetChange[]): ReturnType<typeof undoReshaping> {
+  try {
+    return undoReshaping(draw.reads, changes)
+  } catch (error) {
+    if (error instanceof ServiceRefused) return { steps: [], rest: changes }
+    throw error
+  }
 }

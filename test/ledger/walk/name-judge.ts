@@ -25,6 +25,8 @@ type Seen = { readonly zone: Zone; readonly byHand: string; readonly all: string
 export class NameJudge {
   /** Whether the last step changed what allocations publish. */
   hasPublished = false
+  /** What allocations publish now. */
+  published: readonly Line[] = []
   #seen = new Map<number, Seen>()
 
   /** The allocations with an address record. */
@@ -48,6 +50,7 @@ export class NameJudge {
     if (!outcome.ok) return
     const [before, namedBefore] = [this.#seen, this.#named]
     this.#named = []
+    this.published = []
     this.#seen = this.#look()
     for (const { claim, name } of this.#named) {
       const owners = namedBefore.filter(one => one.name === name).map(one => one.claim)
@@ -82,7 +85,7 @@ export class NameJudge {
       { networkId: null, ended: true },
       { afterId: 0, limit: ALL },
     )
-    const published = claims
+    this.published = claims
       .filter(({ hostname }) => hostname !== null)
       .flatMap(claim => {
         const lines = linesOf(claim, zones, aliases)
@@ -98,7 +101,7 @@ export class NameJudge {
       zones.map(zone => {
         const own = records.filter(({ zoneId }) => zoneId === zone.id)
         const byHand = `${[zone.ttl, zone.contact, zone.ns]}; ${textOf(own)}`
-        const all = `${byHand}; ${textOf(published.filter(line => line.zone === zone))}`
+        const all = `${byHand}; ${textOf(this.published.filter(line => line.zone === zone))}`
         return [zone.id, { zone, byHand, all }]
       }),
     )

@@ -74,6 +74,18 @@ export function checkPreview(ledger: Ledger, { said, before }: Preview, outcome:
   const [actual, expected] = [comparable(said), comparable(done)]
   if (actual !== expected)
     throw new Error(`the preview differs\n  is:        ${actual}\n  should be: ${expected}`)
+  if (said.impact === undefined) return
+  for (const [kind, handedOver] of Object.entries(said.impact.handedOver) as [Kind, number][]) {
+    const orphans = [...before.homes[kind]].filter(([, home]) =>
+      deleted.some(({ id }) => id === home),
+    )
+    const heirs = orphans.map(([id]) => after.homes[kind].get(id))
+    deepStrictEqual(
+      heirs,
+      Array(handedOver).fill(said.changed[0]?.id),
+      `other ${kind} are handed over`,
+    )
+  }
 }
 
 function placeOf(network: Network): string {

@@ -13,14 +13,16 @@ import {
   parseAddress,
   parseCidr,
   type Scope,
+  type User,
 } from '../../../src/ledger/index.js'
+import type { Reads } from '../../../src/store/index.js'
 import type { Step } from './episode.js'
 
 type Spot =
   | { readonly pool: number }
   | { readonly zone: number }
   | { readonly vrf: number; readonly text: string }
-type Term = Pick<Grant, 'level' | 'ownOnly'> & { readonly scope: Scope | null }
+export type Term = Pick<Grant, 'level' | 'ownOnly'> & { readonly scope: Scope | null }
 /** What the caller had before the step. */
 type Caller = {
   readonly id: number
@@ -79,7 +81,7 @@ export class ScopeJudge {
 
   /** null if the role allows every change. */
   #callerOf({ command, principal }: Step): Caller | null {
-    const { users, teams, grants, apiTokens, imports } = this.rows
+    const { users, apiTokens, imports } = this.rows
     let id = principal?.permission === 'open' ? null : principal?.userId
     let narrowing =
       principal?.kind === 'api' ? apiTokens.byKey(principal.apiTokenId)?.narrowing : null
@@ -91,16 +93,7 @@ export class ScopeJudge {
     if (user === null) return null
     const isManager = user.role === 'admin' || user.role === 'manager'
     if (isManager && !narrowing) return null
-    const teamIds = teams
-      .all()
-      .filter(
-        ({ userIds, groups }) =>
-          userIds.includes(user.id) || groups.some(one => user.groups.includes(one)),
-      )
-      .map(team => team.id)
-    const terms: Term[] = grants
-      .all()
-      .filter(one => one.userId === user.id || teamIds.includes(one.teamId ?? 0))
+    const terms: Term[] = grantsOf(this.rows, user)
     if (isManager) terms.push({ level: 'manage', ownOnly: false, scope: null })
     return { id: user.id, terms, narrowing: narrowing ?? null }
   }
@@ -140,6 +133,17 @@ export class ScopeJudge {
   }
 }
 
+export function grantsOf({ teams, grants }: Reads['rows'] | LedgerRows, user: User): Grant[] {
+  const teamIds = teams
+    .all()
+    .filter(
+      ({ userIds, groups }) =>
+        userIds.includes(user.id) || groups.some(one => user.groups.includes(one)),
+    )
+    .map(team => team.id)
+  return grants.all().filter(one => one.userId === user.id || teamIds.includes(one.teamId ?? 0))
+}
+
 /** A name that somebody gives wins over a DHCP client's choice, wherever that client is. */
 function dropsClientsName({ before, after }: Change): boolean {
   if (!before?.dhcp || before.is_named || !before.hostname || after === null) return false
@@ -158,7 +162,7 @@ function covers(scope: Scope | null, spot: Spot): boolean {
   return scope.cidr === null || isWithin(endsOf(spot.text), endsOf(scope.cidr))
 }
 
-type Ends = { readonly family: number; readonly first: bigint; readonly last: bigint }
+export type Ends = { readonly family: number; readonly first: bigint; readonly last: bigint }
 
 export function isWithin(inner: Ends, outer: Ends): boolean {
   return inner.family === outer.family && outer.first <= inner.first && inner.last <= outer.last

@@ -103,7 +103,8 @@ async function runEpisode(
     const outcome = episode.take(step)
     outcomes.push(outcome)
     if (isUnlogged) return
-    tally.meet(episode.devices.events.map(event => `${wish.command.type}: ${event}`))
+    const events = [...episode.devices.events, ...episode.impact.events]
+    tally.meet(events.map(event => `${wish.command.type}: ${event}`))
     tally.count(wish.command.type, outcome)
     tally.meet(meetingsOf(episode.reads, step, outcome))
     if (episode.names.hasPublished) tally.meet([`${wish.command.type}: a name came or went`])
