@@ -179,7 +179,7 @@ t.test('DHCP in the console', { skip: noBrowser }, async t => {
     await visit('networks')
     await page.locator('.scope-mark', { hasText: 'DHCP off' }).waitFor()
     await visit('dhcp')
-    await page.getByText('1 DHCP scope is switched off.').waitFor()
+    await page.getByText('One DHCP scope is switched off.').waitFor()
     await visit('history')
     await row(page, 'switched off DHCP in 10.0.0.0/24').getByText('Switched on').waitFor()
     await visit(`networks/${lan.id}?dhcp`)

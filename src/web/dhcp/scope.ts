@@ -11,7 +11,7 @@ import type { Network } from '../networks/tree'
 import { networkTreeKey } from '../networks/tree-query'
 import { useNetworkDetails } from '../networks/useCustomValues'
 import { useData } from '../parts/useData'
-import { SCOPES_POLL_MS, type Scope, stopped } from './scopes'
+import { asShown, SCOPES_POLL_MS, type Scope } from './scopes'
 
 const REREAD_MS = 30_000
 export const IMPORTED_TAG = 'status=dhcp'
@@ -36,7 +36,8 @@ export function useScope({ id }: Network): Scope | null | undefined {
     // Who serves it changes without an event.
     refetchInterval: SCOPES_POLL_MS,
   })
-  const scope = hasNoMajority.use() ? data && stopped(data) : data
+  const hasStopped = hasNoMajority.use()
+  const scope = data && asShown(data, hasStopped)
   return details && (details.dhcp ? scope : null)
 }
 
@@ -70,7 +71,10 @@ export async function saveScope(
 ): Promise<void> {
   const options = before ? { ifMatch: before.revision } : {}
   const { enabled } = await call<Scope>('PUT', `api/v1/networks/${network.id}/dhcp`, body, options)
-  await announce(network, t(before || !enabled ? 'dhcpSaved' : 'dhcpIsOn', { cidr: network.cidr }))
+  await announce(
+    network,
+    t(before || enabled === false ? 'dhcpSaved' : 'dhcpIsOn', { cidr: network.cidr }),
+  )
 }
 
 export async function switchScope(network: Network, enabled: boolean): Promise<void> {

@@ -23,7 +23,7 @@ export const DECISIONS_MAX = 100
 export const NO_MAJORITY = 'no-majority'
 
 /** A scope without a majority. What was read before the loss would go on saying that it is served. */
-export const stopped = (scope: Scope): Scope => ({
+const stopped = (scope: Scope): Scope => ({
   ...scope,
   served: false,
   served_by: [],
@@ -31,11 +31,17 @@ export const stopped = (scope: Scope): Scope => ({
   not_served_reason: t('dhcpHasStopped'),
 })
 
+/** During an upgrade an older node may answer, which does not send `enabled`. */
+export const asShown = (scope: Scope, hasStopped: boolean): Scope => ({
+  ...(hasStopped ? stopped(scope) : scope),
+  enabled: scope.enabled !== false,
+})
+
 /** The fullest first; undefined while loading. */
 export function useScopes(): readonly Scope[] | undefined {
   const scopes = useWholeList<Scope>(scopesKey, 'api/v1/dhcp/scopes')
   const hasStopped = hasNoMajority.use()
-  return useMemo(() => (hasStopped ? scopes?.map(stopped) : scopes), [scopes, hasStopped])
+  return useMemo(() => scopes?.map(scope => asShown(scope, hasStopped)), [scopes, hasStopped])
 }
 
 /** For pages that stay open: whether a scope is served, unsure or probed changes without an event. */
