@@ -33,7 +33,7 @@ const GRANTS = 'grants in memory'
 /** What may grow, up to a limit in docs/reference/limits.md. */
 const capped: readonly (readonly [commands: RegExp, source: RegExp, limit: string])[] = [
   [
-    /^(network\.(move|resize|split|merge)|transaction)$/,
+    /^(network\.(move|resize|split|merge|delete)|transaction)$/,
     /^claims .* last >= \?/,
     '65,536 contents',
   ],
@@ -56,10 +56,12 @@ const aimed: readonly Command[] = [
     facts: { mac: MAC },
   })),
   lease(CROWDED, '10.1.0.16', 1, 'web'),
+  { ...resize(CROWDED, '10.0.0.0/15'), carry: ['zones', 'grants'] },
   { type: 'dhcp.off', networkId: CROWDED, ifRevision: null },
   { type: 'allocation.release', id: 2, ifRevision: null, force: true },
   ...[CROWDED, SEEN, BUSY].flatMap(id => [move(id, 'red'), move(id, 'default')]),
   resize(CROWDED, '10.1.0.0/17'),
+  { type: 'network.delete', id: INNER, ifRevision: null, toParent: true },
   split(CROWDED, 18),
   ...[CROWDED, SEEN, BUSY].map(id => deleteNetwork(id)),
 ]

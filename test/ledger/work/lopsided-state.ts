@@ -55,6 +55,11 @@ export class CountedLedger {
     return new CountedLedger(openSerializedDatabase(image, CACHE_BYTES), LATER)
   }
 
+  principalOf(userId: number): Request['principal'] {
+    const epoch = this.ledger.identities().user(userId)?.epoch ?? 0
+    return { kind: 'access', tokenId: 'token', epoch, userId, permission: 'read' }
+  }
+
   /** @param userId null: the cluster itself */
   execute(command: Command, userId: number | null = null): Outcome {
     const revision = ++this.revision
@@ -63,10 +68,7 @@ export class CountedLedger {
       command,
       version: COMMAND_VERSION,
       origin: { actor: user?.username ?? 'system', clientAddress: null, userAgent: null },
-      principal: user && {
-        ...{ kind: 'access', tokenId: 'token', epoch: user.epoch },
-        ...{ userId: user.id, permission: 'read' },
-      },
+      principal: user && this.principalOf(user.id),
       idempotency: null,
       session: { nodeId: 1, start: 1 },
       sequence: revision,
@@ -119,7 +121,7 @@ export async function lopsidedState(size: number): Promise<Uint8Array> {
   return image
 }
 
-const GRANT = {
+export const GRANT = {
   type: 'grant.create',
   userId: null,
   teamId: 1,
