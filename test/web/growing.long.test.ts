@@ -97,6 +97,7 @@ t.test('a living network grows', { skip: noBrowser || needsLab('busybox').skip }
     await resize()
     await button(page, 'Undo').click()
     await button(page, `Edit ${SMALL}`).waitFor()
+    await page.getByText('255.255.254.0').waitFor({ state: 'detached' })
     t.strictSame(await state(), before)
   })
 
@@ -140,6 +141,13 @@ t.test('a living network grows', { skip: noBrowser || needsLab('busybox').skip }
     }
     const member = await world.openAs(t, 'anna')
     await member.getByText(LARGE).first().waitFor()
+  })
+
+  await t.test('History calls it a merge when the scope goes to the neighbour', async () => {
+    const neighbour = await world.post('api/v1/networks', { cidr: '10.1.2.0/23' })
+    await world.post(`api/v1/networks/${neighbour.id}/merge`, { with: [id] })
+    await visit('history')
+    await row(page, 'merged network 10.1.2.0/23').waitFor()
   })
 
   await t.test('a network made by mistake gives its address to the parent', async t => {

@@ -66,7 +66,9 @@ export function isReshaping({ entity_type: type, old_values: before, new_values:
 }
 
 const changesScope = (entry: Entry): boolean =>
-  entry.action === 'UPDATE' && differencesOf(entry).some(({ field }) => field.startsWith('dhcp_'))
+  entry.action === 'UPDATE' &&
+  !isReshaping(entry) &&
+  differencesOf(entry).some(({ field }) => field.startsWith('dhcp_'))
 
 const deletesNetwork = ({ entity_type: type, action }: Entry): boolean =>
   type === 'subnet' && action === 'DELETE'
@@ -153,6 +155,8 @@ const actionLabels: { readonly [action: string]: TextKey } = {
 
 export function actionLabelOf(group: EntryGroup): string {
   const { action, old_values: before, new_values: after } = group.first
+  // A merge or split may hand a scope on, which is no switching of DHCP.
+  if (isReshaping(group.first)) return reshapingLabelOf(group)
   if (action === 'ALLOCATE' && after?.dhcp) return t('didLease')
   if (resumesDhcp(group.first)) return t('didResume')
   if (action === 'RELEASE' && isDeclined(after)) return t('didDecline')
@@ -162,7 +166,11 @@ export function actionLabelOf(group: EntryGroup): string {
     return t(isDhcp(after) ? 'didSwitchOn' : 'didSwitchOff')
   }
   if (before?.dhcp_lease_time && after && !after.dhcp_lease_time) return t('didDelete')
-  if (!isReshaping(group.first)) return t(actionLabels[action] ?? 'didChange')
+  return t(actionLabels[action] ?? 'didChange')
+}
+
+function reshapingLabelOf(group: EntryGroup): string {
+  const { old_values: before, new_values: after } = group.first
   if (hasNetworkEntry(group, 'DELETE')) return t('didMerge')
   if (hasNetworkEntry(group, 'CREATE')) return t('didSplit')
   return t(before?.vrf_id === after?.vrf_id ? 'didResize' : 'didMove')

@@ -3,6 +3,7 @@
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Api } from '../api/types'
+import { openWarnings } from '../api/warnings'
 import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
 import type { Network } from './tree'
@@ -54,7 +55,7 @@ export async function reshapeNetwork(
   { id, cidr }: Network,
   action: ReshapeAction,
   body: object,
-  { deleted, adopted }: Api.DryRun,
+  { deleted, adopted, warnings = [] }: Api.DryRun,
 ): Promise<void> {
   const path = `api/v1/networks/${id}/${action}`
   const parts = [await call<Api.Network | Api.Network[]>('POST', path, body)].flat()
@@ -63,7 +64,12 @@ export async function reshapeNetwork(
   const isUndoable = deleted.length === 0 && !Object.values(adopted).some(Boolean)
   // Zones, grants and the user's own rights may have changed too.
   const refreshAll = (): void => void queryClient.invalidateQueries()
-  const undo = () => call('POST', `api/v1/changes/${revision}/undo`, {}).then(refreshAll)
+  const undo = async (): Promise<void> => {
+    await call('POST', `api/v1/changes/${revision}/undo`, {})
+    const outdated = new Set(warnings.map(({ message }) => message))
+    openWarnings.set(openWarnings.get().filter(({ message }) => !outdated.has(message)))
+    refreshAll()
+  }
   refreshAll()
   await report(
     t(`${action}Done`, { cidr, target, vrf, other, n: parts.length }),
