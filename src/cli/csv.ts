@@ -31,11 +31,20 @@ export function csvOf(answers: readonly object[], choice: ColumnChoice | null): 
   const rows = (answers as readonly Row[]).map(withFigures)
   const header =
     choice === null
-      ? [...new Set([...answers, ...rows].flatMap(row => Object.keys(row)))]
+      ? headerOf(answers, rows)
       : chooseColumns(choice, rows).map(({ title }) => title)
   const cells = rows.map(row => header.map(field => row[field]))
   const text = header.length === 0 ? '\n' : stringify([header, ...cells], CELL_OPTIONS)
   return NOT_ASCII.test(text) ? BYTE_ORDER_MARK + text : text
+}
+
+/** What a dry run has after `adopted` is newer than that field's figures, whose columns must not move. */
+function headerOf(answers: readonly object[], rows: readonly Row[]): string[] {
+  const fieldsOf = (all: readonly object[]) => [...new Set(all.flatMap(row => Object.keys(row)))]
+  const fields = fieldsOf(answers)
+  const figures = fieldsOf(rows).filter(field => !fields.includes(field))
+  const end = fields.includes('adopted') ? fields.indexOf('adopted') + 1 : fields.length
+  return [...fields.slice(0, end), ...figures, ...fields.slice(end)]
 }
 
 /** One row of a stream, with every cell in quotes. */
