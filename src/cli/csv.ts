@@ -38,12 +38,12 @@ export function csvOf(answers: readonly object[], choice: ColumnChoice | null): 
   return NOT_ASCII.test(text) ? BYTE_ORDER_MARK + text : text
 }
 
-/** What a dry run has after `adopted` is newer than that field's figures, whose columns must not move. */
+/** What the dry run of a reshaping has after `adopted` is newer than that field's figures, whose columns must not move. */
 function headerOf(answers: readonly object[], rows: readonly Row[]): string[] {
   const fieldsOf = (all: readonly object[]) => [...new Set(all.flatMap(row => Object.keys(row)))]
   const fields = fieldsOf(answers)
   const figures = fieldsOf(rows).filter(field => !fields.includes(field))
-  const end = fields.includes('adopted') ? fields.indexOf('adopted') + 1 : fields.length
+  const end = fields.includes('carry') ? fields.indexOf('adopted') + 1 : fields.length
   return [...fields.slice(0, end), ...figures, ...fields.slice(end)]
 }
 
