@@ -34,7 +34,10 @@ export function* drawEdits(
     for (const field of fieldsByEntryKind[kind]) {
       const filled = pick(entries.filter(one => one.entry === kind && field in one))
       const empty = pick(entries.filter(one => one.entry === kind && !(field in one)))
-      for (const entry of [filled, empty].filter(one => one !== undefined)) {
+      // Few definitions can take another type, so one that is drawn would seldom show that edit applied.
+      const isRare = kind === 'field' && field === 'type'
+      const chosen = isRare ? entries.filter(one => one.entry === kind) : [filled, empty]
+      for (const entry of chosen.filter(one => one !== undefined)) {
         const values = otherValues[field](entry[field], { entry, entries, nowMs })
         const typed = pick(
           values.filter(one => one !== undefined && !isDeepStrictEqual(one, entry[field])),
