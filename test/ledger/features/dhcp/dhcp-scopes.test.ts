@@ -126,12 +126,11 @@ t.test('a refused transaction leaves the scope as it was', async t => {
   t.equal(world.ledger.network(2)?.dhcp, undefined)
 })
 
-t.test('a served network keeps its shape and its ranges', async t => {
+t.test('a served network does not shrink or move, and keeps its ranges', async t => {
   const world = served(network('10.0.0.64/28'))
   const cases: [Command, string][] = [
     [resize(1, '10.0.0.0/25'), 'dhcp-is-on'],
     [{ type: 'network.split', ...target, prefixLength: 25 }, 'dhcp-is-on'],
-    [{ type: 'network.merge', id: 2, ifRevision: null, others: [1] }, 'dhcp-is-on'],
     [move, 'dhcp-is-on'],
     [deleteNetwork(1), 'dhcp-is-on'],
     [pool('p', '10.0.0.0/24'), 'dhcp-is-on'],
@@ -142,6 +141,9 @@ t.test('a served network keeps its shape and its ranges', async t => {
   for (const [command, code] of cases) t.equal(world.refusal(command).code, code, command.type)
   world.result(network('10.0.0.0/16'))
   t.equal(world.refusal({ ...move, id: 4 }).code, 'dhcp-is-on', 'nor does it move with its parent')
+  world.result(serve(2))
+  const merge: Command = { type: 'network.merge', id: 2, ifRevision: null, others: [1] }
+  t.equal(world.refusal(merge).code, 'dhcp-is-on', 'two scopes do not merge')
 })
 
 t.test('leases survive a resize between off and on, and an inner network', async t => {
