@@ -167,16 +167,19 @@ t.test('zones and grants follow as answered, and the preview is that of the answ
     err: /put --carry last/,
   })
 
-  const asked = async (grants: string, goOn: string) => {
+  const asked = async (grants: string, goOn: string, meanwhile?: string) => {
     const terminal = new Terminal(resize.split(' '), { environment })
     await terminal.answer('Shall the zones follow?', 'y\r')
     await terminal.answer('Shall the grants follow?', `${grants}\r`)
-    await terminal.answer('Go on?', `${goOn}\r`)
+    await terminal.answer('Go on?', goOn)
+    if (meanwhile !== undefined) await cli(meanwhile)
+    await terminal.answer('', '\r')
     return (await terminal.ended()).out
   }
   const declined = await asked('', 'n')
   t.match(declined, /publish .*vault.office.example.*take {4}access from anna/s)
   t.equal(declined.match(/warning: .*grant/g)?.length, 1)
+  t.match(await asked('y', 'y', 'network add 10.7.1.128/25'), /has changed meanwhile/)
   const agreed = await asked('y', 'y')
   t.match(agreed, /give {4}access to anna: none -> view.*with 1 allocation.*Go on/s)
   t.notMatch(agreed, /does not follow|no longer covered|access from/)

@@ -41,13 +41,34 @@ async function begin(command: Command, io: ProcessIo, name: string) {
     const carry = await chooseCarry(command, io, plain)
     // An older server refuses the field, even if it is empty.
     const request = carry.length === 0 ? plain : { ...plain, body: { ...plain.body, carry } }
-    return (await isAgreed(() => dryRunOf(client, request))) ? request : null
+    let shown: Promise<Api.DryRun> | undefined
+    if (!(await isAgreed(() => (shown ??= dryRunOf(client, request))))) return null
+    if (shown !== undefined && carry.includes('grants'))
+      requireSameGains(await shown, await dryRunOf(silentClientOf(command, io), request))
+    return request
   }
   return { client, output, params: { id }, isAgreed, agreeOn }
 }
 
 async function dryRunOf(client: Client, request: Reshaping): Promise<Api.DryRun> {
   return (await client.callWithHeaders<Api.DryRun>({ ...request, query: { dry_run: true } })).answer
+}
+
+/** It prints no warnings. */
+function silentClientOf(command: Command, io: ProcessIo): Client {
+  return contextOf(command, { ...io, stderr: () => {} }).client
+}
+
+/** A question may stay open for long, and nobody is to gain access that it did not show. */
+function requireSameGains(shown: Api.DryRun, now: Api.DryRun): void {
+  // In a busy network the exact count would never hold still.
+  const gainsOf = ({ access }: Api.DryRun) =>
+    JSON.stringify(access?.gain, (key, value) => (key === 'allocations' ? value > 0 : value))
+  if (gainsOf(shown) === gainsOf(now)) return
+  throw new CommandError(
+    'the access that people would gain has changed meanwhile; nothing was changed, so run it again',
+    exitCodes.refused,
+  )
 }
 
 async function chooseCarry(
@@ -57,10 +78,9 @@ async function chooseCarry(
 ): Promise<readonly CarryKind[]> {
   const { carry, yes, dryRun } = command.opts<Options>()
   if (carry || yes || dryRun || !canAsk(io)) return carry ?? []
-  // This dry run warns of what stays behind, which the answers may make untrue.
-  const { client: silentClient } = contextOf(command, { ...io, stderr: () => {} })
   try {
-    return await askWhatFollows(io, await dryRunOf(silentClient, request))
+    // This dry run warns of what stays behind, which the answers may make untrue.
+    return await askWhatFollows(io, await dryRunOf(silentClientOf(command, io), request))
   } catch (error) {
     if (isUnknownParameter(error, 'dry_run')) return []
     throw error

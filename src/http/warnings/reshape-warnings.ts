@@ -18,13 +18,13 @@ export const reshapeWarnings: Sentences<ReshapeWarning> = {
   'zones-stay-behind': warning =>
     `DNS does not follow ${warning.cidr}: ${listed(warning, 'zone')} would have to be changed or added. ${warning.obstacle === null ? 'Carry the zones, or edit them afterwards.' : obstacles[warning.obstacle]}`,
   'grants-stay-behind': warning =>
-    `${warning.cidr} is no longer covered by ${listed(warning, 'grant')}. An admin can carry the grants, or grant it again afterwards.`,
+    `With this change, ${warning.cidr} is no longer covered by ${listed(warning, 'grant')}. An admin can carry the grants, or grant it again afterwards.`,
   'grants-stay-wider': warning =>
     `The space that ${warning.cidr} gives up is still covered by ${listed(warning, 'grant')}. An admin can carry the grants, or replace them afterwards.`,
   'grants-widened': warning =>
-    `All of ${warning.cidr} is now covered by ${listed(warning, 'grant')}, also what belonged to other networks.`,
+    `With this change, all of ${warning.cidr} is covered by ${listed(warning, 'grant')}, also what belonged to other networks.`,
   'tokens-stay-behind': ({ cidr, count }) =>
-    `${cidr} is no longer within the scope of ${countWithNoun(count, 'narrowed token')}. A token is never widened, so make a new one.`,
+    `With this change, ${cidr} is no longer within the scope of ${countWithNoun(count, 'narrowed token')}. A token is never widened, so make a new one.`,
   'names-vanish': ({ count, name }) =>
     `DNS loses ${countWithNoun(count, 'record')}, such as ${name}.`,
   'clients-learn-mask': ({ cidr, mask }) =>
