@@ -1,7 +1,7 @@
 // --columns: picks the columns of a table or of CSV, in the order given.
 import type { Api } from '../client/index.js'
 import { UsageError } from './errors.js'
-import type { Column, ColumnChoice } from './output.js'
+import { type Column, type ColumnChoice, hasTitle } from './output.js'
 
 const DETAILS = ['tags', 'custom_fields'] as const
 
@@ -80,7 +80,7 @@ export function chooseColumns<Row extends object>(
     ...[...fields, ...(OCCASIONAL_FIELDS[command] ?? [])].map(fieldColumn),
   ]
   return names.map(name => {
-    const column = columns.find(({ title }) => title.toLowerCase() === name)
+    const column = columns.find(column => hasTitle(column, name))
     if (column !== undefined) return { ...column, optional: false }
     if (rows.length === 0) return fieldColumn(name)
     const known = new Set(columns.map(({ title }) => title.toLowerCase()))

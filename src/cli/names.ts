@@ -2,6 +2,7 @@
 // changes nothing and lists the matches.
 import type { Api } from '../client/index.js'
 import { type Client, RefusedError } from '../client/index.js'
+import { findHost, type HostFilter, isHostName } from './host-names.js'
 import { formatCell } from './output.js'
 import { addressSpan } from './parse.js'
 
@@ -67,27 +68,45 @@ type AddressSpec = {
 
 export type Scope = { readonly network?: string | undefined; readonly vrf?: string | undefined }
 
+/** The family chooses among the addresses of a host name. */
+type HostScope = Scope & Pick<HostFilter, 'family'>
+
+/** @throws RefusedError */
+export async function hostFilterOf(
+  client: Client,
+  { network, vrf, family }: HostScope,
+  state: HostFilter['state'],
+): Promise<HostFilter> {
+  return {
+    state,
+    vrf,
+    family,
+    networkId: network && (await resolveNetworkId(client, network, vrf)),
+  }
+}
+
 /**
  * The id of a live allocation.
- * @param name its id, its first address, or its range or block as `ipam list` shows it
+ * @param name its id, its host name, its first address, or its range or block as `ipam list` shows it
  * @param verb what is to be done with it, for the refusal
  * @throws RefusedError if `name` matches no allocation, one in each of several VRFs, or only part of one
  */
 export async function resolveAllocationId(
   client: Client,
   name: string,
-  scope: Scope,
+  scope: HostScope,
   verb = 'released',
 ): Promise<string> {
   const text = name.trim()
   if (/^alloc-\d+$/.test(text)) return text
+  const filter = await hostFilterOf(client, scope, 'used')
+  if (isHostName(text)) return (await findHost(client, text, filter)).id
   // `ip`, `ip-end` or `ip/length`
   const [, ip = text, end, length] = /^([^-/]+)(?:-([^-/]+)|\/(\d+))?$/.exec(text) ?? []
-  const network = scope.network && (await resolveNetworkId(client, scope.network, scope.vrf))
   const found = await client.call({
     method: 'GET',
     path: '/api/v1/allocations',
-    query: { ip, vrf: scope.vrf, network_id: network },
+    query: { ip, vrf: scope.vrf, network_id: filter.networkId },
   })
   const [allocation, ...others] = found
   if (allocation === undefined)
@@ -101,6 +120,8 @@ export async function resolveAllocationId(
 /** The id of a live allocation or an active reservation. @throws RefusedError unless exactly one matches */
 export async function resolveHolderId(client: Client, name: string, scope: Scope): Promise<string> {
   if (/^(alloc|reservation)-\d+$/.test(name)) return name
+  if (isHostName(name))
+    return (await findHost(client, name, await hostFilterOf(client, scope, 'used,reserved'))).id
   const reservations = await findReservations(client, name, scope)
   if (reservations.length === 0) return resolveAllocationId(client, name, scope, 'changed')
   const allocationId = await resolveAllocationId(client, name, scope, 'changed').catch(error => {
@@ -116,7 +137,9 @@ export async function resolveReservationId(
   name: string,
   scope: Scope,
 ): Promise<string> {
-  if (!/[.:]/.test(name)) return name
+  if (/^(reservation-)?\d+$/.test(name)) return name
+  if (isHostName(name))
+    return (await findHost(client, name, await hostFilterOf(client, scope, 'reserved'))).id
   return onlyId(name, await findReservations(client, name, scope))
 }
 

@@ -17,6 +17,12 @@ export type Column<Row> = {
   readonly colour?: (row: Row) => keyof Paint | null
 }
 
+/** @param name as given to --columns or --sort, where scripts may still call the owner `for` */
+export function hasTitle({ title }: { readonly title: string }, name: string): boolean {
+  const wanted = name.toLowerCase()
+  return title.toLowerCase() === wanted || (title === 'OWNER' && wanted === 'for')
+}
+
 export type ColumnChoice = {
   /** In lower case. */
   readonly names: readonly string[]

@@ -59,6 +59,11 @@ export function tagFilter(text: string, previous?: string): string {
 
 export type Family = 4 | 6
 
+/** @param text an address or a CIDR */
+export function familyOf(text: string): Family {
+  return text.includes(':') ? 6 : 4
+}
+
 export function addressFamily(text: string): Family {
   if (text !== '4' && text !== '6') throw new InvalidArgumentError('4 or 6 is needed.')
   return text === '4' ? 4 : 6

@@ -1,6 +1,7 @@
 // The `ipam` program: its lazily loaded commands, and the mapping from errors to exit codes.
-import { Command, CommanderError, type Option } from 'commander'
+import { Command, CommanderError, Help, type Option } from 'commander'
 import { RefusedError, UnreachableError } from '../client/index.js'
+import { ALIASES, spellingsOf, withAliases } from './aliases.js'
 import { type ProcessIo, SHARED_GROUP, VALUE_FLAGS, withClientOptions } from './context.js'
 import { describeProgram } from './describe-program.js'
 import {
@@ -10,6 +11,7 @@ import {
   nameSystemErrors,
   UsageError,
 } from './errors.js'
+import { headingOf, inHelpOrder } from './help-groups.js'
 import { findLocalNode } from './local-node.js'
 import { paintFor } from './terminal.js'
 
@@ -50,7 +52,7 @@ const networkCommands: readonly CommandEntry[] = [
   },
   {
     name: 'release',
-    description: 'release an allocation, by its id, its address or its holder',
+    description: 'release an allocation, by its id, address, host name or holder',
     load: async io => (await import('./commands/allocation.js')).releaseCommand(io),
   },
   {
@@ -309,10 +311,11 @@ async function commandTree(
     .helpCommand(false)
   // The shared options are also accepted before the command name.
   withClientOptions(root)
-  for (const entry of entries) {
+  for (const entry of inHelpOrder(entries)) {
     const command = loaded.includes(entry) ? await entry.load(io) : new Command(entry.name)
     const { hidden = false } = entry
-    root.addCommand(command.description(entry.description), { hidden })
+    command.description(entry.description).helpGroup(headingOf(entry.name))
+    root.addCommand(withAliases(command), { hidden })
   }
   return root.addCommand(helpCommand(root))
 }
@@ -320,11 +323,12 @@ async function commandTree(
 function helpCommand(root: Command): Command {
   return new Command('help')
     .description('explain a command, such as: ipam help network add')
+    .helpGroup(headingOf('help'))
     .argument('[command...]')
     .action((path: readonly string[]) => {
       let command = root
       for (const name of path) {
-        const next = command.commands.find(child => child.name() === name)
+        const next = command.commands.find(child => spellingsOf(child).includes(name))
         if (next === undefined) throw new UsageError(`there is no command ${path.join(' ')}`)
         command = next
       }
@@ -345,7 +349,9 @@ function invokedEntries({ entries }: Program, args: readonly string[]): CommandE
   }
   const [first, second] = operands
   const name = first === 'help' ? second : first
-  return entries.filter(entry => entry.name === name)
+  return entries.filter(
+    entry => entry.name === name || ALIASES.get(entry.name)?.some(alias => alias === name),
+  )
 }
 
 function reportError(error: unknown, { stderr, isTerminal, environment }: ProcessIo): number {
@@ -360,9 +366,14 @@ function reportError(error: unknown, { stderr, isTerminal, environment }: Proces
   return error instanceof UnreachableError ? exitCodes.unreachable : exitCodes.refused
 }
 
+/** Commander would show only the first alias. */
+function subcommandTerm(command: Command): string {
+  return new Help().subcommandTerm(command).replace(/^\S+/, spellingsOf(command).join('|'))
+}
+
 function configure(command: Command, output: Pick<ProcessIo, 'stdout' | 'stderr'>): void {
   command.exitOverride()
-  command.configureHelp({ minWidthToWrap: HELP_TEXT_CHARS_MIN })
+  command.configureHelp({ minWidthToWrap: HELP_TEXT_CHARS_MIN, subcommandTerm })
   command.configureOutput({ writeOut: output.stdout, writeErr: output.stderr })
   // List the shared options last: help shows groups in the order of their first options.
   const isShared = ({ helpGroupHeading }: Option) => Number(helpGroupHeading === SHARED_GROUP)

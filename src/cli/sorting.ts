@@ -1,7 +1,7 @@
 // --sort: orders rows by their fields, comparing addresses numerically.
 
 import { UsageError } from './errors.js'
-import type { Column } from './output.js'
+import { type Column, hasTitle } from './output.js'
 
 /** @param sortSpec response fields or column titles, e.g. `hostname` or `-allocated_at,ip` @throws UsageError */
 export function sortRows<Row extends object>(
@@ -26,7 +26,7 @@ function parseSortKey<Row extends object>(
 ) {
   const sign = word.startsWith('-') ? -1 : 1
   const name = word.replace(/^[-+]/, '')
-  const column = columns.find(({ title }) => title.toLowerCase() === name.toLowerCase())
+  const column = columns.find(column => hasTitle(column, name))
   const fields = new Set(rows.flatMap(row => Object.keys(row)))
   const isField = fields.has(name)
   if (column === undefined && !isField && rows.length > 0) {

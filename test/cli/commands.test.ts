@@ -30,7 +30,10 @@ t.test('everyday commands: add a network, allocate, release, delete', async t =>
     out: '10.0.0.2-10.0.0.4 allocated as alloc-2.\n',
   })
   t.match(await cli('allocate', '-n', 'net-1', '--ip', '10.0.0.9', '-T', '1.5'), { code: 0 })
-  t.match(await cli('list'), { code: 0, out: /alloc-1 +10\.0\.0\.1 +net-1 +allocated +web-1/ })
+  t.match(await cli('list'), {
+    code: 0,
+    out: /alloc-1 +10\.0\.0\.1 +10\.0\.0\.0\/24 +allocated +web-1/,
+  })
   t.match(await cli('network', 'stats', 'net-1'), { code: 0, out: /allocated_ips: +5\n/ })
   t.match(await cli('release', 'alloc-1'), { code: 0, out: 'alloc-1 released.\n' })
   t.match(await cli('release', '10.0.0.2'), { code: 0, out: '10.0.0.2 released.\n' })

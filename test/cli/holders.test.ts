@@ -26,7 +26,7 @@ t.test('a pipeline that runs twice prints the same, and lets go by name', async 
   }
   t.has(await cli('pool allocate links 30'), { code: 0, err: '' }, '200 alone is no repeat')
   t.match(await cli('holder list shop/n'), {
-    out: /^HOLDER.*\nshop\/network +10\.20\.0\.0\/24 +net-3 .*\nshop\/number +100 +vlans .*\n$/,
+    out: /^HOLDER.*\nshop\/network +10\.20\.0\.0\/24 +10\.20\.0\.0\/24 .*\nshop\/number +100 +vlans .*\n$/,
   })
   for (const out of ['shop/number let go of 1.\n', 'shop/number has nothing to let go of.\n'])
     t.has(await cli('release --holder shop/number --pool vlans'), { code: 0, out })

@@ -21,7 +21,7 @@ t.test('an address pool is created, used and deleted', async t => {
     out: /NAME +CIDR +ALLOCATED.*\ndc1 \/ links +10\.100\.0\.0\/24 +4 +252 +links/,
   })
   t.match(await cli('pool', 'list', 'dc1 / links'), {
-    out: /BLOCK +FOR.*\n10\.100\.0\.0\/30 +router-1 .*uplink/,
+    out: /BLOCK +OWNER.*\n10\.100\.0\.0\/30 +router-1 .*uplink/,
   })
   t.match(await cli('pool', 'show', 'dc1 / links'), { code: 0, out: /blocks: +1\n/ })
   t.match(await cli('pool', 'release', 'dc1 / links', '10.100.0.0/30'), {

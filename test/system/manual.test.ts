@@ -21,8 +21,7 @@ t.test('the manual names every command of the program, and no other', async t =>
   const table = page.split('\n\n').find(part => part.startsWith('| for | commands')) ?? ''
   const documented = [...table.matchAll(/`([a-z]+)[a-z-]*`/g)].map(([, command]) => command)
   const { printed } = await runBash(`${DEFINE_IPAM}; ipam --help`)
-  const [, list = ''] = /^Commands:\n((?: {2}.*\n)+)/m.exec(printed) ?? []
-  const known = [...list.matchAll(/^ {2}([a-z]+)/gm)].map(([, command]) => command)
+  const known = [...printed.matchAll(/^ {2}([a-z]+)/gm)].map(([, command]) => command)
   t.same([...new Set(documented)].sort(), known.filter(command => command !== 'help').sort())
 })
 

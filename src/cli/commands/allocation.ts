@@ -4,7 +4,9 @@ import { Command, Option } from 'commander'
 import type { Api, Client } from '../../client/index.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
 import { UsageError } from '../errors.js'
+import { isHostName, readAllocation } from '../host-names.js'
 import { readNetwork, resolveAllocationId, resolveNetworkId, type Scope } from '../names.js'
+import { type NetworkColumns, readNetworkColumns } from '../network-columns.js'
 import { type Column, show, showList } from '../output.js'
 import { nonEmpty, wholeNumber } from '../parse.js'
 import { localTime } from '../times.js'
@@ -14,10 +16,10 @@ import { type HolderOptions, letGo } from './holder.js'
 const PATH = '/api/v1/allocations'
 
 // In a narrow terminal, `text` columns are truncated and `optional` ones dropped. `wide` ones need `-o wide`.
-const columns: readonly Column<Api.Allocation>[] = [
+const columnsOf = ({ network, vrf }: NetworkColumns): readonly Column<Api.Allocation>[] => [
   { title: 'ID', value: row => row.id },
   { title: 'IP', value: addressesOf },
-  { title: 'NETWORK', value: row => row.network_id, optional: true },
+  network,
   {
     title: 'STATUS',
     value: row => row.status,
@@ -28,10 +30,11 @@ const columns: readonly Column<Api.Allocation>[] = [
   { title: 'EXPIRES', value: row => row.expires_at, optional: true },
   { title: 'FQDN', value: row => row.fqdn, wide: true },
   { title: 'MAC', value: row => row.mac_address, wide: true },
-  { title: 'FOR', value: row => row.assigned_to, wide: true, text: true },
+  { title: 'OWNER', value: row => row.assigned_to, wide: true, text: true },
   { title: 'TAGS', value: row => row.tags, wide: true, text: true },
   { title: 'ALLOCATED', value: row => row.allocated_at, wide: true },
   { title: 'RELEASED', value: row => row.released_at, wide: true },
+  vrf,
   { title: 'DESCRIPTION', value: row => row.description, text: true },
 ]
 
@@ -68,7 +71,7 @@ export async function warnOfDuplicateMac(
 
 export function releaseCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('release'))
-    .argument('[id-or-ip]', 'such as alloc-7, 10.0.0.5 or 10.0.0.8/30; with --holder, an address')
+    .argument('[id-or-ip]', 'such as web-1, alloc-7, 10.0.0.5 or 10.0.0.8/30')
     .option('-n, --network <id>', 'network to look up the address in: its id or its CIDR')
     .option('--vrf <name>', 'VRF to look up the address in')
     .option('--revision <n>', 'only if the allocation is still at this revision', wholeNumber)
@@ -90,6 +93,7 @@ export function releaseCommand(io: ProcessIo): Command {
       throw new UsageError("missing required argument 'id-or-ip'\n(--holder will do too)")
     if (pool !== undefined) throw new UsageError('--pool needs --holder')
     const id = await resolveAllocationId(client, name, options)
+    const subject = await subjectOf(client, { name, id })
     await client.call({
       method: 'POST',
       path: `${PATH}/{id}/release`,
@@ -97,8 +101,17 @@ export function releaseCommand(io: ProcessIo): Command {
       ifMatch: options.revision?.toString(),
       ...(options.force && { body: { force: true } }),
     })
-    await show(output, { released: id }, () => `${name} released.`)
+    await show(output, { released: id }, () => `${subject} released.`)
   })
+}
+
+/** Whoever gave a host name is told which address it stood for. */
+async function subjectOf(
+  client: Client,
+  { name, id }: { readonly name: string; readonly id: string },
+): Promise<string> {
+  if (name === id || !isHostName(name)) return name
+  return `${addressesOf(await readAllocation(client, id))} (${name})`
 }
 
 type ListOptions = {
@@ -150,6 +163,7 @@ export function listCommand(io: ProcessIo): Command {
   return command.action(async (options: ListOptions) => {
     const { client, output } = contextOf(command, io)
     const answer = await findAllocations(client, options)
+    const columns = columnsOf(await readNetworkColumns({ client, output }, answer))
     await showList(output, { answer, rows: answer, columns, emptyText: 'No allocations found.' })
   })
 }

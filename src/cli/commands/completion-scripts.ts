@@ -64,6 +64,9 @@ export function fishScript({ commands, options }: CompletionTable): string {
       .map(other => other.slice(path.length + 1))
       .filter(word => !word.includes(' '))
     const conditions = subcommands.map(word => `__fish_seen_subcommand_from ${word}`)
+    // `ipam delete` must not offer its addresses after `ipam network delete`.
+    const nouns = subcommands.length === 1 ? nounsWith(subcommands.join(), commands) : []
+    if (nouns.length > 0) conditions.push(`not __fish_seen_subcommand_from ${nouns.join(' ')}`)
     if (children.length > 0)
       conditions.push(`not __fish_seen_subcommand_from ${children.join(' ')}`)
     const condition = subcommands.length === 0 ? '__fish_use_subcommand' : conditions.join('; and ')
@@ -84,6 +87,10 @@ export function fishScript({ commands, options }: CompletionTable): string {
     lines.push(`complete -c ipam${conditionOption} ${name} -x -a '${fishWords(completions)}'`)
   }
   return `${lines.join('\n')}\n`
+}
+
+function nounsWith(verb: string, commands: CompletionTable['commands']): string[] {
+  return (commands.get('ipam')?.words ?? []).filter(noun => commands.has(`ipam ${noun} ${verb}`))
 }
 
 function fishWords({ words, names, flags }: Completions): string {

@@ -1,5 +1,6 @@
 // ipam completion bash|zsh|fish: generates a completion script for commands, options and values from the command tree.
 import { Argument, Command } from 'commander'
+import { spellingsOf } from '../aliases.js'
 import type { ProcessIo } from '../context.js'
 import { bashScript, fishScript } from './completion-scripts.js'
 
@@ -54,6 +55,7 @@ const optionNames: { readonly [option: string]: string } = {
   '--parent': 'networks',
   '--parent-within': 'networks',
   '--vrf': 'vrfs',
+  '--to-vrf': 'vrfs',
   '--range': 'ranges',
   '--vlan': 'vlans',
   '--profile': 'profiles',
@@ -65,8 +67,8 @@ const optionNames: { readonly [option: string]: string } = {
 /** The kind of name that a command's argument completes to. */
 const argumentNames: readonly (readonly [RegExp, string])[] = [
   [/^ipam network (show|stats|edit|resize|split|merge|move|delete)$/, 'networks'],
-  [/^ipam (dhcp (set|show|off|leases|resume)|seen (list|forget))$/, 'networks'],
-  [/^ipam (release|edit|renew|range open|dhcp static)$/, 'allocations'],
+  [/^ipam (dhcp (set|show|enable|disable|off|leases|resume)|seen (list|forget))$/, 'networks'],
+  [/^ipam (release|edit|move|renew|range open|dhcp static)$/, 'allocations'],
   [/^ipam (who|history)$/, 'addresses'],
   [/^ipam reservation cancel$/, 'reservations'],
   [/^ipam range (show|edit|delete)$/, 'ranges'],
@@ -88,10 +90,11 @@ const argumentNames: readonly (readonly [RegExp, string])[] = [
 function completionTableOf(program: Command): CompletionTable {
   const commands = new Map<string, Completions>()
   const options = new Map<string, { flag: string; completions: Completions; paths: string[] }>()
-  const visit = (command: Command, path: string): void => {
-    const names = argumentNames.find(([pattern]) => pattern.test(path))?.[1] ?? null
+  // `path` is as typed, and `ownPath` the same without aliases.
+  const visit = (command: Command, path: string, ownPath: string): void => {
+    const names = argumentNames.find(([pattern]) => pattern.test(ownPath))?.[1] ?? null
     const flags = command.options.map(option => option.long).filter(flag => flag !== undefined)
-    const children = command.commands.map(child => child.name()).filter(name => name[0] !== '_')
+    const children = command.commands.flatMap(spellingsOf).filter(name => name[0] !== '_')
     const choices = command.registeredArguments.flatMap(({ argChoices }) => argChoices ?? [])
     commands.set(path, { words: [...children, ...choices], names, flags: [...flags, '--help'] })
     for (const { long, short, flags: usage, required, argChoices = [] } of command.options) {
@@ -107,9 +110,11 @@ function completionTableOf(program: Command): CompletionTable {
         options.set(key, entry)
       }
     }
-    for (const child of command.commands) visit(child, `${path} ${child.name()}`)
+    for (const child of command.commands)
+      for (const word of spellingsOf(child))
+        visit(child, `${path} ${word}`, `${ownPath} ${child.name()}`)
   }
-  visit(program, program.name())
+  visit(program, program.name(), program.name())
   const all = [...options.values()]
   const isSameEverywhere = (flag: string) => all.filter(other => other.flag === flag).length === 1
   return {

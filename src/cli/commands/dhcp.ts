@@ -214,10 +214,12 @@ function leasesCommand(io: ProcessIo): Command {
 function staticCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('static'))
     .description('make a lease static: its client keeps the address for good')
-    .argument('<id-or-ip>', 'such as alloc-7 or 10.0.0.100')
+    .argument('<id-or-ip>', 'such as laptop-1, alloc-7 or 10.0.0.100')
   return command.action(async (name: string) => {
     const { client, output } = contextOf(command, io)
-    const params = { id: await resolveAllocationId(client, name, { vrf: 'default' }, 'changed') }
+    const params = {
+      id: await resolveAllocationId(client, name, { vrf: 'default', family: 4 }, 'changed'),
+    }
     const path = '/api/v1/allocations/{id}/make-static'
     const answer = await client.call({ method: 'POST', path, params })
     await show(output, answer, ({ ip, mac_address: mac }) =>

@@ -21,7 +21,7 @@ import {
 
 function newCommand(name: string): Command {
   return withClientOptions(new Command(name))
-    .argument('<id-or-ip>', 'such as alloc-7, reservation-2 or 10.0.0.5')
+    .argument('<id-or-ip>', 'such as web-1, alloc-7, reservation-2 or 10.0.0.5')
     .option('-n, --network <id>', 'network to look up the address in: its id or its CIDR')
     .option('--vrf <name>', 'VRF to look up the address in')
 }

@@ -3,7 +3,9 @@ import { Command } from 'commander'
 import type { Api, Client } from '../../client/index.js'
 import { contextOf, type ProcessIo, withListOptions } from '../context.js'
 import { UsageError } from '../errors.js'
-import { resolveNetworkId, type Scope } from '../names.js'
+import { findHost, isHostName } from '../host-names.js'
+import { hostFilterOf, resolveNetworkId, type Scope } from '../names.js'
+import { type NetworkColumns, readNetworkColumns } from '../network-columns.js'
 import { type Column, type Output, show, showList } from '../output.js'
 
 const PATH = '/api/v1/holders'
@@ -11,10 +13,10 @@ const PATH = '/api/v1/holders'
 export type HolderOptions = { readonly holder?: string }
 type Place = Scope & { readonly pool?: string }
 
-const columns: readonly Column<Api.Holder>[] = [
+const columnsOf = ({ network }: NetworkColumns): readonly Column<Api.Holder>[] => [
   { title: 'HOLDER', value: row => row.name, text: true },
   { title: 'HAS', value: row => row.value },
-  { title: 'WHERE', value: row => row.pool ?? row.network_id },
+  { title: 'WHERE', value: row => row.pool ?? network.value(row) },
   { title: 'VRF', value: row => row.vrf, optional: true },
   { title: 'HOSTNAME', value: row => row.hostname, text: true },
   { title: 'MAC', value: row => row.mac_address, wide: true },
@@ -44,7 +46,14 @@ export async function letGo(
   options: Place & { readonly holder: string; readonly ip: string | undefined },
 ): Promise<void> {
   const { holder: name, ip } = options
-  const body = { name, ip, ...(await placeOf(client, options)) }
+  const place = await placeOf(client, options)
+  const host =
+    ip !== undefined && isHostName(ip)
+      ? await findHost(client, ip, await hostFilterOf(client, options, 'used'))
+      : null
+  // The holder may have the same address in another VRF, under another host name.
+  const network_id = place.pool === undefined ? (host?.network_id ?? undefined) : undefined
+  const body = { name, ip: host?.ip ?? ip, network_id, ...place }
   const answer = await client.call({ method: 'POST', path: `${PATH}/release`, body })
   await show(output, answer, ({ released }) =>
     released === 0 ? `${name} has nothing to let go of.` : `${name} let go of ${released}.`,
@@ -68,6 +77,7 @@ export function holderCommand(io: ProcessIo): Command {
       rows.push(...page.holders)
       after = page.next ?? undefined
     } while (after !== undefined)
+    const columns = columnsOf(await readNetworkColumns({ client, output }, rows))
     await showList(output, { answer: rows, rows, columns, emptyText: 'No holders found.' })
   })
   return new Command('holder').addCommand(list)

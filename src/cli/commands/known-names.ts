@@ -21,8 +21,8 @@ type NameSource = {
 
 const nameSources: { readonly [kind: string]: NameSource } = {
   networks: { path: '/api/v1/networks', fields: ['id', 'cidr'], paged: true },
-  allocations: { path: '/api/v1/allocations', fields: ['id', 'ip'], paged: true },
-  addresses: { path: '/api/v1/allocations', fields: ['ip'], paged: true },
+  allocations: { path: '/api/v1/allocations', fields: ['id', 'ip', 'hostname'], paged: true },
+  addresses: { path: '/api/v1/allocations', fields: ['ip', 'hostname'], paged: true },
   reservations: { path: '/api/v1/reservations', fields: ['id'], paged: true },
   ranges: { path: '/api/v1/ranges', fields: ['id', 'name'], paged: true },
   webhooks: { path: '/api/v1/webhooks', fields: ['id'] },

@@ -21,22 +21,16 @@ type Options = LabelOptions & {
   family?: Family
 }
 
-/** The indent is blank, and in a pipe new columns come late, so that scripts find the first fields where they were. */
-const columnsOf = ({
-  hasSeveralVrfs,
-  isPiped,
-}: {
-  hasSeveralVrfs: boolean
-  isPiped: boolean
-}): readonly Column<Row>[] => [
+/** The indent is blank, so that a script can split a line at its spaces. */
+const columnsOf = (hasSeveralVrfs: boolean): readonly Column<Row>[] => [
   { title: 'ID', value: network => network.id },
   { title: 'CIDR', value: ({ cidr, depth = 0 }) => `${'  '.repeat(depth)}${cidr}` },
   { title: 'VRF', value: network => network.vrf, wide: !hasSeveralVrfs },
   { title: 'TAGS', value: network => network.tags, text: true },
-  { title: 'CREATED', value: network => network.created_at, optional: true, wide: !isPiped },
-  { title: 'VLAN', value: network => network.vlan_id, wide: isPiped },
+  { title: 'CREATED', value: network => network.created_at, optional: true, wide: true },
+  { title: 'VLAN', value: network => network.vlan_id },
   { title: 'LOCATION', value: network => network.location, wide: true, text: true },
-  { title: 'GATEWAY', value: network => network.gateway, optional: true, wide: isPiped },
+  { title: 'GATEWAY', value: network => network.gateway, optional: true },
   {
     title: 'FULL',
     value: ({ fullness }) => fullness && percentText(fullness),
@@ -66,10 +60,7 @@ export function listCommand(io: ProcessIo): Command {
       const query = { vrf: name, ...filter }
       answer.push(...(await client.call({ method: 'GET', path: NETWORKS_PATH, query })))
     }
-    const columns = columnsOf({
-      hasSeveralVrfs: new Set(answer.map(network => network.vrf)).size > 1,
-      isPiped: output.columns === null,
-    })
+    const columns = columnsOf(new Set(answer.map(network => network.vrf)).size > 1)
     const isTree = isHumanReadable(output)
     const tree = isTree ? await inTreeOrder(client, answer) : answer
     const rows = isTree && output.sort === null ? withDepths(tree) : tree

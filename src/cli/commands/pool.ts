@@ -27,7 +27,7 @@ const addressPools: PoolFamily<Api.IpPool, Api.Block> = {
   ],
   itemColumns: [
     { title: 'BLOCK', value: block => block.allocated_cidr },
-    { title: 'FOR', value: block => block.allocated_to, text: true },
+    { title: 'OWNER', value: block => block.allocated_to, text: true },
     { title: 'SINCE', value: block => block.allocated_at, optional: true },
     { title: 'DESCRIPTION', value: block => block.description, text: true },
   ],

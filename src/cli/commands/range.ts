@@ -11,6 +11,7 @@ import {
   resolveNetworkId,
   type Scope,
 } from '../names.js'
+import { type NetworkColumns, readNetworkColumns } from '../network-columns.js'
 import { type Column, show, showList } from '../output.js'
 import { addressSpan, textOrNull } from '../parse.js'
 import { addressesOf } from './allocation.js'
@@ -21,14 +22,14 @@ import { describeFields } from './network-text.js'
 const PATH = '/api/v1/ranges'
 const RANGE = ['<range>', 'its name, its id or its first address'] as const
 
-const columns: readonly Column<Api.Range>[] = [
+const columnsOf = ({ network }: NetworkColumns): readonly Column<Api.Range>[] => [
   { title: 'ID', value: range => range.id },
   { title: 'ADDRESSES', value: range => `${range.first}-${range.last}` },
   { title: 'VRF', value: range => range.vrf, optional: true },
   { title: 'NAME', value: range => range.name, text: true },
   { title: 'USED', value: range => range.used },
   { title: 'FREE', value: range => range.free },
-  { title: 'NETWORK', value: range => range.network_id, wide: true },
+  { ...network, wide: true },
   { title: 'TAGS', value: range => range.tags, wide: true, text: true },
   { title: 'DESCRIPTION', value: range => range.description, text: true },
 ]
@@ -77,6 +78,7 @@ function listCommand(io: ProcessIo): Command {
   return command.action(async (scope: Scope) => {
     const { client, output } = contextOf(command, io)
     const rows = await findRanges(client, scope)
+    const columns = columnsOf(await readNetworkColumns({ client, output }, rows))
     await showList(output, { answer: rows, rows, columns, emptyText: 'No ranges found.' })
   })
 }
@@ -122,7 +124,7 @@ function editCommand(io: ProcessIo): Command {
 function openCommand(io: ProcessIo): Command {
   const command = withConfirmOptions(
     newCommand('open', 'turn an allocation of many addresses into a range'),
-  ).argument('<id-or-ip>', 'such as alloc-7 or 10.0.0.100')
+  ).argument('<id-or-ip>', 'such as alloc-7, 10.0.0.100 or a host name')
   return command.action(async (name: string, options: Scope & ConfirmOptions) => {
     const { client, output } = contextOf(command, io)
     const params = { id: await resolveAllocationId(client, name, options, 'opened') }

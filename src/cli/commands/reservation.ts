@@ -4,6 +4,7 @@ import { Command } from 'commander'
 import type { Api } from '../../client/index.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
 import { resolveReservationId, type Scope } from '../names.js'
+import { type NetworkColumns, readNetworkColumns } from '../network-columns.js'
 import { type Column, show, showList } from '../output.js'
 import { addressesOf, untilText } from './allocation.js'
 import {
@@ -18,16 +19,17 @@ import {
 const PATH = '/api/v1/reservations'
 
 // In a narrow terminal, `text` columns are truncated and `optional` ones dropped.
-const columns: readonly Column<Api.Reservation>[] = [
+const columnsOf = ({ network, vrf }: NetworkColumns): readonly Column<Api.Reservation>[] => [
   { title: 'ID', value: row => row.id },
   { title: 'IP', value: addressesOf },
-  { title: 'NETWORK', value: row => row.network_id, optional: true },
+  network,
   { title: 'BY', value: row => row.reserved_by, text: true },
   { title: 'EXPIRES', value: row => row.expires_at, optional: true },
+  vrf,
   { title: 'REASON', value: row => row.reason, text: true },
   { title: 'HOSTNAME', value: row => row.hostname, wide: true, text: true },
   { title: 'MAC', value: row => row.mac_address, wide: true },
-  { title: 'FOR', value: row => row.assigned_to, wide: true, text: true },
+  { title: 'OWNER', value: row => row.assigned_to, wide: true, text: true },
 ]
 
 export function reservationCommand(io: ProcessIo): Command {
@@ -65,6 +67,7 @@ function listCommand(io: ProcessIo): Command {
   return command.action(async () => {
     const { client, output } = contextOf(command, io)
     const rows = await client.fetchAllPages(PATH)
+    const columns = columnsOf(await readNetworkColumns({ client, output }, rows))
     await showList(output, { answer: rows, rows, columns, emptyText: 'No reservations found.' })
   })
 }
@@ -72,7 +75,7 @@ function listCommand(io: ProcessIo): Command {
 function cancelCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('cancel'))
     .description('end a reservation')
-    .argument('<id-or-ip>', 'such as reservation-7, 10.0.0.5 or 10.0.0.64/26')
+    .argument('<id-or-ip>', 'such as web-1, reservation-7, 10.0.0.5 or 10.0.0.64/26')
     .option('--vrf <name>', 'VRF to look up the address in')
   return command.action(async (name: string, scope: Scope) => {
     const { client, output } = contextOf(command, io)

@@ -3,6 +3,7 @@ import { Command, Option } from 'commander'
 import { type Api, type Client, RefusedError } from '../../client/index.js'
 import { type ConfirmOptions, mayGoOn, withConfirmOptions } from '../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
+import { resolveAddress } from '../host-names.js'
 import { readNetwork, resolveNetworkId, type Scope } from '../names.js'
 import { type Column, formatCell, show, showList } from '../output.js'
 import { withNetworkArgument } from './network-argument.js'
@@ -65,22 +66,28 @@ function listCommand(io: ProcessIo): Command {
 function actionCommand(io: ProcessIo, action: keyof typeof actions): Command {
   const command = withClientOptions(new Command(action))
     .description(actions[action].does)
-    .argument('<ip>', 'such as 10.0.0.7')
+    .argument('<ip>', 'such as 10.0.0.7, or a host name')
     .option('--vrf <name>', 'VRF to look up the address in')
   if (action === 'adopt') command.option('--hostname <name>', 'the name of the device')
-  return command.action(async (ip: string, { vrf, hostname }: Scope & { hostname?: string }) => {
-    const { client, output } = contextOf(command, io)
-    const params = { id: await networkIdAt(client, ip, vrf ?? 'default'), ip }
-    const body = hostname === undefined ? {} : { body: { hostname } }
-    const { answer } = await client.callWithHeaders<Api.Allocation | Api.Reservation>({
-      method: 'POST',
-      path: `${path}/{ip}/${action}`,
-      params,
-      ...body,
-    })
-    const mac = answer.mac_address ? ` (${formatCell(answer.mac_address)})` : ''
-    await show(output, answer, () => `${actions[action].done} ${answer.ip}${mac}.`)
-  })
+  return command.action(
+    async (host: string, { hostname, ...scope }: Scope & { hostname?: string }) => {
+      const { client, output } = contextOf(command, io)
+      const { ip, vrf } = await resolveAddress(client, host, {
+        vrf: scope.vrf,
+        state: 'used,reserved',
+      })
+      const params = { id: await networkIdAt(client, ip, vrf ?? 'default'), ip }
+      const body = hostname === undefined ? {} : { body: { hostname } }
+      const { answer } = await client.callWithHeaders<Api.Allocation | Api.Reservation>({
+        method: 'POST',
+        path: `${path}/{ip}/${action}`,
+        params,
+        ...body,
+      })
+      const mac = answer.mac_address ? ` (${formatCell(answer.mac_address)})` : ''
+      await show(output, answer, () => `${actions[action].done} ${answer.ip}${mac}.`)
+    },
+  )
 }
 
 /** A search gives the address itself first, once for each VRF that has it. */

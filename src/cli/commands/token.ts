@@ -68,7 +68,7 @@ function createCommand(io: ProcessIo): Command {
   })
 }
 
-/** Rethrows, adding a hint to a 403: the permanent token saved by `ipam login` cannot create other tokens. */
+/** Rethrows, adding a hint to a 403: the token saved by `ipam login` cannot create other tokens. */
 function withHint(error: unknown): never {
   if (!(error instanceof RefusedError) || error.status !== 403) throw error
   const hint = 'with a password: ipam token create --user NAME'

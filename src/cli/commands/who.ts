@@ -3,17 +3,22 @@ import { Command } from 'commander'
 import type { Api, Client } from '../../client/index.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { CommandError, exitCodes } from '../errors.js'
+import { resolveAddress } from '../host-names.js'
 import { formatCell, formatFields, isHumanReadable, show } from '../output.js'
 import { localTime, time } from '../times.js'
 import { fieldsText } from './network-text.js'
 
 export function whoCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('who'))
-    .argument('<ip>', 'such as 10.1.2.3')
+    .argument('<ip>', 'such as 10.1.2.3; a host name stands for the address that it has now')
     .option('--at <time>', "such as '2026-12-01 15:00'; local time unless a zone follows", time)
     .option('--vrf <name>', 'only in this VRF (default: all; with -o json, yaml or csv: default)')
-  return command.action(async (ip: string, { at, vrf }: { at?: Date; vrf?: string }) => {
+  return command.action(async (host: string, { at, ...scope }: { at?: Date; vrf?: string }) => {
     const { client, output } = contextOf(command, io)
+    const { ip, vrf } = await resolveAddress(client, host, {
+      vrf: scope.vrf,
+      state: 'used,reserved',
+    })
     // Without a fraction, the server takes the whole second.
     const when = at?.toISOString().replace('.000', '') ?? 'now'
     const answer = await readTenure(client, { ip, at: when, vrf })

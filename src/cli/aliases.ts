@@ -1,0 +1,35 @@
+// Lets add, list, show, edit and delete work wherever a noun has that action under another verb.
+import type { Command } from 'commander'
+
+type Verb = 'add' | 'list' | 'show' | 'edit' | 'delete'
+
+/**
+ * Without a noun, a command is about an address. There is no `delete` where it could mean two things:
+ * `seen release` or `seen forget`; a node, an invitation or the whole `cluster`.
+ */
+export const ALIASES: ReadonlyMap<string, readonly Verb[]> = new Map<string, Verb[]>([
+  ['allocate', ['add']],
+  ['who', ['show']],
+  ['release', ['delete']],
+  ['reservation cancel', ['delete']],
+  ['zone set', ['edit']],
+  ['dhcp set', ['add', 'edit']],
+  ['dhcp off', ['delete']],
+  ['pool create', ['add']],
+  ['rtrd create', ['add']],
+  ['number create', ['add']],
+  ['access check', ['show']],
+  ['token create', ['add']],
+  ['token revoke', ['delete']],
+  ['cluster status', ['list', 'show']],
+])
+
+/** @param path the command's words after `ipam` */
+export function withAliases(command: Command, path: string = command.name()): Command {
+  for (const child of command.commands) withAliases(child, `${path} ${child.name()}`)
+  return command.aliases(ALIASES.get(path) ?? [])
+}
+
+export function spellingsOf(command: Command): string[] {
+  return [command.name(), ...command.aliases()]
+}

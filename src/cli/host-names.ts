@@ -1,0 +1,121 @@
+// Finds the address that a host name stands for. A name with several addresses is refused, never guessed.
+import { type Api, type Client, RefusedError } from '../client/index.js'
+import { foldCase } from '../lib/index.js'
+import { formatCell } from './output.js'
+import { type Family, familyOf } from './parse.js'
+
+const PAGE_ROWS = 1000
+const CANDIDATES_SHOWN_MAX = 20
+
+const NOUNS = {
+  used: 'live allocation',
+  reserved: 'reservation',
+  'used,reserved': 'live allocation or reservation',
+} as const
+
+export type HostFilter = {
+  readonly state: keyof typeof NOUNS
+  readonly vrf?: string | undefined
+  readonly networkId?: string | undefined
+  readonly family?: Family | undefined
+}
+
+/** False also for a mistyped address, such as 10.0.0.x or 10.0.1, so that the server explains what is wrong with it. */
+export function isHostName(text: string): boolean {
+  return !/[:/]|^\d+[.,]\d|\.\d+$|^\d*$/.test(text.trim())
+}
+
+/** @param text an address, which is left as it is, a host name or an allocation's id @throws RefusedError */
+export async function resolveAddress(
+  client: Client,
+  text: string,
+  filter: HostFilter,
+): Promise<{ readonly ip: string; readonly vrf: string | undefined }> {
+  if (!isHostName(text)) return { ip: text, vrf: filter.vrf }
+  if (!/^alloc-\d+$/.test(text)) return findHost(client, text, filter)
+  const { ip, network_id: id, status } = await readAllocation(client, text)
+  // Its address may be another host's by now.
+  if (status !== 'allocated') throw new RefusedError(404, `${text} is ${status}; it had ${ip}`)
+  const { vrf } = await client.call({
+    method: 'GET',
+    path: '/api/v1/networks/{id}',
+    params: { id },
+  })
+  return { ip, vrf }
+}
+
+/** @param text a short or a full name, in any case @throws RefusedError unless exactly one address has it */
+export async function findHost(
+  client: Client,
+  text: string,
+  filter: HostFilter,
+): Promise<Api.ListedAddress> {
+  const { networkId, family } = filter
+  const name = normalized(text)
+  const found: Api.ListedAddress[] = []
+  for await (const row of mentioning(client, firstLabelOf(name) || text, filter)) {
+    if (networkId && row.network_id !== networkId) continue
+    if (family && familyOf(row.ip) !== family) continue
+    if (await hasName(client, row, name)) found.push(row)
+  }
+  const [host, ...others] = found
+  if (host === undefined) throw new RefusedError(404, unknownMessage(text, filter))
+  if (others.length > 0) throw new RefusedError(409, ambiguousMessage(text, found))
+  return host
+}
+
+/** @throws RefusedError */
+export function readAllocation(client: Client, id: string): Promise<Api.Allocation> {
+  return client.call({ method: 'GET', path: '/api/v1/allocations/{id}', params: { id } })
+}
+
+/** The filter `hostname` would miss a host that was given its full name and is asked for by the short one. */
+async function* mentioning(
+  client: Client,
+  word: string,
+  { state, vrf }: HostFilter,
+): AsyncGenerator<Api.ListedAddress, void, void> {
+  let cursor: string | undefined
+  do {
+    const { answer, link } = await client.callWithHeaders<Api.AddressPage>({
+      method: 'GET',
+      path: '/api/v1/addresses',
+      query: { q: word, state, vrf, cursor, limit: PAGE_ROWS },
+    })
+    yield* answer.addresses
+    cursor = /[?&]cursor=([\w-]+)/.exec(link)?.[1]
+  } while (cursor !== undefined)
+}
+
+async function hasName(client: Client, row: Api.ListedAddress, name: string): Promise<boolean> {
+  if (!row.hostname) return false
+  const given = normalized(row.hostname)
+  if (given === name || firstLabelOf(given) === name) return true
+  // A zone may have made the full name of the short one.
+  if (given !== firstLabelOf(name) || row.state !== 'used') return false
+  return (await readAllocation(client, row.id)).fqdn === name
+}
+
+function normalized(name: string): string {
+  return foldCase(name.trim()).replace(/\.$/, '')
+}
+
+function firstLabelOf(name: string): string {
+  return name.split('.')[0] ?? name
+}
+
+function unknownMessage(text: string, { state, vrf, networkId, family }: HostFilter): string {
+  const kind = family ? ` of IPv${family}` : ''
+  const place = networkId ? ' in that network' : vrf === undefined ? '' : ` in VRF ${vrf}`
+  return `no ${NOUNS[state]}${kind}${place} has the host name ${text}; see ipam search`
+}
+
+function ambiguousMessage(text: string, found: readonly Api.ListedAddress[]): string {
+  const lines = found
+    .slice(0, CANDIDATES_SHOWN_MAX)
+    .map(
+      ({ ip, vrf, id, hostname }) => `  ${formatCell(`${ip} in VRF ${vrf} (${id}, ${hostname})`)}`,
+    )
+  if (found.length > lines.length) lines.push(`  and ${found.length - lines.length} more`)
+  return [`${text} has ${found.length} addresses; name one of them:`, ...lines].join('\n')
+}
