@@ -288,6 +288,7 @@ const native: Classes = {
   search: list('search?q=web'),
   audit: list('audit'),
   listChanges: list('changes'),
+  addressRelations: list('addresses/10.{k}.1.6/related'),
   addressHistory: list('addresses/10.{k}.1.6/history'),
   watch: list('watch'),
   listVrfAlerts: list('alerts'),

@@ -133,6 +133,8 @@ const reads: readonly string[] = [
     'search?q=$',
     'allocations?all=true&ip=$',
     'ranges?ip=$',
+    'addresses/$/related',
+    'addresses/$/related?vrf=red',
     'addresses/$/history',
     'addresses/$/history?vrf=red',
     'addresses/$/history?at=2025-11-12T10:00:00Z',

@@ -2,6 +2,7 @@
 import {
   type Allocation,
   type DnsRecord,
+  NAMESAKES_MAX,
   type NameRows,
   publishedKeyOf,
 } from '../../src/ledger/index.js'
@@ -19,6 +20,18 @@ export function memoryNameRows(
     claimsBelow: key => below(allocations(), claimKey, key),
     recordsNamed: key => records().filter(record => recordKey(record) === key),
     recordsBelow: key => below(records(), recordKey, key),
+    otherClaimsNamed: (keys, exceptId) =>
+      [...keys]
+        .sort()
+        .flatMap(key =>
+          allocations().filter(claim => claimKey(claim) === key && claim.id !== exceptId),
+        )
+        .slice(0, NAMESAKES_MAX),
+    recordsTo: (type, data, limit) =>
+      records()
+        .filter(record => record.type === type && record.data === data)
+        .slice(0, limit),
+    hasAddressRecords: () => records().some(({ type }) => type === 'A' || type === 'AAAA'),
     recordPage: (zoneId, { afterId, limit }) =>
       ofZone(zoneId)
         .filter(({ id }) => id > afterId)

@@ -1,6 +1,6 @@
 // ipam who: who has an address, or had it at a given time.
 import { Command } from 'commander'
-import type { Api, Client } from '../../client/index.js'
+import { type Api, type Client, RefusedError } from '../../client/index.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { CommandError, exitCodes } from '../errors.js'
 import { resolveAddress } from '../host-names.js'
@@ -28,11 +28,16 @@ export function whoCommand(io: ProcessIo): Command {
         if (name !== answer.vrf) answers.push(await readTenure(client, { ip, at: when, vrf: name }))
     const held = answers.filter(({ holder, vrf }) => holder?.vrf === vrf)
     const elsewhere = answers.length > 1 ? ' or any other' : ''
-    await show(output, answer, () =>
-      held.length === 0
-        ? describe(answer, answer.holder === null ? elsewhere : '')
-        : held.map(one => describe(one, '')).join('\n\n'),
-    )
+    const parts: string[] = []
+    for (const one of answers) {
+      // Records and namesakes are those of today.
+      const related =
+        at === undefined && isHumanReadable(output) ? await readRelationLines(client, one) : {}
+      const isOnly = held.length === 0 && one === answer
+      if (isOnly || held.includes(one) || Object.values(related).some(Boolean))
+        parts.push(describe(one, isOnly && one.holder === null ? elsewhere : '', related))
+    }
+    await show(output, answer, () => parts.join('\n\n'))
   })
 }
 
@@ -49,7 +54,36 @@ async function readTenure(
   throw new CommandError('the server is too old to say who had an address', exitCodes.refused)
 }
 
-function describe(tenure: Api.AddressTenure, otherVrfs: string): string {
+type Lines = Readonly<Record<string, string>>
+
+async function readRelationLines(client: Client, { ip, vrf }: Api.AddressTenure): Promise<Lines> {
+  const path = '/api/v1/addresses/{ip}/related'
+  try {
+    const { records, addresses, truncated } = await client.call({
+      method: 'GET',
+      path,
+      params: { ip },
+      query: { vrf },
+    })
+    const others = (same: 'same_name' | 'same_mac'): string =>
+      addresses
+        .filter(other => other[same])
+        .map(other => (other.vrf === vrf ? other.ip : `${other.ip} (VRF ${other.vrf})`))
+        .join(', ')
+    return {
+      records: records.map(({ name, type }) => `${name} (${type})`).join(', '),
+      'same name': others('same_name'),
+      'same mac': others('same_mac'),
+      note: truncated ? 'only the first records and addresses are shown' : '',
+    }
+  } catch (error) {
+    // An older server lacks the route, and a deleted VRF has only its history.
+    if (error instanceof RefusedError && error.status === 404) return {}
+    throw error
+  }
+}
+
+function describe(tenure: Api.AddressTenure, otherVrfs: string, related: Lines): string {
   const { ip, state, holder, since, until, history_starts_at: start } = tenure
   const subject = `${ip} in VRF ${formatCell(holder?.vrf ?? tenure.vrf)}${otherVrfs} at ${localTime(tenure.at)}`
   const startText = start === null ? '' : ` at ${localTime(start)}`
@@ -75,7 +109,7 @@ function describe(tenure: Api.AddressTenure, otherVrfs: string): string {
     gateway: 'the gateway',
     nobody: 'nobody',
   }[state]
-  const known = Object.entries({ ...details, ...period }).filter(([, value]) => value)
+  const known = Object.entries({ ...details, ...period, ...related }).filter(([, value]) => value)
   const lines = known.length === 0 ? [] : [formatFields(Object.fromEntries(known))]
   return [`${subject}: ${verdict}.`, ...lines].join('\n')
 }

@@ -12,4 +12,14 @@ const reasons: { readonly [Reason in NameObstacle]: string } = {
 export const nameWarnings: Sentences<NameWarning> = {
   'name-not-published': ({ name, reason }) =>
     `${name} is not published in DNS, as ${reasons[reason]}. Choose another name, or have somebody who manages the zone set this one.`,
+  'record-points-here': ({ name, ip }) =>
+    `The DNS record ${name} points to ${ip}, so its traffic now reaches this host. If that is not meant, delete the record or take another address.`,
+  'record-left-behind': ({ name, ip }) =>
+    `The DNS record ${name} still points to ${ip}, and will reach whoever gets that address next. Delete or replace the record.`,
+  'name-hidden-by-cname': ({ name, ip }) =>
+    `${name} is a CNAME, so DNS does not answer with ${ip}, the host of that name. Rename the host or delete the CNAME.`,
+  'name-shared': ({ name, ip }) =>
+    `${name} is also the name of ${ip}, so DNS answers with both. Unless they are to share its traffic, choose another name.`,
+  'name-taken-from-client': ({ name, ip }) =>
+    `The DHCP client at ${ip} had the name ${name}, and loses it.`,
 }

@@ -57,5 +57,8 @@ export const CHOICE_VERSION = 17
 /** From this version, a served network can grow, zones and grants can follow it, and a deleted one's addresses can stay. */
 export const CARRY_VERSION = 17
 
+/** From this version on, what changes somebody's DNS answer warns. */
+export const DNS_WARNING_VERSION = 17
+
 /** From this version, every write of the NetBox API can be a step, and the limits below apply. */
 export const WHOLE_LISTS_VERSION = 9

@@ -15,6 +15,8 @@ import { closed, closedBut, type Sight } from './sight.js'
 import { scopedTagUses } from './tag-uses.js'
 
 const SCAN_PAGE_ROWS = 500
+/** How many records with the same data are searched for those that are visible. */
+const RECORDS_SEARCHED_MAX = 2000
 
 /** Valid until a snapshot replaces `store.reads`. */
 export function scopedView(store: StoreView, sight: Sight): View {
@@ -51,6 +53,8 @@ function scopedReads(sight: Sight): Reads {
       hasCname: whole.names.hasCname,
       recordsNamed: key => shownRecords(whole.names.recordsNamed(key)),
       recordsBelow: key => shownRecords(whole.names.recordsBelow(key)),
+      recordsTo: (type, data, limit) =>
+        shownRecords(whole.names.recordsTo(type, data, RECORDS_SEARCHED_MAX)).slice(0, limit),
       recordPage: (id, page) => (sight.showsZone(id) ? whole.names.recordPage(id, page) : []),
       recordCount: id => (sight.showsZone(id) ? whole.names.recordCount(id) : 0),
     }),

@@ -29,6 +29,7 @@ import { conflicts0015 } from './0015-conflicts.js'
 import { names0015 } from './0015-names.js'
 import { promises0015 } from './0015-promises.js'
 import { serials0015 } from './0015-serials.js'
+import { recordData0016 } from './0016-record-data.js'
 import { troubles0016 } from './0016-troubles.js'
 
 /** Step n migrates from schema n to n + 1. A released step must never change. */
@@ -48,7 +49,7 @@ const steps: readonly string[] = [
   `${access0013}${creators0013}${history0013}${holders0013}${zones0013}${dhcp0013}${sightings0013}`,
   blocks0014,
   `${promises0015}${names0015}${serials0015}${bounds0015}${conflicts0015}`,
-  troubles0016,
+  `${troubles0016}${recordData0016}`,
 ]
 
 export const SCHEMA_VERSION = steps.length

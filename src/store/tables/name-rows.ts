@@ -3,8 +3,10 @@ import {
   type Allocation,
   type DnsRecord,
   keyOfName,
+  NAMESAKES_MAX,
   type NameRows,
   nameKeyOf,
+  recordTypes,
 } from '../../ledger/index.js'
 import type { Database } from '../open.js'
 import { type PreparedSelect, RecordReader } from '../records/record-table.js'
@@ -18,6 +20,9 @@ const BETWEEN = `name_key > ? AND name_key < ? ORDER BY name_key, id LIMIT ${PAG
 
 export class SqliteNameRows implements NameRows {
   readonly recordCount: NameRows['recordCount']
+  readonly otherClaimsNamed: NameRows['otherClaimsNamed']
+  readonly recordsTo: NameRows['recordsTo']
+  readonly hasAddressRecords: NameRows['hasAddressRecords']
   readonly #claims: ByKey<Allocation>
   readonly #records: ByKey<DnsRecord>
   readonly #page: PreparedSelect<[number, number, number], DnsRecord>
@@ -39,6 +44,19 @@ export class SqliteNameRows implements NameRows {
     )
     this.#page = reader.select('WHERE zone_id = ? AND id > ? ORDER BY id LIMIT +?')
     this.recordCount = reader.prepareCount('WHERE zone_id = ?')
+    const others = claims(
+      `name_key IN (?, ?) AND id != ? ORDER BY name_key, id LIMIT ${NAMESAKES_MAX}`,
+    )
+    this.otherClaimsNamed = ([key = '', otherKey = key], id) => others(key, otherKey, id)
+    const withData = reader.select<[number, string, number]>(
+      'INDEXED BY dns_records_by_data WHERE type = ? AND data = ? ORDER BY id LIMIT +?',
+    )
+    this.recordsTo = (type, data, limit) => withData.all(recordTypes.codeOf(type), data, limit)
+    const ofTypes = reader.select<[number, number]>(
+      'INDEXED BY dns_records_by_data WHERE type IN (?, ?) LIMIT 1',
+    )
+    this.hasAddressRecords = () =>
+      ofTypes.all(recordTypes.codeOf('A'), recordTypes.codeOf('AAAA')).length > 0
   }
 
   claimsNamed(key: string): Iterable<Allocation> {
@@ -68,7 +86,7 @@ export class SqliteNameRows implements NameRows {
   }
 }
 
-type Select<Row> = (where: string) => (key: string, bound: string | number) => Row[]
+type Select<Row> = (where: string) => (key: string, ...rest: (string | number)[]) => Row[]
 
 /** Reads by pages, so that no statement is left open while the caller reads or writes other rows. */
 class ByKey<Row extends { readonly id: number }> {

@@ -24,6 +24,7 @@ import { AskFirst } from './AskFirst'
 import { allocate, rangeOf, release, renew } from './actions'
 import { EditForm } from './EditForm'
 import { linkToRange } from './RangeBar'
+import { RelationFacts } from './Relations'
 import { RenewMenu } from './RenewMenu'
 import { ReservationActions } from './ReservationActions'
 import { type NamedRange, nameOfRange, openRun } from './ranges'
@@ -95,6 +96,7 @@ export function AddressPanel(props: Props): ReactNode {
               allocation={allocation}
               reservation={reservation}
             />
+            <RelationFacts vrf={network.vrf} ip={ip} duplicates={allocation?.duplicate_mac} />
             <Fact name={t('dhcp')}>
               {mac && network.version === 4 && hasScopes && (
                 <Link to={`dhcp/why?mac=${mac}`} className="other-view">

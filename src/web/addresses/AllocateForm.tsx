@@ -15,6 +15,7 @@ import { type AllocationFields, allocate, allocateBoth } from './actions'
 import { timeIn } from './durations'
 import { chosenHours, ExpiryField } from './ExpiryField'
 import { OtherFamilyField } from './OtherFamilyField'
+import { RecordsNote } from './Relations'
 import { reserve } from './reservations'
 import type { TakenIndex } from './taken'
 
@@ -55,9 +56,8 @@ export function AllocateForm({ network, address, taken, onClose }: Props): React
   // In a request with steps, fields are named like "steps[0].reserve.tags".
   const errorField = error?.field?.replace(/^steps\[0\]\.\w+\./, '')
   const isHolderError = errorField === 'holder'
-  // Any other 409 means that the address was taken in the meantime.
   const fallbackAddress =
-    error?.status === 409 && !isGateway && !isHolderError && !error.isHeldForClient
+    error?.code === 'address-taken' && !isGateway && !error.isHeldForClient
       ? taken.nextFree(address + 1n, end, taken.rangeAt(address))
       : undefined
   const target = { network_id: id, ip: formatAddress(version, fallbackAddress ?? address) }
@@ -87,6 +87,7 @@ export function AllocateForm({ network, address, taken, onClose }: Props): React
         autoCapitalize="none"
         spellCheck={false}
       />
+      <RecordsNote vrf={network.vrf} ip={target.ip} />
       {isExpanded && (
         <>
           <OtherFamilyField

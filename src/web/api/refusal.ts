@@ -20,6 +20,11 @@ export class Refusal extends Error {
   ) {
     super(message)
   }
+
+  /** The reason that /api/v1 gives; for a request with steps, that of the refused step. */
+  get code(): unknown {
+    return this.fields.step_reason ?? this.fields.reason
+  }
 }
 
 /** Covers the error formats of /api/v1, its pools, /api and /ipam. */

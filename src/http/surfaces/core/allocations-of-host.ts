@@ -94,7 +94,7 @@ async function matcherOf(
 }
 
 /** Asks the finder, since the state's index of names lacks those that are not published in DNS. */
-async function* named(call: Call, hostname: string): Batches {
+export async function* named(call: Call, hostname: string): Batches {
   const unset = { vlanId: null, vrfId: null, within: null, owner: null, field: null }
   const filter = { ...unset, text: '', states: [], tags: [], hostname }
   let after: ListingPlace | null = null

@@ -4,6 +4,7 @@ import { formatId } from '../../request/ids.js'
 import type { Surface } from '../../surface.js'
 import { accountRoutes } from './accounts.js'
 import { addressHistoryRoutes } from './address-history.js'
+import { addressRelationRoutes } from './address-relations.js'
 import { addressTableRoutes } from './address-table.js'
 import { alertRoutes } from './alerts.js'
 import { allocationRoutes } from './allocations.js'
@@ -58,6 +59,7 @@ export const coreSurface: Surface = {
   routes: [
     ...allocationRoutes,
     ...addressHistoryRoutes,
+    ...addressRelationRoutes,
     ...addressTableRoutes,
     ...reservationRoutes,
     ...networkRoutes,

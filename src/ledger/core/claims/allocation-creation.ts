@@ -16,7 +16,7 @@ import { checkMacNotShared } from '../dhcp/shared-macs.js'
 import { checkNoLostLease } from '../dhcp/unsure-ranges.js'
 import type { Allocation } from '../entities.js'
 import { claimText } from '../history/images.js'
-import { displaceClients } from '../names/lease-names.js'
+import { publishName, warnOfRecordsTo } from '../names/answer-warnings.js'
 import { decidePublication } from '../names/published-names.js'
 import { newDetails, readFacts, withNaming } from './allocation-details.js'
 import { warnOfAllocation } from './allocation-warnings.js'
@@ -249,8 +249,9 @@ export function claimChosenAddresses(
     { before: null, after: allocation.expiresMs },
   )
   recordAllocationChange(context, 'allocation.created', null, allocation)
-  if (facts.hostname !== null) displaceClients(context, [allocation])
+  if (facts.hostname !== null) publishName(context, allocation)
   if (facts.details?.dhcp) return allocation
   warnOfNodeAddress(context, allocation)
+  warnOfRecordsTo(context, allocation)
   return allocation
 }

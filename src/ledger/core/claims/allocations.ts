@@ -31,7 +31,8 @@ import {
 import { isClientNamed, isDhcpLease } from '../dhcp/leases.js'
 import { checkMacNotShared, checkMayBeStatic } from '../dhcp/shared-macs.js'
 import type { Allocation } from '../entities.js'
-import { displaceClients, withNameIfFree } from '../names/lease-names.js'
+import { publishName, warnOfRecordsTo } from '../names/answer-warnings.js'
+import { withNameIfFree } from '../names/lease-names.js'
 import { decidePublication } from '../names/published-names.js'
 import { changesNothing } from '../no-change.js'
 import {
@@ -94,7 +95,7 @@ export function changeAllocation(
   if (isFailure(named)) return named
   const after = hasNewMac ? keepingPromises(context, old, named) : named
   const decision = saveIfChanged(context, 'allocation.updated', old, after)
-  if (hasNewMac || set.hostname !== undefined) displaceClients(context, [after])
+  if (hasNewMac || set.hostname !== undefined) publishName(context, after, old)
   return decision
 }
 
@@ -187,6 +188,7 @@ export function releaseClaim(
   const allocation = endAllocation(context, claim, 'released', details, holdHours, isDeviceGone)
   const [promise] = promisesIn(context, allocation)
   if (promise !== undefined) warnOfPromise(context, 'held-for-client', allocation, promise)
+  warnOfRecordsTo(context, allocation)
   return answer({ type: 'allocation', allocation })
 }
 

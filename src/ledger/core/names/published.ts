@@ -21,12 +21,17 @@ export const NAMESAKES_MAX = 64
 
 export type NameObstacle = 'reserved' | 'taken' | 'wildcard' | 'crowded'
 
-/** The allocation has the host name, but DNS does not answer with it. */
-export type NameWarning = {
-  readonly code: 'name-not-published'
-  readonly name: string
-  readonly reason: NameObstacle
-}
+type AnswerWarning<Code> = { readonly code: Code; readonly name: string; readonly ip: string }
+
+export type NameWarning =
+  /** The allocation has the host name, but DNS does not answer with it. */
+  | { readonly code: 'name-not-published'; readonly name: string; readonly reason: NameObstacle }
+  | AnswerWarning<'record-points-here'>
+  | AnswerWarning<'record-left-behind'>
+  | AnswerWarning<'name-hidden-by-cname'>
+  /** In these two, `ip` had the name before. */
+  | AnswerWarning<'name-shared'>
+  | AnswerWarning<'name-taken-from-client'>
 
 export type PublishedRecord = {
   readonly zone: Zone

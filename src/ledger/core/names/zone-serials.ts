@@ -1,9 +1,11 @@
 // Keeps `changed` and `floor` of the zones, from which secondaries learn what to fetch. Neither is in history.
 
 import type { Zone } from '../../features/zones/entities.js'
+import { DNS_WARNING_VERSION } from '../../records/command-versions.js'
+import { formatAddress } from '../../space/address/address-text.js'
 import type { CommandContext } from '../command-context.js'
 import type { Allocation } from '../entities.js'
-import { isUnpublished, missingFrom, recordsOf } from './published.js'
+import { fqdnOf, isUnpublished, missingFrom, recordsOf } from './published.js'
 
 export function saveZone({ rows, state }: CommandContext, zone: Zone): void {
   rows.zones.save(zone)
@@ -28,11 +30,22 @@ export function advanceSerials(
   const { hasCname } = context.rows.names
   const old = before === null ? [] : recordsOf(before, zones, hasCname)
   const now = recordsOf(after, zones, hasCname)
+  // Here, as the CNAME has just been looked up.
+  if ((now[0]?.type ?? 'PTR') === 'PTR') warnIfHidden(context, before, after)
   for (const { zone } of [...missingFrom(now, old), ...missingFrom(old, now)])
     if (zones.byName(zone.name)?.changed !== context.revision) {
       context.rows.saveZoneChanged(zone.id, context.revision)
       zones.put({ ...zone, changed: context.revision })
     }
+}
+
+/** @param after publishes no address record: if it has a name in a zone all the same, a CNAME hides it */
+function warnIfHidden(context: CommandContext, before: Allocation | null, after: Allocation): void {
+  const { zones } = context.state
+  const name = context.version < DNS_WARNING_VERSION ? null : fqdnOf(after, zones)
+  // A network's move has warnings of its own, which its dry run gives too.
+  if (name === null || (before !== null && before.vrfId !== after.vrfId)) return
+  context.warn({ code: 'name-hidden-by-cname', name, ip: formatAddress(after.family, after.first) })
 }
 
 /** True for a renewal, without a look at any zone. */

@@ -24,7 +24,8 @@ import { DECLINED, isClientNamed, isDhcpLease } from '../../core/dhcp/leases.js'
 import { checkMacNotShared, checkMayBeStatic } from '../../core/dhcp/shared-macs.js'
 import { checkNoLostLease } from '../../core/dhcp/unsure-ranges.js'
 import type { Allocation } from '../../core/entities.js'
-import { displaceClients, withNameIfFree } from '../../core/names/lease-names.js'
+import { publishName, warnOfRecordsTo } from '../../core/names/answer-warnings.js'
+import { withNameIfFree } from '../../core/names/lease-names.js'
 import { decidePublication } from '../../core/names/published-names.js'
 import { oncePerCommand, readsSpent, spendReads } from '../../core/read-budget.js'
 import { PROMISE_VERSION } from '../../records/command-versions.js'
@@ -99,7 +100,8 @@ export function restoreAllocation(
     context.forgetEndedClaim(id)
     return replaceAllocation(context, 'allocation.restored', found, restored)
   })
-  displaceClients(context, [allocation])
+  publishName(context, allocation)
+  warnOfRecordsTo(context, allocation, found.revision)
   return answer({ type: 'allocation', allocation })
 }
 

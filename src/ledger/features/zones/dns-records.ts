@@ -5,6 +5,7 @@ import { checkBytes, checkLine, readAddress } from '../../core/checks.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, done, invalid, type Refused, refuse } from '../../core/decision.js'
+import { warnOfHostsAt } from '../../core/names/answer-warnings.js'
 import { displaceClientsAt } from '../../core/names/lease-names.js'
 import {
   DNS_NAME_LENGTH_MAX,
@@ -45,9 +46,13 @@ export function createRecord(context: CommandContext, command: Command<'record.c
   const { rows, timeMs: createdMs, revision } = context
   const record = { id: rows.nextId('record'), zoneId: zone.id, ...terms, createdMs, revision }
   rows.dnsRecords.save(record)
+  context.state.zones.forgetRecords()
   restartSerials(context, [zone])
   context.record('record.created', 'record', record.id, null, imageOf(DnsRecord, record))
-  if (record.type !== 'TXT') displaceClientsAt(context, record.name)
+  if (record.type !== 'TXT') {
+    warnOfHostsAt(context, record)
+    displaceClientsAt(context, record.name)
+  }
   return answer({ type: 'record', record })
 }
 
@@ -58,6 +63,7 @@ export function deleteRecord(context: CommandContext, command: Command<'record.d
   const record = context.rows.dnsRecords.byKey(id)
   if (record?.zoneId !== zone.id) return refuse({ code: 'record-not-found', name: zone.name, id })
   context.rows.dnsRecords.delete(id)
+  context.state.zones.forgetRecords()
   restartSerials(context, [zone])
   context.record('record.deleted', 'record', id, imageOf(DnsRecord, record), null)
   return done()

@@ -93,6 +93,12 @@ export interface NameRows {
   claimsBelow(key: string): Iterable<Allocation>
   recordsNamed(key: string): Iterable<DnsRecord>
   recordsBelow(key: string): Iterable<DnsRecord>
+  /** Up to `NAMESAKES_MAX` live claims that have one of the one or two keys, by key and id. */
+  otherClaimsNamed(keys: readonly string[], exceptId: number): Allocation[]
+  /** Those of any zone with exactly this data, in id order. */
+  recordsTo(type: DnsRecord['type'], data: string, limit: number): DnsRecord[]
+  /** Whether any zone has an A or AAAA record. */
+  hasAddressRecords(): boolean
   /** In id order. */
   recordPage(
     zoneId: number,

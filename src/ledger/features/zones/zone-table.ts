@@ -5,9 +5,9 @@ import { parseCidr } from '../../space/address/cidr-text.js'
 import { hostBits } from '../../space/address/range.js'
 import { UndoList } from '../../space/undo-list.js'
 import { UndoableMap } from '../../space/undoable-map.js'
-import type { Zone } from './entities.js'
+import type { NameRows, Zone } from './entities.js'
 
-export type ZoneView = Omit<ZoneTable, 'put' | 'delete'>
+export type ZoneView = Omit<ZoneTable, 'put' | 'delete' | 'hasAddressRecords' | 'forgetRecords'>
 
 /** `${vrfId} ${family}` → count of host bits, ascending → the other bits of the CIDR → name of the zone. */
 type NetworkIndex = Map<string, Map<number, Map<bigint, string>>>
@@ -18,6 +18,8 @@ export class ZoneTable {
   #list: readonly Zone[] | null = null
   /** Built on demand. A new serial leaves it alone. */
   #networks: NetworkIndex | null = null
+  /** Read on demand. */
+  #hasAddressRecords: boolean | null = null
 
   constructor(private readonly undo: UndoList) {
     this.#byName = new UndoableMap(undo, () => {
@@ -80,6 +82,19 @@ export class ZoneTable {
   delete({ name }: Zone): void {
     this.#forgetNetworks()
     this.#byName.delete(name)
+  }
+
+  /** Remembered, so that allocations ask for no records while there are none. */
+  hasAddressRecords(names: NameRows): boolean {
+    if (this.#byName.size === 0) return false
+    this.#hasAddressRecords ??= names.hasAddressRecords()
+    return this.#hasAddressRecords
+  }
+
+  /** Call it when a record is added or deleted. */
+  forgetRecords(): void {
+    this.#hasAddressRecords = null
+    this.undo.push(() => this.forgetRecords())
   }
 
   #forgetNetworks(): void {

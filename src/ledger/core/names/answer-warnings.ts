@@ -1,0 +1,110 @@
+// Warns where a command changes what DNS answers for somebody else. It names only what the caller may see.
+
+import type { DnsRecord } from '../../features/zones/entities.js'
+import { DNS_WARNING_VERSION } from '../../records/command-versions.js'
+import { formatAddress } from '../../space/address/address-text.js'
+import { placeOf } from '../access/touch-targets.js'
+import type { CommandContext } from '../command-context.js'
+import { isClientNamed } from '../dhcp/leases.js'
+import type { Allocation } from '../entities.js'
+import { displaceClients } from './lease-names.js'
+import { keysOf } from './name-rule.js'
+import { keyOfName } from './names.js'
+import { fqdnOf, NAMESAKES_MAX } from './published.js'
+
+/** Of a run, so many addresses are looked up. */
+const RUN_ADDRESSES_MAX = 16n
+
+/** Call it when an allocation has been given a host name: clients yield it, and others who have it are warned of. */
+export function publishName(context: CommandContext, claim: Allocation, before?: Allocation): void {
+  const {
+    rows,
+    state: { zones },
+  } = context
+  const name = isClientNamed(claim) ? null : fqdnOf(claim, zones)
+  if (name === null) return
+  if (context.version < DNS_WARNING_VERSION || (before && fqdnOf(before, zones) === name)) {
+    displaceClients(context, [claim])
+    return
+  }
+  const others = rows.names.otherClaimsNamed(keysOf(name), claim.id)
+  const rival = others.find(other => !isSameHost(claim, other) && isSeenAs(context, other, name))
+  if (rival !== undefined) warnOfRival(context, name, rival)
+  else if (zones.hasAddressRecords(rows.names)) warnOfRecordNamed(context, claim, name)
+  if (others.length === NAMESAKES_MAX || others.some(isClientNamed))
+    displaceClients(context, [claim])
+}
+
+/**
+ * Call it when an allocation has begun or ended.
+ * @param sinceRevision older records are passed over: they pointed to a restored host before its release
+ */
+export function warnOfRecordsTo(
+  context: CommandContext,
+  claim: Allocation,
+  sinceRevision = 0,
+): void {
+  const {
+    rows,
+    state: { zones },
+  } = context
+  if (context.version < DNS_WARNING_VERSION || claim.kind === 'block') return
+  if (!zones.hasAddressRecords(rows.names)) return
+  const code = claim.status === 'allocated' ? 'record-points-here' : 'record-left-behind'
+  const ownName = fqdnOf(claim, zones)
+  const isSurprise = (record: DnsRecord) =>
+    record.name !== ownName &&
+    record.revision > sinceRevision &&
+    zones.longestFor(record.name)?.vrfId === claim.vrfId &&
+    seesZone(context, record)
+  for (let at = claim.first; at <= claim.last && at < claim.first + RUN_ADDRESSES_MAX; at++) {
+    const ip = formatAddress(claim.family, at)
+    const record = rows.names.recordsTo(typeOf(claim), ip, NAMESAKES_MAX).find(isSurprise)
+    if (record !== undefined) context.warn({ code, name: record.name, ip })
+  }
+}
+
+/** Call it for a new record, before clients yield its name. */
+export function warnOfHostsAt(context: CommandContext, { name, type, data }: DnsRecord): void {
+  if (context.version < DNS_WARNING_VERSION) return
+  for (const host of context.rows.names.otherClaimsNamed(keysOf(name), 0)) {
+    if (!isSeenAs(context, host, name)) continue
+    if (isClientNamed(host) || (type === typeOf(host) && data !== ipOf(host)))
+      warnOfRival(context, name, host)
+    else if (type === 'CNAME') context.warn({ code: 'name-hidden-by-cname', name, ip: ipOf(host) })
+  }
+}
+
+function warnOfRival(context: CommandContext, name: string, rival: Allocation): void {
+  const code = isClientNamed(rival) ? 'name-taken-from-client' : 'name-shared'
+  context.warn({ code, name, ip: ipOf(rival) })
+}
+
+function warnOfRecordNamed(context: CommandContext, claim: Allocation, name: string): void {
+  let readCount = 0
+  for (const record of context.rows.names.recordsNamed(keyOfName(name))) {
+    const isRival = record.type === typeOf(claim) && record.data !== ipOf(claim)
+    if (isRival && seesZone(context, record))
+      context.warn({ code: 'name-shared', name, ip: record.data })
+    if (isRival || ++readCount === NAMESAKES_MAX) return
+  }
+}
+
+/** Without two MACs to compare, a given name in the other family counts as the same host's. */
+function isSameHost(claim: Allocation, other: Allocation): boolean {
+  const [mac, otherMac] = [claim.details?.mac, other.details?.mac]
+  return mac && otherMac ? mac === otherMac : claim.family !== other.family && !isClientNamed(other)
+}
+
+function isSeenAs(context: CommandContext, claim: Allocation, name: string): boolean {
+  return (
+    fqdnOf(claim, context.state.zones) === name &&
+    (context.rights?.allows('view', placeOf(context, claim)) ?? true)
+  )
+}
+
+const seesZone = ({ rights }: CommandContext, { zoneId }: DnsRecord): boolean =>
+  rights?.allows('view', { zoneId }) ?? true
+
+const typeOf = ({ family }: Allocation): 'A' | 'AAAA' => (family === 4 ? 'A' : 'AAAA')
+const ipOf = ({ family, first }: Allocation): string => formatAddress(family, first)

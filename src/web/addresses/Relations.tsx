@@ -1,0 +1,62 @@
+// The DNS records that point to an address, and the other addresses of its name or MAC.
+import type { ReactNode } from 'react'
+import type { Api } from '../api/types'
+import { pageOf } from '../dns/zones'
+import { t } from '../look/i18n'
+import { Link } from '../look/Link'
+import { liveQueryKey, useData } from '../parts/useData'
+import { Fact } from './AddressFacts'
+
+type Props = { readonly vrf: string; readonly ip: string }
+
+const useRelations = ({ vrf, ip }: Props): Api.AddressRelations | undefined =>
+  useData(
+    liveQueryKey('related', ip, vrf),
+    `api/v1/addresses/${ip}/related?${new URLSearchParams({ vrf })}`,
+  )
+
+/** Lines of the panel. `duplicates` have a line of their own there. */
+export function RelationFacts(
+  props: Props & { readonly duplicates: readonly string[] | undefined },
+): ReactNode {
+  const { records = [], addresses = [], truncated } = useRelations(props) ?? {}
+  const others = addresses.filter(
+    ({ ip, vrf }) => vrf !== props.vrf || !props.duplicates?.includes(ip),
+  )
+  return (
+    <>
+      <Fact name={t('recordsToIt')}>
+        {records.length > 0 &&
+          records.map(({ id, zone, name, type }) => (
+            <div key={id} className="relation">
+              <Link to={pageOf(zone)}>{name}</Link> <span className="quiet small">{type}</span>
+            </div>
+          ))}
+      </Fact>
+      <Fact name={t('otherAddresses')}>
+        {others.length > 0 &&
+          others.map(({ allocation_id, network_id, ip, vrf, same_name, same_mac }) => (
+            <div key={allocation_id} className="relation">
+              <Link to={`networks/${network_id}?a=${ip}`} className="mono">
+                {ip}
+              </Link>{' '}
+              <span className="quiet small">
+                {[vrf !== props.vrf && vrf, same_name && t('sameName'), same_mac && t('sameMac')]
+                  .filter(Boolean)
+                  .join(' · ')}
+              </span>
+            </div>
+          ))}
+      </Fact>
+      <Fact name="…">{truncated && t('relationsCut')}</Fact>
+    </>
+  )
+}
+
+/** Said before a free address is allocated. */
+export function RecordsNote(props: Props): ReactNode {
+  const names = useRelations(props)
+    ?.records.map(({ name }) => name)
+    .join(', ')
+  return names && <p className="soon-word relation">{t('recordsPointHere', { names })}</p>
+}
