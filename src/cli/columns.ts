@@ -19,6 +19,8 @@ const ALLOCATION: readonly (keyof Api.Allocation)[] = [
   'duplicate_mac',
   'holders',
   'shared',
+  'moved_from',
+  'moved_to',
 ]
 
 /** Fields that a row has only when they are set. A script that names one must not fail on the day that no row has it. */

@@ -94,10 +94,22 @@ export class ChangeScope {
 
 /** A grant on a zone does not show its networks. */
 function cut(visible: Visible, { entity }: Change, image: Image): Image {
+  if (entity === 'allocation') return withoutHiddenMoves(visible, image)
   if (entity !== 'zone' || !Array.isArray(image.networks)) return image
   const site = { vrfId: Number(image.vrf_id), cidr: null }
   const networks = image.networks.filter(cidr => covers(visible, site, { cidr }))
   return networks.length === image.networks.length ? image : { ...image, networks }
+}
+
+/** A host's other address may lie outside the scope. */
+function withoutHiddenMoves(visible: Visible, image: Image): Image {
+  let shown = image
+  for (const field of ['moved_from', 'moved_to']) {
+    if (image[field] === undefined) continue
+    const { [field]: ip = null, [`${field}_vrf_id`]: vrfId, ...others } = shown
+    if (!covers(visible, { vrfId: Number(vrfId), cidr: null }, { ip })) shown = others
+  }
+  return shown
 }
 
 function siteOf(network: Image): Site | null {

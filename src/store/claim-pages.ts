@@ -1,6 +1,7 @@
 // Pages through allocations that expire soon, have a MAC conflict or are a NAT's outside. Those in a deleted network
 // count as released, though their rows still exist. In the SQL, status 0 is live, and a deletion of kind 0 is that of a
 // network.
+
 import { type Allocation, addressToBytes } from '../ledger/index.js'
 import type { Database, Statement } from './open.js'
 import type { AddressReads, PageRequest } from './reads.js'
@@ -9,6 +10,7 @@ import {
   type AllocationRaw,
   allocationFromRaw,
 } from './tables/allocation-row.js'
+import { NAT_OUTSIDE } from './tables/claim-rows.js'
 import { LEASE } from './tables/dhcp-rows.js'
 
 /** `all` is used when no deletion is pending; `notDeleted` filters out deleted networks. */
@@ -65,11 +67,7 @@ export class ClaimPages {
          WHERE network_id = ? AND first = ? AND mac IS NOT NULL ORDER BY revision DESC, id DESC LIMIT 1`,
       )
       .raw() as Statement<[number, Uint8Array], AllocationRaw>
-    this.#natOutside = select(
-      `INDEXED BY claims_by_nat_inside WHERE status = 0 AND details LIKE '%"nat_inside":%'
-         AND details ->> '$[2].nat_inside' = ?`,
-      'id',
-    )
+    this.#natOutside = select(NAT_OUTSIDE, 'id')
   }
 
   expiringPage(untilMs: number, after: Cursor, limit: number): Allocation[] {

@@ -157,6 +157,10 @@ export class SqliteRows extends PlainTables implements LedgerRows {
     return this.#claims.highestClaim(networkId)
   }
 
+  natOutside(insideId: number, limit: number): Allocation[] {
+    return this.#claims.natOutside(insideId, limit)
+  }
+
   expiredClaims(timeMs: number, limit: number): Allocation[] {
     return this.#claims.expiredClaims(timeMs, limit)
   }

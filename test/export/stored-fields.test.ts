@@ -52,7 +52,7 @@ const records: readonly (readonly [keyof typeof ledger, EntryKind, Fates])[] = [
     'AllocationDetails',
     'address',
     {
-      history: 'former_macs release_reason',
+      history: 'former_macs release_reason moved_from moved_to',
       'DHCP clients': 'promises promises_at_ms is_named confirmed_at is_pxe',
       host_details: 'host',
     },

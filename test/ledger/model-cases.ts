@@ -18,6 +18,8 @@ export const EXPECTED = [
   'network.delete',
   'allocation.create',
   'allocation.release',
+  'allocation.move',
+  'not-movable',
   'allocation.renew',
   'allocation.restore',
   'holder.release',

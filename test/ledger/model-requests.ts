@@ -31,6 +31,7 @@ import {
   deleteNetwork,
   expire,
   HOUR_MS,
+  moveHost,
   network,
   release,
   renew,
@@ -144,6 +145,11 @@ const restores = fc
   .map(([id, ifRevision, ttlMs]) =>
     restore(id, { ifRevision, ...(ttlMs === undefined ? {} : { ttlMs }) }),
   )
+const moves = fc
+  .tuple(allocationIds, networkIds, addresses, fc.nat(4))
+  .map(([id, pick, { text }, how]) =>
+    moveHost(id, how === 0 ? { rangeId: pick } : { networkId: pick, ip: how > 2 ? text : null }),
+  )
 const renewals = fc.tuple(allocationIds, ttls).map(([id, ttlMs]) => renew(id, ttlMs))
 const bulks = fc
   .array(fc.oneof<[typeof allocations, typeof releases]>(allocations, releases), {
@@ -165,6 +171,7 @@ const commands: fc.Arbitrary<Command> = fc.oneof(
   { weight: 6, arbitrary: releases },
   { weight: 6, arbitrary: restores },
   { weight: 2, arbitrary: renewals },
+  { weight: 5, arbitrary: moves },
   { weight: 3, arbitrary: bulks },
   { weight: 3, arbitrary: fc.integer({ min: 1, max: 5 }).map(expire) },
   { weight: 14, arbitrary: poolCommands(networks, ttls) },
@@ -349,6 +356,13 @@ export function aimed<Aimed extends Command>(command: Aimed, targets: Targets): 
     case 'network.merge':
     case 'network.move':
       return { ...command, ...aimedAtShape(command, targets) }
+    case 'allocation.move': {
+      const id = aim(command.id, allocations)
+      const { rangeId, ip } = command
+      if (rangeId !== null) return { ...command, id, rangeId: aim(rangeId, targets.ranges) }
+      const { networkId, place } = aimed(allocate(command.networkId ?? 0, ip ? { ip } : { count: 1 }), targets)
+      return { ...command, id, networkId, ip: 'ip' in place ? place.ip : null }
+    }
     case 'allocation.release':
     case 'allocation.restore':
     case 'allocation.renew': {

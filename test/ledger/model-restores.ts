@@ -1,4 +1,5 @@
 // Restoring released or expired allocations. Part of the slow reference model that the ledger is compared with.
+import { noDetails } from './model-details.js'
 import {
   type Allocation,
   type Command,
@@ -55,12 +56,13 @@ export function restored(claims: ModelClaims, command: Command<'allocation.resto
       claims.putReservation({ ...reservation, ...end, status: 'converted' })
   // A block in a pool needs a block id. It has none if it has never been in one.
   const isNumbered = found.kind !== 'block' || found.blockId !== null || network.pool === null
+  const { movedTo: _, ...details } = found.details ?? noDetails(null)
   return claims.put({
     ...found,
     networkId: network.id,
     vrfId: network.vrfId,
     blockId: isNumbered ? found.blockId : claims.nextBlockId(),
-    details: found.details && { ...found.details, releaseReason: null },
+    details: found.details && { ...details, releaseReason: null },
     status: 'allocated',
     expiresMs,
     releasedMs: null,

@@ -49,6 +49,7 @@ import {
   block,
   deleteNetwork,
   expire,
+  moveHost,
   network,
   pool,
   release,
@@ -295,6 +296,8 @@ function compareLeases(steps: readonly (readonly [number, number, number])[]): v
         ? expire()
         : { type: 'allocation.update', id, ifRevision: null, set: { mac: asked.mac } },
       { type: 'dhcp.wires', nodeId: 1, addresses: [ip], ...noWires },
+      moveHost(id, { networkId: 1, ip }),
+      moveHost(id, { networkId: 1 }),
       { ...asked, isOwn: true },
       { ...asked, isPxe: true },
       { ...asked, key: `ff0${b % 3}` },
@@ -304,7 +307,7 @@ function compareLeases(steps: readonly (readonly [number, number, number])[]): v
 }
 
 t.test('whatever DHCP clients ask and scans see, it answers as the model, too', async () => {
-  const steps = fc.array(fc.tuple(fc.nat(31), fc.nat(83), fc.nat(9)), { minLength: 60 })
+  const steps = fc.array(fc.tuple(fc.nat(33), fc.nat(83), fc.nat(9)), { minLength: 60 })
   fc.assert(fc.property(steps, compareLeases), { numRuns: RUNS_OF_LEASES, ...BUDGET })
 })
 

@@ -1,6 +1,7 @@
 // A slow, simple reference model of the ledger (the replicated state machine), written independently of the real rules.
 // Tests compare the two over random command sequences.
 
+import { moved } from './model-moves.js'
 import type { Command, Outcome, Refusal, Request, Result } from '../../src/ledger/index.js'
 import { chosen } from './model-choice.js'
 import { ModelClaims } from './model-claims.js'
@@ -164,6 +165,8 @@ export class Model {
         return { type: 'allocation', allocation: claims.release(command) }
       case 'allocation.restore':
         return { type: 'allocation', allocation: restored(claims, command) }
+      case 'allocation.move':
+        return { type: 'allocation', allocation: moved(claims, command) }
       case 'allocation.update':
         return { type: 'allocation', allocation: claims.update(command) }
       case 'allocation.renew':

@@ -1,6 +1,7 @@
 // Makes test/fixtures/golden-log-15.jsonl, a recorded Raft log that tests replay to detect changes in behaviour. It
 // covers command version 17. Each "chapter" function appends the commands for one topic to the script.
 
+import { moves } from './golden-chapters/moves.js'
 import type { ApplyEntry } from '../../src/raft/index.js'
 import { access } from './golden-chapters/access.js'
 import { choices } from './golden-chapters/choices.js'
@@ -45,6 +46,7 @@ function record(): readonly ApplyEntry[] {
   choices(script)
   switchedOff(script)
   growth(script, users)
+  moves(script)
   troubles(script)
   return script.entries
 }

@@ -165,6 +165,12 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
     return this.claimsOf(networkId).findLast(claim => claim.status === 'allocated') ?? null
   }
 
+  natOutside(insideId: number, limit: number): Allocation[] {
+    return this.claimsDueBy(0, limit, ({ status, details }) =>
+      status === 'allocated' && details?.customFields.nat_inside === insideId ? 0 : null,
+    )
+  }
+
   expiredClaims(timeMs: number, limit: number): Allocation[] {
     return this.claimsDueBy(timeMs, limit, row =>
       row.status === 'allocated' ? row.expiresMs : null,

@@ -26,6 +26,7 @@ export const refusalSamples: {
   'network-fixed': { code: 'network-fixed', id: 3, cidr: '10.0.0.0/24', facet: 'pool' },
   'place-taken': { code: 'place-taken', cidr: '10.0.0.0/25', taken: '10.0.0.9', holder },
   'left-outside': { code: 'left-outside', cidr: '10.0.0.0/25', what: '10.0.0.200', holder },
+  'not-movable': { code: 'not-movable', ip: '10.0.0.9', obstacle: 'lease' },
   'served-by-other': { code: 'served-by-other', cidr: '10.0.0.0/23', ip: '10.0.1.9' },
   'carry-not-permitted': { code: 'carry-not-permitted', what: 'grants' },
   'cannot-carry': { code: 'cannot-carry', name: 'lab.example', obstacle: 'other-networks' },

@@ -48,6 +48,7 @@ export type Paths = {
   '/api/v1/allocations/bulk': { POST: { body: Api.Bulk; answer: Api.BulkResult } }
   '/api/v1/allocations/{id}': { GET: { params: { id: string | number }; query?: { readonly level?: "linearizable" | "weak" | "none" | undefined; readonly freshness?: string | undefined; readonly min_revision?: number | undefined }; answer: Api.Allocation }; PATCH: { params: { id: string | number }; body: Api.AllocationPatch; answer: Api.Allocation } }
   '/api/v1/allocations/{id}/make-static': { POST: { params: { id: string | number }; answer: Api.Allocation } }
+  '/api/v1/allocations/{id}/move': { POST: { params: { id: string | number }; body: Api.HostMove; answer: Api.Allocation } }
   '/api/v1/allocations/{id}/open': { POST: { params: { id: string | number }; answer: Api.Range } }
   '/api/v1/allocations/{id}/release': { POST: { params: { id: string | number }; body?: Api.Release; answer: undefined } }
   '/api/v1/allocations/{id}/renew': { POST: { params: { id: string | number }; body: Api.Renewal; answer: Api.Allocation } }

@@ -10,6 +10,7 @@ import { view } from '../answer/view.js'
 import { formatId, formatNumberId } from '../request/ids.js'
 import { actionNames, allocatedRangeText, reservedRangeText } from './actions.js'
 import { dhcpDetails } from './dhcp-details.js'
+import { moveDetails } from './move-details.js'
 import { sightingDetails } from './sighting-details.js'
 
 const timeFields: ReadonlySet<string> = new Set([
@@ -114,7 +115,7 @@ export function watchEvent(change: Change): { action: string; json: string } | n
 function descriptionOf(change: Change): string | undefined {
   const entry = actionNames[change.action]
   if (entry.event === undefined) return undefined
-  const special = dhcpDetails(change) ?? sightingDetails(change)
+  const special = dhcpDetails(change) ?? sightingDetails(change) ?? moveDetails(change)
   return special ?? entry.details(change.after ?? change.before ?? {}, change)
 }
 

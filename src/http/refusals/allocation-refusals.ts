@@ -9,7 +9,20 @@ import {
   type Refusals,
 } from './refusal-table.js'
 
+const moveObstacles = {
+  several: 'only a single address can',
+  lease: 'it is a DHCP lease; make it static first',
+  overdue: 'its time has run out; renew it first',
+  family: 'the new address would be of the other family',
+}
+
 export const allocationRefusals = {
+  'not-movable': {
+    status: 409,
+    english: ({ ip, obstacle }) => `${ip} cannot move: ${moveObstacles[obstacle]}.`,
+    chinese: '该地址无法迁移',
+    fields: ({ ip, obstacle }) => ({ ip, obstacle }),
+  },
   'allocation-not-found': {
     status: 404,
     english: ({ id }, spell) => `Allocation ${spell.allocation(id)} not found.`,

@@ -2,11 +2,11 @@
 import type { Refusals } from './refusal-table.js'
 
 const scopeObstacles = {
-  exists: (cidr: string) => `${cidr} has a DHCP scope; remove that first: ipam dhcp off ${cidr}`,
+  exists: (cidr: string) => `${cidr} has a DHCP scope; remove that first, with "ipam dhcp off".`,
   shrinks: (cidr: string) =>
-    `DHCP serves ${cidr}, so it can only grow. Switch the scope off first, which keeps its settings: ipam dhcp disable ${cidr}`,
+    `DHCP serves ${cidr}, so it can only grow. Switch the scope off first with "ipam dhcp disable", which keeps its settings.`,
   'two-scopes': (cidr: string) =>
-    `${cidr} has a DHCP scope too, and a network has only one; remove it first: ipam dhcp off ${cidr}`,
+    `${cidr} has a DHCP scope too, and a network has only one; remove it first, with "ipam dhcp off".`,
   enclosed: (cidr: string) =>
     `DHCP serves ${cidr}, which would lie inside the larger network, whose clients could then no longer reach it.`,
 }

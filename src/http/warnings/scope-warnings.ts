@@ -2,7 +2,7 @@
 import { type Equipment, isServer, type ScopeWarning } from '../../ledger/index.js'
 import type { Sentences } from './sentences.js'
 
-const equipment: { readonly [What in Equipment]: string } = {
+export const equipment: { readonly [What in Equipment]: string } = {
   gateway: "the network's gateway",
   node: 'the address of a node of this cluster',
   router: "a router in the scope's routes",

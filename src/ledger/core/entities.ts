@@ -149,6 +149,9 @@ export type OutsideNetwork = RecordOf<typeof OutsideNetwork>
 
 export type AllocationStatus = NameOf<typeof allocationStatuses>
 
+/** `id` is the allocation's. */
+const OtherAddress = record({ id: count, vrfId: count, ip: text })
+
 /** An allocation's optional attributes. */
 export const AllocationDetails = record({
   /** Lowercase, as in `aa:bb:cc:dd:ee:ff`. */
@@ -183,6 +186,9 @@ export const AllocationDetails = record({
   confirmedAt: optional(notInHistory(number)),
   /** This lease was last asked for by firmware that boots from the network; absent unless true. */
   isPxe: optional(notInHistory(flag)),
+  /** Where its host was before a move, and where it went. `allocationImage` writes them into history. */
+  movedFrom: optional(notInHistory(part(OtherAddress))),
+  movedTo: optional(notInHistory(part(OtherAddress))),
 })
 export type AllocationDetails = RecordOf<typeof AllocationDetails>
 

@@ -1,6 +1,7 @@
 // A command's outcome is a result or a refusal. Both are plain data, the same on every node, and stored for retries.
 // A "claim" is an allocation, live or on hold. A "run" is a range of consecutive addresses.
 
+import type { MoveRefusal } from '../features/allocations/moving.js'
 import type { CatalogueRefusal } from '../features/catalogue/outcomes.js'
 import type { InvitationRefusal } from '../features/cluster/invitations.js'
 import type { DhcpRefusal } from '../features/dhcp/commands.js'
@@ -36,6 +37,7 @@ export type Refusal =
   | RegionRefusal
   | PersonalRefusal
   | ImportRefusal
+  | MoveRefusal
   | ReshapeRefusal
   | RangeRefusal
   | ChoiceRefusal

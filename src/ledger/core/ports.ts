@@ -154,6 +154,8 @@ export interface LedgerRows extends GenericEntityRows, CatalogueRows, Reservatio
   liveBlocks(networkId: number, limit: number): Allocation[]
   /** The live claim (not a hold) directly in the network with the highest addresses; null when there is none. */
   highestClaim(networkId: number): Allocation | null
+  /** Live claims whose custom field `nat_inside` is this id, in id order. */
+  natOutside(insideId: number, limit: number): Allocation[]
   /** Live claims with expiresMs <= timeMs in (expiresMs, id) order. */
   expiredClaims(timeMs: number, limit: number): Allocation[]
   /** Held claims, those of deleted networks too, with heldUntilMs <= timeMs in (heldUntilMs, id) order. */

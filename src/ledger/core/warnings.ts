@@ -1,6 +1,7 @@
 // A warning goes with a command that succeeds but may surprise. Like a refusal it is plain data, the same on every node
 // and stored for retries; src/http/warnings has the sentences.
 
+import type { MoveWarning } from '../features/allocations/moving.js'
 import type { ReshapeWarning } from '../features/networks/outcomes.js'
 import type { AllocationWarning } from './claims/allocation-warnings.js'
 import type { PromiseWarning } from './dhcp/promises.js'
@@ -12,6 +13,7 @@ export type Warning =
   | ScopeWarning
   | NameWarning
   | AllocationWarning
+  | MoveWarning
   | ReshapeWarning
 
 /** Of one command. Later ones are dropped. */

@@ -77,8 +77,12 @@ function changesOf(view: View, revision: number, rights: Rights | null): readonl
   const changes = retainedChangesOf(view, revision)
   const [first] = changes
   const visible = rights?.visible ?? null
-  const isHidden = (change: Change) =>
-    visible !== null && view.reads.changeInScope(visible, change) !== change
+  const isHidden = (change: Change) => {
+    const seen = visible === null ? change : view.reads.changeInScope(visible, change)
+    // All that an allocation's image may lack is its host's other address, which no undo sets.
+    if (change.entity !== 'allocation' || seen === null) return seen !== change
+    return !seen.before !== !change.before || !seen.after !== !change.after
+  }
   if (first === undefined || changes.some(isHidden))
     throw new ServiceRefused({ code: 'change-not-found', revision })
   // Retention deletes the oldest changes first, and may stop in the middle of a revision.

@@ -26,6 +26,9 @@ const assignments = columns
   .map(column => `${column} = ?`)
   .join(',')
 
+export const NAT_OUTSIDE = `INDEXED BY claims_by_nat_inside WHERE status = 0 AND details LIKE '%"nat_inside":%'
+  AND details ->> '$[2].nat_inside' = ?`
+
 type Select<Parameters extends unknown[]> = Statement<Parameters, string>
 
 type GroupRaw = { creatorId: number | null; first: Uint8Array | null; last: Uint8Array | null }
@@ -45,6 +48,7 @@ export class ClaimRows {
   readonly #claimGroups: Statement<[number, Uint8Array, Uint8Array, Uint8Array, number], GroupRaw>
   readonly #liveBlocks: Select<[number, number]>
   readonly #highest: Select<[number]>
+  readonly #natOutside: Select<[number, number]>
   readonly #expired: Select<[number, number]>
   readonly #endedHolds: Select<[number, number]>
 
@@ -90,6 +94,7 @@ export class ClaimRows {
       `claims INDEXED BY claims_by_address
        WHERE network_id = ? AND status = 0 ORDER BY first DESC LIMIT 1`,
     )
+    this.#natOutside = select(`claims ${NAT_OUTSIDE} ORDER BY id LIMIT +?`)
     this.#expired = select(
       'claims WHERE status = 0 AND expires_ms <= ? ORDER BY expires_ms, id LIMIT +?',
     )
@@ -162,6 +167,10 @@ export class ClaimRows {
   highestClaim(networkId: number): Allocation | null {
     const json = this.#highest.get(networkId)
     return json === undefined ? null : allocationFromJson(json)
+  }
+
+  natOutside(insideId: number, limit: number): Allocation[] {
+    return this.#natOutside.all(insideId, limit).map(allocationFromJson)
   }
 
   expiredClaims(timeMs: number, limit: number): Allocation[] {

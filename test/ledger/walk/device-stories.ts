@@ -1,11 +1,12 @@
 // Runs of commands that bring a static device into a place where chance alone would seldom take it.
+import { canCarry } from './reshape-stories.js'
 import {
   type Command,
   formatAddress,
   type ImportCommand,
   stepText,
 } from '../../../src/ledger/index.js'
-import { allocate, childNetwork, release } from '../world.js'
+import { allocate, childNetwork, moveHost, release } from '../world.js'
 import { importedStatic, statics } from './dhcp-generators.js'
 import type { Draw } from './draw.js'
 import { drawCommand } from './generators.js'
@@ -14,6 +15,7 @@ import { drawCommand } from './generators.js'
 export type Scene = Command['type'] | ((draw: Draw) => Command)
 
 export function deviceStory(draw: Draw): Scene[] {
+  if (canCarry(draw) && draw.chance(0.25)) return movedDevice(draw)
   return draw.chance(0.35) ? undoneImport : innerNetwork(draw)
 }
 
@@ -30,6 +32,18 @@ const undoneImport: Scene[] = [
   draw => ({ type: 'import.undo', uid: newestImport(draw) }),
   'import.advance',
 ]
+
+/** A device is given another address, and perhaps its old one again, before or after it has asked. */
+function movedDevice(draw: Draw): Scene[] {
+  const { id: networkId } = draw.pick(draw.reads.plan.scopes()) ?? draw.network()
+  const facts = { mac: `02:00:00:00:00:0${draw.integer(1, 5)}` }
+  const move: Scene = later => {
+    const { id = 99, details } = later.allocations().at(-1) ?? {}
+    return moveHost(id, { networkId, ip: details?.movedFrom?.ip ?? null })
+  }
+  const afterwards = draw.list(0, 2, () => draw.oneOf(acknowledgeNewest, move))
+  return [() => ({ ...allocate(networkId), facts }), acknowledgeNewest, move, ...afterwards]
+}
 
 /** A network inside a scope's gets a device, and is then reshaped, perhaps with the address on hold. */
 function innerNetwork(draw: Draw): Scene[] {

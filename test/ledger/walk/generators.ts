@@ -65,6 +65,7 @@ const referringFields: {
   'allocation.renew': null,
   'allocation.release': 'id',
   'allocation.restore': null,
+  'allocation.move': null,
   'reservation.add': 'networkId',
   'reservation.drop': null,
   'zone.create': null,

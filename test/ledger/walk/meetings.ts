@@ -44,6 +44,7 @@ const typesByEvent: Readonly<Record<string, readonly string[]>> = {
   'a holder came to a shared address': ['allocation.create', 'transaction'],
   'a holder left a shared address': ['holder.release', 'holder.keep', 'transaction'],
   'a name came or went': [
+    'allocation.move',
     'allocation.create',
     'allocation.update',
     'allocation.release',
@@ -75,6 +76,7 @@ const typesByEvent: Readonly<Record<string, readonly string[]>> = {
     ...reshaping,
   ],
   "a static device's allocation ended": [
+    'allocation.move',
     'allocation.release',
     'expire',
     'holder.release',
@@ -84,7 +86,7 @@ const typesByEvent: Readonly<Record<string, readonly string[]>> = {
   ],
   "an unlogged device's allocation ended": ['allocation.release'],
   'a static device changed networks': ['network.create', 'network.split'],
-  'an address went back to its device': ['allocation.create', 'dhcp.lease'],
+  'an address went back to its device': ['allocation.move', 'allocation.create', 'dhcp.lease'],
   'an address was handed over': ['allocation.update'],
   'a device is gone': ['allocation.create', 'allocation.release'],
   'a device let go': ['dhcp.end', 'dhcp.give-up'],

@@ -17,7 +17,7 @@ import { readFacts, readNewFacts } from '../../commands/address-facts.js'
 import { holderOf } from '../../commands/holder-fields.js'
 import { requireId, requireIdOrStepRef } from '../../request/ids.js'
 import { choiceOf } from './network-filter.js'
-import type { AllocationPatch, NewAllocation } from './schemas.js'
+import type { AllocationPatch, MoveStep, NewAllocation } from './schemas.js'
 
 const FORCED = { force: true } as const
 
@@ -112,6 +112,29 @@ export function renewCommand(
 ): Command<'allocation.renew'> {
   const ttl = ttlMs(hours)
   return { type: 'allocation.renew', id: requireId('Allocation', id), ifRevision, ttlMs: ttl }
+}
+
+/** @throws ApiError 400, 404 */
+export function moveCommand(
+  body: MoveStep,
+  ifRevision: number | null,
+  prefix: string,
+): Command<'allocation.move'> {
+  const { id, ip = null, vrf = null, network_id: networkId, range_id: rangeId } = body
+  if (rangeId !== undefined)
+    refuseFields(body, ['ip', 'vrf', 'network_id'], prefix, 'it cannot be combined with range_id')
+  if (networkId !== undefined)
+    refuseFields(body, ['vrf'], prefix, 'it cannot be combined with network_id')
+  if (ip !== null) requireAddress(`${prefix}ip`, ip)
+  return {
+    type: 'allocation.move',
+    id: requireId('Allocation', id),
+    ifRevision,
+    ip,
+    vrf,
+    networkId: networkId === undefined ? null : requireId('Network', networkId),
+    rangeId: rangeId === undefined ? null : requireId('Range', rangeId),
+  }
 }
 
 /** The next free address of a range, or `ip` in whichever network has it. */

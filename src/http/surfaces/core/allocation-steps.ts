@@ -5,6 +5,7 @@ import { expectResult, type Reads } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import {
   allocationCommand,
+  moveCommand,
   releaseCommand,
   renewCommand,
   restoreCommand,
@@ -27,7 +28,7 @@ export function bulkCommand({ steps }: Bulk, nowMs: number): Command<'bulk' | 't
 }
 
 function commandOf(
-  { allocate, release, restore, renew, update, reserve, unreserve }: Bulk['steps'][number],
+  { allocate, release, restore, renew, update, move, reserve, unreserve }: Bulk['steps'][number],
   { nowMs, fieldPath }: { readonly nowMs: number; readonly fieldPath: string },
 ): TransactionStep {
   // `<never>`: unlike a transaction's steps, these cannot refer to an earlier step.
@@ -36,6 +37,7 @@ function commandOf(
     return reserveCommand<never>(reserve, { nowMs, prefix: `${fieldPath}.reserve.` })
   if (unreserve !== undefined) return unreserveCommand(unreserve)
   if (update !== undefined) return updateCommand(update.id, update.revision ?? null, update)
+  if (move !== undefined) return moveCommand(move, move.revision ?? null, `${fieldPath}.move.`)
   if (restore !== undefined) return restoreCommand(restore, restore.revision ?? null)
   if (renew !== undefined) return renewCommand(renew, renew.revision ?? null)
   if (release === undefined) throw invalidValueError(fieldPath, {}, 'it names no operation')

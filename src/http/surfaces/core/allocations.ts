@@ -17,6 +17,7 @@ import { type Answer, defineRoute, type Route } from '../../route.js'
 import { addressListRoutes } from './address-list.js'
 import {
   allocationCommand,
+  moveCommand,
   releaseCommand,
   renewCommand,
   restoreCommand,
@@ -148,6 +149,29 @@ const renewAllocation = defineRoute({
   },
 })
 
+const moveAllocation = defineRoute({
+  method: 'POST',
+  paths: ['/api/v1/allocations/:id/move'],
+  id: 'moveAllocation',
+  tag,
+  summary: 'Give a host another address',
+  description:
+    'Its name, details, holders and expiry go to a new allocation, and the old one is released, all or nothing.',
+  permission: 'allocate',
+  scoped: true,
+  conditional: true,
+  body: schemas.HostMove,
+  example: { network_id: 'net-1' },
+  answers: {
+    200: { description: 'The new allocation, with a new id.', schema: views.Allocation.schema },
+  },
+  handle: async (call, { body }) => {
+    const command = moveCommand({ id: call.param('id'), ...body }, ifMatchRevision(call), '')
+    const { result, headers } = await submit(call, command, body)
+    return allocationAnswer(call, expectAllocation(result), 200, headers)
+  },
+})
+
 const makeStatic = defineRoute({
   method: 'POST',
   paths: ['/api/v1/allocations/:id/make-static'],
@@ -269,7 +293,7 @@ const bulk = defineRoute({
   paths: ['/api/v1/allocations/bulk'],
   id: 'bulkAllocations',
   tag,
-  summary: 'Allocate, renew, change, reserve and release in bulk, all or nothing',
+  summary: 'Allocate, renew, change, move, reserve and release in bulk, all or nothing',
   permission: 'allocate',
   scoped: true,
   body: schemas.Bulk,
@@ -325,5 +349,6 @@ export const allocationRoutes: readonly Route[] = [
   makeStatic,
   listAllocations,
   updateAllocation,
+  moveAllocation,
   bulk,
 ]

@@ -244,6 +244,21 @@ export const RestoreStep = Type.Object(
   { title: 'RestoreStep', ...noExtraFields },
 )
 
+export const HostMove = Type.Object(
+  {
+    ip: Type.Optional({ ...addressText, description: 'To this address.' }),
+    vrf: Type.Optional({ ...name, description: "Of ip; by default the allocation's own." }),
+    network_id: Type.Optional({ ...idSchema('net-123'), description: 'To its next free address.' }),
+    range_id: Type.Optional({ ...idSchema('range-7'), description: 'To its next free address.' }),
+  },
+  { title: 'HostMove', ...noExtraFields },
+)
+
+export const MoveStep = Type.Object(
+  { id: idSchema('alloc-789'), revision: Type.Optional(revision), ...HostMove.properties },
+  { title: 'MoveStep', ...noExtraFields },
+)
+
 export const RenewStep = Type.Object(
   { id: idSchema('alloc-789'), revision: Type.Optional(revision), ...Renewal.properties },
   { title: 'RenewStep', ...noExtraFields },
@@ -265,6 +280,7 @@ const Step = Type.Object(
     update: Type.Optional(UpdateStep),
     reserve: Type.Optional(ReserveStep),
     unreserve: Type.Optional(UnreserveStep),
+    move: Type.Optional(MoveStep),
   },
   { minProperties: 1, maxProperties: 1, ...noExtraFields },
 )
@@ -305,3 +321,4 @@ export type NetworkPatch = Static<typeof NetworkPatch>
 export type AllocationPatch = Static<typeof AllocationPatch>
 export type Bulk = Static<typeof Bulk>
 export type NewAllocation = Static<typeof NewAllocation>
+export type MoveStep = Static<typeof MoveStep>

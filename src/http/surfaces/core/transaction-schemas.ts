@@ -8,6 +8,7 @@ import { NewNumber, NewNumberPool, NumberClaim, NumberPool, numberValue } from '
 import { NewRange, Range, RangePatch } from './range-view.js'
 import { Reservation, ReservationPatch, ReserveStep, UnreserveStep } from './reservation-view.js'
 import {
+  MoveStep,
   NewAllocation,
   NewNetworkStep,
   networkChanges,
@@ -76,6 +77,7 @@ const steps = {
   restore: RestoreStep,
   renew: RenewStep,
   update: UpdateStep,
+  move: MoveStep,
   update_network: step('UpdateNetworkStep', {
     ...target('net-123'),
     ...networkChanges,

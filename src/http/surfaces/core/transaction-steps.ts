@@ -15,6 +15,7 @@ import {
 import { requireId } from '../../request/ids.js'
 import {
   allocationCommand,
+  moveCommand,
   releaseCommand,
   renewCommand,
   restoreCommand,
@@ -43,6 +44,7 @@ const rules: { readonly [Kind in StepKind]: StepRule<Kind> } = {
   restore: body => restoreCommand(body, body.revision ?? null),
   renew: body => renewCommand(body, body.revision ?? null),
   update: body => updateCommand(body.id, body.revision ?? null, body),
+  move: (body, prefix) => moveCommand(body, body.revision ?? null, prefix),
   update_network: ({ id, revision = null, ...body }) =>
     networkUpdateCommand(requireId('Network', id), revision, body),
   reserve: (body, prefix, nowMs) => reserveCommand<StepReference>(body, { nowMs, prefix }),

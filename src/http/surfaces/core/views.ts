@@ -291,7 +291,20 @@ export const Allocation = view<AllocationRow, Reads>('Allocation', {
     flag('true if further holders may join it, else omitted.'),
     allocation => isShared(allocation) || undefined,
   ],
+  moved_from: otherAddressField('movedFrom', 'The address that its host had before a move.'),
+  moved_to: otherAddressField('movedTo', 'The address that its host was moved to.'),
 })
+
+function otherAddressField(side: 'movedFrom' | 'movedTo', what: string) {
+  const description = `${what} Omitted if there is none, or that allocation is pruned or hidden.`
+  return [
+    Type.Optional(Type.String({ readOnly: true, description })),
+    ({ details }: AllocationRow, reads: Reads) => {
+      const other = details?.[side]
+      return other && reads.allocation(other.id) ? other.ip : undefined
+    },
+  ] as const
+}
 
 export function rangeIdOf(allocation: AllocationRow, { plan }: Reads): string | undefined {
   if (allocation.status !== 'allocated') return undefined

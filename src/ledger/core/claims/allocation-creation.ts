@@ -42,6 +42,8 @@ type ClaimFacts = Pick<Allocation, 'hostname' | 'description' | 'owner' | 'tags'
   /** null = never expires. */
   readonly ttlMs: number | null
   readonly holder?: string | undefined
+  /** The host's allocation before a move, whose creator and holders stay. */
+  readonly former?: Allocation
 }
 
 export function createAllocation(
@@ -129,6 +131,17 @@ export function allocateAt(
   if (isFailure(publication)) return publication
   const given = { hostname, description, owner, tags: tagList.tags, details, ttlMs, holder }
   const facts = publication.unpublished ? withNaming(given, publication) : given
+  return answer({ type: 'allocation', allocation: claimPlace(context, node, chosen, held, facts) })
+}
+
+/** Ends the reservation or the hold that yields to the new allocation, and makes it. */
+export function claimPlace(
+  context: CommandContext,
+  node: NetworkNode,
+  chosen: ChosenAddresses,
+  held: Allocation | null,
+  facts: ClaimFacts,
+): Allocation {
   const allocation =
     held === null
       ? converting(context, chosen.reservation ?? null, () =>
@@ -137,7 +150,7 @@ export function allocateAt(
       : claimHeldAddress(context, node, held, facts)
   if (context.space.index.withStatus.has(node) || context.catalogue.customFieldsById.size > 0)
     warnOfAllocation(context, node.network, allocation)
-  return answer({ type: 'allocation', allocation })
+  return allocation
 }
 
 /** What the new MAC was promised goes along. The other promises end, as `force` said that their devices are gone. */
@@ -214,7 +227,9 @@ export function claimChosenAddresses(
   chosen: ChosenAddresses,
   facts: ClaimFacts,
 ): Allocation {
-  const { rows, timeMs, creatorId } = context
+  const { rows, timeMs } = context
+  const { former } = facts
+  const creatorId = former === undefined ? context.creatorId : (former.creatorId ?? null)
   const { id: networkId, vrfId, family, pool } = node.network
   const allocation: Allocation & { creatorId?: number; holders?: readonly string[] } = {
     id: rows.nextId('allocation'),
@@ -240,6 +255,7 @@ export function claimChosenAddresses(
   }
   if (creatorId !== null) allocation.creatorId = creatorId
   if (facts.holder !== undefined) allocation.holders = [facts.holder]
+  if (former?.holders !== undefined) allocation.holders = former.holders
   rows.insertAllocation(allocation)
   context.space.claim(node, chosen)
   // A clock correction in progress must know of every new or changed expiry time ("end").

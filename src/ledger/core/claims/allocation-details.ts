@@ -14,7 +14,8 @@ import { changeCustomFields } from '../catalogue/custom-values.js'
 import { checkLine, checkText } from '../checks.js'
 import type { CommandContext } from '../command-context.js'
 import { invalid, type Refused } from '../decision.js'
-import { AllocationDetails } from '../entities.js'
+import { type Allocation, AllocationDetails } from '../entities.js'
+import { claimText } from '../history/images.js'
 import type { HostFacts } from '../region-facts.js'
 
 const FORMER_MACS_MAX = 8
@@ -157,9 +158,24 @@ export function withNaming<Claim extends { readonly details: AllocationDetails |
   return { ...claim, details }
 }
 
-/** Clears the release reason. */
+/** Of an allocation whose host goes to `next`. */
+export function leftDetails({ details }: Allocation, next: Allocation): AllocationDetails {
+  const movedTo = { id: next.id, vrfId: next.vrfId, ip: claimText(next) }
+  return { ...(details ?? EMPTY_DETAILS), movedTo }
+}
+
+/** Of the host's new allocation. Promises and conflicts belong to the old address. */
+export function movedDetails(old: Allocation): AllocationDetails {
+  const { promises: _, promisesAtMs: __, ...kept } = old.details ?? EMPTY_DETAILS
+  const movedFrom = { id: old.id, vrfId: old.vrfId, ip: claimText(old) }
+  return { ...kept, formerMacs: [], movedFrom }
+}
+
+/** Clears what told of its end. */
 export function restoredDetails(old: AllocationDetails | null): AllocationDetails | null {
-  return old === null ? null : { ...old, releaseReason: null }
+  if (old === null) return null
+  const { movedTo: _, ...kept } = old
+  return { ...kept, releaseReason: null }
 }
 
 /** Omitted fields are unchanged. One copy is assigned to, as each further spread would cost a microsecond. */

@@ -47,7 +47,7 @@ export type ChosenAddresses = Pick<Allocation, 'first' | 'last' | 'kind' | 'pref
 /** The network that the command allocates in. It may stand in for a hidden one: see `nodeForAddress`. */
 export function chooseNetwork(
   context: CommandContext,
-  { networkId: id, place }: CreateAllocationCommand,
+  { networkId: id, place }: Pick<CreateAllocationCommand, 'networkId' | 'place'>,
 ): NetworkNode | Refused {
   const { space } = context
   if ('rangeId' in place) {

@@ -44,6 +44,14 @@ export function allocationImage(allocation: Allocation): Image {
   if (owner !== null) image.owner = owner
   if (details !== null) imageOf(AllocationDetails, details, image)
   if (holders !== undefined) image.holders = holders
+  if (details?.movedFrom) {
+    image.moved_from = details.movedFrom.ip
+    image.moved_from_vrf_id = details.movedFrom.vrfId
+  }
+  if (details?.movedTo) {
+    image.moved_to = details.movedTo.ip
+    image.moved_to_vrf_id = details.movedTo.vrfId
+  }
   return image
 }
 

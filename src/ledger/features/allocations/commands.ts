@@ -109,6 +109,16 @@ export const allocationCommands = {
     /** Counts from the entry's time; null = never expires; absent = keep the previous expiry. */
     ttlMs: optional(maybe(number)),
   }).asStep(7),
+  /** To the next free address of the range; else to `ip`, or the next free address, of the network; else to `ip`. */
+  'allocation.move': command(290, 17, 'allocate', {
+    id: number,
+    ifRevision: maybe(number),
+    ip: maybe(text),
+    /** Where to find the network of `ip`; null is the allocation's own VRF. */
+    vrf: maybe(text),
+    networkId: maybe(number),
+    rangeId: maybe(number),
+  }).asStep(17),
   /** Proposed by the leader. Moves those of the allocations whose VRF is not their network's to that VRF. */
   'allocations.repair': command(201, 9, 'cluster', { ids }),
 }

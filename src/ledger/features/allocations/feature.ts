@@ -9,8 +9,9 @@ import {
 import type { Feature } from '../../core/feature.js'
 import { decideBulk } from './bulk.js'
 import { allocationCommands } from './commands.js'
-import { ofAllocation, ofNewAllocation, ofRestoration } from './grants.js'
+import { ofAllocation, ofMove, ofNewAllocation, ofRestoration } from './grants.js'
 import { repairAllocations } from './misplaced.js'
+import { moveAllocation } from './moving.js'
 import { restoreAllocation } from './restoring.js'
 
 export const allocations: Feature<typeof allocationCommands> = {
@@ -22,6 +23,7 @@ export const allocations: Feature<typeof allocationCommands> = {
     bulk: [decideBulk],
     'allocation.renew': [renewAllocation, 'allocate', ofAllocation],
     'allocation.restore': [restoreAllocation, 'allocate', ofRestoration],
+    'allocation.move': [moveAllocation, 'allocate', ofMove],
     'allocations.repair': [repairAllocations],
   },
 }

@@ -1,4 +1,5 @@
 // What the commands for allocations touch.
+
 import { isFailure } from '../../../lib/index.js'
 import { type Guarded, sees, spanOf, type Touches } from '../../core/access/touch.js'
 import {
@@ -21,20 +22,49 @@ import { readAddress } from '../../core/checks.js'
 import { rangeText } from '../../core/claims/range.js'
 import type { Command } from '../../core/commands.js'
 import { refuse } from '../../core/decision.js'
+import { usedUntilMs } from '../../core/dhcp/dhcp-guards.js'
 import type { CustomFieldChanges } from '../../records/image.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import { rangeSize } from '../../space/address/range.js'
 import type { CreateAllocationCommand } from './commands.js'
+import { type Destination, destinationOf } from './moving.js'
 import { networkToRestoreIn } from './restoring.js'
 
 export function ofNewAllocation(context: Guarded, command: CreateAllocationCommand): Touches {
   // The rule checks the network that it chooses.
   if (command.among !== undefined) return []
-  const { networkId: id, place, facts } = command
-  const taken = (found: Located) => [
-    taking(context, found, place, command.holder),
+  const { place, facts, holder } = command
+  return atDestination(context, command, found => [
+    taking(context, found, place, holder),
     ...natReference(context, facts?.customFields),
-  ]
+  ])
+}
+
+/** The new address counts for the creator of the old one, unless that is freed within the same grants. */
+export function ofMove(context: Guarded, command: Command<'allocation.move'>): Touches {
+  const { rights, space } = context
+  return using(seenAllocation(context, command.id), old =>
+    using(destinationOf(context, command, old), destination =>
+      atDestination(context, destination, ({ touch }) => {
+        const leaving = changing(context, old)
+        const adds = () => {
+          const holdHours = space.nodeOfClaims(old.networkId)?.network.holdHours
+          const isFreed = holdHours === 0 && usedUntilMs(context, old) === null
+          const atTarget = rights.allowances('allocate', ...touch.places)
+          const atBoth = rights.allowances('allocate', ...touch.places, ...leaving.places)
+          return isFreed && atBoth.length === atTarget.length ? 0n : 1n
+        }
+        return [leaving, { ...leaving, ...touch, adds, holderId: old.creatorId ?? null }]
+      }),
+    ),
+  )
+}
+
+function atDestination(
+  context: Guarded,
+  { networkId: id, place }: Destination,
+  taken: (found: Located) => Touches,
+): Touches {
   if ('address' in place)
     return using(atAddress(context, place.vrf, place.address, place.outside), taken)
   if ('rangeId' in place)

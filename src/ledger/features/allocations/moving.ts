@@ -1,0 +1,150 @@
+// Gives a host another address: its allocation is released, and a new one gets all that it had. So an allocation never
+// changes its address, and holds, DNS, webhooks and undo see a release and an allocation like any other.
+import { isFailure } from '../../../lib/index.js'
+import { claimPlace } from '../../core/claims/allocation-creation.js'
+import { leftDetails, movedDetails, withNaming } from '../../core/claims/allocation-details.js'
+import { liveAllocation, releaseClaim, replaceAllocation } from '../../core/claims/allocations.js'
+import { correctedExpiryMs } from '../../core/claims/expiry-shift.js'
+import { checkHoldersFree } from '../../core/claims/holders.js'
+import { checkNoRangeAround } from '../../core/claims/marked-runs.js'
+import { addressNamedBy, chooseAddresses, chooseNetwork } from '../../core/claims/placement.js'
+import { checkMayAllocate } from '../../core/claims/region-checks.js'
+import type { CommandContext } from '../../core/command-context.js'
+import type { Command } from '../../core/commands.js'
+import { answer, type Decision, invalid, type Refused, refuse } from '../../core/decision.js'
+import { checkMayUseMac, promisesIn } from '../../core/dhcp/dhcp-guards.js'
+import { checkMayEndHold, holdThatYields } from '../../core/dhcp/held-addresses.js'
+import { isDhcpLease } from '../../core/dhcp/leases.js'
+import type { Equipment } from '../../core/dhcp/scope.js'
+import { equipmentOf, servingNode } from '../../core/dhcp/served.js'
+import { checkMacNotShared } from '../../core/dhcp/shared-macs.js'
+import { checkNoLostLease } from '../../core/dhcp/unsure-ranges.js'
+import type { Allocation } from '../../core/entities.js'
+import { claimText } from '../../core/history/images.js'
+import { fqdnOf } from '../../core/names/published.js'
+import { decidePublication } from '../../core/names/published-names.js'
+import { COMMAND_ROWS_MAX } from '../../records/limits.js'
+import { gatewayOf, type NetworkNode } from '../../space/networks/network-node.js'
+import type { CreateAllocationCommand } from './commands.js'
+
+type Move = Command<'allocation.move'>
+export type Destination = Pick<CreateAllocationCommand, 'networkId' | 'place'>
+
+export type MoveRefusal = {
+  readonly code: 'not-movable'
+  readonly ip: string
+  readonly obstacle: 'several' | 'lease' | 'overdue' | 'family'
+}
+
+export type MoveWarning =
+  | { readonly code: 'name-stays-behind'; readonly ip: string; readonly name: string }
+  | { readonly code: 'client-leaves-scope'; readonly ip: string; readonly mac: string }
+  /** `ip` is the old address. */
+  | { readonly code: 'setting-stays-behind'; readonly ip: string; readonly what: Equipment }
+
+/** Succeeds without a change if it has the named address already. */
+export function moveAllocation(context: CommandContext, command: Move): Decision {
+  const old = liveAllocation(context, command)
+  if (isFailure(old)) return old
+  const destination = checkMovable(context, old) ?? destinationOf(context, command, old)
+  if (isFailure(destination)) return destination
+  const node = chooseNetwork(context, destination)
+  if (isFailure(node)) return node
+  const { id: networkId, vrfId, family } = node.network
+  if (family !== old.family) return notMovable(old, 'family')
+  const named = addressNamedBy(node, destination.place)
+  if (networkId === old.networkId && named === old.first)
+    return answer({ type: 'allocation', allocation: old })
+  const mac = old.details?.mac ?? null
+  const held = named === null ? null : holdThatYields(context, node, named, { mac })
+  const chosen = checkMayAllocate(node) ?? held ?? chooseAddresses(context, node, destination.place)
+  if (isFailure(chosen)) return chosen
+  const planned = { ...old, networkId, vrfId, first: chosen.first, last: chosen.last }
+  const mapped = context.rows.natOutside(old.id, COMMAND_ROWS_MAX + 1)
+  if (mapped.length > COMMAND_ROWS_MAX)
+    return refuse({ code: 'too-many-rows', rows: mapped.length, rowsMax: COMMAND_ROWS_MAX })
+  const publication =
+    checkMayEndHold(context, node, held) ??
+    checkArrival(context, node, planned) ??
+    decidePublication(context, planned, old)
+  if (isFailure(publication)) return publication
+
+  warnOfMove(context, old, planned)
+  const ttlMs = old.expiresMs === null ? null : correctedExpiryMs(context, old) - context.timeMs
+  const next = { ...planned, id: context.rows.lastId('allocation') + 1 }
+  releaseClaim(context, old, leftDetails(old, next))
+  const facts = withNaming({ ...old, details: movedDetails(old), ttlMs, former: old }, publication)
+  const allocation = claimPlace(context, node, chosen, held, facts)
+  for (const { id } of mapped) pointNatAt(context, id, allocation)
+  return answer({ type: 'allocation', allocation })
+}
+
+/** In the terms of a new allocation. */
+export function destinationOf(
+  { vrfs }: CommandContext,
+  { ip, vrf, networkId, rangeId }: Move,
+  old: Allocation,
+): Destination | Refused {
+  if (rangeId !== null) return { networkId: 0, place: { rangeId } }
+  if (networkId !== null) return { networkId, place: ip === null ? { count: 1 } : { ip } }
+  if (ip === null) return invalid('ip', '', 'is required, unless network_id or range_id is given')
+  const place = { vrf: vrf ?? vrfs.get(old.vrfId)?.name ?? '', address: ip, outside: false }
+  return { networkId: 0, place }
+}
+
+function checkMovable(context: CommandContext, old: Allocation): Refused | null {
+  if (old.kind !== 'address') return notMovable(old, 'several')
+  if (isDhcpLease(old)) return notMovable(old, 'lease')
+  const isOverdue = old.expiresMs !== null && correctedExpiryMs(context, old) <= context.timeMs
+  return isOverdue ? notMovable(old, 'overdue') : null
+}
+
+function notMovable(old: Allocation, obstacle: MoveRefusal['obstacle']): Refused {
+  return refuse({ code: 'not-movable', ip: claimText(old), obstacle })
+}
+
+function checkArrival(
+  context: CommandContext,
+  node: NetworkNode,
+  planned: Allocation,
+): Refused | null {
+  const mac = planned.details?.mac
+  return (
+    checkNoRangeAround(node, planned) ??
+    checkNoLostLease(context, node, planned) ??
+    checkHoldersFree(context, planned.networkId, planned) ??
+    checkMayUseMac(context, node, mac) ??
+    (mac ? checkMacNotShared(context, planned.networkId, planned, mac) : null)
+  )
+}
+
+/** An outside address names its inside address by id. */
+function pointNatAt(context: CommandContext, outsideId: number, inside: Allocation): void {
+  const before = liveAllocation(context, { id: outsideId, ifRevision: null })
+  if (isFailure(before) || before.details === null) return
+  const customFields = { ...before.details.customFields, nat_inside: inside.id }
+  const after = {
+    ...before,
+    details: { ...before.details, customFields },
+    revision: context.revision,
+  }
+  replaceAllocation(context, 'allocation.updated', before, after)
+}
+
+function warnOfMove(context: CommandContext, old: Allocation, planned: Allocation): void {
+  const { space, zones, cluster } = context.state
+  const ip = claimText(planned)
+  const name = fqdnOf(old, zones)
+  if (name !== null && name !== fqdnOf(planned, zones))
+    context.warn({ code: 'name-stays-behind', ip, name })
+  const home = space.node(old.networkId)
+  const serving = servingNode(home)
+  const [promise] = promisesIn(context, old)
+  if (promise !== undefined && serving !== servingNode(space.node(planned.networkId)))
+    context.warn({ code: 'client-leaves-scope', ip, mac: promise.mac })
+  const what =
+    home !== null && gatewayOf(home.network) === old.first
+      ? 'gateway'
+      : serving && equipmentOf(serving.network, cluster).get(Number(old.first))
+  if (what) context.warn({ code: 'setting-stays-behind', ip: claimText(old), what })
+}

@@ -1,0 +1,103 @@
+// A host gets another address, with all that it had.
+import t from 'tap'
+import type { Reply } from './harness.js'
+import { inDefault, listed, startScoped } from './scoped.js'
+
+const MOVE = 'POST allocations/alloc-1/move'
+const MAC = '02:00:00:00:00:01'
+const host = {
+  ...{ hostname: 'web-1', description: 'Shop', tags: ['prod'], mac_address: MAC },
+  ...{ assigned_to: 'ben', custom_fields: { rack: 'A3' } },
+}
+const codes = ({ json }: Reply) => (json.warnings ?? []).map(({ code }: { code: string }) => code)
+
+t.test('details, holder, expiry, name and NAT go along, and an undo brings them back', async t => {
+  const { admin, make } = await startScoped(t)
+  await admin('PATCH networks/net-3', { hold_hours: 24 })
+  await make('zones', { name: 'corp.example', networks: ['10.0.0.0/8'] })
+  const old = await make('allocations', { ip: '10.1.2.5', ...host, holder: 'vm/1', ttl_hours: 5 })
+  await make('allocations', { ip: '10.9.0.1', custom_fields: { nat_inside: 1 } })
+  const natInside = async () =>
+    (await admin('GET allocations/alloc-2')).json.custom_fields.nat_inside
+  const key = { 'idempotency-key': 'once' }
+  const moved = await admin(MOVE, { network_id: 'net-4' }, key)
+  const kept = { ...host, holders: ['vm/1'], fqdn: old.fqdn, expires_at: old.expires_at }
+  t.has(moved.json, { ...kept, id: 'alloc-3', ip: '10.2.0.1', moved_from: '10.1.2.5' })
+  t.same([codes(moved), await natInside()], [[], 3])
+  t.same((await admin(MOVE, { network_id: 'net-4' }, key)).json, moved.json)
+  t.has((await admin('GET allocations/alloc-1')).json, { status: 'released', moved_to: '10.2.0.1' })
+  t.equal((await admin('POST allocations', { ip: '10.1.2.5' })).status, 409, 'the old one is held')
+  t.equal((await make('allocations', { network_id: 'net-4', holder: 'vm/1' })).id, 'alloc-3')
+  t.match((await admin('GET addresses/10.1.2.5/history')).text, 'as web-1 moved to 10.2.0.1')
+  t.match((await admin('GET addresses/10.2.0.1/history')).text, 'Moved web-1 from 10.1.2.5')
+
+  await make(`changes/${moved.json.revision}/undo`, {})
+  const back = (await admin('GET allocations/alloc-1')).json
+  t.same({ ...back, revision: 0 }, { ...old, revision: 0 })
+  t.same(
+    [await listed(admin, 'allocations', 'ip'), await natInside()],
+    [['10.1.2.5', '10.9.0.1'], 1],
+  )
+})
+
+t.test('a refused move changes nothing, and says why', async t => {
+  const { admin, make } = await startScoped(t)
+  await make('allocations', { ip: '10.1.2.5', holder: 'vm/1' })
+  await make('allocations', { ip: '10.2.0.5', holder: 'vm/1' })
+  await make('allocations', { network_id: 'net-3', count: 2 })
+  await make('networks', { cidr: 'fd00::/64' })
+  const before = (await admin('GET allocations')).json
+  for (const [body, why] of [
+    [{}, /ip.* required/],
+    [{ ip: '10.1.2.1' }, /address-taken/],
+    [{ ip: '10.1.2.255' }, /broadcast/],
+    [{ ip: '192.168.0.1' }, /address-in-no-network/],
+    [{ ip: '10.1.2.9', range_id: 'range-9' }, /cannot be combined/],
+    [{ network_id: 'net-4' }, /holder-taken/],
+    [{ network_id: 'net-5' }, /other family/],
+  ] as const)
+    t.match((await admin(MOVE, body)).text, why)
+  t.match((await admin('POST allocations/alloc-3/move', { ip: '10.1.2.9' })).text, /single address/)
+  t.equal((await admin(MOVE, { ip: '10.1.2.9' }, { 'if-match': '"1"' })).status, 412)
+  t.equal((await admin(MOVE, { ip: '10.1.2.5' })).status, 200, 'it is there already')
+  t.same((await admin('GET allocations')).json, before)
+})
+
+t.test('several move all or nothing, and warnings say what stays behind', async t => {
+  const { admin, make } = await startScoped(t)
+  await make('zones', { name: 'corp.example', networks: ['10.1.2.0/24'] })
+  await admin('PATCH networks/net-3', { gateway: '10.1.2.1', gateway_name: 'gw' })
+  for (const ip of ['10.1.2.2', '10.1.2.3']) await make('allocations', { ip })
+  const range = await make('ranges', { first: '10.2.0.10', last: '10.2.0.11' })
+  const steps = [1, 2, 3].map(n => ({ move: { id: `alloc-${n}`, range_id: range.id } }))
+  t.match((await admin('POST allocations/bulk', { steps })).text, /range-full/)
+  const moved = await admin('POST transactions', { steps: steps.slice(0, 2) })
+  t.same(codes(moved), ['name-stays-behind', 'setting-stays-behind'])
+  t.same(await listed(admin, 'allocations', 'ip'), ['10.1.2.3', '10.2.0.10', '10.2.0.11'])
+})
+
+t.test('a member needs both places, and is not told of one that is hidden', async t => {
+  const { admin, anna, make, grant } = await startScoped(t)
+  await make('allocations', { ip: '10.2.0.5' })
+  t.equal((await anna(MOVE, { ip: '10.1.2.5' })).status, 404)
+  await admin(MOVE, { ip: '10.1.2.5' })
+  const edited = await anna('PATCH allocations/alloc-2', { description: 'mine' })
+  t.notMatch(edited.text + (await anna('GET addresses/10.1.2.5/history')).text, '10.2.0.5')
+  t.equal((await anna(`POST changes/${edited.json.revision}/undo`, {})).status, 200)
+  const moveBack = () => anna('POST allocations/alloc-2/move', { network_id: 'net-4' })
+  t.equal((await moveBack()).status, 404)
+  grant(inDefault('10.2.0.0/24'), 'view')
+  t.equal((await moveBack()).status, 403)
+})
+
+t.test('an address stays that of its creator, who can move it at her limit', async t => {
+  const { admin, anna, make } = await startScoped(t, 'view')
+  const terms = { level: 'allocate', own_only: true, addresses_max: 1 }
+  await make('grants', { user: 'anna', scope: { cidr: '10.1.0.0/16' }, ...terms })
+  await anna('POST allocations', { ip: '10.1.2.5' })
+  await admin(MOVE, { ip: '10.1.2.6' })
+  t.equal((await anna('POST allocations/alloc-2/move', { ip: '10.1.9.9' })).status, 200)
+  await admin('PATCH networks/net-2', { hold_hours: 1 })
+  const held = await anna('POST allocations/alloc-3/move', { ip: '10.1.9.10' })
+  t.equal(held.json.reason, 'grant-limit', 'a hold counts')
+})

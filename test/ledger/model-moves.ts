@@ -1,0 +1,69 @@
+// A host gets another address. Part of the slow reference model that the ledger is compared with.
+import { type Allocation, type Command, dhcpOf, formatAddress } from '../../src/ledger/index.js'
+import type { ModelClaims } from './model-claims.js'
+import { noDetails } from './model-details.js'
+import { textOf } from './model-holders.js'
+import { checkNamesApart } from './model-names.js'
+import { allocated, networkFor } from './model-placement.js'
+import { refuse } from './model-refused.js'
+import { isLive } from './model-space.js'
+import { allocate, release } from './world.js'
+
+/** As a user would do it: allocate for the same MAC, release the old address, and copy the rest. */
+export function moved(claims: ModelClaims, command: Command<'allocation.move'>): Allocation {
+  const { space, now } = claims
+  const old = claims.findLive(command)
+  const fixed = { code: 'not-movable', ip: textOf(old) } as const
+  if (old.kind !== 'address') refuse({ ...fixed, obstacle: 'several' })
+  if (old.details?.dhcp) refuse({ ...fixed, obstacle: 'lease' })
+  if ((old.expiresMs ?? Infinity) <= now.timeMs) refuse({ ...fixed, obstacle: 'overdue' })
+  const { ip, networkId, rangeId } = command
+  const place = rangeId !== null ? { rangeId } : ip !== null ? { ip } : { count: 1 }
+  const request = { ...allocate(networkId ?? 0, place), facts: { mac: old.details?.mac ?? null } }
+  const network = networkFor(claims, request)
+  if (network.family !== old.family) refuse({ ...fixed, obstacle: 'family' })
+  if (network.id === old.networkId && ip === formatAddress(old.family, old.first)) return old
+
+  const goBack = claims.save()
+  const earlierCount = claims.warnings.length
+  const { allocation: made } = allocated(claims, request) as { allocation: Allocation }
+  const others = space.allocations.filter(one => isLive(one) && one.networkId === network.id)
+  try {
+    checkNamesApart([...others.filter(({ id }) => id !== old.id), old])
+  } catch (error) {
+    goBack()
+    throw error
+  }
+  const ofArrival = claims.warnings.splice(earlierCount)
+  const what = settingAt(claims, old)
+  if (what !== null) claims.warnings.push({ code: 'setting-stays-behind', ip: textOf(old), what })
+  const details = old.details ?? noDetails(null)
+  claims.put({ ...old, details: { ...details, movedTo: pointerTo(made) } })
+  claims.release(release(old.id))
+  claims.warnings.push(...ofArrival)
+  const { promises: _, promisesAtMs: __, ...kept } = details
+  const { promises, promisesAtMs = 0 } = made.details ?? {}
+  const { id, vrfId, first, last, allocatedMs, revision } = made
+  return claims.put({
+    ...old,
+    ...{ id, networkId: network.id, vrfId, first, last, allocatedMs, revision },
+    details: {
+      ...kept,
+      ...(promises && { promises, promisesAtMs }),
+      formerMacs: [],
+      movedFrom: pointerTo(old),
+    },
+  })
+}
+
+function settingAt({ space }: ModelClaims, old: Allocation) {
+  const home = space.network(old.networkId)
+  if (home?.subnet?.gateway === old.first) return 'gateway'
+  const scope = home && dhcpOf(home)
+  if (scope && [...space.wires.values()].flat().includes(textOf(old))) return 'node'
+  return scope?.dnsServers.includes(textOf(old)) ? 'dns-server' : null
+}
+
+function pointerTo(other: Allocation) {
+  return { id: other.id, vrfId: other.vrfId, ip: textOf(other) }
+}

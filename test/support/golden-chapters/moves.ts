@@ -1,0 +1,16 @@
+// Hosts get other addresses.
+import { allocate, moveHost, network, release, restore } from '../../ledger/world.js'
+import type { GoldenScript } from '../golden-script.js'
+
+export function moves(script: GoldenScript): void {
+  const from = script.runAndGetId(network('198.19.96.0/24', { holdHours: 1 }))
+  const to = script.runAndGetId(network('198.19.97.0/24'))
+  const host = { hostname: 'mover', holder: 'vm/1', facts: { mac: '02:00:00:00:09:01' } }
+  const id = script.runAndGetId({ ...allocate(from), ...host, ttlMs: 86_400_000 })
+  const run = script.runAndGetId(allocate(from, { count: 2 }))
+  script.expectRefusal('not-movable', moveHost(run, { networkId: to }))
+  script.expectRefusal('address-taken', moveHost(id, { ip: '198.19.96.2' }))
+  const next = script.runAndGetId(moveHost(id, { networkId: to }))
+  const steps = [release(next), restore(id), moveHost(id, { ip: '198.19.96.9' })]
+  script.run({ type: 'transaction', steps })
+}
