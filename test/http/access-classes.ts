@@ -160,6 +160,7 @@ const native: Classes = {
   renewAllocation: allocate('POST allocations/alloc-{address}/renew', { ttl_hours: 9 }),
   releaseAllocation: allocate('POST allocations/alloc-{it}/release', {}, newAddress),
   restoreAllocation: allocate('POST allocations/alloc-{it}/restore', {}, newAddress, release),
+  moveAllocation: allocate('POST allocations/alloc-{it}/move', inNetwork, newAddress),
   bulkAllocations: allocate('POST allocations/bulk', { steps: [{ allocate: inNetwork }] }),
   transact: allocate('POST transactions', { steps: [{ allocate: inNetwork }] }),
 
@@ -267,6 +268,7 @@ const native: Classes = {
   listDhcpDecisions: view('dhcp/decisions?network_id=net-{network}'),
   listDhcpLeases: view('networks/net-{network}/dhcp/leases'),
   setDhcpScope: manage('PUT networks/net-{it}/dhcp', { lease_time: 600 }, newNetwork),
+  updateDhcpScope: manage('PATCH networks/net-{it}/dhcp', { enabled: false }, newNetwork, newScope),
   resumeDhcp: manage('POST dhcp/resume', inNetwork),
   deleteDhcpScope: manage('DELETE networks/net-{it}/dhcp', undefined, newNetwork, newScope),
   makeStatic: allocate('POST allocations/alloc-{it}/make-static', undefined, newAddress),

@@ -99,6 +99,7 @@ async function createResources(ipam: IpamHarness): Promise<Row[]> {
   await manager('PUT', dhcp, { domain: 'lab.example', boot: { server: '10.9.0.5', bios: 'a' } })
   return [
     { method: 'PUT', path: dhcp, change: { lease_time: 600 }, fixed: 'cidr' },
+    { method: 'PATCH', path: dhcp, change: { enabled: false }, fixed: 'cidr' },
     { method: 'PATCH', path: '/api/v1/zones/lab.example', change: { ttl: 30 }, fixed: 'id' },
     { method: 'PATCH', path: '/api/v1/teams/servers', change: { description: 'x' }, fixed: 'id' },
     {

@@ -27,7 +27,12 @@ t.test('a new network takes over the claims in its range', async t => {
       [2, 'allocation.moved', ids[1], 1, 2, world.revision],
     ],
   )
-  t.strictSame(world.refusal(deleteNetwork(2)), { code: 'network-in-use', id: 2, allocations: 2 })
+  t.strictSame(world.refusal(deleteNetwork(2)), {
+    code: 'network-in-use',
+    id: 2,
+    allocations: 2,
+    parent: '10.0.0.0/24',
+  })
 })
 
 t.test('a held address moves too and stays held', async t => {
