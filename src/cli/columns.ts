@@ -56,6 +56,7 @@ const OCCASIONAL_FIELDS: Readonly<Record<string, readonly string[]>> = {
   'vrf list': ['title', ...DETAILS] satisfies (keyof Api.Vrf)[],
   'pool list': ['strategy', 'expires_at', 'holders', 'ip_addresses_truncated'],
   'rtrd list': ['holders'],
+  'vlan list': ['title', 'networks', 'holders', ...DETAILS],
   'number list': ['next_free', 'title', 'networks', 'holders', ...DETAILS],
   search: [
     'free',

@@ -146,6 +146,11 @@ const networkCommands: readonly CommandEntry[] = [
     load: async io => (await import('./commands/number-pool.js')).routeCommand(io),
   },
   {
+    name: 'vlan',
+    description: 'VLANs, with their names and networks',
+    load: async io => (await import('./commands/vlan.js')).vlanCommand(io),
+  },
+  {
     name: 'number',
     description: 'pools of VLAN ids or AS numbers',
     load: async io => (await import('./commands/number-pool.js')).numberCommand(io),

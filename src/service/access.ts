@@ -170,7 +170,7 @@ export class Access {
 
   /** Adds to what the answer tells the actor. A warning names only what its command touches, so none is hidden. */
   warn(warnings: readonly Warning[] | undefined): void {
-    if (warnings === undefined) return
+    if (warnings === undefined || warnings.length === 0) return
     this.warnings = [...(this.warnings ?? []), ...warnings].slice(0, WARNINGS_MAX)
   }
 

@@ -194,3 +194,16 @@ t.test('a deleted network gives its addresses to the parent', async t => {
   })
   t.match(await json('who 10.7.1.5'), { holder: { hostname: 'vault' } })
 })
+
+t.test('a VLAN pool that overlaps another asks whether it shares its ids', async t => {
+  await cli('number create hamburg vlan 500 599')
+  for (const [name, answer, domain] of [
+    ['munich', '', 'munich'],
+    ['annex', 'yes', null],
+  ] as const) {
+    const terminal = new Terminal(`number create ${name} vlan 500 999`.split(' '), { environment })
+    await terminal.answer('Share the ids?', `${answer}\r`)
+    t.match(await terminal.ended(), { code: 0, out: /overlaps hamburg\./ })
+    t.equal((await json(`number show ${name}`)).admin_value, domain)
+  }
+})

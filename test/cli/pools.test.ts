@@ -92,3 +92,41 @@ t.test('invalid arguments are reported by the CLI or by the server', async t => 
   for (const [args, code, message] of table)
     t.match(await ipam(args), { code, err: message }, args.join(' '))
 })
+
+t.test('two sites get the same VLAN id, and VLANs go by number or name', async t => {
+  const harness = await startHarness(t)
+  const steps: [line: string, code: number, printed: RegExp][] = [
+    ['vlan add 20', 1, /no pool has the VLAN id 20; make one/],
+    ['number create hamburg vlan 2 99', 0, /^Pool hamburg created/],
+    ['number create apart vlan 100 199', 0, /^Pool apart created/],
+    ['number create asns asn 2 99', 0, /^Pool asns created/],
+    ['vlan add 20 --name servers', 0, /^VLAN hamburg\/20 \(servers\) added/],
+    ['vlan add 20', 1, /VLAN 20 'servers' of pool hamburg\. \(409/],
+    ['number list hamburg', 0, /20 +servers/],
+    ['network add 10.1.0.0/24 --vlan 20', 0, /^warning: .*hamburg\/20 \(servers\).* num-1/],
+    ['network edit 10.1.0.0/24 --vlan num-1', 0, /^Network/],
+    ['number create munich vlan 2 99', 0, /^warning: The pool munich shares VLAN ids with hamburg/],
+    ['vlan add 20', 2, /hamburg, munich; choose one with --pool/],
+    ['vlan add --pool asns', 2, /not vlan/],
+    ['vlan add 20 --pool munich', 1, /VLAN 20 'servers' of pool hamburg.*number edit --domain/],
+    ['vlan add 30 --pool munich', 0, /added/],
+    ['number edit asns --domain south', 1, /except in a VLAN pool/],
+    ['number edit munich --domain south', 0, /^Pool munich changed/],
+    ['number list', 0, /hamburg .* 1 +97 .*munich .* 1 +97 .*south/s],
+    ['vlan add 20 --pool munich', 0, /added/],
+    ['number edit munich --domain=', 1, /VLAN 20 'servers'.*cannot be in one layer-2 domain/],
+    ['vlan show 20', 1, /hamburg\/20, munich\/20/],
+    ['vlan edit munich/20 --name guests', 0, /\(guests\) changed/],
+    ['vlan list', 0, /20 +servers +hamburg +10.1.0.0\/24.*\n20 +guests +munich.*\n30/],
+    ['vlan list --pool apart', 0, /No VLANs/],
+    ['vlan delete servers --dry-run', 0, /keep only its number: 10.1.0.0\/24/],
+    ['vlan delete guests', 0, /deleted/],
+    ['vlan show 20', 0, /networks: +10.1.0.0\/24/],
+    ['number edit munich --domain=', 0, /^warning: .*shares/],
+    ['vlan add 30 --pool hamburg', 1, /VLAN 30 of pool munich/],
+  ]
+  for (const [line, code, printed] of steps) {
+    const ended = await ipam(line.split(' '), { IPAM_SERVER: harness.url })
+    t.match({ code: ended.code, printed: ended.err + ended.out }, { code, printed }, line)
+  }
+})

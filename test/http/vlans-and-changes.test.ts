@@ -14,7 +14,7 @@ async function start(t: Test) {
     return (method: string, path: string, body?: object) =>
       office.callWithToken(token, method, path, body)
   }
-  return { admin: await signIn('admin'), reader: await signIn('rita') }
+  return { admin: await signIn('admin'), reader: await signIn('rita'), office, signIn }
 }
 
 t.test('VLANs are listed with their networks, and renamed', async t => {
@@ -58,4 +58,46 @@ t.test("a region's first and last address count if they are usable", async t => 
   const share = { resource_type: 'country', resource_id: 'US' }
   const { share_token: token } = (await admin('POST', '/ipam/shares', share)).json
   t.equal((await admin('GET', `/ipam/shares/${token}`)).json.resource_data.utilization, 50)
+})
+
+t.test('a member is told nothing of a VLAN in a hidden pool', async t => {
+  const { admin, office, signIn } = await start(t)
+  await office.addUser('mia', 'member')
+  const path = '/api/v1/number-pools'
+  for (const name of ['hamburg', 'munich'])
+    await admin('POST', path, { name, kind: 'vlan', range_start: 2, range_end: 99 })
+  await admin('POST', `${path}/hamburg/allocate`, { value: 20, name: 'servers' })
+  for (const scope of [{ pool: 'munich' }, { vrf: 'default' }])
+    t.match(await admin('POST', '/api/v1/grants', { user: 'mia', level: 'manage', scope }), {
+      status: 201,
+    })
+  const mia = await signIn('mia')
+  const taken = await mia('POST', `${path}/munich/allocate`, { value: 20 })
+  t.match(taken.json, { holder: 'outside your scope', obstacle: 'same-domain' })
+  const made = await mia('POST', '/api/v1/networks', { cidr: '10.1.0.0/24', vlan_id: 20 })
+  t.equal(made.status, 201)
+  t.notMatch(JSON.stringify([taken.json, made.json]), /hamburg|servers|num-/)
+})
+
+t.test('new tags warn of the labels that they drop, unless their own fields say so', async t => {
+  const { admin } = await start(t)
+  const labels = { tenant: 'acme', site: 'hamburg', role: 'lan', status: 'reserved' }
+  const { id } = (await admin('POST', '/api/v1/networks', { cidr: '10.1.0.0/24', vlan_id: 5 })).json
+  const path = `/api/v1/networks/${id}`
+  const all = 'tenant=acme, site=hamburg, role=lan, status=reserved'
+  const tags = ['prod']
+  for (const [method, target, body, dropped] of [
+    ['PATCH', path, { tags }, all],
+    ['PATCH', path, { tags: null }, all],
+    ['PATCH', path, { tags: ['site=munich'], tenant: null, status: 'active' }, 'role=lan'],
+    ['PATCH', path, { tags, ...labels }, undefined],
+    ['PATCH', path, { site: null }, undefined],
+    ['POST', '/api/v1/transactions', { steps: [{ update_network: { id, tags } }] }, all],
+  ] as const) {
+    await admin('PATCH', path, labels)
+    const { json } = await admin(method, target, body)
+    t.equal(json.warnings?.[0].details.tags, dropped, JSON.stringify(body))
+  }
+  await admin('PATCH', path, labels)
+  t.match((await admin('PUT', '/api/subnets/1', { tags })).headers.get('ipam-warnings'), all)
 })

@@ -6,6 +6,7 @@ import type {
   NumberFigures,
   NumberPool,
   Result,
+  Warning,
 } from '../../src/ledger/index.js'
 import { note } from './model-cases.js'
 import { edited } from './model-edits.js'
@@ -42,6 +43,21 @@ export class ModelNumbers {
     const total = pool.rangeEnd - pool.rangeStart + 1
     const allocated = this.claims.filter(claim => isLive(claim) && claim.poolId === pool.id).length
     return { total, allocated, available: this.free(pool).length }
+  }
+
+  /** For a pool that was just created. */
+  warningsOf(name: string): Warning[] {
+    const vlanPools = this.pools.filter(({ kind }) => kind === 'vlan')
+    const pool = vlanPools.find(one => one.name === name)
+    const other =
+      pool &&
+      vlanPools.find(
+        one =>
+          one !== pool &&
+          one.administrator === pool.administrator &&
+          Math.max(one.rangeStart, pool.rangeStart) <= Math.min(one.rangeEnd, pool.rangeEnd),
+      )
+    return other ? [{ code: 'vlan-ids-shared', pool: name, other: other.name }] : []
   }
 
   create(command: Of<'number-pool.create'>): Result {
@@ -158,8 +174,16 @@ export class ModelNumbers {
       if (claim === undefined) return number
       const holder = this.pools.find(other => other.id === claim.poolId)?.name
       const owner = claim.owner === null ? '' : ` (${claim.owner})`
-      const text = `number ${claim.id} of pool ${holder}${owner}`
-      return refuse({ code: 'number-taken', pool: pool.name, value, holder: text })
+      const text = `${pool.kind === 'vlan' ? 'VLAN ' : ''}${value}${claim.name === null ? '' : ` '${claim.name}'`} of pool ${holder}${owner}`
+      const isShared = pool.kind === 'vlan' && claim.poolId !== pool.id
+      return refuse({
+        code: 'number-taken',
+        pool: pool.name,
+        value,
+        holder: text,
+        holderPoolId: claim.poolId,
+        ...(isShared && { obstacle: 'same-domain' }),
+      })
     }
     const ends = `${textOf(pool, rangeStart)} to ${textOf(pool, rangeEnd)}`
     const reason = `must be from ${ends}, in that spelling`

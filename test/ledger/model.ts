@@ -262,8 +262,11 @@ export class Model {
         return pools.allocate(command)
       case 'block.release':
         return pools.release(command)
-      case 'number-pool.create':
-        return numbers.create(command)
+      case 'number-pool.create': {
+        const created = numbers.create(command)
+        this.claims.warnings.push(...numbers.warningsOf(command.name))
+        return created
+      }
       case 'number-pool.update':
         return numbers.update(command)
       case 'number-pool.delete':

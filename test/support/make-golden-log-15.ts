@@ -19,6 +19,7 @@ import { shortImports } from './golden-chapters/short-imports.js'
 import { sightings } from './golden-chapters/sightings.js'
 import { switchedOff } from './golden-chapters/switched-off.js'
 import { troubles } from './golden-chapters/troubles.js'
+import { vlanDomains } from './golden-chapters/vlan-domains.js'
 import { zones } from './golden-chapters/zones.js'
 import { foundingCommand, writeGoldenFixture } from './golden-recorder.js'
 import { GoldenScript } from './golden-script.js'
@@ -44,6 +45,7 @@ function record(): readonly ApplyEntry[] {
   shortImports(script)
   importEdits(script)
   choices(script)
+  vlanDomains(script)
   switchedOff(script)
   growth(script, users)
   moves(script)

@@ -52,6 +52,41 @@ t.test('VLANs, webhooks, history and questions', { skip: noBrowser }, async t =>
     await page.getByRole('row', { name: '100 number only' }).waitFor()
   })
 
+  await t.test('the only VLAN with a typed number is linked', async t => {
+    await visit('networks')
+    await button('New network').click()
+    await page.getByLabel('Network', { exact: true }).fill('10.3.0.0/24')
+    await page.getByLabel('VLAN', { exact: true }).fill('102')
+    t.ok(await page.getByLabel('Link to VLAN 102 guests (campus)').isChecked())
+    await button('Create').click()
+    await page.getByText('10.3.0.0/24').first().waitFor()
+    await visit('vlans')
+    await page.getByRole('row', { name: '102 guests campus 10.3.0.0/24' }).waitFor()
+  })
+
+  await t.test('a second pool asks whether it shares its ids, and Edit separates them', async t => {
+    for (const [name, answer, domain] of [
+      ['berlin', 'own', 'berlin'],
+      ['munich', 'shared', null],
+    ] as const) {
+      await visit('pools/new?kind=vlan')
+      await page.getByLabel('Name', { exact: true }).fill(name)
+      await page.getByLabel('Share VLAN IDs with campus?').selectOption(answer)
+      await button('Create').click()
+      await button('Take 2').first().waitFor()
+      t.has(await world.get(`api/v1/number-pools/${name}`), { admin_value: domain })
+    }
+    await page.getByLabel('Number', { exact: true }).fill('102')
+    await button('Take 102').first().click()
+    await page.getByText(/VLAN 102 'guests' of pool campus.*domain of its own/).waitFor()
+    await button('Edit').click()
+    await page.getByLabel('Layer-2 domain').fill('south')
+    await button('Save').click()
+    await page.getByText('Layer-2 domain south').waitFor()
+    await button('Take 102').first().click()
+    await button('Release 102').waitFor()
+  })
+
   await t.test('a webhook gets the changes of one VRF and CIDR', async t => {
     const receiver = await new WebhookReceiver().open()
     t.teardown(() => receiver.close())

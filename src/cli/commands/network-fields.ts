@@ -54,13 +54,18 @@ async function vlanFieldsOf(
 ): Promise<Pick<Api.NetworkPatch, 'vlan' | 'vlan_id'>> {
   if (text === undefined) return {}
   if (/^\d*$/.test(text)) return { vlan_id: text === '' ? null : Number(text) }
+  return { vlan: (await findVlan(client, text)).id }
+}
+
+/** @throws RefusedError unless the text names exactly one VLAN */
+export async function findVlan(client: Client, text: string): Promise<Api.NumberClaim> {
   const found = (await readVlans(client)).filter(({ id, name, value, pool_name: pool }) =>
-    [id, name, `${pool}/${value}`, `${pool}/${name}`].includes(text),
+    [id, name, value, `${pool}/${value}`, `${pool}/${name}`].includes(text),
   )
   const [vlan, ...others] = found
   if (vlan === undefined)
-    throw new RefusedError(404, `no pool has handed out a VLAN ${text}; see ipam number list`)
-  if (others.length === 0) return { vlan: vlan.id }
+    throw new RefusedError(404, `no pool has handed out a VLAN ${text}; see ipam vlan list`)
+  if (others.length === 0) return vlan
   const matches = found.map(({ pool_name, value }) => `${pool_name}/${value}`).join(', ')
   throw new RefusedError(409, `there are several VLANs ${text}: ${matches}; give one of these`)
 }

@@ -1,9 +1,13 @@
 // ipam rtrd: pools of route targets and route distinguishers. ipam number: pools of VLAN ids and AS numbers.
 
-import { Argument, type Command, Option } from 'commander'
-import type { Api } from '../../client/index.js'
-import type { ProcessIo } from '../context.js'
-import { wholeNumber } from '../parse.js'
+import { Argument, Command, Option } from 'commander'
+import type { Api, Client } from '../../client/index.js'
+import { escapeControls } from '../../lib/index.js'
+import { saysYes } from '../confirm.js'
+import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
+import { show } from '../output.js'
+import { textOrNull, wholeNumber } from '../parse.js'
+import { requireChange } from './details.js'
 import { type PoolFamily, poolFamilyCommand } from './pool-family.js'
 
 /**
@@ -12,6 +16,7 @@ import { type PoolFamily, poolFamilyCommand } from './pool-family.js'
  */
 type NumberFamily = PoolFamily<Api.NumberPool | Api.RtrdPool, Api.NumberClaim | Api.RtrdValue>
 
+const DOMAIN_HELP = "the layer-2 domain in which VLAN ids are unique; '' for the common one"
 const TWO_OCTET_ASN_MAX = 65_535
 /** An AS number such as `1.10`. It is sent as text, and the server converts it. */
 const ASDOT = /^\d+\.\d+$/
@@ -77,9 +82,18 @@ const numberFamily: NumberFamily = {
   command: 'number',
   path: '/api/v1/number-pools',
   pools: 'VLAN ids or AS numbers',
+  poolColumns: [
+    ...shared.poolColumns,
+    {
+      title: 'DOMAIN',
+      value: pool => ('kind' in pool && pool.kind === 'vlan' ? pool.admin_value : null),
+      optional: true,
+    },
+  ],
+  askAbout: askForDomain,
   itemColumns: [
     { title: 'VALUE', value: row => row.value },
-    { title: 'NAME', value: row => ('name' in row ? row.name : null), text: true, wide: true },
+    { title: 'NAME', value: row => ('name' in row ? row.name : null), text: true },
     ...shared.itemColumns.slice(1),
   ],
   allocation: command => {
@@ -94,13 +108,13 @@ const numberFamily: NumberFamily = {
   creation: command => {
     command.addArgument(new Argument('<type>').choices(['vlan', 'asn']))
     addRange(command, text => (ASDOT.test(text) ? text : wholeNumber(text)))
-    command.option('--domain <name>', 'the layer-2 domain in which VLAN ids are unique')
+    command.option('--domain <name>', DOMAIN_HELP)
     return ([type, first, last, options]) => {
       const { domain, description } = options as { domain?: string; description?: string }
       return {
         description,
         kind: type,
-        admin_value: domain,
+        admin_value: textOrNull(domain),
         range_start: first,
         range_end: last,
       }
@@ -113,7 +127,53 @@ export function routeCommand(io: ProcessIo): Command {
 }
 
 export function numberCommand(io: ProcessIo): Command {
-  return poolFamilyCommand(numberFamily, io)
+  return poolFamilyCommand(numberFamily, io).addCommand(editCommand(io))
+}
+
+function editCommand(io: ProcessIo): Command {
+  const command = withClientOptions(new Command('edit'))
+    .description('change the description or layer-2 domain of a pool')
+    .argument('<name>', 'name of the pool')
+    .option('-d, --description <text>')
+    .option('--domain <name>', DOMAIN_HELP)
+  return command.action(
+    async (name: string, options: { description?: string; domain?: string }) => {
+      const { client, output } = contextOf(command, io)
+      const body = requireChange({
+        description: textOrNull(options.description),
+        admin_value: textOrNull(options.domain),
+      })
+      const pool = await client.call({
+        method: 'PATCH',
+        path: '/api/v1/number-pools/{name}',
+        params: { name },
+        body,
+      })
+      await show(output, pool, () => `Pool ${name} changed.`)
+    },
+  )
+}
+
+/** A VLAN pool that overlaps another, and is not to share its ids, gets its name as its domain. */
+async function askForDomain(
+  pool: Api.NewNumberPool,
+  client: Client,
+  io: ProcessIo,
+): Promise<object> {
+  if (pool.kind !== 'vlan' || pool.admin_value !== undefined) return pool
+  const others = (await client.fetchAllPages('/api/v1/number-pools', { kind: 'vlan' })).filter(
+    other =>
+      other.name !== pool.name &&
+      other.admin_value === null &&
+      other.range_start <= Number(pool.range_end) &&
+      other.range_end >= Number(pool.range_start),
+  )
+  if (others.length === 0) return pool
+  const names = escapeControls(others.map(({ name }) => name).join(', '))
+  io.stderr(
+    `This pool overlaps ${names}. If they share their VLAN ids, an id taken in one is taken in all.\nIf not, this pool gets a layer-2 domain of its own.\n`,
+  )
+  return (await saysYes(io, 'Share the ids?')) ? pool : { ...pool, admin_value: pool.name }
 }
 
 function addRange(command: Command, parse: (text: string) => number | string): void {

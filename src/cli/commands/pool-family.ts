@@ -2,7 +2,8 @@
 // path, the arguments and the output columns.
 
 import { Argument, Command } from 'commander'
-import { type ConfirmOptions, mayGoOn, withConfirmOptions } from '../confirm.js'
+import type { Client } from '../../client/index.js'
+import { type ConfirmOptions, canAsk, mayGoOn, withConfirmOptions } from '../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
 import { type Column, formatFields, show, showList } from '../output.js'
 import { type HolderOptions, take, withHolderOption } from './holder.js'
@@ -27,6 +28,8 @@ export type PoolFamily<Pool, Item> = {
   creation(command: Command): BodyBuilder
   allocation(command: Command): BodyBuilder
   release(command: Command): BodyBuilder
+  /** Asks about a new pool on a terminal. @returns the body to send */
+  askAbout?(body: object, client: Client, io: ProcessIo): Promise<object>
 }
 
 const NAMED_ITEMS_MAX = 10
@@ -53,7 +56,8 @@ export function poolFamilyCommand<Pool extends object, Item extends object>(
   const bodyOf = family.creation(create)
   create.action(async (name: string, ...args: unknown[]) => {
     const { client, output } = contextOf(create, io)
-    const body = { name, ...bodyOf(args) }
+    const typed = { name, ...bodyOf(args) }
+    const body = family.askAbout && canAsk(io) ? await family.askAbout(typed, client, io) : typed
     const { answer } = await client.callWithHeaders<Pool>({ method: 'POST', path, body })
     await show(output, answer, pool => `Pool ${name} created: ${family.rangeOf(pool)}.`)
   })

@@ -5,6 +5,12 @@ import { countWithNoun, type Refusals } from './refusal-table.js'
 
 const poolNoun: { readonly [Kind in PoolKind]: string } = { ip: 'IP pool', number: 'number pool' }
 
+const domainAdvice = {
+  'same-domain':
+    'Pools of one layer-2 domain share their VLAN ids; to use an id in both, give one a domain of its own (admin_value, or ipam number edit --domain).',
+  'new-domain': 'Both pools have that id, so they cannot be in one layer-2 domain.',
+}
+
 export const poolRefusals = {
   'pool-not-found': {
     status: 404,
@@ -48,9 +54,10 @@ export const poolRefusals = {
   },
   'number-taken': {
     status: 409,
-    english: ({ value, pool, holder }) => `Value '${value}' of pool '${pool}' is taken: ${holder}.`,
+    english: ({ value, pool, holder, obstacle }) =>
+      `Value '${value}' of pool '${pool}' is taken: ${holder}.${obstacle ? ` ${domainAdvice[obstacle]}` : ''}`,
     chinese: '该值已被占用',
-    fields: ({ holder }) => ({ holder }),
+    fields: ({ holder, obstacle }) => ({ holder, ...(obstacle && { obstacle }) }),
   },
   'number-not-found': {
     status: 404,

@@ -8,6 +8,7 @@ import type { Answer } from '../route.js'
 import { allocationWarnings } from './allocation-warnings.js'
 import { moveWarnings } from './move-warnings.js'
 import { nameWarnings } from './name-warnings.js'
+import { planWarnings } from './plan-warnings.js'
 import { promiseWarnings } from './promise-warnings.js'
 import { reshapeWarnings } from './reshape-warnings.js'
 import { scopeWarnings } from './scope-warnings.js'
@@ -17,6 +18,7 @@ export const WARNINGS_HEADER = 'IPAM-Warnings'
 
 const sentences: Sentences<Warning> = {
   ...moveWarnings,
+  ...planWarnings,
   ...promiseWarnings,
   ...scopeWarnings,
   ...nameWarnings,
@@ -54,9 +56,20 @@ function shownWarning(warning: Warning): object {
 
 /** They are the last field of a body that is an object. Any other answer has them in a header, as JSON in ASCII. */
 export function withWarnings(answer: Answer, warnings: readonly Warning[]): Answer {
-  const json = JSON.stringify(warnings.map(shownWarning))
   const { body, headers = [] } = answer
-  if (body?.startsWith('{"')) return { ...answer, body: `${body.slice(0, -1)},"warnings":${json}}` }
+  if (body?.startsWith('{"'))
+    return { ...answer, body: `${body.slice(0, -1)},"warnings":${jsonOf(warnings)}}` }
+  return { ...answer, headers: [...headers, ...warningsHeader(warnings)] }
+}
+
+/** Its name and value; nothing if there is no warning. */
+export function warningsHeader(warnings: readonly Warning[]): string[] {
   const escaped = (text: string) => `\\u${text.charCodeAt(0).toString(16).padStart(4, '0')}`
-  return { ...answer, headers: [...headers, WARNINGS_HEADER, json.replace(/[^ -~]/g, escaped)] }
+  return warnings.length === 0
+    ? []
+    : [WARNINGS_HEADER, jsonOf(warnings).replace(/[^ -~]/g, escaped)]
+}
+
+function jsonOf(warnings: readonly Warning[]): string {
+  return JSON.stringify(warnings.map(shownWarning))
 }

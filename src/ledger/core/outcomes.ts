@@ -178,6 +178,10 @@ export type Refusal =
       readonly pool: string
       readonly value: string
       readonly holder: string
+      /** Before version 17 it is absent, and `holder` begins with the claim's id. */
+      readonly holderPoolId?: number
+      /** Another VLAN pool has it: in the pool's domain, or in the one that the pool would move to. */
+      readonly obstacle?: 'same-domain' | 'new-domain'
     }
   /** `cidr` is the oldest of the networks that are in the VLAN. */
   | {

@@ -8,7 +8,19 @@ import type { PromiseWarning } from './dhcp/promises.js'
 import type { ScopeWarning } from './dhcp/scope.js'
 import type { NameWarning } from './names/published.js'
 
+export type PlanWarning =
+  | { readonly code: 'vlan-ids-shared'; readonly pool: string; readonly other: string }
+  // The API gives these two, and they are not stored: only it knows which fields a request left out.
+  | {
+      readonly code: 'vlan-not-linked'
+      readonly cidr: string
+      readonly vlan: string
+      readonly id: string
+    }
+  | { readonly code: 'labels-dropped'; readonly cidr: string; readonly tags: string }
+
 export type Warning =
+  | PlanWarning
   | PromiseWarning
   | ScopeWarning
   | NameWarning

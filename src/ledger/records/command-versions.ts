@@ -51,6 +51,9 @@ export const HINT_VERSION = 16
 /** From this version, an import edits every kind of entry, and brings holds, regions and the definitions of fields. */
 export const IMPORT_EDIT_VERSION = 17
 
+/** From this version, a VLAN pool can change its domain and warns of sharing it, and a taken number is named. */
+export const VLAN_DOMAIN_VERSION = 17
+
 /** From this version, the ledger can choose the network, and warns of an allocation's network and missing fields. */
 export const CHOICE_VERSION = 17
 

@@ -59,6 +59,9 @@ export function refusalSeenBy(sight: Sight, refusal: Refusal, isPast = true): Re
     case 'region-reserved':
       return hidesNetwork(refusal.id, false) ? { ...refusal, name: SOMEBODY } : refusal
     case 'number-taken': {
+      const { holderPoolId, ...rest } = refusal
+      if (holderPoolId !== undefined)
+        return sight.showsPool(holderPoolId) ? refusal : { ...rest, holder: SOMEBODY }
       const claim = whole.number(Number(/^number (\d+) /.exec(refusal.holder)?.[1] ?? 0))
       const isHidden = claim === null ? isPast : !sight.showsPool(claim.poolId)
       return isHidden ? { ...refusal, holder: SOMEBODY } : refusal

@@ -1,12 +1,14 @@
 // The fields shared by the create and edit forms.
+
 import { TextInput } from '@mantine/core'
-import { type ReactNode, useId } from 'react'
+import { Fragment, type ReactNode, useId, useState } from 'react'
 import type { Refusal } from '../api/call'
 import { type TextKey, t } from '../look/i18n'
 import { CheckboxField, SelectField } from '../parts/Form'
 import { useKnownLabels, useVlans } from './choices'
 import { type Texts, vlanText } from './form-values'
 import { statuses, statusText } from './labels'
+import { VlanOffer } from './VlanOffer'
 
 const fields = [
   { name: 'description', label: 'name' },
@@ -31,26 +33,34 @@ type Props = {
 export function NetworkFields({ texts, refusal, hasFocus = false }: Props): ReactNode {
   const id = useId()
   const { tenant = [], site = [], role = [] } = useKnownLabels() ?? {}
-  const vlans = useVlans().map(vlan => ({ slug: vlanText(vlan), name: undefined }))
-  const suggestions = { tenant, site, role, vlan_id: vlans }
+  const vlans = useVlans()
+  const [typedVlan, setTypedVlan] = useState(texts.vlan_id)
+  const vlanChoices = vlans.map(vlan => ({ slug: vlanText(vlan), name: undefined }))
+  const suggestions = { tenant, site, role, vlan_id: vlanChoices }
   const statusChoices = [...new Set([...statuses, texts.status || 'active'])]
   return (
     <div className="pairs">
       {fields.map(({ name, label }) => (
-        <TextInput
-          key={name}
-          name={name}
-          label={t(label)}
-          className={name === 'description' ? 'wide' : ''}
-          defaultValue={texts[name]}
-          placeholder={name === 'vlan_id' ? t('numberOrName') : undefined}
-          list={name in suggestions ? `${id}${name}` : undefined}
-          error={refusal?.field === name && refusal.message}
-          inputMode={name === 'hold_hours' ? 'numeric' : undefined}
-          autoFocus={hasFocus && name === 'description'}
-          autoComplete="off"
-          spellCheck={false}
-        />
+        <Fragment key={name}>
+          <TextInput
+            name={name}
+            label={t(label)}
+            className={name === 'description' ? 'wide' : ''}
+            defaultValue={texts[name]}
+            placeholder={name === 'vlan_id' ? t('numberOrName') : undefined}
+            list={name in suggestions ? `${id}${name}` : undefined}
+            error={refusal?.field === name && refusal.message}
+            inputMode={name === 'hold_hours' ? 'numeric' : undefined}
+            autoFocus={hasFocus && name === 'description'}
+            autoComplete="off"
+            spellCheck={false}
+            onChange={event => name === 'vlan_id' && setTypedVlan(event.currentTarget.value.trim())}
+          />
+          {/* The place ends the VLAN's row. */}
+          {name === 'location' && (
+            <VlanOffer vlans={vlans} typed={typedVlan} stored={texts.vlan_id} />
+          )}
+        </Fragment>
       ))}
       <SelectField
         name="status"

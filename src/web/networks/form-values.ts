@@ -38,8 +38,10 @@ export function textsOf(network: Partial<Api.Network> = {}) {
 
 const names = Object.keys(textsOf()) as Name[]
 
-export const textsInForm = (data: FormData): Texts =>
-  Object.fromEntries(names.map(name => [name, textOf(data, name)])) as Texts
+export const textsInForm = (data: FormData): Texts => ({
+  ...(Object.fromEntries(names.map(name => [name, textOf(data, name)])) as Texts),
+  vlan_id: textOf(data, 'offered_vlan') || textOf(data, 'vlan_id'),
+})
 
 /** Only the changed fields, so concurrent edits to other fields are kept. @throws Refusal */
 export function changesBetween(old: Texts, next: Texts, vlans: readonly Vlan[]): object {

@@ -24,12 +24,16 @@ export function EditPool({ family, pool, onClose }: Props): ReactNode {
   // Compare with the pool as it was when the form opened, so saving does not revert other users' changes.
   const [{ name, description, ...otherFields }] = useState(pool)
   const strategy = 'cidr' in otherFields ? (otherFields.strategy ?? 'first') : undefined
+  const isVlanPool = 'kind' in otherFields && otherFields.kind === 'vlan'
+  const domain = isVlanPool ? otherFields.admin_value : null
   /** The values that "Undo" restores after saving. */
-  const before: PoolFields = { description, ...(strategy && { strategy }) }
+  const before: PoolFields = { description, admin_value: domain, ...(strategy && { strategy }) }
   const save = async (readField: FieldReader): Promise<void> => {
     const newDescription = readField('description') || null
     const chosenStrategy = readField('strategy') as Strategy
+    const newDomain = readField('admin_value') || null
     const changed = {
+      ...(newDomain !== domain && { admin_value: newDomain }),
       ...(newDescription !== description && { description: newDescription }),
       ...(strategy && chosenStrategy !== strategy && { strategy: chosenStrategy }),
     }
@@ -45,6 +49,14 @@ export function EditPool({ family, pool, onClose }: Props): ReactNode {
           defaultValue={description ?? ''}
           autoFocus
         />
+        {isVlanPool && (
+          <Field
+            name="admin_value"
+            label={t('layer2Domain')}
+            description={t('layer2DomainHint')}
+            defaultValue={domain ?? ''}
+          />
+        )}
         {'cidr' in pool && (
           <SelectField
             name="strategy"

@@ -5,6 +5,7 @@ import { currentLocation, navigate } from '../look/route'
 import { Field, type FieldReader, Form, SelectField } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { createPool, kindNames, type NumberKind, strategiesFor } from './pools'
+import { SharingQuestion } from './SharingQuestion'
 
 /** Default ranges: the usable VLAN ids, the private AS numbers, and 10,000 route targets or distinguishers. */
 const defaultRanges: { readonly [kind in NumberKind]: readonly [first: string, last: string] } = {
@@ -29,7 +30,7 @@ export function NewPool({ onClose }: { readonly onClose: () => void }): ReactNod
       const strategy = readField('strategy')
       await createPool('ip', { ...common, cidr: readField('cidr'), pool_type: poolType, strategy })
     } else {
-      const adminValue = readField('admin_value')
+      const adminValue = readField('sharing') === 'own' ? common.name : readField('admin_value')
       const body = {
         ...common,
         kind,
@@ -68,34 +69,48 @@ export function NewPool({ onClose }: { readonly onClose: () => void }): ReactNod
             <SelectField name="strategy" label={t('strategy')} options={strategiesFor(poolType)} />
           </>
         ) : (
-          <>
-            {kind !== 'asn' && (
-              <Field
-                name="admin_value"
-                label={t(hasAdministrator ? 'asNumberOrIpv4' : 'layer2Domain')}
-                placeholder={hasAdministrator ? '64512' : ''}
-                required={hasAdministrator}
-              />
-            )}
-            <Field
-              key={`${kind} first`}
-              name="range_start"
-              label={t('firstNumber')}
-              defaultValue={defaultRanges[kind][0]}
-              inputMode="numeric"
-            />
-            <Field
-              key={`${kind} last`}
-              name="range_end"
-              label={t('lastNumber')}
-              defaultValue={defaultRanges[kind][1]}
-              inputMode="numeric"
-            />
-          </>
+          <NumberFields key={kind} kind={kind} />
         )}
         <Field name="description" label={t('description')} />
       </Form>
     </Panel>
+  )
+}
+
+function NumberFields({ kind }: { readonly kind: NumberKind }): ReactNode {
+  const [domain, setDomain] = useState('')
+  const [[first, last], setRange] = useState(defaultRanges[kind])
+  const hasAdministrator = kind === 'rt' || kind === 'rd'
+  return (
+    <>
+      {kind !== 'asn' && (
+        <Field
+          name="admin_value"
+          label={t(hasAdministrator ? 'asNumberOrIpv4' : 'layer2Domain')}
+          placeholder={hasAdministrator ? '64512' : ''}
+          required={hasAdministrator}
+          value={domain}
+          onChange={event => setDomain(event.currentTarget.value)}
+        />
+      )}
+      <Field
+        name="range_start"
+        label={t('firstNumber')}
+        value={first}
+        onChange={event => setRange([event.currentTarget.value, last])}
+        inputMode="numeric"
+      />
+      <Field
+        name="range_end"
+        label={t('lastNumber')}
+        value={last}
+        onChange={event => setRange([first, event.currentTarget.value])}
+        inputMode="numeric"
+      />
+      {kind === 'vlan' && domain.trim() === '' && (
+        <SharingQuestion first={Number(first)} last={Number(last)} />
+      )}
+    </>
   )
 }
 

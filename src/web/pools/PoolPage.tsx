@@ -119,6 +119,9 @@ function PoolDetails({ pool, onEdit }: PoolDetailsProps): ReactNode {
       <Link to="pools">{t('pools')}</Link>
       <span className="quiet">{t('cidr' in pool ? 'ipBlocks' : kindNames[pool.kind])}</span>
       <span className="quiet">{pool.description}</span>
+      {'kind' in pool && pool.kind === 'vlan' && pool.admin_value && (
+        <span className="quiet">{t('inLayer2Domain', { name: pool.admin_value })}</span>
+      )}
       {strategy && (
         <span className="quiet">
           {t('strategy')} {t(strategyNames[strategy])}

@@ -118,7 +118,11 @@ async function allocationOf(cidr: string): Promise<Allocation | undefined> {
   return found.find(({ allocated_cidr }) => allocated_cidr === cidr)
 }
 
-export type PoolFields = { readonly description: string | null; readonly strategy?: Strategy }
+export type PoolFields = {
+  readonly description: string | null
+  readonly strategy?: Strategy
+  readonly admin_value?: string | null
+}
 
 export async function changePool(
   { family, name }: PoolRef,

@@ -1,5 +1,5 @@
 // Generators of the commands for number pools. Pools overlap, and share their few numbers.
-import { formatNumber, numberKinds } from '../../../src/ledger/index.js'
+import { formatNumber, numberKinds, VLAN_DOMAIN_VERSION } from '../../../src/ledger/index.js'
 import { details } from './attributes.js'
 import { type Draw, FIRST_PAGE, type Generators } from './draw.js'
 import { heldNumber, holder } from './holder-generators.js'
@@ -24,7 +24,7 @@ export const numberGenerators = {
   'number-pool.update': draw => ({
     name: numberOf(draw).pool,
     ifRevision: draw.ifRevision(),
-    set: { ...draw.some({ description: draw.text() }), ...details(draw) },
+    set: { ...draw.some({ description: draw.text() }), ...details(draw), ...domain(draw) },
   }),
   'number-pool.delete': draw => ({
     name: numberOf(draw).pool,
@@ -58,6 +58,11 @@ export const numberGenerators = {
     ...unlessUsed(draw),
   }),
 } satisfies Partial<Generators>
+
+function domain(draw: Draw) {
+  const isKnown = (draw.reads.cluster()?.commandVersion ?? 1) >= VLAN_DOMAIN_VERSION
+  return isKnown && draw.chance(0.4) ? { administrator: draw.oneOf(null, 'south') } : {}
+}
 
 function unlessUsed(draw: Draw) {
   return draw.newer(() => ({ unlessUsed: draw.chance(0.9) }), 0.6)

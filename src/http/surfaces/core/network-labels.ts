@@ -1,15 +1,13 @@
 // A network's tenant, site, role and status on /api/v1: shown, set and listed.
+
 import { Type } from '@sinclair/typebox'
 import { DEFAULT_STATUS, networkStatuses, slugOf, tagsAfter, tagValue } from '../../../lib/index.js'
 import type { Reads } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import { noExtraFields } from '../../answer/schema-parts.js'
 import { entriesOf, entryNamed } from '../../commands/catalogue-entries.js'
+import { type LabelKey, type Labels, labelKeys } from '../../commands/dropped-labels.js'
 import { defineRoute } from '../../route.js'
-
-const labelKeys = ['tenant', 'site', 'role', 'status'] as const
-type LabelKey = (typeof labelKeys)[number]
-type Labels = { readonly [Key in LabelKey]?: string | null }
 
 /** @returns undefined if it is not set, which for the status means active */
 export function labelOf(tags: readonly string[], key: LabelKey, reads: Reads): string | undefined {

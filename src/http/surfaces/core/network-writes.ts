@@ -4,12 +4,14 @@ import type { Address, Command, Network, TransactionStep } from '../../../ledger
 import { gatewayHostOf, gatewayNameSteps, planAndRetry } from '../../../service/index.js'
 import { requireStepPermissions } from '../../access/authorize.js'
 import type { Call } from '../../call.js'
+import { readDroppedLabels } from '../../commands/dropped-labels.js'
 import { isRepeated } from '../../commands/holder-fields.js'
 import { expectNetwork, submit, throwWithoutStep } from '../../commands/submit.js'
 import { requireAddress } from './allocation-command.js'
 import { forClusterVersion, networkUpdateCommand } from './network-command.js'
 import { hasLabels, tagsWithLabels } from './network-labels.js'
 import type { NetworkPatch, NewNetwork } from './schemas.js'
+import { unlinkedVlanWarnings } from './vlans.js'
 
 /** How often a patch is planned again, if the network changes between reading and writing it. */
 const RETRIES_MAX = 4
@@ -54,7 +56,8 @@ export async function submitNetworkPatch(
   body: NetworkPatch,
 ): Promise<Written> {
   const needsNetwork = hasLabels(body) || body.gateway_name !== undefined
-  return planAndRetry({
+  const dropped = await readDroppedLabels(call, [{ id, set: body }])
+  const written = await planAndRetry({
     retriesMax: ifRevision === null ? RETRIES_MAX : 0,
     plan: async part => {
       const network = needsNetwork ? (await call.awaitLinearizableRead()).reads.network(id) : null
@@ -63,6 +66,8 @@ export async function submitNetworkPatch(
     },
     submit: ({ steps, part }) => submitSteps(call, steps, body, part),
   })
+  call.access.warn(dropped)
+  return written
 }
 
 function patchSteps(
@@ -90,7 +95,7 @@ function addressOf({ gateway }: NetworkPatch): Address | null {
 async function submitSteps(
   call: Call,
   steps: readonly TransactionStep[],
-  body: object,
+  body: Pick<NetworkPatch, 'vlan' | 'vlan_id'>,
   part = 0,
 ): Promise<Written> {
   if (steps.length > 1) await requireStepPermissions(call, steps)
@@ -101,8 +106,11 @@ async function submitSteps(
   )
   const results = result.type === 'transaction' ? result.results : [result]
   const allocated = results[steps.findIndex(({ type }) => type === 'allocation.create')]
+  const network = expectNetwork(results.findLast(({ type }) => type === 'network') ?? result)
+  if (body.vlan_id && body.vlan === undefined)
+    call.access.warn(unlinkedVlanWarnings(network, body.vlan_id, call.view.reads))
   return {
-    network: expectNetwork(results.findLast(({ type }) => type === 'network') ?? result),
+    network,
     headers,
     allocatedId: allocated?.type === 'allocation' ? allocated.allocation.id : null,
     repeated: results.some(isRepeated),

@@ -2,6 +2,7 @@
 
 import { Type } from '@sinclair/typebox'
 import type { NumberKind, NumberPool } from '../../../ledger/index.js'
+import { omitUndefined } from '../../../lib/index.js'
 import { expectResult, type ResultOf } from '../../../service/index.js'
 import { listOf } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
@@ -97,7 +98,7 @@ const updatePool = defineRoute({
   paths: [`${NUMBER_POOLS_PATH}/:name`],
   id: 'updateNumberPool',
   tag: NUMBER_POOLS_DOCS_TAG,
-  summary: 'Change the description of a number pool',
+  summary: 'Change the description or layer-2 domain of a number pool',
   permission: 'update',
   conditional: true,
   body: schemas.NumberPoolPatch,
@@ -106,7 +107,12 @@ const updatePool = defineRoute({
   handle: async (call, { body }) => {
     const name = poolNameOf(call, 'number')
     const ifRevision = ifMatchRevision(call)
-    const set = { description: body.description }
+    const { description, admin_value: domain } = body
+    // A client may send back what it read, which must also work while the cluster is being upgraded.
+    const isKept =
+      domain === undefined ||
+      domain === (await call.awaitLinearizableRead()).reads.numberPool(name)?.administrator
+    const set = omitUndefined({ description, administrator: isKept ? undefined : domain })
     const command = { type: 'number-pool.update' as const, name, ifRevision, set }
     const { result, headers } = await submit(call, command, body)
     return poolAnswer(expectResult(result, 'number-pool'), 200, headers)

@@ -42,7 +42,11 @@ export const numberKind = enumSchemaOf(numberKinds, {
 
 const lastChange = Type.Integer({ description: 'Log index of its last change; its ETag.' })
 const formatOrNull = { ...formatType, nullable: true }
-const adminOrNull = { ...adminValue, nullable: true }
+const adminOrNull = {
+  ...adminValue,
+  nullable: true,
+  description: 'ASN or IPv4 address; for vlan, the layer-2 domain.',
+}
 
 /** `next` is the next free number. If it is absent, the response omits `next_free`. */
 type Usage = NumberFigures & { readonly next?: number | null }
@@ -150,8 +154,14 @@ export const NewNumberPool = Type.Object(
 )
 
 export const NumberPoolPatch = Type.Object(
-  { description },
-  { title: 'NumberPoolPatch', ...noExtraFields },
+  {
+    description: Type.Optional(description),
+    admin_value: Type.Optional({
+      ...adminOrNull,
+      description: "A VLAN pool's layer-2 domain. In other pools it cannot change.",
+    }),
+  },
+  { title: 'NumberPoolPatch', minProperties: 1, ...noExtraFields },
 )
 
 const valueOptions = {

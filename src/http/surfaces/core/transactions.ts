@@ -5,6 +5,7 @@ import { expectResult } from '../../../service/index.js'
 import { requireStepPermissions } from '../../access/authorize.js'
 import { ApiError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
+import { readDroppedLabels } from '../../commands/dropped-labels.js'
 import { isRepeated } from '../../commands/holder-fields.js'
 import { submit } from '../../commands/submit.js'
 import { Block, IpPool } from '../../resources/ip-pools.js'
@@ -47,7 +48,9 @@ const transact = defineRoute({
   handle: async (call, { body }) => {
     const steps = body.steps.map((step, index) => planStepWithIndex(step, index, call.app.nowMs()))
     await requireStepPermissions(call, steps)
+    const dropped = await readDroppedLabels(call, steps.flatMap(networkEditOf))
     const { result, headers } = await submit(call, { type: 'transaction', steps }, body)
+    call.access.warn(dropped)
     const { results } = expectResult(result, 'transaction')
     const rendered = results.map(stepResult => presentResult(call, stepResult))
     const isNothingNew = steps.every(
@@ -60,6 +63,11 @@ const transact = defineRoute({
     }
   },
 })
+
+function networkEditOf(step: TransactionStep) {
+  const isEdit = step.type === 'network.update' || step.type === 'subnet.update'
+  return isEdit && typeof step.id === 'number' ? [{ id: step.id, set: step.set }] : []
+}
 
 /** Like `planStep`, but an error carries the step's index in its `step` field. @throws ApiError 400, 404 */
 function planStepWithIndex(

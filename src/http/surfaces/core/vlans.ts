@@ -1,9 +1,11 @@
 // GET /api/v1/vlans: the VLANs of all pools and the VLAN numbers that networks use, in one answer.
+
 import { Type } from '@sinclair/typebox'
-import { VLAN_ID_MAX } from '../../../ledger/index.js'
+import { formatCidr, type Network, VLAN_ID_MAX, type Warning } from '../../../ledger/index.js'
 import { allPages, type Reads, visitInSlices } from '../../../service/index.js'
 import { noExtraFields } from '../../answer/schema-parts.js'
 import { sendCompressed } from '../../answer/send-compressed.js'
+import { formatNumberId } from '../../request/ids.js'
 import { defineRoute } from '../../route.js'
 import { NumberClaim, presentVlanNetwork, VlanNetworks } from './number-schemas.js'
 
@@ -54,4 +56,23 @@ export const listVlans = defineRoute({
 function* vlansOf(reads: Reads) {
   for (const pool of allPages(page => reads.numberPoolPage(['vlan'], page)))
     for (const claim of allPages(page => reads.numberPage(pool.id, page))) yield { claim, pool }
+}
+
+/** Offers the VLAN to a network with the bare number, if the caller sees only one that has it. */
+export function unlinkedVlanWarnings(network: Network, number: number, reads: Reads): Warning[] {
+  if (reads.plan.vlanOf(network) !== null) return []
+  const offers: Warning[] = []
+  for (const pool of allPages(page => reads.numberPoolPage(['vlan'], page))) {
+    const claim = reads.numberAt(pool.id, number)
+    if (claim === null) continue
+    if (offers.length > 0) return []
+    const vlan = `${pool.name}/${number}${claim.name === null ? '' : ` (${claim.name})`}`
+    offers.push({
+      code: 'vlan-not-linked',
+      cidr: formatCidr(network),
+      vlan,
+      id: formatNumberId(claim.id),
+    })
+  }
+  return offers
 }

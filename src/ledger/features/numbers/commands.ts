@@ -2,7 +2,11 @@
 
 import { createDetailsField, detailChanges } from '../../core/catalogue/details.js'
 import { command, since } from '../../records/command.js'
-import { HOLDER_VERSION, MODEL_VERSION } from '../../records/command-versions.js'
+import {
+  HOLDER_VERSION,
+  MODEL_VERSION,
+  VLAN_DOMAIN_VERSION,
+} from '../../records/command-versions.js'
 import { flag, maybe, number, oneOf, optional, text } from '../../records/field.js'
 import { numberKinds, routeFormats } from '../../records/names.js'
 import { changes } from '../../records/record.js'
@@ -24,7 +28,12 @@ export const numberCommands = {
   }).asStep(3),
   'number-pool.update': command(28, 3, 'update', {
     ...target,
-    set: changes({ description: maybe(text), ...detailChanges }),
+    set: changes({
+      description: maybe(text),
+      ...detailChanges,
+      /** Only of a VLAN pool: its layer-2 domain. */
+      administrator: since(VLAN_DOMAIN_VERSION, maybe(text)),
+    }),
   }).asStep(9),
   /** Releases its numbers too. */
   'number-pool.delete': command(29, 3, 'update', { ...target, unlessUsed }).asStep(9),

@@ -14,6 +14,7 @@ import { imageOf } from '../../records/record.js'
 import { explainInvalidAdministrator, numberLimits } from '../../space/numbers/number-format.js'
 import { checkVlansUnused, VLAN_ID_MAX } from '../networks/vlan-links.js'
 import { endNumberClaim } from './number-claims.js'
+import { checkNewDomain, warnOfSharedIds } from './vlan-domains.js'
 
 export function createNumberPool(
   context: CommandContext,
@@ -48,6 +49,7 @@ export function createNumberPool(
   }
   context.rows.numberPools.save(pool)
   context.numbers.addPool(pool)
+  warnOfSharedIds(context, pool)
   context.record('number-pool.created', 'number-pool', pool.id, null, imageOf(NumberPool, pool))
   return poolResult(context, pool)
 }
@@ -59,16 +61,24 @@ export function updateNumberPool(
   const { set } = command
   const found = findNumberPool(context, command.name)
   if (isFailure(found)) return found
-  const refused = checkRevision(command.ifRevision, found.revision)
+  const { administrator = found.administrator } = set
+  const isMoved = administrator !== found.administrator
+  const refused =
+    checkRevision(command.ifRevision, found.revision) ??
+    (isMoved ? checkNewDomain(context, found, administrator) : null)
   if (refused !== null) return refused
   const description = set.description === undefined ? found.description : set.description
   const { timeMs: updatedMs, revision } = context
   const merged = changeDetails(context, found.details, set, `${found.kind}-pool`)
   if (isFailure(merged)) return merged
   const { details } = merged
-  const pool: NumberPool = { ...found, description, updatedMs, revision, details }
+  const pool: NumberPool = { ...found, description, administrator, updatedMs, revision, details }
   if (changesNothing(context, found, pool)) return poolResult(context, found)
   context.rows.numberPools.save(pool)
+  if (isMoved) {
+    context.numbers.moveVlanPool(found, administrator)
+    warnOfSharedIds(context, pool)
+  }
   context.numbers.replacePool(pool)
   const images = [imageOf(NumberPool, found), imageOf(NumberPool, pool)] as const
   context.record('number-pool.updated', 'number-pool', pool.id, ...images)

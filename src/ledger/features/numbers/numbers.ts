@@ -2,7 +2,7 @@
 // "claim". Unless the caller names one, it gets the lowest number that is free in the pool and in all overlapping
 // pools. Helpers return either a value or `Refused`.
 
-import { assert, isFailure } from '../../../lib/index.js'
+import { isFailure } from '../../../lib/index.js'
 import { changeDetails } from '../../core/catalogue/detail-checks.js'
 import { checkLine, checkRevision, NAME_CHARACTERS_MAX } from '../../core/checks.js'
 import { heldBy } from '../../core/claims/holder.js'
@@ -19,6 +19,7 @@ import { saveNetwork } from '../networks/networks.js'
 import { checkVlansUnused, lowestFreeNumber, networksInVlan } from '../networks/vlan-links.js'
 import { endNumberClaim } from './number-claims.js'
 import { findNumberPool } from './number-pools.js'
+import { numberTaken } from './number-taken.js'
 
 export function allocateNumber(
   context: CommandContext,
@@ -160,21 +161,6 @@ function requestedNumber(
   if (holderPoolId === null && context.version >= 7 && isReserved(pool, number))
     return invalid('value', text, 'is a reserved AS number, which nobody may use')
   if (holderPoolId === null) return number
-  const taken = { value: text, holder: holderText(context, holderPoolId, number) }
-  return refuse({ code: 'number-taken', pool: pool.name, ...taken })
-}
-
-/** Describes who holds a number, as in `number 7 of pool customers (router-1)`. */
-function holderText(context: CommandContext, poolId: number, value: number): string {
-  const claim = context.rows.numberClaim(poolId, value)
-  assert(claim !== null, `number ${value} is taken in pool ${poolId} and no claim has it`)
-  const owner = claim.owner === null ? '' : ` (${claim.owner})`
-  return `number ${claim.id} of ${poolText(context, poolId)}${owner}`
-}
-
-function poolText(context: CommandContext, poolId: number): string {
-  const pool = context.numbers.pool(poolId)
-  if (pool !== null) return `pool ${pool.name}`
-  const deletion = context.state.deletions.ofNumberPool(poolId)
-  return `the deleted pool ${deletion?.kind === 'number-pool' ? deletion.pool.name : poolId}`
+  const isShared = pool.kind === 'vlan' && holderPoolId !== pool.id
+  return numberTaken(context, pool, { number, holderPoolId, text }, isShared ? 'same-domain' : null)
 }

@@ -61,7 +61,7 @@ export class NumberSpaces {
 
   /** Id of the pool that allocated the number, even if the pool was deleted; null if the number is free. */
   holder(spaceId: NumberSpaceId, number: number, version: number): number | null {
-    const holder = this.spaceOf(spaceId).holder(number)
+    const holder = this.spaces.get(spaceKey(spaceId))?.holder(number) ?? null
     return holder === null && conflictsByText(version)
       ? this.sameText.holder(spaceId, number)
       : holder
@@ -87,6 +87,38 @@ export class NumberSpaces {
     this.undo.push(() => {
       entry.pool = old
     })
+  }
+
+  /** The oldest other pool of its space that has a part of its range. */
+  overlapping(pool: NumberPool): NumberPool | null {
+    const space = this.spaceOf(pool)
+    if (space.pools === 1) return null
+    let oldest: NumberPool | null = null
+    for (const { pool: other, space: otherSpace } of this.byId.values()) {
+      if (otherSpace !== space || other.id === pool.id) continue
+      if (other.rangeStart > pool.rangeEnd || other.rangeEnd < pool.rangeStart) continue
+      if (oldest === null || other.id < oldest.id) oldest = other
+    }
+    return oldest
+  }
+
+  /** What a VLAN pool has handed out, lowest first. Other kinds' ranges are too long to go through. */
+  vlanIdsOf(pool: NumberPool): number[] {
+    const space = this.spaceOf(pool)
+    const length = pool.rangeEnd - pool.rangeStart + 1
+    return Array.from({ length }, (_, index) => pool.rangeStart + index).filter(
+      number => space.holder(number) === pool.id,
+    )
+  }
+
+  /** Its numbers must be free in that domain. */
+  moveVlanPool(pool: NumberPool, domain: string | null): void {
+    const moved = { ...pool, administrator: domain }
+    const numbers = this.vlanIdsOf(pool)
+    for (const number of numbers) this.release(pool, number)
+    this.removePool(pool.id)
+    this.addPool(moved)
+    for (const number of numbers) this.claim(moved, number)
   }
 
   /** Its numbers stay taken until each of them is released. */

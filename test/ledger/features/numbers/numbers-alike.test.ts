@@ -21,7 +21,7 @@ t.test('the same text is handed out only once across formats', async t => {
     t.equal(world.number(number('two')).value, 102)
     t.match(world.refusal(number('four', '65000:100')), {
       code: 'number-taken',
-      holder: 'number 1 of pool two',
+      holder: '65000:100 of pool two',
     })
     t.equal(world.poolFigures('four'), '4 1 1')
     t.equal(world.poolFigures('two'), '4 2 1')

@@ -131,12 +131,12 @@ t.test('the refusal of a taken number identifies its holder', async t => {
   world.result(numberPool('b'))
   world.number(number('a', '65000:3', 'router-1'))
   world.number(number('b', '65000:4'))
-  const taken = (value: string, holder: string): Refusal => {
-    return { code: 'number-taken', pool: 'b', value, holder }
+  const taken = (value: string, holder: string, holderPoolId: number): Refusal => {
+    return { code: 'number-taken', pool: 'b', value, holder, holderPoolId }
   }
-  const byA = taken('65000:3', 'number 1 of pool a (router-1)')
+  const byA = taken('65000:3', '65000:3 of pool a (router-1)', 1)
   t.strictSame(world.refusal(number('b', '65000:3')), byA)
-  t.strictSame(world.refusal(number('b', '65000:4')), taken('65000:4', 'number 2 of pool b'))
+  t.strictSame(world.refusal(number('b', '65000:4')), taken('65000:4', '65000:4 of pool b', 2))
 })
 
 t.test('a number is released once, through its own pool, by its exact text', async t => {

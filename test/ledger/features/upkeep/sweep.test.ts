@@ -143,7 +143,7 @@ t.test('numbers of a deleted pool stay taken until they are swept', async t => {
   t.equal(world.poolFigures('b'), '1000 0 950', 'the 900 released numbers are free at once')
   t.match(world.refusal(number('b', '65000:949')), {
     code: 'number-taken',
-    holder: 'number 950 of the deleted pool a',
+    holder: '65000:949 of the deleted pool a',
   })
   world.result(numberPool('a', { administrator: '1' }))
   world.timeMs += HOUR_MS

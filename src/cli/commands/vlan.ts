@@ -1,0 +1,172 @@
+// ipam vlan: the VLANs of all pools, by number or name. Their pools are made with ipam number.
+import { Command } from 'commander'
+import { type Api, type Client, RefusedError } from '../../client/index.js'
+import { escapeControls } from '../../lib/index.js'
+import { type ConfirmOptions, mayGoOn, withConfirmOptions } from '../confirm.js'
+import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
+import { UsageError } from '../errors.js'
+import { type Column, formatFields, show, showList } from '../output.js'
+import { textOrNull, wholeNumber } from '../parse.js'
+import { requireChange } from './details.js'
+import { type HolderOptions, take, withHolderOption } from './holder.js'
+import { findVlan, readVlans } from './network-fields.js'
+
+type Vlan = Api.NumberClaim
+type FieldOptions = { readonly name?: string; readonly description?: string; readonly for?: string }
+type PoolOption = { readonly pool?: string }
+
+const VLAN_HELP = 'its number or name; POOL/NUMBER if several have that'
+
+const columns: readonly Column<Vlan>[] = [
+  { title: 'VLAN', value: vlan => vlan.value },
+  { title: 'NAME', value: vlan => vlan.name, text: true },
+  { title: 'POOL', value: vlan => vlan.pool_name, text: true },
+  { title: 'NETWORKS', value: networksText, text: true },
+  { title: 'FOR', value: vlan => vlan.allocated_to, text: true, wide: true },
+  { title: 'DESCRIPTION', value: vlan => vlan.description, text: true },
+]
+
+export function vlanCommand(io: ProcessIo): Command {
+  const group = new Command('vlan')
+  for (const make of [addCommand, listCommand, showCommand, editCommand, deleteCommand])
+    group.addCommand(make(io))
+  return group
+}
+
+function addCommand(io: ProcessIo): Command {
+  const command = withHolderOption(withFieldOptions(new Command('add')))
+    .description('take a VLAN from a pool')
+    .argument('[number]', 'default: the lowest free one', wholeNumber)
+    .option('--pool <name>', 'needed if several pools could give it')
+  return command.action(
+    async (number: number | undefined, options: FieldOptions & PoolOption & HolderOptions) => {
+      const { client, output } = contextOf(command, io)
+      const pool =
+        options.pool === undefined
+          ? await onlyPoolFor(client, number)
+          : await requireVlanPool(client, options.pool)
+      const path = `/api/v1/number-pools/${encodeURIComponent(pool)}/allocate`
+      const body = { value: number?.toString(), ...fieldsOf(options), holder: options.holder }
+      await show(
+        output,
+        await take<Vlan>(client, { path, body }, io),
+        vlan => `${titleOf(vlan)} added.`,
+      )
+    },
+  )
+}
+
+function listCommand(io: ProcessIo): Command {
+  const command = withListOptions(new Command('list'))
+    .description('list the VLANs with their networks')
+    .option('--pool <name>', 'only those of this pool')
+  return command.action(async ({ pool }: PoolOption) => {
+    const { client, output } = contextOf(command, io)
+    if (pool !== undefined) await requireVlanPool(client, pool)
+    const rows = (await readVlans(client))
+      .filter(vlan => pool === undefined || vlan.pool_name === pool)
+      .sort((a, b) => Number(a.value) - Number(b.value))
+    await showList(output, { answer: rows, rows, columns, emptyText: 'No VLANs found.' })
+  })
+}
+
+function showCommand(io: ProcessIo): Command {
+  const command = withClientOptions(new Command('show'))
+    .description('show one VLAN')
+    .argument('<vlan>', VLAN_HELP)
+  return command.action(async (text: string) => {
+    const { client, output } = contextOf(command, io)
+    await show(output, await findVlan(client, text), vlan =>
+      formatFields({ ...vlan, networks: networksText(vlan) }),
+    )
+  })
+}
+
+function editCommand(io: ProcessIo): Command {
+  const command = withFieldOptions(new Command('edit'))
+    .description("change a VLAN; '' removes a value")
+    .argument('<vlan>', VLAN_HELP)
+  return command.action(async (text: string, options: FieldOptions) => {
+    const { client, output } = contextOf(command, io)
+    const fields = requireChange(fieldsOf(options))
+    const { pool_name: name, value, revision } = await findVlan(client, text)
+    const path = '/api/v1/number-pools/{name}/update'
+    const body = { value, revision, ...fields }
+    const vlan = await client.call({ method: 'POST', path, params: { name }, body })
+    await show(output, vlan, () => `${titleOf(vlan)} changed.`)
+  })
+}
+
+function deleteCommand(io: ProcessIo): Command {
+  const command = withConfirmOptions(withClientOptions(new Command('delete')))
+    .description('give a VLAN back to its pool; its networks keep the number')
+    .argument('<vlan>', VLAN_HELP)
+  return command.action(async (text: string, options: ConfirmOptions) => {
+    const { client, output } = contextOf(command, io)
+    const vlan = await findVlan(client, text)
+    const { pool_name: name, value, revision, networks } = vlan
+    const answer = { deleted: `${name}/${value}` }
+    const lines = [
+      `This would delete ${titleOf(vlan)}.`,
+      ...(networks ? [`These networks keep only its number: ${networksText(vlan)}.`] : []),
+    ]
+    if (!(await mayGoOn({ io, output }, options, async () => ({ answer, lines })))) return
+    const path = '/api/v1/number-pools/{name}/release'
+    await client.call({ method: 'POST', path, params: { name }, body: { value, revision } })
+    await show(output, answer, () => `${titleOf(vlan)} deleted.`)
+  })
+}
+
+function withFieldOptions(command: Command): Command {
+  return withClientOptions(command)
+    .option('--name <text>')
+    .option('-d, --description <text>')
+    .option('--for <whom>', 'who it is for')
+}
+
+function fieldsOf(options: FieldOptions) {
+  return {
+    name: textOrNull(options.name),
+    description: textOrNull(options.description),
+    allocated_to: textOrNull(options.for),
+  }
+}
+
+/** @throws RefusedError, UsageError */
+async function requireVlanPool(client: Client, name: string): Promise<string> {
+  const { kind } = await client.call({
+    method: 'GET',
+    path: '/api/v1/number-pools/{name}',
+    params: { name },
+  })
+  if (kind !== 'vlan') throw new UsageError(`the pool ${name} is of the type ${kind}, not vlan`)
+  return name
+}
+
+/** @throws RefusedError, UsageError */
+async function onlyPoolFor(client: Client, number: number | undefined): Promise<string> {
+  const names = (await client.fetchAllPages('/api/v1/number-pools', { kind: 'vlan' }))
+    .filter(
+      pool => number === undefined || (pool.range_start <= number && number <= pool.range_end),
+    )
+    .map(({ name }) => name)
+  if (names.length > 1)
+    throw new UsageError(`several pools could give it: ${names.join(', ')}; choose one with --pool`)
+  if (names[0] !== undefined) return names[0]
+  const wanted = number === undefined ? 'VLAN ids' : `the VLAN id ${number}`
+  throw new RefusedError(
+    404,
+    `no pool has ${wanted}; make one with ipam number create NAME vlan FIRST LAST`,
+  )
+}
+
+function titleOf({ pool_name: pool, value, name }: Vlan): string {
+  return escapeControls(`VLAN ${pool}/${value}${name === null ? '' : ` (${name})`}`)
+}
+
+function networksText({ networks }: Vlan): string | null {
+  return (
+    networks?.map(({ cidr, vrf }) => (vrf === 'default' ? cidr : `${cidr} (${vrf})`)).join(', ') ??
+    null
+  )
+}
