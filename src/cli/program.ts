@@ -67,7 +67,7 @@ const networkCommands: readonly CommandEntry[] = [
   },
   {
     name: 'search',
-    description: 'find addresses, ranges, VLANs and networks',
+    description: 'find addresses, ranges, VLANs, networks and DNS names',
     load: async io => (await import('./commands/search.js')).searchCommand(io),
   },
   {
@@ -77,7 +77,7 @@ const networkCommands: readonly CommandEntry[] = [
   },
   {
     name: 'history',
-    description: 'the latest changes, or those of one address',
+    description: 'the latest changes, or the past of an address, MAC or name',
     load: async io => (await import('./commands/history.js')).historyCommand(io),
   },
   {

@@ -27,6 +27,7 @@ export {
   FinderBusyError,
   FinderFailedError,
   type FinderResult,
+  type HostPeriod,
   type HostQuery,
   type ListingOrder,
   type ListingPlace,
@@ -41,6 +42,7 @@ export {
   type OtherVrfQuery,
   occupantMatcher,
   type PageRequest,
+  periodEnds,
   type Reads,
   type RegionDay,
   type ReservationFilter,
@@ -144,12 +146,19 @@ export {
 } from './refusals.js'
 export { requireVersion } from './require-version.js'
 export {
+  matchesRecord,
   matchesTerms,
   type Searchable,
   searchableNetwork,
   searchableRange,
 } from './search-matcher.js'
-export { indexTerms, onlyWord, type SearchTerms, searchTerms } from './search-terms.js'
+export {
+  indexTerms,
+  onlyWord,
+  type SearchTerms,
+  type SearchWord,
+  searchTerms,
+} from './search-terms.js'
 export { Service } from './service.js'
 export {
   actionsFor,
@@ -182,6 +191,7 @@ export { historyStartMs, type PastOccupant, type Tenure, whoHad } from './who-ha
 export {
   type PublishedName,
   readPublishedNames,
+  readSortedNames,
   requireZone,
   zoneNetworksSeenBy,
   zonesSeenBy,

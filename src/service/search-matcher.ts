@@ -46,6 +46,20 @@ export function matchesTerms(item: Searchable, { words, vlanId }: SearchTerms): 
   return words.every(word => matchesWord(item, word, content))
 }
 
+/** A word is a part of a DNS record's name or data, or its whole type. */
+export function matchesRecord(
+  { name, type, data }: { readonly name: string; readonly type: string; readonly data: string },
+  { words, vlanId }: SearchTerms,
+): boolean {
+  const content = `${name}.\n${foldCase(data)}`
+  if (vlanId !== null && !vlanMention(vlanId).test(content)) return false
+  return words.every(word => {
+    if (word.type === 'address' && (type === 'A' || type === 'AAAA'))
+      return word.isComplete ? data === word.text : data.startsWith(word.text)
+    return content.includes(word.text) || word.text === type.toLowerCase()
+  })
+}
+
 function matchesWord(item: Searchable, word: SearchWord, content: string): boolean {
   const { family, first, last, label } = item
   switch (word.type) {

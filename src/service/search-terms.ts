@@ -46,6 +46,8 @@ const PADDED_BEGINNING = /^(?=.*\b0\d.*\.)(?:\d{3}\.){3}00?$/
 const IPV6_BEGINNING = /^[23f][\da-f]{3}(?::[\da-f]{0,4})+(?<!:0)$/
 /** As `arp` prints it on BSD and macOS: 0:1b:2:a:bc:d. */
 const UNPADDED_MAC = /^[\da-f]{1,2}(?::[\da-f]{1,2}){5}$/
+/** As `dig` prints it. After a single label the dot stays, since `web.` narrows a search. */
+const NAME_WITH_FINAL_DOT = /^(?:[\w*-]+\.)+[a-z][\w-]*\.$/
 
 export function searchTerms(pasted: string): SearchTerms {
   const text = foldCase(pasted).replace(SPACE_BEFORE_MASK, '/')
@@ -76,6 +78,7 @@ function searchWord(word: string): SearchWord {
 
 function readWord(word: string): Reading {
   if (PADDED_BEGINNING.test(word)) return { type: 'text', text: word }
+  if (NAME_WITH_FINAL_DOT.test(word)) return { type: 'text', text: word.slice(0, -1) }
   const text = UNPADDED_MAC.test(word) ? word.replace(/\b(?=\w\b)/g, '0') : word
   const mac = parseMac(text)
   if (mac !== null) return { type: 'mac', text, mac }

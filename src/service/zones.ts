@@ -3,6 +3,7 @@ import {
   type Allocation,
   type Cidr,
   cidrOfReverseName,
+  claimText,
   type PublishedRecord,
   parseCidr,
   placeOfNetwork,
@@ -16,7 +17,11 @@ import type { Access } from './access.js'
 import { allPages } from './all-pages.js'
 import { Refused } from './refusals.js'
 import { networksWithin } from './scope/sight.js'
+import { matchesRecord } from './search-matcher.js'
+import type { SearchTerms } from './search-terms.js'
 import { visitInSlices } from './time-slicer.js'
+
+const SORTED_DIGITS_MAX = 10
 
 export type PublishedName = PublishedRecord & { readonly allocation: Allocation }
 
@@ -46,14 +51,49 @@ export function zoneNetworksSeenBy(
   })
 }
 
-/** What the caller's visible allocations publish in the zone, by their ids. Few may have a name, so it reads in slices. */
+type NamesRequest = PageRequest & { readonly terms: SearchTerms }
+
+/** What the caller's visible allocations publish in the zone, by their ids. */
 export async function readPublishedNames(
   access: Access,
   zone: Zone,
-  { afterId, limit }: PageRequest,
+  request: NamesRequest,
 ): Promise<readonly PublishedName[]> {
-  const networkIds = access.rights?.visible ? null : networkIdsOf(access.view.reads, zone)
   const found: PublishedName[] = []
+  await visitNames(access, zone, request, name => found.push(name))
+  return found
+}
+
+/** The first `limit` names in the order of `nameOrderKey`. Reads the whole zone, but keeps few more than those. */
+export async function readSortedNames(
+  access: Access,
+  zone: Zone,
+  { terms, limit }: Omit<NamesRequest, 'afterId'>,
+): Promise<readonly PublishedName[]> {
+  let kept: { readonly key: string; readonly name: PublishedName }[] = []
+  const first = () =>
+    kept.sort((a, b) => Number(a.key > b.key) - Number(a.key < b.key)).slice(0, limit)
+  await visitNames(access, zone, { terms, afterId: 0, limit: Number.POSITIVE_INFINITY }, name => {
+    if (kept.push({ key: nameOrderKey(name), name }) > 2 * limit) kept = first()
+  })
+  return first().map(({ name }) => name)
+}
+
+/** Label by label from the right, with web-2 before web-10. A reverse zone is then in the order of its addresses. */
+function nameOrderKey({ name, type }: PublishedRecord): string {
+  const labels = name.split('.').reverse().join(' ')
+  return `${labels.replace(/\d+/g, digits => digits.padStart(SORTED_DIGITS_MAX, '0'))}\n${type}`
+}
+
+/** Few allocations may have a name, so it reads in slices. */
+async function visitNames(
+  access: Access,
+  zone: Zone,
+  { afterId, limit, terms }: NamesRequest,
+  visit: (name: PublishedName) => void,
+): Promise<void> {
+  const networkIds = access.rights?.visible ? null : networkIdsOf(access.view.reads, zone)
+  let count = 0
   function* candidates() {
     for (const allocation of allPages(next => {
       const { reads } = access.view
@@ -62,16 +102,24 @@ export async function readPublishedNames(
         ? reads.allocationPage({ networkId: null, ended: false }, page)
         : reads.inNetworks(networkIds).allocationPage(false, page)
     })) {
-      if (found.length === limit) return
+      if (count === limit) return
       yield allocation
     }
   }
   await visitInSlices(access, candidates(), allocation => {
     const { reads } = access.view
     for (const record of recordsOf(allocation, reads.zones(), reads.names.hasCname))
-      if (record.zone.id === zone.id) found.push({ ...record, allocation })
+      if (record.zone.id === zone.id && matchesName(record, allocation, terms)) {
+        count++
+        visit({ ...record, allocation })
+      }
   })
-  return found
+}
+
+/** A PTR is found by its address too. */
+function matchesName(record: PublishedRecord, allocation: Allocation, terms: SearchTerms): boolean {
+  const data = record.type === 'PTR' ? `${record.data} ${claimText(allocation)}` : record.data
+  return matchesRecord({ ...record, data }, terms)
 }
 
 function isSeen({ rights }: Pick<Access, 'rights'>, { id }: Zone): boolean {

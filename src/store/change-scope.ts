@@ -22,6 +22,9 @@ import { cidrsOverlapping } from './visible-cidrs.js'
 /** `cidr` is null outside every network. */
 type Site = { readonly vrfId: number; readonly cidr: Cidr | null }
 
+/** All that decides who sees a change. */
+export type ChangeSubject = Pick<Change, 'entity' | 'entityId' | 'revision' | 'before' | 'after'>
+
 const OF_NETWORK = 'SELECT position FROM network_changes WHERE network_id = ?'
 
 export class ChangeScope {
@@ -44,7 +47,7 @@ export class ChangeScope {
   }
 
   /** @returns the same object if all of it is shown, and null if nothing is */
-  seenIn<C extends Change>(visible: Visible, change: C): C | null {
+  seenIn<C extends ChangeSubject>(visible: Visible, change: C): C | null {
     const shown = (image: Image | null, revision: number) =>
       image !== null && this.#shows(visible, change, image, revision)
         ? cut(visible, change, image)
@@ -57,7 +60,12 @@ export class ChangeScope {
   }
 
   /** @param revision the image is of the time just before it */
-  #shows(visible: Visible, { entity, entityId }: Change, image: Image, revision: number): boolean {
+  #shows(
+    visible: Visible,
+    { entity, entityId }: ChangeSubject,
+    image: Image,
+    revision: number,
+  ): boolean {
     if (entity === 'vrf') return visible.vrfIds.has(entityId)
     if (entity === 'number-pool') return visible.poolIds.has(entityId)
     if (entity === 'number') return visible.poolIds.has(Number(image.pool_id))
@@ -93,7 +101,7 @@ export class ChangeScope {
 }
 
 /** A grant on a zone does not show its networks. */
-function cut(visible: Visible, { entity }: Change, image: Image): Image {
+function cut(visible: Visible, { entity }: ChangeSubject, image: Image): Image {
   if (entity === 'allocation') return withoutHiddenMoves(visible, image)
   if (entity !== 'zone' || !Array.isArray(image.networks)) return image
   const site = { vrfId: Number(image.vrf_id), cidr: null }

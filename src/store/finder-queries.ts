@@ -7,6 +7,7 @@ import type {
   ChangeAction,
   Cidr,
   EntityKind,
+  Image,
   Visible,
 } from '../ledger/index.js'
 import type { ListingPage, ListingQuery } from './listing-queries.js'
@@ -167,6 +168,33 @@ export type RegionDay = {
   readonly addressesReleased: number
 }
 
+/** Asks which addresses had the name, in any case, or the MAC. */
+export type PeriodQuery = {
+  /** As in `ChangeQuery`. */
+  readonly scope?: Visible
+  readonly name: string
+  /** In canonical spelling. */
+  readonly mac: string | null
+  /** null for all. */
+  readonly vrfId: number | null
+  /** Only periods that have ended, from as much of history as is indexed: a search does not wait for the rest. */
+  readonly isForSearch: boolean
+  readonly limit: number
+}
+
+export const periodEnds = ['released', 'expired', 'moved', 'renamed', 'mac-changed'] as const
+export type PeriodEnd = (typeof periodEnds)[number]
+
+/** A time in which an allocation had a host name or MAC. */
+export type HostPeriod = {
+  /** The allocation as it last was in that time. */
+  readonly image: Image
+  /** null if the history that the caller sees does not show it. */
+  readonly sinceMs: number | null
+  /** null while it lasts. */
+  readonly end: { readonly timeMs: number; readonly reason: PeriodEnd } | null
+}
+
 /** With `among`, only those VRFs are looked at. */
 export type VrfsQuery = Address & { readonly among?: readonly number[] }
 
@@ -180,6 +208,8 @@ export interface Finder {
   /** The first matching allocations, holds and reservations outside the default VRF, sorted by address. */
   searchOtherVrfs(query: OtherVrfQuery, signal: AbortSignal): Promise<readonly Occupant[]>
   changes(query: ChangeQuery, signal: AbortSignal): Promise<FinderResult<ChangeRow>>
+  /** Those that last, then the latest to end. */
+  periods(query: PeriodQuery, signal: AbortSignal): Promise<readonly HostPeriod[]>
   /** The VRFs in which `changes` may find something for the address. */
   vrfsWithChanges(address: VrfsQuery, signal: AbortSignal): Promise<readonly number[]>
   /** Days with activity, in (day, networkId) order. A null `networkId` covers the whole default VRF. */

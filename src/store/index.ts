@@ -21,13 +21,14 @@ export type {
   FinderResult,
   FinderScope,
   HostOrder,
+  HostPeriod,
   HostQuery,
   OtherVrfQuery,
   RegionDay,
   RegionDayQuery,
   SearchField,
 } from './finder-queries.js'
-export { addressOrders } from './finder-queries.js'
+export { addressOrders, periodEnds } from './finder-queries.js'
 export {
   type ListingOrder,
   type ListingPage,

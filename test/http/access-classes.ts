@@ -291,6 +291,7 @@ const native: Classes = {
   audit: list('audit'),
   listChanges: list('changes'),
   addressRelations: list('addresses/10.{k}.1.6/related'),
+  hostHistory: list('host-history?q=web-{side}'),
   addressHistory: list('addresses/10.{k}.1.6/history'),
   watch: list('watch'),
   listVrfAlerts: list('alerts'),

@@ -111,7 +111,8 @@ const each = (values: readonly string[], ...paths: string[]) =>
 const reads: readonly string[] = [
   ...each(
     words,
-    'search?q=$&kinds=address,range,vlan,network',
+    'search?q=$&kinds=address,range,vlan,network,zone,record,former',
+    'host-history?q=$',
     'search?q=$&limit=1',
     'addresses?q=$',
     'export?format=csv&q=$',

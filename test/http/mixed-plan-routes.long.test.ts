@@ -53,6 +53,7 @@ t.test('no route fails, or shows or counts a hidden network', { timeout: 0 }, as
   const reports = ['', ...each('format', ['csv', 'pdf']), ...ofSubnets]
   const ofNetworks = each('network_id', parameters['/api/v1/networks'] ?? [])
   const queries: Record<string, readonly string[]> = {
+    '/api/v1/host-history': each('q', ['far', 'planned']),
     '/api/v1/search': each('q', ['far', '0.0.0.0', 'planned', ...addresses]),
     '/api/v1/allocations': ['', ...ofNetworks, ...each('ip', addresses)],
     '/api/v1/networks/forecast': each('ids', parameters['/api/v1/networks'] ?? []),

@@ -166,6 +166,7 @@ async function askReads(world: World, madeIds: Ids): Promise<void> {
   }
   const queries: Ids = {
     search: '?q=web',
+    hostHistory: '?q=web-1',
     searchIps: '?q=server',
     watch: '?from=1',
     networkForecast: '?ids=net-1',

@@ -178,13 +178,39 @@ t.test('DNS in the console', { skip: noBrowser }, async t => {
     t.equal(await row(page, 'DNS zone new.example').count(), 1)
   })
 
+  await t.test('search finds names, records and former addresses; a zone is filtered', async t => {
+    const find = async (text: string, option: RegExp): Promise<void> => {
+      await page.locator('.search-button').click()
+      await page.locator('dialog.search input').fill(text)
+      await page.getByRole('option', { name: option }).click()
+    }
+    const firstCells = () => page.locator('.dns-list td:first-child').allTextContents()
+    await world.post(`${ZONE}/records`, { name: 'intranet', type: 'CNAME', data: 'web-1' })
+    const old = await world.post('api/v1/allocations', {
+      network_id: lan.id,
+      ip: '10.0.0.7',
+      hostname: 'web-1',
+    })
+    await world.patch(`api/v1/allocations/${old.id}`, { hostname: 'mail' })
+    await find('WEB-1.lab.example.', /10.0.0.7/)
+    await page.getByRole('complementary', { name: '10.0.0.7' }).waitFor()
+    await find('lab.example', /^intranet/)
+    await page.getByText('Nothing matches “intranet.lab.example”.').waitFor()
+    await row(page, 'intranet').waitFor()
+    t.strictSame(await firstCells(), ['intranet.lab.example'])
+    await page.getByLabel('Filter').press('Escape')
+    await row(page, 'mail.lab.example').waitFor()
+    const labels = (await firstCells()).map(name => name.split('.')[0])
+    t.strictSame(labels, ['lab', 'intranet', 'www', 'db', 'mail', 'web-1'])
+  })
+
   await t.test('a node that answers DNS says what to ask it', async t => {
     const list = (await world.get('api/v1/zones')) as object
     await page.route('**/api/v1/zones', route =>
       route.fulfill({ json: { ...list, listening: ['[::1]:5300'] } }),
     )
     await visit('dns/zones/lab.example')
-    await page.getByText('dig @::1 -p 5300 web-1.lab.example A').waitFor()
+    await page.getByText('dig @::1 -p 5300 db.lab.example A').waitFor()
     t.strictSame(endpoints.missingIn((await world.get('openapi.json')) as never), [])
   })
 })

@@ -1,4 +1,4 @@
-// ipam history, undo: the latest changes, those of one address, and taking one back.
+// ipam history, undo: the latest changes, those of one address, the addresses of a MAC or name, and taking one back.
 import { Command } from 'commander'
 import type { Api, Client } from '../../client/index.js'
 import { type ConfirmOptions, mayGoOn, withConfirmOptions } from '../confirm.js'
@@ -31,22 +31,60 @@ const columns: readonly Column<Row>[] = [
   },
 ]
 
+const periodColumns: readonly Column<Api.HostPeriod>[] = [
+  { title: 'ADDRESS', value: row => (row.end_ip ? `${row.ip}-${row.end_ip}` : row.ip) },
+  { title: 'VRF', value: row => row.vrf, optional: true },
+  { title: 'HOSTNAME', value: row => row.hostname, text: true },
+  { title: 'MAC', value: row => row.mac_address, optional: true },
+  { title: 'SINCE', value: row => (row.since ? localTime(row.since) : 'unknown') },
+  { title: 'UNTIL', value: row => row.until && localTime(row.until) },
+  { title: 'STATE', value: row => `${row.state}${row.dhcp ? ' (DHCP)' : ''}` },
+  { title: 'ID', value: row => row.allocation_id, wide: true },
+]
+
+/** Both also match what is mistyped, so that the server says what is wrong with it. */
+const LIKE_ADDRESS = /^\d{1,3}\.[\d.]*(\/\d+)?$|^(\d+\.){3}\w*$|:.*:/
+const LIKE_MAC = /^\w{1,2}(:\w{1,2}){2,6}$/
+
 type Options = { readonly vrf?: string; readonly since?: Date; readonly limit: number }
 
 export function historyCommand(io: ProcessIo): Command {
   const command = withListOptions(new Command('history'))
-    .argument('[ip]', 'only the changes of this address')
-    .option('--vrf <name>', 'VRF of the address (default: default)')
+    .argument(
+      '[ip]',
+      'only the changes of this address; for a MAC or name, the addresses that it had',
+    )
+    .option('--vrf <name>', 'VRF of the address (default: default; for a MAC or name, all)')
     .option('--since <time>', "such as '2026-12-01 15:00'; local time unless a zone follows", time)
     .option('--limit <n>', `the most to show, up to ${LIMIT_MAX}`, wholeNumber, LIMIT)
   return command.action(async (ip: string | undefined, options: Options) => {
     const { client, output } = contextOf(command, io)
-    const rows = await readChanges(client, ip, options)
+    const list = async <T extends object>(
+      rows: readonly T[],
+      columns: readonly Column<T>[],
+      emptyText: string,
+    ) => {
+      await showList(output, { answer: rows, rows, columns, emptyText })
+      if (rows.length === options.limit && isHumanReadable(output))
+        io.stderr(`These are the latest ${rows.length}; --limit shows more.\n`)
+    }
+    if (ip !== undefined && (LIKE_MAC.test(ip) || !LIKE_ADDRESS.test(ip))) {
+      const emptyText = `No address found for ${ip}. A MAC or name must be given whole.`
+      return list(await readPeriods(client, ip, options), periodColumns, emptyText)
+    }
     const where = ip === undefined ? '' : ` of ${ip} in VRF ${options.vrf ?? 'default'}`
-    await showList(output, { answer: rows, rows, columns, emptyText: `No changes${where} found.` })
-    if (rows.length === options.limit && isHumanReadable(output))
-      io.stderr(`These are the latest ${rows.length}; --limit shows more.\n`)
+    await list(await readChanges(client, ip, options), columns, `No changes${where} found.`)
   })
+}
+
+async function readPeriods(
+  client: Client,
+  q: string,
+  { vrf, since, limit }: Options,
+): Promise<readonly Api.HostPeriod[]> {
+  const query = { q, vrf, limit }
+  const periods = await client.call({ method: 'GET', path: '/api/v1/host-history', query })
+  return periods.filter(({ until }) => since === undefined || !until || new Date(until) >= since)
 }
 
 async function readChanges(

@@ -1,13 +1,15 @@
-// ipam search: finds addresses, ranges, VLANs and networks, as the console's search does.
+// ipam search: finds addresses, ranges, VLANs, networks and DNS data, as the console's search does.
 
 import { Command } from 'commander'
-import type { Api } from '../../client/index.js'
-import { isUnknownParameter } from '../api.js'
+import { type Api, type Client, RefusedError } from '../../client/index.js'
 import { contextOf, type ProcessIo, withListOptions } from '../context.js'
 import { type Column, isHumanReadable, showList } from '../output.js'
+import { localTime } from '../times.js'
 
 /** The server's maximum number of results. */
 const LIMIT = 100
+/** An earlier release refuses the kinds that it does not know, and is then asked for fewer. */
+const KINDS = ['address,range,vlan,network,zone,record,former', 'address,range,vlan,network']
 
 /** In a narrow terminal, `text` columns are truncated first and `optional` ones are dropped. */
 const columns: readonly Column<Api.SearchResult>[] = [
@@ -16,17 +18,34 @@ const columns: readonly Column<Api.SearchResult>[] = [
   { title: 'VRF', value: row => row.vrf, optional: true },
   {
     title: 'HOSTNAME',
-    value: row => row.taken?.hostname ?? (row.range ?? row.vlan)?.name,
+    value: row => (row.taken ?? row.former)?.hostname ?? (row.range ?? row.vlan)?.name,
     text: true,
   },
   {
     title: 'DESCRIPTION',
-    value: row => (row.ip ? row.taken : (row.range ?? row))?.description ?? null,
+    value: descriptionOf,
     text: true,
   },
 ]
 
-function foundText({ ip, cidr, range, vlan }: Api.SearchResult): string | null {
+function descriptionOf(row: Api.SearchResult): string | null {
+  const { record, former } = row
+  if (record) return `${record.type} ${record.data}`
+  if (former?.until) return `${former.state} ${localTime(former.until)}`
+  return (row.ip ? row.taken : (row.range ?? row))?.description ?? null
+}
+
+function foundText({
+  ip,
+  cidr,
+  range,
+  vlan,
+  zone,
+  record,
+  former,
+}: Api.SearchResult): string | null {
+  if (zone !== undefined) return record?.name ?? zone
+  if (former !== undefined) return former.ip
   if (vlan !== undefined) return `${vlan.pool}/${vlan.number}`
   return ip ?? (range === undefined ? cidr : `${range.first}-${range.last}`)
 }
@@ -39,21 +58,29 @@ export function searchCommand(io: ProcessIo): Command {
   return command.action(async (words: string[]) => {
     const { client, output } = contextOf(command, io)
     // Programs expect a VRF in each result, which a VLAN does not have.
-    const kinds = isHumanReadable(output) ? 'address,range,vlan,network' : undefined
-    const search = (kinds?: string) => {
-      const query = { q: words.join(' '), limit: LIMIT, kinds }
-      return client.callWithHeaders<Api.SearchResult[]>({
-        method: 'GET',
-        path: '/api/v1/search',
-        query,
-      })
-    }
-    const { answer: rows, link } = await search(kinds).catch(error => {
-      if (isUnknownParameter(error, 'kinds')) return search()
-      throw error
-    })
+    const kinds = isHumanReadable(output) ? KINDS : []
+    const { answer: rows, link } = await search(client, words.join(' '), kinds)
     await showList(output, { answer: rows, rows, columns, emptyText: 'Nothing found.' })
     if (link !== '')
       io.stderr(`There are more than these ${rows.length}; add a word to narrow it.\n`)
   })
+}
+
+async function search(
+  client: Client,
+  q: string,
+  [kinds, ...fewer]: readonly string[],
+): Promise<{ answer: Api.SearchResult[]; link: string }> {
+  const query = { q, limit: LIMIT, kinds }
+  try {
+    return await client.callWithHeaders<Api.SearchResult[]>({
+      method: 'GET',
+      path: '/api/v1/search',
+      query,
+    })
+  } catch (error) {
+    const isOfKinds = error instanceof RefusedError && Object(error.body).field === 'kinds'
+    if (isOfKinds && kinds !== undefined) return search(client, q, fewer)
+    throw error
+  }
 }

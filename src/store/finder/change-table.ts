@@ -4,6 +4,7 @@ import type { Change } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { packChangePosition } from '../tables/change-encoding.js'
 import { type Count, CounterTable } from './counter-table.js'
+import { LossTable } from './loss-table.js'
 import type { OccupantRows } from './occupant-rows.js'
 import { PlaceTable } from './place-table.js'
 import { addressCountOf, RegionDayTable } from './region-day-table.js'
@@ -16,6 +17,7 @@ export class ChangeTable {
   readonly #audit: RowInserter
   readonly #places: PlaceTable
   readonly #sites: SiteTable
+  readonly #losses: LossTable
   readonly #insertName: Statement<[string]>
   readonly #selectCode: Statement<[string], number>
   readonly #codes = new Map<string, number>()
@@ -30,6 +32,7 @@ export class ChangeTable {
     this.#audit = new RowInserter(db, 'audit')
     this.#places = new PlaceTable(db, rows)
     this.#sites = new SiteTable(db)
+    this.#losses = new LossTable(db)
     this.#insertName = db.prepare('INSERT OR IGNORE INTO names (name) VALUES (?)')
     this.#selectCode = db.prepare('SELECT code FROM names WHERE name = ?').pluck() as Statement<
       [string],
@@ -39,7 +42,7 @@ export class ChangeTable {
       key: ['day', 'network_id', 'vrf_id'],
       amounts: ['allocated', 'released', 'addresses_allocated', 'addresses_released'],
     })
-    this.#prune = ['audit', 'places', 'sites'].map(table =>
+    this.#prune = ['audit', 'places', 'sites', 'losses'].map(table =>
       db.prepare(`DELETE FROM ${table} WHERE position <= ? ORDER BY position LIMIT +?`),
     )
     this.#regionDays = new RegionDayTable(db)
@@ -62,6 +65,7 @@ export class ChangeTable {
     )
     this.#places.add(changes)
     this.#sites.add(changes)
+    this.#losses.add(changes)
     this.#days.add(changes.map(dayCount).filter(count => count !== null))
     this.#regionDays.add(changes)
   }

@@ -7,7 +7,7 @@ import { APPLICATION_ID, type Database, openDatabase } from '../open.js'
 import { nonAsciiPairs } from './full-text.js'
 
 /** Bump whenever the format or what is indexed changes. Files with another version are deleted. */
-const FINDER_VERSION = 13
+const FINDER_VERSION = 14
 const CACHE_BYTES = 16 << 20
 const CHECKPOINT_PAGES = 4000
 const MEMORY = ':memory:'
@@ -174,6 +174,13 @@ CREATE TABLE sites (
   PRIMARY KEY (space, first, position)
 ) STRICT, WITHOUT ROWID;
 CREATE INDEX sites_by_position ON sites (position);
+-- The changes in which an address lost a host name or MAC (loss-table.ts).
+CREATE TABLE losses (
+  host TEXT NOT NULL,
+  position INTEGER NOT NULL,
+  PRIMARY KEY (host, position)
+) STRICT, WITHOUT ROWID;
+CREATE INDEX losses_by_position ON losses (position);
 CREATE TABLE days (
   day INTEGER NOT NULL,
   network_id INTEGER NOT NULL,

@@ -25,6 +25,7 @@ import {
 } from './messages.js'
 import { OccupantRows } from './occupant-rows.js'
 import { OtherVrfIndex } from './other-vrf-index.js'
+import { PeriodSearch } from './period-search.js'
 import { RegionDaySearch } from './region-day-search.js'
 import { ScopeTable } from './scope-table.js'
 
@@ -45,6 +46,7 @@ type Tables = {
   readonly elsewhere: OtherVrfIndex
   readonly hosts: HostSearch
   readonly listing: ListingSearch
+  readonly periods: PeriodSearch
   /** Daily counts of regions and hosts that were added and removed. */
   readonly regionDays: RegionDaySearch
 }
@@ -102,8 +104,9 @@ export class FinderEngine {
     const tables = this.#ensureOpen()
     const { updater } = tables
     const before = updater.status()
-    if (!(isSearchWaiting ? before.hasOccupants : before.isCurrent))
-      updater.advance(isSearchWaiting)
+    // A search for periods gives history one slice, so that it finds what has just ended.
+    const skipsHistory = isSearchWaiting && question?.type !== 'periods'
+    if (!(skipsHistory ? before.hasOccupants : before.isCurrent)) updater.advance(skipsHistory)
     const status = updater.status()
     // Cleanup runs only when there is no query and the index is current. `tidy()` returns whether more remains.
     const isTidy = question !== null || !status.isCurrent || !updater.tidy()
@@ -134,6 +137,7 @@ export class FinderEngine {
       days: new DaySearch(db),
       hosts: new HostSearch(db),
       listing: new ListingSearch(db),
+      periods: new PeriodSearch(db, { state: this.#state, rows: this.#rows }),
       regionDays: new RegionDaySearch(db),
     }
   }
@@ -170,6 +174,8 @@ export class FinderEngine {
         const rows = references.map(({ kind, ref }) => this.#rows.occupant(kind, ref))
         return { ...page, rows: rows.filter(row => row !== null) }
       }
+      case 'periods':
+        return tables.periods.find(question.query, checkDeadline)
       case 'regionDays':
         return tables.regionDays.find(question.query)
       case 'vrfs':

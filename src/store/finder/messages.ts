@@ -5,8 +5,10 @@ import type {
   ChangeQuery,
   DayCount,
   FinderResult,
+  HostPeriod,
   HostQuery,
   OtherVrfQuery,
+  PeriodQuery,
   RegionDay,
   RegionDayQuery,
   VrfsQuery,
@@ -30,11 +32,13 @@ export type FinderQuery =
   | { readonly type: 'elsewhere'; readonly query: OtherVrfQuery }
   | { readonly type: 'hosts'; readonly query: HostQuery }
   | { readonly type: 'listing'; readonly query: ListingQuery }
+  | { readonly type: 'periods'; readonly query: PeriodQuery }
   | { readonly type: 'regionDays'; readonly query: RegionDayQuery }
   | { readonly type: 'vrfs'; readonly query: VrfsQuery }
 
 /** Whether the question needs only the occupants, and so does not wait for the index of history. */
-export function isSearch({ type }: FinderQuery): boolean {
+export function isSearch({ type, query }: FinderQuery): boolean {
+  if (type === 'periods') return query.isForSearch
   return type !== 'changes' && type !== 'days' && type !== 'regionDays' && type !== 'vrfs'
 }
 
@@ -45,6 +49,7 @@ export type Answers = {
   elsewhere: readonly Occupant[]
   hosts: FinderResult<Allocation>
   listing: ListingPage
+  periods: readonly HostPeriod[]
   regionDays: readonly RegionDay[]
   vrfs: readonly number[]
 }

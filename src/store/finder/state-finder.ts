@@ -12,8 +12,10 @@ import type {
   DayCount,
   Finder,
   FinderResult,
+  HostPeriod,
   HostQuery,
   OtherVrfQuery,
+  PeriodQuery,
   RegionDay,
   RegionDayQuery,
   VrfsQuery,
@@ -78,6 +80,10 @@ export class StateFinder implements Finder {
 
   changes(query: ChangeQuery, signal: AbortSignal): Promise<FinderResult<ChangeRow>> {
     return this.#query({ type: 'changes', query }, signal)
+  }
+
+  periods(query: PeriodQuery, signal: AbortSignal): Promise<readonly HostPeriod[]> {
+    return this.#query({ type: 'periods', query }, signal)
   }
 
   vrfsWithChanges(address: VrfsQuery, signal: AbortSignal): Promise<readonly number[]> {

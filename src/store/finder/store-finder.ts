@@ -8,8 +8,10 @@ import type {
   DayCount,
   Finder,
   FinderResult,
+  HostPeriod,
   HostQuery,
   OtherVrfQuery,
+  PeriodQuery,
   RegionDay,
   RegionDayQuery,
   VrfsQuery,
@@ -36,6 +38,10 @@ export class StoreFinder implements Finder {
 
   changes(query: ChangeQuery, signal: AbortSignal): Promise<FinderResult<ChangeRow>> {
     return this.#query(finder => finder.changes(query, signal), signal)
+  }
+
+  periods(query: PeriodQuery, signal: AbortSignal): Promise<readonly HostPeriod[]> {
+    return this.#query(finder => finder.periods(query, signal), signal)
   }
 
   vrfsWithChanges(address: VrfsQuery, signal: AbortSignal): Promise<readonly number[]> {

@@ -1,6 +1,6 @@
 // One zone: its records, and the names that its addresses publish.
-import { Button } from '@mantine/core'
-import { type ReactNode, useRef, useState } from 'react'
+import { Button, TextInput } from '@mantine/core'
+import { type ReactNode, useMemo, useRef, useState } from 'react'
 import { useMay } from '../api/rights'
 import { useHasPermission } from '../api/session'
 import type { Api } from '../api/types'
@@ -8,18 +8,32 @@ import { Icon } from '../look/Icon'
 import { t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { Loading } from '../look/Loading'
+import { useQueryParam } from '../look/route'
 import { ActionButton } from '../parts/ActionButton'
 import { type Column, List } from '../parts/List'
 import { SummaryPage } from '../parts/Page'
 import { useData } from '../parts/useData'
+import { useDebounced } from '../parts/useDebounced'
 import { useLongList } from '../parts/useLongList'
 import { useTruncated } from '../parts/useTruncated'
 import { NewRecord } from './NewRecord'
 import { ServerNote } from './ServerNote'
 import { EditZone } from './ZonePanel'
-import { type DnsRecord, deleteRecord, pathOf, recordsKey, type Zone, zonesKey } from './zones'
+import {
+  type DnsRecord,
+  deleteRecord,
+  filterRecords,
+  pathOf,
+  recordsKey,
+  sortRecords,
+  type Zone,
+  zonesKey,
+} from './zones'
 
 const RECORDS_SHOWN = 50
+const DEBOUNCE_MS = 150
+/** The most that the node takes. */
+const FILTER_LENGTH_MAX = 200
 
 type Props = { readonly zone: Zone; readonly listening: readonly string[] }
 
@@ -27,10 +41,19 @@ export function ZonePage({ zone, listening }: Props): ReactNode {
   const [mayEdit, mayManage] = [useHasPermission('update'), useMay('manage', { zone: zone.name })]
   const [task, setTask] = useState<'edit' | 'record'>()
   const endMarker = useRef<HTMLDivElement>(null)
-  const [namesKey, path] = [[...zonesKey, zone.id], pathOf(zone.name)]
+  const [typed, setTyped] = useQueryParam('q')
+  const filter = useDebounced(typed.trim().slice(0, FILTER_LENGTH_MAX), DEBOUNCE_MS)
+  const query = new URLSearchParams({ sort: 'name', ...(filter !== '' && { q: filter }) })
+  const [namesKey, path] = [[...zonesKey, zone.id, filter], pathOf(zone.name)]
   const records = useData<DnsRecord[]>([...recordsKey, zone.id], `${path}/records`)
-  const names = useLongList<Api.PublishedName[]>(namesKey, `${path}/names`, endMarker)?.flat()
-  const [shown, showAllButton] = useTruncated(records ?? [], RECORDS_SHOWN)
+  const names = useLongList<Api.PublishedName[]>(
+    namesKey,
+    `${path}/names?${query}`,
+    endMarker,
+  )?.flat()
+  const sorted = useMemo(() => sortRecords(records ?? []), [records])
+  const noMatch = filter !== '' && t('nothingMatches', { filter })
+  const [shown, showAllButton] = useTruncated(filterRecords(sorted, filter), RECORDS_SHOWN)
   const close = (): void => setTask(undefined)
   const [first] = names ?? []
   return (
@@ -61,6 +84,15 @@ export function ZonePage({ zone, listening }: Props): ReactNode {
         listening={listening}
         question={first ? `${first.name} ${first.type}` : `${zone.name} SOA`}
       />
+      <TextInput
+        className="dns-filter"
+        aria-label={t('filter')}
+        placeholder={t('dnsFilter')}
+        leftSection={<Icon name="filter" size={14} />}
+        value={typed}
+        onChange={event => setTyped(event.currentTarget.value)}
+        onKeyDown={event => event.key === 'Escape' && setTyped('')}
+      />
       <div className="dns-heading">
         <h2>{t('dnsRecords')}</h2>
         {mayManage && (
@@ -69,7 +101,7 @@ export function ZonePage({ zone, listening }: Props): ReactNode {
           </Button>
         )}
       </div>
-      {records?.length === 0 && <p className="quiet">{t('dnsNoRecords')}</p>}
+      {records && shown.length === 0 && <p className="quiet">{noMatch || t('dnsNoRecords')}</p>}
       {shown.length > 0 && (
         <List
           label={t('dnsRecords')}
@@ -84,7 +116,7 @@ export function ZonePage({ zone, listening }: Props): ReactNode {
         <h2>{t('dnsNames')}</h2>
       </div>
       {!(records && names) && <Loading />}
-      {names?.length === 0 && <p className="quiet">{t('dnsNoNames')}</p>}
+      {names?.length === 0 && <p className="quiet">{noMatch || t('dnsNoNames')}</p>}
       {names && first && (
         <List
           label={t('dnsNames')}

@@ -21,6 +21,23 @@ export const pageOf = (zone: string): string => `dns/zones/${encodeURIComponent(
 
 export const useZones = (): Api.ZoneList | undefined => useData(zonesKey, PATH)
 
+const naturally = new Intl.Collator('en', { numeric: true }).compare
+
+/** As the node sorts names: label by label from the right, with web-2 before web-10. */
+export function sortRecords(records: readonly DnsRecord[]): DnsRecord[] {
+  return records
+    .map(record => ({ record, key: record.name.split('.').reverse().join(' ') }))
+    .sort((a, b) => naturally(a.key, b.key) || naturally(lineOf(a.record), lineOf(b.record)))
+    .map(({ record }) => record)
+}
+
+const lineOf = ({ name, type, data }: DnsRecord): string => `${name}. ${type} ${data}.`
+
+export function filterRecords(records: readonly DnsRecord[], filter: string): DnsRecord[] {
+  const words = filter.toLowerCase().split(/\s+/)
+  return records.filter(record => words.every(word => lineOf(record).toLowerCase().includes(word)))
+}
+
 async function refresh(): Promise<void> {
   // The list first, so that a deleted zone's page does not ask for its records once more.
   await queryClient.invalidateQueries({ queryKey: zonesKey, exact: true })

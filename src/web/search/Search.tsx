@@ -8,6 +8,7 @@ import { t } from '../look/i18n'
 import { isField } from '../look/keys'
 import { navigate } from '../look/route'
 import { useScreen } from '../look/screen'
+import { useDebounced } from '../parts/useDebounced'
 import { type Found, nothingFound, type Result, SHOWN_MAX, searchQuery } from './find'
 import { Results } from './Results'
 
@@ -152,13 +153,4 @@ function Count({ found: { shown, total, isTotalMinimum }, onShowAll }: CountProp
       {shown >= SHOWN_MAX && isCut && <span>{t('foundNarrow')}</span>}
     </footer>
   )
-}
-
-function useDebounced<T>(value: T, ms: number): T {
-  const [settled, setSettled] = useState(value)
-  useEffect(() => {
-    const timer = setTimeout(() => setSettled(value), ms)
-    return () => clearTimeout(timer)
-  }, [value, ms])
-  return settled
 }

@@ -1,11 +1,11 @@
-// Builds the search results: addresses, ranges, VLANs, networks, and shortcuts to allocate the next free address.
+// Builds the search results: addresses, ranges, VLANs, networks, DNS data, and shortcuts to allocate the next free address.
 
 import type { AddressState } from '../addresses/taken'
 import { call, callPage, Refusal, type Total } from '../api/call'
 import { may } from '../api/rights'
 import { knownSession } from '../api/session'
 import type { Api } from '../api/types'
-import { t } from '../look/i18n'
+import { formatTimeOrDay, t } from '../look/i18n'
 
 type SearchHit = Api.SearchResult
 
@@ -18,6 +18,9 @@ export type Result = {
     | 'foundRanges'
     | 'vlansTab'
     | 'networks'
+    | 'dnsZones'
+    | 'dnsRecords'
+    | 'foundFormer'
     | 'allocateNextIn'
   /** The path to open when the result is chosen. */
   readonly to: string
@@ -35,6 +38,7 @@ export type Found = Total & {
 }
 export const nothingFound: Found = { results: [], shown: 0, total: 0, isTotalMinimum: false }
 
+const PLAN_KINDS = 'address,range,vlan,network'
 const FIRST_LIMIT = 16
 const PAGE_LIMIT = 100
 /** Even "show all" ends here, as nobody reads more. */
@@ -50,9 +54,8 @@ export function searchQuery(text: string, showsAll = false) {
     queryFn: async ({ signal }: { signal: AbortSignal }): Promise<Found> => {
       if (text === '') return nothingFound
       const limit = String(showsAll ? PAGE_LIMIT : FIRST_LIMIT)
-      const query = new URLSearchParams({ q: text, limit, kinds: 'address,range,vlan,network' })
       let [page, held] = await Promise.all([
-        callPage<SearchHit>(`api/v1/search?${query}`, { signal }),
+        firstPage({ q: text, limit }, signal),
         holdersStarting(text, showsAll ? SHOWN_MAX : HOLDERS_MAX, signal),
       ])
       const hits = [...page.rows]
@@ -72,6 +75,16 @@ export function searchQuery(text: string, showsAll = false) {
     },
     staleTime: 1_000,
   }
+}
+
+/** A node of an earlier version refuses the kinds that it does not know. */
+function firstPage(query: { q: string; limit: string }, signal: AbortSignal) {
+  const ask = (kinds: string) =>
+    callPage<SearchHit>(`api/v1/search?${new URLSearchParams({ ...query, kinds })}`, { signal })
+  return ask(`${PLAN_KINDS},zone,record,former`).catch((error: unknown) => {
+    if (error instanceof Refusal && error.status === 400) return ask(PLAN_KINDS)
+    throw error
+  })
 }
 
 /** A text that cannot be a name is refused, as is the request by a node of an earlier version. */
@@ -116,6 +129,8 @@ function resultsOf(found: readonly SearchHit[], networksMax: number): readonly R
       )
       .slice(0, SHORTCUTS_MAX)
       .map(network => networkResult(network, 'allocateNextIn')),
+    ...[...ofKind('zone'), ...ofKind('record')].map(dnsResult),
+    ...ofKind('former').map(formerResult),
   ]
 }
 
@@ -164,6 +179,34 @@ function vlanResult({ vlan, description }: SearchHit): Result {
     address: `VLAN ${vlan?.number}`,
     name: vlan?.name ?? description ?? '',
     details: vlan?.pool ?? '',
+  }
+}
+
+function dnsResult({ zone = '', record }: SearchHit): Result {
+  const filter = record ? `?${new URLSearchParams({ q: record.name })}` : ''
+  return {
+    key: `dns ${zone} ${record?.id}`,
+    group: record ? 'dnsRecords' : 'dnsZones',
+    to: `dns/zones/${encodeURIComponent(zone)}${filter}`,
+    address: record?.name ?? zone,
+    name: '',
+    details: record ? `${record.type} ${record.data}` : '',
+  }
+}
+
+function formerResult({ network_id, vrf, former }: SearchHit): Result {
+  const { ip = '', hostname, mac_address, since, until, allocation_id } = former ?? {}
+  const times = [since, until].map(time => (time ? formatTimeOrDay(time) : '…'))
+  return {
+    key: `former ${vrf} ${allocation_id}`,
+    group: 'foundFormer',
+    to:
+      network_id === null
+        ? `history?${new URLSearchParams({ network: `${ip}/${ip.includes(':') ? 128 : 32}`, ...(vrf && { vrf }) })}`
+        : `networks/${network_id}?a=${ip}`,
+    address: ip,
+    name: hostname ?? mac_address ?? '',
+    details: [times.join(' – '), vrf !== 'default' && vrf].filter(Boolean).join(', '),
   }
 }
 

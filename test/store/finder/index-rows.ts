@@ -4,7 +4,7 @@ import { connect } from '../../../src/store/open.js'
 const WORD_TABLES = ['words', 'elsewhere']
 const WHOLE_TABLES = [
   ...['spans', 'regions', 'gone', 'listing', 'listing_blocks', 'places'],
-  ...['days', 'region_days', 'x_days'],
+  ...['days', 'region_days', 'x_days', 'losses'],
 ]
 const selects: Readonly<Record<string, string>> = {
   ...Object.fromEntries(WHOLE_TABLES.map(table => [table, `SELECT * FROM ${table}`])),

@@ -1,6 +1,14 @@
 // The addresses that /api/v1/search finds. An address's "occupant" is whatever takes it up: an allocation, hold,
 // reservation or gateway.
-import { type Address, DEFAULT_VRF_ID, formatAddress } from '../../../ledger/index.js'
+import {
+  type Address,
+  type Allocation,
+  addressBits,
+  cidrOfReverseName,
+  DEFAULT_VRF_ID,
+  formatAddress,
+  fqdnOf,
+} from '../../../ledger/index.js'
 import {
   type FinderResult,
   indexTerms,
@@ -8,6 +16,7 @@ import {
   onlyWord,
   type Reads,
   rangeOfOccupant,
+  type SearchWord,
   searchTerms,
   visitInSlices,
 } from '../../../service/index.js'
@@ -18,6 +27,7 @@ import { networkFields, occupantFields, type Result, writeResult } from './searc
 
 /** Pages reach this far into the default VRF's matches, and into those of the other VRFs. */
 const ROWS_MAX = 1000
+const LABEL_AND_DOT = /^(?![\d.]+$)[\w-]+\./
 
 export type AddressSearch = {
   readonly q: string
@@ -34,18 +44,54 @@ export async function findAddresses(
 ): Promise<FinderResult<Result>> {
   const { reads } = call.view
   const word = search.networkId === null ? onlyWord(searchTerms(search.q)) : null
-  const address = word?.type === 'address' ? word.address : null
+  const address = word && addressOf(word)
   const exact = address === null ? new Map<number, Result>() : await exactMatches(call, address)
+  const named = await findByFullName(call, search)
+  const namedIds = new Set(named.map(({ id }) => id))
   // The index finds the exact matches again. All of them must be seen, to be left out of the total.
-  const found = await findOccupants(call, exact.size > 0 ? { ...search, count: ROWS_MAX } : search)
-  const others = found.rows.filter(
-    row => address === null || !exact.has(placeOf(row).vrfId) || !covers(row, address),
+  const found = await findOccupants(
+    call,
+    exact.size + named.length > 0 ? { ...search, count: ROWS_MAX } : search,
   )
+  const others = found.rows
+    .filter(row => row.kind !== 'allocation' || !namedIds.has(row.allocation.id))
+    .filter(row => address === null || !exact.has(placeOf(row).vrfId) || !covers(row, address))
+  const occupants = [
+    ...named.map(allocation => ({ kind: 'allocation', allocation }) as const),
+    ...others,
+  ]
   return {
-    rows: [...exact.values(), ...others.map(row => () => presentOccupant(reads, row))],
-    total: exact.size + found.total - (found.rows.length - others.length),
-    totalIsExact: found.totalIsExact,
+    rows: [...exact.values(), ...occupants.map(row => () => presentOccupant(reads, row))],
+    total: exact.size + named.length + found.total - (found.rows.length - others.length),
+    totalIsExact: found.totalIsExact && named.length < ROWS_MAX,
   }
+}
+
+/** Also reads the name of a PTR. */
+function addressOf(word: SearchWord): Address | null {
+  if (word.type === 'address') return word.address
+  const cidr = word.text.endsWith('.arpa') ? cidrOfReverseName(word.text) : null
+  if (cidr === null || cidr.prefixLength < addressBits(cidr.family)) return null
+  return { family: cidr.family, value: cidr.first }
+}
+
+/** The index has `web-1`, and only the zones make that `web-1.corp.example`. The zone's name may be unfinished. */
+async function findByFullName(call: Call, { q, networkId }: AddressSearch): Promise<Allocation[]> {
+  const { words, vlanId } = searchTerms(q)
+  const zones = call.view.reads.zones()
+  const word = words.find(({ type, text }) => type === 'text' && LABEL_AND_DOT.test(text))
+  if (word === undefined || zones.isEmpty) return []
+  const query = {
+    ...indexTerms({ words: words.filter(other => other !== word), vlanId }),
+    ...{ vrfId: null, within: null, owner: null, field: null, states: [], tags: [] },
+    ...({ order: 'ip', descending: false, after: null, limit: ROWS_MAX } as const),
+    hostname: word.text.slice(0, word.text.indexOf('.')),
+  }
+  const { rows } = await withSignal(call, signal => call.view.finder.listing(query, signal))
+  return rows
+    .flatMap(row => (row.kind === 'allocation' ? [row.allocation] : []))
+    .filter(row => networkId === null || row.networkId === networkId)
+    .filter(row => fqdnOf(row, zones)?.startsWith(word.text))
 }
 
 /** @returns results by VRF id */

@@ -6,11 +6,21 @@ import { jsonWriter } from '../../answer/json-writer.js'
 import { largeCount, withExactSchemas } from '../../answer/large-counts.js'
 import { idSchema, noExtraFields, stringOrNull } from '../../answer/schema-parts.js'
 import { formatId } from '../../request/ids.js'
+import { HostPeriod } from './host-history.js'
 import { Range } from './range-view.js'
 import { Reservation } from './reservation-view.js'
 import { presentTaken, TakenAddress } from './taken-address.js'
+import { DnsRecord } from './zone-views.js'
 
-export const resultKinds = ['address', 'range', 'vlan', 'network'] as const
+export const resultKinds = [
+  'address',
+  'range',
+  'vlan',
+  'network',
+  'zone',
+  'record',
+  'former',
+] as const
 
 const textOrNull = (description: string) =>
   Type.Union([Type.String(), Type.Null()], { description })
@@ -23,9 +33,11 @@ const FoundVlan = Type.Object(
 export const SearchResult = Type.Object(
   withExactSchemas({
     kind: Type.String({ enum: [...resultKinds] }),
-    network_id: textOrNull('null for a VLAN, and for a reservation outside every network.'),
+    network_id: textOrNull(
+      'null for a VLAN, zone or record, and for a reservation or former address outside every network.',
+    ),
     cidr: textOrNull("The network's CIDR; null outside every network."),
-    vrf: textOrNull('Name of its address space; null for a VLAN.'),
+    vrf: textOrNull('Name of its address space; null for a VLAN, zone or record.'),
     description: textOrNull("The network's description, or the VLAN's."),
     location: textOrNull("The network's location."),
     free: Type.Optional(largeCount('Free addresses; networks only.')),
@@ -36,6 +48,9 @@ export const SearchResult = Type.Object(
     reservation: Type.Optional(Reservation.schema),
     range: Type.Optional(Range.schema),
     vlan: Type.Optional(FoundVlan),
+    zone: Type.Optional(Type.String({ description: "The zone's name; for zones and records." })),
+    record: Type.Optional(DnsRecord.schema),
+    former: Type.Optional(HostPeriod.schema),
   }),
   { title: 'SearchResult', ...noExtraFields },
 )

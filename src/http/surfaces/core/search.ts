@@ -1,4 +1,4 @@
-// GET /api/v1/search: finds addresses, ranges, VLANs and networks by address, part of a name, MAC or CIDR.
+// GET /api/v1/search: finds addresses, ranges, VLANs, networks and DNS data by address, part of a name, MAC or CIDR.
 
 import { Type } from '@sinclair/typebox'
 import type { Network, Range as RangeRow, Vrf } from '../../../ledger/index.js'
@@ -23,6 +23,7 @@ import { ERROR_CLAUSE } from '../../request/validation.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
 import { Range } from './range-view.js'
 import { findAddresses } from './search-addresses.js'
+import { findFormer, findRecords, findZones, type SomeResults } from './search-names.js'
 import {
   networkFields,
   type Result,
@@ -34,9 +35,10 @@ import { networkMatcher, searchText } from './search-text.js'
 
 const LIMIT_MAX = 100
 const LIMIT_DEFAULT = 20
-/** VLANs are found only on request: programs expect a VRF in each result. */
+/** The others are found only on request: programs expect a VRF in each result, and these kinds. */
 const KINDS_DEFAULT = 'address,range,network'
 const NOTHING: FinderResult<Result> = { rows: [], total: 0, totalIsExact: true }
+const NONE: SomeResults = { rows: [], isCut: false }
 
 const search = defineRoute({
   method: 'GET',
@@ -45,7 +47,7 @@ const search = defineRoute({
   tag: 'Search',
   summary: 'Find addresses, ranges and networks',
   description:
-    'Every word must match, in any order, part of an address, name, MAC, description, custom field, CIDR, VRF or tag. Addresses and MACs may be pasted in any notation; `vlan 10` finds what is in that VLAN. An exact address match comes first, even if free; then other addresses, including those that start with the text; then the other kinds. If there are too many, addresses get half the limit. The header `X-Total-Count` counts all results, `X-Total-Is-Minimum: true` says that there may be more, and `Link` leads to the next page.',
+    'Every word must match, in any order, part of an address, name, MAC, description, custom field, CIDR, VRF or tag. Addresses and MACs may be pasted in any notation; `vlan 10` finds what is in that VLAN. A full DNS name finds its addresses. The kind `former` is an address that the whole name or MAC once had. An exact address match comes first, even if free; then other addresses, including those that start with the text; then the other kinds. If there are too many, addresses get half the limit. The header `X-Total-Count` counts all results, `X-Total-Is-Minimum: true` says that there may be more, and `Link` leads to the next page.',
   permission: 'read',
   scoped: true,
   reads: true,
@@ -86,6 +88,9 @@ const search = defineRoute({
     const ranges = wants('range') ? await findRanges(call, terms) : []
     const vlans = wants('vlan') ? await findVlans(call, terms) : []
     const networks = wants('network') ? await findNetworks(call, terms) : []
+    const zones = wants('zone') ? findZones(call, terms) : []
+    const records = wants('record') ? await findRecords(call, terms) : NONE
+    const former = wants('former') ? await findFormer(call, q) : NONE
     const isNetwork = onlyWord(terms)?.type === 'cidr' && networks.length > 0
     // One more than the page holds shows whether another page follows.
     const count = addressesSent + limit + 1
@@ -94,11 +99,17 @@ const search = defineRoute({
         ? await findAddresses(call, { q, networkId, count })
         : NOTHING
     const page = { addressesSent, othersSent, limit }
-    return answerPage(call, { addresses, others: [...ranges, ...vlans, ...networks] }, page)
+    const others = [...ranges, ...vlans, ...networks, ...zones, ...records.rows, ...former.rows]
+    const isCut = !addresses.totalIsExact || records.isCut || former.isCut
+    return answerPage(call, { addresses, others, isCut }, page)
   },
 })
 
-type Found = { readonly addresses: FinderResult<Result>; readonly others: readonly Result[] }
+type Found = {
+  readonly addresses: FinderResult<Result>
+  readonly others: readonly Result[]
+  readonly isCut: boolean
+}
 type Page = { readonly addressesSent: number; readonly othersSent: number; readonly limit: number }
 
 /** Shares the limit between addresses and the other kinds, so that neither crowds out the other. */
@@ -111,7 +122,7 @@ function answerPage(call: Call, found: Found, { addressesSent, othersSent, limit
   )
   const others = othersLeft.slice(0, limit - addresses.length)
   const headers = ['X-Total-Count', String(found.addresses.total + found.others.length)]
-  if (!found.addresses.totalIsExact) headers.push('X-Total-Is-Minimum', 'true')
+  if (found.isCut) headers.push('X-Total-Is-Minimum', 'true')
   if (addressesLeft.length + othersLeft.length > limit) {
     const cursor = `${addressesSent + addresses.length}-${othersSent + others.length}`
     headers.push(...nextPageHeaders(call, cursor, limit))

@@ -20,6 +20,7 @@ import { effectsRoutes } from './effects.js'
 import { exportRoutes } from './exports.js'
 import { grantRoutes } from './grants.js'
 import { holderRoutes } from './holders.js'
+import { hostHistoryRoutes } from './host-history.js'
 import { importRoutes } from './imports.js'
 import { invitationRoutes } from './invitations.js'
 import { joinRoutes } from './join.js'
@@ -60,6 +61,7 @@ export const coreSurface: Surface = {
     ...allocationRoutes,
     ...addressHistoryRoutes,
     ...addressRelationRoutes,
+    ...hostHistoryRoutes,
     ...addressTableRoutes,
     ...reservationRoutes,
     ...networkRoutes,

@@ -1,7 +1,13 @@
 // What is in a DNS zone: the records that were entered by hand, and the names that allocations publish.
 import { Type } from '@sinclair/typebox'
 import { RECORDS_OF_ZONE_MAX, type DnsRecord as RecordRow } from '../../../ledger/index.js'
-import { expectResult, readPublishedNames, requireZone } from '../../../service/index.js'
+import {
+  expectResult,
+  readPublishedNames,
+  readSortedNames,
+  requireZone,
+  searchTerms,
+} from '../../../service/index.js'
 import { listOf } from '../../answer/schema-parts.js'
 import { submit } from '../../commands/submit.js'
 import {
@@ -14,6 +20,7 @@ import {
 import { PAGE_LIMIT_MAX } from '../../options.js'
 import { requireId } from '../../request/ids.js'
 import { defineRoute, type Route } from '../../route.js'
+import { searchText } from './search-text.js'
 import { DnsRecord, NewDnsRecord, PublishedName, recordJson } from './zone-views.js'
 
 const common = { tag: 'DNS', scoped: true } as const
@@ -80,15 +87,34 @@ const listPublishedNames = defineRoute({
   paths: [`${PATH}/names`],
   id: 'listPublishedNames',
   summary: 'List the names that allocations publish in a zone',
-  description: 'Always one page, oldest allocation first; `Link` leads to the next.',
+  description:
+    'Always one page, oldest allocation first unless `sort` is `name`; `Link` leads to the next. Each word of `q` must be a part of the name or data, or the type.',
   permission: 'read',
   reads: true,
-  query: paging,
+  query: Type.Object({
+    ...paging.properties,
+    q: Type.Optional(searchText),
+    sort: Type.Optional(Type.String({ enum: ['name'] })),
+  }),
   answers: { 200: { description: 'One page.', schema: listOf(PublishedName.schema) } },
   handle: async (call, { query }) => {
     await call.awaitRead()
     const zone = requireZone(call.access, call.param('name'))
-    const names = await readPublishedNames(call.access, zone, pageRequestOf(call, query))
+    const [page, terms] = [pageRequestOf(call, query), searchTerms(query.q ?? '')]
+    if (query.sort === 'name') {
+      // Here the cursor counts the names that were sent.
+      const sorted = await readSortedNames(call.access, zone, {
+        terms,
+        limit: page.afterId + page.limit,
+      })
+      const rows = sorted.map((name, index) => ({ id: index + 1, name }))
+      return answerPage(
+        call,
+        query,
+        inMemoryList(rows, ({ name }) => PublishedName.toJson(name)),
+      )
+    }
+    const names = await readPublishedNames(call.access, zone, { ...page, terms })
     return answerPage(call, query, {
       page: () => names,
       idOf: ({ allocation }) => allocation.id,
