@@ -33,7 +33,7 @@ export const answerHeaders = {
   'X-Total-Is-Minimum': text('`true` if not all were counted.'),
   'Content-Disposition': text('The name to save a file under.'),
   'Content-Language': text('The language of the messages.'),
-  'IPAM-Warnings': text('`warnings` as JSON, if the body is no object.'),
+  'IPAM-Warnings': text('`warnings` as JSON, if the body has no place for them.'),
   'IPAM-Original-Revision': whole('For a repeated Idempotency-Key: the revision of its first use.'),
   'IPAM-Reason': text('The error code.'),
   'Retry-After': whole('Seconds to wait, if trying again may help.'),

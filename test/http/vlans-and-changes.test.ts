@@ -100,4 +100,8 @@ t.test('new tags warn of the labels that they drop, unless their own fields say 
   }
   await admin('PATCH', path, labels)
   t.match((await admin('PUT', '/api/subnets/1', { tags })).headers.get('ipam-warnings'), all)
+  const region = { country_code: 'US', region_name: 'East', tags: { site: 'boston' } }
+  const { region_id: regionId } = (await admin('POST', '/ipam/regions', region)).json
+  const { headers } = await admin('PATCH', `/ipam/regions/${regionId}`, { tags: {} })
+  t.match(headers.get('ipam-warnings'), 'site=boston')
 })

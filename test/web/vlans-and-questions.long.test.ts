@@ -83,6 +83,7 @@ t.test('VLANs, webhooks, history and questions', { skip: noBrowser }, async t =>
     await page.getByLabel('Layer-2 domain').fill('south')
     await button('Save').click()
     await page.getByText('Layer-2 domain south').waitFor()
+    await page.getByText('munich shares VLAN ids').waitFor({ state: 'detached' })
     await button('Take 102').first().click()
     await button('Release 102').waitFor()
   })

@@ -12,7 +12,11 @@ import { type HolderOptions, take, withHolderOption } from './holder.js'
 import { findVlan, readVlans } from './network-fields.js'
 
 type Vlan = Api.NumberClaim
-type FieldOptions = { readonly name?: string; readonly description?: string; readonly for?: string }
+type FieldOptions = {
+  readonly name?: string
+  readonly description?: string
+  readonly owner?: string
+}
 type PoolOption = { readonly pool?: string }
 
 const VLAN_HELP = 'its number or name; POOL/NUMBER if several have that'
@@ -22,7 +26,7 @@ const columns: readonly Column<Vlan>[] = [
   { title: 'NAME', value: vlan => vlan.name, text: true },
   { title: 'POOL', value: vlan => vlan.pool_name, text: true },
   { title: 'NETWORKS', value: networksText, text: true },
-  { title: 'FOR', value: vlan => vlan.allocated_to, text: true, wide: true },
+  { title: 'OWNER', value: vlan => vlan.allocated_to, text: true, wide: true },
   { title: 'DESCRIPTION', value: vlan => vlan.description, text: true },
 ]
 
@@ -121,14 +125,14 @@ function withFieldOptions(command: Command): Command {
   return withClientOptions(command)
     .option('--name <text>')
     .option('-d, --description <text>')
-    .option('--for <whom>', 'who it is for')
+    .option('--owner <whom>', 'who it is for')
 }
 
 function fieldsOf(options: FieldOptions) {
   return {
     name: textOrNull(options.name),
     description: textOrNull(options.description),
-    allocated_to: textOrNull(options.for),
+    allocated_to: textOrNull(options.owner),
   }
 }
 

@@ -4,6 +4,7 @@
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Allocation, Api, Rounded } from '../api/types'
+import { openWarnings } from '../api/warnings'
 import { copy } from '../look/copy'
 import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
@@ -131,7 +132,15 @@ export async function changePool(
 ): Promise<void> {
   const path = urlOf(family, name)
   const names = Object.keys(changed) as (keyof PoolFields)[]
+  const outdated = openWarnings
+    .get()
+    .filter(
+      ({ code, details }) =>
+        code === 'vlan-ids-shared' && [details.pool, details.other].includes(name),
+    )
   await call('PATCH', path, changed)
+  if ('admin_value' in changed)
+    openWarnings.set(openWarnings.get().filter(one => !outdated.includes(one)))
   showNotice(t('itemSaved', { name }), async () => {
     await call('PATCH', path, Object.fromEntries(names.map(field => [field, before[field]])))
     await refresh()

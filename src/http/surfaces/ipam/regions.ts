@@ -7,10 +7,12 @@ import { ApiError, invalidValueError } from '../../answer/api-error.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import { replayHeaders } from '../../answer/send.js'
 import type { Call } from '../../call.js'
+import { readDroppedLabels } from '../../commands/dropped-labels.js'
 import { type CommandResult, expectNetwork, submit } from '../../commands/submit.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { uuidOf } from '../../request/uuids.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
+import { WARNINGS_HEADER, warningsHeader } from '../../warnings/warnings.js'
 import { answerWithEtag, etag } from './answers.js'
 import { addComment, commentsAnswer } from './comments.js'
 import { ErrorBody } from './envelope.js'
@@ -237,6 +239,7 @@ const updateRegion = defineRoute({
   conditional: true,
   body: schemas.RegionChange,
   example: { owner: 'Platform team' },
+  sends: [WARNINGS_HEADER],
   answers: { 200: { description: 'The updated region.', schema: regionSchema } },
   handle: async (call, { body }) => {
     const set = {
@@ -248,11 +251,11 @@ const updateRegion = defineRoute({
     }
     const id = requireId(call, 'region', call.param('id'))
     const ifRevision = ifMatchRevision(call)
-    return regionAnswer(
-      call,
-      await submit(call, { type: 'region.update', id, ifRevision, set }, body),
-      200,
-    )
+    // A region's status is not that of its network.
+    const dropped = await readDroppedLabels(call, set.tags ? [{ id, set: { tags: set.tags } }] : [])
+    const submitted = await submit(call, { type: 'region.update', id, ifRevision, set }, body)
+    submitted.headers.push(...warningsHeader(dropped))
+    return regionAnswer(call, submitted, 200)
   },
 })
 

@@ -201,3 +201,27 @@ t.test('an IP pool command does not find a number pool, and says which kind it w
   const missing = { code: 'pool-not-found', kind: 'ip', pool: 'n' } satisfies Refusal
   t.strictSame(world.refusal({ type: 'pool.delete', name: 'n', ifRevision: null }), missing)
 })
+
+t.test(
+  'a change of domain is rolled back with its transaction, and survives a restart',
+  async t => {
+    const world = new World()
+    for (const name of ['a', 'b']) {
+      world.result(
+        numberPool(name, { kind: 'vlan', format: null, administrator: null, rangeStart: 1 }),
+      )
+      world.result(number(name))
+    }
+    const move = { ...update('b', null), set: { administrator: 'south' } }
+    const figures = () => ['a', 'b'].map(name => world.poolFigures(name))
+    t.match(
+      world.refusal({ type: 'transaction', steps: [move, number('b', '1'), number('b', '2')] }),
+      { step: 2 },
+    )
+    t.same(figures(), ['9 1 7', '9 1 7'])
+    world.result(move)
+    t.same(figures(), ['9 1 8', '9 1 8'])
+    world.ledger = world.reopened()
+    t.same(figures(), ['9 1 8', '9 1 8'])
+  },
+)
