@@ -1,5 +1,5 @@
 // The columns of the table, named as the API names the fields.
-import type { ReactNode } from 'react'
+import { Fragment, type ReactNode } from 'react'
 import { stateNames } from '../addresses/States'
 import type { Api } from '../api/types'
 import { exactTime, formatRelativeTime, type TextKey, t } from '../look/i18n'
@@ -35,13 +35,21 @@ const time = (at: string | null): ReactNode =>
 export const addressText = ({ ip, end_ip }: Row): string => (end_ip ? `${ip}–${end_ip}` : ip)
 
 function addressCell(row: Row): ReactNode {
-  // An address outside every network has no page to open.
-  if (row.network === null) return <span className="mono">{addressText(row)}</span>
-  return (
-    <Link className="mono" to={`networks/${row.network_id}?a=${row.ip}`}>
-      {addressText(row)}
-    </Link>
+  const title = addressText(row)
+  // On a phone a long address wraps, between its groups.
+  const address = (
+    <span className="mono table-address" title={title}>
+      {Array.from(title.matchAll(/.+?(?:[:–]+|$)/g), part => (
+        <Fragment key={part.index}>
+          {part.index > 0 && <wbr />}
+          {part[0]}
+        </Fragment>
+      ))}
+    </span>
   )
+  // An address outside every network has no page to open.
+  if (row.network === null) return address
+  return <Link to={`networks/${row.network_id}?a=${row.ip}`}>{address}</Link>
 }
 
 function networkCell({ network }: Row): ReactNode {
@@ -71,6 +79,7 @@ export function allColumns(
   })
   const sortable = (each: Column): Column => ({ ...each, isSortable: true })
   const networks = rows.map(row => row.network ?? '')
+  const addressWidth = `var(--address-width, ${widthFor(rows.map(addressText), 56)})`
   const scannedIds = new Set(scanned.map(counts => counts.network_id))
   const verdict = column(
     'verdict',
@@ -79,7 +88,7 @@ export function allColumns(
     row => scannedIds.has(row.network_id ?? '') && !row.end_ip && <VerdictCell row={row} />,
   )
   return [
-    sortable(column('ip', 'address', widthFor(rows.map(addressText), 56), addressCell)),
+    sortable(column('ip', 'address', addressWidth, addressCell)),
     sortable(column('hostname', 'hostName', 'minmax(170px, 2fr)', row => text(row.hostname))),
     column('state', 'state', '110px', row => text(t(stateNames[row.dhcp ? 'lease' : row.state]))),
     ...(scanned.length > 0 ? [verdict] : []),
