@@ -4,6 +4,7 @@ import { type FormEvent, type ReactNode, useState } from 'react'
 import { Refusal } from '../api/call'
 import { Icon } from './Icon'
 import { t } from './i18n'
+import { useFocusBack } from './useFocusBack'
 
 type Submission = {
   /** The node's error response to the last attempt, if it failed. */
@@ -19,6 +20,7 @@ type Submission = {
 export function useSubmit(work: (data: FormData) => Promise<void>): Submission {
   const [refusal, setRefusal] = useState<Refusal>()
   const [isBusy, setBusy] = useState(false)
+  useFocusBack(isBusy)
   const run = async (task: () => Promise<void>): Promise<void> => {
     if (isBusy) return
     setBusy(true)

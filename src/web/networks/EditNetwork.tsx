@@ -9,11 +9,12 @@ import { FormPopover } from '../look/FormPopover'
 import { t } from '../look/i18n'
 import { CustomFields } from '../parts/CustomFields'
 import { changedValues, previousValues } from '../parts/customValues'
+import { FieldErrorContext, fieldErrorOf } from '../parts/field-error'
 import { changeNetwork } from './actions'
 import { useVlans } from './choices'
 import { DeleteForm } from './DeleteForm'
 import { changesBetween, textsInForm, textsOf, vlanOf } from './form-values'
-import { isShownAtField, NetworkFields } from './NetworkFields'
+import { NetworkFields } from './NetworkFields'
 import { ReshapeForm } from './ReshapeForm'
 import type { Network } from './tree'
 import { useNetworkDetails } from './useCustomValues'
@@ -97,11 +98,14 @@ function EditForm({ network, onClose, onDelete }: EditProps): ReactNode {
     if (Object.keys(changes).length > 0) await changeNetwork(network, changes, previous)
     onClose()
   })
+  const fieldError = fieldErrorOf(refusal, form.current)
   return (
     <form ref={form} className="new-network" onSubmit={submit}>
-      <NetworkFields texts={textsOf(before)} refusal={refusal} hasFocus />
-      <CustomFields of="subnet" values={before.custom_fields} />
-      {refusal && !isShownAtField(refusal) && <p className="wrong-word">{refusal.message}</p>}
+      <FieldErrorContext value={fieldError}>
+        <NetworkFields texts={textsOf(before)} hasFocus />
+        <CustomFields of="subnet" values={before.custom_fields} />
+      </FieldErrorContext>
+      {refusal && !fieldError && <p className="wrong-word">{refusal.message}</p>}
       <FormButtons action={t('save')} isBusy={isBusy} onCancel={onClose}>
         <Button variant="subtle" className="wrong-word" onClick={onDelete}>
           {t('delete')}

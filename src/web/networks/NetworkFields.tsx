@@ -1,10 +1,8 @@
 // The fields shared by the create and edit forms.
 
-import { TextInput } from '@mantine/core'
 import { Fragment, type ReactNode, useId, useState } from 'react'
-import type { Refusal } from '../api/call'
 import { type TextKey, t } from '../look/i18n'
-import { CheckboxField, SelectField } from '../parts/Form'
+import { CheckboxField, Field, SelectField } from '../parts/Form'
 import { useKnownLabels, useVlans } from './choices'
 import { type Texts, vlanText } from './form-values'
 import { statuses, statusText } from './labels'
@@ -25,12 +23,10 @@ const fields = [
 
 type Props = {
   readonly texts: Texts
-  /** The node's error response, shown next to the field that it names. */
-  readonly refusal: Refusal | undefined
   readonly hasFocus?: boolean
 }
 
-export function NetworkFields({ texts, refusal, hasFocus = false }: Props): ReactNode {
+export function NetworkFields({ texts, hasFocus = false }: Props): ReactNode {
   const id = useId()
   const { tenant = [], site = [], role = [] } = useKnownLabels() ?? {}
   const vlans = useVlans()
@@ -42,18 +38,15 @@ export function NetworkFields({ texts, refusal, hasFocus = false }: Props): Reac
     <div className="pairs">
       {fields.map(({ name, label }) => (
         <Fragment key={name}>
-          <TextInput
+          <Field
             name={name}
             label={t(label)}
             className={name === 'description' ? 'wide' : ''}
             defaultValue={texts[name]}
             placeholder={name === 'vlan_id' ? t('numberOrName') : undefined}
             list={name in suggestions ? `${id}${name}` : undefined}
-            error={refusal?.field === name && refusal.message}
             inputMode={name === 'hold_hours' ? 'numeric' : undefined}
             autoFocus={hasFocus && name === 'description'}
-            autoComplete="off"
-            spellCheck={false}
             onChange={event => name === 'vlan_id' && setTypedVlan(event.currentTarget.value.trim())}
           />
           {/* The place ends the VLAN's row. */}
@@ -81,7 +74,3 @@ export function NetworkFields({ texts, refusal, hasFocus = false }: Props): Reac
     </div>
   )
 }
-
-/** Whether the error is shown next to one of these fields. */
-export const isShownAtField = (refusal: Refusal | undefined): boolean =>
-  fields.some(({ name }) => name === refusal?.field)

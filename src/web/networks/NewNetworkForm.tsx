@@ -4,16 +4,17 @@ import { FormButtons, textOf, useSubmit } from '../look/Form'
 import { t } from '../look/i18n'
 import { CustomFields } from '../parts/CustomFields'
 import { changedValues } from '../parts/customValues'
+import { FieldErrorContext, fieldErrorOf } from '../parts/field-error'
 import { createNetwork } from './actions'
 import { useCreationScopes, useManagedVrfs, useVlans } from './choices'
 import { Effects } from './Effects'
 import { changesBetween, textsInForm, textsOf } from './form-values'
-import { isShownAtField, NetworkFields } from './NetworkFields'
+import { NetworkFields } from './NetworkFields'
 import { adoptsAddresses, useDryRun } from './useDryRun'
 
 type Props = { readonly onDone: () => void; readonly onCancel?: () => void }
 
-/** An error is shown at the CIDR input, unless it concerns one of the `NetworkFields` (`isShownAtField`). */
+/** An error is shown at the CIDR input, unless it concerns another field. */
 export function NewNetworkForm({ onDone, onCancel }: Props): ReactNode {
   const [vrfs, vlans, dryRun] = [useManagedVrfs(), useVlans(), useDryRun()]
   const [scope] = useCreationScopes()
@@ -30,13 +31,14 @@ export function NewNetworkForm({ onDone, onCancel }: Props): ReactNode {
     await createNetwork(body, effects)
     onDone()
   })
+  const fieldError = fieldErrorOf(refusal, form.current)
   return (
     <form ref={form} className="new-network" onSubmit={submit} onChange={dryRun.forget}>
       <TextInput
         label={t('network')}
         name="cidr"
         placeholder={scope?.cidr ?? '10.0.0.0/8'}
-        error={!isShownAtField(refusal) && refusal?.message}
+        error={!fieldError && refusal?.message}
         required
         withAsterisk={false}
         autoFocus
@@ -44,8 +46,10 @@ export function NewNetworkForm({ onDone, onCancel }: Props): ReactNode {
         spellCheck={false}
         classNames={{ input: 'mono' }}
       />
-      <NetworkFields texts={textsOf()} refusal={refusal} />
-      <CustomFields of="subnet" values={undefined} />
+      <FieldErrorContext value={fieldError}>
+        <NetworkFields texts={textsOf()} />
+        <CustomFields of="subnet" values={undefined} />
+      </FieldErrorContext>
       {vrfs.length > 1 && (
         <label>
           {t('vrf')}

@@ -1,6 +1,7 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { showError } from '../look/Notice'
+import { useFocusBack } from '../look/useFocusBack'
 
 type Props = {
   /** The action to run on click. */
@@ -19,6 +20,7 @@ export function ActionButton({
   children,
 }: Props): ReactNode {
   const [isBusy, setBusy] = useState(false)
+  useFocusBack(isBusy)
   const act = (): void => {
     setBusy(true)
     work()

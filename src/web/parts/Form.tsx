@@ -6,8 +6,9 @@ import {
   TextInput,
   type TextInputProps,
 } from '@mantine/core'
-import { createContext, type FormEvent, type ReactNode, useContext, useId, useRef } from 'react'
+import { type FormEvent, type ReactNode, useContext, useId, useRef } from 'react'
 import { FormButtons, textOf, useSubmit } from '../look/Form'
+import { FieldErrorContext, fieldErrorOf } from './field-error'
 
 /** Returns the trimmed value of the named field. */
 export type FieldReader = (name: string) => string
@@ -24,11 +25,6 @@ type Props = {
   readonly children: ReactNode
 }
 
-const FieldErrorContext = createContext<{
-  readonly field: string
-  readonly message: string
-} | null>(null)
-
 export function Form({ send, button, onCancel, className, others, children }: Props): ReactNode {
   const form = useRef<HTMLFormElement>(null)
   // Only `run` is used, which takes its own task, so the hook's default task is empty.
@@ -39,17 +35,11 @@ export function Form({ send, button, onCancel, className, others, children }: Pr
     const data = new FormData(element)
     void run(async () => void (await send(name => textOf(data, name), element)))
   }
-  // Try the full field name ("custom_fields.rack"), then its first word ("choices" for "choices[2]").
-  const errorField = refusal?.field ?? ''
-  const field = [errorField, /^\w*/.exec(errorField)?.[0] ?? ''].find(
-    name => name !== '' && form.current?.elements.namedItem(name),
-  )
+  const fieldError = fieldErrorOf(refusal, form.current)
   return (
     <form ref={form} className={className ?? 'edit'} onSubmit={submit}>
-      <FieldErrorContext value={refusal && field ? { field, message: refusal.message } : null}>
-        {children}
-      </FieldErrorContext>
-      {refusal && !field && (
+      <FieldErrorContext value={fieldError}>{children}</FieldErrorContext>
+      {refusal && !fieldError && (
         <p className="wrong-word" role="alert">
           {refusal.message}
         </p>
@@ -69,6 +59,8 @@ export function Field({ name, ...inputProps }: FieldProps): ReactNode {
     <TextInput
       name={name}
       error={fieldError?.field === name && fieldError.message}
+      errorProps={{ role: 'alert' }}
+      data-shows-error
       autoComplete="off"
       spellCheck={false}
       withAsterisk={false}
@@ -81,7 +73,7 @@ export function Field({ name, ...inputProps }: FieldProps): ReactNode {
 export function LinesField(props: TextareaProps & { readonly name: string }): ReactNode {
   const fieldError = useContext(FieldErrorContext)
   const error = fieldError?.field === props.name && fieldError.message
-  return <Textarea error={error} spellCheck={false} {...props} />
+  return <Textarea data-shows-error error={error} spellCheck={false} {...props} />
 }
 
 type ChoiceProps = {
@@ -108,6 +100,7 @@ export function SelectField(props: ChoiceProps): ReactNode {
       <select
         id={id}
         name={name}
+        data-shows-error
         {...dataAttributes}
         value={value}
         defaultValue={defaultValue}
