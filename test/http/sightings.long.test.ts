@@ -84,6 +84,9 @@ t.test('verdicts are listed by address, filtered, paged and counted', async t =>
   t.strictSame(await ofOther(), [])
   await admin('POST sightings', { sightings: [{ ip: '10.2.0.5', source: 'ping' }] })
   t.has(await ofOther(), [{ last_scan_at: null, unknown: 1 }])
+  t.match(await ofOther(), [{ last_partial_scan_at: /^20/ }])
+  await admin('POST sightings', { sightings: [], scanned: ['10.2.0.0/15'] })
+  t.has(await ofOther(), [{ last_partial_scan_at: null }])
 })
 
 t.test('each action is for its verdict, takes If-Match, and is replayed', async t => {

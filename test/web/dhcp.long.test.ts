@@ -197,7 +197,10 @@ t.test('DHCP in the console', { skip: noBrowser }, async t => {
     t.match(await row(page, 'changed DHCP in 10.0.0.0/24').textContent(), /Domain +lab\.example/)
     await visit('overview')
     await page.getByText('switched off DHCP in 10.0.0.0/24').first().waitFor()
-    await page.getByText('leased 10.0.0.101').waitFor()
+    await page
+      .getByText(/leased address 10\.0\.0\.10[01]/)
+      .first()
+      .waitFor()
     t.equal(await page.locator('#leases').count(), 0)
   })
 

@@ -107,7 +107,11 @@ export class BrowserFixture<Server extends Served = Daemon> {
     return this.#send('PUT', path, body)
   }
 
-  async #send(method: string, path: string, body: Body): Promise<void> {
+  delete(path: string): Promise<void> {
+    return this.#send('DELETE', path)
+  }
+
+  async #send(method: string, path: string, body?: Body): Promise<void> {
     const { request } = await this.#signedInAdmin()
     const response = await request.fetch(`${this.daemon.url}/${path}`, { method, data: body })
     if (!response.ok()) throw new Error(`${path}: ${response.status()} ${await response.text()}`)

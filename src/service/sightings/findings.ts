@@ -34,6 +34,8 @@ export type Finding = {
 export type ScanSummary = {
   readonly network: Network
   readonly lastScanMs: number | null
+  /** When a scan last found a device, if that was after the last scan of the whole network. Exact to an hour. */
+  readonly lastPartialScanMs: number | null
   readonly counts: Record<Verdict, number>
 }
 
@@ -73,12 +75,16 @@ export async function summarizeScans(access: Access, only: Network | null): Prom
       if (network === null || network.isOutside) continue
       const lastScanMs = sightings.scan(networkId)?.lastScanMs ?? null
       const counts = { silent: 0, unknown: 0, 'other-mac': 0, seen: 0 }
+      let foundMs = 0
       for (const finding of findingsIn(reads, network, networkRange(network))) {
         if (finding !== null) counts[finding.verdict] += 1
+        if (finding?.sighting && finding.sighting.source !== 'dhcp')
+          foundMs = Math.max(foundMs, finding.sighting.seenMs)
         yield
       }
+      const lastPartialScanMs = foundMs > (lastScanMs ?? 0) ? foundMs : null
       if (lastScanMs !== null || Object.values(counts).some(count => count > 0))
-        summaries.push({ network, lastScanMs, counts })
+        summaries.push({ network, lastScanMs, lastPartialScanMs, counts })
       yield
     }
   }

@@ -5,11 +5,11 @@ import { useChangeable } from '../api/rights'
 import { exactTime, t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { showNotice } from '../look/Notice'
+import { useFocusBack } from '../look/useFocusBack'
 import { Confirm } from '../parts/Confirm'
 import { Panel } from '../parts/Page'
 import { Differences } from './Differences'
 import {
-  actionLabelOf,
   type Entry,
   type EntryGroup,
   fontClassOf,
@@ -18,25 +18,31 @@ import {
   nameOf,
   pathOf,
 } from './entry'
+import { Said } from './Said'
+import { sentenceOf } from './sentence'
 import { canUndoGroup, networksLostByUndo, subjectIdOf, undoGroup } from './undo'
+import type { LookUp } from './useNames'
 
 const SHOWN_MAX = 50
 
-type Props = { readonly group: EntryGroup; readonly onClose: () => void }
+type Props = { readonly group: EntryGroup; readonly lookUp: LookUp; readonly onClose: () => void }
 
 /** Shows everything that one request changed, field by field. */
-export function ChangePanel({ group, onClose }: Props): ReactNode {
+export function ChangePanel({ group, lookUp, onClose }: Props): ReactNode {
   const { first, entries } = group
+  const sentence = sentenceOf(group, lookUp)
+  const title = sentence.name || nameOf(first) || kindOf(first)
   const subjects = entries.map(subjectIdOf)
   const mayChange = useChangeable(subjects).length === subjects.length
   const [errorMessage, setErrorMessage] = useState('')
   const [isBusy, setBusy] = useState(false)
+  useFocusBack(isBusy)
   const undo = async (): Promise<void> => {
     setBusy(true)
     setErrorMessage('')
     try {
       await undoGroup(group)
-      showNotice(t('reverted', { name: nameOf(first) }))
+      showNotice(t('reverted', { name: title }))
     } catch (error) {
       setErrorMessage((error as Error).message)
     } finally {
@@ -46,17 +52,13 @@ export function ChangePanel({ group, onClose }: Props): ReactNode {
   }
   const lost = networksLostByUndo(group).map(nameOf)
   const undoLabel =
-    entries.length > 1 && !isReshaping(first)
-      ? t('undoAllN', { n: entries.length })
+    sentence.moreCount > 0 && !isReshaping(first)
+      ? t('undoAllN', { n: sentence.moreCount + 1 })
       : t('undoChange')
   return (
-    <Panel
-      title={nameOf(first) || kindOf(first)}
-      isMono={fontClassOf(nameOf(first)) !== ''}
-      onClose={onClose}
-    >
+    <Panel title={title} isMono={fontClassOf(title) !== ''} onClose={onClose}>
       <p className="panel-name">
-        {first.user_name} {actionLabelOf(group)}
+        {first.user_name} {sentence.verb}
       </p>
       <dl>
         <dt>{t('when')}</dt>
@@ -91,7 +93,7 @@ export function ChangePanel({ group, onClose }: Props): ReactNode {
       <ul className="deeds">
         {entries.slice(0, SHOWN_MAX).map(entry => (
           <li key={entry.id}>
-            <Title entry={entry} />
+            <Title entry={entry} lookUp={lookUp} />
             <Differences entry={entry} />
           </li>
         ))}
@@ -103,7 +105,16 @@ export function ChangePanel({ group, onClose }: Props): ReactNode {
   )
 }
 
-function Title({ entry }: { readonly entry: Entry }): ReactNode {
+function Title({ entry, lookUp }: { readonly entry: Entry; readonly lookUp: LookUp }): ReactNode {
+  // These have no name of their own.
+  if (entry.entity_type === 'grant' || entry.entity_type === 'cluster') {
+    const alone = { revision: entry.revision, first: entry, entries: [entry] }
+    return (
+      <p>
+        <Said sentence={sentenceOf(alone, lookUp)} />
+      </p>
+    )
+  }
   const path = pathOf(entry)
   return (
     <p>

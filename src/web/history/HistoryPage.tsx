@@ -12,17 +12,12 @@ import { RequireSignIn } from '../parts/RequireSignIn'
 import { useIsInView } from '../parts/useIsInView'
 import { ChangePanel } from './ChangePanel'
 import { Differences } from './Differences'
-import {
-  actionLabelOf,
-  aliasOf,
-  type EntryGroup,
-  fontClassOf,
-  isOwnSignIn,
-  kindOf,
-  nameOf,
-} from './entry'
+import type { EntryGroup } from './entry'
 import { auditQueryOf, Filters } from './Filters'
+import { Said } from './Said'
+import { sentenceOf } from './sentence'
 import { useChanges } from './useChanges'
+import { type LookUp, useNames } from './useNames'
 
 export function HistoryPage(): ReactNode {
   return (
@@ -44,6 +39,7 @@ function AuditLog(): ReactNode {
     auditQueryOf(query),
     isHovered || !isAtTop,
   )
+  const lookUp = useNames(groups ?? [])
   useEffect(() => {
     if (isAtEnd) loadMore?.()
   }, [isAtEnd, loadMore])
@@ -68,7 +64,12 @@ function AuditLog(): ReactNode {
       headline={headline}
       panel={
         selected && (
-          <ChangePanel key={selected.revision} group={selected} onClose={() => navigate(urlOf())} />
+          <ChangePanel
+            key={selected.revision}
+            group={selected}
+            lookUp={lookUp}
+            onClose={() => navigate(urlOf())}
+          />
         )
       }
     >
@@ -92,7 +93,7 @@ function AuditLog(): ReactNode {
             label={t('history')}
             rows={groups}
             keyOf={({ revision }) => revision}
-            columns={columnsFor(urlOf)}
+            columns={columnsFor(urlOf, lookUp)}
             isSelected={group => group === selected}
           />
         </div>
@@ -104,7 +105,7 @@ function AuditLog(): ReactNode {
   )
 }
 
-function columnsFor(urlOf: (revision: number) => string): Column<EntryGroup>[] {
+function columnsFor(urlOf: (revision: number) => string, lookUp: LookUp): Column<EntryGroup>[] {
   return [
     {
       title: t('when'),
@@ -123,24 +124,11 @@ function columnsFor(urlOf: (revision: number) => string): Column<EntryGroup>[] {
     {
       title: t('whatHead'),
       cellClass: 'what',
-      cell: group => {
-        const { revision, first, entries } = group
-        return (
-          <Link to={urlOf(revision)} className="row-link">
-            {actionLabelOf(group)}{' '}
-            {!isOwnSignIn(first) && (
-              <>
-                <span className="quiet">{kindOf(first)}</span>{' '}
-                <span className={fontClassOf(nameOf(first))}>{nameOf(first)}</span>{' '}
-                <span className="quiet">{aliasOf(first)}</span>
-              </>
-            )}
-            {entries.length > 1 && (
-              <span className="quiet"> {t('andMore', { n: entries.length - 1 })}</span>
-            )}
-          </Link>
-        )
-      },
+      cell: group => (
+        <Link to={urlOf(group.revision)} className="row-link">
+          <Said sentence={sentenceOf(group, lookUp)} />
+        </Link>
+      ),
     },
     {
       title: t('beforeAndAfter'),

@@ -9,7 +9,7 @@ export type Entry = Api.OfficeAuditEntry
 /** The entries of one user action, which may span several requests. Consecutive sign-ins are grouped too. */
 export type EntryGroup = {
   readonly revision: number
-  /** What the group is named after: the network that is reshaped, deleted or whose DHCP changes, else `entries[0]`. */
+  /** What the group is named after: the change that the others follow from, else `entries[0]`. */
   readonly first: Entry
   readonly entries: readonly Entry[]
 }
@@ -20,11 +20,7 @@ const GROUP_GAP_MAX_MS = 2_000
 /** @param entries newest first */
 export function groupEntries(entries: readonly Entry[]): EntryGroup[] {
   const groups: EntryGroup[] = []
-  const ungrouped = new Set(
-    entries
-      .filter(entry => isReshaping(entry) || changesScope(entry) || resumesDhcp(entry))
-      .map(({ revision }) => revision),
-  )
+  const ungrouped = new Set(entries.filter(standsAlone).map(({ revision }) => revision))
   // Two changes to the same entity stay in separate groups, so each can be undone on its own.
   let entitiesInGroup = new Set<string>()
   for (const entry of entries) {
@@ -53,11 +49,32 @@ export function groupEntries(entries: readonly Entry[]): EntryGroup[] {
     ...group,
     first:
       group.entries.find(isReshaping) ??
-      group.entries.find(changesScope) ??
       group.entries.find(deletesNetwork) ??
+      group.entries.find(changesScope) ??
+      group.entries.find(entry => entry.action === 'ALLOCATE' && renumberingOf(entry)) ??
+      group.entries.find(entry => !isReverseZone(entry)) ??
       group.first,
   }))
 }
+
+/** Whether the entry's request is never grouped with another. */
+const standsAlone = (entry: Entry): boolean =>
+  entry.action === 'MOVE' ||
+  [isReshaping, changesScope, resumesDhcp, renumberingOf].some(applies => applies(entry))
+
+/** A host gets another address by a release and an allocation. @returns null unless the entry is one of the two */
+export function renumberingOf({ action, old_values: before, new_values: after }: Entry) {
+  const [ip, from, to] = [
+    asText(after?.ip_address),
+    asText(after?.moved_from),
+    asText(after?.moved_to),
+  ]
+  if (action === 'RELEASE' && to) return { from: ip, to }
+  return action === 'ALLOCATE' && !before && from ? { from, to: ip } : null
+}
+
+export const isReverseZone = (entry: Entry): boolean =>
+  entry.entity_type === 'zone' && /\.(in-addr|ip6)\.arpa$/.test(nameOf(entry))
 
 /** Whether a network got another CIDR or VRF: by a resize, split, merge or move. */
 export function isReshaping({ entity_type: type, old_values: before, new_values: after }: Entry) {
@@ -103,6 +120,7 @@ export const kinds = {
   record: 'kindRecord',
   user: 'kindUser',
   token: 'kindToken',
+  team: 'kindTeam',
   grant: 'kindGrant',
   tag: 'kindTag',
   custom_field: 'kindField',
@@ -126,9 +144,6 @@ const actionLabels: { readonly [action: string]: TextKey } = {
   RECOVER: 'didRecover',
   UPDATE: 'didChange',
   SET_CLOCK: 'didSetClock',
-  ADD_MEMBER: 'didAddNode',
-  UPDATE_MEMBER: 'didChangeNode',
-  REMOVE_MEMBER: 'didRemoveNode',
   CREATE_INVITATION: 'didCreate',
   USE_INVITATION: 'didUse',
   REVOKE_INVITATION: 'didRevoke',
@@ -157,6 +172,7 @@ export function actionLabelOf(group: EntryGroup): string {
   const { action, old_values: before, new_values: after } = group.first
   // A merge or split may hand a scope on, which is no switching of DHCP.
   if (isReshaping(group.first)) return reshapingLabelOf(group)
+  if (action === 'ALLOCATE' && before?.released_at) return t('didRestore')
   if (action === 'ALLOCATE' && after?.dhcp) return t('didLease')
   if (resumesDhcp(group.first)) return t('didResume')
   if (action === 'RELEASE' && isDeclined(after)) return t('didDecline')
@@ -187,7 +203,7 @@ export function kindOf(entry: Entry): string {
   return type in kinds ? t(kinds[type as keyof typeof kinds]) : type
 }
 
-const asText = (value: unknown): string => (typeof value === 'string' ? value : '')
+export const asText = (value: unknown): string => (typeof value === 'string' ? value : '')
 
 /** Types that need no name, as there is only one per system or per user. */
 const singletons = new Set(['system_config', 'preferences'])
@@ -214,9 +230,7 @@ export function nameOf(entry: Entry): string {
     'text',
     'subject',
     'message',
-    'addr',
     'invitation_id',
-    'scope_cidr',
   ]
   for (const name of names) if (asText(values[name])) return asText(values[name])
   return asText(values.alert_message) || asText(values.description) || String(id)
@@ -235,7 +249,7 @@ export function aliasOf(entry: Entry): string {
 
 /** The CSS class for a name: monospace if it looks like an address, a CIDR, a range or a number. */
 export const fontClassOf = (name: string): string =>
-  /^[\da-f.:/–-]*\d[\da-f.:/–-]*$/i.test(name) ? 'mono' : ''
+  /^[\da-f.:/–-]*\d[\da-f.:/–-]*(?:$|, )/i.test(name) ? 'mono' : ''
 
 /** Whether the entry is a successful or failed sign-in, which concerns only the user who made it. */
 export const isOwnSignIn = ({ action }: Entry): boolean => action.startsWith('LOGIN')
@@ -277,6 +291,9 @@ const hiddenFields = new Set([
   'released_at',
   'dhcp',
   'discovered',
+  'moved_from',
+  'moved_to',
+  'scope_kind',
 ])
 
 /** Ids, except those that people use, and the VRF's, which is shown as its name when it changes. */

@@ -1,11 +1,13 @@
 import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
 import { call } from '../api/call'
-import type { AuditEntry } from '../api/types'
+import type { Api } from '../api/types'
+import { type Entry, type EntryGroup, groupEntries, pathOf } from '../history/entry'
+import { Said } from '../history/Said'
+import { type Sentence, sentenceOf } from '../history/sentence'
+import { type LookUp, useNames } from '../history/useNames'
 import { exactTime, formatTimeOrDay, isToday, t } from '../look/i18n'
 import { Link } from '../look/Link'
-import { ChangeSummary } from './ChangeSummary'
-import { type ChangeGroup, groupChanges } from './change-groups'
 
 const CHANGES_MAX = 200
 const LINES_MAX = 20
@@ -14,47 +16,39 @@ const LINES_MAX = 20
 export function RecentChanges(): ReactNode {
   const { data: changes = [] } = useQuery({
     queryKey: ['history', 'latest'],
-    queryFn: ({ signal }) =>
-      call<AuditEntry[]>('GET', `api/v1/audit?limit=${CHANGES_MAX}`, undefined, { signal }),
+    queryFn: ({ signal }) => readLatest(signal),
   })
-  const today = changes.filter(({ timestamp }) => isToday(timestamp))
-  // Consecutive changes with the same user and action share a line.
-  const groups = groupChanges(today.length > 0 ? today : changes)
-  // The fetch limit may have truncated the oldest group.
-  const isTruncated =
-    changes.length === CHANGES_MAX && changes.length === groups.reduce(addGroupSize, 0)
-  const remainingCountText = ({ count }: ChangeGroup, index: number): string =>
-    `${count - 1}${isTruncated && index === groups.length - 1 ? '+' : ''}`
-  if (groups.length === 0) return null
+  const today = changes.filter(({ created_at: time }) => isToday(time))
+  const shown = today.length > 0 ? today : changes
+  const groups = groupEntries(shown)
+  const lines = linesOf(groups, useNames(groups))
+  const isCut = shown.length >= CHANGES_MAX
+  if (lines.length === 0) return null
   return (
     <section>
       <h2>{t(today.length > 0 ? 'today' : 'latestChanges')}</h2>
       <ul>
-        {groups.slice(0, LINES_MAX).map((group, index) => {
-          const { last: newest, count } = group
-          return (
-            <li key={`${newest.revision} ${newest.n}`}>
-              <time
-                className="num quiet"
-                dateTime={newest.timestamp}
-                title={exactTime(newest.timestamp)}
-              >
-                {formatTimeOrDay(newest.timestamp)}
-              </time>
-              <span>
-                <b>{newest.user}</b> <ChangeSummary entry={newest} />
-                {count > 1 && (
-                  <span className="quiet">
-                    {' '}
-                    {t('andMore', { n: remainingCountText(group, index) })}
-                  </span>
-                )}
-              </span>
-            </li>
-          )
-        })}
+        {lines.slice(0, LINES_MAX).map(({ entry, sentence }, index) => (
+          <li key={entry.id}>
+            <time
+              className="num quiet"
+              dateTime={entry.created_at}
+              title={exactTime(entry.created_at)}
+            >
+              {formatTimeOrDay(entry.created_at)}
+            </time>
+            <span>
+              <b>{entry.user_name}</b>{' '}
+              <Said
+                sentence={sentence}
+                path={pathOf(entry)}
+                isCut={isCut && index === lines.length - 1}
+              />
+            </span>
+          </li>
+        ))}
       </ul>
-      {(groups.length > LINES_MAX || isTruncated) && (
+      {(lines.length > LINES_MAX || isCut) && (
         <p className="way">
           <Link to="history">{t('moreInHistory')}</Link>
         </p>
@@ -63,4 +57,36 @@ export function RecentChanges(): ReactNode {
   )
 }
 
-const addGroupSize = (sum: number, { count }: ChangeGroup): number => sum + count
+async function readLatest(signal: AbortSignal): Promise<readonly Entry[]> {
+  const read = async (filter = ''): Promise<readonly Entry[]> => {
+    const path = `api/v1/changes?size=${CHANGES_MAX}${filter}`
+    return (await call<Api.OfficeAuditLog>('GET', path, undefined, { signal })).data
+  }
+  const entries = await read()
+  const oldest = entries[CHANGES_MAX - 1]
+  if (oldest?.action !== 'MOVE') return entries
+  // The addresses that a merge or split moved have pushed its networks off the page.
+  const networks = await read('&entity_type=subnet')
+  const causes = networks.filter(
+    ({ id, revision }) => revision === oldest.revision && id < oldest.id,
+  )
+  return [...entries, ...causes]
+}
+
+type Line = { readonly entry: Entry; sentence: Sentence }
+
+/** Consecutive groups in which one user did the same to the same kind of thing share the newest one's line. */
+function linesOf(groups: readonly EntryGroup[], lookUp: LookUp): Line[] {
+  const deedOf = ({ entry, sentence }: Line): string =>
+    [entry.user_name, sentence.verb, sentence.kind].join('\n')
+  const lines: Line[] = []
+  for (const group of groups) {
+    const line = { entry: group.first, sentence: sentenceOf(group, lookUp) }
+    const last = lines.at(-1)
+    if (last && deedOf(last) === deedOf(line)) {
+      const moreCount = last.sentence.moreCount + 1 + line.sentence.moreCount
+      last.sentence = { ...last.sentence, moreCount }
+    } else lines.push(line)
+  }
+  return lines
+}

@@ -34,15 +34,18 @@ export function useWholeList<T>(
   return useQuery({
     queryKey: key,
     ...(staleTime !== undefined && { staleTime }),
-    queryFn: async ({ signal }) => {
-      const all: T[] = []
-      for (let url: string | null = path; url !== null; ) {
-        const page: Page<T> = await callPage<T>(url, { signal })
-        // /api wraps its lists in `{ data }`.
-        all.push(...('data' in page.rows ? (page.rows.data as T[]) : page.rows))
-        url = page.next
-      }
-      return all
-    },
+    queryFn: ({ signal }) => readWholeList<T>(path, signal),
   }).data
+}
+
+export async function readWholeList<T>(path: string, signal: AbortSignal): Promise<T[]> {
+  const all: T[] = []
+  for (let url: string | null = path; url !== null; ) {
+    const page: Page<T> = await callPage<T>(url, { signal })
+    // /api wraps its lists in `{ data }`, and zones come as `{ zones }`.
+    const { data, zones } = page.rows as { data?: T[]; zones?: T[] }
+    all.push(...(data ?? zones ?? page.rows))
+    url = page.next
+  }
+  return all
 }

@@ -35,7 +35,7 @@ export function SeenList({ network, counts }: Props): ReactNode {
   const chosen = verdicts.find(verdict => verdict === asked)
   const mayForget = useMay('manage', network)
   if (!counts) return <NeverScanned network={network} />
-  const scannedAt = counts.last_scan_at
+  const { last_scan_at: scannedAt, last_partial_scan_at: partlyAt } = counts
   return (
     <section className="seen-list" aria-label={t('seenTab')}>
       <header>
@@ -52,9 +52,16 @@ export function SeenList({ network, counts }: Props): ReactNode {
             </button>
           ))}
         </div>
-        <span className="quiet">
-          {t('seenLastScan')} {scannedAt ? <Time time={scannedAt} isCalm /> : t('seenNever')}
-        </span>
+        {(scannedAt || !partlyAt) && (
+          <span className="quiet">
+            {t('seenLastScan')} {scannedAt ? <Time time={scannedAt} isCalm /> : t('seenNever')}
+          </span>
+        )}
+        {partlyAt && (
+          <span className="quiet">
+            {t('seenLastPartialScan')} <Time time={partlyAt} isCalm />
+          </span>
+        )}
         {mayForget && (
           <AskFirst
             label={t('seenForget')}

@@ -126,4 +126,5 @@ export const ScannedNetwork = view<ScanSummary, Reads>('ScannedNetwork', {
   unknown: [Type.Integer(), ({ counts }) => counts.unknown],
   silent: [Type.Integer(), ({ counts }) => counts.silent],
   other_mac: [Type.Integer(), ({ counts }) => counts['other-mac']],
+  last_partial_scan_at: nullableTimestampField(({ lastPartialScanMs }) => lastPartialScanMs),
 })

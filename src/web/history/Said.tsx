@@ -1,0 +1,31 @@
+import type { ReactNode } from 'react'
+import { t } from '../look/i18n'
+import { Link } from '../look/Link'
+import { fontClassOf } from './entry'
+import type { Sentence } from './sentence'
+
+type Props = {
+  readonly sentence: Sentence
+  /** The page that the name links to. */
+  readonly path?: string | undefined
+  /** Whether there may be more changes than were counted. */
+  readonly isCut?: boolean
+}
+
+/** Shows a sentence of history. */
+export function Said({ sentence, path, isCut }: Props): ReactNode {
+  const { verb, kind, name, rest, alias, moreCount } = sentence
+  return (
+    <>
+      {verb} {kind && <span className="quiet">{kind} </span>}
+      <span className={fontClassOf(name)}>
+        {path && name ? <Link to={path}>{name}</Link> : name}
+      </span>
+      {alias && <span className="quiet"> {alias}</span>}
+      {rest && ` ${rest}`}
+      {moreCount > 0 && (
+        <span className="quiet"> {t('andMore', { n: isCut ? `${moreCount}+` : moreCount })}</span>
+      )}
+    </>
+  )
+}
