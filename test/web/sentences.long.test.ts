@@ -64,7 +64,14 @@ t.test('what the console says', { skip: noBrowser }, async t => {
     }
   })
 
-  await t.test('so they do for what only happens to a cluster', async () => {
+  await t.test('the undo of a renumbering is one line too', async () => {
+    await visit('history')
+    await page.getByRole('link', { name: 'moved web-1' }).click()
+    await page.getByRole('button', { name: 'Undo' }).click()
+    await page.getByText('moved web-1 from 10.1.2.77 to 10.1.3.1', { exact: true }).waitFor()
+  })
+
+  await t.test('what happens to nodes and the clock is named', async () => {
     const node = { node_id: 2, addr: 'b:7000' }
     const leaving = { ...node, leaving: true }
     const rows = [

@@ -20,7 +20,11 @@ const GROUP_GAP_MAX_MS = 2_000
 /** @param entries newest first */
 export function groupEntries(entries: readonly Entry[]): EntryGroup[] {
   const groups: EntryGroup[] = []
-  const ungrouped = new Set(entries.filter(standsAlone).map(({ revision }) => revision))
+  const ungrouped = new Set(
+    entries
+      .filter(entry => standsAlone(entry) || renumberingOf(entry, entries))
+      .map(({ revision }) => revision),
+  )
   // Two changes to the same entity stay in separate groups, so each can be undone on its own.
   let entitiesInGroup = new Set<string>()
   for (const entry of entries) {
@@ -51,7 +55,9 @@ export function groupEntries(entries: readonly Entry[]): EntryGroup[] {
       group.entries.find(isReshaping) ??
       group.entries.find(deletesNetwork) ??
       group.entries.find(changesScope) ??
-      group.entries.find(entry => entry.action === 'ALLOCATE' && renumberingOf(entry)) ??
+      group.entries.find(
+        entry => entry.action === 'ALLOCATE' && renumberingOf(entry, group.entries),
+      ) ??
       group.entries.find(entry => !isReverseZone(entry)) ??
       group.first,
   }))
@@ -60,17 +66,29 @@ export function groupEntries(entries: readonly Entry[]): EntryGroup[] {
 /** Whether the entry's request is never grouped with another. */
 const standsAlone = (entry: Entry): boolean =>
   entry.action === 'MOVE' ||
-  [isReshaping, changesScope, resumesDhcp, renumberingOf].some(applies => applies(entry))
+  [isReshaping, changesScope, resumesDhcp].some(applies => applies(entry))
 
-/** A host gets another address by a release and an allocation. @returns null unless the entry is one of the two */
-export function renumberingOf({ action, old_values: before, new_values: after }: Entry) {
-  const [ip, from, to] = [
-    asText(after?.ip_address),
-    asText(after?.moved_from),
-    asText(after?.moved_to),
-  ]
-  if (action === 'RELEASE' && to) return { from: ip, to }
-  return action === 'ALLOCATE' && !before && from ? { from, to: ip } : null
+/**
+ * A host gets another address, or by an undo its former one, through a release and an allocation.
+ * @returns null unless the entry is one of the two
+ */
+export function renumberingOf(entry: Entry, others: readonly Entry[]) {
+  const { action, revision, old_values: before, new_values: after } = entry
+  const ip = asText(after?.ip_address)
+  const ifAlso = (did: Entry['action'], address: unknown): unknown =>
+    address &&
+    others.some(
+      other =>
+        other.revision === revision &&
+        other.action === did &&
+        other.old_values?.ip_address === address,
+    ) &&
+    address
+  const to = action === 'RELEASE' && (after?.moved_to ?? ifAlso('ALLOCATE', before?.moved_from))
+  if (to) return { from: ip, to: asText(to) }
+  const from =
+    action === 'ALLOCATE' && (before ? ifAlso('RELEASE', before.moved_to) : after?.moved_from)
+  return from ? { from: asText(from), to: ip } : null
 }
 
 export const isReverseZone = (entry: Entry): boolean =>

@@ -54,7 +54,7 @@ export function sentenceOf(group: EntryGroup, lookUp: LookUp): Sentence {
 function ownWordsOf(group: EntryGroup, lookUp: LookUp): Partial<Words> {
   const { first } = group
   const values = first.new_values ?? first.old_values ?? {}
-  const renumbering = renumberingOf(first)
+  const renumbering = renumberingOf(first, group.entries)
   if (renumbering) {
     const name = asText(values.hostname)
     const kind = name ? '' : t('kindAddress')
@@ -164,5 +164,8 @@ function comesWith(first: Entry, entry: Entry): boolean {
 function moreCountOf({ first, entries }: EntryGroup): number {
   const counted = entries.filter(entry => entry === first || !comesWith(first, entry))
   // The two halves of a renumbering count once.
-  return new Set(counted.map(entry => JSON.stringify(renumberingOf(entry) ?? entry.id))).size - 1
+  return (
+    new Set(counted.map(entry => JSON.stringify(renumberingOf(entry, entries) ?? entry.id))).size -
+    1
+  )
 }
