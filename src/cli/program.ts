@@ -46,6 +46,11 @@ const networkCommands: readonly CommandEntry[] = [
     load: async io => (await import('./commands/edit.js')).editCommand(io),
   },
   {
+    name: 'move',
+    description: 'give a host another address, or several hosts another network or range',
+    load: async io => (await import('./commands/move.js')).moveCommand(io),
+  },
+  {
     name: 'renew',
     description: 'set when an allocation or a reservation ends',
     load: async io => (await import('./commands/edit.js')).renewCommand(io),

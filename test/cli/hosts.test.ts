@@ -67,3 +67,28 @@ t.test('tables show CIDR, VRF and owner', async t => {
     await run(t, [[`network add 10.8.${n}.0/24 --vrf lab`], [`add -n 10.8.${n}.0/24`]])
   await run(t, [['list --columns network,vrf', /^(?!.*net-).*10.8.19.0\/24 +lab/s]])
 })
+
+t.test('hosts move, all or none, and to another VRF only if that is said', t =>
+  run(t, [
+    ['network add 10.0.1.0/24'],
+    ['range add 10.0.1.20-20 --name tiny'],
+    ['network add 2001:db8::/64'],
+    ['add -n 2001:db8::/64 -H web-1'],
+    ['move web-1 10.0.0.9', /^web-1 moved from 10.0.0.1 to 10.0.0.9, as alloc-\d+\. Its name is/],
+    ['move web-1 --ip 2001:db8::9 -n 2001:db8::/64', 'from 2001:db8::1 to 2001:db8::9'],
+    ['move web-1 db --range tiny', /^error: db\b.*\nNo host was moved/, 1],
+    ['move web-1 db -n 10.0.1.0/24', /10.0.0.9 to 10.0.1.1,.*\n.*10.0.0.3 to 10.0.1.2,/],
+    ['move 10.0.1.1 --range tiny --json', /^{.*"ip": "10.0.1.20".*"assigned_to": "anna"/s],
+    ['move db -n 10.9.0.0/24', 'give --to-vrf lab', 2],
+    ['move db 10.9.0.7 --to-vrf lab', 'to 10.9.0.7 in VRF lab'],
+    ['move db 10.9.0.8', 'from 10.9.0.7 to 10.9.0.8'],
+    ['move db -n 10.0.1.0/24 --vrf lab --to-vrf default', 'in VRF default'],
+    ['move db 10.0.1.256', /10.0.1.256.*\(400\)/, 1],
+    ['move db --ip 10.0.0.77 -n 10.0.1.0/24', 'not an address of 10.0.1.0/24', 2],
+    ['move db', 'say where to', 2],
+    ['move db web-1', 'say where to', 2],
+    ['move db web-1 10.0.0.77', 'for one host', 2],
+    ['move db DB -n net-1', 'named twice', 2],
+    ['move db -n net-1 -n net-2', 'only once', 2],
+  ]),
+)
