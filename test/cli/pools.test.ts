@@ -13,10 +13,13 @@ t.test('an address pool is created, used and deleted', async t => {
     out: 'Pool dc1 / links created: 10.100.0.0/24.\n',
   })
   t.match(await cli('pool', 'list', 'dc1 / links'), { out: /has no blocks handed out/ })
-  t.match(await cli('pool', 'allocate', 'dc1 / links', '30', '--for', 'router-1', '-d', 'uplink'), {
-    code: 0,
-    out: '10.100.0.0/30 allocated from dc1 / links.\n',
-  })
+  t.match(
+    await cli('pool', 'allocate', 'dc1 / links', '30', '--owner', 'router-1', '-d', 'uplink'),
+    {
+      code: 0,
+      out: '10.100.0.0/30 allocated from dc1 / links.\n',
+    },
+  )
   t.match(await cli('pool', 'list'), {
     out: /NAME +CIDR +ALLOCATED.*\ndc1 \/ links +10\.100\.0\.0\/24 +4 +252 +links/,
   })

@@ -33,7 +33,7 @@ const shared: Omit<NumberFamily, 'command' | 'path' | 'pools' | 'creation'> = {
   ],
   itemColumns: [
     { title: 'VALUE', value: row => row.value },
-    { title: 'FOR', value: row => row.allocated_to, text: true },
+    { title: 'OWNER', value: row => row.allocated_to, text: true },
     { title: 'SINCE', value: row => row.allocated_at, optional: true },
     { title: 'DESCRIPTION', value: row => row.description, text: true },
   ],

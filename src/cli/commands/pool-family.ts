@@ -1,7 +1,7 @@
 // Subcommands shared by all kinds of pool: create, list, show, delete, allocate, release. A PoolFamily supplies the API
 // path, the arguments and the output columns.
 
-import { Argument, Command } from 'commander'
+import { Argument, Command, Option } from 'commander'
 import type { Client } from '../../client/index.js'
 import { type ConfirmOptions, canAsk, mayGoOn, withConfirmOptions } from '../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
@@ -152,11 +152,12 @@ function addAllocate<Pool, Item>(
   const bodyOf = family.allocation(command)
   withHolderOption(command)
     .option('-d, --description <text>')
-    .option('--for <whom>', 'who it is for')
+    .option('--owner <whom>', 'who it is for')
+    .addOption(new Option('--for <whom>', 'the same as --owner').conflicts('owner').hideHelp())
   command.action(async (name: string, ...args: unknown[]) => {
     const { client, output } = contextOf(command, io)
-    type Options = HolderOptions & { description?: string; for?: string }
-    const { description, for: owner, holder } = command.opts<Options>()
+    type Options = HolderOptions & { description?: string; owner?: string; for?: string }
+    const { description, for: whom, owner = whom, holder } = command.opts<Options>()
     const body = { ...bodyOf(args), description, allocated_to: owner, holder }
     const path = `${pathOf(family, name)}/allocate`
     const answer = await take<Item>(client, { path, body }, io)
