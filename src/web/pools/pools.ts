@@ -136,7 +136,7 @@ export async function changePool(
     .get()
     .filter(
       ({ code, details }) =>
-        code === 'vlan-ids-shared' && [details.pool, details.other].includes(name),
+        code === 'vlan-ids-shared' && [details?.pool, details?.other].includes(name),
     )
   await call('PATCH', path, changed)
   if ('admin_value' in changed)
