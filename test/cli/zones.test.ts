@@ -19,6 +19,26 @@ t.test('after adding a zone, it says what to ask', async t => {
   }
 })
 
+t.test('an address shows its records, and the other addresses of its host', async t => {
+  const cli = await start(t, [])
+  for (const [line, text] of [
+    ['zone add lab.example --networks 10.0.0.0/24,fd00::/64', /added/],
+    ['network add 10.0.0.0/24', /added/],
+    ['network add fd00::/64', /added/],
+    ['record add lab.example vip A 10.0.0.1', /added/],
+    ['who 10.0.0.1', /nobody.*records: +vip.lab.example \(A\)/s],
+    ['allocate -n net-1 -H web --mac 02:00:00:00:00:01', /vip.lab.example points to 10.0.0.1/],
+    ['allocate -n net-2 -H web.lab.example', /fd00::1/],
+    ['allocate -n net-2 --mac 02:00:00:00:00:01', /fd00::2/],
+    ['who 10.0.0.1', /same name: +fd00::1\nsame mac: +fd00::2\n/],
+    ['who fd00::1', /same name: +10.0.0.1\n/],
+    ['release 10.0.0.1', /vip.lab.example still points to 10.0.0.1/],
+  ] as const) {
+    const run = await cli(line)
+    t.match({ code: run.code, text: run.out + run.err }, { code: 0, text }, line)
+  }
+})
+
 t.test('zones and records are added, listed, changed and deleted', async t => {
   const cli = await start(t, [])
   for (const [line, code, text] of [

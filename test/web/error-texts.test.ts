@@ -5,6 +5,7 @@ import t from 'tap'
 import { reasons } from '../../src/dhcp/reasons.js'
 import { describeRefusal } from '../../src/http/refusals/describe-refusal.js'
 import { formatId } from '../../src/http/request/ids.js'
+import { moveWarnings } from '../../src/http/warnings/move-warnings.js'
 import { reshapeWarnings } from '../../src/http/warnings/reshape-warnings.js'
 import { templates } from '../../src/import/clauses/templates.js'
 import type { Refusal } from '../../src/ledger/index.js'
@@ -70,7 +71,7 @@ t.test('every code that the console can meet has a text in every language', asyn
 t.test('every reason of DHCP and warning of reshaping has a text in every language', async t => {
   const keys = [
     ...Object.keys(reasons).map(reason => `decision.${reason}`),
-    ...Object.keys(reshapeWarnings).map(code => `warning.${code}`),
+    ...Object.keys({ ...reshapeWarnings, ...moveWarnings }).map(code => `warning.${code}`),
     ...notServedCodes.map(code => `not-served.${code}`),
   ]
   for (const language of translations) {

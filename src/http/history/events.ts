@@ -151,7 +151,7 @@ function presentField(change: Change, field: string, value: Image[string]): Imag
     if (field === 'id') return resourceOf(change)
     if (field === 'network_id') return formatId.network(value)
     if (field === 'allocation_id') return formatId.allocation(value)
-    if (field === 'vrf_id') return formatId.vrf(value)
+    if (/^(moved_(from|to)_)?vrf_id$/.test(field)) return formatId.vrf(value)
     if (field === 'zone_id') return formatId.other('zone', value)
     if (field === 'pool_id')
       return formatId.pool(change.entity === 'network' ? 'ip' : 'number', value)

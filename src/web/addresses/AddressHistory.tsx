@@ -7,10 +7,13 @@ import { useHasPermission } from '../api/session'
 import type { Change, CustomValues, FieldSnapshot } from '../api/types'
 import { isDeclined } from '../dhcp/scope'
 import { exactTime, formatRelativeTime, type TextKey, t } from '../look/i18n'
+import { Link } from '../look/Link'
 import { showError } from '../look/Notice'
+import { parseAddress } from '../networks/cidr'
 import type { Network } from '../networks/tree'
+import { useNetworkTree } from '../networks/tree-query'
 import { PREFIX } from '../parts/customValues'
-import { undoOf } from './undo'
+import { otherEndOf, undoOf } from './undo'
 import { WhoHadIt } from './WhoHadIt'
 
 const LINES_MAX = 50
@@ -70,6 +73,7 @@ export function AddressHistory({ network, ip }: Props): ReactNode {
         {changes.map((change, index) => (
           <li key={`${change.revision} ${change.n}`}>
             <b>{change.user}</b> {t(labelOf(change))}
+            <OtherEnd change={change} vrf={network.vrf} />
             {index === 0 && <UndoButton change={change} />}
             <time className="quiet small" dateTime={change.time} title={exactTime(change.time)}>
               {formatRelativeTime(change.time)}
@@ -82,7 +86,38 @@ export function AddressHistory({ network, ip }: Props): ReactNode {
   )
 }
 
-function labelOf({ action, before, after }: Change): TextKey {
+/** Links to the other address of a move. A network's page passes an address on to the inner network that has it. */
+function OtherEnd({ change, vrf }: { readonly change: Change; readonly vrf: string }): ReactNode {
+  const roots = useNetworkTree()?.roots.get(vrf) ?? []
+  const ip = otherEndOf(change)
+  const address = parseAddress(ip ?? '')
+  if (!address) return null
+  const { action, after } = change
+  const otherVrfId = action === 'ip_released' ? after?.moved_to_vrf_id : after?.moved_from_vrf_id
+  // Only the id of another VRF is known here, so the table finds the address.
+  const root =
+    otherVrfId === after?.vrf_id &&
+    roots.find(
+      ({ network: { version, start, end } }) =>
+        version === address.version && start <= address.value && address.value < end,
+    )
+  return (
+    <span className="relation">
+      {' '}
+      <Link
+        to={root ? `networks/${root.network.id}?a=${ip}` : `addresses?q=${ip}`}
+        className="mono"
+      >
+        {ip}
+      </Link>
+    </span>
+  )
+}
+
+function labelOf(change: Change): TextKey {
+  const { action, before, after } = change
+  if (otherEndOf(change) !== undefined)
+    return action === 'ip_released' ? 'movedHostTo' : 'movedHostFrom'
   if (action === 'reservation_created' && after?.discovered) return 'discoveredIt'
   if (action === 'ip_allocated' && after?.dhcp) return 'dhcpLeasedIt'
   if (action === 'ip_released' && isDeclined(after)) return 'dhcpDeclinedIt'

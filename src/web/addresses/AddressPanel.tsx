@@ -23,6 +23,7 @@ import { AddressHistory } from './AddressHistory'
 import { AskFirst } from './AskFirst'
 import { allocate, rangeOf, release, renew } from './actions'
 import { EditForm } from './EditForm'
+import { MoveButton } from './MoveButton'
 import { linkToRange } from './RangeBar'
 import { RelationFacts } from './Relations'
 import { RenewMenu } from './RenewMenu'
@@ -181,6 +182,9 @@ function Actions({ allocation, mayMakeRange, mayForce, onEdit }: ActionsProps): 
       <Button variant="default" onClick={onEdit}>
         {t('edit')}
       </Button>
+      {!isMany && allocation.allocated_cidr === null && !allocation.dhcp && (
+        <MoveButton allocation={allocation} />
+      )}
       {allocation.shared && (
         <AskFirst
           label={t('addHolder')}

@@ -13,6 +13,7 @@ import { AskFirst } from './AskFirst'
 import { allocateSeveral, hostnameFor, type Lease, releaseSeveral, renewSeveral } from './actions'
 import { timeIn } from './durations'
 import type { Range } from './GridRow'
+import { MoveSeveralButton } from './MoveButton'
 import { NewRangeButton } from './RangeBar'
 import { RenewMenu } from './RenewMenu'
 import { formatSpan } from './ranges'
@@ -93,6 +94,7 @@ export function SelectionBar({ network, range, taken, onDone }: Props): ReactNod
         </form>
       )}
       {mayEdit && <NewRangeButton network={network} span={range} onDone={onDone} />}
+      <MoveSeveralButton ids={holders.flatMap(movableIdOf)} onDone={onDone} />
       {allocationIds.length > 0 && (
         <AskFirst
           label={t('releaseN', { n: allocationIds.length })}
@@ -138,6 +140,11 @@ export function SelectionBar({ network, range, taken, onDone }: Props): ReactNod
 function idOf({ record }: Occupant): string[] {
   const id = record?.allocation ?? record?.reservation
   return id ? [id] : []
+}
+
+/** Only single addresses move, and no DHCP lease. */
+function movableIdOf({ record }: Occupant): string[] {
+  return record?.allocation && record.end_ip === null && !record.dhcp ? [record.allocation] : []
 }
 
 /** Only allocations that expire need renewing, and a DHCP client renews its own. */

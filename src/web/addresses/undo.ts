@@ -4,6 +4,7 @@ import type { Change, CustomValues, FieldSnapshot, Permission } from '../api/typ
 import { type CustomChanges, previousValues } from '../parts/customValues'
 import { refresh, restore, undoAllocation } from './actions'
 import { hoursUntil } from './durations'
+import { undoMove } from './move'
 
 /** `needs` is the permission required to run it. */
 type Undo = { readonly needs: Permission; readonly run: () => Promise<void> }
@@ -20,8 +21,19 @@ const editableFields = new Set([
   'location',
 ])
 
+/** Where the host went or came from, if the change is half of a move. */
+export function otherEndOf({ action, after }: Change): string | undefined {
+  const ip =
+    action === 'ip_released' ? after?.moved_to : action === 'ip_allocated' && after?.moved_from
+  return typeof ip === 'string' ? ip : undefined
+}
+
 /** @returns undefined if the change cannot be undone */
-export function undoOf({ action, resource: id, before, after }: Change): Undo | undefined {
+export function undoOf(change: Change): Undo | undefined {
+  const { action, resource: id, before, after } = change
+  // Half of a move would leave the host with two addresses, or none.
+  if (otherEndOf(change) !== undefined)
+    return { needs: 'allocate', run: () => undoMove(change.revision) }
   // A lease is its client's doing, which would go on using the address.
   if (before?.dhcp || after?.dhcp) return undefined
   const network_id = String((after ?? before)?.network_id)

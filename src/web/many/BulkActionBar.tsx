@@ -1,6 +1,7 @@
 // The bulk action bar below a list. Hidden while no rows are selected.
 import { ActionIcon, Button } from '@mantine/core'
 import { type ReactNode, useEffect, useState } from 'react'
+import { MoveSeveralButton } from '../addresses/MoveButton'
 import { Icon } from '../look/Icon'
 import { t } from '../look/i18n'
 import { BulkEditForm } from './BulkEditForm'
@@ -39,6 +40,7 @@ export function BulkActionBar({ kind }: { readonly kind: Kind }): ReactNode {
       <div className="many-bar">
         <b>{t(kind === 'network' ? 'nNetworks' : 'nAddresses', { n })}</b>
         {!isFormOpen && <Button onClick={() => setEditing(true)}>{t('edit')}</Button>}
+        {!isFormOpen && <MoveSeveralButton ids={releasable} onDone={clearSelection} />}
         {releasable.length > 0 && !isFormOpen && (
           <Button variant="default" onClick={() => setAsking(true)}>
             {t('releaseN', { n: releasable.length })}

@@ -83,6 +83,7 @@ type ChoiceProps = {
   readonly value?: string
   readonly defaultValue?: string | undefined
   readonly required?: boolean
+  readonly autoFocus?: boolean
   readonly onChange?: (value: string) => void
   /** Passed to the select element, for code that reads the form. */
   readonly [dataAttributes: `data-${string}`]: string

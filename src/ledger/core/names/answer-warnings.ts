@@ -21,7 +21,7 @@ export function publishName(context: CommandContext, claim: Allocation, before?:
     rows,
     state: { zones },
   } = context
-  const name = isClientNamed(claim) ? null : fqdnOf(claim, zones)
+  const name = zones.isEmpty || isClientNamed(claim) ? null : fqdnOf(claim, zones)
   if (name === null) return
   if (context.version < DNS_WARNING_VERSION || (before && fqdnOf(before, zones) === name)) {
     displaceClients(context, [claim])
@@ -48,8 +48,8 @@ export function warnOfRecordsTo(
     rows,
     state: { zones },
   } = context
-  if (context.version < DNS_WARNING_VERSION || claim.kind === 'block') return
   if (!zones.hasAddressRecords(rows.names)) return
+  if (context.version < DNS_WARNING_VERSION || claim.kind === 'block') return
   const code = claim.status === 'allocated' ? 'record-points-here' : 'record-left-behind'
   const ownName = fqdnOf(claim, zones)
   const isSurprise = (record: DnsRecord) =>

@@ -1,0 +1,62 @@
+// Gives hosts other addresses, and undoes that.
+import { call } from '../api/call'
+import { queryClient } from '../api/client'
+import type { Allocation, Api } from '../api/types'
+import { openWarnings, type Warning } from '../api/warnings'
+import { t } from '../look/i18n'
+import { showNotice } from '../look/Notice'
+import { navigate } from '../look/route'
+import { withViewParams } from './useViewParams'
+
+export type Destination =
+  | { readonly ip: string }
+  | { readonly network_id: string }
+  | { readonly range_id: string }
+
+/** The panel follows the host, there and back. */
+export async function move(old: Allocation, to: Destination): Promise<void> {
+  const moved = await call<Allocation>('POST', `api/v1/allocations/${old.id}/move`, to)
+  // It has that address already, and an undo would take back an earlier change.
+  if (moved.id === old.id) return
+  await refreshAll()
+  follow(old, moved)
+  showNotice(t('addressMoved', { from: old.ip, to: moved.ip }), async () => {
+    await undoMove(moved.revision, moved.warnings)
+    follow(moved, old)
+  })
+}
+
+/** All or none. */
+export async function moveSeveral(ids: readonly string[], to: Destination): Promise<void> {
+  const steps = ids.map(id => ({ move: { id, ...to } }))
+  const { allocations, warnings } = await call<Api.BulkResult>('POST', 'api/v1/allocations/bulk', {
+    steps,
+  })
+  const [first] = allocations
+  showNotice(
+    t('severalMoved', { n: ids.length }),
+    first && (() => undoMove(first.revision, warnings)),
+  )
+  await refreshAll()
+}
+
+/** @param warnings those of the move, which no longer hold */
+export async function undoMove(revision: number, warnings: readonly Warning[] = []): Promise<void> {
+  await call('POST', `api/v1/changes/${revision}/undo`, {})
+  openWarnings.set(openWarnings.get().filter(warning => !warnings.includes(warning)))
+  await refreshAll()
+}
+
+async function refreshAll(): Promise<void> {
+  for (const key of ['networks', 'history', 'ending'])
+    void queryClient.invalidateQueries({ queryKey: [key] })
+  await queryClient.invalidateQueries({ queryKey: ['addresses'] })
+  // What was kept of another page would show the address as free, and open the form that allocates it.
+  queryClient.removeQueries({ queryKey: ['addresses'], type: 'inactive' })
+}
+
+/** Unless the user has gone elsewhere. */
+function follow(from: Allocation, to: Allocation): void {
+  if (new URLSearchParams(location.search).get('a') === from.ip)
+    navigate(`networks/${to.network_id}${withViewParams(`?a=${to.ip}`)}`)
+}
