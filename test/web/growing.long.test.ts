@@ -110,7 +110,10 @@ t.test('a living network grows', { skip: noBrowser || needsLab('busybox').skip }
       .getByRole('link', { name: `resized network ${SMALL}` })
       .first()
       .click()
-    await page.locator('.deeds').getByText(`grant ${LARGE}`).waitFor()
+    await page
+      .locator('.deeds')
+      .getByText(new RegExp(`^gave .+ on ${LARGE}`))
+      .waitFor()
     await button(page, 'Undo').click()
     await row(page, `resized network ${LARGE}`).nth(2).waitFor()
     t.strictSame(await state(), before)
