@@ -30,6 +30,8 @@ const idFields: { readonly [route: string]: string } = {
 const sessionRoutes = ['beginSession', 'login', 'changePassword']
 /** Asked together, by `askJoining`. */
 const joiningRoutes = ['createInvitations', 'listInvitations', 'joinCluster', 'revokeInvitation']
+/** Asked last, so that the ids and revisions in the answers of released routes stay as they were recorded. */
+const laterRoutes = ['moveAllocation', 'updateDhcpScope']
 
 export async function askEverything(world: World): Promise<void> {
   const ids: Ids = {}
@@ -46,7 +48,20 @@ export async function askEverything(world: World): Promise<void> {
   }
   await askDeletes(world, ids)
   await askJoining(world)
+  await askLaterRoutes(world)
   await askSessions(world)
+}
+
+async function askLaterRoutes(world: World): Promise<void> {
+  const make = async (request: string, body: object) =>
+    (await world.send('admin', request, body)).json.id
+  const place = { network_id: await make('POST /api/v1/networks', { cidr: '198.19.0.0/24' }) }
+  await world.ask(
+    `POST /api/v1/allocations/${await make('POST /api/v1/allocations', place)}/move`,
+    place,
+  )
+  await make(`PUT /api/v1/networks/${place.network_id}/dhcp`, {})
+  await world.ask(`PATCH /api/v1/networks/${place.network_id}/dhcp`, { enabled: false })
 }
 
 function withIds(path: string, ids: Ids): string {
@@ -57,7 +72,7 @@ async function askExamples(world: World, ids: Ids): Promise<void> {
   const document: OpenApiDocument = (await world.send(null, 'GET /openapi.json')).json
   for (const { method, path, operation, body } of apiExamples(document)) {
     const route = operation.operationId
-    if (sessionRoutes.includes(route) || joiningRoutes.includes(route)) continue
+    if ([...sessionRoutes, ...joiningRoutes, ...laterRoutes].includes(route)) continue
     const example = operation.parameters.find(parameter => parameter.in === 'path')?.example
     if (example !== undefined) ids[path.slice(0, path.indexOf('/{'))] ??= example
     if (route === 'adoptSighting') ids['/api/v1/networks/{id}/sightings'] = '10.0.0.240'

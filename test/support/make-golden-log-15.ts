@@ -1,7 +1,6 @@
 // Makes test/fixtures/golden-log-15.jsonl, a recorded Raft log that tests replay to detect changes in behaviour. It
 // covers command version 17. Each "chapter" function appends the commands for one topic to the script.
 
-import { moves } from './golden-chapters/moves.js'
 import type { ApplyEntry } from '../../src/raft/index.js'
 import { access } from './golden-chapters/access.js'
 import { choices } from './golden-chapters/choices.js'
@@ -12,6 +11,7 @@ import { holders } from './golden-chapters/holders.js'
 import { identities } from './golden-chapters/identities.js'
 import { importEdits } from './golden-chapters/import-edits.js'
 import { invitations } from './golden-chapters/invitations.js'
+import { moves } from './golden-chapters/moves.js'
 import { promises } from './golden-chapters/promises.js'
 import { outsideNetworks, ranges } from './golden-chapters/ranges.js'
 import { regions } from './golden-chapters/regions.js'

@@ -1,10 +1,14 @@
-// Hosts get other addresses.
+// Hosts get other addresses, and are warned of the records that point to them.
+
 import { allocate, moveHost, network, release, restore } from '../../ledger/world.js'
+import { record, zone } from '../../ledger/zone-commands.js'
 import type { GoldenScript } from '../golden-script.js'
 
 export function moves(script: GoldenScript): void {
   const from = script.runAndGetId(network('198.19.96.0/24', { holdHours: 1 }))
   const to = script.runAndGetId(network('198.19.97.0/24'))
+  script.run(zone('moves.example', { networks: ['198.19.96.0/24'] }))
+  script.run(record('vip', 'A', '198.19.96.1', 'moves.example'))
   const host = { hostname: 'mover', holder: 'vm/1', facts: { mac: '02:00:00:00:09:01' } }
   const id = script.runAndGetId({ ...allocate(from), ...host, ttlMs: 86_400_000 })
   const run = script.runAndGetId(allocate(from, { count: 2 }))

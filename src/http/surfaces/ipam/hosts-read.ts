@@ -170,7 +170,7 @@ const readHost = defineRoute({
   summary: 'Read a host',
   description: "The ETag is for If-Match only: it does not cover the region's name and country.",
   permission: 'read',
-  exampleId: uuid => uuid('host', 7),
+  exampleId: uuid => uuid('host', 8),
   reads: true,
   // Leaves If-None-Match and 304 out of the documentation.
   tagged: false,
