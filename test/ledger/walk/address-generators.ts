@@ -156,12 +156,15 @@ export const addressGenerators = {
     }
   },
   'allocation.move': draw => {
-    const hosts = draw.liveAllocations().filter(({ kind }) => kind === 'address' || draw.chance(0.1))
+    const hosts = draw
+      .liveAllocations()
+      .filter(({ kind }) => kind === 'address' || draw.chance(0.1))
     const network = draw.network()
     const place = newerPlace(draw)?.place ?? placeIn(draw, network)
     const target = { ...draw.target(hosts), ip: null, vrf: null, networkId: null, rangeId: null }
     if ('rangeId' in place) return { ...target, ...place }
-    if ('address' in place) return { ...target, ip: place.address, vrf: draw.oneOf(place.vrf, null) }
+    if ('address' in place)
+      return { ...target, ip: place.address, vrf: draw.oneOf(place.vrf, null) }
     return { ...target, networkId: network.id, ip: 'ip' in place ? place.ip : null }
   },
 

@@ -1,5 +1,5 @@
 // Runs of commands that bring a static device into a place where chance alone would seldom take it.
-import { canCarry } from './reshape-stories.js'
+
 import {
   type Command,
   formatAddress,
@@ -10,6 +10,7 @@ import { allocate, childNetwork, moveHost, release } from '../world.js'
 import { importedStatic, statics } from './dhcp-generators.js'
 import type { Draw } from './draw.js'
 import { drawCommand } from './generators.js'
+import { canCarry } from './reshape-stories.js'
 
 /** A type of command, or what draws one when its turn has come. */
 export type Scene = Command['type'] | ((draw: Draw) => Command)

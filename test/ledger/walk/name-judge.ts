@@ -55,7 +55,7 @@ export class NameJudge {
     for (const { claim, name } of this.#named) {
       const owners = namedBefore.filter(one => one.name === name).map(one => one.claim)
       // Deleting a CNAME shows the names that it hid.
-      if (claim.revision !== revision || owners.some(({ id }) => id === claim.id)) continue
+      if (claim.revision !== revision || owners.some(({ id }) => this.#isHost(claim, id))) continue
       if (owners.some(owner => this.scopes.isOutOfReach(owner)))
         throw new Error(`${command.type} took a name from beyond the caller's grants\n  ${name}`)
     }
@@ -73,6 +73,13 @@ export class NameJudge {
       if (hasRisen && command.type === 'allocation.renew') throw new Error('a renewal set a serial')
       if (hasRisen && zone.floor !== revision) this.hasPublished = true
     }
+  }
+
+  /** Whether the claim is that allocation, or took its place by moves in this step. */
+  #isHost(claim: Allocation, id: number): boolean {
+    if (claim.id === id) return true
+    const former = this.reads.allocation(claim.details?.movedFrom?.id ?? 0)
+    return former?.revision === claim.revision && this.#isHost(former, id)
   }
 
   #look(): Map<number, Seen> {

@@ -1,3 +1,4 @@
+// Writes a resize, split, merge or move that has passed its checks.
 import { spanOf } from '../../core/access/touch.js'
 import { withNaming } from '../../core/claims/allocation-details.js'
 import { recordAllocationChange } from '../../core/claims/region-checks.js'
