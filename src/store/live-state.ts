@@ -100,11 +100,19 @@ export class LiveState {
       // The "image" is the set of stored rows from which the ledger builds its in-memory data.
       const loading = live.#ledger.load(readLedgerImage(db))
       while (!loading.next().done) await setImmediate()
+      // The guard reports a failing disk, and any other error is met again by the first request with a key.
+      live.#loadKeys().catch(() => {})
       return live
     } catch (error) {
       await live.close('rollback')
       throw error
     }
+  }
+
+  /** Nothing waits for this. It only spares the first request with a key from reading the rest. */
+  async #loadKeys(): Promise<void> {
+    while (this.#closed === null && this.#rows.state.idempotencyCount > 0 && this.#rows.loadKeys())
+      await setImmediate()
   }
 
   get databasePath(): string {

@@ -113,8 +113,14 @@ export class SqliteRows extends PlainTables implements LedgerRows {
   flush(): void {
     this.#changes.flush()
     this.zones.flush()
+    this.#idempotency.flush()
     this.#sessions.flush(this.state.appliedIndex)
     this.#stateWriter.write(this.state)
+  }
+
+  /** Loads a slice of the index of idempotency keys. @returns whether more remains */
+  loadKeys(): boolean {
+    return this.#idempotency.index.loadSlice()
   }
 
   lastTimeMs(): number {

@@ -22,7 +22,8 @@ const tables: Fates = {
   'personal things':
     'preferences saved_filters notifications notification_rules crossings comments shares',
   settings: 'settings webhooks pending_deliveries delivery_attempts countries',
-  cluster: 'state sessions outcomes idempotency deletions ends alerts jobs imports import_parts',
+  cluster:
+    'state sessions outcomes idempotency key_blocks deletions ends alerts jobs imports import_parts',
 }
 
 /** For every record. A field that is exported under its own name needs no line. */

@@ -128,16 +128,21 @@ t.test('DHCP finds a client by network and MAC, and counts leases by their holde
   const prepared = recordStatements(db)
   new SqliteDhcpRows(db)
   t.match(
-    [...plansOf(db, [...prepared])].map(([detail]) => detail),
+    [...plansOf(db, [...prepared])]
+      .map(([detail]) => detail)
+      .filter(detail => !/subquery/i.test(detail)),
     [
       'claims_by_mac (mac=? AND network_id=?)',
       'claims_by_mac (mac=?)',
       'claims_by_client_name (name_key=?)',
       'claims_with_client (network_id=?)',
       'claims_by_promise (network_id=?',
+      'INTEGER PRIMARY KEY (rowid=?)',
+      'claims_leased (network_id=? AND <expr>=?)',
       'claims_leased (network_id=?)',
       'holders_by_place (place_id=? AND name>? AND name<?)',
-      'claims_leased (network_id=? AND first>? AND first<?)',
+      'claims_by_address (network_id=? AND first>? AND first<?)',
+      'claims_leased (network_id=? AND <expr>>? AND <expr><?)',
       'claims_imported (network_id=?)',
       'claims_imported (network_id=?)',
     ],

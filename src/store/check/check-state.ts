@@ -13,6 +13,7 @@ import { checkColumns, checkConsistency } from './check-columns.js'
 import { checkDhcp } from './check-dhcp.js'
 import { checkHistory } from './check-history.js'
 import { checkHolders } from './check-holders.js'
+import { checkKeys } from './check-keys.js'
 import { checkPools } from './check-pools.js'
 import { checkRanges } from './check-ranges.js'
 import { checkReservations } from './check-reservations.js'
@@ -141,6 +142,7 @@ function checkContent(db: Database, findings: Findings): CheckReport {
   const counts = countRows(db)
   checkCounters(db, state, findings)
   checkRowCounts(db, state, findings)
+  checkKeys(db, findings)
   const { headPosition, headHash } = state
   return {
     ok: findings.list.length === 0,

@@ -18,6 +18,7 @@ export type CheckArea =
   | 'holders'
   // Whether the stored counters agree with the rows.
   | 'counters'
+  | 'keys'
 
 export type CheckFinding = { readonly area: CheckArea; readonly message: string }
 

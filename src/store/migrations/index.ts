@@ -29,6 +29,8 @@ import { conflicts0015 } from './0015-conflicts.js'
 import { names0015 } from './0015-names.js'
 import { promises0015 } from './0015-promises.js'
 import { serials0015 } from './0015-serials.js'
+import { defineKeyBlock, keys0016 } from './0016-keys.js'
+import { leases0016 } from './0016-leases.js'
 import { recordData0016 } from './0016-record-data.js'
 import { troubles0016 } from './0016-troubles.js'
 
@@ -49,7 +51,7 @@ const steps: readonly string[] = [
   `${access0013}${creators0013}${history0013}${holders0013}${zones0013}${dhcp0013}${sightings0013}`,
   blocks0014,
   `${promises0015}${names0015}${serials0015}${bounds0015}${conflicts0015}`,
-  `${troubles0016}${recordData0016}`,
+  `${troubles0016}${recordData0016}${keys0016}${leases0016}`,
 ]
 
 export const SCHEMA_VERSION = steps.length
@@ -60,6 +62,7 @@ export const SCHEMA_VERSION = steps.length
  */
 export function migrate(db: Database, schema = SCHEMA_VERSION): void {
   db.function('name_key_of', { deterministic: true }, nameKeyOf)
+  defineKeyBlock(db)
   for (let version = schemaOf(db); version < schema; version++) {
     db.transaction(() => {
       db.exec(steps[version] ?? '')

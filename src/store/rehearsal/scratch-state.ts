@@ -10,7 +10,7 @@ const PAGE_BYTES = 4096
 const NOT_COPIED: ReadonlySet<string> = new Set([
   ...['changes', 'change_blocks', 'network_changes'],
   ...['past_allocations', 'past_numbers', 'past_reservations'],
-  ...['imports', 'import_parts', 'idempotency', 'sessions', 'outcomes'],
+  ...['imports', 'import_parts', 'idempotency', 'key_blocks', 'sessions', 'outcomes'],
   ...['pending_deliveries', 'delivery_attempts'],
 ])
 

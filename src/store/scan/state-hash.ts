@@ -88,8 +88,8 @@ const orderedTables: readonly Table[] = [
   HISTORY,
   {
     name: 'idempotency',
-    columns: 'scope_hash, request_hash, time_ms, outcome',
-    startKey: TEXT_START_KEY,
+    columns: 'time_ms, scope_hash, request_hash, outcome',
+    startKey: [Number.MIN_SAFE_INTEGER, ''],
   },
 ]
 /** Tables not listed above are appended automatically. */

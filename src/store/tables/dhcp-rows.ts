@@ -20,7 +20,13 @@ const PROMISED_UNTIL = `details ->> '$[8][0][1]'`
 const HAS_TAG = `(instr(tags, '["${IMPORTED_TAG}"') OR instr(tags, ',"${IMPORTED_TAG}"'))`
 const IMPORTED = `INDEXED BY claims_imported WHERE network_id = ? AND status = 0
   AND instr(tags, '"${IMPORTED_TAG}"') > 0 AND ${HAS_TAG} AND ${LEASE} IS NULL AND ${SHARED} IS NULL`
+/** `claims_leased` has leases by their /16, and in no order of address within it. */
+const blockOf = (address: string) => `substr(${address}, 1, 14)`
+const LEASED = `claims INDEXED BY claims_leased WHERE network_id = @networkId AND ${LEASE} IS NOT NULL`
+/** In a range up to this size, reading every claim costs less than passing all leases of its /16. */
+const SMALL_RANGE_SIZE = 2048n
 
+type Count = Statement<[{ networkId: number; first: Uint8Array; last: Uint8Array }], number>
 type Select<Parameters extends unknown[]> = Statement<Parameters, AllocationRaw>
 
 export class SqliteDhcpRows implements DhcpRows {
@@ -29,9 +35,9 @@ export class SqliteDhcpRows implements DhcpRows {
   readonly #clientNamed: Select<[string, number]>
   readonly #withClients: Select<[number, number]>
   readonly #lastPromised: Select<[number]>
-  readonly #firstLease: Select<[number]>
+  readonly #firstLease: Select<[{ networkId: number }]>
   readonly #leaseCount: Statement<[number], number>
-  readonly #leaseCountIn: Statement<[number, Uint8Array, Uint8Array], number>
+  readonly #leaseCountIn: Record<'small' | 'large', Count>
   readonly #imported: Record<'scopes' | 'leases', Select<[number, number]>>
 
   constructor(db: Database) {
@@ -56,7 +62,8 @@ export class SqliteDhcpRows implements DhcpRows {
          AND ${LEASE} IS NULL ORDER BY ${PROMISED_UNTIL} DESC, id DESC LIMIT 1`,
     )
     this.#firstLease = select(
-      `INDEXED BY claims_leased WHERE network_id = ? AND ${LEASE} IS NOT NULL AND ${LEASE} ORDER BY first LIMIT 1`,
+      `WHERE id = (SELECT id FROM (SELECT id, min(first) FROM ${LEASED}
+         AND ${blockOf('first')} = (SELECT ${blockOf('first')} FROM ${LEASED} ORDER BY 1 LIMIT 1)))`,
     )
     // `0` follows `/`.
     this.#leaseCount = db
@@ -65,12 +72,16 @@ export class SqliteDhcpRows implements DhcpRows {
          WHERE place_id = ? AND name > 'dhcp/' AND name < 'dhcp0' AND kind = ${holderKinds.codeOf('allocation')}`,
       )
       .pluck() as Statement<[number], number>
-    this.#leaseCountIn = db
-      .prepare(
-        `SELECT count(*) FROM claims INDEXED BY claims_leased
-         WHERE network_id = ? AND first BETWEEN ? AND ? AND ${LEASE} IS NOT NULL AND status = 0`,
-      )
-      .pluck() as Statement<[number, Uint8Array, Uint8Array], number>
+    const count = (leases: string) =>
+      db
+        .prepare(`SELECT count(*) FROM ${leases} AND first BETWEEN @first AND @last AND status = 0`)
+        .pluck() as Count
+    this.#leaseCountIn = {
+      small: count(LEASED.replace('claims_leased', 'claims_by_address')),
+      large: count(
+        `${LEASED} AND ${blockOf('first')} BETWEEN ${blockOf('@first')} AND ${blockOf('@last')}`,
+      ),
+    }
     const imported = (which: string) =>
       select<[number, number]>(`${IMPORTED} AND ${which} ORDER BY first LIMIT +?`)
     this.#imported = {
@@ -101,7 +112,7 @@ export class SqliteDhcpRows implements DhcpRows {
   }
 
   firstLease(networkId: number): Allocation | null {
-    const raw = this.#firstLease.get(networkId)
+    const raw = this.#firstLease.get({ networkId })
     return raw === undefined ? null : allocationFromRaw(raw)
   }
 
@@ -110,7 +121,8 @@ export class SqliteDhcpRows implements DhcpRows {
   }
 
   leaseCountIn(networkId: number, { first, last }: AddressRange): number {
-    return this.#leaseCountIn.get(networkId, addressToBytes(first), addressToBytes(last)) ?? 0
+    const count = this.#leaseCountIn[last - first < SMALL_RANGE_SIZE ? 'small' : 'large']
+    return count.get({ networkId, first: addressToBytes(first), last: addressToBytes(last) }) ?? 0
   }
 
   imported(networkId: number, what: 'scopes' | 'leases', limit: number): Allocation[] {

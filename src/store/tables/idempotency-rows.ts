@@ -1,7 +1,9 @@
 // Rows of idempotency records: the outcome of the first request with each Idempotency-Key. `scopeHash`
-// identifies the key, and `requestHash` the request that used it.
+// identifies the key, and `requestHash` the request that used it. Rows lie in the order of their time: in that of
+// their hash, each new one would dirty a page of its own.
 import type { IdempotencyRecord, PruneBatch } from '../../ledger/index.js'
 import { decodeOutcome, encodeOutcome } from '../codec/outcome-codec.js'
+import { KeyIndex } from '../keys/key-index.js'
 import type { Database, Statement } from '../open.js'
 import type { State } from './state-row.js'
 
@@ -13,37 +15,51 @@ type Raw = {
 }
 
 export class IdempotencyRows {
+  readonly index: KeyIndex
   readonly #state: State
-  readonly #get: Statement<[string], Raw>
+  readonly #get: Statement<[number, string], Raw>
+  readonly #keysAfter: Statement<[number], Pick<Raw, 'scope_hash'>>
   readonly #put: Statement<[string, string, number, Uint8Array]>
   readonly #prune: Statement<[number, number]>
   readonly #capTimes: Statement<[number, number]>
+  #hasPruned = false
 
   constructor(db: Database, state: State) {
+    this.index = new KeyIndex(db)
     this.#state = state
-    this.#get = db.prepare('SELECT * FROM idempotency WHERE scope_hash = ?')
+    this.#get = db.prepare('SELECT * FROM idempotency WHERE time_ms = ? AND scope_hash = ?')
+    this.#keysAfter = db.prepare('SELECT scope_hash FROM idempotency WHERE time_ms > ?')
     this.#put = db.prepare('INSERT INTO idempotency VALUES (?, ?, ?, ?)')
     this.#capTimes = db.prepare('UPDATE idempotency SET time_ms = ? WHERE time_ms > ?')
     this.#prune = db.prepare(
-      `DELETE FROM idempotency WHERE scope_hash IN (
-         SELECT scope_hash FROM idempotency WHERE time_ms < ? ORDER BY time_ms, scope_hash LIMIT +?)`,
+      `DELETE FROM idempotency WHERE (time_ms, scope_hash) IN (
+         SELECT time_ms, scope_hash FROM idempotency WHERE time_ms < ? ORDER BY time_ms, scope_hash LIMIT +?)`,
     )
   }
 
   record(scopeHash: string): IdempotencyRecord | null {
-    const raw = this.#get.get(scopeHash)
-    if (raw === undefined) return null
-    const { request_hash: requestHash, time_ms: timeMs } = raw
-    return { scopeHash, requestHash, timeMs, outcome: decodeOutcome(raw.outcome) }
+    for (const timeMs of this.index.timesOf(scopeHash)) {
+      const raw = this.#get.get(timeMs, scopeHash)
+      if (raw !== undefined)
+        return {
+          scopeHash,
+          requestHash: raw.request_hash,
+          timeMs,
+          outcome: decodeOutcome(raw.outcome),
+        }
+    }
+    return null
   }
 
   save({ scopeHash, requestHash, timeMs, outcome }: IdempotencyRecord): void {
+    this.index.add(scopeHash, timeMs)
     this.#put.run(scopeHash, requestHash, timeMs, encodeOutcome(outcome))
     this.#state.idempotencyCount++
   }
 
   /** Caps every record's timestamp at `latestMs`. */
   capTimes(latestMs: number): void {
+    for (const raw of this.#keysAfter.iterate(latestMs)) this.index.add(raw.scope_hash, latestMs)
     this.#capTimes.run(latestMs, latestMs)
   }
 
@@ -57,6 +73,13 @@ export class IdempotencyRows {
     const more = Math.min(excess, limit) - count
     if (more > 0) count += this.#prune.run(Number.MAX_SAFE_INTEGER, more).changes
     this.#state.idempotencyCount -= count
+    this.#hasPruned ||= count > 0
     return count
+  }
+
+  /** Call before each commit. */
+  flush(): void {
+    this.index.flush(this.#hasPruned)
+    this.#hasPruned = false
   }
 }
