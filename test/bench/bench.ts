@@ -1,5 +1,6 @@
 // npm run bench: three nodes with real fsync against three etcd nodes on the same machine. They take turns of one
-// second, so that background load affects both alike. Results are medians of the turns.
+// second, so that background load affects both alike. Rates and latencies are medians of the turns; ratios are of the
+// means, ± one standard error.
 // Environment (defaults): BENCH_TURNS (9), BENCH_CLIENTS (1,16,64,256), BENCH_WARM_UP_SECONDS (15),
 // BENCH_ROWS (allocate,blocks,reads,as-run), and for the row "as it is run" BENCH_HELD (100000).
 // IPAM_OLDER_PROGRAM=/path/to/dist/bin/ipam.js adds an older build, for a before and after comparison. Start each build
@@ -10,15 +11,14 @@ import { join } from 'node:path'
 import { type Daemon, makeCluster } from '../support/processes.js'
 import { measureAsItIsRun } from './as-it-is-run.js'
 import { type Figures, formatFigures, measure, medians } from './closed-loop.js'
-import { type EtcdCluster, startEtcd } from './etcd-cluster.js'
+import { ETCD_VALUE, type EtcdCluster, etcdPuts, startEtcd } from './etcd-cluster.js'
 import { formatCurrentMemory } from './memory.js'
 import { requestBytes } from './raw-client.js'
-import { median, print } from './statistics.js'
+import { formatRatio, median, print } from './statistics.js'
+import { printUsage, type Usage, watchUsage } from './usage.js'
 
 const TURNS = Number(process.env.BENCH_TURNS ?? 9)
 const TURN_SECONDS = 1
-/** Each etcd client overwrites this many keys in rotation. */
-const ETCD_KEYS_PER_CLIENT = 200
 const WARM_UP_CLIENTS = 16
 const WARM_UP_SECONDS = Number(process.env.BENCH_WARM_UP_SECONDS ?? 15)
 const READ_CLIENTS = 64
@@ -86,20 +86,13 @@ async function run(): Promise<void> {
   const allocate = { network_id: network.id, hostname: 'bench' }
   const allocation = await create('/api/v1/allocations', allocate)
   const key = Buffer.from('bench').toString('base64')
-  const value = Buffer.from('x'.repeat(256)).toString('base64')
-  if (etcd !== null) await post(etcd.urls[0] as URL, '/v3/kv/put', { key, value })
+  if (etcd !== null) await post(etcd.urls[0] as URL, '/v3/kv/put', { key, value: ETCD_VALUE })
   const writes = (clients: number): Contest => ({
     name: `allocate, ${clients} clients | etcd put`,
     clients,
     status: 201,
     ours: url => [requestBytes('POST', new URL('/api/v1/allocations', url), allocate)],
-    theirs: (url, client) =>
-      Array.from({ length: ETCD_KEYS_PER_CLIENT }, (_, n) =>
-        requestBytes('POST', new URL('/v3/kv/put', url), {
-          key: Buffer.from(`bench-${client}-${n}`).toString('base64'),
-          value,
-        }),
-      ),
+    theirs: etcdPuts,
   })
   const pool = { name: 'bench', pool_type: 'ipv4', cidr: '11.0.0.0/8' }
   await create('/api/v1/ip-pools', pool)
@@ -135,10 +128,17 @@ async function run(): Promise<void> {
   ]
   for (const contest of contests) {
     const turns: Turn[] = []
+    const usages: [Usage[], Usage[]] = [[], []]
     for (let turn = 0; turn < TURNS; turn++) {
-      turns.push(await measureAll(contest, TURN_SECONDS, turn))
+      const ourUsage = watchUsage(daemons.map(daemon => daemon.pid))
+      const olderUsage = watchUsage(older.map(daemon => daemon.pid))
+      const figures = await measureAll(contest, TURN_SECONDS, turn)
+      turns.push(figures)
+      usages[0].push(ourUsage(figures.ours.count))
+      if (figures.older !== null) usages[1].push(olderUsage(figures.older.count))
     }
     report(contest.name, turns)
+    printUsage(usages)
     if (contest.name.startsWith('allocate a /30')) reportBesideGoIpam(turns)
   }
   printMemory('memory after')
@@ -191,9 +191,10 @@ async function post(url: URL, path: string, body: object): Promise<{ id: string 
 
 function report(contestName: string, turns: readonly Turn[]): void {
   const ours = medians(turns.map(turn => turn.ours))
+  const rates = (side: keyof Turn) => turns.flatMap(turn => turn[side]?.perSecond ?? [])
   const comparedWith = (side: 'theirs' | 'older') => {
     const other = medians(turns.flatMap(turn => turn[side] ?? []))
-    return `${formatFigures(other)} | ${(ours.perSecond / other.perSecond).toFixed(2)} x`
+    return `${formatFigures(other)} | ${formatRatio(rates('ours'), rates(side))}`
   }
   print(`${contestName}: ${formatFigures(ours)} | ${etcd === null ? '-' : comparedWith('theirs')}`)
   if (older.length > 0) print(`  older program: ${comparedWith('older')}`)

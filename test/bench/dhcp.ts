@@ -2,11 +2,13 @@
 // pair, in turns and at rising rates, in network namespaces. Neither probes an address before it offers it.
 // Environment: DHCP_RATES, DHCP_SECONDS (3), DHCP_WARM_UP_SECONDS (8);
 // DHCP_PROFILE=1 adds where the leader's time goes.
+// With IPAM_OLDER_PROGRAM, that build takes Kea's place, and what a lease costs is compared in DHCP_TURNS (9) turns at
+// the first rate.
 import { mkdtempSync, rmSync } from 'node:fs'
 import { loadavg, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { Lab, type LabNode, needsLab } from '../dhcp/lab.js'
+import { Lab, type LabNode, needsLab, SERVING } from '../dhcp/lab.js'
 import { create } from '../dns/nodes.js'
 import { freePorts } from '../support/processes.js'
 import { leaderAmong } from '../system/cluster-of-three.js'
@@ -15,12 +17,15 @@ import { startKeaPair } from './kea-pair.js'
 import { processorSecondsOf } from './processor-time.js'
 import { report } from './profile-report.js'
 import { Profiler } from './profiler.js'
-import { print } from './statistics.js'
+import { inOrderOf, print } from './statistics.js'
+import { printUsage, type Usage, watchUsage } from './usage.js'
 
 const RATES = (process.env.DHCP_RATES ?? '250,500,750,1000,1500,2000,3000,4000,6000')
   .split(',')
   .map(Number)
 const SECONDS = Number(process.env.DHCP_SECONDS ?? 3)
+const TURNS = Number(process.env.DHCP_TURNS ?? 9)
+const OLDER_PROGRAM = process.env.IPAM_OLDER_PROGRAM
 const PROFILES = process.env.DHCP_PROFILE === '1'
 const SCOPE = { cidr: '10.64.0.0/12', first: '10.64.1.0', last: '10.79.255.254' }
 const DROPPED_MAX = 0.01
@@ -31,17 +36,21 @@ const WARM_UP = {
   seconds: Number(process.env.DHCP_WARM_UP_SECONDS ?? 8),
 }
 
-type Server = { readonly name: string; readonly address: string; readonly pids: readonly number[] }
+type Server = {
+  readonly lab: Lab
+  readonly name: string
+  readonly address: string
+  readonly pids: readonly number[]
+}
 type Figures = { readonly leases: number; readonly dropped: number; readonly micros: number }
 
-const { skip } = needsLab('perfdhcp', 'kea-dhcp4')
+const { skip } = needsLab('perfdhcp', ...(OLDER_PROGRAM ? [] : ['kea-dhcp4']))
 if (skip) throw new Error(`the benchmark cannot run: ${skip}`)
 const directory = mkdtempSync(join(tmpdir(), 'ipam-dhcp-'))
-const lab = await Lab.open(directory)
+const labs: Lab[] = []
 let runCount = 0
 try {
-  // perfdhcp listens only on the device that has its address.
-  await lab.router.ip('addr del 10.64.0.1/16 dev e2', 'addr add 10.64.0.1/16 dev e0')
+  const lab = await openLab()
   const inspectorPort = (await freePorts(4)).at(-1) as number
   const nodes = await lab.startNodes()
   for (const { daemon } of PROFILES ? nodes : []) {
@@ -49,20 +58,37 @@ try {
     daemon.start([`--inspect=127.0.0.1:${inspectorPort}`])
     await daemon.ready()
   }
-  const { url } = await leaderAmong(nodes.map(node => node.daemon))
-  const { address, host } = nodes.find(node => node.url === url) as LabNode
-  await createScope(url)
-  const ipam = { name: 'ipam', address, pids: nodes.map(node => node.daemon.pid) }
-  await compare([ipam, { name: 'Kea', ...(await startKeaPair(lab, SCOPE)) }])
+  const ipam = await serveScope(lab, nodes)
+  if (OLDER_PROGRAM) {
+    const olderLab = await openLab()
+    const olderNodes = await olderLab.startNodes(SERVING, nodes.length, OLDER_PROGRAM)
+    await compareBuilds([ipam, await serveScope(olderLab, olderNodes)])
+  } else await compare([ipam, { name: 'Kea', lab, ...(await startKeaPair(lab, SCOPE)) }])
   if (PROFILES) {
-    await host.forward(inspectorPort)
+    await ipam.host.forward(inspectorPort)
     const profiler = await Profiler.start(inspectorPort)
     const { leases } = await measure(ipam, WARM_UP.rate, WARM_UP.seconds)
     report([await profiler.stop()], leases)
   }
 } finally {
-  await lab.close()
+  for (const lab of labs) await lab.close()
   rmSync(directory, { recursive: true, force: true })
+}
+
+async function openLab(): Promise<Lab> {
+  const lab = await Lab.open(join(directory, `lab-${labs.length}`))
+  labs.push(lab)
+  // perfdhcp listens only on the device that has its address.
+  await lab.router.ip('addr del 10.64.0.1/16 dev e2', 'addr add 10.64.0.1/16 dev e0')
+  return lab
+}
+
+/** @returns the leader */
+async function serveScope(lab: Lab, nodes: readonly LabNode[]): Promise<Server & LabNode> {
+  const { url } = await leaderAmong(nodes.map(node => node.daemon))
+  await createScope(url)
+  const leader = nodes.find(node => node.url === url) as LabNode
+  return { ...leader, name: 'ipam', lab, pids: nodes.map(node => node.daemon.pid) }
 }
 
 async function createScope(url: string): Promise<void> {
@@ -76,6 +102,29 @@ async function createScope(url: string): Promise<void> {
   const body = { ranges: [range.id], ping_check: false }
   const answer = await call(url, `/api/v1/networks/${id}/dhcp`, { method: 'PUT', body })
   if (answer.status >= 300) throw new Error(`the scope was refused: ${JSON.stringify(answer.body)}`)
+}
+
+/** A turn in which either build drops too much is left out for both. */
+async function compareBuilds(servers: readonly Server[]): Promise<void> {
+  const rate = RATES[0] as number
+  for (const server of servers) await measure(server, WARM_UP.rate, WARM_UP.seconds)
+  const usages = servers.map((): Usage[] => [])
+  for (let turn = 0; turn < TURNS; turn++) {
+    const sides = servers.map(server => ({
+      server,
+      usage: watchUsage(server.pids),
+      leases: 0,
+      dropped: 0,
+    }))
+    for (const side of inOrderOf(turn, sides))
+      Object.assign(side, await measure(side.server, rate, SECONDS))
+    if (sides.some(side => side.dropped >= DROPPED_MAX)) continue
+    for (const [n, { usage, leases }] of sides.entries()) usages[n]?.push(usage(leases))
+  }
+  const count = usages[0]?.length
+  if (!count) throw new Error(`every turn dropped leases at ${rate}/s: lower DHCP_RATES`)
+  print(`leases on three nodes, ${rate}/s; ${count} of ${TURNS} turns had under 1 % dropped`)
+  printUsage(usages)
 }
 
 /** A server is out once it has dropped too much at two rates in a row. */
@@ -105,7 +154,11 @@ async function compare(servers: readonly Server[]): Promise<void> {
 }
 
 /** Every run has new clients. An answer that takes over a second counts as dropped. */
-async function measure({ address, pids }: Server, rate: number, seconds: number): Promise<Figures> {
+async function measure(
+  { lab, address, pids }: Server,
+  rate: number,
+  seconds: number,
+): Promise<Figures> {
   const used = () => pids.reduce((sum, pid) => sum + processorSecondsOf(pid), 0)
   const before = used()
   const mac = `02:${(++runCount).toString(16).padStart(2, '0')}:00:00:00:00`

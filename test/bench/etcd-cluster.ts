@@ -4,6 +4,7 @@ import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { freePorts } from '../support/processes.js'
+import { requestBytes } from './raw-client.js'
 
 export type EtcdCluster = {
   readonly urls: readonly URL[]
@@ -20,6 +21,16 @@ export type EtcdCluster = {
 
 const POLLS_MAX = 200
 const POLL_MS = 50
+const KEYS_PER_CLIENT = 200
+export const ETCD_VALUE: string = Buffer.from('x'.repeat(256)).toString('base64')
+
+/** One client's writes, which overwrite its keys in rotation. */
+export function etcdPuts(url: URL, client: number): Buffer[] {
+  return Array.from({ length: KEYS_PER_CLIENT }, (_, n) => {
+    const key = Buffer.from(`bench-${client}-${n}`).toString('base64')
+    return requestBytes('POST', new URL('/v3/kv/put', url), { key, value: ETCD_VALUE })
+  })
+}
 
 /** @returns null when etcd is not installed. */
 export async function startEtcd(directory: string): Promise<EtcdCluster | null> {

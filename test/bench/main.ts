@@ -19,6 +19,7 @@ const benchmarks = new Map<string, () => Promise<unknown>>([
   ['http', () => import('./http.js')],
   ['import', () => import('./import.js')],
   ['ipam', () => import('./ipam.js')],
+  ['keys', () => import('./keys.js')],
   ['membership', () => import('./membership.js')],
   ['office', () => import('./office.js')],
   ['postgres', () => import('./postgres.js')],

@@ -1,12 +1,15 @@
 // npm run bench -- profile: shows where the CPU time of a write or read goes on three nodes, by module (folder of src)
 // and by function.
 // Environment: PROFILE_CLIENTS (64), PROFILE_SECONDS (5), PROFILE_FUNCTIONS (40), and PROFILE_WORK: `allocate` for
-// writes, or the read level (`linearizable` or `none`) for reads.
+// plain writes, `as-run` for those of the row "as it is run" beside PROFILE_HELD (100000) addresses, or the read level
+// (`linearizable` or `none`) for reads.
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type Daemon, freePorts, makeCluster } from '../support/processes.js'
-import { measure } from './closed-loop.js'
+import { createNetwork } from '../system/http.js'
+import { AS_RUN_ENVIRONMENT, prepareAsItIsRun } from './as-it-is-run.js'
+import { measure, type Work } from './closed-loop.js'
 import { processorSecondsOf } from './processor-time.js'
 import { report } from './profile-report.js'
 import { Profiler } from './profiler.js'
@@ -19,10 +22,13 @@ const WARM_UP_CLIENTS = 64
 /** Long enough for the JIT compiler to finish. */
 const WARM_UP_SECONDS = 12
 const WORK = process.env.PROFILE_WORK ?? 'allocate'
+const IS_WRITE = WORK === 'allocate' || WORK === 'as-run'
+const HELD = Number(process.env.PROFILE_HELD ?? 100_000)
 
 const directory = mkdtempSync(join(tmpdir(), 'ipam-profile-'))
 const inspectorPorts = await freePorts(3)
-const daemons = await makeCluster({ directory: join(directory, 'ipam'), nodes: 3 })
+const environment = WORK === 'as-run' ? AS_RUN_ENVIRONMENT : {}
+const daemons = await makeCluster({ directory: join(directory, 'ipam'), nodes: 3, environment })
 try {
   for (const [n, daemon] of daemons.entries())
     daemon.start([`--inspect=127.0.0.1:${inspectorPorts[n]}`])
@@ -36,15 +42,7 @@ try {
 
 async function run(): Promise<void> {
   const urls = daemons.map(daemon => new URL(daemon.url))
-  const headers = { 'content-type': 'application/json' }
-  const created = await fetch(new URL('/api/v1/networks', urls[0]), {
-    method: 'POST',
-    headers,
-    body: JSON.stringify({ cidr: '10.0.0.0/8' }),
-  })
-  const { id } = (await created.json()) as { id: string }
-  const allocate = { network_id: id, hostname: 'bench' }
-  const write = (url: URL) => [requestBytes('POST', new URL('/api/v1/allocations', url), allocate)]
+  const write = await prepareWrites()
   await measure({
     urls,
     clients: WARM_UP_CLIENTS,
@@ -61,8 +59,8 @@ async function run(): Promise<void> {
     urls,
     clients: CLIENTS,
     seconds: SECONDS,
-    expectedStatus: WORK === 'allocate' ? 201 : 200,
-    requests: WORK === 'allocate' ? write : read,
+    expectedStatus: IS_WRITE ? 201 : 200,
+    requests: IS_WRITE ? write : read,
   })
   const after = processorSeconds()
   const { perSecond, p50Ms, p99Ms, count } = figures
@@ -72,6 +70,13 @@ async function run(): Promise<void> {
   const costs = after.map((seconds, n) => (((seconds - (before[n] ?? 0)) * 1e6) / count).toFixed(0))
   print(`processor µs a request: nodes ${costs.slice(0, 3).join(', ')}; client ${costs[3]}`)
   report(await Promise.all(profilers.map(profiler => profiler.stop())), count)
+}
+
+async function prepareWrites(): Promise<Work['requests']> {
+  if (WORK === 'as-run') return (await prepareAsItIsRun(daemons, HELD)).requests
+  const { id } = await createNetwork((daemons[0] as Daemon).url, '10.0.0.0/8')
+  const allocate = { network_id: id, hostname: 'bench' }
+  return url => [requestBytes('POST', new URL('/api/v1/allocations', url), allocate)]
 }
 
 /** Of the three nodes and of this process. */

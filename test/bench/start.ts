@@ -1,7 +1,7 @@
 // npm run bench -- start: measures how long one node takes until /readyz succeeds, its processor time until then, and
 // its memory then and a few seconds later. It does so with an empty node, then with many addresses.
-// Environment (defaults): START_TURNS (5), START_ADDRESSES (a million; 0 leaves that part out).
-// IPAM_OLDER_PROGRAM=/path/to/dist/bin/ipam.js adds an older build. The two take turns; results are medians.
+// Environment (defaults): START_TURNS (5), START_ADDRESSES (a million; 0 leaves that part out), START_LATER_MS (3000).
+// IPAM_OLDER_PROGRAM=/path/to/dist/bin/ipam.js adds an older build. The two take turns; results are means.
 
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -12,13 +12,13 @@ import { call } from '../system/http.js'
 import { fill } from './fill.js'
 import { megabytesOf } from './memory.js'
 import { threadsTime } from './processor-time.js'
-import { median, print } from './statistics.js'
+import { inOrderOf, print, printComparison } from './statistics.js'
 
 const ADDRESSES = Number(process.env.START_ADDRESSES ?? 1_000_000)
 const TURNS = Number(process.env.START_TURNS ?? 5)
 /** Fixed and short, which keeps the measurement precise. */
 const POLL_MS = 10
-const LATER_MS = 3_000
+const LATER_MS = Number(process.env.START_LATER_MS ?? 3_000)
 
 /** What is measured, with its unit. */
 const FIGURES = [
@@ -66,14 +66,11 @@ async function addAddresses(daemon: Daemon): Promise<void> {
 async function compareStarts(label: string): Promise<void> {
   const starts = daemons.map((): Start[] => [])
   for (let turn = 0; turn < TURNS; turn++)
-    for (const [n, daemon] of daemons.entries()) starts[n]?.push(await measureStart(daemon))
+    for (const [n, daemon] of inOrderOf(turn, [...daemons.entries()]))
+      starts[n]?.push(await measureStart(daemon))
   print(`${label}:`)
-  for (const [name, unit] of FIGURES) {
-    const [ours = 0, older] = starts.map(all => median(all.map(start => start[name])))
-    const compared =
-      older && ` | older ${Math.round(older)} ${unit} | ${(ours / older).toFixed(2)} x`
-    print(`  ${name} ${Math.round(ours)} ${unit}${compared ?? ''}`)
-  }
+  for (const [name, unit] of FIGURES)
+    printComparison(`${name}, ${unit}`, starts, start => start[name])
 }
 
 async function measureStart(daemon: Daemon): Promise<Start> {

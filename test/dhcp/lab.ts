@@ -9,7 +9,7 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Test } from 'tap'
 import { needs } from '../dns/dig.js'
-import { Daemon, freePorts } from '../support/processes.js'
+import { Daemon, freePorts, ipamProgram } from '../support/processes.js'
 import { temporaryDirectory } from '../system/cluster-of-three.js'
 import { Host } from './host.js'
 
@@ -96,7 +96,11 @@ export class Lab {
   }
 
   /** Starts a cluster, once for each lab, and resolves when it is ready. Each node answers DNS at `address`. */
-  async startNodes(environment = SERVING, count = 3): Promise<[LabNode, ...LabNode[]]> {
+  async startNodes(
+    environment = SERVING,
+    count = 3,
+    program = ipamProgram(),
+  ): Promise<[LabNode, ...LabNode[]]> {
     const members = (await freePorts(count)).map((port, position) => ({
       id: position + 1,
       port,
@@ -125,6 +129,7 @@ export class Lab {
         args: ['--config', configFile, '--node', String(id), '--data-dir', dataDirectory],
         environment: { IPAM_DNS_LISTEN: `${address}:53`, ...environment },
         wrapper: host.wrapper,
+        program,
       })
       this.#daemons.push(daemon)
       nodes.push({ host, daemon, url: daemon.url, address })
