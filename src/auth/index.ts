@@ -51,6 +51,7 @@ export {
   TSIG_SECRET_PURPOSE,
   WEBHOOK_SECRET_PURPOSE,
 } from './sealer.js'
+export { sha256 } from './sha256.js'
 export { makeSigningKey, newestKey } from './signing-key.js'
 export { VERIFIED_TOKENS_MAX, VerifiedTokens } from './verified-tokens.js'
 export { type WorkloadRefusal, Workloads } from './workloads.js'

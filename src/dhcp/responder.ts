@@ -112,7 +112,7 @@ export class Responder {
     if (exchange === null || reply === undefined) return null
     return {
       type: reply.type,
-      bytes: encodeReply(request, { ...reply, serverId: arrival.local }),
+      bytes: encodeReply(request, { serverId: arrival.local, ...reply }),
       yiaddr: reply.yiaddr ?? 0,
       ...destinationOf(exchange, reply.type),
     }

@@ -4,7 +4,7 @@
 
 import { refuseUngranted } from './core/access/command-scopes.js'
 import type { IdentityView } from './core/access/identities.js'
-import { actAs, refusePrincipal } from './core/access/principal.js'
+import { actAs, originOf, refusePrincipal } from './core/access/principal.js'
 import { replayFor } from './core/access/replays.js'
 import {
   type HolderFilter,
@@ -19,7 +19,6 @@ import type {
   NetworkStatistics,
   NumberFigures,
   NumberPool,
-  Origin,
   PoolFigures,
   Vrf,
 } from './core/entities.js'
@@ -386,11 +385,6 @@ export class Ledger {
       storeIdempotentOutcome(this.rows, request.idempotency, timeMs, outcome)
     return outcome
   }
-}
-
-/** Adds the signed-in user's id, because names can be reused and ids cannot. */
-function originOf({ origin, principal }: Request): Origin {
-  return principal === null ? origin : { ...origin, userId: principal.userId }
 }
 
 /** @throws UnknownCommandError */

@@ -86,7 +86,7 @@ export class Access {
   get rights(): Rights | null {
     if (this.caller === null || this.isOpen) return null
     const { reads } = this.service.internal.store
-    return rightsOfPrincipal(reads.identities(), { ...this.caller.principal, permission: 'read' })
+    return rightsOfPrincipal(reads.identities(), { permission: 'read', ...this.caller.principal })
   }
 
   /** null if the actor sees everything. For the files of this folder only. */
@@ -270,7 +270,7 @@ export class Access {
 
   /** Sent with a command, so that the ledger can check the user when it is applied. */
   #principal(permission: Principal['permission']): Principal | null {
-    return this.caller === null ? null : { ...this.caller.principal, permission }
+    return this.caller === null ? null : { permission, ...this.caller.principal }
   }
 
   /** Earlier releases cannot read `open`, and their ledger asks for no more than the principal names. */

@@ -8,6 +8,7 @@ export {
   passwordProblemMessages,
   permits,
   type RandomBytes,
+  sha256,
   TooBusyError,
 } from '../auth/index.js'
 export {

@@ -1,6 +1,7 @@
 // Parses X-Request-Id, Request-Timeout, Idempotency-Key, If-Match and If-None-Match.
 import { createHash } from 'node:crypto'
 import type { IdempotencyKey } from '../../ledger/index.js'
+import { sha256 } from '../../service/index.js'
 import { ApiError, invalidValueError } from '../answer/api-error.js'
 import type { Call } from '../call.js'
 
@@ -75,10 +76,6 @@ function withoutSecrets({ endpoint }: Call, body: unknown): unknown {
   return Object.fromEntries(
     Object.entries(body).map(([name, value]) => [name, fields.includes(name) ? true : value]),
   )
-}
-
-function sha256(text: string): string {
-  return createHash('sha256').update(text).digest('base64url')
 }
 
 /** Far more than any route accepts, and far less than the stack holds. */

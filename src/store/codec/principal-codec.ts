@@ -19,16 +19,15 @@ export function principalFields(principal: Principal): unknown[] {
 
 /** `fields` is read in order: `count()` takes the next field as a non-negative integer, `raw()` as it is. */
 export function readPrincipal(fields: FieldReader): Principal {
-  const user = {
-    userId: fields.count(),
-    permission: fields.skipNull() ? 'open' : permissions.nameOf(fields.count()),
-  } as const
+  const userId = fields.count()
+  const permission = fields.skipNull() ? 'open' : permissions.nameOf(fields.count())
   const token = fields.raw()
   let principal: Principal
-  if (token === null) principal = { ...user, kind: 'workload', expiresMs: fields.number() }
+  if (token === null)
+    principal = { userId, permission, kind: 'workload', expiresMs: fields.number() }
   else if (typeof token === 'string')
-    principal = { ...user, kind: 'access', tokenId: token, epoch: fields.count() }
-  else principal = { ...user, kind: 'api', apiTokenId: asId(token) }
+    principal = { userId, permission, kind: 'access', tokenId: token, epoch: fields.count() }
+  else principal = { userId, permission, kind: 'api', apiTokenId: asId(token) }
   fields.end()
   return principal
 }

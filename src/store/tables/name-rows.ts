@@ -28,12 +28,9 @@ export class SqliteNameRows implements NameRows {
   readonly #page: PreparedSelect<[number, number, number], DnsRecord>
 
   constructor(db: Database) {
+    const live = `SELECT ${ALLOCATION_COLUMNS} FROM claims INDEXED BY claims_by_name WHERE status = 0 AND`
     const claims: Select<Allocation> = where => {
-      const statement = db
-        .prepare(
-          `SELECT ${ALLOCATION_COLUMNS} FROM claims INDEXED BY claims_by_name WHERE status = 0 AND ${where}`,
-        )
-        .raw()
+      const statement = db.prepare(`${live} ${where}`).raw()
       return (...values) => (statement.all(...values) as AllocationRaw[]).map(allocationFromRaw)
     }
     const reader = new RecordReader(db, storedTables.dnsRecords)
@@ -44,10 +41,13 @@ export class SqliteNameRows implements NameRows {
     )
     this.#page = reader.select('WHERE zone_id = ? AND id > ? ORDER BY id LIMIT +?')
     this.recordCount = reader.prepareCount('WHERE zone_id = ?')
-    const others = claims(
-      `name_key IN (?, ?) AND id != ? ORDER BY name_key, id LIMIT ${NAMESAKES_MAX}`,
-    )
-    this.otherClaimsNamed = ([key = '', otherKey = key], id) => others(key, otherKey, id)
+    // For `IN (?, ?)`, SQLite would build a temporary table each time. The index gives each half in id order.
+    const other = 'name_key = ? AND id != ?'
+    const others = claims(`${other} UNION ALL ${live} ${other} LIMIT ${NAMESAKES_MAX}`)
+    this.otherClaimsNamed = (keys, id) => {
+      const [key = '', otherKey = ''] = keys.toSorted()
+      return others(key, id, otherKey, id)
+    }
     const withData = reader.select<[number, string, number]>(
       'INDEXED BY dns_records_by_data WHERE type = ? AND data = ? ORDER BY id LIMIT +?',
     )

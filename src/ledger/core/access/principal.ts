@@ -5,6 +5,8 @@ import type { IdentityRefusal } from '../../features/identity/outcomes.js'
 import type { Need } from '../../records/command.js'
 import { ACCESS_VERSION, PROMISE_VERSION } from '../../records/command-versions.js'
 import type { CommandContext } from '../command-context.js'
+import type { Request } from '../commands.js'
+import type { Origin } from '../entities.js'
 import { isAtLeast } from './entities.js'
 import { type IdentityView, isPast } from './identities.js'
 import type { Principal, User } from './identity.js'
@@ -48,6 +50,12 @@ export function actAs(context: CommandContext, principal: Principal | null): voi
   context.rights = rights
   if (principal.kind === 'api' && rights.narrowing !== null)
     context.apiTokenId = principal.apiTokenId
+}
+
+/** Adds the signed-in user's id, because names can be reused and ids cannot. */
+export function originOf({ origin, principal }: Request): Origin {
+  const { actor, clientAddress, userAgent } = origin
+  return principal === null ? origin : { actor, clientAddress, userAgent, userId: principal.userId }
 }
 
 function actingOf(

@@ -122,7 +122,10 @@ export function checkReason(reason: string): Refused | null {
 }
 
 /** @param facts the output of `readFacts` */
-export function newDetails(context: CommandContext, facts: ValidatedFacts): AllocationDetails {
+export function newDetails(
+  context: CommandContext,
+  facts: ValidatedFacts,
+): Writable<AllocationDetails> {
   const details = withFacts(EMPTY_DETAILS, facts)
   details.allocatedBy = context.origin.userId ?? null
   return details

@@ -40,7 +40,7 @@ export function indexHolders(rows: HolderRows, change: Change): void {
   const taken = new Map<string, number | null>()
   for (const key of old) if (lacks(now, key)) taken.set(key.name, rows.delete(key))
   for (const key of now)
-    if (lacks(old, key)) rows.insert({ ...key, revision: taken.get(key.name) ?? change.revision })
+    if (lacks(old, key)) rows.insert({ revision: taken.get(key.name) ?? change.revision, ...key })
 }
 
 function keysOf({ entity, entityId: id }: Change, image: Image | null): readonly HolderKey[] {

@@ -70,7 +70,7 @@ export function giveLease(context: CommandContext, command: Command<'dhcp.lease'
     { key, mac },
     withMacMax(context.version),
   )
-  const asked = { ...command, mac, holder: leaseHolder(key), ttlMs: leaseMsOf(scope) }
+  const asked = { holder: leaseHolder(key), ttlMs: leaseMsOf(scope), ...command, mac }
   if (isBarred(context, network, value, command.isOwn || lease?.first === value))
     return invalid('ip', ip, 'belongs to a server or router')
   const isHint = lease !== null && isHintNow(context, network, lease)
@@ -100,7 +100,7 @@ export function giveLease(context: CommandContext, command: Command<'dhcp.lease'
   )
   if (held !== null) endHold(context, held)
   const allocation = converting(context, discovered, () =>
-    create(context, node, value, { ...asked, ttlMs }),
+    create(context, node, value, asked, ttlMs),
   )
   forgetUnrecordedAcks(context)
   return answer({ type: 'allocation', allocation })
@@ -113,26 +113,27 @@ function create(
   node: NetworkNode,
   first: bigint,
   asked: Asked,
+  ttlMs: number,
 ): Allocation {
-  const { mac, holder, ttlMs } = asked
+  const { mac, holder } = asked
   freeHolder(context, asked)
   const place = { first, last: first, kind: 'address', prefixLength: null } as const
   const { vrfId, family } = node.network
-  const details = {
-    ...newDetails(context, { mac }),
-    dhcp: true,
-    ...(asked.isPxe && { isPxe: true }),
-  }
-  const lease = {
-    ...place,
+  const details = newDetails(context, { mac })
+  details.dhcp = true
+  if (asked.isPxe) details.isPxe = true
+  const wish = {
     id: 0,
     vrfId,
     family,
+    first,
+    kind: 'address',
+    hostname: labelOf(asked.hostname),
     details,
     holders: [holder],
     status: 'allocated',
   } as const
-  const hostname = takeName(context, { ...lease, hostname: labelOf(asked.hostname) }, false)
+  const hostname = takeName(context, wish, false)
   const facts = { hostname, description: null, owner: null, tags: [], details, ttlMs, holder }
   return claimChosenAddresses(context, node, place, facts)
 }
