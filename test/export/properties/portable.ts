@@ -14,6 +14,8 @@ const history = [
   'allocated_at',
   'updated_at',
   'last_updated',
+  'moved_from',
+  'moved_to',
 ]
 const creators = ['created_by', 'updated_by', 'user_id']
 const countries = ['country', 'country_code', 'continent']
