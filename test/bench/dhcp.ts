@@ -17,7 +17,7 @@ import { startKeaPair } from './kea-pair.js'
 import { processorSecondsOf } from './processor-time.js'
 import { report } from './profile-report.js'
 import { Profiler } from './profiler.js'
-import { inOrderOf, print } from './statistics.js'
+import { inOrderOf, print, sum } from './statistics.js'
 import { printUsage, type Usage, watchUsage } from './usage.js'
 
 const RATES = (process.env.DHCP_RATES ?? '250,500,750,1000,1500,2000,3000,4000,6000')
@@ -104,11 +104,11 @@ async function createScope(url: string): Promise<void> {
   if (answer.status >= 300) throw new Error(`the scope was refused: ${JSON.stringify(answer.body)}`)
 }
 
-/** A turn in which either build drops too much is left out for both. */
+/** Says so if a build drops too much: its costs then include work that gave no lease. */
 async function compareBuilds(servers: readonly Server[]): Promise<void> {
   const rate = RATES[0] as number
   for (const server of servers) await measure(server, WARM_UP.rate, WARM_UP.seconds)
-  const usages = servers.map((): Usage[] => [])
+  const builds = servers.map((): (Usage & { dropped: number })[] => [])
   for (let turn = 0; turn < TURNS; turn++) {
     const sides = servers.map(server => ({
       server,
@@ -118,13 +118,14 @@ async function compareBuilds(servers: readonly Server[]): Promise<void> {
     }))
     for (const side of inOrderOf(turn, sides))
       Object.assign(side, await measure(side.server, rate, SECONDS))
-    if (sides.some(side => side.dropped >= DROPPED_MAX)) continue
-    for (const [n, { usage, leases }] of sides.entries()) usages[n]?.push(usage(leases))
+    for (const [n, { usage, leases, dropped }] of sides.entries())
+      builds[n]?.push({ ...usage(leases), dropped })
   }
-  const count = usages[0]?.length
-  if (!count) throw new Error(`every turn dropped leases at ${rate}/s: lower DHCP_RATES`)
-  print(`leases on three nodes, ${rate}/s; ${count} of ${TURNS} turns had under 1 % dropped`)
-  printUsage(usages)
+  const shares = builds.map(turns => sum(turns.map(turn => turn.dropped)) / TURNS)
+  const [ours, older] = shares.map(share => (100 * share).toFixed(1))
+  print(`leases on three nodes, ${rate}/s: ${ours} % dropped | older ${older} %`)
+  if (Math.max(...shares) >= DROPPED_MAX) print('  too many for a comparison: lower DHCP_RATES')
+  printUsage(builds)
 }
 
 /** A server is out once it has dropped too much at two rates in a row. */
