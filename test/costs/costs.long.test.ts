@@ -17,15 +17,20 @@ const FIXTURE = join(projectRoot(), 'test/fixtures/costs.json')
 const EXTENSION = extname(import.meta.url)
 const PROGRAM = fileURLToPath(new URL(`./measure${EXTENSION}`, import.meta.url))
 /** Optimized code does not count its calls. */
-const NODE_FLAGS = ['--no-opt', '--no-maglev', ...(EXTENSION === '.ts' ? ['--import', 'tsx'] : [])]
+const UNOPTIMIZED = ['--no-opt', '--no-maglev']
+const LOADER = EXTENSION === '.ts' ? ['--import', 'tsx'] : []
 
 t.setTimeout(600_000)
 
 const readRecorded = (): Recorded => JSON.parse(readFileSync(FIXTURE, 'utf8'))
 
-async function measure(...planted: string[]): Promise<Figures> {
+const measure = (...planted: string[]) => run(...UNOPTIMIZED, PROGRAM, ...planted)
+/** Optimized, or filling the tables would take over a minute. */
+const measureLarge = (work: string) => run(PROGRAM, 'large', work)
+
+async function run(...command: string[]): Promise<Figures> {
   const env = { ...process.env, NODE_OPTIONS: undefined, NODE_V8_COVERAGE: undefined }
-  const args = [...NODE_FLAGS, PROGRAM, ...planted]
+  const args = [...LOADER, ...command]
   const { stdout } = await promisify(execFile)(process.execPath, args, { env, cwd: projectRoot() })
   return JSON.parse(stdout)
 }
@@ -41,12 +46,20 @@ function record(measured: Figures, why: string | undefined): void {
 }
 
 t.test('nothing costs more than was recorded', async t => {
-  const measured = await measure()
+  const [small, keys, leases] = await Promise.all([
+    measure(),
+    measureLarge('keys'),
+    measureLarge('leases'),
+  ])
+  const large = { ...keys.costs, ...leases.costs }
+  const measured = { ...small, costs: { ...small.costs, ...large } }
   if (isRecording) record(measured, process.env.WHY)
   const recorded = readRecorded()
   t.strictSame(Object.keys(measured.costs), Object.keys(recorded.costs), 'all are measured')
-  for (const [work, { statements, calls, bytes }] of Object.entries(measured.costs))
+  for (const [work, { statements, calls, bytes }] of Object.entries(small.costs))
     t.ok(calls > 0, `${work}: ${statements} statements, ${calls} calls, ${bytes} bytes`)
+  for (const [work, { statements, bytes }] of Object.entries(large))
+    t.ok(bytes > 0, `${work}: ${statements} statements, ${bytes} bytes`)
   const advice = `no figure rose; if one must: WHY="the reason" ${RECORD_COMMAND}`
   t.strictSame(findRaises(recorded, measured), [], advice)
 })

@@ -3,7 +3,7 @@
 /** Of one operation, on average. */
 export type Cost = {
   readonly statements: number
-  /** Of functions in `src`. */
+  /** Of functions in `src`; 0 beside many rows, where they are not counted. */
   readonly calls: number
   /** Written to SQLite's write-ahead log. */
   readonly bytes: number

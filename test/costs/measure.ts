@@ -1,5 +1,5 @@
 // Prints the figures as JSON. With the argument `statement` or `index`, it adds one to the plain allocation and
-// measures only that.
+// measures only that. With `large` and a name, it measures that work beside many rows, and counts no calls.
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -9,15 +9,15 @@ import { Meter, oneLine } from './meter.js'
 
 const INDEXES = `SELECT sql FROM sqlite_schema WHERE type = 'index' AND tbl_name = 'claims' ORDER BY name`
 
-const planted = process.argv[2]
+const [, , mode, chosen = 'plain'] = process.argv
 const meter = new Meter()
-await meter.start()
-const { works } = await import('./works.js')
+await meter.start({ countsCalls: mode !== 'large' })
+const { works, largeWorks } = await import('./works.js')
 let indexes: string[] = []
 
 function plant(store: Store): void {
-  if (planted === 'index') meter.db.exec('CREATE INDEX planted ON claims (id) WHERE id < 0')
-  if (planted === 'statement') {
+  if (mode === 'index') meter.db.exec('CREATE INDEX planted ON claims (id) WHERE id < 0')
+  if (mode === 'statement') {
     const statement = meter.db.prepare('SELECT max(id) FROM claims')
     store.onApplied(requests => {
       for (const _ of requests) statement.get()
@@ -31,8 +31,8 @@ function plant(store: Store): void {
 const parent = mkdtempSync(join(tmpdir(), 'ipam-costs-'))
 try {
   const costs: Figures['costs'] = {}
-  for (const [name, work] of Object.entries(works)) {
-    if (planted !== undefined && name !== 'plain') continue
+  for (const [name, work] of Object.entries(mode === 'large' ? largeWorks : works)) {
+    if (mode !== undefined && name !== chosen) continue
     const directory = mkdtempSync(join(parent, name))
     Object.assign(costs, await work({ meter, directory, plant }))
   }

@@ -15,10 +15,13 @@ export class Meter {
   readonly #session = new Session()
   readonly #runs = new Map<string, number>()
   #db: Database | null = null
+  #countsCalls = false
 
   /** Call it before the code to measure is loaded: V8 may not count functions that have already run. */
-  async start(): Promise<void> {
+  async start({ countsCalls }: { readonly countsCalls: boolean }): Promise<void> {
     this.#watchDriver()
+    this.#countsCalls = countsCalls
+    if (!countsCalls) return
     this.#session.connect()
     await this.#session.post('Profiler.enable')
     await this.#session.post('Profiler.startPreciseCoverage', { callCount: true, detailed: false })
@@ -49,6 +52,7 @@ export class Meter {
 
   /** @returns the calls since it was last asked */
   async #takeCalls(): Promise<number> {
+    if (!this.#countsCalls) return 0
     const { result } = await this.#session.post('Profiler.takePreciseCoverage')
     return result
       .filter(script => script.url.startsWith(OWN_CODE))

@@ -1,5 +1,6 @@
 // The operations whose costs are held, on a store on disk with a stopped clock. Each runs 2,048 times to fill the
-// tables and caches, and 2,048 times more to be counted, in batches of 16.
+// tables and caches, and 2,048 times more to be counted, in batches of 16. Two are also counted beside 100,000 of their
+// kind: only in a large table does each row that comes in random order dirty a page of its own.
 import { createHash } from 'node:crypto'
 import dnsPacket from 'dns-packet'
 import { Registry } from 'prom-client'
@@ -27,6 +28,9 @@ import type { Meter } from './meter.js'
 
 const COUNT = 2048
 const BATCH_SIZE = 16
+const STORED_COUNT = 100_000
+const FILL_BATCH_SIZE = 10_000
+const LARGE_CIDR = '10.64.0.0/12'
 const CIDR = '10.0.0.0/16'
 const ORIGIN = { actor: 'alice', clientAddress: '192.0.2.7', userAgent: 'test' }
 const clock = {
@@ -50,24 +54,35 @@ const zones: readonly Command[] = [
   { type: 'zone.create', name: 'corp.example', set: { networks: [CIDR] } },
   { type: 'zone.create', name: '10.in-addr.arpa', set: {} },
 ]
-const range = { first: addressOf(0), last: addressOf(2 * COUNT) }
-const scope: readonly Command[] = [
-  { type: 'range.create', networkId: 1, vrf: '', outside: false, ...range, details: {} },
-  {
-    type: 'dhcp.set',
-    networkId: 1,
-    scope: { ...DEFAULT_DHCP_SCOPE, rangeIds: [1] },
-    takeOver: false,
-  },
-]
+const scope = scopeOf(addressOf(0), addressOf(2 * COUNT))
+const largeScope = scopeOf('10.65.0.0', '10.68.255.255')
 
-export const works: { readonly [name: string]: (bench: Bench) => Promise<Costs> } = {
+type Works = { readonly [name: string]: (bench: Bench) => Promise<Costs> }
+
+export const works: Works = {
   plain: async bench => ({ allocation: await measureWrites(bench, [], allocation) }),
   named: async bench => ({
     'allocation with key and zones': await measureWrites(bench, zones, allocationWithKey),
   }),
   lease: async bench => ({ lease: await measureWrites(bench, scope, lease) }),
   dns: measureAnswers,
+}
+
+export const largeWorks: Works = {
+  keys: async bench => ({
+    'allocation with key, beside 100,000': await measureBesideMany(bench, [], allocationWithKey),
+  }),
+  leases: async bench => ({
+    'lease, beside 100,000': await measureBesideMany(bench, largeScope, scatteredLeases()),
+  }),
+}
+
+function scopeOf(first: string, last: string): Command[] {
+  const scope = { ...DEFAULT_DHCP_SCOPE, rangeIds: [1] }
+  return [
+    { type: 'range.create', networkId: 1, vrf: '', outside: false, first, last, details: {} },
+    { type: 'dhcp.set', networkId: 1, scope, takeOver: false },
+  ]
 }
 
 function addressOf(n: number): string {
@@ -85,9 +100,26 @@ function allocationWithKey(n: number): Write {
 }
 
 function lease(n: number): Write {
-  const hex = `02${n.toString(16).padStart(10, '0')}`
+  return leaseOf(addressOf(n), `02${n.toString(16).padStart(10, '0')}`)
+}
+
+/** Clients come in no order, and the server offers each the first free address from a place that a hash gives. */
+function scatteredLeases(): (n: number) => Write {
+  const [taken, scopeSize] = [new Set<number>(), 4 << 16]
+  return n => {
+    const hash = createHash('sha256').update(`client ${n}`).digest()
+    let at = hash.readUInt32BE(8) % scopeSize
+    while (taken.has(at)) at = (at + 1) % scopeSize
+    taken.add(at)
+    const ip = `10.${65 + (at >> 16)}.${(at >> 8) & 255}.${at & 255}`
+    return leaseOf(ip, `02${hash.toString('hex', 0, 5)}`)
+  }
+}
+
+/** @param hex the MAC's digits */
+function leaseOf(ip: string, hex: string): Write {
   const client = { key: `01${hex}`, mac: hex.replace(/..(?!$)/g, '$&:'), hostname: null }
-  return { command: { type: 'dhcp.lease', networkId: 1, ip: addressOf(n), ...client } }
+  return { command: { type: 'dhcp.lease', networkId: 1, ip, ...client } }
 }
 
 async function measureWrites(
@@ -98,6 +130,22 @@ async function measureWrites(
   const store = await openFilled(directory, setUp, writeOf)
   const entries = entriesAfter(store, numbersFrom(COUNT).map(writeOf))
   plant(store)
+  const cost = await meter.measure(COUNT, () => apply(store, entries))
+  await store.close()
+  return cost
+}
+
+async function measureBesideMany(
+  { meter, directory }: Bench,
+  setUp: readonly Command[],
+  writeOf: (n: number) => Write,
+): Promise<Cost> {
+  const store = await open(directory)
+  const first = [genesis, createNetwork(LARGE_CIDR), ...setUp].map(command => ({ command }))
+  await apply(store, entriesAfter(store, first))
+  for (let from = 0; from < STORED_COUNT; from += FILL_BATCH_SIZE)
+    await store.apply(entriesAfter(store, numbersFrom(from, FILL_BATCH_SIZE).map(writeOf)))
+  const entries = entriesAfter(store, numbersFrom(STORED_COUNT).map(writeOf))
   const cost = await meter.measure(COUNT, () => apply(store, entries))
   await store.close()
   return cost
@@ -190,8 +238,8 @@ async function apply(store: Store, entries: readonly ApplyEntry[]): Promise<void
   for (const batch of inBatches(entries)) await store.apply(batch)
 }
 
-function numbersFrom(first: number): number[] {
-  return Array.from({ length: COUNT }, (_, n) => first + n)
+function numbersFrom(first: number, length = COUNT): number[] {
+  return Array.from({ length }, (_, n) => first + n)
 }
 
 function* inBatches<Item>(items: readonly Item[]): Generator<Item[]> {
