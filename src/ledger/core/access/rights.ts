@@ -51,7 +51,7 @@ export class Rights {
   readonly #byZone = new Map<number, Entry[]>()
   /** VRF → count of host bits → the other bits of the CIDR. Families may meet here, so each hit is checked. */
   readonly #byCidr = new Map<number, Map<bigint, Map<bigint, Entry[]>>>()
-  #visible: Visible | null = null
+  readonly #reachByLevel: { [L in Level]?: Visible } = {}
 
   constructor(
     readonly userId: number,
@@ -90,9 +90,15 @@ export class Rights {
 
   /** null: everything. */
   get visible(): Visible | null {
-    if (this.#everywhere.length > 0) return null
-    this.#visible ??= visibleOf(this.#entries.flatMap(({ scope }) => scope ?? []))
-    return this.#visible
+    return this.#everywhere.length > 0 ? null : this.reach('view')
+  }
+
+  /** The outermost scopes of at least this level, worked out once. What the role allows everywhere is not among them. */
+  reach(least: Level): Visible {
+    this.#reachByLevel[least] ??= visibleOf(
+      this.#entries.flatMap(({ scope, level }) => (isAtLeast(level, least) && scope) || []),
+    )
+    return this.#reachByLevel[least]
   }
 
   /** The entries that may cover the place. */

@@ -3,10 +3,8 @@ import { isFailure } from '../../../lib/index.js'
 import type { Cidr } from '../../space/address/range.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import type { Level } from '../access/entities.js'
-import { cidrOfScope } from '../access/places.js'
 import type { CommandContext } from '../command-context.js'
 import { type Refused, refuse } from '../decision.js'
-import { oncePerCommand } from '../read-budget.js'
 import { NetworkSearch } from './network-search.js'
 import { NETWORKS_EXAMINED_MAX, type NetworkChoice } from './terms.js'
 
@@ -56,11 +54,7 @@ function grantedCidrs(
 ): readonly Cidr[] | null {
   const { rights } = context
   if (rights === null || rights.allows(level, { vrfId })) return null
-  return oncePerCommand(context, `${level} in VRF ${vrfId}`, () =>
-    rights
-      .allowances(level)
-      .flatMap(({ scope }) => (scope?.id === vrfId && cidrOfScope(scope)) || []),
-  )
+  return rights.reach(level).cidrs.get(vrfId) ?? []
 }
 
 function byAddress({ network: a }: NetworkNode, { network: b }: NetworkNode): number {
