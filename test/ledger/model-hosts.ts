@@ -40,11 +40,15 @@ export function checkNamesFree(
   { names, own }: { readonly names: readonly string[]; readonly own: number | null },
 ): void {
   const taken = hostsIn(space, region).filter(({ id }) => id !== own)
+  const inTreeOrder = (a: Allocation, b: Allocation) => {
+    const [x, y] = [a, b].map(host => space.network(host.networkId)) as [Network, Network]
+    return Number(x.first - y.first) || x.prefixLength - y.prefixLength || Number(a.first - b.first)
+  }
   names.forEach((hostname, at) => {
-    // Plain allocations can share a hostname. The refusal then reports the one at the highest address.
+    // Plain allocations can share a hostname. The refusal then reports the last one in the tree.
     const holder = taken
       .filter(host => host.hostname?.toLowerCase() === hostname)
-      .sort((a, b) => (a.first < b.first ? -1 : 1))
+      .sort(inTreeOrder)
       .at(-1)
     const isTwice = names.indexOf(hostname) < at
     if (holder === undefined && !isTwice) return

@@ -53,10 +53,12 @@ export class ScopeJudge {
       this.wasByGrants = false
       if (command.type === 'import.create' && !this.#narrowingsOfImports.has(command.uid))
         this.#narrowingsOfImports.set(command.uid, caller?.narrowing ?? null)
-      for (const change of this.rows.changesOf(revision)) {
+      const changes = [...this.rows.changesOf(revision)]
+      for (const change of changes) {
         const { action, entity, entityId, before, after, origin } = change
         if (before === null) {
-          const source = command.type === 'network.split' ? `network ${command.id}` : null
+          const source =
+            command.type === 'network.split' ? `network ${command.id}` : movedFrom(change, changes)
           const creator = source === null ? origin.userId : this.#creators.get(source)
           this.#creators.set(`${entity} ${entityId}`, creator)
         }
@@ -142,6 +144,18 @@ export function grantsOf({ teams, grants }: Reads['rows'] | LedgerRows, user: Us
     )
     .map(team => team.id)
   return grants.all().filter(one => one.userId === user.id || teamIds.includes(one.teamId ?? 0))
+}
+
+/** The allocation whose move made this one, and whose creator it keeps. */
+function movedFrom({ after }: Change, changes: readonly Change[]): string | null {
+  if (!after?.moved_from) return null
+  const old = changes.find(
+    one =>
+      one.after?.moved_to === after.ip &&
+      one.after?.ip === after.moved_from &&
+      one.after?.vrf_id === after.moved_from_vrf_id,
+  )
+  return old === undefined ? null : `allocation ${old.entityId}`
 }
 
 /** A name that somebody gives wins over a DHCP client's choice, wherever that client is. */
