@@ -7,7 +7,7 @@ const poolNoun: { readonly [Kind in PoolKind]: string } = { ip: 'IP pool', numbe
 
 const domainAdvice = {
   'same-domain':
-    'Pools of one layer-2 domain share their VLAN ids; to use an id in both, give one a domain of its own (admin_value, or ipam number edit --domain).',
+    'Pools of one layer-2 domain share their VLAN ids; to use an id in both, give one a domain of its own (ipam number edit --domain).',
   'new-domain': 'Both pools have that id, so they cannot be in one layer-2 domain.',
 }
 
