@@ -2,6 +2,8 @@
 // A `IdentityOverrides` overrides parts of the state, which by default holds the user `anna` (id 7, epoch 3) and one signing `key`.
 // A new password raises a user's `epoch`, which invalidates access tokens that carry the old one.
 // `fakeIdentityView(world)` builds that state, and counts look-ups in `asked`. A failed authentication has a `code`.
+
+import crypto from 'node:crypto'
 import { inspect } from 'node:util'
 import t from 'tap'
 import {
@@ -132,7 +134,8 @@ t.test('text that is not a token is malformed', async t => {
 
 t.test('a token of a megabyte is refused before anything is hashed or looked up', async t => {
   const state = fakeIdentityView()
-  const [digests, signatures] = [countCrypto('createHash'), countVerifications()]
+  const digests = countCrypto('hash' in crypto ? 'hash' : 'createHash')
+  const signatures = countVerifications()
   t.teardown(() => [digests.stop(), signatures.stop()])
   const { text } = await issueTestToken()
   const [header, , signature] = text.split('.')

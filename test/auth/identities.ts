@@ -97,7 +97,7 @@ export function issueTestToken(
 }
 
 /** Counts calls of a function of node:crypto, wherever it was imported, until `stop`. */
-export function countCrypto(name: 'createHash' | 'createHmac' | 'createDecipheriv'): {
+export function countCrypto(name: 'hash' | 'createHash' | 'createHmac' | 'createDecipheriv'): {
   count: number
   stop(): void
 } {

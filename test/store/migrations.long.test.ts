@@ -65,6 +65,8 @@ function contentOf(path: string): unknown {
   const db = openDatabase(path, { mode: 'write', cacheBytes: 1 << 20 })
   db.exec('BEGIN')
   unpackHistory(db)
+  // An index, which keeps entries of expired keys until their block goes. checkState compares it with the keys.
+  db.exec('DELETE FROM key_blocks')
   const schema = db.prepare('SELECT type, name, sql FROM sqlite_schema ORDER BY name').raw().all()
   const rows = tablesOf(db).map(table => db.prepare(`SELECT * FROM ${table}`).raw().all())
   const version = db.pragma('user_version')
