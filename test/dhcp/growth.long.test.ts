@@ -112,15 +112,18 @@ t.test('a served network grows', needsLab('busybox', 'dhclient', 'dig'), async t
     t.equal((await join('last', '10.1.0.255')).told.ip, '10.1.0.255')
   })
 
-  await t.test('a static client that is moved follows at its renewal, and so does its name', async t => {
-    await ipam('dhcp static 10.1.1.50')
-    t.has(await newcomer.renew(), inNewHalf)
-    await ipam('move newcomer 10.1.1.220')
-    t.has(await newcomer.renew(), { ip: '10.1.1.220' })
-    const dig = (question: string) =>
-      newcomer.host.run(`dig -r +short +time=10 @${nodes[0].address} ${question}`)
-    t.equal(await dig('newcomer.corp.example'), '10.1.1.220\n')
-    t.equal(await dig('-x 10.1.1.220'), 'newcomer.corp.example.\n')
-    t.equal(await dig('-x 10.1.1.50'), '')
-  })
+  await t.test(
+    'a static client that is moved follows at its renewal, and so does its name',
+    async t => {
+      await ipam('dhcp static 10.1.1.50')
+      t.has(await newcomer.renew(), inNewHalf)
+      await ipam('move newcomer 10.1.1.220')
+      t.has(await newcomer.renew(), { ip: '10.1.1.220' })
+      const dig = (question: string) =>
+        newcomer.host.run(`dig -r +short +time=10 @${nodes[0].address} ${question}`)
+      t.equal(await dig('newcomer.corp.example'), '10.1.1.220\n')
+      t.equal(await dig('-x 10.1.1.220'), 'newcomer.corp.example.\n')
+      t.equal(await dig('-x 10.1.1.50'), '')
+    },
+  )
 })

@@ -93,7 +93,10 @@ export function stored(claims: ModelClaims, network: Network): Network {
   return hidden
 }
 
-export function networkFor(claims: ModelClaims, { networkId, place }: CreateAllocationCommand): Network {
+export function networkFor(
+  claims: ModelClaims,
+  { networkId, place }: CreateAllocationCommand,
+): Network {
   if ('address' in place) return networkAround(claims, place, place.address)
   return claims.findHome(
     'rangeId' in place ? rangeOfId(claims, place.rangeId).networkId : networkId,

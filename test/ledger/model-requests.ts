@@ -360,7 +360,10 @@ export function aimed<Aimed extends Command>(command: Aimed, targets: Targets): 
       const id = aim(command.id, allocations)
       const { rangeId, ip } = command
       if (rangeId !== null) return { ...command, id, rangeId: aim(rangeId, targets.ranges) }
-      const { networkId, place } = aimed(allocate(command.networkId ?? 0, ip ? { ip } : { count: 1 }), targets)
+      const { networkId, place } = aimed(
+        allocate(command.networkId ?? 0, ip ? { ip } : { count: 1 }),
+        targets,
+      )
       return { ...command, id, networkId, ip: 'ip' in place ? place.ip : null }
     }
     case 'allocation.release':

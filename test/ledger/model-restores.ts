@@ -1,5 +1,5 @@
 // Restoring released or expired allocations. Part of the slow reference model that the ledger is compared with.
-import { noDetails } from './model-details.js'
+
 import {
   type Allocation,
   type Command,
@@ -7,6 +7,7 @@ import {
   type Network,
 } from '../../src/ledger/index.js'
 import type { ModelClaims } from './model-claims.js'
+import { noDetails } from './model-details.js'
 import { aboutRange, takenAt } from './model-holders.js'
 import { checkMayAllocate } from './model-hosts.js'
 import { checkNamesApart } from './model-names.js'

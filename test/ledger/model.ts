@@ -1,7 +1,6 @@
 // A slow, simple reference model of the ledger (the replicated state machine), written independently of the real rules.
 // Tests compare the two over random command sequences.
 
-import { moved } from './model-moves.js'
 import type { Command, Outcome, Refusal, Request, Result } from '../../src/ledger/index.js'
 import { chosen } from './model-choice.js'
 import { ModelClaims } from './model-claims.js'
@@ -12,6 +11,7 @@ import { ModelGrants } from './model-grants.js'
 import { ModelHosts } from './model-hosts.js'
 import { acknowledged, givenUp, leased, served, withdrawn } from './model-leases.js'
 import { ModelMembers } from './model-members.js'
+import { moved } from './model-moves.js'
 import { letGo } from './model-names.js'
 import { ModelNumbers } from './model-numbers.js'
 import { allocated } from './model-placement.js'

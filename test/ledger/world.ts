@@ -69,7 +69,10 @@ export function release(id: number, ifRevision: number | null = null) {
   return { type: 'allocation.release', id, ifRevision } as const
 }
 
-export function moveHost(id: number, to: Partial<Command<'allocation.move'>>): Command<'allocation.move'> {
+export function moveHost(
+  id: number,
+  to: Partial<Command<'allocation.move'>>,
+): Command<'allocation.move'> {
   const nowhere = { ip: null, vrf: null, networkId: null, rangeId: null }
   return { type: 'allocation.move', id, ifRevision: null, ...nowhere, ...to }
 }
