@@ -1,5 +1,5 @@
 // Those who import: an admin, members with grants and their limits, and tokens that are narrowed.
-import type { Scope } from '../../src/ledger/index.js'
+import type { Role, Scope } from '../../src/ledger/index.js'
 import type { Fields } from '../export/properties/test-node.js'
 import type { Chance } from './preview-chance.js'
 import type { Desk } from './preview-desk.js'
@@ -60,6 +60,14 @@ export function addMember(
   return { kind: 'member', token: desk.addToken(userId), scopes, text }
 }
 
+export function addManagingMember(desk: Desk, scope: Scope): Caller {
+  const userId = desk.addUser('member')
+  const noLimits = { ownOnly: false, addressesMax: null, prefixLengthMin: null }
+  desk.node.run({ type: 'grant.create', userId, teamId: null, scope, level: 'manage', ...noLimits })
+  const text = `a member who manages ${JSON.stringify(scope)}`
+  return { kind: 'member', token: desk.addToken(userId), scopes: [scope], text }
+}
+
 export function addNarrowedToken(
   desk: Desk,
   entries: readonly Fields[],
@@ -67,8 +75,12 @@ export function addNarrowedToken(
   isWide = true,
 ): Caller {
   const scopes = drawScopes(desk, entries, chance, isWide)
+  return addTokenFor(desk, chance.oneOf('admin', 'manager'), scopes)
+}
+
+export function addTokenFor(desk: Desk, role: Role, scopes: readonly Scope[]): Caller {
   const narrowing = { scopes, level: 'manage' } as const
-  const token = desk.addToken(desk.addUser(chance.oneOf('admin', 'manager')), narrowing)
+  const token = desk.addToken(desk.addUser(role), narrowing)
   return {
     kind: 'narrowed token',
     token,

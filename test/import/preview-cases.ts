@@ -6,6 +6,7 @@ import type { Fields } from '../export/properties/test-node.js'
 import { addAdmin, addMember, addNarrowedToken, type Caller } from './preview-callers.js'
 import { Chance } from './preview-chance.js'
 import type { Desk, Row, Upload } from './preview-desk.js'
+import { directedImports } from './preview-directed.js'
 import { fileMakers } from './preview-files.js'
 import { judgeRefusals, judgeRows, judgeState } from './preview-judge.js'
 import { type File, tableFiles } from './preview-samples.js'
@@ -38,8 +39,12 @@ export async function runCases(
   const admin = addAdmin(desk)
   const cases: Case[] = []
   let entries = await node.entries()
-  const run = async (file: File, caller: Caller, undoProbability: number): Promise<void> => {
-    const upload = { ...file, options: drawOptions(chance) }
+  const run = async (
+    file: File | Upload,
+    caller: Caller,
+    undoProbability: number,
+  ): Promise<void> => {
+    const upload = 'options' in file ? file : { ...file, options: drawOptions(chance) }
     const preview = await desk.preview(caller.token, upload).catch(unlessFileRefused)
     if (preview === null) return
     let hasFailed = false
@@ -80,6 +85,7 @@ export async function runCases(
   for (const file of [...samples, ...tableFiles(seed, 3)])
     for (const caller of chance.is(0.4) ? [drawConfined(), admin] : [admin])
       await run(file, caller, 0)
+  for (const { upload, caller } of directedImports(desk, admin)) await run(upload, caller, 0)
   return cases
 }
 

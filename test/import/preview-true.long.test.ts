@@ -10,6 +10,7 @@ import { cases, isDeep } from '../support/depth.js'
 import { callerKinds } from './preview-callers.js'
 import { type Case, runCases } from './preview-cases.js'
 import { Desk } from './preview-desk.js'
+import { DIRECTED_FILE } from './preview-directed.js'
 import { checkHidden, type Tally } from './preview-hidden.js'
 import { sampleFiles } from './preview-samples.js'
 
@@ -77,19 +78,24 @@ function report(t: Test, stateCount: number, done: readonly Case[]): void {
 }
 
 function checkCoverage(t: Test, done: readonly Case[]): void {
-  for (const caller of callerKinds) {
-    const own = done.filter(one => one.caller === caller)
+  const groups = new Map<string, Case[]>(
+    callerKinds.map(caller => [caller, done.filter(one => one.caller === caller)]),
+  )
+  // The fixed imports must not hide that the drawn ones have stopped reaching something.
+  const drawn = done.filter(one => one.file !== DIRECTED_FILE)
+  groups.set('drawn imports', drawn)
+  for (const [name, own] of groups) {
     const rows = own.flatMap(one => one.rows)
     t.same(
       results.filter(result => !rows.some(row => row.result === result)),
       [],
-      `${caller}: no verdict is missing`,
+      `${name}: no verdict is missing`,
     )
     t.same(
       mergeModes.filter(mode => !own.some(one => one.existing === mode)),
       [],
-      `${caller}: no mode is missing`,
+      `${name}: no mode is missing`,
     )
-    t.not(ledgerCodesOf(own).length, 0, `${caller}: some rows only the ledger refuses`)
+    t.not(ledgerCodesOf(own).length, 0, `${name}: some rows only the ledger refuses`)
   }
 }
