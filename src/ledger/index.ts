@@ -41,7 +41,6 @@ export * from './core/outcomes.js'
 export * from './core/ports.js'
 export * from './core/region-facts.js'
 export { isSealed, SEALED_PREFIX } from './core/sealed.js'
-export type { PlanWarning } from './core/warnings.js'
 export * from './core/warnings.js'
 export {
   type AlertCondition,

@@ -20,7 +20,7 @@ import { CARRY_VERSION, PROMISE_VERSION } from '../../records/command-versions.j
 import { CHANGES_PER_REVISION, COMMAND_ROWS_MAX } from '../../records/limits.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
-import { networkRange, rangeContains } from '../../space/address/range.js'
+import { cidrContains } from '../../space/address/range.js'
 import { gatewayOf, type NetworkNode } from '../../space/networks/network-node.js'
 import { type Adoption, type NetworkContents, planAdoption } from './adoption.js'
 import { carryChangeCount, planCarry, shiftsOf, warnOfCarry } from './carry/carry.js'
@@ -297,8 +297,7 @@ function decideNames(context: CommandContext, plans: readonly TargetPlan[]): Set
 function contains(outer: Network, inner: Network): boolean {
   return (
     outer.vrfId === inner.vrfId &&
-    outer.family === inner.family &&
     outer.prefixLength < inner.prefixLength &&
-    rangeContains(networkRange(outer), networkRange(inner))
+    cidrContains(outer, inner)
   )
 }
