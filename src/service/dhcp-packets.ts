@@ -33,7 +33,8 @@ export function mayHaveFailed({ message, answer, reason }: DhcpDecision): boolea
 export function packetsOf(decisions: readonly NodeDecision[]): HeardPacket[] {
   const groups = new Map<string, NodeDecision[][]>()
   const inOrder: NodeDecision[][] = []
-  for (const decision of decisions.toSorted((a, b) => a.timeMs - b.timeMs)) {
+  const sorted = decisions.toSorted((a, b) => a.timeMs - b.timeMs)
+  for (const decision of sorted) {
     const key = `${decision.mac} ${decision.message}`
     const earlier = groups.get(key) ?? []
     const group = earlier.slice(-CANDIDATES_MAX).findLast(group => belongsTo(group, decision))
@@ -44,7 +45,28 @@ export function packetsOf(decisions: readonly NodeDecision[]): HeardPacket[] {
     } else group.push(decision)
     groups.set(key, earlier)
   }
-  return inOrder.map(group => judge(group, groups.get(`${group[0]?.mac} request`) ?? []))
+  const repeats = answeredRepeats(sorted)
+  return inOrder.map(group => {
+    const packet = judge(group, groups.get(`${group[0]?.mac} request`) ?? [])
+    return repeats.has(packet.telling) ? { ...packet, failure: null } : packet
+  })
+}
+
+/**
+ * A client that asks again while its lease is being recorded gets one ACK for both packets.
+ * @param decisions oldest first
+ */
+function answeredRepeats(decisions: readonly NodeDecision[]): Set<NodeDecision> {
+  const repeats = new Set<NodeDecision>()
+  const nextAckMs = new Map<string, number>()
+  for (const decision of decisions.toReversed()) {
+    const { mac, ip, message, answer, reason, timeMs } = decision
+    const key = `${mac} ${message} ${ip}`
+    if (answer === 'ack') nextAckMs.set(key, timeMs)
+    if (reason === 'busy' && (nextAckMs.get(key) ?? Infinity) - timeMs <= PACKET_SPREAD_MS)
+      repeats.add(decision)
+  }
+  return repeats
 }
 
 /** What a node hears twice by the same way, the client has sent twice. */

@@ -128,6 +128,23 @@ t.test('a failure is a NAK, or a wanted answer that no node gave', async t => {
     )
 })
 
+t.test('a REQUEST that is repeated while its ACK is being recorded is no failure', async t => {
+  const busy = { message: 'request', reason: 'busy', ip: '10.0.0.5' } as const
+  const granted = { ...ack, ip: busy.ip }
+  const table: [string, Heard, string[]][] = [
+    ['the ACK follows', [1, 1200, granted], []],
+    ['the ACK came before', [1, 900, granted], ['busy']],
+    ['the ACK is of a later attempt', [1, 60_000, granted], ['busy']],
+    ['another address', [1, 1200, { ...granted, ip: '10.0.0.6' }], ['busy']],
+    ['another client', [1, 1200, { ...granted, mac: '02:00:00:00:00:08' }], ['busy']],
+  ]
+  for (const [what, other, failures] of table) {
+    const rows = await startThree(t, [[1, 1000, busy], other])
+    t.strictSame(await rows('per=packet&failures=true', ['reason']), failures, what)
+    t.equal((await rows('per=packet')).length, 2, 'both packets are listed')
+  }
+})
+
 t.test('an old failure is found behind many packets that only one node refused', async t => {
   const answered = Array.from({ length: 600 }, (_, n): Heard[] => [
     [1, 1000 * (n + 20), { reason: 'unknown-relay' }],
