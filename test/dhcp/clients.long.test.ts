@@ -3,7 +3,7 @@ import t from 'tap'
 import { create } from '../dns/nodes.js'
 import { call } from '../system/http.js'
 import { until } from '../system/until.js'
-import { Client } from './clients.js'
+import { Client, PATIENT } from './clients.js'
 import { type LabNode, needsLab, openLab } from './lab.js'
 import { createScope, leasesOf, smallNetwork } from './scopes.js'
 
@@ -141,7 +141,7 @@ t.test('real clients', needsLab(...PROGRAMS), async t => {
     await t.test(`a client behind ${relay.split(' ')[0]} gets a lease and renews it`, async t => {
       const running = lab.router.start(relay)
       const client = await Client.plug(lab, 'far')
-      const udhcpc = client.udhcpc()
+      const udhcpc = client.udhcpc(PATIENT)
       const { ip, router } = await udhcpc.bound()
       t.equal(router, '10.3.0.1')
       t.ok(await leaseAt(far, ip))

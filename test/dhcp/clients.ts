@@ -26,6 +26,12 @@ echo "$(env | sed 's/^new_//' | tr '\\n' '|')" >> "$(dirname "$0")/told"
 const APART = 'unshare --mount --uts --pid --fork --kill-child sh -ec'.split(' ')
 const OWN_FOLDERS = 'mount -t tmpfs none /run; mount -t tmpfs none /var/lib; mkdir /var/lib/dhcpcd'
 
+/**
+ * For a test that counts udhcpc's packets, or takes a second try for a failure. Without this flag it asks again after one
+ * second, and on a busy machine an answer can take longer.
+ */
+export const PATIENT = '-T 15'
+
 export class Client {
   readonly host: Host
   readonly #directory: string

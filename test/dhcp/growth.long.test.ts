@@ -4,7 +4,7 @@ import t from 'tap'
 import { ipamProgram } from '../support/processes.js'
 import { call } from '../system/http.js'
 import { until } from '../system/until.js'
-import { Client, type Told } from './clients.js'
+import { Client, PATIENT, type Told } from './clients.js'
 import { needsLab, openLab, SERVING } from './lab.js'
 
 const PASSWORD = 'a password for tests'
@@ -34,7 +34,7 @@ t.test('a served network grows', needsLab('busybox', 'dhclient', 'dig'), async t
     ])
   const join = async (name: string, wish: string) => {
     const client = await Client.plug(lab, 'a')
-    const udhcpc = client.udhcpc('-x', `hostname:${name}`, '-r', wish)
+    const udhcpc = client.udhcpc(PATIENT, '-x', `hostname:${name}`, '-r', wish)
     let count = 1
     const renew = (): Promise<Told> => {
       udhcpc.child.kill('SIGUSR1')

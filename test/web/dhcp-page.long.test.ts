@@ -1,7 +1,7 @@
 // Tests what the console says of scopes and of clients, with three real nodes and real clients in a lab.
 import type { Page } from 'playwright-core'
 import t from 'tap'
-import { Client } from '../dhcp/clients.js'
+import { Client, PATIENT } from '../dhcp/clients.js'
 import { type LabNode, needsLab, openLab, SERVING } from '../dhcp/lab.js'
 import { createScope, smallNetwork } from '../dhcp/scopes.js'
 import { create } from '../dns/nodes.js'
@@ -41,7 +41,7 @@ t.test('the DHCP page', { skip: noBrowser || needsLab('busybox').skip }, async t
   await createScope(url, smallNetwork(3))
   await createScope(url, smallNetwork(9), { ping_check: false })
   const office = await createScope(url, { ...smallNetwork(1), last: '10.1.0.100' })
-  const lucky = (await Client.plug(lab, 'a', LUCKY)).udhcpc('-x hostname:laptop-1')
+  const lucky = (await Client.plug(lab, 'a', LUCKY)).udhcpc(PATIENT, '-x hostname:laptop-1')
   await lucky.bound()
   await lucky.stop()
 
