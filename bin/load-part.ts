@@ -12,6 +12,7 @@ import {
 } from 'node:fs'
 import { createRequire } from 'node:module'
 import { Script } from 'node:vm'
+import { releaseBytes } from '../src/lib/release-bytes.js'
 
 /** Long enough for a node to have run all of its startup code. */
 const SAVE_AFTER_MS = 2000
@@ -22,6 +23,7 @@ export function loadPart(file: URL): unknown {
   const source = readFileSync(file, 'utf8')
   const cachedData = readCache(cache)
   const script = new Script(source, { filename: file.href, ...(cachedData && { cachedData }) })
+  if (cachedData !== null) releaseBytes(cachedData)
   if (script.cachedDataRejected !== false) saveLater(script, cache)
   const module = { exports: {} }
   script.runInThisContext()(module, createRequire(file), loadPart, file.href)

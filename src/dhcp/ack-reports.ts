@@ -38,7 +38,8 @@ export class AckReports {
   /** What cannot be reported is dropped: its client will renew. */
   async report(): Promise<void> {
     const { access, now, onBug } = this.dependencies
-    const acks = [...this.#macs]
+    // Sightings are stored by address, so in this order each command touches few pages.
+    const acks = [...this.#macs].sort(([one], [other]) => one - other)
     this.#macs.clear()
     try {
       for (let at = 0; at < acks.length && !this.#isClosed; at += SIGHTINGS_PER_COMMAND) {

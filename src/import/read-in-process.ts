@@ -1,14 +1,13 @@
 // Parses a file in a child process, so that even a malicious file cannot block or end the node.
 
 import { getHeapStatistics } from 'node:v8'
-import { CapExceeded, CappedProcess, type Caps, PIECE_BYTES } from '../lib/index.js'
+import { CapExceeded, CappedProcess, type Caps, PIECE_BYTES, releaseBytes } from '../lib/index.js'
 import type { Choices } from './choices.js'
 import { OTHER_ROWS_HEAP_SHARE, READING_CAPS } from './limits.js'
 import { PackedRows, type RowBatch } from './packed-rows.js'
 import type { FileMetadata } from './read-file.js'
 import type { ReadAnswer, ReadQuestion, ReadWork } from './read-worker.js'
 import { FileRefused } from './refusal.js'
-import { releaseBytes } from './release-bytes.js'
 
 const ENTRY = new URL('./read-worker.js', import.meta.url)
 

@@ -1,14 +1,13 @@
 // Parses one file, in a child process. The file arrives in pieces, and its rows go back in pieces.
 
 import { parentPort, workerData } from 'node:worker_threads'
-import { PIECE_BYTES } from '../lib/index.js'
+import { PIECE_BYTES, releaseBytes } from '../lib/index.js'
 import type { Choices } from './choices.js'
 import { english } from './clauses/clause.js'
 import { METADATA_BYTES_MAX } from './limits.js'
 import { type RowBatch, RowPacker } from './packed-rows.js'
 import { type FileMetadata, readFile } from './read-file.js'
 import { type FileFault, FileRefused, tooLarge } from './refusal.js'
-import { releaseBytes } from './release-bytes.js'
 
 export type ReadWork = {
   readonly fileBytes: number

@@ -62,6 +62,7 @@ export { omitUndefined } from './omit-undefined.js'
 export { orAborted } from './or-aborted.js'
 export { isMissingFile, pathExists } from './path-exists.js'
 export { escapeControls } from './plain-text.js'
+export { releaseBytes } from './release-bytes.js'
 export { roughDuration } from './rough-duration.js'
 export {
   DHCP_LEASE_SECONDS,

@@ -21,7 +21,7 @@ const FINGERPRINT_BYTES = 32
 const CHECKSUM_BYTES = 4
 const ADDRESSES_OFFSET = FINGERPRINT_BYTES + JOIN_SECRET_BYTES
 /** What a paste adds: line breaks and their backslashes, quotes, the `>` of a reply, invisible characters. */
-const PASTE_MARKS = /[\s\\"'`“”‘’<>\u00ad\u200b]/g
+const PASTE_MARKS = /[\s\\"'`\u201c\u201d\u2018\u2019<>\u00ad\u200b]/g
 
 export function encodeJoinToken({ addresses, caFingerprint, secret }: JoinToken): string {
   const content = Buffer.concat([caFingerprint, secret, Buffer.from(addresses.join(' '))])

@@ -8,10 +8,10 @@ import { CsvRecords } from '../../src/import/csv-records.js'
 import { PackedRows, RowPacker } from '../../src/import/packed-rows.js'
 import { AddressIndex } from '../../src/import/plan/address-index.js'
 import { packRows, reasonOf, type ShownRow, unpackRows } from '../../src/import/plan/shown-rows.js'
-import { releaseBytes } from '../../src/import/release-bytes.js'
 import { emptyAddress, emptyNetwork, type Item, type ParsedRow } from '../../src/import/rows.js'
 import { readDelimitedText } from '../../src/import/separated.js'
 import { SHORT_IMPORT_VERSION } from '../../src/ledger/index.js'
+import { releaseBytes } from '../../src/lib/release-bytes.js'
 
 /** Every text of up to `length` of these pieces. */
 function* textsOf(pieces: readonly string[], length: number): Generator<string> {
