@@ -27,6 +27,8 @@ export type Choices = {
   readonly zones: boolean
   /** The names of the zones that exist. These get the records of their file without being asked for. */
   readonly zonesHere: readonly string[]
+  /** The addresses of the DHCP server that the file is from, such as 10.0.0.1/24. */
+  readonly oldServer: readonly string[]
   /** The time against which leases and expiry dates are checked. */
   readonly nowMs: number
 }
@@ -39,5 +41,6 @@ export const noChoices: Choices = {
   leases: false,
   zones: false,
   zonesHere: [],
+  oldServer: [],
   nowMs: 0,
 }

@@ -32,6 +32,7 @@ export type FileMetadata = {
   readonly columns: readonly FileColumn[]
   /** What went into no row. */
   readonly unread: Unread
+  readonly dhcp?: NonNullable<RowEmitter['dhcp']>
 }
 
 /**
@@ -88,7 +89,8 @@ function buildMetadata(kind: string, encoding: Encoding | null, rows: RowEmitter
     notes.push(...list.notes)
   if (accounts.servers.length > 0)
     notes.push([clause('row-servers', { addresses: accounts.servers.join(', ') })])
-  return { kind, encoding, notes, columns: columns.shown, unread: accounts.unread }
+  const dhcp = rows.dhcp && { dhcp: rows.dhcp }
+  return { kind, encoding, notes, columns: columns.shown, unread: accounts.unread, ...dhcp }
 }
 
 /** @throws FileRefused if the file yielded no rows */

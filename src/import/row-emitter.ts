@@ -6,6 +6,7 @@ import { type Clause, clause, type Sentence, uncoded } from './clauses/clause.js
 import { FileColumns } from './file-columns.js'
 import { excerptOf, fitToStoredFields } from './fitting.js'
 import { OTHER_ROWS_MAX, ROWS_MAX } from './limits.js'
+import type { Loss } from './loss.js'
 import { NameList } from './name-list.js'
 import { tooLarge } from './refusal.js'
 import {
@@ -32,6 +33,10 @@ export class RowEmitter {
   #otherCount = 0
   /** Notes about the file as a whole. */
   readonly notes: Sentence[] = []
+  /** null unless the file configures a DHCP server. `networks` are the IPv4 subnets that it declares. */
+  dhcp: { readonly networks: readonly string[]; readonly losses: readonly Loss[] } | null = null
+  /** The IPv4 addresses that the ledger has for a name. */
+  addressesOf: (name: string) => readonly string[] = () => []
   readonly columns = new FileColumns()
   readonly accounts = new Accounts()
   /** Of formats other than plain tables: the keys and columns that have a value and are not read. */

@@ -74,9 +74,17 @@ export async function idempotencyOfUpload(
   const hash = createHash('sha256')
   await visitInSlices(call.access, piecesOf(bytes), piece => hash.update(piece))
   // A node of an earlier release, which knows no zones, must come to the same hash.
-  const { zones, zonesHere: _, ...others } = choices
+  const { zones, zonesHere: _, oldServer, ...others } = choices
   const file = hash.digest('hex')
-  const request = { name, file, ...others, nowMs: null, ...options, ...(zones && { zones }) }
+  const request = {
+    name,
+    file,
+    ...others,
+    nowMs: null,
+    ...options,
+    ...(zones && { zones }),
+    ...(oldServer.length > 0 && { oldServer }),
+  }
   return idempotencyOf(call, call.access.idempotencyScope, request)
 }
 
