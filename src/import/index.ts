@@ -6,6 +6,7 @@ export { type Spans, sentenceFrom, spansOf } from './clauses/spans.js'
 export { type DayOrder, dayOrders } from './date-cell.js'
 export type { FileColumn } from './file-columns.js'
 export { meaningNames } from './header-words.js'
+export { readOldServer } from './old-server.js'
 export { makePlan } from './plan/plan.js'
 export { type Counts, PART_ROWS, PlanParts } from './plan/plan-parts.js'
 export {

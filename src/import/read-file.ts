@@ -89,6 +89,8 @@ function buildMetadata(kind: string, encoding: Encoding | null, rows: RowEmitter
     notes.push(...list.notes)
   if (accounts.servers.length > 0)
     notes.push([clause('row-servers', { addresses: accounts.servers.join(', ') })])
+  if (rows.choices.oldServer.length > 0 && kind !== 'dnsmasq')
+    notes.push([clause('row-old-server-unused')])
   const dhcp = rows.dhcp && { dhcp: rows.dhcp }
   return { kind, encoding, notes, columns: columns.shown, unread: accounts.unread, ...dhcp }
 }

@@ -1,10 +1,7 @@
 // ipam import: previews a file's changes and applies them after confirmation, or undoes an import.
-import { type FileHandle, open } from 'node:fs/promises'
-import { basename } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { Command, Option } from 'commander'
 import type { Answer, Client } from '../../client/index.js'
-import { IMPORT_BYTES_MAX } from '../../lib/index.js'
 import { chooseColumns } from '../columns.js'
 import { caForOthers } from '../connection.js'
 import { contextOf, type ProcessIo, withColumnsOption } from '../context.js'
@@ -12,11 +9,9 @@ import { CommandError, exitCodes, UsageError } from '../errors.js'
 import { readNetBox } from '../netbox.js'
 import { type Column, isHumanReadable, type Output, showList } from '../output.js'
 import { promptLine } from '../password.js'
+import { readSource, UPLOAD_TIMEOUT_MS, type UploadOptions, upload } from './import-upload.js'
 
-const PATH = '/api/v1/imports'
 const ROWS_PATH = '/api/v1/imports/{id}/rows'
-/** A large file takes a while to upload and parse. */
-const UPLOAD_TIMEOUT_MS = 20 * 60_000
 const POLL_MS = 200
 /** Row limit for table output; other formats include every row. */
 const SHOWN_ROWS_MAX = 200
@@ -24,22 +19,13 @@ const PROGRESS_BAR_WIDTH = 30
 
 type Import = Answer<'GET', '/api/v1/imports/{id}'>
 type Row = Answer<'GET', typeof ROWS_PATH>[number]
-type Options = {
+type Options = UploadOptions & {
   readonly dryRun?: boolean
   readonly yes?: boolean
-  readonly vrf?: string
-  readonly encoding?: string
-  readonly existing?: string
-  readonly column: readonly string[]
-  readonly dayOrder?: string
-  readonly leases?: boolean
-  readonly outside?: boolean
-  readonly zones?: boolean
   readonly undo?: string
   readonly fromNetbox?: string
   readonly token?: string
 }
-type Source = { readonly name: string; readonly bytes: Uint8Array }
 
 const columns: readonly Column<Row>[] = [
   { title: 'ROW', value: row => row.row },
@@ -79,6 +65,11 @@ export function importCommand(io: ProcessIo): Command {
     )
     .option('--outside', 'import addresses that have no mask and lie in no network without one')
     .option('--zones', 'create the zone of a DNS zone file, and import its records')
+    .option(
+      '--old-server <address/length>',
+      'for dnsmasq: an address of the machine that it ran on, such as 10.0.0.1/24; may be repeated',
+      (address: string, previous?: string) => (previous ? `${previous},${address}` : address),
+    )
     .option('--leases', "also import a DHCP server's current leases")
     .addOption(
       new Option('--day-order <order>', 'how to read dates such as 5/4/2030').choices([
@@ -104,7 +95,7 @@ export function importCommand(io: ProcessIo): Command {
       throw new UsageError('name a file, or --from-netbox, or an import with --undo')
     const source =
       url === undefined
-        ? { name: basename(file ?? ''), bytes: await readImportFile(file ?? '') }
+        ? await readSource(file ?? '')
         : await readNetBox({ url, token, ca: await caForOthers(connection) }, text =>
             showStatus(io, text),
           )
@@ -125,33 +116,6 @@ export function importCommand(io: ProcessIo): Command {
   })
 }
 
-async function upload(client: Client, { name, bytes }: Source, options: Options): Promise<Import> {
-  const form = new FormData()
-  form.set('file', new Blob([bytes]), name)
-  const { vrf, encoding, existing, leases, outside, zones, dayOrder: day_order } = options
-  const columns = Object.fromEntries(options.column.map(parseColumnMapping))
-  form.set(
-    'choices',
-    JSON.stringify({ vrf, encoding, existing, leases, outside, zones, day_order, columns }),
-  )
-  // Response is only used to encode the form as multipart.
-  const body = new Response(form)
-  return client.call({
-    method: 'POST',
-    path: PATH,
-    fileType: body.headers.get('content-type') ?? '',
-    file: new Uint8Array(await body.arrayBuffer()),
-    timeoutMs: UPLOAD_TIMEOUT_MS,
-  })
-}
-
-/** @throws UsageError */
-function parseColumnMapping(text: string): [header: string, meaning: string] {
-  const separator = text.lastIndexOf('=')
-  if (separator > 0) return [text.slice(0, separator), text.slice(separator + 1)]
-  throw new UsageError(`--column ${text}: write it as HEADER=MEANING`)
-}
-
 async function undoImport(
   client: Client,
   io: ProcessIo,
@@ -168,25 +132,6 @@ async function undoImport(
       `${kept} ${kept === 1 ? 'thing stays' : 'things stay'}, as somebody has changed ${kept === 1 ? 'it' : 'them'} since`,
       exitCodes.refused,
     )
-}
-
-/** @throws UsageError */
-async function readImportFile(path: string): Promise<Uint8Array> {
-  let file: FileHandle | null = null
-  try {
-    file = await open(path, 'r')
-    const { size } = await file.stat()
-    if (size > IMPORT_BYTES_MAX)
-      throw new UsageError(
-        `${path} is larger than ${IMPORT_BYTES_MAX / 1024 / 1024} MiB; import it in parts`,
-      )
-    return await file.readFile()
-  } catch (error) {
-    if (error instanceof UsageError) throw error
-    throw new UsageError(`${path} cannot be read: ${(error as Error).message}`)
-  } finally {
-    await file?.close()
-  }
 }
 
 async function showRows(client: Client, output: Output, shown: Import) {

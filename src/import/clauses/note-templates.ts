@@ -16,6 +16,8 @@ export const noteTemplates = {
     "Sheet '{name}' has no column of addresses, networks, VLANs or AS numbers and is left out.",
   'row-encoding': "Read as {encoding}: is '{sample}' right? If not, choose another encoding.",
   'row-servers': 'Servers named in settings are not imported: {addresses}.',
+  'row-old-server-unused':
+    "The old server's addresses (--old-server) are not used: only a dnsmasq file needs them.",
   'row-one-page':
     "The file is only one page of a longer list, as its '{key}' shows: import the other pages too.",
   'row-networks-guessed':

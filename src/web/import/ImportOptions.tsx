@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { t } from '../look/i18n'
 import { useManagedVrfs } from '../networks/choices'
-import { SelectField } from '../parts/Form'
+import { Field, SelectField } from '../parts/Form'
 import { type Choices, changeChoices, type Import, usePendingChoices } from './imports'
 
 const encodings = ['utf-8', 'windows-1252', 'windows-1250', 'windows-1251', 'gb18030', 'big5']
@@ -45,6 +45,19 @@ export function ImportOptions({ importJob, choices: savedChoices }: Props): Reac
           ['keep', t('keepUnchanged')],
         ]}
       />
+      {importJob.kind === 'dnsmasq' && (
+        <Field
+          name="old_server"
+          label={t('importOldServer')}
+          placeholder="10.0.0.1/24, 10.0.1.1/24"
+          defaultValue={choices.old_server}
+          onKeyDown={({ key, currentTarget }) => key === 'Enter' && currentTarget.blur()}
+          onBlur={({ currentTarget }) => {
+            const old_server = currentTarget.value.trim()
+            if (old_server !== (choices.old_server ?? '')) changeChoices({ old_server })
+          }}
+        />
+      )}
       {hasLeases && (
         <SelectField
           label={t('currentLeases')}

@@ -42,6 +42,8 @@ export type Choices = {
   readonly outside?: boolean
   /** Whether the zone of a zone file is created. */
   readonly zones?: boolean
+  /** The addresses of the machine that dnsmasq ran on, with commas. */
+  readonly old_server?: string
 }
 
 const noChoices: Choices = { columns: {}, cells: [] }

@@ -62,6 +62,13 @@ const importOptions = {
       description: 'Also import active DHCP leases, with their expiry times.',
     }),
   ),
+  old_server: Type.Optional(
+    Type.String({
+      ...singleLineOptions(1, 20_000),
+      description:
+        'For dnsmasq: the addresses of the machine that it ran on, such as `10.0.0.1/24,10.0.1.1/24`.',
+    }),
+  ),
 }
 
 /** Query parameters for a file uploaded as the raw request body. */

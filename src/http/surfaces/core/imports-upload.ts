@@ -2,7 +2,7 @@
 
 import { createHash } from 'node:crypto'
 import type { Static } from '@sinclair/typebox'
-import { type Choices, noChoices, type PlanOptions } from '../../../import/index.js'
+import { type Choices, noChoices, type PlanOptions, readOldServer } from '../../../import/index.js'
 import { DEFAULT_VRF_NAME, type IdempotencyKey } from '../../../ledger/index.js'
 import { IMPORT_BYTES_MAX } from '../../../lib/index.js'
 import { visitInSlices } from '../../../service/index.js'
@@ -109,6 +109,7 @@ function uploadOf(
       dayOrder: (requestOptions.day_order ?? null) as Choices['dayOrder'],
       leases: requestOptions.leases === true,
       zones: requestOptions.zones === true,
+      oldServer: parseOldServer(requestOptions.old_server),
       columns: columns as Choices['columns'],
       cells: cells.map(cell => ({ ...cell, sheet: cell.sheet ?? null })),
       nowMs: app.nowMs(),
@@ -119,6 +120,20 @@ function uploadOf(
       outside: requestOptions.outside === true,
     },
   }
+}
+
+/** @throws ApiError 400 */
+function parseOldServer(list: string | undefined): string[] {
+  const addresses = list?.split(',').map(text => {
+    const address = readOldServer(text.trim())
+    if (address !== null) return address
+    throw invalidValueError(
+      'old_server',
+      text.slice(0, 100),
+      "it must be the machine's own IPv4 address with its prefix length, such as 10.0.0.1/24",
+    )
+  })
+  return [...new Set(addresses)]
 }
 
 /** @throws ApiError 400 */

@@ -1,0 +1,88 @@
+// Reads the file of `ipam import`, and uploads it with the options.
+import { type FileHandle, open } from 'node:fs/promises'
+import { basename } from 'node:path'
+import type { Answer, Client } from '../../client/index.js'
+import { IMPORT_BYTES_MAX } from '../../lib/index.js'
+import { UsageError } from '../errors.js'
+
+/** A large file takes a while to upload and parse. */
+export const UPLOAD_TIMEOUT_MS = 20 * 60_000
+
+type Import = Answer<'GET', '/api/v1/imports/{id}'>
+export type UploadOptions = {
+  readonly vrf?: string
+  readonly encoding?: string
+  readonly existing?: string
+  readonly column: readonly string[]
+  readonly dayOrder?: string
+  readonly leases?: boolean
+  readonly outside?: boolean
+  readonly zones?: boolean
+  readonly oldServer?: string
+}
+type Source = { readonly name: string; readonly bytes: Uint8Array }
+
+/** @throws UsageError */
+export async function readSource(path: string): Promise<Source> {
+  return { name: basename(path), bytes: await readImportFile(path) }
+}
+
+export async function upload(
+  client: Client,
+  { name, bytes }: Source,
+  options: UploadOptions,
+): Promise<Import> {
+  const form = new FormData()
+  form.set('file', new Blob([bytes]), name)
+  const { vrf, encoding, existing, leases, outside, zones, dayOrder: day_order } = options
+  const columns = Object.fromEntries(options.column.map(parseColumnMapping))
+  form.set(
+    'choices',
+    JSON.stringify({
+      vrf,
+      encoding,
+      existing,
+      leases,
+      outside,
+      zones,
+      day_order,
+      columns,
+      old_server: options.oldServer,
+    }),
+  )
+  // Response is only used to encode the form as multipart.
+  const body = new Response(form)
+  return client.call({
+    method: 'POST',
+    path: '/api/v1/imports',
+    fileType: body.headers.get('content-type') ?? '',
+    file: new Uint8Array(await body.arrayBuffer()),
+    timeoutMs: UPLOAD_TIMEOUT_MS,
+  })
+}
+
+/** @throws UsageError */
+function parseColumnMapping(text: string): [header: string, meaning: string] {
+  const separator = text.lastIndexOf('=')
+  if (separator > 0) return [text.slice(0, separator), text.slice(separator + 1)]
+  throw new UsageError(`--column ${text}: write it as HEADER=MEANING`)
+}
+
+/** @throws UsageError */
+async function readImportFile(path: string): Promise<Uint8Array> {
+  let file: FileHandle | null = null
+  try {
+    file = await open(path, 'r')
+    const { size } = await file.stat()
+    if (size > IMPORT_BYTES_MAX)
+      throw new UsageError(
+        `${path} is larger than ${IMPORT_BYTES_MAX / 1024 / 1024} MiB; import it in parts`,
+      )
+    return await file.readFile()
+  } catch (error) {
+    if (error instanceof UsageError) throw error
+    throw new UsageError(`${path} cannot be read: ${(error as Error).message}`)
+  } finally {
+    await file?.close()
+  }
+}
