@@ -6,7 +6,9 @@ export { type Spans, sentenceFrom, spansOf } from './clauses/spans.js'
 export { type DayOrder, dayOrders } from './date-cell.js'
 export type { FileColumn } from './file-columns.js'
 export { meaningNames } from './header-words.js'
+export { type Loss, lossKinds } from './loss.js'
 export { readOldServer } from './old-server.js'
+export { unpackList } from './packed-list.js'
 export { makePlan } from './plan/plan.js'
 export { type Counts, PART_ROWS, PlanParts } from './plan/plan-parts.js'
 export {
@@ -27,7 +29,7 @@ export {
   type RowResult,
   results,
 } from './plan/types.js'
-export { readInProcess } from './read-in-process.js'
+export { type PackedDhcp, readInProcess } from './read-in-process.js'
 export { FileRefused } from './refusal.js'
 export { rowTypes } from './rows.js'
 export { encodings } from './text.js'

@@ -4,6 +4,7 @@ import { getHeapStatistics } from 'node:v8'
 import { CapExceeded, CappedProcess, type Caps, PIECE_BYTES, releaseBytes } from '../lib/index.js'
 import type { Choices } from './choices.js'
 import { OTHER_ROWS_HEAP_SHARE, READING_CAPS } from './limits.js'
+import type { ListPiece } from './packed-list.js'
 import { PackedRows, type RowBatch } from './packed-rows.js'
 import type { FileMetadata } from './read-file.js'
 import type { ReadAnswer, ReadQuestion, ReadWork } from './read-worker.js'
@@ -11,13 +12,20 @@ import { FileRefused } from './refusal.js'
 
 const ENTRY = new URL('./read-worker.js', import.meta.url)
 
+/** The lists of `FileMetadata.dhcp`, which may be long. */
+export type PackedDhcp = Readonly<Record<'networks' | 'losses', ListPiece[]>>
+type ReadFile = Omit<FileMetadata, 'dhcp'> & {
+  readonly rows: PackedRows
+  readonly dhcp?: PackedDhcp
+}
+
 /** @param bytes are taken over, and may be empty afterwards @throws FileRefused, the signal's reason, or an internal Error */
 export async function readInProcess(
   bytes: Uint8Array,
   choices: Choices,
   signal: AbortSignal,
   caps: Caps = READING_CAPS,
-): Promise<FileMetadata & { readonly rows: PackedRows }> {
+): Promise<ReadFile> {
   const otherCharactersMax = getHeapStatistics().heap_size_limit * OTHER_ROWS_HEAP_SHARE
   const work: ReadWork = { fileBytes: bytes.length, choices, otherCharactersMax }
   const reader = new CappedProcess<ReadQuestion, ReadAnswer>(ENTRY, work, caps, signal)
@@ -26,10 +34,13 @@ export async function readInProcess(
       await reader.ask({ at, piece: bytes.subarray(at, at + PIECE_BYTES) })
     releaseBytes(bytes)
     const batches: RowBatch[] = []
+    const dhcp: PackedDhcp = { networks: [], losses: [] }
     for (;;) {
       const answer = await reader.ask('next')
       if (answer.type === 'refused') throw new FileRefused(answer.reason, answer.message)
-      if (answer.type === 'done') return { ...answer.metadata, rows: new PackedRows(batches) }
+      if (answer.type === 'done')
+        return { ...answer.metadata, rows: new PackedRows(batches), ...(answer.isDhcp && { dhcp }) }
+      if (answer.type === 'dhcp') dhcp[answer.list].push(answer.piece)
       if (answer.type === 'rows') batches.push(...answer.batches)
     }
   } catch (error) {

@@ -5,6 +5,7 @@ import { PIECE_BYTES, releaseBytes } from '../lib/index.js'
 import type { Choices } from './choices.js'
 import { english } from './clauses/clause.js'
 import { METADATA_BYTES_MAX } from './limits.js'
+import { type ListPiece, packList } from './packed-list.js'
 import { type RowBatch, RowPacker } from './packed-rows.js'
 import { type FileMetadata, readFile } from './read-file.js'
 import { type FileFault, FileRefused, tooLarge } from './refusal.js'
@@ -21,7 +22,12 @@ export type ReadQuestion = { readonly at: number; readonly piece: Uint8Array } |
 export type ReadAnswer =
   | { readonly type: 'received' }
   | { readonly type: 'rows'; readonly batches: readonly RowBatch[] }
-  | { readonly type: 'done'; readonly metadata: FileMetadata }
+  | { readonly type: 'dhcp'; readonly list: 'networks' | 'losses'; readonly piece: ListPiece }
+  | {
+      readonly type: 'done'
+      readonly metadata: Omit<FileMetadata, 'dhcp'>
+      readonly isDhcp: boolean
+    }
   | { readonly type: 'refused'; readonly reason: FileFault; readonly message: string }
 
 /** A refusal may quote the file. */
@@ -33,12 +39,14 @@ const file = Buffer.alloc(fileBytes)
 function* read(): Generator<ReadAnswer> {
   const packer = new RowPacker(otherCharactersMax)
   try {
-    const metadata = readFile(file, choices, packer.add, () => releaseBytes(file))
+    const { dhcp, ...metadata } = readFile(file, choices, packer.add, () => releaseBytes(file))
     const stored = { ...metadata, notes: metadata.notes.map(english) }
     if (Buffer.byteLength(JSON.stringify(stored)) > METADATA_BYTES_MAX)
       throw tooLarge('has too much text in its headers')
     yield* inPieces(packer.finish())
-    yield { type: 'done', metadata }
+    for (const list of ['networks', 'losses'] as const)
+      for (const piece of packList(dhcp?.[list] ?? [])) yield { type: 'dhcp', list, piece }
+    yield { type: 'done', metadata, isDhcp: dhcp !== undefined }
   } catch (error) {
     if (!(error instanceof FileRefused)) throw error
     const message = error.message.slice(0, MESSAGE_CHARACTERS_MAX)

@@ -101,6 +101,7 @@ export {
 } from './forecast.js'
 export { gatewayHostOf, gatewayNameSteps } from './gateway-names.js'
 export { type ImportMetadata, planImport, type StoredPlan } from './imports/store-plan.js'
+export { lossCountOf, type NumberedLoss, storedItems } from './imports/stored-losses.js'
 export { memberChangeBlockedReason } from './members/blockers.js'
 export { awaitRemoval, requireLiveQuorum, transferLeadership } from './members/checks.js'
 export { examineCluster, tryLeaderView } from './members/examine.js'

@@ -302,6 +302,7 @@ const native: Classes = {
   listImports: job('GET imports'),
   createImport: job('POST imports', file, 'import'),
   readImport: job('GET imports/{import}'),
+  listImportLeftBehind: job('GET imports/{import}/left-behind'),
   listImportRows: job('GET imports/{import}/rows'),
   applyImport: job('POST imports/{import}/apply'),
   undoImport: job('POST imports/{import}/undo'),

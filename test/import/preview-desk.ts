@@ -74,7 +74,7 @@ export class Desk {
       .filter(({ id }) => access.rights?.allows('manage', { zoneId: id }) ?? true)
       .map(zone => zone.name)
     const choices = { ...noChoices, leases, zones, zonesHere, nowMs: this.node.nowMs }
-    const { rows, noteClauses, ...metadata } = parseImportFile(bytes, choices)
+    const { rows, noteClauses, dhcp: _dhcp, ...metadata } = parseImportFile(bytes, choices)
     const packer = new RowPacker()
     for (const row of rows) packer.add(row)
     const file = { ...metadata, notes: noteClauses, rows: new PackedRows(packer.finish()) }

@@ -29,6 +29,8 @@ export const noteTemplates = {
   'row-columns-guessed': 'Columns that were guessed from their contents: {columns}.',
   'row-bare-in-use':
     'Rows that have only an address count as in use, because the list does not go through their whole network.',
+  'row-left-behind':
+    'DHCP settings that are not carried over: {n}. Read their list before the take-over.',
   'row-not-kept': 'NetBox also has what is not kept here: {list}.',
   'row-not-readable': 'The token may not read {list}, so these may be incomplete.',
   'row-records-left-out':

@@ -144,6 +144,17 @@ export class PlanParts {
     this.digest = hash.digest('base64url')
   }
 
+  /** Stores texts in the place of further rows, after `seal`. @returns the part of the first @throws FileRefused */
+  append(texts: readonly string[]): number {
+    const firstPart = this.#rows.length
+    this.#rows.push(...texts)
+    if (this.count > IMPORT_PARTS_MAX) throw tooLarge('has too much text')
+    const hash = createHash('sha256').update(this.digest)
+    for (const text of texts) hash.update(text)
+    this.digest = hash.digest('base64url')
+    return firstPart
+  }
+
   get count(): number {
     return Math.max(1, this.#rows.length, this.#stepParts.length)
   }

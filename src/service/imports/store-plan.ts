@@ -27,6 +27,7 @@ import type { Access } from '../access.js'
 import { Refused, replayedFrom, ServiceRefused } from '../refusals.js'
 import { requireDiskRoom } from './disk-room.js'
 import { PLAN_VERSION, planAndRehearse } from './rehearse.js'
+import { appendDhcp, lossCountOf, type StoredDhcp } from './stored-losses.js'
 
 /** Maximum number of parts in flight. */
 const PARTS_IN_FLIGHT_MAX = 4
@@ -56,6 +57,8 @@ export type ImportMetadata = {
   readonly counts: Counts
   /** Absent in an import of an earlier release, which rehearsed none. */
   readonly isRehearsed?: boolean
+  /** Only for the configuration of a DHCP server, and not in an import of an earlier release. */
+  readonly dhcp?: StoredDhcp
   /** Only if it was uploaded with an Idempotency-Key: the hashes of the key and of the plan. */
   readonly upload?: { readonly key: string; readonly plan: string }
 }
@@ -88,19 +91,22 @@ export type StoredPlan = { readonly uid: string; readonly replayedFrom: number |
  */
 export async function planImport(
   uploader: Uploader,
-  { name, file: { rows, ...fileInfo }, options }: Upload,
+  { name, file: { rows, dhcp: read, ...fileInfo }, options }: Upload,
   key: IdempotencyKey | null,
 ): Promise<StoredPlan> {
   const planned = await planAndRehearse(uploader.access, { rows, options, word: uploader.word })
   const { parts, whyNotRehearsed } = planned
   const warning = whyNotRehearsed === null ? [] : [[notRehearsedNotes[whyNotRehearsed]]]
   const notes = [...warning, ...fileInfo.notes, ...planned.notes]
+  const dhcp = read && appendDhcp(parts, options.vrf, read)
+  if (lossCountOf(dhcp) > 0) notes.push([clause('row-left-behind', { n: lossCountOf(dhcp) })])
   const about = {
     ...fileInfo,
     notes: notes.map(english),
     noteSpans: notes.map(spansOf),
     counts: parts.counts,
     isRehearsed: whyNotRehearsed === null,
+    ...(dhcp && { dhcp }),
   }
   return storePlan(uploader, { name, about, parts }, key)
 }

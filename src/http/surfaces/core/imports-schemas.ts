@@ -113,7 +113,7 @@ const FieldChange = Type.Object({
   to: Type.String({ description: 'Empty if the field is cleared.' }),
 })
 
-const reasonParts = Type.Array(
+export const reasonParts = Type.Array(
   Type.Object({
     code: Type.String({
       nullable: true,
@@ -192,5 +192,8 @@ export const Import = Type.Object({
   rehearsed: Type.Boolean({
     description:
       'Whether the preview was tried on a copy of the data. If not, applying may refuse more rows.',
+  }),
+  left_behind: Type.Integer({
+    description: "How much of a DHCP server's configuration is not carried over; see /left-behind.",
   }),
 })

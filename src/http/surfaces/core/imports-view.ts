@@ -3,6 +3,7 @@
 import {
   type Clause,
   clause,
+  type Loss,
   PART_ROWS,
   type Reason,
   type RowResult,
@@ -13,7 +14,14 @@ import {
   unpackRows,
 } from '../../../import/index.js'
 import type { Import, ImportExceptions, PlannedThings, Refusal } from '../../../ledger/index.js'
-import type { Access, ImportMetadata, Reads } from '../../../service/index.js'
+import {
+  type Access,
+  type ImportMetadata,
+  lossCountOf,
+  type NumberedLoss,
+  type Reads,
+  storedItems,
+} from '../../../service/index.js'
 import { timestamp } from '../../answer/timestamps.js'
 import { describeRefusal } from '../../refusals/describe-refusal.js'
 import { formatId } from '../../request/ids.js'
@@ -76,7 +84,16 @@ export class ImportView {
       created_at: timestamp(createdMs),
       ended_at: endedMs === null ? null : timestamp(endedMs),
       rehearsed: this.about.isRehearsed ?? false,
+      left_behind: lossCountOf(this.about.dhcp),
     }
+  }
+
+  *losses(afterId: number): Generator<NumberedLoss> {
+    const { dhcp } = this.about
+    if (dhcp === undefined) return
+    let id = afterId
+    for (const loss of storedItems<Loss>(this.access.view, this.stored.uid, dhcp.losses, afterId))
+      yield { id: ++id, loss }
   }
 
   /** Yields rows in file order. @param result only rows with this result; null for all */

@@ -26,7 +26,8 @@ import { PAGE_LIMIT_MAX } from '../../options.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
 import { Import, ImportQuery, ImportRow } from './imports-schemas.js'
 import { idempotencyOfUpload, readUpload } from './imports-upload.js'
-import { ImportView, type NumberedRow, wordRefusal } from './imports-view.js'
+import { ImportView, wordRefusal } from './imports-view.js'
+import { LeftBehind, presentLoss } from './left-behind.js'
 import { ErrorBody } from './schemas.js'
 
 const tag = 'Imports'
@@ -36,6 +37,7 @@ const SLICE_ROWS = 500
 
 const writeImport = jsonWriter(Import)
 const writeRow = jsonWriter(ImportRow)
+const writeLoss = jsonWriter(LeftBehind)
 
 const createImport = defineRoute({
   method: 'POST',
@@ -125,6 +127,29 @@ const listImportRows = defineRoute({
       idOf: ({ id }) => id,
       render: ({ row }) => writeRow(row),
       scan: () => inSlices(view.rows(0, result)),
+    })
+  },
+})
+
+const listImportLeftBehind = defineRoute({
+  method: 'GET',
+  paths: ['/api/v1/imports/:id/left-behind'],
+  id: 'listImportLeftBehind',
+  tag,
+  summary: "List what an import does not carry over from a DHCP server's configuration",
+  permission: 'read',
+  scoped: true,
+  reads: true,
+  query: Type.Object(pageParameters(PAGE_LIMIT_MAX)),
+  answers: { 200: { description: 'Empty for other files.', schema: listOf(LeftBehind) } },
+  handle: async (call, { query }) => {
+    await call.awaitRead()
+    const view = findImport(call)
+    return answerList(call, query, {
+      page: ({ afterId, limit }) => takeFirst(view.losses(afterId), limit),
+      idOf: ({ id }) => id,
+      render: ({ loss }) => writeLoss(presentLoss(loss)),
+      scan: () => inSlices(view.losses(0)),
     })
   },
 })
@@ -251,8 +276,8 @@ function takeFirst<Item>(items: Iterable<Item>, limit: number): Item[] {
   return first
 }
 
-async function* inSlices(rows: Iterable<NumberedRow>): AsyncGenerator<readonly NumberedRow[]> {
-  let slice: NumberedRow[] = []
+async function* inSlices<Row>(rows: Iterable<Row>): AsyncGenerator<readonly Row[]> {
+  let slice: Row[] = []
   for (const row of rows) {
     slice.push(row)
     if (slice.length < SLICE_ROWS) continue
@@ -272,6 +297,7 @@ export const importRoutes: readonly Route[] = [
   listImports,
   readImport,
   listImportRows,
+  listImportLeftBehind,
   applyImport,
   undoImport,
   deleteImport,
