@@ -14,6 +14,8 @@ export const SHEET_ROWS_MAX = 200_000
 export const COLUMNS_MAX = 1000
 export const SHEETS_MAX = 200
 export const CELL_CHARACTERS_MAX = 32_767
+/** Names that are looked up in the ledger. Further ones count as unknown. */
+export const NAMES_MAX = 100_000
 /** For the process that parses a file. */
 export const READING_CAPS: Caps = { memoryMb: 2048, timeMs: 120_000 }
 

@@ -1,20 +1,23 @@
 // Detects a file's format and parses it into rows.
 import type { Unread } from './accounts.js'
 import type { Choices } from './choices.js'
-import { clause, english, type Sentence } from './clauses/clause.js'
+import { clause, english, type Sentence, uncoded } from './clauses/clause.js'
 import type { FileColumn } from './file-columns.js'
 import { unsupportedFileTypes, workbookKindOf } from './file-signatures.js'
 import { commentsOf, tableFormats, textFormats } from './formats/formats.js'
 import { isOwnTable, ownJson, ownTable, readOwnTables } from './formats/ipam-export.js'
 import { readOwnText } from './formats/ipam-export-text.js'
 import { notePartialList } from './formats/json.js'
+import { keaConfig } from './formats/kea-config.js'
 import { notRead, refuseOtherKind } from './formats/other-kinds.js'
+import { JoinedText } from './joined-text.js'
 import { FileRefused } from './refusal.js'
 import { RowEmitter } from './row-emitter.js'
 import type { ParsedRow } from './rows.js'
 import { readDelimitedText } from './separated.js'
 import { readTables } from './tables.js'
 import { decode, type Encoding, type Text } from './text.js'
+import { withIncludes } from './uploaded-includes.js'
 import { readWorkbook } from './workbook.js'
 
 const XML = /^\s*(?:<\?xml|<[\w:-]+(?: [^<>]*)?>\s*<\w)/
@@ -35,6 +38,13 @@ export type FileMetadata = {
   readonly dhcp?: NonNullable<RowEmitter['dhcp']>
 }
 
+/** What a file may refer to. */
+export type References = {
+  /** The form's field of that name. */
+  readonly included?: Buffer
+  readonly addressesOf?: RowEmitter['addressesOf']
+}
+
 /**
  * @param choices the user's import options, such as the encoding
  * @param onRow called with each row as it is read
@@ -46,6 +56,7 @@ export function readFile(
   choices: Choices,
   onRow: (row: ParsedRow) => void,
   release: () => void = () => {},
+  { included, addressesOf }: References = {},
 ): FileMetadata {
   if (bytes.length === 0) throw new FileRefused('file-empty', 'The file is empty.')
   const unsupported = unsupportedFileTypes.find(({ start }) =>
@@ -54,6 +65,7 @@ export function readFile(
   if (unsupported !== undefined)
     throw new FileRefused('file-unknown', `This is ${unsupported.name}, whatever its name says.`)
   const rows = new RowEmitter(choices, onRow)
+  if (addressesOf !== undefined) rows.addressesOf = addressesOf
   // What a corrected row said before is not missed.
   for (const { sheet, row } of choices.cells) rows.accounts.settle(sheet, row)
   const workbookKind = workbookKindOf(bytes)
@@ -70,7 +82,46 @@ export function readFile(
   release()
   if (text.text.trim() === '') throw new FileRefused('file-empty', 'The file is empty.')
   noteGuessedEncoding(text, rows)
+  if (included?.length) return readWithIncludes(text, included, rows)
   return buildMetadata(readText(text.text, rows), text.encoding, rows)
+}
+
+/** The reader sees one text. Whatever names a line of it then gets its own file and line back. */
+function readWithIncludes(main: Text, included: Buffer, rows: RowEmitter): FileMetadata {
+  const { pieces, guessed } = withIncludes(main.text, included, rows.choices.encoding)
+  if (guessed !== null) noteGuessedEncoding(guessed, rows)
+  const joined = new JoinedText(pieces)
+  const { take } = rows
+  // Kea's rows are numbered, and are not lines.
+  if (!keaConfig.recognizes(joined.text))
+    rows.take = row => take({ ...row, ...joined.placeOf(row.row) })
+  try {
+    return inOwnFiles(buildMetadata(readText(joined.text, rows), main.encoding, rows), joined)
+  } catch (error) {
+    if (!(error instanceof FileRefused)) throw error
+    throw new FileRefused(error.reason, joined.reword(error.message))
+  }
+}
+
+function inOwnFiles(metadata: FileMetadata, joined: JoinedText): FileMetadata {
+  const { unread, dhcp } = metadata
+  const notes = metadata.notes.map(note =>
+    note.map(part => (part.code === null ? uncoded(joined.reword(part.text)) : part)),
+  )
+  const lines = unread.lines.map(line =>
+    line.row === null ? line : { ...line, ...joined.placeOf(line.row) },
+  )
+  const losses = (dhcp?.losses ?? []).map(loss => {
+    if (loss.row === null) return loss
+    const { sheet: file, row } = joined.placeOf(loss.row)
+    return { ...loss, file, row }
+  })
+  return {
+    ...metadata,
+    notes,
+    unread: { ...unread, lines },
+    ...(dhcp && { dhcp: { ...dhcp, losses } }),
+  }
 }
 
 /** @throws FileRefused when nothing was found */

@@ -9,6 +9,7 @@ import { PackedRows, type RowBatch } from './packed-rows.js'
 import type { FileMetadata } from './read-file.js'
 import type { ReadAnswer, ReadQuestion, ReadWork } from './read-worker.js'
 import { FileRefused } from './refusal.js'
+import type { FoundNames } from './wanted-names.js'
 
 const ENTRY = new URL('./read-worker.js', import.meta.url)
 
@@ -19,19 +20,33 @@ type ReadFile = Omit<FileMetadata, 'dhcp'> & {
   readonly dhcp?: PackedDhcp
 }
 
+type ReadOptions = {
+  readonly caps?: Caps
+  /** The form's field of that name. */
+  readonly included?: Uint8Array | undefined
+  readonly lookUp?: (names: readonly string[]) => Promise<FoundNames>
+}
+
 /** @param bytes are taken over, and may be empty afterwards @throws FileRefused, the signal's reason, or an internal Error */
 export async function readInProcess(
   bytes: Uint8Array,
   choices: Choices,
   signal: AbortSignal,
-  caps: Caps = READING_CAPS,
+  { caps = READING_CAPS, included = new Uint8Array(), lookUp }: ReadOptions = {},
 ): Promise<ReadFile> {
   const otherCharactersMax = getHeapStatistics().heap_size_limit * OTHER_ROWS_HEAP_SHARE
-  const work: ReadWork = { fileBytes: bytes.length, choices, otherCharactersMax }
+  const work: ReadWork = {
+    fileBytes: bytes.length,
+    includedBytes: included.length,
+    choices,
+    otherCharactersMax,
+  }
   const reader = new CappedProcess<ReadQuestion, ReadAnswer>(ENTRY, work, caps, signal)
   try {
-    for (let at = 0; at < bytes.length; at += PIECE_BYTES)
-      await reader.ask({ at, piece: bytes.subarray(at, at + PIECE_BYTES) })
+    const parts = { file: bytes, included }
+    for (const part of ['file', 'included'] as const)
+      for (let at = 0; at < parts[part].length; at += PIECE_BYTES)
+        await reader.ask({ part, at, piece: parts[part].subarray(at, at + PIECE_BYTES) })
     releaseBytes(bytes)
     const batches: RowBatch[] = []
     const dhcp: PackedDhcp = { networks: [], losses: [] }
@@ -40,6 +55,7 @@ export async function readInProcess(
       if (answer.type === 'refused') throw new FileRefused(answer.reason, answer.message)
       if (answer.type === 'done')
         return { ...answer.metadata, rows: new PackedRows(batches), ...(answer.isDhcp && { dhcp }) }
+      if (answer.type === 'names' && lookUp) await reader.ask({ found: await lookUp(answer.names) })
       if (answer.type === 'dhcp') dhcp[answer.list].push(answer.piece)
       if (answer.type === 'rows') batches.push(...answer.batches)
     }

@@ -1,7 +1,7 @@
 // Parses one file, in a child process. The file arrives in pieces, and its rows go back in pieces.
 
 import { parentPort, workerData } from 'node:worker_threads'
-import { PIECE_BYTES, releaseBytes } from '../lib/index.js'
+import { EXPANDED_BYTES_MAX, PIECE_BYTES, releaseBytes } from '../lib/index.js'
 import type { Choices } from './choices.js'
 import { english } from './clauses/clause.js'
 import { METADATA_BYTES_MAX } from './limits.js'
@@ -9,18 +9,24 @@ import { type ListPiece, packList } from './packed-list.js'
 import { type RowBatch, RowPacker } from './packed-rows.js'
 import { type FileMetadata, readFile } from './read-file.js'
 import { type FileFault, FileRefused, tooLarge } from './refusal.js'
+import { type FoundNames, WantedNames } from './wanted-names.js'
 
 export type ReadWork = {
   readonly fileBytes: number
+  readonly includedBytes: number
   /** The user's choices for interpreting an ambiguous file. */
   readonly choices: Choices
   /** See `RowPacker`. */
   readonly otherCharactersMax: number
 }
-/** First the pieces of the file; then `next`, until the answer is `done` or `refused`. */
-export type ReadQuestion = { readonly at: number; readonly piece: Uint8Array } | 'next'
+/** First the pieces of the file; then `next`, until the answer is `done` or `refused`. `found` follows `names`. */
+export type ReadQuestion =
+  | { readonly part: 'file' | 'included'; readonly at: number; readonly piece: Uint8Array }
+  | { readonly found: FoundNames }
+  | 'next'
 export type ReadAnswer =
   | { readonly type: 'received' }
+  | { readonly type: 'names'; readonly names: readonly string[] }
   | { readonly type: 'rows'; readonly batches: readonly RowBatch[] }
   | { readonly type: 'dhcp'; readonly list: 'networks' | 'losses'; readonly piece: ListPiece }
   | {
@@ -32,14 +38,45 @@ export type ReadAnswer =
 
 /** A refusal may quote the file. */
 const MESSAGE_CHARACTERS_MAX = 2000
+/** A name that is found may make a reader ask for the next. */
+const LOOKUPS_MAX = 8
 
-const { fileBytes, choices, otherCharactersMax } = workerData as ReadWork
+const { fileBytes, includedBytes, choices, otherCharactersMax } = workerData as ReadWork
 const file = Buffer.alloc(fileBytes)
+const included = Buffer.alloc(includedBytes)
+const wanted = new WantedNames()
+/** A larger file gives its memory back early, and so is read only once. */
+const isKept = fileBytes <= EXPANDED_BYTES_MAX
+
+type Reading = FileMetadata & { readonly packer: RowPacker }
+
+function readOnce(): Reading | FileRefused {
+  const packer = new RowPacker(otherCharactersMax)
+  const release = () => isKept || releaseBytes(file)
+  const references = { included, addressesOf: wanted.addressesOf }
+  try {
+    return { packer, ...readFile(file, choices, packer.add, release, references) }
+  } catch (error) {
+    if (error instanceof FileRefused) return error
+    throw error
+  }
+}
+
+/** @throws FileRefused, but not for a lack of rows that the names would give */
+function* readWithNames(): Generator<ReadAnswer, Reading> {
+  for (let lookups = 0; ; lookups++) {
+    const reading = readOnce()
+    const [names, foundBefore] = [wanted.takeNew(), wanted.foundCount]
+    if (isKept && names.length > 0 && lookups < LOOKUPS_MAX) yield { type: 'names', names }
+    if (wanted.foundCount > foundBefore) continue
+    if (reading instanceof FileRefused) throw reading
+    return reading
+  }
+}
 
 function* read(): Generator<ReadAnswer> {
-  const packer = new RowPacker(otherCharactersMax)
   try {
-    const { dhcp, ...metadata } = readFile(file, choices, packer.add, () => releaseBytes(file))
+    const { packer, dhcp, ...metadata } = yield* readWithNames()
     const stored = { ...metadata, notes: metadata.notes.map(english) }
     if (Buffer.byteLength(JSON.stringify(stored)) > METADATA_BYTES_MAX)
       throw tooLarge('has too much text in its headers')
@@ -68,8 +105,13 @@ function* inPieces(all: readonly RowBatch[]): Generator<ReadAnswer> {
   yield { type: 'rows', batches }
 }
 
+function receive(question: Exclude<ReadQuestion, 'next'>): ReadAnswer {
+  if ('found' in question) wanted.learn(question.found)
+  else (question.part === 'file' ? file : included).set(question.piece, question.at)
+  return { type: 'received' }
+}
+
 const answers = read()
 parentPort?.on('message', (question: ReadQuestion) => {
-  if (question !== 'next') file.set(question.piece, question.at)
-  parentPort?.postMessage(question === 'next' ? answers.next().value : { type: 'received' })
+  parentPort?.postMessage(question === 'next' ? answers.next().value : receive(question))
 })

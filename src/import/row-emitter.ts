@@ -53,7 +53,7 @@ export class RowEmitter {
   /** @param choices the user's import options @param take called with each row */
   constructor(
     readonly choices: Choices,
-    readonly take: (row: ParsedRow) => void,
+    public take: (row: ParsedRow) => void,
   ) {}
 
   network(

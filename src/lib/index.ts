@@ -24,6 +24,23 @@ export { FastHistogram, type HistogramSeries } from './fast-histogram.js'
 export { foldCase } from './fold-case.js'
 export { IMPORT_BYTES_MAX } from './import-size.js'
 export {
+  EXPANDED_BYTES_MAX,
+  expandIncludes,
+  type IncludeOpener,
+  IncludesRefused,
+  includesTooLarge,
+  lineBreaksIn,
+  type OpenedFile,
+  type TextPiece,
+  type UploadedInclude,
+} from './includes/expansion.js'
+export {
+  type Include,
+  type IncludeSyntax,
+  includeSyntaxOf,
+  withoutSecrets,
+} from './includes/syntax.js'
+export {
   decodeJoinToken,
   encodeJoinToken,
   JOIN_SECRET_BYTES,

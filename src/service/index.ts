@@ -100,6 +100,7 @@ export {
   POINTS_MIN,
 } from './forecast.js'
 export { gatewayHostOf, gatewayNameSteps } from './gateway-names.js'
+export { readNameAddresses } from './imports/name-addresses.js'
 export { type ImportMetadata, planImport, type StoredPlan } from './imports/store-plan.js'
 export { lossCountOf, type NumberedLoss, storedItems } from './imports/stored-losses.js'
 export { memberChangeBlockedReason } from './members/blockers.js'

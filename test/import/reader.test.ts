@@ -149,7 +149,9 @@ t.test('an unsupported, damaged or oversized file is refused with a clear messag
 t.test('reading is ended when it takes too much time or memory', async t => {
   const file = () => Buffer.from(`IP,Name\n${'10.0.0.1,a\n'.repeat(500_000)}`)
   const readWithin = (caps: Partial<typeof READING_CAPS>) =>
-    readInProcess(file(), noChoices, new AbortController().signal, { ...READING_CAPS, ...caps })
+    readInProcess(file(), noChoices, new AbortController().signal, {
+      caps: { ...READING_CAPS, ...caps },
+    })
   await t.rejects(readWithin({ timeMs: 1 }), { reason: 'file-too-slow', message: /too long/ })
   await t.rejects(readWithin({ memoryMb: 64 }), { reason: 'file-too-large', message: /memory/ })
 })

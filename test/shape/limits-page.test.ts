@@ -7,7 +7,7 @@ import { PASSWORD_CHARS_MAX, PASSWORD_CHARS_MIN } from '../../src/auth/password-
 import { WORKBOOK_CAPS } from '../../src/export/workbook.js'
 import { defaultHttpOptions as http, PAGE_LIMIT_MAX } from '../../src/http/options.js'
 import { EXPIRES_DAYS_MAX } from '../../src/http/surfaces/ipam/reservation-schemas.js'
-import { CELLS_MAX, READING_CAPS, ROWS_MAX } from '../../src/import/limits.js'
+import { CELLS_MAX, NAMES_MAX, READING_CAPS, ROWS_MAX } from '../../src/import/limits.js'
 import { HOLD_HOURS_MAX } from '../../src/ledger/core/checks.js'
 import * as catalogue from '../../src/ledger/features/catalogue/commands.js'
 import { MEMBERS_MAX, REMOVED_MEMBERS_MAX } from '../../src/ledger/features/cluster/commands.js'
@@ -25,6 +25,7 @@ import {
   TRANSACTION_ROWS_MAX,
 } from '../../src/ledger/records/limits.js'
 import { IMPORT_BYTES_MAX } from '../../src/lib/import-size.js'
+import * as includes from '../../src/lib/includes/expansion.js'
 import { PDF_CAPS } from '../../src/reports/pdf.js'
 import { defaultServiceOptions } from '../../src/service/index.js'
 import { projectRoot } from '../support/processes.js'
@@ -63,6 +64,13 @@ const expected: readonly (readonly [row: string, ...numbers: number[]])[] = [
   ['webhooks', webhooks.WEBHOOKS_MAX, webhooks.WEBHOOKS_OF_CLUSTER_MAX],
   ['events of a webhook', webhooks.PENDING_MAX],
   ['file of an import', IMPORT_BYTES_MAX / 2 ** 20, ROWS_MAX],
+  [
+    'includes of',
+    includes.INCLUDE_DEPTH_MAX,
+    includes.INCLUDES_MAX,
+    includes.EXPANDED_BYTES_MAX / 2 ** 20,
+  ],
+  ['names that an import', NAMES_MAX, includes.EXPANDED_BYTES_MAX / 2 ** 20],
   ['cells of an imported', CELLS_MAX],
   ['reading an import', READING_CAPS.memoryMb, READING_CAPS.timeMs / 1000],
   ['writing a workbook', WORKBOOK_CAPS.memoryMb, WORKBOOK_CAPS.timeMs / 1000],

@@ -2,8 +2,10 @@
 import { type FileHandle, open } from 'node:fs/promises'
 import { basename } from 'node:path'
 import type { Answer, Client } from '../../client/index.js'
-import { IMPORT_BYTES_MAX } from '../../lib/index.js'
+import { IMPORT_BYTES_MAX, type UploadedInclude } from '../../lib/index.js'
+import type { ProcessIo } from '../context.js'
 import { UsageError } from '../errors.js'
+import { collectIncludes } from '../included-files.js'
 
 /** A large file takes a while to upload and parse. */
 export const UPLOAD_TIMEOUT_MS = 20 * 60_000
@@ -19,17 +21,45 @@ export type UploadOptions = {
   readonly outside?: boolean
   readonly zones?: boolean
   readonly oldServer?: string
+  readonly root?: string
 }
-type Source = { readonly name: string; readonly bytes: Uint8Array }
+type Source = {
+  readonly name: string
+  readonly bytes: Uint8Array
+  readonly included?: readonly UploadedInclude[]
+}
 
 /** @throws UsageError */
-export async function readSource(path: string): Promise<Source> {
-  return { name: basename(path), bytes: await readImportFile(path) }
+export async function readSource(
+  file: string,
+  { root }: UploadOptions,
+  io: ProcessIo,
+): Promise<Source> {
+  const bytes = await readImportFile(file)
+  const { included, warnings } = collectIncludes(bytes, { file, root })
+  for (const warning of warnings) io.stderr(`warning: ${warning}\n`)
+  return { name: basename(file), bytes, included }
 }
 
+/** A server of an earlier release refuses included files. It gets the main file alone, and lists the includes. */
 export async function upload(
   client: Client,
-  { name, bytes }: Source,
+  source: Source,
+  options: UploadOptions,
+  io: ProcessIo,
+): Promise<Import> {
+  try {
+    return await postForm(client, source, options)
+  } catch (error) {
+    if (!(error as Error).message.includes('a form has file and choices;')) throw error
+    io.stderr('warning: no files are included, as the server is too old for that; upgrade it\n')
+    return postForm(client, { ...source, included: [] }, options)
+  }
+}
+
+async function postForm(
+  client: Client,
+  { name, bytes, included = [] }: Source,
   options: UploadOptions,
 ): Promise<Import> {
   const form = new FormData()
@@ -50,6 +80,7 @@ export async function upload(
       old_server: options.oldServer,
     }),
   )
+  if (included.length > 0) form.set('included', JSON.stringify(included))
   // Response is only used to encode the form as multipart.
   const body = new Response(form)
   return client.call({

@@ -40,6 +40,10 @@ const columns: readonly Column<Row>[] = [
   { title: 'VALUE', value: row => row.value },
   { title: 'REASON', value: row => row.reason, text: true },
 ]
+/** In a DHCP server's configuration, a row's sheet is the included file. */
+const columnsWithFile = columns.map(column =>
+  column.title === 'SHEET' ? { title: 'FILE', value: column.value } : column,
+)
 
 export function importCommand(io: ProcessIo): Command {
   const command = withColumnsOption(new Command('import'))
@@ -70,6 +74,10 @@ export function importCommand(io: ProcessIo): Command {
       'for dnsmasq: an address of the machine that it ran on, such as 10.0.0.1/24; may be repeated',
       (address: string, previous?: string) => (previous ? `${previous},${address}` : address),
     )
+    .option(
+      '--root <folder>',
+      "also follow includes under this folder: a copy of the old machine's tree, or / on that machine",
+    )
     .option('--leases', "also import a DHCP server's current leases")
     .addOption(
       new Option('--day-order <order>', 'how to read dates such as 5/4/2030').choices([
@@ -95,11 +103,11 @@ export function importCommand(io: ProcessIo): Command {
       throw new UsageError('name a file, or --from-netbox, or an import with --undo')
     const source =
       url === undefined
-        ? await readSource(file ?? '')
+        ? await readSource(file ?? '', options, io)
         : await readNetBox({ url, token, ca: await caForOthers(connection) }, text =>
             showStatus(io, text),
           )
-    const planned = await upload(client, source, options)
+    const planned = await upload(client, source, options, io)
     const isPreview = options.dryRun === true
     const showsPlan = options.yes !== true || isPreview || planned.steps === 0
     if (showsPlan) await showRows(client, output, planned)
@@ -145,11 +153,13 @@ async function showRows(client: Client, output: Output, shown: Import) {
         params: { id },
         timeoutMs: UPLOAD_TIMEOUT_MS,
       })
+  const hasIncludes =
+    /^(?:dhcpd|dnsmasq|kea)/.test(kind) && rows.some(({ sheet }) => sheet !== null)
   await showList(output, {
     answer: { kind, summary, notes, unread_lines, rows },
     rows,
     rowsField: 'rows',
-    columns,
+    columns: hasIncludes && output.choice === null ? columnsWithFile : columns,
     emptyText: 'Nothing in the file is new.',
   })
   if (!isHuman) return

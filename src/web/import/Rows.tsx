@@ -89,6 +89,7 @@ export function Rows({ importJob, result, mayChange }: Props): ReactNode {
           {rows?.map(row => (
             <tr key={`${row.sheet} ${row.row} ${row.type} ${row.value}`} className={row.result}>
               <td className="quiet num" data-title={t('line')}>
+                {!isTable && row.sheet !== null && `${row.sheet} `}
                 {row.row > 0 && row.row}
               </td>
               <td>

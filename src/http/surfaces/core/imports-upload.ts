@@ -19,6 +19,8 @@ import { ImportChoices, type ImportQuery } from './imports-schemas.js'
 export type Upload = {
   readonly name: string | null
   readonly bytes: Buffer
+  /** The files that it includes, as JSON. Only the reading process parses them. */
+  readonly included?: Buffer | undefined
   /** How to read the file: encoding, date order, column mappings and corrected cells. */
   readonly choices: Choices
   readonly options: PlanOptions
@@ -26,7 +28,7 @@ export type Upload = {
 
 type RequestOptions = Static<typeof ImportChoices>
 const NAME_CHARACTERS_MAX = 200
-const FORM_FIELDS: readonly string[] = ['file', 'choices']
+const FORM_FIELDS: readonly string[] = ['file', 'choices', 'included']
 /** Allowance for everything in a form other than the file, and so the limit for its choices. */
 const FORM_BYTES_MAX = 2 << 20
 const HASHED_AT_ONCE_BYTES = 64 << 10
@@ -52,14 +54,15 @@ export async function readUpload(
       throw invalidValueError(
         part,
         '',
-        `a form has ${FORM_FIELDS.join(' and ')}; the rest goes in choices`,
+        `a form has ${FORM_FIELDS.join(', ')}; the rest goes in choices`,
       )
   const file = form.find(part => part.name === 'file')
   if (file === undefined || file.fileName === null)
     throw invalidValueError('file', '', 'the form must have a file of that name')
   const formOptions = parseChoices(form.find(part => part.name === 'choices')?.content)
   const options = { ...requestOptions, ...formOptions }
-  return uploadOf(call, file.content, name ?? (file.fileName || null), options)
+  const included = form.find(part => part.name === 'included')?.content
+  return { ...uploadOf(call, file.content, name ?? (file.fileName || null), options), included }
 }
 
 /**
@@ -68,14 +71,12 @@ export async function readUpload(
  */
 export async function idempotencyOfUpload(
   call: Call,
-  { name, bytes, choices, options }: Upload,
+  { name, bytes, included, choices, options }: Upload,
 ): Promise<IdempotencyKey | null> {
   if (call.header('idempotency-key') === undefined) return null
-  const hash = createHash('sha256')
-  await visitInSlices(call.access, piecesOf(bytes), piece => hash.update(piece))
   // A node of an earlier release, which knows no zones, must come to the same hash.
   const { zones, zonesHere: _, oldServer, ...others } = choices
-  const file = hash.digest('hex')
+  const file = await hashOf(call, bytes)
   const request = {
     name,
     file,
@@ -84,8 +85,15 @@ export async function idempotencyOfUpload(
     ...options,
     ...(zones && { zones }),
     ...(oldServer.length > 0 && { oldServer }),
+    ...(included && { included: await hashOf(call, included) }),
   }
   return idempotencyOf(call, call.access.idempotencyScope, request)
+}
+
+async function hashOf({ access }: Call, bytes: Buffer): Promise<string> {
+  const hash = createHash('sha256')
+  await visitInSlices(access, piecesOf(bytes), piece => hash.update(piece))
+  return hash.digest('hex')
 }
 
 function* piecesOf(bytes: Buffer): Generator<Buffer> {

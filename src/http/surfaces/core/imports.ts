@@ -10,6 +10,7 @@ import {
   isOwnOf,
   planImport,
   Refused,
+  readNameAddresses,
   type StoredPlan,
   zonesSeenBy,
 } from '../../../service/index.js'
@@ -45,7 +46,7 @@ const createImport = defineRoute({
   id: 'createImport',
   tag,
   summary: 'Upload a file and preview its import, row by row',
-  description: `Send the raw file, up to ${IMPORT_BYTES_MAX / 1024 / 1024} MiB: a spreadsheet, an export from another IPAM, or a DHCP or DNS server's file. Or send multipart/form-data with \`file\` and \`choices\`: JSON with the query's options, plus \`columns\` (header: meaning) and corrected \`cells\` ([{sheet, row, column, text}]). No address or network changes until the import is applied. The last ${IMPORTS_MAX} imports are kept.`,
+  description: `Send the raw file, up to ${IMPORT_BYTES_MAX / 1024 / 1024} MiB: a spreadsheet, an export from another IPAM, or a DHCP or DNS server's file. Or send multipart/form-data with \`file\` and \`choices\`: JSON with the query's options, plus \`columns\` (header: meaning) and corrected \`cells\` ([{sheet, row, column, text}]). A third field, \`included\`, has the files that a DHCP configuration includes: JSON, [{path, content}], with the content in base64. No address or network changes until the import is applied. The last ${IMPORTS_MAX} imports are kept.`,
   permission: 'update',
   scoped: true,
   file: true,
@@ -237,7 +238,13 @@ async function planUpload(call: Call, query: Static<typeof ImportQuery>): Promis
   const zonesHere = zonesSeenBy(call.access)
     .filter(({ id }) => rights?.allows('manage', { zoneId: id }) ?? true)
     .map(zone => zone.name)
-  const file = await readInProcess(bytes, { ...choices, zonesHere }, whenClientGone(call))
+  const file = await readInProcess(bytes, { ...choices, zonesHere }, whenClientGone(call), {
+    included: upload.included,
+    lookUp: async names => {
+      await call.awaitRead()
+      return readNameAddresses(call.access, options.vrf, names)
+    },
+  })
   await call.awaitRead()
   const { access } = call
   const uploader: Parameters<typeof planImport>[0] = {

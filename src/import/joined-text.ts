@@ -1,0 +1,34 @@
+// One text that was made of several files, and the way back from its lines to theirs.
+import { lineBreaksIn, type TextPiece } from '../lib/index.js'
+import { firstAtOrAfter } from './sorted.js'
+
+type Span = { readonly sheet: string | null; readonly lastRow: number; readonly shift: number }
+
+export class JoinedText {
+  readonly text: string
+  readonly #spans: Span[] = []
+
+  constructor(pieces: readonly TextPiece[]) {
+    this.text = pieces.map(({ text }) => text).join('\n')
+    let lastRow = 0
+    for (const { name, row, text } of pieces) {
+      const shift = row - lastRow - 1
+      lastRow += lineBreaksIn(text) + 1
+      this.#spans.push({ sheet: name, lastRow, shift })
+    }
+  }
+
+  /** `sheet` is the included file, and null for the main one. */
+  placeOf(row: number): { readonly sheet: string | null; readonly row: number } {
+    const span = this.#spans[firstAtOrAfter(this.#spans, row, ({ lastRow }) => lastRow)]
+    return { sheet: span?.sheet ?? null, row: row + (span?.shift ?? 0) }
+  }
+
+  /** Corrects a message that begins with its row. */
+  reword(message: string): string {
+    return message.replace(/^Row (\d+)/, (_, number) => {
+      const { sheet, row } = this.placeOf(Number(number))
+      return sheet === null ? `Row ${row}` : `Row ${row} of ${sheet}`
+    })
+  }
+}

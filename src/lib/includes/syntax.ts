@@ -1,0 +1,110 @@
+// How configurations name other files. The command line and the server must find the same statements.
+
+export type Include = {
+  /** As the statement has it. */
+  readonly path: string
+  /** If the path may be a folder: which of its files are read. */
+  readonly takes?: (name: string) => boolean
+  /** For a list, which is read after the whole configuration: turns its line into a statement. */
+  readonly statementOf?: (line: string) => string
+  /** Lists with a lower turn are read first. */
+  readonly turn?: number
+}
+
+export type IncludeSyntax = {
+  /** Matches includes, and the strings and comments in which there are none. */
+  readonly pattern: RegExp
+  readonly includeOf: (match: RegExpMatchArray) => Include | null
+  /** Matches a secret, after its name in the first group. */
+  readonly secret?: RegExp
+  /** Whether a file that is named again is skipped. */
+  readonly readsOnce?: true
+}
+
+const quotedPath = ([, path]: RegExpMatchArray): Include | null => (path ? { path } : null)
+
+const kea: IncludeSyntax = {
+  pattern:
+    /"(?:[^"\\\n]|\\.){0,4096}"?|(?:\/\/|#).*|\/\*[\s\S]*?(?:\*\/|$)|<\?\s*include\s*"([^"\n]*)"\s*\?>/g,
+  includeOf: quotedPath,
+  secret: /("(?:secret|password)"\s*:)\s*(?:"(?:[^"\\\n]|\\.){0,4096}"|<\?[^<>]*>)/g,
+}
+
+const dhcpd: IncludeSyntax = {
+  pattern:
+    /"(?:[^"\\]|\\.){0,4096}"?|(?:\/\/ |#).*|(?<![^\s;{}])include\s*(?:#.*\n\s*)*"([^"\n]*)"\s*(?:#.*\n\s*)*;/gi,
+  includeOf: quotedPath,
+  secret: /((?:^|[;{])[ \t]*secret)(?:\s*(?:#.*\n\s*)*"[^"]*"|\s[\s\w+/=]{1,4096}(?=;))/gim,
+}
+
+/** dnsmasq skips what editors leave behind. */
+const isPlainName = (name: string): boolean => !/^\.|~$|^#.*#$/.test(name)
+const wordsOf = (line: string): string[] => line.replace(/#.*/, '').trim().split(/\s+/)
+const asHost = (line: string): string => `dhcp-host=${line}`
+const asOption = (line: string): string => `dhcp-option=${line}`
+
+function asRecord(line: string): string {
+  const [ip, ...names] = wordsOf(line)
+  return `host-record=${[...names, ip].join(',')}`
+}
+
+const ethers: Include = {
+  path: '/etc/ethers',
+  turn: 0,
+  statementOf: line => (line.startsWith('+') ? '' : asHost(wordsOf(line).join(','))),
+}
+
+const dnsmasqLists: { readonly [option: string]: Omit<Include, 'path'> } = {
+  'addn-hosts': { turn: 0, statementOf: asRecord },
+  hostsdir: { turn: 0, statementOf: asRecord },
+  'dhcp-hostsfile': { turn: 1, statementOf: asHost },
+  'dhcp-optsfile': { turn: 1, statementOf: asOption },
+  'dhcp-hostsdir': { turn: 2, statementOf: asHost },
+  'dhcp-optsdir': { turn: 2, statementOf: asOption },
+}
+
+const dnsmasq: IncludeSyntax = {
+  pattern: new RegExp(
+    `^[ \\t]*(?:(conf-file|conf-dir|${Object.keys(dnsmasqLists).join('|')})[ \\t]*=(.*)|read-ethers[ \\t]*(?:#.*)?$)`,
+    'gm',
+  ),
+  readsOnce: true,
+  includeOf([, option, rest = '']) {
+    if (option === undefined) return ethers
+    const path = rest.replace(/"([^"]*)"|\s#.*/g, '$1').trim()
+    if (path === '') return null
+    if (option === 'conf-file') return { path }
+    if (option === 'conf-dir') return confDir(path)
+    return { path, takes: isPlainName, ...dnsmasqLists[option] }
+  },
+}
+
+/** `folder,*.conf` reads only such files; `folder,.bak` all but such. */
+function confDir(value: string): Include | null {
+  const [path, ...filters] = value.split(',').map(part => part.trim())
+  const wanted = filters.filter(filter => /^\*./.test(filter)).map(filter => filter.slice(1))
+  const skipped = filters.filter(filter => /^[^*]/.test(filter))
+  const takes = (name: string): boolean => {
+    const isEnding = (suffix: string) => name !== suffix && name.endsWith(suffix)
+    const isWanted = wanted.length === 0 || wanted.some(isEnding)
+    return isPlainName(name) && isWanted && !skipped.some(isEnding)
+  }
+  return path ? { path, takes } : null
+}
+
+/** @returns null if the text includes nothing */
+export function includeSyntaxOf(text: string): IncludeSyntax | null {
+  for (const syntax of [kea, dhcpd, dnsmasq])
+    for (const match of text.matchAll(syntax.pattern))
+      if (syntax.includeOf(match) !== null) return syntax
+  return null
+}
+
+/** Each line keeps its number. */
+export function withoutSecrets(text: string, { secret }: IncludeSyntax): string {
+  if (secret === undefined) return text
+  return text.replace(
+    secret,
+    (all, name: string) => `${name} ""${all.slice(name.length).replace(/[^\n]/g, '')}`,
+  )
+}

@@ -1,0 +1,102 @@
+// Looks up the names that a file has in place of addresses: in the ledger as the caller sees it, and never in DNS.
+import {
+  type Allocation,
+  dnsNameOf,
+  formatAddress,
+  fqdnOf,
+  isClientNamed,
+  isUnpublished,
+  keyOfName,
+} from '../../ledger/index.js'
+import { IMPORTED_TAG, valueAt } from '../../lib/index.js'
+import type { Access } from '../access.js'
+import { allPages } from '../all-pages.js'
+import { visitInSlices } from '../time-slicer.js'
+import { zonesSeenBy } from '../zones.js'
+
+const CNAMES_MAX = 8
+/** As many as a DHCP option holds. */
+const ADDRESSES_MAX = 63
+
+/** @param names as from `dnsNameOf` @returns the IPv4 addresses of those that are known and not ambiguous */
+export async function readNameAddresses(
+  access: Access,
+  vrf: string,
+  names: readonly string[],
+): Promise<[name: string, addresses: string[]][]> {
+  const vrfId = access.view.reads.vrfNamed(vrf)?.id
+  return vrfId === undefined ? [] : new NameSearch(access, vrfId).find(names)
+}
+
+const labelOf = (name: string): string => name.replace(/\..*/, '')
+
+class NameSearch {
+  readonly #zoneIds: ReadonlySet<number>
+  /** For each wanted name, what has been found. */
+  readonly #addresses = new Map<string, Set<string>>()
+  /** For the end of each chain of CNAMEs, the wanted names that lead there. */
+  readonly #askers = new Map<string, string[]>()
+
+  constructor(
+    private readonly access: Access,
+    private readonly vrfId: number,
+  ) {
+    const zones = zonesSeenBy(access).filter(zone => zone.vrfId === vrfId)
+    this.#zoneIds = new Set(zones.map(({ id }) => id))
+  }
+
+  /** No index finds a name by its first label, so records and allocations are each read once for all names. */
+  async find(names: readonly string[]): Promise<[string, string[]][]> {
+    const { access } = this
+    const short = new Set(names.filter(name => !name.includes('.')))
+    await visitInSlices(access, names, name => this.#follow(name, name))
+    for (const id of short.size > 0 ? this.#zoneIds : []) {
+      const records = allPages(page => access.view.reads.names.recordPage(id, page))
+      await visitInSlices(access, records, ({ name }) => {
+        if (short.has(labelOf(name))) this.#follow(labelOf(name), name)
+      })
+    }
+    const allocations = allPages(page =>
+      access.view.reads.allocationPage({ networkId: null, ended: false }, page),
+    )
+    await visitInSlices(access, allocations, allocation => {
+      const name = this.#nameOf(allocation)
+      if (name === null) return
+      const byLabel = short.has(labelOf(name)) ? [labelOf(name)] : []
+      for (const asker of [...byLabel, ...(this.#askers.get(name) ?? [])])
+        this.#add(asker, formatAddress(4, allocation.first))
+    })
+    return [...this.#addresses]
+      .filter(([name, { size }]) => size <= (short.has(name) ? 1 : ADDRESSES_MAX))
+      .map(([name, addresses]) => [name, [...addresses]])
+  }
+
+  #follow(asker: string, name: string, cnameCount = 0): void {
+    const records = [...this.access.view.reads.names.recordsNamed(keyOfName(name))].filter(
+      ({ zoneId }) => this.#zoneIds.has(zoneId),
+    )
+    const cname = records.find(({ type }) => type === 'CNAME')
+    if (cname === undefined) valueAt(this.#askers, name, []).push(asker)
+    else if (cnameCount < CNAMES_MAX) this.#follow(asker, cname.data, cnameCount + 1)
+    for (const { type, data } of records) if (type === 'A') this.#add(asker, data)
+  }
+
+  #add(name: string, ip: string): void {
+    const addresses = valueAt(this.#addresses, name, new Set())
+    if (addresses.size <= ADDRESSES_MAX) addresses.add(ip)
+  }
+
+  /** Its name in DNS, or its host name if no zone answers for that. */
+  #nameOf(allocation: Allocation): string | null {
+    const { vrfId, family, kind, status, hostname, tags } = allocation
+    if (vrfId !== this.vrfId || family !== 4 || kind !== 'address' || status !== 'allocated')
+      return null
+    // A client that calls itself `gate` must not become everybody's router.
+    if (isClientNamed(allocation) || tags.includes(IMPORTED_TAG)) return null
+    const name = isUnpublished(allocation) ? null : dnsNameOf(hostname ?? '')
+    if (name === null) return null
+    const zones = this.access.view.reads.zones()
+    const zone = zones.longestFor(name)
+    return fqdnOf(allocation, zones) ?? (zone !== null && this.#zoneIds.has(zone.id) ? null : name)
+  }
+}
