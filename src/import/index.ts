@@ -8,7 +8,7 @@ export type { FileColumn } from './file-columns.js'
 export { meaningNames } from './header-words.js'
 export { type Loss, lossKinds } from './loss.js'
 export { readOldServer } from './old-server.js'
-export { unpackList } from './packed-list.js'
+export { type ListPiece, packList, unpackList } from './packed-list.js'
 export { makePlan } from './plan/plan.js'
 export { type Counts, PART_ROWS, PlanParts } from './plan/plan-parts.js'
 export {

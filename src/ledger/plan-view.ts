@@ -175,6 +175,18 @@ export class PlanView extends RangeView {
     )
   }
 
+  /** Whether an import left scopes or leases there that are not taken over. */
+  hasImportedClaims(networkId: number): boolean {
+    return (['scopes', 'leases'] as const).some(
+      what => this.rows.dhcp.imported(networkId, what, 1).length > 0,
+    )
+  }
+
+  /** Whether it has an address, other than a lease, that a DHCP client would get or was promised. */
+  hasClients(networkId: number): boolean {
+    return this.rows.dhcp.withClients(networkId, 1).length > 0
+  }
+
   dhcpLeaseCount(networkId: number): number {
     return this.rows.dhcp.leaseCount(networkId)
   }

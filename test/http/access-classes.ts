@@ -264,6 +264,8 @@ const native: Classes = {
   ),
 
   readDhcpScope: view('networks/net-{network}/dhcp'),
+  previewNetworkTakeOver: view('networks/net-{network}/dhcp/take-over'),
+  previewSiteTakeOver: list('dhcp/take-over'),
   listDhcpScopes: list('dhcp/scopes'),
   listDhcpDecisions: view('dhcp/decisions?network_id=net-{network}'),
   listDhcpLeases: view('networks/net-{network}/dhcp/leases'),

@@ -31,7 +31,7 @@ t.test('a wrong code or a missing field does not compile', async t => {
 })
 
 t.test('every code of the catalogue is used', async t => {
-  const source = ['src/import', 'src/service/imports', 'src/http/surfaces/core']
+  const source = ['src/import', 'src/service', 'src/http/surfaces/core']
     .map(folder => join(projectRoot(), folder))
     .flatMap(folder => readdirSync(folder, { recursive: true }).map(name => `${folder}/${name}`))
     .filter(path => path.endsWith('.ts') && !path.includes('/import/clauses/'))

@@ -162,6 +162,7 @@ t.test('DHCP in the console', { skip: noBrowser }, async t => {
     await world.post('api/v1/allocations', { ...imported, ...client })
     await visit(`networks/${old.id}?dhcp`)
     t.ok(await page.getByLabel('Take over the imported DHCP scope').isChecked())
+    await page.getByText('Clients that get no router (1)').waitFor()
     await button(page, 'Switch on').click()
     await page.locator('.panel').getByText('0 of 10 leased · 1 outside the ranges').waitFor()
     await page.locator('.cell.lease[aria-label^="10.0.1.20 "]').waitFor()

@@ -22,7 +22,7 @@ export function withSettings(command: Command): Command {
     if (option.isBoolean()) command.option(usage.replace('--', '--no-'))
   }
   return command
-    .option('--take-over', 'take over the imported scopes and leases of this network')
+    .option('--take-over', 'take over the imported scopes and leases, and list what is left behind')
     .addHelpText(
       'after',
       "\nOnly what is given changes. A list has commas, and replaces the old one. An empty value removes what was there: --ntp ''",
@@ -30,12 +30,21 @@ export function withSettings(command: Command): Command {
 }
 
 /** The scope's settings with the flags applied, but for `--range` and `--take-over`. */
-export function changedSettings(
-  scope: Api.DhcpScope | null,
-  flags: SettingOptions,
-): Api.DhcpSettings {
+export function changedSettings(scope: ByName | null, flags: SettingOptions): Api.DhcpSettings {
   const entries = scopeSettings.map(setting => [setting.name, valueToSend(setting, scope, flags)])
   return Object.fromEntries(entries.filter(([, value]) => value !== undefined))
+}
+
+/** The imported settings that have parts, so that a flag for one part does not drop the others. */
+export function importedParts(fields: ByName): ByName {
+  const settings = scopeSettings.flatMap(({ name, flags }) => {
+    const parts = flags.flatMap(({ part }) => {
+      const value = part && fields[`dhcp_${name}_${part}`]
+      return value ? [[part, String(value)]] : []
+    })
+    return parts.length === 0 ? [] : [[name, Object.fromEntries(parts)]]
+  })
+  return Object.fromEntries(settings)
 }
 
 function valueToSend(setting: ScopeSetting, scope: ByName | null, flags: SettingOptions): unknown {

@@ -1,6 +1,10 @@
 // What `ipam dhcp set` and `show` say of a scope's state: who serves it, and what keeps clients from addresses.
-import type { Api } from '../../client/index.js'
+import type { Api, Client } from '../../client/index.js'
+import { rangeText } from '../names.js'
+import { formatFields } from '../output.js'
 import { localTime } from '../times.js'
+import { servedRanges } from './dhcp-ranges.js'
+import { settingLines } from './dhcp-settings.js'
 
 export const EFFECTS_OFF =
   'Effects are off, as after a restore, so no lease ends until: ipam effects on'
@@ -13,7 +17,7 @@ export function servedByText({ served_by: servers }: Api.DhcpScope): string {
     .join(', ')
 }
 
-export function probingText({ probing, served_by, unprobed_offers: count }: Api.DhcpScope): string {
+function probingText({ probing, served_by, unprobed_offers: count }: Api.DhcpScope): string {
   const unable = (served_by ?? []).filter(node => !node.can_probe).map(node => node.node_id)
   const words = {
     on: unable.length === 0 ? 'on' : `on, but not possible on node ${unable.join(', ')}`,
@@ -47,4 +51,21 @@ export function notesOf(scope: Api.DhcpScope): string[] {
     until &&
       `It is unsure until ${localTime(until)}, as a restore or recovery may have lost leases: ${meanwhile}. To end that now: ipam dhcp resume ${cidr}`,
   ].filter(note => typeof note === 'string')
+}
+
+export async function describe(client: Client, scope: Api.DhcpScope): Promise<string> {
+  const { cidr, size, free } = scope
+  const ranges = await servedRanges(client, scope)
+  const fields = Object.entries({
+    ranges: ranges.map(rangeText).join(', ') || 'none: only static addresses are served',
+    leases: `${scope.lease_count - (scope.leases_outside_ranges ?? 0)}; ${free} of ${size} addresses are free`,
+    ...settingLines(scope),
+    probing: probingText(scope),
+    'served by': servedByText(scope),
+  }).filter(([, value]) => value)
+  const lines = [
+    `DHCP is ${scope.enabled === false ? 'off' : 'on'} for ${cidr}.`,
+    formatFields(Object.fromEntries(fields)),
+  ]
+  return [...lines, ...notesOf(scope)].join('\n')
 }

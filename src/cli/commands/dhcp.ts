@@ -1,39 +1,14 @@
 // ipam dhcp: a network's DHCP scope and its leases.
 import { Command } from 'commander'
-import type { Api, Client } from '../../client/index.js'
-import {
-  type ConfirmOptions,
-  counted,
-  mayGoOn,
-  type Preview,
-  withConfirmOptions,
-} from '../confirm.js'
+import type { Api } from '../../client/index.js'
+import { type ConfirmOptions, counted, mayGoOn, withConfirmOptions } from '../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
 import { CommandError, exitCodes } from '../errors.js'
-import {
-  rangeText,
-  readNetwork,
-  resolveAllocationId,
-  resolveNetworkId,
-  type Scope,
-} from '../names.js'
-import { type Column, formatCell, formatFields, show, showList } from '../output.js'
+import { readNetwork, resolveAllocationId, resolveNetworkId, type Scope } from '../names.js'
+import { type Column, formatCell, show, showList } from '../output.js'
 import { listCommand } from './dhcp-list.js'
-import {
-  previewRanges,
-  scopeOf,
-  servedRanges,
-  wantedRanges,
-  withLeaseQuestion,
-  withRanges,
-} from './dhcp-ranges.js'
-import {
-  changedSettings,
-  type SettingOptions,
-  settingLines,
-  withSettings,
-} from './dhcp-settings.js'
-import { notesOf, probingText, servedByText } from './dhcp-text.js'
+import { setCommand } from './dhcp-set.js'
+import { describe, notesOf } from './dhcp-text.js'
 import { whyCommand } from './dhcp-why.js'
 import { withNetworkArgument } from './network-argument.js'
 
@@ -70,64 +45,6 @@ export function dhcpCommand(io: ProcessIo): Command {
 function newCommand(name: string, description: string): Command {
   const withOptions = name === 'leases' ? withListOptions : withClientOptions
   return withNetworkArgument(withOptions(new Command(name)).description(description))
-}
-
-function setCommand(io: ProcessIo): Command {
-  const command = withSettings(newCommand('set', 'switch DHCP on for a network, or change it'))
-  withLeaseQuestion(command)
-  return command.action(async (name: string, options: Scope & SettingOptions & ConfirmOptions) => {
-    const { client, output } = contextOf(command, io)
-    const id = await resolveNetworkId(client, name, options.vrf)
-    if (!(await mayGoOn({ io, output }, options, () => previewScope(client, id, options)))) return
-    const scope = await setScope(client, id, options)
-    const text = await describe(client, scope)
-    await show(output, scope, () => text)
-  })
-}
-
-async function setScope(client: Client, id: string, flags: SettingOptions): Promise<Api.DhcpScope> {
-  const params = { id }
-  const network = await readNetwork(client, id)
-  let scope = network.dhcp ? await client.call({ method: 'GET', path, params }) : null
-  const put = (more: Api.DhcpSettings) => {
-    const body = { ...changedSettings(scope, flags), ...more }
-    return client.call({ method: 'PUT', path, params, body, ifMatch: (scope ?? network).revision })
-  }
-  // First, as it opens the ranges that --range may name.
-  if (flags.takeOver) scope = await put({ take_over: true })
-  if (flags.range === undefined) return flags.takeOver && scope !== null ? scope : put({})
-  const wanted = await wantedRanges(client, id, flags.range, await servedRanges(client, scope))
-  return withRanges(client, id, wanted, ranges => put({ ranges }))
-}
-
-async function previewScope(
-  client: Client,
-  id: string,
-  { range: names }: SettingOptions,
-): Promise<Preview> {
-  const before = await servedRanges(client, await scopeOf(client, id))
-  const after =
-    names === undefined || before.length === 0
-      ? before
-      : await wantedRanges(client, id, names, before)
-  return previewRanges(client, id, { before, after })
-}
-
-async function describe(client: Client, scope: Api.DhcpScope): Promise<string> {
-  const { cidr, size, free } = scope
-  const ranges = await servedRanges(client, scope)
-  const fields = Object.entries({
-    ranges: ranges.map(rangeText).join(', ') || 'none: only static addresses are served',
-    leases: `${scope.lease_count - (scope.leases_outside_ranges ?? 0)}; ${free} of ${size} addresses are free`,
-    ...settingLines(scope),
-    probing: probingText(scope),
-    'served by': servedByText(scope),
-  }).filter(([, value]) => value)
-  const lines = [
-    `DHCP is ${scope.enabled === false ? 'off' : 'on'} for ${cidr}.`,
-    formatFields(Object.fromEntries(fields)),
-  ]
-  return [...lines, ...notesOf(scope)].join('\n')
 }
 
 function showCommand(io: ProcessIo): Command {

@@ -10,6 +10,7 @@ import { readNetBox } from '../netbox.js'
 import { type Column, isHumanReadable, type Output, showList } from '../output.js'
 import { promptLine } from '../password.js'
 import { readSource, UPLOAD_TIMEOUT_MS, type UploadOptions, upload } from './import-upload.js'
+import { leftBehindText } from './left-behind.js'
 
 const ROWS_PATH = '/api/v1/imports/{id}/rows'
 const POLL_MS = 200
@@ -110,13 +111,20 @@ export function importCommand(io: ProcessIo): Command {
     const planned = await upload(client, source, options, io)
     const isPreview = options.dryRun === true
     const showsPlan = options.yes !== true || isPreview || planned.steps === 0
-    if (showsPlan) await showRows(client, output, planned)
+    if (showsPlan) await showRows(client, io, output, planned)
+    // A corrected file may change nothing but the list that the take-over shows.
+    if (!isPreview && planned.steps === 0 && planned.configures_dhcp)
+      await runToCompletion(client, io, planned.id, 'apply')
     const hasWork = !isPreview && planned.steps > 0
     if (hasWork && (options.yes === true || (await confirm(io, planned.steps)))) {
       const applied = await runToCompletion(client, io, planned.id, 'apply')
       const hasNewRefusals = applied.summary.refused > planned.summary.refused
       if (!showsPlan || (hasNewRefusals && isHumanReadable(output)))
-        await showRows(client, output, applied)
+        await showRows(client, io, output, applied)
+      else if (applied.left_behind > planned.left_behind)
+        io.stderr(
+          leftBehindText((await readLeftBehind(client, applied)).slice(planned.left_behind)),
+        )
       if (isHumanReadable(output))
         output.write(`Imported; to undo: ipam import --undo ${applied.id}\n`)
       throwIfIncomplete(applied)
@@ -134,7 +142,7 @@ async function undoImport(
   const { kept } = undone
   if (isHumanReadable(output))
     output.write(kept === 0 ? 'The import was undone.\n' : `The rest was undone.\n`)
-  else await showRows(client, output, undone)
+  else await showRows(client, io, output, undone)
   if (kept > 0)
     throw new CommandError(
       `${kept} ${kept === 1 ? 'thing stays' : 'things stay'}, as somebody has changed ${kept === 1 ? 'it' : 'them'} since`,
@@ -142,7 +150,12 @@ async function undoImport(
     )
 }
 
-async function showRows(client: Client, output: Output, shown: Import) {
+/** A server of an earlier release has neither the count nor the list. */
+async function readLeftBehind(client: Client, { id, left_behind: count }: Import) {
+  return count > 0 ? client.fetchAllPages('/api/v1/imports/{id}/left-behind', {}, { id }) : []
+}
+
+async function showRows(client: Client, io: ProcessIo, output: Output, shown: Import) {
   const { id, kind, summary, notes, unread_lines } = shown
   const isHuman = isHumanReadable(output)
   const rows = isHuman
@@ -155,13 +168,15 @@ async function showRows(client: Client, output: Output, shown: Import) {
       })
   const hasIncludes =
     /^(?:dhcpd|dnsmasq|kea)/.test(kind) && rows.some(({ sheet }) => sheet !== null)
+  const left_behind = await readLeftBehind(client, shown)
   await showList(output, {
-    answer: { kind, summary, notes, unread_lines, rows },
+    answer: { kind, summary, notes, unread_lines, rows, left_behind },
     rows,
     rowsField: 'rows',
     columns: hasIncludes && output.choice === null ? columnsWithFile : columns,
     emptyText: 'Nothing in the file is new.',
   })
+  if (output.format === 'csv') io.stderr(leftBehindText(left_behind))
   if (!isHuman) return
   const hiddenCount = RESULTS_BY_PRIORITY.reduce(
     (sum, result) => sum + summary[result],
@@ -170,6 +185,7 @@ async function showRows(client: Client, output: Output, shown: Import) {
   if (hiddenCount > 0) output.write(`… and ${hiddenCount} more rows; -o csv shows all.\n`)
   for (const note of notes) output.write(`${note}\n`)
   showUnread(output, shown)
+  if (left_behind.length > 0) output.write(`\n${leftBehindText(left_behind)}`)
   const counts = Object.entries(summary).filter(([, count]) => count !== 0)
   output.write(`${kind}: ${counts.map(([name, count]) => `${count} ${name}`).join(', ')}\n`)
 }

@@ -16,6 +16,8 @@ export const scopeWarnings: Sentences<ScopeWarning> = {
     `${ip} is in a DHCP range, but it is ${equipment[what]}, so ${isServer(what) ? 'only the client that has it, or had it last, can lease it' : 'it is never leased'}.`,
   'leases-left-ranges': ({ cidr, count }) =>
     `${count === 1 ? '1 lease is' : `${count} leases are`} now outside the DHCP ranges of ${cidr}. Such a client must change its address at its next renewal, unless a range takes it in again.`,
+  'left-behind': ({ cidr, count, list }) =>
+    `Clients in ${cidr} may not get what the old server gave them. Entries in the list at ${list}: ${count}.`,
   'address-of-node': ({ ip, node }) =>
     `${ip} is an address of node ${node} of this cluster. Give it to no other machine.`,
 }

@@ -2,5 +2,11 @@
 import { noteTemplates } from './note-templates.js'
 import { planTemplates } from './plan-templates.js'
 import { readerTemplates } from './reader-templates.js'
+import { takeOverTemplates } from './take-over-templates.js'
 
-export const templates = { ...readerTemplates, ...planTemplates, ...noteTemplates } as const
+export const templates = {
+  ...readerTemplates,
+  ...planTemplates,
+  ...takeOverTemplates,
+  ...noteTemplates,
+} as const

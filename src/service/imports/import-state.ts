@@ -31,7 +31,7 @@ import {
   type Zone,
 } from '../../ledger/index.js'
 import { entryKeyOf, isFailure } from '../../lib/index.js'
-import { type Occupant, rangeOfOccupant } from '../../store/index.js'
+import { type Occupant, rangeOfOccupant, type Surroundings } from '../../store/index.js'
 import { occupantPages } from '../addresses.js'
 import { allPages } from '../all-pages.js'
 import { natInsideOf } from '../exports/nat.js'
@@ -123,12 +123,16 @@ export class ImportState implements PlanningState {
 
   /** The network with exactly this CIDR; null if there is none or the text is not a CIDR. */
   network(vrf: string, text: string): Network | null {
+    return this.surroundings(vrf, text, 0).exact
+  }
+
+  surroundings(vrf: string, text: string, insideMax = Infinity): Surroundings {
     const { reads } = this.view
     const storedVrf = reads.vrfNamed(vrf)
     const cidr = parseCidr(text)
     return storedVrf === null || isFailure(cidr)
-      ? null
-      : reads.surroundings(storedVrf.id, cidr, 0).exact
+      ? { exact: null, containing: [], inside: [] }
+      : reads.surroundings(storedVrf.id, cidr, insideMax)
   }
 
   networkAt(vrf: string, address: Address): Network | null {

@@ -27,7 +27,7 @@ import type { Access } from '../access.js'
 import { Refused, replayedFrom, ServiceRefused } from '../refusals.js'
 import { requireDiskRoom } from './disk-room.js'
 import { PLAN_VERSION, planAndRehearse } from './rehearse.js'
-import { appendDhcp, lossCountOf, type StoredDhcp } from './stored-losses.js'
+import { appendDhcp, plannedLossCount, type StoredDhcp } from './stored-losses.js'
 
 /** Maximum number of parts in flight. */
 const PARTS_IN_FLIGHT_MAX = 4
@@ -98,8 +98,9 @@ export async function planImport(
   const { parts, whyNotRehearsed } = planned
   const warning = whyNotRehearsed === null ? [] : [[notRehearsedNotes[whyNotRehearsed]]]
   const notes = [...warning, ...fileInfo.notes, ...planned.notes]
-  const dhcp = read && appendDhcp(parts, options.vrf, read)
-  if (lossCountOf(dhcp) > 0) notes.push([clause('row-left-behind', { n: lossCountOf(dhcp) })])
+  const dhcp = read && (await appendDhcp(uploader.access, { rows, read, parts, vrf: options.vrf }))
+  const lossCount = dhcp ? plannedLossCount(dhcp) : 0
+  if (lossCount > 0) notes.push([clause('row-left-behind', { n: lossCount })])
   const about = {
     ...fileInfo,
     notes: notes.map(english),

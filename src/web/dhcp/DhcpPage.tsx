@@ -2,7 +2,8 @@
 import './dhcp.css'
 import type { ReactNode } from 'react'
 import { AskFirst } from '../addresses/AskFirst'
-import { useMayManageAll } from '../api/rights'
+import { may, useMayManageAll } from '../api/rights'
+import { useSession } from '../api/session'
 import { t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { Loading } from '../look/Loading'
@@ -13,6 +14,7 @@ import { SummaryPage } from '../parts/Page'
 import { useTruncated } from '../parts/useTruncated'
 import { NotServed, OutageReason, Probing, Room, Serving, Unsure, usageOf } from './ScopeState'
 import { panelOf, resume, type Scope, useFreshScopes } from './scopes'
+import { TakeOverAll } from './TakeOverAll'
 import { outagesOf, scopeTroubles } from './troubles'
 import { Why } from './Why'
 
@@ -21,6 +23,7 @@ const SHOWN_MAX = 100
 /** @param props.subpath `why` for the decisions */
 export function DhcpPage({ subpath }: PageProps): ReactNode {
   const scopes = useFreshScopes()
+  const mayManage = may(useSession(), 'manage')
   if (!scopes) return <Loading />
   const isWhy = subpath === 'why'
   return (
@@ -33,6 +36,7 @@ export function DhcpPage({ subpath }: PageProps): ReactNode {
           {t('dhcpWhy')}
         </Link>
       </nav>
+      {!isWhy && mayManage && <TakeOverAll />}
       {isWhy ? <Why scopes={scopes} /> : <Scopes scopes={scopes} />}
     </SummaryPage>
   )

@@ -1,6 +1,7 @@
 import { type ReactNode, useState } from 'react'
 import { formatSpan, type NamedRange } from '../addresses/ranges'
 import { useMayManageAll } from '../api/rights'
+import { LeftBehind } from '../import/LeftBehind'
 import { numberOrText } from '../look/Form'
 import { t } from '../look/i18n'
 import type { Network } from '../networks/tree'
@@ -13,14 +14,7 @@ import {
   openIfWrong,
   SelectField,
 } from '../parts/Form'
-import {
-  formatLeaseTime,
-  IMPORTED_TAG,
-  optionLines,
-  routeLines,
-  saveScope,
-  useHasImported,
-} from './scope'
+import { formatLeaseTime, optionLines, routeLines, saveScope, useTakeOver } from './scope'
 import type { Scope } from './scopes'
 
 const LEASE_SECONDS = { usual: 43_200, offered: [600, 3600, 14_400, 43_200, 86_400, 604_800] }
@@ -38,9 +32,8 @@ type Props = {
 export function ScopeForm({ network, ranges, scope: current, onDone, onCancel }: Props): ReactNode {
   // Its revision is sent, so that saving does not revert what others changed meanwhile.
   const [scope] = useState(current)
-  const isImported = !scope && ranges.some(({ record }) => record.tags.includes(IMPORTED_TAG))
-  const hasImported = useHasImported(network) || isImported
-  const offersTakeOver = useMayManageAll(network) && hasImported
+  const takeOver = useTakeOver(network)
+  const offersTakeOver = useMayManageAll(network) && takeOver?.networks.length === 1
   const mayInherit = offersTakeOver && !scope
   const leaseTime = scope?.lease_time ?? LEASE_SECONDS.usual
   const leaseTimes = [...new Set([...LEASE_SECONDS.offered, leaseTime])].sort((a, b) => a - b)
@@ -73,6 +66,7 @@ export function ScopeForm({ network, ranges, scope: current, onDone, onCancel }:
         )}
         <p className="quiet small">{t(mayInherit ? 'dhcpTakeOverHint' : 'dhcpRangesHint')}</p>
       </fieldset>
+      {offersTakeOver && <LeftBehind entries={takeOver.left_behind} />}
       <SelectField
         key={String(mayInherit)}
         name="lease_time"

@@ -10,11 +10,9 @@ import { showNotice } from '../look/Notice'
 import type { Network } from '../networks/tree'
 import { networkTreeKey } from '../networks/tree-query'
 import { useNetworkDetails } from '../networks/useCustomValues'
-import { useData } from '../parts/useData'
 import { asShown, SCOPES_POLL_MS, type Scope } from './scopes'
 
 const REREAD_MS = 30_000
-export const IMPORTED_TAG = 'status=dhcp'
 
 /** A DECLINE is a release, known by its reason. */
 export const isDeclined = (values: Readonly<Record<string, unknown>> | null | undefined): boolean =>
@@ -54,23 +52,33 @@ export function useRenewals({ id }: Network, openLeaseId: string | undefined): v
   }, [id, isOn, openLeaseId])
 }
 
-/** Whether an import left a scope (no MAC) or leases (an expiry) here that are not taken over yet. */
-export function useHasImported({ id }: Network): boolean | undefined {
-  const path = `api/v1/networks/${id}/address-list?${new URLSearchParams({ q: IMPORTED_TAG })}`
-  return useData<Api.AddressList>(['addresses', id, 'imported'], path)?.taken.some(
-    ({ tags, dhcp, mac_address: mac, ends_at: endsAt }) =>
-      tags?.includes(IMPORTED_TAG) && !dhcp && (!mac || endsAt !== null),
-  )
+export const takeOverKey = ['dhcp-take-over']
+
+/** Read whenever it is shown, but not after every change, as the list may be long. @param network null for all */
+export function useTakeOver(network: Network | null): Api.DhcpTakeOver | undefined {
+  const path = network ? `api/v1/networks/${network.id}/dhcp/take-over` : 'api/v1/dhcp/take-over'
+  return useQuery({
+    queryKey: [...takeOverKey, path],
+    queryFn: ({ signal }) => call<Api.DhcpTakeOver>('GET', path, undefined, { signal }),
+    staleTime: 0,
+    gcTime: 0,
+  }).data
 }
 
 /** @param before null switches DHCP on */
 export async function saveScope(
   network: Network,
-  body: object,
+  body: Readonly<Record<string, unknown>>,
   before: Scope | null,
 ): Promise<void> {
   const options = before ? { ifMatch: before.revision } : {}
-  const { enabled } = await call<Scope>('PUT', `api/v1/networks/${network.id}/dhcp`, body, options)
+  const path = `api/v1/networks/${network.id}/dhcp`
+  const { enabled } = await call<Scope>(
+    'PUT',
+    body.take_over ? `${path}?listed=true` : path,
+    body,
+    options,
+  )
   await announce(
     network,
     t(before || enabled === false ? 'dhcpSaved' : 'dhcpIsOn', { cidr: network.cidr }),

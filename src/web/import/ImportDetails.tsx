@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { type ReactNode, useEffect, useState } from 'react'
 import { call, Refusal } from '../api/call'
+import type { Api } from '../api/types'
 import { Icon } from '../look/Icon'
 import { formatCount, t } from '../look/i18n'
 import { Link } from '../look/Link'
@@ -9,6 +10,7 @@ import { showError } from '../look/Notice'
 import { navigate } from '../look/route'
 import { ActionButton } from '../parts/ActionButton'
 import { SummaryPage } from '../parts/Page'
+import { useWholeList } from '../parts/useData'
 import { ImportOptions } from './ImportOptions'
 import {
   currentUpload,
@@ -20,6 +22,7 @@ import {
   saveRefused,
   useIsPlanning,
 } from './imports'
+import { LeftBehind } from './LeftBehind'
 import { Reason } from './Reason'
 import { Rows } from './Rows'
 import { UndoImport } from './UndoImport'
@@ -83,6 +86,7 @@ export function ImportDetails({ id }: { readonly id: string }): ReactNode {
         </p>
       ))}
       <UnreadLines importJob={importJob} />
+      {importJob.left_behind > 0 && <Losses importJob={importJob} />}
       {mayChange && <ImportOptions importJob={importJob} choices={upload.choices} />}
       <Rows importJob={importJob} result={resultFilter} mayChange={mayChange} />
       <footer className="import-deeds">
@@ -139,6 +143,16 @@ function UnreadLines({ importJob }: { readonly importJob: Import }): ReactNode {
   )
 }
 
+function Losses({
+  importJob: { id, left_behind: count },
+}: {
+  readonly importJob: Import
+}): ReactNode {
+  const path = `api/v1/imports/${id}/left-behind`
+  const entries = useWholeList<Api.LeftBehind>(['import-left-behind', id, count], path)
+  return entries ? <LeftBehind entries={entries} /> : <Loading />
+}
+
 function Progress({ importJob }: { readonly importJob: Import }): ReactNode {
   const { state, steps, done, made: changeCount } = importJob
   // An undo counts `made` down, so its first value is kept as the total.
@@ -160,6 +174,15 @@ function Actions({ importJob }: { readonly importJob: Import }): ReactNode {
           work={() => runImportAction(id, 'apply')}
         >
           {t('importN', { n: steps })} <Icon name="to" />
+        </ActionButton>
+      )}
+      {state === 'planned' && steps === 0 && importJob.configures_dhcp && (
+        <ActionButton
+          variant="filled"
+          isWaiting={isPlanning}
+          work={() => runImportAction(id, 'apply')}
+        >
+          {t('useForTakeOver')}
         </ActionButton>
       )}
       {(state === 'applied' || state === 'stopped') && changeCount > 0 && (

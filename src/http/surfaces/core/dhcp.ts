@@ -23,6 +23,7 @@ import { requireId } from '../../request/ids.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
 import { listDhcpDecisions } from './dhcp-decisions.js'
 import { DhcpChanges, DhcpSettings, givenSettings } from './dhcp-settings.js'
+import { previewNetworkTakeOver, previewSiteTakeOver, warnOfLosses } from './dhcp-take-over.js'
 import { DhcpScope, scopeContext } from './dhcp-views.js'
 import { findRealNetwork } from './lookups.js'
 import { ifMatchNetwork } from './networks.js'
@@ -45,10 +46,17 @@ const setDhcpScope = defineRoute({
   permission: 'update',
   scoped: true,
   conditional: true,
+  query: Type.Object({
+    listed: Type.Optional(
+      Type.Boolean({
+        description: 'You have read what take_over leaves behind, and need no warning of it.',
+      }),
+    ),
+  }),
   body: DhcpSettings,
   example: { lease_time: 3600, dns_servers: ['10.0.0.53'], domain: 'lab.example' } as DhcpSettings,
   answers: { 200: theScope },
-  handle: async (call, { body }) => {
+  handle: async (call, { body, query }) => {
     const { networkId, ifRevision } = await target(call)
     const kept = body.take_over ? await settingsToTakeOver(call) : {}
     const scope = scopeToSend(call, { ...DEFAULT_DHCP_SCOPE, ...kept, ...givenSettings(body) })
@@ -62,6 +70,7 @@ const setDhcpScope = defineRoute({
     // Each slice takes over some more of the imported leases.
     for (let part = 1; result.type === 'slice'; part++)
       ({ result, headers } = await submit(call, command, body, part))
+    if (body.take_over && !query.listed) await warnOfLosses(call, expectNetwork(result))
     return scopeAnswer(call, expectNetwork(result), headers)
   },
 })
@@ -245,4 +254,6 @@ export const dhcpRoutes: readonly Route[] = [
   listDhcpLeases,
   listDhcpScopes,
   listDhcpDecisions,
+  previewSiteTakeOver,
+  previewNetworkTakeOver,
 ]

@@ -196,4 +196,8 @@ export const Import = Type.Object({
   left_behind: Type.Integer({
     description: "How much of a DHCP server's configuration is not carried over; see /left-behind.",
   }),
+  configures_dhcp: Type.Boolean({
+    description:
+      'Whether it has such a list, be it empty. Apply it even without steps, so that the take-over shows this list.',
+  }),
 })

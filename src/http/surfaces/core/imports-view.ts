@@ -3,7 +3,6 @@
 import {
   type Clause,
   clause,
-  type Loss,
   PART_ROWS,
   type Reason,
   type RowResult,
@@ -17,10 +16,9 @@ import type { Import, ImportExceptions, PlannedThings, Refusal } from '../../../
 import {
   type Access,
   type ImportMetadata,
-  lossCountOf,
-  type NumberedLoss,
+  type ListedLoss,
   type Reads,
-  storedItems,
+  StoredLosses,
 } from '../../../service/index.js'
 import { timestamp } from '../../answer/timestamps.js'
 import { describeRefusal } from '../../refusals/describe-refusal.js'
@@ -42,6 +40,7 @@ export class ImportView {
   /** The file's metadata. */
   readonly about: ImportMetadata
   readonly #reads: Reads
+  readonly #losses: StoredLosses | undefined
   /** By row index; only rows that did not go as planned. */
   readonly #outcomes = new Map<number, RowOutcome>()
 
@@ -52,6 +51,7 @@ export class ImportView {
     const { reads } = access.view
     this.#reads = reads
     this.about = JSON.parse(stored.about) as ImportMetadata
+    this.#losses = this.about.dhcp && new StoredLosses(access.view, stored, this.about.dhcp)
     // Loading outcomes reads every part, so skip it while the import is running or if all went as planned.
     const isUnderWay = stored.state === 'applying' || stored.state === 'undoing'
     // `taken` counts the steps run, `made` those that changed something, and `kept` those that an undo skipped.
@@ -84,16 +84,14 @@ export class ImportView {
       created_at: timestamp(createdMs),
       ended_at: endedMs === null ? null : timestamp(endedMs),
       rehearsed: this.about.isRehearsed ?? false,
-      left_behind: lossCountOf(this.about.dhcp),
+      left_behind: this.#losses?.count() ?? 0,
+      configures_dhcp: this.#losses !== undefined,
     }
   }
 
-  *losses(afterId: number): Generator<NumberedLoss> {
-    const { dhcp } = this.about
-    if (dhcp === undefined) return
+  *losses(afterId: number): Generator<{ readonly id: number; readonly loss: ListedLoss }> {
     let id = afterId
-    for (const loss of storedItems<Loss>(this.access.view, this.stored.uid, dhcp.losses, afterId))
-      yield { id: ++id, loss }
+    for (const loss of this.#losses?.losses(afterId) ?? []) yield { id: ++id, loss }
   }
 
   /** Yields rows in file order. @param result only rows with this result; null for all */

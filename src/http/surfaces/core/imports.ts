@@ -28,7 +28,7 @@ import { type Answer, defineRoute, type Route } from '../../route.js'
 import { Import, ImportQuery, ImportRow } from './imports-schemas.js'
 import { idempotencyOfUpload, readUpload } from './imports-upload.js'
 import { ImportView, wordRefusal } from './imports-view.js'
-import { LeftBehind, presentLoss } from './left-behind.js'
+import { LeftBehind, writeLoss } from './left-behind.js'
 import { ErrorBody } from './schemas.js'
 
 const tag = 'Imports'
@@ -38,7 +38,6 @@ const SLICE_ROWS = 500
 
 const writeImport = jsonWriter(Import)
 const writeRow = jsonWriter(ImportRow)
-const writeLoss = jsonWriter(LeftBehind)
 
 const createImport = defineRoute({
   method: 'POST',
@@ -149,7 +148,7 @@ const listImportLeftBehind = defineRoute({
     return answerList(call, query, {
       page: ({ afterId, limit }) => takeFirst(view.losses(afterId), limit),
       idOf: ({ id }) => id,
-      render: ({ loss }) => writeLoss(presentLoss(loss)),
+      render: ({ loss }) => writeLoss(loss),
       scan: () => inSlices(view.losses(0)),
     })
   },

@@ -52,6 +52,13 @@ export type ScopeWarning =
   | { readonly code: 'range-has-equipment'; readonly ip: string; readonly what: Equipment }
   /** So many leases were in the ranges of `cidr`, and no longer are. */
   | { readonly code: 'leases-left-ranges'; readonly cidr: string; readonly count: number }
+  /** Given by the node, not by a rule. `list` is the path that lists what a take-over did not carry over. */
+  | {
+      readonly code: 'left-behind'
+      readonly cidr: string
+      readonly count: number
+      readonly list: string
+    }
   | { readonly code: 'address-of-node'; readonly ip: string; readonly node: number }
 
 /** Without the added settings, which keep their values when they are omitted. */

@@ -1,0 +1,187 @@
+// ipam dhcp set: one network's scope or all of them, and the take-over from another server.
+import { Command } from 'commander'
+import { type Api, type Client, RefusedError } from '../../client/index.js'
+import { escapeControls } from '../../lib/index.js'
+import { isUnknownPath } from '../api.js'
+import { type ConfirmOptions, canAsk, counted, mayGoOn, type Preview } from '../confirm.js'
+import { type Context, contextOf, type ProcessIo, withClientOptions } from '../context.js'
+import { CommandError, exitCodes, UsageError } from '../errors.js'
+import { readNetwork, resolveNetworkId, type Scope } from '../names.js'
+import { isHumanReadable, show } from '../output.js'
+import { previewRanges, scopeOf, servedRanges, wantedRanges, withRanges } from './dhcp-ranges.js'
+import {
+  changedSettings,
+  importedParts,
+  type SettingOptions,
+  withSettings,
+} from './dhcp-settings.js'
+import { describe, notesOf } from './dhcp-text.js'
+import { isGrave, leftBehindText } from './left-behind.js'
+
+type Options = Scope & SettingOptions & ConfirmOptions & { readonly all?: true }
+type Run = Context & { readonly io: ProcessIo; readonly options: Options }
+
+const path = '/api/v1/networks/{id}/dhcp'
+
+export function setCommand(io: ProcessIo): Command {
+  const command = withClientOptions(new Command('set'))
+    .description('switch DHCP on for a network, or change it')
+    .argument('[id|cidr]', 'such as net-1 or 10.0.0.0/24')
+    .option('--vrf <name>', 'VRF to look up the CIDR in')
+    .option('--all', 'every scope; with --take-over, every network that waits for it')
+  withSettings(command)
+    .option(
+      '-y, --yes',
+      'do not ask about leases left outside the ranges, lost restrictions or missing routers',
+    )
+    .option('--dry-run', 'only count those leases, and list what a take-over leaves behind')
+  return command.action(async (name: string | undefined, options: Options) => {
+    if ((name === undefined) === (options.all === undefined))
+      throw new UsageError('name one network, or give --all')
+    if (options.all && options.range !== undefined)
+      throw new UsageError('--range is for one network, not for --all')
+    if (options.all && (options.vrf ?? 'default') !== 'default')
+      throw new UsageError('DHCP serves only the VRF default')
+    const run = { ...contextOf(command, io), io, options }
+    await (name === undefined ? setAll(run) : setOne(run, name))
+  })
+}
+
+async function setOne(run: Run, name: string): Promise<void> {
+  const { client, output, options } = run
+  const id = await resolveNetworkId(client, name, options.vrf)
+  const takeOver = options.takeOver
+    ? await client
+        .call({ method: 'GET', path: `${path}/take-over`, params: { id } })
+        .catch(error => {
+          if (!isUnknownPath(error)) throw error
+          run.io.stderr('warning: this server is too old to list what a take-over leaves behind\n')
+          return null
+        })
+    : null
+  if (!(await listAndAsk(run, takeOver, () => previewScope(client, id, options)))) return
+  const scope = await setScope(run, id, takeOver !== null)
+  const text = await describe(client, scope)
+  await show(output, scope, () => text)
+}
+
+async function setAll(run: Run): Promise<void> {
+  const { client, output, options } = run
+  const takeOver = options.takeOver ? await readSiteTakeOver(client) : null
+  const networks =
+    takeOver?.networks ??
+    (await client.call({ method: 'GET', path: '/api/v1/dhcp/scopes' })).map(
+      ({ network_id: id, cidr }) => ({ id, cidr }),
+    )
+  const cidrs = networks.map(({ cidr }) => cidr)
+  const nothing = takeOver ? 'No network waits for a take-over.' : 'There is no DHCP scope.'
+  const line = `This would ${takeOver ? 'take over' : 'change'} ${counted(cidrs.length, 'network')}: ${cidrs.join(', ')}`
+  const preview = {
+    answer: { networks: cidrs },
+    lines: [cidrs.length === 0 ? nothing : line],
+    isHarmless: true,
+  }
+  if (!(await listAndAsk(run, takeOver, async () => preview))) return
+  const scopes: Api.DhcpScope[] = []
+  for (const { id, cidr } of networks)
+    try {
+      const scope = await setScope(run, id, takeOver !== null)
+      scopes.push(scope)
+      if (isHumanReadable(output)) output.write(`${scopeLine(scope)}\n`)
+    } catch (error) {
+      if (!(error instanceof RefusedError)) throw error
+      run.io.stderr(`${cidr} was refused: ${escapeControls(error.message)}\n`)
+    }
+  const done = `${takeOver ? 'Took over' : 'Changed'} ${counted(scopes.length, 'network')}.`
+  await show(output, scopes, () => (networks.length === 0 ? nothing : done))
+  if (scopes.length < networks.length)
+    throw new CommandError(
+      `refused: ${networks.length - scopes.length} of ${counted(networks.length, 'network')}; correct that, and repeat the command`,
+      exitCodes.refused,
+    )
+}
+
+function readSiteTakeOver(client: Client): Promise<Api.DhcpTakeOver> {
+  return client.call({ method: 'GET', path: '/api/v1/dhcp/take-over' }).catch(error => {
+    if (!isUnknownPath(error)) throw error
+    throw new CommandError(
+      'this server is too old for --all --take-over: name each network',
+      exitCodes.refused,
+    )
+  })
+}
+
+function scopeLine(scope: Api.DhcpScope): string {
+  const state = `DHCP is ${scope.enabled === false ? 'off' : 'on'} for ${scope.cidr}, with ${counted(scope.lease_count, 'lease')}.`
+  return [state, ...notesOf(scope)].join(' ')
+}
+
+/** As `mayGoOn`, but the list is printed whether or not anybody is asked. */
+function listAndAsk(
+  run: Run,
+  takeOver: Api.DhcpTakeOver | null,
+  preview: () => Promise<Preview>,
+): Promise<boolean> {
+  const { io, output, options } = run
+  if (takeOver === null) return mayGoOn(run, options, preview)
+  const { left_behind } = takeOver
+  const graveCount = left_behind.filter(isGrave).length
+  // The question must not stand alone if the output is redirected.
+  const isAsked = graveCount > 0 && canAsk(io) && !options.yes && !options.dryRun
+  const write = isHumanReadable(output) && !isAsked ? output.write : io.stderr
+  write(leftBehindText(left_behind))
+  return mayGoOn(run, options, async () => {
+    const shown = await preview()
+    const answer = output.format === 'csv' ? shown.answer : { ...shown.answer, left_behind }
+    if (graveCount === 0) return { ...shown, answer }
+    return {
+      answer,
+      lines: [
+        ...shown.lines,
+        `Lost restrictions and missing routers, listed first above: ${graveCount}.`,
+      ],
+    }
+  })
+}
+
+/** @param isListed whether what a take-over leaves behind has been printed */
+async function setScope(
+  { client, options: flags }: Run,
+  id: string,
+  isListed: boolean,
+): Promise<Api.DhcpScope> {
+  const params = { id }
+  const network = await readNetwork(client, id)
+  let scope = network.dhcp ? await client.call({ method: 'GET', path, params }) : null
+  const imported = flags.takeOver ? importedParts(network.custom_fields ?? {}) : null
+  const query = isListed ? { listed: true } : {}
+  const put = (more: Api.DhcpSettings) => {
+    const body = { ...changedSettings(scope ?? imported, flags), ...more }
+    return client.call({
+      method: 'PUT',
+      path,
+      params,
+      query,
+      body,
+      ifMatch: (scope ?? network).revision,
+    })
+  }
+  // First, as it opens the ranges that --range may name.
+  if (flags.takeOver) scope = await put({ take_over: true })
+  if (flags.range === undefined) return flags.takeOver && scope !== null ? scope : put({})
+  const wanted = await wantedRanges(client, id, flags.range, await servedRanges(client, scope))
+  return withRanges(client, id, wanted, ranges => put({ ranges }))
+}
+
+async function previewScope(
+  client: Client,
+  id: string,
+  { range: names }: SettingOptions,
+): Promise<Preview> {
+  const before = await servedRanges(client, await scopeOf(client, id))
+  const after =
+    names === undefined || before.length === 0
+      ? before
+      : await wantedRanges(client, id, names, before)
+  return previewRanges(client, id, { before, after })
+}

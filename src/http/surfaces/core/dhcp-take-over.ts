@@ -1,0 +1,73 @@
+// /api/v1/dhcp/take-over: what to know before taking over from another DHCP server.
+import { Type } from '@sinclair/typebox'
+import { formatCidr, type Network } from '../../../ledger/index.js'
+import { previewTakeOver, visitInSlices } from '../../../service/index.js'
+import { listOf } from '../../answer/schema-parts.js'
+import type { Call } from '../../call.js'
+import { formatId } from '../../request/ids.js'
+import { type Answer, defineRoute } from '../../route.js'
+import { LeftBehind, writeLoss } from './left-behind.js'
+import { findRealNetwork } from './lookups.js'
+import { networkCidr, networkId } from './views.js'
+
+const DhcpTakeOver = Type.Object(
+  {
+    networks: Type.Array(Type.Object({ id: networkId, cidr: networkCidr }), {
+      description:
+        'Those that wait: with imported ranges or leases, or with imported settings and static addresses.',
+    }),
+    left_behind: listOf(LeftBehind),
+  },
+  { title: 'DhcpTakeOver' },
+)
+
+const shared = {
+  method: 'GET',
+  tag: 'DHCP',
+  permission: 'read',
+  scoped: true,
+  reads: true,
+  tagged: false,
+  answers: {
+    200: { description: 'What waits, and what is not carried over.', schema: DhcpTakeOver },
+  },
+} as const
+
+export const previewSiteTakeOver = defineRoute({
+  ...shared,
+  paths: ['/api/v1/dhcp/take-over'],
+  id: 'previewSiteTakeOver',
+  summary: 'List the networks that wait for a take-over, and what it does not carry over',
+  handle: async call => {
+    await call.awaitRead()
+    return takeOverAnswer(call, null)
+  },
+})
+
+export const previewNetworkTakeOver = defineRoute({
+  ...shared,
+  paths: ['/api/v1/networks/:id/dhcp/take-over'],
+  id: 'previewNetworkTakeOver',
+  summary: "List what a network's take-over does not carry over",
+  handle: async call => {
+    await call.awaitRead()
+    return takeOverAnswer(call, findRealNetwork(call))
+  },
+})
+
+async function takeOverAnswer({ access }: Call, only: Network | null): Promise<Answer> {
+  const { waiting, losses } = await previewTakeOver(access, only)
+  const networks = waiting.map(one => ({ id: formatId.network(one.id), cidr: formatCidr(one) }))
+  const written: string[] = []
+  await visitInSlices(access, losses, loss => written.push(writeLoss(loss)))
+  return {
+    status: 200,
+    body: `{"networks":${JSON.stringify(networks)},"left_behind":[${written.join()}]}`,
+  }
+}
+
+export async function warnOfLosses({ access }: Call, network: Network): Promise<void> {
+  const { length: count } = (await previewTakeOver(access, network)).losses
+  const list = `/api/v1/networks/${formatId.network(network.id)}/dhcp/take-over`
+  if (count > 0) access.warn([{ code: 'left-behind', cidr: formatCidr(network), count, list }])
+}

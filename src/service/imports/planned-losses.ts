@@ -1,0 +1,140 @@
+// What only the plan knows of a DHCP server's file: where it serves, and what of it yields to the state here.
+import {
+  clause,
+  english,
+  type PackedDhcp,
+  type PlanParts,
+  type readInProcess,
+  type ShownRow,
+  unpackList,
+  unpackRows,
+} from '../../import/index.js'
+import {
+  type CustomFields,
+  dhcpOf,
+  fieldsOfScope,
+  formatAddress,
+  formatCidr,
+  isDhcpField,
+  type Network,
+} from '../../ledger/index.js'
+import { IMPORTED_TAG } from '../../lib/index.js'
+import type { View } from '../view.js'
+import { ImportState } from './import-state.js'
+import { Ipv4Places } from './ipv4-places.js'
+import { isServable, type ListedLoss, lossOfRow, whyNotApplied } from './row-losses.js'
+
+/** A subnet with settings, the first address of a range, or a host's address. */
+export type Served = readonly [what: 'subnet' | 'range' | 'host', place: string]
+export type DhcpPlan = {
+  readonly rows: Awaited<ReturnType<typeof readInProcess>>['rows']
+  readonly read: PackedDhcp
+  readonly parts: PlanParts
+  readonly vrf: string
+}
+type Place = Pick<ShownRow, 'row' | 'sheet'>
+type Subnet = {
+  readonly cidr: string
+  readonly gateway: string | null
+  readonly customFields: CustomFields
+}
+
+const keyOf = ({ sheet, row }: Place, value: string): string => `${sheet} ${row} ${value}`
+
+export class PlannedLosses {
+  readonly served: Served[] = []
+  readonly losses: ListedLoss[] = []
+  readonly #subnets: ReadonlySet<string>
+  readonly #state: ImportState
+  /** The rows that clients would miss, by `keyOf`. */
+  readonly #missed = new Map<string, ListedLoss[]>()
+
+  constructor(
+    view: View,
+    private readonly plan: DhcpPlan,
+  ) {
+    this.#state = new ImportState(view)
+    this.#subnets = new Set(plan.read.networks.flatMap(({ text }) => unpackList<string>(text)))
+  }
+
+  /** Yields so that other work can run. */
+  *find(): Generator<void> {
+    yield* this.#readPlan()
+    yield* this.#readFile()
+    const subnets = new Ipv4Places([...this.#subnets])
+    for (const loss of [...this.#missed.values()].flat()) {
+      const [place = ''] = loss.networks ?? []
+      const around = place.endsWith('/32') ? subnets.overlapping(place) : []
+      this.losses.push(around.length === 0 ? loss : { ...loss, networks: around })
+      yield
+    }
+  }
+
+  *#readPlan(): Generator<void> {
+    const { parts } = this.plan
+    for (const part of parts.counts.keys())
+      for (const row of unpackRows(parts.part(part).rows)) {
+        yield
+        const why = whyNotApplied(row)
+        if (why.length === 0 || !isServable(row)) continue
+        const key = keyOf(row, row.value)
+        const losses = this.#missed.get(key) ?? []
+        losses.push(lossOfRow(row, why))
+        this.#missed.set(key, losses)
+      }
+  }
+
+  *#readFile(): Generator<void> {
+    for (const [, row] of this.plan.rows.all()) {
+      yield
+      if (!('item' in row)) {
+        // The reader lists what it has skipped itself.
+        const losses = this.#missed.get(keyOf(row, row.value)) ?? []
+        const at = losses.findLastIndex(({ why = [] }) => english(why) === english(row.reason))
+        if (at >= 0) losses.splice(at, 1)
+        continue
+      }
+      const { item } = row
+      if (item.type === 'network') this.#compareSubnet(row, item)
+      else if (item.type === 'range' || item.type === 'named-range')
+        this.served.push(['range', item.first])
+      else if (item.type === 'address') {
+        const { hostname: name, mac, ip, tags, expiresMs } = item
+        if (expiresMs === null)
+          this.served.push([mac === null && tags.includes(IMPORTED_TAG) ? 'range' : 'host', ip])
+        const losses = this.#missed.get(keyOf(row, ip)) ?? []
+        // Of several hosts with one address on one line, the last ones are refused.
+        const first = losses.shift()
+        if (first !== undefined) losses.push({ ...first, hosts: [{ name, mac, ip }] })
+      }
+    }
+  }
+
+  /** A row says nothing of what is only here. */
+  #compareSubnet({ row, sheet }: Place, { cidr, gateway, customFields }: Subnet): void {
+    if (!this.#subnets.has(cidr) || !Object.keys(customFields).some(name => isDhcpField(name)))
+      return
+    this.served.push(['subnet', cidr])
+    const { exact, inside } = this.#state.surroundings(this.plan.vrf, cidr)
+    const inFile: CustomFields = { ...customFields, ...(gateway !== null && { gateway }) }
+    const onlyHere = (exact === null ? [] : settingsOf(exact))
+      .filter(([field]) => !Object.hasOwn(inFile, field))
+      .map(([field, stored]) => clause('row-empty-in-file', { field, stored: String(stored) }))
+    const smaller = inside.map(formatCidr).filter(inner => !this.#subnets.has(inner))
+    for (const why of [
+      ...onlyHere,
+      ...smaller.map(cidr => clause('row-smaller-network', { cidr })),
+    ])
+      this.losses.push(lossOfRow({ row, sheet, type: 'network', value: cidr }, [why]))
+  }
+}
+
+/** Those that are, or would be, in its clients' answers. */
+function settingsOf(network: Network): [string, unknown][] {
+  const scope = dhcpOf(network)
+  const { gateway = null, customFields = {} } = network.subnet ?? {}
+  const fields = Object.entries(scope === null ? customFields : fieldsOfScope(scope)).filter(
+    ([name]) => isDhcpField(name) && name !== 'dhcp_ping_check',
+  )
+  return gateway === null ? fields : [['gateway', formatAddress(4, gateway)], ...fields]
+}

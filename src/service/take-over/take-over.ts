@@ -1,0 +1,153 @@
+// Which networks wait for a take-over from another DHCP server, and what their clients would lose by it.
+import { clause } from '../../import/index.js'
+import {
+  DEFAULT_VRF_ID,
+  dhcpOf,
+  formatCidr,
+  isDhcpField,
+  type Network,
+} from '../../ledger/index.js'
+import { IMPORTED_TAG } from '../../lib/index.js'
+import type { Access } from '../access.js'
+import { Ipv4Places } from '../imports/ipv4-places.js'
+import { generalLoss, type ListedLoss } from '../imports/row-losses.js'
+import { isOwnOf } from '../own-things.js'
+import { visitInSlices } from '../time-slicer.js'
+import type { View } from '../view.js'
+import { type CurrentList, currentLists } from './current-lists.js'
+import { lossAsSeen } from './loss-as-seen.js'
+
+export type TakeOver = {
+  readonly waiting: readonly Network[]
+  readonly losses: readonly ListedLoss[]
+}
+
+/** @param only null for all networks that wait */
+export async function previewTakeOver(access: Access, only: Network | null): Promise<TakeOver> {
+  const { view } = access
+  if (only !== null && (only.family !== 4 || only.vrfId !== DEFAULT_VRF_ID))
+    return { waiting: [], losses: [] }
+  const waiting: Network[] = []
+  await visitInSlices(
+    access,
+    only ? [only] : view.reads.networksInTreeOrder(DEFAULT_VRF_ID),
+    network => {
+      if (network.family === 4 && waits(view, network)) waiting.push(network)
+    },
+  )
+  const networks = only ? [only] : waiting
+  const losses =
+    networks.length === 0 ? [] : await new LossFinder(access, networks, only === null).find()
+  return { waiting, losses }
+}
+
+function waits(view: View, network: Network): boolean {
+  if (view.reads.plan.hasImportedClaims(network.id)) return true
+  if (dhcpOf(network) !== null) return false
+  return hasImportedRange(view, network) || (hasSettings(network) && hasStatics(view, network))
+}
+
+function hasImportedRange({ reads }: View, { id }: Network): boolean {
+  return reads.plan.rangesOf(id).some(({ tags }) => tags.includes(IMPORTED_TAG))
+}
+
+function hasSettings({ subnet }: Network): boolean {
+  return Object.keys(subnet?.customFields ?? {}).some(name => isDhcpField(name))
+}
+
+/** A scope also serves those of inner networks that have none. */
+function hasStatics(view: View, network: Network): boolean {
+  if (view.reads.plan.hasClients(network.id)) return true
+  const { inside } = view.reads.surroundings(network.vrfId, network, Infinity)
+  return inside.some(
+    inner => dhcpOf(inner) === null && !hasSettings(inner) && hasStatics(view, inner),
+  )
+}
+
+const lacksRouter = ({ kind, clients }: ListedLoss): boolean =>
+  kind === 'no-router' && clients === 'all'
+
+class LossFinder {
+  readonly #losses: ListedLoss[] = []
+  readonly #places: Ipv4Places
+  readonly #withoutGateway: ReadonlySet<string>
+  /** All that is served afterwards; null unless the whole site moves. */
+  readonly #site: Ipv4Places | null
+
+  constructor(
+    private readonly access: Access,
+    private readonly networks: readonly Network[],
+    isWholeSite: boolean,
+  ) {
+    this.#places = new Ipv4Places(networks.map(formatCidr))
+    this.#withoutGateway = new Set(
+      networks.filter(({ subnet }) => subnet?.gateway == null).map(formatCidr),
+    )
+    this.#site = isWholeSite
+      ? new Ipv4Places([...networks, ...access.view.reads.plan.scopes()].map(formatCidr))
+      : null
+  }
+
+  async find(): Promise<ListedLoss[]> {
+    const lists = await currentLists(this.access, this.#places)
+    for (const list of lists.toReversed()) if (list.cidrs.size > 0) await this.#read(list)
+    const told = new Set(
+      this.#losses.filter(lacksRouter).flatMap(({ networks }) => networks ?? this.#places.cidrs),
+    )
+    const untold = [...this.#withoutGateway].filter(cidr => !told.has(cidr))
+    if (untold.length > 0)
+      this.#losses.push({
+        ...generalLoss(clause('row-has-no-gateway'), untold),
+        kind: 'no-router',
+        parts: ['option-3'],
+      })
+    const { view } = this.access
+    const unlisted = this.networks
+      .filter(
+        network => hasSettings(network) || hasImportedRange(view, network) || waits(view, network),
+      )
+      .map(formatCidr)
+      .filter(
+        cidr => !lists.some(({ cidrs, shares }) => cidrs.has(cidr) && shares.get(cidr)?.isServed),
+      )
+    if (unlisted.length > 0) this.#losses.push(generalLoss(clause('row-no-list-kept'), unlisted))
+    return this.#losses
+  }
+
+  async #read({ list, cidrs, shares }: CurrentList): Promise<void> {
+    const { access } = this
+    const confined = access.rights?.visible && !isOwnOf(access, list.stored) ? access.rights : null
+    const ofFile = [...cidrs].filter(cidr => shares.has(cidr))
+    if (list.stored.state === 'applying' && ofFile.length > 0)
+      this.#losses.push(generalLoss(clause('row-import-unfinished'), ofFile))
+    await visitInSlices(access, list.losses(), stored => {
+      const loss = confined
+        ? lossAsSeen(confined, stored)
+        : { ...stored, file: stored.file ?? list.stored.name }
+      if (loss === null) return
+      const places = loss.networks ?? addressesOf(loss)
+      const met = places?.flatMap(place => this.#places.overlapping(place)) ?? ofFile
+      const networks = [...new Set(met)].filter(
+        cidr => cidrs.has(cidr) && (!lacksRouter(loss) || this.#withoutGateway.has(cidr)),
+      )
+      const isEverywhere =
+        places === null && this.#site !== null && networks.length === this.networks.length
+      if (networks.length > 0)
+        this.#losses.push({ ...loss, networks: isEverywhere ? null : networks })
+      else if (!confined && ofFile.length > 0 && this.#staysUnserved(places))
+        this.#losses.push(loss)
+    })
+  }
+
+  /** Such as a subnet that was refused: its clients lose their server too. */
+  #staysUnserved(places: readonly string[] | null): boolean {
+    const site = this.#site
+    return site !== null && (places?.every(place => site.overlapping(place).length === 0) ?? false)
+  }
+}
+
+/** @returns null if a client of the loss may turn up in any network */
+function addressesOf({ hosts }: ListedLoss): string[] | null {
+  const addresses = hosts.flatMap(({ ip }) => ip ?? [])
+  return hosts.length > 0 && addresses.length === hosts.length ? addresses : null
+}

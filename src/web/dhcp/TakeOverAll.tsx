@@ -1,0 +1,66 @@
+// Takes over every network that an import has prepared, after showing what is not carried over.
+import { Button } from '@mantine/core'
+import { type ReactNode, useCallback, useState } from 'react'
+import { call, Refusal } from '../api/call'
+import { queryClient } from '../api/client'
+import type { Api } from '../api/types'
+import { LeftBehind } from '../import/LeftBehind'
+import { t } from '../look/i18n'
+import { showNotice } from '../look/Notice'
+import { networkTreeKey } from '../networks/tree-query'
+import { Form } from '../parts/Form'
+import { takeOverKey, useTakeOver } from './scope'
+
+export function TakeOverAll(): ReactNode {
+  const takeOver = useTakeOver(null)
+  const [isAsking, setAsking] = useState(false)
+  const [refusals, setRefusals] = useState<readonly string[]>([])
+  // The question takes the focus, so that a second Enter confirms nothing.
+  const focus = useCallback((element: HTMLElement | null) => element?.focus(), [])
+  if (!takeOver?.networks.length) return null
+  const { networks, left_behind: entries } = takeOver
+  const send = async (): Promise<void> => {
+    setRefusals(await takeOverEach(networks))
+    setAsking(false)
+  }
+  return (
+    <section className="dhcp-take-over">
+      <h2>{t('dhcpWaiting', { n: networks.length })}</h2>
+      {refusals.map(text => (
+        <p key={text} className="wrong-word" role="alert">
+          {text}
+        </p>
+      ))}
+      {isAsking ? (
+        <Form button={t('dhcpTakeOverAll')} onCancel={() => setAsking(false)} send={send}>
+          <p ref={focus} tabIndex={-1} className="dhcp-warning">
+            {t('dhcpOtherServer')}
+          </p>
+          <p className="mono">{networks.map(({ cidr }) => cidr).join(', ')}</p>
+          <LeftBehind entries={entries} />
+        </Form>
+      ) : (
+        <Button variant="default" onClick={() => setAsking(true)}>
+          {t('dhcpReviewTakeOver')}
+        </Button>
+      )}
+    </section>
+  )
+}
+
+/** @returns a sentence for each network that was refused */
+async function takeOverEach(networks: Api.DhcpTakeOver['networks']): Promise<string[]> {
+  const refusals: string[] = []
+  for (const { id, cidr } of networks)
+    try {
+      await call('PUT', `api/v1/networks/${id}/dhcp?listed=true`, { take_over: true })
+    } catch (error) {
+      if (!(error instanceof Refusal)) throw error
+      refusals.push(`${cidr}: ${error.message}`)
+    }
+  showNotice(t('dhcpTakenOver', { n: networks.length - refusals.length }))
+  await Promise.all(
+    [networkTreeKey, takeOverKey].map(queryKey => queryClient.invalidateQueries({ queryKey })),
+  )
+  return refusals
+}
